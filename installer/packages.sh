@@ -12,7 +12,7 @@ GORDIAN_BUILD_PACKAGES="
     x11-utils"
 GORDIAN_TEST_PACKAGES="
     openssh-server openssh-client dash busybox sudo chromium nodejs npm poppler-utils procps iproute2 strace
-    tcsh fish pssh clustershell python3 python3-jsonschema python3-yaml xdotool imagemagick dbus ripgrep"
+    tcsh fish pssh clustershell python3 python3-jsonschema python3-yaml xdotool imagemagick dbus ripgrep mold"
 GORDIAN_DEB_PACKAGES="dpkg-dev file"
 GORDIAN_LINT_PACKAGES="python3-ruamel.yaml clang clang-tidy clang-format clazy shellcheck"
 # Debian 12 has KSyntaxHighlighting for Qt 5 only; installer/ksyntaxhighlighting builds it with these.

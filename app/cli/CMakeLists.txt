@@ -10,6 +10,7 @@ qt_add_lrelease(gordian_cli
 
 # Linked at the end: the plugins are read after the rooms.
 add_executable(gordianctl main.cpp)
+gordian_use_headers(gordianctl core)
 target_link_libraries(gordianctl PRIVATE gordian_cli gordian_plugins Qt6::Gui)
 qt_add_resources(gordianctl cli_words PREFIX /i18n BASE ${CMAKE_CURRENT_BINARY_DIR} FILES ${cli_qm})
 install(TARGETS gordianctl RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})

@@ -8,5 +8,6 @@ gordian_add_room(knowledge
     PRIVATE_LINK nlohmann_json::nlohmann_json PkgConfig::RE2 yaml-cpp)
 
 add_executable(gordian-packlint packlint_main.cpp)
+gordian_use_headers(gordian-packlint core)
 target_link_libraries(gordian-packlint PRIVATE gordian_knowledge)
 gordian_alone(packedknowledge.cpp packrules.cpp packshared.cpp)

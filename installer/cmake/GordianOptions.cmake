@@ -33,7 +33,17 @@ set(CMAKE_AUTORCC ON)
 if(NOT CMAKE_CXX_COMPILER_LAUNCHER)
     find_program(GORDIAN_CCACHE ccache)
     if(GORDIAN_CCACHE)
-        set(CMAKE_CXX_COMPILER_LAUNCHER ${GORDIAN_CCACHE})
+        # What ccache(1) asks for with precompiled headers; and no run of the preprocessor for the cache's sake.
+        set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_SLOPPINESS=pch_defines,time_macros CCACHE_DEPEND=1 ${GORDIAN_CCACHE})
+    endif()
+endif()
+
+# Over a hundred test programs are linked. Packages are made with the distribution's own linker.
+if(GORDIAN_TESTS)
+    include(CheckLinkerFlag)
+    check_linker_flag(CXX -fuse-ld=mold GORDIAN_HAS_MOLD)
+    if(GORDIAN_HAS_MOLD)
+        add_link_options(-fuse-ld=mold)
     endif()
 endif()
 
@@ -44,6 +54,8 @@ if(GORDIAN_UNITY AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
     # It takes the sources that are compiled together for headers.
     add_compile_options(-Wno-subobject-linkage)
 endif()
+# RE2 brings the one and Qt may bring the other; precompiled headers serve only what is compiled as they were.
+add_compile_options(-pthread -fPIC)
 add_compile_options(-Wall -Wextra -Wpedantic -Wshadow -Wnon-virtual-dtor -Woverloaded-virtual)
 if(GORDIAN_WERROR)
     add_compile_options(-Werror)

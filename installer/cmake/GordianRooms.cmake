@@ -12,12 +12,40 @@ function(gordian_alone)
     set_source_files_properties(${ARGN} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 endfunction()
 
+# Most of what the compiler reads is Qt's and the standard library's headers. They are compiled once for all that has no
+# widgets (core) and once for all that has (widgets). GCC alone takes them whatever else a target defines.
+function(gordian_add_headers kind library)
+    file(CONFIGURE OUTPUT headers.cpp CONTENT "")
+    add_library(gordian_headers_${kind} OBJECT EXCLUDE_FROM_ALL ${CMAKE_CURRENT_BINARY_DIR}/headers.cpp)
+    set_target_properties(gordian_headers_${kind} PROPERTIES AUTOMOC OFF AUTORCC OFF UNITY_BUILD OFF)
+    target_link_libraries(gordian_headers_${kind} PRIVATE ${library})
+    list(TRANSFORM ARGN REPLACE "^.+$" "<\\0>" OUTPUT_VARIABLE headers)
+    target_precompile_headers(gordian_headers_${kind} PRIVATE ${headers})
+endfunction()
+
+if(GORDIAN_UNITY AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
+    set(common algorithm array functional memory optional vector QAbstractItemModel QCborMap QCborArray QCoreApplication
+               QDateTime QDebug QDir QJsonArray QJsonDocument QJsonObject QLoggingCategory QProcess QRegularExpression
+               QThread QTimer QUrl QVariant)
+    gordian_add_headers(core Qt6::Core ${common})
+    gordian_add_headers(widgets Qt6::Widgets ${common} QAbstractItemView QApplication QBoxLayout QFutureWatcher QKeyEvent
+                        QLabel QPainter QPushButton)
+endif()
+
+# gordian_use_headers(TARGET core|widgets)
+function(gordian_use_headers target kind)
+    if(TARGET gordian_headers_${kind})
+        target_precompile_headers(${target} REUSE_FROM gordian_headers_${kind})
+    endif()
+endfunction()
+
 # gordian_add_room(NAME SOURCES ... LINK ...): app/NAME as gordian_NAME, included as "NAME/header.h".
 function(gordian_add_room name)
     cmake_parse_arguments(ARG "" "" "SOURCES;LINK;PRIVATE_LINK" ${ARGN})
     add_library(gordian_${name} STATIC ${ARG_SOURCES})
     target_include_directories(gordian_${name} PUBLIC ${CMAKE_SOURCE_DIR}/app)
     target_link_libraries(gordian_${name} PUBLIC Qt6::Core ${ARG_LINK} PRIVATE ${ARG_PRIVATE_LINK})
+    gordian_use_headers(gordian_${name} core)
 endfunction()
 
 # gordian_add_screen(NAME ...): ui/NAME as gordian_ui_NAME, included as "NAME/header.h" from ui/.
@@ -26,6 +54,7 @@ function(gordian_add_screen name)
     add_library(gordian_ui_${name} STATIC ${ARG_SOURCES})
     target_include_directories(gordian_ui_${name} PUBLIC ${CMAKE_SOURCE_DIR}/ui ${CMAKE_SOURCE_DIR}/app)
     target_link_libraries(gordian_ui_${name} PUBLIC Qt6::Widgets ${ARG_LINK} PRIVATE ${ARG_PRIVATE_LINK})
+    gordian_use_headers(gordian_ui_${name} widgets)
 endfunction()
 
 # gordian_add_plugin(NAME CLASS Class SOURCES ... LINK ...): plugins/NAME, built in as a static Qt plugin. Its
@@ -36,6 +65,7 @@ function(gordian_add_plugin name)
     target_compile_definitions(gordian_plugin_${name} PRIVATE QT_STATICPLUGIN)
     target_include_directories(gordian_plugin_${name} PUBLIC ${CMAKE_SOURCE_DIR}/app ${CMAKE_SOURCE_DIR}/plugins)
     target_link_libraries(gordian_plugin_${name} PUBLIC gordian_sdk PRIVATE ${ARG_LINK})
+    gordian_use_headers(gordian_plugin_${name} core)
     set_property(GLOBAL APPEND PROPERTY GORDIAN_PLUGINS gordian_plugin_${name})
     set_property(GLOBAL APPEND PROPERTY GORDIAN_PLUGIN_CLASSES ${ARG_CLASS})
 endfunction()
@@ -52,6 +82,11 @@ function(gordian_add_test kind name)
     add_executable(${name} ${ARG_SOURCES})
     target_include_directories(${name} PRIVATE ${CMAKE_SOURCE_DIR}/tests ${CMAKE_SOURCE_DIR}/app ${CMAKE_SOURCE_DIR}/ui)
     target_link_libraries(${name} PRIVATE Qt6::Test ${ARG_LINK})
+    if(ARG_LINK MATCHES "gordian_ui_|gordian_test_desk")
+        gordian_use_headers(${name} widgets)
+    else()
+        gordian_use_headers(${name} core)
+    endif()
     # Only where it is used: a path of this clone in every command would keep compiled objects from serving another.
     foreach(source IN LISTS ARG_SOURCES)
         file(STRINGS ${source} uses REGEX "GORDIAN_SOURCE_DIR|support/(collectedfacts|factcollector|kubeadm)[.]h")

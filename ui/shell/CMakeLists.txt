@@ -8,6 +8,7 @@ set_source_files_properties(aboutpanel.cpp PROPERTIES COMPILE_DEFINITIONS
     GORDIAN_HIGHLIGHTING_VERSION="${KF6SyntaxHighlighting_VERSION}${KF5SyntaxHighlighting_VERSION}")
 
 add_executable(gordian main.cpp)
+gordian_use_headers(gordian widgets)
 target_link_libraries(gordian PRIVATE gordian_ui_shell gordian_plugins gordian_pluginhost gordian_session
                                       gordian_transport)
 install(TARGETS gordian RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})

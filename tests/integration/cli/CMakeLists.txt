@@ -1,10 +1,10 @@
 add_library(gordian_test_cli STATIC gordianctlrun.cpp gordianctlrun.h)
+gordian_use_headers(gordian_test_cli core)
 target_link_libraries(gordian_test_cli PUBLIC Qt6::Test PRIVATE util)
 target_compile_definitions(gordian_test_cli PRIVATE GORDIANCTL="$<TARGET_FILE:gordianctl>")
 add_dependencies(gordian_test_cli gordianctl)
 
-gordian_add_test(integration tst_gordianctl SOURCES tst_gordianctl.cpp ../../support/casefixture.cpp
-                 LINK gordian_test_cli gordian_casefile)
+gordian_add_test(integration tst_gordianctl LINK gordian_test_fixtures gordian_test_cli gordian_casefile)
 gordian_add_test(integration tst_gordianctlfiles LINK gordian_test_cli TIMEOUT 400)
 gordian_add_test(integration tst_gordianctlpacks LINK gordian_test_cli TIMEOUT 400)
 gordian_add_test(integration tst_gordianctlplaces LINK gordian_test_cli)

@@ -1,4 +1,5 @@
 add_library(gordian_test_script_run STATIC scriptrun.cpp shelltransport.h)
+gordian_use_headers(gordian_test_script_run core)
 target_include_directories(gordian_test_script_run PUBLIC ${CMAKE_CURRENT_SOURCE_DIR})
 target_link_libraries(gordian_test_script_run PUBLIC gordian_collect Qt6::Test)
 

@@ -1,4 +1,5 @@
 add_library(gordian_test_findings_sample STATIC sample.cpp sampleparts.cpp)
+gordian_use_headers(gordian_test_findings_sample core)
 target_include_directories(gordian_test_findings_sample PUBLIC ${CMAKE_SOURCE_DIR}/tests)
 target_link_libraries(gordian_test_findings_sample PUBLIC gordian_ui_findings)
 

@@ -1,4 +1,5 @@
 add_library(gordian_test_desk STATIC desk.cpp)
+gordian_use_headers(gordian_test_desk widgets)
 target_include_directories(gordian_test_desk PUBLIC ${CMAKE_SOURCE_DIR}/tests)
 target_link_libraries(gordian_test_desk PUBLIC gordian_ui_shell gordian_pluginhost Qt6::Test)
 
