@@ -5,8 +5,8 @@
 
 #include "core/glob.h"
 #include "diagnose/logbook.h"
-#include "diagnose/signaturepatterns.h"
 #include "knowledge/syntaxes.h"
+#include "match/signaturepatterns.h"
 
 #include <re2/re2.h>
 

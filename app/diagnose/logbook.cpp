@@ -4,7 +4,7 @@
 #include "diagnose/logbook.h"
 
 #include "diagnose/answer.h"
-#include "diagnose/matcher.h"
+#include "match/matcher.h"
 
 #include <re2/re2.h>
 

@@ -10,9 +10,9 @@
 #include "core/fact.h"
 #include "core/finding.h"
 #include "core/linetime.h"
-#include "diagnose/matcher.h"
 #include "diagnose/parserwatch.h"
 #include "knowledge/knowledgebase.h"
+#include "match/matcher.h"
 #include "sdk/parser.h"
 
 #include <functional>

@@ -5,7 +5,7 @@
 // silent where nothing is known.
 
 #include "diagnose/diagnose.h"
-#include "diagnose/matcher.h"
+#include "match/matcher.h"
 #include "pluginhost/pluginhost.h"
 #include "support/casefixture.h"
 #include "support/diagnosistext.h"

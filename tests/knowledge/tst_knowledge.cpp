@@ -5,9 +5,9 @@
 // it is told from what only looks like it.
 
 #include "diagnose/diagnose.h"
-#include "diagnose/matcher.h"
 #include "knowledge/packedknowledge.h"
 #include "knowledge/packfolder.h"
+#include "match/matcher.h"
 #include "pluginhost/pluginhost.h"
 #include "support/casefixture.h"
 #include "support/diagnosistext.h"

@@ -4,7 +4,7 @@
 // Whatever the matcher leaves out or remembers, it finds what RE2 alone finds: every pattern tried on every
 // line. Built-in signatures over the recorded logs, and random patterns over random lines.
 
-#include "diagnose/matcher.h"
+#include "match/matcher.h"
 #include "support/builtinlogs.h"
 #include "support/packbuilder.h"
 

@@ -5,7 +5,7 @@
 // open, and its commands are such that a shell can read them.
 
 #include "diagnose/diagnose.h"
-#include "diagnose/matcher.h"
+#include "match/matcher.h"
 #include "pluginhost/pluginhost.h"
 #include "support/casefixture.h"
 

@@ -3,7 +3,7 @@
 
 #include "dialects.h"
 
-#include "diagnose/patterntokens.h"
+#include "match/patterntokens.h"
 
 #include <QRegularExpression>
 

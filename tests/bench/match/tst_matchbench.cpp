@@ -9,8 +9,8 @@
 // in tests/data.
 
 #include "diagnose/diagnose.h"
-#include "diagnose/matcher.h"
 #include "dialects.h"
+#include "match/matcher.h"
 #include "support/builtinlogs.h"
 #include "support/packbuilder.h"
 

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "diagnose/matcher.h"
 #include "knowledge/literals.h"
+#include "match/matcher.h"
 #include "support/packbuilder.h"
 
 #include <QTest>

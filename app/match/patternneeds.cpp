@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "diagnose/patternneeds.h"
+#include "match/patternneeds.h"
 
-#include "diagnose/digitruns.h"
+#include "match/digitruns.h"
 
 #include <algorithm>
 #include <cstring>

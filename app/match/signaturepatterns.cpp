@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "diagnose/signaturepatterns.h"
+#include "match/signaturepatterns.h"
 
 #include "knowledge/literals.h"
 #include "knowledge/packedknowledge.h"

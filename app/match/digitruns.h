@@ -8,7 +8,7 @@
 // values, any thread.
 
 #include "core/lineshape.h"
-#include "diagnose/patterntokens.h"
+#include "match/patterntokens.h"
 
 #include <QByteArray>
 #include <QByteArrayView>

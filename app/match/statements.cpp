@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
-#include "diagnose/statements.h"
+#include "match/statements.h"
 
 #include <re2/re2.h>
 

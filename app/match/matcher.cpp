@@ -1,13 +1,13 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "diagnose/matcher.h"
+#include "match/matcher.h"
 
 #include "core/glob.h"
-#include "diagnose/lineshapes.h"
-#include "diagnose/signaturepatterns.h"
-#include "diagnose/statements.h"
 #include "knowledge/syntaxes.h"
+#include "match/lineshapes.h"
+#include "match/signaturepatterns.h"
+#include "match/statements.h"
 
 #include <QHash>
 

@@ -6,7 +6,7 @@
 // the line's shape (core/lineshape.h) was read. Letters count in either case. Plain values; const use from
 // any thread.
 
-#include "diagnose/patterntokens.h"
+#include "match/patterntokens.h"
 
 #include <QByteArrayView>
 

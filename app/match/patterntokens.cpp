@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "diagnose/patterntokens.h"
+#include "match/patterntokens.h"
 
 #include <algorithm>
 #include <cstdint>

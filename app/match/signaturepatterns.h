@@ -5,10 +5,10 @@
 // The patterns of all signatures: what a line must hold before one is tried, and each compiled when it is
 // first tried. Const and thread-safe.
 
-#include "diagnose/digitruns.h"
-#include "diagnose/literalscanner.h"
-#include "diagnose/patternneeds.h"
 #include "knowledge/knowledgebase.h"
+#include "match/digitruns.h"
+#include "match/literalscanner.h"
+#include "match/patternneeds.h"
 
 #include <re2/re2.h>
 

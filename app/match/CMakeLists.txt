@@ -1,0 +1,6 @@
+gordian_add_room(match
+    SOURCES digitruns.cpp lineshapes.cpp literalscanner.cpp matcher.cpp patternneeds.cpp patterntokens.cpp
+            signaturepatterns.cpp statements.cpp
+    LINK gordian_core gordian_knowledge
+    PRIVATE_LINK PkgConfig::RE2 Qt6::Concurrent)
+gordian_alone(patterntokens.cpp signaturepatterns.cpp)
