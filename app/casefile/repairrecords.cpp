@@ -17,6 +17,9 @@ constexpr const char *RepairStates[] = {"planned", "claimed", "applying", "verif
                                         "undoing", "undone",  "stuck",    "left"};
 constexpr const char *ActionStates[] = {"waiting", "running", "done",      "skipped",
                                         "failed",  "undone",  "left-alone"};
+constexpr const char *JournalEvents[] = {"unknown", "opening", "given-up", "begin", "kept",  "after",  "done",
+                                         "failed",  "undoing", "undone",   "left",  "state", "adopted"};
+static_assert(std::size(JournalEvents) == static_cast<size_t>(JournalEvent::Adopted) + 1);
 static_assert(std::size(RepairStates) == static_cast<size_t>(RepairState::Left) + 1);
 static_assert(std::size(ActionStates) == static_cast<size_t>(ActionState::LeftAlone) + 1);
 
@@ -105,15 +108,15 @@ RepairStep stepFromJson(const QJsonObject &json)
 QJsonObject eventToJson(const RepairEvent &event)
 {
     return {{QStringLiteral("at"), momentText(event.at)},
-            {QStringLiteral("what"), event.what},
+            {QStringLiteral("what"), nameOf(event.what)},
             {QStringLiteral("step"), event.step},
             {QStringLiteral("detail"), event.detail}};
 }
 
 RepairEvent eventFromJson(const QJsonObject &json)
 {
-    return {moment(json, "at"), text(json, "what"), json.value(QLatin1String("step")).toInt(-1),
-            text(json, "detail")};
+    return {moment(json, "at"), journalEventOfName(text(json, "what")),
+            json.value(QLatin1String("step")).toInt(-1), text(json, "detail")};
 }
 
 QJsonObject predictionToJson(const Prediction &predicted)
@@ -202,6 +205,16 @@ QString nameOf(RepairState state)
 std::optional<RepairState> repairStateOfName(const QString &name)
 {
     return codeIn<RepairState>(RepairStates, name);
+}
+
+QString nameOf(JournalEvent event)
+{
+    return QLatin1String(JournalEvents[static_cast<int>(event)]);
+}
+
+JournalEvent journalEventOfName(const QString &name)
+{
+    return codeIn<JournalEvent>(JournalEvents, name).value_or(JournalEvent::Unknown);
 }
 
 QString nameOf(ActionState state)

@@ -21,6 +21,8 @@ Result<RepairRecord> repairFromJson(const QJsonObject &json);
 
 QString nameOf(RepairState state);
 std::optional<RepairState> repairStateOfName(const QString &name);
+QString nameOf(JournalEvent event);
+JournalEvent journalEventOfName(const QString &name);
 QString nameOf(ActionState state);
 std::optional<ActionState> actionStateOfName(const QString &name);
 

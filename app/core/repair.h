@@ -51,6 +51,23 @@ enum class RepairState {
 
 enum class ActionState { Waiting, Running, Done, Skipped, Failed, Undone, LeftAlone };
 
+/// What a line of a repair's journal tells.
+enum class JournalEvent {
+    Unknown, ///< written by a later version
+    Opening, ///< the node is about to be claimed
+    GivenUp, ///< before anything was changed
+    Begin, ///< of an action
+    Kept, ///< all that the action changes has its backup
+    After, ///< detail: a place's number, and its digest after the command
+    Done,
+    Failed, ///< detail: its last words
+    Undoing,
+    Undone,
+    LeftAlone, ///< detail: the place that somebody else changed
+    State, ///< detail: the name of a RepairState
+    Adopted, ///< from another workstation
+};
+
 enum class Trouble {
     ChangedMeanwhile, ///< a file is no longer as the plan says
     NoRoom, ///< the node has no space for a backup or a file

@@ -39,7 +39,7 @@ struct RepairStep {
 
 struct RepairEvent {
     QDateTime at; ///< UTC
-    QString what; ///< as in the journal (remedy/journal.h)
+    JournalEvent what = JournalEvent::Unknown;
     int step = -1;
     QString detail;
     friend bool operator==(const RepairEvent &, const RepairEvent &) = default;

@@ -29,7 +29,7 @@ QString pathOf(const QString &folder, const QString &id)
 QJsonObject toJson(const JournalEntry &entry)
 {
     return {{QStringLiteral("at"), entry.at.toString(Qt::ISODateWithMs)},
-            {QStringLiteral("what"), entry.what},
+            {QStringLiteral("what"), nameOf(entry.what)},
             {QStringLiteral("action"), entry.action},
             {QStringLiteral("detail"), entry.detail}};
 }
@@ -37,18 +37,18 @@ QJsonObject toJson(const JournalEntry &entry)
 JournalEntry entryFromJson(const QJsonObject &json)
 {
     return {QDateTime::fromString(json.value(QStringLiteral("at")).toString(), Qt::ISODateWithMs).toUTC(),
-            json.value(QStringLiteral("what")).toString(), json.value(QStringLiteral("action")).toInt(-1),
-            json.value(QStringLiteral("detail")).toString()};
+            journalEventOfName(json.value(QStringLiteral("what")).toString()),
+            json.value(QStringLiteral("action")).toInt(-1), json.value(QStringLiteral("detail")).toString()};
 }
 
 void take(Repair &repair, const JournalEntry &entry)
 {
     repair.entries.append(entry);
-    if (entry.what == QLatin1String("state")) {
+    if (entry.what == JournalEvent::State) {
         repair.state = repairStateOfName(entry.detail).value_or(repair.state);
-    } else if (entry.what == QLatin1String("opening")) {
+    } else if (entry.what == JournalEvent::Opening) {
         repair.state = RepairState::Claimed;
-    } else if (entry.what == QLatin1String("given-up")) {
+    } else if (entry.what == JournalEvent::GivenUp) {
         repair.state = RepairState::Planned;
     }
 }
@@ -144,7 +144,7 @@ Result<void> Journal::adopt(const QString &folder, const Repair &repair)
     for (const JournalEntry &entry : repair.entries) {
         written = written.and_then([&] { return made->append(compactJson(toJson(entry))); });
     }
-    written = written.and_then([&] { return made->write(QStringLiteral("adopted")); });
+    written = written.and_then([&] { return made->write(JournalEvent::Adopted); });
     if (!written) {
         made->m_file->remove(); // the node still has it all
     }
@@ -192,7 +192,7 @@ Result<void> Journal::append(const QByteArray &line)
     return {};
 }
 
-Result<void> Journal::write(const QString &what, int action, const QString &detail)
+Result<void> Journal::write(JournalEvent what, int action, const QString &detail)
 {
     const JournalEntry entry{QDateTime::currentDateTimeUtc(), what, action, detail};
     auto written = append(compactJson(toJson(entry)));
@@ -204,10 +204,10 @@ Result<void> Journal::write(const QString &what, int action, const QString &deta
 
 Result<void> Journal::setState(RepairState state)
 {
-    return write(QStringLiteral("state"), -1, nameOf(state));
+    return write(JournalEvent::State, -1, nameOf(state));
 }
 
-bool Journal::has(const QString &what, int action) const
+bool Journal::has(JournalEvent what, int action) const
 {
     return std::any_of(m_repair.entries.cbegin(), m_repair.entries.cend(), [&](const JournalEntry &entry) {
         return entry.what == what && entry.action == action;

@@ -16,8 +16,7 @@ namespace gordian {
 
 struct JournalEntry {
     QDateTime at; ///< UTC
-    QString what; ///< "opening", "given-up", "begin", "kept", "done", "after", "failed", "undoing", "undone",
-                  ///< "left" (somebody else changed it), "state", "adopted" (from another workstation)
+    JournalEvent what = JournalEvent::Unknown;
     int action = -1;
     QString detail; ///< a digest, an exit code, a state's name; hostile
 };
@@ -43,9 +42,9 @@ public:
     static Result<Journal> resume(const QString &folder, const QString &id);
 
     /// On disk when it returns.
-    Result<void> write(const QString &what, int action = -1, const QString &detail = {});
+    Result<void> write(JournalEvent what, int action = -1, const QString &detail = {});
     Result<void> setState(RepairState state);
-    bool has(const QString &what, int action) const;
+    bool has(JournalEvent what, int action) const;
     const Repair &repair() const { return m_repair; }
     /// Nothing more is written, and another program may go on.
     void close() { m_file->close(); }

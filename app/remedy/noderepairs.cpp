@@ -25,21 +25,21 @@ void takeNote(Repair &repair, const QString &line)
 {
     const QStringList words = line.split(QLatin1Char(' '));
     const QDateTime at = QDateTime::fromString(words.value(0), Qt::ISODate).toUTC();
-    const QString what = words.value(1);
+    const JournalEvent what = journalEventOfName(words.value(1));
     const auto enter = [&](RepairState state) {
         repair.state = state;
-        repair.entries.append({at, QStringLiteral("state"), -1, nameOf(state)});
+        repair.entries.append({at, JournalEvent::State, -1, nameOf(state)});
     };
-    if (what == QLatin1String("applied")) {
+    if (words.value(1) == nameOf(RepairState::Applied)) {
         enter(RepairState::Applied);
-    } else if (what == QLatin1String("undoing")) {
+    } else if (what == JournalEvent::Undoing) {
         enter(RepairState::Undoing);
-    } else if (what == QLatin1String("begin") || what == QLatin1String("done")) {
+    } else if (what == JournalEvent::Begin || what == JournalEvent::Done) {
         bool isNumber = false;
         const int action = words.value(2).toInt(&isNumber);
         if (isNumber && action >= 0 && action < repair.plan.actions.size()) {
-            if (what == QLatin1String("done")) {
-                repair.entries.append({at, QStringLiteral("kept"), action, {}});
+            if (what == JournalEvent::Done) {
+                repair.entries.append({at, JournalEvent::Kept, action, {}});
             }
             repair.entries.append({at, what, action, {}});
         }
@@ -85,8 +85,8 @@ QVector<Repair> repairsOnNode(const QByteArray &printed, const Node &node)
         made.plan = *plan;
         made.plan.node = node;
         made.state = RepairState::Applying;
-        made.entries = {{plan->at, QStringLiteral("opening"), -1, {}},
-                        {plan->at, QStringLiteral("state"), -1, nameOf(made.state)}};
+        made.entries = {{plan->at, JournalEvent::Opening, -1, {}},
+                        {plan->at, JournalEvent::State, -1, nameOf(made.state)}};
         const QString notes = QString::fromUtf8(QByteArray::fromBase64(fields.value(1)));
         for (const QString &note : notes.split(QLatin1Char('\n'), Qt::SkipEmptyParts)) {
             takeNote(made, note);

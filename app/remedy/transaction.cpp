@@ -63,9 +63,9 @@ Transaction::Transaction(NodeShell &shell, Journal &journal, QObject *parent)
     m_pause.setSingleShot(true);
     connect(&m_pause, &QTimer::timeout, this, &Transaction::next);
     for (int i = 0; i < m_states.size(); ++i) {
-        m_states[i] = at(i).isDone                  ? ActionState::Skipped
-            : wasWritten(QStringLiteral("done"), i) ? ActionState::Done
-                                                    : ActionState::Waiting;
+        m_states[i] = at(i).isDone              ? ActionState::Skipped
+            : wasWritten(JournalEvent::Done, i) ? ActionState::Done
+                                                : ActionState::Waiting;
     }
 }
 
@@ -99,7 +99,7 @@ Transaction::Take Transaction::orFail(int action)
 void Transaction::fail(const RepairTrouble &trouble)
 {
     (m_isUndoing && m_trouble ? m_undoTrouble : m_trouble) = trouble;
-    write(QStringLiteral("failed"), trouble.action, trouble.detail);
+    write(JournalEvent::Failed, trouble.action, trouble.detail);
     if (trouble.action >= 0) {
         show(trouble.action, ActionState::Failed);
     }
@@ -107,7 +107,7 @@ void Transaction::fail(const RepairTrouble &trouble)
     const RepairState state = m_journal.repair().state;
     const bool isUnchanged = state == RepairState::Planned || state == RepairState::Claimed;
     if (isUnchanged && trouble.trouble == Trouble::Busy && trouble.detail != plan().id) {
-        write(QStringLiteral("given-up"), -1); // nothing of ours is there
+        write(JournalEvent::GivenUp, -1); // nothing of ours is there
         end();
     } else if (m_isUndoing || leavesThingsStanding(trouble.trouble)) {
         end();
@@ -123,12 +123,12 @@ void Transaction::fail(const RepairTrouble &trouble)
 void Transaction::giveUp()
 {
     ask("gr_forget", {id()}, kCallSeconds, [this](const AgentReply &) {
-        write(QStringLiteral("given-up"), -1);
+        write(JournalEvent::GivenUp, -1);
         end();
     });
 }
 
-bool Transaction::write(const QString &what, int action, const QString &detail)
+bool Transaction::write(JournalEvent what, int action, const QString &detail)
 {
     if (m_journal.write(what, action, detail)) {
         return true;
@@ -142,7 +142,7 @@ bool Transaction::write(const QString &what, int action, const QString &detail)
 void Transaction::enter(RepairState state)
 {
     if (m_journal.repair().state != state) {
-        write(QStringLiteral("state"), -1, nameOf(state));
+        write(JournalEvent::State, -1, nameOf(state));
         emit stateChanged(state);
     }
 }
@@ -215,7 +215,7 @@ void Transaction::lookAtPlaces()
 
 void Transaction::begin()
 {
-    if (m_journal.repair().state == RepairState::Planned && !write(QStringLiteral("opening"), -1)) {
+    if (m_journal.repair().state == RepairState::Planned && !write(JournalEvent::Opening, -1)) {
         end();
         return;
     }
@@ -246,7 +246,7 @@ void Transaction::applyAction(int action)
     m_steps.enqueue([this, action] { checkAgain(action); });
     m_steps.enqueue([this, action] {
         show(action, ActionState::Running);
-        if (write(QStringLiteral("begin"), action)) {
+        if (write(JournalEvent::Begin, action)) {
             ask("gr_note", {id(), "begin", QByteArray::number(action)}, kCallSeconds, orFail(action));
         } else {
             end();
@@ -255,7 +255,7 @@ void Transaction::applyAction(int action)
     for (int place = 0; place < at(action).kept.size(); ++place) {
         m_steps.enqueue([this, action, place] { keepAll(action, place); });
     }
-    m_steps.enqueue([this, action] { write(QStringLiteral("kept"), action) ? next() : end(); });
+    m_steps.enqueue([this, action] { write(JournalEvent::Kept, action) ? next() : end(); });
     carryOut(action);
     m_steps.enqueue([this, action] { done(action); });
 }
@@ -264,7 +264,7 @@ void Transaction::applyAction(int action)
 void Transaction::checkAgain(int action)
 {
     const QString check = at(action).action.check;
-    if (check.isEmpty() || wasWritten(QStringLiteral("begin"), action)) {
+    if (check.isEmpty() || wasWritten(JournalEvent::Begin, action)) {
         next();
         return;
     }
@@ -291,7 +291,7 @@ void Transaction::keepAll(int action, int place)
 
 void Transaction::done(int action)
 {
-    if (!write(QStringLiteral("done"), action)) {
+    if (!write(JournalEvent::Done, action)) {
         end();
         return;
     }

@@ -52,7 +52,7 @@ private:
     Take orFail(int action);
     void fail(const RepairTrouble &trouble);
     void enter(RepairState state);
-    bool write(const QString &what, int action, const QString &detail = {});
+    bool write(JournalEvent what, int action, const QString &detail = {});
     void show(int action, ActionState state);
     void end();
 
@@ -88,7 +88,7 @@ private:
     const Plan &plan() const { return m_journal.repair().plan; }
     const PlannedAction &at(int action) const { return plan().actions.at(action); }
     QByteArray id() const { return plan().id.toLatin1(); }
-    bool wasWritten(const QString &what, int action) const { return m_journal.has(what, action); }
+    bool wasWritten(JournalEvent what, int action) const { return m_journal.has(what, action); }
 
     NodeShell &m_shell;
     Journal &m_journal;

@@ -105,8 +105,8 @@ void Transaction::noteAfter(int action, int place)
     ask("gr_after", {id(), placeName(action, place)}, kCallSeconds,
         [this, action, place](const AgentReply &reply) {
             const QString digest = QString::fromUtf8(reply.output).trimmed();
-            write(QStringLiteral("after"), action, QStringLiteral("%1 %2").arg(place).arg(digest)) ? next()
-                                                                                                   : end();
+            write(JournalEvent::After, action, QStringLiteral("%1 %2").arg(place).arg(digest)) ? next()
+                                                                                               : end();
         });
 }
 
@@ -133,7 +133,7 @@ void Transaction::takeBack()
         ask("gr_note", {id(), "undoing"}, kCallSeconds, [this](const AgentReply &) { next(); });
     });
     for (int i = int(plan().actions.size()) - 1; i >= 0; --i) {
-        if (wasWritten(QStringLiteral("begin"), i)) {
+        if (wasWritten(JournalEvent::Begin, i)) {
             undoAction(i);
         }
     }
@@ -146,7 +146,7 @@ void Transaction::undoAction(int action)
 {
     m_steps.enqueue([this, action] {
         show(action, ActionState::Running);
-        write(QStringLiteral("undoing"), action) ? next() : end();
+        write(JournalEvent::Undoing, action) ? next() : end();
     });
     if (at(action).action.kind == Action::Kind::Command) {
         m_steps.enqueue([this, action] { undoCommand(action); });
@@ -160,7 +160,7 @@ void Transaction::undoAction(int action)
             return;
         }
         show(action, ActionState::Undone);
-        write(QStringLiteral("undone"), action) ? next() : end();
+        write(JournalEvent::Undone, action) ? next() : end();
     });
 }
 
@@ -174,7 +174,7 @@ void Transaction::undoCommand(int action)
         // Without the node's own memory of it, what was kept counts as changed: better stuck than taken for
         // undone.
         const bool mayHaveRun =
-            reply.exitCode == AgentExit::BackupBad && wasWritten(QStringLiteral("kept"), action);
+            reply.exitCode == AgentExit::BackupBad && wasWritten(JournalEvent::Kept, action);
         if (reply.exitCode != 0 && !mayHaveRun) {
             m_neverRan.insert(action);
         }
@@ -199,7 +199,7 @@ void Transaction::restore(int action, int place)
         return;
     }
     const KeptPlace &kept = at(action).kept.at(place);
-    const QByteArray wasKept = wasWritten(QStringLiteral("kept"), action) ? "kept" : "";
+    const QByteArray wasKept = wasWritten(JournalEvent::Kept, action) ? "kept" : "";
     ask("gr_restore",
         {id(), placeName(action, place), kept.path.toUtf8(), digestAfter(at(action)).toUtf8(),
          kept.digest.toUtf8(), wasKept},
@@ -223,7 +223,7 @@ void Transaction::leaveAlone(int action, const QString &path)
 {
     m_leftAlone.append(path);
     show(action, ActionState::LeftAlone);
-    write(QStringLiteral("left"), action, path) ? next() : end();
+    write(JournalEvent::LeftAlone, action, path) ? next() : end();
 }
 
 /// The backup is gone or altered; the plan has the file as it was, if there was no secret in it.
@@ -252,7 +252,7 @@ void Transaction::bringBackUnits()
         const bool isUnit = planned.action.kind == Action::Kind::Unit;
         const bool isItsRun =
             planned.action.verb != QLatin1String("enable") && planned.action.verb != QLatin1String("unmask");
-        if (isUnit && wasWritten(QStringLiteral("begin"), i)
+        if (isUnit && wasWritten(JournalEvent::Begin, i)
             && !(isItsRun && seen.contains(planned.action.unit))) {
             if (isItsRun) {
                 seen.insert(planned.action.unit);
@@ -292,8 +292,7 @@ void Transaction::concludeUndo()
 {
     bool isIrreversible = false;
     for (int i = 0; i < plan().actions.size(); ++i) {
-        isIrreversible =
-            isIrreversible || (at(i).action.isIrreversible && wasWritten(QStringLiteral("kept"), i));
+        isIrreversible = isIrreversible || (at(i).action.isIrreversible && wasWritten(JournalEvent::Kept, i));
     }
     // What is not as it was may need its backup yet.
     const bool isStuck = !m_leftAlone.isEmpty();

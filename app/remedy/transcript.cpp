@@ -14,22 +14,22 @@ namespace {
 /// What the journal says of one step, in the order in which it was written.
 void follow(RepairStep &step, const JournalEntry &entry)
 {
-    if (entry.what == QLatin1String("begin")) {
+    if (entry.what == JournalEvent::Begin) {
         step.began = step.began.isValid() ? step.began : entry.at;
         step.state = ActionState::Running;
-    } else if (entry.what == QLatin1String("done")) {
+    } else if (entry.what == JournalEvent::Done) {
         step.ended = entry.at;
         step.state = ActionState::Done;
-    } else if (entry.what == QLatin1String("failed")) {
+    } else if (entry.what == JournalEvent::Failed) {
         step.ended = step.ended.isValid() ? step.ended : entry.at;
         step.state = ActionState::Failed;
         step.trouble = entry.detail;
-    } else if (entry.what == QLatin1String("undone")) {
+    } else if (entry.what == JournalEvent::Undone) {
         step.undone = entry.at;
         step.state = ActionState::Undone;
-    } else if (entry.what == QLatin1String("left")) {
+    } else if (entry.what == JournalEvent::LeftAlone) {
         step.state = ActionState::LeftAlone;
-    } else if (entry.what == QLatin1String("after")) {
+    } else if (entry.what == JournalEvent::After) {
         const int place = entry.detail.section(QLatin1Char(' '), 0, 0).toInt();
         if (place >= 0 && place < step.places.size()) {
             step.places[place].after = entry.detail.section(QLatin1Char(' '), 1);
@@ -123,7 +123,7 @@ RepairRecord transcriptOf(const Repair &repair, const QString &node)
         if (entry.action >= 0 && entry.action < made.steps.size()) {
             follow(made.steps[entry.action], entry);
             if (const QString after = digestAfter(plan.actions.at(entry.action));
-                entry.what == QLatin1String("done") && !after.isEmpty()
+                entry.what == JournalEvent::Done && !after.isEmpty()
                 && !made.steps.at(entry.action).places.isEmpty()) {
                 made.steps[entry.action].places.first().after = after;
             }

@@ -342,7 +342,8 @@ private:
 
     static QJsonObject repairEvent(const RepairEvent &event)
     {
-        QJsonObject json{{QStringLiteral("at"), moment(event.at)}, {QStringLiteral("what"), event.what}};
+        QJsonObject json{{QStringLiteral("at"), moment(event.at)},
+                         {QStringLiteral("what"), nameOf(event.what)}};
         insertIf(json, "detail", event.detail);
         if (event.step >= 0) {
             json.insert(QStringLiteral("step"), event.step + 1);

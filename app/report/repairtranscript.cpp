@@ -145,20 +145,20 @@ private:
 
     QString eventText(const RepairEvent &event) const
     {
-        static const QVector<std::pair<QString, const char *>> words{
-            {QStringLiteral("opening"), QT_TRANSLATE_NOOP("report", "The node is claimed")},
-            {QStringLiteral("begin"), QT_TRANSLATE_NOOP("report", "Step %1 begins")},
-            {QStringLiteral("kept"), QT_TRANSLATE_NOOP("report", "Step %1: what it changes is kept")},
-            {QStringLiteral("done"), QT_TRANSLATE_NOOP("report", "Step %1 is done")},
-            {QStringLiteral("undoing"), QT_TRANSLATE_NOOP("report", "Step %1 is being undone")},
-            {QStringLiteral("undone"), QT_TRANSLATE_NOOP("report", "Step %1 is undone")},
-            {QStringLiteral("left"),
+        static const QVector<std::pair<JournalEvent, const char *>> words{
+            {JournalEvent::Opening, QT_TRANSLATE_NOOP("report", "The node is claimed")},
+            {JournalEvent::Begin, QT_TRANSLATE_NOOP("report", "Step %1 begins")},
+            {JournalEvent::Kept, QT_TRANSLATE_NOOP("report", "Step %1: what it changes is kept")},
+            {JournalEvent::Done, QT_TRANSLATE_NOOP("report", "Step %1 is done")},
+            {JournalEvent::Undoing, QT_TRANSLATE_NOOP("report", "Step %1 is being undone")},
+            {JournalEvent::Undone, QT_TRANSLATE_NOOP("report", "Step %1 is undone")},
+            {JournalEvent::LeftAlone,
              QT_TRANSLATE_NOOP("report", "Step %1: somebody else changed %2 since; it stays")}};
-        if (event.what == QLatin1String("state")) {
+        if (event.what == JournalEvent::State) {
             const auto state = repairStateOfName(event.detail);
             return state ? m_phrases.repairState(*state) : event.detail;
         }
-        if (event.what == QLatin1String("failed")) {
+        if (event.what == JournalEvent::Failed) {
             const QString text = event.step < 0
                 ? say(QT_TRANSLATE_NOOP("report", "It failed"))
                 : say(QT_TRANSLATE_NOOP("report", "Step %1 failed")).arg(event.step + 1);

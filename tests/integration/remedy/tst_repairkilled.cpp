@@ -35,7 +35,7 @@ public:
         plan.node.via = Via::Ssh;
         plan.node.endpoint = {account, QStringLiteral("127.0.0.1"), node.server().port()};
         auto journal = Journal::begin(journals(), plan);
-        isReady = journal && journal->write(QStringLiteral("opening"));
+        isReady = journal && journal->write(JournalEvent::Opening);
     }
     QString journals() const { return home.path(QStringLiteral(".local/share/gordian/gordian/mendings")); }
     RunResult remedy(const QString &verb) const { return home.run(words(verb)); }

@@ -80,7 +80,7 @@ void TestNodeRepairs::knowsHowFarItCame()
     const auto &entries = held.first().entries;
     QCOMPARE(std::any_of(entries.cbegin(), entries.cend(),
                          [](const JournalEntry &each) {
-                             return each.what == QLatin1String("begin") && each.action == 1;
+                             return each.what == JournalEvent::Begin && each.action == 1;
                          }),
              secondBegun);
     QVERIFY(std::all_of(entries.cbegin(), entries.cend(),

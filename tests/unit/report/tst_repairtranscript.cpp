@@ -72,10 +72,10 @@ RepairRecord sampleRepair(const Diagnosis &diagnosis)
             made.clears.append(predicted);
         }
     }
-    made.events = {{second(0), QStringLiteral("opening"), -1, {}},
-                   {second(1), QStringLiteral("begin"), 0, {}},
-                   {second(2), QStringLiteral("done"), 0, {}},
-                   {second(3), QStringLiteral("state"), -1, QStringLiteral("applied")}};
+    made.events = {{second(0), JournalEvent::Opening, -1, {}},
+                   {second(1), JournalEvent::Begin, 0, {}},
+                   {second(2), JournalEvent::Done, 0, {}},
+                   {second(3), JournalEvent::State, -1, QStringLiteral("applied")}};
     return made;
 }
 
