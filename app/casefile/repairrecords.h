@@ -5,15 +5,13 @@
 // Transcripts of repairs as JSON, and the names of their states. Names once given never change: journals and
 // cases outlive programs. Pure; any thread.
 
+#include "casefile/recordjson.h"
 #include "core/repairrecord.h"
 #include "core/result.h"
 
 #include <QJsonObject>
 
 namespace gordian {
-
-QJsonObject localTextToJson(const LocalText &text);
-LocalText localTextFromJson(const QJsonObject &json);
 
 QJsonObject repairToJson(const RepairRecord &record);
 /// Errors: Malformed (it has no id).
@@ -25,5 +23,26 @@ QString nameOf(JournalEvent event);
 JournalEvent journalEventOfName(const QString &name);
 QString nameOf(ActionState state);
 std::optional<ActionState> actionStateOfName(const QString &name);
+
+template <> struct JsonOf<RepairState> : JsonString {
+    static QJsonValue write(RepairState code) { return nameOf(code); }
+    static RepairState read(const QJsonValue &json)
+    {
+        return repairStateOfName(json.toString()).value_or(RepairState::Planned);
+    }
+};
+
+template <> struct JsonOf<ActionState> : JsonString {
+    static QJsonValue write(ActionState code) { return nameOf(code); }
+    static ActionState read(const QJsonValue &json)
+    {
+        return actionStateOfName(json.toString()).value_or(ActionState::Waiting);
+    }
+};
+
+template <> struct JsonOf<JournalEvent> : JsonString {
+    static QJsonValue write(JournalEvent code) { return nameOf(code); }
+    static JournalEvent read(const QJsonValue &json) { return journalEventOfName(json.toString()); }
+};
 
 } // namespace gordian

@@ -57,9 +57,6 @@ concept Number = std::is_same_v<T, bool> || std::is_same_v<T, int> || std::is_en
 template <typename T>
 concept LongNumber = std::is_same_v<T, double> || std::is_same_v<T, qint64>;
 
-template <typename T>
-concept Record = !std::is_same_v<std::remove_cv_t<decltype(kFields<T>)>, std::nullptr_t>;
-
 class Writer {
 public:
     template <Number T> void put(T value) { m_words.push_back(Word(value)); }
@@ -131,9 +128,9 @@ public:
         std::visit([&](const auto &given) { put(given); }, value);
     }
 
-    template <Record T> void put(const T &record)
+    template <Described T> void put(const T &record)
     {
-        std::apply([&](auto... members) { (put(record.*members), ...); }, kFields<T>);
+        forEachField<T>([&](auto field) { put(record.*field.member); });
     }
 
     QByteArray take() const
@@ -253,9 +250,9 @@ public:
         getOneOf(value, word(), std::make_index_sequence<std::variant_size_v<FactValue>>());
     }
 
-    template <Record T> void get(T &record)
+    template <Described T> void get(T &record)
     {
-        std::apply([&](auto... members) { (get(record.*members), ...); }, kFields<T>);
+        forEachField<T>([&](auto field) { get(record.*field.member); });
     }
 
 private:

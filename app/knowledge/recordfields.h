@@ -5,46 +5,10 @@
 // What the records of a KnowledgeBase are made of, listed once for whoever writes and reads them alike
 // (knowledge/packedknowledge). A member that is missing here does not compile.
 
-#include "core/distribution.h"
+#include "core/remedyfields.h"
 #include "knowledge/rules.h"
 
-#include <tuple>
-#include <utility>
-
 namespace gordian {
-
-namespace recordfields {
-
-/// Becomes whatever a member is.
-struct Anything {
-    template <typename T> operator T() const;
-};
-
-template <typename Record, std::size_t... Numbers>
-constexpr bool takes(std::index_sequence<Numbers...> /*numbers*/)
-{
-    return requires
-    {
-        Record{(static_cast<void>(Numbers), Anything{})...};
-    };
-}
-
-template <typename Record, typename... Members> constexpr auto all(Members Record::*...members)
-{
-    constexpr std::size_t kCount = sizeof...(Members);
-    static_assert(takes<Record>(std::make_index_sequence<kCount>())
-                      && !takes<Record>(std::make_index_sequence<kCount + 1>()),
-                  "a member is missing in recordfields.h");
-    return std::make_tuple(members...);
-}
-
-} // namespace recordfields
-
-/// Pointers to the members of a record; of nothing else.
-template <typename Record> inline constexpr auto kFields = nullptr;
-
-template <>
-inline constexpr auto kFields<LocalText> = recordfields::all(&LocalText::byLanguage, &LocalText::values);
 
 template <>
 inline constexpr auto kFields<Distribution> = recordfields::all(&Distribution::id, &Distribution::name,
@@ -119,32 +83,6 @@ inline constexpr auto kFields<CauseRule> =
                       &CauseRule::sentence, &CauseRule::why, &CauseRule::proof, &CauseRule::supports,
                       &CauseRule::contradicts, &CauseRule::excludedBy, &CauseRule::settles, &CauseRule::prior,
                       &CauseRule::explains, &CauseRule::tell, &CauseRule::steps, &CauseRule::sources);
-
-template <>
-inline constexpr auto kFields<TextChange> = recordfields::all(&TextChange::kind, &TextChange::path,
-                                                              &TextChange::to, &TextChange::flag,
-                                                              &TextChange::pattern,
-                                                              &TextChange::onlyIfMissing);
-
-template <>
-inline constexpr auto
-    kFields<Action> = recordfields::all(&Action::kind, &Action::text, &Action::risk, &Action::check,
-                                        &Action::file, &Action::isOptional, &Action::format, &Action::changes,
-                                        &Action::content, &Action::mode, &Action::unit, &Action::verb,
-                                        &Action::command, &Action::undo, &Action::was, &Action::touches,
-                                        &Action::isIrreversible, &Action::seconds);
-
-template <>
-inline constexpr auto kFields<Verification> = recordfields::all(&Verification::command, &Verification::says,
-                                                                &Verification::stableSeconds,
-                                                                &Verification::withinSeconds);
-
-template <>
-inline constexpr auto kFields<Remedy> = recordfields::all(&Remedy::id, &Remedy::node, &Remedy::title,
-                                                          &Remedy::effect, &Remedy::risk,
-                                                          &Remedy::downtimeSeconds, &Remedy::interrupts,
-                                                          &Remedy::snapshotsEtcd, &Remedy::actions,
-                                                          &Remedy::verification, &Remedy::distribution);
 
 template <>
 inline constexpr auto kFields<RemedyRule> = recordfields::all(&RemedyRule::remedy, &RemedyRule::causes,

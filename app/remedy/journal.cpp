@@ -19,26 +19,17 @@
 
 namespace gordian {
 
+template <>
+inline constexpr auto kFields<JournalEntry> = recordfields::all(fieldOf("at", &JournalEntry::at),
+                                                                fieldOf("what", &JournalEntry::what),
+                                                                fieldOf("action", &JournalEntry::action),
+                                                                fieldOf("detail", &JournalEntry::detail));
+
 namespace {
 
 QString pathOf(const QString &folder, const QString &id)
 {
     return folder + QLatin1Char('/') + id + QStringLiteral(".journal");
-}
-
-QJsonObject toJson(const JournalEntry &entry)
-{
-    return {{QStringLiteral("at"), entry.at.toString(Qt::ISODateWithMs)},
-            {QStringLiteral("what"), nameOf(entry.what)},
-            {QStringLiteral("action"), entry.action},
-            {QStringLiteral("detail"), entry.detail}};
-}
-
-JournalEntry entryFromJson(const QJsonObject &json)
-{
-    return {QDateTime::fromString(json.value(QStringLiteral("at")).toString(), Qt::ISODateWithMs).toUTC(),
-            journalEventOfName(json.value(QStringLiteral("what")).toString()),
-            json.value(QStringLiteral("action")).toInt(-1), json.value(QStringLiteral("detail")).toString()};
 }
 
 void take(Repair &repair, const JournalEntry &entry)
@@ -73,7 +64,7 @@ Result<Repair> readRepair(const QString &path)
         if (!line.endsWith('\n') || !json) {
             break; // torn while it was being written: that step was not taken
         }
-        take(made, entryFromJson(*json));
+        take(made, JsonOf<JournalEntry>::read(*json));
     }
     return made;
 }
@@ -142,7 +133,8 @@ Result<void> Journal::adopt(const QString &folder, const Repair &repair)
     }
     Result<void> written;
     for (const JournalEntry &entry : repair.entries) {
-        written = written.and_then([&] { return made->append(compactJson(toJson(entry))); });
+        written =
+            written.and_then([&] { return made->append(compactJson(JsonOf<JournalEntry>::write(entry))); });
     }
     written = written.and_then([&] { return made->write(JournalEvent::Adopted); });
     if (!written) {
@@ -195,7 +187,7 @@ Result<void> Journal::append(const QByteArray &line)
 Result<void> Journal::write(JournalEvent what, int action, const QString &detail)
 {
     const JournalEntry entry{QDateTime::currentDateTimeUtc(), what, action, detail};
-    auto written = append(compactJson(toJson(entry)));
+    auto written = append(compactJson(JsonOf<JournalEntry>::write(entry)));
     if (written) {
         take(m_repair, entry);
     }

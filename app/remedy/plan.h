@@ -61,6 +61,8 @@ QString hashOf(const Plan &plan);
 QString digestAfter(const PlannedAction &planned);
 
 QByteArray planToJson(const Plan &plan);
+/// Of that JSON, which has "host", "node" and "hash" besides: resources/schema/plan.schema.json.
+QByteArray planSchema();
 /// Of a plan that was made here or found on a node, whoever wrote it. Errors: Malformed (detail: what is
 /// wrong with it).
 Result<Plan> planFromJson(const QByteArray &json);

@@ -3,8 +3,10 @@
 
 // A plan's hash: the same for the same changes, another for others.
 
+#include "core/remedyfields.h"
 #include "remedy/plan.h"
 
+#include <QFile>
 #include <QTest>
 
 #include <functional>
@@ -28,6 +30,19 @@ Plan restartOf(const QString &unitState)
     return plan;
 }
 
+template <typename T> void alter(T &value)
+{
+    if constexpr (std::is_same_v<T, bool>) {
+        value = !value;
+    } else if constexpr (std::is_scalar_v<T>) {
+        value = T(int(value) + 1);
+    } else if constexpr (std::is_same_v<T, LocalText>) {
+        value.byLanguage.insert(QStringLiteral("en"), QStringLiteral("other"));
+    } else {
+        value.push_back(typename T::value_type());
+    }
+}
+
 } // namespace
 
 class TestPlan : public QObject {
@@ -37,6 +52,9 @@ private slots:
     void theHashKnowsHowAUnitStands_data();
     void theHashKnowsHowAUnitStands();
     void comesBackFromItsJson();
+    void aPlanOfTheFirstVersionIsWrittenAsItWas();
+    void theHashKnowsEveryMemberOfAnAction();
+    void theSchemaIsThatOfTheRecords();
     void aPlanThatCannotBeIsRefused_data();
     void aPlanThatCannotBeIsRefused();
 };
@@ -65,6 +83,37 @@ void TestPlan::comesBackFromItsJson()
     const auto back = planFromJson(planToJson(restartOf(QStringLiteral("failed enabled"))));
     QVERIFY(back.has_value());
     QCOMPARE(back->actions.first().unitState, QStringLiteral("failed enabled"));
+}
+
+// A repair that 0.1.0 left half-way must still be undone: its hash is of these very bytes.
+void TestPlan::aPlanOfTheFirstVersionIsWrittenAsItWas()
+{
+    QFile file(QStringLiteral(GORDIAN_SOURCE_DIR "/tests/data/plans/0.1.0.json"));
+    QVERIFY(file.open(QIODevice::ReadOnly));
+    const QByteArray json = file.readAll().trimmed();
+    const auto plan = planFromJson(json);
+    QVERIFY2(plan, plan ? "" : qPrintable(plan.error().detail));
+    QCOMPARE(planToJson(*plan), json);
+}
+
+void TestPlan::theHashKnowsEveryMemberOfAnAction()
+{
+    forEachField<Action>([](auto field) {
+        Plan other = restartOf({});
+        alter(other.actions[0].action.*field.member);
+        QVERIFY2(hashOf(other) != hashOf(restartOf({})), field.name);
+    });
+}
+
+void TestPlan::theSchemaIsThatOfTheRecords()
+{
+    QFile file(QStringLiteral(GORDIAN_SOURCE_DIR "/resources/schema/plan.schema.json"));
+    if (qEnvironmentVariableIsSet("GORDIAN_WRITE_SCHEMA") && file.open(QIODevice::WriteOnly)) {
+        file.write(planSchema());
+        file.close();
+    }
+    QVERIFY(file.open(QIODevice::ReadOnly));
+    QVERIFY2(file.readAll() == planSchema(), "run this test once with GORDIAN_WRITE_SCHEMA=1");
 }
 
 // Found on a node: its hash is right, and says nothing of who made it.

@@ -1,0 +1,50 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+// What the records of core/remedy.h are made of (core/record.h).
+
+#include "core/record.h"
+#include "core/remedy.h"
+
+namespace gordian {
+
+template <>
+inline constexpr auto kFields<LocalText> = recordfields::all(fieldOf("text", &LocalText::byLanguage),
+                                                             fieldOf("values", &LocalText::values));
+
+template <>
+inline constexpr auto kFields<TextChange> =
+    recordfields::all(fieldOf("kind", &TextChange::kind), fieldOf("path", &TextChange::path),
+                      fieldOf<FieldForm::Text>("to", &TextChange::to), fieldOf("flag", &TextChange::flag),
+                      fieldOf("pattern", &TextChange::pattern),
+                      fieldOf<FieldForm::IfSet>("onlyIfMissing", &TextChange::onlyIfMissing));
+
+template <>
+inline constexpr auto kFields<Action> = recordfields::all(
+    fieldOf("kind", &Action::kind), fieldOf("text", &Action::text), fieldOf("risk", &Action::risk),
+    fieldOf("check", &Action::check), fieldOf("file", &Action::file),
+    fieldOf("isOptional", &Action::isOptional), fieldOf("format", &Action::format),
+    fieldOf("changes", &Action::changes), fieldOf("content", &Action::content),
+    fieldOf("mode", &Action::mode), fieldOf("unit", &Action::unit), fieldOf("verb", &Action::verb),
+    fieldOf("command", &Action::command), fieldOf("undo", &Action::undo), fieldOf("was", &Action::was),
+    fieldOf("touches", &Action::touches), fieldOf("isIrreversible", &Action::isIrreversible),
+    fieldOf("seconds", &Action::seconds));
+
+template <>
+inline constexpr auto kFields<Verification> = recordfields::all(
+    fieldOf("verify", &Verification::command), fieldOf("says", &Verification::says),
+    fieldOf("stable", &Verification::stableSeconds), fieldOf("within", &Verification::withinSeconds));
+
+// A plan has the actions as they were planned, with the distribution's places put in.
+template <>
+inline constexpr auto kFields<Remedy> = recordfields::all(
+    fieldOf("id", &Remedy::id), fieldOf("node", &Remedy::node), fieldOf("title", &Remedy::title),
+    fieldOf("effect", &Remedy::effect), fieldOf("risk", &Remedy::risk),
+    fieldOf("downtime", &Remedy::downtimeSeconds), fieldOf("interrupts", &Remedy::interrupts),
+    fieldOf("snapshotsEtcd", &Remedy::snapshotsEtcd),
+    fieldOf<FieldForm::Omitted>("actions", &Remedy::actions),
+    fieldOf<FieldForm::Flat>("verification", &Remedy::verification),
+    fieldOf<FieldForm::Omitted>("distribution", &Remedy::distribution));
+
+} // namespace gordian
