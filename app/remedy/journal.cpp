@@ -199,9 +199,9 @@ Result<void> Journal::setState(RepairState state)
     return write(JournalEvent::State, -1, nameOf(state));
 }
 
-bool Journal::has(JournalEvent what, int action) const
+bool Repair::has(JournalEvent what, int action) const
 {
-    return std::any_of(m_repair.entries.cbegin(), m_repair.entries.cend(), [&](const JournalEntry &entry) {
+    return std::any_of(entries.cbegin(), entries.cend(), [&](const JournalEntry &entry) {
         return entry.what == what && entry.action == action;
     });
 }

@@ -28,6 +28,8 @@ struct Repair {
     RepairState state = RepairState::Planned;
 
     bool isUnfinished() const;
+    bool hasChangedNothing() const { return state == RepairState::Planned || state == RepairState::Claimed; }
+    bool has(JournalEvent what, int action) const;
 };
 
 class Journal {
@@ -44,7 +46,6 @@ public:
     /// On disk when it returns.
     Result<void> write(JournalEvent what, int action = -1, const QString &detail = {});
     Result<void> setState(RepairState state);
-    bool has(JournalEvent what, int action) const;
     const Repair &repair() const { return m_repair; }
     /// Nothing more is written, and another program may go on.
     void close() { m_file->close(); }

@@ -5,17 +5,17 @@
 
 #include "casefile/repairrecords.h"
 #include "guard/secretfilter.h"
-#include "remedy/needs.h"
+#include "remedy/agentcall.h"
+#include "remedy/log.h"
 
-#include <algorithm>
 #include <chrono>
-#include <iterator>
 
 namespace gordian {
 
 namespace {
 
-constexpr int kCallSeconds = 30;
+using Do = Instruction::Kind;
+
 constexpr qsizetype kLastWords = 2'000;
 
 QString lastWords(const AgentReply &reply)
@@ -45,6 +45,37 @@ Trouble troubleOf(int exitCode)
     }
 }
 
+std::optional<RepairTrouble> troubleIn(const AgentReply &reply, int action)
+{
+    if (reply.exitCode == 0) {
+        return {};
+    }
+    return RepairTrouble{troubleOf(reply.exitCode), action, reply.exitCode, lastWords(reply)};
+}
+
+std::optional<RepairTrouble> troubleOfMissing(const QString &missing)
+{
+    if (missing.isEmpty()) {
+        return {};
+    }
+    return missing.endsWith(QLatin1String("root")) ? RepairTrouble{Trouble::NotRoot, -1, 0, {}}
+                                                   : RepairTrouble{Trouble::MissingProgram, -1, 0, missing};
+}
+
+/// A stop before it would leave something half done.
+bool completesTheLast(Do kind)
+{
+    return kind == Do::CheckPlaces || kind == Do::Claim || kind == Do::StorePlan || kind == Do::WriteFile
+        || kind == Do::ResetUndo || kind == Do::RunUndo || kind == Do::WriteBack;
+}
+
+void skipTo(Recipe &recipe, Do kind)
+{
+    while (!recipe.isEmpty() && recipe.first().kind != kind) {
+        recipe.removeFirst();
+    }
+}
+
 /// Nothing of ours went wrong there, and undoing would meet it too: it stands until it is taken up again.
 bool leavesThingsStanding(Trouble trouble)
 {
@@ -63,36 +94,221 @@ Transaction::Transaction(NodeShell &shell, Journal &journal, QObject *parent)
     m_pause.setSingleShot(true);
     connect(&m_pause, &QTimer::timeout, this, &Transaction::next);
     for (int i = 0; i < m_states.size(); ++i) {
-        m_states[i] = at(i).isDone              ? ActionState::Skipped
-            : wasWritten(JournalEvent::Done, i) ? ActionState::Done
-                                                : ActionState::Waiting;
+        m_states[i] = at(i).isDone                ? ActionState::Skipped
+            : repair().has(JournalEvent::Done, i) ? ActionState::Done
+                                                  : ActionState::Waiting;
     }
+}
+
+void Transaction::apply()
+{
+    m_isUndoing = false;
+    m_trouble.reset();
+    m_undoTrouble.reset();
+    m_recipe = recipeToApply(repair());
+    next();
+}
+
+void Transaction::undo()
+{
+    m_trouble.reset();
+    m_undoTrouble.reset();
+    m_leftAlone.clear();
+    takeBack();
+}
+
+void Transaction::takeBack()
+{
+    m_isUndoing = true;
+    m_recipe = recipeToUndo(repair());
+    next();
 }
 
 void Transaction::next()
 {
-    if (m_stopWanted || m_steps.isEmpty()) {
+    if (m_recipe.isEmpty() || (m_stopWanted && !completesTheLast(m_recipe.first().kind))) {
         end();
+    } else {
+        perform(m_recipe.takeFirst());
+    }
+}
+
+void Transaction::perform(const Instruction &instruction)
+{
+    qCInfo(remedyLog, "%s: %s", qUtf8Printable(repair().plan.id), qUtf8Printable(textOf(instruction)));
+    const AgentCall call = prepare(instruction) ? callFor(instruction, repair()) : AgentCall();
+    if (call.function.isEmpty()) {
+        next();
         return;
     }
-    m_steps.dequeue()();
+    m_shell.ask(this, call.function, call.arguments, call.seconds,
+                [this, instruction](const AgentReply &reply) {
+                    if (instruction.kind == Do::Verify && reply.exitCode != AgentExit::Exposed) {
+                        takeVerification(reply);
+                    } else if (const auto trouble = judge(instruction, reply)) {
+                        fail(*trouble);
+                    } else {
+                        next();
+                    }
+                });
 }
 
-void Transaction::ask(const QByteArray &function, const QByteArrayList &arguments, int seconds,
-                      const Take &take)
+bool Transaction::prepare(const Instruction &instruction)
 {
-    m_shell.ask(this, function, arguments, seconds, take);
-}
-
-Transaction::Take Transaction::orFail(int action)
-{
-    return [this, action](const AgentReply &reply) {
-        if (reply.exitCode == 0) {
-            next();
-        } else {
-            fail({troubleOf(reply.exitCode), action, reply.exitCode, lastWords(reply)});
+    const auto note = [this, action = instruction.action](JournalEvent what, ActionState state) {
+        const bool isWritten = write(what, action);
+        if (isWritten) {
+            show(action, state);
         }
+        return isWritten;
     };
+    switch (instruction.kind) {
+    case Do::NoteOpening:
+        return write(JournalEvent::Opening, -1);
+    case Do::Begin:
+        return note(JournalEvent::Begin, ActionState::Running);
+    case Do::NoteKept:
+        return write(JournalEvent::Kept, instruction.action);
+    case Do::NoteDone:
+        return note(JournalEvent::Done, ActionState::Done);
+    case Do::BeginVerifying:
+        m_wellFor.invalidate();
+        m_verifyUntil = QDeadlineTimer(std::chrono::seconds(repair().plan.remedy.verification.withinSeconds));
+        return enter(RepairState::Verifying);
+    case Do::EndApplied:
+        return enter(RepairState::Applied);
+    case Do::NoteUndoing:
+        return enter(RepairState::Undoing);
+    case Do::BeginUndo:
+        return note(JournalEvent::Undoing, ActionState::Running);
+    case Do::NoteUndone:
+        return m_states.at(instruction.action) == ActionState::LeftAlone
+            || note(JournalEvent::Undone, ActionState::Undone);
+    default:
+        return true;
+    }
+}
+
+std::optional<RepairTrouble> Transaction::judge(const Instruction &instruction, const AgentReply &reply)
+{
+    auto trouble = troubleIn(reply, instruction.action);
+    const QString said = QString::fromUtf8(reply.output).trimmed();
+    switch (instruction.kind) {
+    case Do::CheckRights:
+        return troubleOfMissing(said);
+    case Do::Claim:
+        if (trouble && trouble->trouble == Trouble::CommandFailed) {
+            trouble->trouble = Trouble::NoRoom;
+        }
+        return trouble;
+    case Do::StorePlan:
+        if (!trouble) {
+            enter(RepairState::Applying);
+        }
+        return trouble;
+    case Do::Check:
+        if (trouble && trouble->trouble != Trouble::Exposed) {
+            trouble->trouble = Trouble::CheckFailed;
+            trouble->detail =
+                trouble->detail.isEmpty() ? at(instruction.action).action.check : trouble->detail;
+        }
+        return trouble;
+    case Do::LookAtFile:
+        if (said.section(QLatin1Char('\t'), 0, 0) == digestAfter(at(instruction.action))) {
+            skipTo(m_recipe, Do::NoteDone);
+        }
+        return trouble;
+    case Do::ReadAfter:
+        write(JournalEvent::After, instruction.action,
+              QStringLiteral("%1 %2").arg(instruction.place).arg(said));
+        return {};
+    case Do::GiveUp:
+        write(JournalEvent::GivenUp, -1);
+        return {};
+    default:
+        return m_isUndoing ? judgeUndoing(instruction, reply) : trouble;
+    }
+}
+
+std::optional<RepairTrouble> Transaction::judgeUndoing(const Instruction &instruction,
+                                                       const AgentReply &reply)
+{
+    const int action = instruction.action;
+    switch (instruction.kind) {
+    case Do::NoteUndoing: // for another workstation; without room for it all is taken back none the less
+    case Do::ResetUndo:
+        return {};
+    case Do::AskIfRan:
+        // Without the node's own memory of it, what was kept counts as changed: better stuck than taken for
+        // undone.
+        if (reply.exitCode != 0
+            && !(reply.exitCode == AgentExit::BackupBad && repair().has(JournalEvent::Kept, action))) {
+            skipTo(m_recipe, Do::NoteUndone);
+        }
+        return {};
+    case Do::Restore:
+        return judgeRestoring(instruction, reply);
+    case Do::WriteBack:
+        if (const KeptPlace &file = at(action).kept.first();
+            reply.exitCode == 0 && reply.output.trimmed() != file.digest.toUtf8()) {
+            return RepairTrouble{Trouble::BackupBad, action, AgentExit::BackupBad, file.path};
+        }
+        return troubleIn(reply, action);
+    case Do::RestoreUnit:
+        return at(action).unitState.startsWith(QLatin1String("active")) ? troubleIn(reply, -1) : std::nullopt;
+    case Do::EndKeeping:
+    case Do::EndForgetting:
+        // Only now that it is gone from the node: what is over here is never looked at again.
+        enter(m_leftAlone.isEmpty() ? RepairState::Undone : RepairState::Stuck);
+        return {};
+    default:
+        return troubleIn(reply, action);
+    }
+}
+
+/// What somebody else changed since, or may change, is theirs: it stays, and they are told.
+std::optional<RepairTrouble> Transaction::judgeRestoring(const Instruction &instruction,
+                                                         const AgentReply &reply)
+{
+    const PlannedAction &planned = at(instruction.action);
+    const bool isInThePlan = planned.action.kind == Action::Kind::Edit && planned.patch.isEmpty();
+    if (reply.exitCode == AgentExit::BackupBad && isInThePlan) {
+        m_recipe.prepend({Do::WriteBack, instruction.action, 0});
+        return {};
+    }
+    if (reply.exitCode == AgentExit::Exposed) {
+        m_undoTrouble = troubleIn(reply, instruction.action);
+    } else if (reply.exitCode != AgentExit::ChangedMeanwhile) {
+        return troubleIn(reply, instruction.action);
+    }
+    m_recipe.last().kind = Do::EndKeeping;
+    m_leftAlone.append(planned.kept.at(instruction.place).path);
+    show(instruction.action, ActionState::LeftAlone);
+    write(JournalEvent::LeftAlone, instruction.action, m_leftAlone.last());
+    return {};
+}
+
+/// By the monotonic clock: the other one may be set meanwhile.
+void Transaction::takeVerification(const AgentReply &reply)
+{
+    if (reply.exitCode != 0) {
+        m_wellFor.invalidate();
+        if (m_verifyUntil.hasExpired()) {
+            fail({Trouble::NotWellAfterwards, -1, reply.exitCode, lastWords(reply)});
+            return;
+        }
+    } else if (!m_wellFor.isValid()) {
+        m_wellFor.start();
+    }
+    const int wanted = repair().plan.remedy.verification.stableSeconds;
+    const int well = m_wellFor.isValid() ? int(m_wellFor.elapsed() / 1000) : 0;
+    emit verified(well, wanted);
+    if (m_wellFor.isValid() && well >= wanted) {
+        next();
+        return;
+    }
+    m_recipe.prepend({Do::Verify});
+    m_pause.start(std::chrono::seconds(1));
 }
 
 /// What was begun is taken back at once; before that there is nothing to take back.
@@ -103,29 +319,27 @@ void Transaction::fail(const RepairTrouble &trouble)
     if (trouble.action >= 0) {
         show(trouble.action, ActionState::Failed);
     }
-    m_steps.clear();
-    const RepairState state = m_journal.repair().state;
-    const bool isUnchanged = state == RepairState::Planned || state == RepairState::Claimed;
-    if (isUnchanged && trouble.trouble == Trouble::Busy && trouble.detail != plan().id) {
+    m_recipe.clear();
+    if (repair().hasChangedNothing() && trouble.trouble == Trouble::Busy
+        && trouble.detail != repair().plan.id) {
         write(JournalEvent::GivenUp, -1); // nothing of ours is there
         end();
     } else if (m_isUndoing || leavesThingsStanding(trouble.trouble)) {
         end();
-    } else if (isUnchanged) {
-        giveUp();
+    } else if (repair().hasChangedNothing()) {
+        perform({Do::GiveUp});
     } else {
         m_stopWanted = false;
         takeBack();
     }
 }
 
-/// Before anything was changed: the node's lock and folder go.
-void Transaction::giveUp()
+bool Transaction::enter(RepairState state)
 {
-    ask("gr_forget", {id()}, kCallSeconds, [this](const AgentReply &) {
-        write(JournalEvent::GivenUp, -1);
-        end();
-    });
+    if (repair().state != state && write(JournalEvent::State, -1, nameOf(state))) {
+        emit stateChanged(state);
+    }
+    return repair().state == state;
 }
 
 bool Transaction::write(JournalEvent what, int action, const QString &detail)
@@ -135,16 +349,8 @@ bool Transaction::write(JournalEvent what, int action, const QString &detail)
     }
     // Without a memory nothing more is changed; what was done is in the node's own journal.
     m_trouble = RepairTrouble{Trouble::JournalFailed, action, 0, {}};
-    m_steps.clear();
+    m_recipe.clear();
     return false;
-}
-
-void Transaction::enter(RepairState state)
-{
-    if (m_journal.repair().state != state) {
-        write(JournalEvent::State, -1, nameOf(state));
-        emit stateChanged(state);
-    }
 }
 
 void Transaction::show(int action, ActionState state)
@@ -158,196 +364,6 @@ void Transaction::end()
     const bool wasStopped = m_stopWanted;
     m_stopWanted = false;
     emit finished({m_journal.repair().state, m_trouble, m_undoTrouble, m_leftAlone, wasStopped});
-}
-
-void Transaction::apply()
-{
-    m_isUndoing = false;
-    m_trouble.reset();
-    m_undoTrouble.reset();
-    m_steps.clear();
-    m_steps.enqueue([this] { checkRights(); });
-    m_steps.enqueue([this] { begin(); });
-    for (int i = 0; i < plan().actions.size(); ++i) {
-        if (m_states.at(i) == ActionState::Waiting) {
-            applyAction(i);
-        }
-    }
-    m_steps.enqueue([this] { verify(); });
-    next();
-}
-
-/// Each time anew: rights may be gone since.
-void Transaction::checkRights()
-{
-    ask("gr_tools", {}, kCallSeconds, [this](const AgentReply &reply) {
-        const QString missing = QString::fromUtf8(reply.output).trimmed();
-        if (missing.isEmpty()) {
-            next();
-        } else if (missing.endsWith(QLatin1String("root"))) {
-            fail({Trouble::NotRoot, -1, 0, {}});
-        } else {
-            fail({Trouble::MissingProgram, -1, 0, missing});
-        }
-    });
-}
-
-/// Each is looked at again right before it is touched. All of them first: what cannot be ended is not begun.
-void Transaction::lookAtPlaces()
-{
-    QStringList needs{plan().remedy.verification.command};
-    for (const PlannedAction &planned : plan().actions) {
-        if (!planned.isDone) {
-            needs << planned.action.command << planned.action.undo;
-            std::transform(planned.kept.cbegin(), planned.kept.cend(), std::back_inserter(needs),
-                           [](const KeptPlace &kept) { return kept.path; });
-        }
-    }
-    ask("gr_ask", {QByteArray::number(kCallSeconds), ":", neededBy(needs.join(QLatin1Char('\n')))},
-        kCallSeconds, [this](const AgentReply &reply) {
-            if (reply.exitCode == 0) {
-                claim();
-            } else {
-                orFail(-1)(reply);
-            }
-        });
-}
-
-void Transaction::begin()
-{
-    if (m_journal.repair().state == RepairState::Planned && !write(JournalEvent::Opening, -1)) {
-        end();
-        return;
-    }
-    m_journal.repair().state == RepairState::Claimed ? lookAtPlaces() : claim();
-}
-
-void Transaction::claim()
-{
-    ask("gr_open", {id()}, kCallSeconds, [this](const AgentReply &reply) {
-        if (reply.exitCode != 0) {
-            const Trouble trouble = troubleOf(reply.exitCode);
-            fail({trouble == Trouble::CommandFailed ? Trouble::NoRoom : trouble, -1, reply.exitCode,
-                  lastWords(reply)});
-            return;
-        }
-        ask("gr_store", {id(), "plan.json", planToJson(plan()).toBase64()}, kCallSeconds,
-            [this](const AgentReply &stored) {
-                if (stored.exitCode == 0) {
-                    enter(RepairState::Applying);
-                }
-                orFail(-1)(stored);
-            });
-    });
-}
-
-void Transaction::applyAction(int action)
-{
-    m_steps.enqueue([this, action] { checkAgain(action); });
-    m_steps.enqueue([this, action] {
-        show(action, ActionState::Running);
-        if (write(JournalEvent::Begin, action)) {
-            ask("gr_note", {id(), "begin", QByteArray::number(action)}, kCallSeconds, orFail(action));
-        } else {
-            end();
-        }
-    });
-    for (int place = 0; place < at(action).kept.size(); ++place) {
-        m_steps.enqueue([this, action, place] { keepAll(action, place); });
-    }
-    m_steps.enqueue([this, action] { write(JournalEvent::Kept, action) ? next() : end(); });
-    carryOut(action);
-    m_steps.enqueue([this, action] { done(action); });
-}
-
-/// Right before it is done. What was begun already has had its look.
-void Transaction::checkAgain(int action)
-{
-    const QString check = at(action).action.check;
-    if (check.isEmpty() || wasWritten(JournalEvent::Begin, action)) {
-        next();
-        return;
-    }
-    ask("gr_ask", {QByteArray::number(kCallSeconds), check.toUtf8(), neededBy(check)}, kCallSeconds,
-        [this, action, check](const AgentReply &reply) {
-            if (reply.exitCode == 0 || reply.exitCode == AgentExit::Exposed) {
-                orFail(action)(reply);
-            } else {
-                const QString said = lastWords(reply);
-                fail({Trouble::CheckFailed, action, reply.exitCode, said.isEmpty() ? check : said});
-            }
-        });
-}
-
-void Transaction::keepAll(int action, int place)
-{
-    const KeptPlace &kept = at(action).kept.at(place);
-    constexpr int kCopySeconds = 300;
-    ask("gr_keep",
-        {id(), QByteArray::number(action) + '.' + QByteArray::number(place), kept.path.toUtf8(),
-         kept.digest.toUtf8()},
-        kCopySeconds, orFail(action));
-}
-
-void Transaction::done(int action)
-{
-    if (!write(JournalEvent::Done, action)) {
-        end();
-        return;
-    }
-    show(action, ActionState::Done);
-    ask("gr_note", {id(), "done", QByteArray::number(action)}, kCallSeconds, orFail(action));
-}
-
-void Transaction::verify()
-{
-    enter(RepairState::Verifying);
-    m_wellFor.invalidate();
-    m_verifyUntil = QDeadlineTimer(std::chrono::seconds(plan().remedy.verification.withinSeconds));
-    m_steps.enqueue([this] { askVerification(); });
-    next();
-}
-
-void Transaction::askVerification()
-{
-    const QString &command = plan().remedy.verification.command;
-    ask("gr_ask", {QByteArray::number(kCallSeconds), command.toUtf8(), neededBy(command)}, kCallSeconds,
-        [this](const AgentReply &reply) { takeVerification(reply); });
-}
-
-/// By the monotonic clock: the other one may be set meanwhile.
-void Transaction::takeVerification(const AgentReply &reply)
-{
-    const Verification &wanted = plan().remedy.verification;
-    if (reply.exitCode == AgentExit::Exposed) {
-        orFail(-1)(reply);
-        return;
-    }
-    if (reply.exitCode != 0) {
-        m_wellFor.invalidate();
-        if (m_verifyUntil.hasExpired()) {
-            fail({Trouble::NotWellAfterwards, -1, reply.exitCode, lastWords(reply)});
-            return;
-        }
-    } else if (!m_wellFor.isValid()) {
-        m_wellFor.start();
-    }
-    const int well = m_wellFor.isValid() ? int(m_wellFor.elapsed() / 1000) : 0;
-    emit verified(well, wanted.stableSeconds);
-    if (m_wellFor.isValid() && well >= wanted.stableSeconds) {
-        m_steps.enqueue([this] { ask("gr_note", {id(), "applied"}, kCallSeconds, orFail(-1)); });
-        m_steps.enqueue([this] { ask("gr_close", {id()}, kCallSeconds, orFail(-1)); });
-        // Last: what is Applied here is not looked at again.
-        m_steps.enqueue([this] {
-            enter(RepairState::Applied);
-            next();
-        });
-        next();
-        return;
-    }
-    m_steps.enqueue([this] { askVerification(); });
-    constexpr int kBetweenMilliseconds = 1000;
-    m_pause.start(kBetweenMilliseconds);
 }
 
 } // namespace gordian

@@ -1,0 +1,193 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "remedy/agentcall.h"
+
+#include "remedy/needs.h"
+
+#include <QCryptographicHash>
+
+namespace gordian {
+
+namespace {
+
+using Do = Instruction::Kind;
+
+constexpr int kNoteSeconds = 30;
+constexpr int kFileSeconds = 60;
+constexpr int kUnitSeconds = 120;
+constexpr int kCopySeconds = 300;
+
+QByteArray backupName(int action, int place)
+{
+    return QByteArray::number(action) + '.' + QByteArray::number(place);
+}
+
+/// `needs`: a text that names the places which only root may be able to change.
+AgentCall askCall(const QString &command, const QString &needs)
+{
+    return {"gr_ask", {QByteArray::number(kNoteSeconds), command.toUtf8(), neededBy(needs)}, kNoteSeconds};
+}
+
+QString allNeedsOf(const Plan &plan)
+{
+    QStringList needs{plan.remedy.verification.command};
+    for (const PlannedAction &planned : plan.actions) {
+        if (!planned.isDone) {
+            needs << planned.action.command << planned.action.undo;
+            for (const KeptPlace &kept : planned.kept) {
+                needs << kept.path;
+            }
+        }
+    }
+    return needs.join(QLatin1Char('\n'));
+}
+
+AgentCall writeCall(const QByteArray &id, const PlannedAction &planned)
+{
+    const KeptPlace &file = planned.kept.first();
+    if (planned.action.kind == Action::Kind::SetAside) {
+        return {"gr_aside", {file.path.toUtf8(), file.digest.toUtf8()}, kFileSeconds};
+    }
+    const bool isPatched = !planned.patch.isEmpty();
+    QByteArrayList arguments{file.path.toUtf8(),
+                             file.digest.toUtf8(),
+                             (isPatched ? planned.patch : planned.after).toBase64(),
+                             digestAfter(planned).section(QLatin1Char(':'), 0, 0).toLatin1(),
+                             QByteArray::number(planned.action.mode, 8),
+                             id};
+    if (isPatched) {
+        arguments.append("patch");
+    }
+    return {"gr_write", arguments, kFileSeconds};
+}
+
+/// As it was: one that ran is restarted with the files it had, one that had failed may fail again.
+AgentCall restoreUnitCall(const PlannedAction &planned)
+{
+    const QString runs = planned.unitState.section(QLatin1Char(' '), 0, 0);
+    const QString starts = planned.unitState.section(QLatin1Char(' '), 1, 1);
+    QByteArray verb = runs == QLatin1String("inactive") ? "stop" : "restart";
+    if (planned.action.verb == QLatin1String("enable")) {
+        verb = starts == QLatin1String("disabled") ? "disable" : "";
+    } else if (planned.action.verb == QLatin1String("unmask")) {
+        verb = starts.startsWith(QLatin1String("masked")) ? "mask" : "";
+    }
+    return verb.isEmpty() ? AgentCall()
+                          : AgentCall{"gr_service", {verb, planned.action.unit.toUtf8()}, kUnitSeconds};
+}
+
+AgentCall callForPlace(const Instruction &instruction, const Repair &repair)
+{
+    const QByteArray id = repair.plan.id.toLatin1();
+    const PlannedAction &planned = repair.plan.actions.at(instruction.action);
+    const QByteArray backup = backupName(instruction.action, instruction.place);
+    const QByteArray path = planned.kept.at(instruction.place).path.toUtf8();
+    const QByteArray before = planned.kept.at(instruction.place).digest.toUtf8();
+    switch (instruction.kind) {
+    case Do::Keep:
+        return {"gr_keep", {id, backup, path, before}, kCopySeconds};
+    case Do::LookAtFile:
+        return {"gr_look", {path}, kFileSeconds};
+    case Do::WriteFile:
+        return writeCall(id, planned);
+    case Do::ReadAfter:
+        return {"gr_after", {id, backup}, kFileSeconds};
+    case Do::Restore:
+        return {"gr_restore",
+                {id, backup, path, digestAfter(planned).toUtf8(), before,
+                 repair.has(JournalEvent::Kept, instruction.action) ? "kept" : ""},
+                kCopySeconds};
+    case Do::WriteBack:
+        return {"gr_write",
+                {path, digestAfter(planned).toUtf8(), planned.before.toBase64(),
+                 QCryptographicHash::hash(planned.before, QCryptographicHash::Sha256).toHex(), "0", id},
+                kFileSeconds};
+    default:
+        return {};
+    }
+}
+
+AgentCall callForAction(const Instruction &instruction, const Plan &plan)
+{
+    const QByteArray id = plan.id.toLatin1();
+    const QByteArray number = QByteArray::number(instruction.action);
+    const PlannedAction &planned = plan.actions.at(instruction.action);
+    const Action &action = planned.action;
+    const auto run = [&](const QByteArray &name, const QString &command) {
+        return AgentCall{"gr_run",
+                         {id, name, QByteArray::number(action.seconds), command.toUtf8(),
+                          planned.was.toUtf8(), neededBy(command)},
+                         action.seconds};
+    };
+    switch (instruction.kind) {
+    case Do::Check:
+        return askCall(action.check, action.check);
+    case Do::Begin:
+        return {"gr_note", {id, "begin", number}, kNoteSeconds};
+    case Do::RunUnit:
+        return {"gr_service", {action.verb.toUtf8(), action.unit.toUtf8()}, kUnitSeconds};
+    case Do::RunCommand: {
+        AgentCall call = run('a' + number, action.command);
+        for (int place = 0; place < planned.kept.size(); ++place) {
+            call.arguments << backupName(instruction.action, place) << planned.kept.at(place).path.toUtf8();
+        }
+        return call;
+    }
+    case Do::NoteDone:
+        return {"gr_note", {id, "done", number}, kNoteSeconds};
+    case Do::AskIfRan:
+        return {"gr_ran", {id, 'a' + number}, action.seconds};
+    case Do::ResetUndo:
+        return {"gr_again", {id, 'u' + number}, action.seconds};
+    case Do::RunUndo:
+        return run('u' + number, action.undo);
+    case Do::RestoreUnit:
+        return restoreUnitCall(planned);
+    default:
+        return {};
+    }
+}
+
+AgentCall callForWhole(Do kind, const Plan &plan)
+{
+    const QByteArray id = plan.id.toLatin1();
+    switch (kind) {
+    case Do::CheckRights:
+        return {"gr_tools", {}, kNoteSeconds};
+    case Do::CheckPlaces:
+        return askCall(QStringLiteral(":"), allNeedsOf(plan));
+    case Do::Claim:
+    case Do::Reclaim:
+        return {"gr_open", {id}, kFileSeconds};
+    case Do::StorePlan:
+        return {"gr_store", {id, "plan.json", planToJson(plan).toBase64()}, kNoteSeconds};
+    case Do::Verify:
+        return askCall(plan.remedy.verification.command, plan.remedy.verification.command);
+    case Do::NoteApplied:
+        return {"gr_note", {id, "applied"}, kNoteSeconds};
+    case Do::NoteUndoing:
+        return {"gr_note", {id, "undoing"}, kFileSeconds};
+    case Do::Release:
+    case Do::EndKeeping:
+        return {"gr_close", {id}, kFileSeconds};
+    case Do::EndForgetting:
+    case Do::GiveUp:
+        return {"gr_forget", {id}, kFileSeconds};
+    default:
+        return {};
+    }
+}
+
+} // namespace
+
+AgentCall callFor(const Instruction &instruction, const Repair &repair)
+{
+    if (instruction.place >= 0) {
+        return callForPlace(instruction, repair);
+    }
+    return instruction.action >= 0 ? callForAction(instruction, repair.plan)
+                                   : callForWhole(instruction.kind, repair.plan);
+}
+
+} // namespace gordian
