@@ -37,9 +37,9 @@ Questions::Questions(const Arguments &arguments, Investigation &investigation, T
       m_terminal(terminal)
 {
     // Queued: questions block the terminal and must not be asked from inside the code that raised them.
-    connect(&m_investigation, &Investigation::pendingHostKeysChanged, this, &Questions::askHostKeys,
-            Qt::QueuedConnection);
-    connect(&m_investigation, &Investigation::pendingSecretChanged, this, &Questions::askSecret,
+    connect(&m_investigation.questions().hostKeys, &HostKeyQueue::pendingChanged, this,
+            &Questions::askHostKeys, Qt::QueuedConnection);
+    connect(&m_investigation.questions().secrets, &SecretQueue::frontChanged, this, &Questions::askSecret,
             Qt::QueuedConnection);
 }
 
@@ -61,7 +61,7 @@ Result<void> Questions::readSecrets()
 
 void Questions::askHostKeys()
 {
-    const QVector<HostKeyOffer> offers = m_investigation.pendingHostKeys();
+    const QVector<HostKeyOffer> offers = m_investigation.questions().hostKeys.pending();
     if (offers.isEmpty()) {
         return;
     }
@@ -77,9 +77,9 @@ void Questions::askHostKeys()
     }
     question += Words::tr("Trust them from now on? (yes/no)");
     if (m_terminal.canAsk() && m_terminal.confirm(question)) {
-        m_investigation.acceptHostKeys(nodes);
+        m_investigation.questions().hostKeys.accept(nodes);
     } else {
-        m_investigation.rejectHostKeys(nodes);
+        m_investigation.questions().hostKeys.reject(nodes);
     }
 }
 
@@ -109,7 +109,7 @@ std::optional<Secret> Questions::secretFor(const SecretRequest &request, const S
 
 void Questions::askSecret()
 {
-    const SecretRequest *request = m_investigation.pendingSecret();
+    const SecretRequest *request = m_investigation.questions().secrets.front();
     if (request == nullptr) {
         return;
     }
@@ -117,12 +117,12 @@ void Questions::askSecret()
     for (const SecretPrompt &prompt : request->prompts) {
         const auto answer = secretFor(*request, prompt);
         if (!answer) {
-            m_investigation.declineSecret();
+            m_investigation.questions().secrets.decline();
             return;
         }
         answers.append(*answer);
     }
-    m_investigation.answerSecret(answers, Investigation::Remember::ThisSession);
+    m_investigation.questions().secrets.answer(answers, SecretQueue::Keep::InMemory);
 }
 
 } // namespace gordian

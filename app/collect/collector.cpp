@@ -123,8 +123,6 @@ std::unique_ptr<NodeCollector> Collector::makeCollector(const Node &node, qsizet
     connect(collector, &NodeCollector::progressChanged, this, [this, id] { emit progressChanged(id); });
     connect(collector, &NodeCollector::changed, this,
             [this, collector] { emit nodeChanged(collector->record()); });
-    connect(collector, &NodeCollector::hostKeyUnknown, this, &Collector::hostKeyUnknown);
-    connect(collector, &NodeCollector::secretNeeded, this, &Collector::secretNeeded);
     connect(collector, &NodeCollector::artifactCollected, this, &Collector::artifactCollected);
     connect(collector, &NodeCollector::ran, this, &Collector::ran);
     connect(collector, &NodeCollector::signedIn, this, &Collector::startMore);
@@ -225,42 +223,6 @@ NodeProgress Collector::progress(const QString &node) const
 {
     const NodeCollector *collector = d->find(node);
     return collector ? collector->progress() : NodeProgress();
-}
-
-void Collector::acceptHostKey(const QString &node)
-{
-    NodeCollector *collector = d->find(node);
-    if (collector && !collector->isFinished()) {
-        collector->questionAnswered(false);
-        collector->transport()->acceptHostKey();
-    }
-}
-
-void Collector::rejectHostKey(const QString &node)
-{
-    NodeCollector *collector = d->find(node);
-    if (collector && !collector->isFinished()) {
-        collector->questionAnswered(false);
-        collector->transport()->rejectHostKey();
-    }
-}
-
-void Collector::answerSecret(const QString &node, quint64 number, const QVector<Secret> &answers)
-{
-    NodeCollector *collector = d->find(node);
-    if (collector && !collector->isFinished()) {
-        collector->questionAnswered(number != 0 && collector->sudoRequest() == number);
-        collector->transport()->answerSecret(number, answers);
-    }
-}
-
-void Collector::declineSecret(const QString &node, quint64 number)
-{
-    NodeCollector *collector = d->find(node);
-    if (collector && !collector->isFinished()) {
-        collector->questionAnswered(false);
-        collector->transport()->declineSecret(number);
-    }
 }
 
 } // namespace gordian

@@ -34,6 +34,7 @@ struct NodeProgress {
 
 struct CollectOptions {
     ShellRights rights = ShellRights::SudoIfFree;
+    Asker *asker = nullptr; ///< outlives the collector; none: unknown keys and secrets are refused
     ScriptLimits limits;
     QVector<Distribution> distributions; ///< that a node may be of
     /// What all nodes may answer together. Beyond that, a node that had its share of it is cut off.
@@ -62,15 +63,8 @@ public:
     bool isRunning() const;
     NodeProgress progress(const QString &node) const;
 
-    void acceptHostKey(const QString &node);
-    void rejectHostKey(const QString &node);
-    void answerSecret(const QString &node, quint64 number, const QVector<Secret> &answers);
-    void declineSecret(const QString &node, quint64 number);
-
 signals:
     void progressChanged(const QString &node);
-    void hostKeyUnknown(const gordian::HostKeyOffer &offer);
-    void secretNeeded(const gordian::SecretRequest &request);
     /// Connection, rights and clock of the node are known (or how it failed); sent whenever one of them
     /// changes.
     void nodeChanged(const gordian::NodeRecord &record);

@@ -11,6 +11,8 @@
 
 #include <utility>
 
+#include <QPointer>
+
 namespace gordian {
 
 namespace {
@@ -52,8 +54,7 @@ void NodeCollector::connectTransport()
 {
     Transport *transport = m_transport.get();
     connect(transport, &Transport::stateChanged, this, &NodeCollector::onStateChanged);
-    connect(transport, &Transport::hostKeyUnknown, this, &NodeCollector::onHostKeyUnknown);
-    connect(transport, &Transport::secretNeeded, this, &NodeCollector::onSecretNeeded);
+    transport->setAsker(this);
     connect(transport, &Transport::opened, this, &NodeCollector::onOpened);
     connect(transport, &Transport::inputCarried, &m_patience, &Patience::prolong);
     connect(transport, &Transport::output, this, &NodeCollector::onOutput);
@@ -85,11 +86,9 @@ void NodeCollector::cancel()
     finish(m_opened ? ConnectState::Closed : ConnectState::Failed);
 }
 
-void NodeCollector::questionAnswered(bool withSudoPassword)
+void NodeCollector::questionAnswered()
 {
     m_progress.waitsForUser = false;
-    m_sudoRequest = 0;
-    m_sudoPassword = m_sudoPassword || withSudoPassword;
     if (m_opened && !m_greeted) {
         waitFor(helloSeconds);
     }
@@ -108,21 +107,33 @@ void NodeCollector::onStateChanged(ConnectState state, const Endpoint &hop)
     emit changed();
 }
 
-void NodeCollector::onHostKeyUnknown(const HostKeyOffer &offer)
+void NodeCollector::ask(const HostKeyQuestion &question)
 {
     m_progress.waitsForUser = true;
     emit progressChanged();
-    emit hostKeyUnknown(offer);
+    const auto answer = [self = QPointer(this), question](KeyDecision decision) {
+        if (self && !self->m_finished) {
+            self->questionAnswered();
+            question.answer(decision);
+        }
+    };
+    askOrRefuse(m_options.asker, HostKeyQuestion{question, answer});
 }
 
-void NodeCollector::onSecretNeeded(const SecretRequest &request)
+void NodeCollector::ask(const SecretQuestion &question)
 {
     m_progress.waitsForUser = true;
-    m_sudoRequest = request.kind == SecretKind::SudoPassword ? request.number : 0;
     // A person types as long as it takes.
     m_patience.stop();
     emit progressChanged();
-    emit secretNeeded(request);
+    const auto answer = [self = QPointer(this), question](const SecretAnswer &secrets) {
+        if (self && !self->m_finished) {
+            self->m_sudoPassword |= secrets && question.kind == SecretKind::SudoPassword;
+            self->questionAnswered();
+            question.answer(secrets);
+        }
+    };
+    askOrRefuse(m_options.asker, SecretQuestion{question, answer});
 }
 
 void NodeCollector::onOpened(const ConnectionInfo &info)
@@ -163,11 +174,11 @@ void NodeCollector::nextWave()
     m_wave =
         std::make_unique<WaveRun>(m_record.node.id, number, m_round + 1, m_nonce, probes, m_options.limits);
     m_reader.setBodyLimit(m_wave->longestBody());
-    ask(probes, m_options.limits);
+    sendProbes(probes, m_options.limits);
     emit progressChanged();
 }
 
-void NodeCollector::ask(const QVector<Probe> &probes, const ScriptLimits &limits)
+void NodeCollector::sendProbes(const QVector<Probe> &probes, const ScriptLimits &limits)
 {
     ++m_round;
     qCInfo(collectLog, "%s: wave %d, round %d: %lld probes, %d s", qUtf8Printable(m_record.node.name),
@@ -250,7 +261,7 @@ void NodeCollector::waveDone()
     alone.totalSeconds -= m_wave->secondsUnderWay();
     const QVector<Probe> again = alone.totalSeconds > 0 ? m_wave->askAgain(m_round + 1) : QVector<Probe>();
     if (!again.isEmpty()) {
-        ask(again, alone);
+        sendProbes(again, alone);
         return;
     }
     endWave(QStringLiteral("wave-time-limit"), QStringLiteral("ok"));

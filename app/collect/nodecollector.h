@@ -16,7 +16,7 @@ namespace gordian {
 
 class AnswerRoom;
 
-class NodeCollector : public QObject {
+class NodeCollector : public QObject, private Asker {
     Q_OBJECT
 
 public:
@@ -31,16 +31,10 @@ public:
     bool isSignedIn() const { return m_opened || m_finished; }
     const NodeProgress &progress() const { return m_progress; }
     const NodeRecord &record() const { return m_record; }
-    Transport *transport() { return m_transport.get(); }
-    void questionAnswered(bool withSudoPassword);
-    /// The number of the request for the password of sudo that is being asked; 0: none.
-    quint64 sudoRequest() const { return m_sudoRequest; }
 
 signals:
     void progressChanged();
     void changed();
-    void hostKeyUnknown(const gordian::HostKeyOffer &offer);
-    void secretNeeded(const gordian::SecretRequest &request);
     void artifactCollected(const gordian::Artifact &artifact);
     void ran(const gordian::RunEntry &entry);
     void signedIn();
@@ -49,8 +43,10 @@ signals:
 private:
     void connectTransport();
     void onStateChanged(ConnectState state, const Endpoint &hop);
-    void onHostKeyUnknown(const HostKeyOffer &offer);
-    void onSecretNeeded(const SecretRequest &request);
+    // Passed on; meanwhile the node is not waited for.
+    void ask(const HostKeyQuestion &question) override;
+    void ask(const SecretQuestion &question) override;
+    void questionAnswered();
     void onOpened(const ConnectionInfo &info);
     void onOutput(const QByteArray &bytes);
     void onHello(const Frame &frame);
@@ -59,7 +55,7 @@ private:
     void onClosed();
     void onPatienceOver();
     void nextWave();
-    void ask(const QVector<Probe> &probes, const ScriptLimits &limits);
+    void sendProbes(const QVector<Probe> &probes, const ScriptLimits &limits);
     void waveDone();
     void endWave(const QString &note, const QString &outcome);
     void cutOff(ConnectLayer layer, const QString &note);
@@ -85,7 +81,6 @@ private:
     QElapsedTimer m_shellStarted;
     Patience m_patience;
     int m_round = 0; ///< of the script: how many times scriptWave() was sent
-    quint64 m_sudoRequest = 0;
     bool m_opened = false;
     bool m_greeted = false;
     bool m_sudoPassword = false;

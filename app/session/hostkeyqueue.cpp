@@ -26,11 +26,11 @@ bool HostKeyQueue::isAccepted(const HostKeyOffer &offer) const
                        [&](const HostKeyOffer &other) { return asksTheSame(offer, other); });
 }
 
-void HostKeyQueue::ask(const HostKeyOffer &offer)
+void HostKeyQueue::ask(const HostKeyQuestion &offer)
 {
     // It may have looked into known_hosts just before the answer to another node was written there.
     if (isAccepted(offer)) {
-        emit accepted(offer.node);
+        offer.answer(KeyDecision::Accept);
         return;
     }
     m_pending.append(offer);
@@ -44,28 +44,23 @@ void HostKeyQueue::accept(const QStringList &nodes)
             m_accepted.append(offer);
         }
     }
-    QVector<HostKeyOffer> left;
-    QStringList answered;
-    for (const HostKeyOffer &offer : std::as_const(m_pending)) {
-        if (isAccepted(offer)) {
-            answered.append(offer.node);
-        } else {
-            left.append(offer);
-        }
-    }
-    m_pending = left;
-    emit pendingChanged();
-    for (const QString &node : std::as_const(answered)) {
-        emit accepted(node);
-    }
+    answerThose(KeyDecision::Accept, [this](const HostKeyOffer &offer) { return isAccepted(offer); });
 }
 
 void HostKeyQueue::reject(const QStringList &nodes)
 {
-    m_pending.removeIf([&](const HostKeyOffer &offer) { return nodes.contains(offer.node); });
+    answerThose(KeyDecision::Reject, [&](const HostKeyOffer &offer) { return nodes.contains(offer.node); });
+}
+
+void HostKeyQueue::answerThose(KeyDecision decision, const std::function<bool(const HostKeyOffer &)> &isMeant)
+{
+    const QVector<HostKeyQuestion> before = m_pending;
+    m_pending.removeIf(isMeant);
     emit pendingChanged();
-    for (const QString &node : nodes) {
-        emit rejected(node);
+    for (const HostKeyQuestion &question : before) {
+        if (isMeant(question)) {
+            question.answer(decision);
+        }
     }
 }
 

@@ -3,9 +3,9 @@
 #pragma once
 
 // Asks for each unknown host key once: nodes behind the same jump host wait for one answer, and a key that
-// was accepted is not asked for again. Owned by Investigation, lives on its thread.
+// was accepted is not asked for again. Owned by PendingQuestions, lives on its thread.
 
-#include "core/connection.h"
+#include "transport/asker.h"
 
 #include <QObject>
 #include <QStringList>
@@ -19,8 +19,8 @@ class HostKeyQueue : public QObject {
 public:
     using QObject::QObject;
 
-    void ask(const HostKeyOffer &offer);
-    const QVector<HostKeyOffer> &pending() const { return m_pending; }
+    void ask(const HostKeyQuestion &offer);
+    QVector<HostKeyOffer> pending() const { return {m_pending.cbegin(), m_pending.cend()}; }
     /// Answers these nodes, and whoever waits for the same key of the same hop.
     void accept(const QStringList &nodes);
     void reject(const QStringList &nodes);
@@ -29,13 +29,12 @@ public:
 
 signals:
     void pendingChanged();
-    void accepted(const QString &node);
-    void rejected(const QString &node);
 
 private:
+    void answerThose(KeyDecision decision, const std::function<bool(const HostKeyOffer &)> &isMeant);
     bool isAccepted(const HostKeyOffer &offer) const;
 
-    QVector<HostKeyOffer> m_pending;
+    QVector<HostKeyQuestion> m_pending;
     QVector<HostKeyOffer> m_accepted;
 };
 

@@ -18,34 +18,6 @@ Investigation::Investigation(const PluginHost &plugins, TransportFactory &transp
     connect(&d->writer, &CaseWriter::failed, this, &Investigation::savingFailed);
     connect(&d->writer, &CaseWriter::copied, this, &Investigation::saved);
     connect(&d->writer, &CaseWriter::notCopied, this, &Investigation::savingFailed);
-    followDesks();
-}
-
-void Investigation::followDesks()
-{
-    connect(&d->desk, &SecretQueue::frontChanged, this, &Investigation::pendingSecretChanged);
-    connect(&d->desk, &SecretQueue::answered, this,
-            [this](const QString &node, quint64 number, const QVector<Secret> &answers) {
-                if (Collector *collector = d->collectorOf(node)) {
-                    collector->answerSecret(node, number, answers);
-                }
-            });
-    connect(&d->desk, &SecretQueue::declined, this, [this](const QString &node, quint64 number) {
-        if (Collector *collector = d->collectorOf(node)) {
-            collector->declineSecret(node, number);
-        }
-    });
-    connect(&d->hostKeys, &HostKeyQueue::pendingChanged, this, &Investigation::pendingHostKeysChanged);
-    connect(&d->hostKeys, &HostKeyQueue::accepted, this, [this](const QString &node) {
-        if (Collector *collector = d->collectorOf(node)) {
-            collector->acceptHostKey(node);
-        }
-    });
-    connect(&d->hostKeys, &HostKeyQueue::rejected, this, [this](const QString &node) {
-        if (Collector *collector = d->collectorOf(node)) {
-            collector->rejectHostKey(node);
-        }
-    });
 }
 
 Investigation::~Investigation()
@@ -56,9 +28,9 @@ Investigation::~Investigation()
     }
 }
 
-void Investigation::setSecretStore(std::unique_ptr<SecretStore> store)
+PendingQuestions &Investigation::questions() const
 {
-    d->desk.setStore(std::move(store));
+    return d->questions;
 }
 
 const Case &Investigation::currentCase() const
@@ -132,11 +104,6 @@ Result<void> Investigation::openFile(const QString &path)
     }
     replaceCase(std::move(*resumed));
     return {};
-}
-
-void Investigation::openText(const QVector<QByteArray> &texts)
-{
-    replaceCase(caseFromText(texts, knowledge().probes()));
 }
 
 Result<void> Investigation::saveAs(const QString &path)
@@ -220,7 +187,7 @@ void Investigation::removeNode(const QString &node)
     }
     d->investigated.nodes.removeIf([&](const NodeRecord &record) { return record.node.id == node; });
     d->investigated.artifacts.removeIf([&](const Artifact &artifact) { return artifact.node == node; });
-    d->desk.forgetNode(node);
+    d->questions.forgetNode(node);
     d->writer.removeNode(node);
     emit nodesChanged();
     d->runner.request(d->investigated);
@@ -229,37 +196,6 @@ void Investigation::removeNode(const QString &node)
 QVector<InventoryFind> Investigation::discovered() const
 {
     return discoverNodes(d->investigated);
-}
-
-const QVector<HostKeyOffer> &Investigation::pendingHostKeys() const
-{
-    return d->hostKeys.pending();
-}
-
-void Investigation::acceptHostKeys(const QStringList &nodes)
-{
-    d->hostKeys.accept(nodes);
-}
-
-void Investigation::rejectHostKeys(const QStringList &nodes)
-{
-    d->hostKeys.reject(nodes);
-}
-
-const SecretRequest *Investigation::pendingSecret() const
-{
-    return d->desk.front();
-}
-
-void Investigation::answerSecret(const QVector<Secret> &answers, Remember remember)
-{
-    d->desk.answer(
-        answers, remember == Remember::Keyring ? SecretQueue::Keep::InKeyring : SecretQueue::Keep::InMemory);
-}
-
-void Investigation::declineSecret()
-{
-    d->desk.decline();
 }
 
 } // namespace gordian

@@ -14,6 +14,7 @@
 #include "diagnose/diagnose.h"
 #include "inventory/inventory.h"
 #include "pluginhost/pluginhost.h"
+#include "session/pendingquestions.h"
 
 #include <QObject>
 
@@ -22,17 +23,13 @@
 
 namespace gordian {
 
-class SecretStore;
-
 class Investigation : public QObject {
     Q_OBJECT
 
 public:
-    /// `plugins` and `transports` outlive it. Without setSecretStore() nothing is kept beyond the session.
+    /// `plugins` and `transports` outlive it.
     Investigation(const PluginHost &plugins, TransportFactory &transports, QObject *parent = nullptr);
     ~Investigation() override;
-
-    void setSecretStore(std::unique_ptr<SecretStore> store);
 
     const Case &currentCase() const;
     const Diagnosis &diagnosis() const;
@@ -48,8 +45,6 @@ public:
     Result<void> startNew(const QString &title, const QString &path = {});
     /// A case file, a report or an export; goes on in the same file if it is a case file.
     Result<void> openFile(const QString &path);
-    /// Pasted text or the contents of dropped files; replaces the case by one with the offline node "pasted".
-    void openText(const QVector<QByteArray> &texts);
     Result<void> saveAs(const QString &path);
     /// The two that a window uses: they never wait for a disk. `opened` was read elsewhere; an empty `path`
     /// is a case that is not on disk. What cannot be opened to go on with is told by savingFailed().
@@ -74,14 +69,7 @@ public:
     /// Adds a repair's transcript, or brings it up to date.
     void put(const RepairRecord &record);
 
-    const QVector<HostKeyOffer> &pendingHostKeys() const;
-    void acceptHostKeys(const QStringList &nodes);
-    void rejectHostKeys(const QStringList &nodes);
-    /// The request at the front of the queue, if one waits.
-    const SecretRequest *pendingSecret() const;
-    enum class Remember { ThisSession, Keyring };
-    void answerSecret(const QVector<Secret> &answers, Remember remember);
-    void declineSecret();
+    PendingQuestions &questions() const;
 
 signals:
     void caseReplaced(); ///< another case: forget everything shown
@@ -89,15 +77,12 @@ signals:
     void nodeChanged(const QString &node); ///< its record or progress
     void artifactArrived(const QString &node, const QString &probe);
     void diagnosisChanged();
-    void pendingHostKeysChanged();
-    void pendingSecretChanged();
     void collectingChanged(bool collecting);
     void saved(const QString &path);
     void savingFailed(
         const gordian::Error &error); ///< the case file could not be written; the case is kept in memory
 
 private:
-    void followDesks();
     void replaceCase(Case replacement);
     void collectNodes(const QVector<Node> &nodes, const CollectOptions &options);
     void follow(Collector &collector);

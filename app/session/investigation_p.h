@@ -7,9 +7,7 @@
 
 #include "session/casewriter.h"
 #include "session/diagnosisrunner.h"
-#include "session/hostkeyqueue.h"
 #include "session/investigation.h"
-#include "session/secretqueue.h"
 
 #include <vector>
 
@@ -31,7 +29,7 @@ struct Investigation::Private {
     Diagnostician diagnostician;
     DiagnosisRunner runner;
     CaseWriter writer;
-    SecretQueue desk;
+    PendingQuestions questions;
     Case investigated = newCase({});
     Diagnosis diagnosis;
     std::optional<Diagnosis> former; ///< before the examination that is under way, or was the last
@@ -41,7 +39,6 @@ struct Investigation::Private {
     QHash<QString, Collector *> collectorByNode;
     QHash<QString, NodeProgress> lastProgress; ///< of nodes whose collector is done
     QHash<QString, QSet<QString>> arrived; ///< probes of the run under way, by node
-    HostKeyQueue hostKeys;
 };
 
 } // namespace gordian

@@ -86,6 +86,7 @@ void Investigation::collectNodes(const QVector<Node> &nodes, const CollectOption
         emit collectingChanged(true);
     }
     CollectOptions all = options;
+    all.asker = &d->questions;
     all.distributions = knowledge().distributions();
     started.start(nodes, all);
 }
@@ -95,12 +96,9 @@ void Investigation::follow(Collector &collector)
     connect(&collector, &Collector::progressChanged, this, &Investigation::nodeChanged);
     connect(&collector, &Collector::nodeChanged, this, &Investigation::takeNode);
     connect(&collector, &Collector::artifactCollected, this, &Investigation::takeArtifact);
-    connect(&collector, &Collector::secretNeeded, &d->desk, &SecretQueue::ask);
-    connect(&collector, &Collector::hostKeyUnknown, &d->hostKeys, &HostKeyQueue::ask);
     connect(&collector, &Collector::ran, this, &Investigation::note);
     connect(&collector, &Collector::nodeFinished, this, [this](const QString &node) {
-        d->desk.forgetNode(node);
-        d->hostKeys.forgetNode(node);
+        d->questions.forgetNode(node);
         d->lastProgress.insert(node, progress(node));
         d->collectorByNode.remove(node);
         dropLeftovers(node);
@@ -158,7 +156,7 @@ void Investigation::takeNode(const NodeRecord &record)
         return; // removed meanwhile
     }
     if (record.state == ConnectState::Opened || record.state == ConnectState::Running) {
-        d->desk.nodeOpened(record.node.id);
+        d->questions.secrets.nodeOpened(record.node.id);
     }
     if (record.state != known->state || record.failure.has_value() != known->failure.has_value()) {
         logState(record);
@@ -203,35 +201,11 @@ std::unique_ptr<Transport> Investigation::transportTo(const QString &node)
     const NodeRecord *record = d->investigated.node(node);
     auto made = d->transports.create(record != nullptr ? record->node : Node());
     Transport *transport = made.get();
-    connect(transport, &Transport::secretNeeded, &d->desk, &SecretQueue::ask);
-    connect(transport, &Transport::hostKeyUnknown, &d->hostKeys, &HostKeyQueue::ask);
-    connect(transport, &Transport::opened, &d->desk, [this, node] { d->desk.nodeOpened(node); });
-    connect(transport, &QObject::destroyed, &d->desk, [this, node] {
-        d->desk.forgetNode(node);
-        d->hostKeys.forgetNode(node);
-    });
-    connect(&d->desk, &SecretQueue::answered, transport,
-            [transport, node](const QString &whose, quint64 number, const QVector<Secret> &answers) {
-                if (whose == node) {
-                    transport->answerSecret(number, answers);
-                }
-            });
-    connect(&d->desk, &SecretQueue::declined, transport,
-            [transport, node](const QString &whose, quint64 number) {
-                if (whose == node) {
-                    transport->declineSecret(number);
-                }
-            });
-    connect(&d->hostKeys, &HostKeyQueue::accepted, transport, [transport, node](const QString &whose) {
-        if (whose == node) {
-            transport->acceptHostKey();
-        }
-    });
-    connect(&d->hostKeys, &HostKeyQueue::rejected, transport, [transport, node](const QString &whose) {
-        if (whose == node) {
-            transport->rejectHostKey();
-        }
-    });
+    transport->setAsker(&d->questions);
+    connect(transport, &Transport::opened, &d->questions.secrets,
+            [this, node] { d->questions.secrets.nodeOpened(node); });
+    connect(transport, &QObject::destroyed, &d->questions.secrets,
+            [this, node] { d->questions.forgetNode(node); });
     return made;
 }
 

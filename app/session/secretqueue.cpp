@@ -20,18 +20,18 @@ void SecretQueue::setStore(std::unique_ptr<SecretStore> store)
     m_store = std::move(store);
 }
 
-QString SecretQueue::keyOf(const SecretRequest &request)
+QString SecretQueue::keyOf(const SecretQuestion &request)
 {
     return QString::number(static_cast<int>(request.kind)) + QLatin1Char(':') + request.identity;
 }
 
 // Keyboard-interactive prompts may be one-time codes, which are wrong the second time.
-bool SecretQueue::mayBeKept(const SecretRequest &request)
+bool SecretQueue::mayBeKept(const SecretQuestion &request)
 {
     return request.kind != SecretKind::KeyboardInteractive && request.prompts.size() <= 1;
 }
 
-void SecretQueue::ask(const SecretRequest &request)
+void SecretQueue::ask(const SecretQuestion &request)
 {
     const QString key = keyOf(request);
     if (request.attempt > 1) {
@@ -45,7 +45,7 @@ void SecretQueue::ask(const SecretRequest &request)
     }
     if (const auto known = m_known.constFind(key); known != m_known.cend() && mayBeKept(request)) {
         m_usedBy[request.node].insert(key);
-        emit answered(request.node, request.number, *known);
+        request.answer(*known);
         return;
     }
     if (!m_store || !mayBeKept(request)) {
@@ -57,20 +57,20 @@ void SecretQueue::ask(const SecretRequest &request)
     m_store->read(key, this, [this, request](const std::optional<Secret> &found) {
         if (found) {
             m_usedBy[request.node].insert(keyOf(request));
-            emit answered(request.node, request.number, {*found});
+            request.answer(QVector<Secret>{*found});
         } else {
             enqueue(request);
         }
     });
 }
 
-void SecretQueue::enqueue(const SecretRequest &request)
+void SecretQueue::enqueue(const SecretQuestion &request)
 {
     // Answered for another node while the keyring was being asked.
     if (const auto known = m_known.constFind(keyOf(request));
         known != m_known.cend() && request.attempt == 1) {
         m_usedBy[request.node].insert(keyOf(request));
-        emit answered(request.node, request.number, *known);
+        request.answer(*known);
         return;
     }
     m_queue.append(request);
@@ -79,7 +79,7 @@ void SecretQueue::enqueue(const SecretRequest &request)
     }
 }
 
-const SecretRequest *SecretQueue::front() const
+const SecretQuestion *SecretQueue::front() const
 {
     return m_queue.isEmpty() ? nullptr : &m_queue.first();
 }
@@ -89,11 +89,11 @@ void SecretQueue::answer(const QVector<Secret> &answers, Keep keep)
     if (m_queue.isEmpty()) {
         return;
     }
-    const SecretRequest request = m_queue.first();
+    const SecretQuestion request = m_queue.first();
     const QString key = keyOf(request);
     if (!mayBeKept(request)) {
         m_queue.removeFirst();
-        emit answered(request.node, request.number, answers);
+        request.answer(answers);
     } else {
         m_known.insert(key, answers);
         if (keep == Keep::InKeyring) {
@@ -106,12 +106,12 @@ void SecretQueue::answer(const QVector<Secret> &answers, Keep keep)
 
 void SecretQueue::giveToAll(const QString &key, const QVector<Secret> &answers)
 {
-    QVector<SecretRequest> others;
-    const QVector<SecretRequest> queue = std::exchange(m_queue, {});
-    for (const SecretRequest &request : queue) {
+    QVector<SecretQuestion> others;
+    const QVector<SecretQuestion> queue = std::exchange(m_queue, {});
+    for (const SecretQuestion &request : queue) {
         if (keyOf(request) == key) {
             m_usedBy[request.node].insert(key);
-            emit answered(request.node, request.number, answers);
+            request.answer(answers);
         } else {
             others.append(request);
         }
@@ -124,8 +124,8 @@ void SecretQueue::decline()
     if (m_queue.isEmpty()) {
         return;
     }
-    const SecretRequest request = m_queue.takeFirst();
-    emit declined(request.node, request.number);
+    const SecretQuestion request = m_queue.takeFirst();
+    request.answer(std::nullopt);
     emit frontChanged();
 }
 
@@ -144,7 +144,7 @@ void SecretQueue::forgetNode(const QString &node)
 {
     m_usedBy.remove(node);
     const bool frontGoes = !m_queue.isEmpty() && m_queue.first().node == node;
-    m_queue.removeIf([&](const SecretRequest &r) { return r.node == node; });
+    m_queue.removeIf([&](const SecretQuestion &r) { return r.node == node; });
     if (frontGoes) {
         emit frontChanged();
     }

@@ -4,10 +4,10 @@
 
 // Asks each secret once per identity: queues the requests of all nodes, answers those whose answer is known,
 // and keeps answers in memory for the session (or in the keyring, if told so, after they have proved right).
-// One-time codes are never kept. Owned by Investigation, lives on its thread.
+// One-time codes are never kept. Owned by PendingQuestions, lives on its thread.
 
-#include "core/connection.h"
 #include "session/secretstore.h"
+#include "transport/asker.h"
 
 #include <QHash>
 #include <QObject>
@@ -24,10 +24,11 @@ public:
     explicit SecretQueue(QObject *parent = nullptr);
     ~SecretQueue() override;
 
+    /// Without one nothing is kept beyond the session.
     void setStore(std::unique_ptr<SecretStore> store);
 
-    void ask(const SecretRequest &request);
-    const SecretRequest *front() const;
+    void ask(const SecretQuestion &request);
+    const SecretQuestion *front() const;
     enum class Keep { InMemory, InKeyring };
     /// Answers the front request and every queued one of the same identity.
     void answer(const QVector<Secret> &answers, Keep keep);
@@ -39,17 +40,15 @@ public:
 
 signals:
     void frontChanged();
-    void answered(const QString &node, quint64 number, const QVector<gordian::Secret> &answers);
-    void declined(const QString &node, quint64 number);
 
 private:
-    static QString keyOf(const SecretRequest &request);
-    static bool mayBeKept(const SecretRequest &request);
-    void enqueue(const SecretRequest &request);
+    static QString keyOf(const SecretQuestion &request);
+    static bool mayBeKept(const SecretQuestion &request);
+    void enqueue(const SecretQuestion &request);
     void giveToAll(const QString &key, const QVector<Secret> &answers);
 
     std::unique_ptr<SecretStore> m_store;
-    QVector<SecretRequest> m_queue;
+    QVector<SecretQuestion> m_queue;
     QHash<QString, QVector<Secret>> m_known; ///< by keyOf()
     QSet<QString> m_forKeyring; ///< keys to store once they proved right
     QHash<QString, QSet<QString>> m_usedBy; ///< node -> keys it was answered with

@@ -7,6 +7,7 @@
 #include "transport/sshconfig.h"
 
 #include <QCoreApplication>
+#include <QPointer>
 #include <QProcess>
 #include <QSocketNotifier>
 
@@ -156,10 +157,15 @@ void LocalTransport::askPassword()
     request.prompts = {SecretPrompt()};
     request.attempt = ++m_attempts;
     request.number = ++m_question;
-    emit secretNeeded(request);
+    const auto answer = [self = QPointer(this), number = request.number](const SecretAnswer &secrets) {
+        if (self) {
+            secrets ? self->givePassword(number, *secrets) : self->goOnWithoutSudo(number);
+        }
+    };
+    askOrRefuse(asker(), SecretQuestion{request, answer});
 }
 
-void LocalTransport::answerSecret(quint64 number, const QVector<Secret> &answers)
+void LocalTransport::givePassword(quint64 number, const QVector<Secret> &answers)
 {
     if (m_process != nullptr && number == m_question && !m_launcher->isReady() && !answers.isEmpty()) {
         const Secret line(answers.first().reveal() + '\n');
@@ -168,7 +174,7 @@ void LocalTransport::answerSecret(quint64 number, const QVector<Secret> &answers
     }
 }
 
-void LocalTransport::declineSecret(quint64 number)
+void LocalTransport::goOnWithoutSudo(quint64 number)
 {
     if (m_process != nullptr && number == m_question && !m_launcher->isReady()) {
         const QByteArray input = m_input;

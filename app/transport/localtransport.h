@@ -29,10 +29,6 @@ public:
     void write(const QByteArray &bytes) override;
     void closeInput() override;
     void close() override;
-    void acceptHostKey() override { }
-    void rejectHostKey() override { }
-    void answerSecret(quint64 number, const QVector<Secret> &answers) override;
-    void declineSecret(quint64 number) override;
     void setReadingPaused(bool paused) override;
 
 private:
@@ -41,6 +37,8 @@ private:
     void readErrors();
     void flushInput();
     void askPassword();
+    void givePassword(quint64 number, const QVector<Secret> &answers);
+    void goOnWithoutSudo(quint64 number);
     void finishIfOver();
     void fail(ConnectLayer layer, const QString &detail);
     void dropShell();

@@ -159,7 +159,7 @@ void SshControl::forgetHostKeyAnswer()
     m_hostKeyAnswer.reset();
 }
 
-std::optional<SshControl::SecretAnswer> SshControl::takeSecretAnswer(quint64 number)
+std::optional<SecretAnswer> SshControl::takeSecretAnswer(quint64 number)
 {
     const std::scoped_lock lock(m_mutex);
     if (!m_secretAnswer || m_secretAnswer->first != number) {

@@ -20,9 +20,6 @@ namespace gordian {
 
 class SshControl {
 public:
-    /// nullopt: declined.
-    using SecretAnswer = std::optional<QVector<Secret>>;
-
     SshControl();
     ~SshControl();
     SshControl(const SshControl &) = delete;

@@ -70,14 +70,35 @@ template <typename Signal, typename Own> void SshTransport::forward(Signal from,
 void SshTransport::connectWorker()
 {
     forward(&SshWorker::stateChanged, &Transport::stateChanged);
-    forward(&SshWorker::hostKeyUnknown, &Transport::hostKeyUnknown);
-    forward(&SshWorker::secretNeeded, &Transport::secretNeeded);
+    forward(&SshWorker::hostKeyUnknown, &SshTransport::askHostKey);
+    forward(&SshWorker::secretNeeded, &SshTransport::askSecret);
     forward(&SshWorker::opened, &Transport::opened);
     forward(&SshWorker::shellStarted, &Transport::shellStarted);
     forward(&SshWorker::shellEnded, &Transport::shellEnded);
     forward(&SshWorker::inputCarried, &Transport::inputCarried);
     forward(&SshWorker::output, &SshTransport::deliver);
     forward(&SshWorker::failed, &SshTransport::fail);
+}
+
+void SshTransport::askHostKey(const HostKeyOffer &offer)
+{
+    const auto answer = [asking = std::weak_ptr(m_control)](KeyDecision decision) {
+        if (const auto control = asking.lock()) {
+            control->answerHostKey(decision == KeyDecision::Accept);
+        }
+    };
+    askOrRefuse(asker(), HostKeyQuestion{offer, answer});
+}
+
+void SshTransport::askSecret(const SecretRequest &request)
+{
+    const auto answer = [asking = std::weak_ptr(m_control),
+                         number = request.number](const SecretAnswer &secrets) {
+        if (const auto control = asking.lock()) {
+            control->answerSecret(number, secrets);
+        }
+    };
+    askOrRefuse(asker(), SecretQuestion{request, answer});
 }
 
 void SshTransport::deliver(const QByteArray &bytes)
@@ -129,34 +150,6 @@ void SshTransport::closeInput()
 {
     if (m_control) {
         m_control->closeInput();
-    }
-}
-
-void SshTransport::acceptHostKey()
-{
-    if (m_control) {
-        m_control->answerHostKey(true);
-    }
-}
-
-void SshTransport::rejectHostKey()
-{
-    if (m_control) {
-        m_control->answerHostKey(false);
-    }
-}
-
-void SshTransport::answerSecret(quint64 number, const QVector<Secret> &answers)
-{
-    if (m_control) {
-        m_control->answerSecret(number, answers);
-    }
-}
-
-void SshTransport::declineSecret(quint64 number)
-{
-    if (m_control) {
-        m_control->answerSecret(number, std::nullopt);
     }
 }
 

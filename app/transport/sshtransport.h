@@ -26,15 +26,13 @@ public:
     void write(const QByteArray &bytes) override;
     void closeInput() override;
     void close() override;
-    void acceptHostKey() override;
-    void rejectHostKey() override;
-    void answerSecret(quint64 number, const QVector<Secret> &answers) override;
-    void declineSecret(quint64 number) override;
     void setReadingPaused(bool paused) override;
 
 private:
     template <typename Signal, typename Own> void forward(Signal from, Own to);
     void connectWorker();
+    void askHostKey(const HostKeyOffer &offer);
+    void askSecret(const SecretRequest &request);
     void deliver(const QByteArray &bytes);
     void fail(const ConnectFailure &failure);
     void letGo();

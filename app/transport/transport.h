@@ -6,7 +6,7 @@
 // and never blocks it; an implementation does its waiting on a worker of its own and reports by queued
 // signals. Destroying it cancels whatever is under way.
 
-#include "core/connection.h"
+#include "transport/asker.h"
 
 #include <QByteArray>
 #include <QObject>
@@ -17,7 +17,7 @@ namespace gordian {
 enum class ShellRights {
     Account, ///< as the account that signed in
     SudoIfFree, ///< root if the account is root or `sudo -n` works, else as the account
-    SudoPassword, ///< `sudo -S`: asks secretNeeded(SudoPassword) unless it works without
+    SudoPassword, ///< `sudo -S`: asks for its password unless it works without
 };
 
 struct ShellEnd {
@@ -34,6 +34,10 @@ class Transport : public QObject {
 public:
     using QObject::QObject;
 
+    /// For unknown host keys and secrets; it outlives the transport. Without one they are refused.
+    void setAsker(Asker *asker) { m_asker = asker; }
+    Asker *asker() const { return m_asker; }
+
     /// Connects, verifies every host key on the way and signs in. Ends in opened() or failed().
     virtual void open() = 0;
     /// Starts `sh -s` with the wanted rights; only between opened() and closed(), one at a time. Ends in
@@ -46,20 +50,11 @@ public:
     /// Ends everything now, whatever hangs; closed() follows at once. May be called at any time.
     virtual void close() = 0;
 
-    /// Answers to hostKeyUnknown(). Accepting always remembers it in the known_hosts file of the offer.
-    virtual void acceptHostKey() = 0;
-    virtual void rejectHostKey() = 0;
-    /// Answers to secretNeeded(); `answers` has one entry a prompt. Declining goes on with the next method.
-    virtual void answerSecret(quint64 number, const QVector<Secret> &answers) = 0;
-    virtual void declineSecret(quint64 number) = 0;
-
     /// Reading stops while paused: back-pressure for a consumer that cannot keep up.
     virtual void setReadingPaused(bool paused) = 0;
 
 signals:
     void stateChanged(gordian::ConnectState state, const gordian::Endpoint &hop);
-    void hostKeyUnknown(const gordian::HostKeyOffer &offer);
-    void secretNeeded(const gordian::SecretRequest &request);
     void opened(const gordian::ConnectionInfo &info);
     /// The shell runs, with these rights; before any output().
     void shellStarted(gordian::Privilege rights);
@@ -70,6 +65,9 @@ signals:
     void shellEnded(const gordian::ShellEnd &end);
     void failed(const gordian::ConnectFailure &failure);
     void closed();
+
+private:
+    Asker *m_asker = nullptr;
 };
 
 } // namespace gordian

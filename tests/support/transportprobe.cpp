@@ -17,30 +17,32 @@ TransportProbe::TransportProbe(std::unique_ptr<Transport> transport) : m_transpo
     connect(watched, &Transport::output, this, [this](const QByteArray &bytes) { output += bytes; });
     connect(watched, &Transport::stateChanged, this, [this](ConnectState state) { states.append(state); });
     connect(watched, &Transport::closed, this, [this] { ++closedCount; });
-    connect(watched, &Transport::secretNeeded, this, &TransportProbe::onSecret);
-    connect(watched, &Transport::hostKeyUnknown, this, [this](const HostKeyOffer &offer) {
-        offers.append(offer);
-        if (!leaveQuestions) {
-            acceptHostKeys ? m_transport->acceptHostKey() : m_transport->rejectHostKey();
-        }
-    });
+    watched->setAsker(this);
 }
 
-void TransportProbe::onSecret(const SecretRequest &request)
+void TransportProbe::ask(const HostKeyQuestion &offer)
+{
+    offers.append(offer);
+    if (!leaveQuestions) {
+        offer.answer(acceptHostKeys ? KeyDecision::Accept : KeyDecision::Reject);
+    }
+}
+
+void TransportProbe::ask(const SecretQuestion &request)
 {
     questions.append(request);
     if (leaveQuestions) {
         return;
     }
     if (answers.isEmpty()) {
-        m_transport->declineSecret(request.number);
+        request.answer(std::nullopt);
         return;
     }
     QVector<Secret> secrets;
     for (const QByteArray &answer : answers.takeFirst()) {
         secrets.append(Secret(answer));
     }
-    m_transport->answerSecret(request.number, secrets);
+    request.answer(secrets);
 }
 
 QByteArray TransportProbe::why() const

@@ -11,7 +11,7 @@
 #include <memory>
 #include <optional>
 
-class TransportProbe : public QObject {
+class TransportProbe : public QObject, private gordian::Asker {
     Q_OBJECT
 
 public:
@@ -27,7 +27,7 @@ public:
     /// The failure in one line, for a test's message.
     QByteArray why() const;
 
-    /// Answers, in order, to secretNeeded(); a declined one when there is none left.
+    /// Answers, in order, to questions for secrets; a declined one when there is none left.
     QVector<QVector<QByteArray>> answers;
     bool acceptHostKeys = false;
     bool leaveQuestions = false; ///< answer nothing
@@ -37,12 +37,13 @@ public:
     std::optional<gordian::ShellEnd> ended;
     std::optional<gordian::Privilege> rights;
     QVector<gordian::SecretRequest> questions;
-    QVector<gordian::HostKeyOffer> offers;
+    QVector<gordian::HostKeyQuestion> offers;
     QVector<gordian::ConnectState> states;
     QByteArray output;
     int closedCount = 0;
 
 private:
-    void onSecret(const gordian::SecretRequest &request);
+    void ask(const gordian::HostKeyQuestion &offer) override;
+    void ask(const gordian::SecretQuestion &request) override;
     std::unique_ptr<gordian::Transport> m_transport;
 };

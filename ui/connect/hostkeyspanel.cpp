@@ -68,7 +68,8 @@ void HostKeysPanel::buildUi()
 
 void HostKeysPanel::connectSignals()
 {
-    connect(&m_investigation, &Investigation::pendingHostKeysChanged, this, &HostKeysPanel::refresh);
+    connect(&m_investigation.questions().hostKeys, &HostKeyQueue::pendingChanged, this,
+            &HostKeysPanel::refresh);
     connect(&m_investigation, &Investigation::caseReplaced, this, &HostKeysPanel::refresh);
     connect(m_model, &HostKeyModel::ticksChanged, this, &HostKeysPanel::updateButtons);
     connect(m_accept, &QPushButton::clicked, this, &HostKeysPanel::acceptTicked);
@@ -78,7 +79,7 @@ void HostKeysPanel::connectSignals()
 
 void HostKeysPanel::refresh()
 {
-    const auto &offers = m_investigation.pendingHostKeys();
+    const auto &offers = m_investigation.questions().hostKeys.pending();
     m_model->setOffers(offers);
     constexpr int mostRows = 4;
     const int rows = std::min(m_model->rowCount(), mostRows);
@@ -113,16 +114,16 @@ void HostKeysPanel::updateButtons()
 
 void HostKeysPanel::acceptTicked()
 {
-    m_investigation.acceptHostKeys(m_model->tickedNodes());
+    m_investigation.questions().hostKeys.accept(m_model->tickedNodes());
 }
 
 void HostKeysPanel::rejectAll()
 {
     QStringList nodes;
-    for (const HostKeyOffer &offer : m_investigation.pendingHostKeys()) {
+    for (const HostKeyOffer &offer : m_investigation.questions().hostKeys.pending()) {
         nodes.append(offer.node);
     }
-    m_investigation.rejectHostKeys(nodes);
+    m_investigation.questions().hostKeys.reject(nodes);
 }
 
 void HostKeysPanel::changeEvent(QEvent *event)

@@ -31,7 +31,7 @@ SecretPanel::SecretPanel(Investigation &investigation, QWidget *parent)
 {
     setObjectName(QStringLiteral("secret"));
     buildUi();
-    connect(&m_investigation, &Investigation::pendingSecretChanged, this, &SecretPanel::refresh);
+    connect(&m_investigation.questions().secrets, &SecretQueue::frontChanged, this, &SecretPanel::refresh);
     connect(&m_investigation, &Investigation::caseReplaced, this, &SecretPanel::refresh);
     connect(m_answer, &QPushButton::clicked, this, &SecretPanel::answer);
     connect(m_decline, &QPushButton::clicked, this, &SecretPanel::decline);
@@ -94,7 +94,7 @@ QString SecretPanel::promptLabel(const SecretRequest &request, int prompt) const
 
 void SecretPanel::refresh()
 {
-    const SecretRequest *request = m_investigation.pendingSecret();
+    const SecretRequest *request = m_investigation.questions().secrets.front();
     setVisible(request != nullptr);
     if (!request) {
         clearFields();
@@ -159,13 +159,13 @@ void SecretPanel::answer()
         field->clear();
     }
     const bool keep = m_remember->isVisibleTo(this) && m_remember->isChecked();
-    m_investigation.answerSecret(
-        answers, keep ? Investigation::Remember::Keyring : Investigation::Remember::ThisSession);
+    m_investigation.questions().secrets.answer(
+        answers, keep ? SecretQueue::Keep::InKeyring : SecretQueue::Keep::InMemory);
 }
 
 void SecretPanel::decline()
 {
-    m_investigation.declineSecret();
+    m_investigation.questions().secrets.decline();
 }
 
 void SecretPanel::retranslate()
@@ -179,7 +179,7 @@ void SecretPanel::retranslate()
     m_answer->setAccessibleName(tr("Sign in with this answer"));
     m_decline->setText(tr("S&kip"));
     m_decline->setAccessibleName(tr("Skip: try without this answer"));
-    if (const SecretRequest *request = m_investigation.pendingSecret();
+    if (const SecretRequest *request = m_investigation.questions().secrets.front();
         request && request->number == m_shown) {
         m_title->setText(heading(*request));
     }

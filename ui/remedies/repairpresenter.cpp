@@ -56,8 +56,10 @@ void RepairPresenter::follow()
         m_wellWanted = wanted;
         emit changed();
     });
-    connect(&m_investigation, &Investigation::pendingSecretChanged, this, &RepairPresenter::changed);
-    connect(&m_investigation, &Investigation::pendingHostKeysChanged, this, &RepairPresenter::changed);
+    connect(&m_investigation.questions().secrets, &SecretQueue::frontChanged, this,
+            &RepairPresenter::changed);
+    connect(&m_investigation.questions().hostKeys, &HostKeyQueue::pendingChanged, this,
+            &RepairPresenter::changed);
     connect(&m_investigation, &Investigation::diagnosisChanged, this, [this] {
         m_isCompared = m_phase == Phase::Ended && !m_investigation.isCollecting();
         emit changed();
@@ -349,8 +351,7 @@ QString RepairPresenter::stateText(int action) const
 
 bool RepairPresenter::isAsked() const
 {
-    return isBusy()
-        && (m_investigation.pendingSecret() != nullptr || !m_investigation.pendingHostKeys().isEmpty());
+    return isBusy() && !m_investigation.questions().isEmpty();
 }
 
 QString RepairPresenter::nodeName() const

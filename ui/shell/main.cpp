@@ -133,7 +133,7 @@ int run(int argc, char **argv)
     }
     DemoTransports transports{SshSettings()};
     Investigation investigation(plugins, transports);
-    investigation.setSecretStore(std::make_unique<KeyringSecretStore>());
+    investigation.questions().secrets.setStore(std::make_unique<KeyringSecretStore>());
     MainWindow window(investigation, language, theme);
     window.offerLog(log);
     tellPluginFailures(window, plugins);

@@ -141,7 +141,8 @@ void MainWindow::connectInvestigation()
 {
     connect(&m_investigation, &Investigation::caseReplaced, this, &MainWindow::updateTitle);
     connect(&m_investigation, &Investigation::nodeChanged, this, &MainWindow::followConnecting);
-    connect(&m_investigation, &Investigation::pendingSecretChanged, this, &MainWindow::followRefusal);
+    connect(&m_investigation.questions().secrets, &SecretQueue::frontChanged, this,
+            &MainWindow::followRefusal);
     connect(&m_investigation, &Investigation::saved, this, &MainWindow::tellSaved);
     connect(&m_investigation, &Investigation::savingFailed, this, [this](const Error &error) {
         m_messages->tell(MessageBar::Kind::Problem,
@@ -203,8 +204,7 @@ void MainWindow::collect(const QStringList &nodes)
 // Only forward, only from Connect, and only while nobody is asked anything there.
 void MainWindow::followConnecting()
 {
-    if (!m_follow || place() != Place::Connect || !m_investigation.pendingHostKeys().isEmpty()
-        || m_investigation.pendingSecret()) {
+    if (!m_follow || place() != Place::Connect || !m_investigation.questions().isEmpty()) {
         return;
     }
     bool running = false;
@@ -223,7 +223,7 @@ void MainWindow::followConnecting()
 /// Back to where the answer that was just given can be given again: sudo refuses it when all are in already.
 void MainWindow::followRefusal()
 {
-    const SecretRequest *asked = m_investigation.pendingSecret();
+    const SecretRequest *asked = m_investigation.questions().secrets.front();
     if (m_wentOn && place() == Place::Collect && asked && asked->attempt > 1) {
         goTo(Place::Connect);
         m_follow = true;

@@ -46,8 +46,8 @@ Rail::Rail(const Investigation &investigation, const Language &language, QWidget
     connect(&investigation, &Investigation::nodesChanged, this, soon);
     connect(&investigation, &Investigation::diagnosisChanged, this, soon);
     connect(&investigation, &Investigation::collectingChanged, this, soon);
-    connect(&investigation, &Investigation::pendingHostKeysChanged, this, soon);
-    connect(&investigation, &Investigation::pendingSecretChanged, this, soon);
+    connect(&investigation.questions().hostKeys, &HostKeyQueue::pendingChanged, this, soon);
+    connect(&investigation.questions().secrets, &SecretQueue::frontChanged, this, soon);
     connect(&investigation, &Investigation::caseReplaced, this, soon);
     connect(m_nodes, &QListView::clicked, this, &Rail::chooseNode);
     connect(m_nodes, &QListView::activated, this, &Rail::chooseNode);
@@ -111,8 +111,7 @@ void Rail::refresh()
 
 void Rail::refreshConnect()
 {
-    const bool asked =
-        !m_investigation.pendingHostKeys().isEmpty() || m_investigation.pendingSecret() != nullptr;
+    const bool asked = !m_investigation.questions().isEmpty();
     const int count = m_model->rowCount();
     button(Place::Connect)
         ->setState(asked           ? tr("needs you")

@@ -113,7 +113,12 @@ Cost runOurs(const Plan &plan, const SshdServer &sshd, const QVector<quint16> &p
         node.endpoint = {sshd.user(), QStringLiteral("127.0.0.1"), port};
         nodes.append(node);
     }
+    struct : Asker {
+        void ask(const HostKeyQuestion &question) override { question.answer(KeyDecision::Accept); }
+        void ask(const SecretQuestion &question) override { question.answer(std::nullopt); }
+    } trusting;
     CollectOptions options;
+    options.asker = &trusting;
     options.nodesAtOnce = static_cast<int>(nodes.size());
     DefaultTransportFactory factory(settings);
     Collector collector(factory, [&](const NodeRecord &, int wave, const QVector<Artifact> &) {
@@ -121,8 +126,6 @@ Cost runOurs(const Plan &plan, const SshdServer &sshd, const QVector<quint16> &p
     });
     qsizetype answered = 0;
     QString trouble;
-    QObject::connect(&collector, &Collector::hostKeyUnknown, &collector,
-                     [&](const HostKeyOffer &offer) { collector.acceptHostKey(offer.node); });
     QObject::connect(&collector, &Collector::artifactCollected, &collector,
                      [&](const Artifact &a) { answered += a.answered() ? 1 : 0; });
     const Usage before = usage(RUSAGE_SELF);

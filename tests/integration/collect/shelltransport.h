@@ -55,10 +55,6 @@ public:
     void write(const QByteArray &bytes) override { m_process.write(bytes); }
     void closeInput() override { m_process.closeWriteChannel(); }
     void close() override { m_process.kill(); }
-    void acceptHostKey() override { }
-    void rejectHostKey() override { }
-    void answerSecret(quint64, const QVector<Secret> &) override { }
-    void declineSecret(quint64) override { }
     void setReadingPaused(bool) override { }
 
 protected:

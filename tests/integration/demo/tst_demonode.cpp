@@ -50,12 +50,11 @@ private slots:
         connect(&collector, &Collector::artifactCollected, &collector,
                 [&](const Artifact &a) { artifacts.insert(a.probe, a); });
         connect(&collector, &Collector::nodeChanged, &collector, [&](const NodeRecord &r) { record = r; });
-        QSignalSpy unknownKeys(&collector, &Collector::hostKeyUnknown);
+        // Nobody is there to be asked: a key that is not known would end it.
         QSignalSpy finished(&collector, &Collector::finished);
         collector.start({demo.node()}, {});
         QVERIFY(finished.wait(30000));
         QVERIFY2(!record.failure, qPrintable(record.failure ? record.failure->detail : QString()));
-        QVERIFY(unknownKeys.isEmpty());
         QCOMPARE(record.privilege, Privilege::Root);
         QVERIFY(artifacts.value(QStringLiteral("pods")).output.contains("etcd-k8s"));
         QVERIFY(artifacts.value(QStringLiteral("pods")).output.contains("NotReady"));

@@ -95,7 +95,7 @@ void TestHostKeys::holdsNoConnectionWhileItAsks()
     QTRY_COMPARE(probe->offers.size(), 1);
     QTRY_VERIFY(m_scene->server.log().contains(QLatin1String("Connection closed"))
                 || m_scene->server.log().contains(QLatin1String("disconnect")));
-    probe->transport().acceptHostKey();
+    probe->offers.first().answer(KeyDecision::Accept);
     QTRY_VERIFY(probe->opened.has_value());
 }
 

@@ -259,8 +259,8 @@ void TestAsking::aWrongPasswordIsAskedAgain()
     QTest::keyClicks(answered, QStringLiteral("wrong"));
     QTest::keyClick(answered, Qt::Key_Return);
     QVERIFY2(answered, "it was deleted while it still dealt with its key");
-    QTRY_VERIFY_WITH_TIMEOUT(m_desk->investigation->pendingSecret()
-                                 && m_desk->investigation->pendingSecret()->attempt == 2,
+    QTRY_VERIFY_WITH_TIMEOUT(m_desk->investigation->questions().secrets.front()
+                                 && m_desk->investigation->questions().secrets.front()->attempt == 2,
                              Patience);
     picture(QStringLiteral("again"));
     QTRY_COMPARE(fields().size(), 1);
@@ -282,9 +282,10 @@ void TestAsking::eachMachineIsAskedItsOwnPassword()
     connectTo(machines);
     // One address, two ports: forwarded to two machines, for all anybody knows.
     for (int asked = 0; asked < 2; ++asked) {
-        QTRY_VERIFY_WITH_TIMEOUT(!fields().isEmpty() && m_desk->investigation->pendingSecret(), Patience);
-        QCOMPARE(m_desk->investigation->pendingSecret()->identity,
-                 m_desk->investigation->pendingSecret()->hop.display());
+        QTRY_VERIFY_WITH_TIMEOUT(!fields().isEmpty() && m_desk->investigation->questions().secrets.front(),
+                                 Patience);
+        QCOMPARE(m_desk->investigation->questions().secrets.front()->identity,
+                 m_desk->investigation->questions().secrets.front()->hop.display());
         QTest::keyClicks(fields().first(), QStringLiteral("right"));
         press("answerSecret");
         QTRY_COMPARE_WITH_TIMEOUT(int(isIn(0)) + int(isIn(1)), asked + 1, Patience);
@@ -313,7 +314,7 @@ void TestAsking::codesAreAskedTogetherAndNeverKept()
     QVERIFY(machines.start(1, account));
     QVERIFY(writeKnown(machines.knownHosts()));
     QStringList written;
-    m_desk->investigation->setSecretStore(std::make_unique<FakeKeyring>(written));
+    m_desk->investigation->questions().secrets.setStore(std::make_unique<FakeKeyring>(written));
     connectTo(machines);
     QTRY_COMPARE_WITH_TIMEOUT(fields().size(), 2, Patience);
     picture(QStringLiteral("codes"));
@@ -345,7 +346,7 @@ void TestAsking::theKeyringIsUsedOnlyWhenTold()
     QVERIFY(machines.start(1, withPassword("right")));
     QVERIFY(writeKnown(machines.knownHosts()));
     QStringList written;
-    m_desk->investigation->setSecretStore(std::make_unique<FakeKeyring>(written));
+    m_desk->investigation->questions().secrets.setStore(std::make_unique<FakeKeyring>(written));
     connectTo(machines);
     QTRY_COMPARE_WITH_TIMEOUT(fields().size(), 1, Patience);
     auto *remember = m_desk->find<QCheckBox>("rememberSecret");
@@ -429,7 +430,7 @@ void TestAsking::missingRightsAreOneClickAway()
     button->click();
     QCOMPARE(page->options().rights, ShellRights::SudoPassword);
     QVERIFY(page->isVisible()); // where the passwords are asked for
-    QTRY_VERIFY_WITH_TIMEOUT(m_desk->investigation->pendingSecret(), Patience);
+    QTRY_VERIFY_WITH_TIMEOUT(m_desk->investigation->questions().secrets.front(), Patience);
 }
 
 QTEST_MAIN(TestAsking)

@@ -65,7 +65,7 @@ GraphView *graphOfTheStory(Desk &desk)
     if (!QTest::qWaitForWindowActive(desk.window.get())) {
         return nullptr;
     }
-    desk.investigation->openText({test::story()});
+    desk.investigation->resume(caseFromText({test::story()}, desk.investigation->knowledge().probes()));
     desk.window->goTo(Place::Findings);
     const auto isShown = [&] {
         return !desk.investigation->diagnosis().vertices.isEmpty() && desk.window->isSettled();
@@ -342,7 +342,7 @@ void TestHands::aDroppedNoteHarmsNoCase()
 {
     Desk desk;
     desk.window->show();
-    desk.investigation->openText({test::story()});
+    desk.investigation->resume(caseFromText({test::story()}, desk.investigation->knowledge().probes()));
     const QString before = desk.investigation->currentCase().id;
     QMimeData data;
     data.setText(QStringLiteral("  \n "));

@@ -10,6 +10,8 @@
 #include "shell/rail.h"
 #include "ui/shell/desk.h"
 
+#include "casefile/casestore.h"
+
 #include <QAction>
 #include <QApplication>
 #include <QComboBox>
@@ -213,7 +215,7 @@ void TestWindow::everyControlHasAnAccessibleName()
     QFETCH(bool, full);
     Desk desk;
     if (full) {
-        desk.investigation->openText({test::story()});
+        desk.investigation->resume(caseFromText({test::story()}, desk.investigation->knowledge().probes()));
         QTRY_VERIFY_WITH_TIMEOUT(!desk.investigation->diagnosis().findings.isEmpty(), 20000);
     }
     desk.window->show();

@@ -21,10 +21,6 @@ public:
     void write(const QByteArray &bytes) override { written += bytes; }
     void closeInput() override { inputClosed = true; }
     void close() override { wasClosed = true; }
-    void acceptHostKey() override { ++accepted; }
-    void rejectHostKey() override { ++rejected; }
-    void answerSecret(quint64 number, const QVector<Secret> &) override { answeredNumbers.append(number); }
-    void declineSecret(quint64 number) override { declinedNumbers.append(number); }
     void setReadingPaused(bool) override { }
 
     /// The nonce of the script that was written.
@@ -33,12 +29,8 @@ public:
     bool opened_ = false;
     bool inputClosed = false;
     bool wasClosed = false;
-    int accepted = 0;
-    int rejected = 0;
     ShellRights askedRights = ShellRights::Account;
     QByteArray written;
-    QVector<quint64> answeredNumbers;
-    QVector<quint64> declinedNumbers;
 };
 
 class FakeFactory : public TransportFactory {

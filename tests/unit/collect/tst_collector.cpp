@@ -298,23 +298,32 @@ private slots:
 
     void questionsArePassedOn()
     {
-        m_collector->start({node(m_id)}, {});
+        struct : Asker {
+            void ask(const HostKeyQuestion &question) override { keys.append(question); }
+            void ask(const SecretQuestion &question) override
+            {
+                question.answer(QVector<Secret>{Secret("s")});
+            }
+            QVector<HostKeyQuestion> keys;
+        } person;
+        CollectOptions options;
+        options.asker = &person;
+        m_collector->start({node(m_id)}, options);
         FakeTransport *transport = (*m_factory)[m_id];
-        QSignalSpy keys(m_collector.get(), &Collector::hostKeyUnknown);
-        emit transport->hostKeyUnknown({});
-        QCOMPARE(keys.size(), 1);
+        KeyDecision decided = KeyDecision::Reject;
+        transport->asker()->ask(HostKeyQuestion{{}, [&](KeyDecision decision) { decided = decision; }});
+        QCOMPARE(person.keys.size(), 1);
         QVERIFY(m_collector->progress(m_id).waitsForUser);
-        m_collector->acceptHostKey(m_id);
-        QCOMPARE(transport->accepted, 1);
+        person.keys.first().answer(KeyDecision::Accept);
+        QCOMPARE(decided, KeyDecision::Accept);
         QVERIFY(!m_collector->progress(m_id).waitsForUser);
 
         emit transport->opened({});
-        SecretRequest request;
-        request.kind = SecretKind::SudoPassword;
-        request.number = 7;
-        emit transport->secretNeeded(request);
-        m_collector->answerSecret(m_id, 7, {Secret("s")});
-        QCOMPARE(transport->answeredNumbers, QVector<quint64>{7});
+        SecretAnswer given;
+        SecretQuestion question{{}, [&](const SecretAnswer &secrets) { given = secrets; }};
+        question.kind = SecretKind::SudoPassword;
+        transport->asker()->ask(question);
+        QVERIFY(given && given->first().reveal() == "s");
         emit transport->output(hello(transport->nonce()));
         QCOMPARE(m_records[m_id].privilege, Privilege::SudoPassword);
         m_collector->cancel();

@@ -10,23 +10,21 @@ using namespace gordian;
 
 namespace {
 
-HostKeyOffer offer(const QString &node, const QString &host, const QString &key = QStringLiteral("SHA256:a"))
+QStringList accepted; ///< nodes
+QStringList rejected;
+
+HostKeyQuestion offer(const QString &node, const QString &host,
+                      const QString &key = QStringLiteral("SHA256:a"))
 {
-    HostKeyOffer made;
+    HostKeyQuestion made;
+    made.answer = [node](KeyDecision decision) {
+        (decision == KeyDecision::Accept ? accepted : rejected).append(node);
+    };
     made.node = node;
     made.hop.host = host;
     made.key = {QStringLiteral("ssh-ed25519"), key, key.toLatin1()};
     made.knownHostsFile = QStringLiteral("/known_hosts");
     return made;
-}
-
-QStringList nodesOf(const QSignalSpy &spy)
-{
-    QStringList nodes;
-    for (const QList<QVariant> &call : spy) {
-        nodes.append(call.first().toString());
-    }
-    return nodes;
 }
 
 } // namespace
@@ -35,6 +33,7 @@ class TestHostKeyQueue : public QObject {
     Q_OBJECT
 
 private slots:
+    void init() { accepted = rejected = {}; }
     void oneAnswerServesAllBehindTheSameJumpHost();
     void anotherKeyOfTheSameHopIsAskedFor();
     void anAcceptedKeyIsNotAskedForAgain();
@@ -45,70 +44,67 @@ private slots:
 
 void TestHostKeyQueue::oneAnswerServesAllBehindTheSameJumpHost()
 {
-    HostKeyQueue desk;
-    QSignalSpy accepted(&desk, &HostKeyQueue::accepted);
-    desk.ask(offer(QStringLiteral("a"), QStringLiteral("jump")));
-    desk.ask(offer(QStringLiteral("b"), QStringLiteral("jump")));
-    desk.ask(offer(QStringLiteral("c"), QStringLiteral("other")));
-    desk.accept({QStringLiteral("a")});
-    QCOMPARE(nodesOf(accepted), QStringList({QStringLiteral("a"), QStringLiteral("b")}));
-    QCOMPARE(desk.pending().size(), 1);
-    QCOMPARE(desk.pending().first().node, QStringLiteral("c"));
+    HostKeyQueue queue;
+    queue.ask(offer(QStringLiteral("a"), QStringLiteral("jump")));
+    queue.ask(offer(QStringLiteral("b"), QStringLiteral("jump")));
+    queue.ask(offer(QStringLiteral("c"), QStringLiteral("other")));
+    queue.accept({QStringLiteral("a")});
+    QCOMPARE(accepted, QStringList({QStringLiteral("a"), QStringLiteral("b")}));
+    QCOMPARE(queue.pending().size(), 1);
+    QCOMPARE(queue.pending().first().node, QStringLiteral("c"));
 }
 
 void TestHostKeyQueue::anotherKeyOfTheSameHopIsAskedFor()
 {
-    HostKeyQueue desk;
-    desk.ask(offer(QStringLiteral("a"), QStringLiteral("jump")));
-    desk.ask(offer(QStringLiteral("b"), QStringLiteral("jump"), QStringLiteral("SHA256:b")));
-    desk.accept({QStringLiteral("a")});
-    QCOMPARE(desk.pending().size(), 1);
-    QCOMPARE(desk.pending().first().node, QStringLiteral("b"));
+    HostKeyQueue queue;
+    queue.ask(offer(QStringLiteral("a"), QStringLiteral("jump")));
+    queue.ask(offer(QStringLiteral("b"), QStringLiteral("jump"), QStringLiteral("SHA256:b")));
+    queue.accept({QStringLiteral("a")});
+    QCOMPARE(queue.pending().size(), 1);
+    QCOMPARE(queue.pending().first().node, QStringLiteral("b"));
 }
 
 void TestHostKeyQueue::anAcceptedKeyIsNotAskedForAgain()
 {
-    HostKeyQueue desk;
-    QSignalSpy accepted(&desk, &HostKeyQueue::accepted);
-    desk.ask(offer(QStringLiteral("a"), QStringLiteral("jump")));
-    desk.accept({QStringLiteral("a")});
-    desk.ask(offer(QStringLiteral("b"), QStringLiteral("jump")));
-    QCOMPARE(nodesOf(accepted), QStringList({QStringLiteral("a"), QStringLiteral("b")}));
-    QVERIFY(desk.pending().isEmpty());
+    HostKeyQueue queue;
+    queue.ask(offer(QStringLiteral("a"), QStringLiteral("jump")));
+    queue.accept({QStringLiteral("a")});
+    queue.ask(offer(QStringLiteral("b"), QStringLiteral("jump")));
+    QCOMPARE(accepted, QStringList({QStringLiteral("a"), QStringLiteral("b")}));
+    QVERIFY(queue.pending().isEmpty());
 }
 
 void TestHostKeyQueue::aRejectedKeyIsAskedForAgain()
 {
-    HostKeyQueue desk;
-    QSignalSpy rejected(&desk, &HostKeyQueue::rejected);
-    desk.ask(offer(QStringLiteral("a"), QStringLiteral("jump")));
-    desk.reject({QStringLiteral("a")});
-    QCOMPARE(nodesOf(rejected), QStringList{QStringLiteral("a")});
-    desk.ask(offer(QStringLiteral("a"), QStringLiteral("jump")));
-    QCOMPARE(desk.pending().size(), 1);
+    HostKeyQueue queue;
+    queue.ask(offer(QStringLiteral("a"), QStringLiteral("jump")));
+    queue.reject({QStringLiteral("a")});
+    QCOMPARE(rejected, QStringList{QStringLiteral("a")});
+    queue.ask(offer(QStringLiteral("a"), QStringLiteral("jump")));
+    QCOMPARE(queue.pending().size(), 1);
 }
 
 void TestHostKeyQueue::anotherKnownHostsFileIsAskedForAgain()
 {
-    HostKeyQueue desk;
-    desk.ask(offer(QStringLiteral("a"), QStringLiteral("jump")));
-    desk.accept({QStringLiteral("a")});
-    HostKeyOffer elsewhere = offer(QStringLiteral("b"), QStringLiteral("jump"));
+    HostKeyQueue queue;
+    queue.ask(offer(QStringLiteral("a"), QStringLiteral("jump")));
+    queue.accept({QStringLiteral("a")});
+    HostKeyQuestion elsewhere = offer(QStringLiteral("b"), QStringLiteral("jump"));
     elsewhere.knownHostsFile = QStringLiteral("/other");
-    desk.ask(elsewhere);
-    QCOMPARE(desk.pending().size(), 1);
+    queue.ask(elsewhere);
+    QCOMPARE(queue.pending().size(), 1);
 }
 
 void TestHostKeyQueue::aNodeThatIsGoneIsNotAskedFor()
 {
-    HostKeyQueue desk;
-    desk.ask(offer(QStringLiteral("a"), QStringLiteral("jump")));
-    QSignalSpy changed(&desk, &HostKeyQueue::pendingChanged);
-    desk.forgetNode(QStringLiteral("b"));
+    HostKeyQueue queue;
+    queue.ask(offer(QStringLiteral("a"), QStringLiteral("jump")));
+    QSignalSpy changed(&queue, &HostKeyQueue::pendingChanged);
+    queue.forgetNode(QStringLiteral("b"));
     QCOMPARE(changed.size(), 0);
-    desk.forgetNode(QStringLiteral("a"));
+    queue.forgetNode(QStringLiteral("a"));
     QCOMPARE(changed.size(), 1);
-    QVERIFY(desk.pending().isEmpty());
+    QVERIFY(queue.pending().isEmpty());
 }
 
 QTEST_GUILESS_MAIN(TestHostKeyQueue)

@@ -38,10 +38,15 @@ private:
     QHash<QString, QByteArray> &m_entries;
 };
 
-SecretRequest request(const QString &node, quint64 number, const QString &identity, int attempt = 1,
-                      SecretKind kind = SecretKind::Password)
+QStringList answered; ///< nodes
+
+SecretQuestion request(const QString &node, quint64 number, const QString &identity, int attempt = 1,
+                       SecretKind kind = SecretKind::Password)
 {
-    SecretRequest made;
+    SecretQuestion made;
+    made.answer = [node](const SecretAnswer &secrets) {
+        answered += secrets ? QStringList{node} : QStringList();
+    };
     made.node = node;
     made.number = number;
     made.identity = identity;
@@ -62,6 +67,7 @@ class TestSecretQueue : public QObject {
     Q_OBJECT
 
 private slots:
+    void init() { answered.clear(); }
     void oneAnswerServesTheWholeIdentity();
     void aRefusedAnswerIsAskedAgain();
     void oneTimeCodesAreAskedEveryTime();
@@ -74,83 +80,80 @@ private slots:
 
 void TestSecretQueue::oneAnswerServesTheWholeIdentity()
 {
-    SecretQueue desk;
-    QSignalSpy answered(&desk, &SecretQueue::answered);
-    desk.ask(request(QStringLiteral("a"), 1, QStringLiteral("me@all")));
-    desk.ask(request(QStringLiteral("b"), 1, QStringLiteral("me@all")));
-    desk.ask(request(QStringLiteral("c"), 1, QStringLiteral("other@c")));
-    desk.answer(words("x"), SecretQueue::Keep::InMemory);
+    SecretQueue queue;
+    queue.ask(request(QStringLiteral("a"), 1, QStringLiteral("me@all")));
+    queue.ask(request(QStringLiteral("b"), 1, QStringLiteral("me@all")));
+    queue.ask(request(QStringLiteral("c"), 1, QStringLiteral("other@c")));
+    queue.answer(words("x"), SecretQueue::Keep::InMemory);
     QCOMPARE(answered.size(), 2);
-    QVERIFY(desk.front() != nullptr);
-    QCOMPARE(desk.front()->node, QStringLiteral("c"));
-    desk.ask(request(QStringLiteral("d"), 1, QStringLiteral("me@all")));
+    QVERIFY(queue.front() != nullptr);
+    QCOMPARE(queue.front()->node, QStringLiteral("c"));
+    queue.ask(request(QStringLiteral("d"), 1, QStringLiteral("me@all")));
     QCOMPARE(answered.size(), 3);
 }
 
 void TestSecretQueue::aRefusedAnswerIsAskedAgain()
 {
-    SecretQueue desk;
-    desk.ask(request(QStringLiteral("a"), 1, QStringLiteral("me@a")));
-    desk.answer(words("wrong"), SecretQueue::Keep::InMemory);
-    QVERIFY(desk.front() == nullptr);
-    desk.ask(request(QStringLiteral("a"), 2, QStringLiteral("me@a"), 2));
-    QVERIFY(desk.front() != nullptr);
-    QCOMPARE(desk.front()->attempt, 2);
+    SecretQueue queue;
+    queue.ask(request(QStringLiteral("a"), 1, QStringLiteral("me@a")));
+    queue.answer(words("wrong"), SecretQueue::Keep::InMemory);
+    QVERIFY(queue.front() == nullptr);
+    queue.ask(request(QStringLiteral("a"), 2, QStringLiteral("me@a"), 2));
+    QVERIFY(queue.front() != nullptr);
+    QCOMPARE(queue.front()->attempt, 2);
 }
 
 void TestSecretQueue::oneTimeCodesAreAskedEveryTime()
 {
-    SecretQueue desk;
-    QSignalSpy answered(&desk, &SecretQueue::answered);
-    desk.ask(request(QStringLiteral("a"), 1, QStringLiteral("me@all"), 1, SecretKind::KeyboardInteractive));
-    desk.ask(request(QStringLiteral("b"), 1, QStringLiteral("me@all"), 1, SecretKind::KeyboardInteractive));
-    desk.answer(words("123456"), SecretQueue::Keep::InMemory);
+    SecretQueue queue;
+    queue.ask(request(QStringLiteral("a"), 1, QStringLiteral("me@all"), 1, SecretKind::KeyboardInteractive));
+    queue.ask(request(QStringLiteral("b"), 1, QStringLiteral("me@all"), 1, SecretKind::KeyboardInteractive));
+    queue.answer(words("123456"), SecretQueue::Keep::InMemory);
     QCOMPARE(answered.size(), 1);
-    QVERIFY(desk.front() != nullptr);
-    QCOMPARE(desk.front()->node, QStringLiteral("b"));
+    QVERIFY(queue.front() != nullptr);
+    QCOMPARE(queue.front()->node, QStringLiteral("b"));
 }
 
 void TestSecretQueue::theKeyringIsWrittenOnlyAfterProof()
 {
     QHash<QString, QByteArray> entries;
-    SecretQueue desk;
-    desk.setStore(std::make_unique<MemoryStore>(entries));
-    desk.ask(request(QStringLiteral("a"), 1, QStringLiteral("me@a")));
-    QTRY_VERIFY(desk.front() != nullptr);
-    desk.answer(words("right"), SecretQueue::Keep::InKeyring);
+    SecretQueue queue;
+    queue.setStore(std::make_unique<MemoryStore>(entries));
+    queue.ask(request(QStringLiteral("a"), 1, QStringLiteral("me@a")));
+    QTRY_VERIFY(queue.front() != nullptr);
+    queue.answer(words("right"), SecretQueue::Keep::InKeyring);
     QVERIFY(entries.isEmpty());
-    desk.nodeOpened(QStringLiteral("a"));
+    queue.nodeOpened(QStringLiteral("a"));
     QCOMPARE(entries.values(), QList<QByteArray>{"right"});
 }
 
 void TestSecretQueue::theKeyringAnswersWithoutAsking()
 {
     QHash<QString, QByteArray> entries{{QStringLiteral("0:me@a"), "kept"}};
-    SecretQueue desk;
-    desk.setStore(std::make_unique<MemoryStore>(entries));
-    QSignalSpy answered(&desk, &SecretQueue::answered);
-    desk.ask(request(QStringLiteral("a"), 1, QStringLiteral("me@a")));
+    SecretQueue queue;
+    queue.setStore(std::make_unique<MemoryStore>(entries));
+    queue.ask(request(QStringLiteral("a"), 1, QStringLiteral("me@a")));
     QTRY_COMPARE(answered.size(), 1);
-    QVERIFY(desk.front() == nullptr);
+    QVERIFY(queue.front() == nullptr);
 }
 
 void TestSecretQueue::aRefusedKeyringEntryIsForgotten()
 {
     QHash<QString, QByteArray> entries{{QStringLiteral("0:me@a"), "stale"}};
-    SecretQueue desk;
-    desk.setStore(std::make_unique<MemoryStore>(entries));
-    desk.ask(request(QStringLiteral("a"), 2, QStringLiteral("me@a"), 2));
-    QVERIFY(desk.front() != nullptr);
+    SecretQueue queue;
+    queue.setStore(std::make_unique<MemoryStore>(entries));
+    queue.ask(request(QStringLiteral("a"), 2, QStringLiteral("me@a"), 2));
+    QVERIFY(queue.front() != nullptr);
     QVERIFY(entries.isEmpty());
 }
 
 void TestSecretQueue::aNodeThatIsGoneIsNotAskedFor()
 {
-    SecretQueue desk;
-    QSignalSpy changed(&desk, &SecretQueue::frontChanged);
-    desk.ask(request(QStringLiteral("a"), 1, QStringLiteral("me@a")));
-    desk.forgetNode(QStringLiteral("a"));
-    QVERIFY(desk.front() == nullptr);
+    SecretQueue queue;
+    QSignalSpy changed(&queue, &SecretQueue::frontChanged);
+    queue.ask(request(QStringLiteral("a"), 1, QStringLiteral("me@a")));
+    queue.forgetNode(QStringLiteral("a"));
+    QVERIFY(queue.front() == nullptr);
     QCOMPARE(changed.size(), 2);
 }
 

@@ -1,0 +1,28 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+// What all connections of a case ask, waiting for the person: the window and the terminal show these two
+// queues and answer there. Owned by Investigation, lives on its thread.
+
+#include "session/hostkeyqueue.h"
+#include "session/secretqueue.h"
+
+namespace gordian {
+
+struct PendingQuestions : Asker {
+    void ask(const HostKeyQuestion &question) override { hostKeys.ask(question); }
+    void ask(const SecretQuestion &question) override { secrets.ask(question); }
+    bool isEmpty() const { return secrets.front() == nullptr && hostKeys.pending().isEmpty(); }
+    /// The node's connection is over: its questions are void.
+    void forgetNode(const QString &node)
+    {
+        secrets.forgetNode(node);
+        hostKeys.forgetNode(node);
+    }
+
+    HostKeyQueue hostKeys;
+    SecretQueue secrets;
+};
+
+} // namespace gordian
