@@ -77,6 +77,16 @@
     </message>
 </context>
 <context>
+    <name>gordian::ui::FileOpener</name>
+    <message numerus="yes">
+        <source>%n file(s)</source>
+        <translation>
+            <numerusform>%n file</numerusform>
+            <numerusform>%n files</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>gordian::ui::FirstVerdict</name>
     <message numerus="yes">
         <source>explains %n symptom(s)</source>
@@ -90,16 +100,6 @@
         <translation>
             <numerusform>%n more cause</numerusform>
             <numerusform>%n more causes</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::RemediesPage</name>
-    <message numerus="yes">
-        <source>Collect again afterwards: the cause should be gone, and with it %n symptom(s).</source>
-        <translation>
-            <numerusform>Collect again afterwards: the cause should be gone, and with it %n symptom.</numerusform>
-            <numerusform>Collect again afterwards: the cause should be gone, and with it %n symptoms.</numerusform>
         </translation>
     </message>
 </context>
@@ -127,36 +127,6 @@
         <translation>
             <numerusform>T&amp;rust %n and connect</numerusform>
             <numerusform>T&amp;rust %n and connect</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::MainWindow</name>
-    <message numerus="yes">
-        <source>%n file(s)</source>
-        <translation>
-            <numerusform>%n file</numerusform>
-            <numerusform>%n files</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::RepairCard</name>
-    <message numerus="yes">
-        <source>Show all %n line(s)</source>
-        <translation>
-            <numerusform>Show all %n line</numerusform>
-            <numerusform>Show all %n lines</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::RepairPanel</name>
-    <message numerus="yes">
-        <source>&amp;Apply %n step(s) on %1</source>
-        <translation>
-            <numerusform>&amp;Apply %n step on %1</numerusform>
-            <numerusform>&amp;Apply %n steps on %1</numerusform>
         </translation>
     </message>
 </context>
@@ -198,6 +168,36 @@
         <translation>
             <numerusform>%n step</numerusform>
             <numerusform>%n steps</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::RemediesPage</name>
+    <message numerus="yes">
+        <source>Collect again afterwards: the cause should be gone, and with it %n symptom(s).</source>
+        <translation>
+            <numerusform>Collect again afterwards: the cause should be gone, and with it %n symptom.</numerusform>
+            <numerusform>Collect again afterwards: the cause should be gone, and with it %n symptoms.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::RepairCard</name>
+    <message numerus="yes">
+        <source>Show all %n line(s)</source>
+        <translation>
+            <numerusform>Show all %n line</numerusform>
+            <numerusform>Show all %n lines</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::RepairPanel</name>
+    <message numerus="yes">
+        <source>&amp;Apply %n step(s) on %1</source>
+        <translation>
+            <numerusform>&amp;Apply %n step on %1</numerusform>
+            <numerusform>&amp;Apply %n steps on %1</numerusform>
         </translation>
     </message>
 </context>

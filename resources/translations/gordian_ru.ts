@@ -41,6 +41,29 @@
     </message>
 </context>
 <context>
+    <name>NodeRows</name>
+    <message>
+        <source>this computer</source>
+        <translation>этот компьютер</translation>
+    </message>
+    <message>
+        <source>from a file or text</source>
+        <translation>из файла или текста</translation>
+    </message>
+    <message>
+        <source>needs you</source>
+        <translation>ждёт вас</translation>
+    </message>
+    <message>
+        <source>%1 of %2 answers</source>
+        <translation>ответов %1 из %2</translation>
+    </message>
+    <message>
+        <source>examined</source>
+        <translation>проверена</translation>
+    </message>
+</context>
+<context>
     <name>RepairAdvice</name>
     <message>
         <source>Install it on the node, then look again.</source>
@@ -140,29 +163,6 @@
     <message>
         <source>This node was read from a file. Connect to it to let Gordian mend it.</source>
         <translation>Этот узел прочитан из файла. Подключитесь к нему, чтобы Gordian мог его починить.</translation>
-    </message>
-</context>
-<context>
-    <name>NodeRows</name>
-    <message>
-        <source>this computer</source>
-        <translation>этот компьютер</translation>
-    </message>
-    <message>
-        <source>from a file or text</source>
-        <translation>из файла или текста</translation>
-    </message>
-    <message>
-        <source>needs you</source>
-        <translation>ждёт вас</translation>
-    </message>
-    <message>
-        <source>%1 of %2 answers</source>
-        <translation>ответов %1 из %2</translation>
-    </message>
-    <message>
-        <source>examined</source>
-        <translation>проверена</translation>
     </message>
 </context>
 <context>
@@ -478,6 +478,88 @@ ubuntu@cp-1.example.org:2222</translation>
     </message>
 </context>
 <context>
+    <name>gordian::ui::FileOpener</name>
+    <message>
+        <source>Open a case, a report, a bundle, an inventory or text</source>
+        <translation>Открыть дело, отчёт, сборник, инвентарь или текст</translation>
+    </message>
+    <message>
+        <source>All files (*)</source>
+        <translation>Все файлы (*)</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n file(s)</source>
+        <translation>
+            <numerusform>%n файл</numerusform>
+            <numerusform>%n файла</numerusform>
+            <numerusform>%n файлов</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>the text</source>
+        <translation>текст</translation>
+    </message>
+    <message>
+        <source>Reading %1…</source>
+        <translation>Читаю: %1…</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Отмена</translation>
+    </message>
+    <message>
+        <source>Nothing in this text was recognised. Paste the output of crictl ps -a, journalctl -u kubelet, or log lines as they are.</source>
+        <translation>В этом тексте ничего не распознано. Вставьте вывод crictl ps -a, journalctl -u kubelet или строки журнала как есть.</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::FileSaver</name>
+    <message>
+        <source>The case is saved to %1.</source>
+        <translation>Дело сохранено в %1.</translation>
+    </message>
+    <message>
+        <source>The case could not be saved and is kept in memory. %1</source>
+        <translation>Дело не удалось сохранить, оно остаётся в памяти. %1</translation>
+    </message>
+    <message>
+        <source>Save elsewhere…</source>
+        <translation>Сохранить в другом месте…</translation>
+    </message>
+    <message>
+        <source>Save the case as</source>
+        <translation>Сохранить дело как</translation>
+    </message>
+    <message>
+        <source>Gordian cases (*.gordian)</source>
+        <translation>Дела Gordian (*.gordian)</translation>
+    </message>
+    <message>
+        <source>Save the script as</source>
+        <translation>Сохранить скрипт как</translation>
+    </message>
+    <message>
+        <source>Shell scripts (*.sh)</source>
+        <translation>Скрипты оболочки (*.sh)</translation>
+    </message>
+    <message>
+        <source>Saved to %1. Run it on the node: sudo sh %2 &gt; node.txt, and open node.txt here.</source>
+        <translation>Сохранено в %1. Запустите на узле: sudo sh %2 &gt; node.txt — и откройте node.txt здесь.</translation>
+    </message>
+    <message>
+        <source>Save the log as</source>
+        <translation>Сохранить журнал как</translation>
+    </message>
+    <message>
+        <source>Logs (*.log)</source>
+        <translation>Журналы (*.log)</translation>
+    </message>
+    <message>
+        <source>The log is saved to %1. Passwords, keys and tokens were taken out; names and addresses of machines are in it.</source>
+        <translation>Журнал сохранён в %1. Пароли, ключи и токены убраны; имена и адреса машин в нём есть.</translation>
+    </message>
+</context>
+<context>
     <name>gordian::ui::FirstVerdict</name>
     <message numerus="yes">
         <source>explains %n symptom(s)</source>
@@ -518,6 +600,487 @@ ubuntu@cp-1.example.org:2222</translation>
     <message>
         <source>The first answers are coming in</source>
         <translation>Приходят первые ответы</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::GapsPanel</name>
+    <message>
+        <source>Answer them with &amp;sudo…</source>
+        <translation>Получить ответы через &amp;sudo…</translation>
+    </message>
+    <message>
+        <source>Ask for the sudo password and collect again</source>
+        <translation>Запросить пароль sudo и собрать снова</translation>
+    </message>
+    <message>
+        <source>could change the verdict</source>
+        <translation>может изменить вывод</translation>
+    </message>
+    <message>
+        <source>Machine</source>
+        <translation>Машина</translation>
+    </message>
+    <message>
+        <source>Question</source>
+        <translation>Вопрос</translation>
+    </message>
+    <message>
+        <source>Why there is no answer</source>
+        <translation>Почему нет ответа</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n question(s) without an answer</source>
+        <translation>
+            <numerusform>%n вопрос без ответа</numerusform>
+            <numerusform>%n вопроса без ответа</numerusform>
+            <numerusform>%n вопросов без ответа</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::HostKeyModel</name>
+    <message>
+        <source>Would be written to %1</source>
+        <translation>Будет записан в %1</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::HostKeysPanel</name>
+    <message numerus="yes">
+        <source>%n machine(s) show a key that this computer does not know yet</source>
+        <translation>
+            <numerusform>%n машина показывает ключ, которого этот компьютер ещё не знает</numerusform>
+            <numerusform>%n машины показывают ключи, которых этот компьютер ещё не знает</numerusform>
+            <numerusform>%n машин показывают ключи, которых этот компьютер ещё не знает</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Compare with the machine&apos;s own screen, or with what your provider shows:
+ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub
+What you trust is written to known_hosts; without it nothing is sent.</source>
+        <translation>Сравните с экраном самой машины или с тем, что показывает провайдер:
+ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub
+Чему вы доверяете, записывается в known_hosts; без этого ничего не отправляется.</translation>
+    </message>
+    <message>
+        <source>Unknown host keys</source>
+        <translation>Неизвестные ключи хостов</translation>
+    </message>
+    <message>
+        <source>&amp;Tick all</source>
+        <translation>&amp;Отметить все</translation>
+    </message>
+    <message>
+        <source>Tick all keys</source>
+        <translation>Отметить все ключи</translation>
+    </message>
+    <message>
+        <source>&amp;Do not connect</source>
+        <translation>&amp;Не подключаться</translation>
+    </message>
+    <message>
+        <source>Refuse these keys and do not connect</source>
+        <translation>Отклонить эти ключи и не подключаться</translation>
+    </message>
+    <message>
+        <source>Tick the keys that you trust</source>
+        <translation>Отметьте ключи, которым доверяете</translation>
+    </message>
+    <message numerus="yes">
+        <source>T&amp;rust %n and connect</source>
+        <translation>
+            <numerusform>&amp;Доверять %n и подключиться</numerusform>
+            <numerusform>&amp;Доверять %n и подключиться</numerusform>
+            <numerusform>&amp;Доверять %n и подключиться</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::HowItWorksPanel</name>
+    <message>
+        <source>What happens next</source>
+        <translation>Что будет дальше</translation>
+    </message>
+    <message>
+        <source>Gordian signs in over SSH</source>
+        <translation>Gordian входит по SSH</translation>
+    </message>
+    <message>
+        <source>With your agent, keys or password. It works when the Kubernetes API is dead. Host keys are always checked.</source>
+        <translation>С вашим агентом, ключами или паролем. Работает и тогда, когда API Kubernetes не отвечает. Ключи хостов проверяются всегда.</translation>
+    </message>
+    <message>
+        <source>It reads, and leaves nothing behind</source>
+        <translation>Он только читает и не оставляет следов</translation>
+    </message>
+    <message>
+        <source>One read-only script a machine, every command under a time limit. Nothing is installed or written there. Keys and Secrets stay where they are.</source>
+        <translation>Один скрипт только для чтения на машину, у каждой команды предел времени. Там ничего не ставится и не пишется. Ключи и Secrets остаются на месте.</translation>
+    </message>
+    <message>
+        <source>It names the one cause, with proof</source>
+        <translation>Он называет одну причину и доказывает её</translation>
+    </message>
+    <message>
+        <source>The lines that prove it, what is merely blocked by it, and what is innocent. Where it cannot know, it says so and names the question that would tell.</source>
+        <translation>Строки, которые её доказывают, что ею лишь заблокировано и что ни при чём. Чего знать нельзя, о том он так и говорит и называет вопрос, который прояснит дело.</translation>
+    </message>
+    <message>
+        <source>You decide</source>
+        <translation>Решаете вы</translation>
+    </message>
+    <message>
+        <source>The repair is shown step by step first. Gordian changes a machine only when you click on a preview, and can undo it.</source>
+        <translation>Сначала починка показывается по шагам. Gordian меняет машину, только когда вы нажмёте кнопку в предпросмотре, и может это отменить.</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::KnowledgePanel</name>
+    <message>
+        <source>Knowledge</source>
+        <translation>Знания</translation>
+    </message>
+    <message>
+        <source>Knowledge packs</source>
+        <translation>Пакеты знаний</translation>
+    </message>
+    <message>
+        <source>Pack</source>
+        <translation>Пакет</translation>
+    </message>
+    <message>
+        <source>Causes</source>
+        <translation>Причины</translation>
+    </message>
+    <message>
+        <source>Checks</source>
+        <translation>Проверки</translation>
+    </message>
+    <message>
+        <source>Signatures</source>
+        <translation>Образцы строк</translation>
+    </message>
+    <message>
+        <source>From</source>
+        <translation>Откуда</translation>
+    </message>
+    <message>
+        <source>built in, %1</source>
+        <translation>встроен, %1</translation>
+    </message>
+    <message>
+        <source>Left out, because of these mistakes</source>
+        <translation>Не загружено из-за этих ошибок</translation>
+    </message>
+    <message>
+        <source>Your own packs go into %1. They are read at the next start.</source>
+        <translation>Ваши собственные пакеты кладите в %1. Они читаются при следующем запуске.</translation>
+    </message>
+    <message>
+        <source>Open the folder</source>
+        <translation>Открыть папку</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::MainWindow</name>
+    <message>
+        <source>The report is written to %1.</source>
+        <translation>Отчёт записан в %1.</translation>
+    </message>
+    <message>
+        <source>Gordian</source>
+        <translation>Gordian</translation>
+    </message>
+    <message>
+        <source>Case of %1</source>
+        <translation>Дело от %1</translation>
+    </message>
+    <message>
+        <source>New case</source>
+        <translation>Новое дело</translation>
+    </message>
+    <message>
+        <source>%1 — not saved</source>
+        <translation>%1 — не сохранено</translation>
+    </message>
+    <message>
+        <source>%1 — saved</source>
+        <translation>%1 — сохранено</translation>
+    </message>
+    <message>
+        <source>Gordian ends after the step under way. Close again to end at once.</source>
+        <translation>Gordian закроется после текущего шага. Закройте ещё раз, чтобы закрыть сразу.</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::MessageBar</name>
+    <message>
+        <source>Close</source>
+        <translation>Закрыть</translation>
+    </message>
+    <message>
+        <source>Close this message</source>
+        <translation>Закрыть это сообщение</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::NodeDetail</name>
+    <message>
+        <source>Save log…</source>
+        <translation>Сохранить журнал…</translation>
+    </message>
+    <message>
+        <source>Save the log that says how far the sign-in came</source>
+        <translation>Сохранить журнал, где видно, до чего дошёл вход</translation>
+    </message>
+    <message>
+        <source>known:   %1 %2
+shown:   %3 %4
+written: %5, line %6</source>
+        <translation>известен: %1 %2
+показан:  %3 %4
+записан:  %5, строка %6</translation>
+    </message>
+    <message>
+        <source>signed in with %1, round trip %2</source>
+        <translation>вход: %1, задержка %2</translation>
+    </message>
+    <message>
+        <source>Without root some questions stay open. Give your sudo password, or ask the machine&apos;s administrator for these sudoers lines:</source>
+        <translation>Без прав root часть вопросов остаётся без ответа. Введите свой пароль sudo или попросите администратора машины об этих строках sudoers:</translation>
+    </message>
+    <message>
+        <source>&amp;Use sudo…</source>
+        <translation>Через &amp;sudo…</translation>
+    </message>
+    <message>
+        <source>Ask for the sudo password and collect again</source>
+        <translation>Запросить пароль sudo и собрать снова</translation>
+    </message>
+    <message>
+        <source>&amp;Try again</source>
+        <translation>&amp;Повторить</translation>
+    </message>
+    <message>
+        <source>Try this machine again</source>
+        <translation>Повторить для этой машины</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Убрать</translation>
+    </message>
+    <message>
+        <source>Remove this machine from the case</source>
+        <translation>Убрать эту машину из дела</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>Копировать</translation>
+    </message>
+    <message>
+        <source>Copy what is said about this machine</source>
+        <translation>Копировать сказанное об этой машине</translation>
+    </message>
+    <message>
+        <source>Signed in as %1</source>
+        <translation>Вход: %1</translation>
+    </message>
+    <message>
+        <source>Signed in as %1, %2</source>
+        <translation>Вход: %1, %2</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::NodesPanel</name>
+    <message numerus="yes">
+        <source>%n machine(s)</source>
+        <translation>
+            <numerusform>%n машина</numerusform>
+            <numerusform>%n машины</numerusform>
+            <numerusform>%n машин</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Machines and their state</source>
+        <translation>Машины и их состояние</translation>
+    </message>
+    <message>
+        <source>&amp;Stop</source>
+        <translation>&amp;Остановить</translation>
+    </message>
+    <message>
+        <source>Stop and keep what came</source>
+        <translation>Остановить и оставить собранное</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Collect again from %n machine(s)</source>
+        <translation>
+            <numerusform>&amp;Собрать снова с %n машины</numerusform>
+            <numerusform>&amp;Собрать снова с %n машин</numerusform>
+            <numerusform>&amp;Собрать снова с %n машин</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Connect to %n machine(s) and collect</source>
+        <translation>
+            <numerusform>&amp;Подключиться к %n машине и собрать</numerusform>
+            <numerusform>&amp;Подключиться к %n машинам и собрать</numerusform>
+            <numerusform>&amp;Подключиться к %n машинам и собрать</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::OtherWaysPanel</name>
+    <message>
+        <source>Or without signing in</source>
+        <translation>Или без входа на машину</translation>
+    </message>
+    <message>
+        <source>Open a &amp;file</source>
+        <translation>Открыть &amp;файл</translation>
+    </message>
+    <message>
+        <source>&amp;Paste text or logs</source>
+        <translation>&amp;Вставить текст или журналы</translation>
+    </message>
+    <message>
+        <source>crictl, journalctl, YAML: from a ticket or a forum</source>
+        <translation>crictl, journalctl, YAML: из заявки или с форума</translation>
+    </message>
+    <message>
+        <source>&amp;Try the demo node</source>
+        <translation>&amp;Попробовать учебный узел</translation>
+    </message>
+    <message>
+        <source>A broken control plane on this computer, over real SSH</source>
+        <translation>Сломанный control plane здесь же, по настоящему SSH</translation>
+    </message>
+    <message>
+        <source>Lately</source>
+        <translation>Недавнее</translation>
+    </message>
+    <message>
+        <source>Connect again to %1</source>
+        <translation>Снова подключиться: %1</translation>
+    </message>
+    <message>
+        <source>Open again %1</source>
+        <translation>Снова открыть: %1</translation>
+    </message>
+    <message>
+        <source>A case, a report, a sos report or another bundle</source>
+        <translation>Дело, отчёт, sos report или другой сборник</translation>
+    </message>
+    <message>
+        <source>A node &amp;out of reach</source>
+        <translation>&amp;Недоступный узел</translation>
+    </message>
+    <message>
+        <source>Save a script to run there; open what it prints</source>
+        <translation>Сохраните скрипт для него и откройте вывод</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::PastePanel</name>
+    <message>
+        <source>Paste what you have</source>
+        <translation>Вставьте, что есть</translation>
+    </message>
+    <message>
+        <source>Output of crictl, journalctl or kubectl, log lines, YAML, in any order and mixed; also a whole message from a forum. Gordian recognises what is what.</source>
+        <translation>Вывод crictl, journalctl или kubectl, строки журналов, YAML, в любом порядке и вперемешку; можно и целое сообщение с форума. Gordian сам разберёт, что есть что.</translation>
+    </message>
+    <message>
+        <source>Text to read</source>
+        <translation>Текст для чтения</translation>
+    </message>
+    <message>
+        <source>&amp;Read it</source>
+        <translation>&amp;Прочитать</translation>
+    </message>
+    <message>
+        <source>Read the pasted text</source>
+        <translation>Прочитать вставленный текст</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>Назад</translation>
+    </message>
+    <message>
+        <source>Back without reading</source>
+        <translation>Назад, не читая</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::Rail</name>
+    <message>
+        <source>needs you</source>
+        <translation>ждёт вас</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <comment>answers done</comment>
+        <translation>%1 из %2</translation>
+    </message>
+    <message>
+        <source>signing in</source>
+        <translation>вход</translation>
+    </message>
+    <message>
+        <source>done</source>
+        <translation>готово</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n cause(s)</source>
+        <translation>
+            <numerusform>%n причина</numerusform>
+            <numerusform>%n причины</numerusform>
+            <numerusform>%n причин</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n step(s)</source>
+        <translation>
+            <numerusform>%n шаг</numerusform>
+            <numerusform>%n шага</numerusform>
+            <numerusform>%n шагов</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>ready</source>
+        <translation>готов</translation>
+    </message>
+    <message>
+        <source>Connect</source>
+        <translation>Подключение</translation>
+    </message>
+    <message>
+        <source>Collect</source>
+        <translation>Сбор</translation>
+    </message>
+    <message>
+        <source>Findings</source>
+        <translation>Находки</translation>
+    </message>
+    <message>
+        <source>Remedies</source>
+        <translation>Починка</translation>
+    </message>
+    <message>
+        <source>Report</source>
+        <translation>Отчёт</translation>
+    </message>
+    <message>
+        <source>Machines</source>
+        <translation>Машины</translation>
+    </message>
+    <message>
+        <source>Machines and their health</source>
+        <translation>Машины и их состояние</translation>
+    </message>
+    <message>
+        <source>Places</source>
+        <translation>Разделы</translation>
     </message>
 </context>
 <context>
@@ -628,250 +1191,22 @@ ubuntu@cp-1.example.org:2222</translation>
     </message>
 </context>
 <context>
-    <name>gordian::ui::GapsPanel</name>
+    <name>gordian::ui::RemedyCard</name>
     <message>
-        <source>Answer them with &amp;sudo…</source>
-        <translation>Получить ответы через &amp;sudo…</translation>
-    </message>
-    <message>
-        <source>Ask for the sudo password and collect again</source>
-        <translation>Запросить пароль sudo и собрать снова</translation>
+        <source>Gordian can do this</source>
+        <translation>Gordian может сделать это сам</translation>
     </message>
     <message>
-        <source>could change the verdict</source>
-        <translation>может изменить вывод</translation>
+        <source>&amp;Preview…</source>
+        <translation>&amp;Предпросмотр…</translation>
     </message>
     <message>
-        <source>Machine</source>
-        <translation>Машина</translation>
+        <source>Preview: %1</source>
+        <translation>Предпросмотр: %1</translation>
     </message>
     <message>
-        <source>Question</source>
-        <translation>Вопрос</translation>
-    </message>
-    <message>
-        <source>Why there is no answer</source>
-        <translation>Почему нет ответа</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n question(s) without an answer</source>
-        <translation>
-            <numerusform>%n вопрос без ответа</numerusform>
-            <numerusform>%n вопроса без ответа</numerusform>
-            <numerusform>%n вопросов без ответа</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::HostKeyModel</name>
-    <message>
-        <source>Would be written to %1</source>
-        <translation>Будет записан в %1</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::HostKeysPanel</name>
-    <message numerus="yes">
-        <source>%n machine(s) show a key that this computer does not know yet</source>
-        <translation>
-            <numerusform>%n машина показывает ключ, которого этот компьютер ещё не знает</numerusform>
-            <numerusform>%n машины показывают ключи, которых этот компьютер ещё не знает</numerusform>
-            <numerusform>%n машин показывают ключи, которых этот компьютер ещё не знает</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Compare with the machine&apos;s own screen, or with what your provider shows:
-ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub
-What you trust is written to known_hosts; without it nothing is sent.</source>
-        <translation>Сравните с экраном самой машины или с тем, что показывает провайдер:
-ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub
-Чему вы доверяете, записывается в known_hosts; без этого ничего не отправляется.</translation>
-    </message>
-    <message>
-        <source>Unknown host keys</source>
-        <translation>Неизвестные ключи хостов</translation>
-    </message>
-    <message>
-        <source>&amp;Tick all</source>
-        <translation>&amp;Отметить все</translation>
-    </message>
-    <message>
-        <source>Tick all keys</source>
-        <translation>Отметить все ключи</translation>
-    </message>
-    <message>
-        <source>&amp;Do not connect</source>
-        <translation>&amp;Не подключаться</translation>
-    </message>
-    <message>
-        <source>Refuse these keys and do not connect</source>
-        <translation>Отклонить эти ключи и не подключаться</translation>
-    </message>
-    <message>
-        <source>Tick the keys that you trust</source>
-        <translation>Отметьте ключи, которым доверяете</translation>
-    </message>
-    <message numerus="yes">
-        <source>T&amp;rust %n and connect</source>
-        <translation>
-            <numerusform>&amp;Доверять %n и подключиться</numerusform>
-            <numerusform>&amp;Доверять %n и подключиться</numerusform>
-            <numerusform>&amp;Доверять %n и подключиться</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::KnowledgePanel</name>
-    <message>
-        <source>Knowledge</source>
-        <translation>Знания</translation>
-    </message>
-    <message>
-        <source>Knowledge packs</source>
-        <translation>Пакеты знаний</translation>
-    </message>
-    <message>
-        <source>Pack</source>
-        <translation>Пакет</translation>
-    </message>
-    <message>
-        <source>Causes</source>
-        <translation>Причины</translation>
-    </message>
-    <message>
-        <source>Checks</source>
-        <translation>Проверки</translation>
-    </message>
-    <message>
-        <source>Signatures</source>
-        <translation>Образцы строк</translation>
-    </message>
-    <message>
-        <source>From</source>
-        <translation>Откуда</translation>
-    </message>
-    <message>
-        <source>built in, %1</source>
-        <translation>встроен, %1</translation>
-    </message>
-    <message>
-        <source>Left out, because of these mistakes</source>
-        <translation>Не загружено из-за этих ошибок</translation>
-    </message>
-    <message>
-        <source>Your own packs go into %1. They are read at the next start.</source>
-        <translation>Ваши собственные пакеты кладите в %1. Они читаются при следующем запуске.</translation>
-    </message>
-    <message>
-        <source>Open the folder</source>
-        <translation>Открыть папку</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::MainWindow</name>
-    <message>
-        <source>Save the log as</source>
-        <translation>Сохранить журнал как</translation>
-    </message>
-    <message>
-        <source>Logs (*.log)</source>
-        <translation>Журналы (*.log)</translation>
-    </message>
-    <message>
-        <source>The log is saved to %1. Passwords, keys and tokens were taken out; names and addresses of machines are in it.</source>
-        <translation>Журнал сохранён в %1. Пароли, ключи и токены убраны; имена и адреса машин в нём есть.</translation>
-    </message>
-    <message>
-        <source>The report is written to %1.</source>
-        <translation>Отчёт записан в %1.</translation>
-    </message>
-    <message>
-        <source>The case could not be saved and is kept in memory. %1</source>
-        <translation>Дело не удалось сохранить, оно остаётся в памяти. %1</translation>
-    </message>
-    <message>
-        <source>Save elsewhere…</source>
-        <translation>Сохранить в другом месте…</translation>
-    </message>
-    <message>
-        <source>Gordian</source>
-        <translation>Gordian</translation>
-    </message>
-    <message>
-        <source>All files (*)</source>
-        <translation>Все файлы (*)</translation>
-    </message>
-    <message>
-        <source>Save the case as</source>
-        <translation>Сохранить дело как</translation>
-    </message>
-    <message>
-        <source>Gordian cases (*.gordian)</source>
-        <translation>Дела Gordian (*.gordian)</translation>
-    </message>
-    <message>
-        <source>The case is saved to %1.</source>
-        <translation>Дело сохранено в %1.</translation>
-    </message>
-    <message>
-        <source>Nothing in this text was recognised. Paste the output of crictl ps -a, journalctl -u kubelet, or log lines as they are.</source>
-        <translation>В этом тексте ничего не распознано. Вставьте вывод crictl ps -a, journalctl -u kubelet или строки журнала как есть.</translation>
-    </message>
-    <message>
-        <source>Case of %1</source>
-        <translation>Дело от %1</translation>
-    </message>
-    <message>
-        <source>New case</source>
-        <translation>Новое дело</translation>
-    </message>
-    <message>
-        <source>%1 — not saved</source>
-        <translation>%1 — не сохранено</translation>
-    </message>
-    <message>
-        <source>%1 — saved</source>
-        <translation>%1 — сохранено</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n file(s)</source>
-        <translation>
-            <numerusform>%n файл</numerusform>
-            <numerusform>%n файла</numerusform>
-            <numerusform>%n файлов</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>the text</source>
-        <translation>текст</translation>
-    </message>
-    <message>
-        <source>Reading %1…</source>
-        <translation>Читаю: %1…</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Отмена</translation>
-    </message>
-    <message>
-        <source>Open a case, a report, a bundle, an inventory or text</source>
-        <translation>Открыть дело, отчёт, сборник, инвентарь или текст</translation>
-    </message>
-    <message>
-        <source>Save the script as</source>
-        <translation>Сохранить скрипт как</translation>
-    </message>
-    <message>
-        <source>Shell scripts (*.sh)</source>
-        <translation>Скрипты оболочки (*.sh)</translation>
-    </message>
-    <message>
-        <source>Saved to %1. Run it on the node: sudo sh %2 &gt; node.txt, and open node.txt here.</source>
-        <translation>Сохранено в %1. Запустите на узле: sudo sh %2 &gt; node.txt — и откройте node.txt здесь.</translation>
-    </message>
-    <message>
-        <source>Gordian ends after the step under way. Close again to end at once.</source>
-        <translation>Gordian закроется после текущего шага. Закройте ещё раз, чтобы закрыть сразу.</translation>
+        <source>Gordian can do this: %1</source>
+        <translation>Gordian может сделать это сам: %1</translation>
     </message>
 </context>
 <context>
@@ -1172,335 +1507,6 @@ ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub
     <message>
         <source>Nothing of another workstation&apos;s is under way there any more. Look again.</source>
         <translation>Другой ноутбук там больше ничего не делает. Взгляните снова.</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::MessageBar</name>
-    <message>
-        <source>Close</source>
-        <translation>Закрыть</translation>
-    </message>
-    <message>
-        <source>Close this message</source>
-        <translation>Закрыть это сообщение</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::NodeDetail</name>
-    <message>
-        <source>Save log…</source>
-        <translation>Сохранить журнал…</translation>
-    </message>
-    <message>
-        <source>Save the log that says how far the sign-in came</source>
-        <translation>Сохранить журнал, где видно, до чего дошёл вход</translation>
-    </message>
-    <message>
-        <source>known:   %1 %2
-shown:   %3 %4
-written: %5, line %6</source>
-        <translation>известен: %1 %2
-показан:  %3 %4
-записан:  %5, строка %6</translation>
-    </message>
-    <message>
-        <source>signed in with %1, round trip %2</source>
-        <translation>вход: %1, задержка %2</translation>
-    </message>
-    <message>
-        <source>Without root some questions stay open. Give your sudo password, or ask the machine&apos;s administrator for these sudoers lines:</source>
-        <translation>Без прав root часть вопросов остаётся без ответа. Введите свой пароль sudo или попросите администратора машины об этих строках sudoers:</translation>
-    </message>
-    <message>
-        <source>&amp;Use sudo…</source>
-        <translation>Через &amp;sudo…</translation>
-    </message>
-    <message>
-        <source>Ask for the sudo password and collect again</source>
-        <translation>Запросить пароль sudo и собрать снова</translation>
-    </message>
-    <message>
-        <source>&amp;Try again</source>
-        <translation>&amp;Повторить</translation>
-    </message>
-    <message>
-        <source>Try this machine again</source>
-        <translation>Повторить для этой машины</translation>
-    </message>
-    <message>
-        <source>Remove</source>
-        <translation>Убрать</translation>
-    </message>
-    <message>
-        <source>Remove this machine from the case</source>
-        <translation>Убрать эту машину из дела</translation>
-    </message>
-    <message>
-        <source>Copy</source>
-        <translation>Копировать</translation>
-    </message>
-    <message>
-        <source>Copy what is said about this machine</source>
-        <translation>Копировать сказанное об этой машине</translation>
-    </message>
-    <message>
-        <source>Signed in as %1</source>
-        <translation>Вход: %1</translation>
-    </message>
-    <message>
-        <source>Signed in as %1, %2</source>
-        <translation>Вход: %1, %2</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::NodesPanel</name>
-    <message numerus="yes">
-        <source>%n machine(s)</source>
-        <translation>
-            <numerusform>%n машина</numerusform>
-            <numerusform>%n машины</numerusform>
-            <numerusform>%n машин</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Machines and their state</source>
-        <translation>Машины и их состояние</translation>
-    </message>
-    <message>
-        <source>&amp;Stop</source>
-        <translation>&amp;Остановить</translation>
-    </message>
-    <message>
-        <source>Stop and keep what came</source>
-        <translation>Остановить и оставить собранное</translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Collect again from %n machine(s)</source>
-        <translation>
-            <numerusform>&amp;Собрать снова с %n машины</numerusform>
-            <numerusform>&amp;Собрать снова с %n машин</numerusform>
-            <numerusform>&amp;Собрать снова с %n машин</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Connect to %n machine(s) and collect</source>
-        <translation>
-            <numerusform>&amp;Подключиться к %n машине и собрать</numerusform>
-            <numerusform>&amp;Подключиться к %n машинам и собрать</numerusform>
-            <numerusform>&amp;Подключиться к %n машинам и собрать</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::OtherWaysPanel</name>
-    <message>
-        <source>Or without signing in</source>
-        <translation>Или без входа на машину</translation>
-    </message>
-    <message>
-        <source>Open a &amp;file</source>
-        <translation>Открыть &amp;файл</translation>
-    </message>
-    <message>
-        <source>&amp;Paste text or logs</source>
-        <translation>&amp;Вставить текст или журналы</translation>
-    </message>
-    <message>
-        <source>crictl, journalctl, YAML: from a ticket or a forum</source>
-        <translation>crictl, journalctl, YAML: из заявки или с форума</translation>
-    </message>
-    <message>
-        <source>&amp;Try the demo node</source>
-        <translation>&amp;Попробовать учебный узел</translation>
-    </message>
-    <message>
-        <source>A broken control plane on this computer, over real SSH</source>
-        <translation>Сломанный control plane здесь же, по настоящему SSH</translation>
-    </message>
-    <message>
-        <source>Lately</source>
-        <translation>Недавнее</translation>
-    </message>
-    <message>
-        <source>Connect again to %1</source>
-        <translation>Снова подключиться: %1</translation>
-    </message>
-    <message>
-        <source>Open again %1</source>
-        <translation>Снова открыть: %1</translation>
-    </message>
-    <message>
-        <source>A case, a report, a sos report or another bundle</source>
-        <translation>Дело, отчёт, sos report или другой сборник</translation>
-    </message>
-    <message>
-        <source>A node &amp;out of reach</source>
-        <translation>&amp;Недоступный узел</translation>
-    </message>
-    <message>
-        <source>Save a script to run there; open what it prints</source>
-        <translation>Сохраните скрипт для него и откройте вывод</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::PastePanel</name>
-    <message>
-        <source>Paste what you have</source>
-        <translation>Вставьте, что есть</translation>
-    </message>
-    <message>
-        <source>Output of crictl, journalctl or kubectl, log lines, YAML, in any order and mixed; also a whole message from a forum. Gordian recognises what is what.</source>
-        <translation>Вывод crictl, journalctl или kubectl, строки журналов, YAML, в любом порядке и вперемешку; можно и целое сообщение с форума. Gordian сам разберёт, что есть что.</translation>
-    </message>
-    <message>
-        <source>Text to read</source>
-        <translation>Текст для чтения</translation>
-    </message>
-    <message>
-        <source>&amp;Read it</source>
-        <translation>&amp;Прочитать</translation>
-    </message>
-    <message>
-        <source>Read the pasted text</source>
-        <translation>Прочитать вставленный текст</translation>
-    </message>
-    <message>
-        <source>Back</source>
-        <translation>Назад</translation>
-    </message>
-    <message>
-        <source>Back without reading</source>
-        <translation>Назад, не читая</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::HowItWorksPanel</name>
-    <message>
-        <source>What happens next</source>
-        <translation>Что будет дальше</translation>
-    </message>
-    <message>
-        <source>Gordian signs in over SSH</source>
-        <translation>Gordian входит по SSH</translation>
-    </message>
-    <message>
-        <source>With your agent, keys or password. It works when the Kubernetes API is dead. Host keys are always checked.</source>
-        <translation>С вашим агентом, ключами или паролем. Работает и тогда, когда API Kubernetes не отвечает. Ключи хостов проверяются всегда.</translation>
-    </message>
-    <message>
-        <source>It reads, and leaves nothing behind</source>
-        <translation>Он только читает и не оставляет следов</translation>
-    </message>
-    <message>
-        <source>One read-only script a machine, every command under a time limit. Nothing is installed or written there. Keys and Secrets stay where they are.</source>
-        <translation>Один скрипт только для чтения на машину, у каждой команды предел времени. Там ничего не ставится и не пишется. Ключи и Secrets остаются на месте.</translation>
-    </message>
-    <message>
-        <source>It names the one cause, with proof</source>
-        <translation>Он называет одну причину и доказывает её</translation>
-    </message>
-    <message>
-        <source>The lines that prove it, what is merely blocked by it, and what is innocent. Where it cannot know, it says so and names the question that would tell.</source>
-        <translation>Строки, которые её доказывают, что ею лишь заблокировано и что ни при чём. Чего знать нельзя, о том он так и говорит и называет вопрос, который прояснит дело.</translation>
-    </message>
-    <message>
-        <source>You decide</source>
-        <translation>Решаете вы</translation>
-    </message>
-    <message>
-        <source>The repair is shown step by step first. Gordian changes a machine only when you click on a preview, and can undo it.</source>
-        <translation>Сначала починка показывается по шагам. Gordian меняет машину, только когда вы нажмёте кнопку в предпросмотре, и может это отменить.</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::Rail</name>
-    <message>
-        <source>needs you</source>
-        <translation>ждёт вас</translation>
-    </message>
-    <message>
-        <source>%1 of %2</source>
-        <comment>answers done</comment>
-        <translation>%1 из %2</translation>
-    </message>
-    <message>
-        <source>signing in</source>
-        <translation>вход</translation>
-    </message>
-    <message>
-        <source>done</source>
-        <translation>готово</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n cause(s)</source>
-        <translation>
-            <numerusform>%n причина</numerusform>
-            <numerusform>%n причины</numerusform>
-            <numerusform>%n причин</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n step(s)</source>
-        <translation>
-            <numerusform>%n шаг</numerusform>
-            <numerusform>%n шага</numerusform>
-            <numerusform>%n шагов</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>ready</source>
-        <translation>готов</translation>
-    </message>
-    <message>
-        <source>Connect</source>
-        <translation>Подключение</translation>
-    </message>
-    <message>
-        <source>Collect</source>
-        <translation>Сбор</translation>
-    </message>
-    <message>
-        <source>Findings</source>
-        <translation>Находки</translation>
-    </message>
-    <message>
-        <source>Remedies</source>
-        <translation>Починка</translation>
-    </message>
-    <message>
-        <source>Report</source>
-        <translation>Отчёт</translation>
-    </message>
-    <message>
-        <source>Machines</source>
-        <translation>Машины</translation>
-    </message>
-    <message>
-        <source>Machines and their health</source>
-        <translation>Машины и их состояние</translation>
-    </message>
-    <message>
-        <source>Places</source>
-        <translation>Разделы</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::RemedyCard</name>
-    <message>
-        <source>Gordian can do this</source>
-        <translation>Gordian может сделать это сам</translation>
-    </message>
-    <message>
-        <source>&amp;Preview…</source>
-        <translation>&amp;Предпросмотр…</translation>
-    </message>
-    <message>
-        <source>Preview: %1</source>
-        <translation>Предпросмотр: %1</translation>
-    </message>
-    <message>
-        <source>Gordian can do this: %1</source>
-        <translation>Gordian может сделать это сам: %1</translation>
     </message>
 </context>
 <context>

@@ -12,18 +12,21 @@
 #include "shared/labels.h"
 #include "shared/language.h"
 #include "shared/messagebar.h"
-#include "shared/metrics.h"
-#include "shared/recent.h"
+#include "shell/aboutpanel.h"
+#include "shell/fileopener.h"
+#include "shell/filesaver.h"
+#include "shell/pageturner.h"
 #include "shell/rail.h"
+#include "shell/shortcutspanel.h"
 #include "shell/windowactions.h"
+#include "shell/windowlook.h"
 
-#include "session/investigation.h"
 #include "session/repairer.h"
 
 #include <QAction>
 #include <QCloseEvent>
-#include <QEvent>
 #include <QHBoxLayout>
+#include <QMimeData>
 #include <QStackedWidget>
 #include <QVBoxLayout>
 
@@ -34,10 +37,12 @@ MainWindow::MainWindow(Investigation &investigation, Language &language, Theme &
       m_investigation(investigation),
       m_repairer(new Repairer(investigation, defaultJournalFolder(), this)),
       m_language(language),
-      m_theme(theme),
       m_actions(new WindowActions(*this)),
       m_rail(new Rail(investigation, language, this)),
       m_messages(new MessageBar(this)),
+      m_opener(new FileOpener(investigation, language, *m_messages)),
+      m_saver(new FileSaver(investigation, language, *m_messages)),
+      m_turner(new PageTurner(investigation, this)),
       m_pages(new QStackedWidget(this)),
       m_connect(new ConnectPage(investigation, language, this)),
       m_collect(new CollectPage(investigation, language, this)),
@@ -51,10 +56,11 @@ MainWindow::MainWindow(Investigation &investigation, Language &language, Theme &
     buildUi();
     connectPages();
     connectActions();
-    connectLook();
+    connectLook(*m_actions, theme, language);
+    connectOpener();
     connectInvestigation();
     retranslate();
-    restoreLayout();
+    restoreLayout(*this);
     if (m_investigation.currentCase().title.isEmpty()) {
         newCase();
     }
@@ -63,9 +69,7 @@ MainWindow::MainWindow(Investigation &investigation, Language &language, Theme &
 
 void MainWindow::buildUi()
 {
-    for (QWidget *page : {static_cast<QWidget *>(m_connect), static_cast<QWidget *>(m_collect),
-                          static_cast<QWidget *>(m_findings), static_cast<QWidget *>(m_remedies),
-                          static_cast<QWidget *>(m_report)}) {
+    for (QWidget *page : QWidgetList{m_connect, m_collect, m_findings, m_remedies, m_report}) {
         m_pages->addWidget(page);
     }
     auto *right = new QVBoxLayout;
@@ -93,12 +97,12 @@ void MainWindow::connectPages()
         m_findings->showNode(node);
     });
     connect(m_connect, &ConnectPage::collectRequested, this, &MainWindow::collect);
-    connect(m_connect, &ConnectPage::openRequested, this, &MainWindow::chooseFile);
-    connect(m_connect, &ConnectPage::scriptRequested, this, &MainWindow::chooseScriptFile);
-    connect(m_connect, &ConnectPage::logRequested, this, &MainWindow::chooseLogFile);
+    connect(m_connect, &ConnectPage::openRequested, m_opener, &FileOpener::chooseFile);
+    connect(m_connect, &ConnectPage::scriptRequested, m_saver, &FileSaver::chooseScriptFile);
+    connect(m_connect, &ConnectPage::logRequested, m_saver, &FileSaver::chooseLogFile);
     connect(m_connect, &ConnectPage::openFileRequested, this,
             [this](const QString &path) { openFiles({path}); });
-    connect(m_connect, &ConnectPage::textPasted, this, [this](const QByteArray &text) { openText(text); });
+    connect(m_connect, &ConnectPage::textPasted, m_opener, &FileOpener::openText);
     connect(m_connect, &ConnectPage::demoRequested, this, &MainWindow::demoRequested);
     connect(m_connect, &ConnectPage::problemFound, this, &MainWindow::tellProblem);
     connect(m_connect, &ConnectPage::noticeGiven, this,
@@ -137,20 +141,50 @@ void MainWindow::connectPages()
     });
 }
 
+void MainWindow::connectActions()
+{
+    connect(m_actions->newCase, &QAction::triggered, this, &MainWindow::newCase);
+    connect(m_actions->open, &QAction::triggered, m_opener, &FileOpener::chooseFile);
+    connect(m_actions->saveAs, &QAction::triggered, m_saver, &FileSaver::chooseCaseFile);
+    connect(m_actions->exportReport, &QAction::triggered, m_report, &ReportPage::exportHtml);
+    connect(m_actions->quit, &QAction::triggered, this, &QWidget::close);
+    connect(m_actions->copyMarkdown, &QAction::triggered, this, &MainWindow::copyAsMarkdown);
+    for (QAction *action : {m_actions->search, m_actions->nextFinding, m_actions->previousFinding}) {
+        connect(action, &QAction::triggered, this, [this] { goTo(Place::Findings); });
+    }
+    connect(m_actions->search, &QAction::triggered, m_findings, &FindingsPage::focusSearch);
+    connect(m_actions->nextFinding, &QAction::triggered, m_findings, &FindingsPage::nextFinding);
+    connect(m_actions->previousFinding, &QAction::triggered, m_findings, &FindingsPage::previousFinding);
+    for (int place = 0; place < PlaceCount; ++place) {
+        connect(m_actions->places.at(size_t(place)), &QAction::triggered, this,
+                [this, place] { goTo(Place(place)); });
+    }
+    connect(m_actions->collectAgain, &QAction::triggered, this, &MainWindow::collectAgain);
+    connect(m_actions->stop, &QAction::triggered, &m_investigation, &Investigation::cancel);
+    connect(m_actions->shortcuts, &QAction::triggered, this, [this] { (new ShortcutsPanel(*this))->show(); });
+    connect(m_actions->knowledge, &QAction::triggered, this, &MainWindow::knowledgeRequested);
+    connect(m_actions->saveLog, &QAction::triggered, m_saver, &FileSaver::chooseLogFile);
+    m_actions->saveLog->setVisible(false);
+    connect(m_actions->about, &QAction::triggered, this, &MainWindow::showAbout);
+}
+
+void MainWindow::connectOpener()
+{
+    connect(m_opener, &FileOpener::caseOpened, this, [this] { goTo(Place::Findings); });
+    connect(m_opener, &FileOpener::nothingRecognised, this, [this] { goTo(Place::Connect); });
+    connect(m_opener, &FileOpener::machinesNamed, this, &MainWindow::addLines);
+    connect(m_opener, &FileOpener::nodesFound, this, [this](const QVector<Node> &nodes) {
+        goTo(Place::Connect);
+        m_connect->addNodes(nodes);
+    });
+}
+
 void MainWindow::connectInvestigation()
 {
     connect(&m_investigation, &Investigation::caseReplaced, this, &MainWindow::updateTitle);
-    connect(&m_investigation, &Investigation::nodeChanged, this, &MainWindow::followConnecting);
-    connect(&m_investigation.questions().secrets, &SecretQueue::frontChanged, this,
-            &MainWindow::followRefusal);
-    connect(&m_investigation, &Investigation::saved, this, &MainWindow::tellSaved);
-    connect(&m_investigation, &Investigation::savingFailed, this, [this](const Error &error) {
-        m_messages->tell(MessageBar::Kind::Problem,
-                         tr("The case could not be saved and is kept in memory. %1")
-                             .arg(m_language.phrases().error(error)),
-                         tr("Save elsewhere…"), [this] { chooseCaseFile(); });
-        updateTitle();
-    });
+    connect(&m_investigation, &Investigation::saved, this, &MainWindow::updateTitle);
+    connect(&m_investigation, &Investigation::savingFailed, this, &MainWindow::updateTitle);
+    connect(m_turner, &PageTurner::wanted, this, &MainWindow::goTo);
     connect(&m_investigation, &Investigation::collectingChanged, this, [this](bool collecting) {
         m_actions->stop->setEnabled(collecting);
         m_actions->collectAgain->setEnabled(!collecting);
@@ -186,47 +220,19 @@ bool MainWindow::isSettled() const
 
 void MainWindow::goTo(Place place)
 {
-    m_follow = false;
-    m_wentOn = false;
+    m_turner->stop();
     m_pages->setCurrentIndex(int(place));
     m_rail->setPlace(place);
 }
 
 void MainWindow::collect(const QStringList &nodes)
 {
-    keepCase();
-    m_follow = true;
+    m_saver->keepCase();
+    if (place() == Place::Connect) {
+        m_turner->start();
+    }
     for (const QString &node : nodes) {
         m_investigation.collectNode(node, m_connect->options());
-    }
-}
-
-// Only forward, only from Connect, and only while nobody is asked anything there.
-void MainWindow::followConnecting()
-{
-    if (!m_follow || place() != Place::Connect || !m_investigation.questions().isEmpty()) {
-        return;
-    }
-    bool running = false;
-    bool stillConnecting = false;
-    for (const NodeRecord &record : m_investigation.currentCase().nodes) {
-        running = running || record.state == ConnectState::Running;
-        stillConnecting = stillConnecting || record.state == ConnectState::HostKey
-            || record.state == ConnectState::Authenticating;
-    }
-    if (running && !stillConnecting) {
-        goTo(Place::Collect);
-        m_wentOn = true;
-    }
-}
-
-/// Back to where the answer that was just given can be given again: sudo refuses it when all are in already.
-void MainWindow::followRefusal()
-{
-    const SecretRequest *asked = m_investigation.questions().secrets.front();
-    if (m_wentOn && place() == Place::Collect && asked && asked->attempt > 1) {
-        goTo(Place::Connect);
-        m_follow = true;
     }
 }
 
@@ -236,14 +242,20 @@ void MainWindow::collectAgain()
         goTo(Place::Connect);
         return;
     }
-    keepCase();
+    m_saver->keepCase();
     m_investigation.collect(m_connect->options());
     goTo(Place::Collect);
 }
 
 void MainWindow::addLines(const QString &lines)
 {
+    goTo(Place::Connect);
     m_connect->addLines(lines);
+}
+
+void MainWindow::openFiles(const QStringList &paths)
+{
+    m_opener->openFiles(paths);
 }
 
 void MainWindow::examine(const Node &node)
@@ -278,6 +290,52 @@ void MainWindow::copyAsMarkdown()
     }
 }
 
+void MainWindow::showAbout()
+{
+    auto *panel = new AboutPanel(this);
+    connect(panel, &AboutPanel::logRequested, m_saver, &FileSaver::chooseLogFile);
+    panel->show();
+}
+
+void MainWindow::offerLog(const SessionLog &log)
+{
+    m_saver->setLog(log);
+    m_actions->saveLog->setVisible(true);
+}
+
+void MainWindow::newCase()
+{
+    const QString title =
+        tr("Case of %1").arg(QLocale().toString(QDateTime::currentDateTime(), QLocale::ShortFormat));
+    if (const auto started = m_investigation.startNew(title); !started) {
+        tellProblem(m_language.phrases().error(started.error()));
+        return;
+    }
+    goTo(Place::Connect);
+    m_connect->focusFirst();
+}
+
+void MainWindow::updateTitle()
+{
+    const QString title = m_investigation.currentCase().title;
+    const QString named = title.isEmpty() ? tr("New case") : title;
+    setWindowTitle(m_investigation.filePath().isEmpty() ? tr("%1 — not saved").arg(named)
+                                                        : tr("%1 — saved").arg(named));
+}
+
+void MainWindow::dragEnterEvent(QDragEnterEvent *event)
+{
+    if (event->mimeData()->hasUrls() || event->mimeData()->hasText()) {
+        event->acceptProposedAction();
+    }
+}
+
+void MainWindow::dropEvent(QDropEvent *event)
+{
+    m_opener->openDropped(*event->mimeData());
+    event->acceptProposedAction();
+}
+
 void MainWindow::changeEvent(QEvent *event)
 {
     QMainWindow::changeEvent(event);
@@ -306,7 +364,7 @@ void MainWindow::closeEvent(QCloseEvent *event)
         event->ignore();
         return;
     }
-    saveLayout();
+    saveLayout(*this);
     m_investigation.cancel();
     event->accept();
 }

@@ -10,22 +10,22 @@
 
 #include <QMainWindow>
 
-#include <functional>
-
 class QStackedWidget;
 
 namespace gordian {
 class Investigation;
 class Repairer;
 class SessionLog;
-struct OpenedFiles;
 } // namespace gordian
 
 namespace gordian::ui {
 
 class CollectPage;
 class ConnectPage;
+class FileOpener;
+class FileSaver;
 class FindingsPage;
+class PageTurner;
 class RemediesPage;
 class Language;
 class MessageBar;
@@ -69,51 +69,32 @@ private:
     void buildUi();
     void connectPages();
     void connectActions();
-    void connectLook();
+    void connectOpener();
     void connectInvestigation();
     void retranslate();
     void collect(const QStringList &nodes);
-    void keepCase();
-    void followRefusal();
-    void followConnecting();
     void copyAsMarkdown();
-    void chooseFile();
-    void chooseCaseFile();
-    void chooseScriptFile();
-    void saveScript(const QString &path);
-    void chooseLogFile();
-    void saveLog(const QString &path);
-    void takeText(const QString &text);
-    void openText(const QByteArray &text);
-    void readAside(const QString &what, std::function<OpenedFiles()> work);
-    void takeOpened(const OpenedFiles &found);
-    void tellSaved(const QString &path);
     void newCase();
     void showAbout();
     void updateTitle();
-    void restoreLayout();
-    void saveLayout() const;
     void tellProblem(const QString &text);
 
     Investigation &m_investigation;
-    const SessionLog *m_log = nullptr;
     Repairer *m_repairer;
     bool m_isEnding = false; ///< after the step of a repair that is under way
     Language &m_language;
-    Theme &m_theme;
     WindowActions *m_actions;
     Rail *m_rail;
     MessageBar *m_messages;
+    FileOpener *m_opener;
+    FileSaver *m_saver;
+    PageTurner *m_turner;
     QStackedWidget *m_pages;
     ConnectPage *m_connect;
     CollectPage *m_collect;
     FindingsPage *m_findings;
     RemediesPage *m_remedies;
     ReportPage *m_report;
-    int m_reading = 0; ///< number of the reading that counts
-    QString m_keptPath; ///< where the case went by itself
-    bool m_wentOn = false; ///< by itself, to Collect; ends when the person goes somewhere
-    bool m_follow = false; ///< go on to Collect once everyone is in; ends when the person goes somewhere
 };
 
 } // namespace gordian::ui

@@ -88,6 +88,8 @@ void WindowActions::buildView(QMainWindow &window)
     zoomReset = make(m_view, QKeySequence(Qt::CTRL | Qt::Key_0));
     m_view->addSeparator();
     fullScreen = make(m_view, QKeySequence(Qt::Key_F11));
+    connect(fullScreen, &QAction::triggered, &window,
+            [&window] { window.setWindowState(window.windowState() ^ Qt::WindowFullScreen); });
 }
 
 void WindowActions::buildHelp(QMainWindow &window)

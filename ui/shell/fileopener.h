@@ -1,0 +1,48 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+// Opens whatever is handed to the window: cases, reports, bundles, inventories, text. Reads on a worker.
+// Owned by the message bar that it speaks through; GUI thread.
+
+#include "session/filereading.h"
+#include "session/investigation.h"
+
+#include <functional>
+
+class QMimeData;
+
+namespace gordian::ui {
+
+class Language;
+class MessageBar;
+
+class FileOpener : public QObject {
+    Q_OBJECT
+
+public:
+    FileOpener(Investigation &investigation, const Language &language, MessageBar &messages);
+
+    void chooseFile();
+    void openFiles(const QStringList &paths);
+    void openText(const QByteArray &text);
+    void openDropped(const QMimeData &dropped);
+
+signals:
+    void caseOpened();
+    void nodesFound(const QVector<gordian::Node> &nodes);
+    void machinesNamed(const QString &lines);
+    void nothingRecognised();
+
+private:
+    void takeText(const QString &text);
+    void readAside(const QString &what, std::function<OpenedFiles()> work);
+    void takeOpened(const OpenedFiles &found);
+
+    Investigation &m_investigation;
+    const Language &m_language;
+    MessageBar &m_messages;
+    int m_reading = 0; ///< number of the reading that counts
+};
+
+} // namespace gordian::ui

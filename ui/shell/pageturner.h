@@ -1,0 +1,38 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+// Goes on from Connect to Collect once every node is in, and back where a password must be given again; never
+// after the person has turned a page. Owned by the main window; GUI thread.
+
+#include "shell/place.h"
+
+#include "session/investigation.h"
+
+namespace gordian::ui {
+
+class PageTurner : public QObject {
+    Q_OBJECT
+
+public:
+    PageTurner(const Investigation &investigation, QObject *parent);
+
+    /// Connect is shown, and nodes are being connected.
+    void start() { m_waitsFor = Wait::AllIn; }
+    /// A page was turned.
+    void stop() { m_waitsFor = Wait::Nothing; }
+
+signals:
+    void wanted(gordian::ui::Place place);
+
+private:
+    enum class Wait { Nothing, AllIn, Refusal };
+
+    void followConnecting();
+    void followRefusal();
+
+    const Investigation &m_investigation;
+    Wait m_waitsFor = Wait::Nothing;
+};
+
+} // namespace gordian::ui

@@ -1,0 +1,83 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "shell/windowlook.h"
+
+#include "shared/language.h"
+#include "shared/theme.h"
+#include "shell/savedlook.h"
+#include "shell/windowactions.h"
+
+#include <QAction>
+#include <QActionGroup>
+#include <QSettings>
+#include <QSplitter>
+
+namespace gordian::ui {
+
+namespace {
+constexpr int ZoomStep = 10;
+}
+
+void connectLook(WindowActions &actions, Theme &theme, Language &language)
+{
+    actions.themeSystem->setData(int(ThemeChoice::System));
+    actions.themeLight->setData(int(ThemeChoice::Light));
+    actions.themeDark->setData(int(ThemeChoice::Dark));
+    for (QAction *action : {actions.themeSystem, actions.themeLight, actions.themeDark}) {
+        const auto choice = ThemeChoice(action->data().toInt());
+        action->setChecked(choice == theme.choice());
+        QObject::connect(action, &QAction::triggered, &actions, [&theme, choice] {
+            theme.setChoice(choice);
+            SavedLook::keepTheme(choice);
+        });
+    }
+    actions.english->setData(QStringLiteral("en"));
+    actions.russian->setData(QStringLiteral("ru"));
+    for (QAction *action : {actions.english, actions.russian}) {
+        const QString code = action->data().toString();
+        action->setChecked(code == language.code());
+        QObject::connect(action, &QAction::triggered, &actions, [&language, code] {
+            language.setCode(code);
+            SavedLook::keepLanguage(code);
+        });
+    }
+    const auto zoomTo = [&theme](int percent) {
+        theme.setZoom(percent);
+        SavedLook::keepZoom(theme.zoom());
+    };
+    QObject::connect(actions.zoomIn, &QAction::triggered, &actions,
+                     [&theme, zoomTo] { zoomTo(theme.zoom() + ZoomStep); });
+    QObject::connect(actions.zoomOut, &QAction::triggered, &actions,
+                     [&theme, zoomTo] { zoomTo(theme.zoom() - ZoomStep); });
+    QObject::connect(actions.zoomReset, &QAction::triggered, &actions, [zoomTo] { zoomTo(100); });
+}
+
+void restoreLayout(QWidget &window)
+{
+    const QSettings settings;
+    if (!window.restoreGeometry(settings.value(QStringLiteral("window/geometry")).toByteArray())) {
+        window.resize(1280, 720);
+    }
+    const auto splitters = window.findChildren<QSplitter *>();
+    for (QSplitter *splitter : splitters) {
+        if (!splitter->objectName().isEmpty()) {
+            splitter->restoreState(
+                settings.value(QLatin1String("splitters/") + splitter->objectName()).toByteArray());
+        }
+    }
+}
+
+void saveLayout(const QWidget &window)
+{
+    QSettings settings;
+    settings.setValue(QStringLiteral("window/geometry"), window.saveGeometry());
+    const auto splitters = window.findChildren<QSplitter *>();
+    for (const QSplitter *splitter : splitters) {
+        if (!splitter->objectName().isEmpty()) {
+            settings.setValue(QLatin1String("splitters/") + splitter->objectName(), splitter->saveState());
+        }
+    }
+}
+
+} // namespace gordian::ui

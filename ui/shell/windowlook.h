@@ -1,0 +1,21 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+// How the window looks, as the person chose and left it: theme, language, zoom, size and splitters. GUI
+// thread.
+
+class QWidget;
+
+namespace gordian::ui {
+
+class Language;
+class Theme;
+class WindowActions;
+
+/// The View menu shows and changes them; both outlive `actions`.
+void connectLook(WindowActions &actions, Theme &theme, Language &language);
+void restoreLayout(QWidget &window);
+void saveLayout(const QWidget &window);
+
+} // namespace gordian::ui
