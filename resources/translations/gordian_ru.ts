@@ -1365,6 +1365,17 @@ written: %5, line %6</source>
         <translation>Починка %1 остановилась на полпути (%2): %3</translation>
     </message>
     <message>
+        <source>What follows is not shown any more.</source>
+        <translation>Дальнейшее не показывается.</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::RepairWords</name>
+    <message>
+        <source>Asking %1 what another workstation began there. Nothing is changed.</source>
+        <translation>Спрашиваем %1, что там начал другой ноутбук. Ничего не меняется.</translation>
+    </message>
+    <message>
         <source>Looking at %1. Nothing is changed.</source>
         <translation>Смотрим на %1. Ничего не меняется.</translation>
     </message>
@@ -1417,6 +1428,10 @@ written: %5, line %6</source>
         <translation>Применено на %1, всё исправно.</translation>
     </message>
     <message>
+        <source>Undone on %1, but for what cannot be undone. Its backup was kept.</source>
+        <translation>На %1 откачено всё, кроме необратимого. Его резервная копия сохранена.</translation>
+    </message>
+    <message>
         <source>It was undone: %1 is as it was before.</source>
         <translation>Всё отменено: %1 в прежнем состоянии.</translation>
     </message>
@@ -1433,30 +1448,6 @@ written: %5, line %6</source>
         <translation>На %1 ничего не изменено.</translation>
     </message>
     <message>
-        <source>It stands half-way on %1, with nothing half done. Go on or undo.</source>
-        <translation>Починка на %1 остановлена на полпути, ни один шаг не сделан наполовину. Продолжите или отмените.</translation>
-    </message>
-    <message>
-        <source>The node asks something. Answer it under Connect.</source>
-        <translation>Узел о чём-то спрашивает. Ответьте в «Подключении».</translation>
-    </message>
-    <message>
-        <source>Gordian can find out what became of it there, and go on from there or undo it.</source>
-        <translation>Gordian может выяснить, что там успело произойти, и продолжить с этого места или всё отменить.</translation>
-    </message>
-    <message>
-        <source>Somebody else changed %1 since; it was left as it is.</source>
-        <translation>Кто-то другой с тех пор изменил %1; файл оставлен как есть.</translation>
-    </message>
-    <message>
-        <source>Gordian collects from the node again to see what has cleared.</source>
-        <translation>Gordian снова собирает данные с узла, чтобы увидеть, что исчезло.</translation>
-    </message>
-    <message>
-        <source>Undone on %1, but for what cannot be undone. Its backup was kept.</source>
-        <translation>На %1 откачено всё, кроме необратимого. Его резервная копия сохранена.</translation>
-    </message>
-    <message>
         <source>Undoing was stopped on %1, with nothing half done.</source>
         <translation>Откат на %1 остановлен, ничего не брошено на середине.</translation>
     </message>
@@ -1465,12 +1456,12 @@ written: %5, line %6</source>
         <translation>Пока не всё удалось откатить на %1. Повторите откат, когда причина исчезнет.</translation>
     </message>
     <message>
-        <source>What follows is not shown any more.</source>
-        <translation>Дальнейшее не показывается.</translation>
-    </message>
-    <message>
         <source>All steps are done on %1, but nobody has seen that they helped. Go on or undo.</source>
         <translation>Все шаги на %1 сделаны, но помогли ли они, ещё не проверено. Продолжите или отмените.</translation>
+    </message>
+    <message>
+        <source>It stands half-way on %1, with nothing half done. Go on or undo.</source>
+        <translation>Починка на %1 остановлена на полпути, ни один шаг не сделан наполовину. Продолжите или отмените.</translation>
     </message>
     <message>
         <source>Step %1: %2</source>
@@ -1489,24 +1480,36 @@ written: %5, line %6</source>
         <translation>Кнопкой «Отменить» здесь; пока починка стоит на полпути, то и после перезапуска Gordian. В любое время: gordianctl remedy undo %1</translation>
     </message>
     <message>
-        <source>%1 of %2 steps are done.</source>
-        <translation>Сделано шагов: %1 из %2.</translation>
-    </message>
-    <message>
-        <source>Compare theirs with what was kept, put right by hand what is wrong, then leave it so; or put theirs aside and undo again.</source>
-        <translation>Сравните чужое с сохранённым, исправьте вручную, что неверно, и оставьте так; или уберите чужое и отмените снова.</translation>
-    </message>
-    <message>
-        <source>Asking %1 what another workstation began there. Nothing is changed.</source>
-        <translation>Спрашиваем %1, что там начал другой ноутбук. Ничего не меняется.</translation>
+        <source>The node asks something. Answer it under Connect.</source>
+        <translation>Узел о чём-то спрашивает. Ответьте в «Подключении».</translation>
     </message>
     <message>
         <source>If that computer is lost, take the repair over; it then stands above, to go on with or to undo.</source>
         <translation>Если того компьютера больше нет, заберите починку себе: она появится вверху, её можно продолжить или отменить.</translation>
     </message>
     <message>
+        <source>Gordian can find out what became of it there, and go on from there or undo it.</source>
+        <translation>Gordian может выяснить, что там успело произойти, и продолжить с этого места или всё отменить.</translation>
+    </message>
+    <message>
         <source>Nothing of another workstation&apos;s is under way there any more. Look again.</source>
         <translation>Другой ноутбук там больше ничего не делает. Взгляните снова.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 steps are done.</source>
+        <translation>Сделано шагов: %1 из %2.</translation>
+    </message>
+    <message>
+        <source>Somebody else changed %1 since; it was left as it is.</source>
+        <translation>Кто-то другой с тех пор изменил %1; файл оставлен как есть.</translation>
+    </message>
+    <message>
+        <source>Compare theirs with what was kept, put right by hand what is wrong, then leave it so; or put theirs aside and undo again.</source>
+        <translation>Сравните чужое с сохранённым, исправьте вручную, что неверно, и оставьте так; или уберите чужое и отмените снова.</translation>
+    </message>
+    <message>
+        <source>Gordian collects from the node again to see what has cleared.</source>
+        <translation>Gordian снова собирает данные с узла, чтобы увидеть, что исчезло.</translation>
     </message>
 </context>
 <context>

@@ -151,12 +151,12 @@ void RepairPanel::refresh()
 {
     const RepairPresenter::Choices choices = m_presenter.choices();
     const auto phase = m_presenter.phase();
-    m_badge->setHealth(m_presenter.tone());
-    m_badge->setVisible(m_presenter.tone() != Health::Unknown);
-    m_headline->setText(m_presenter.headline());
-    m_headline->setAccessibleName(m_presenter.headline());
-    m_detail->setText(m_presenter.detail());
-    m_detail->setVisible(!m_presenter.detail().isEmpty());
+    m_badge->setHealth(m_presenter.words().tone());
+    m_badge->setVisible(m_presenter.words().tone() != Health::Unknown);
+    m_headline->setText(m_presenter.words().headline());
+    m_headline->setAccessibleName(m_presenter.words().headline());
+    m_detail->setText(m_presenter.words().detail());
+    m_detail->setVisible(!m_presenter.words().detail().isEmpty());
     showProgress();
     if (m_shown != m_presenter.plan().id || phase == RepairPresenter::Phase::Looking) {
         rebuild();
@@ -174,7 +174,7 @@ void RepairPanel::refresh()
     m_stop->setVisible(choices.testFlag(RepairPresenter::Stop));
     m_ask->setVisible(m_presenter.isAsked());
     m_graph->setVisible(phase == RepairPresenter::Phase::Ended && !m_again->isVisibleTo(this)
-                        && m_presenter.tone() == Health::Healthy);
+                        && m_presenter.words().tone() == Health::Healthy);
     const bool mayCancel = choices.testFlag(RepairPresenter::Cancel);
     m_close->setVisible(mayCancel || choices.testFlag(RepairPresenter::Close));
     m_close->setText(mayCancel ? tr("&Cancel") : tr("C&lose"));
@@ -280,7 +280,8 @@ void RepairPanel::showStates()
     for (int action = 0; action < m_cards.size(); ++action) {
         const ActionState state = m_presenter.stateOf(action);
         m_cards.at(action)->setState(
-            state, isBegun || state == ActionState::Skipped ? m_presenter.stateText(action) : QString());
+            state,
+            isBegun || state == ActionState::Skipped ? m_presenter.words().stateText(action) : QString());
     }
 }
 

@@ -30,30 +30,30 @@ void RepairPresenter::follow()
     connect(&m_repairer, &Repairer::planned, this, &RepairPresenter::takePlan);
     connect(&m_repairer, &Repairer::adopted, this, &RepairPresenter::takeAdopted);
     connect(&m_repairer, &Repairer::notAdopted, this,
-            [this](const Error &why) { m_error = m_language.phrases().error(why); });
+            [this](const Error &why) { m_now.error = m_language.phrases().error(why); });
     connect(&m_repairer, &Repairer::finished, this, &RepairPresenter::takeEnd);
     connect(&m_repairer, &Repairer::lost, this, &RepairPresenter::takeLoss);
     connect(&m_repairer, &Repairer::printed, this, &RepairPresenter::takeOutput);
     connect(&m_repairer, &Repairer::stateChanged, this, [this](RepairState state) {
-        m_state = state;
+        m_now.state = state;
         emit changed();
     });
     connect(&m_repairer, &Repairer::actionChanged, this, [this](int action, ActionState state) {
-        if (action >= 0 && action < m_states.size()) {
-            m_states[action] = state;
+        if (action >= 0 && action < m_now.states.size()) {
+            m_now.states[action] = state;
             m_running = state == ActionState::Running ? action : m_running;
             emit actionChanged(action);
             if (state == ActionState::Running
-                && (m_state == RepairState::Planned || m_state == RepairState::Claimed)) {
-                m_state =
+                && (m_now.state == RepairState::Planned || m_now.state == RepairState::Claimed)) {
+                m_now.state =
                     RepairState::Applying; // one that goes on is in that state already, and says nothing
                 emit changed();
             }
         }
     });
     connect(&m_repairer, &Repairer::verified, this, [this](int seconds, int wanted) {
-        m_wellFor = seconds;
-        m_wellWanted = wanted;
+        m_now.wellFor = seconds;
+        m_now.wellWanted = wanted;
         emit changed();
     });
     connect(&m_investigation.questions().secrets, &SecretQueue::frontChanged, this,
@@ -61,12 +61,12 @@ void RepairPresenter::follow()
     connect(&m_investigation.questions().hostKeys, &HostKeyQueue::pendingChanged, this,
             &RepairPresenter::changed);
     connect(&m_investigation, &Investigation::diagnosisChanged, this, [this] {
-        m_isCompared = m_phase == Phase::Ended && !m_investigation.isCollecting();
+        m_now.isCompared = m_now.phase == Phase::Ended && !m_investigation.isCollecting();
         emit changed();
     });
     connect(&m_investigation, &Investigation::caseReplaced, this, [this] {
         // A preview is of the case it was made from.
-        if (m_phase != Phase::Working) {
+        if (m_now.phase != Phase::Working) {
             close();
         }
     });
@@ -74,7 +74,7 @@ void RepairPresenter::follow()
 
 void RepairPresenter::enter(Phase phase)
 {
-    m_phase = phase;
+    m_now.phase = phase;
     emit changed();
     emit unfinishedChanged();
 }
@@ -86,11 +86,11 @@ void RepairPresenter::look(const CauseVerdict &cause, const Remedy &remedy)
         return;
     }
     m_cause = cause;
-    m_plan = {};
-    m_plan.remedy = remedy;
-    m_plan.node = record->node;
+    m_now.plan = {};
+    m_now.plan.remedy = remedy;
+    m_now.plan.node = record->node;
     forget();
-    m_states.clear();
+    m_now.states.clear();
     enter(Phase::Looking);
     m_repairer.plan(cause, remedy);
 }
@@ -98,14 +98,14 @@ void RepairPresenter::look(const CauseVerdict &cause, const Remedy &remedy)
 /// A step that was begun and has not ended is asked for again when it goes on.
 void RepairPresenter::nothingRuns()
 {
-    std::replace(m_states.begin(), m_states.end(), ActionState::Running, ActionState::Waiting);
+    std::replace(m_now.states.begin(), m_now.states.end(), ActionState::Running, ActionState::Waiting);
 }
 
 void RepairPresenter::lookAgain()
 {
     if (mayLookAgain()) {
         const CauseVerdict cause = m_cause;
-        Remedy remedy = m_plan.remedy;
+        Remedy remedy = m_now.plan.remedy;
         remedy.node = nodeHere();
         look(cause, remedy);
     }
@@ -123,11 +123,11 @@ void RepairPresenter::takeOver()
         return;
     }
     Plan asked; // the refused one is over, and a lost link must not offer to go on with it
-    asked.remedy = m_plan.remedy;
-    asked.node = m_plan.node;
-    m_plan = asked;
+    asked.remedy = m_now.plan.remedy;
+    asked.node = m_now.plan.node;
+    m_now.plan = asked;
     forget();
-    m_isTakingOver = true;
+    m_now.isTakingOver = true;
     enter(Phase::Looking);
     m_repairer.adopt(node);
 }
@@ -136,12 +136,12 @@ void RepairPresenter::takeAdopted(const QVector<Repair> &repairs)
 {
     const bool isWaiting = std::any_of(repairs.cbegin(), repairs.cend(),
                                        [](const Repair &repair) { return repair.isUnfinished(); });
-    enter(isWaiting && m_error.isEmpty() ? Phase::None : Phase::Ended);
+    enter(isWaiting && m_now.error.isEmpty() ? Phase::None : Phase::Ended);
 }
 
 void RepairPresenter::takePlan(const Plan &plan)
 {
-    m_plan = plan;
+    m_now.plan = plan;
     forget();
     enter(Phase::Preview);
 }
@@ -149,33 +149,33 @@ void RepairPresenter::takePlan(const Plan &plan)
 /// What is so already is not waited for.
 void RepairPresenter::forget()
 {
-    m_states.clear();
-    for (const PlannedAction &planned : m_plan.actions) {
-        m_states.append(planned.isDone ? ActionState::Skipped : ActionState::Waiting);
+    m_now.states.clear();
+    for (const PlannedAction &planned : m_now.plan.actions) {
+        m_now.states.append(planned.isDone ? ActionState::Skipped : ActionState::Waiting);
     }
-    m_state = RepairState::Planned;
-    m_end = {};
-    m_wellWanted = 0;
-    m_isStopping = false;
-    m_isCompared = false;
-    m_isTakingOver = false;
+    m_now.state = RepairState::Planned;
+    m_now.end = {};
+    m_now.wellWanted = 0;
+    m_now.isStopping = false;
+    m_now.isCompared = false;
+    m_now.isTakingOver = false;
     m_log.clear();
     m_output = {};
     m_running = -1;
     m_printing = -1;
-    m_error.clear();
+    m_now.error.clear();
 }
 
 void RepairPresenter::apply()
 {
-    if (m_phase != Phase::Preview || !m_plan.isAllowed()) {
+    if (m_now.phase != Phase::Preview || !m_now.plan.isAllowed()) {
         return;
     }
-    const Plan shown = m_plan;
+    const Plan shown = m_now.plan;
     forget();
     enter(Phase::Working);
     if (const auto begun = m_repairer.apply(shown, hashOf(shown)); !begun) {
-        m_error = m_language.phrases().error(begun.error());
+        m_now.error = m_language.phrases().error(begun.error());
         enter(Phase::Ended);
     }
 }
@@ -186,19 +186,19 @@ void RepairPresenter::resume(const QString &id, Repairer::Way way)
     if (!known || m_repairer.isBusy()) {
         return;
     }
-    if (m_plan.id != id) {
+    if (m_now.plan.id != id) {
         m_cause = {};
     }
-    m_plan = known->plan;
+    m_now.plan = known->plan;
     forget();
     const RepairRecord so = transcriptOf(*known, {});
-    for (qsizetype i = 0; i < std::min(m_states.size(), so.steps.size()); ++i) {
-        m_states[i] = so.steps.at(i).state;
+    for (qsizetype i = 0; i < std::min(m_now.states.size(), so.steps.size()); ++i) {
+        m_now.states[i] = so.steps.at(i).state;
     }
     nothingRuns();
     enter(Phase::Working);
     if (const auto begun = m_repairer.resume(id, way); !begun) {
-        m_error = m_language.phrases().error(begun.error());
+        m_now.error = m_language.phrases().error(begun.error());
         enter(Phase::Ended);
     }
 }
@@ -211,8 +211,8 @@ void RepairPresenter::leave(const QString &id)
 
 void RepairPresenter::stop()
 {
-    if (m_phase == Phase::Working) {
-        m_isStopping = true;
+    if (m_now.phase == Phase::Working) {
+        m_now.isStopping = true;
         m_repairer.stop();
         emit changed();
     }
@@ -220,20 +220,20 @@ void RepairPresenter::stop()
 
 void RepairPresenter::goOn()
 {
-    resume(m_plan.id, Repairer::Way::GoOn);
+    resume(m_now.plan.id, Repairer::Way::GoOn);
 }
 
 void RepairPresenter::undo()
 {
-    resume(m_plan.id, Repairer::Way::Undo);
+    resume(m_now.plan.id, Repairer::Way::Undo);
 }
 
 void RepairPresenter::close()
 {
-    if (m_phase == Phase::Working || m_phase == Phase::None) {
+    if (m_now.phase == Phase::Working || m_now.phase == Phase::None) {
         return;
     }
-    if (m_phase == Phase::Looking) {
+    if (m_now.phase == Phase::Looking) {
         m_repairer.cancelLook();
     }
     enter(Phase::None);
@@ -241,8 +241,8 @@ void RepairPresenter::close()
 
 void RepairPresenter::takeEnd(const RepairEnd &end)
 {
-    m_end = end;
-    m_state = end.state;
+    m_now.end = end;
+    m_now.state = end.state;
     nothingRuns();
     enter(Phase::Ended);
     if (end.state != RepairState::Planned && !end.wasStopped) {
@@ -252,9 +252,9 @@ void RepairPresenter::takeEnd(const RepairEnd &end)
 
 void RepairPresenter::takeLoss(const ConnectFailure &failure)
 {
-    m_failure = failure;
-    if (m_failure.hop.host.isEmpty()) {
-        m_failure.hop = m_plan.node.endpoint; // the shell knows no names
+    m_now.failure = failure;
+    if (m_now.failure.hop.host.isEmpty()) {
+        m_now.failure.hop = m_now.plan.node.endpoint; // the shell knows no names
     }
     nothingRuns();
     enter(Phase::Lost);
@@ -280,49 +280,42 @@ void RepairPresenter::takeOutput(const QByteArray &bytes)
 QString RepairPresenter::logHeading() const
 {
     const bool isInLine = !m_log.isEmpty() && !m_log.endsWith(u'\n');
-    const QString title = safeText(m_plan.actions.value(m_running).action.text.in(m_language.code()));
+    const QString title = safeText(m_now.plan.actions.value(m_running).action.text.in(m_language.code()));
     return (isInLine ? QStringLiteral("\n") : QString())
         + QStringLiteral("── %1. %2\n").arg(m_running + 1).arg(title);
 }
 
 RepairPresenter::Progress RepairPresenter::progress() const
 {
-    if (m_phase != Phase::Working || m_isStopping) {
+    if (m_now.phase != Phase::Working || m_now.isStopping) {
         return {};
     }
-    if (m_state == RepairState::Verifying) {
-        return {m_wellFor, m_wellWanted};
+    if (m_now.state == RepairState::Verifying) {
+        return {m_now.wellFor, m_now.wellWanted};
     }
-    return m_state == RepairState::Applying ? stepsDone() : Progress();
-}
-
-RepairPresenter::Progress RepairPresenter::stepsDone() const
-{
-    const auto skipped = std::count(m_states.cbegin(), m_states.cend(), ActionState::Skipped);
-    return {int(std::count(m_states.cbegin(), m_states.cend(), ActionState::Done)),
-            int(m_states.size() - skipped)};
+    return m_now.state == RepairState::Applying ? m_now.stepsDone() : Progress();
 }
 
 RepairPresenter::Choices RepairPresenter::choices() const
 {
     const Choices again = mayLookAgain() ? Choices(LookAgain) : Choices();
-    switch (m_phase) {
+    switch (m_now.phase) {
     case Phase::None:
         return {};
     case Phase::Looking:
         return Cancel;
     case Phase::Preview:
-        return m_plan.isAllowed()
-            ? Apply | Cancel
-            : again | Close | (!nodeHere().isEmpty() && m_repairer.isOthers(m_plan) ? TakeOver : Choices());
+        return m_now.plan.isAllowed() ? Apply | Cancel
+                                      : again | Close
+                | (!nodeHere().isEmpty() && m_repairer.isOthers(m_now.plan) ? TakeOver : Choices());
     case Phase::Working:
-        return m_isStopping ? Choices() : Choices(Stop);
+        return m_now.isStopping ? Choices() : Choices(Stop);
     case Phase::Lost:
-        return m_plan.id.isEmpty() ? again | Close : GoOn | Undo;
+        return m_now.plan.id.isEmpty() ? again | Close : GoOn | Undo;
     case Phase::Ended:
         break;
     }
-    switch (m_end.state) {
+    switch (m_now.end.state) {
     case RepairState::Planned:
     case RepairState::Undone:
         return again | Close;
@@ -337,16 +330,7 @@ RepairPresenter::Choices RepairPresenter::choices() const
 
 RepairSheet RepairPresenter::sheet() const
 {
-    return sheetOf(m_plan, m_investigation.diagnosis(), m_language.phrases());
-}
-
-QString RepairPresenter::stateText(int action) const
-{
-    const bool isOver = m_phase == Phase::Ended
-        && (m_end.state == RepairState::Undone || m_end.state == RepairState::Planned);
-    return isOver && stateOf(action) == ActionState::Waiting
-        ? QString() // it will not be done any more
-        : m_language.phrases().actionState(stateOf(action));
+    return sheetOf(m_now.plan, m_investigation.diagnosis(), m_language.phrases());
 }
 
 bool RepairPresenter::isAsked() const
@@ -354,16 +338,11 @@ bool RepairPresenter::isAsked() const
     return isBusy() && !m_investigation.questions().isEmpty();
 }
 
-QString RepairPresenter::nodeName() const
-{
-    return safeText(m_plan.node.name.isEmpty() ? m_plan.node.endpoint.host : m_plan.node.name);
-}
-
 // In a case that was opened since, the machine may have another id.
 QString RepairPresenter::nodeHere() const
 {
     for (const NodeRecord &record : m_investigation.currentCase().nodes) {
-        if (record.node.via == m_plan.node.via && record.node.endpoint == m_plan.node.endpoint) {
+        if (record.node.via == m_now.plan.node.via && record.node.endpoint == m_now.plan.node.endpoint) {
             return record.node.id;
         }
     }
@@ -376,7 +355,7 @@ QVector<RepairPresenter::Remembered> RepairPresenter::unfinished() const
     const QVector<Repair> all = m_repairer.remembered();
     for (const Repair &repair : all) {
         const Plan &plan = repair.plan;
-        if (!repair.isUnfinished() || (m_phase != Phase::None && plan.id == m_plan.id)) {
+        if (!repair.isUnfinished() || (m_now.phase != Phase::None && plan.id == m_now.plan.id)) {
             continue;
         }
         const QString node = plan.node.name.isEmpty() ? plan.node.endpoint.host : plan.node.name;

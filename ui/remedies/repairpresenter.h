@@ -8,7 +8,7 @@
 
 #include "remedies/outputtext.h"
 #include "remedies/repairsheet.h"
-#include "session/repairer.h"
+#include "remedies/repairwords.h"
 
 #include <QObject>
 
@@ -20,14 +20,8 @@ class RepairPresenter : public QObject {
     Q_OBJECT
 
 public:
-    enum class Phase {
-        None, ///< no repair is shown
-        Looking,
-        Preview, ///< or refused
-        Working, ///< applying, verifying or undoing
-        Ended,
-        Lost, ///< the connection broke
-    };
+    using Phase = RepairStanding::Phase;
+    using Progress = RepairStanding::Progress;
     enum Choice {
         Apply = 1,
         Cancel = 2,
@@ -43,26 +37,16 @@ public:
     RepairPresenter(Repairer &repairer, Investigation &investigation, const Language &language,
                     QObject *parent = nullptr);
 
-    Phase phase() const { return m_phase; }
-    bool isBusy() const { return m_phase == Phase::Looking || m_phase == Phase::Working; }
+    Phase phase() const { return m_now.phase; }
+    bool isBusy() const { return m_now.isBusy(); }
     Choices choices() const;
-    const Plan &plan() const { return m_plan; }
+    const Plan &plan() const { return m_now.plan; }
     RepairSheet sheet() const;
-    QString headline() const; ///< what happens or happened, in one sentence
-    QString detail() const; ///< why, and what to do; may be empty
-    Health tone() const;
-    ActionState stateOf(int action) const { return m_states.value(action); }
-    QString stateText(int action) const;
+    RepairWords words() const { return {m_now, m_repairer, m_investigation, m_language}; }
+    ActionState stateOf(int action) const { return m_now.states.value(action); }
     const QString &log() const { return m_log; }
-    struct Progress {
-        int done = 0;
-        int wanted = 0; ///< 0: nobody knows how long it takes
-    };
     /// Of the steps; while verifying, of the seconds that it must be well.
     Progress progress() const;
-    QString risks() const; ///< risk, expected downtime, what stops meanwhile
-    QString keptWhere() const; ///< where on the node what is changed is kept
-    QString undoneHow() const; ///< how a person takes it back, now and later
     /// The node asks for a password or shows an unknown key: under Connect.
     bool isAsked() const;
 
@@ -107,37 +91,20 @@ private:
     void takeLoss(const ConnectFailure &failure);
     void takeOutput(const QByteArray &bytes);
     bool mayLookAgain() const;
-    Progress stepsDone() const;
     void nothingRuns();
     void forget();
     QString logHeading() const;
-    QString workingText() const;
-    QString endText() const;
-    QString troubleText(const RepairTrouble &trouble) const;
-    bool isIrreversible() const;
-    QString nodeName() const;
     QString nodeHere() const;
 
     Repairer &m_repairer;
     Investigation &m_investigation;
     const Language &m_language;
-    Phase m_phase = Phase::None;
+    RepairStanding m_now;
     CauseVerdict m_cause; ///< of the last look; one that was taken up has none
-    Plan m_plan; ///< while looking: the remedy alone
-    QVector<ActionState> m_states;
-    RepairState m_state = RepairState::Planned;
-    RepairEnd m_end;
-    ConnectFailure m_failure;
-    QString m_error; ///< it could not begin
     QString m_log;
     OutputText m_output;
     int m_running = -1; ///< the action under way
     int m_printing = -1; ///< whose output is at the log's end
-    int m_wellFor = 0;
-    int m_wellWanted = 0;
-    bool m_isStopping = false;
-    bool m_isCompared = false;
-    bool m_isTakingOver = false;
 };
 
 Q_DECLARE_OPERATORS_FOR_FLAGS(RepairPresenter::Choices)

@@ -81,18 +81,18 @@ void TestRepairPanel::appliedAndUndoneByTwoClicks()
     QCOMPARE(desk.presenter.phase(), Phase::Working);
     QVERIFY(desk.offers("stopRepair"));
     QVERIFY(desk.reaches(Phase::Ended));
-    QCOMPARE(desk.presenter.headline(), QStringLiteral("Applied on cp-1, and found well."));
-    QCOMPARE(desk.presenter.stateText(0), QStringLiteral("done"));
-    QCOMPARE(desk.presenter.tone(), Health::Healthy);
+    QCOMPARE(desk.presenter.words().headline(), QStringLiteral("Applied on cp-1, and found well."));
+    QCOMPARE(desk.presenter.words().stateText(0), QStringLiteral("done"));
+    QCOMPARE(desk.presenter.words().tone(), Health::Healthy);
     QVERIFY(scene.text(QStringLiteral("etc/config.toml")).contains("SystemdCgroup = true"));
     QVERIFY(desk.presenter.log().contains(QStringLiteral("renewed")));
     QVERIFY(!desk.presenter.log().contains(QStringLiteral("absent"))); // no digests
     QCOMPARE(wanted.size(), 1);
     desk.button("undoRepair")->click();
     QVERIFY(desk.reaches(Phase::Ended));
-    QCOMPARE(desk.presenter.headline(), QStringLiteral("Undone: cp-1 is as it was before."));
+    QCOMPARE(desk.presenter.words().headline(), QStringLiteral("Undone: cp-1 is as it was before."));
     QCOMPARE(scene.changedSince(before), QByteArray());
-    QCOMPARE(desk.presenter.stateText(0), QStringLiteral("undone"));
+    QCOMPARE(desk.presenter.words().stateText(0), QStringLiteral("undone"));
     QVERIFY(!desk.offers("undoRepair") && desk.offers("closeRepair"));
     QCOMPARE(wanted.size(), 2);
 }
@@ -104,7 +104,7 @@ void TestRepairPanel::aRefusalLeavesNothingToApply()
     Desk desk(scene);
     QVERIFY(desk.previews());
     QVERIFY(!desk.offers("applyRepair") && desk.offers("closeRepair"));
-    QCOMPARE(desk.presenter.headline(), QStringLiteral("Refused. Nothing was changed on cp-1."));
+    QCOMPARE(desk.presenter.words().headline(), QStringLiteral("Refused. Nothing was changed on cp-1."));
     const auto *refusal = desk.panel.findChild<QLabel *>(QStringLiteral("refusal"));
     QVERIFY(refusal != nullptr && refusal->text().contains(QStringLiteral("is there already")));
     desk.presenter.apply();
@@ -120,8 +120,8 @@ void TestRepairPanel::whatDoesNotHelpIsUndoneAndSaid()
     QVERIFY(desk.previews());
     desk.button("applyRepair")->click();
     QVERIFY(desk.reaches(Phase::Ended));
-    QCOMPARE(desk.presenter.headline(), QStringLiteral("It was undone: cp-1 is as it was before."));
-    QVERIFY(desk.presenter.detail().startsWith(QStringLiteral("It did not get well in time")));
+    QCOMPARE(desk.presenter.words().headline(), QStringLiteral("It was undone: cp-1 is as it was before."));
+    QVERIFY(desk.presenter.words().detail().startsWith(QStringLiteral("It did not get well in time")));
     QCOMPARE(scene.changedSince(before), QByteArray());
 }
 
@@ -134,12 +134,12 @@ void TestRepairPanel::aLostLinkIsSaidAndGoneOnFrom()
     desk.transports.next = {Cut::When::AfterTheCall, someCall};
     desk.button("applyRepair")->click();
     QVERIFY(desk.reaches(Phase::Lost));
-    QVERIFY(desk.presenter.headline().startsWith(QStringLiteral("The connection to cp-1 broke.")));
-    QVERIFY(desk.presenter.detail().startsWith(QStringLiteral("Gordian can find out")));
+    QVERIFY(desk.presenter.words().headline().startsWith(QStringLiteral("The connection to cp-1 broke.")));
+    QVERIFY(desk.presenter.words().detail().startsWith(QStringLiteral("Gordian can find out")));
     QVERIFY(desk.offers("goOnRepair") && desk.offers("undoRepair") && !desk.offers("closeRepair"));
     desk.button("goOnRepair")->click();
     QVERIFY(desk.reaches(Phase::Ended));
-    QCOMPARE(desk.presenter.headline(), QStringLiteral("Applied on cp-1, and found well."));
+    QCOMPARE(desk.presenter.words().headline(), QStringLiteral("Applied on cp-1, and found well."));
 }
 
 void TestRepairPanel::whatStandsHalfWayIsFoundAtTheNextStart()
@@ -163,7 +163,7 @@ void TestRepairPanel::whatStandsHalfWayIsFoundAtTheNextStart()
     undo->click();
     QVERIFY(desk.bar.isHidden());
     QVERIFY(desk.reaches(Phase::Ended));
-    QCOMPARE(desk.presenter.headline(), QStringLiteral("Undone: cp-1 is as it was before."));
+    QCOMPARE(desk.presenter.words().headline(), QStringLiteral("Undone: cp-1 is as it was before."));
     QCOMPARE(scene.changedSince(before), QByteArray());
     desk.presenter.close();
     QVERIFY(desk.presenter.unfinished().isEmpty());
@@ -181,12 +181,12 @@ void TestRepairPanel::aStopLeavesItHalfWayWithBothWaysOpen()
     });
     desk.button("applyRepair")->click();
     QVERIFY(desk.reaches(Phase::Ended));
-    QVERIFY(desk.presenter.headline().startsWith(QStringLiteral("It stands half-way on cp-1")));
+    QVERIFY(desk.presenter.words().headline().startsWith(QStringLiteral("It stands half-way on cp-1")));
     QVERIFY(desk.offers("goOnRepair") && desk.offers("undoRepair"));
     desk.repairer.disconnect(&desk.panel);
     desk.button("goOnRepair")->click();
     QVERIFY(desk.reaches(Phase::Ended));
-    QCOMPARE(desk.presenter.headline(), QStringLiteral("Applied on cp-1, and found well."));
+    QCOMPARE(desk.presenter.words().headline(), QStringLiteral("Applied on cp-1, and found well."));
 }
 
 void TestRepairPanel::aCancelledLookIsForgotten()
@@ -255,7 +255,7 @@ void TestRepairPanel::whatIsSoAlreadyIsNotWaitedFor()
     desk.remedy.actions.removeAt(2); // what was set aside is gone, which would be refused
     QVERIFY(desk.previews());
     QCOMPARE(desk.presenter.stateOf(0), ActionState::Skipped);
-    QCOMPARE(desk.presenter.stateText(0), QStringLiteral("nothing to do"));
+    QCOMPARE(desk.presenter.words().stateText(0), QStringLiteral("nothing to do"));
 }
 
 void TestRepairPanel::whatWasDoneBeforeAStopStaysDone()
@@ -270,9 +270,10 @@ void TestRepairPanel::whatWasDoneBeforeAStopStaysDone()
     });
     desk.button("applyRepair")->click();
     QVERIFY(desk.reaches(Phase::Ended));
-    QVERIFY(desk.presenter.detail().startsWith(QStringLiteral("2 of 7 steps are done.")));
+    QVERIFY(desk.presenter.words().detail().startsWith(QStringLiteral("2 of 7 steps are done.")));
     for (int action = 2; action < desk.presenter.plan().actions.size(); ++action) {
-        QCOMPARE(desk.presenter.stateText(action), QStringLiteral("waiting")); // nothing runs any more
+        QCOMPARE(desk.presenter.words().stateText(action),
+                 QStringLiteral("waiting")); // nothing runs any more
     }
     desk.repairer.disconnect(&desk.panel);
     desk.button("goOnRepair")->click();
@@ -280,7 +281,7 @@ void TestRepairPanel::whatWasDoneBeforeAStopStaysDone()
     QCOMPARE(desk.presenter.stateOf(1), ActionState::Done);
     QVERIFY(desk.reaches(Phase::Ended));
     for (int action = 0; action < desk.presenter.plan().actions.size(); ++action) {
-        QCOMPARE(desk.presenter.stateText(action), QStringLiteral("done"));
+        QCOMPARE(desk.presenter.words().stateText(action), QStringLiteral("done"));
     }
 }
 
@@ -307,13 +308,13 @@ void TestRepairPanel::aLookIsRepeatedByAClick()
     Desk desk(scene);
     QVERIFY(desk.previews());
     QVERIFY(desk.offers("lookAgain") && !desk.offers("applyRepair"));
-    QVERIFY(!desk.presenter.detail().isEmpty());
+    QVERIFY(!desk.presenter.words().detail().isEmpty());
     QVERIFY(QFile::remove(scene.path(QStringLiteral("etc/modules"))));
     desk.button("lookAgain")->click();
     QCOMPARE(desk.presenter.phase(), Phase::Looking);
     QVERIFY(desk.reaches(Phase::Preview));
     QVERIFY(!desk.offers("lookAgain") && desk.offers("applyRepair"));
-    QVERIFY(desk.presenter.detail().isEmpty());
+    QVERIFY(desk.presenter.words().detail().isEmpty());
 }
 
 void TestRepairPanel::besideItStandsWhereTheBackupIs()
@@ -347,9 +348,9 @@ void TestRepairPanel::aFileOfSomebodyElseIsSaidWithWhatToDo()
     desk.button("applyRepair")->click();
     QVERIFY(desk.reaches(Phase::Ended));
     QCOMPARE(scene.text(QStringLiteral("etc/config.toml")), QByteArray("somebody's\n"));
-    QVERIFY(desk.presenter.detail().startsWith(QStringLiteral("Step 1: Somebody changed it")));
-    QVERIFY(desk.presenter.detail().contains(QStringLiteral("Look again")));
-    QCOMPARE(desk.presenter.stateText(1), QString()); // nothing waits any more
+    QVERIFY(desk.presenter.words().detail().startsWith(QStringLiteral("Step 1: Somebody changed it")));
+    QVERIFY(desk.presenter.words().detail().contains(QStringLiteral("Look again")));
+    QCOMPARE(desk.presenter.words().stateText(1), QString()); // nothing waits any more
     QVERIFY(desk.offers("lookAgain"));
 }
 
@@ -376,8 +377,8 @@ void TestRepairPanel::aNodeThatCannotBeLookedAtIsNamed()
     desk.transports.next = {Cut::When::BeforeTheCall, 1};
     desk.presenter.look(desk.cause, desk.remedy);
     QVERIFY(desk.reaches(Phase::Lost));
-    QVERIFY(desk.presenter.detail().contains(QStringLiteral("cp-1")));
-    QVERIFY(!desk.presenter.detail().contains(u'?'));
+    QVERIFY(desk.presenter.words().detail().contains(QStringLiteral("cp-1")));
+    QVERIFY(!desk.presenter.words().detail().contains(u'?'));
     QVERIFY(desk.offers("lookAgain") && desk.offers("closeRepair") && !desk.offers("undoRepair"));
 }
 

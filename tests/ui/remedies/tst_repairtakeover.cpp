@@ -26,10 +26,10 @@ void TestRepairTakeover::anotherLaptopsIsTakenOverAndUndone()
     QVERIFY(desk.bar.isHidden());
     QVERIFY(desk.previews());
     QVERIFY(desk.offers("takeOverRepair") && desk.offers("lookAgain") && !desk.offers("applyRepair"));
-    QVERIFY(desk.presenter.detail().contains(QStringLiteral("take the repair over")));
+    QVERIFY(desk.presenter.words().detail().contains(QStringLiteral("take the repair over")));
     desk.button("takeOverRepair")->click();
     QCOMPARE(desk.presenter.phase(), Phase::Looking);
-    QVERIFY(desk.presenter.headline().startsWith(QStringLiteral("Asking cp-1")));
+    QVERIFY(desk.presenter.words().headline().startsWith(QStringLiteral("Asking cp-1")));
     QVERIFY(desk.reaches(Phase::None));
     QCOMPARE(desk.presenter.unfinished().size(), 1);
     QVERIFY(!desk.bar.isHidden());
@@ -39,7 +39,7 @@ void TestRepairTakeover::anotherLaptopsIsTakenOverAndUndone()
     desk.presenter.close();
     desk.bar.findChild<QPushButton *>(QStringLiteral("undoRemembered"))->click();
     QVERIFY(desk.reaches(Phase::Ended));
-    QCOMPARE(desk.presenter.headline(), QStringLiteral("Undone: cp-1 is as it was before."));
+    QCOMPARE(desk.presenter.words().headline(), QStringLiteral("Undone: cp-1 is as it was before."));
     QCOMPARE(scene.changedSince(before), QByteArray());
 }
 
@@ -53,8 +53,8 @@ void TestRepairTakeover::whatTheOtherLaptopEndsMeanwhileIsSaid()
     QVERIFY(QDir(scene.nodeFolder()).removeRecursively());
     desk.button("takeOverRepair")->click();
     QVERIFY(desk.reaches(Phase::Ended));
-    QCOMPARE(desk.presenter.headline(), QStringLiteral("Nothing was changed on cp-1."));
-    QVERIFY(desk.presenter.detail().startsWith(QStringLiteral("Nothing of another workstation's")));
+    QCOMPARE(desk.presenter.words().headline(), QStringLiteral("Nothing was changed on cp-1."));
+    QVERIFY(desk.presenter.words().detail().startsWith(QStringLiteral("Nothing of another workstation's")));
     QVERIFY(desk.offers("lookAgain") && desk.offers("closeRepair") && !desk.offers("goOnRepair"));
 }
 
