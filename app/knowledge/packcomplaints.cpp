@@ -14,7 +14,7 @@ namespace gordian {
 LocalText PackLoader::complaintText(const Cursor &at, const char *key, const QStringList &groups)
 {
     LocalText text = at.local(key, Presence::Optional);
-    translate(text, at.child(key).place());
+    m_catalogues.translate(text, m_record, at.child(key).place(), m_problems);
     static const QRegularExpression placeholder(QStringLiteral("\\{([a-z]+)\\}"));
     for (const QString &sentence : std::as_const(text.byLanguage)) {
         for (auto match = placeholder.globalMatch(sentence); match.hasNext();) {

@@ -73,7 +73,7 @@ void PackLoader::read(const QVector<PackSource> &sources)
     }
     for (const Document &document : documents) {
         const Cursor pack(document.json, document.place, m_problems);
-        readTranslations(pack);
+        m_catalogues.read(pack);
         for (const Cursor &item : pack.records("distributions")) {
             readDistribution(item);
         }
@@ -85,7 +85,7 @@ void PackLoader::read(const QVector<PackSource> &sources)
             readCause(Cursor(document.cause, document.place, m_problems));
         }
     }
-    putSharedParts();
+    putSharedParts(m_shared, m_notes, m_knowledge.m_probes, m_knowledge.m_remedies, m_problems);
     putInOrder();
 }
 

@@ -6,6 +6,7 @@
 // what, and which sentences are filled from which conditions. Used once, on the stack of
 // KnowledgeBase::load() or lint().
 
+#include "knowledge/catalogues.h"
 #include "knowledge/cursor.h"
 
 #include <QHash>
@@ -57,6 +58,10 @@ struct PackNotes {
     QMap<QString, Place> places; ///< "check etcd.quorum" -> where it stands
 };
 
+/// Once all packs are read.
+void putSharedParts(const SharedParts &shared, const PackNotes &notes, QVector<Probe> &probes,
+                    QVector<RemedyRule> &remedies, Problems &problems);
+
 /// What may be said of a cause.
 inline constexpr std::initializer_list<const char *> kCauseKeys = {
     "id",          "component",  "scope",   "title", "sentence", "why",  "proof", "supports",
@@ -76,8 +81,6 @@ private:
     void completeDistributions();
     QString pattern(const Cursor &at, const char *key, Presence presence = Presence::Optional) const;
     QStringList paths(const Cursor &at, const char *key) const;
-    void readTranslations(const Cursor &at);
-    void translate(LocalText &text, const Place &place);
     void readComponent(const Cursor &at);
     void readNeed(const Cursor &at, Component &component);
     void readProbe(const Cursor &at);
@@ -101,10 +104,7 @@ private:
     void readSharedCommand(const Cursor &at);
     void readSharedAction(const Cursor &at);
     void readSharedVerification(const Cursor &at);
-    void putSharedParts();
     void putInOrder();
-    /// In place of "{use:NAME}"; `user` is whose texts they are, as in PackNotes::places.
-    void putSharedCommands(const QString &user, std::initializer_list<QString *> texts);
 
     QString id(const Cursor &at, const char *key, const QString &kind, const QString &form);
     QString component(const Cursor &at, const char *key);
@@ -119,8 +119,7 @@ private:
     QHash<QString, std::pair<QString, Place>> m_like; ///< of distributions: which one each is like
     Distribution m_anywhere; ///< its places are patterns that fit those of all
     Problems m_problems;
-    QHash<QString, QMap<QString, QHash<QString, QString>>>
-        m_translations; ///< pack, language, record and English
+    Catalogues m_catalogues;
     QString m_record; ///< that is being read
 };
 

@@ -169,4 +169,15 @@ void PackLoader::readCycle(const Cursor &at)
     m_knowledge.m_cycles.append(made);
 }
 
+LocalText PackLoader::sentence(const Cursor &at, const char *key, Presence presence,
+                               const QVector<ExpressionPtr> &conditions)
+{
+    LocalText text = at.local(key, presence);
+    m_catalogues.translate(text, m_record, at.child(key).place(), m_problems);
+    if (!text.isEmpty()) {
+        m_notes.texts.append({text, at.child(key).place(), conditions});
+    }
+    return text;
+}
+
 } // namespace gordian

@@ -24,6 +24,20 @@ const QRegularExpression &uses()
     return form;
 }
 
+void putSharedCommands(const SharedParts &shared, const Place &user, Problems &problems,
+                       std::initializer_list<QString *> texts)
+{
+    for (QString *text : texts) {
+        for (auto match = uses().match(*text); match.hasMatch(); match = uses().match(*text)) {
+            const QString name = match.captured(1);
+            if (!shared.commands.contains(name)) {
+                problems.error(user, QStringLiteral("no pack declares the command \"%1\"").arg(name));
+            }
+            text->replace(match.captured(0), shared.commands.value(name));
+        }
+    }
+}
+
 } // namespace
 
 Verification PackLoader::readVerification(const Cursor &at, const QVector<ExpressionPtr> &conditions)
@@ -83,50 +97,38 @@ void PackLoader::readSharedVerification(const Cursor &at)
     }
 }
 
-void PackLoader::putSharedParts()
+void putSharedParts(const SharedParts &shared, const PackNotes &notes, QVector<Probe> &probes,
+                    QVector<RemedyRule> &remedies, Problems &problems)
 {
-    for (const SharedUse &use : std::as_const(m_shared.actionUses)) {
-        const auto found = m_shared.actions.constFind(use.id);
-        if (found == m_shared.actions.cend()) {
-            m_problems.error(use.place, QStringLiteral("no pack declares the action \"%1\"").arg(use.id));
+    for (const SharedUse &use : shared.actionUses) {
+        const auto found = shared.actions.constFind(use.id);
+        if (found == shared.actions.cend()) {
+            problems.error(use.place, QStringLiteral("no pack declares the action \"%1\"").arg(use.id));
             continue;
         }
-        RemedyRule &rule = m_knowledge.m_remedies[use.remedy];
+        RemedyRule &rule = remedies[use.remedy];
         rule.remedy.actions[use.action] = found->action;
         rule.actionConditions[use.action] = found->condition;
     }
-    for (const SharedUse &use : std::as_const(m_shared.verificationUses)) {
-        const auto found = m_shared.verifications.constFind(use.id);
-        if (found == m_shared.verifications.cend()) {
-            m_problems.error(use.place,
-                             QStringLiteral("no pack declares the verification \"%1\"").arg(use.id));
+    for (const SharedUse &use : shared.verificationUses) {
+        const auto found = shared.verifications.constFind(use.id);
+        if (found == shared.verifications.cend()) {
+            problems.error(use.place, QStringLiteral("no pack declares the verification \"%1\"").arg(use.id));
             continue;
         }
-        m_knowledge.m_remedies[use.remedy].remedy.verification = *found;
+        remedies[use.remedy].remedy.verification = *found;
     }
-    for (Probe &probe : m_knowledge.m_probes) {
-        putSharedCommands(QStringLiteral("probe ") + probe.id, {&probe.run});
+    for (Probe &probe : probes) {
+        putSharedCommands(shared, notes.places.value(QStringLiteral("probe ") + probe.id), problems,
+                          {&probe.run});
     }
-    for (RemedyRule &rule : m_knowledge.m_remedies) {
+    for (RemedyRule &rule : remedies) {
         const QString user = QStringLiteral("remedy ") + rule.remedy.id;
         for (Action &action : rule.remedy.actions) {
-            putSharedCommands(user, {&action.check, &action.command, &action.undo, &action.was});
+            putSharedCommands(shared, notes.places.value(user), problems,
+                              {&action.check, &action.command, &action.undo, &action.was});
         }
-        putSharedCommands(user, {&rule.remedy.verification.command});
-    }
-}
-
-void PackLoader::putSharedCommands(const QString &user, std::initializer_list<QString *> texts)
-{
-    for (QString *text : texts) {
-        for (auto match = uses().match(*text); match.hasMatch(); match = uses().match(*text)) {
-            const QString name = match.captured(1);
-            if (!m_shared.commands.contains(name)) {
-                m_problems.error(m_notes.places.value(user),
-                                 QStringLiteral("no pack declares the command \"%1\"").arg(name));
-            }
-            text->replace(match.captured(0), m_shared.commands.value(name));
-        }
+        putSharedCommands(shared, notes.places.value(user), problems, {&rule.remedy.verification.command});
     }
 }
 
