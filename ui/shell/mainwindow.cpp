@@ -90,10 +90,10 @@ void MainWindow::buildUi()
 
 void MainWindow::connectPages()
 {
-    connect(m_rail, &Rail::placeChosen, this, &MainWindow::goTo);
+    connect(m_rail, &Rail::pageChosen, this, &MainWindow::goTo);
     connect(m_rail, &Rail::nodeChosen, this, [this](const QString &node) {
         const bool examined = !m_investigation.diagnosis().findings.isEmpty();
-        goTo(examined ? Place::Findings : Place::Connect);
+        goTo(examined ? Page::Findings : Page::Connect);
         m_findings->showNode(node);
     });
     connect(m_connect, &ConnectPage::collectRequested, this, &MainWindow::collect);
@@ -107,34 +107,34 @@ void MainWindow::connectPages()
     connect(m_connect, &ConnectPage::problemFound, this, &MainWindow::tellProblem);
     connect(m_connect, &ConnectPage::noticeGiven, this,
             [this](const QString &text) { m_messages->tell(MessageBar::Kind::Notice, text); });
-    connect(m_collect, &CollectPage::connectRequested, this, [this] { goTo(Place::Connect); });
-    connect(m_collect, &CollectPage::findingsRequested, this, [this] { goTo(Place::Findings); });
+    connect(m_collect, &CollectPage::connectRequested, this, [this] { goTo(Page::Connect); });
+    connect(m_collect, &CollectPage::findingsRequested, this, [this] { goTo(Page::Findings); });
     connect(m_collect, &CollectPage::againRequested, this, &MainWindow::collectAgain);
     connect(m_collect, &CollectPage::sudoRequested, this, [this] {
-        goTo(Place::Connect);
+        goTo(Page::Connect);
         m_connect->collectWithSudo();
     });
     connect(m_collect, &CollectPage::nodeChosen, this, [this](const QString &node) {
-        goTo(Place::Findings);
+        goTo(Page::Findings);
         m_findings->showNode(node);
     });
     connect(m_findings, &FindingsPage::remedyRequested, this,
             [this](const QString &cause, const QString &node) {
-                goTo(Place::Remedies);
+                goTo(Page::Remedies);
                 m_remedies->showCause(cause, node);
             });
-    connect(m_remedies, &RemediesPage::connectRequested, this, [this] { goTo(Place::Connect); });
-    connect(m_remedies, &RemediesPage::repairResumed, this, [this] { goTo(Place::Remedies); });
+    connect(m_remedies, &RemediesPage::connectRequested, this, [this] { goTo(Page::Connect); });
+    connect(m_remedies, &RemediesPage::repairResumed, this, [this] { goTo(Page::Remedies); });
     connect(m_remedies, &RemediesPage::collectAgainRequested, this, &MainWindow::collectAgain);
     connect(m_remedies, &RemediesPage::examinationWanted, this,
             [this](const QString &node) { m_investigation.collectNode(node, m_connect->options()); });
     connect(m_remedies, &RemediesPage::proofRequested, this, [this](const QString &node) {
-        goTo(Place::Findings);
+        goTo(Page::Findings);
         if (!node.isEmpty()) {
             m_findings->showNode(node);
         }
     });
-    connect(m_report, &ReportPage::connectRequested, this, [this] { goTo(Place::Connect); });
+    connect(m_report, &ReportPage::connectRequested, this, [this] { goTo(Page::Connect); });
     connect(m_report, &ReportPage::problemFound, this, &MainWindow::tellProblem);
     connect(m_report, &ReportPage::written, this, [this](const QString &path) {
         m_messages->tell(MessageBar::Kind::Done, tr("The report is written to %1.").arg(path));
@@ -150,14 +150,14 @@ void MainWindow::connectActions()
     connect(m_actions->quit, &QAction::triggered, this, &QWidget::close);
     connect(m_actions->copyMarkdown, &QAction::triggered, this, &MainWindow::copyAsMarkdown);
     for (QAction *action : {m_actions->search, m_actions->nextFinding, m_actions->previousFinding}) {
-        connect(action, &QAction::triggered, this, [this] { goTo(Place::Findings); });
+        connect(action, &QAction::triggered, this, [this] { goTo(Page::Findings); });
     }
     connect(m_actions->search, &QAction::triggered, m_findings, &FindingsPage::focusSearch);
     connect(m_actions->nextFinding, &QAction::triggered, m_findings, &FindingsPage::nextFinding);
     connect(m_actions->previousFinding, &QAction::triggered, m_findings, &FindingsPage::previousFinding);
-    for (int place = 0; place < PlaceCount; ++place) {
-        connect(m_actions->places.at(size_t(place)), &QAction::triggered, this,
-                [this, place] { goTo(Place(place)); });
+    for (int page = 0; page < PageCount; ++page) {
+        connect(m_actions->pages.at(size_t(page)), &QAction::triggered, this,
+                [this, page] { goTo(Page(page)); });
     }
     connect(m_actions->collectAgain, &QAction::triggered, this, &MainWindow::collectAgain);
     connect(m_actions->stop, &QAction::triggered, &m_investigation, &Investigation::cancel);
@@ -170,11 +170,11 @@ void MainWindow::connectActions()
 
 void MainWindow::connectOpener()
 {
-    connect(m_opener, &FileOpener::caseOpened, this, [this] { goTo(Place::Findings); });
-    connect(m_opener, &FileOpener::nothingRecognised, this, [this] { goTo(Place::Connect); });
+    connect(m_opener, &FileOpener::caseOpened, this, [this] { goTo(Page::Findings); });
+    connect(m_opener, &FileOpener::nothingRecognised, this, [this] { goTo(Page::Connect); });
     connect(m_opener, &FileOpener::machinesNamed, this, &MainWindow::addLines);
     connect(m_opener, &FileOpener::nodesFound, this, [this](const QVector<Node> &nodes) {
-        goTo(Place::Connect);
+        goTo(Page::Connect);
         m_connect->addNodes(nodes);
     });
 }
@@ -193,9 +193,9 @@ void MainWindow::connectInvestigation()
     m_actions->stop->setEnabled(false);
 }
 
-Place MainWindow::place() const
+Page MainWindow::page() const
 {
-    return Place(m_pages->currentIndex());
+    return Page(m_pages->currentIndex());
 }
 
 bool MainWindow::isSettled() const
@@ -203,32 +203,32 @@ bool MainWindow::isSettled() const
     if (m_investigation.isDiagnosing()) {
         return false;
     }
-    switch (place()) {
-    case Place::Connect:
+    switch (page()) {
+    case Page::Connect:
         return m_connect->isSettled();
-    case Place::Collect:
+    case Page::Collect:
         return m_collect->isSettled();
-    case Place::Findings:
+    case Page::Findings:
         return m_findings->isSettled();
-    case Place::Report:
+    case Page::Report:
         return m_report->isSettled();
-    case Place::Remedies:
+    case Page::Remedies:
         break;
     }
     return true;
 }
 
-void MainWindow::goTo(Place place)
+void MainWindow::goTo(Page page)
 {
     m_turner->stop();
-    m_pages->setCurrentIndex(int(place));
-    m_rail->setPlace(place);
+    m_pages->setCurrentIndex(int(page));
+    m_rail->setPage(page);
 }
 
 void MainWindow::collect(const QStringList &nodes)
 {
     m_saver->keepCase();
-    if (place() == Place::Connect) {
+    if (page() == Page::Connect) {
         m_turner->start();
     }
     for (const QString &node : nodes) {
@@ -239,17 +239,17 @@ void MainWindow::collect(const QStringList &nodes)
 void MainWindow::collectAgain()
 {
     if (m_investigation.currentCase().nodes.isEmpty()) {
-        goTo(Place::Connect);
+        goTo(Page::Connect);
         return;
     }
     m_saver->keepCase();
     m_investigation.collect(m_connect->options());
-    goTo(Place::Collect);
+    goTo(Page::Collect);
 }
 
 void MainWindow::addLines(const QString &lines)
 {
-    goTo(Place::Connect);
+    goTo(Page::Connect);
     m_connect->addLines(lines);
 }
 
@@ -266,7 +266,7 @@ void MainWindow::examine(const Node &node)
             ids.append(record.node.id);
         }
     }
-    goTo(Place::Connect);
+    goTo(Page::Connect);
     collect(ids);
 }
 
@@ -277,11 +277,11 @@ void MainWindow::tellProblem(const QString &text)
 
 void MainWindow::copyAsMarkdown()
 {
-    switch (place()) {
-    case Place::Remedies:
+    switch (page()) {
+    case Page::Remedies:
         m_remedies->copyAsMarkdown();
         break;
-    case Place::Report:
+    case Page::Report:
         m_report->copyAsMarkdown();
         break;
     default:
@@ -311,7 +311,7 @@ void MainWindow::newCase()
         tellProblem(m_language.phrases().error(started.error()));
         return;
     }
-    goTo(Place::Connect);
+    goTo(Page::Connect);
     m_connect->focusFirst();
 }
 

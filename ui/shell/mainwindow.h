@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// The window: the rail, the five places, the menus. Holds no case itself; everything it shows is the
+// The window: the rail, the five pages, the menus. Holds no case itself; everything it shows is the
 // investigation's. Owned by main(); GUI thread; what is handed in outlives it.
 
 #include "core/node.h"
-#include "shell/place.h"
+#include "shell/page.h"
 
 #include <QMainWindow>
 
@@ -40,15 +40,15 @@ class MainWindow : public QMainWindow {
 public:
     MainWindow(Investigation &investigation, Language &language, Theme &theme, QWidget *parent = nullptr);
 
-    Place place() const;
-    /// What stands in this place is what is known: no layout, preview or refresh is under way.
+    Page page() const;
+    /// What stands in this page is what is known: no layout, preview or refresh is under way.
     bool isSettled() const;
     MessageBar &messages() { return *m_messages; }
     /// From now on it can be saved from the menu and wherever a sign-in failed.
     void offerLog(const SessionLog &log);
 
 public slots:
-    void goTo(gordian::ui::Place place);
+    void goTo(gordian::ui::Page page);
     void openFiles(const QStringList &paths);
     void addLines(const QString &lines);
     /// Adds the machine, or takes the one that is there, and collects from it at once.

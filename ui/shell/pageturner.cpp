@@ -27,7 +27,7 @@ void PageTurner::followConnecting()
             || record.state == ConnectState::Authenticating;
     }
     if (running && !stillConnecting) {
-        emit wanted(Place::Collect);
+        emit wanted(Page::Collect);
         m_waitsFor = Wait::Refusal;
     }
 }
@@ -37,7 +37,7 @@ void PageTurner::followRefusal()
 {
     const SecretRequest *asked = m_investigation.questions().secrets.front();
     if (m_waitsFor == Wait::Refusal && asked && asked->attempt > 1) {
-        emit wanted(Place::Connect);
+        emit wanted(Page::Connect);
         start();
     }
 }

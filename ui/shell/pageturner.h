@@ -5,7 +5,7 @@
 // Goes on from Connect to Collect once every node is in, and back where a password must be given again; never
 // after the person has turned a page. Owned by the main window; GUI thread.
 
-#include "shell/place.h"
+#include "shell/page.h"
 
 #include "session/investigation.h"
 
@@ -23,7 +23,7 @@ public:
     void stop() { m_waitsFor = Wait::Nothing; }
 
 signals:
-    void wanted(gordian::ui::Place place);
+    void wanted(gordian::ui::Page page);
 
 private:
     enum class Wait { Nothing, AllIn, Refusal };

@@ -18,10 +18,10 @@ namespace {
 // empty.
 constexpr int settleMilliseconds = 60;
 
-QString nameOf(Place place)
+QString nameOf(Page page)
 {
     static const char *const names[] = {"connect", "collect", "findings", "fix", "report"};
-    return QLatin1String(names[static_cast<int>(place)]);
+    return QLatin1String(names[static_cast<int>(page)]);
 }
 
 } // namespace
@@ -37,8 +37,8 @@ PictureTour::PictureTour(MainWindow &window, Investigation &investigation, Langu
 {
     for (const QString &code : {QStringLiteral("en"), QStringLiteral("ru")}) {
         for (const bool dark : {false, true}) {
-            for (int place = 0; place < PlaceCount; ++place) {
-                m_stops.append({static_cast<Place>(place), dark, code});
+            for (int page = 0; page < PageCount; ++page) {
+                m_stops.append({static_cast<Page>(page), dark, code});
             }
         }
     }
@@ -69,7 +69,7 @@ void PictureTour::arrive()
     const Stop &stop = m_stops[m_at];
     m_language.setCode(stop.language);
     m_theme.setChoice(stop.dark ? ThemeChoice::Dark : ThemeChoice::Light);
-    m_window.goTo(stop.place);
+    m_window.goTo(stop.page);
     m_settle.start();
 }
 
@@ -82,7 +82,7 @@ void PictureTour::takePicture()
     const Stop &stop = m_stops[m_at];
     const QString look = stop.dark ? QStringLiteral("dark") : QStringLiteral("light");
     const QString file =
-        QStringLiteral("%1/%2-%3-%4.png").arg(m_folder, nameOf(stop.place), look, stop.language);
+        QStringLiteral("%1/%2-%3-%4.png").arg(m_folder, nameOf(stop.page), look, stop.language);
     m_written = m_window.grab().save(file) && m_written;
     if (++m_at < m_stops.size()) {
         arrive();

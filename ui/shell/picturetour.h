@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// Walks the window through its places in each look and language and writes a picture of each: for the
+// Walks the window through its pages in each look and language and writes a picture of each: for the
 // documents, and for a machine without a display. Starts once the case is judged; owned by main(), GUI
 // thread.
 
-#include "shell/place.h"
+#include "shell/page.h"
 
 #include <QObject>
 #include <QTimer>
@@ -37,7 +37,7 @@ signals:
 
 private:
     struct Stop {
-        Place place = Place::Connect;
+        Page page = Page::Connect;
         bool dark = false;
         QString language;
     };

@@ -21,7 +21,7 @@ namespace gordian::ui {
 namespace {
 constexpr int RailWidth = 220;
 constexpr int RefreshMilliseconds = 120;
-const char *const Icons[PlaceCount] = {"connect", "collect", "findings", "fix", "report"};
+const char *const Icons[PageCount] = {"connect", "collect", "findings", "fix", "report"};
 } // namespace
 
 Rail::Rail(const Investigation &investigation, const Language &language, QWidget *parent)
@@ -60,14 +60,14 @@ void Rail::buildUi()
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, Normal, 0, Tight);
     column->setSpacing(2);
-    for (int place = 0; place < PlaceCount; ++place) {
-        auto *button = new RailButton(QString::fromLatin1(Icons[place]), this);
-        button->setObjectName(QLatin1String("rail-") + QLatin1String(Icons[place]));
-        connect(button, &QAbstractButton::clicked, this, [this, place] {
-            setPlace(Place(place));
-            emit placeChosen(Place(place));
+    for (int page = 0; page < PageCount; ++page) {
+        auto *button = new RailButton(QString::fromLatin1(Icons[page]), this);
+        button->setObjectName(QLatin1String("rail-") + QLatin1String(Icons[page]));
+        connect(button, &QAbstractButton::clicked, this, [this, page] {
+            setPage(Page(page));
+            emit pageChosen(Page(page));
         });
-        m_buttons.at(size_t(place)) = button;
+        m_buttons.at(size_t(page)) = button;
         column->addWidget(button);
     }
     m_buttons.front()->setChecked(true);
@@ -86,11 +86,11 @@ void Rail::buildUi()
     column->addWidget(m_nodes, 1);
 }
 
-void Rail::setPlace(Place place)
+void Rail::setPage(Page page)
 {
     // Not an exclusive group: in one of these the Tab key finds only the checked button.
-    for (int each = 0; each < PlaceCount; ++each) {
-        button(Place(each))->setChecked(Place(each) == place);
+    for (int each = 0; each < PageCount; ++each) {
+        button(Page(each))->setChecked(Page(each) == page);
     }
 }
 
@@ -113,7 +113,7 @@ void Rail::refreshConnect()
 {
     const bool asked = !m_investigation.questions().isEmpty();
     const int count = m_model->rowCount();
-    button(Place::Connect)
+    button(Page::Connect)
         ->setState(asked           ? tr("needs you")
                        : count > 0 ? QString::number(count)
                                    : QString(),
@@ -135,29 +135,29 @@ void Rail::refreshCollect()
     } else if (!m_investigation.currentCase().artifacts.isEmpty()) {
         state = tr("done");
     }
-    button(Place::Collect)->setState(state, RailButton::Tone::Quiet);
+    button(Page::Collect)->setState(state, RailButton::Tone::Quiet);
 }
 
 void Rail::refreshResults()
 {
     const Diagnosis &diagnosis = m_investigation.diagnosis();
     const int causes = int(diagnosis.causes.size());
-    button(Place::Findings)
+    button(Page::Findings)
         ->setState(causes > 0 ? tr("%n cause(s)", nullptr, causes) : QString(), RailButton::Tone::Quiet);
     const int steps = causes > 0 ? int(diagnosis.causes.first().steps.size()) : 0;
-    button(Place::Remedies)
+    button(Page::Remedies)
         ->setState(steps > 0 ? tr("%n step(s)", nullptr, steps) : QString(), RailButton::Tone::Quiet);
     const bool any = !m_investigation.currentCase().artifacts.isEmpty();
-    button(Place::Report)->setState(any ? tr("ready") : QString(), RailButton::Tone::Quiet);
+    button(Page::Report)->setState(any ? tr("ready") : QString(), RailButton::Tone::Quiet);
 }
 
 void Rail::retranslate()
 {
-    button(Place::Connect)->setTitle(tr("Connect"));
-    button(Place::Collect)->setTitle(tr("Collect"));
-    button(Place::Findings)->setTitle(tr("Findings"));
-    button(Place::Remedies)->setTitle(tr("Remedies"));
-    button(Place::Report)->setTitle(tr("Report"));
+    button(Page::Connect)->setTitle(tr("Connect"));
+    button(Page::Collect)->setTitle(tr("Collect"));
+    button(Page::Findings)->setTitle(tr("Findings"));
+    button(Page::Remedies)->setTitle(tr("Remedies"));
+    button(Page::Report)->setTitle(tr("Report"));
     m_nodesTitle->setText(tr("Machines"));
     m_nodes->setAccessibleName(tr("Machines and their health"));
     setAccessibleName(tr("Places"));

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// The rail at the left: the five places with their state, and the machines with their health. Owned by the
+// The rail at the left: the five pages with their state, and the machines with their health. Owned by the
 // main window; GUI thread; the investigation and the language outlive it.
 
-#include "shell/place.h"
+#include "shell/page.h"
 #include "shell/railbutton.h"
 
 #include <QFrame>
@@ -32,12 +32,12 @@ class Rail : public QFrame {
 public:
     Rail(const Investigation &investigation, const Language &language, QWidget *parent = nullptr);
 
-    void setPlace(Place place);
-    RailButton *button(Place place) const { return m_buttons.at(size_t(place)); }
+    void setPage(Page page);
+    RailButton *button(Page page) const { return m_buttons.at(size_t(page)); }
     void refresh();
 
 signals:
-    void placeChosen(gordian::ui::Place place);
+    void pageChosen(gordian::ui::Page page);
     void nodeChosen(const QString &node);
 
 protected:
@@ -53,7 +53,7 @@ private:
 
     const Investigation &m_investigation;
     const Language &m_language;
-    std::array<RailButton *, PlaceCount> m_buttons{};
+    std::array<RailButton *, PageCount> m_buttons{};
     TextLabel *m_nodesTitle;
     NodeModel *m_model;
     QListView *m_nodes;

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// One place of the rail: icon, name, and its state at the right. Owned by the rail; GUI thread.
+// One page of the rail: icon, name, and its state at the right. Owned by the rail; GUI thread.
 
 #include <QAbstractButton>
 

@@ -61,8 +61,8 @@ void WindowActions::buildEdit(QMainWindow &window)
 void WindowActions::buildGo(QMainWindow &window)
 {
     m_go = window.menuBar()->addMenu(QString());
-    for (int place = 0; place < PlaceCount; ++place) {
-        places.at(size_t(place)) = make(m_go, QKeySequence(Qt::CTRL | Qt::Key(Qt::Key_1 + place)));
+    for (int page = 0; page < PageCount; ++page) {
+        pages.at(size_t(page)) = make(m_go, QKeySequence(Qt::CTRL | Qt::Key(Qt::Key_1 + page)));
     }
     m_go->addSeparator();
     collectAgain = make(m_go, QKeySequence(Qt::Key_F5));
@@ -116,11 +116,11 @@ void WindowActions::retranslate()
     nextFinding->setText(tr("&Next finding"));
     previousFinding->setText(tr("&Previous finding"));
     m_go->setTitle(tr("&Go"));
-    places[size_t(Place::Connect)]->setText(tr("&Connect"));
-    places[size_t(Place::Collect)]->setText(tr("C&ollect"));
-    places[size_t(Place::Findings)]->setText(tr("&Findings"));
-    places[size_t(Place::Remedies)]->setText(tr("Re&medies"));
-    places[size_t(Place::Report)]->setText(tr("&Report"));
+    pages[size_t(Page::Connect)]->setText(tr("&Connect"));
+    pages[size_t(Page::Collect)]->setText(tr("C&ollect"));
+    pages[size_t(Page::Findings)]->setText(tr("&Findings"));
+    pages[size_t(Page::Remedies)]->setText(tr("Re&medies"));
+    pages[size_t(Page::Report)]->setText(tr("&Report"));
     collectAgain->setText(tr("Collect &again"));
     stop->setText(tr("&Stop, keep what came"));
     m_help->setTitle(tr("&Help"));

@@ -5,7 +5,7 @@
 // All that can be done from the menus, with its shortcut and its words. The main window connects them. Owned
 // by the main window; GUI thread.
 
-#include "shell/place.h"
+#include "shell/page.h"
 
 #include <QObject>
 
@@ -29,7 +29,7 @@ public:
 
     QAction *newCase = nullptr, *open = nullptr, *saveAs = nullptr, *exportReport = nullptr, *quit = nullptr;
     QAction *copyMarkdown = nullptr, *search = nullptr, *nextFinding = nullptr, *previousFinding = nullptr;
-    std::array<QAction *, PlaceCount> places{};
+    std::array<QAction *, PageCount> pages{};
     QAction *collectAgain = nullptr, *stop = nullptr;
     QAction *themeSystem = nullptr, *themeLight = nullptr, *themeDark = nullptr;
     QAction *english = nullptr, *russian = nullptr;

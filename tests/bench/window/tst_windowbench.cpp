@@ -137,20 +137,19 @@ void WindowBench::tenNodesAtOnce()
     clock.start();
     Heart heart;
     investigation.collect();
-    window.goTo(Place::Collect);
+    window.goTo(Page::Collect);
     QVERIFY(settle(investigation, window));
     say(QStringLiteral("ten nodes, looking at Collect: %1 ms; %2").arg(clock.restart()).arg(heart.tell()));
     investigation.collect();
-    window.goTo(Place::Findings);
+    window.goTo(Page::Findings);
     QVERIFY(settle(investigation, window));
     say(QStringLiteral("again, looking at Findings: %1 ms; %2").arg(clock.restart()).arg(heart.tell()));
-    for (const Place place :
-         {Place::Remedies, Place::Report, Place::Connect, Place::Collect, Place::Findings}) {
-        window.goTo(place);
+    for (const Page page : {Page::Remedies, Page::Report, Page::Connect, Page::Collect, Page::Findings}) {
+        window.goTo(page);
         QVERIFY(settle(investigation, window));
         QTest::qWait(50); // the heart is to beat once more
-        say(QStringLiteral("going to place %1: %2 ms; %3")
-                .arg(int(place) + 1)
+        say(QStringLiteral("going to page %1: %2 ms; %3")
+                .arg(int(page) + 1)
                 .arg(clock.restart())
                 .arg(heart.tell()));
     }
@@ -174,7 +173,7 @@ void WindowBench::aLargeCase()
     clock.start();
     Heart heart;
     desk.window->openFiles({file});
-    QVERIFY(QTest::qWaitFor([&] { return desk.window->place() == Place::Findings; }, Patience));
+    QVERIFY(QTest::qWaitFor([&] { return desk.window->page() == Page::Findings; }, Patience));
     const qint64 shown = clock.restart();
     QVERIFY(QTest::qWaitFor([&] { return !desk.investigation->diagnosis().findings.isEmpty(); }, Patience));
     QVERIFY(settle(*desk.investigation, *desk.window));
@@ -183,12 +182,12 @@ void WindowBench::aLargeCase()
             .arg(shown)
             .arg(clock.restart())
             .arg(heart.tell()));
-    for (const Place place : {Place::Collect, Place::Report, Place::Findings}) {
-        desk.window->goTo(place);
+    for (const Page page : {Page::Collect, Page::Report, Page::Findings}) {
+        desk.window->goTo(page);
         QVERIFY(settle(*desk.investigation, *desk.window));
         QTest::qWait(50);
-        say(QStringLiteral("going to place %1: %2 ms; %3")
-                .arg(int(place) + 1)
+        say(QStringLiteral("going to page %1: %2 ms; %3")
+                .arg(int(page) + 1)
                 .arg(clock.restart())
                 .arg(heart.tell()));
     }
@@ -272,8 +271,8 @@ void WindowBench::endlessLogsSeenFromInside()
     desk.window->examine(node);
     QVERIFY(QTest::qWaitFor([&] { return desk.investigation->isCollecting(); }, Patience));
     QVERIFY(settle(*desk.investigation, *desk.window));
-    for (const Place place : {Place::Findings, Place::Report}) {
-        desk.window->goTo(place);
+    for (const Page page : {Page::Findings, Page::Report}) {
+        desk.window->goTo(page);
         QVERIFY(settle(*desk.investigation, *desk.window));
     }
     qint64 bytes = 0;

@@ -163,7 +163,7 @@ void TestAsking::unknownKeysStandOnOnePage()
     connectTo(machines);
     QTRY_COMPARE_WITH_TIMEOUT(keys()->model()->rowCount(), 3, Patience);
     QVERIFY(keys()->isVisible());
-    QCOMPARE(m_desk->window->place(), Place::Connect);
+    QCOMPARE(m_desk->window->page(), Page::Connect);
     picture(QStringLiteral("keys"));
     QVERIFY(!m_desk->find<QPushButton>("acceptHostKeys")->isEnabled());
     tick(1);
@@ -423,7 +423,7 @@ void TestAsking::missingRightsAreOneClickAway()
     QTRY_VERIFY(m_desk->find<QPushButton>("sudoForNode")->isVisible());
     picture(QStringLiteral("no-root"));
 
-    m_desk->window->goTo(ui::Place::Collect);
+    m_desk->window->goTo(ui::Page::Collect);
     auto *button = m_desk->find<QPushButton>("answerWithSudo");
     QTRY_VERIFY(button->isVisible());
     picture(QStringLiteral("rights"));

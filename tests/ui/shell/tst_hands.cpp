@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-// The window in the hands of a person: the Tab key through every place, things dropped on it, F5, the graph
+// The window in the hands of a person: the Tab key through every page, things dropped on it, F5, the graph
 // by keys and wheel.
 
 #include "casefile/casestore.h"
@@ -26,7 +26,7 @@ using namespace gordian;
 using namespace gordian::ui;
 using gordian::test::Desk;
 
-Q_DECLARE_METATYPE(gordian::ui::Place)
+Q_DECLARE_METATYPE(gordian::ui::Page)
 
 namespace {
 
@@ -66,7 +66,7 @@ GraphView *graphOfTheStory(Desk &desk)
         return nullptr;
     }
     desk.investigation->resume(caseFromText({test::story()}, desk.investigation->knowledge().probes()));
-    desk.window->goTo(Place::Findings);
+    desk.window->goTo(Page::Findings);
     const auto isShown = [&] {
         return !desk.investigation->diagnosis().vertices.isEmpty() && desk.window->isSettled();
     };
@@ -136,13 +136,13 @@ QStringList TestHands::walk(Desk &desk, const QVector<QWidget *> &wanted, QVecto
             visited->append(now);
             inside = 0;
         }
-        const QRect place(now->mapTo(desk.window.get(), QPoint()), now->size());
-        const QRect around = place.adjusted(-3, -3, 3, 3) & desk.window->rect();
+        const QRect page(now->mapTo(desk.window.get(), QPoint()), now->size());
+        const QRect around = page.adjusted(-3, -3, 3, 3) & desk.window->rect();
         const QImage with = desk.window->grab(around).toImage();
         QTest::keyClick(now, Qt::Key_Tab);
         QWidget *next = QApplication::focusWidget();
         // Where the walk scrolled the page, there is nothing to compare.
-        const bool stayed = now->mapTo(desk.window.get(), QPoint()) == place.topLeft();
+        const bool stayed = now->mapTo(desk.window.get(), QPoint()) == page.topLeft();
         if (next != now && stayed && desk.window->grab(around).toImage() == with) {
             wrong.append(QStringLiteral("focus is not seen: ") + nameOf(now));
         }
@@ -173,11 +173,11 @@ void TestHands::tabGoesEverywhereOnce()
         QVERIFY(desk.examineDemo());
     }
     QStringList wrong;
-    for (int place = 0; place < PlaceCount; ++place) {
-        desk.window->goTo(Place(place));
+    for (int page = 0; page < PageCount; ++page) {
+        desk.window->goTo(Page(page));
         QTRY_VERIFY_WITH_TIMEOUT(desk.window->isSettled(), Patience);
         const QVector<QWidget *> wanted = stops(desk);
-        QVERIFY(wanted.size() >= PlaceCount); // the rail at least
+        QVERIFY(wanted.size() >= PageCount); // the rail at least
         QVector<QWidget *> visited;
         QStringList here = walk(desk, wanted, &visited);
         for (const QWidget *widget : wanted) {
@@ -186,7 +186,7 @@ void TestHands::tabGoesEverywhereOnce()
             }
         }
         for (const QString &each : std::as_const(here)) {
-            wrong.append(QStringLiteral("place %1, %2").arg(place + 1).arg(each));
+            wrong.append(QStringLiteral("page %1, %2").arg(page + 1).arg(each));
         }
     }
     QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(QStringLiteral("; "))));
@@ -199,14 +199,14 @@ void TestHands::f5ExaminesAgain()
     QVERIFY(QTest::qWaitForWindowActive(desk.window.get()));
     QVERIFY(desk.examineDemo());
     const QDateTime first = desk.investigation->currentCase().artifacts.first().collectedAt;
-    desk.window->goTo(Place::Findings);
+    desk.window->goTo(Page::Findings);
     QTest::keyClick(desk.window.get(), Qt::Key_F5);
-    QCOMPARE(desk.window->place(), Place::Collect);
+    QCOMPARE(desk.window->page(), Page::Collect);
     QVERIFY(desk.investigation->isCollecting());
     QVERIFY(!desk.find<QWidget>("changesBar")->isVisibleTo(desk.window.get()));
     QTRY_VERIFY_WITH_TIMEOUT(!desk.investigation->isCollecting() && !desk.investigation->isDiagnosing(),
                              Patience);
-    desk.window->goTo(Place::Findings);
+    desk.window->goTo(Page::Findings);
     QTRY_VERIFY(desk.find<QWidget>("changesBar")->isVisible());
     QVERIFY(desk.investigation->changes().has_value());
     QCOMPARE(desk.investigation->changes()->stayed.size(), 1);
@@ -222,9 +222,9 @@ void TestHands::f5WithoutMachinesLeadsToConnect()
     Desk desk;
     desk.window->show();
     QVERIFY(QTest::qWaitForWindowActive(desk.window.get()));
-    desk.window->goTo(Place::Report);
+    desk.window->goTo(Page::Report);
     QTest::keyClick(desk.window.get(), Qt::Key_F5);
-    QCOMPARE(desk.window->place(), Place::Connect);
+    QCOMPARE(desk.window->page(), Page::Connect);
 }
 
 void TestHands::theGraphFollowsKeysAndWheel()
@@ -284,23 +284,23 @@ void TestHands::whatIsDroppedIsTaken_data()
     QTest::addColumn<QString>("file");
     QTest::addColumn<QString>("text");
     QTest::addColumn<QByteArray>("onto");
-    QTest::addColumn<Place>("place");
+    QTest::addColumn<Page>("page");
     QTest::addColumn<int>("nodes");
     const auto row = [](const char *name, const char *file, const QByteArray &text, const char *onto,
-                        Place place, int nodes) {
+                        Page page, int nodes) {
         QTest::newRow(name) << QString::fromLatin1(file) << QString::fromUtf8(text) << QByteArray(onto)
-                            << place << nodes;
+                            << page << nodes;
     };
-    row("a case on the window", "case.gordian", {}, "findingsPage", Place::Findings, 1);
-    row("a report on the window", "report.html", {}, "connectPage", Place::Findings, 1);
-    row("a case on the field for machines", "case.gordian", {}, "nodeLines", Place::Findings, 1);
-    row("an inventory on the window", "hosts.ini", {}, "connectPage", Place::Connect, 2);
-    row("an inventory on the field for machines", "hosts.ini", {}, "nodeLines", Place::Connect, 2);
-    row("a file of lines on the window", "machines.txt", {}, "connectPage", Place::Connect, 3);
+    row("a case on the window", "case.gordian", {}, "findingsPage", Page::Findings, 1);
+    row("a report on the window", "report.html", {}, "connectPage", Page::Findings, 1);
+    row("a case on the field for machines", "case.gordian", {}, "nodeLines", Page::Findings, 1);
+    row("an inventory on the window", "hosts.ini", {}, "connectPage", Page::Connect, 2);
+    row("an inventory on the field for machines", "hosts.ini", {}, "nodeLines", Page::Connect, 2);
+    row("a file of lines on the window", "machines.txt", {}, "connectPage", Page::Connect, 3);
     row("lines of machines as text", "", "root@127.0.0.1\nroot@127.0.0.2:2222\n", "connectPage",
-        Place::Connect, 2);
-    row("a log as a file", "kubelet.log", {}, "connectPage", Place::Findings, 1);
-    row("a log as text", "", test::story(), "connectPage", Place::Findings, 1);
+        Page::Connect, 2);
+    row("a log as a file", "kubelet.log", {}, "connectPage", Page::Findings, 1);
+    row("a log as text", "", test::story(), "connectPage", Page::Findings, 1);
 }
 
 void TestHands::whatIsDroppedIsTaken()
@@ -308,7 +308,7 @@ void TestHands::whatIsDroppedIsTaken()
     QFETCH(QString, file);
     QFETCH(QString, text);
     QFETCH(QByteArray, onto);
-    QFETCH(Place, place);
+    QFETCH(Page, page);
     QFETCH(int, nodes);
     Desk desk;
     const Case told = caseFromText({test::story()}, desk.plugins.knowledge().probes());
@@ -333,7 +333,7 @@ void TestHands::whatIsDroppedIsTaken()
     auto *area = qobject_cast<QAbstractScrollArea *>(target);
     QVERIFY(drop(area ? area->viewport() : target, &data));
     QTRY_COMPARE_WITH_TIMEOUT(desk.investigation->currentCase().nodes.size(), nodes, Patience);
-    QTRY_COMPARE_WITH_TIMEOUT(desk.window->place(), place, Patience);
+    QTRY_COMPARE_WITH_TIMEOUT(desk.window->page(), page, Patience);
     QVERIFY(desk.find<QPlainTextEdit>("nodeLines")->toPlainText().isEmpty());
 }
 

@@ -54,11 +54,11 @@ QImage drawn(Health health)
 /// Hears what is written.
 class ListeningStyle : public BaseStyle {
 public:
-    void drawItemText(QPainter *painter, const QRect &place, int flags, const QPalette &palette,
+    void drawItemText(QPainter *painter, const QRect &page, int flags, const QPalette &palette,
                       bool isEnabled, const QString &text, QPalette::ColorRole role) const override
     {
         drawn = text;
-        BaseStyle::drawItemText(painter, place, flags, palette, isEnabled, text, role);
+        BaseStyle::drawItemText(painter, page, flags, palette, isEnabled, text, role);
     }
     mutable QString drawn;
 };

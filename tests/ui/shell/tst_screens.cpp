@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Takes a picture of every place, for eyes: GORDIAN_SCREENSHOTS names the folder. Without it the pictures are
-// only taken, which shows at least that every place can be drawn in every look.
+// Takes a picture of every page, for eyes: GORDIAN_SCREENSHOTS names the folder. Without it the pictures are
+// only taken, which shows at least that every page can be drawn in every look.
 
 #include "ui/shell/desk.h"
 
@@ -36,11 +36,11 @@ void TestScreens::everyPlaceInEveryLook_data()
 
 void TestScreens::take(Desk &desk, const QString &name)
 {
-    const char *const places[] = {"connect", "collect", "findings", "fix", "report"};
+    const char *const pages[] = {"connect", "collect", "findings", "fix", "report"};
     for (const QSize size : {QSize(1366, 768), QSize(1920, 1080)}) {
         desk.window->resize(size);
-        for (int place = 0; place < PlaceCount; ++place) {
-            desk.window->goTo(Place(place));
+        for (int page = 0; page < PageCount; ++page) {
+            desk.window->goTo(Page(page));
             QTRY_VERIFY_WITH_TIMEOUT(desk.window->isSettled(), 30000);
             const QPixmap picture = desk.window->grab();
             QCOMPARE(picture.size(), size);
@@ -48,7 +48,7 @@ void TestScreens::take(Desk &desk, const QString &name)
             if (!folder.isEmpty()) {
                 QDir().mkpath(folder);
                 QVERIFY(picture.save(QStringLiteral("%1/%2-%3-%4.png")
-                                         .arg(folder, name, QLatin1String(places[place]))
+                                         .arg(folder, name, QLatin1String(pages[page]))
                                          .arg(size.width())));
             }
         }

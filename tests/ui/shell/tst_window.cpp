@@ -58,12 +58,12 @@ void TestWindow::shortcutsLeadToEveryPlace()
     Desk desk;
     desk.window->show();
     QVERIFY(QTest::qWaitForWindowExposed(desk.window.get()));
-    for (int place = PlaceCount - 1; place >= 0; --place) {
-        QTest::keyClick(desk.window.get(), Qt::Key(Qt::Key_1 + place), Qt::ControlModifier);
-        QCOMPARE(desk.window->place(), Place(place));
+    for (int page = PageCount - 1; page >= 0; --page) {
+        QTest::keyClick(desk.window.get(), Qt::Key(Qt::Key_1 + page), Qt::ControlModifier);
+        QCOMPARE(desk.window->page(), Page(page));
     }
     QTest::mouseClick(desk.find<QAbstractButton>("rail-report"), Qt::LeftButton);
-    QCOMPARE(desk.window->place(), Place::Report);
+    QCOMPARE(desk.window->page(), Page::Report);
 }
 
 void TestWindow::typedMachinesBecomeRows()
@@ -100,9 +100,9 @@ void TestWindow::aPastedStoryIsReadAndReported()
     QVERIFY(text->isVisible());
     text->setPlainText(QString::fromUtf8(test::story()));
     QTest::mouseClick(desk.find<QPushButton>("readPasted"), Qt::LeftButton);
-    QTRY_COMPARE_WITH_TIMEOUT(desk.window->place(), Place::Findings, 20000);
+    QTRY_COMPARE_WITH_TIMEOUT(desk.window->page(), Page::Findings, 20000);
     QTRY_VERIFY_WITH_TIMEOUT(!desk.investigation->diagnosis().findings.isEmpty(), 20000);
-    desk.window->goTo(Place::Report);
+    desk.window->goTo(Page::Report);
     QTRY_VERIFY_WITH_TIMEOUT(!desk.find<QTextBrowser>("reportPreview")->toPlainText().isEmpty(), 20000);
 }
 
@@ -111,15 +111,15 @@ void TestWindow::theDemoIsWalkedToAReport()
     Desk desk;
     desk.window->show();
     QVERIFY(desk.examineDemo());
-    QVERIFY(desk.window->place() == Place::Collect || desk.window->place() == Place::Connect);
+    QVERIFY(desk.window->page() == Page::Collect || desk.window->page() == Page::Connect);
     QVERIFY(desk.window->windowTitle().contains(QStringLiteral("saved")));
     QTRY_VERIFY_WITH_TIMEOUT(!desk.investigation->diagnosis().causes.isEmpty(), 20000);
-    desk.window->goTo(Place::Collect);
+    desk.window->goTo(Page::Collect);
     QTest::mouseClick(desk.find<QPushButton>("showFindings"), Qt::LeftButton);
-    QCOMPARE(desk.window->place(), Place::Findings);
-    desk.window->goTo(Place::Remedies);
+    QCOMPARE(desk.window->page(), Page::Findings);
+    desk.window->goTo(Page::Remedies);
     QVERIFY(desk.find<QPushButton>("copyCommand"));
-    desk.window->goTo(Place::Report);
+    desk.window->goTo(Page::Report);
     QTest::mouseClick(desk.find<QPushButton>("exportHtml"), Qt::LeftButton);
     auto *dialog = desk.window->findChild<QFileDialog *>();
     QVERIFY(dialog);
@@ -252,7 +252,7 @@ void TestWindow::aDroppedInventoryAddsMachines()
     desk.window->show();
     desk.window->openFiles({file.fileName()});
     QTRY_COMPARE(desk.investigation->currentCase().nodes.size(), 2);
-    QCOMPARE(desk.window->place(), Place::Connect);
+    QCOMPARE(desk.window->page(), Page::Connect);
 }
 
 void TestWindow::theLogIsSavedFromAbout()

@@ -1,0 +1,15 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+// The five pages of the window, in the order in which a case is worked. Any may be visited at any time.
+
+#include <QMetaType>
+
+namespace gordian::ui {
+
+enum class Page { Connect, Collect, Findings, Remedies, Report };
+
+inline constexpr int PageCount = 5;
+
+} // namespace gordian::ui
