@@ -38,7 +38,7 @@ QFont bold(QFont font)
 
 } // namespace
 
-GraphPainter::GraphPainter(const GraphPicture &picture, const GraphCamera &camera, const GraphLook &look)
+GraphPainter::GraphPainter(const GraphFrame &picture, const GraphCamera &camera, const GraphLook &look)
     : m_picture(picture),
       m_camera(camera),
       m_look(look)

@@ -22,14 +22,14 @@ namespace gordian::ui {
 QSizeF graphBoxSize(const QFont &font);
 
 /// The layout in the form that painting and hit tests want it.
-struct GraphPicture {
+struct GraphFrame {
     GraphContent content;
     QHash<QString, QRectF> boxes; ///< vertex id -> place
     QVector<PlacedGroup> groups;
     QVector<QPainterPath> lines; ///< same order as content.lines; empty: not placed
     QRectF bounds;
 
-    static GraphPicture make(const GraphContent &content, const GraphLayout &layout);
+    static GraphFrame make(const GraphContent &content, const GraphLayout &layout);
     QString vertexAt(const QPointF &scene) const;
     QString groupAt(const QPointF &scene, bool *found) const;
     /// The line within `reach` of `scene`, else -1.
@@ -47,7 +47,7 @@ struct GraphLook {
 
 class GraphPainter {
 public:
-    GraphPainter(const GraphPicture &picture, const GraphCamera &camera, const GraphLook &look);
+    GraphPainter(const GraphFrame &picture, const GraphCamera &camera, const GraphLook &look);
     void paint(QPainter &painter, const QRectF &exposed);
 
     /// Below this scale the names in boxes cannot be read, and groups show a summary instead.
@@ -65,7 +65,7 @@ private:
     bool isDimmed(const QString &vertex) const;
     bool isLineLit(int number) const;
 
-    const GraphPicture &m_picture;
+    const GraphFrame &m_picture;
     const GraphCamera &m_camera;
     const GraphLook &m_look;
     QSet<QString> m_lit; ///< the hovered vertex and its neighbours; empty: nothing is hovered

@@ -31,9 +31,9 @@ QSizeF graphBoxSize(const QFont &font)
     return {metrics.averageCharWidth() * 26 + 36, metrics.height() * 2 + 12};
 }
 
-GraphPicture GraphPicture::make(const GraphContent &content, const GraphLayout &layout)
+GraphFrame GraphFrame::make(const GraphContent &content, const GraphLayout &layout)
 {
-    GraphPicture picture;
+    GraphFrame picture;
     picture.content = content;
     picture.groups = layout.groups;
     picture.lines.resize(content.lines.size());
@@ -53,7 +53,7 @@ GraphPicture GraphPicture::make(const GraphContent &content, const GraphLayout &
     return picture;
 }
 
-QString GraphPicture::vertexAt(const QPointF &scene) const
+QString GraphFrame::vertexAt(const QPointF &scene) const
 {
     for (const GraphBox &box : content.boxes) {
         if (boxes.value(box.id).contains(scene)) {
@@ -63,7 +63,7 @@ QString GraphPicture::vertexAt(const QPointF &scene) const
     return {};
 }
 
-QString GraphPicture::groupAt(const QPointF &scene, bool *found) const
+QString GraphFrame::groupAt(const QPointF &scene, bool *found) const
 {
     for (const PlacedGroup &group : groups) {
         if (group.box.contains(scene)) {
@@ -75,7 +75,7 @@ QString GraphPicture::groupAt(const QPointF &scene, bool *found) const
     return {};
 }
 
-int GraphPicture::lineAt(const QPointF &scene, qreal reach) const
+int GraphFrame::lineAt(const QPointF &scene, qreal reach) const
 {
     const QRectF probe(scene.x() - reach, scene.y() - reach, 2 * reach, 2 * reach);
     QPainterPathStroker stroker;

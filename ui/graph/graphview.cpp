@@ -19,7 +19,7 @@ constexpr qreal ReadableScale = 0.6;
 
 // The whole, if it can be read; else the worst component low in the view, because what waits for it stands
 // above.
-void firstLook(GraphCamera &camera, const GraphPicture &picture, const QRectF &room)
+void firstLook(GraphCamera &camera, const GraphFrame &picture, const QRectF &room)
 {
     camera.fit(picture.bounds, room);
     const QString worst = picture.content.byWeight().value(0);
@@ -51,7 +51,7 @@ void GraphView::setDiagnosis(const Diagnosis &diagnosis, const GraphNames &names
     m_content = graphContent(diagnosis, names, phrases);
     if (sameShape(diagnosis.vertices, diagnosis.edges, m_vertices, m_edges)) {
         if (!m_placer.isPlacing()) {
-            m_picture = GraphPicture::make(m_content, m_layout);
+            m_picture = GraphFrame::make(m_content, m_layout);
             update();
         }
         return;
@@ -91,7 +91,7 @@ void GraphView::adopt(const GraphLayout &layout)
     const QRectF before = m_picture.boxes.value(anchor);
     const QPointF screen = m_camera.toScreen(before.center());
     m_layout = layout;
-    m_picture = GraphPicture::make(m_content, layout);
+    m_picture = GraphFrame::make(m_content, layout);
     setFocusPolicy(m_picture.boxes.isEmpty() ? Qt::NoFocus : Qt::StrongFocus); // nothing to walk on
     const QRectF after = m_picture.boxes.value(anchor);
     if (!before.isEmpty() && !after.isEmpty() && (!m_fitted || !m_hovered.isEmpty())) {

@@ -26,7 +26,7 @@ public:
 
     /// Shows it; where only healths or texts changed nothing is placed anew.
     void setDiagnosis(const Diagnosis &diagnosis, const GraphNames &names, const Phrases &phrases);
-    const GraphPicture &picture() const { return m_picture; }
+    const GraphFrame &picture() const { return m_picture; }
     const GraphCamera &camera() const { return m_camera; }
     QString current() const { return m_current; }
     bool isPlacing() const { return m_placer.isPlacing(); }
@@ -76,7 +76,7 @@ private:
     QRectF room() const;
 
     GraphPlacer m_placer;
-    GraphPicture m_picture;
+    GraphFrame m_picture;
     GraphCamera m_camera;
     GraphLayout m_layout;
     QVector<GraphVertex> m_vertices; ///< what m_layout was made for, or is being made for
