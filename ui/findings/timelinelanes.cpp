@@ -65,12 +65,11 @@ TimelineLanes TimelineLanes::of(const QVector<TimelineEvent> &events)
     TimelineLanes result;
     for (int number = 0; number < events.size(); ++number) {
         const TimelineEvent &event = events[number];
-        auto lane =
-            std::find_if(result.lanes.begin(), result.lanes.end(), [&event](const TimelineLane &known) {
-                return known.node == event.node && known.component == event.component;
-            });
+        auto lane = std::find_if(result.lanes.begin(), result.lanes.end(), [&event](const ShownLane &known) {
+            return known.node == event.node && known.component == event.component;
+        });
         if (lane == result.lanes.end()) {
-            result.lanes.append(TimelineLane{event.node, event.component, {}, false});
+            result.lanes.append(ShownLane{event.node, event.component, {}, false});
             lane = result.lanes.end() - 1;
         }
         lane->events << number;
@@ -80,7 +79,7 @@ TimelineLanes TimelineLanes::of(const QVector<TimelineEvent> &events)
         }
     }
     std::stable_sort(
-        result.lanes.begin(), result.lanes.end(), [](const TimelineLane &one, const TimelineLane &other) {
+        result.lanes.begin(), result.lanes.end(), [](const ShownLane &one, const ShownLane &other) {
             return one.hasError != other.hasError ? one.hasError : one.events.first() < other.events.first();
         });
     result.laneOfEvent.resize(events.size());

@@ -11,7 +11,7 @@
 
 namespace gordian::ui {
 
-struct TimelineLane {
+struct ShownLane {
     QString node;
     QString component;
     QVector<int> events; ///< numbers, by time
@@ -24,7 +24,7 @@ struct TimelineFold {
 };
 
 struct TimelineLanes {
-    QVector<TimelineLane> lanes; ///< by first error, then first event
+    QVector<ShownLane> lanes; ///< by first error, then first event
     QVector<double> positions; ///< an event a number, 0..1
     QVector<int> laneOfEvent; ///< an event a number
     QVector<TimelineFold> folds;

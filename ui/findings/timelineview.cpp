@@ -46,7 +46,7 @@ void TimelineView::setEvents(const QVector<TimelineEvent> &events, const Finding
     m_events = events;
     m_lanes = TimelineLanes::of(events);
     m_labels.clear();
-    for (const TimelineLane &lane : std::as_const(m_lanes.lanes)) {
+    for (const ShownLane &lane : std::as_const(m_lanes.lanes)) {
         m_labels << names.place(lane.component, lane.node, language);
     }
     measureLabels();
