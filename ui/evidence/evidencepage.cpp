@@ -3,7 +3,7 @@
 
 #include "evidence/evidencepage.h"
 
-#include "shared/visibletext.h"
+#include "shared/exacttext.h"
 
 #include <algorithm>
 
@@ -18,7 +18,7 @@ QString shownLine(const LineIndex &index, int number, qsizetype cut, bool *wasCu
     if (whole <= cut && bytes.endsWith('\r')) {
         bytes.chop(1); // a Windows line end, not a carriage return that overwrites
     }
-    QString text = visibleText(bytes);
+    QString text = exactText(bytes);
     *wasCut = whole > cut;
     if (*wasCut) {
         text += QStringLiteral(" … (+%1)").arg(whole - cut);

@@ -3,7 +3,7 @@
 
 #include "evidence/evidencesearch.h"
 
-#include "shared/visibletext.h"
+#include "shared/exacttext.h"
 
 #include <QtConcurrent>
 
@@ -21,7 +21,7 @@ QVector<SearchHit> findHits(const LineIndex &index, const LineRange &within, con
     for (int line = within.first; line <= within.last && hits.size() < SearchLimit && !cancelled; ++line) {
         const qsizetype found = bytes.indexOf('\n', at);
         const qsizetype end = found < 0 ? bytes.size() : found;
-        const QString text = visibleText(QByteArray::fromRawData(bytes.constData() + at, end - at));
+        const QString text = exactText(QByteArray::fromRawData(bytes.constData() + at, end - at));
         int nth = 0;
         for (qsizetype hit = text.indexOf(query.text, 0, query.sensitivity);
              hit >= 0 && hits.size() < SearchLimit && !cancelled;

@@ -3,7 +3,7 @@
 
 #include "evidence/evidencetexts.h"
 
-#include "shared/visibletext.h"
+#include "shared/exacttext.h"
 
 #include <QCoreApplication>
 #include <QLocale>
@@ -28,7 +28,7 @@ QString whyNone(const Artifact &artifact)
     case ArtifactState::CommandMissing:
         return Texts::tr("None of the programs that this command needs is installed on the node.");
     case ArtifactState::NotApplicable:
-        return Texts::tr("There is nothing to ask on this node (%1).").arg(visibleText(artifact.note));
+        return Texts::tr("There is nothing to ask on this node (%1).").arg(exactText(artifact.note));
     case ArtifactState::NotPermitted:
         return Texts::tr("The account may not run this. With root's rights there would be an answer.");
     case ArtifactState::NotCollected:
@@ -36,10 +36,10 @@ QString whyNone(const Artifact &artifact)
             return Texts::tr("Root did not open this, because other accounts can change %1. Give it to root "
                              "alone (chown root, "
                              "chmod go-w) and collect again.")
-                .arg(visibleText(QString::fromUtf8(artifact.errors)));
+                .arg(exactText(QString::fromUtf8(artifact.errors)));
         }
         return Texts::tr("This was not collected (%1). Collect again to have it.")
-            .arg(visibleText(artifact.note));
+            .arg(exactText(artifact.note));
     case ArtifactState::Collected:
         break;
     }
@@ -85,7 +85,7 @@ QString partTitle(const EvidencePart &part, const Phrases &phrases)
     case EvidencePart::Kind::Section:
         break;
     }
-    return visibleText(part.name);
+    return exactText(part.name);
 }
 
 QString evidenceStatus(const Artifact &artifact, const Phrases &phrases)
@@ -131,17 +131,17 @@ QString evidenceMarkdown(const Artifact &artifact, const QString &node, const Li
     const int last = std::min(range.last, range.first + CopiedLines - 1);
     const int width = int(QString::number(last).size());
     for (int line = range.first; line <= last; ++line) {
-        const QString text = visibleText(index.line(line, CopiedLineBytes));
+        const QString text = exactText(index.line(line, CopiedLineBytes));
         for (auto match = ticks.globalMatch(text); match.hasNext();) {
             longestFence = std::max(longestFence, match.next().capturedLength());
         }
         body << QStringLiteral("%1  %2").arg(line, width).arg(text);
     }
     const QString fence(longestFence + 1, u'`');
-    QString command = visibleText(artifact.command).simplified();
+    QString command = exactText(artifact.command).simplified();
     command.replace(u'`', QStringLiteral("'"));
     return Texts::tr("**%1**, `%2`, lines %3–%4:")
-               .arg(visibleText(node), command, QString::number(range.first), QString::number(last))
+               .arg(exactText(node), command, QString::number(range.first), QString::number(last))
         + QStringLiteral("\n\n%1\n%2\n%1\n").arg(fence, body.join(u'\n'));
 }
 

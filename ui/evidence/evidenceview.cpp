@@ -4,8 +4,8 @@
 #include "evidence/evidenceview.h"
 
 #include "evidence/evidenceeditor.h"
+#include "shared/exacttext.h"
 #include "shared/labels.h"
-#include "shared/visibletext.h"
 
 #include <QClipboard>
 #include <QComboBox>
@@ -37,8 +37,8 @@ void EvidenceView::setPhrases(const Phrases &phrases)
 {
     const Artifact &artifact = m_request.artifact;
     const QString title = m_request.title.isEmpty() ? artifact.probe : m_request.title;
-    m_title->setText(
-        m_request.nodeName.isEmpty() ? title : tr("%1 on %2").arg(title, visibleText(m_request.nodeName)));
+    m_title->setText(m_request.nodeName.isEmpty() ? title
+                                                  : tr("%1 on %2").arg(title, exactText(m_request.nodeName)));
     m_command->setText(visibleLines(artifact.command).simplified());
     m_status->setText(evidenceStatus(artifact, phrases));
     const QString note = evidenceNote(artifact, phrases);

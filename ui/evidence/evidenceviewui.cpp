@@ -6,11 +6,11 @@
 #include "evidence/evidenceview.h"
 
 #include "evidence/evidenceeditor.h"
+#include "shared/exacttext.h"
 #include "shared/icons.h"
 #include "shared/labels.h"
 #include "shared/metrics.h"
 #include "shared/theme.h"
-#include "shared/visibletext.h"
 
 #include <QClipboard>
 #include <QComboBox>
@@ -151,7 +151,7 @@ void EvidenceView::connectSignals()
 {
     connect(m_close, &QToolButton::clicked, this, &EvidenceView::closeRequested);
     connect(m_copyCommand, &QToolButton::clicked, this,
-            [this] { QGuiApplication::clipboard()->setText(visibleText(m_request.artifact.command)); });
+            [this] { QGuiApplication::clipboard()->setText(exactText(m_request.artifact.command)); });
     connect(m_copy, &QToolButton::clicked, this, &EvidenceView::copyAsMarkdown);
     connect(m_part, &QComboBox::currentIndexChanged, this, &EvidenceView::choosePart);
     connect(m_find, &QLineEdit::textChanged, this, &EvidenceView::startSearch);

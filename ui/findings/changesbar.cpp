@@ -3,10 +3,10 @@
 
 #include "findings/changesbar.h"
 
+#include "shared/exacttext.h"
 #include "shared/labels.h"
 #include "shared/metrics.h"
 #include "shared/theme.h"
-#include "shared/visibletext.h"
 
 #include <QAccessible>
 #include <QEvent>
@@ -35,7 +35,7 @@ void tellCauses(QStringList &lines, const QString &form, const QVector<CauseChan
 {
     QStringList sentences;
     for (const CauseChange &cause : causes) {
-        sentences.append(visibleText(cause.sentence.in(language)));
+        sentences.append(exactText(cause.sentence.in(language)));
     }
     if (!sentences.isEmpty()) {
         lines.append(form.arg(joined(sentences)));

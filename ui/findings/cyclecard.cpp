@@ -4,10 +4,10 @@
 #include "findings/cyclecard.h"
 
 #include "shared/colours.h"
+#include "shared/exacttext.h"
 #include "shared/healthstyle.h"
 #include "shared/labels.h"
 #include "shared/metrics.h"
-#include "shared/visibletext.h"
 
 #include <QEvent>
 #include <QHBoxLayout>
@@ -217,12 +217,12 @@ CycleCard::Page CycleCard::page(const Diagnosis &diagnosis, const CycleExplanati
     }
     made.cut = cutStep(diagnosis, cycle);
     made.vertex = cycle.vertices.value(std::max(0, made.cut));
-    made.title = visibleText(cycle.title.in(phrases.language()));
+    made.title = exactText(cycle.title.in(phrases.language()));
     made.kind = cycle.kind;
-    made.text = visibleText(cycle.text.in(phrases.language()));
+    made.text = exactText(cycle.text.in(phrases.language()));
     if (!cycle.cut.isEmpty()) {
-        made.text += QStringLiteral("\n\n")
-            + tr("How to cut it: %1").arg(visibleText(cycle.cut.in(phrases.language())));
+        made.text +=
+            QStringLiteral("\n\n") + tr("How to cut it: %1").arg(exactText(cycle.cut.in(phrases.language())));
     }
     made.accessibleName = made.cut < 0
         ? made.around.join(QStringLiteral(" → "))

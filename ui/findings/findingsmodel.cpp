@@ -4,7 +4,7 @@
 #include "findings/findingsmodel.h"
 
 #include "graph/graphcontent.h"
-#include "shared/visibletext.h"
+#include "shared/exacttext.h"
 
 #include <QGuiApplication>
 #include <QSet>
@@ -20,7 +20,7 @@ void FindingsModel::setFindings(const QVector<Finding> &findings, const Findings
     for (const Finding &finding : findings) {
         Row row{finding,
                 findingKey(finding),
-                visibleText(finding.says.in(language)),
+                exactText(finding.says.in(language)),
                 names.component(finding.component, language),
                 names.node(finding.node),
                 finding.title.in(language),

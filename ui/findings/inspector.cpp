@@ -3,10 +3,10 @@
 
 #include "findings/inspector.h"
 
+#include "shared/exacttext.h"
 #include "shared/healthstyle.h"
 #include "shared/labels.h"
 #include "shared/metrics.h"
-#include "shared/visibletext.h"
 
 #include <QClipboard>
 #include <QEvent>
@@ -81,7 +81,7 @@ void Inspector::setPage(const InspectorSubject &subject, const InspectorPage &pa
     const bool unchanged = same && page.html == m_page.html;
     m_subject = subject;
     m_page = page;
-    m_title->setText(visibleText(page.title));
+    m_title->setText(exactText(page.title));
     m_overview->setVisible(subject.kind != InspectorSubject::Kind::Overview);
     if (unchanged) {
         return;
@@ -114,9 +114,9 @@ void Inspector::follow(const QUrl &link)
 
 void Inspector::copy(const Evidence &evidence) const
 {
-    QStringList lines{QStringLiteral("$ ") + visibleText(evidence.command)};
+    QStringList lines{QStringLiteral("$ ") + exactText(evidence.command)};
     for (const QString &line : evidence.lines) {
-        lines << visibleText(line);
+        lines << exactText(line);
     }
     QGuiApplication::clipboard()->setText(lines.join(u'\n'));
 }

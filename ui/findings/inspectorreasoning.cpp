@@ -7,7 +7,7 @@
 #include "findings/inspectorwriter.h"
 #include "findings/verdict.h"
 #include "graph/graphcontent.h"
-#include "shared/visibletext.h"
+#include "shared/exacttext.h"
 
 #include <QCoreApplication>
 
@@ -37,7 +37,7 @@ QString InspectorWriter::findingLine(const Finding &finding) const
 {
     return healthMark(finding.health)
         + vertexLink(vertexOf(m_diagnosis, finding.node, finding.component),
-                     visibleText(m_names.place(finding.component, finding.node, m_language)).toHtmlEscaped())
+                     exactText(m_names.place(finding.component, finding.node, m_language)).toHtmlEscaped())
         + QStringLiteral(": ") + local(finding.says);
 }
 
@@ -81,11 +81,10 @@ void InspectorWriter::considered(Depth depth)
     heading(ReasoningTexts::tr("Considered and not named"));
     int argued = depth == Depth::Names ? MostArgued : 0;
     for (const DismissedCause &cause : m_diagnosis.dismissed.mid(0, MostConsidered)) {
-        paragraph(
-            QStringLiteral("<b>%1</b> · %2<br>%3")
-                .arg(local(cause.title),
-                     visibleText(m_names.place(cause.component, cause.node, m_language)).toHtmlEscaped(),
-                     muted(m_phrases.dismissal(cause).toHtmlEscaped())));
+        paragraph(QStringLiteral("<b>%1</b> · %2<br>%3")
+                      .arg(local(cause.title),
+                           exactText(m_names.place(cause.component, cause.node, m_language)).toHtmlEscaped(),
+                           muted(m_phrases.dismissal(cause).toHtmlEscaped())));
         if (++argued > MostArgued) {
             continue;
         }

@@ -6,8 +6,8 @@
 #include "findings/verdict.h"
 #include "graph/graphcontent.h"
 #include "shared/colours.h"
+#include "shared/exacttext.h"
 #include "shared/healthstyle.h"
-#include "shared/visibletext.h"
 
 #include <QCoreApplication>
 #include <QLocale>
@@ -40,7 +40,7 @@ QString asked(const QString &command)
 
 QString escaped(const QString &hostile)
 {
-    return visibleText(hostile).toHtmlEscaped();
+    return exactText(hostile).toHtmlEscaped();
 }
 
 QString shownLine(const QString &line, int most = LineLength)

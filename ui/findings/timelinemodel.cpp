@@ -3,7 +3,7 @@
 
 #include "findings/timelinemodel.h"
 
-#include "shared/visibletext.h"
+#include "shared/exacttext.h"
 
 #include <QLocale>
 
@@ -32,8 +32,8 @@ void TimelineModel::setEvents(const QVector<TimelineEvent> &events, const Findin
                                names.node(event.node),
                                names.component(event.component, language),
                                event.attempt >= 0 ? tr("%1 (attempt %2)").arg(kind).arg(event.attempt) : kind,
-                               visibleText(event.subject),
-                               visibleText(event.line)};
+                               exactText(event.subject),
+                               exactText(event.line)};
     }
     endResetModel();
 }

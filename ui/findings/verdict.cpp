@@ -4,8 +4,8 @@
 #include "findings/verdict.h"
 
 #include "core/overallhealth.h"
+#include "shared/exacttext.h"
 #include "shared/summary.h"
-#include "shared/visibletext.h"
 
 #include <QCoreApplication>
 #include <QSet>
@@ -57,7 +57,7 @@ QString causeDetail(const Diagnosis &diagnosis, const CauseVerdict &cause, const
 
 QString headlineOf(const Diagnosis &diagnosis, const CauseVerdict &cause, const Phrases &phrases)
 {
-    const QString sentence = visibleText(cause.sentence.in(phrases.language()));
+    const QString sentence = exactText(cause.sentence.in(phrases.language()));
     return mayBeTheHeadline(cause, diagnosis)
         ? sentence
         : Texts::tr("%1. Possibly: %2").arg(phrases.overall(diagnosis), sentence);
@@ -126,7 +126,7 @@ QString tellingProbe(const Diagnosis &diagnosis, const FindingsNames &names, con
     if (!diagnosis.next.isEmpty()) {
         const NextQuestion &question = diagnosis.next.first();
         return Texts::tr("Look at this next: %1").arg(question.command) + QLatin1Char('\n')
-            + visibleText(phrases.reason(question));
+            + exactText(phrases.reason(question));
     }
     const QString language = phrases.language();
     if (!diagnosis.causes.isEmpty() && diagnosis.causes.first().confidence != Confidence::Proved

@@ -5,7 +5,7 @@
 
 #include "findings/verdict.h"
 
-#include "shared/visibletext.h"
+#include "shared/exacttext.h"
 
 #include <QCoreApplication>
 
@@ -20,7 +20,7 @@ struct Texts {
 QString escaped(const QString &hostile)
 {
     QString text;
-    const QString visible = visibleText(hostile);
+    const QString visible = exactText(hostile);
     for (const QChar character : visible) {
         if (QStringLiteral("\\`*_[]<>#|").contains(character)) {
             text += u'\\';
@@ -37,9 +37,9 @@ void appendEvidence(QString &out, const Evidence &evidence, const FindingsNames 
         evidence.source.firstLine > 0 ? Texts::tr(", line %1").arg(evidence.source.firstLine) : QString();
     out += QStringLiteral("- %1: `%2`%3\n\n")
                .arg(escaped(names.node(evidence.source.node)),
-                    visibleText(evidence.command).simplified().replace(u'`', u'\''), lines);
+                    exactText(evidence.command).simplified().replace(u'`', u'\''), lines);
     for (const QString &line : evidence.lines) {
-        out += QStringLiteral("      ") + visibleText(line) + u'\n';
+        out += QStringLiteral("      ") + exactText(line) + u'\n';
     }
     out += u'\n';
 }
@@ -58,7 +58,7 @@ void appendCause(QString &out, const CauseVerdict &cause, const FindingsNames &n
     for (const RemedyStep &step : cause.steps) {
         out += QStringLiteral("%1. %2\n").arg(++number).arg(escaped(step.text.in(language)));
         if (!step.command.isEmpty()) {
-            out += QStringLiteral("\n       ") + visibleText(step.command) + QStringLiteral("\n\n");
+            out += QStringLiteral("\n       ") + exactText(step.command) + QStringLiteral("\n\n");
         }
     }
     out += u'\n';

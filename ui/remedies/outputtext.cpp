@@ -3,7 +3,7 @@
 
 #include "remedies/outputtext.h"
 
-#include "shared/visibletext.h"
+#include "shared/exacttext.h"
 
 #include <QStringList>
 

@@ -4,8 +4,8 @@
 #include "remedies/repairsheet.h"
 
 #include "remedy/transcript.h"
+#include "shared/exacttext.h"
 #include "shared/labels.h"
-#include "shared/visibletext.h"
 
 #include <QCoreApplication>
 

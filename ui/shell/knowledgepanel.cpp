@@ -3,9 +3,9 @@
 
 #include "shell/knowledgepanel.h"
 
+#include "shared/exacttext.h"
 #include "shared/labels.h"
 #include "shared/metrics.h"
-#include "shared/visibletext.h"
 
 #include <QDesktopServices>
 #include <QDir>
@@ -46,13 +46,13 @@ void KnowledgePanel::addPacks(QVBoxLayout *column, const PluginHost &plugins)
         const QString place =
             pack.folder.isEmpty() ? tr("built in, %1").arg(QStringLiteral(GORDIAN_VERSION)) : pack.folder;
         auto *row = new QTreeWidgetItem(list,
-                                        {visibleText(pack.id), QString::number(pack.causes),
+                                        {exactText(pack.id), QString::number(pack.causes),
                                          QString::number(pack.checks), QString::number(pack.signatures),
-                                         visibleText(place)});
+                                         exactText(place)});
         for (const int number : {1, 2, 3}) {
             row->setTextAlignment(number, Qt::AlignRight | Qt::AlignVCenter);
         }
-        row->setToolTip(4, visibleText(place));
+        row->setToolTip(4, exactText(place));
     }
     for (const int number : {0, 1, 2, 3}) {
         list->resizeColumnToContents(number);
@@ -78,7 +78,7 @@ void KnowledgePanel::addFailures(QVBoxLayout *column, const PluginHost &plugins,
     text->setObjectName(QStringLiteral("packProblems"));
     text->setAccessibleName(title->text());
     text->setReadOnly(true);
-    text->setPlainText(visibleText(lines.join(QLatin1Char('\n'))));
+    text->setPlainText(exactText(lines.join(QLatin1Char('\n'))));
     column->addWidget(text, 1);
 }
 

@@ -3,8 +3,8 @@
 
 #include "evidence/evidenceeditor.h"
 #include "evidence/evidenceview.h"
+#include "shared/exacttext.h"
 #include "shared/labels.h"
-#include "shared/visibletext.h"
 #include "ui/findings/sample.h"
 
 #include <QClipboard>
@@ -106,7 +106,7 @@ private slots:
 
     void hostileTextIsVisibleAndHarmless()
     {
-        const QString shown = visibleText(test::hostileLine());
+        const QString shown = exactText(test::hostileLine());
         QVERIFY(shown.contains(QStringLiteral("␛[31m")));
         QVERIFY(shown.contains(QStringLiteral("␀nul")));
         QVERIFY(shown.contains(QStringLiteral("⟦U+202E⟧")));
@@ -115,8 +115,8 @@ private slots:
         for (const QChar character : shown) {
             QVERIFY(character.unicode() >= 0x20 && character.unicode() != 0x202e);
         }
-        QCOMPARE(visibleText(QStringLiteral("tab\tстрока")), QStringLiteral("tab\tстрока"));
-        QCOMPARE(visibleText(QString(QChar(0x2029))), QStringLiteral("⟦U+2029⟧"));
+        QCOMPARE(exactText(QStringLiteral("tab\tстрока")), QStringLiteral("tab\tстрока"));
+        QCOMPARE(exactText(QString(QChar(0x2029))), QStringLiteral("⟦U+2029⟧"));
     }
 
     void hostileTextStaysOneLineInTheViewer()

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "shared/visibletext.h"
+#include "shared/exacttext.h"
 
 #include "core/characters.h"
 
@@ -26,7 +26,7 @@ QString mark(char32_t code)
 
 } // namespace
 
-QString visibleText(const QString &hostile)
+QString exactText(const QString &hostile)
 {
     QString shown;
     qsizetype shownTo = 0; // of `hostile`; a line without anything to mark is given back as it is
@@ -46,16 +46,16 @@ QString visibleText(const QString &hostile)
     return shown;
 }
 
-QString visibleText(const QByteArray &utf8)
+QString exactText(const QByteArray &utf8)
 {
-    return visibleText(QString::fromUtf8(utf8));
+    return exactText(QString::fromUtf8(utf8));
 }
 
 QString visibleLines(const QString &hostile)
 {
     QStringList lines = hostile.split(u'\n');
     for (QString &line : lines) {
-        line = visibleText(line);
+        line = exactText(line);
     }
     return lines.join(u'\n');
 }

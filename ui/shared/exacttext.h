@@ -12,8 +12,8 @@
 namespace gordian::ui {
 
 /// Of one line; tabs stay.
-QString visibleText(const QString &hostile);
-QString visibleText(const QByteArray &utf8);
+QString exactText(const QString &hostile);
+QString exactText(const QByteArray &utf8);
 /// Of several lines; their ends stay.
 QString visibleLines(const QString &hostile);
 
