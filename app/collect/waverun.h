@@ -7,7 +7,7 @@
 // What a lane lost (its shared caps cut it off, somebody killed it) is asked for once more, each probe alone:
 // a round of the script of its own within the wave.
 
-#include "collect/answer.h"
+#include "collect/frameartifact.h"
 #include "collect/script.h"
 
 #include <QDateTime>

@@ -6,7 +6,7 @@
 #include "diagnose/coverage.h"
 #include "diagnose/derivation.h"
 #include "diagnose/log.h"
-#include "diagnose/questions.h"
+#include "diagnose/nextquestions.h"
 #include "diagnose/ranking.h"
 #include "diagnose/timeline.h"
 

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # Root reads, runs and writes only what no ordinary account can change. Each call of agent.sh looks anew, right before its
-# deed, at every name on the way to a place: where root alone makes and moves names, nobody swaps one in between.
+# change, at every name on the way to a place: where root alone makes and moves names, nobody swaps one in between.
 
 # Says which place others can change, and by what right.
 gr_exposed() {

@@ -4,7 +4,7 @@
 #include "targets.h"
 
 #include "casefile/plaintext.h"
-#include "collect/answer.h"
+#include "collect/frameartifact.h"
 #include "collect/framereader.h"
 #include "collect/hello.h"
 #include "collect/transcript.h"

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "collect/answer.h"
+#include "collect/frameartifact.h"
 
 #include "guard/secretartifact.h"
 

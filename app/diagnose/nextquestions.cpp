@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "diagnose/questions.h"
+#include "diagnose/nextquestions.h"
 
 #include <algorithm>
 
