@@ -179,7 +179,8 @@ ExitCode runCauses(const Arguments &arguments, const PluginHost &plugins, Termin
 {
     const KnowledgeBase &knowledge = plugins.knowledge();
     const QString id = arguments.targets.value(0);
-    if (!id.isEmpty() && !knowledge.cause(id)) {
+    const QVector<const CauseRule *> found = causesFoundBy(id, knowledge, phrases);
+    if (found.isEmpty()) {
         terminal.say(QStringLiteral("gordianctl: ")
                      + Words::tr("no knowledge pack has a cause \"%1\"").arg(id));
         return ExitCode::UsageOrInternal;
@@ -188,12 +189,13 @@ ExitCode runCauses(const Arguments &arguments, const PluginHost &plugins, Termin
         const auto written = writePages(knowledge, arguments.outputs.markdown, phrases);
         return written ? ExitCode::NothingWrong : complain(written.error(), terminal, phrases);
     }
-    if (!id.isEmpty()) {
+    if (knowledge.cause(id)) {
         terminal.print(causePage(knowledge, *knowledge.cause(id), phrases));
         return ExitCode::NothingWrong;
     }
-    for (const CauseRule &cause : knowledge.causes()) {
-        terminal.print(QStringLiteral("%1  %2\n").arg(cause.id, -46).arg(cause.title.in(phrases.language())));
+    for (const CauseRule *cause : found) {
+        terminal.print(
+            QStringLiteral("%1  %2\n").arg(cause->id, -46).arg(cause->title.in(phrases.language())));
     }
     return ExitCode::NothingWrong;
 }

@@ -15,6 +15,59 @@ namespace gordian {
 
 namespace {
 
+QSet<QString> signsOf(const CauseRule &cause)
+{
+    QSet<QString> signs;
+    const auto add = [&signs](const Expression &leaf) {
+        if (!leaf.id.isEmpty()) {
+            signs.insert(leaf.id);
+        }
+    };
+    forEachLeaf(cause.proof, add);
+    for (const WeightedCondition &support : cause.supports) {
+        forEachLeaf(support.condition, add);
+    }
+    return signs;
+}
+
+/// Those for which the same signs speak, the most alike first. A sign counts the less, the more causes have
+/// it.
+QVector<const CauseRule *> causesLike(const CauseRule &cause, const KnowledgeBase &knowledge)
+{
+    const QSet<QString> own = signsOf(cause);
+    QMap<QString, QVector<const CauseRule *>> bySign;
+    for (const CauseRule &other : knowledge.causes()) {
+        const QSet<QString> shared = other.id == cause.id ? QSet<QString>() : signsOf(other) & own;
+        for (const QString &sign : shared) {
+            bySign[sign].append(&other);
+        }
+    }
+    QMap<const CauseRule *, double> likeness;
+    for (const auto &others : std::as_const(bySign)) {
+        for (const CauseRule *other : others) {
+            likeness[other] += 1.0 / double(others.size());
+        }
+    }
+    constexpr double kLeastLikeness = 0.2; // one sign that five others have
+    constexpr int kMostAlike = 4;
+    QVector<const CauseRule *> found = likeness.keys();
+    found.removeIf([&](const CauseRule *other) { return likeness[other] < kLeastLikeness; });
+    std::stable_sort(found.begin(), found.end(),
+                     [&](auto *one, auto *other) { return likeness[one] > likeness[other]; });
+    return found.mid(0, kMostAlike);
+}
+
+QString searchTextOf(const KnowledgeBase &knowledge, const CauseRule &cause, const Phrases &phrases)
+{
+    QStringList parts{cause.id, cause.title.in(phrases.language()), cause.why.in(phrases.language())};
+    for (const QString &sign : signsOf(cause)) {
+        if (const Signature *signature = knowledge.signature(sign)) {
+            parts.append(QString(signature->pattern).remove(QLatin1Char('\\')));
+        }
+    }
+    return parts.join(QLatin1Char('\n'));
+}
+
 class Page {
 public:
     Page(const KnowledgeBase &knowledge, const CauseRule &cause, const Phrases &phrases)
@@ -28,7 +81,7 @@ public:
     {
         return QStringLiteral("# %1\n\n`%2`\n\n%3\n\n")
                    .arg(said(m_cause.title), m_cause.id, said(m_cause.why))
-            + signs() + proof() + steps() + remedies() + sources();
+            + signs() + proof() + lookAlikes() + steps() + remedies() + sources();
     }
 
 private:
@@ -63,6 +116,17 @@ private:
         return m_cause.proof ? heading(QT_TRANSLATE_NOOP("report", "Proved when"))
                 + QStringLiteral("`%1`\n\n").arg(sentenceOf(*m_cause.proof))
                              : QString();
+    }
+
+    QString lookAlikes() const
+    {
+        QString lines;
+        for (const CauseRule *other : causesLike(m_cause, m_knowledge)) {
+            lines += QStringLiteral("- [%1](%2.md)\n").arg(said(other->title), other->id);
+        }
+        return lines.isEmpty()
+            ? lines
+            : heading(QT_TRANSLATE_NOOP("report", "What looks alike")) + lines + QLatin1Char('\n');
     }
 
     QString steps() const
@@ -211,6 +275,27 @@ QString messageOf(const QString &pattern)
         }
     }
     return {};
+}
+
+QVector<const CauseRule *> causesFoundBy(const QString &search, const KnowledgeBase &knowledge,
+                                         const Phrases &phrases)
+{
+    const QString phrase = search.simplified();
+    const QStringList words = phrase.split(QLatin1Char(' '));
+    QVector<const CauseRule *> exactly;
+    QVector<const CauseRule *> loosely;
+    for (const CauseRule &cause : knowledge.causes()) {
+        const QString text = searchTextOf(knowledge, cause, phrases);
+        const auto isThere = [&text](const QString &word) {
+            return text.contains(word, Qt::CaseInsensitive);
+        };
+        if (isThere(phrase)) {
+            exactly.insert(cause.id == phrase ? 0 : exactly.size(), &cause);
+        } else if (std::all_of(words.cbegin(), words.cend(), isThere)) {
+            loosely.append(&cause);
+        }
+    }
+    return exactly + loosely;
 }
 
 QString causePage(const KnowledgeBase &knowledge, const CauseRule &cause, const Phrases &phrases)

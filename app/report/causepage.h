@@ -10,9 +10,14 @@
 
 namespace gordian {
 
-/// Markdown: what it is, the lines it is known by, how it is proved, what to do, what Gordian does itself,
-/// the sources.
+/// Markdown: what it is, the lines it is known by, how it is proved, what looks alike (links to "ID.md"),
+/// what to do, what Gordian does itself, the sources.
 QString causePage(const KnowledgeBase &knowledge, const CauseRule &cause, const Phrases &phrases);
+
+/// Those that have all words of `search` in their id, title, reason or log lines; the whole phrase first.
+/// Empty: all.
+QVector<const CauseRule *> causesFoundBy(const QString &search, const KnowledgeBase &knowledge,
+                                         const Phrases &phrases);
 
 /// A pattern of a signature as somebody would search for it: "open … no such file". Of several the first that
 /// says something.

@@ -302,6 +302,25 @@ ubuntu@cp-1.example.org:2222</translation>
     </message>
 </context>
 <context>
+    <name>gordian::ui::CausesPanel</name>
+    <message>
+        <source>Known causes</source>
+        <translation>Известные причины</translation>
+    </message>
+    <message>
+        <source>Words of an error message</source>
+        <translation>Слова из сообщения об ошибке</translation>
+    </message>
+    <message>
+        <source>About the cause</source>
+        <translation>О причине</translation>
+    </message>
+    <message>
+        <source>No cause is known by all of these words. Try fewer, or paste the whole text under Connect.</source>
+        <translation>Ни одна причина не известна по всем этим словам. Оставьте меньше слов или вставьте весь текст на странице «Подключение».</translation>
+    </message>
+</context>
+<context>
     <name>gordian::ui::CollectModel</name>
     <message>
         <source>%1 on %2: %3 of %4 answers</source>
@@ -1955,6 +1974,10 @@ written: %5, line %6</source>
     <message>
         <source>K&amp;nowledge…</source>
         <translation>&amp;Знания…</translation>
+    </message>
+    <message>
+        <source>Known &amp;causes</source>
+        <translation>Известные &amp;причины</translation>
     </message>
 </context>
 <context>

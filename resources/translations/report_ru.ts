@@ -32,6 +32,10 @@
         <translation>По каким строкам журналов её узнают</translation>
     </message>
     <message>
+        <source>What looks alike</source>
+        <translation>На что это похоже</translation>
+    </message>
+    <message>
         <source>Proved when</source>
         <translation>Доказана, когда</translation>
     </message>

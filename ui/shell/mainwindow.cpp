@@ -13,6 +13,7 @@
 #include "shared/language.h"
 #include "shared/messagebar.h"
 #include "shell/aboutpanel.h"
+#include "shell/causespanel.h"
 #include "shell/fileopener.h"
 #include "shell/filesaver.h"
 #include "shell/pageturner.h"
@@ -162,6 +163,8 @@ void MainWindow::connectActions()
     connect(m_actions->collectAgain, &QAction::triggered, this, &MainWindow::collectAgain);
     connect(m_actions->stop, &QAction::triggered, &m_investigation, &Investigation::cancel);
     connect(m_actions->shortcuts, &QAction::triggered, this, [this] { (new ShortcutsPanel(*this))->show(); });
+    connect(m_actions->causes, &QAction::triggered, this,
+            [this] { (new CausesPanel(m_investigation.knowledge(), m_language.code(), this))->show(); });
     connect(m_actions->knowledge, &QAction::triggered, this, &MainWindow::knowledgeRequested);
     connect(m_actions->saveLog, &QAction::triggered, m_saver, &FileSaver::chooseLogFile);
     m_actions->saveLog->setVisible(false);

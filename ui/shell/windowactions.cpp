@@ -96,6 +96,7 @@ void WindowActions::buildHelp(QMainWindow &window)
 {
     m_help = window.menuBar()->addMenu(QString());
     shortcuts = make(m_help, QKeySequence(Qt::Key_Question));
+    causes = make(m_help, QKeySequence(Qt::Key_F1));
     knowledge = make(m_help, {});
     m_help->addSeparator();
     saveLog = make(m_help, {});
@@ -125,6 +126,7 @@ void WindowActions::retranslate()
     stop->setText(tr("&Stop, keep what came"));
     m_help->setTitle(tr("&Help"));
     shortcuts->setText(tr("&Keyboard shortcuts"));
+    causes->setText(tr("Known &causes"));
     knowledge->setText(tr("K&nowledge…"));
     saveLog->setText(tr("Save &log of this session…"));
     about->setText(tr("&About Gordian"));
