@@ -3,7 +3,10 @@
 
 #include "shared/language.h"
 
+#include "knowledge/knowledgebase.h"
+
 #include <QCoreApplication>
+#include <QFile>
 #include <QLibraryInfo>
 #include <QLocale>
 
@@ -11,13 +14,34 @@ namespace gordian::ui {
 
 namespace {
 
+/// English where the window's own texts are not translated.
+QString windowLanguage(const QString &code)
+{
+    return QFile::exists(QStringLiteral(":/gordian/translations/gordian_%1.qm").arg(code))
+        ? code
+        : QStringLiteral("en");
+}
+
 QString known(const QString &code)
 {
-    const QString wanted = code.isEmpty() ? QLocale::system().name() : code;
-    return wanted.startsWith(QLatin1String("ru")) ? QStringLiteral("ru") : QStringLiteral("en");
+    if (!code.isEmpty()) {
+        return code.section(QLatin1Char('_'), 0, 0);
+    }
+    return windowLanguage(QLocale::system().name().section(QLatin1Char('_'), 0, 0));
 }
 
 } // namespace
+
+QStringList languagesOf(const KnowledgeBase &knowledge)
+{
+    QStringList codes;
+    for (const CauseRule &cause : knowledge.causes()) {
+        codes += cause.title.byLanguage.keys() + cause.sentence.byLanguage.keys();
+    }
+    codes.removeDuplicates();
+    codes.sort();
+    return codes;
+}
 
 Language::Language(const QString &code, QObject *parent)
     : QObject(parent),
@@ -57,10 +81,10 @@ void Language::install()
         QCoreApplication::installTranslator(&m_toolkit);
     }
     // English has a file too: it holds the plural forms.
-    if (m_texts.load(QLatin1String(":/gordian/translations/gordian_") + m_code)) {
+    if (m_texts.load(QLatin1String(":/gordian/translations/gordian_") + windowLanguage(m_code))) {
         QCoreApplication::installTranslator(&m_texts);
     }
-    if (m_findings.load(QLatin1String(":/i18n/findings_") + m_code)) {
+    if (m_findings.load(QLatin1String(":/i18n/findings_") + windowLanguage(m_code))) {
         QCoreApplication::installTranslator(&m_findings);
     }
     QLocale::setDefault(locale);

@@ -13,13 +13,20 @@
 
 #include <memory>
 
+namespace gordian {
+class KnowledgeBase;
+}
+
 namespace gordian::ui {
+
+/// The codes of those in which some cause is told.
+QStringList languagesOf(const KnowledgeBase &knowledge);
 
 class Language : public QObject {
     Q_OBJECT
 
 public:
-    /// "en" or "ru"; empty: the system's, where it is one of these.
+    /// "en", "ru", or another that packs speak; empty: the system's, where the window is translated into it.
     explicit Language(const QString &code = {}, QObject *parent = nullptr);
     ~Language() override;
 

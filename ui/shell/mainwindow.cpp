@@ -57,6 +57,7 @@ MainWindow::MainWindow(Investigation &investigation, Language &language, Theme &
     buildUi();
     connectPages();
     connectActions();
+    m_actions->offerLanguages(languagesOf(investigation.knowledge()));
     connectLook(*m_actions, theme, language);
     connectOpener();
     connectInvestigation();

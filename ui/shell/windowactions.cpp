@@ -78,9 +78,7 @@ void WindowActions::buildView(QMainWindow &window)
     themeLight = choice(m_theme, themes);
     themeDark = choice(m_theme, themes);
     m_language = m_view->addMenu(QString());
-    auto *languages = new QActionGroup(this);
-    english = choice(m_language, languages);
-    russian = choice(m_language, languages);
+    languages = new QActionGroup(this);
     m_view->addSeparator();
     zoomIn = make(m_view, {});
     zoomIn->setShortcuts({QKeySequence(Qt::CTRL | Qt::Key_Plus), QKeySequence(Qt::CTRL | Qt::Key_Equal)});
@@ -90,6 +88,20 @@ void WindowActions::buildView(QMainWindow &window)
     fullScreen = make(m_view, QKeySequence(Qt::Key_F11));
     connect(fullScreen, &QAction::triggered, &window,
             [&window] { window.setWindowState(window.windowState() ^ Qt::WindowFullScreen); });
+}
+
+// Each in its own language, so that a person who chose the wrong one finds the way back.
+void WindowActions::offerLanguages(const QStringList &codes)
+{
+    for (const QString &code : codes) {
+        const QLocale locale(code);
+        const QString name = locale.language() == QLocale::English ? QStringLiteral("English")
+            : locale.language() == QLocale::C                      ? code
+                                                                   : locale.nativeLanguageName();
+        QAction *action = choice(m_language, languages);
+        action->setText(QLatin1Char('&') + name.left(1).toUpper() + name.mid(1));
+        action->setData(code);
+    }
 }
 
 void WindowActions::buildHelp(QMainWindow &window)
@@ -141,9 +153,6 @@ void WindowActions::retranslateView()
     themeLight->setText(tr("&Light"));
     themeDark->setText(tr("&Dark"));
     m_language->setTitle(tr("&Language"));
-    // Each in its own language, so that a person who chose the wrong one finds the way back.
-    english->setText(QStringLiteral("&English"));
-    russian->setText(QStringLiteral("&Русский"));
     zoomIn->setText(tr("Zoom &in"));
     zoomOut->setText(tr("Zoom &out"));
     zoomReset->setText(tr("&Normal size"));

@@ -26,13 +26,14 @@ public:
     explicit WindowActions(QMainWindow &window);
 
     void retranslate();
+    void offerLanguages(const QStringList &codes);
 
     QAction *newCase = nullptr, *open = nullptr, *saveAs = nullptr, *exportReport = nullptr, *quit = nullptr;
     QAction *copyMarkdown = nullptr, *search = nullptr, *nextFinding = nullptr, *previousFinding = nullptr;
     std::array<QAction *, PageCount> pages{};
     QAction *collectAgain = nullptr, *stop = nullptr;
     QAction *themeSystem = nullptr, *themeLight = nullptr, *themeDark = nullptr;
-    QAction *english = nullptr, *russian = nullptr;
+    QActionGroup *languages = nullptr; ///< an action's data is its code
     QAction *zoomIn = nullptr, *zoomOut = nullptr, *zoomReset = nullptr, *fullScreen = nullptr;
     QAction *shortcuts = nullptr, *causes = nullptr, *knowledge = nullptr, *saveLog = nullptr,
             *about = nullptr;

@@ -32,9 +32,8 @@ void connectLook(WindowActions &actions, Theme &theme, Language &language)
             SavedLook::keepTheme(choice);
         });
     }
-    actions.english->setData(QStringLiteral("en"));
-    actions.russian->setData(QStringLiteral("ru"));
-    for (QAction *action : {actions.english, actions.russian}) {
+    const auto languages = actions.languages->actions();
+    for (QAction *action : languages) {
         const QString code = action->data().toString();
         action->setChecked(code == language.code());
         QObject::connect(action, &QAction::triggered, &actions, [&language, code] {
