@@ -241,14 +241,14 @@ Result<void> readEntry(archive *opened, const QString &path, bool isKept, Intake
 
 Result<void> readArchive(const QString &path, Intake &intake)
 {
-    constexpr int packedOnce = 2; // the packing, and the file itself
+    constexpr int kPackedOnce = 2; // the packing, and the file itself
     Source source(path, intake);
     const Archive opened(archive_read_new());
     support(opened.get());
     if (!source.open(opened.get())) {
         return damaged(path, opened.get(), intake);
     }
-    if (archive_filter_count(opened.get()) > packedOnce) {
+    if (archive_filter_count(opened.get()) > kPackedOnce) {
         return failure(
             ErrorCode::TooLarge, path,
             {{QStringLiteral("path"), path}, {QStringLiteral("bound"), QStringLiteral("repacked")}});

@@ -13,13 +13,13 @@ namespace gordian {
 
 namespace {
 
-constexpr qint64 LargestOutput = qint64(256) * 1024 * 1024;
+constexpr qint64 kLargestOutput = qint64(256) * 1024 * 1024;
 // Logs become a tenth to a fortieth; zlib can make a thousandth of zeroes.
-constexpr qint64 HonestRatio = 64;
-constexpr qsizetype MostNodes = 5'000;
-constexpr qsizetype MostArtifacts = 500'000;
-constexpr qsizetype MostRuns = 500'000;
-constexpr qsizetype MostRepairs = 10'000;
+constexpr qint64 kHonestRatio = 64;
+constexpr qsizetype kMostNodes = 5'000;
+constexpr qsizetype kMostArtifacts = 500'000;
+constexpr qsizetype kMostRuns = 500'000;
+constexpr qsizetype kMostRepairs = 10'000;
 
 } // namespace
 
@@ -32,8 +32,8 @@ Result<void> CaseBudget::takeStored(qint64 bytes)
 
 Result<std::optional<QByteArray>> CaseBudget::unpacked(const QByteArray &stream, qint64 declared)
 {
-    m_unpacked += HonestRatio * stream.size();
-    const qint64 most = std::min(LargestOutput, m_unpacked);
+    m_unpacked += kHonestRatio * stream.size();
+    const qint64 most = std::min(kLargestOutput, m_unpacked);
     const bool isKnown = declared >= 0 && declared < most;
     auto bytes = inflated(stream, isKnown ? declared : most);
     if (!bytes && isKnown && bytes.error().code == ErrorCode::TooLarge) {
@@ -52,10 +52,10 @@ Result<void> CaseBudget::checkCounts(const Case &whole)
         const char *bound;
         qsizetype count;
         qsizetype most;
-    } bounds[] = {{"nodes", whole.nodes.size(), MostNodes},
-                  {"records", whole.artifacts.size(), MostArtifacts},
-                  {"records", whole.runs.size(), MostRuns},
-                  {"records", whole.repairs.size(), MostRepairs}};
+    } bounds[] = {{"nodes", whole.nodes.size(), kMostNodes},
+                  {"records", whole.artifacts.size(), kMostArtifacts},
+                  {"records", whole.runs.size(), kMostRuns},
+                  {"records", whole.repairs.size(), kMostRepairs}};
     for (const auto &each : bounds) {
         if (each.count > each.most) {
             return tl::unexpected(tooLarge({}, QLatin1String(each.bound), each.most));
@@ -66,8 +66,9 @@ Result<void> CaseBudget::checkCounts(const Case &whole)
 
 Result<QJsonObject> CaseBudget::record(const QByteArray &json)
 {
-    return json.size() > LargestRecord ? tl::unexpected(tooLarge({}, QStringLiteral("bytes"), LargestRecord))
-                                       : parseJsonObject(json);
+    return json.size() > kLargestRecord
+        ? tl::unexpected(tooLarge({}, QStringLiteral("bytes"), kLargestRecord))
+        : parseJsonObject(json);
 }
 
 } // namespace gordian

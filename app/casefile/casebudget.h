@@ -17,7 +17,7 @@ namespace gordian {
 
 class CaseBudget {
 public:
-    static constexpr qint64 LargestRecord = qint64(32) * 1024 * 1024; ///< of JSON
+    static constexpr qint64 kLargestRecord = qint64(32) * 1024 * 1024; ///< of JSON
 
     /// `stored`: the size of the file that is read. It may still grow a little.
     explicit CaseBudget(qint64 stored) : m_stored(2 * stored + qint64(16) * 1024 * 1024) { }

@@ -20,10 +20,10 @@ namespace gordian {
 
 namespace {
 
-constexpr int ApplicationId = 0x474F5244; // "GORD"; https://www.sqlite.org/pragma.html#pragma_application_id
-constexpr int SchemaVersion = 1;
+constexpr int kApplicationId = 0x474F5244; // "GORD"; https://www.sqlite.org/pragma.html#pragma_application_id
+constexpr int kSchemaVersion = 1;
 
-const char *const Schema[] = {
+const char *const kSchema[] = {
     "CREATE TABLE head (json BLOB NOT NULL)",
     "CREATE TABLE node (id TEXT PRIMARY KEY, json BLOB NOT NULL)",
     "CREATE TABLE artifact (node TEXT NOT NULL, probe TEXT NOT NULL, json BLOB NOT NULL, output BLOB, errors "
@@ -33,25 +33,25 @@ const char *const Schema[] = {
 };
 
 /// Younger than the first cases of this version, which get it when they are gone on with.
-constexpr char MendingTable[] = "CREATE TABLE mending (id TEXT PRIMARY KEY, json BLOB NOT NULL)";
+constexpr char kMendingTable[] = "CREATE TABLE mending (id TEXT PRIMARY KEY, json BLOB NOT NULL)";
 
 /// Of what SQLite may do with a case, which needs next to nothing of all that it can.
 struct Limit {
     int id;
     int value;
 };
-constexpr int LongestRow = 256 * 1024 * 1024;
-constexpr Limit Limits[] = {{SQLITE_LIMIT_LENGTH, LongestRow}, // also of a blob
-                            {SQLITE_LIMIT_SQL_LENGTH, 10'000}, {SQLITE_LIMIT_COLUMN, 16},
-                            {SQLITE_LIMIT_EXPR_DEPTH, 10},     {SQLITE_LIMIT_COMPOUND_SELECT, 1},
-                            {SQLITE_LIMIT_TRIGGER_DEPTH, 1},   {SQLITE_LIMIT_ATTACHED, 0},
-                            {SQLITE_LIMIT_WORKER_THREADS, 0}};
-constexpr int StepsAtOnce = 1000;
-constexpr int MostSteps = 500'000; // times StepsAtOnce: seconds, where the largest case takes a few hundred
+constexpr int kLongestRow = 256 * 1024 * 1024;
+constexpr Limit kLimits[] = {{SQLITE_LIMIT_LENGTH, kLongestRow}, // also of a blob
+                             {SQLITE_LIMIT_SQL_LENGTH, 10'000},  {SQLITE_LIMIT_COLUMN, 16},
+                             {SQLITE_LIMIT_EXPR_DEPTH, 10},      {SQLITE_LIMIT_COMPOUND_SELECT, 1},
+                             {SQLITE_LIMIT_TRIGGER_DEPTH, 1},    {SQLITE_LIMIT_ATTACHED, 0},
+                             {SQLITE_LIMIT_WORKER_THREADS, 0}};
+constexpr int kStepsAtOnce = 1000;
+constexpr int kMostSteps = 500'000; // times StepsAtOnce: seconds, where the largest case takes a few hundred
 
 int countSteps(void *steps)
 {
-    return ++*static_cast<int *>(steps) > MostSteps ? 1 : 0;
+    return ++*static_cast<int *>(steps) > kMostSteps ? 1 : 0;
 }
 
 /// Result codes of https://www.sqlite.org/rescode.html; the low byte is the primary code.
@@ -115,9 +115,9 @@ QSqlDatabase CaseDatabase::database() const
 bool CaseDatabase::startsCase(const QByteArray &start)
 {
     // https://www.sqlite.org/fileformat2.html#the_database_header
-    constexpr qsizetype idAt = 68;
-    return start.size() >= StartBytes && start.startsWith(QByteArray("SQLite format 3", 16))
-        && qFromBigEndian<quint32>(start.constData() + idAt) == ApplicationId;
+    constexpr qsizetype kIdAt = 68;
+    return start.size() >= kStartBytes && start.startsWith(QByteArray("SQLite format 3", 16))
+        && qFromBigEndian<quint32>(start.constData() + kIdAt) == kApplicationId;
 }
 
 Result<std::unique_ptr<CaseDatabase>> CaseDatabase::open(const QString &path, Mode mode)
@@ -159,7 +159,7 @@ Result<void> CaseDatabase::connect(const QString &options)
 qint64 CaseDatabase::storedBytes() const
 {
     if (m_path == inMemory()) {
-        return LongestRow; // nobody but this program wrote it
+        return kLongestRow; // nobody but this program wrote it
     }
     return QFileInfo(m_path).size() + QFileInfo(m_path + QStringLiteral("-wal")).size();
 }
@@ -186,10 +186,10 @@ Result<void> CaseDatabase::distrust()
         done = sqlite3_db_config(opened, off, 0, nullptr) == SQLITE_OK && done;
     }
     done = sqlite3_db_config(opened, SQLITE_DBCONFIG_DEFENSIVE, 1, nullptr) == SQLITE_OK && done;
-    for (const Limit &limit : Limits) {
+    for (const Limit &limit : kLimits) {
         sqlite3_limit(opened, limit.id, limit.value);
     }
-    sqlite3_progress_handler(opened, StepsAtOnce, countSteps, &m_steps);
+    sqlite3_progress_handler(opened, kStepsAtOnce, countSteps, &m_steps);
     return done ? Result<void>() : failure(ErrorCode::Internal, QStringLiteral("sqlite3_db_config"));
 }
 
@@ -228,19 +228,19 @@ Result<void> CaseDatabase::addYoungerTables()
 {
     auto there = run(QStringLiteral("SELECT 1 FROM sqlite_master WHERE name = 'mending'"));
     const bool isMissing = there && !there->next();
-    there = isMissing ? run(QString::fromLatin1(MendingTable)) : std::move(there);
+    there = isMissing ? run(QString::fromLatin1(kMendingTable)) : std::move(there);
     return there ? Result<void>() : tl::unexpected(there.error());
 }
 
 Result<void> CaseDatabase::createSchema()
 {
     QStringList statements;
-    for (const char *statement : Schema) {
+    for (const char *statement : kSchema) {
         statements << QString::fromLatin1(statement);
     }
-    statements << QString::fromLatin1(MendingTable)
-               << QStringLiteral("PRAGMA application_id=%1").arg(ApplicationId)
-               << QStringLiteral("PRAGMA user_version=%1").arg(SchemaVersion);
+    statements << QString::fromLatin1(kMendingTable)
+               << QStringLiteral("PRAGMA application_id=%1").arg(kApplicationId)
+               << QStringLiteral("PRAGMA user_version=%1").arg(kSchemaVersion);
     for (const QString &statement : std::as_const(statements)) {
         if (const auto done = run(statement); !done) {
             return tl::unexpected(done.error());
@@ -255,7 +255,7 @@ Result<void> CaseDatabase::checkFormat()
     if (!application) {
         return tl::unexpected(application.error());
     }
-    if (!application->next() || application->value(0).toInt() != ApplicationId) {
+    if (!application->next() || application->value(0).toInt() != kApplicationId) {
         return failure(ErrorCode::NotAGordianFile, m_path, {{QStringLiteral("path"), m_path}});
     }
     auto version = run(QStringLiteral("PRAGMA user_version"));
@@ -263,7 +263,7 @@ Result<void> CaseDatabase::checkFormat()
         return tl::unexpected(version.error());
     }
     const int found = version->next() ? version->value(0).toInt() : 0;
-    if (found > SchemaVersion) {
+    if (found > kSchemaVersion) {
         return failure(
             ErrorCode::NewerFormat, m_path,
             {{QStringLiteral("version"), QString::number(found)}, {QStringLiteral("path"), m_path}});
@@ -287,17 +287,17 @@ Result<void> CaseDatabase::checkSchema()
         const bool isIndex = type == QLatin1String("index") && sql.isEmpty()
             && name == QStringLiteral("sqlite_autoindex_%1_1").arg(entries->value(2).toString());
         const bool isTable = type == QLatin1String("table")
-            && (sql == MendingTable
-                || std::any_of(std::begin(Schema), std::end(Schema),
+            && (sql == kMendingTable
+                || std::any_of(std::begin(kSchema), std::end(kSchema),
                                [&](const char *known) { return sql == known; }))
             && sql.startsWith("CREATE TABLE " + name.toUtf8() + " (");
         if (!isIndex && !isTable) {
             return failure(ErrorCode::Malformed, QStringLiteral("%1 %2").arg(type, name.left(100)),
                            {{QStringLiteral("path"), m_path}});
         }
-        tables += isTable && sql != MendingTable ? 1 : 0;
+        tables += isTable && sql != kMendingTable ? 1 : 0;
     }
-    return tables == int(std::size(Schema))
+    return tables == int(std::size(kSchema))
         ? Result<void>()
         : failure(ErrorCode::Malformed, QStringLiteral("sqlite_master"), {{QStringLiteral("path"), m_path}});
 }
@@ -366,7 +366,7 @@ Error CaseDatabase::errorOf(const QSqlError &error) const
     const int native = given.isEmpty() ? sqlite3_errcode(handle()) : given.toInt();
     const ErrorCode code = codeOf(native);
     if ((native & 0xff) == SQLITE_TOOBIG) {
-        return tooLarge(m_path, QStringLiteral("record"), LongestRow);
+        return tooLarge(m_path, QStringLiteral("record"), kLongestRow);
     }
     return code == ErrorCode::TooLarge
         ? tooLarge(m_path, QStringLiteral("work"), 0)

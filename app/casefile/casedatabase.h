@@ -23,9 +23,9 @@ class CaseDatabase {
 public:
     enum class Mode { Create, ReadWrite, ReadOnly };
 
-    /// Of a file's first StartBytes: is it a case, whole or not?
+    /// Of a file's first kStartBytes: is it a case, whole or not?
     static bool startsCase(const QByteArray &start);
-    static constexpr qsizetype StartBytes = 72;
+    static constexpr qsizetype kStartBytes = 72;
 
     /// A path for open() with Mode::Create: no file, gone with the connection.
     static QString inMemory() { return QStringLiteral(":memory:"); }

@@ -19,12 +19,12 @@ Result<void> checkRecords(CaseDatabase &database, const char *table)
 {
     auto longer = database.run(
         QStringLiteral("SELECT 1 FROM %1 WHERE length(json) > ? LIMIT 1").arg(QLatin1String(table)),
-        {CaseBudget::LargestRecord});
+        {CaseBudget::kLargestRecord});
     if (!longer) {
         return tl::unexpected(longer.error());
     }
     return longer->next()
-        ? tl::unexpected(tooLarge(database.path(), QStringLiteral("bytes"), CaseBudget::LargestRecord))
+        ? tl::unexpected(tooLarge(database.path(), QStringLiteral("bytes"), CaseBudget::kLargestRecord))
         : Result<void>();
 }
 

@@ -19,15 +19,15 @@ namespace gordian {
 namespace {
 
 // Layout of the outer frame: magic, version, length of the contents, SHA-256 of the contents, zlib stream.
-constexpr qsizetype VersionAt = 8;
-constexpr qsizetype LengthAt = 12;
-constexpr qsizetype HashAt = 20;
-constexpr qsizetype StreamAt = 52;
-constexpr quint32 PackVersion = 1;
-constexpr qint64 LargestContents = qint64(512) * 1024 * 1024;
-constexpr qint64 LargestRecord = qint64(128) * 1024 * 1024;
-constexpr qsizetype MostRecords = 1'000'000;
-constexpr qsizetype RecordHeader = 12; // four letters and a length
+constexpr qsizetype kVersionAt = 8;
+constexpr qsizetype kLengthAt = 12;
+constexpr qsizetype kHashAt = 20;
+constexpr qsizetype kStreamAt = 52;
+constexpr quint32 kPackVersion = 1;
+constexpr qint64 kLargestContents = qint64(512) * 1024 * 1024;
+constexpr qint64 kLargestRecord = qint64(128) * 1024 * 1024;
+constexpr qsizetype kMostRecords = 1'000'000;
+constexpr qsizetype kRecordHeader = 12; // four letters and a length
 
 template <typename Integer> void appendBigEndian(QByteArray &to, Integer value)
 {
@@ -44,7 +44,7 @@ void appendRecord(QByteArray &to, const char (&tag)[5], const QByteArray &bytes)
 
 void appendArtifact(QByteArray &to, Artifact artifact)
 {
-    if (to.size() + artifact.output.size() > LargestContents - LargestRecord / 2) {
+    if (to.size() + artifact.output.size() > kLargestContents - kLargestRecord / 2) {
         artifact.output.clear();
         artifact.sections.clear();
         artifact.state = ArtifactState::NotCollected;
@@ -64,18 +64,18 @@ public:
     {
         m_hash.addData(QByteArrayView(bytes, size));
         m_buffer.append(bytes, size);
-        while (m_buffer.size() - m_at >= RecordHeader) {
+        while (m_buffer.size() - m_at >= kRecordHeader) {
             const QByteArray tag = m_buffer.mid(m_at, 4);
             const auto length = qFromBigEndian<quint64>(m_buffer.constData() + m_at + 4);
-            if (length > quint64(LargestRecord) || ++m_records > MostRecords + 1) {
-                return tl::unexpected(tooLarge({}, QStringLiteral("records"), MostRecords));
+            if (length > quint64(kLargestRecord) || ++m_records > kMostRecords + 1) {
+                return tl::unexpected(tooLarge({}, QStringLiteral("records"), kMostRecords));
             }
-            const auto whole = RecordHeader + static_cast<qsizetype>(length);
+            const auto whole = kRecordHeader + static_cast<qsizetype>(length);
             if (m_buffer.size() - m_at < whole) {
                 --m_records;
                 break;
             }
-            auto taken = record(tag, m_buffer.mid(m_at + RecordHeader, static_cast<qsizetype>(length)));
+            auto taken = record(tag, m_buffer.mid(m_at + kRecordHeader, static_cast<qsizetype>(length)));
             if (!taken) {
                 return taken;
             }
@@ -152,7 +152,7 @@ private:
 
 bool isPackedCase(const QByteArray &start)
 {
-    return start.startsWith(PackMagic);
+    return start.startsWith(kPackMagic);
 }
 
 QByteArray packCase(const Case &whole)
@@ -171,8 +171,8 @@ QByteArray packCase(const Case &whole)
     for (const Artifact &artifact : whole.artifacts) {
         appendArtifact(contents, artifact);
     }
-    QByteArray packed(PackMagic);
-    appendBigEndian<quint32>(packed, PackVersion);
+    QByteArray packed(kPackMagic);
+    appendBigEndian<quint32>(packed, kPackVersion);
     appendBigEndian<quint64>(packed, static_cast<quint64>(contents.size()));
     packed += QCryptographicHash::hash(contents, QCryptographicHash::Sha256);
     // Level 9 takes twice as long for 2 % less.
@@ -181,25 +181,25 @@ QByteArray packCase(const Case &whole)
 
 Result<Case> unpackCase(const QByteArray &bytes)
 {
-    if (!isPackedCase(bytes) || bytes.size() < StreamAt) {
+    if (!isPackedCase(bytes) || bytes.size() < kStreamAt) {
         return failure(ErrorCode::NotAGordianFile);
     }
-    const auto version = qFromBigEndian<quint32>(bytes.constData() + VersionAt);
-    if (version > PackVersion) {
+    const auto version = qFromBigEndian<quint32>(bytes.constData() + kVersionAt);
+    if (version > kPackVersion) {
         return failure(ErrorCode::NewerFormat, {}, {{QStringLiteral("version"), QString::number(version)}});
     }
-    const auto length = qFromBigEndian<quint64>(bytes.constData() + LengthAt);
-    if (length > quint64(LargestContents)) {
-        return tl::unexpected(tooLarge({}, QStringLiteral("unpacked"), LargestContents));
+    const auto length = qFromBigEndian<quint64>(bytes.constData() + kLengthAt);
+    if (length > quint64(kLargestContents)) {
+        return tl::unexpected(tooLarge({}, QStringLiteral("unpacked"), kLargestContents));
     }
     RecordReader reader;
     const auto done =
-        inflateInPieces(bytes.mid(StreamAt), static_cast<qint64>(length),
+        inflateInPieces(bytes.mid(kStreamAt), static_cast<qint64>(length),
                         [&](const char *piece, qsizetype size) { return reader.take(piece, size); });
     if (!done) {
         return tl::unexpected(done.error());
     }
-    if (!reader.isComplete() || reader.hash() != bytes.mid(HashAt, StreamAt - HashAt)) {
+    if (!reader.isComplete() || reader.hash() != bytes.mid(kHashAt, kStreamAt - kHashAt)) {
         return failure(ErrorCode::Malformed, QStringLiteral("checksum"));
     }
     return std::move(reader.result());

@@ -9,7 +9,7 @@
 namespace gordian {
 
 /// First bytes of a packed case. The line feed shows a transfer that mangled line ends, as PNG's does.
-inline constexpr char PackMagic[] = "GORDCAS\n";
+inline constexpr char kPackMagic[] = "GORDCAS\n";
 
 bool isPackedCase(const QByteArray &start);
 

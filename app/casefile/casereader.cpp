@@ -21,9 +21,9 @@ namespace gordian {
 namespace {
 
 // A report holds its case packed, which is a tenth of what the case holds; base64 adds a third.
-constexpr qint64 LargestText = qint64(256) * 1024 * 1024;
-constexpr int SniffedBytes = 1024;
-constexpr qint64 SearchedBytes = 1024 * 1024;
+constexpr qint64 kLargestText = qint64(256) * 1024 * 1024;
+constexpr int kPeekedBytes = 1024;
+constexpr qint64 kSearchedBytes = 1024 * 1024;
 
 Result<QByteArray> decoded(const QByteArray &base64)
 {
@@ -40,7 +40,7 @@ tl::unexpected<Error> cutOff()
 /// The data block that renderHtml() writes. Text from a node cannot hold one: its '<' is escaped.
 Result<Case> fromHtml(const QByteArray &page)
 {
-    const qsizetype block = page.indexOf(QByteArray("<script type=\"") + EmbeddedCaseType + '"');
+    const qsizetype block = page.indexOf(QByteArray("<script type=\"") + kEmbeddedCaseType + '"');
     const qsizetype start = block < 0 ? -1 : page.indexOf('>', block);
     const qsizetype end = start < 0 ? -1 : page.indexOf("</script>", start);
     if (end < 0) {
@@ -67,9 +67,9 @@ Result<Case> fromDatabase(const QString &path)
 /// no log any more.
 Result<Case> fromLiveDatabase(const QString &path)
 {
-    constexpr int tries = 5;
+    constexpr int kTries = 5;
     Result<Case> read;
-    for (int i = 0; i < tries; ++i) {
+    for (int i = 0; i < kTries; ++i) {
         const QDateTime before = QFileInfo(path).lastModified();
         read = fromDatabase(path);
         if (read || QFileInfo(path).lastModified() == before) {
@@ -84,7 +84,7 @@ bool holds(QFile &file, const QByteArray &words)
 {
     QByteArray block;
     while (!file.atEnd() && file.pos() < kLongestText) {
-        const QByteArray more = file.read(SearchedBytes);
+        const QByteArray more = file.read(kSearchedBytes);
         block = block.right(words.size()) + more;
         if (more.isEmpty() || block.contains(words)) {
             return !more.isEmpty();
@@ -96,10 +96,10 @@ bool holds(QFile &file, const QByteArray &words)
 /// A report whose case lay behind the end: `start` is a report's, and the last words of one are missing.
 bool isCutReport(QFile &file, const QByteArray &start)
 {
-    constexpr qint64 lastWords = 64;
+    constexpr qint64 kLastWords = 64;
     const bool isPage = start.contains(R"(<meta name="generator" content="Gordian )");
     const bool isJson = start.startsWith("{\n    \"alibis\": [");
-    return (isPage || isJson) && file.seek(std::max(qint64(0), file.size() - lastWords))
+    return (isPage || isJson) && file.seek(std::max(qint64(0), file.size() - kLastWords))
         && !file.readAll().trimmed().endsWith(isPage ? "</html>" : "\n}");
 }
 
@@ -108,7 +108,7 @@ bool isCutDatabase(const QString &path)
 {
     QFile file(path);
     const QByteArray head =
-        file.open(QIODevice::ReadOnly) ? file.read(CaseDatabase::StartBytes) : QByteArray();
+        file.open(QIODevice::ReadOnly) ? file.read(CaseDatabase::kStartBytes) : QByteArray();
     if (head.size() < 32) {
         return true;
     }
@@ -119,19 +119,19 @@ bool isCutDatabase(const QString &path)
 
 Result<Case> fromFile(QFile &file)
 {
-    const QByteArray start = file.peek(SniffedBytes);
+    const QByteArray start = file.peek(kPeekedBytes);
     if (isPackedCase(start)) {
-        return readAtMost(file, LargestText).and_then(unpackCase);
+        return readAtMost(file, kLargestText).and_then(unpackCase);
     }
     const bool isJson = start.trimmed().startsWith('{');
-    if (!holds(file, isJson ? QByteArray("\"gordian.report/") : QByteArray(EmbeddedCaseType))
+    if (!holds(file, isJson ? QByteArray("\"gordian.report/") : QByteArray(kEmbeddedCaseType))
         || !file.seek(0)) {
         return isCutReport(file, start) ? cutOff() : failure(ErrorCode::NotAGordianFile);
     }
-    if (file.size() > LargestText) {
-        return tl::unexpected(tooLarge({}, QStringLiteral("bytes"), LargestText));
+    if (file.size() > kLargestText) {
+        return tl::unexpected(tooLarge({}, QStringLiteral("bytes"), kLargestText));
     }
-    const auto text = readAtMost(file, LargestText);
+    const auto text = readAtMost(file, kLargestText);
     return text ? isJson ? fromJson(*text) : fromHtml(*text) : tl::unexpected(text.error());
 }
 

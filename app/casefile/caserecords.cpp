@@ -131,9 +131,9 @@ ConnectionInfo connectionFromJson(const QJsonObject &json)
 
 Result<QVector<Section>> sectionsFromJson(const QJsonArray &array, qsizetype size)
 {
-    constexpr qsizetype mostSections = 100'000;
-    if (array.size() > mostSections) {
-        return tl::unexpected(tooLarge({}, QStringLiteral("records"), mostSections));
+    constexpr qsizetype kMostSections = 100'000;
+    if (array.size() > kMostSections) {
+        return tl::unexpected(tooLarge({}, QStringLiteral("records"), kMostSections));
     }
     QVector<Section> sections;
     for (const auto value : array) {

@@ -21,7 +21,7 @@ namespace gordian {
 namespace {
 
 // Written while somebody watches: the fastest level already makes logs a tenth.
-constexpr int StoreLevel = 1;
+constexpr int kStoreLevel = 1;
 
 Result<void> done(const Result<QSqlQuery> &query)
 {
@@ -36,7 +36,7 @@ Result<void> insertArtifact(CaseDatabase &database, const Artifact &artifact)
                        "ON CONFLICT (node, probe) DO UPDATE SET json = excluded.json, "
                        "output = excluded.output, errors = excluded.errors"),
         {artifact.node, artifact.probe, compactJson(artifactToJson(artifact)),
-         deflated(artifact.output, StoreLevel), deflated(artifact.errors, StoreLevel)}));
+         deflated(artifact.output, kStoreLevel), deflated(artifact.errors, kStoreLevel)}));
 }
 
 Result<void> insertNode(CaseDatabase &database, const NodeRecord &record)
@@ -128,7 +128,7 @@ bool isCaseFile(const QString &path)
 {
     QFile file(path);
     const QByteArray start =
-        file.open(QIODevice::ReadOnly) ? file.read(CaseDatabase::StartBytes) : QByteArray();
+        file.open(QIODevice::ReadOnly) ? file.read(CaseDatabase::kStartBytes) : QByteArray();
     return CaseDatabase::startsCase(start);
 }
 

@@ -60,7 +60,7 @@ QByteArray packCase(const Case &whole);
 Result<Case> unpackCase(const QByteArray &bytes);
 
 /// The media type of the data block that holds packCase() in base64 inside an HTML report.
-inline constexpr char EmbeddedCaseType[] = "application/vnd.gordian.case";
+inline constexpr char kEmbeddedCaseType[] = "application/vnd.gordian.case";
 
 /// A case from text that a person pasted or files that they dropped: log lines, crictl tables, YAML, in any
 /// order and mixed. `probes` recognise what printed what (Probe::recognise). One offline node "pasted", named
@@ -72,6 +72,6 @@ Case caseFromKeptText(const QVector<KeptText> &texts, const QVector<Probe> &prob
 
 inline constexpr qsizetype kMostText = qsizetype(24) * 1024 * 1024;
 /// What RunEntry::what says of text of which not all was kept.
-inline constexpr char ShortenedText[] = "text shortened";
+inline constexpr char kShortenedText[] = "text shortened";
 
 } // namespace gordian

@@ -13,104 +13,104 @@ namespace gordian {
 namespace {
 
 // Each table is in the order of its enumeration; the assertions below keep them of equal length.
-constexpr const char *ArtifactStates[] = {"collected",      "timed-out",     "command-missing",
-                                          "not-applicable", "not-permitted", "not-collected"};
-constexpr const char *ConnectStates[] = {"idle",     "resolving",      "connecting", "key-exchange",
-                                         "host-key", "authenticating", "opened",     "running",
-                                         "closed",   "failed"};
-constexpr const char *ConnectLayers[] = {"config",
-                                         "name",
-                                         "tcp-refused",
-                                         "tcp-unreachable",
-                                         "tcp-timed-out",
-                                         "banner",
-                                         "key-exchange",
-                                         "host-key-unknown",
-                                         "host-key-changed",
-                                         "host-key-revoked",
-                                         "authentication",
-                                         "jump",
-                                         "shell",
-                                         "sudo",
-                                         "disk-full",
-                                         "link-lost",
-                                         "no-answer",
-                                         "too-much",
-                                         "cancelled",
-                                         "internal"};
-constexpr const char *Privileges[] = {"root", "sudo", "sudo-password", "none"};
-constexpr const char *NodeRoles[] = {"unknown", "control-plane", "worker"};
-constexpr const char *NodeOrigins[] = {"typed",      "ssh-config", "ansible-inventory",
-                                       "kubeconfig", "line-file",  "discovered",
-                                       "local",      "pasted",     "recorded"};
-constexpr const char *Vias[] = {"ssh", "local", "offline"};
+constexpr const char *kArtifactStates[] = {"collected",      "timed-out",     "command-missing",
+                                           "not-applicable", "not-permitted", "not-collected"};
+constexpr const char *kConnectStates[] = {"idle",     "resolving",      "connecting", "key-exchange",
+                                          "host-key", "authenticating", "opened",     "running",
+                                          "closed",   "failed"};
+constexpr const char *kConnectLayers[] = {"config",
+                                          "name",
+                                          "tcp-refused",
+                                          "tcp-unreachable",
+                                          "tcp-timed-out",
+                                          "banner",
+                                          "key-exchange",
+                                          "host-key-unknown",
+                                          "host-key-changed",
+                                          "host-key-revoked",
+                                          "authentication",
+                                          "jump",
+                                          "shell",
+                                          "sudo",
+                                          "disk-full",
+                                          "link-lost",
+                                          "no-answer",
+                                          "too-much",
+                                          "cancelled",
+                                          "internal"};
+constexpr const char *kPrivileges[] = {"root", "sudo", "sudo-password", "none"};
+constexpr const char *kNodeRoles[] = {"unknown", "control-plane", "worker"};
+constexpr const char *kNodeOrigins[] = {"typed",      "ssh-config", "ansible-inventory",
+                                        "kubeconfig", "line-file",  "discovered",
+                                        "local",      "pasted",     "recorded"};
+constexpr const char *kVias[] = {"ssh", "local", "offline"};
 
-static_assert(std::size(ArtifactStates) == static_cast<size_t>(ArtifactState::NotCollected) + 1);
-static_assert(std::size(ConnectStates) == static_cast<size_t>(ConnectState::Failed) + 1);
-static_assert(std::size(ConnectLayers) == static_cast<size_t>(ConnectLayer::Internal) + 1);
-static_assert(std::size(Privileges) == static_cast<size_t>(Privilege::None) + 1);
-static_assert(std::size(NodeRoles) == static_cast<size_t>(NodeRole::Worker) + 1);
-static_assert(std::size(NodeOrigins) == static_cast<size_t>(NodeOrigin::Recorded) + 1);
-static_assert(std::size(Vias) == static_cast<size_t>(Via::Offline) + 1);
+static_assert(std::size(kArtifactStates) == static_cast<size_t>(ArtifactState::NotCollected) + 1);
+static_assert(std::size(kConnectStates) == static_cast<size_t>(ConnectState::Failed) + 1);
+static_assert(std::size(kConnectLayers) == static_cast<size_t>(ConnectLayer::Internal) + 1);
+static_assert(std::size(kPrivileges) == static_cast<size_t>(Privilege::None) + 1);
+static_assert(std::size(kNodeRoles) == static_cast<size_t>(NodeRole::Worker) + 1);
+static_assert(std::size(kNodeOrigins) == static_cast<size_t>(NodeOrigin::Recorded) + 1);
+static_assert(std::size(kVias) == static_cast<size_t>(Via::Offline) + 1);
 
 } // namespace
 
 QLatin1String codeName(ArtifactState state)
 {
-    return QLatin1String(ArtifactStates[static_cast<int>(state)]);
+    return QLatin1String(kArtifactStates[static_cast<int>(state)]);
 }
 QLatin1String codeName(ConnectState state)
 {
-    return QLatin1String(ConnectStates[static_cast<int>(state)]);
+    return QLatin1String(kConnectStates[static_cast<int>(state)]);
 }
 QLatin1String codeName(ConnectLayer layer)
 {
-    return QLatin1String(ConnectLayers[static_cast<int>(layer)]);
+    return QLatin1String(kConnectLayers[static_cast<int>(layer)]);
 }
 QLatin1String codeName(Privilege privilege)
 {
-    return QLatin1String(Privileges[static_cast<int>(privilege)]);
+    return QLatin1String(kPrivileges[static_cast<int>(privilege)]);
 }
 QLatin1String codeName(NodeRole role)
 {
-    return QLatin1String(NodeRoles[static_cast<int>(role)]);
+    return QLatin1String(kNodeRoles[static_cast<int>(role)]);
 }
 QLatin1String codeName(NodeOrigin origin)
 {
-    return QLatin1String(NodeOrigins[static_cast<int>(origin)]);
+    return QLatin1String(kNodeOrigins[static_cast<int>(origin)]);
 }
 QLatin1String codeName(Via via)
 {
-    return QLatin1String(Vias[static_cast<int>(via)]);
+    return QLatin1String(kVias[static_cast<int>(via)]);
 }
 
 template <> std::optional<ArtifactState> codeOfName(const QString &name)
 {
-    return codeIn<ArtifactState>(ArtifactStates, name);
+    return codeIn<ArtifactState>(kArtifactStates, name);
 }
 template <> std::optional<ConnectState> codeOfName(const QString &name)
 {
-    return codeIn<ConnectState>(ConnectStates, name);
+    return codeIn<ConnectState>(kConnectStates, name);
 }
 template <> std::optional<ConnectLayer> codeOfName(const QString &name)
 {
-    return codeIn<ConnectLayer>(ConnectLayers, name);
+    return codeIn<ConnectLayer>(kConnectLayers, name);
 }
 template <> std::optional<Privilege> codeOfName(const QString &name)
 {
-    return codeIn<Privilege>(Privileges, name);
+    return codeIn<Privilege>(kPrivileges, name);
 }
 template <> std::optional<NodeRole> codeOfName(const QString &name)
 {
-    return codeIn<NodeRole>(NodeRoles, name);
+    return codeIn<NodeRole>(kNodeRoles, name);
 }
 template <> std::optional<NodeOrigin> codeOfName(const QString &name)
 {
-    return codeIn<NodeOrigin>(NodeOrigins, name);
+    return codeIn<NodeOrigin>(kNodeOrigins, name);
 }
 template <> std::optional<Via> codeOfName(const QString &name)
 {
-    return codeIn<Via>(Vias, name);
+    return codeIn<Via>(kVias, name);
 }
 
 } // namespace gordian

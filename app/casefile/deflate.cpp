@@ -16,9 +16,9 @@ namespace gordian {
 
 namespace {
 
-constexpr qsizetype PieceSize = 256 * 1024;
+constexpr qsizetype kPieceSize = 256 * 1024;
 // zlib counts its input in 32 bits.
-constexpr qsizetype LargestInput = std::numeric_limits<uInt>::max() / 2;
+constexpr qsizetype kLargestInput = std::numeric_limits<uInt>::max() / 2;
 
 Error streamError(const char *words)
 {
@@ -47,13 +47,13 @@ Result<void> inflateInPieces(const QByteArray &stream, qint64 limit, const TakeP
         return tl::unexpected(streamError(zlib.msg));
     }
     const auto cleanUp = qScopeGuard([&] { inflateEnd(&zlib); });
-    std::array<char, PieceSize> piece{};
+    std::array<char, kPieceSize> piece{};
     qsizetype fed = 0;
     qint64 total = 0;
     int code = Z_OK;
     while (code != Z_STREAM_END) {
         if (zlib.avail_in == 0) {
-            const qsizetype chunk = std::min(stream.size() - fed, LargestInput);
+            const qsizetype chunk = std::min(stream.size() - fed, kLargestInput);
             zlib.next_in = reinterpret_cast<Bytef *>(const_cast<char *>(stream.constData() + fed));
             zlib.avail_in = static_cast<uInt>(chunk);
             fed += chunk;
@@ -61,7 +61,7 @@ Result<void> inflateInPieces(const QByteArray &stream, qint64 limit, const TakeP
         zlib.next_out = reinterpret_cast<Bytef *>(piece.data());
         zlib.avail_out = static_cast<uInt>(piece.size());
         code = inflate(&zlib, Z_NO_FLUSH);
-        const qsizetype got = PieceSize - static_cast<qsizetype>(zlib.avail_out);
+        const qsizetype got = kPieceSize - static_cast<qsizetype>(zlib.avail_out);
         if (code != Z_OK && code != Z_STREAM_END) {
             return tl::unexpected(streamError(zlib.msg));
         }

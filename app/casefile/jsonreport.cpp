@@ -52,12 +52,12 @@ public:
 private:
     bool open()
     {
-        constexpr std::size_t deepest = 64;
+        constexpr std::size_t kDeepest = 64;
         m_keys.emplace_back();
-        if (m_keys.size() > deepest) {
+        if (m_keys.size() > kDeepest) {
             trouble = QStringLiteral("depth");
         }
-        return m_keys.size() <= deepest;
+        return m_keys.size() <= kDeepest;
     }
     bool close()
     {

@@ -31,7 +31,7 @@ QDateTime printedAt(const QVector<QByteArray> &texts, const QDateTime &pastedAt)
             newest = time ? std::max(newest.value_or(*time), *time) : newest;
         }
     }
-    return newest ? QDateTime::fromMSecsSinceEpoch(*newest, Utc) : pastedAt;
+    return newest ? QDateTime::fromMSecsSinceEpoch(*newest, kUtc) : pastedAt;
 }
 
 NodeRecord recordOf(const QString &id, const QString &name)
@@ -142,7 +142,7 @@ void OfflineNode::addTo(Case &whole) const
         whole.put(artifact);
     }
     if (m_sortedShortened || !m_partsShortened.isEmpty()) {
-        whole.runs.append({whole.createdAt, m_id, QString::fromLatin1(ShortenedText), QStringLiteral("ok")});
+        whole.runs.append({whole.createdAt, m_id, QString::fromLatin1(kShortenedText), QStringLiteral("ok")});
     }
 }
 

@@ -16,33 +16,33 @@ namespace gordian {
 namespace {
 
 /// Numbers and line breaks are put into posts, not into files of many megabytes.
-constexpr qsizetype LargestPost = qsizetype(4) * 1024 * 1024;
-constexpr int FewestNumbered = 4;
+constexpr qsizetype kLargestPost = qsizetype(4) * 1024 * 1024;
+constexpr int kFewestNumbered = 4;
 
 using Spelling = std::pair<const char *, const char *>;
 
 /// What editors, chats and web pages make of plain characters, and what they were.
-constexpr std::array<Spelling, 9> Characters{{{"\xE2\x80\x9C", "\""},
-                                              {"\xE2\x80\x9D", "\""},
-                                              {"\xE2\x80\x9E", "\""},
-                                              {"\xE2\x80\x98", "'"},
-                                              {"\xE2\x80\x99", "'"},
-                                              {"\xC2\xA0", " "},
-                                              {"\xE2\x80\x8B", ""},
-                                              {"\xEF\xBB\xBF", ""},
-                                              {"\r\n", "\n"}}};
+constexpr std::array<Spelling, 9> kCharacters{{{"\xE2\x80\x9C", "\""},
+                                               {"\xE2\x80\x9D", "\""},
+                                               {"\xE2\x80\x9E", "\""},
+                                               {"\xE2\x80\x98", "'"},
+                                               {"\xE2\x80\x99", "'"},
+                                               {"\xC2\xA0", " "},
+                                               {"\xE2\x80\x8B", ""},
+                                               {"\xEF\xBB\xBF", ""},
+                                               {"\r\n", "\n"}}};
 
 /// `&amp;` last: what it stands for could begin another.
-constexpr std::array<Spelling, 10> Entities{{{"&gt;", ">"},
-                                             {"&lt;", "<"},
-                                             {"&quot;", "\""},
-                                             {"&#34;", "\""},
-                                             {"&#39;", "'"},
-                                             {"&#x27;", "'"},
-                                             {"&apos;", "'"},
-                                             {"&nbsp;", " "},
-                                             {"&#x2F;", "/"},
-                                             {"&amp;", "&"}}};
+constexpr std::array<Spelling, 10> kEntities{{{"&gt;", ">"},
+                                              {"&lt;", "<"},
+                                              {"&quot;", "\""},
+                                              {"&#34;", "\""},
+                                              {"&#39;", "'"},
+                                              {"&#x27;", "'"},
+                                              {"&apos;", "'"},
+                                              {"&nbsp;", " "},
+                                              {"&#x2F;", "/"},
+                                              {"&amp;", "&"}}};
 
 template <std::size_t Count> void respell(QByteArray &text, const std::array<Spelling, Count> &spellings)
 {
@@ -175,7 +175,7 @@ void dropLineNumbers(QList<QByteArray> &lines)
         last = number;
         ++numbered;
     }
-    if (numbered < FewestNumbered) {
+    if (numbered < kFewestNumbered) {
         return;
     }
     for (QByteArray &line : lines) {
@@ -189,20 +189,20 @@ void dropLineNumbers(QList<QByteArray> &lines)
 QByteArray plainText(const QByteArray &pasted)
 {
     QByteArray text = pasted;
-    respell(text, Characters);
+    respell(text, kCharacters);
     if (text.contains("&gt;") || text.contains("&lt;") || text.contains("&quot;") || text.contains("&#")) {
-        respell(text, Entities);
+        respell(text, kEntities);
     }
     dropColours(text);
     text.replace("#011", "\t");
     restoreHyphens(text);
     QList<QByteArray> lines = text.split('\n');
-    if (pasted.size() <= LargestPost) {
+    if (pasted.size() <= kLargestPost) {
         dropLineNumbers(lines);
     }
     lines.erase(std::remove_if(lines.begin(), lines.end(), isFence), lines.end());
     std::transform(lines.begin(), lines.end(), lines.begin(), plainLine);
-    if (pasted.size() <= LargestPost) {
+    if (pasted.size() <= kLargestPost) {
         joinWrapped(lines);
     }
     return lines.join('\n');

@@ -13,15 +13,16 @@ namespace gordian {
 namespace {
 
 // In the order of their enumerations.
-constexpr const char *RepairStates[] = {"planned", "claimed", "applying", "verifying", "applied",
-                                        "undoing", "undone",  "stuck",    "left"};
-constexpr const char *ActionStates[] = {"waiting", "running", "done",      "skipped",
-                                        "failed",  "undone",  "left-alone"};
-constexpr const char *JournalEvents[] = {"unknown", "opening", "given-up", "begin", "kept",  "after",  "done",
-                                         "failed",  "undoing", "undone",   "left",  "state", "adopted"};
-static_assert(std::size(JournalEvents) == static_cast<size_t>(JournalEvent::Adopted) + 1);
-static_assert(std::size(RepairStates) == static_cast<size_t>(RepairState::Left) + 1);
-static_assert(std::size(ActionStates) == static_cast<size_t>(ActionState::LeftAlone) + 1);
+constexpr const char *kRepairStates[] = {"planned", "claimed", "applying", "verifying", "applied",
+                                         "undoing", "undone",  "stuck",    "left"};
+constexpr const char *kActionStates[] = {"waiting", "running", "done",      "skipped",
+                                         "failed",  "undone",  "left-alone"};
+constexpr const char *kJournalEvents[] = {"unknown", "opening", "given-up", "begin",   "kept",
+                                          "after",   "done",    "failed",   "undoing", "undone",
+                                          "left",    "state",   "adopted"};
+static_assert(std::size(kJournalEvents) == static_cast<size_t>(JournalEvent::Adopted) + 1);
+static_assert(std::size(kRepairStates) == static_cast<size_t>(RepairState::Left) + 1);
+static_assert(std::size(kActionStates) == static_cast<size_t>(ActionState::LeftAlone) + 1);
 
 } // namespace
 
@@ -79,32 +80,32 @@ Result<RepairRecord> repairFromJson(const QJsonObject &json)
 
 QString nameOf(RepairState state)
 {
-    return QLatin1String(RepairStates[static_cast<int>(state)]);
+    return QLatin1String(kRepairStates[static_cast<int>(state)]);
 }
 
 std::optional<RepairState> repairStateOfName(const QString &name)
 {
-    return codeIn<RepairState>(RepairStates, name);
+    return codeIn<RepairState>(kRepairStates, name);
 }
 
 QString nameOf(JournalEvent event)
 {
-    return QLatin1String(JournalEvents[static_cast<int>(event)]);
+    return QLatin1String(kJournalEvents[static_cast<int>(event)]);
 }
 
 JournalEvent journalEventOfName(const QString &name)
 {
-    return codeIn<JournalEvent>(JournalEvents, name).value_or(JournalEvent::Unknown);
+    return codeIn<JournalEvent>(kJournalEvents, name).value_or(JournalEvent::Unknown);
 }
 
 QString nameOf(ActionState state)
 {
-    return QLatin1String(ActionStates[static_cast<int>(state)]);
+    return QLatin1String(kActionStates[static_cast<int>(state)]);
 }
 
 std::optional<ActionState> actionStateOfName(const QString &name)
 {
-    return codeIn<ActionState>(ActionStates, name);
+    return codeIn<ActionState>(kActionStates, name);
 }
 
 } // namespace gordian

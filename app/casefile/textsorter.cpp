@@ -9,8 +9,8 @@ namespace gordian {
 
 namespace {
 
-constexpr qsizetype MatchedBytes = 4096; // of a line; what identifies it stands at its start
-constexpr int SniffedLines = 40;
+constexpr qsizetype kMatchedBytes = 4096; // of a line; what identifies it stands at its start
+constexpr int kSniffedLines = 40;
 
 bool isStructuredSyntax(const QString &syntax)
 {
@@ -34,7 +34,7 @@ bool looksStructured(const QByteArray &line)
 {
     static const QRegularExpression form(
         QStringLiteral(R"(^\s*([#;\-\[\]{}"']|[\w.\-/"']+\s*[:=](\s|$|\S))|^\s+\S)"));
-    return form.match(QString::fromUtf8(line.left(MatchedBytes))).hasMatch() && !isProgramOutput(line);
+    return form.match(QString::fromUtf8(line.left(kMatchedBytes))).hasMatch() && !isProgramOutput(line);
 }
 
 bool isBlank(const QByteArray &line)
@@ -67,7 +67,7 @@ bool isLastWords(const QByteArray &line)
 bool isTableHeader(const QByteArray &line)
 {
     static const QRegularExpression form(QStringLiteral(R"(^[A-Z][A-Z]+( +[A-Z][A-Z]*)+\s*$)"));
-    return form.match(QString::fromUtf8(line.left(MatchedBytes))).hasMatch();
+    return form.match(QString::fromUtf8(line.left(kMatchedBytes))).hasMatch();
 }
 
 } // namespace
@@ -99,7 +99,7 @@ void TextSorter::joinPatterns()
 
 int TextSorter::recognise(const QByteArray &line)
 {
-    const QString text = QString::fromUtf8(line.left(MatchedBytes));
+    const QString text = QString::fromUtf8(line.left(kMatchedBytes));
     if (m_last >= 0 && m_recognisers.at(m_last).pattern.match(text).hasMatch()) {
         return m_last;
     }
@@ -151,10 +151,10 @@ int TextSorter::ownerOfWhole(const QVector<Line> &lines) const
             continue;
         }
         const bool foreign = line.owner >= 0 && !isStructured(line.owner);
-        if (++seen <= SniffedLines && (foreign || (line.owner < 0 && !looksStructured(line.bytes)))) {
+        if (++seen <= kSniffedLines && (foreign || (line.owner < 0 && !looksStructured(line.bytes)))) {
             return -1;
         }
-        if (seen > SniffedLines
+        if (seen > kSniffedLines
             && ((foreign && !line.bytes.startsWith(' ')) || isProgramOutput(line.bytes))) {
             return -1;
         }
@@ -175,13 +175,14 @@ int TextSorter::ownerOfTable(const QVector<Line> &lines) const
         R"( *(?:pkts +bytes +)?target +prot +opt .*|(?: *\d+[KMG]? +\d+[KMG]?)? +\S+ +\S+ +-- .*)\s*$)"));
     const auto first =
         std::find_if(lines.cbegin(), lines.cend(), [](const Line &line) { return !isBlank(line.bytes); });
-    if (first == lines.cend() || !head.match(QString::fromUtf8(first->bytes.left(MatchedBytes))).hasMatch()) {
+    if (first == lines.cend()
+        || !head.match(QString::fromUtf8(first->bytes.left(kMatchedBytes))).hasMatch()) {
         return -1;
     }
     int owner = -1;
     for (auto line = first; line != lines.cend(); ++line) {
         const bool isOther = line->owner < 0 && line != first && !isBlank(line->bytes)
-            && !frame.match(QString::fromUtf8(line->bytes.left(MatchedBytes))).hasMatch();
+            && !frame.match(QString::fromUtf8(line->bytes.left(kMatchedBytes))).hasMatch();
         if (isOther || (owner >= 0 && line->owner >= 0 && line->owner != owner)) {
             return -1;
         }

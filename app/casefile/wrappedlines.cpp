@@ -10,9 +10,9 @@ namespace gordian {
 
 namespace {
 
-constexpr qsizetype Narrowest = 60;
-constexpr qsizetype Widest = 260;
-constexpr int FewestBreaks = 2;
+constexpr qsizetype kNarrowest = 60;
+constexpr qsizetype kWidest = 260;
+constexpr int kFewestBreaks = 2;
 
 /// One line of such a width is no accident.
 bool isUsualWidth(qsizetype width)
@@ -94,11 +94,11 @@ void joinWrapped(QList<QByteArray> &lines)
     for (const QByteArray &line : std::as_const(lines)) {
         width = std::max(width, widthOf(line));
     }
-    if (width < Narrowest || width > Widest) {
+    if (width < kNarrowest || width > kWidest) {
         return;
     }
     const Breaks breaks = breaksAt(lines, width);
-    const int fewest = breaks.sharp > 0 && isUsualWidth(width) ? 1 : FewestBreaks;
+    const int fewest = breaks.sharp > 0 && isUsualWidth(width) ? 1 : kFewestBreaks;
     if (breaks.all < fewest || breaks.wrong * 2 > breaks.all) {
         return;
     }

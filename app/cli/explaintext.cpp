@@ -12,8 +12,8 @@ namespace gordian {
 
 namespace {
 
-constexpr int partIndent = 4;
-constexpr int lineIndent = 6;
+constexpr int kPartIndent = 4;
+constexpr int kLineIndent = 6;
 
 class ExplanationWriter {
 public:
@@ -55,8 +55,8 @@ QString ExplanationWriter::probes(const QStringList &ids) const
 void ExplanationWriter::addPart(const QString &title, const QVector<Evidence> &evidence)
 {
     if (!evidence.isEmpty()) {
-        m_sheet.add(Tone::Plain, partIndent, title);
-        m_sheet.addEvidence(evidence, lineIndent);
+        m_sheet.add(Tone::Plain, kPartIndent, title);
+        m_sheet.addEvidence(evidence, kLineIndent);
     }
 }
 
@@ -71,14 +71,14 @@ void ExplanationWriter::addConsequences(const CauseVerdict &cause)
     if (cause.explains.isEmpty() && cause.silences.isEmpty()) {
         return;
     }
-    m_sheet.add(Tone::Plain, partIndent, Words::tr("What follows from it, and should clear with it:"));
+    m_sheet.add(Tone::Plain, kPartIndent, Words::tr("What follows from it, and should clear with it:"));
     for (const QString &reference : cause.explains) {
         if (const Finding *finding = m_context.finding(reference)) {
-            addFinding(*finding, lineIndent);
+            addFinding(*finding, kLineIndent);
         }
     }
     for (const QString &reference : cause.silences) {
-        m_sheet.add(Tone::Evidence, lineIndent,
+        m_sheet.add(Tone::Evidence, kLineIndent,
                     Words::tr("log lines that should stop | %1").arg(m_context.logTitle(reference)), 2);
     }
 }
@@ -93,18 +93,18 @@ void ExplanationWriter::addNamed(const CauseVerdict &cause, qsizetype place)
             .arg(m_context.phrases.confidence(cause.confidence), m_sheet.in(cause.sentence), cause.id),
         3);
     if (cause.outrankedBy != Precedence::None) {
-        m_sheet.add(Tone::Plain, partIndent, m_context.phrases.precedence(cause.outrankedBy));
+        m_sheet.add(Tone::Plain, kPartIndent, m_context.phrases.precedence(cause.outrankedBy));
     }
     addPart(Words::tr("Proof:"), cause.proof);
     addPart(Words::tr("What speaks for it:"), cause.supports);
     addPart(Words::tr("What speaks against it:"), cause.contradicts);
     if (!cause.tell.isEmpty()) {
-        m_sheet.add(Tone::Plain, partIndent,
+        m_sheet.add(Tone::Plain, kPartIndent,
                     Words::tr("What is missing and would tell: %1").arg(probes(cause.tell)));
     }
     addConsequences(cause);
     if (!cause.why.isEmpty()) {
-        m_sheet.add(Tone::Plain, partIndent, m_sheet.in(cause.why));
+        m_sheet.add(Tone::Plain, kPartIndent, m_sheet.in(cause.why));
     }
 }
 
@@ -114,7 +114,7 @@ void ExplanationWriter::addDismissed(const DismissedCause &cause)
     m_sheet.add(Tone::Heading, 0,
                 QStringLiteral("%1 · %2  [%3]")
                     .arg(m_context.nodeName(cause.node), m_sheet.in(cause.title), cause.id));
-    m_sheet.add(Tone::Plain, partIndent, m_context.phrases.dismissal(cause));
+    m_sheet.add(Tone::Plain, kPartIndent, m_context.phrases.dismissal(cause));
     addPart(Words::tr("What speaks for it:"), cause.supports);
     addPart(Words::tr("What speaks against it:"), cause.against);
 }
@@ -128,7 +128,7 @@ void ExplanationWriter::addUnexplained()
     m_sheet.addBlank();
     m_sheet.add(Tone::Heading, 0, Words::tr("What no cause explains, and will stay"));
     for (const Finding *finding : left) {
-        addFinding(*finding, partIndent);
+        addFinding(*finding, kPartIndent);
     }
 }
 
@@ -140,7 +140,7 @@ void ExplanationWriter::addUnspokenFor(const QString &causeId)
         return;
     }
     m_sheet.add(Tone::Heading, 0, QStringLiteral("%1  [%2]").arg(m_sheet.in(rule->title), causeId));
-    m_sheet.add(Tone::Plain, partIndent, Words::tr("Not named: nothing that was found speaks for it."));
+    m_sheet.add(Tone::Plain, kPartIndent, Words::tr("Not named: nothing that was found speaks for it."));
     QStringList open;
     for (const CoverageGap &gap : diagnosis().coverage.gaps) {
         if (rule->tell.contains(gap.probe) && !open.contains(gap.probe)) {
@@ -148,7 +148,7 @@ void ExplanationWriter::addUnspokenFor(const QString &causeId)
         }
     }
     if (!open.isEmpty()) {
-        m_sheet.add(Tone::Plain, partIndent,
+        m_sheet.add(Tone::Plain, kPartIndent,
                     Words::tr("What is missing and would tell: %1").arg(probes(open)));
     }
 }

@@ -17,11 +17,11 @@ namespace gordian {
 
 namespace {
 
-constexpr std::array caught{SIGINT, SIGTERM, SIGHUP};
+constexpr std::array kCaught{SIGINT, SIGTERM, SIGHUP};
 // A handler may only touch what is async-signal-safe (signal-safety(7)): it writes one byte here.
 int writingEnd = -1;
 // timeout(1) signals the program and then its whole group, a closed terminal likewise: that is one wish.
-constexpr qint64 OneWish = 1000;
+constexpr qint64 kOneWish = 1000;
 volatile std::sig_atomic_t isNoted = 0;
 std::atomic<qint64> notedAt = 0;
 static_assert(std::atomic<qint64>::is_always_lock_free);
@@ -41,7 +41,7 @@ void note(int number)
         notedAt = milliseconds();
         const char byte = 0;
         (void)!::write(writingEnd, &byte, 1);
-    } else if (milliseconds() - notedAt > OneWish) {
+    } else if (milliseconds() - notedAt > kOneWish) {
         std::signal(number, SIG_DFL);
         ::raise(number); // comes as soon as this handler has returned
     }
@@ -67,10 +67,10 @@ Interrupts::Interrupts(QObject *parent) : QObject(parent)
     struct sigaction action { };
     action.sa_handler = note;
     sigemptyset(&action.sa_mask);
-    for (const int number : caught) {
+    for (const int number : kCaught) {
         sigaddset(&action.sa_mask, number); // one after the other
     }
-    for (const int number : caught) {
+    for (const int number : kCaught) {
         struct sigaction before { };
         // nohup(1) and background jobs ignore some of them, and mean it.
         if (::sigaction(number, nullptr, &before) == 0 && before.sa_handler != SIG_IGN) {
@@ -84,7 +84,7 @@ Interrupts::~Interrupts()
     if (!m_notifier) {
         return;
     }
-    for (const int number : caught) {
+    for (const int number : kCaught) {
         struct sigaction now { };
         if (::sigaction(number, nullptr, &now) == 0 && now.sa_handler == note) {
             std::signal(number, SIG_DFL);

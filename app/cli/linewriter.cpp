@@ -10,10 +10,10 @@ namespace gordian {
 
 namespace {
 
-constexpr int mostEvidenceLines = 6;
-constexpr int mostLinesOfOne = 2;
-constexpr int longestLine = 240;
-constexpr int textIndent = 4;
+constexpr int kMostEvidenceLines = 6;
+constexpr int kMostLinesOfOne = 2;
+constexpr int kLongestLine = 240;
+constexpr int kTextIndent = 4;
 
 } // namespace
 
@@ -33,10 +33,10 @@ void LineWriter::addCycles()
     for (const CycleExplanation &cycle : m_input.diagnosis.cycles) {
         addBlank();
         add(Tone::Heading, 0, in(cycle.title));
-        add(Tone::Plain, textIndent, m_phrases.cycleKind(cycle.kind));
-        add(Tone::Plain, textIndent, in(cycle.text));
+        add(Tone::Plain, kTextIndent, m_phrases.cycleKind(cycle.kind));
+        add(Tone::Plain, kTextIndent, in(cycle.text));
         if (!cycle.cut.isEmpty()) {
-            add(Tone::Plain, textIndent, Words::tr("How to cut it: %1").arg(in(cycle.cut)));
+            add(Tone::Plain, kTextIndent, Words::tr("How to cut it: %1").arg(in(cycle.cut)));
         }
     }
 }
@@ -49,12 +49,12 @@ void LineWriter::addEvidence(const QVector<Evidence> &evidence, int indent)
         if (piece.source.firstLine > 0) {
             place += QLatin1Char(':') + QString::number(piece.source.firstLine);
         }
-        for (const QString &line : piece.lines.mid(0, mostLinesOfOne)) {
-            if (shown++ == mostEvidenceLines) {
+        for (const QString &line : piece.lines.mid(0, kMostLinesOfOne)) {
+            if (shown++ == kMostEvidenceLines) {
                 return;
             }
             add(Tone::Evidence, indent,
-                QStringLiteral("%1 | %2").arg(place, line.left(longestLine).trimmed()), 2);
+                QStringLiteral("%1 | %2").arg(place, line.left(kLongestLine).trimmed()), 2);
         }
     }
 }

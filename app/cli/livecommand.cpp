@@ -17,7 +17,7 @@ namespace gordian {
 
 namespace {
 
-constexpr int WaitMilliseconds = 15'000; // then what is known of the other nodes is said
+constexpr int kWaitMilliseconds = 15'000; // then what is known of the other nodes is said
 
 bool hasEnded(const NodeRecord &record)
 {
@@ -41,7 +41,7 @@ LiveCommand::LiveCommand(const Arguments &arguments, Investigation &investigatio
     connect(&m_investigation, &Investigation::collectingChanged, this, &LiveCommand::finishIfDone);
     connect(&m_investigation, &Investigation::diagnosisChanged, this, &LiveCommand::finishIfDone);
     m_sinceLastEnd.setSingleShot(true);
-    m_sinceLastEnd.setInterval(WaitMilliseconds);
+    m_sinceLastEnd.setInterval(kWaitMilliseconds);
     connect(&m_sinceLastEnd, &QTimer::timeout, this, &LiveCommand::tellSoFar);
     connect(&m_investigation, &Investigation::savingFailed, this, [this](const Error &error) {
         m_savingFailed = true;

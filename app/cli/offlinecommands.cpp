@@ -63,7 +63,7 @@ void tellShortened(const Case &investigated, Terminal &terminal)
 {
     const auto &runs = investigated.runs;
     if (std::any_of(runs.cbegin(), runs.cend(),
-                    [](const RunEntry &run) { return run.what == QLatin1String(ShortenedText); })) {
+                    [](const RunEntry &run) { return run.what == QLatin1String(kShortenedText); })) {
         terminal.say(
             QStringLiteral("gordianctl: ")
             + Words::tr("So much text was not kept whole: its beginning and its end were, and of lines "

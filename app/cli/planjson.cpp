@@ -17,13 +17,13 @@ namespace gordian {
 namespace {
 
 // Names never change once given: scripts read them. In the order of their enumerations.
-constexpr const char *Objections[] = {
+constexpr const char *kObjections[] = {
     "missing-program", "not-root",           "busy",         "no-such-file", "file-in-the-way",
     "not-readable",    "cannot-edit",        "check-failed", "was-failed",   "quorum",
     "nothing-to-do",   "last-control-plane", "other-node",   "exposed"};
-constexpr const char *Risks[] = {"low", "moderate", "high"};
-static_assert(std::size(Objections) == static_cast<size_t>(Objection::Exposed) + 1);
-static_assert(std::size(Risks) == static_cast<size_t>(RemedyRisk::High) + 1);
+constexpr const char *kRisks[] = {"low", "moderate", "high"};
+static_assert(std::size(kObjections) == static_cast<size_t>(Objection::Exposed) + 1);
+static_assert(std::size(kRisks) == static_cast<size_t>(RemedyRisk::High) + 1);
 
 template <typename Code, size_t N> QString name(const char *const (&table)[N], Code code)
 {
@@ -42,7 +42,7 @@ QJsonObject remedyJson(const Remedy &remedy, const QString &language)
             {QStringLiteral("node"), remedy.node},
             {QStringLiteral("title"), remedy.title.in(language)},
             {QStringLiteral("effect"), remedy.effect.in(language)},
-            {QStringLiteral("risk"), name(Risks, remedy.risk)},
+            {QStringLiteral("risk"), name(kRisks, remedy.risk)},
             {QStringLiteral("downtimeSeconds"), remedy.downtimeSeconds},
             {QStringLiteral("interrupts"), QJsonArray::fromStringList(remedy.interrupts)}};
 }
@@ -105,7 +105,7 @@ QByteArray planJson(const Plan &plan, const Phrases &phrases)
     }
     QJsonArray refusals;
     for (const Refusal &refusal : plan.refusals) {
-        QJsonObject each{{QStringLiteral("code"), name(Objections, refusal.objection)},
+        QJsonObject each{{QStringLiteral("code"), name(kObjections, refusal.objection)},
                          {QStringLiteral("text"), phrases.refusal(refusal)}};
         if (refusal.action >= 0) {
             each.insert(QStringLiteral("step"), refusal.action + 1);

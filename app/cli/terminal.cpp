@@ -219,8 +219,8 @@ std::optional<Secret> readSecret(int descriptor)
 {
     QByteArray line;
     char byte = 0;
-    constexpr qsizetype longest = 4096;
-    while (line.size() < longest && ::read(descriptor, &byte, 1) == 1 && byte != '\n') {
+    constexpr qsizetype kLongest = 4096;
+    while (line.size() < kLongest && ::read(descriptor, &byte, 1) == 1 && byte != '\n') {
         line.append(byte);
     }
     if (line.isEmpty()) {

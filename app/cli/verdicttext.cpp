@@ -11,8 +11,8 @@ namespace gordian {
 
 namespace {
 
-constexpr int textIndent = 4;
-constexpr int evidenceIndent = 6;
+constexpr int kTextIndent = 4;
+constexpr int kEvidenceIndent = 6;
 
 class VerdictWriter {
 public:
@@ -77,12 +77,12 @@ void VerdictWriter::addCause(const CauseVerdict &cause)
         QStringLiteral("%1: %2  [%3]")
             .arg(m_phrases.confidence(cause.confidence), in(cause.sentence), cause.id));
     m_sheet.addEvidence(cause.confidence == Confidence::Proved ? cause.proof : cause.supports,
-                        evidenceIndent);
+                        kEvidenceIndent);
     if (!cause.why.isEmpty()) {
-        add(Tone::Plain, textIndent, in(cause.why));
+        add(Tone::Plain, kTextIndent, in(cause.why));
     }
     if (cause.confidence != Confidence::Proved && !cause.tell.isEmpty()) {
-        add(Tone::Plain, textIndent,
+        add(Tone::Plain, kTextIndent,
             Words::tr("what would tell: %1").arg(cause.tell.join(QStringLiteral(", "))));
     }
 }
@@ -99,7 +99,7 @@ void VerdictWriter::addSteps(const CauseVerdict &cause)
         add(Tone::Plain, 2, QStringLiteral("%1. %2").arg(++number).arg(in(step.text)), 3);
         const QStringList commands = step.command.split(QLatin1Char('\n'), Qt::SkipEmptyParts);
         for (const QString &command : commands) {
-            add(Tone::Command, evidenceIndent + 1, QStringLiteral("$ ") + command);
+            add(Tone::Command, kEvidenceIndent + 1, QStringLiteral("$ ") + command);
         }
     }
 }
@@ -114,7 +114,7 @@ void VerdictWriter::addQuestions()
     add(Tone::Heading, 0, Words::tr("What to look at next"));
     for (const NextQuestion &question : m_input.diagnosis.next) {
         add(Tone::Command, 2, QStringLiteral("$ ") + question.command);
-        add(Tone::Plain, textIndent, m_phrases.reason(question));
+        add(Tone::Plain, kTextIndent, m_phrases.reason(question));
     }
 }
 
@@ -129,9 +129,9 @@ void VerdictWriter::addConnections()
         add(Tone::Heading, 0, QStringLiteral("%1: %2").arg(record.node.name, explained.title));
         const QStringList details = explained.detail.split(QLatin1Char('\n'), Qt::SkipEmptyParts);
         for (const QString &detail : details) {
-            add(Tone::Evidence, textIndent, detail, 2);
+            add(Tone::Evidence, kTextIndent, detail, 2);
         }
-        add(Tone::Plain, textIndent, explained.advice);
+        add(Tone::Plain, kTextIndent, explained.advice);
     }
 }
 
@@ -151,7 +151,7 @@ void VerdictWriter::addUnread()
                 addBlank();
                 add(Tone::Heading, 0,
                     QStringLiteral("%1: %2").arg(record.node.name, titles.join(QStringLiteral(", "))));
-                add(Tone::Plain, textIndent, m_phrases.reason(limit));
+                add(Tone::Plain, kTextIndent, m_phrases.reason(limit));
             }
         }
     }
@@ -174,7 +174,7 @@ void VerdictWriter::addRights()
         const QStringList wanted =
             m_phrases.sudoersLines(record.account).split(QLatin1Char('\n'), Qt::SkipEmptyParts);
         for (const QString &line : wanted) {
-            add(Tone::Command, textIndent, line);
+            add(Tone::Command, kTextIndent, line);
         }
     }
 }

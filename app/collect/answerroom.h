@@ -14,7 +14,7 @@ class AnswerRoom {
 public:
     AnswerRoom(qint64 bytes, qsizetype nodes)
         : m_left(bytes),
-          m_share(qMax(LeastShare, bytes / qMax<qsizetype>(1, nodes)))
+          m_share(qMax(kLeastShare, bytes / qMax<qsizetype>(1, nodes)))
     {
     }
 
@@ -27,7 +27,7 @@ public:
 
 private:
     /// Whatever the number of nodes: a failing node with all its logs full sends half of it.
-    static constexpr qint64 LeastShare = 8 * 1024 * 1024;
+    static constexpr qint64 kLeastShare = 8 * 1024 * 1024;
 
     qint64 m_left;
     qint64 m_share;

@@ -56,7 +56,7 @@ struct Collector::Private {
 
 namespace {
 
-constexpr int MostCalls = 4;
+constexpr int kMostCalls = 4;
 
 // sshd counts those that have not signed in yet (MaxStartups); through a jump host it is the jump host's
 // count.
@@ -143,7 +143,7 @@ bool Collector::callAgain(qsizetype index)
 {
     const Private::Way &way = d->ways[index];
     NodeCollector *turnedAway = d->nodes[index].get();
-    if (!d->running || way.calls >= MostCalls || !wasTurnedAway(turnedAway->record())
+    if (!d->running || way.calls >= kMostCalls || !wasTurnedAway(turnedAway->record())
         || !d->isShared(way.firstHop)) {
         return false;
     }

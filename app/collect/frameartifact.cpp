@@ -11,8 +11,8 @@ namespace gordian {
 
 namespace {
 
-constexpr int brokenPipe = 141; // 128 + SIGPIPE
-constexpr qsizetype errorCap = 4096;
+constexpr int kBrokenPipe = 141; // 128 + SIGPIPE
+constexpr qsizetype kErrorCap = 4096;
 
 // A cut may go through a mark; what is left of it at either end is no output.
 QByteArray withoutTornMarks(QByteArray body, const QByteArray &mark, bool cutBefore, bool cutAfter)
@@ -117,7 +117,7 @@ Artifact answered(const QString &node, const Question &question, const Frame &st
     made.exitCode = status.exitCode;
     made.milliseconds = status.milliseconds;
     made.collectedAt = QDateTime::currentDateTimeUtc();
-    made.errors = status.body.left(errorCap);
+    made.errors = status.body.left(kErrorCap);
     while (made.errors.endsWith('\n')) {
         made.errors.chop(1);
     }
@@ -137,7 +137,7 @@ Artifact answered(const QString &node, const Question &question, const Frame &st
         made.note = parts.note;
     }
     // Its reader left at the cap: that end is ours, not the command's.
-    if (made.truncated && head && made.exitCode == brokenPipe) {
+    if (made.truncated && head && made.exitCode == kBrokenPipe) {
         made.exitCode = 0;
     }
     return withoutSecrets(made); // the node took them out, or said so

@@ -11,8 +11,8 @@ namespace gordian {
 
 namespace {
 
-constexpr qsizetype longestHeader = 300;
-constexpr qsizetype keptForeign = 4096;
+constexpr qsizetype kLongestHeader = 300;
+constexpr qsizetype kKeptForeign = 4096;
 
 struct KindOfFrame {
     const char *letter;
@@ -22,7 +22,7 @@ struct KindOfFrame {
     bool hasBody;
 };
 
-constexpr std::array Kinds{
+constexpr std::array kKinds{
     KindOfFrame{"H", Frame::Kind::Hello, 2, 2, true},     KindOfFrame{"D", Frame::Kind::Output, 3, 3, true},
     KindOfFrame{"S", Frame::Kind::Status, 6, 7, true},    KindOfFrame{"F", Frame::Kind::Errors, 3, 3, true},
     KindOfFrame{"L", Frame::Kind::LaneDone, 2, 2, false}, KindOfFrame{"B", Frame::Kind::Beat, 1, 1, false},
@@ -52,7 +52,7 @@ QVector<Frame> FrameReader::feed(const QByteArray &bytes)
 
 QByteArray FrameReader::foreign() const
 {
-    return m_inBody ? m_foreign : (m_foreign + m_buffer).left(keptForeign);
+    return m_inBody ? m_foreign : (m_foreign + m_buffer).left(kKeptForeign);
 }
 
 // One step: up to the next mark and over it. False: more bytes are needed.
@@ -66,10 +66,10 @@ bool FrameReader::step(QVector<Frame> &done)
     }
     passOver(at);
     const qsizetype end = m_buffer.indexOf('\n');
-    if (end < 0 && m_buffer.size() < longestHeader) {
+    if (end < 0 && m_buffer.size() < kLongestHeader) {
         return false;
     }
-    const bool understood = end >= 0 && end < longestHeader
+    const bool understood = end >= 0 && end < kLongestHeader
         && header(m_buffer.mid(m_nonce.size(), end - m_nonce.size()).trimmed(), done);
     if (understood) {
         m_buffer.remove(0, end + 1);
@@ -83,7 +83,7 @@ bool FrameReader::step(QVector<Frame> &done)
 void FrameReader::passOver(qsizetype bytes)
 {
     QByteArray &target = m_inBody ? m_open.body : m_foreign;
-    const qint64 room = (m_inBody ? m_limit : keptForeign) - target.size();
+    const qint64 room = (m_inBody ? m_limit : kKeptForeign) - target.size();
     if (m_inBody && bytes > room) {
         m_open.torn = true;
     }
@@ -99,10 +99,10 @@ bool FrameReader::header(const QByteArray &line, QVector<Frame> &done)
         finish(done, false);
         return true;
     }
-    const auto found = std::find_if(Kinds.begin(), Kinds.end(), [&](const KindOfFrame &one) {
+    const auto found = std::find_if(kKinds.begin(), kKinds.end(), [&](const KindOfFrame &one) {
         return kind == one.letter && words.size() >= one.fewestWords && words.size() <= one.mostWords;
     });
-    if (found == Kinds.end()) {
+    if (found == kKinds.end()) {
         return false;
     }
     // A new frame inside another one: whoever wrote that one is gone.

@@ -18,10 +18,10 @@ namespace gordian {
 namespace {
 
 // Wave 1 triages, wave 2 goes deeper; a planner that never ends is not followed for ever.
-constexpr int mostWaves = 8;
-constexpr int helloSeconds = 15;
+constexpr int kMostWaves = 8;
+constexpr int kHelloSeconds = 15;
 // What the node itself may take beyond its limit: TERM, KILL, giving up.
-constexpr int nodeGraceSeconds = 10;
+constexpr int kNodeGraceSeconds = 10;
 
 /// Nobody gave the node a name: it goes by the address that was typed.
 bool isOnlyAnAddress(const Node &node)
@@ -90,7 +90,7 @@ void NodeCollector::questionAnswered()
 {
     m_progress.waitsForUser = false;
     if (m_opened && !m_greeted) {
-        waitFor(helloSeconds);
+        waitFor(kHelloSeconds);
     }
     emit progressChanged();
 }
@@ -152,7 +152,7 @@ void NodeCollector::onOpened(const ConnectionInfo &info)
     // Sent along at once: waiting for the hello would cost a round trip.
     nextWave();
     if (!m_finished && !m_greeted && !m_progress.waitsForUser) {
-        waitFor(helloSeconds);
+        waitFor(kHelloSeconds);
     }
 }
 
@@ -160,7 +160,7 @@ void NodeCollector::nextWave()
 {
     const int number = m_progress.wave + 1;
     QVector<Probe> probes;
-    if (number <= mostWaves) {
+    if (number <= kMostWaves) {
         probes = m_planner(m_record, number, m_artifacts);
     }
     if (probes.isEmpty()) {
@@ -184,7 +184,7 @@ void NodeCollector::sendProbes(const QVector<Probe> &probes, const ScriptLimits 
     qCInfo(collectLog, "%s: wave %d, round %d: %lld probes, %d s", qUtf8Printable(m_record.node.name),
            m_progress.wave, m_round, qint64(probes.size()), limits.totalSeconds);
     m_transport->write(scriptWave(m_nonce, probes, limits));
-    waitFor(limits.totalSeconds + nodeGraceSeconds);
+    waitFor(limits.totalSeconds + kNodeGraceSeconds);
 }
 
 void NodeCollector::waitFor(int seconds)
@@ -249,7 +249,7 @@ void NodeCollector::onHello(const Frame &frame)
         m_record.node.name = hello.host;
     }
     if (m_wave) {
-        waitFor(m_options.limits.totalSeconds + nodeGraceSeconds);
+        waitFor(m_options.limits.totalSeconds + kNodeGraceSeconds);
     }
     emit changed();
 }
@@ -300,7 +300,7 @@ void NodeCollector::onPatienceOver()
            m_greeted ? "answered before" : "never answered");
     if (!m_greeted) {
         failWith(ConnectLayer::Shell, QString::fromUtf8(m_reader.foreign()).trimmed());
-    } else if (!m_patience.waitOn(nodeGraceSeconds)) {
+    } else if (!m_patience.waitOn(kNodeGraceSeconds)) {
         cutOff(ConnectLayer::NoAnswer, QStringLiteral("no-answer"));
     }
 }

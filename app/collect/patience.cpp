@@ -7,12 +7,12 @@ namespace gordian {
 
 namespace {
 
-constexpr int slowLinkMilliseconds = 300 * 1000; // for the whole node
-constexpr qint64 slowestBytesPerSecond = 100;
-constexpr int longestSilence = 5000;
+constexpr int kSlowLinkMilliseconds = 300 * 1000; // for the whole node
+constexpr qint64 kSlowestBytesPerSecond = 100;
+constexpr int kLongestSilence = 5000;
 // A workstation that slept, or a program that was stopped, finds its time over before it has read what came
 // meanwhile.
-constexpr int lastLookMilliseconds = 1000;
+constexpr int kLastLookMilliseconds = 1000;
 
 } // namespace
 
@@ -24,20 +24,20 @@ Patience::Patience(QObject *parent) : QObject(parent)
             emit over();
         } else {
             m_isLastLook = true;
-            m_deadline.start(lastLookMilliseconds);
+            m_deadline.start(kLastLookMilliseconds);
         }
     });
 }
 
 void Patience::begin(int seconds, int roundTripMilliseconds)
 {
-    constexpr int roundTrips = 20;
+    constexpr int kRoundTrips = 20;
     m_seconds = seconds;
     m_roundTrip = roundTripMilliseconds;
     m_bytes = 0;
     m_isLastLook = false;
     m_begun.start();
-    m_deadline.start(seconds * 1000 + roundTrips * roundTripMilliseconds);
+    m_deadline.start(seconds * 1000 + kRoundTrips * roundTripMilliseconds);
 }
 
 void Patience::hear(qint64 bytes)
@@ -56,7 +56,7 @@ qint64 Patience::waited() const
 bool Patience::mayWaitOn()
 {
     m_extra += waited();
-    return m_extra < slowLinkMilliseconds;
+    return m_extra < kSlowLinkMilliseconds;
 }
 
 void Patience::prolong()
@@ -68,8 +68,8 @@ void Patience::prolong()
 
 bool Patience::waitOn(int seconds)
 {
-    const bool hears = m_heard.isValid() && m_heard.elapsed() < qMin(500 * m_seconds, longestSilence);
-    const bool answers = hears && m_bytes > slowestBytesPerSecond * waited() / 1000;
+    const bool hears = m_heard.isValid() && m_heard.elapsed() < qMin(500 * m_seconds, kLongestSilence);
+    const bool answers = hears && m_bytes > kSlowestBytesPerSecond * waited() / 1000;
     if (!answers || !mayWaitOn()) {
         return false;
     }

@@ -70,11 +70,11 @@ QByteArray plainWord(const QString &text)
 }
 
 // What one lane may hold back on the node, and what is lost with it when a probe in it is not what it seemed.
-constexpr qint64 MostOfALane = 256 * 1024;
+constexpr qint64 kMostOfALane = 256 * 1024;
 
 bool isQuick(const Probe &probe, const ScriptLimits &limits)
 {
-    return probe.seconds <= limits.laneSeconds && probe.keep == Keep::Head && probe.bytes <= MostOfALane;
+    return probe.seconds <= limits.laneSeconds && probe.keep == Keep::Head && probe.bytes <= kMostOfALane;
 }
 
 // The lanes first: they are over before the slow ones are, and half of the places is left to those.

@@ -127,8 +127,8 @@ void Transcript::greet(const Hello &hello)
 {
     m_greeted = true;
     m_node.record = recordOf(hello);
-    m_at =
-        hello.clockMs ? QDateTime::fromMSecsSinceEpoch(*hello.clockMs, Utc) : QDateTime::currentDateTimeUtc();
+    m_at = hello.clockMs ? QDateTime::fromMSecsSinceEpoch(*hello.clockMs, kUtc)
+                         : QDateTime::currentDateTimeUtc();
     begin(1);
 }
 

@@ -17,9 +17,9 @@ WaveRun::WaveRun(QString node, int number, int round, const QByteArray &nonce, c
       m_startedAt(QDateTime::currentDateTimeUtc())
 {
     m_clock.start();
-    constexpr qint64 longestErrors = 8192;
+    constexpr qint64 kLongestErrors = 8192;
     const QVector<qint64> caps = fairCaps(probes, limits.totalBytes);
-    m_longestBody = longestErrors;
+    m_longestBody = kLongestErrors;
     for (qsizetype i = 0; i < probes.size(); ++i) {
         m_questions.insert(probes[i].id,
                            {{probes[i], sectionMark(nonce, probes[i].id), caps[i]}, false, {}, {}});

@@ -56,9 +56,9 @@ void letWait(int descriptor)
 std::optional<QStringConverter::Encoding> encodingOf(const QByteArray &start)
 {
     const auto marked = QStringConverter::encodingForData(start);
-    constexpr qsizetype looked = 4096;
+    constexpr qsizetype kLooked = 4096;
     qsizetype zeros[2] = {0, 0};
-    const qsizetype size = std::min(looked, start.size());
+    const qsizetype size = std::min(kLooked, start.size());
     for (qsizetype i = 0; i < size; ++i) {
         zeros[i % 2] += start.at(i) == '\0' ? 1 : 0;
     }

@@ -174,7 +174,7 @@ std::optional<RawTime> epochTime(QByteArrayView text)
     if (!fits || seconds < 6e8 || seconds > 1e10) {
         return std::nullopt;
     }
-    const QDateTime moment = QDateTime::fromMSecsSinceEpoch(qint64(seconds * 1000), Utc);
+    const QDateTime moment = QDateTime::fromMSecsSinceEpoch(qint64(seconds * 1000), kUtc);
     RawTime time;
     time.year = moment.date().year();
     time.month = moment.date().month();
@@ -239,12 +239,12 @@ std::optional<qint64> resolveTime(const RawTime &raw, qint64 reference, int node
         if (!date.isValid()) {
             return std::nullopt;
         }
-        return date.startOfDay(Utc).toMSecsSinceEpoch() + raw.msOfDay - zoneMs;
+        return date.startOfDay(kUtc).toMSecsSinceEpoch() + raw.msOfDay - zoneMs;
     };
     if (raw.year > 0) {
         return inYear(raw.year);
     }
-    const int latest = QDateTime::fromMSecsSinceEpoch(reference + kDayMs, Utc).date().year();
+    const int latest = QDateTime::fromMSecsSinceEpoch(reference + kDayMs, kUtc).date().year();
     // Eight years back always hold a 29 February.
     for (int year = latest; year > latest - 9; --year) {
         const auto time = inYear(year);

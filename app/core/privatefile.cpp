@@ -62,10 +62,10 @@ Result<void> putInPlace(const QString &made, const QString &path)
 
 Result<QByteArray> readAtMost(QIODevice &source, qint64 most)
 {
-    constexpr qint64 block = 1024 * 1024;
+    constexpr qint64 kReadAtOnce = 1024 * 1024;
     QByteArray all;
     while (all.size() <= most) {
-        const QByteArray more = source.read(std::min(block, most + 1 - all.size()));
+        const QByteArray more = source.read(std::min(kReadAtOnce, most + 1 - all.size()));
         if (more.isEmpty()) {
             return all;
         }

@@ -12,9 +12,9 @@
 namespace gordian {
 
 #if QT_VERSION >= QT_VERSION_CHECK(6, 5, 0)
-inline constexpr QTimeZone::Initialization Utc = QTimeZone::UTC;
+inline constexpr QTimeZone::Initialization kUtc = QTimeZone::UTC;
 #else
-inline constexpr Qt::TimeSpec Utc = Qt::UTC;
+inline constexpr Qt::TimeSpec kUtc = Qt::UTC;
 #endif
 
 } // namespace gordian

@@ -16,8 +16,8 @@ namespace gordian {
 
 namespace {
 
-constexpr qint64 MostEntries = 1'000'000; // as many as fit into the largest inventory without an alias
-constexpr qint64 MostLevels = 64;
+constexpr qint64 kMostEntries = 1'000'000; // as many as fit into the largest inventory without an alias
+constexpr qint64 kMostLevels = 64;
 
 /// Thrown through the parser, which knows no other way to stop.
 struct BoundReached {
@@ -72,14 +72,14 @@ private:
     }
     void add(const YAML::Mark &mark, qint64 weight)
     {
-        if (!m_open.empty() && (m_open.back().weight += weight) > MostEntries) {
-            throw BoundReached{"entries", MostEntries, mark.line};
+        if (!m_open.empty() && (m_open.back().weight += weight) > kMostEntries) {
+            throw BoundReached{"entries", kMostEntries, mark.line};
         }
     }
     void open(const YAML::Mark &mark, YAML::anchor_t anchor)
     {
-        if (qint64(m_open.size()) == MostLevels) {
-            throw BoundReached{"levels", MostLevels, mark.line};
+        if (qint64(m_open.size()) == kMostLevels) {
+            throw BoundReached{"levels", kMostLevels, mark.line};
         }
         m_open.push_back({mark, anchor, 1});
     }

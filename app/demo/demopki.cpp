@@ -89,14 +89,14 @@ void setName(X509_NAME *name, const Order &order)
 // one.
 Pair make(const Order &order, const Pair *issuer, long serial)
 {
-    constexpr long madeBefore = -4500;
-    constexpr long year = 365L * 86400;
+    constexpr long kMadeBefore = -4500;
+    constexpr long kYear = 365L * 86400;
     Pair made{Key(EVP_EC_gen("P-256")), Certificate(X509_new())};
     X509 *certificate = made.certificate.get();
     X509_set_version(certificate, X509_VERSION_3);
     ASN1_INTEGER_set(X509_get_serialNumber(certificate), serial);
-    X509_gmtime_adj(X509_getm_notBefore(certificate), madeBefore);
-    X509_gmtime_adj(X509_getm_notAfter(certificate), madeBefore + (issuer ? year : 10 * year));
+    X509_gmtime_adj(X509_getm_notBefore(certificate), kMadeBefore);
+    X509_gmtime_adj(X509_getm_notAfter(certificate), kMadeBefore + (issuer ? kYear : 10 * kYear));
     setName(X509_get_subject_name(certificate), order);
     X509 *signer = issuer ? issuer->certificate.get() : certificate;
     X509_set_issuer_name(certificate, X509_get_subject_name(signer));

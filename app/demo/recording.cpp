@@ -28,7 +28,7 @@ namespace gordian {
 namespace {
 
 // Tools that only read what they are given. Everything else a probe calls is answered from the recording.
-const char *const plainTools[] = {
+const char *const kPlainTools[] = {
     "sh",       "sed",    "awk",   "grep", "egrep", "fgrep", "head", "tail",     "cat",     "sort",
     "uniq",     "tr",     "wc",    "cut",  "dd",    "sleep", "date", "basename", "dirname", "expr",
     "test",     "true",   "false", "ls",   "find",  "stat",  "od",   "base64",   "comm",    "sha256sum",
@@ -193,7 +193,7 @@ Result<void> Recording::linkPrograms()
             QFile::link(real, folder.filePath(QStringLiteral("real/") + program));
         }
     }
-    for (const char *tool : plainTools) {
+    for (const char *tool : kPlainTools) {
         const QString path = QStandardPaths::findExecutable(QLatin1String(tool));
         if (!path.isEmpty()) {
             QFile::link(path, folder.filePath(QStringLiteral("tools/") + QLatin1String(tool)));

@@ -26,7 +26,7 @@ const QRegularExpression &moments()
 QDateTime parsed(const QString &text, const QString &format)
 {
     const QDateTime moment = QDateTime::fromString(text, format);
-    return {moment.date(), moment.time(), Utc};
+    return {moment.date(), moment.time(), kUtc};
 }
 
 struct Shift {
@@ -35,9 +35,9 @@ struct Shift {
 
     QDateTime moved(const QDateTime &moment) const
     {
-        constexpr qint64 near = 40 * 86400;
-        return moment.isValid() && qAbs(moment.secsTo(recordedAt)) <= near ? moment.addSecs(seconds)
-                                                                           : QDateTime();
+        constexpr qint64 kNear = 40 * 86400;
+        return moment.isValid() && qAbs(moment.secsTo(recordedAt)) <= kNear ? moment.addSecs(seconds)
+                                                                            : QDateTime();
     }
 
     QString operator()(const QRegularExpressionMatch &match) const
@@ -62,7 +62,7 @@ struct Shift {
             text = moved(parsed(slash, QStringLiteral("yyyy/MM/dd HH:mm:ss")))
                        .toString(QStringLiteral("yyyy/MM/dd HH:mm:ss"));
         } else {
-            const QDateTime moment = moved(QDateTime::fromSecsSinceEpoch(epoch.toLongLong(), Utc));
+            const QDateTime moment = moved(QDateTime::fromSecsSinceEpoch(epoch.toLongLong(), kUtc));
             text = moment.isValid() ? QString::number(moment.toSecsSinceEpoch()) : QString();
         }
         return text.isEmpty() ? match.captured(0) : text;

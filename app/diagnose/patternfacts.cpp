@@ -174,7 +174,7 @@ std::optional<FactValue> valueOf(const QString &text, const QString &type)
     if (type == QLatin1String("moment")) {
         const auto moment = parseMoment(plain);
         return moment ? std::optional<FactValue>(
-                   QDateTime::fromMSecsSinceEpoch(*moment, Utc).toString(Qt::ISODateWithMs))
+                   QDateTime::fromMSecsSinceEpoch(*moment, kUtc).toString(Qt::ISODateWithMs))
                       : std::nullopt;
     }
     return FactValue(plain);

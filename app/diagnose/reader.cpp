@@ -30,8 +30,8 @@ constexpr qint64 kRoomOfANode = 4 * 1024 * 1024;
 
 qint64 sizeOf(const QVector<Fact> &facts)
 {
-    constexpr qint64 bare = 400; // with its key and source, as measured
-    qint64 size = bare * facts.size();
+    constexpr qint64 kBare = 400; // with its key and source, as measured
+    qint64 size = kBare * facts.size();
     for (const Fact &fact : facts) {
         size += 2 * fact.subject.size();
         if (const auto *text = std::get_if<QString>(&fact.value)) {

@@ -54,7 +54,7 @@ private:
 
 QDateTime Timeline::corrected(const QString &node, qint64 time) const
 {
-    return QDateTime::fromMSecsSinceEpoch(time - m_judge.facts().clockOffset(node), Utc);
+    return QDateTime::fromMSecsSinceEpoch(time - m_judge.facts().clockOffset(node), kUtc);
 }
 
 /// The component whose pod the subject is ("kube-system/kube-apiserver-cp1" -> apiserver), else the probe's.

@@ -321,7 +321,7 @@ Evidence Wording::evidence(const SeenGround &seen) const
                       .left(kLongestLine)};
     made.occurrences = int(seen.lines.size());
     if (latest.time) {
-        made.time = QDateTime::fromMSecsSinceEpoch(*latest.time, Utc);
+        made.time = QDateTime::fromMSecsSinceEpoch(*latest.time, kUtc);
     }
     return made;
 }

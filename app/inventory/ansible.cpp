@@ -23,8 +23,8 @@ namespace gordian {
 
 namespace {
 
-constexpr qsizetype MostNames = 100 * kMostNodes; // the same machine may stand in many groups
-constexpr qint64 MostSteps = 3'000'000; // of joining machines, groups and variables: about a second
+constexpr qsizetype kMostNames = 100 * kMostNodes; // the same machine may stand in many groups
+constexpr qint64 kMostSteps = 3'000'000; // of joining machines, groups and variables: about a second
 
 struct Inventory {
     QMap<QString, Variables> hosts; ///< in the order of names: the same file gives the same nodes
@@ -45,7 +45,7 @@ struct Inventory {
         if (!hosts.contains(name)) {
             order.append(name);
         }
-        if (order.size() > kMostNodes || ++names > MostNames) {
+        if (order.size() > kMostNodes || ++names > kMostNames) {
             refuse("nodes", kMostNodes, line);
         }
         Variables &known = hosts[name];
@@ -304,8 +304,8 @@ private:
     void count(qint64 steps)
     {
         m_steps += steps;
-        if (m_steps > MostSteps) {
-            throw Refused{tooLarge({}, QStringLiteral("work"), MostSteps)};
+        if (m_steps > kMostSteps) {
+            throw Refused{tooLarge({}, QStringLiteral("work"), kMostSteps)};
         }
     }
 

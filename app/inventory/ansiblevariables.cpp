@@ -15,7 +15,7 @@ namespace gordian {
 namespace {
 
 /// ssh(1): options without a value, none of which changes where a connection leads.
-constexpr char Switches[] = "1246AaCfGgKkMNnqsTtVvXxYy";
+constexpr char kSwitches[] = "1246AaCfGgKkMNnqsTtVvXxYy";
 
 /// Those with one, as the keyword that says the same. Others are not known to be harmless.
 QString keywordOf(QChar letter)
@@ -98,7 +98,7 @@ std::optional<QString> applyArguments(const QStringList &words, Node &node)
     for (qsizetype i = 0; i < words.size(); ++i) {
         const QString &word = words.at(i);
         qsizetype at = 1;
-        while (at < word.size() && QLatin1String(Switches).contains(word.at(at))) {
+        while (at < word.size() && QLatin1String(kSwitches).contains(word.at(at))) {
             ++at;
         }
         if (!word.startsWith(QLatin1Char('-')) || word.size() == 1) {

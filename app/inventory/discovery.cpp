@@ -16,7 +16,7 @@ namespace gordian {
 
 namespace {
 
-constexpr qsizetype mostBytesRead =
+constexpr qsizetype kMostBytesRead =
     2 * 1024 * 1024; // of one artifact: names stand in the configuration, not deep in logs
 constexpr qsizetype kMostFinds = 1'000; // to choose from; a node can name as many as it likes
 
@@ -71,7 +71,7 @@ QSet<QString> serviceAddresses(const Case &examined)
         QStringLiteral(R"(--service-cluster-ip-range=(\d+\.\d+\.\d+\.\d+)/)"));
     QSet<QString> addresses{QStringLiteral("10.96.0.1")};
     for (const Artifact &artifact : examined.artifacts) {
-        const auto match = range.match(QString::fromUtf8(artifact.output.left(mostBytesRead)));
+        const auto match = range.match(QString::fromUtf8(artifact.output.left(kMostBytesRead)));
         if (match.hasMatch()) {
             addresses.insert(QHostAddress(QHostAddress(match.captured(1)).toIPv4Address() + 1).toString());
         }
@@ -136,7 +136,7 @@ private:
         QSet<QString> addresses;
         for (const Artifact &artifact : examined.artifacts) {
             if (artifact.probe.startsWith(QLatin1String("network."))) {
-                auto matches = form.globalMatch(QString::fromUtf8(artifact.output.left(mostBytesRead)));
+                auto matches = form.globalMatch(QString::fromUtf8(artifact.output.left(kMostBytesRead)));
                 while (matches.hasNext()) {
                     addresses.insert(matches.next().captured(1));
                 }
@@ -170,7 +170,7 @@ QVector<InventoryFind> discoverNodes(const Case &examined)
     Finds finds(examined);
     QVector<QString> texts;
     for (const Artifact &artifact : examined.artifacts) {
-        texts.append(QString::fromUtf8(artifact.output.left(mostBytesRead)));
+        texts.append(QString::fromUtf8(artifact.output.left(kMostBytesRead)));
     }
     // Trace by trace, not text by text: the better source of a node names it.
     for (const Trace &trace : traces()) {

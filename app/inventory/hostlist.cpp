@@ -19,9 +19,9 @@ namespace gordian {
 
 namespace {
 
-constexpr qsizetype LongestName = 253; // RFC 1035, 2.3.4, written with dots
-constexpr qsizetype LongestInitials = 3; // cp1, lb, w12
-constexpr qsizetype MostComparisons =
+constexpr qsizetype kLongestName = 253; // RFC 1035, 2.3.4, written with dots
+constexpr qsizetype kLongestInitials = 3; // cp1, lb, w12
+constexpr qsizetype kMostComparisons =
     1'000'000; // with known_hosts, whose names may be hashed: about a second
 
 /// "worker-02" -> "worker": what a row of machines has in common.
@@ -52,7 +52,8 @@ bool isCalledAsMachinesAre(const QString &name)
                        "infra|ingress|storage|"
                        "compute|gpu|web|app|api|cluster|prod|production|stage|staging|test|dev|lab|ip)?[0-9]*"
                        "+(?:[-_]|$))++$"));
-    return name.at(0).isLetter() && (name.size() <= LongestInitials || form.match(name.toLower()).hasMatch());
+    return name.at(0).isLetter()
+        && (name.size() <= kLongestInitials || form.match(name.toLower()).hasMatch());
 }
 
 /// Names that this machine has for others already.
@@ -66,7 +67,7 @@ public:
         const auto &entries = m_hosts.entries();
         m_comparisons += entries.size();
         return m_names.contains(name)
-            || (m_comparisons < MostComparisons
+            || (m_comparisons < kMostComparisons
                 && std::any_of(entries.cbegin(), entries.cend(),
                                [&](const KnownHostEntry &entry) { return entry.matches(name); }));
     }
@@ -100,7 +101,7 @@ bool isHostName(const QString &name)
 {
     static const QRegularExpression form(QStringLiteral("^[\\w](?:[\\w.-]*+(?<![.-]))?\\.?$"),
                                          QRegularExpression::UseUnicodePropertiesOption);
-    return name.size() <= LongestName && (form.match(name).hasMatch() || !QHostAddress(name).isNull());
+    return name.size() <= kLongestName && (form.match(name).hasMatch() || !QHostAddress(name).isNull());
 }
 
 // A file with the one word "hunter2" has the form of a list with one machine, and so has one with an account

@@ -16,7 +16,7 @@ namespace gordian {
 
 namespace {
 
-constexpr qsizetype LongestShown = 100; // of a word that is named as wrong
+constexpr qsizetype kLongestShown = 100; // of a word that is named as wrong
 
 /// "[01:20]", "[a:f]", "[1:99:2]" in a host's name.
 struct Range {
@@ -99,7 +99,7 @@ void refuseWord(const char *what, const QString &word, int line)
 {
     throw Refused{
         {ErrorCode::Malformed,
-         word.left(LongestShown),
+         word.left(kLongestShown),
          {{QStringLiteral("bound"), QLatin1String(what)}, {QStringLiteral("line"), QString::number(line)}}}};
 }
 

@@ -22,7 +22,7 @@ namespace gordian {
 
 namespace {
 
-constexpr qint64 largestInventory = 4 * 1024 * 1024;
+constexpr qint64 kLargestInventory = 4 * 1024 * 1024;
 
 // None of the patterns runs over a line's end: on text made for it that would take the square of its length.
 
@@ -194,7 +194,7 @@ Result<QVector<Node>> nodesFromFile(const QString &path)
     if (auto opened = openForReading(file); !opened) {
         return tl::unexpected(opened.error());
     }
-    auto nodes = readAtMost(file, largestInventory).and_then([&](const QByteArray &text) {
+    auto nodes = readAtMost(file, kLargestInventory).and_then([&](const QByteArray &text) {
         return nodesFromText(Utf8Text().take(text), path);
     });
     if (nodes && nodes->isEmpty()) {

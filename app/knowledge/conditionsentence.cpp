@@ -56,10 +56,10 @@ QString place(const char *word, Expression::Where where)
 const char *wordsOf(Expression::Test test)
 {
     // In the order of Expression::Test.
-    constexpr const char *words[] = {"exists",  "is",       "is not",       "in",         "not in",
-                                     "matches", "contains", "at least",     "at most",    "above",
-                                     "below",   "same as",  "differs from", "newer than", "older than"};
-    return words[int(test)];
+    constexpr const char *kWords[] = {"exists",  "is",       "is not",       "in",         "not in",
+                                      "matches", "contains", "at least",     "at most",    "above",
+                                      "below",   "same as",  "differs from", "newer than", "older than"};
+    return kWords[int(test)];
 }
 
 QString factSentence(const Expression &fact)

@@ -13,8 +13,8 @@ namespace {
 
 /// Above this one drawing of everything costs seconds and is too wide to read: groups are drawn one by one
 /// and packed.
-constexpr int LargestWhole = 48;
-constexpr double Gap = 24;
+constexpr int kLargestWhole = 48;
+constexpr double kGap = 24;
 
 /// The graph by index, in an order that does not depend on where the vertices came from.
 struct Indexed {
@@ -151,7 +151,7 @@ GraphLayout layoutPacked(const Indexed &indexed, const QVector<GraphVertex> &ver
     for (int group = 0; group < indexed.groups.size(); ++group) {
         parts.append(layoutGroup(indexed, vertices, edges, group));
     }
-    GraphLayout layout = packGroups(parts, Gap);
+    GraphLayout layout = packGroups(parts, kGap);
     addBetweenGroups(layout, indexed, edges);
     return layout;
 }
@@ -165,8 +165,8 @@ GraphLayout layoutGraph(const QVector<GraphVertex> &vertices, const QVector<Grap
         return {};
     }
     const Indexed indexed = index(vertices, sizeOf);
-    GraphLayout layout = vertices.size() <= LargestWhole ? layoutWhole(indexed, vertices, edges)
-                                                         : layoutPacked(indexed, vertices, edges);
+    GraphLayout layout = vertices.size() <= kLargestWhole ? layoutWhole(indexed, vertices, edges)
+                                                          : layoutPacked(indexed, vertices, edges);
     std::sort(layout.edges.begin(), layout.edges.end(),
               [](const PlacedEdge &a, const PlacedEdge &b) { return a.edge < b.edge; });
     return layout;

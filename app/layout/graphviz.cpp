@@ -18,7 +18,7 @@ namespace gordian {
 
 namespace {
 
-constexpr double PointsPerInch = 72.0;
+constexpr double kPointsPerInch = 72.0;
 
 /// Graphviz wants writable strings everywhere, though it only reads them.
 char *writable(const char *text)
@@ -86,7 +86,7 @@ public:
         output.size = {whole.UR.x - whole.LL.x, whole.UR.y - whole.LL.y};
         const auto turned = [&](pointf p) { return QPointF(p.x - whole.LL.x, top - p.y); };
         for (Agnode_t *vertex : m_vertices) {
-            const QSizeF size(ND_width(vertex) * PointsPerInch, ND_height(vertex) * PointsPerInch);
+            const QSizeF size(ND_width(vertex) * kPointsPerInch, ND_height(vertex) * kPointsPerInch);
             QRectF box({}, size);
             box.moveCenter(turned(ND_coord(vertex)));
             output.vertices.append(box);
@@ -119,8 +119,8 @@ private:
         m_clusters.fill(nullptr, input.clusters);
         for (qsizetype i = 0; i < input.vertices.size(); ++i) {
             Agnode_t *vertex = agnode(m_graph.get(), QByteArray::number(i).data(), 1);
-            set(vertex, "width", input.vertices.at(i).width() / PointsPerInch);
-            set(vertex, "height", input.vertices.at(i).height() / PointsPerInch);
+            set(vertex, "width", input.vertices.at(i).width() / kPointsPerInch);
+            set(vertex, "height", input.vertices.at(i).height() / kPointsPerInch);
             m_vertices.append(vertex);
             const int cluster = input.clusterOf.at(i);
             if (cluster < 0) {

@@ -9,7 +9,7 @@ namespace gordian {
 
 namespace {
 
-constexpr double WantedRatio = 16.0 / 9.0;
+constexpr double kWantedRatio = 16.0 / 9.0;
 
 void addMoved(GraphLayout &whole, const GraphLayout &part, QPointF by)
 {
@@ -38,7 +38,7 @@ double rowWidth(const QVector<GraphLayout> &parts, double gap)
         area += (part.size.width() + gap) * (part.size.height() + gap);
         widest = std::max(widest, part.size.width());
     }
-    return std::max(widest, std::sqrt(area * WantedRatio));
+    return std::max(widest, std::sqrt(area * kWantedRatio));
 }
 
 } // namespace

@@ -10,7 +10,7 @@ namespace gordian {
 
 namespace {
 
-constexpr const char *Others[] = {
+constexpr const char *kOthers[] = {
     // A program's flags as it starts, and its help.
     R"( FLAG: --)",
     R"(^\s+(?:-\w, )?--[a-z][\w-]*(?: [a-z]\w*)? {2,}\S)",
@@ -32,7 +32,7 @@ constexpr const char *Others[] = {
 std::string allOthers()
 {
     std::string all;
-    for (const char *each : Others) {
+    for (const char *each : kOthers) {
         all += (all.empty() ? "" : "|") + std::string("(?:") + each + ')';
     }
     return all;

@@ -6,13 +6,13 @@
 
 namespace gordian::AgentExit {
 
-constexpr int ChangedMeanwhile = 3;
-constexpr int NoRoom = 4;
-constexpr int Busy = 6;
-constexpr int NotToBeRead = 7;
-constexpr int BackupBad = 8;
-constexpr int Exposed = 122; ///< an ordinary account can change the place that the output names
-constexpr int TimedOut = 124;
-constexpr int CutOff = 125;
+constexpr int kChangedMeanwhile = 3;
+constexpr int kNoRoom = 4;
+constexpr int kBusy = 6;
+constexpr int kNotToBeRead = 7;
+constexpr int kBackupBad = 8;
+constexpr int kExposed = 122; ///< an ordinary account can change the place that the output names
+constexpr int kTimedOut = 124;
+constexpr int kCutOff = 125;
 
 } // namespace gordian::AgentExit

@@ -20,7 +20,7 @@ QString whereItIs()
 data=${data:-{path.etcd-data}}
 gt_daemons=1
 gt_trusted "$data/member" || { echo "$gt_why"; exit %1; })sh")
-        .arg(AgentExit::Exposed);
+        .arg(AgentExit::kExposed);
 }
 
 } // namespace

@@ -101,7 +101,7 @@ void Planner::refuse(Objection objection, int action, const QString &detail)
 /// An ordinary account can change a place that root would work with: which, the reply says.
 bool Planner::isExposed(const AgentReply &reply, int action)
 {
-    if (reply.exitCode != AgentExit::Exposed) {
+    if (reply.exitCode != AgentExit::kExposed) {
         return false;
     }
     const Refusal refusal{Objection::Exposed, action, wordOf(reply.output)};

@@ -26,19 +26,19 @@ QString lastWords(const AgentReply &reply)
 Trouble troubleOf(int exitCode)
 {
     switch (exitCode) {
-    case AgentExit::ChangedMeanwhile:
+    case AgentExit::kChangedMeanwhile:
         return Trouble::ChangedMeanwhile;
-    case AgentExit::NoRoom:
+    case AgentExit::kNoRoom:
         return Trouble::NoRoom;
-    case AgentExit::Busy:
+    case AgentExit::kBusy:
         return Trouble::Busy;
-    case AgentExit::BackupBad:
+    case AgentExit::kBackupBad:
         return Trouble::BackupBad;
-    case AgentExit::Exposed:
+    case AgentExit::kExposed:
         return Trouble::Exposed;
-    case AgentExit::TimedOut:
+    case AgentExit::kTimedOut:
         return Trouble::TookTooLong;
-    case AgentExit::CutOff:
+    case AgentExit::kCutOff:
         return Trouble::CutOff;
     default:
         return Trouble::CommandFailed;
@@ -143,7 +143,7 @@ void Transaction::perform(const Instruction &instruction)
     }
     m_shell.ask(this, call.function, call.arguments, call.seconds,
                 [this, instruction](const AgentReply &reply) {
-                    if (instruction.kind == Do::Verify && reply.exitCode != AgentExit::Exposed) {
+                    if (instruction.kind == Do::Verify && reply.exitCode != AgentExit::kExposed) {
                         takeVerification(reply);
                     } else if (const auto trouble = judge(instruction, reply)) {
                         fail(*trouble);
@@ -242,7 +242,7 @@ std::optional<RepairTrouble> Transaction::judgeUndoing(const Instruction &instru
         // Without the node's own memory of it, what was kept counts as changed: better stuck than taken for
         // undone.
         if (reply.exitCode != 0
-            && !(reply.exitCode == AgentExit::BackupBad && repair().has(JournalEvent::Kept, action))) {
+            && !(reply.exitCode == AgentExit::kBackupBad && repair().has(JournalEvent::Kept, action))) {
             skipTo(m_recipe, Do::NoteUndone);
         }
         return {};
@@ -251,7 +251,7 @@ std::optional<RepairTrouble> Transaction::judgeUndoing(const Instruction &instru
     case Do::WriteBack:
         if (const KeptPlace &file = at(action).kept.first();
             reply.exitCode == 0 && reply.output.trimmed() != file.digest.toUtf8()) {
-            return RepairTrouble{Trouble::BackupBad, action, AgentExit::BackupBad, file.path};
+            return RepairTrouble{Trouble::BackupBad, action, AgentExit::kBackupBad, file.path};
         }
         return troubleIn(reply, action);
     case Do::RestoreUnit:
@@ -272,13 +272,13 @@ std::optional<RepairTrouble> Transaction::judgeRestoring(const Instruction &inst
 {
     const PlannedAction &planned = at(instruction.action);
     const bool isInThePlan = planned.action.kind == Action::Kind::Edit && planned.patch.isEmpty();
-    if (reply.exitCode == AgentExit::BackupBad && isInThePlan) {
+    if (reply.exitCode == AgentExit::kBackupBad && isInThePlan) {
         m_recipe.prepend({Do::WriteBack, instruction.action, 0});
         return {};
     }
-    if (reply.exitCode == AgentExit::Exposed) {
+    if (reply.exitCode == AgentExit::kExposed) {
         m_undoTrouble = troubleIn(reply, instruction.action);
-    } else if (reply.exitCode != AgentExit::ChangedMeanwhile) {
+    } else if (reply.exitCode != AgentExit::kChangedMeanwhile) {
         return troubleIn(reply, instruction.action);
     }
     m_recipe.last().kind = Do::EndKeeping;

@@ -21,7 +21,7 @@ struct LayerWords {
 };
 
 // In the order of ConnectLayer.
-const LayerWords Layers[] = {
+const LayerWords kLayers[] = {
     {QT_TRANSLATE_NOOP("report", "The SSH configuration for %1 cannot be used"),
      QT_TRANSLATE_NOOP("report",
                        "Correct the line named below in the SSH configuration, or type the node as "
@@ -103,21 +103,21 @@ const LayerWords Layers[] = {
     {QT_TRANSLATE_NOOP("report", "Connecting to %1 failed inside Gordian"),
      QT_TRANSLATE_NOOP("report", "Try again; if it stays, please report it with the words below.")},
 };
-static_assert(std::size(Layers) == static_cast<size_t>(ConnectLayer::Internal) + 1);
+static_assert(std::size(kLayers) == static_cast<size_t>(ConnectLayer::Internal) + 1);
 
 struct RuleWords {
     const char *rule; ///< what the failure's detail begins with
     const char *advice; ///< as LayerWords' one
 };
 
-const char *const AddByHand = QT_TRANSLATE_NOOP("report",
-                                                "The SSH configuration forbids to accept a new key here. "
-                                                "Compare the fingerprint with the machine's (on its "
-                                                "console: ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub) "
-                                                "and add the key to a known_hosts file yourself.");
+const char *const kAddByHand = QT_TRANSLATE_NOOP("report",
+                                                 "The SSH configuration forbids to accept a new key here. "
+                                                 "Compare the fingerprint with the machine's (on its "
+                                                 "console: ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub) "
+                                                 "and add the key to a known_hosts file yourself.");
 
 // Rules that leave something else to do than their layer.
-const RuleWords Rules[] = {
+const RuleWords kRules[] = {
     {"ansible_",
      QT_TRANSLATE_NOOP(
          "report",
@@ -130,9 +130,9 @@ const RuleWords Rules[] = {
          "Only a program could tell whether this line holds, and Gordian runs none. Give what it is "
          "about yourself (user@host:port, --jump), or name another configuration: gordianctl "
          "--ssh-config FILE.")},
-    {"StrictHostKeyChecking", AddByHand},
-    {"BatchMode", AddByHand},
-    {"UserKnownHostsFile", AddByHand},
+    {"StrictHostKeyChecking", kAddByHand},
+    {"BatchMode", kAddByHand},
+    {"UserKnownHostsFile", kAddByHand},
     {"@cert-authority",
      QT_TRANSLATE_NOOP(
          "report",
@@ -143,10 +143,10 @@ const RuleWords Rules[] = {
 
 const char *adviceOf(const ConnectFailure &failure)
 {
-    const auto *rule = std::find_if(std::begin(Rules), std::end(Rules), [&](const RuleWords &words) {
+    const auto *rule = std::find_if(std::begin(kRules), std::end(kRules), [&](const RuleWords &words) {
         return failure.detail.startsWith(QLatin1String(words.rule));
     });
-    return rule != std::end(Rules) ? rule->advice : Layers[static_cast<int>(failure.layer)].advice;
+    return rule != std::end(kRules) ? rule->advice : kLayers[static_cast<int>(failure.layer)].advice;
 }
 
 QString hopName(const Endpoint &hop)
@@ -164,7 +164,7 @@ QString knownHostsName(const Endpoint &hop)
 
 Phrases::Explanation Phrases::failure(const ConnectFailure &failure) const
 {
-    const LayerWords &words = Layers[static_cast<int>(failure.layer)];
+    const LayerWords &words = kLayers[static_cast<int>(failure.layer)];
     const auto listed = [](const QString &label, const QStringList &values) {
         return values.isEmpty() ? QString()
                                 : QStringLiteral("%1: %2").arg(label, values.join(QStringLiteral(", ")));

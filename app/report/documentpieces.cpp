@@ -16,14 +16,14 @@ namespace {
 // A column gets what its longest cell asks for, within limits: one endless command leaves room for the rest.
 QVector<double> sharesOf(const DocumentTable &table)
 {
-    constexpr qsizetype least = 6;
-    constexpr qsizetype most = 60;
+    constexpr qsizetype kLeast = 6;
+    constexpr qsizetype kMost = 60;
     QVector<double> shares;
     double whole = 0;
     for (qsizetype column = 0; column < table.heads.size(); ++column) {
-        qsizetype widest = std::max(least, table.heads.at(column).size());
+        qsizetype widest = std::max(kLeast, table.heads.at(column).size());
         for (const QStringList &row : table.rows) {
-            widest = std::max(widest, std::min(most, row.value(column).size()));
+            widest = std::max(widest, std::min(kMost, row.value(column).size()));
         }
         shares.append(double(widest));
         whole += double(widest);

@@ -16,7 +16,7 @@ struct ErrorWords {
     ErrorCode code;
     const char *words;
 };
-const ErrorWords Errors[] = {
+const ErrorWords kErrors[] = {
     {ErrorCode::FileNotFound, QT_TRANSLATE_NOOP("report", "%1 does not exist. Check the path.")},
     {ErrorCode::FileNotReadable,
      QT_TRANSLATE_NOOP("report", "%1 cannot be read: %2. Check its permissions.")},
@@ -63,7 +63,7 @@ struct BoundWords {
     const char *words;
     bool isSize;
 };
-const BoundWords Bounds[] = {
+const BoundWords kBounds[] = {
     {"bytes", QT_TRANSLATE_NOOP("report", "%1 could not be read, because it is larger than %2."), true},
     {"unpacked", QT_TRANSLATE_NOOP("report", "%1 could not be read, because it unpacks to more than %2."),
      true},
@@ -151,10 +151,10 @@ QString place(const Error &error)
 QString Phrases::bound(const Error &error) const
 {
     const QString reached = error.context.value(QStringLiteral("bound"));
-    const auto *const found = std::find_if(std::begin(Bounds), std::end(Bounds), [&](const BoundWords &each) {
-        return reached == QLatin1String(each.bound);
-    });
-    if (found == std::end(Bounds)) {
+    const auto *const found =
+        std::find_if(std::begin(kBounds), std::end(kBounds),
+                     [&](const BoundWords &each) { return reached == QLatin1String(each.bound); });
+    if (found == std::end(kBounds)) {
         return {};
     }
     const QString words = translate(found->words);
@@ -178,7 +178,7 @@ QString Phrases::error(const Error &error) const
         return words;
     }
     const QString detail = visibleLine(error.detail);
-    for (const ErrorWords &candidate : Errors) {
+    for (const ErrorWords &candidate : kErrors) {
         if (candidate.code == error.code) {
             QString words = translate(candidate.words);
             if (place(error) == detail) {

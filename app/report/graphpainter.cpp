@@ -13,8 +13,8 @@ namespace gordian {
 
 namespace {
 
-constexpr double Margin = 8;
-constexpr double MostPixels = 24e6;
+constexpr double kMargin = 8;
+constexpr double kMostPixels = 24e6;
 
 QColor colourOf(Health health)
 {
@@ -136,14 +136,14 @@ void paintVertex(QPainter &painter, const PictureVertex &vertex)
 
 QImage paintGraph(const GraphPicture &picture, double scale)
 {
-    const QSizeF size = picture.size + QSizeF(2 * Margin, 2 * Margin);
-    scale = std::min(scale, std::sqrt(MostPixels / (size.width() * size.height())));
+    const QSizeF size = picture.size + QSizeF(2 * kMargin, 2 * kMargin);
+    scale = std::min(scale, std::sqrt(kMostPixels / (size.width() * size.height())));
     QImage image((size * scale).toSize().expandedTo(QSize(1, 1)), QImage::Format_RGB32);
     image.fill(Qt::white);
     QPainter painter(&image);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.scale(scale, scale);
-    painter.translate(Margin, Margin);
+    painter.translate(kMargin, kMargin);
     for (const PictureGroup &group : picture.groups) {
         if (!group.box.isNull()) {
             painter.setPen(QColor(0xc9, 0xce, 0xd6));

@@ -13,25 +13,25 @@ namespace gordian {
 
 namespace {
 
-constexpr double CharacterWidth = 8.4; // of the 13 px sans-serif in which names are drawn, on the wide side
-constexpr double IconRoom = 44;
-constexpr double VertexHeight = 42;
-constexpr double Narrowest = 128;
-constexpr double Widest = 236;
-constexpr qsizetype LargestReduced = 4000;
+constexpr double kCharacterWidth = 8.4; // of the 13 px sans-serif in which names are drawn, on the wide side
+constexpr double kIconRoom = 44;
+constexpr double kVertexHeight = 42;
+constexpr double kNarrowest = 128;
+constexpr double kWidest = 236;
+constexpr qsizetype kLargestReduced = 4000;
 
 QString elided(const QString &name, double room)
 {
     // The layout rounds a box to whole points: that must not cost the last letter.
-    const auto fits = static_cast<qsizetype>(room / CharacterWidth + 0.25);
+    const auto fits = static_cast<qsizetype>(room / kCharacterWidth + 0.25);
     return name.size() <= fits ? name : name.left(fits - 1) + QChar(0x2026);
 }
 
 double widthOf(const QString &name, const QString &word)
 {
-    const double wanted = IconRoom
-        + CharacterWidth * double(std::max(name.size(), static_cast<qsizetype>(double(word.size()) * 0.88)));
-    return std::clamp(wanted, Narrowest, Widest);
+    const double wanted = kIconRoom
+        + kCharacterWidth * double(std::max(name.size(), static_cast<qsizetype>(double(word.size()) * 0.88)));
+    return std::clamp(wanted, kNarrowest, kWidest);
 }
 
 /// Whether `to` can be reached from `from` without the edge `without`.
@@ -81,7 +81,7 @@ private:
 
 QVector<GraphEdge> reduced(const QVector<GraphEdge> &edges, const Faults &faults)
 {
-    if (edges.size() > LargestReduced) {
+    if (edges.size() > kLargestReduced) {
         return edges;
     }
     QMultiHash<QString, int> leaving;
@@ -132,7 +132,7 @@ GraphPicture graphPicture(const ReportContext &context)
     const QVector<GraphEdge> edges = reduced(diagnosis.edges, faults);
     const GraphLayout layout = layoutGraph(diagnosis.vertices, edges, [&](const GraphVertex &vertex) {
         const PictureVertex &picture = *pictures.constFind(vertex.id);
-        return QSizeF(widthOf(picture.name, picture.word), VertexHeight);
+        return QSizeF(widthOf(picture.name, picture.word), kVertexHeight);
     });
     GraphPicture picture;
     picture.size = layout.size;
@@ -146,7 +146,7 @@ GraphPicture graphPicture(const ReportContext &context)
     for (const PlacedVertex &placed : layout.vertices) {
         PictureVertex vertex = pictures.value(placed.id);
         vertex.box = placed.box;
-        vertex.name = elided(vertex.name, placed.box.width() - IconRoom);
+        vertex.name = elided(vertex.name, placed.box.width() - kIconRoom);
         picture.vertices.append(vertex);
     }
     return picture;
@@ -154,11 +154,11 @@ GraphPicture graphPicture(const ReportContext &context)
 
 QPointF middleOf(const QVector<QPointF> &spline)
 {
-    constexpr int steps = 12;
+    constexpr int kSteps = 12;
     QVector<QPointF> points;
     for (qsizetype part = 0; part + 3 < spline.size(); part += 3) {
-        for (int step = 0; step <= steps; ++step) {
-            const double t = double(step) / steps;
+        for (int step = 0; step <= kSteps; ++step) {
+            const double t = double(step) / kSteps;
             const double u = 1 - t;
             points.append(u * u * u * spline.at(part) + 3 * u * u * t * spline.at(part + 1)
                           + 3 * u * t * t * spline.at(part + 2) + t * t * t * spline.at(part + 3));

@@ -9,7 +9,7 @@ namespace gordian {
 namespace {
 
 // Long enough for the path of a spline.
-constexpr qsizetype LongestAttribute = 1 << 20;
+constexpr qsizetype kLongestAttribute = 1 << 20;
 
 QString escaped(const QString &visible)
 {
@@ -22,7 +22,7 @@ QString startOf(const char *name, std::initializer_list<HtmlAttribute> attribute
     QString start = QLatin1Char('<') + QString::fromLatin1(name);
     for (const HtmlAttribute &attribute : attributes) {
         start += QLatin1Char(' ') + QLatin1String(attribute.name) + QLatin1String("=\"")
-            + escaped(visibleLine(attribute.value, LongestAttribute)) + QLatin1Char('"');
+            + escaped(visibleLine(attribute.value, kLongestAttribute)) + QLatin1Char('"');
     }
     return start;
 }

@@ -10,7 +10,7 @@ namespace gordian {
 
 namespace {
 
-constexpr double Margin = 8;
+constexpr double kMargin = 8;
 
 QString number(double value)
 {
@@ -153,14 +153,14 @@ Html drawing(const ReportContext &context, const GraphPicture &picture)
         inner << vertexDrawing(vertex);
     }
     const QString box = QStringLiteral("%1 %1 %2 %3")
-                            .arg(number(-Margin), number(picture.size.width() + 2 * Margin),
-                                 number(picture.size.height() + 2 * Margin));
+                            .arg(number(-kMargin), number(picture.size.width() + 2 * kMargin),
+                                 number(picture.size.height() + 2 * kMargin));
     return element("svg",
                    {{"class", QStringLiteral("graph")},
                     {"role", QStringLiteral("img")},
                     {"viewBox", box},
-                    {"width", number(picture.size.width() + 2 * Margin)},
-                    {"height", number(picture.size.height() + 2 * Margin)},
+                    {"width", number(picture.size.width() + 2 * kMargin)},
+                    {"height", number(picture.size.height() + 2 * kMargin)},
                     {"aria-labelledby", QStringLiteral("graph-name graph-description")}},
                    inner);
 }

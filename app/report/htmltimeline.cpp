@@ -11,12 +11,12 @@ namespace gordian {
 
 namespace {
 
-constexpr double LabelWidth = 210;
-constexpr double Width = 1000;
-constexpr double LaneHeight = 34;
-constexpr double AxisHeight = 30;
-constexpr int Ticks = 5;
-constexpr qsizetype MostRows = 300;
+constexpr double kLabelWidth = 210;
+constexpr double kWidth = 1000;
+constexpr double kLaneHeight = 34;
+constexpr double kAxisHeight = 30;
+constexpr int kTicks = 5;
+constexpr qsizetype kMostRows = 300;
 
 QString number(double value)
 {
@@ -25,8 +25,8 @@ QString number(double value)
 
 double across(double position)
 {
-    constexpr double margin = 32;
-    return LabelWidth + margin + position * (Width - LabelWidth - 2 * margin);
+    constexpr double kMargin = 32;
+    return kLabelWidth + kMargin + position * (kWidth - kLabelWidth - 2 * kMargin);
 }
 
 Html textAt(double x, double y, const char *classes, const QString &text, const char *anchor = "start")
@@ -97,21 +97,21 @@ Html eventDrawing(const ReportContext &context, const TimelineEvent &event, doub
 /// What tells paths and pods apart stands at both ends.
 QString shortened(const QString &title)
 {
-    constexpr qsizetype longest = 27;
-    return title.size() <= longest ? title
-                                   : title.left(longest / 2) + QChar(0x2026) + title.right(longest / 2);
+    constexpr qsizetype kLongest = 27;
+    return title.size() <= kLongest ? title
+                                    : title.left(kLongest / 2) + QChar(0x2026) + title.right(kLongest / 2);
 }
 
 Html axis(const TimelinePicture &picture, double bottom)
 {
     Html drawn;
     const bool days = picture.from.daysTo(picture.to) > 0;
-    for (int tick = 0; tick < Ticks; ++tick) {
-        const double share = double(tick) / (Ticks - 1);
+    for (int tick = 0; tick < kTicks; ++tick) {
+        const double share = double(tick) / (kTicks - 1);
         const QDateTime time =
             picture.from.addMSecs(static_cast<qint64>(share * double(picture.from.msecsTo(picture.to))));
         const double x = across(share);
-        drawn << line(x, AxisHeight - 6, x, bottom, "grid")
+        drawn << line(x, kAxisHeight - 6, x, bottom, "grid")
               << textAt(
                      x, 16, "tick",
                      time.toUTC().toString(days ? QStringLiteral("MM-dd HH:mm") : QStringLiteral("HH:mm:ss")),
@@ -123,22 +123,22 @@ Html axis(const TimelinePicture &picture, double bottom)
 Html lanes(const ReportContext &context, const TimelinePicture &picture)
 {
     Html drawn;
-    double y = AxisHeight + LaneHeight / 2;
+    double y = kAxisHeight + kLaneHeight / 2;
     for (const TimelineLane &lane : picture.lanes) {
-        drawn << line(LabelWidth, y, Width - 4, y, "lane")
+        drawn << line(kLabelWidth, y, kWidth - 4, y, "lane")
               << textAt(0, y, "lane-title", shortened(visibleLine(lane.title)))
               << textAt(0, y + 13, "lane-node", context.nodeName(lane.node));
         for (const TimelineEvent *event : lane.events) {
             drawn << eventDrawing(context, *event, across(picture.position(event->time)), y);
         }
-        y += LaneHeight;
+        y += kLaneHeight;
     }
     return drawn;
 }
 
 Html drawing(const ReportContext &context, const TimelinePicture &picture)
 {
-    const double height = AxisHeight + LaneHeight * double(picture.lanes.size()) + 6;
+    const double height = kAxisHeight + kLaneHeight * double(picture.lanes.size()) + 6;
     Html inner = element("title", {{"id", QStringLiteral("timeline-name")}},
                          Html::text(context.say(QT_TRANSLATE_NOOP("report", "Timeline of restarts"))));
     inner << axis(picture, height) << lanes(context, picture);
@@ -146,7 +146,7 @@ Html drawing(const ReportContext &context, const TimelinePicture &picture)
                    {{"class", QStringLiteral("timeline")},
                     {"role", QStringLiteral("img")},
                     {"aria-labelledby", QStringLiteral("timeline-name")},
-                    {"viewBox", QStringLiteral("0 0 %1 %2").arg(number(Width), number(height))}},
+                    {"viewBox", QStringLiteral("0 0 %1 %2").arg(number(kWidth), number(height))}},
                    inner);
 }
 
@@ -180,7 +180,7 @@ Html asTable(const ReportContext &context)
 {
     QVector<QVector<Html>> rows;
     const auto &timeline = context.diagnosis().timeline;
-    const qsizetype first = std::max<qsizetype>(0, timeline.size() - MostRows);
+    const qsizetype first = std::max<qsizetype>(0, timeline.size() - kMostRows);
     for (qsizetype i = first; i < timeline.size(); ++i) {
         const TimelineEvent &event = timeline.at(i);
         Html what = Html::text(context.phrases.timelineKind(event.kind));

@@ -16,14 +16,14 @@ namespace gordian {
 namespace {
 
 // In the order of their enumerations.
-const char *const Healths[] = {QT_TRANSLATE_NOOP("report", "healthy"),
-                               QT_TRANSLATE_NOOP("report", "degraded"), QT_TRANSLATE_NOOP("report", "failed"),
-                               QT_TRANSLATE_NOOP("report", "blocked"),
-                               QT_TRANSLATE_NOOP("report", "unknown")};
-const char *const Confidences[] = {QT_TRANSLATE_NOOP("report", "proved"),
-                                   QT_TRANSLATE_NOOP("report", "likely"),
-                                   QT_TRANSLATE_NOOP("report", "possible")};
-const char *const Precedences[] = {
+const char *const kHealths[] = {QT_TRANSLATE_NOOP("report", "healthy"),
+                                QT_TRANSLATE_NOOP("report", "degraded"),
+                                QT_TRANSLATE_NOOP("report", "failed"), QT_TRANSLATE_NOOP("report", "blocked"),
+                                QT_TRANSLATE_NOOP("report", "unknown")};
+const char *const kConfidences[] = {QT_TRANSLATE_NOOP("report", "proved"),
+                                    QT_TRANSLATE_NOOP("report", "likely"),
+                                    QT_TRANSLATE_NOOP("report", "possible")};
+const char *const kPrecedences[] = {
     "",
     QT_TRANSLATE_NOOP("report", "Below the one before it: that one is surer."),
     QT_TRANSLATE_NOOP("report", "Below the one before it: all that it explains follows from a proved cause."),
@@ -33,14 +33,14 @@ const char *const Precedences[] = {
                       "Below the one before it: that one lies deeper, and this one may follow from it."),
     QT_TRANSLATE_NOOP("report", "Nothing tells it and the one before it apart.")};
 /// %1 is the cause that stands in the way.
-const char *const Dismissals[] = {
+const char *const kDismissals[] = {
     QT_TRANSLATE_NOOP("report", "Not named: what is known excludes it."),
     QT_TRANSLATE_NOOP("report", "Not named: what would prove it was looked at, and is not so."),
     QT_TRANSLATE_NOOP("report", "Not named: as much speaks against it as for it."),
     QT_TRANSLATE_NOOP("report", "Not named: nothing that it leads to is wrong."),
     QT_TRANSLATE_NOOP("report", "Not named: all that it would explain follows from %1, which is proved."),
     QT_TRANSLATE_NOOP("report", "Not named: %1 is proved and leaves nothing else to say of this node.")};
-const char *const Reasons[] = {
+const char *const kReasons[] = {
     "",
     QT_TRANSLATE_NOOP("report", "not collected"),
     QT_TRANSLATE_NOOP("report", "needs rights that the account has not got"),
@@ -52,39 +52,39 @@ const char *const Reasons[] = {
     QT_TRANSLATE_NOOP("report", "root opens nothing that another account can change"),
     QT_TRANSLATE_NOOP("report", "could not be read, because it would take too long"),
     QT_TRANSLATE_NOOP("report", "could not be read, because it is too much")};
-const char *const ConnectStates[] = {QT_TRANSLATE_NOOP("report", "not connected yet"),
-                                     QT_TRANSLATE_NOOP("report", "looking up the name"),
-                                     QT_TRANSLATE_NOOP("report", "connecting"),
-                                     QT_TRANSLATE_NOOP("report", "agreeing on keys"),
-                                     QT_TRANSLATE_NOOP("report", "checking the host key"),
-                                     QT_TRANSLATE_NOOP("report", "signing in"),
-                                     QT_TRANSLATE_NOOP("report", "signed in"),
-                                     QT_TRANSLATE_NOOP("report", "examining"),
-                                     QT_TRANSLATE_NOOP("report", "closed"),
-                                     QT_TRANSLATE_NOOP("report", "not reached")};
-const char *const Privileges[] = {QT_TRANSLATE_NOOP("report", "root"),
-                                  QT_TRANSLATE_NOOP("report", "root through sudo"),
-                                  QT_TRANSLATE_NOOP("report", "root through sudo, with a password"),
-                                  QT_TRANSLATE_NOOP("report", "the account's own rights, not root")};
-const char *const TimelineKinds[] = {
+const char *const kConnectStates[] = {QT_TRANSLATE_NOOP("report", "not connected yet"),
+                                      QT_TRANSLATE_NOOP("report", "looking up the name"),
+                                      QT_TRANSLATE_NOOP("report", "connecting"),
+                                      QT_TRANSLATE_NOOP("report", "agreeing on keys"),
+                                      QT_TRANSLATE_NOOP("report", "checking the host key"),
+                                      QT_TRANSLATE_NOOP("report", "signing in"),
+                                      QT_TRANSLATE_NOOP("report", "signed in"),
+                                      QT_TRANSLATE_NOOP("report", "examining"),
+                                      QT_TRANSLATE_NOOP("report", "closed"),
+                                      QT_TRANSLATE_NOOP("report", "not reached")};
+const char *const kPrivileges[] = {QT_TRANSLATE_NOOP("report", "root"),
+                                   QT_TRANSLATE_NOOP("report", "root through sudo"),
+                                   QT_TRANSLATE_NOOP("report", "root through sudo, with a password"),
+                                   QT_TRANSLATE_NOOP("report", "the account's own rights, not root")};
+const char *const kTimelineKinds[] = {
     QT_TRANSLATE_NOOP("report", "started"),          QT_TRANSLATE_NOOP("report", "stopped"),
     QT_TRANSLATE_NOOP("report", "restarted"),        QT_TRANSLATE_NOOP("report", "killed"),
     QT_TRANSLATE_NOOP("report", "first error"),      QT_TRANSLATE_NOOP("report", "configuration changed"),
     QT_TRANSLATE_NOOP("report", "certificate ends"), QT_TRANSLATE_NOOP("report", "machine booted"),
     QT_TRANSLATE_NOOP("report", "examined")};
-const char *const ArtifactStates[] = {QT_TRANSLATE_NOOP("report", "ran"),
-                                      QT_TRANSLATE_NOOP("report", "stopped at its time limit"),
-                                      QT_TRANSLATE_NOOP("report", "program not installed"),
-                                      QT_TRANSLATE_NOOP("report", "nothing to ask there"),
-                                      QT_TRANSLATE_NOOP("report", "needs more rights"),
-                                      QT_TRANSLATE_NOOP("report", "not run")};
-const char *const Roles[] = {QT_TRANSLATE_NOOP("report", "node"),
-                             QT_TRANSLATE_NOOP("report", "control plane"),
-                             QT_TRANSLATE_NOOP("report", "worker")};
+const char *const kArtifactStates[] = {QT_TRANSLATE_NOOP("report", "ran"),
+                                       QT_TRANSLATE_NOOP("report", "stopped at its time limit"),
+                                       QT_TRANSLATE_NOOP("report", "program not installed"),
+                                       QT_TRANSLATE_NOOP("report", "nothing to ask there"),
+                                       QT_TRANSLATE_NOOP("report", "needs more rights"),
+                                       QT_TRANSLATE_NOOP("report", "not run")};
+const char *const kRoles[] = {QT_TRANSLATE_NOOP("report", "node"),
+                              QT_TRANSLATE_NOOP("report", "control plane"),
+                              QT_TRANSLATE_NOOP("report", "worker")};
 
-constexpr qsizetype MostFailedNamed = 3;
+constexpr qsizetype kMostFailedNamed = 3;
 
-const char *const Headlines[] = {
+const char *const kHeadlines[] = {
     QT_TRANSLATE_NOOP("report", "No node could be examined"),
     QT_TRANSLATE_NOOP("report", "Nothing is wrong with what was examined"),
     QT_TRANSLATE_NOOP("report", "Nothing wrong was found, but not everything could be examined"),
@@ -129,36 +129,36 @@ QString Phrases::translate(const char *source) const
 
 QString Phrases::health(Health code) const
 {
-    return translate(Healths[static_cast<int>(code)]);
+    return translate(kHealths[static_cast<int>(code)]);
 }
 QString Phrases::confidence(Confidence code) const
 {
-    return translate(Confidences[static_cast<int>(code)]);
+    return translate(kConfidences[static_cast<int>(code)]);
 }
 QString Phrases::connectState(ConnectState code) const
 {
-    return translate(ConnectStates[static_cast<int>(code)]);
+    return translate(kConnectStates[static_cast<int>(code)]);
 }
 QString Phrases::privilege(Privilege code) const
 {
-    return translate(Privileges[static_cast<int>(code)]);
+    return translate(kPrivileges[static_cast<int>(code)]);
 }
 QString Phrases::timelineKind(TimelineKind code) const
 {
-    return translate(TimelineKinds[static_cast<int>(code)]);
+    return translate(kTimelineKinds[static_cast<int>(code)]);
 }
 QString Phrases::artifactState(ArtifactState code) const
 {
-    return translate(ArtifactStates[static_cast<int>(code)]);
+    return translate(kArtifactStates[static_cast<int>(code)]);
 }
 QString Phrases::role(NodeRole code) const
 {
-    return translate(Roles[static_cast<int>(code)]);
+    return translate(kRoles[static_cast<int>(code)]);
 }
 
 QString Phrases::precedence(Precedence code) const
 {
-    return translate(Precedences[static_cast<int>(code)]);
+    return translate(kPrecedences[static_cast<int>(code)]);
 }
 
 QString Phrases::cycleKind(CycleKind code) const
@@ -170,13 +170,13 @@ QString Phrases::cycleKind(CycleKind code) const
 
 QString Phrases::dismissal(const DismissedCause &cause) const
 {
-    const QString words = translate(Dismissals[static_cast<int>(cause.why)]);
+    const QString words = translate(kDismissals[static_cast<int>(cause.why)]);
     return words.contains(QLatin1String("%1")) ? words.arg(cause.by) : words;
 }
 
 QString Phrases::reason(UnknownReason code) const
 {
-    return code == UnknownReason::None ? QString() : translate(Reasons[static_cast<int>(code)]);
+    return code == UnknownReason::None ? QString() : translate(kReasons[static_cast<int>(code)]);
 }
 
 QString Phrases::gap(const CoverageGap &gap) const
@@ -194,10 +194,10 @@ QString Phrases::overall(const Diagnosis &diagnosis) const
     }
     failed.removeDuplicates();
     if (diagnosis.overall != Overall::Failures || failed.isEmpty()) {
-        return translate(Headlines[static_cast<int>(diagnosis.overall)]);
+        return translate(kHeadlines[static_cast<int>(diagnosis.overall)]);
     }
-    const qsizetype more = failed.size() - MostFailedNamed;
-    const QString names = failed.mid(0, MostFailedNamed).join(QStringLiteral(", "));
+    const qsizetype more = failed.size() - kMostFailedNamed;
+    const QString names = failed.mid(0, kMostFailedNamed).join(QStringLiteral(", "));
     return more > 0 ? say(QT_TRANSLATE_NOOP("report", "Failed: %1 and %2 more. Why is not known yet"))
                           .arg(names)
                           .arg(more)

@@ -18,8 +18,8 @@ namespace gordian {
 
 namespace {
 
-constexpr double PageWidth = 640; // of the text, in the document's pixels; the PDF scales it to the paper
-constexpr double GraphScale = 2.5;
+constexpr double kPageWidth = 640; // of the text, in the document's pixels; the PDF scales it to the paper
+constexpr double kGraphScale = 2.5;
 
 /// Writes the pieces of one document from top to bottom. Text goes in as text, never as markup.
 class DocumentWriter {
@@ -231,8 +231,8 @@ private:
         }
         headingOnNewPage(say(QT_TRANSLATE_NOOP("report", "What needs what")));
         const GraphPicture picture = graphPicture(m_context);
-        const double width = std::min(PageWidth, picture.size.width());
-        m_pieces.append(DocumentPicture{QStringLiteral("gordian:graph"), paintGraph(picture, GraphScale),
+        const double width = std::min(kPageWidth, picture.size.width());
+        m_pieces.append(DocumentPicture{QStringLiteral("gordian:graph"), paintGraph(picture, kGraphScale),
                                         QSizeF(width, picture.size.height() * width / picture.size.width())});
         int number = 0;
         for (const PictureEdge &edge : picture.edges) {

@@ -92,12 +92,12 @@ Html contentsList(const ReportContext &context, const QVector<Part> &all)
 /// of many megabytes is not to be copied as text through every element around it.
 QByteArray embedded(const ReportContext &context)
 {
-    constexpr qsizetype lineLength = 1000;
+    constexpr qsizetype kLineLength = 1000;
     const QByteArray base64 = context.embeddedCase();
-    QByteArray block = QByteArrayLiteral(R"(<script type=")") + EmbeddedCaseType + R"(" id="gordian-case">)";
-    block.reserve(block.size() + base64.size() + base64.size() / lineLength + lineLength);
-    for (qsizetype at = 0; at < base64.size(); at += lineLength) {
-        block.append(base64.constData() + at, std::min(lineLength, base64.size() - at)).append('\n');
+    QByteArray block = QByteArrayLiteral(R"(<script type=")") + kEmbeddedCaseType + R"(" id="gordian-case">)";
+    block.reserve(block.size() + base64.size() + base64.size() / kLineLength + kLineLength);
+    for (qsizetype at = 0; at < base64.size(); at += kLineLength) {
+        block.append(base64.constData() + at, std::min(kLineLength, base64.size() - at)).append('\n');
     }
     return block + "</script>";
 }

@@ -18,21 +18,21 @@ namespace gordian {
 namespace {
 
 // Names never change once given: scripts read them. In the order of their enumerations.
-const char *const Healths[] = {"healthy", "degraded", "failed", "blocked", "unknown"};
-const char *const EdgeKinds[] = {"needs", "apparent", "circular"};
-const char *const CycleKinds[] = {"apparent", "real"};
-const char *const Precedences[] = {"",       "surer", "not-a-consequence", "explains-more", "more-evidence",
-                                   "deeper", "order"};
-const char *const Confidences[] = {"proved", "likely", "possible"};
-const char *const Dismissals[] = {"excluded",         "disproved", "outweighed",
-                                  "explains-nothing", "covered",   "settled"};
-const char *const Reasons[] = {"",           "not-collected",  "not-permitted",  "command-missing",
-                               "timed-out",  "not-applicable", "not-understood", "node-not-reached",
-                               "changeable", "read-too-long",  "too-much"};
-const char *const Overalls[] = {"nothing-examined", "nothing-wrong", "partly-examined-nothing-wrong",
-                                "warnings", "failures"};
-const char *const Kinds[] = {"started",        "stopped",         "restarted", "killed",   "first-error",
-                             "config-changed", "certificate-end", "boot",      "collected"};
+const char *const kHealths[] = {"healthy", "degraded", "failed", "blocked", "unknown"};
+const char *const kEdgeKinds[] = {"needs", "apparent", "circular"};
+const char *const kCycleKinds[] = {"apparent", "real"};
+const char *const kPrecedences[] = {"",       "surer", "not-a-consequence", "explains-more", "more-evidence",
+                                    "deeper", "order"};
+const char *const kConfidences[] = {"proved", "likely", "possible"};
+const char *const kDismissals[] = {"excluded",         "disproved", "outweighed",
+                                   "explains-nothing", "covered",   "settled"};
+const char *const kReasons[] = {"",           "not-collected",  "not-permitted",  "command-missing",
+                                "timed-out",  "not-applicable", "not-understood", "node-not-reached",
+                                "changeable", "read-too-long",  "too-much"};
+const char *const kOveralls[] = {"nothing-examined", "nothing-wrong", "partly-examined-nothing-wrong",
+                                 "warnings", "failures"};
+const char *const kKinds[] = {"started",        "stopped",         "restarted", "killed",   "first-error",
+                              "config-changed", "certificate-end", "boot",      "collected"};
 
 template <typename Code, size_t N> QString name(const char *const (&table)[N], Code code)
 {
@@ -91,7 +91,7 @@ public:
             {QStringLiteral("title"), investigated.title},
             {QStringLiteral("createdAt"), moment(investigated.createdAt)},
             {QStringLiteral("unfinished"), investigated.unfinished},
-            {QStringLiteral("overall"), name(Overalls, diagnosis.overall)},
+            {QStringLiteral("overall"), name(kOveralls, diagnosis.overall)},
             {QStringLiteral("verdict"), m_context.headline()},
             {QStringLiteral("nodes"),
              array(investigated.nodes, [&](const NodeRecord &r) { return node(r); })},
@@ -153,7 +153,7 @@ private:
         QJsonObject json{{QStringLiteral("id"), cause.id},
                          {QStringLiteral("node"), cause.node},
                          {QStringLiteral("component"), cause.component},
-                         {QStringLiteral("confidence"), name(Confidences, cause.confidence)},
+                         {QStringLiteral("confidence"), name(kConfidences, cause.confidence)},
                          {QStringLiteral("weight"), cause.weight},
                          {QStringLiteral("title"), m_context.in(cause.title)},
                          {QStringLiteral("sentence"), m_context.in(cause.sentence)},
@@ -166,7 +166,7 @@ private:
                          {QStringLiteral("tell"), QJsonArray::fromStringList(cause.tell)},
                          {QStringLiteral("steps"), array(cause.steps, step)},
                          {QStringLiteral("sources"), QJsonArray::fromStringList(cause.sources)}};
-        insertIf(json, "outrankedBy", name(Precedences, cause.outrankedBy));
+        insertIf(json, "outrankedBy", name(kPrecedences, cause.outrankedBy));
         return json;
     }
 
@@ -192,7 +192,7 @@ private:
         QJsonObject json{{QStringLiteral("id"), cause.id},
                          {QStringLiteral("node"), cause.node},
                          {QStringLiteral("component"), cause.component},
-                         {QStringLiteral("why"), name(Dismissals, cause.why)},
+                         {QStringLiteral("why"), name(kDismissals, cause.why)},
                          {QStringLiteral("title"), m_context.in(cause.title)},
                          {QStringLiteral("supports"), array(cause.supports, evidence)},
                          {QStringLiteral("against"), array(cause.against, evidence)}};
@@ -205,11 +205,11 @@ private:
         QJsonObject json{{QStringLiteral("id"), finding.id},
                          {QStringLiteral("node"), finding.node},
                          {QStringLiteral("component"), finding.component},
-                         {QStringLiteral("health"), name(Healths, finding.health)},
+                         {QStringLiteral("health"), name(kHealths, finding.health)},
                          {QStringLiteral("title"), m_context.in(finding.title)},
                          {QStringLiteral("says"), m_context.in(finding.says)},
                          {QStringLiteral("evidence"), array(finding.evidence, evidence)}};
-        insertIf(json, "reason", name(Reasons, finding.reason));
+        insertIf(json, "reason", name(kReasons, finding.reason));
         return json;
     }
 
@@ -219,9 +219,9 @@ private:
                          {QStringLiteral("node"), vertex.node},
                          {QStringLiteral("component"), vertex.component},
                          {QStringLiteral("name"), m_context.in(vertex.name)},
-                         {QStringLiteral("health"), name(Healths, vertex.health)},
+                         {QStringLiteral("health"), name(kHealths, vertex.health)},
                          {QStringLiteral("causes"), QJsonArray::fromStringList(vertex.causes)}};
-        insertIf(json, "reason", name(Reasons, vertex.reason));
+        insertIf(json, "reason", name(kReasons, vertex.reason));
         insertIf(json, "blockedBy", vertex.blockedBy);
         return json;
     }
@@ -230,7 +230,7 @@ private:
     {
         return {{QStringLiteral("from"), edge.from},
                 {QStringLiteral("to"), edge.to},
-                {QStringLiteral("kind"), name(EdgeKinds, edge.kind)},
+                {QStringLiteral("kind"), name(kEdgeKinds, edge.kind)},
                 {QStringLiteral("why"), m_context.in(edge.why)}};
     }
 
@@ -238,7 +238,7 @@ private:
     {
         QJsonObject json{{QStringLiteral("id"), cycle.id},
                          {QStringLiteral("node"), cycle.node},
-                         {QStringLiteral("kind"), name(CycleKinds, cycle.kind)},
+                         {QStringLiteral("kind"), name(kCycleKinds, cycle.kind)},
                          {QStringLiteral("components"), QJsonArray::fromStringList(cycle.vertices)},
                          {QStringLiteral("title"), m_context.in(cycle.title)},
                          {QStringLiteral("text"), m_context.in(cycle.text)},
@@ -260,7 +260,7 @@ private:
         QJsonObject json{{QStringLiteral("time"), moment(event.time)},
                          {QStringLiteral("node"), event.node},
                          {QStringLiteral("component"), event.component},
-                         {QStringLiteral("kind"), name(Kinds, event.kind)}};
+                         {QStringLiteral("kind"), name(kKinds, event.kind)}};
         insertIf(json, "subject", event.subject);
         insertIf(json, "line", event.line);
         if (event.attempt >= 0) {
@@ -274,7 +274,7 @@ private:
         const auto gap = [](const CoverageGap &g) {
             QJsonObject json{{QStringLiteral("node"), g.node},
                              {QStringLiteral("probe"), g.probe},
-                             {QStringLiteral("reason"), name(Reasons, g.reason)},
+                             {QStringLiteral("reason"), name(kReasons, g.reason)},
                              {QStringLiteral("couldChangeVerdict"), g.couldChangeVerdict}};
             insertIf(json, "place", g.place);
             return json;
@@ -377,7 +377,7 @@ QByteArray renderJson(const ReportInput &input, const ReportOptions &options)
     if (options.embedCase) {
         report.insert(QStringLiteral("case"),
                       QJsonObject{{QStringLiteral("encoding"),
-                                   QStringLiteral("%1;base64").arg(QLatin1String(EmbeddedCaseType))},
+                                   QStringLiteral("%1;base64").arg(QLatin1String(kEmbeddedCaseType))},
                                   {QStringLiteral("data"), QString::fromLatin1(context.embeddedCase())}});
     }
     return withUnseenEscaped(QJsonDocument(report).toJson(QJsonDocument::Indented));

@@ -13,15 +13,15 @@ namespace gordian {
 
 namespace {
 
-constexpr int MostEvidence = 3;
-constexpr qsizetype LongestLine = 300;
+constexpr int kMostEvidence = 3;
+constexpr qsizetype kLongestLine = 300;
 
 /// Text that is to be read as text: what Markdown (CommonMark) would take for markup is escaped.
 QString plain(const QString &hostile)
 {
     static const QString special = QStringLiteral("\\`*_{}[]<>#|~!&@");
     QString escaped;
-    const QString visible = visibleLine(hostile, LongestLine);
+    const QString visible = visibleLine(hostile, kLongestLine);
     for (const QChar character : visible) {
         if (special.contains(character)) {
             escaped += QLatin1Char('\\');
@@ -36,7 +36,7 @@ QString fenced(const QStringList &lines)
 {
     QString body;
     for (const QString &line : lines) {
-        body += visibleText(line, LongestLine) + QLatin1Char('\n');
+        body += visibleText(line, kLongestLine) + QLatin1Char('\n');
     }
     qsizetype longest = 0;
     qsizetype run = 0;
@@ -51,7 +51,7 @@ QString fenced(const QStringList &lines)
 QString evidence(const ReportContext &context, const QVector<Evidence> &pieces)
 {
     QString text;
-    for (qsizetype i = 0; i < std::min<qsizetype>(MostEvidence, pieces.size()); ++i) {
+    for (qsizetype i = 0; i < std::min<qsizetype>(kMostEvidence, pieces.size()); ++i) {
         text += plain(context.evidencePlace(pieces.at(i)).join(QStringLiteral(" · ")))
             + QLatin1String(":\n\n") + fenced(pieces.at(i).lines);
     }

@@ -18,8 +18,8 @@ namespace gordian {
 
 namespace {
 
-constexpr double TextWidth = 672; // renderDocument()'s page and its margins
-constexpr double BandHeight = 26; // header and footer, in the document's pixels
+constexpr double kTextWidth = 672; // renderDocument()'s page and its margins
+constexpr double kBandHeight = 26; // header and footer, in the document's pixels
 
 class Pages {
 public:
@@ -27,10 +27,10 @@ public:
         : m_context(context),
           m_document(document),
           m_writer(writer),
-          m_scale(double(writer.width()) / TextWidth)
+          m_scale(double(writer.width()) / kTextWidth)
     {
-        m_bodyHeight = double(writer.height()) / m_scale - 2 * BandHeight;
-        m_document.setPageSize(QSizeF(TextWidth, m_bodyHeight));
+        m_bodyHeight = double(writer.height()) / m_scale - 2 * kBandHeight;
+        m_document.setPageSize(QSizeF(kTextWidth, m_bodyHeight));
     }
 
     void print()
@@ -55,11 +55,12 @@ private:
         font.setPixelSize(9);
         painter.setFont(font);
         painter.setPen(QColor(0x55, 0x55, 0x55));
-        const QRectF header(16, 0, TextWidth - 32, BandHeight - 8);
-        const QRectF footer(16, m_bodyHeight + BandHeight + 8, TextWidth - 32, BandHeight - 8);
+        const QRectF header(16, 0, kTextWidth - 32, kBandHeight - 8);
+        const QRectF footer(16, m_bodyHeight + kBandHeight + 8, kTextWidth - 32, kBandHeight - 8);
         painter.drawText(header, Qt::AlignLeft | Qt::AlignVCenter,
                          painter.fontMetrics().elidedText(visibleLine(m_context.investigated().title),
-                                                          Qt::ElideRight, static_cast<int>(TextWidth - 180)));
+                                                          Qt::ElideRight,
+                                                          static_cast<int>(kTextWidth - 180)));
         painter.drawText(header, Qt::AlignRight | Qt::AlignVCenter,
                          m_context.phrases.moment(m_context.investigated().createdAt));
         painter.drawText(footer, Qt::AlignLeft | Qt::AlignVCenter,
@@ -72,8 +73,8 @@ private:
     void body(QPainter &painter, int page) const
     {
         painter.save();
-        const QRectF view(0, page * m_bodyHeight, TextWidth, m_bodyHeight);
-        painter.translate(0, BandHeight - view.top());
+        const QRectF view(0, page * m_bodyHeight, kTextWidth, m_bodyHeight);
+        painter.translate(0, kBandHeight - view.top());
         painter.setClipRect(view);
         QAbstractTextDocumentLayout::PaintContext paint;
         paint.clip = view;

@@ -12,7 +12,7 @@ namespace gordian {
 namespace {
 
 // In the order of their enumerations. %1 is the detail.
-const char *const Objections[] = {
+const char *const kObjections[] = {
     QT_TRANSLATE_NOOP("report", "The node lacks a program that is needed: %1"),
     QT_TRANSLATE_NOOP("report",
                       "This needs root's rights on the node; sign in as an account that may use sudo"),
@@ -34,7 +34,7 @@ const char *const Objections[] = {
     QT_TRANSLATE_NOOP("report",
                       "An ordinary account can change what root would work with here: %1. Let it belong to "
                       "root alone, or mend by hand")};
-const char *const Troubles[] = {
+const char *const kTroubles[] = {
     QT_TRANSLATE_NOOP("report", "Somebody changed it since the plan was made; it was not touched"),
     QT_TRANSLATE_NOOP("report", "The node has no room for a backup or a file: %1"),
     QT_TRANSLATE_NOOP("report", "Another repair has not ended there yet: %1"),
@@ -48,21 +48,21 @@ const char *const Troubles[] = {
     QT_TRANSLATE_NOOP("report", "The command took longer than it may and was ended: %1"),
     QT_TRANSLATE_NOOP("report", "The command was cut off from outside, as by a restart of the node: %1"),
     QT_TRANSLATE_NOOP("report", "An ordinary account can change this now, so root did not touch it: %1")};
-const char *const States[] = {QT_TRANSLATE_NOOP("report", "not begun"),
-                              QT_TRANSLATE_NOOP("report", "begun; nothing was changed yet"),
-                              QT_TRANSLATE_NOOP("report", "being applied"),
-                              QT_TRANSLATE_NOOP("report", "being verified"),
-                              QT_TRANSLATE_NOOP("report", "applied and well"),
-                              QT_TRANSLATE_NOOP("report", "being undone"),
-                              QT_TRANSLATE_NOOP("report", "undone"),
-                              QT_TRANSLATE_NOOP("report", "partly undone: somebody must decide"),
-                              QT_TRANSLATE_NOOP("report", "left as it stood")};
-const char *const ActionStates[] = {
+const char *const kStates[] = {QT_TRANSLATE_NOOP("report", "not begun"),
+                               QT_TRANSLATE_NOOP("report", "begun; nothing was changed yet"),
+                               QT_TRANSLATE_NOOP("report", "being applied"),
+                               QT_TRANSLATE_NOOP("report", "being verified"),
+                               QT_TRANSLATE_NOOP("report", "applied and well"),
+                               QT_TRANSLATE_NOOP("report", "being undone"),
+                               QT_TRANSLATE_NOOP("report", "undone"),
+                               QT_TRANSLATE_NOOP("report", "partly undone: somebody must decide"),
+                               QT_TRANSLATE_NOOP("report", "left as it stood")};
+const char *const kActionStates[] = {
     QT_TRANSLATE_NOOP("report", "waiting"),   QT_TRANSLATE_NOOP("report", "running"),
     QT_TRANSLATE_NOOP("report", "done"),      QT_TRANSLATE_NOOP("report", "nothing to do"),
     QT_TRANSLATE_NOOP("report", "failed"),    QT_TRANSLATE_NOOP("report", "undone"),
     QT_TRANSLATE_NOOP("report", "left alone")};
-const char *const Risks[] = {
+const char *const kRisks[] = {
     QT_TRANSLATE_NOOP("report", "low (nothing that runs is interrupted)"),
     QT_TRANSLATE_NOOP("report", "moderate (something is restarted)"),
     QT_TRANSLATE_NOOP("report", "high (something is away for a while, or data is touched)")};
@@ -85,27 +85,27 @@ QString with(const QString &sentence, const QString &detail)
 
 QString Phrases::refusal(const Refusal &refusal) const
 {
-    return with(translate(wordsOf(Objections, refusal.objection)), refusal.detail);
+    return with(translate(wordsOf(kObjections, refusal.objection)), refusal.detail);
 }
 
 QString Phrases::trouble(const RepairTrouble &trouble) const
 {
-    return with(translate(wordsOf(Troubles, trouble.trouble)), trouble.detail);
+    return with(translate(wordsOf(kTroubles, trouble.trouble)), trouble.detail);
 }
 
 QString Phrases::repairState(RepairState code) const
 {
-    return translate(wordsOf(States, code));
+    return translate(wordsOf(kStates, code));
 }
 
 QString Phrases::actionState(ActionState code) const
 {
-    return translate(wordsOf(ActionStates, code));
+    return translate(wordsOf(kActionStates, code));
 }
 
 QString Phrases::risk(RemedyRisk code) const
 {
-    return translate(wordsOf(Risks, code));
+    return translate(wordsOf(kRisks, code));
 }
 
 } // namespace gordian

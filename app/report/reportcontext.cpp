@@ -80,11 +80,11 @@ QString ReportContext::probeTitle(const QString &probe) const
 
 QString ReportContext::asked(const QString &probe, const QString &command) const
 {
-    constexpr qsizetype longest = 120;
+    constexpr qsizetype kLongest = 120;
     const bool plain = std::none_of(command.cbegin(), command.cend(), [](QChar letter) {
         return QStringView(u"|;&$`{}\n\\").contains(letter);
     });
-    return plain && !command.isEmpty() && command.size() <= longest ? command : probeTitle(probe);
+    return plain && !command.isEmpty() && command.size() <= kLongest ? command : probeTitle(probe);
 }
 
 QString ReportContext::logTitle(const QString &reference) const

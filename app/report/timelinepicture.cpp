@@ -8,8 +8,8 @@ namespace gordian {
 
 namespace {
 
-constexpr qsizetype MostLanes = 20;
-constexpr double WantedShare = 0.8;
+constexpr qsizetype kMostLanes = 20;
+constexpr double kWantedShare = 0.8;
 
 bool isDrawn(const TimelineEvent &event)
 {
@@ -27,7 +27,7 @@ QDateTime windowStart(const QVector<const TimelineEvent *> &events)
         const QDateTime start = newest.addSecs(-seconds);
         const auto inside = std::count_if(events.cbegin(), events.cend(),
                                           [&](const TimelineEvent *e) { return e->time >= start; });
-        if (double(inside) >= WantedShare * double(events.size())) {
+        if (double(inside) >= kWantedShare * double(events.size())) {
             const auto first = std::find_if(events.cbegin(), events.cend(),
                                             [&](const TimelineEvent *e) { return e->time >= start; });
             return (*first)->time;
@@ -65,7 +65,7 @@ TimelinePicture timelinePicture(const ReportContext &context)
             return l.title == title && l.node == event->node;
         });
         const bool inside = event->time >= picture.from;
-        if (inside && lane == picture.lanes.end() && picture.lanes.size() < MostLanes) {
+        if (inside && lane == picture.lanes.end() && picture.lanes.size() < kMostLanes) {
             picture.lanes.append({title, event->node, {}});
             lane = picture.lanes.end() - 1;
         }

@@ -12,10 +12,10 @@ namespace gordian {
 
 namespace {
 
-constexpr char16_t Escape = 0x1b;
-constexpr char16_t Bell = 0x07;
-constexpr char16_t ControlSequence = 0x9b; // CSI in one character
-constexpr char16_t OperatingSystem = 0x9d; // OSC in one character
+constexpr char16_t kEscape = 0x1b;
+constexpr char16_t kBell = 0x07;
+constexpr char16_t kControlSequence = 0x9b; // CSI in one character
+constexpr char16_t kOperatingSystem = 0x9d; // OSC in one character
 
 /// ECMA-48: parameters and intermediates, then one final byte.
 qsizetype endOfControlSequence(QStringView text, qsizetype at)
@@ -30,13 +30,13 @@ qsizetype endOfControlSequence(QStringView text, qsizetype at)
 /// one must not swallow the evidence behind it.
 qsizetype endOfTerminalString(QStringView text, qsizetype at)
 {
-    constexpr qsizetype longest = 512;
-    const qsizetype stop = std::min(text.size(), at + longest);
+    constexpr qsizetype kLongest = 512;
+    const qsizetype stop = std::min(text.size(), at + kLongest);
     for (qsizetype i = at; i < stop; ++i) {
-        if (text[i] == Bell || text[i] == QChar(0x9c)) {
+        if (text[i] == kBell || text[i] == QChar(0x9c)) {
             return i + 1;
         }
-        if (text[i] == Escape && i + 1 < stop && text[i + 1] == u'\\') {
+        if (text[i] == kEscape && i + 1 < stop && text[i + 1] == u'\\') {
             return i + 2;
         }
     }
@@ -47,13 +47,13 @@ qsizetype endOfTerminalString(QStringView text, qsizetype at)
 qsizetype endOfSequence(QStringView text, qsizetype at)
 {
     const char16_t first = text[at].unicode();
-    if (first == ControlSequence) {
+    if (first == kControlSequence) {
         return endOfControlSequence(text, at + 1);
     }
-    if (first == OperatingSystem) {
+    if (first == kOperatingSystem) {
         return endOfTerminalString(text, at + 1);
     }
-    if (first != Escape || at + 1 >= text.size()) {
+    if (first != kEscape || at + 1 >= text.size()) {
         return at;
     }
     const char16_t kind = text[at + 1].unicode();

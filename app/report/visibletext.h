@@ -10,14 +10,14 @@
 
 namespace gordian {
 
-inline constexpr qsizetype LongestShownLine = 2000;
+inline constexpr qsizetype kLongestShownLine = 2000;
 
 /// One line: line ends are shown as symbols. Longer than `limit` characters: cut, with a mark that says by
 /// how much.
-QString visibleLine(const QString &hostile, qsizetype limit = LongestShownLine);
+QString visibleLine(const QString &hostile, qsizetype limit = kLongestShownLine);
 
 /// Several lines; each as visibleLine() but for the line feeds between them.
-QString visibleText(const QString &hostile, qsizetype limit = LongestShownLine);
+QString visibleText(const QString &hostile, qsizetype limit = kLongestShownLine);
 
 /// JSON need not escape the characters beyond ASCII that a terminal obeys or that turn a line's direction. By
 /// their number they mean the same, and do nothing to whoever looks at the file.

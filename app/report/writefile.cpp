@@ -15,7 +15,7 @@ namespace gordian {
 
 namespace {
 
-constexpr qint64 Block = 256 * 1024;
+constexpr qint64 kBlock = 256 * 1024;
 
 /// By what is in every report of every version: the page's generator, the schema of the JSON, the PDF's
 /// creator in UTF-16, the last line of the Markdown.
@@ -27,15 +27,15 @@ bool isGordians(QFile &file)
     } kinds[] = {{"<!DOCTYPE html>", R"(<meta name="generator" content="Gordian )"},
                  {"{", R"("schema": "gordian.)"},
                  {"%PDF", QByteArray("\0G\0o\0r\0d\0i\0a\0n\0 ", 16)}};
-    QByteArray read = file.read(Block);
+    QByteArray read = file.read(kBlock);
     const auto *const kind = std::find_if(std::begin(kinds), std::end(kinds),
                                           [&](const auto &each) { return read.startsWith(each.start); });
     if (kind == std::end(kinds)) {
-        file.seek(std::max(qint64(0), file.size() - Block));
+        file.seek(std::max(qint64(0), file.size() - kBlock));
         return file.readAll().trimmed().split('\n').constLast().contains(" \xc2\xb7 Gordian ");
     }
     while (!read.contains(kind->mark) && !file.atEnd()) {
-        read = read.right(kind->mark.size()) + file.read(Block);
+        read = read.right(kind->mark.size()) + file.read(kBlock);
     }
     return read.contains(kind->mark);
 }

@@ -45,10 +45,10 @@ inline QVector<Part> partsOf(const Artifact &artifact)
 /// The lines of a part without their ends; longer ones are cut: no fact is that long, and some logs are.
 inline QVector<QByteArray> linesOf(const Part &part)
 {
-    constexpr qsizetype longest = 64 * 1024;
+    constexpr qsizetype kLongest = 64 * 1024;
     QVector<QByteArray> lines;
     forEachLine(part.text, [&](QByteArrayView line, qsizetype) {
-        lines.append(line.first(qMin(line.size(), longest)).toByteArray());
+        lines.append(line.first(qMin(line.size(), kLongest)).toByteArray());
     });
     return lines;
 }

@@ -69,18 +69,18 @@ inline void addUnitFacts(const PartFacts &facts, const QString &component, const
         facts.add(component + QLatin1Char('.') + QLatin1String(name), value, unit.firstLine, {},
                   unit.lastLine);
     };
-    static constexpr std::pair<const char *, const char *> texts[] = {
+    static constexpr std::pair<const char *, const char *> kTexts[] = {
         {"unit-load", "LoadState"},        {"unit-active", "ActiveState"}, {"unit-sub", "SubState"},
         {"unit-enabled", "UnitFileState"}, {"unit-result", "Result"},
     };
-    for (const auto &[name, property] : texts) {
+    for (const auto &[name, property] : kTexts) {
         if (const QString value = unit.get(property); !value.isEmpty()) {
             add(name, value);
         }
     }
-    static constexpr std::pair<const char *, const char *> numbers[] = {{"restarts", "NRestarts"},
-                                                                        {"exit-status", "ExecMainStatus"}};
-    for (const auto &[name, property] : numbers) {
+    static constexpr std::pair<const char *, const char *> kNumbers[] = {{"restarts", "NRestarts"},
+                                                                         {"exit-status", "ExecMainStatus"}};
+    for (const auto &[name, property] : kNumbers) {
         bool isNumber = false;
         if (const qint64 value = unit.get(property).toLongLong(&isNumber); isNumber) {
             add(name, value);

@@ -189,14 +189,14 @@ void CaseWriter::put(const RunEntry &entry)
 // again before the same time has passed, nor all the time for the sake of single answers.
 void CaseWriter::gather(Pace pace)
 {
-    static constexpr qint64 nowAndThen = 2000;
+    static constexpr qint64 kNowAndThen = 2000;
     QMetaObject::invokeMethod(m_worker, [this, pace, path = m_path] {
         bool &isAwaited = pace == Pace::Wave ? m_stores->isWaveAwaited : m_stores->isAnswerAwaited;
         if (std::exchange(isAwaited, true)) {
             return;
         }
         const qint64 took = m_stores->gatheredIn;
-        const qint64 pause = pace == Pace::Wave ? took : std::max(nowAndThen, 20 * took);
+        const qint64 pause = pace == Pace::Wave ? took : std::max(kNowAndThen, 20 * took);
         QTimer::singleShot(int(pause), m_worker, [this, path, &isAwaited] {
             isAwaited = false;
             if (!m_stores->current) {

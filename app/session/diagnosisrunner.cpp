@@ -8,8 +8,8 @@
 namespace gordian {
 
 namespace {
-constexpr int gatherMilliseconds = 120; // several artifacts of one wave make one diagnosis
-constexpr int patienceMilliseconds = 1000; // then the other nodes' verdict is shown
+constexpr int kGatherMilliseconds = 120; // several artifacts of one wave make one diagnosis
+constexpr int kPatienceMilliseconds = 1000; // then the other nodes' verdict is shown
 } // namespace
 
 DiagnosisRunner::DiagnosisRunner(const Diagnostician &diagnostician, QObject *parent)
@@ -17,7 +17,7 @@ DiagnosisRunner::DiagnosisRunner(const Diagnostician &diagnostician, QObject *pa
       m_diagnostician(diagnostician)
 {
     m_delay.setSingleShot(true);
-    m_delay.setInterval(gatherMilliseconds);
+    m_delay.setInterval(kGatherMilliseconds);
     connect(&m_delay, &QTimer::timeout, this, &DiagnosisRunner::startWaiting);
     connect(&m_watcher, &QFutureWatcher<Diagnostician::Interim>::finished, this, &DiagnosisRunner::finishRun);
 }
@@ -55,7 +55,7 @@ void DiagnosisRunner::startWaiting()
     }
     m_underWay = *std::exchange(m_waiting, std::nullopt);
     m_watcher.setFuture(QtConcurrent::run([diagnostician = &m_diagnostician, investigated = m_underWay] {
-        return diagnostician->diagnoseSoFar(investigated, QDeadlineTimer(patienceMilliseconds));
+        return diagnostician->diagnoseSoFar(investigated, QDeadlineTimer(kPatienceMilliseconds));
     }));
 }
 

@@ -251,7 +251,7 @@ void Repairer::adopt(const QString &node)
 void Repairer::askForRepairs(const Node &place)
 {
     m_shell->ask(this, "gr_hand_over", {}, kHandOverSeconds, [this, place](const AgentReply &reply) {
-        if (reply.exitCode == AgentExit::Exposed) {
+        if (reply.exitCode == AgentExit::kExposed) {
             end();
             emit finished({RepairState::Planned,
                            RepairTrouble{Trouble::Exposed, -1, reply.exitCode,

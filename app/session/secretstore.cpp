@@ -9,12 +9,12 @@ namespace gordian {
 
 namespace {
 
-const QString service = QStringLiteral("gordian");
+const QString kService = QStringLiteral("gordian");
 
 // Jobs delete themselves; without a plaintext fallback a missing keyring means that nothing is stored.
 template <typename Job> Job *newJob(const QString &identity)
 {
-    auto *job = new Job(service);
+    auto *job = new Job(kService);
     job->setKey(identity);
     job->setInsecureFallback(false);
     job->setAutoDelete(true);

@@ -25,11 +25,11 @@ namespace gordian {
 
 namespace {
 
-constexpr qsizetype MostKept = 4 * 1024 * 1024;
-constexpr qint64 LargestFile = 64 * 1024 * 1024;
-constexpr qsizetype LongestWords = 4000;
-constexpr qsizetype MostFiltered = 64 * 1024;
-constexpr char FirstWords[] = "# Gordian log";
+constexpr qsizetype kMostKept = 4 * 1024 * 1024;
+constexpr qint64 kLargestFile = 64 * 1024 * 1024;
+constexpr qsizetype kLongestWords = 4000;
+constexpr qsizetype kMostFiltered = 64 * 1024;
+constexpr char kFirstWords[] = "# Gordian log";
 
 QByteArray levelName(QtMsgType type)
 {
@@ -68,7 +68,7 @@ QByteArray now()
 /// Filtered while it still has its lines: a key is known by them.
 QByteArray harmless(const QString &text)
 {
-    return visibleLine(withoutSecrets(text.left(MostFiltered)), LongestWords).toUtf8();
+    return visibleLine(withoutSecrets(text.left(kMostFiltered)), kLongestWords).toUtf8();
 }
 
 QByteArray logLine(QtMsgType type, const char *category, const QString &text)
@@ -81,7 +81,7 @@ QByteArray logLine(QtMsgType type, const char *category, const QString &text)
 QByteArray logHead()
 {
     const QStringList lines{
-        QString::fromLatin1(FirstWords)
+        QString::fromLatin1(kFirstWords)
             + QStringLiteral(" of %1 %2, process %3")
                   .arg(QCoreApplication::applicationName())
                   .arg(QStringLiteral(GORDIAN_VERSION))
@@ -151,7 +151,7 @@ void SessionLog::Private::keep(const QByteArray &line)
 {
     lines.push_back(line);
     bytes += line.size();
-    while (bytes > MostKept) {
+    while (bytes > kMostKept) {
         bytes -= lines.front().size();
         lines.pop_front();
         ++forgotten;
@@ -164,9 +164,9 @@ void SessionLog::Private::writeDown(const QByteArray &line)
     if (!file) {
         return;
     }
-    if (!file->isSequential() && file->pos() + line.size() > LargestFile) {
-        file->resize(LargestFile / 2);
-        file->seek(LargestFile / 2);
+    if (!file->isSequential() && file->pos() + line.size() > kLargestFile) {
+        file->resize(kLargestFile / 2);
+        file->seek(kLargestFile / 2);
         file->write("\n# the log is too long: here the middle is missing\n");
     }
     file->write(line);
@@ -206,7 +206,7 @@ Result<void> SessionLog::writeTo(const QString &path)
         return refused(ErrorCode::FileNotWritable);
     }
     if (!isDevice) {
-        if (file->size() > 0 && !file->readLine(LongestWords).startsWith(FirstWords)) {
+        if (file->size() > 0 && !file->readLine(kLongestWords).startsWith(kFirstWords)) {
             return refused(ErrorCode::NotOurs);
         }
         if (!file->setPermissions(kOwnerOnly) || !file->resize(0) || !file->seek(0)) {

@@ -16,8 +16,8 @@ namespace gordian {
 
 namespace {
 
-constexpr qsizetype Block = 1024 * 1024;
-constexpr int MostSeconds = 60; // from the first byte on: before it, somebody may still type a password
+constexpr qsizetype kBlock = 1024 * 1024;
+constexpr int kMostSeconds = 60; // from the first byte on: before it, somebody may still type a password
 
 } // namespace
 
@@ -53,13 +53,13 @@ bool TextSource::waitForMore() const
 
 Result<QByteArray> TextSource::next()
 {
-    QByteArray block(Block, Qt::Uninitialized);
+    QByteArray block(kBlock, Qt::Uninitialized);
     qsizetype filled = 0;
-    while (filled < Block) {
+    while (filled < kBlock) {
         if (!waitForMore()) {
-            return tl::unexpected(tooLarge(name(), QStringLiteral("seconds"), MostSeconds));
+            return tl::unexpected(tooLarge(name(), QStringLiteral("seconds"), kMostSeconds));
         }
-        const ssize_t got = ::read(m_file.handle(), block.data() + filled, size_t(Block - filled));
+        const ssize_t got = ::read(m_file.handle(), block.data() + filled, size_t(kBlock - filled));
         if (got < 0 && errno == EBADF) { // as main() leaves it where there is none
             return failure(ErrorCode::FileNotReadable, {},
                            {{QStringLiteral("bound"), QStringLiteral("silent")}});
@@ -74,7 +74,7 @@ Result<QByteArray> TextSource::next()
         filled += std::max<ssize_t>(got, 0);
         // A person at a terminal may take their time.
         if (m_isStream && m_end.isForever() && ::isatty(m_file.handle()) == 0) {
-            m_end.setRemainingTime(MostSeconds * 1000);
+            m_end.setRemainingTime(kMostSeconds * 1000);
         }
     }
     m_read += filled;

@@ -26,9 +26,9 @@ namespace {
 // Message numbers of draft-miller-ssh-agent, section 5.1.
 enum Message : char { Failure = 5, RequestIdentities = 11, IdentitiesAnswer = 12, SignRequest = 13 };
 
-constexpr qsizetype MostBytes = 1024 * 1024;
-constexpr int ListLimit = 5 * 1000;
-constexpr int SignLimit = 120 * 1000; // a person may have to touch a token or to confirm
+constexpr qsizetype kMostBytes = 1024 * 1024;
+constexpr int kListLimit = 5 * 1000;
+constexpr int kSignLimit = 120 * 1000; // a person may have to touch a token or to confirm
 
 bool waitFor(const SshControl &control, int descriptor, short events, const QDeadlineTimer &deadline)
 {
@@ -83,7 +83,7 @@ std::optional<QByteArray> receiveMessage(const SshControl &control, int descript
         return std::nullopt;
     }
     const auto length = static_cast<qsizetype>(qFromBigEndian<quint32>(head->constData()));
-    return length == 0 || length > MostBytes ? std::nullopt : receive(control, descriptor, length, deadline);
+    return length == 0 || length > kMostBytes ? std::nullopt : receive(control, descriptor, length, deadline);
 }
 
 std::optional<QByteArray> talk(const SshControl &control, int agent, const QByteArray &message, int limit)
@@ -152,7 +152,7 @@ std::unique_ptr<AgentBridge> AgentBridge::connect(SshControl &control, const QSt
         return nullptr;
     }
     std::unique_ptr<AgentBridge> bridge(new AgentBridge(control, agent));
-    const auto answer = talk(control, agent, QByteArray(1, RequestIdentities), ListLimit);
+    const auto answer = talk(control, agent, QByteArray(1, RequestIdentities), kListLimit);
     std::array<int, 2> ends = {-1, -1};
     if (!answer || socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0) {
         return nullptr;
@@ -196,7 +196,7 @@ QByteArray AgentBridge::answerTo(const QByteArray &message) const
             + wireString(m_offered.comment);
     }
     if (message.at(0) == SignRequest) {
-        return talk(m_control, m_agent, message, SignLimit).value_or(QByteArray(1, Failure));
+        return talk(m_control, m_agent, message, kSignLimit).value_or(QByteArray(1, Failure));
     }
     return QByteArray(1, Failure);
 }

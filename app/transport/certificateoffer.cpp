@@ -21,9 +21,9 @@ namespace {
 // RFC 4253, section 12, and RFC 5656, section 4.
 enum Message : char { Disconnect = 1, KeyExchangeInit = 20, EcdhInit = 30, EcdhReply = 31 };
 
-constexpr qsizetype LongestPacket = 256 * 1024;
-constexpr qsizetype LongestGreeting = 8 * 1024;
-constexpr int MostPackets = 16; // a server may send remarks in between
+constexpr qsizetype kLongestPacket = 256 * 1024;
+constexpr qsizetype kLongestGreeting = 8 * 1024;
+constexpr int kMostPackets = 16; // a server may send remarks in between
 
 // Any point on the curve will do, the base points are the best known ones: the exchange is never finished, so
 // nobody needs the secret behind it.
@@ -99,10 +99,10 @@ bool CertificateTalk::greet()
     if (!send("SSH-2.0-Gordian\r\n")) {
         return false;
     }
-    for (qsizetype seen = 0; seen < LongestGreeting;) {
+    for (qsizetype seen = 0; seen < kLongestGreeting;) {
         const qsizetype end = m_received.indexOf('\n');
         if (end < 0) {
-            if (m_received.size() > LongestGreeting || !receive(m_received.size() + 1)) {
+            if (m_received.size() > kLongestGreeting || !receive(m_received.size() + 1)) {
                 return false;
             }
             continue;
@@ -160,9 +160,9 @@ bool CertificateTalk::receive(qsizetype size)
 // What follows the message's number; other messages are passed over.
 std::optional<QByteArray> CertificateTalk::packet(char wanted)
 {
-    for (int i = 0; i < MostPackets && receive(5); ++i) {
+    for (int i = 0; i < kMostPackets && receive(5); ++i) {
         const auto length = static_cast<qsizetype>(takeNumber(m_received).value_or(0));
-        if (length < 2 || length > LongestPacket || !receive(length)) {
+        if (length < 2 || length > kLongestPacket || !receive(length)) {
             return std::nullopt;
         }
         const auto padding = static_cast<quint8>(m_received.at(0));

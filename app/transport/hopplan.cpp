@@ -16,7 +16,7 @@ namespace gordian {
 
 namespace {
 
-constexpr qsizetype MostHops = 8;
+constexpr qsizetype kMostHops = 8;
 
 ConnectFailure configFailure(const Endpoint &hop, const QString &detail)
 {
@@ -154,8 +154,8 @@ std::optional<ConnectFailure> Planner::addWithJumps(const Endpoint &endpoint, QV
                                                     bool isTarget)
 {
     // Hops are added from the first on, so a chain that goes round shows in the depth alone.
-    if (++m_depth > MostHops || m_hops.size() >= MostHops) {
-        return configFailure(endpoint, QStringLiteral("ProxyJump: more than %1 hops").arg(MostHops));
+    if (++m_depth > kMostHops || m_hops.size() >= kMostHops) {
+        return configFailure(endpoint, QStringLiteral("ProxyJump: more than %1 hops").arg(kMostHops));
     }
     const SshHostConfig config =
         m_config.lookup(endpoint.host, endpoint.user, decidedFor(endpoint, !jumps.isEmpty()));

@@ -15,7 +15,7 @@ namespace gordian {
 
 namespace {
 
-constexpr quint32 HostRole = 2;
+constexpr quint32 kHostRole = 2;
 constexpr QByteArrayView Suffix("-cert-v01@openssh.com");
 
 // How many fields a public key of that type has.
@@ -118,7 +118,7 @@ QString certificateObjection(const HostCertificate &certificate, const QString &
     const bool isNamed = names.isEmpty()
         || std::any_of(names.cbegin(), names.cend(),
                        [&](const QString &name) { return globMatches(name, host.toLower()); });
-    if (certificate.role != HostRole) {
+    if (certificate.role != kHostRole) {
         return QStringLiteral("Certificate invalid: not a host certificate");
     }
     if (now < certificate.validAfter) {

@@ -15,7 +15,7 @@ namespace gordian {
 
 namespace {
 
-constexpr qint64 MostBytes = 256 * 1024;
+constexpr qint64 kMostBytes = 256 * 1024;
 
 SshKey owned(ssh_key key)
 {
@@ -25,7 +25,7 @@ SshKey owned(ssh_key key)
 Secret readText(const QString &path)
 {
     QFile file(path);
-    if (!QFileInfo(path).isFile() || !file.open(QIODevice::ReadOnly) || file.size() > MostBytes) {
+    if (!QFileInfo(path).isFile() || !file.open(QIODevice::ReadOnly) || file.size() > kMostBytes) {
         return {};
     }
     return Secret(file.readAll());

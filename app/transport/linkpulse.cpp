@@ -9,18 +9,18 @@
 namespace gordian {
 
 namespace {
-constexpr qint64 ShortestPatience = 5000;
-constexpr qint64 LongestPatience = 30000;
-constexpr qint64 LookInterval = 1000;
+constexpr qint64 kShortestPatience = 5000;
+constexpr qint64 kLongestPatience = 30000;
+constexpr qint64 kLookInterval = 1000;
 // More than the question for a sign of life takes.
-constexpr qint64 Much = 512;
+constexpr qint64 kMuch = 512;
 } // namespace
 
 LinkPulse::LinkPulse(SshLink &link, int intervalSeconds, int roundTripMilliseconds)
     : m_link(link),
       m_interval(1000 * qMax(1, intervalSeconds)),
-      m_answerLimit(qBound(ShortestPatience, ShortestPatience / 2 + 20 * qint64(roundTripMilliseconds),
-                           LongestPatience))
+      m_answerLimit(qBound(kShortestPatience, kShortestPatience / 2 + 20 * qint64(roundTripMilliseconds),
+                           kLongestPatience))
 {
     m_packets = m_link.packetsReceived();
     m_outgoing = m_link.outgoing();
@@ -38,7 +38,7 @@ bool LinkPulse::beat()
     }
     const SshLink::Outgoing outgoing = m_link.outgoing();
     if (outgoing.acknowledged != m_outgoing.acknowledged) {
-        m_carried = m_carried || m_outgoing.waiting > Much;
+        m_carried = m_carried || m_outgoing.waiting > kMuch;
         m_heard.restart();
         m_askedAt.restart();
     }
@@ -56,7 +56,7 @@ bool LinkPulse::beat()
 
 bool LinkPulse::hasCarried()
 {
-    if (!m_carried || m_saidAt.elapsed() < LookInterval) {
+    if (!m_carried || m_saidAt.elapsed() < kLookInterval) {
         return false;
     }
     m_carried = false;
@@ -73,7 +73,7 @@ void LinkPulse::pause()
 QDeadlineTimer LinkPulse::next() const
 {
     const qint64 left = m_asked ? m_answerLimit - m_askedAt.elapsed() : m_interval - m_heard.elapsed();
-    return QDeadlineTimer(qMax<qint64>(m_outgoing.waiting > 0 ? qMin(left, LookInterval) : left, 0));
+    return QDeadlineTimer(qMax<qint64>(m_outgoing.waiting > 0 ? qMin(left, kLookInterval) : left, 0));
 }
 
 } // namespace gordian

@@ -23,9 +23,9 @@ namespace gordian {
 
 namespace {
 
-constexpr qsizetype Portion = 64 * 1024;
-constexpr qsizetype KeptErrors = 4096;
-constexpr int ReadyMilliseconds = 30 * 1000;
+constexpr qsizetype kPortion = 64 * 1024;
+constexpr qsizetype kKeptErrors = 4096;
+constexpr int kReadyMilliseconds = 30 * 1000;
 
 } // namespace
 
@@ -33,7 +33,7 @@ LocalTransport::LocalTransport(Node node, QObject *parent) : Transport(parent), 
 {
     qRegisterMetaType<ConnectState>();
     m_readyLimit.setSingleShot(true);
-    m_readyLimit.setInterval(ReadyMilliseconds);
+    m_readyLimit.setInterval(kReadyMilliseconds);
     connect(&m_readyLimit, &QTimer::timeout, this, [this] {
         readOutput(); // its word may lie there since before the program was stopped
         if (m_process != nullptr && !m_launcher->isReady()) {
@@ -112,7 +112,7 @@ void LocalTransport::launch(ShellRights rights)
 
 void LocalTransport::readOutput()
 {
-    QByteArray bytes(Portion, Qt::Uninitialized);
+    QByteArray bytes(kPortion, Qt::Uninitialized);
     const auto got =
         m_output < 0 || m_paused ? -1 : ::read(m_output, bytes.data(), static_cast<size_t>(bytes.size()));
     if (got > 0) {
@@ -140,7 +140,7 @@ void LocalTransport::readErrors()
     }
     const QByteArray bytes = m_process->readAllStandardError();
     if (m_launcher->isReady()) {
-        m_errors += bytes.left(KeptErrors - m_errors.size());
+        m_errors += bytes.left(kKeptErrors - m_errors.size());
     } else if (!bytes.isEmpty() && m_launcher->takeErrors(bytes) == ShellLauncher::Event::PasswordWanted) {
         askPassword();
     }

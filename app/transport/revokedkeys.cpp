@@ -13,7 +13,7 @@ namespace gordian {
 
 namespace {
 
-constexpr qint64 MostRevokedBytes = 64 * 1024 * 1024;
+constexpr qint64 kMostRevokedBytes = 64 * 1024 * 1024;
 constexpr QByteArrayView KrlMagic("SSHKRL\n"); // PROTOCOL.krl
 
 // The plain key of a line, also where the line holds a certificate of it. Empty: no key.
@@ -50,7 +50,7 @@ QString revocation(const SshControl &control, const QString &file, const HostKey
 {
     const QString rule = QStringLiteral("RevokedHostKeys %1: %2").arg(file);
     QFile list(file);
-    if (!QFileInfo(file).isFile() || !list.open(QIODevice::ReadOnly) || list.size() > MostRevokedBytes) {
+    if (!QFileInfo(file).isFile() || !list.open(QIODevice::ReadOnly) || list.size() > kMostRevokedBytes) {
         return rule.arg(QStringLiteral("not readable"));
     }
     if (list.peek(KrlMagic.size()) == KrlMagic) {

@@ -9,10 +9,10 @@ namespace gordian {
 
 namespace {
 
-constexpr qsizetype MostChatter = 64 * 1024;
-constexpr qsizetype KeptErrors = 4096;
+constexpr qsizetype kMostChatter = 64 * 1024;
+constexpr qsizetype kKeptErrors = 4096;
 // sudo gives up after three (passwd_tries); who asks on is not sudo.
-constexpr int MostPasswords = 10;
+constexpr int kMostPasswords = 10;
 
 QByteArray freshMark()
 {
@@ -79,15 +79,15 @@ ShellLauncher::Event ShellLauncher::takeOutput(QByteArray &bytes)
 // lets sudo ask. Whoever is never to be asked would otherwise be asked by a node that has been broken into.
 ShellLauncher::Event ShellLauncher::takeErrors(const QByteArray &bytes)
 {
-    if (m_rights != ShellRights::SudoPassword || m_timesAsked >= MostPasswords) {
-        m_errors += bytes.left(KeptErrors - m_errors.size());
+    if (m_rights != ShellRights::SudoPassword || m_timesAsked >= kMostPasswords) {
+        m_errors += bytes.left(kKeptErrors - m_errors.size());
         return Event::Nothing;
     }
     const QByteArray prompt = m_mark + "-password";
     m_promptTail += bytes;
     const qsizetype at = m_promptTail.lastIndexOf(prompt);
     if (at < 0) {
-        m_errors += bytes.left(KeptErrors - m_errors.size());
+        m_errors += bytes.left(kKeptErrors - m_errors.size());
         m_promptTail = m_promptTail.right(prompt.size() - 1);
         return Event::Nothing;
     }
@@ -98,7 +98,7 @@ ShellLauncher::Event ShellLauncher::takeErrors(const QByteArray &bytes)
 
 bool ShellLauncher::saysTooMuch() const
 {
-    return m_output.size() > MostChatter;
+    return m_output.size() > kMostChatter;
 }
 
 ConnectLayer ShellLauncher::failureLayer() const
@@ -112,7 +112,7 @@ ConnectLayer ShellLauncher::failureLayer() const
 QString ShellLauncher::failureDetail() const
 {
     const QByteArray words =
-        m_errors.trimmed().isEmpty() ? m_output.left(KeptErrors).trimmed() : m_errors.trimmed();
+        m_errors.trimmed().isEmpty() ? m_output.left(kKeptErrors).trimmed() : m_errors.trimmed();
     return QString::fromUtf8(words);
 }
 

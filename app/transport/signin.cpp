@@ -363,8 +363,8 @@ SignIn::Step SignIn::tryInteractive()
 // One conversation: as many rounds of prompts as the server likes, within reason.
 SignIn::Step SignIn::answerPrompts(int attempt, bool &asked)
 {
-    constexpr int MostRounds = 16;
-    for (int round = 0; round < MostRounds; ++round) {
+    constexpr int kMostRounds = 16;
+    for (int round = 0; round < kMostRounds; ++round) {
         const auto code =
             m_link.finish(SSH_AUTH_AGAIN, QDeadlineTimer(requestLimit(m_plan, m_roundTrip)),
                           [this] { return ssh_userauth_kbdint(m_link.session(), nullptr, nullptr); });

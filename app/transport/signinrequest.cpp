@@ -11,21 +11,21 @@ namespace gordian {
 
 namespace {
 
-constexpr int MostPrompts = 16;
-constexpr qsizetype LongestText = 2000;
+constexpr int kMostPrompts = 16;
+constexpr qsizetype kLongestText = 2000;
 
 QString clipped(const char *text)
 {
-    return text == nullptr ? QString() : QString::fromUtf8(text).left(LongestText);
+    return text == nullptr ? QString() : QString::fromUtf8(text).left(kLongestText);
 }
 
 } // namespace
 
 QString accountAt(const Endpoint &endpoint)
 {
-    constexpr quint16 sshPort = 22;
+    constexpr quint16 kSshPort = 22;
     Endpoint shown = endpoint;
-    shown.port = shown.port == sshPort ? 0 : shown.port;
+    shown.port = shown.port == kSshPort ? 0 : shown.port;
     return shown.display();
 }
 
@@ -70,7 +70,7 @@ SecretRequest readPrompts(ssh_session_struct *session, const QString &identity, 
     const QString instruction = clipped(ssh_userauth_kbdint_getinstruction(session)).trimmed();
     request.title =
         name.isEmpty() || instruction.isEmpty() ? name + instruction : name + QLatin1Char('\n') + instruction;
-    const int count = qMin(ssh_userauth_kbdint_getnprompts(session), MostPrompts);
+    const int count = qMin(ssh_userauth_kbdint_getnprompts(session), kMostPrompts);
     for (int i = 0; i < count; ++i) {
         char echo = 0;
         const char *text = ssh_userauth_kbdint_getprompt(session, static_cast<unsigned>(i), &echo);

@@ -13,7 +13,7 @@ namespace gordian {
 namespace {
 
 constexpr QLatin1String CertificateSuffix("-cert-v01@openssh.com");
-constexpr int SmallestRsaKey = 1024; // ssh_config(5), RequiredRSASize: may only be raised
+constexpr int kSmallestRsaKey = 1024; // ssh_config(5), RequiredRSASize: may only be raised
 
 QStringList names(const char *list)
 {
@@ -21,23 +21,23 @@ QStringList names(const char *list)
 }
 
 // Names that this libssh does not know yet are dropped by it.
-const char *const Ciphers =
+const char *const kCiphers =
     "chacha20-poly1305@openssh.com,aes256-gcm@openssh.com,aes128-gcm@openssh.com,aes256-ctr,"
     "aes192-ctr,aes128-ctr";
-const char *const OldCiphers = "aes256-cbc,aes192-cbc,aes128-cbc,3des-cbc";
-const char *const Macs =
+const char *const kOldCiphers = "aes256-cbc,aes192-cbc,aes128-cbc,3des-cbc";
+const char *const kMacs =
     "hmac-sha2-256-etm@openssh.com,hmac-sha2-512-etm@openssh.com,hmac-sha2-256,hmac-sha2-512";
-const char *const OldMacs = "hmac-sha1-etm@openssh.com,hmac-sha1";
-const char *const Exchanges =
+const char *const kOldMacs = "hmac-sha1-etm@openssh.com,hmac-sha1";
+const char *const kExchanges =
     "mlkem768x25519-sha256,sntrup761x25519-sha512,sntrup761x25519-sha512@openssh.com,curve25519-sha256,"
     "curve25519-sha256@libssh.org,ecdh-sha2-nistp256,ecdh-sha2-nistp384,ecdh-sha2-nistp521,"
     "diffie-hellman-group18-sha512,diffie-hellman-group16-sha512,diffie-hellman-group-exchange-sha256,"
     "diffie-hellman-group14-sha256";
-const char *const OldExchanges =
+const char *const kOldExchanges =
     "diffie-hellman-group-exchange-sha1,diffie-hellman-group14-sha1,diffie-hellman-group1-sha1";
-const char *const HostKeys =
+const char *const kHostKeys =
     "ssh-ed25519,ecdsa-sha2-nistp256,ecdsa-sha2-nistp384,ecdsa-sha2-nistp521,rsa-sha2-512,rsa-sha2-256";
-const char *const SecurityKeys = "sk-ssh-ed25519@openssh.com,sk-ecdsa-sha2-nistp256@openssh.com";
+const char *const kSecurityKeys = "sk-ssh-ed25519@openssh.com,sk-ecdsa-sha2-nistp256@openssh.com";
 
 QStringList withCertificates(const QStringList &plain)
 {
@@ -50,7 +50,7 @@ QStringList withCertificates(const QStringList &plain)
 
 QStringList allowedHostKeys(const SshRules &rules)
 {
-    const QStringList usual = withCertificates(names(HostKeys));
+    const QStringList usual = withCertificates(names(kHostKeys));
     return allowedAlgorithms(rules.hostKeyAlgorithms, usual,
                              usual + withCertificates({QStringLiteral("ssh-rsa")}));
 }
@@ -108,7 +108,7 @@ QStringList certificateAlgorithms(const SshRules &rules)
 
 QStringList authorityAlgorithms(const SshRules &rules)
 {
-    const QStringList usual = names(HostKeys) + names(SecurityKeys);
+    const QStringList usual = names(kHostKeys) + names(kSecurityKeys);
     return allowedAlgorithms(rules.authorityAlgorithms, usual,
                              usual + QStringList{QStringLiteral("ssh-rsa")});
 }
@@ -122,18 +122,18 @@ QString limitAlgorithms(ssh_session session, const SshRules &rules)
         QStringList old; ///< what a wildcard may mean besides
         std::initializer_list<ssh_options_e> options;
     };
-    const QStringList userKeys = withCertificates(names(HostKeys) + names(SecurityKeys));
+    const QStringList userKeys = withCertificates(names(kHostKeys) + names(kSecurityKeys));
     const std::initializer_list<Rule> all = {
         {"Ciphers",
          rules.ciphers,
-         names(Ciphers),
-         names(OldCiphers),
+         names(kCiphers),
+         names(kOldCiphers),
          {SSH_OPTIONS_CIPHERS_C_S, SSH_OPTIONS_CIPHERS_S_C}},
-        {"MACs", rules.macs, names(Macs), names(OldMacs), {SSH_OPTIONS_HMAC_C_S, SSH_OPTIONS_HMAC_S_C}},
+        {"MACs", rules.macs, names(kMacs), names(kOldMacs), {SSH_OPTIONS_HMAC_C_S, SSH_OPTIONS_HMAC_S_C}},
         {"KexAlgorithms",
          rules.keyExchange,
-         names(Exchanges),
-         names(OldExchanges),
+         names(kExchanges),
+         names(kOldExchanges),
          {SSH_OPTIONS_KEY_EXCHANGE}},
         {"PubkeyAcceptedAlgorithms",
          rules.publicKeyAlgorithms,
@@ -147,7 +147,7 @@ QString limitAlgorithms(ssh_session session, const SshRules &rules)
             return QLatin1String(rule.keyword) + QLatin1Char(' ') + rule.list;
         }
     }
-    const int smallest = qMax(SmallestRsaKey, rules.smallestRsaKey.value_or(0));
+    const int smallest = qMax(kSmallestRsaKey, rules.smallestRsaKey.value_or(0));
     return ssh_options_set(session, SSH_OPTIONS_RSA_MIN_SIZE, &smallest) == SSH_OK
         ? QString()
         : QStringLiteral("RequiredRSASize %1").arg(smallest);

@@ -25,12 +25,12 @@ namespace gordian {
 
 namespace {
 
-constexpr int DeepestInclude = 16; // READCONF_MAX_DEPTH of OpenSSH's readconf.c
+constexpr int kDeepestInclude = 16; // READCONF_MAX_DEPTH of OpenSSH's readconf.c
 // Of all files together: a file that includes itself three times would be read 43 million times before the
 // depth ends it. Ten thousand hosts have some fifty thousand lines.
-constexpr int MostFiles = 2000;
-constexpr int MostLines = 200 * 1000;
-constexpr qint64 MostBytes = 16 * 1024 * 1024;
+constexpr int kMostFiles = 2000;
+constexpr int kMostLines = 200 * 1000;
+constexpr qint64 kMostBytes = 16 * 1024 * 1024;
 
 // glob() has no limit of its own, and "/*/*/*/*" is a whole disk.
 thread_local int entriesLeft = 0;
@@ -43,8 +43,8 @@ dirent *nextEntry(void *folder)
 // nullopt: too many folders to look through.
 std::optional<QStringList> expandGlob(const QString &pattern)
 {
-    constexpr int MostEntries = 100 * 1000;
-    entriesLeft = MostEntries;
+    constexpr int kMostEntries = 100 * 1000;
+    entriesLeft = kMostEntries;
     glob_t matches = {};
     matches.gl_opendir = [](const char *path) -> void * { return ::opendir(path); };
     matches.gl_readdir = nextEntry;
@@ -153,12 +153,12 @@ Result<void> SshConfigReader::readFile(const QString &path)
     if ((m_depth > 0 || isPersonal) && !isOnlyOurs(path)) {
         return refused(ErrorCode::FileNotReadable, path, QStringLiteral("bad owner or permissions"));
     }
-    const QByteArray text = file.read(MostBytes + 1);
+    const QByteArray text = file.read(kMostBytes + 1);
     m_bytes += text.size();
-    if (++m_files > MostFiles || m_bytes > MostBytes) {
+    if (++m_files > kMostFiles || m_bytes > kMostBytes) {
         return refused(ErrorCode::TooLarge, path,
-                       text.size() > MostBytes ? QStringLiteral("too large for a configuration")
-                                               : QStringLiteral("too many configuration includes"));
+                       text.size() > kMostBytes ? QStringLiteral("too large for a configuration")
+                                                : QStringLiteral("too many configuration includes"));
     }
     const int block = std::exchange(m_block, -1);
     const int line = std::exchange(m_line, 0);
@@ -172,7 +172,7 @@ Result<void> SshConfigReader::readText(const QByteArray &text, const QString &pa
 {
     for (const QByteArray &raw : text.split('\n')) {
         ++m_line;
-        if (++m_lines > MostLines) {
+        if (++m_lines > kMostLines) {
             return refused(ErrorCode::TooLarge, path, QStringLiteral("too many lines"));
         }
         const ConfigLine line = splitConfigLine(QString::fromUtf8(raw).trimmed());
@@ -221,7 +221,7 @@ void SshConfigReader::addSetting(const ConfigLine &line, bool isBroken, const QS
 
 Result<void> SshConfigReader::include(const QStringList &patterns, const QString &path)
 {
-    if (m_depth >= DeepestInclude) {
+    if (m_depth >= kDeepestInclude) {
         return refused(ErrorCode::TooLarge, path,
                        QStringLiteral("too many recursive configuration includes"));
     }

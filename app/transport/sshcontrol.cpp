@@ -13,7 +13,7 @@ namespace gordian {
 namespace {
 // What may lie between the worker and a slow owner: enough to keep a fast link busy, little enough for fifty
 // nodes.
-constexpr qint64 MostUnderway = 2 * 1024 * 1024;
+constexpr qint64 kMostUnderway = 2 * 1024 * 1024;
 
 int newEvent()
 {
@@ -109,7 +109,7 @@ void SshControl::setReadingPaused(bool paused)
 void SshControl::consumed(qsizetype bytes)
 {
     const qint64 before = m_underway.fetch_sub(bytes);
-    if (before >= MostUnderway && before - bytes < MostUnderway) {
+    if (before >= kMostUnderway && before - bytes < kMostUnderway) {
         wake();
     }
 }
@@ -177,7 +177,7 @@ void SshControl::delivered(qsizetype bytes)
 
 bool SshControl::mayDeliver() const
 {
-    return !m_paused.load() && m_underway.load() < MostUnderway;
+    return !m_paused.load() && m_underway.load() < kMostUnderway;
 }
 
 } // namespace gordian

@@ -17,10 +17,10 @@ namespace gordian {
 
 namespace {
 
-constexpr int PatienceMilliseconds = 20 * 1000; // a revocation list may be long, and the workstation busy
-constexpr qsizetype MostWords = 4096;
+constexpr int kPatienceMilliseconds = 20 * 1000; // a revocation list may be long, and the workstation busy
+constexpr qsizetype kMostWords = 4096;
 // What a pipe takes in one go, so that nobody waits for the other.
-constexpr qsizetype LongestKey = 60 * 1000;
+constexpr qsizetype kLongestKey = 60 * 1000;
 
 // Until it closes its output. False: cancelled, or out of time.
 bool readWords(const SshControl &control, int output, QByteArray &words, const QDeadlineTimer &deadline)
@@ -36,7 +36,7 @@ bool readWords(const SshControl &control, int output, QByteArray &words, const Q
         if (got == 0 || (got < 0 && errno != EAGAIN && errno != EINTR)) {
             return true;
         }
-        words += QByteArray(bytes.data(), qMax<qsizetype>(got, 0)).left(MostWords - words.size());
+        words += QByteArray(bytes.data(), qMax<qsizetype>(got, 0)).left(kMostWords - words.size());
     }
 }
 
@@ -48,13 +48,13 @@ KeygenAnswer askSshKeygen(const SshControl &control, const QStringList &argument
     SshServer::Command command{QStringLiteral("ssh-keygen"), arguments,
                                QProcessEnvironment::systemEnvironment()};
     command.environment.insert(QStringLiteral("LC_ALL"), QStringLiteral("C"));
-    const auto child = key.size() > LongestKey ? nullptr : ChildProcess::start(command);
+    const auto child = key.size() > kLongestKey ? nullptr : ChildProcess::start(command);
     if (!child || ::write(child->input(), key.constData(), static_cast<size_t>(key.size())) != key.size()) {
         answer.words = QStringLiteral("ssh-keygen: not usable");
         return answer;
     }
     child->closeInput();
-    const QDeadlineTimer deadline(PatienceMilliseconds);
+    const QDeadlineTimer deadline(kPatienceMilliseconds);
     QByteArray words;
     QByteArray complaints;
     if (!readWords(control, child->output(), words, deadline)

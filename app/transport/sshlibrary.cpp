@@ -25,12 +25,12 @@ const QLoggingCategory &libsshLog()
 void takeWords(int, const char *function, const char *words, void *)
 {
     // Sizes of packets; and files that our own reader of host keys keeps it from (hostkeycheck.cpp).
-    constexpr std::array leftOut = {
+    constexpr std::array kLeftOut = {
         "ssh_socket_",           "ssh_packet_socket_", "ssh_packet_process",
         "ssh_packet_need_rekey", "packet_send",        "ssh_log_hexdump",
         "ssh_strict_fopen",      "ssh_known_hosts_",   "ssh_client_select_hostkeys"};
     const std::string_view from(function);
-    const bool isLeftOut = std::any_of(leftOut.cbegin(), leftOut.cend(),
+    const bool isLeftOut = std::any_of(kLeftOut.cbegin(), kLeftOut.cend(),
                                        [&](const char *start) { return from.starts_with(start); });
     std::string_view said(words);
     if (isLeftOut || said.find("len=") != said.npos) {

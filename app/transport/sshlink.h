@@ -22,7 +22,7 @@ class ForwardPump;
 
 class SshLink {
 public:
-    static constexpr int HungUp = -1; ///< SSH_ERROR and SSH_AUTH_ERROR alike
+    static constexpr int kHungUp = -1; ///< SSH_ERROR and SSH_AUTH_ERROR alike
     enum class Wake { Moved, TimedOut, Cancelled };
 
     /// `upstream` (may be null) outlives it.
@@ -66,7 +66,7 @@ public:
             }
             // Some calls go on asking for patience after the peer has hung up.
             if (!isConnected()) {
-                return HungUp;
+                return kHungUp;
             }
             if (wait(deadline) != Wake::Moved) {
                 return std::nullopt;

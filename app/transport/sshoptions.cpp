@@ -214,58 +214,58 @@ void add(Table &table, SshOption::Effect effect, std::initializer_list<const cha
 void addWays(Table &table)
 {
     using Config = SshHostConfig;
-    constexpr auto Steers = SshOption::Effect::Steers;
-    add(table, Steers, {"hostname"}, text(&Config::hostName));
-    add(table, Steers, {"user"}, text(&Config::user));
-    add(table, Steers, {"port"}, applyPort);
-    add(table, Steers, {"proxyjump"}, applyJump);
-    add(table, Steers, {"proxycommand"}, applyCommand);
-    add(table, Steers, {"identityfile", "identityfile2"}, oneMoreFile(&Config::identityFiles));
-    add(table, Steers, {"certificatefile"}, oneMoreFile(&Config::certificateFiles));
-    add(table, Steers, {"identityagent"}, text(&Config::identityAgent));
-    add(table, Steers, {"hostkeyalias"}, text(&Config::hostKeyAlias));
-    add(table, Steers, {"tag"}, text(&Config::tag));
-    add(table, Steers, {"canonicalizehostname"}, applyCanonical);
-    add(table, Steers, {"canonicaldomains"}, files(&Config::canonicalDomains));
-    add(table, Steers, {"canonicalizemaxdots"}, applyMostDots);
-    constexpr auto Other = SshOption::Effect::Other;
-    add(table, Other, {"hashknownhosts"}, flag(&Config::hashKnownHosts));
-    add(table, Other, {"connecttimeout"}, duration(&Config::connectTimeout));
-    add(table, Other, {"serveraliveinterval"}, duration(&Config::serverAliveInterval));
-    add(table, Other, {"ignoreunknown"}, text(&Config::ignoreUnknown));
+    constexpr auto kSteers = SshOption::Effect::Steers;
+    add(table, kSteers, {"hostname"}, text(&Config::hostName));
+    add(table, kSteers, {"user"}, text(&Config::user));
+    add(table, kSteers, {"port"}, applyPort);
+    add(table, kSteers, {"proxyjump"}, applyJump);
+    add(table, kSteers, {"proxycommand"}, applyCommand);
+    add(table, kSteers, {"identityfile", "identityfile2"}, oneMoreFile(&Config::identityFiles));
+    add(table, kSteers, {"certificatefile"}, oneMoreFile(&Config::certificateFiles));
+    add(table, kSteers, {"identityagent"}, text(&Config::identityAgent));
+    add(table, kSteers, {"hostkeyalias"}, text(&Config::hostKeyAlias));
+    add(table, kSteers, {"tag"}, text(&Config::tag));
+    add(table, kSteers, {"canonicalizehostname"}, applyCanonical);
+    add(table, kSteers, {"canonicaldomains"}, files(&Config::canonicalDomains));
+    add(table, kSteers, {"canonicalizemaxdots"}, applyMostDots);
+    constexpr auto kOther = SshOption::Effect::Other;
+    add(table, kOther, {"hashknownhosts"}, flag(&Config::hashKnownHosts));
+    add(table, kOther, {"connecttimeout"}, duration(&Config::connectTimeout));
+    add(table, kOther, {"serveraliveinterval"}, duration(&Config::serverAliveInterval));
+    add(table, kOther, {"ignoreunknown"}, text(&Config::ignoreUnknown));
 }
 
 void addRules(Table &table)
 {
     using Config = SshHostConfig;
     using Rules = SshRules;
-    constexpr auto Tightens = SshOption::Effect::Tightens;
-    add(table, Tightens, {"revokedhostkeys"}, applyRevoked);
-    add(table, Tightens, {"userknownhostsfile"}, files(&Config::userKnownHostsFiles));
-    add(table, Tightens, {"globalknownhostsfile"}, files(&Config::globalKnownHostsFiles));
-    add(table, Tightens, {"stricthostkeychecking"}, applyStrictness);
-    add(table, Tightens, {"checkhostip"}, rule(&Rules::checkHostIp));
-    add(table, Tightens, {"hostkeyalgorithms"}, rule(&Rules::hostKeyAlgorithms));
-    add(table, Tightens, {"casignaturealgorithms"}, rule(&Rules::authorityAlgorithms));
-    add(table, Tightens, {"requiredrsasize", "rsaminsize"}, rule(&Rules::smallestRsaKey));
-    add(table, Tightens, {"ciphers"}, rule(&Rules::ciphers));
-    add(table, Tightens, {"macs"}, rule(&Rules::macs));
-    add(table, Tightens, {"kexalgorithms"}, rule(&Rules::keyExchange));
-    add(table, Tightens, {"pubkeyacceptedalgorithms", "pubkeyacceptedkeytypes"},
+    constexpr auto kTightens = SshOption::Effect::Tightens;
+    add(table, kTightens, {"revokedhostkeys"}, applyRevoked);
+    add(table, kTightens, {"userknownhostsfile"}, files(&Config::userKnownHostsFiles));
+    add(table, kTightens, {"globalknownhostsfile"}, files(&Config::globalKnownHostsFiles));
+    add(table, kTightens, {"stricthostkeychecking"}, applyStrictness);
+    add(table, kTightens, {"checkhostip"}, rule(&Rules::checkHostIp));
+    add(table, kTightens, {"hostkeyalgorithms"}, rule(&Rules::hostKeyAlgorithms));
+    add(table, kTightens, {"casignaturealgorithms"}, rule(&Rules::authorityAlgorithms));
+    add(table, kTightens, {"requiredrsasize", "rsaminsize"}, rule(&Rules::smallestRsaKey));
+    add(table, kTightens, {"ciphers"}, rule(&Rules::ciphers));
+    add(table, kTightens, {"macs"}, rule(&Rules::macs));
+    add(table, kTightens, {"kexalgorithms"}, rule(&Rules::keyExchange));
+    add(table, kTightens, {"pubkeyacceptedalgorithms", "pubkeyacceptedkeytypes"},
         rule(&Rules::publicKeyAlgorithms));
-    add(table, Tightens, {"identitiesonly"}, flag(&Config::identitiesOnly));
-    add(table, Tightens, {"preferredauthentications"}, rule(&Rules::preferredMethods));
-    add(table, Tightens, {"passwordauthentication"}, rule(&Rules::password));
-    add(table, Tightens,
+    add(table, kTightens, {"identitiesonly"}, flag(&Config::identitiesOnly));
+    add(table, kTightens, {"preferredauthentications"}, rule(&Rules::preferredMethods));
+    add(table, kTightens, {"passwordauthentication"}, rule(&Rules::password));
+    add(table, kTightens,
         {"kbdinteractiveauthentication", "challengeresponseauthentication", "skeyauthentication",
          "tisauthentication"},
         rule(&Rules::keyboardInteractive));
-    add(table, Tightens, {"pubkeyauthentication", "dsaauthentication"}, applyPublicKey);
-    add(table, Tightens, {"numberofpasswordprompts"}, rule(&Rules::passwordPrompts));
-    add(table, Tightens, {"batchmode"}, rule(&Rules::batchMode));
+    add(table, kTightens, {"pubkeyauthentication", "dsaauthentication"}, applyPublicKey);
+    add(table, kTightens, {"numberofpasswordprompts"}, rule(&Rules::passwordPrompts));
+    add(table, kTightens, {"batchmode"}, rule(&Rules::batchMode));
     // No command of a configuration is ever run; this one's keys may be all that is known of a host.
-    table.insert(QStringLiteral("knownhostscommand"), {SshOption::Use::Refused, Tightens, refuse});
-    table.insert(QStringLiteral("refuseconnection"), {SshOption::Use::Refused, Tightens, refuse});
+    table.insert(QStringLiteral("knownhostscommand"), {SshOption::Use::Refused, kTightens, refuse});
+    table.insert(QStringLiteral("refuseconnection"), {SshOption::Use::Refused, kTightens, refuse});
 }
 
 Table makeTable()

@@ -7,35 +7,35 @@ namespace gordian {
 
 namespace {
 
-constexpr char YesOrNoWords[] = "yes no true false";
+constexpr char kYesOrNoWords[] = "yes no true false";
 
-constexpr PassedOver AllPassedOver[] = {
+constexpr PassedOver kAllPassedOver[] = {
     // Nothing is forwarded, run here, shared, or shown on a terminal.
     {"forwardagent", ""},
-    {"forwardx11", YesOrNoWords},
+    {"forwardx11", kYesOrNoWords},
     {"forwardx11timeout", ""},
-    {"forwardx11trusted", YesOrNoWords},
-    {"gatewayports", YesOrNoWords},
+    {"forwardx11trusted", kYesOrNoWords},
+    {"gatewayports", kYesOrNoWords},
     {"dynamicforward", ""},
     {"localforward", ""},
     {"remoteforward", ""},
     {"permitremoteopen", ""},
-    {"clearallforwardings", YesOrNoWords},
-    {"exitonforwardfailure", YesOrNoWords},
+    {"clearallforwardings", kYesOrNoWords},
+    {"exitonforwardfailure", kYesOrNoWords},
     {"streamlocalbindmask", ""},
-    {"streamlocalbindunlink", YesOrNoWords},
+    {"streamlocalbindunlink", kYesOrNoWords},
     {"tunnel", "yes no true false point-to-point ethernet"},
     {"tunneldevice", ""},
     {"xauthlocation", ""},
     {"localcommand", ""},
-    {"permitlocalcommand", YesOrNoWords},
+    {"permitlocalcommand", kYesOrNoWords},
     {"remotecommand", ""},
     {"requesttty", "yes no true false force auto"},
     {"sessiontype", "none subsystem default"},
-    {"stdinnull", YesOrNoWords},
-    {"forkafterauthentication", YesOrNoWords},
+    {"stdinnull", kYesOrNoWords},
+    {"forkafterauthentication", kYesOrNoWords},
     {"escapechar", ""},
-    {"enableescapecommandline", YesOrNoWords},
+    {"enableescapecommandline", kYesOrNoWords},
     {"controlmaster", "yes no true false auto ask autoask"},
     {"controlpath", ""},
     {"controlpersist", ""},
@@ -43,7 +43,7 @@ constexpr PassedOver AllPassedOver[] = {
     {"setenv", ""},
     {"obscurekeystroketiming", ""},
     {"channeltimeout", ""},
-    {"visualhostkey", YesOrNoWords},
+    {"visualhostkey", kYesOrNoWords},
     {"fingerprinthash", "md5 sha256"},
     {"loglevel", "quiet fatal error info verbose debug debug1 debug2 debug3"},
     {"logverbose", ""},
@@ -52,21 +52,21 @@ constexpr PassedOver AllPassedOver[] = {
     {"versionaddendum", ""},
     // Ways to trust or to sign in that Gordian does not have: fewer keys are trusted and sent without them.
     {"verifyhostkeydns", "yes no true false ask"},
-    {"nohostauthenticationforlocalhost", YesOrNoWords},
+    {"nohostauthenticationforlocalhost", kYesOrNoWords},
     {"updatehostkeys", "yes no true false ask"},
     {"addkeystoagent", ""},
-    {"gssapiauthentication", YesOrNoWords},
+    {"gssapiauthentication", kYesOrNoWords},
     {"gssapiclientidentity", ""},
-    {"gssapidelegatecredentials", YesOrNoWords},
+    {"gssapidelegatecredentials", kYesOrNoWords},
     {"gssapikeyexchange", ""},
     {"gssapikexalgorithms", ""},
     {"gssapirenewalforcesrekey", ""},
     {"gssapiserveridentity", ""},
     {"gssapitrustdns", ""},
-    {"hostbasedauthentication", YesOrNoWords},
+    {"hostbasedauthentication", kYesOrNoWords},
     {"hostbasedacceptedalgorithms", ""},
     {"hostbasedkeytypes", ""},
-    {"enablesshkeysign", YesOrNoWords},
+    {"enablesshkeysign", kYesOrNoWords},
     {"pkcs11provider", ""},
     {"smartcarddevice", ""},
     {"securitykeyprovider", ""},
@@ -75,15 +75,15 @@ constexpr PassedOver AllPassedOver[] = {
     {"addressfamily", "any inet inet6"},
     {"bindaddress", ""},
     {"bindinterface", ""},
-    {"compression", YesOrNoWords},
+    {"compression", kYesOrNoWords},
     {"connectionattempts", ""},
     {"ipqos", ""},
-    {"proxyusefdpass", YesOrNoWords},
+    {"proxyusefdpass", kYesOrNoWords},
     {"rekeylimit", ""},
     {"serveralivecountmax", ""},
-    {"tcpkeepalive", YesOrNoWords},
-    {"keepalive", YesOrNoWords},
-    {"canonicalizefallbacklocal", YesOrNoWords},
+    {"tcpkeepalive", kYesOrNoWords},
+    {"keepalive", kYesOrNoWords},
+    {"canonicalizefallbacklocal", kYesOrNoWords},
     {"canonicalizepermittedcnames", ""},
     {"protocolkeepalives", ""},
     {"setuptimeout", ""},
@@ -109,7 +109,7 @@ constexpr PassedOver AllPassedOver[] = {
 
 std::span<const PassedOver> passedOver()
 {
-    return AllPassedOver;
+    return kAllPassedOver;
 }
 
 } // namespace gordian

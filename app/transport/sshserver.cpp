@@ -25,8 +25,8 @@ namespace gordian {
 
 namespace {
 
-constexpr int Backlog = 128;
-constexpr size_t MostConnections = 128;
+constexpr int kBacklog = 128;
+constexpr size_t kMostConnections = 128;
 
 struct KeyFreer {
     void operator()(ssh_key key) const { ssh_key_free(key); }
@@ -86,7 +86,7 @@ Result<void> SshServer::Private::openSocket()
     socket = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
     setsockopt(socket, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
     if (socket < 0 || ::bind(socket, reinterpret_cast<const sockaddr *>(&address), size) != 0
-        || ::listen(socket, Backlog) != 0
+        || ::listen(socket, kBacklog) != 0
         || getsockname(socket, reinterpret_cast<sockaddr *>(&address), &size) != 0) {
         return systemFailure();
     }
@@ -124,7 +124,7 @@ void SshServer::Private::accept(SshServer *server)
     const int on = 1;
     setsockopt(peer, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
     ssh_session session = ssh_new();
-    if (connections.size() >= MostConnections || session == nullptr
+    if (connections.size() >= kMostConnections || session == nullptr
         || ssh_bind_accept_fd(bind.get(), session, peer) != SSH_OK) {
         ::close(peer);
         ssh_free(session);

@@ -15,8 +15,8 @@
 namespace gordian {
 
 namespace {
-constexpr uint32_t Portion = 32 * 1024;
-constexpr qsizetype MostInput = 4 * 1024 * 1024;
+constexpr uint32_t kPortion = 32 * 1024;
+constexpr qsizetype kMostInput = 4 * 1024 * 1024;
 } // namespace
 
 struct SshServerChannel::Callbacks {
@@ -30,7 +30,7 @@ struct SshServerChannel::Callbacks {
     static int onData(ssh_session, ssh_channel, void *data, uint32_t length, int isErrors, void *self)
     {
         auto *channel = static_cast<SshServerChannel *>(self);
-        const qsizetype room = MostInput - channel->m_input.size();
+        const qsizetype room = kMostInput - channel->m_input.size();
         const qsizetype taken = isErrors != 0 ? length : qMin<qsizetype>(length, room);
         if (isErrors == 0) {
             channel->m_input.append(static_cast<const char *>(data), taken);
@@ -131,7 +131,7 @@ void SshServerChannel::forward(int descriptor, bool errors)
     if (descriptor < 0 || window == 0) {
         return;
     }
-    QByteArray bytes(qMin(window, Portion), Qt::Uninitialized);
+    QByteArray bytes(qMin(window, kPortion), Qt::Uninitialized);
     const auto got = ::read(descriptor, bytes.data(), static_cast<size_t>(bytes.size()));
     if (got > 0 && errors) {
         ssh_channel_write_stderr(m_channel, bytes.constData(), static_cast<uint32_t>(got));

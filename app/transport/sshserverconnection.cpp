@@ -22,9 +22,9 @@ namespace gordian {
 
 namespace {
 
-constexpr int SignInMilliseconds = 60 * 1000;
+constexpr int kSignInMilliseconds = 60 * 1000;
 // A child's end is not among the descriptors that are waited for.
-constexpr int LongestWait = 100;
+constexpr int kLongestWait = 100;
 
 } // namespace
 
@@ -72,7 +72,7 @@ ssh_channel_struct *SshServerConnection::openChannel()
 
 bool SshServerConnection::exchangeKeys()
 {
-    const QDeadlineTimer limit(SignInMilliseconds);
+    const QDeadlineTimer limit(kSignInMilliseconds);
     for (;;) {
         const int code = ssh_handle_key_exchange(m_session);
         if (code != SSH_AGAIN) {
@@ -81,13 +81,13 @@ bool SshServerConnection::exchangeKeys()
         if (limit.hasExpired() || isInterruptionRequested() || ssh_get_fd(m_session) < 0) {
             return false;
         }
-        wait(LongestWait);
+        wait(kLongestWait);
     }
 }
 
 void SshServerConnection::serve()
 {
-    const QDeadlineTimer limit(SignInMilliseconds);
+    const QDeadlineTimer limit(kSignInMilliseconds);
     ssh_event event = ssh_event_new();
     ssh_event_add_session(event, m_session);
     while (!isInterruptionRequested() && ssh_is_connected(m_session) != 0 && !m_auth->isRefused()
@@ -96,7 +96,7 @@ void SshServerConnection::serve()
             break;
         }
         m_channels.remove_if([](const auto &channel) { return !channel->run(); });
-        wait(LongestWait);
+        wait(kLongestWait);
     }
     ssh_event_remove_session(event, m_session);
     ssh_event_free(event);

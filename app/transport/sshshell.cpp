@@ -10,10 +10,10 @@ namespace gordian {
 
 namespace {
 
-constexpr uint32_t Portion = 64 * 1024;
-constexpr qsizetype KeptErrors = 4096;
+constexpr uint32_t kPortion = 64 * 1024;
+constexpr qsizetype kKeptErrors = 4096;
 // Start-up files, a slow directory server behind sudo and a loaded node all lie before the first byte.
-constexpr int ReadyMilliseconds = 30 * 1000;
+constexpr int kReadyMilliseconds = 30 * 1000;
 
 ConnectFailure failureOf(ConnectLayer layer, const QString &detail)
 {
@@ -47,7 +47,7 @@ SshShell::SshShell(SshLink &link, LinkPulse &pulse, ShellRights rights, Events e
       m_launcher(rights),
       m_events(std::move(events)),
       m_exit(std::make_unique<Exit>()),
-      m_readyLimit(ReadyMilliseconds)
+      m_readyLimit(kReadyMilliseconds)
 {
     m_exit->callbacks.userdata = m_exit.get();
     m_exit->callbacks.channel_exit_status_function = &Exit::onStatus;
@@ -152,8 +152,8 @@ std::optional<ConnectFailure> SshShell::pump()
 
 bool SshShell::readOutput()
 {
-    QByteArray bytes(Portion, Qt::Uninitialized);
-    const int got = ssh_channel_read_nonblocking(m_channel, bytes.data(), Portion, 0);
+    QByteArray bytes(kPortion, Qt::Uninitialized);
+    const int got = ssh_channel_read_nonblocking(m_channel, bytes.data(), kPortion, 0);
     if (got <= 0) {
         return false;
     }
@@ -170,8 +170,8 @@ bool SshShell::readOutput()
 
 bool SshShell::readErrors()
 {
-    QByteArray bytes(Portion, Qt::Uninitialized);
-    const int got = ssh_channel_read_nonblocking(m_channel, bytes.data(), Portion, 1);
+    QByteArray bytes(kPortion, Qt::Uninitialized);
+    const int got = ssh_channel_read_nonblocking(m_channel, bytes.data(), kPortion, 1);
     if (got <= 0) {
         return false;
     }
@@ -179,7 +179,7 @@ bool SshShell::readErrors()
     if (!m_launcher.isReady()) {
         m_passwordWanted = m_launcher.takeErrors(bytes) == ShellLauncher::Event::PasswordWanted;
     } else {
-        m_errors += bytes.left(KeptErrors - m_errors.size());
+        m_errors += bytes.left(kKeptErrors - m_errors.size());
     }
     return true;
 }
@@ -192,7 +192,7 @@ bool SshShell::writeInput()
     }
     const qsizetype window = ssh_channel_window_size(m_channel);
     if (m_input.isEmpty() && window > 0) {
-        m_input = m_link.control().takeInput(qMin<qsizetype>(Portion, window));
+        m_input = m_link.control().takeInput(qMin<qsizetype>(kPortion, window));
     }
     if (m_input.isEmpty()) {
         if (m_link.control().isInputClosed()) {
@@ -223,7 +223,7 @@ std::optional<ConnectFailure> SshShell::sendSudoPassword()
     Secret line(password->reveal() + '\n');
     const QByteArray &bytes = line.reveal();
     const int sent = ssh_channel_write(m_channel, bytes.constData(), static_cast<uint32_t>(bytes.size()));
-    m_readyLimit.setRemainingTime(ReadyMilliseconds);
+    m_readyLimit.setRemainingTime(kReadyMilliseconds);
     m_pulse.pause();
     return sent == bytes.size() ? std::nullopt : std::optional(brokenLink());
 }

@@ -11,12 +11,12 @@ namespace {
 
 template <typename Number> std::optional<Number> takeBigEndian(QByteArray &bytes)
 {
-    constexpr auto Size = static_cast<qsizetype>(sizeof(Number));
-    if (bytes.size() < Size) {
+    constexpr auto kSize = static_cast<qsizetype>(sizeof(Number));
+    if (bytes.size() < kSize) {
         return std::nullopt;
     }
     const auto value = qFromBigEndian<Number>(bytes.constData());
-    bytes.remove(0, Size);
+    bytes.remove(0, kSize);
     return value;
 }
 

@@ -24,7 +24,7 @@ namespace {
 
 // A server that ends the connection after its MaxAuthTries is called again, as long as each call tries
 // something new.
-constexpr int MostReconnects = 6;
+constexpr int kMostReconnects = 6;
 
 tl::unexpected<ConnectFailure> failedWith(ConnectLayer layer, const QString &detail = {})
 {
@@ -116,7 +116,7 @@ SshWorker::Problem SshWorker::connectHop(const HopPlan &plan)
     m_hop = plan;
     m_accepted = {};
     SignInMemory memory;
-    for (int attempt = 0; attempt < MostReconnects; ++attempt) {
+    for (int attempt = 0; attempt < kMostReconnects; ++attempt) {
         const auto tried = tryHop(plan, memory);
         if (!tried) {
             return tried.error();

@@ -41,7 +41,7 @@ QDateTime momentOf(const ASN1_TIME *time)
         return {};
     }
     return QDateTime(QDate(parts.tm_year + 1900, parts.tm_mon + 1, parts.tm_mday),
-                     QTime(parts.tm_hour, parts.tm_min, parts.tm_sec), Utc);
+                     QTime(parts.tm_hour, parts.tm_min, parts.tm_sec), kUtc);
 }
 
 QString addressOf(const ASN1_OCTET_STRING *bytes)

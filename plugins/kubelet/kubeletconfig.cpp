@@ -28,7 +28,7 @@ struct Field {
 };
 
 // https://kubernetes.io/docs/reference/config-api/kubelet-config.v1beta1/
-constexpr Field fields[] = {
+constexpr Field kFields[] = {
     {"kubelet.cgroup-driver", "cgroupDriver", Kind::Text},
     {"kubelet.static-pod-path", "staticPodPath", Kind::Text},
     {"kubelet.cluster-dns", "clusterDNS", Kind::List},
@@ -67,7 +67,7 @@ bool readFile(const Artifact &artifact, const Part &part, FactSink &sink, Settin
             facts.notUnderstood(QStringLiteral("not a YAML map"));
             return false;
         }
-        for (const Field &field : fields) {
+        for (const Field &field : kFields) {
             const YAML::Node node = root[field.name];
             if (node && !node.IsNull()) {
                 settings.insert(QLatin1String(field.key),
@@ -93,10 +93,10 @@ void readFlag(const PartFacts &facts, const Part &part, Settings &settings)
     int number = 0;
     for (const QByteArray &line : linesOf(part)) {
         ++number;
-        static constexpr char flag[] = "--cgroup-driver=";
-        if (line.startsWith(flag)) {
+        static constexpr char kFlag[] = "--cgroup-driver=";
+        if (line.startsWith(kFlag)) {
             const QString value =
-                QString::fromUtf8(line.mid(static_cast<qsizetype>(sizeof flag) - 1)).trimmed();
+                QString::fromUtf8(line.mid(static_cast<qsizetype>(sizeof kFlag) - 1)).trimmed();
             settings.insert(QStringLiteral("kubelet.cgroup-driver"), {value, facts.source(number)});
         }
     }

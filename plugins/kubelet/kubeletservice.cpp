@@ -124,7 +124,7 @@ void readKubeletClientCertificate(const Artifact &artifact, FactSink &sink)
                 const QString written = text.mid(9).simplified().remove(QStringLiteral(" GMT"));
                 const QDateTime read =
                     QLocale::c().toDateTime(written, QStringLiteral("MMM d HH:mm:ss yyyy"));
-                end = QDateTime(read.date(), read.time(), Utc);
+                end = QDateTime(read.date(), read.time(), kUtc);
                 source = facts.source(number);
             }
         }

@@ -43,7 +43,7 @@ int lineOfId(const Part &part, const QString &id)
                      : 1 + static_cast<int>(std::count(part.text.cbegin(), part.text.cbegin() + found, '\n'));
 }
 
-constexpr int shownLines = 9; // id, metadata, state and createdAt of an element
+constexpr int kShownLines = 9; // id, metadata, state and createdAt of an element
 
 QVector<SandboxRow> sandboxesOf(const Part &part, const Json &items)
 {
@@ -58,7 +58,7 @@ QVector<SandboxRow> sandboxesOf(const Part &part, const Json &items)
         row.attempt = textAt(metadata, "attempt").toInt();
         row.created = momentOf(textAt(item, "createdAt"));
         row.firstLine = lineOfId(part, textAt(item, "id"));
-        row.lastLine = row.firstLine == 0 ? 0 : row.firstLine + shownLines;
+        row.lastLine = row.firstLine == 0 ? 0 : row.firstLine + kShownLines;
         createdAt.append(textAt(item, "createdAt").toLongLong() / 1'000'000'000);
         newest = qMax(newest, createdAt.last());
         rows.append(row);
@@ -85,7 +85,7 @@ QVector<ContainerRow> containersOf(const Part &part, const Json &items)
         row.attempt = textAt(metadata, "attempt").toInt();
         row.created = momentOf(textAt(item, "createdAt"));
         row.firstLine = lineOfId(part, textAt(item, "id"));
-        row.lastLine = row.firstLine == 0 ? 0 : row.firstLine + shownLines;
+        row.lastLine = row.firstLine == 0 ? 0 : row.firstLine + kShownLines;
         rows.append(row);
     }
     return rows;

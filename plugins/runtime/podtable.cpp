@@ -17,10 +17,10 @@ namespace {
 
 // A pod that got three sandboxes and the last of them within a quarter of an hour of the one before is being
 // restarted. After a boot all pods get a new sandbox at once: that is no churn, hence the spread.
-constexpr int churnAttempt = 2;
-constexpr qint64 churnGapSeconds = 15 * 60;
-constexpr qint64 churnRecentSeconds = 15 * 60;
-constexpr qint64 bootSpreadSeconds = 60;
+constexpr int kChurnAttempt = 2;
+constexpr qint64 kChurnGapSeconds = 15 * 60;
+constexpr qint64 kChurnRecentSeconds = 15 * 60;
+constexpr qint64 kBootSpreadSeconds = 60;
 
 /// Newest attempt of each pod, by name.
 QMap<QString, QVector<SandboxRow>> byPod(const QVector<SandboxRow> &rows)
@@ -38,18 +38,18 @@ QMap<QString, QVector<SandboxRow>> byPod(const QVector<SandboxRow> &rows)
 
 bool isChurning(const QVector<SandboxRow> &attempts)
 {
-    if (attempts.size() < 2 || attempts.at(0).attempt < churnAttempt) {
+    if (attempts.size() < 2 || attempts.at(0).attempt < kChurnAttempt) {
         return false;
     }
     const auto newest = attempts.at(0).ageSeconds;
     const auto before = attempts.at(1).ageSeconds;
-    return newest && before && *newest <= churnRecentSeconds && *before - *newest <= churnGapSeconds;
+    return newest && before && *newest <= kChurnRecentSeconds && *before - *newest <= kChurnGapSeconds;
 }
 
 void addChurn(const PartFacts &facts, const QMap<QString, QVector<SandboxRow>> &pods)
 {
     QStringList churning;
-    qint64 youngest = churnRecentSeconds;
+    qint64 youngest = kChurnRecentSeconds;
     qint64 oldest = 0;
     int first = 0;
     int last = 0;
@@ -63,7 +63,7 @@ void addChurn(const PartFacts &facts, const QMap<QString, QVector<SandboxRow>> &
             last = qMax(last, row.lastLine);
         }
     }
-    if (oldest - youngest < bootSpreadSeconds) {
+    if (oldest - youngest < kBootSpreadSeconds) {
         churning.clear();
     }
     facts.add(QStringLiteral("runtime.churning-pods"), churning, first, {}, last);
@@ -103,7 +103,7 @@ QString momentOf(const QString &text)
     const qint64 nanoseconds = text.toLongLong(&isNumber);
     QDateTime moment;
     if (isNumber && nanoseconds > 0) {
-        moment = QDateTime::fromMSecsSinceEpoch(nanoseconds / 1'000'000, Utc);
+        moment = QDateTime::fromMSecsSinceEpoch(nanoseconds / 1'000'000, kUtc);
     } else if (!isNumber) {
         // Qt reads milliseconds only: what follows the seconds is cut.
         static const QRegularExpression fraction(QStringLiteral("\\.\\d+"));

@@ -49,8 +49,8 @@ void addText(const PartFacts &facts, const char *key, const Node &node)
 Node criTable(const toml::table &root)
 {
     const Node plugins(root.get("plugins"));
-    constexpr std::array names{"io.containerd.cri.v1.runtime", "io.containerd.grpc.v1.cri", "cri"};
-    for (const char *name : names) {
+    constexpr std::array kNames{"io.containerd.cri.v1.runtime", "io.containerd.grpc.v1.cri", "cri"};
+    for (const char *name : kNames) {
         if (plugins[name]["containerd"]) {
             return plugins[name];
         }

@@ -19,7 +19,7 @@ namespace gordian {
 
 namespace {
 
-constexpr std::array controlPlane{"etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"};
+constexpr std::array kControlPlane{"etcd", "kube-apiserver", "kube-controller-manager", "kube-scheduler"};
 
 QString textOf(const YAML::Node &node)
 {
@@ -193,7 +193,7 @@ void readManifests(const Artifact &artifact, FactSink &sink)
     if (listing.isNull() || artifact.truncated || artifact.state == ArtifactState::TimedOut) {
         return;
     }
-    for (const char *name : controlPlane) {
+    for (const char *name : kControlPlane) {
         const QString component = QLatin1String(name);
         if (!isStaticPod(component, sink)) {
             continue;
@@ -235,7 +235,7 @@ void readControlPlaneMarks(const Artifact &artifact, FactSink &sink)
                 stray.append(what);
             }
         }
-        for (const char *name : controlPlane) {
+        for (const char *name : kControlPlane) {
             if (!running.contains(QLatin1String(name))) {
                 facts.add(QStringLiteral("static-pods.running"), false, 0, QLatin1String(name));
             }

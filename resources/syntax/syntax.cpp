@@ -5,6 +5,6 @@
 namespace gordian {
 
 extern const char *const SyntaxFolder;
-const char *const SyntaxFolder = ":/org.kde.syntax-highlighting/syntax-addons";
+const char *const kSyntaxFolder = ":/org.kde.syntax-highlighting/syntax-addons";
 
 } // namespace gordian

@@ -143,7 +143,7 @@ KnowledgeBase PackBuilder::load() const
 
 QDateTime collectionTime()
 {
-    return QDateTime(QDate(2024, 3, 16), QTime(12, 0), Utc);
+    return QDateTime(QDate(2024, 3, 16), QTime(12, 0), kUtc);
 }
 
 CaseBuilder::CaseBuilder(const QString &first)

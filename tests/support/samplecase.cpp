@@ -10,7 +10,7 @@ namespace {
 
 QDateTime at(int hour, int minute, int second)
 {
-    return QDateTime(QDate(2026, 3, 16), QTime(hour, minute, second), Utc);
+    return QDateTime(QDate(2026, 3, 16), QTime(hour, minute, second), kUtc);
 }
 
 NodeRecord node(const QString &id, const QString &address, NodeRole role, Privilege privilege)

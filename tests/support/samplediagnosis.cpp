@@ -15,7 +15,7 @@ using namespace sample;
 
 QDateTime at(int hour, int minute, int second)
 {
-    return QDateTime(QDate(2026, 3, 16), QTime(hour, minute, second), Utc);
+    return QDateTime(QDate(2026, 3, 16), QTime(hour, minute, second), kUtc);
 }
 
 Evidence evidence(const QString &node, const char *probe, const char *command, int line,

@@ -53,7 +53,7 @@ void AddNodesPanel::buildUi()
     useFont(m_text, FontRole::Mono);
     m_text->setObjectName(QStringLiteral("nodeLines"));
     m_text->setTabChangesFocus(true);
-    m_text->setFixedHeight(m_text->fontMetrics().height() * 5 + Roomy);
+    m_text->setFixedHeight(m_text->fontMetrics().height() * 5 + kRoomy);
     m_text->installEventFilter(this);
     m_text->setAcceptDrops(false); // the window knows what to do with files; here they would become text
     m_add->setObjectName(QStringLiteral("addNodesButton"));
@@ -62,18 +62,18 @@ void AddNodesPanel::buildUi()
     makeQuiet(m_inventory);
     m_sshConfig->setMenu(m_sshMenu);
     auto *buttons = new QHBoxLayout;
-    buttons->setSpacing(Hair);
+    buttons->setSpacing(kHair);
     buttons->addWidget(m_add);
-    buttons->addSpacing(Hair);
+    buttons->addSpacing(kHair);
     buttons->addWidget(m_sshConfig);
     buttons->addWidget(m_inventory);
     buttons->addStretch();
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(Tight);
+    column->setSpacing(kTight);
     column->addWidget(m_title);
     column->addWidget(m_hint);
-    column->addSpacing(Hair);
+    column->addSpacing(kHair);
     column->addWidget(m_text);
     column->addLayout(buttons);
     column->addWidget(m_options);
@@ -186,9 +186,9 @@ void AddNodesPanel::tellConfigNotes()
         return config ? config->notes() : QVector<SshConfigNote>();
     };
     onWorker(this, read, [this](const QVector<SshConfigNote> &notes) {
-        constexpr int most = 3;
+        constexpr int kMost = 3;
         QStringList places;
-        for (const SshConfigNote &note : notes.mid(0, most)) {
+        for (const SshConfigNote &note : notes.mid(0, kMost)) {
             places.append(tr("%1, line %2: %3").arg(note.file).arg(note.line).arg(safeText(note.text)));
         }
         const QString told = places.join(QStringLiteral("; "));
@@ -224,8 +224,8 @@ void AddNodesPanel::fillSshConfigMenu()
         none->setEnabled(false);
         return;
     }
-    constexpr int most = 40;
-    for (const Node &node : found->mid(0, most)) {
+    constexpr int kMost = 40;
+    for (const Node &node : found->mid(0, kMost)) {
         const QString shown = safeText(node.name.isEmpty() ? node.endpoint.display() : node.name);
         connect(m_sshMenu->addAction(shown), &QAction::triggered, this,
                 [this, node] { offer(QVector<Node>{node}); });

@@ -13,7 +13,7 @@
 namespace gordian::ui {
 
 namespace {
-constexpr int IconSide = 22;
+constexpr int kIconSide = 22;
 }
 
 ChoiceCard::ChoiceCard(const QString &icon, QWidget *parent) : QAbstractButton(parent), m_icon(icon)
@@ -37,7 +37,7 @@ void ChoiceCard::setTexts(const QString &title, const QString &explanation)
 QSize ChoiceCard::sizeHint() const
 {
     const int lines = QFontMetrics(font()).height() + QFontMetrics(fontFor(FontRole::Small)).height();
-    return QSize(320, lines + 2 * Normal);
+    return QSize(320, lines + 2 * kNormal);
 }
 
 QSize ChoiceCard::minimumSizeHint() const
@@ -55,13 +55,13 @@ void ChoiceCard::paintEvent(QPaintEvent *)
     painter.setBrush(hot ? mix(ground, accent, isDown() ? 0.14 : 0.07) : ground);
     const bool focused = hasFocus();
     painter.setPen(
-        QPen(focused ? readable(accent, palette(), ShapeContrast) : hairline(palette()), focused ? 2 : 1));
+        QPen(focused ? readable(accent, palette(), kShapeContrast) : hairline(palette()), focused ? 2 : 1));
     painter.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 8, 8);
 
-    const QColor ink = readable(accent, palette(), ShapeContrast);
-    painter.drawPixmap(Roomy, (height() - IconSide) / 2,
-                       iconPixmap(m_icon, IconSide, ink, devicePixelRatioF()));
-    const QRect text = rect().adjusted(Roomy + IconSide + Normal, Normal, -Normal, -Normal);
+    const QColor ink = readable(accent, palette(), kShapeContrast);
+    painter.drawPixmap(kRoomy, (height() - kIconSide) / 2,
+                       iconPixmap(m_icon, kIconSide, ink, devicePixelRatioF()));
+    const QRect text = rect().adjusted(kRoomy + kIconSide + kNormal, kNormal, -kNormal, -kNormal);
     QFont bold = font();
     bold.setWeight(QFont::DemiBold);
     painter.setFont(bold);

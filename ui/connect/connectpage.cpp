@@ -27,9 +27,9 @@
 namespace gordian::ui {
 
 namespace {
-constexpr int RefreshMilliseconds = 80;
-constexpr int LeftLeast = 360;
-constexpr int LeftMost = 430;
+constexpr int kRefreshMilliseconds = 80;
+constexpr int kLeftLeast = 360;
+constexpr int kLeftMost = 430;
 } // namespace
 
 ConnectPage::ConnectPage(Investigation &investigation, Language &language, QWidget *parent)
@@ -55,8 +55,8 @@ ConnectPage::ConnectPage(Investigation &investigation, Language &language, QWidg
 void ConnectPage::buildUi()
 {
     auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(Wide, Roomy, Wide, Roomy);
-    row->setSpacing(Wide);
+    row->setContentsMargins(kWide, kRoomy, kWide, kRoomy);
+    row->setSpacing(kWide);
     row->addWidget(buildLeft(), 1);
     row->addWidget(buildRight(), 1);
 }
@@ -65,8 +65,8 @@ QWidget *ConnectPage::buildLeft()
 {
     auto *content = new QWidget;
     auto *column = new QVBoxLayout(content);
-    column->setContentsMargins(0, 0, Hair, 0);
-    column->setSpacing(Wide);
+    column->setContentsMargins(0, 0, kHair, 0);
+    column->setSpacing(kWide);
     column->addWidget(m_add);
     column->addWidget(m_other);
     column->addStretch();
@@ -78,8 +78,8 @@ QWidget *ConnectPage::buildLeft()
     scroll->setWidget(content);
     content->setAutoFillBackground(false);
     scroll->viewport()->setAutoFillBackground(false);
-    scroll->setMinimumWidth(LeftLeast);
-    scroll->setMaximumWidth(LeftMost);
+    scroll->setMinimumWidth(kLeftLeast);
+    scroll->setMaximumWidth(kLeftMost);
     return scroll;
 }
 
@@ -88,7 +88,7 @@ QWidget *ConnectPage::buildRight()
     m_rightNodes = new QWidget(m_right);
     auto *column = new QVBoxLayout(m_rightNodes);
     column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(Normal);
+    column->setSpacing(kNormal);
     column->addWidget(m_secret);
     column->addWidget(m_hostKeys);
     column->addWidget(m_discovered);
@@ -128,7 +128,7 @@ void ConnectPage::connectSignals()
     connect(m_nodes, &NodesPanel::retryRequested, this,
             [this](const QString &node) { emit collectRequested({node}); });
     m_refresh.setSingleShot(true);
-    m_refresh.setInterval(RefreshMilliseconds);
+    m_refresh.setInterval(kRefreshMilliseconds);
     connect(&m_refresh, &QTimer::timeout, this, &ConnectPage::refresh);
     const auto soon = [this] {
         if (!m_refresh.isActive()) {

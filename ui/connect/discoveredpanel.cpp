@@ -19,8 +19,8 @@
 namespace gordian::ui {
 
 namespace {
-constexpr int ShownAtMost = 6;
-constexpr int RefreshMilliseconds = 400;
+constexpr int kShownAtMost = 6;
+constexpr int kRefreshMilliseconds = 400;
 } // namespace
 
 DiscoveredPanel::DiscoveredPanel(Investigation &investigation, QWidget *parent)
@@ -35,19 +35,19 @@ DiscoveredPanel::DiscoveredPanel(Investigation &investigation, QWidget *parent)
     makeCard(this);
     makeQuiet(m_dismiss);
     auto *buttons = new QHBoxLayout;
-    buttons->setSpacing(Tight);
+    buttons->setSpacing(kTight);
     buttons->addWidget(m_all);
     buttons->addWidget(m_dismiss);
     buttons->addStretch();
     auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(Roomy, Normal, Roomy, Normal);
-    column->setSpacing(Tight);
+    column->setContentsMargins(kRoomy, kNormal, kRoomy, kNormal);
+    column->setSpacing(kTight);
     column->addWidget(m_title);
     column->addLayout(m_rows);
     column->addLayout(buttons);
     m_rows->setSpacing(0);
     m_refresh.setSingleShot(true);
-    m_refresh.setInterval(RefreshMilliseconds);
+    m_refresh.setInterval(kRefreshMilliseconds);
     connect(&m_refresh, &QTimer::timeout, this, &DiscoveredPanel::look);
     connect(&m_looking, &QFutureWatcherBase::finished, this, [this] {
         m_finds = m_looking.result();
@@ -104,7 +104,7 @@ void DiscoveredPanel::show(const QVector<InventoryFind> &finds)
     }
     m_offered.clear();
     for (const InventoryFind &find : finds) {
-        if (m_offered.size() < ShownAtMost) {
+        if (m_offered.size() < kShownAtMost) {
             auto *row = new ElidedLabel(this);
             const QString name = find.node.name.isEmpty() || find.node.name == find.node.endpoint.host
                 ? QString()
@@ -114,10 +114,10 @@ void DiscoveredPanel::show(const QVector<InventoryFind> &finds)
         }
         m_offered.append(find.node);
     }
-    if (finds.size() > ShownAtMost) {
+    if (finds.size() > kShownAtMost) {
         auto *rest = new TextLabel(FontRole::Body, this);
         rest->setMuted(true);
-        rest->setText(tr("and %n more", nullptr, int(finds.size()) - ShownAtMost));
+        rest->setText(tr("and %n more", nullptr, int(finds.size()) - kShownAtMost));
         m_rows->addWidget(rest);
     }
     setVisible(!finds.isEmpty());

@@ -43,7 +43,7 @@ void HostKeysPanel::buildUi()
     m_view->setModel(m_model);
     m_view->setObjectName(QStringLiteral("hostKeyList"));
     m_view->setFrameShape(QFrame::NoFrame);
-    m_view->setSpacing(Hair);
+    m_view->setSpacing(kHair);
     m_view->setTextElideMode(Qt::ElideNone); // a fingerprint with a gap compares nothing
     m_view->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     m_accept->setObjectName(QStringLiteral("acceptHostKeys"));
@@ -52,14 +52,14 @@ void HostKeysPanel::buildUi()
     makePrimary(m_accept);
     makeQuiet(m_all);
     auto *buttons = new QHBoxLayout;
-    buttons->setSpacing(Tight);
+    buttons->setSpacing(kTight);
     buttons->addWidget(m_accept);
     buttons->addWidget(m_all);
     buttons->addStretch();
     buttons->addWidget(m_reject);
     auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(Roomy, Roomy, Roomy, Roomy);
-    column->setSpacing(Tight);
+    column->setContentsMargins(kRoomy, kRoomy, kRoomy, kRoomy);
+    column->setSpacing(kTight);
     column->addWidget(m_title);
     column->addWidget(m_hint);
     column->addWidget(m_view);
@@ -81,9 +81,9 @@ void HostKeysPanel::refresh()
 {
     const auto &offers = m_investigation.questions().hostKeys.pending();
     m_model->setOffers(offers);
-    constexpr int mostRows = 4;
-    const int rows = std::min(m_model->rowCount(), mostRows);
-    m_view->setFixedHeight(rows * (m_view->sizeHintForRow(0) + 2 * m_view->spacing()) + Tight);
+    constexpr int kMostRows = 4;
+    const int rows = std::min(m_model->rowCount(), kMostRows);
+    m_view->setFixedHeight(rows * (m_view->sizeHintForRow(0) + 2 * m_view->spacing()) + kTight);
     setVisible(!offers.isEmpty());
     retranslate();
 }

@@ -19,8 +19,8 @@ HowItWorksPanel::HowItWorksPanel(QWidget *parent)
 {
     makeCard(this);
     auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(Wide, Wide, Wide, Wide);
-    column->setSpacing(Roomy);
+    column->setContentsMargins(kWide, kWide, kWide, kWide);
+    column->setSpacing(kRoomy);
     column->addWidget(m_title);
     for (int number = 1; number <= 4; ++number) {
         addStep(this, column, number);
@@ -34,7 +34,7 @@ void HowItWorksPanel::addStep(QWidget *parent, QVBoxLayout *column, int number)
     auto *count = new TextLabel(FontRole::Title, parent);
     count->setText(QString::number(number));
     count->setMuted(true);
-    count->setFixedWidth(Wide);
+    count->setFixedWidth(kWide);
     count->setAlignment(Qt::AlignTop | Qt::AlignLeft);
     auto *head = new TextLabel(FontRole::Strong, parent);
     auto *body = new TextLabel(FontRole::Body, parent);
@@ -44,7 +44,7 @@ void HowItWorksPanel::addStep(QWidget *parent, QVBoxLayout *column, int number)
     texts->addWidget(head);
     texts->addWidget(body);
     auto *row = new QHBoxLayout;
-    row->setSpacing(Tight);
+    row->setSpacing(kTight);
     row->addWidget(count, 0, Qt::AlignTop);
     row->addLayout(texts, 1);
     column->addLayout(row);

@@ -55,15 +55,15 @@ void NodeDetail::buildUi()
     makeFlush(m_copy);
     makeFlush(m_log);
     auto *buttons = new QHBoxLayout;
-    buttons->setSpacing(Hair);
+    buttons->setSpacing(kHair);
     buttons->addWidget(m_retry);
     buttons->addWidget(m_sudo);
     buttons->addWidget(m_copy);
     buttons->addWidget(m_remove);
     buttons->addStretch();
     auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, Hair, 0, Hair);
-    column->setSpacing(Hair);
+    column->setContentsMargins(0, kHair, 0, kHair);
+    column->setSpacing(kHair);
     column->addWidget(m_title);
     column->addWidget(m_advice);
     column->addWidget(m_detail);

@@ -52,13 +52,13 @@ void NodesPanel::buildUi()
     m_view->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     m_view->setMinimumHeight(96);
     auto *buttons = new QHBoxLayout;
-    buttons->setSpacing(Tight);
+    buttons->setSpacing(kTight);
     buttons->addWidget(m_connect);
     buttons->addWidget(m_cancel);
     buttons->addStretch();
     auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(Roomy, Roomy, Roomy, Roomy);
-    column->setSpacing(Tight);
+    column->setContentsMargins(kRoomy, kRoomy, kRoomy, kRoomy);
+    column->setSpacing(kTight);
     column->addWidget(m_title);
     column->addWidget(m_view, 1);
     column->addWidget(makeRule(this));

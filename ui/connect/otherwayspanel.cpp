@@ -34,13 +34,13 @@ OtherWaysPanel::OtherWaysPanel(QWidget *parent)
     m_recentRows->setSpacing(0);
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(Tight);
+    column->setSpacing(kTight);
     column->addWidget(m_title);
     column->addWidget(m_open);
     column->addWidget(m_paste);
     column->addWidget(m_script);
     column->addWidget(m_demo);
-    column->addSpacing(Tight);
+    column->addSpacing(kTight);
     column->addWidget(m_recentTitle);
     column->addWidget(m_recent);
     connect(m_open, &ChoiceCard::clicked, this, &OtherWaysPanel::openRequested);
@@ -75,9 +75,9 @@ void OtherWaysPanel::addRecent(const QString &text, const QString &accessibleNam
 {
     auto *button = new QPushButton(m_recent);
     makeFlush(button);
-    constexpr int most = 48;
+    constexpr int kMost = 48;
     const QString shown =
-        text.size() <= most ? text : text.left(most / 2) + QStringLiteral("…") + text.right(most / 2);
+        text.size() <= kMost ? text : text.left(kMost / 2) + QStringLiteral("…") + text.right(kMost / 2);
     button->setText(QString(safeText(shown)).replace(QLatin1Char('&'), QLatin1String("&&")));
     button->setToolTip(safeText(text).toHtmlEscaped());
     button->setAccessibleName(accessibleName);
@@ -93,9 +93,9 @@ void OtherWaysPanel::refresh()
         }
         delete item;
     }
-    constexpr int most = 3;
-    const QStringList connections = Recent::connections().mid(0, most);
-    const QStringList files = Recent::files().mid(0, most);
+    constexpr int kMost = 3;
+    const QStringList connections = Recent::connections().mid(0, kMost);
+    const QStringList files = Recent::files().mid(0, kMost);
     for (const QString &lines : connections) {
         addRecent(lines, tr("Connect again to %1").arg(lines),
                   [this, lines] { emit connectionChosen(lines); });

@@ -31,13 +31,13 @@ PastePanel::PastePanel(QWidget *parent)
     m_text->setTabChangesFocus(true);
     useFont(m_text, FontRole::Mono);
     auto *buttons = new QHBoxLayout;
-    buttons->setSpacing(Tight);
+    buttons->setSpacing(kTight);
     buttons->addWidget(m_read);
     buttons->addWidget(m_cancel);
     buttons->addStretch();
     auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(Roomy, Roomy, Roomy, Roomy);
-    column->setSpacing(Tight);
+    column->setContentsMargins(kRoomy, kRoomy, kRoomy, kRoomy);
+    column->setSpacing(kTight);
     column->addWidget(m_title);
     column->addWidget(m_hint);
     column->addWidget(m_text, 1);

@@ -56,8 +56,8 @@ void SignInOptions::buildUi()
     m_rights->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_rights->setMinimumContentsLength(18);
     auto *grid = new QGridLayout(m_body);
-    grid->setContentsMargins(Normal, 0, 0, 0);
-    grid->setSpacing(Tight);
+    grid->setContentsMargins(kNormal, 0, 0, 0);
+    grid->setSpacing(kTight);
     grid->addWidget(m_identityLabel, 0, 0);
     grid->addWidget(m_identity, 0, 1);
     grid->addWidget(m_browse, 0, 2);
@@ -68,7 +68,7 @@ void SignInOptions::buildUi()
     grid->setColumnStretch(1, 1);
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(Tight);
+    column->setSpacing(kTight);
     column->addWidget(m_fold, 0, Qt::AlignLeft);
     column->addWidget(m_body);
 }

@@ -16,8 +16,8 @@ namespace gordian::ui {
 
 namespace {
 
-constexpr int MatchesShown = 1000; // extra selections beyond that only cost time
-constexpr int GutterPadding = 10;
+constexpr int kMatchesShown = 1000; // extra selections beyond that only cost time
+constexpr int kGutterPadding = 10;
 
 } // namespace
 
@@ -158,7 +158,7 @@ void EvidenceEditor::highlight()
         ? QTextDocument::FindCaseSensitively
         : QTextDocument::FindFlags();
     QTextCursor match(document());
-    while (!m_query.text.isEmpty() && selections.size() < MatchesShown) {
+    while (!m_query.text.isEmpty() && selections.size() < kMatchesShown) {
         match = document()->find(m_query.text, match, flags);
         if (match.isNull()) {
             break;
@@ -194,7 +194,7 @@ void EvidenceEditor::wheelEvent(QWheelEvent *event)
 int EvidenceEditor::gutterWidth() const
 {
     const int digits = std::max(3, int(QString::number(m_page.range.last).size()));
-    return fontMetrics().horizontalAdvance(u'9') * digits + 2 * GutterPadding;
+    return fontMetrics().horizontalAdvance(u'9') * digits + 2 * kGutterPadding;
 }
 
 void EvidenceEditor::placeGutter()
@@ -238,7 +238,7 @@ void EvidenceEditor::paintGutter(QPaintEvent *event)
                 painter.fillRect(QRectF(0, top, 4, height), healthColor(Health::Degraded, look));
             }
             painter.setPen(marked ? look.color(QPalette::WindowText) : mutedText(look));
-            painter.drawText(QRectF(0, top, m_gutter->width() - GutterPadding, fontMetrics().height()),
+            painter.drawText(QRectF(0, top, m_gutter->width() - kGutterPadding, fontMetrics().height()),
                              Qt::AlignRight | Qt::AlignTop, QString::number(line));
         }
         top += height;

@@ -18,13 +18,13 @@ QVector<SearchHit> findHits(const LineIndex &index, const LineRange &within, con
     }
     const QByteArray &bytes = index.bytes();
     qsizetype at = index.offset(within.first);
-    for (int line = within.first; line <= within.last && hits.size() < SearchLimit && !cancelled; ++line) {
+    for (int line = within.first; line <= within.last && hits.size() < kSearchLimit && !cancelled; ++line) {
         const qsizetype found = bytes.indexOf('\n', at);
         const qsizetype end = found < 0 ? bytes.size() : found;
         const QString text = exactText(QByteArray::fromRawData(bytes.constData() + at, end - at));
         int nth = 0;
         for (qsizetype hit = text.indexOf(query.text, 0, query.sensitivity);
-             hit >= 0 && hits.size() < SearchLimit && !cancelled;
+             hit >= 0 && hits.size() < kSearchLimit && !cancelled;
              hit = text.indexOf(query.text, hit + query.text.size(), query.sensitivity)) {
             hits << SearchHit{line, nth++};
         }

@@ -28,7 +28,7 @@ struct SearchQuery {
     friend bool operator==(const SearchQuery &, const SearchQuery &) = default;
 };
 
-inline constexpr int SearchLimit = 20'000;
+inline constexpr int kSearchLimit = 20'000;
 
 /// Ends early when `cancelled` becomes true.
 QVector<SearchHit> findHits(const LineIndex &index, const LineRange &within, const SearchQuery &query,

@@ -17,8 +17,8 @@ struct Texts {
     Q_DECLARE_TR_FUNCTIONS(EvidenceTexts)
 };
 
-constexpr int CopiedLines = 5000;
-constexpr qsizetype CopiedLineBytes = 8192;
+constexpr int kCopiedLines = 5000;
+constexpr qsizetype kCopiedLineBytes = 8192;
 
 QString whyNone(const Artifact &artifact)
 {
@@ -128,10 +128,10 @@ QString evidenceMarkdown(const Artifact &artifact, const QString &node, const Li
     QStringList body;
     qsizetype longestFence = 2;
     static const QRegularExpression ticks(QStringLiteral("`+"));
-    const int last = std::min(range.last, range.first + CopiedLines - 1);
+    const int last = std::min(range.last, range.first + kCopiedLines - 1);
     const int width = int(QString::number(last).size());
     for (int line = range.first; line <= last; ++line) {
-        const QString text = exactText(index.line(line, CopiedLineBytes));
+        const QString text = exactText(index.line(line, kCopiedLineBytes));
         for (auto match = ticks.globalMatch(text); match.hasNext();) {
             longestFence = std::max(longestFence, match.next().capturedLength());
         }

@@ -19,8 +19,8 @@ namespace gordian::ui {
 
 namespace {
 
-constexpr qsizetype IndexedAtOnce = 1024 * 1024; // a millisecond; more is indexed away from the GUI thread
-constexpr qsizetype LongLineBytes = 256 * 1024; // what one line may show when asked for all of it
+constexpr qsizetype kIndexedAtOnce = 1024 * 1024; // a millisecond; more is indexed away from the GUI thread
+constexpr qsizetype kLongLineBytes = 256 * 1024; // what one line may show when asked for all of it
 
 } // namespace
 
@@ -85,7 +85,7 @@ void EvidenceView::index(const QByteArray &bytes)
         indexed(m_index);
         return;
     }
-    if (bytes.size() <= IndexedAtOnce) {
+    if (bytes.size() <= kIndexedAtOnce) {
         m_indexing = false;
         indexed(LineIndex(bytes));
         return;
@@ -246,7 +246,7 @@ void EvidenceView::updatePager()
 {
     const LineRange &shown = m_editor->page().range;
     const bool all = shown.first <= m_within.first && shown.last >= m_within.last;
-    const bool cut = m_editor->page().cutLines > 0 && m_limits.lineBytes < LongLineBytes;
+    const bool cut = m_editor->page().cutLines > 0 && m_limits.lineBytes < kLongLineBytes;
     m_pager->setVisible(!all || cut);
     m_earlier->setVisible(!all);
     m_later->setVisible(!all);

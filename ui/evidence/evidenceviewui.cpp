@@ -24,7 +24,7 @@ namespace gordian::ui {
 
 namespace {
 
-constexpr qsizetype LongLineBytes = 256 * 1024;
+constexpr qsizetype kLongLineBytes = 256 * 1024;
 
 QToolButton *quietButton(const char *name)
 {
@@ -38,7 +38,7 @@ QHBoxLayout *rowIn(QWidget *widget)
 {
     auto *row = new QHBoxLayout(widget);
     row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(Hair);
+    row->setSpacing(kHair);
     return row;
 }
 
@@ -79,8 +79,8 @@ EvidenceView::EvidenceView(QWidget *parent)
     buildHeader(header);
     buildTools(tools);
     auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(Normal, Tight, Normal, Tight);
-    column->setSpacing(Tight);
+    column->setContentsMargins(kNormal, kTight, kNormal, kTight);
+    column->setSpacing(kTight);
     column->addWidget(header);
     column->addWidget(tools);
     column->addWidget(m_editor, 1);
@@ -99,7 +99,7 @@ void EvidenceView::buildHeader(QWidget *header)
 {
     auto *column = new QVBoxLayout(header);
     column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(Hair);
+    column->setSpacing(kHair);
     auto *first = rowIn(new QWidget);
     first->addWidget(m_title, 1);
     first->addWidget(m_close);
@@ -162,7 +162,7 @@ void EvidenceView::connectSignals()
     connect(m_earlier, &QToolButton::clicked, this, &EvidenceView::showEarlier);
     connect(m_later, &QToolButton::clicked, this, &EvidenceView::showLater);
     connect(m_whole, &QToolButton::clicked, this, [this] {
-        m_limits.lineBytes = LongLineBytes;
+        m_limits.lineBytes = kLongLineBytes;
         showPage(pageFrom(m_index, m_within, m_editor->page().range.first, m_limits));
     });
     connect(&m_search, &EvidenceSearch::finished, this, &EvidenceView::updateCount);
@@ -187,7 +187,7 @@ void EvidenceView::updateCount()
     } else if (!some) {
         m_count->setText(tr("not found"));
     } else {
-        const QString total = hits >= SearchLimit ? tr("more than %1").arg(hits) : QString::number(hits);
+        const QString total = hits >= kSearchLimit ? tr("more than %1").arg(hits) : QString::number(hits);
         m_count->setText(m_hit < 0 ? tr("found: %1").arg(total)
                                    : tr("%1 of %2").arg(QString::number(m_hit + 1), total));
     }

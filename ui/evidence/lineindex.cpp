@@ -11,7 +11,7 @@ LineIndex::LineIndex(QByteArray bytes) : m_bytes(std::move(bytes))
 {
     qsizetype at = 0;
     while (at < m_bytes.size()) {
-        if (m_count % Stride == 0) {
+        if (m_count % kStride == 0) {
             m_marks << at;
         }
         ++m_count;
@@ -29,8 +29,8 @@ qsizetype LineIndex::offset(int line) const
         return m_bytes.size();
     }
     const int number = std::max(1, line) - 1;
-    qsizetype at = m_marks[number / Stride];
-    for (int skip = number % Stride; skip > 0; --skip) {
+    qsizetype at = m_marks[number / kStride];
+    for (int skip = number % kStride; skip > 0; --skip) {
         at = m_bytes.indexOf('\n', at) + 1;
     }
     return at;
@@ -43,7 +43,7 @@ int LineIndex::lineAt(qsizetype offset) const
     }
     const auto mark = std::upper_bound(m_marks.cbegin(), m_marks.cend(), offset) - 1;
     const auto first = std::max(mark, m_marks.cbegin());
-    int line = int(first - m_marks.cbegin()) * Stride + 1;
+    int line = int(first - m_marks.cbegin()) * kStride + 1;
     qsizetype at = *first;
     while (line < m_count) {
         at = m_bytes.indexOf('\n', at) + 1;

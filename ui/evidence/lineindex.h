@@ -26,7 +26,7 @@ public:
     qsizetype length(int number) const;
 
 private:
-    static constexpr int Stride = 128;
+    static constexpr int kStride = 128;
 
     QByteArray m_bytes;
     QVector<qsizetype> m_marks; ///< offsets of lines 1, 129, 257, ...

@@ -19,13 +19,13 @@ namespace gordian::ui {
 
 namespace {
 
-constexpr int MostNamed = 4; ///< what does not fit in a line is counted
+constexpr int kMostNamed = 4; ///< what does not fit in a line is counted
 
 QString joined(QStringList parts)
 {
-    const int more = int(parts.size()) - MostNamed;
+    const int more = int(parts.size()) - kMostNamed;
     if (more > 1) {
-        parts = parts.mid(0, MostNamed) + QStringList{ChangesBar::tr("%n more", nullptr, more)};
+        parts = parts.mid(0, kMostNamed) + QStringList{ChangesBar::tr("%n more", nullptr, more)};
     }
     return parts.join(QStringLiteral("; "));
 }
@@ -92,7 +92,7 @@ ChangesBar::ChangesBar(QWidget *parent)
     texts->addWidget(m_first);
     texts->addWidget(m_lines);
     auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(Roomy + Hair, Tight, Roomy, Tight);
+    row->setContentsMargins(kRoomy + kHair, kTight, kRoomy, kTight);
     row->addLayout(texts, 1);
     row->addWidget(m_close, 0, Qt::AlignTop);
     connect(m_close, &QToolButton::clicked, this, [this] {

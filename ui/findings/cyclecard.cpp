@@ -174,8 +174,8 @@ void CycleCard::build()
     head->addWidget(m_pager, 0, Qt::AlignTop);
     head->addWidget(m_fold, 0, Qt::AlignTop);
     auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(Normal, Tight, Tight, Tight);
-    column->setSpacing(Hair);
+    column->setContentsMargins(kNormal, kTight, kTight, kTight);
+    column->setSpacing(kHair);
     column->addLayout(head);
     column->addWidget(m_picture);
     column->addWidget(m_text);

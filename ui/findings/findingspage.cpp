@@ -16,7 +16,7 @@ namespace gordian::ui {
 
 namespace {
 
-const QString StateKey = QStringLiteral("findings/state");
+const QString kStateKey = QStringLiteral("findings/state");
 
 } // namespace
 
@@ -31,7 +31,7 @@ FindingsPage::FindingsPage(Investigation &investigation, Language &language, QWi
     column->setContentsMargins(0, 0, 0, 0);
     column->addWidget(m_view);
     setFocusProxy(m_view);
-    m_view->restoreState(QSettings().value(StateKey).toByteArray());
+    m_view->restoreState(QSettings().value(kStateKey).toByteArray());
     connect(&investigation, &Investigation::diagnosisChanged, this, &FindingsPage::refresh);
     connect(&investigation, &Investigation::nodesChanged, this, &FindingsPage::refresh);
     connect(&investigation, &Investigation::collectingChanged, this, &FindingsPage::refresh);
@@ -42,7 +42,7 @@ FindingsPage::FindingsPage(Investigation &investigation, Language &language, QWi
     connect(&language, &Language::changed, this, &FindingsPage::refresh);
     connect(m_view, &FindingsView::remedyRequested, this, &FindingsPage::remedyRequested);
     connect(m_view, &FindingsView::layoutChanged, this,
-            [this] { QSettings().setValue(StateKey, m_view->saveState()); });
+            [this] { QSettings().setValue(kStateKey, m_view->saveState()); });
     refresh();
 }
 

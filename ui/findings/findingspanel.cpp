@@ -60,8 +60,8 @@ void FindingsPanel::build()
     m_list->header()->resizeSection(FindingsModel::NodeColumn, 90);
     m_list->viewport()->installEventFilter(this);
     auto *row = new QHBoxLayout;
-    row->setContentsMargins(Normal, Tight, Normal, Tight);
-    row->setSpacing(Normal);
+    row->setContentsMargins(kNormal, kTight, kNormal, kTight);
+    row->setSpacing(kNormal);
     row->addWidget(m_field, 1);
     row->addWidget(m_all);
     row->addWidget(m_count);

@@ -61,8 +61,8 @@ void FindingsView::build()
     m_rows->setSizes({470, 170});
     m_rows->setChildrenCollapsible(false);
     auto *side = new QVBoxLayout(m_side);
-    side->setContentsMargins(0, Tight, Tight, Tight);
-    side->setSpacing(Tight);
+    side->setContentsMargins(0, kTight, kTight, kTight);
+    side->setSpacing(kTight);
     side->addWidget(m_cycle);
     side->addWidget(m_inspector, 1);
     m_columns->setObjectName(QStringLiteral("findingsColumns"));

@@ -65,8 +65,8 @@ Inspector::Inspector(QWidget *parent)
     head->addWidget(m_title, 1);
     head->addWidget(m_overview, 0, Qt::AlignTop);
     auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(Normal, Tight, Hair, Hair);
-    column->setSpacing(Hair);
+    column->setContentsMargins(kNormal, kTight, kHair, kHair);
+    column->setSpacing(kHair);
     column->addLayout(head);
     column->addWidget(m_text, 1);
     setFocusProxy(m_text);

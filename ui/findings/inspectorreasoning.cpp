@@ -21,8 +21,8 @@ struct ReasoningTexts {
     Q_DECLARE_TR_FUNCTIONS(ReasoningTexts)
 };
 
-constexpr int MostConsidered = 8;
-constexpr int MostArgued = 3; // with their evidence: each piece is one more stop for the Tab key
+constexpr int kMostConsidered = 8;
+constexpr int kMostArgued = 3; // with their evidence: each piece is one more stop for the Tab key
 
 bool isExplained(const Diagnosis &diagnosis, const Finding &finding)
 {
@@ -79,13 +79,13 @@ void InspectorWriter::considered(Depth depth)
         return;
     }
     heading(ReasoningTexts::tr("Considered and not named"));
-    int argued = depth == Depth::Names ? MostArgued : 0;
-    for (const DismissedCause &cause : m_diagnosis.dismissed.mid(0, MostConsidered)) {
+    int argued = depth == Depth::Names ? kMostArgued : 0;
+    for (const DismissedCause &cause : m_diagnosis.dismissed.mid(0, kMostConsidered)) {
         paragraph(QStringLiteral("<b>%1</b> · %2<br>%3")
                       .arg(local(cause.title),
                            exactText(m_names.place(cause.component, cause.node, m_language)).toHtmlEscaped(),
                            muted(m_phrases.dismissal(cause).toHtmlEscaped())));
-        if (++argued > MostArgued) {
+        if (++argued > kMostArgued) {
             continue;
         }
         if (!cause.supports.isEmpty()) {
@@ -97,7 +97,7 @@ void InspectorWriter::considered(Depth depth)
             evidence(cause.against.mid(0, 1));
         }
     }
-    const int more = int(m_diagnosis.dismissed.size()) - MostConsidered;
+    const int more = int(m_diagnosis.dismissed.size()) - kMostConsidered;
     if (more > 0) {
         paragraph(muted(ReasoningTexts::tr("and %n more", nullptr, more)));
     }

@@ -23,11 +23,11 @@ struct InspectorTexts {
     Q_DECLARE_TR_FUNCTIONS(InspectorTexts)
 };
 
-constexpr int ChecksInFull = 8;
-constexpr int LinesShown = 6;
-constexpr int LineLength = 400;
-constexpr int CommandLength = 80; ///< whole scripts are read where the evidence is opened
-constexpr int GapsShown = 8;
+constexpr int kChecksInFull = 8;
+constexpr int kLinesShown = 6;
+constexpr int kLineLength = 400;
+constexpr int kCommandLength = 80; ///< whole scripts are read where the evidence is opened
+constexpr int kGapsShown = 8;
 
 /// Functions that a command declares first would take all the room and do not tell what was asked.
 QString asked(const QString &command)
@@ -43,7 +43,7 @@ QString escaped(const QString &hostile)
     return exactText(hostile).toHtmlEscaped();
 }
 
-QString shownLine(const QString &line, int most = LineLength)
+QString shownLine(const QString &line, int most = kLineLength)
 {
     return escaped(line.size() > most ? line.left(most) + QStringLiteral(" …") : line);
 }
@@ -132,7 +132,7 @@ void InspectorWriter::evidence(const QVector<Evidence> &pieces)
             about << InspectorTexts::tr("seen %n time(s)", nullptr, piece.occurrences);
         }
         QStringList lines;
-        for (const QString &line : piece.lines.mid(0, LinesShown)) {
+        for (const QString &line : piece.lines.mid(0, kLinesShown)) {
             lines << shownLine(line);
         }
         const int number = int(m_page.evidence.size());
@@ -141,7 +141,7 @@ void InspectorWriter::evidence(const QVector<Evidence> &pieces)
             ? InspectorTexts::tr("open at line %1").arg(piece.source.firstLine)
             : InspectorTexts::tr("open");
         const QString command = QStringLiteral("<span style=\"font-family:'%1'\">%2</span>")
-                                    .arg(m_monospace, shownLine(asked(piece.command), CommandLength));
+                                    .arg(m_monospace, shownLine(asked(piece.command), kCommandLength));
         m_page.html +=
             QStringLiteral("<table width=\"100%\" cellpadding=\"5\" cellspacing=\"0\" bgcolor=\"%1\" "
                            "style=\"margin-bottom:6px\"><tr><td><p style=\"margin:0px\">%2</p>")
@@ -236,7 +236,7 @@ void InspectorWriter::vertex(const GraphVertex &shown)
     // Of many checks those that are well are one line each: the table of findings has their evidence.
     QStringList well;
     for (const Finding *known : std::as_const(findings)) {
-        if (known->health == Health::Healthy && findings.size() > ChecksInFull) {
+        if (known->health == Health::Healthy && findings.size() > kChecksInFull) {
             well << healthMark(known->health) + local(known->title) + QLatin1Char(' ')
                     + muted(local(known->says));
         } else {
@@ -344,14 +344,14 @@ void InspectorWriter::coverage()
     std::stable_partition(gaps.begin(), gaps.end(),
                           [](const CoverageGap &gap) { return gap.couldChangeVerdict; });
     QStringList texts;
-    for (const CoverageGap &gap : gaps.mid(0, GapsShown)) {
+    for (const CoverageGap &gap : gaps.mid(0, kGapsShown)) {
         texts << healthMark(Health::Unknown)
                 + InspectorTexts::tr("%1 on %2: %3")
                       .arg(escaped(m_names.probe(gap.probe, m_language)), escaped(m_names.node(gap.node)),
                            escaped(m_phrases.gap(gap)));
     }
-    if (gaps.size() > GapsShown) {
-        texts << muted(InspectorTexts::tr("and %n more", nullptr, int(gaps.size()) - GapsShown));
+    if (gaps.size() > kGapsShown) {
+        texts << muted(InspectorTexts::tr("and %n more", nullptr, int(gaps.size()) - kGapsShown));
     }
     if (!texts.isEmpty()) {
         paragraph(texts.join(QStringLiteral("<br>")));

@@ -9,8 +9,8 @@ namespace gordian::ui {
 
 namespace {
 
-constexpr qint64 ShortestFold = 120; // seconds; a silence below that is part of the story
-constexpr qint64 FoldFactor = 8; // a silence is long when it is so many times the usual pause
+constexpr qint64 kShortestFold = 120; // seconds; a silence below that is part of the story
+constexpr qint64 kFoldFactor = 8; // a silence is long when it is so many times the usual pause
 
 bool isBroken(const TimelineEvent &event)
 {
@@ -27,11 +27,11 @@ qint64 longestPause(const QVector<TimelineEvent> &events)
         }
     }
     if (pauses.isEmpty()) {
-        return ShortestFold;
+        return kShortestFold;
     }
     const auto middle = pauses.begin() + pauses.size() / 2;
     std::nth_element(pauses.begin(), middle, pauses.end());
-    return std::max(ShortestFold, *middle * FoldFactor);
+    return std::max(kShortestFold, *middle * kFoldFactor);
 }
 
 void placeInTime(TimelineLanes &lanes, const QVector<TimelineEvent> &events)

@@ -17,7 +17,7 @@ namespace gordian::ui {
 
 namespace {
 
-constexpr qreal Half = 5;
+constexpr qreal kHalf = 5;
 
 // Every kind has a shape of its own; colour only repeats whether it is trouble.
 QPainterPath markPath(TimelineKind kind)
@@ -25,40 +25,40 @@ QPainterPath markPath(TimelineKind kind)
     QPainterPath path;
     switch (kind) {
     case TimelineKind::Started:
-        path.addPolygon(QPolygonF{{-Half, -Half}, {Half, 0}, {-Half, Half}, {-Half, -Half}});
+        path.addPolygon(QPolygonF{{-kHalf, -kHalf}, {kHalf, 0}, {-kHalf, kHalf}, {-kHalf, -kHalf}});
         return path;
     case TimelineKind::Stopped:
-        path.addRect(-Half + 1, -Half + 1, 2 * Half - 2, 2 * Half - 2);
+        path.addRect(-kHalf + 1, -kHalf + 1, 2 * kHalf - 2, 2 * kHalf - 2);
         return path;
     case TimelineKind::Restarted:
-        path.addPolygon(QPolygonF{{-Half, -Half}, {0, 0}, {-Half, Half}, {-Half, -Half}});
-        path.addPolygon(QPolygonF{{0, -Half}, {Half, 0}, {0, Half}, {0, -Half}});
+        path.addPolygon(QPolygonF{{-kHalf, -kHalf}, {0, 0}, {-kHalf, kHalf}, {-kHalf, -kHalf}});
+        path.addPolygon(QPolygonF{{0, -kHalf}, {kHalf, 0}, {0, kHalf}, {0, -kHalf}});
         return path;
     case TimelineKind::Killed:
-        path.addPolygon(QPolygonF{{-Half, -Half + 2},
-                                  {-Half + 2, -Half},
+        path.addPolygon(QPolygonF{{-kHalf, -kHalf + 2},
+                                  {-kHalf + 2, -kHalf},
                                   {0, -2},
-                                  {Half - 2, -Half},
-                                  {Half, -Half + 2},
+                                  {kHalf - 2, -kHalf},
+                                  {kHalf, -kHalf + 2},
                                   {2, 0},
-                                  {Half, Half - 2},
-                                  {Half - 2, Half},
+                                  {kHalf, kHalf - 2},
+                                  {kHalf - 2, kHalf},
                                   {0, 2},
-                                  {-Half + 2, Half},
-                                  {-Half, Half - 2},
+                                  {-kHalf + 2, kHalf},
+                                  {-kHalf, kHalf - 2},
                                   {-2, 0},
-                                  {-Half, -Half + 2}});
+                                  {-kHalf, -kHalf + 2}});
         return path;
     case TimelineKind::FirstError:
-        return healthShape(Health::Failed, QRectF(-Half - 1, -Half - 1, 2 * Half + 2, 2 * Half + 2));
+        return healthShape(Health::Failed, QRectF(-kHalf - 1, -kHalf - 1, 2 * kHalf + 2, 2 * kHalf + 2));
     case TimelineKind::ConfigChanged:
     case TimelineKind::CertificateEnd:
-        return healthShape(Health::Blocked, QRectF(-Half - 1, -Half - 1, 2 * Half + 2, 2 * Half + 2));
+        return healthShape(Health::Blocked, QRectF(-kHalf - 1, -kHalf - 1, 2 * kHalf + 2, 2 * kHalf + 2));
     case TimelineKind::Boot:
     case TimelineKind::Collected:
         break;
     }
-    path.addEllipse(QPointF(0, 0), Half - 1, Half - 1);
+    path.addEllipse(QPointF(0, 0), kHalf - 1, kHalf - 1);
     return path;
 }
 
@@ -183,7 +183,7 @@ void TimelineView::paintMark(QPainter &painter, int event) const
     if (event == m_current) {
         painter.setBrush(Qt::NoBrush);
         painter.setPen(QPen(palette().color(QPalette::Highlight), hasFocus() ? 2.4 : 1.6));
-        painter.drawEllipse(QPointF(0, 0), Half + 4.5, Half + 4.5);
+        painter.drawEllipse(QPointF(0, 0), kHalf + 4.5, kHalf + 4.5);
     }
     painter.setPen(QPen(palette().color(QPalette::Base), 1));
     painter.setBrush(markColor(m_events[event].kind, palette()));

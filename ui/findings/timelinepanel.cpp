@@ -65,7 +65,7 @@ void TimelinePanel::build()
     m_stack->addWidget(m_view);
     m_stack->addWidget(m_table);
     auto *row = new QHBoxLayout;
-    row->setContentsMargins(Normal, 0, Tight, Hair);
+    row->setContentsMargins(kNormal, 0, kTight, kHair);
     row->addWidget(m_words, 1);
     row->addWidget(m_open);
     row->addWidget(m_asTable);

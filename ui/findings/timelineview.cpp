@@ -18,9 +18,9 @@ namespace gordian::ui {
 
 namespace {
 
-constexpr int Reach = 9;
-constexpr double MostStretch = 60;
-constexpr int Rim = 14;
+constexpr int kReach = 9;
+constexpr double kMostStretch = 60;
+constexpr int kRim = 14;
 
 } // namespace
 
@@ -75,8 +75,8 @@ void TimelineView::measureLabels()
 
 int TimelineView::labelWidth() const
 {
-    constexpr int least = 80;
-    return std::min(std::max(least, m_widestLabel) + 24, std::max(100, viewport()->width() / 3));
+    constexpr int kLeast = 80;
+    return std::min(std::max(kLeast, m_widestLabel) + 24, std::max(100, viewport()->width() / 3));
 }
 
 QRect TimelineView::plot() const
@@ -99,9 +99,9 @@ void TimelineView::updateRanges()
 QPoint TimelineView::eventPosition(int event) const
 {
     const QRect area = plot();
-    const double width = area.width() * m_stretch - 2 * Rim;
+    const double width = area.width() * m_stretch - 2 * kRim;
     const int lane = m_lanes.laneOf(event);
-    return {area.left() + Rim + int(std::lround(m_lanes.positions.value(event) * width))
+    return {area.left() + kRim + int(std::lround(m_lanes.positions.value(event) * width))
                 - horizontalScrollBar()->value(),
             area.top() + lane * laneHeight() + laneHeight() / 2 - verticalScrollBar()->value()};
 }
@@ -109,7 +109,7 @@ QPoint TimelineView::eventPosition(int event) const
 int TimelineView::eventAt(const QPoint &at) const
 {
     int best = -1;
-    int bestDistance = Reach + 1;
+    int bestDistance = kReach + 1;
     for (int event = 0; event < m_events.size(); ++event) {
         const QPoint delta = eventPosition(event) - at;
         const int distance = std::max(std::abs(delta.x()), std::abs(delta.y()));
@@ -141,7 +141,7 @@ void TimelineView::reveal(int event)
 {
     const QPoint at = eventPosition(event);
     const QRect area = plot();
-    if (at.x() < area.left() + Rim || at.x() > area.right() - Rim) {
+    if (at.x() < area.left() + kRim || at.x() > area.right() - kRim) {
         horizontalScrollBar()->setValue(horizontalScrollBar()->value() + at.x() - area.center().x());
     }
     if (at.y() < area.top() + laneHeight() / 2) {
@@ -234,7 +234,7 @@ void TimelineView::wheelEvent(QWheelEvent *event)
 void TimelineView::stretch(double factor, int x)
 {
     const double before = m_stretch;
-    m_stretch = factor <= 0 ? 1 : std::clamp(m_stretch * factor, 1.0, MostStretch);
+    m_stretch = factor <= 0 ? 1 : std::clamp(m_stretch * factor, 1.0, kMostStretch);
     const double under = x - plot().left() + horizontalScrollBar()->value();
     const int scrolled = int(under * m_stretch / before - (x - plot().left()));
     updateRanges();

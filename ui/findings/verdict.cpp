@@ -20,7 +20,7 @@ struct Texts {
     Q_DECLARE_TR_FUNCTIONS(Verdict)
 };
 
-constexpr int AlibisNamed = 5;
+constexpr int kAlibisNamed = 5;
 
 struct Explained {
     int symptoms = 0;
@@ -103,8 +103,8 @@ QString ruledOut(const Diagnosis &diagnosis, const FindingsNames &names, const Q
     if (cleared.isEmpty()) {
         return {};
     }
-    const qsizetype more = cleared.size() - AlibisNamed;
-    QString list = cleared.mid(0, AlibisNamed).join(QStringLiteral(", "));
+    const qsizetype more = cleared.size() - kAlibisNamed;
+    QString list = cleared.mid(0, kAlibisNamed).join(QStringLiteral(", "));
     if (more > 0) {
         list = Texts::tr("%1 and %n more", nullptr, int(more)).arg(list);
     }

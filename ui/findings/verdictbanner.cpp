@@ -56,13 +56,13 @@ void VerdictBanner::build()
     words->addWidget(m_detail);
     words->addStretch(1);
     auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(Roomy + Hair, Normal, Roomy, Normal);
-    row->setSpacing(Normal);
+    row->setContentsMargins(kRoomy + kHair, kNormal, kRoomy, kNormal);
+    row->setSpacing(kNormal);
     row->addWidget(m_badge, 0, Qt::AlignVCenter);
     row->addLayout(words, 1);
     const int lines = m_kicker->fontMetrics().lineSpacing() + m_headline->fontMetrics().lineSpacing()
         + 2 * m_detail->fontMetrics().lineSpacing();
-    setMinimumHeight(lines + 2 * words->spacing() + 2 * Normal);
+    setMinimumHeight(lines + 2 * words->spacing() + 2 * kNormal);
     row->addWidget(m_others);
     row->addWidget(m_why);
     row->addWidget(m_whatToDo);

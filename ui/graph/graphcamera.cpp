@@ -15,7 +15,7 @@ QTransform GraphCamera::transform() const
 void GraphCamera::zoomAt(const QPointF &screen, qreal factor)
 {
     const QPointF scene = toScene(screen);
-    m_scale = std::clamp(m_scale * factor, MinScale, MaxScale);
+    m_scale = std::clamp(m_scale * factor, kMinScale, kMaxScale);
     anchor(scene, screen);
 }
 
@@ -25,7 +25,7 @@ void GraphCamera::fit(const QRectF &scene, const QRectF &room)
         return;
     }
     const qreal wanted = std::min(room.width() / scene.width(), room.height() / scene.height());
-    m_scale = std::clamp<qreal>(wanted, MinScale, 1);
+    m_scale = std::clamp<qreal>(wanted, kMinScale, 1);
     anchor(scene.center(), room.center());
 }
 

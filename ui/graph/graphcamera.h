@@ -14,8 +14,8 @@ namespace gordian::ui {
 
 class GraphCamera {
 public:
-    static constexpr qreal MinScale = 0.02;
-    static constexpr qreal MaxScale = 4.0;
+    static constexpr qreal kMinScale = 0.02;
+    static constexpr qreal kMaxScale = 4.0;
 
     qreal scale() const { return m_scale; }
     QPointF offset() const { return m_offset; }

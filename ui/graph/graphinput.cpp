@@ -20,8 +20,8 @@ namespace gordian::ui {
 
 namespace {
 
-constexpr qreal PanStep = 48;
-constexpr int DragThreshold = 4;
+constexpr qreal kPanStep = 48;
+constexpr int kDragThreshold = 4;
 
 } // namespace
 
@@ -61,7 +61,7 @@ void GraphView::wheelEvent(QWheelEvent *event)
     } else if (!event->pixelDelta().isNull()) {
         pan(event->pixelDelta());
     } else {
-        pan(QPointF(event->angleDelta()) * (PanStep / 120));
+        pan(QPointF(event->angleDelta()) * (kPanStep / 120));
     }
     event->accept();
 }
@@ -79,7 +79,7 @@ void GraphView::mouseMoveEvent(QMouseEvent *event)
         hover(event->position());
         return;
     }
-    if (!m_dragging && (event->position() - m_pressed).manhattanLength() > DragThreshold) {
+    if (!m_dragging && (event->position() - m_pressed).manhattanLength() > kDragThreshold) {
         m_dragging = true;
         setCursor(Qt::ClosedHandCursor);
     }
@@ -181,10 +181,10 @@ bool GraphView::walk(Toward direction)
 bool GraphView::moveByKey(int key)
 {
     static const QHash<int, QPair<Toward, QPointF>> moves{
-        {Qt::Key_Left, {Toward::Left, {PanStep, 0}}},
-        {Qt::Key_Right, {Toward::Right, {-PanStep, 0}}},
-        {Qt::Key_Up, {Toward::Up, {0, PanStep}}},
-        {Qt::Key_Down, {Toward::Down, {0, -PanStep}}},
+        {Qt::Key_Left, {Toward::Left, {kPanStep, 0}}},
+        {Qt::Key_Right, {Toward::Right, {-kPanStep, 0}}},
+        {Qt::Key_Up, {Toward::Up, {0, kPanStep}}},
+        {Qt::Key_Down, {Toward::Down, {0, -kPanStep}}},
     };
     const auto move = moves.constFind(key);
     if (move == moves.constEnd()) {

@@ -17,8 +17,8 @@ namespace gordian::ui {
 
 namespace {
 
-constexpr qreal Radius = 6;
-constexpr qreal ReadablePixels = 6.5; // smaller text is texture, not words
+constexpr qreal kRadius = 6;
+constexpr qreal kReadablePixels = 6.5; // smaller text is texture, not words
 
 QPen linePen(const QColor &color, qreal width, Qt::PenStyle style = Qt::SolidLine)
 {
@@ -52,7 +52,7 @@ GraphPainter::GraphPainter(const GraphFrame &picture, const GraphCamera &camera,
 
 qreal GraphPainter::summaryScale(const QFont &font)
 {
-    return ReadablePixels / QFontMetricsF(font).height();
+    return kReadablePixels / QFontMetricsF(font).height();
 }
 
 void GraphPainter::paint(QPainter &painter, const QRectF &exposed)
@@ -109,7 +109,7 @@ void GraphPainter::paintGroup(QPainter &painter, const PlacedGroup &group) const
     const QPalette &palette = m_look.palette;
     painter.setPen(linePen(hairline(palette), 1));
     painter.setBrush(mix(palette.color(QPalette::Base), palette.color(QPalette::Window), 0.5));
-    painter.drawRoundedRect(group.box, Radius + 4, Radius + 4);
+    painter.drawRoundedRect(group.box, kRadius + 4, kRadius + 4);
     if (m_camera.scale() < summaryScale(m_look.font)) {
         return;
     }
@@ -223,13 +223,13 @@ void GraphPainter::paintRing(QPainter &painter, const GraphBox &box, const QRect
     if (box.isCause) {
         painter.setBrush(Qt::NoBrush);
         painter.setPen(linePen(healthColor(box.health, palette), 2.4));
-        painter.drawRoundedRect(rect.adjusted(-5, -5, 5, 5), Radius + 4, Radius + 4);
+        painter.drawRoundedRect(rect.adjusted(-5, -5, 5, 5), kRadius + 4, kRadius + 4);
     }
     if (box.id == m_look.current) {
         const qreal rim = box.isCause ? 9 : 4;
         painter.setBrush(Qt::NoBrush);
         painter.setPen(linePen(palette.color(QPalette::Highlight), m_look.focused ? 2.6 : 1.6));
-        painter.drawRoundedRect(rect.adjusted(-rim, -rim, rim, rim), Radius + rim, Radius + rim);
+        painter.drawRoundedRect(rect.adjusted(-rim, -rim, rim, rim), kRadius + rim, kRadius + rim);
     }
 }
 
@@ -247,7 +247,7 @@ void GraphPainter::paintBox(QPainter &painter, const GraphBox &box) const
     painter.setPen(linePen(calm ? hairline(palette) : color, 1.2,
                            box.health == Health::Unknown ? Qt::DashLine : Qt::SolidLine));
     painter.setBrush(calm ? palette.color(QPalette::Base) : tint(color, palette));
-    painter.drawRoundedRect(rect, Radius, Radius);
+    painter.drawRoundedRect(rect, kRadius, kRadius);
     paintBoxText(painter, box, rect);
     painter.setOpacity(1);
 }

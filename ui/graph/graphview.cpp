@@ -13,9 +13,9 @@ namespace gordian::ui {
 
 namespace {
 
-constexpr qreal FitMargin = 12;
-constexpr qreal ZoomStep = 1.25;
-constexpr qreal ReadableScale = 0.6;
+constexpr qreal kFitMargin = 12;
+constexpr qreal kZoomStep = 1.25;
+constexpr qreal kReadableScale = 0.6;
 
 // The whole, if it can be read; else the worst component low in the view, because what waits for it stands
 // above.
@@ -24,10 +24,10 @@ void firstLook(GraphCamera &camera, const GraphFrame &picture, const QRectF &roo
     camera.fit(picture.bounds, room);
     const QString worst = picture.content.byWeight().value(0);
     const QRectF box = picture.boxes.value(worst);
-    if (camera.scale() >= ReadableScale || picture.groups.size() > 8 || box.isEmpty()) {
+    if (camera.scale() >= kReadableScale || picture.groups.size() > 8 || box.isEmpty()) {
         return;
     }
-    camera.zoomAt({}, ReadableScale / camera.scale());
+    camera.zoomAt({}, kReadableScale / camera.scale());
     camera.anchor(box.center(), {room.center().x(), room.top() + room.height() * 0.82});
     camera.fill(picture.bounds, room);
 }
@@ -140,8 +140,8 @@ void GraphView::setToolsHeight(int pixels)
 // Not below the tools that lie on the upper corners, if that leaves anything.
 QRectF GraphView::room() const
 {
-    const QRectF all = QRectF(rect()).adjusted(FitMargin, FitMargin, -FitMargin, -FitMargin);
-    const QRectF below = all.adjusted(0, std::max<qreal>(0, m_toolsHeight - FitMargin / 2), 0, 0);
+    const QRectF all = QRectF(rect()).adjusted(kFitMargin, kFitMargin, -kFitMargin, -kFitMargin);
+    const QRectF below = all.adjusted(0, std::max<qreal>(0, m_toolsHeight - kFitMargin / 2), 0, 0);
     return below.height() > all.height() / 2 ? below : all;
 }
 
@@ -165,12 +165,12 @@ void GraphView::showGroup(const QString &node)
 
 void GraphView::zoomIn()
 {
-    zoom(rect().center(), ZoomStep);
+    zoom(rect().center(), kZoomStep);
 }
 
 void GraphView::zoomOut()
 {
-    zoom(rect().center(), 1 / ZoomStep);
+    zoom(rect().center(), 1 / kZoomStep);
 }
 
 void GraphView::zoom(const QPointF &at, qreal factor)

@@ -14,7 +14,7 @@ namespace gordian::ui {
 
 namespace {
 
-constexpr int Shape = 12;
+constexpr int kShape = 12;
 
 void paintFilling(QPainter *painter, const QRectF &area, const CollectCell &cell, const QPalette &palette)
 {
@@ -39,7 +39,7 @@ void paintCell(QPainter *painter, const QRectF &area, const CollectCell &cell, c
         paintFilling(painter, area, cell, palette);
         return;
     }
-    QRectF box(0, 0, Shape, Shape);
+    QRectF box(0, 0, kShape, kShape);
     box.moveCenter(area.center());
     paintHealth(*painter, box, cell.health, palette);
     if (cell.gaps > 0) {
@@ -65,13 +65,13 @@ void paintGround(QPainter *painter, const QStyleOptionViewItem &option)
 
 void paintText(QPainter *painter, const QStyleOptionViewItem &option, const QModelIndex &index)
 {
-    QRect area = option.rect.adjusted(Tight, 0, -Tight, 0);
+    QRect area = option.rect.adjusted(kTight, 0, -kTight, 0);
     QColor ink = mutedText(option.palette);
     Qt::Alignment alignment = Qt::AlignVCenter | Qt::AlignLeft;
     if (index.column() == 0) {
-        const QRectF box(area.left(), area.center().y() - Shape / 2.0 + 0.5, Shape, Shape);
+        const QRectF box(area.left(), area.center().y() - kShape / 2.0 + 0.5, kShape, kShape);
         paintHealth(*painter, box, Health(index.data(CollectModel::HealthRole).toInt()), option.palette);
-        area.setLeft(area.left() + Shape + Tight);
+        area.setLeft(area.left() + kShape + kTight);
         ink = option.palette.color(QPalette::Text);
     } else if (const QVariant wanted = index.data(Qt::TextAlignmentRole); wanted.isValid()) {
         alignment = Qt::Alignment(wanted.toInt());
@@ -110,7 +110,7 @@ void CollectDelegate::paint(QPainter *painter, const QStyleOptionViewItem &optio
 
 QSize CollectDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelIndex &) const
 {
-    return QSize(28, option.fontMetrics.height() + Normal);
+    return QSize(28, option.fontMetrics.height() + kNormal);
 }
 
 } // namespace gordian::ui

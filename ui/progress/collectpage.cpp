@@ -28,12 +28,12 @@
 namespace gordian::ui {
 
 namespace {
-constexpr int RefreshMilliseconds = 120;
-constexpr int TickMilliseconds = 1000;
-constexpr int CellWidth = 28;
-constexpr int NarrowCellWidth = 24;
-constexpr qint64 WidestBytes = 1'048'000; ///< four figures before the point
-constexpr int NarrowTable = 880; ///< below, the figures at the end would be out of sight
+constexpr int kRefreshMilliseconds = 120;
+constexpr int kTickMilliseconds = 1000;
+constexpr int kCellWidth = 28;
+constexpr int kNarrowCellWidth = 24;
+constexpr qint64 kWidestBytes = 1'048'000; ///< four figures before the point
+constexpr int kNarrowTable = 880; ///< below, the figures at the end would be out of sight
 
 bool atWork(ConnectState state)
 {
@@ -71,15 +71,15 @@ void CollectPage::buildUi()
     buildTable();
     m_splitter->setObjectName(QStringLiteral("collectSplitter"));
     m_splitter->setChildrenCollapsible(false);
-    m_splitter->setHandleWidth(Normal);
+    m_splitter->setHandleWidth(kNormal);
     m_splitter->addWidget(m_table);
     m_splitter->addWidget(m_gaps);
     m_splitter->setStretchFactor(0, 3);
     m_splitter->setStretchFactor(1, 2);
     auto *work = new QWidget(m_stack);
     auto *column = new QVBoxLayout(work);
-    column->setContentsMargins(Wide, Roomy, Wide, Roomy);
-    column->setSpacing(Normal);
+    column->setContentsMargins(kWide, kRoomy, kWide, kRoomy);
+    column->setSpacing(kNormal);
     column->addWidget(buildHead());
     column->addWidget(m_banner);
     column->addWidget(m_splitter, 1);
@@ -103,13 +103,13 @@ QWidget *CollectPage::buildHead()
     texts->addWidget(m_title);
     texts->addWidget(m_state);
     auto *row = new QHBoxLayout;
-    row->setSpacing(Tight);
+    row->setSpacing(kTight);
     row->addLayout(texts, 1);
     row->addWidget(m_cancel, 0, Qt::AlignTop);
     row->addWidget(m_again, 0, Qt::AlignTop);
     auto *column = new QVBoxLayout(head);
     column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(Tight);
+    column->setSpacing(kTight);
     column->addLayout(row);
     column->addWidget(m_bar);
     return head;
@@ -142,8 +142,8 @@ void CollectPage::connectSignals()
         emit nodeChosen(index.siblingAtColumn(0).data(CollectModel::IdRole).toString());
     });
     m_refresh.setSingleShot(true);
-    m_refresh.setInterval(RefreshMilliseconds);
-    m_tick.setInterval(TickMilliseconds);
+    m_refresh.setInterval(kRefreshMilliseconds);
+    m_tick.setInterval(kTickMilliseconds);
     connect(&m_refresh, &QTimer::timeout, this, &CollectPage::refresh);
     connect(&m_tick, &QTimer::timeout, this, &CollectPage::refresh);
     const auto soon = [this] {
@@ -221,14 +221,14 @@ void CollectPage::refresh()
 void CollectPage::fitColumns()
 {
     m_header->setUpright(1, m_model->cellColumns());
-    m_narrow = m_table->width() < NarrowTable;
+    m_narrow = m_table->width() < kNarrowTable;
     const int nameWidth = m_narrow ? 120 : 168;
-    constexpr int rims = 24;
+    constexpr int kRims = 24;
     const int figureWidth =
-        m_table->fontMetrics().horizontalAdvance(m_language.phrases().bytes(WidestBytes)) + rims;
+        m_table->fontMetrics().horizontalAdvance(m_language.phrases().bytes(kWidestBytes)) + kRims;
     for (int column = 1; column <= m_model->cellColumns(); ++column) {
         m_header->setSectionResizeMode(column, QHeaderView::Fixed);
-        m_header->resizeSection(column, m_narrow ? NarrowCellWidth : CellWidth);
+        m_header->resizeSection(column, m_narrow ? kNarrowCellWidth : kCellWidth);
     }
     m_header->setSectionResizeMode(0, QHeaderView::Interactive);
     m_header->resizeSection(0, nameWidth);
@@ -239,17 +239,17 @@ void CollectPage::fitColumns()
 
 QString CollectPage::remaining() const
 {
-    constexpr qint64 tooEarly = 1500;
-    if (m_done == 0 || m_total <= m_done || !m_run.isValid() || m_run.elapsed() < tooEarly) {
+    constexpr qint64 kTooEarly = 1500;
+    if (m_done == 0 || m_total <= m_done || !m_run.isValid() || m_run.elapsed() < kTooEarly) {
         return {};
     }
     const qint64 seconds = m_run.elapsed() * (m_total - m_done) / m_done / 1000;
     if (seconds < 5) {
         return tr("a few seconds left");
     }
-    constexpr qint64 minute = 60;
-    return seconds < minute ? tr("about %n second(s) left", nullptr, int((seconds + 4) / 5 * 5))
-                            : tr("about %n minute(s) left", nullptr, int((seconds + minute - 1) / minute));
+    constexpr qint64 kMinute = 60;
+    return seconds < kMinute ? tr("about %n second(s) left", nullptr, int((seconds + 4) / 5 * 5))
+                             : tr("about %n minute(s) left", nullptr, int((seconds + kMinute - 1) / kMinute));
 }
 
 void CollectPage::refreshHead()
@@ -306,7 +306,7 @@ void CollectPage::retranslate()
 void CollectPage::resizeEvent(QResizeEvent *event)
 {
     QWidget::resizeEvent(event);
-    if (m_narrow != (m_table->width() < NarrowTable)) {
+    if (m_narrow != (m_table->width() < kNarrowTable)) {
         fitColumns();
     }
 }

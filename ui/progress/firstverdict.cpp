@@ -41,8 +41,8 @@ FirstVerdict::FirstVerdict(const Investigation &investigation, Language &languag
     texts->addWidget(m_sentence);
     texts->addWidget(m_reach);
     auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(Roomy, Normal, Roomy, Normal);
-    row->setSpacing(Normal);
+    row->setContentsMargins(kRoomy, kNormal, kRoomy, kNormal);
+    row->setSpacing(kNormal);
     row->addWidget(m_badge, 0, Qt::AlignTop);
     row->addLayout(texts, 1);
     row->addWidget(m_findings, 0, Qt::AlignVCenter);

@@ -49,8 +49,8 @@ GapsPanel::GapsPanel(const Investigation &investigation, Language &language, QWi
     head->addWidget(m_title, 1);
     head->addWidget(m_sudo);
     auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(Roomy, Normal, Roomy, Normal);
-    column->setSpacing(Tight);
+    column->setContentsMargins(kRoomy, kNormal, kRoomy, kNormal);
+    column->setSpacing(kTight);
     column->addLayout(head);
     column->addWidget(m_view, 1);
     refresh();

@@ -13,7 +13,7 @@
 namespace gordian::ui {
 
 namespace {
-constexpr int TallestName = 150;
+constexpr int kTallestName = 150;
 }
 
 UprightHeader::UprightHeader(QWidget *parent) : QHeaderView(Qt::Horizontal, parent)
@@ -39,7 +39,7 @@ QSize UprightHeader::sizeHint() const
         tallest = std::max(
             tallest, metrics.horizontalAdvance(model()->headerData(section, Qt::Horizontal).toString()));
     }
-    return QSize(QHeaderView::sizeHint().width(), std::min(tallest, TallestName) + Roomy);
+    return QSize(QHeaderView::sizeHint().width(), std::min(tallest, kTallestName) + kRoomy);
 }
 
 void UprightHeader::paintSection(QPainter *painter, const QRect &rect, int logicalIndex) const
@@ -55,15 +55,15 @@ void UprightHeader::paintSection(QPainter *painter, const QRect &rect, int logic
     if (isUpright(logicalIndex)) {
         painter->translate(rect.left(), rect.bottom());
         painter->rotate(-90);
-        const QRect turned(Tight, 0, rect.height() - Normal, rect.width());
+        const QRect turned(kTight, 0, rect.height() - kNormal, rect.width());
         painter->drawText(turned, Qt::AlignVCenter | Qt::AlignLeft,
                           metrics.elidedText(text, Qt::ElideMiddle, turned.width()));
     } else {
         const bool toRight =
             model()->headerData(logicalIndex, Qt::Horizontal, Qt::TextAlignmentRole).isValid();
-        painter->drawText(rect.adjusted(Tight, 0, -Tight, -Tight),
+        painter->drawText(rect.adjusted(kTight, 0, -kTight, -kTight),
                           Qt::AlignBottom | (toRight ? Qt::AlignRight : Qt::AlignLeft),
-                          metrics.elidedText(text, Qt::ElideRight, rect.width() - Roomy));
+                          metrics.elidedText(text, Qt::ElideRight, rect.width() - kRoomy));
     }
     painter->restore();
 }

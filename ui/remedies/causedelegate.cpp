@@ -13,7 +13,7 @@
 namespace gordian::ui {
 
 namespace {
-constexpr int TitleLines = 5;
+constexpr int kTitleLines = 5;
 }
 
 void CauseDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
@@ -31,11 +31,11 @@ void CauseDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
         painter->drawRoundedRect(box, 6, 6);
     }
     if (option.state.testFlag(QStyle::State_HasFocus)) {
-        painter->setPen(QPen(readable(accent, option.palette, ShapeContrast), 1.5));
+        painter->setPen(QPen(readable(accent, option.palette, kShapeContrast), 1.5));
         painter->setBrush(Qt::NoBrush);
         painter->drawRoundedRect(box, 6, 6);
     }
-    const QRect area = option.rect.adjusted(Normal, Tight, -Normal, -Tight);
+    const QRect area = option.rect.adjusted(kNormal, kTight, -kNormal, -kTight);
     painter->setFont(option.font);
     painter->setPen(option.palette.color(QPalette::Text));
     painter->drawText(area, int(Qt::AlignTop | Qt::AlignLeft) | int(Qt::TextWordWrap),
@@ -51,12 +51,13 @@ void CauseDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
 QSize CauseDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const
 {
     const QFontMetrics metrics(option.font);
-    const int width = std::max(120, option.rect.width() - 2 * Normal);
-    const QRect title = metrics.boundingRect(QRect(0, 0, width, metrics.height() * TitleLines),
+    const int width = std::max(120, option.rect.width() - 2 * kNormal);
+    const QRect title = metrics.boundingRect(QRect(0, 0, width, metrics.height() * kTitleLines),
                                              int(Qt::AlignTop | Qt::AlignLeft) | int(Qt::TextWordWrap),
                                              index.data().toString());
     const int small = QFontMetrics(fontFor(FontRole::Small)).height();
-    return QSize(width, std::min(title.height(), metrics.height() * TitleLines) + small + Hair + 2 * Tight);
+    return QSize(width,
+                 std::min(title.height(), metrics.height() * kTitleLines) + small + kHair + 2 * kTight);
 }
 
 } // namespace gordian::ui

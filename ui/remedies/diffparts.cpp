@@ -9,8 +9,8 @@ namespace gordian::ui {
 
 namespace {
 
-constexpr qsizetype Sign = 1;
-constexpr qsizetype EnoughInCommon = 2; ///< lines that share less are two lines, not one that was changed
+constexpr qsizetype kSign = 1;
+constexpr qsizetype kEnoughInCommon = 2; ///< lines that share less are two lines, not one that was changed
 
 bool partsWords(QChar character)
 {
@@ -51,15 +51,15 @@ qsizetype sameAtTheEnd(QStringView one, QStringView other, qsizetype start)
 
 void compare(const QStringList &lines, DiffPart &removed, DiffPart &added)
 {
-    const QStringView before = QStringView(lines.at(removed.line)).sliced(Sign);
-    const QStringView after = QStringView(lines.at(added.line)).sliced(Sign);
+    const QStringView before = QStringView(lines.at(removed.line)).sliced(kSign);
+    const QStringView after = QStringView(lines.at(added.line)).sliced(kSign);
     const qsizetype start = sameAtTheStart(before, after);
     const qsizetype end = sameAtTheEnd(before, after, start);
-    if (before.first(start).trimmed().size() + end < EnoughInCommon) {
+    if (before.first(start).trimmed().size() + end < kEnoughInCommon) {
         return;
     }
     for (const auto &[part, text] : {std::pair{&removed, before}, std::pair{&added, after}}) {
-        part->from = Sign + start;
+        part->from = kSign + start;
         part->length = text.size() - start - end;
     }
 }

@@ -14,7 +14,7 @@
 namespace gordian::ui {
 
 namespace {
-constexpr int TabColumns = 8;
+constexpr int kTabColumns = 8;
 }
 
 DiffView::DiffView(const QString &diff, QWidget *parent)
@@ -32,7 +32,7 @@ DiffView::DiffView(const QString &diff, QWidget *parent)
 void DiffView::hangIn()
 {
     const int column = fontMetrics().horizontalAdvance(u'+');
-    setTabStopDistance(TabColumns * column);
+    setTabStopDistance(kTabColumns * column);
     QTextBlockFormat hung;
     hung.setLeftMargin(2 * column);
     hung.setTextIndent(-2 * column);

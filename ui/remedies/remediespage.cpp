@@ -80,13 +80,13 @@ void RemediesPage::buildUi()
     makeCard(left);
     left->setMinimumWidth(150);
     auto *column = new QVBoxLayout(left);
-    column->setContentsMargins(Tight, Normal, Tight, Tight);
-    m_listTitle->setContentsMargins(Hair, 0, 0, 0);
+    column->setContentsMargins(kTight, kNormal, kTight, kTight);
+    m_listTitle->setContentsMargins(kHair, 0, 0, 0);
     column->addWidget(m_listTitle);
     column->addWidget(m_list, 1);
     m_splitter->setObjectName(QStringLiteral("remediesSplitter"));
     m_splitter->setChildrenCollapsible(false);
-    m_splitter->setHandleWidth(Roomy);
+    m_splitter->setHandleWidth(kRoomy);
     m_splitter->addWidget(left);
     m_middle->addWidget(buildPlan());
     m_middle->addWidget(m_repair);
@@ -99,7 +99,7 @@ void RemediesPage::buildUi()
     m_splitter->setSizes({240, 560, 260});
     auto *work = new QWidget(m_stack);
     auto *page = new QVBoxLayout(work);
-    page->setContentsMargins(Wide, Roomy, Wide, Roomy);
+    page->setContentsMargins(kWide, kRoomy, kWide, kRoomy);
     page->addWidget(m_splitter);
     m_stack->addWidget(m_empty);
     m_stack->addWidget(work);
@@ -114,20 +114,20 @@ QWidget *RemediesPage::buildPlan()
     m_why->setMuted(true);
     for (TextLabel *label : {m_title, m_why}) {
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
-        label->setMaximumWidth(TextColumn);
+        label->setMaximumWidth(kTextColumn);
     }
     m_copy->setObjectName(QStringLiteral("copyPlan"));
     m_steps = new QWidget(this);
     m_stepRows = new QVBoxLayout(m_steps);
     m_stepRows->setContentsMargins(0, 0, 0, 0);
-    m_stepRows->setSpacing(Tight);
+    m_stepRows->setSpacing(kTight);
     auto *content = new QWidget;
     auto *column = new QVBoxLayout(content);
-    column->setContentsMargins(0, 0, Tight, 0);
-    column->setSpacing(Tight);
+    column->setContentsMargins(0, 0, kTight, 0);
+    column->setSpacing(kTight);
     column->addWidget(m_title);
     column->addWidget(m_why);
-    column->addSpacing(Hair);
+    column->addSpacing(kHair);
     column->addWidget(m_steps);
     column->addWidget(m_copy, 0, Qt::AlignLeft);
     column->addStretch();
@@ -150,14 +150,14 @@ QWidget *RemediesPage::buildAside()
     makeFlush(m_proof);
     m_again->setObjectName(QStringLiteral("collectToVerify"));
     auto *column = new QVBoxLayout(aside);
-    column->setContentsMargins(Roomy, Roomy, Roomy, Roomy);
-    column->setSpacing(Hair);
+    column->setContentsMargins(kRoomy, kRoomy, kRoomy, kRoomy);
+    column->setSpacing(kHair);
     for (const auto &[title, text] : {std::pair{m_noticeTitle, m_notice}, std::pair{m_riskTitle, m_risk},
                                       std::pair{m_verifyTitle, m_verify}}) {
         text->setMuted(true);
         column->addWidget(title);
         column->addWidget(text);
-        column->addSpacing(Normal);
+        column->addSpacing(kNormal);
     }
     column->addWidget(m_again);
     column->addWidget(m_proof, 0, Qt::AlignLeft);

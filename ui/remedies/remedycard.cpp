@@ -18,8 +18,8 @@ RemedyCard::RemedyCard(const Remedy &remedy, const QString &whyNot, const Phrase
     makeCard(this);
     setObjectName(QStringLiteral("remedyCard"));
     auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(Roomy, Normal, Roomy, Normal);
-    column->setSpacing(Hair);
+    column->setContentsMargins(kRoomy, kNormal, kRoomy, kNormal);
+    column->setSpacing(kHair);
     const auto add = [&](FontRole role, const QString &text, bool muted) {
         auto *label = new TextLabel(role, this);
         label->setText(text);
@@ -38,7 +38,7 @@ RemedyCard::RemedyCard(const Remedy &remedy, const QString &whyNot, const Phrase
     preview->setAccessibleName(tr("Preview: %1").arg(title));
     preview->setEnabled(whyNot.isEmpty());
     makePrimary(preview);
-    column->addSpacing(Hair);
+    column->addSpacing(kHair);
     column->addWidget(preview, 0, Qt::AlignLeft);
     connect(preview, &QPushButton::clicked, this, &RemedyCard::previewRequested);
     setAccessibleName(tr("Gordian can do this: %1").arg(title));

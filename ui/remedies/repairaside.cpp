@@ -17,8 +17,8 @@ RepairAside::RepairAside(RepairPresenter &presenter, QWidget *parent) : QFrame(p
     makeCard(this);
     setObjectName(QStringLiteral("repairAside"));
     auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(Roomy, Roomy, Roomy, Roomy);
-    column->setSpacing(Hair);
+    column->setContentsMargins(kRoomy, kRoomy, kRoomy, kRoomy);
+    column->setSpacing(kHair);
     m_risk = add(*column, "repairRisk");
     m_backup = add(*column, "repairBackup");
     m_undo = add(*column, "repairUndo");
@@ -36,7 +36,7 @@ RepairAside::Paragraph RepairAside::add(QVBoxLayout &column, const char *name)
     made.text->setTextInteractionFlags(Qt::TextSelectableByMouse);
     column.addWidget(made.title);
     column.addWidget(made.text);
-    column.addSpacing(Normal);
+    column.addSpacing(kNormal);
     return made;
 }
 

@@ -17,8 +17,8 @@ namespace gordian::ui {
 
 namespace {
 
-constexpr int BadgeSide = 12;
-constexpr int LinesUnfolded = 6; ///< of a command: behind a long one the next steps are out of sight
+constexpr int kBadgeSide = 12;
+constexpr int kLinesUnfolded = 6; ///< of a command: behind a long one the next steps are out of sight
 
 Health healthOf(ActionState state)
 {
@@ -39,8 +39,9 @@ Health healthOf(ActionState state)
 QString folded(const QString &text)
 {
     const QStringList lines = text.split(u'\n');
-    return lines.size() <= LinesUnfolded + 1 ? text
-                                             : lines.first(LinesUnfolded).join(u'\n') + QStringLiteral("\n…");
+    return lines.size() <= kLinesUnfolded + 1
+        ? text
+        : lines.first(kLinesUnfolded).join(u'\n') + QStringLiteral("\n…");
 }
 
 QPushButton *makeUnfolder(FlowText *text, const QString &whole, QWidget *parent)
@@ -74,8 +75,8 @@ QWidget *makeChangeBox(const QString &change, bool isDiff, QWidget *parent)
     text->setAccessibleName(
         (isDiff ? RepairCard::tr("Change: %1") : RepairCard::tr("Command: %1")).arg(change));
     auto *column = new QVBoxLayout(box);
-    column->setContentsMargins(Tight, Hair, Tight, Hair);
-    column->setSpacing(Hair);
+    column->setContentsMargins(kTight, kHair, kTight, kHair);
+    column->setSpacing(kHair);
     column->addWidget(text);
     if (text->text() != change) {
         column->addWidget(makeUnfolder(text, change, box), 0, Qt::AlignLeft);
@@ -86,26 +87,26 @@ QWidget *makeChangeBox(const QString &change, bool isDiff, QWidget *parent)
 RepairCard::RepairCard(int number, const RepairAction &action, QWidget *parent)
     : QFrame(parent),
       m_name(tr("Step %1: %2").arg(number).arg(action.text)),
-      m_badge(new HealthBadge(BadgeSide, this)),
+      m_badge(new HealthBadge(kBadgeSide, this)),
       m_state(new TextLabel(FontRole::Small, this))
 {
     makeCard(this);
     auto *count = new TextLabel(FontRole::Title, this);
     count->setText(QString::number(number));
     count->setMuted(true);
-    count->setFixedWidth(Wide);
+    count->setFixedWidth(kWide);
     auto *what = new FlowText(FontRole::Body, this);
     what->setPlainText(action.text);
     m_state->setMuted(true);
     m_state->setWordWrap(false);
     m_state->setObjectName(QStringLiteral("actionState"));
     auto *top = new QHBoxLayout;
-    top->setSpacing(Hair);
+    top->setSpacing(kHair);
     top->addWidget(what, 1);
     top->addWidget(m_badge, 0, Qt::AlignTop);
     top->addWidget(m_state, 0, Qt::AlignTop);
     auto *column = new QVBoxLayout;
-    column->setSpacing(Tight);
+    column->setSpacing(kTight);
     column->addLayout(top);
     if (!action.change.isEmpty()) {
         column->addWidget(makeChangeBox(action.change, action.isDiff, this));
@@ -113,9 +114,9 @@ RepairCard::RepairCard(int number, const RepairAction &action, QWidget *parent)
     addNotes(*column, action);
     auto *row = new QHBoxLayout(this);
     // What is so already must not push what will be done out of sight.
-    const int rim = action.isDone ? Tight : Normal;
-    row->setContentsMargins(Roomy, rim, Roomy, rim);
-    row->setSpacing(Tight);
+    const int rim = action.isDone ? kTight : kNormal;
+    row->setContentsMargins(kRoomy, rim, kRoomy, rim);
+    row->setSpacing(kTight);
     row->addWidget(count, 0, Qt::AlignTop);
     row->addLayout(column, 1);
     setState(ActionState::Waiting, {});

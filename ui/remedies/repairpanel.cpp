@@ -21,15 +21,15 @@
 namespace gordian::ui {
 
 namespace {
-constexpr int BadgeSide = 16;
-constexpr int BusyHeight = 6;
-constexpr int LogHeight = 120;
+constexpr int kBadgeSide = 16;
+constexpr int kBusyHeight = 6;
+constexpr int kLogHeight = 120;
 } // namespace
 
 RepairPanel::RepairPanel(RepairPresenter &presenter, QWidget *parent)
     : QWidget(parent),
       m_presenter(presenter),
-      m_badge(new HealthBadge(BadgeSide, this)),
+      m_badge(new HealthBadge(kBadgeSide, this)),
       m_headline(new TextLabel(FontRole::Title, this)),
       m_detail(new TextLabel(FontRole::Body, this)),
       m_busy(new QProgressBar(this)),
@@ -53,8 +53,8 @@ void RepairPanel::buildUi()
 {
     m_sheet = new QWidget;
     m_rows = new QVBoxLayout(m_sheet);
-    m_rows->setContentsMargins(0, 0, Tight, 0);
-    m_rows->setSpacing(Tight);
+    m_rows->setContentsMargins(0, 0, kTight, 0);
+    m_rows->setSpacing(kTight);
     m_scroll = new QScrollArea(this);
     m_scroll->setWidgetResizable(true);
     m_scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -66,11 +66,11 @@ void RepairPanel::buildUi()
     m_log->setReadOnly(true);
     m_log->setTabChangesFocus(true);
     m_log->setObjectName(QStringLiteral("repairLog"));
-    m_log->setFixedHeight(LogHeight);
+    m_log->setFixedHeight(kLogHeight);
     useFont(m_log, FontRole::Mono);
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(Tight);
+    column->setSpacing(kTight);
     column->addWidget(buildHead());
     column->addWidget(m_scroll, 1);
     column->addWidget(m_log);
@@ -88,14 +88,14 @@ QWidget *RepairPanel::buildHead()
     }
     m_busy->setRange(0, 0);
     m_busy->setTextVisible(false);
-    m_busy->setFixedHeight(BusyHeight);
+    m_busy->setFixedHeight(kBusyHeight);
     auto *line = new QHBoxLayout;
-    line->setSpacing(Tight);
+    line->setSpacing(kTight);
     line->addWidget(m_badge, 0, Qt::AlignTop);
     line->addWidget(m_headline, 1);
     auto *column = new QVBoxLayout(head);
-    column->setContentsMargins(0, 0, Tight, 0);
-    column->setSpacing(Hair);
+    column->setContentsMargins(0, 0, kTight, 0);
+    column->setSpacing(kHair);
     column->addLayout(line);
     column->addWidget(m_detail);
     m_takeOver->setObjectName(QStringLiteral("takeOverRepair"));
@@ -113,8 +113,8 @@ QWidget *RepairPanel::buildButtons()
     makePrimary(m_graph);
     makeQuiet(m_close);
     auto *row = new QHBoxLayout(bar);
-    row->setContentsMargins(0, 0, Tight, 0);
-    row->setSpacing(Tight);
+    row->setContentsMargins(0, 0, kTight, 0);
+    row->setSpacing(kTight);
     for (const auto &[button, name] :
          {std::pair{m_apply, "applyRepair"}, std::pair{m_goOn, "goOnRepair"}, std::pair{m_again, "lookAgain"},
           std::pair{m_graph, "showGraph"}, std::pair{m_undo, "undoRepair"}, std::pair{m_stop, "stopRepair"},
@@ -193,7 +193,7 @@ void RepairPanel::showProgress()
 void RepairPanel::follow(int action)
 {
     if (m_presenter.stateOf(action) == ActionState::Running && action < m_cards.size()) {
-        m_scroll->ensureWidgetVisible(m_cards.at(action), 0, Tight);
+        m_scroll->ensureWidgetVisible(m_cards.at(action), 0, kTight);
     }
 }
 

@@ -12,7 +12,7 @@
 namespace gordian::ui {
 
 namespace {
-constexpr qsizetype LongestLog = 200'000; ///< what a command prints without end would fill the memory
+constexpr qsizetype kLongestLog = 200'000; ///< what a command prints without end would fill the memory
 }
 
 RepairPresenter::RepairPresenter(Repairer &repairer, Investigation &investigation, const Language &language,
@@ -263,14 +263,14 @@ void RepairPresenter::takeLoss(const ConnectFailure &failure)
 void RepairPresenter::takeOutput(const QByteArray &bytes)
 {
     QString text = m_output.take(bytes);
-    if (text.isEmpty() || m_log.size() > LongestLog) {
+    if (text.isEmpty() || m_log.size() > kLongestLog) {
         return;
     }
     if (m_printing != m_running) {
         m_printing = m_running;
         text.prepend(logHeading());
     }
-    if (m_log.size() + text.size() > LongestLog) {
+    if (m_log.size() + text.size() > kLongestLog) {
         text.append(u'\n' + tr("What follows is not shown any more.") + u'\n');
     }
     m_log += text;

@@ -82,9 +82,9 @@ QString remedyFacts(const Remedy &remedy, const Phrases &phrases)
 {
     QStringList facts{Texts::tr("Risk: %1").arg(phrases.risk(remedy.risk))};
     if (remedy.downtimeSeconds > 0) {
-        constexpr qint64 second = 1000;
+        constexpr qint64 kSecond = 1000;
         facts.append(
-            Texts::tr("Expected downtime: %1").arg(phrases.duration(remedy.downtimeSeconds * second)));
+            Texts::tr("Expected downtime: %1").arg(phrases.duration(remedy.downtimeSeconds * kSecond)));
     }
     if (!remedy.interrupts.isEmpty()) {
         facts.append(Texts::tr("Stops meanwhile: %1").arg(safeText(remedy.interrupts.join(u", "))));

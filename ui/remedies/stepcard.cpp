@@ -24,11 +24,11 @@ StepCard::StepCard(int number, const RemedyStep &step, const QString &language, 
     auto *count = new TextLabel(FontRole::Title, this);
     count->setText(QString::number(number));
     count->setMuted(true);
-    count->setFixedWidth(Wide);
+    count->setFixedWidth(kWide);
     auto *what = new FlowText(FontRole::Body, this);
     what->setPlainText(safeText(step.text.in(language)));
     auto *column = new QVBoxLayout;
-    column->setSpacing(Tight);
+    column->setSpacing(kTight);
     column->addWidget(what);
     if (!step.command.isEmpty()) {
         column->addWidget(buildCommand(step.command));
@@ -40,8 +40,8 @@ StepCard::StepCard(int number, const RemedyStep &step, const QString &language, 
         column->addWidget(risk);
     }
     auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(Roomy, Normal, Roomy, Normal);
-    row->setSpacing(Tight);
+    row->setContentsMargins(kRoomy, kNormal, kRoomy, kNormal);
+    row->setSpacing(kTight);
     row->addWidget(count, 0, Qt::AlignTop);
     row->addLayout(column, 1);
     setAccessibleName(tr("Step %1: %2").arg(number).arg(what->text()));
@@ -65,7 +65,7 @@ QWidget *StepCard::buildCommand(const QString &command)
         copy->setText(tr("Copied"));
     });
     auto *row = new QHBoxLayout(box);
-    row->setContentsMargins(Tight, Hair, Hair, Hair);
+    row->setContentsMargins(kTight, kHair, kHair, kHair);
     row->addWidget(text, 1, Qt::AlignVCenter);
     row->addWidget(copy, 0, Qt::AlignTop);
     return box;

@@ -21,7 +21,7 @@ UnfinishedBar::UnfinishedBar(RepairPresenter &presenter, QWidget *parent)
 {
     makeStrip(this);
     setObjectName(QStringLiteral("unfinishedBar"));
-    m_lines->setContentsMargins(Wide, Tight, Wide, Tight);
+    m_lines->setContentsMargins(kWide, kTight, kWide, kTight);
     connect(&presenter, &RepairPresenter::unfinishedChanged, this, &UnfinishedBar::refresh);
 }
 
@@ -44,12 +44,12 @@ void UnfinishedBar::refresh()
 
 void UnfinishedBar::addLine(const QString &id, const QString &text, bool isGoingBack)
 {
-    constexpr int badgeSide = 14;
+    constexpr int kBadgeSide = 14;
     auto *line = new QWidget(this);
     auto *row = new QHBoxLayout(line);
     row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(Tight);
-    auto *badge = new HealthBadge(badgeSide, line);
+    row->setSpacing(kTight);
+    auto *badge = new HealthBadge(kBadgeSide, line);
     badge->setHealth(Health::Degraded);
     auto *label = new TextLabel(FontRole::Body, line);
     label->setText(text);

@@ -11,7 +11,7 @@ namespace gordian::ui {
 
 namespace {
 
-constexpr int RowsAtOnce = 10;
+constexpr int kRowsAtOnce = 10;
 
 QByteArray render(const ReportInput &input, const ReportOptions &options, ReportPage::Form form)
 {
@@ -35,7 +35,7 @@ QFuture<QVector<DocumentPiece>> renderPreview(const Investigation &investigation
 {
     return QtConcurrent::run([shown = investigation.currentCase(), diagnosis = investigation.diagnosis(),
                               &knowledge = investigation.knowledge(), options] {
-        return withTablesCut(documentPieces({shown, diagnosis, knowledge}, options), RowsAtOnce);
+        return withTablesCut(documentPieces({shown, diagnosis, knowledge}, options), kRowsAtOnce);
     });
 }
 

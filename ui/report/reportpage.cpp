@@ -34,8 +34,8 @@ namespace gordian::ui {
 
 namespace {
 
-constexpr int RefreshMilliseconds = 300;
-constexpr int AsideWidth = 280;
+constexpr int kRefreshMilliseconds = 300;
+constexpr int kAsideWidth = 280;
 
 QString ending(ReportPage::Form form)
 {
@@ -96,8 +96,8 @@ void ReportPage::buildUi()
 {
     auto *work = new QWidget(m_stack);
     auto *row = new QHBoxLayout(work);
-    row->setContentsMargins(Wide, Roomy, Wide, Roomy);
-    row->setSpacing(Roomy);
+    row->setContentsMargins(kWide, kRoomy, kWide, kRoomy);
+    row->setSpacing(kRoomy);
     row->addWidget(m_browser, 1);
     row->addWidget(buildAside());
     m_stack->addWidget(m_empty);
@@ -111,7 +111,7 @@ QWidget *ReportPage::buildAside()
 {
     auto *aside = new QFrame(this);
     makeCard(aside);
-    aside->setFixedWidth(AsideWidth);
+    aside->setFixedWidth(kAsideWidth);
     makePrimary(m_html);
     makeQuiet(m_openFolder);
     m_html->setObjectName(QStringLiteral("exportHtml"));
@@ -128,20 +128,20 @@ QWidget *ReportPage::buildAside()
     m_reportLanguage->setCurrentIndex(m_reportLanguage->findData(m_language.code()));
     m_languageLabel->setBuddy(m_reportLanguage);
     auto *column = new QVBoxLayout(aside);
-    column->setContentsMargins(Roomy, Roomy, Roomy, Roomy);
-    column->setSpacing(Tight);
+    column->setContentsMargins(kRoomy, kRoomy, kRoomy, kRoomy);
+    column->setSpacing(kTight);
     column->addWidget(m_title);
     column->addWidget(m_hint);
-    column->addSpacing(Hair);
+    column->addSpacing(kHair);
     column->addWidget(m_languageLabel);
     column->addWidget(m_reportLanguage);
     column->addWidget(m_embed);
     column->addWidget(m_embedHint);
-    column->addSpacing(Tight);
+    column->addSpacing(kTight);
     for (QPushButton *button : {m_html, m_pdf, m_markdown, m_json, m_copy}) {
         column->addWidget(button);
     }
-    column->addSpacing(Hair);
+    column->addSpacing(kHair);
     column->addWidget(m_writtenTo);
     column->addWidget(m_busy);
     column->addWidget(m_openFolder, 0, Qt::AlignLeft);
@@ -167,7 +167,7 @@ void ReportPage::connectSignals()
             [this] { QDesktopServices::openUrl(QUrl::fromLocalFile(QFileInfo(m_lastPath).absolutePath())); });
     connect(m_reportLanguage, &QComboBox::currentIndexChanged, this, &ReportPage::refreshSoon);
     m_refresh.setSingleShot(true);
-    m_refresh.setInterval(RefreshMilliseconds);
+    m_refresh.setInterval(kRefreshMilliseconds);
     connect(&m_refresh, &QTimer::timeout, this, &ReportPage::refresh);
     connect(&m_investigation, &Investigation::diagnosisChanged, this, &ReportPage::refreshSoon);
     connect(&m_investigation, &Investigation::caseReplaced, this, &ReportPage::refreshSoon);

@@ -13,9 +13,9 @@ namespace gordian::ui {
 
 namespace {
 
-constexpr int SliceMilliseconds = 8;
-constexpr int ResizedMilliseconds = 150;
-constexpr int LastMilliseconds = 15; // the document tells its new height from a timer of its own
+constexpr int kSliceMilliseconds = 8;
+constexpr int kResizedMilliseconds = 150;
+constexpr int kLastMilliseconds = 15; // the document tells its new height from a timer of its own
 
 } // namespace
 
@@ -27,10 +27,10 @@ ReportPreview::ReportPreview(QWidget *parent) : QTextBrowser(parent)
     setUndoRedoEnabled(false);
     // At the window's width Qt would lay out all of it anew with every pixel of a resize.
     setLineWrapMode(QTextEdit::FixedPixelWidth);
-    document()->setDocumentMargin(Wide);
+    document()->setDocumentMargin(kWide);
     m_slice.setSingleShot(true);
     m_resized.setSingleShot(true);
-    m_resized.setInterval(ResizedMilliseconds);
+    m_resized.setInterval(kResizedMilliseconds);
     connect(&m_slice, &QTimer::timeout, this, &ReportPreview::takeSlice);
     connect(&m_resized, &QTimer::timeout, this, &ReportPreview::refill);
 }
@@ -74,10 +74,10 @@ void ReportPreview::takeSlice()
         m_filling = false;
         return;
     }
-    while (m_next < m_pieces.size() && !spent.hasExpired(SliceMilliseconds)) {
+    while (m_next < m_pieces.size() && !spent.hasExpired(kSliceMilliseconds)) {
         appendPiece(*document(), m_pieces[m_next++]);
     }
-    m_slice.start(m_next == m_pieces.size() ? LastMilliseconds : 0);
+    m_slice.start(m_next == m_pieces.size() ? kLastMilliseconds : 0);
 }
 
 void ReportPreview::reveal()

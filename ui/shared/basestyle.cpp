@@ -15,12 +15,12 @@ namespace gordian::ui {
 
 namespace {
 
-constexpr qreal Radius = 6;
-constexpr qreal ChevronSide = 8;
+constexpr qreal kRadius = 6;
+constexpr qreal kChevronSide = 8;
 
 QPolygonF chevron(QStyle::PrimitiveElement direction, const QRectF &area)
 {
-    const qreal side = std::min({ChevronSide, area.width(), area.height()});
+    const qreal side = std::min({kChevronSide, area.width(), area.height()});
     const qreal long_ = side / 2;
     const qreal short_ = side / 4;
     QPolygonF line;
@@ -61,7 +61,7 @@ void paintBox(QPainter &painter, const QStyleOptionComboBox &box)
     const qreal width = focused ? 2 : 1;
     const QColor button = palette.color(QPalette::Button);
     const QColor ground = under ? mix(button, palette.color(QPalette::WindowText), 0.07) : button;
-    const QColor rim = focused ? readable(palette.color(QPalette::Highlight), palette, ShapeContrast)
+    const QColor rim = focused ? readable(palette.color(QPalette::Highlight), palette, kShapeContrast)
         : enabled              ? edgeLine(palette)
                                : hairline(palette);
     painter.save();
@@ -69,7 +69,7 @@ void paintBox(QPainter &painter, const QStyleOptionComboBox &box)
     painter.setPen(QPen(rim, width));
     painter.setBrush(enabled ? QBrush(ground) : QBrush(Qt::NoBrush));
     const qreal inset = width / 2;
-    painter.drawRoundedRect(QRectF(box.rect).adjusted(inset, inset, -inset, -inset), Radius, Radius);
+    painter.drawRoundedRect(QRectF(box.rect).adjusted(inset, inset, -inset, -inset), kRadius, kRadius);
     painter.restore();
 }
 
@@ -79,7 +79,7 @@ void paintCheck(QPainter &painter, const QStyleOption &option)
     const bool enabled = option.state & QStyle::State_Enabled;
     const bool checked = option.state & QStyle::State_On;
     const bool focused = enabled && (option.state & QStyle::State_HasFocus);
-    const QColor accent = readable(palette.color(QPalette::Highlight), palette, ShapeContrast);
+    const QColor accent = readable(palette.color(QPalette::Highlight), palette, kShapeContrast);
     const QColor rim = focused || (checked && enabled) ? accent
         : enabled                                      ? edgeLine(palette)
                                                        : hairline(palette);
@@ -138,9 +138,9 @@ void BaseStyle::drawControl(ControlElement element, const QStyleOption *option, 
         return;
     }
     const int room = proxy()->subControlRect(CC_ComboBox, box, SC_ComboBoxEditField, widget).width();
-    const int icon = box->currentIcon.isNull() ? 0 : box->iconSize.width() + Hair;
+    const int icon = box->currentIcon.isNull() ? 0 : box->iconSize.width() + kHair;
     QStyleOptionComboBox fitted = *box;
-    fitted.currentText = box->fontMetrics.elidedText(box->currentText, Qt::ElideRight, room - icon - Hair);
+    fitted.currentText = box->fontMetrics.elidedText(box->currentText, Qt::ElideRight, room - icon - kHair);
     QProxyStyle::drawControl(element, &fitted, painter, widget);
 }
 
@@ -163,7 +163,7 @@ QSize BaseStyle::sizeFromContents(ContentsType type, const QStyleOption *option,
 {
     const QSize wanted = QProxyStyle::sizeFromContents(type, option, size, widget);
     // As tall as the buttons and fields beside it.
-    return type == CT_ComboBox ? QSize(wanted.width(), option->fontMetrics.height() + Normal) : wanted;
+    return type == CT_ComboBox ? QSize(wanted.width(), option->fontMetrics.height() + kNormal) : wanted;
 }
 
 } // namespace gordian::ui

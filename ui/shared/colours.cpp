@@ -54,9 +54,9 @@ QColor readable(const QColor &wanted, const QPalette &palette, double ratio)
 {
     const QColor end = isDark(palette) ? QColor(Qt::white) : QColor(Qt::black);
     QColor best = wanted;
-    constexpr int steps = 40;
-    for (int step = 0; step <= steps; ++step) {
-        const QColor tried = mix(wanted, end, double(step) / steps);
+    constexpr int kSteps = 40;
+    for (int step = 0; step <= kSteps; ++step) {
+        const QColor tried = mix(wanted, end, double(step) / kSteps);
         if (worstContrast(tried, palette) >= ratio) {
             return tried;
         }
@@ -70,16 +70,16 @@ QColor readable(const QColor &wanted, const QPalette &palette, double ratio)
 QColor mutedText(const QPalette &palette)
 {
     return readable(mix(palette.color(QPalette::WindowText), palette.color(QPalette::Window), 0.42), palette,
-                    TextContrast);
+                    kTextContrast);
 }
 
 QColor hairline(const QPalette &palette)
 {
     const QColor window = palette.color(QPalette::Window);
     const QColor text = palette.color(QPalette::WindowText);
-    constexpr double highContrast = 20; // black on white, or the reverse: somebody needs to see the lines
-    if (contrast(window, text) > highContrast) {
-        return readable(mix(window, text, 0.4), palette, ShapeContrast);
+    constexpr double kHighContrast = 20; // black on white, or the reverse: somebody needs to see the lines
+    if (contrast(window, text) > kHighContrast) {
+        return readable(mix(window, text, 0.4), palette, kShapeContrast);
     }
     return mix(window, text, isDark(palette) ? 0.2 : 0.14);
 }

@@ -10,8 +10,8 @@
 
 namespace gordian::ui {
 
-inline constexpr double ShapeContrast = 3.0; ///< WCAG 2.1, 1.4.11 non-text contrast
-inline constexpr double TextContrast = 4.5; ///< WCAG 2.1, 1.4.3 contrast (minimum)
+inline constexpr double kShapeContrast = 3.0; ///< WCAG 2.1, 1.4.11 non-text contrast
+inline constexpr double kTextContrast = 4.5; ///< WCAG 2.1, 1.4.3 contrast (minimum)
 
 /// WCAG 2.1 relative luminance and contrast ratio (https://www.w3.org/TR/WCAG21/#dfn-contrast-ratio).
 double luminance(const QColor &colour);
@@ -23,7 +23,7 @@ bool isDark(const QPalette &palette);
 QColor readable(const QColor &wanted, const QPalette &palette, double ratio);
 
 QColor mix(const QColor &one, const QColor &other, double share);
-QColor mutedText(const QPalette &palette); ///< second in rank, still TextContrast
+QColor mutedText(const QPalette &palette); ///< second in rank, still kTextContrast
 QColor hairline(const QPalette &palette); ///< lines that part areas; carries no meaning
 QColor edgeLine(const QPalette &palette); ///< round what can be typed in or pressed
 QColor tint(const QColor &colour, const QPalette &palette); ///< a ground with a touch of `colour`

@@ -45,15 +45,15 @@ int FlowText::heightForWidth(int width) const
 
 QSize FlowText::sizeHint() const
 {
-    constexpr int letters = 40;
-    const int width = fontMetrics().averageCharWidth() * letters;
+    constexpr int kLetters = 40;
+    const int width = fontMetrics().averageCharWidth() * kLetters;
     return {width, heightForWidth(width)};
 }
 
 QSize FlowText::minimumSizeHint() const
 {
-    constexpr int letters = 12;
-    return {fontMetrics().averageCharWidth() * letters, fontMetrics().height()};
+    constexpr int kLetters = 12;
+    return {fontMetrics().averageCharWidth() * kLetters, fontMetrics().height()};
 }
 
 void FlowText::changeEvent(QEvent *event)

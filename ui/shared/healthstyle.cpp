@@ -74,8 +74,8 @@ QPainterPath dashedRing(const QRectF &bounds)
     QPainterPathStroker stroker;
     stroker.setWidth(width);
     stroker.setCapStyle(Qt::FlatCap);
-    constexpr int dashes = 6;
-    const qreal period = circle.length() / width / dashes;
+    constexpr int kDashes = 6;
+    const qreal period = circle.length() / width / kDashes;
     stroker.setDashPattern({period * 0.62, period * 0.38});
     return stroker.createStroke(circle);
 }
@@ -84,12 +84,12 @@ QPainterPath dashedRing(const QRectF &bounds)
 
 QColor healthColor(Health health, const QPalette &palette)
 {
-    return readable(wantedColor(health, isDark(palette)), palette, ShapeContrast);
+    return readable(wantedColor(health, isDark(palette)), palette, kShapeContrast);
 }
 
 QColor healthTextColor(Health health, const QPalette &palette)
 {
-    return readable(wantedColor(health, isDark(palette)), palette, TextContrast);
+    return readable(wantedColor(health, isDark(palette)), palette, kTextContrast);
 }
 
 QPainterPath healthShape(Health health, const QRectF &bounds)

@@ -42,8 +42,8 @@ MessageBar::MessageBar(QWidget *parent)
     makeQuiet(m_close);
     m_text->setTextInteractionFlags(Qt::TextSelectableByMouse);
     auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(Wide, Tight, Wide, Tight);
-    row->setSpacing(Tight);
+    row->setContentsMargins(kWide, kTight, kWide, kTight);
+    row->setSpacing(kTight);
     row->addWidget(m_badge);
     row->addWidget(m_text, 1);
     row->addWidget(m_action);

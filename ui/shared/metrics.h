@@ -6,12 +6,12 @@
 
 namespace gordian::ui {
 
-inline constexpr int Hair = 4; ///< between a shape and its text
-inline constexpr int Tight = 8; ///< between things that belong together
-inline constexpr int Normal = 12; ///< inside a card
-inline constexpr int Roomy = 16; ///< between groups
-inline constexpr int Wide = 24; ///< round a page
+inline constexpr int kHair = 4; ///< between a shape and its text
+inline constexpr int kTight = 8; ///< between things that belong together
+inline constexpr int kNormal = 12; ///< inside a card
+inline constexpr int kRoomy = 16; ///< between groups
+inline constexpr int kWide = 24; ///< round a page
 
-inline constexpr int TextColumn = 760; ///< a line longer than this is hard to read back to
+inline constexpr int kTextColumn = 760; ///< a line longer than this is hard to read back to
 
 } // namespace gordian::ui

@@ -16,7 +16,7 @@ namespace gordian::ui {
 
 namespace {
 
-constexpr int Shape = 12;
+constexpr int kShape = 12;
 
 bool connecting(ConnectState state)
 {
@@ -38,7 +38,7 @@ QColor stateColor(const QModelIndex &index, const QPalette &palette)
 // A machine that could not be reached is unknown, not failed: its own shape says so, its state says why.
 void paintShape(QPainter *painter, const QRect &area, const QModelIndex &index, const QPalette &palette)
 {
-    const QRectF box(area.left(), area.center().y() - Shape / 2.0 + 0.5, Shape, Shape);
+    const QRectF box(area.left(), area.center().y() - kShape / 2.0 + 0.5, kShape, kShape);
     paintHealth(*painter, box, Health(index.data(NodeModel::HealthRole).toInt()), palette);
 }
 
@@ -80,7 +80,7 @@ void NodeDelegate::paintGround(QPainter *painter, const QStyleOptionViewItem &op
         painter->drawRoundedRect(box, 6, 6);
     }
     if (option.state.testFlag(QStyle::State_HasFocus)) {
-        painter->setPen(QPen(readable(accent, option.palette, ShapeContrast), 1.5));
+        painter->setPen(QPen(readable(accent, option.palette, kShapeContrast), 1.5));
         painter->setBrush(Qt::NoBrush);
         painter->drawRoundedRect(QRectF(box).adjusted(0.75, 0.75, -0.75, -0.75), 6, 6);
     }
@@ -97,13 +97,13 @@ void NodeDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
         painter->restore();
         return;
     }
-    const QRect area = option.rect.adjusted(Tight + Normal - 1, 0, -Tight, 0);
+    const QRect area = option.rect.adjusted(kTight + kNormal - 1, 0, -kTight, 0);
     paintShape(painter, area, index, option.palette);
-    const QRect text = area.adjusted(Shape + Tight, 0, 0, 0);
+    const QRect text = area.adjusted(kShape + kTight, 0, 0, 0);
     const QString state =
         index.data(NodeModel::WaitsRole).toBool() ? index.data(NodeModel::StateRole).toString() : QString();
     const QFontMetrics metrics(option.font);
-    const int stateWidth = state.isEmpty() ? 0 : metrics.horizontalAdvance(state) + Tight;
+    const int stateWidth = state.isEmpty() ? 0 : metrics.horizontalAdvance(state) + kTight;
     painter->setFont(option.font);
     painter->setPen(option.palette.color(QPalette::Text));
     painter->drawText(
@@ -117,17 +117,17 @@ void NodeDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
 void NodeDelegate::paintFull(QPainter *painter, const QStyleOptionViewItem &option,
                              const QModelIndex &index) const
 {
-    const QRect area = option.rect.adjusted(Normal, Tight, -Normal, -Tight);
+    const QRect area = option.rect.adjusted(kNormal, kTight, -kNormal, -kTight);
     QFont bold = option.font;
     bold.setWeight(QFont::DemiBold);
     const QFontMetrics metrics(bold);
     const int line = metrics.height();
     const QRect first(area.left(), area.top(), area.width(), line);
     paintShape(painter, first, index, option.palette);
-    const QRect text = first.adjusted(Shape + Tight, 0, 0, 0);
+    const QRect text = first.adjusted(kShape + kTight, 0, 0, 0);
     const QString state = index.data(NodeModel::StateRole).toString();
     const int stateWidth =
-        std::min(QFontMetrics(option.font).horizontalAdvance(state) + Roomy, text.width() / 2);
+        std::min(QFontMetrics(option.font).horizontalAdvance(state) + kRoomy, text.width() / 2);
     painter->setFont(bold);
     painter->setPen(option.palette.color(QPalette::Text));
     painter->drawText(
@@ -150,8 +150,8 @@ void NodeDelegate::paintFull(QPainter *painter, const QStyleOptionViewItem &opti
 QSize NodeDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelIndex &) const
 {
     const int line = QFontMetrics(option.font).height();
-    return m_density == Density::Compact ? QSize(80, std::max(28, line + Tight))
-                                         : QSize(200, 2 * line + 2 * Tight + Tight);
+    return m_density == Density::Compact ? QSize(80, std::max(28, line + kTight))
+                                         : QSize(200, 2 * line + 2 * kTight + kTight);
 }
 
 } // namespace gordian::ui

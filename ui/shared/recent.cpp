@@ -9,7 +9,7 @@ namespace gordian::ui {
 
 namespace {
 
-constexpr int Kept = 6;
+constexpr int kKept = 6;
 
 QStringList read(const QString &key)
 {
@@ -21,7 +21,7 @@ void prepend(const QString &key, const QString &value)
     QStringList values = read(key);
     values.removeAll(value);
     values.prepend(value);
-    QSettings().setValue(key, values.mid(0, Kept));
+    QSettings().setValue(key, values.mid(0, kKept));
 }
 
 } // namespace

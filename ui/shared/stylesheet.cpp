@@ -9,7 +9,7 @@ namespace gordian::ui {
 
 namespace {
 
-const char Sheet[] = R"(
+const char kSheet[] = R"(
 QPushButton, QToolButton[framed="true"] {
     background: @button; color: @buttonText; border: 1px solid @edge; border-radius: 6px; padding: 5px 13px;
 }
@@ -107,7 +107,7 @@ QString styleSheetFor(const QPalette &palette)
         {QStringLiteral("@pressed"), mix(palette.color(QPalette::Button), text, 0.14).name()},
         {QStringLiteral("@hover"), mix(palette.color(QPalette::Button), text, 0.07).name()},
         {QStringLiteral("@window"), window.name()},
-        {QStringLiteral("@focus"), readable(accent, palette, ShapeContrast).name()},
+        {QStringLiteral("@focus"), readable(accent, palette, kShapeContrast).name()},
         {QStringLiteral("@muted"), mutedText(palette).name()},
         {QStringLiteral("@edge"), edgeLine(palette).name()},
         {QStringLiteral("@base"), palette.color(QPalette::Base).name()},
@@ -117,7 +117,7 @@ QString styleSheetFor(const QPalette &palette)
         {QStringLiteral("@paper"), QColor(Qt::white).name()},
         {QStringLiteral("@printed"), QColor(0x1b, 0x1f, 0x24).name()},
     };
-    QString sheet = QString::fromLatin1(Sheet);
+    QString sheet = QString::fromLatin1(kSheet);
     for (const auto &[name, value] : values) {
         sheet.replace(name, value);
     }

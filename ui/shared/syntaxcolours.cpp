@@ -111,7 +111,7 @@ private:
             made.setForeground(level);
             made.setFontWeight(QFont::DemiBold);
         } else if (format.hasTextColor(theme())) {
-            made.setForeground(readable(format.textColor(theme()), palette, TextContrast));
+            made.setForeground(readable(format.textColor(theme()), palette, kTextContrast));
         }
         if (format.isBold(theme())) {
             made.setFontWeight(QFont::DemiBold);

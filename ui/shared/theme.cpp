@@ -18,7 +18,7 @@ namespace gordian::ui {
 
 namespace {
 
-constexpr char FontRoleProperty[] = "gordianFontRole";
+constexpr char kFontRoleProperty[] = "gordianFontRole";
 
 struct Ground {
     QRgb window, base, alternate, button, text, muted, accent, accentText, link;
@@ -139,7 +139,7 @@ void Theme::apply()
     m_application.setStyleSheet(styleSheetFor(palette));
     const auto widgets = QApplication::allWidgets();
     for (QWidget *widget : widgets) {
-        const QVariant role = widget->property(FontRoleProperty);
+        const QVariant role = widget->property(kFontRoleProperty);
         if (role.isValid()) {
             widget->setFont(fontFor(static_cast<FontRole>(role.toInt())));
         }
@@ -179,7 +179,7 @@ QFont fontFor(FontRole role)
 
 void useFont(QWidget *widget, FontRole role)
 {
-    widget->setProperty(FontRoleProperty, static_cast<int>(role));
+    widget->setProperty(kFontRoleProperty, static_cast<int>(role));
     widget->setFont(fontFor(role));
 }
 

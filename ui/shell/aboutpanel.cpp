@@ -57,8 +57,8 @@ AboutPanel::AboutPanel(QWidget *parent) : QDialog(parent)
     }
     list->header()->setSectionResizeMode(0, QHeaderView::ResizeToContents);
     auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(Wide, Roomy, Wide, Roomy);
-    column->setSpacing(Normal);
+    column->setContentsMargins(kWide, kRoomy, kWide, kRoomy);
+    column->setSpacing(kNormal);
     column->addWidget(title);
     column->addWidget(purpose);
     column->addWidget(list, 1);
@@ -77,7 +77,7 @@ QHBoxLayout *AboutPanel::makeButtons(const QString &facts)
                        "report that something is wrong with Gordian itself."));
     connect(log, &QPushButton::clicked, this, &AboutPanel::logRequested);
     auto *row = new QHBoxLayout;
-    row->setSpacing(Tight);
+    row->setSpacing(kTight);
     row->addWidget(copy);
     row->addWidget(log);
     row->addStretch();

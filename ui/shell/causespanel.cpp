@@ -19,13 +19,13 @@ namespace {
 /// Qt sets Markdown without any room, and lets commands run out of the page.
 void giveRoom(QTextDocument &page)
 {
-    page.setDocumentMargin(Roomy);
-    page.setIndentWidth(Wide);
+    page.setDocumentMargin(kRoomy);
+    page.setIndentWidth(kWide);
     for (QTextBlock block = page.begin(); block.isValid(); block = block.next()) {
         QTextBlockFormat format = block.blockFormat();
         format.setNonBreakableLines(false);
-        format.setTopMargin(format.headingLevel() > 1 ? Roomy : Hair);
-        format.setBottomMargin(Hair);
+        format.setTopMargin(format.headingLevel() > 1 ? kRoomy : kHair);
+        format.setBottomMargin(kHair);
         QTextCursor(block).setBlockFormat(format);
     }
 }
@@ -58,13 +58,13 @@ void CausesPanel::buildUi()
     m_search->setClearButtonEnabled(true);
     m_list->setAccessibleName(windowTitle());
     m_list->setWordWrap(true);
-    m_list->setSpacing(Hair / 2);
+    m_list->setSpacing(kHair / 2);
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_page->setAccessibleName(tr("About the cause"));
     m_page->setOpenLinks(false);
     auto *grid = new QGridLayout(this);
-    grid->setContentsMargins(Roomy, Roomy, Roomy, Roomy);
-    grid->setSpacing(Normal);
+    grid->setContentsMargins(kRoomy, kRoomy, kRoomy, kRoomy);
+    grid->setSpacing(kNormal);
     grid->addWidget(m_search, 0, 0);
     grid->addWidget(m_list, 1, 0);
     grid->addWidget(m_page, 0, 1, 2, 1);

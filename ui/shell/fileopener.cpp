@@ -81,10 +81,10 @@ void FileOpener::takeText(const QString &text)
 // Told only when it takes long enough to wonder. What is begun meanwhile takes its place.
 void FileOpener::readAside(const QString &what, std::function<OpenedFiles()> work)
 {
-    constexpr int wonderMilliseconds = 400;
+    constexpr int kWonderMilliseconds = 400;
     const int number = ++m_reading;
     const auto told = std::make_shared<bool>(false);
-    QTimer::singleShot(wonderMilliseconds, this, [this, number, told, what] {
+    QTimer::singleShot(kWonderMilliseconds, this, [this, number, told, what] {
         if (number == m_reading) {
             *told = true;
             m_messages.tell(MessageBar::Kind::Notice, tr("Reading %1…").arg(what), tr("Cancel"), [this] {

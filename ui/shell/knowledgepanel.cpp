@@ -25,8 +25,8 @@ KnowledgePanel::KnowledgePanel(const PluginHost &plugins, const Phrases &phrases
     setObjectName(QStringLiteral("knowledgePanel"));
     setWindowTitle(tr("Knowledge"));
     auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(Wide, Roomy, Wide, Roomy);
-    column->setSpacing(Normal);
+    column->setContentsMargins(kWide, kRoomy, kWide, kRoomy);
+    column->setSpacing(kNormal);
     addPacks(column, plugins);
     addFailures(column, plugins, phrases);
     addFolder(column);

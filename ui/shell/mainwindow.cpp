@@ -157,7 +157,7 @@ void MainWindow::connectActions()
     connect(m_actions->search, &QAction::triggered, m_findings, &FindingsPage::focusSearch);
     connect(m_actions->nextFinding, &QAction::triggered, m_findings, &FindingsPage::nextFinding);
     connect(m_actions->previousFinding, &QAction::triggered, m_findings, &FindingsPage::previousFinding);
-    for (int page = 0; page < PageCount; ++page) {
+    for (int page = 0; page < kPageCount; ++page) {
         connect(m_actions->pages.at(size_t(page)), &QAction::triggered, this,
                 [this, page] { goTo(Page(page)); });
     }

@@ -10,6 +10,6 @@ namespace gordian::ui {
 
 enum class Page { Connect, Collect, Findings, Remedies, Report };
 
-inline constexpr int PageCount = 5;
+inline constexpr int kPageCount = 5;
 
 } // namespace gordian::ui

@@ -16,7 +16,7 @@ namespace {
 
 // The graph is laid out and the report's preview made on workers: a picture taken at once would show them
 // empty.
-constexpr int settleMilliseconds = 60;
+constexpr int kSettleMilliseconds = 60;
 
 QString nameOf(Page page)
 {
@@ -37,13 +37,13 @@ PictureTour::PictureTour(MainWindow &window, Investigation &investigation, Langu
 {
     for (const QString &code : {QStringLiteral("en"), QStringLiteral("ru")}) {
         for (const bool dark : {false, true}) {
-            for (int page = 0; page < PageCount; ++page) {
+            for (int page = 0; page < kPageCount; ++page) {
                 m_stops.append({static_cast<Page>(page), dark, code});
             }
         }
     }
     m_settle.setSingleShot(true);
-    m_settle.setInterval(settleMilliseconds);
+    m_settle.setInterval(kSettleMilliseconds);
     connect(&m_settle, &QTimer::timeout, this, &PictureTour::takePicture);
 }
 

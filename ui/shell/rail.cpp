@@ -19,9 +19,9 @@
 namespace gordian::ui {
 
 namespace {
-constexpr int RailWidth = 220;
-constexpr int RefreshMilliseconds = 120;
-const char *const Icons[PageCount] = {"connect", "collect", "findings", "fix", "report"};
+constexpr int kRailWidth = 220;
+constexpr int kRefreshMilliseconds = 120;
+const char *const kIcons[kPageCount] = {"connect", "collect", "findings", "fix", "report"};
 } // namespace
 
 Rail::Rail(const Investigation &investigation, const Language &language, QWidget *parent)
@@ -35,7 +35,7 @@ Rail::Rail(const Investigation &investigation, const Language &language, QWidget
     setObjectName(QStringLiteral("rail"));
     buildUi();
     m_refresh.setSingleShot(true);
-    m_refresh.setInterval(RefreshMilliseconds);
+    m_refresh.setInterval(kRefreshMilliseconds);
     connect(&m_refresh, &QTimer::timeout, this, &Rail::refresh);
     const auto soon = [this] {
         if (!m_refresh.isActive()) {
@@ -56,13 +56,13 @@ Rail::Rail(const Investigation &investigation, const Language &language, QWidget
 
 void Rail::buildUi()
 {
-    setFixedWidth(RailWidth);
+    setFixedWidth(kRailWidth);
     auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, Normal, 0, Tight);
+    column->setContentsMargins(0, kNormal, 0, kTight);
     column->setSpacing(2);
-    for (int page = 0; page < PageCount; ++page) {
-        auto *button = new RailButton(QString::fromLatin1(Icons[page]), this);
-        button->setObjectName(QLatin1String("rail-") + QLatin1String(Icons[page]));
+    for (int page = 0; page < kPageCount; ++page) {
+        auto *button = new RailButton(QString::fromLatin1(kIcons[page]), this);
+        button->setObjectName(QLatin1String("rail-") + QLatin1String(kIcons[page]));
         connect(button, &QAbstractButton::clicked, this, [this, page] {
             setPage(Page(page));
             emit pageChosen(Page(page));
@@ -72,7 +72,7 @@ void Rail::buildUi()
     }
     m_buttons.front()->setChecked(true);
     m_nodesTitle->setMuted(true);
-    m_nodesTitle->setContentsMargins(Tight + Normal, Roomy, Tight, Hair);
+    m_nodesTitle->setContentsMargins(kTight + kNormal, kRoomy, kTight, kHair);
     m_nodes->setModel(m_model);
     m_nodes->setItemDelegate(new NodeDelegate(NodeDelegate::Density::Compact, m_nodes));
     m_nodes->setObjectName(QStringLiteral("railNodes"));
@@ -89,7 +89,7 @@ void Rail::buildUi()
 void Rail::setPage(Page page)
 {
     // Not an exclusive group: in one of these the Tab key finds only the checked button.
-    for (int each = 0; each < PageCount; ++each) {
+    for (int each = 0; each < kPageCount; ++each) {
         button(Page(each))->setChecked(Page(each) == page);
     }
 }

@@ -53,7 +53,7 @@ private:
 
     const Investigation &m_investigation;
     const Language &m_language;
-    std::array<RailButton *, PageCount> m_buttons{};
+    std::array<RailButton *, kPageCount> m_buttons{};
     TextLabel *m_nodesTitle;
     NodeModel *m_model;
     QListView *m_nodes;

@@ -14,7 +14,7 @@
 namespace gordian::ui {
 
 namespace {
-constexpr int IconSide = 20;
+constexpr int kIconSide = 20;
 }
 
 RailButton::RailButton(const QString &icon, QWidget *parent) : QAbstractButton(parent), m_icon(icon)
@@ -50,14 +50,14 @@ void RailButton::describe()
 
 QSize RailButton::sizeHint() const
 {
-    return QSize(180, fontMetrics().height() + 2 * Tight + Hair);
+    return QSize(180, fontMetrics().height() + 2 * kTight + kHair);
 }
 
 void RailButton::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    const QRectF box = QRectF(rect()).adjusted(Tight, 1, -Tight, -1);
+    const QRectF box = QRectF(rect()).adjusted(kTight, 1, -kTight, -1);
     const QColor window = palette().color(QPalette::Window);
     const QColor accent = palette().color(QPalette::Highlight);
     painter.setPen(Qt::NoPen);
@@ -69,15 +69,15 @@ void RailButton::paintEvent(QPaintEvent *)
         painter.drawRoundedRect(box, 7, 7);
     }
     if (hasFocus()) {
-        painter.setPen(QPen(readable(accent, palette(), ShapeContrast), 2));
+        painter.setPen(QPen(readable(accent, palette(), kShapeContrast), 2));
         painter.setBrush(Qt::NoBrush);
         painter.drawRoundedRect(box.adjusted(1, 1, -1, -1), 7, 7);
     }
     const QColor ink = isChecked() ? palette().color(QPalette::WindowText)
                                    : mix(palette().color(QPalette::WindowText), window, 0.2);
-    painter.drawPixmap(Tight + Normal, (height() - IconSide) / 2,
-                       iconPixmap(m_icon, IconSide, ink, devicePixelRatioF()));
-    const QRect text = rect().adjusted(Tight + Normal + IconSide + Normal, 0, -Tight - Normal, 0);
+    painter.drawPixmap(kTight + kNormal, (height() - kIconSide) / 2,
+                       iconPixmap(m_icon, kIconSide, ink, devicePixelRatioF()));
+    const QRect text = rect().adjusted(kTight + kNormal + kIconSide + kNormal, 0, -kTight - kNormal, 0);
     QFont small = fontFor(FontRole::Small);
     small.setWeight(m_tone == Tone::Urgent ? QFont::DemiBold : QFont::Normal);
     painter.setFont(small);

@@ -11,37 +11,37 @@ namespace gordian::ui::SavedLook {
 
 namespace {
 
-const QString LanguageKey = QStringLiteral("look/language");
-const QString ThemeKey = QStringLiteral("look/theme");
-const QString ZoomKey = QStringLiteral("look/zoom");
+const QString kLanguageKey = QStringLiteral("look/language");
+const QString kThemeKey = QStringLiteral("look/theme");
+const QString kZoomKey = QStringLiteral("look/zoom");
 
 } // namespace
 
 QString language()
 {
-    return QSettings().value(LanguageKey).toString();
+    return QSettings().value(kLanguageKey).toString();
 }
 
 void apply(Theme &theme)
 {
     const QSettings settings;
-    theme.setChoice(ThemeChoice(settings.value(ThemeKey).toInt()));
-    theme.setZoom(settings.value(ZoomKey, 100).toInt());
+    theme.setChoice(ThemeChoice(settings.value(kThemeKey).toInt()));
+    theme.setZoom(settings.value(kZoomKey, 100).toInt());
 }
 
 void keepLanguage(const QString &code)
 {
-    QSettings().setValue(LanguageKey, code);
+    QSettings().setValue(kLanguageKey, code);
 }
 
 void keepTheme(ThemeChoice choice)
 {
-    QSettings().setValue(ThemeKey, int(choice));
+    QSettings().setValue(kThemeKey, int(choice));
 }
 
 void keepZoom(int percent)
 {
-    QSettings().setValue(ZoomKey, percent);
+    QSettings().setValue(kZoomKey, percent);
 }
 
 } // namespace gordian::ui::SavedLook

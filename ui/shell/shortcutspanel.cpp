@@ -22,9 +22,9 @@ ShortcutsPanel::ShortcutsPanel(QMainWindow &window) : QDialog(&window)
     setWindowTitle(tr("Keyboard shortcuts"));
     auto *content = new QWidget;
     auto *form = new QFormLayout(content);
-    form->setContentsMargins(Wide, Roomy, Wide, Roomy);
-    form->setHorizontalSpacing(Wide);
-    form->setVerticalSpacing(Hair);
+    form->setContentsMargins(kWide, kRoomy, kWide, kRoomy);
+    form->setHorizontalSpacing(kWide);
+    form->setVerticalSpacing(kHair);
     const auto menus = window.menuBar()->actions();
     for (const QAction *entry : menus) {
         addMenu(form, entry->menu());
@@ -58,7 +58,7 @@ void ShortcutsPanel::addMenu(QFormLayout *form, QMenu *menu)
     }
     auto *title = new TextLabel(FontRole::Strong, this);
     title->setText(QString(menu->title()).remove(QLatin1Char('&')));
-    title->setContentsMargins(0, Tight, 0, 0);
+    title->setContentsMargins(0, kTight, 0, 0);
     form->addRow(title);
     const auto actions = menu->actions();
     for (const QAction *action : actions) {

@@ -61,7 +61,7 @@ void WindowActions::buildEdit(QMainWindow &window)
 void WindowActions::buildGo(QMainWindow &window)
 {
     m_go = window.menuBar()->addMenu(QString());
-    for (int page = 0; page < PageCount; ++page) {
+    for (int page = 0; page < kPageCount; ++page) {
         pages.at(size_t(page)) = make(m_go, QKeySequence(Qt::CTRL | Qt::Key(Qt::Key_1 + page)));
     }
     m_go->addSeparator();

@@ -30,7 +30,7 @@ public:
 
     QAction *newCase = nullptr, *open = nullptr, *saveAs = nullptr, *exportReport = nullptr, *quit = nullptr;
     QAction *copyMarkdown = nullptr, *search = nullptr, *nextFinding = nullptr, *previousFinding = nullptr;
-    std::array<QAction *, PageCount> pages{};
+    std::array<QAction *, kPageCount> pages{};
     QAction *collectAgain = nullptr, *stop = nullptr;
     QAction *themeSystem = nullptr, *themeLight = nullptr, *themeDark = nullptr;
     QActionGroup *languages = nullptr; ///< an action's data is its code

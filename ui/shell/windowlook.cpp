@@ -16,7 +16,7 @@
 namespace gordian::ui {
 
 namespace {
-constexpr int ZoomStep = 10;
+constexpr int kZoomStep = 10;
 }
 
 void connectLook(WindowActions &actions, Theme &theme, Language &language)
@@ -46,9 +46,9 @@ void connectLook(WindowActions &actions, Theme &theme, Language &language)
         SavedLook::keepZoom(theme.zoom());
     };
     QObject::connect(actions.zoomIn, &QAction::triggered, &actions,
-                     [&theme, zoomTo] { zoomTo(theme.zoom() + ZoomStep); });
+                     [&theme, zoomTo] { zoomTo(theme.zoom() + kZoomStep); });
     QObject::connect(actions.zoomOut, &QAction::triggered, &actions,
-                     [&theme, zoomTo] { zoomTo(theme.zoom() - ZoomStep); });
+                     [&theme, zoomTo] { zoomTo(theme.zoom() - kZoomStep); });
     QObject::connect(actions.zoomReset, &QAction::triggered, &actions, [zoomTo] { zoomTo(100); });
 }
 

@@ -91,7 +91,7 @@ private slots:
         for (int i = 0; i < 100; ++i) {
             camera.zoomAt(pointer, 2);
         }
-        QCOMPARE(camera.scale(), GraphCamera::MaxScale);
+        QCOMPARE(camera.scale(), GraphCamera::kMaxScale);
     }
 
     void theWholeGraphStandsBelowTheTools()

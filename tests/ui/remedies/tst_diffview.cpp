@@ -137,13 +137,13 @@ void TestDiffView::removedAndAddedAreToldApartInEveryTheme()
     const QColor name = lineColour(view, 0);
     QVERIFY(name != removed && name != added);
     for (const QColor &colour : {removed, added, name}) {
-        QVERIFY2(contrast(colour, palette.color(QPalette::Window)) >= TextContrast,
+        QVERIFY2(contrast(colour, palette.color(QPalette::Window)) >= kTextContrast,
                  qPrintable(colour.name() + QLatin1Char(' ') + palette.color(QPalette::Window).name()));
     }
     for (const QTextEdit::ExtraSelection &mark : view.extraSelections()) {
         if (mark.format.fontUnderline()) {
             QVERIFY(contrast(mark.format.foreground().color(), mark.format.background().color())
-                    >= TextContrast);
+                    >= kTextContrast);
         }
     }
     QApplication::setPalette(before);

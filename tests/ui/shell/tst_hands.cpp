@@ -173,11 +173,11 @@ void TestHands::tabGoesEverywhereOnce()
         QVERIFY(desk.examineDemo());
     }
     QStringList wrong;
-    for (int page = 0; page < PageCount; ++page) {
+    for (int page = 0; page < kPageCount; ++page) {
         desk.window->goTo(Page(page));
         QTRY_VERIFY_WITH_TIMEOUT(desk.window->isSettled(), Patience);
         const QVector<QWidget *> wanted = stops(desk);
-        QVERIFY(wanted.size() >= PageCount); // the rail at least
+        QVERIFY(wanted.size() >= kPageCount); // the rail at least
         QVector<QWidget *> visited;
         QStringList here = walk(desk, wanted, &visited);
         for (const QWidget *widget : wanted) {

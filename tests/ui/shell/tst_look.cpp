@@ -92,12 +92,12 @@ void TestLook::healthStandsOut()
     QFETCH(QPalette, palette);
     for (const Health health : AllHealths) {
         for (const auto role : {QPalette::Base, QPalette::Window}) {
-            QVERIFY(contrast(healthColor(health, palette), palette.color(role)) >= ShapeContrast);
-            QVERIFY(contrast(healthTextColor(health, palette), palette.color(role)) >= TextContrast);
+            QVERIFY(contrast(healthColor(health, palette), palette.color(role)) >= kShapeContrast);
+            QVERIFY(contrast(healthTextColor(health, palette), palette.color(role)) >= kTextContrast);
         }
     }
-    QVERIFY(contrast(mutedText(palette), palette.color(QPalette::Base)) >= TextContrast);
-    QVERIFY(contrast(mutedText(palette), palette.color(QPalette::Window)) >= TextContrast);
+    QVERIFY(contrast(mutedText(palette), palette.color(QPalette::Base)) >= kTextContrast);
+    QVERIFY(contrast(mutedText(palette), palette.color(QPalette::Window)) >= kTextContrast);
 }
 
 void TestLook::shapesDifferWithoutColour()

@@ -39,7 +39,7 @@ void TestScreens::take(Desk &desk, const QString &name)
     const char *const pages[] = {"connect", "collect", "findings", "fix", "report"};
     for (const QSize size : {QSize(1366, 768), QSize(1920, 1080)}) {
         desk.window->resize(size);
-        for (int page = 0; page < PageCount; ++page) {
+        for (int page = 0; page < kPageCount; ++page) {
             desk.window->goTo(Page(page));
             QTRY_VERIFY_WITH_TIMEOUT(desk.window->isSettled(), 30000);
             const QPixmap picture = desk.window->grab();

@@ -58,7 +58,7 @@ void TestWindow::shortcutsLeadToEveryPlace()
     Desk desk;
     desk.window->show();
     QVERIFY(QTest::qWaitForWindowExposed(desk.window.get()));
-    for (int page = PageCount - 1; page >= 0; --page) {
+    for (int page = kPageCount - 1; page >= 0; --page) {
         QTest::keyClick(desk.window.get(), Qt::Key(Qt::Key_1 + page), Qt::ControlModifier);
         QCOMPARE(desk.window->page(), Page(page));
     }

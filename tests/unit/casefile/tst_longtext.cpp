@@ -104,7 +104,7 @@ void TestLongText::aCaseTells()
     QVERIFY(whole.runs.isEmpty());
     QCOMPARE(whole.artifacts.first().outputBytes, whole.artifacts.first().output.size());
     const Case cut = caseFromKeptText({{longLog(10), true}}, {});
-    QCOMPARE(cut.runs.first().what, QString::fromLatin1(ShortenedText));
+    QCOMPARE(cut.runs.first().what, QString::fromLatin1(kShortenedText));
     QVERIFY(cut.artifacts.first().truncated);
 }
 

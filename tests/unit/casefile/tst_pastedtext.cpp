@@ -92,7 +92,7 @@ private slots:
                          probes());
         QCOMPARE(pasted.artifacts.size(), 2);
         for (const Artifact &artifact : pasted.artifacts) {
-            QCOMPARE(artifact.collectedAt, QDateTime({2024, 3, 16}, {1, 48, 45}, Utc));
+            QCOMPARE(artifact.collectedAt, QDateTime({2024, 3, 16}, {1, 48, 45}, kUtc));
         }
     }
 

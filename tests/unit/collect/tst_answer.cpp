@@ -193,7 +193,7 @@ private slots:
     void clock()
     {
         QFETCH(QByteArray, clock);
-        const QDateTime heard = QDateTime::fromMSecsSinceEpoch(1000300, Utc);
+        const QDateTime heard = QDateTime::fromMSecsSinceEpoch(1000300, kUtc);
         const ClockReading reading = readClock(readHello("clock=" + clock + '\n'), heard, 300, 100);
         QVERIFY(reading.offsetMs.has_value());
         QTEST(*reading.offsetMs, "offset");

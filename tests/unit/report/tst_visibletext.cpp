@@ -52,7 +52,7 @@ private slots:
     void cutsLongLinesWithAMark()
     {
         const QString shown = visibleLine(QString(100'000'000, QLatin1Char('a')));
-        QVERIFY(shown.size() < LongestShownLine + 30);
+        QVERIFY(shown.size() < kLongestShownLine + 30);
         QVERIFY(shown.endsWith(QStringLiteral("… [+99998000]")));
     }
 
