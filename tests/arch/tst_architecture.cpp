@@ -132,6 +132,26 @@ QString objection(const Include &include)
     return {};
 }
 
+/// For each first group that `form` finds in the program's files called `glob`: the file, once a find.
+QMultiMap<QString, QString> findsOf(const char *form, const char *glob)
+{
+    const QRegularExpression pattern(QLatin1String(form), QRegularExpression::MultilineOption);
+    QMultiMap<QString, QString> finds;
+    for (const char *top : {"/app", "/ui", "/plugins"}) {
+        QDirIterator files(sourceDir + QLatin1String(top), {QLatin1String(glob)}, QDir::Files,
+                           QDirIterator::Subdirectories);
+        while (files.hasNext()) {
+            QFile file(files.next());
+            const QString text =
+                file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
+            for (const auto &match : pattern.globalMatch(text)) {
+                finds.insert(match.captured(1), file.fileName());
+            }
+        }
+    }
+    return finds;
+}
+
 } // namespace
 
 class TestArchitecture : public QObject {
@@ -144,6 +164,8 @@ private slots:
     void widgetsStayInTheWindow();
     void theTopLevelIsAsAgreed();
     void filesCanBeHeldInMind();
+    void classesCanBeHeldInMind();
+    void noTwoClassesShareAName();
     void kubernetesFoldersAreNamed();
 };
 
@@ -226,6 +248,26 @@ void TestArchitecture::filesCanBeHeldInMind()
             QVERIFY2(lines <= mostLines,
                      qPrintable(QStringLiteral("%1 has %2 lines").arg(file.fileName()).arg(lines)));
         }
+    }
+}
+
+/// A cap on files alone only spreads a class over several.
+void TestArchitecture::classesCanBeHeldInMind()
+{
+    constexpr int kMostMethods = 35;
+    const auto methods = findsOf("^(?=\\w)[^(=\\n]*?\\b([A-Z]\\w+)::~?\\w+\\(", "*.cpp");
+    QVERIFY(methods.contains(QStringLiteral("MainWindow")));
+    for (const QString &name : methods.uniqueKeys()) {
+        QVERIFY2(methods.count(name) <= kMostMethods, qPrintable(name));
+    }
+}
+
+void TestArchitecture::noTwoClassesShareAName()
+{
+    const auto types = findsOf("^(?:class|struct|enum class) (\\w+) (?:final )?[:{]", "*.h");
+    QVERIFY(types.contains(QStringLiteral("MainWindow")));
+    for (const QString &name : types.uniqueKeys()) {
+        QVERIFY2(types.count(name) == 1, qPrintable(types.values(name).join(QLatin1Char(' '))));
     }
 }
 
