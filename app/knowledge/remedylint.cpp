@@ -76,7 +76,7 @@ QString manifestMistake(const QString &command, const QString &manifests)
                 "\"sed -i\" shows nobody what it changes, and its own file would be a pod among "
                 "manifests: use \"edit\"");
         }
-        if (copies.match(text).hasMatch() || writes.match(text).hasMatch()) {
+        if (text.contains(manifests) && (copies.match(text).hasMatch() || writes.match(text).hasMatch())) {
             return QStringLiteral("every file among the manifests is a pod: use edit, place or setAside");
         }
     }
@@ -246,7 +246,11 @@ private:
             }
         }
         if (filled.kind == Filled::Kind::Shell && isWhole(m_knowledge, filled.text)) {
-            for (const QString &mistake : shellMistakes(filled.text, m_manifests)) {
+            const std::pair key{filled.text, m_manifests};
+            if (!m_mistakes.contains(key)) {
+                m_mistakes.insert(key, shellMistakes(filled.text, m_manifests));
+            }
+            for (const QString &mistake : std::as_const(m_mistakes[key])) {
                 say(place, mistake);
             }
         }
@@ -257,6 +261,8 @@ private:
     const PackNotes &m_notes;
     QString m_manifests; ///< of the distribution that is looked at
     QSet<QString> m_said;
+    /// By shell and folder of manifests: remedies share most of their commands.
+    QHash<std::pair<QString, QString>, QStringList> m_mistakes;
 };
 
 } // namespace

@@ -101,9 +101,18 @@ QStringList theirKubeconfigs(const QString &shell)
     return mistakes;
 }
 
-QString firstOf(const QString &pattern, const QString &shell)
+QVector<QRegularExpression> allCompiled(const QStringList &patterns)
 {
-    return QRegularExpression(pattern).match(shell).captured(0).trimmed().left(kShown);
+    QVector<QRegularExpression> made;
+    for (const QString &pattern : patterns) {
+        made.emplace_back(pattern);
+    }
+    return made;
+}
+
+QString firstOf(const QRegularExpression &pattern, const QString &shell)
+{
+    return pattern.match(shell).captured(0).trimmed().left(kShown);
 }
 
 struct Bare {
@@ -152,31 +161,32 @@ Bare withoutLiterals(const QString &shell)
 QStringList unwrittenCommands(const QString &shell)
 {
     static const auto filledIn = QStringLiteral(R"re((?:"[^"]*[$`]|[$`])[^\n]*)re");
-    static const QStringList forms{
-        // eval, and files that are read as commands.
-        kBegin + QStringLiteral(R"re((?:eval|source|\.)\s+\S+)re"),
-        // A shell or an interpreter whose program is filled in, or comes from elsewhere.
-        QStringLiteral(R"re(\b(?:sh|bash|dash|ash|ksh|zsh|su|runuser)\s+(?:-\S+\s+)*-\w*c\s+)re") + filledIn,
-        QStringLiteral(R"re(\b(?:perl|python[0-9.]*|ruby|node)\s+(?:-\S+\s+)*-\w*[ceE]\s+)re") + filledIn,
-        QStringLiteral(R"re(\bawk\s+(?:-[vF]\s*\S+\s+)*)re") + filledIn,
-        QStringLiteral(
-            R"re(\|\s*(?:sh|bash|dash|ash|ksh|zsh|python[0-9.]*|perl)\b(?:\s+-s?)?\s*(?=$|[\n;|&)]))re"),
-        kBegin + QStringLiteral(R"re(trap\s+)re") + filledIn,
-        // Sums of bash, which runs what stands in brackets there.
-        kBegin + QStringLiteral(R"re((?:let|declare|typeset)\s+\S+)re"),
-        QStringLiteral(R"re((?:^|[\s;|&!])\[\[\s[^\n]*)re"),
-        QStringLiteral(R"re((?:^|[\s;|&!])\(\([^\n]*)re"), QStringLiteral(R"re((?:\[|\btest)\s+-v\s+\S+)re")};
-    static const QStringList quotedForms{
-        // A file's name put into the text of a program.
-        QStringLiteral(R"re((?:-exec|\bxargs\b[^\n;|]*)\s(?:sh|bash|dash)\s+-c\s+'[^']*\{\}[^']*')re"),
-        // GNU sed runs what is left where "e" follows.
-        QStringLiteral(R"re(\bsed\s+(?:-\S+\s+)*'[^']*[/|#,][gipm0-9]*e[gipm0-9]*(?:;[^']*)?')re")};
+    static const auto forms = allCompiled(
+        {// eval, and files that are read as commands.
+         kBegin + QStringLiteral(R"re((?:eval|source|\.)\s+\S+)re"),
+         // A shell or an interpreter whose program is filled in, or comes from elsewhere.
+         QStringLiteral(R"re(\b(?:sh|bash|dash|ash|ksh|zsh|su|runuser)\s+(?:-\S+\s+)*-\w*c\s+)re") + filledIn,
+         QStringLiteral(R"re(\b(?:perl|python[0-9.]*|ruby|node)\s+(?:-\S+\s+)*-\w*[ceE]\s+)re") + filledIn,
+         QStringLiteral(R"re(\bawk\s+(?:-[vF]\s*\S+\s+)*)re") + filledIn,
+         QStringLiteral(
+             R"re(\|\s*(?:sh|bash|dash|ash|ksh|zsh|python[0-9.]*|perl)\b(?:\s+-s?)?\s*(?=$|[\n;|&)]))re"),
+         kBegin + QStringLiteral(R"re(trap\s+)re") + filledIn,
+         // Sums of bash, which runs what stands in brackets there.
+         kBegin + QStringLiteral(R"re((?:let|declare|typeset)\s+\S+)re"),
+         QStringLiteral(R"re((?:^|[\s;|&!])\[\[\s[^\n]*)re"),
+         QStringLiteral(R"re((?:^|[\s;|&!])\(\([^\n]*)re"),
+         QStringLiteral(R"re((?:\[|\btest)\s+-v\s+\S+)re")});
+    static const auto quotedForms = allCompiled(
+        {// A file's name put into the text of a program.
+         QStringLiteral(R"re((?:-exec|\bxargs\b[^\n;|]*)\s(?:sh|bash|dash)\s+-c\s+'[^']*\{\}[^']*')re"),
+         // GNU sed runs what is left where "e" follows.
+         QStringLiteral(R"re(\bsed\s+(?:-\S+\s+)*'[^']*[/|#,][gipm0-9]*e[gipm0-9]*(?:;[^']*)?')re")});
     const Bare bare = withoutLiterals(shell);
     QStringList found;
-    for (const QString &form : forms) {
+    for (const QRegularExpression &form : forms) {
         found.append(firstOf(form, bare.text));
     }
-    for (const QString &form : quotedForms) {
+    for (const QRegularExpression &form : quotedForms) {
         found.append(firstOf(form, shell));
     }
     // "$in etcdctl": the variable begins with a program's name wherever it is set.
@@ -198,8 +208,9 @@ QStringList unwrittenCommands(const QString &shell)
 /// Anybody may call a program "kubelet".
 QString namedProcesses(const QString &shell)
 {
-    const QString found = firstOf(kBegin + QStringLiteral(R"re((?:pkill|killall|pidof|pgrep)\b[^\n;|&)]*)re"),
-                                  withoutLiterals(shell).commands);
+    static const QRegularExpression byName(
+        kBegin + QStringLiteral(R"re((?:pkill|killall|pidof|pgrep)\b[^\n;|&)]*)re"));
+    const QString found = firstOf(byName, withoutLiterals(shell).commands);
     const bool isLookedAt =
         found.contains(QLatin1String("pgrep")) && shell.contains(QLatin1String("/cgroup"));
     return found.isEmpty() || isLookedAt
