@@ -119,7 +119,7 @@ checks:
     component: network
     title: The routing tables are asked in order
     outcomes:
-      - if: network.rule matches "lookup (?:default|253)\b" and not network.rule matches "^from all lookup (?:local|255)\b"
+      - if: network.rule matches "lookup (?:main|default|25[34])\b" and not network.rule matches "^from all lookup (?:local|255)\b"
         failed: 'No rule asks the table local: the node does not answer on its own addresses'
       - if: network.rule matches "lookup (?:default|253)\b" and not network.rule matches "^from all lookup (?:main|254)\b"
         failed: 'No rule asks the table main: its routes, those of pods too, have no effect'
