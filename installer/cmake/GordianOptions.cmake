@@ -5,6 +5,7 @@ include(GNUInstallDirs)
 option(GORDIAN_TESTS "Build the tests and benchmarks" ON)
 option(GORDIAN_WINDOW "Build the desktop window; off: gordianctl alone" ON)
 set(GORDIAN_SANITIZE "" CACHE STRING "Sanitizers to build with, e.g. address,undefined or thread")
+set(GORDIAN_OPTIMISED "" CACHE STRING "Rooms that are optimised in a build that is not: those in which the time is spent")
 option(GORDIAN_LIBFUZZER "Build the fuzz targets for clang's libFuzzer instead of a bounded run" OFF)
 set(GORDIAN_PREFIX_CACHE "$ENV{HOME}/.cache/gordian" CACHE PATH "Where packages built from source are kept")
 
@@ -28,13 +29,15 @@ set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_POSITION_INDEPENDENT_CODE ON)
 set(CMAKE_AUTOMOC ON)
+set(CMAKE_AUTOMOC_COMPILER_PREDEFINES OFF) # a run of the compiler a target, for macros that no class of ours asks for
 set(CMAKE_AUTORCC ON)
 
 if(NOT CMAKE_CXX_COMPILER_LAUNCHER)
     find_program(GORDIAN_CCACHE ccache)
     if(GORDIAN_CCACHE)
         # What ccache(1) asks for with precompiled headers; and no run of the preprocessor for the cache's sake.
-        set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_SLOPPINESS=pch_defines,time_macros CCACHE_DEPEND=1 ${GORDIAN_CCACHE})
+        set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_SLOPPINESS=pch_defines,time_macros CCACHE_DEPEND=1
+                                        CCACHE_INODECACHE=1 ${GORDIAN_CCACHE})
     endif()
 endif()
 

@@ -37,6 +37,11 @@ function(gordian_use_headers target kind)
     if(TARGET gordian_headers_${kind})
         target_precompile_headers(${target} REUSE_FROM gordian_headers_${kind})
     endif()
+    # A test includes what moc made of it: this file is empty.
+    if(target MATCHES "^tst_")
+        set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/${target}_autogen/mocs_compilation.cpp
+                                    PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
+    endif()
 endfunction()
 
 # gordian_add_room(NAME SOURCES ... LINK ...): app/NAME as gordian_NAME, included as "NAME/header.h".
@@ -45,7 +50,11 @@ function(gordian_add_room name)
     add_library(gordian_${name} STATIC ${ARG_SOURCES})
     target_include_directories(gordian_${name} PUBLIC ${CMAKE_SOURCE_DIR}/app)
     target_link_libraries(gordian_${name} PUBLIC Qt6::Core ${ARG_LINK} PRIVATE ${ARG_PRIVATE_LINK})
-    gordian_use_headers(gordian_${name} core)
+    if(name IN_LIST GORDIAN_OPTIMISED)
+        target_compile_options(gordian_${name} PRIVATE -O1)
+    else()
+        gordian_use_headers(gordian_${name} core)
+    endif()
 endfunction()
 
 # gordian_add_screen(NAME ...): ui/NAME as gordian_ui_NAME, included as "NAME/header.h" from ui/.
