@@ -35,7 +35,8 @@ Parts::Parts(std::string_view line)
 {
     static const BytePattern logged("^([0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[^ ]+ "
                                     R"((std(out|err) [FP]|[^ ]+ [^ ]+\[[0-9]+\]:)|)"
-                                    "[A-Z][a-z][a-z] [ 0-9][0-9] [0-9:]+ [^ ]+ [^ ]+:) ");
+                                    "[A-Z][a-z][a-z] [ 0-9][0-9] [0-9:]+ [^ ]+ [^ ]+:|"
+                                    R"((\[[ 0-9.]+\] )?[a-z][a-z0-9_.-]*\[[0-9][0-9][0-9]+\]:) )");
     const size_t length = line.size() - (!line.empty() && line.back() == '\r' ? 1 : 0);
     tail = line.substr(length);
     static const BytePattern differs(R"(^([+][ \t]*|-)["']?[A-Za-z][A-Za-z0-9_./-]*["']?:([ \t]|$))");
@@ -281,7 +282,7 @@ std::string SecretFilter::clean(std::string_view text)
 {
     static const BytePattern asksNext(
         "((certificate|private|encryption|unseal|recovery|gossip|join|api|access) key( [0-9]+)?|"
-        R"([a-z] (password|token|passphrase)( is)?):[ \t]*$)");
+        R"([a-z] (password|token|passphrase)( is)?|following (password|token|passphrase)[a-z ]*):[ \t]*$)");
     static const BytePattern maybePassword(R"(^[ \t]*- ["']?-p["']?$)");
     static const BytePattern suspect(secretWords("SUSPECT"));
     static const BytePattern putty("^Private-Lines: [0-9]+$");

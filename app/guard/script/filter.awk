@@ -25,7 +25,7 @@ function cleaned(s, low) {
     if (low ~ /headers?["\047]?\][ \t]*(#.*)?$/ && s ~ /^[ \t]*\[/) { below = 0; how = "table" }
     s = keyed(s)
     if (state == "" && s ~ /^[ \t]*- ["\047]?-p["\047]?$/) state = "odd"
-    if (state == "" && low ~ /((certificate|private|encryption|unseal|recovery|gossip|join|api|access) key( [0-9]+)?|[a-z] (password|token|passphrase)( is)?):[ \t]*$/) state = "next"
+    if (state == "" && low ~ /((certificate|private|encryption|unseal|recovery|gossip|join|api|access) key( [0-9]+)?|[a-z] (password|token|passphrase)( is)?|following (password|token|passphrase)[a-z ]*):[ \t]*$/) state = "next"
     s = typed(s, low)
     return shapes(s)
 }
@@ -36,7 +36,7 @@ function parts(s) {
     if (length(s) > 262144) s = substr(s, 1, 262144) " withheld"
     tail = ""
     if (s ~ /\r$/) { tail = "\r"; s = substr(s, 1, length(s) - 1) }
-    head = match(s, /^([0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[^ ]+ (std(out|err) [FP]|[^ ]+ [^ ]+\[[0-9]+\]:)|[A-Z][a-z][a-z] [ 0-9][0-9] [0-9:]+ [^ ]+ [^ ]+:) /) ? substr(s, 1, RLENGTH) : ""
+    head = match(s, /^([0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[^ ]+ (std(out|err) [FP]|[^ ]+ [^ ]+\[[0-9]+\]:)|[A-Z][a-z][a-z] [ 0-9][0-9] [0-9:]+ [^ ]+ [^ ]+:|(\[[ 0-9.]+\] )?[a-z][a-z0-9_.-]*\[[0-9][0-9][0-9]+\]:) /) ? substr(s, 1, RLENGTH) : ""
     logged = head != ""
     # What differs between two manifests is read as it stands in them.
     if (!logged && s ~ /^([+][ \t]*|-)["\047]?[A-Za-z][A-Za-z0-9_.\057-]*["\047]?:([ \t]|$)/) head = substr(s, 1, 1)
