@@ -21,6 +21,8 @@ constexpr int kChurnAttempt = 2;
 constexpr qint64 kChurnGapSeconds = 15 * 60;
 constexpr qint64 kChurnRecentSeconds = 15 * 60;
 constexpr qint64 kBootSpreadSeconds = 60;
+constexpr qint64 kTogetherSeconds = 20;
+constexpr int kManyPods = 3;
 
 /// Newest attempt of each pod, by name.
 QMap<QString, QVector<SandboxRow>> byPod(const QVector<SandboxRow> &rows)
@@ -46,6 +48,19 @@ bool isChurning(const QVector<SandboxRow> &attempts)
     return newest && before && *newest <= kChurnRecentSeconds && *before - *newest <= kChurnGapSeconds;
 }
 
+/// Made in one go with others, and all of them ready since: somebody restarted what runs them. Pods of the
+/// API follow only when that answers, which may be minutes later. Ages in words are too coarse to tell.
+bool cameTogether(const SandboxRow &row, const QMap<QString, QVector<SandboxRow>> &pods)
+{
+    const auto isWithIt = [&](const QVector<SandboxRow> &attempts) {
+        const SandboxRow &other = attempts.first();
+        return other.ready && other.ageSeconds
+            && qAbs(*other.ageSeconds - *row.ageSeconds) <= kTogetherSeconds;
+    };
+    return row.ready && !row.created.isEmpty()
+        && std::count_if(pods.cbegin(), pods.cend(), isWithIt) >= kManyPods;
+}
+
 void addChurn(const PartFacts &facts, const QMap<QString, QVector<SandboxRow>> &pods)
 {
     QStringList churning;
@@ -54,7 +69,7 @@ void addChurn(const PartFacts &facts, const QMap<QString, QVector<SandboxRow>> &
     int first = 0;
     int last = 0;
     for (auto it = pods.cbegin(); it != pods.cend(); ++it) {
-        if (isChurning(*it)) {
+        if (isChurning(*it) && !cameTogether(it->first(), pods)) {
             const SandboxRow &row = it->first();
             churning.append(it.key());
             youngest = qMin(youngest, *row.ageSeconds);
