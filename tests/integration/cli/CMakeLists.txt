@@ -6,7 +6,8 @@ add_dependencies(gordian_test_cli gordianctl)
 
 gordian_add_test(integration tst_gordianctl LINK gordian_test_fixtures gordian_test_cli gordian_casefile)
 gordian_add_test(integration tst_gordianctlfiles LINK gordian_test_cli TIMEOUT 400)
-gordian_add_test(integration tst_gordianctlpacks LINK gordian_test_cli TIMEOUT 400)
+gordian_add_test(integration tst_gordianctlpacks TIMEOUT 400
+    LINK gordian_test_cli gordian_test_fixtures gordian_diagnose gordian_pluginhost gordian_plugins)
 gordian_add_test(integration tst_gordianctlplaces LINK gordian_test_cli)
 gordian_add_test(integration tst_gordianctlssh TIMEOUT 240 LINK gordian_test_cli gordian_test_ssh)
 gordian_add_test(integration tst_gordianctlends LINK gordian_test_cli gordian_casefile gordian_transport)

@@ -3,7 +3,10 @@
 
 // A user's own packs, as CONTRIBUTING describes them: what it says is done word for word.
 
+#include "diagnose/diagnose.h"
 #include "gordianctlrun.h"
+#include "pluginhost/pluginhost.h"
+#include "support/casefixture.h"
 
 #include <QDir>
 #include <QFile>
@@ -13,6 +16,8 @@
 namespace {
 
 const auto kCheck = QStringLiteral("## Add a check in five minutes");
+const auto kRemedy = QStringLiteral("## Add a remedy");
+const auto kFixtures = QStringLiteral("## Add fixtures");
 const auto kCause = QStringLiteral("## Add a cause");
 const auto kLanguage = QStringLiteral("## Add a language");
 
@@ -53,6 +58,7 @@ class TestGordianctlPacks : public QObject {
 
 private slots:
     void theGuideWorksAsWritten();
+    void theGuidesFixturesHold();
     void ownPacksAreFoundInTheDataFolder();
     void everyMistakeIsNamed();
     void builtInPacksAreListed();
@@ -75,9 +81,38 @@ void TestGordianctlPacks::theGuideWorksAsWritten()
     const QByteArray named = follow(home, block(kCause, QStringLiteral("sh")));
     QVERIFY2(named.contains("proved: vm.max_map_count on pasted is 65530 [elastic-map-count-low]"), named);
 
+    home.write(QStringLiteral("my-packs/remedy.yaml"), block(kRemedy, QStringLiteral("yaml")));
+    const QByteArray page = follow(home, block(kRemedy, QStringLiteral("sh")));
+    QVERIFY2(page.contains("elastic-map-count-up") && page.contains("Nothing restarts."), page);
+
     home.write(QStringLiteral("my-packs/de.yaml"), block(kLanguage, QStringLiteral("yaml")));
     const QByteArray german = follow(home, block(kLanguage, QStringLiteral("sh")));
     QVERIFY2(german.contains("vm.max_map_count auf pasted ist 65530"), german);
+}
+
+void TestGordianctlPacks::theGuidesFixturesHold()
+{
+    const Gordianctl home;
+    QVERIFY(QDir(home.folder()).mkpath(QStringLiteral("my-packs")));
+    for (const QString &part : {kCheck, kCause, kRemedy}) {
+        home.write(QStringLiteral("my-packs/%1.yaml").arg(part.section(QLatin1Char(' '), 3, 3)),
+                   block(part, QStringLiteral("yaml")));
+    }
+    gordian::PluginHost plugins;
+    QVERIFY(plugins.load({}, {home.path(QStringLiteral("my-packs"))}).has_value());
+    const gordian::Diagnostician diagnostician(plugins.knowledge(), plugins.parsers());
+    const auto namedIn = [&](const QByteArray &text) {
+        home.write(QStringLiteral("a.case"), text);
+        return diagnostician
+            .diagnose(gordian::test::readCaseFixture(home.path(QStringLiteral("a.case"))).value())
+            .causes.value(0);
+    };
+    const QByteArray sick = block(kFixtures, QStringLiteral("case"));
+    const QByteArray lookAlike = QByteArray(sick).replace("count 65530", "count 262144");
+    QCOMPARE(namedIn(sick).id, QStringLiteral("elastic-map-count-low"));
+    QCOMPARE(namedIn(sick).remedies.value(0).id, QStringLiteral("elastic-map-count-up"));
+    QCOMPARE(namedIn(lookAlike).id, QString());
+    QCOMPARE(namedIn(lookAlike.left(lookAlike.lastIndexOf("=== "))).id, QString());
 }
 
 void TestGordianctlPacks::ownPacksAreFoundInTheDataFolder()
