@@ -19,7 +19,7 @@ QString helpText(Command)
         "  gordianctl triage [--json] [FILE...]                  judge pasted text or files (none: standard "
         "input)\n"
         "  gordianctl discover [user@]host[:port]                name the cluster's other nodes\n"
-        "  gordianctl causes [ID]                                all that Gordian can name, or a page on "
+        "  gordianctl causes [ID|WORDS]                          all that Gordian can name, or a page on "
         "one: "
         "signs, proof, what to do\n"
         "  gordianctl packs                                      list the knowledge packs, and what is wrong "

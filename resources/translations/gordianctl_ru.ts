@@ -353,7 +353,7 @@
   gordianctl explain CASE|FILE... [--cause ID]          show the reasoning: for, against, missing
   gordianctl triage [--json] [FILE...]                  judge pasted text or files (none: standard input)
   gordianctl discover [user@]host[:port]                name the cluster&apos;s other nodes
-  gordianctl causes [ID]                                all that Gordian can name, or a page on one: signs, proof, what to do
+  gordianctl causes [ID|WORDS]                          all that Gordian can name, or a page on one: signs, proof, what to do
   gordianctl packs                                      list the knowledge packs, and what is wrong with your own
   gordianctl probes                                     print exactly what would be run on a node
   gordianctl probes --script &gt; FILE                     for a node out of reach: a script to run there by hand;
@@ -403,7 +403,7 @@ Exit codes: 0 nothing wrong; 1 usage or internal error; 2 no node could be exami
   gordianctl explain ДЕЛО|ФАЙЛ... [--cause ID]          показать рассуждение: что за, что против, чего не хватает
   gordianctl triage [--json] [ФАЙЛ...]                  рассудить вставленный текст или файлы (без них: стандартный ввод)
   gordianctl discover [user@]host[:port]                назвать другие узлы кластера
-  gordianctl causes [ID]                                всё, что Gordian может назвать, или страница об одной причине: признаки, доказательство, что делать
+  gordianctl causes [ID|WORDS]                          всё, что Gordian может назвать, или страница об одной причине: признаки, доказательство, что делать
   gordianctl packs                                      перечислить пакеты знаний и ошибки в ваших собственных
   gordianctl probes                                     показать в точности то, что выполнялось бы на узле
   gordianctl probes --script &gt; ФАЙЛ                     для недоступного узла: скрипт, который там запускают вручную;
