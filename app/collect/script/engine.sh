@@ -57,9 +57,10 @@ gn_clean() {
 } 2>/dev/null
 
 # The last $1 bytes of what is read, in whole lines: half of one could show a secret whose name is cut off.
+# It takes the place of the shell that it is called in: the last of a pipeline.
 gn_last() {
     if have awk; then
-        awk -v most="$1" '{ line[NR] = $0; size += length($0) + 1; while (size > most) { size -= length(line[++gone]) + 1; delete line[gone] } }
+        exec awk -v most="$1" '{ line[NR] = $0; size += length($0) + 1; while (size > most) { size -= length(line[++gone]) + 1; delete line[gone] } }
             END { while (gone < NR) print line[++gone] }'
     else
         tail -c "$1"

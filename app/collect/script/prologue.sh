@@ -124,7 +124,9 @@ gn_lines() {
     gn_f=$1 gn_k=0
     # A log that was rotated a moment ago says nothing: its last predecessor is put before it.
     if [ -r "$gn_f" ]; then
-        set -- "$3" $(ls -t "$gn_f".* 2>/dev/null)
+        set -- "$3" "$gn_f".*
+        [ -e "$2" ] || { gn_log "$gn_f" tail -n "$1"; return; }
+        set -- "$1" $(ls -t "$gn_f".* 2>/dev/null)
         gn_k=$(gn_log "$gn_f" tail -n "$1" | wc -l)
         number gn_k
         if [ -n "$2" ] && [ "$gn_k" -lt 20 ]; then

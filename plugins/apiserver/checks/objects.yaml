@@ -1,3 +1,7 @@
+commands:
+  api:
+    run: !file api.sh
+
 checks:
   apiserver.webhooks:
     component: apiserver

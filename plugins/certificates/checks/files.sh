@@ -12,13 +12,13 @@ certs "$ROOT"{path.pki}/*.crt "$ROOT"{path.etcd-pki}/*.crt "$ROOT"{path.etcd-pki
   "$ROOT"{path.kubelet-pki}/kubelet.crt "$ROOT"{path.kubelet-client-cert} "$ROOT"{path.kubelet-pki}/kubelet-server-current.pem
 if have openssl && have sha256sum; then
 section public-keys
-hash() { openssl pkey "$@" -pubout -outform DER 2>/dev/null </dev/null | sha256sum | cut -d' ' -f1; }
-empty=$(printf '' | sha256sum | cut -d' ' -f1)
+hash() { h=$(openssl pkey "$@" -pubout -outform DER 2>/dev/null </dev/null | sha256sum); h=${h%% *}; }
+empty=$(sha256sum </dev/null)
 for f in "$ROOT"{path.pki}/*.key "$ROOT"{path.etcd-pki}/*.key "$ROOT"{path.etcd-pki}/*-key.pem "$ROOT"{path.kubelet-pki}/kubelet.key "$ROOT"{path.kubelet-client-cert}; do
   [ -r "$f" ] || continue
-  h=$(hash -in "$f"); [ "$h" = "$empty" ] || printf 'public %s %s\n' "${f#"$ROOT"}" "$h"
+  hash -in "$f"; [ "$h" = "${empty%% *}" ] || printf 'public %s %s\n' "${f#"$ROOT"}" "$h"
 done
 f="$ROOT{path.service-account-public}"
-[ -r "$f" ] && printf 'public {path.service-account-public} %s\n' "$(hash -pubin -in "$f")"
+[ -r "$f" ] && hash -pubin -in "$f" && printf 'public {path.service-account-public} %s\n' "$h"
 fi
 :

@@ -1,13 +1,13 @@
 section sysctl
-for k in net/ipv4/ip_forward net/ipv6/conf/all/forwarding net/bridge/bridge-nf-call-iptables net/bridge/bridge-nf-call-ip6tables \
+(cd "$ROOT/proc/sys" && grep -s -H . net/ipv4/ip_forward net/ipv6/conf/all/forwarding net/bridge/bridge-nf-call-iptables net/bridge/bridge-nf-call-ip6tables \
   fs/inotify/max_user_instances fs/inotify/max_user_watches fs/file-max fs/file-nr kernel/pid_max kernel/threads-max \
-  vm/overcommit_memory vm/panic_on_oom kernel/panic kernel/panic_on_oops vm/max_map_count user/max_user_namespaces; do
-  [ -r "$ROOT/proc/sys/$k" ] && printf '%s = %s\n' "$(printf %s "$k" | tr / .)" "$(cat "$ROOT/proc/sys/$k")"
-done
+  vm/overcommit_memory vm/panic_on_oom kernel/panic kernel/panic_on_oops vm/max_map_count user/max_user_namespaces) |
+  sed 's/:/ = /; y#/#.#'
 [ "$(id -u)" = 0 ] && [ -e "$ROOT/proc/sys/kernel/panic" ] && { if [ -w "$ROOT/proc/sys/kernel/panic" ]; then echo 'sysctl-writable yes'; else echo 'sysctl-writable no'; fi; }
 section modules
+loaded=" $(awk '{ printf "%s ", $1 }' "$ROOT/proc/modules" 2>/dev/null)"
 for m in overlay br_netfilter nf_conntrack nf_nat ip_tables nf_tables xt_conntrack vxlan ipip wireguard ip_vs ip_vs_rr ip_vs_wrr ip_vs_sh; do
-  if [ -d "$ROOT/sys/module/$m" ] || grep -q "^$m " "$ROOT/proc/modules" 2>/dev/null; then echo "module $m loaded"; else echo "module $m not-loaded"; fi
+  if [ -d "$ROOT/sys/module/$m" ] || [ "${loaded#* "$m" }" != "$loaded" ]; then echo "module $m loaded"; else echo "module $m not-loaded"; fi
 done
 [ -e "$ROOT/proc/sys/net/bridge" ] && echo 'bridge-netfilter available' || echo 'bridge-netfilter missing'
 grep -q overlay "$ROOT/proc/filesystems" && echo 'overlay-filesystem available' || echo 'overlay-filesystem missing'

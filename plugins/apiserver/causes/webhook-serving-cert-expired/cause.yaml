@@ -5,7 +5,7 @@ sentence: The certificate of the webhook {seen.webhook} has expired
 why: >-
   The API server asks this add-on before it accepts objects, and no longer trusts its certificate. The cluster's own
   certificates are fine, whatever "x509: certificate has expired" suggests.
-proof: seen apiserver.log.webhook-expired within 30 minutes
+proof: seen apiserver.log.webhook-expired and seen apiserver.log.webhook-expired within 30 minutes
 supports:
   - {if: seen apiserver.log.webhook-expired, weight: 4}
 prior: 0.4
