@@ -135,6 +135,7 @@ void TextSorter::add(const QByteArray &text)
             line.owner = whole;
         }
     } else {
+        followCommands(lines);
         spreadBlocks(lines);
         attachNeighbours(lines);
     }
@@ -189,6 +190,38 @@ int TextSorter::ownerOfTable(const QVector<Line> &lines) const
         owner = line->owner >= 0 ? line->owner : owner;
     }
     return owner;
+}
+
+/// All programs of Kubernetes log alike: whose log it is, only the command above it tells.
+void TextSorter::followCommands(QVector<Line> &lines)
+{
+    static const QRegularExpression logs(
+        QStringLiteral(R"(\b(?:kubectl|k|crictl|docker|nerdctl) [^|]*?\blogs ([^|]+))"));
+    static const QRegularExpression prompt(QStringLiteral(R"(^(?:\[[^\]]*\]|\S*) ?[$#%>] )"));
+    static const QRegularExpression container(QStringLiteral(R"(\b[0-9a-f]{3,64}\b)"));
+    constexpr qsizetype kRowsAbove = 200;
+    int owner = -1;
+    for (qsizetype i = 0; i < lines.size(); ++i) {
+        Line &line = lines[i];
+        if (owner < 0 && (line.owner >= 0 || !line.bytes.contains("logs "))) {
+            continue;
+        }
+        const QString text = QString::fromUtf8(line.bytes.left(kMatchedBytes));
+        if (const auto command = logs.match(text); line.owner < 0 && command.hasMatch()) {
+            QByteArray names = command.captured(1).toUtf8();
+            const QByteArray id = container.match(command.captured(1)).captured().left(12).toUtf8();
+            for (qsizetype row = std::max<qsizetype>(0, i - kRowsAbove); row < i && !id.isEmpty(); ++row) {
+                names += lines.at(row).bytes.startsWith(id) ? ' ' + lines.at(row).bytes : QByteArray();
+            }
+            // As `tail` would head that pod's log.
+            owner = recognise("==> /" + names.simplified().replace(' ', '/') + "/ <==");
+        } else if (isBlank(line.bytes) || text.contains(prompt)
+                   || text.startsWith(QLatin1String("Error from server"))) {
+            owner = -1;
+        } else if (owner >= 0 && (isProgramOutput(line.bytes) || isLastWords(line.bytes))) {
+            line.owner = owner;
+        }
+    }
 }
 
 /// A structured line takes along what stands around it and looks like the same file.

@@ -47,6 +47,7 @@ private:
     bool isStructured(int owner) const { return owner >= 0 && m_recognisers.at(owner).structured; }
     int ownerOfWhole(const QVector<Line> &lines) const;
     int ownerOfTable(const QVector<Line> &lines) const;
+    void followCommands(QVector<Line> &lines);
     void spreadBlocks(QVector<Line> &lines) const;
     void attachNeighbours(QVector<Line> &lines) const;
     void pile(const QVector<Line> &lines, bool isWhole);

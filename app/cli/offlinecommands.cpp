@@ -124,7 +124,8 @@ ExitCode runExplain(const Arguments &arguments, const PluginHost &plugins, Termi
                     const Phrases &phrases)
 {
     const KnowledgeBase &knowledge = plugins.knowledge();
-    if (!arguments.cause.isEmpty() && !knowledge.cause(arguments.cause)) {
+    if (!arguments.cause.isEmpty() && !knowledge.cause(arguments.cause)
+        && !arguments.cause.startsWith(QLatin1String("derived."))) {
         terminal.say(QStringLiteral("gordianctl: ")
                      + Words::tr("no knowledge pack has a cause \"%1\"").arg(arguments.cause));
         return ExitCode::UsageOrInternal;

@@ -137,4 +137,10 @@ bool isConclusion(const Fact &fact, const Artifact &artifact)
         && source.lastLine + 1 >= last;
 }
 
+QVector<Section> sectionsOrWhole(const Artifact &artifact)
+{
+    return artifact.sections.isEmpty() ? QVector<Section>{{QString(), 0, artifact.output.size()}}
+                                       : artifact.sections;
+}
+
 } // namespace gordian

@@ -27,4 +27,7 @@ UnknownReason worthTelling(UnknownReason one, UnknownReason other);
 /// "There is none" that no single line says: concluded from all that was read.
 bool isConclusion(const Fact &fact, const Artifact &artifact);
 
+/// Its sections; of one that has none, all of it as one without a name.
+QVector<Section> sectionsOrWhole(const Artifact &artifact);
+
 } // namespace gordian

@@ -4,7 +4,8 @@
 #include "diagnose/derivation.h"
 
 #include "core/overallhealth.h"
-#include "diagnose/lastwords.h"
+#include "diagnose/remedies.h"
+#include "diagnose/witness.h"
 
 #include <algorithm>
 
@@ -12,7 +13,17 @@ namespace gordian {
 
 namespace {
 
-constexpr int kMereWords = 90; ///< complaints of this order and beyond say only that something was said
+const auto kWorkloads = QStringLiteral("workloads");
+
+/// Go's errors grow at the front: the reason is at the end.
+QString withoutMiddle(const QString &message)
+{
+    constexpr qsizetype kHead = 70;
+    constexpr qsizetype kEnd = 190;
+    return message.size() <= kHead + kEnd + 10
+        ? message
+        : message.left(kHead).section(QLatin1Char(' '), 0, -2) + QStringLiteral(" … ") + message.right(kEnd);
+}
 
 class Derivation {
 public:
@@ -20,7 +31,7 @@ public:
         : m_judge(judge),
           m_diagnosis(diagnosis),
           m_needs(diagnosis),
-          m_words(judge.facts())
+          m_book(judge.facts())
     {
         for (const CauseVerdict &cause : diagnosis.causes) {
             if (cause.confidence != Confidence::Possible) {
@@ -30,7 +41,7 @@ public:
         }
     }
 
-    QVector<CauseVerdict> run();
+    Derived run();
 
 private:
     QVector<const Finding *> failures(const GraphVertex &vertex) const;
@@ -38,17 +49,28 @@ private:
     bool stopsOthers(const GraphVertex &vertex) const;
     void derive(const GraphVertex &vertex);
     void nameCheck(const GraphVertex &vertex, const Finding &finding);
-    void nameWord(const GraphVertex &vertex, const LastWord &word, bool ended);
-    void follow(const GraphVertex &vertex, CauseVerdict &verdict);
-    LocalText filled(const LocalText &text, const GraphVertex &vertex, const LastWord &word) const;
+    CauseVerdict verdictOf(const Witness &witness, const LastWord &word) const;
+    void addCircumstances(const Witness &witness, CauseVerdict &verdict) const;
+    void follow(CauseVerdict verdict);
+    LocalText filled(const LocalText &text, const Witness &witness, const LastWord &word) const;
+    bool countsAlone(const Witness &witness, const LastWord &word) const;
+    std::optional<LastWord> hear(const Witness &witness) const;
+    bool isSignOfBestGuess(const LastWord &word) const;
+    void listen(const QString &node);
+    void nameDifference(const GraphVertex &vertex);
+    Witness witnessOf(const GraphVertex &vertex) const
+    {
+        return {m_book, vertex.node, *m_judge.facts().knowledge().component(vertex.component)};
+    }
 
     Judge &m_judge;
     const Diagnosis &m_diagnosis;
     Needs m_needs;
-    LastWords m_words;
+    ComplaintBook m_book;
     QSet<QString> m_explained; ///< "node/check"
     QSet<QString> m_named; ///< vertices in which a known cause sits
     QVector<CauseVerdict> m_causes;
+    QVector<Finding> m_findings;
 };
 
 QVector<const Finding *> Derivation::failures(const GraphVertex &vertex) const
@@ -82,15 +104,16 @@ bool Derivation::stopsOthers(const GraphVertex &vertex) const
 }
 
 /// All that is wrong where the cause is and in what needs it follows from it.
-void Derivation::follow(const GraphVertex &vertex, CauseVerdict &verdict)
+void Derivation::follow(CauseVerdict verdict)
 {
-    QSet<QString> places = m_needs.by(vertex.id);
-    places.insert(vertex.id);
+    const QString vertex = vertexId(verdict.node, verdict.component);
+    QSet<QString> places = m_needs.by(vertex);
+    places.insert(vertex);
     for (const Judged *judged : m_judge.all()) {
         const Finding &finding = judged->finding;
         const QString id = vertexId(finding.node, finding.id);
         const bool follows = places.contains(vertexId(finding.node, finding.component))
-            || (finding.node == vertex.node && isState(finding)
+            || (finding.node == verdict.node && isState(finding)
                 && finding.component == QLatin1String("static-pods"));
         if (isWrong(finding.health) && follows && !m_explained.contains(id)) {
             verdict.explains.append(id);
@@ -98,23 +121,6 @@ void Derivation::follow(const GraphVertex &vertex, CauseVerdict &verdict)
     }
     m_explained.unite(QSet<QString>(verdict.explains.cbegin(), verdict.explains.cend()));
     m_causes.append(verdict);
-}
-
-LocalText Derivation::filled(const LocalText &text, const GraphVertex &vertex, const LastWord &word) const
-{
-    LocalText made = text;
-    for (QString &sentence : made.byLanguage) {
-        sentence = m_judge.facts().distribution(vertex.node).filled(sentence);
-    }
-    const Component *component = m_judge.facts().knowledge().component(vertex.component);
-    for (auto group = word.groups.cbegin(); group != word.groups.cend(); ++group) {
-        made.values.insert(group.key(), *group);
-    }
-    made.values.insert(QStringLiteral("object"), word.object());
-    made.values.insert(QStringLiteral("component"),
-                       component ? component->name.in(QStringLiteral("en")) : vertex.component);
-    made.values.insert(QStringLiteral("node"), m_judge.wording().nodeName(vertex.node));
-    return made;
 }
 
 /// What a component needs, or is given, is known to be broken.
@@ -134,43 +140,75 @@ void Derivation::nameCheck(const GraphVertex &vertex, const Finding &finding)
     }
     // That it is broken is known; that this is why the rest is down is not.
     verdict.confidence = Confidence::Likely;
-    follow(vertex, verdict);
+    addCircumstances(witnessOf(vertex), verdict);
+    follow(verdict);
 }
 
-void Derivation::nameWord(const GraphVertex &vertex, const LastWord &word, bool ended)
+LocalText Derivation::filled(const LocalText &text, const Witness &witness, const LastWord &word) const
+{
+    LocalText made = text;
+    for (QString &sentence : made.byLanguage) {
+        sentence = m_judge.facts().distribution(witness.node()).filled(sentence);
+    }
+    // The journal knows better which runtime it is, and in which program the kubelet runs.
+    const QString &program = word.line.record.program;
+    const bool signsItself =
+        !program.isEmpty() && program != QLatin1String("systemd") && program.front().isLetter();
+    made.values.insert(word.groups);
+    made.values.insert(QStringLiteral("object"), withoutMiddle(word.object()));
+    made.values.insert(QStringLiteral("component"), signsItself ? program : witness.component().name.in({}));
+    made.values.insert(QStringLiteral("node"), m_judge.wording().nodeName(witness.node()));
+    return made;
+}
+
+/// What happened just before, and what is broken in what it needs.
+void Derivation::addCircumstances(const Witness &witness, CauseVerdict &verdict) const
+{
+    if (const Fact *change = witness.lastChange()) {
+        verdict.supports.append(m_judge.wording().evidence(*change));
+    }
+    for (const Judged *judged : m_judge.all()) {
+        const Finding &finding = judged->finding;
+        const auto isNeeded = [&](const Need &need) {
+            return need.component == finding.component && (need.otherNodes || finding.node == witness.node());
+        };
+        if (finding.health == Health::Failed && !isState(finding)
+            && std::ranges::any_of(witness.component().needs, isNeeded)) {
+            verdict.supports += finding.evidence;
+        }
+    }
+}
+
+CauseVerdict Derivation::verdictOf(const Witness &witness, const LastWord &word) const
 {
     const Complaint &complaint = *word.complaint;
     CauseVerdict verdict;
-    verdict.id = QStringLiteral("derived.%1.%2").arg(vertex.component, complaint.id);
-    verdict.node = vertex.node;
-    verdict.component = vertex.component;
-    verdict.title = filled(complaint.title, vertex, word);
-    if (!word.object().isEmpty()) {
-        for (QString &sentence : verdict.title.byLanguage) {
-            sentence += QStringLiteral(": {object}");
-        }
+    verdict.node = witness.node();
+    verdict.component = witness.component().id;
+    verdict.id = QStringLiteral("derived.%1.%2").arg(verdict.component, complaint.id);
+    verdict.confidence = Confidence::Likely;
+    const QString words =
+        complaint.kind == Complaint::Kind::Difference ? word.object() : word.line.record.message;
+    verdict.title = filled(complaint.title, witness, word);
+    verdict.sentence = verdict.title.with(QStringLiteral("words"), withoutMiddle(words));
+    for (QString &sentence : verdict.sentence.byLanguage) {
+        sentence += QStringLiteral(": {words}");
     }
-    verdict.sentence = verdict.title;
-    verdict.why = filled(complaint.why, vertex, word);
-    verdict.proof.append(m_judge.wording().evidence(word.source));
-    verdict.proof.last().occurrences = word.occurrences;
-    for (const SourceRef &line : m_words.shown(vertex.node, vertex.component, word)) {
+    verdict.why = filled(complaint.why, witness, word);
+    for (const SourceRef &line : QVector{word.line.source} + witness.shown(word)) {
         verdict.proof.append(m_judge.wording().evidence(line));
     }
+    verdict.proof.first().occurrences = word.occurrences;
     for (const RemedyStep &step : complaint.steps) {
-        const QString object = word.object();
-        QString command = m_judge.facts().distribution(vertex.node).filled(step.command);
-        verdict.steps.append({filled(step.text, vertex, word),
-                              command.replace(QLatin1String("{object}"), Wording::shellWord(object)),
-                              filled(step.risk, vertex, word)});
+        QString command = m_judge.facts().distribution(verdict.node).filled(step.command);
+        verdict.steps.append({filled(step.text, witness, word),
+                              command.replace(QLatin1String("{object}"), Wording::shellWord(word.object())),
+                              filled(step.risk, witness, word)});
     }
     verdict.sources = complaint.sources;
-    // A line that nobody understands may be the last without being the reason.
-    const bool isUnderstood = complaint.order < kMereWords;
-    verdict.confidence = ended && isUnderstood && (complaint.ends || verdict.proof.size() > 1)
-        ? Confidence::Proved
-        : Confidence::Likely;
-    follow(vertex, verdict);
+    verdict.remedies = remediesFor(m_judge, verdict, {});
+    addCircumstances(witness, verdict);
+    return verdict;
 }
 
 void Derivation::derive(const GraphVertex &vertex)
@@ -179,27 +217,122 @@ void Derivation::derive(const GraphVertex &vertex)
     if (failed.isEmpty() || m_named.contains(vertex.id)) {
         return;
     }
-    const bool isDown =
-        std::any_of(failed.cbegin(), failed.cend(), [&](const Finding *each) { return isState(*each); });
-    if (isDown) {
-        if (const auto word = m_words.ending(vertex.node, vertex.component)) {
-            nameWord(vertex, *word, true);
-            return;
-        }
-    }
+    const Witness witness = witnessOf(vertex);
+    const auto tellsState = [&](const Finding *each) { return isState(*each); };
+    const bool isDown = std::ranges::any_of(failed, tellsState);
     if (!isDown && !stopsOthers(vertex)) {
         return; // a fault that nothing suffers from is a finding, and no cause
     }
-    const auto reason =
-        std::find_if(failed.cbegin(), failed.cend(), [&](const Finding *each) { return !isState(*each); });
-    if (reason != failed.cend()) {
+    auto word = isDown ? witness.ending(Liveness::Down) : std::nullopt;
+    if (word && !word->isSymptom()) {
+        CauseVerdict verdict = verdictOf(witness, *word);
+        // A line that nobody understands may be the last without being the reason.
+        if (word->isUnderstood() && (word->complaint->ends || verdict.proof.size() > 1)) {
+            verdict.confidence = Confidence::Proved;
+        }
+        follow(verdict);
+    } else if (const auto reason = std::ranges::find_if_not(failed, tellsState); reason != failed.cend()) {
         nameCheck(vertex, **reason);
-    } else if (const auto word = m_words.repeated(vertex.node, vertex.component)) {
-        nameWord(vertex, *word, false);
+    } else {
+        keepMoreTelling(word, witness.repeated());
+        if (word && countsAlone(witness, *word)) {
+            follow(verdictOf(witness, *word));
+        }
     }
 }
 
-QVector<CauseVerdict> Derivation::run()
+/// That nobody answers at an address is a cause only where the one who should is not known to be down.
+bool Derivation::countsAlone(const Witness &witness, const LastWord &word) const
+{
+    const auto isDownAndNeeded = [&](const GraphVertex &vertex) {
+        return vertex.health == Health::Failed
+            && std::ranges::count(witness.component().needs, vertex.component, &Need::component) > 0
+            && vertex.component != QLatin1String("static-pods");
+    };
+    return !word.isSymptom()
+        || (!witness.isPasted() && !word.object().isEmpty()
+            && std::ranges::none_of(m_diagnosis.vertices, isDownAndNeeded));
+}
+
+std::optional<LastWord> Derivation::hear(const Witness &witness) const
+{
+    const auto answers = [&](const Judged *each) {
+        return each->alibi && each->finding.health == Health::Healthy && isState(each->finding);
+    };
+    const QString &component = witness.component().id;
+    const bool mayHaveEnded =
+        component != kWorkloads && std::ranges::none_of(m_judge.of(witness.node(), component), answers);
+    for (const auto &word : {mayHaveEnded ? witness.ending(Liveness::Unknown) : std::nullopt,
+                             witness.failedDuty(), witness.stuckWork()}) {
+        if (word && countsAlone(witness, *word)) {
+            return word;
+        }
+    }
+    return std::nullopt;
+}
+
+/// A pack knows more of this line than that it was said, and which question would settle it.
+bool Derivation::isSignOfBestGuess(const LastWord &word) const
+{
+    constexpr double kModerateSign = 1.2;
+    const CauseVerdict best = m_diagnosis.causes.value(0);
+    return best.weight >= kModerateSign && best.component != kWorkloads
+        && std::ranges::count(best.supports, word.line.source, &Evidence::source) > 0;
+}
+
+/// From the host upwards, until one has something to say.
+void Derivation::listen(const QString &node)
+{
+    for (const Component *component : byLayer(m_judge.facts().knowledge().components())) {
+        const Witness witness(m_book, node, *component);
+        const bool isToBeHeard = component->layer > 0 && !m_named.contains(vertexId(node, component->id))
+            && m_judge.isPresent(node, *component) != Truth::False;
+        const auto word = isToBeHeard ? hear(witness) : std::nullopt;
+        if (!word) {
+            continue;
+        }
+        if (isSignOfBestGuess(*word)) {
+            return;
+        }
+        CauseVerdict verdict = verdictOf(witness, *word);
+        // Each control plane tells of the same objects.
+        if (std::ranges::count(m_causes, verdict.id, &CauseVerdict::id) == 0) {
+            const Health health = component->id == kWorkloads ? Health::Degraded : Health::Failed;
+            m_findings.append({verdict.id, node, component->id, health, UnknownReason::None, verdict.title,
+                               verdict.sentence, verdict.proof});
+            verdict.explains.append(vertexId(node, verdict.id));
+            follow(verdict);
+        }
+        return;
+    }
+}
+
+/// It is down without a word. Most clusters differ from the installer's in some way, so this is more than a
+/// guess only where the settings were changed just before.
+void Derivation::nameDifference(const GraphVertex &vertex)
+{
+    const Witness witness = witnessOf(vertex);
+    const bool isDown =
+        std::ranges::any_of(failures(vertex), [&](const Finding *each) { return isState(*each); });
+    const Fact *change = isDown ? witness.lastChange() : nullptr;
+    QVector<LastWord> differences = change ? witness.differences() : QVector<LastWord>();
+    differences.removeIf([&](const LastWord &each) {
+        const QString &file = each.line.source.section; // systemctl cat prints all of a unit's files as one
+        return file.isEmpty() ? !change->subject.contains(QLatin1String(".service"))
+                              : file != change->subject;
+    });
+    constexpr qsizetype kFew = 3;
+    if (!differences.isEmpty() && differences.size() <= kFew) {
+        CauseVerdict verdict = verdictOf(witness, differences.first());
+        verdict.proof.clear();
+        for (const LastWord &each : differences) {
+            verdict.proof.append(m_judge.wording().evidence(each.line.source));
+        }
+        follow(verdict);
+    }
+}
+
+Derived Derivation::run()
 {
     QVector<const GraphVertex *> vertices;
     for (const GraphVertex &vertex : m_diagnosis.vertices) {
@@ -218,19 +351,41 @@ QVector<CauseVerdict> Derivation::run()
     for (const GraphVertex *vertex : std::as_const(vertices)) {
         derive(*vertex);
     }
-    return m_causes;
+    const auto isOpen = [&] {
+        return std::ranges::none_of(m_diagnosis.causes + m_causes, [](const CauseVerdict &cause) {
+            return cause.confidence != Confidence::Possible && cause.component != kWorkloads;
+        });
+    };
+    // While one thing is broken everybody complains: only without an answer are all heard.
+    for (const QString &node : m_judge.facts().nodes()) {
+        if (m_judge.facts().examined(node) || m_judge.facts().reading(node, unsortedText())) {
+            if (!isOpen()) {
+                break;
+            }
+            listen(node);
+        }
+    }
+    for (qsizetype i = 0; i < vertices.size() && isOpen(); ++i) {
+        nameDifference(*vertices.at(i));
+    }
+    return {m_causes, m_findings};
 }
 
 } // namespace
 
-QVector<CauseVerdict> derivedCauses(Judge &judge, const Diagnosis &diagnosis)
+Derived derivedCauses(Judge &judge, const Diagnosis &diagnosis)
 {
     return Derivation(judge, diagnosis).run();
 }
 
 QVector<CauseVerdict> inOrder(const QVector<CauseVerdict> &known, const QVector<CauseVerdict> &derived)
 {
-    QVector<CauseVerdict> all = known + derived;
+    // What ails a workload may follow from any of the cluster's parts.
+    const auto workload = std::ranges::find_if(known, [](const CauseVerdict &each) {
+        return each.component == kWorkloads && each.confidence == Confidence::Likely;
+    });
+    const qsizetype place = workload - known.begin();
+    QVector<CauseVerdict> all = known.first(place) + derived + known.sliced(place);
     std::stable_sort(all.begin(), all.end(), [](const CauseVerdict &one, const CauseVerdict &other) {
         return one.confidence < other.confidence;
     });

@@ -9,8 +9,13 @@
 
 namespace gordian {
 
-/// Their ids begin with "derived."; those nearest to the host first. Wants the graph and the named causes.
-QVector<CauseVerdict> derivedCauses(Judge &judge, const Diagnosis &diagnosis);
+struct Derived {
+    QVector<CauseVerdict> causes; ///< their ids begin with "derived."; those nearest to the host first
+    QVector<Finding> findings; ///< what is wrong by a component's own words, though no check has seen it
+};
+
+/// Wants the graph and the named causes.
+Derived derivedCauses(Judge &judge, const Diagnosis &diagnosis);
 
 /// Known and derived ones in the order in which they are told: a guess never stands above an answer.
 QVector<CauseVerdict> inOrder(const QVector<CauseVerdict> &known, const QVector<CauseVerdict> &derived);

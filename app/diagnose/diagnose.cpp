@@ -29,6 +29,23 @@ void addFindings(Judge &judge, Diagnosis &diagnosis)
     }
 }
 
+void addDerived(Judge &judge, Diagnosis &diagnosis)
+{
+    const Derived derived = derivedCauses(judge, diagnosis);
+    diagnosis.causes = inOrder(diagnosis.causes, derived.causes);
+    if (derived.findings.isEmpty()) {
+        return;
+    }
+    for (const Finding &finding : derived.findings) {
+        judge.add(finding);
+    }
+    diagnosis.findings.clear();
+    diagnosis.vertices.clear();
+    diagnosis.edges.clear();
+    addFindings(judge, diagnosis);
+    buildGraph(judge, diagnosis);
+}
+
 void addAlibis(Judge &judge, Diagnosis &diagnosis)
 {
     const Vertices vertices(diagnosis.vertices);
@@ -168,7 +185,7 @@ Diagnostician::Interim Diagnostician::diagnoseSoFar(const Case &investigated,
     const RankedCauses ranked = rankCauses(judge, diagnosis);
     diagnosis.causes = ranked.causes;
     diagnosis.dismissed = ranked.dismissed;
-    diagnosis.causes = inOrder(ranked.causes, derivedCauses(judge, diagnosis));
+    addDerived(judge, diagnosis);
     blockFailures(judge, diagnosis);
     explainCycles(judge, diagnosis);
     placeCauses(diagnosis);

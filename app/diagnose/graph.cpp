@@ -188,15 +188,9 @@ GraphVertex makeVertex(Judge &judge, const QString &node, const Component &compo
 void buildGraph(Judge &judge, Diagnosis &diagnosis)
 {
     const KnowledgeBase &knowledge = judge.facts().knowledge();
-    QVector<const Component *> components;
-    for (const Component &component : knowledge.components()) {
-        components.append(&component);
-    }
-    std::sort(components.begin(), components.end(), [](const Component *one, const Component *other) {
-        return std::tuple(one->layer, one->id) < std::tuple(other->layer, other->id);
-    });
+    const QVector<const Component *> components = byLayer(knowledge.components());
     for (const QString &node : judge.facts().nodes() + QStringList{QString()}) {
-        for (const Component *component : std::as_const(components)) {
+        for (const Component *component : components) {
             if (shown(judge, node, *component)) {
                 diagnosis.vertices.append(makeVertex(judge, node, *component));
             }

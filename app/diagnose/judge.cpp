@@ -26,7 +26,9 @@ bool hasRole(const Component &component, NodeRole role)
                                                                    : QStringLiteral("worker"));
 }
 
-QVector<const Component *> inOrder(const QVector<Component> &components)
+} // namespace
+
+QVector<const Component *> byLayer(const QVector<Component> &components)
 {
     QVector<const Component *> sorted;
     for (const Component &component : components) {
@@ -37,8 +39,6 @@ QVector<const Component *> inOrder(const QVector<Component> &components)
     });
     return sorted;
 }
-
-} // namespace
 
 Judge::Judge(const FactBook &facts)
     : m_facts(facts),
@@ -191,7 +191,7 @@ const QVector<const Judged *> &Judge::all()
 {
     if (!m_complete) {
         m_complete = true;
-        const auto components = inOrder(m_facts.knowledge().components());
+        const auto components = byLayer(m_facts.knowledge().components());
         for (const QString &node : m_facts.nodes() + QStringList{QString()}) {
             for (const Component *component : components) {
                 judgeComponent(node, *component);
@@ -199,6 +199,17 @@ const QVector<const Judged *> &Judge::all()
         }
     }
     return m_all;
+}
+
+void Judge::add(const Finding &finding)
+{
+    all();
+    const Judged *added =
+        (m_judged[keyOf(finding.node, finding.id)] = std::make_unique<Judged>(Judged{finding, {}, false}))
+            .get();
+    QVector<const Judged *> &others = m_ofComponents[keyOf(finding.node, finding.component)];
+    m_all.insert(others.isEmpty() ? m_all.size() : m_all.indexOf(others.last()) + 1, added);
+    others.append(added);
 }
 
 QVector<const Judged *> Judge::of(const QString &node, const QString &component)

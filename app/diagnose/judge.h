@@ -19,6 +19,9 @@ struct Judged {
     bool alibi = false; ///< of a check that clears its component
 };
 
+/// From the host upwards.
+QVector<const Component *> byLayer(const QVector<Component> &components);
+
 class Judge {
 public:
     explicit Judge(const FactBook &facts);
@@ -36,6 +39,8 @@ public:
     const QVector<const Judged *> &all();
     /// Those of all() that are about one component on one node.
     QVector<const Judged *> of(const QString &node, const QString &component);
+    /// One that no check has made; its id is none of theirs, and new on its node.
+    void add(const Finding &finding);
 
 private:
     bool brokeOff(const QString &node, const MissingAnswers &missing) const;

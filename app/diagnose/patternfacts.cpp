@@ -7,6 +7,7 @@
 #include "core/linetime.h"
 #include "core/utc.h"
 #include "core/wholeness.h"
+#include "diagnose/answer.h"
 
 #include <re2/re2.h>
 
@@ -55,12 +56,6 @@ QString decoded(const re2::StringPiece &text)
     return QString::fromUtf8(text.data(), std::min(qsizetype(text.size()), kLongestValue));
 }
 
-QVector<Section> partsOf(const Artifact &artifact)
-{
-    return artifact.sections.isEmpty() ? QVector<Section>{{QString(), 0, artifact.output.size()}}
-                                       : artifact.sections;
-}
-
 /// Applies one declaration to one artifact.
 class Application {
 public:
@@ -71,7 +66,7 @@ public:
         const QByteArray &output = m_artifact.output;
         int line = 1;
         qsizetype passed = 0;
-        for (const Section &section : partsOf(m_artifact)) {
+        for (const Section &section : sectionsOrWhole(m_artifact)) {
             const QString &glob = m_fact.declaration->section;
             // Pasted text has no names for its parts. One of many files is known by its name alone.
             const bool isOnly = m_artifact.note == PastedNote && !glob.contains(QLatin1Char('*'));

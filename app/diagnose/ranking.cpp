@@ -8,6 +8,7 @@
 #include "diagnose/effects.h"
 #include "diagnose/remedies.h"
 #include "diagnose/weighing.h"
+#include "match/logrecord.h"
 
 #include <algorithm>
 
@@ -108,7 +109,7 @@ void Ranking::word(Candidate &candidate)
         verdict.steps.append(wording.fillStep(step, node, rule.component, grounds));
     }
     if (verdict.confidence != Confidence::Possible) {
-        verdict.remedies = remediesFor(m_judge, rule, node, grounds);
+        verdict.remedies = remediesFor(m_judge, verdict, grounds);
     }
 }
 
@@ -126,7 +127,12 @@ bool Ranking::isComplainedOf(const CauseVerdict &verdict) const
 {
     const NodeRecord *record = m_judge.facts().record(verdict.node);
     const auto idOf = [](const QString &effect) { return effect.section(QLatin1Char('/'), -1); };
+    const auto isWarning = [](const Evidence &each) {
+        const LogRecord line = logRecord(each.lines.value(0).toUtf8());
+        return line.isEvent && line.severity == LogRecord::Severity::Error;
+    };
     return !record || record->node.origin != NodeOrigin::Pasted
+        || std::ranges::any_of(verdict.supports, isWarning)
         || std::any_of(verdict.explains.cbegin(), verdict.explains.cend(),
                        [&](const QString &effect) {
                            const QString node = effect.chopped(idOf(effect).size() + 1);
@@ -177,6 +183,7 @@ bool Ranking::consider(const CauseRule &rule, const QString &node)
             }
             return true;
         }
+        candidate.verdict.supports = m_judge.wording().evidence(cause->supports.grounds);
         if (candidate.verdict.confidence == Confidence::Likely && !isComplainedOf(candidate.verdict)) {
             candidate.verdict.confidence = Confidence::Possible;
         }

@@ -147,21 +147,21 @@ std::optional<Remedy> filled(Judge &judge, const RemedyRule &rule, const QString
 
 } // namespace
 
-QVector<Remedy> remediesFor(Judge &judge, const CauseRule &rule, const QString &node, const Grounds &grounds)
+QVector<Remedy> remediesFor(Judge &judge, const CauseVerdict &cause, const Grounds &grounds)
 {
     QVector<Remedy> found;
-    const QString where = nodeOf(node, grounds);
+    const QString where = nodeOf(cause.node, grounds);
     if (where.isEmpty()) {
         return found;
     }
     for (const RemedyRule &remedy : judge.facts().knowledge().remedies()) {
-        if (!remedy.causes.contains(rule.id)) {
+        if (!remedy.causes.contains(cause.id)) {
             continue;
         }
         const Answered answered = answerTo(judge, remedy.condition, where);
         if (answered.truth == Truth::True) {
             if (const auto made =
-                    filled(judge, remedy, where, rule.component, before(answered.grounds, grounds))) {
+                    filled(judge, remedy, where, cause.component, before(answered.grounds, grounds))) {
                 found.append(*made);
             }
         }

@@ -13,6 +13,6 @@ namespace gordian {
 
 /// Those for `rule`, in the order of the packs; `grounds` of its proof and supports fill their places. Of a
 /// cause of the cluster: on the node that the grounds speak of first.
-QVector<Remedy> remediesFor(Judge &judge, const CauseRule &rule, const QString &node, const Grounds &grounds);
+QVector<Remedy> remediesFor(Judge &judge, const CauseVerdict &cause, const Grounds &grounds);
 
 } // namespace gordian

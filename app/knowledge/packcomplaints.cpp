@@ -29,7 +29,8 @@ LocalText PackLoader::complaintText(const Cursor &at, const char *key, const QSt
 
 void PackLoader::readComplaint(const Cursor &at)
 {
-    if (!at.object({"id", "order", "line", "in", "ends", "proof", "title", "why", "steps", "sources"})) {
+    if (!at.object({"id", "order", "kind", "line", "unless", "in", "ends", "proof", "title", "why", "steps",
+                    "sources"})) {
         return;
     }
     Complaint made;
@@ -39,6 +40,14 @@ void PackLoader::readComplaint(const Cursor &at)
     if (const QString mistake = linePatternMistake(made.line); !mistake.isEmpty()) {
         at.child("line").error(mistake);
         return;
+    }
+    const QStringList kinds{QStringLiteral("reason"), QStringLiteral("symptom"), QStringLiteral("duty"),
+                            QStringLiteral("stuck"), QStringLiteral("difference")};
+    made.kind = Complaint::Kind(qMax(0, kinds.indexOf(at.oneOf("kind", kinds, kinds.first()))));
+    made.unless = at.text("unless");
+    if (const QString mistake = at.has("unless") ? linePatternMistake(made.unless) : QString();
+        !mistake.isEmpty()) {
+        at.child("unless").error(mistake);
     }
     made.in = references(at, "in", Reference::Kind::Probe);
     made.ends = at.flag("ends", false);

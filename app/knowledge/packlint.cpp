@@ -24,6 +24,14 @@ Place placeOf(const PackNotes &notes, const QString &name)
     return notes.places.value(name);
 }
 
+/// derived.COMPONENT.COMPLAINT
+bool isDerivable(const KnowledgeBase &knowledge, const QString &id)
+{
+    const QStringList parts = id.split(QLatin1Char('.'));
+    return parts.size() == 3 && parts.at(0) == QLatin1String("derived") && knowledge.component(parts.at(1))
+        && std::ranges::count(knowledge.complaints(), parts.at(2), &Complaint::id) > 0;
+}
+
 bool probeExists(const KnowledgeBase &knowledge, const QString &glob)
 {
     return std::any_of(knowledge.probes().cbegin(), knowledge.probes().cend(),
@@ -51,7 +59,8 @@ QString unresolved(const KnowledgeBase &knowledge, const Reference &reference)
     case Reference::Kind::Check:
         return knowledge.check(id) ? QString() : QStringLiteral("no check \"%1\"").arg(id);
     case Reference::Kind::Cause:
-        return knowledge.cause(id) ? QString() : QStringLiteral("no cause \"%1\"").arg(id);
+        return knowledge.cause(id) || isDerivable(knowledge, id) ? QString()
+                                                                 : QStringLiteral("no cause \"%1\"").arg(id);
     case Reference::Kind::Explained:
         return anyId(knowledge.checks(), id) || anyId(knowledge.signatures(), id)
                 || anyId(knowledge.components(), id)

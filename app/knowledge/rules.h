@@ -111,9 +111,18 @@ struct ComplaintProof {
 
 /// How programs, whichever they are, say why they end or refuse. What no cause explains is named by it.
 struct Complaint {
+    enum class Kind {
+        Reason, ///< says why
+        Symptom, ///< says that somebody else did not answer
+        Duty, ///< says that the program cannot do what it is there for; the reason is in the same line
+        Stuck, ///< a line of the API's state that begins with the moment since which something waits
+        Difference ///< a setting that the installer or the package does not write
+    };
     QString id; ///< "file-missing"
     int order = 0; ///< of several last words the lowest tells most
     QString line; ///< RE2; its groups fill the texts, "object" is what the program complains about
+    Kind kind = Kind::Reason;
+    QString unless; ///< RE2: such a line is not meant
     QStringList in; ///< probes (globs) beside the component's logs
     bool ends = false; ///< the line alone shows that the program ended
     ComplaintProof proof;

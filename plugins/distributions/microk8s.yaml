@@ -6,7 +6,7 @@ distributions:
   microk8s:
     name: MicroK8s
     marks: [/var/snap/microk8s]
-    words: [/var/snap/microk8s, /snap/microk8s]
+    words: [/var/snap/microk8s, /snap/microk8s, microk8s is not running, snap.microk8s., microk8s.daemon-]
     without: [kubeadm]
     places:
       path.pki: /var/snap/microk8s/current/certs

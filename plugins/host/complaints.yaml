@@ -65,7 +65,7 @@ complaints:
   unit-step:
     order: 9
     in: ['*.status']
-    line: 'status=(?P<object>2\d\d/[A-Z_]+)\)?|Failed at step (?P<step>[A-Z_]+) spawning (?P<program>\S+): (?P<detail>.*)'
+    line: 'status=(?P<object>2[0-4]\d/[A-Z_]+)\)?|Failed at step (?P<step>[A-Z_]+) spawning (?P<program>\S+): (?P<detail>.*)'
     ends: true
     proof: {line: '^(?:WorkingDirectory|RootDirectory|ReadWritePaths|BindPaths|EnvironmentFile|StateDirectory|Limit\w+|Capability\w+|Private\w+|Protect\w+)='}
     title: '{component} is not started: systemd cannot set up what its unit asks for'
@@ -75,6 +75,21 @@ complaints:
     steps:
       - text: The whole unit, with every file that adds to it.
         command: systemctl cat {unit.kubelet} containerd
+    sources: ['https://www.freedesktop.org/software/systemd/man/latest/systemd.exec.html']
+
+  unit-environment:
+    order: 9
+    line: 'Failed to load environment files'
+    ends: true
+    proof: {line: '^EnvironmentFile=/'}
+    title: '{component} is not started: its unit needs a file of variables that is not there'
+    why: >-
+      systemd reads every EnvironmentFile before it starts the program. Only one with a minus before its name may be
+      missing.
+    steps:
+      - text: 'The whole unit, with every file that adds to it.'
+        command: 'systemctl cat {unit.kubelet} containerd'
+      - text: 'Make the file, or put a minus before its name; then reload systemd and start the unit.'
     sources: ['https://www.freedesktop.org/software/systemd/man/latest/systemd.exec.html']
 
   unit-memory:
@@ -92,6 +107,48 @@ complaints:
         command: systemctl show {unit.kubelet} containerd -p Id,MemoryMax,MemoryCurrent
     sources: ['https://www.freedesktop.org/software/systemd/man/latest/systemd.resource-control.html']
 
+  unit-watchdog:
+    order: 10
+    in: ['*.status']
+    line: 'Watchdog timeout|Result: watchdog|result ''watchdog'''
+    ends: true
+    proof: {line: '^WatchdogSec='}
+    title: 'systemd ends {component}: it does not report to the watchdog of its unit'
+    why: >-
+      With WatchdogSec systemd expects a sign of life at that interval. The program hangs, or is too old to give one:
+      the kubelet can since 1.32.
+    steps:
+      - text: 'The whole unit, with every file that adds to it.'
+        command: 'systemctl cat {unit.kubelet} containerd'
+    sources: ['https://kubernetes.io/docs/reference/node/systemd-watchdog/']
+
+  unit-start-timeout:
+    order: 11
+    line: 'start(?:-pre|-post)? operation timed out'
+    ends: true
+    proof: {line: '^(?:Type|Timeout\w*Sec|ExecStartP\w+)='}
+    title: 'systemd ends {component}: its start takes longer than its unit allows'
+    why: >-
+      A command before it hangs, the program is slow, or the Type of the unit waits for a sign that this program does
+      not give.
+    steps:
+      - text: 'The whole unit, with every file that adds to it.'
+        command: 'systemctl cat {unit.kubelet} containerd'
+    sources: ['https://www.freedesktop.org/software/systemd/man/latest/systemd.service.html']
+
+  unit-helper:
+    order: 11
+    line: 'Control process exited, code=exited'
+    ends: true
+    proof: {line: '^ExecStartP\w+=[^-]'}
+    title: '{component} is not started: a command that its unit runs beside it fails'
+    why: >-
+      A failing ExecStartPre or ExecStartPost ends the whole start, unless a minus stands before it.
+    steps:
+      - text: 'The whole unit, with every file that adds to it.'
+        command: 'systemctl cat {unit.kubelet} containerd'
+    sources: ['https://www.freedesktop.org/software/systemd/man/latest/systemd.service.html']
+
   unknown-option:
     order: 12
     line: >-
@@ -108,7 +165,7 @@ complaints:
   invalid-value:
     order: 13
     line: >-
-      invalid argument "(?P<value>[^"]*)" for "(?:-\w, )?(?P<object>--[\w-]+)" flag|invalid value "(?P<given>[^"]*)" for flag (?P<flag>-[\w-]+)|(?:Error: |err="|F\d{4} .*\] |error: )(?:[^"]*: )?invalid (?:configuration|value|argument)s?:? (?P<detail>.+)|quantities must match the regular expression|(?P<setting>[\w.]+): Invalid value: (?P<what>"[^"]*"|\S+)|unknown tls version "(?P<tls>[^"]*)"|parse error on (?P<place>.+)
+      invalid argument "(?P<value>[^"]*)" for "(?:-\w, )?(?P<object>--[\w-]+)" flag|invalid value "(?P<given>[^"]*)" for flag (?P<flag>-[\w-]+)|\binvalid (?:configuration|value|argument)s?:? (?P<detail>.+)|quantities must match the regular expression|(?P<setting>[\w.]+): Invalid value: (?P<what>"[^"]*"|\S+)|unknown tls version "(?P<tls>[^"]*)"|parse error on (?P<place>.+)
     ends: true
     title: '{component} refuses a value that it is given'
     why: >-
@@ -198,7 +255,7 @@ complaints:
     order: 21
     line: >-
       (?:open|stat|lstat|mkdir|chmod|chown|unlink|rename|fork/exec|exec|create|remove|write) "?(?P<object>/[^\s:"',]+)"?:? (?P<detail>permission denied|operation not permitted|read-only file system|is a directory|not a directory|exec format error|text file busy|input/output error|no such file or directory)|(?P<path>/[^\s:"',]+)"?: (?P<reason>permission denied|is a directory|not a directory|exec format error|read-only file system|input/output error)
-    proof: {in: [host.storage, host.disks, 'host.security*'], line: '(?:noexec|\bro\b|AppArmor|SELinux).*'}
+    proof: {line: '^(?:Protect\w+|ReadOnlyPaths|InaccessiblePaths|User)=|^runAs\w+: '}
     title: '{component} cannot use a file or a folder that it needs'
     why: >-
       It is there, but of the wrong kind, without the rights, or on a file system that forbids it.
@@ -260,6 +317,7 @@ complaints:
   not-trusted:
     order: 34
     line: 'x509: (?P<object>[^"\n]{8,160})|tls: (?P<tls>[^"\n]{8,120})'
+    proof: {line: '--\S*(?:ca|cert|key)-?file='}
     title: '{component} does not trust the certificate that it is shown'
     why: The other side shows a certificate of another authority, for another name, or out of its time.
     steps:
@@ -267,10 +325,22 @@ complaints:
         command: openssl s_client -connect 127.0.0.1:6443 -showcerts </dev/null | openssl x509 -noout -subject -issuer -dates
     sources: ['https://kubernetes.io/docs/setup/best-practices/certificates/']
 
+  name-unknown:
+    order: 35
+    line: 'lookup (?P<object>\S+?)(?: on \S+)?: '
+    title: '{component} calls a name that does not resolve'
+    why: >-
+      The name is misspelt, was taken out of the DNS or /etc/hosts, or no name server answers.
+    steps:
+      - text: 'What does the node make of it?'
+        command: 'getent hosts {object}'
+    sources: ['https://man7.org/linux/man-pages/man5/resolv.conf.5.html']
+
   not-reached:
     order: 36
+    kind: symptom
     line: >-
-      dial (?:tcp|udp|unix) (?P<object>\S+?): (?:connect: )?(?P<detail>connection refused|no route to host|network is unreachable|i/o timeout|no such file or directory)|lookup (?P<name>\S+?)(?: on \S+)?: (?P<reason>no such host|server misbehaving|i/o timeout)
+      dial (?:tcp|udp|unix) (?P<object>\S+?): (?:connect: )?(?P<detail>connection refused|no route to host|network is unreachable|i/o timeout|no such file or directory)
     proof: {in: [network.listeners, '*.manifest', 'certificates.kubeconfigs', 'kubelet.kubeconfig']}
     title: '{component} calls an address where nobody answers'
     why: >-
@@ -296,7 +366,7 @@ complaints:
 
   panic:
     order: 45
-    line: '^(?:\S+ std(?:out|err) [FP] )?(?:panic|fatal error): (?P<object>.{4,200})|goroutine \d+ \[running\]|unexpected fault address (?P<address>\S+)|segmentation (?:fault|violation)'
+    line: '^(?:panic|fatal error): (?P<object>.{4,200})|unexpected fault address (?P<address>\S+)|segmentation (?:fault|violation)'
     ends: true
     title: '{component} breaks down: a fault of the program itself, or of the machine'
     why: >-
@@ -305,10 +375,20 @@ complaints:
       - {text: 'Search for the first line of the panic in the issues of the program, and compare the version with those it was fixed in.'}
     sources: ['https://github.com/kubernetes/kubernetes/issues']
 
+  gave-up:
+    order: 50
+    kind: symptom
+    line: '(?i)deadline ?exceeded|timed out|Timeout exceeded|handshake timeout|context canceled|leader ?election lost|connection (?:reset|lost)|was refused|\bEOF$|exiting because of error|statuscode: 5|has been modified|shutting down|terminated|not ready|unable to handle the request|too old resource'
+    title: '{component} has waited for another in vain'
+    why: >-
+      The line tells what followed, not why. The log of the one it waited for knows more.
+    steps:
+      - text: 'Read the log of the one it waited for.'
+    sources: ['https://kubernetes.io/docs/tasks/debug/debug-cluster/']
+
   said:
     order: 90
-    line: >-
-      ^(?:\S+ std(?:out|err) [FP] )?(?:\S+ \S+ \S+\[\d+\]: )?(?:F\d{4} [^\]]*\] |[Ee]rror: |FATA?L?[\s:]+)(?P<object>\S.{6,300})|level=(?:fatal|panic) .*?msg="?(?P<message>.{6,300})|"level":"(?:fatal|panic)".*?"msg":"(?P<msg>[^"]{4,200})"|failed to run Kubelet: (?P<kubelet>.{6,300})
+    line: '^(?:[^/]*?(?P<object>--[a-z][\w-]+|/[\w.-]+/[\w./-]*\w)|\S.{6})'
     ends: true
     title: '{component} ends, and says why'
     why: >-

@@ -81,7 +81,7 @@ signatures:
     component: kubelet
     title: The kubelet looks for dockershim's socket
     in: [kubelet.journal*, kubelet.flags]
-    pattern: (?:failed to run Kubelet|remote_runtime|run\.go|server\.go|kubelet\.go|\"command failed\"|\[ERROR CRI\])[^\n]*/(?P<socket>dockershim\.sock)[^\n]*(?:no such file or directory|connection refused|Unimplemented|not implemented)|--container-runtime-endpoint=\S*dockershim\.sock
+    pattern: (?:failed to run Kubelet|kubelet\S*:.*remote_runtime|run\.go|server\.go|kubelet\.go|\"command failed\"|\[ERROR CRI\])[^\n]*/(?P<socket>dockershim\.sock)[^\n]*(?:no such file or directory|connection refused|Unimplemented|not implemented)|--container-runtime-endpoint=\S*dockershim\.sock
 
   kubelet.log.driver-from-cri:
     component: kubelet
@@ -249,3 +249,10 @@ signatures:
     title: The kubelet does not know a flag it was given
     in: [kubelet.journal*]
     pattern: 'unknown (?:shorthand )?flag: ''?(?P<flag>--?[A-Za-z0-9-]+)'
+
+  kubelet.log.registered:
+    component: kubelet
+    health: healthy
+    title: The kubelet has registered its node
+    in: [kubelet.journal]
+    pattern: Successfully registered node

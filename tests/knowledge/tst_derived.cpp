@@ -4,6 +4,7 @@
 // Faults that no pack knows, from the evidence alone: each file of tests/data/derived is called after the
 // cause that is to be derived from it. And what is asked next where the evidence does not decide.
 
+#include "casefile/casestore.h"
 #include "diagnose/diagnose.h"
 #include "pluginhost/pluginhost.h"
 #include "support/casefixture.h"
@@ -29,6 +30,8 @@ private slots:
     void initTestCase();
     void fromWhatTheNodeSays_data();
     void fromWhatTheNodeSays();
+    void fromPastedText_data();
+    void fromPastedText();
     void aHealthyNodeHasNone();
     void withoutAnswersTheBestQuestionIsAsked();
     void everyProbeCanBeAskedByAPerson();
@@ -80,6 +83,34 @@ void TestDerived::fromWhatTheNodeSays()
         const QString sentence = first.sentence.in(QLatin1String(language));
         QVERIFY2(!sentence.isEmpty() && !sentence.contains(QLatin1Char('{')), qPrintable(sentence));
     }
+}
+
+void TestDerived::fromPastedText_data()
+{
+    QTest::addColumn<QString>("head");
+    QTest::addColumn<QString>("text");
+    QFile file(kFolder + QStringLiteral("derived/pasted.txt"));
+    QVERIFY(file.open(QIODevice::ReadOnly));
+    for (const QString &each : QString::fromUtf8(file.readAll()).split(QStringLiteral("\n=== ")).mid(1)) {
+        const QString head = each.section(QLatin1Char('\n'), 0, 0);
+        QTest::newRow(qPrintable(head)) << head << each.section(QLatin1Char('\n'), 1);
+    }
+}
+
+void TestDerived::fromPastedText()
+{
+    QFETCH(QString, head);
+    QFETCH(QString, text);
+    const CauseVerdict first =
+        m_diagnostician->diagnose(caseFromText({text.toUtf8() + '\n'}, m_plugins.knowledge().probes()))
+            .causes.value(0);
+    const QString sentence = first.sentence.in(QStringLiteral("en"));
+    if (head.startsWith(QLatin1String("none "))) {
+        QVERIFY2(!first.id.startsWith(QLatin1String("derived.")), qPrintable(sentence));
+        return;
+    }
+    QCOMPARE(first.id, QStringLiteral("derived.") + head.section(QLatin1Char(' '), 0, 0));
+    QVERIFY2(sentence.contains(head.section(QLatin1Char(' '), 1)), qPrintable(sentence));
 }
 
 void TestDerived::aHealthyNodeHasNone()

@@ -90,8 +90,11 @@ void TestRemedies::isOffered_data()
 void TestRemedies::offersOf(const QString &cause, const QString &form, const QString &remedy,
                             QVector<Remedy> *offers) const
 {
-    const QDir folder(causeFolder(cause));
-    for (const QString &file : folder.entryList({form}, QDir::Files, QDir::Name)) {
+    const bool isDerived = cause.startsWith(QLatin1String("derived."));
+    const QDir folder(isDerived ? QStringLiteral(GORDIAN_SOURCE_DIR "/tests/data/derived")
+                                : causeFolder(cause));
+    const QString names = isDerived ? cause.section(QLatin1Char('.'), 1) + QLatin1String(".case") : form;
+    for (const QString &file : folder.entryList({names}, QDir::Files, QDir::Name)) {
         const auto fixture = readCaseFixture(folder.filePath(file));
         QVERIFY2(fixture.has_value(), fixture ? "" : qPrintable(fixture.error().detail));
         const Diagnosis diagnosis = m_diagnostician->diagnose(*fixture);

@@ -13,4 +13,4 @@ probes:
       - '*/kube-system/coredns-*/coredns.log'
     syntax: klog
     kilobytes: 128
-    recognise: plugin/(loop|errors|kubernetes|forward|reload)|^CoreDNS-1\.|\[(INFO|WARNING|ERROR|FATAL)\] plugin/
+    recognise: ^==> \S*[/_]coredns[-_/]\S* <==$|plugin/(loop|errors|kubernetes|forward|reload)|^CoreDNS-1\.|\[(INFO|WARNING|ERROR|FATAL)\] plugin/

@@ -1306,3 +1306,13 @@ texts:
     ru: Что systemd запускал и останавливал последним
   - en: A unit that the kubelet's unit needs has failed
     ru: Не работает юнит, который нужен юниту kubelet
+  - en: 'Take the watchdog out of the kubelet''s unit'
+    ru: 'Убрать сторожевой таймер из юнита kubelet'
+  - en: 'Make the setting a comment.'
+    ru: 'Превратить настройку в комментарий.'
+  - en: 'Let the kubelet run as root again'
+    ru: 'Снова запускать kubelet от root'
+  - en: 'Take the limit of memory out of the kubelet''s unit'
+    ru: 'Убрать предел памяти из юнита kubelet'
+  - en: 'The kubelet has registered its node'
+    ru: 'kubelet зарегистрировал свой узел'

@@ -971,3 +971,5 @@ texts:
     ru: Программа собрана для другого процессора
   - en: The image does not exist for this processor
     ru: Для этого процессора нет образа
+  - en: 'The runtime''s unit and drop-ins'
+    ru: 'Юнит среды выполнения и его дополнения'

@@ -7,7 +7,7 @@ probes:
     run: |
       [ -r "$ROOT{path.admin-kubeconfig}" ] || na no-admin-kubeconfig
       k() { kubectl --kubeconfig "$ROOT{path.admin-kubeconfig}" --cache-dir=/dev/null --request-timeout=4s "$@"; }
-      k get events -A --field-selector type=Warning --sort-by=.lastTimestamp -o jsonpath='{range .items[*]}{.lastTimestamp} {.involvedObject.namespace}/{.involvedObject.name} {.reason} {.message}{"\n"}{end}' | tail -n 400
+      k get events -A --field-selector type=Warning --sort-by=.lastTimestamp -o jsonpath='{range .items[*]}{.lastTimestamp} {.involvedObject.namespace}/{.involvedObject.name} {.reason} {.message} (x{.count}){"\n"}{end}' | tail -n 400
     anyOf: [kubectl]
     rights: root
     seconds: 8

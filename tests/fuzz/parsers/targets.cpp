@@ -12,6 +12,7 @@
 #include "diagnose/diagnose.h"
 #include "guard/secretfilter.h"
 #include "inventory/inventory.h"
+#include "match/logrecord.h"
 #include "pluginhost/pluginhost.h"
 #include "remedy/plan.h"
 #include "remedy/textedit.h"
@@ -227,6 +228,10 @@ QVector<FuzzTarget> others()
          },
          {"[all]\ncp[1:3] ansible_host=10.0.0.1\n[all:vars]\nansible_user=root\n",
           "all:\n  hosts:\n    cp1: {ansible_host: 10.0.0.1}\n  children:\n    x: {hosts: {w1: }}\n"}},
+        {"log-record",
+         [](const QByteArray &b) { logRecord(b); },
+         {R"(Mar 09 10:14:04 n1 kubelet[48]: E0309 10:14:04.2 48 run.go:74] "command failed" err="a \"b\"")",
+          R"({"level":"fatal","msg":"a","error":"b"})", "  Warning  Failed  3s (x19 over 4m)  kubelet  a"}},
         {"kubeconfig",
          [](const QByteArray &b) { nodesFromKubeconfig(b); },
          {"clusters:\n- cluster: {server: https://10.0.0.1:6443}\n"}},

@@ -5,7 +5,7 @@ sentence: On {node} the network add-on does not find its certificate for etcd
 why: >-
   The add-on keeps its state in etcd and needs a client certificate for that. Its configuration names files that exist
   on control-plane nodes alone, or a secret that is empty, so pods on the other nodes get no network.
-proof: seen cni.log.etcd-certificate within 30 minutes
+proof: seen cni.log.etcd-certificate and seen cni.log.etcd-certificate within 30 minutes
 supports:
   - strong: seen cni.log.etcd-certificate
 prior: 0.4

@@ -6,7 +6,7 @@ why: >-
   At every start k3s and RKE2 first run etcd for a moment without TLS, to read the cluster's certificates from it.
   Addresses with https in etcd-arg hold for that one, too, and it ends: "KeyFile and CertFile are not presented". The
   certificates are all there.
-proof: seen etcd.log.temporary-etcd within 30 minutes
+proof: seen etcd.log.temporary-etcd and seen etcd.log.temporary-etcd within 30 minutes
 supports:
   - strong: seen etcd.log.temporary-etcd
   - moderate: seen etcd.text.listen-argument

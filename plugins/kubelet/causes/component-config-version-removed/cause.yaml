@@ -6,7 +6,7 @@ why: >-
   The files of the scheduler, kube-proxy, the audit policy and others have versions of their own, and old ones are
   dropped: kubescheduler v1beta1 in 1.23, v1beta2 in 1.28, v1beta3 in 1.29, audit v1beta1 in 1.24. After an upgrade
   the program exits at once.
-proof: seen kubelet.log.config-version within 30 minutes
+proof: seen kubelet.log.config-version and seen kubelet.log.config-version within 30 minutes
 supports:
   - strong: seen kubelet.log.config-version
 prior: 0.35

@@ -5,7 +5,7 @@ sentence: k3s or RKE2 on {node} ends at its own configuration file
 why: >-
   config.yaml or registries.yaml is no valid YAML, is a folder, or has a key that this version does not know. The
   service ends before any part of Kubernetes starts; the last line with level=fatal says where.
-proof: seen kubelet.log.k3s-config within 30 minutes
+proof: seen kubelet.log.k3s-config and seen kubelet.log.k3s-config within 30 minutes
 supports:
   - strong: seen kubelet.log.k3s-config
 prior: 0.35

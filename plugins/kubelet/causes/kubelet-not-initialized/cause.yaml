@@ -42,6 +42,7 @@ supports:
   - hint: seen kubelet.log.ends-with-traces
   - strong: seen kubelet.log.config-absent
 contradicts:
+  - strong: seen kubelet.log.registered
   - strong: kubelet.config-present is true
   - strong: kubelet.server exists
   - moderate: seen kubelet.log.network-not-ready

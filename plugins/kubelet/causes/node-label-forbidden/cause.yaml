@@ -5,7 +5,7 @@ sentence: 'The kubelet of {node} wants a label that only an administrator may se
 why: >-
   Labels below kubernetes.io and k8s.io, node-role above all, may not be set by the node itself. With one of them in
   --node-labels the kubelet exits, or the API server refuses the whole node.
-proof: seen kubelet.log.label-refused within 30 minutes
+proof: seen kubelet.log.label-refused and seen kubelet.log.label-refused within 30 minutes
 supports:
   - strong: seen kubelet.log.label-refused
 prior: 0.35

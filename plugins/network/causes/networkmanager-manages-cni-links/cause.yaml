@@ -43,7 +43,7 @@ signatures:
     component: network
     title: NetworkManager's cloud set-up meddles with routes
     in: ['*']
-    pattern: nm-cloud-setup|unmanaged-devices ?= ?[^\n]*interface-name:(?:cali|flannel|cni|veth|tunl|cilium|vxlan)|lookup 30[24]00|\bfrom \S+ lookup 30\d00
+    pattern: nm-cloud-setup(?:\[\d+\]|\.(?:service|timer)\s+(?:enabled|loaded active|- ))|unmanaged-devices ?= ?[^\n]*interface-name:(?:cali|flannel|cni|veth|tunl|cilium|vxlan)|lookup 30[24]00|\bfrom \S+ lookup 30\d00
 
   network.log.nm-link:
     component: network

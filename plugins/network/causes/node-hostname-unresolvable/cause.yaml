@@ -6,7 +6,7 @@ why: >-
   kube-apiserver, metrics-server and etcd may call a node by its name. If DNS does not know it and /etc/hosts there
   has no line for it, logs, exec and metrics fail for this node alone. The message is printed on one machine, the
   missing line belongs on another.
-proof: seen network.log.node-name-unknown within 30 minutes
+proof: seen network.log.node-name-unknown and seen network.log.node-name-unknown within 30 minutes
 supports:
   - strong: seen network.log.node-name-unknown
 prior: 0.35

@@ -5,7 +5,7 @@ sentence: containerd on {node} lists an image of which a part is gone
 why: >-
   The name of the image is still listed, so nobody pulls it again, but a layer or a snapshot is gone: power failed
   while it was written, the disk was cleaned by hand, or the collector took it. Every container made from it fails.
-proof: seen runtime.log.content-missing within 30 minutes
+proof: seen runtime.log.content-missing and seen runtime.log.content-missing within 30 minutes
 supports:
   - strong: seen runtime.log.content-missing
 prior: 0.3

@@ -6,7 +6,7 @@ why: >-
   After a hard power-off, or a creation that ran out of time, the runtime still reserves the name for the old sandbox
   and refuses the new one with the same name. The pod never starts; if it is kube-proxy or the network agent, others
   on this node report a routing problem.
-proof: seen runtime.log.sandbox-name-reserved within 30 minutes
+proof: seen runtime.log.sandbox-name-reserved and seen runtime.log.sandbox-name-reserved within 30 minutes
 supports:
   - strong: seen runtime.log.sandbox-name-reserved
   - moderate: seen runtime.log.container-name-reserved

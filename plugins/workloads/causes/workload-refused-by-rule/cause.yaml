@@ -6,6 +6,7 @@ why: >-
   The controller asks for a pod, and the API server says no: a quota, a limit, the security of the namespace, a missing
   service account or a webhook stands against it. kubectl get pods shows nothing, since the pod is never made; the
   refusal is an event of its replica set, stateful set, daemon set or job.
+excludedBy: workloads.short-of-pods is 0 and not seen workloads.log.refused-by-rule within 1 minutes
 supports:
   - strong: seen workloads.log.refused-by-rule within 30 minutes
 explains: [workloads, workloads.*, workloads.log.*]

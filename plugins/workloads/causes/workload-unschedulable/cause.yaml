@@ -17,6 +17,7 @@ supports:
   - strong: seen workloads.log.no-room
   - strong: seen workloads.log.tainted
   - hint: seen workloads.log.row-pending
+  - hint: seen workloads.log.no-room and seen workloads.log.no-volume
 contradicts:
   - strong: seen scheduler.text.no-answer
   - moderate: seen apiserver.log.refused
@@ -59,6 +60,13 @@ signatures:
     title: No node meets what the pod asks for
     in: [workloads.events, scheduler.log]
     pattern: nodes? (?:are|is) available[^\n]*(?:Insufficient [a-z]\S*|didn'{1,2}t match (?:[Pp]od's )?(?:node affinity|node selector|pod (?:anti-)?affinity|pod topology|node affinity/selector)|didn'{1,2}t (?:find available persistent|satisfy)|unbound immediate PersistentVolumeClaims|volume node affinity conflict|Too many pods|free ports|exceed max volume count|No preemption victims found)|persistentvolumeclaim \\*\"[^\"\\]+\\*\" not found
+
+  workloads.log.no-volume:
+    component: workloads
+    health: degraded
+    title: A claim gets no volume
+    in: [workloads.events]
+    pattern: \b(?:ProvisioningFailed|FailedBinding)\b
 
   workloads.log.node-conditions:
     component: workloads

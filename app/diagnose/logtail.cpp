@@ -1,0 +1,103 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "diagnose/logtail.h"
+
+#include "diagnose/answer.h"
+
+#include <algorithm>
+
+namespace gordian {
+
+namespace {
+
+constexpr int kMostTailLines = 2'500; // a Go program that ends prints the stacks of all its goroutines
+constexpr qsizetype kLongestTailLine = 4'096;
+constexpr qsizetype kMostTails = 32;
+constexpr qint64 kTailMs = 3 * 60'000;
+
+/// From the section's end backwards, for as long as `take` returns true.
+template <typename Take>
+void walkBack(const FactBook &facts, const Artifact &artifact, const Section &section, Take take)
+{
+    const QByteArrayView output(artifact.output);
+    qsizetype end = std::clamp<qsizetype>(section.offset + section.length, 0, output.size());
+    int number = int(output.first(end).count('\n')) + 1;
+    for (int taken = 0; end > std::max<qsizetype>(section.offset, 0) && taken < kMostTailLines;
+         ++taken, --number) {
+        const qsizetype start = output.first(end).lastIndexOf('\n') + 1;
+        const QByteArrayView text = output.sliced(start, std::min(end - start, kLongestTailLine));
+        end = start - 1;
+        const auto raw = lineTime(text);
+        const auto time =
+            raw ? resolveTime(*raw, facts.now(artifact.node), facts.zone(artifact.node)) : std::nullopt;
+        if (!text.isEmpty()
+            && !take(
+                TailLine{{artifact.node, artifact.probe, section.name, number, number}, text, time, {}})) {
+            return;
+        }
+    }
+}
+
+bool isNoise(const FactBook &facts, const Reading &reading, int line)
+{
+    return std::ranges::any_of(reading.hits, [&](const SignatureHits &each) {
+        return facts.knowledge().signatures().at(each.signature).noise
+            && std::ranges::binary_search(each.hits, line, {}, &Hit::line);
+    });
+}
+
+} // namespace
+
+std::optional<qint64> newestIn(const LogTail &tail)
+{
+    return tail.isEmpty() ? std::nullopt : std::ranges::max_element(tail, {}, &TailLine::time)->time;
+}
+
+QVector<LogTail> tailsOf(const FactBook &facts, const Reading &reading)
+{
+    using enum LogRecord::Severity;
+    QVector<LogTail> tails;
+    for (const Section &section : sectionsOrWhole(reading.artifact).mid(0, kMostTails)) {
+        LogTail tail;
+        std::optional<qint64> newest;
+        walkBack(facts, reading.artifact, section, [&](TailLine line) {
+            newest = newest ? newest : line.time;
+            if (line.time && *newest - *line.time > kTailMs) {
+                return false;
+            }
+            line.record = logRecord(line.text);
+            if (line.record.severity == Trace) {
+                return true;
+            }
+            if (line.record.severity != Fatal && isNoise(facts, reading, line.source.firstLine)) {
+                line.record.severity = Info;
+            }
+            tail.prepend(line);
+            return true;
+        });
+        if (!tail.isEmpty()) {
+            tails.append(tail);
+        }
+    }
+    std::ranges::stable_sort(tails, std::greater(), newestIn);
+    return tails;
+}
+
+LogTail plainLinesOf(const FactBook &facts, const Reading &reading)
+{
+    LogTail all;
+    for (const Section &section : sectionsOrWhole(reading.artifact).mid(0, kMostTails)) {
+        LogTail lines;
+        walkBack(facts, reading.artifact, section, [&](TailLine line) {
+            line.record.severity = LogRecord::Severity::Bare;
+            line.record.message = QString::fromUtf8(line.text).trimmed();
+            lines.prepend(line);
+            return true;
+        });
+        all += lines;
+    }
+    return all;
+}
+
+} // namespace gordian

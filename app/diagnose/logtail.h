@@ -1,0 +1,30 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+// The last minutes of a log, record by record. Refers to the FactBook's readings; one thread.
+
+#include "diagnose/factbook.h"
+#include "match/logrecord.h"
+
+#include <optional>
+
+namespace gordian {
+
+struct TailLine {
+    SourceRef source;
+    QByteArrayView text;
+    std::optional<qint64> time; ///< UTC ms on the node's clock
+    LogRecord record;
+};
+
+/// Oldest first, without traces. What a signature calls noise is of the severity Info.
+using LogTail = QVector<TailLine>;
+
+/// One for each section that says something; the one written to last comes first.
+QVector<LogTail> tailsOf(const FactBook &facts, const Reading &reading);
+/// Of an answer that is no log: all its lines up to some thousands, each its own message.
+LogTail plainLinesOf(const FactBook &facts, const Reading &reading);
+std::optional<qint64> newestIn(const LogTail &tail);
+
+} // namespace gordian

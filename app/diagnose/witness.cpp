@@ -1,0 +1,309 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "diagnose/witness.h"
+
+#include "core/glob.h"
+#include "diagnose/answer.h"
+#include "knowledge/syntaxes.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace gordian {
+
+namespace {
+
+constexpr qsizetype kMostShown = 3;
+constexpr qsizetype kShortestObject = 4;
+constexpr qsizetype kExcerptLines = 40;
+constexpr int kAgainAndAgain = 3;
+constexpr qint64 kLatelyMs = 10 * 60'000; // twice the kubelet's longest back-off
+constexpr qint64 kWaitedTooLongMs = 40'000;
+constexpr qint64 kFirstAttemptsMs = 15'000;
+constexpr qint64 kJustBeforeMs = 24 * 3'600'000;
+
+/// Words that could be the name or the value of a setting.
+QStringList tellingWordsOf(const QString &text)
+{
+    static const QRegularExpression word(QStringLiteral("[a-z]{5,}|\\d{4,}"));
+    static const QRegularExpression common(
+        QStringLiteral("^(?:kube|https|container|config|client|server|cluster|service|enable|false|system)"));
+    QStringList found;
+    for (const QRegularExpressionMatch &match : word.globalMatch(text.toLower())) {
+        if (!match.captured().contains(common)) {
+            found.append(match.captured());
+        }
+    }
+    return found;
+}
+
+} // namespace
+
+Witness::Witness(const ComplaintBook &book, QString node, const Component &component)
+    : m_book(book),
+      m_node(std::move(node)),
+      m_component(component)
+{
+}
+
+bool Witness::isPasted() const
+{
+    const NodeRecord *record = facts().record(m_node);
+    return record && record->node.origin == NodeOrigin::Pasted;
+}
+
+bool Witness::owns(const Reading &reading) const
+{
+    const Probe *probe = facts().knowledge().probe(reading.artifact.probe);
+    return probe && probe->component == m_component.id;
+}
+
+bool Witness::isLog(const Reading &reading) const
+{
+    const Probe *probe = facts().knowledge().probe(reading.artifact.probe);
+    return !probe || isLogSyntax(probe->syntax);
+}
+
+/// A line of the API names a pod of the cluster itself by its component; all others are workloads'.
+bool Witness::isAbout(const TailLine &line) const
+{
+    return m_component.id == QLatin1String("workloads")
+        || line.text.contains("kube-system/" + m_component.name.in({}).toUtf8());
+}
+
+bool Witness::hasExited() const
+{
+    const QString container = QLatin1Char('/') + m_component.name.in({});
+    QStringList states;
+    for (const Fact *fact : facts().facts(m_node, QStringLiteral("container.state"))) {
+        if (fact->subject.endsWith(container)) {
+            states.append(displayValue(fact->value));
+        }
+    }
+    return states.contains(QLatin1String("exited")) && !states.contains(QLatin1String("running"));
+}
+
+/// Of pasted lines that no probe claims, those of a service that some distribution has its kubelet in.
+LogTail Witness::unsortedLog() const
+{
+    const Reading *reading = facts().reading(m_node, unsortedText());
+    LogTail tail = reading && m_component.id == QLatin1String("kubelet") ? tailsOf(facts(), *reading).value(0)
+                                                                         : LogTail();
+    tail.removeIf([&](const TailLine &line) {
+        const QString &program = line.record.program;
+        return program.isEmpty()
+            || std::ranges::none_of(facts().knowledge().distributions(), [&](const Distribution &each) {
+                   const QString unit = each.filled(QStringLiteral("{unit.kubelet}"));
+                   return unit.startsWith(program) || unit.endsWith(program)
+                       || (program == QLatin1String("systemd")
+                           && line.record.message.contains(unit + QLatin1String(".service")));
+               });
+    });
+    return tail;
+}
+
+QVector<LogTail> Witness::logs() const
+{
+    QVector<LogTail> found;
+    for (const Reading *reading : facts().readings(m_node)) {
+        // Further ones are extracts of the first. Of a log that broke off the last line is not the last.
+        if (found.isEmpty() && owns(*reading) && isLog(*reading)
+            && reading->artifact.state != ArtifactState::TimedOut) {
+            found = tailsOf(facts(), *reading);
+        }
+    }
+    if (const LogTail unsorted = unsortedLog(); !unsorted.isEmpty()) {
+        found.append(unsorted);
+    }
+    std::ranges::stable_sort(found, std::greater(), newestIn);
+    return found;
+}
+
+LogTail Witness::events() const
+{
+    LogTail found;
+    const auto readings =
+        m_book.readingsFor(m_node, Complaint::Kind::Duty) + QVector{facts().reading(m_node, unsortedText())};
+    for (const Reading *reading : readings) {
+        found += reading ? tailsOf(facts(), *reading).value(0) : LogTail();
+    }
+    found.removeIf([&](const TailLine &line) { return !line.record.isEvent || !isAbout(line); });
+    return found;
+}
+
+std::optional<LastWord> Witness::ending(Liveness known) const
+{
+    std::optional<LastWord> best;
+    Liveness liveness = hasExited() ? Liveness::Exited : known;
+    for (const LogTail &tail : logs()) {
+        const bool isOld = newestIn(tail) && facts().now(m_node) - *newestIn(tail) > kLatelyMs;
+        best = isOld && known == Liveness::Unknown ? std::nullopt : whyItEnded(m_book, tail, liveness);
+        // crictl and its kin end in the same form as a runtime: without the journal nobody knows who spoke.
+        if (best && isPasted() && best->line.text.startsWith("time=")
+            && m_component.id == QLatin1String("runtime")) {
+            best.reset();
+        }
+        if (best || known == Liveness::Unknown) {
+            break;
+        }
+        liveness = known; // an earlier run
+    }
+    for (const Reading *reading : m_book.readingsFor(m_node, Complaint::Kind::Reason)) {
+        for (const TailLine &line :
+             known == Liveness::Down && owns(*reading) ? plainLinesOf(facts(), *reading) : LogTail()) {
+            keepMoreTelling(best, m_book.understand(line, Complaint::Kind::Reason));
+        }
+    }
+    return best;
+}
+
+std::optional<LastWord> Witness::repeated() const
+{
+    return whatItKeepsSaying(m_book, logs().value(0), Complaint::Kind::Reason, facts().now(m_node), 2);
+}
+
+std::optional<LastWord> Witness::failedDuty() const
+{
+    const qint64 now = facts().now(m_node);
+    const auto wentWell = [&](const TailLine &line) {
+        static const auto success = QStringLiteral(
+            "(?i)success|synced|started|acquired|populated|became ready|ready to|returns sandbox");
+        return line.record.severity == LogRecord::Severity::Info
+            && m_book.matches(success, QString::fromUtf8(line.text));
+    };
+    std::optional<LastWord> best;
+    for (const LogTail &log :
+         {m_component.id == QLatin1String("workloads") ? LogTail() : logs().value(0), events()}) {
+        // Nobody pastes the same line thrice; but then nothing must have gone well after it.
+        const bool isExcerpt = isPasted() && log.size() <= kExcerptLines;
+        const LogTail open(
+            isExcerpt ? std::find_if(log.crbegin(), log.crend(), wentWell).base() : log.cbegin(), log.cend());
+        keepMoreTelling(
+            best,
+            whatItKeepsSaying(m_book, open, Complaint::Kind::Duty, now, isExcerpt ? 1 : kAgainAndAgain));
+    }
+    return best;
+}
+
+std::optional<LastWord> Witness::stuckWork() const
+{
+    constexpr int kMostTried = 50;
+    std::optional<LastWord> best;
+    int tried = 0;
+    for (const Reading *reading : m_book.readingsFor(m_node, Complaint::Kind::Stuck)) {
+        for (const TailLine &line : plainLinesOf(facts(), *reading)) {
+            const bool waits =
+                line.time && facts().now(m_node) - *line.time >= kWaitedTooLongMs && isAbout(line);
+            auto word =
+                waits && tried < kMostTried ? m_book.understand(line, Complaint::Kind::Stuck) : std::nullopt;
+            if (word && !word->groups.contains(QStringLiteral("detail"))) {
+                // That it waits is no answer: an event must say why, and later than its first attempts.
+                ++tried;
+                const LogTail told = search(*word, word->proofPattern());
+                if (told.isEmpty() || told.last().time < *line.time + kFirstAttemptsMs) {
+                    continue;
+                }
+                word->groups.insert(QStringLiteral("detail"), logRecord(told.last().text).message);
+            }
+            if (word) {
+                word->line.record.message = word->groups.value(QStringLiteral("detail"));
+                keepMoreTelling(best, std::move(word));
+            }
+        }
+    }
+    return best;
+}
+
+QVector<LastWord> Witness::differences() const
+{
+    QVector<LastWord> found;
+    for (const Reading *reading : m_book.readingsFor(m_node, Complaint::Kind::Difference)) {
+        for (const TailLine &line : owns(*reading) ? plainLinesOf(facts(), *reading) : LogTail()) {
+            if (const auto word = m_book.understand(line, Complaint::Kind::Difference)) {
+                found.append(*word);
+            }
+        }
+    }
+    return found;
+}
+
+QVector<SourceRef> Witness::differencesTouching(const LastWord &word) const
+{
+    const auto isSaid = [&](const QString &each) {
+        return word.line.record.message.contains(each, Qt::CaseInsensitive);
+    };
+    const QString pattern =
+        m_book.understand(word.line, Complaint::Kind::Reason).value_or(word).proofPattern();
+    QVector<SourceRef> found;
+    for (const LastWord &difference : differences()) {
+        const QString &setting = difference.line.record.message;
+        if (m_book.matches(word.proofPattern(), setting) || m_book.matches(pattern, setting)
+            || std::ranges::any_of(tellingWordsOf(setting), isSaid)) {
+            found.append(difference.line.source);
+        }
+    }
+    return found.mid(0, kMostShown);
+}
+
+LogTail Witness::search(const LastWord &word, const QString &pattern) const
+{
+    const QStringList &in = word.complaint->proof.in;
+    LogTail found;
+    for (const Reading *reading : facts().readings(m_node)) {
+        const QString &probe = reading->artifact.probe;
+        const bool isAsked = in.isEmpty()
+            ? owns(*reading) && !isLog(*reading) && !probe.endsWith(QLatin1String(".status"))
+            : anyGlobMatches(in, probe);
+        if (isAsked && probe != word.line.source.probe) {
+            found += plainLinesOf(facts(), *reading);
+        }
+    }
+    found.removeIf([&](const TailLine &line) { return !m_book.matches(pattern, line.record.message); });
+    return found;
+}
+
+QVector<SourceRef> Witness::shown(const LastWord &word) const
+{
+    QVector<SourceRef> found = differencesTouching(word);
+    LogTail lines;
+    // Who names the very thing tells more than lines of its kind.
+    if (const QString object = word.object();
+        object.size() >= kShortestObject && word.complaint->kind != Complaint::Kind::Stuck) {
+        lines = search(word, QLatin1String("\\Q") + object + QLatin1String("\\E"));
+    }
+    if (lines.isEmpty() && (found.isEmpty() || word.complaint->kind == Complaint::Kind::Stuck)) {
+        lines = search(word, word.proofPattern());
+    }
+    for (const TailLine &line : lines.last(std::min(lines.size(), kMostShown))) {
+        if (!found.contains(line.source)) {
+            found.append(line.source);
+        }
+    }
+    found.removeAll(word.line.source);
+    return found.mid(0, kMostShown);
+}
+
+const Fact *Witness::lastChange() const
+{
+    const Fact *last = nullptr;
+    qint64 newest = facts().now(m_node) - kJustBeforeMs;
+    const QVector<const Reading *> readings = facts().readings(m_node);
+    for (const Fact *change : facts().facts(m_node, QStringLiteral("host.file.changed"))) {
+        const auto names = [&](const Reading *each) {
+            const QVector<Section> &sections = each->artifact.sections;
+            return owns(*each) && !isLog(*each)
+                && (each->artifact.output.contains(change->subject.toUtf8())
+                    || std::ranges::count(sections, change->subject, &Section::name) > 0);
+        };
+        if (const auto moment = parseMoment(displayValue(change->value));
+            moment > newest && std::ranges::any_of(readings, names)) {
+            newest = *moment;
+            last = change;
+        }
+    }
+    return last;
+}
+
+} // namespace gordian

@@ -1,0 +1,55 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+// All that one node holds about one component beside its checks: its logs, what systemd and the API say of
+// it, its settings and when they were changed. A cheap view; the book must outlive it; one thread.
+
+#include "diagnose/lastwords.h"
+
+namespace gordian {
+
+class Witness {
+public:
+    Witness(const ComplaintBook &book, QString node, const Component &component);
+
+    const QString &node() const { return m_node; }
+    const Component &component() const { return m_component; }
+    /// The node was not asked: somebody chose what to show of it.
+    bool isPasted() const;
+
+    /// Why it ended. `known` is what the checks say.
+    std::optional<LastWord> ending(Liveness known) const;
+    /// Of one that does not answer: what it has complained of again and again.
+    std::optional<LastWord> repeated() const;
+    /// Of one that answers: the work that it keeps failing at.
+    std::optional<LastWord> failedDuty() const;
+    /// What has been waiting for it in the API for too long.
+    std::optional<LastWord> stuckWork() const;
+
+    /// Its settings that the installer or the package does not write.
+    QVector<LastWord> differences() const;
+    /// Those of them that have to do with what it said.
+    QVector<SourceRef> differencesTouching(const LastWord &word) const;
+    /// Where the node shows what the word is about: who listens there, which file names it. At most three.
+    QVector<SourceRef> shown(const LastWord &word) const;
+    /// Of the files that its settings are in or name, the one changed last, if that was within a day.
+    const Fact *lastChange() const;
+
+private:
+    const FactBook &facts() const { return m_book.facts(); }
+    bool owns(const Reading &reading) const;
+    bool isLog(const Reading &reading) const;
+    bool isAbout(const TailLine &line) const;
+    bool hasExited() const;
+    QVector<LogTail> logs() const;
+    LogTail unsortedLog() const;
+    LogTail events() const;
+    LogTail search(const LastWord &word, const QString &pattern) const;
+
+    const ComplaintBook &m_book;
+    QString m_node;
+    const Component &m_component;
+};
+
+} // namespace gordian

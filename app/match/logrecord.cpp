@@ -1,0 +1,145 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "match/logrecord.h"
+
+#include "match/signaturepatterns.h"
+
+#include <re2/re2.h>
+
+#include <array>
+
+namespace gordian {
+
+namespace {
+
+using re2::StringPiece;
+using Severity = LogRecord::Severity;
+
+QString unescaped(StringPiece piece)
+{
+    QString text = QString::fromUtf8(piece.data(), qsizetype(piece.size()));
+    return text.replace(QLatin1String("\\n"), QLatin1String(" "))
+        .replace(QLatin1String("\\t"), QLatin1String(" "))
+        .remove(QLatin1Char('\\'))
+        .simplified();
+}
+
+Severity severityOf(StringPiece level)
+{
+    switch (QChar::toUpper(char32_t(level[0]))) {
+    case 'W':
+        return Severity::Warning;
+    case 'E':
+        return Severity::Error;
+    case 'F':
+    case 'C':
+    case 'P':
+        return Severity::Fatal;
+    default:
+        return Severity::Info;
+    }
+}
+
+/// Of a structured record its message and its error; a pager may have cut the closing quote off.
+QString messageOf(StringPiece body)
+{
+    static const RE2 message(
+        R"re((?:^|\bmsg=|"(?:msg|message)":)"((?:[^"\\]|\\.)*)(?:"(?:$|[,}]| [\w.-]+=)|$))re", lineOptions());
+    static const RE2 error(R"re((?:\berr(?:or)?=|"err(?:or)?":)"((?:[^"\\]|\\.)*))re", lineOptions());
+    StringPiece what;
+    StringPiece why;
+    if (!RE2::PartialMatch(body, message, &what)) {
+        return unescaped(body);
+    }
+    return RE2::PartialMatch(body, error, &why) ? unescaped(what) + QLatin1String(": ") + unescaped(why)
+                                                : unescaped(what);
+}
+
+bool readLevelled(StringPiece text, LogRecord &record)
+{
+    static const std::array<RE2, 5> forms{
+        RE2(R"re(([IWEF])\d{4} \d\d:\d\d[^\]]*\] ?)re", lineOptions()),
+        RE2(R"re((?:time=(?:"[^"]*"|\S+) )?level=(\w+) )re", lineOptions()),
+        RE2(R"re(\{"level":"(\w+)")re", lineOptions()),
+        RE2(R"re([\d-]+ [\d:.]+ ([CDEINW]) \| )re", lineOptions()),
+        RE2(R"re((?:\S*\d [\d:.]+ )?\[?(DEBUG?|INFO|WARN(?:ING)?|ERROR?|FATAL?|PANIC)(?:\]?\[\d+\]|[\]:]) +(?:\S+\.go \d+: )?)re",
+            lineOptions())};
+    for (const RE2 &form : forms) {
+        if (StringPiece level; RE2::Consume(&text, form, &level)) {
+            record.severity = severityOf(level);
+            record.message = record.severity == Severity::Info ? QString() : messageOf(text);
+            return true;
+        }
+    }
+    return false;
+}
+
+/// As `describe` and `get events` print a warning of the last minutes, and as our own probe does.
+bool readEvent(StringPiece text, LogRecord &record)
+{
+    static const std::array<RE2, 3> forms{
+        RE2(R"re(^\s*Warning +(\w+) +(?:\d+s|\dm\w*) +(?:\(x[^)]*\) +)?\S+ +(.*))re", lineOptions()),
+        RE2(R"re(^(?:\S+ +)?(?:\d+s|\dm\w*) +(?:\(x[^)]*\) +)?Warning +(\w+) +(.*))re", lineOptions()),
+        RE2(R"re(^\d{4}-\S+Z \S*/\S+ ([A-Z]\w+) (.*?)(?: \(x\d*\))?$)re", lineOptions())};
+    static const RE2 count(R"re(\(x(\d{1,8})(?: over \w+)?\))re", lineOptions());
+    if (static const RE2 normal(R"re((?:^| )Normal  +[A-Z])re", lineOptions());
+        RE2::PartialMatch(text, normal)) {
+        record = {Severity::Info, {}, {}, true, 1};
+        return true;
+    }
+    for (const RE2 &form : forms) {
+        if (StringPiece reason, message; RE2::PartialMatch(text, form, &reason, &message)) {
+            record = {
+                Severity::Error, {}, unescaped(reason) + QLatin1String(": ") + unescaped(message), true, 1};
+            RE2::PartialMatch(text, count, &record.repeats);
+            return true;
+        }
+    }
+    return false;
+}
+
+void readBare(StringPiece text, LogRecord &record)
+{
+    static const RE2 trace(
+        R"re(^\s|^\S*$|^goroutine \d|^created by |^\S+\(.*\)$|^\[signal |^\w+ +0x|^PC=0x|^Flag \S+ has been deprecated|[Ff]lags:$|^Usage|^Trace\[|^-- |^==> |^Use ")re",
+        lineOptions());
+    static const RE2 fatal(
+        R"re(^(?:[Ee]rror: |panic: |fatal error: |flag provided but not defined|invalid value "|error execution phase))re",
+        lineOptions());
+    if (!RE2::PartialMatch(text, trace)) {
+        record.severity = RE2::PartialMatch(text, fatal) ? Severity::Fatal : Severity::Bare;
+        record.message = unescaped(text);
+    }
+}
+
+} // namespace
+
+LogRecord logRecord(QByteArrayView line)
+{
+    static const RE2 prefix(
+        R"re(\S+ std(?:out|err) [FP] ?|(?:(?:\w{3} +\d+ [\d:.]+|\d{4}-\S+) \S+ )?([\w.()-]+)\[\d+\]: ?|\w{3} +\d+ [\d:.]+ \S+ ([\w.-]+): ?)re",
+        lineOptions());
+    StringPiece text(line.data(), std::size_t(line.size()));
+    LogRecord record;
+    StringPiece numbered;
+    StringPiece unnumbered;
+    const bool hasPrefix = RE2::Consume(&text, prefix, &numbered, &unnumbered);
+    record.program = unescaped(numbered.empty() ? unnumbered : numbered);
+    // journalctl -o cat leaves the name out.
+    if (static const RE2 ofUnit(R"re(^[\w@.-]+\.service: )re", lineOptions());
+        !hasPrefix && RE2::PartialMatch(text, ofUnit)) {
+        record.program = QStringLiteral("systemd");
+    }
+    if (!readLevelled(text, record) && (hasPrefix || !readEvent(text, record))) {
+        readBare(text, record);
+    }
+    // Since 1.23 the programs of Kubernetes leave with an ordinary error (component-base/cli/run.go).
+    if (const QLatin1String leaving("command failed: "); record.message.startsWith(leaving)) {
+        record.message.remove(0, leaving.size());
+        record.severity = Severity::Fatal;
+    }
+    return record;
+}
+
+} // namespace gordian

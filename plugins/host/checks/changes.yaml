@@ -1,0 +1,15 @@
+facts:
+  host.file.changed:
+    type: moment
+    from: [host.changes]
+    pattern: '^(?P<value>\d\S+Z) changed (?P<subject>/.+)'
+
+probes:
+  host.changes:
+    component: host
+    wave: 2
+    title: Settings that were changed in the last week
+    ask: find {path.kubernetes} /etc/containerd /etc/systemd/system -type f -mtime -7 -ls
+    run: !file changes.sh
+    rights: root
+    kilobytes: 16

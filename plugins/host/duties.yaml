@@ -1,0 +1,130 @@
+# Lines by which a program that runs says that it cannot do what it is there for, whatever the reason.
+complaints:
+  cannot-list-containers:
+    order: 60
+    kind: duty
+    line: '(?:ListPodSandbox|ListContainers|Status) .*from runtime service failed|GenericPLEG: Unable to retrieve pods'
+    unless: 'NotFound|not found|No such container'
+    title: '{component} cannot ask the runtime for its containers'
+    why: >-
+      The kubelet lists all containers every second. Without an answer it starts and restarts nothing, and after three
+      minutes calls the node NotReady.
+    steps:
+      - text: 'Mend what the line names. It is also the best text to search for.'
+    sources: ['https://kubernetes.io/docs/tasks/debug/debug-cluster/']
+
+  cannot-report:
+    order: 61
+    kind: duty
+    line: '(?i)Unable to register node|failed to ensure (?:node )?lease exists|Error updating node status|Failed to update (?:node )?lease|cannot create certificate signing request'
+    unless: 'already exists'
+    title: '{component} cannot report its node to the API'
+    why: >-
+      A node that does not report is called NotReady within a minute, and its pods are moved away five minutes later.
+    steps:
+      - text: 'Who may do what? The name stands in the complaint.'
+        command: 'kubectl get clusterrolebindings,rolebindings -A -o wide'
+      - text: 'Mend what the line names. It is also the best text to search for.'
+    sources: ['https://kubernetes.io/docs/tasks/debug/debug-cluster/']
+
+  cannot-lead:
+    order: 62
+    kind: duty
+    line: '(?i)error retrieving (?:resource|lease) lock|error initially creating le|Failed to update lock:'
+    unless: 'already exists'
+    proof: {line: '--leader-elect'}
+    title: '{component} runs, and cannot take its lease'
+    why: >-
+      It works only while it holds the lease. Until then it answers its probes and does nothing.
+    steps:
+      - text: 'Who may do what? The name stands in the complaint.'
+        command: 'kubectl get clusterrolebindings,rolebindings -A -o wide'
+      - text: 'Mend what the line names. It is also the best text to search for.'
+    sources: ['https://kubernetes.io/docs/tasks/debug/debug-cluster/']
+
+  cannot-watch:
+    order: 63
+    kind: duty
+    line: '(?i)failed to list \*v1\w*\.(?:Node|Pod|Service|Endpoints|EndpointSlice|Namespace)\b|Failed to retrieve node info'
+    title: '{component} cannot read from the API what it works with'
+    why: >-
+      It learns of nodes, pods and services by watching them. What it cannot list, it does not act on.
+    steps:
+      - text: 'Who may do what? The name stands in the complaint.'
+        command: 'kubectl get clusterrolebindings,rolebindings -A -o wide'
+      - text: 'Mend what the line names. It is also the best text to search for.'
+    sources: ['https://kubernetes.io/docs/tasks/debug/debug-cluster/']
+
+  cannot-read-store:
+    order: 64
+    kind: duty
+    line: 'unexpected ListAndWatch error|unable to transform key'
+    proof: {line: '--encryption|--storage|--etcd'}
+    title: '{component} cannot read objects from etcd'
+    why: >-
+      One object that cannot be decoded or decrypted makes every list of its kind fail.
+    steps:
+      - text: 'Mend what the line names. It is also the best text to search for.'
+    sources: ['https://kubernetes.io/docs/tasks/debug/debug-cluster/']
+
+  cannot-write-rules:
+    order: 65
+    kind: duty
+    line: 'Failed to (?:execute iptables-restore|ensure (?:that \w+ )?chain)|nftables sync failed'
+    title: '{component} cannot write the rules for services'
+    why: >-
+      The node keeps the rules it had: new services and new pods behind them are not reached from it.
+    steps:
+      - text: 'Mend what the line names. It is also the best text to search for.'
+    sources: ['https://kubernetes.io/docs/tasks/debug/debug-cluster/']
+
+  cannot-make-sandbox:
+    order: 66
+    kind: duty
+    in: [workloads.events]
+    line: 'RunPodSandbox .*failed|FailedCreatePodSandBox|Failed to create sandbox for pod'
+    unless: 'NotFound|no running task|container not running|is reserved for|not initialized|uninitialized|has been deleted'
+    title: 'A pod gets no sandbox'
+    why: >-
+      Before any container the runtime makes the sandbox: namespaces, cgroup, network. The pod stays in
+      ContainerCreating.
+    steps:
+      - text: 'Mend what the line names. It is also the best text to search for.'
+    sources: ['https://kubernetes.io/docs/tasks/debug/debug-cluster/']
+
+  cannot-make-container:
+    order: 67
+    kind: duty
+    line: '(?:Create|Start)Container (?:in |within |for |from |").*failed|^Failed: (?:\S+ )?Error: \S+ \S'
+    unless: 'NotFound|no running task|container not running|is reserved for|not initialized|uninitialized|has been deleted|BackOff|ErrImage'
+    title: 'A container cannot be made'
+    why: >-
+      The image is there, and the kubelet or the runtime refuses what the pod asks for. The program in it was not run.
+    steps:
+      - text: 'Mend what the line names. It is also the best text to search for.'
+    sources: ['https://kubernetes.io/docs/tasks/debug/debug-cluster/']
+
+  probe-refused:
+    order: 68
+    kind: duty
+    line: '^Unhealthy: .*(?P<object>(?:Liveness|Startup|Readiness) probe) failed: .*(?:statuscode: 4\d\d|HTTP response to HTTPS|malformed HTTP|executable file not found)'
+    proof: {line: '^(?:scheme|path|port): |anonymous-auth'}
+    title: 'The probe of a pod asks in a way that its program does not answer'
+    why: >-
+      The program runs and turns the question down: path, scheme or rights of the probe are wrong. The kubelet takes
+      that for a failure.
+    steps:
+      - text: 'Mend what the line names. It is also the best text to search for.'
+    sources: ['https://kubernetes.io/docs/tasks/debug/debug-cluster/']
+
+  keeps-failing:
+    order: 69
+    kind: duty
+    line: '^(?:FailedMount|FailedAttachVolume|ProvisioningFailed|FailedBinding|FailedScheduling|FailedCreate|FailedKillPod|FailedCreatePodContainer|FailedPostStartHook|InspectFailed|Failed): '
+    unless: 'not-ready|unreachable|not registered|no nodes available|BackOff|ErrImagePull$'
+    title: 'The cluster tries again and again, and says why it fails'
+    why: >-
+      A warning that is repeated is a controller or the kubelet at work that cannot be done as things are.
+    steps:
+      - text: 'Mend what the line names. It is also the best text to search for.'
+    sources: ['https://kubernetes.io/docs/tasks/debug/debug-cluster/']

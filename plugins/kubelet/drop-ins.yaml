@@ -1,0 +1,63 @@
+# Against derived causes: a setting that somebody has added to the kubelet's unit, and that alone keeps it down.
+facts:
+  kubelet.watchdog-drop-in:
+    type: text
+    from: [kubelet.unit-files]
+    pattern: '^# /etc/systemd/system/kubelet\.service\.d/(?P<value>[\w.-]+)\n(?:(?:[^#\n].*|#(?: [^/\n].*)?)?\n)*?(?:WatchdogSec)='
+  kubelet.account-drop-in:
+    type: text
+    from: [kubelet.unit-files]
+    pattern: '^# /etc/systemd/system/kubelet\.service\.d/(?P<value>[\w.-]+)\n(?:(?:[^#\n].*|#(?: [^/\n].*)?)?\n)*?(?:User|Group)='
+  kubelet.memory-drop-in:
+    type: text
+    from: [kubelet.unit-files]
+    pattern: '^# /etc/systemd/system/kubelet\.service\.d/(?P<value>[\w.-]+)\n(?:(?:[^#\n].*|#(?: [^/\n].*)?)?\n)*?(?:MemoryMax|MemoryLimit)='
+
+remedies:
+  kubelet-watchdog-out:
+    causes: [derived.kubelet.unit-watchdog]
+    if: kubelet.watchdog-drop-in exists
+    title: Take the watchdog out of the kubelet's unit
+    effect: The kubelet restarts; containers go on running.
+    risk: moderate
+    interrupts: [kubelet]
+    actions:
+      - edit: /etc/systemd/system/kubelet.service.d/{kubelet.watchdog-drop-in}
+        format: lines
+        text: Make the setting a comment.
+        changes:
+          - {replace: '^(WatchdogSec)=', with: '#\1='}
+      - restart-kubelet
+    verify: kubelet-answers
+
+  kubelet-account-out:
+    causes: [derived.kubelet.unit-account]
+    if: kubelet.account-drop-in exists
+    title: Let the kubelet run as root again
+    effect: The kubelet restarts; containers go on running.
+    risk: moderate
+    interrupts: [kubelet]
+    actions:
+      - edit: /etc/systemd/system/kubelet.service.d/{kubelet.account-drop-in}
+        format: lines
+        text: Make the setting a comment.
+        changes:
+          - {replace: '^(User|Group)=', with: '#\1='}
+      - restart-kubelet
+    verify: kubelet-answers
+
+  kubelet-memory-out:
+    causes: [derived.kubelet.unit-memory]
+    if: kubelet.memory-drop-in exists
+    title: Take the limit of memory out of the kubelet's unit
+    effect: The kubelet restarts; containers go on running.
+    risk: moderate
+    interrupts: [kubelet]
+    actions:
+      - edit: /etc/systemd/system/kubelet.service.d/{kubelet.memory-drop-in}
+        format: lines
+        text: Make the setting a comment.
+        changes:
+          - {replace: '^(MemoryMax|MemoryLimit)=', with: '#\1='}
+      - restart-kubelet
+    verify: kubelet-answers

@@ -1,0 +1,26 @@
+k="$ROOT{path.admin-kubeconfig}"; [ -r "$k" ] || k="$ROOT{path.super-admin-kubeconfig}"
+[ -r "$k" ] || na no-admin-kubeconfig
+# Its cache is a folder that cannot be: nothing is written.
+q() { kubectl --kubeconfig "$k" --cache-dir=/dev/null --request-timeout=4s "$@"; }
+{use:api}
+# shellcheck disable=SC2016
+lines='{{ $it := . }}{{ $made := .metadata.creationTimestamp }}
+{{- $name := print .kind " " (or .metadata.namespace "") "/" .metadata.name }}
+{{- if eq .kind "Node" }}{{ range .status.conditions }}{{ if eq .type "Ready" }}
+  {{- println .lastTransitionTime $name (print "ready=" .status) .message }}{{ end }}{{ end }}
+{{- else if eq .kind "Pod" }}{{ range .status.conditions }}{{ if and (eq .type "Ready") (ne .status "True") (not $it.metadata.deletionTimestamp) }}
+  {{- println .lastTransitionTime $name $it.status.phase "unready" }}{{ end }}{{ end }}
+{{- else if eq .kind "Deployment" }}
+  {{- printf "%v %v wanted=%v made=%v paused=%v refused=" $made $name .spec.replicas (or .status.replicas 0) (or .spec.paused false) }}
+  {{- range .status.conditions }}{{ if eq .type "ReplicaFailure" }}{{ .message }}{{ end }}{{ end }}{{ println }}
+{{- else if eq .kind "DaemonSet" }}
+  {{- printf "%v %v nodes=%v nodeSelector=%v" $made $name .status.desiredNumberScheduled .spec.template.spec.nodeSelector }}
+  {{- if .status.numberUnavailable }} lacks-pods{{ end }}{{ println }}
+{{- else if eq .kind "StatefulSet" }}{{ if ne (print .spec.replicas) (print .status.replicas) }}{{ println $made $name "lacks-pods" }}{{ end }}
+{{- else if eq .kind "Job" }}{{ if not (or .status.active .status.conditions) }}{{ println $made $name "lacks-pods" }}{{ end }}
+{{- else if not .status.certificate }}
+  {{- printf "%v %v signer=%v state=" $made $name .spec.signerName }}{{ range .status.conditions }}{{ .type }}{{ end }}{{ println }}
+{{- end }}'
+most='?limit=500'
+each "go-template=$lines" "/api/v1/nodes$most" "/api/v1/pods$most" "/apis/apps/v1/deployments$most" "/apis/apps/v1/daemonsets$most" \
+  "/apis/apps/v1/statefulsets$most" "/apis/batch/v1/jobs$most" "/apis/certificates.k8s.io/v1/certificatesigningrequests$most"

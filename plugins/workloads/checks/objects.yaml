@@ -1,0 +1,20 @@
+probes:
+  workloads.objects:
+    component: workloads
+    wave: 2
+    title: What waits in the API, and since when
+    ask: kubectl get nodes,deployments,daemonsets,csr -A
+    run: !file objects.sh
+    anyOf: [kubectl]
+    rights: root
+    seconds: 10
+    kilobytes: 128
+    syntax: text
+    when: kubelet.unit-active is active
+
+facts:
+  workloads.short-of-pods:
+    type: int
+    from: [workloads.objects]
+    pattern: ' refused=\S| lacks-pods$'
+    count: true
