@@ -197,7 +197,9 @@ void TextSorter::followCommands(QVector<Line> &lines)
 {
     static const QRegularExpression logs(
         QStringLiteral(R"(\b(?:kubectl|k|crictl|docker|nerdctl) [^|]*?\blogs ([^|]+))"));
-    static const QRegularExpression prompt(QStringLiteral(R"(^(?:\[[^\]]*\]|\S*) ?[$#%>] )"));
+    // The next prompt, or a complaint of kubectl's own.
+    static const QRegularExpression prompt(
+        QStringLiteral(R"(^(?:\[[^\]]*\]|\S*) ?[$#%>] |^[^\x00-\x7f]|^error: |^Error from server)"));
     static const QRegularExpression container(QStringLiteral(R"(\b[0-9a-f]{3,64}\b)"));
     constexpr qsizetype kRowsAbove = 200;
     int owner = -1;
@@ -215,8 +217,7 @@ void TextSorter::followCommands(QVector<Line> &lines)
             }
             // As `tail` would head that pod's log.
             owner = recognise("==> /" + names.simplified().replace(' ', '/') + "/ <==");
-        } else if (isBlank(line.bytes) || text.contains(prompt)
-                   || text.startsWith(QLatin1String("Error from server"))) {
+        } else if (isBlank(line.bytes) || text.contains(prompt)) {
             owner = -1;
         } else if (owner >= 0 && (isProgramOutput(line.bytes) || isLastWords(line.bytes))) {
             line.owner = owner;

@@ -15,16 +15,6 @@ namespace {
 
 const auto kWorkloads = QStringLiteral("workloads");
 
-/// Go's errors grow at the front: the reason is at the end.
-QString withoutMiddle(const QString &message)
-{
-    constexpr qsizetype kHead = 70;
-    constexpr qsizetype kEnd = 190;
-    return message.size() <= kHead + kEnd + 10
-        ? message
-        : message.left(kHead).section(QLatin1Char(' '), 0, -2) + QStringLiteral(" … ") + message.right(kEnd);
-}
-
 class Derivation {
 public:
     Derivation(Judge &judge, const Diagnosis &diagnosis)
@@ -55,8 +45,9 @@ private:
     LocalText filled(const LocalText &text, const Witness &witness, const LastWord &word) const;
     bool countsAlone(const Witness &witness, const LastWord &word) const;
     std::optional<LastWord> hear(const Witness &witness) const;
-    bool isSignOfBestGuess(const LastWord &word) const;
+    bool isSignOfBestGuess(const SourceRef &line) const;
     void listen(const QString &node);
+    void namePastedComplaint(const GraphVertex &vertex);
     void nameDifference(const GraphVertex &vertex);
     Witness witnessOf(const GraphVertex &vertex) const
     {
@@ -190,10 +181,7 @@ CauseVerdict Derivation::verdictOf(const Witness &witness, const LastWord &word)
     const QString words =
         complaint.kind == Complaint::Kind::Difference ? word.object() : word.line.record.message;
     verdict.title = filled(complaint.title, witness, word);
-    verdict.sentence = verdict.title.with(QStringLiteral("words"), withoutMiddle(words));
-    for (QString &sentence : verdict.sentence.byLanguage) {
-        sentence += QStringLiteral(": {words}");
-    }
+    verdict.sentence = Wording::withWords(verdict.title, words);
     verdict.why = filled(complaint.why, witness, word);
     for (const SourceRef &line : QVector{word.line.source} + witness.shown(word)) {
         verdict.proof.append(m_judge.wording().evidence(line));
@@ -272,12 +260,12 @@ std::optional<LastWord> Derivation::hear(const Witness &witness) const
 }
 
 /// A pack knows more of this line than that it was said, and which question would settle it.
-bool Derivation::isSignOfBestGuess(const LastWord &word) const
+bool Derivation::isSignOfBestGuess(const SourceRef &line) const
 {
     constexpr double kModerateSign = 1.2;
     const CauseVerdict best = m_diagnosis.causes.value(0);
     return best.weight >= kModerateSign && best.component != kWorkloads
-        && std::ranges::count(best.supports, word.line.source, &Evidence::source) > 0;
+        && std::ranges::count(best.supports, line, &Evidence::source) > 0;
 }
 
 /// From the host upwards, until one has something to say.
@@ -291,7 +279,7 @@ void Derivation::listen(const QString &node)
         if (!word) {
             continue;
         }
-        if (isSignOfBestGuess(*word)) {
+        if (isSignOfBestGuess(word->line.source)) {
             return;
         }
         CauseVerdict verdict = verdictOf(witness, *word);
@@ -332,6 +320,19 @@ void Derivation::nameDifference(const GraphVertex &vertex)
     }
 }
 
+/// Who suffers from a failed check is not in a pasted log; that somebody does is why it was pasted.
+void Derivation::namePastedComplaint(const GraphVertex &vertex)
+{
+    const Witness witness = witnessOf(vertex);
+    for (const Finding *finding : witness.isPasted() ? failures(vertex) : QVector<const Finding *>()) {
+        const Evidence first = finding->evidence.value(0);
+        if (!isState(*finding) && witness.isReasonInALog(first) && !isSignOfBestGuess(first.source)) {
+            nameCheck(vertex, *finding);
+            return;
+        }
+    }
+}
+
 Derived Derivation::run()
 {
     QVector<const GraphVertex *> vertices;
@@ -367,6 +368,7 @@ Derived Derivation::run()
     }
     for (qsizetype i = 0; i < vertices.size() && isOpen(); ++i) {
         nameDifference(*vertices.at(i));
+        namePastedComplaint(*vertices.at(i));
     }
     return {m_causes, m_findings};
 }

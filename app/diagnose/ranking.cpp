@@ -32,6 +32,21 @@ bool speaksFor(const Considered &cause)
     return cause.supports.weight > 0 || cause.proof.truth == Truth::True;
 }
 
+/// They hold the particulars that a cause's title lacks: which file, which quota.
+QStringList errorsAmong(const QVector<Evidence> &evidence)
+{
+    QStringList messages;
+    for (const Evidence &each : evidence) {
+        const LogRecord line = logRecord(each.lines.value(0).toUtf8());
+        if (!line.message.isEmpty()
+            && (line.severity != LogRecord::Severity::Bare || !line.program.isEmpty())) {
+            messages.append(line.message);
+        }
+    }
+    messages.removeDuplicates();
+    return messages;
+}
+
 class Ranking {
 public:
     Ranking(Judge &judge, const Diagnosis &diagnosis)
@@ -104,6 +119,11 @@ void Ranking::word(Candidate &candidate)
         verdict.proof = wording.evidence(candidate.grounds.proof.grounds);
     }
     verdict.supports = wording.evidence(candidate.grounds.supports.grounds);
+    if (verdict.confidence == Confidence::Likely) {
+        if (const QStringList said = errorsAmong(verdict.supports); said.size() == 1) {
+            verdict.sentence = Wording::withWords(verdict.title, said.first());
+        }
+    }
     verdict.contradicts = wording.evidence(candidate.grounds.contradicts.grounds);
     for (const RemedyStep &step : rule.steps) {
         verdict.steps.append(wording.fillStep(step, node, rule.component, grounds));

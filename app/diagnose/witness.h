@@ -27,6 +27,9 @@ public:
     /// What has been waiting for it in the API for too long.
     std::optional<LastWord> stuckWork() const;
 
+    /// A part of the cluster or the kernel said it, and not merely that another did not answer.
+    bool isReasonInALog(const Evidence &evidence) const;
+
     /// Its settings that the installer or the package does not write.
     QVector<LastWord> differences() const;
     /// Those of them that have to do with what it said.

@@ -4,6 +4,7 @@
 #include "diagnose/wording.h"
 
 #include "core/utc.h"
+#include "match/logrecord.h"
 
 #include <QRegularExpression>
 
@@ -86,6 +87,15 @@ QString Wording::otherValue(const QString &name, const Grounds &grounds) const
         }
     }
     return listed(values);
+}
+
+LocalText Wording::withWords(const LocalText &title, const QString &message)
+{
+    LocalText made = title.with(QStringLiteral("words"), withoutMiddle(message));
+    for (QString &sentence : made.byLanguage) {
+        sentence += QStringLiteral(": {words}");
+    }
+    return made;
 }
 
 QString Wording::nodeName(const QString &node) const

@@ -36,6 +36,9 @@ public:
     std::optional<QString> fillPlain(const QString &text, const QString &node, const QString &component,
                                      const Grounds &grounds, Quoting quoting = Quoting::None) const;
 
+    /// "Title: what the program said".
+    static LocalText withWords(const LocalText &title, const QString &message);
+
     QString nodeName(const QString &node) const; ///< its id where it has none
     /// A value from a node as one word of a command that a person pastes into a shell.
     static QString shellWord(const QString &value);

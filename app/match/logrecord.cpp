@@ -79,8 +79,8 @@ bool readLevelled(StringPiece text, LogRecord &record)
 bool readEvent(StringPiece text, LogRecord &record)
 {
     static const std::array<RE2, 3> forms{
-        RE2(R"re(^\s*Warning +(\w+) +(?:\d+s|\dm\w*) +(?:\(x[^)]*\) +)?\S+ +(.*))re", lineOptions()),
-        RE2(R"re(^(?:\S+ +)?(?:\d+s|\dm\w*) +(?:\(x[^)]*\) +)?Warning +(\w+) +(.*))re", lineOptions()),
+        RE2(R"re(^\s*Warning +(\w+) +(?:\d+s|[0-5]m\w*) +(?:\(x[^)]*\) +)?\S+ +(.*))re", lineOptions()),
+        RE2(R"re(^(?:\S+ +)?(?:\d+s|[0-5]m\w*) +(?:\(x[^)]*\) +)?Warning +(\w+) +(.*))re", lineOptions()),
         RE2(R"re(^\d{4}-\S+Z \S*/\S+ ([A-Z]\w+) (.*?)(?: \(x\d*\))?$)re", lineOptions())};
     static const RE2 count(R"re(\(x(\d{1,8})(?: over \w+)?\))re", lineOptions());
     if (static const RE2 normal(R"re((?:^| )Normal  +[A-Z])re", lineOptions());
@@ -105,7 +105,7 @@ void readBare(StringPiece text, LogRecord &record)
         R"re(^\s|^\S*$|^goroutine \d|^created by |^\S+\(.*\)$|^\[signal |^\w+ +0x|^PC=0x|^Flag \S+ has been deprecated|[Ff]lags:$|^Usage|^Trace\[|^-- |^==> |^Use ")re",
         lineOptions());
     static const RE2 fatal(
-        R"re(^(?:[Ee]rror: |panic: |fatal error: |flag provided but not defined|invalid value "|error execution phase))re",
+        R"re(^(?:Error: |panic: |fatal error: |flag provided but not defined|invalid value "|error execution phase))re",
         lineOptions());
     if (!RE2::PartialMatch(text, trace)) {
         record.severity = RE2::PartialMatch(text, fatal) ? Severity::Fatal : Severity::Bare;
@@ -140,6 +140,15 @@ LogRecord logRecord(QByteArrayView line)
         record.severity = Severity::Fatal;
     }
     return record;
+}
+
+QString withoutMiddle(const QString &message)
+{
+    constexpr qsizetype kHead = 70;
+    constexpr qsizetype kEnd = 190;
+    return message.size() <= kHead + kEnd + 10
+        ? message
+        : message.left(kHead).section(QLatin1Char(' '), 0, -2) + QStringLiteral(" … ") + message.right(kEnd);
 }
 
 } // namespace gordian

@@ -333,7 +333,7 @@ complaints:
       The name is misspelt, was taken out of the DNS or /etc/hosts, or no name server answers.
     steps:
       - text: 'What does the node make of it?'
-        command: 'getent hosts {object}'
+        command: 'getent hosts -- {object}'
     sources: ['https://man7.org/linux/man-pages/man5/resolv.conf.5.html']
 
   not-reached:
@@ -378,7 +378,7 @@ complaints:
   gave-up:
     order: 50
     kind: symptom
-    line: '(?i)deadline ?exceeded|timed out|Timeout exceeded|handshake timeout|context canceled|leader ?election lost|connection (?:reset|lost)|was refused|\bEOF$|exiting because of error|statuscode: 5|has been modified|shutting down|terminated|not ready|unable to handle the request|too old resource'
+    line: '(?i)deadline ?exceeded|timed out|Timeout exceeded|handshake timeout|context canceled|leader ?election lost|connection (?:reset|lost)|was refused|\bEOF$|exiting because of error|statuscode: 5|has been modified|shutting down|terminated|not ready|unable to handle the request|too old resource|leader changed|GOAWAY|finished without leader elect'
     title: '{component} has waited for another in vain'
     why: >-
       The line tells what followed, not why. The log of the one it waited for knows more.

@@ -78,6 +78,20 @@ complaints:
       - text: 'Mend what the line names. It is also the best text to search for.'
     sources: ['https://kubernetes.io/docs/tasks/debug/debug-cluster/']
 
+  cannot-serve:
+    order: 65
+    kind: duty
+    line: 'no serving certificate available for the kubelet'
+    proof: {line: 'serverTLSBootstrap'}
+    title: '{component} has no certificate to serve with'
+    why: >-
+      With serverTLSBootstrap it asks the cluster for one, and nobody approves such requests by default. Logs, exec and
+      metrics of this node fail until then.
+    steps:
+      - text: 'Find its request, check the names in it, and approve it.'
+        command: 'kubectl get csr'
+    sources: ['https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/#kubelet-serving-certs']
+
   cannot-make-sandbox:
     order: 66
     kind: duty
@@ -121,7 +135,7 @@ complaints:
     order: 69
     kind: duty
     line: '^(?:FailedMount|FailedAttachVolume|ProvisioningFailed|FailedBinding|FailedScheduling|FailedCreate|FailedKillPod|FailedCreatePodContainer|FailedPostStartHook|InspectFailed|Failed): '
-    unless: 'not-ready|unreachable|not registered|no nodes available|BackOff|ErrImagePull$'
+    unless: 'not-ready|unreachable|not registered|no nodes available|BackOff|Error: \w+$'
     title: 'The cluster tries again and again, and says why it fails'
     why: >-
       A warning that is repeated is a controller or the kubelet at work that cannot be done as things are.
