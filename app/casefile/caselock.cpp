@@ -5,13 +5,43 @@
 
 #include <QDir>
 #include <QFileInfo>
+#include <QRegularExpression>
 
 #include <cerrno>
 
 namespace gordian {
 
+namespace {
+
+/// Such files are removed as stale. Ours are known by their first bytes:
+/// https://www.sqlite.org/fileformat2.html
+QString foreignFileBeside(const QString &path)
+{
+    static const std::pair<const char *, const char *> beginnings[] = {
+        {".lock", R"(^\d+\n.*\n.*\n[\da-f-]*\n)"},
+        {"-wal", R"(^\x37\x7f\x06)"},
+        {"-journal", R"(^\xd9\xd5\x05|^\0{8})"},
+        {"-shm", R"(^\x18\xe2\x2d|^\0)"}};
+    for (const auto &[suffix, beginning] : beginnings) {
+        QFile file(path + QLatin1String(suffix));
+        if (QFileInfo(file).isFile() && file.size() > 0 && file.open(QIODevice::ReadOnly)
+            && !QString::fromLatin1(file.read(512)).contains(QRegularExpression(QLatin1String(beginning)))) {
+            return file.fileName();
+        }
+        if (file.isOpen() && QLatin1String(suffix) == QLatin1String(".lock")) {
+            break; // a case is, or was, open here; and closing SQLite's files would give up its locks on them
+        }
+    }
+    return {};
+}
+
+} // namespace
+
 Result<CaseLock> lockOf(const QString &path)
 {
+    if (const QString foreign = foreignFileBeside(path); !foreign.isEmpty()) {
+        return failure(ErrorCode::NotOurs, foreign, {{QStringLiteral("path"), foreign}});
+    }
     auto lock = std::make_unique<QLockFile>(path + QStringLiteral(".lock"));
     lock->setStaleLockTime(0); // age alone proves nothing: a case may be open for days
     if (lock->tryLock()) {

@@ -232,6 +232,9 @@ Result<std::unique_ptr<CaseStore>> CaseStore::create(const QString &path, const 
                                                      Replacing replacing)
 {
     qCInfo(casefileLog, "new case file %s", qUtf8Printable(path));
+    if (isPlanted(path)) {
+        return failure(ErrorCode::NotOurs, path, {{QStringLiteral("path"), path}});
+    }
     // Renaming would put the case in the place of a device or a pipe.
     const QFileInfo there(path);
     if (there.exists() && !there.isFile()) {

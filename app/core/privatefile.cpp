@@ -7,6 +7,7 @@
 #include <QFileInfo>
 
 #include <fcntl.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -35,6 +36,16 @@ bool synced(const QString &path, int flags)
 }
 
 } // namespace
+
+bool isPlanted(const QString &path)
+{
+    struct stat entry = {};
+    struct stat folder = {};
+    return ::lstat(QFile::encodeName(path).constData(), &entry) == 0 && entry.st_uid != ::geteuid()
+        && entry.st_uid != 0
+        && ::stat(QFile::encodeName(QFileInfo(path).absolutePath()).constData(), &folder) == 0
+        && (folder.st_mode & S_IWOTH) != 0;
+}
 
 Result<void> makePrivateFile(const QString &path)
 {

@@ -23,6 +23,10 @@ enum class Replacing {
     Anything ///< the person chose this very file, and said yes
 };
 
+/// In a folder where everybody may make names, another account's file or link lies there. Linux refuses to
+/// open such a one only with fs.protected_symlinks and fs.protected_regular (proc_sys_fs(5)).
+bool isPlanted(const QString &path);
+
 /// A new and empty file that its owner alone may read. Errors: FileNotWritable, also if there is one.
 Result<void> makePrivateFile(const QString &path);
 /// Puts the file `made` in the place of `path`, on which there is no moment without a whole file.

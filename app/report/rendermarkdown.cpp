@@ -15,6 +15,8 @@ namespace {
 
 constexpr int kMostEvidence = 3;
 constexpr qsizetype kLongestLine = 300;
+constexpr qsizetype kWholeCommand =
+    100'000; // cut, it may lack the quote that keeps a node's text from being run
 
 /// Text that is to be read as text: what Markdown (CommonMark) would take for markup is escaped.
 QString plain(const QString &hostile)
@@ -32,11 +34,11 @@ QString plain(const QString &hostile)
 }
 
 /// A block whose fence is longer than any run of backticks inside.
-QString fenced(const QStringList &lines)
+QString fenced(const QStringList &lines, qsizetype longestLine = kLongestLine)
 {
     QString body;
     for (const QString &line : lines) {
-        body += visibleText(line, kLongestLine) + QLatin1Char('\n');
+        body += visibleText(line, longestLine) + QLatin1Char('\n');
     }
     qsizetype longest = 0;
     qsizetype run = 0;
@@ -91,7 +93,7 @@ QString cause(const ReportContext &context, const CauseVerdict &verdict)
     int number = 0;
     for (const RemedyStep &step : verdict.steps) {
         text += QStringLiteral("%1. ").arg(++number) + plain(context.in(step.text)) + QLatin1String("\n\n");
-        text += step.command.isEmpty() ? QString() : fenced({step.command});
+        text += step.command.isEmpty() ? QString() : fenced({step.command}, kWholeCommand);
     }
     text += cleared(context, verdict);
     return text;
@@ -219,7 +221,8 @@ QByteArray renderMarkdown(const ReportInput &input, const ReportOptions &options
     text +=
         reasons.isEmpty() ? QString() : plain(reasons.join(QStringLiteral(" · "))) + QLatin1String("\n\n");
     for (const NextQuestion &question : context.diagnosis().next) {
-        text += fenced({question.command}) + plain(context.phrases.reason(question)) + QLatin1String("\n\n");
+        text += fenced({question.command}, kWholeCommand) + plain(context.phrases.reason(question))
+            + QLatin1String("\n\n");
     }
     for (const CauseVerdict &verdict : context.diagnosis().causes) {
         text += cause(context, verdict);

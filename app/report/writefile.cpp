@@ -110,6 +110,9 @@ Result<void> keepsOthers(const QString &path)
 
 Result<void> mayWriteFile(const QString &path)
 {
+    if (isPlanted(path)) {
+        return failure(ErrorCode::NotOurs, path, {{QStringLiteral("path"), path}});
+    }
     if (isDevice(path)) {
         return {}; // looking would already open it
     }
@@ -126,6 +129,9 @@ Result<void> mayWriteFile(const QString &path)
 
 Result<void> writeFile(const QString &path, const QByteArray &bytes, Replacing replacing)
 {
+    if (isPlanted(path)) {
+        return failure(ErrorCode::NotOurs, path, {{QStringLiteral("path"), path}});
+    }
     if (isDevice(path)) {
         return writeToDevice(path, bytes);
     }

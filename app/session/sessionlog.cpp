@@ -17,6 +17,8 @@
 #include <QSysInfo>
 #include <QThread>
 
+#include <unistd.h>
+
 #include <deque>
 #include <mutex>
 #include <utility>
@@ -194,6 +196,9 @@ Result<void> SessionLog::writeTo(const QString &path)
     const auto refused = [&](ErrorCode code) {
         return failure(code, file->errorString(), {{QStringLiteral("path"), path}});
     };
+    if (isPlanted(path)) {
+        return refused(ErrorCode::NotOurs);
+    }
     const QFileInfo there(path);
     // /dev/stderr may be a file that somebody else writes to as well.
     const bool isDevice =
@@ -206,7 +211,9 @@ Result<void> SessionLog::writeTo(const QString &path)
         return refused(ErrorCode::FileNotWritable);
     }
     if (!isDevice) {
-        if (file->size() > 0 && !file->readLine(kLongestWords).startsWith(kFirstWords)) {
+        // Written in place, it would stay its owner's to read.
+        if (QFileInfo(*file).ownerId() != ::geteuid()
+            || (file->size() > 0 && !file->readLine(kLongestWords).startsWith(kFirstWords))) {
             return refused(ErrorCode::NotOurs);
         }
         if (!file->setPermissions(kOwnerOnly) || !file->resize(0) || !file->seek(0)) {

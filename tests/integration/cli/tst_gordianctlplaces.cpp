@@ -9,12 +9,18 @@
 #include <QFile>
 #include <QTest>
 
+#include <sys/stat.h>
+#include <unistd.h>
+
 class TestGordianctlPlaces : public QObject {
     Q_OBJECT
 
 private slots:
     void initTestCase();
     void anUnreachableNodeCostsNoEvidence();
+    void filesBesideACaseStay();
+    void anotherAccountsLinkIsNotFollowed();
+    void aCommandIsNeverCut();
     void closedStreamsAreNoFiles_data();
     void closedStreamsAreNoFiles();
     void aReportIsPrintedForADash_data();
@@ -49,6 +55,45 @@ void TestGordianctlPlaces::anUnreachableNodeCostsNoEvidence()
     const RunResult fresh = m_home.run(unreachable + QStringList{QStringLiteral("new.gordian")});
     QVERIFY2(fresh.code == 2 && !fresh.err.contains("stays"), fresh.all());
     QVERIFY(QFile::exists(m_home.path(QStringLiteral("new.gordian"))));
+}
+
+void TestGordianctlPlaces::filesBesideACaseStay()
+{
+    for (const char *suffix : {".lock", "-wal", "-shm", "-journal"}) {
+        const QString beside = QLatin1String("notes") + QLatin1String(suffix);
+        m_home.write(beside, "kubelet: my notes\n");
+        const RunResult run = m_home.run({QStringLiteral("triage"), beside, QStringLiteral("--case=notes")});
+        QVERIFY2(run.code == 1 && run.err.contains(beside.toUtf8()), run.all());
+        QCOMPARE(m_home.contents(beside), QByteArray("kubelet: my notes\n"));
+        QVERIFY(QFile::remove(m_home.path(beside)));
+    }
+}
+
+void TestGordianctlPlaces::anotherAccountsLinkIsNotFollowed()
+{
+    const QString link = m_home.path(QStringLiteral("open/out"));
+    const QString target = m_home.path(QStringLiteral("target"));
+    QVERIFY(::mkdir(qPrintable(m_home.path(QStringLiteral("open"))), 0700) == 0
+            && ::chmod(qPrintable(m_home.path(QStringLiteral("open"))), 01777) == 0);
+    QVERIFY(QFile::link(target, link));
+    if (::lchown(qPrintable(link), 4711, 4711) != 0) {
+        QSKIP("only root can make another account's link");
+    }
+    for (const char *option : {"--html", "--log"}) {
+        const RunResult run = m_home.run(
+            {QStringLiteral("report"), QStringLiteral("keep.gordian"), QLatin1String(option), link});
+        QVERIFY2(run.code == 1 && !QFile::exists(target), run.all());
+    }
+}
+
+void TestGordianctlPlaces::aCommandIsNeverCut()
+{
+    const QByteArray path = "/srv/$(id)/" + QByteArray("long/").repeated(32) + "x";
+    m_home.write(QStringLiteral("long.txt"),
+                 "$ kubectl logs kube-apiserver-n1\nError: open " + path + ": is a directory\n");
+    const RunResult run =
+        m_home.run({QStringLiteral("triage"), QStringLiteral("long.txt"), QStringLiteral("--markdown=-")});
+    QVERIFY2(run.out.contains("findmnt -T '" + path + "'\n"), run.all());
 }
 
 void TestGordianctlPlaces::closedStreamsAreNoFiles_data()
