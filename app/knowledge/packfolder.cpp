@@ -129,12 +129,16 @@ PackSource packFromYaml(const QString &pack, const QString &file, const QByteArr
         ? Result<YAML::Node>(failure(ErrorCode::TooLarge, QStringLiteral("larger than 4 MiB")))
         : yamlTree(yaml);
     if (!tree) {
-        source.mistakes.append({pack,
-                                file,
-                                {},
-                                QStringLiteral("not YAML: %1").arg(tree.error().detail),
-                                PackProblem::Weight::Error,
-                                tree.error().context.value(QStringLiteral("line")).toInt()});
+        source.json =
+            QByteArray::fromStdString(nlohmann::json{{"schema", 1}, {"pack", pack.toStdString()}}.dump());
+        source.mistakes.append(
+            {pack,
+             file,
+             {},
+             QStringLiteral("not YAML: %1 (a text that begins with { or holds \": \" wants quotes)")
+                 .arg(tree.error().detail),
+             PackProblem::Weight::Error,
+             tree.error().context.value(QStringLiteral("line")).toInt()});
         return source;
     }
     nlohmann::json document = YamlReader(source, folder).read(*tree, {});

@@ -252,9 +252,13 @@ void lintPlaceholders(const KnowledgeBase &knowledge, const PackNotes &notes, Pr
                 names[text.key()].insert(match.next().captured(1));
             }
         }
-        const bool translated = use.text.byLanguage.size() == 2;
-        if (translated && names.value(QStringLiteral("en")) != names.value(QStringLiteral("ru"))) {
-            problems.question(use.place, QStringLiteral("\"en\" and \"ru\" name different placeholders"));
+        for (auto language = use.text.byLanguage.keyBegin(); language != use.text.byLanguage.keyEnd();
+             ++language) {
+            if (names.value(*language) != names.value(QStringLiteral("en"))) {
+                problems.question(
+                    use.place,
+                    QStringLiteral("\"en\" and \"%1\" name different placeholders").arg(*language));
+            }
         }
         QStringList all;
         for (const QSet<QString> &found : std::as_const(names)) {
