@@ -15,6 +15,12 @@ s=$(server "$ROOT{path.kubelet-kubeconfig}"); d=$(server "$ROOT{path.admin-kubec
 if [ -n "$a" ]; then try local 127.0.0.1:6443 & try own "$a:6443" & try kubelet "$a:10250" & fi
 w=; [ -n "$a" ] || [ -z "$s" ] || ! have ip || w=$(ip -4 route get "${s%%:*}" 2>/dev/null | sed -n 's/.* src \([0-9.]*\).*/\1/p' | head -n 1)
 [ -z "$w" ] || try kubelet "$w:10250" &
+if [ -z "$a" ] && have ip; then
+  case ${s%:*} in '' | *[!0-9.]*) ;; *)
+    [ -n "$w" ] || ip -4 route show table all match "${s%:*}" | sed 's/^/way /'
+    ip -4 neigh show to "${s%:*}" nud permanent | sed 's/^/way /' ;;
+  esac 2>/dev/null
+fi
 c="$ROOT{path.etcd-client-cert}" y="$ROOT{path.etcd-client-key}"
 [ -r "$y" ] || { c="$ROOT{path.etcd-server-cert}" y="$ROOT{path.etcd-server-key}"; }
 if [ -n "$e" ] && [ -r "$y" ]; then try etcd-client "$e:2379" "$c" "$y" & try etcd-peer "$e:2380" "$c" "$y" & fi

@@ -5,6 +5,8 @@ checks:
     alibi: true
     state: true
     outcomes:
+      - if: network.discarding-route exists
+        failed: 'Nothing that is sent there leaves the node'
       - if:
           any:
             - fact: network.connection

@@ -1327,3 +1327,13 @@ texts:
     ru: На рабочей станции macOS
   - en: The system's permission for the local network is spoken of
     ru: Речь о разрешении системы на локальную сеть
+  - en: 'Nothing of its own bars its way to the API'
+    ru: 'Ничто на самом узле не преграждает путь к API'
+  - en: 'A route discards all that is sent to the API server: {network.discarding-route}'
+    ru: 'Маршрут отбрасывает всё, что отправлено серверу API: {network.discarding-route}'
+  - en: 'The API server does not answer, and its address is pinned in the ARP table: {network.pinned-neighbour}'
+    ru: 'Сервер API не отвечает, а его адрес закреплён в таблице ARP: {network.pinned-neighbour}'
+  - en: 'No route and no pinned neighbour does'
+    ru: 'Ни маршрут, ни закреплённый сосед'
+  - en: 'Nothing that is sent there leaves the node'
+    ru: 'Ничто из отправленного туда не покидает узел'
