@@ -41,7 +41,7 @@ probes:
     wave: 2
     title: What systemd started and stopped last
     ask: journalctl -b --no-pager -o short-iso _PID=1 -n 100
-    run: journalctl -b --no-pager -o short-iso-precise _PID=1 -n 200
+    run: !file units-log.sh
     anyOf: [journalctl]
     rights: root
     syntax: text
