@@ -3,9 +3,9 @@
 
 #include "diagnose/derivation.h"
 
+#include "core/glob.h"
 #include "core/overallhealth.h"
-#include "diagnose/remedies.h"
-#include "diagnose/witness.h"
+#include "diagnose/derivedverdict.h"
 
 #include <algorithm>
 
@@ -14,6 +14,19 @@ namespace gordian {
 namespace {
 
 const auto kWorkloads = QStringLiteral("workloads");
+
+/// It tells of a workload, or of something that makes slow and stops nothing: the search goes on.
+bool isBesideThePoint(const KnowledgeBase &knowledge, const CauseVerdict &cause)
+{
+    const CauseRule *rule = knowledge.cause(cause.id);
+    const auto isStopped = [&](const Check &check) {
+        return check.state
+            && (anyGlobMatches(rule->explains, check.id) || anyGlobMatches(rule->explains, check.component));
+    };
+    return cause.component == kWorkloads
+        || (rule && cause.component == QLatin1String("host")
+            && std::ranges::none_of(knowledge.checks(), isStopped));
+}
 
 class Derivation {
 public:
@@ -35,14 +48,11 @@ public:
 
 private:
     QVector<const Finding *> failures(const GraphVertex &vertex) const;
-    bool isState(const Finding &finding) const;
+    bool isState(const Finding &finding) const { return m_judge.tellsState(finding); }
     bool stopsOthers(const GraphVertex &vertex) const;
     void derive(const GraphVertex &vertex);
     void nameCheck(const GraphVertex &vertex, const Finding &finding);
-    CauseVerdict verdictOf(const Witness &witness, const LastWord &word) const;
-    void addCircumstances(const Witness &witness, CauseVerdict &verdict) const;
     void follow(CauseVerdict verdict);
-    LocalText filled(const LocalText &text, const Witness &witness, const LastWord &word) const;
     bool countsAlone(const Witness &witness, const LastWord &word) const;
     std::optional<LastWord> hear(const Witness &witness) const;
     bool isSignOfBestGuess(const SourceRef &line) const;
@@ -74,12 +84,6 @@ QVector<const Finding *> Derivation::failures(const GraphVertex &vertex) const
         }
     }
     return found;
-}
-
-bool Derivation::isState(const Finding &finding) const
-{
-    const Check *check = m_judge.facts().knowledge().check(finding.id);
-    return check && check->state;
 }
 
 /// Something that needs it does not work, and nobody knows why.
@@ -125,78 +129,18 @@ void Derivation::nameCheck(const GraphVertex &vertex, const Finding &finding)
     verdict.sentence = finding.says;
     verdict.proof = finding.evidence;
     for (const GraphEdge &edge : m_diagnosis.edges) {
-        if (edge.to == vertex.id && verdict.why.isEmpty()) {
+        const auto suffers = [&](const GraphVertex &each) {
+            return each.id == edge.from && each.health == Health::Failed;
+        };
+        if (edge.to == vertex.id && verdict.why.isEmpty()
+            && std::ranges::any_of(m_diagnosis.vertices, suffers)) {
             verdict.why = edge.why;
         }
     }
     // That it is broken is known; that this is why the rest is down is not.
     verdict.confidence = Confidence::Likely;
-    addCircumstances(witnessOf(vertex), verdict);
+    addCircumstances(m_judge, witnessOf(vertex), verdict);
     follow(verdict);
-}
-
-LocalText Derivation::filled(const LocalText &text, const Witness &witness, const LastWord &word) const
-{
-    LocalText made = text;
-    for (QString &sentence : made.byLanguage) {
-        sentence = m_judge.facts().distribution(witness.node()).filled(sentence);
-    }
-    // The journal knows better which runtime it is, and in which program the kubelet runs.
-    const QString &program = word.line.record.program;
-    const bool signsItself =
-        !program.isEmpty() && program != QLatin1String("systemd") && program.front().isLetter();
-    made.values.insert(word.groups);
-    made.values.insert(QStringLiteral("object"), withoutMiddle(word.object()));
-    made.values.insert(QStringLiteral("component"), signsItself ? program : witness.component().name.in({}));
-    made.values.insert(QStringLiteral("node"), m_judge.wording().nodeName(witness.node()));
-    return made;
-}
-
-/// What happened just before, and what is broken in what it needs.
-void Derivation::addCircumstances(const Witness &witness, CauseVerdict &verdict) const
-{
-    if (const Fact *change = witness.lastChange()) {
-        verdict.supports.append(m_judge.wording().evidence(*change));
-    }
-    for (const Judged *judged : m_judge.all()) {
-        const Finding &finding = judged->finding;
-        const auto isNeeded = [&](const Need &need) {
-            return need.component == finding.component && (need.otherNodes || finding.node == witness.node());
-        };
-        if (finding.health == Health::Failed && !isState(finding)
-            && std::ranges::any_of(witness.component().needs, isNeeded)) {
-            verdict.supports += finding.evidence;
-        }
-    }
-}
-
-CauseVerdict Derivation::verdictOf(const Witness &witness, const LastWord &word) const
-{
-    const Complaint &complaint = *word.complaint;
-    CauseVerdict verdict;
-    verdict.node = witness.node();
-    verdict.component = witness.component().id;
-    verdict.id = QStringLiteral("derived.%1.%2").arg(verdict.component, complaint.id);
-    verdict.confidence = Confidence::Likely;
-    const QString words =
-        complaint.kind == Complaint::Kind::Difference ? word.object() : word.line.record.message;
-    verdict.title = filled(complaint.title, witness, word);
-    verdict.sentence = Wording::withWords(verdict.title, words);
-    verdict.why = filled(complaint.why, witness, word);
-    for (const SourceRef &line : QVector{word.line.source} + witness.shown(word)) {
-        verdict.proof.append(m_judge.wording().evidence(line));
-    }
-    verdict.proof.first().occurrences = word.occurrences;
-    for (const RemedyStep &step : complaint.steps) {
-        QString command = m_judge.facts().distribution(verdict.node).filled(step.command);
-        verdict.steps.append({filled(step.text, witness, word),
-                              command.replace(QLatin1String("{object}"), Wording::shellWord(word.object())),
-                              filled(step.risk, witness, word)});
-    }
-    verdict.sources = complaint.sources;
-    verdict.remedies = remediesFor(m_judge, verdict, {});
-    addCircumstances(witness, verdict);
-    return verdict;
 }
 
 void Derivation::derive(const GraphVertex &vertex)
@@ -213,7 +157,7 @@ void Derivation::derive(const GraphVertex &vertex)
     }
     auto word = isDown ? witness.ending(Liveness::Down) : std::nullopt;
     if (word && !word->isSymptom()) {
-        CauseVerdict verdict = verdictOf(witness, *word);
+        CauseVerdict verdict = derivedVerdict(m_judge, witness, *word);
         // A line that nobody understands may be the last without being the reason.
         if (word->isUnderstood() && (word->complaint->ends || verdict.proof.size() > 1)) {
             verdict.confidence = Confidence::Proved;
@@ -224,7 +168,7 @@ void Derivation::derive(const GraphVertex &vertex)
     } else {
         keepMoreTelling(word, witness.repeated());
         if (word && countsAlone(witness, *word)) {
-            follow(verdictOf(witness, *word));
+            follow(derivedVerdict(m_judge, witness, *word));
         }
     }
 }
@@ -282,7 +226,7 @@ void Derivation::listen(const QString &node)
         if (isSignOfBestGuess(word->line.source)) {
             return;
         }
-        CauseVerdict verdict = verdictOf(witness, *word);
+        CauseVerdict verdict = derivedVerdict(m_judge, witness, *word);
         // Each control plane tells of the same objects.
         if (std::ranges::count(m_causes, verdict.id, &CauseVerdict::id) == 0) {
             const Health health = component->id == kWorkloads ? Health::Degraded : Health::Failed;
@@ -311,7 +255,7 @@ void Derivation::nameDifference(const GraphVertex &vertex)
     });
     constexpr qsizetype kFew = 3;
     if (!differences.isEmpty() && differences.size() <= kFew) {
-        CauseVerdict verdict = verdictOf(witness, differences.first());
+        CauseVerdict verdict = derivedVerdict(m_judge, witness, differences.first());
         verdict.proof.clear();
         for (const LastWord &each : differences) {
             verdict.proof.append(m_judge.wording().evidence(each.line.source));
@@ -353,8 +297,9 @@ Derived Derivation::run()
         derive(*vertex);
     }
     const auto isOpen = [&] {
-        return std::ranges::none_of(m_diagnosis.causes + m_causes, [](const CauseVerdict &cause) {
-            return cause.confidence != Confidence::Possible && cause.component != kWorkloads;
+        return std::ranges::none_of(m_diagnosis.causes + m_causes, [&](const CauseVerdict &cause) {
+            return cause.confidence != Confidence::Possible
+                && !isBesideThePoint(m_judge.facts().knowledge(), cause);
         });
     };
     // While one thing is broken everybody complains: only without an answer are all heard.
@@ -380,13 +325,13 @@ Derived derivedCauses(Judge &judge, const Diagnosis &diagnosis)
     return Derivation(judge, diagnosis).run();
 }
 
-QVector<CauseVerdict> inOrder(const QVector<CauseVerdict> &known, const QVector<CauseVerdict> &derived)
+QVector<CauseVerdict> inOrder(const KnowledgeBase &knowledge, const QVector<CauseVerdict> &known,
+                              const QVector<CauseVerdict> &derived)
 {
-    // What ails a workload may follow from any of the cluster's parts.
-    const auto workload = std::ranges::find_if(known, [](const CauseVerdict &each) {
-        return each.component == kWorkloads && each.confidence == Confidence::Likely;
+    const auto aside = std::ranges::find_if(known, [&](const CauseVerdict &each) {
+        return isBesideThePoint(knowledge, each) && each.confidence == Confidence::Likely;
     });
-    const qsizetype place = workload - known.begin();
+    const qsizetype place = aside - known.begin();
     QVector<CauseVerdict> all = known.first(place) + derived + known.sliced(place);
     std::stable_sort(all.begin(), all.end(), [](const CauseVerdict &one, const CauseVerdict &other) {
         return one.confidence < other.confidence;

@@ -18,6 +18,7 @@ struct Derived {
 Derived derivedCauses(Judge &judge, const Diagnosis &diagnosis);
 
 /// Known and derived ones in the order in which they are told: a guess never stands above an answer.
-QVector<CauseVerdict> inOrder(const QVector<CauseVerdict> &known, const QVector<CauseVerdict> &derived);
+QVector<CauseVerdict> inOrder(const KnowledgeBase &knowledge, const QVector<CauseVerdict> &known,
+                              const QVector<CauseVerdict> &derived);
 
 } // namespace gordian

@@ -32,7 +32,7 @@ void addFindings(Judge &judge, Diagnosis &diagnosis)
 void addDerived(Judge &judge, Diagnosis &diagnosis)
 {
     const Derived derived = derivedCauses(judge, diagnosis);
-    diagnosis.causes = inOrder(diagnosis.causes, derived.causes);
+    diagnosis.causes = inOrder(judge.facts().knowledge(), diagnosis.causes, derived.causes);
     if (derived.findings.isEmpty()) {
         return;
     }

@@ -201,6 +201,12 @@ const QVector<const Judged *> &Judge::all()
     return m_all;
 }
 
+bool Judge::tellsState(const Finding &finding) const
+{
+    const Check *check = m_facts.knowledge().check(finding.id);
+    return check && check->state;
+}
+
 void Judge::add(const Finding &finding)
 {
     all();

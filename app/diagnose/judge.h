@@ -39,6 +39,8 @@ public:
     const QVector<const Judged *> &all();
     /// Those of all() that are about one component on one node.
     QVector<const Judged *> of(const QString &node, const QString &component);
+    /// Its check says that the component does not work, never why.
+    bool tellsState(const Finding &finding) const;
     /// One that no check has made; its id is none of theirs, and new on its node.
     void add(const Finding &finding);
 

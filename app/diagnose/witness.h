@@ -15,6 +15,7 @@ public:
 
     const QString &node() const { return m_node; }
     const Component &component() const { return m_component; }
+    Witness beside(const Component &other) const { return {m_book, m_node, other}; } ///< on the same node
     /// The node was not asked: somebody chose what to show of it.
     bool isPasted() const;
 

@@ -5,6 +5,8 @@
 
 #include "match/signaturepatterns.h"
 
+#include <QRegularExpression>
+
 #include <re2/re2.h>
 
 #include <array>
@@ -142,8 +144,11 @@ LogRecord logRecord(QByteArrayView line)
     return record;
 }
 
-QString withoutMiddle(const QString &message)
+QString withoutMiddle(QString message)
 {
+    static const QRegularExpression idle(
+        QStringLiteral(R"(\?\w+=[^\s"]*|\S+\.go:\d+: |rpc error: code = Unknown desc = |^Error: )"));
+    message.remove(idle);
     constexpr qsizetype kHead = 70;
     constexpr qsizetype kEnd = 190;
     return message.size() <= kHead + kEnd + 10

@@ -241,6 +241,7 @@ complaints:
     order: 20
     line: >-
       (?:open|stat|lstat|read|readlink|chdir|fork/exec|unable to (?:load|read)[^:]*:|could not (?:open|read)[^:]*:) (?P<object>/[^\s:"',]+): no such file or directory|exec: "(?P<program>[^"]+)": executable file not found|(?P<path>/[^\s:"',]+)"?:? (?:does not exist|No such file or directory|no such file or directory)
+    proof: {line: '^path: /'}
     title: '{component} ends because a file is missing that it is told to read'
     why: >-
       The file was moved or deleted, was never put there, or its name is misspelt. In a pod it may be on the node and
@@ -341,7 +342,7 @@ complaints:
     kind: symptom
     line: >-
       dial (?:tcp|udp|unix) (?P<object>\S+?): (?:connect: )?(?P<detail>connection refused|no route to host|network is unreachable|i/o timeout|no such file or directory)
-    proof: {in: [network.listeners, '*.manifest', 'certificates.kubeconfigs', 'kubelet.kubeconfig']}
+    proof: {in: [network.listeners, '*.manifest', 'certificates.kubeconfigs', 'kubelet.kubeconfig'], line: '^(?:PrivateNetwork|IPAddress\w+|RestrictAddressFamilies)='}
     title: '{component} calls an address where nobody answers'
     why: >-
       Either the program there is down, or the address is not where it listens. The settings of the one who calls say

@@ -18,6 +18,7 @@ complaints:
     kind: duty
     line: '(?i)Unable to register node|failed to ensure (?:node )?lease exists|Error updating node status|Failed to update (?:node )?lease|cannot create certificate signing request'
     unless: 'already exists'
+    proof: {line: '--(?:runtime-config|authorization-mode)='}
     title: '{component} cannot report its node to the API'
     why: >-
       A node that does not report is called NotReady within a minute, and its pods are moved away five minutes later.
@@ -45,7 +46,7 @@ complaints:
   cannot-watch:
     order: 63
     kind: duty
-    line: '(?i)failed to list \*v1\w*\.(?:Node|Pod|Service|Endpoints|EndpointSlice|Namespace)\b|Failed to retrieve node info'
+    line: '(?i)failed to list \*v1\w*\.(?:Node|Pod|Service|Endpoints|EndpointSlice|Namespace)\b|Failed to retrieve node info.*(?:forbidden|Unauthorized)'
     title: '{component} cannot read from the API what it works with'
     why: >-
       It learns of nodes, pods and services by watching them. What it cannot list, it does not act on.

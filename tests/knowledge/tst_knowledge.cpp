@@ -179,7 +179,9 @@ void TestKnowledge::namesTheCause()
     // A placeholder that nothing fills is shown as "?".
     for (const CauseVerdict &each : found.causes) {
         for (const QString &language : {QStringLiteral("en"), QStringLiteral("ru")}) {
-            const QString said = each.title.in(language) + each.sentence.in(language);
+            // A program's own words may ask questions.
+            const QString said =
+                each.title.in(language) + each.sentence.with(QStringLiteral("words"), {}).in(language);
             QVERIFY2(!said.contains(u'?'), qPrintable(each.id + QLatin1String(": ") + said));
         }
     }

@@ -83,6 +83,10 @@ checks:
     otherwise: {unknown: It was not looked for}
 
 facts:
+  etcd.certificates-volume:
+    type: text
+    from: [etcd.manifest]
+    pattern: '^ +path: (?P<value>\S+)\n +type: \w+\n +name: etcd-certs$'
   etcd.data: {type: text, from: [etcd.manifest], pattern: '^(?P<value>present|absent) \S+/member$', section: data}
   etcd.data-mode:
     type: text

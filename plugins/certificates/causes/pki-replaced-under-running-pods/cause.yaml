@@ -19,7 +19,11 @@ proof:
     - not check certificates.signers is failed
     - not check certificates.keys is failed
 excludedBy:
-  any: [kubelet.client-ca-missing exists, seen kubelet.log.client-ca, static-pods.absent-file exists]
+  any:
+    - kubelet.client-ca-missing exists
+    - seen kubelet.log.client-ca
+    - static-pods.absent-file exists
+    - etcd.certificates-volume is not {path.etcd-pki}
 supports:
   - moderate: seen certificates.log.file-gone
   - moderate: seen certificates.log.file-gone within 1 minutes

@@ -50,11 +50,12 @@ sources:
   - https://etcd.io/docs/latest/op-guide/recovery/
 
 signatures:
+  # Not what systemd is "ignoring": a cgroup answers with the same error.
   host.log.input-output:
     component: host
     title: 'A file cannot be read or written: an error of the disk'
     in: ['*']
-    pattern: '(?:: |^)[Ii]nput/output error\b'
+    pattern: '(?:(?:[^g]|[^r]ing|[^n]g): |^)[Ii]nput/output error\b'
 
   host.log.smart:
     component: host
