@@ -4,8 +4,11 @@ checks:
     title: It keeps up with the runtime
     state: true
     outcomes:
-      - if: seen kubelet.log.pleg within 10 minutes
+      # While it lasts the kubelet says so every five seconds.
+      - if: seen kubelet.log.pleg within 1 minutes
         failed: 'PLEG is not healthy: the runtime does not answer in time'
+      - if: seen kubelet.log.pleg within 10 minutes
+        degraded: PLEG was not healthy some minutes ago
     otherwise: {healthy: Its log has no complaint of the PLEG}
 
   kubelet.unknown-fields:

@@ -1316,3 +1316,5 @@ texts:
     ru: 'Убрать предел памяти из юнита kubelet'
   - en: 'The kubelet has registered its node'
     ru: 'kubelet зарегистрировал свой узел'
+  - en: 'PLEG was not healthy some minutes ago'
+    ru: 'Несколько минут назад PLEG был неисправен'
