@@ -229,7 +229,8 @@ void Derivation::listen(const QString &node)
         CauseVerdict verdict = derivedVerdict(m_judge, witness, *word);
         // Each control plane tells of the same objects.
         if (std::ranges::count(m_causes, verdict.id, &CauseVerdict::id) == 0) {
-            const Health health = component->id == kWorkloads ? Health::Degraded : Health::Failed;
+            const Health health =
+                component->id == kWorkloads && !word->complaint->ends ? Health::Degraded : Health::Failed;
             m_findings.append({verdict.id, node, component->id, health, UnknownReason::None, verdict.title,
                                verdict.sentence, verdict.proof});
             verdict.explains.append(vertexId(node, verdict.id));

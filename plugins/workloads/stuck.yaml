@@ -5,6 +5,7 @@ complaints:
     kind: stuck
     in: [workloads.objects]
     line: ' Node /(?P<object>\S+) ready=(?:False|Unknown) (?P<detail>.+)'
+    ends: true
     title: 'The API calls {object} not ready'
     why: >-
       Its kubelet has stopped reporting, or reports that something is missing. The reason is on that node.
@@ -19,6 +20,7 @@ complaints:
     in: [workloads.objects]
     line: ' DaemonSet (?P<object>\S+/(?:kube-proxy|calico-node|cilium|kube-flannel-ds|weave-net|canal)) nodes=0 (?P<detail>nodeSelector=.*)'
     unless: 'non-calico|non-existing|disabled'
+    ends: true
     title: '{object} is to run on no node at all'
     why: >-
       Its selector, affinity or tolerations fit no node, so the daemon set has removed its pods and calls itself
