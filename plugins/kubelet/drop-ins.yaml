@@ -8,10 +8,6 @@ facts:
     type: text
     from: [kubelet.unit-files]
     pattern: '^# /etc/systemd/system/kubelet\.service\.d/(?P<value>[\w.-]+)\n(?:(?:[^#\n].*|#(?: [^/\n].*)?)?\n)*?(?:User|Group)='
-  kubelet.memory-drop-in:
-    type: text
-    from: [kubelet.unit-files]
-    pattern: '^# /etc/systemd/system/kubelet\.service\.d/(?P<value>[\w.-]+)\n(?:(?:[^#\n].*|#(?: [^/\n].*)?)?\n)*?(?:MemoryMax|MemoryLimit)='
 
 remedies:
   kubelet-watchdog-out:
@@ -43,21 +39,5 @@ remedies:
         text: Make the setting a comment.
         changes:
           - {replace: '^(User|Group)=', with: '#\1='}
-      - restart-kubelet
-    verify: kubelet-answers
-
-  kubelet-memory-out:
-    causes: [derived.kubelet.unit-memory]
-    if: kubelet.memory-drop-in exists
-    title: Take the limit of memory out of the kubelet's unit
-    effect: The kubelet restarts; containers go on running.
-    risk: moderate
-    interrupts: [kubelet]
-    actions:
-      - edit: /etc/systemd/system/kubelet.service.d/{kubelet.memory-drop-in}
-        format: lines
-        text: Make the setting a comment.
-        changes:
-          - {replace: '^(MemoryMax|MemoryLimit)=', with: '#\1='}
       - restart-kubelet
     verify: kubelet-answers

@@ -1312,8 +1312,6 @@ texts:
     ru: 'Превратить настройку в комментарий.'
   - en: 'Let the kubelet run as root again'
     ru: 'Снова запускать kubelet от root'
-  - en: 'Take the limit of memory out of the kubelet''s unit'
-    ru: 'Убрать предел памяти из юнита kubelet'
   - en: 'The kubelet has registered its node'
     ru: 'kubelet зарегистрировал свой узел'
   - en: 'PLEG was not healthy some minutes ago'
