@@ -6,6 +6,11 @@ why: >-
   The kernel ends the largest process when memory runs out; killed members of the control plane restart and are killed
   again.
 proof: seen host.log.oom-control-plane within 60 minutes
+excludedBy:
+  all:
+    - not seen host.log.oom-control-plane within 10 minutes
+    - kubelet.healthz is ok
+    - apiserver.readyz is 200 or apiserver.manifest-file is absent
 supports:
   - hint: seen apiserver.log.crawling
   - strong: seen host.log.control-plane-described and seen workloads.log.oom
