@@ -11,7 +11,8 @@ cause among those named; *seconds* what one diagnosis takes; *shown* the seconds
 symptom takes its time); *quiet* the seconds from its undoing to a diagnosis without any alarm. Faults joined by + lay
 together. *Mended*: by which of Gordian's remedies, and the seconds from its start to a diagnosis without any alarm; *-*
 where Gordian has none and gives instructions. *Undone*: whether Gordian took the repair back so that the broken node was
-byte for byte as before it. Each row is of the fault's last run.
+byte for byte as before it. Each row is of the fault's last run; for those called `any-*`, which were written without knowing
+the packs, that was their first, whatever has been learnt from them since.
 
 """
 
