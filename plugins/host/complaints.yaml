@@ -379,7 +379,7 @@ complaints:
   gave-up:
     order: 50
     kind: symptom
-    line: '(?i)deadline ?exceeded|timed out|Timeout exceeded|handshake timeout|context canceled|leader ?election lost|connection (?:reset|lost)|was refused|\bEOF$|exiting because of error|statuscode: 5|has been modified|shutting down|terminated|not ready|unable to handle the request|too old resource|leader changed|GOAWAY|finished without leader elect'
+    line: '(?i)deadline ?exceeded|timed out|in the time allotted|an error on the server|Timeout exceeded|handshake timeout|context canceled|leader ?election lost|connection (?:reset|lost)|was refused|\bEOF$|exiting because of error|statuscode: 5|has been modified|shutting down|terminated|not ready|unable to handle the request|too old resource|leader changed|GOAWAY|finished without leader elect'
     title: '{component} has waited for another in vain'
     why: >-
       The line tells what followed, not why. The log of the one it waited for knows more.
