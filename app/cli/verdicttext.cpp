@@ -76,8 +76,7 @@ void VerdictWriter::addCause(const CauseVerdict &cause)
     add(Tone::Heading, 0,
         QStringLiteral("%1: %2  [%3]")
             .arg(m_phrases.confidence(cause.confidence), in(cause.sentence), cause.id));
-    m_sheet.addEvidence(cause.confidence == Confidence::Proved ? cause.proof : cause.supports,
-                        kEvidenceIndent);
+    m_sheet.addEvidence(cause.proof.isEmpty() ? cause.supports : cause.proof, kEvidenceIndent);
     if (!cause.why.isEmpty()) {
         add(Tone::Plain, kTextIndent, in(cause.why));
     }

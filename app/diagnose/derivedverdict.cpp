@@ -22,7 +22,7 @@ LocalText inWordsOf(const Judge &judge, const LocalText &text, const Witness &wi
     const bool signsItself =
         !program.isEmpty() && program != QLatin1String("systemd") && program.front().isLetter();
     made.values.insert(word.groups);
-    made.values.insert(QStringLiteral("object"), withoutMiddle(word.object()));
+    made.values.insert(QStringLiteral("object"), gistOf(word.object()));
     made.values.insert(QStringLiteral("component"), signsItself ? program : witness.component().name.in({}));
     made.values.insert(QStringLiteral("node"), judge.wording().nodeName(witness.node()));
     return made;

@@ -91,7 +91,7 @@ QString Wording::otherValue(const QString &name, const Grounds &grounds) const
 
 LocalText Wording::withWords(const LocalText &title, const QString &message)
 {
-    LocalText made = title.with(QStringLiteral("words"), withoutMiddle(message));
+    LocalText made = title.with(QStringLiteral("words"), gistOf(message));
     for (QString &sentence : made.byLanguage) {
         sentence += QStringLiteral(": {words}");
     }

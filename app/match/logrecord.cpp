@@ -144,16 +144,22 @@ LogRecord logRecord(QByteArrayView line)
     return record;
 }
 
-QString withoutMiddle(QString message)
+QString gistOf(QString message)
 {
-    static const QRegularExpression idle(
-        QStringLiteral(R"(\?\w+=[^\s"]*|\S+\.go:\d+: |rpc error: code = Unknown desc = |^Error: )"));
+    static const QRegularExpression idle(QStringLiteral(
+        R"(\?\w+=[^\s"]*|\S+\.go:\d+: | "?[0-9a-f]{64}"?|rpc error: code = Unknown desc = |^Error: )"));
     message.remove(idle);
-    constexpr qsizetype kHead = 70;
-    constexpr qsizetype kEnd = 190;
-    return message.size() <= kHead + kEnd + 10
+    constexpr qsizetype kReadable = 130;
+    constexpr qsizetype kTelling = 70;
+    constexpr qsizetype kLongest = 220;
+    for (qsizetype colon = message.indexOf(u": ");
+         colon >= 0 && message.size() > kReadable && message.size() - colon > kTelling;
+         colon = message.indexOf(u": ")) {
+        message.remove(0, colon + 2);
+    }
+    return message.size() <= kLongest
         ? message
-        : message.left(kHead).section(QLatin1Char(' '), 0, -2) + QStringLiteral(" … ") + message.right(kEnd);
+        : message.left(kLongest - kReadable) + QStringLiteral(" … ") + message.right(kReadable);
 }
 
 } // namespace gordian

@@ -30,6 +30,6 @@ struct LogRecord {
 LogRecord logRecord(QByteArrayView line);
 
 /// Short enough for a sentence. Go's errors grow at the front: the reason is at the end.
-QString withoutMiddle(QString message);
+QString gistOf(QString message);
 
 } // namespace gordian

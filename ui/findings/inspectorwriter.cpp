@@ -378,7 +378,9 @@ void InspectorWriter::overview()
     const QString telling = tellingProbe(m_diagnosis, m_names, m_phrases);
     if (!telling.isEmpty()) {
         heading(InspectorTexts::tr("What would tell"));
-        paragraph(escaped(telling));
+        for (const QString &line : telling.split(QLatin1Char('\n'))) {
+            paragraph(escaped(line));
+        }
     }
     remaining();
     considered(Depth::Names);
