@@ -77,6 +77,7 @@ private:
     Wait m_wait = Wait::Nothing;
     std::vector<std::string> m_waiting; ///< lines that cannot be read before a later one
     bool m_isReadAgain = false;
+    bool m_isPublic = false; ///< within a certificate or a public key
     std::vector<std::string> m_cut; ///< when and who of a line that a container's log has cut
     std::string m_cutText;
     /// The last line may have to be changed after all: a variable's value can stand before its name.
@@ -87,7 +88,7 @@ private:
 bool isTelling(std::string_view line)
 {
     static const BytePattern telling(R"re((?i)(kind|data|path|contents?)["']?[ \t]*:| std(out|err) p )re"
-                                     "|-----end|private-lines|"
+                                     "|-----(begin|end)|private-lines|"
                                      + secretWords("SUSPECT"));
     constexpr size_t kLineOfKey = 40;
     // A line of a key, or of a static file of tokens, may stand without any word of these.
@@ -100,7 +101,7 @@ bool SecretFilter::isIdle() const
 {
     return m_unfinished.kind == Unfinished::Kind::Nothing && m_unfinished.below == Unfinished::Below::Nothing
         && m_waiting.empty() && m_cut.empty() && m_manifest.isEmpty() && !m_printed.isExpected()
-        && m_files.isEmpty();
+        && m_files.isEmpty() && !m_isPublic;
 }
 
 /// A container's log cuts long lines: they are read as one, which stands where the first part stood.
@@ -288,6 +289,14 @@ std::string SecretFilter::clean(std::string_view text)
     static const BytePattern putty("^Private-Lines: [0-9]+$");
     static const BytePattern login(R"(^[ \t]*<auth-user-pass>$)");
     static const BytePattern headers(R"re(^[ \t]*\[.*headers?["']?\][ \t]*(#.*)?$)re");
+    static const BytePattern beginsPublic("^-----BEGIN (CERTIFICATE|PUBLIC KEY)-----$");
+    static const BytePattern encoded("^[A-Za-z0-9+/=]+$");
+    constexpr size_t kLineOfPem = 64;
+    // Base64 now and then looks like a token, and a certificate with a hole in it cannot be read.
+    if (m_isPublic && text.size() <= kLineOfPem && encoded.fits(text)) {
+        return std::string(text);
+    }
+    m_isPublic = beginsPublic.fits(text);
     const std::string line = withoutListedToken(text);
     const std::string low = lowerCase(line);
     if (!suspect.fits(low)) {

@@ -83,11 +83,12 @@ private:
         auto certificate = readCertificate(pem);
         if (!certificate) {
             m_sink.notUnderstood(source, QStringLiteral("not a certificate"));
+            m_damaged = subject;
             return;
         }
         // Of a chain the first one is the leaf and the others only lead to it; in a file of CAs all count.
-        const bool chain =
-            !where.isEmpty() && where.last().subject == subject && !where.last().certificate.isCa;
+        const bool chain = subject == m_damaged
+            || (!where.isEmpty() && where.last().subject == subject && !where.last().certificate.isCa);
         if (!chain && where.size() < kMostCertificates) {
             where.append({subject, *certificate, source});
         }
@@ -142,6 +143,7 @@ private:
     CertificateBook m_book;
     QByteArray m_pem;
     ArtifactLine m_pemStart;
+    QString m_damaged; ///< whose certificate could not be read: its authority does not stand in for it
     QString m_keyFile; ///< whose public half is being read
     QByteArray m_key;
 };

@@ -8,6 +8,7 @@
 
 #include <openssl/crypto.h>
 
+#include <algorithm>
 #include <utility>
 
 namespace gordian {
@@ -112,7 +113,11 @@ private:
             path.endsWith(QLatin1String(".pem")) ? path.chopped(4) + QLatin1String("-key.pem") : path;
         const QString key = m_book.keys.value(path, m_book.keys.value(beside));
         if (key.size() == m_entry->certificate.keySha256.size()) {
-            put("certificate.key-match", key == m_entry->certificate.keySha256);
+            // While an authority is exchanged its file holds both, and the key is that of one.
+            put("certificate.key-match",
+                std::ranges::any_of(m_book.all(m_entry->subject), [&](const BookEntry &each) {
+                    return each.certificate.keySha256 == key;
+                }));
         }
     }
 

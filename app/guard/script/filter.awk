@@ -12,6 +12,9 @@
 # of sections. The writer adds one line end, since awk cannot tell whether the last line had one.
 
 function cleaned(s, low) {
+    # Base64 now and then looks like a token, and a certificate with a hole in it cannot be read.
+    if (public && length(s) < 65 && s ~ /^[A-Za-z0-9+\057=]+$/) return s
+    public = s ~ /^-----BEGIN (CERTIFICATE|PUBLIC KEY)-----$/
     if (index(s, ",") && !index(s, " ")) s = listed(s)
     low = tolower(s)
     if (low !~ /@SUSPECT@/) return s
@@ -134,7 +137,7 @@ function fresh() {
         release()
     }
     state = ""
-    deep = own = printing = answered = 0
+    deep = own = printing = answered = public = 0
     fileAt = -1
     close_()
 }

@@ -46,6 +46,7 @@ private slots:
     void signerIsVerifiedNotRead();
     void namesThatClientsDialAreLookedFor();
     void keysAreComparedByTheirPublicHalves();
+    void anAuthorityIsNotHeldToAnothersKey();
     void servedChainsCountByTheirLeaf();
     void kubeconfigsAreReadWithoutTheirKeys();
     void serviceAccountPairIsCompared();
@@ -124,6 +125,18 @@ void TestCertificatesParser::keysAreComparedByTheirPublicHalves()
     QCOMPARE(matches("zUiWc1/"), QStringLiteral("true"));
     QCOMPARE(matches("aaaaaaa"), QStringLiteral("false"));
     QVERIFY(matches("withheldaaa").isNull());
+}
+
+void TestCertificatesParser::anAuthorityIsNotHeldToAnothersKey()
+{
+    const NamedText keys{QStringLiteral("public-keys"),
+                         "public /etc/kubernetes/pki/apiserver.key " + kKeySha256 + '\n'};
+    const auto key = QStringLiteral("certificate.key-match");
+    // k3s writes the authority behind each certificate.
+    const QByteArray damaged = pem("leaf.crt").replace(100, 8, "withheld!");
+    QVERIFY(parsed("certificates.files", {{kLeaf, damaged + pem("ca.crt")}, keys}).text(key, kLeaf).isNull());
+    QCOMPARE(parsed("certificates.files", {{kLeaf, pem("ca.crt") + pem("leaf.crt")}, keys}).text(key, kLeaf),
+             QStringLiteral("true"));
 }
 
 void TestCertificatesParser::servedChainsCountByTheirLeaf()
