@@ -196,8 +196,9 @@ def objects(body):
         items = json.loads(body)["items"]
     except (ValueError, KeyError):
         return []
-    if not items:
-        return []  # what an API says to one whom it does not know
+    # An API says nothing to one whom it does not know, and half of it when it comes or goes meanwhile.
+    if not {"Node", "Namespace"} <= {item["kind"] for item in items}:
+        return []
     return [("", "answers")] + [(f"{item['kind']} {item['metadata'].get('namespace', '')}/{item['metadata']['name']}", wish(item))
                                 for item in items if is_somebodys(item)]
 
