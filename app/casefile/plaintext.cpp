@@ -152,7 +152,9 @@ QByteArray withLinesOfATask(QByteArray line)
 {
     const bool isResult = line.left(200).contains("! => {") || line.left(40).contains("\"stderr\": \"")
         || line.left(40).contains("\"stdout\": \"");
-    return isResult ? line.replace("\\n", "\n").replace("\\t", "\t").replace("\\\"", "\"") : line;
+    return isResult && !line.endsWith("...ignoring")
+        ? line.replace("\\n", "\n").replace("\\t", "\t").replace("\\\"", "\"")
+        : line;
 }
 
 QByteArray plainLine(const QByteArray &line)
@@ -213,6 +215,17 @@ void labelInodes(QList<QByteArray> &lines)
     }
 }
 
+/// Ansible says on a line of its own that the failure above it was expected.
+void joinIgnoring(QList<QByteArray> &lines)
+{
+    for (qsizetype i = lines.size() - 1; i > 0; --i) {
+        if (lines.at(i).startsWith("...ignoring") && lines.at(i - 1).startsWith("fatal: ")) {
+            const QByteArray ignoring = lines.takeAt(i);
+            lines[i - 1] = lines.at(i - 1).trimmed() + ' ' + ignoring.trimmed();
+        }
+    }
+}
+
 } // namespace
 
 QByteArray plainText(const QByteArray &pasted)
@@ -230,6 +243,7 @@ QByteArray plainText(const QByteArray &pasted)
         dropLineNumbers(lines);
     }
     lines.erase(std::remove_if(lines.begin(), lines.end(), isFence), lines.end());
+    joinIgnoring(lines);
     std::transform(lines.begin(), lines.end(), lines.begin(), plainLine);
     if (pasted.size() <= kLargestPost) {
         joinWrapped(lines);

@@ -90,7 +90,6 @@ QByteArray placesShell(const QVector<Distribution> &all)
             known.insert(place.key(), usual->places.value(place.key(), kNowhere));
         }
     }
-    known.remove(QStringLiteral("known.from")); // it is for the documentation
     QByteArray shell = "gn_kind=" + usual->id.toLatin1() + '\n' + foldersOf(usual->places);
     for (auto place = known.cbegin(); place != known.cend(); ++place) {
         shell += assignment(place.key(), *place);

@@ -3,6 +3,8 @@
 
 #include "core/distribution.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 
 namespace gordian {
@@ -55,6 +57,32 @@ QString Distribution::sharedService(const QString &part) const
 {
     const QString unit = places.value(QStringLiteral("unit.kubelet"));
     return places.value(QLatin1String("runs.") + part) == unit + QLatin1String(".service") ? unit : QString();
+}
+
+Distribution Distribution::movedTo(const QString &folder) const
+{
+    // A node has said it, and places go into commands without quotes.
+    static const QRegularExpression plain(QStringLiteral("^(?:/[A-Za-z0-9_][A-Za-z0-9._-]*)+\\z"));
+    const QString data = places.value(QStringLiteral("path.data"));
+    Distribution made = *this;
+    if (data.isEmpty() || !plain.match(folder).hasMatch()) {
+        return made;
+    }
+    for (QString &place : made.places) {
+        if ((place + u'/').startsWith(data + u'/')) {
+            place = folder + place.mid(data.size());
+        }
+    }
+    return made;
+}
+
+QString Distribution::typed(const QString &command) const
+{
+    QString made = command;
+    for (const OwnCommand &each : commands) {
+        made.replace(QRegularExpression(each.usual), each.here);
+    }
+    return made;
 }
 
 QString Distribution::filled(const QString &text) const

@@ -14,7 +14,18 @@
 
 namespace gordian {
 
+/// What a person types on such a node in place of a command of the usual one.
+struct OwnCommand {
+    QString usual; ///< a regular expression
+    QString here; ///< with places, and \1 for a group of `usual`
+
+    friend bool operator==(const OwnCommand &, const OwnCommand &) = default;
+};
+
 struct Distribution {
+    /// What the packs' knowledge of it was held against.
+    enum class Tried { Never, AsPastedText, Live };
+
     QString id; ///< "kubespray"
     QString name; ///< "Kubespray"
     QStringList marks; ///< a node that has one of these files is of it; none: what has no other's
@@ -22,11 +33,19 @@ struct Distribution {
     QStringList without; ///< programs that a node of it has not got: "kubeadm"
     QStringList spares; ///< globs of the checks and causes that are about what it has not got
     QMap<QString, QString> places; ///< by their names: "path.pki", "unit.kubelet"
+    QVector<OwnCommand> commands; ///< applied in this order
+    Tried tried = Tried::Never;
 
     /// `text` with its places in it; other braces stay.
     QString filled(const QString &text) const;
     /// The same where `text` is a pattern (RE2): a place stands for itself.
     QString filledPattern(const QString &text) const;
+
+    /// The same with all that is below `path.data` in `folder`; as it is where that is no plain path.
+    Distribution movedTo(const QString &folder) const;
+
+    /// A command for a person, as it is typed there; its places are still names.
+    QString typed(const QString &command) const;
 
     /// The service that the part is in together with the kubelet, "k3s"; empty: it runs by itself. `part`:
     /// "kube-apiserver".

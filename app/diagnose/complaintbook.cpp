@@ -105,6 +105,10 @@ std::optional<LastWord> ComplaintBook::understand(const TailLine &line, Complain
                                    QString::fromUtf8(group.data(), qsizetype(group.size())).trimmed());
             }
         }
+        const QStringList &spared = m_facts.distribution(line.source.node).spares;
+        if (kind == Difference && anyGlobMatches(spared, QLatin1String("setting:") + word.object())) {
+            continue; // its installer writes it so
+        }
         return word;
     }
     return std::nullopt;

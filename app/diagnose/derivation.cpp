@@ -48,6 +48,7 @@ private:
     void namePastedComplaint(const GraphVertex &vertex);
     void nameChange(const GraphVertex &vertex, Suspects::Reach reach);
     bool isDown(const GraphVertex &vertex) const;
+    bool isInOneProcess(const Witness &failing, const GraphVertex &other) const;
     bool isHistory(const Finding &finding) const;
     bool isOpenFailure(const GraphVertex &vertex) const;
     Witness witnessOf(const GraphVertex &vertex) const
@@ -104,12 +105,24 @@ bool Derivation::isDown(const GraphVertex &vertex) const
     return std::ranges::any_of(failures(vertex), [&](const Finding *each) { return isState(*each); });
 }
 
+bool Derivation::isInOneProcess(const Witness &failing, const GraphVertex &other) const
+{
+    return failing.component().id == QLatin1String("kubelet") && other.node == failing.node()
+        && m_judge.facts().runsInKubeletsService(other.node, other.component);
+}
+
 /// All that is wrong in the one that fails and in what needs it follows from the cause.
 void Derivation::follow(const Witness &failing, CauseVerdict verdict)
 {
     const QString vertex = vertexId(failing.node(), failing.component().id);
     QSet<QString> places = m_needs.by(vertex);
     places.insert(vertex);
+    // Parts that run in its process end with it, whatever they need.
+    for (const GraphVertex &each : m_diagnosis.vertices) {
+        if (isInOneProcess(failing, each)) {
+            places.insert(each.id);
+        }
+    }
     for (const Judged *judged : m_judge.all()) {
         const Finding &finding = judged->finding;
         const QString id = vertexId(finding.node, finding.id);

@@ -16,6 +16,11 @@ namespace {
 /// "containerd" where the node has told which one it has.
 QString nameOf(const Judge &judge, const Witness &witness)
 {
+    const Distribution &there = judge.facts().distribution(witness.node());
+    const QString &id = witness.component().id;
+    if (there.places.value(QStringLiteral("unit.kubelet"), id) != id && id == QLatin1String("kubelet")) {
+        return there.name; // as its box is called
+    }
     const auto told = judge.facts().facts(witness.node(), QStringLiteral("runtime.name"));
     return told.size() == 1 && witness.component().id == QLatin1String("runtime")
         ? displayValue(told.first()->value)
@@ -79,7 +84,7 @@ CauseVerdict verdictOf(Judge &judge, const Witness &witness, const LastWord &wor
         if (word.object().isEmpty() && step.text.in({}).contains(QLatin1String("{object}"))) {
             continue;
         }
-        QString command = judge.facts().distribution(verdict.node).filled(step.command);
+        QString command = judge.wording().typedOn(step.command, verdict.node);
         verdict.steps.append({inWordsOf(judge, step.text, witness, word),
                               command.replace(QLatin1String("{object}"), Wording::shellWord(word.object())),
                               inWordsOf(judge, step.risk, witness, word)});

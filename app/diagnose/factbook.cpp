@@ -26,6 +26,24 @@ bool hasFailed(const NodeRecord &record)
     return record.state == ConnectState::Failed || record.failure;
 }
 
+/// A line without a year is of the same days as one that has it, if that can be; else of the last twelve
+/// months.
+qint64 newestOf(const QVector<RawTime> &lines, qint64 today, int zone)
+{
+    constexpr qint64 kSameDaysMs = 7 * 86'400'000LL;
+    qint64 dated = 0;
+    for (const RawTime &line : lines) {
+        dated = line.year > 0 ? std::max(dated, resolveTime(line, today, zone).value_or(0)) : dated;
+    }
+    qint64 newest = dated;
+    for (const RawTime &line : lines) {
+        const qint64 near = resolveTime(line, dated + kSameDaysMs, zone).value_or(0);
+        const bool isNear = dated > 0 && near >= dated - kSameDaysMs;
+        newest = std::max(newest, isNear ? near : resolveTime(line, today, zone).value_or(0));
+    }
+    return newest;
+}
+
 } // namespace
 
 FactBook::FactBook(const Case &investigated, const KnowledgeBase &knowledge, const Reader &reader,
@@ -55,6 +73,9 @@ FactBook::FactBook(const Case &investigated, const KnowledgeBase &knowledge, con
     for (const QString &node : std::as_const(m_nodes)) {
         addNode(node, byNode.value(node));
         setClock(node);
+        if (const auto data = facts(node, QStringLiteral("distribution.data-dir")); !data.isEmpty()) {
+            m_moved.insert(node, distribution(node).movedTo(displayValue(data.first()->value)));
+        }
     }
     findStandIns();
 }
@@ -64,8 +85,19 @@ bool FactBook::isPasted(const QString &node) const
     return record(node) && record(node)->node.origin == NodeOrigin::Pasted;
 }
 
+bool FactBook::runsInKubeletsService(const QString &node, const QString &component) const
+{
+    const Distribution &there = distribution(node);
+    const Component *declared = m_knowledge.component(component);
+    return declared
+        && !(there.sharedService(component) + there.sharedService(declared->name.in({}))).isEmpty();
+}
+
 const Distribution &FactBook::distribution(const QString &node) const
 {
+    if (const auto moved = m_moved.constFind(node); moved != m_moved.cend()) {
+        return *moved;
+    }
     const NodeRecord *known = record(node);
     return m_knowledge.distribution(known && !known->distribution.isEmpty() ? known->distribution
                                                                             : m_usualDistribution);
@@ -106,7 +138,6 @@ void FactBook::addNode(const QString &node, const QVector<std::shared_ptr<const 
 void FactBook::setClock(const QString &node)
 {
     qint64 collected = 0;
-    qint64 newestLine = 0;
     const auto &readings = m_readings[node];
     for (const auto &reading : readings) {
         if (reading->artifact.collectedAt.isValid()) {
@@ -120,12 +151,11 @@ void FactBook::setClock(const QString &node)
     m_zone[node] = !zone.isEmpty() && std::holds_alternative<qint64>(zone.first()->value)
         ? int(std::clamp<qint64>(std::get<qint64>(zone.first()->value), -86'400, 86'400))
         : 0;
+    QVector<RawTime> lastLines;
     for (const auto &reading : readings) {
-        if (reading->newestLine) {
-            const auto time = resolveTime(*reading->newestLine, collected + clockOffset(node), m_zone[node]);
-            newestLine = std::max(newestLine, time.value_or(0));
-        }
+        lastLines += reading->newestLine ? QVector{*reading->newestLine} : QVector<RawTime>();
     }
+    const qint64 newestLine = newestOf(lastLines, collected + clockOffset(node), m_zone[node]);
     // Text may be pasted long after it was printed: then its own last line is "now".
     const NodeRecord *known = record(node);
     const bool pasted = known && known->node.origin == NodeOrigin::Pasted;

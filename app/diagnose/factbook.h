@@ -31,6 +31,8 @@ public:
     qsizetype placeOf(const QString &node) const { return m_places.value(node, -1); } ///< in nodes()
     /// Of Kubernetes there; of one that did not say, and of the cluster: that of the first node that did.
     const Distribution &distribution(const QString &node) const;
+    /// The component is a part or a child of the one service that the distribution has its kubelet in.
+    bool runsInKubeletsService(const QString &node, const QString &component) const;
     /// All that is known of it is what somebody chose to paste; or it is a machine that was to be asked.
     bool isPasted(const QString &node) const;
     bool isAsked(const QString &node) const { return record(node) && !isPasted(node); }
@@ -77,6 +79,7 @@ private:
     const Reader &m_reader;
     QStringList m_nodes;
     QString m_usualDistribution; ///< in this case
+    QHash<QString, Distribution> m_moved; ///< of the nodes that say where they keep its data
     QHash<QString, const NodeRecord *> m_records;
     QHash<QString, qsizetype> m_places;
     QHash<QString, QString> m_standIns; ///< of silent nodes

@@ -118,9 +118,7 @@ QString holdUp(const KnowledgeBase &knowledge, const Vertices &vertices, const N
 QString heldByItsService(Judge &judge, const Vertices &vertices, const GraphVertex &vertex)
 {
     const QString kubelet = vertexId(vertex.node, QStringLiteral("kubelet"));
-    const Distribution &there = judge.facts().distribution(vertex.node);
-    const bool isInIt = !there.sharedService(vertex.name.in({})).isEmpty()
-        || !there.sharedService(vertex.component).isEmpty();
+    const bool isInIt = judge.facts().runsInKubeletsService(vertex.node, vertex.component);
     return isInIt && vertices.contains(kubelet) && isBad(vertices.at(kubelet)->health) ? kubelet : QString();
 }
 

@@ -87,6 +87,10 @@ const LogBook::Writer &LogBook::writer(const QString &node, const QString &compo
     }
     Writer made;
     const Component *declared = m_facts.knowledge().component(component);
+    // A part of one service begins and ends with it, and its file may hold the runs of months.
+    if (m_facts.runsInKubeletsService(node, component)) {
+        declared = m_facts.knowledge().component(QStringLiteral("kubelet"));
+    }
     if (declared && !declared->startedFact.isEmpty()) {
         for (const Fact *fact : m_facts.facts(node, declared->startedFact)) {
             if (const auto moment = parseMoment(displayValue(fact->value))) {
@@ -95,7 +99,7 @@ const LogBook::Writer &LogBook::writer(const QString &node, const QString &compo
                 made.latest = std::max(made.latest.value_or(*moment), *moment);
             }
         }
-        made.looping = declared->looping && m_looping(node, component);
+        made.looping = declared->looping && m_looping(node, declared->id);
     }
     if (declared && !declared->startedSeen.isEmpty()) {
         made.lastRuns = lastRuns(node, declared->startedSeen);

@@ -37,8 +37,8 @@ private:
 
 void Questions::add(const QString &node, const QString &id, const LocalText &reason, bool wouldSettle)
 {
-    if (const Probe *asked = probe(id); asked && m_judge.wording().lacking(asked->ask, node).isEmpty()) {
-        add({node, m_judge.facts().distribution(node).filled(asked->ask), reason, wouldSettle});
+    if (const Probe *asked = probe(id); asked) {
+        add({node, m_judge.wording().typedOn(asked->ask, node), reason, wouldSettle});
     }
 }
 
@@ -49,7 +49,8 @@ bool Questions::isInVain(const NextQuestion &question) const
         return each.node == question.node && each.component == QLatin1String("apiserver")
             && (each.health == Health::Failed || each.health == Health::Blocked);
     };
-    return question.command.startsWith(QLatin1String("kubectl ")) && m_judge.facts().isAsked(question.node)
+    const QString kubectl = m_judge.wording().typedOn(QStringLiteral("kubectl "), question.node);
+    return question.command.startsWith(kubectl) && m_judge.facts().isAsked(question.node)
         && std::ranges::any_of(m_diagnosis.vertices, isDeadApi);
 }
 
@@ -72,8 +73,8 @@ void Questions::askAboutSymptoms()
                 continue;
             }
             const Answered answer = m_judge.evaluator().evaluate(question.condition, node);
-            if (answer.truth == Truth::True && wording.lacking(question.ask, node).isEmpty()) {
-                add({node, wording.fillCommand(question.ask, node, {}, answer.grounds),
+            if (answer.truth == Truth::True) {
+                add({node, wording.fillCommand(wording.typedOn(question.ask, node), node, {}, answer.grounds),
                      wording.fill(question.reason, node, {}, answer.grounds), false});
             }
         }

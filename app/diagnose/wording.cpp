@@ -279,15 +279,22 @@ QString Wording::lacking(const QString &command, const QString &node) const
     return {};
 }
 
+QString Wording::typedOn(const QString &command, const QString &node) const
+{
+    const Distribution &there = m_facts.distribution(node);
+    const QString typed = there.typed(command);
+    return lacking(typed, node).isEmpty() ? there.filled(typed) : QString();
+}
+
 RemedyStep Wording::fillStep(const RemedyStep &step, const QString &node, const QString &component,
                              const Grounds &grounds) const
 {
     RemedyStep made{fill(step.text, node, component, grounds), {}, fill(step.risk, node, component, grounds)};
     const Distribution &there = m_facts.distribution(node);
     const QString service = serviceBehind(step.command, there);
-    const QString missing = lacking(step.command, node);
+    const QString missing = lacking(there.typed(step.command), node);
     if (missing.isEmpty()) {
-        made.command = fillCommand(step.command, node, component, grounds);
+        made.command = fillCommand(there.typed(step.command), node, component, grounds);
         return made;
     }
     static const QMap<QString, QString> reasons{

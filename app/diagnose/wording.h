@@ -27,6 +27,8 @@ public:
     /// another distribution's.
     RemedyStep fillStep(const RemedyStep &step, const QString &node, const QString &component,
                         const Grounds &grounds) const;
+    /// A command as a person types it on the node, with its places; empty: it is another distribution's.
+    QString typedOn(const QString &command, const QString &node) const;
     /// What the command takes for granted and the node's distribution has not got; empty: nothing.
     QString lacking(const QString &command, const QString &node) const;
 

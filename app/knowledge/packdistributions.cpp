@@ -38,11 +38,36 @@ QMap<QString, QString> readPlaces(const Cursor &at)
     return places;
 }
 
+QVector<OwnCommand> readOwnCommands(const Cursor &distribution)
+{
+    QVector<OwnCommand> commands;
+    for (const Cursor &at : distribution.items("typed")) {
+        if (!at.object({"usual", "here"})) {
+            continue;
+        }
+        commands.append({at.text("usual", Presence::Required), at.text("here", Presence::Required)});
+        if (const QRegularExpression usual(commands.last().usual); !usual.isValid()) {
+            at.child("usual").error(usual.errorString());
+        }
+    }
+    return commands;
+}
+
+Distribution::Tried readTried(const Cursor &at)
+{
+    using enum Distribution::Tried;
+    static const QMap<QString, Distribution::Tried> words{{QStringLiteral("never"), Never},
+                                                          {QStringLiteral("text"), AsPastedText},
+                                                          {QStringLiteral("live"), Live}};
+    return words.value(at.oneOf("tried", words.keys(), QStringLiteral("never")));
+}
+
 } // namespace
 
 void PackLoader::readDistribution(const Cursor &at)
 {
-    if (!at.object({"id", "name", "like", "marks", "words", "without", "spares", "places"})) {
+    if (!at.object(
+            {"id", "name", "like", "marks", "words", "without", "spares", "places", "typed", "tried"})) {
         return;
     }
     Distribution made;
@@ -52,6 +77,8 @@ void PackLoader::readDistribution(const Cursor &at)
     made.words = at.texts("words");
     made.without = at.texts("without");
     made.spares = at.texts("spares");
+    made.commands = readOwnCommands(at);
+    made.tried = readTried(at);
     if (at.require("places")) {
         made.places = readPlaces(at.child("places"));
     }
@@ -83,6 +110,7 @@ void PackLoader::completeDistributions()
         places.insert(each.places);
         each.places = places;
         each.spares += model->spares;
+        each.commands += model->commands;
     }
     QMap<QString, QStringList> patterns; // the usual one's first: people read them, too
     for (const Distribution &each : QVector<Distribution>{m_knowledge.distribution()} + all) {

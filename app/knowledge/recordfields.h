@@ -11,10 +11,14 @@
 namespace gordian {
 
 template <>
-inline constexpr auto kFields<Distribution> = recordfields::all(&Distribution::id, &Distribution::name,
-                                                                &Distribution::marks, &Distribution::words,
-                                                                &Distribution::without, &Distribution::spares,
-                                                                &Distribution::places);
+inline constexpr auto kFields<OwnCommand> = recordfields::all(&OwnCommand::usual, &OwnCommand::here);
+
+template <>
+inline constexpr auto
+    kFields<Distribution> = recordfields::all(&Distribution::id, &Distribution::name, &Distribution::marks,
+                                              &Distribution::words, &Distribution::without,
+                                              &Distribution::spares, &Distribution::places,
+                                              &Distribution::commands, &Distribution::tried);
 
 template <>
 inline constexpr auto kFields<Need> = recordfields::all(&Need::component, &Need::otherNodes, &Need::why);

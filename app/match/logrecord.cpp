@@ -10,6 +10,7 @@
 #include <re2/re2.h>
 
 #include <array>
+#include <optional>
 
 namespace gordian {
 
@@ -58,6 +59,35 @@ QString messageOf(StringPiece body)
                                                 : unescaped(what);
 }
 
+/// k0s passes on each line of a program that it runs as a piece of information of its own.
+std::optional<QByteArray> passedOn(StringPiece text)
+{
+    static const RE2 form(R"re(time="[^"]*" level=info msg="(.*)" component=[\w-]+ stream=std\w+\s*)re",
+                          lineOptions());
+    static const RE2 onTerminal(
+        R"re(INFO\[[^\]]*\] ([IWEF]\d{4} .*?) +component=[\w-]+(?: stream=\w+)?\s*)re", lineOptions());
+    StringPiece inner;
+    if (text.starts_with("INFO[") && RE2::FullMatch(text, onTerminal, &inner)) {
+        return QByteArray(inner.data(), qsizetype(inner.size()));
+    }
+    if (!text.ends_with("stream=stderr") || !RE2::FullMatch(text, form, &inner)) {
+        return std::nullopt;
+    }
+    QByteArray line;
+    for (size_t i = 0; i < inner.size(); ++i) {
+        const bool isEscape =
+            inner[i] == '\\' && i + 1 < inner.size() && inner[i + 1] != 'n' && inner[i + 1] != 't';
+        line += inner[isEscape ? ++i : i];
+    }
+    return line;
+}
+
+/// k3s and RKE2 say as mere information what they keep failing at while they start.
+bool tellsOfFailure(StringPiece body)
+{
+    return body.starts_with("msg=\"Failed to ") || body.starts_with("msg=\"Waiting to retrieve ");
+}
+
 bool readLevelled(StringPiece text, LogRecord &record)
 {
     static const std::array<RE2, 5> forms{
@@ -65,11 +95,14 @@ bool readLevelled(StringPiece text, LogRecord &record)
         RE2(R"re((?:time=(?:"[^"]*"|\S+) )?level=(\w+) )re", lineOptions()),
         RE2(R"re(\{"level":"(\w+)")re", lineOptions()),
         RE2(R"re([\d-]+ [\d:.]+ ([CDEINW]) \| )re", lineOptions()),
-        RE2(R"re((?:\S*\d [\d:.]+ )?\[?(DEBUG?|INFO|WARN(?:ING)?|ERROR?|FATAL?|PANIC)(?:\]?\[\d+\]|[\]:]) +(?:\S+\.go \d+: )?)re",
+        RE2(R"re((?:\S*\d [\d:.]+ )?\[?(DEBUG?|INFO|WARN(?:ING)?|ERROR?|FATAL?|PANIC)(?:\]?\[[\d :.TZ+-]+\]|[\]:]) +(?:\S+\.go \d+: )?)re",
             lineOptions())};
     for (const RE2 &form : forms) {
         if (StringPiece level; RE2::Consume(&text, form, &level)) {
             record.severity = severityOf(level);
+            if (record.severity == Severity::Info && tellsOfFailure(text)) {
+                record.severity = Severity::Warning;
+            }
             record.message = record.severity == Severity::Info ? QString() : messageOf(text);
             return true;
         }
@@ -132,6 +165,10 @@ LogRecord logRecord(QByteArrayView line)
     if (static const RE2 ofUnit(R"re(^[\w@.-]+\.service: )re", lineOptions());
         !hasPrefix && RE2::PartialMatch(text, ofUnit)) {
         record.program = QStringLiteral("systemd");
+    }
+    const std::optional<QByteArray> inner = passedOn(text);
+    if (inner) {
+        text = StringPiece(inner->constData(), std::size_t(inner->size()));
     }
     if (!readLevelled(text, record) && (hasPrefix || !readEvent(text, record))) {
         readBare(text, record);

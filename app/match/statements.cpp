@@ -31,7 +31,8 @@ constexpr const char *kOthers[] = {
     R"(^\s*(?:- )?["']?(?:alert|description|expr|pattern|query|regexp?|runbook\w*|summary)["']? ?[:=] )",
     R"(^\s*[-*] (?:[\w-]+: )?(?:Fix(?:e[sd])?|Resolve[sd]?|Avoid|Prevent)\b)",
     R"(^\s*# ?[a-z][\w./-]* ?= ?\S+\s*$)",
-    // What a pod puts up with.
+    // What a playbook expects, and a pod puts up with.
+    R"( \.\.\.ignoring\s*$)",
     R"(\bop=Exists\b|:No(?:Execute|Schedule) (?:for \d+s|op=)|^\s*Tolerations:)",
 };
 

@@ -184,7 +184,8 @@ Quote CaseWords::quote(const Evidence &evidence) const
     }
     const NodeRecord *record = m_input.investigated.node(source.node);
     if (const Probe *probe = m_input.knowledge.probe(source.probe); probe && record) {
-        made.asked = m_input.knowledge.distribution(record->distribution).filled(probe->ask);
+        const Distribution &there = m_input.knowledge.distribution(record->distribution);
+        made.asked = there.filled(there.typed(probe->ask));
     }
     return made;
 }

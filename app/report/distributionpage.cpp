@@ -129,16 +129,12 @@ private:
 
 QString howTried(const Distribution &there, const Phrases &phrases)
 {
-    const QString from = there.places.value(QStringLiteral("known.from"));
-    if (from == QLatin1String("lab")) {
+    if (there.tried == Distribution::Tried::Live) {
         return phrases.say(QT_TRANSLATE_NOOP("report", "on live nodes"));
     }
-    if (from == QLatin1String("text")) {
+    if (there.tried == Distribution::Tried::AsPastedText) {
         return phrases.say(
             QT_TRANSLATE_NOOP("report", "no node can be examined: only as far as pasted text tells"));
-    }
-    if (from == QLatin1String("moved")) {
-        return phrases.say(QT_TRANSLATE_NOOP("report", "on recordings of kubeadm, moved into its folders"));
     }
     return phrases.say(
         QT_TRANSLATE_NOOP("report", "never on a live node: written from its sources and reports"));
@@ -161,9 +157,11 @@ QString sectionOf(const Distribution &there, const KnowledgeBase &knowledge, con
         own += u'\n';
     }
     QStringList parts{limitsOf(there.id, knowledge, phrases), own.trimmed()};
-    if (!there.spares.isEmpty()) {
+    QStringList spared = there.spares;
+    spared.removeIf([](const QString &each) { return each.startsWith(QLatin1String("setting:")); });
+    if (!spared.isEmpty()) {
         parts << phrases.say(QT_TRANSLATE_NOOP("report", "Left out there: %1"))
-                     .arg(u'`' + there.spares.join(QLatin1String("`, `")) + u'`');
+                     .arg(u'`' + spared.join(QLatin1String("`, `")) + u'`');
     }
     parts.removeAll(QString());
     return parts.isEmpty()

@@ -5,8 +5,8 @@ distributions:
   k0s:
     name: k0s
     marks: [/var/lib/k0s/pki/admin.conf /var/lib/k0s/kubelet]
-    words: [/var/lib/k0s/etcd, k0scontroller.service]
-    without: [kubeadm]
+    words: [/var/lib/k0s/etcd, k0scontroller, k0s controller, k0s server, ' component=etcd', ' component=kube-apiserver']
+    without: [kubeadm, crictl]
     spares:
       - static-pods.*
       - static-pod-*
@@ -20,12 +20,23 @@ distributions:
       - runtime.single
       - runtime.socket-there
       - runtime-stopped
+      - second-kubelet-started-by-hand
       - kubelet.healthz
       # Its kubelet is told to put up with swap.
       - host.swap
       - swap-enabled
+    typed:
+      - usual: 'crictl logs --tail \d+ \$\(crictl ps -a --name ''?\^?(?:etcd|kube-apiserver|kube-controller-manager|kube-scheduler|\$c)\b[^)]*\)'
+        here: 'journalctl -u {unit.kubelet} -n 100 --no-pager'
+      - usual: '(systemctl [a-z-]+) (?:\{unit\.kubelet\} )?containerd(?: \{unit\.kubelet\})?(?: docker)?(?: crio)?'
+        here: '\1 {unit.kubelet}'
+      - usual: 'journalctl -u containerd[^;|]*--no-pager'
+        here: 'journalctl -u {unit.kubelet} --no-pager | grep component=containerd | tail -n 100'
+      - usual: 'containerd config dump'
+        here: 'cat {path.runtime-config}'
+      - usual: '(^|[;&|(] ?|\btime |timeout \d+ )(kubectl|ctr) '
+        here: '\1k0s \2 '
     places:
-      known.from: sources
       path.kubernetes: /etc/k0s
       path.pki: /var/lib/k0s/pki
       path.etcd-pki: /var/lib/k0s/pki/etcd
@@ -40,6 +51,10 @@ distributions:
       path.apiserver-cert: /var/lib/k0s/pki/server.crt
       path.runtime-socket: /run/k0s/containerd.sock
       path.runtime-config: /etc/k0s/containerd.toml
+      path.runtime-data: /var/lib/k0s/containerd
+      path.runtime-state: /run/k0s/containerd
+      path.cni-config: /etc/cni/net.d
+      path.cni-programs: /opt/cni/bin
       port.api: '6443'
       unit.kubelet: k0scontroller
       runs.runtime: k0scontroller.service
@@ -53,7 +68,7 @@ distributions:
     name: k0s
     like: k0s
     marks: [/var/lib/k0s/pki/admin.conf]
-    without: [kubeadm]
+    without: [kubeadm, crictl]
     spares:
       - cni.*
       - cni-*
@@ -68,6 +83,6 @@ distributions:
     name: k0s
     like: k0s
     marks: [/var/lib/k0s/kubelet]
-    words: [/var/lib/k0s, /run/k0s/, k0sworker.service]
-    without: [kubeadm]
+    words: [/var/lib/k0s, /run/k0s/, k0sworker, k0s worker, ' k0s[']
+    without: [kubeadm, crictl]
     places: {unit.kubelet: k0sworker, runs.runtime: k0sworker.service}

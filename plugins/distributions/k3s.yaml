@@ -5,7 +5,7 @@ distributions:
   k3s:
     name: k3s
     marks: [/var/lib/rancher/k3s/server, /etc/systemd/system/multi-user.target.wants/k3s.service, /etc/systemd/system/k3s.service]
-    words: [/var/lib/rancher/k3s/server, k3s.service]
+    words: [/var/lib/rancher/k3s/server, k3s.service, Starting k3s v, 'Run: k3s kubectl']
     without: [kubeadm]
     spares:
       - static-pods.*
@@ -24,8 +24,21 @@ distributions:
       - runtime.single
       - runtime.socket-there
       - runtime-stopped
+      - bootstrap-token-expired
+      - second-kubelet-started-by-hand
+    tried: live
+    typed:
+      - usual: 'crictl logs --tail \d+ \$\(crictl ps -a --name ''?\^?(?:etcd|kube-apiserver|kube-controller-manager|kube-scheduler|\$c)\b[^)]*\)|kubectl logs -n kube-system -l k8s-app=kube-proxy --tail \d+'
+        here: 'journalctl -u {unit.kubelet} -n 100 --no-pager'
+      - usual: '(systemctl [a-z-]+) (?:\{unit\.kubelet\} )?containerd(?: \{unit\.kubelet\})?(?: docker)?(?: crio)?'
+        here: '\1 {unit.kubelet}'
+      - usual: 'journalctl -u containerd[^;|]*--no-pager'
+        here: 'tail -n 100 {path.runtime-log}'
+      - usual: 'containerd config dump'
+        here: 'cat {path.runtime-config}'
+      - usual: '(^|[;&|(] ?|\btime |timeout \d+ )(crictl|ctr) '
+        here: '\1k3s \2 '
     places:
-      known.from: lab
       path.data: /var/lib/rancher/k3s
       path.config: /etc/rancher/k3s/config.yaml
       path.kubelet-settings: /etc/rancher/k3s/config.yaml
@@ -44,6 +57,10 @@ distributions:
       path.apiserver-kubelet-client-key: /var/lib/rancher/k3s/server/tls/client-kube-apiserver.key
       path.runtime-socket: /run/k3s/containerd/containerd.sock
       path.runtime-config: /var/lib/rancher/k3s/agent/etc/containerd/config.toml
+      path.runtime-data: /var/lib/rancher/k3s/agent/containerd
+      path.runtime-state: /run/k3s/containerd
+      path.cni-config: /var/lib/rancher/k3s/agent/etc/cni/net.d
+      path.cni-programs: /var/lib/rancher/k3s/data/current/bin
       path.runtime-log: /var/lib/rancher/k3s/agent/containerd/containerd.log
       port.api: '6443'
       unit.kubelet: k3s
@@ -57,7 +74,8 @@ distributions:
   k3s-agent:
     name: k3s
     like: k3s
+    tried: live
     marks: [/var/lib/rancher/k3s/agent, /etc/systemd/system/k3s-agent.service]
-    words: [/var/lib/rancher/k3s, k3s-agent.service]
+    words: [/var/lib/rancher/k3s, k3s-agent.service, k3s-node.service, Starting k3s agent, ' k3s[']
     without: [kubeadm]
     places: {unit.kubelet: k3s-agent, runs.runtime: k3s-agent.service, runs.kube-proxy: k3s-agent.service}

@@ -3,8 +3,8 @@
 distributions:
   kubeadm:
     name: kubeadm
+    tried: live
     places:
-      known.from: lab
       path.kubernetes: /etc/kubernetes
       path.manifests: /etc/kubernetes/manifests
       path.pki: /etc/kubernetes/pki
@@ -19,6 +19,12 @@ distributions:
       path.kubelet-client-cert: /var/lib/kubelet/pki/kubelet-client-current.pem
       path.first-start: /var/lib/kubelet/pki/kubelet.crt
       path.runtime-socket: /run/containerd/containerd.sock
+      path.runtime-config: /etc/containerd/config.toml
+      path.runtime-settings: /etc/containerd/config.toml
+      path.runtime-data: /var/lib/containerd
+      path.runtime-state: /run/containerd
+      path.cni-config: /etc/cni/net.d
+      path.cni-programs: /opt/cni/bin
       unit.kubelet: kubelet
       unit.runtime: containerd
       port.api: '6443'

@@ -8,8 +8,52 @@ distributions:
     like: kubeadm
     marks: [/etc/kubernetes/ssl/ca.crt]
     words: [/etc/kubernetes/ssl/ca.crt, /etc/kubernetes/ssl/apiserver, /etc/ssl/etcd/ssl/]
+    # What its roles write unless they are told otherwise.
+    spares:
+      - 'setting:--etcd-servers=https://*:2379'
+      - 'setting:--etcd-compaction-interval=5m0s'
+      - 'setting:--default-*-toleration-seconds=300'
+      - 'setting:--anonymous-auth=?rue'
+      - 'setting:--apiserver-count=?'
+      - 'setting:--bind-address=0.0.0.0'
+      - 'setting:*--bind-address=::*'
+      - 'setting:--enable-aggregator-routing=?alse'
+      - 'setting:--endpoint-reconciler-type=lease'
+      - 'setting:--kubelet-preferred-address-types=InternalDNS,InternalIP,Hostname,ExternalDNS,ExternalIP'
+      - 'setting:--request-timeout=1m0s'
+      - 'setting:--service-account-lookup=?rue'
+      - 'setting:--service-cluster-ip-range=10.233.0.0/18'
+      - 'setting:--service-node-port-range=30000-32767'
+      - 'setting:--storage-backend=etcd3'
+      - 'setting:--allocate-node-cidrs=false'
+      - 'setting:--configure-cloud-routes=false'
+      - 'setting:--leader-elect-lease-duration=15s'
+      - 'setting:--leader-elect-renew-deadline=10s'
+      - 'setting:--node-cidr-mask-size-ipv4=24'
+      - 'setting:--node-monitor-grace-period=40s'
+      - 'setting:--node-monitor-period=5s'
+      - 'setting:--config=/etc/kubernetes/kubescheduler-config.yaml'
+      - 'setting:*ath: /etc/kubernetes/kubescheduler-config.yaml'
+      - 'setting:name: kubescheduler-config'
+      - 'setting:*ath: /etc/ssl/etcd/ssl'
+      - 'setting:name: etcd-certs-?'
+      - 'setting:containerLogMaxFiles: 5'
+      - 'setting:containerLogMaxSize: 10Mi'
+      - 'setting:eventRecordQPS: 50'
+      - 'setting:failSwapOn: ?rue'
+      - 'setting:kubeletCgroups: /*.slice/kubelet.service'
+      - 'setting:maxPods: 110'
+      - 'setting:nodeStatusUpdateFrequency: "10s"'
+      - 'setting:podPidsLimit: -1'
+      - 'setting:protectKernelDefaults: true'
+      - 'setting:readOnlyPort: 0'
+      - 'setting:shutdownGracePeriod: 60s'
+      - 'setting:shutdownGracePeriodCriticalPods: 20s'
+    tried: live
+    typed:
+      - usual: 'crictl logs --tail \d+ \$\(crictl ps -a --name ''?\^?(?:etcd)\b[^)]*\)'
+        here: 'journalctl -u etcd -n 100 --no-pager'
     places:
-      known.from: lab
       path.pki: /etc/kubernetes/ssl
       path.kubelet-program: /usr/local/bin/kubelet
       path.kubelet-config: /etc/kubernetes/kubelet-config.yaml

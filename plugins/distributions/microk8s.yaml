@@ -7,7 +7,7 @@ distributions:
     name: MicroK8s
     marks: [/var/snap/microk8s]
     words: [/var/snap/microk8s, /snap/microk8s, microk8s is not running, snap.microk8s., microk8s.daemon-]
-    without: [kubeadm]
+    without: [kubeadm, crictl]
     spares:
       - static-pods.*
       - static-pod-*
@@ -21,11 +21,21 @@ distributions:
       - runtime.single
       - runtime.socket-there
       - runtime-stopped
+      - bootstrap-token-expired
+      - second-kubelet-started-by-hand
       # Its kubelet is told to put up with swap.
       - host.swap
       - swap-enabled
+    typed:
+      - usual: 'crictl logs --tail \d+ \$\(crictl ps -a --name ''?\^?(?:etcd|kube-apiserver|kube-controller-manager|kube-scheduler|\$c)\b[^)]*\)|kubectl logs -n kube-system -l k8s-app=kube-proxy --tail \d+'
+        here: 'journalctl -u {unit.kubelet} -n 100 --no-pager'
+      - usual: '(systemctl [a-z-]+(?: \{unit\.kubelet\})?|journalctl -u) containerd'
+        here: '\1 {unit.runtime}'
+      - usual: 'containerd config dump'
+        here: 'cat {path.runtime-config}'
+      - usual: '(^|[;&|(] ?|\btime |timeout \d+ )(kubectl|ctr) '
+        here: '\1microk8s \2 '
     places:
-      known.from: sources
       path.pki: /var/snap/microk8s/current/certs
       path.kubelet: /var/snap/microk8s/common/var/lib/kubelet
       path.apiserver-cert: /var/snap/microk8s/current/certs/server.crt
@@ -36,6 +46,8 @@ distributions:
       path.programs: /snap/microk8s/current/bin
       path.runtime-socket: /var/snap/microk8s/common/run/containerd.sock
       path.runtime-config: /var/snap/microk8s/current/args/containerd.toml
+      path.runtime-data: /var/snap/microk8s/common/var/lib/containerd
+      path.runtime-state: /var/snap/microk8s/common/run/containerd
       port.api: '16443'
       unit.runtime: snap.microk8s.daemon-containerd
       unit.datastore: snap.microk8s.daemon-k8s-dqlite

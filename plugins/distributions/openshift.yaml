@@ -36,7 +36,6 @@ distributions:
       - host.forwarding
       - br-netfilter-or-ip-forward-off
     places:
-      known.from: sources
       path.kubernetes: /etc/kubernetes
       path.kubelet: /var/lib/kubelet
       path.kubelet-pki: /var/lib/kubelet/pki

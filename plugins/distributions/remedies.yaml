@@ -1,5 +1,3 @@
-# The copy of etcd's data that goes before a server's certificates is only made in the usual folder: with etcd in another one
-# these are left to a person.
 remedies:
   k3s-server-renew:
     causes: [k3s-certificates-expired, k3s-certificates-due]
@@ -8,7 +6,6 @@ remedies:
         - distribution.data-dir exists
         - certificate.not-after[*/server/tls/serving-kube-apiserver.crt] below now+21d
         - not certificate.validity[*-ca.crt] in [expired, not-yet-valid]
-        - distribution.datastore is not etcd or distribution.data-dir in [/var/lib/rancher/k3s, /var/lib/rancher/rke2]
     title: Restart the server, which renews its certificates
     effect: >-
       The API of this server is away meanwhile; running pods stay. Copies of its kubeconfig must be made anew. If the
@@ -20,7 +17,7 @@ remedies:
     actions:
       - run: !file restart-and-renew.sh
         text: Keep the certificates, restart the service and wait for the new ones.
-        touches: ['{distribution.data-dir}/server/tls', '{path.admin-kubeconfig}']
+        touches: ['{path.data}/server/tls', '{path.admin-kubeconfig}']
         undo: systemctl start --no-block {unit.kubelet}
         seconds: 300
     verify: k3s-server-renewed
@@ -35,7 +32,6 @@ remedies:
         - certificate.validity[served:6443] is expired
         - certificate.days-left[*/server/tls/serving-kube-apiserver.crt] at least 21
         - not certificate.validity[*-ca.crt] in [expired, not-yet-valid]
-        - distribution.datastore is not etcd or distribution.data-dir in [/var/lib/rancher/k3s, /var/lib/rancher/rke2]
     title: Have all certificates of the server issued anew
     effect: >-
       The API of this server is away meanwhile; running pods stay. The CAs stay as they are. A copy of the old
@@ -47,15 +43,15 @@ remedies:
     actions:
       - run: |
           {use:own-program}
-          systemctl stop {unit.kubelet} && own certificate rotate --data-dir {distribution.data-dir} || exit 1
+          systemctl stop {unit.kubelet} && own certificate rotate --data-dir {path.data} || exit 1
           {use:renewed}
           timeout 200 systemctl start {unit.kubelet}
-          renewed {distribution.data-dir}/server/tls/serving-kube-apiserver.crt
+          renewed {path.data}/server/tls/serving-kube-apiserver.crt
         text: Keep the certificates, stop the service, run certificate rotate and start it.
         check: |
           {use:own-program}
           own certificate rotate --help 2>&1 | grep -q -e '--service value' || { echo 'this release has no certificate rotate'; exit 1; }
-        touches: ['{distribution.data-dir}/server/tls', '{path.admin-kubeconfig}']
+        touches: ['{path.data}/server/tls', '{path.admin-kubeconfig}']
         undo: systemctl start --no-block {unit.kubelet}
         seconds: 360
     verify: k3s-server-renewed
@@ -81,7 +77,7 @@ remedies:
     verify:
       command: |
         {use:renewed}
-        renewed {distribution.data-dir}/agent/client-kubelet.crt || exit 1
+        renewed {path.data}/agent/client-kubelet.crt || exit 1
         {use:kubelet-is-up}
       says: the agent has new certificates, and its kubelet answers
       stable: 20

@@ -7,4 +7,4 @@ until systemctl is-active --quiet {unit.kubelet} || [ "$n" -ge 75 ]; do
     number n
     n=$((n + 1))
 done
-renewed {distribution.data-dir}/server/tls/serving-kube-apiserver.crt
+renewed {path.data}/server/tls/serving-kube-apiserver.crt

@@ -5,7 +5,7 @@ distributions:
   rke2:
     name: RKE2
     marks: [/var/lib/rancher/rke2/server, /etc/systemd/system/multi-user.target.wants/rke2-server.service]
-    words: [/var/lib/rancher/rke2/server, rke2-server.service]
+    words: [/var/lib/rancher/rke2/server, rke2-server, Starting rke2 v]
     without: [kubeadm]
     spares:
       - static-pods.*
@@ -22,8 +22,22 @@ distributions:
       - runtime.single
       - runtime.socket-there
       - runtime-stopped
+      - bootstrap-token-expired
+      - second-kubelet-started-by-hand
+    typed:
+      - usual: '(systemctl [a-z-]+) (?:\{unit\.kubelet\} )?containerd(?: \{unit\.kubelet\})?(?: docker)?(?: crio)?'
+        here: '\1 {unit.kubelet}'
+      - usual: 'journalctl -u containerd[^;|]*--no-pager'
+        here: 'tail -n 100 {path.runtime-log}'
+      - usual: 'containerd config dump'
+        here: 'cat {path.runtime-config}'
+      - usual: '(^|[;&|(] ?|\btime |timeout \d+ )crictl '
+        here: '\1{path.programs}/crictl -r unix://{path.runtime-socket} '
+      - usual: '(^|[;&|(] ?|\btime |timeout \d+ )ctr '
+        here: '\1{path.programs}/ctr -a {path.runtime-socket} '
+      - usual: '(^|[;&|(] ?|\btime |timeout \d+ )kubectl(?! --kubeconfig) '
+        here: '\1{path.programs}/kubectl --kubeconfig {path.admin-kubeconfig} '
     places:
-      known.from: sources
       path.data: /var/lib/rancher/rke2
       path.config: /etc/rancher/rke2/config.yaml
       path.kubelet-settings: /etc/rancher/rke2/config.yaml
@@ -42,6 +56,10 @@ distributions:
       path.apiserver-kubelet-client-key: /var/lib/rancher/rke2/server/tls/client-kube-apiserver.key
       path.runtime-socket: /run/k3s/containerd/containerd.sock
       path.runtime-config: /var/lib/rancher/rke2/agent/etc/containerd/config.toml
+      path.runtime-data: /var/lib/rancher/rke2/agent/containerd
+      path.runtime-state: /run/k3s/containerd
+      path.cni-config: /etc/cni/net.d
+      path.cni-programs: /opt/cni/bin
       path.runtime-log: /var/lib/rancher/rke2/agent/containerd/containerd.log
       port.api: '6443'
       unit.kubelet: rke2-server
@@ -56,6 +74,6 @@ distributions:
     name: RKE2
     like: rke2
     marks: [/var/lib/rancher/rke2/agent, /etc/systemd/system/rke2-agent.service, /etc/systemd/system/multi-user.target.wants/rke2-agent.service]
-    words: [/var/lib/rancher/rke2, rke2-agent.service]
+    words: [/var/lib/rancher/rke2, rke2-agent, Starting rke2 agent, ' rke2[']
     without: [kubeadm]
     places: {unit.kubelet: rke2-agent, runs.runtime: rke2-agent.service}

@@ -1,5 +1,12 @@
 # Lines of MicroK8s and k0s that sound bad and are not. Each title says why.
 signatures:
+  cni.log.k0s-first-start:
+    component: cni
+    health: healthy
+    title: containerd has started before the network's configuration was written, as it always does
+    in: ['*']
+    pattern: 'failed to load cni during init[^\n]* component=containerd'
+
   etcd.text.microk8s-no-dqlite:
     component: etcd
     noise: true

@@ -7,8 +7,8 @@ distributions:
     words: ['[talos] ', 'talosctl ', Talos (v, siderolabs/kubelet, /system/secrets/kubernetes/]
     without: [kubeadm, systemctl, journalctl, crictl, ctr, apt-get, modprobe, sysctl, swapoff, cat, cp, mv, rm, sed, df, free]
     spares: ['remedy:*', kubeadm-*, kubelet-not-initialized, kubernetes-not-installed, leftover-kubeadm-state]
+    tried: text
     places:
-      known.from: text
       path.etcd-data: /var/lib/etcd
       path.kubelet: /var/lib/kubelet
       path.runtime-socket: /run/containerd/containerd.sock

@@ -39,7 +39,7 @@ questions:
         - seen kubelet.log.runtime-socket
         - seen kubelet.log.pleg
         - seen kubelet.text.runtime-fails
-    ask: journalctl -u containerd -n 100 --no-pager; containerd --version; runc --version; ctr plugins ls; grep -v '^ *#' /etc/containerd/config.toml
+    ask: journalctl -u containerd -n 100 --no-pager; containerd --version; runc --version; ctr plugins ls; grep -v '^ *#' {path.runtime-config}
     reason: whether the runtime serves the kubelet, and of which versions its parts are
 
 signatures:

@@ -10,7 +10,7 @@ remedies:
     downtime: 60
     interrupts: [runtime, kubelet]
     actions:
-      - edit: /etc/containerd/config.toml
+      - edit: '{path.runtime-settings}'
         format: toml
         if: runtime.file-version is 2
         changes:
@@ -19,7 +19,7 @@ remedies:
             ifMissing: true
           - {set: [plugins, io.containerd.grpc.v1.cri, containerd, runtimes, runc, options, SystemdCgroup], to: true}
         text: Set SystemdCgroup = true for runc.
-      - edit: /etc/containerd/config.toml
+      - edit: '{path.runtime-settings}'
         format: toml
         if: runtime.file-version is 3
         changes:
@@ -49,7 +49,7 @@ commands:
 actions:
   restart-containerd:
     text: Restart containerd.
-    unit: containerd
+    unit: '{unit.runtime}'
     do: restart
 
 verifications:

@@ -12,7 +12,7 @@ questions:
       any:
         - seen workloads.text.pod-waits
         - seen kubelet.log.network-not-ready
-    ask: kubectl get pods -A -o wide; kubectl describe pod POD -n NAMESPACE; kubectl get events -A --sort-by=.lastTimestamp; ls -l /etc/cni/net.d
+    ask: kubectl get pods -A -o wide; kubectl describe pod POD -n NAMESPACE; kubectl get events -A --sort-by=.lastTimestamp; ls -l {path.cni-config}
     reason: what the pods wait for, and whether the network add-on has arrived
 
   pod-network:

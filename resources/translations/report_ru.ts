@@ -32,10 +32,6 @@
         <translation>на живых узлах</translation>
     </message>
     <message>
-        <source>on recordings of kubeadm, moved into its folders</source>
-        <translation>на записях kubeadm, перенесённых в его папки</translation>
-    </message>
-    <message>
         <source>never on a live node: written from its sources and reports</source>
         <translation>ни разу на живом узле: написано по исходникам и сообщениям об ошибках</translation>
     </message>

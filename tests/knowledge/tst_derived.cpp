@@ -110,9 +110,11 @@ void TestDerived::fromPastedText()
 {
     QFETCH(QString, head);
     QFETCH(QString, text);
-    const CauseVerdict first =
-        m_diagnostician->diagnose(caseFromText({text.toUtf8() + '\n'}, m_plugins.knowledge().probes()))
-            .causes.value(0);
+    Case pasted = caseFromText({text.toUtf8() + '\n'}, m_plugins.knowledge().probes());
+    if (const Distribution *named = distributionIn(text.toUtf8(), m_plugins.knowledge().distributions())) {
+        pasted.nodes.first().distribution = named->id;
+    }
+    const CauseVerdict first = m_diagnostician->diagnose(pasted).causes.value(0);
     const QString sentence = first.sentence.in(QStringLiteral("en"));
     if (head.startsWith(QLatin1String("none "))) {
         QVERIFY2(!first.id.startsWith(QLatin1String("derived.")), qPrintable(sentence));

@@ -12,6 +12,7 @@
 
 #include <QFile>
 #include <QFileInfo>
+#include <QRegularExpression>
 #include <QTest>
 
 #include <algorithm>
@@ -119,6 +120,9 @@ private slots:
     void initTestCase();
     void namesTheSame_data();
     void namesTheSame();
+    void commandsAreThoseOfTheNode_data();
+    void commandsAreThoseOfTheNode();
+    void placesFollowTheDataFolder();
 
 private:
     PluginHost m_plugins;
@@ -159,6 +163,51 @@ void TestElsewhere::namesTheSame()
         QVERIFY2(!step.command.toUtf8().contains(foreign), qPrintable(step.command));
         QVERIFY2(!step.text.in(QStringLiteral("en")).toUtf8().contains(foreign),
                  qPrintable(step.text.in(QStringLiteral("en"))));
+    }
+}
+
+void TestElsewhere::commandsAreThoseOfTheNode_data()
+{
+    QTest::addColumn<QString>("id");
+    for (const Distribution &each : m_plugins.knowledge().distributions()) {
+        if (each.places.contains(QStringLiteral("path.programs"))) {
+            QTest::newRow(qPrintable(each.id)) << each.id;
+        }
+    }
+}
+
+/// Where the distribution brings its own containerd, nobody is sent to the unit or the files of the
+/// package's.
+void TestElsewhere::commandsAreThoseOfTheNode()
+{
+    QFETCH(QString, id);
+    static const QRegularExpression ofThePackage(QStringLiteral(
+        R"((?:systemctl [a-z-]+ (?:\S+ )?|journalctl -u )containerd\b|containerd config dump|(?:^|[;&|] )ctr | /etc/containerd/config| /var/lib/containerd(?! /var/lib/rancher))"));
+    const KnowledgeBase &knowledge = m_plugins.knowledge();
+    const Distribution &there = knowledge.distribution(id);
+    QStringList commands;
+    for (const CauseRule &cause : knowledge.causes()) {
+        std::ranges::transform(cause.steps, std::back_inserter(commands), &RemedyStep::command);
+    }
+    for (const Complaint &complaint : knowledge.complaints()) {
+        std::ranges::transform(complaint.steps, std::back_inserter(commands), &RemedyStep::command);
+    }
+    std::ranges::transform(knowledge.probes(), std::back_inserter(commands), &Probe::ask);
+    QVERIFY(!commands.filter(ofThePackage).isEmpty());
+    for (QString &command : commands) {
+        command = there.filled(there.typed(command));
+    }
+    QCOMPARE(commands.filter(ofThePackage).join(u'\n'), QString());
+}
+
+void TestElsewhere::placesFollowTheDataFolder()
+{
+    const Distribution &k3s = m_plugins.knowledge().distribution(QStringLiteral("k3s"));
+    const auto places = QStringLiteral("{path.sqlite} {path.config}");
+    QCOMPARE(k3s.movedTo(QStringLiteral("/srv/k3s")).filled(places),
+             QStringLiteral("/srv/k3s/server/db/state.db /etc/rancher/k3s/config.yaml"));
+    for (const char *hostile : {"/srv/$(reboot)", "/srv/../etc", "srv", "/", "/srv/a b", "/srv\n"}) {
+        QVERIFY2(k3s.movedTo(QLatin1String(hostile)) == k3s, hostile);
     }
 }
 

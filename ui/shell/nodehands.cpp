@@ -70,8 +70,9 @@ void NodeHands::serveEvidence(EvidenceView &view)
         const Probe *probe = knowledge.probe(shown.probe);
         const NodeRecord *record = m_investigation.currentCase().node(shown.node);
         if (probe != nullptr && record != nullptr) {
-            view.setOffer({knowledge.distribution(record->distribution).filled(probe->ask),
-                           m_follower->canFollow(shown.node, shown.probe)});
+            const Distribution &there = knowledge.distribution(record->distribution);
+            view.setOffer(
+                {there.filled(there.typed(probe->ask)), m_follower->canFollow(shown.node, shown.probe)});
         }
     });
     connect(&view, &EvidenceView::followingChanged, this, [this, &view](bool isFollowing) {

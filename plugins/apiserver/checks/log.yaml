@@ -4,7 +4,10 @@ probes:
     wave: 2
     title: 'kube-apiserver: newest log'
     ask: crictl logs --tail 50 $(crictl ps -a --name kube-apiserver -q | head -n 1)
-    run: podlog kube-system 'kube-apiserver-*' kube-apiserver 800
+    run: |-
+      {use:part-log}
+      case {runs.kube-apiserver} in *.service) part {runs.kube-apiserver} kube-apiserver 'authentication|available_controller|dispatcher|cacher|watcher|healthz|wrap|writers|genericapiserver|clientconn|storage_[a-z]*' ;;
+      *) podlog kube-system 'kube-apiserver-*' kube-apiserver 800 ;; esac
     seconds: 6
     kilobytes: 768
     keep: tail

@@ -5,7 +5,8 @@ named() {
 }
 have containerd && recall dump containerd config dump && rows named "$dump"
 [ -n "$dirs" ] || [ ! -d "$ROOT/etc/crio" ] || dirs=$(cat "$ROOT"/etc/crio/crio.conf "$ROOT"/etc/crio/crio.conf.d/*.conf 2>/dev/null | sed -n '/^[[:space:]]*plugin_dirs *=/,/\]/p' | sed 's/.*=//; s/#.*//' | tr -d '[]",' | tr '\n' ' ')
-[ -n "$dirs" ] || [ ! -d "$ROOT{path.cni-programs}" ] || dirs={path.cni-programs}
+own={path.cni-programs}
+[ -n "$dirs" ] || [ "$own" = /opt/cni/bin ] || [ ! -d "$ROOT$own" ] || dirs=$own
 seen=' '
 for d in $dirs /opt/cni/bin /usr/lib/cni /usr/libexec/cni; do
   case $seen in *" $d "*) continue;; esac
@@ -18,14 +19,14 @@ for d in $dirs /opt/cni/bin /usr/lib/cni /usr/libexec/cni; do
   done
 done
 first=
-for f in "$ROOT"/etc/cni/net.d/*; do case $f in *.conf | *.conflist | *.json) first=${f##*/}; break ;; esac; done
+for f in "$ROOT"{path.cni-config}/*; do case $f in *.conf | *.conflist | *.json) first=${f##*/}; break ;; esac; done
 [ -n "$first" ] || exit 0
 types=$(awk '{ text = text $0 }
   END { gsub(/"policy"[ \t\r]*:[ \t\r]*[{][^}]*[}]/, "", text)
     while (match(text, /"type"[ \t\r]*:[ \t\r]*"[A-Za-z0-9._-]+"/)) {
       type = substr(text, RSTART, RLENGTH - 1); text = substr(text, RSTART + RLENGTH); sub(/.*"/, "", type)
       if (!told[type]++) print type
-    } }' 2>/dev/null < "$ROOT/etc/cni/net.d/$first")
+    } }' 2>/dev/null < "$ROOT{path.cni-config}/$first")
 case $types in ?*) echo "main ${types%%"$NL"*}" ;; esac
 for t in $types; do
   where=; asked=

@@ -53,6 +53,6 @@ probes:
   cni.binaries:
     component: cni
     title: CNI plugin programs
-    ask: ls -l /opt/cni/bin
+    ask: ls -l {path.cni-programs}
     run: !file binaries.sh
     kilobytes: 32

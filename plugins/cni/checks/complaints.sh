@@ -6,8 +6,9 @@ last() {
 }
 last not-ready 20 'NetworkPluginNotReady|cni plugin not initialized|cni config uninitialized'
 last program-missing 40 'failed to find plugin'
-setting dir 'conf_dir =' "$ROOT/etc/containerd/config.toml"
-dir=$ROOT${dir:-/etc/cni/net.d}; newest=0; clock; now=$NOW
+setting dir 'conf_dir =' "$ROOT{path.runtime-config}"
+[ -n "$dir" ] || dir={path.cni-config}
+dir=$ROOT$dir; newest=0; clock; now=$NOW
 set --
 for f in "$dir"/*.conf "$dir"/*.conflist "$dir"/*.json; do [ -f "$f" ] && set -- "$@" "$f"; done
 for t in $(stat -c %Z "$@" 2>/dev/null); do [ "$t" -le "$newest" ] || newest=$t; done

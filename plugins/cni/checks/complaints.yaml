@@ -10,6 +10,10 @@ checks:
       - {if: runtime.network-ready is false, failed: The runtime says that its network is not ready}
       - if: cni.not-ready-now is 0 and cni.valid is true and kubelet.healthz is ok
         healthy: There is a configuration, and the kubelet has no complaint of the network now
+      - if: seen kubelet.log.network-not-ready 2 times within 2 minutes
+        failed: The kubelet says that the network is not ready
+      - if: seen cni.log.k0s-first-start within 2 minutes
+        unknown: containerd has started before the network's configuration was written, as it always does
       - if: seen kubelet.log.network-not-ready within 2 minutes
         failed: The kubelet says that the network is not ready
       - if: kubelet.excerpt is true and seen kubelet.log.network-not-ready

@@ -2,8 +2,7 @@ dir=
 named() { case $1$2$3 in conf_dir=[\"\']*) [ -n "$dir" ] || { dir=${ROW#*[\"\']}; dir=${dir%%[\"\']*}; } ;; esac; }
 have containerd && recall dump containerd config dump && rows named "$dump"
 [ -n "$dir" ] || [ ! -d "$ROOT/etc/crio" ] || dir=$(cat "$ROOT"/etc/crio/crio.conf "$ROOT"/etc/crio/crio.conf.d/*.conf 2>/dev/null | sed -n 's/^[[:space:]]*network_dir *= *"\([^"]*[^"/]\)\/*".*/\1/p' | tail -n 1)
-[ -n "$dir" ] || [ ! -d "$ROOT{path.cni-config}" ] || dir={path.cni-config}
-dir=${dir:-/etc/cni/net.d}
+[ -n "$dir" ] || dir={path.cni-config}
 section listing
 echo "directory $dir"
 if [ -d "$ROOT$dir" ]; then
@@ -14,7 +13,7 @@ if [ -d "$ROOT$dir" ]; then
 else
   echo "missing $dir"
 fi
-[ "$dir" = /etc/cni/net.d ] || for f in "$ROOT"/etc/cni/net.d/*; do [ -e "$f" ] && echo "elsewhere ${f#"$ROOT"}"; done
+[ "$dir" = {path.cni-config} ] || for f in "$ROOT"{path.cni-config}/*; do [ -e "$f" ] && echo "elsewhere ${f#"$ROOT"}"; done
 for f in "$ROOT$dir"/*.conflist "$ROOT$dir"/*.conf "$ROOT$dir"/*.json; do
   case $f in *kubeconfig*) continue;; esac
   [ -f "$f" ] && show "$f"

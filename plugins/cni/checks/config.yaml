@@ -156,7 +156,7 @@ probes:
   cni.config:
     component: cni
     title: CNI configuration
-    ask: ls -l /etc/cni/net.d; cat /etc/cni/net.d/*
+    ask: ls -l {path.cni-config}; cat {path.cni-config}/*
     run: !file config.sh
     paths: ['*/etc/cni/net.d/*', '/networking/cni/*']
     syntax: json

@@ -1,9 +1,9 @@
 show "$ROOT"/run/flannel/subnet.env "$ROOT"/var/lib/calico/nodename
 section present
-for f in /run/flannel/subnet.env /var/lib/calico/nodename /var/run/calico /run/cilium/cilium.sock /var/run/cilium /etc/cni/net.d/calico-kubeconfig /etc/cni/multus /run/xtables.lock; do
+for f in /run/flannel/subnet.env /var/lib/calico/nodename /var/run/calico /run/cilium/cilium.sock /var/run/cilium {path.cni-config}/calico-kubeconfig /etc/cni/multus /run/xtables.lock; do
   [ -e "$ROOT$f" ] && echo "present $f"
 done
-n=0 tasks=$ROOT/run/containerd/io.containerd.runtime.v2.task/k8s.io
+n=0 tasks=$ROOT{path.runtime-state}/io.containerd.runtime.v2.task/k8s.io
 ns=0; for f in "$ROOT"/run/netns/*; do [ -e "$f" ] && ns=$((ns + 1)); done
 for d in "$ROOT"/var/lib/cni/networks/*/; do
   [ -d "$d" ] || continue
@@ -42,7 +42,7 @@ flag node-ip; a=${v%%,*}
 [ -n "$a" ] || setting a --advertise-address= "$ROOT{path.manifests}/kube-apiserver.yaml"
 [ -n "$a" ] && echo "node-address $a"
 c=
-for f in "$ROOT"/etc/cni/net.d/*.conf*; do case $f in *.conf | *.conflist) c=$f; break ;; esac; done
+for f in "$ROOT"{path.cni-config}/*.conf*; do case $f in *.conf | *.conflist) c=$f; break ;; esac; done
 field() { v=${ROW#*:}; v=${v##*[\"[:space:]]}; case $ROW in ?bridge*) b=$v ;; ?subnet*) s=$v ;; ?mtu*) m=$v ;; *) g=$v ;; esac; }
 address() { [ "$2 $3" = "$b inet" ] && has="$has${4%%/*} "; }
 if [ -n "$c" ] && have ip; then

@@ -1,4 +1,4 @@
-f=$ROOT/etc/cni/net.d/calico-kubeconfig
+f=$ROOT{path.cni-config}/calico-kubeconfig
 [ -e "$f" ] || na no-calico
 old=$(find "$f" -mmin +1440 2>/dev/null) || exit 0
 if [ -n "$old" ]; then echo 'calico-kubeconfig older'; else echo 'calico-kubeconfig fresh'; fi

@@ -15,7 +15,7 @@ probes:
   cni.token:
     component: cni
     title: Age of Calico's token for the CNI program
-    ask: ls -l --time-style=full-iso /etc/cni/net.d/calico-kubeconfig
+    ask: ls -l --time-style=full-iso {path.cni-config}/calico-kubeconfig
     run: !file token.sh
     rights: root
     seconds: 3

@@ -1198,3 +1198,5 @@ texts:
     ru: Политика отбрасывает пакеты
   - en: The API's service address does not answer pods
     ru: Служебный адрес API не отвечает подам
+  - en: "containerd has started before the network's configuration was written, as it always does"
+    ru: "containerd запустился раньше, чем была записана конфигурация сети, — так бывает всегда"

@@ -4,7 +4,10 @@ probes:
     wave: 2
     title: 'kube-controller-manager: newest log'
     ask: crictl logs --tail 50 $(crictl ps -a --name kube-controller-manager -q | head -n 1)
-    run: podlog kube-system 'kube-controller-manager-*' kube-controller-manager 400
+    run: |-
+      {use:part-log}
+      case {runs.kube-controller-manager} in *.service) part {runs.kube-controller-manager} kube-controller-manager 'controllermanager|node_lifecycle_controller|garbagecollector|replica_set|range_allocator|resource_quota_[a-z]*|controller_utils' ;;
+      *) podlog kube-system 'kube-controller-manager-*' kube-controller-manager 400 ;; esac
     seconds: 6
     kilobytes: 384
     keep: tail
@@ -22,7 +25,10 @@ probes:
     wave: 2
     title: 'kube-scheduler: newest log'
     ask: crictl logs --tail 50 $(crictl ps -a --name kube-scheduler -q | head -n 1)
-    run: podlog kube-system 'kube-scheduler-*' kube-scheduler 400
+    run: |-
+      {use:part-log}
+      case {runs.kube-scheduler} in *.service) part {runs.kube-scheduler} kube-scheduler 'scheduler|eventhandlers|scheduling_queue|schedule_one|preemption' ;;
+      *) podlog kube-system 'kube-scheduler-*' kube-scheduler 400 ;; esac
     seconds: 6
     kilobytes: 384
     keep: tail

@@ -1,3 +1,4 @@
+{use:knock}
 size() { set -- "$1" $(du -sk "$2" 2>/dev/null); echo "datastore $1 ${2:-0} kB"; }
 # Of the endpoint only host and port are said or used: the account stands before them, and may stand after them.
 reach() {
@@ -7,13 +8,7 @@ reach() {
   v=${v##*@}; v=${v#tcp\(}; v=${v%%[/?\)]*}
   case $v in '' | *[!A-Za-z0-9.:-]* | *:*[!0-9]*) return ;; *:*) ;; *) v=$v:$port ;; esac
   have curl || return
-  took=$(curl -s --noproxy '*' --connect-timeout 3 --max-time 4 -o /dev/null -w '%{time_connect}' "http://$v/")
-  case $?:$took in
-    6:*) echo "endpoint $v unresolved" ;;
-    7:*) echo "endpoint $v closed" ;;
-    28:0.000 | 28:0.000000) echo "endpoint $v silent" ;;
-    *) echo "endpoint $v open" ;;
-  esac
+  knock "$v"; echo "endpoint $v $state"
 }
 data={path.data}
 if [ "$data" != /nowhere ] && option v datastore-endpoint DATASTORE_ENDPOINT && [ "${v#sqlite:}" = "$v" ]; then reach

@@ -21,6 +21,18 @@ probes:
     seconds: 9
     kilobytes: 8
 
+  distribution.server:
+    component: network
+    title: The server that this node joins
+    ask: grep -rs -e server -e _URL {path.config} /etc/systemd/system/{unit.kubelet}.service*; getent hosts SERVER; curl -vk https://SERVER/cacerts
+    run: !file server.sh
+    anyOf: [curl]
+    wave: 2
+    when: kubelet.other-distribution exists
+    rights: root
+    seconds: 9
+    kilobytes: 8
+
   distribution.peers:
     component: network
     title: The other nodes that this one knows of
@@ -34,6 +46,11 @@ probes:
 facts:
   distribution.data-dir: {type: text, from: [distribution.settings], pattern: '^data in (?P<value>/\S+)$'}
   distribution.service: {type: text, from: [distribution.settings], pattern: '^service (?P<value>(?:k3s|rke2)\S*)$'}
+  distribution.server:
+    type: text
+    from: [distribution.server]
+    pattern: '^server (?P<subject>\S+) (?P<value>open|closed|silent|unresolved|itself)\b'
+  distribution.server-in-hosts: {type: text, from: [distribution.server], pattern: '/etc/hosts:(?P<value>[0-9a-f.:]+)\s'}
   distribution.datastore-endpoint:
     type: text
     from: [distribution.datastore]
@@ -48,6 +65,12 @@ facts:
 commands:
   embedded-etcd:
     run: !file embedded-etcd.sh
+
+  knock:
+    run: !file knock.sh
+
+  part-log:
+    run: !file part-log.sh
 
 signatures:
   runtime.log.child-ended:
@@ -90,6 +113,7 @@ complaints:
     unless:
       - '(?:token|agent-token|node-name|node-ip|tls-san|node-label|disable|cluster-init|write-kubeconfig-mode|debug):.*'
       - 'server: "?https://\S+:(?:6443|9345)"?'
+      - '\w+(?:-\w+)*:'
       - 'pause-image: \S+/(?:mirrored-)?pause:3\.\d+'
     title: 'The settings of {component} were changed before the failure, and differ from the usual ones'
     why: >-

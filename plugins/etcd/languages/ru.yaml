@@ -664,8 +664,6 @@ texts:
     ru: Сотни запросов к etcd длились слишком долго
   - en: The external database refuses k3s
     ru: Внешняя база данных отвергает k3s
-  - en: k3s on {node} cannot use its external database
-    ru: k3s на {node} не может использовать внешнюю базу данных
   - en: >-
       k3s keeps the cluster in MySQL, PostgreSQL or an etcd of its own. The database does not answer, refuses the
       account, or cannot hold the table; k3s then starts again and again, and nothing of Kubernetes ever runs.
@@ -760,3 +758,11 @@ texts:
     ru: "Перезапустите etcd."
   - en: "etcd cannot use one of its settings"
     ru: "etcd не может использовать одну из своих настроек"
+  - en: "k3s on {node} gets no connection to its external database at {subject}"
+    ru: "k3s на {node} не может соединиться со своей внешней базой данных по адресу {subject}"
+  - en: "Start the database or open its port; or correct datastore-endpoint, which may also stand in the unit's variables."
+    ru: "Запустите базу данных или откройте её порт; либо исправьте datastore-endpoint — он может быть задан и в переменных юнита."
+  - en: "The service restarts; running pods stay."
+    ru: "Служба перезапускается; работающие поды остаются."
+  - en: "The one process that holds etcd and the controllers ends over a lost lease"
+    ru: "Единый процесс с etcd и контроллерами завершается из-за потерянной аренды"

@@ -6,11 +6,13 @@ set -- "$ROOT{path.kubernetes}" "$ROOT{path.kubelet-config}" "$ROOT{path.kubelet
   "$ROOT/etc/containerd" "$ROOT/etc/crio" "$ROOT/etc/cni" "$ROOT/etc/systemd/system" "$ROOT/etc/systemd/system.control" \
   "$ROOT/run/systemd/system.control" "$ROOT/etc/sysctl.d" "$ROOT/etc/hosts" "$ROOT/etc/fstab" "$ROOT/etc/cron.d" "$ROOT/opt/cni/bin" \
   "$ROOT/usr/lib/cni" "$ROOT/usr/local/bin" "$ROOT/usr/local/sbin" "$ROOT{path.etcd-settings}"
+config={path.runtime-config}
+set -- "$@" "$ROOT${config%/*}"/*.tmpl "$ROOT{path.kubelet-settings}" "$ROOT/etc/default/{unit.kubelet}"
 for folder in /usr/bin /usr/sbin /usr/lib/systemd/system; do
   set -- "$@" "$ROOT$folder"/kubelet* "$ROOT$folder"/containerd* "$ROOT$folder"/crio* "$ROOT$folder"/runc "$ROOT$folder"/crun
 done
 TZ=UTC0 find "$@" -maxdepth 3 -type f ! -name k3s.yaml ! -name rke2.yaml -ctime -7 -cnewer "$since" -printf '%CY-%Cm-%CdT%CH:%CM:%.2CSZ changed %p\n' 2> /dev/null |
-  sort | tail -n 20
+  sort -u | tail -n 20
 # A file that is gone has no time: its folder's is the last at which it may have gone.
 [ ! -e "$ROOT{path.kubelet-config}" ] || [ -e "$ROOT{path.kubelet-flags}" ] ||
   TZ=UTC0 find "$ROOT{path.kubelet}" -maxdepth 0 -ctime -7 -printf '%CY-%Cm-%CdT%CH:%CM:%.2CSZ changed {path.kubelet-flags}\n'

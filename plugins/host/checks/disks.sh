@@ -13,9 +13,9 @@ usage() {
   done
 }
 section space
-usage '' -k '/ {path.kubernetes} {path.etcd-data} {path.kubelet} /var/lib/containerd /var/lib/containers /var/lib/docker /var/log /var/log/pods /run'
+usage '' -k '/ {path.kubernetes} {path.etcd-data} {path.kubelet} {path.runtime-data} /var/lib/containers /var/lib/docker /var/log /var/log/pods /run'
 section inodes
-usage 'inodes ' -i '/ {path.etcd-data} {path.kubelet} /var/lib/containerd /var/lib/containers /var/lib/docker /var/log /var/log/pods /run'
+usage 'inodes ' -i '/ {path.etcd-data} {path.kubelet} {path.runtime-data} /var/lib/containers /var/lib/docker /var/log /var/log/pods /run'
 section mounts
 mounted() { case ${2#/var/lib/} in / | /etc | /var | /var/lib | /var/log | etcd | kubelet | containerd | containers | docker) printf '%s\n' "$ROW" ;; esac; }
 recall mounts cat "$ROOT/proc/mounts"; rows mounted "$mounts"

@@ -3,6 +3,8 @@ checks:
     component: host
     title: Kubernetes' own services run
     outcomes:
+      - if: kubelet.other-distribution exists and kubelet.unit-active exists
+        unknown: The distribution's service is judged in its own box
       - if: host.kubernetes-service in [inactive, failed, deactivating]
         failed: '{subject} is set to run, and is {host.kubernetes-service}'
       - if: host.kubernetes-service is activating

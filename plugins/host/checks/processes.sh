@@ -1,7 +1,7 @@
 section programs
 k=0; l=0
 tasks=
-for t in "$ROOT"/run/containerd/io.containerd.runtime.v2.task/*/*; do [ -e "$t" ] && tasks=$tasks${t##*/}$NL; done
+for t in "$ROOT"{path.runtime-state}/io.containerd.runtime.v2.task/*/*; do [ -e "$t" ] && tasks=$tasks${t##*/}$NL; done
 has_task() { for t in $tasks; do case $1 in *"-id$t-"*) return 0 ;; esac; done; return 1; }
 pids kubelet containerd dockerd crio containerd-shim
 for p in $PIDS; do
@@ -21,6 +21,6 @@ for p in $PIDS; do
   number f m; case "$m" in 0) ;; *) [ "$f" -gt 0 ] && echo "descriptors $n $((f * 100 / m))" ;; esac
 done
 section shims
-[ -d "$ROOT/run/containerd/io.containerd.runtime.v2.task" ] && echo "shims $k left-over $l"
+[ -d "$ROOT{path.runtime-state}/io.containerd.runtime.v2.task" ] && echo "shims $k left-over $l"
 section states
 cat "$ROOT"/proc/[0-9]*/stat 2>/dev/null | awk '{ sub(/^.*\) /, ""); s[substr($0, 1, 1)]++ } END { if (NR > 0) { print "zombies", s["Z"] + 0; print "stuck", s["D"] + 0 } }'

@@ -33,6 +33,6 @@ probes:
   host.runtime-base:
     component: host
     title: 'What containers stand on: file system of the images, runc'
-    ask: runc --version; findmnt -T /var/lib/containerd
+    ask: runc --version; findmnt -T {path.runtime-data}
     run: !file runtime-base.sh
     kilobytes: 16

@@ -1,6 +1,6 @@
 section holders
 there() { [ -e "$ROOT$2" ] && echo "$ROW"; }
-rows there "$(awk 'BEGIN { n = split("/ {path.kubernetes} {path.etcd-data} {path.kubelet} /var/lib/containerd /var/lib/containers /var/lib/docker /var/log /opt/cni/bin", w, " ") }
+rows there "$(awk 'BEGIN { n = split("/ {path.kubernetes} {path.etcd-data} {path.kubelet} {path.runtime-data} /var/lib/containers /var/lib/docker /var/log {path.cni-programs}", w, " ") }
   { for (i = 1; i <= n; i++) { m = $2; if (m == "/" || w[i] == m || index(w[i], m "/") == 1) if (length(m) >= length(best[i])) { best[i] = m; kind[i] = $3; how[i] = $4 } } }
   END { for (i = 1; i <= n; i++) if (best[i] != "") print "held", w[i], best[i], kind[i], how[i] }' "$ROOT/proc/mounts")"
 section block-devices

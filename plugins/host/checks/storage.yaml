@@ -52,7 +52,7 @@ checks:
     outcomes:
       - if:
           any:
-            - host.data-options[/var/lib/containerd] matches "(?:^|,)nosuid(?:,|$)"
+            - host.data-options[{path.runtime-data}] matches "(?:^|,)nosuid(?:,|$)"
             - host.data-options[/var/lib/containers] matches "(?:^|,)nosuid(?:,|$)"
             - host.data-options[/var/lib/docker] matches "(?:^|,)nosuid(?:,|$)"
         degraded: '{subject} is mounted nosuid: sudo, ping and the like fail in containers'
@@ -84,11 +84,11 @@ checks:
     outcomes:
       - if:
           any:
-            - host.data-options[/var/lib/containerd] matches "(?:^|,)noexec(?:,|$)"
+            - host.data-options[{path.runtime-data}] matches "(?:^|,)noexec(?:,|$)"
             - host.data-options[/var/lib/containers] matches "(?:^|,)noexec(?:,|$)"
             - host.data-options[/var/lib/docker] matches "(?:^|,)noexec(?:,|$)"
         failed: '{subject} is mounted noexec: no program of a container can start (permission denied)'
-      - if: host.data-options[/opt/cni/bin] matches "(?:^|,)noexec(?:,|$)"
+      - if: host.data-options[{path.cni-programs}] matches "(?:^|,)noexec(?:,|$)"
         failed: '{subject} is mounted noexec: the runtime cannot call the network plugins'
       - {if: host.data-options exists, healthy: They may}
     otherwise: {unknown: Not known}

@@ -1978,3 +1978,5 @@ texts:
     ru: "kubelet или среда выполнения не могут писать: нет места"
   - en: "crictl asked what this runtime does not know yet; nothing has ended but crictl"
     ru: "crictl спросил то, чего эта среда выполнения ещё не знает; завершился только сам crictl"
+  - en: "The distribution's service is judged in its own box"
+    ru: "Служба дистрибутива оценивается в своём блоке"

@@ -5,9 +5,13 @@ words() {
   for file; do
     [ -f "$file" ] && [ -r "$file" ] || continue
     while read -r text || [ -n "$text" ]; do
+      case $text in '#'*) continue ;; esac
       set -f; IFS=" \"'"; for word in $text; do all=$all$word$NL; done; unset IFS; set +f
     done < "$file"
   done
 }
 arguments() { all=$NL$(tr '\0' '\n' 2>/dev/null < "$ROOT/proc/$1/cmdline")$NL; }
-flag() { case $all in *"$NL--$1="*) v=${all##*"$NL--$1="}; v=${v%%"$NL"*} ;; *) v= ;; esac; [ -n "$v" ]; }
+flag() {
+  case $all in *["$NL"=]"--$1"[="$NL"]*) v=${all##*["$NL"=]"--$1"[="$NL"]}; v=${v%%"$NL"*} ;; *) v= ;; esac
+  case $v in -*) v= ;; esac; [ -n "$v" ]
+}

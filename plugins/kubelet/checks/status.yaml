@@ -4,7 +4,7 @@ probes:
     wave: 2
     title: kubelet service as systemd shows it
     ask: systemctl status {unit.kubelet} --no-pager -l
-    run: systemctl status --no-pager -l -n 0 kubelet.service; true
+    run: systemctl status --no-pager -l -n 0 {unit.kubelet}.service; true
     anyOf: [systemctl]
     kilobytes: 16
     recognise: ^\s*(?:\S{1,4} )?(?:kubelet|snap\.microk8s\.daemon-kubelite)\.service - |^Unit kubelet\.service could not be found

@@ -164,7 +164,8 @@ probes:
     component: kubelet
     title: kubelet version
     ask: kubelet --version; kubectl version
-    run: kubelet --version
-    anyOf: [kubelet]
+    run: |-
+      case {unit.kubelet} in k3s*) k3s --version | sed -n 's/^k3s version \(v[^ ]*\).*/Kubernetes \1/p' ;; *) kubelet --version ;; esac
+    anyOf: [kubelet, k3s]
     kilobytes: 4
     recognise: ^Kubernetes v1\.\d+

@@ -4,7 +4,10 @@ probes:
     wave: 2
     title: 'kube-proxy: newest log'
     ask: kubectl logs -n kube-system -l k8s-app=kube-proxy --tail 50
-    run: podlog kube-system 'kube-proxy-*' kube-proxy 400
+    run: |-
+      {use:part-log}
+      case {runs.kube-proxy} in *.service) part {runs.kube-proxy} kube-proxy 'server_others|server_linux|proxier|conntrack' ;;
+      *) podlog kube-system 'kube-proxy-*' kube-proxy 400 ;; esac
     seconds: 6
     keep: tail
     rights: root

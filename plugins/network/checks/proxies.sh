@@ -19,7 +19,13 @@ if have systemctl; then
     [ "$u" != kubelet ] || kubelets=$e
   done
   u={unit.kubelet}
-  [ "$u" = kubelet ] || { proxies "$(systemctl show "$u.service" -p Environment 2>/dev/null)"; kubelets=$e; }
+  if [ "$u" != kubelet ]; then
+    # The installers of k3s and RKE2 put them into a file of variables.
+    section "unit $u"
+    proxies "$(systemctl show "$u.service" -p Environment 2>/dev/null
+      grep -shi '^[a-z]*_proxy=' "$ROOT/etc/systemd/system/$u.service.env" "$ROOT/etc/default/$u" "$ROOT/etc/sysconfig/$u" | tr -d "\"'")"
+    printf %s "$e"; kubelets=$e
+  fi
 fi
 section files
 grep -i -H -E '(https?|no|all)_proxy' "$ROOT/etc/environment" "$ROOT"/etc/profile.d/*.sh 2>/dev/null

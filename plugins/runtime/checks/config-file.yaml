@@ -35,7 +35,7 @@ probes:
   runtime.config-file:
     component: runtime
     title: Runtime configuration files
-    ask: cat /etc/containerd/config.toml
+    ask: cat {path.runtime-config}
     run: !file config-file.sh
     paths: ['*/etc/containerd/config.toml']
     syntax: toml

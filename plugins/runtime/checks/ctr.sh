@@ -7,8 +7,8 @@ printf '%s\n' "$all"
 # ctr tells of one container a start. The CRI plugin's own records tell of all: it calls a container NAME_POD_NAMESPACE_UID_ATTEMPT,
 # a sandbox the same without NAME, and writes a sandbox's hostname when it makes it. Whatever is not found there, ctr is asked for.
 # https://github.com/containerd/containerd/blob/main/internal/cri/server/helpers.go (makeContainerName, makeSandboxName)
-kept=$ROOT/var/lib/containerd/io.containerd.grpc.v1.cri
-names=$(grep -a -o '"ID":"[0-9a-f]*","Name":"[A-Za-z0-9._-]*"' "$ROOT/var/lib/containerd/io.containerd.metadata.v1.bolt/meta.db" 2>/dev/null)
+kept=$ROOT{path.runtime-data}/io.containerd.grpc.v1.cri
+names=$(grep -a -o '"ID":"[0-9a-f]*","Name":"[A-Za-z0-9._-]*"' "$ROOT{path.runtime-data}/io.containerd.metadata.v1.bolt/meta.db" 2>/dev/null)
 made=$(stat -c '%n %Y000000000' "$kept"/sandboxes/*/hostname 2>/dev/null)
 recorded() {
   case $names in *"\"$1\",\"Name\":\""*) name=${names#*"\"$1\",\"Name\":\""}; name=${name%%\"*} ;; *) return 1 ;; esac

@@ -3,7 +3,7 @@ probes:
     component: runtime
     wave: 2
     title: 'Settings of containerd that are not its defaults'
-    ask: containerd config default | diff - /etc/containerd/config.toml
+    ask: containerd config default | diff - {path.runtime-settings}
     run: !file differences.sh
     anyOf: [containerd]
     rights: root

@@ -9,7 +9,7 @@ handler() {
   case $ROW in /*) [ -x "$ROOT$ROW" ] && s=present || s=missing ;; *) have "$ROW" && s=present || s=missing ;; esac
   echo "handler-program $ROW $s"
 }
-rows handler "$(sed -n 's/^ *BinaryName *= *["'"'"']\([^"'"'"']*\)["'"'"'].*/\1/p' "$ROOT/etc/containerd/config.toml" 2>/dev/null)"
+rows handler "$(sed -n 's/^ *BinaryName *= *["'"'"']\([^"'"'"']*\)["'"'"'].*/\1/p' "$ROOT{path.runtime-config}" 2>/dev/null)"
 section mirrors
 k=0
 for f in "$ROOT"/etc/containerd/certs.d/*/hosts.toml; do

@@ -14,8 +14,8 @@ texts:
     ru: crictl не знает сокета среды выполнения и пробует обычные по очереди
   - en: The API answers for some minutes, and then not
     ru: API отвечает несколько минут, а потом перестаёт
-  - en: 'containerd on {node} exits at start: it cannot read /etc/containerd/config.toml'
-    ru: 'containerd на {node} завершается при запуске: он не может прочитать /etc/containerd/config.toml'
+  - en: 'containerd on {node} exits at start: it cannot read {path.runtime-config}'
+    ru: 'containerd на {node} завершается при запуске: он не может прочитать {path.runtime-config}'
   - en: >-
       A mistake in the file, a version it does not know or a plugin name it refuses ends containerd at once. The
       kubelet only sees that the socket is not there.

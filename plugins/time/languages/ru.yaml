@@ -12,8 +12,6 @@ texts:
       местах «ещё не действителен».
   - en: See what the clock says and whether anything keeps it; compare with another machine.
     ru: Посмотрите, что показывают часы и следит ли за ними что-нибудь; сравните с другой машиной.
-  - en: None
-    ru: Нет
   - en: Start the time service, now and at every boot.
     ru: Запустите службу времени сейчас и при каждой загрузке.
   - en: 'A large step of the clock disturbs leases: do it in a quiet hour. To go back: systemctl disable --now'
@@ -153,3 +151,5 @@ texts:
     ru: Часы никто не ведёт
   - en: "The clock of a joining node is before the day on which the cluster's certificate was made"
     ru: "Часы присоединяемого узла отстают от момента выпуска сертификата кластера"
+  - en: "The clock is before the moment at which this machine made its own certificate"
+    ru: "Часы показывают время раньше того, когда эта машина выпустила собственный сертификат"

@@ -18,6 +18,9 @@ private slots:
     void initTestCase() { QVERIFY(m_plugins.load({}, {}).has_value()); }
     void calicosPolicyIsNoProgram();
     void anAddressIsWithoutItsPassword();
+    void aFlagIsReadInEveryForm_data();
+    void aFlagIsReadInEveryForm();
+    void dockersContainerdIsNotThatOfK3s();
 
 private:
     QByteArray answer(const test::MadeNode &node, const char *id) const
@@ -59,6 +62,36 @@ void TestProbeAnswers::anAddressIsWithoutItsPassword()
                       "    server: https://admin:S3cr3t@10.0.0.11:6443\n"));
     const QByteArray said = answer(node, "certificates.files");
     QVERIFY2(said.contains("api-host 10.0.0.11\n"), said.constData());
+}
+
+void TestProbeAnswers::aFlagIsReadInEveryForm_data()
+{
+    QTest::addColumn<QByteArray>("file");
+    QTest::newRow("with a sign") << QByteArray("KUBELET_EXTRA_ARGS=\"--v=2 --node-ip=10.0.0.7\"");
+    QTest::newRow("with a space") << QByteArray("KUBELET_EXTRA_ARGS=\"--node-ip 10.0.0.7 --v=2\"");
+    QTest::newRow("without quotes") << QByteArray("KUBELET_EXTRA_ARGS=--node-ip=10.0.0.7");
+    QTest::newRow("not in a comment")
+        << QByteArray("KUBELET_EXTRA_ARGS=--node-ip=10.0.0.7\n# --node-ip=10.0.0.9");
+}
+
+void TestProbeAnswers::aFlagIsReadInEveryForm()
+{
+    QFETCH(QByteArray, file);
+    test::MadeNode node;
+    QVERIFY(node.make("\n=== file /etc/default/kubelet\n" + file + '\n'));
+    const QByteArray said = answer(node, "cni.state");
+    QVERIFY2(said.contains("node-address 10.0.0.7\n"), said.constData());
+}
+
+void TestProbeAnswers::dockersContainerdIsNotThatOfK3s()
+{
+    test::MadeNode node;
+    QVERIFY(node.make("\n=== file /etc/containerd/config.toml\ndisabled_plugins = [\"cri\"]\n"
+                      "=== file /var/lib/rancher/k3s/data/current/bin/runc\n\n"
+                      "=== file /var/lib/rancher/k3s/agent/etc/containerd/config.toml\nversion = 2\n"
+                      "=== file /var/lib/rancher/k3s/agent/etc/containerd/config.toml.tmpl\nversion = 2\n"));
+    const QByteArray said = answer(node, "runtime.config-file");
+    QVERIFY2(said.contains("version = 2") && !said.contains("disabled_plugins"), said.constData());
 }
 
 QTEST_GUILESS_MAIN(TestProbeAnswers)

@@ -30,7 +30,6 @@ tell: [apiserver.log]
 steps:
   - text: See which file it is and what kube-apiserver says of it.
     command: grep encryption-provider-config {path.manifests}/kube-apiserver.yaml; crictl logs --tail 5 $(crictl ps -a --name '^kube-apiserver$' -q | head -n 1)
-    risk: None
   - text: Keep a copy of the file.
     command: f=$(sed -n 's/^ *- --encryption-provider-config=//p' {path.manifests}/kube-apiserver.yaml); cp -a "$f" /root/encryption.bak-$(date +%Y%m%d%H%M%S)
     risk: 'No risk: a copy beside the original'

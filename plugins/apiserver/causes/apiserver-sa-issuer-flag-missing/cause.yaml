@@ -36,10 +36,8 @@ steps:
     risk: Saving restarts kube-apiserver. All control-plane nodes need the same issuer
   - text: See that the API answers.
     command: kubectl --kubeconfig {path.admin-kubeconfig} get --raw /readyz
-    risk: None
   - text: Enter them in the ClusterConfiguration (apiServer.extraArgs), or the next upgrade drops them.
     command: kubectl -n kube-system edit configmap kubeadm-config
-    risk: None
 sources: [https://kubernetes.io/docs/tasks/configure-pod-container/configure-service-account/]
 
 facts:

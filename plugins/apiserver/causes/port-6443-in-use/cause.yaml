@@ -35,7 +35,6 @@ tell: [network.listeners, apiserver.log]
 steps:
   - text: See whose it is, and which unit or container it belongs to.
     command: ss -ltnp 'sport = :6443'; ps -o pid,unit,args -p $(ss -Hltnp 'sport = :6443' | sed -n 's/.*pid=\([0-9]*\).*/\1/p' | head -n 1)
-    risk: None
   - text: 'A program that is not needed here: stop its unit, and keep it from starting at boot.'
     command: systemctl disable --now UNIT
     risk: 'Whoever uses it is cut off; to go back: systemctl enable --now UNIT'

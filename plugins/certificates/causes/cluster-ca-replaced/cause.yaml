@@ -58,7 +58,6 @@ tell: [certificates.kubeconfigs, certificates.files]
 steps:
   - text: See which CA the kubelets and kubeconfigs still trust, and which one lies on the disk.
     command: 'openssl x509 -in {path.ca-cert} -noout -fingerprint -dates; for f in {path.kubernetes}/*.conf; do echo $f; sed -n ''s/ *certificate-authority-data: //p'' $f | base64 -d | openssl x509 -noout -fingerprint -dates; done'
-    risk: None
   - text: Keep a copy of {path.kubernetes}.
     command: cp -a {path.kubernetes} /root/kubernetes.bak-$(date +%Y%m%d%H%M%S)
     risk: 'No risk: a copy beside the original'
@@ -93,5 +92,4 @@ steps:
     risk: Pods of the other nodes are started again
   - text: See that the API answers and the nodes are Ready.
     command: kubectl --kubeconfig {path.admin-kubeconfig} get nodes
-    risk: None
 sources: [https://kubernetes.io/docs/tasks/tls/manual-rotation-of-ca-certificates/]

@@ -72,7 +72,6 @@ steps:
     risk: Nothing of the workload stops
   - text: See that the ports serve the new dates.
     command: for p in 6443 2379; do openssl s_client -connect 127.0.0.1:$p </dev/null 2>/dev/null | openssl x509 -noout -dates; done
-    risk: None
 sources: [https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/]
 
 checks:

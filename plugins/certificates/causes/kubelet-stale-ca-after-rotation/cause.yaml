@@ -21,7 +21,6 @@ tell: [certificates.kubeconfigs]
 steps:
   - text: See that the API server's certificate is from the CA on the disk.
     command: 'curl --cacert {path.ca-cert} $(sed -n ''s/^ *server: //p'' {path.kubelet-kubeconfig})/version'
-    risk: None
   - text: Keep a copy of kubelet.conf.
     command: cp -a {path.kubelet-kubeconfig} /root/kubelet.conf.bak-$(date +%Y%m%d%H%M%S)
     risk: 'No risk: a copy beside the original'

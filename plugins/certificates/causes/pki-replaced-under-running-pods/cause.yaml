@@ -71,7 +71,6 @@ steps:
     risk: Nothing of the workload stops
   - text: See that the API answers.
     command: kubectl --kubeconfig {path.admin-kubeconfig} get --raw /readyz
-    risk: None
 sources: [https://docs.kernel.org/filesystems/sharedsubtree.html]
 
 checks:

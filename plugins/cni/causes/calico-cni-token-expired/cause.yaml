@@ -27,7 +27,7 @@ explains:
 tell: [cni.token, kubelet.journal, cni.agent-log]
 steps:
   - text: See when the file was last written, without printing it.
-    command: ls -l --time-style=full-iso /etc/cni/net.d/calico-kubeconfig
+    command: ls -l --time-style=full-iso {path.cni-config}/calico-kubeconfig
   - text: 'Start calico-node of this node anew: it writes a fresh token.'
     command: kubectl -n calico-system delete pod -l k8s-app=calico-node --field-selector spec.nodeName={node}
     risk: Routes stay; policy and BGP pause for seconds. With the plain manifest the namespace is kube-system.

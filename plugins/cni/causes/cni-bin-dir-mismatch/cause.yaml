@@ -30,7 +30,7 @@ explains:
 tell: [cni.binaries, runtime.config]
 steps:
   - text: See where the runtime looks, and where the programs are.
-    command: containerd config dump | grep -E 'bin_dirs?'; grep -rhs -A3 plugin_dir /etc/crio; ls /opt/cni/bin /usr/lib/cni /usr/libexec/cni
+    command: containerd config dump | grep -E 'bin_dirs?'; grep -rhs -A3 plugin_dir /etc/crio; ls {path.cni-programs} /usr/lib/cni /usr/libexec/cni
   - text: >-
       Add /opt/cni/bin to bin_dir (containerd; bin_dirs in 2.1 and later) or plugin_dirs (CRI-O), then restart the
       runtime.

@@ -7,21 +7,21 @@ remedies:
     risk: moderate
     interrupts: [runtime]
     actions:
-      - edit: /etc/containerd/config.toml
+      - edit: '{path.runtime-settings}'
         format: toml
         check: '[ -x {cni.outside-folder}/loopback ]'
         if: runtime.file-version is 2
         changes:
           - {set: [plugins, io.containerd.grpc.v1.cri, cni, bin_dir], to: '{cni.outside-folder}'}
         text: Set bin_dir.
-      - edit: /etc/containerd/config.toml
+      - edit: '{path.runtime-settings}'
         format: toml
         check: '[ -x {cni.outside-folder}/loopback ]'
         if: runtime.file-version is 3 and runtime.version older than 2.1
         changes:
           - {set: [plugins, io.containerd.cri.v1.runtime, cni, bin_dir], to: '{cni.outside-folder}'}
         text: Set bin_dir.
-      - edit: /etc/containerd/config.toml
+      - edit: '{path.runtime-settings}'
         format: toml
         check: '[ -x {cni.outside-folder}/loopback ]'
         if: runtime.file-version is 3 and not runtime.version older than 2.1

@@ -40,7 +40,7 @@ explains:
 tell: [cni.config, runtime.cri-info, runtime.config]
 steps:
   - text: Compare the two folders.
-    command: containerd config dump | grep conf_dir; ls -la /etc/cni/net.d {cni.conf-dir}
+    command: containerd config dump | grep conf_dir; ls -la {path.cni-config} {cni.conf-dir}
   - text: >-
       Set conf_dir of the runtime (network_dir of CRI-O) to the folder the add-on writes, or correct the hostPath of
       its DaemonSet; then restart the runtime.

@@ -8,13 +8,13 @@ remedies:
     risk: moderate
     interrupts: [runtime]
     actions:
-      - edit: /etc/containerd/config.toml
+      - edit: '{path.runtime-settings}'
         format: toml
         if: runtime.file-version is 2
         changes:
           - {set: [plugins, io.containerd.grpc.v1.cri, cni, conf_dir], to: /etc/cni/net.d}
         text: Set conf_dir = "/etc/cni/net.d".
-      - edit: /etc/containerd/config.toml
+      - edit: '{path.runtime-settings}'
         format: toml
         if: runtime.file-version is 3
         changes:

@@ -15,7 +15,7 @@ explains: [cni, cni.*, coredns, workloads, kubelet.log.network-not-ready, runtim
 tell: [cni.config, runtime.cri-info]
 steps:
   - text: Keep a copy outside the folder.
-    command: cp -a /etc/cni/net.d /root/net.d.before
+    command: cp -a {path.cni-config} /root/net.d.before
   - text: Repair the file, or let the network add-on write it anew by restarting its agent.
     command: python3 -m json.tool {cni.winner}
 sources:

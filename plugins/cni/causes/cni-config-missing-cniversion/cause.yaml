@@ -32,7 +32,7 @@ explains:
 tell: [cni.config]
 steps:
   - text: Look at the file.
-    command: grep -L cniVersion /etc/cni/net.d/*
+    command: grep -L cniVersion {path.cni-config}/*
   - text: >-
       Add "cniVersion": "0.3.1" in the ConfigMap the file comes from (kube-flannel-cfg, for one) and re-create the
       agent's pods.

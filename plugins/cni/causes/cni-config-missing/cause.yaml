@@ -40,7 +40,7 @@ explains: [cni, cni.*, coredns, workloads, kubelet.log.network-not-ready, runtim
 tell: [cni.config, cni.state, runtime.cri-info]
 steps:
   - text: See what is in the folder, and whether a network add-on was ever installed.
-    command: ls -la /etc/cni/net.d; kubectl get pods -A -o wide | grep -Ei 'calico|tigera|flannel|cilium|weave'
+    command: ls -la {path.cni-config}; kubectl get pods -A -o wide | grep -Ei 'calico|tigera|flannel|cilium|weave'
   - text: >-
       Install the network the cluster was planned with, or restore its file; agents write it themselves when they
       start.

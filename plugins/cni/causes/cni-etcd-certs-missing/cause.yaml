@@ -21,7 +21,7 @@ explains:
 tell: [cni.config, cni.agent-log]
 steps:
   - text: See which files are named, and whether they are here.
-    command: 'grep -rhoE ''"etcd_[a-z_]*": *"[^"]*"'' /etc/cni/net.d; ls -l /etc/cni/net.d/calico-tls /calico-secrets 2>/dev/null'
+    command: 'grep -rhoE ''"etcd_[a-z_]*": *"[^"]*"'' {path.cni-config}; ls -l {path.cni-config}/calico-tls /calico-secrets 2>/dev/null'
   - text: Put them into the add-on's secret, which brings them to every node.
     command: kubectl -n kube-system get secret calico-etcd-secrets -o yaml | grep -c etcd-cert
     risk: 'They open etcd: give the add-on a certificate of its own.'

@@ -27,7 +27,7 @@ explains: [cni, cni.*, coredns, workloads, kubelet.log.sandbox-changed]
 tell: [cni.binaries]
 steps:
   - text: See which programs are there.
-    command: ls /opt/cni/bin /usr/lib/cni
+    command: ls {path.cni-programs} /usr/lib/cni
   - text: >-
       Install the package containernetworking-plugins (kubernetes-cni), or restart the network agent, whose init
       container installs its own.

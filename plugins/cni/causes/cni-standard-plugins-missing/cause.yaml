@@ -30,7 +30,7 @@ explains:
 tell: [cni.binaries]
 steps:
   - text: See which programs are there.
-    command: ls -l /opt/cni/bin /usr/lib/cni
+    command: ls -l {path.cni-programs} /usr/lib/cni
   - text: >-
       Install the standard set: kubernetes-cni (packages of Kubernetes), containernetworking-plugins (Debian, Fedora),
       or the release archive into /opt/cni/bin.

@@ -28,7 +28,7 @@ explains:
 tell: [cni.config, kubelet.journal]
 steps:
   - text: See which versions the program knows.
-    command: for p in /opt/cni/bin/*; do echo "$p"; CNI_COMMAND=VERSION "$p" </dev/null; done; grep -h cniVersion /etc/cni/net.d/*
+    command: for p in {path.cni-programs}/*; do echo "$p"; CNI_COMMAND=VERSION "$p" </dev/null; done; grep -h cniVersion {path.cni-config}/*
   - text: >-
       Install newer CNI programs, or lower cniVersion where the file comes from (the add-on's ConfigMap): an agent
       writes the file anew.

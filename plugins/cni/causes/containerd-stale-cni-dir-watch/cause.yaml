@@ -57,7 +57,7 @@ explains:
 tell: [cni.config, runtime.cri-info]
 steps:
   - text: Compare what is there with what the runtime says.
-    command: ls -la /etc/cni/net.d; crictl info | grep lastCNILoadStatus
+    command: ls -la {path.cni-config}; crictl info | grep lastCNILoadStatus
   - text: Restart containerd.
     command: systemctl restart containerd
     risk: Running containers go on

@@ -132,7 +132,7 @@ explains:
 tell: [cni.config, cni.state]
 steps:
   - text: See the files in the order in which they count.
-    command: ls -la /etc/cni/net.d; kubectl get pods -A -o wide | grep -Ei 'calico|flannel|cilium|weave|antrea|kube-router'
+    command: ls -la {path.cni-config}; kubectl get pods -A -o wide | grep -Ei 'calico|flannel|cilium|weave|antrea|kube-router'
   - text: Move the file of the former network out of the folder.
     command: mkdir -p /root/cni-old && mv {cni.winner} /root/cni-old/
     risk: New pods are made by the other network from then on; be sure that it runs

@@ -27,14 +27,14 @@ explains:
 tell: [cni.multus, cni.config]
 steps:
   - text: See what it names, and what is there.
-    command: ls -l /etc/cni/net.d /run/multus; grep -o '"clusterNetwork"[^,]*' /etc/cni/net.d/00-multus.conf
+    command: ls -l {path.cni-config} /run/multus; grep -o '"clusterNetwork"[^,]*' {path.cni-config}/00-multus.conf
   - text: >-
       If Multus is still wanted, start its pods anew once the cluster's network has written its own file: they write
       00-multus.conf again.
     command: kubectl -n kube-system delete pod -l app=multus --field-selector spec.nodeName={node}
     risk: New pods of this node wait meanwhile.
   - text: If it is not, move the file out of the folder; the next configuration takes over.
-    command: mv /etc/cni/net.d/00-multus.conf /root/
+    command: mv {path.cni-config}/00-multus.conf /root/
     risk: Pods with further interfaces lose them when they are made anew.
 sources:
   - https://github.com/k8snetworkplumbingwg/multus-cni/blob/master/docs/thick-plugin.md
@@ -60,7 +60,7 @@ probes:
   cni.multus:
     component: cni
     title: What Multus hands pods on to
-    ask: ls -l /etc/cni/net.d /etc/cni/net.d/multus.d
+    ask: ls -l {path.cni-config} {path.cni-config}/multus.d
     run: !file multus.sh
     rights: root
     seconds: 3

@@ -19,7 +19,7 @@ explains: [cni, cni.*, coredns, workloads, kubelet.log.network-not-ready, kubele
 tell: [cni.config, kubelet.journal]
 steps:
   - text: See the definitions and the files.
-    command: kubectl get net-attach-def -A -o yaml; ls -la /etc/cni/multus/net.d /etc/cni/net.d
+    command: kubectl get net-attach-def -A -o yaml; ls -la /etc/cni/multus/net.d {path.cni-config}
   - text: Put the configuration into spec.config of the definition (in the pod's namespace), or the file on the node.
     risk: Only pods with the annotation are concerned
 sources:

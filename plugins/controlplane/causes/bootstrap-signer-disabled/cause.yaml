@@ -33,7 +33,6 @@ tell: [controller-manager.manifest, apiserver.objects]
 steps:
   - text: See whether the signature is there.
     command: kubectl -n kube-public get configmap cluster-info -o yaml | grep jws-kubeconfig
-    risk: None
   - text: Keep a copy of the manifest outside the folder.
     command: cp -a {path.manifests}/kube-controller-manager.yaml /root/
     risk: No risk. To go back, copy it over the manifest
@@ -42,7 +41,6 @@ steps:
     risk: Saving restarts the controller manager
   - text: See that the signature appears within a minute.
     command: kubectl -n kube-public get configmap cluster-info -o yaml | grep jws-kubeconfig
-    risk: None
 sources:
   - https://kubernetes.io/docs/reference/access-authn-authz/bootstrap-tokens/
   - https://kubernetes.io/docs/reference/command-line-tools-reference/kube-controller-manager/

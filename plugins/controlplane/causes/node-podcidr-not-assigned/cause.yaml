@@ -48,7 +48,6 @@ tell: [apiserver.objects, controller-manager.manifest, controller-manager.log]
 steps:
   - text: See which nodes have none, and which network the CNI's configuration names.
     command: kubectl get nodes -o custom-columns=NAME:.metadata.name,PODCIDR:.spec.podCIDR; kubectl get configmap -A -o yaml | grep -iE '"Network"|cidr' | head
-    risk: None
   - text: Keep a copy of the manifest outside the folder.
     command: cp -a {path.manifests}/kube-controller-manager.yaml /root/
     risk: No risk. To go back, copy it over the manifest
@@ -57,10 +56,8 @@ steps:
     risk: Saving restarts the controller manager
   - text: Enter it as podSubnet in kubeadm-config, or the next upgrade drops it.
     command: kubectl -n kube-system edit configmap kubeadm-config
-    risk: None
   - text: See that every node has one now.
     command: kubectl get nodes -o custom-columns=NAME:.metadata.name,PODCIDR:.spec.podCIDR
-    risk: None
 sources:
   - https://github.com/flannel-io/flannel/blob/master/Documentation/troubleshooting.md
   - https://kubernetes.io/docs/reference/command-line-tools-reference/kube-controller-manager/

@@ -6,7 +6,10 @@ why: >-
   systemd starts it again whenever it ends by itself, so somebody has stopped it. Older versions leave with an error
   then, and show as failed. Containers that run go on; nothing is started or watched.
 proof: kubelet.unit-active in [inactive, failed] and seen kubelet.log.service-stopping
-excludedBy: seen host.log.last-words and not seen host.log.ends-with-the-rest
+excludedBy:
+  any:
+    - seen host.log.last-words and not seen host.log.ends-with-the-rest
+    - kubelet.unit-load in [bad-setting, error]
 prior: 0.3
 explains: [host.kubernetes-services, host.last-words, kubelet, kubelet.*, runtime, runtime.*, etcd, etcd.*, apiserver, apiserver.*, network.*, kube-proxy, kube-proxy.*, cni, cni.*, workloads]
 tell: [kubelet.unit, kubelet.journal]

@@ -11,6 +11,7 @@ supports:
       all:
         - seen network.log.no-tunnel within 3 minutes
         - any: [seen host.text.of-k0s, seen network.log.k0s-awaits-agents within 3 minutes]
+  - moderate: seen network.log.no-tunnel and seen network.log.one-controller-only
   - strong: seen network.log.tunnel-port within 3 minutes
   - strong: seen network.log.k0s-awaits-agents 3 times within 3 minutes and kubelet.started below now-10m
 contradicts:
@@ -50,6 +51,13 @@ signatures:
     title: A request to a node finds no tunnel
     in: ['*']
     pattern: '(?::10250/(?:containerLogs|exec|attach|portForward)/|error dialing backend|failed calling webhook)[^\n]*No agent available'
+
+  network.log.one-controller-only:
+    component: network
+    health: degraded
+    title: An agent of konnectivity looks for more controllers, and always reaches the same one
+    in: ['*']
+    pattern: '"duplicate server" serverID=\S+ serverCount=[2-9] clientsCount=1\b'
 
   network.log.tunnel-port:
     component: network

@@ -2,11 +2,16 @@
 cause: k3s-server-unreachable
 component: kubelet
 title: The server that this node joins does not answer
-sentence: '{node} gets no answer from the address in its setting server'
+sentence: '{node} gets no answer from {subject}, the address in its setting server'
 why: >-
   127.0.0.1:6444 is only the node's own balancer, which passes calls on to the server. The server is down, its address
   is wrong, or a firewall or a proxy is in the way: k3s needs port 6443, RKE2 also 9345.
+excludedBy: distribution.server is open and not seen kubelet.log.k3s-server-silent within 1 minutes
 supports:
+  - strong: distribution.server in [closed, silent] and kubelet.unit-active is activating
+  - hint: distribution.server in [closed, silent]
+  # A little more than speaks for a cold start, while nothing says that all were off.
+  - {if: seen kubelet.log.k3s-server-barred within 10 minutes, weight: 2.7}
   - strong: seen kubelet.log.k3s-server-silent 3 times and seen kubelet.log.k3s-server-silent within 2 minutes
 prior: 0.1
 explains:
@@ -19,6 +24,7 @@ explains:
   - static-pods
   - static-pods.*
   - apiserver.*
+  - etcd.log.*
   - kube-proxy
   - kube-proxy.*
   - cni
@@ -26,7 +32,7 @@ explains:
   - coredns
   - workloads
   - workloads.*
-tell: [kubelet.journal]
+tell: [distribution.server, kubelet.journal]
 steps:
   - text: See which server is meant, and whether a proxy is set.
     command: grep -rsnE -- 'server|_URL|_PROXY|_proxy' /etc/rancher/*/config.yaml* /etc/systemd/system/k3s*
@@ -46,3 +52,9 @@ signatures:
     title: The server that this node joins does not answer
     in: ['*']
     pattern: 'failed to get CA certs[^\n]*127\.0\.0\.1:\d+/cacerts[^\n]*(?:connection reset|EOF|deadline exceeded|Client\.Timeout)'
+
+  kubelet.log.k3s-server-barred:
+    component: kubelet
+    title: The server that this node joins does not answer
+    in: ['*']
+    pattern: 'failed to get CA certs[^\n]*dial tcp \S+: (?:connect: no route to host|i/o timeout)'

@@ -15,6 +15,7 @@ supports:
   - strong: distribution.dqlite-majority is false and distribution.dqlite-voter is open
   - moderate: seen etcd.log.dqlite-no-leader within 3 minutes
   - strong: seen etcd.log.dqlite-no-leader 3 times within 3 minutes
+  - strong: seen etcd.log.dqlite-leaderless within 3 minutes and seen etcd.log.dqlite-peer-gone within 3 minutes
 prior: 0.3
 explains:
   - kubelet
@@ -71,3 +72,16 @@ signatures:
     title: dqlite finds no leader
     in: ['*']
     pattern: '(?:microk8s|k8s-dqlite|kubelite|rpc error|error in txn|error while range)[^\n]*no available dqlite leader server found'
+
+  etcd.log.dqlite-leaderless:
+    component: etcd
+    title: A member of dqlite knows of no leader
+    in: ['*']
+    pattern: 'server \S+:19001: no known leader'
+
+  etcd.log.dqlite-peer-gone:
+    component: etcd
+    health: degraded
+    title: A member of dqlite does not answer
+    in: ['*']
+    pattern: 'server \S+:19001: dial: '

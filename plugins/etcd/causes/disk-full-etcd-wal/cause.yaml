@@ -44,7 +44,6 @@ tell: [host.disks, etcd.log]
 steps:
   - text: See what fills the disk.
     command: df -h {path.etcd-data}; df -i {path.etcd-data}; du -xh --max-depth=2 /var | sort -h | tail -20
-    risk: None
   - text: >-
       Free what is safe: old journals, unused images, rotated logs. Never delete below {path.etcd-data}: not the wal and
       not the snap files.
@@ -55,8 +54,6 @@ steps:
     risk: Running pods are not touched
   - text: In the shell that you use for what follows, let etcdctl run in etcd's container.
     command: etcdctl() { crictl exec $(crictl ps --name '^etcd$' -q | head -n 1) etcdctl --endpoints https://127.0.0.1:2379 --cacert {path.etcd-ca-cert} --cert {path.etcd-server-cert} --key {path.etcd-server-key} "$@"; }
-    risk: None
   - text: 'See that it is well again: every member answers, and there is no alarm.'
     command: etcdctl endpoint health --cluster && etcdctl alarm list
-    risk: None
 sources: [https://etcd.io/docs/v3.5/op-guide/hardware/, https://etcd.io/docs/v3.5/faq/]

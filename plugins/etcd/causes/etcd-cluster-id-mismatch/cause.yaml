@@ -31,7 +31,6 @@ steps:
       Make sure that this is the joining member and not one that holds the cluster's data: on the healthy nodes see
       the list.
     command: crictl exec $(crictl ps --name '^etcd$' -q | head -n 1) etcdctl --endpoints https://127.0.0.1:2379 --cacert {path.etcd-ca-cert} --cert {path.etcd-server-cert} --key {path.etcd-server-key} member list -w table
-    risk: None
   - text: Stop this member and move (do not delete) its data folder.
     command: mv {path.manifests}/etcd.yaml /root/ && while pidof etcd; do sleep 1; done; mv {path.etcd-data} {path.etcd-data}.stale
     risk: 'To go back: move both back'
@@ -40,7 +39,6 @@ steps:
     risk: The others must have a quorum
   - text: See that all members answer.
     command: kubectl --kubeconfig {path.admin-kubeconfig} -n kube-system get pods -l component=etcd -o wide
-    risk: None
 sources: [https://etcd.io/docs/v3.5/op-guide/runtime-configuration/]
 
 signatures:

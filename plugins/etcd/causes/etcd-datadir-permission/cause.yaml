@@ -41,7 +41,6 @@ tell: [etcd.log, etcd.manifest, host.security]
 steps:
   - text: See owner and mode, and whom etcd runs as (runAsUser in its manifest; else root).
     command: ls -ldn {path.etcd-data} {path.etcd-data}/member; grep -A4 securityContext {path.manifests}/etcd.yaml
-    risk: None
   - text: Give the folder back to that account; mode 700.
     command: chown -R 0:0 {path.etcd-data} && chmod 700 {path.etcd-data}
     risk: Only this folder; with runAsUser its numbers instead of 0:0

@@ -53,5 +53,4 @@ steps:
     risk: etcd and kube-apiserver start
   - text: See that etcd and the API answer.
     command: kubectl --kubeconfig {path.admin-kubeconfig} get --raw '/readyz?verbose' | grep etcd
-    risk: None
 sources: [https://etcd.io/docs/v3.5/op-guide/recovery/]

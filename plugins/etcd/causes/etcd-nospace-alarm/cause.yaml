@@ -17,7 +17,6 @@ tell: [etcd.status]
 steps:
   - text: In the shell that you use for what follows, let etcdctl run in etcd's container.
     command: etcdctl() { crictl exec $(crictl ps --name '^etcd$' -q | head -n 1) etcdctl --endpoints https://127.0.0.1:2379 --cacert {path.etcd-ca-cert} --cert {path.etcd-server-cert} --key {path.etcd-server-key} "$@"; }
-    risk: None
   - text: 'Take a snapshot: etcd''s container writes it below its data folder.'
     command: etcdctl snapshot save {path.etcd-data}/before.db && mv {path.etcd-data}/before.db /root/etcd-before.db
     risk: 'No risk: a copy beside the original'
@@ -29,13 +28,10 @@ steps:
     risk: The member answers nobody meanwhile
   - text: Lift the alarm.
     command: etcdctl alarm disarm
-    risk: None
   - text: 'See that it is well again: every member answers, and there is no alarm.'
     command: etcdctl endpoint health --cluster && etcdctl alarm list
-    risk: None
   - text: Find what filled it (events, a custom resource), and raise --quota-backend-bytes if it was set too small.
     command: etcdctl get /registry --prefix --keys-only | awk -F/ 'NF {print $3}' | sort | uniq -c | sort -n | tail
-    risk: None
 sources: [https://etcd.io/docs/v3.5/op-guide/maintenance/, https://etcd.io/docs/v3.5/faq/]
 
 checks:

@@ -46,12 +46,10 @@ tell: [etcd.status, etcd.log]
 steps:
   - text: See which members there are, and where each lives.
     command: crictl exec $(crictl ps --name '^etcd$' -q | head -n 1) etcdctl --endpoints https://127.0.0.1:2379 --cacert {path.etcd-ca-cert} --cert {path.etcd-server-cert} --key {path.etcd-server-key} member list -w table
-    risk: None
   - text: >-
       Bring the missing members back first: on each of their nodes see why etcd is down. As soon as a majority runs,
       all is well.
     command: crictl ps -a --name '^etcd$'; crictl logs --tail 20 $(crictl ps -a --name '^etcd$' -q | head -n 1)
-    risk: None
   - text: 'Only if they are gone for good: keep a copy of the data of the newest member (the greatest RAFT INDEX).'
     command: mv {path.manifests}/etcd.yaml /root/ && while pidof etcd; do sleep 1; done; cp -a {path.etcd-data} /root/etcd.last
     risk: kube-apiserver goes down

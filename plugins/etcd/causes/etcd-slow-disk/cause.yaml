@@ -26,6 +26,7 @@ supports:
   - hint: seen apiserver.log.crawling
   - hint: seen etcd.log.slow-seconds
   - moderate: seen etcd.log.sync-of-seconds 2 times within 10 minutes
+  - moderate: seen etcd.log.sync-of-seconds within 1 minutes and seen etcd.log.ends-without-lease within 1 minutes
   - hint: seen etcd.log.slow-seconds and seen etcd.log.says-slow-disk 2 times
   - moderate: seen etcd.log.slow-disk 3 times within 10 minutes
   - moderate: etcd.fsync-p99-ms above 120
@@ -43,7 +44,6 @@ tell: [etcd.writes, etcd.health, etcd.log, host.memory]
 steps:
   - text: See who else uses the disk.
     command: iostat -x 2 5; cat /proc/pressure/io
-    risk: None
   - text: 'Measure what a write of etcd''s takes there: the 99th percentile should be below 10 ms.'
     command: fio --name=etcd --directory={path.etcd-data} --rw=write --ioengine=sync --fdatasync=1 --size=22m --bs=2300; rm -f {path.etcd-data}/etcd.0.0
     risk: Some seconds of load on a disk that is slow already
@@ -52,7 +52,6 @@ steps:
     risk: 'The API is away meanwhile; to go back, unmount the new disk: the old data lies below it'
   - text: Enter the mount in /etc/fstab.
     command: findmnt --verify
-    risk: None
 sources: [https://etcd.io/docs/v3.5/op-guide/hardware/, https://etcd.io/docs/v3.5/faq/]
 
 checks:
@@ -89,3 +88,8 @@ signatures:
     health: degraded
     title: A write of etcd's took longer than a leader may be silent
     pattern: '(?:slow fdatasync","took":"|sync duration of )(?:(?:[3-9]|\d\d)(?:\.\d+)?s|\d+m\d)'
+
+  etcd.log.ends-without-lease:
+    component: etcd
+    title: The one process that holds etcd and the controllers ends over a lost lease
+    pattern: '\b(?:k3s|rke2)\[\d+\]: [^\n]*leaderelection lost'

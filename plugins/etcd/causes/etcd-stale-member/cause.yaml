@@ -17,6 +17,8 @@ supports:
   - hint: seen etcd.log.peer-gone and seen etcd.log.stale-member
   - strong: etcd.member-names contains "(unstarted)"
   - strong: seen etcd.log.k3s-join-unhealthy within 10 minutes
+  # Once is usual: etcd takes a member only after all have been connected for five seconds.
+  - moderate: seen etcd.log.k3s-join-waits 2 times within 1 minutes
 contradicts:
   - moderate: seen etcd.log.cluster-id
   - moderate: seen etcd.log.member-refused and seen certificates.log.expired
@@ -26,13 +28,11 @@ tell: [etcd.status]
 steps:
   - text: In the shell that you use for what follows, let etcdctl run in etcd's container.
     command: etcdctl() { crictl exec $(crictl ps --name '^etcd$' -q | head -n 1) etcdctl --endpoints https://127.0.0.1:2379 --cacert {path.etcd-ca-cert} --cert {path.etcd-server-cert} --key {path.etcd-server-key} "$@"; }
-    risk: None
   - text: 'Take a snapshot: etcd''s container writes it below its data folder.'
     command: etcdctl snapshot save {path.etcd-data}/before.db && mv {path.etcd-data}/before.db /root/etcd-before.db
     risk: 'No risk: a copy beside the original'
   - text: 'Find the member that is no node any more: compare name and peer address with the nodes.'
     command: etcdctl member list -w table; kubectl --kubeconfig {path.admin-kubeconfig} get nodes -o wide
-    risk: None
   - text: Remove it by its id.
     command: etcdctl member remove MEMBER_ID
     risk: >-
@@ -43,7 +43,6 @@ steps:
     risk: Deletes the node's own etcd data and certificates
   - text: 'See that it is well again: every member answers, and there is no alarm.'
     command: etcdctl endpoint health --cluster && etcdctl alarm list
-    risk: None
   - text: "On k3s and RKE2 instead: delete the node of the server that is gone; its member goes with it."
     command: "kubectl delete node OLD_NAME"
     risk: "That server can only come back with an empty datastore."
@@ -57,6 +56,12 @@ signatures:
     title: etcd takes no new server while one of its members does not answer
     in: ['*']
     pattern: '(?i)etcd (?:cluster )?join failed: etcdserver: unhealthy cluster'
+
+  etcd.log.k3s-join-waits:
+    component: etcd
+    title: etcd takes no new server while one of its members does not answer
+    in: ['*']
+    pattern: 'Waiting for other members to finish joining etcd cluster: etcdserver: unhealthy cluster'
 
   etcd.log.member-refused:
     component: etcd

@@ -73,7 +73,6 @@ steps:
       See that it stays up. If it still stops over its data, restore a snapshot or let another member give it a new
       copy.
     command: crictl ps --name '^etcd$'; crictl logs --tail 20 $(crictl ps -a --name '^etcd$' -q | head -n 1)
-    risk: None
 sources:
   - https://github.com/etcd-io/etcd/issues/11918
   - https://github.com/etcd-io/etcd/blob/main/CHANGELOG/CHANGELOG-3.4.md

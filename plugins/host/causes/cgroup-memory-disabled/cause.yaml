@@ -17,7 +17,6 @@ tell: [host.cgroup]
 steps:
   - text: See with what the kernel was started, and that the memory controller is missing.
     command: cat /proc/cmdline; cat /sys/fs/cgroup/cgroup.controllers 2>/dev/null || grep memory /proc/cgroups
-    risk: None
   - text: >-
       Add "cgroup_enable=memory cgroup_memory=1" to the kernel's command line (and take cgroup_disable=memory out).
       With GRUB:

@@ -39,12 +39,10 @@ tell: [host.disks, host.kernel-log]
 steps:
   - text: See what is read-only, and what the kernel said before.
     command: grep -E '[ ,](ro|emergency_ro|shutdown)[ ,]' /proc/mounts; journalctl -k --no-pager | grep -iE 'remount|i/o error|ext4-fs|xfs' | tail -n 20
-    risk: None
   - text: >-
       See whether the file system itself is read-only (the last column begins with ro: an error, or the whole disk) or
       only this mount (rw there: somebody mounted it so).
     command: awk '$6 ~ /^ro/ {print $5, $6, $NF}' /proc/self/mountinfo
-    risk: None
   - text: 'Only this mount, or fstab says ro: mount it for writing and restart the kubelet.'
     command: mount -o remount,rw /var && systemctl restart containerd {unit.kubelet}
     risk: 'To go back: mount -o remount,ro /var'

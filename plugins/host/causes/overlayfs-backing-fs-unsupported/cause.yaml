@@ -43,7 +43,7 @@ explains:
 tell: [host.runtime-base, host.kernel-log, runtime.plugins]
 steps:
   - text: See the file system below the images.
-    command: df -T /var/lib/containerd; xfs_info /var/lib/containerd | grep ftype; dmesg | grep -i overlay
+    command: df -T {path.runtime-data}; xfs_info {path.runtime-data} | grep ftype; dmesg | grep -i overlay
   - text: Move the runtime's folder to ext4, or to an XFS made with ftype=1 (mkfs.xfs -n ftype=1).
     risk: All images are pulled again; pods of the node stop meanwhile
   - text: Where that cannot be (ZFS), use its own snapshotter or a newer kernel.
@@ -78,7 +78,7 @@ signatures:
     component: host
     title: overlayfs does not work on this file system
     in: ['*']
-    pattern: 'overlayfs: (?:filesystem on ''?[^'']*''? not supported|upper fs (?:needs|is missing|missing)|missing (?:required )?features|[Ff]ailed to clone upperpath)|not supported as upperdir|''overlay'' (?:is )?not supported over|not supported over (?:zfs|xfs|overlayfs|btrfs|extfs|nfs|<unknown>)|backing file ?system is unsupported for this graph driver|driver not supported: overlay|snapshotter not loaded: overlayfs|[Ff]ailed to find snapshotter \\*\"overlayfs|kernel does not support overlay|overlayfs is not supported|[Ff]ailed to convert whiteout file[^\n]*(?:not (?:permitted|supported))|[Ff]ailed to mount overlay: (?:invalid argument|no such device)|[Cc]ould not use snapshotter overlayfs|modprobe overlay[^\n]*(?:not found|failed)'
+    pattern: 'overlayfs: (?:filesystem on ''?[^'']*''? not supported|upper fs (?:needs|is missing|missing)|missing (?:required )?features|[Ff]ailed to clone upperpath)|not supported as upperdir|''overlay'' (?:is )?not supported over|not supported over (?:zfs|xfs|overlayfs|btrfs|extfs|nfs|<unknown>)|backing file ?system is unsupported for this graph driver|driver not supported: overlay|snapshotter not loaded: overlayfs|[Ff]ailed to find snapshotter \\*\"overlayfs|kernel does not support overlay|overlayfs is not supported|[Ff]ailed to convert whiteout file[^\n]*(?:not (?:permitted|supported))|[Ff]ailed to mount overlay: (?:invalid argument|no such device)|[Cc]ould not use snapshotter overlayfs|modprobe overlay[^\n]*(?:not found|failed)|overlayfs\\*" snapshotter cannot be enabled'
 
   host.log.unusual-file-system:
     component: host

@@ -55,4 +55,4 @@ signatures:
     component: kubelet
     title: A node of this name exists already
     in: ['*']
-    pattern: 'a Node with name \\*"(?P<name>[^"\\]+)\\*" and status \\*"\w+\\*" already exists|duplicate node name found|node (?:name )?\\*"?\S+\\*"? (?:is )?already (?:registered|exists) (?:in the cluster|with)'
+    pattern: 'a Node with name \\*"(?P<name>[^"\\]+)\\*" and status \\*"\w+\\*" already exists|duplicate node name found|node (?:name )?\\*"?\S+\\*"? (?:is )?already (?:registered|exists) (?:in the cluster|with)|join etcd cluster due to duplicate node names'

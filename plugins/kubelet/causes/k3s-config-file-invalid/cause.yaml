@@ -9,6 +9,7 @@ proof: seen kubelet.log.k3s-config and seen kubelet.log.k3s-config within 30 min
 supports:
   - strong: seen kubelet.log.k3s-config
   - strong: seen kubelet.log.yaml-fatal and (seen host.text.of-k3s or seen host.text.of-rke2)
+  - hint: seen kubelet.log.k3s-config and host.file.changed[{path.kubernetes}/*.yaml] at least now-1d
 prior: 0.35
 explains:
   - host
@@ -40,7 +41,7 @@ steps:
   - text: Let a YAML reader name the place.
     command: for f in /etc/rancher/*/*.yaml; do echo $f; python3 -c 'import sys, yaml; yaml.safe_load(open(sys.argv[1]))' $f; done
   - text: Repair it, and start the service.
-    command: systemctl restart k3s
+    command: systemctl restart {unit.kubelet}
     risk: Running pods stay.
 sources:
   - https://docs.k3s.io/installation/configuration#configuration-file
@@ -59,4 +60,4 @@ signatures:
     component: kubelet
     title: k3s or RKE2 cannot read its configuration
     in: ['*']
-    pattern: 'level=fatal msg=\\*"(?:[^"\n]{0,160}: )?(?:(?P<words>yaml: [^"\n]*)|error (?:unmarshaling|converting) |flag provided but not defined: -|read /etc/rancher/\S+: is a directory|failed to (?:read|parse|load) (?:config|registries|/etc/rancher))|level=fatal[^\n]*/etc/rancher/\S+\.ya?ml|(?:/etc/rancher/\S+|registries)\.ya?ml[^\n]*(?:yaml: (?:line \d+|unmarshal errors)|did not find expected|mapping values are not allowed)'
+    pattern: 'level=fatal msg=\\*"(?:[^"\n]{0,160}: )?(?:(?P<words>yaml: [^"\n]*)|error (?:unmarshaling|converting) |flag provided but not defined: -|read /etc/rancher/\S+: is a directory|failed to (?:read|parse|load) (?:config|registries|/etc/rancher))|level=fatal[^\n]*/etc/rancher/\w+/(?:config|registries)\S*\.ya?ml|(?:/etc/rancher/\w+/config\S*|registries)\.ya?ml[^\n]*(?:yaml: (?:line \d+|unmarshal errors)|did not find expected|mapping values are not allowed)'

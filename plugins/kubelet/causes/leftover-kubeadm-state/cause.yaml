@@ -45,7 +45,7 @@ steps:
     risk: >-
       All of Kubernetes on this machine is lost, etcd's data too. Never on a node of a cluster that is in use.
   - text: 'kubeadm leaves the network''s configuration: remove it, too, and join anew.'
-    command: rm -rf /etc/cni/net.d; ip link delete cni0; kubeadm token create --print-join-command
+    command: rm -rf {path.cni-config}; ip link delete cni0; kubeadm token create --print-join-command
     risk: Only while no pod runs here.
 sources:
   - https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-reset/

@@ -35,16 +35,13 @@ tell: [apiserver.objects, firewall.rules, network.connect]
 steps:
   - text: Try the port from a control-plane node.
     command: curl -k --max-time 5 https://{node}:10250/healthz
-    risk: None
   - text: See the rule with its counters, and who keeps the rules.
     command: iptables -L INPUT -v -n --line-numbers | grep -E 'DROP|REJECT'; systemctl is-active firewalld ufw nftables
-    risk: None
   - text: Open the port in the tool that keeps the rules.
     command: firewall-cmd --permanent --add-port=10250/tcp && firewall-cmd --reload || ufw allow 10250/tcp || iptables -I INPUT -p tcp --dport 10250 -j ACCEPT
     risk: 'Whoever reaches the port still has to authenticate. To go back: --remove-port, ufw delete allow, iptables -D'
   - text: See that logs come through.
     command: kubectl --kubeconfig {path.admin-kubeconfig} -n kube-system logs --tail 1 -l k8s-app=kube-proxy
-    risk: None
 sources: [https://kubernetes.io/docs/reference/networking/ports-and-protocols/]
 
 checks:

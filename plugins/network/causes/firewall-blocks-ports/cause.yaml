@@ -99,7 +99,6 @@ tell: [firewall.rules, network.connect]
 steps:
   - text: See the rule with its counters, and who keeps the rules.
     command: iptables -L INPUT -v -n --line-numbers; systemctl is-active firewalld ufw nftables
-    risk: None
   - text: 'firewalld: open the cluster''s ports.'
     command: firewall-cmd --permanent --add-port={6443,2379-2380,10250,10257,10259}/tcp && firewall-cmd --reload
     risk: 'To go back: --remove-port and --reload'
@@ -112,7 +111,6 @@ steps:
       Until the next boot. To go back: the same with -D. Rules of nft in a table of their own are not overruled by it
   - text: Try the port from another node.
     command: curl -k --max-time 5 https://{node}:6443/livez
-    risk: None
 sources: [https://kubernetes.io/docs/reference/networking/ports-and-protocols/]
 
 checks:

@@ -47,7 +47,6 @@ tell: [firewall.rules, host.kernel-settings]
 steps:
   - text: See policy and counters, and the pod network.
     command: iptables -L FORWARD -v -n | head -20; grep -h cluster-cidr {path.manifests}/kube-controller-manager.yaml
-    risk: None
   - text: Allow the pod network both ways.
     command: iptables -I FORWARD -s 10.244.0.0/16 -j ACCEPT && iptables -I FORWARD -d 10.244.0.0/16 -j ACCEPT
     risk: 'Use your own range. Until the next boot; to go back: the same with -D'
@@ -58,7 +57,6 @@ steps:
       Restart the network plugin's pod of the node: most plugins write that rule themselves; then ask for a name from
       a pod.
     command: kubectl --kubeconfig {path.admin-kubeconfig} -n kube-system get pods -o wide --field-selector spec.nodeName={node}
-    risk: None
 sources:
   - https://docs.docker.com/engine/network/packet-filtering-firewalls/
   - https://github.com/kubernetes/kubernetes/issues/40182

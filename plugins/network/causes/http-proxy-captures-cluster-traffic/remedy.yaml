@@ -44,7 +44,7 @@ remedies:
           fact: network.unit-proxy
           subject: unit containerd
           exists: true
-        unit: containerd
+        unit: '{unit.runtime}'
         do: restart
         text: Restart containerd.
       - restart-kubelet

@@ -15,7 +15,6 @@ tell: [network.names]
 steps:
   - text: See what is resolved, and by which line.
     command: getent ahosts localhost; grep -n localhost /etc/hosts; grep '^hosts' /etc/nsswitch.conf
-    risk: None
   - text: Keep a copy of /etc/hosts.
     command: cp -a /etc/hosts /etc/hosts.bak-$(date +%Y%m%d%H%M%S)
     risk: 'No risk: a copy beside the original'
@@ -31,7 +30,6 @@ steps:
     risk: The API is away for some seconds
   - text: See that it is 127.0.0.1, and that the API answers.
     command: getent ahosts localhost; kubectl --kubeconfig {path.admin-kubeconfig} get --raw /readyz
-    risk: None
 sources: [https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/troubleshooting-kubeadm/]
 
 checks:

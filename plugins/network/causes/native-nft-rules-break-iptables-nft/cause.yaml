@@ -30,7 +30,6 @@ tell: [firewall.rules, cni.agent-log]
 steps:
   - text: 'Find the foreign rules: those that iptables cannot read, with their handles.'
     command: nft -a list table ip filter; nft -a list table ip nat
-    risk: None
   - text: Keep a copy of all rules.
     command: nft list ruleset > /root/ruleset.nft
     risk: 'No risk: a copy beside the original'
@@ -42,7 +41,6 @@ steps:
     risk: 'Never flush: that removes the cluster''s rules too. To go back: the copy shows each rule'
   - text: See that iptables can read its tables again; kube-proxy then writes the rest within half a minute.
     command: iptables-save >/dev/null && iptables-save | grep -c KUBE-SVC
-    risk: None
 sources:
   - https://docs.tigera.io/calico/latest/reference/felix/configuration
   - https://wiki.nftables.org/wiki-nftables/index.php/Legacy_xtables_tools

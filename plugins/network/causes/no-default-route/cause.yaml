@@ -19,7 +19,6 @@ tell: [network.addresses]
 steps:
   - text: See which links and routes there are; the gateway is in the network's own plan, or in what DHCP said.
     command: ip -br address; ip route; cat /run/systemd/netif/leases/* 2>/dev/null | grep ROUTER
-    risk: None
   - text: Add the default route.
     command: ip route add default via GATEWAY dev INTERFACE
     risk: 'To go back: ip route del default. Lost at the next boot'
@@ -28,10 +27,8 @@ steps:
     risk: Use the cluster's own range (--service-cluster-ip-range)
   - text: Write it into the network configuration.
     command: grep -rn -E 'gateway|Gateway|via' /etc/netplan /etc/network /etc/systemd/network /etc/NetworkManager/system-connections 2>/dev/null
-    risk: None
   - text: See that service addresses are reached.
     command: ip route get 10.96.0.1 && curl -k --max-time 5 https://10.96.0.1/version
-    risk: None
 sources: [https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/install-kubeadm/]
 
 signatures:

@@ -58,7 +58,6 @@ tell: [network.addresses]
 steps:
   - text: See the addresses that there are and the one that the files name.
     command: 'ip -br address; grep -rnoE -- ''--(advertise-address|listen-peer-urls|initial-cluster)=[^ ]*'' {path.manifests}; grep -n server: {path.kubernetes}/*.conf'
-    risk: None
   - text: >-
       Give the node its old address back if that is possible (in DHCP a reservation, else in its network
       configuration): it is the safest way, and nothing else changes.
@@ -77,7 +76,6 @@ steps:
       See that the API answers and the nodes are Ready; put the new address into the configmaps kube-proxy,
       kubeadm-config and cluster-info.
     command: kubectl --kubeconfig {path.admin-kubeconfig} get nodes -o wide
-    risk: None
   - text: "On a single server of k3s or RKE2 (program rke2) instead: correct node-ip, and reset etcd to the new address."
     command: "systemctl stop {unit.kubelet} && k3s server --cluster-reset; systemctl start {unit.kubelet}"
     risk: "The data stays; any other server is thrown out of etcd."

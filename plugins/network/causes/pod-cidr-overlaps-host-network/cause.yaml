@@ -40,7 +40,6 @@ tell: [network.managers, network.addresses]
 steps:
   - text: See where packets to the other machines go, and which ranges the cluster uses.
     command: ip route; grep -hoE -- '--(cluster-cidr|service-cluster-ip-range)=[^ ]*' {path.manifests}/*.yaml
-    risk: None
   - text: 'A new cluster: reset and begin with a range that nothing else uses.'
     command: kubeadm init --pod-network-cidr=10.244.0.0/16
     risk: kubeadm reset destroys the cluster

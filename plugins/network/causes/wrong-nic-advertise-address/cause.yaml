@@ -56,7 +56,6 @@ steps:
     risk: No risk. To go back, copy it over the manifest
   - text: See the node's addresses, where etcd listens, and which names the certificate has.
     command: ip -br address; grep -E 'listen-(peer|client)-urls' {path.manifests}/etcd.yaml; openssl x509 -in {path.apiserver-cert} -noout -text | grep -A1 'Alternative Name'
-    risk: None
   - text: >-
       Put the node's own address into --advertise-address, into the annotation advertise-address.endpoint and into the
       probes' host.
@@ -64,10 +63,8 @@ steps:
     risk: Saving restarts kube-apiserver
   - text: See that the API answers.
     command: kubectl --kubeconfig {path.admin-kubeconfig} get --raw /readyz
-    risk: None
   - text: See that the service kubernetes has that address.
     command: kubectl --kubeconfig {path.admin-kubeconfig} get endpoints kubernetes
-    risk: None
 sources: [https://kubernetes.io/docs/reference/command-line-tools-reference/kube-apiserver/]
 
 checks:

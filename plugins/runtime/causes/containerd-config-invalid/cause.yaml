@@ -1,7 +1,7 @@
 cause: containerd-config-invalid
 component: runtime
 title: containerd cannot read its configuration
-sentence: 'containerd on {node} exits at start: it cannot read /etc/containerd/config.toml'
+sentence: 'containerd on {node} exits at start: it cannot read {path.runtime-config}'
 why: >-
   A mistake in the file, a version it does not know or a plugin name it refuses ends containerd at once. The kubelet
   only sees that the socket is not there.

@@ -34,9 +34,9 @@ explains:
 tell: [runtime.config-file, runtime.plugins]
 steps:
   - text: Keep a copy of the file.
-    command: cp -a /etc/containerd/config.toml /root/config.toml.before
+    command: cp -a {path.runtime-settings} /root/config.toml.before
   - text: Write a complete configuration and set SystemdCgroup = true in it if the kubelet uses systemd.
-    command: containerd config default > /etc/containerd/config.toml
+    command: containerd config default > {path.runtime-settings}
     risk: Replaces the file; the copy brings it back.
   - text: Restart containerd and the kubelet.
     command: systemctl restart containerd {unit.kubelet}

@@ -10,7 +10,7 @@ remedies:
     downtime: 60
     interrupts: [runtime, kubelet]
     actions:
-      - edit: /etc/containerd/config.toml
+      - edit: '{path.runtime-settings}'
         format: toml
         changes:
           - {removeItem: cri, in: [disabled_plugins]}
@@ -18,7 +18,7 @@ remedies:
           - {removeItem: io.containerd.cri.v1.runtime, in: [disabled_plugins]}
           - {removeItem: io.containerd.cri.v1.images, in: [disabled_plugins]}
         text: Take "cri" out of disabled_plugins.
-      - edit: /etc/containerd/config.toml
+      - edit: '{path.runtime-settings}'
         format: toml
         if: runtime.file-version is 2 and kubelet.cgroup-driver is systemd
         changes:
@@ -27,7 +27,7 @@ remedies:
             ifMissing: true
           - {set: [plugins, io.containerd.grpc.v1.cri, containerd, runtimes, runc, options, SystemdCgroup], to: true}
         text: Set SystemdCgroup = true for runc, as the kubelet has it.
-      - edit: /etc/containerd/config.toml
+      - edit: '{path.runtime-settings}'
         format: toml
         if: runtime.file-version is 3 and kubelet.cgroup-driver is systemd
         changes:
@@ -37,7 +37,7 @@ remedies:
           - set: [plugins, io.containerd.cri.v1.runtime, containerd, runtimes, runc, options, SystemdCgroup]
             to: true
         text: Set SystemdCgroup = true for runc, as the kubelet has it.
-      - edit: /etc/containerd/config.toml
+      - edit: '{path.runtime-settings}'
         format: toml
         check: '! grep -q ''^[[:space:]]*\['' /etc/containerd/config.toml'
         if: runtime.file-version is 1 and kubelet.cgroup-driver is systemd

@@ -15,7 +15,7 @@ remedies:
     downtime: 30
     interrupts: [runtime, kubelet]
     actions:
-      - edit: /etc/containerd/config.toml
+      - edit: '{path.runtime-settings}'
         format: toml
         check: '[ -z "$(find {runtime.registry-config-path} -name hosts.toml 2>/dev/null | head -n 1)" ]'
         changes:

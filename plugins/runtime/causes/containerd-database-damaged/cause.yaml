@@ -12,7 +12,7 @@ explains: [runtime, runtime.*, kubelet, kubelet.*, static-pods, static-pods.*, e
 tell: [runtime.journal, runtime.plugins]
 steps:
   - text: Set all that containerd has stored aside, and restart the machine.
-    command: systemctl stop {unit.kubelet} containerd && mv /var/lib/containerd /var/lib/containerd.damaged && reboot
+    command: systemctl stop {unit.kubelet} containerd && mv {path.runtime-data} {path.runtime-data}.damaged && reboot
     risk: All pods of the node end, and every image has to be pulled again
 sources: ['https://github.com/containerd/containerd/blob/main/docs/ops.md']
 

@@ -42,9 +42,9 @@ steps:
   - text: See what containerd says of its CRI plugin.
     command: ctr plugins ls -d id==cri
   - text: Keep a copy of the file.
-    command: cp -a /etc/containerd/config.toml /root/config.toml.before
+    command: cp -a {path.runtime-settings} /root/config.toml.before
   - text: Set the old key back to false; set SystemdCgroup = true below the runc options if the kubelet uses systemd.
-    command: sed -i 's/systemd_cgroup = true/systemd_cgroup = false/' /etc/containerd/config.toml
+    command: sed -i 's/systemd_cgroup = true/systemd_cgroup = false/' {path.runtime-settings}
     risk: Changes only this line; compare with the copy.
   - text: Restart containerd; its CRI must answer.
     command: systemctl restart containerd && crictl info | head -n 5

@@ -11,12 +11,12 @@ remedies:
     downtime: 60
     interrupts: [runtime, kubelet]
     actions:
-      - edit: /etc/containerd/config.toml
+      - edit: '{path.runtime-settings}'
         format: toml
         changes:
           - {set: [plugins, io.containerd.grpc.v1.cri, systemd_cgroup], to: false}
         text: Set systemd_cgroup = false.
-      - edit: /etc/containerd/config.toml
+      - edit: '{path.runtime-settings}'
         format: toml
         if: kubelet.cgroup-driver is systemd
         changes:

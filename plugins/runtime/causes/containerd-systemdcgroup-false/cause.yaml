@@ -64,12 +64,12 @@ steps:
   - text: See what containerd uses now.
     command: containerd config dump | grep SystemdCgroup
   - text: Keep a copy of the configuration.
-    command: cp -a /etc/containerd/config.toml /root/config.toml.before
+    command: cp -a {path.runtime-settings} /root/config.toml.before
   - text: 'Set SystemdCgroup = true in the options of runc. If there is no file, write one first: containerd config default.'
     command: |-
       # 1.x: [plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runc.options]
       # 2.x: [plugins."io.containerd.cri.v1.runtime".containerd.runtimes.runc.options]
-      sed -i 's/SystemdCgroup = false/SystemdCgroup = true/' /etc/containerd/config.toml
+      sed -i 's/SystemdCgroup = false/SystemdCgroup = true/' {path.runtime-settings}
     risk: Changes only this line; compare with the copy.
   - text: Restart containerd, then the kubelet.
     command: systemctl restart containerd {unit.kubelet}

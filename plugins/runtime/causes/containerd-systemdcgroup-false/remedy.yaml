@@ -10,7 +10,7 @@ remedies:
     downtime: 60
     interrupts: [runtime, kubelet]
     actions:
-      - place: /etc/containerd/config.toml
+      - place: '{path.runtime-settings}'
         content: |
           version = 2
 
@@ -20,7 +20,7 @@ remedies:
               SystemdCgroup = true
         if: runtime.version-major is 1
         text: 'There is no file, containerd runs with what is built in: write one with this setting alone.'
-      - place: /etc/containerd/config.toml
+      - place: '{path.runtime-settings}'
         content: |
           version = 3
 

@@ -11,7 +11,7 @@ remedies:
     downtime: 60
     interrupts: [runtime, kubelet]
     actions:
-      - edit: /etc/containerd/config.toml
+      - edit: '{path.runtime-settings}'
         format: toml
         check: grep -q 'io.containerd.grpc.v1.cri' /etc/containerd/config.toml && ! grep -q '^[[:space:]]*\[plugins\.["'"'"']\{0,1\}cri\b' /etc/containerd/config.toml
         changes:

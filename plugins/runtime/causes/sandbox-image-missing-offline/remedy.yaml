@@ -15,14 +15,14 @@ remedies:
     downtime: 30
     interrupts: [runtime, kubelet]
     actions:
-      - edit: /etc/containerd/config.toml
+      - edit: '{path.runtime-settings}'
         format: toml
         check: ctr -n k8s.io images ls -q | grep -qxF {runtime.pause-images}
         if: runtime.file-version is 2
         changes:
           - {set: [plugins, io.containerd.grpc.v1.cri, sandbox_image], to: '{runtime.pause-images}'}
         text: Name the sandbox image that is on the node.
-      - edit: /etc/containerd/config.toml
+      - edit: '{path.runtime-settings}'
         format: toml
         check: ctr -n k8s.io images ls -q | grep -qxF {runtime.pause-images}
         if: runtime.file-version is 3

@@ -14,6 +14,7 @@ supports:
   - hint: seen time.log.not-yet-valid and seen time.log.unsynchronised
   - moderate: seen time.log.not-yet-valid within 10 minutes
   - moderate: seen time.log.behind-at-joining
+  - moderate: seen time.log.behind-its-own within 10 minutes
   - strong: seen time.log.drift within 10 minutes
   - strong: check time.synchronised is failed
   - moderate: certificate.validity is not-yet-valid
@@ -43,7 +44,6 @@ tell: [time.sync, certificates.served]
 steps:
   - text: See what the clock says and whether anything keeps it; compare with another machine.
     command: date -u; timedatectl; chronyc tracking
-    risk: None
   - text: Start the time service, now and at every boot.
     command: systemctl enable --now chronyd || systemctl enable --now chrony || systemctl enable --now systemd-timesyncd
     risk: 'A large step of the clock disturbs leases: do it in a quiet hour. To go back: systemctl disable --now'
@@ -66,6 +66,12 @@ facts:
   time.installed: {type: text, from: [time.sync], pattern: '^installed (?P<subject>\S+) (?P<value>loaded)$'}
 
 signatures:
+  time.log.behind-its-own:
+    component: time
+    title: The clock is before the moment at which this machine made its own certificate
+    in: ['*']
+    pattern: 'https://(?:127\.0\.0\.1|localhost):\d+/cacerts[^\n]*not yet valid: current time \S+ is before'
+
   time.log.behind-at-joining:
     component: time
     title: The clock of a joining node is before the day on which the cluster's certificate was made

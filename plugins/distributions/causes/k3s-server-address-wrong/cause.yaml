@@ -1,0 +1,21 @@
+cause: k3s-server-address-wrong
+component: kubelet
+title: 'The name of the server does not lead to a server'
+sentence: 'On {node} the address of the server, {subject}, does not resolve or leads to this agent itself'
+why: >-
+  The setting server, or K3S_URL, names the machine to join. Here the name is unknown, or /etc/hosts or DNS gives the
+  agent its own address for it; 127.0.0.1:6444 in the log is only the agent's own balancer.
+proof: distribution.server in [unresolved, itself] and seen kubelet.log.k3s-server-silent within 2 minutes
+supports:
+  - strong: distribution.server is itself and distribution.server-in-hosts exists
+prior: 0.4
+explains: [kubelet, kubelet.*, host, host.*, runtime, runtime.*, apiserver, apiserver.*, etcd, etcd.*, controller-manager, scheduler, kube-proxy, kube-proxy.*, cni, cni.*, coredns, workloads, workloads.*, network, network.*]
+tell: [distribution.server]
+steps:
+  - text: 'See what is set, and what the name leads to.'
+    command: 'grep -rs -e server -e _URL {path.config} /etc/systemd/system/{unit.kubelet}.service*; cat /etc/hosts'
+  - text: 'Correct the setting, /etc/hosts or DNS; then restart the service.'
+    command: 'systemctl restart {unit.kubelet}'
+sources:
+  - https://docs.k3s.io/cli/agent#cluster-options
+  - https://github.com/rancher/rke2/issues/3275

@@ -1,0 +1,14 @@
+{use:knock}
+data={path.data}
+[ "$data" != /nowhere ] && option v server URL -s || na joins-nobody
+v=${v#*://}; v=${v##*@}; v=${v%%/*}
+case $v in '' | *[!]A-Za-z0-9.:[-]*) na no-plain-address ;; *:*[!0-9]* | *:*) ;; *) v=$v:443 ;; esac
+knock "$v"
+name=${v%:*} address=
+first() { address=${address:-$1}; }
+[ "$state" = unresolved ] || rows first "$(timeout 3 getent ahosts "$name")"
+# A server may well be told a name that leads to itself; an agent has nothing there.
+recall own ip -o addr show
+case $state:{unit.kubelet}:$own in closed:*-agent:*" $address/"*) state=itself ;; esac
+echo "server $v $state ${address:+at $address}"
+grep -H -w -F -e "$name" "$ROOT/etc/hosts" | head -n 3
