@@ -33,6 +33,14 @@ for key in {path.etcd-client-key}; do :; done
 if ETCDCTL_API=3 timeout 60 etcdctl --endpoints https://127.0.0.1:2379 --cacert {path.etcd-ca-cert} \
     --cert "$cert" --key "$key")sh");
     }
+    // A distribution with its own containerd, whose etcd has other files mounted than kubeadm's.
+    if (distribution.places.contains(QStringLiteral("path.etcd-pod-client"))) {
+        return QStringLiteral(
+            R"sh(cri="{path.programs}/crictl -r unix://{path.runtime-socket} -i unix://{path.runtime-socket}"
+if gt_trusted {path.programs}/crictl && id=$($cri ps --name '^etcd$' -q 2>/dev/null | head -n 1) && [ -n "$id" ] &&
+    timeout 60 $cri exec "$id" etcdctl --endpoints https://127.0.0.1:2379 --cacert {path.etcd-pod-ca} \
+    --cert {path.etcd-pod-client}.crt --key {path.etcd-pod-client}.key)sh");
+    }
     return QStringLiteral(R"sh(id=$(crictl ps --name '^etcd$' -q 2>/dev/null | head -n 1) in="crictl exec $id"
 if [ -z "$id" ]; then
     for each in $(ctr -n k8s.io tasks ls | awk '$3 == "RUNNING" { print $1 }'); do

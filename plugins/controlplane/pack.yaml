@@ -11,6 +11,7 @@ components:
         - controller-manager.image exists
         - controller-manager.manifest-file is present
         - controller-manager.kubeconfig-file is present
+        - controller-manager.written exists
     looping:
       all:
         - container.attempt[kube-system/kube-controller-manager-*/kube-controller-manager] at least 1
@@ -24,7 +25,7 @@ components:
       - {component: static-pods, why: the kubelet starts it from its manifest}
       - {component: certificates, why: its kubeconfig holds a certificate}
     presentIf:
-      any: [scheduler.image exists, scheduler.manifest-file is present, scheduler.kubeconfig-file is present]
+      any: [scheduler.image exists, scheduler.manifest-file is present, scheduler.kubeconfig-file is present, scheduler.written exists]
     looping:
       all:
         - container.attempt[kube-system/kube-scheduler-*/kube-scheduler] at least 1

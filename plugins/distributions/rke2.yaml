@@ -1,5 +1,7 @@
 # The service starts containerd and the kubelet, and that the control plane as static pods. Certificates are k3s's. It has no
 # time limit for its start: a server that cannot come up stays "activating".
+# Tried in the lab: RKE2 1.21.3, built from its source, as server and agent, with Kubernetes 1.20 in its images and a bridge in place
+# of Canal. No chart, no cloud controller and no unpacking of the runtime image ran; later releases are known from their sources.
 # https://docs.rke2.io/architecture
 distributions:
   rke2:
@@ -24,6 +26,12 @@ distributions:
       - runtime-stopped
       - bootstrap-token-expired
       - second-kubelet-started-by-hand
+      # The service writes the kubeconfig of kube-proxy, and starts it before the API server.
+      - kube-proxy.server
+      - kube-proxy-kubeconfig-wrong
+      # It writes the settings of containerd anew at each start.
+      - remedy:sandbox-image-here
+    tried: live
     typed:
       - usual: '(systemctl [a-z-]+) (?:\{unit\.kubelet\} )?containerd(?: \{unit\.kubelet\})?(?: docker)?(?: crio)?'
         here: '\1 {unit.kubelet}'
@@ -37,6 +45,8 @@ distributions:
         here: '\1{path.programs}/ctr -a {path.runtime-socket} '
       - usual: '(^|[;&|(] ?|\btime |timeout \d+ )kubectl(?! --kubeconfig) '
         here: '\1{path.programs}/kubectl --kubeconfig {path.admin-kubeconfig} '
+      - usual: '\bk3s server --cluster-reset'
+        here: 'rke2 server --cluster-reset'
     places:
       path.data: /var/lib/rancher/rke2
       path.config: /etc/rancher/rke2/config.yaml
@@ -64,6 +74,10 @@ distributions:
       port.api: '6443'
       unit.kubelet: rke2-server
       path.kubelet-log: /var/lib/rancher/rke2/agent/logs/kubelet.log
+      # Not path.manifests: the service writes these anew at each start, so no advice may edit them.
+      path.written-manifests: /var/lib/rancher/rke2/agent/pod-manifests
+      path.etcd-pod-ca: /var/lib/rancher/rke2/server/tls/etcd/server-ca.crt
+      path.etcd-pod-client: /var/lib/rancher/rke2/server/tls/etcd/server-client
       runs.runtime: rke2-server.service
       runs.etcd: static-pod
       runs.kube-apiserver: static-pod
@@ -73,6 +87,7 @@ distributions:
   rke2-agent:
     name: RKE2
     like: rke2
+    tried: live
     marks: [/var/lib/rancher/rke2/agent, /etc/systemd/system/rke2-agent.service, /etc/systemd/system/multi-user.target.wants/rke2-agent.service]
     words: [/var/lib/rancher/rke2, rke2-agent, Starting rke2 agent, ' rke2[']
     without: [kubeadm]

@@ -12,7 +12,7 @@ namespace gordian {
 namespace {
 
 // https://kubernetes.io/docs/reference/networking/ports-and-protocols/ and the ports of the common CNIs.
-const QVector<int> kWatched = {6443, 2379, 2380, 10250, 10257, 10259, 179, 4789, 8472, 5473};
+const QVector<int> kWatched = {6443, 2379, 2380, 10250, 10257, 10259, 179, 4789, 8472, 5473, 9345};
 
 /// One section: the rules of one tool, or one ruleset of nft.
 struct Ruleset {

@@ -108,4 +108,4 @@ signatures:
     noise: true
     title: systemd started the container runtime
     in: [runtime.journal]
-    pattern: 'systemd\[1\]: (?:Started|Failed to start) (?:containerd|crio|Container Runtime Interface for OCI)'
+    pattern: 'systemd\[1\]: (?:Started|Failed to start) (?:containerd|crio|Container Runtime Interface for OCI)|^time="[^"]+" level=info msg="starting containerd"'

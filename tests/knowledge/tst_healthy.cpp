@@ -61,6 +61,7 @@ private slots:
     void machinesAreWell_data();
     void machinesAreWell();
     void k3sIsWell();
+    void rke2IsWell();
     void kubesprayIsWell();
 
 private:
@@ -178,6 +179,19 @@ void TestHealthy::k3sIsWell()
     const Diagnosis found = m_diagnostician->diagnose(*recorded);
     QVERIFY2(isWell(found), qPrintable(verdictText(found)));
     for (const char *id : {"s1/kubelet", "s1/apiserver", "s1/runtime", "a1/kubelet", "a1/kube-proxy"}) {
+        const auto vertex = std::ranges::find(found.vertices, QLatin1String(id), &GraphVertex::id);
+        QVERIFY2(vertex != found.vertices.cend() && vertex->health == Health::Healthy, id);
+    }
+}
+
+void TestHealthy::rke2IsWell()
+{
+    const auto recorded = readCaseFixture(inSources("tests/data/base/rke2.case"));
+    QVERIFY(recorded);
+    const Diagnosis found = m_diagnostician->diagnose(*recorded);
+    QVERIFY2(isWell(found) && found.causes.isEmpty(), qPrintable(verdictText(found)));
+    for (const char *id : {"r1/kubelet", "r1/static-pods", "r1/etcd", "r1/apiserver", "r1/scheduler",
+                           "r1/controller-manager", "r1/kube-proxy", "r2/kubelet", "r2/runtime"}) {
         const auto vertex = std::ranges::find(found.vertices, QLatin1String(id), &GraphVertex::id);
         QVERIFY2(vertex != found.vertices.cend() && vertex->health == Health::Healthy, id);
     }

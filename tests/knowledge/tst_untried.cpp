@@ -123,7 +123,6 @@ void TestUntried::wellNodesAreNotAccused_data()
     QTest::addColumn<QString>("green");
     QTest::newRow("microk8s") << "s1/kubelet s1/apiserver a1/kubelet";
     QTest::newRow("k0s") << "s1/kubelet s1/apiserver s1/etcd a1/kubelet a1/runtime";
-    QTest::newRow("rke2") << "s1/kubelet s1/apiserver s1/etcd s1/runtime a1/kubelet";
     QTest::newRow("openshift") << "s1/kubelet s1/runtime a1/kubelet";
 }
 

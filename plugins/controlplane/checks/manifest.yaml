@@ -313,6 +313,7 @@ facts:
     type: text
     from: [controller-manager.manifest]
     pattern: ^(?P<value>present|absent) {path.controller-manager-kubeconfig}$
+  controller-manager.written: {type: text, from: [controller-manager.manifest], pattern: '^written by (?P<value>the service)$'}
   controller-manager.manifest-file:
     type: text
     from: [controller-manager.manifest]
@@ -346,6 +347,7 @@ facts:
     type: text
     from: [scheduler.manifest]
     pattern: ^(?P<value>present|absent) {path.scheduler-kubeconfig}$
+  scheduler.written: {type: text, from: [scheduler.manifest], pattern: '^written by (?P<value>the service)$'}
   scheduler.manifest-file:
     type: text
     from: [scheduler.manifest]

@@ -115,6 +115,7 @@ complaints:
       - 'server: "?https://\S+:(?:6443|9345)"?'
       - '\w+(?:-\w+)*:'
       - 'pause-image: \S+/(?:mirrored-)?pause:3\.\d+'
+      - 'cni: "?(?:canal|calico|cilium|flannel|none)"?'
     title: 'The settings of {component} were changed before the failure, and differ from the usual ones'
     why: >-
       The file was changed within the last day, and an installation does not write it so. The service reads it at each

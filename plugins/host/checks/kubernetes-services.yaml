@@ -7,6 +7,11 @@ checks:
         unknown: The distribution's service is judged in its own box
       - if: host.kubernetes-service in [inactive, failed, deactivating]
         failed: '{subject} is set to run, and is {host.kubernetes-service}'
+      - if:
+          all:
+            - host.kubernetes-service[rke2-server.service] is activating
+            - static-pods.running[etcd] is false or static-pods.running[kube-apiserver] is false
+        unknown: RKE2 waits for the pods of the control plane
       - if: host.kubernetes-service is activating
         degraded: '{subject} has not finished starting'
       - {if: host.kubernetes-service exists, healthy: 'They do, {subject} for one'}
@@ -57,4 +62,4 @@ signatures:
     noise: true
     title: A part ends because its service is stopping; the reason is in another line
     in: [kubelet.journal]
-    pattern: 'level=fatal msg="(?:flannel exited: (?:<nil>|context canceled)|server stopped: http: Server closed)"'
+    pattern: 'level=fatal msg="(?:flannel exited: (?:<nil>|context canceled)|server stopped: http: Server closed|context canceled)"'

@@ -1742,6 +1742,8 @@ texts:
     ru: Службы самого Kubernetes работают
   - en: '{subject} is set to run, and is {host.kubernetes-service}'
     ru: '{subject} должна работать, а её состояние {host.kubernetes-service}'
+  - en: RKE2 waits for the pods of the control plane
+    ru: RKE2 ждёт поды control plane
   - en: '{subject} has not finished starting'
     ru: '{subject} ещё запускается'
   - en: 'They do, {subject} for one'

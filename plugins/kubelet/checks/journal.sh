@@ -9,5 +9,6 @@ log "$@" -n 5000 | collapse 2500
 # A kubelet that is the child of the service writes to a file of its own.
 if [ -f "$ROOT{path.kubelet-log}" ]; then
   section {path.kubelet-log}
-  tail -n 2000 "$ROOT{path.kubelet-log}" | collapse 600
+  # Up to 1.22 its last words are followed by the stacks of all its threads, thousands of lines.
+  tail -n 15000 "$ROOT{path.kubelet-log}" | grep -a -v -E '^(goroutine [0-9]|created by |$)|^[[:space:]]+[^ ]+\.(go|s):[0-9]|^[a-z][^ ]*\(.*\)$' | tail -n 2000 | collapse 600
 fi

@@ -34,7 +34,7 @@ signatures:
   cni.dual.cidr-mismatch:
     component: network
     title: The address ranges do not cover both families
-    pattern: '(?:expected|must be|requires?) .{0,40}(?:one|two|2|both).{0,30}(?:IPv4 and IPv6|IPv4 or IPv6|ip families|dual-?stack).{0,40}|(?:cluster|service|pod)-?[Cc](?:idr|IDR)s?.{0,60}(?:must share the same IP version|dual-?stack|of the same (?:ip )?family)|(?:failed to find|has no|no) (?:configured Calico pools|IPv6 (?:address|pool|pod ?CIDR|subnet)).{0,60}|node-cidr-mask-size-ipv6|[Ff]ailed to request IPv6|Subnet: Invalid value: \\*\"\S+,\S+\\*\": couldn''t parse subnet|advertise.?address.{0,60}(?:does not match|family).{0,40}IPv[46]|(?:primary|secondary) (?:service|cluster).{0,30}(?:CIDR|range).{0,40}(?:family|required|missing)|IPv6 (?:is )?enabled but no IPv6|EnableIPv6.{0,60}(?:no|not)'
+    pattern: '(?:expected|must be|requires?) .{0,40}(?:one|two|2|both).{0,30}(?:IPv4 and IPv6|IPv4 or IPv6|ip families|dual-?stack).{0,40}|(?:cluster|service|pod)-?[Cc](?:idr|IDR)s?.{0,60}(?:must share the same IP version|dual-?stack|of the same (?:ip )?family)|(?:failed to find|has no|no) (?:configured Calico pools|IPv6 (?:address|pool|pod ?CIDR|subnet)).{0,60}|node-cidr-mask-size-ipv6(?:$|[^ ]| [^i]| i[^n])|[Ff]ailed to request IPv6|Subnet: Invalid value: \\*\"\S+,\S+\\*\": couldn''t parse subnet|advertise.?address.{0,60}(?:does not match|family).{0,40}IPv[46]|(?:primary|secondary) (?:service|cluster).{0,30}(?:CIDR|range).{0,40}(?:family|required|missing)|IPv6 (?:is )?enabled but no IPv6|EnableIPv6.{0,60}(?:no|not)'
 
   cni.dual.not-configured:
     component: network

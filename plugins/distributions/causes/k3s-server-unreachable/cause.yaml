@@ -32,6 +32,7 @@ explains:
   - coredns
   - workloads
   - workloads.*
+  - network.api-server
 tell: [distribution.server, kubelet.journal]
 steps:
   - text: See which server is meant, and whether a proxy is set.

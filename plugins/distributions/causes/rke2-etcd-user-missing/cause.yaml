@@ -45,4 +45,4 @@ signatures:
     component: kubelet
     title: The CIS profile needs an account etcd
     in: ['*']
-    pattern: 'missing required: (?:user: unknown user|group: unknown group) etcd'
+    pattern: 'missing required:? (?:user: unknown user|group: unknown group) etcd'

@@ -1,4 +1,3 @@
-# "permission denied" is what exec gives on a noexec mount; it was not checked against a report of RKE2.
 cause: rke2-programs-not-executable
 component: host
 title: The host forbids running the programs that RKE2 or k3s unpacks
@@ -6,7 +5,11 @@ sentence: '{node} does not let {seen.program} run'
 why: >-
   containerd and the kubelet are unpacked below /var/lib/rancher and belong to no package. fapolicyd refuses such
   programs ("operation not permitted"); a mount with noexec or SELinux does, too ("permission denied").
-proof: seen host.log.rke2-exec-denied and seen host.log.rke2-exec-denied within 10 minutes
+proof:
+  any:
+    - seen host.log.rke2-exec-denied and seen host.log.rke2-exec-denied within 10 minutes
+    # The run that has just begun has not got so far yet.
+    - seen host.log.rke2-exec-denied within 1 minutes and kubelet.unit-active is activating
 supports:
   - strong: seen host.log.rke2-exec-denied within 10 minutes
 prior: 0.4

@@ -10,6 +10,7 @@ proof:
     - seen kubelet.log.protect-kernel
     - any:
         - kubelet.unit-sub is auto-restart
+        - check kubelet.child is failed
         - kubelet.unit-active in [activating, failed]
         - kubelet.restarts at least 3 and kubelet.started at least now-2m
 excludedBy: kubelet.healthz is ok

@@ -5,6 +5,8 @@ sentence: The node joins through a server that runs no API server
 why: >-
   k3s and RKE2 servers may be told to run etcd alone. An agent that is sent to one of them gets 503 for ever, although
   that server is well.
+# RKE2 calls itself started once it has joined: until its server was up, it got the same answer.
+excludedBy: distribution.service is rke2-agent and kubelet.unit-active is active and kubelet.healthz is ok
 supports:
   - strong: seen kubelet.log.api-disabled
   - moderate: seen kubelet.log.supervisor-503

@@ -8,6 +8,7 @@ proof:
     - seen kubelet.log.cgroup-v1-refused
     - any:
         - any: [kubelet.unit-sub is auto-restart, kubelet.restarts at least 3 and kubelet.started at least now-2m]
+        - check kubelet.child is failed
         - kubelet.unit-active in [activating, failed]
 excludedBy: kubelet.healthz is ok
 supports:

@@ -11,6 +11,7 @@ proof:
     - kubelet.version-minor below 19
     - any:
         - kubelet.unit-sub is auto-restart
+        - check kubelet.child is failed
         - kubelet.restarts at least 3 and kubelet.started at least now-2m
         - kubelet.unit-active in [activating, failed]
     - seen kubelet.log.cgroup-v2 or seen kubelet.log.rootfs-info

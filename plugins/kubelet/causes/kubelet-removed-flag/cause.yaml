@@ -13,7 +13,7 @@ proof:
         - any: [kubelet.unit-sub is auto-restart, kubelet.restarts at least 3 and kubelet.started at least now-2m]
         - kubelet.unit-active in [activating, failed]
         - all: [kubelet.excerpt is true, seen kubelet.log.kubelet-flag or seen kubelet.log.removed-flag]
-excludedBy: kubelet.healthz is ok
+excludedBy: kubelet.healthz is ok or distribution.service matches ^rke2
 supports:
   - strong: seen kubelet.log.unknown-flag
   - moderate: seen kubelet.log.removed-flag

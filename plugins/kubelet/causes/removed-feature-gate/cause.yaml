@@ -12,6 +12,7 @@ proof:
     - any:
         - any:
             - kubelet.unit-sub is auto-restart
+            - check kubelet.child is failed
             - kubelet.restarts at least 3 and kubelet.started at least now-2m
             - kubelet.unit-active in [activating, failed]
         - static-pods.running[kube-apiserver] is false

@@ -12,7 +12,7 @@ proof:
     - all:
         - seen kubelet.log.sandbox-image within 5 minutes
         - runtime.sandbox-image-here is absent
-        - runtime.unit-active is active
+        - runtime.unit-active is active or distribution.service exists
     - all:
         - seen kubelet.log.sandbox-image within 30 minutes
         - runtime.pause-image-count is 0
@@ -36,6 +36,7 @@ explains:
   - coredns
   - workloads
   - runtime.log.*
+  - kubelet.written-pods
 tell: [runtime.images, runtime.journal]
 steps:
   - text: See which image is wanted and which is there.

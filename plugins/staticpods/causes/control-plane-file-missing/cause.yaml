@@ -57,7 +57,7 @@ checks:
       - if:
           all:
             - controller-manager.healthz-curl in [7, 28]
-            - any: [controller-manager.manifest-file is present, controller-manager.kubeconfig-file is present]
+            - any: [controller-manager.manifest-file is present, controller-manager.kubeconfig-file is present, controller-manager.written exists]
         failed: Nothing answers on its health port
       - {if: controller-manager.healthz at least 500, failed: It says that it is not healthy}
     otherwise: {unknown: It was not asked}
@@ -73,7 +73,7 @@ checks:
       - if:
           all:
             - scheduler.healthz-curl in [7, 28]
-            - scheduler.manifest-file is present or scheduler.kubeconfig-file is present
+            - scheduler.manifest-file is present or scheduler.kubeconfig-file is present or scheduler.written exists
         failed: Nothing answers on its health port
       - {if: scheduler.healthz at least 500, failed: It says that it is not healthy}
     otherwise: {unknown: It was not asked}
