@@ -26,6 +26,9 @@ const QRegularExpression &placeholders()
 
 QString shortened(QString text)
 {
+    // What is captured within a quoted message still has its escapes.
+    text.replace(QLatin1String("\\\""), QLatin1String("\""))
+        .replace(QLatin1String("\\n  "), QLatin1String(" "));
     text.replace(QLatin1Char('\n'), QLatin1Char(' '));
     return text.size() > kLongestToldValue ? text.left(kLongestToldValue) + QStringLiteral("…") : text;
 }

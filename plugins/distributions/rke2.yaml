@@ -40,7 +40,7 @@ distributions:
       - usual: 'containerd config dump'
         here: 'cat {path.runtime-config}'
       - usual: '(^|[;&|(] ?|\btime |timeout \d+ )crictl '
-        here: '\1{path.programs}/crictl -r unix://{path.runtime-socket} '
+        here: '\1{path.programs}/crictl -r unix://{path.runtime-socket} -i unix://{path.runtime-socket} '
       - usual: '(^|[;&|(] ?|\btime |timeout \d+ )ctr '
         here: '\1{path.programs}/ctr -a {path.runtime-socket} '
       - usual: '(^|[;&|(] ?|\btime |timeout \d+ )kubectl(?! --kubeconfig) '

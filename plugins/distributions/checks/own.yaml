@@ -111,7 +111,7 @@ complaints:
     in: [distribution.settings]
     line: '^(?:- )?(?P<object>["\x27]?[a-z][\w.-]*(?::|=).*)'
     unless:
-      - '(?:token|agent-token|node-name|node-ip|tls-san|node-label|disable|cluster-init|write-kubeconfig-mode|debug):.*'
+      - '(?:token|agent-token|node-name|node-ip|tls-san|node-label|disable|cluster-init|write-kubeconfig-mode|debug|node-external-ip|etcd-snapshot-[a-z-]+|etcd-expose-metrics|etcd-s3[a-z-]*):.*'
       - 'server: "?https://\S+:(?:6443|9345)"?'
       - '\w+(?:-\w+)*:'
       - 'pause-image: \S+/(?:mirrored-)?pause:3\.\d+'

@@ -1003,3 +1003,5 @@ texts:
     ru: "Для RKE2 без реестра принесите архив образов именно этого выпуска."
   - en: "It is read at the next start of the service."
     ru: "Он будет прочитан при следующем запуске службы."
+  - en: "k3s and RKE2 write this file anew at each start: correct the template beside it, or registries.yaml. MicroK8s: containerd-template.toml."
+    ru: "k3s и RKE2 пишут этот файл заново при каждом запуске: исправьте шаблон рядом с ним или registries.yaml. В MicroK8s — containerd-template.toml."

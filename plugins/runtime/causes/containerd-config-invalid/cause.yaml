@@ -34,4 +34,7 @@ steps:
   - text: Start containerd.
     command: systemctl restart containerd
     risk: Containers go on running meanwhile; pods whose settings changed are made anew. Do one node at a time.
+  - text: >-
+      k3s and RKE2 write this file anew at each start: correct the template beside it, or registries.yaml.
+      MicroK8s: containerd-template.toml.
 sources: [https://github.com/containerd/containerd/blob/main/docs/cri/config.md]
