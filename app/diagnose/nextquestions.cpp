@@ -171,6 +171,10 @@ void Questions::askTheLogs()
         components << QStringLiteral("workloads");
     }
     for (const QString &component : std::as_const(components)) {
+        const Component *declared = m_judge.facts().knowledge().component(component);
+        if (declared && m_judge.facts().isAsked(node) && m_judge.isPresent(node, *declared) == Truth::False) {
+            continue;
+        }
         for (const QString &kind : {QStringLiteral(".journal"), QStringLiteral(".kernel-log"),
                                     QStringLiteral(".log"), QStringLiteral(".pods")}) {
             const Probe *log = probe(component + kind);
@@ -179,7 +183,6 @@ void Questions::askTheLogs()
                 break;
             }
         }
-        const Component *declared = m_judge.facts().knowledge().component(component);
         const auto certificates = QStringLiteral("certificates");
         if (declared
             && std::any_of(declared->needs.cbegin(), declared->needs.cend(),

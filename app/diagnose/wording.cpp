@@ -314,6 +314,8 @@ RemedyStep Wording::fillStep(const RemedyStep &step, const QString &node, const 
         && step.command.endsWith(QLatin1String("{path.manifests}/"));
     if (!service.isEmpty() && isThereAndBack) {
         made.command = QStringLiteral("systemctl restart ") + service; // so it is started anew
+    } else {
+        made.risk = {}; // it was the command's, and would make this the next step
     }
     return made;
 }

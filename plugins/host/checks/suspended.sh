@@ -7,6 +7,7 @@ for f in $(grep -ls '^State:.[Tt]' "$ROOT"/proc/[0-9]*/status); do
   [ "$owner" = 0 ] || continue
   case $name in
   containerd | crio) of=runtime ;;
+  k3s | k3s-server | k3s-agent | rke2 | k0s | kubelite) of=kubelet ;;
   kube-controller) of=controller-manager ;;
   kube-apiserver | kube-scheduler) of=${name#kube-} ;;
   kubelet | etcd | kube-proxy) of=$name ;;

@@ -5,6 +5,9 @@ checks:
     outcomes:
       - if: runtime.pause-image-count at least 1 and not seen kubelet.log.sandbox-image within 1 minutes
         healthy: The sandbox image is on the node, and nothing complains of it now
+      # A control plane tells the events of all nodes' pods.
+      - if: runtime.pause-image-count at least 1 and not seen kubelet.log.sandbox-image within 1 minutes in [kubelet.journal*, runtime.journal]
+        healthy: The sandbox image is on the node
       - if: seen kubelet.log.sandbox-image within 30 minutes
         failed: The sandbox image {seen.image} cannot be had
       - {if: runtime.pause-image-count at least 1, healthy: The sandbox image is on the node}

@@ -6,7 +6,11 @@ why: >-
   Network add-ons put their programs into /opt/cni/bin. A runtime packaged by a distribution may look into
   /usr/lib/cni or /usr/libexec/cni only, and finds nothing there.
 proof: cni.outside-programs matches /
-excludedBy: runtime.name in [docker, cri-docker]
+# k3s and RKE2 write containerd's settings when they come up: until then they are those of an earlier run.
+excludedBy:
+  any:
+    - runtime.name in [docker, cri-docker]
+    - distribution.service exists and check kubelet.healthz is failed
 supports:
   - moderate:
       any:

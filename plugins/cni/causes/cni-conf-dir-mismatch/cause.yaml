@@ -10,7 +10,11 @@ proof:
     - cni.config-count is 0
     - cni.elsewhere matches /
     - not runtime.network-ready is true or cni.not-ready-now at least 1
-excludedBy: runtime.network-ready is true
+# k3s and RKE2 write containerd's settings when they come up: until then they are those of an earlier run.
+excludedBy:
+  any:
+    - runtime.network-ready is true
+    - distribution.service exists and check kubelet.healthz is failed
 supports:
   - strong: cni.config-count is 0 and cni.elsewhere matches /
   - strong: seen cni.log.no-config-in-other-dir

@@ -6,6 +6,7 @@ why: 'The node stays Ready, but no pod of the pod network starts: the runtime ca
 proof: cni.missing-program-count at least 1
 excludedBy:
   any:
+    - distribution.service exists and check kubelet.healthz is failed
     - cni.main-missing is false
     - all:
         - cni.network in [calico, flannel, cilium, weave, antrea]

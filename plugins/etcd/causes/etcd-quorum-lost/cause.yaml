@@ -50,6 +50,7 @@ steps:
       Bring the missing members back first: on each of their nodes see why etcd is down. As soon as a majority runs,
       all is well.
     command: crictl ps -a --name '^etcd$'; crictl logs --tail 20 $(crictl ps -a --name '^etcd$' -q | head -n 1)
+    risk: Nothing is lost this way.
   - text: 'Only if they are gone for good: keep a copy of the data of the newest member (the greatest RAFT INDEX).'
     command: mv {path.manifests}/etcd.yaml /root/ && while pidof etcd; do sleep 1; done; cp -a {path.etcd-data} /root/etcd.last
     risk: kube-apiserver goes down

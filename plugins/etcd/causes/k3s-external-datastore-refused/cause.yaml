@@ -46,7 +46,9 @@ steps:
     command: journalctl -u k3s --no-pager | grep -E 'level=(fatal|error)' | tail -n 5
   - text: Sign in from this node with the same account.
     command: mysql -h HOST -u USER -p k3s || psql -h HOST -U USER k3s
-  - text: Start the database or open its port; or correct datastore-endpoint, which may also stand in the unit's variables.
+  - text: >-
+      Start the database, open its port, or correct address and password in datastore-endpoint:
+      in the settings or the unit's variables.
     command: grep -rsil 'datastore.endpoint' {path.kubernetes} /etc/systemd/system/k3s*; systemctl restart {unit.kubelet}
     risk: The service restarts; running pods stay.
   - text: '"Specified key was too long": the table needs keys of more than 767 bytes.'

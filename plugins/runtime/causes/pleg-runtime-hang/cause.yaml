@@ -8,7 +8,7 @@ why: >-
   sees.
 proof:
   all:
-    - runtime.unit-active is active
+    - runtime.unit-active is active or (kubelet.other-distribution exists and runtime.process-state exists)
     - runtime.answer is none
     - runtime.process-state in [T, t, D] or seen kubelet.log.pleg within 5 minutes
 excludedBy: runtime.unit-active in [inactive, failed, deactivating] or seen runtime.log.config-invalid
@@ -54,7 +54,10 @@ checks:
     title: The container runtime answers
     state: true
     outcomes:
-      - if: runtime.answer is none and runtime.unit-active is active
+      - if:
+          all:
+            - runtime.answer is none
+            - runtime.unit-active is active or (kubelet.other-distribution exists and runtime.process-state exists)
         failed: containerd runs, but does not answer at its socket within seconds
       - {if: runtime.answer is ok, healthy: containerd answers at its socket}
     otherwise: {unknown: It was not asked}

@@ -6,9 +6,9 @@ remedies:
     effect: Nothing that runs is interrupted.
     risk: low
     actions:
-      - run: kill -CONT "$(systemctl show containerd -p MainPID --value)"
-        undo: kill -STOP "$(systemctl show containerd -p MainPID --value)"
-        check: '[ "$(sed -n ''s/^State:[[:space:]]*\(.\).*/\1/p'' "/proc/$(systemctl show containerd -p MainPID --value)/status")" = T ]'
+      - run: kill -CONT "$(systemctl show {unit.runtime} -p MainPID --value)"
+        undo: kill -STOP "$(systemctl show {unit.runtime} -p MainPID --value)"
+        check: '[ "$(sed -n ''s/^State:[[:space:]]*\(.\).*/\1/p'' "/proc/$(systemctl show {unit.runtime} -p MainPID --value)/status")" = T ]'
         text: Send it SIGCONT.
     verify: containerd-and-kubelet-answer
 

@@ -7,8 +7,8 @@ why: >-
 proof:
   all:
     - seen runtime.log.no-runc within 10 minutes
-    - runtime.unit-active is active
-    - runtime.name is containerd
+    - runtime.unit-active is active or (kubelet.other-distribution exists and runtime.process-state exists)
+    - runtime.name is containerd or runtime.process-state exists
     - not runtime.tools is runc
     - not runtime.tools is crun
 supports:
