@@ -290,7 +290,7 @@ std::string SecretFilter::clean(std::string_view text)
     static const BytePattern login(R"(^[ \t]*<auth-user-pass>$)");
     static const BytePattern headers(R"re(^[ \t]*\[.*headers?["']?\][ \t]*(#.*)?$)re");
     static const BytePattern beginsPublic("^-----BEGIN (CERTIFICATE|PUBLIC KEY)-----$");
-    static const BytePattern encoded("^[A-Za-z0-9+/=]+$");
+    static const BytePattern encoded("^[A-Za-z0-9+/]+=?=?$");
     constexpr size_t kLineOfPem = 64;
     // Base64 now and then looks like a token, and a certificate with a hole in it cannot be read.
     if (m_isPublic && text.size() <= kLineOfPem && encoded.fits(text)) {

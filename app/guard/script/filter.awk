@@ -13,7 +13,7 @@
 
 function cleaned(s, low) {
     # Base64 now and then looks like a token, and a certificate with a hole in it cannot be read.
-    if (public && length(s) < 65 && s ~ /^[A-Za-z0-9+\057=]+$/) return s
+    if (public && length(s) < 65 && s ~ /^[A-Za-z0-9+\057]+=?=?$/) return s
     public = s ~ /^-----BEGIN (CERTIFICATE|PUBLIC KEY)-----$/
     if (index(s, ",") && !index(s, " ")) s = listed(s)
     low = tolower(s)
