@@ -218,10 +218,15 @@ void labelInodes(QList<QByteArray> &lines)
 /// Ansible says on a line of its own that the failure above it was expected.
 void joinIgnoring(QList<QByteArray> &lines)
 {
-    for (qsizetype i = lines.size() - 1; i > 0; --i) {
-        if (lines.at(i).startsWith("...ignoring") && lines.at(i - 1).startsWith("fatal: ")) {
-            const QByteArray ignoring = lines.takeAt(i);
-            lines[i - 1] = lines.at(i - 1).trimmed() + ' ' + ignoring.trimmed();
+    constexpr qsizetype kLongestResult = 200;
+    qsizetype failure = -1;
+    for (qsizetype i = 0; i < lines.size(); ++i) {
+        if (lines.at(i).startsWith("fatal: ")) {
+            failure = i;
+        } else if (lines.at(i).startsWith("...ignoring") && failure >= 0 && i - failure <= kLongestResult) {
+            lines[failure] = lines.mid(failure, i - failure + 1).join(' ').simplified();
+            lines.remove(failure + 1, i - failure);
+            i = std::exchange(failure, -1);
         }
     }
 }

@@ -45,7 +45,7 @@ questions:
   supervisor-way:
     order: 12
     if: seen apiserver.text.no-supervisor
-    ask: grep -rE 'server|_URL' /etc/rancher/*/config.yaml /etc/systemd/system/k3s*.env; curl -vk https://SERVER:6443/cacerts; curl -vk https://SERVER:9345/ping
+    ask: grep -rshoE '^ *server:.+|^[A-Z0-9]+_URL=\S+|--server[= ]\S+' /etc/rancher/*/config.yaml /etc/systemd/system/k3s*.env; curl -vk https://SERVER:6443/cacerts; curl -vk https://SERVER:9345/ping
     reason: whether the server that this node joins answers; 127.0.0.1:6444 is only the node's own balancer
 
   certificate-dates:

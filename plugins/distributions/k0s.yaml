@@ -20,6 +20,7 @@ distributions:
       - runtime.single
       - runtime.socket-there
       - runtime-stopped
+      - kubelet-program-broken
       - second-kubelet-started-by-hand
       - kubelet.healthz
       # Its kubelet is told to put up with swap.
@@ -34,7 +35,7 @@ distributions:
         here: 'journalctl -u {unit.kubelet} --no-pager | grep component=containerd | tail -n 100'
       - usual: 'containerd config dump'
         here: 'cat {path.runtime-config}'
-      - usual: '(^|[;&|(] ?|\btime |timeout \d+ )(kubectl|ctr) '
+      - usual: '(^|[;&|(] ?|\b(?:time|do|sudo) |timeout \d+ )(kubectl|ctr) '
         here: '\1k0s \2 '
     places:
       path.kubernetes: /etc/k0s

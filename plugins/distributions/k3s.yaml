@@ -24,10 +24,21 @@ distributions:
       - runtime.single
       - runtime.socket-there
       - runtime-stopped
+      - kubelet-program-broken
       - bootstrap-token-expired
       - second-kubelet-started-by-hand
     tried: live
     typed:
+      - usual: 'journalctl -u containerd --no-pager \|'
+        here: 'cat {path.runtime-log} |'
+      - usual: 'grep -rn node-labels '
+        here: 'grep -rn node-label '
+      - usual: '(grep -rs?n [^;|]*?)(?:\{path\.(?:manifests|kubelet-config)\} )*\{path\.kubelet-flags\}[^;|]*'
+        here: '\1{path.kubelet-settings} /etc/systemd/system/{unit.kubelet}.service'
+      - usual: 'cp -a \{path\.kubelet-flags\} .*'
+        here: 'cp -a {path.kubelet-settings} /root/'
+      - usual: 'crictl ps(?: -a)? --name ''\^etcd\$''; '
+        here: 'systemctl status {unit.kubelet}; '
       - usual: 'crictl logs --tail \d+ \$\(crictl ps -a --name ''?\^?(?:etcd|kube-apiserver|kube-controller-manager|kube-scheduler|\$c)\b[^)]*\)|kubectl logs -n kube-system -l k8s-app=kube-proxy --tail \d+'
         here: 'journalctl -u {unit.kubelet} -n 100 --no-pager'
       - usual: '(systemctl [a-z-]+) (?:\{unit\.kubelet\} )?containerd(?: \{unit\.kubelet\})?(?: docker)?(?: crio)?'
@@ -36,7 +47,7 @@ distributions:
         here: 'tail -n 100 {path.runtime-log}'
       - usual: 'containerd config dump'
         here: 'cat {path.runtime-config}'
-      - usual: '(^|[;&|(] ?|\btime |timeout \d+ )(crictl|ctr) '
+      - usual: '(^|[;&|(] ?|\b(?:time|do|sudo) |timeout \d+ )(crictl|ctr) '
         here: '\1k3s \2 '
     places:
       path.data: /var/lib/rancher/k3s

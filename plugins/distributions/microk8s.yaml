@@ -21,19 +21,24 @@ distributions:
       - runtime.single
       - runtime.socket-there
       - runtime-stopped
+      - kubelet-program-broken
       - bootstrap-token-expired
       - second-kubelet-started-by-hand
       # Its kubelet is told to put up with swap.
       - host.swap
       - swap-enabled
     typed:
+      - usual: '(grep -rs?n [^;|]*?)(?:\{path\.(?:manifests|kubelet-config)\} )*\{path\.kubelet-flags\}[^;|]*'
+        here: '\1{path.kubelet-settings}'
+      - usual: 'cp -a \{path\.kubelet-flags\} .*'
+        here: 'cp -a {path.kubelet-settings} /root/'
       - usual: 'crictl logs --tail \d+ \$\(crictl ps -a --name ''?\^?(?:etcd|kube-apiserver|kube-controller-manager|kube-scheduler|\$c)\b[^)]*\)|kubectl logs -n kube-system -l k8s-app=kube-proxy --tail \d+'
         here: 'journalctl -u {unit.kubelet} -n 100 --no-pager'
       - usual: '(systemctl [a-z-]+(?: \{unit\.kubelet\})?|journalctl -u) containerd'
         here: '\1 {unit.runtime}'
       - usual: 'containerd config dump'
         here: 'cat {path.runtime-config}'
-      - usual: '(^|[;&|(] ?|\btime |timeout \d+ )(kubectl|ctr) '
+      - usual: '(^|[;&|(] ?|\b(?:time|do|sudo) |timeout \d+ )(kubectl|ctr) '
         here: '\1microk8s \2 '
     places:
       path.pki: /var/snap/microk8s/current/certs

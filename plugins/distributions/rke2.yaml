@@ -7,7 +7,7 @@ distributions:
   rke2:
     name: RKE2
     marks: [/var/lib/rancher/rke2/server, /etc/systemd/system/multi-user.target.wants/rke2-server.service]
-    words: [/var/lib/rancher/rke2/server, rke2-server, Starting rke2 v]
+    words: [/var/lib/rancher/rke2/server, rke2-server, Starting rke2 v, 'waiting for probes: ']
     without: [kubeadm]
     spares:
       - static-pods.*
@@ -24,6 +24,7 @@ distributions:
       - runtime.single
       - runtime.socket-there
       - runtime-stopped
+      - kubelet-program-broken
       - bootstrap-token-expired
       - second-kubelet-started-by-hand
       # The service writes the kubeconfig of kube-proxy, and starts it before the API server.
@@ -33,17 +34,25 @@ distributions:
       - remedy:sandbox-image-here
     tried: live
     typed:
+      - usual: 'journalctl -u containerd --no-pager \|'
+        here: 'cat {path.runtime-log} |'
+      - usual: 'grep -rn node-labels '
+        here: 'grep -rn node-label '
+      - usual: '(grep -rs?n [^;|]*?)(?:\{path\.(?:manifests|kubelet-config)\} )*\{path\.kubelet-flags\}[^;|]*'
+        here: '\1{path.kubelet-settings} /etc/systemd/system/{unit.kubelet}.service'
+      - usual: 'cp -a \{path\.kubelet-flags\} .*'
+        here: 'cp -a {path.kubelet-settings} /root/'
       - usual: '(systemctl [a-z-]+) (?:\{unit\.kubelet\} )?containerd(?: \{unit\.kubelet\})?(?: docker)?(?: crio)?'
         here: '\1 {unit.kubelet}'
       - usual: 'journalctl -u containerd[^;|]*--no-pager'
         here: 'tail -n 100 {path.runtime-log}'
       - usual: 'containerd config dump'
         here: 'cat {path.runtime-config}'
-      - usual: '(^|[;&|(] ?|\btime |timeout \d+ )crictl '
+      - usual: '(^|[;&|(] ?|\b(?:time|do|sudo) |timeout \d+ )crictl '
         here: '\1{path.programs}/crictl -r unix://{path.runtime-socket} -i unix://{path.runtime-socket} '
-      - usual: '(^|[;&|(] ?|\btime |timeout \d+ )ctr '
+      - usual: '(^|[;&|(] ?|\b(?:time|do|sudo) |timeout \d+ )ctr '
         here: '\1{path.programs}/ctr -a {path.runtime-socket} '
-      - usual: '(^|[;&|(] ?|\btime |timeout \d+ )kubectl(?! --kubeconfig) '
+      - usual: '(^|[;&|(] ?|\b(?:time|do|sudo) |timeout \d+ )kubectl(?! --kubeconfig) '
         here: '\1{path.programs}/kubectl --kubeconfig {path.admin-kubeconfig} '
       - usual: '\bk3s server --cluster-reset'
         here: 'rke2 server --cluster-reset'

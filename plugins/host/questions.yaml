@@ -3,13 +3,13 @@ questions:
   k3s-log:
     order: 20
     if: seen host.text.of-k3s and not seen host.text.of-rke2
-    ask: journalctl -u 'k3s*' -n 100 --no-pager; cat /etc/rancher/k3s/config.yaml; k3s check-config
+    ask: journalctl -u 'k3s*' -n 100 --no-pager; grep -viE 'token|secret|key|endpoint' /etc/rancher/k3s/config.yaml; k3s check-config
     reason: why k3s ends or waits, and what it was told
 
   rke2-log:
     order: 20
     if: seen host.text.of-rke2
-    ask: journalctl -u 'rke2-*' -n 100 --no-pager; cat /etc/rancher/rke2/config.yaml; tail -n 50 /var/lib/rancher/rke2/agent/logs/kubelet.log /var/lib/rancher/rke2/agent/containerd/containerd.log
+    ask: journalctl -u 'rke2-*' -n 100 --no-pager; grep -viE 'token|secret|key|endpoint' /etc/rancher/rke2/config.yaml; tail -n 50 /var/lib/rancher/rke2/agent/logs/kubelet.log /var/lib/rancher/rke2/agent/containerd/containerd.log
     reason: why RKE2, its kubelet or its runtime ends or waits
 
   k0s-log:

@@ -2,7 +2,8 @@
 size() { set -- "$1" $(du -sk "$2" 2>/dev/null); echo "datastore $1 ${2:-0} kB"; }
 # Of the endpoint only host and port are said or used: the account stands before them, and may stand after them.
 reach() {
-  case $v in mysql://*) kind=MySQL port=3306 ;; postgres*://*) kind=PostgreSQL port=5432 ;; *) kind=etcd port=2379 ;; esac
+  case $v in mysql://*) kind=MySQL port=3306 ;; postgres*://*) kind=PostgreSQL port=5432 ;; http*) kind=etcd port=2379 ;;
+    *) echo 'datastore other elsewhere'; return ;; esac
   echo "datastore $kind elsewhere"
   v=${v#*://}; case $v in *\?*@* | *,*:*//*) return ;; esac
   v=${v##*@}; v=${v#tcp\(}; v=${v%%[/?\)]*}

@@ -24,7 +24,7 @@ probes:
   distribution.server:
     component: network
     title: The server that this node joins
-    ask: grep -rs -e server -e _URL {path.config} /etc/systemd/system/{unit.kubelet}.service*; getent hosts SERVER; curl -vk https://SERVER/cacerts
+    ask: grep -rshoE '^ *server:.+|^[A-Z0-9]+_URL=\S+|--server[= ]\S+' {path.config} /etc/systemd/system/{unit.kubelet}.service*; getent hosts SERVER; curl -vk https://SERVER/cacerts
     run: !file server.sh
     anyOf: [curl]
     wave: 2

@@ -23,7 +23,7 @@ if have systemctl; then
     # The installers of k3s and RKE2 put them into a file of variables.
     section "unit $u"
     proxies "$(systemctl show "$u.service" -p Environment 2>/dev/null
-      grep -shi '^[a-z]*_proxy=' "$ROOT/etc/systemd/system/$u.service.env" "$ROOT/etc/default/$u" "$ROOT/etc/sysconfig/$u" | tr -d "\"'")"
+      grep -shi '^[a-z]*_proxy=[^ ]*$' "$ROOT/etc/systemd/system/$u.service.env" "$ROOT/etc/default/$u" "$ROOT/etc/sysconfig/$u" | tr -d "\"'")"
     printf %s "$e"; kubelets=$e
   fi
 fi

@@ -1005,3 +1005,5 @@ texts:
     ru: "Он будет прочитан при следующем запуске службы."
   - en: "k3s and RKE2 write this file anew at each start: correct the template beside it, or registries.yaml. MicroK8s: containerd-template.toml."
     ru: "k3s и RKE2 пишут этот файл заново при каждом запуске: исправьте шаблон рядом с ним или registries.yaml. В MicroK8s — containerd-template.toml."
+  - en: "On k3s and RKE2: put the archive of images into agent/images, or set pause-image or system-default-registry; mirrors stand in registries.yaml."
+    ru: "В k3s и RKE2 положите архив образов в agent/images или задайте pause-image либо system-default-registry; зеркала указываются в registries.yaml."

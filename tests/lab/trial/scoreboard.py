@@ -12,7 +12,7 @@ symptom takes its time); *quiet* the seconds from its undoing to a diagnosis wit
 together. *Mended*: by which of Gordian's remedies, and the seconds from its start to a diagnosis without any alarm; *-*
 where Gordian has none and gives instructions. *Undone*: whether Gordian took the repair back so that the broken node was
 byte for byte as before it. Each row is of the fault's last run; for those called `any-*`, which were written without knowing
-the packs, that was their first, whatever has been learnt from them since. Of these the last 77 rows were invented by strangers,
+the packs, that was their first, whatever has been learnt from them since. Of these the last 107 rows were invented by strangers,
 and count only if the sentence or a quoted line names the fault; for the earlier ones a word anywhere in the verdict was enough.
 
 """

@@ -13,7 +13,7 @@ explains: [kubelet, kubelet.*, host, host.*, runtime, runtime.*, apiserver, apis
 tell: [distribution.server]
 steps:
   - text: 'See what is set, and what the name leads to.'
-    command: 'grep -rs -e server -e _URL {path.config} /etc/systemd/system/{unit.kubelet}.service*; cat /etc/hosts'
+    command: 'grep -rshoE ''^ *server:.+|^[A-Z0-9]+_URL=\S+|--server[= ]\S+'' {path.config} /etc/systemd/system/{unit.kubelet}.service*; cat /etc/hosts'
   - text: 'Correct the setting, /etc/hosts or DNS; then restart the service.'
     command: 'systemctl restart {unit.kubelet}'
 sources:

@@ -36,7 +36,7 @@ explains:
 tell: [distribution.server, kubelet.journal]
 steps:
   - text: See which server is meant, and whether a proxy is set.
-    command: grep -rsnE -- 'server|_URL|_PROXY|_proxy' /etc/rancher/*/config.yaml* /etc/systemd/system/k3s*
+    command: grep -rshoE '^ *server:.+|^[A-Z0-9]+_URL=\S+|--server[= ]\S+|^[A-Za-z]+_(PROXY|proxy)=' /etc/rancher/*/config.yaml* /etc/systemd/system/k3s*
   - text: Ask it from this node; for RKE2 at port 9345. If it is down, mend it first.
     command: curl -vk --max-time 5 https://SERVER:6443/cacerts
   - text: Open the port on the server, or correct the address, or add it to NO_PROXY; then restart.

@@ -36,16 +36,17 @@ tell: [kubelet.journal]
 steps:
   - text: Stop k3s, keep a copy, and see whether the disk is failing.
     command: >-
-      systemctl stop k3s && cp -a /var/lib/rancher/k3s/server/db /root/k3s-db.damaged; dmesg | grep -iE 'I/O error|fs
+      systemctl stop k3s && cp -a {path.data}/server/db /root/k3s-db.damaged; dmesg | grep -iE 'I/O error|fs
       error'
     risk: The API is away; running pods stay.
-  - text: 'Without a backup: save what can be read into a new file.'
+  - text: 'Without a backup: install sqlite3, and save what can be read into a new file. The check must say ok.'
     command: >-
-      cd /var/lib/rancher/k3s/server/db && umask 077 && sqlite3 state.db .recover | sqlite3 new.db && sqlite3 new.db
+      cd {path.data}/server/db && umask 077 && sqlite3 state.db .recover | sqlite3 new.db && sqlite3 new.db
       'PRAGMA integrity_check'
   - text: Put that file, or the backup as new.db, in its place.
     command: >-
-      cd /var/lib/rancher/k3s/server/db && test -s new.db && test -d /root/k3s-db.damaged && rm -f state.db-wal
+      cd {path.data}/server/db && test -s new.db && [ "$(sqlite3 new.db 'PRAGMA integrity_check')" = ok ] &&
+      test -d /root/k3s-db.damaged && rm -f state.db-wal
       state.db-shm && mv new.db state.db && systemctl start k3s
     risk: Objects may be missing or old.
 sources:

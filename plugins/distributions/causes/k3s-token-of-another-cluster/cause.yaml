@@ -31,7 +31,7 @@ explains:
 tell: [kubelet.journal]
 steps:
   - text: Make sure that the address is that of the right cluster.
-    command: grep -rsnE -- 'server|_URL' /etc/rancher/*/config.yaml* /etc/systemd/system/k3s*
+    command: grep -rshoE '^ *server:.+|^[A-Z0-9]+_URL=\S+|--server[= ]\S+' /etc/rancher/*/config.yaml* /etc/systemd/system/k3s*
   - text: On a server that works, read the token of the cluster.
     command: cat /var/lib/rancher/*/server/token
   - text: Find where this node is given its token.

@@ -5,7 +5,6 @@ sentence: 'The playbook stops at its check: {seen.check}'
 why: >-
   Before it changes anything Kubespray checks its own version of Ansible, the inventory and the machines. The assertion
   says what it wants, the message what it found.
-excludedBy: seen host.text.failure-expected
 proof: seen host.log.playbook-assertion and seen host.log.playbook-assertion within 10 minutes
 supports:
   - strong: seen host.log.playbook-assertion and seen host.log.playbook-assertion within 10 minutes
@@ -26,10 +25,3 @@ signatures:
     title: 'A condition of the playbook does not hold'
     in: ['*']
     pattern: '(?:^\s*|^fatal: [^\n]*)"assertion": "(?P<check>(?:[^"\\]|\\.)+)"'
-
-  host.text.failure-expected:
-    component: host
-    health: healthy
-    title: The playbook goes on after a failure
-    in: ['*']
-    pattern: '^\.\.\.ignoring'

@@ -14,6 +14,7 @@ tell: [kubelet.journal]
 steps:
   - text: 'On every node of the control plane, or in DNS, give the name its address.'
     command: 'echo {seen.address} {seen.name} >> /etc/hosts'
+    risk: Every program on those nodes then finds this name there.
   - text: 'Make a new token there, and join again.'
     command: 'microk8s add-node'
 sources:
@@ -24,4 +25,4 @@ signatures:
     component: network
     title: 'The cluster cannot find the joining node by its name'
     in: ['*']
-    pattern: 'The hostname \((?P<name>[^)]+)\) of the joining node does not resolve to the IP \\?"?(?P<address>[0-9a-f.:]*[0-9a-f])'
+    pattern: 'The hostname \((?P<name>[A-Za-z0-9][A-Za-z0-9.-]*)\) of the joining node does not resolve to the IP \\?"?(?P<address>[0-9a-f.:]*[0-9a-f])'

@@ -62,8 +62,10 @@ steps:
       kubeadm join).
     command: kubectl --kubeconfig {path.admin-kubeconfig} get --raw /readyz && cp /root/etcd.yaml {path.manifests}/
     risk: etcd restarts once
-  - text: "On k3s and RKE2 (program rke2) instead: stop all servers, take server: out of the configuration of one, and reset it."
-    command: "systemctl stop {unit.kubelet} && k3s server --cluster-reset; systemctl start {unit.kubelet}"
+  - text: >-
+      On k3s and RKE2: only if the others are gone for good, keep a copy, take server: out of the settings, and
+      reset with the flags of the unit.
+    command: "systemctl stop {unit.kubelet} && cp -a {path.etcd-data} /root/etcd.last && k3s server --cluster-reset && systemctl start {unit.kubelet}"
     risk: "The others join anew, after their server/db has been moved away."
 sources: [https://etcd.io/docs/v3.5/op-guide/recovery/]
 

@@ -11,7 +11,8 @@ proof:
     - distribution.datastore-endpoint in [closed, silent, unresolved]
 excludedBy:
   any:
-    - distribution.datastore is SQLite
+    - distribution.service exists and not distribution.datastore in [MySQL, PostgreSQL, etcd, other]
+    - seen etcd.log.kine-of-a-file within 10 minutes
     - seen etcd.log.k3s-sqlite-damaged within 10 minutes
     - seen etcd.log.k3s-sqlite-busy within 10 minutes
     - seen kubelet.log.k3s-reset-again within 10 minutes
@@ -65,3 +66,10 @@ signatures:
     title: k3s cannot use its database
     in: ['*']
     pattern: 'building kine|(?:creating storage endpoint|starting kine backend|[Ff]ailed to create driver for \w+|Failed to ping (?:database )?connection|Migration failed): [^\n]+|invalid datastore endpoint|level=(?:fatal|error)[^\n]*(?:pq: |Error 1\d{3}\b|password authentication failed|dial tcp \S+:(?:3306|5432): )'
+
+  etcd.log.kine-of-a-file:
+    component: etcd
+    health: degraded
+    title: k3s cannot open its own database file
+    in: ['*']
+    pattern: 'building kine: [^\n]*(?:mkdir |unable to open database file|disk I/O error|readonly database)'

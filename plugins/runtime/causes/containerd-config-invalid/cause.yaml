@@ -30,7 +30,7 @@ steps:
   - text: Read the line that containerd names.
     command: journalctl -u containerd -n 20 --no-pager
   - text: Keep a copy, repair that line, and check the file before the restart.
-    command: containerd config dump > /dev/null && echo good
+    command: containerd -c {path.runtime-settings} config dump > /dev/null && echo good
   - text: Start containerd.
     command: systemctl restart containerd
     risk: Containers go on running meanwhile; pods whose settings changed are made anew. Do one node at a time.

@@ -35,7 +35,7 @@ steps:
   - text: Compare the versions, and see which files are found first.
     command: containerd --version; containerd-shim-runc-v2 -v; ctr version; type -a containerd containerd-shim-runc-v2 runc
   - text: Install all parts from one package, and restart containerd.
-    command: apt-get install --reinstall containerd.io && systemctl restart containerd
+    command: apt-get install --reinstall containerd.io && systemctl restart {unit.runtime}
     risk: Running containers go on; new ones use the new shim.
 sources:
   - https://github.com/containerd/containerd/blob/main/core/runtime/v2/README.md

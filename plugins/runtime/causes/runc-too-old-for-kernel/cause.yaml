@@ -36,7 +36,7 @@ steps:
   - text: See both versions.
     command: runc --version; uname -r; stat -fc %T /sys/fs/cgroup
   - text: Install a current runc (it comes with containerd.io), and restart the runtime.
-    command: apt-get install --only-upgrade containerd.io runc; systemctl restart containerd
+    command: apt-get install --only-upgrade containerd.io runc; systemctl restart {unit.runtime}
     risk: Running containers go on.
 sources:
   - https://github.com/opencontainers/runc/blob/main/CHANGELOG.md

@@ -40,7 +40,7 @@ steps:
   - text: See the version, and look it up in the list of changes.
     command: runc --version; containerd --version
   - text: Install a version without it, and restart the runtime.
-    command: apt-get install --only-upgrade containerd.io runc; systemctl restart containerd
+    command: apt-get install --only-upgrade containerd.io runc; systemctl restart {unit.runtime}
     risk: Running containers go on.
   - text: >-
       "reopen fd": update LXC, Incus or Proxmox on the machine below, whose AppArmor profile refuses what runc now

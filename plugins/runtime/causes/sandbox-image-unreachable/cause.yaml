@@ -52,6 +52,9 @@ steps:
     risk: Containers go on running meanwhile; pods whose settings changed are made anew. Do one node at a time.
   - text: If the node goes out through a proxy, the runtime's service needs it too.
     command: systemctl show containerd -p Environment
+  - text: >-
+      On k3s and RKE2: put the archive of images into agent/images, or set pause-image or system-default-registry;
+      mirrors stand in registries.yaml.
 sources:
   - https://kubernetes.io/docs/setup/production-environment/container-runtimes/#override-pause-image-containerd
   - https://kubernetes.io/blog/2023/03/10/image-registry-redirect/
