@@ -43,7 +43,8 @@ if(GORDIAN_TESTS)
     include(CheckLinkerFlag)
     check_linker_flag(CXX -fuse-ld=mold GORDIAN_HAS_MOLD)
     if(GORDIAN_HAS_MOLD)
-        add_link_options(-fuse-ld=mold)
+        # Without the second, mold 1.10 now and then lets RELRO begin in a page that it does not map: the program does not load.
+        add_link_options(-fuse-ld=mold LINKER:-z,separate-loadable-segments)
     endif()
 endif()
 
