@@ -49,6 +49,17 @@ bool isNoise(const FactBook &facts, const Reading &reading, int line)
     });
 }
 
+/// The service has written it, or systemd of the service. Installers call the unit as they like: k3s-node.
+bool isOfItsService(const TailLine &line, const Distribution &distribution)
+{
+    const QString unit = distribution.filled(QStringLiteral("{unit.kubelet}"));
+    const bool isOfSystemd = line.record.program == QLatin1String("systemd");
+    const QString writer =
+        isOfSystemd ? line.record.message.section(QLatin1String(".service"), 0, 0) : line.record.program;
+    return writer.endsWith(unit)
+        || (unit != QLatin1String("kubelet") && writer.contains(distribution.name.toLower()));
+}
+
 } // namespace
 
 std::optional<qint64> newestIn(const LogTail &tail)
@@ -104,6 +115,26 @@ QVector<LogTail> tailsOf(const FactBook &facts, const Reading &reading)
     }
     std::ranges::stable_sort(tails, std::greater(), newestIn);
     return tails;
+}
+
+LogTail pastedServiceLog(const FactBook &facts, const QString &node)
+{
+    const bool isOfOneService =
+        facts.distribution(node).filled(QStringLiteral("{unit.kubelet}")) != QLatin1String("kubelet");
+    LogTail tail;
+    // Without the journal's prefix its lines look like those of a runtime.
+    for (const QString &probe : {unsortedText(), QStringLiteral("runtime.journal")}) {
+        const Reading *reading = facts.reading(node, probe);
+        tail += reading && (isOfOneService || probe == unsortedText()) ? tailsOf(facts, *reading).value(0)
+                                                                       : LogTail();
+    }
+    tail.removeIf([&](const TailLine &line) {
+        return line.record.program.isEmpty()
+            ? !isOfOneService || line.record.isEvent || line.record.severity == LogRecord::Severity::Bare
+            : std::ranges::none_of(facts.knowledge().distributions(),
+                                   [&](const Distribution &each) { return isOfItsService(line, each); });
+    });
+    return tail;
 }
 
 LogTail plainLinesOf(const FactBook &facts, const Reading &reading)

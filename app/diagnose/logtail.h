@@ -29,4 +29,7 @@ std::optional<qint64> newestIn(const LogTail &tail);
 /// The API keeps an event for an hour, also when its pod has been deleted. Needs the whole list of pods.
 bool isEventOfPodThatWent(const FactBook &facts, const Reading &reading, QByteArrayView line);
 
+/// Of pasted lines that are not known for the kubelet's, those of a service that a distribution has it in.
+LogTail pastedServiceLog(const FactBook &facts, const QString &node);
+
 } // namespace gordian

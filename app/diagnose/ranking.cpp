@@ -130,18 +130,7 @@ void Ranking::word(Candidate &candidate)
         }
     }
     verdict.contradicts = wording.evidence(candidate.grounds.contradicts.grounds);
-    // Where a step says how it is done on this distribution, those that cannot be done there only mislead.
-    const QString &distribution = m_judge.facts().distribution(node).name;
-    const bool hasOwnWay = std::ranges::any_of(rule.steps, [&](const RemedyStep &step) {
-        const QString text = step.text.in(QStringLiteral("en"));
-        return text.startsWith(QLatin1String("On ")) && text.section(u':', 0, 0).contains(distribution);
-    });
-    for (const RemedyStep &step : rule.steps) {
-        const RemedyStep filled = wording.fillStep(step, node, rule.component, grounds);
-        if (!hasOwnWay || !filled.command.isEmpty() || step.command.isEmpty()) {
-            verdict.steps.append(filled);
-        }
-    }
+    verdict.steps = wording.fillSteps(rule.steps, node, rule.component, grounds);
     if (verdict.confidence != Confidence::Possible) {
         verdict.remedies = remediesFor(m_judge, verdict, grounds);
     }

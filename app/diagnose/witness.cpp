@@ -40,17 +40,6 @@ QStringList tellingWordsOf(const QString &text)
     return found;
 }
 
-/// The service has written it, or systemd of the service. Installers call the unit as they like: k3s-node.
-bool isOfItsService(const TailLine &line, const Distribution &distribution)
-{
-    const QString unit = distribution.filled(QStringLiteral("{unit.kubelet}"));
-    const bool isOfSystemd = line.record.program == QLatin1String("systemd");
-    const QString writer =
-        isOfSystemd ? line.record.message.section(QLatin1String(".service"), 0, 0) : line.record.program;
-    return writer.endsWith(unit)
-        || (unit != QLatin1String("kubelet") && writer.contains(distribution.name.toLower()));
-}
-
 } // namespace
 
 Witness::Witness(const ComplaintBook &book, QString node, const Component &component)
@@ -107,30 +96,6 @@ bool Witness::hasExited() const
     return states.contains(QLatin1String("exited")) && !states.contains(QLatin1String("running"));
 }
 
-/// Of pasted lines that are not known for the kubelet's, those of a service that a distribution has it in.
-LogTail Witness::unsortedLog() const
-{
-    if (m_component.id != QLatin1String("kubelet") || !isPasted()) {
-        return {};
-    }
-    const bool isOfOneService =
-        facts().distribution(m_node).filled(QStringLiteral("{unit.kubelet}")) != m_component.id;
-    LogTail tail;
-    // Without the journal's prefix its lines look like those of a runtime.
-    for (const QString &probe : {unsortedText(), QStringLiteral("runtime.journal")}) {
-        const Reading *reading = facts().reading(m_node, probe);
-        tail += reading && (isOfOneService || probe == unsortedText()) ? tailsOf(facts(), *reading).value(0)
-                                                                       : LogTail();
-    }
-    tail.removeIf([&](const TailLine &line) {
-        return line.record.program.isEmpty()
-            ? !isOfOneService || line.record.isEvent || line.record.severity == LogRecord::Severity::Bare
-            : std::ranges::none_of(facts().knowledge().distributions(),
-                                   [&](const Distribution &each) { return isOfItsService(line, each); });
-    });
-    return tail;
-}
-
 QVector<LogTail> Witness::logs() const
 {
     QVector<LogTail> found;
@@ -141,7 +106,9 @@ QVector<LogTail> Witness::logs() const
             found = tailsOf(facts(), *reading);
         }
     }
-    if (const LogTail unsorted = unsortedLog(); !unsorted.isEmpty()) {
+    const bool mayBeUnsorted = m_component.id == QLatin1String("kubelet") && isPasted();
+    if (const LogTail unsorted = mayBeUnsorted ? pastedServiceLog(facts(), m_node) : LogTail();
+        !unsorted.isEmpty()) {
         found.append(unsorted);
     }
     std::ranges::stable_sort(found, std::greater(), newestIn);

@@ -59,7 +59,6 @@ private:
     bool isUsualSetting(const TailLine &line) const;
     qint64 askedAt(const LogTail &tail) const;
     QVector<LogTail> logs() const;
-    LogTail unsortedLog() const;
     LogTail events() const;
     QVector<SourceRef> placesNamedIn(const LastWord &word) const;
     LogTail search(const LastWord &word, const QString &pattern) const;

@@ -289,6 +289,24 @@ QString Wording::typedOn(const QString &command, const QString &node) const
     return lacking(typed, node).isEmpty() ? there.filled(typed) : QString();
 }
 
+QVector<RemedyStep> Wording::fillSteps(const QVector<RemedyStep> &steps, const QString &node,
+                                       const QString &component, const Grounds &grounds) const
+{
+    const bool hasOwnWay = std::ranges::any_of(steps, [&](const RemedyStep &step) {
+        const QString text = step.text.in(QStringLiteral("en"));
+        return text.startsWith(QLatin1String("On "))
+            && text.section(u':', 0, 0).contains(m_facts.distribution(node).name);
+    });
+    QVector<RemedyStep> made;
+    for (const RemedyStep &step : steps) {
+        const RemedyStep filled = fillStep(step, node, component, grounds);
+        if (!hasOwnWay || !filled.command.isEmpty() || step.command.isEmpty()) {
+            made.append(filled);
+        }
+    }
+    return made;
+}
+
 RemedyStep Wording::fillStep(const RemedyStep &step, const QString &node, const QString &component,
                              const Grounds &grounds) const
 {

@@ -23,10 +23,10 @@ public:
     QString fillCommand(const QString &command, const QString &node, const QString &component,
                         const Grounds &grounds) const;
 
-    /// A step as it is done on the node; without its command, but with the reason, where that one is of
-    /// another distribution's.
-    RemedyStep fillStep(const RemedyStep &step, const QString &node, const QString &component,
-                        const Grounds &grounds) const;
+    /// The steps as they are done on the node. Where one begins "On k3s and RKE2:" with the name of its
+    /// distribution, those that cannot be done there are left out: they would only mislead.
+    QVector<RemedyStep> fillSteps(const QVector<RemedyStep> &steps, const QString &node,
+                                  const QString &component, const Grounds &grounds) const;
     /// A command as a person types it on the node, with its places; empty: it is another distribution's.
     QString typedOn(const QString &command, const QString &node) const;
     /// What the command takes for granted and the node's distribution has not got; empty: nothing.
@@ -55,6 +55,10 @@ public:
     QStringList lines(const Artifact &artifact, int first, int last) const;
 
 private:
+    /// A step as it is done on the node; without its command, but with the reason, where that one is of
+    /// another distribution's.
+    RemedyStep fillStep(const RemedyStep &step, const QString &node, const QString &component,
+                        const Grounds &grounds) const;
     /// Braces with another name in them are the shell's.
     bool isPlaceholder(const QString &name) const;
     QString value(const QString &placeholder, const QString &node, const QString &component,

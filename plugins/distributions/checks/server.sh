@@ -9,8 +9,8 @@ knock "$v"
 name=${v%:*} address=
 first() { address=${address:-$1}; }
 [ "$state" = unresolved ] || rows first "$(timeout 3 getent ahosts "$name")"
-# A server may well be told a name that leads to itself; an agent has nothing there.
+# A server that runs may well be told a name that leads to itself: then it answers.
 recall own ip -o addr show
-case $state:{unit.kubelet}:$own in closed:*-agent:*" $address/"*) state=itself ;; esac
+case $state:$own in closed:*" $address/"*) state=itself ;; esac
 echo "server $v $state ${address:+at $address}"
 grep -H -w -F -e "$name" "$ROOT/etc/hosts" | head -n 3

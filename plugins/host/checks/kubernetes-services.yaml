@@ -21,7 +21,10 @@ checks:
     component: host
     title: Kubernetes' own service does not give up
     outcomes:
-      - if: kubelet.other-distribution exists and (check kubelet.running is failed or check kubelet.healthz is failed)
+      - if:
+          all:
+            - seen host.log.last-words and kubelet.other-distribution exists
+            - check kubelet.running is failed or check kubelet.healthz is failed
         unknown: The distribution's service is judged in its own box
       - if: seen host.log.last-words and not seen host.log.ends-with-the-rest and not seen host.log.crictl-asks-too-much
         failed: 'It ends with: {seen.words}'

@@ -7,6 +7,8 @@ why: >-
   1.33 for three. It is in no file, kubeadm certs does not know it, and until 1.36 nothing renews it but a restart.
   From then on admission, quotas and priorities fail with "x509: certificate has expired", although every file is
   valid.
+# k3s asks its own port for the authority, and is shown a certificate that is in a file.
+excludedBy: seen certificates.log.k3s-own-expired
 supports:
   - {if: check apiserver.loopback is failed, weight: 3}
   - {if: seen apiserver.log.loopback-expired, weight: 3}

@@ -7,6 +7,7 @@ sentence: A certificate of k3s or RKE2 that {node} uses has expired
 why: >-
   They last a year and are renewed only when the service starts. A service that ran through their last months without a
   restart goes on with the expired ones.
+excludedBy: 'certificate.validity[{path.data}/server/tls/*-ca.crt] is expired'
 supports:
   - weight: 3
     if:

@@ -5,9 +5,12 @@ sentence: The node password of {node}, {seen.file}, is not the one that the clus
 why: >-
   At its first start a node makes up a password, and the server keeps its hash under the name of the node. A machine
   that was installed anew, has lost the file, or bears the name of another is turned away.
-excludedBy: >-
-  host.host-name same as host.host-name of another node and host.identity[/etc/machine-id] differs from host.identity of
-  another node
+excludedBy:
+  any:
+    - all:
+        - host.host-name same as host.host-name of another node
+        - host.identity[/etc/machine-id] differs from host.identity of another node
+    - seen kubelet.log.k3s-name-invalid within 10 minutes on any node
 proof: seen kubelet.log.k3s-node-password and seen kubelet.log.k3s-node-password within 10 minutes
 supports:
   - strong: seen kubelet.log.k3s-node-password within 10 minutes
