@@ -12,6 +12,7 @@ words() {
 }
 arguments() { all=$NL$(tr '\0' '\n' 2>/dev/null < "$ROOT/proc/$1/cmdline")$NL; }
 flag() {
-  case $all in *["$NL"=]"--$1"[="$NL"]*) v=${all##*["$NL"=]"--$1"[="$NL"]}; v=${v%%"$NL"*} ;; *) v= ;; esac
+  edge="[$NL=]"
+  case $all in *$edge--"$1"$edge*) v=${all##*$edge--"$1"$edge}; v=${v%%"$NL"*} ;; *) v= ;; esac
   case $v in -*) v= ;; esac; [ -n "$v" ]
 }
