@@ -178,6 +178,11 @@ LogRecord logRecord(QByteArrayView line)
         record.message.remove(0, leaving.size());
         record.severity = Severity::Fatal;
     }
+    // kubelet.go leaves after these two, since 1.21 with no more than an error.
+    if (record.message.startsWith(QLatin1String("Failed to start ContainerManager"))
+        || record.message.startsWith(QLatin1String("Failed to start cAdvisor"))) {
+        record.severity = Severity::Fatal;
+    }
     return record;
 }
 

@@ -2,7 +2,9 @@
 data={path.data}
 [ "$data" != /nowhere ] || na joins-nobody
 # Not by any variable that ends in _URL: the file may hold those of a cloud, too.
-option v server NONE -s || setting v K3S_URL= "$ROOT/etc/systemd/system/{unit.kubelet}.service.env" || na joins-nobody
+option v server NONE -s || setting v K3S_URL= "$ROOT/etc/systemd/system/{unit.kubelet}.service.env" ||
+    setting v K3S_URL= "$ROOT/etc/default/{unit.kubelet}" || setting v RKE2_URL= "$ROOT/etc/default/{unit.kubelet}" ||
+    setting v RKE2_URL= "$ROOT/etc/sysconfig/{unit.kubelet}" || na joins-nobody
 v=${v#*://}; v=${v##*@}; v=${v%%/*}
 case $v in '' | *[!]A-Za-z0-9.:[-]*) na no-plain-address ;; *:*[!0-9]* | *:*) ;; *) v=$v:443 ;; esac
 knock "$v"

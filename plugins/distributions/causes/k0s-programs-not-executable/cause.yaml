@@ -24,4 +24,4 @@ signatures:
     component: host
     title: 'The host forbids running the programs that k0s unpacks'
     in: ['*']
-    pattern: 'fork/exec (?P<program>/\S*/k0s/bin/[\w.-]+): (?:operation not permitted|permission denied)'
+    pattern: 'fork/exec (?P<program>/\S*k0s[^/\s]*/bin/[\w.-]+): (?:operation not permitted|permission denied)'

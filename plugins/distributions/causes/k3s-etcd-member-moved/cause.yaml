@@ -29,4 +29,4 @@ signatures:
     component: etcd
     title: etcd knows this server by another address or name
     in: [kubelet.journal]
-    pattern: 'this server is (?:a )?not a member of the etcd cluster\. Found \[(?P<found>[^\]]*)\], expect:? (?P<expected>[^\s"]+)'
+    pattern: 'this server is (?:a )?not a member of the etcd cluster\. Found \[(?P<found>(?:[^\[\]]|\[[^\]]*\])*)\], expect:? (?P<expected>[^\s"]+)'

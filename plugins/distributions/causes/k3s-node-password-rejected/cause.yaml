@@ -53,4 +53,4 @@ signatures:
     component: kubelet
     title: The cluster knows this node's name with another password
     in: ['*']
-    pattern: 'Node password rejected, duplicate hostname or contents of(?: \W{1,2}(?P<file>/[\w./-]+))?'
+    pattern: 'Node password rejected(?:, duplicate hostname or contents of \W{1,2}(?P<file>/[\w./-]+))?'

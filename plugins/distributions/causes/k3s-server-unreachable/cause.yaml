@@ -6,7 +6,10 @@ sentence: '{node} gets no answer from {subject}, the address in its setting serv
 why: >-
   127.0.0.1:6444 is only the node's own balancer, which passes calls on to the server. The server is down, its address
   is wrong, or a firewall or a proxy is in the way: k3s needs port 6443, RKE2 also 9345.
-excludedBy: distribution.server is open and not seen kubelet.log.k3s-server-silent within 1 minutes
+excludedBy:
+  any:
+    - distribution.server is open and not seen kubelet.log.k3s-server-silent within 1 minutes
+    - network.discarding-route exists
 supports:
   - strong: distribution.server in [closed, silent] and kubelet.unit-active is activating
   - hint: distribution.server in [closed, silent]

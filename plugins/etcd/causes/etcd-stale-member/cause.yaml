@@ -55,7 +55,7 @@ signatures:
     component: etcd
     title: etcd takes no new server while one of its members does not answer
     in: ['*']
-    pattern: '(?i)etcd (?:cluster )?join failed: etcdserver: unhealthy cluster'
+    pattern: '(?i)(?:etcd (?:cluster )?join failed|start managed database: joining etcd cluster): etcdserver: unhealthy cluster'
 
   etcd.log.k3s-join-waits:
     component: etcd

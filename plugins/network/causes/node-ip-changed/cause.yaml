@@ -104,7 +104,7 @@ signatures:
     component: etcd
     title: etcd knows this server under another address
     in: ['*']
-    pattern: 'this server is (?:a )?not a member of the etcd cluster\. Found \[[^\]]*\], expect|[Ff]ailed to find interface with specified node ip'
+    pattern: 'this server is (?:a )?not a member of the etcd cluster\. Found \[[^\n]*\], expect|[Ff]ailed to find interface with specified node ip'
 
   apiserver.log.client-refused:
     component: apiserver

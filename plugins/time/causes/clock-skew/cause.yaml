@@ -70,7 +70,7 @@ signatures:
     component: time
     title: The clock is before the moment at which this machine made its own certificate
     in: ['*']
-    pattern: 'https://(?:127\.0\.0\.1|localhost):\d+/cacerts[^\n]*not yet valid: current time \S+ is before'
+    pattern: 'https://(?:127\.0\.0\.1|localhost):\d+/(?:cacerts|apis?/)[^\n]*not yet valid: current time \S+ is before'
 
   time.log.behind-at-joining:
     component: time
