@@ -53,6 +53,12 @@ QString replaced(const QString &text, const QMap<QString, QString> &places,
 
 } // namespace
 
+bool Distribution::isOneService() const
+{
+    return places.value(QStringLiteral("unit.kubelet"), QStringLiteral("kubelet"))
+        != QLatin1String("kubelet");
+}
+
 QString Distribution::sharedService(const QString &part) const
 {
     const QString unit = places.value(QStringLiteral("unit.kubelet"));

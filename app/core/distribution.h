@@ -47,6 +47,9 @@ struct Distribution {
     /// A command for a person, as it is typed there; its places are still names.
     QString typed(const QString &command) const;
 
+    /// The kubelet is no service by itself, but within or below the distribution's own.
+    bool isOneService() const;
+
     /// The service that the part is in together with the kubelet, "k3s"; empty: it runs by itself. `part`:
     /// "kube-apiserver".
     QString sharedService(const QString &part) const;

@@ -18,7 +18,7 @@ QString nameOf(const Judge &judge, const Witness &witness)
 {
     const Distribution &there = judge.facts().distribution(witness.node());
     const QString &id = witness.component().id;
-    if (there.places.value(QStringLiteral("unit.kubelet"), id) != id && id == QLatin1String("kubelet")) {
+    if (there.isOneService() && id == QLatin1String("kubelet")) {
         return there.name; // as its box is called
     }
     const auto told = judge.facts().facts(witness.node(), QStringLiteral("runtime.name"));

@@ -208,8 +208,7 @@ GraphVertex makeVertex(Judge &judge, const QString &node, const Component &compo
     vertex.name = component.name;
     // What a person starts, stops and reads the log of is called as the distribution.
     const Distribution &there = judge.facts().distribution(node);
-    if (component.id == QLatin1String("kubelet")
-        && there.places.value(QStringLiteral("unit.kubelet"), component.id) != component.id) {
+    if (component.id == QLatin1String("kubelet") && there.isOneService()) {
         vertex.name = {{{QStringLiteral("en"), there.name}}, {}};
     }
     vertex.health = summary.health;

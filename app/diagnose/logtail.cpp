@@ -57,7 +57,7 @@ bool isOfItsService(const TailLine &line, const Distribution &distribution)
     const QString writer =
         isOfSystemd ? line.record.message.section(QLatin1String(".service"), 0, 0) : line.record.program;
     return writer.endsWith(unit)
-        || (unit != QLatin1String("kubelet") && writer.contains(distribution.name.toLower()));
+        || (distribution.isOneService() && writer.contains(distribution.name.toLower()));
 }
 
 } // namespace
@@ -119,8 +119,7 @@ QVector<LogTail> tailsOf(const FactBook &facts, const Reading &reading)
 
 LogTail pastedServiceLog(const FactBook &facts, const QString &node)
 {
-    const bool isOfOneService =
-        facts.distribution(node).filled(QStringLiteral("{unit.kubelet}")) != QLatin1String("kubelet");
+    const bool isOfOneService = facts.distribution(node).isOneService();
     LogTail tail;
     // Without the journal's prefix its lines look like those of a runtime.
     for (const QString &probe : {unsortedText(), QStringLiteral("runtime.journal")}) {

@@ -229,8 +229,7 @@ bool Witness::isReasonInALog(const Evidence &evidence) const
     const QByteArray text = evidence.lines.value(0).toUtf8();
     const auto word =
         m_book.understand({evidence.source, text, {}, logRecord(text)}, Complaint::Kind::Reason);
-    const bool mayBeOfAClient = text.startsWith("time=")
-        && facts().distribution(m_node).filled(QStringLiteral("{unit.kubelet}")) == QLatin1String("kubelet");
+    const bool mayBeOfAClient = text.startsWith("time=") && !facts().distribution(m_node).isOneService();
     const bool isOfALog = reading && isLog(*reading)
         && (evidence.source.probe != unsortedText() || m_component.id != QLatin1String("workloads"));
     return isOfALog && word && !word->isSymptom() && !mayBeOfAClient;
