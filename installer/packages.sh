@@ -12,8 +12,12 @@ GORDIAN_BUILD_PACKAGES="
 GORDIAN_WINDOW_PACKAGES="xvfb xauth x11-utils"
 GORDIAN_TEST_PACKAGES="
     openssh-server openssh-client dash busybox sudo chromium nodejs npm poppler-utils procps iproute2 strace
-    tcsh fish pssh clustershell python3 python3-jsonschema python3-yaml xdotool imagemagick dbus ripgrep mold"
+    tcsh fish pssh clustershell python3 python3-jsonschema python3-yaml xdotool imagemagick dbus ripgrep mold
+    ansible-core netcat-openbsd openssl"
 GORDIAN_DEB_PACKAGES="dpkg-dev file"
+GORDIAN_WINDOWS_PACKAGES="
+    g++-mingw-w64-x86-64-posix libz-mingw-w64-dev wine wine64 nsis zip icoutils librsvg2-bin osslsigncode bison flex tcl
+    python3 unicode-data"
 GORDIAN_LINT_PACKAGES="python3-ruamel.yaml clang clang-tidy clang-format clazy shellcheck"
 # Debian 12 has KSyntaxHighlighting for Qt 5 only; installer/ksyntaxhighlighting builds it with these.
 GORDIAN_HIGHLIGHTING_PACKAGES="extra-cmake-modules dpkg-dev xz-utils"

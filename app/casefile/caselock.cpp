@@ -8,6 +8,7 @@
 #include <QRegularExpression>
 
 #include <cerrno>
+#include <cstring>
 
 namespace gordian {
 
@@ -51,7 +52,8 @@ Result<CaseLock> lockOf(const QString &path)
         const bool hasFolder = QFileInfo(path).absoluteDir().exists();
         const bool isFull = hasFolder && lock->error() == QLockFile::UnknownError;
         return failure(isFull ? ErrorCode::DiskFull : ErrorCode::FileNotWritable,
-                       qt_error_string(hasFolder ? EACCES : ENOENT), {{QStringLiteral("path"), path}});
+                       QString::fromLocal8Bit(std::strerror(hasFolder ? EACCES : ENOENT)),
+                       {{QStringLiteral("path"), path}});
     }
     qint64 process = 0;
     QString host;

@@ -5,6 +5,7 @@
 #include "casefile/codenames.h"
 #include "core/privatefile.h"
 #include "guard/secretartifact.h"
+#include "guard/secretfilter.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -79,7 +80,7 @@ QJsonObject failureToJson(const ConnectFailure &f)
 {
     return {{QStringLiteral("layer"), codeName(f.layer)},
             {QStringLiteral("hop"), endpointToJson(f.hop)},
-            {QStringLiteral("detail"), f.detail},
+            {QStringLiteral("detail"), keptDetail(f)},
             {QStringLiteral("ours"), QJsonArray::fromStringList(f.ours)},
             {QStringLiteral("theirs"), QJsonArray::fromStringList(f.theirs)},
             {QStringLiteral("methods"), QJsonArray::fromStringList(f.methods)},
@@ -150,6 +151,13 @@ Result<QVector<Section>> sectionsFromJson(const QJsonArray &array, qsizetype siz
 
 } // namespace
 
+QString keptDetail(const ConnectFailure &failure)
+{
+    const bool isOfACommand = failure.layer == ConnectLayer::Command
+        || failure.detail.contains(QLatin1String("ProxyCommand"), Qt::CaseInsensitive);
+    return isOfACommand ? withoutSecrets(failure.detail) : failure.detail;
+}
+
 QJsonObject headToJson(const Case &head)
 {
     QJsonObject json{{QStringLiteral("id"), head.id},
@@ -195,6 +203,13 @@ QJsonObject nodeToJson(const NodeRecord &record)
     if (!record.node.blockedBy.isEmpty()) {
         json.insert(QStringLiteral("blockedBy"), record.node.blockedBy);
     }
+    if (!record.node.sshOptions.isEmpty()) {
+        const QString lines = withoutSecrets(record.node.sshOptions.join(u'\n'));
+        json.insert(QStringLiteral("sshOptions"), QJsonArray::fromStringList(lines.split(u'\n')));
+    }
+    if (!record.node.sshConfigFile.isEmpty()) {
+        json.insert(QStringLiteral("sshConfigFile"), record.node.sshConfigFile);
+    }
     if (record.failure) {
         json.insert(QStringLiteral("failure"), failureToJson(*record.failure));
     }
@@ -220,6 +235,8 @@ Result<NodeRecord> nodeFromJson(const QJsonObject &json)
         record.node.jumps.append(endpointFromJson(hop.toObject()));
     }
     record.node.identityFile = text(json, "identityFile");
+    record.node.sshOptions = texts(json, "sshOptions");
+    record.node.sshConfigFile = text(json, "sshConfigFile");
     record.node.blockedBy = text(json, "blockedBy");
     record.node.role = code(json, "role", NodeRole::Unknown);
     record.node.origin = code(json, "origin", NodeOrigin::Recorded);

@@ -13,6 +13,9 @@
 
 namespace gordian {
 
+/// Its detail for a file or a report: a ProxyCommand may hold a password, and may print one.
+QString keptDetail(const ConnectFailure &failure);
+
 QJsonObject headToJson(const Case &head); ///< id, title, moment, version; no nodes, no artifacts
 QJsonObject nodeToJson(const NodeRecord &record);
 QJsonObject artifactToJson(const Artifact &artifact); ///< all but `output` and `errors`

@@ -310,6 +310,10 @@ Result<void> CaseStore::gather()
     if (!d->isAhead || !d->database || d->isHeldBack) {
         return {};
     }
+#ifdef Q_OS_WIN
+    // A file that is open cannot be replaced there.
+    return d->database->fold().map([&] { d->isAhead = false; });
+#endif
     const auto gathered =
         replace(d->path, [&](const QString &beside) { return d->database->copyTo(beside); });
     if (!gathered) {

@@ -44,7 +44,83 @@ Result<void> checkPrinted(const Arguments &arguments)
                        : Result<void>();
 }
 
+Result<void> checkRemedy(const Arguments &arguments)
+{
+    const bool namesNodes = !arguments.targets.isEmpty() || arguments.local || arguments.demo
+        || !arguments.inventoryFiles.isEmpty();
+    switch (arguments.remedyVerb) {
+    case RemedyVerb::Status:
+        return arguments.targets.size() <= 1
+            ? Result<void>{}
+            : Result<void>(contradiction(Words::tr("name one repair; see gordianctl remedy status")));
+    case RemedyVerb::Resume:
+    case RemedyVerb::Undo:
+    case RemedyVerb::Leave:
+        return arguments.targets.size() == 1
+            ? Result<void>{}
+            : Result<void>(contradiction(Words::tr("name one repair; see gordianctl remedy status")));
+    case RemedyVerb::Apply:
+        if (arguments.remedy.isEmpty() || arguments.yes.isEmpty()) {
+            return contradiction(
+                Words::tr("apply needs --remedy ID and --yes HASH, as gordianctl remedy plan prints them"));
+        }
+        break;
+    default:
+        break;
+    }
+    return namesNodes ? Result<void>{}
+                      : Result<void>(contradiction(Words::tr("name at least one node, or use --local")));
+}
+
 } // namespace
+
+Result<void> checkTargets(const Arguments &arguments)
+{
+    if (std::any_of(arguments.targets.cbegin(), arguments.targets.cend(),
+                    [](const QString &target) { return target.trimmed().isEmpty(); })) {
+        return contradiction(Words::tr("an empty name is given; see gordianctl --help"));
+    }
+    const bool none = arguments.targets.isEmpty();
+    switch (arguments.command) {
+    case Command::Diagnose:
+        if (none && !arguments.local && !arguments.demo && arguments.inventoryFiles.isEmpty()) {
+            return contradiction(
+                Words::tr("name at least one node, or use --local, --demo or --inventory FILE"));
+        }
+        return {};
+    case Command::Nodes:
+        return none && arguments.inventoryFiles.isEmpty()
+            ? Result<void>(contradiction(Words::tr("name a file with --inventory, or a node")))
+            : Result<void>{};
+    case Command::Discover:
+        return none && !arguments.local && !arguments.demo && arguments.inventoryFiles.isEmpty()
+            ? Result<void>(contradiction(Words::tr("name one control-plane node")))
+            : Result<void>{};
+    case Command::Report:
+        return arguments.targets.size() != 1
+            ? Result<void>(contradiction(Words::tr("name one case file or report")))
+            : Result<void>{};
+    case Command::Explain:
+        return none ? Result<void>(contradiction(Words::tr("name a case, a report or files of text")))
+                    : Result<void>{};
+    case Command::Probes:
+        return none
+            ? Result<void>{}
+            : Result<void>(contradiction(Words::tr("probes takes no \"%1\"").arg(arguments.targets.first())));
+    case Command::Packs:
+        return none
+            ? Result<void>{}
+            : Result<void>(contradiction(Words::tr("packs takes no \"%1\"").arg(arguments.targets.first())));
+    case Command::Causes:
+        return arguments.targets.size() <= 1
+            ? Result<void>{}
+            : Result<void>(contradiction(Words::tr("name one cause; gordianctl causes lists them")));
+    case Command::Remedy:
+        return checkRemedy(arguments);
+    default:
+        return {};
+    }
+}
 
 Result<void> checkAgreement(const Arguments &arguments, const QStringList &options)
 {

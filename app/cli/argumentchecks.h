@@ -13,4 +13,7 @@ Result<void> checkAgreement(const Arguments &arguments, const QStringList &optio
 /// Of two results in one place one would replace the other.
 Result<void> checkPlaces(const Arguments &arguments);
 
+/// It names what its command needs.
+Result<void> checkTargets(const Arguments &arguments);
+
 } // namespace gordian

@@ -6,7 +6,9 @@
 #include "cli/argumentchecks.h"
 #include "cli/heededoptions.h"
 #include "cli/words.h"
+#include "transport/sshline.h"
 
+#include <QFileInfo>
 #include <QHash>
 #include <QRegularExpression>
 
@@ -124,7 +126,8 @@ const QHash<QString, Setter> &valueOptions()
 {
     static const QHash<QString, Setter> options{
         {QStringLiteral("--identity"), intoList(&Arguments::identityFiles)},
-        {QStringLiteral("--inventory"), into(&Arguments::inventoryFile)},
+        {QStringLiteral("--inventory"), intoList(&Arguments::inventoryFiles)},
+        {QStringLiteral("--allow-command"), intoList(&Arguments::allowedCommands)},
         {QStringLiteral("--jump"), setJumps},
         {QStringLiteral("--known-hosts"), into(&Arguments::knownHostsFile)},
         {QStringLiteral("--ssh-config"), into(&Arguments::sshConfigFile)},
@@ -177,6 +180,7 @@ std::optional<Command> commandNamed(const QString &word)
         {QStringLiteral("help"), Command::Help},         {QStringLiteral("--help"), Command::Help},
         {QStringLiteral("-h"), Command::Help},           {QStringLiteral("--version"), Command::Version},
         {QStringLiteral("about"), Command::Version},     {QStringLiteral("causes"), Command::Causes},
+        {QStringLiteral("nodes"), Command::Nodes},
     };
     const auto found = commands.constFind(word);
     return found == commands.cend() ? std::nullopt : std::optional(*found);
@@ -200,38 +204,10 @@ Result<void> takeRemedyVerb(Arguments &arguments, QStringList &words)
     return {};
 }
 
-Result<void> checkRemedy(const Arguments &arguments)
-{
-    const bool namesNodes = !arguments.targets.isEmpty() || arguments.local || arguments.demo
-        || !arguments.inventoryFile.isEmpty();
-    switch (arguments.remedyVerb) {
-    case RemedyVerb::Status:
-        return arguments.targets.size() <= 1
-            ? Result<void>{}
-            : Result<void>(wrong(Words::tr("name one repair; see gordianctl remedy status")));
-    case RemedyVerb::Resume:
-    case RemedyVerb::Undo:
-    case RemedyVerb::Leave:
-        return arguments.targets.size() == 1
-            ? Result<void>{}
-            : Result<void>(wrong(Words::tr("name one repair; see gordianctl remedy status")));
-    case RemedyVerb::Apply:
-        if (arguments.remedy.isEmpty() || arguments.yes.isEmpty()) {
-            return wrong(
-                Words::tr("apply needs --remedy ID and --yes HASH, as gordianctl remedy plan prints them"));
-        }
-        break;
-    default:
-        break;
-    }
-    return namesNodes ? Result<void>{}
-                      : Result<void>(wrong(Words::tr("name at least one node, or use --local")));
-}
-
-/// Takes `--json`, which stands alone for triage and takes a file elsewhere.
+/// Takes `--json`, which stands alone for triage and nodes and takes a file elsewhere.
 Result<void> takeJson(Arguments &arguments, QStringList &words, const std::optional<QString> &inlineValue)
 {
-    if (arguments.command == Command::Triage && !inlineValue) {
+    if ((arguments.command == Command::Triage || arguments.command == Command::Nodes) && !inlineValue) {
         arguments.outputs.jsonToStandardOutput = true;
         return {};
     }
@@ -279,44 +255,16 @@ Result<void> checkHeeded(Command command, const QString &word)
         : wrong(Words::tr("this command does nothing with %1; see gordianctl --help").arg(option));
 }
 
-Result<void> checkTargets(const Arguments &arguments)
+/// `ssh -p 2222 -J bastion u@host` without quotes: up to the next option of ours, all of which begin with two
+/// dashes.
+QString takeSshCommand(QStringList &words)
 {
-    if (std::any_of(arguments.targets.cbegin(), arguments.targets.cend(),
-                    [](const QString &target) { return target.trimmed().isEmpty(); })) {
-        return wrong(Words::tr("an empty name is given; see gordianctl --help"));
+    QStringList command{QStringLiteral("ssh")};
+    while (!words.isEmpty() && !words.first().startsWith(QLatin1String("--"))
+           && words.first() != QLatin1String("ssh")) {
+        command.append(words.takeFirst());
     }
-    const bool none = arguments.targets.isEmpty();
-    switch (arguments.command) {
-    case Command::Diagnose:
-        if (none && !arguments.local && !arguments.demo && arguments.inventoryFile.isEmpty()) {
-            return wrong(Words::tr("name at least one node, or use --local, --demo or --inventory FILE"));
-        }
-        return {};
-    case Command::Discover:
-        return none && !arguments.local && !arguments.demo
-            ? Result<void>(wrong(Words::tr("name one control-plane node")))
-            : Result<void>{};
-    case Command::Report:
-        return arguments.targets.size() != 1 ? Result<void>(wrong(Words::tr("name one case file or report")))
-                                             : Result<void>{};
-    case Command::Explain:
-        return none ? Result<void>(wrong(Words::tr("name a case, a report or files of text")))
-                    : Result<void>{};
-    case Command::Probes:
-        return none ? Result<void>{}
-                    : Result<void>(wrong(Words::tr("probes takes no \"%1\"").arg(arguments.targets.first())));
-    case Command::Packs:
-        return none ? Result<void>{}
-                    : Result<void>(wrong(Words::tr("packs takes no \"%1\"").arg(arguments.targets.first())));
-    case Command::Causes:
-        return arguments.targets.size() <= 1
-            ? Result<void>{}
-            : Result<void>(wrong(Words::tr("name one cause; gordianctl causes lists them")));
-    case Command::Remedy:
-        return checkRemedy(arguments);
-    default:
-        return {};
-    }
+    return shellLine(command);
 }
 
 } // namespace
@@ -356,6 +304,12 @@ Result<Arguments> parseArguments(const QStringList &given)
                 return tl::unexpected(taken.error());
             }
             options.append(word.section(QLatin1Char('='), 0, 0));
+        } else if (word == QLatin1String("ssh")
+                   && heededBy(QStringLiteral("--inventory")).contains(arguments.command)) {
+            arguments.targets.append(takeSshCommand(words));
+        } else if (options.value(options.size() - 1) == QLatin1String("--inventory")
+                   && QFileInfo(word).isFile()) {
+            arguments.inventoryFiles.append(word);
         } else {
             arguments.targets.append(word);
         }
@@ -376,6 +330,7 @@ SshSettings sshSettings(const Arguments &arguments)
     settings.sshConfigFile = arguments.sshConfigFile;
     settings.knownHostsFile = arguments.knownHostsFile;
     settings.identityFiles = arguments.identityFiles;
+    settings.agreedCommands = arguments.allowedCommands;
     settings.jumps = arguments.jumps;
     settings.connectSeconds = arguments.connectSeconds;
     return settings;

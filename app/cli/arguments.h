@@ -22,6 +22,7 @@ enum class Command {
     Diagnose,
     Report,
     Discover,
+    Nodes,
     Probes,
     Triage,
     Explain,
@@ -63,7 +64,8 @@ struct Arguments {
     QStringList targets; ///< nodes, case files or text files, as the command takes
     bool local = false;
     bool demo = false; ///< the built-in demo node
-    QString inventoryFile;
+    QStringList inventoryFiles;
+    QStringList allowedCommands; ///< ProxyCommands, as they are written
     QStringList identityFiles;
     QVector<Endpoint> jumps;
     QString knownHostsFile;

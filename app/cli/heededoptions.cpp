@@ -17,12 +17,14 @@ QVector<Command> heededBy(const QString &option)
         QVector<Command> commands;
         QStringList options;
     } groups[] = {
+        {live + QVector{Command::Nodes},
+         QStringLiteral("--inventory --identity --jump --ssh-config").split(QLatin1Char(' '))},
+        {reporting + QVector{Command::Nodes}, {QStringLiteral("--json")}},
         {live,
-         QStringLiteral(
-             "--local --demo --inventory --identity --jump --ssh-config --known-hosts --password-fd "
-             "--jump-password-fd --sudo --ask-sudo --sudo-password-fd --no-sudo --connect-timeout")
+         QStringLiteral("--local --demo --allow-command --known-hosts --password-fd "
+                        "--jump-password-fd --sudo --ask-sudo --sudo-password-fd --no-sudo --connect-timeout")
              .split(QLatin1Char(' '))},
-        {reporting, QStringLiteral("--html --json --pdf").split(QLatin1Char(' '))},
+        {reporting, QStringLiteral("--html --pdf").split(QLatin1Char(' '))},
         {{Command::Diagnose, Command::Report, Command::Triage},
          {QStringLiteral("--appendix"), QStringLiteral("--anonymise")}},
         {reporting + QVector{Command::Causes}, {QStringLiteral("--markdown")}},

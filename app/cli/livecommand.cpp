@@ -6,7 +6,10 @@
 #include "cli/outputs.h"
 #include "cli/verdicttext.h"
 #include "cli/words.h"
+#include "guard/secretfilter.h"
+#include "inventory/sshcommand.h"
 #include "report/document.h"
+#include "transport/sshline.h"
 
 #include <QDir>
 #include <QTemporaryDir>
@@ -128,6 +131,7 @@ ExitCode LiveCommand::conclude()
                             m_investigation.knowledge()};
     if (!m_arguments.outputs.printsReport()) {
         m_terminal.print(verdictLines(input, m_phrases));
+        offerOthers();
     }
     const auto errors =
         writeOutputs(m_arguments.outputs, input, m_investigation.plugins(), m_terminal, m_phrases);
@@ -139,6 +143,29 @@ ExitCode LiveCommand::conclude()
         return ExitCode::UsageOrInternal;
     }
     return exitCodeFor(input.diagnosis, m_arguments.failOn);
+}
+
+/// Where the verdict is, and ready to be added to the command: with the account, key and way of who told of
+/// them.
+void LiveCommand::offerOthers()
+{
+    constexpr qsizetype kMostOffered = 8;
+    if (m_arguments.quiet || m_arguments.demo) {
+        return;
+    }
+    QVector<InventoryFind> finds = discoverNodes(m_investigation.currentCase());
+    finds.removeIf([](const InventoryFind &find) { return find.already || find.teller.isEmpty(); });
+    inheritFromSshConfig(finds, m_investigation.currentCase(), m_arguments.sshConfigFile);
+    QStringList lines;
+    for (const InventoryFind &find : finds.mid(0, kMostOffered)) {
+        lines.append(withoutSecrets(typedLineOf(find.node)));
+    }
+    if (!lines.isEmpty()) {
+        m_terminal.say(
+            u'\n'
+            + Words::tr("Other machines were spoken of. To examine them too, add to the command:\n  %1")
+                  .arg(Terminal::harmless(shellLine(lines))));
+    }
 }
 
 /// Collecting may have taken long and the cluster may be another by now: what came is not thrown away because

@@ -40,6 +40,7 @@ private:
     void tellSoFar();
     void finishIfDone();
     ExitCode conclude();
+    void offerOthers();
     void keepCase();
     ExitCode printDiscovered();
 

@@ -5,9 +5,11 @@
 #include "cli/arguments.h"
 #include "cli/interrupts.h"
 #include "cli/livecommand.h"
+#include "cli/namednodes.h"
 #include "cli/offlinecommands.h"
 #include "cli/outputs.h"
 #include "cli/remedycommand.h"
+#include "core/system.h"
 #include "core/workfolder.h"
 #include "demo/demonode.h"
 #include "diagnose/parserwatch.h"
@@ -25,12 +27,7 @@
 #include <QLocale>
 #include <QTranslator>
 
-#include <fcntl.h>
-#include <sys/stat.h>
-#include <unistd.h>
-
 #include <algorithm>
-#include <csignal>
 #include <cstdio>
 #include <memory>
 #include <optional>
@@ -51,32 +48,6 @@ QString languageFor(const QStringList &words)
         }
     }
     return QLocale::system().language() == QLocale::Russian ? QStringLiteral("ru") : QStringLiteral("en");
-}
-
-Result<QVector<Node>> nodesFor(const Arguments &arguments)
-{
-    QVector<Node> nodes;
-    if (arguments.local) {
-        Node node;
-        node.via = Via::Local;
-        node.origin = NodeOrigin::Local;
-        node.name = QStringLiteral("localhost");
-        nodes.append(node);
-    }
-    if (!arguments.inventoryFile.isEmpty()) {
-        auto listed = nodesFromFile(arguments.inventoryFile);
-        if (!listed) {
-            return listed;
-        }
-        nodes += *listed;
-    }
-    const bool namesRepair =
-        arguments.command == Command::Remedy && arguments.remedyVerb >= RemedyVerb::Resume;
-    auto named = nodesFromLines(namesRepair ? QString() : arguments.targets.join(QLatin1Char('\n')));
-    if (!named) {
-        return named;
-    }
-    return nodes + *named;
 }
 
 /// Signs in, works and asks until the command says that it is done.
@@ -101,12 +72,15 @@ int runToItsEnd(const Arguments &arguments, Investigation &investigation, Termin
 
 int runLive(const Arguments &arguments, const PluginHost &plugins, Terminal &terminal, const Phrases &phrases)
 {
-    SshSettings settings = sshSettings(arguments);
-    auto nodes = mayWriteOutputs(arguments.outputs).and_then([&] { return nodesFor(arguments); });
+    auto nodes = mayWriteOutputs(arguments.outputs).and_then([&] {
+        return nodesToExamine(arguments, terminal, phrases);
+    });
     if (!nodes) {
         terminal.say(phrases.error(nodes.error()));
         return static_cast<int>(ExitCode::UsageOrInternal);
     }
+    SshSettings settings = sshSettings(arguments);
+    settings.agreedCommands += askForCommands(arguments, *nodes, terminal);
     DemoNode demo;
     if (arguments.demo) {
         if (auto started = demo.start(); !started) {
@@ -122,6 +96,8 @@ int runLive(const Arguments &arguments, const PluginHost &plugins, Terminal &ter
         terminal.say(phrases.error(started.error()));
         return static_cast<int>(ExitCode::UsageOrInternal);
     }
+    QObject::connect(&investigation, &Investigation::leftOut,
+                     [&](const LeftOut &left) { tellLeftOut({left}, terminal, phrases); });
     const int code = arguments.command == Command::Remedy
         ? runToItsEnd<RemedyCommand>(arguments, investigation, terminal, phrases, *nodes)
         : runToItsEnd<LiveCommand>(arguments, investigation, terminal, phrases, *nodes);
@@ -145,6 +121,9 @@ int run(const Arguments &arguments, Terminal &terminal, const Phrases &phrases)
     if (isInUse(arguments.outputs.caseFile, terminal, phrases)) {
         return static_cast<int>(ExitCode::UsageOrInternal);
     }
+    if (arguments.command == Command::Nodes) {
+        return static_cast<int>(runNodes(arguments, terminal, phrases));
+    }
     PluginHost plugins;
     if (auto loaded = plugins.load({}, PluginHost::userPackFolders() + arguments.packFolders); !loaded) {
         terminal.say(phrases.error(loaded.error()));
@@ -154,6 +133,11 @@ int run(const Arguments &arguments, Terminal &terminal, const Phrases &phrases)
         return static_cast<int>(runPacks(plugins, terminal, phrases));
     }
     tellFailures(plugins, terminal, phrases);
+    if (arguments.demo && arguments.command == Command::Diagnose && !DemoNode::recordedCase().isEmpty()) {
+        Arguments recorded = arguments;
+        recorded.targets = QStringList{DemoNode::recordedCase()};
+        return static_cast<int>(runReport(recorded, plugins, terminal, phrases));
+    }
     switch (arguments.command) {
     case Command::Report:
         return static_cast<int>(runReport(arguments, plugins, terminal, phrases));
@@ -227,7 +211,9 @@ std::unique_ptr<QCoreApplication> applicationFor(int &argc, char *argv[])
     if (!makesPdf) {
         return std::make_unique<QCoreApplication>(argc, argv);
     }
+#ifndef Q_OS_WIN // there that one would find no font
     qputenv("QT_QPA_PLATFORM", "offscreen");
+#endif
     return std::make_unique<QGuiApplication>(argc, argv);
 }
 
@@ -240,29 +226,15 @@ void dropRemarks(QtMsgType type, const QMessageLogContext &context, const QStrin
     }
 }
 
-/// A shell may start us without them (gordianctl <&-). The next file to be opened would take the free number,
-/// be read as what somebody pipes in, or be written over by what is printed. What stands there now fails at
-/// once.
-void holdStandardStreams()
-{
-    for (const int stream : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO}) {
-        if (::fcntl(stream, F_GETFD) < 0) {
-            ::open("/dev/null", stream == STDIN_FILENO ? O_WRONLY : O_RDONLY);
-        }
-    }
-}
-
 } // namespace
 
 } // namespace gordian
 
 int main(int argc, char *argv[])
 {
-    gordian::holdStandardStreams();
+    gordian::Console::prepareStandardStreams();
     // Whatever is written here is about somebody's cluster, also what a library writes.
-    ::umask(0077);
-    // A connection that breaks while we write is an error to report, not a reason to die.
-    std::signal(SIGPIPE, SIG_IGN);
+    gordian::keepFilesPrivate();
     gordian::keepMemoryPrivate();
     qInstallMessageHandler(gordian::dropRemarks);
     const auto application = gordian::applicationFor(argc, argv);

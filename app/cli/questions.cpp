@@ -89,7 +89,7 @@ std::optional<Endpoint> Questions::machineOf(const QString &node) const
     if (record == nullptr || record->node.via != Via::Ssh) {
         return record == nullptr ? std::nullopt : std::optional(record->node.endpoint);
     }
-    const auto way = planHops(record->node, sshSettings(m_arguments));
+    const auto way = HopPlanner(sshSettings(m_arguments)).plan(record->node);
     return way && !way->isEmpty() ? std::optional(way->last().endpoint) : std::nullopt;
 }
 

@@ -5,16 +5,11 @@
 
 #include "core/characters.h"
 
-#include <fcntl.h>
-#include <poll.h>
-#include <sys/ioctl.h>
-#include <termios.h>
 #include <unistd.h>
 
 #include <cerrno>
 #include <cstdio>
 #include <cstring>
-#include <iterator>
 
 namespace gordian {
 
@@ -41,52 +36,36 @@ QString harmlessLines(const QString &text)
     return shown;
 }
 
-int columns()
-{
-    winsize size{};
-    return ioctl(STDERR_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0 ? size.ws_col : 80;
-}
-
 } // namespace
-
-Terminal::Terminal() : m_tty(::open("/dev/tty", O_RDWR | O_CLOEXEC))
-{
-}
 
 Terminal::~Terminal()
 {
     clearProgress();
-    if (m_tty >= 0) {
-        ::close(m_tty);
-    }
 }
 
 bool Terminal::showsProgress() const
 {
-    return isatty(STDERR_FILENO) == 1;
+    return Console::screenOf(STDERR_FILENO).columns > 0;
 }
 
 bool Terminal::canAsk() const
 {
-    return m_tty >= 0;
+    return m_console.isOpen();
 }
 
 Screen Terminal::screen() const
 {
-    winsize size{};
-    if (isatty(STDOUT_FILENO) != 1) {
-        return {};
-    }
-    const bool known = ioctl(STDOUT_FILENO, TIOCGWINSZ, &size) == 0 && size.ws_col > 0 && size.ws_row > 0;
-    const bool coloured = qEnvironmentVariableIsEmpty("NO_COLOR") && !qEnvironmentVariableIsEmpty("TERM")
-        && qgetenv("TERM") != "dumb";
-    return {known ? size.ws_col : 80, known ? size.ws_row : 24, coloured};
+    Screen shown = Console::screenOf(STDOUT_FILENO);
+    shown.coloured = shown.coloured && qEnvironmentVariableIsEmpty("NO_COLOR");
+    return shown;
 }
 
 void Terminal::progress(const QString &line)
 {
     if (showsProgress()) {
-        writeAll(stderr, QStringLiteral("\r\x1b[K") + harmless(line).left(columns() - 1));
+        writeAll(stderr,
+                 QStringLiteral("\r\x1b[K")
+                     + harmless(line).left(Console::screenOf(STDERR_FILENO).columns - 1));
         m_progressDrawn = true;
     }
 }
@@ -115,7 +94,7 @@ void Terminal::print(const QVector<TextLine> &lines)
 
 void Terminal::print(const QString &text)
 {
-    write(isatty(STDOUT_FILENO) == 1 ? harmlessLines(text) : text);
+    write(screen().columns > 0 ? harmlessLines(text) : text);
 }
 
 void Terminal::write(const QString &text)
@@ -128,52 +107,10 @@ void Terminal::write(const QString &text)
     }
 }
 
-// Where the answer comes from: standard error may be a file.
-void Terminal::ask(const QString &question)
+QString Terminal::answerTo(const QString &question, Console::Echo echo)
 {
     clearProgress();
-    const QByteArray bytes = harmlessLines(question).toUtf8();
-    (void)!::write(m_tty, bytes.constData(), static_cast<size_t>(bytes.size()));
-}
-
-// Not read(2) alone: a signal that comes just before it would wait with it.
-bool Terminal::waitForKey() const
-{
-    pollfd waiting[] = {{m_tty, POLLIN, 0}, {m_interrupt, POLLIN, 0}}; // one below zero is passed over
-    while (::poll(waiting, std::size(waiting), -1) < 0) {
-        if (errno != EINTR) {
-            return false;
-        }
-    }
-    return waiting[1].revents == 0;
-}
-
-QString Terminal::answerTo(const QString &question, bool echo)
-{
-    termios before{};
-    const bool hidden = !echo && tcgetattr(m_tty, &before) == 0;
-    if (hidden) {
-        termios quiet = before;
-        quiet.c_lflag &= ~static_cast<tcflag_t>(ECHO);
-        tcsetattr(m_tty, TCSAFLUSH, &quiet);
-    }
-    ask(question); // after the echo is off: who answers at once must not be heard
-    QByteArray line;
-    char byte = 0;
-    while (waitForKey() && ::read(m_tty, &byte, 1) == 1 && byte != '\n') {
-        line.append(byte);
-    }
-    if (byte != '\n') {
-        line.fill('\0'); // Ctrl+C, or the terminal went away: half an answer is none
-        line.clear();
-    }
-    if (hidden) {
-        tcsetattr(m_tty, TCSAFLUSH, &before);
-        (void)!::write(m_tty, "\n", 1);
-    }
-    QString text = QString::fromUtf8(line);
-    line.fill('\0');
-    return text;
+    return m_console.answerTo(harmlessLines(question), echo, m_interrupt);
 }
 
 bool Terminal::confirm(const QString &question)
@@ -181,7 +118,7 @@ bool Terminal::confirm(const QString &question)
     if (!canAsk()) {
         return false;
     }
-    const QString answer = answerTo(question + QLatin1Char('\n'), true).trimmed().toLower();
+    const QString answer = answerTo(question + QLatin1Char('\n'), Console::Echo::Shown).trimmed().toLower();
     return answer == QLatin1String("yes") || answer == QLatin1String("y") || answer == QStringLiteral("да")
         || answer == QStringLiteral("д");
 }
@@ -191,7 +128,8 @@ std::optional<Secret> Terminal::askSecret(const QString &prompt, bool echo)
     if (!canAsk()) {
         return std::nullopt;
     }
-    const QString answer = answerTo(prompt + QLatin1Char(' '), echo);
+    const QString answer =
+        answerTo(prompt + QLatin1Char(' '), echo ? Console::Echo::Shown : Console::Echo::Hidden);
     return answer.isEmpty() ? std::nullopt : std::optional(Secret(answer.toUtf8()));
 }
 

@@ -6,6 +6,7 @@
 // Owned by the command, lives on the main thread. Questions block: there is nothing else to do until they are
 // answered.
 
+#include "cli/console.h"
 #include "cli/textlayout.h"
 #include "core/connection.h"
 #include "core/error.h"
@@ -21,12 +22,12 @@ class Terminal {
     Q_DISABLE_COPY_MOVE(Terminal)
 
 public:
-    Terminal();
+    Terminal() = default;
     ~Terminal();
 
     /// Standard error is a terminal: progress may be drawn there.
     bool showsProgress() const;
-    /// A person can be asked (/dev/tty opens).
+    /// A person can be asked.
     bool canAsk() const;
 
     /// What standard output is shown on; coloured unless NO_COLOR (https://no-color.org) or TERM says
@@ -51,12 +52,10 @@ public:
     static QString harmless(const QString &text);
 
 private:
-    QString answerTo(const QString &question, bool echo);
-    void ask(const QString &question);
+    QString answerTo(const QString &question, Console::Echo echo);
     void write(const QString &text);
-    bool waitForKey() const;
     void clearProgress();
-    int m_tty = -1;
+    Console m_console;
     int m_interrupt = -1;
     std::optional<Error> m_printError;
     bool m_progressDrawn = false;

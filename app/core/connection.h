@@ -12,6 +12,8 @@
 #include <QString>
 #include <QStringList>
 
+#include <optional>
+
 namespace gordian {
 
 enum class ConnectState {
@@ -41,6 +43,7 @@ enum class ConnectLayer {
     HostKeyRevoked, ///< @revoked, or an entry kind that is refused (see detail)
     Authentication, ///< none of the tried methods was accepted; `methods` holds the server's offer
     Jump, ///< the hop refused to forward; `detail` has its words
+    Command, ///< the ProxyCommand led to no SSH server; `detail` has its words
     Shell, ///< the account's shell is not POSIX or does not run commands
     Sudo, ///< the sudo password was refused
     DiskFull, ///< signed in, but the node cannot even start a shell for want of space
@@ -89,6 +92,25 @@ inline ConnectFailure failureOf(ConnectLayer layer, const QString &detail)
     return failure;
 }
 
+/// What begins the detail of a failure for want of the person's yes to the command that follows.
+inline constexpr QLatin1String kUnagreedCommand("ProxyCommand ");
+
+/// The command that only the person's yes is wanting for; empty: it failed for something else.
+inline QString wantedCommand(const ConnectFailure &failure)
+{
+    const bool isWanted = failure.layer == ConnectLayer::Config && failure.knownHostsLine == 0
+        && failure.detail.startsWith(kUnagreedCommand);
+    return isWanted ? failure.detail.mid(kUnagreedCommand.size()) : QString();
+}
+
+/// How a node would be reached, as far as files tell.
+struct NodeWay {
+    QVector<Endpoint> hops; ///< with account, address and port; the last is the node
+    QString command; ///< the ProxyCommand that leads to the first; empty: none
+    QStringList keys; ///< files, for the node itself
+    std::optional<ConnectFailure> refusal; ///< it would not be tried; all else is empty then
+};
+
 enum class SecretKind { Password, KeyPassphrase, KeyboardInteractive, SudoPassword };
 
 struct SecretPrompt {
@@ -119,6 +141,8 @@ struct ConnectionInfo {
     QString authMethod; ///< "agent", "publickey", "certificate", "password", "keyboard-interactive"
     int connectMilliseconds = 0;
     int roundTripMilliseconds = 0;
+    QString place =
+        {}; ///< the address and port that answered, after those of the jump hosts; not kept in a file
 };
 
 } // namespace gordian

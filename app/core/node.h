@@ -44,12 +44,38 @@ struct Node {
     Endpoint endpoint;
     QVector<Endpoint> jumps; ///< hops before the endpoint, first hop first; empty: what ssh config says
     QString identityFile; ///< private key to try first; empty: ssh config's and the agent's
-    QString
-        blockedBy; ///< what of the inventory leads there in a way that Gordian cannot go: never connected to
+    QStringList
+        sshOptions; ///< what else was said with it, as lines of ssh_config(5): they come before any file's
+    QString sshConfigFile; ///< the one that named it, read in place of the person's own; empty: theirs
+    QString agreedCommand; ///< the ProxyCommand that the person has seen and lets run; never kept in a file
+    /// What of the inventory leads there in a way that Gordian cannot go: never connected to.
+    QString blockedBy;
     NodeRole role = NodeRole::Unknown;
     NodeOrigin origin = NodeOrigin::Typed;
 
     friend bool operator==(const Node &, const Node &) = default;
+};
+
+/// What a list of machines names, and is not to be examined.
+struct LeftOut {
+    enum class Why { CodeHost, JumpHost, ThisMachine, OtherContext, Managed, SameMachine };
+    QString name;
+    Why why = Why::CodeHost;
+    QString instead; ///< SameMachine: the name under which it is examined
+
+    friend bool operator==(const LeftOut &, const LeftOut &) = default;
+};
+
+struct NodeList {
+    QVector<Node> nodes;
+    QVector<LeftOut> leftOut;
+
+    NodeList &operator+=(const NodeList &more)
+    {
+        nodes += more.nodes;
+        leftOut += more.leftOut;
+        return *this;
+    }
 };
 
 /// "[user@]host[:port]", "ssh://user@host:port", bare IPv6 or "[IPv6]:port". Empty host: not understood.

@@ -3,74 +3,11 @@
 
 #include "core/privatefile.h"
 
-#include <QFile>
-#include <QFileInfo>
-
-#include <fcntl.h>
-#include <sys/stat.h>
-#include <unistd.h>
+#include <QIODevice>
 
 #include <algorithm>
-#include <cerrno>
-#include <cstdio>
 
 namespace gordian {
-
-namespace {
-
-Error systemError(const QString &path)
-{
-    return Error{errno == ENOSPC || errno == EDQUOT ? ErrorCode::DiskFull : ErrorCode::FileNotWritable,
-                 qt_error_string(errno),
-                 {{QStringLiteral("path"), path}}};
-}
-
-bool synced(const QString &path, int flags)
-{
-    const int descriptor = ::open(QFile::encodeName(path).constData(), flags | O_CLOEXEC);
-    const bool done = descriptor >= 0 && ::fsync(descriptor) == 0;
-    if (descriptor >= 0) {
-        ::close(descriptor);
-    }
-    return done;
-}
-
-} // namespace
-
-bool isPlanted(const QString &path)
-{
-    struct stat entry = {};
-    struct stat folder = {};
-    // Under sudo the terminal is another account's, too.
-    return ::lstat(QFile::encodeName(path).constData(), &entry) == 0 && entry.st_uid != ::geteuid()
-        && entry.st_uid != 0 && !S_ISCHR(entry.st_mode)
-        && ::stat(QFile::encodeName(QFileInfo(path).absolutePath()).constData(), &folder) == 0
-        && ((folder.st_mode & (S_IWGRP | S_IWOTH)) != 0 || folder.st_uid != entry.st_uid);
-}
-
-Result<void> makePrivateFile(const QString &path)
-{
-    // O_EXCL: neither a link that somebody planted is followed, nor a file of theirs taken for ours.
-    const int descriptor =
-        ::open(QFile::encodeName(path).constData(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
-    if (descriptor < 0) {
-        return tl::unexpected(systemError(path));
-    }
-    ::close(descriptor);
-    return {};
-}
-
-Result<void> putInPlace(const QString &made, const QString &path)
-{
-    if (!synced(made, O_RDONLY)
-        || std::rename(QFile::encodeName(made).constData(), QFile::encodeName(path).constData()) != 0) {
-        return tl::unexpected(systemError(path));
-    }
-    // The file is there already: a folder that cannot be synced costs no more than the new name at a power
-    // cut.
-    synced(QFileInfo(path).absolutePath(), O_RDONLY | O_DIRECTORY);
-    return {};
-}
 
 Result<QByteArray> readAtMost(QIODevice &source, qint64 most)
 {

@@ -29,6 +29,11 @@ DemoNode::DemoNode(Clock clock) : d(new Private)
 
 DemoNode::~DemoNode() = default;
 
+QString DemoNode::recordedCase()
+{
+    return {};
+}
+
 Result<Endpoint> DemoNode::start(const QString &source)
 {
     auto recording = Recording::unpack(source.isEmpty() ? Recording::builtIn() : source, d->clock());

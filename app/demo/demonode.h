@@ -33,6 +33,10 @@ public:
     explicit DemoNode(Clock clock = &QDateTime::currentDateTimeUtc);
     ~DemoNode();
 
+    /// It is played by GNU's and Linux's own tools. Elsewhere a case that was collected from it comes with
+    /// the program, to be opened in its place: this is its path. Empty on Linux.
+    static QString recordedCase();
+
     /// Where it listens. `recording` is a folder or resource; empty: the built-in story.
     Result<Endpoint> start(const QString &source = {});
 

@@ -3,10 +3,11 @@
 
 #include "diagnose/parserwatch.h"
 
+#include "core/system.h"
+
 #include <QHash>
 
 #include <pthread.h>
-#include <sched.h>
 
 #include <algorithm>
 #include <atomic>
@@ -39,16 +40,6 @@ std::atomic<int> leftBehind{0}; // of the whole program: it ends as a whole
 
 /// Ends a parser from within. No std::exception: parsers catch those.
 struct Stop { };
-
-milliseconds processorTime(pthread_t thread)
-{
-    clockid_t clock{};
-    timespec time{};
-    if (pthread_getcpuclockid(thread, &clock) != 0 || clock_gettime(clock, &time) != 0) {
-        return milliseconds{0};
-    }
-    return milliseconds{time.tv_sec * 1000 + time.tv_nsec / 1'000'000};
-}
 
 qsizetype textIn(const FactValue &value)
 {
@@ -276,8 +267,7 @@ void ParserWatch::Bench::giveUp(Run &run)
     run.givenUp = true;
     run.outcome.unread = UnknownReason::ReadTooLong;
     run.done = true;
-    const sched_param none{};
-    pthread_setschedparam(run.by->thread.native_handle(), SCHED_IDLE, &none);
+    putLast(run.by->thread.native_handle());
     run.by->thread.detach();
     std::erase_if(workers, [&](const Worker &worker) { return &worker == run.by; });
     std::erase_if(working, [&](const auto &each) { return each.get() == &run; });

@@ -1,5 +1,5 @@
 gordian_add_room(inventory
-    SOURCES ansible.cpp ansiblevariables.cpp discovery.cpp hostlist.cpp hostranges.cpp inventory.cpp sshcommand.cpp
-            typedlines.cpp
-    LINK gordian_core
-    PRIVATE_LINK gordian_transport Qt6::Network yaml-cpp)
+    SOURCES ansible.cpp ansiblefiles.cpp ansiblehosts.cpp ansibletemplates.cpp ansiblevariables.cpp discovery.cpp hostlist.cpp
+            hostranges.cpp inventory.cpp kubeconfig.cpp sifting.cpp sshcommand.cpp tables.cpp typedlines.cpp
+    LINK gordian_core gordian_transport
+    PRIVATE_LINK Qt6::Network yaml-cpp)

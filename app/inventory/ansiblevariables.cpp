@@ -3,7 +3,9 @@
 
 #include "inventory/ansiblevariables.h"
 
-#include "inventory/sshcommand.h"
+#include "inventory/ansibletemplates.h"
+#include "inventory/hostlist.h"
+#include "transport/sshline.h"
 
 #include <QFileInfo>
 #include <QRegularExpression>
@@ -12,17 +14,16 @@ namespace gordian {
 
 namespace {
 
-bool isComputed(const QString &value)
-{
-    return value.contains(QLatin1String("{{"));
-}
-
 /// Another way than ssh's own.
 QString foreignWay(const Variables &variables)
 {
     static const QRegularExpression collection(QStringLiteral("^ansible\\.(builtin|legacy)\\."));
-    static const QStringList ours{QString(), QStringLiteral("ssh"), QStringLiteral("smart"),
-                                  QStringLiteral("paramiko"), QStringLiteral("paramiko_ssh")};
+    static const QStringList ours{QString(),
+                                  QStringLiteral("ssh"),
+                                  QStringLiteral("smart"),
+                                  QStringLiteral("local"),
+                                  QStringLiteral("paramiko"),
+                                  QStringLiteral("paramiko_ssh")};
     const auto connection = QStringLiteral("ansible_connection");
     const auto program = QStringLiteral("ansible_ssh_executable");
     const auto proxy = QStringLiteral("ansible_paramiko_proxy_command");
@@ -35,6 +36,66 @@ QString foreignWay(const Variables &variables)
     }
     return variables.value(proxy).isEmpty() ? QString() : proxy;
 }
+
+/// What stands between them may be a password.
+QString expressionsIn(const QString &text)
+{
+    constexpr qsizetype kShown = 120;
+    static const QRegularExpression expression(QStringLiteral(R"(\{\{[^{}]*+\}\})"));
+    QStringList found;
+    for (const auto &match : expression.globalMatch(text)) {
+        found.append(match.captured());
+    }
+    return text.startsWith(QLatin1String("$ANSIBLE_VAULT;")) ? QStringLiteral("!vault")
+                                                             : found.join(u' ').left(kShown);
+}
+
+/// Reads the variables of one host, and blocks its node by the first that cannot be told.
+class ConnectionReader {
+public:
+    ConnectionReader(const Variables &variables, const TemplateWorld &world, Node &node)
+        : m_variables(variables),
+          m_world(world),
+          m_node(node)
+    {
+    }
+
+    /// The first of these that is set.
+    QString value(std::initializer_list<const char *> names, TemplateUse use = TemplateUse::Sent)
+    {
+        for (const char *name : names) {
+            const auto written = m_variables.constFind(QLatin1String(name));
+            if (written == m_variables.cend()) {
+                continue;
+            }
+            const auto made = resolved(*written, m_variables, m_world, use);
+            if (!made) {
+                block(QStringLiteral("template in %1: %2").arg(QLatin1String(name), expressionsIn(*written)));
+            }
+            return made.value_or(QString());
+        }
+        return {};
+    }
+
+    void takeArguments(const char *name)
+    {
+        const auto words = shellWords(value({name}));
+        const auto line = words ? readSshLine(*words, m_node) : tl::unexpected(QString());
+        if (line) {
+            m_node = line->node;
+        } else {
+            block(QLatin1String(name)
+                  + (line.error().isEmpty() ? QString() : QStringLiteral(": ") + line.error()));
+        }
+    }
+
+    void block(const QString &by) { m_node.blockedBy = m_node.blockedBy.isEmpty() ? by : m_node.blockedBy; }
+
+private:
+    const Variables &m_variables;
+    const TemplateWorld &m_world;
+    Node &m_node;
+};
 
 } // namespace
 
@@ -53,26 +114,36 @@ bool assign(const QString &assignment, Variables &variables)
     return true;
 }
 
-void applyConnection(const Variables &variables, Node &node)
+bool applyConnection(const Variables &variables, const TemplateWorld &world, Node &node)
 {
-    const auto either = [&](const char *modern, const char *old) {
-        return variables.value(QLatin1String(modern), variables.value(QLatin1String(old)));
-    };
-    if (const quint16 port = either("ansible_port", "ansible_ssh_port").toUShort(); port != 0) {
-        node.endpoint.port = port;
-    }
-    node.endpoint.user = either("ansible_user", "ansible_ssh_user");
-    node.identityFile = variables.value(QStringLiteral("ansible_ssh_private_key_file"));
-    node.blockedBy = foreignWay(variables);
-    for (const char *name : {"ansible_ssh_args", "ansible_ssh_common_args", "ansible_ssh_extra_args"}) {
-        const QString arguments = variables.value(QLatin1String(name));
-        const auto words = isComputed(arguments) ? std::nullopt : shellWords(arguments);
-        const auto problem = words ? applySshOptions(*words, node) : QString();
-        if (problem && node.blockedBy.isEmpty()) {
-            node.blockedBy = problem->isEmpty() ? QString::fromLatin1(name)
-                                                : QStringLiteral("%1: %2").arg(QLatin1String(name), *problem);
+    ConnectionReader reader(variables, world, node);
+    reader.block(foreignWay(variables));
+    QString host = reader.value({"ansible_host", "ansible_ssh_host"});
+    if (variables.value(QStringLiteral("ansible_connection")).section(u'.', -1) == QLatin1String("local")) {
+        // Kubespray is often run on the first node, whose address its own variables have.
+        const QStringList known{host, reader.value({"access_ip", "ip"}), node.name};
+        const auto address = std::ranges::find_if(
+            known, [](const QString &each) { return !each.isEmpty() && !isNobodysAddress(each); });
+        if (address == known.cend()
+            || (*address == node.name && node.role == NodeRole::Unknown
+                && couldBeAWord({{}, node.name, 0}))) {
+            return false;
         }
+        host = *address;
     }
+    node.endpoint.host = host.isEmpty() ? node.name : host;
+    const QString port = reader.value({"ansible_port", "ansible_ssh_port"}).trimmed();
+    node.endpoint.port = port.isEmpty() ? node.endpoint.port : port.toUShort();
+    if (!port.isEmpty() && node.endpoint.port == 0) {
+        reader.block(QStringLiteral("ansible_port"));
+    }
+    node.endpoint.user = reader.value({"ansible_user", "ansible_ssh_user"});
+    node.identityFile =
+        reader.value({"ansible_ssh_private_key_file", "ansible_private_key_file"}, TemplateUse::LocalPath);
+    for (const char *name : {"ansible_ssh_args", "ansible_ssh_common_args", "ansible_ssh_extra_args"}) {
+        reader.takeArguments(name);
+    }
+    return true;
 }
 
 } // namespace gordian

@@ -16,8 +16,11 @@ using Variables = QMap<QString, QString>;
 /// "name=value" into `variables`; false: it is none.
 bool assign(const QString &assignment, Variables &variables);
 
-/// Endpoint, key and jump hosts of a machine whose `endpoint.host` is set. What Gordian cannot follow, and
-/// what would lead elsewhere without it, ends up in Node::blockedBy.
-void applyConnection(const Variables &variables, Node &node);
+struct TemplateWorld;
+
+/// Gives a node whose name is set its address, account, key and way. What Gordian cannot follow or resolve,
+/// and what would lead elsewhere without it, ends up in Node::blockedBy. False: it is the machine that
+/// Ansible runs on, and no address of it is known.
+bool applyConnection(const Variables &variables, const TemplateWorld &world, Node &node);
 
 } // namespace gordian

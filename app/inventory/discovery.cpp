@@ -3,7 +3,8 @@
 
 #include "inventory/inventory.h"
 
-#include "transport/sshconfig.h"
+#include "inventory/hostlist.h"
+#include "transport/hopplan.h"
 
 #include <QHostAddress>
 #include <QRegularExpression>
@@ -67,13 +68,8 @@ const QVector<Trace> &traces()
 /// Not a machine to sign in to: this one, everybody, or a virtual address.
 bool isNobody(const QString &host)
 {
-    const QHostAddress address(host);
-    if (address.isNull()) {
-        return host.isEmpty() || host == QLatin1String("localhost") || host.endsWith(QLatin1String(".svc"))
-            || host.endsWith(QLatin1String(".cluster.local"));
-    }
-    return address.isLoopback() || address.isLinkLocal() || address.isMulticast() || address.isBroadcast()
-        || address == QHostAddress(QHostAddress::AnyIPv4) || address == QHostAddress(QHostAddress::AnyIPv6);
+    return host.isEmpty() || isNobodysAddress(host) || host.endsWith(QLatin1String(".svc"))
+        || host.endsWith(QLatin1String(".cluster.local"));
 }
 
 /// The API's own service address is the first of the service range (10.96.0.1 unless told otherwise).
@@ -89,6 +85,15 @@ QSet<QString> serviceAddresses(const Case &examined)
         }
     }
     return addresses;
+}
+
+/// Of a line of ssh_config(5): with it another node would be the same again.
+bool isAboutOneMachine(const QString &line)
+{
+    static const QRegularExpression own(
+        QStringLiteral("^(?:host(?:name|keyalias) |proxycommand (?!none$|.*%[hn]))"),
+        QRegularExpression::CaseInsensitiveOption);
+    return line.contains(own);
 }
 
 class Finds {
@@ -134,6 +139,10 @@ public:
             find.node.endpoint = {teller.endpoint.user, host, teller.endpoint.port};
             find.node.jumps = teller.jumps;
             find.node.identityFile = teller.identityFile;
+            find.node.sshConfigFile = teller.sshConfigFile;
+            find.node.agreedCommand = teller.agreedCommand;
+            find.node.sshOptions = teller.sshOptions;
+            find.node.sshOptions.removeIf(isAboutOneMachine);
         }
         m_found.append(find);
     }
@@ -204,6 +213,14 @@ void inherit(const SshHostConfig &teller, const SshHostConfig &own, Node &node)
         for (const QString &hop : teller.proxyJump.split(QLatin1Char(','), Qt::SkipEmptyParts)) {
             node.jumps.append(parseEndpoint(hop));
         }
+        if (const QString line = kUnagreedCommand + teller.proxyCommand; !isAboutOneMachine(line)) {
+            node.sshOptions.append(line);
+        }
+    }
+    for (const QString &certificate : teller.certificateFiles) {
+        if (own.certificateFiles.isEmpty() && !certificate.contains(u'"')) {
+            node.sshOptions.append(QStringLiteral("CertificateFile \"%1\"").arg(certificate));
+        }
     }
 }
 
@@ -240,12 +257,17 @@ QVector<InventoryFind> discoverNodes(const Case &examined)
 
 void inheritFromSshConfig(QVector<InventoryFind> &finds, const Case &examined, const QString &path)
 {
-    const auto config = SshConfig::read({expandHome(path)});
+    SshSettings settings;
+    settings.sshConfigFile = path;
+    HopPlanner files(settings);
     for (InventoryFind &find : finds) {
+        const Result<SshConfig> &config = files.config(find.node.sshConfigFile);
         if (const NodeRecord *teller = examined.node(find.teller); config && teller) {
             const Endpoint &told = teller->node.endpoint;
-            inherit(config->lookup(told.host, told.user),
-                    config->lookup(find.node.endpoint.host, find.node.endpoint.user), find.node);
+            inherit(
+                config->lookup(told.host, told.user),
+                config->after(find.node.sshOptions).lookup(find.node.endpoint.host, find.node.endpoint.user),
+                find.node);
         }
     }
 }

@@ -84,7 +84,7 @@ private:
         const QStringList configured = configuredHosts();
         m_names = QSet<QString>(configured.cbegin(), configured.cend());
         m_names.insert(QStringLiteral("localhost"));
-        QFile hosts(QStringLiteral("/etc/hosts"));
+        QFile hosts(hostsFile());
         const QByteArray text = hosts.open(QIODevice::ReadOnly) ? hosts.readAll() : QByteArray();
         for (const QByteArray &line : text.split('\n')) {
             for (const QByteArray &word : line.split('#').first().simplified().split(' ')) {
@@ -92,7 +92,7 @@ private:
             }
         }
         m_hosts = KnownHosts::read({QDir::homePath() + QStringLiteral("/.ssh/known_hosts"),
-                                    QStringLiteral("/etc/ssh/ssh_known_hosts")})
+                                    systemSshFolder() + QStringLiteral("/ssh_known_hosts")})
                       .value_or(KnownHosts());
     }
 
@@ -115,6 +115,17 @@ bool isHostName(const QString &name)
     static const QRegularExpression form(QStringLiteral("^[\\w](?:[\\w.-]*+(?<![.-]))?\\.?$"),
                                          QRegularExpression::UseUnicodePropertiesOption);
     return name.size() <= kLongestName && (form.match(name).hasMatch() || !QHostAddress(name).isNull());
+}
+
+bool isNobodysAddress(const QString &host)
+{
+    const QHostAddress address(host);
+    if (address.isNull()) {
+        return host == QLatin1String("localhost") || host == QLatin1String("kubernetes.docker.internal");
+    }
+    return address.isLoopback() || address.isLinkLocal() || address.isMulticast() || address.isBroadcast()
+        || address == QHostAddress(QHostAddress::AnyIPv4) || address == QHostAddress(QHostAddress::AnyIPv6)
+        || address == QHostAddress(QStringLiteral("fe00::"));
 }
 
 bool couldBeAWord(const Endpoint &endpoint)
@@ -140,7 +151,7 @@ bool areSurelyMachines(const QVector<Node> &nodes)
     Acquaintances acquaintances;
     return std::all_of(nodes.cbegin(), nodes.cend(), [&](const Node &node) {
         const QString &host = node.endpoint.host;
-        return isWrittenInFull(node.endpoint) || isCalledAsMachinesAre(host)
+        return isWrittenInFull(node.endpoint) || node.role != NodeRole::Unknown || isCalledAsMachinesAre(host)
             || (host.at(0).isLetter() && rows.value(stemOf(host)).size() > 1) || acquaintances.include(host);
     });
 }

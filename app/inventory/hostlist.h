@@ -16,6 +16,9 @@ Error tooManyNodes(int line);
 /// An address, or letters, digits, dots, hyphens and underscores.
 bool isHostName(const QString &name);
 
+/// This machine, or everybody: loopback, link-local, multicast and what hosts(5) keeps beside them.
+bool isNobodysAddress(const QString &host);
+
 /// Nothing in it tells of a machine: no account, port, digit or domain, nor what machines are called after.
 bool couldBeAWord(const Endpoint &endpoint);
 

@@ -5,7 +5,6 @@
 
 #include "core/foreignfile.h"
 #include "core/privatefile.h"
-#include "core/yamltree.h"
 #include "inventory/hostlist.h"
 #include "inventory/log.h"
 #include "transport/sshconfig.h"
@@ -16,7 +15,6 @@
 #include <QHash>
 #include <QRegularExpression>
 #include <QSet>
-#include <QUrl>
 
 namespace gordian {
 
@@ -28,8 +26,10 @@ constexpr qint64 kLargestInventory = 4 * 1024 * 1024;
 
 bool looksLikeKubeconfig(const QByteArray &text)
 {
-    static const QRegularExpression kind(QStringLiteral("^kind:[ \\t]*Config[ \\t\\r]*$"),
-                                         QRegularExpression::MultilineOption);
+    static const QRegularExpression kind(
+        QStringLiteral(
+            R"(^kind:[ \t]*+["']?Config["']?[ \t\r]*+$|"kind"\s*+:\s*+"Config"|^current-context:)"),
+        QRegularExpression::MultilineOption);
     return kind.match(QString::fromUtf8(text)).hasMatch();
 }
 
@@ -37,7 +37,8 @@ bool looksLikeKubeconfig(const QByteArray &text)
 bool hasAnsiblesMarks(const QByteArray &text)
 {
     static const QRegularExpression group(
-        QStringLiteral("^[ \\t]*\\[[^\\]\\n]+\\][ \\t\\r]*$|\\bansible_\\w+|^(all|ungrouped):[ \\t\\r]*$"),
+        QStringLiteral(
+            "^[ \\t]*\\[[^\\]\\n]+\\][ \\t\\r]*$|\\bansible_\\w+|\"_meta\"|^(all|ungrouped):[ \\t\\r]*$"),
         QRegularExpression::MultilineOption);
     return group.match(QString::fromUtf8(text)).hasMatch();
 }
@@ -47,6 +48,18 @@ bool isCalledLikeAnsibles(const QString &fileName)
     const QString suffix = QFileInfo(fileName).suffix().toLower();
     return suffix == QLatin1String("ini") || suffix == QLatin1String("yml")
         || suffix == QLatin1String("yaml");
+}
+
+/// Of a file that leads to machines and is not read: the command that prints them in a form that is.
+QString betterFormOf(const QByteArray &text)
+{
+    static const QRegularExpression plugin(QStringLiteral("^plugin:[ \\t]"),
+                                           QRegularExpression::MultilineOption);
+    static const QRegularExpression nodes(QStringLiteral(R"(\bkind"?: "?Node\b)"));
+    const QString whole = QString::fromUtf8(text);
+    return whole.contains(plugin) ? QStringLiteral("ansible-inventory -i FILE --list")
+        : whole.contains(nodes)   ? QStringLiteral("kubectl get nodes -o wide")
+                                  : QString();
 }
 
 bool looksLikeSshConfig(const QByteArray &text)
@@ -62,9 +75,10 @@ bool looksLikeSshConfig(const QByteArray &text)
 
 } // namespace
 
-Result<QVector<Node>> nodesFromSshConfig(const QString &path)
+Result<NodeList> nodesFromSshConfig(const QString &path)
 {
-    const QString file = path.isEmpty() ? QDir::homePath() + QStringLiteral("/.ssh/config") : path;
+    const QString own = QDir::homePath() + QStringLiteral("/.ssh/config");
+    const QString file = path.isEmpty() ? own : QFileInfo(path).absoluteFilePath();
     if (!QFileInfo(file).isReadable()) {
         return failure(QFileInfo::exists(file) ? ErrorCode::FileNotReadable : ErrorCode::FileNotFound, file);
     }
@@ -78,42 +92,13 @@ Result<QVector<Node>> nodesFromSshConfig(const QString &path)
         node.endpoint.host = host;
         node.name = host;
         node.origin = NodeOrigin::SshConfig;
+        node.sshConfigFile = file == own ? QString() : file;
         nodes.append(node);
     }
-    return nodes;
+    return NodeList{nodes, {}};
 }
 
-Result<QVector<Node>> nodesFromKubeconfig(const QByteArray &text)
-{
-    const auto root = yamlTree(text);
-    if (!root) {
-        return tl::unexpected(root.error());
-    }
-    try {
-        QVector<Node> nodes;
-        for (const YAML::Node &cluster : (*root)["clusters"]) {
-            if (nodes.size() == kMostNodes) {
-                return tl::unexpected(tooManyNodes(cluster.Mark().line + 1));
-            }
-            const QUrl server(
-                QString::fromStdString(cluster["cluster"]["server"].as<std::string>(std::string())));
-            if (server.host().isEmpty()) {
-                continue;
-            }
-            Node node;
-            node.endpoint.host = server.host();
-            node.name = server.host();
-            node.role = NodeRole::ControlPlane;
-            node.origin = NodeOrigin::Kubeconfig;
-            nodes.append(node);
-        }
-        return nodes;
-    } catch (const YAML::Exception &problem) {
-        return tl::unexpected(yamlError(problem));
-    }
-}
-
-static Result<QVector<Node>> nodesFromText(const QByteArray &text, const QString &path)
+static Result<NodeList> nodesFromText(const QByteArray &text, const QString &path)
 {
     qCInfo(inventoryLog, "reading %s, %lld bytes", qUtf8Printable(path), static_cast<qint64>(text.size()));
     if (looksLikeKubeconfig(text)) {
@@ -126,22 +111,28 @@ static Result<QVector<Node>> nodesFromText(const QByteArray &text, const QString
     if (text.startsWith("$ANSIBLE_VAULT;")) {
         return failure(ErrorCode::Malformed, {}, {{QStringLiteral("bound"), QStringLiteral("encrypted")}});
     }
+    if (const QString better = betterFormOf(text); !better.isEmpty()) {
+        return failure(ErrorCode::Malformed, better, {{QStringLiteral("bound"), QStringLiteral("indirect")}});
+    }
     const bool isMarked = hasAnsiblesMarks(text);
     const bool isAnsibles = isMarked || isCalledLikeAnsibles(path);
-    auto nodes = isAnsibles ? nodesFromAnsible(text, path) : nodesFromLines(QString::fromUtf8(text));
+    auto nodes = isAnsibles ? nodesFromAnsible(text, path)
+                            : nodesFromLines(QString::fromUtf8(text)).map([](const QVector<Node> &lines) {
+                                  return NodeList{lines, {}};
+                              });
     if (!nodes) {
         return nodes;
     }
-    if (!isMarked && !areSurelyMachines(*nodes)) {
+    if (!isMarked && !areSurelyMachines(nodes->nodes)) {
         return failure(ErrorCode::Malformed, {}, {{QStringLiteral("bound"), QStringLiteral("unsure")}});
     }
-    for (Node &node : *nodes) {
+    for (Node &node : nodes->nodes) {
         node.origin = isAnsibles ? node.origin : NodeOrigin::LineFile;
     }
     return nodes;
 }
 
-Result<QVector<Node>> nodesFromFile(const QString &path)
+Result<NodeList> nodesFromFile(const QString &path)
 {
     QFile file(path);
     if (auto opened = openForReading(file); !opened) {
@@ -150,7 +141,7 @@ Result<QVector<Node>> nodesFromFile(const QString &path)
     auto nodes = readAtMost(file, kLargestInventory).and_then([&](const QByteArray &text) {
         return nodesFromText(Utf8Text().take(text), path);
     });
-    if (nodes && nodes->isEmpty()) {
+    if (nodes && nodes->nodes.isEmpty() && nodes->leftOut.isEmpty()) {
         nodes = failure(ErrorCode::Malformed, {}, {{QStringLiteral("bound"), QStringLiteral("nobody")}});
     }
     if (!nodes) {

@@ -8,6 +8,7 @@
 
 #include "core/case.h"
 #include "core/result.h"
+#include "transport/transportfactory.h"
 
 #include <QByteArray>
 
@@ -33,21 +34,28 @@ struct TypedNodes {
     QVector<Refusal> refused;
 };
 
-/// Lines of user@host[:port], or whole commands of ssh; '#' comments. The first line that names no machine
-/// comes back as Malformed with context "line".
+/// Lines of user@host[:port], whole commands of ssh, rows of `kubectl get nodes` or of hosts(5); '#'
+/// comments. The first line that names no machine comes back as Malformed with context "line".
 Result<QVector<Node>> nodesFromLines(const QString &text);
 /// The same for somebody who can correct them: a bad line does not cost the others.
 TypedNodes nodesFromTyped(const QString &text);
-/// Hosts named by `Host` lines without patterns, Includes followed. `path` empty: ~/.ssh/config.
-Result<QVector<Node>> nodesFromSshConfig(const QString &path);
-Result<QVector<Node>> nodesFromAnsible(const QByteArray &text, const QString &fileName);
-Result<QVector<Node>> nodesFromKubeconfig(const QByteArray &text);
+/// Hosts named by `Host` lines without patterns, Includes followed, with that file as their configuration.
+/// `path` empty: ~/.ssh/config.
+Result<NodeList> nodesFromSshConfig(const QString &path);
+/// With group_vars, host_vars and ansible.cfg, if `path` is a file and they lie beside it.
+Result<NodeList> nodesFromAnsible(const QByteArray &text, const QString &path);
+/// The server of its current context; of all clusters where it has none.
+Result<NodeList> nodesFromKubeconfig(const QByteArray &text);
 /// Looks at what the file is and uses the right one of the above.
-Result<QVector<Node>> nodesFromFile(const QString &path);
+Result<NodeList> nodesFromFile(const QString &path);
+/// Without what files name and is no node, and with each machine once. Reads ssh's configurations; asks
+/// nobody.
+NodeList sifted(const NodeList &named, const SshSettings &settings);
 /// Other nodes of the cluster that this case's artifacts speak of: etcd members, kubelet.conf, manifests,
 /// logs, /etc/hosts. Loopback and service addresses are left out.
 QVector<InventoryFind> discoverNodes(const Case &examined);
-/// Adds what the ssh config at `path` says of the way to a find's teller, where it says nothing of the find.
+/// Adds what the ssh config at `path` (empty: the usual) says of the way to a find's teller, where it says
+/// nothing of the find.
 void inheritFromSshConfig(QVector<InventoryFind> &finds, const Case &examined, const QString &path);
 
 /// Gives each an id unlike those in `taken`.

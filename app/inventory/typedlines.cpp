@@ -6,6 +6,7 @@
 #include "inventory/hostlist.h"
 #include "inventory/inventory.h"
 #include "inventory/sshcommand.h"
+#include "inventory/tables.h"
 
 #include <QRegularExpression>
 
@@ -72,6 +73,9 @@ Result<QVector<Node>> nodesOfLine(const QString &line, int number)
             return tl::unexpected(node.error());
         }
         return QVector<Node>{*node};
+    }
+    if (const auto row = nodesOfRow(line)) {
+        return *row;
     }
     static const QRegularExpression between(QStringLiteral("[\\s,;]+"));
     const QStringList words = line.split(between, Qt::SkipEmptyParts);

@@ -11,6 +11,10 @@
 
 #include <graphviz/gvc.h>
 
+#ifndef GORDIAN_GRAPHVIZ_PLUGIN
+extern "C" gvplugin_library_t gvplugin_neato_layout_LTX_library;
+#endif
+
 namespace gordian {
 
 namespace {
@@ -31,9 +35,15 @@ QMutex &oneAtATime()
 /// is missing on machines without the command-line programs.
 Context openContext()
 {
-    static QLibrary plugin(QStringLiteral(GORDIAN_GRAPHVIZ_PLUGIN));
     static const char *const name = "gvplugin_neato_layout_LTX_library";
-    static void *entry = reinterpret_cast<void *>(plugin.resolve(name));
+#ifdef GORDIAN_GRAPHVIZ_PLUGIN
+    // By its name first: a package that brings its own libraries brings this one, too.
+    static const QString path = QStringLiteral(GORDIAN_GRAPHVIZ_PLUGIN);
+    static const QFunctionPointer brought = QLibrary::resolve(path.section(u'/', -1), name);
+    static void *entry = reinterpret_cast<void *>(brought ? brought : QLibrary::resolve(path, name));
+#else
+    static void *entry = &gvplugin_neato_layout_LTX_library;
+#endif
     static const lt_symlist_t builtins[] = {{name, entry}, {nullptr, nullptr}};
     return {entry ? gvContextPlugins(builtins, 0) : gvContext(), &gvFreeContext};
 }

@@ -73,7 +73,11 @@ bool ShapeText::has(const WantedText &wanted) const
     return std::all_of(wanted.grams.cbegin(), wanted.grams.cend(),
                        [&](std::uint16_t gram) { return m_seen[gram]; })
         && std::all_of(wanted.pieces.cbegin(), wanted.pieces.cend(), [&](const std::string &piece) {
+#ifdef Q_OS_WIN
+               return std::string_view(m_text.data(), m_text.size()).find(piece) != std::string_view::npos;
+#else
                return ::memmem(m_text.data(), m_text.size(), piece.data(), piece.size()) != nullptr;
+#endif
            });
 }
 

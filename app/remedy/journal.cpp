@@ -5,6 +5,7 @@
 
 #include "casefile/caserecords.h"
 #include "casefile/repairrecords.h"
+#include "core/system.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -12,10 +13,6 @@
 
 #include <algorithm>
 #include <cerrno>
-
-#include <fcntl.h>
-#include <sys/file.h>
-#include <unistd.h>
 
 namespace gordian {
 
@@ -69,16 +66,6 @@ Result<Repair> readRepair(const QString &path)
     return made;
 }
 
-/// A new file's name is on disk only with its folder.
-void syncFolder(const QString &folder)
-{
-    const int descriptor = open(QFile::encodeName(folder).constData(), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    if (descriptor >= 0) {
-        fsync(descriptor);
-        close(descriptor);
-    }
-}
-
 } // namespace
 
 bool Repair::isUnfinished() const
@@ -97,8 +84,8 @@ bool Repair::isUnfinished() const
 /// One program at a time; the lock goes with the process, however it ends.
 Result<void> Journal::claim()
 {
-    if (flock(m_file->handle(), LOCK_EX | LOCK_NB) != 0) {
-        return failure(ErrorCode::FileNotWritable, qt_error_string(errno),
+    if (!lockAlone(*m_file)) {
+        return failure(ErrorCode::FileNotWritable, qt_error_string(),
                        {{QStringLiteral("path"), QFileInfo(m_file->fileName()).completeBaseName()},
                         {QStringLiteral("inUse"), QStringLiteral("yes")}});
     }
@@ -173,7 +160,7 @@ Result<Journal> Journal::resume(const QString &folder, const QString &id)
 Result<void> Journal::append(const QByteArray &line)
 {
     const qint64 before = m_file->size();
-    if (m_file->write(line + '\n') != line.size() + 1 || fdatasync(m_file->handle()) != 0) {
+    if (m_file->write(line + '\n') != line.size() + 1 || !syncFile(*m_file)) {
         const ErrorCode code = errno == ENOSPC ? ErrorCode::DiskFull : ErrorCode::FileNotWritable;
         const QString why = m_file->errorString();
         // What is written later must not follow on half a line.

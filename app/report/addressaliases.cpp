@@ -2,10 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "report/addressaliases.h"
 
+#include "core/inet.h"
+
 #include <QMessageAuthenticationCode>
 
 #include <algorithm>
-#include <arpa/inet.h>
 
 namespace gordian {
 

@@ -171,6 +171,14 @@ void CaseAnonymiser::replace(NodeRecord &record)
     replaceAll(node.id, node.name, node.endpoint, node.jumps, node.blockedBy, record.connection.serverBanner,
                record.connection.hostKeySha256);
     node.identityFile.clear();
+    node.sshOptions.clear();
+    node.sshConfigFile.clear();
+    if (record.failure
+        && (record.failure->layer == ConnectLayer::Command
+            || record.failure->detail.contains(kUnagreedCommand, Qt::CaseInsensitive))) {
+        record.failure->detail =
+            QString(kUnagreedCommand).trimmed(); // it names places in ways that nobody knows
+    }
     record.account = m_aliases.account(record.account);
     if (record.failure) {
         ConnectFailure &failure = *record.failure;

@@ -2,11 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "report/certificatealiases.h"
 
+#include "core/inet.h"
 #include "report/addressaliases.h"
 
 #include <QCryptographicHash>
 
-#include <arpa/inet.h>
 #include <openssl/err.h>
 #include <openssl/x509v3.h>
 

@@ -5,6 +5,8 @@
 
 #include "report/phrases.h"
 
+#include "casefile/caserecords.h"
+
 #include <QRegularExpression>
 #include <QtGlobal>
 
@@ -73,6 +75,10 @@ const LayerWords kLayers[] = {
      QT_TRANSLATE_NOOP("report",
                        "Its AllowTcpForwarding or PermitOpen forbids it, or it cannot reach the next "
                        "machine. Try from the jump host itself.")},
+    {QT_TRANSLATE_NOOP("report", "The ProxyCommand for %1 led to no SSH server"),
+     QT_TRANSLATE_NOOP("report",
+                       "Its own words, if it had any, stand below. Try ssh in a terminal: the program may be "
+                       "missing, or want you to sign in first.")},
     {QT_TRANSLATE_NOOP("report", "The account's shell on %1 runs no commands"),
      QT_TRANSLATE_NOOP("report",
                        "Gordian needs a POSIX shell (sh). Use an account with one; a restricted or menu "
@@ -124,6 +130,14 @@ const RuleWords kRules[] = {
          "The inventory leads to this machine in a way that Gordian does not go. Name the machine "
          "itself, with its jump host if there is one (--jump), or write the way into the SSH "
          "configuration, which is obeyed.")},
+    {"template in ",
+     QT_TRANSLATE_NOOP("report",
+                       "Only Ansible can resolve this template. Write the value into the inventory, or name "
+                       "the machine itself.")},
+    {"ProxyCommand ",
+     QT_TRANSLATE_NOOP("report",
+                       "The command below would run on this computer, with your rights. Read it, and agree "
+                       "if it is yours: in the window, at gordianctl's question, or with --allow-command.")},
     {"Match: ",
      QT_TRANSLATE_NOOP(
          "report",
@@ -169,7 +183,8 @@ Phrases::Explanation Phrases::failure(const ConnectFailure &failure) const
         return values.isEmpty() ? QString()
                                 : QStringLiteral("%1: %2").arg(label, values.join(QStringLiteral(", ")));
     };
-    QStringList details{failure.detail, listed(say(QT_TRANSLATE_NOOP("report", "We offer")), failure.ours),
+    QStringList details{keptDetail(failure),
+                        listed(say(QT_TRANSLATE_NOOP("report", "We offer")), failure.ours),
                         listed(say(QT_TRANSLATE_NOOP("report", "The server offers")), failure.theirs),
                         listed(say(QT_TRANSLATE_NOOP("report", "The server accepts")), failure.methods),
                         listed(say(QT_TRANSLATE_NOOP("report", "Tried")), failure.tried)};
@@ -189,7 +204,9 @@ Phrases::Explanation Phrases::failure(const ConnectFailure &failure) const
     details.removeAll(QString());
     Explanation explanation;
     explanation.title =
-        translate(words.title)
+        translate(wantedCommand(failure).isEmpty()
+                      ? words.title
+                      : QT_TRANSLATE_NOOP("report", "%1 is reached by a command that you have not agreed to"))
             .arg(hopName(failure.layer == ConnectLayer::Name ? Endpoint{{}, failure.hop.host, 0}
                                                              : failure.hop));
     explanation.detail = details.join(QLatin1Char('\n'));
@@ -199,6 +216,46 @@ Phrases::Explanation Phrases::failure(const ConnectFailure &failure) const
     explanation.advice =
         advice.contains(QLatin1String("%1")) ? advice.arg(knownHostsName(failure.hop), file) : advice;
     return explanation;
+}
+
+QStringList Phrases::way(const NodeWay &way) const
+{
+    if (way.refusal) {
+        const Explanation told = failure(*way.refusal);
+        return {say(QT_TRANSLATE_NOOP("report", "will not be tried: %1")).arg(told.detail), told.advice};
+    }
+    QStringList hops;
+    for (const Endpoint &hop : way.hops) {
+        hops.append(hop.display());
+    }
+    QStringList lines{hops.takeLast()};
+    if (!way.keys.isEmpty()) {
+        lines.append(say(QT_TRANSLATE_NOOP("report", "key %1")).arg(way.keys.join(QStringLiteral(", "))));
+    }
+    if (!way.command.isEmpty()) {
+        lines.append(say(QT_TRANSLATE_NOOP("report", "by a command, once you agree: %1")).arg(way.command));
+    }
+    if (!hops.isEmpty()) {
+        lines.append(say(QT_TRANSLATE_NOOP("report", "through %1")).arg(hops.join(QStringLiteral(", "))));
+    }
+    return lines;
+}
+
+QString Phrases::leftOut(const LeftOut &left) const
+{
+    // In the order of LeftOut::Why.
+    static const char *const reasons[] = {
+        QT_TRANSLATE_NOOP("report", "%1 keeps source code"),
+        QT_TRANSLATE_NOOP("report", "%1 is only a jump host"),
+        QT_TRANSLATE_NOOP(
+            "report", "%1 is whichever machine reads the file; if that is a node, name it by its address"),
+        QT_TRANSLATE_NOOP("report", "%1 is not of the current context"),
+        QT_TRANSLATE_NOOP("report",
+                          "%1 is a cloud's or Rancher's, and no node; kubectl get nodes -o wide names those"),
+        QT_TRANSLATE_NOOP("report", "%1 is the same machine as %2"),
+    };
+    const QString words = translate(reasons[static_cast<int>(left.why)]);
+    return left.why == LeftOut::Why::SameMachine ? words.arg(left.name, left.instead) : words.arg(left.name);
 }
 
 QString Phrases::sudoersLines(const QString &account) const

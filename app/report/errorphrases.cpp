@@ -133,6 +133,16 @@ const BoundWords kBounds[] = {
                        "%1 may be no list of machines: something in it could as well be a password. If it is "
                        "one, write user@host there."),
      false},
+    {"unplayed",
+     QT_TRANSLATE_NOOP(
+         "report",
+         "On this system the demo is a recorded case, which cannot be mended. Mending real nodes works."),
+     false},
+    {"elsewhere",
+     QT_TRANSLATE_NOOP("report", "--local is for a node itself, and nodes run Linux. Name one: user@host."),
+     false},
+    {"indirect", QT_TRANSLATE_NOOP("report", "%1 is not read as it is. Give Gordian what this prints: %2"),
+     false},
     {"nobody", QT_TRANSLATE_NOOP("report", "%1 names no machines."), false},
     {"encrypted",
      QT_TRANSLATE_NOOP("report", "%1 is encrypted. Decrypt it first: ansible-vault view FILE > hosts.ini"),

@@ -51,6 +51,8 @@ public:
         QString advice; ///< what to do
     };
     Explanation failure(const ConnectFailure &failure) const;
+    QStringList way(const NodeWay &way) const; ///< the machine itself first; hostile
+    QString leftOut(const LeftOut &left) const; ///< hostile
     QString refusal(const Refusal &refusal) const; ///< hostile
     QString trouble(const RepairTrouble &trouble) const; ///< hostile
     QString repairState(RepairState code) const;

@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <cstring>
 #include <iterator>
 
 namespace gordian {
@@ -122,9 +123,9 @@ Result<void> mayWriteFile(const QString &path)
         : !folder.isDir()                           ? ENOENT
         : there.isWritable() || folder.isWritable() ? 0
                                                     : EACCES;
-    return reason == 0
-        ? keepsOthers(path)
-        : failure(ErrorCode::FileNotWritable, qt_error_string(reason), {{QStringLiteral("path"), path}});
+    return reason == 0 ? keepsOthers(path)
+                       : failure(ErrorCode::FileNotWritable, QString::fromLocal8Bit(std::strerror(reason)),
+                                 {{QStringLiteral("path"), path}});
 }
 
 Result<void> writeFile(const QString &path, const QByteArray &bytes, Replacing replacing)

@@ -11,6 +11,7 @@
 #include "diagnose/diagnose.h"
 #include "inventory/inventory.h"
 #include "report/narrative.h"
+#include "session/fleet.h"
 #include "session/textsource.h"
 
 #include <QFileInfo>
@@ -95,19 +96,15 @@ void add(const Case &part, Case &whole)
 /// What was read so far that is no case of its own.
 struct Material {
     QVector<FileText> texts;
-    QVector<QByteArray> transcripts;
+    QVector<QByteArray> transcripts; ///< that came through a pipe
+    QStringList transcriptFiles; ///< not read yet: a fleet's are too many to be held twice
     QVector<Case> bundles;
 
-    bool isEmpty() const { return texts.isEmpty() && transcripts.isEmpty() && bundles.isEmpty(); }
+    bool isEmpty() const
+    {
+        return texts.isEmpty() && transcripts.isEmpty() && transcriptFiles.isEmpty() && bundles.isEmpty();
+    }
 };
-
-/// Its lines could be taken for those of an inventory.
-bool holdsTranscript(const QString &path)
-{
-    TextSource source(path);
-    const auto block = source.open().and_then([&] { return source.next(); });
-    return block && isTranscript(*block);
-}
 
 /// A transcript is read whole; of any other text what fits, however long it is.
 Result<void> readText(const QString &path, qsizetype most, Material &material)
@@ -116,6 +113,10 @@ Result<void> readText(const QString &path, qsizetype most, Material &material)
     auto block = source.open().and_then([&] { return source.next(); });
     if (!block) {
         return tl::unexpected(block.error());
+    }
+    if (isTranscript(*block) && QFileInfo(path).isFile()) {
+        material.transcriptFiles.append(path);
+        return {};
     }
     if (isTranscript(*block)) {
         QByteArray transcript;
@@ -162,13 +163,21 @@ Result<void> gather(const QString &path, const KnowledgeBase &knowledge, qsizety
     return readText(path, most, material);
 }
 
-Result<Case> caseOf(const QVector<QByteArray> &transcripts, const QVector<FileText> &texts,
-                    const KnowledgeBase &knowledge)
+Result<Case> caseOf(const Material &material, const KnowledgeBase &knowledge)
 {
-    Case whole = texts.isEmpty() && !transcripts.isEmpty() ? newCase({})
-                                                           : caseFromFileTexts(texts, knowledge.probes());
+    const bool hasTranscripts = !material.transcripts.isEmpty() || !material.transcriptFiles.isEmpty();
+    Case whole = material.texts.isEmpty() && hasTranscripts
+        ? newCase({})
+        : caseFromFileTexts(material.texts, knowledge.probes());
     nameDistributions(whole, knowledge);
-    for (const QByteArray &text : transcripts) {
+    auto fleet = readTranscripts(material.transcriptFiles, knowledge);
+    if (!fleet) {
+        return tl::unexpected(fleet.error());
+    }
+    for (TranscribedNode &node : *fleet) {
+        add(std::move(node), whole);
+    }
+    for (const QByteArray &text : material.transcripts) {
         auto node = readTranscript(text, knowledge.probes(), knowledge.distributions());
         if (!node) {
             return tl::unexpected(node.error());
@@ -183,10 +192,11 @@ Result<Case> caseOf(const QVector<QByteArray> &transcripts, const QVector<FileTe
 
 Result<Case> caseFrom(const Material &material, const KnowledgeBase &knowledge)
 {
-    if (material.texts.isEmpty() && material.transcripts.isEmpty() && material.bundles.size() == 1) {
+    if (material.texts.isEmpty() && material.transcripts.isEmpty() && material.transcriptFiles.isEmpty()
+        && material.bundles.size() == 1) {
         return material.bundles.first();
     }
-    auto whole = caseOf(material.transcripts, material.texts, knowledge);
+    auto whole = caseOf(material, knowledge);
     if (whole) {
         for (const Case &bundle : material.bundles) {
             add(bundle, *whole);
@@ -233,7 +243,7 @@ Result<Case> caseFromTexts(const QVector<QByteArray> &texts, const KnowledgeBase
     for (const QByteArray &text : std::as_const(plain)) {
         kept.append({{}, shortened(text, kMostText / plain.size())});
     }
-    return caseOf(transcripts, kept, knowledge);
+    return caseOf({kept, transcripts, {}, {}}, knowledge);
 }
 
 Result<Case> caseFromFiles(const QStringList &paths, const KnowledgeBase &knowledge)
@@ -245,8 +255,9 @@ Result<Case> caseFromFiles(const QStringList &paths, const KnowledgeBase &knowle
         }
     }
     Material material;
-    for (const QString &path : paths) {
-        if (auto gathered = gather(path, knowledge, kMostText / paths.size(), material); !gathered) {
+    const QStringList all = withFleetsOpened(paths);
+    for (const QString &path : all) {
+        if (auto gathered = gather(path, knowledge, kMostText / all.size(), material); !gathered) {
             return tl::unexpected(gathered.error());
         }
     }
@@ -257,18 +268,19 @@ OpenedFiles readFiles(const QStringList &paths, const KnowledgeBase &knowledge)
 {
     OpenedFiles found;
     Material material;
-    for (const QString &path : paths) {
+    const QStringList all = withFleetsOpened(paths);
+    for (const QString &path : all) {
         if (readCase(path, found)) {
             return found;
         }
         if (const auto nodes = isBundle(path) || (QFileInfo(path).isFile() && holdsTranscript(path))
-                ? Result<QVector<Node>>()
+                ? Result<NodeList>()
                 : nodesFromFile(path);
-            nodes && !nodes->isEmpty()) {
-            found.nodes += *nodes;
+            nodes && (!nodes->nodes.isEmpty() || !nodes->leftOut.isEmpty())) {
+            found.listed += *nodes;
         } else if (!nodes && namesTooMuch(nodes.error())) {
             found.problems.append(nodes.error());
-        } else if (const auto gathered = gather(path, knowledge, kMostText / paths.size(), material);
+        } else if (const auto gathered = gather(path, knowledge, kMostText / all.size(), material);
                    !gathered) {
             found.problems.append(gathered.error());
         }

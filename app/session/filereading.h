@@ -22,7 +22,7 @@ struct OpenedFiles {
     QString path; ///< the case's own file; empty: made of text
     bool goesOn = false; ///< `path` is a case file, to be written on
     bool isForeign = false; ///< text in which nothing was recognised, not one line: it makes no case
-    QVector<Node> nodes; ///< of inventories
+    NodeList listed; ///< by inventories, not sifted yet
     QVector<Error> problems;
 };
 
@@ -33,7 +33,7 @@ OpenedFiles readFiles(const QStringList &paths, const KnowledgeBase &knowledge);
 OpenedFiles readPasted(const QByteArray &text, const KnowledgeBase &knowledge);
 
 /// A case or a report if the only file is one, else a case of all that bundles, transcripts and texts tell.
-/// "-" is standard input.
+/// "-" is standard input; a folder of transcripts is a fleet.
 Result<Case> caseFromFiles(const QStringList &paths, const KnowledgeBase &knowledge);
 
 /// A node for each transcript among the texts, and one, "pasted", for all the rest.

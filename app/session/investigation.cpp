@@ -5,6 +5,7 @@
 
 #include "casefile/casestore.h"
 #include "session/investigation_p.h"
+#include "session/sameplace.h"
 
 #include <algorithm>
 
@@ -158,9 +159,7 @@ QStringList Investigation::addNodes(const QVector<Node> &nodes)
         taken.append(record.node.id);
     }
     for (const Node &node : nodes) {
-        const auto same = [&](const NodeRecord &r) {
-            return r.node.via == node.via && r.node.endpoint == node.endpoint;
-        };
+        const auto same = [&](const NodeRecord &r) { return isSamePlace(r.node, node); };
         if (std::none_of(d->investigated.nodes.cbegin(), d->investigated.nodes.cend(), same)) {
             fresh.append(node);
         }
@@ -191,6 +190,18 @@ void Investigation::removeNode(const QString &node)
     d->writer.removeNode(node);
     emit nodesChanged();
     d->runner.request(d->investigated);
+}
+
+QStringList Investigation::agreeTo(const QString &command)
+{
+    QStringList waiting;
+    for (NodeRecord &record : d->investigated.nodes) {
+        if (record.failure && !command.isEmpty() && wantedCommand(*record.failure) == command) {
+            record.node.agreedCommand = command;
+            waiting.append(record.node.id);
+        }
+    }
+    return waiting;
 }
 
 void Investigation::changeWay(const Node &changed)

@@ -59,6 +59,9 @@ public:
     /// Another way to the node of this id: account, address, key, jump hosts. Not while it is being examined.
     void changeWay(const Node &changed);
 
+    /// The person has seen this ProxyCommand and lets it run. Returns the nodes that waited for that.
+    QStringList agreeTo(const QString &command);
+
     void collect(const CollectOptions &options = {});
     /// With which examination changes() compares this one.
     enum class Since { TheLast, AsBefore };
@@ -80,6 +83,7 @@ signals:
     void nodesChanged(); ///< added, removed
     void nodeChanged(const QString &node); ///< its record or progress
     void artifactArrived(const QString &node, const QString &probe);
+    void leftOut(const gordian::LeftOut &node); ///< removed: it answered from where another node had
     void diagnosisChanged();
     void collectingChanged(bool collecting);
     void saved(const QString &path);
@@ -92,7 +96,6 @@ private:
     void follow(Collector &collector);
     void dropLeftovers(const QString &node);
     void retire(Collector *collector);
-    void setUnfinished(bool unfinished);
     void rememberFormer(const QVector<Node> &nodes);
     void takeDiagnosis(const Diagnosis &diagnosis);
     void takeNode(const NodeRecord &record);

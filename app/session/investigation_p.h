@@ -23,6 +23,11 @@ struct Investigation::Private {
     }
 
     Collector *collectorOf(const QString &node) const { return collectorByNode.value(node); }
+    void setUnfinished(bool unfinished)
+    {
+        investigated.unfinished = unfinished;
+        writer.setUnfinished(unfinished);
+    }
 
     const PluginHost &plugins;
     TransportFactory &transports;

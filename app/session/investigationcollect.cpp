@@ -22,6 +22,22 @@ void logState(const NodeRecord &record)
     }
 }
 
+// Two names may lead to one address, which only a name server knew. Clones have one host key, so that tells
+// nothing; and whoever names two accounts means both.
+void dropIfKnown(Investigation &investigation, const QString &node)
+{
+    const NodeRecord *late = investigation.currentCase().node(node);
+    for (const NodeRecord &other : investigation.currentCase().nodes) {
+        if (late != nullptr && &other != late && other.connection.place == late->connection.place
+            && other.node.endpoint.user == late->node.endpoint.user && !other.failure) {
+            const LeftOut left{late->node.name, LeftOut::Why::SameMachine, other.node.name};
+            investigation.removeNode(node);
+            emit investigation.leftOut(left);
+            return;
+        }
+    }
+}
+
 } // namespace
 
 void Investigation::rememberFormer(const QVector<Node> &nodes)
@@ -82,7 +98,7 @@ void Investigation::collectNodes(const QVector<Node> &nodes, const CollectOption
     const bool first = d->collectors.empty();
     d->collectors.push_back(std::move(collector));
     if (first) {
-        setUnfinished(true);
+        d->setUnfinished(true);
         emit collectingChanged(true);
     }
     CollectOptions all = options;
@@ -135,18 +151,12 @@ void Investigation::retire(Collector *collector)
     if (d->collectors.empty()) {
         // Of a case that another program left unfinished, other nodes may still be half examined.
         const auto &nodes = d->investigated.nodes;
-        setUnfinished(std::any_of(nodes.cbegin(), nodes.cend(), [](const NodeRecord &record) {
+        d->setUnfinished(std::any_of(nodes.cbegin(), nodes.cend(), [](const NodeRecord &record) {
             return record.state != ConnectState::Idle && record.state != ConnectState::Closed
                 && record.state != ConnectState::Failed;
         }));
         emit collectingChanged(false);
     }
-}
-
-void Investigation::setUnfinished(bool unfinished)
-{
-    d->investigated.unfinished = unfinished;
-    d->writer.setUnfinished(unfinished);
 }
 
 void Investigation::takeNode(const NodeRecord &record)
@@ -162,6 +172,11 @@ void Investigation::takeNode(const NodeRecord &record)
         logState(record);
     }
     const bool ended = record.state == ConnectState::Failed || record.state == ConnectState::Closed;
+    if (!record.connection.place.isEmpty() && known->connection.place.isEmpty()) {
+        // Queued: the collector is still in its own code.
+        QMetaObject::invokeMethod(
+            this, [this, node = record.node.id] { dropIfKnown(*this, node); }, Qt::QueuedConnection);
+    }
     *known = record;
     d->writer.put(record);
     emit nodeChanged(record.node.id);

@@ -14,11 +14,13 @@
 #include <QVariant>
 
 #include <archive.h>
-#include <dlfcn.h>
 #include <nlohmann/json.hpp>
 #include <openssl/crypto.h>
 #include <re2/re2.h>
 #include <zlib.h>
+#ifdef Q_OS_UNIX
+#include <dlfcn.h>
+#endif
 
 namespace gordian {
 
@@ -44,11 +46,15 @@ QString sqliteVersion()
 /// It has no version but that of its file: libre2.so.9.
 QString re2File()
 {
+#ifdef Q_OS_UNIX
     Dl_info found = {};
     auto *const symbol = &RE2::FullMatchN;
     return dladdr(reinterpret_cast<const void *>(symbol), &found) != 0
         ? QFileInfo(QString::fromLocal8Bit(found.dli_fname)).fileName()
         : QString();
+#else
+    return QStringLiteral("-");
+#endif
 }
 
 } // namespace

@@ -21,6 +21,7 @@ bool mayPassByItself(ConnectLayer layer)
     case ConnectLayer::TcpTimedOut:
     case ConnectLayer::Banner:
     case ConnectLayer::Jump:
+    case ConnectLayer::Command:
     case ConnectLayer::LinkLost:
     case ConnectLayer::NoAnswer:
         return true;

@@ -3,14 +3,25 @@
 
 #include "session/privatememory.h"
 
+#include <QtGlobal>
+
+#if defined(Q_OS_LINUX)
 #include <sys/prctl.h>
+#elif defined(Q_OS_UNIX)
+#include <sys/resource.h>
+#endif
 
 namespace gordian {
 
 // As ssh-agent does. Programs that are started from here have their own setting.
 void keepMemoryPrivate()
 {
+#if defined(Q_OS_LINUX)
     ::prctl(PR_SET_DUMPABLE, 0);
+#elif defined(Q_OS_UNIX)
+    const rlimit none = {0, 0};
+    ::setrlimit(RLIMIT_CORE, &none);
+#endif
 }
 
 } // namespace gordian

@@ -7,7 +7,8 @@
 namespace gordian {
 
 /// From now on the kernel writes no memory of this program to a disk, and no other program of the account may
-/// attach to it. A debugger that starts the program itself still works.
+/// attach to it. A debugger that starts the program itself still works. That is Linux; macOS keeps the first
+/// promise alone, Windows neither.
 void keepMemoryPrivate();
 
 } // namespace gordian

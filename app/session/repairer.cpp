@@ -5,18 +5,17 @@
 
 #include "casefile/repairrecords.h"
 #include "core/overallhealth.h"
+#include "core/system.h"
 #include "demo/demonode.h"
 #include "remedy/noderepairs.h"
 #include "remedy/planner.h"
 #include "remedy/quorum.h"
 #include "remedy/transcript.h"
+#include "session/sameplace.h"
 
 #include <QRandomGenerator>
 #include <QRegularExpression>
 #include <QSysInfo>
-
-#include <pwd.h>
-#include <unistd.h>
 
 #include <algorithm>
 #include <iterator>
@@ -38,10 +37,7 @@ QString freshId()
 /// Of this machine: "anna@desk-7".
 QString whoWeAre()
 {
-    const passwd *account = getpwuid(geteuid());
-    return QStringLiteral("%1@%2").arg(account != nullptr ? QString::fromLocal8Bit(account->pw_name)
-                                                          : QString::number(geteuid()),
-                                       QSysInfo::machineHostName());
+    return localAccount() + QLatin1Char('@') + QSysInfo::machineHostName();
 }
 
 /// What is predicted, and what was found when it was.
@@ -79,11 +75,6 @@ Plan draftOf(const CauseVerdict &cause, const Remedy &remedy, const NodeRecord &
         }
     }
     return made;
-}
-
-bool isSamePlace(const Node &one, const Node &other)
-{
-    return one.via == other.via && one.endpoint == other.endpoint;
 }
 
 /// What is to be done to go on with it, or to take it back; nothing where it is over.

@@ -5,6 +5,7 @@
 
 #include "core/foreignfile.h"
 #include "core/privatefile.h"
+#include "core/system.h"
 #include "core/utc.h"
 #include "guard/secretfilter.h"
 #include "report/visibletext.h"
@@ -16,8 +17,6 @@
 #include <QLoggingCategory>
 #include <QSysInfo>
 #include <QThread>
-
-#include <unistd.h>
 
 #include <deque>
 #include <mutex>
@@ -190,6 +189,15 @@ SessionLog::~SessionLog()
     Private::listening() = nullptr;
 }
 
+static bool isOwn([[maybe_unused]] const QFile &file)
+{
+#ifdef Q_OS_UNIX
+    return QFileInfo(file).ownerId() == localAccountNumber();
+#else
+    return true; // its folder decides who reads it
+#endif
+}
+
 Result<void> SessionLog::writeTo(const QString &path)
 {
     auto file = std::make_unique<QFile>(path);
@@ -212,8 +220,7 @@ Result<void> SessionLog::writeTo(const QString &path)
     }
     if (!isDevice) {
         // Written in place, it would stay its owner's to read.
-        if (QFileInfo(*file).ownerId() != ::geteuid()
-            || (file->size() > 0 && !file->readLine(kLongestWords).startsWith(kFirstWords))) {
+        if (!isOwn(*file) || (file->size() > 0 && !file->readLine(kLongestWords).startsWith(kFirstWords))) {
             return refused(ErrorCode::NotOurs);
         }
         if (!file->setPermissions(kOwnerOnly) || !file->resize(0) || !file->seek(0)) {

@@ -72,7 +72,9 @@ QStringList wordsBeforeTheCommand(const QString &program)
 
 std::optional<QStringList> sshCommand(const Node &node)
 {
-    if (!node.blockedBy.isEmpty() || !isPlainEndpoint(node.endpoint) || !isPlainKeyPath(node.identityFile)
+    // ssh would run what a configuration or an option says, and nobody has agreed to that.
+    if (!node.blockedBy.isEmpty() || !node.sshOptions.isEmpty() || !node.sshConfigFile.isEmpty()
+        || !isPlainEndpoint(node.endpoint) || !isPlainKeyPath(node.identityFile)
         || !std::ranges::all_of(node.jumps, isPlainEndpoint)) {
         return std::nullopt;
     }
@@ -98,6 +100,10 @@ std::optional<QStringList> sshCommand(const Node &node)
 
 QStringList inTerminal(const QStringList &command)
 {
+#ifdef Q_OS_WIN
+    // The console's own host takes the words as they are; `cmd /c start` would read them.
+    return QStringList{QStandardPaths::findExecutable(QStringLiteral("conhost"))} + command;
+#endif
     QStringList names{qEnvironmentVariable("TERMINAL")};
     for (const Emulator &each : kEmulators) {
         names << QLatin1String(each.name);

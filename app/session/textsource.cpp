@@ -4,8 +4,8 @@
 #include "session/textsource.h"
 
 #include "core/privatefile.h"
+#include "core/system.h"
 
-#include <poll.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -46,9 +46,8 @@ QString TextSource::name() const
 /// False: it is too late.
 bool TextSource::waitForMore() const
 {
-    pollfd source{m_file.handle(), POLLIN, 0};
-    const qint64 left = m_end.remainingTime(); // -1: for ever, as poll(2) has it
-    return left != 0 && ::poll(&source, 1, static_cast<int>(left)) != 0;
+    const qint64 left = m_end.remainingTime(); // -1: for ever
+    return left != 0 && awaitInput(m_file.handle(), static_cast<int>(left));
 }
 
 Result<QByteArray> TextSource::next()
@@ -59,7 +58,7 @@ Result<QByteArray> TextSource::next()
         if (!waitForMore()) {
             return tl::unexpected(tooLarge(name(), QStringLiteral("seconds"), kMostSeconds));
         }
-        const ssize_t got = ::read(m_file.handle(), block.data() + filled, size_t(kBlock - filled));
+        const ssize_t got = ::read(m_file.handle(), block.data() + filled, unsigned(kBlock - filled));
         if (got < 0 && errno == EBADF) { // as main() leaves it where there is none
             return failure(ErrorCode::FileNotReadable, {},
                            {{QStringLiteral("bound"), QStringLiteral("silent")}});

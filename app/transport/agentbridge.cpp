@@ -3,20 +3,13 @@
 
 #include "transport/agentbridge.h"
 
+#include "transport/sockets.h"
 #include "transport/sshwire.h"
 
 #include <QDeadlineTimer>
-#include <QFile>
 #include <QtEndian>
 
-#include <poll.h>
-#include <sys/socket.h>
-#include <sys/un.h>
-#include <unistd.h>
-
 #include <array>
-#include <cerrno>
-#include <cstring>
 #include <optional>
 
 namespace gordian {
@@ -32,12 +25,12 @@ constexpr int kSignLimit = 120 * 1000; // a person may have to touch a token or 
 
 bool waitFor(const SshControl &control, int descriptor, short events, const QDeadlineTimer &deadline)
 {
-    std::array<pollfd, 2> both = {{{control.cancelDescriptor(), POLLIN, 0}, {descriptor, events, 0}}};
+    std::array<pollfd, 2> both = {awaited(control.cancelDescriptor(), POLLIN), awaited(descriptor, events)};
     const int left = deadline.isForever() ? -1 : static_cast<int>(deadline.remainingTime());
     int ready = 0;
     do {
-        ready = ::poll(both.data(), both.size(), left);
-    } while (ready < 0 && errno == EINTR);
+        ready = awaitSockets(both, left);
+    } while (ready < 0 && mustWait());
     return ready > 0 && both[0].revents == 0;
 }
 
@@ -47,9 +40,8 @@ bool sendAll(const SshControl &control, int descriptor, QByteArray bytes, const 
         if (!waitFor(control, descriptor, POLLOUT, deadline)) {
             return false;
         }
-        const auto sent =
-            ::send(descriptor, bytes.constData(), static_cast<size_t>(bytes.size()), MSG_NOSIGNAL);
-        if (sent < 0 && errno != EAGAIN && errno != EINTR) {
+        const auto sent = sendSome(descriptor, bytes);
+        if (sent < 0 && !mustWait()) {
             return false;
         }
         bytes.remove(0, qMax<qsizetype>(sent, 0));
@@ -66,8 +58,8 @@ std::optional<QByteArray> receive(const SshControl &control, int descriptor, qsi
             return std::nullopt;
         }
         QByteArray portion(wanted - bytes.size(), Qt::Uninitialized);
-        const auto got = ::recv(descriptor, portion.data(), static_cast<size_t>(portion.size()), 0);
-        if (got == 0 || (got < 0 && errno != EAGAIN && errno != EINTR)) {
+        const auto got = receiveSome(descriptor, portion);
+        if (got == 0 || (got < 0 && !mustWait())) {
             return std::nullopt;
         }
         bytes += portion.left(qMax<qsizetype>(got, 0));
@@ -121,24 +113,6 @@ QVector<AgentIdentity> parseIdentities(const QByteArray &answer)
     }
 }
 
-int connectTo(const QString &path)
-{
-    const QByteArray name = QFile::encodeName(path);
-    sockaddr_un address = {};
-    address.sun_family = AF_UNIX;
-    if (name.isEmpty() || name.size() >= static_cast<qsizetype>(sizeof address.sun_path)) {
-        return -1;
-    }
-    std::memcpy(address.sun_path, name.constData(), static_cast<size_t>(name.size()));
-    const int descriptor = ::socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
-    if (descriptor >= 0
-        && ::connect(descriptor, reinterpret_cast<const sockaddr *>(&address), sizeof address) != 0) {
-        ::close(descriptor);
-        return -1;
-    }
-    return descriptor;
-}
-
 } // namespace
 
 AgentBridge::AgentBridge(SshControl &control, int agent) : m_control(control), m_agent(agent)
@@ -147,19 +121,20 @@ AgentBridge::AgentBridge(SshControl &control, int agent) : m_control(control), m
 
 std::unique_ptr<AgentBridge> AgentBridge::connect(SshControl &control, const QString &socket)
 {
-    const int agent = connectTo(socket);
+    const int agent = connectToAgent(socket);
     if (agent < 0) {
         return nullptr;
     }
     std::unique_ptr<AgentBridge> bridge(new AgentBridge(control, agent));
     const auto answer = talk(control, agent, QByteArray(1, RequestIdentities), kListLimit);
-    std::array<int, 2> ends = {-1, -1};
-    if (!answer || socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0) {
+    const auto ends = answer ? socketPair() : std::nullopt;
+    if (!ends) {
         return nullptr;
     }
     bridge->m_identities = parseIdentities(*answer);
-    bridge->m_near = ends[0];
-    bridge->m_far = ends[1];
+    bridge->m_near = ends->front();
+    bridge->m_far = ends->back();
+    letBlock(bridge->m_near); // or libssh spins while a token waits for a touch
     bridge->m_thread = std::thread(&AgentBridge::serve, bridge.get());
     return bridge;
 }
@@ -167,13 +142,11 @@ std::unique_ptr<AgentBridge> AgentBridge::connect(SshControl &control, const QSt
 AgentBridge::~AgentBridge()
 {
     if (m_thread.joinable()) {
-        ::shutdown(m_far, SHUT_RDWR);
+        m_end.raise();
         m_thread.join();
     }
     for (const int descriptor : {m_agent, m_near, m_far}) {
-        if (descriptor >= 0) {
-            ::close(descriptor);
-        }
+        closeSocket(descriptor);
     }
 }
 
@@ -205,10 +178,14 @@ void AgentBridge::serve() const
 {
     const QDeadlineTimer unlimited(QDeadlineTimer::Forever);
     for (;;) {
-        const auto message = receiveMessage(m_control, m_far, unlimited);
+        std::array either = {awaited(m_end.descriptor(), POLLIN),
+                             awaited(m_control.cancelDescriptor(), POLLIN), awaited(m_far, POLLIN)};
+        awaitSockets(either, -1);
+        const auto message =
+            either[0].revents != 0 ? std::nullopt : receiveMessage(m_control, m_far, unlimited);
         if (!message || !sendAll(m_control, m_far, wireString(answerTo(*message)), unlimited)) {
             // libssh waits for an answer without a limit: the end of the stream is one.
-            ::shutdown(m_far, SHUT_RDWR);
+            hangUp(m_far);
             return;
         }
     }

@@ -49,6 +49,7 @@ private:
     QVector<AgentIdentity> m_identities;
     mutable std::mutex m_mutex;
     AgentIdentity m_offered;
+    WakeSignal m_end;
     std::thread m_thread;
 };
 

@@ -3,15 +3,12 @@
 
 #include "transport/certificateoffer.h"
 
+#include "transport/sockets.h"
 #include "transport/sshwire.h"
 
 #include <QRandomGenerator>
 
-#include <sys/socket.h>
-#include <unistd.h>
-
 #include <array>
-#include <cerrno>
 #include <optional>
 
 namespace gordian {
@@ -44,7 +41,7 @@ public:
           m_deadline(deadline)
     {
     }
-    ~CertificateTalk() { ::close(m_socket); }
+    ~CertificateTalk() { closeSocket(m_socket); }
     Q_DISABLE_COPY_MOVE(CertificateTalk)
 
     QByteArray ask(const QStringList &algorithms);
@@ -120,9 +117,8 @@ bool CertificateTalk::greet()
 bool CertificateTalk::send(QByteArray bytes)
 {
     while (!bytes.isEmpty()) {
-        const auto sent =
-            ::send(m_socket, bytes.constData(), static_cast<size_t>(bytes.size()), MSG_NOSIGNAL);
-        if (sent < 0 && errno != EAGAIN && errno != EINTR) {
+        const auto sent = sendSome(m_socket, bytes);
+        if (sent < 0 && !mustWait()) {
             return false;
         }
         bytes.remove(0, qMax<qsizetype>(sent, 0));
@@ -146,10 +142,10 @@ bool CertificateTalk::receive(qsizetype size)
 {
     while (m_received.size() < size) {
         std::array<char, 16 * 1024> bytes = {};
-        const auto got = ::recv(m_socket, bytes.data(), bytes.size(), MSG_DONTWAIT);
+        const auto got = receiveSome(m_socket, bytes);
         if (got > 0) {
             m_received.append(bytes.data(), got);
-        } else if (got == 0 || (errno != EAGAIN && errno != EINTR)
+        } else if (got == 0 || !mustWait()
                    || m_waiting.waitFor(m_socket, m_deadline) != SshLink::Wake::Moved) {
             return false;
         }

@@ -3,13 +3,9 @@
 
 #include "transport/forwardpump.h"
 
+#include "transport/sockets.h"
+
 #include <libssh/libssh.h>
-
-#include <poll.h>
-#include <sys/socket.h>
-#include <unistd.h>
-
-#include <cerrno>
 
 namespace gordian {
 
@@ -32,7 +28,7 @@ ForwardPump::~ForwardPump()
         }
         ssh_channel_free(m_channel);
     }
-    ::close(m_descriptor);
+    closeSocket(m_descriptor);
 }
 
 int ForwardPump::open(const QByteArray &host, quint16 port)
@@ -75,18 +71,17 @@ bool ForwardPump::fromChannel()
         } else if (got == SSH_EOF || got == SSH_ERROR || ssh_channel_is_eof(m_channel) != 0
                    || ssh_channel_is_closed(m_channel) != 0) {
             m_inwardEnded = true;
-            ::shutdown(m_descriptor, SHUT_WR);
+            stopSending(m_descriptor);
             return false;
         }
     }
     if (m_inward.isEmpty()) {
         return false;
     }
-    const auto sent =
-        ::send(m_descriptor, m_inward.constData(), static_cast<size_t>(m_inward.size()), MSG_NOSIGNAL);
+    const auto sent = sendSome(m_descriptor, m_inward);
     if (sent > 0) {
         m_inward.remove(0, sent);
-    } else if (errno != EAGAIN && errno != EINTR) {
+    } else if (!mustWait()) {
         m_inwardEnded = true;
         m_inward.clear();
     }
@@ -98,7 +93,7 @@ bool ForwardPump::toChannel()
     const qsizetype window = ssh_channel_window_size(m_channel);
     if (m_outward.isEmpty() && !m_outwardEnded && window > 0) {
         QByteArray portion(qMin(kForwardedAtOnce, window), Qt::Uninitialized);
-        const auto got = ::recv(m_descriptor, portion.data(), static_cast<size_t>(portion.size()), 0);
+        const auto got = receiveSome(m_descriptor, portion);
         if (got > 0) {
             m_outward = portion.left(got);
         } else if (got == 0) {

@@ -3,14 +3,17 @@
 
 #include "transport/hopplan.h"
 
+#include "core/inet.h"
+#include "transport/foreignway.h"
 #include "transport/knownhosts.h"
+#include "transport/proxycommand.h"
 #include "transport/signinrequest.h"
+#include "transport/sockets.h"
 #include "transport/sshconfig.h"
+#include "transport/sshline.h"
 
 #include <QDir>
 #include <QFileInfo>
-
-#include <arpa/inet.h>
 
 namespace gordian {
 
@@ -57,15 +60,16 @@ QString sshFolder()
     return QDir::homePath() + QStringLiteral("/.ssh");
 }
 
-Result<SshConfig> readConfig(const SshSettings &settings)
+Result<SshConfig> readConfig(const QString &named)
 {
-    if (settings.sshConfigFile == QLatin1String("none")) {
+    if (named == QLatin1String("none")) {
         return SshConfig();
     }
-    if (!settings.sshConfigFile.isEmpty()) {
-        return SshConfig::read({expandHome(settings.sshConfigFile)});
+    if (!named.isEmpty()) {
+        return SshConfig::read({expandHome(named)});
     }
-    QStringList files = {sshFolder() + QStringLiteral("/config"), QStringLiteral("/etc/ssh/ssh_config")};
+    QStringList files = {sshFolder() + QStringLiteral("/config"),
+                         systemSshFolder() + QStringLiteral("/ssh_config")};
     files.removeIf([](const QString &file) { return !QFileInfo::exists(file); });
     return SshConfig::read(files);
 }
@@ -90,14 +94,14 @@ QString agentSocket(const SshHostConfig &config, const SshSettings &settings)
         return {};
     }
     if (named.isEmpty() || named == QLatin1String("SSH_AUTH_SOCK")) {
-        return qEnvironmentVariable("SSH_AUTH_SOCK");
+        return usualAgent();
     }
     return named.startsWith(QLatin1Char('$')) ? qEnvironmentVariable(named.mid(1).toLatin1().constData())
                                               : named;
 }
 
 /// What the person gave, or the chain before, so that the configuration's word on it does not count.
-QStringList decidedFor(const Endpoint &endpoint, bool hasWay)
+QStringList decidedFor(const Endpoint &endpoint, bool isLed)
 {
     QStringList keywords;
     if (!endpoint.user.isEmpty()) {
@@ -106,98 +110,147 @@ QStringList decidedFor(const Endpoint &endpoint, bool hasWay)
     if (endpoint.port != 0) {
         keywords << QStringLiteral("port");
     }
-    if (hasWay) {
+    if (isLed) {
         keywords << QStringLiteral("proxyjump") << QStringLiteral("proxycommand");
     }
     return keywords;
 }
 
+/// A jump host that is named within `from`'s configuration, or beside it.
+Node jumpNode(const Endpoint &endpoint, const Node &from)
+{
+    Node jump;
+    jump.endpoint = endpoint;
+    jump.sshConfigFile = from.sshConfigFile;
+    return jump;
+}
+
 class Planner {
 public:
-    Planner(const Node &node, const SshSettings &settings, const SshConfig &config)
-        : m_node(node),
-          m_settings(settings),
-          m_config(config)
-    {
-    }
+    explicit Planner(HopPlanner &files) : m_files(files), m_settings(files.settings()) { }
 
-    tl::expected<QVector<HopPlan>, ConnectFailure> plan()
+    HopPlans plan(Node node)
     {
-        QVector<Endpoint> jumps = m_node.jumps.isEmpty() ? m_settings.jumps : m_node.jumps;
-        if (const auto problem = addWithJumps(m_node.endpoint, jumps, true)) {
+        if (!hasWay(node)) {
+            node.jumps = m_settings.jumps;
+        }
+        if (const auto problem = add(node, Arrival::ByItsOwnWay)) {
             return tl::unexpected(*problem);
         }
-        return nameAccounts() ? tl::expected<QVector<HopPlan>, ConnectFailure>(m_hops)
+        m_hops.last().compresses = true;
+        return nameAccounts() ? HopPlans(m_hops)
                               : tl::unexpected(configFailure(
-                                  m_node.endpoint, QStringLiteral("ProxyJump: a host through itself")));
+                                  node.endpoint, QStringLiteral("ProxyJump: a host through itself")));
     }
 
 private:
-    std::optional<ConnectFailure> addWithJumps(const Endpoint &endpoint, QVector<Endpoint> jumps,
-                                               bool isTarget);
-    tl::expected<QVector<Endpoint>, ConnectFailure> configuredJumps(const Endpoint &endpoint,
-                                                                    const SshHostConfig &config) const;
-    std::optional<ConnectFailure> addHop(const Endpoint &endpoint, const SshHostConfig &config,
-                                         bool isTarget);
-    HopPlan hop(const Endpoint &endpoint, const SshHostConfig &config, bool isTarget) const;
+    using Problem = std::optional<ConnectFailure>;
+    /// Only the first of a chain may bring a way of its own: the others are reached through the one before.
+    enum class Arrival { ByItsOwnWay, ThroughTheLast };
+
+    Problem add(const Node &node, Arrival arrival);
+    Problem addJumps(const Node &node, const QVector<Endpoint> &jumps);
+    Problem addConfiguredWay(const Node &node, const SshHostConfig &config, HopPlan &plan);
+    HopPlan hop(const Node &node, const SshHostConfig &config) const;
     bool nameAccounts();
     void addKnownHosts(HopPlan &plan, const SshHostConfig &config) const;
 
-    const Node &m_node;
+    HopPlanner &m_files;
     const SshSettings &m_settings;
-    const SshConfig &m_config;
     QVector<HopPlan> m_hops;
     int m_depth = 0;
 };
 
-std::optional<ConnectFailure> Planner::addWithJumps(const Endpoint &endpoint, QVector<Endpoint> jumps,
-                                                    bool isTarget)
+Planner::Problem Planner::add(const Node &node, Arrival arrival)
 {
-    // Hops are added from the first on, so a chain that goes round shows in the depth alone.
-    if (++m_depth > kMostHops || m_hops.size() >= kMostHops) {
+    const Endpoint &endpoint = node.endpoint;
+    // Hops are added from the first on, so a chain that goes round shows in the count of those begun alone.
+    if (++m_depth > kMostHops) {
         return configFailure(endpoint, QStringLiteral("ProxyJump: more than %1 hops").arg(kMostHops));
     }
+    if (isOnAShare(node.sshConfigFile)) {
+        return configFailure(endpoint, QStringLiteral("-F ") + node.sshConfigFile);
+    }
+    const Result<SshConfig> &file = m_files.config(node.sshConfigFile);
+    if (!file) {
+        return configFailure(endpoint, file.error().detail);
+    }
+    const bool isLed = arrival == Arrival::ThroughTheLast || !node.jumps.isEmpty();
     const SshHostConfig config =
-        m_config.lookup(endpoint.host, endpoint.user, decidedFor(endpoint, !jumps.isEmpty()));
+        file->after(node.sshOptions).lookup(endpoint.host, endpoint.user, decidedFor(endpoint, isLed));
     if (config.refused) {
         return refusalOf(endpoint, *config.refused); // the way there may be what it is about
     }
-    if (jumps.isEmpty()) {
-        const auto configured = configuredJumps(endpoint, config);
-        if (!configured) {
-            return configured.error();
-        }
-        jumps = *configured;
+    HopPlan plan = hop(node, config);
+    if (auto problem = isLed ? addJumps(node, node.jumps) : addConfiguredWay(node, config, plan)) {
+        return problem;
     }
-    // Only the first of a chain may bring jump hosts of its own: the others are reached through the one
-    // before.
+    plan.isDirect = m_hops.isEmpty() && plan.proxyCommand.isEmpty();
+    if (plan.isDirect && wantsWholeName(endpoint, config)) {
+        return configFailure(endpoint, QStringLiteral("CanonicalizeHostname ") + endpoint.host);
+    }
+    if (const QString why = distrust(node, m_settings, plan); !why.isEmpty()) {
+        return configFailure(endpoint, why);
+    }
+    m_hops.append(plan);
+    return std::nullopt;
+}
+
+Planner::Problem Planner::addJumps(const Node &node, const QVector<Endpoint> &jumps)
+{
+    if (jumps.value(0) == node.endpoint) {
+        return configFailure(node.endpoint, QStringLiteral("ProxyJump: a host through itself"));
+    }
     for (qsizetype i = 0; i < jumps.size(); ++i) {
-        if (i > 0) {
-            const Endpoint &jump = jumps.at(i);
-            const SshHostConfig own = m_config.lookup(jump.host, jump.user, decidedFor(jump, true));
-            if (auto problem = addHop(jump, own, false)) {
-                return problem;
-            }
-        } else if (jumps.first() == endpoint) {
-            return configFailure(endpoint, QStringLiteral("ProxyJump: a host through itself"));
-        } else if (auto problem = addWithJumps(jumps.first(), {}, false)) {
+        if (auto problem =
+                add(jumpNode(jumps.at(i), node), i == 0 ? Arrival::ByItsOwnWay : Arrival::ThroughTheLast)) {
             return problem;
         }
     }
-    if (jumps.isEmpty() && wantsWholeName(endpoint, config)) {
-        return configFailure(endpoint, QStringLiteral("CanonicalizeHostname ") + endpoint.host);
-    }
-    return addHop(endpoint, config, isTarget);
+    return std::nullopt;
 }
 
-std::optional<ConnectFailure> Planner::addHop(const Endpoint &endpoint, const SshHostConfig &config,
-                                              bool isTarget)
+Planner::Problem Planner::addConfiguredWay(const Node &node, const SshHostConfig &config, HopPlan &plan)
 {
-    if (config.refused) {
-        return refusalOf(endpoint, *config.refused);
+    const auto none = QLatin1String("none");
+    if (config.proxyCommand.isEmpty() || config.proxyCommand == none) {
+        QVector<Endpoint> jumps;
+        for (const QString &word :
+             (config.proxyJump == none ? QString() : config.proxyJump).split(u',', Qt::SkipEmptyParts)) {
+            jumps.append(parseEndpoint(word));
+            if (jumps.last().host.isEmpty()) {
+                return configFailure(node.endpoint, QStringLiteral("ProxyJump ") + config.proxyJump);
+            }
+        }
+        return addJumps(node, jumps);
     }
-    m_hops.append(hop(endpoint, config, isTarget));
-    return std::nullopt;
+    if (std::optional<Node> jump = jumpHostOf(config.proxyCommand)) {
+        // That ssh would read the person's own configuration. Where the one at hand knows the host, it is
+        // meant.
+        if (jump->sshConfigFile.isEmpty()
+            && m_files.config(node.sshConfigFile)->hostNames().contains(jump->endpoint.host)) {
+            jump->sshConfigFile = node.sshConfigFile;
+        }
+        jump->endpoint.user.replace(QLatin1String("%r"), plan.endpoint.user);
+        return add(*jump, Arrival::ByItsOwnWay);
+    }
+    plan.proxyCommand = withPasswordsBack(config.proxyCommand, m_settings.agreedCommands);
+    if (plan.proxyCommand.isEmpty()) {
+        return configFailure(
+            node.endpoint,
+            QStringLiteral("ProxyCommand: its password was not kept; --allow-command takes the whole of it"));
+    }
+    const auto filled = filledCommand(
+        plan.proxyCommand, {plan.endpoint.user, plan.address, plan.endpoint.port}, node.endpoint.host);
+    plan.commandLine = filled.value_or(QString());
+    // It may have to sign in to a cloud first.
+    constexpr int kPatience = 4;
+    plan.connectSeconds *= config.connectTimeout > 0 ? 1 : kPatience;
+    return filled
+        ? Problem()
+        : configFailure(
+            node.endpoint,
+            QStringLiteral("ProxyCommand: a token, a name or a character in it cannot be given to a shell"));
 }
 
 // Behind two jump hosts the same address may be two machines, and a password is one machine's. False: a
@@ -217,28 +270,9 @@ bool Planner::nameAccounts()
     return true;
 }
 
-tl::expected<QVector<Endpoint>, ConnectFailure> Planner::configuredJumps(const Endpoint &endpoint,
-                                                                         const SshHostConfig &config) const
+HopPlan Planner::hop(const Node &node, const SshHostConfig &config) const
 {
-    if (!config.proxyCommand.isEmpty() && config.proxyCommand != QLatin1String("none")) {
-        return tl::unexpected(configFailure(endpoint, QStringLiteral("ProxyCommand ") + config.proxyCommand));
-    }
-    QVector<Endpoint> jumps;
-    if (config.proxyJump != QLatin1String("none")) {
-        for (const QString &word : config.proxyJump.split(QLatin1Char(','), Qt::SkipEmptyParts)) {
-            const Endpoint jump = parseEndpoint(word);
-            if (jump.host.isEmpty()) {
-                return tl::unexpected(
-                    configFailure(endpoint, QStringLiteral("ProxyJump ") + config.proxyJump));
-            }
-            jumps.append(jump);
-        }
-    }
-    return jumps;
-}
-
-HopPlan Planner::hop(const Endpoint &endpoint, const SshHostConfig &config, bool isTarget) const
-{
+    const Endpoint &endpoint = node.endpoint;
     HopPlan plan;
     plan.endpoint = endpoint;
     if (plan.endpoint.user.isEmpty()) {
@@ -252,8 +286,8 @@ HopPlan Planner::hop(const Endpoint &endpoint, const SshHostConfig &config, bool
         config.hostKeyAlias.isEmpty() ? knownHostId(plan.address, plan.endpoint.port) : config.hostKeyAlias;
     plan.hostName = config.hostKeyAlias.isEmpty() ? plan.address : config.hostKeyAlias;
     plan.rules = config.rules;
-    if (isTarget && !m_node.identityFile.isEmpty()) {
-        plan.identityFiles.append(expandHome(m_node.identityFile));
+    if (!node.identityFile.isEmpty()) {
+        plan.identityFiles.append(expandHome(node.identityFile));
     }
     for (const QString &file : m_settings.identityFiles) {
         plan.identityFiles.append(expandHome(file));
@@ -267,7 +301,6 @@ HopPlan Planner::hop(const Endpoint &endpoint, const SshHostConfig &config, bool
     plan.certificateFiles = isNone(config.certificateFiles) ? QStringList() : config.certificateFiles;
     plan.identitiesOnly = config.identitiesOnly.value_or(false);
     plan.agentSocket = agentSocket(config, m_settings);
-    plan.compresses = isTarget;
     plan.connectSeconds = config.connectTimeout > 0 ? config.connectTimeout : m_settings.connectSeconds;
     plan.keepAliveSeconds =
         config.serverAliveInterval > 0 ? config.serverAliveInterval : m_settings.keepAliveSeconds;
@@ -289,7 +322,8 @@ void Planner::addKnownHosts(HopPlan &plan, const SshHostConfig &config) const
     plan.rememberFile = own.value(0);
     const QStringList named = config.globalKnownHostsFiles;
     const QStringList everyones = named.isEmpty()
-        ? QStringList{QStringLiteral("/etc/ssh/ssh_known_hosts"), QStringLiteral("/etc/ssh/ssh_known_hosts2")}
+        ? QStringList{systemSshFolder() + QStringLiteral("/ssh_known_hosts"),
+                      systemSshFolder() + QStringLiteral("/ssh_known_hosts2")}
         : isNone(named) ? QStringList()
                         : named;
     plan.knownHostsFiles = own + everyones;
@@ -297,7 +331,14 @@ void Planner::addKnownHosts(HopPlan &plan, const SshHostConfig &config) const
 
 } // namespace
 
-tl::expected<QVector<HopPlan>, ConnectFailure> planHops(const Node &node, const SshSettings &settings)
+const Result<SshConfig> &HopPlanner::config(const QString &file)
+{
+    const QString named = file.isEmpty() ? m_settings.sshConfigFile : file;
+    const auto known = m_configs.find(named);
+    return (known != m_configs.end() ? known : m_configs.emplace(named, readConfig(named)).first)->second;
+}
+
+HopPlans HopPlanner::plan(const Node &node)
 {
     if (node.endpoint.host.isEmpty()) {
         return tl::unexpected(configFailure(node.endpoint, QStringLiteral("no host")));
@@ -305,11 +346,17 @@ tl::expected<QVector<HopPlan>, ConnectFailure> planHops(const Node &node, const 
     if (!node.blockedBy.isEmpty()) {
         return tl::unexpected(configFailure(node.endpoint, node.blockedBy));
     }
-    const auto config = readConfig(settings);
-    if (!config) {
-        return tl::unexpected(configFailure(node.endpoint, config.error().detail));
+    return Planner(*this).plan(node);
+}
+
+HopPlans planHops(const Node &node, const SshSettings &settings)
+{
+    HopPlans plans = HopPlanner(settings).plan(node);
+    const QString command = plans ? plans->first().proxyCommand : QString();
+    if (!command.isEmpty() && command != node.agreedCommand && !settings.agreedCommands.contains(command)) {
+        return tl::unexpected(configFailure(node.endpoint, kUnagreedCommand + command));
     }
-    return Planner(node, settings, *config).plan();
+    return plans;
 }
 
 } // namespace gordian

@@ -5,13 +5,15 @@
 // The way to a node as a value: every hop with all that its sign-in needs, from the node, the settings and
 // ssh config. Plain values and a pure function of files; any thread.
 
-#include "transport/sshrules.h"
+#include "transport/sshconfig.h"
 #include "transport/transportfactory.h"
 
 #include <tl/expected.hpp>
 
 #include <QStringList>
 #include <QVector>
+
+#include <map>
 
 namespace gordian {
 
@@ -21,6 +23,9 @@ struct HopPlan {
     QString hostId; ///< what known_hosts is asked for
     QString hostName; ///< the same without a port: what a host's certificate must name
     QString account; ///< whose password: "user@host", and the way there if it is not direct
+    QString proxyCommand; ///< as it is written, with its tokens; empty: none leads here
+    QString commandLine; ///< the same as it is run
+    bool isDirect = true; ///< neither a hop nor a command before it
     SshRules rules;
     QStringList identityFiles; ///< in the order they are tried
     QStringList certificateFiles;
@@ -36,6 +41,25 @@ struct HopPlan {
     friend bool operator==(const HopPlan &, const HopPlan &) = default;
 };
 
-tl::expected<QVector<HopPlan>, ConnectFailure> planHops(const Node &node, const SshSettings &settings);
+using HopPlans = tl::expected<QVector<HopPlan>, ConnectFailure>;
+
+/// For many nodes: it reads each configuration once. One thread.
+class HopPlanner {
+public:
+    explicit HopPlanner(SshSettings settings) : m_settings(std::move(settings)) { }
+
+    /// Whether the person has agreed to a command on the way is not asked here.
+    HopPlans plan(const Node &node);
+    /// `file`: as Node::sshConfigFile.
+    const Result<SshConfig> &config(const QString &file);
+    const SshSettings &settings() const { return m_settings; }
+
+private:
+    SshSettings m_settings;
+    std::map<QString, Result<SshConfig>> m_configs;
+};
+
+/// What may be gone: a command that the person has not agreed to is a failure, see wantedCommand().
+HopPlans planHops(const Node &node, const SshSettings &settings);
 
 } // namespace gordian

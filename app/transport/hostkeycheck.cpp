@@ -11,10 +11,6 @@
 
 #include <QRegularExpression>
 
-#include <netdb.h>
-#include <sys/socket.h>
-#include <unistd.h>
-
 #include <array>
 
 namespace gordian {
@@ -37,6 +33,7 @@ bool configure(const SshLink &link, const HopPlan &plan, const QStringList &host
 {
     ssh_session session = link.session();
     const bool no = false;
+    const auto given = static_cast<socket_t>(socket);
     const QByteArray address = plan.address.toUtf8();
     const QByteArray user = plan.endpoint.user.toUtf8();
     const QByteArray algorithms = hostKeys.join(QLatin1Char(',')).toLatin1();
@@ -52,7 +49,7 @@ bool configure(const SshLink &link, const HopPlan &plan, const QStringList &host
         && ssh_options_set(session, SSH_OPTIONS_HOSTKEYS, algorithms.constData()) == SSH_OK
         && ssh_options_set(session, SSH_OPTIONS_COMPRESSION_C_S, compression) == SSH_OK
         && ssh_options_set(session, SSH_OPTIONS_COMPRESSION_S_C, compression) == SSH_OK
-        && ssh_options_set(session, SSH_OPTIONS_FD, &socket) == SSH_OK;
+        && ssh_options_set(session, SSH_OPTIONS_FD, &given) == SSH_OK;
 }
 
 ConnectFailure exchangeFailure(const SshLink &link)
@@ -73,27 +70,12 @@ ConnectFailure exchangeFailure(const SshLink &link)
     return failure;
 }
 
-// Empty for a hop behind another: its address says nothing here.
-QString addressOf(const SshLink &link)
-{
-    sockaddr_storage peer = {};
-    socklen_t size = sizeof peer;
-    std::array<char, NI_MAXHOST> text = {};
-    const bool known =
-        ::getpeername(ssh_get_fd(link.session()), reinterpret_cast<sockaddr *>(&peer), &size) == 0
-        && peer.ss_family != AF_UNIX
-        && ::getnameinfo(reinterpret_cast<const sockaddr *>(&peer), size, text.data(), text.size(), nullptr,
-                         0, NI_NUMERICHOST)
-            == 0;
-    return known ? QString::fromLatin1(text.data()) : QString();
-}
-
 // ssh_config(5), CheckHostIP: what the address is known by counts as much as what the name is known by.
 HostKeyVerdict verdictOf(const SshLink &link, const HopPlan &plan, const HostTrust &trust,
                          const HostKey &offered)
 {
     const HostKeyVerdict byName = trust.judge(plan, offered);
-    const QString address = plan.rules.checkHostIp.value_or(false) ? addressOf(link) : QString();
+    const QString address = plan.rules.checkHostIp.value_or(false) ? addressOf(link, plan) : QString();
     if (address.isEmpty() || trust.certificate()) {
         return byName;
     }
@@ -112,11 +94,11 @@ std::optional<ConnectFailure> exchangeKeys(SshLink &link, const HopPlan &plan, c
         : hostKeys.isEmpty() ? QStringLiteral("HostKeyAlgorithms ") + plan.rules.hostKeyAlgorithms
                              : limitAlgorithms(link.session(), plan.rules);
     if (!line.isEmpty()) {
-        ::close(socket);
+        closeSocket(socket);
         return failureOf(ConnectLayer::Config, line);
     }
     if (link.session() == nullptr || !configure(link, plan, hostKeys, socket)) {
-        ::close(socket);
+        closeSocket(socket);
         return failureOf(ConnectLayer::Internal, link.errorText());
     }
     const auto code = link.finish(SSH_AGAIN, deadline, [&] { return ssh_connect(link.session()); });
@@ -132,6 +114,19 @@ std::optional<ConnectFailure> exchangeKeys(SshLink &link, const HopPlan &plan, c
                          QStringLiteral("timed out"));
     }
     return exchangeFailure(link);
+}
+
+QString addressOf(const SshLink &link, const HopPlan &plan)
+{
+    sockaddr_storage peer = {};
+    socklen_t size = sizeof peer;
+    std::array<char, NI_MAXHOST> text = {};
+    const bool known = plan.isDirect
+        && ::getpeername(ssh_get_fd(link.session()), reinterpret_cast<sockaddr *>(&peer), &size) == 0
+        && ::getnameinfo(reinterpret_cast<const sockaddr *>(&peer), size, text.data(), text.size(), nullptr,
+                         0, NI_NUMERICHOST)
+            == 0;
+    return known ? QString::fromLatin1(text.data()) : QString();
 }
 
 HostKey offeredHostKey(const SshLink &link)

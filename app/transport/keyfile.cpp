@@ -57,6 +57,7 @@ bool readOpenSshKey(const QByteArray &text, KeyFile &file)
     rest.remove(0, 4);
     file.encrypted = *cipher != "none";
     file.publicBlob = takeString(rest).value_or(QByteArray());
+    file.isInToken = file.publicBlob.mid(4).startsWith("sk-");
     return !file.publicBlob.isEmpty();
 }
 

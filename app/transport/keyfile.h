@@ -23,6 +23,7 @@ struct KeyFile {
     QString path;
     QByteArray publicBlob; ///< wire format; empty: not known before the passphrase
     bool encrypted = false;
+    bool isInToken = false; ///< FIDO: the file holds no more than a handle
     bool publicOnly = false; ///< the private half is an agent's
     QString certificateFile; ///< empty: none
 };

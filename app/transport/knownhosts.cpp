@@ -12,17 +12,11 @@
 #include <QFile>
 #include <QFileInfo>
 #include <QMessageAuthenticationCode>
+#include <QMutex>
 #include <QRandomGenerator>
 #include <QtEndian>
 
-#include <fcntl.h>
-#include <sys/stat.h>
-#include <unistd.h>
-
-#include <algorithm>
 #include <array>
-#include <cerrno>
-#include <cstring>
 
 namespace gordian {
 
@@ -92,11 +86,9 @@ Result<void> ensureFolder(const QString &file)
     return {};
 }
 
-bool endsWithoutNewline(int descriptor)
+bool endsWithoutNewline(QFile &file)
 {
-    const off_t size = ::lseek(descriptor, 0, SEEK_END);
-    char last = '\n';
-    return size > 0 && ::pread(descriptor, &last, 1, size - 1) == 1 && last != '\n';
+    return !file.isSequential() && file.size() > 0 && file.seek(file.size() - 1) && file.read(1) != "\n";
 }
 
 } // namespace
@@ -223,11 +215,21 @@ Result<void> rememberHostKey(const QString &file, const QString &hostId, const H
     if (auto folder = ensureFolder(file); !folder) {
         return folder;
     }
-    const int descriptor =
-        ::open(QFile::encodeName(file).constData(), O_RDWR | O_APPEND | O_CREAT | O_CLOEXEC, 0600);
-    if (descriptor < 0) {
-        return failure(ErrorCode::FileNotWritable, QString::fromLocal8Bit(std::strerror(errno)),
-                       {{QStringLiteral("path"), file}});
+    if (file == QLatin1String("/dev/null")) {
+        return {}; // ssh understands it on Windows, too
+    }
+    // Windows appends by seeking first.
+    static QMutex writing;
+    const QMutexLocker alone(&writing);
+    QFile known(file);
+    const auto refused = [&] {
+        return failure(known.error() == QFileDevice::ResourceError ? ErrorCode::DiskFull
+                                                                   : ErrorCode::FileNotWritable,
+                       known.errorString(), {{QStringLiteral("path"), file}});
+    };
+    makePrivateFile(file); // mostly it is there
+    if (!known.open(QIODevice::ReadWrite | QIODevice::Append | QIODevice::Unbuffered)) {
+        return refused();
     }
     QByteArray name = hostId.toLower().toUtf8();
     if (names == HostNames::Hashed) {
@@ -237,16 +239,9 @@ Result<void> rememberHostKey(const QString &file, const QString &hostId, const H
         name = "|1|" + salt.toBase64() + '|' + hashedName(hostId.toLower(), salt).toBase64();
     }
     // One write to a file opened for appending: lines of nodes accepted at the same time do not mix.
-    QByteArray line = endsWithoutNewline(descriptor) ? QByteArray("\n") : QByteArray();
+    QByteArray line = endsWithoutNewline(known) ? QByteArray("\n") : QByteArray();
     line += name + ' ' + key.type.toLatin1() + ' ' + key.blob.toBase64() + '\n';
-    const auto written = ::write(descriptor, line.constData(), static_cast<size_t>(line.size()));
-    const int problem = errno;
-    ::close(descriptor);
-    if (written != line.size()) {
-        return failure(problem == ENOSPC ? ErrorCode::DiskFull : ErrorCode::FileNotWritable,
-                       QString::fromLocal8Bit(std::strerror(problem)), {{QStringLiteral("path"), file}});
-    }
-    return {};
+    return known.write(line) == line.size() ? Result<void>() : refused();
 }
 
 HostKey hostKeyFromBlob(const QByteArray &blob)

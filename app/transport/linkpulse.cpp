@@ -36,7 +36,7 @@ bool LinkPulse::beat()
         m_heard.restart();
         m_asked = false;
     }
-    const SshLink::Outgoing outgoing = m_link.outgoing();
+    const OutgoingBytes outgoing = m_link.outgoing();
     if (outgoing.acknowledged != m_outgoing.acknowledged) {
         m_carried = m_carried || m_outgoing.waiting > kMuch;
         m_heard.restart();

@@ -31,7 +31,7 @@ private:
     qint64 m_interval;
     qint64 m_answerLimit;
     quint64 m_packets = 0;
-    SshLink::Outgoing m_outgoing;
+    OutgoingBytes m_outgoing;
     bool m_carried = false;
     bool m_asked = false;
     QElapsedTimer m_heard;

@@ -25,6 +25,15 @@ namespace {
 
 constexpr qsizetype kPipedAtOnce = 64 * 1024;
 
+QString signalName(int number)
+{
+#ifdef __GLIBC__
+    return QString::fromLatin1(sigabbrev_np(number));
+#else
+    return QString::number(number);
+#endif
+}
+
 } // namespace
 
 LocalTransport::LocalTransport(Node node, QObject *parent) : Transport(parent), m_node(std::move(node))
@@ -70,7 +79,12 @@ void LocalTransport::launch(ShellRights rights)
     qCInfo(transportLog, "starting a shell on this machine %s",
            rights == ShellRights::Account ? "with the account's rights" : "as root, by sudo if need be");
     std::array<int, 2> pipe = {-1, -1};
-    if (pipe2(pipe.data(), O_CLOEXEC) != 0) {
+#ifdef Q_OS_LINUX
+    const bool isOpen = ::pipe2(pipe.data(), O_CLOEXEC) == 0;
+#else
+    const bool isOpen = ::pipe(pipe.data()) == 0;
+#endif
+    if (!isOpen) {
         fail(ConnectLayer::Internal, QString::fromLocal8Bit(std::strerror(errno)));
         return;
     }
@@ -230,7 +244,7 @@ void LocalTransport::finishIfOver()
     ShellEnd end;
     const bool crashed = m_process->exitStatus() == QProcess::CrashExit;
     end.exitCode = crashed ? -1 : m_process->exitCode();
-    end.signal = crashed ? QString::fromLatin1(sigabbrev_np(m_process->exitCode())) : QString();
+    end.signal = crashed ? signalName(m_process->exitCode()) : QString();
     end.errorOutput = m_errors;
     dropShell();
     emit stateChanged(ConnectState::Opened, m_node.endpoint);

@@ -3,6 +3,7 @@
 
 #include "transport/revokedkeys.h"
 
+#include "core/workfolder.h"
 #include "transport/knownhosts.h"
 #include "transport/sshkeygen.h"
 
@@ -56,8 +57,15 @@ QString revocation(const SshControl &control, const QString &file, const HostKey
     if (list.peek(KrlMagic.size()) == KrlMagic) {
         const QByteArray line =
             certificate ? certificate->line() : key.type.toLatin1() + ' ' + key.blob.toBase64() + '\n';
-        const auto answer = askSshKeygen(
-            control, {QStringLiteral("-Q"), QStringLiteral("-f"), file, QStringLiteral("/dev/stdin")}, line);
+        // It takes no standard input here, and Windows has no name for one.
+        const WorkFolder folder;
+        QFile asked(folder.filePath(QStringLiteral("key.pub")));
+        if (!folder.isValid() || !asked.open(QIODevice::WriteOnly) || asked.write(line) != line.size()) {
+            return rule.arg(asked.errorString());
+        }
+        asked.close();
+        const auto answer =
+            askSshKeygen(control, {QStringLiteral("-Q"), QStringLiteral("-f"), file, asked.fileName()}, {});
         return answer.isYes() ? QString() : rule.arg(answer.words);
     }
     const QString objection = judgeList(list, key, certificate ? certificate->authority.blob : QByteArray());

@@ -263,7 +263,11 @@ QVector<SignIn::Candidate> SignIn::candidates()
             continue;
         }
         configured.insert(file->publicBlob);
-        if (file->publicOnly) {
+        if (file->isInToken) {
+            noteTried(
+                QStringLiteral("key %1: in a FIDO token, which only an agent asks (ssh-add)").arg(path));
+        }
+        if (file->publicOnly || file->isInToken) {
             continue;
         }
         const int rank = file->encrypted ? LockedFile : OpenFile;
@@ -293,7 +297,7 @@ void SignIn::addAgentCandidates(QVector<Candidate> &all, const QSet<QByteArray> 
             noteTried(QStringLiteral("agent: not reachable"));
             return;
         }
-        ssh_set_agent_socket(m_link.session(), m_agent->takeNearEnd());
+        ssh_set_agent_socket(m_link.session(), static_cast<socket_t>(m_agent->takeNearEnd()));
     }
     for (const AgentIdentity &identity : m_agent->identities()) {
         if (!m_plan.identitiesOnly || configured.contains(identity.blob)) {

@@ -12,9 +12,6 @@
 #include <QSet>
 #include <QSysInfo>
 
-#include <pwd.h>
-#include <unistd.h>
-
 #include <algorithm>
 
 namespace gordian {
@@ -227,7 +224,7 @@ QString SshLookup::fillTokens(const QString &text) const
         {QLatin1Char('%'), QStringLiteral("%")},
         {QLatin1Char('d'), QDir::homePath()},
         {QLatin1Char('h'), target()},
-        {QLatin1Char('i'), QString::number(getuid())},
+        {QLatin1Char('i'), QString::number(localAccountNumber())},
         {QLatin1Char('l'), QSysInfo::machineHostName()},
         {QLatin1Char('n'), m_host},
         {QLatin1Char('p'), QString::number(m_found.port == 0 ? 22 : m_found.port)},
@@ -275,12 +272,6 @@ QString expandHome(const QString &path)
                                                                               : path;
 }
 
-QString localAccount()
-{
-    const passwd *entry = getpwuid(getuid());
-    return entry != nullptr ? QString::fromLocal8Bit(entry->pw_name) : qEnvironmentVariable("USER");
-}
-
 Result<SshConfig> SshConfig::read(const QStringList &files)
 {
     SshConfig config;
@@ -291,6 +282,22 @@ Result<SshConfig> SshConfig::read(const QStringList &files)
         }
     }
     return config;
+}
+
+SshConfig SshConfig::after(const QStringList &lines) const
+{
+    SshConfig made = *this;
+    for (auto text = lines.crbegin(); text != lines.crend(); ++text) {
+        const ConfigLine line = splitConfigLine(*text);
+        const QString keyword = line.words.value(0).toLower();
+        const QStringList values = line.words.mid(1);
+        made.m_settings.prepend({keyword,
+                                 values,
+                                 {},
+                                 {{}, 0, line.words.value(0)},
+                                 line.isBroken || isBrokenSetting(keyword, values)});
+    }
+    return made;
 }
 
 SshHostConfig SshConfig::lookup(const QString &host, const QString &user, const QStringList &decided) const

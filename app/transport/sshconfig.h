@@ -6,6 +6,7 @@
 // be asked for one host's jump chain. A plain value, any thread.
 
 #include "core/result.h"
+#include "core/system.h"
 #include "transport/sshrules.h"
 
 #include <QHash>
@@ -61,6 +62,9 @@ public:
     /// write.
     static Result<SshConfig> read(const QStringList &files);
 
+    /// The same with `lines` before all else, as `ssh -o` has them.
+    SshConfig after(const QStringList &lines) const;
+
     /// `host` and `user` as the person gave them; an empty user is the local account. `decided`: keywords, in
     /// lower case, of what the person gave besides, so that it does not matter what the files say of them.
     SshHostConfig lookup(const QString &host, const QString &user, const QStringList &decided = {}) const;
@@ -103,6 +107,5 @@ private:
 QStringList configuredHosts(const QString &path = {});
 /// "~" and "~/..." filled in.
 QString expandHome(const QString &path);
-QString localAccount();
 
 } // namespace gordian

@@ -4,19 +4,13 @@
 #include "transport/sshconfigreader.h"
 
 #include "core/foreignfile.h"
+#include "transport/configfiles.h"
 #include "transport/sshoptions.h"
 
 #include <QDir>
 #include <QFile>
 #include <QFileInfo>
 #include <QRegularExpression>
-
-#include <dirent.h>
-#include <glob.h>
-#include <grp.h>
-#include <pwd.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
 #include <optional>
 #include <utility>
@@ -31,55 +25,6 @@ constexpr int kDeepestInclude = 16; // READCONF_MAX_DEPTH of OpenSSH's readconf.
 constexpr int kMostFiles = 2000;
 constexpr int kMostLines = 200 * 1000;
 constexpr qint64 kLongestConfig = 16 * 1024 * 1024;
-
-// glob() has no limit of its own, and "/*/*/*/*" is a whole disk.
-thread_local int entriesLeft = 0;
-
-dirent *nextEntry(void *folder)
-{
-    return --entriesLeft > 0 ? ::readdir(static_cast<DIR *>(folder)) : nullptr;
-}
-
-// nullopt: too many folders to look through.
-std::optional<QStringList> expandGlob(const QString &pattern)
-{
-    constexpr int kMostEntries = 100 * 1000;
-    entriesLeft = kMostEntries;
-    glob_t matches = {};
-    matches.gl_opendir = [](const char *path) -> void * { return ::opendir(path); };
-    matches.gl_readdir = nextEntry;
-    matches.gl_closedir = [](void *folder) { ::closedir(static_cast<DIR *>(folder)); };
-    matches.gl_stat = ::stat;
-    matches.gl_lstat = ::lstat;
-    QStringList found;
-    if (glob(QFile::encodeName(pattern).constData(), GLOB_ALTDIRFUNC, nullptr, &matches) == 0) {
-        for (size_t i = 0; i < matches.gl_pathc; ++i) {
-            found.append(QFile::decodeName(matches.gl_pathv[i]));
-        }
-    }
-    globfree(&matches);
-    return entriesLeft > 0 ? std::optional(found) : std::nullopt;
-}
-
-// A group that nobody else is in is as good as the account (Debian's and Fedora's accounts have one each).
-bool isOwnGroup(gid_t group)
-{
-    const passwd *account = getpwuid(getuid());
-    const struct group *entry = account != nullptr && account->pw_gid == group ? getgrgid(group) : nullptr;
-    return entry != nullptr && entry->gr_mem[0] == nullptr;
-}
-
-// ssh_config(5), FILES: whoever may write such a file decides which keys are trusted.
-bool isOnlyOurs(const QString &path)
-{
-    struct stat about = {};
-    if (::stat(QFile::encodeName(path).constData(), &about) != 0) {
-        return false;
-    }
-    const bool isOwner = about.st_uid == 0 || about.st_uid == getuid();
-    const bool isGroupSafe = (about.st_mode & S_IWGRP) == 0 || isOwnGroup(about.st_gid);
-    return isOwner && isGroupSafe && (about.st_mode & S_IWOTH) == 0;
-}
 
 tl::unexpected<Error> refused(ErrorCode code, const QString &path, const QString &why)
 {
@@ -135,6 +80,10 @@ ConfigLine splitConfigLine(const QString &text)
     if (start.hasMatch()) {
         line.words.append(start.captured(1));
         splitArguments(text.mid(start.capturedEnd()), line);
+        // It is a shell's to take apart.
+        if (line.words.size() > 1 && line.words.first().toLower() == QLatin1String("proxycommand")) {
+            line.words = QStringList{line.words.first(), text.mid(start.capturedEnd()).trimmed()};
+        }
     } else {
         const QString rest = text.trimmed();
         line.isBroken = !rest.isEmpty() && !rest.startsWith(QLatin1Char('#'));
@@ -230,9 +179,8 @@ Result<void> SshConfigReader::include(const QStringList &patterns, const QString
     if (m_block >= 0) {
         m_around.append(m_block);
     }
-    const bool systemWide = path.startsWith(QLatin1String("/etc/ssh/"));
-    const QString folder =
-        systemWide ? QStringLiteral("/etc/ssh") : QDir::homePath() + QStringLiteral("/.ssh");
+    const bool systemWide = path.startsWith(systemSshFolder() + QLatin1Char('/'));
+    const QString folder = systemWide ? systemSshFolder() : QDir::homePath() + QStringLiteral("/.ssh");
     Result<void> read;
     for (const QString &pattern : patterns) {
         const QString expanded = expandHome(pattern);

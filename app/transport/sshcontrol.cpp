@@ -3,9 +3,6 @@
 
 #include "transport/sshcontrol.h"
 
-#include <sys/eventfd.h>
-#include <unistd.h>
-
 #include <utility>
 
 namespace gordian {
@@ -14,44 +11,22 @@ namespace {
 // What may lie between the worker and a slow owner: enough to keep a fast link busy, little enough for fifty
 // nodes.
 constexpr qint64 kMostUnderway = 2 * 1024 * 1024;
-
-int newEvent()
-{
-    return eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC);
-}
-
-void raise(int event)
-{
-    const quint64 one = 1;
-    [[maybe_unused]] const auto written = ::write(event, &one, sizeof one);
-}
 } // namespace
-
-SshControl::SshControl() : m_wake(newEvent()), m_cancel(newEvent())
-{
-}
-
-SshControl::~SshControl()
-{
-    ::close(m_wake);
-    ::close(m_cancel);
-}
 
 void SshControl::wake() const
 {
-    raise(m_wake);
+    m_wake.raise();
 }
 
 void SshControl::clearWake()
 {
-    quint64 count = 0;
-    [[maybe_unused]] const auto got = ::read(m_wake, &count, sizeof count);
+    m_wake.clear();
 }
 
 void SshControl::cancel()
 {
     m_cancelled.store(true, std::memory_order_release);
-    raise(m_cancel);
+    m_cancel.raise();
     wake();
 }
 

@@ -7,6 +7,7 @@
 // whenever something was said, so that a worker waiting in poll() hears of a cancel at once.
 
 #include "core/secret.h"
+#include "transport/sockets.h"
 #include "transport/transport.h"
 
 #include <QByteArray>
@@ -20,8 +21,7 @@ namespace gordian {
 
 class SshControl {
 public:
-    SshControl();
-    ~SshControl();
+    SshControl() = default;
     SshControl(const SshControl &) = delete;
     SshControl &operator=(const SshControl &) = delete;
 
@@ -36,9 +36,9 @@ public:
     void consumed(qsizetype bytes);
 
     // The worker's side.
-    int wakeDescriptor() const { return m_wake; }
+    int wakeDescriptor() const { return m_wake.descriptor(); }
     /// Readable from the cancel on, for helpers of the worker that wait on their own.
-    int cancelDescriptor() const { return m_cancel; }
+    int cancelDescriptor() const { return m_cancel.descriptor(); }
     void clearWake();
     bool isCancelled() const { return m_cancelled.load(std::memory_order_acquire); }
     std::optional<ShellRights> takeShell();
@@ -56,8 +56,8 @@ public:
 private:
     void wake() const;
 
-    int m_wake = -1;
-    int m_cancel = -1;
+    WakeSignal m_wake;
+    WakeSignal m_cancel;
     std::atomic<bool> m_cancelled = false;
     std::atomic<bool> m_paused = false;
     std::atomic<qint64> m_underway = 0; ///< delivered by the worker, not yet seen by the owner

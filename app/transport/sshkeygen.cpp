@@ -6,12 +6,9 @@
 #include "transport/childprocess.h"
 
 #include <QDeadlineTimer>
-
-#include <poll.h>
-#include <unistd.h>
+#include <QThread>
 
 #include <array>
-#include <cerrno>
 
 namespace gordian {
 
@@ -26,14 +23,14 @@ constexpr qsizetype kLongestKey = 60 * 1000;
 bool readWords(const SshControl &control, int output, QByteArray &words, const QDeadlineTimer &deadline)
 {
     for (;;) {
-        std::array<pollfd, 2> both = {{{control.cancelDescriptor(), POLLIN, 0}, {output, POLLIN, 0}}};
-        const int ready = ::poll(both.data(), both.size(), static_cast<int>(deadline.remainingTime()));
+        std::array<pollfd, 2> both = {awaited(control.cancelDescriptor(), POLLIN), awaited(output, POLLIN)};
+        const int ready = awaitSockets(both, static_cast<int>(deadline.remainingTime()));
         if (both[0].revents != 0 || (ready <= 0 && deadline.hasExpired())) {
             return false;
         }
         std::array<char, 1024> bytes = {};
-        const auto got = ::read(output, bytes.data(), bytes.size());
-        if (got == 0 || (got < 0 && errno != EAGAIN && errno != EINTR)) {
+        const auto got = receiveSome(output, bytes);
+        if (got == 0 || (got < 0 && !mustWait())) {
             return true;
         }
         words += QByteArray(bytes.data(), qMax<qsizetype>(got, 0)).left(kMostWords - words.size());
@@ -45,11 +42,10 @@ bool readWords(const SshControl &control, int output, QByteArray &words, const Q
 KeygenAnswer askSshKeygen(const SshControl &control, const QStringList &arguments, const QByteArray &key)
 {
     KeygenAnswer answer;
-    SshServer::Command command{QStringLiteral("ssh-keygen"), arguments,
-                               QProcessEnvironment::systemEnvironment()};
+    ProgramCall command{QStringLiteral("ssh-keygen"), arguments, QProcessEnvironment::systemEnvironment()};
     command.environment.insert(QStringLiteral("LC_ALL"), QStringLiteral("C"));
     const auto child = key.size() > kLongestKey ? nullptr : ChildProcess::start(command);
-    if (!child || ::write(child->input(), key.constData(), static_cast<size_t>(key.size())) != key.size()) {
+    if (!child || sendSome(child->input(), key) != key.size()) {
         answer.words = QStringLiteral("ssh-keygen: not usable");
         return answer;
     }
@@ -65,7 +61,7 @@ KeygenAnswer askSshKeygen(const SshControl &control, const QStringList &argument
     // It has closed both and is about to end: its code comes in a moment.
     std::optional<int> code;
     while (!(code = child->exitCode()) && !deadline.hasExpired()) {
-        ::poll(nullptr, 0, 5);
+        QThread::msleep(5);
     }
     answer.code = code.value_or(-1);
     answer.words = QString::fromUtf8(complaints.trimmed().isEmpty() ? words.trimmed() : complaints.trimmed());

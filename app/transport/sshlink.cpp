@@ -7,17 +7,6 @@
 
 #include <libssh/libssh.h>
 
-// Not netinet/tcp.h: glibc's tcp_info ends before the counters of bytes (tcp(7), TCP_INFO).
-#include <linux/sockios.h>
-#include <linux/tcp.h>
-#include <netinet/in.h>
-#include <poll.h>
-#include <sys/ioctl.h>
-#include <sys/socket.h>
-#include <unistd.h>
-
-#include <array>
-
 namespace gordian {
 
 struct SshLink::Counters {
@@ -61,27 +50,14 @@ quint64 SshLink::packetsReceived() const
     return m_counters->received.in_packets;
 }
 
-SshLink::Outgoing SshLink::outgoing() const
+OutgoingBytes SshLink::outgoing() const
 {
     const SshLink *first = this;
     while (first->m_upstream != nullptr) {
         first = first->m_upstream;
     }
-    Outgoing outgoing;
-    if (!first->isConnected()) {
-        return outgoing;
-    }
-    const int socket = ssh_get_fd(first->m_session);
-    tcp_info info = {};
-    socklen_t size = sizeof info;
-    if (::getsockopt(socket, IPPROTO_TCP, TCP_INFO, &info, &size) == 0) {
-        outgoing.acknowledged = info.tcpi_bytes_acked;
-    }
-    int waiting = 0;
-    if (::ioctl(socket, SIOCOUTQ, &waiting) == 0) {
-        outgoing.waiting = waiting;
-    }
-    return outgoing;
+    return first->isConnected() ? outgoingOf(static_cast<int>(ssh_get_fd(first->m_session)))
+                                : OutgoingBytes();
 }
 
 // libssh reads a session's packets only within a call on a channel, or for an event loop of its own.
@@ -110,11 +86,11 @@ void SshLink::addDescriptors(std::vector<pollfd> &descriptors, Watch watch) cons
         const bool reads = watch == Watch::ReadAndWrite && mayReceive();
         const int events = (reads ? POLLIN : 0) | (writes ? POLLOUT : 0);
         // poll() reports a hang-up even when nothing was asked for; a negative descriptor is passed over.
-        descriptors.push_back({events != 0 ? ssh_get_fd(m_session) : -1, static_cast<short>(events), 0});
+        descriptors.push_back(awaited(events != 0 ? static_cast<int>(ssh_get_fd(m_session)) : -1, events));
     }
     if (m_pump != nullptr) {
         const short events = m_pump->wantedEvents();
-        descriptors.push_back({events != 0 ? m_pump->descriptor() : -1, events, 0});
+        descriptors.push_back(awaited(events != 0 ? m_pump->descriptor() : -1, events));
     }
 }
 
@@ -127,7 +103,7 @@ SshLink::Wake SshLink::wait(const QDeadlineTimer &deadline, Watch watch)
 
 SshLink::Wake SshLink::waitFor(int socket, const QDeadlineTimer &deadline)
 {
-    return waitFor(std::vector<pollfd>{{socket, POLLIN, 0}}, deadline);
+    return waitFor(std::vector<pollfd>{awaited(socket, POLLIN)}, deadline);
 }
 
 SshLink::Wake SshLink::waitFor(std::vector<pollfd> descriptors, const QDeadlineTimer &deadline)
@@ -135,12 +111,12 @@ SshLink::Wake SshLink::waitFor(std::vector<pollfd> descriptors, const QDeadlineT
     if (m_control.isCancelled()) {
         return Wake::Cancelled;
     }
-    descriptors.push_back({m_control.wakeDescriptor(), POLLIN, 0});
+    descriptors.push_back(awaited(m_control.wakeDescriptor(), POLLIN));
     for (const SshLink *link = m_upstream; link != nullptr; link = link->m_upstream) {
         link->addDescriptors(descriptors, Watch::ReadAndWrite);
     }
     const qint64 left = deadline.isForever() ? -1 : qMin<qint64>(deadline.remainingTime(), 1 << 30);
-    const int ready = ::poll(descriptors.data(), descriptors.size(), static_cast<int>(left));
+    const int ready = awaitSockets(descriptors, static_cast<int>(left));
     m_control.clearWake();
     if (m_control.isCancelled()) {
         return Wake::Cancelled;
@@ -155,18 +131,18 @@ SshLink::Wake SshLink::waitFor(std::vector<pollfd> descriptors, const QDeadlineT
 
 int SshLink::openForward(const QByteArray &host, quint16 port, const QDeadlineTimer &deadline)
 {
-    std::array<int, 2> ends = {-1, -1};
-    if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0, ends.data()) != 0) {
+    const auto ends = socketPair();
+    if (!ends) {
         return -1;
     }
-    auto pump = std::make_unique<ForwardPump>(m_session, ends[0]);
+    auto pump = std::make_unique<ForwardPump>(m_session, ends->front());
     const auto code = finish(SSH_AGAIN, deadline, [&] { return pump->open(host, port); });
     if (code != SSH_OK) {
-        ::close(ends[1]);
+        closeSocket(ends->back());
         return -1;
     }
     m_pump = std::move(pump);
-    return ends[1];
+    return ends->back();
 }
 
 } // namespace gordian

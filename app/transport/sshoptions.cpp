@@ -3,13 +3,11 @@
 
 #include "transport/sshoptions.h"
 
+#include "core/inet.h"
 #include "transport/sshpassedover.h"
 
 #include <QHash>
 #include <QRegularExpression>
-
-#include <arpa/inet.h>
-#include <netdb.h>
 
 namespace gordian {
 
@@ -263,7 +261,7 @@ void addRules(Table &table)
     add(table, kTightens, {"pubkeyauthentication", "dsaauthentication"}, applyPublicKey);
     add(table, kTightens, {"numberofpasswordprompts"}, rule(&Rules::passwordPrompts));
     add(table, kTightens, {"batchmode"}, rule(&Rules::batchMode));
-    // No command of a configuration is ever run; this one's keys may be all that is known of a host.
+    // These are never run; this one's keys may be all that is known of a host.
     table.insert(QStringLiteral("knownhostscommand"), {SshOption::Use::Refused, kTightens, refuse});
     table.insert(QStringLiteral("refuseconnection"), {SshOption::Use::Refused, kTightens, refuse});
 }

@@ -12,7 +12,7 @@
 #include <QSocketNotifier>
 
 #include <arpa/inet.h>
-#include <netinet/tcp.h>
+#include <fcntl.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -83,7 +83,7 @@ Result<void> SshServer::Private::openSocket()
     address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
     socklen_t size = sizeof address;
     const int on = 1;
-    socket = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
+    socket = newSocket(AF_INET);
     setsockopt(socket, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on);
     if (socket < 0 || ::bind(socket, reinterpret_cast<const sockaddr *>(&address), size) != 0
         || ::listen(socket, kBacklog) != 0
@@ -117,12 +117,15 @@ Result<void> SshServer::Private::prepareKeys()
 void SshServer::Private::accept(SshServer *server)
 {
     std::erase_if(connections, [](const auto &connection) { return connection->isFinished(); });
+#ifdef Q_OS_LINUX
     const int peer = ::accept4(socket, nullptr, nullptr, SOCK_CLOEXEC | SOCK_NONBLOCK);
+#else
+    const int peer = ::accept(socket, nullptr, nullptr);
+    ::fcntl(peer, F_SETFD, FD_CLOEXEC);
+#endif
     if (peer < 0) {
         return;
     }
-    const int on = 1;
-    setsockopt(peer, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
     ssh_session session = ssh_new();
     if (connections.size() >= kMostConnections || session == nullptr
         || ssh_bind_accept_fd(bind.get(), session, peer) != SSH_OK) {

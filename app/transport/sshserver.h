@@ -7,6 +7,7 @@
 // Destroying it ends all.
 
 #include "core/result.h"
+#include "transport/childprocess.h"
 
 #include <QByteArray>
 #include <QHash>
@@ -26,11 +27,7 @@ class SshServer : public QObject {
 public:
     /// What runs for an exec request: its standard streams become the channel's. `program` is looked up in
     /// PATH.
-    struct Command {
-        QString program;
-        QStringList arguments;
-        QProcessEnvironment environment;
-    };
+    using Command = ProgramCall;
     /// Called on a connection's thread, also several at once: must be thread-safe. An empty program refuses
     /// the request.
     using ExecHandler = std::function<Command(const QString &command)>;

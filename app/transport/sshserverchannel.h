@@ -5,7 +5,7 @@
 // A session channel of SshServer and the program that its exec request started. Lives on its connection's
 // thread.
 
-#include "transport/childprocess.h"
+#include "transport/sshserver.h"
 
 #include <QByteArray>
 

@@ -12,12 +12,6 @@
 
 #include <QDeadlineTimer>
 
-#include <poll.h>
-#include <sys/eventfd.h>
-#include <unistd.h>
-
-#include <csignal>
-
 namespace gordian {
 
 namespace {
@@ -30,28 +24,22 @@ constexpr int kLongestWait = 100;
 
 SshServerConnection::SshServerConnection(ssh_session_struct *session, SshServer::Options options)
     : m_session(session),
-      m_options(std::move(options)),
-      m_stop(eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC))
+      m_options(std::move(options))
 {
 }
 
 SshServerConnection::~SshServerConnection()
 {
-    const quint64 one = 1;
-    [[maybe_unused]] const auto written = ::write(m_stop, &one, sizeof one);
+    m_stop.raise();
     QThread::wait();
     m_channels.clear();
     // Not ssh_disconnect(): it forgets a socket that was given to it without closing it.
     ssh_free(m_session);
-    ::close(m_stop);
 }
 
 void SshServerConnection::run()
 {
-    sigset_t pipe;
-    sigemptyset(&pipe);
-    sigaddset(&pipe, SIGPIPE);
-    pthread_sigmask(SIG_BLOCK, &pipe, nullptr);
+    prepareSockets();
     ssh_set_blocking(m_session, 0);
     m_auth = std::make_unique<SshServerAuth>(m_session, m_options, [this] { return openChannel(); });
     if (exchangeKeys()) {
@@ -106,7 +94,7 @@ void SshServerConnection::wait(int milliseconds)
 {
     const int flags = ssh_get_poll_flags(m_session);
     std::vector<pollfd> descriptors;
-    descriptors.push_back({m_stop, POLLIN, 0});
+    descriptors.push_back({m_stop.descriptor(), POLLIN, 0});
     descriptors.push_back({ssh_get_fd(m_session),
                            static_cast<short>(POLLIN | ((flags & SSH_WRITE_PENDING) != 0 ? POLLOUT : 0)), 0});
     for (const auto &channel : m_channels) {

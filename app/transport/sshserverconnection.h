@@ -5,6 +5,7 @@
 // One connection of SshServer: key exchange, sign-in, and the programs that its channels run. A thread of its
 // own owns everything of it; the server owns the thread.
 
+#include "transport/sockets.h"
 #include "transport/sshserver.h"
 
 #include <QThread>
@@ -41,7 +42,7 @@ private:
     SshServer::Options m_options;
     std::unique_ptr<SshServerAuth> m_auth;
     std::list<std::unique_ptr<SshServerChannel>> m_channels;
-    int m_stop = -1; ///< eventfd: readable when the connection is to end
+    WakeSignal m_stop; ///< raised when the connection is to end
 };
 
 } // namespace gordian

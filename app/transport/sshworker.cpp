@@ -16,7 +16,6 @@
 #include <openssl/crypto.h>
 
 #include <atomic>
-#include <csignal>
 
 namespace gordian {
 
@@ -58,12 +57,7 @@ SshWorker::~SshWorker()
 
 void SshWorker::run()
 {
-    // Writing to a connection that the peer has closed must be an error code, not the end of the program.
-    sigset_t pipe;
-    sigemptyset(&pipe);
-    sigaddset(&pipe, SIGPIPE);
-    pthread_sigmask(SIG_BLOCK, &pipe, nullptr);
-
+    prepareSockets();
     m_clock.start();
     logSshLibrary(SshTalk::SignIn);
     Problem problem = connectAll();
@@ -73,6 +67,7 @@ void SshWorker::run()
     while (!m_links.empty()) {
         m_links.pop_back(); // the nearest hop last: the others stand on it
     }
+    m_proxy = {};
     if (problem && !m_control->isCancelled()) {
         problem->hop = problem->hop.host.isEmpty() ? m_hop.endpoint : problem->hop;
         problem->milliseconds = static_cast<int>(m_clock.elapsed());
@@ -146,7 +141,7 @@ tl::expected<SshWorker::Attempt, ConnectFailure> SshWorker::tryHop(const HopPlan
     qCInfo(transportLog, "connected; exchanging keys, until %lld ms from now", limit.remainingTime());
     auto link = std::make_unique<SshLink>(*m_control, lastLink());
     if (const auto problem = exchangeKeys(*link, plan, trust->hostKeyAlgorithms(plan), *socket, limit)) {
-        return tl::unexpected(*problem);
+        return tl::unexpected(plan.commandLine.isEmpty() ? *problem : m_proxy.explained(*problem));
     }
     emit stateChanged(ConnectState::HostKey, plan.endpoint);
     auto checked = checkHostKey(link, plan, *trust);
@@ -156,6 +151,9 @@ tl::expected<SshWorker::Attempt, ConnectFailure> SshWorker::tryHop(const HopPlan
     emit stateChanged(ConnectState::Authenticating, plan.endpoint);
     auto signedIn = signIn(*link, plan, memory);
     if (signedIn && *signedIn == Attempt::Done) {
+        const QString address = addressOf(*link, plan);
+        m_info.place += plan.commandLine + u' '
+            + Endpoint{{}, address.isEmpty() ? plan.address : address, plan.endpoint.port}.display();
         m_links.push_back(std::move(link));
     }
     return signedIn;
@@ -186,6 +184,10 @@ tl::expected<HostTrust, ConnectFailure> SshWorker::learnHop(const HopPlan &plan)
 tl::expected<int, ConnectFailure> SshWorker::openSocket(const HopPlan &plan, SshLink *upstream,
                                                         const QDeadlineTimer &limit)
 {
+    if (!plan.commandLine.isEmpty()) {
+        emit stateChanged(ConnectState::Connecting, plan.endpoint);
+        return m_proxy.start(plan.commandLine);
+    }
     if (upstream == nullptr) {
         emit stateChanged(ConnectState::Resolving, plan.endpoint);
         return connectTcp(*m_control, plan.address, plan.endpoint.port, limit,

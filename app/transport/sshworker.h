@@ -8,6 +8,7 @@
 
 #include "transport/hopplan.h"
 #include "transport/hosttrust.h"
+#include "transport/proxycommand.h"
 #include "transport/signin.h"
 #include "transport/sshcontrol.h"
 
@@ -65,6 +66,7 @@ private:
     Node m_node;
     SshSettings m_settings;
     std::shared_ptr<SshControl> m_control;
+    RunningProxy m_proxy; ///< before the first hop
     std::vector<std::unique_ptr<SshLink>> m_links;
     HopPlan m_hop; ///< the one being connected, then the node's own
     HostKey m_accepted; ///< by the person, on this hop

@@ -5,17 +5,8 @@
 
 #include "transport/log.h"
 
-#include <netdb.h>
-#include <netinet/in.h>
-#include <netinet/tcp.h>
-#include <poll.h>
-#include <sys/eventfd.h>
-#include <sys/socket.h>
-#include <unistd.h>
-
 #include <array>
 #include <atomic>
-#include <cerrno>
 #include <cstring>
 #include <memory>
 #include <thread>
@@ -44,12 +35,7 @@ struct Address {
 // What getaddrinfo() finds. Shared, because a name server that never answers keeps its thread long after the
 // one that asked has gone.
 struct Answer {
-    Answer() : done(eventfd(0, EFD_NONBLOCK | EFD_CLOEXEC)) { }
-    ~Answer() { ::close(done); }
-    Answer(const Answer &) = delete;
-    Answer &operator=(const Answer &) = delete;
-
-    int done;
+    WakeSignal done;
     std::atomic<bool> complete = false;
     int code = EAI_AGAIN;
     std::vector<Address> addresses;
@@ -66,15 +52,23 @@ void resolve(const std::shared_ptr<Answer> &answer, const QByteArray &host, quin
         for (const addrinfo *entry = found; entry != nullptr; entry = entry->ai_next) {
             Address address;
             address.family = entry->ai_family;
-            address.length = entry->ai_addrlen;
+            address.length = static_cast<socklen_t>(entry->ai_addrlen);
             std::memcpy(&address.storage, entry->ai_addr, entry->ai_addrlen);
             answer->addresses.push_back(address);
         }
         freeaddrinfo(found);
     }
     answer->complete.store(true, std::memory_order_release);
-    const quint64 one = 1;
-    [[maybe_unused]] const auto written = ::write(answer->done, &one, sizeof one);
+    answer->done.raise();
+}
+
+QString nameTrouble(int code)
+{
+#ifdef Q_OS_WIN
+    return qt_error_string(code);
+#else
+    return QString::fromLocal8Bit(gai_strerror(code));
+#endif
 }
 
 enum class Waited { Ready, TimedOut, Cancelled };
@@ -82,8 +76,8 @@ enum class Waited { Ready, TimedOut, Cancelled };
 Waited waitFor(SshControl &control, int descriptor, short events, const QDeadlineTimer &deadline)
 {
     for (;;) {
-        std::array<pollfd, 2> both = {{{control.wakeDescriptor(), POLLIN, 0}, {descriptor, events, 0}}};
-        const int ready = ::poll(both.data(), both.size(), static_cast<int>(deadline.remainingTime()));
+        std::array<pollfd, 2> both = {awaited(control.wakeDescriptor(), POLLIN), awaited(descriptor, events)};
+        const int ready = awaitSockets(both, static_cast<int>(deadline.remainingTime()));
         control.clearWake();
         if (control.isCancelled()) {
             return Waited::Cancelled;
@@ -94,18 +88,6 @@ Waited waitFor(SshControl &control, int descriptor, short events, const QDeadlin
         if (ready <= 0 && deadline.hasExpired()) {
             return Waited::TimedOut;
         }
-    }
-}
-
-ConnectLayer layerOf(int problem)
-{
-    switch (problem) {
-    case ECONNREFUSED:
-        return ConnectLayer::TcpRefused;
-    case ETIMEDOUT:
-        return ConnectLayer::TcpTimedOut;
-    default:
-        return ConnectLayer::TcpUnreachable;
     }
 }
 
@@ -122,31 +104,24 @@ tl::expected<int, ConnectFailure> connectTo(SshControl &control, const Address &
 {
     qCInfo(transportLog, "connecting to %s, for at most %lld ms", numberOf(address).constData(),
            deadline.remainingTime());
-    const int descriptor = ::socket(address.family, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
+    const int descriptor = newSocket(address.family);
     if (descriptor < 0) {
-        return failed(ConnectLayer::Internal, QString::fromLocal8Bit(std::strerror(errno)));
+        return failed(ConnectLayer::Internal, qt_error_string());
     }
-    // One small packet after the other is this protocol's way to start: Nagle would hold each back for an
-    // answer.
-    const int on = 1;
-    setsockopt(descriptor, IPPROTO_TCP, TCP_NODELAY, &on, sizeof on);
-    int problem = 0;
-    if (::connect(descriptor, reinterpret_cast<const sockaddr *>(&address.storage), address.length) != 0) {
-        problem = errno;
-    }
-    if (problem == EINPROGRESS) {
+    int problem = startConnecting(descriptor, address.storage, address.length);
+    if (problem == 0) {
         const Waited waited = waitFor(control, descriptor, POLLOUT, deadline);
         if (waited != Waited::Ready) {
-            ::close(descriptor);
+            closeSocket(descriptor);
             return failed(waited == Waited::Cancelled ? ConnectLayer::Cancelled : ConnectLayer::TcpTimedOut,
                           {});
         }
         socklen_t size = sizeof problem;
-        getsockopt(descriptor, SOL_SOCKET, SO_ERROR, &problem, &size);
+        getsockopt(descriptor, SOL_SOCKET, SO_ERROR, reinterpret_cast<char *>(&problem), &size);
     }
     if (problem != 0) {
-        ::close(descriptor);
-        return failed(layerOf(problem), QString::fromLocal8Bit(std::strerror(problem)));
+        closeSocket(descriptor);
+        return Failed(connectFailureOf(problem));
     }
     return descriptor;
 }
@@ -160,16 +135,16 @@ tl::expected<int, ConnectFailure> connectTcp(SshControl &control, const QString 
     qCInfo(transportLog, "resolving %s", qUtf8Printable(host));
     const auto answer = std::make_shared<Answer>();
     std::thread(resolve, answer, host.toUtf8(), port).detach();
-    switch (waitFor(control, answer->done, POLLIN, deadline)) {
+    switch (waitFor(control, answer->done.descriptor(), POLLIN, deadline)) {
     case Waited::Cancelled:
         return failed(ConnectLayer::Cancelled, {});
     case Waited::TimedOut:
-        return failed(ConnectLayer::Name, QString::fromLocal8Bit(gai_strerror(EAI_AGAIN)));
+        return failed(ConnectLayer::Name, nameTrouble(EAI_AGAIN));
     case Waited::Ready:
         break;
     }
     if (!answer->complete.load(std::memory_order_acquire) || answer->code != 0 || answer->addresses.empty()) {
-        return failed(ConnectLayer::Name, QString::fromLocal8Bit(gai_strerror(answer->code)));
+        return failed(ConnectLayer::Name, nameTrouble(answer->code));
     }
     connecting();
     // An address that stays silent must leave time for the ones after it.

@@ -15,9 +15,11 @@ DefaultTransportFactory::DefaultTransportFactory(SshSettings settings) : m_setti
 
 std::unique_ptr<Transport> DefaultTransportFactory::create(const Node &node)
 {
+#ifdef Q_OS_UNIX // no node runs Windows
     if (node.via == Via::Local) {
         return std::make_unique<LocalTransport>(node);
     }
+#endif
     return std::make_unique<SshTransport>(node, m_settings);
 }
 

@@ -32,6 +32,7 @@ struct SshSettings {
     QString knownHostsFile; ///< empty: what ssh config says, else ~/.ssh/known_hosts
     QStringList identityFiles; ///< tried before ssh config's
     QVector<Endpoint> jumps; ///< for every node that has none of its own
+    QStringList agreedCommands; ///< ProxyCommands that may run for any node, as they are written
     bool useAgent = true;
     int connectSeconds = 8; ///< for name, TCP, key exchange of one hop
     int keepAliveSeconds = 10;

@@ -56,7 +56,16 @@ if(GORDIAN_UNITY AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
     add_compile_options(-Wno-subobject-linkage)
 endif()
 # RE2 brings the one and Qt may bring the other; precompiled headers serve only what is compiled as they were.
-add_compile_options(-pthread -fPIC)
+if(WIN32)
+    # Windows 10. The libraries of installer/windows/libraries are static, which their headers must be told.
+    add_compile_definitions(_WIN32_WINNT=0x0A00 NOMINMAX WIN32_LEAN_AND_MEAN _FILE_OFFSET_BITS=64 LIBSSH_STATIC LIBARCHIVE_STATIC
+                            YAML_CPP_STATIC_DEFINE)
+    add_compile_options(-Wa,-mbig-obj)
+    # As much stack as on Linux, for which the bounds of nesting were chosen.
+    add_link_options(LINKER:--stack,8388608,--dynamicbase,--nxcompat,--high-entropy-va)
+else()
+    add_compile_options(-pthread -fPIC)
+endif()
 add_compile_options(-Wall -Wextra -Wpedantic -Wshadow -Wnon-virtual-dtor -Woverloaded-virtual)
 if(GORDIAN_WERROR)
     add_compile_options(-Werror)

@@ -1,13 +1,22 @@
 # Everything Gordian links. One place, so that a packager can read it.
-find_package(Qt6 6.4 REQUIRED COMPONENTS Core Gui Widgets Network Sql Svg Concurrent LinguistTools Test
-                                         PrintSupport)
+find_package(Qt6 6.4 REQUIRED COMPONENTS Core Gui Widgets Network Sql Concurrent Test)
 # It would put the paths of this clone into the command of every test, and no other clone could use what is compiled.
 set_property(TARGET Qt6::Test PROPERTY INTERFACE_COMPILE_DEFINITIONS QT_TESTLIB_LIB)
+if(WIN32)
+    # Programs of this machine, for which Qt's own search does not look there.
+    set(Qt6LinguistTools_DIR ${QT_HOST_PATH_CMAKE_DIR}/Qt6LinguistTools)
+    find_package(Qt6LinguistTools REQUIRED)
+    set(OPENSSL_USE_STATIC_LIBS ON)
+    set(ZLIB_USE_STATIC_LIBS ON)
+    link_libraries(ws2_32)
+else()
+    find_package(Qt6 REQUIRED COMPONENTS Svg LinguistTools PrintSupport)
+endif()
 find_package(PkgConfig REQUIRED)
 find_package(nlohmann_json 3.11 REQUIRED)
 find_package(tl-expected REQUIRED)
 find_package(yaml-cpp REQUIRED)
-find_package(OpenSSL REQUIRED)
+find_package(OpenSSL REQUIRED COMPONENTS Crypto)
 find_package(LibArchive REQUIRED)
 find_package(SQLite3 REQUIRED)
 find_package(ZLIB REQUIRED)
@@ -16,6 +25,15 @@ pkg_check_modules(RE2 REQUIRED IMPORTED_TARGET re2)
 pkg_check_modules(GVC REQUIRED IMPORTED_TARGET libgvc libcgraph)
 pkg_check_modules(TOMLPLUSPLUS REQUIRED IMPORTED_TARGET tomlplusplus)
 find_package(Qt6Keychain REQUIRED)
+if(WIN32)
+    # What static libraries need in their turn.
+    target_link_libraries(LibArchive::LibArchive INTERFACE -L$ENV{GORDIAN_WINDOWS_PREFIX}/lib bz2 lzma zstd ZLIB::ZLIB)
+    target_link_libraries(PkgConfig::LIBSSH INTERFACE OpenSSL::Crypto ZLIB::ZLIB iphlpapi ws2_32)
+endif()
+# yaml-cpp 0.8 has its name with a namespace alone.
+if(NOT TARGET yaml-cpp)
+    add_library(yaml-cpp ALIAS yaml-cpp::yaml-cpp)
+endif()
 
 # Debian 13 packages KF6; on Debian 12 installer/bootstrap builds the same library, static, against Qt 6.
 set(QT_MAJOR_VERSION 6)

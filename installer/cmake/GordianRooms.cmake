@@ -37,10 +37,18 @@ function(gordian_use_headers target kind)
     endif()
 endfunction()
 
-# gordian_add_room(NAME SOURCES ... LINK ...): app/NAME as gordian_NAME, included as "NAME/header.h".
+# gordian_add_room(NAME SOURCES ... OF_SYSTEM ... LINK ...): app/NAME as gordian_NAME, included as "NAME/header.h".
+# OF_SYSTEM: files that are there twice, in its folders posix and windows.
 function(gordian_add_room name)
-    cmake_parse_arguments(ARG "" "" "SOURCES;LINK;PRIVATE_LINK" ${ARGN})
-    add_library(gordian_${name} STATIC ${ARG_SOURCES})
+    cmake_parse_arguments(ARG "" "" "SOURCES;OF_SYSTEM;LINK;PRIVATE_LINK" ${ARGN})
+    if(WIN32)
+        list(TRANSFORM ARG_OF_SYSTEM PREPEND windows/)
+        # With a definition of its own a file is compiled by itself: the macros of windows.h reach no neighbour.
+        set_source_files_properties(${ARG_OF_SYSTEM} PROPERTIES COMPILE_DEFINITIONS STRICT)
+    else()
+        list(TRANSFORM ARG_OF_SYSTEM PREPEND posix/)
+    endif()
+    add_library(gordian_${name} STATIC ${ARG_SOURCES} ${ARG_OF_SYSTEM})
     target_include_directories(gordian_${name} PUBLIC ${CMAKE_SOURCE_DIR}/app)
     target_link_libraries(gordian_${name} PUBLIC Qt6::Core ${ARG_LINK} PRIVATE ${ARG_PRIVATE_LINK})
     if(name IN_LIST GORDIAN_OPTIMISED)

@@ -122,6 +122,10 @@
             <numerusform>задано %n вопросов</numerusform>
         </translation>
     </message>
+    <message>
+        <source>its command failed</source>
+        <translation>команда не сработала</translation>
+    </message>
 </context>
 <context>
     <name>RepairAdvice</name>
@@ -361,6 +365,14 @@
             <numerusform>%n строки остались в поле. %1</numerusform>
             <numerusform>%n строк осталось в поле. %1</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>and %1 more</source>
+        <translation>и ещё %1</translation>
+    </message>
+    <message>
+        <source>Left out: %1.</source>
+        <translation>Пропущено: %1.</translation>
     </message>
 </context>
 <context>
@@ -982,6 +994,18 @@ written: %5, line %6</source>
         <source>Change account, address, key or jump hosts</source>
         <translation>Изменить учётную запись, адрес, ключ или промежуточные хосты</translation>
     </message>
+    <message>
+        <source>This is how it will be reached</source>
+        <translation>Вот как к ней подключатся</translation>
+    </message>
+    <message>
+        <source>&amp;Run it and connect</source>
+        <translation>&amp;Выполнить и подключиться</translation>
+    </message>
+    <message>
+        <source>Run this command on this computer and connect through it</source>
+        <translation>Выполнить эту команду на этом компьютере и подключиться через неё</translation>
+    </message>
 </context>
 <context>
     <name>gordian::ui::NodesPanel</name>
@@ -1059,6 +1083,10 @@ written: %5, line %6</source>
     <message>
         <source>A node o&amp;ut of reach</source>
         <translation>&amp;Недоступный узел</translation>
+    </message>
+    <message>
+        <source>A broken control plane, as it was recorded</source>
+        <translation>Сломанный управляющий узел в записи</translation>
     </message>
 </context>
 <context>

@@ -323,11 +323,13 @@
         <source>gordianctl: finds the one cause behind a Kubernetes cluster that does not come up
 
   gordianctl diagnose [user@]host[:port]... [options]   sign in, collect, name the cause
+  gordianctl diagnose ssh -p 2222 -J bastion u@host     the same, by a whole ssh command
   gordianctl diagnose --local [options]                 on the node itself
   gordianctl diagnose --demo [options]                  on the built-in demo node
   gordianctl report CASE [options]                      judge a saved case or report again
   gordianctl explain CASE|FILE... [--cause ID]          show the reasoning: for, against, missing
   gordianctl triage [--json] [FILE...]                  judge pasted text or files (none: standard input)
+  gordianctl nodes --inventory FILE... [--json]         what is understood of these; connects to nothing
   gordianctl discover [user@]host[:port]                name the cluster&apos;s other nodes
   gordianctl causes [ID|WORDS]                          all that Gordian can name, or a page on one: signs, proof, what to do
   gordianctl packs                                      list the knowledge packs, and what is wrong with your own
@@ -349,6 +351,7 @@ Connecting
   --identity FILE        private key to try first (may be repeated)
   --jump HOST[,HOST]     jump hosts, in order
   --ssh-config FILE      instead of ~/.ssh/config; none reads none
+  --allow-command TEXT   run this ProxyCommand without asking, if it is written exactly so
   --known-hosts FILE     instead of ~/.ssh/known_hosts; host keys are always verified
   --password-fd N        read the nodes&apos; password from this file descriptor
   --jump-password-fd N   the jump hosts&apos; passwords, a line for each that --jump names
@@ -375,11 +378,13 @@ Exit codes: 0 nothing wrong; 1 usage or internal error; 2 no node could be exami
         <translation>gordianctl: находит одну причину, по которой кластер Kubernetes не поднимается
 
   gordianctl diagnose [user@]host[:port]... [ключи]     войти, собрать данные, назвать причину
+  gordianctl diagnose ssh -p 2222 -J bastion u@host     то же, целой командой ssh
   gordianctl diagnose --local [ключи]                   на самом узле
   gordianctl diagnose --demo [ключи]                    на встроенном учебном узле
   gordianctl report ДЕЛО [ключи]                        снова рассудить сохранённое дело или отчёт
   gordianctl explain ДЕЛО|ФАЙЛ... [--cause ID]          показать рассуждение: что за, что против, чего не хватает
   gordianctl triage [--json] [ФАЙЛ...]                  рассудить вставленный текст или файлы (без них: стандартный ввод)
+  gordianctl nodes --inventory ФАЙЛ... [--json]         что понято из них; никуда не подключается
   gordianctl discover [user@]host[:port]                назвать другие узлы кластера
   gordianctl causes [ID|WORDS]                          всё, что Gordian может назвать, или страница об одной причине: признаки, доказательство, что делать
   gordianctl packs                                      перечислить пакеты знаний и ошибки в ваших собственных
@@ -401,6 +406,7 @@ Exit codes: 0 nothing wrong; 1 usage or internal error; 2 no node could be exami
   --identity ФАЙЛ        закрытый ключ, который пробуется первым (можно повторять)
   --jump HOST[,HOST]     промежуточные узлы по порядку
   --ssh-config ФАЙЛ      вместо ~/.ssh/config; none не читает ничего
+  --allow-command ТЕКСТ  выполнять эту ProxyCommand без вопроса, если она записана именно так
   --known-hosts ФАЙЛ     вместо ~/.ssh/known_hosts; ключи узлов проверяются всегда
   --password-fd N        прочесть пароль узлов из этого файлового дескриптора
   --jump-password-fd N   пароли промежуточных узлов, по строке на каждый из --jump
@@ -480,6 +486,28 @@ Exit codes: 0 nothing wrong; 1 usage or internal error; 2 no node could be exami
     <message>
         <source>The map of the replaced names is in %1. Keep that to yourself.</source>
         <translation>Таблица замен записана в %1. Никому её не передавайте.</translation>
+    </message>
+    <message>
+        <source>name a file with --inventory, or a node</source>
+        <translation>назовите файл через --inventory или узел</translation>
+    </message>
+    <message>
+        <source>Left out: %1</source>
+        <translation>Пропущено: %1</translation>
+    </message>
+    <message>
+        <source>%1 can only be reached by running this on your computer:
+  %2
+Run it? (yes/no)</source>
+        <translation>До %1 можно добраться, только выполнив на вашем компьютере вот это:
+  %2
+Выполнить? (да/нет)</translation>
+    </message>
+    <message>
+        <source>Other machines were spoken of. To examine them too, add to the command:
+  %1</source>
+        <translation>Упоминались и другие машины. Чтобы обследовать и их, добавьте к команде:
+  %1</translation>
     </message>
 </context>
 </TS>

@@ -1711,5 +1711,77 @@
         <source>the answers do not tell</source>
         <translation>по ответам этого не понять</translation>
     </message>
+    <message>
+        <source>The ProxyCommand for %1 led to no SSH server</source>
+        <translation>ProxyCommand для %1 не привела к серверу SSH</translation>
+    </message>
+    <message>
+        <source>Its own words, if it had any, stand below. Try ssh in a terminal: the program may be missing, or want you to sign in first.</source>
+        <translation>Ниже — что она сказала, если сказала. Попробуйте ssh в терминале: программы может не быть, или она ждёт, что вы сначала войдёте.</translation>
+    </message>
+    <message>
+        <source>Only Ansible can resolve this template. Write the value into the inventory, or name the machine itself.</source>
+        <translation>Этот шаблон может раскрыть только Ansible. Впишите значение в инвентарь или назовите саму машину.</translation>
+    </message>
+    <message>
+        <source>The command below would run on this computer, with your rights. Read it, and agree if it is yours: in the window, at gordianctl's question, or with --allow-command.</source>
+        <translation>Команда ниже будет выполнена на этом компьютере с вашими правами. Прочтите её и согласитесь, если она ваша: в окне, в ответ на вопрос gordianctl или через --allow-command.</translation>
+    </message>
+    <message>
+        <source>%1 is reached by a command that you have not agreed to</source>
+        <translation>К %1 ведёт команда, на которую вы не дали согласия</translation>
+    </message>
+    <message>
+        <source>will not be tried: %1</source>
+        <translation>подключения не будет: %1</translation>
+    </message>
+    <message>
+        <source>by a command, once you agree: %1</source>
+        <translation>командой, если вы согласитесь: %1</translation>
+    </message>
+    <message>
+        <source>through %1</source>
+        <translation>через %1</translation>
+    </message>
+    <message>
+        <source>key %1</source>
+        <translation>ключ %1</translation>
+    </message>
+    <message>
+        <source>%1 keeps source code</source>
+        <translation>%1 хранит исходный код</translation>
+    </message>
+    <message>
+        <source>%1 is only a jump host</source>
+        <translation>%1 — только промежуточный узел</translation>
+    </message>
+    <message>
+        <source>%1 is not of the current context</source>
+        <translation>%1 — не из текущего контекста</translation>
+    </message>
+    <message>
+        <source>%1 is the same machine as %2</source>
+        <translation>%1 — та же машина, что и %2</translation>
+    </message>
+    <message>
+        <source>On this system the demo is a recorded case, which cannot be mended. Mending real nodes works.</source>
+        <translation>В этой системе демонстрация — записанное дело, и починить её нельзя. Настоящие узлы чинятся.</translation>
+    </message>
+    <message>
+        <source>--local is for a node itself, and nodes run Linux. Name one: user@host.</source>
+        <translation>--local — для самого узла, а узлы работают под Linux. Назовите узел: user@host.</translation>
+    </message>
+    <message>
+        <source>%1 is not read as it is. Give Gordian what this prints: %2</source>
+        <translation>%1 в таком виде не читается. Дайте Gordian то, что выводит команда: %2</translation>
+    </message>
+    <message>
+        <source>%1 is whichever machine reads the file; if that is a node, name it by its address</source>
+        <translation>%1 — это любая машина, читающая файл; если она узел, назовите её адрес</translation>
+    </message>
+    <message>
+        <source>%1 is a cloud's or Rancher's, and no node; kubectl get nodes -o wide names those</source>
+        <translation>%1 принадлежит облаку или Rancher и узлом не является; узлы назовёт kubectl get nodes -o wide</translation>
+    </message>
 </context>
 </TS>

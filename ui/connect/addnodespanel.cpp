@@ -13,6 +13,7 @@
 
 #include "inventory/inventory.h"
 #include "transport/sshconfig.h"
+#include "transport/sshline.h"
 
 #include <QEvent>
 #include <QHBoxLayout>
@@ -144,7 +145,7 @@ void AddNodesPanel::addInventory(const QString &path)
 {
     onWorker(
         this, [path] { return nodesFromFile(path); },
-        [this](const Result<QVector<Node>> &found) { offer(found); });
+        [this](const Result<NodeList> &found) { offer(found); });
 }
 
 // As in a shell, a line that ends in a backslash goes on.
@@ -174,7 +175,7 @@ bool AddNodesPanel::add()
             left << refusal.line;
         }
         m_text->setPlainText(left.join(u'\n'));
-        offer(typed.nodes);
+        offer(NodeList{typed.nodes, {}});
     }
     if (!typed.refused.isEmpty()) {
         const QString why = m_language.phrases().error(typed.refused.first().why);
@@ -198,21 +199,40 @@ void AddNodesPanel::withdrawComplaint()
     }
 }
 
-void AddNodesPanel::offer(const Result<QVector<Node>> &found)
+void AddNodesPanel::offer(const Result<NodeList> &found)
 {
     if (!found) {
         complain(m_language.phrases().error(found.error()));
         return;
     }
-    if (found->isEmpty()) {
+    NodeList named = *found;
+    applyOptions(named.nodes);
+    const NodeList list = sifted(named, SshSettings());
+    if (list.nodes.isEmpty() && list.leftOut.isEmpty()) {
         complain(tr("No machine is named there."));
         return;
     }
     withdrawComplaint();
-    QVector<Node> nodes = *found;
-    applyOptions(nodes);
-    emit nodesNamed(nodes);
-    tellConfigNotes();
+    if (!list.nodes.isEmpty()) {
+        emit nodesNamed(list.nodes);
+        tellConfigNotes();
+    }
+    tellLeftOut(list.leftOut);
+}
+
+void AddNodesPanel::tellLeftOut(const QVector<LeftOut> &all)
+{
+    constexpr qsizetype kMost = 6;
+    QStringList reasons;
+    for (const LeftOut &left : all.mid(0, kMost)) {
+        reasons.append(safeText(m_language.phrases().leftOut(left)));
+    }
+    if (all.size() > kMost) {
+        reasons.append(tr("and %1 more").arg(all.size() - kMost));
+    }
+    if (!reasons.isEmpty()) {
+        emit noticeGiven(tr("Left out: %1.").arg(reasons.join(QStringLiteral("; "))));
+    }
 }
 
 // What of the ssh config is not followed explains why a machine is reached by ssh and not from here.
@@ -245,7 +265,7 @@ void AddNodesPanel::applyOptions(QVector<Node> &nodes) const
         if (node.identityFile.isEmpty()) {
             node.identityFile = m_options->identityFile();
         }
-        if (node.jumps.isEmpty()) {
+        if (!hasWay(node)) {
             node.jumps = m_options->jumps();
         }
     }
@@ -254,7 +274,8 @@ void AddNodesPanel::applyOptions(QVector<Node> &nodes) const
 void AddNodesPanel::fillSshConfigMenu()
 {
     m_sshMenu->clear();
-    const auto found = nodesFromSshConfig(QString());
+    const auto found = nodesFromSshConfig(QString()).map(
+        [](const NodeList &all) { return sifted(all, SshSettings()).nodes; });
     if (!found || found->isEmpty()) {
         auto *none = m_sshMenu->addAction(found ? tr("The ssh config names no host")
                                                 : m_language.phrases().error(found.error()));
@@ -264,13 +285,16 @@ void AddNodesPanel::fillSshConfigMenu()
     constexpr int kMost = 40;
     for (const Node &node : found->mid(0, kMost)) {
         const QString shown = safeText(node.name.isEmpty() ? node.endpoint.display() : node.name);
-        connect(m_sshMenu->addAction(shown), &QAction::triggered, this,
-                [this, node] { offer(QVector<Node>{node}); });
+        connect(m_sshMenu->addAction(shown), &QAction::triggered, this, [this, node] {
+            offer(NodeList{{node}, {}});
+        });
     }
     if (found->size() > 1) {
         m_sshMenu->addSeparator();
         connect(m_sshMenu->addAction(tr("All %n of them", nullptr, int(found->size()))), &QAction::triggered,
-                this, [this, all = *found] { offer(all); });
+                this, [this, all = *found] {
+                    offer(NodeList{all, {}});
+                });
     }
 }
 

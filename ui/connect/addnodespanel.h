@@ -39,7 +39,8 @@ public:
     void addInventory(const QString &path);
     /// Names the machines of the field; lines that name none stay there. False: not one was named.
     bool add();
-    void offer(const gordian::Result<QVector<gordian::Node>> &found);
+    void offer(const gordian::Result<gordian::NodeList> &found);
+    void tellLeftOut(const QVector<gordian::LeftOut> &all);
 
 signals:
     void nodesNamed(const QVector<gordian::Node> &nodes);

@@ -18,6 +18,7 @@
 #include "shared/recent.h"
 #include "shared/summary.h"
 
+#include "guard/secretfilter.h"
 #include "inventory/sshcommand.h"
 #include "session/investigation.h"
 
@@ -149,6 +150,8 @@ void ConnectPage::connectSignals()
     };
     connect(&m_investigation, &Investigation::nodeChanged, this, soon);
     connect(&m_investigation, &Investigation::diagnosisChanged, this, soon);
+    connect(&m_investigation, &Investigation::leftOut, this,
+            [this](const LeftOut &left) { m_add->tellLeftOut({left}); });
     connect(&m_investigation, &Investigation::nodesChanged, this, &ConnectPage::refresh);
     connect(&m_investigation, &Investigation::caseReplaced, this, &ConnectPage::startFresh);
 }
@@ -212,7 +215,7 @@ void ConnectPage::addLines(const QString &text)
     m_add->add();
 }
 
-void ConnectPage::addNodes(const QVector<Node> &nodes)
+void ConnectPage::addNodes(const NodeList &nodes)
 {
     m_add->offer(nodes);
 }
@@ -232,7 +235,7 @@ void ConnectPage::connectNow()
     QStringList lines;
     for (const NodeRecord &record : m_investigation.currentCase().nodes) {
         if (record.node.via == Via::Ssh && record.node.origin != NodeOrigin::Recorded) {
-            lines.append(typedLineOf(record.node));
+            lines.append(withoutSecrets(typedLineOf(record.node)));
         }
     }
     Recent::addConnection(lines);

@@ -50,7 +50,7 @@ public slots:
     void focusFirst();
     /// Adds what is written in `text` as if it had been typed and added.
     void addLines(const QString &text);
-    void addNodes(const QVector<gordian::Node> &nodes);
+    void addNodes(const gordian::NodeList &nodes);
     void showPaste();
     void showNode(const QString &node);
     void editNode(const QString &node);

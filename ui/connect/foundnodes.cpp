@@ -39,7 +39,7 @@ void FoundNodes::look()
     m_isLooking = true;
     const auto find = [examined = m_investigation.currentCase()] {
         QVector<InventoryFind> finds = discoverNodes(examined);
-        inheritFromSshConfig(finds, examined, QStringLiteral("~/.ssh/config"));
+        inheritFromSshConfig(finds, examined, QString());
         return finds;
     };
     onWorker(this, find, [this, id = m_investigation.currentCase().id](const QVector<InventoryFind> &finds) {

@@ -9,6 +9,7 @@
 #include "shared/summary.h"
 
 #include "session/investigation.h"
+#include "transport/way.h"
 
 #include <QClipboard>
 #include <QEvent>
@@ -26,6 +27,7 @@ NodeDetail::NodeDetail(Investigation &investigation, Language &language, QWidget
       m_title(new TextLabel(FontRole::Strong, this)),
       m_advice(new TextLabel(FontRole::Body, this)),
       m_detail(new TextLabel(FontRole::Mono, this)),
+      m_agree(new QPushButton(this)),
       m_retry(new QPushButton(this)),
       m_sudo(new QPushButton(this)),
       m_edit(new QPushButton(this)),
@@ -35,6 +37,7 @@ NodeDetail::NodeDetail(Investigation &investigation, Language &language, QWidget
 {
     setObjectName(QStringLiteral("nodeDetail"));
     buildUi();
+    connect(m_agree, &QPushButton::clicked, this, [this] { emit commandAgreed(m_command); });
     connect(m_retry, &QPushButton::clicked, this, &NodeDetail::retryRequested);
     connect(m_sudo, &QPushButton::clicked, this, &NodeDetail::sudoRequested);
     connect(m_edit, &QPushButton::clicked, this, &NodeDetail::editRequested);
@@ -51,6 +54,7 @@ void NodeDetail::buildUi()
         label->setFocusPolicy(Qt::ClickFocus);
     }
     m_detail->setMuted(true);
+    m_agree->setObjectName(QStringLiteral("agreeToCommand"));
     m_retry->setObjectName(QStringLiteral("retryNode"));
     m_sudo->setObjectName(QStringLiteral("sudoForNode"));
     m_edit->setObjectName(QStringLiteral("editNode"));
@@ -59,6 +63,7 @@ void NodeDetail::buildUi()
     makeFlush(m_log);
     auto *buttons = new QHBoxLayout;
     buttons->setSpacing(kHair);
+    buttons->addWidget(m_agree);
     buttons->addWidget(m_retry);
     buttons->addWidget(m_sudo);
     buttons->addWidget(m_edit);
@@ -87,13 +92,18 @@ void NodeDetail::showNode(const QString &node)
     if (!record) {
         return;
     }
-    m_retry->setVisible(record->failure.has_value());
+    m_command = record->failure ? wantedCommand(*record->failure) : QString();
+    m_agree->setVisible(!m_command.isEmpty());
+    m_retry->setVisible(record->failure && m_command.isEmpty());
     m_edit->setVisible(mayChangeWay(*record));
     m_log->setVisible(record->failure.has_value());
     m_sudo->setVisible(!record->failure && !m_investigation.isCollecting()
                        && nodesWithoutRoot(m_investigation.currentCase()).contains(node));
     if (record->failure) {
         showFailure(*record->failure);
+    } else if (record->state == ConnectState::Idle && record->node.via == Via::Ssh
+               && record->node.origin != NodeOrigin::Recorded) {
+        showWay(record->node);
     } else {
         showSession(*record);
     }
@@ -126,7 +136,21 @@ void NodeDetail::showFailure(const ConnectFailure &failure)
 {
     const Phrases::Explanation told = m_language.phrases().failure(failure);
     const bool changed = failure.layer == ConnectLayer::HostKeyChanged;
-    setTexts(told.title, told.advice, changed ? changedKeyText(failure) : told.detail);
+    setTexts(told.title, told.advice,
+             changed                   ? changedKeyText(failure)
+                 : m_command.isEmpty() ? told.detail
+                                       : m_command);
+}
+
+void NodeDetail::showWay(const Node &node)
+{
+    HopPlanner planner{SshSettings()};
+    const NodeWay way = wayTo(node, planner);
+    if (way.refusal) {
+        showFailure(*way.refusal);
+    } else {
+        setTexts(tr("This is how it will be reached"), QString(), m_language.phrases().way(way).join(u'\n'));
+    }
 }
 
 QString NodeDetail::sessionText(const NodeRecord &record) const
@@ -188,6 +212,8 @@ void NodeDetail::copy() const
 
 void NodeDetail::retranslate()
 {
+    m_agree->setText(tr("&Run it and connect"));
+    m_agree->setAccessibleName(tr("Run this command on this computer and connect through it"));
     m_retry->setText(tr("&Try again"));
     m_retry->setAccessibleName(tr("Try this machine again"));
     m_sudo->setText(tr("&Use sudo…"));

@@ -31,6 +31,7 @@ public:
 
 signals:
     void retryRequested();
+    void commandAgreed(const QString &command);
     void editRequested();
     void removeRequested();
     void sudoRequested();
@@ -43,6 +44,7 @@ private:
     void buildUi();
     void retranslate();
     void showFailure(const ConnectFailure &failure);
+    void showWay(const Node &node);
     void showSession(const NodeRecord &record);
     void setTexts(const QString &title, const QString &advice, const QString &detail);
     QString changedKeyText(const ConnectFailure &failure) const;
@@ -53,9 +55,11 @@ private:
     Investigation &m_investigation;
     Language &m_language;
     QString m_node;
+    QString m_command; ///< the one that is shown, and waits for a yes
     TextLabel *m_title;
     TextLabel *m_advice;
     TextLabel *m_detail;
+    QPushButton *m_agree;
     QPushButton *m_retry;
     QPushButton *m_sudo;
     QPushButton *m_edit;

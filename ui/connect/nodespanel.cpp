@@ -84,6 +84,11 @@ void NodesPanel::connectSignals()
     });
     connect(&m_investigation, &Investigation::caseReplaced, this, &NodesPanel::closeEditor);
     connect(m_detail, &NodeDetail::retryRequested, this, [this] { emit retryRequested(chosen()); });
+    connect(m_detail, &NodeDetail::commandAgreed, this, [this](const QString &command) {
+        for (const QString &node : m_investigation.agreeTo(command)) {
+            emit retryRequested(node);
+        }
+    });
     connect(m_detail, &NodeDetail::sudoRequested, this, &NodesPanel::sudoRequested);
     connect(m_detail, &NodeDetail::logRequested, this, &NodesPanel::logRequested);
     connect(m_detail, &NodeDetail::removeRequested, this, [this] { m_investigation.removeNode(chosen()); });

@@ -45,7 +45,10 @@ void OtherWaysPanel::retranslate()
     m_open->setTexts(tr("Ope&n a file"), tr("A case, a report, a sos report or another bundle"));
     m_paste->setTexts(tr("&Paste text or logs"), tr("crictl, journalctl, YAML: from a ticket or a forum"));
     m_script->setTexts(tr("A node o&ut of reach"), tr("Save a script to run there; open what it prints"));
-    m_demo->setTexts(tr("&Try the demo node"), tr("A broken control plane on this computer, over real SSH"));
+    m_demo->setTexts(tr("&Try the demo node"),
+                     QSysInfo::kernelType() == QLatin1String("linux")
+                         ? tr("A broken control plane on this computer, over real SSH")
+                         : tr("A broken control plane, as it was recorded"));
 }
 
 void OtherWaysPanel::changeEvent(QEvent *event)

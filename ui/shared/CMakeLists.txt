@@ -5,11 +5,24 @@ gordian_add_screen(shared
             summary.cpp syntaxcolours.cpp theme.cpp exacttext.cpp
             commandbox.cpp
     LINK gordian_core gordian_report gordian_session Qt6::Concurrent
-    PRIVATE_LINK Qt6::Svg gordian_highlighting gordian_syntax)
+    PRIVATE_LINK gordian_highlighting gordian_syntax)
 
 set(icons ${CMAKE_SOURCE_DIR}/resources/icons)
 file(GLOB drawings CONFIGURE_DEPENDS ${icons}/*.svg)
-qt_add_resources(gordian_ui_shared gordian_icons PREFIX /gordian/icons BASE ${icons} FILES ${drawings})
+if(TARGET Qt6::Svg)
+    target_link_libraries(gordian_ui_shared PRIVATE Qt6::Svg)
+    qt_add_resources(gordian_ui_shared gordian_icons PREFIX /gordian/icons BASE ${icons} FILES ${drawings})
+else()
+    # Qt Svg is not built for Windows: two dozen icons are not worth a library. They are drawn now, and large.
+    find_program(GORDIAN_RSVG rsvg-convert REQUIRED)
+    foreach(drawing IN LISTS drawings)
+        cmake_path(GET drawing STEM name)
+        set(picture ${CMAKE_CURRENT_BINARY_DIR}/${name}.png)
+        add_custom_command(OUTPUT ${picture} COMMAND ${GORDIAN_RSVG} -w 192 -h 192 -o ${picture} ${drawing} DEPENDS ${drawing})
+        list(APPEND pictures ${picture})
+    endforeach()
+    qt_add_resources(gordian_ui_shared gordian_icons PREFIX /gordian/icons BASE ${CMAKE_CURRENT_BINARY_DIR} FILES ${pictures})
+endif()
 
 set(translations ${CMAKE_SOURCE_DIR}/resources/translations/gordian_en.ts
                  ${CMAKE_SOURCE_DIR}/resources/translations/gordian_ru.ts)

@@ -5,7 +5,9 @@
 
 #include <QFile>
 #include <QPainter>
+#ifdef QT_SVG_LIB
 #include <QSvgRenderer>
+#endif
 
 namespace gordian::ui {
 
@@ -13,13 +15,20 @@ QPixmap iconPixmap(const QString &name, int side, const QColor &colour, qreal pi
 {
     QPixmap pixmap(qRound(side * pixelRatio), qRound(side * pixelRatio));
     pixmap.fill(Qt::transparent);
-    QFile file(QLatin1String(":/gordian/icons/") + name + QLatin1String(".svg"));
-    if (!file.open(QIODevice::ReadOnly)) {
-        return pixmap;
-    }
-    QSvgRenderer renderer(file.readAll().replace("currentColor", colour.name().toLatin1()));
     QPainter painter(&pixmap);
-    renderer.render(&painter);
+#ifdef QT_SVG_LIB
+    if (QFile file(QLatin1String(":/gordian/icons/") + name + QLatin1String(".svg"));
+        file.open(QIODevice::ReadOnly)) {
+        QSvgRenderer(file.readAll().replace("currentColor", colour.name().toLatin1())).render(&painter);
+    }
+#else
+    const QImage drawn(QLatin1String(":/gordian/icons/") + name + QLatin1String(".png"));
+    painter.drawImage(0, 0, drawn.scaled(pixmap.size(), Qt::IgnoreAspectRatio, Qt::SmoothTransformation));
+    if (name != QLatin1String("gordian")) { // it alone has colours of its own
+        painter.setCompositionMode(QPainter::CompositionMode_SourceIn);
+        painter.fillRect(pixmap.rect(), colour);
+    }
+#endif
     painter.end();
     pixmap.setDevicePixelRatio(pixelRatio);
     return pixmap;
@@ -43,7 +52,11 @@ QIcon actionIcon(const QString &name, const QPalette &palette)
 
 QIcon programIcon()
 {
+#ifdef QT_SVG_LIB
     return QIcon(QStringLiteral(":/gordian/icons/gordian.svg"));
+#else
+    return QIcon(QStringLiteral(":/gordian/icons/gordian.png"));
+#endif
 }
 
 } // namespace gordian::ui

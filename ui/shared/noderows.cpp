@@ -54,6 +54,8 @@ QString failureWords(ConnectLayer layer)
         return QCoreApplication::translate("NodeRows", "sign-in refused");
     case ConnectLayer::Jump:
         return QCoreApplication::translate("NodeRows", "jump host refused");
+    case ConnectLayer::Command:
+        return QCoreApplication::translate("NodeRows", "its command failed");
     case ConnectLayer::Shell:
         return QCoreApplication::translate("NodeRows", "no usable shell");
     case ConnectLayer::Sudo:
@@ -82,7 +84,9 @@ QString stateText(const NodeRecord &record, const NodeProgress &progress, const 
         return {};
     }
     if (record.failure) {
-        return failureWords(record.failure->layer);
+        return wantedCommand(*record.failure).isEmpty()
+            ? failureWords(record.failure->layer)
+            : QCoreApplication::translate("NodeRows", "needs you");
     }
     if (record.state == ConnectState::Running && progress.probesDone > 0) {
         return QCoreApplication::translate("NodeRows", "%n question(s) asked", nullptr, progress.probesDone);

@@ -10,8 +10,8 @@ gordian_add_screen(shell
 set_source_files_properties(aboutpanel.cpp PROPERTIES COMPILE_DEFINITIONS
     GORDIAN_HIGHLIGHTING_VERSION="${KF6SyntaxHighlighting_VERSION}${KF5SyntaxHighlighting_VERSION}")
 
-add_executable(gordian main.cpp)
+add_executable(gordian WIN32 MACOSX_BUNDLE main.cpp)
 gordian_use_headers(gordian widgets)
 target_link_libraries(gordian PRIVATE gordian_ui_shell gordian_plugins gordian_pluginhost gordian_session
                                       gordian_transport)
-install(TARGETS gordian RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
+install(TARGETS gordian RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} BUNDLE DESTINATION .)

@@ -136,15 +136,16 @@ void FileOpener::takeOpened(const OpenedFiles &found, const QStringList &paths)
             Recent::addFile(found.path);
         }
     }
-    if (!found.nodes.isEmpty()) {
-        emit nodesFound(found.nodes);
+    const bool namesMachines = !found.listed.nodes.isEmpty() || !found.listed.leftOut.isEmpty();
+    if (namesMachines) {
+        emit nodesFound(found.listed);
     }
     if (found.opened) {
         emit caseOpened(found.path);
     }
     if (!found.problems.isEmpty()) {
         complain(m_language.phrases().error(found.problems.last()));
-    } else if (found.isForeign && found.nodes.isEmpty()) {
+    } else if (found.isForeign && !namesMachines) {
         complain(unrecognised(paths));
     }
 }

@@ -34,7 +34,7 @@ public:
 
 signals:
     void caseOpened(const QString &path); ///< empty: it was made of text, and is in no file yet
-    void nodesFound(const QVector<gordian::Node> &nodes);
+    void nodesFound(const gordian::NodeList &nodes);
     void machinesNamed(const QString &lines);
 
 private:

@@ -13,6 +13,7 @@
 #include "shell/picturetour.h"
 #include "shell/savedlook.h"
 
+#include "core/system.h"
 #include "core/workfolder.h"
 #include "diagnose/parserwatch.h"
 #include "pluginhost/pluginhost.h"
@@ -29,8 +30,6 @@
 
 #include <algorithm>
 #include <array>
-
-#include <sys/stat.h>
 
 using namespace gordian;
 using namespace gordian::ui;
@@ -97,7 +96,9 @@ void tellPluginFailures(MainWindow &window, const PluginHost &plugins)
 
 void startDemo(MainWindow &window, DemoTransports &transports, const Language &language)
 {
-    if (const auto node = transports.startDemo()) {
+    if (const QString recorded = DemoNode::recordedCase(); !recorded.isEmpty()) {
+        window.openFiles({recorded});
+    } else if (const auto node = transports.startDemo()) {
         window.examine(*node);
     } else {
         window.messages().tell(MessageBar::Kind::Problem, language.phrases().error(node.error()));
@@ -107,14 +108,18 @@ void startDemo(MainWindow &window, DemoTransports &transports, const Language &l
 /// Else Qt would end the program, also for --help, with advice to reinstall it.
 bool lacksDisplay()
 {
+#ifndef Q_OS_LINUX
+    return false;
+#else
     return std::ranges::all_of(std::array{"DISPLAY", "WAYLAND_DISPLAY", "QT_QPA_PLATFORM"},
                                qEnvironmentVariableIsEmpty);
+#endif
 }
 
 int run(int argc, char **argv)
 {
     // Whatever is written here is about somebody's cluster: pictures, too, and what a library writes.
-    ::umask(0077);
+    keepFilesPrivate();
     keepMemoryPrivate();
     WorkFolder::removeAbandoned();
     const bool isUnseen = lacksDisplay();

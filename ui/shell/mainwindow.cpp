@@ -188,7 +188,7 @@ void MainWindow::connectOpener()
         goTo(Page::Findings);
     });
     connect(m_opener, &FileOpener::machinesNamed, this, &MainWindow::addLines);
-    connect(m_opener, &FileOpener::nodesFound, this, [this](const QVector<Node> &nodes) {
+    connect(m_opener, &FileOpener::nodesFound, this, [this](const NodeList &nodes) {
         goTo(Page::Connect);
         m_connect->addNodes(nodes);
     });

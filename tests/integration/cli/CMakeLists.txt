@@ -13,3 +13,4 @@ gordian_add_test(integration tst_gordianctlssh TIMEOUT 240 LINK gordian_test_cli
 gordian_add_test(integration tst_gordianctlends LINK gordian_test_cli gordian_casefile gordian_transport)
 gordian_add_test(integration tst_gordianctllink LINK gordian_test_cli gordian_test_ssh gordian_casefile Qt6::Network
                  TIMEOUT 400)
+gordian_add_test(integration tst_gordianctlways TIMEOUT 600 LINK gordian_test_cli gordian_test_ssh)

@@ -74,6 +74,7 @@ private slots:
     void theKeyringIsUsedOnlyWhenTold();
     void aSecretStandsNowhere();
     void missingRightsAreOneClickAway();
+    void aCommandIsShownAndRunsOnceAgreed();
 
 private:
     void connectTo(const Machines &machines);
@@ -431,6 +432,31 @@ void TestAsking::missingRightsAreOneClickAway()
     QCOMPARE(page->options().rights, ShellRights::SudoPassword);
     QVERIFY(page->isVisible()); // where the passwords are asked for
     QTRY_VERIFY_WITH_TIMEOUT(m_desk->investigation->questions().secrets.front(), Patience);
+}
+
+void TestAsking::aCommandIsShownAndRunsOnceAgreed()
+{
+    Machines machines;
+    QVERIFY(machines.start(2, withPassword("right")) && writeKnown(machines.knownHosts()));
+    const QString command = QStringLiteral("nc %h %p");
+    const auto isShown = [&](const QString &text) {
+        return std::ranges::any_of(
+            m_desk->find<QWidget>("nodeDetail")->findChildren<QLabel *>(),
+            [&](const QLabel *label) { return label->isVisible() && label->text().contains(text); });
+    };
+    m_desk->window->addLines(machines.lines().replace(
+        QLatin1String("lab@"), QStringLiteral("ssh -o 'ProxyCommand %1' lab@").arg(command)));
+    QTRY_VERIFY(isShown(QStringLiteral("once you agree: ") + command));
+    picture(QStringLiteral("way"));
+    press("connectNow");
+    QTRY_VERIFY_WITH_TIMEOUT(record(0).failure && record(1).failure && isShown(QStringLiteral("not agreed"))
+                                 && isShown(command),
+                             Patience);
+    QCOMPARE(machines.at(0).connectionCount(), 0);
+    picture(QStringLiteral("command"));
+    press("agreeToCommand");
+    QTRY_VERIFY_WITH_TIMEOUT(machines.at(0).connectionCount() == 1 && machines.at(1).connectionCount() == 1,
+                             Patience);
 }
 
 QTEST_MAIN(TestAsking)

@@ -1,1 +1,2 @@
 gordian_add_test(unit tst_inventory LINK gordian_inventory)
+gordian_add_test(unit tst_namednodes LINK gordian_inventory)

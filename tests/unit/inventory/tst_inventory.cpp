@@ -22,6 +22,11 @@ QString summary(const QVector<Node> &nodes)
     return parts.join(QLatin1Char(' '));
 }
 
+QVector<Node> listed(const NodeList &list)
+{
+    return list.nodes;
+}
+
 Artifact artifactOf(const QString &probe, const QByteArray &output, const QString &section = {})
 {
     Artifact artifact;
@@ -146,7 +151,7 @@ void TestInventory::ansible()
 {
     QFETCH(QByteArray, text);
     QFETCH(QString, file);
-    const auto nodes = nodesFromAnsible(text, file);
+    const auto nodes = nodesFromAnsible(text, file).map(listed);
     QVERIFY(nodes.has_value());
     QTEST(summary(*nodes), "nodes");
 }
@@ -154,7 +159,8 @@ void TestInventory::ansible()
 void TestInventory::rolesFollowTheGroups()
 {
     const auto nodes =
-        nodesFromAnsible("[kube_control_plane]\na\n[kube_node]\nb\n[other]\nc\n", QStringLiteral("x.ini"));
+        nodesFromAnsible("[kube_control_plane]\na\n[kube_node]\nb\n[other]\nc\n", QStringLiteral("x.ini"))
+            .map(listed);
     QVERIFY(nodes.has_value());
     QCOMPARE(nodes->at(0).role, NodeRole::ControlPlane);
     QCOMPARE(nodes->at(1).role, NodeRole::Worker);
@@ -166,7 +172,7 @@ void TestInventory::kubeconfigGivesTheServer()
     const auto nodes = nodesFromKubeconfig(
         "kind: Config\nclusters:\n- name: k\n  cluster:\n    server: https://10.0.0.1:6443\n");
     QVERIFY(nodes.has_value());
-    QCOMPARE(summary(*nodes), QStringLiteral("10.0.0.1=10.0.0.1"));
+    QCOMPARE(summary(nodes->nodes), QStringLiteral("10.0.0.1=10.0.0.1"));
     const auto broken = nodesFromKubeconfig("kind: Config\nclusters: [\n");
     QVERIFY(!broken.has_value());
     QVERIFY(!broken.error().context.value(QStringLiteral("line")).isEmpty());
@@ -194,7 +200,7 @@ void TestInventory::filesAreToldApart()
     QVERIFY(file.open(QIODevice::WriteOnly));
     file.write(text);
     file.close();
-    const auto nodes = nodesFromFile(file.fileName());
+    const auto nodes = nodesFromFile(file.fileName()).map(listed);
     QVERIFY(nodes.has_value());
     QTEST(summary(*nodes), "nodes");
 }
@@ -247,7 +253,7 @@ void TestInventory::whatUnfoldsToTooMuchIsRefused()
     QTemporaryDir folder;
     const QString given = written(folder, file, text);
     QVERIFY(!given.isEmpty());
-    const auto nodes = nodesFromFile(given);
+    const auto nodes = nodesFromFile(given).map(listed);
     QVERIFY(!nodes.has_value());
     QCOMPARE(nodes.error().code, ErrorCode::TooLarge);
     QCOMPARE(nodes.error().context.value(QStringLiteral("path")), given);
@@ -275,14 +281,14 @@ void TestInventory::textMadeToBeSlowIsNot_data()
 void TestInventory::textMadeToBeSlowIsNot()
 {
     QFETCH(QByteArray, text);
-    const auto nodes = nodesFromAnsible(text, QStringLiteral("x.ini"));
+    const auto nodes = nodesFromAnsible(text, QStringLiteral("x.ini")).map(listed);
     QVERIFY(!nodes || nodes->size() <= kMostNodes);
     QTemporaryDir folder;
     QFile file(folder.filePath(QStringLiteral("given")));
     QVERIFY(file.open(QIODevice::WriteOnly));
     file.write(text);
     file.close();
-    const auto found = nodesFromFile(file.fileName());
+    const auto found = nodesFromFile(file.fileName()).map(listed);
     QVERIFY(!found || found->size() <= kMostNodes);
 }
 
@@ -311,7 +317,8 @@ void TestInventory::whatIsMeantIsNotGuessed()
 {
     QFETCH(QByteArray, text);
     const auto nodes =
-        nodesFromAnsible(text, text.startsWith("all:") ? QStringLiteral("x.yaml") : QStringLiteral("x.ini"));
+        nodesFromAnsible(text, text.startsWith("all:") ? QStringLiteral("x.yaml") : QStringLiteral("x.ini"))
+            .map(listed);
     QVERIFY(!nodes.has_value());
     QTEST(nodes.error().context.value(QStringLiteral("bound")), "wrong");
     QTEST(nodes.error().context.value(QStringLiteral("line")), "line");
@@ -336,13 +343,13 @@ void TestInventory::ansiblesWaysAreGoneOrNamed_data()
         "a");
     add("ansible_connection=ansible.builtin.ssh", "a");
     add("ansible_ssh_common_args=\"-o ProxyCommand='sshpass -p hunter2 ssh -W %h:%p b'\"",
-        "!ansible_ssh_common_args: ProxyCommand");
-    add("ansible_ssh_extra_args='-o HostName=b'", "!ansible_ssh_extra_args: HostName");
-    add("ansible_ssh_extra_args='-F /other'", "!ansible_ssh_extra_args: -F");
-    add("ansible_ssh_extra_args='-o ProxyJump=none'", "!ansible_ssh_extra_args: ProxyJump");
-    add("ansible_ssh_extra_args='-o PasswordAuthentication=no'",
-        "!ansible_ssh_extra_args: PasswordAuthentication");
-    add("ansible_ssh_common_args='-J {{ bastion }}'", "!ansible_ssh_common_args");
+        "a ProxyCommand sshpass -p hunter2 ssh -W %h:%p b");
+    add("ansible_ssh_extra_args='-o HostName=b'", "a HostName b");
+    add("ansible_ssh_extra_args='-F /other'", "a /other");
+    add("ansible_ssh_extra_args='-o ProxyJump=none'", "a ProxyJump none");
+    add("ansible_ssh_extra_args='-o PasswordAuthentication=no'", "a PasswordAuthentication no");
+    add("ansible_ssh_common_args='-J {{ bastion }}'", "!template in ansible_ssh_common_args: {{ bastion }}");
+    add("ansible_ssh_extra_args='-o NoSuchOption=1'", "!ansible_ssh_extra_args: NoSuchOption");
     add("ansible_ssh_common_args=bastion", "!ansible_ssh_common_args");
     add("ansible_ssh_common_args='-o \"ProxyJump=b'", "!ansible_ssh_common_args");
     add("ansible_connection=docker", "!ansible_connection: docker");
@@ -362,14 +369,14 @@ void TestInventory::ansiblesWaysAreGoneOrNamed()
         }
     }
     for (const QByteArray &text : std::as_const(texts)) {
-        const auto nodes = nodesFromAnsible(text, QStringLiteral("hosts"));
+        const auto nodes = nodesFromAnsible(text, QStringLiteral("hosts")).map(listed);
         QVERIFY2(nodes.has_value() && nodes->size() == 1, text);
         const Node &node = nodes->first();
         QStringList way;
         for (const Endpoint &jump : node.jumps) {
             way.append(jump.display());
         }
-        way << node.endpoint.display() << node.identityFile;
+        way << node.endpoint.display() << node.identityFile + node.sshConfigFile + node.sshOptions.join(u' ');
         const QString found = node.blockedBy.isEmpty() ? way.join(QLatin1Char(' ')).trimmed()
                                                        : QLatin1Char('!') + node.blockedBy;
         QTEST(found, "way");
@@ -414,7 +421,7 @@ void TestInventory::otherFilesAreNamedNotShown()
     QTemporaryDir folder;
     const QString given = written(folder, file, text);
     QVERIFY(!given.isEmpty());
-    const auto nodes = nodesFromFile(given);
+    const auto nodes = nodesFromFile(given).map(listed);
     QVERIFY(!nodes.has_value());
     QVERIFY(!nodes.error().detail.contains(QLatin1String("hunter")));
     QCOMPARE(nodes.error().context.value(QStringLiteral("bound")) == QLatin1String("encrypted"),
@@ -437,7 +444,7 @@ void TestInventory::listsOfShortNamesAreRead()
     QTemporaryDir folder;
     const QString given = written(folder, QStringLiteral("nodes.txt"), text);
     QVERIFY(!given.isEmpty());
-    const auto nodes = nodesFromFile(given);
+    const auto nodes = nodesFromFile(given).map(listed);
     QVERIFY(nodes.has_value());
     QVERIFY(!nodes->isEmpty());
 }
@@ -450,7 +457,7 @@ void TestInventory::whatIsNoFileIsRefused()
     for (const auto &[path, kind] :
          {std::pair(QStringLiteral("/dev/zero"), QStringLiteral("special")),
           std::pair(pipe, QStringLiteral("special")), std::pair(folder.path(), QStringLiteral("folder"))}) {
-        const auto nodes = nodesFromFile(path);
+        const auto nodes = nodesFromFile(path).map(listed);
         QVERIFY(!nodes.has_value());
         QCOMPARE(nodes.error().context.value(QStringLiteral("bound")), kind);
     }
@@ -467,7 +474,7 @@ void TestInventory::windowsTextIsRead()
         QVERIFY(file.open(QIODevice::WriteOnly));
         file.write(text);
         file.close();
-        QCOMPARE(summary(nodesFromFile(file.fileName()).value_or(QVector<Node>())),
+        QCOMPARE(summary(nodesFromFile(file.fileName()).map(listed).value_or(QVector<Node>())),
                  QStringLiteral("a=a b=b"));
     }
 }
@@ -531,8 +538,13 @@ void TestInventory::commandsOfSsh_data()
     add("me@desk:~$ ssh ssh://root@[::1]:22", "root@[::1]:22");
     add("[me@desk ~]$ ssh -o User=ops -oPort=23 -o StrictHostKeyChecking=no cp1", "ops@cp1:23");
     add("ssh -i \"it's mine\" -J a,b@c:2 cp1", "ssh -J a,b@c:2 -i 'it'\\''s mine' cp1");
-    add("ssh -o 'ProxyCommand=sshpass -p hunter2 ssh x' cp1", "option");
-    add("ssh -F other cp1", "option");
+    add("ssh -o 'ProxyCommand=sshpass -p hunter2 ssh \"x y\"' cp1",
+        "ssh -o 'ProxyCommand sshpass -p hunter2 ssh \"x y\"' cp1");
+    add("ssh -i a -i 'b c' -c aes256-ctr cp1",
+        "ssh -i a -o 'IdentityFile \"b c\"' -o 'Ciphers aes256-ctr' cp1");
+    add("PS C:\\Users\\me> ssh.exe ops@cp1", "ops@cp1");
+    add("ssh -W a:22 cp1", "option");
+    add("ssh -F other cp1", "ssh -F other cp1");
     add("ssh -p many cp1", "option");
     add("ssh -p 22", "command");
     add("ssh 'cp1", "command");

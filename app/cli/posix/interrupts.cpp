@@ -53,8 +53,12 @@ void note(int number)
 Interrupts::Interrupts(QObject *parent) : QObject(parent)
 {
     int ends[2];
-    if (::pipe2(ends, O_CLOEXEC | O_NONBLOCK) != 0) {
+    if (::pipe(ends) != 0) {
         return; // the signals keep their own meaning
+    }
+    for (const int end : ends) {
+        ::fcntl(end, F_SETFD, FD_CLOEXEC);
+        ::fcntl(end, F_SETFL, O_NONBLOCK);
     }
     writingEnd = ends[1];
     isNoted = 0;

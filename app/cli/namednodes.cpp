@@ -1,0 +1,181 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "cli/namednodes.h"
+
+#include "casefile/caserecords.h"
+#include "casefile/codenames.h"
+#include "cli/words.h"
+#include "guard/secretfilter.h"
+#include "inventory/inventory.h"
+#include "remedy/journal.h"
+#include "transport/way.h"
+
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+
+namespace gordian {
+
+namespace {
+
+bool namesRepair(const Arguments &arguments)
+{
+    return arguments.command == Command::Remedy && arguments.remedyVerb >= RemedyVerb::Resume;
+}
+
+Result<NodeList> namedBy(const Arguments &arguments)
+{
+    NodeList named;
+    if (arguments.local) {
+#ifndef Q_OS_LINUX
+        return failure(ErrorCode::NothingToDo, {}, {{QStringLiteral("bound"), QStringLiteral("elsewhere")}});
+#endif
+        Node node;
+        node.via = Via::Local;
+        node.origin = NodeOrigin::Local;
+        node.name = QStringLiteral("localhost");
+        named.nodes.append(node);
+    }
+    for (const QString &file : arguments.inventoryFiles) {
+        const auto listed = nodesFromFile(file);
+        if (!listed) {
+            return listed;
+        }
+        named += *listed;
+    }
+    return nodesFromLines(namesRepair(arguments) ? QString() : arguments.targets.join(u'\n'))
+        .map([&](const QVector<Node> &typed) {
+            return sifted(named += {typed, {}}, sshSettings(arguments));
+        });
+}
+
+/// What is printed is kept in logs and pasted into tickets.
+NodeWay printedWay(const Node &node, HopPlanner &planner)
+{
+    NodeWay way = wayTo(node, planner);
+    way.command = withoutSecrets(way.command);
+    return way;
+}
+
+QJsonObject nodeJson(const Node &node, const NodeWay &way)
+{
+    QJsonObject json{{QStringLiteral("name"), node.name}, {QStringLiteral("role"), codeName(node.role)}};
+    if (way.refusal) {
+        json.insert(QStringLiteral("refused"), keptDetail(*way.refusal));
+        return json;
+    }
+    QJsonArray jumps;
+    for (const Endpoint &hop : way.hops.first(way.hops.size() - 1)) {
+        jumps.append(hop.display());
+    }
+    json.insert(QStringLiteral("user"), way.hops.last().user);
+    json.insert(QStringLiteral("host"), way.hops.last().host);
+    json.insert(QStringLiteral("port"), way.hops.last().port);
+    json.insert(QStringLiteral("jumps"), jumps);
+    json.insert(QStringLiteral("keys"), QJsonArray::fromStringList(way.keys));
+    if (!way.command.isEmpty()) {
+        json.insert(QStringLiteral("command"), way.command);
+    }
+    return json;
+}
+
+QString listJson(const NodeList &list, HopPlanner &planner, const Phrases &phrases)
+{
+    QJsonArray nodes;
+    for (const Node &node : list.nodes) {
+        nodes.append(nodeJson(node, printedWay(node, planner)));
+    }
+    QJsonArray leftOut;
+    for (const LeftOut &left : list.leftOut) {
+        leftOut.append(
+            QJsonObject{{QStringLiteral("name"), left.name}, {QStringLiteral("why"), phrases.leftOut(left)}});
+    }
+    return QString::fromUtf8(
+        QJsonDocument({{QStringLiteral("nodes"), nodes}, {QStringLiteral("leftOut"), leftOut}}).toJson());
+}
+
+QVector<TextLine> listLines(const NodeList &list, HopPlanner &planner, const Phrases &phrases)
+{
+    constexpr int kBelow = 4;
+    QVector<TextLine> lines;
+    for (const Node &node : list.nodes) {
+        const QString role =
+            node.role == NodeRole::Unknown ? QString() : QStringLiteral(" (%1)").arg(phrases.role(node.role));
+        QStringList way = phrases.way(printedWay(node, planner));
+        lines.append(
+            {Tone::Heading, 0, QStringLiteral("%1%2: %3").arg(node.name, role, way.takeFirst()), kBelow});
+        for (const QString &more : std::as_const(way)) {
+            lines.append({Tone::Plain, kBelow, more, 2});
+        }
+    }
+    for (const LeftOut &left : list.leftOut) {
+        lines.append({Tone::Evidence, 0, Words::tr("Left out: %1").arg(phrases.leftOut(left)), kBelow});
+    }
+    return lines;
+}
+
+} // namespace
+
+ExitCode runNodes(const Arguments &arguments, Terminal &terminal, const Phrases &phrases)
+{
+    const auto list = namedBy(arguments);
+    if (!list) {
+        terminal.say(phrases.error(list.error()));
+        return ExitCode::UsageOrInternal;
+    }
+    HopPlanner planner(sshSettings(arguments));
+    if (arguments.hasJson()) {
+        terminal.print(listJson(*list, planner, phrases));
+    } else {
+        terminal.print(listLines(*list, planner, phrases));
+    }
+    return list->nodes.isEmpty() ? ExitCode::NothingExamined : ExitCode::NothingWrong;
+}
+
+Result<QVector<Node>> nodesToExamine(const Arguments &arguments, Terminal &terminal, const Phrases &phrases)
+{
+    return namedBy(arguments).and_then([&](const NodeList &list) -> Result<QVector<Node>> {
+        tellLeftOut(list.leftOut, terminal, phrases);
+        if (list.nodes.isEmpty() && !list.leftOut.isEmpty()) {
+            return failure(ErrorCode::Malformed, arguments.inventoryFiles.join(QStringLiteral(", ")),
+                           {{QStringLiteral("bound"), QStringLiteral("nobody")}});
+        }
+        return list.nodes;
+    });
+}
+
+void tellLeftOut(const QVector<LeftOut> &all, Terminal &terminal, const Phrases &phrases)
+{
+    for (const LeftOut &left : all) {
+        terminal.say(Words::tr("Left out: %1").arg(Terminal::harmless(phrases.leftOut(left))));
+    }
+}
+
+QStringList askForCommands(const Arguments &arguments, const QVector<Node> &nodes, Terminal &terminal)
+{
+    QVector<Node> all = nodes;
+    if (namesRepair(arguments) && arguments.remedyVerb <= RemedyVerb::Undo) {
+        if (const auto repair = repairOf(defaultJournalFolder(), arguments.targets.value(0))) {
+            all.append(repair->plan.node);
+        }
+    }
+    HopPlanner planner(sshSettings(arguments));
+    QMap<QString, QStringList> reached; // by command
+    for (const Node &node : std::as_const(all)) {
+        const QString command =
+            node.via == Via::Ssh && terminal.canAsk() ? wayTo(node, planner).command : QString();
+        if (!command.isEmpty() && !arguments.allowedCommands.contains(command)) {
+            reached[command].append(Terminal::harmless(node.name));
+        }
+    }
+    QStringList agreed = reached.keys();
+    agreed.removeIf([&](const QString &command) {
+        return !terminal.confirm(
+            Words::tr("%1 can only be reached by running this on your computer:\n  %2\nRun it? (yes/no)")
+                .arg(reached.value(command).join(QStringLiteral(", ")), command));
+    });
+    return agreed;
+}
+
+} // namespace gordian

@@ -1,0 +1,95 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "core/system.h"
+
+#include <QDir>
+
+#include <io.h>
+#include <pthread.h>
+#include <windows.h>
+
+namespace gordian {
+
+namespace {
+
+HANDLE handleOf(QFile &file)
+{
+    return reinterpret_cast<HANDLE>(::_get_osfhandle(file.handle()));
+}
+
+QString below(const char *variable, const char *rest)
+{
+    return QDir::fromNativeSeparators(qEnvironmentVariable(variable)) + QLatin1String(rest);
+}
+
+} // namespace
+
+// In lower case, as Microsoft's ssh sends it.
+QString localAccount()
+{
+    return qEnvironmentVariable("USERNAME").toLower();
+}
+
+qint64 localAccountNumber()
+{
+    return 0;
+}
+
+void keepFilesPrivate()
+{
+}
+
+QString systemSshFolder()
+{
+    return below("ProgramData", "/ssh");
+}
+
+QString hostsFile()
+{
+    return below("SystemRoot", "/System32/drivers/etc/hosts");
+}
+
+// What is locked cannot be read by others, so it is a byte far behind the end.
+bool lockAlone(QFile &file)
+{
+    OVERLAPPED place = {};
+    place.OffsetHigh = MAXLONG;
+    return ::LockFileEx(handleOf(file), LOCKFILE_EXCLUSIVE_LOCK | LOCKFILE_FAIL_IMMEDIATELY, 0, 1, 0, &place)
+        != 0;
+}
+
+bool syncFile(QFile &file)
+{
+    return ::FlushFileBuffers(handleOf(file)) != 0;
+}
+
+// NTFS keeps names in its journal.
+void syncFolder(const QString &)
+{
+}
+
+bool awaitInput(int, int)
+{
+    return true;
+}
+
+std::chrono::milliseconds processorTime(std::thread::native_handle_type thread)
+{
+    FILETIME unused = {};
+    FILETIME kernel = {};
+    FILETIME user = {};
+    ::GetThreadTimes(::pthread_gethandle(thread), &unused, &unused, &kernel, &user);
+    const auto ticks = [](const FILETIME &time) {
+        return qint64(time.dwHighDateTime) << 32 | time.dwLowDateTime;
+    };
+    constexpr int kTicksOfAMillisecond = 10'000;
+    return std::chrono::milliseconds{(ticks(kernel) + ticks(user)) / kTicksOfAMillisecond};
+}
+
+void putLast(std::thread::native_handle_type thread)
+{
+    ::SetThreadPriority(::pthread_gethandle(thread), THREAD_PRIORITY_IDLE);
+}
+
+} // namespace gordian

@@ -1,0 +1,140 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "inventory/ansiblefiles.h"
+
+#include "core/foreignfile.h"
+#include "core/privatefile.h"
+#include "core/yamltree.h"
+#include "transport/foreignway.h"
+
+#include <QRegularExpression>
+
+namespace gordian {
+
+namespace {
+
+constexpr qint64 kLargestBeside = 1024 * 1024;
+
+QByteArray textBeside(const QString &path)
+{
+    QFile file(path);
+    return openForReading(file)
+        .and_then([&] { return readAtMost(file, kLargestBeside); })
+        .value_or(QByteArray());
+}
+
+QMultiHash<QString, QString> indexOf(const QString &folder)
+{
+    static const QRegularExpression suffix(QStringLiteral(R"(\.(?:ya?ml|json)$)"));
+    QMultiHash<QString, QString> index;
+    for (const QFileInfo &entry : QDir(folder).entryInfoList(QDir::AllEntries | QDir::NoDotAndDotDot)) {
+        index.insert(entry.fileName().remove(suffix), entry.filePath());
+    }
+    return index;
+}
+
+} // namespace
+
+Variables variablesIn(const YAML::Node &map)
+{
+    constexpr size_t kLongestValue = 4096; // an alias may name a long one very often
+    Variables variables;
+    if (!map || !map.IsMap()) {
+        return variables;
+    }
+    // https://yaml.org/type/merge.html: of several the first wins, and the map's own keys over all.
+    if (const YAML::Node merged = map["<<"]; merged && merged.IsSequence()) {
+        for (size_t i = merged.size(); i-- > 0;) {
+            variables.insert(variablesIn(merged[i]));
+        }
+    } else {
+        variables = variablesIn(merged);
+    }
+    for (const auto &entry : map) {
+        // So `ansible-inventory --list` wraps what a plugin has fetched.
+        const YAML::Node given = entry.second;
+        const YAML::Node scalar =
+            given.IsMap() && given["__ansible_unsafe"] ? given["__ansible_unsafe"] : given;
+        if (entry.first.IsScalar() && scalar.IsScalar() && entry.first.Scalar().size() <= kLongestValue) {
+            const std::string &value = scalar.Scalar();
+            variables.insert(QString::fromStdString(entry.first.Scalar()),
+                             value.size() <= kLongestValue ? QString::fromStdString(value)
+                                                           : QStringLiteral("{{ ... }}"));
+        }
+    }
+    return variables;
+}
+
+AnsibleFiles::AnsibleFiles(const QString &inventory)
+{
+    if (!QFileInfo(inventory).isFile()) {
+        return;
+    }
+    QDir folder = QFileInfo(inventory).absoluteDir();
+    m_own = folder.path();
+    m_groups = indexOf(m_own + QStringLiteral("/group_vars"));
+    m_hosts = indexOf(m_own + QStringLiteral("/host_vars"));
+    // Not where anybody may have put something: Ansible takes no ansible.cfg from there, either.
+    for (int level = 0;
+         level < 3 && (QDir::separator() != u'/' || !QFileInfo(folder.path()).permission(QFile::WriteOther));
+         ++level) {
+        m_folders.append(folder.path());
+        folder.cdUp();
+    }
+}
+
+Variables AnsibleFiles::read(const Index &index, const QString &name)
+{
+    QStringList files;
+    for (const QString &place : index.values(name)) {
+        files.append(place);
+        for (const QFileInfo &within : QDir(place).entryInfoList(QDir::Files)) {
+            files.append(within.filePath());
+        }
+    }
+    files.sort();
+    Variables variables;
+    for (const QString &file : std::as_const(files)) {
+        variables.insert(yamlTree(textBeside(file)).map(variablesIn).value_or(Variables()));
+    }
+    return variables;
+}
+
+Variables AnsibleFiles::defaults() const
+{
+    static const QHash<QString, QString> meant{
+        {QStringLiteral("remote_user"), QStringLiteral("ansible_ssh_user")},
+        {QStringLiteral("remote_port"), QStringLiteral("ansible_ssh_port")},
+        {QStringLiteral("private_key_file"), QStringLiteral("ansible_private_key_file")},
+        {QStringLiteral("ssh_args"), QStringLiteral("ansible_ssh_args")},
+        {QStringLiteral("ssh_common_args"), QStringLiteral("ansible_ssh_common_args")}};
+    if (m_own.isEmpty()) {
+        return {};
+    }
+    Variables settings;
+    const QString file = found(QStringLiteral("ansible.cfg"));
+    for (const QByteArray &line :
+         (QDir::isAbsolutePath(file) ? textBeside(file) : QByteArray()).split('\n')) {
+        assign(QString::fromUtf8(line).section(QStringLiteral(" ;"), 0, 0), settings);
+    }
+    Variables variables{{QStringLiteral("inventory_dir"), m_own}};
+    for (auto each = meant.cbegin(); each != meant.cend(); ++each) {
+        if (settings.contains(each.key())) {
+            variables.insert(each.value(), settings.value(each.key()));
+        }
+    }
+    return variables;
+}
+
+QString AnsibleFiles::found(const QString &path) const
+{
+    for (const QString &folder : isOnAShare(path) ? QStringList() : m_folders) {
+        if (const QFileInfo there(QDir(folder), path); there.isFile()) {
+            return QDir::cleanPath(there.filePath());
+        }
+    }
+    return path;
+}
+
+} // namespace gordian

@@ -1,0 +1,259 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "inventory/ansiblehosts.h"
+
+#include "core/privatefile.h"
+#include "inventory/ansibletemplates.h"
+#include "transport/sshline.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+
+namespace gordian {
+
+namespace {
+
+/// Of each group, how far it is below the outermost at most. Ansible refuses groups that contain themselves,
+/// too: whose variables win could not be told. Groups without a parent are taken away until there is none;
+/// what stays goes round.
+QHash<QString, int> depthsOf(const Inventory &inventory)
+{
+    QHash<QString, int> depths{{QStringLiteral("all"), -1}};
+    QHash<QString, qsizetype> open; // group -> parents that are not taken away yet
+    QHash<QString, QStringList> children;
+    QStringList free;
+    for (auto it = inventory.parents.cbegin(); it != inventory.parents.cend(); ++it) {
+        open.insert(it.key(), it->size());
+        for (const QString &parent : *it) {
+            children[parent].append(it.key());
+            if (!inventory.parents.contains(parent) && children[parent].size() == 1) {
+                free.append(parent);
+            }
+        }
+    }
+    while (!free.isEmpty()) {
+        const QString parent = free.takeLast();
+        for (const QString &child : children.value(parent)) {
+            depths.insert(child, std::max(depths.value(child), depths.value(parent) + 1));
+            if (--open[child] == 0) {
+                open.remove(child);
+                free.append(child);
+            }
+        }
+    }
+    if (!open.isEmpty()) {
+        QVector<int> lines;
+        for (auto it = open.cbegin(); it != open.cend(); ++it) {
+            lines.append(inventory.childLines.value(it.key()));
+        }
+        refuse("itself", 0, *std::min_element(lines.cbegin(), lines.cend()));
+    }
+    return depths;
+}
+
+QStringList sorted(const QSet<QString> &names)
+{
+    QStringList list(names.cbegin(), names.cend());
+    list.sort();
+    return list;
+}
+
+/// All groups that a host of the groups `direct` is in, in the order in which Ansible lets their
+/// variables overwrite each other: outermost first, then by name.
+QStringList withParents(const Inventory &inventory, const QHash<QString, int> &depths,
+                        const QStringList &direct)
+{
+    QStringList groups = direct;
+    QSet<QString> known(groups.cbegin(), groups.cend());
+    for (qsizetype i = 0; i < groups.size(); ++i) {
+        const QStringList parents = sorted(inventory.parents.value(groups[i]));
+        for (const QString &parent : parents) {
+            if (!known.contains(parent)) {
+                known.insert(parent);
+                groups.append(parent);
+            }
+        }
+    }
+    if (!known.contains(QStringLiteral("all"))) {
+        groups.append(QStringLiteral("all"));
+    }
+    std::ranges::sort(groups, {},
+                      [&](const QString &group) { return std::pair(depths.value(group), group); });
+    return groups;
+}
+
+NodeRole roleFromGroups(const QStringList &groups)
+{
+    static const QRegularExpression control(
+        QStringLiteral("control|master|^etcd$|^(k3s[_-]|rke2[_-])servers?$|^server$"),
+        QRegularExpression::CaseInsensitiveOption);
+    static const QRegularExpression worker(
+        QStringLiteral("worker|minion|^(k3s[_-]|rke2[_-])?agents?$|^(kube[_-]|k8s[_-])?nodes?$"),
+        QRegularExpression::CaseInsensitiveOption);
+    for (const QString &group : groups) {
+        if (control.match(group).hasMatch()) {
+            return NodeRole::ControlPlane;
+        }
+    }
+    for (const QString &group : groups) {
+        if (worker.match(group).hasMatch()) {
+            return NodeRole::Worker;
+        }
+    }
+    return NodeRole::Unknown;
+}
+
+/// What a host has of its groups. Most hosts share it with many others.
+struct Heritage {
+    NodeRole role = NodeRole::Unknown;
+    QStringList groups;
+    Variables variables;
+};
+
+class Heritages {
+public:
+    Heritages(const Inventory &inventory, const AnsibleFiles &files)
+        : m_inventory(inventory),
+          m_files(files),
+          m_depths(depthsOf(inventory)),
+          m_defaults(files.defaults())
+    {
+    }
+
+    /// In the order of precedence, lowest first: ansible.cfg, groups, their files, the host, its files.
+    Variables variablesOf(const QString &host)
+    {
+        if (!m_inventory.hosts.contains(host)) {
+            return {};
+        }
+        Variables variables = of(host).variables;
+        if (const quint16 port = parseEndpoint(host).port; port != 0) {
+            variables.insert(QStringLiteral("ansible_port"), QString::number(port));
+        }
+        if (!m_hostFiles.contains(host)) {
+            m_hostFiles.insert(host, m_files.ofHost(host));
+        }
+        count(m_inventory.hosts.value(host).size() + m_hostFiles.value(host).size());
+        variables.insert(m_inventory.hosts.value(host));
+        variables.insert(m_hostFiles.value(host));
+        variables.insert(QStringLiteral("inventory_hostname"), host);
+        variables.insert(QStringLiteral("inventory_hostname_short"), host.section(u'.', 0, 0));
+        return variables;
+    }
+
+    QStringList hostsOf(const QString &group)
+    {
+        if (!m_members.contains(group)) {
+            QStringList hosts = m_inventory.order;
+            hosts.removeIf([&](const QString &host) { return !of(host).groups.contains(group); });
+            m_members.insert(group, hosts);
+        }
+        return m_members.value(group);
+    }
+
+    const Heritage &of(const QString &host)
+    {
+        const QStringList direct = sorted(m_inventory.groups.value(host));
+        auto known = m_made.find(direct);
+        if (known == m_made.end()) {
+            known = m_made.insert(direct, made(direct));
+        }
+        count(1 + known->variables.size()); // they are copied for each host
+        return *known;
+    }
+
+private:
+    Heritage made(const QStringList &direct)
+    {
+        const QStringList groups = withParents(m_inventory, m_depths, direct);
+        count(groups.size());
+        Heritage heritage{roleFromGroups(groups), groups, m_defaults};
+        for (const QString &group : groups) {
+            const Variables theirs = m_inventory.groupVariables.value(group);
+            count(theirs.size());
+            heritage.variables.insert(theirs);
+        }
+        for (const QString &group : groups) {
+            if (!m_groupFiles.contains(group)) {
+                m_groupFiles.insert(group, m_files.ofGroup(group));
+            }
+            count(m_groupFiles.value(group).size());
+            heritage.variables.insert(m_groupFiles.value(group));
+        }
+        return heritage;
+    }
+    void count(qint64 steps)
+    {
+        m_steps += steps;
+        if (m_steps > kMostSteps) {
+            throw Refused{tooLarge({}, QStringLiteral("work"), kMostSteps)};
+        }
+    }
+
+    const Inventory &m_inventory;
+    const AnsibleFiles &m_files;
+    const QHash<QString, int> m_depths;
+    const Variables m_defaults;
+    QHash<QString, Variables> m_hostFiles;
+    QHash<QString, Variables> m_groupFiles;
+    QHash<QString, QStringList> m_members;
+    QHash<QStringList, Heritage> m_made; ///< by the groups that list the host
+    qint64 m_steps = 0;
+};
+
+/// Kubespray goes through a host of this name without being told (its docs/ansible/inventory.md, "Bastion
+/// host").
+void goThroughBastion(QVector<Node> &nodes)
+{
+    const auto bastion = std::ranges::find(nodes, QStringLiteral("bastion"), &Node::name);
+    for (Node &node : nodes) {
+        if (bastion != nodes.end() && node.role != NodeRole::Unknown && &node != &*bastion && !hasWay(node)) {
+            node.jumps = {bastion->endpoint};
+        }
+    }
+}
+
+} // namespace
+
+NodeList nodesOf(const Inventory &inventory, const AnsibleFiles &files)
+{
+    Heritages heritages(inventory, files);
+    const TemplateWorld world{[&](const QString &host) { return heritages.variablesOf(host); },
+                              [&](const QString &group) { return heritages.hostsOf(group); }};
+    static const QRegularExpression ofBastions(QStringLiteral("^(?:bastion|jump[_-]?(?:host|box)?)s?$"));
+    NodeList list;
+    QSet<QString> bastions;
+    for (const QString &name : inventory.order) {
+        Node node;
+        node.endpoint = parseEndpoint(name);
+        node.name = node.endpoint.host.isEmpty() ? name : node.endpoint.host;
+        node.role = heritages.of(name).role;
+        node.origin = NodeOrigin::AnsibleInventory;
+        if (!applyConnection(heritages.variablesOf(name), world, node)) {
+            list.leftOut.append({node.name, LeftOut::Why::ThisMachine, {}});
+            continue;
+        }
+        if (node.role == NodeRole::Unknown && heritages.of(name).groups.indexOf(ofBastions) >= 0) {
+            bastions.insert(node.name);
+        }
+        node.identityFile = files.found(node.identityFile);
+        node.sshConfigFile = files.found(node.sshConfigFile);
+        list.nodes.append(node);
+    }
+    if (!heritages.hostsOf(QStringLiteral("kube_control_plane")).isEmpty()
+        || !heritages.hostsOf(QStringLiteral("kube-master")).isEmpty()) {
+        goThroughBastion(list.nodes);
+    }
+    list.nodes.removeIf([&](const Node &node) {
+        const bool isJumpHost = bastions.contains(node.name);
+        if (isJumpHost) {
+            list.leftOut.append({node.name, LeftOut::Why::JumpHost, {}});
+        }
+        return isJumpHost;
+    });
+    return list;
+}
+
+} // namespace gordian

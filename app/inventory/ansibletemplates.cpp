@@ -1,0 +1,140 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "inventory/ansibletemplates.h"
+
+#include <QRegularExpression>
+
+namespace gordian {
+
+namespace {
+
+constexpr int kMostExpressions = 64; // for one text: variables may name each other in a circle, or twice each
+constexpr qsizetype kLongestValue = 4096;
+
+class Resolver {
+public:
+    Resolver(const TemplateWorld &world, TemplateUse use) : m_world(world), m_use(use) { }
+
+    std::optional<QString> text(const QString &given, const Variables &variables);
+
+private:
+    /// A variable that is not defined may have a default; what is not understood has none.
+    struct Value {
+        std::optional<QString> text;
+        bool isUndefined = false;
+    };
+
+    Value expression(const QString &written, const Variables &variables);
+    Value term(const QString &written, const Variables &variables);
+    Value variable(const QString &name, const Variables &variables);
+    bool mayRead(const QString &name) const;
+
+    const TemplateWorld &m_world;
+    const TemplateUse m_use;
+    int m_left = kMostExpressions;
+};
+
+QRegularExpressionMatch wholeOf(const char *pattern, const QString &text)
+{
+    thread_local QHash<const char *, QRegularExpression> compiled;
+    if (!compiled.contains(pattern)) {
+        compiled.insert(pattern,
+                        QRegularExpression(QRegularExpression::anchoredPattern(QLatin1String(pattern))));
+    }
+    return compiled.value(pattern).match(text);
+}
+
+std::optional<QString> Resolver::text(const QString &given, const Variables &variables)
+{
+    if (given.size() > kLongestValue || given.contains(QLatin1String("{%"))
+        || given.startsWith(QLatin1String("$ANSIBLE_VAULT;"))) {
+        return std::nullopt;
+    }
+    QString made;
+    qsizetype done = 0;
+    for (qsizetype open = 0; (open = given.indexOf(QLatin1String("{{"), done)) >= 0;) {
+        const qsizetype close = given.indexOf(QLatin1String("}}"), open);
+        const auto value =
+            close < 0 ? std::nullopt : expression(given.mid(open + 2, close - open - 2), variables).text;
+        if (!value) {
+            return std::nullopt;
+        }
+        made += given.mid(done, open - done) + *value;
+        done = close + 2;
+    }
+    return made + given.mid(done);
+}
+
+Resolver::Value Resolver::expression(const QString &written, const Variables &variables)
+{
+    if (--m_left < 0) {
+        return {};
+    }
+    if (const auto kept = wholeOf(R"((.*)\|\s*(?:int|string|trim|mandatory|expanduser)\s*)", written);
+        kept.hasMatch()) {
+        return expression(kept.captured(1), variables);
+    }
+    if (const auto either = wholeOf(R"((.*?)\|\s*(?:default|d)\s*\((.*?)(,\s*[Tt]rue\s*)?\)\s*)", written);
+        either.hasMatch()) {
+        const Value first = expression(either.captured(1), variables);
+        const bool isEmpty = either.capturedLength(3) > 0 && first.text && first.text->isEmpty();
+        return first.isUndefined || isEmpty ? expression(either.captured(2), variables) : first;
+    }
+    return term(written.trimmed(), variables);
+}
+
+Resolver::Value Resolver::term(const QString &written, const Variables &variables)
+{
+    if (const auto plain = wholeOf(R"re((?|'([^'\\]*)'|"([^"\\]*)"|(\d+)))re", written); plain.hasMatch()) {
+        return {plain.captured(1)};
+    }
+    if (wholeOf(R"([A-Za-z_]\w*)", written).hasMatch()) {
+        return variable(written, variables);
+    }
+    if (const auto env =
+            wholeOf(R"(lookup\(\s*['"](?:ansible\.builtin\.)?env['"]\s*,\s*['"](\w+)['"]\s*\))", written);
+        env.hasMatch()) {
+        const bool isHarmless = m_use == TemplateUse::LocalPath
+            || wholeOf(R"(HOME|USER|LOGNAME|PWD|\w*_(?:USER|PORT))", env.captured(1)).hasMatch();
+        return isHarmless ? Value{qEnvironmentVariable(env.captured(1).toLatin1().constData())} : Value();
+    }
+    if (const auto member =
+            wholeOf(R"(groups(?|\.(\w+)|\[['"]([^'"]+)['"]\])(?|\[(\d+)\]|\.(\d+)|\s*\|\s*first))", written);
+        member.hasMatch()) {
+        const QString host = m_world.hostsOf(member.captured(1)).value(member.captured(2).toInt());
+        return host.isEmpty() ? Value() : Value{host};
+    }
+    if (const auto other = wholeOf(R"(hostvars(?:\.(\w+)|\[(.+)\])(?|\.(\w+)|\[['"](\w+)['"]\]))", written);
+        other.hasMatch()) {
+        const auto host =
+            other.capturedLength(1) > 0 ? other.captured(1) : expression(other.captured(2), variables).text;
+        return host ? variable(other.captured(3), m_world.variablesOf(*host)) : Value();
+    }
+    return {};
+}
+
+Resolver::Value Resolver::variable(const QString &name, const Variables &variables)
+{
+    if (!variables.contains(name)) {
+        return {std::nullopt, true};
+    }
+    return {mayRead(name) ? text(variables.value(name), variables) : std::nullopt};
+}
+
+bool Resolver::mayRead(const QString &name) const
+{
+    static const QRegularExpression secret(QStringLiteral("pass|secret|token|credential|(?:api|access)_?key"),
+                                           QRegularExpression::CaseInsensitiveOption);
+    return m_use == TemplateUse::LocalPath || !name.contains(secret);
+}
+
+} // namespace
+
+std::optional<QString> resolved(const QString &text, const Variables &variables, const TemplateWorld &world,
+                                TemplateUse use)
+{
+    return Resolver(world, use).text(text, variables);
+}
+
+} // namespace gordian

@@ -1,0 +1,29 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+// The Jinja that inventories use to say the way to a machine: variables, those of other hosts, default(), the
+// environment. No template engine for C++ speaks Jinja's own language or knows Ansible's lookups, and nothing
+// of an inventory is to be run. Any thread.
+
+#include "inventory/ansiblevariables.h"
+
+#include <functional>
+#include <optional>
+
+namespace gordian {
+
+struct TemplateWorld {
+    std::function<Variables(const QString &host)> variablesOf;
+    std::function<QStringList(const QString &group)> hostsOf;
+};
+
+/// Where the text goes. What is sent to a name server or a node is made of no variable that is called like a
+/// secret, and of the environment only of accounts, ports and the home folder.
+enum class TemplateUse { Sent, LocalPath };
+
+/// Nothing: only Ansible could tell.
+std::optional<QString> resolved(const QString &text, const Variables &variables, const TemplateWorld &world,
+                                TemplateUse use);
+
+} // namespace gordian

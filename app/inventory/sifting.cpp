@@ -1,0 +1,98 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+// What a person types is meant. Files name more: an ssh configuration every machine that was ever needed.
+
+#include "inventory/inventory.h"
+#include "transport/way.h"
+
+#include <QHash>
+#include <QRegularExpression>
+#include <QSet>
+
+namespace gordian {
+
+namespace {
+
+bool isCodeHost(const Endpoint &machine)
+{
+    constexpr quint16 kGerrit = 29418;
+    static const QRegularExpression known(QStringLiteral(
+        R"((?:^|\.)(?:github\.com|gitlab\.com|bitbucket\.org|codeberg\.org|gitee\.com|sr\.ht|dev\.azure\.com|visualstudio\.com)"
+        R"(|aur\.archlinux\.org|launchpad\.net|heroku\.com|hf\.co)$|^git-codecommit\.)"));
+    return machine.user == QLatin1String("git") || machine.port == kGerrit
+        || machine.host.toLower().contains(known);
+}
+
+/// A control-plane node is the workers' jump host as often as not: the name has to say it, too.
+bool isOnlyAJumpHost(const Node &node, const NodeWay &way, const QSet<QString> &passedThrough)
+{
+    static const QRegularExpression called(
+        QStringLiteral("bastion|jump|gateway|(?:^|[^a-z])(?:gw|proxy)(?:[^a-z]|$)"),
+        QRegularExpression::CaseInsensitiveOption);
+    return node.role == NodeRole::Unknown && node.name.contains(called)
+        && passedThrough.contains(placeOf(way));
+}
+
+QSet<QString> jumpHostsOn(const QVector<NodeWay> &ways)
+{
+    QSet<QString> places;
+    for (NodeWay way : ways) {
+        while (way.hops.size() > 1) {
+            way.hops.removeLast();
+            places.insert(placeOf(way));
+        }
+    }
+    return places;
+}
+
+/// A kubeconfig knows an address and no more; what names an account or a key knows the way.
+bool tellsMore(const Node &later, const Node &first)
+{
+    const auto isBare = [](const Node &node) {
+        return node.origin != NodeOrigin::SshConfig && node.endpoint.user.isEmpty()
+            && node.identityFile.isEmpty();
+    };
+    return isBare(first) && !isBare(later);
+}
+
+} // namespace
+
+NodeList sifted(const NodeList &named, const SshSettings &settings)
+{
+    HopPlanner planner(settings);
+    QVector<NodeWay> ways;
+    for (const Node &node : named.nodes) {
+        ways.append(node.via == Via::Ssh ? wayTo(node, planner) : NodeWay());
+    }
+    const QSet<QString> passedThrough = jumpHostsOn(ways);
+    NodeList list{{}, named.leftOut};
+    QHash<QString, qsizetype> kept; // by place
+    for (qsizetype i = 0; i < named.nodes.size(); ++i) {
+        Node node = named.nodes.at(i);
+        const NodeWay &way = ways.at(i);
+        const bool isTyped = node.origin == NodeOrigin::Typed;
+        const QString place =
+            placeOf(way) + (isTyped && !way.hops.isEmpty() ? way.hops.last().user : QString());
+        if (!isTyped && isCodeHost(way.hops.isEmpty() ? node.endpoint : way.hops.last())) {
+            list.leftOut.append({node.name, LeftOut::Why::CodeHost, {}});
+        } else if (!isTyped && isOnlyAJumpHost(node, way, passedThrough)) {
+            list.leftOut.append({node.name, LeftOut::Why::JumpHost, {}});
+        } else if (!place.isEmpty() && kept.contains(place)) {
+            Node &first = list.nodes[kept.value(place)];
+            if (tellsMore(node, first)) {
+                std::swap(node, first);
+            }
+            first.role = first.role == NodeRole::Unknown ? node.role : first.role;
+            if (node.name != first.name) {
+                list.leftOut.append({node.name, LeftOut::Why::SameMachine, first.name});
+            }
+        } else {
+            kept.insert(place, list.nodes.size());
+            list.nodes.append(node);
+        }
+    }
+    return list;
+}
+
+} // namespace gordian

@@ -1,0 +1,95 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "session/fleet.h"
+
+#include "guard/secretfilter.h"
+#include "session/textsource.h"
+
+#include <QDir>
+#include <QtConcurrentMap>
+
+#include <algorithm>
+
+namespace gordian {
+
+namespace {
+
+Result<QByteArray> wholeText(const QString &path)
+{
+    TextSource source(path);
+    QByteArray text;
+    auto block = source.open().and_then([&] { return source.next(); });
+    for (; block && !block->isEmpty(); block = source.next()) {
+        text += *block;
+    }
+    return block.map([&](const QByteArray &) { return text; });
+}
+
+/// What follows the opening line is why.
+TranscribedNode unreached(const QString &path, const QByteArray &text)
+{
+    constexpr qsizetype kLongestReason = 400;
+    TranscribedNode made;
+    Node &node = made.record.node;
+    node.id = node.name = QFileInfo(path).completeBaseName();
+    node.via = Via::Offline;
+    node.origin = NodeOrigin::Recorded;
+    made.record.state = ConnectState::Failed;
+    made.record.failure = failureOf(
+        ConnectLayer::TcpUnreachable,
+        withoutSecrets(QString::fromUtf8(text.mid(text.indexOf('\n'), kLongestReason))).simplified());
+    made.record.failure->hop.host = node.name;
+    return made;
+}
+
+} // namespace
+
+bool holdsTranscript(const QString &path)
+{
+    TextSource source(path);
+    const auto block = source.open().and_then([&] { return source.next(); });
+    return block && isTranscript(*block);
+}
+
+QStringList withFleetsOpened(const QStringList &paths)
+{
+    QStringList opened;
+    for (const QString &path : paths) {
+        const QFileInfoList within = QFileInfo(path).isDir()
+            ? QDir(path).entryInfoList(QDir::Files | QDir::Dirs | QDir::NoDotAndDotDot | QDir::NoSymLinks,
+                                       QDir::Name)
+            : QFileInfoList();
+        const auto isTranscribed = [](const QFileInfo &each) {
+            return each.isFile() && holdsTranscript(each.filePath());
+        };
+        if (std::ranges::none_of(within, isTranscribed)) {
+            opened.append(path);
+            continue;
+        }
+        for (const QFileInfo &each : within) {
+            opened.append(each.filePath());
+        }
+    }
+    return opened;
+}
+
+Result<QVector<TranscribedNode>> readTranscripts(const QStringList &paths, const KnowledgeBase &knowledge)
+{
+    const auto readOne = [&](const QString &path) {
+        return wholeText(path).and_then([&](const QByteArray &text) {
+            auto node = readTranscript(text, knowledge.probes(), knowledge.distributions());
+            return node || paths.size() == 1 ? node : unreached(path, text);
+        });
+    };
+    QVector<TranscribedNode> nodes;
+    for (const Result<TranscribedNode> &read : QtConcurrent::blockingMapped(paths, readOne)) {
+        if (!read) {
+            return tl::unexpected(read.error());
+        }
+        nodes.append(*read);
+    }
+    return nodes;
+}
+
+} // namespace gordian

@@ -1,0 +1,33 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "transport/way.h"
+
+namespace gordian {
+
+NodeWay wayTo(const Node &node, HopPlanner &planner)
+{
+    NodeWay way;
+    const HopPlans plans = planner.plan(node);
+    if (!plans) {
+        way.refusal = plans.error();
+        return way;
+    }
+    for (const HopPlan &plan : *plans) {
+        way.hops.append({plan.endpoint.user, plan.address, plan.endpoint.port});
+    }
+    way.command = plans->first().proxyCommand;
+    way.keys = plans->last().identityFiles;
+    return way;
+}
+
+QString placeOf(const NodeWay &way)
+{
+    QString place = way.command;
+    for (const Endpoint &hop : way.hops) {
+        place += u' ' + Endpoint{{}, hop.host.toLower(), hop.port}.display();
+    }
+    return place;
+}
+
+} // namespace gordian

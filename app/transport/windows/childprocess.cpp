@@ -1,0 +1,193 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Programs for Windows want pipes, and WSAPoll() takes none: a thread a stream carries its bytes from or to a
+// socket. Each ends when either of its two has.
+
+#include "transport/childprocess.h"
+
+#include "transport/sockets.h"
+
+#include <QDir>
+#include <QMutex>
+#include <QRegularExpression>
+#include <QStandardPaths>
+
+#include <windows.h>
+
+#include <thread>
+#include <utility>
+
+namespace gordian {
+
+namespace {
+
+/// Closed by the last thread that uses it.
+using SharedSocket = std::shared_ptr<const int>;
+
+SharedSocket shared(int socket)
+{
+    letBlock(socket);
+    return {new int(socket), [](const int *last) {
+                closeSocket(*last);
+                delete last;
+            }};
+}
+
+void carryToProgram(const SharedSocket &socket, HANDLE pipe)
+{
+    std::array<char, 32 * 1024> bytes = {};
+    DWORD written = 0;
+    for (qsizetype got = 0; (got = receiveSome(*socket, bytes)) > 0
+         && ::WriteFile(pipe, bytes.data(), DWORD(got), &written, nullptr) != 0;) { }
+    ::CloseHandle(pipe);
+}
+
+void carryFromProgram(const SharedSocket &socket, HANDLE pipe)
+{
+    std::array<char, 32 * 1024> bytes = {};
+    for (DWORD got = 0; ::ReadFile(pipe, bytes.data(), DWORD(bytes.size()), &got, nullptr) != 0
+         && (sendSome(*socket, {bytes.data(), qsizetype(got)}) >= 0 || mustWait());) { }
+    stopSending(*socket);
+    ::CloseHandle(pipe);
+}
+
+/// Leads `socket` to a new pipe. Returns the program's end of that.
+HANDLE pipeOf(const SharedSocket &socket, bool isInput)
+{
+    HANDLE reading = nullptr;
+    HANDLE writing = nullptr;
+    ::CreatePipe(&reading, &writing, nullptr, 0);
+    std::thread(isInput ? carryToProgram : carryFromProgram, socket, isInput ? writing : reading).detach();
+    const HANDLE theirs = isInput ? reading : writing;
+    ::SetHandleInformation(theirs, HANDLE_FLAG_INHERIT, HANDLE_FLAG_INHERIT);
+    return theirs;
+}
+
+/// As CommandLineToArgvW() takes it apart again.
+QString quoted(QString word)
+{
+    static const QRegularExpression beforeQuote(QStringLiteral(R"re((\\*)")re"));
+    static const QRegularExpression atEnd(QStringLiteral(R"((\\+)$)"));
+    return u'"'
+        + word.replace(beforeQuote, QStringLiteral(R"(\1\1\")")).replace(atEnd, QStringLiteral(R"(\1\1)"))
+        + u'"';
+}
+
+struct Started {
+    HANDLE process = nullptr;
+    HANDLE job = nullptr;
+};
+
+Started spawn(const QString &commandLine, const std::array<SharedSocket, 3> &streams)
+{
+    // Each would inherit the other's pipes, which then never end.
+    static QMutex starting;
+    const QMutexLocker alone(&starting);
+    STARTUPINFOW start = {};
+    start.cb = sizeof start;
+    start.dwFlags = STARTF_USESTDHANDLES;
+    start.hStdInput = pipeOf(streams[0], true);
+    start.hStdOutput = pipeOf(streams[1], false);
+    start.hStdError = pipeOf(streams[2], false);
+    std::wstring line = commandLine.toStdWString();
+    PROCESS_INFORMATION made = {};
+    const DWORD flags = CREATE_SUSPENDED | (::GetConsoleWindow() == nullptr ? CREATE_NO_WINDOW : 0);
+    const bool isStarted =
+        ::CreateProcessW(nullptr, line.data(), nullptr, nullptr, TRUE, flags, nullptr, nullptr, &start, &made)
+        != 0;
+    for (const HANDLE theirs : {start.hStdInput, start.hStdOutput, start.hStdError}) {
+        ::CloseHandle(theirs);
+    }
+    if (!isStarted) {
+        return {};
+    }
+    const HANDLE job = ::CreateJobObjectW(nullptr, nullptr);
+    JOBOBJECT_EXTENDED_LIMIT_INFORMATION limits = {};
+    limits.BasicLimitInformation.LimitFlags = JOB_OBJECT_LIMIT_KILL_ON_JOB_CLOSE;
+    ::SetInformationJobObject(job, JobObjectExtendedLimitInformation, &limits, sizeof limits);
+    ::AssignProcessToJobObject(job, made.hProcess);
+    ::ResumeThread(made.hThread);
+    ::CloseHandle(made.hThread);
+    return {made.hProcess, job};
+}
+
+/// A new pair: `ours` gets one end.
+SharedSocket pairedWith(int &ours)
+{
+    const auto ends = socketPair().value_or(std::array{-1, -1});
+    ours = ends[0];
+    return shared(ends[1]);
+}
+
+} // namespace
+
+// It has our environment.
+std::unique_ptr<ChildProcess> ChildProcess::start(const ProgramCall &call)
+{
+    const QString program =
+        QStandardPaths::findExecutable(call.program); // Windows would look into the current folder first
+    if (program.isEmpty()) {
+        return nullptr;
+    }
+    QString line = quoted(QDir::toNativeSeparators(program));
+    for (const QString &word : call.arguments) {
+        line += u' ' + quoted(word);
+    }
+    std::unique_ptr<ChildProcess> child(new ChildProcess);
+    const Started started =
+        spawn(line, {pairedWith(child->m_input), pairedWith(child->m_output), pairedWith(child->m_errors)});
+    child->m_process = reinterpret_cast<qintptr>(started.process);
+    child->m_group = reinterpret_cast<qintptr>(started.job);
+    return started.process != nullptr ? std::move(child) : nullptr;
+}
+
+// Without a shell, as Microsoft's ssh does.
+std::unique_ptr<ChildProcess> ChildProcess::startOn(int socket, const QString &commandLine)
+{
+    static const QRegularExpression first(QStringLiteral(R"re(^(?|"([^"]+)"|(\S+)))re"));
+    const SharedSocket both = shared(socket);
+    const auto named = first.match(commandLine);
+    const QString program = QStandardPaths::findExecutable(QDir::fromNativeSeparators(named.captured(1)));
+    if (program.isEmpty()) {
+        return nullptr;
+    }
+    const QString line = quoted(QDir::toNativeSeparators(program)) + commandLine.mid(named.capturedEnd());
+    std::unique_ptr<ChildProcess> child(new ChildProcess);
+    const SharedSocket errors = pairedWith(child->m_errors);
+    // Its complaints are read when it has failed: those that find no room are dropped, and it does not stall.
+    u_long isNonBlocking = 1;
+    ::ioctlsocket(SOCKET(*errors), long(FIONBIO), &isNonBlocking);
+    const Started started = spawn(line, {both, both, errors});
+    child->m_process = reinterpret_cast<qintptr>(started.process);
+    child->m_group = reinterpret_cast<qintptr>(started.job);
+    return started.process != nullptr ? std::move(child) : nullptr;
+}
+
+ChildProcess::~ChildProcess()
+{
+    closeInput();
+    closeOutput();
+    closeErrors();
+    if (m_process > 0) {
+        ::CloseHandle(reinterpret_cast<HANDLE>(m_group));
+        ::CloseHandle(reinterpret_cast<HANDLE>(m_process));
+    }
+}
+
+void ChildProcess::closeOnce(int &descriptor)
+{
+    closeSocket(std::exchange(descriptor, -1));
+}
+
+std::optional<int> ChildProcess::exitCode()
+{
+    const auto process = reinterpret_cast<HANDLE>(m_process);
+    if (DWORD code = 0; !m_exitCode && ::WaitForSingleObject(process, 0) == WAIT_OBJECT_0
+        && ::GetExitCodeProcess(process, &code) != 0) {
+        m_exitCode = int(code);
+    }
+    return m_exitCode;
+}
+
+} // namespace gordian

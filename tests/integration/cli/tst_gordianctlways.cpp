@@ -1,0 +1,244 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Each way in that works for ssh, gone by gordianctl to real sshds: a node, and a bastion with another key.
+
+#include "gordianctlrun.h"
+#include "support/sourcetree.h"
+#include "support/sshdfixture.h"
+
+#include <QDir>
+#include <QTest>
+
+#include <unistd.h>
+
+class TestGordianctlWays : public QObject {
+    Q_OBJECT
+
+private slots:
+    void init();
+    void theWayIsGone_data();
+    void theWayIsGone();
+    void nodesConnectsToNothing();
+    void aCommandRunsOnlyOnceAgreed();
+    void aCommandThatFailsIsQuoted();
+    void aCommandsPasswordStaysOutOfFiles();
+    void oneMachineUnderTwoNamesIsExaminedOnce();
+    void aTokensKeySignsThroughTheAgent();
+    void aBastionAsksForAOneTimeCode();
+    void aFolderOfTranscriptsIsOneCase();
+
+private:
+    /// With @NODE, @GATE (ports), @KEY, @GATEKEY and @FILE filled in.
+    QString filled(QString text) const;
+    QStringList command(const char *verb, const QString &words) const;
+    void trustBoth();
+    static qsizetype signIns(const SshdFixture &server)
+    {
+        return server.log().count(QLatin1String("Accepted publickey"));
+    }
+
+    std::unique_ptr<Gordianctl> m_home;
+    std::unique_ptr<SshdFixture> m_node;
+    std::unique_ptr<SshdFixture> m_gate;
+};
+
+void TestGordianctlWays::init()
+{
+    m_home = std::make_unique<Gordianctl>();
+    m_node = std::make_unique<SshdFixture>();
+    m_gate = std::make_unique<SshdFixture>();
+    QVERIFY(m_node->start() && m_gate->start());
+    m_node->makeKey(QStringLiteral("key"));
+    m_gate->makeKey(QStringLiteral("key"));
+    trustBoth();
+}
+
+void TestGordianctlWays::trustBoth()
+{
+    QDir(m_home->folder()).mkdir(QStringLiteral(".ssh"));
+    m_home->write(QStringLiteral(".ssh/known_hosts"),
+                  m_node->knownHostsLine() + '\n' + m_gate->knownHostsLine() + '\n'
+                      + m_node->knownHostsLine().replace("127.0.0.1", "localhost"));
+}
+
+QString TestGordianctlWays::filled(QString text) const
+{
+    return text.replace(QLatin1String("@GATEKEY"), m_gate->path(QStringLiteral("key")))
+        .replace(QLatin1String("@KEY"), m_node->path(QStringLiteral("key")))
+        .replace(QLatin1String("@GATE"), QString::number(m_gate->port()))
+        .replace(QLatin1String("@NODE"), QString::number(m_node->port()))
+        .replace(QLatin1String("@FILE"), m_home->path(QStringLiteral("file")));
+}
+
+QStringList TestGordianctlWays::command(const char *verb, const QString &words) const
+{
+    return QStringList{QLatin1String(verb)} + QProcess::splitCommand(filled(words));
+}
+
+void TestGordianctlWays::theWayIsGone_data()
+{
+    QTest::addColumn<QString>("words");
+    QTest::addColumn<QString>("file");
+    const auto add = [](const char *name, const char *words, const char *file) {
+        QTest::newRow(name) << QString::fromLatin1(words) << QString::fromLatin1(file);
+    };
+    add("a command of ssh without quotes",
+        "ssh -p @NODE -i @KEY -J 127.0.0.1:@GATE 127.0.0.1 --identity @GATEKEY", "");
+    add("one with its own configuration", "\"ssh -F @FILE n\"",
+        "Host n\n Port @NODE\n IdentityFile @KEY\n ProxyJump g\nHost g\n Port @GATE\n IdentityFile "
+        "@GATEKEY\nHost *\n HostName 127.0.0.1\n");
+    add("a configuration as the inventory, through netcat", "--inventory @FILE",
+        "Host n\n HostName 127.0.0.1\n Port @NODE\n IdentityFile @KEY\n ProxyCommand ssh -i @GATEKEY -p "
+        "@GATE 127.0.0.1 nc %h %p\n");
+    add("Ansible's arguments", "--inventory @FILE",
+        "n ansible_host=127.0.0.1 ansible_port=@NODE ansible_ssh_private_key_file=@KEY\n[all:vars]\n"
+        "ansible_ssh_common_args='-o ProxyCommand=\"ssh -W %h:%p -q -i @GATEKEY -p @GATE 127.0.0.1\"'\n");
+}
+
+void TestGordianctlWays::theWayIsGone()
+{
+    QFETCH(QString, words);
+    QFETCH(QString, file);
+    m_home->write(QStringLiteral("file"), filled(file).toUtf8());
+    const RunResult ran = m_home->run(command("discover", words));
+    QVERIFY2(ran.code == 0 && signIns(*m_gate) == 1 && signIns(*m_node) == 1, ran.all());
+}
+
+void TestGordianctlWays::nodesConnectsToNothing()
+{
+    m_home->write(
+        QStringLiteral("file"),
+        filled(QStringLiteral("Host n\n HostName 127.0.0.1\n Port @NODE\nHost github.com\n")).toUtf8());
+    m_home->write(QStringLiteral("file2"), "ops@10.0.0.9\n");
+    const RunResult ran = m_home->run(command("nodes", QStringLiteral("--inventory @FILE @FILE2")));
+    QVERIFY2(ran.code == 0 && ran.out.contains(filled(QStringLiteral("127.0.0.1:@NODE")).toUtf8())
+                 && ran.out.contains("ops@10.0.0.9:22") && ran.out.contains("Left out: github.com"),
+             ran.all());
+    QCOMPARE(m_node->log().count(QLatin1String("Connection from")), 1); // the fixture's own knock
+}
+
+void TestGordianctlWays::aCommandRunsOnlyOnceAgreed()
+{
+    const QString proxy = filled(QStringLiteral("sh -c 'touch @FILE.ran; exec nc %h %p'"));
+    m_home->write(
+        QStringLiteral("file"),
+        filled(QStringLiteral("Host 127.0.0.1\n Port @NODE\n IdentityFile @KEY\n ProxyCommand ") + proxy)
+            .toUtf8());
+    const QStringList words = command("discover", QStringLiteral("--inventory @FILE"));
+    const RunResult unasked = m_home->run(words);
+    QVERIFY2(unasked.code == 2 && unasked.out.contains("not agreed"), unasked.all());
+    QCOMPARE(
+        m_home->run(words + QStringList{QStringLiteral("--allow-command"), QStringLiteral("nc %h %p")}).code,
+        2);
+    for (const QByteArray answer : {"no", "yes"}) {
+        QVERIFY(!QFile::exists(m_home->path(QStringLiteral("file.ran"))));
+        TerminalRun terminal(*m_home, words);
+        QVERIFY2(terminal.waitFor(proxy.toUtf8()) && terminal.waitFor("(yes/no)"), terminal.shown());
+        terminal.type(answer + '\n');
+        QVERIFY2(terminal.finish() == (answer == "yes" ? 0 : 2), terminal.shown());
+    }
+    QCOMPARE(m_home->run(words + QStringList{QStringLiteral("--allow-command"), proxy}).code, 0);
+    QCOMPARE(signIns(*m_node), 2);
+}
+
+void TestGordianctlWays::aCommandThatFailsIsQuoted()
+{
+    const RunResult ran = m_home->run(command(
+        "diagnose",
+        QStringLiteral("ssh -o \"ProxyCommand no-such-tunnel %h\" n --allow-command \"no-such-tunnel %h\"")));
+    QVERIFY2(ran.code == 2 && ran.out.contains("led to no SSH server") && ran.out.contains("not found"),
+             ran.all());
+}
+
+void TestGordianctlWays::aCommandsPasswordStaysOutOfFiles()
+{
+    const RunResult ran = m_home->run(
+        command("diagnose",
+                QStringLiteral("ssh -o \"ProxyCommand sshpass -p hunter2secret ssh -W %h:%p gw\" n --case "
+                               "@FILE.case --json @FILE.json --html @FILE.html --log @FILE.log")));
+    QVERIFY2(ran.code == 2 && !ran.all().contains("hunter2"), ran.all());
+    for (const char *kind : {"case", "json", "html", "log"}) {
+        const QByteArray kept = m_home->contents(QStringLiteral("file.") + QLatin1String(kind));
+        QVERIFY2(!kept.isEmpty() && !kept.contains("hunter2"), kind);
+    }
+}
+
+void TestGordianctlWays::oneMachineUnderTwoNamesIsExaminedOnce()
+{
+    const RunResult ran =
+        m_home->run(command("diagnose", QStringLiteral("127.0.0.1:@NODE localhost:@NODE --identity @KEY")));
+    QVERIFY2(ran.err.contains("is the same machine as"), ran.all());
+    QVERIFY2(!ran.out.contains("2 nodes") && !ran.out.contains("not reached"), ran.all());
+}
+
+void TestGordianctlWays::aTokensKeySignsThroughTheAgent()
+{
+    QProcess agent;
+    const QString socket = m_home->path(QStringLiteral("agent"));
+    agent.start(sourceFolder() + QStringLiteral("/tests/integration/cli/token-agent"), {socket});
+    QTRY_VERIFY_WITH_TIMEOUT(agent.canReadLine(), 30000);
+    m_node->authorize(agent.readAll().trimmed());
+    const RunResult ran = m_home->runUnder({QStringLiteral("env"), QStringLiteral("SSH_AUTH_SOCK=") + socket},
+                                           command("discover", QStringLiteral("127.0.0.1:@NODE")));
+    agent.kill();
+    agent.waitForFinished();
+    QVERIFY2(ran.code == 0 && m_node->log().contains(QLatin1String("ED25519-SK")),
+             ran.all() + m_node->log().toUtf8());
+}
+
+void TestGordianctlWays::aBastionAsksForAOneTimeCode()
+{
+    if (::geteuid() != 0) {
+        QSKIP("only root can give an sshd a PAM of its own");
+    }
+    QVERIFY(QDir(m_gate->folder()).mkdir(QStringLiteral("pam")));
+    m_gate->writeFile(
+        QStringLiteral("pam/sshd"),
+        "auth required pam_exec.so expose_authtok quiet /bin/grep -qz ^424242$\n"
+        "auth optional pam_permit.so\naccount required pam_permit.so\nsession required pam_permit.so\n");
+    m_gate->setWrapper({QStringLiteral("unshare"), QStringLiteral("-m"), QStringLiteral("sh"),
+                        QStringLiteral("-c"), QStringLiteral("mount --bind \"$0\" /etc/pam.d && exec \"$@\""),
+                        m_gate->path(QStringLiteral("pam"))});
+    QVERIFY(m_gate->start({QStringLiteral("UsePAM yes"), QStringLiteral("KbdInteractiveAuthentication yes"),
+                           QStringLiteral("AuthenticationMethods publickey,keyboard-interactive")}));
+    TerminalRun terminal(
+        *m_home,
+        command("discover",
+                QStringLiteral("ssh -p @NODE -i @KEY -J 127.0.0.1:@GATE 127.0.0.1 --identity @GATEKEY")));
+    for (const QByteArray code : {"111111", "424242"}) {
+        QVERIFY2(terminal.waitFor("Password"), terminal.shown() + m_gate->log().toUtf8());
+        terminal.type(code + '\n');
+    }
+    QVERIFY2(terminal.finish() == 0 && m_gate->log().contains(QLatin1String("Accepted keyboard-interactive")),
+             terminal.shown());
+}
+
+// The role, by real Ansible: to a node, and to a port where nobody listens.
+void TestGordianctlWays::aFolderOfTranscriptsIsOneCase()
+{
+    m_gate->stop();
+    m_home->write(
+        QStringLiteral("file"),
+        filled(QStringLiteral(
+                   "here ansible_port=@NODE\ngone ansible_port=@GATE\n[all:vars]\nansible_host=127.0.0.1\n"
+                   "ansible_become=false\nansible_ssh_private_key_file=@KEY\ngordian_folder=@FILE."
+                   "fleet\nansible_remote_tmp=@FILE.tmp\n"
+                   "ansible_ssh_args=-F none -o UserKnownHostsFile=%1\n")
+                   .arg(m_home->path(QStringLiteral(".ssh/known_hosts"))))
+            .toUtf8());
+    const RunResult played =
+        m_home->runUnder({QStringLiteral("sh"), QStringLiteral("-c"),
+                          filled(QStringLiteral("ansible-playbook -i @FILE -e gordian_folder=@FILE.fleet -e "
+                                                "gordian_program=\"$0\" %1/installer/ansible/collect.yml"))
+                              .arg(sourceFolder())},
+                         {}, {}, 240);
+    QVERIFY2(played.code == 0, played.all());
+    const RunResult ran = m_home->run(command("triage", QStringLiteral("@FILE.fleet")));
+    QVERIFY2(ran.out.contains("gone cannot be reached")
+                 && ran.out.contains(QSysInfo::machineHostName().toUtf8()),
+             ran.all());
+}
+
+QTEST_GUILESS_MAIN(TestGordianctlWays)
+#include "tst_gordianctlways.moc"
