@@ -266,6 +266,15 @@ bool manyNodes(const Plan &plan, const SshdServer &sshd)
                                         .arg(sshd.user(), options, script));
                  }),
           ours);
+    // Its cheapest way: no Python on the node, no facts.
+    print(QStringLiteral("ansible -m raw, 50 forks (one round)"),
+          runPeer(QStringLiteral("ansible"),
+                  QStringLiteral("cd %1 && echo 'n[0:%2]' > inventory && ANSIBLE_SSH_ARGS='%3' ansible all "
+                                 "-i inventory -f 50 -u %4 -m raw -a '%5' </dev/null")
+                      .arg(sshd.folder())
+                      .arg(plan.nodes - 1)
+                      .arg(options, sshd.user(), script)),
+          ours);
     return ours.ms > 0;
 }
 
@@ -284,6 +293,7 @@ int main(int argc, char **argv)
     number("rounds", "rounds; the median is printed", plan.rounds);
     number("round-trip", "milliseconds of the slow link", plan.roundTripMs);
     number("nodes", "nodes at once", plan.nodes);
+    parser.addOption({QStringLiteral("many-only"), QStringLiteral("without the single node on a slow link")});
     parser.addHelpOption();
     parser.process(app);
     plan.probes = parser.value(QStringLiteral("probes")).toInt();
@@ -295,6 +305,9 @@ int main(int argc, char **argv)
     if (!sshd.start(plan.nodes)) {
         std::printf("skipped: %s\n", qPrintable(sshd.why()));
         return 0;
+    }
+    if (parser.isSet(QStringLiteral("many-only"))) {
+        return manyNodes(plan, sshd) ? 0 : 1;
     }
     LinkThread link(sshd.ports().first(), plan.roundTripMs);
     QSignalSpy listening(&link, &LinkThread::listening);
