@@ -1,0 +1,38 @@
+# SPDX-FileCopyrightText: 2026 The Gordian authors
+# SPDX-License-Identifier: Apache-2.0
+#
+# Debian's source packages, for what the distribution has not built as Gordian needs it. Sourced. They come from the mirror
+# that this machine's apt uses, checked against Debian's keys; the machine's own lists stay as they are.
+
+# apt_for RELEASE LISTS ARGUMENT...: apt-get with that release's sources alone, whose index it keeps in the folder LISTS.
+apt_for() (
+    release=$1 lists=$2
+    shift 2
+    apt() {
+        apt-get -o Dir::Etc::sourcelist="$lists/sources.list" -o Dir::Etc::sourceparts="$lists/parts" \
+            -o Dir::State::lists="$lists/lists" -o Dir::Cache="$lists" -o APT::Sandbox::User=root -qq "$@"
+    }
+    if [ ! -e "$lists/complete" ]; then
+        mirror=$(apt-get indextargets --format '$(RELEASE)|$(REPO_URI)' 'Created-By: Packages' 2>/dev/null |
+            awk -F'|' '$1 !~ /security|updates|backports/ { print $2; exit }')
+        [ -n "$mirror" ] || { echo "no package mirror is configured" >&2; exit 1; }
+        mkdir -p "$lists/lists/partial" "$lists/parts"
+        echo "deb-src [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $mirror $release main" > "$lists/sources.list"
+        apt update && touch "$lists/complete" || exit 1
+    fi
+    apt "$@"
+)
+
+# debian_source RELEASE PACKAGE FOLDER: unpacks it there, with Debian's patches. The index is kept beside FOLDER.
+debian_source() (
+    rm -rf "$3" "$3.packed" && mkdir -p "$3.packed" && cd "$3.packed" &&
+        apt_for "$1" "$(dirname "$3")/apt-$1" source --download-only "$2" &&
+        dpkg-source --no-check --no-copy -q -x ./*.dsc "$3" && rm -rf "$3.packed"
+)
+
+# upstream_source RELEASE PACKAGE FOLDER: the same as its authors released it.
+upstream_source() (
+    rm -rf "$3" "$3.packed" && mkdir -p "$3" "$3.packed" && cd "$3.packed" &&
+        apt_for "$1" "$(dirname "$3")/apt-$1" source --download-only --tar-only "$2" &&
+        tar -C "$3" --strip-components=1 -xf ./*.orig.tar.?z && rm -rf "$3.packed"
+)
