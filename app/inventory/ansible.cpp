@@ -151,7 +151,8 @@ Inventory readListed(const YAML::Node &root)
         const QString name = QString::fromStdString(group.first.Scalar());
         inventory.groupVariables[name] = variablesIn(group.second["vars"]);
         for (const YAML::Node &host : group.second["hosts"]) {
-            const QString hostName = QString::fromStdString(host.as<std::string>());
+            const QString hostName =
+                QString::fromStdString((host.IsMap() ? host["__ansible_unsafe"] : host).as<std::string>());
             checkNames(inventory, {hostName}, variables.value(hostName), host.Mark().line + 1);
             inventory.addHost(hostName, name, variables.value(hostName), host.Mark().line + 1);
         }

@@ -134,6 +134,14 @@ static Result<NodeList> nodesFromText(const QByteArray &text, const QString &pat
 
 Result<NodeList> nodesFromFile(const QString &path)
 {
+    if (QFileInfo(path).isDir()
+        && !QDir(path)
+                .entryList({QStringLiteral("*_vars"), QStringLiteral("hosts*"), QStringLiteral("*.ini")})
+                .isEmpty()) {
+        return failure(
+            ErrorCode::Malformed, QStringLiteral("ansible-inventory -i FOLDER --list"),
+            {{QStringLiteral("path"), path}, {QStringLiteral("bound"), QStringLiteral("indirect")}});
+    }
     QFile file(path);
     if (auto opened = openForReading(file); !opened) {
         return tl::unexpected(opened.error());

@@ -110,7 +110,7 @@ void addAnsibles()
         "== hosts <\n# ours\nmasters:\n  hosts:\n    m1: {ansible_host: 10.0.0.1}\n", "m1*=10.0.0.1");
     add("what ansible-inventory prints",
         R"(== list.json <
-{"_meta": {"hostvars": {"m1": {"ansible_host": {"__ansible_unsafe": "10.0.0.1"}}}}, "all": {"children": ["masters"]}, "masters": {"hosts": ["m1"]}})",
+{"_meta": {"hostvars": {"m1": {"ansible_host": {"__ansible_unsafe": "10.0.0.1"}}}}, "all": {"children": ["masters"]}, "masters": {"hosts": [{"__ansible_unsafe": "m1"}]}})",
         "m1*=10.0.0.1");
     add("templates",
         "== hosts <\ngw ansible_host=1.2.3.4 "
