@@ -7,6 +7,7 @@
 #include "session/textsource.h"
 
 #include <QDir>
+#include <QThreadPool>
 #include <QtConcurrentMap>
 
 #include <algorithm>
@@ -82,8 +83,10 @@ Result<QVector<TranscribedNode>> readTranscripts(const QStringList &paths, const
             return node || paths.size() == 1 ? node : unreached(path, text);
         });
     };
+    // Not the common pool: this may run on its only thread, and would wait for another.
+    QThreadPool readers;
     QVector<TranscribedNode> nodes;
-    for (const Result<TranscribedNode> &read : QtConcurrent::blockingMapped(paths, readOne)) {
+    for (const Result<TranscribedNode> &read : QtConcurrent::blockingMapped(&readers, paths, readOne)) {
         if (!read) {
             return tl::unexpected(read.error());
         }
