@@ -14,9 +14,9 @@ namespace gordian {
 /// has layer, detail and lists only.
 std::optional<ConnectFailure> exchangeKeys(SshLink &link, const HopPlan &plan, const QStringList &hostKeys,
                                            int socket, const QDeadlineTimer &deadline);
-/// The key that the server proved to hold.
 /// In digits. Empty for a hop behind another, or behind a command: the socket says nothing of it.
 QString addressOf(const SshLink &link, const HopPlan &plan);
+/// The key that the server proved to hold.
 HostKey offeredHostKey(const SshLink &link);
 /// Why a key that known_hosts or the SSH configuration speaks against ends the connection; nullopt: it is
 /// trusted, or nobody knows it.
