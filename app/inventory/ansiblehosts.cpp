@@ -108,7 +108,8 @@ NodeRole roleFromGroups(const QStringList &groups)
 /// What a host has of its groups. Most hosts share it with many others.
 struct Heritage {
     NodeRole role = NodeRole::Unknown;
-    QStringList groups;
+    bool isBastion = false;
+    QSet<QString> groups;
     Variables variables;
 };
 
@@ -169,7 +170,10 @@ private:
     {
         const QStringList groups = withParents(m_inventory, m_depths, direct);
         count(groups.size());
-        Heritage heritage{roleFromGroups(groups), groups, m_defaults};
+        static const QRegularExpression ofBastions(QStringLiteral("^(?:bastion|jump[_-]?(?:host|box)?)s?$"));
+        const NodeRole role = roleFromGroups(groups);
+        Heritage heritage{role, role == NodeRole::Unknown && groups.indexOf(ofBastions) >= 0,
+                          QSet<QString>(groups.cbegin(), groups.cend()), m_defaults};
         for (const QString &group : groups) {
             const Variables theirs = m_inventory.groupVariables.value(group);
             count(theirs.size());
@@ -222,20 +226,20 @@ NodeList nodesOf(const Inventory &inventory, const AnsibleFiles &files)
     Heritages heritages(inventory, files);
     const TemplateWorld world{[&](const QString &host) { return heritages.variablesOf(host); },
                               [&](const QString &group) { return heritages.hostsOf(group); }};
-    static const QRegularExpression ofBastions(QStringLiteral("^(?:bastion|jump[_-]?(?:host|box)?)s?$"));
     NodeList list;
     QSet<QString> bastions;
     for (const QString &name : inventory.order) {
         Node node;
         node.endpoint = parseEndpoint(name);
         node.name = node.endpoint.host.isEmpty() ? name : node.endpoint.host;
-        node.role = heritages.of(name).role;
+        const Heritage heritage = heritages.of(name);
+        node.role = heritage.role;
         node.origin = NodeOrigin::AnsibleInventory;
         if (!applyConnection(heritages.variablesOf(name), world, node)) {
             list.leftOut.append({node.name, LeftOut::Why::ThisMachine, {}});
             continue;
         }
-        if (node.role == NodeRole::Unknown && heritages.of(name).groups.indexOf(ofBastions) >= 0) {
+        if (heritage.isBastion) {
             bastions.insert(node.name);
         }
         node.identityFile = files.found(node.identityFile);
