@@ -50,6 +50,15 @@ bool isCalledLikeAnsibles(const QString &fileName)
         || suffix == QLatin1String("yaml");
 }
 
+/// A file called just "hosts" says nothing: /etc has one.
+bool isAnsiblesFolder(const QString &path)
+{
+    const QStringList signs{QStringLiteral("group_vars"), QStringLiteral("host_vars"),
+                            QStringLiteral("hosts.y*ml"), QStringLiteral("hosts.ini"),
+                            QStringLiteral("inventory*")};
+    return QFileInfo(path).isDir() && !QDir(path).entryList(signs).isEmpty();
+}
+
 /// Of a file that leads to machines and is not read: the command that prints them in a form that is.
 QString betterFormOf(const QByteArray &text)
 {
@@ -134,10 +143,7 @@ static Result<NodeList> nodesFromText(const QByteArray &text, const QString &pat
 
 Result<NodeList> nodesFromFile(const QString &path)
 {
-    if (QFileInfo(path).isDir()
-        && !QDir(path)
-                .entryList({QStringLiteral("*_vars"), QStringLiteral("hosts*"), QStringLiteral("*.ini")})
-                .isEmpty()) {
+    if (isAnsiblesFolder(path)) {
         return failure(
             ErrorCode::Malformed, QStringLiteral("ansible-inventory -i FOLDER --list"),
             {{QStringLiteral("path"), path}, {QStringLiteral("bound"), QStringLiteral("indirect")}});
