@@ -35,14 +35,29 @@ private:
     int m_left = kMostExpressions;
 };
 
-QRegularExpressionMatch wholeOf(const char *pattern, const QString &text)
+QRegularExpression whole(const char *pattern)
 {
-    thread_local QHash<const char *, QRegularExpression> compiled;
-    if (!compiled.contains(pattern)) {
-        compiled.insert(pattern,
-                        QRegularExpression(QRegularExpression::anchoredPattern(QLatin1String(pattern))));
-    }
-    return compiled.value(pattern).match(text);
+    return QRegularExpression(QRegularExpression::anchoredPattern(QLatin1String(pattern)));
+}
+
+/// The part of Jinja that inventories are written in.
+struct Grammar {
+    QRegularExpression kept = whole(R"((.*)\|\s*(?:int|string|trim|mandatory|expanduser)\s*)");
+    QRegularExpression either = whole(R"((.*?)\|\s*(?:default|d)\s*\((.*?)(,\s*[Tt]rue\s*)?\)\s*)");
+    QRegularExpression plain = whole(R"re((?|'([^'\\]*)'|"([^"\\]*)"|(\d+)))re");
+    QRegularExpression name = whole(R"([A-Za-z_]\w*)");
+    QRegularExpression env =
+        whole(R"(lookup\(\s*['"](?:ansible\.builtin\.)?env['"]\s*,\s*['"](\w+)['"]\s*\))");
+    QRegularExpression harmless = whole(R"(HOME|USER|LOGNAME|PWD|\w*_(?:USER|PORT))");
+    QRegularExpression member =
+        whole(R"(groups(?|\.(\w+)|\[['"]([^'"]+)['"]\])(?|\[(\d+)\]|\.(\d+)|\s*\|\s*first))");
+    QRegularExpression other = whole(R"(hostvars(?:\.(\w+)|\[(.+)\])(?|\.(\w+)|\[['"](\w+)['"]\]))");
+};
+
+const Grammar &grammar()
+{
+    static const Grammar made;
+    return made;
 }
 
 std::optional<QString> Resolver::text(const QString &given, const Variables &variables)
@@ -71,12 +86,10 @@ Resolver::Value Resolver::expression(const QString &written, const Variables &va
     if (--m_left < 0) {
         return {};
     }
-    if (const auto kept = wholeOf(R"((.*)\|\s*(?:int|string|trim|mandatory|expanduser)\s*)", written);
-        kept.hasMatch()) {
+    if (const auto kept = grammar().kept.match(written); kept.hasMatch()) {
         return expression(kept.captured(1), variables);
     }
-    if (const auto either = wholeOf(R"((.*?)\|\s*(?:default|d)\s*\((.*?)(,\s*[Tt]rue\s*)?\)\s*)", written);
-        either.hasMatch()) {
+    if (const auto either = grammar().either.match(written); either.hasMatch()) {
         const Value first = expression(either.captured(1), variables);
         const bool isEmpty = either.capturedLength(3) > 0 && first.text && first.text->isEmpty();
         return first.isUndefined || isEmpty ? expression(either.captured(2), variables) : first;
@@ -86,27 +99,22 @@ Resolver::Value Resolver::expression(const QString &written, const Variables &va
 
 Resolver::Value Resolver::term(const QString &written, const Variables &variables)
 {
-    if (const auto plain = wholeOf(R"re((?|'([^'\\]*)'|"([^"\\]*)"|(\d+)))re", written); plain.hasMatch()) {
+    if (const auto plain = grammar().plain.match(written); plain.hasMatch()) {
         return {plain.captured(1)};
     }
-    if (wholeOf(R"([A-Za-z_]\w*)", written).hasMatch()) {
+    if (grammar().name.match(written).hasMatch()) {
         return variable(written, variables);
     }
-    if (const auto env =
-            wholeOf(R"(lookup\(\s*['"](?:ansible\.builtin\.)?env['"]\s*,\s*['"](\w+)['"]\s*\))", written);
-        env.hasMatch()) {
-        const bool isHarmless = m_use == TemplateUse::LocalPath
-            || wholeOf(R"(HOME|USER|LOGNAME|PWD|\w*_(?:USER|PORT))", env.captured(1)).hasMatch();
+    if (const auto env = grammar().env.match(written); env.hasMatch()) {
+        const bool isHarmless =
+            m_use == TemplateUse::LocalPath || grammar().harmless.match(env.captured(1)).hasMatch();
         return isHarmless ? Value{qEnvironmentVariable(env.captured(1).toLatin1().constData())} : Value();
     }
-    if (const auto member =
-            wholeOf(R"(groups(?|\.(\w+)|\[['"]([^'"]+)['"]\])(?|\[(\d+)\]|\.(\d+)|\s*\|\s*first))", written);
-        member.hasMatch()) {
+    if (const auto member = grammar().member.match(written); member.hasMatch()) {
         const QString host = m_world.hostsOf(member.captured(1)).value(member.captured(2).toInt());
         return host.isEmpty() ? Value() : Value{host};
     }
-    if (const auto other = wholeOf(R"(hostvars(?:\.(\w+)|\[(.+)\])(?|\.(\w+)|\[['"](\w+)['"]\]))", written);
-        other.hasMatch()) {
+    if (const auto other = grammar().other.match(written); other.hasMatch()) {
         const auto host =
             other.capturedLength(1) > 0 ? other.captured(1) : expression(other.captured(2), variables).text;
         return host ? variable(other.captured(3), m_world.variablesOf(*host)) : Value();
