@@ -4,6 +4,7 @@
 #include "transport/localtransport.h"
 
 #include "transport/log.h"
+#include "transport/posix/pipe.h"
 #include "transport/sshconfig.h"
 
 #include <QCoreApplication>
@@ -78,26 +79,20 @@ void LocalTransport::launch(ShellRights rights)
 {
     qCInfo(transportLog, "starting a shell on this machine %s",
            rights == ShellRights::Account ? "with the account's rights" : "as root, by sudo if need be");
-    std::array<int, 2> pipe = {-1, -1};
-#ifdef Q_OS_LINUX
-    const bool isOpen = ::pipe2(pipe.data(), O_CLOEXEC) == 0;
-#else
-    const bool isOpen = ::pipe(pipe.data()) == 0;
-#endif
-    if (!isOpen) {
+    Pipe pipe;
+    if (!pipe.open()) {
         fail(ConnectLayer::Internal, QString::fromLocal8Bit(std::strerror(errno)));
         return;
     }
-    fcntl(pipe[0], F_SETFL, O_NONBLOCK);
     m_launcher = std::make_unique<ShellLauncher>(rights);
     m_exited = false;
     m_errors.clear();
-    m_output = pipe[0];
+    m_output = pipe.take(0);
     // QProcess would read all there is into memory; from a pipe of ours nothing is taken while reading is
     // paused. A session of its own lets the shell and all its probes be ended together.
     m_process = new QProcess;
     m_process->setProcessChannelMode(QProcess::ForwardedOutputChannel);
-    m_process->setChildProcessModifier([end = pipe[1]] {
+    m_process->setChildProcessModifier([end = pipe.end(1)] {
         ::setsid();
         ::dup2(end, STDOUT_FILENO);
     });
@@ -119,7 +114,6 @@ void LocalTransport::launch(ShellRights rights)
     m_readyLimit.start();
     m_process->start(QStringLiteral("/bin/sh"),
                      {QStringLiteral("-c"), QString::fromLatin1(m_launcher->script())});
-    ::close(pipe[1]);
 }
 
 void LocalTransport::readOutput()
