@@ -96,7 +96,7 @@ bool ForwardPump::toChannel()
         const auto got = receiveSome(m_descriptor, portion);
         if (got > 0) {
             m_outward = portion.left(got);
-        } else if (got == 0) {
+        } else if (got == 0 || !mustWait()) {
             m_outwardEnded = true;
             ssh_channel_send_eof(m_channel);
             return true; // this call may have read what comes inward

@@ -3,7 +3,8 @@
 #pragma once
 
 // Carries bytes between a direct-tcpip channel of a jump host's session and a local socket, on which the next
-// hop's session stands. Owned by the jump host's SshLink and used on its worker's thread; run() never waits.
+// hop's session stands. Owned by the jump host's SshLink or by a SharedJump, and used on that one's thread;
+// run() never waits.
 
 #include <QByteArray>
 
@@ -25,8 +26,10 @@ public:
     int descriptor() const { return m_descriptor; }
     /// The poll() events that would let it go on.
     short wantedEvents() const;
-    /// The local socket is full: nothing more is read from the channel.
-    bool isInwardBlocked() const { return !m_inward.isEmpty(); }
+    /// The local socket is full, or the channel has ended: nothing more is read from it.
+    bool isInwardBlocked() const { return !m_inward.isEmpty() || m_inwardEnded; }
+    /// Nothing more will come from the local socket.
+    bool isForsaken() const { return m_outwardEnded; }
     /// Moves what can be moved now.
     void run();
 

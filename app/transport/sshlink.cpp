@@ -15,7 +15,7 @@ struct SshLink::Counters {
 };
 
 SshLink::SshLink(SshControl &control, SshLink *upstream)
-    : m_control(control),
+    : m_control(&control),
       m_upstream(upstream),
       m_session(ssh_new()),
       m_counters(std::make_unique<Counters>())
@@ -101,6 +101,12 @@ SshLink::Wake SshLink::wait(const QDeadlineTimer &deadline, Watch watch)
     return waitFor(std::move(descriptors), deadline);
 }
 
+SshLink::Wake SshLink::waitWith(std::vector<pollfd> others, const QDeadlineTimer &deadline)
+{
+    addDescriptors(others, Watch::ReadAndWrite);
+    return waitFor(std::move(others), deadline);
+}
+
 SshLink::Wake SshLink::waitFor(int socket, const QDeadlineTimer &deadline)
 {
     return waitFor(std::vector<pollfd>{awaited(socket, POLLIN)}, deadline);
@@ -108,17 +114,17 @@ SshLink::Wake SshLink::waitFor(int socket, const QDeadlineTimer &deadline)
 
 SshLink::Wake SshLink::waitFor(std::vector<pollfd> descriptors, const QDeadlineTimer &deadline)
 {
-    if (m_control.isCancelled()) {
+    if (m_control->isCancelled()) {
         return Wake::Cancelled;
     }
-    descriptors.push_back(awaited(m_control.wakeDescriptor(), POLLIN));
+    descriptors.push_back(awaited(m_control->wakeDescriptor(), POLLIN));
     for (const SshLink *link = m_upstream; link != nullptr; link = link->m_upstream) {
         link->addDescriptors(descriptors, Watch::ReadAndWrite);
     }
     const qint64 left = deadline.isForever() ? -1 : qMin<qint64>(deadline.remainingTime(), 1 << 30);
     const int ready = awaitSockets(descriptors, static_cast<int>(left));
-    m_control.clearWake();
-    if (m_control.isCancelled()) {
+    m_control->clearWake();
+    if (m_control->isCancelled()) {
         return Wake::Cancelled;
     }
     for (SshLink *link = m_upstream; link != nullptr; link = link->m_upstream) {
@@ -131,6 +137,7 @@ SshLink::Wake SshLink::waitFor(std::vector<pollfd> descriptors, const QDeadlineT
 
 int SshLink::openForward(const QByteArray &host, quint16 port, const QDeadlineTimer &deadline)
 {
+    m_pump.reset(); // of an earlier call, which has hung up
     const auto ends = socketPair();
     if (!ends) {
         return -1;

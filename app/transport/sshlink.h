@@ -31,7 +31,9 @@ public:
     SshLink &operator=(const SshLink &) = delete;
 
     ssh_session_struct *session() const { return m_session; }
-    SshControl &control() const { return m_control; }
+    SshControl &control() const { return *m_control; }
+    /// For another thread, which uses it from now on.
+    void handTo(SshControl &control) { m_control = &control; }
     /// The library's own words for the last failure.
     QString errorText() const;
     bool isConnected() const;
@@ -47,6 +49,8 @@ public:
     /// Waits until bytes moved on this link or one above it, something was said by the owner, or the time is
     /// over.
     Wake wait(const QDeadlineTimer &deadline, Watch watch = Watch::ReadAndWrite);
+    /// The same, or until one of `others` is ready.
+    Wake waitWith(std::vector<pollfd> others, const QDeadlineTimer &deadline);
     /// The same for a socket that no session has, until something can be read there or on a link above.
     Wake waitFor(int socket, const QDeadlineTimer &deadline);
 
@@ -78,7 +82,7 @@ private:
     void addDescriptors(std::vector<pollfd> &descriptors, Watch watch) const;
     bool mayReceive() const;
 
-    SshControl &m_control;
+    SshControl *m_control;
     SshLink *m_upstream;
     ssh_session_struct *m_session;
     struct Counters;

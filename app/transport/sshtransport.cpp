@@ -26,10 +26,11 @@ void registerTypes()
 
 } // namespace
 
-SshTransport::SshTransport(Node node, SshSettings settings, QObject *parent)
+SshTransport::SshTransport(Node node, SshSettings settings, std::shared_ptr<JumpTurns> turns, QObject *parent)
     : Transport(parent),
       m_node(std::move(node)),
-      m_settings(std::move(settings))
+      m_settings(std::move(settings)),
+      m_turns(std::move(turns))
 {
     registerTypes();
 }
@@ -43,7 +44,7 @@ void SshTransport::open()
 {
     letGo();
     m_control = std::make_shared<SshControl>();
-    m_worker = new SshWorker(m_node, m_settings, m_control);
+    m_worker = new SshWorker(m_node, m_settings, m_turns, m_control);
     // Whoever ends the program waits for the workers that are still on their way out.
     if (QCoreApplication::instance() != nullptr && QCoreApplication::instance()->thread() == thread()) {
         m_worker->setParent(QCoreApplication::instance());

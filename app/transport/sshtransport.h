@@ -18,7 +18,8 @@ class SshTransport : public Transport {
     Q_OBJECT
 
 public:
-    SshTransport(Node node, SshSettings settings, QObject *parent = nullptr);
+    SshTransport(Node node, SshSettings settings, std::shared_ptr<JumpTurns> turns,
+                 QObject *parent = nullptr);
     ~SshTransport() override;
 
     void open() override;
@@ -39,6 +40,7 @@ private:
 
     Node m_node;
     SshSettings m_settings;
+    std::shared_ptr<JumpTurns> m_turns;
     std::shared_ptr<SshControl> m_control;
     QPointer<SshWorker> m_worker;
 };

@@ -41,10 +41,12 @@ quint64 nextNumber()
 
 } // namespace
 
-SshWorker::SshWorker(Node node, SshSettings settings, std::shared_ptr<SshControl> control)
+SshWorker::SshWorker(Node node, SshSettings settings, std::shared_ptr<JumpTurns> turns,
+                     std::shared_ptr<SshControl> control)
     : m_node(std::move(node)),
       m_settings(std::move(settings)),
-      m_control(std::move(control))
+      m_control(std::move(control)),
+      m_turns(std::move(turns))
 {
     setObjectName(m_node.endpoint.display()); // whose lines they are in the log
 }
@@ -64,10 +66,7 @@ void SshWorker::run()
     if (!problem) {
         problem = serve();
     }
-    while (!m_links.empty()) {
-        m_links.pop_back(); // the nearest hop last: the others stand on it
-    }
-    m_proxy = {};
+    m_way.hangUp();
     if (problem && !m_control->isCancelled()) {
         problem->hop = problem->hop.host.isEmpty() ? m_hop.endpoint : problem->hop;
         problem->milliseconds = static_cast<int>(m_clock.elapsed());
@@ -78,11 +77,6 @@ void SshWorker::run()
     OPENSSL_thread_stop();
 }
 
-SshLink *SshWorker::lastLink() const
-{
-    return m_links.empty() ? nullptr : m_links.back().get();
-}
-
 SshWorker::Problem SshWorker::connectAll()
 {
     m_hop.endpoint = m_node.endpoint;
@@ -90,11 +84,15 @@ SshWorker::Problem SshWorker::connectAll()
     if (!plans) {
         return plans.error();
     }
-    for (const HopPlan &plan : *plans) {
-        if (Problem problem = connectHop(plan)) {
+    for (qsizetype jumps = 1; jumps < plans->size(); ++jumps) {
+        if (Problem problem = connectJump(plans->first(jumps))) {
             return problem;
         }
     }
+    if (Problem problem = connectHop(plans->last())) {
+        return problem;
+    }
+    m_info.place = m_way.place;
     m_info.connectMilliseconds = static_cast<int>(m_clock.elapsed());
     logSshLibrary(SshTalk::Session);
     emit stateChanged(ConnectState::Opened, m_hop.endpoint);
@@ -141,7 +139,7 @@ tl::expected<SshWorker::Attempt, ConnectFailure> SshWorker::tryHop(const HopPlan
     qCInfo(transportLog, "connected; exchanging keys, until %lld ms from now", limit.remainingTime());
     auto link = std::make_unique<SshLink>(*m_control, lastLink());
     if (const auto problem = exchangeKeys(*link, plan, trust->hostKeyAlgorithms(plan), *socket, limit)) {
-        return tl::unexpected(plan.commandLine.isEmpty() ? *problem : m_proxy.explained(*problem));
+        return tl::unexpected(plan.commandLine.isEmpty() ? *problem : m_way.proxy.explained(*problem));
     }
     emit stateChanged(ConnectState::HostKey, plan.endpoint);
     auto checked = checkHostKey(link, plan, *trust);
@@ -149,12 +147,15 @@ tl::expected<SshWorker::Attempt, ConnectFailure> SshWorker::tryHop(const HopPlan
         return checked;
     }
     emit stateChanged(ConnectState::Authenticating, plan.endpoint);
+    if (const auto learnt = awaitTurn(link)) {
+        return *learnt;
+    }
     auto signedIn = signIn(*link, plan, memory);
     if (signedIn && *signedIn == Attempt::Done) {
         const QString address = addressOf(*link, plan);
-        m_info.place += plan.commandLine + u' '
+        m_way.place += plan.commandLine + u' '
             + Endpoint{{}, address.isEmpty() ? plan.address : address, plan.endpoint.port}.display();
-        m_links.push_back(std::move(link));
+        m_way.links.push_back(std::move(link));
     }
     return signedIn;
 }
@@ -186,7 +187,11 @@ tl::expected<int, ConnectFailure> SshWorker::openSocket(const HopPlan &plan, Ssh
 {
     if (!plan.commandLine.isEmpty()) {
         emit stateChanged(ConnectState::Connecting, plan.endpoint);
-        return m_proxy.start(plan.commandLine);
+        return m_way.proxy.start(plan.commandLine);
+    }
+    if (upstream == nullptr && m_way.through) {
+        emit stateChanged(ConnectState::Connecting, plan.endpoint);
+        return m_way.through->openForward(*m_control, plan.address.toUtf8(), plan.endpoint.port, limit);
     }
     if (upstream == nullptr) {
         emit stateChanged(ConnectState::Resolving, plan.endpoint);
@@ -265,6 +270,8 @@ tl::expected<SshWorker::Attempt, ConnectFailure> SshWorker::signIn(SshLink &link
         qCInfo(transportLog, "signed in by %s, round trip %d ms", qUtf8Printable(outcome.method),
                outcome.roundTripMilliseconds);
         m_info.authMethod = outcome.method;
+        m_jump.hasAskedForCode |=
+            outcome.method == QLatin1String("keyboard-interactive"); // by a telephone, it may be
         m_info.roundTripMilliseconds = outcome.roundTripMilliseconds;
         return Attempt::Done;
     }
@@ -294,6 +301,9 @@ std::optional<QVector<Secret>> SshWorker::ask(SshLink &link, const HopPlan &plan
     request.node = m_node.id;
     request.hop = plan.endpoint;
     request.number = nextNumber();
+    m_jump.hasAsked = true;
+    // A code may be asked for as a password, too: RADIUS knows no other question.
+    m_jump.hasAskedForCode |= request.kind != SecretKind::KeyPassphrase;
     qCInfo(transportLog, "question %llu, for %s: waiting for the person", request.number,
            qUtf8Printable(request.identity));
     emit secretNeeded(request);

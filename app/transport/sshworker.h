@@ -3,12 +3,12 @@
 #pragma once
 
 // The thread of one connection: walks hop by hop to the node, then serves its shells, until it is cancelled
-// or the link breaks. Owns every libssh object of the connection; nothing else touches them. Its signals are
-// for queued connections.
+// or the link breaks. Owns every libssh object of the connection, but for a jump host that it has handed to a
+// SharedJump. Its signals are for queued connections.
 
 #include "transport/hopplan.h"
 #include "transport/hosttrust.h"
-#include "transport/proxycommand.h"
+#include "transport/jumpturns.h"
 #include "transport/signin.h"
 #include "transport/sshcontrol.h"
 
@@ -24,7 +24,8 @@ class SshWorker : public QThread {
     Q_OBJECT
 
 public:
-    SshWorker(Node node, SshSettings settings, std::shared_ptr<SshControl> control);
+    SshWorker(Node node, SshSettings settings, std::shared_ptr<JumpTurns> turns,
+              std::shared_ptr<SshControl> control);
     ~SshWorker() override;
 
 signals:
@@ -46,6 +47,9 @@ private:
     enum class Attempt { Done, Again };
 
     Problem connectAll();
+    Problem connectJump(const JumpTurns::Way &way);
+    /// Nothing: it is for this worker to sign in now. Done: another's connection is to be gone through.
+    std::optional<tl::expected<Attempt, ConnectFailure>> awaitTurn(std::unique_ptr<SshLink> &link);
     Problem connectHop(const HopPlan &plan);
     tl::expected<Attempt, ConnectFailure> tryHop(const HopPlan &plan, SignInMemory &memory);
     tl::expected<int, ConnectFailure> openSocket(const HopPlan &plan, SshLink *upstream,
@@ -61,13 +65,20 @@ private:
     std::optional<QVector<Secret>> ask(SshLink &link, const HopPlan &plan, SecretRequest request);
     Problem serve();
     Problem runShell(ShellRights rights);
-    SshLink *lastLink() const;
+    SshLink *lastLink() const { return m_way.lastLink(); }
 
     Node m_node;
     SshSettings m_settings;
     std::shared_ptr<SshControl> m_control;
-    RunningProxy m_proxy; ///< before the first hop
-    std::vector<std::unique_ptr<SshLink>> m_links;
+    std::shared_ptr<JumpTurns> m_turns;
+    GoneWay m_way;
+    struct {
+        JumpTurns::Way way; ///< empty: the hop is the node
+        std::shared_ptr<JumpTurns::Turn> turn; ///< if it is ours
+        std::shared_ptr<SharedJump> shared; ///< by whoever had the turn
+        bool hasAsked = false;
+        bool hasAskedForCode = false;
+    } m_jump; ///< the one being connected
     HopPlan m_hop; ///< the one being connected, then the node's own
     HostKey m_accepted; ///< by the person, on this hop
     ConnectionInfo m_info;

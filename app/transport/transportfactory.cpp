@@ -4,12 +4,15 @@
 #include "transport/transportfactory.h"
 
 #include "transport/hopplan.h"
+#include "transport/jumpturns.h"
 #include "transport/localtransport.h"
 #include "transport/sshtransport.h"
 
 namespace gordian {
 
-DefaultTransportFactory::DefaultTransportFactory(SshSettings settings) : m_settings(std::move(settings))
+DefaultTransportFactory::DefaultTransportFactory(SshSettings settings)
+    : m_settings(std::move(settings)),
+      m_turns(std::make_shared<JumpTurns>())
 {
 }
 
@@ -20,7 +23,7 @@ std::unique_ptr<Transport> DefaultTransportFactory::create(const Node &node)
         return std::make_unique<LocalTransport>(node);
     }
 #endif
-    return std::make_unique<SshTransport>(node, m_settings);
+    return std::make_unique<SshTransport>(node, m_settings, m_turns);
 }
 
 // Jump hosts come from the settings and from ssh config, too.

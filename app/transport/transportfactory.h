@@ -11,6 +11,8 @@
 
 namespace gordian {
 
+class JumpTurns;
+
 class TransportFactory {
     Q_DISABLE_COPY_MOVE(TransportFactory)
 
@@ -38,7 +40,8 @@ struct SshSettings {
     int keepAliveSeconds = 10;
 };
 
-/// SshTransport for Via::Ssh, LocalTransport for Via::Local.
+/// SshTransport for Via::Ssh, LocalTransport for Via::Local. A jump host that wanted a one-time code is
+/// shared by them.
 class DefaultTransportFactory : public TransportFactory {
 public:
     explicit DefaultTransportFactory(SshSettings settings);
@@ -47,6 +50,7 @@ public:
 
 private:
     SshSettings m_settings;
+    std::shared_ptr<JumpTurns> m_turns;
 };
 
 } // namespace gordian

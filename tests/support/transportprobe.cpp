@@ -5,6 +5,8 @@
 
 #include <QTest>
 
+#include <utility>
+
 using namespace gordian;
 
 TransportProbe::TransportProbe(std::unique_ptr<Transport> transport) : m_transport(std::move(transport))
@@ -32,6 +34,7 @@ void TransportProbe::ask(const SecretQuestion &request)
 {
     questions.append(request);
     if (leaveQuestions) {
+        m_left.append(request);
         return;
     }
     if (answers.isEmpty()) {
@@ -43,6 +46,14 @@ void TransportProbe::ask(const SecretQuestion &request)
         secrets.append(Secret(answer));
     }
     request.answer(secrets);
+}
+
+void TransportProbe::declineWhatWasLeft()
+{
+    leaveQuestions = false;
+    for (const SecretQuestion &question : std::exchange(m_left, {})) {
+        question.answer(std::nullopt);
+    }
 }
 
 QByteArray TransportProbe::why() const

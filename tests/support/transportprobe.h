@@ -24,6 +24,9 @@ public:
     bool runScript(const QByteArray &script, gordian::ShellRights rights = gordian::ShellRights::Account,
                    int milliseconds = 20000);
 
+    /// Declines the questions for secrets that leaveQuestions has left, and those to come.
+    void declineWhatWasLeft();
+
     /// The failure in one line, for a test's message.
     QByteArray why() const;
 
@@ -46,4 +49,5 @@ private:
     void ask(const gordian::HostKeyQuestion &offer) override;
     void ask(const gordian::SecretQuestion &request) override;
     std::unique_ptr<gordian::Transport> m_transport;
+    QVector<gordian::SecretQuestion> m_left;
 };

@@ -1,0 +1,176 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "transport/sharedjump.h"
+
+#include "transport/awaited.h"
+#include "transport/forwardpump.h"
+#include "transport/linkpulse.h"
+#include "transport/log.h"
+
+#include <libssh/libssh.h>
+#include <openssl/crypto.h>
+
+#include <utility>
+
+namespace gordian {
+
+namespace {
+// Enough to read a verdict and begin a repair; a window that is left open holds no door open.
+constexpr std::chrono::minutes kLongestUnused(30);
+} // namespace
+
+void GoneWay::hangUp()
+{
+    while (!links.empty()) {
+        links.pop_back();
+    }
+    proxy = {};
+    through.reset();
+}
+
+struct SharedJump::Request {
+    QByteArray host;
+    quint16 port = 0;
+    int farEnd = -1; ///< the pump's from takeRequests() on
+    Awaited<std::optional<ConnectFailure>> refusal; ///< none: it is open
+};
+
+/// One node's way through the jump host.
+struct SharedJump::Passage {
+    std::shared_ptr<Request> request; ///< null once it is answered
+    std::unique_ptr<ForwardPump> pump;
+
+    /// False: it is over.
+    bool advance(const SshLink &link)
+    {
+        if (request) {
+            const int code = pump->open(request->host, request->port);
+            if (code == SSH_AGAIN) {
+                return true;
+            }
+            std::exchange(request, {})
+                ->refusal.give(code == SSH_OK
+                                   ? std::nullopt
+                                   : std::optional(failureOf(ConnectLayer::Jump, link.errorText())));
+            if (code != SSH_OK) {
+                return false;
+            }
+        }
+        pump->run();
+        return !pump->isForsaken();
+    }
+
+    pollfd awaitedEnd() const
+    {
+        const int events = request ? 0 : pump->wantedEvents();
+        return awaited(events != 0 ? pump->descriptor() : -1, events);
+    }
+};
+
+SharedJump::SharedJump(GoneWay way) : m_way(std::move(way)), m_place(m_way.place)
+{
+}
+
+std::shared_ptr<SharedJump> SharedJump::serve(GoneWay way, int keepAliveSeconds, int roundTripMilliseconds)
+{
+    std::shared_ptr<SharedJump> jump(new SharedJump(std::move(way)));
+    for (const auto &link : jump->m_way.links) {
+        link->handTo(jump->m_control);
+    }
+    jump->m_thread.reset(
+        QThread::create(&SharedJump::run, jump.get(), keepAliveSeconds, roundTripMilliseconds));
+    jump->m_thread->setObjectName(jump->m_place.trimmed());
+    jump->m_thread->start();
+    return jump;
+}
+
+SharedJump::~SharedJump()
+{
+    m_control.cancel();
+    m_thread->wait();
+}
+
+bool SharedJump::isAlive() const
+{
+    const std::scoped_lock lock(m_mutex);
+    return m_isAlive;
+}
+
+tl::expected<int, ConnectFailure> SharedJump::openForward(SshControl &caller, const QByteArray &host,
+                                                          quint16 port, const QDeadlineTimer &limit)
+{
+    const auto request = std::make_shared<Request>();
+    std::optional<std::array<int, 2>> ends;
+    {
+        const std::scoped_lock lock(m_mutex);
+        ends = m_isAlive ? socketPair() : std::nullopt;
+        if (!ends) {
+            return tl::unexpected(failureOf(ConnectLayer::LinkLost, {}));
+        }
+        request->host = host;
+        request->port = port;
+        request->farEnd = ends->front();
+        m_requests.push_back(request);
+    }
+    m_asked.raise();
+    const auto refusal = request->refusal.await(caller, limit);
+    if (refusal && !*refusal) {
+        return ends->back();
+    }
+    closeSocket(ends->back());
+    return tl::unexpected(refusal ? **refusal : failureOf(ConnectLayer::TcpTimedOut, {}));
+}
+
+void SharedJump::takeRequests(std::list<Passage> &passages)
+{
+    m_asked.clear();
+    const std::scoped_lock lock(m_mutex);
+    for (const auto &request : std::exchange(m_requests, {})) {
+        passages.push_back(
+            {request, std::make_unique<ForwardPump>(m_way.lastLink()->session(), request->farEnd)});
+    }
+}
+
+void SharedJump::run(int keepAliveSeconds, int roundTripMilliseconds)
+{
+    prepareSockets();
+    SshLink &link = *m_way.lastLink();
+    LinkPulse pulse(link, keepAliveSeconds, roundTripMilliseconds);
+    std::list<Passage> passages;
+    QDeadlineTimer unused(kLongestUnused);
+    while (!m_control.isCancelled() && link.isConnected()) {
+        takeRequests(passages);
+        if (!passages.empty()) {
+            unused.setRemainingTime(kLongestUnused);
+        }
+        link.process();
+        const quint64 packets = link.packetsReceived();
+        passages.remove_if([&](Passage &passage) { return !passage.advance(link); });
+        if (!pulse.beat() || unused.hasExpired()) {
+            break;
+        }
+        std::vector<pollfd> ends{awaited(m_asked.descriptor(), POLLIN)};
+        for (const Passage &passage : passages) {
+            ends.push_back(passage.awaitedEnd());
+        }
+        // A call for one channel reads what has come for the others, too, and no descriptor tells of that.
+        link.waitWith(std::move(ends), packets != link.packetsReceived() ? QDeadlineTimer(0) : pulse.next());
+    }
+    qCInfo(transportLog, "the shared connection ends: %s", qUtf8Printable(link.errorText()));
+    {
+        const std::scoped_lock lock(m_mutex);
+        m_isAlive = false;
+    }
+    takeRequests(passages);
+    for (const Passage &passage : passages) {
+        if (passage.request) {
+            passage.request->refusal.give(failureOf(ConnectLayer::LinkLost, {}));
+        }
+    }
+    passages.clear();
+    m_way.hangUp();
+    OPENSSL_thread_stop(); // see SshWorker::run()
+}
+
+} // namespace gordian

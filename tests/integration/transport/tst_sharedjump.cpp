@@ -1,0 +1,252 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Many nodes behind a real bastion whose PAM takes each code once, as one for time-based codes does.
+
+#include "sshscene.h"
+
+#include <QDir>
+#include <QRandomGenerator>
+#include <QRegularExpression>
+#include <QTest>
+
+#include <algorithm>
+
+#include <unistd.h>
+
+using namespace gordian;
+
+class TestSharedJump : public QObject {
+    Q_OBJECT
+
+private slots:
+    void init();
+    void cleanup();
+    void oneCodeOpensTheWayToAll();
+    void whoComesLaterIsNotAsked();
+    void aNodeThatIsNotReadHoldsUpNoOther();
+    void aNodeThatRefusesCostsNoOther();
+    void aCodeThatIsDeclinedIsNotAskedOfEachNode();
+    void whoGivesUpLeavesTheQuestionToTheNext();
+    void aBrokenConnectionIsMadeAnew();
+    void withoutACodeEachHasItsOwn();
+    void whoTrustsOtherKeysSharesNothing();
+
+private:
+    using Probes = std::vector<std::unique_ptr<TransportProbe>>;
+    /// Each is opened, and would give `code` if it were asked.
+    Probes opening(int count, const QByteArray &code, quint16 port = 0);
+    static bool haveSettled(const Probes &probes);
+    static qsizetype questionsOf(const Probes &probes);
+    qsizetype signInsAtTheBastion() const
+    {
+        return m_bastion->log().count(QRegularExpression(QStringLiteral("Accepted \\S+ for ")));
+    }
+
+    std::unique_ptr<SshScene> m_scene;
+    std::unique_ptr<SshdFixture> m_bastion;
+    std::unique_ptr<DefaultTransportFactory> m_factory;
+};
+
+void TestSharedJump::init()
+{
+    if (::geteuid() != 0) {
+        QSKIP("only root can give an sshd a PAM of its own");
+    }
+    m_scene = std::make_unique<SshScene>();
+    m_bastion = std::make_unique<SshdFixture>();
+    QVERIFY(m_scene->start() && QDir(m_bastion->folder()).mkdir(QStringLiteral("pam")));
+    m_bastion->writeFile(QStringLiteral("once"),
+                         "code=$(tr -d '\\0'); [ ${#code} = 6 ] && mkdir \"$0.$code\"\n");
+    m_bastion->writeFile(QStringLiteral("pam/sshd"),
+                         "auth required pam_exec.so expose_authtok quiet /bin/sh "
+                             + m_bastion->path(QStringLiteral("once")).toUtf8()
+                             + "\nauth optional pam_permit.so\naccount required pam_permit.so\nsession "
+                               "required pam_permit.so\n");
+    m_bastion->setWrapper({QStringLiteral("unshare"), QStringLiteral("-m"), QStringLiteral("sh"),
+                           QStringLiteral("-c"),
+                           QStringLiteral("mount --bind \"$0\" /etc/pam.d && exec \"$@\""),
+                           m_bastion->path(QStringLiteral("pam"))});
+    QVERIFY(
+        m_bastion->start({QStringLiteral("UsePAM yes"), QStringLiteral("KbdInteractiveAuthentication yes"),
+                          QStringLiteral("AuthenticationMethods publickey,keyboard-interactive")}));
+    const QString key = m_scene->server.makeKey(QStringLiteral("key"));
+    m_bastion->authorize(m_scene->server.publicLine(key));
+    m_scene->settings.identityFiles = QStringList{key};
+    m_scene->settings.connectSeconds = 30; // the machine may be busy
+    m_scene->settings.jumps = {{SshdFixture::account(), QStringLiteral("127.0.0.1"), m_bastion->port()}};
+    m_scene->server.writeFile(QStringLiteral("known_hosts"),
+                              m_scene->server.knownHostsLine() + '\n' + m_bastion->knownHostsLine() + '\n');
+    m_factory = std::make_unique<DefaultTransportFactory>(m_scene->settings);
+}
+
+void TestSharedJump::cleanup()
+{
+    m_factory.reset();
+}
+
+TestSharedJump::Probes TestSharedJump::opening(int count, const QByteArray &code, quint16 port)
+{
+    Node node = m_scene->node();
+    node.endpoint.port = port != 0 ? port : node.endpoint.port;
+    Probes probes;
+    for (int i = 0; i < count; ++i) {
+        probes.push_back(std::make_unique<TransportProbe>(m_factory->create(node)));
+        if (!code.isEmpty()) {
+            probes.back()->answers = {{code}};
+        }
+        probes.back()->transport().open();
+    }
+    return probes;
+}
+
+bool TestSharedJump::haveSettled(const Probes &probes)
+{
+    return QTest::qWaitFor(
+        [&] {
+            return std::ranges::all_of(probes,
+                                       [](const auto &each) { return each->opened || each->failure; });
+        },
+        60000);
+}
+
+qsizetype TestSharedJump::questionsOf(const Probes &probes)
+{
+    qsizetype count = 0;
+    for (const auto &probe : probes) {
+        count += probe->questions.size();
+    }
+    return count;
+}
+
+void TestSharedJump::oneCodeOpensTheWayToAll()
+{
+    const Probes probes = opening(6, "424242");
+    QVERIFY(haveSettled(probes));
+    QCOMPARE(questionsOf(probes), 1);
+    // More than a channel's window in both directions, all at once, and for each other bytes.
+    QByteArrayList sent;
+    for (const auto &probe : probes) {
+        QVERIFY2(probe->opened, probe->why());
+        QByteArray noise(2 * 1024 * 1024, Qt::Uninitialized);
+        std::ranges::generate(noise,
+                              [random = QRandomGenerator(sent.size())]() mutable { return char(random()); });
+        sent.append(noise.toBase64() + '\n');
+        probe->transport().startShell(ShellRights::Account);
+        probe->transport().write("cat <<'.'\n" + sent.last() + ".\n");
+        probe->transport().closeInput();
+    }
+    for (const auto &probe : probes) {
+        QTRY_VERIFY2_WITH_TIMEOUT(probe->ended, probe->why(), 60000);
+        QVERIFY(probe->output == sent.takeFirst());
+    }
+    QCOMPARE(signInsAtTheBastion(), 1);
+}
+
+void TestSharedJump::whoComesLaterIsNotAsked()
+{
+    QVERIFY(haveSettled(opening(1, "424242")));
+    const Probes later = opening(1, {});
+    QVERIFY2(haveSettled(later) && later[0]->runScript("echo here\n"), later[0]->why());
+    QCOMPARE(later[0]->output, QByteArray("here\n"));
+    QCOMPARE(questionsOf(later), 0);
+}
+
+void TestSharedJump::aNodeThatIsNotReadHoldsUpNoOther()
+{
+    const Probes probes = opening(2, "424242");
+    QVERIFY(haveSettled(probes));
+    const QByteArray much = "head -c 20000000 /dev/urandom\n";
+    probes[0]->transport().setReadingPaused(true);
+    QVERIFY(!probes[0]->runScript(much, ShellRights::Account, 1000));
+    QVERIFY2(probes[1]->runScript(much, ShellRights::Account, 60000), probes[1]->why());
+    probes[0]->transport().setReadingPaused(false);
+    QTRY_VERIFY_WITH_TIMEOUT(probes[0]->ended, 60000);
+    QCOMPARE(probes[0]->output.size(), 20000000);
+}
+
+void TestSharedJump::aNodeThatRefusesCostsNoOther()
+{
+    constexpr quint16 kNobodys = 1;
+    const Probes refused = opening(2, "424242", kNobodys);
+    QVERIFY(haveSettled(refused) && refused[1]->failure);
+    QCOMPARE(refused[1]->failure->layer, ConnectLayer::Jump);
+    QCOMPARE(refused[1]->failure->hop.port, kNobodys);
+    const Probes other = opening(1, {});
+    QVERIFY2(haveSettled(other) && other[0]->opened, other[0]->why());
+}
+
+void TestSharedJump::aCodeThatIsDeclinedIsNotAskedOfEachNode()
+{
+    const Probes probes = opening(4, {});
+    for (const auto &probe : probes) {
+        probe->leaveQuestions = true;
+    }
+    const auto hasComeSoFar = [](const auto &probe) {
+        return probe->states.contains(ConnectState::Authenticating);
+    };
+    QTRY_VERIFY_WITH_TIMEOUT(std::ranges::all_of(probes, hasComeSoFar) && questionsOf(probes) == 1, 60000);
+    for (const auto &probe : probes) {
+        probe->declineWhatWasLeft();
+    }
+    QVERIFY(haveSettled(probes));
+    QCOMPARE(questionsOf(probes), 1);
+    for (const auto &probe : probes) {
+        QVERIFY(probe->failure && probe->failure->layer == ConnectLayer::Authentication);
+        QCOMPARE(probe->failure->hop.port, m_bastion->port());
+    }
+    QTest::qWait(1500); // as long as a person takes to try again
+    const Probes again = opening(1, "424242");
+    QVERIFY2(haveSettled(again) && again[0]->opened, again[0]->why());
+}
+
+void TestSharedJump::whoGivesUpLeavesTheQuestionToTheNext()
+{
+    const Probes first = opening(1, {});
+    first[0]->leaveQuestions = true;
+    QTRY_COMPARE_WITH_TIMEOUT(questionsOf(first), 1, 60000);
+    const Probes others = opening(3, "424242");
+    QTRY_VERIFY_WITH_TIMEOUT(others[2]->states.contains(ConnectState::Authenticating), 60000);
+    first[0]->destroy();
+    QVERIFY(haveSettled(others));
+    QVERIFY(std::ranges::all_of(others, [](const auto &probe) { return probe->opened.has_value(); }));
+    QCOMPARE(questionsOf(others), 1);
+}
+
+void TestSharedJump::aBrokenConnectionIsMadeAnew()
+{
+    const Probes probes = opening(2, "424242");
+    QVERIFY(haveSettled(probes));
+    m_bastion->killSessions();
+    QTRY_VERIFY_WITH_TIMEOUT(probes[0]->failure && probes[1]->failure, 60000);
+    QCOMPARE(probes[0]->failure->layer, ConnectLayer::LinkLost);
+    const Probes again = opening(2, "434343");
+    QVERIFY2(haveSettled(again) && again[0]->opened && again[1]->opened, again[0]->why());
+    QCOMPARE(questionsOf(again), 1);
+}
+
+// Then no node's bytes wait behind another's.
+void TestSharedJump::withoutACodeEachHasItsOwn()
+{
+    QVERIFY(m_bastion->start());
+    const Probes probes = opening(3, {});
+    QVERIFY(haveSettled(probes));
+    QCOMPARE(signInsAtTheBastion(), 3);
+}
+
+void TestSharedJump::whoTrustsOtherKeysSharesNothing()
+{
+    QVERIFY(haveSettled(opening(1, "424242")));
+    m_scene->server.writeFile(QStringLiteral("config"),
+                              "Host gate\nHostName 127.0.0.1\nHostKeyAlias another\nPort "
+                                  + QByteArray::number(m_bastion->port()));
+    Node node = m_scene->node();
+    node.sshConfigFile = m_scene->server.path(QStringLiteral("config"));
+    node.jumps = {{SshdFixture::account(), QStringLiteral("gate"), 0}};
+    TransportProbe probe(m_factory->create(node));
+    QVERIFY(!probe.openAndWait());
+    QCOMPARE(probe.offers.size(), 1);
+}
+
+QTEST_GUILESS_MAIN(TestSharedJump)
+#include "tst_sharedjump.moc"
