@@ -18,10 +18,12 @@ struct Collector::Private {
     CollectOptions options;
     std::vector<std::unique_ptr<NodeCollector>>
         nodes; ///< in the order given, from start() to the next start()
+    QHash<QString, qsizetype> indexes; ///< of the nodes, by id
     QVector<qsizetype> waiting; ///< indexes of those not begun
     struct Way {
         QString firstHop; ///< empty: none is called
         int calls = 0;
+        bool isBegun = false;
     };
     std::vector<Way> ways; ///< to the nodes, in their order
     std::shared_ptr<AnswerRoom> answers;
@@ -31,7 +33,7 @@ struct Collector::Private {
     bool isSigningIn(qsizetype index) const
     {
         const NodeCollector &node = *nodes[index];
-        return !node.isFinished() && !node.isSignedIn() && !waiting.contains(index);
+        return !node.isFinished() && !node.isSignedIn() && ways[index].isBegun;
     }
     int signingInThrough(const QString &firstHop) const
     {
@@ -48,9 +50,8 @@ struct Collector::Private {
     }
     NodeCollector *find(const QString &id) const
     {
-        const auto found = std::find_if(nodes.cbegin(), nodes.cend(),
-                                        [&](const auto &n) { return n->record().node.id == id; });
-        return found == nodes.cend() ? nullptr : found->get();
+        const auto found = indexes.constFind(id);
+        return found == indexes.cend() ? nullptr : nodes[*found].get();
     }
 };
 
@@ -80,7 +81,7 @@ bool wasTurnedAway(const NodeRecord &record)
 
 Collector::Collector(TransportFactory &transports, Planner planner, QObject *parent)
     : QObject(parent),
-      d(new Private{transports, std::move(planner), {}, {}, {}, {}, {}, {}, false})
+      d(new Private{transports, std::move(planner), {}, {}, {}, {}, {}, {}, {}, false})
 {
 }
 
@@ -94,6 +95,7 @@ void Collector::start(const QVector<Node> &nodes, const CollectOptions &options)
         old.release()->deleteLater();
     }
     d->nodes.clear();
+    d->indexes.clear();
     d->ways.clear();
     d->room.clear();
     d->waiting.clear();
@@ -110,8 +112,9 @@ void Collector::start(const QVector<Node> &nodes, const CollectOptions &options)
 void Collector::addNode(const Node &node)
 {
     const auto index = static_cast<qsizetype>(d->nodes.size());
+    d->indexes.insert(node.id, index);
     d->nodes.push_back(makeCollector(node, index));
-    d->ways.push_back({firstHopOf(node, d->transports), 0});
+    d->ways.push_back({firstHopOf(node, d->transports), 0, false});
 }
 
 std::unique_ptr<NodeCollector> Collector::makeCollector(const Node &node, qsizetype index)
@@ -153,6 +156,7 @@ bool Collector::callAgain(qsizetype index)
     d->nodes[index].release()->deleteLater(); // this is said by one of its signals
     d->nodes[index] = makeCollector(node, index);
     d->waiting.append(index);
+    d->ways[index].isBegun = false;
     emit nodeChanged(d->nodes[index]->record());
     return true;
 }
@@ -166,7 +170,7 @@ void Collector::startMore()
     int busy = 0;
     QHash<QString, int> signIns;
     for (qsizetype i = 0; i < static_cast<qsizetype>(d->nodes.size()); ++i) {
-        if (d->nodes[i]->isFinished() || d->waiting.contains(i)) {
+        if (d->nodes[i]->isFinished() || !d->ways[i].isBegun) {
             continue;
         }
         ++busy;
@@ -174,21 +178,25 @@ void Collector::startMore()
     }
     QVector<qsizetype> chosen;
     for (const qsizetype i : std::as_const(d->waiting)) {
+        if (busy >= d->options.nodesAtOnce) {
+            break;
+        }
         const QString &hop = d->ways[i].firstHop;
         int &signing = signIns[hop];
         const int room = std::min(d->options.signInsAtOnce, d->room.value(hop, d->options.signInsAtOnce));
-        if (busy < d->options.nodesAtOnce && (hop.isEmpty() || signing < room)) {
+        if (hop.isEmpty() || signing < room) {
             ++busy;
             ++signing;
             chosen.append(i);
+            d->ways[i].isBegun = true;
         }
     }
-    d->waiting.removeIf([&](qsizetype i) { return chosen.contains(i); });
+    d->waiting.removeIf([&](qsizetype i) { return d->ways[i].isBegun; });
     for (const qsizetype i : std::as_const(chosen)) {
         ++d->ways[i].calls;
         d->nodes[i]->start();
     }
-    if (busy == 0 && d->waiting.isEmpty() && d->running) {
+    if (busy == 0 && d->running && std::ranges::all_of(d->nodes, &NodeCollector::isFinished)) {
         d->running = false;
         emit finished();
     }

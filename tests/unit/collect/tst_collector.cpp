@@ -183,6 +183,18 @@ private slots:
         QCOMPARE(m_finished, 1);
     }
 
+    void cancelEndsWithTheLastThatWaits()
+    {
+        CollectOptions options;
+        options.nodesAtOnce = 1;
+        m_collector->start({node(QStringLiteral("x")), node(QStringLiteral("y"))}, options);
+        bool wasToldBefore = false;
+        connect(m_collector.get(), &Collector::finished, this,
+                [&] { wasToldBefore = m_records.value(QStringLiteral("y")).failure.has_value(); });
+        m_collector->cancel();
+        QVERIFY(wasToldBefore);
+    }
+
     void failureToConnect()
     {
         m_collector->start({node(m_id)}, {});
