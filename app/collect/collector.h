@@ -29,6 +29,9 @@ struct NodeProgress {
     int probesTotal = 0; ///< of all waves planned so far
     QString lastProbe; ///< the latest that answered
     qint64 bytes = 0; ///< received
+    /// Equal for two addresses of one running system; empty: not known (yet). It holds the host key, so that
+    /// no node can pass for another.
+    QString system;
     bool waitsForUser = false; ///< a host key or a secret is asked
 };
 

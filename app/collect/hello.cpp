@@ -52,6 +52,7 @@ Hello readHello(const QByteArray &body)
     hello.pace = std::max(values.value("pace").toInt(), 1);
     hello.user = QString::fromUtf8(values.value("user"));
     hello.host = QString::fromUtf8(values.value("host"));
+    hello.boot = QString::fromUtf8(values.value("boot"));
     hello.sudoer = QString::fromUtf8(values.value("sudoer"));
     hello.distribution = idOf(values.value("distribution"));
     hello.hasSudo = values.value("sudo") == "present";
@@ -67,6 +68,12 @@ Privilege privilegeOf(const Hello &hello, bool passwordGiven)
         return Privilege::SudoPassword;
     }
     return hello.sudoer.isEmpty() || hello.sudoer == hello.user ? Privilege::Root : Privilege::Sudo;
+}
+
+QString systemOf(const Hello &hello, const ConnectionInfo &connection)
+{
+    return hello.boot.isEmpty() ? QString()
+                                : connection.hostKeySha256 + u' ' + hello.boot + u' ' + hello.host;
 }
 
 ClockReading readClock(const Hello &hello, const QDateTime &received, qint64 spanMs, int roundTripMs)

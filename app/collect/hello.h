@@ -20,6 +20,7 @@ struct Hello {
     int pace = 1; ///< how many times as long the node wants its time limits: it is busy; hostile
     QString user;
     QString host; ///< hostile
+    QString boot; ///< the same for as long as that system runs, and for no other; hostile, may be empty
     QString sudoer; ///< who used sudo to get here; empty: nobody
     QString distribution; ///< of Kubernetes, by its id
     bool hasSudo = false; ///< the program is there; whether it may be used is not asked: that would be logged
@@ -32,6 +33,8 @@ struct ClockReading {
 
 Hello readHello(const QByteArray &body);
 Privilege privilegeOf(const Hello &hello, bool passwordGiven);
+/// See NodeProgress::system.
+QString systemOf(const Hello &hello, const ConnectionInfo &connection);
 
 /// The clock was read in the `spanMs` before `received` (workstation's clock); its answer took half a round
 /// trip.

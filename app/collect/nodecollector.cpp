@@ -239,6 +239,7 @@ void NodeCollector::onHello(const Frame &frame)
     m_greeted = true;
     const Hello hello = readHello(frame.body);
     m_pace = qBound(1, hello.pace, m_options.limits.mostPace);
+    m_progress.system = systemOf(hello, m_record.connection);
     m_record.account = hello.user;
     m_record.distribution = hello.distribution;
     m_record.privilege = privilegeOf(hello, m_sudoPassword);

@@ -22,16 +22,40 @@ void logState(const NodeRecord &record)
     }
 }
 
-// Two names may lead to one address, which only a name server knew. Clones have one host key, so that tells
-// nothing; and whoever names two accounts means both.
+// Two names may lead to one address, which only a name server knew, and two addresses to one system, which
+// only that knew. Clones have one host key, so that alone tells nothing. Whoever names two accounts or ports
+// means both.
+bool areOneMachine(const Investigation &investigation, const NodeRecord &one, const NodeRecord &other)
+{
+    const auto portOf = [](const NodeRecord &record) {
+        return parseEndpoint(record.connection.place.section(u' ', -1)).port;
+    };
+    if (one.node.endpoint.user != other.node.endpoint.user) {
+        return false;
+    }
+    const QString system = investigation.progress(one.node.id).system;
+    return one.connection.place == other.connection.place
+        || (!system.isEmpty() && one.connection.hostKeySha256 == other.connection.hostKeySha256
+            && portOf(one) == portOf(other) && system == investigation.progress(other.node.id).system);
+}
+
+// Of two the one stays that the person has said more of, else the one named first. An address may be a
+// floating one.
 void dropIfKnown(Investigation &investigation, const QString &node)
 {
+    const auto worth = [](const NodeRecord *record) {
+        return std::pair(record->node.role != NodeRole::Unknown,
+                         record->node.id != record->node.endpoint.host);
+    };
     const NodeRecord *late = investigation.currentCase().node(node);
     for (const NodeRecord &other : investigation.currentCase().nodes) {
-        if (late != nullptr && &other != late && other.connection.place == late->connection.place
-            && other.node.endpoint.user == late->node.endpoint.user && !other.failure) {
-            const LeftOut left{late->node.name, LeftOut::Why::SameMachine, other.node.name};
-            investigation.removeNode(node);
+        if (late != nullptr && &other != late && !other.failure
+            && areOneMachine(investigation, *late, other)) {
+            const bool lateStays = !late->failure
+                && (worth(late) == worth(&other) ? late < &other : worth(late) > worth(&other));
+            const LeftOut left{(lateStays ? other : *late).node.id, LeftOut::Why::SameMachine,
+                               (lateStays ? *late : other).node.id};
+            investigation.removeNode(left.name);
             emit investigation.leftOut(left);
             return;
         }
@@ -172,7 +196,8 @@ void Investigation::takeNode(const NodeRecord &record)
         logState(record);
     }
     const bool ended = record.state == ConnectState::Failed || record.state == ConnectState::Closed;
-    if (!record.connection.place.isEmpty() && known->connection.place.isEmpty()) {
+    const bool hasGreeted = !record.account.isEmpty() && known->account.isEmpty();
+    if (!record.connection.place.isEmpty() && (known->connection.place.isEmpty() || hasGreeted)) {
         // Queued: the collector is still in its own code.
         QMetaObject::invokeMethod(
             this, [this, node = record.node.id] { dropIfKnown(*this, node); }, Qt::QueuedConnection);

@@ -570,6 +570,13 @@ gn_hello() {
     gn_x=
     read -r gn_x 2>/dev/null <"$ROOT/proc/sys/kernel/hostname"
     echo "host=$gn_x"
+    # Containers share the kernel's boot_id, but not the start of their first process: field 22 of proc_pid_stat(5).
+    gn_a= gn_b=
+    read -r gn_a 2>/dev/null <"$ROOT/proc/sys/kernel/random/boot_id"
+    read -r gn_b 2>/dev/null <"$ROOT/proc/1/stat"
+    gn_b=${gn_b##*) }
+    gn_b=${gn_b#* * * * * * * * * * * * * * * * * * * }
+    [ -z "$gn_a" ] || [ -z "$gn_b" ] || echo "boot=$gn_a.${gn_b%% *}"
     echo "sudoer=${SUDO_USER-}"
     if have sudo; then echo sudo=present; else echo sudo=absent; fi
     echo "distribution=$gn_kind"

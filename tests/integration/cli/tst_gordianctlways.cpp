@@ -24,6 +24,7 @@ private slots:
     void aCommandThatFailsIsQuoted();
     void aCommandsPasswordStaysOutOfFiles();
     void oneMachineUnderTwoNamesIsExaminedOnce();
+    void oneMachineAtTwoAddressesIsExaminedOnce();
     void aTokensKeySignsThroughTheAgent();
     void aBastionAsksForAOneTimeCode();
     void aFolderOfTranscriptsIsOneCase();
@@ -169,6 +170,18 @@ void TestGordianctlWays::oneMachineUnderTwoNamesIsExaminedOnce()
     const RunResult ran =
         m_home->run(command("diagnose", QStringLiteral("127.0.0.1:@NODE localhost:@NODE --identity @KEY")));
     QVERIFY2(ran.err.contains("is the same machine as"), ran.all());
+    QVERIFY2(!ran.out.contains("2 nodes") && !ran.out.contains("not reached"), ran.all());
+}
+
+void TestGordianctlWays::oneMachineAtTwoAddressesIsExaminedOnce()
+{
+    QVERIFY(m_node->start({QStringLiteral("ListenAddress 127.0.0.2")}));
+    m_home->write(QStringLiteral(".ssh/known_hosts"),
+                  m_node->knownHostsLine() + '\n'
+                      + m_node->knownHostsLine().replace("127.0.0.1", "127.0.0.2"));
+    const RunResult ran =
+        m_home->run(command("diagnose", QStringLiteral("127.0.0.1:@NODE 127.0.0.2:@NODE --identity @KEY")));
+    QVERIFY2(ran.err.contains("127.0.0.2 is the same machine as 127.0.0.1"), ran.all());
     QVERIFY2(!ran.out.contains("2 nodes") && !ran.out.contains("not reached"), ran.all());
 }
 
