@@ -119,12 +119,7 @@ Result<void> readText(const QString &path, qsizetype most, Material &material)
         return {};
     }
     if (isTranscript(*block)) {
-        QByteArray transcript;
-        for (; block && !block->isEmpty(); block = source.next()) {
-            transcript += *block;
-        }
-        material.transcripts.append(transcript);
-        return block ? Result<void>() : tl::unexpected(block.error());
+        return source.rest().map([&](const QByteArray &rest) { material.transcripts.append(*block + rest); });
     }
     LongText text(most);
     for (; block && !block->isEmpty(); block = source.next()) {

@@ -16,17 +16,6 @@ namespace gordian {
 
 namespace {
 
-Result<QByteArray> wholeText(const QString &path)
-{
-    TextSource source(path);
-    QByteArray text;
-    auto block = source.open().and_then([&] { return source.next(); });
-    for (; block && !block->isEmpty(); block = source.next()) {
-        text += *block;
-    }
-    return block.map([&](const QByteArray &) { return text; });
-}
-
 /// What follows the opening line is why.
 TranscribedNode unreached(const QString &path, const QByteArray &text)
 {
@@ -78,7 +67,8 @@ QStringList withFleetsOpened(const QStringList &paths)
 Result<QVector<TranscribedNode>> readTranscripts(const QStringList &paths, const KnowledgeBase &knowledge)
 {
     const auto readOne = [&](const QString &path) {
-        return wholeText(path).and_then([&](const QByteArray &text) {
+        TextSource source(path);
+        return source.open().and_then([&] { return source.rest(); }).and_then([&](const QByteArray &text) {
             auto node = readTranscript(text, knowledge.probes(), knowledge.distributions());
             return node || paths.size() == 1 ? node : unreached(path, text);
         });

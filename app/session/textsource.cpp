@@ -50,6 +50,16 @@ bool TextSource::waitForMore() const
     return left != 0 && awaitInput(m_file.handle(), static_cast<int>(left));
 }
 
+Result<QByteArray> TextSource::rest()
+{
+    QByteArray text;
+    auto block = next();
+    for (; block && !block->isEmpty(); block = next()) {
+        text += *block;
+    }
+    return block.map([&](const QByteArray &) { return text; });
+}
+
 Result<QByteArray> TextSource::next()
 {
     QByteArray block(kBlock, Qt::Uninitialized);

@@ -22,6 +22,8 @@ public:
     Result<void> open();
     /// UTF-8; empty at the end. Errors: TooLarge where a stream goes on for too long.
     Result<QByteArray> next();
+    /// All that next() would still give.
+    Result<QByteArray> rest();
 
 private:
     bool waitForMore() const;
