@@ -67,4 +67,18 @@ std::optional<QVector<Node>> nodesOfRow(const QString &line)
                                            : oneNode(words.at(1), words.first(), NodeRole::Unknown);
 }
 
+bool isTableOfAddresses(const QString &text)
+{
+    bool hasAddress = false;
+    for (const QStringView raw : qTokenize(text, u'\n')) {
+        const QString line = raw.toString().section(u'#', 0, 0).trimmed();
+        const auto row = line.isEmpty() ? QVector<Node>() : nodesOfRow(line);
+        if (!row) {
+            return false;
+        }
+        hasAddress = hasAddress || (!row->isEmpty() && isAddress(row->first().endpoint.host));
+    }
+    return hasAddress;
+}
+
 } // namespace gordian

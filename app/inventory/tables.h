@@ -14,4 +14,8 @@ namespace gordian {
 /// that is nobody's.
 std::optional<QVector<Node>> nodesOfRow(const QString &line);
 
+/// Nothing but rows of either, and with addresses. Without them `kubectl get nodes` is more likely shown as a
+/// symptom.
+bool isTableOfAddresses(const QString &text);
+
 } // namespace gordian

@@ -4,6 +4,7 @@
 #include "shell/pastedline.h"
 
 #include "inventory/sshcommand.h"
+#include "inventory/tables.h"
 
 #include <QRegularExpression>
 #include <QStringList>
@@ -12,6 +13,9 @@ namespace gordian::ui {
 
 bool namesMachines(const QString &text)
 {
+    if (isTableOfAddresses(text)) {
+        return true;
+    }
     static const QRegularExpression machine(
         QStringLiteral("^(\\S+@\\S+|[\\w-]+(\\.[\\w-]+)+(:\\d+)?|\\[?[0-9A-Fa-f:]*:[0-9A-Fa-f:]+\\]?)$"));
     bool any = false;

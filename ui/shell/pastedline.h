@@ -9,7 +9,7 @@
 namespace gordian::ui {
 
 /// Every line that says something looks like a machine: user@host, an address, a name of one, a command of
-/// ssh.
+/// ssh. Or it is a table of machines and their addresses.
 bool namesMachines(const QString &text);
 
 } // namespace gordian::ui

@@ -299,6 +299,12 @@ void TestHands::whatIsDroppedIsTaken_data()
     row("a file of lines on the window", "machines.txt", {}, "connectPage", Page::Connect, 3);
     row("lines of machines as text", "", "root@127.0.0.1\nroot@127.0.0.2:2222\n", "connectPage",
         Page::Connect, 2);
+    row("kubectl's table with addresses", "",
+        "$ kubectl get nodes -o wide\nNAME STATUS ROLES AGE VERSION INTERNAL-IP EXTERNAL-IP OS-IMAGE\n"
+        "cp-1 NotReady control-plane 9d v1.36.0 192.0.2.1 <none> Debian GNU/Linux 13\n",
+        "connectPage", Page::Connect, 1);
+    row("a table of hosts", "", "127.0.0.1 localhost\n192.0.2.1 cp-1\n192.0.2.2 w-1 # new\n", "connectPage",
+        Page::Connect, 2);
     row("a log as a file", "kubelet.log", {}, "connectPage", Page::Findings, 1);
     row("a log as text", "", test::story(), "connectPage", Page::Findings, 1);
 }
