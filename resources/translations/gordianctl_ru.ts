@@ -329,6 +329,7 @@
   gordianctl report CASE [options]                      judge a saved case or report again
   gordianctl explain CASE|FILE... [--cause ID]          show the reasoning: for, against, missing
   gordianctl triage [--json] [FILE...]                  judge pasted text or files (none: standard input)
+  gordianctl triage FOLDER                              make one case of many nodes&apos; transcripts
   gordianctl nodes --inventory FILE... [--json]         what is understood of these; connects to nothing
   gordianctl discover [user@]host[:port]                name the cluster&apos;s other nodes
   gordianctl causes [ID|WORDS]                          all that Gordian can name, or a page on one: signs, proof, what to do
@@ -347,7 +348,8 @@
   gordianctl --version                                  and the versions of all libraries in use
 
 Connecting
-  --inventory FILE       nodes from an Ansible inventory, kubeconfig, ssh config or a list of lines
+  --inventory FILE       nodes from an Ansible inventory, kubeconfig, ssh config, a list of lines,
+                         kubectl get nodes or /etc/hosts (may be repeated)
   --identity FILE        private key to try first (may be repeated)
   --jump HOST[,HOST]     jump hosts, in order
   --ssh-config FILE      instead of ~/.ssh/config; none reads none
@@ -384,6 +386,7 @@ Exit codes: 0 nothing wrong; 1 usage or internal error; 2 no node could be exami
   gordianctl report ДЕЛО [ключи]                        снова рассудить сохранённое дело или отчёт
   gordianctl explain ДЕЛО|ФАЙЛ... [--cause ID]          показать рассуждение: что за, что против, чего не хватает
   gordianctl triage [--json] [ФАЙЛ...]                  рассудить вставленный текст или файлы (без них: стандартный ввод)
+  gordianctl triage ПАПКА                               собрать одно дело из протоколов многих узлов
   gordianctl nodes --inventory ФАЙЛ... [--json]         что понято из них; никуда не подключается
   gordianctl discover [user@]host[:port]                назвать другие узлы кластера
   gordianctl causes [ID|WORDS]                          всё, что Gordian может назвать, или страница об одной причине: признаки, доказательство, что делать
@@ -402,7 +405,8 @@ Exit codes: 0 nothing wrong; 1 usage or internal error; 2 no node could be exami
   gordianctl --version                                  версия, и версии всех используемых библиотек
 
 Подключение
-  --inventory ФАЙЛ       узлы из инвентаря Ansible, kubeconfig, ssh config или списка строк
+  --inventory ФАЙЛ       узлы из инвентаря Ansible, kubeconfig, ssh config, списка строк,
+                         kubectl get nodes или /etc/hosts (можно повторять)
   --identity ФАЙЛ        закрытый ключ, который пробуется первым (можно повторять)
   --jump HOST[,HOST]     промежуточные узлы по порядку
   --ssh-config ФАЙЛ      вместо ~/.ssh/config; none не читает ничего
