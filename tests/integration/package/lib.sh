@@ -50,6 +50,14 @@ start_sshd() {
     until grep -qs listening "$work/sshd.log"; do sleep 0.1; done
 }
 
+# within ROOT COMMAND...: becomes it in that root, with $work for a home.
+within() {
+    # shellcheck disable=SC2016
+    exec unshare -m sh -c 'root=$1 work=$2; shift 2; mkdir -p "$root/proc" "$root/dev" "$root/tmp" "$root/home"
+        mount -t proc proc "$root/proc" && mount --rbind /dev "$root/dev" && mount --bind "$work" "$root/home" &&
+        exec env -i HOME=/home PATH=/usr/sbin:/usr/bin:/sbin:/bin DISPLAY="$DISPLAY" chroot "$root" "$@"' sh "$1" "$work" "${@:2}"
+}
+
 # paints COMMAND...: until its window has something in it. Prints the milliseconds, looking included.
 paints() {
     local begin=${EPOCHREALTIME/./} shown=1 program
