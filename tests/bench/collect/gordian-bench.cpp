@@ -12,6 +12,7 @@
 #include <QCoreApplication>
 #include <QElapsedTimer>
 #include <QFile>
+#include <QRandomGenerator>
 #include <QSet>
 #include <QSignalSpy>
 #include <QStandardPaths>
@@ -26,12 +27,35 @@ using namespace gordian;
 
 namespace {
 
+constexpr int kPatienceMs = 300000;
+
 struct Plan {
     int probes = 60;
     int rounds = 3;
     int roundTripMs = 50;
     int nodes = 50;
+    int kilobytes = 0;
 };
+
+// What each of many nodes prints: lines of a log, no two alike. Its probes share them.
+QString answering(const Plan &plan, const SshdServer &sshd)
+{
+    return plan.kilobytes == 0
+        ? QStringLiteral("true")
+        : QStringLiteral("head -c %1 %2/lines").arg(plan.kilobytes * 1024 / plan.probes).arg(sshd.folder());
+}
+
+bool writeLines(const Plan &plan, const SshdServer &sshd)
+{
+    QFile lines(sshd.folder() + QStringLiteral("/lines"));
+    QRandomGenerator random;
+    for (bool isOpen = lines.open(QIODevice::WriteOnly); isOpen && lines.pos() < plan.kilobytes * 1024;) {
+        isOpen = lines.write("I1226 18:00:00.000000     812 reconciler.go:224] volume attached for pod "
+                             + QByteArray::number(random.generate64(), 16) + '\n')
+            > 0;
+    }
+    return lines.error() == QFile::NoError;
+}
 
 struct Cost {
     double ms = -1; ///< wall; -1: could not be run
@@ -79,10 +103,10 @@ Cost runPeer(const QString &program, const QString &command)
     QProcess process;
     process.setStandardOutputFile(QProcess::nullDevice());
     process.start(QStringLiteral("/bin/sh"), {QStringLiteral("-c"), command});
-    if (!process.waitForFinished(120000)) {
+    if (!process.waitForFinished(kPatienceMs)) {
         process.kill();
         process.waitForFinished(1000);
-        return {-1, 0, 0, QStringLiteral("no end after two minutes")};
+        return {-1, 0, 0, QStringLiteral("no end after five minutes")};
     }
     const double ms = double(timer.nsecsElapsed()) / 1e6;
     if (process.exitCode() != 0) {
@@ -104,7 +128,7 @@ Cost runOurs(const Plan &plan, const SshdServer &sshd, const QVector<quint16> &p
     QVector<Probe> probes(plan.probes);
     for (qsizetype i = 0; i < probes.size(); ++i) {
         probes[i].id = QStringLiteral("p%1").arg(i);
-        probes[i].run = QStringLiteral("true");
+        probes[i].run = answering(plan, sshd);
     }
     QVector<Node> nodes;
     for (const quint16 port : ports) {
@@ -119,7 +143,6 @@ Cost runOurs(const Plan &plan, const SshdServer &sshd, const QVector<quint16> &p
     } trusting;
     CollectOptions options;
     options.asker = &trusting;
-    options.nodesAtOnce = static_cast<int>(nodes.size());
     DefaultTransportFactory factory(settings);
     Collector collector(factory, [&](const NodeRecord &, int wave, const QVector<Artifact> &) {
         return wave == 1 ? probes : QVector<Probe>();
@@ -143,7 +166,7 @@ Cost runOurs(const Plan &plan, const SshdServer &sshd, const QVector<quint16> &p
     QSignalSpy finished(&collector, &Collector::finished);
     collector.start(nodes, options);
     if (finished.isEmpty()) {
-        finished.wait(120000);
+        finished.wait(kPatienceMs);
     }
     const double ms = double(timer.nsecsElapsed()) / 1e6;
     if (answered != probes.size() * nodes.size()) {
@@ -220,9 +243,12 @@ bool oneNode(const Plan &plan, const SshdServer &sshd, quint16 port)
 
 bool manyNodes(const Plan &plan, const SshdServer &sshd)
 {
-    const QString script = QStringLiteral("true; ").repeated(plan.probes);
+    const QString script = (answering(plan, sshd) + QStringLiteral("; ")).repeated(plan.probes);
+    // For all as many as Gordian takes: hundreds of sign-ins at once would measure the sshds, which share
+    // this machine.
+    const int atOnce = CollectOptions().nodesAtOnce;
     QFile hosts(sshd.folder() + QStringLiteral("/hosts"));
-    if (!hosts.open(QIODevice::WriteOnly)) {
+    if (!writeLines(plan, sshd) || !hosts.open(QIODevice::WriteOnly)) {
         return false;
     }
     for (const quint16 port : sshd.ports()) {
@@ -242,37 +268,39 @@ bool manyNodes(const Plan &plan, const SshdServer &sshd)
     const QString options =
         sshd.clientOptions().replace(QStringLiteral("-F none"), QStringLiteral("-F ") + config.fileName());
 
-    std::printf("\n%d probes on each of %d nodes (an sshd for every 16, a port each), no delay\n",
-                plan.probes, plan.nodes);
+    std::printf("\n%d probes on each of %d nodes (an sshd for every 16, a port each), %d kB each, %d at "
+                "once, no delay\n",
+                plan.probes, plan.nodes, plan.kilobytes, atOnce);
     runOurs(plan, sshd, sshd.ports());
     const Cost ours = median(plan.rounds, [&] { return runOurs(plan, sshd, sshd.ports()); });
     print(QStringLiteral("gordian"), ours, ours);
-    print(QStringLiteral("pssh, one script, all at once"),
+    print(QStringLiteral("pssh, one script"),
           median(plan.rounds,
                  [&] {
                      return runPeer(QStringLiteral("parallel-ssh"),
-                                    QStringLiteral("parallel-ssh -p %1 -h %2 -x '%3' '%4'")
-                                        .arg(plan.nodes)
+                                    QStringLiteral("parallel-ssh -t 0 -i -p %1 -h %2 -x '%3' '%4'")
+                                        .arg(atOnce)
                                         .arg(hosts.fileName(), sshd.clientOptions(), script));
                  }),
           ours);
-    print(QStringLiteral("clush, one script, all at once"),
+    print(QStringLiteral("clush, one script"),
           median(plan.rounds,
                  [&] {
                      return runPeer(QStringLiteral("clush"),
-                                    QStringLiteral("clush -f %1 -w 'n[0-%2]' -l %3 -o '%4' '%5'")
-                                        .arg(plan.nodes)
+                                    QStringLiteral("clush -S -f %1 -w 'n[0-%2]' -l %3 -o '%4' '%5'")
+                                        .arg(atOnce)
                                         .arg(plan.nodes - 1)
                                         .arg(sshd.user(), options, script));
                  }),
           ours);
     // Its cheapest way: no Python on the node, no facts.
-    print(QStringLiteral("ansible -m raw, 50 forks (one round)"),
+    print(QStringLiteral("ansible -m raw (one round)"),
           runPeer(QStringLiteral("ansible"),
-                  QStringLiteral("cd %1 && echo 'n[0:%2]' > inventory && ANSIBLE_SSH_ARGS='%3' ansible all "
-                                 "-i inventory -f 50 -u %4 -m raw -a '%5' </dev/null")
+                  QStringLiteral("cd %1 && echo 'n[0:%2]' > inventory && ANSIBLE_SSH_ARGS='%4' ansible all "
+                                 "-i inventory -f %3 -u %5 -m raw -a '%6' </dev/null")
                       .arg(sshd.folder())
                       .arg(plan.nodes - 1)
+                      .arg(atOnce)
                       .arg(options, sshd.user(), script)),
           ours);
     return ours.ms > 0;
@@ -292,11 +320,12 @@ int main(int argc, char **argv)
     number("probes", "quick probes a node", plan.probes);
     number("rounds", "rounds; the median is printed", plan.rounds);
     number("round-trip", "milliseconds of the slow link", plan.roundTripMs);
-    number("nodes", "nodes at once", plan.nodes);
+    number("nodes", "how many are many", plan.nodes);
+    number("kilobytes", "that each of the many answers; a worker has 500", plan.kilobytes);
     parser.addOption({QStringLiteral("many-only"), QStringLiteral("without the single node on a slow link")});
     parser.addHelpOption();
     parser.process(app);
-    plan.probes = parser.value(QStringLiteral("probes")).toInt();
+    plan.probes = std::max(1, parser.value(QStringLiteral("probes")).toInt());
     plan.rounds = std::max(1, parser.value(QStringLiteral("rounds")).toInt());
     plan.roundTripMs = parser.value(QStringLiteral("round-trip")).toInt();
     plan.nodes = std::max(1, parser.value(QStringLiteral("nodes")).toInt());
@@ -306,8 +335,10 @@ int main(int argc, char **argv)
         std::printf("skipped: %s\n", qPrintable(sshd.why()));
         return 0;
     }
+    Plan ofMany = plan;
+    ofMany.kilobytes = parser.value(QStringLiteral("kilobytes")).toInt();
     if (parser.isSet(QStringLiteral("many-only"))) {
-        return manyNodes(plan, sshd) ? 0 : 1;
+        return manyNodes(ofMany, sshd) ? 0 : 1;
     }
     LinkThread link(sshd.ports().first(), plan.roundTripMs);
     QSignalSpy listening(&link, &LinkThread::listening);
@@ -317,6 +348,6 @@ int main(int argc, char **argv)
         return 1;
     }
     const bool one = oneNode(plan, sshd, listening.first().first().value<quint16>());
-    const bool many = manyNodes(plan, sshd);
+    const bool many = manyNodes(ofMany, sshd);
     return one && many ? 0 : 1;
 }

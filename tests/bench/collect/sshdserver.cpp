@@ -64,7 +64,9 @@ bool SshdServer::start(int count)
     places.clear();
     const QByteArray text = "HostKey " + m_folder.filePath(QStringLiteral("host")).toUtf8()
         + "\nPidFile none\nAuthorizedKeysFile " + m_folder.filePath(QStringLiteral("authorized")).toUtf8()
-        + "\nPermitRootLogin yes\nStrictModes no\nUsePAM no\nMaxStartups 500\nMaxSessions 100\n";
+        + "\nPermitRootLogin yes\nStrictModes no\nUsePAM no\nMaxStartups 500\nMaxSessions 100\n"
+        // Or bash would read this account's own .bashrc, which may take longer than all that is measured.
+        + "SetEnv HOME=" + m_folder.path().toUtf8() + '\n';
     QFile config(m_folder.filePath(QStringLiteral("sshd_config")));
     if (!config.open(QIODevice::WriteOnly) || config.write(text) < 0) {
         m_why = config.errorString();
