@@ -268,7 +268,8 @@ QString Wording::lacking(const QString &command, const QString &node) const
         return there.filled(manifest().match(command).captured());
     }
     for (const QString &program : there.without) {
-        const QRegularExpression called(QStringLiteral("(?<![\\w./-])%1(?![\\w./-])").arg(program));
+        // Its ConfigMap is as missing as the program.
+        const QRegularExpression called(QStringLiteral("(?<![\\w./-])%1(?:-config)?(?![\\w./-])").arg(program));
         if (called.match(command).hasMatch()) {
             return program;
         }

@@ -893,3 +893,5 @@ texts:
     ru: "Заново подписать истёкшие сертификаты etcd его собственным CA"
   - en: "Sign those of this node that have expired for ten years; keys, names and addresses stay."
     ru: "Подписать истёкшие сертификаты этого узла на десять лет; ключи, имена и адреса остаются."
+  - en: "On k3s and RKE2: add the address under tls-san in the settings of every server, and restart them one by one."
+    ru: "На k3s и RKE2: добавьте адрес в tls-san в настройках каждого сервера и перезапустите их по одному."

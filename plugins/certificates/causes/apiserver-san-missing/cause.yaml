@@ -17,6 +17,8 @@ proof:
 excludedBy:
   any:
     - network.advertise-address is missing
+    # What is served is another program's, and so is the certificate.
+    - check apiserver.port is degraded and seen apiserver.log.bind within 10 minutes
     - all:
         - etcd.host-listens-peer not in [0.0.0.0, 127.0.0.1, "[::]", "[::1]"]
         - apiserver.flag-advertise-address differs from etcd.host-listens-peer
@@ -52,6 +54,7 @@ steps:
   - text: Add the address to certSANs of the ClusterConfiguration.
     command: kubectl -n kube-system edit configmap kubeadm-config
     risk: Changes what later kubeadm runs use
+  - text: 'On k3s and RKE2: add the address under tls-san in the settings of every server, and restart them one by one.'
   - text: Keep a copy of {path.pki}.
     command: cp -a {path.pki} {path.pki}.bak-$(date +%Y%m%d%H%M%S)
     risk: 'No risk: a copy beside the original'
@@ -64,6 +67,7 @@ steps:
     command: mv {path.manifests}/kube-apiserver.yaml /root/ && sleep 20 && mv /root/kube-apiserver.yaml {path.manifests}/
     risk: The API is away for some seconds
 sources:
+  - https://docs.k3s.io/cli/server#listeners
   - https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/
   - https://kubernetes.io/docs/setup/best-practices/certificates/
 
