@@ -23,7 +23,9 @@ e=${e#*://}; e=${e%%[:,]*}
 server "$ROOT{path.kubelet-kubeconfig}"; s=$v; [ -n "$s" ] || { server "$ROOT{path.config}"; s=$v; }
 server "$ROOT{path.admin-kubeconfig}"; d=$v
 if [ -n "$a" ]; then soon local 127.0.0.1:6443; soon own "$a:6443"; soon kubelet "$a:10250"; fi
-w='' way=; [ -n "$a" ] || [ -z "$s" ] || ! have ip || way=$(ip -4 route get "${s%%:*}" 2>/dev/null)
+# Behind a balancer of its own, the node's address is the one that it would leave by. Nothing is sent there.
+h=${s%%:*}; [ "$h" != localhost ] || h=192.0.2.1
+w='' way=; [ -n "$a" ] || [ -z "$s" ] || ! have ip || way=$(ip -4 route get "$h" 2>/dev/null)
 case $way in *' src '*) w=${way#* src }; w=${w%%[!0-9.]*} ;; esac
 # A worker that has the API's address itself asks itself; a bridge for containers or guests leads to no other node.
 case $way in 'local 127.'*) ;; local* | *' dev br-'????????????' '* | *' dev docker'* | *' dev virbr'* | *' dev podman'*) printf 'way %s\n' "${way%% src *}" ;; esac

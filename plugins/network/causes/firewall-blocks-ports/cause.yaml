@@ -44,6 +44,10 @@ proof:
           subject: server *
           where: otherNode
           in: [timed-out, refused, no-route, unreachable]
+    - all:
+        - firewall.blocks[6443] exists
+        - network.port-listening[6443] exists
+        - network.upstream[*:6443] is silent on another node
 excludedBy:
   all:
     - firewall.blocks[10250] exists
@@ -166,6 +170,10 @@ checks:
                   subject: server *
                   where: otherNode
                   in: [timed-out, refused, no-route, unreachable]
+            - all:
+                - firewall.blocks[6443] exists
+                - network.port-listening[6443] exists
+                - network.upstream[*:6443] is silent on another node
         failed: 'The port listens, but a rule keeps connections out: {firewall.blocks}'
       - if: firewall.blocks[6443] exists
         degraded: 'A rule keeps connections to port {subject} out: {firewall.blocks}'

@@ -6,6 +6,10 @@ why: >-
   The images of kube-apiserver, etcd and the others are neither on the node nor to be had from their registry: it is
   blocked, wants TLS that it is not given, or the archive of an installation without a network is missing. No
   container of the control plane starts, and kubeadm then blames the kubelet.
+excludedBy:
+  all:
+    - check apiserver.live is healthy and check controller-manager.healthy is healthy and check scheduler.healthy is healthy
+    - not seen runtime.log.control-plane-image within 1 minutes
 supports:
   - strong: seen runtime.log.control-plane-image
   - hint: seen runtime.log.control-plane-image and seen kubelet.log.kubeadm-gave-up

@@ -13,6 +13,8 @@ proof:
     - any:
         - not seen workloads.log.oom-node
         - seen workloads.log.row-oom and seen workloads.log.oom-kernel within 10 minutes
+        # A kubelet says SystemOOM of any victim that it cannot place; the kernel knows whose memory was used up.
+        - seen workloads.log.oom-kernel within 10 minutes in [host.kernel-log] and not seen workloads.log.oom-node in [host.kernel-log]
 excludedBy:
   all:
     - workloads.pod-count at least 1
