@@ -6,7 +6,7 @@ why: >-
   Kubespray, RKE, KubeKey, k3sup and others first sign in by SSH. A wrong account, a key that is not there, a port
   that is closed or a sudo that wants a password ends the installation before Kubernetes begins.
 proof: seen host.log.installer-ssh
-excludedBy: seen host.log.installer-got-in
+excludedBy: seen host.log.installer-got-in or seen host.log.installer-host-key
 supports:
   - strong: seen host.log.installer-ssh
 prior: 0.3
@@ -52,7 +52,7 @@ signatures:
     health: healthy
     title: The installer got in after all
     in: ['*']
-    pattern: 'libmachine: SSH cmd err, output: <nil>|Done! kubectl is now configured|Finished building Kubernetes cluster successfully'
+    pattern: 'libmachine: SSH cmd err, output: <nil>|Done! kubectl is now configured|Finished building Kubernetes cluster successfully|k0s cluster version \S+ is now installed'
 
   host.log.installer-ssh:
     component: host

@@ -36,7 +36,7 @@ signatures:
     component: network
     title: k3s or RKE2 ends for want of a default route
     in: ['*']
-    pattern: '(?:level=fatal|FATA\[)[^\n]*no default routes found in'
+    pattern: '(?:level=fatal|FATA\[|Unable to find suitable network address)[^\n]*no default routes found in'
 
   network.log.own-unreachable:
     component: network
