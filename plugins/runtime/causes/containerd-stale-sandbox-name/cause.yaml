@@ -8,6 +8,8 @@ why: >-
   on this node report a routing problem.
 # The kubelet tries again every few seconds: a name that was reserved once was that of a slow start.
 proof: seen runtime.log.sandbox-name-reserved 3 times within 3 minutes
+# A sandbox whose network can be neither made nor taken down keeps its name, too.
+excludedBy: cni.bridge-address matches ^other
 supports:
   - strong: seen runtime.log.sandbox-name-reserved within 1 minutes
   - moderate: seen runtime.log.sandbox-name-reserved
