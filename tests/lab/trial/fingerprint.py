@@ -242,6 +242,9 @@ def differences(before, after):
     names = sorted(name for name in before.keys() | after.keys() if both or not name.startswith("objects: "))
     if "links: cni0" not in before:
         names = [name for name in names if not made_by_cni(name)]
+    # The plugin makes the bridge before it asks for a pod's address, and gives the bridge its own only afterwards.
+    if not any(re.match(r"addresses: cni0 +inet ", name) for name in before):
+        names = [name for name in names if not (made_by_cni(name) and name.startswith(("addresses: ", "routes: ")))]
     return [f"{name}: {before.get(name, 'not there')} -> {after.get(name, 'not there')}" for name in names
             if before.get(name) != after.get(name)]
 
