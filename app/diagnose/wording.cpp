@@ -269,7 +269,8 @@ QString Wording::lacking(const QString &command, const QString &node) const
     }
     for (const QString &program : there.without) {
         // Its ConfigMap is as missing as the program.
-        const QRegularExpression called(QStringLiteral("(?<![\\w./-])%1(?:-config)?(?![\\w./-])").arg(program));
+        const QRegularExpression called(
+            QStringLiteral("(?<![\\w./-])%1(?:-config)?(?![\\w./-])").arg(program));
         if (called.match(command).hasMatch()) {
             return program;
         }
