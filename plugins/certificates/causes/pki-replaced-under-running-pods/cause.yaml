@@ -23,7 +23,7 @@ excludedBy:
     - kubelet.client-ca-missing exists
     - seen kubelet.log.client-ca
     - static-pods.absent-file exists
-    - apiserver.unmounted-file exists
+    - apiserver.unmounted-file matches /pki/
     - etcd.certificates-volume is not {path.etcd-pki}
 supports:
   - moderate: seen certificates.log.file-gone
