@@ -11,6 +11,8 @@
 
 #include <QTest>
 
+#include <array>
+
 #include <algorithm>
 
 using namespace gordian;
@@ -188,21 +190,15 @@ void TestGordianctlLink::aLinkOfAKilobyteASecond()
 void TestGordianctlLink::aJumpHostWithLittleRoom()
 {
     QVERIFY(start({QStringLiteral("MaxStartups 2")}));
-    constexpr int count = 5;
-    QStringList lines;
-    for (int i = 0; i < count; ++i) {
-        lines << QStringLiteral("ListenAddress 127.0.0.%1").arg(i + 2);
-    }
-    SshdFixture behind;
-    QVERIFY(behind.start(lines));
-    behind.authorize(m_server->publicLine(m_server->path(QStringLiteral("key"))));
-    const QByteArray key = behind.knownHostsLine().split(' ').mid(1).join(' ');
+    // One sshd at five addresses would be one node.
+    std::array<SshdFixture, 5> nodes;
     QByteArray known = m_home->contents(QStringLiteral("known_hosts"));
     QStringList arguments = {QStringLiteral("diagnose")};
-    for (int i = 0; i < count; ++i) {
-        const QString host = QStringLiteral("127.0.0.%1").arg(i + 2);
-        known += '[' + host.toLatin1() + "]:" + QByteArray::number(behind.port()) + ' ' + key;
-        arguments << QStringLiteral("%1@%2:%3").arg(SshdFixture::account(), host).arg(behind.port());
+    for (SshdFixture &behind : nodes) {
+        QVERIFY(behind.start());
+        behind.authorize(m_server->publicLine(m_server->path(QStringLiteral("key"))));
+        known += behind.knownHostsLine();
+        arguments << QStringLiteral("%1@127.0.0.1:%2").arg(SshdFixture::account()).arg(behind.port());
     }
     m_home->write(QStringLiteral("known_hosts"), known);
     arguments << QStringLiteral("--jump=%1@127.0.0.1:%2").arg(SshdFixture::account()).arg(m_server->port())
