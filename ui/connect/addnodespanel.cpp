@@ -4,6 +4,7 @@
 #include "connect/addnodespanel.h"
 
 #include "connect/signinoptions.h"
+#include "connect/textbox.h"
 #include "shared/filedialogs.h"
 #include "shared/icons.h"
 #include "shared/labels.h"
@@ -30,7 +31,7 @@ AddNodesPanel::AddNodesPanel(Language &language, QWidget *parent)
       m_language(language),
       m_title(new TextLabel(FontRole::Display, this)),
       m_hint(new TextLabel(FontRole::Body, this)),
-      m_text(new QPlainTextEdit(this)),
+      m_text(new TextBox(this)),
       m_add(new QPushButton(this)),
       m_sshConfig(new QPushButton(this)),
       m_inventory(new QPushButton(this)),

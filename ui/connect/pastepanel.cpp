@@ -3,6 +3,7 @@
 
 #include "connect/pastepanel.h"
 
+#include "connect/textbox.h"
 #include "shared/labels.h"
 #include "shared/metrics.h"
 
@@ -18,7 +19,7 @@ PastePanel::PastePanel(QWidget *parent)
     : QFrame(parent),
       m_title(new TextLabel(FontRole::Title, this)),
       m_hint(new TextLabel(FontRole::Body, this)),
-      m_text(new QPlainTextEdit(this)),
+      m_text(new TextBox(this)),
       m_read(new QPushButton(this)),
       m_cancel(new QPushButton(this))
 {

@@ -12,6 +12,7 @@
 
 #include <QAbstractButton>
 #include <QApplication>
+#include <QClipboard>
 #include <QDropEvent>
 #include <QListView>
 #include <QMimeData>
@@ -93,6 +94,7 @@ private slots:
     void theGraphIsWalkedByKeys();
     void whatIsDroppedIsTaken_data();
     void whatIsDroppedIsTaken();
+    void anEmptyClipboardPastesNothing();
     void aDroppedNoteHarmsNoCase();
     void whatOfTheSshConfigIsNotFollowedIsTold();
 
@@ -341,6 +343,19 @@ void TestHands::whatIsDroppedIsTaken()
     QTRY_COMPARE_WITH_TIMEOUT(desk.investigation->currentCase().nodes.size(), nodes, Patience);
     QTRY_COMPARE_WITH_TIMEOUT(desk.window->page(), page, Patience);
     QVERIFY(desk.find<QPlainTextEdit>("nodeLines")->toPlainText().isEmpty());
+}
+
+void TestHands::anEmptyClipboardPastesNothing()
+{
+    Desk desk;
+    desk.window->show();
+    QGuiApplication::clipboard()->setMimeData(new QMimeData); // as X11 answers when nobody has copied
+    for (const char *name : {"nodeLines", "pastedText"}) {
+        auto *box = desk.find<QPlainTextEdit>(name);
+        QVERIFY(box);
+        box->paste();
+        QVERIFY(box->toPlainText().isEmpty());
+    }
 }
 
 // Something let go over the window by mistake.
