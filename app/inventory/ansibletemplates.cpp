@@ -108,7 +108,10 @@ Resolver::Value Resolver::term(const QString &written, const Variables &variable
     if (const auto env = grammar().env.match(written); env.hasMatch()) {
         const bool isHarmless =
             m_use == TemplateUse::LocalPath || grammar().harmless.match(env.captured(1)).hasMatch();
-        return isHarmless ? Value{qEnvironmentVariable(env.captured(1).toLatin1().constData())} : Value();
+        const QByteArray name = env.captured(1).toLatin1();
+        // One that is not set gives nothing away, and has its default.
+        return isHarmless ? Value{qEnvironmentVariable(name.constData())}
+                          : Value{std::nullopt, qEnvironmentVariableIsEmpty(name.constData())};
     }
     if (const auto member = grammar().member.match(written); member.hasMatch()) {
         const QString host = m_world.hostsOf(member.captured(1)).value(member.captured(2).toInt());

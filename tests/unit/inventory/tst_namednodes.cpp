@@ -136,6 +136,9 @@ void addAnsibles()
     add("the environment is not sent to a name server",
         "== hosts <\na ansible_host=\"{{lookup('env','PATH')}}.example\"\n",
         "a=!template in ansible_host: {{lookup('env','PATH')}}");
+    add("a variable that is not set has its default",
+        "== hosts <\na ansible_user=\"{{ lookup('env','NOBODY_SETS_THIS') | default('rocky', true) }}\"\n",
+        "a=rocky@a");
     add("what lies beside it",
         "== ansible.cfg\n[defaults]\nremote_user = lowest\nprivate_key_file = "
         "keys/fleet\n[ssh_connection]\nssh_args = -F ssh.cfg\n"
