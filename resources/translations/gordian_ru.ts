@@ -35,6 +35,10 @@
         <translation>из файла или текста</translation>
     </message>
     <message>
+        <source>will not be tried</source>
+        <translation>подключения не будет</translation>
+    </message>
+    <message>
         <source>needs you</source>
         <translation>ждёт вас</translation>
     </message>

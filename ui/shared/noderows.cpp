@@ -88,6 +88,9 @@ QString stateText(const NodeRecord &record, const NodeProgress &progress, const 
             ? failureWords(record.failure->layer)
             : QCoreApplication::translate("NodeRows", "needs you");
     }
+    if (!record.node.blockedBy.isEmpty()) {
+        return QCoreApplication::translate("NodeRows", "will not be tried");
+    }
     if (record.state == ConnectState::Running && progress.probesDone > 0) {
         return QCoreApplication::translate("NodeRows", "%n question(s) asked", nullptr, progress.probesDone);
     }

@@ -8,6 +8,7 @@
 #include "session/sessionlog.h"
 #include "shared/labels.h"
 #include "shared/messagebar.h"
+#include "shared/noderows.h"
 #include "shell/rail.h"
 #include "ui/shell/desk.h"
 
@@ -44,6 +45,7 @@ class TestWindow : public QObject {
 private slots:
     void shortcutsLeadToEveryPlace();
     void typedMachinesBecomeRows();
+    void aMachineWithoutAWaySaysSoInItsRow();
     void whatIsNotUnderstoodIsTold();
     void aPastedStoryIsReadAndReported();
     void theDemoIsWalkedToAReport();
@@ -81,6 +83,17 @@ void TestWindow::typedMachinesBecomeRows()
     QCOMPARE(desk.investigation->currentCase().nodes.size(), 2);
     QTRY_COMPARE(desk.find<QListView>("railNodes")->model()->rowCount(), 2);
     QVERIFY(desk.find<QPushButton>("connectNow")->isVisible());
+}
+
+void TestWindow::aMachineWithoutAWaySaysSoInItsRow()
+{
+    Desk desk;
+    Node node;
+    node.name = node.endpoint.host = QStringLiteral("vaulted");
+    node.blockedBy = QStringLiteral("template in ansible_host: {{ vault_ip }}");
+    desk.investigation->addNodes({node});
+    QCOMPARE(ui::nodeRows(*desk.investigation, *desk.words).first().state,
+             QStringLiteral("will not be tried"));
 }
 
 void TestWindow::whatIsNotUnderstoodIsTold()
