@@ -5,6 +5,7 @@
 
 #include "collect/places.h"
 #include "collect/sharedshell.h"
+#include "guard/executables.h"
 #include "guard/guardscript.h"
 #include "guard/namedplaces.h"
 #include "guard/secretplaces.h"
@@ -131,6 +132,15 @@ QByteArray placesOf(const QVector<Probe> &probes)
         + "'\n";
 }
 
+/// What is checked before the wave: may root execute it, or give it to a client as a kubeconfig?
+QByteArray executablesOf(const Probe &probe)
+{
+    const QStringList kubeconfigs =
+        loadsKubeconfig(probe.run) ? namedPlaces(probe.run).filter(QStringLiteral("conf")) : QStringList();
+    return "gn_execs=" + withPlaces(quoted((executablesIn(probe.run) + probe.anyOf).join(u' ')))
+        + " gn_configs=" + withPlaces(quoted(kubeconfigs.join(u' '))) + '\n';
+}
+
 } // namespace
 
 QByteArray freshNonce()
@@ -218,9 +228,9 @@ QByteArray scriptWave(const QByteArray &nonce, const QVector<Probe> &probes, con
             + (probe.rights == Rights::Root ? " gn_root=1" : " gn_root=0") + " gn_s="
             + sectionMark(nonce, probe.id) + '\n' + "gn_any=" + quoted(probe.anyOf.join(QLatin1Char(' ')))
             + " gn_tidy=" + quoted(tidyingAfter(probe.run).value_or(QString())) + '\n'
-            + "gn_run=" + withPlaces(quoted(probe.run)) + "\n}\n";
+            + executablesOf(probe) + "gn_run=" + withPlaces(quoted(probe.run)) + "\n}\n";
     }
-    text += "gn_most=" + QByteArray::number(std::max(limits.mostPace, 1)) + '\n';
+    text += "gn_probes=" + QByteArray::number(probes.size()) + " gn_most=" + QByteArray::number(std::max(limits.mostPace, 1)) + '\n';
     return text + "gn_wave " + QByteArray::number(std::max(limits.parallel, 1)) + ' '
         + QByteArray::number(std::max(limits.totalSeconds, 1)) + jobs(probes, limits) + '\n';
 }

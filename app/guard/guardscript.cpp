@@ -24,7 +24,7 @@ QByteArray guardText(const char *name)
 
 QByteArray trustShell()
 {
-    return guardText("trust.sh");
+    return guardText("trust.sh") + guardText("executables.sh");
 }
 
 } // namespace gordian

@@ -3,6 +3,7 @@
 
 #include "remedy/needs.h"
 
+#include "guard/executables.h"
 #include "guard/namedplaces.h"
 
 #include <QRegularExpression>
@@ -26,24 +27,17 @@ QStringList placesIn(const QString &shell)
     return places;
 }
 
-/// Words that stand where a command begins.
-QStringList programsIn(const QString &shell)
-{
-    static const QRegularExpression program(QStringLiteral(
-        R"re((?:^|[\n;|&(){}`!]|="|\b(?:then|do|else|if|elif|while|until|exec|command|nice|-exec)\s|\btimeout(?:\s+-\S+)*\s+\S+\s))re"
-        R"re(\s*(?:\w+=\S*\s+)*(?<name>[A-Za-z_][\w.+-]*))re"));
-    QStringList programs;
-    for (auto found = program.globalMatch(shell); found.hasNext();) {
-        programs.append(found.next().captured(QStringLiteral("name")));
-    }
-    return programs;
-}
-
 } // namespace
 
 QByteArray neededBy(const QString &shell)
 {
-    QStringList needed = placesIn(shell) + programsIn(shell);
+    QStringList needed;
+    for (const QString &path : placesIn(shell)) {
+        needed.append((loadsKubeconfig(shell) ? u'k' : u'r') + path);
+    }
+    for (const QString &executable : executablesIn(shell)) {
+        needed.append(u'x' + executable);
+    }
     needed.removeDuplicates();
     needed.sort();
     return needed.join(QLatin1Char(' ')).toUtf8();

@@ -10,8 +10,8 @@
 
 namespace gordian {
 
-/// Places, with the wildcards that the shell will fill in, and names of programs: words with blanks between
-/// them. What is no place or no program after all does no harm, since nothing is there.
+/// Words separated by blanks, each after a letter: `r` a path that is read, with its wildcards; `k` the same
+/// where it may be a client's kubeconfig; `x` an executable. One that does not exist on the node is harmless.
 QByteArray neededBy(const QString &shell);
 
 } // namespace gordian

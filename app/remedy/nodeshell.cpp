@@ -4,6 +4,7 @@
 #include "remedy/nodeshell.h"
 
 #include "collect/script.h"
+#include "guard/executables.h"
 #include "guard/guardscript.h"
 #include "guard/secretplaces.h"
 #include "guard/secretwords.h"
@@ -35,10 +36,14 @@ QByteArray scriptText(const char *name)
 
 QByteArray agentText()
 {
-    return "gr_common=" + shellWord(trustShell() + guardText("number.sh") + scriptText("places.sh"))
+    const QByteArray common = trustShell() + guardText("number.sh") + scriptText("places.sh");
+    QByteArray agent = scriptText("ours.sh") + scriptText("texts.sh") + scriptText("agent.sh");
+    QStringList tools = executablesIn(QString::fromUtf8(common + agent));
+    tools.removeIf([](const QString &name) { return name.contains(u'/'); });
+    agent.replace("@TOOLS@", tools.join(u' ').toUtf8()).replace("@FORBIDDEN@", secretPlacesCase());
+    return "gr_common=" + shellWord(common)
         + "\ngr_filter=" + shellWord(filterProgram()) + "\ngr_patch=" + shellWord(scriptText("patch.awk"))
-        + '\n' + scriptText("ours.sh") + scriptText("texts.sh")
-        + scriptText("agent.sh").replace("@FORBIDDEN@", secretPlacesCase());
+        + '\n' + agent;
 }
 
 /// How many bytes at the end of `buffer` may be the beginning of `mark`. All before them is the node's, and a

@@ -49,7 +49,7 @@ const char *const kReasons[] = {
     QT_TRANSLATE_NOOP("report", "does not apply to this node"),
     QT_TRANSLATE_NOOP("report", "the answers do not tell"),
     QT_TRANSLATE_NOOP("report", "a node could not be examined"),
-    QT_TRANSLATE_NOOP("report", "root opens nothing that another account can change"),
+    QT_TRANSLATE_NOOP("report", "skipped: a non-root account could control what root would read or run"),
     QT_TRANSLATE_NOOP("report", "could not be read, because it would take too long"),
     QT_TRANSLATE_NOOP("report", "could not be read, because it is too much")};
 const char *const kConnectStates[] = {QT_TRANSLATE_NOOP("report", "not connected yet"),

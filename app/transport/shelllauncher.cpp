@@ -34,23 +34,24 @@ ShellLauncher::ShellLauncher(ShellRights rights) : m_mark(freshMark()), m_rights
 // password was typed, and a ticket that the person has from elsewhere is not used up.
 QByteArray ShellLauncher::script() const
 {
-    const QByteArray start = "exec sh -s";
-    QByteArray script = "LC_ALL=C; export LC_ALL; ";
+    // PATH has not been checked yet, so what root runs comes from /bin. A recording brings its own programs.
+    const QByteArray start = "exec ${b}sh -s";
+    QByteArray script = "LC_ALL=C; export LC_ALL; b=/bin/; [ -z \"$GORDIAN_ROOT\" ] || b=; ";
     if (m_rights != ShellRights::Account) {
-        script += "if [ \"$(id -u)\" = 0 ]; then echo " + m_mark + " root; " + start + "; fi; ";
-        script += "if sudo -k -n sh -s </dev/null >/dev/null 2>&1; then echo " + m_mark
-            + " sudo; exec sudo -k -n sh -s; fi; ";
+        script += "if [ \"$(PATH=${b:+/usr/bin:/bin:}$PATH; id -u)\" = 0 ]; then echo " + m_mark + " root; " + start + "; fi; ";
+        script += "if sudo -k -n /bin/sh -s </dev/null >/dev/null 2>&1; then echo " + m_mark
+            + " sudo; exec sudo -k -n /bin/sh -s; fi; ";
     }
     if (m_rights == ShellRights::SudoPassword) {
         script += "if command -v sudo >/dev/null; then exec sudo -k -S -p " + m_mark
-            + "-password sh -c \"echo " + m_mark + " password; " + start + "\"; fi; ";
+            + "-password /bin/sh -c \"echo " + m_mark + " password; " + start + "\"; fi; ";
     }
     return script + "echo " + m_mark + " account; " + start;
 }
 
 QByteArray ShellLauncher::command() const
 {
-    return "sh -c '" + script() + "'";
+    return "/bin/sh -c '" + script() + "'";
 }
 
 ShellLauncher::Event ShellLauncher::takeOutput(QByteArray &bytes)

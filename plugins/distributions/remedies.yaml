@@ -86,8 +86,12 @@ remedies:
 commands:
   own-program:
     run: |
-      PATH=$PATH:/usr/local/bin:/opt/bin:/opt/rke2/bin
-      own() { case {unit.kubelet} in rke2*) rke2 "$@" ;; *) k3s "$@" ;; esac; }
+      own() {
+          case {unit.kubelet} in
+          rke2*) if command -v rke2 >/dev/null; then rke2 "$@"; else /opt/rke2/bin/rke2 "$@"; fi ;;
+          *) k3s "$@" ;;
+          esac
+      }
 
   renewed:
     run: !file renewed.sh

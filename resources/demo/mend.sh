@@ -12,7 +12,7 @@ gr_top=$GORDIAN_ROOT$demo_top
 # The folder is private, whoever owns it and what is above it; and it goes with the program.
 # shellcheck disable=SC2034 # the agent reads them
 gt_trusted() { gt_real=$1 gt_why='' gt_sticky=''; }
-gr_learn() { :; }
+gt_prefetch() { :; }
 gr_fit() { :; }
 sync() { :; }
 # Its processes are numbers in files: none is started, none is ended.

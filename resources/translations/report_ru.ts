@@ -328,8 +328,8 @@
         <translation>То, что успело прийти, сохранено; остальное не удалось прочитать. Обследуйте узел отдельно и выясните, что заполняет его журналы или кто там отвечает.</translation>
     </message>
     <message>
-        <source>root opens nothing that another account can change</source>
-        <translation>root не открывает того, что может изменить другая учётная запись</translation>
+        <source>skipped: a non-root account could control what root would read or run</source>
+        <translation>пропущено: то, что прочитал бы или запустил root, может изменить другая учётная запись</translation>
     </message>
     <message>
         <source>not connected yet</source>

@@ -502,11 +502,43 @@ gn_main() {
     fi
 }
 
+# Skips the probes that would execute something that another account can change. System accounts may own what root reads, but not
+# what it executes, so these checks have a cache of their own.
+gn_executables() {
+    gt_daemons= gt_good=$gn_strict gt_open=$gt_nl gn_z= gn_i=0
+    while [ $((gn_i += 1)) -le "$gn_probes" ]; do "gn_q$gn_i"; gn_z="$gn_z $gn_execs $gn_configs"; done
+    # Usually all of them pass, and together they take a few calls of `ls`. A recording brings its own programs.
+    # shellcheck disable=SC2086 # names and patterns
+    if [ -n "$ROOT" ] || gx_check $gn_z; then gn_z=; fi
+    while [ $((gn_i -= 1)) -gt 0 ]; do
+        "gn_q$gn_i"
+        gn_allowed || gn_off="$gn_off,$gn_i, ${gt_why%%"$gn_nl"*}$gn_nl"
+    done
+    gn_strict=$gt_good gt_daemons=1
+}
+
+gn_allowed() {
+    # shellcheck disable=SC2086 # names and patterns
+    [ -z "$gn_z" ] || gx_check $gn_execs || return 1
+    for gn_f in $gn_configs; do gx_kubeconfig "$gn_f" || return 1; done
+}
+
+# A tool of this script itself is untrusted: every probe is reported as skipped, without starting a program.
+gn_refuse() {
+    gn_i=0
+    while [ $((gn_i += 1)) -le "$gn_probes" ]; do
+        "gn_q$gn_i"
+        echo "$gn_n S $gn_w $gn_id changeable - 0$NL$gn_unsafe$NL$gn_n E $gn_w $gn_id"
+    done
+    echo "$gn_n W $gn_w"
+}
+
 # Which of the places that the wave's probes name can an ordinary account change? Nothing is asked there. gn_places has
 # words "PATTERN:,I,J," with the numbers of the probes, gn_folders what is above them, both relative to /.
 gn_gate() {
     gn_off=$gn_nl
     [ "$gn_uid" = 0 ] && cd "$ROOT/" || return
+    gn_executables
     # shellcheck disable=SC2086 # one word a place
     gt_learn . proc sys sys/fs sys/fs/cgroup $gn_folders $gp_above
     set -f
@@ -531,6 +563,7 @@ gn_wave() {
     # Three at least: two that hang must not stop all others.
     gn_w=$((gn_w + 1)) gn_par=$(($1 <= 3 ? $1 : $1 / PACE > 3 ? $1 / PACE : 3)) gn_total=$(($2 * PACE))
     shift 2
+    [ -z "$gn_unsafe" ] || { gn_refuse; return; }
     gn_gate
     : | {
         exec 7<>/proc/self/fd/0
@@ -556,7 +589,8 @@ gn_pace() {
 
 gn_hello() {
     echo "$gn_n H $gn_w"
-    gn_x=$(date +%s.%N 2>/dev/null)
+    gn_x=
+    [ -n "$gn_unsafe" ] || gn_x=$(date +%s.%N 2>/dev/null)
     gn_now
     echo "clock=$gn_x"
     # When the node was started, by its clock and in hundredths of a second. busybox may not know %N.
@@ -585,39 +619,19 @@ gn_hello() {
 }
 
 gn_nl=$NL
-gn_uid=$(id -u 2>/dev/null)
-gt_me=$gn_uid
-# Programs, too, are root's to change alone, or they are not there.
+gn_uid=$([ -n "$ROOT" ] || PATH=/usr/bin:/bin:$PATH; exec id -u 2>/dev/null)
+gt_me=$gn_uid gn_unsafe= gn_unusable=
 if [ "$gn_uid" = 0 ] && [ -z "$ROOT" ]; then
-    IFS=:
-    set -f
-    set -- $PATH
-    set +f
-    unset IFS
-    gn_z=
-    for gn_x; do
-        while [ -n "${gn_x#/}" ]; do
-            gn_z="$gn_z ${gn_x#/}"
-            case $gn_x in */*) gn_x=${gn_x%/*} ;; *) gn_x= ;; esac
-        done
-    done
-    set -f
-    # shellcheck disable=SC2086 # one word a folder
-    gt_learn . $gn_z
-    set +f
-    gn_y=
-    for gn_x; do
-        # Where /bin leads to /usr/bin, one name is enough.
-        # shellcheck disable=SC3013 # see the prologue
-        case :$gn_y: in *":$gn_x:"*) continue ;; *":/usr$gn_x:"*) [ ! "$gn_x" -ef "/usr$gn_x" ] || continue ;; esac
-        [ -d "$gn_x" ] && gt_trusted "$gn_x" && gn_y=$gn_y${gn_y:+:}$gn_x
-    done
-    PATH=$gn_y
+    # sudo may keep the caller's home directory, from which curl, docker and kubectl load settings and plugins.
+    export HOME=/root
+    gx_bundled=$gp_path_programs
+    gx_init awk cat date grep gzip head ionice ls readlink renice sed setpriv sleep tail wc || gn_unsafe=$gt_why
+    gx_check crictl || gn_unusable=crictl
 fi
-gt_root=$ROOT gt_good=$gt_nl gt_open=$gt_nl gt_daemons=1
+gn_strict=$gt_good gt_root=$ROOT gt_daemons=1
 gn_pace
 # Among many that want a processor, 10 leaves a program a hundredth of one: its own time-outs would accuse whom it asks.
-have renice && renice -n $((gn_busy > 1 ? 5 : 10)) -p $$ >/dev/null 2>&1
+[ -z "$gn_unsafe" ] && have renice && renice -n $((gn_busy > 1 ? 5 : 10)) -p $$ >/dev/null 2>&1
 # The lowest ordinary class: the idle class would never run on a node whose disk is the trouble.
-have ionice && ionice -c 2 -n 7 -p $$ >/dev/null 2>&1
+[ -z "$gn_unsafe" ] && have ionice && ionice -c 2 -n 7 -p $$ >/dev/null 2>&1
 gn_hello

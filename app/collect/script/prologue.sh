@@ -9,7 +9,7 @@
 # environment, and marks are printed with `echo`, which is built into every shell: no process list shows it.
 
 set +e +u +x
-unset CONTAINERD_ADDRESS ENV BASH_ENV CDPATH GREP_OPTIONS LANGUAGE SYSTEMD_PAGER PAGER KUBECONFIG
+unset CONTAINERD_ADDRESS ENV BASH_ENV CDPATH GREP_OPTIONS LANGUAGE SYSTEMD_PAGER PAGER KUBECONFIG KUBERC CURL_HOME DOCKER_CONFIG XDG_CONFIG_HOME
 unset IFS
 LC_ALL=C LANG=C SYSTEMD_COLORS=0 SYSTEMD_PAGER= TZ=${TZ-}
 export LC_ALL LANG SYSTEMD_COLORS SYSTEMD_PAGER
@@ -32,7 +32,14 @@ NL='
 gn_kind= gp_above= gp_path_data= gp_path_config= gp_path_programs= gp_path_runtime_socket= gp_path_runtime_config=
 @PLACES@
 
-have() { command -v "$1" >/dev/null 2>&1; }
+# A program in an untrusted directory is still installed: it must not be diagnosed as missing.
+have() {
+    command -v "$1" >/dev/null 2>&1 && return
+    case $1 in */*) return 1 ;; esac
+    [ -n "$gx_dropped" ] && gx_find "$1" && [ -n "$gx_files" ]
+}
+
+have_cri() { [ -z "$gn_unusable" ] && have crictl; }
 
 # Paths whose contents never leave the node. @SECRETS@ is filled from guard/secretplaces.cpp.
 gn_secret() {
@@ -294,18 +301,19 @@ gn_row() {
 
 privileged() { [ "$gn_uid" = 0 ]; }
 
-# theirs FOLDER PROGRAM...: what a person has in their home is read with that person's rights: a link there leads to
-# nothing that only root may read.
-theirs() {
-    gn_v=$1
+# theirs DIRECTORY PROGRAM...: runs the program as the first account that can change one of the paths among its arguments, or as
+# nobody if anyone can. A symlink in a home directory then leads to nothing that only root may read.
+theirs() (
+    gt_daemons= gt_good=$gn_strict gt_why=
+    for gn_v; do
+        case $gn_uid$gn_v in 0/*) gt_trusted "${gn_v#"$ROOT"}" || break ;; esac
+    done
     shift
-    gn_owner "$gn_v" || return 1
-    if [ "$gn_uid" != 0 ] || [ "$gn_a" = 0 ]; then
-        "$@"
-    elif have setpriv; then
-        setpriv --reuid "$gn_a" --regid "$gn_b" --clear-groups "$@"
-    fi
-}
+    [ -n "$gt_why" ] || exec "$@"
+    gn_owner "$ROOT$gt_why" && [ "$gn_a" != 0 ] || gn_a=65534
+    # Root's group may read more than the owner.
+    have setpriv && exec setpriv --reuid "$gn_a" --regid 65534 --clear-groups "$@"
+)
 
 # Sets gn_a and gn_b to the numbers of its owner and group.
 gn_owner() {
@@ -332,7 +340,7 @@ gn_lines() {
         number gn_k
         if [ -n "$2" ] && [ "$gn_k" -lt 20 ]; then
             case $2 in
-            *.gz) have zcat && gn_log "$2" zcat ;;
+            *.gz) have gzip && gn_log "$2" gzip -dc ;;
             *) gn_log "$2" cat ;;
             esac | tail -n "$(($1 - gn_k))"
         fi
@@ -454,7 +462,7 @@ runs() {
 # Sockets in the order in which kubeadm looks for them. systemd starts a cri-dockerd that was stopped for whoever calls
 # its socket: nobody does here.
 cri() {
-    have crictl || return 1
+    have_cri || return 1
     for gn_v in ${CONTAINERD_ADDRESS-} /run/containerd/containerd.sock /run/crio/crio.sock /run/cri-dockerd.sock \
         /run/k3s/containerd/containerd.sock /run/k0s/containerd.sock; do
         if [ -e "$ROOT$gn_v" ]; then

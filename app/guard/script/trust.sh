@@ -9,7 +9,7 @@
 
 gt_nl='
 '
-gt_good=$gt_nl gt_open=$gt_nl gt_small=$gt_nl gt_own='' gt_me='' gt_root='' gt_daemons=''
+gt_good=$gt_nl gt_open=$gt_nl gt_small=$gt_nl gt_own='' gt_me='' gt_root='' gt_daemons='' gt_system=''
 
 # Accounts that count as root's: root, this session's, and those that Kubespray gives Kubernetes' own folders to. Who may
 # write static pods or etcd's data is root already.
@@ -21,12 +21,14 @@ gt_owners() {
     done 2>/dev/null <"$gt_root/etc/passwd"
 }
 
-# Has the group a person in it? Debian's /usr/local is writable for "staff", Ubuntu's /var/log for "syslog": groups of
-# daemons, or of nobody.
+# Does the group $1 have a member that does not count as root? Debian's /usr/local is writable by "staff", which is empty. System
+# accounts are accepted for reading (Ubuntu's /var/log belongs to "syslog"), and in root's group (RHEL's sync and operator).
 gt_people() {
     [ "$1" -lt 1000 ] || return 0
     while IFS=: read -r gt_a gt_b gt_c gt_d gt_b; do
-        [ "$gt_d" != "$1" ] || [ "${gt_c:-0}" -lt 1000 ] || return 0
+        [ "$gt_d" = "$1" ] || continue
+        case $gt_own in *" $gt_c "*) continue ;; esac
+        [ "${gt_c:-0}" -lt 1000 ] && { [ -n "$gt_daemons" ] || [ "$1" = 0 ]; } || return 0
     done 2>/dev/null <"$gt_root/etc/passwd"
     while IFS=: read -r gt_a gt_b gt_c gt_d; do
         [ "$gt_c" != "$1" ] || [ -z "$gt_d" ] || [ "$gt_d" = root ] || return 0
@@ -44,9 +46,9 @@ gt_line() {
     esac
     case $1 in
     l*) return 0 ;;
-    ????????w[tT]*) gt_sticky=1 ;;
+    d???????w[tT]*) gt_sticky=1 ;;
     ????????w* | ?????w????+*) return 1 ;;
-    ?????w*) [ "$4" = 0 ] || ! gt_people "$4" || return 1 ;;
+    ?????w*) ! gt_people "$4" || return 1 ;;
     esac
 }
 
@@ -56,7 +58,8 @@ gt_entry() {
     case $1 in /proc/[!0-9]*) gt_sticky=; return 0 ;; esac
     case $gt_good in *"$gt_nl$1$gt_nl"*) gt_sticky=; return 0 ;; esac
     case $gt_open in *"$gt_nl$1$gt_nl"*) gt_sticky=1; return 0 ;; esac
-    gt_a=$(ls -ldn "$gt_root$1" 2>/dev/null)
+    gt_a=
+    [ ! -e "$gt_root$1" ] && [ ! -h "$gt_root$1" ] || gt_a=$(PATH=$gt_system$PATH; exec ls -ldn "$gt_root$1" 2>/dev/null)
     if [ -z "$gt_a" ]; then
         [ -z "$gt_sticky" ]
         return
@@ -67,21 +70,42 @@ gt_entry() {
     [ -n "$gt_sticky" ] || gt_good=$gt_good$1$gt_nl
 }
 
-# Many places by one call of `ls`, relative to /, so that the walks below start none. They must stand in folders that only
-# root changes: whoever names a file could write a line of `ls` into its name. gt_small gets the small files, with their sizes.
+# Caches many paths, relative to /, with one call of `ls`, so that the walks below start no process. With -q, no file name or
+# symlink target can forge a line. gt_small gets the small files with their sizes, gt_targets the targets of the symlinks.
 gt_learn() {
-    gt_all=$(cd "$gt_root/" && ls -ldn "$@" 2>/dev/null)
+    gt_all=$(PATH=$gt_system$PATH; cd "$gt_root/" && exec ls -ldnq -- "$@" 2>/dev/null) gt_targets=
     while [ -n "$gt_all" ]; do
         gt_e=${gt_all%%"$gt_nl"*}
         case $gt_all in *"$gt_nl"*) gt_all=${gt_all#*"$gt_nl"} ;; *) gt_all='' ;; esac
         # shellcheck disable=SC2086
         { set -f; set -- $gt_e; set +f; }
-        case $#$1 in 9[-d]*) ;; *) continue ;; esac
+        case $#$1$9${11-} in *[?]*) continue ;; 9[-d]* | 11l*) ;; *) continue ;; esac
         gt_line "$@" || continue
         gt_e=/$9
-        case $1 in -*) [ "$5" -gt 16384 ] || gt_small="$gt_small$gt_e $5$gt_nl" ;; esac
+        case $1 in
+        -*) [ "$5" -gt 16384 ] || gt_small="$gt_small$gt_e $5$gt_nl" ;;
+        l*)
+            gt_good="$gt_good>$gt_e ${11}$gt_nl"
+            case ${11} in /*) gt_targets="$gt_targets ${11}" ;; *) gt_targets="$gt_targets ${gt_e%/*}/${11}" ;; esac
+            ;;
+        esac
         if [ -n "$gt_sticky" ]; then gt_open=$gt_open$gt_e$gt_nl; else gt_good=$gt_good${gt_e%.}$gt_nl; fi
     done
+}
+
+# Caches every component of these absolute paths: one `ls` for each level of symlinks.
+gt_prefetch() {
+    gt_all=' '
+    for gt_left; do
+        case $gt_left in [!/]* | *..* | *[!A-Za-z0-9._/+-]*) continue ;; esac
+        while [ -n "${gt_left#/}" ]; do
+            case $gt_all$gt_good$gt_open in *" ${gt_left#/} "* | *"$gt_nl$gt_left$gt_nl"*) break ;; esac
+            gt_all="$gt_all${gt_left#/} " gt_left=${gt_left%/*}
+        done
+    done
+    [ "$gt_all" != ' ' ] || return 0
+    # shellcheck disable=SC2086 # one word a path
+    { gt_learn . $gt_all; gt_prefetch $gt_targets; }
 }
 
 # gt_trusted PATH: can no ordinary account change what it leads to? Every name on the way, links followed one by one. If
@@ -101,7 +125,10 @@ gt_trusted() {
         if [ -h "$gt_root$gt_why" ]; then
             gt_links=$((gt_links + 1))
             [ "$gt_links" -lt 40 ] || return 1
-            gt_a=$(readlink "$gt_root$gt_why") || return 1
+            case $gt_good in
+            *"$gt_nl>$gt_why "*) gt_a=${gt_good#*"$gt_nl>$gt_why "} gt_a=${gt_a%%"$gt_nl"*} ;;
+            *) gt_a=$(PATH=$gt_system$PATH; exec readlink "$gt_root$gt_why") || return 1 ;;
+            esac
             case $gt_a in /*) gt_real= ;; esac
             gt_left=$gt_a/$gt_left
         else

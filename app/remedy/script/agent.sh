@@ -21,23 +21,10 @@ export PATH
 gr_tab='	'
 eval "$gr_common"
 
-# Folders of programs that others can change are not there.
-gr_paths() {
-    IFS=:
-    set -f
-    # shellcheck disable=SC2086 # one word a folder
-    set -- $PATH
-    set +f
-    unset IFS
-    gr_learn "$@"
-    gr_x=
-    for gr_p; do
-        case $gr_p in /*) [ -d "$gr_p" ] && gt_trusted "$gr_p" && gr_x=$gr_x${gr_x:+:}$gr_p ;; esac
-    done
-    PATH=$gr_x
-}
-if [ "$(id -u)" = 0 ]; then
-    gr_paths
+# A recording brings its own programs.
+gt_me=$([ -n "${GORDIAN_ROOT-}" ] || PATH=/usr/bin:/bin:$PATH; id -u) gr_unsafe=
+if [ "$gt_me" = 0 ]; then
+    [ -n "${GORDIAN_ROOT-}" ] || gx_init @TOOLS@ || gr_unsafe=$gt_why
     # sudo may have left us another one's, and programs read their settings there.
     HOME=/root
     export HOME
@@ -50,8 +37,11 @@ gr_do() {
     shift
     echo "$gr_n A $gr_i"
     # What was so a call ago may be otherwise; but not our own place, which root alone can make and move.
-    gt_good=$gt_nl gt_open=$gt_nl
-    if [ "$1" = gr_tools ] || [ -n "$gr_safe" ] || gr_may "$gr_top"; then
+    gt_good=$gt_nl gt_open=$gt_nl gx_safe=' '
+    if [ -n "$gr_unsafe" ] && [ "$1" != gr_tools ]; then
+        echo "$gr_unsafe"
+        gr_e=122
+    elif [ "$1" = gr_tools ] || [ -n "$gr_safe" ] || gr_may "$gr_top"; then
         [ "$1" = gr_tools ] || gr_safe=1
         case $1 in
         gr_keep | gr_write | gr_aside | gr_restore | gr_service | gr_store | gr_note)
@@ -73,7 +63,7 @@ gr_tools() {
     for gr_t in base64 cp cut date find head ls mv readlink setsid sha256sum sort stat sync tail timeout wc; do
         command -v "$gr_t" >/dev/null 2>&1 || echo "$gr_t"
     done
-    [ "$(id -u)" = 0 ] || echo root
+    [ "$gt_me" = 0 ] || echo root
 }
 
 # SELinux' label; "?" where there is none. Of a folder those of all that is in it.

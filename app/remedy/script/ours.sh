@@ -13,22 +13,6 @@ gr_exposed() {
     return 122
 }
 
-# All names on the way to these places by one call of `ls`.
-gr_learn() {
-    gr_x=' . '
-    for gr_p; do
-        case $gr_p in /*[!A-Za-z0-9._/+-]* | [!/]*) continue ;; esac
-        gr_p=${gr_p#/} gr_w=
-        while [ -n "$gr_p" ]; do
-            gr_w=$gr_w${gr_p%%/*}
-            case $gr_x$gt_good$gt_open in *" $gr_w "* | *"$gt_nl/$gr_w$gt_nl"*) ;; *) gr_x="$gr_x$gr_w " ;; esac
-            case $gr_p in */*) gr_p=${gr_p#*/} gr_w=$gr_w/ ;; *) gr_p= ;; esac
-        done
-    done
-    # shellcheck disable=SC2086
-    [ "$gr_x" = ' . ' ] || gt_learn $gr_x
-}
-
 # Does $1 lie below a folder that root alone can enter? Then it is no matter who may make names there.
 gr_closed() {
     case $1 in *"$gt_nl"*) return 1 ;; esac
@@ -46,7 +30,7 @@ gr_closed() {
 # Can root alone change what $1 leads to, and make names beside it? Then gr_real is where it is. A file in a folder of root's
 # may belong to a daemon.
 gr_may() {
-    gr_learn "$1"
+    gt_prefetch "$1"
     if ! gt_trusted "$1"; then
         if [ -f "$gt_why" ] && [ ! -h "$gt_why" ]; then
             gt_daemons=1
@@ -83,40 +67,35 @@ gr_here() {
     [ "$gr_real" = "$1" ] || return 3
 }
 
-# May root run what needs the words of $1: places, which may have wildcards, and names of programs? The accounts of daemons
-# may own what is only read: systemd-resolved has a folder in /run.
+# May root run a command that needs the words of $1 (remedy/needs.h)?
 gr_fit() {
+    gr_x='' gr_d=''
     set -f
-    # shellcheck disable=SC2046,SC2086 # a word each: r and a place to read, x and a program
-    set -- $(for gr_w in $1; do
-        case $gr_w in
-        /*) echo "r$gr_w" ;;
-        *) printf x; command -v "$gr_w" || echo ;;
-        esac
-    done)
-    gr_x=
-    for gr_w; do gr_x="$gr_x ${gr_w#?}"; done
-    # shellcheck disable=SC2086
-    gr_learn $gr_x
-    set +f
+    for gr_w in $1; do
+        case $gr_w in x*) gr_x="$gr_x ${gr_w#?}" ;; *) gr_d="$gr_d ${gr_w#?}" ;; esac
+    done
+    # shellcheck disable=SC2086 # one word each
+    { set -- $1; gt_prefetch $gr_d; set +f; gx_check $gr_x; } || { gr_exposed "$gt_why"; return; }
     for gr_w; do
         gr_d=${gr_w%%/*} gr_w=${gr_w#?}
         gr_f=${gr_w%%[*?[]*}
-        case $gr_w in /*) ;; *) continue ;; esac
+        case $gr_d in x*) continue ;; esac
         # Who can make names there says what the wildcards lead to.
         if [ "$gr_f" != "$gr_w" ]; then
-            gr_alone "${gr_f%/*}/" r || { gr_exposed "$gt_why"; return; }
+            gr_readable "${gr_f%/*}/" || { gr_exposed "$gt_why"; return; }
             [ -z "$gt_sticky" ] || { gr_exposed "$gt_real"; return; }
         fi
         for gr_p in $gr_w; do
-            gr_alone "$gr_p" "$gr_d" || { gr_exposed "$gt_why"; return; }
+            gr_readable "$gr_p" || { gr_exposed "$gt_why"; return; }
+            [ "$gr_d" = k ] && [ -f "$gr_p" ] && grep -qI 'contexts"* *:' "$gr_p" || continue
+            gx_kubeconfig "$gr_p" || { echo "$gt_why"; return 122; }
         done
     done
 }
 
-gr_alone() {
+# System accounts may own what is only read: systemd-resolved has a directory in /run.
+gr_readable() {
     gt_trusted "$1" && return
-    [ "$2" = r ] || return
     gt_daemons=1 gt_good=$gt_nl gt_open=$gt_nl
     gt_trusted "$1"
     gr_x=$?

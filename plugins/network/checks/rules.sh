@@ -1,3 +1,4 @@
+requires iptables-save ip6tables ip6tables-save
 rules() { exec awk '/-A KUBE-(SVC|SEP|FW|EXT|XLB|SERVICES|NODEPORTS)[- ]/ {n++; next} /^#/ && !/incompatible/ {next} {print} END {print "# service-rules " n+0}'; }
 recall release uname -r
 set -- "$ROOT/lib/modules/$release/kernel/net/netfilter/"nf_tables.ko*

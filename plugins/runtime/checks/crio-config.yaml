@@ -26,7 +26,7 @@ probes:
     component: runtime
     title: Effective CRI-O configuration
     ask: crio status config
-    run: crio status config 2>/dev/null || crio config 2>/dev/null
+    run: requires conmon crun runc; crio status config 2>/dev/null || crio config 2>/dev/null
     anyOf: [crio]
     paths: ['*/etc/crio/crio.conf', '*/etc/crio/crio.conf.d/*']
     syntax: toml

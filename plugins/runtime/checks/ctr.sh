@@ -1,4 +1,4 @@
-have crictl && na crictl-answers
+have_cri && na crictl-answers
 all=$(ctr --connect-timeout 2s -n k8s.io containers ls) || exit 1
 section tasks
 ctr --connect-timeout 2s -n k8s.io tasks ls

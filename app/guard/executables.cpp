@@ -1,0 +1,75 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "guard/executables.h"
+
+#include <QRegularExpression>
+
+namespace gordian {
+
+namespace {
+
+/// Removes text that only names programs: comment lines and the patterns of `case` and grep.
+QString withoutMentions(QString shell)
+{
+    static const QRegularExpression comment(QStringLiteral(R"re((?m)^[ \t]*#.*$)re"));
+    static const QRegularExpression casePattern(QStringLiteral(R"re((;;|\bcase [^\n;]*? in)\s[^();`]*\))re"));
+    static const QRegularExpression grepPattern(QStringLiteral(R"re((?<=grep)(?: -\w+)* '[^'\n]*')re"));
+    return shell.remove(comment).remove(grepPattern)
+        .replace(QLatin1String("\\\n"), QLatin1String(" "))
+        .replace(casePattern, QStringLiteral("\\1;"));
+}
+
+/// The words of one simple command that may be executed.
+QStringList commandWords(const QString &command)
+{
+    static const QRegularExpression prefix(
+        QStringLiteral(R"re(^(?:then|do|else|if|elif|while|until|exec|!|\{|\w+=.*|\d?[<>].*)$)re"));
+    static const QRegularExpression wrapper(QStringLiteral(
+        R"re((?:^|/)(?:chroot|command|env|flock|ionice|nice|nohup|nsenter|recall|requires|runuser|set|setpriv)re"
+        R"re(|setsid|(?:ba|da)?sh|stdbuf|sudo|theirs|time|timeout|unshare|xargs|\.)$)re"));
+    QStringList words = command.simplified().split(u' ', Qt::SkipEmptyParts);
+    while (!words.isEmpty() && words.first().contains(prefix)) {
+        words.removeFirst();
+    }
+    if (words.value(0).contains(wrapper)) {
+        return words;
+    }
+    const qsizetype exec = words.indexOf(QLatin1String("-exec"));
+    return words.mid(0, 1) + (exec < 0 ? QStringList() : words.mid(exec + 1, 1));
+}
+
+} // namespace
+
+QStringList executablesIn(const QString &shell)
+{
+    static const QRegularExpression quoting(QStringLiteral(R"re(["'\\])re"));
+    static const QRegularExpression arithmetic(QStringLiteral(R"re(\$\(\([^()]*\)\))re"));
+    static const QRegularExpression separator(QStringLiteral(R"re([\n;|&()`])re"));
+    static const QRegularExpression executable(
+        QStringLiteral(R"re(^(?:[A-Za-z][\w.+-]*|(?:\{path\.[a-z-]+\})?(?:/[\w.+*-]+)+)$)re"));
+    // in="crictl exec" keeps a command for later.
+    static const QRegularExpression storedCommand(QStringLiteral(R"re(\b(\w+)=["']([^"'\n]*))re"));
+    QString text = withoutMentions(shell).replace(arithmetic, QStringLiteral("0"));
+    for (const QRegularExpressionMatch &stored : storedCommand.globalMatch(QString(text))) {
+        if (text.contains(QRegularExpression(QStringLiteral(R"re(\$%1 (?:[a-z-]|"\$))re").arg(stored.captured(1))))) {
+            text += u'\n' + stored.captured(2);
+        }
+    }
+    QStringList words;
+    const QStringList commands = text.remove(quoting).split(separator, Qt::SkipEmptyParts);
+    for (const QString &command : commands) {
+        words += commandWords(command).filter(executable);
+    }
+    words.removeDuplicates();
+    words.sort();
+    return words;
+}
+
+bool loadsKubeconfig(const QString &shell)
+{
+    static const QRegularExpression client(QStringLiteral(R"re(\b(?:kubectl|kubeadm) +[a-z"$-])re"));
+    return withoutMentions(shell).contains(client);
+}
+
+} // namespace gordian
