@@ -11,8 +11,8 @@ cause among those named; *seconds* what one diagnosis takes; *shown* the seconds
 symptom takes its time); *quiet* the seconds from its undoing to a diagnosis without any alarm. Faults joined by + lay
 together. *Mended*: by which of Gordian's remedies, and the seconds from its start to a diagnosis without any alarm; *-*
 where Gordian has none and gives instructions. *Undone*: whether Gordian took the repair back so that the broken node was
-byte for byte as before it. Each row is of the fault's last run; for those called `any-*`, which were written without knowing
-the packs, that was their first, whatever has been learnt from them since. Of these the last 107 rows were invented by strangers,
+byte for byte as before it. Each row is of the fault's last run; for those called `any-*`, which the project wrote before the
+result was known, that was also their first, whatever has been fixed since. The last 107 of these rows are four rounds (74 right),
 and count only if the sentence or a quoted line names the fault; for the earlier ones a word anywhere in the verdict was enough.
 
 """
