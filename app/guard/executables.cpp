@@ -15,7 +15,8 @@ QString withoutMentions(QString shell)
     static const QRegularExpression comment(QStringLiteral(R"re((?m)^[ \t]*#.*$)re"));
     static const QRegularExpression casePattern(QStringLiteral(R"re((;;|\bcase [^\n;]*? in)\s[^();`]*\))re"));
     static const QRegularExpression grepPattern(QStringLiteral(R"re((?<=grep)(?: -\w+)* '[^'\n]*')re"));
-    return shell.remove(comment).remove(grepPattern)
+    return shell.remove(comment)
+        .remove(grepPattern)
         .replace(QLatin1String("\\\n"), QLatin1String(" "))
         .replace(casePattern, QStringLiteral("\\1;"));
 }
@@ -26,7 +27,7 @@ QStringList commandWords(const QString &command)
     static const QRegularExpression prefix(
         QStringLiteral(R"re(^(?:then|do|else|if|elif|while|until|exec|!|\{|\w+=.*|\d?[<>].*)$)re"));
     static const QRegularExpression wrapper(QStringLiteral(
-        R"re((?:^|/)(?:chroot|command|env|flock|ionice|nice|nohup|nsenter|recall|requires|runuser|set|setpriv)re"
+        R"re((?:^|/)(?:chroot|command|env|flock|gr_said|ionice|nice|nohup|nsenter|recall|requires|runuser|set|setpriv)re"
         R"re(|setsid|(?:ba|da)?sh|stdbuf|sudo|theirs|time|timeout|unshare|xargs|\.)$)re"));
     QStringList words = command.simplified().split(u' ', Qt::SkipEmptyParts);
     while (!words.isEmpty() && words.first().contains(prefix)) {
@@ -52,7 +53,8 @@ QStringList executablesIn(const QString &shell)
     static const QRegularExpression storedCommand(QStringLiteral(R"re(\b(\w+)=["']([^"'\n]*))re"));
     QString text = withoutMentions(shell).replace(arithmetic, QStringLiteral("0"));
     for (const QRegularExpressionMatch &stored : storedCommand.globalMatch(QString(text))) {
-        if (text.contains(QRegularExpression(QStringLiteral(R"re(\$%1 (?:[a-z-]|"\$))re").arg(stored.captured(1))))) {
+        if (text.contains(
+                QRegularExpression(QStringLiteral(R"re(\$%1 (?:[a-z-]|"\$))re").arg(stored.captured(1))))) {
             text += u'\n' + stored.captured(2);
         }
     }

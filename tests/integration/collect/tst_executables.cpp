@@ -25,7 +25,8 @@ private:
     /// Runs `script` in the test directory. `plant FILE` creates an executable that records when it runs.
     bool prepare(const QString &script) const
     {
-        const QString helpers = uR"sh(set -e; umask 022; cd "$0"; chmod 755 .; mkdir -p bin home; chown 4711 home
+        const QString helpers =
+            uR"sh(set -e; umask 022; cd "$0"; chmod 755 .; mkdir -p bin home; chown 4711 home
 plant() { printf '#!/bin/sh\necho "$0" >>"$RAN"\n' >"$1"; chmod 755 "$1"; }
 )sh"_s;
         return QProcess::execute(u"sh"_s, {u"-c"_s, helpers + script, m_directory->path()}) == 0;
@@ -61,19 +62,32 @@ private slots:
     {
         QTest::addColumn<QString>("setup");
         QTest::addColumn<QString>("reported");
-        QTest::newRow("owner") << "chown 4711 bin/tool" << "bin/tool";
-        QTest::newRow("system account") << "chown 33 bin/tool" << "bin/tool";
-        QTest::newRow("group") << "chgrp 4711 bin/tool; chmod g+w bin/tool" << "bin/tool";
-        QTest::newRow("system group") << "chgrp 1 bin/tool; chmod g+w bin/tool" << "bin/tool";
-        QTest::newRow("sticky file") << "chmod 1777 bin/tool" << "bin/tool";
-        QTest::newRow("not executable yet") << "chown 4711 bin/tool; chmod 644 bin/tool" << "bin/tool";
-        QTest::newRow("directory") << "chown 4711 bin" << "bin";
-        QTest::newRow("symlink") << "mv bin/tool home; ln -s ../home/tool bin" << "home";
-        QTest::newRow("symlink chain") << "mv bin/tool home; ln -s home/tool a; ln -s $PWD/a bin/tool" << "home";
-        QTest::newRow("dangling symlink") << "ln -sf $PWD/home/later bin/tool" << "home";
-        QTest::newRow("interpreter") << "cp /bin/sh home; sed -i \"1c#!$PWD/home/sh\" bin/tool" << "home";
-        QTest::newRow("wrapper, by path") << "plant home/x; echo exec $PWD/home/x >>bin/tool" << "home";
-        QTest::newRow("wrapper, by name") << "plant bin/xy; chown 4711 bin/xy; echo xy >>bin/tool" << "bin/xy";
+        QTest::newRow("owner") << "chown 4711 bin/tool"
+                               << "bin/tool";
+        QTest::newRow("system account") << "chown 33 bin/tool"
+                                        << "bin/tool";
+        QTest::newRow("group") << "chgrp 4711 bin/tool; chmod g+w bin/tool"
+                               << "bin/tool";
+        QTest::newRow("system group") << "chgrp 1 bin/tool; chmod g+w bin/tool"
+                                      << "bin/tool";
+        QTest::newRow("sticky file") << "chmod 1777 bin/tool"
+                                     << "bin/tool";
+        QTest::newRow("not executable yet") << "chown 4711 bin/tool; chmod 644 bin/tool"
+                                            << "bin/tool";
+        QTest::newRow("directory") << "chown 4711 bin"
+                                   << "bin";
+        QTest::newRow("symlink") << "mv bin/tool home; ln -s ../home/tool bin"
+                                 << "home";
+        QTest::newRow("symlink chain") << "mv bin/tool home; ln -s home/tool a; ln -s $PWD/a bin/tool"
+                                       << "home";
+        QTest::newRow("dangling symlink") << "ln -sf $PWD/home/later bin/tool"
+                                          << "home";
+        QTest::newRow("interpreter") << "cp /bin/sh home; sed -i \"1c#!$PWD/home/sh\" bin/tool"
+                                     << "home";
+        QTest::newRow("wrapper, by path") << "plant home/x; echo exec $PWD/home/x >>bin/tool"
+                                          << "home";
+        QTest::newRow("wrapper, by name") << "plant bin/xy; chown 4711 bin/xy; echo xy >>bin/tool"
+                                          << "bin/xy";
     }
     void anUntrustedBinaryIsSkippedAndReported()
     {
@@ -84,7 +98,8 @@ private slots:
             ShellSetup node = withPath({});
             node.arguments = shell.split(u' ');
             node.program = QStandardPaths::findExecutable(node.arguments.takeFirst());
-            const Run run = collect(node, {{probe(u"uses"_s, u"tool"_s), probe(u"names"_s, u"echo tool"_s)}}, {});
+            const Run run =
+                collect(node, {{probe(u"uses"_s, u"tool"_s), probe(u"names"_s, u"echo tool"_s)}}, {});
             QCOMPARE(ran(), QByteArray());
             QCOMPARE(run["uses"].note, ChangeableNote);
             QCOMPARE(run["uses"].errors, path(reported).toUtf8());
@@ -112,15 +127,17 @@ private slots:
         PluginHost plugins;
         QVERIFY(plugins.load({}, {}));
         // Without curl, no probe opens a connection.
-        QVERIFY(prepare(u"for p in crictl ctr kubectl kubelet containerd runc crun crio docker etcdctl k3s k0s "
-                        "curl openssl ip6tables-save nft chronyc ntpq getent dmesg ss sort uname; do "
-                        "plant bin/$p; done; chown 4711 bin/*"_s));
+        QVERIFY(
+            prepare(u"for p in crictl ctr kubectl kubelet containerd runc crun crio docker etcdctl k3s k0s "
+                    "curl openssl ip6tables-save nft chronyc ntpq getent dmesg ss sort uname; do "
+                    "plant bin/$p; done; chown 4711 bin/*"_s));
         const Run run = collect(withPath(plainShell()), {plugins.knowledge().probes()}, {},
                                 plugins.knowledge().distributions());
         QCOMPARE(ran(), QByteArray());
         QCOMPARE(run["runtime.containers"].errors, path(u"bin/crictl"_s).toUtf8());
         QVERIFY(run["kubelet.installed"].output.contains("present program kubelet"));
-        for (const char *id : {"kubelet.journal", "kubelet.unit", "runtime.journal", "etcd.log", "host.packages"}) {
+        for (const char *id :
+             {"kubelet.journal", "kubelet.unit", "runtime.journal", "etcd.log", "host.packages"}) {
             QVERIFY2(run[id].note != ChangeableNote, id);
         }
     }
@@ -149,20 +166,23 @@ private slots:
 
     void aSymlinkBelowARootOwnedHomeRevealsNothing()
     {
-        QVERIFY(prepare(u"echo private >file; chmod 640 file; ln -s $PWD/file home/link; echo own >home/own"_s));
-        const QString read = u"theirs %1/ cat %1/home/link %1/home/own"_s.arg(m_directory->path());
+        QVERIFY(
+            prepare(u"echo private >file; chmod 640 file; ln -s $PWD/file home/link; echo own >home/own"_s));
+        const QString read = u"d=%1; theirs $d/ cat $d/home/link $d/home/own"_s.arg(m_directory->path());
         QCOMPARE(collect(plainShell(), {{probe(u"a"_s, read)}}, {})["a"].output, QByteArray("own\n"));
     }
 
     void executablesAreFoundInCommandPosition()
     {
         for (const char *shell :
-             {"a | tool", "x=$(A=1 tool)", "f() { exec tool; }", "timeout $((3 * PACE)) tool", "recall v tool -V",
-              "set -- tool; \"$@\"", "find . -exec tool {} +", "case $1 in a) tool ;; esac",
-              "in=\"tool exec\"; $in ls", "if ! 'tool'; then :; fi", "requires a \\\n tool"}) {
+             {"a | tool", "x=$(A=1 tool)", "f() { exec tool; }", "timeout $((3 * PACE)) tool",
+              "recall v tool -V", "set -- tool; \"$@\"", "find . -exec tool {} +",
+              "case $1 in a) tool ;; esac", "in=\"tool exec\"; $in ls", "if ! 'tool'; then :; fi",
+              "requires a \\\n tool"}) {
             QVERIFY2(executablesIn(QLatin1String(shell)).contains(u"tool"_s), shell);
         }
-        for (const char *shell : {"journalctl -u tool", "case $1 in a | tool) ;; tool) ;; esac", "# a; tool"}) {
+        for (const char *shell :
+             {"journalctl -u tool", "case $1 in a | tool) ;; tool) ;; esac", "# a; tool"}) {
             QVERIFY2(!executablesIn(QLatin1String(shell)).contains(u"tool"_s), shell);
         }
     }
