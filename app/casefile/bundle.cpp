@@ -40,7 +40,7 @@ QString hostIn(const QVector<BundleText> &texts, const QString &root)
 const Probe *probeOf(const QString &path, const QVector<Probe> &probes)
 {
     for (const Probe &probe : probes) {
-        if (anyGlobMatches(probe.paths, path)) {
+        if (anyGlobMatches(probe.paths, path) && !anyGlobMatches(probe.paths, QString(u'!' + path))) {
             return &probe;
         }
     }

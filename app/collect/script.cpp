@@ -227,10 +227,11 @@ QByteArray scriptWave(const QByteArray &nonce, const QVector<Probe> &probes, con
             + (probe.keep == Keep::Tail ? " gn_end=tail" : " gn_end=head")
             + (probe.rights == Rights::Root ? " gn_root=1" : " gn_root=0") + " gn_s="
             + sectionMark(nonce, probe.id) + '\n' + "gn_any=" + quoted(probe.anyOf.join(QLatin1Char(' ')))
-            + " gn_tidy=" + quoted(tidyingAfter(probe.run).value_or(QString())) + '\n'
-            + executablesOf(probe) + "gn_run=" + withPlaces(quoted(probe.run)) + "\n}\n";
+            + " gn_tidy=" + quoted(tidyingAfter(probe.run).value_or(QString())) + '\n' + executablesOf(probe)
+            + "gn_run=" + withPlaces(quoted(probe.run)) + "\n}\n";
     }
-    text += "gn_probes=" + QByteArray::number(probes.size()) + " gn_most=" + QByteArray::number(std::max(limits.mostPace, 1)) + '\n';
+    text += "gn_probes=" + QByteArray::number(probes.size())
+        + " gn_most=" + QByteArray::number(std::max(limits.mostPace, 1)) + '\n';
     return text + "gn_wave " + QByteArray::number(std::max(limits.parallel, 1)) + ' '
         + QByteArray::number(std::max(limits.totalSeconds, 1)) + jobs(probes, limits) + '\n';
 }

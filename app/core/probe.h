@@ -15,6 +15,9 @@ namespace gordian {
 enum class Keep { Head, Tail }; ///< which end of an output over the cap is kept
 enum class Rights { Any, Root }; ///< Root: without it the answer would be partial or wrong
 
+/// The least privileged party that can put text into a probe's output.
+enum class Provenance { Undeclared, Root, ControlPlane, Tenant };
+
 struct Probe {
     QString id; ///< "kubelet.journal"; [a-z0-9.-]
     QString component; ///< the vertex of the graph it asks about
@@ -31,6 +34,7 @@ struct Probe {
     /// Globs of files that hold what it would have printed, as other tools' bundles keep them: "/etc/hosts".
     QStringList paths;
     QString recognise; ///< regular expression for a line of pasted text that this probe would have printed
+    Provenance writer = Provenance::Undeclared;
 
     friend bool operator==(const Probe &, const Probe &) = default;
 };

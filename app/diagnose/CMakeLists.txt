@@ -5,6 +5,6 @@ gordian_add_room(diagnose
             logbook.cpp logtail.cpp missinganswers.cpp parserwatch.cpp patternfacts.cpp ranking.cpp reader.cpp remedies.cpp timeline.cpp
             version.cpp vertices.cpp weighing.cpp witness.cpp wording.cpp causeorder.cpp suspects.cpp
             takeback.cpp wordingevidence.cpp
-            meanings.cpp lasting.cpp ownlines.cpp
+            meanings.cpp lasting.cpp ownlines.cpp provenance.cpp
     LINK gordian_core gordian_sdk gordian_knowledge gordian_match
     PRIVATE_LINK PkgConfig::RE2 Qt6::Concurrent)

@@ -80,13 +80,15 @@ CauseVerdict verdictOf(Judge &judge, const Witness &witness, const LastWord &wor
         verdict.proof.append(judge.wording().evidence(line));
     }
     verdict.proof.first().occurrences = word.occurrences;
+    const bool isTenants = restsOnTenantText(judge.facts(), verdict);
+    const QString object = isTenants ? QStringLiteral("OBJECT") : Wording::shellWord(word.object());
     for (const RemedyStep &step : complaint.steps) {
         if (word.object().isEmpty() && step.text.in({}).contains(QLatin1String("{object}"))) {
             continue;
         }
         QString command = judge.wording().typedOn(step.command, verdict.node);
         verdict.steps.append({inWordsOf(judge, step.text, witness, word),
-                              command.replace(QLatin1String("{object}"), Wording::shellWord(word.object())),
+                              command.replace(QLatin1String("{object}"), object),
                               inWordsOf(judge, step.risk, witness, word)});
     }
     // Whoever refuses it may have been told to.
@@ -214,6 +216,14 @@ CauseVerdict derivedVerdict(Judge &judge, const Suspects &suspects, const Witnes
 {
     CauseVerdict verdict = verdictOf(judge, witness, word);
     const auto suspect = suspects.behind(witness, word);
+    if (restsOnTenantText(judge.facts(), verdict)) {
+        // A changed setting is shown beside it, but a tenant's text cannot make that the cause.
+        addUntold(verdict.supports, verdict, evidenceOf(judge, suspect));
+        if (suspect && suspect->isNarrow()) {
+            verdict.sentence = withSettings(verdict.sentence, *suspect);
+        }
+        return verdict;
+    }
     // Who says why is believed; who only says that he cannot is explained by what differs.
     const bool saysWhy = word.complaint->kind == Complaint::Kind::Reason && word.complaint->ends;
     const bool isBetter = suspect && suspect->isNarrow() && !saysWhy && !isBeyondReach(word, *suspect)

@@ -31,6 +31,27 @@ void addFindings(Judge &judge, Diagnosis &diagnosis)
     }
 }
 
+/// What a tenant can write never displaces a cause in the cluster itself. Only a confirmed workload failure
+/// stays ahead of a cause that merely slows a node down.
+void demoteTenantCauses(const FactBook &facts, QVector<CauseVerdict> &causes)
+{
+    for (auto tenant = causes.end(); tenant != causes.begin();) {
+        if (!restsOnTenantText(facts, *--tenant)) {
+            continue;
+        }
+        const auto outranks = [&](const CauseVerdict &each) {
+            return each.confidence != Confidence::Possible && each.component != tenant->component
+                && (tenant->confidence != Confidence::Proved || !isBesideThePoint(facts.knowledge(), each));
+        };
+        const auto end = std::find_if(causes.rbegin(), std::make_reverse_iterator(tenant), outranks).base();
+        if (end != tenant) {
+            tenant->outrankedBy = Precedence::Deeper;
+            std::rotate(tenant, tenant + 1, end);
+            causes.first().outrankedBy = Precedence::None;
+        }
+    }
+}
+
 void addDerived(Judge &judge, Diagnosis &diagnosis)
 {
     holdAgainstChanges(judge, diagnosis);
@@ -38,6 +59,7 @@ void addDerived(Judge &judge, Diagnosis &diagnosis)
     const Derived derived = derivedCauses(judge, diagnosis);
     const QVector<Finding> findings = derived.findings + failuresInOwnLines(judge, diagnosis.causes);
     diagnosis.causes = inOrder(judge.facts().knowledge(), diagnosis.causes, derived);
+    demoteTenantCauses(judge.facts(), diagnosis.causes);
     explainOwnLines(judge, diagnosis.causes); // now the derived ones, too
     if (findings.isEmpty()) {
         return;

@@ -83,7 +83,7 @@ QStringList Effects::logLines(const CauseRule &rule, const QString &node)
     QStringList found;
     for (const Signature *signature : signaturesOf(rule)) {
         for (const QString &each : node.isEmpty() ? m_judge.facts().nodes() : QStringList{node}) {
-            const auto &lines = m_judge.log().lines(each, signature->id);
+            const auto &lines = m_judge.log(rule.component).lines(each, signature->id);
             if (std::any_of(lines.cbegin(), lines.cend(),
                             [](const LogLine &line) { return !line.history && !line.over; })) {
                 found.append(vertexId(each, signature->id));

@@ -183,7 +183,10 @@ Answered Evaluator::factOn(const Expression &asked, const QString &node)
 {
     const Expression &condition = placed(asked, node);
     QVector<const Fact *> facts;
-    for (const Fact *each : m_facts.facts(node, condition.id)) {
+    const QVector<const Fact *> visible = m_log.tenantText() == TenantText::Included
+        ? m_facts.factsWithTenantText(node, condition.id)
+        : m_facts.facts(node, condition.id);
+    for (const Fact *each : visible) {
         if (condition.subject.isEmpty() || globMatches(condition.subject, each->subject)) {
             facts.append(each);
         }

@@ -179,6 +179,32 @@ const QVector<const Fact *> &FactBook::facts(const QString &node, const QString 
     return found == ofNode->cend() ? none : *found;
 }
 
+QVector<const Fact *> FactBook::factsWithTenantText(const QString &node, const QString &key) const
+{
+    QVector<const Fact *> found = facts(node, key);
+    const FactDeclaration *declared = m_knowledge.fact(key);
+    for (const Reading *each : readings(node)) {
+        for (const Fact &fact : each->tenantFacts) {
+            if (fact.key != key) {
+                continue;
+            }
+            if (declared->count) { // it includes the count of the other lines
+                found.removeIf([&](const Fact *other) {
+                    return other->source.probe == fact.source.probe && other->subject == fact.subject;
+                });
+            }
+            found.append(&fact);
+        }
+    }
+    return found;
+}
+
+bool FactBook::isTenantText(const SourceRef &source) const
+{
+    const Reading *read = reading(source.node, source.probe);
+    return read && read->tenantLines.contains(source.firstLine);
+}
+
 bool FactBook::isAbsent(const QString &node, const QString &key) const
 {
     return facts(node, key).isEmpty() && isToldWhole(node, key);

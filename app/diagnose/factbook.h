@@ -46,6 +46,10 @@ public:
     QString standIn(const QString &node) const { return m_standIns.value(node, node); }
 
     const QVector<const Fact *> &facts(const QString &node, const QString &key) const;
+    /// The same with the facts from tenant text, for the checks and causes of workloads.
+    QVector<const Fact *> factsWithTenantText(const QString &node, const QString &key) const;
+    /// A tenant can write the line that it points to.
+    bool isTenantText(const SourceRef &source) const;
     bool isAbsent(const QString &node, const QString &key) const;
     /// Some answer was whole that would give it: what it does not give is not there.
     bool isToldWhole(const QString &node, const QString &key) const;

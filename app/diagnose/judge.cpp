@@ -36,20 +36,29 @@ QVector<const Component *> byLayer(const QVector<Component> &components)
     return sorted;
 }
 
+bool restsOnTenantText(const FactBook &facts, const CauseVerdict &cause)
+{
+    return tenantTextFor(cause.component) == TenantText::Included
+        && std::ranges::any_of(cause.proof + cause.supports,
+                               [&](const Evidence &each) { return facts.isTenantText(each.source); });
+}
+
 Judge::Judge(const FactBook &facts)
     : m_facts(facts),
-      m_log(facts,
-            [this](const QString &node, const QString &component) {
-                return m_evaluator.evaluate(m_facts.knowledge().component(component)->looping, node).truth
-                    == Truth::True;
-            }),
-      m_evaluator(facts, m_log,
-                  [this](const QString &node, const QString &check) { return finding(node, check); }),
+      m_log(facts, TenantText::Excluded, std::bind_front(&Judge::isLooping, this)),
+      m_workloadLog(facts, TenantText::Included, std::bind_front(&Judge::isLooping, this)),
+      m_evaluator(facts, m_log, std::bind_front(&Judge::finding, this)),
+      m_workloadEvaluator(facts, m_workloadLog, std::bind_front(&Judge::finding, this)),
       m_wording(facts, m_log)
 {
     for (const Check &check : facts.knowledge().checks()) {
         m_checks[check.component].append(&check);
     }
+}
+
+bool Judge::isLooping(const QString &node, const QString &component)
+{
+    return m_evaluator.evaluate(m_facts.knowledge().component(component)->looping, node).truth == Truth::True;
 }
 
 Truth Judge::isPresent(const QString &node, const Component &component)
@@ -131,7 +140,7 @@ Finding Judge::judge(const QString &node, const Check &check, MissingAnswers *mi
     bool unknown = false;
     bool mayBeWell = false; // an answer that broke off may have said so
     for (const Outcome &outcome : check.outcomes) {
-        const Answered answer = m_evaluator.evaluate(outcome.condition, node);
+        const Answered answer = evaluator(check.component).evaluate(outcome.condition, node);
         if (answer.truth == Truth::True && !(mayBeWell && outcome.health != Health::Healthy)) {
             made.health = outcome.health;
             made.says = m_wording.fill(outcome.says, node, check.component, answer.grounds);

@@ -5,6 +5,7 @@
 // Runs the packs' checks over the books: findings, judged once each and on demand, since checks may ask for
 // others'. Made for one diagnosis; one thread. Owns the log book and the evaluator.
 
+#include "core/diagnosis.h"
 #include "diagnose/evaluator.h"
 #include "diagnose/wording.h"
 
@@ -22,14 +23,24 @@ struct Judged {
 /// From the host upwards.
 QVector<const Component *> byLayer(const QVector<Component> &components);
 
+/// It is about workloads, and a tenant can write some of its evidence.
+bool restsOnTenantText(const FactBook &facts, const CauseVerdict &cause);
+
 class Judge {
 public:
     explicit Judge(const FactBook &facts);
 
     const FactBook &facts() const { return m_facts; }
-    const LogBook &log() const { return m_log; }
     const Wording &wording() const { return m_wording; }
-    Evaluator &evaluator() { return m_evaluator; }
+    /// Both exclude tenant text, unless they are asked for on behalf of a component that may read it.
+    const LogBook &log(const QString &component = {}) const
+    {
+        return tenantTextFor(component) == TenantText::Included ? m_workloadLog : m_log;
+    }
+    Evaluator &evaluator(const QString &component = {})
+    {
+        return tenantTextFor(component) == TenantText::Included ? m_workloadEvaluator : m_evaluator;
+    }
 
     /// Whether the component is on the node (`node` empty: in the cluster).
     Truth isPresent(const QString &node, const Component &component);
@@ -45,6 +56,7 @@ public:
     void add(const Finding &finding);
 
 private:
+    bool isLooping(const QString &node, const QString &component);
     bool brokeOff(const QString &node, const MissingAnswers &missing) const;
     Finding judge(const QString &node, const Check &check, MissingAnswers *missing);
     bool copyJudged(const QString &node, const Check &check, Judged &made);
@@ -52,7 +64,9 @@ private:
 
     const FactBook &m_facts;
     LogBook m_log;
+    LogBook m_workloadLog;
     Evaluator m_evaluator;
+    Evaluator m_workloadEvaluator;
     Wording m_wording;
     std::map<QString, std::unique_ptr<Judged>> m_judged; ///< by node and check; null while being judged
     QHash<QString, Truth> m_present;

@@ -74,7 +74,10 @@ QString sectionAt(const Artifact &artifact, qsizetype offset)
     return {};
 }
 
-LogBook::LogBook(const FactBook &facts, Looping looping) : m_facts(facts), m_looping(std::move(looping))
+LogBook::LogBook(const FactBook &facts, TenantText tenantText, Looping looping)
+    : m_facts(facts),
+      m_tenantText(tenantText),
+      m_looping(std::move(looping))
 {
 }
 
@@ -161,6 +164,9 @@ QVector<LogLine> LogBook::occurrences(const QString &node, const QString &signat
         }
         const bool asked = m_facts.knowledge().probe(probe) != nullptr;
         for (const Hit &hit : *hits) {
+            if (!reading->isVisible(hit.line, m_tenantText)) {
+                continue;
+            }
             LogLine line{reading, hit, std::nullopt, false};
             const auto raw =
                 lineTime(QByteArrayView(reading->artifact.output).sliced(hit.offset, hit.length));

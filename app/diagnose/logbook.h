@@ -31,7 +31,9 @@ public:
     /// Whether a component keeps restarting on a node: then its last runs are state too.
     using Looping = std::function<bool(const QString &node, const QString &component)>;
 
-    LogBook(const FactBook &facts, Looping looping);
+    LogBook(const FactBook &facts, TenantText tenantText, Looping looping);
+
+    TenantText tenantText() const { return m_tenantText; }
 
     /// Every occurrence on the node, oldest first; those without a time keep their place in the log.
     const QVector<LogLine> &lines(const QString &node, const QString &signature) const;
@@ -60,6 +62,7 @@ private:
     bool isSeen(const QString &node, const QString &signature) const;
 
     const FactBook &m_facts;
+    TenantText m_tenantText;
     Looping m_looping;
     mutable QHash<QString, QSet<QString>> m_seen; ///< signatures, by node
     mutable QHash<QString, QVector<LogLine>> m_lines;

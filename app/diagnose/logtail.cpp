@@ -20,8 +20,10 @@ constexpr qint64 kTailMs = 3 * 60'000;
 
 /// From the section's end backwards, for as long as `take` returns true.
 template <typename Take>
-void walkBack(const FactBook &facts, const Artifact &artifact, const Section &section, Take take)
+void walkBack(const FactBook &facts, const Reading &reading, const Section &section, TenantText tenantText,
+              Take take)
 {
+    const Artifact &artifact = reading.artifact;
     const QByteArrayView output(artifact.output);
     qsizetype end = std::clamp<qsizetype>(section.offset + section.length, 0, output.size());
     int number = int(output.first(end).count('\n')) + 1;
@@ -33,7 +35,7 @@ void walkBack(const FactBook &facts, const Artifact &artifact, const Section &se
         const auto raw = lineTime(text);
         const auto time =
             raw ? resolveTime(*raw, facts.now(artifact.node), facts.zone(artifact.node)) : std::nullopt;
-        if (!text.isEmpty()
+        if (!text.isEmpty() && reading.isVisible(number, tenantText)
             && !take(
                 TailLine{{artifact.node, artifact.probe, section.name, number, number}, text, time, {}})) {
             return;
@@ -87,14 +89,14 @@ bool isEventOfPodThatWent(const FactBook &facts, const Reading &reading, QByteAr
         && table.count('\n') < kMostListed && !table.contains(' ' + event.captured(2).toUtf8() + ' ');
 }
 
-QVector<LogTail> tailsOf(const FactBook &facts, const Reading &reading)
+QVector<LogTail> tailsOf(const FactBook &facts, const Reading &reading, TenantText tenantText)
 {
     using enum LogRecord::Severity;
     QVector<LogTail> tails;
     for (const Section &section : sectionsOrWhole(reading.artifact).mid(0, kMostTails)) {
         LogTail tail;
         std::optional<qint64> newest;
-        walkBack(facts, reading.artifact, section, [&](TailLine line) {
+        walkBack(facts, reading, section, tenantText, [&](TailLine line) {
             newest = newest ? newest : line.time;
             if (line.time && *newest - *line.time > kTailMs) {
                 return false;
@@ -136,12 +138,12 @@ LogTail pastedServiceLog(const FactBook &facts, const QString &node)
     return tail;
 }
 
-LogTail plainLinesOf(const FactBook &facts, const Reading &reading)
+LogTail plainLinesOf(const FactBook &facts, const Reading &reading, TenantText tenantText)
 {
     LogTail all;
     for (const Section &section : sectionsOrWhole(reading.artifact).mid(0, kMostTails)) {
         LogTail lines;
-        walkBack(facts, reading.artifact, section, [&](TailLine line) {
+        walkBack(facts, reading, section, tenantText, [&](TailLine line) {
             line.record.severity = LogRecord::Severity::Bare;
             line.record.message = QString::fromUtf8(line.text).trimmed();
             lines.prepend(line);

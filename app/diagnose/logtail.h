@@ -22,9 +22,11 @@ struct TailLine {
 using LogTail = QVector<TailLine>;
 
 /// One for each section that says something; the one written to last comes first.
-QVector<LogTail> tailsOf(const FactBook &facts, const Reading &reading);
+QVector<LogTail> tailsOf(const FactBook &facts, const Reading &reading,
+                         TenantText tenantText = TenantText::Excluded);
 /// Of an answer that is no log: all its lines up to some thousands, each its own message.
-LogTail plainLinesOf(const FactBook &facts, const Reading &reading);
+LogTail plainLinesOf(const FactBook &facts, const Reading &reading,
+                     TenantText tenantText = TenantText::Excluded);
 std::optional<qint64> newestIn(const LogTail &tail);
 /// The API keeps an event for an hour, also when its pod has been deleted. Needs the whole list of pods.
 bool isEventOfPodThatWent(const FactBook &facts, const Reading &reading, QByteArrayView line);

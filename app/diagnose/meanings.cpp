@@ -19,7 +19,7 @@ void addMeanings(Judge &judge, const QString &node, const Signature &signature, 
         || std::ranges::count(components, signature.id, &Component::startedSeen) > 0) {
         return;
     }
-    const QVector<LogLine> &lines = judge.log().lines(node, signature.id);
+    const QVector<LogLine> &lines = judge.log(signature.component).lines(node, signature.id);
     Grounds said;
     said.seen.append({&signature, lines});
     if (lines.isEmpty() || (isCollectedText(judge.facts(), node) && !holdsLastingLine(judge.facts(), said))) {

@@ -32,7 +32,7 @@ std::optional<Finding> failureInOwnLines(Judge &judge, const CauseVerdict &cause
         if (!signature || signature->component != cause.component || signature->health != Health::Failed) {
             continue;
         }
-        for (const LogLine &line : judge.log().lines(cause.node, signature->id)) {
+        for (const LogLine &line : judge.log(cause.component).lines(cause.node, signature->id)) {
             if (const auto evidence = ownLineAt(cause, judge.log().source(line))) {
                 const LocalText says{signature->title.byLanguage, judge.log().captures(signature->id, line)};
                 return Finding{signature->id,  cause.node,          cause.component,

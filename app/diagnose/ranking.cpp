@@ -130,6 +130,13 @@ void Ranking::word(Candidate &candidate)
         }
     }
     verdict.contradicts = wording.evidence(candidate.grounds.contradicts.grounds);
+    if (restsOnTenantText(m_judge.facts(), verdict)) {
+        grounds = {};
+        verdict.explains.removeIf([&](const QString &effect) {
+            return m_judge.finding(effect.section(u'/', 0, -2), effect.section(u'/', -1))->component
+                != rule.component;
+        });
+    }
     verdict.steps = wording.fillSteps(rule.steps, node, rule.component, grounds);
     if (verdict.confidence != Confidence::Possible) {
         verdict.remedies = remediesFor(m_judge, verdict, grounds);

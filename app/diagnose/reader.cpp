@@ -7,6 +7,7 @@
 #include "core/wholeness.h"
 #include "diagnose/answer.h"
 #include "diagnose/patternfacts.h"
+#include "knowledge/syntaxes.h"
 
 #include <QHash>
 #include <QMutex>
@@ -139,6 +140,7 @@ struct Reader::Private {
         : knowledge(k),
           matcher(k),
           patterns(k),
+          provenance(k),
           watch(limits)
     {
     }
@@ -147,6 +149,7 @@ struct Reader::Private {
     QHash<QString, QVector<const Parser *>> parsers;
     Matcher matcher;
     PatternFacts patterns;
+    ProvenanceClassifier provenance;
     QHash<QString, QStringList> factProbes;
     QHash<QString, QStringList> signatureProbes;
     mutable QMutex mutex;
@@ -190,7 +193,6 @@ Reader::Reader(const KnowledgeBase &knowledge, const std::vector<std::unique_ptr
 
 Reader::~Reader() = default;
 
-/// Its parsers have begun.
 std::shared_ptr<Entry> Reader::Private::entryOf(const Artifact &artifact,
                                                 const Distribution *distribution) const
 {
@@ -200,12 +202,7 @@ std::shared_ptr<Entry> Reader::Private::entryOf(const Artifact &artifact,
         entry = std::make_shared<Entry>();
         entry->artifact = artifact;
         entry->distribution = distribution;
-        const auto wanted = parsers.value(artifact.probe);
         entry->isSane = hasSaneParts(artifact);
-        if (!wanted.isEmpty() && speaks(artifact) && entry->isSane) {
-            entry->parsers =
-                watch.start(readable(artifact, knowledge.probe(artifact.probe)), wanted, *distribution);
-        }
     }
     return entry;
 }
@@ -215,8 +212,22 @@ void Reader::Private::search(Entry &entry) const
     std::call_once(entry.searched, [&] {
         entry.found.artifact = entry.artifact;
         if (speaks(entry.artifact) && entry.isSane) {
-            entry.found.facts =
-                patterns.read(readable(entry.artifact, knowledge.probe(entry.artifact.probe)));
+            const Probe *probe = knowledge.probe(entry.artifact.probe);
+            const Artifact text = readable(entry.artifact, probe);
+            entry.found.tenantLines = provenance.tenantLines(entry.artifact);
+            const Artifact trusted = withBlankLines(text, entry.found.tenantLines);
+            if (const auto wanted = parsers.value(text.probe); !wanted.isEmpty()) {
+                // A parser of structured output needs all of it, and a value cannot pose as another field.
+                const QMutexLocker locker(&mutex);
+                entry.parsers = watch.start(probe && isLogSyntax(probe->syntax) ? trusted : text, wanted,
+                                            *entry.distribution);
+            }
+            entry.found.facts = patterns.read(trusted);
+            if (!entry.found.tenantLines.isEmpty()) {
+                entry.found.tenantFacts = patterns.read(text);
+                entry.found.tenantFacts.removeIf(
+                    [&](const Fact &fact) { return entry.found.facts.contains(fact); });
+            }
             entry.found.hits = matcher.match(entry.artifact);
             entry.found.newestLine = newestLine(entry.artifact.output);
         }
@@ -266,14 +277,15 @@ void Reader::Private::makeRoom(const std::vector<std::shared_ptr<Entry>> &entrie
     }
     const qint64 room = std::max(kRoomOfANode, kRoomForFacts / std::max<qint64>(1, taken.size()));
     for (const auto &entry : entries) {
-        if (!entry->whole || entry->whole->facts.isEmpty()) {
+        if (!entry->whole || (entry->whole->facts.isEmpty() && entry->whole->tenantFacts.isEmpty())) {
             continue;
         }
-        const qint64 size = sizeOf(entry->whole->facts);
+        const qint64 size = sizeOf(entry->whole->facts) + sizeOf(entry->whole->tenantFacts);
         qint64 &ofNode = taken[entry->artifact.node];
         if (ofNode + size > room) {
             auto emptied = std::make_shared<Reading>(*entry->whole);
             emptied->facts.clear();
+            emptied->tenantFacts.clear();
             emptied->unread = UnknownReason::TooMuch;
             emptied->notUnderstood = true;
             entry->whole = emptied;

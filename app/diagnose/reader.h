@@ -11,6 +11,7 @@
 #include "core/finding.h"
 #include "core/linetime.h"
 #include "diagnose/parserwatch.h"
+#include "diagnose/provenance.h"
 #include "knowledge/knowledgebase.h"
 #include "match/matcher.h"
 #include "sdk/parser.h"
@@ -24,12 +25,18 @@ namespace gordian {
 /// What one artifact holds. Holds the artifact, whose bytes are shared with the case's.
 struct Reading {
     Artifact artifact;
-    QVector<Fact> facts;
+    QVector<Fact> facts; ///< without those taken from tenant text
+    QSet<int> tenantLines; ///< 1-based
+    QVector<Fact> tenantFacts; ///< what patterns find only with those lines
     bool notUnderstood = false;
     UnknownReason unread = UnknownReason::None; ///< the limit at which reading ended, if one did
     QVector<SignatureHits> hits;
     std::optional<RawTime> newestLine; ///< of the last lines that carry a time
 
+    bool isVisible(int line, TenantText text) const
+    {
+        return text == TenantText::Included || !tenantLines.contains(line);
+    }
     const QVector<Hit> *hitsOf(qsizetype signature) const;
 };
 

@@ -163,7 +163,7 @@ QVector<Remedy> remediesFor(Judge &judge, const CauseVerdict &cause, const Groun
 {
     QVector<Remedy> found;
     const QString where = nodeOf(cause.node, grounds);
-    if (where.isEmpty()) {
+    if (where.isEmpty() || restsOnTenantText(judge.facts(), cause)) {
         return found;
     }
     for (const RemedyRule &remedy : judge.facts().knowledge().remedies()) {

@@ -10,11 +10,11 @@ namespace {
 
 constexpr double kLikely = 2;
 
-Weighed weigh(Judge &judge, const QVector<WeightedCondition> &conditions, const QString &node)
+Weighed weigh(Evaluator &evaluator, const QVector<WeightedCondition> &conditions, const QString &node)
 {
     Weighed sum;
     for (const WeightedCondition &each : conditions) {
-        const Answered answer = judge.evaluator().evaluate(each.condition, node);
+        const Answered answer = evaluator.evaluate(each.condition, node);
         if (answer.truth == Truth::True) {
             sum.weight += each.weight;
             sum.grounds.add(answer.grounds);
@@ -59,13 +59,14 @@ std::optional<Considered> consider(Judge &judge, const CauseRule &rule, const QS
         || (onNodes && judge.isPresent(node, *component) == Truth::False)) {
         return std::nullopt;
     }
+    Evaluator &evaluator = judge.evaluator(rule.component);
     Considered cause;
     cause.rule = &rule;
     cause.node = node;
-    cause.excluded = judge.evaluator().evaluate(rule.excludedBy, node);
-    cause.proof = judge.evaluator().evaluate(rule.proof, node);
-    cause.supports = weigh(judge, rule.supports, node);
-    cause.contradicts = weigh(judge, rule.contradicts, node);
+    cause.excluded = evaluator.evaluate(rule.excludedBy, node);
+    cause.proof = evaluator.evaluate(rule.proof, node);
+    cause.supports = weigh(evaluator, rule.supports, node);
+    cause.contradicts = weigh(evaluator, rule.contradicts, node);
     return cause;
 }
 

@@ -89,7 +89,8 @@ bool Witness::hasExited() const
     const QString container = QLatin1Char('/') + m_component.name.in({});
     QStringList states;
     for (const Fact *fact : facts().facts(m_node, QStringLiteral("container.state"))) {
-        if (fact->subject.endsWith(container)) {
+        if (fact->subject.endsWith(container)
+            && (isPasted() || fact->subject.startsWith(QLatin1String("kube-system/")))) {
             states.append(displayValue(fact->value));
         }
     }
@@ -103,7 +104,7 @@ QVector<LogTail> Witness::logs() const
         // Further ones are extracts of the first. Of a log that broke off the last line is not the last.
         if (found.isEmpty() && owns(*reading) && isLog(*reading)
             && reading->artifact.state != ArtifactState::TimedOut) {
-            found = tailsOf(facts(), *reading);
+            found = tailsOf(facts(), *reading, tenantText());
         }
     }
     const bool mayBeUnsorted = m_component.id == QLatin1String("kubelet") && isPasted();
@@ -121,7 +122,7 @@ LogTail Witness::events() const
     const auto readings =
         m_book.readingsFor(m_node, Complaint::Kind::Duty) + QVector{facts().reading(m_node, unsortedText())};
     for (const Reading *reading : readings) {
-        found += reading ? tailsOf(facts(), *reading).value(0) : LogTail();
+        found += reading ? tailsOf(facts(), *reading, tenantText()).value(0) : LogTail();
     }
     found.removeIf([&](const TailLine &line) { return !line.record.isEvent || !isAbout(line); });
     return found;
@@ -145,7 +146,8 @@ std::optional<LastWord> Witness::ending(Liveness known) const
         liveness = known; // an earlier run
     }
     for (const Reading *reading : m_book.readingsFor(m_node, Complaint::Kind::Reason)) {
-        for (const TailLine &line : known == Liveness::Down ? plainLinesOf(facts(), *reading) : LogTail()) {
+        for (const TailLine &line :
+             known == Liveness::Down ? plainLinesOf(facts(), *reading, tenantText()) : LogTail()) {
             if (owns(*reading)
                 || (isAbout(line) && m_component.id != QLatin1String("workloads") && !isPasted())) {
                 keepMoreTelling(best, m_book.understand(line, Complaint::Kind::Reason));
@@ -199,7 +201,7 @@ std::optional<LastWord> Witness::stuckWork() const
     std::optional<LastWord> best;
     int tried = 0;
     for (const Reading *reading : m_book.readingsFor(m_node, Complaint::Kind::Stuck)) {
-        for (const TailLine &line : plainLinesOf(facts(), *reading)) {
+        for (const TailLine &line : plainLinesOf(facts(), *reading, tenantText())) {
             const qint64 waited = line.time ? askedAt({line}) - *line.time : 0;
             const bool waits = waited >= kLeftWaitingMs && isAbout(line);
             auto word =
@@ -256,7 +258,8 @@ QVector<LastWord> Witness::differences() const
 {
     QVector<LastWord> found;
     for (const Reading *reading : m_book.readingsFor(m_node, Complaint::Kind::Difference)) {
-        for (const TailLine &line : owns(*reading) ? plainLinesOf(facts(), *reading) : LogTail()) {
+        for (const TailLine &line :
+             owns(*reading) ? plainLinesOf(facts(), *reading, tenantText()) : LogTail()) {
             if (const auto word = m_book.understand(line, Complaint::Kind::Difference)) {
                 found.append(*word);
             }
@@ -300,7 +303,7 @@ LogTail Witness::search(const LastWord &word, const QString &pattern) const
             ? owns(*reading) && !isLog(*reading) && !probe.endsWith(QLatin1String(".status"))
             : anyGlobMatches(in, probe);
         if (isAsked && probe != word.line.source.probe) {
-            found += plainLinesOf(facts(), *reading);
+            found += plainLinesOf(facts(), *reading, tenantText());
         }
     }
     found.removeIf([&](const TailLine &line) { return !m_book.matches(pattern, line.record.message); });
@@ -313,7 +316,7 @@ QVector<SourceRef> Witness::placesNamedIn(const LastWord &word) const
     static const QRegularExpression path(QStringLiteral(R"([ '](/[^\s':]+))"));
     const Reading *reading = facts().reading(m_node, QStringLiteral("host.places"));
     QVector<SourceRef> found;
-    for (const TailLine &line : reading ? plainLinesOf(facts(), *reading) : LogTail()) {
+    for (const TailLine &line : reading ? plainLinesOf(facts(), *reading, tenantText()) : LogTail()) {
         const QString place = path.match(line.record.message).captured(1);
         if (!place.isEmpty() && word.line.record.message.contains(place)) {
             found.append(line.source);

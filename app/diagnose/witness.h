@@ -52,6 +52,7 @@ public:
 
 private:
     const FactBook &facts() const { return m_book.facts(); }
+    TenantText tenantText() const { return tenantTextFor(m_component.id); }
     bool owns(const Reading &reading) const;
     bool isLog(const Reading &reading) const;
     bool isAbout(const TailLine &line) const;

@@ -70,6 +70,7 @@ public:
     const QVector<RemedyRule> &remedies() const { return m_remedies; }
     const QVector<Complaint> &complaints() const { return m_complaints; } ///< those that tell most first
     const QVector<Question> &questions() const { return m_questions; } ///< in the order to ask them
+    const QVector<ProvenanceRule> &provenance() const { return m_provenance; } ///< the first match decides
     /// The one called `id`, else the usual one; without any it has no places.
     const Distribution &distribution(const QString &id = {}) const;
     /// A distribution says where this is: "path.pki".
@@ -101,6 +102,7 @@ private:
     QVector<RemedyRule> m_remedies;
     QVector<Complaint> m_complaints;
     QVector<Question> m_questions;
+    QVector<ProvenanceRule> m_provenance;
     QHash<QString, qsizetype> m_componentAt;
     QHash<QString, qsizetype> m_probeAt;
     QHash<QString, qsizetype> m_factAt;

@@ -5,6 +5,7 @@
 
 #include "knowledge/expressionreader.h"
 #include "knowledge/packdocument.h"
+#include "knowledge/packprovenance.h"
 #include "knowledge/pattern.h"
 #include "knowledge/syntaxes.h"
 
@@ -115,7 +116,7 @@ void PackLoader::readPack(const Cursor &pack)
 {
     if (!pack.object({"schema", "pack", "components", "probes", "facts", "signatures", "checks", "causes",
                       "cycles", "remedies", "complaints", "commands", "actions", "verifications", "language",
-                      "texts", "distributions", "questions"})) {
+                      "texts", "distributions", "questions", "provenance"})) {
         return;
     }
     pack.require("schema");
@@ -128,6 +129,7 @@ void PackLoader::readPack(const Cursor &pack)
         pack.child("pack").error(
             QStringLiteral("must be \"%1\", the plugin's folder").arg(pack.place().pack));
     }
+    m_knowledge.m_provenance += readProvenanceRules(pack);
     using ReadOne = void (PackLoader::*)(const Cursor &);
     const std::pair<const char *, ReadOne> parts[] = {
         {"components", &PackLoader::readComponent}, {"probes", &PackLoader::readProbe},
@@ -246,7 +248,7 @@ void PackLoader::readComponent(const Cursor &at)
 void PackLoader::readProbe(const Cursor &at)
 {
     if (!at.object({"id", "component", "wave", "title", "ask", "run", "seconds", "kilobytes", "keep",
-                    "rights", "anyOf", "syntax", "paths", "recognise", "when"})) {
+                    "rights", "anyOf", "syntax", "paths", "recognise", "when", "writer"})) {
         return;
     }
     Probe made;
@@ -269,6 +271,7 @@ void PackLoader::readProbe(const Cursor &at)
             == QLatin1String("root")
         ? Rights::Root
         : Rights::Any;
+    made.writer = readWriter(at);
     made.anyOf = at.texts("anyOf");
     made.syntax = at.oneOf("syntax", probeSyntaxes(), QString());
     made.paths = paths(at, "paths");

@@ -35,7 +35,11 @@ inline constexpr auto kFields<Probe> = recordfields::all(&Probe::id, &Probe::com
                                                          &Probe::run, &Probe::seconds, &Probe::bytes,
                                                          &Probe::keep, &Probe::rights, &Probe::anyOf,
                                                          &Probe::syntax, &Probe::title, &Probe::ask,
-                                                         &Probe::paths, &Probe::recognise);
+                                                         &Probe::paths, &Probe::recognise, &Probe::writer);
+
+template <>
+inline constexpr auto kFields<ProvenanceRule> = recordfields::all(&ProvenanceRule::in, &ProvenanceRule::line,
+                                                                  &ProvenanceRule::writer);
 
 template <>
 inline constexpr auto kFields<ProbeCondition> = recordfields::all(&ProbeCondition::probe,

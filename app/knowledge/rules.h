@@ -164,6 +164,13 @@ struct Question {
     LocalText reason;
 };
 
+/// Lines that have another writer than the rest of their probe's output.
+struct ProvenanceRule {
+    QStringList in; ///< probes (globs)
+    QString line; ///< RE2
+    Provenance writer = Provenance::Undeclared; ///< Undeclared: that of the line before
+};
+
 struct ProbeCondition {
     QString probe;
     ExpressionPtr when; ///< wave 2 only; unknown counts as true

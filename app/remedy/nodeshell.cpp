@@ -41,9 +41,8 @@ QByteArray agentText()
     QStringList tools = executablesIn(QString::fromUtf8(common + agent));
     tools.removeIf([](const QString &name) { return name.contains(u'/'); });
     agent.replace("@TOOLS@", tools.join(u' ').toUtf8()).replace("@FORBIDDEN@", secretPlacesCase());
-    return "gr_common=" + shellWord(common)
-        + "\ngr_filter=" + shellWord(filterProgram()) + "\ngr_patch=" + shellWord(scriptText("patch.awk"))
-        + '\n' + agent;
+    return "gr_common=" + shellWord(common) + "\ngr_filter=" + shellWord(filterProgram())
+        + "\ngr_patch=" + shellWord(scriptText("patch.awk")) + '\n' + agent;
 }
 
 /// How many bytes at the end of `buffer` may be the beginning of `mark`. All before them is the node's, and a

@@ -38,7 +38,8 @@ QByteArray ShellLauncher::script() const
     const QByteArray start = "exec ${b}sh -s";
     QByteArray script = "LC_ALL=C; export LC_ALL; b=/bin/; [ -z \"$GORDIAN_ROOT\" ] || b=; ";
     if (m_rights != ShellRights::Account) {
-        script += "if [ \"$(PATH=${b:+/usr/bin:/bin:}$PATH; id -u)\" = 0 ]; then echo " + m_mark + " root; " + start + "; fi; ";
+        script += "if [ \"$(PATH=${b:+/usr/bin:/bin:}$PATH; id -u)\" = 0 ]; then echo " + m_mark + " root; "
+            + start + "; fi; ";
         script += "if sudo -k -n /bin/sh -s </dev/null >/dev/null 2>&1; then echo " + m_mark
             + " sudo; exec sudo -k -n /bin/sh -s; fi; ";
     }

@@ -68,7 +68,7 @@ complaints:
   container-memory:
     order: 10
     in: [workloads.objects]
-    line: ' Container (?P<detail>\S+) ended=OOMKilled'
+    line: '^\S+ Container (?P<detail>\S+) ended=OOMKilled'
     ends: true
     proof: {line: '^(?:limits:|memory: )'}
     title: '{component} is ended by the kernel: it needs more memory than it may have'
@@ -81,7 +81,7 @@ complaints:
   container-not-started:
     order: 11
     in: [workloads.objects]
-    line: ' Container \S+ (?:ended=(?:StartError|ContainerCannotRun) .*?|waits=(?:CreateContainer\w*Error|RunContainerError|InvalidImageName|ErrImageNeverPull)) said=(?P<detail>.+)'
+    line: '^\S+ Container \S+ (?:ended=(?:StartError|ContainerCannotRun) .*?|waits=(?:CreateContainer\w*Error|RunContainerError|InvalidImageName|ErrImageNeverPull)) said=(?P<detail>.+)'
     ends: true
     title: 'The container of {component} cannot be started'
     why: >-
@@ -93,7 +93,7 @@ complaints:
   container-killed:
     order: 41
     in: [workloads.objects]
-    line: ' Container (?P<detail>\S+) ended=Error exit=137 restarts=(?:[2-9]|\d\d)'
+    line: '^\S+ Container (?P<detail>\S+) ended=Error exit=137 restarts=(?:[2-9]|\d\d)'
     ends: true
     proof: {in: [workloads.events, host.changes], line: ' {detail} Unhealthy |\.timer$|/cron\.d/'}
     title: '{component} is killed from outside, again and again'

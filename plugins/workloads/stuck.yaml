@@ -4,7 +4,7 @@ complaints:
     order: 70
     kind: stuck
     in: [workloads.objects]
-    line: ' Node /(?P<object>\S+) ready=(?:False|Unknown) (?P<detail>.+)'
+    line: '^\S+ Node /(?P<object>\S+) ready=(?:False|Unknown) (?P<detail>.+)'
     ends: true
     title: 'The API calls {object} not ready'
     why: >-
@@ -18,7 +18,7 @@ complaints:
     order: 71
     kind: stuck
     in: [workloads.objects]
-    line: ' DaemonSet (?P<object>\S+/(?:kube-proxy|calico-node|cilium|kube-flannel-ds|weave-net|canal)) nodes=0 (?P<detail>nodeSelector=.*)'
+    line: '^\S+ DaemonSet (?P<object>\S+/(?:kube-proxy|calico-node|cilium|kube-flannel-ds|weave-net|canal)) nodes=0 (?P<detail>nodeSelector=.*)'
     unless: 'non-calico|non-existing|disabled'
     ends: true
     title: '{object} is to run on no node at all'
@@ -34,7 +34,7 @@ complaints:
     order: 72
     kind: stuck
     in: [workloads.objects]
-    line: ' Deployment (?P<object>\S+) .* refused=(?P<detail>.+)'
+    line: '^\S+ Deployment (?P<object>\S+) .* refused=(?P<detail>.+)'
     proof: {in: [apiserver.manifest], line: '--(?:enable|disable)-admission-plugins=.*,|--admission-control'}
     title: 'The API refuses the pods of {object}'
     why: >-
@@ -48,7 +48,7 @@ complaints:
     order: 73
     kind: stuck
     in: [workloads.objects]
-    line: ' Deployment (?P<detail>\S+) wanted=[1-9]\d* made=0 paused=false refused=$'
+    line: '^\S+ Deployment (?P<detail>\S+) wanted=[1-9]\d* made=0 paused=false refused=$'
     proof: {in: [controller-manager.manifest], line: '--controllers=|--leader-elect-'}
     title: 'Nobody makes the pods of a deployment'
     why: >-
@@ -63,7 +63,7 @@ complaints:
     order: 74
     kind: stuck
     in: [workloads.objects]
-    line: ' CertificateSigningRequest /(?P<detail>\S+ signer=kubernetes.io/kube-apiserver-client-kubelet state=(?:Approved)?)$'
+    line: '^\S+ CertificateSigningRequest /(?P<detail>\S+ signer=kubernetes.io/kube-apiserver-client-kubelet state=(?:Approved)?)$'
     proof: {in: [controller-manager.manifest], line: '--controllers=|--cluster-signing'}
     title: 'A kubelet''s request for a certificate is not answered'
     why: >-
@@ -78,7 +78,7 @@ complaints:
     order: 76
     kind: stuck
     in: [workloads.objects]
-    line: ' Pod (?P<object>\S+) (?:Pending|Running) unready'
+    line: '^\S+ Pod (?P<object>\S+) (?:Pending|Running) unready'
     proof: {in: [workloads.events], line: ' {object} (?:Unhealthy|Failed|Err|Inspect)'}
     title: '{object} does not become ready'
     why: >-
@@ -92,7 +92,7 @@ complaints:
     order: 69
     kind: stuck
     in: [workloads.duties]
-    line: ' Client (?P<object>\S+) (?P<detail>.+)'
+    line: '^\S+ Client (?P<object>\S+) (?P<detail>.+)'
     unless: '(?i)time-?out|timed out|deadline|canceled|EOF|currently unable|reset by peer|:6443 was refused|template'
     ends: true
     title: 'kubectl with {object} gets nothing from the API'
@@ -107,7 +107,7 @@ complaints:
     order: 79
     kind: stuck
     in: [workloads.duties]
-    line: ' Lease (?P<detail>\S+ not renewed .*)'
+    line: '^\S+ Lease (?P<detail>\S+ not renewed .*)'
     ends: true
     proof: {line: '--leader-elect|--kubeconfig'}
     title: 'A part of the control plane does not lead: nobody renews its lease'
@@ -122,7 +122,7 @@ complaints:
     order: 71
     kind: stuck
     in: [workloads.objects]
-    line: ' Node /(?P<object>\S+) under=(?P<detail>.+)'
+    line: '^\S+ Node /(?P<object>\S+) under=(?P<detail>.+)'
     ends: true
     proof: {in: [kubelet.config], line: '^eviction|Reserved:|\.(?:available|inodesFree):'}
     title: '{object} takes no pods, and evicts those it has'
@@ -137,7 +137,7 @@ complaints:
     order: 72
     kind: stuck
     in: [workloads.duties]
-    line: ' Node /(?P<object>\S+) unserved (?P<detail>.+)'
+    line: '^\S+ Node /(?P<object>\S+) unserved (?P<detail>.+)'
     unless: '(?i)time-?out|timed out|deadline|canceled|EOF|currently unable|reset by peer|address not allowed|User "kubernetes-admin"'
     ends: true
     proof: {in: [apiserver.manifest], line: '--kubelet-|--egress|^(?:clientCAFile|address|port|enableServer|mode|tls\w+):'}
@@ -154,7 +154,7 @@ complaints:
     order: 72
     kind: stuck
     in: [workloads.objects]
-    line: ' (?:Job|StatefulSet|DaemonSet) (?P<object>\S+) .*lacks-pods'
+    line: '^\S+ (?:Job|StatefulSet|DaemonSet) (?P<object>\S+) .*lacks-pods'
     unless: ' unseen'
     proof: {in: [workloads.events], line: ' {object} FailedCreate '}
     title: 'The API refuses the pods of {object}'
@@ -169,7 +169,7 @@ complaints:
     order: 73
     kind: stuck
     in: [workloads.objects]
-    line: ' Deployment (?P<object>\S+) (?P<detail>wanted=[1-9]\d* made=0 paused=true)'
+    line: '^\S+ Deployment (?P<object>\S+) (?P<detail>wanted=[1-9]\d* made=0 paused=true)'
     title: '{object} is paused and has no pods'
     why: >-
       For a paused deployment no new replica set is made, whatever is changed in it.
@@ -182,7 +182,7 @@ complaints:
     order: 73
     kind: stuck
     in: [workloads.objects]
-    line: ' (?P<detail>(?:Job|StatefulSet|DaemonSet) \S+) .*\bunseen\b'
+    line: '^\S+ (?P<detail>(?:Job|StatefulSet|DaemonSet) \S+) .*\bunseen\b'
     proof: {in: [controller-manager.manifest], line: '--controllers=|--leader-elect-|--concurrent-'}
     title: 'No controller has looked at a workload'
     why: >-
@@ -197,7 +197,7 @@ complaints:
     order: 73
     kind: stuck
     in: [workloads.objects]
-    line: ' Pod (?P<detail>\S+ unseen-by=\S+)'
+    line: '^\S+ Pod (?P<detail>\S+ unseen-by=\S+)'
     proof: {in: [scheduler.manifest], line: '--config=|--scheduler-name|--leader-elect-|--policy'}
     title: 'No scheduler has looked at a pod'
     why: >-
@@ -211,7 +211,7 @@ complaints:
     order: 78
     kind: stuck
     in: [workloads.objects]
-    line: ' Pod (?P<object>\S+) unplaced (?P<detail>.+)'
+    line: '^\S+ Pod (?P<object>\S+) unplaced (?P<detail>.+)'
     unless: 'not-ready|unreachable|no nodes available|SchedulingGated|scheduling gates'
     title: 'No node takes {object}'
     why: >-
@@ -225,7 +225,7 @@ complaints:
     order: 77
     kind: stuck
     in: [workloads.objects, workloads.duties]
-    line: ' (?:Pod|Namespace) /?(?P<object>\S+) undeleted (?P<detail>finalizers=\[.*|.*finalizers remaining.*|.*(?:[Ff]ail|unable).*)'
+    line: '^\S+ (?:Pod|Namespace) /?(?P<object>\S+) undeleted (?P<detail>finalizers=\[.*|.*finalizers remaining.*|.*(?:[Ff]ail|unable).*)'
     title: '{object} was deleted and does not go'
     why: >-
       An object stays until each of its finalizers has been taken off by its controller, and a namespace until all in it
@@ -238,7 +238,7 @@ complaints:
     order: 75
     kind: stuck
     in: [workloads.objects]
-    line: ' Container (?P<object>kube-system/(?:etcd|kube-[a-z-]+?)-\S+) (?P<detail>ended=\S+ exit=\d+ restarts=(?:[2-9]|\d\d+)) brief=true'
+    line: '^\S+ Container (?P<object>kube-system/(?:etcd|kube-[a-z-]+?)-\S+) (?P<detail>ended=\S+ exit=\d+ restarts=(?:[2-9]|\d\d+)) brief=true'
     ends: true
     title: '{object} starts, and ends again before it is ready'
     why: >-

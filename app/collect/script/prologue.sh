@@ -315,14 +315,14 @@ theirs() (
     have setpriv && exec setpriv --reuid "$gn_a" --regid 65534 --clear-groups "$@"
 )
 
-# Sets gn_a and gn_b to the numbers of its owner and group.
+# Sets gn_a to the UID of its owner.
 gn_owner() {
     set -f
     # shellcheck disable=SC2046 # the fields of one line
     set -- $(ls -ldn "$1" 2>/dev/null)
     set +f
-    gn_a=${3-} gn_b=${4-}
-    [ -n "$gn_b" ]
+    gn_a=${3-}
+    [ -n "$gn_a" ]
 }
 
 # The kubelet's layout: /var/log/pods/NAMESPACE_POD_UID/CONTAINER/ATTEMPT.log, rotated ATTEMPT.log.DATE[.gz]
@@ -444,6 +444,11 @@ processes() {
     ! pids "$@" || echo "$PIDS"
 }
 
+# host_network /proc/N: false for a process in a pod's own network namespace. Any pod may call a program "etcd"; those of the
+# control plane use the host's network.
+# shellcheck disable=SC3013 # -ef: as -nt above
+host_network() { [ ! -e "$1/ns/net" ] || [ "$1/ns/net" -ef "$ROOT/proc/1/ns/net" ]; }
+
 # Does a program of this name run, in a pod or as the system's own? The kernel keeps 15 characters of a name.
 runs() {
     for gn_f in "$ROOT"/proc/[0-9]*; do
@@ -451,6 +456,7 @@ runs() {
         read -r gn_b <"$gn_f/comm"
         [ -n "$gn_b" ] && case $1 in "$gn_b"*) ;; *) false ;; esac || continue
         [ "$gn_b" = "$1" ] || [ "${#gn_b}" = 15 ] || continue
+        host_network "$gn_f" || continue
         while read -r gn_k; do
             case $gn_k in *kubepods* | *crio-* | */docker*) return 0 ;; esac
         done <"$gn_f/cgroup"

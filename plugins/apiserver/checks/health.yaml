@@ -106,6 +106,7 @@ facts:
 probes:
   apiserver.health:
     component: apiserver
+    writer: control-plane
     title: 'kube-apiserver: livez and readyz in full'
     ask: kubectl get --raw '/readyz?verbose'
     run: !file health.sh

@@ -8,6 +8,7 @@ facts:
 probes:
   apiserver.kube-vip:
     component: apiserver
+    writer: control-plane
     wave: 2
     title: 'kube-vip: its kubeconfig and newest log'
     ask: crictl logs --tail 50 $(crictl ps -a --name kube-vip -q | head -n 1)

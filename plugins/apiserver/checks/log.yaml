@@ -1,6 +1,7 @@
 probes:
   apiserver.log:
     component: apiserver
+    writer: control-plane
     wave: 2
     title: 'kube-apiserver: newest log'
     ask: crictl logs --tail 50 $(crictl ps -a --name kube-apiserver -q | head -n 1)

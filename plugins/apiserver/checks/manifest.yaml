@@ -386,6 +386,7 @@ facts:
 probes:
   apiserver.manifest:
     component: apiserver
+    writer: root
     title: 'kube-apiserver: manifest and files it is started with'
     ask: cat {path.manifests}/kube-apiserver.yaml
     run: !file manifest.sh

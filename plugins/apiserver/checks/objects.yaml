@@ -27,6 +27,7 @@ facts:
 probes:
   apiserver.objects:
     component: apiserver
+    writer: control-plane
     wave: 2
     title: 'Objects of the cluster: aggregated APIs, webhooks, nodes'' pod networks, join data'
     ask: kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations,apiservices

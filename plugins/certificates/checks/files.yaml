@@ -607,6 +607,7 @@ facts:
 probes:
   certificates.files:
     component: certificates
+    writer: root
     title: Certificates on disk, and whether their keys fit
     ask: for c in {path.pki}/*.crt {path.etcd-pki}/*.crt; do openssl x509 -in "$c" -noout -subject -issuer -dates -ext subjectAltName; done
     run: !file files.sh

@@ -5,6 +5,7 @@ facts:
 probes:
   certificates.kubeconfigs:
     component: certificates
+    writer: root
     title: Certificates and servers named in kubeconfigs
     ask: 'kubeadm certs check-expiration; grep server: {path.kubernetes}/*.conf'
     run: !file kubeconfigs.sh

@@ -1,6 +1,7 @@
 probes:
   cni.agent-log:
     component: cni
+    writer: control-plane
     wave: 2
     title: Logs of the network agents
     ask: kubectl logs -n kube-system --tail 50 -l k8s-app=calico-node --all-containers

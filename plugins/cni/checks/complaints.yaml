@@ -37,6 +37,7 @@ facts:
 probes:
   cni.complaints:
     component: cni
+    writer: root
     title: What the kubelet says of the network at this moment
     ask: journalctl -u {unit.kubelet} -n 50 --no-pager | grep -i cni
     run: !file complaints.sh

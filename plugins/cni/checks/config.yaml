@@ -155,6 +155,7 @@ facts:
 probes:
   cni.config:
     component: cni
+    writer: root
     title: CNI configuration
     ask: ls -l {path.cni-config}; cat {path.cni-config}/*
     run: !file config.sh

@@ -6,18 +6,24 @@ checks:
     outcomes:
       - if:
           any:
-            - container.state[*/calico-node-*/calico-node] is running
-            - container.state[*/kube-flannel*/kube-flannel] is running
-            - container.state[*/cilium-*/cilium-agent] is running
-            - container.state[*/weave-net-*/weave] is running
-            - container.state[*/antrea-agent-*/antrea-agent] is running
+            - container.state[kube-system/calico-node-*/calico-node] is running
+            - container.state[calico-system/calico-node-*/calico-node] is running
+            - container.state[kube-system/kube-flannel*/kube-flannel] is running
+            - container.state[kube-flannel/kube-flannel*/kube-flannel] is running
+            - container.state[kube-system/cilium-*/cilium-agent] is running
+            - container.state[cilium/cilium-*/cilium-agent] is running
+            - container.state[kube-system/weave-net-*/weave] is running
+            - container.state[kube-system/antrea-agent-*/antrea-agent] is running
         healthy: '{subject} runs'
       - if:
           any:
-            - container.state[*/calico-node-*/calico-node] is exited
-            - container.state[*/kube-flannel*/kube-flannel] is exited
-            - container.state[*/cilium-*/cilium-agent] is exited
-            - container.state[*/weave-net-*/weave] is exited
-            - container.state[*/antrea-agent-*/antrea-agent] is exited
+            - container.state[kube-system/calico-node-*/calico-node] is exited
+            - container.state[calico-system/calico-node-*/calico-node] is exited
+            - container.state[kube-system/kube-flannel*/kube-flannel] is exited
+            - container.state[kube-flannel/kube-flannel*/kube-flannel] is exited
+            - container.state[kube-system/cilium-*/cilium-agent] is exited
+            - container.state[cilium/cilium-*/cilium-agent] is exited
+            - container.state[kube-system/weave-net-*/weave] is exited
+            - container.state[kube-system/antrea-agent-*/antrea-agent] is exited
         failed: '{subject} has exited and none runs'
     otherwise: {unknown: No agent of a known network was seen}

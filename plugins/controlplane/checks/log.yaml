@@ -1,6 +1,7 @@
 probes:
   controller-manager.log:
     component: controller-manager
+    writer: control-plane
     wave: 2
     title: 'kube-controller-manager: newest log'
     ask: crictl logs --tail 50 $(crictl ps -a --name kube-controller-manager -q | head -n 1)
@@ -22,6 +23,7 @@ probes:
 
   scheduler.log:
     component: scheduler
+    writer: control-plane
     wave: 2
     title: 'kube-scheduler: newest log'
     ask: crictl logs --tail 50 $(crictl ps -a --name kube-scheduler -q | head -n 1)

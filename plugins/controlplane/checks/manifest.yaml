@@ -356,6 +356,7 @@ facts:
 probes:
   controller-manager.manifest:
     component: controller-manager
+    writer: root
     title: 'kube-controller-manager: manifest and kubeconfig'
     ask: cat {path.manifests}/kube-controller-manager.yaml
     run: !file manifest.sh
@@ -364,6 +365,7 @@ probes:
 
   scheduler.manifest:
     component: scheduler
+    writer: root
     title: 'kube-scheduler: manifest and kubeconfig'
     ask: cat {path.manifests}/kube-scheduler.yaml
     run: !file manifest-2.sh

@@ -1,6 +1,7 @@
 probes:
   coredns.log:
     component: coredns
+    writer: control-plane
     wave: 2
     title: CoreDNS log
     ask: kubectl get pods,networkpolicies -n kube-system -o wide; kubectl logs -n kube-system -l k8s-app=kube-dns --tail 50

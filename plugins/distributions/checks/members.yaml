@@ -2,6 +2,7 @@
 probes:
   distribution.dqlite:
     component: apiserver
+    writer: root
     title: The members of dqlite, and whether they can be reached
     ask: cat {path.dqlite}/cluster.yaml
     run: !file dqlite.sh
@@ -14,6 +15,7 @@ probes:
 
   distribution.k0s-members:
     component: etcd
+    writer: control-plane
     title: The members of etcd, as k0s lists them
     ask: k0s etcd member-list; k0s kubectl get etcdmembers
     run: !file k0s-members.sh

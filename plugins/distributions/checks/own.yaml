@@ -2,6 +2,7 @@
 probes:
   distribution.settings:
     component: kubelet
+    writer: root
     title: The distribution's settings
     ask: cat {path.config}
     run: !file settings.sh
@@ -12,6 +13,7 @@ probes:
 
   distribution.datastore:
     component: apiserver
+    writer: root
     title: Kind and size of the datastore
     ask: du -sh {path.sqlite} {path.etcd-data}
     run: !file datastore.sh
@@ -23,6 +25,7 @@ probes:
 
   distribution.server:
     component: network
+    writer: root
     title: The server that this node joins
     ask: grep -rshoE '^ *server:.+|^[A-Z0-9]+_URL=\S+|--server[= ]\S+' {path.config} /etc/systemd/system/{unit.kubelet}.service*; getent hosts SERVER; curl -vk https://SERVER/cacerts
     run: !file server.sh
@@ -35,6 +38,7 @@ probes:
 
   distribution.peers:
     component: network
+    writer: root
     title: The other nodes that this one knows of
     ask: cat {path.data}/agent/etc/*load-balancer.json; bridge fdb show dev flannel.1
     run: !file peers.sh

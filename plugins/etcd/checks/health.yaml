@@ -158,6 +158,7 @@ facts:
 probes:
   etcd.health:
     component: etcd
+    writer: control-plane
     title: 'etcd: health and metrics of the member'
     ask: curl -s http://127.0.0.1:2381/health
     run: !file health.sh

@@ -1,6 +1,7 @@
 probes:
   etcd.log:
     component: etcd
+    writer: control-plane
     wave: 2
     title: 'etcd: newest log'
     ask: crictl logs --tail 50 $(crictl ps -a --name etcd -q | head -n 1)

@@ -9,7 +9,7 @@ case "$l" in *127.0.0.1*|'') u=https://127.0.0.1:2379 ;; *) u=${l%%,*} ;; esac
 id=
 if ! have etcdctl; then
   have crictl || na no-etcdctl
-  id=$(cri ps --state Running --name '^etcd$' -q 2>/dev/null); id=${id%%"$NL"*}
+  id=$(cri ps --label io.kubernetes.pod.namespace=kube-system --state Running --name '^etcd$' -q 2>/dev/null); id=${id%%"$NL"*}
   [ -n "$id" ] || na etcd-container-not-running
 fi
 ctl() {

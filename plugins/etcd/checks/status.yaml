@@ -104,6 +104,7 @@ facts:
 probes:
   etcd.status:
     component: etcd
+    writer: control-plane
     wave: 2
     title: 'etcd: status, alarms and members by etcdctl'
     ask: etcdctl --cacert {path.etcd-ca-cert} --cert {path.etcd-server-cert} --key {path.etcd-server-key} endpoint status --cluster -w table

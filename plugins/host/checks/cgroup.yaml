@@ -102,6 +102,7 @@ facts:
 probes:
   host.cgroup:
     component: host
+    writer: root
     title: 'Control groups: version and memory controller'
     ask: stat -fc %T /sys/fs/cgroup; cat /proc/cgroups
     run: !file cgroup.sh

@@ -7,6 +7,7 @@ facts:
 probes:
   host.changes:
     component: host
+    writer: root
     wave: 2
     title: Settings that were changed in the last week
     ask: find {path.kubernetes} /etc/containerd /etc/systemd/system -type f -mtime -7 -ls

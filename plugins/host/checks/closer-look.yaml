@@ -2,6 +2,7 @@
 probes:
   host.suspended:
     component: host
+    writer: root
     wave: 2
     title: 'Parts of the cluster that a signal has stopped'
     ask: ps -eo pid,stat,comm | grep ' [Tt]'
@@ -19,6 +20,7 @@ probes:
 
   host.places:
     component: host
+    writer: root
     wave: 2
     title: 'The files that are complained of, as the node has them'
     ask: namei -l PATH

@@ -110,6 +110,7 @@ facts:
 probes:
   host.disks:
     component: host
+    writer: root
     title: Disk space and inodes where Kubernetes writes
     ask: df -h; df -i
     run: !file disks.sh

@@ -1,6 +1,7 @@
 probes:
   host.kernel-log:
     component: host
+    writer: root
     wave: 2
     title: Kernel messages of this boot
     ask: journalctl -k -b --no-pager -n 200; journalctl -b -1 -e --no-pager -n 100

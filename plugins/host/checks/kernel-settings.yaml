@@ -81,6 +81,7 @@ facts:
 probes:
   host.kernel-settings:
     component: host
+    writer: root
     title: Kernel modules and sysctls that Kubernetes needs
     ask: sysctl net.ipv4.ip_forward net.bridge.bridge-nf-call-iptables
     run: !file kernel-settings.sh

@@ -39,6 +39,7 @@ facts:
 probes:
   host.kubernetes-services:
     component: host
+    writer: root
     title: Services of an installation without pods for the control plane
     ask: systemctl status --no-pager -l 'kube-*' etcd 'k3s*' 'rke2-*' 'k0s*'
     run: !file kubernetes-services.sh

@@ -20,6 +20,7 @@ facts:
 probes:
   host.memory:
     component: host
+    writer: root
     title: Memory, swap, load and pressure
     ask: free -h; swapon --show; uptime
     run: |

@@ -32,6 +32,7 @@ facts:
 probes:
   host.runtime-base:
     component: host
+    writer: root
     title: 'What containers stand on: file system of the images, runc'
     ask: runc --version; findmnt -T {path.runtime-data}
     run: !file runtime-base.sh

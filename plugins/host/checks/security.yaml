@@ -17,6 +17,7 @@ facts:
 probes:
   host.security:
     component: host
+    writer: root
     title: SELinux and AppArmor
     ask: getenforce; aa-status
     run: !file security.sh

@@ -156,6 +156,7 @@ facts:
 probes:
   host.storage:
     component: host
+    writer: root
     title: 'Disks: which hold Kubernetes'' data, and their state'
     ask: lsblk -o NAME,SIZE,RO,STATE,MOUNTPOINT; dmesg | grep -i 'i/o error'
     run: !file storage.sh

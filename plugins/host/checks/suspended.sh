@@ -4,7 +4,7 @@ for f in $(grep -ls '^State:.[Tt]' "$ROOT"/proc/[0-9]*/status); do
     case $key in Name:) name=$value ;; State:) state="$value $rest" ;; Pid:) number=$value ;; Uid:) owner=$value; break ;; esac
   done < "$f"
   # Anybody may call a program of his own "kubelet".
-  [ "$owner" = 0 ] || continue
+  [ "$owner" = 0 ] && host_network "${f%/status}" || continue
   case $name in
   containerd | crio) of=runtime ;;
   k3s | k3s-server | k3s-agent | rke2 | k0s | kubelite) of=kubelet ;;

@@ -66,6 +66,7 @@ facts:
 probes:
   host.system:
     component: host
+    writer: root
     title: Operating system, kernel, processors and age of the node
     ask: uname -a; cat /etc/os-release; nproc; uptime
     run: !file system.sh

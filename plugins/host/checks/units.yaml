@@ -59,6 +59,7 @@ facts:
 probes:
   host.units:
     component: host
+    writer: root
     title: 'systemd: state of the system and failed units'
     ask: systemctl list-units --failed
     run: !file units.sh

@@ -104,6 +104,7 @@ facts:
 probes:
   kubelet.config:
     component: kubelet
+    writer: root
     title: kubelet configuration
     ask: cat {path.kubelet-config}
     run: !file config.sh

@@ -14,6 +14,7 @@ facts:
 probes:
   kubelet.healthz:
     component: kubelet
+    writer: root
     title: kubelet health endpoint
     ask: curl -s http://127.0.0.1:10248/healthz
     run: !file healthz.sh

@@ -1,6 +1,7 @@
 probes:
   kubelet.journal-errors:
     component: kubelet
+    writer: root
     wave: 2
     title: Errors in the kubelet log
     ask: journalctl -u {unit.kubelet} -n 100 --no-pager

@@ -4,6 +4,7 @@ facts:
 probes:
   kubelet.journal:
     component: kubelet
+    writer: root
     title: kubelet log
     ask: journalctl -u {unit.kubelet} -n 100 --no-pager
     run: !file journal.sh

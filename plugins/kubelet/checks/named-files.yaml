@@ -38,6 +38,7 @@ facts:
 probes:
   kubelet.named-files:
     component: kubelet
+    writer: root
     title: Files that the kubelet's settings name
     ask: ls -l {path.ca-cert} {path.kubelet-kubeconfig} {path.kubelet-config}
     run: !file named-files.sh

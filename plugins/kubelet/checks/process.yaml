@@ -4,6 +4,7 @@ facts:
 probes:
   kubelet.process:
     component: kubelet
+    writer: root
     title: Running kubelet processes
     ask: ps -ef | grep kubelet
     run: !file process.sh

@@ -1,6 +1,7 @@
 probes:
   kubelet.status:
     component: kubelet
+    writer: root
     wave: 2
     title: kubelet service as systemd shows it
     ask: systemctl status {unit.kubelet} --no-pager -l

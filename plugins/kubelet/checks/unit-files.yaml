@@ -28,6 +28,7 @@ facts:
 probes:
   kubelet.unit-files:
     component: kubelet
+    writer: root
     title: kubelet unit and drop-ins
     ask: systemctl cat {unit.kubelet}
     run: systemctl cat {unit.kubelet}.service || na no-such-unit

@@ -52,6 +52,7 @@ facts:
 probes:
   kubelet.unit:
     component: kubelet
+    writer: root
     title: kubelet service
     ask: systemctl status {unit.kubelet} --no-pager -l
     run: TZ=UTC0 systemctl show {unit.kubelet}.service -p Id,LoadState,ActiveState,SubState,UnitFileState,Result,NRestarts,MainPID,ExecMainCode,ExecMainStatus,ExecMainStartTimestamp,ExecMainExitTimestamp,ActiveEnterTimestamp,InactiveEnterTimestamp

@@ -162,6 +162,7 @@ facts:
 probes:
   kubelet.version:
     component: kubelet
+    writer: root
     title: kubelet version
     ask: kubelet --version; kubectl version
     run: |-

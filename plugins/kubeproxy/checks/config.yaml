@@ -1,6 +1,7 @@
 probes:
   kube-proxy.config:
     component: kube-proxy
+    writer: control-plane
     wave: 2
     title: 'The config map of kube-proxy'
     ask: kubectl -n kube-system get configmap kube-proxy -o yaml

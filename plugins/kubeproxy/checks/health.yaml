@@ -106,6 +106,7 @@ facts:
 probes:
   kube-proxy.health:
     component: kube-proxy
+    writer: control-plane
     title: 'kube-proxy: health and mode'
     ask: curl -s http://127.0.0.1:10256/healthz
     run: !file health.sh

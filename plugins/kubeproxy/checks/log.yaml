@@ -1,6 +1,7 @@
 probes:
   kube-proxy.log:
     component: kube-proxy
+    writer: control-plane
     wave: 2
     title: 'kube-proxy: newest log'
     ask: kubectl logs -n kube-system -l k8s-app=kube-proxy --tail 50

@@ -127,6 +127,7 @@ facts:
 probes:
   network.addresses:
     component: network
+    writer: root
     title: Addresses, links, routes and MTU
     ask: ip address; ip route
     run: !file addresses.sh

@@ -101,6 +101,7 @@ facts:
 probes:
   network.balancer:
     component: network
+    writer: root
     title: Load balancer and virtual address of the API server
     ask: systemctl status haproxy keepalived --no-pager; cat /etc/haproxy/haproxy.cfg
     run: !file balancer.sh

@@ -42,6 +42,7 @@ facts:
 probes:
   network.connect:
     component: network
+    writer: root
     title: Attempts to connect to the cluster's ports from this node
     ask: 'grep server: {path.kubelet-kubeconfig}; nc -vz -w 3 HOST 6443'
     run: !file connect.sh

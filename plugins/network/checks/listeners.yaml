@@ -132,6 +132,7 @@ facts:
 probes:
   network.listeners:
     component: network
+    writer: root
     title: Listening ports and whose they are
     ask: ss -lntp
     run: |

@@ -44,6 +44,7 @@ facts:
 probes:
   network.managers:
     component: network
+    writer: root
     title: Who manages the links of pods, and the ranges of the pod network
     ask: nmcli device status; ip rule
     run: !file managers.sh

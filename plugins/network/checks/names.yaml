@@ -113,6 +113,7 @@ facts:
 probes:
   network.names:
     component: network
+    writer: root
     title: Name resolution of the node
     ask: getent hosts $(hostname); cat /etc/hosts /etc/resolv.conf
     run: !file names.sh

@@ -158,6 +158,7 @@ facts:
 probes:
   network.paths:
     component: network
+    writer: root
     title: Rules, links, neighbours and limits that packets meet
     ask: ip rule; ip neigh; sysctl net.ipv4.neigh.default.gc_thresh3
     run: !file paths.sh

@@ -7,6 +7,7 @@ facts:
 probes:
   network.proxies:
     component: network
+    writer: root
     title: HTTP proxies of services and static pods
     ask: systemctl show containerd {unit.kubelet} -p Environment; env | grep -i proxy
     run: !file proxies.sh

@@ -29,6 +29,7 @@ facts:
 probes:
   firewall.rules:
     component: firewall
+    writer: root
     title: Packet filter rules
     ask: iptables-save; nft list ruleset
     run: !file rules.sh

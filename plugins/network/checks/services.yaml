@@ -21,6 +21,7 @@ facts:
 probes:
   firewall.services:
     component: firewall
+    writer: root
     wave: 2
     title: 'Firewall services: firewalld, ufw, nftables'
     ask: systemctl status firewalld ufw nftables --no-pager

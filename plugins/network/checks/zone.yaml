@@ -32,6 +32,7 @@ facts:
 probes:
   firewall.zone:
     component: firewall
+    writer: root
     wave: 2
     title: What firewalld lets in
     ask: firewall-cmd --list-all

@@ -8,6 +8,7 @@ facts:
 probes:
   runtime.answer:
     component: runtime
+    writer: root
     title: Whether containerd answers at its socket
     ask: ctr version; crictl version
     run: !file answer.sh

@@ -34,6 +34,7 @@ facts:
 probes:
   runtime.config-file:
     component: runtime
+    writer: root
     title: Runtime configuration files
     ask: cat {path.runtime-config}
     run: !file config-file.sh

@@ -83,6 +83,7 @@ facts:
 probes:
   runtime.config:
     component: runtime
+    writer: root
     title: Effective containerd configuration
     ask: containerd config dump
     run: containerd config dump

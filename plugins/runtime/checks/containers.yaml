@@ -9,6 +9,7 @@ facts:
 probes:
   runtime.containers:
     component: runtime
+    writer: tenant
     title: Containers
     ask: crictl ps -a
     run: cri ps -a -o json

@@ -4,6 +4,7 @@ facts:
 probes:
   runtime.cri-config:
     component: runtime
+    writer: root
     title: cgroup driver the runtime asks for (CRI)
     ask: crictl info
     run: cri runtime-config

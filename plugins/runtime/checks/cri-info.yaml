@@ -6,6 +6,7 @@ facts:
 probes:
   runtime.cri-info:
     component: runtime
+    writer: root
     title: What the runtime says of itself (CRI)
     ask: crictl info
     run: cri info

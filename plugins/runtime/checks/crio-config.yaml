@@ -24,6 +24,7 @@ facts:
 probes:
   runtime.crio-config:
     component: runtime
+    writer: root
     title: Effective CRI-O configuration
     ask: crio status config
     run: requires conmon crun runc; crio status config 2>/dev/null || crio config 2>/dev/null

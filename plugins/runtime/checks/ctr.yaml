@@ -1,6 +1,7 @@
 probes:
   runtime.ctr:
     component: runtime
+    writer: tenant
     title: Containers as containerd knows them
     ask: ctr -n k8s.io containers ls
     run: !file ctr.sh

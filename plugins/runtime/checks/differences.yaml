@@ -1,6 +1,7 @@
 probes:
   runtime.differences:
     component: runtime
+    writer: root
     wave: 2
     title: 'Settings of containerd that are not its defaults'
     ask: containerd config default | diff - {path.runtime-settings}

@@ -24,6 +24,7 @@ facts:
 probes:
   runtime.docker-info:
     component: runtime
+    writer: root
     title: Docker information
     ask: docker info
     run: !file docker-info.sh

@@ -1,6 +1,7 @@
 probes:
   runtime.exited:
     component: runtime
+    writer: tenant
     wave: 2
     title: How containers ended
     ask: crictl ps -a --state exited; crictl inspect $(crictl ps -a --state exited -q | head -n 1)

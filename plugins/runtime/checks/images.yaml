@@ -19,6 +19,7 @@ facts:
 probes:
   runtime.images:
     component: runtime
+    writer: tenant
     wave: 2
     title: Images on the node
     ask: crictl images

@@ -1,6 +1,7 @@
 probes:
   runtime.journal:
     component: runtime
+    writer: root
     title: Runtime log
     ask: journalctl -u containerd -n 100 --no-pager
     run: !file journal.sh

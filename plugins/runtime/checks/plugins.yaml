@@ -33,6 +33,7 @@ facts:
 probes:
   runtime.plugins:
     component: runtime
+    writer: root
     title: containerd plugins
     ask: ctr plugins ls
     run: ctr --connect-timeout 2s plugins ls

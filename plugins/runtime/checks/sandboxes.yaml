@@ -34,6 +34,7 @@ facts:
 probes:
   runtime.sandboxes:
     component: runtime
+    writer: tenant
     title: Pod sandboxes
     ask: crictl pods
     run: 'cri pods -o json | sed ''s/\("kubectl.kubernetes.io\/last-applied-configuration": \)".*"\(,\{0,1\}\)$/\1""\2/'' '

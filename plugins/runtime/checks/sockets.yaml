@@ -17,6 +17,7 @@ facts:
 probes:
   runtime.sockets:
     component: runtime
+    writer: root
     title: Runtime sockets
     ask: ls -l /run/containerd/containerd.sock /run/crio/crio.sock
     run: !file sockets.sh

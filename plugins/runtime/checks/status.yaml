@@ -1,6 +1,7 @@
 probes:
   runtime.status:
     component: runtime
+    writer: root
     wave: 2
     title: Runtime services as systemd shows them
     ask: systemctl status containerd --no-pager -l

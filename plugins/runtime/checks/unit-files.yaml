@@ -1,6 +1,7 @@
 probes:
   runtime.unit-files:
     component: runtime
+    writer: root
     wave: 2
     title: The runtime's unit and drop-ins
     ask: systemctl cat containerd crio

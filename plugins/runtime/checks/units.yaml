@@ -95,6 +95,7 @@ facts:
 probes:
   runtime.units:
     component: runtime
+    writer: root
     title: Container runtime services
     ask: systemctl status containerd --no-pager -l
     run: !file units.sh

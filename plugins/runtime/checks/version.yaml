@@ -31,6 +31,7 @@ facts:
 probes:
   runtime.version:
     component: runtime
+    writer: root
     title: Runtime versions
     ask: containerd --version; runc --version
     run: !file version.sh

@@ -7,6 +7,7 @@ facts:
 probes:
   static-pods.folder:
     component: static-pods
+    writer: root
     title: 'Static pods: the folder as ls shows it'
     ask: ls -la {path.manifests}
     run: |

@@ -86,6 +86,7 @@ facts:
 probes:
   static-pods.manifests:
     component: static-pods
+    writer: root
     title: Static pod manifests
     ask: cat {path.manifests}/*.yaml
     run: !file manifests.sh

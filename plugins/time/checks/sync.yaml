@@ -103,6 +103,7 @@ facts:
 probes:
   time.sync:
     component: time
+    writer: root
     title: Clock and its synchronisation
     ask: timedatectl; chronyc tracking
     run: !file sync.sh

@@ -1,6 +1,7 @@
 probes:
   workloads.duties:
     component: workloads
+    writer: control-plane
     wave: 2
     title: 'Who leads, what is not deleted, and whether the API reaches the kubelets'
     ask: kubectl -n kube-system get leases -o yaml; kubectl get namespaces; kubectl get --raw /api/v1/nodes/NODE/proxy/healthz

@@ -13,9 +13,9 @@ lines='{{ $it := . }}{{ $made := .metadata.creationTimestamp }}
 {{- else if eq .kind "Pod" }}{{ range .status.conditions }}{{ if and (eq .type "Ready") (ne .status "True") (not $it.metadata.deletionTimestamp) }}
   {{- println .lastTransitionTime $name $it.status.phase "unready" }}{{ end }}{{ end }}
   {{- range .status.conditions }}{{ if and (eq .type "PodScheduled") (eq .status "False") .message }}
-  {{- println .lastTransitionTime $name "unplaced" .message }}{{ end }}{{ end }}
+  {{- println .lastTransitionTime $name "unplaced" (printf "%q" .message) }}{{ end }}{{ end }}
   {{- with .metadata.deletionTimestamp }}{{ println . $name "undeleted" (print "finalizers=" (or $it.metadata.finalizers "none")) }}{{ end }}
-  {{- if not (or .spec.nodeName .status.conditions) }}{{ println $made $name (print "unseen-by=" .spec.schedulerName) }}{{ end }}
+  {{- if not (or .spec.nodeName .status.conditions) }}{{ println $made $name (print "unseen-by=" (urlquery .spec.schedulerName)) }}{{ end }}
   {{- range .status.containerStatuses }}{{ $each := . }}{{ if not .ready }}{{ $container := print "Container " $it.metadata.namespace "/" $it.metadata.name }}
     {{- with .state.waiting }}{{ if and .message (ne .reason "CrashLoopBackOff") }}{{ printf "%v %v waits=%v said=%q\n" $made $container .reason .message }}{{ end }}{{ end }}
     {{- with or .state.terminated .lastState.terminated }}{{ if ne .reason "Completed" }}
@@ -23,7 +23,7 @@ lines='{{ $it := . }}{{ $made := .metadata.creationTimestamp }}
   {{- end }}{{ end }}
 {{- else if eq .kind "Deployment" }}
   {{- printf "%v %v wanted=%v made=%v paused=%v refused=" $made $name .spec.replicas (or .status.replicas 0) (or .spec.paused false) }}
-  {{- range .status.conditions }}{{ if or (eq .type "ReplicaFailure") (eq (print .reason) "ReplicaSetCreateError") }}{{ .message }}{{ end }}{{ end }}{{ println }}
+  {{- range .status.conditions }}{{ if or (eq .type "ReplicaFailure") (eq (print .reason) "ReplicaSetCreateError") }}{{ printf "%q" .message }}{{ end }}{{ end }}{{ println }}
 {{- else if eq .kind "DaemonSet" }}
   {{- printf "%v %v nodes=%v nodeSelector=%v" $made $name .status.desiredNumberScheduled .spec.template.spec.nodeSelector }}
   {{- if ne (print .status.currentNumberScheduled) (print .status.desiredNumberScheduled) }} lacks-pods{{ end }}{{ if not .status.observedGeneration }} unseen{{ end }}{{ println }}

@@ -1,6 +1,7 @@
 probes:
   workloads.objects:
     component: workloads
+    writer: control-plane
     wave: 2
     title: What waits in the API, and since when
     ask: kubectl get nodes,deployments,daemonsets,csr -A

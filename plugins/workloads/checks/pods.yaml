@@ -8,6 +8,7 @@ facts:
 probes:
   workloads.pods:
     component: workloads
+    writer: tenant
     wave: 2
     title: Pods as the API shows them
     ask: kubectl get pods -A -o wide; kubectl describe pod POD -n NAMESPACE
@@ -17,7 +18,7 @@ probes:
       all=$(k get pods -A -o wide | head -n 500)
       printf '%s\n' "$all"
       case $all in
-      *' Pending '*) k get pods -A --field-selector spec.nodeName= -o jsonpath='{range .items[*]}{.metadata.namespace}/{.metadata.name} scheduler={.spec.schedulerName} told={.status.conditions[?(@.type=="PodScheduled")].reason}{"\n"}{end}' ;;
+      *' Pending '*) k get pods -A --field-selector spec.nodeName= -o 'go-template={{ range .items }}{{ .metadata.namespace }}/{{ .metadata.name }} scheduler={{ urlquery .spec.schedulerName }} told={{ range .status.conditions }}{{ if eq .type "PodScheduled" }}{{ .reason }}{{ end }}{{ end }}{{ println }}{{ end }}' ;;
       esac
     anyOf: [kubectl]
     rights: root

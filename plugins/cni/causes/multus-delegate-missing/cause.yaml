@@ -59,6 +59,7 @@ facts:
 probes:
   cni.multus:
     component: cni
+    writer: root
     title: What Multus hands pods on to
     ask: ls -l {path.cni-config} {path.cni-config}/multus.d
     run: !file multus.sh

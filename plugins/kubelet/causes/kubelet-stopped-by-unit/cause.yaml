@@ -38,6 +38,7 @@ facts:
 probes:
   host.units-log:
     component: host
+    writer: root
     wave: 2
     title: What systemd started and stopped last
     ask: journalctl -b --no-pager -o short-iso _PID=1 -n 100

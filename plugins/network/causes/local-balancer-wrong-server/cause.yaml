@@ -57,6 +57,7 @@ facts:
 probes:
   network.local-balancer:
     component: network
+    writer: root
     wave: 2
     when: kubelet.server matches "//(?:127[.]|localhost|\[::1\])"
     title: The servers behind the worker's own balancer

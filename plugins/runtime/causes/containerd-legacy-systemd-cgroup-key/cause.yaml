@@ -59,6 +59,7 @@ facts:
 probes:
   runtime.plugin-errors:
     component: runtime
+    writer: root
     wave: 2
     title: Why containerd plugins did not load
     ask: ctr plugins ls -d

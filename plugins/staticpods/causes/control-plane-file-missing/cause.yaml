@@ -105,6 +105,7 @@ facts:
 probes:
   controller-manager.health:
     component: controller-manager
+    writer: control-plane
     title: 'kube-controller-manager: health endpoint'
     ask: curl -sk https://127.0.0.1:10257/healthz
     run: !file health.sh
@@ -114,6 +115,7 @@ probes:
 
   scheduler.health:
     component: scheduler
+    writer: control-plane
     title: 'kube-scheduler: health endpoint'
     ask: curl -sk https://127.0.0.1:10259/healthz
     run: !file health-2.sh

@@ -63,6 +63,7 @@ sources:
 probes:
   workloads.log:
     component: workloads
+    writer: tenant
     wave: 2
     title: Logs of pods that keep restarting
     ask: kubectl logs --previous --tail 50 POD -n NAMESPACE
@@ -71,6 +72,26 @@ probes:
     syntax: klog
     seconds: 8
     kilobytes: 128
+    # Pod logs in a bundle, except those of the system namespaces.
+    paths:
+      - /var/log/pods/*
+      - /var/log/containers/*
+      - /*/podlogs/*
+      - '!/var/log/pods/kube-system_*'
+      - '!/var/log/containers/*_kube-system_*'
+      - '!/*/podlogs/kube-system-*'
+      - '!/var/log/pods/kube-flannel_*'
+      - '!/var/log/containers/*_kube-flannel_*'
+      - '!/*/podlogs/kube-flannel-*'
+      - '!/var/log/pods/calico-system_*'
+      - '!/var/log/containers/*_calico-system_*'
+      - '!/*/podlogs/calico-system-*'
+      - '!/var/log/pods/tigera-operator_*'
+      - '!/var/log/containers/*_tigera-operator_*'
+      - '!/*/podlogs/tigera-operator-*'
+      - '!/var/log/pods/cilium_*'
+      - '!/var/log/containers/*_cilium_*'
+      - '!/*/podlogs/cilium-*'
 
 signatures:
   workloads.log.back-off:

@@ -1,0 +1,77 @@
+# Lines that have another writer than the rest of their probe's output. The first rule that matches decides.
+# A rule that grants trust is anchored at the start of the line and never skips over text that a tenant can choose.
+provenance:
+  # This extract has the lines of a multi-line value without the line that says whose they are.
+  - in: [kubelet.journal-errors]
+    writer: tenant
+    lines: ['^(?:\S+ +){0,4}\S+\[\d+\]: (?:\t| {4})']
+
+  # Without a writer, a line continues the one before it: klog's multi-line values, and the second line of an OOM kill.
+  - in: [kubelet.journal, apiserver.log, controller-manager.log, scheduler.log]
+    lines: ['^(?:(?:\S+ +){0,4}\S+\[\d+\]: |\S+ std(?:out|err) [FP] )?(?:\t| {4}| > )']
+  - in: [host.kernel-log]
+    lines: ['Memory cgroup out of memory: Killed process .* oom_score_adj:']
+
+  # Only administrators can create pods and events in these namespaces.
+  - in: [workloads.events]
+    writer: control-plane
+    namespaces: &system [kube-system, kube-flannel, calico-system, calico-apiserver, tigera-operator, cilium]
+    lines: ['^\S+ {namespaces}/']
+  - in: [workloads.pods]
+    writer: control-plane
+    namespaces: *system
+    lines: ['^{namespaces}[ /]']
+  - in: [workloads.objects]
+    writer: control-plane
+    namespaces: *system
+    lines: ['^\S+ \w+ {namespaces}/', '^\S+ Node /']
+  - in: [runtime.log-files]
+    writer: root
+    lines: ['^now \d+$', '^\d+ \d+ /var/log/pods/kube-system_']
+  - in: &klogs [kubelet.journal*, controller-manager.log, scheduler.log]
+    writer: control-plane
+    namespaces: *system
+    prefix: '^(?:(?:[^\s\]]+ +){0,4}[\w.-]+(?:\[\d+\])?: |\S+ std(?:out|err) [FP] )?[IWEF]\d{4} [\d:.]+ +\d+ \S+\] '
+    lines:
+      - '"[^"]*"(?: \w+=(?:"(?:[^"\\]|\\.)*"|[^\s"]*))* (?:pod|object)="{namespaces}/'
+      - '(?:Error syncing pod \S+ \(|\w+ probe for )"[\w.-]+_{namespaces}[(_]'
+      # A sandbox is set up before any of the pod's images, commands or volumes are used.
+      - '"?(?:Failed to (?:create|generate) sandbox|CreatePodSandbox for pod|createPodSandbox for pod|GeneratePodSandboxConfig)'
+      - '(?:"Error syncing pod, skipping" err="|Error syncing pod \S+ \S+, skipping: )(?:network is not ready|failed to \\?"(?:Create|Kill)PodSandbox|failed to ensure that the pod)'
+      # Static pods have a UID without dashes.
+      - 'Operation for "\{volumeName:kubernetes\.io/host-path/[\w-]+ podName:[0-9a-f]+ '
+
+  # Runtime errors that are matched to their end and have no room for free text. Other errors of a container's start count for the
+  # node only where the kubelet reports them for a pod in a system namespace.
+  - in: [kubelet.journal*, runtime.journal]
+    writer: root
+    prefix: '^(?:\S+ +){0,5}(?:E\d{4} [\d:.]+ +\d+ \S+\] |time="\S+" level=error msg=)"(?:CreateContainer [\w ]*(?:\\"\w+\\" for \S+ )?|PullImage \S+ )failed" err(?:or)?="(?:rpc error: code = \w+ desc = )?'
+    lines:
+      - '(?:failed to create containerd container: get \w+ version: exec: \S+ executable file not found in \$PATH|container create failed: unknown version specified)(?:\\n)?"'
+      - '(?:failed to [a-z ]+(?: \S+)?: )+(?:Head \S+ proxyconnect tcp: dial tcp \S+ [a-z/: ]+|blob \S+ expected at \S+ blob not found: not found)"'
+
+  # Termination messages, and errors that quote a field of the object.
+  - in: [workloads.objects, workloads.duties]
+    writer: tenant
+    lines: ['^\S+ Container ', '^\S+ \w+ \S+ (?:unplaced |undeleted |nodes=|wanted=.* refused=.)']
+
+  # Messages about a pod or an event repeat its probe and hook output, commands, image names and volume options.
+  - in: *klogs
+    writer: tenant
+    lines:
+      - '\b(?:pod|object)"?[=:](?:"[a-z0-9-]+/|\{"name")'
+      - '\b[a-z0-9.-]+_[a-z0-9-]+\([0-9a-f]{8}-'
+      - '&(?:v1\.)?(?:Event|Container)\{'
+      - '\b(?:prober|nestedpendingoperations)\.go:\d+\]| lifecycle hook '
+      - '(?:ExecSync|(?:Create|Start)Container|PullImage)\b.* from (?:runtime|image) service failed'
+  - in: [runtime.journal]
+    writer: tenant
+    lines: ['msg="(?:Exec(?:Sync)? for|(?:Create|Start)Container |Container creation error|PullImage )']
+
+  # Any pod chooses the names that it looks up, and the names of its processes. Static pods have a UID without dashes.
+  - in: [coredns.log]
+    writer: tenant
+    lines: ['\[INFO\] \S+ - \d+ "']
+  - in: [host.kernel-log]
+    writer: tenant
+    lines: [' invoked oom-killer', 'task_memcg=\S*pod[0-9a-f]{8}[_-]']
