@@ -9,14 +9,17 @@ namespace gordian {
 
 namespace {
 
-/// Removes text that only names programs: comment lines and the patterns of `case` and grep.
+/// Removes text that only mentions a program or a path: comments, patterns and redirections.
 QString withoutMentions(QString shell)
 {
     static const QRegularExpression comment(QStringLiteral(R"re((?m)^[ \t]*#.*$)re"));
     static const QRegularExpression casePattern(QStringLiteral(R"re((;;|\bcase [^\n;]*? in)\s[^();`]*\))re"));
-    static const QRegularExpression grepPattern(QStringLiteral(R"re((?<=grep)(?: -\w+)* '[^'\n]*')re"));
+    static const QRegularExpression filterScript(
+        QStringLiteral(R"re((?<=\bgrep|\bawk|\bsed) (?:[^'"\n|;&()`]|"[^'"\n(`]*")*'[^']*')re"));
+    static const QRegularExpression redirection(QStringLiteral(R"re(\d?[<>]+ *[\w/.-]+)re"));
     return shell.remove(comment)
-        .remove(grepPattern)
+        .remove(filterScript)
+        .remove(redirection)
         .replace(QLatin1String("\\\n"), QLatin1String(" "))
         .replace(casePattern, QStringLiteral("\\1;"));
 }
@@ -53,8 +56,8 @@ QStringList executablesIn(const QString &shell)
     static const QRegularExpression storedCommand(QStringLiteral(R"re(\b(\w+)=["']([^"'\n]*))re"));
     QString text = withoutMentions(shell).replace(arithmetic, QStringLiteral("0"));
     for (const QRegularExpressionMatch &stored : storedCommand.globalMatch(QString(text))) {
-        if (text.contains(
-                QRegularExpression(QStringLiteral(R"re(\$%1 (?:[a-z-]|"\$))re").arg(stored.captured(1))))) {
+        if (text.contains(QRegularExpression(
+                QStringLiteral(R"re((?<!" )\$%1 (?:[a-z-]|"\$))re").arg(stored.captured(1))))) {
             text += u'\n' + stored.captured(2);
         }
     }

@@ -181,8 +181,8 @@ private slots:
               "requires a \\\n tool"}) {
             QVERIFY2(executablesIn(QLatin1String(shell)).contains(u"tool"_s), shell);
         }
-        for (const char *shell :
-             {"journalctl -u tool", "case $1 in a | tool) ;; tool) ;; esac", "# a; tool"}) {
+        for (const char *shell : {"journalctl -u tool", "case $1 in a | tool) ;; tool) ;; esac", "# a; tool",
+                                  "awk '/a|tool|b/'", "env a 2> tool"}) {
             QVERIFY2(!executablesIn(QLatin1String(shell)).contains(u"tool"_s), shell);
         }
     }
