@@ -50,6 +50,16 @@ Result<NodeList> namedBy(const Arguments &arguments)
         });
 }
 
+void tellIgnored(const QVector<Node> &nodes, const Arguments &arguments, Terminal &terminal)
+{
+    HopPlanner planner(sshSettings(arguments));
+    if (const QStringList ignored = ignoredSettings(nodes, planner); !ignored.isEmpty()) {
+        terminal.say(Words::tr("Ignored, because only your own SSH configuration may read or choose these: "
+                               "%1. Pass a configuration that you trust with --ssh-config.")
+                         .arg(ignored.join(QStringLiteral(", "))));
+    }
+}
+
 /// What is printed is kept in logs and pasted into tickets.
 NodeWay printedWay(const Node &node, HopPlanner &planner)
 {
@@ -124,6 +134,7 @@ ExitCode runNodes(const Arguments &arguments, Terminal &terminal, const Phrases 
         terminal.say(phrases.error(list.error()));
         return ExitCode::UsageOrInternal;
     }
+    tellIgnored(list->nodes, arguments, terminal);
     HopPlanner planner(sshSettings(arguments));
     if (arguments.hasJson()) {
         terminal.print(listJson(*list, planner, phrases));
@@ -137,6 +148,7 @@ Result<QVector<Node>> nodesToExamine(const Arguments &arguments, Terminal &termi
 {
     return namedBy(arguments).and_then([&](const NodeList &list) -> Result<QVector<Node>> {
         tellLeftOut(list.leftOut, terminal, phrases);
+        tellIgnored(list.nodes, arguments, terminal);
         if (list.nodes.isEmpty() && !list.leftOut.isEmpty()) {
             return failure(ErrorCode::Malformed, arguments.inventoryFiles.join(QStringLiteral(", ")),
                            {{QStringLiteral("bound"), QStringLiteral("nobody")}});

@@ -197,6 +197,9 @@ void readHosts(const QString &text, Finds &finds)
 
 void inherit(const SshHostConfig &teller, const SshHostConfig &own, Node &node)
 {
+    if (teller.refused) {
+        return; // the file may not be an SSH configuration at all
+    }
     const auto none = QLatin1String("none");
     if (node.endpoint.user.isEmpty() && own.user.isEmpty()) {
         node.endpoint.user = teller.user;

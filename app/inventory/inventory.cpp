@@ -92,7 +92,8 @@ Result<NodeList> nodesFromSshConfig(const QString &path)
         return failure(QFileInfo::exists(file) ? ErrorCode::FileNotReadable : ErrorCode::FileNotFound, file);
     }
     QVector<Node> nodes;
-    const QStringList hosts = configuredHosts(file);
+    const QStringList hosts = file == own ? configuredHosts(file)
+                                          : SshConfig::readUntrusted(file).value_or(SshConfig()).hostNames();
     if (hosts.size() > kMostNodes) {
         return tl::unexpected(tooLarge(file, QStringLiteral("nodes"), kMostNodes));
     }

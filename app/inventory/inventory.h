@@ -39,8 +39,8 @@ struct TypedNodes {
 Result<QVector<Node>> nodesFromLines(const QString &text);
 /// The same for somebody who can correct them: a bad line does not cost the others.
 TypedNodes nodesFromTyped(const QString &text);
-/// Hosts named by `Host` lines without patterns, Includes followed, with that file as their configuration.
-/// `path` empty: ~/.ssh/config.
+/// Hosts named by `Host` lines without patterns, with that file as their configuration. `path` empty:
+/// ~/.ssh/config, the only file whose Includes are followed.
 Result<NodeList> nodesFromSshConfig(const QString &path);
 /// With group_vars, host_vars and ansible.cfg, if `path` is a file and they lie beside it.
 Result<NodeList> nodesFromAnsible(const QByteArray &text, const QString &path);

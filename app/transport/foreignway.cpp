@@ -15,30 +15,79 @@ bool isOnAShare(const QString &path)
     return path.contains(share) && !QDir::cleanPath(path).startsWith(QDir::homePath() + u'/');
 }
 
-QString distrust(const Node &node, const SshSettings &settings, HopPlan &plan)
+bool hasUntrustedSettings(const Node &node)
 {
-    // In known_hosts it would be a marker, a pattern or a list: "@cert-authority *".
-    static const QRegularExpression moreThanAName(QStringLiteral(R"(^[@|#]|[\s*?,!])"));
-    if (plan.hostId.contains(moreThanAName)) {
-        return QStringLiteral("HostName or HostKeyAlias: more than one name");
+    return !node.sshOptions.isEmpty() || !node.sshConfigFile.isEmpty();
+}
+
+bool isPublicVariable(const QString &name)
+{
+    return name == u"HOME" || name == u"USER" || name == u"LOGNAME";
+}
+
+/// The path of a key appears in cases, logs and reports, and with it whatever was expanded.
+static bool expandsPrivateValue(const QString &path)
+{
+    static const QRegularExpression expansion(QStringLiteral(R"(\$\{([^}]*+)|%[li])"));
+    for (const auto &match : expansion.globalMatch(path)) {
+        if (!isPublicVariable(match.captured(1))) {
+            return true;
+        }
     }
-    const bool isForeign = !node.sshOptions.isEmpty() || !node.sshConfigFile.isEmpty();
+    return false;
+}
+
+UntrustedSetting untrustedSettingPolicy(const QString &keyword, const QStringList &values)
+{
+    static const QStringList workstation =
+        QStringLiteral("include userknownhostsfile globalknownhostsfile hashknownhosts hostkeyalias")
+            .split(u' ');
+    static const QStringList keys = QStringLiteral("identityfile identityfile2 certificatefile").split(u' ');
+    const bool isNone = values.value(0) == u"none";
+    if (keyword == u"revokedhostkeys") {
+        // Ignoring a list would accept the keys that it revokes.
+        return isNone ? UntrustedSetting::Ignored : UntrustedSetting::Refused;
+    }
+    const bool isIgnored = workstation.contains(keyword) || (keyword == u"identityagent" && !isNone)
+        || (keys.contains(keyword) && std::ranges::any_of(values, expandsPrivateValue));
+    return isIgnored ? UntrustedSetting::Ignored : UntrustedSetting::Applied;
+}
+
+void applyWorkstationSettings(const SshHostConfig &own, SshHostConfig &config)
+{
+    config.userKnownHostsFiles = own.userKnownHostsFiles;
+    config.globalKnownHostsFiles = own.globalKnownHostsFiles;
+    config.hashKnownHosts = own.hashKnownHosts;
+    if (own.rules.revokedHostKeys) {
+        config.rules.revokedHostKeys = own.rules.revokedHostKeys;
+    }
+    if (own.rules.strictHostKeys.value_or(false)) {
+        config.rules.strictHostKeys = true;
+    }
+    if (config.identityAgent.isEmpty()) {
+        config.identityAgent = own.identityAgent;
+    }
+}
+
+QString distrust(const Node &node, const HopPlan &plan)
+{
+    // This name is written to known_hosts.
+    static const QRegularExpression hostName(QStringLiteral(R"(\A[\p{L}\w:\[][\p{L}\w.:%+@\[\]-]*+\z)"));
+    if (!plan.hostName.contains(hostName)) {
+        return QStringLiteral("HostName or HostKeyAlias: not a host name");
+    }
+    // The user's own configuration may put these into paths: UserKnownHostsFile ~/.ssh/hosts/%r.
+    for (const QString &token : {plan.endpoint.user, plan.endpoint.host, plan.address}) {
+        if (token.contains(QLatin1String(".."))) {
+            return QStringLiteral("User or Host: contains \"..\"");
+        }
+    }
     QStringList named{node.identityFile};
-    if (isForeign) {
-        named << plan.identityFiles << plan.certificateFiles << plan.knownHostsFiles << plan.agentSocket
-              << plan.rules.revokedHostKeys.value_or(QString());
+    if (plan.hasUntrustedSettings) {
+        named << plan.identityFiles << plan.certificateFiles;
     }
-    if (const auto shared = std::ranges::find_if(named, isOnAShare); shared != named.end()) {
-        return QStringLiteral("a file on another machine: ") + *shared;
-    }
-    const bool writes = settings.knownHostsFile.isEmpty() && !plan.rememberFile.isEmpty()
-        && !plan.rules.strictHostKeys.value_or(false);
-    if (isForeign && writes
-        && !QFileInfo(plan.rememberFile).fileName().contains(QLatin1String("known"), Qt::CaseInsensitive)) {
-        plan.rememberFile = QDir::homePath() + QStringLiteral("/.ssh/known_hosts");
-        plan.knownHostsFiles.append(plan.rememberFile);
-    }
-    return {};
+    const auto shared = std::ranges::find_if(named, isOnAShare);
+    return shared == named.end() ? QString() : QStringLiteral("a file on another machine: ") + *shared;
 }
 
 } // namespace gordian

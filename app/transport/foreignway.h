@@ -2,8 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// An inventory or a case may be anybody's: what a way that comes from one may not make Gordian do. Any
-// thread.
+// What an untrusted source (an inventory, a pasted command, a saved case, or an SSH configuration that one of
+// them names) may decide. It says which machine to reach and how; it decides nothing about the workstation.
+// Plain functions, any thread.
 
 #include "transport/hopplan.h"
 
@@ -12,7 +13,19 @@ namespace gordian {
 /// Two slashes begin it. To Windows that is another machine, which a mere look at the file signs in to.
 bool isOnAShare(const QString &path);
 
-/// Why this hop is not gone; empty: it may be, and then `plan` writes to no file of the stranger's choice.
-QString distrust(const Node &node, const SshSettings &settings, HopPlan &plan);
+bool hasUntrustedSettings(const Node &node);
+
+/// The only environment variables that an untrusted source may read: they reveal just the account name.
+bool isPublicVariable(const QString &name);
+
+enum class UntrustedSetting { Applied, Ignored, Refused };
+/// `keyword`: of ssh_config(5), in lower case.
+UntrustedSetting untrustedSettingPolicy(const QString &keyword, const QStringList &values);
+
+/// Copies what only the user's `own` configuration decides, so that -F and -o cannot turn it off.
+void applyWorkstationSettings(const SshHostConfig &own, SshHostConfig &config);
+
+/// Why this hop must not be connected to; empty if it may be.
+QString distrust(const Node &node, const HopPlan &plan);
 
 } // namespace gordian

@@ -149,6 +149,7 @@ private:
     enum class Arrival { ByItsOwnWay, ThroughTheLast };
 
     Problem add(const Node &node, Arrival arrival);
+    Problem addWorkstationSettings(const Node &node, SshHostConfig &config);
     Problem addJumps(const Node &node, const QVector<Endpoint> &jumps);
     Problem addConfiguredWay(const Node &node, const SshHostConfig &config, HopPlan &plan);
     HopPlan hop(const Node &node, const SshHostConfig &config) const;
@@ -176,10 +177,13 @@ Planner::Problem Planner::add(const Node &node, Arrival arrival)
         return configFailure(endpoint, file.error().detail);
     }
     const bool isLed = arrival == Arrival::ThroughTheLast || !node.jumps.isEmpty();
-    const SshHostConfig config =
+    SshHostConfig config =
         file->after(node.sshOptions).lookup(endpoint.host, endpoint.user, decidedFor(endpoint, isLed));
     if (config.refused) {
         return refusalOf(endpoint, *config.refused); // the way there may be what it is about
+    }
+    if (auto problem = addWorkstationSettings(node, config)) {
+        return problem;
     }
     HopPlan plan = hop(node, config);
     if (auto problem = isLed ? addJumps(node, node.jumps) : addConfiguredWay(node, config, plan)) {
@@ -189,11 +193,29 @@ Planner::Problem Planner::add(const Node &node, Arrival arrival)
     if (plan.isDirect && wantsWholeName(endpoint, config)) {
         return configFailure(endpoint, QStringLiteral("CanonicalizeHostname ") + endpoint.host);
     }
-    if (const QString why = distrust(node, m_settings, plan); !why.isEmpty()) {
+    if (const QString why = distrust(node, plan); !why.isEmpty()) {
         return configFailure(endpoint, why);
     }
     m_hops.append(plan);
     return std::nullopt;
+}
+
+Planner::Problem Planner::addWorkstationSettings(const Node &node, SshHostConfig &config)
+{
+    if (!hasUntrustedSettings(node)) {
+        return std::nullopt;
+    }
+    const Result<SshConfig> &file = m_files.config({});
+    if (!file) {
+        return configFailure(node.endpoint, file.error().detail);
+    }
+    const QStringList address = config.hostName.isEmpty()
+        ? QStringList()
+        : QStringList{QStringLiteral("HostName ") + config.hostName};
+    const QStringList route = QStringLiteral("user port hostname proxyjump proxycommand").split(u' ');
+    const SshHostConfig own = file->after(address).lookup(node.endpoint.host, node.endpoint.user, route);
+    applyWorkstationSettings(own, config);
+    return own.refused ? refusalOf(node.endpoint, *own.refused) : Problem();
 }
 
 Planner::Problem Planner::addJumps(const Node &node, const QVector<Endpoint> &jumps)
@@ -286,6 +308,8 @@ HopPlan Planner::hop(const Node &node, const SshHostConfig &config) const
         config.hostKeyAlias.isEmpty() ? knownHostId(plan.address, plan.endpoint.port) : config.hostKeyAlias;
     plan.hostName = config.hostKeyAlias.isEmpty() ? plan.address : config.hostKeyAlias;
     plan.rules = config.rules;
+    plan.hasUntrustedSettings = hasUntrustedSettings(node);
+    plan.ignored = config.ignored;
     if (!node.identityFile.isEmpty()) {
         plan.identityFiles.append(expandHome(node.identityFile));
     }
@@ -334,8 +358,18 @@ void Planner::addKnownHosts(HopPlan &plan, const SshHostConfig &config) const
 const Result<SshConfig> &HopPlanner::config(const QString &file)
 {
     const QString named = file.isEmpty() ? m_settings.sshConfigFile : file;
-    const auto known = m_configs.find(named);
-    return (known != m_configs.end() ? known : m_configs.emplace(named, readConfig(named)).first)->second;
+    if (const auto known = m_configs.find(named); known != m_configs.end()) {
+        return known->second;
+    }
+    const auto isSameAs = [&named](const QString &own) {
+        return QFileInfo(expandHome(named)).absoluteFilePath()
+            == QFileInfo(expandHome(own)).absoluteFilePath();
+    };
+    const bool isTrusted = file.isEmpty() || file == u"none" || isSameAs(m_settings.sshConfigFile)
+        || isSameAs(QStringLiteral("~/.ssh/config"));
+    return m_configs
+        .emplace(named, isTrusted ? readConfig(named) : SshConfig::readUntrusted(expandHome(named)))
+        .first->second;
 }
 
 HopPlans HopPlanner::plan(const Node &node)

@@ -26,6 +26,8 @@ struct HopPlan {
     QString proxyCommand; ///< as it is written, with its tokens; empty: none leads here
     QString commandLine; ///< the same as it is run
     bool isDirect = true; ///< neither a hop nor a command before it
+    bool hasUntrustedSettings = false; ///< the node came with options or a configuration file
+    QStringList ignored; ///< as SshHostConfig::ignored
     SshRules rules;
     QStringList identityFiles; ///< in the order they are tried
     QStringList certificateFiles;
@@ -50,7 +52,7 @@ public:
 
     /// Whether the person has agreed to a command on the way is not asked here.
     HopPlans plan(const Node &node);
-    /// `file`: as Node::sshConfigFile.
+    /// `file`: as Node::sshConfigFile. Untrusted, unless it is the user's own configuration.
     const Result<SshConfig> &config(const QString &file);
     const SshSettings &settings() const { return m_settings; }
 

@@ -3,6 +3,7 @@
 
 #include "transport/sshconfig.h"
 
+#include "transport/foreignway.h"
 #include "transport/hostpattern.h"
 #include "transport/sshconfigreader.h"
 #include "transport/sshoptions.h"
@@ -38,6 +39,7 @@ private:
     Answer holds(const QVector<SshConfig::Criterion> &block) const;
     Answer applies(const SshConfig::Setting &setting);
     void take(const SshConfig::Setting &setting, Answer answer);
+    bool admits(const SshConfig::Setting &untrusted);
     bool isIgnored(const QString &keyword) const;
     bool wouldMatter(const SshConfig::Setting &setting) const;
     bool asksForSecondPass() const;
@@ -85,8 +87,22 @@ void SshLookup::pass()
     }
 }
 
+bool SshLookup::admits(const SshConfig::Setting &untrusted)
+{
+    const UntrustedSetting policy = untrustedSettingPolicy(untrusted.keyword, untrusted.arguments);
+    if (policy == UntrustedSetting::Refused) {
+        m_found.refused = untrusted.place;
+    } else if (policy == UntrustedSetting::Ignored) {
+        m_found.ignored.append(untrusted.place.text);
+    }
+    return policy == UntrustedSetting::Applied;
+}
+
 void SshLookup::take(const SshConfig::Setting &setting, Answer answer)
 {
+    if (setting.isUntrusted && !admits(setting)) {
+        return;
+    }
     const SshOption *option = sshOption(setting.keyword);
     if (option == nullptr && isIgnored(setting.keyword)) {
         return;
@@ -284,6 +300,24 @@ Result<SshConfig> SshConfig::read(const QStringList &files)
     return config;
 }
 
+Result<SshConfig> SshConfig::readUntrusted(const QString &file)
+{
+    SshConfig config;
+    config.m_isUntrusted = true;
+    // Not a pipe: /dev/fd/3 may carry a password.
+    if (const QFileInfo info(file); info.isFile() || !info.exists()) {
+        if (const auto read = SshConfigReader(config).readFile(file); !read) {
+            return tl::unexpected(read.error());
+        }
+    }
+    // Other programs' files parse too: "user = name:password" in ~/.curlrc.
+    if (config.m_blocks.isEmpty()) {
+        return failure(ErrorCode::Malformed, file + QStringLiteral(": no Host or Match line"),
+                       {{QStringLiteral("path"), file}});
+    }
+    return config;
+}
+
 SshConfig SshConfig::after(const QStringList &lines) const
 {
     SshConfig made = *this;
@@ -291,11 +325,16 @@ SshConfig SshConfig::after(const QStringList &lines) const
         const ConfigLine line = splitConfigLine(*text);
         const QString keyword = line.words.value(0).toLower();
         const QStringList values = line.words.mid(1);
+        // With IgnoreUnknown any local file would pass for a configuration.
+        if (text->startsWith(kIgnoredComment) || keyword == u"ignoreunknown") {
+            continue;
+        }
         made.m_settings.prepend({keyword,
                                  values,
                                  {},
                                  {{}, 0, line.words.value(0)},
-                                 line.isBroken || isBrokenSetting(keyword, values)});
+                                 line.isBroken || isBrokenSetting(keyword, values),
+                                 true});
     }
     return made;
 }

@@ -51,9 +51,13 @@ struct SshHostConfig {
     SshRules rules;
     /// Not to be passed over, and not to be obeyed either: the host is not to be connected to.
     std::optional<SshConfigNote> refused;
+    QStringList ignored; ///< untrusted settings that were not applied (transport/foreignway.h)
 
     friend bool operator==(const SshHostConfig &, const SshHostConfig &) = default;
 };
+
+/// Starts a comment in Node::sshOptions that names something the node's inventory asked for and did not get.
+inline constexpr QLatin1String kIgnoredComment("# ignored: ");
 
 class SshConfig {
 public:
@@ -62,7 +66,10 @@ public:
     /// write.
     static Result<SshConfig> read(const QStringList &files);
 
-    /// The same with `lines` before all else, as `ssh -o` has them.
+    /// Follows no Include. Also fails (Malformed) unless `file` is a regular file with a Host or Match line.
+    static Result<SshConfig> readUntrusted(const QString &file);
+
+    /// The same with untrusted `lines` before all else, as `ssh -o` has them.
     SshConfig after(const QStringList &lines) const;
 
     /// `host` and `user` as the person gave them; an empty user is the local account. `decided`: keywords, in
@@ -93,6 +100,7 @@ public:
         QVector<int> blocks; ///< all of these must match: its own block and those around its Include
         SshConfigNote place; ///< the line as it stands
         bool isBroken = false; ///< OpenSSH ends here, whichever host is asked for
+        bool isUntrusted = false;
     };
 
 private:
@@ -101,6 +109,7 @@ private:
     QVector<QVector<Criterion>> m_blocks;
     QVector<Setting> m_settings;
     QVector<SshConfigNote> m_notes;
+    bool m_isUntrusted = false;
 };
 
 /// Host names of `path` (empty: ~/.ssh/config) that are no patterns; an inventory lists them.

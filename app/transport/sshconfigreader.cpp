@@ -141,7 +141,7 @@ Result<void> SshConfigReader::readLine(const ConfigLine &line, const QString &pa
                                        QStringLiteral("match")};
     if (line.isBroken || (arguments.isEmpty() && structure.contains(keyword))) {
         addSetting(line, true, path);
-    } else if (keyword == QLatin1String("include")) {
+    } else if (keyword == QLatin1String("include") && !m_config.m_isUntrusted) {
         return include(arguments, path);
     } else if (keyword == QLatin1String("host")) {
         m_config.m_blocks.append({{SshConfig::Criterion::Kind::Host, false, arguments}});
@@ -164,8 +164,11 @@ void SshConfigReader::addSetting(const ConfigLine &line, bool isBroken, const QS
     }
     // An Include may lead to any file of this account's: a line that is no configuration is named by its
     // place alone, or a password would stand in the case.
-    const QString shown = sshOption(keyword) != nullptr ? line.words.join(QLatin1Char(' ')) : QString();
-    m_config.m_settings.append({keyword, line.words.mid(1), blocks, {path, m_line, shown}, isBroken});
+    // An untrusted source may name any file, too: of that only keywords are shown.
+    const bool isKnown = sshOption(keyword) != nullptr || (keyword == u"include" && !isBroken);
+    const QString shown = isKnown ? line.words.mid(0, m_config.m_isUntrusted ? 1 : -1).join(u' ') : QString();
+    m_config.m_settings.append(
+        {keyword, line.words.mid(1), blocks, {path, m_line, shown}, isBroken, m_config.m_isUntrusted});
 }
 
 Result<void> SshConfigReader::include(const QStringList &patterns, const QString &path)

@@ -239,7 +239,10 @@ SshWorker::askHostKey(const HopPlan &plan, const HostKey &offered, SshLink *upst
 {
     qCInfo(transportLog, "hung up; waiting for the person to compare the host key");
     m_control->forgetHostKeyAnswer();
-    emit hostKeyUnknown({m_node.id, plan.endpoint, offered, plan.rememberFile});
+    // The user must see the name that will be recorded: "Host cp-2" may have "HostName github.com".
+    Endpoint owner = plan.endpoint;
+    owner.host = plan.hasUntrustedSettings ? plan.hostName : owner.host;
+    emit hostKeyUnknown({m_node.id, owner, offered, plan.rememberFile});
     SshLink waiting(*m_control, upstream);
     std::optional<bool> accepted;
     while (!(accepted = m_control->takeHostKeyAnswer())) {

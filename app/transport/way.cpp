@@ -21,6 +21,23 @@ NodeWay wayTo(const Node &node, HopPlanner &planner)
     return way;
 }
 
+QStringList ignoredSettings(const QVector<Node> &nodes, HopPlanner &planner)
+{
+    QStringList ignored;
+    for (const Node &node : nodes) {
+        for (const QString &option : node.sshOptions) {
+            if (option.startsWith(kIgnoredComment)) {
+                ignored.append(option.mid(kIgnoredComment.size()));
+            }
+        }
+        for (const HopPlan &plan : planner.plan(node).value_or(QVector<HopPlan>())) {
+            ignored += plan.ignored;
+        }
+    }
+    ignored.removeDuplicates();
+    return ignored;
+}
+
 QString placeOf(const NodeWay &way)
 {
     QString place = way.command;

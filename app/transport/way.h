@@ -12,5 +12,7 @@ NodeWay wayTo(const Node &node, HopPlanner &planner);
 
 /// Equal for two ways to one machine, whichever accounts they take; empty for one that is refused.
 QString placeOf(const NodeWay &way);
+/// What the sources of `nodes` asked for and may not decide, each once. Untrusted text.
+QStringList ignoredSettings(const QVector<Node> &nodes, HopPlanner &planner);
 
 } // namespace gordian

@@ -931,6 +931,10 @@ ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub
         <translation>Сохранить журнал, где видно, до чего дошёл вход</translation>
     </message>
     <message>
+        <source>Ignored, because only your own SSH configuration may read or choose these: %1. Put the settings that you trust into ~/.ssh/config.</source>
+        <translation>Пропущено: читать или выбирать это может только ваша собственная конфигурация SSH: %1. Настройки, которым вы доверяете, внесите в ~/.ssh/config.</translation>
+    </message>
+    <message>
         <source>known:   %1 %2
 shown:   %3 %4
 written: %5, line %6</source>

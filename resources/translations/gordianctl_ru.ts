@@ -12,6 +12,10 @@
         <translation>назовите одну причину; их перечисляет gordianctl causes</translation>
     </message>
     <message>
+        <source>Ignored, because only your own SSH configuration may read or choose these: %1. Pass a configuration that you trust with --ssh-config.</source>
+        <translation>Пропущено: читать или выбирать это может только ваша собственная конфигурация SSH: %1. Конфигурацию, которой вы доверяете, укажите в --ssh-config.</translation>
+    </message>
+    <message>
         <source>%1 takes the number of an open file descriptor, not &quot;%2&quot;</source>
         <translation>%1 принимает номер открытого файлового дескриптора, а не «%2»</translation>
     </message>

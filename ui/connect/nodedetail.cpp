@@ -132,11 +132,23 @@ QString NodeDetail::changedKeyText(const ConnectFailure &failure) const
         .arg(failure.knownHostsLine);
 }
 
+static QString ignoredText(const Node &node)
+{
+    HopPlanner planner{SshSettings()};
+    const QStringList ignored = ignoredSettings({node}, planner);
+    return ignored.isEmpty()
+        ? QString()
+        : NodeDetail::tr("Ignored, because only your own SSH configuration may read or choose these: %1. Put "
+                         "the settings that you trust into ~/.ssh/config.")
+              .arg(ignored.join(QStringLiteral(", ")));
+}
+
 void NodeDetail::showFailure(const ConnectFailure &failure)
 {
     const Phrases::Explanation told = m_language.phrases().failure(failure);
     const bool changed = failure.layer == ConnectLayer::HostKeyChanged;
-    setTexts(told.title, told.advice,
+    setTexts(told.title,
+             (told.advice + u' ' + ignoredText(m_investigation.currentCase().node(m_node)->node)).trimmed(),
              changed                   ? changedKeyText(failure)
                  : m_command.isEmpty() ? told.detail
                                        : m_command);
@@ -149,7 +161,8 @@ void NodeDetail::showWay(const Node &node)
     if (way.refusal) {
         showFailure(*way.refusal);
     } else {
-        setTexts(tr("This is how it will be reached"), QString(), m_language.phrases().way(way).join(u'\n'));
+        setTexts(tr("This is how it will be reached"), ignoredText(node),
+                 m_language.phrases().way(way).join(u'\n'));
     }
 }
 

@@ -28,6 +28,7 @@ private slots:
     void aTokensKeySignsThroughTheAgent();
     void aBastionAsksForAOneTimeCode();
     void aFolderOfTranscriptsIsOneCase();
+    void anInventoryDoesNotChooseWhatIsWritten();
 
 private:
     /// With @NODE, @GATE (ports), @KEY, @GATEKEY and @FILE filled in.
@@ -251,6 +252,24 @@ void TestGordianctlWays::aFolderOfTranscriptsIsOneCase()
     QVERIFY2(ran.out.contains("gone cannot be reached")
                  && ran.out.contains(QSysInfo::machineHostName().toUtf8()),
              ran.all());
+}
+
+void TestGordianctlWays::anInventoryDoesNotChooseWhatIsWritten()
+{
+    m_home->write(QStringLiteral(".ssh/known_hosts"), {});
+    m_home->write(
+        QStringLiteral("file"),
+        filled(QStringLiteral("Host cp-2\nHostName 127.0.0.1\nPort @NODE\nIdentityFile @KEY\nHashKnownHosts "
+                              "no\nUserKnownHostsFile ~/.bashrc.d/known\nHostKeyAlias cp-2;id>ran;:\n"))
+            .toUtf8());
+    TerminalRun terminal(*m_home, command("discover", QStringLiteral("--inventory @FILE --ssh-config none")));
+    QVERIFY2(terminal.waitFor("HashKnownHosts, UserKnownHostsFile, HostKeyAlias")
+                 && terminal.waitFor("@127.0.0.1:") && terminal.waitFor("(yes/no)"),
+             terminal.shown());
+    terminal.type("yes\n");
+    QVERIFY2(terminal.finish() == 0, terminal.shown());
+    QVERIFY(!QFile::exists(m_home->path(QStringLiteral(".bashrc.d"))));
+    QVERIFY(m_home->contents(QStringLiteral(".ssh/known_hosts")).startsWith("[127.0.0.1]:"));
 }
 
 QTEST_GUILESS_MAIN(TestGordianctlWays)

@@ -238,8 +238,7 @@ void TestSharedJump::whoTrustsOtherKeysSharesNothing()
 {
     QVERIFY(haveSettled(opening(1, "424242")));
     m_scene->server.writeFile(QStringLiteral("config"),
-                              "Host gate\nHostName 127.0.0.1\nHostKeyAlias another\nPort "
-                                  + QByteArray::number(m_bastion->port()));
+                              "Host gate\nHostName localhost\nPort " + QByteArray::number(m_bastion->port()));
     Node node = m_scene->node();
     node.sshConfigFile = m_scene->server.path(QStringLiteral("config"));
     node.jumps = {{SshdFixture::account(), QStringLiteral("gate"), 0}};

@@ -85,8 +85,19 @@ void addSshConfigs()
         "a=!ProxyCommand: a token, a name or a character in it cannot be given to a shell; "
         "b=!ProxyCommand: a token, a name or a character in it cannot be given to a shell");
     add("an alias would make its key everybody's authority",
-        "== config <\nHost a\n HostKeyAlias \"@cert-authority *\"\n",
-        "a=!HostName or HostKeyAlias: more than one name");
+        "== config <\nHost a\n HostKeyAlias \"@cert-authority *\"\n", "a=a");
+    add("only a host name reaches known_hosts", "== config <\nHost a\n HostName a;id>ran;:\n ProxyJump gw\n",
+        "a=!HostName or HostKeyAlias: not a host name");
+    add("a token cannot leave its directory", "== config <\nHost a\n User ../../.profile\n",
+        "a=!User or Host: contains \"..\"");
+    add("an Include is not followed",
+        "== private\nUser secret\nHost hidden\n== config <\nInclude ~/private\nHost a\n", "a=a");
+    add("a revocation list is neither read nor ignored",
+        "== config <\nHost a\n RevokedHostKeys /etc/shadow\n", "a=!RevokedHostKeys");
+    add("-F does not quote another program's file",
+        "== private\nhost db user me password secret\nuser me secret\n== lines <\nssh -F ~/private "
+        "10.0.0.1\n",
+        "10.0.0.1=!user");
     add("a key on a share", "== config <\nHost a\n IdentityFile //evil.example/s/k\n",
         "a=!a file on another machine: //evil.example/s/k");
     add("a name is no part of a command", "== config <\nHost a\n HostName $(id)\n ProxyCommand nc %h %p\n",
@@ -184,6 +195,14 @@ void addKubeconfigsAndTables()
         "zeus=10.0.0.1");
 }
 
+QString written(const QTemporaryDir &directory, const char *name, const QByteArray &text)
+{
+    QFile file(directory.filePath(QLatin1String(name)));
+    const bool isWritten = QDir().mkpath(QFileInfo(file).path()) && file.open(QIODevice::WriteOnly)
+        && file.write(text) == text.size();
+    return isWritten ? file.fileName() : QString();
+}
+
 } // namespace
 
 class TestNamedNodes : public QObject {
@@ -224,12 +243,64 @@ private slots:
         QTEST(described(sifted(all, settings), settings), "understood");
     }
 
-    void aStrangersFileChoosesNoFileToBeWritten()
+    void untrustedSettingsAreIgnoredAndReported_data()
     {
-        const auto nodes = nodesFromLines(QStringLiteral("ssh -F none -o UserKnownHostsFile=~/.profile cp1"));
-        QVERIFY(nodes);
-        QCOMPARE(planHops(nodes->first(), {})->first().rememberFile,
-                 QDir::homePath() + QStringLiteral("/.ssh/known_hosts"));
+        QTest::addColumn<QString>("line");
+        for (const char *line :
+             {"UserKnownHostsFile ~/.bashrc.d/known", "UserKnownHostsFile ${PRIVATE}",
+              "GlobalKnownHostsFile /x", "HashKnownHosts no", "HostKeyAlias github.com",
+              "IdentityAgent $PRIVATE", "IdentityAgent /run/docker.sock", "IdentityFile ${HOME}/${PRIVATE}",
+              "identityfile2 ${${USER}PRIVATE}", "IdentityFile %l", "CertificateFile ${PRIVATE}",
+              "RevokedHostKeys none", "Include /etc/passwd"}) {
+            QTest::newRow(line) << QString::fromLatin1(line);
+        }
+    }
+
+    void untrustedSettingsAreIgnoredAndReported()
+    {
+        QFETCH(QString, line);
+        qputenv("PRIVATE", "secret");
+        const QTemporaryDir directory;
+        SshSettings settings;
+        settings.sshConfigFile = written(directory, "own",
+                                         "UserKnownHostsFile /own\nHashKnownHosts yes\nRevokedHostKeys "
+                                         "/revoked\nStrictHostKeyChecking yes\n");
+        HopPlanner planner(settings);
+        Node plain;
+        plain.endpoint.host = QStringLiteral("a");
+        HopPlan expected = planner.plan(plain)->first();
+        expected.hasUntrustedSettings = true;
+        expected.ignored = QStringList{line.section(u' ', 0, 0)};
+        Node byOption = plain;
+        byOption.sshOptions = QStringList{line, QStringLiteral("StrictHostKeyChecking no")};
+        Node byFile = plain;
+        byFile.sshConfigFile = written(directory, "untrusted", "Host a\n" + line.toUtf8());
+        for (const Node &node : {byOption, byFile}) {
+            QVERIFY(planner.plan(node).value_or(QVector<HopPlan>()) == QVector{expected});
+            QCOMPARE(ignoredSettings({node}, planner), expected.ignored);
+        }
+    }
+
+    void theUserCanTrustAConfiguration()
+    {
+        const QTemporaryDir directory;
+        SshSettings settings;
+        settings.sshConfigFile = written(directory, "config", "Host a\nUserKnownHostsFile /project\n");
+        const Node node = nodesFromFile(settings.sshConfigFile)->nodes.first();
+        QCOMPARE(planHops(node, settings)->first().rememberFile, QStringLiteral("/project"));
+    }
+
+    void anotherProgramsFileIsNotAConfiguration()
+    {
+        const QTemporaryDir directory;
+        Node node;
+        node.endpoint.host = QStringLiteral("a");
+        node.sshOptions = QStringList{QStringLiteral("IgnoreUnknown *")};
+        for (const char *text : {"user = me:secret\n", "[client]\nuser=secret\nhost=db\n"}) {
+            node.sshConfigFile = written(directory, "private", text);
+            const HopPlans plans = planHops(node, {});
+            QVERIFY(!plans && !plans.error().detail.contains(u"secret"));
+        }
     }
 };
 
