@@ -84,7 +84,15 @@ AnsibleFiles::AnsibleFiles(const QString &inventory)
     }
 }
 
-Variables AnsibleFiles::read(const Index &index, const QString &name)
+// An archive or a repository can carry a link to any YAML or JSON file of the user's.
+bool AnsibleFiles::isInVariablesDirectory(const QString &path) const
+{
+    const QString target =
+        QDir(QDir(m_own).canonicalPath()).relativeFilePath(QFileInfo(path).canonicalFilePath());
+    return target.startsWith(u"group_vars/") || target.startsWith(u"host_vars/");
+}
+
+Variables AnsibleFiles::read(const Index &index, const QString &name) const
 {
     QStringList files;
     for (const QString &place : index.values(name)) {
@@ -96,6 +104,9 @@ Variables AnsibleFiles::read(const Index &index, const QString &name)
     files.sort();
     Variables variables;
     for (const QString &file : std::as_const(files)) {
+        if (!isInVariablesDirectory(file)) {
+            return {{kUnreadLink, QDir(m_own).relativeFilePath(file)}};
+        }
         variables.insert(yamlTree(textBeside(file)).map(variablesIn).value_or(Variables()));
     }
     return variables;
@@ -114,6 +125,9 @@ Variables AnsibleFiles::defaults() const
     }
     Variables settings;
     const QString file = found(QStringLiteral("ansible.cfg"));
+    if (QDir::isAbsolutePath(file) && QFileInfo(file).isSymLink()) {
+        return {{kUnreadLink, QFileInfo(file).fileName()}};
+    }
     for (const QByteArray &line :
          (QDir::isAbsolutePath(file) ? textBeside(file) : QByteArray()).split('\n')) {
         assign(QString::fromUtf8(line).section(QStringLiteral(" ;"), 0, 0), settings);

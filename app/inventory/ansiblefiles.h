@@ -34,7 +34,8 @@ public:
 
 private:
     using Index = QMultiHash<QString, QString>; ///< files and folders, by the name that they are for
-    static Variables read(const Index &index, const QString &name);
+    Variables read(const Index &index, const QString &name) const;
+    bool isInVariablesDirectory(const QString &path) const;
 
     QString m_own; ///< folder
     QStringList m_folders; ///< that and the two above, as far as not everybody may write there

@@ -3,6 +3,8 @@
 
 #include "inventory/ansibletemplates.h"
 
+#include "transport/foreignway.h"
+
 #include <QRegularExpression>
 
 namespace gordian {
@@ -14,7 +16,7 @@ constexpr qsizetype kLongestValue = 4096;
 
 class Resolver {
 public:
-    Resolver(const TemplateWorld &world, TemplateUse use) : m_world(world), m_use(use) { }
+    Resolver(const TemplateWorld &world, QStringList &unread) : m_world(world), m_unread(unread) { }
 
     std::optional<QString> text(const QString &given, const Variables &variables);
 
@@ -28,10 +30,10 @@ private:
     Value expression(const QString &written, const Variables &variables);
     Value term(const QString &written, const Variables &variables);
     Value variable(const QString &name, const Variables &variables);
-    bool mayRead(const QString &name) const;
+    static bool mayRead(const QString &name);
 
     const TemplateWorld &m_world;
-    const TemplateUse m_use;
+    QStringList &m_unread;
     int m_left = kMostExpressions;
 };
 
@@ -48,7 +50,6 @@ struct Grammar {
     QRegularExpression name = whole(R"([A-Za-z_]\w*)");
     QRegularExpression env =
         whole(R"(lookup\(\s*['"](?:ansible\.builtin\.)?env['"]\s*,\s*['"](\w+)['"]\s*\))");
-    QRegularExpression harmless = whole(R"(HOME|USER|LOGNAME|PWD|\w*_(?:USER|PORT))");
     QRegularExpression member =
         whole(R"(groups(?|\.(\w+)|\[['"]([^'"]+)['"]\])(?|\[(\d+)\]|\.(\d+)|\s*\|\s*first))");
     QRegularExpression other = whole(R"(hostvars(?:\.(\w+)|\[(.+)\])(?|\.(\w+)|\[['"](\w+)['"]\]))");
@@ -106,12 +107,11 @@ Resolver::Value Resolver::term(const QString &written, const Variables &variable
         return variable(written, variables);
     }
     if (const auto env = grammar().env.match(written); env.hasMatch()) {
-        const bool isHarmless =
-            m_use == TemplateUse::LocalPath || grammar().harmless.match(env.captured(1)).hasMatch();
-        const QByteArray name = env.captured(1).toLatin1();
-        // One that is not set gives nothing away, and has its default.
-        return isHarmless ? Value{qEnvironmentVariable(name.constData())}
-                          : Value{std::nullopt, qEnvironmentVariableIsEmpty(name.constData())};
+        if (isPublicVariable(env.captured(1))) {
+            return {qEnvironmentVariable(env.captured(1).toLatin1().constData())};
+        }
+        m_unread.append(env.captured(1));
+        return {std::nullopt, true};
     }
     if (const auto member = grammar().member.match(written); member.hasMatch()) {
         const QString host = m_world.hostsOf(member.captured(1)).value(member.captured(2).toInt());
@@ -133,19 +133,20 @@ Resolver::Value Resolver::variable(const QString &name, const Variables &variabl
     return {mayRead(name) ? text(variables.value(name), variables) : std::nullopt};
 }
 
-bool Resolver::mayRead(const QString &name) const
+bool Resolver::mayRead(const QString &name)
 {
     static const QRegularExpression secret(QStringLiteral("pass|secret|token|credential|(?:api|access)_?key"),
                                            QRegularExpression::CaseInsensitiveOption);
-    return m_use == TemplateUse::LocalPath || !name.contains(secret);
+    static const QRegularExpression location(QStringLiteral("_(?:dir|path|file)$")); // credentials_dir
+    return !name.contains(secret) || name.contains(location);
 }
 
 } // namespace
 
 std::optional<QString> resolved(const QString &text, const Variables &variables, const TemplateWorld &world,
-                                TemplateUse use)
+                                QStringList &unread)
 {
-    return Resolver(world, use).text(text, variables);
+    return Resolver(world, unread).text(text, variables);
 }
 
 } // namespace gordian

@@ -18,12 +18,9 @@ struct TemplateWorld {
     std::function<QStringList(const QString &group)> hostsOf;
 };
 
-/// Where the text goes. What is sent to a name server or a node is made of no variable that is called like a
-/// secret, and of the environment only of accounts, ports and the home folder.
-enum class TemplateUse { Sent, LocalPath };
-
-/// Nothing: only Ansible could tell.
+/// Nothing: only Ansible could tell. The result reaches servers and reports, so it contains no variable that
+/// is named like a secret. Private environment variables count as undefined and are appended to `unread`.
 std::optional<QString> resolved(const QString &text, const Variables &variables, const TemplateWorld &world,
-                                TemplateUse use);
+                                QStringList &unread);
 
 } // namespace gordian

@@ -5,6 +5,7 @@
 
 #include "inventory/ansibletemplates.h"
 #include "inventory/hostlist.h"
+#include "transport/sshconfig.h"
 #include "transport/sshline.h"
 
 #include <QFileInfo>
@@ -61,14 +62,18 @@ public:
     }
 
     /// The first of these that is set.
-    QString value(std::initializer_list<const char *> names, TemplateUse use = TemplateUse::Sent)
+    QString value(std::initializer_list<const char *> names)
     {
         for (const char *name : names) {
             const auto written = m_variables.constFind(QLatin1String(name));
             if (written == m_variables.cend()) {
                 continue;
             }
-            const auto made = resolved(*written, m_variables, m_world, use);
+            QStringList unread;
+            const auto made = resolved(*written, m_variables, m_world, unread);
+            for (const QString &variable : std::as_const(unread)) {
+                m_node.sshOptions.append(kIgnoredComment + QStringLiteral("$") + variable);
+            }
             if (!made) {
                 block(QStringLiteral("template in %1: %2").arg(QLatin1String(name), expressionsIn(*written)));
             }
@@ -118,6 +123,9 @@ bool applyConnection(const Variables &variables, const TemplateWorld &world, Nod
 {
     ConnectionReader reader(variables, world, node);
     reader.block(foreignWay(variables));
+    if (variables.contains(kUnreadLink)) {
+        reader.block(kUnreadLink + variables.value(kUnreadLink));
+    }
     QString host = reader.value({"ansible_host", "ansible_ssh_host"});
     if (variables.value(QStringLiteral("ansible_connection")).section(u'.', -1) == QLatin1String("local")) {
         // Kubespray is often run on the first node, whose address its own variables have.
@@ -138,8 +146,7 @@ bool applyConnection(const Variables &variables, const TemplateWorld &world, Nod
         reader.block(QStringLiteral("ansible_port"));
     }
     node.endpoint.user = reader.value({"ansible_user", "ansible_ssh_user"});
-    node.identityFile =
-        reader.value({"ansible_ssh_private_key_file", "ansible_private_key_file"}, TemplateUse::LocalPath);
+    node.identityFile = reader.value({"ansible_ssh_private_key_file", "ansible_private_key_file"});
     for (const char *name : {"ansible_ssh_args", "ansible_ssh_common_args", "ansible_ssh_extra_args"}) {
         reader.takeArguments(name);
     }

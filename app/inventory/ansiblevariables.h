@@ -13,6 +13,9 @@ namespace gordian {
 
 using Variables = QMap<QString, QString>;
 
+/// Set in place of the variables of a file that was not read; its value is the file. Blocks the node.
+inline constexpr QLatin1String kUnreadLink("symbolic link: ");
+
 /// "name=value" into `variables`; false: it is none.
 bool assign(const QString &assignment, Variables &variables);
 

@@ -4,6 +4,7 @@
 #include "inventory/sshcommand.h"
 
 #include "inventory/hostlist.h"
+#include "transport/sshconfig.h"
 #include "transport/sshline.h"
 
 #include <QRegularExpression>
@@ -60,7 +61,9 @@ QString typedLineOf(const Node &node)
         }
     }
     for (const QString &option : node.sshOptions) {
-        words << QStringLiteral("-o") << option;
+        if (!option.startsWith(kIgnoredComment)) {
+            words << QStringLiteral("-o") << option;
+        }
     }
     if (words.isEmpty()) {
         return node.endpoint.display();

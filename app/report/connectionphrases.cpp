@@ -130,6 +130,11 @@ const RuleWords kRules[] = {
          "The inventory leads to this machine in a way that Gordian does not go. Name the machine "
          "itself, with its jump host if there is one (--jump), or write the way into the SSH "
          "configuration, which is obeyed.")},
+    {"symbolic link: ",
+     QT_TRANSLATE_NOOP(
+         "report",
+         "A symbolic link next to the inventory could point to any of your files, so it is not read. If you "
+         "trust it, replace it with a copy, or use the output of ansible-inventory --list.")},
     {"template in ",
      QT_TRANSLATE_NOOP("report",
                        "Only Ansible can resolve this template. Write the value into the inventory, or name "

@@ -3,6 +3,8 @@
 
 #include "session/terminalcommand.h"
 
+#include "transport/foreignway.h"
+
 #include <QFileInfo>
 #include <QRegularExpression>
 #include <QStandardPaths>
@@ -72,10 +74,11 @@ QStringList wordsBeforeTheCommand(const QString &program)
 
 std::optional<QStringList> sshCommand(const Node &node)
 {
+    const auto isComment = [](const QString &line) { return line.startsWith(kIgnoredComment); };
     // ssh would run what a configuration or an option says, and nobody has agreed to that.
-    if (!node.blockedBy.isEmpty() || !node.sshOptions.isEmpty() || !node.sshConfigFile.isEmpty()
-        || !isPlainEndpoint(node.endpoint) || !isPlainKeyPath(node.identityFile)
-        || !std::ranges::all_of(node.jumps, isPlainEndpoint)) {
+    if (!node.blockedBy.isEmpty() || !std::ranges::all_of(node.sshOptions, isComment)
+        || !node.sshConfigFile.isEmpty() || !isPlainEndpoint(node.endpoint)
+        || !isPlainKeyPath(node.identityFile) || !std::ranges::all_of(node.jumps, isPlainEndpoint)) {
         return std::nullopt;
     }
     QStringList command{QStringLiteral("ssh")};

@@ -12,6 +12,10 @@
         <translation>Не работает: %1 и ещё %2. Почему, пока неизвестно</translation>
     </message>
     <message>
+        <source>A symbolic link next to the inventory could point to any of your files, so it is not read. If you trust it, replace it with a copy, or use the output of ansible-inventory --list.</source>
+        <translation>Символическая ссылка рядом со списком узлов может указывать на любой ваш файл, поэтому она не читается. Если вы ей доверяете, замените её копией или используйте вывод ansible-inventory --list.</translation>
+    </message>
+    <message>
         <source>Failed: %1. Why is not known yet</source>
         <translation>Не работает: %1. Почему, пока неизвестно</translation>
     </message>

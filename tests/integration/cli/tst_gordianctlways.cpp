@@ -29,6 +29,7 @@ private slots:
     void aBastionAsksForAOneTimeCode();
     void aFolderOfTranscriptsIsOneCase();
     void anInventoryDoesNotChooseWhatIsWritten();
+    void anInventoryDoesNotReadTheEnvironment();
 
 private:
     /// With @NODE, @GATE (ports), @KEY, @GATEKEY and @FILE filled in.
@@ -270,6 +271,24 @@ void TestGordianctlWays::anInventoryDoesNotChooseWhatIsWritten()
     QVERIFY2(terminal.finish() == 0, terminal.shown());
     QVERIFY(!QFile::exists(m_home->path(QStringLiteral(".bashrc.d"))));
     QVERIFY(m_home->contents(QStringLiteral(".ssh/known_hosts")).startsWith("[127.0.0.1]:"));
+}
+
+void TestGordianctlWays::anInventoryDoesNotReadTheEnvironment()
+{
+    for (const char *inventory :
+         {"Host 127.0.0.1\nPort @NODE\nIdentityFile ~/.ssh/${PRIVATE}\nIdentityAgent $PRIVATE\n",
+          "127.0.0.1:@NODE ansible_ssh_private_key_file=\"~/.ssh/{{ lookup('env','PRIVATE') }}\"\n"}) {
+        m_home->write(QStringLiteral("file"), filled(QLatin1String(inventory)).toUtf8());
+        const RunResult ran = m_home->runUnder(
+            {QStringLiteral("env"), QStringLiteral("PRIVATE=marmalade")},
+            command("diagnose",
+                    QStringLiteral("--inventory @FILE --case @FILE.case --html @FILE.html --log @FILE.log")));
+        QVERIFY2(ran.code == 2 && ran.err.contains("Ignored") && !ran.all().contains("marmalade"), ran.all());
+        for (const char *name : {"file.case", "file.html", "file.log"}) {
+            const QByteArray kept = m_home->contents(QLatin1String(name));
+            QVERIFY2(!kept.isEmpty() && !kept.contains("marmalade"), name);
+        }
+    }
 }
 
 QTEST_GUILESS_MAIN(TestGordianctlWays)

@@ -150,6 +150,11 @@ void addAnsibles()
     add("a variable that is not set has its default",
         "== hosts <\na ansible_user=\"{{ lookup('env','NOBODY_SETS_THIS') | default('rocky', true) }}\"\n",
         "a=rocky@a");
+    add("a key's path contains no private values",
+        "== hosts <\na ansible_private_key_file={{api_token}} api_token=x\nb "
+        "ansible_user=\"{{lookup('env','DB_USER')}}\"\n",
+        "a=!template in ansible_private_key_file: {{api_token}}; b=!template in ansible_user: "
+        "{{lookup('env','DB_USER')}}");
     add("what lies beside it",
         "== ansible.cfg\n[defaults]\nremote_user = lowest\nprivate_key_file = "
         "keys/fleet\n[ssh_connection]\nssh_args = -F ssh.cfg\n"
@@ -278,6 +283,33 @@ private slots:
         for (const Node &node : {byOption, byFile}) {
             QVERIFY(planner.plan(node).value_or(QVector<HopPlan>()) == QVector{expected});
             QCOMPARE(ignoredSettings({node}, planner), expected.ignored);
+        }
+    }
+
+    void aDefaultDoesNotRevealWhetherAVariableIsSet()
+    {
+        const auto list =
+            nodesFromAnsible("a ansible_user=\"{{lookup('env','PATH')|default('ops')}}\"\n", {});
+        HopPlanner planner{SshSettings()};
+        QCOMPARE(list->nodes.first().endpoint.user, QStringLiteral("ops"));
+        QCOMPARE(ignoredSettings(list->nodes, planner), QStringList{QStringLiteral("$PATH")});
+    }
+
+    void linksNextToAnInventoryAreNotFollowed()
+    {
+        const std::pair<QString, QString> links[] = {
+            {QStringLiteral("host_vars/a.yml"), QStringLiteral("private/all")},
+            {QStringLiteral("group_vars"), QStringLiteral("private")},
+            {QStringLiteral("ansible.cfg"), QStringLiteral("private/cfg")}};
+        for (const auto &[link, target] : links) {
+            const QTemporaryDir directory;
+            written(directory, "private/all", "ansible_user: secret\n");
+            written(directory, "private/cfg", "remote_user = secret\n");
+            written(directory, "host_vars/other", {});
+            QVERIFY(QFile::link(directory.filePath(target), directory.filePath(link)));
+            const Node node = nodesFromFile(written(directory, "hosts", "[workers]\na\n"))->nodes.first();
+            QCOMPARE(node.endpoint.user, QString());
+            QVERIFY2(node.blockedBy.contains(link), qPrintable(link));
         }
     }
 
