@@ -27,7 +27,7 @@ bool isPlainEndpoint(const Endpoint &endpoint)
 bool isPlainKeyPath(const QString &path)
 {
     static const QRegularExpression plain(QStringLiteral("\\A[\\p{L}\\p{N}_.,+@=:~/ -]*\\z"));
-    return plain.match(path).hasMatch();
+    return plain.match(path).hasMatch() && !path.contains(QLatin1String(" -")) && !isOnAShare(path);
 }
 
 QString jumpOf(const Endpoint &hop)

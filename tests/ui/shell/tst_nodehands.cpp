@@ -403,8 +403,10 @@ private slots:
             }
         }
         Node node = plainNode();
-        node.identityFile = QStringLiteral("/k;reboot");
-        QVERIFY(!sshCommand(node));
+        for (const char *path : {"/k;reboot", "/k -oProxyCommand=reboot", "//evil.example/share/k"}) {
+            node.identityFile = QLatin1String(path);
+            QVERIFY2(!sshCommand(node), path);
+        }
     }
 };
 
