@@ -146,6 +146,10 @@ void Investigation::replaceCase(Case replacement, const QString &goOnIn)
     d->former.reset();
     d->changes.reset();
     d->investigated = std::move(replacement);
+    // "Local" meant the machine that saved the case. Here it would collect this workstation's files.
+    for (NodeRecord &record : d->investigated.nodes) {
+        record.node.via = record.node.via == Via::Local ? Via::Offline : record.node.via;
+    }
     emit caseReplaced();
     emit nodesChanged();
     d->runner.request(d->investigated);

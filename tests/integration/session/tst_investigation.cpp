@@ -60,6 +60,7 @@ public:
     }
     ~SmallDisk() { ::setrlimit(RLIMIT_FSIZE, &m_before); }
     Q_DISABLE_COPY_MOVE(SmallDisk)
+    void aSavedCaseCannotExamineTheWorkstation();
 
 private:
     rlimit m_before{};
@@ -377,6 +378,17 @@ void TestInvestigation::changesComeOnlyOnceAllIsJudged()
     QVERIFY(m_session->changes()->since.isValid());
     QVERIFY(m_session->startNew(QStringLiteral("another")).has_value());
     QVERIFY(!m_session->changes());
+}
+
+void TestInvestigation::aSavedCaseCannotExamineTheWorkstation()
+{
+    Case saved;
+    saved.nodes.resize(1);
+    saved.nodes[0].node = m_cluster.nodes().first();
+    saved.nodes[0].node.via = Via::Local;
+    m_session->resume(saved, {});
+    m_session->collect();
+    QVERIFY(!m_session->isCollecting());
 }
 
 QTEST_GUILESS_MAIN(TestInvestigation)
