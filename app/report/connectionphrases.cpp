@@ -179,6 +179,13 @@ QString knownHostsName(const Endpoint &hop)
     return hop.port == 0 || hop.port == 22 ? hop.host : QStringLiteral("[%1]:%2").arg(hop.host).arg(hop.port);
 }
 
+/// For a command that the user may copy: a saved case can hold any text here.
+QString wordOr(const QString &text, const char *placeholder)
+{
+    static const QRegularExpression word(QStringLiteral(R"(\A[\p{L}\w~/.:@%+\[\]-]++\z)"));
+    return text.contains(word) ? text : QLatin1String(placeholder);
+}
+
 } // namespace
 
 Phrases::Explanation Phrases::failure(const ConnectFailure &failure) const
@@ -218,8 +225,9 @@ Phrases::Explanation Phrases::failure(const ConnectFailure &failure) const
     const QString file =
         failure.knownHostsFile.isEmpty() ? QStringLiteral("~/.ssh/known_hosts") : failure.knownHostsFile;
     const QString advice = translate(adviceOf(failure));
-    explanation.advice =
-        advice.contains(QLatin1String("%1")) ? advice.arg(knownHostsName(failure.hop), file) : advice;
+    explanation.advice = advice.contains(QLatin1String("%1"))
+        ? advice.arg(wordOr(knownHostsName(failure.hop), "HOST"), wordOr(file, "FILE"))
+        : advice;
     return explanation;
 }
 

@@ -4,6 +4,7 @@
 // A whole investigation over real SSH to demo nodes: collected, judged, saved, opened again, and disturbed.
 
 #include "casefile/casestore.h"
+#include "report/phrases.h"
 #include "session/investigation.h"
 #include "support/democluster.h"
 
@@ -60,7 +61,6 @@ public:
     }
     ~SmallDisk() { ::setrlimit(RLIMIT_FSIZE, &m_before); }
     Q_DISABLE_COPY_MOVE(SmallDisk)
-    void aSavedCaseCannotExamineTheWorkstation();
 
 private:
     rlimit m_before{};
@@ -89,6 +89,8 @@ private slots:
     void aResumedCaseGoesOnInItsFile();
     void aFailedSaveLaterIsTold();
     void changesComeOnlyOnceAllIsJudged();
+    void aSavedCaseCannotExamineTheWorkstation();
+    void aSavedFailureCannotExtendTheSuggestedCommand();
 
 private:
     bool finish();
@@ -389,6 +391,14 @@ void TestInvestigation::aSavedCaseCannotExamineTheWorkstation()
     m_session->resume(saved, {});
     m_session->collect();
     QVERIFY(!m_session->isCollecting());
+}
+
+void TestInvestigation::aSavedFailureCannotExtendTheSuggestedCommand()
+{
+    ConnectFailure saved = failureOf(ConnectLayer::HostKeyChanged, {});
+    saved.hop.host = QStringLiteral("a';reboot;'");
+    saved.knownHostsFile = QStringLiteral("$(reboot)");
+    QVERIFY(Phrases(QStringLiteral("en")).failure(saved).advice.endsWith(u"ssh-keygen -f FILE -R 'HOST'"));
 }
 
 QTEST_GUILESS_MAIN(TestInvestigation)
