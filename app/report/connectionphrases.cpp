@@ -71,7 +71,7 @@ const LayerWords kLayers[] = {
      QT_TRANSLATE_NOOP("report",
                        "Check the user name first. Then add the key to the agent (ssh-add), name another key "
                        "file, or ask for the key to be put into ~/.ssh/authorized_keys there.")},
-    {QT_TRANSLATE_NOOP("report", "The jump host %1 refused to connect further"),
+    {QT_TRANSLATE_NOOP("report", "The jump host refused to connect further, to %1"),
      QT_TRANSLATE_NOOP("report",
                        "Its AllowTcpForwarding or PermitOpen forbids it, or it cannot reach the next "
                        "machine. Try from the jump host itself.")},

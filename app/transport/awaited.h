@@ -34,11 +34,13 @@ public:
                                SshLink *upstream = nullptr) const
     {
         SshLink idle(waiter, upstream);
+        const LinkDeadline deadline(waiter.stalls(), limit);
         // In slices: where descriptors have run out there is no signal.
         for (bool mayWait = true; mayWait && !given();) {
-            const QDeadlineTimer slice = std::min(limit, QDeadlineTimer(std::chrono::seconds(1)));
-            mayWait =
-                idle.waitFor(m_given.descriptor(), slice) != SshLink::Wake::Cancelled && !limit.hasExpired();
+            const QDeadlineTimer slice =
+                std::min(deadline.current(), QDeadlineTimer(std::chrono::seconds(1)));
+            mayWait = idle.waitFor(m_given.descriptor(), slice) != SshLink::Wake::Cancelled
+                && !deadline.current().hasExpired();
         }
         return given();
     }

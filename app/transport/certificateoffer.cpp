@@ -38,7 +38,7 @@ public:
     CertificateTalk(SshControl &control, SshLink *upstream, int socket, const QDeadlineTimer &deadline)
         : m_waiting(control, upstream),
           m_socket(socket),
-          m_deadline(deadline)
+          m_deadline(control.stalls(), deadline)
     {
     }
     ~CertificateTalk() { closeSocket(m_socket); }
@@ -55,7 +55,7 @@ private:
 
     SshLink m_waiting; ///< never connected: keeps the hops above it alive, and hears of a cancel
     int m_socket;
-    QDeadlineTimer m_deadline;
+    LinkDeadline m_deadline;
     QByteArray m_received;
 };
 
@@ -123,7 +123,7 @@ bool CertificateTalk::send(QByteArray bytes)
         }
         bytes.remove(0, qMax<qsizetype>(sent, 0));
         // Two kilobytes in all: only a peer that reads nothing leaves any of it behind.
-        if (!bytes.isEmpty() && m_waiting.waitFor(m_socket, m_deadline) != SshLink::Wake::Moved) {
+        if (!bytes.isEmpty() && m_waiting.waitFor(m_socket, m_deadline.current()) != SshLink::Wake::Moved) {
             return false;
         }
     }
@@ -146,7 +146,7 @@ bool CertificateTalk::receive(qsizetype size)
         if (got > 0) {
             m_received.append(bytes.data(), got);
         } else if (got == 0 || !mustWait()
-                   || m_waiting.waitFor(m_socket, m_deadline) != SshLink::Wake::Moved) {
+                   || m_waiting.waitFor(m_socket, m_deadline.current()) != SshLink::Wake::Moved) {
             return false;
         }
     }

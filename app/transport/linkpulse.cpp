@@ -31,7 +31,9 @@ LinkPulse::LinkPulse(SshLink &link, int intervalSeconds, int roundTripMillisecon
 bool LinkPulse::beat()
 {
     const quint64 packets = m_link.packetsReceived();
-    if (packets != m_packets) {
+    const qint64 stalled = m_link.control().stalls().milliseconds();
+    if (packets != m_packets || stalled != m_stalled) {
+        m_stalled = stalled;
         m_packets = packets;
         m_heard.restart();
         m_asked = false;
@@ -44,14 +46,18 @@ bool LinkPulse::beat()
     }
     m_outgoing = outgoing;
     if (!m_asked && m_heard.elapsed() >= m_interval) {
-        // A call of libssh either sends a request or collects the answer to the one before: two calls do
-        // both.
-        ssh_send_keepalive(m_link.session());
-        ssh_send_keepalive(m_link.session());
+        ask();
         m_asked = true;
         m_askedAt.start();
     }
     return !m_asked || m_askedAt.elapsed() < m_answerLimit;
+}
+
+void LinkPulse::ask()
+{
+    // A call of libssh either sends a request or collects the answer to the one before: two calls do both.
+    ssh_send_keepalive(m_link.session());
+    ssh_send_keepalive(m_link.session());
 }
 
 bool LinkPulse::hasCarried()

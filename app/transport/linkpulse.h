@@ -19,6 +19,8 @@ public:
 
     /// Looks at what was received since the last call; asks when it is time. False: the peer is gone.
     bool beat();
+    /// Asks for a sign of life now.
+    void ask();
     /// While nothing is read, silence is ours.
     void pause();
     /// More of what was written has arrived, and more is on its way; said at most once a second.
@@ -31,6 +33,7 @@ private:
     qint64 m_interval;
     qint64 m_answerLimit;
     quint64 m_packets = 0;
+    qint64 m_stalled = 0;
     OutgoingBytes m_outgoing;
     bool m_carried = false;
     bool m_asked = false;

@@ -18,6 +18,48 @@ namespace gordian {
 namespace {
 // Enough to read a verdict and begin a repair; a window that is left open holds no door open.
 constexpr std::chrono::minutes kLongestUnused(30);
+
+/// Recognizes a stall: a forward is pending, and the jump host does not even answer keepalives. (While it
+/// only waits for a node that is down, it does.)
+class StallDetector {
+public:
+    StallDetector(const SshLink &link, LinkPulse &pulse, int roundTripMilliseconds)
+        : m_link(link),
+          m_pulse(pulse),
+          m_normalSilence(2 * qint64(StallClock::kTickMilliseconds + roundTripMilliseconds))
+    {
+        m_silence.start();
+    }
+
+    /// Milliseconds of stall since the last call.
+    qint64 measure(qint64 pendingForwards)
+    {
+        // The resolver's defaults: three servers, two attempts of 5 s, with and without a search domain.
+        // After that the jump host itself is presumed lost.
+        constexpr qint64 kLongestLookup = 60'000;
+        if (pendingForwards == 0 || m_packets != m_link.packetsReceived()) {
+            m_packets = m_link.packetsReceived();
+            m_counted = 0;
+            m_hasAsked = false;
+            m_silence.restart();
+        }
+        const qint64 silence = qMin(m_silence.elapsed(), pendingForwards * kLongestLookup);
+        if (silence >= StallClock::kTickMilliseconds / 2 && !std::exchange(m_hasAsked, true)) {
+            m_pulse.ask();
+        }
+        return silence > m_normalSilence ? silence - std::exchange(m_counted, silence) : 0;
+    }
+
+private:
+    const SshLink &m_link;
+    LinkPulse &m_pulse;
+    const qint64 m_normalSilence;
+    QElapsedTimer m_silence;
+    quint64 m_packets = 0;
+    qint64 m_counted = 0;
+    bool m_hasAsked = false;
+};
+
 } // namespace
 
 void GoneWay::hangUp()
@@ -40,6 +82,8 @@ struct SharedJump::Request {
 struct SharedJump::Passage {
     std::shared_ptr<Request> request; ///< null once it is answered
     std::unique_ptr<ForwardPump> pump;
+
+    bool isPending() const { return request != nullptr; }
 
     /// False: it is over.
     bool advance(const SshLink &link)
@@ -68,8 +112,12 @@ struct SharedJump::Passage {
     }
 };
 
-SharedJump::SharedJump(GoneWay way) : m_way(std::move(way)), m_place(m_way.place)
+SharedJump::SharedJump(GoneWay way)
+    : m_way(std::move(way)),
+      m_place(m_way.place),
+      m_stalled(m_way.through ? m_way.through->stalled() : std::make_shared<std::atomic<qint64>>(0))
 {
+    m_control.stalls().follow(m_stalled);
 }
 
 std::shared_ptr<SharedJump> SharedJump::serve(GoneWay way, int keepAliveSeconds, int roundTripMilliseconds)
@@ -137,6 +185,7 @@ void SharedJump::run(int keepAliveSeconds, int roundTripMilliseconds)
     prepareSockets();
     SshLink &link = *m_way.lastLink();
     LinkPulse pulse(link, keepAliveSeconds, roundTripMilliseconds);
+    StallDetector stalls(link, pulse, roundTripMilliseconds);
     std::list<Passage> passages;
     QDeadlineTimer unused(kLongestUnused);
     while (!m_control.isCancelled() && link.isConnected()) {
@@ -147,6 +196,7 @@ void SharedJump::run(int keepAliveSeconds, int roundTripMilliseconds)
         link.process();
         const quint64 packets = link.packetsReceived();
         passages.remove_if([&](Passage &passage) { return !passage.advance(link); });
+        *m_stalled += stalls.measure(std::ranges::count_if(passages, &Passage::isPending));
         if (!pulse.beat() || unused.hasExpired()) {
             break;
         }

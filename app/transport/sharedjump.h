@@ -39,6 +39,7 @@ public:
 
     bool isAlive() const;
     const QString &place() const { return m_place; }
+    const StallClock::Total &stalled() const { return m_stalled; }
     /// A socket that leads to `host`:`port` as the jump host sees them, which the caller owns. Waits on the
     /// caller's thread, and no longer than `caller` is not cancelled.
     tl::expected<int, ConnectFailure> openForward(SshControl &caller, const QByteArray &host, quint16 port,
@@ -54,6 +55,7 @@ private:
 
     GoneWay m_way;
     const QString m_place;
+    const StallClock::Total m_stalled; ///< one for a whole chain of shared jump hosts
     SshControl m_control;
     WakeSignal m_asked;
     std::unique_ptr<QThread> m_thread;

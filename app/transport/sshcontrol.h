@@ -8,6 +8,7 @@
 
 #include "core/secret.h"
 #include "transport/sockets.h"
+#include "transport/stallclock.h"
 #include "transport/transport.h"
 
 #include <QByteArray>
@@ -52,10 +53,13 @@ public:
     void forgetHostKeyAnswer();
     void delivered(qsizetype bytes);
     bool mayDeliver() const;
+    /// Only on the worker's thread.
+    StallClock &stalls() { return m_stalls; }
 
 private:
     void wake() const;
 
+    StallClock m_stalls;
     WakeSignal m_wake;
     WakeSignal m_cancel;
     std::atomic<bool> m_cancelled = false;

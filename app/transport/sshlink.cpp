@@ -121,9 +121,12 @@ SshLink::Wake SshLink::waitFor(std::vector<pollfd> descriptors, const QDeadlineT
     for (const SshLink *link = m_upstream; link != nullptr; link = link->m_upstream) {
         link->addDescriptors(descriptors, Watch::ReadAndWrite);
     }
-    const qint64 left = deadline.isForever() ? -1 : qMin<qint64>(deadline.remainingTime(), 1 << 30);
+    // No descriptor signals a stall.
+    const qint64 longest = m_control->stalls().isFollowing() ? StallClock::kTickMilliseconds : 1 << 30;
+    const qint64 left = deadline.isForever() ? longest : qMin(deadline.remainingTime(), longest);
     const int ready = awaitSockets(descriptors, static_cast<int>(left));
     m_control->clearWake();
+    m_control->stalls().tick();
     if (m_control->isCancelled()) {
         return Wake::Cancelled;
     }

@@ -58,6 +58,7 @@ public:
     /// isCancelled).
     template <typename Call> std::optional<int> finish(int again, const QDeadlineTimer &deadline, Call call)
     {
+        const LinkDeadline limit(m_control->stalls(), deadline);
         for (;;) {
             const int code = call();
             if (code != again) {
@@ -67,7 +68,7 @@ public:
             if (!isConnected()) {
                 return kHungUp;
             }
-            if (wait(deadline) != Wake::Moved) {
+            if (wait(limit.current()) != Wake::Moved) {
                 return std::nullopt;
             }
         }

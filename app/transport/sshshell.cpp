@@ -36,7 +36,7 @@ SshShell::SshShell(SshLink &link, LinkPulse &pulse, ShellRights rights, Events e
       m_launcher(rights),
       m_events(std::move(events)),
       m_exit(std::make_unique<Exit>()),
-      m_readyLimit(kReadyMilliseconds)
+      m_readyLimit(link.control().stalls(), QDeadlineTimer(kReadyMilliseconds))
 {
     m_exit->callbacks.userdata = m_exit.get();
     m_exit->callbacks.channel_exit_status_function = &Exit::onStatus;
@@ -79,15 +79,15 @@ std::optional<ConnectFailure> SshShell::start()
         return failureOf(ConnectLayer::Internal, m_link.errorText());
     }
     ssh_add_channel_callbacks(m_channel, &m_exit->callbacks);
-    const auto opened =
-        m_link.finish(SSH_AGAIN, m_readyLimit, [this] { return ssh_channel_open_session(m_channel); });
+    const auto opened = m_link.finish(SSH_AGAIN, m_readyLimit.current(),
+                                      [this] { return ssh_channel_open_session(m_channel); });
     if (opened != SSH_OK) {
         return m_link.isConnected() && opened ? failureOf(ConnectLayer::Shell, m_link.errorText())
                                               : brokenLink();
     }
     m_isOpen = true;
     const QByteArray command = m_launcher.command();
-    const auto ran = m_link.finish(SSH_AGAIN, m_readyLimit,
+    const auto ran = m_link.finish(SSH_AGAIN, m_readyLimit.current(),
                                    [&] { return ssh_channel_request_exec(m_channel, command.constData()); });
     if (ran != SSH_OK) {
         return m_link.isConnected() && ran ? failureOf(ConnectLayer::Shell, m_link.errorText())
@@ -120,7 +120,7 @@ std::optional<ConnectFailure> SshShell::pump()
     if (!m_link.isConnected()) {
         return brokenLink();
     }
-    if (!m_launcher.isReady() && (m_readyLimit.hasExpired() || m_launcher.saysTooMuch())) {
+    if (!m_launcher.isReady() && (m_readyLimit.current().hasExpired() || m_launcher.saysTooMuch())) {
         return failureOf(m_launcher.failureLayer(), m_launcher.failureDetail());
     }
     if (!mayRead) {
@@ -134,7 +134,8 @@ std::optional<ConnectFailure> SshShell::pump()
     if (moved || m_link.packetsReceived() != packets) {
         return m_link.control().isCancelled() ? std::optional(brokenLink()) : std::nullopt;
     }
-    const QDeadlineTimer limit = m_launcher.isReady() ? m_pulse.next() : qMin(m_readyLimit, m_pulse.next());
+    const QDeadlineTimer limit =
+        m_launcher.isReady() ? m_pulse.next() : qMin(m_readyLimit.current(), m_pulse.next());
     const auto watch = mayRead ? SshLink::Watch::ReadAndWrite : SshLink::Watch::WriteOnly;
     return m_link.wait(limit, watch) == SshLink::Wake::Cancelled ? std::optional(brokenLink()) : std::nullopt;
 }
@@ -212,7 +213,7 @@ std::optional<ConnectFailure> SshShell::sendSudoPassword()
     Secret line(password->reveal() + '\n');
     const QByteArray &bytes = line.reveal();
     const int sent = ssh_channel_write(m_channel, bytes.constData(), static_cast<uint32_t>(bytes.size()));
-    m_readyLimit.setRemainingTime(kReadyMilliseconds);
+    m_readyLimit = {m_link.control().stalls(), QDeadlineTimer(kReadyMilliseconds)};
     m_pulse.pause();
     return sent == bytes.size() ? std::nullopt : std::optional(brokenLink());
 }

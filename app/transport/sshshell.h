@@ -56,7 +56,7 @@ private:
     Events m_events;
     ssh_channel_struct *m_channel = nullptr;
     std::unique_ptr<Exit> m_exit;
-    QDeadlineTimer m_readyLimit;
+    LinkDeadline m_readyLimit;
     QByteArray m_input;
     QByteArray m_errors;
     int m_passwordAttempts = 0;

@@ -90,6 +90,9 @@ SshWorker::Problem SshWorker::connectAll()
         }
     }
     if (Problem problem = connectHop(plans->last())) {
+        if (problem->layer == ConnectLayer::Jump) {
+            problem->detail.prepend(plans->at(plans->size() - 2).endpoint.display() + QStringLiteral(": "));
+        }
         return problem;
     }
     m_info.place = m_way.place;
@@ -130,15 +133,17 @@ tl::expected<SshWorker::Attempt, ConnectFailure> SshWorker::tryHop(const HopPlan
     if (!trust) {
         return tl::unexpected(trust.error());
     }
-    const QDeadlineTimer limit(1000 * qint64(plan.connectSeconds));
-    const auto socket = openSocket(plan, lastLink(), limit);
+    const LinkDeadline limit(m_control->stalls(), QDeadlineTimer(1000 * qint64(plan.connectSeconds)));
+    const auto socket = openSocket(plan, lastLink(), limit.current());
     if (!socket) {
         return tl::unexpected(socket.error());
     }
     emit stateChanged(ConnectState::KeyExchange, plan.endpoint);
-    qCInfo(transportLog, "connected; exchanging keys, until %lld ms from now", limit.remainingTime());
+    qCInfo(transportLog, "connected; exchanging keys, until %lld ms from now",
+           limit.current().remainingTime());
     auto link = std::make_unique<SshLink>(*m_control, lastLink());
-    if (const auto problem = exchangeKeys(*link, plan, trust->hostKeyAlgorithms(plan), *socket, limit)) {
+    if (const auto problem =
+            exchangeKeys(*link, plan, trust->hostKeyAlgorithms(plan), *socket, limit.current())) {
         return tl::unexpected(plan.commandLine.isEmpty() ? *problem : m_way.proxy.explained(*problem));
     }
     emit stateChanged(ConnectState::HostKey, plan.endpoint);
@@ -169,13 +174,14 @@ tl::expected<HostTrust, ConnectFailure> SshWorker::learnHop(const HopPlan &plan)
     HostTrust trust(*known);
     const QStringList certificates = trust.wantedCertificates(plan);
     if (!certificates.isEmpty()) {
-        const QDeadlineTimer limit(1000 * qint64(plan.connectSeconds));
-        const auto socket = openSocket(plan, lastLink(), limit);
+        const LinkDeadline limit(m_control->stalls(), QDeadlineTimer(1000 * qint64(plan.connectSeconds)));
+        const auto socket = openSocket(plan, lastLink(), limit.current());
         if (!socket) {
             return tl::unexpected(socket.error());
         }
-        trust.takeCertificate(plan, *m_control,
-                              offeredCertificate(*m_control, lastLink(), *socket, certificates, limit));
+        trust.takeCertificate(
+            plan, *m_control,
+            offeredCertificate(*m_control, lastLink(), *socket, certificates, limit.current()));
         qCInfo(transportLog, "certificate of %s: %s", qUtf8Printable(plan.hostId),
                trust.certificate() ? "good" : qUtf8Printable(trust.certificateProblem()));
     }

@@ -34,6 +34,8 @@ SshWorker::Problem SshWorker::connectJump(const JumpTurns::Way &way)
     if (jump.shared) {
         m_way.hangUp();
         m_way.through = jump.shared;
+        // As on a slow link, the owner's timeouts have to wait too.
+        m_control->stalls().follow(jump.shared->stalled(), [this] { emit inputCarried(); });
         m_way.place = jump.shared->place();
     }
     return problem;

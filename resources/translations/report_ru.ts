@@ -172,8 +172,8 @@
         <translation>Сначала проверьте имя пользователя. Затем добавьте ключ в агент (ssh-add), укажите другой файл ключа или попросите добавить ключ в ~/.ssh/authorized_keys на узле.</translation>
     </message>
     <message>
-        <source>The jump host %1 refused to connect further</source>
-        <translation>Промежуточный узел %1 отказался соединять дальше</translation>
+        <source>The jump host refused to connect further, to %1</source>
+        <translation>Промежуточный узел отказался соединять дальше, с %1</translation>
     </message>
     <message>
         <source>Its AllowTcpForwarding or PermitOpen forbids it, or it cannot reach the next machine. Try from the jump host itself.</source>

@@ -8,10 +8,15 @@
 #include <QDir>
 #include <QRandomGenerator>
 #include <QRegularExpression>
+#include <QSignalSpy>
+#include <QTcpServer>
+#include <QTcpSocket>
 #include <QTest>
+#include <QUdpSocket>
 
 #include <algorithm>
 
+#include <sys/socket.h>
 #include <unistd.h>
 
 using namespace gordian;
@@ -31,6 +36,8 @@ private slots:
     void aBrokenConnectionIsMadeAnew();
     void withoutACodeEachHasItsOwn();
     void whoTrustsOtherKeysSharesNothing();
+    void aStalledNameLookupCostsNoOtherNode();
+    void aNodeThatDropsPacketsIsNotAStall();
 
 private:
     using Probes = std::vector<std::unique_ptr<TransportProbe>>;
@@ -63,9 +70,11 @@ void TestSharedJump::init()
                              + m_bastion->path(QStringLiteral("once")).toUtf8()
                              + "\nauth optional pam_permit.so\naccount required pam_permit.so\nsession "
                                "required pam_permit.so\n");
+    m_bastion->writeFile(QStringLiteral("resolv.conf"), {});
     m_bastion->setWrapper({QStringLiteral("unshare"), QStringLiteral("-m"), QStringLiteral("sh"),
                            QStringLiteral("-c"),
-                           QStringLiteral("mount --bind \"$0\" /etc/pam.d && exec \"$@\""),
+                           QStringLiteral("mount --bind \"$0\" /etc/pam.d && mount --bind "
+                                          "\"$0/../resolv.conf\" /etc/resolv.conf && exec \"$@\""),
                            m_bastion->path(QStringLiteral("pam"))});
     QVERIFY(
         m_bastion->start({QStringLiteral("UsePAM yes"), QStringLiteral("KbdInteractiveAuthentication yes"),
@@ -245,6 +254,53 @@ void TestSharedJump::whoTrustsOtherKeysSharesNothing()
     TransportProbe probe(m_factory->create(node));
     QVERIFY(!probe.openAndWait());
     QCOMPARE(probe.offers.size(), 1);
+}
+
+void TestSharedJump::aStalledNameLookupCostsNoOtherNode()
+{
+    const QHostAddress address(0x7f350000U + m_bastion->port());
+    QUdpSocket silentResolver;
+    QVERIFY(silentResolver.bind(address, 53));
+    m_bastion->writeFile(QStringLiteral("resolv.conf"),
+                         "search .\noptions timeout:14 attempts:1\nnameserver " + address.toString().toUtf8()
+                             + '\n');
+    m_scene->settings.connectSeconds = 8;
+    m_scene->settings.keepAliveSeconds = 1;
+    m_factory = std::make_unique<DefaultTransportFactory>(m_scene->settings);
+    const Probes before = opening(1, "424242");
+    QVERIFY2(haveSettled(before) && before[0]->opened, before[0]->why());
+    const QSignalSpy postponed(&before[0]->transport(), &Transport::inputCarried);
+    Node node = m_scene->node();
+    node.endpoint.host = QStringLiteral("gone.invalid");
+    TransportProbe gone(m_factory->create(node));
+    gone.transport().open();
+    QTRY_VERIFY_WITH_TIMEOUT(silentResolver.hasPendingDatagrams(), 60000);
+    const Probes during = opening(1, {});
+    QVERIFY2(haveSettled(during) && during[0]->runScript("true\n"), during[0]->why());
+    QVERIFY(!postponed.isEmpty());
+    QVERIFY2(before[0]->runScript("true\n"), before[0]->why());
+    QTRY_VERIFY(gone.failure);
+    QCOMPARE(gone.failure->layer, ConnectLayer::Jump);
+    QVERIFY(gone.failure->detail.startsWith(m_scene->settings.jumps.first().display()));
+    QCOMPARE(signInsAtTheBastion(), 1);
+}
+
+void TestSharedJump::aNodeThatDropsPacketsIsNotAStall()
+{
+    // With its accept queue full, the kernel drops further connection attempts.
+    QTcpServer full;
+    QVERIFY(full.listen(QHostAddress::LocalHost) && ::listen(int(full.socketDescriptor()), 0) == 0);
+    full.pauseAccepting();
+    QTcpSocket queued;
+    queued.connectToHost(full.serverAddress(), full.serverPort());
+    QVERIFY(queued.waitForConnected());
+    m_scene->settings.connectSeconds = 8;
+    m_factory = std::make_unique<DefaultTransportFactory>(m_scene->settings);
+    const Probes down = opening(1, "424242", full.serverPort());
+    QVERIFY(haveSettled(down) && down[0]->failure);
+    QCOMPARE(down[0]->failure->layer, ConnectLayer::TcpTimedOut);
+    const Probes other = opening(1, {});
+    QVERIFY2(haveSettled(other) && other[0]->runScript("true\n"), other[0]->why());
 }
 
 QTEST_GUILESS_MAIN(TestSharedJump)
