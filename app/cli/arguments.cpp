@@ -148,6 +148,7 @@ const QHash<QString, Setter> &valueOptions()
         {QStringLiteral("--remedy"), into(&Arguments::remedy)},
         {QStringLiteral("--yes"), into(&Arguments::yes)},
         {QStringLiteral("--log"), into(&Arguments::logFile)},
+        {QStringLiteral("--approve-pack"), intoList(&Arguments::approvedPacks)},
         {QStringLiteral("--pack"), intoList(&Arguments::packFolders)},
     };
     return options;

@@ -84,6 +84,7 @@ struct Arguments {
     QString remedy; ///< its id; empty: the first that is offered
     QString yes; ///< hash of the plan that is to be applied
     QStringList packFolders;
+    QStringList approvedPacks; ///< hashes
     QString logFile; ///< of Gordian's own doings
     bool quiet = false;
 

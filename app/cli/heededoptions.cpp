@@ -31,6 +31,7 @@ QVector<Command> heededBy(const QString &option)
         {reporting + QVector{Command::Discover}, {QStringLiteral("--case")}},
         {{Command::Explain}, {QStringLiteral("--cause")}},
         {{Command::Remedy}, {QStringLiteral("--remedy"), QStringLiteral("--yes")}},
+        {live + QVector{Command::Packs, Command::Probes}, {QStringLiteral("--approve-pack")}},
         {{Command::Probes}, {QStringLiteral("--script")}},
     };
     const auto *const found = std::find_if(std::begin(groups), std::end(groups),

@@ -75,6 +75,7 @@ QString helpText(Command)
         "  --fail-on warn|fail    what makes the exit code 3: warnings too, or failures alone\n"
         "  --lang en|ru           language of the output; another one where packs speak it\n"
         "  --pack FOLDER          further knowledge packs (may be repeated)\n"
+        "  --approve-pack HASH    let a pack run the commands that gordianctl packs shows with this hash\n"
         "  -q, --quiet            no progress\n"
         "  --log FILE             note what Gordian itself does, step by step: for when a sign-in hangs\n"
         "\n"

@@ -8,6 +8,7 @@
 #include "cli/namednodes.h"
 #include "cli/offlinecommands.h"
 #include "cli/outputs.h"
+#include "cli/packreview.h"
 #include "cli/remedycommand.h"
 #include "core/system.h"
 #include "core/workfolder.h"
@@ -127,6 +128,9 @@ int run(const Arguments &arguments, Terminal &terminal, const Phrases &phrases)
     PluginHost plugins;
     if (auto loaded = plugins.load({}, PluginHost::userPackFolders() + arguments.packFolders); !loaded) {
         terminal.say(phrases.error(loaded.error()));
+        return static_cast<int>(ExitCode::UsageOrInternal);
+    }
+    if (!reviewPacks(arguments, plugins.approvals(), terminal, phrases)) {
         return static_cast<int>(ExitCode::UsageOrInternal);
     }
     if (arguments.command == Command::Packs) {

@@ -205,8 +205,9 @@ ExitCode runCauses(const Arguments &arguments, const PluginHost &plugins, Termin
 
 ExitCode runProbes(const Arguments &arguments, const PluginHost &plugins, Terminal &terminal)
 {
-    const QVector<Probe> &probes = plugins.knowledge().probes();
-    const QVector<Distribution> &distributions = plugins.knowledge().distributions();
+    const QVector<Probe> probes = plugins.approvals().runnable(plugins.knowledge().probes());
+    const QVector<Distribution> distributions =
+        plugins.approvals().runnable(plugins.knowledge().distributions());
     if (arguments.asScript) {
         terminal.print(QString::fromUtf8(transcriptScript(probes, distributions)));
         return ExitCode::NothingWrong;

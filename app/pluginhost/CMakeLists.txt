@@ -1,4 +1,4 @@
-gordian_add_room(pluginhost SOURCES pluginhost.cpp LINK gordian_knowledge gordian_sdk)
+gordian_add_room(pluginhost SOURCES packapproval.cpp pluginhost.cpp LINK gordian_knowledge gordian_sdk)
 
 # All packs together, since they refer to each other. A mistake stops the build with its place: these
 # packs are not read when Gordian starts, but what gordian-packlint made of them (knowledge/packedknowledge.h). Its texts

@@ -171,8 +171,9 @@ void PluginHost::loadPacks(const QString &folder)
     }
     for (const QString &place : std::as_const(places)) {
         const QVector<PackSource> pack = ownPackIn(place);
-        if (!pack.isEmpty()) {
-            addPacks(pack, place);
+        const KnowledgeBase before = m_knowledge;
+        if (!pack.isEmpty() && addPacks(pack, place)) {
+            m_approvals.add(place, before, m_knowledge);
         }
     }
 }

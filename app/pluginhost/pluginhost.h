@@ -7,6 +7,7 @@
 
 #include "core/result.h"
 #include "knowledge/knowledgebase.h"
+#include "pluginhost/packapproval.h"
 #include "sdk/plugin.h"
 
 #include <QStringList>
@@ -48,6 +49,8 @@ public:
     Result<void> load(const QStringList &folders, const QStringList &packFolders);
 
     const KnowledgeBase &knowledge() const { return m_knowledge; }
+    /// Whatever is sent to a node from knowledge() goes through this first.
+    const PackApprovals &approvals() const { return m_approvals; }
     const std::vector<std::unique_ptr<Parser>> &parsers() const { return m_parsers; }
     const QStringList &plugins() const { return m_plugins; }
     const QVector<PluginFailure> &failures() const { return m_failures; }
@@ -64,6 +67,7 @@ private:
 
     std::unique_ptr<Loading> m_loading;
     KnowledgeBase m_knowledge;
+    PackApprovals m_approvals;
     std::vector<std::unique_ptr<Parser>> m_parsers;
     QStringList m_plugins;
     QVector<PluginFailure> m_failures;

@@ -110,7 +110,7 @@ void Investigation::collectNodes(const QVector<Node> &nodes, const CollectOption
     }
     const Collector::Planner planner = [this](const NodeRecord &node, int wave,
                                               const QVector<Artifact> &soFar) {
-        return d->diagnostician.plan(node, wave, soFar);
+        return plugins().approvals().runnable(d->diagnostician.plan(node, wave, soFar));
     };
     auto collector = std::make_unique<Collector>(d->transports, planner);
     Collector &started = *collector;
@@ -127,7 +127,7 @@ void Investigation::collectNodes(const QVector<Node> &nodes, const CollectOption
     }
     CollectOptions all = options;
     all.asker = &d->questions;
-    all.distributions = knowledge().distributions();
+    all.distributions = plugins().approvals().runnable(knowledge().distributions());
     started.start(nodes, all);
 }
 

@@ -62,7 +62,8 @@ void ProbeFollower::start(const QString &node, const QString &probe, const Colle
     m_probe = probe;
     m_options = options;
     m_options.asker = &m_investigation.questions();
-    m_options.distributions = m_investigation.knowledge().distributions();
+    m_options.distributions =
+        m_investigation.plugins().approvals().runnable(m_investigation.knowledge().distributions());
     m_until = QDeadlineTimer(m_pace.limit);
     m_investigation.note(
         {QDateTime::currentDateTimeUtc(), node, QStringLiteral("follow ") + probe, QStringLiteral("ok")});
@@ -89,9 +90,10 @@ void ProbeFollower::ask()
         m_pause.start(m_pace.pause); // the node has enough to do
         return;
     }
-    const Probe probe = *m_investigation.knowledge().probe(m_probe);
-    const auto thatAlone = [probe](const NodeRecord &, int wave, const QVector<Artifact> &) {
-        return wave == 1 ? QVector<Probe>{probe} : QVector<Probe>();
+    const QVector<Probe> probes =
+        m_investigation.plugins().approvals().runnable(QVector{*m_investigation.knowledge().probe(m_probe)});
+    const auto thatAlone = [probes](const NodeRecord &, int wave, const QVector<Artifact> &) {
+        return wave == 1 ? probes : QVector<Probe>();
     };
     m_hasFailed = false;
     m_collector = std::make_unique<Collector>(*m_ways, thatAlone, this);

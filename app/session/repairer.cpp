@@ -162,6 +162,13 @@ void Repairer::plan(const CauseVerdict &cause, const Remedy &remedy)
     if (const auto refusal = otherNodeRefusal(record->node)) {
         draft.refusals.append(*refusal);
     }
+    if (!m_investigation.plugins().approvals().mayPlan(remedy)) {
+        draft.refusals.append({Objection::CheckFailed, -1, PackApprovals::kNotApproved});
+        end();
+        QMetaObject::invokeMethod(
+            this, [this, draft] { emit planned(draft); }, Qt::QueuedConnection);
+        return;
+    }
     m_planner = std::make_unique<Planner>(*m_shell, draft);
     connect(m_shell.get(), &NodeShell::ready, m_planner.get(), &Planner::start);
     connect(m_planner.get(), &Planner::planned, this, [this](const Plan &made) {

@@ -838,6 +838,18 @@ ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub
         <translation>Пакеты знаний</translation>
     </message>
     <message>
+        <source>The pack in %1 wants to run these commands as root on your nodes:</source>
+        <translation>Пакет в %1 хочет выполнять на ваших узлах от имени root эти команды:</translation>
+    </message>
+    <message>
+        <source>Approve these commands</source>
+        <translation>Разрешить эти команды</translation>
+    </message>
+    <message>
+        <source>Approved. They run from the next examination on.</source>
+        <translation>Разрешено. Они будут выполняться со следующего обследования.</translation>
+    </message>
+    <message>
         <source>Pack</source>
         <translation>Пакет</translation>
     </message>
@@ -883,6 +895,14 @@ ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub
     <message>
         <source>Gordian</source>
         <translation>Gordian</translation>
+    </message>
+    <message>
+        <source>The pack in %1 is not approved, so its commands do not run.</source>
+        <translation>Пакет в %1 не одобрен, поэтому его команды не выполняются.</translation>
+    </message>
+    <message>
+        <source>Review</source>
+        <translation>Просмотреть</translation>
     </message>
     <message>
         <source>Case of %1</source>

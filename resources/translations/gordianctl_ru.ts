@@ -12,6 +12,22 @@
         <translation>назовите одну причину; их перечисляет gordianctl causes</translation>
     </message>
     <message>
+        <source>No pack has the hash %1; it may have changed. Review it with gordianctl packs.</source>
+        <translation>Нет пакета с хешем %1; возможно, он изменился. Просмотрите его: gordianctl packs.</translation>
+    </message>
+    <message>
+        <source>The pack in %1 wants to run these commands as root on your nodes:</source>
+        <translation>Пакет в %1 хочет выполнять на ваших узлах от имени root эти команды:</translation>
+    </message>
+    <message>
+        <source>Approve them (%1 lines)? (yes/no)</source>
+        <translation>Разрешить их (строк: %1)? (yes/no)</translation>
+    </message>
+    <message>
+        <source>The pack in %1 is not approved, so these do not run: %2. Review it with gordianctl packs, then pass --approve-pack %3</source>
+        <translation>Пакет в %1 не одобрен, поэтому не выполняются: %2. Просмотрите его в gordianctl packs, затем укажите --approve-pack %3</translation>
+    </message>
+    <message>
         <source>Ignored, because only your own SSH configuration may read or choose these: %1. Pass a configuration that you trust with --ssh-config.</source>
         <translation>Пропущено: читать или выбирать это может только ваша собственная конфигурация SSH: %1. Конфигурацию, которой вы доверяете, укажите в --ssh-config.</translation>
     </message>
@@ -375,6 +391,7 @@ Results
   --fail-on warn|fail    what makes the exit code 3: warnings too, or failures alone
   --lang en|ru           language of the output; another one where packs speak it
   --pack FOLDER          further knowledge packs (may be repeated)
+  --approve-pack HASH    let a pack run the commands that gordianctl packs shows with this hash
   -q, --quiet            no progress
   --log FILE             note what Gordian itself does, step by step: for when a sign-in hangs
 
@@ -432,6 +449,7 @@ Exit codes: 0 nothing wrong; 1 usage or internal error; 2 no node could be exami
   --fail-on warn|fail    что даёт код 3: и предупреждения или только сбои
   --lang en|ru           язык вывода; другой, если на нём говорят пакеты
   --pack КАТАЛОГ         ещё пакеты знаний (можно повторять)
+  --approve-pack ХЕШ     разрешить пакету команды, которые gordianctl packs показывает с этим хешем
   -q, --quiet            без хода работы
   --log ФАЙЛ             записывать шаг за шагом, что делает сам Gordian: на случай, если вход завис
 

@@ -86,8 +86,10 @@ void FileSaver::saveScript(const QString &path)
 {
     onWorker(
         this,
-        [path, knowledge = m_investigation.knowledge()] {
-            return writeFile(path, transcriptScript(knowledge.probes(), knowledge.distributions()),
+        [path, knowledge = m_investigation.knowledge(), approvals = m_investigation.plugins().approvals()] {
+            return writeFile(path,
+                             transcriptScript(approvals.runnable(knowledge.probes()),
+                                              approvals.runnable(knowledge.distributions())),
                              Replacing::Anything); // the dialog asked
         },
         [this, path](const Result<void> &written) {

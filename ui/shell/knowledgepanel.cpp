@@ -12,11 +12,43 @@
 #include <QHeaderView>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QTabWidget>
 #include <QTreeWidget>
 #include <QUrl>
 #include <QVBoxLayout>
 
 namespace gordian::ui {
+
+namespace {
+
+QWidget *reviewPage(const PackCommands &pack, const PackApprovals &approvals, const QString &language)
+{
+    auto *page = new QWidget;
+    auto *status = new TextLabel(FontRole::Strong, page);
+    status->setText(KnowledgePanel::tr("The pack in %1 wants to run these commands as root on your nodes:")
+                        .arg(exactText(pack.directory)));
+    auto *commands =
+        new QPlainTextEdit(visibleLines(pack.text) + QStringLiteral("\nSHA-256: ") + pack.hash, page);
+    commands->setObjectName(QStringLiteral("packCommands"));
+    commands->setAccessibleName(status->text());
+    commands->setReadOnly(true);
+    auto *approve = new QPushButton(KnowledgePanel::tr("Approve these commands"), page);
+    approve->setObjectName(QStringLiteral("approvePack"));
+    approve->setAutoDefault(false); // Enter must not approve anything
+    QObject::connect(approve, &QPushButton::clicked, page, [=, &approvals] {
+        const auto approved = approvals.approve(pack.hash);
+        approve->setEnabled(!approved);
+        status->setText(approved ? KnowledgePanel::tr("Approved. They run from the next examination on.")
+                                 : Phrases(language).error(approved.error()));
+    });
+    auto *column = new QVBoxLayout(page);
+    column->addWidget(status);
+    column->addWidget(commands, 1);
+    column->addWidget(approve, 0, Qt::AlignLeft);
+    return page;
+}
+
+} // namespace
 
 KnowledgePanel::KnowledgePanel(const PluginHost &plugins, const Phrases &phrases, QWidget *parent)
     : QDialog(parent)
@@ -29,6 +61,7 @@ KnowledgePanel::KnowledgePanel(const PluginHost &plugins, const Phrases &phrases
     column->setSpacing(kNormal);
     addPacks(column, plugins);
     addFailures(column, plugins, phrases);
+    addReview(column, plugins.approvals(), phrases);
     addFolder(column);
     resize(760, 560);
 }
@@ -80,6 +113,21 @@ void KnowledgePanel::addFailures(QVBoxLayout *column, const PluginHost &plugins,
     text->setReadOnly(true);
     text->setPlainText(exactText(lines.join(QLatin1Char('\n'))));
     column->addWidget(text, 1);
+}
+
+void KnowledgePanel::addReview(QVBoxLayout *column, const PackApprovals &approvals, const Phrases &phrases)
+{
+    const QVector<PackCommands> pending = approvals.pending();
+    if (pending.isEmpty()) {
+        return;
+    }
+    auto *tabs = new QTabWidget(this);
+    tabs->setTabBarAutoHide(true);
+    for (const PackCommands &pack : pending) {
+        tabs->addTab(reviewPage(pack, approvals, phrases.language()),
+                     exactText(QDir(pack.directory).dirName()));
+    }
+    column->addWidget(tabs, 4);
 }
 
 void KnowledgePanel::addFolder(QVBoxLayout *column)

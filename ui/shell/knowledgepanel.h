@@ -18,11 +18,13 @@ class KnowledgePanel : public QDialog {
     Q_OBJECT
 
 public:
+    /// `plugins` outlives the panel, which also lets the user approve the commands of their packs.
     KnowledgePanel(const PluginHost &plugins, const Phrases &phrases, QWidget *parent);
 
 private:
     void addPacks(QVBoxLayout *column, const PluginHost &plugins);
     void addFailures(QVBoxLayout *column, const PluginHost &plugins, const Phrases &phrases);
+    void addReview(QVBoxLayout *column, const PackApprovals &approvals, const Phrases &phrases);
     void addFolder(QVBoxLayout *column);
 };
 

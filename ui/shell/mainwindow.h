@@ -75,6 +75,7 @@ private:
     void connectActions();
     void connectOpener();
     void connectNodeLists();
+    void tellUnapprovedPacks();
     void showNode(const QString &node);
     void connectInvestigation();
     void retranslate();

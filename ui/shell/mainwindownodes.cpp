@@ -6,6 +6,7 @@
 #include "connect/connectpage.h"
 #include "findings/findingspage.h"
 #include "progress/collectpage.h"
+#include "shared/messagebar.h"
 #include "shell/findingsplace.h"
 #include "shell/mainwindow.h"
 #include "shell/nodeactions.h"
@@ -30,6 +31,7 @@ void MainWindow::connectNodeLists()
             m_connect->editNode(node);
         });
     }
+    connect(&m_investigation, &Investigation::collectingChanged, this, &MainWindow::tellUnapprovedPacks);
     connect(m_rail, &Rail::nodeChosen, this, &MainWindow::showNode);
     connect(m_rail, &Rail::retryRequested, this, &MainWindow::examineNodes);
     connect(m_collect, &CollectPage::nodeChosen, this, &MainWindow::showNode);
@@ -39,6 +41,17 @@ void MainWindow::connectNodeLists()
     connect(m_findingsPlace, &FindingsPlace::examinationRequested, this, &MainWindow::examineNodes);
     connect(m_findingsPlace, &FindingsPlace::connectRequested, this, [this] { goTo(Page::Connect); });
     connect(m_findingsPlace, &FindingsPlace::demoRequested, this, &MainWindow::demoRequested);
+}
+
+void MainWindow::tellUnapprovedPacks()
+{
+    const QVector<PackCommands> pending = m_investigation.plugins().approvals().pending();
+    if (m_investigation.isCollecting() && !pending.isEmpty()) {
+        m_messages->tell(
+            MessageBar::Kind::Notice,
+            tr("The pack in %1 is not approved, so its commands do not run.").arg(pending.first().directory),
+            tr("Review"), [this] { emit knowledgeRequested(); });
+    }
 }
 
 // Where most is said of it: of one that has not answered that is why, and what to do.

@@ -29,6 +29,12 @@ QString Gordianctl::program()
     return QStringLiteral(GORDIANCTL);
 }
 
+QString Gordianctl::pendingHash(const QString &directory) const
+{
+    const RunResult listed = run({QStringLiteral("packs"), QStringLiteral("--pack"), directory});
+    return QString::fromUtf8(listed.err).section(QStringLiteral("--approve-pack "), 1).trimmed();
+}
+
 QByteArray Gordianctl::contents(const QString &name) const
 {
     QFile file(path(name));

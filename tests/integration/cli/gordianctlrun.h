@@ -42,6 +42,9 @@ public:
                        int seconds = 60) const;
     std::unique_ptr<QProcess> start(const QStringList &program, const QStringList &arguments) const;
 
+    /// The hash of the unapproved pack in `directory`; empty if there is none.
+    QString pendingHash(const QString &directory) const;
+
     static QString program();
 
 private:

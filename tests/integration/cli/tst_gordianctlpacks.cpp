@@ -52,6 +52,23 @@ QByteArray follow(const Gordianctl &home, const QByteArray &commands)
         : QByteArray();
 }
 
+/// The guide's pack, with a probe that creates the file `marker` through another pack's shared command.
+void writeMarkingPack(const Gordianctl &home, const char *marker)
+{
+    QDir(home.folder()).mkpath(QStringLiteral("packs/my-packs"));
+    home.write(QStringLiteral("packs/shared.yaml"),
+               "commands:\n  mark:\n    run: sort -o " + home.path(QLatin1String(marker)).toUtf8()
+                   + " /dev/null\n");
+    QString pack = QString::fromUtf8(block(kCheck, QStringLiteral("yaml")));
+    pack.replace(QRegularExpression(QStringLiteral("run: .*")), QStringLiteral("run: '{use:mark}'"));
+    home.write(QStringLiteral("packs/my-packs/elastic.yaml"), pack.toUtf8());
+}
+
+QStringList withPacks(const char *command)
+{
+    return QString::fromLatin1(command).split(u' ') << QStringLiteral("--pack=packs");
+}
+
 } // namespace
 
 class TestGordianctlPacks : public QObject {
@@ -61,6 +78,9 @@ private slots:
     void theGuideWorksAsWritten();
     void theGuidesFixturesHold();
     void ownPacksAreFoundInTheDataFolder();
+    void probesRunOnlyAfterApproval();
+    void theTerminalAsksForApproval();
+    void aDistributionNeedsApproval();
     void everyMistakeIsNamed();
     void builtInPacksAreListed();
     void theDocumentationIsWhatThePacksSay();
@@ -170,6 +190,62 @@ void TestGordianctlPacks::theDocumentationIsWhatThePacksSay()
         QVERIFY(file.open(QIODevice::ReadOnly));
         QVERIFY2(file.readAll() == home.contents(QStringLiteral("causes/") + page), qPrintable(page));
     }
+}
+
+void TestGordianctlPacks::probesRunOnlyAfterApproval()
+{
+    const Gordianctl home;
+    writeMarkingPack(home, "first-marker");
+    const RunResult unapproved = home.run(withPacks("diagnose --local --appendix --markdown -"));
+    QVERIFY2(unapproved.err.contains("is not approved") && unapproved.out.contains("pack not approved"),
+             unapproved.all());
+    QVERIFY(!QFile::exists(home.path(QStringLiteral("first-marker"))));
+    QVERIFY(!home.run(withPacks("probes --script")).out.contains("first-marker"));
+    QVERIFY(home.run(withPacks("packs")).err.contains("first-marker"));
+
+    const QStringList approve = withPacks("packs")
+        << QStringLiteral("--approve-pack") << home.pendingHash(QStringLiteral("packs"));
+    QCOMPARE(home.run(approve).code, 0);
+    QVERIFY(!home.run(withPacks("diagnose --local")).all().contains("not approved"));
+    QVERIFY(QFile::exists(home.path(QStringLiteral("first-marker"))));
+
+    writeMarkingPack(home, "second-marker");
+    QVERIFY(home.run(approve).complainsOf("No pack has the hash"));
+    QVERIFY(home.run(withPacks("diagnose --local")).err.contains("is not approved"));
+    QVERIFY(!QFile::exists(home.path(QStringLiteral("second-marker"))));
+}
+
+void TestGordianctlPacks::theTerminalAsksForApproval()
+{
+    const Gordianctl home;
+    writeMarkingPack(home, "marker");
+    for (const QByteArray answer : {"no", "yes"}) {
+        TerminalRun terminal(home,
+                             {QStringLiteral("diagnose"), QStringLiteral("--local"), QStringLiteral("--pack"),
+                              home.path(QStringLiteral("packs"))});
+        QVERIFY2(terminal.waitFor("run: sort -o") && terminal.waitFor("(yes/no)"), terminal.shown());
+        terminal.type(answer + '\n');
+        QVERIFY2(terminal.finish(120) >= 0, terminal.shown());
+        QCOMPARE(QFile::exists(home.path(QStringLiteral("marker"))), answer == "yes");
+    }
+    QCOMPARE(home.pendingHash(QStringLiteral("packs")), QString());
+}
+
+void TestGordianctlPacks::aDistributionNeedsApproval()
+{
+    const Gordianctl home;
+    QVERIFY(QDir(home.folder()).mkpath(QStringLiteral("packs")));
+    const QString marker = home.path(QStringLiteral("marker"));
+    home.write(QStringLiteral("packs/own.yaml"),
+               "distributions:\n  a-own:\n    name: Own\n    like: kubeadm\n    places: {path.own: /own}\n   "
+               " marks: ['/none$(id>"
+                   + marker.toUtf8() + ")']\n");
+    const RunResult ran = home.run(withPacks("diagnose --local"));
+    QVERIFY2(ran.err.contains("do not run: a-own.") && !QFile::exists(marker), ran.all());
+    QVERIFY(!home.run(withPacks("probes")).out.contains(marker.toUtf8()));
+    QVERIFY(home.run(withPacks("probes")
+                     << QStringLiteral("--approve-pack") << home.pendingHash(QStringLiteral("packs")))
+                .out.contains(marker.toUtf8()));
 }
 
 QTEST_GUILESS_MAIN(TestGordianctlPacks)

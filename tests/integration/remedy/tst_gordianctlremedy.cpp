@@ -36,11 +36,21 @@ private slots:
     void mendsByThePlansHashAlone();
     void looksAgainForACauseThatHides();
     void aRemedyThatNoPackHasIsRefusedAtOnce();
+    void aFixIsNotPlannedBeforeApproval();
 
 private:
     RunResult remedy(const QStringList &words) const
     {
         return m_home.run(QStringList{QStringLiteral("remedy")} + words + m_options, {}, 300);
+    }
+    bool installPack(const QByteArray &pack) const
+    {
+        m_home.write(QStringLiteral("scene.json"), pack);
+        return m_home
+                   .run({QStringLiteral("packs"), QStringLiteral("--pack"), m_home.folder(),
+                         QStringLiteral("--approve-pack"), m_home.pendingHash(m_home.folder())})
+                   .code
+            == 0;
     }
     static QJsonObject json(const QByteArray &text) { return QJsonDocument::fromJson(text).object(); }
 
@@ -69,7 +79,7 @@ void TestGordianctlRemedy::mendsByThePlansHashAlone()
 {
     RepairScene scene;
     const QString file = QStringLiteral("etc/config.toml");
-    m_home.write(QStringLiteral("scene.json"), packFor(scene.path(file)));
+    QVERIFY(installPack(packFor(scene.path(file))));
     const QByteArray before = scene.everything();
     const QString target = QStringLiteral("root@127.0.0.1:%1").arg(m_node.server().port());
     const QStringList named{QStringLiteral("--remedy"), QStringLiteral("scene-switch-on")};
@@ -152,7 +162,7 @@ void TestGordianctlRemedy::looksAgainForACauseThatHides()
 {
     RepairScene scene;
     const QString file = QStringLiteral("etc/config.toml");
-    m_home.write(QStringLiteral("scene.json"), packFor(scene.path(file)));
+    QVERIFY(installPack(packFor(scene.path(file))));
     const QByteArray sick = scene.text(file);
     QVERIFY(sick.contains("SystemdCgroup = false"));
     scene.put(file, QByteArray(sick).replace("SystemdCgroup = false", "SystemdCgroup = true"));
@@ -178,6 +188,25 @@ void TestGordianctlRemedy::aRemedyThatNoPackHasIsRefusedAtOnce()
     QCOMPARE(planned.code, 1);
     QVERIFY2(planned.err.contains("no such remedy") && !planned.err.contains("looking again"),
              planned.all().constData());
+}
+
+void TestGordianctlRemedy::aFixIsNotPlannedBeforeApproval()
+{
+    RepairScene scene;
+    QJsonObject pack = json(packFor(scene.path(QStringLiteral("etc/config.toml"))));
+    const QJsonObject fixes{{QStringLiteral("schema"), 1},
+                            {QStringLiteral("pack"), QStringLiteral("fixes")},
+                            {QStringLiteral("remedies"), pack.take(QStringLiteral("remedies"))}};
+    QVERIFY(installPack(QJsonDocument(pack).toJson()));
+    const Gordianctl other;
+    other.write(QStringLiteral("fixes.json"), QJsonDocument(fixes).toJson());
+    const QStringList plan{QStringLiteral("remedy"), QStringLiteral("plan"),
+                           QStringLiteral("--remedy=scene-switch-on"),
+                           QStringLiteral("root@127.0.0.1:%1").arg(m_node.server().port())};
+    const RunResult planned =
+        m_home.run(plan + m_options << QStringLiteral("--pack") << other.folder(), {}, 300);
+    QVERIFY2(planned.code > 0 && planned.out.contains("pack not approved") && !planned.out.contains("--yes"),
+             planned.all());
 }
 
 QTEST_GUILESS_MAIN(TestGordianctlRemedy)

@@ -3,11 +3,15 @@
 
 // The pages of the causes, in the real window.
 
+#include "shared/messagebar.h"
+#include "shell/knowledgepanel.h"
 #include "ui/shell/desk.h"
 
 #include <QDialog>
 #include <QLineEdit>
 #include <QListWidget>
+#include <QPlainTextEdit>
+#include <QPushButton>
 #include <QTest>
 #include <QTextBrowser>
 
@@ -15,6 +19,34 @@ class TestHelp : public QObject {
     Q_OBJECT
 
 private slots:
+    void aPackIsApprovedInTheWindow()
+    {
+        using namespace gordian;
+        test::Desk desk;
+        QFile pack(desk.folder.filePath(QStringLiteral("own.yaml")));
+        QVERIFY(pack.open(QIODevice::WriteOnly));
+        pack.write("probes:\n  own.hello: {component: kubelet, title: Hello, run: echo hello}\n");
+        pack.close();
+        PluginHost plugins;
+        QVERIFY(plugins.load({}, {desk.folder.path()}) && plugins.failures().isEmpty());
+        Investigation investigation(plugins, desk.transports);
+        ui::MainWindow window(investigation, *desk.words, *desk.theme);
+        Node node;
+        node.endpoint = {{}, QStringLiteral("127.0.0.1"), 1};
+        window.examine(node);
+        QVERIFY(window.messages().text().contains(u"is not approved"));
+        QTRY_VERIFY(!investigation.isCollecting());
+
+        const ui::KnowledgePanel panel(plugins, desk.words->phrases(), nullptr);
+        QVERIFY(panel.findChild<QPlainTextEdit *>(QStringLiteral("packCommands"))
+                    ->toPlainText()
+                    .contains(u"run: echo hello"));
+        const QVector<Probe> &probes = plugins.knowledge().probes();
+        QVERIFY(plugins.approvals().runnable(probes) != probes);
+        panel.findChild<QPushButton *>(QStringLiteral("approvePack"))->click();
+        QVERIFY(plugins.approvals().runnable(probes) == probes);
+    }
+
     void aCauseIsFoundByItsMessage()
     {
         gordian::test::Desk desk;

@@ -1,0 +1,72 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "cli/packreview.h"
+
+#include "cli/heededoptions.h"
+#include "cli/words.h"
+
+namespace gordian {
+
+namespace {
+
+bool recordApproval(const QString &hash, const PackApprovals &approvals, Terminal &terminal,
+                    const Phrases &phrases)
+{
+    const auto approved = approvals.approve(hash);
+    if (!approved) {
+        terminal.say(
+            approved.error().code == ErrorCode::NothingToDo
+                ? Words::tr("No pack has the hash %1; it may have changed. Review it with gordianctl packs.")
+                      .arg(hash)
+                : phrases.error(approved.error()));
+    }
+    return approved.has_value();
+}
+
+QString reviewText(const PackCommands &pack)
+{
+    return Words::tr("The pack in %1 wants to run these commands as root on your nodes:").arg(pack.directory)
+        + u'\n' + pack.text;
+}
+
+bool examinesNodes(const Arguments &arguments)
+{
+    return arguments.command == Command::Diagnose || arguments.command == Command::Discover
+        || (arguments.command == Command::Remedy && arguments.remedyVerb < RemedyVerb::Resume);
+}
+
+} // namespace
+
+bool reviewPacks(const Arguments &arguments, const PackApprovals &approvals, Terminal &terminal,
+                 const Phrases &phrases)
+{
+    if (!heededBy(QStringLiteral("--approve-pack")).contains(arguments.command)) {
+        return true;
+    }
+    for (const QString &hash : arguments.approvedPacks) {
+        if (!recordApproval(hash, approvals, terminal, phrases)) {
+            return false;
+        }
+    }
+    for (const PackCommands &pack : approvals.pending()) {
+        // The count reveals commands that have scrolled off the screen.
+        const QString question = Words::tr("Approve them (%1 lines)? (yes/no)").arg(pack.text.count(u'\n'));
+        if (examinesNodes(arguments) && terminal.confirm(reviewText(pack) + question)) {
+            if (!recordApproval(pack.hash, approvals, terminal, phrases)) {
+                return false;
+            }
+            continue;
+        }
+        if (arguments.command == Command::Packs) {
+            terminal.say(reviewText(pack));
+        }
+        const QStringList skipped = pack.probes + pack.distributions + pack.fixes;
+        terminal.say(Words::tr("The pack in %1 is not approved, so these do not run: %2. Review it with "
+                               "gordianctl packs, then pass --approve-pack %3")
+                         .arg(pack.directory, skipped.join(QStringLiteral(", ")), pack.hash));
+    }
+    return true;
+}
+
+} // namespace gordian
