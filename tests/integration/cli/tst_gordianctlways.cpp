@@ -30,12 +30,16 @@ private slots:
     void aFolderOfTranscriptsIsOneCase();
     void anInventoryDoesNotChooseWhatIsWritten();
     void anInventoryDoesNotReadTheEnvironment();
+    void theRoleRefusesAnUnsafeDirectory();
+    void theRoleLimitsTranscriptsAndFollowsNoLink();
 
 private:
     /// With @NODE, @GATE (ports), @KEY, @GATEKEY and @FILE filled in.
     QString filled(QString text) const;
     QStringList command(const char *verb, const QString &words) const;
     void trustBoth();
+    /// Runs the role against a node that prints a megabyte, after the shell command `prepare`.
+    RunResult playFlood(const char *prepare) const;
     static qsizetype signIns(const SshdFixture &server)
     {
         return server.log().count(QLatin1String("Accepted publickey"));
@@ -289,6 +293,36 @@ void TestGordianctlWays::anInventoryDoesNotReadTheEnvironment()
             QVERIFY2(!kept.isEmpty() && !kept.contains("marmalade"), name);
         }
     }
+}
+
+RunResult TestGordianctlWays::playFlood(const char *prepare) const
+{
+    m_home->write(QStringLiteral("flood"), "#!/bin/sh\necho 'yes gordian-transcript 1 | head -c 1000000'\n");
+    const QString script =
+        QStringLiteral("chmod +x flood && %1 && ansible-playbook -i node, -c local -e \"ansible_become=false "
+                       "ansible_remote_tmp=$PWD/tmp gordian_folder=$PWD/out gordian_program=$PWD/flood "
+                       "gordian_max_bytes=1000\" %2/installer/ansible/collect.yml");
+    return m_home->runUnder(
+        {QStringLiteral("sh"), QStringLiteral("-c"), script.arg(QLatin1String(prepare), sourceFolder())}, {},
+        {}, 240);
+}
+
+void TestGordianctlWays::theRoleRefusesAnUnsafeDirectory()
+{
+    for (const char *prepare : {"mkdir -m 777 out", "rmdir out && ln -s .ssh out"}) {
+        const RunResult played = playFlood(prepare);
+        QVERIFY2(played.code > 0 && played.out.contains("/out must be your own directory"), played.all());
+        QVERIFY(!QFile::exists(m_home->path(QStringLiteral("out/node.txt"))));
+    }
+}
+
+void TestGordianctlWays::theRoleLimitsTranscriptsAndFollowsNoLink()
+{
+    const RunResult played =
+        playFlood("mkdir -m 700 out && ln -s ../victim out/node.txt && ln -s ../victim out/.collect.sh");
+    QVERIFY2(played.code == 0, played.all());
+    QVERIFY(!QFile::exists(m_home->path(QStringLiteral("victim"))));
+    QCOMPARE(m_home->contents(QStringLiteral("out/node.txt")).size(), 1000);
 }
 
 QTEST_GUILESS_MAIN(TestGordianctlWays)
