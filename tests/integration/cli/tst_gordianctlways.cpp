@@ -32,6 +32,8 @@ private slots:
     void anInventoryDoesNotReadTheEnvironment();
     void theRoleRefusesAnUnsafeDirectory();
     void theRoleLimitsTranscriptsAndFollowsNoLink();
+    void twoPortsOfOneSystemAreBothExamined();
+    void ofTwoNamesTheOneWithARoleIsKept();
 
 private:
     /// With @NODE, @GATE (ports), @KEY, @GATEKEY and @FILE filled in.
@@ -323,6 +325,28 @@ void TestGordianctlWays::theRoleLimitsTranscriptsAndFollowsNoLink()
     QVERIFY2(played.code == 0, played.all());
     QVERIFY(!QFile::exists(m_home->path(QStringLiteral("victim"))));
     QCOMPARE(m_home->contents(QStringLiteral("out/node.txt")).size(), 1000);
+}
+
+void TestGordianctlWays::twoPortsOfOneSystemAreBothExamined()
+{
+    m_gate->stop();
+    QVERIFY(m_node->start({filled(QStringLiteral("ListenAddress 127.0.0.1:@GATE"))}));
+    const QByteArray line = m_node->knownHostsLine();
+    m_home->write(QStringLiteral(".ssh/known_hosts"), '*' + line.mid(line.indexOf(' ')));
+    const RunResult ran =
+        m_home->run(command("diagnose", QStringLiteral("127.0.0.1:@NODE 127.0.0.1:@GATE --identity @KEY")));
+    QVERIFY2(signIns(*m_node) == 2 && !ran.err.contains("is the same machine"), ran.all());
+}
+
+void TestGordianctlWays::ofTwoNamesTheOneWithARoleIsKept()
+{
+    m_home->write(QStringLiteral("file"),
+                  filled(QStringLiteral("vip ansible_host=127.0.0.1\n[masters]\ncp "
+                                        "ansible_host=localhost\n[all:vars]\nansible_port=@NODE\n"))
+                      .toUtf8());
+    const RunResult ran =
+        m_home->run(command("diagnose", QStringLiteral("--inventory @FILE --identity @KEY")));
+    QVERIFY2(ran.err.contains("vip is the same machine as cp"), ran.all());
 }
 
 QTEST_GUILESS_MAIN(TestGordianctlWays)

@@ -38,6 +38,9 @@ private slots:
     void whoTrustsOtherKeysSharesNothing();
     void aStalledNameLookupCostsNoOtherNode();
     void aNodeThatDropsPacketsIsNotAStall();
+    void aCodeAskedAsAPasswordIsAskedOnce();
+    void waitingNodesDisconnectWhileTheUserTypes();
+    void aNodeClosedWithUnreadOutputReleasesItsForward();
 
 private:
     using Probes = std::vector<std::unique_ptr<TransportProbe>>;
@@ -301,6 +304,48 @@ void TestSharedJump::aNodeThatDropsPacketsIsNotAStall()
     QCOMPARE(down[0]->failure->layer, ConnectLayer::TcpTimedOut);
     const Probes other = opening(1, {});
     QVERIFY2(haveSettled(other) && other[0]->runScript("true\n"), other[0]->why());
+}
+
+void TestSharedJump::aCodeAskedAsAPasswordIsAskedOnce()
+{
+    QVERIFY(m_bastion->start({QStringLiteral("UsePAM yes"), QStringLiteral("PasswordAuthentication yes"),
+                              QStringLiteral("PermitRootLogin yes"),
+                              QStringLiteral("AuthenticationMethods password")}));
+    const Probes probes = opening(2, "424242");
+    QVERIFY2(haveSettled(probes) && probes[0]->opened && probes[1]->opened, probes[0]->why());
+    QCOMPARE(questionsOf(probes), 1);
+}
+
+void TestSharedJump::waitingNodesDisconnectWhileTheUserTypes()
+{
+    m_scene->settings.connectSeconds = 5;
+    m_factory = std::make_unique<DefaultTransportFactory>(m_scene->settings);
+    const Probes first = opening(1, {});
+    first[0]->leaveQuestions = true;
+    QTRY_COMPARE_WITH_TIMEOUT(questionsOf(first), 1, 60000);
+    const QRegularExpression closed(QStringLiteral(R"(Connection (closed|reset) by .*\[preauth\])"));
+    const qsizetype before = m_bastion->log().count(closed);
+    const Probes second = opening(1, "424242");
+    QTRY_VERIFY_WITH_TIMEOUT(m_bastion->log().count(closed) > before, 60000);
+    first[0]->destroy();
+    QVERIFY2(haveSettled(second) && second[0]->opened, second[0]->why());
+}
+
+void TestSharedJump::aNodeClosedWithUnreadOutputReleasesItsForward()
+{
+    const auto descriptors = [] {
+        return QDir(QStringLiteral("/proc/self/fd")).entryList(QDir::AllEntries | QDir::System).size();
+    };
+    const Probes staying = opening(1, "424242");
+    QVERIFY(haveSettled(staying));
+    const qsizetype before = descriptors();
+    const Probes leaving = opening(1, {});
+    QVERIFY(haveSettled(leaving) && leaving[0]->opened);
+    leaving[0]->transport().setReadingPaused(true);
+    QVERIFY(!leaving[0]->runScript("head -c 20000000 /dev/urandom\n", ShellRights::Account, 1000));
+    leaving[0]->destroy();
+    QTRY_VERIFY_WITH_TIMEOUT(descriptors() <= before, 60000);
+    QVERIFY2(staying[0]->runScript("true\n"), staying[0]->why());
 }
 
 QTEST_GUILESS_MAIN(TestSharedJump)

@@ -34,6 +34,7 @@ private slots:
     void explainsAForcedCommand();
     void goesThroughTwoJumpHosts();
     void saysWhichHopFailed();
+    void noticesADisconnectAfterTheOutputHasEnded();
 
 private:
     std::unique_ptr<TransportProbe> opened();
@@ -298,6 +299,17 @@ void TestShell::saysWhichHopFailed()
     QVERIFY(!probe->openAndWait());
     QCOMPARE(probe->failure->layer, ConnectLayer::TcpRefused);
     QCOMPARE(probe->failure->hop, node.jumps.first());
+}
+
+void TestShell::noticesADisconnectAfterTheOutputHasEnded()
+{
+    m_scene->settings.keepAliveSeconds = 3600; // a keepalive would notice it too
+    const auto probe = opened();
+    QVERIFY(!probe->runScript("echo started; exec sleep 60 >&- 2>&-\n", ShellRights::Account, 2000));
+    QTRY_COMPARE(probe->output, QByteArray("started\n"));
+    m_scene->server.killSessions();
+    QTRY_VERIFY_WITH_TIMEOUT(probe->failure.has_value(), 20000);
+    QCOMPARE(probe->failure->layer, ConnectLayer::LinkLost);
 }
 
 QTEST_GUILESS_MAIN(TestShell)

@@ -52,6 +52,18 @@ class TestAnswer : public QObject {
     Q_OBJECT
 
 private slots:
+    void aNodeCannotClaimToBeAnotherSystem()
+    {
+        const Hello hello = readHello("host=cp-1\nboot=abc.1\n");
+        ConnectionInfo real;
+        real.hostKeySha256 = QStringLiteral("SHA256:real");
+        ConnectionInfo impostor;
+        impostor.hostKeySha256 = QStringLiteral("SHA256:other");
+        QVERIFY(systemOf(hello, real) != systemOf(hello, impostor));
+        QVERIFY(systemOf(hello, real) != systemOf(readHello("host=cp-1\nboot=abc.2\n"), real));
+        QCOMPARE(systemOf(readHello("host=cp-1\n"), real), QString());
+    }
+
     void secretsThatTheNodeLetThroughEndHere()
     {
         const Artifact artifact = make(question(1000),
