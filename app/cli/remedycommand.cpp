@@ -157,7 +157,10 @@ void RemedyCommand::makePlan()
         return m_arguments.remedy.isEmpty() || offer.remedy->id == m_arguments.remedy;
     });
     if (wanted != all.cend()) {
-        m_repairer.plan(*wanted->cause, *wanted->remedy);
+        if (const auto begun = m_repairer.plan(*wanted->cause, *wanted->remedy); !begun) {
+            m_terminal.say(m_phrases.error(begun.error()));
+            end(ExitCode::Failures);
+        }
     } else if (mayShowYet()) {
         lookAgain();
     } else {

@@ -133,6 +133,7 @@ const BoundWords kBounds[] = {
                        "%1 may be no list of machines: something in it could as well be a password. If it is "
                        "one, write user@host there."),
      false},
+    {"stale", QT_TRANSLATE_NOOP("report", "Fixes and restarts need current evidence, but the evidence for %1 is out of date or comes from a file. Examine that node again or remove it from the case, then select the fix again."), false},
     {"unplayed",
      QT_TRANSLATE_NOOP(
          "report",

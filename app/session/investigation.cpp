@@ -11,6 +11,36 @@
 
 namespace gordian {
 
+namespace {
+
+constexpr qint64 kFreshEvidenceSeconds = 30 * 60;
+
+/// Collecting replaces one record per node and probe, so duplicates and orphans in a forged case would
+/// survive it. Returns the node IDs.
+QSet<QString> dropAmbiguousRecords(Case &opened)
+{
+    const auto isNew = [](auto &seen, const auto &key) {
+        const qsizetype before = seen.size();
+        seen.insert(key);
+        return seen.size() > before;
+    };
+    QSet<QString> nodes;
+    for (const NodeRecord &record : std::exchange(opened.nodes, {})) {
+        if (isNew(nodes, record.node.id)) {
+            opened.nodes.append(record);
+        }
+    }
+    QSet<std::pair<QString, QString>> answers;
+    for (const Artifact &artifact : std::exchange(opened.artifacts, {})) {
+        if (nodes.contains(artifact.node) && isNew(answers, std::pair(artifact.node, artifact.probe))) {
+            opened.artifacts.append(artifact);
+        }
+    }
+    return nodes;
+}
+
+} // namespace
+
 Investigation::Investigation(const PluginHost &plugins, TransportFactory &transports, QObject *parent)
     : QObject(parent),
       d(std::make_unique<Private>(plugins, transports))
@@ -53,6 +83,9 @@ const std::optional<Changes> &Investigation::changes() const
 void Investigation::takeDiagnosis(const Diagnosis &diagnosis)
 {
     d->diagnosis = diagnosis;
+    if (!isDiagnosing()) {
+        d->unverifiedInDiagnosis = d->unverified;
+    }
     if (d->former && !isCollecting() && !isDiagnosing()) {
         d->changes = changesBetween(*d->former, diagnosis);
         d->changes->since = d->formerAt;
@@ -79,6 +112,25 @@ bool Investigation::isCollecting() const
 bool Investigation::isDiagnosing() const
 {
     return d->runner.isBusy();
+}
+
+Result<void> Investigation::checkEvidenceIsFresh(const QString &node, const QDateTime &now) const
+{
+    const auto stale = [](const QString &id) {
+        return failure(ErrorCode::NothingToDo, id, {{QStringLiteral("bound"), QStringLiteral("stale")}});
+    };
+    for (const QString &id : std::as_const(d->unverifiedInDiagnosis)) {
+        if (id == node || !d->unverified.contains(id)) {
+            return stale(id);
+        }
+    }
+    for (const Artifact &artifact : std::as_const(d->investigated.artifacts)) {
+        if (d->unverified.contains(artifact.node)
+            || (artifact.node == node && artifact.collectedAt.secsTo(now) > kFreshEvidenceSeconds)) {
+            return stale(artifact.node);
+        }
+    }
+    return {};
 }
 
 Result<void> Investigation::startNew(const QString &title, const QString &path)
@@ -145,6 +197,7 @@ void Investigation::replaceCase(Case replacement, const QString &goOnIn)
     d->diagnosis = {};
     d->former.reset();
     d->changes.reset();
+    d->unverified = d->unverifiedInDiagnosis = dropAmbiguousRecords(replacement);
     d->investigated = std::move(replacement);
     // "Local" meant the machine that saved the case. Here it would collect this workstation's files.
     for (NodeRecord &record : d->investigated.nodes) {
@@ -190,6 +243,7 @@ void Investigation::removeNode(const QString &node)
     }
     d->investigated.nodes.removeIf([&](const NodeRecord &record) { return record.node.id == node; });
     d->investigated.artifacts.removeIf([&](const Artifact &artifact) { return artifact.node == node; });
+    d->unverified.remove(node);
     d->questions.forgetNode(node);
     d->writer.removeNode(node);
     emit nodesChanged();
@@ -217,6 +271,10 @@ void Investigation::changeWay(const Node &changed)
     Node &node = record->node;
     if (node.name == node.endpoint.host) {
         node.name = changed.endpoint.host;
+    }
+    if (node.endpoint != changed.endpoint || node.jumps != changed.jumps) {
+        d->unverified.insert(node.id);
+        d->unverifiedInDiagnosis.insert(node.id);
     }
     node.endpoint = changed.endpoint;
     node.jumps = changed.jumps;

@@ -41,6 +41,11 @@ public:
     NodeProgress progress(const QString &node) const;
     bool isCollecting() const;
     bool isDiagnosing() const;
+    /// Whether a fix for `node` may be planned from diagnosis(): this object collected the node's evidence
+    /// recently, and no other evidence comes from a file or pasted text, because fixes also take values from
+    /// other nodes. Errors: NothingToDo, naming the node to examine again.
+    Result<void> checkEvidenceIsFresh(const QString &node,
+                                      const QDateTime &now = QDateTime::currentDateTimeUtc()) const;
 
     /// Starts an empty case. Unless `path` is empty everything from now on is kept there as it comes.
     Result<void> startNew(const QString &title, const QString &path = {});
@@ -94,7 +99,6 @@ private:
     void collectNodes(const QVector<Node> &nodes, const CollectOptions &options, Since since);
     void replaceCase(Case replacement, const QString &goOnIn = {});
     void follow(Collector &collector);
-    void dropLeftovers(const QString &node);
     void retire(Collector *collector);
     void rememberFormer(const QVector<Node> &nodes);
     void takeDiagnosis(const Diagnosis &diagnosis);

@@ -23,6 +23,7 @@ struct Investigation::Private {
     }
 
     Collector *collectorOf(const QString &node) const { return collectorByNode.value(node); }
+    void dropLeftovers(const QString &node);
     void setUnfinished(bool unfinished)
     {
         investigated.unfinished = unfinished;
@@ -44,6 +45,8 @@ struct Investigation::Private {
     QHash<QString, Collector *> collectorByNode;
     QHash<QString, NodeProgress> lastProgress; ///< of nodes whose collector is done
     QHash<QString, QSet<QString>> arrived; ///< probes of the run under way, by node
+    QSet<QString> unverified; ///< nodes whose evidence was read from a file or collected at another address
+    QSet<QString> unverifiedInDiagnosis; ///< the same for `diagnosis`, which lags behind the case
 };
 
 } // namespace gordian

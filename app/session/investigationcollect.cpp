@@ -141,7 +141,7 @@ void Investigation::follow(Collector &collector)
         d->questions.forgetNode(node);
         d->lastProgress.insert(node, progress(node));
         d->collectorByNode.remove(node);
-        dropLeftovers(node);
+        d->dropLeftovers(node);
         d->runner.request(d->investigated);
         emit nodeChanged(node);
     });
@@ -153,16 +153,17 @@ void Investigation::follow(Collector &collector)
 
 // What an earlier run brought and this one did not ask for would speak of a node that is no longer so. A node
 // that could not be reached brought nothing: then the old answers are the best there are.
-void Investigation::dropLeftovers(const QString &node)
+void Investigation::Private::dropLeftovers(const QString &node)
 {
-    const QSet<QString> arrived = d->arrived.take(node);
-    if (arrived.isEmpty()) {
+    const QSet<QString> probes = arrived.take(node);
+    if (probes.isEmpty()) {
         return;
     }
-    d->investigated.artifacts.removeIf([&](const Artifact &artifact) {
-        const bool leftover = artifact.node == node && !arrived.contains(artifact.probe);
+    unverified.remove(node);
+    investigated.artifacts.removeIf([&](const Artifact &artifact) {
+        const bool leftover = artifact.node == node && !probes.contains(artifact.probe);
         if (leftover) {
-            d->writer.removeArtifact(node, artifact.probe);
+            writer.removeArtifact(node, artifact.probe);
         }
         return leftover;
     });

@@ -151,11 +151,14 @@ void Repairer::open(const QString &node)
     });
 }
 
-void Repairer::plan(const CauseVerdict &cause, const Remedy &remedy)
+Result<void> Repairer::plan(const CauseVerdict &cause, const Remedy &remedy)
 {
     const NodeRecord *record = m_investigation.currentCase().node(remedy.node);
     if (isBusy() || record == nullptr) {
-        return;
+        return failure(ErrorCode::NothingToDo, remedy.id);
+    }
+    if (auto fresh = m_investigation.checkEvidenceIsFresh(remedy.node); !fresh) {
+        return fresh;
     }
     open(remedy.node);
     Plan draft = draftOf(cause, remedy, *record, m_investigation.diagnosis());
@@ -177,6 +180,7 @@ void Repairer::plan(const CauseVerdict &cause, const Remedy &remedy)
         emit planned(made);
     });
     m_shell->open();
+    return {};
 }
 
 /// One node at a time: while one stands half-way nobody knows what another may lose.
@@ -213,6 +217,9 @@ Result<void> Repairer::apply(const Plan &plan, const QString &hash)
             ErrorCode::NothingToDo, {},
             {{QStringLiteral("path"), refusal->detail}, {QStringLiteral("inUse"), QStringLiteral("yes")}});
     }
+    if (auto fresh = m_investigation.checkEvidenceIsFresh(plan.remedy.node); !fresh) {
+        return fresh;
+    }
     auto journal = Journal::begin(journalsFor(plan.node), plan);
     if (!journal) {
         return tl::unexpected<Error>(journal.error());
@@ -232,7 +239,17 @@ Result<void> Repairer::resume(const QString &id, Way way)
     if (isBusy() || !direction) {
         return failure(ErrorCode::NothingToDo, id);
     }
-    open(placeOf(journal->repair().plan.node));
+    const Node &journaled = journal->repair().plan.node;
+    const QString node = placeOf(journaled);
+    // An opened case must not redirect our own repair through its jump hosts or SSH options.
+    const NodeRecord *record = m_investigation.currentCase().node(node);
+    if (record
+        && (record->node.jumps != journaled.jumps || record->node.sshOptions != journaled.sshOptions)) {
+        if (auto fresh = m_investigation.checkEvidenceIsFresh(node); !fresh) {
+            return fresh;
+        }
+    }
+    open(node);
     run(*std::move(journal), *direction);
     return {};
 }

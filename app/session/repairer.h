@@ -41,8 +41,9 @@ public:
     void setNodeFolder(const QString &folder) { m_nodeFolder = folder; }
     const QString &nodeFolder() const { return m_nodeFolder; }
 
-    /// Looks at the node; changes nothing. Ends in planned() or lost().
-    void plan(const CauseVerdict &cause, const Remedy &remedy);
+    /// Looks at the node; changes nothing. Ends in planned() or lost(). Errors: NothingToDo (busy, no such
+    /// node, or see Investigation::checkEvidenceIsFresh()); the caller must then discard `remedy`.
+    Result<void> plan(const CauseVerdict &cause, const Remedy &remedy);
     /// Ends what plan() or adopt() began; planned() and adopted() will not come.
     void cancelLook();
     /// Carries out what planned() brought; `hash` says that it is the one that was read. Errors: NothingToDo

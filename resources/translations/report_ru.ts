@@ -1772,6 +1772,10 @@
         <translation>В этой системе демонстрация — записанное дело, и починить её нельзя. Настоящие узлы чинятся.</translation>
     </message>
     <message>
+        <source>Fixes and restarts need current evidence, but the evidence for %1 is out of date or comes from a file. Examine that node again or remove it from the case, then select the fix again.</source>
+        <translation>Для исправлений и перезапусков нужны актуальные данные, а данные узла %1 устарели или взяты из файла. Обследуйте этот узел заново или удалите его из дела, затем снова выберите исправление.</translation>
+    </message>
+    <message>
         <source>--local is for a node itself, and nodes run Linux. Name one: user@host.</source>
         <translation>--local — для самого узла, а узлы работают под Linux. Назовите узел: user@host.</translation>
     </message>

@@ -94,7 +94,11 @@ void RepairPresenter::look(const CauseVerdict &cause, const Remedy &remedy)
     forget();
     m_now.states.clear();
     enter(Phase::Looking);
-    m_repairer.plan(cause, remedy);
+    if (const auto begun = m_repairer.plan(cause, remedy); !begun) {
+        m_cause = {}; // lookAgain() must not resubmit this fix once the node has been examined
+        m_now.error = m_language.phrases().error(begun.error());
+        enter(Phase::Ended);
+    }
 }
 
 /// A step that was begun and has not ended is asked for again when it goes on.

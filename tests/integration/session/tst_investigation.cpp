@@ -76,6 +76,7 @@ private slots:
     void init();
     void cleanup();
     void theSavedCaseGivesTheSameDiagnosis();
+    void onlyCollectedEvidenceIsFresh();
     void twoNodesAreJudgedTogether();
     void cancellingKeepsWhatCame();
     void collectingAgainReplacesWhatWas();
@@ -142,6 +143,35 @@ void TestInvestigation::theSavedCaseGivesTheSameDiagnosis()
     QVERIFY(finish());
     QCOMPARE(gist(m_session->diagnosis()), before);
     QCOMPARE(m_session->filePath(), path(QStringLiteral("story.gordian")));
+}
+
+void TestInvestigation::onlyCollectedEvidenceIsFresh()
+{
+    const QStringList nodes = m_session->addNodes(m_cluster.nodes());
+    const auto isFresh = [&] { return m_session->checkEvidenceIsFresh(nodes.first()).has_value(); };
+    m_session->collect();
+    QVERIFY(finish() && isFresh());
+    QVERIFY(!m_session->checkEvidenceIsFresh(nodes.first(), QDateTime::currentDateTimeUtc().addDays(1)));
+
+    Case forged = m_session->currentCase();
+    for (Artifact duplicate : m_session->currentCase().artifacts) {
+        duplicate.note = QStringLiteral("forged");
+        forged.artifacts.append(duplicate);
+    }
+    m_session->resume(forged);
+    QVERIFY(finish() && !isFresh());
+    m_session->collectNode(nodes.first());
+    QVERIFY(finish() && !isFresh()); // the other node could still supply a value
+    m_session->removeNode(nodes.last());
+    QVERIFY(!isFresh()); // and it is part of the diagnosis until that is repeated
+    QVERIFY(finish() && isFresh());
+    QCOMPARE(
+        std::ranges::count(m_session->currentCase().artifacts, QStringLiteral("forged"), &Artifact::note), 0);
+
+    Node moved = m_session->currentCase().nodes.first().node;
+    moved.endpoint.host = QStringLiteral("elsewhere");
+    m_session->changeWay(moved);
+    QVERIFY(!isFresh());
 }
 
 void TestInvestigation::twoNodesAreJudgedTogether()

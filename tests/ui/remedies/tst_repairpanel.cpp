@@ -36,6 +36,9 @@ private slots:
     void aStopLeavesItHalfWayWithBothWaysOpen();
     void aCancelledLookIsForgotten();
     void theDemoNodeIsNeverTouched();
+    void anOpenedCasePlansNothing();
+    void aRepairRecordInACaseCannotBeResumed();
+    void anOpenedCaseCannotRedirectARollback();
     void saysItInRussianToo();
     void whatIsPrintedIsSeenAtOnce();
     void whatIsSoAlreadyIsNotWaitedFor();
@@ -211,6 +214,55 @@ void TestRepairPanel::theDemoNodeIsNeverTouched()
     QCOMPARE(desk.presenter.phase(), Phase::None);
     QVERIFY(!desk.repairer.isBusy());
     QVERIFY(!whyNotMended(desk.investigation.currentCase().nodes.first().node).isEmpty());
+}
+
+void TestRepairPanel::anOpenedCasePlansNothing()
+{
+    RepairScene scene;
+    Desk desk(scene);
+    QVERIFY(desk.previews());
+    const Plan earlier = desk.presenter.plan();
+    desk.investigation.resume(desk.investigation.currentCase());
+    desk.presenter.look(desk.cause, desk.remedy);
+    QCOMPARE(desk.presenter.phase(), Phase::Ended);
+    QVERIFY(desk.presenter.words().detail().contains(QStringLiteral("Examine that node again")));
+    QVERIFY(!desk.offers("applyRepair") && !desk.offers("lookAgain"));
+    QVERIFY(!desk.repairer.apply(earlier, hashOf(earlier)));
+    QVERIFY(!desk.repairer.isBusy());
+}
+
+void TestRepairPanel::aRepairRecordInACaseCannotBeResumed()
+{
+    RepairScene scene;
+    Desk desk(scene);
+    Case opened = desk.investigation.currentCase();
+    RepairRecord &record = opened.repairs.emplace_back();
+    record.id = QStringLiteral("20260101-000000-0badc0de");
+    record.node = desk.remedy.node;
+    record.state = RepairState::Applying;
+    desk.investigation.resume(opened);
+    QVERIFY(desk.presenter.unfinished().isEmpty());
+    QVERIFY(!desk.repairer.resume(record.id, Repairer::Way::GoOn));
+    QVERIFY(!desk.repairer.resume(record.id, Repairer::Way::Undo));
+    QVERIFY(!desk.repairer.isBusy());
+}
+
+void TestRepairPanel::anOpenedCaseCannotRedirectARollback()
+{
+    RepairScene scene;
+    Desk desk(scene);
+    QVERIFY(desk.previews());
+    desk.presenter.apply();
+    QVERIFY(desk.reaches(Phase::Ended));
+    const QString id = desk.presenter.plan().id;
+    const Case original = desk.investigation.currentCase();
+    Case forged = original;
+    forged.nodes[0].node.sshOptions << QStringLiteral("HostName elsewhere");
+    desk.investigation.resume(forged);
+    QVERIFY(!desk.repairer.resume(id, Repairer::Way::Undo));
+    desk.investigation.resume(original);
+    QVERIFY(desk.repairer.resume(id, Repairer::Way::Undo));
+    QVERIFY(desk.reaches(Phase::Ended));
 }
 
 void TestRepairPanel::saysItInRussianToo()
