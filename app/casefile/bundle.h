@@ -28,6 +28,9 @@ struct BundleLimits {
     qint64 kept = 256LL * 1024 * 1024; ///< of the texts
     qint64 ofOneText = 16LL * 1024 * 1024;
     std::chrono::milliseconds time{60'000};
+    qint64 ofOneName = 4096; ///< bytes of a path and its link target
+    qint64 names = 8LL * 1024 * 1024; ///< the same for all entries
+    int levels = 64; ///< directories in a path
 };
 
 /// True for a folder and for what begins like an archive or a compressed file.

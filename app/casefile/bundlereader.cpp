@@ -84,9 +84,15 @@ public:
     }
 
     bool isLate() const { return m_end.hasExpired(); }
-    Result<void> beginFile()
+    Result<void> beginFile(const QByteArray &name, qint64 linkBytes = 0)
     {
-        return ++m_files > m_limits.files ? reached("files", m_limits.files) : Result<void>{};
+        const qint64 bytes = name.size() + linkBytes;
+        m_nameBytes += bytes;
+        return ++m_files > m_limits.files       ? reached("files", m_limits.files)
+            : bytes > m_limits.ofOneName        ? reached("names", m_limits.ofOneName)
+            : m_nameBytes > m_limits.names      ? reached("names", m_limits.names)
+            : name.count('/') > m_limits.levels ? reached("levels", m_limits.levels)
+                                                : pass(bytes);
     }
     /// What is in no file that we keep costs time, too.
     Result<void> pass(qsizetype bytes)
@@ -142,6 +148,7 @@ private:
     const QDeadlineTimer m_end;
     int m_files = 0;
     qint64 m_unpacked = 0;
+    qint64 m_nameBytes = 0;
     qint64 m_kept = 0;
     QByteArray m_open;
     bool m_cut = false; ///< of the open file not all is there any more
@@ -262,12 +269,15 @@ Result<void> readArchive(const QString &path, Intake &intake)
         if (step != ARCHIVE_OK && step != ARCHIVE_WARN) {
             return damaged(path, opened.get(), intake);
         }
-        if (auto begun = intake.beginFile(); !begun) {
+        const char *utf8 = archive_entry_pathname_utf8(entry);
+        const QByteArray name(utf8 ? utf8 : archive_entry_pathname(entry));
+        const size_t linkBytes =
+            qstrlen(archive_entry_symlink(entry)) + qstrlen(archive_entry_hardlink(entry));
+        if (auto begun = intake.beginFile(name, qint64(linkBytes)); !begun) {
             return begun;
         }
         const bool isText = archive_entry_filetype(entry) == AE_IFREG && !archive_entry_hardlink(entry);
-        const char *name = archive_entry_pathname_utf8(entry);
-        const QString entryName = QString::fromUtf8(name ? name : archive_entry_pathname(entry));
+        const QString entryName = QString::fromUtf8(name);
         if (auto read = readEntry(opened.get(), path, isText, intake); !read) {
             return read;
         }
@@ -286,7 +296,7 @@ Result<void> readFolder(const QString &path, Intake &intake)
                       QDirIterator::Subdirectories);
     while (each.hasNext()) {
         const QString name = each.next();
-        if (auto begun = intake.beginFile(); !begun) {
+        if (auto begun = intake.beginFile(root.relativeFilePath(name).toUtf8()); !begun) {
             return begun;
         }
         QFile file(name);

@@ -7,6 +7,9 @@
 #include "casefile/deflate.h"
 #include "core/privatefile.h"
 
+#include <QJsonArray>
+#include <QSet>
+
 #include <algorithm>
 
 namespace gordian {
@@ -16,10 +19,26 @@ namespace {
 constexpr qint64 kLargestOutput = qint64(256) * 1024 * 1024;
 // Logs become a tenth to a fortieth; zlib can make a thousandth of zeroes.
 constexpr qint64 kHonestRatio = 64;
-constexpr qsizetype kMostNodes = 5'000;
+// A node's name is copied into each of its findings.
+constexpr qsizetype kLongestCaseName = 1024;
+constexpr qsizetype kMostListEntries = 1'000'000;
 constexpr qsizetype kMostArtifacts = 500'000;
 constexpr qsizetype kMostRuns = 500'000;
 constexpr qsizetype kMostRepairs = 10'000;
+
+qsizetype listEntriesIn(const QJsonValue &value)
+{
+    const QJsonArray list = value.toArray();
+    const QJsonObject members = value.toObject();
+    qsizetype count = list.size();
+    for (qsizetype i = 0; i < list.size() && count <= kMostListEntries; ++i) {
+        count += listEntriesIn(list.at(i));
+    }
+    for (const auto member : members) {
+        count += member.isArray() || member.isObject() ? listEntriesIn(member) : 0;
+    }
+    return count;
+}
 
 } // namespace
 
@@ -52,7 +71,7 @@ Result<void> CaseBudget::checkCounts(const Case &whole)
         const char *bound;
         qsizetype count;
         qsizetype most;
-    } bounds[] = {{"nodes", whole.nodes.size(), kMostNodes},
+    } bounds[] = {{"nodes", whole.nodes.size(), kMostCaseNodes},
                   {"records", whole.artifacts.size(), kMostArtifacts},
                   {"records", whole.runs.size(), kMostRuns},
                   {"records", whole.repairs.size(), kMostRepairs}};
@@ -64,11 +83,39 @@ Result<void> CaseBudget::checkCounts(const Case &whole)
     return {};
 }
 
+Result<Case> CaseBudget::checked(Case whole)
+{
+    qsizetype longest = 0;
+    QSet<QString> nodes;
+    for (const NodeRecord &record : std::as_const(whole.nodes)) {
+        const Node &node = record.node;
+        longest = std::max({longest, node.id.size(), node.name.size(), node.endpoint.host.size(),
+                            node.endpoint.user.size(), record.account.size(), record.distribution.size()});
+    }
+    for (const Artifact &artifact : std::as_const(whole.artifacts)) {
+        longest = std::max({longest, artifact.node.size(), artifact.probe.size()});
+        nodes.insert(artifact.node);
+    }
+    if (longest > kLongestCaseName) {
+        return tl::unexpected(tooLarge({}, QStringLiteral("names"), kLongestCaseName));
+    }
+    if (nodes.size() > kMostCaseNodes) {
+        return tl::unexpected(tooLarge({}, QStringLiteral("nodes"), kMostCaseNodes));
+    }
+    return checkCounts(whole).map([&] { return std::move(whole); });
+}
+
 Result<QJsonObject> CaseBudget::record(const QByteArray &json)
 {
-    return json.size() > kLargestRecord
-        ? tl::unexpected(tooLarge({}, QStringLiteral("bytes"), kLargestRecord))
-        : parseJsonObject(json);
+    if (json.size() > kLargestRecord) {
+        return tl::unexpected(tooLarge({}, QStringLiteral("bytes"), kLargestRecord));
+    }
+    auto parsed = parseJsonObject(json);
+    m_entries += parsed ? listEntriesIn(*parsed) : 0;
+    if (m_entries > kMostListEntries) {
+        return tl::unexpected(tooLarge({}, QStringLiteral("records"), kMostListEntries));
+    }
+    return parsed;
 }
 
 } // namespace gordian

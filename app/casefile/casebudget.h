@@ -18,6 +18,8 @@ namespace gordian {
 class CaseBudget {
 public:
     static constexpr qint64 kLargestRecord = qint64(32) * 1024 * 1024; ///< of JSON
+    /// The largest fleet that can be diagnosed in about 2 GB (resources/docs/fleets.md), with some headroom.
+    static constexpr qsizetype kMostCaseNodes = 1'200;
 
     /// `stored`: the size of the file that is read. It may still grow a little.
     explicit CaseBudget(qint64 stored) : m_stored(2 * stored + qint64(16) * 1024 * 1024) { }
@@ -27,14 +29,16 @@ public:
     /// What `stream` unpacks to; nothing if that is more than any honest text of its size. Malformed if it is
     /// none, or longer than `declared`; that is -1 where nothing is said.
     Result<std::optional<QByteArray>> unpacked(const QByteArray &stream, qint64 declared = -1);
-    /// The largest cluster there may be has 5,000 nodes
-    /// (https://kubernetes.io/docs/setup/best-practices/cluster-large/).
+    /// Cheap enough to call after every record. Errors: TooLarge.
     static Result<void> checkCounts(const Case &whole);
-    /// parseJsonObject() of a record that is no longer than any of ours.
-    static Result<QJsonObject> record(const QByteArray &json);
+    /// For every complete case, whatever it was read from: counts and name lengths. Errors: TooLarge.
+    static Result<Case> checked(Case whole);
+    /// parseJsonObject() of a record that is no longer than any of ours. Counts its list entries.
+    Result<QJsonObject> record(const QByteArray &json);
 
 private:
     qint64 m_stored;
+    qsizetype m_entries = 0; ///< in the lists of all records so far
     qint64 m_unpacked = qint64(256) * 1024 * 1024; ///< may still come; grows with what was stored
 };
 

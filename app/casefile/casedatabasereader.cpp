@@ -51,9 +51,9 @@ Result<void> forEachRow(CaseDatabase &database, CaseBudget &budget, const char *
     return error.isValid() ? tl::unexpected(database.errorOf(error)) : Result<void>();
 }
 
-Result<void> readNode(const QSqlQuery &row, Case &into)
+Result<void> readNode(const QSqlQuery &row, Case &into, CaseBudget &budget)
 {
-    auto node = CaseBudget::record(row.value(0).toByteArray()).and_then(nodeFromJson);
+    auto node = budget.record(row.value(0).toByteArray()).and_then(nodeFromJson);
     if (!node) {
         return tl::unexpected(node.error());
     }
@@ -65,7 +65,7 @@ Result<void> readNode(const QSqlQuery &row, Case &into)
 /// reading.
 Result<void> readArtifact(const QSqlQuery &row, Case &into, CaseBudget &budget)
 {
-    const auto json = CaseBudget::record(row.value(0).toByteArray());
+    const auto json = budget.record(row.value(0).toByteArray());
     if (!json) {
         return tl::unexpected(json.error());
     }
@@ -83,9 +83,9 @@ Result<void> readArtifact(const QSqlQuery &row, Case &into, CaseBudget &budget)
     return CaseBudget::checkCounts(into);
 }
 
-Result<void> readRun(const QSqlQuery &row, Case &into)
+Result<void> readRun(const QSqlQuery &row, Case &into, CaseBudget &budget)
 {
-    const auto json = CaseBudget::record(row.value(0).toByteArray());
+    const auto json = budget.record(row.value(0).toByteArray());
     if (!json) {
         return tl::unexpected(json.error());
     }
@@ -93,9 +93,9 @@ Result<void> readRun(const QSqlQuery &row, Case &into)
     return CaseBudget::checkCounts(into);
 }
 
-Result<void> readRepair(const QSqlQuery &row, Case &into)
+Result<void> readRepair(const QSqlQuery &row, Case &into, CaseBudget &budget)
 {
-    auto record = CaseBudget::record(row.value(0).toByteArray()).and_then(repairFromJson);
+    auto record = budget.record(row.value(0).toByteArray()).and_then(repairFromJson);
     if (!record) {
         return tl::unexpected(record.error());
     }
@@ -107,7 +107,7 @@ Result<void> readHead(CaseDatabase &database, CaseBudget &budget, Case &into)
 {
     return forEachRow(database, budget, "head", "SELECT json FROM head LIMIT 1",
                       [&](const QSqlQuery &row) -> Result<void> {
-                          const auto json = CaseBudget::record(row.value(0).toByteArray());
+                          const auto json = budget.record(row.value(0).toByteArray());
                           if (!json) {
                               return tl::unexpected(json.error());
                           }
@@ -124,7 +124,7 @@ Result<void> readRepairs(CaseDatabase &database, CaseBudget &budget, Case &into)
         return table ? Result<void>() : tl::unexpected(table.error());
     }
     return forEachRow(database, budget, "mending", "SELECT json FROM mending ORDER BY rowid",
-                      [&](const QSqlQuery &row) { return readRepair(row, into); });
+                      [&](const QSqlQuery &row) { return readRepair(row, into, budget); });
 }
 
 } // namespace
@@ -145,7 +145,7 @@ Result<Case> readCase(CaseDatabase &database)
         readHead(database, budget, whole)
             .and_then([&] {
                 return forEachRow(database, budget, "node", "SELECT json FROM node ORDER BY rowid",
-                                  [&](const QSqlQuery &row) { return readNode(row, whole); });
+                                  [&](const QSqlQuery &row) { return readNode(row, whole, budget); });
             })
             .and_then([&] {
                 return forEachRow(database, budget, "artifact",
@@ -154,10 +154,10 @@ Result<Case> readCase(CaseDatabase &database)
             })
             .and_then([&] {
                 return forEachRow(database, budget, "run", "SELECT json FROM run ORDER BY id",
-                                  [&](const QSqlQuery &row) { return readRun(row, whole); });
+                                  [&](const QSqlQuery &row) { return readRun(row, whole, budget); });
             })
             .and_then([&] { return readRepairs(database, budget, whole); });
-    return read ? Result<Case>(std::move(whole)) : tl::unexpected(read.error());
+    return read ? CaseBudget::checked(std::move(whole)) : tl::unexpected(read.error());
 }
 
 } // namespace gordian

@@ -104,7 +104,7 @@ private:
         if (tag != "HEAD" && tag != "NODE" && tag != "RUNE" && tag != "MEND" && tag != "ARTI") {
             return {}; // of a later minor version: what is known is still worth reading
         }
-        const auto json = CaseBudget::record(bytes);
+        const auto json = m_budget.record(bytes);
         return json ? described(tag, *json).and_then([this] { return CaseBudget::checkCounts(m_case); })
                     : tl::unexpected(json.error());
     }
@@ -139,6 +139,7 @@ private:
     }
 
     QCryptographicHash m_hash{QCryptographicHash::Sha256};
+    CaseBudget m_budget{kLargestContents};
     QByteArray m_buffer;
     QByteArray m_output;
     QByteArray m_errors;
@@ -202,7 +203,7 @@ Result<Case> unpackCase(const QByteArray &bytes)
     if (!reader.isComplete() || reader.hash() != bytes.mid(kHashAt, kStreamAt - kHashAt)) {
         return failure(ErrorCode::Malformed, QStringLiteral("checksum"));
     }
-    return std::move(reader.result());
+    return CaseBudget::checked(std::move(reader.result()));
 }
 
 } // namespace gordian

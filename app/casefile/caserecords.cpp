@@ -136,13 +136,20 @@ Result<QVector<Section>> sectionsFromJson(const QJsonArray &array, qsizetype siz
     if (array.size() > kMostSections) {
         return tl::unexpected(tooLarge({}, QStringLiteral("records"), kMostSections));
     }
+    constexpr qsizetype kLongestSectionName = 4096; // PATH_MAX
     QVector<Section> sections;
+    qsizetype covered = 0;
     for (const auto value : array) {
         const QJsonObject json = value.toObject();
-        const Section part{text(json, "name"), static_cast<qsizetype>(whole(json, "offset")),
+        const Section part{text(json, "name").left(kLongestSectionName),
+                           static_cast<qsizetype>(whole(json, "offset")),
                            static_cast<qsizetype>(whole(json, "length"))};
         if (part.offset < 0 || part.length < 0 || part.offset > size || part.length > size - part.offset) {
             return failure(ErrorCode::Malformed, QStringLiteral("section outside its output"));
+        }
+        covered += part.length;
+        if (covered > size) { // each section is parsed, so overlaps would multiply the output
+            return failure(ErrorCode::Malformed, QStringLiteral("sections that overlap"));
         }
         sections.append(part);
     }

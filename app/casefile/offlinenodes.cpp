@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "casefile/offlinenodes.h"
 
+#include "casefile/casebudget.h"
 #include "casefile/offlinenode.h"
 
 #include <algorithm>
@@ -71,7 +72,7 @@ public:
             const Text &text = m_given.m_texts.at(i);
             if (const QString host = m_hosts.at(i); !host.isEmpty()) {
                 give(host, text, text.kept.bytes);
-            } else if (m_names.size() < 2 && !hasPlaces()) {
+            } else if (m_names.size() < 2 && !m_hasPlaces) {
                 give(m_names.isEmpty() ? QString() : m_names.firstKey(), text, text.kept.bytes);
             } else {
                 divide(text, m_pieces.at(i));
@@ -95,12 +96,6 @@ public:
     }
 
 private:
-    bool hasPlaces() const
-    {
-        return std::any_of(m_hosts.cbegin(), m_hosts.cend(),
-                           [](const QString &host) { return !host.isEmpty(); });
-    }
-
     /// The machine of each text whose place tells.
     void findPlaces()
     {
@@ -123,6 +118,7 @@ private:
                 m_names.insert(shortHostName(name), name);
             }
             m_hosts.append(shortHostName(name));
+            m_hasPlaces = m_hasPlaces || !m_hosts.constLast().isEmpty();
         }
     }
 
@@ -160,7 +156,7 @@ private:
         }
         const QString name = m_names.value(host);
         // The only one keeps the name that it always had.
-        const bool isOnly = host.isEmpty() || (m_names.size() < 2 && !hasPlaces());
+        const bool isOnly = host.isEmpty() || (m_names.size() < 2 && !m_hasPlaces);
         OfflineNode made(isOnly ? m_given.m_id : name, m_given.m_probes);
         made.setName(name);
         return m_nodes.emplace(host, std::move(made)).first->second;
@@ -168,6 +164,9 @@ private:
 
     void give(const QString &host, const Text &text, const QByteArray &bytes)
     {
+        if (std::ssize(m_nodes) > CaseBudget::kMostCaseNodes) {
+            return;
+        }
         const KeptText kept{bytes, text.kept.shortened};
         if (text.probe.isEmpty()) {
             nodeOf(host).add(kept);
@@ -200,6 +199,7 @@ private:
     QVector<QVector<HostText>> m_pieces; ///< of each text
     QStringList m_hosts; ///< of each text: whose place it is; short
     Names m_names; ///< of all machines
+    bool m_hasPlaces = false;
     Names m_aliases;
     std::map<QString, OfflineNode> m_nodes; ///< by short name; empty: nobody's
 };

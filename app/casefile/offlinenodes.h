@@ -25,6 +25,7 @@ public:
     /// The machine whose files are in `root` calls itself so.
     void setName(const QString &root, const QString &name) { m_names.insert(root, name); }
 
+    /// Stops one node past the limit, so that CaseBudget::checked() rejects the case.
     void addTo(Case &whole) const;
 
 private:

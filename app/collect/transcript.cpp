@@ -182,9 +182,11 @@ Result<TranscribedNode> Transcript::read(const QByteArray &frames)
 {
     FrameReader reader(m_nonce);
     reader.setBodyLimit(limits().totalBytes);
-    const auto found = reader.feed(frames);
-    for (const Frame &frame : found) {
-        take(frame);
+    // In blocks, so that a file of millions of empty frames is never held as frames.
+    for (qsizetype at = 0; at < frames.size(); at += kSniffedBytes) {
+        for (const Frame &frame : reader.feed(frames.mid(at, kSniffedBytes))) {
+            take(frame);
+        }
     }
     if (!m_greeted) {
         return failure(ErrorCode::Malformed, QStringLiteral("transcript-without-hello"));

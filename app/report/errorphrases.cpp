@@ -69,6 +69,7 @@ const BoundWords kBounds[] = {
      true},
     {"files", QT_TRANSLATE_NOOP("report", "%1 could not be read, because it holds more than %2 files."),
      false},
+    {"names", QT_TRANSLATE_NOOP("report", "%1 could not be read, because its file or node names exceed %2."), true},
     {"records", QT_TRANSLATE_NOOP("report", "%1 could not be read, because it holds more than %2 records."),
      false},
     {"nodes", QT_TRANSLATE_NOOP("report", "%1 could not be read, because it names more than %2 machines."),

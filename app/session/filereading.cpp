@@ -4,6 +4,7 @@
 #include "session/filereading.h"
 
 #include "casefile/bundle.h"
+#include "casefile/casebudget.h"
 #include "casefile/casestore.h"
 #include "casefile/filetexts.h"
 #include "collect/transcript.h"
@@ -15,6 +16,7 @@
 #include "session/textsource.h"
 
 #include <QFileInfo>
+#include <QSet>
 
 #include <algorithm>
 
@@ -25,7 +27,8 @@ namespace {
 /// A folder, an archive and text are no cases, and may well be something else.
 bool isNoCase(const Error &error)
 {
-    return error.code == ErrorCode::NotAGordianFile
+    return (error.code == ErrorCode::NotAGordianFile
+            && error.context.value(QStringLiteral("bound")) != QLatin1String("caseless"))
         || (error.code == ErrorCode::FileNotReadable
             && QFileInfo(error.context.value(QStringLiteral("path"))).isDir());
 }
@@ -66,7 +69,11 @@ bool readCase(const QString &path, OpenedFiles &found)
 void add(TranscribedNode node, Case &whole)
 {
     const QString wanted = node.record.node.id;
-    for (int number = 2; whole.node(node.record.node.id); ++number) {
+    QSet<QString> taken;
+    for (const NodeRecord &record : std::as_const(whole.nodes)) {
+        taken.insert(record.node.id);
+    }
+    for (int number = 2; taken.contains(node.record.node.id); ++number) {
         node.record.node.id = QStringLiteral("%1-%2").arg(wanted).arg(number);
     }
     for (Artifact &artifact : node.artifacts) {
@@ -99,6 +106,9 @@ struct Material {
     QVector<QByteArray> transcripts; ///< that came through a pipe
     QStringList transcriptFiles; ///< not read yet: a fleet's are too many to be held twice
     QVector<Case> bundles;
+    qsizetype bundledNodes = 0;
+    qint64 bundledBytes = 0;
+    QString source = QStringLiteral("pasted"); ///< for error messages
 
     bool isEmpty() const
     {
@@ -144,14 +154,42 @@ void nameDistributions(Case &whole, const KnowledgeBase &knowledge)
     }
 }
 
+/// Each file has its own limits, but a directory can hold any number of files.
+Result<void> checkLimits(const Material &material)
+{
+    const BundleLimits limits;
+    const struct {
+        const char *bound;
+        qint64 count;
+        qint64 most;
+    } bounds[] = {{"nodes",
+                   material.transcripts.size() + material.transcriptFiles.size() + material.bundledNodes,
+                   CaseBudget::kMostCaseNodes},
+                  {"files", material.texts.size(), limits.files},
+                  {"unpacked", material.bundledBytes, limits.unpacked}};
+    for (const auto &each : bounds) {
+        if (each.count > each.most) {
+            return tl::unexpected(tooLarge(material.source, QLatin1String(each.bound), each.most));
+        }
+    }
+    return {};
+}
+
 Result<void> gather(const QString &path, const KnowledgeBase &knowledge, qsizetype most, Material &material)
 {
+    if (auto within = checkLimits(material); !within) {
+        return within;
+    }
     if (path != QLatin1String("-") && isBundle(path)) {
         auto bundle = caseFromBundle(path, knowledge.probes());
         if (!bundle) {
             return tl::unexpected(bundle.error());
         }
         nameDistributions(*bundle, knowledge);
+        material.bundledNodes += bundle->nodes.size();
+        for (const Artifact &artifact : std::as_const(bundle->artifacts)) {
+            material.bundledBytes += artifact.output.size();
+        }
         material.bundles.append(std::move(*bundle));
         return {};
     }
@@ -185,7 +223,7 @@ Result<Case> caseOf(const Material &material, const KnowledgeBase &knowledge)
     return whole;
 }
 
-Result<Case> caseFrom(const Material &material, const KnowledgeBase &knowledge)
+Result<Case> caseWithBundles(const Material &material, const KnowledgeBase &knowledge)
 {
     if (material.texts.isEmpty() && material.transcripts.isEmpty() && material.transcriptFiles.isEmpty()
         && material.bundles.size() == 1) {
@@ -196,6 +234,18 @@ Result<Case> caseFrom(const Material &material, const KnowledgeBase &knowledge)
         for (const Case &bundle : material.bundles) {
             add(bundle, *whole);
         }
+    }
+    return whole;
+}
+
+Result<Case> caseFrom(const Material &material, const KnowledgeBase &knowledge)
+{
+    auto whole = checkLimits(material)
+                     .and_then([&] { return caseWithBundles(material, knowledge); })
+                     .and_then(CaseBudget::checked);
+    if (!whole && whole.error().code == ErrorCode::TooLarge
+        && whole.error().context.value(QStringLiteral("path")).isEmpty()) {
+        whole.error().context.insert(QStringLiteral("path"), material.source);
     }
     return whole;
 }
@@ -238,7 +288,7 @@ Result<Case> caseFromTexts(const QVector<QByteArray> &texts, const KnowledgeBase
     for (const QByteArray &text : std::as_const(plain)) {
         kept.append({{}, shortened(text, kMostText / plain.size())});
     }
-    return caseOf({kept, transcripts, {}, {}}, knowledge);
+    return caseFrom({kept, transcripts, {}, {}}, knowledge);
 }
 
 Result<Case> caseFromFiles(const QStringList &paths, const KnowledgeBase &knowledge)
@@ -250,6 +300,7 @@ Result<Case> caseFromFiles(const QStringList &paths, const KnowledgeBase &knowle
         }
     }
     Material material;
+    material.source = paths.value(0);
     const QStringList all = withFleetsOpened(paths);
     for (const QString &path : all) {
         if (auto gathered = gather(path, knowledge, kMostText / all.size(), material); !gathered) {
@@ -263,8 +314,12 @@ OpenedFiles readFiles(const QStringList &paths, const KnowledgeBase &knowledge)
 {
     OpenedFiles found;
     Material material;
+    material.source = paths.value(0);
     const QStringList all = withFleetsOpened(paths);
     for (const QString &path : all) {
+        if (!checkLimits(material)) {
+            break; // reported once, below
+        }
         if (readCase(path, found)) {
             return found;
         }

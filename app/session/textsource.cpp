@@ -17,6 +17,8 @@ namespace gordian {
 namespace {
 
 constexpr qsizetype kBlock = 1024 * 1024;
+// A transcript has two waves of at most 48 MiB each.
+constexpr qsizetype kLongestWholeText = 128 * 1024 * 1024;
 constexpr int kMostSeconds = 60; // from the first byte on: before it, somebody may still type a password
 
 } // namespace
@@ -56,6 +58,9 @@ Result<QByteArray> TextSource::rest()
     auto block = next();
     for (; block && !block->isEmpty(); block = next()) {
         text += *block;
+        if (text.size() > kLongestWholeText) {
+            return tl::unexpected(tooLarge(name(), QStringLiteral("bytes"), kLongestWholeText));
+        }
     }
     return block.map([&](const QByteArray &) { return text; });
 }

@@ -22,7 +22,7 @@ public:
     Result<void> open();
     /// UTF-8; empty at the end. Errors: TooLarge where a stream goes on for too long.
     Result<QByteArray> next();
-    /// All that next() would still give.
+    /// All that next() would still give. Errors: TooLarge if that is more than any transcript.
     Result<QByteArray> rest();
 
 private:

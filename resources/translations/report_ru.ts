@@ -1216,6 +1216,10 @@
         <translation>%1 не удалось прочитать: файлов в нём больше %2.</translation>
     </message>
     <message>
+        <source>%1 could not be read, because its file or node names exceed %2.</source>
+        <translation>%1 не удалось прочитать: имена файлов или узлов в нём превышают %2.</translation>
+    </message>
+    <message>
         <source>%1 could not be read, because it holds more than %2 records.</source>
         <translation>%1 не удалось прочитать: записей в нём больше %2.</translation>
     </message>
