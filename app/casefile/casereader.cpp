@@ -37,6 +37,16 @@ tl::unexpected<Error> cutOff()
                    {{QStringLiteral("bound"), QStringLiteral("cut")}});
 }
 
+tl::unexpected<Error> reportWithoutCase()
+{
+    return failure(ErrorCode::NotAGordianFile, {}, {{QStringLiteral("bound"), QStringLiteral("caseless")}});
+}
+
+bool isHtmlReport(const QByteArray &start)
+{
+    return start.contains(R"(<meta name="generator" content="Gordian )");
+}
+
 /// The data block that renderHtml() writes. Text from a node cannot hold one: its '<' is escaped.
 Result<Case> fromHtml(const QByteArray &page)
 {
@@ -44,7 +54,9 @@ Result<Case> fromHtml(const QByteArray &page)
     const qsizetype start = block < 0 ? -1 : page.indexOf('>', block);
     const qsizetype end = start < 0 ? -1 : page.indexOf("</script>", start);
     if (end < 0) {
-        return block < 0 ? failure(ErrorCode::NotAGordianFile) : cutOff();
+        return block >= 0                           ? cutOff()
+            : isHtmlReport(page.left(kPeekedBytes)) ? reportWithoutCase()
+                                                    : failure(ErrorCode::NotAGordianFile);
     }
     QByteArray base64 = page.mid(start + 1, end - start - 1);
     base64.replace('\n', "").replace('\r', "");
@@ -54,7 +66,8 @@ Result<Case> fromHtml(const QByteArray &page)
 
 Result<Case> fromJson(const QByteArray &text)
 {
-    return packedCaseIn(text).and_then(decoded).and_then(unpackCase);
+    const auto packed = packedCaseIn(text);
+    return packed && packed->isEmpty() ? reportWithoutCase() : packed.and_then(decoded).and_then(unpackCase);
 }
 
 Result<Case> fromDatabase(const QString &path)
@@ -97,7 +110,7 @@ bool holds(QFile &file, const QByteArray &words)
 bool isCutReport(QFile &file, const QByteArray &start)
 {
     constexpr qint64 kLastWords = 64;
-    const bool isPage = start.contains(R"(<meta name="generator" content="Gordian )");
+    const bool isPage = isHtmlReport(start);
     const bool isJson = start.startsWith("{\n    \"alibis\": [");
     return (isPage || isJson) && file.seek(std::max(qint64(0), file.size() - kLastWords))
         && !file.readAll().trimmed().endsWith(isPage ? "</html>" : "\n}");
@@ -126,7 +139,9 @@ Result<Case> fromFile(QFile &file)
     const bool isJson = start.trimmed().startsWith('{');
     if (!holds(file, isJson ? QByteArray("\"gordian.report/") : QByteArray(kEmbeddedCaseType))
         || !file.seek(0)) {
-        return isCutReport(file, start) ? cutOff() : failure(ErrorCode::NotAGordianFile);
+        return isCutReport(file, start) ? cutOff()
+            : isHtmlReport(start)       ? reportWithoutCase()
+                                        : failure(ErrorCode::NotAGordianFile);
     }
     if (file.size() > kLargestText) {
         return tl::unexpected(tooLarge({}, QStringLiteral("bytes"), kLargestText));

@@ -147,6 +147,9 @@ Result<void> checkAgreement(const Arguments &arguments, const QStringList &optio
         std::ranges::any_of(QStringList{QStringLiteral("--html"), QStringLiteral("--json"),
                                         QStringLiteral("--markdown"), QStringLiteral("--pdf")},
                             [&](const QString &option) { return options.contains(option); });
+    if (arguments.outputs.embedCase && arguments.outputs.html.isEmpty() && !arguments.hasJson()) {
+        return contradiction(Words::tr("--embed-case requires --html or --json"));
+    }
     for (const QString &option : {QStringLiteral("--appendix"), QStringLiteral("--anonymise")}) {
         if (options.contains(option) && !writesReport) {
             return contradiction(

@@ -164,6 +164,7 @@ const QHash<QString, std::function<void(Arguments &)>> &switches()
         {QStringLiteral("--no-sudo"), [](Arguments &a) { a.sudo = SudoUse::Never; }},
         {QStringLiteral("--script"), [](Arguments &a) { a.asScript = true; }},
         {QStringLiteral("--appendix"), [](Arguments &a) { a.outputs.appendix = true; }},
+        {QStringLiteral("--embed-case"), [](Arguments &a) { a.outputs.embedCase = true; }},
         {QStringLiteral("--anonymise"), [](Arguments &a) { a.outputs.anonymise = true; }},
         {QStringLiteral("--quiet"), [](Arguments &a) { a.quiet = true; }},
         {QStringLiteral("-q"), [](Arguments &a) { a.quiet = true; }},

@@ -42,6 +42,7 @@ struct Outputs {
     QString markdown;
     QString pdf;
     bool jsonToStandardOutput = false; ///< --json without a file, or "-"
+    bool embedCase = false;
     bool appendix = false;
     bool anonymise = false; ///< the reports; neither the case file nor what is said on the terminal
 

@@ -24,9 +24,8 @@ QVector<Command> heededBy(const QString &option)
          QStringLiteral("--local --demo --allow-command --known-hosts --password-fd "
                         "--jump-password-fd --sudo --ask-sudo --sudo-password-fd --no-sudo --connect-timeout")
              .split(QLatin1Char(' '))},
-        {reporting, QStringLiteral("--html --pdf").split(QLatin1Char(' '))},
-        {{Command::Diagnose, Command::Report, Command::Triage},
-         {QStringLiteral("--appendix"), QStringLiteral("--anonymise")}},
+        {reporting, QStringLiteral("--html --pdf --appendix --embed-case").split(QLatin1Char(' '))},
+        {{Command::Diagnose, Command::Report, Command::Triage}, {QStringLiteral("--anonymise")}},
         {reporting + QVector{Command::Causes}, {QStringLiteral("--markdown")}},
         {reporting + QVector{Command::Discover}, {QStringLiteral("--case")}},
         {{Command::Explain}, {QStringLiteral("--cause")}},

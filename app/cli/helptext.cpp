@@ -71,6 +71,7 @@ QString helpText(Command)
         "  --html FILE  --json FILE  --markdown FILE  --pdf FILE   write the report; - instead of a FILE "
         "prints it\n"
         "  --appendix             also print all findings, the timeline and what was run\n"
+        "  --embed-case           embed all collected data in HTML and JSON, so that Gordian can open them\n"
         "  --anonymise            replace names, addresses and accounts in the reports; the map stays here\n"
         "  --fail-on warn|fail    what makes the exit code 3: warnings too, or failures alone\n"
         "  --lang en|ru           language of the output; another one where packs speak it\n"

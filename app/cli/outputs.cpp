@@ -15,9 +15,10 @@ namespace {
 QVector<Error> writeReports(const Outputs &wanted, const ReportInput &input, Terminal &terminal,
                             const QString &language)
 {
-    const ReportOptions options{.language = language, .appendix = wanted.appendix};
+    const ReportOptions options{
+        .language = language, .embedCase = wanted.embedCase, .appendix = wanted.appendix};
     ReportInput shared = input;
-    if (wanted.jsonToStandardOutput || !wanted.html.isEmpty() || !wanted.json.isEmpty()) {
+    if (wanted.embedCase) {
         shared.packed = packCase(input.investigated);
     }
     QVector<Error> errors;

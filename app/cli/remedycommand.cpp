@@ -343,14 +343,12 @@ void RemedyCommand::printJson(const QByteArray &json)
     }
 }
 
-/// The transcript is in each of them.
 ExitCode RemedyCommand::withReports(ExitCode code)
 {
     const ReportInput input{m_investigation.currentCase(), m_investigation.diagnosis(),
                             m_investigation.knowledge()};
-    Outputs wanted = m_arguments.outputs;
-    wanted.appendix = true;
-    const auto errors = writeOutputs(wanted, input, m_investigation.plugins(), m_terminal, m_phrases);
+    const auto errors =
+        writeOutputs(m_arguments.outputs, input, m_investigation.plugins(), m_terminal, m_phrases);
     for (const Error &error : errors) {
         m_terminal.say(m_phrases.error(error));
     }

@@ -4,6 +4,7 @@
 
 #include "core/overallhealth.h"
 #include "report/documentparts.h"
+#include "report/visibletext.h"
 
 #include <algorithm>
 
@@ -31,6 +32,20 @@ QVector<DocumentPart> withoutEmpty(QVector<DocumentPart> parts)
     }
     parts.removeIf([](const DocumentPart &part) { return part.blocks.isEmpty(); });
     return parts;
+}
+
+/// Done here, so that no format has more of a cell than the preview.
+void shortenCells(DocumentPart &part)
+{
+    constexpr qsizetype kLongestCell = 600;
+    for (Block &block : part.blocks) {
+        auto *table = std::get_if<TableBlock>(&block);
+        for (qsizetype row = 0; table && row < table->rows.size(); ++row) {
+            for (QString &cell : table->rows[row]) {
+                cell = visibleLine(cell, kLongestCell);
+            }
+        }
+    }
 }
 
 QVector<KeyFigure> figuresOf(const ReportContext &context)
@@ -95,8 +110,14 @@ ReportDocument composeDocument(const ReportContext &context, Extent extent)
     if (extent == Extent::WithAppendix) {
         document.appendixTitle = context.say(QT_TRANSLATE_NOOP("report", "Appendix"));
         document.appendix = withoutEmpty(appendixOf(context, told));
+        std::ranges::for_each(document.appendix, shortenCells);
     }
     return document;
+}
+
+Extent exportExtent(const ReportOptions &options)
+{
+    return options.appendix ? Extent::WithAppendix : Extent::Page;
 }
 
 QString inOneLine(const Headline &headline)

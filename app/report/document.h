@@ -111,6 +111,8 @@ enum class Extent {
 };
 
 ReportDocument composeDocument(const ReportContext &context, Extent extent);
+/// What the options ask for. The preview and every export format use it, so that they agree.
+Extent exportExtent(const ReportOptions &options);
 
 /// Caveat, what and why in one line: for a title, a script, a line of progress.
 QString inOneLine(const Headline &headline);

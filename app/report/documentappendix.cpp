@@ -3,6 +3,7 @@
 #include "report/documentparts.h"
 
 #include "core/overallhealth.h"
+#include "report/timelinepicture.h"
 
 #include <QSet>
 
@@ -11,8 +12,6 @@
 namespace gordian {
 
 namespace {
-
-constexpr qsizetype kMostEventsListed = 300;
 
 class AppendixComposer {
 public:

@@ -69,7 +69,8 @@ const BoundWords kBounds[] = {
      true},
     {"files", QT_TRANSLATE_NOOP("report", "%1 could not be read, because it holds more than %2 files."),
      false},
-    {"names", QT_TRANSLATE_NOOP("report", "%1 could not be read, because its file or node names exceed %2."), true},
+    {"names", QT_TRANSLATE_NOOP("report", "%1 could not be read, because its file or node names exceed %2."),
+     true},
     {"records", QT_TRANSLATE_NOOP("report", "%1 could not be read, because it holds more than %2 records."),
      false},
     {"nodes", QT_TRANSLATE_NOOP("report", "%1 could not be read, because it names more than %2 machines."),
@@ -98,6 +99,11 @@ const BoundWords kBounds[] = {
     {"cut",
      QT_TRANSLATE_NOOP("report",
                        "%1 could not be read, because its end is missing. Copy or download it again."),
+     false},
+    {"caseless",
+     QT_TRANSLATE_NOOP("report",
+                       "%1 is a report without an embedded case, so Gordian cannot open it. Ask for the case "
+                       "file, or for a report exported with the case (--embed-case)."),
      false},
     {"case",
      QT_TRANSLATE_NOOP("report", "%1 is a case, so it was not replaced by a report. Choose another name."),
@@ -134,7 +140,12 @@ const BoundWords kBounds[] = {
                        "%1 may be no list of machines: something in it could as well be a password. If it is "
                        "one, write user@host there."),
      false},
-    {"stale", QT_TRANSLATE_NOOP("report", "Fixes and restarts need current evidence, but the evidence for %1 is out of date or comes from a file. Examine that node again or remove it from the case, then select the fix again."), false},
+    {"stale",
+     QT_TRANSLATE_NOOP(
+         "report",
+         "Fixes and restarts need current evidence, but the evidence for %1 is out of date or comes from a "
+         "file. Examine that node again or remove it from the case, then select the fix again."),
+     false},
     {"unplayed",
      QT_TRANSLATE_NOOP(
          "report",

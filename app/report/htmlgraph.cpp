@@ -100,7 +100,7 @@ Html drawing(const ReportContext &context, const GraphPicture &picture)
         "desc", {{"id", QStringLiteral("graph-description")}},
         Html::text(context.say(QT_TRANSLATE_NOOP("report",
                                                  "Each component of each node with its health; arrows lead "
-                                                 "to what it needs. The table below says the same."))))
+                                                 "to what it needs."))))
           << styleOf(size.width());
     for (const Figure &figure : bodyFigures(picture) + legendFigures(picture)) {
         inner << figureElement(figure);
@@ -179,8 +179,10 @@ Html graphSection(const ReportContext &context)
                           {"role", QStringLiteral("group")},
                           {"aria-label", context.say(QT_TRANSLATE_NOOP("report", "Dependency graph"))}},
                          drawing(context, graphPictureOf(content)));
-    inner << folded(context.say(QT_TRANSLATE_NOOP("report", "The graph as a table")),
-                    asTable(context, content));
+    if (context.options.appendix) { // it lists every node, including those that the picture omits
+        inner << folded(context.say(QT_TRANSLATE_NOOP("report", "The graph as a table")),
+                        asTable(context, content));
+    }
     return section("graph", context.say(QT_TRANSLATE_NOOP("report", "What needs what")), inner);
 }
 

@@ -21,7 +21,6 @@ constexpr QSizeF kGraphRoom(640, 440); // in the document's pixels; the PDF scal
 constexpr double kGraphScale = 2.5;
 constexpr double kBodyPoints = 9;
 constexpr double kListIndent = 16;
-constexpr qsizetype kLongestCell = 600;
 constexpr QColor kQuietInk(0x55, 0x55, 0x55);
 
 QColor inkOf(Health health)
@@ -39,6 +38,7 @@ public:
     {
         headline(document);
         parts(document.page);
+        subject(document);
         if (!document.appendix.isEmpty()) {
             heading(document.appendixTitle, 1).block.setPageBreakPolicy(QTextFormat::PageBreak_AlwaysBefore);
             parts(document.appendix);
@@ -106,7 +106,7 @@ public:
         DocumentTable table{block.heads, block.rows, {}};
         for (QStringList &row : table.rows) {
             for (QString &cell : row) {
-                cell = visibleLine(cell, kLongestCell);
+                cell = visibleLine(cell);
             }
         }
         m_pieces.append(table);
@@ -188,6 +188,18 @@ private:
         }
     }
 
+    /// HTML has these in its header.
+    void subject(const ReportDocument &document)
+    {
+        QStringList names{m_context.investigated().title};
+        for (const ListEntry &node : document.nodes) {
+            names << (node.label.isEmpty() ? node.text
+                                           : QStringLiteral("%1 (%2)").arg(node.label, node.text));
+        }
+        names.removeAll(QString());
+        (*this)(TextBlock{names.join(QStringLiteral(" · ")), Stress::Quiet});
+    }
+
     void parts(const QVector<DocumentPart> &all)
     {
         for (const DocumentPart &part : all) {
@@ -202,23 +214,18 @@ private:
     QVector<DocumentPiece> m_pieces;
 };
 
-ReportDocument documentForPaper(const ReportContext &context)
-{
-    return composeDocument(context, context.options.appendix ? Extent::WithAppendix : Extent::Page);
-}
-
 } // namespace
 
 QVector<DocumentPiece> documentPieces(const ReportInput &input, const ReportOptions &options)
 {
     const ReportContext context(input, options);
-    return PaperWriter(context).write(documentForPaper(context));
+    return PaperWriter(context).write(composeDocument(context, exportExtent(options)));
 }
 
 std::unique_ptr<QTextDocument> renderDocument(const ReportInput &input, const ReportOptions &options)
 {
     const ReportContext context(input, options);
-    const ReportDocument composed = documentForPaper(context);
+    const ReportDocument composed = composeDocument(context, exportExtent(options));
     auto document = std::make_unique<QTextDocument>();
     document->setUndoRedoEnabled(false);
     document->setMetaInformation(QTextDocument::DocumentTitle, visibleLine(inOneLine(composed.headline)));

@@ -61,13 +61,13 @@ Html pagePart(const ReportContext &context, const DocumentPart &part)
                    element("h2", {}, Html::text(part.title)) << blocks);
 }
 
-/// Always there, and printed as far as it is unfolded.
+/// Printed as far as it is unfolded.
 Html appendixFolds(const ReportContext &context, const ReportDocument &document)
 {
     Html folds;
     for (const DocumentPart &part : document.appendix) {
         folds << folded(part.title, element("div", {{"id", part.id}}, blocksAsHtml(context, part.blocks)),
-                        context.options.appendix ? Fold::Open : Fold::Closed);
+                        Fold::Open);
     }
     return section("appendix", document.appendixTitle, withClass("div", "card", folds));
 }
@@ -100,12 +100,14 @@ Html footer(const ReportContext &context)
 QByteArray renderHtml(const ReportInput &input, const ReportOptions &options)
 {
     const ReportContext context(input, options);
-    const ReportDocument document = composeDocument(context, Extent::WithAppendix);
+    const ReportDocument document = composeDocument(context, exportExtent(options));
     Html main = verdictSection(context, document);
     for (const DocumentPart &part : document.page) {
         main << pagePart(context, part) << Html::markup("\n");
     }
-    main << appendixFolds(context, document);
+    if (!document.appendix.isEmpty()) {
+        main << appendixFolds(context, document);
+    }
     Html body = banner(context);
     body << element("main", {}, main) << footer(context);
     Html page = Html::markup("<!DOCTYPE html>\n");

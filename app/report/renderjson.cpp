@@ -7,6 +7,7 @@
 #include "casefile/repairrecords.h"
 #include "report/anonymise.h"
 #include "report/document.h"
+#include "report/jsonfilter.h"
 #include "report/jsonheadline.h"
 #include "report/repairtranscript.h"
 #include "report/reportcontext.h"
@@ -385,6 +386,8 @@ QByteArray renderJson(const ReportInput &input, const ReportOptions &options)
                       QJsonObject{{QStringLiteral("encoding"),
                                    QStringLiteral("%1;base64").arg(QLatin1String(kEmbeddedCaseType))},
                                   {QStringLiteral("data"), QString::fromLatin1(context.embeddedCase())}});
+    } else {
+        report = limitedToDocument(report, composeDocument(context, exportExtent(options)));
     }
     return withUnseenEscaped(QJsonDocument(report).toJson(QJsonDocument::Indented));
 }

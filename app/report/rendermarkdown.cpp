@@ -218,7 +218,7 @@ private:
 QByteArray renderMarkdown(const ReportInput &input, const ReportOptions &options)
 {
     const ReportContext context(input, options);
-    return MarkdownWriter(context, options.appendix ? Extent::WithAppendix : Extent::Page).write().toUtf8();
+    return MarkdownWriter(context, exportExtent(options)).write().toUtf8();
 }
 
 QByteArray renderTicket(const ReportInput &input, const ReportOptions &options)

@@ -22,8 +22,8 @@ namespace gordian {
 
 struct ReportOptions {
     QString language = QStringLiteral("en");
-    bool embedCase = true; ///< so that Gordian opens the HTML again
-    bool appendix = false; ///< on paper and in Markdown; in HTML, which always has it, unfolded
+    bool embedCase = false; ///< HTML and JSON carry all collected data, so that Gordian can open them
+    bool appendix = false;
 };
 
 struct ReportInput {
@@ -38,7 +38,8 @@ QByteArray renderHtml(const ReportInput &input, const ReportOptions &options);
 QByteArray renderMarkdown(const ReportInput &input, const ReportOptions &options);
 /// "Copy for a ticket": Markdown in UTF-8 that fits one screen. It says less than the report, and that whole.
 QByteArray renderTicket(const ReportInput &input, const ReportOptions &options);
-/// resources/schema/report.schema.json, versioned.
+/// resources/schema/report.schema.json, versioned. Without the case it has only the text that the document
+/// shows.
 QByteArray renderJson(const ReportInput &input, const ReportOptions &options);
 QByteArray renderPdf(const ReportInput &input, const ReportOptions &options);
 /// The report as the PDF prints it: headings, tables, the graph as an image. In pieces: documentpieces.h.

@@ -48,8 +48,9 @@ TimelinePicture timelinePicture(const ReportContext &context)
 {
     TimelinePicture picture;
     QVector<const TimelineEvent *> events;
-    for (const TimelineEvent &event : context.diagnosis().timeline) {
-        if (isDrawn(event)) {
+    const auto &all = context.diagnosis().timeline;
+    for (qsizetype i = std::max<qsizetype>(0, all.size() - kMostEventsListed); i < all.size(); ++i) {
+        if (const TimelineEvent &event = all.at(i); isDrawn(event)) {
             events.append(&event);
         }
     }

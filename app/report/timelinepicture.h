@@ -9,6 +9,9 @@
 
 namespace gordian {
 
+/// The appendix lists this many of the latest events, and the drawing shows no others.
+inline constexpr qsizetype kMostEventsListed = 300;
+
 struct TimelineLane {
     QString title; ///< "etcd-k8s"
     QString node;

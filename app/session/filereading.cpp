@@ -24,11 +24,11 @@ namespace gordian {
 
 namespace {
 
-/// A folder, an archive and text are no cases, and may well be something else.
+/// A folder, an archive and text are no cases, and may well be something else. A report without its case is
+/// not: the lines that it quotes would be diagnosed as if they were a log.
 bool isNoCase(const Error &error)
 {
-    return (error.code == ErrorCode::NotAGordianFile
-            && error.context.value(QStringLiteral("bound")) != QLatin1String("caseless"))
+    return (error.code == ErrorCode::NotAGordianFile && error.context.value(QStringLiteral("bound")) != QLatin1String("caseless"))
         || (error.code == ErrorCode::FileNotReadable
             && QFileInfo(error.context.value(QStringLiteral("path"))).isDir());
 }

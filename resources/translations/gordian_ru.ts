@@ -1735,8 +1735,16 @@ written: %5, line %6</source>
         <translation>С приложением</translation>
     </message>
     <message>
-        <source>All findings, the timeline and what was run. HTML always has it, folded.</source>
-        <translation>Все выводы, хронология и выполненные команды. В HTML оно есть всегда, в свёрнутом виде.</translation>
+        <source>All findings, the timeline and what was run.</source>
+        <translation>Все выводы, хронология и выполненные команды.</translation>
+    </message>
+    <message>
+        <source>Also lists the ID and state of every node, cause and finding.</source>
+        <translation>Также содержит идентификатор и состояние каждого узла, причины и вывода.</translation>
+    </message>
+    <message>
+        <source>HTML and JSON will contain all collected logs and configuration. The preview does not show them.</source>
+        <translation>В HTML и JSON попадут все собранные журналы и настройки. В предпросмотре их не видно.</translation>
     </message>
     <message>
         <source>Replace &amp;names and addresses</source>

@@ -387,6 +387,7 @@ Results
   --case FILE            keep the case here while it grows
   --html FILE  --json FILE  --markdown FILE  --pdf FILE   write the report; - instead of a FILE prints it
   --appendix             also print all findings, the timeline and what was run
+  --embed-case           embed all collected data in HTML and JSON, so that Gordian can open them
   --anonymise            replace names, addresses and accounts in the reports; the map stays here
   --fail-on warn|fail    what makes the exit code 3: warnings too, or failures alone
   --lang en|ru           language of the output; another one where packs speak it
@@ -445,6 +446,7 @@ Exit codes: 0 nothing wrong; 1 usage or internal error; 2 no node could be exami
   --case ФАЙЛ            вести дело в этом файле по мере сбора
   --html ФАЙЛ  --json ФАЙЛ  --markdown ФАЙЛ  --pdf ФАЙЛ   записать отчёт; - вместо ФАЙЛА печатает его
   --appendix             печатать также все выводы, хронологию и выполненные команды
+  --embed-case           вложить в HTML и JSON все собранные данные, чтобы Gordian мог их открыть
   --anonymise            заменить в отчётах имена, адреса и учётные записи; таблица замен остаётся здесь
   --fail-on warn|fail    что даёт код 3: и предупреждения или только сбои
   --lang en|ru           язык вывода; другой, если на нём говорят пакеты
@@ -508,6 +510,10 @@ Exit codes: 0 nothing wrong; 1 usage or internal error; 2 no node could be exami
     <message>
         <source>%1 is about a report: name one with --html, --pdf, --markdown or --json</source>
         <translation>%1 относится к отчёту: укажите его через --html, --pdf, --markdown или --json</translation>
+    </message>
+    <message>
+        <source>--embed-case requires --html or --json</source>
+        <translation>для --embed-case нужен --html или --json</translation>
     </message>
     <message>
         <source>The map of the replaced names is in %1. Keep that to yourself.</source>

@@ -688,8 +688,8 @@
         <translation>Граф зависимостей</translation>
     </message>
     <message>
-        <source>Each component of each node with its health; arrows lead to what it needs. The table below says the same.</source>
-        <translation>Каждый компонент каждого узла и его состояние; стрелки ведут к тому, что ему нужно. Таблица ниже говорит то же самое.</translation>
+        <source>Each component of each node with its health; arrows lead to what it needs.</source>
+        <translation>Каждый компонент каждого узла с его состоянием; стрелки ведут к тому, что ему нужно.</translation>
     </message>
     <message>
         <source>Legend</source>
@@ -1274,6 +1274,10 @@
     <message>
         <source>%1 is a case, so it was not replaced by a report. Choose another name.</source>
         <translation>%1 — это дело, поэтому отчёт его не заменил. Выберите другое имя.</translation>
+    </message>
+    <message>
+        <source>%1 is a report without an embedded case, so Gordian cannot open it. Ask for the case file, or for a report exported with the case (--embed-case).</source>
+        <translation>%1 — отчёт без вложенного дела, поэтому Gordian не может его открыть. Запросите файл дела или отчёт с вложенным делом (--embed-case).</translation>
     </message>
     <message>
         <source>&quot;%2&quot; is not a valid node address. Write [user@]host[:port].</source>

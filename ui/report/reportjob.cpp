@@ -3,7 +3,6 @@
 
 #include "report/reportjob.h"
 
-#include "session/handover.h"
 #include "session/investigation.h"
 
 #include <QtConcurrent>
@@ -33,7 +32,8 @@ QByteArray render(const ReportInput &input, const ReportOptions &options, Report
 template <typename Work>
 ReportJob startJob(const Investigation &investigation, const ReportOrder &order, Work work)
 {
-    return QtConcurrent::run([shown = Handover{investigation.currentCase(), investigation.diagnosis()},
+    return QtConcurrent::run([shown = order.previewed.value_or(
+                                  Handover{investigation.currentCase(), investigation.diagnosis()}),
                               &plugins = investigation.plugins(), order, work] {
         const Result<Handover> handed =
             order.anonymise ? anonymised(shown, plugins, Phrases(order.options.language)) : shown;

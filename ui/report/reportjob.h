@@ -7,6 +7,7 @@
 
 #include "core/result.h"
 #include "report/documentpieces.h"
+#include "session/handover.h"
 
 #include <QFuture>
 
@@ -21,6 +22,7 @@ enum class ReportForm { Html, Pdf, Markdown, Json };
 struct ReportOrder {
     ReportOptions options;
     bool anonymise = false;
+    std::optional<Handover> previewed = {}; ///< used instead of the current case, which may have grown since
 };
 
 /// What a job has made; each fills what is its own.

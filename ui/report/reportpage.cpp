@@ -62,6 +62,7 @@ ReportPage::ReportPage(Investigation &investigation, Language &language, QWidget
       m_languageLabel(new TextLabel(FontRole::Strong, this)),
       m_reportLanguage(new QComboBox(this)),
       m_embed(new QCheckBox(this)),
+      m_embedWarning(new TextLabel(FontRole::Small, this)),
       m_appendix(new QCheckBox(this)),
       m_anonymise(new QCheckBox(this)),
       m_html(new QPushButton(this)),
@@ -118,7 +119,9 @@ QWidget *ReportPage::buildAside()
     m_hint->setMuted(true);
     m_warnings->setHealthTone(Health::Degraded);
     m_warnings->hide();
-    m_embed->setChecked(true);
+    m_embed->setObjectName(QStringLiteral("embedCase"));
+    m_embedWarning->setHealthTone(Health::Degraded);
+    m_embedWarning->hide();
     m_reportLanguage->addItem(QStringLiteral("English"), QStringLiteral("en"));
     m_reportLanguage->addItem(QStringLiteral("Русский"), QStringLiteral("ru"));
     m_reportLanguage->setCurrentIndex(m_reportLanguage->findData(m_language.code()));
@@ -131,7 +134,7 @@ QWidget *ReportPage::buildAside()
     column->addSpacing(kHair);
     column->addWidget(m_languageLabel);
     column->addWidget(m_reportLanguage);
-    for (QWidget *choice : QWidgetList{m_embed, m_appendix, m_anonymise}) {
+    for (QWidget *choice : QWidgetList{m_embed, m_embedWarning, m_appendix, m_anonymise}) {
         column->addWidget(choice);
     }
     column->addSpacing(kHair);
@@ -157,6 +160,7 @@ void ReportPage::connectSignals()
     connect(m_markdown, &QPushButton::clicked, this, [this] { chooseAndExport(Form::Markdown); });
     connect(m_json, &QPushButton::clicked, this, [this] { chooseAndExport(Form::Json); });
     connect(m_copy, &QPushButton::clicked, this, &ReportPage::copyAsMarkdown);
+    connect(m_embed, &QCheckBox::toggled, m_embedWarning, &QWidget::setVisible);
     connect(m_appendix, &QCheckBox::toggled, this, &ReportPage::refreshSoon);
     connect(m_anonymise, &QCheckBox::toggled, this, &ReportPage::refreshSoon);
     connect(m_reportLanguage, &QComboBox::currentIndexChanged, this, &ReportPage::refreshSoon);
@@ -167,7 +171,10 @@ void ReportPage::connectSignals()
     connect(&m_investigation, &Investigation::caseReplaced, this, &ReportPage::refreshSoon);
     connect(&m_investigation, &Investigation::nodesChanged, this, &ReportPage::refreshSoon);
     connect(&m_investigation, &Investigation::collectingChanged, this, &ReportPage::refreshSoon);
-    connect(&m_investigation, &Investigation::caseReplaced, m_browser, [this] { m_browser->setPieces({}); });
+    connect(&m_investigation, &Investigation::caseReplaced, m_browser, [this] {
+        m_previewed.reset();
+        m_browser->setPieces({});
+    });
     connect(&m_investigation, &Investigation::caseReplaced, m_status, &ExportStatus::tellNothing);
     connect(&m_preview, &QFutureWatcherBase::finished, this, &ReportPage::takePreview);
 }
@@ -200,6 +207,7 @@ void ReportPage::refresh()
         return; // a report of half an examination would call it stopped
     }
     m_stale = false;
+    m_previewed = Handover{m_investigation.currentCase(), m_investigation.diagnosis()};
     m_preview.setFuture(renderPreview(m_investigation, order()));
 }
 
@@ -219,7 +227,8 @@ void ReportPage::showEvent(QShowEvent *event)
 ReportOrder ReportPage::order() const
 {
     return {{m_reportLanguage->currentData().toString(), m_embed->isChecked(), m_appendix->isChecked()},
-            m_anonymise->isChecked()};
+            m_anonymise->isChecked(),
+            isVisible() ? m_previewed : std::nullopt};
 }
 
 QString ReportPage::suggestedName(Form form) const
@@ -296,9 +305,11 @@ void ReportPage::retranslate()
     m_embed->setText(tr("&Put the case inside"));
     m_embed->setAccessibleName(tr("Put the case inside the report"));
     m_embed->setToolTip(tr("Whoever gets the report can open it with Gordian and look further."));
+    m_embedWarning->setText(tr(
+        "HTML and JSON will contain all collected logs and configuration. The preview does not show them."));
     m_appendix->setText(tr("With the appendi&x"));
     m_appendix->setAccessibleName(tr("With the appendix"));
-    m_appendix->setToolTip(tr("All findings, the timeline and what was run. HTML always has it, folded."));
+    m_appendix->setToolTip(tr("All findings, the timeline and what was run."));
     m_anonymise->setText(tr("Replace &names and addresses"));
     m_anonymise->setAccessibleName(tr("Replace names and addresses"));
     m_anonymise->setToolTip(tr("Hosts, domains, addresses and accounts get stand-ins, also in the case "
@@ -318,6 +329,7 @@ void ReportPage::retranslateButtons()
     m_markdown->setAccessibleName(exporting.arg(QStringLiteral("Markdown")));
     m_json->setText(tr("&JSON…"));
     m_json->setAccessibleName(exporting.arg(QStringLiteral("JSON")));
+    m_json->setToolTip(tr("Also lists the ID and state of every node, cause and finding."));
     m_copy->setText(tr("&Copy for a ticket"));
     m_copy->setAccessibleName(tr("Copy the report as Markdown for a ticket"));
 }

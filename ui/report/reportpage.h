@@ -72,6 +72,7 @@ private:
     Language &m_language;
     QTimer m_refresh;
     QFutureWatcher<Result<ReportOutcome>> m_preview;
+    std::optional<Handover> m_previewed;
     bool m_stale = true; ///< changed since the preview was made
     QStackedWidget *m_stack;
     EmptyState *m_empty;
@@ -82,6 +83,7 @@ private:
     TextLabel *m_languageLabel;
     QComboBox *m_reportLanguage;
     QCheckBox *m_embed;
+    TextLabel *m_embedWarning;
     QCheckBox *m_appendix;
     QCheckBox *m_anonymise;
     QPushButton *m_html;

@@ -159,7 +159,8 @@ void MemoryBench::endlessLogs()
         {QStringLiteral("diagnose"), QStringLiteral("lab@127.0.0.1:%1").arg(server.port()),
          QStringLiteral("--ssh-config=none"), QStringLiteral("--known-hosts=known_hosts"),
          QStringLiteral("--identity=key"), QStringLiteral("--no-sudo"), QStringLiteral("--case=big.gordian"),
-         QStringLiteral("--html=big.html"), QStringLiteral("--json=big.json")},
+         QStringLiteral("--html=big.html"), QStringLiteral("--json=big.json"), QStringLiteral("--embed-case"),
+         QStringLiteral("--appendix")},
         m_folder.path());
     qint64 kept = 0;
     if (const auto saved = CaseStore::read(m_folder.filePath(QStringLiteral("big.gordian")))) {

@@ -175,14 +175,14 @@ void ReportBench::casesAndReports()
     figures.print("judging it again", 500 * share);
     ReportInput input{*read, diagnosis, m_plugins.knowledge()};
     ReportOptions alone;
-    alone.embedCase = false;
+    alone.appendix = true;
     const QByteArray bare = renderHtml(input, alone);
     figures.print("HTML without the case", 150 + 150 * share, megabytes(bare.size()));
     input.packed = packCase(*read);
     figures.print("packing the case", 50 + 700 * share, megabytes(input.packed.size()));
-    const QByteArray html = renderHtml(input, {});
+    const QByteArray html = renderHtml(input, {.embedCase = true, .appendix = true});
     figures.print("HTML with the case", 150 + 1000 * share, megabytes(html.size()));
-    const QByteArray json = renderJson(input, {});
+    const QByteArray json = renderJson(input, {.embedCase = true});
     figures.print("JSON with the case", 150 + 1000 * share, megabytes(json.size()));
     (void)renderMarkdown(input, {});
     figures.print("Markdown", 100);

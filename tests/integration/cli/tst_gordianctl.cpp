@@ -56,6 +56,7 @@ private slots:
     void everyShellTakesTheProbes();
     void discoversFromTheDemo();
     void speaksRussian();
+    void reportsHaveNoCaseByDefault();
     void anonymisesItsReports();
 
 private:
@@ -66,10 +67,11 @@ private:
 
 void TestGordianctl::initTestCase()
 {
-    m_demo = m_home.run({QStringLiteral("diagnose"), QStringLiteral("--demo"), QStringLiteral("--case"),
-                         QStringLiteral("d.gordian"), QStringLiteral("--html"), QStringLiteral("d.html"),
-                         QStringLiteral("--json"), QStringLiteral("d.json"), QStringLiteral("--markdown"),
-                         QStringLiteral("d.md"), QStringLiteral("--pdf=d.pdf")});
+    m_demo =
+        m_home.run({QStringLiteral("diagnose"), QStringLiteral("--demo"), QStringLiteral("--case"),
+                    QStringLiteral("d.gordian"), QStringLiteral("--html"), QStringLiteral("d.html"),
+                    QStringLiteral("--json"), QStringLiteral("d.json"), QStringLiteral("--markdown"),
+                    QStringLiteral("d.md"), QStringLiteral("--pdf=d.pdf"), QStringLiteral("--embed-case")});
 }
 
 void TestGordianctl::namesTheDemosCause()
@@ -105,12 +107,24 @@ void TestGordianctl::whatItWroteOpensAgain()
     QCOMPARE(causesIn(m_home.contents(QStringLiteral("again.json"))), causes);
 }
 
+void TestGordianctl::reportsHaveNoCaseByDefault()
+{
+    const auto run = [this](const QString &words) { return m_home.run(words.split(u' ')); };
+    QCOMPARE(run(QStringLiteral("report d.gordian --html=p.html --json=p.json")).code, 3);
+    for (const char *command : {"report p.html", "report p.json", "triage p.html", "triage p.json",
+                                "report d.gordian --embed-case --markdown=p.md"}) {
+        const RunResult rejected = run(QLatin1String(command));
+        QVERIFY2(rejected.complainsOf("--embed-case"), rejected.all());
+    }
+}
+
 void TestGordianctl::anonymisesItsReports()
 {
     const QStringList report{QStringLiteral("report"), QStringLiteral("d.gordian"),
                              QStringLiteral("--anonymise")};
     QVERIFY(m_home.run(report).complainsOf("--anonymise"));
-    const RunResult run = m_home.run(report + QStringList{QStringLiteral("--html=a.html")});
+    const RunResult run =
+        m_home.run(report + QStringList{QStringLiteral("--html=a.html"), QStringLiteral("--embed-case")});
     const QString map = QStringLiteral("private-names-of-a.json");
     QVERIFY2(run.code == 3 && run.err.contains(map.toUtf8()), run.all());
     QVERIFY(m_home.contents(map).contains("\"k8s\""));

@@ -58,7 +58,8 @@ private:
 void TestGordianctlFiles::initTestCase()
 {
     m_demo = m_home.run({QStringLiteral("diagnose"), QStringLiteral("--demo"), QStringLiteral("--case"),
-                         QStringLiteral("d.gordian"), QStringLiteral("--html"), QStringLiteral("d.html")});
+                         QStringLiteral("d.gordian"), QStringLiteral("--html"), QStringLiteral("d.html"),
+                         QStringLiteral("--embed-case")});
     QVERIFY2(m_demo.code == 3, m_demo.all());
 }
 

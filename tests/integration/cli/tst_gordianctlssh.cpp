@@ -224,6 +224,7 @@ void TestGordianctlSsh::aPasswordComesFromADescriptorAndStaysNowhere()
     const QStringList words = diagnose({target()},
                                        {QStringLiteral("--password-fd=0"), QStringLiteral("--case=p.gordian"),
                                         QStringLiteral("--html=p.html"), QStringLiteral("--json=p.json"),
+                                        QStringLiteral("--embed-case"), QStringLiteral("--appendix"),
                                         QStringLiteral("--markdown=p.md"), QStringLiteral("--log=p.log")});
     const auto process = m_home->start({}, words);
     process->write(kPassword + '\n');

@@ -162,10 +162,11 @@ void TestGordianctlWays::aCommandThatFailsIsQuoted()
 
 void TestGordianctlWays::aCommandsPasswordStaysOutOfFiles()
 {
-    const RunResult ran = m_home->run(
-        command("diagnose",
-                QStringLiteral("ssh -o \"ProxyCommand sshpass -p hunter2secret ssh -W %h:%p gw\" n --case "
-                               "@FILE.case --json @FILE.json --html @FILE.html --log @FILE.log")));
+    const RunResult ran = m_home->run(command(
+        "diagnose",
+        QStringLiteral(
+            "ssh -o \"ProxyCommand sshpass -p hunter2secret ssh -W %h:%p gw\" n --case "
+            "@FILE.case --json @FILE.json --html @FILE.html --log @FILE.log --embed-case --appendix")));
     QVERIFY2(ran.code == 2 && !ran.all().contains("hunter2"), ran.all());
     for (const char *kind : {"case", "json", "html", "log"}) {
         const QByteArray kept = m_home->contents(QStringLiteral("file.") + QLatin1String(kind));

@@ -79,13 +79,13 @@ void TestSecrets::initTestCase()
     const QString home = m_node.root() + QStringLiteral("/home/piper/.kube");
     QVERIFY(QDir().mkpath(home));
     QCOMPARE(::mkfifo(QFile::encodeName(home + QStringLiteral("/config")).constData(), 0644), 0);
-    m_run = m_home.runUnder({QStringLiteral("env"), QStringLiteral("GORDIAN_ROOT=") + m_node.root(),
-                             QStringLiteral("PATH=") + m_node.programs()},
-                            {QStringLiteral("diagnose"), QStringLiteral("--local"),
-                             QStringLiteral("--case=c.gordian"), QStringLiteral("--html=c.html"),
-                             QStringLiteral("--json=c.json"), QStringLiteral("--markdown=c.md"),
-                             QStringLiteral("--log=c.log")},
-                            {}, 100);
+    m_run = m_home.runUnder(
+        {QStringLiteral("env"), QStringLiteral("GORDIAN_ROOT=") + m_node.root(),
+         QStringLiteral("PATH=") + m_node.programs()},
+        {QStringLiteral("diagnose"), QStringLiteral("--local"), QStringLiteral("--case=c.gordian"),
+         QStringLiteral("--html=c.html"), QStringLiteral("--embed-case"), QStringLiteral("--appendix"),
+         QStringLiteral("--json=c.json"), QStringLiteral("--markdown=c.md"), QStringLiteral("--log=c.log")},
+        {}, 100);
     QVERIFY2(m_run.code >= 3 || m_run.code == 0, m_run.all());
 }
 

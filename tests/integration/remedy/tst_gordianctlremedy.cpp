@@ -116,8 +116,8 @@ void TestGordianctlRemedy::mendsByThePlansHashAlone()
     const RunResult applied =
         remedy(apply
                + QStringList{QStringLiteral("--yes"), hash, QStringLiteral("--case"),
-                             m_home.path(QStringLiteral("after.gordian")), QStringLiteral("--markdown"),
-                             m_home.path(QStringLiteral("after.md"))});
+                             m_home.path(QStringLiteral("after.gordian")), QStringLiteral("--appendix"),
+                             QStringLiteral("--markdown"), m_home.path(QStringLiteral("after.md"))});
     QVERIFY2(applied.code == 0, applied.all().constData());
     QVERIFY(scene.text(file).contains("SystemdCgroup = true"));
     QVERIFY2(applied.out.contains("1 of 1"), applied.all().constData());
@@ -139,8 +139,8 @@ void TestGordianctlRemedy::mendsByThePlansHashAlone()
     const RunResult twice = remedy({QStringLiteral("undo"), id});
     QCOMPARE(twice.code, 1);
 
-    const RunResult status = remedy({QStringLiteral("status"), id, QStringLiteral("--markdown"),
-                                     m_home.path(QStringLiteral("change.md"))});
+    const RunResult status = remedy({QStringLiteral("status"), id, QStringLiteral("--appendix"),
+                                     QStringLiteral("--markdown"), m_home.path(QStringLiteral("change.md"))});
     QVERIFY2(status.code == 0 && status.out.contains(hash.toUtf8()), status.all().constData());
     QByteArray ticket = m_home.contents(QStringLiteral("change.md"));
     ticket.replace("\\", "");

@@ -76,6 +76,7 @@ async function examinePolicy(browser, file) {
   const text = await page.evaluate(() => document.body.innerText);
   expect(!/[\u202a-\u202e\u2066-\u2069\u0000-\u0008\u001b\u0080-\u009f]/.test(text), `${file}: no invisible or moving character is left`);
   const pages = async () => (await page.pdf({ format: 'A4' })).toString('latin1').match(/\/Type \/Page\b/g).length;
+  await page.evaluate(() => document.querySelectorAll('details').forEach((fold) => { fold.open = false; }));
   const printed = await pages();
   expect(printed <= (file.startsWith('real-ten') ? 6 : 3), `${file} prints on few pages`, `${printed}`);
   if (file === 'real-one-en.html') {

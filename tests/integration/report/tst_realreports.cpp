@@ -73,6 +73,7 @@ private slots:
     void aTicketFitsAScreenAndIsWhole_data() { printsOnFewPages_data(); }
     void aTicketFitsAScreenAndIsWhole();
     void manyNodesAreToldBriefly();
+    void exportsContainOnlyWhatThePreviewShows();
     void aGuessIsNoVerdict();
     void isCalledAfterNodeDayAndCause();
 
@@ -183,6 +184,46 @@ void TestRealReports::manyNodesAreToldBriefly()
     QVERIFY2(whole.count("faraway") < 10, QByteArray::number(whole.count("faraway")));
 }
 
+void TestRealReports::exportsContainOnlyWhatThePreviewShows()
+{
+    Handover marked = m_cases[QStringLiteral("ten")];
+    int count = 0;
+    const auto marker = [&] { return QStringLiteral("marker%1x").arg(++count); };
+    marked.investigated.title = marker();
+    for (NodeRecord &record : marked.investigated.nodes) {
+        record.node.name = marker();
+        record.node.endpoint.host = marker();
+        record.account = marker();
+    }
+    for (Finding &finding : marked.diagnosis.findings) {
+        finding.says = {{{QStringLiteral("en"), marker()}}, {}};
+        for (Evidence &evidence : finding.evidence) {
+            evidence.lines = QStringList{marker()};
+        }
+    }
+    for (TimelineEvent &event : marked.diagnosis.timeline) {
+        event.subject = marker();
+        event.line = marker() + QString(700, u'.') + marker();
+    }
+    const auto markersIn = [](const QString &text) {
+        QSet<QString> found;
+        for (const auto &match : QRegularExpression(QStringLiteral("marker\\d+x")).globalMatch(text)) {
+            found << match.captured();
+        }
+        return found;
+    };
+    const ReportInput input = inputOf(marked);
+    for (const ReportOptions &options : {ReportOptions(), ReportOptions{.appendix = true}}) {
+        const QSet<QString> shown = markersIn(renderDocument(input, options)->toPlainText());
+        for (const auto render : {renderHtml, renderJson, renderMarkdown, renderTicket}) {
+            const QString exported = QString::fromUtf8(render(input, options));
+            QVERIFY(!markersIn(exported).isEmpty() && !exported.contains(QLatin1String(kEmbeddedCaseType)));
+            const QStringList hidden = (markersIn(exported) - shown).values();
+            QVERIFY2(hidden.isEmpty(), qPrintable(exported.mid(exported.indexOf(hidden.value(0)) - 100, 200)));
+        }
+    }
+}
+
 void TestRealReports::aGuessIsNoVerdict()
 {
     Handover guessed = m_cases[QStringLiteral("demo")];
@@ -234,7 +275,7 @@ void TestRealReports::nobodyIsNamedInAnAnonymisedCase()
     QVERIFY(after->investigated.repairs.first().by.endsWith(QLatin1String("@workstation")));
     const ReportInput input = inputOf(*after);
     QTemporaryDir folder;
-    QVERIFY(writeFile(folder.filePath(QStringLiteral("r.html")), renderHtml(input, {})));
+    QVERIFY(writeFile(folder.filePath(QStringLiteral("r.html")), renderHtml(input, {.embedCase = true})));
     const auto opened = CaseStore::read(folder.filePath(QStringLiteral("r.html")));
     QVERIFY(opened);
     const Handover again = judged(*opened);

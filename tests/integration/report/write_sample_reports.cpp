@@ -22,8 +22,10 @@ bool writeAll(const QDir &folder, const QString &name, const Case &investigated,
     for (const QString &language : {QStringLiteral("en"), QStringLiteral("ru")}) {
         ReportOptions options;
         options.language = language;
+        const ReportOptions complete{language, true, true};
         const QString base = folder.filePath(QStringLiteral("%1-%2.").arg(name, language));
-        const bool written = writeFile(base + QStringLiteral("html"), renderHtml(input, options))
+        const bool written = writeFile(base + QStringLiteral("html"), renderHtml(input, complete))
+            && writeFile(base + QStringLiteral("complete.json"), renderJson(input, complete))
             && writeFile(base + QStringLiteral("json"), renderJson(input, options))
             && writeFile(base + QStringLiteral("md"), renderMarkdown(input, options))
             && writeFile(base + QStringLiteral("pdf"), renderPdf(input, options));

@@ -146,7 +146,8 @@ class Lab:
             each.unlink(missing_ok=True)
         start = time.monotonic()
         run = subprocess.run(
-            [self.program, "diagnose", *self.targets(trial, nodes), "--json", report, "--case", case, "--quiet"], env=self.environment,
+            [self.program, "diagnose", *self.targets(trial, nodes), "--json", report, "--embed-case", "--case", case, "--quiet"],
+            env=self.environment,
             stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=180)
         found = json.loads(report.read_text()) if report.exists() else {"causes": [], "findings": []}
         failed = {each["id"] for each in found["findings"] if each["health"] == "failed"}

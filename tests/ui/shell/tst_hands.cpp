@@ -323,7 +323,8 @@ void TestHands::whatIsDroppedIsTaken()
     const auto in = [&](const char *name) { return desk.folder.filePath(QLatin1String(name)); };
     QVERIFY(CaseStore::create(in("case.gordian"), told).has_value());
     const Diagnosis judged;
-    QVERIFY(write(in("report.html"), renderHtml({told, judged, desk.plugins.knowledge()}, {})));
+    QVERIFY(
+        write(in("report.html"), renderHtml({told, judged, desk.plugins.knowledge()}, {.embedCase = true})));
     QVERIFY(write(in("hosts.ini"),
                   "[masters]\ncp-1 ansible_host=127.0.0.1\n[workers]\nw-1 ansible_host=127.0.0.2\n"));
     QVERIFY(write(in("machines.txt"), "# ours\nroot@127.0.0.1\nroot@127.0.0.2\nops@127.0.0.3:2222\n"));

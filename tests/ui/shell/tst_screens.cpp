@@ -6,6 +6,7 @@
 
 #include "ui/shell/desk.h"
 
+#include <QCheckBox>
 #include <QDir>
 #include <QTest>
 
@@ -64,6 +65,7 @@ void TestScreens::everyPlaceInEveryLook()
     const QString look = language + (dark ? QStringLiteral("-dark") : QStringLiteral("-light"));
     take(desk, look + QStringLiteral("-empty"));
     QVERIFY(desk.examineDemo());
+    desk.find<QCheckBox>("embedCase")->setChecked(dark); // shows its warning
     take(desk, look + QStringLiteral("-demo"));
 }
 

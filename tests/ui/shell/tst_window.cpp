@@ -150,6 +150,7 @@ void TestWindow::theDemoIsWalkedToAReport()
     QTRY_VERIFY_WITH_TIMEOUT(QFile::exists(path), 20000);
     QTRY_VERIFY(!desk.find<QProgressBar>("exportBusy")->isVisible());
     QVERIFY(desk.find<QPushButton>("openReport")->isVisible());
+    QCOMPARE(CaseStore::read(path).has_value(), false);
     QCOMPARE(desk.find<ElidedLabel>("exportPlace")->text(), path);
     QVERIFY(!desk.window->messages().text().contains(path));
     QCOMPARE(copy->mapTo(desk.window.get(), QPoint()), copyAt);

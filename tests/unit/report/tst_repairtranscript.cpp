@@ -170,8 +170,7 @@ void TestRepairTranscript::thePageSumsItUp()
 
 void TestRepairTranscript::theJsonHasItForScripts()
 {
-    const QJsonObject report =
-        QJsonDocument::fromJson(renderJson(input(), in(QStringLiteral("en")))).object();
+    const QJsonObject report = QJsonDocument::fromJson(renderJson(input(), {.embedCase = true})).object();
     const QJsonArray repairs = report.value(QStringLiteral("mendings")).toArray();
     QCOMPARE(repairs.size(), 1);
     const QJsonObject repair = repairs.first().toObject();
@@ -200,7 +199,7 @@ void TestRepairTranscript::itSaysWhatHasCleared()
 void TestRepairTranscript::anOpenedCaseHasItStill_data()
 {
     QTest::addColumn<QString>("file");
-    ReportOptions whole;
+    ReportOptions whole{.embedCase = true};
     const auto file = [this](const char *name) { return m_folder.filePath(QString::fromLatin1(name)); };
     QVERIFY(writeFile(file("report.html"), renderHtml(input(), whole)));
     QVERIFY(writeFile(file("report.json"), renderJson(input(), whole)));

@@ -32,6 +32,7 @@ private:
     {
         ReportOptions options;
         options.language = QString::fromLatin1(language);
+        options.embedCase = options.appendix = true;
         return options;
     }
 
@@ -54,10 +55,9 @@ private slots:
         QCOMPARE(packCase(*read), packCase(m_case));
     }
 
-    void keepsTheCaseToItselfIfAsked()
+    void embedsNoCaseByDefault()
     {
-        ReportOptions options;
-        options.embedCase = false;
+        const ReportOptions options;
         QVERIFY(!renderHtml(input(), options).contains("<script"));
         QVERIFY(!renderJson(input(), options).contains("vnd.gordian.case"));
     }
@@ -204,7 +204,7 @@ private slots:
 
     void everyFormNamesTheRightsThatAreWanting()
     {
-        const ReportOptions english = in("en");
+        const ReportOptions english;
         const QString rule = QStringLiteral("lab ALL=(root) NOPASSWD: /bin/sh -s, /usr/bin/sh -s");
         const auto holds = [&](const ReportInput &of) {
             const QJsonObject json = QJsonDocument::fromJson(renderJson(of, english)).object();
