@@ -30,7 +30,8 @@ constexpr struct {
                    {"domain", QT_TRANSLATE_NOOP("report", "domains: %1")},
                    {"address", QT_TRANSLATE_NOOP("report", "addresses: %1")},
                    {"account", QT_TRANSLATE_NOOP("report", "accounts: %1")},
-                   {"key", QT_TRANSLATE_NOOP("report", "certificates and host keys: %1")}};
+                   {"key", QT_TRANSLATE_NOOP("report", "certificates and host keys: %1")},
+                   {"id", QT_TRANSLATE_NOOP("report", "other identifiers: %1")}};
 
 class CaseAnonymiser {
 public:
@@ -49,7 +50,9 @@ private:
     void learnFacts();
     void learnTexts();
 
-    void replace(QString &text) { text = m_aliases.replaced(text); }
+    using Rewrite = std::function<QByteArray(const QByteArray &)>;
+    void rewrite(Case &whole, Rewrite how);
+    void replace(QString &text) { text = QString::fromUtf8(m_rewrite(text.toUtf8())); }
     void replace(Prediction &predicted) { replaceAll(predicted.finding, predicted.says); }
     void replace(ChangedPlace &place) { replaceAll(place.path, place.before, place.after); }
     void replace(RepairEvent &event) { replace(event.detail); }
@@ -73,6 +76,7 @@ private:
 
     const ReportInput &m_input;
     TextAliases m_aliases;
+    Rewrite m_rewrite;
 };
 
 void CaseAnonymiser::learn(const Endpoint &endpoint)
@@ -127,17 +131,25 @@ void CaseAnonymiser::learnFacts()
     }
 }
 
+/// Uses the traversal that replaces, so that every field that is exported is also searched for names.
 void CaseAnonymiser::learnTexts()
 {
-    QVector<QByteArray> texts{m_input.investigated.title.toUtf8()};
-    for (const NodeRecord &record : m_input.investigated.nodes) {
-        const ConnectFailure failure = record.failure.value_or(ConnectFailure());
-        texts << (failure.tried + QStringList{failure.detail, failure.knownHostsFile, record.node.blockedBy})
-                     .join(u'\n')
-                     .toUtf8();
-    }
+    QVector<QByteArray> texts;
+    QSet<QByteArray> seen;
     for (const Artifact &artifact : m_input.investigated.artifacts) {
-        texts << artifact.output << artifact.errors;
+        if (artifact.command.contains(u'\n')) {
+            seen.insert(artifact.command.toUtf8()); // a probe's script, whose variables look like settings
+        }
+    }
+    Case copy = m_input.investigated;
+    rewrite(copy, [&](const QByteArray &text) {
+        if (!seen.contains(text)) {
+            seen.insert(text);
+            texts.append(text);
+        }
+        return text;
+    });
+    for (const Artifact &artifact : m_input.investigated.artifacts) {
         m_aliases.names().learnHostsFile(QString::fromUtf8(artifact.section(QStringLiteral("/etc/hosts"))));
     }
     for (const QByteArray &bytes : std::as_const(texts)) {
@@ -148,6 +160,13 @@ void CaseAnonymiser::learnTexts()
     for (const QByteArray &bytes : std::as_const(texts)) {
         m_aliases.names().learnDomainsIn(QString::fromLatin1(bytes));
     }
+}
+
+void CaseAnonymiser::rewrite(Case &whole, Rewrite how)
+{
+    m_rewrite = std::move(how);
+    replaceAll(whole.title, whole.nodes, whole.artifacts, whole.runs, whole.repairs);
+    m_rewrite = nullptr;
 }
 
 void CaseAnonymiser::replace(LocalText &text)
@@ -161,7 +180,7 @@ void CaseAnonymiser::replace(LocalText &text)
 
 void CaseAnonymiser::replace(Endpoint &endpoint)
 {
-    endpoint.user = m_aliases.account(endpoint.user);
+    endpoint.user = m_aliases.name(endpoint.user);
     replace(endpoint.host);
 }
 
@@ -179,7 +198,7 @@ void CaseAnonymiser::replace(NodeRecord &record)
         record.failure->detail =
             QString(kUnagreedCommand).trimmed(); // it names places in ways that nobody knows
     }
-    record.account = m_aliases.account(record.account);
+    record.account = m_aliases.name(record.account);
     if (record.failure) {
         ConnectFailure &failure = *record.failure;
         replaceAll(failure.hop, failure.detail, failure.tried, failure.knownHostsFile, failure.offered.sha256,
@@ -193,7 +212,7 @@ void CaseAnonymiser::replace(NodeRecord &record)
 void CaseAnonymiser::replace(Artifact &artifact)
 {
     replaceAll(artifact.node, artifact.command, artifact.note);
-    artifact.errors = m_aliases.replaced(artifact.errors);
+    artifact.errors = m_rewrite(artifact.errors);
     QMap<qsizetype, qsizetype> places{{0, 0}, {artifact.output.size(), 0}}; // before, and after
     for (const Section &part : std::as_const(artifact.sections)) {
         places.insert(part.offset, 0);
@@ -203,12 +222,13 @@ void CaseAnonymiser::replace(Artifact &artifact)
     for (auto place = places.begin(); place != places.end(); ++place) {
         place.value() = made.size();
         if (const auto next = std::next(place); next != places.end()) {
-            made += m_aliases.replaced(artifact.output.mid(place.key(), next.key() - place.key()));
+            made += m_rewrite(artifact.output.mid(place.key(), next.key() - place.key()));
         }
     }
     for (Section &part : artifact.sections) {
         const qsizetype start = places.value(part.offset);
-        part = {m_aliases.replaced(part.name), start, places.value(part.offset + part.length) - start};
+        replace(part.name);
+        part = {part.name, start, places.value(part.offset + part.length) - start};
     }
     if (artifact.outputBytes == artifact.output.size()) {
         artifact.outputBytes = made.size();
@@ -221,9 +241,9 @@ void CaseAnonymiser::replace(RepairRecord &record)
     replaceAll(record.id, record.node, record.nodeName, record.address, record.causeSentence, record.title,
                record.effect, record.steps, record.verification, record.verificationCommand, record.clears,
                record.stays, record.events);
-    record.account = m_aliases.account(record.account);
+    record.account = m_aliases.name(record.account);
     // Also where it is called "vm" or "laptop", which would stay in a text.
-    record.by = m_aliases.account(record.by.section(u'@', 0, 0)) + QLatin1String("@workstation");
+    record.by = m_aliases.name(record.by.section(u'@', 0, 0)) + QLatin1String("@workstation");
 }
 
 Result<AnonymisedCase> CaseAnonymiser::run()
@@ -231,13 +251,13 @@ Result<AnonymisedCase> CaseAnonymiser::run()
     AnonymisedCase made{m_input.investigated, {}, learnNodes()};
     learnFacts();
     learnTexts();
-    if (!m_aliases.finishLearning()) {
+    if (m_aliases.names().isIncomplete()) {
         return tl::unexpected(
-            tooLarge(made.investigated.title, QStringLiteral("nodes"), made.investigated.nodes.size() - 1));
+            tooLarge(made.investigated.title, QStringLiteral("nodes"), NameAliases::kMostNames));
     }
     Case &whole = made.investigated;
     whole.id = QString::fromLatin1(keyedHash(whole.id.toUtf8(), "id").left(16).toHex());
-    replaceAll(whole.title, whole.nodes, whole.artifacts, whole.runs, whole.repairs);
+    rewrite(whole, [this](const QByteArray &text) { return m_aliases.replaced(text); });
     made.map = m_aliases.map();
     QStringList counts;
     for (const auto &kind : kAliasKinds) {

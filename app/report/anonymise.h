@@ -11,7 +11,7 @@
 
 namespace gordian {
 
-enum class AliasKind { Host, Domain, Address, Account, Key };
+enum class AliasKind { Host, Domain, Address, Account, Key, Identifier };
 
 struct Alias {
     AliasKind kind = AliasKind::Host;

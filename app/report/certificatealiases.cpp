@@ -108,20 +108,38 @@ void copyExtensions(X509 *from, X509 *to, const CertificateAliases::Rename &rena
     }
 }
 
+QByteArray namesInCertificate(X509 *certificate)
+{
+    QByteArray lines;
+    const auto recordAs = [&lines](const char *key) {
+        return [&lines, key](const QString &name) {
+            lines += key + name.toUtf8() + '\n';
+            return name;
+        };
+    };
+    renamed(X509_get_subject_name(certificate), recordAs("O="));
+    renamed(X509_get_issuer_name(certificate), recordAs("O="));
+    copyExtensions(certificate, Owned<X509, X509_free>(X509_new()).get(), recordAs("DNS:"));
+    return lines;
+}
+
 } // namespace
 
-void CertificateAliases::learn(const QByteArray &der)
+QByteArray CertificateAliases::learn(const QByteArray &der)
 {
     if (m_known.contains(der)) {
-        return;
+        return {};
     }
+    QByteArray names;
     const unsigned char *bytes = unsignedData(der);
     if (X509 *certificate = d2i_X509(nullptr, &bytes, der.size())) {
         m_known.insert(der, std::shared_ptr<X509>(certificate, X509_free));
         const QByteArray key = publicKeyOf(certificate);
         m_keyHashes.insert(hexHashOf(key), hexHashOf(derOf(keyInPlaceOf(key, m_secret).get(), i2d_PUBKEY)));
+        names = namesInCertificate(certificate);
     }
     ERR_clear_error();
+    return names;
 }
 
 /// Its public key; of a signer that the case does not hold, something that is nobody's key.

@@ -24,8 +24,8 @@ public:
     explicit CertificateAliases(QByteArray secret) : m_secret(std::move(secret)) { }
 
     /// All of a case, before the first is replaced: one may have signed another. What is no certificate is
-    /// passed over.
-    void learn(const QByteArray &der);
+    /// passed over. Returns the names in a new one, one per line: "O=Example", "DNS:example.com".
+    QByteArray learn(const QByteArray &der);
     /// Of a certificate that was learned, or of a public key; else empty.
     QByteArray standInFor(const QByteArray &der, const Rename &rename) const;
     /// The SHA-256 of a learned public key, in hex, becomes that of its stand-in; any other stays.

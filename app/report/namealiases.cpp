@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "report/namealiases.h"
 
+#include "report/namepositions.h"
+
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -11,7 +13,8 @@ namespace gordian {
 namespace {
 
 constexpr qsizetype kShortestLabel = 4; ///< that is replaced also where it stands without its domain
-constexpr qsizetype kMostNames = 2000; ///< found in texts: a pattern has its limits
+constexpr qsizetype kShortestValue = 3; ///< shorter values of keys and flags occur everywhere by chance
+constexpr qsizetype kLongestAliased = 255;
 
 // A popular name of a node that also begins names of Kubernetes' own: "k8s-app", "k8s.io".
 constexpr QLatin1String kShortForKubernetes("k8s");
@@ -25,33 +28,60 @@ QSet<QString> setOfWords(const char *words)
 /// Names that images and installers give.
 bool isEverybodys(const QString &name)
 {
-    static const QSet<QString> names = setOfWords("root admin administrator user core ubuntu debian centos "
-                                                  "fedora rocky ec2-user azureuser vagrant kube "
-                                                  "nobody git localhost localdomain ip6-localhost "
-                                                  "ip6-loopback ip6-localnet ip6-mcastprefix ip6-allnodes "
-                                                  "ip6-allrouters ip6-allhosts localhost4 localhost6 "
-                                                  "localdomain4 localdomain6 pasted master worker node "
-                                                  "etcd-ca front-proxy-ca kubernetes-ca withheld "
-                                                  "control-plane controlplane kubernetes default minikube "
-                                                  "registry mirror cluster internal local none null");
+    static const QSet<QString> names =
+        setOfWords("root admin administrator user core ubuntu debian centos "
+                   "fedora rocky ec2-user azureuser vagrant kube "
+                   "nobody git localhost localdomain ip6-localhost "
+                   "ip6-loopback ip6-localnet ip6-mcastprefix ip6-allnodes "
+                   "ip6-allrouters ip6-allhosts localhost4 localhost6 "
+                   "localdomain4 localdomain6 pasted master worker node "
+                   "etcd-ca front-proxy-ca kubernetes-ca withheld "
+                   "control-plane controlplane kubernetes default minikube "
+                   "registry mirror cluster internal local none null true false yes");
     return names.contains(name);
 }
 
-bool isPublicDomain(const QString &domain)
+/// The diagnosis reads these in labels, API groups and image names. Every other domain is replaced.
+bool isUpstreamDomain(const QString &domain)
 {
-    static const QSet<QString> domains = setOfWords(
-        "cluster.local rc.local k8s.io x-k8s.io kubernetes.io etcd.io containerd.io cri-o.io coredns.io "
-        "cncf.io "
-        "cni.dev docker.io docker.com gcr.io ghcr.io quay.io pkg.dev github.com github.io "
-        "githubusercontent.com "
-        "golang.org google.com googleapis.com uber.org grpc.io opentelemetry.io opencontainers.org "
-        "projectcalico.org tigera.io cilium.io coreos.com flannel.io metallb.io kube-vip.io cert-manager.io "
-        "prometheus.io istio.io longhorn.io cattle.io rancher.com rancher.io k3s.io rke2.io k0sproject.io "
-        "microk8s.io kubespray.io talos.dev openshift.io redhat.com ubuntu.com debian.org centos.org "
-        "kernel.org "
-        "freedesktop.org systemd.io gnu.org openssh.com libssh.org ntp.org cloudflare.com nvidia.com "
-        "aliyuncs.com example.com example.org example.net");
+    static const QSet<QString> domains =
+        setOfWords("cluster.local rc.local k8s.io x-k8s.io kubernetes.io etcd.io containerd.io cri-o.io "
+                   "coredns.io cncf.io "
+                   "cni.dev docker.io gcr.io ghcr.io quay.io github.com golang.org projectcalico.org "
+                   "tigera.io cilium.io "
+                   "coreos.com cattle.io k3s.io rke2.io k0sproject.io microk8s.io");
     return domains.contains(domain);
+}
+
+bool isFileType(const QString &ending)
+{
+    static const QSet<QString> types =
+        setOfWords("go sh so ko gz xz db js py log txt crt key pem pub csr cfg env pid tmp bak old new img "
+                   "tar tgz zip bin "
+                   "deb rpm wal yml ini swp conf yaml json toml sock lock snap html conflist service socket "
+                   "slice scope mount "
+                   "timer target device swap kubeconfig zst psk orig tmpl apps");
+    return types.contains(ending);
+}
+
+/// ASCII only, because texts are searched byte by byte and need not be UTF-8.
+QString lowercased(const QString &name)
+{
+    return QString::fromUtf8(name.toUtf8().toLower());
+}
+
+bool isAlphanumeric(QByteArrayView lowercase, qsizetype at)
+{
+    const char byte = at >= 0 && at < lowercase.size() ? lowercase.data()[at] : ' ';
+    return (byte >= 'a' && byte <= 'z') || (byte >= '0' && byte <= '9');
+}
+
+/// Also right after an escape, as in wordStartPattern().
+bool isWordStart(QByteArrayView text, qsizetype at)
+{
+    const auto before = [&](qsizetype distance) { return at >= distance ? text.data()[at - distance] : ' '; };
+    return !isAlphanumeric(text, at - 1) || before(3) == '%' || before(2) == '\\'
+        || (before(4) == '\\' && before(3) == 'x') || (before(6) == '\\' && before(5) == 'u');
 }
 
 bool isPrivateEnding(const QString &label)
@@ -85,6 +115,12 @@ NameAliases::NameAliases(const KnowledgeBase &knowledge)
     for (const Probe &probe : knowledge.probes()) {
         forEachMatch(word, probe.id + u' ' + probe.ask + u' ' + probe.recognise, take);
     }
+    for (const Distribution &distribution : knowledge.distributions()) {
+        forEachMatch(word, distribution.places.values().join(u' '), take);
+    }
+    for (const FactDeclaration &fact : knowledge.facts()) {
+        forEachMatch(word, fact.key, take);
+    }
     m_words.remove(kShortForKubernetes);
 }
 
@@ -93,17 +129,35 @@ bool NameAliases::isWordOfTheTrade(const QString &name) const
     return name.size() < 2 || isEverybodys(name) || m_words.contains(name);
 }
 
-QString NameAliases::add(AliasKind kind, const QString &name, const QString &ending)
+/// Made only of terms and small numbers, such as "kube-apiserver" or "eth0".
+bool NameAliases::isGeneric(const QString &name) const
 {
-    if (!m_aliases.contains(name)) {
-        const QLatin1String word(kind == AliasKind::Host         ? "host"
-                                     : kind == AliasKind::Domain ? "domain"
-                                                                 : "user");
-        // What is no valid name of a node must not become one.
-        const QChar joint = name.contains(u'_') ? u'_' : u'-';
-        m_aliases.insert(name, {kind, name, word + joint + QString::number(++m_counts[kind]) + ending});
+    static const QRegularExpression separators(QStringLiteral(R"((?<!\d)\d{0,5}(?:[-_. ]|$))"));
+    const QString lower = lowercased(name);
+    return name.size() < kShortestValue || isWordOfTheTrade(lower)
+        || std::ranges::all_of(lower.split(separators), [this](const QString &part) {
+               return part == kShortForKubernetes || isWordOfTheTrade(part);
+           });
+}
+
+void NameAliases::add(AliasKind kind, const QString &name, const QString &ending)
+{
+    if (m_aliases.contains(name) || name.size() > kLongestAliased || isIncomplete()) {
+        return;
     }
-    return m_aliases.value(name).standIn;
+    const QLatin1String word(kind == AliasKind::Host          ? "host"
+                                 : kind == AliasKind::Domain  ? "domain"
+                                 : kind == AliasKind::Account ? "user"
+                                                              : "id");
+    // What is no valid name of a node must not become one.
+    const QChar joint = name.contains(u'_') ? u'_' : u'-';
+    m_aliases.insert(name, {kind, name, word + joint + QString::number(++m_counts[kind]) + ending});
+    const QByteArray bytes = name.toUtf8();
+    for (qsizetype end = 1; end <= bytes.size(); ++end) {
+        if (!isAlphanumeric(bytes, end)) {
+            m_prefixes.insert(bytes.left(end));
+        }
+    }
 }
 
 bool NameAliases::learnHost(const QString &name)
@@ -111,13 +165,13 @@ bool NameAliases::learnHost(const QString &name)
     static const QRegularExpression hostName(QStringLiteral(R"(^(?=.*[^\d.])\w[\w.-]{0,252}(?<![.-])$)"),
                                              QRegularExpression::UseUnicodePropertiesOption);
     static const QRegularExpression eventNumber(QStringLiteral(R"((?<=[a-z\d])\.[0-9a-f]{12,}$)"));
-    const QString small = name.toLower().remove(eventNumber);
+    const QString small = lowercased(name).remove(eventNumber);
     if (!hostName.match(small).hasMatch()) {
         return true; // an address, or nothing
     }
     const QString first = small.section(u'.', 0, 0);
     const bool stays = isWordOfTheTrade(first);
-    if (!stays && !isPublicDomain(small.section(u'.', -2))) {
+    if (!stays && !isUpstreamDomain(small.section(u'.', -2))) {
         add(AliasKind::Host, first);
     }
     if (small.contains(u'.')) {
@@ -132,13 +186,11 @@ void NameAliases::learnLabel(QString label)
     // A static pod is called after its node.
     static const QRegularExpression pod(
         QStringLiteral("^.*(?:etcd|kube-(?:apiserver|scheduler|controller-manager|vip))-"));
-    static const QRegularExpression joints(QStringLiteral("[-_]"));
     label.remove(pod);
-    const QStringList parts = label.split(joints);
-    const bool isKnown =
-        std::ranges::all_of(parts, [&](const QString &part) { return isWordOfTheTrade(part); })
-        || std::ranges::any_of(m_aliases,
-                               [&](const Alias &alias) { return label.endsWith(u'-' + alias.original); });
+    bool isKnown = isGeneric(label);
+    for (qsizetype dash = label.indexOf(u'-'); dash >= 0 && !isKnown; dash = label.indexOf(u'-', dash + 1)) {
+        isKnown = m_aliases.contains(label.mid(dash + 1));
+    }
     if (!isKnown && label.size() >= kShortestLabel) {
         add(AliasKind::Domain, label);
     }
@@ -151,7 +203,7 @@ void NameAliases::learnDomain(const QString &name)
         return;
     }
     m_seenDomains << name;
-    QStringList labels = name.toLower().split(u'.', Qt::SkipEmptyParts);
+    QStringList labels = lowercased(name).split(u'.', Qt::SkipEmptyParts);
     if (labels.size() < 2) {
         return learnLabel(isPrivateEnding(labels.value(0)) ? QString() : labels.value(0));
     }
@@ -160,7 +212,7 @@ void NameAliases::learnDomain(const QString &name)
         ending.prepend(labels.takeLast() + u'.');
     }
     const QString domain = labels.last() + u'.' + ending;
-    if (isPublicDomain(domain) || ending == QLatin1String("svc") || ending == QLatin1String("arpa")
+    if (isUpstreamDomain(domain) || ending == QLatin1String("svc") || ending == QLatin1String("arpa")
         || ending == QLatin1String("default")) {
         return;
     }
@@ -174,51 +226,70 @@ void NameAliases::learnDomain(const QString &name)
 
 void NameAliases::learnAccount(const QString &name)
 {
-    if (name.size() > 1 && !isEverybodys(name.toLower())) {
-        add(AliasKind::Account, name.toLower());
+    if (name.size() > 1 && !isEverybodys(lowercased(name))) {
+        add(AliasKind::Account, lowercased(name));
     }
+}
+
+void NameAliases::learnHostList(const QString &list)
+{
+    // Not a scheme, a port, a path or the credentials of a URL.
+    static const QRegularExpression item(
+        QStringLiteral(R"((?:^|[\s,\["'])[*.]*+(\w(?:[\w.-]*\w)?+)(?!://|[^\s,]*@))"));
+    static const QRegularExpression notPrivate(QStringLiteral(R"(^[\d.]+$|\.\d+$|^[0-9a-f]{4}$|\.svc$)"));
+    forEachMatch(item, list.toLower(), [&](const QRegularExpressionMatch &match) {
+        const QString host = match.captured(1);
+        if (host.contains(notPrivate) || host.size() > kLongestAliased) {
+            return;
+        }
+        if (!isGeneric(host.section(u'.', 0, 0))) {
+            learnHost(host);
+        } else if (host.contains(u'.') && !(isGeneric(host) && isFileType(host.section(u'.', -1)))) {
+            learnDomain(host);
+        }
+    });
 }
 
 void NameAliases::learnNamesIn(const QString &text)
 {
-    // Of a host in the first group; of an account in the second; a prompt has both.
-    static const QRegularExpression places(
-        QLatin1String(
-            R"re((?|(?:\b[Nn]odes? \\*"|\bnode(?:Name)?=\\*"|system:node:|/nodes/|/kube-node-lease/leases/|)re"
-            R"re(\b(?:nodeName|kubernetes\.io/hostname)"?[:=] ?"?|--hostname-override=|)re"
-            R"re(kube-system/(?:etcd|kube-apiserver|kube-scheduler|kube-controller-manager)-))re"
-            R"re(([A-Za-z0-9][A-Za-z0-9.-]*+))re"
-            R"re(|(?<=[=,])([\w.-]++)=https?://[^\s,]+:2380\b)re"
-            R"re(|^(?:node )?([\w.-]++) +(?:Not)?Ready[, ])re"
-            R"re(|^(?:[A-Z][a-z]{2} [ \d]\d |\d{4}-\d\d-\d\dT)\d\d:\d\d:\d\d\S* ([\w.-]++) )re"
-            R"re([\w.@-]+(?:\[\d+\]|(?<=kernel)):))re"
-            R"re(|/home/([\w.-]*\w)|^\[?([\w.-]++)@([\w.-]++)[: ]\S*[$#] )re"),
-        QRegularExpression::MultilineOption);
-    forEachMatch(places, text, [&](const QRegularExpressionMatch &match) {
-        if (m_aliases.size() < kMostNames) {
-            learnHost(match.captured(1) + match.captured(4));
-            learnAccount(match.captured(2) + match.captured(3));
+    findNames(text, [this](NamePosition position, const QString &name) {
+        if (position == NamePosition::Node) {
+            learnHost(name);
+        } else if (position == NamePosition::Hosts) {
+            learnHostList(name);
+        } else if (position == NamePosition::Login) {
+            learnAccount(name);
+        } else if (!isGeneric(name)) {
+            add(position == NamePosition::Account ? AliasKind::Account : AliasKind::Identifier,
+                lowercased(name));
         }
     });
 }
 
 void NameAliases::learnDomainsIn(const QString &text)
 {
-    // Endings that are no file's and no setting's.
-    static const QRegularExpression domains(
+    static const QRegularExpression dotted(
         wordStartPattern()
         + QStringLiteral(
-            R"((?<![.-])(?:([\w.+-]{1,64}+)@)?((?:[A-Za-z0-9][A-Za-z0-9-]{0,62}+\.){1,8})"
-            R"((?:com|net|org|edu|gov|mil|io|dev|cloud|biz|tech|co|ai|xyz|local|lan|internal|intranet|corp|)"
-            R"(localdomain|ru|de|fr|uk|eu|nl|ch|cn|jp|kr|br|au|it|es|se|fi|cz|at|ua|us|by|kz|dk|be|tw|vn|za)))"
-            R"((?![A-Za-z0-9(-]|\.[A-Za-z0-9]))"));
-    forEachMatch(domains, text, [&](const QRegularExpressionMatch &match) {
-        const bool isReversed =
-            match.capturedView(2).startsWith(u"io."); // a plugin: "io.containerd.x.v1.local"
-        if (m_aliases.size() < kMostNames && !isReversed
-            && !isPublicDomain(match.captured(2).section(u'.', -2))) {
-            learnDomain(match.captured(2));
-            learnAccount(match.captured(1));
+            R"((?<![_%\\-])(?<!\w\.)(?:[A-Za-z0-9][A-Za-z0-9-]{0,62}+\.){1,8}(?:[a-z]{2,24}+|xn--[a-z0-9]++)(?![\w(=@-]|\.\w))"));
+    // Reverse notation names a plugin or a setting.
+    static const QRegularExpression reversed(QStringLiteral(R"(^(?:io|org|com|net)\.)"));
+    QSet<QString> seen;
+    forEachMatch(dotted, text, [&](const QRegularExpressionMatch &match) {
+        const QString name = match.captured().toLower();
+        if (seen.contains(name)) {
+            return;
+        }
+        seen.insert(name);
+        const QString ending = name.section(u'.', -1);
+        if (isFileType(ending) || name.contains(reversed) || isGeneric(name.section(u'.', 0, -2))) {
+            return;
+        }
+        if (isPrivateEnding(ending) || ending.size() <= kShortestValue) {
+            learnDomain(name);
+        } else if (!isGeneric(name.section(u'.', -2, -2)) && !m_aliases.contains(name.section(u'.', -2))) {
+            // It could also be a setting, so its labels are not replaced on their own.
+            add(AliasKind::Domain, name, QStringLiteral(".example"));
         }
     });
 }
@@ -227,42 +298,46 @@ void NameAliases::learnHostsFile(const QString &text)
 {
     for (const QString &line : text.split(u'\n')) {
         for (const QString &name : line.section(u'#', 0, 0).simplified().split(u' ').mid(1)) {
-            if (m_aliases.size() < kMostNames) {
-                learnHost(name);
-            }
+            learnHost(name);
         }
     }
 }
 
-QString NameAliases::patternOf(const Alias &alias) const
+/// A name that is also a term is replaced only where it cannot be the term.
+bool NameAliases::appliesBetween(const Alias &alias, QByteArrayView before, QByteArrayView after) const
 {
-    // Texts are looked at byte by byte: they need not be UTF-8.
-    const QString name = QRegularExpression::escape(QString::fromLatin1(alias.original.toUtf8()));
-    if (alias.kind == AliasKind::Account) {
-        return (m_words.contains(alias.original) ? QStringLiteral("(?<=/home/)%1|%1(?=@)")
-                                                 : QStringLiteral(R"((?<![_.-])%1(?![_-]|\.[a-z0-9]))"))
-            .arg(name);
+    if (alias.original == kShortForKubernetes) {
+        const bool continues = isAlphanumeric(after, 1) && QByteArrayView("-._/").contains(after.front());
+        return !continues || (before.endsWith('-') && !after.startsWith(".io"));
     }
-    return alias.original == kShortForKubernetes
-        ? QStringLiteral(R"((?<=-)%1(?!\.io)|%1(?![-._/][a-z0-9]))").arg(name)
-        : name;
+    return alias.kind != AliasKind::Account || !m_words.contains(alias.original) || after.startsWith('@')
+        || before.endsWith("/home/") || before.endsWith("/users/") || before.endsWith("user=");
 }
 
-QString NameAliases::pattern() const
+qsizetype NameAliases::lengthOfNameAt(const QByteArray &text, qsizetype at) const
 {
-    QVector<Alias> longestFirst = m_aliases.values();
-    std::ranges::stable_sort(longestFirst, std::greater(),
-                             [](const Alias &alias) { return alias.original.size(); });
-    QStringList each;
-    for (const Alias &alias : std::as_const(longestFirst)) {
-        each << patternOf(alias);
+    const QByteArrayView all(text);
+    const qsizetype last = isWordStart(all, at) ? std::min(all.size(), at + 4 * kLongestAliased) : at;
+    qsizetype longest = 0;
+    for (qsizetype end = at + 1; end <= last; ++end) {
+        if (isAlphanumeric(all, end)) {
+            continue;
+        }
+        const QByteArray candidate = QByteArray::fromRawData(all.data() + at, end - at);
+        if (!m_prefixes.contains(candidate)) {
+            break;
+        }
+        const auto alias = m_aliases.constFind(QString::fromUtf8(candidate));
+        if (alias != m_aliases.cend() && appliesBetween(*alias, all.first(at), all.sliced(end))) {
+            longest = end - at;
+        }
     }
-    return each.join(u'|');
+    return longest;
 }
 
 Alias NameAliases::aliasOf(const QString &name) const
 {
-    const auto found = m_aliases.constFind(name.toLower());
+    const auto found = m_aliases.constFind(lowercased(name));
     if (found == m_aliases.cend()) {
         return {AliasKind::Host, name, name};
     }

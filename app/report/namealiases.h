@@ -21,26 +21,32 @@ public:
     bool learnHost(const QString &name);
     void learnDomain(const QString &name);
     void learnAccount(const QString &name);
-    /// From the places where logs, tables and files of Kubernetes name hosts and accounts.
+    /// From the positions in namepositions.txt.
     void learnNamesIn(const QString &text);
-    /// After all hosts: their names are parts of these.
+    /// From any dotted name that is not a file or a setting. After all hosts, whose names are parts of these.
     void learnDomainsIn(const QString &text);
     void learnHostsFile(const QString &text);
 
-    /// Finds all that was learned, if letter case is ignored; empty: nothing was.
-    QString pattern() const;
+    /// The length of the longest learned name that starts at `at` in `text`, which is in lowercase; else 0.
+    qsizetype lengthOfNameAt(const QByteArray &text, qsizetype at) const;
+    /// There were more names than can be held, so some would not be replaced.
+    bool isIncomplete() const { return m_aliases.size() > kMostNames; }
+    static constexpr qsizetype kMostNames = 100'000;
     /// Of a name that was not learned the stand-in is the name.
     Alias aliasOf(const QString &name) const;
 
 private:
     bool isWordOfTheTrade(const QString &name) const;
-    QString add(AliasKind kind, const QString &name, const QString &ending = {});
+    void add(AliasKind kind, const QString &name, const QString &ending = {});
     void learnLabel(QString label);
-    QString patternOf(const Alias &alias) const;
+    bool isGeneric(const QString &name) const;
+    void learnHostList(const QString &list);
+    bool appliesBetween(const Alias &alias, QByteArrayView before, QByteArrayView after) const;
 
     QSet<QString> m_words;
     QSet<QString> m_seenDomains;
     QMap<QString, Alias> m_aliases; ///< by the name in small letters
+    QSet<QByteArray> m_prefixes; ///< of all names, up to each word boundary
     QMap<AliasKind, int> m_counts;
 };
 

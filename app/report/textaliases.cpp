@@ -22,8 +22,7 @@ enum class Found {
     HardwareAddress,
     Address,
     RouteAddress,
-    DashedAddress,
-    Name
+    DashedAddress
 };
 
 /// Also indented, with escaped line feeds, or cut off; and as a kubeconfig has it, in base64 once more.
@@ -43,7 +42,9 @@ QString shapesPattern()
         R"(|((?<![0-9A-Fa-f]{2}:(?<![A-Za-z0-9]...))[0-9A-Fa-f]{2}(?::[0-9A-Fa-f]{2}){5}(?!:[0-9A-Fa-f])))"
         R"(|((?:(?<!\d\.)(?:\d{1,3}\.){3}\d{1,3}|(?<!\b[0-9A-Fa-f]{4}:)[23Ff][0-9A-Fa-f]{3}(?::[0-9A-Fa-f]{0,4}){1,6}:(?::|[0-9A-Fa-f]{0,4})))"
         R"((?:/\d{1,3}(?![\w./]))?))"
-        R"(|((?<=\t)[0-9A-F]{8}(?=\t))|(ip(?:-\d{1,3}){4}))");
+        R"(|((?<=\t)[0-9A-F]{8}(?=\t)))"
+        R"(|(?:19|20)\d\d(?:[-_]\d\d){4,5}(*SKIP)(*FAIL))" // a timestamp
+        R"(|((?:ip-)?(?:\d{1,3}(?:-\d{1,3}){3}(?!-\d{1,3}\b)|\d{1,3}(?:_\d{1,3}){3})))");
 }
 
 QStringView foundAs(const QRegularExpressionMatch &match, Found kind)
@@ -80,18 +81,9 @@ void TextAliases::learnCertificatesIn(const QString &text)
         if (foundAs(match, Found::Pem).isEmpty()) {
             learnCertificatesIn(QString::fromLatin1(decodedPem(match)));
         } else {
-            m_certificates.learn(derIn(match.captured()));
+            m_names.learnNamesIn(QString::fromLatin1(m_certificates.learn(derIn(match.captured()))));
         }
     }
-}
-
-bool TextAliases::finishLearning()
-{
-    const QString names = m_names.pattern();
-    m_pattern.setPattern(QStringLiteral("%1|%2(?:%3|((?i)%4))(?![A-Za-z0-9])")
-                             .arg(certificatesPattern(), wordStartPattern(), shapesPattern(),
-                                  names.isEmpty() ? QStringLiteral("(?!)") : names));
-    return m_pattern.isValid();
 }
 
 QString TextAliases::noted(AliasKind kind, const QString &original, const QString &standIn)
@@ -149,6 +141,14 @@ QString TextAliases::routeAddress(const QString &hex)
     return QString::fromLatin1(bytes.toHex().toUpper());
 }
 
+/// "ip-10-0-0-5", "203-0-113-88", "10_0_0_5"
+QString TextAliases::dashedAddress(const QString &text)
+{
+    const qsizetype start = text.startsWith(u'i') ? 3 : 0;
+    const QChar separator = text.contains(u'_') ? u'_' : u'-';
+    return text.left(start) + address(text.mid(start).replace(separator, u'.')).replace(u'.', separator);
+}
+
 QString TextAliases::hardwareAddress(const QString &text)
 {
     const QByteArray bytes = QByteArray::fromHex(text.toLatin1());
@@ -182,37 +182,52 @@ QString TextAliases::standInFor(const QRegularExpressionMatch &match)
     case Found::RouteAddress:
         return routeAddress(text);
     case Found::DashedAddress:
-        return QLatin1String("ip-") + address(text.mid(3).replace(u'-', u'.')).replace(u'.', u'-');
-    case Found::Name:
         break;
     }
-    const Alias alias = m_names.aliasOf(QString::fromUtf8(text.toLatin1()));
-    noted(alias.kind, alias.original, alias.standIn.toLower());
-    return QString::fromLatin1(alias.standIn.toUtf8());
+    return dashedAddress(text);
 }
 
 QByteArray TextAliases::replaced(const QByteArray &bytes)
 {
+    static const QRegularExpression shapes(
+        QStringLiteral("%1|%2(?:%3)(?![A-Za-z0-9])")
+            .arg(certificatesPattern(), wordStartPattern(), shapesPattern()));
     const QString text = QString::fromLatin1(bytes);
+    const QByteArray lowercase = bytes.toLower();
+    auto matches = shapes.globalMatch(text);
+    QRegularExpressionMatch shape;
+    qsizetype shapeAt = -1;
     QByteArray made;
     qsizetype done = 0;
-    for (auto matches = m_pattern.globalMatch(text); matches.hasNext();) {
-        const QRegularExpressionMatch match = matches.next();
-        const QString found = match.captured();
-        if (!m_standIns.contains(found)) {
-            m_standIns.insert(found, standInFor(match));
+    for (qsizetype at = 0; at < bytes.size(); at = std::max(at + 1, done)) {
+        while (shapeAt < at && matches.hasNext()) {
+            shape = matches.next();
+            shapeAt = shape.capturedStart();
         }
-        made.append(bytes.constData() + done, match.capturedStart() - done)
-            .append(m_standIns.value(found).toLatin1());
-        done = match.capturedEnd();
+        const qsizetype shapeLength = shapeAt == at ? shape.capturedLength() : 0;
+        const qsizetype length = std::max(shapeLength, m_names.lengthOfNameAt(lowercase, at));
+        if (length == 0) {
+            continue;
+        }
+        const QByteArray found = bytes.mid(at, length);
+        if (!m_standIns.contains(found)) {
+            m_standIns.insert(
+                found,
+                (length == shapeLength ? standInFor(shape) : name(QString::fromUtf8(found))).toLatin1());
+        }
+        made.append(bytes.constData() + done, at - done).append(m_standIns.value(found));
+        done = at + length;
     }
     return done == 0 ? bytes : made.append(bytes.mid(done));
 }
 
-QString TextAliases::account(const QString &name)
+QString TextAliases::name(const QString &text)
 {
-    const Alias alias = m_names.aliasOf(name);
-    return noted(alias.kind, alias.original, alias.standIn);
+    const Alias alias = m_names.aliasOf(text);
+    if (alias.standIn != text) {
+        noted(alias.kind, alias.original, alias.standIn.toLower());
+    }
+    return alias.standIn;
 }
 
 QVector<Alias> TextAliases::map() const

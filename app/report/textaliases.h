@@ -20,13 +20,11 @@ public:
     NameAliases &names() { return m_names; }
     AddressAliases &addresses() { return m_addresses; }
     void learnCertificatesIn(const QString &text);
-    /// False: there are more names than can be looked for, and nothing must be handed over.
-    bool finishLearning();
 
     QByteArray replaced(const QByteArray &bytes);
     QString replaced(const QString &text) { return QString::fromUtf8(replaced(text.toUtf8())); }
-    /// Of a text that is nothing but an account's name.
-    QString account(const QString &name);
+    /// Of a text that is nothing but a name.
+    QString name(const QString &text);
     QVector<Alias> map() const;
 
 private:
@@ -35,14 +33,14 @@ private:
     QString certificate(const QRegularExpressionMatch &match);
     QString address(const QString &text);
     QString routeAddress(const QString &hex);
+    QString dashedAddress(const QString &text);
     QString hardwareAddress(const QString &text);
 
     QByteArray m_secret;
     NameAliases m_names;
     AddressAliases m_addresses;
     CertificateAliases m_certificates;
-    QRegularExpression m_pattern;
-    QHash<QString, QString> m_standIns; ///< by what was matched: a log says the same a thousand times
+    QHash<QByteArray, QByteArray> m_standIns; ///< by what was matched: a log says the same a thousand times
     QMap<QString, Alias> m_replaced;
 };
 

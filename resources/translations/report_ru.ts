@@ -1592,6 +1592,10 @@
         <translation>сертификаты и ключи узлов: %1</translation>
     </message>
     <message>
+        <source>other identifiers: %1</source>
+        <translation>прочие идентификаторы: %1</translation>
+    </message>
+    <message>
         <source>Anonymised. Replaced by stand-ins, also in commands: %1. Names of pods, namespaces, images and files are as they were. The map is with whoever wrote this report.</source>
         <translation>Обезличено. Заменены условными, в том числе в командах: %1. Имена подов, пространств имён, образов и файлов оставлены как были. Таблица замен — у автора отчёта.</translation>
     </message>

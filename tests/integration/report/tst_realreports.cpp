@@ -10,6 +10,7 @@
 #include "report/document.h"
 #include "report/textaliases.h"
 #include "session/handover.h"
+#include "support/sourcetree.h"
 
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -80,6 +81,9 @@ private slots:
     void nobodyIsNamedInAnAnonymisedCase();
     void namesAreReplacedWhereverTheyStand_data();
     void namesAreReplacedWhereverTheyStand();
+    void namesAreFoundByPosition_data();
+    void namesAreFoundByPosition();
+    void thousandsOfNamesAreReplaced();
     void subnetsStayWhatTheyWere();
     void anAnonymisedCaseHasTheSameCause();
 
@@ -219,7 +223,8 @@ void TestRealReports::exportsContainOnlyWhatThePreviewShows()
             const QString exported = QString::fromUtf8(render(input, options));
             QVERIFY(!markersIn(exported).isEmpty() && !exported.contains(QLatin1String(kEmbeddedCaseType)));
             const QStringList hidden = (markersIn(exported) - shown).values();
-            QVERIFY2(hidden.isEmpty(), qPrintable(exported.mid(exported.indexOf(hidden.value(0)) - 100, 200)));
+            QVERIFY2(hidden.isEmpty(),
+                     qPrintable(exported.mid(exported.indexOf(hidden.value(0)) - 100, 200)));
         }
     }
 }
@@ -331,8 +336,48 @@ void TestRealReports::namesAreReplacedWhereverTheyStand()
     aliases.names().learnHost(QStringLiteral("zeus1"));
     aliases.names().learnNamesIn(text);
     aliases.names().learnDomainsIn(text);
-    QVERIFY(aliases.finishLearning());
     QTEST(aliases.replaced(text), "replaced");
+}
+
+void TestRealReports::namesAreFoundByPosition_data()
+{
+    QTest::addColumn<QString>("marked");
+    QFile file(test::inSources("tests/integration/report/names.txt"));
+    QVERIFY(file.open(QIODevice::ReadOnly));
+    for (const QByteArray &line : file.readAll().split('\n')) {
+        if (!line.isEmpty() && !line.startsWith('#')) {
+            QTest::newRow(line.constData()) << QString::fromUtf8(line).replace(u'¶', u'\n');
+        }
+    }
+}
+
+void TestRealReports::namesAreFoundByPosition()
+{
+    QFETCH(QString, marked);
+    const QString text = QString(marked).remove(u'«').remove(u'»');
+    for (const bool asSectionName : {false, true}) {
+        Handover before{newCase({}), {}};
+        Artifact &artifact = before.investigated.artifacts.emplace_back();
+        artifact.output = asSectionName ? QByteArray() : text.toUtf8();
+        artifact.sections.append({asSectionName ? text : QString(), 0, artifact.output.size()});
+        const Artifact after = anonymise(inputOf(before)).value().investigated.artifacts.first();
+        const QString left = QString::fromUtf8(after.output) + after.sections.first().name;
+        for (const QString &name : marked.split(u'«').mid(1)) {
+            QVERIFY2(!left.contains(name.section(u'»', 0, 0), Qt::CaseInsensitive), qPrintable(left));
+        }
+        QVERIFY2(marked != text || left == text, qPrintable(left));
+    }
+}
+
+void TestRealReports::thousandsOfNamesAreReplaced()
+{
+    QString text;
+    for (int i = 0; i < 5000; ++i) {
+        text += QStringLiteral("node \"zeus%1\" not found\n").arg(i);
+    }
+    TextAliases aliases(m_plugins.knowledge(), "secret");
+    aliases.names().learnNamesIn(text);
+    QVERIFY(!aliases.replaced(text).contains(u"zeus"));
 }
 
 void TestRealReports::subnetsStayWhatTheyWere()
@@ -346,7 +391,6 @@ void TestRealReports::subnetsStayWhatTheyWere()
                        "203.0.113.9 2a01:4f8:1:2:5054:ff:fe12:3456 fd00:10:96::a")
             .split(u' ');
     TextAliases aliases(m_plugins.knowledge(), "secret");
-    QVERIFY(aliases.finishLearning());
     for (const QString &host : hosts) {
         const QHostAddress standIn(aliases.replaced(host));
         QVERIFY2(!standIn.isNull() && standIn != QHostAddress(host), qPrintable(host));
@@ -367,10 +411,7 @@ void TestRealReports::anAnonymisedCaseHasTheSameCause()
     const auto causeOf = [](const Diagnosis &found) {
         return std::pair(found.causes.value(0).id, found.causes.value(0).confidence);
     };
-    // Those that are about names, addresses and certificates.
-    const QStringList files =
-        test::caseFiles(QStringLiteral("sick.case"))
-            .filter(QRegularExpression(QStringLiteral("/plugins/(certificates|cni|network)/")));
+    const QStringList files = test::caseFiles(QStringLiteral("sick.case"));
     QVERIFY(files.size() > 20);
     for (const QString &file : files) {
         const Handover before = judged(test::readCaseFixture(file).value_or(Case()));
