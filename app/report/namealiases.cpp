@@ -60,7 +60,7 @@ bool isFileType(const QString &ending)
                    "tar tgz zip bin "
                    "deb rpm wal yml ini swp conf yaml json toml sock lock snap html conflist service socket "
                    "slice scope mount "
-                   "timer target device swap kubeconfig zst psk orig tmpl apps");
+                   "timer target device swap kubeconfig zst psk orig tmpl apps git");
     return types.contains(ending);
 }
 
@@ -235,9 +235,10 @@ void NameAliases::learnHostList(const QString &list)
 {
     // Not a scheme, a port, a path or the credentials of a URL.
     static const QRegularExpression item(
-        QStringLiteral(R"((?:^|[\s,\["'])[*.]*+(\w(?:[\w.-]*\w)?+)(?!://|[^\s,]*@))"));
-    static const QRegularExpression notPrivate(QStringLiteral(R"(^[\d.]+$|\.\d+$|^[0-9a-f]{4}$|\.svc$)"));
-    forEachMatch(item, list.toLower(), [&](const QRegularExpressionMatch &match) {
+        QStringLiteral(R"((?:^|[\s,\["'])[*.]*+(\w(?:[\w.-]*\w)?+)(?!://|[^\s,]*@))"),
+        QRegularExpression::UseUnicodePropertiesOption);
+    static const QRegularExpression notPrivate(QStringLiteral(R"(^[\d.]+$|\.\d+$|^0x|^[0-9a-f]{4}$|\.svc$)"));
+    forEachMatch(item, lowercased(list), [&](const QRegularExpressionMatch &match) {
         const QString host = match.captured(1);
         if (host.contains(notPrivate) || host.size() > kLongestAliased) {
             return;

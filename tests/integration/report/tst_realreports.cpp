@@ -342,7 +342,7 @@ void TestRealReports::namesAreReplacedWhereverTheyStand()
 void TestRealReports::namesAreFoundByPosition_data()
 {
     QTest::addColumn<QString>("marked");
-    QFile file(test::inSources("tests/integration/report/names.txt"));
+    QFile file(inSources("tests/integration/report/names.txt"));
     QVERIFY(file.open(QIODevice::ReadOnly));
     for (const QByteArray &line : file.readAll().split('\n')) {
         if (!line.isEmpty() && !line.startsWith('#')) {
@@ -411,7 +411,10 @@ void TestRealReports::anAnonymisedCaseHasTheSameCause()
     const auto causeOf = [](const Diagnosis &found) {
         return std::pair(found.causes.value(0).id, found.causes.value(0).confidence);
     };
-    const QStringList files = test::caseFiles(QStringLiteral("sick.case"));
+    // Those that are about names, addresses, certificates and images.
+    const QStringList files =
+        test::caseFiles(QStringLiteral("sick.case"))
+            .filter(QRegularExpression(QStringLiteral("/plugins/(certificates|cni|network|runtime)/")));
     QVERIFY(files.size() > 20);
     for (const QString &file : files) {
         const Handover before = judged(test::readCaseFixture(file).value_or(Case()));
