@@ -7,7 +7,6 @@
 #include "core/overallhealth.h"
 #include "core/system.h"
 #include "demo/demonode.h"
-#include "remedy/noderepairs.h"
 #include "remedy/planner.h"
 #include "remedy/quorum.h"
 #include "remedy/transcript.h"
@@ -18,13 +17,10 @@
 #include <QSysInfo>
 
 #include <algorithm>
-#include <iterator>
 
 namespace gordian {
 
 namespace {
-
-constexpr int kHandOverSeconds = 60;
 
 /// Sorts by time, and two laptops never make the same.
 QString freshId()
@@ -252,68 +248,6 @@ Result<void> Repairer::resume(const QString &id, Way way)
     open(node);
     run(*std::move(journal), *direction);
     return {};
-}
-
-bool Repairer::isOthers(const Plan &plan) const
-{
-    return std::any_of(plan.refusals.cbegin(), plan.refusals.cend(), [this](const Refusal &refusal) {
-        return refusal.objection == Objection::Busy && !remembered(refusal.detail);
-    });
-}
-
-void Repairer::adopt(const QString &node)
-{
-    const NodeRecord *record = m_investigation.currentCase().node(node);
-    if (isBusy() || record == nullptr) {
-        return;
-    }
-    open(node);
-    connect(m_shell.get(), &NodeShell::ready, this, [this, place = record->node] {
-        m_shell->ask(this, "gr_tools", {}, kHandOverSeconds, [this, place](const AgentReply &reply) {
-            if (reply.output.trimmed().endsWith("root")) {
-                end();
-                emit finished(
-                    {RepairState::Planned, RepairTrouble{Trouble::NotRoot, -1, 0, {}}, {}, {}, false});
-            } else {
-                askForRepairs(place);
-            }
-        });
-    });
-    m_shell->open();
-}
-
-void Repairer::askForRepairs(const Node &place)
-{
-    m_shell->ask(this, "gr_hand_over", {}, kHandOverSeconds, [this, place](const AgentReply &reply) {
-        if (reply.exitCode == AgentExit::kExposed) {
-            end();
-            emit finished({RepairState::Planned,
-                           RepairTrouble{Trouble::Exposed, -1, reply.exitCode,
-                                         QString::fromUtf8(reply.output).trimmed()},
-                           {},
-                           {},
-                           false});
-            return;
-        }
-        for (Error &why : unsoundRepairsOnNode(reply.output)) {
-            why.context.insert(QStringLiteral("path"), place.endpoint.display());
-            emit notAdopted(why);
-        }
-        const QVector<Repair> taken = keepUnknown(repairsOnNode(reply.output, place));
-        note(QStringLiteral("mendings: adopt"), QStringLiteral("ok"));
-        end();
-        emit adopted(taken);
-    });
-}
-
-/// What this workstation knows of a repair itself is more than its node does.
-QVector<Repair> Repairer::keepUnknown(const QVector<Repair> &held)
-{
-    QVector<Repair> kept;
-    std::copy_if(held.cbegin(), held.cend(), std::back_inserter(kept), [this](const Repair &repair) {
-        return Journal::adopt(journalsFor(repair.plan.node), repair).has_value();
-    });
-    return kept;
 }
 
 Result<void> Repairer::leave(const QString &id)
