@@ -54,7 +54,9 @@ void append(Artifact &artifact, const QString &section, const QByteArray &text)
 
 } // namespace
 
-OfflineNode::OfflineNode(const QString &id, const QVector<Probe> &probes) : m_id(id), m_sorter(probes)
+OfflineNode::OfflineNode(const QString &id, const QVector<Probe> &probes, TextSorter sorter)
+    : m_id(id),
+      m_sorter(std::move(sorter))
 {
     static const QStringList logs{QStringLiteral("journal"), QStringLiteral("klog"), QStringLiteral("log")};
     for (const Probe &probe : probes) {

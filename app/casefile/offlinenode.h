@@ -16,8 +16,9 @@ namespace gordian {
 
 class OfflineNode {
 public:
-    /// `id` is its name too, unless it is given one.
-    OfflineNode(const QString &id, const QVector<Probe> &probes);
+    /// `id` is its name too, unless it is given one. `sorter` is an unused one for `probes`: its copies share
+    /// the compiled patterns, which take over a megabyte.
+    OfflineNode(const QString &id, const QVector<Probe> &probes, TextSorter sorter);
 
     void setName(const QString &name) { m_name = name; }
     /// Text of any kind, in pieces or whole.

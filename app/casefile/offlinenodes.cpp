@@ -157,7 +157,7 @@ private:
         const QString name = m_names.value(host);
         // The only one keeps the name that it always had.
         const bool isOnly = host.isEmpty() || (m_names.size() < 2 && !m_hasPlaces);
-        OfflineNode made(isOnly ? m_given.m_id : name, m_given.m_probes);
+        OfflineNode made(isOnly ? m_given.m_id : name, m_given.m_probes, m_sorter);
         made.setName(name);
         return m_nodes.emplace(host, std::move(made)).first->second;
     }
@@ -196,6 +196,7 @@ private:
     }
 
     const OfflineNodes &m_given;
+    const TextSorter m_sorter{m_given.m_probes};
     QVector<QVector<HostText>> m_pieces; ///< of each text
     QStringList m_hosts; ///< of each text: whose place it is; short
     Names m_names; ///< of all machines
