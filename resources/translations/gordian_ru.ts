@@ -1723,8 +1723,8 @@ written: %5, line %6</source>
         <translation>Копировать отчёт как Markdown для заявки</translation>
     </message>
     <message>
-        <source>One file that opens in any browser, without a network. Keys, Secrets and passwords are never in it.</source>
-        <translation>Один файл, который открывается в любом браузере без сети. Ключей, объектов Secret и паролей в нём не бывает.</translation>
+        <source>One file that opens in any browser, without a network. Recognized secrets are removed. Review it before you share it.</source>
+        <translation>Один файл, который открывается в любом браузере без сети. Распознанные секреты удалены. Просмотрите его перед отправкой.</translation>
     </message>
     <message>
         <source>With the appendi&amp;x</source>

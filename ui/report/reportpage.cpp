@@ -298,8 +298,8 @@ void ReportPage::retranslate()
     m_emptyAction->setText(tr("Go to &Connect"));
     m_emptyAction->setAccessibleName(tr("Go to Connect"));
     m_title->setText(tr("Hand it over"));
-    m_hint->setText(tr("One file that opens in any browser, without a network. Keys, Secrets and passwords "
-                       "are never in it."));
+    m_hint->setText(tr("One file that opens in any browser, without a network. Recognized secrets are "
+                       "removed. Review it before you share it."));
     m_languageLabel->setText(tr("Language of the report"));
     m_reportLanguage->setAccessibleName(tr("Language of the report"));
     m_embed->setText(tr("&Put the case inside"));
