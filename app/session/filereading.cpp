@@ -28,7 +28,8 @@ namespace {
 /// not: the lines that it quotes would be diagnosed as if they were a log.
 bool isNoCase(const Error &error)
 {
-    return (error.code == ErrorCode::NotAGordianFile && error.context.value(QStringLiteral("bound")) != QLatin1String("caseless"))
+    return (error.code == ErrorCode::NotAGordianFile
+            && error.context.value(QStringLiteral("bound")) != QLatin1String("caseless"))
         || (error.code == ErrorCode::FileNotReadable
             && QFileInfo(error.context.value(QStringLiteral("path"))).isDir());
 }
