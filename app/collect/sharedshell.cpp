@@ -29,7 +29,7 @@ bool changesItsShell(const QString &run)
             R"re(|\bg[npt]_|(?<![&<>|])&(?![&>])|(?:^|[;&|(]|\bthen|\bdo|\belse)\s*\.\s)re"
             R"re(|\b(?:PATH|ROOT|NL|PACE|HOME|LANG|LC_ALL|KUBECONFIG)=|\bunset\s+(?!IFS\b))re"
             R"re(|\b(?:certs|clock|cri|containerd|have|na|number|pids|podlog|privileged|processes|recall|rows|runs|section)re"
-            R"re(|option|setting|show|stamp|theirs|echo|printf|read|true|false|command)\s*\(\))re"),
+            R"re(|operand|option|setting|show|stamp|theirs|echo|printf|read|true|false|command)\s*\(\))re"),
         QRegularExpression::MultilineOption);
     return run.contains(change);
 }

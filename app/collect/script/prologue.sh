@@ -335,7 +335,8 @@ gn_lines() {
     if [ -r "$gn_f" ]; then
         set -- "$3" "$gn_f".*
         [ -e "$2" ] || { gn_log "$gn_f" gn_ending "$1"; return; }
-        set -- "$1" $(ls -t "$gn_f".* 2>/dev/null)
+        gn_k=$(ls -t "$gn_f".* 2>/dev/null)
+        set -- "$1" "${gn_k%%"$NL"*}"
         gn_k=$(gn_log "$gn_f" tail -n "$1" | wc -l)
         number gn_k
         if [ -n "$2" ] && [ "$gn_k" -lt 20 ]; then

@@ -27,7 +27,7 @@ reach() {
   [ "$i" -le 12 ] && [ $# -ge 5 ] || return
   shift 4; ready=$*
   case $a in *:*) a=[$a] ;; esac
-  { curl -sS -k --noproxy '*' --connect-timeout 2 --max-time 4 -o /dev/null "https://$a:$port/healthz" >/dev/null 2>&1; printf 'kubelet %s %s:%s ready %s curl %s\n' "$name" "$a" "$port" "$ready" "$?"; } &
+  { curl -sS -g -k --noproxy '*' --connect-timeout 2 --max-time 4 -o /dev/null "https://$a:$port/healthz" >/dev/null 2>&1; printf 'kubelet %s %s:%s ready %s curl %s\n' "$name" "$a" "$port" "$ready" "$?"; } &
 }
 rows reach "$nodes"
 wait
@@ -37,6 +37,7 @@ i=0
 hook() {
   i=$((i + 1)); [ "$i" -le 12 ] || return
   [ -n "$4" ] || { echo "webhook $1 $2 url"; return; }
+  operand "$3" && operand "$4" || return
   a=$(q -n "$3" get endpoints "$4" -o 'jsonpath={.subsets[*].addresses[*].ip}'); if [ -n "$a" ]; then a=some; else a=none; fi
   printf 'webhook %s %s %s\n' "$1" "$2" "$a"
 }

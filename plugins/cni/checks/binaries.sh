@@ -1,26 +1,30 @@
 dirs=
 named() {
   case $1$2 in bin_dir= | bin_dirs=) ;; *) return ;; esac
-  IFS="[]\"', "; for d in ${ROW#*=}; do dirs=$dirs${d:+ $d}; done; unset IFS
+  set -f; IFS="[]\"', "; for d in ${ROW#*=}; do dirs=$dirs${d:+ $d}; done; unset IFS
 }
 have containerd && recall dump containerd config dump && rows named "$dump"
 [ -n "$dirs" ] || [ ! -d "$ROOT/etc/crio" ] || dirs=$(cat "$ROOT"/etc/crio/crio.conf "$ROOT"/etc/crio/crio.conf.d/*.conf 2>/dev/null | sed -n '/^[[:space:]]*plugin_dirs *=/,/\]/p' | sed 's/.*=//; s/#.*//' | tr -d '[]",' | tr '\n' ' ')
 own={path.cni-programs}
 [ -n "$dirs" ] || [ "$own" = /opt/cni/bin ] || [ ! -d "$ROOT$own" ] || dirs=$own
 seen=' '
+set -f
 for d in $dirs /opt/cni/bin /usr/lib/cni /usr/libexec/cni; do
   case $seen in *" $d "*) continue;; esac
   seen="$seen$d "
   [ -d "$ROOT$d" ] || { echo "missing $d"; continue; }
   echo "directory $d"
-  for f in "$ROOT$d"/*; do
+  set +f; set -- "$ROOT$d"/*; set -f
+  for f; do
     [ -f "$f" ] || continue
     if [ -x "$f" ] && [ -s "$f" ]; then echo "program ${f#"$ROOT"}"; else echo "unusable ${f#"$ROOT"}"; fi
   done
 done
 first=
+set +f
 for f in "$ROOT"{path.cni-config}/*; do case $f in *.conf | *.conflist | *.json) first=${f##*/}; break ;; esac; done
 [ -n "$first" ] || exit 0
+set -f
 types=$(awk '{ text = text $0 }
   END { gsub(/"policy"[ \t\r]*:[ \t\r]*[{][^}]*[}]/, "", text)
     while (match(text, /"type"[ \t\r]*:[ \t\r]*"[A-Za-z0-9._-]+"/)) {

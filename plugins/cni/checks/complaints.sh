@@ -11,7 +11,7 @@ setting dir 'conf_dir =' "$ROOT{path.runtime-config}"
 dir=$ROOT$dir; newest=0; clock; now=$NOW
 set --
 for f in "$dir"/*.conf "$dir"/*.conflist "$dir"/*.json; do [ -f "$f" ] && set -- "$@" "$f"; done
-for t in $(stat -c %Z "$@" 2>/dev/null); do [ "$t" -le "$newest" ] || newest=$t; done
+for t in $(stat -c %Z -- "$@" 2>/dev/null); do [ "$t" -le "$newest" ] || newest=$t; done
 number now newest; [ "$newest" -gt 0 ] || exit 0
 echo "config-age $((now - newest))"
 # proc_pid_stat(5): the 22nd field is its start, in hundredths of a second since the boot.

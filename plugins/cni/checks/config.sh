@@ -9,7 +9,7 @@ if [ -d "$ROOT$dir" ]; then
   set --
   for f in "$ROOT$dir"/*; do [ -e "$f" ] && set -- "$@" "${f##*/}"; done
   if ! have stat; then for f; do echo "file - - - $f"; done
-  elif [ $# -gt 0 ]; then (cd "$ROOT$dir" && exec stat -c 'file %Y %s %a %n' -- "$@"); fi 2>/dev/null
+  elif [ $# -gt 0 ]; then (cd -- "$ROOT$dir" && exec stat -c 'file %Y %s %a %n' -- "$@"); fi 2>/dev/null
 else
   echo "missing $dir"
 fi

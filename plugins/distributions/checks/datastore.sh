@@ -1,5 +1,5 @@
 {use:knock}
-size() { set -- "$1" $(du -sk "$2" 2>/dev/null); echo "datastore $1 ${2:-0} kB"; }
+size() { kb=$(du -sk "$2" 2>/dev/null); kb=${kb%%[!0-9]*}; echo "datastore $1 ${kb:-0} kB"; }
 # Of the endpoint only host and port are said or used: the account stands before them, and may stand after them.
 reach() {
   case $v in mysql://*) kind=MySQL port=3306 ;; postgres*://*) kind=PostgreSQL port=5432 ;; http*) kind=etcd port=2379 ;;

@@ -6,7 +6,7 @@ member() {
   case $address in '' | *[!]A-Za-z0-9.:[-]*) return ;; esac
   [ "$role" = 0 ] || { echo "reserve $address"; return; }
   # It speaks no HTTP: only the connection counts.
-  took=$(curl -s --noproxy '*' --max-time 2 -o /dev/null -w '%{time_connect}' "http://$address/")
+  took=$(curl -s -g --noproxy '*' --max-time 2 -o /dev/null -w '%{time_connect}' "http://$address/")
   number voters open; voters=$((voters + 1))
   case $took in *[1-9]*) open=$((open + 1)); echo "voter $address open" ;; *) echo "voter $address closed" ;; esac
 }

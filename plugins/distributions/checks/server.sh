@@ -10,7 +10,7 @@ case $v in '' | *[!]A-Za-z0-9.:[-]*) na no-plain-address ;; *:*[!0-9]* | *:*) ;;
 knock "$v"
 name=${v%:*} address=
 first() { address=${address:-$1}; }
-[ "$state" = unresolved ] || rows first "$(timeout 3 getent ahosts "$name")"
+[ "$state" = unresolved ] || ! operand "$name" || rows first "$(timeout 3 getent ahosts "$name")"
 # A server that runs may well be told a name that leads to itself: then it answers.
 recall own ip -o addr show
 case $state:$own in closed:*" $address/"*) state=itself ;; esac

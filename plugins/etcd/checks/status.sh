@@ -10,7 +10,7 @@ id=
 if ! have etcdctl; then
   have crictl || na no-etcdctl
   id=$(cri ps --label io.kubernetes.pod.namespace=kube-system --state Running --name '^etcd$' -q 2>/dev/null); id=${id%%"$NL"*}
-  [ -n "$id" ] || na etcd-container-not-running
+  operand "$id" || na etcd-container-not-running
 fi
 ctl() {
   if [ -n "$id" ]; then cri exec --sync "$id" etcdctl --endpoints="$u" --cacert="$ca" --cert="$cert" --key="$kf" --command-timeout=2s --dial-timeout=2s "$@" 2>&1

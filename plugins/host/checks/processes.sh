@@ -1,7 +1,7 @@
 section programs
 k=0; l=0
 tasks=
-for t in "$ROOT"{path.runtime-state}/io.containerd.runtime.v2.task/*/*; do [ -e "$t" ] && tasks=$tasks${t##*/}$NL; done
+for t in "$ROOT"{path.runtime-state}/io.containerd.runtime.v2.task/*/*; do [ -e "$t" ] && operand "${t##*/}" && tasks=$tasks${t##*/}$NL; done
 has_task() { for t in $tasks; do case $1 in *"-id$t-"*) return 0 ;; esac; done; return 1; }
 pids kubelet containerd dockerd crio containerd-shim
 for p in $PIDS; do

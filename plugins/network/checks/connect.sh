@@ -2,7 +2,7 @@ server() { setting v server: "$1"; case $v in https://*) v=${v#*//}; v=${v%%/*};
 joined() { said=$said${said:+ }$ROW; }
 try() {
   if have curl; then
-    o=$(curl -sS -k ${3:+--http1.1 --cert "$3" --key "$4"} --noproxy '*' --connect-timeout 2 --max-time 4 -o /dev/null -w '%{http_code} %{time_connect}' "https://$2/" 2>&1); code=$?
+    o=$(curl -sS -g -k ${3:+--http1.1 --cert "$3" --key "$4"} --noproxy '*' --connect-timeout 2 --max-time 4 -o /dev/null -w '%{http_code} %{time_connect}' "https://$2/" 2>&1); code=$?
     said=; rows joined "$o"
     printf 'connect %s %s curl=%s %s\n' "$1" "$2" "$code" "$said"
   else
@@ -25,7 +25,7 @@ server "$ROOT{path.admin-kubeconfig}"; d=$v
 if [ -n "$a" ]; then soon local 127.0.0.1:6443; soon own "$a:6443"; soon kubelet "$a:10250"; fi
 # Behind a balancer of its own, the node's address is the one that it would leave by. Nothing is sent there.
 h=${s%%:*}; [ "$h" != localhost ] || h=192.0.2.1
-w='' way=; [ -n "$a" ] || [ -z "$s" ] || ! have ip || way=$(ip -4 route get "$h" 2>/dev/null)
+w='' way=; [ -n "$a" ] || ! operand "$h" || ! have ip || way=$(ip -4 route get "$h" 2>/dev/null)
 case $way in *' src '*) w=${way#* src }; w=${w%%[!0-9.]*} ;; esac
 # A worker that has the API's address itself asks itself; a bridge for containers or guests leads to no other node.
 case $way in 'local 127.'*) ;; local* | *' dev br-'????????????' '* | *' dev docker'* | *' dev virbr'* | *' dev podman'*) printf 'way %s\n' "${way%% src *}" ;; esac

@@ -3,8 +3,8 @@ show "$ROOT/etc/hosts" "$ROOT/etc/resolv.conf" "$ROOT/run/systemd/resolve/resolv
 section lookups
 [ -e "$ROOT/etc/hosts" ] || echo 'absent /etc/hosts'
 found() { a="$a$1 "; }
-lookup() { a=; rows found "$(getent hosts "$1" 2>/dev/null)"; printf 'lookup %s = %s\n' "$1" "$a"; }
-have getent || lookup() { a=; rows found "$(nslookup "$1" 2>/dev/null | sed -n '3,$s/^Address[^:]*: *//p')"; printf 'lookup %s = %s\n' "$1" "$a"; }
+lookup() { a=; operand "$1" && rows found "$(getent hosts "$1" 2>/dev/null)"; printf 'lookup %s = %s\n' "$1" "$a"; }
+have getent || lookup() { a=; operand "$1" && rows found "$(nslookup "$1" 2>/dev/null | sed -n '3,$s/^Address[^:]*: *//p')"; printf 'lookup %s = %s\n' "$1" "$a"; }
 server "$ROOT{path.kubelet-kubeconfig}"; s=${v%:*}
 # Before anything is looked up: where this matters, that takes long.
 while read -r address names; do

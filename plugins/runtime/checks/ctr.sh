@@ -25,7 +25,7 @@ recorded() {
   [ "$kind" = sandbox ] || printf '    "%s": "%s",\n' io.kubernetes.container.name "${name%%_*}"
 }
 n=0 ids=
-each() { n=$((n + 1)); [ "$1" = CONTAINER ] || [ $n -gt 151 ] || recorded "$1" || ids="$ids $1"; }
+each() { n=$((n + 1)); [ "$1" = CONTAINER ] || [ $n -gt 151 ] || ! operand "$1" || recorded "$1" || ids="$ids $1"; }
 rows each "$all"
 [ -z "$ids" ] || for id in $ids; do
   section "$id"

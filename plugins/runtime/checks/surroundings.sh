@@ -6,7 +6,7 @@ seen=$NL
 handler() {
   case $seen in *"$NL$ROW$NL"*) return ;; esac
   seen=$seen$ROW$NL
-  case $ROW in /*) [ -x "$ROOT$ROW" ] && s=present || s=missing ;; *) have "$ROW" && s=present || s=missing ;; esac
+  case $ROW in /*) [ -x "$ROOT$ROW" ] && s=present || s=missing ;; *) operand "$ROW" && have "$ROW" && s=present || s=missing ;; esac
   echo "handler-program $ROW $s"
 }
 rows handler "$(sed -n 's/^ *BinaryName *= *["'"'"']\([^"'"'"']*\)["'"'"'].*/\1/p' "$ROOT{path.runtime-config}" 2>/dev/null)"

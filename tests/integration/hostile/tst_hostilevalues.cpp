@@ -78,6 +78,8 @@ private slots:
     void nothingRuns_data();
     void nothingRuns();
     void uncheckedNumbersWouldRun();
+    void numberChecksEveryVariable();
+    void valuesAreNeitherOptionsNorPatterns();
 
 private:
     Run ask(const QStringList &shell, const QString &before) const;
@@ -230,6 +232,48 @@ void TestHostileValues::uncheckedNumbersWouldRun()
         ask({QStringLiteral("bash"), QStringLiteral("--posix")}, QStringLiteral("number() { :; }\n"));
     QVERIFY(run.ended);
     QVERIFY(hasRun());
+}
+
+void TestHostileValues::numberChecksEveryVariable()
+{
+    Probe probe;
+    probe.id = QStringLiteral("numbers");
+    probe.run = QStringLiteral("a=x b=0xz c='y[0]' d=07; number a b c d; echo $? $a $b $c $d");
+    QCOMPARE(collect(plainShell(), {{probe}}, ScriptLimits())["numbers"].output, QByteArray("1 0 0 0 7\n"));
+}
+
+void TestHostileValues::valuesAreNeitherOptionsNorPatterns()
+{
+    test::MadeNode node;
+    QVERIFY(node.make("\n=== file /etc/kubernetes/kubelet.conf\nserver: https://-hostile:6443\n"
+                      "=== file /etc/kubernetes/admin.conf\nserver: https://host[1-9]:6443\n"
+                      "=== file /proc/sys/kernel/hostname\n-hostile\n"
+                      "=== file /etc/kubernetes/manifests/etcd.yaml\n- --listen-metrics-urls=-hostile\n"));
+    QVERIFY(node.putFile(QStringLiteral("/expanded"), "x"));
+    const QByteArray pattern = node.root().toUtf8() + "/expan*";
+    QVERIFY(node.putFile(QStringLiteral("/etc/default/kubelet"), "KUBELET_EXTRA_ARGS=--node-ip=" + pattern));
+    QFile calls(node.path(QStringLiteral("calls")));
+    for (const char *name : {"getent", "crictl", "ctr", "curl", "ip", "kubectl", "containerd"}) {
+        QVERIFY(node.putProgram(QLatin1String(name),
+                                "echo \"${0##*/} $*\" >>'" + calls.fileName().toUtf8()
+                                    + "'\nprintf '%s\\n' -hostile '\"uid\" b -hostile -hostile' 'bin_dir = \""
+                                    + pattern + "\"' '" + pattern + "'"));
+    }
+    ShellSetup setup = plainShell();
+    setup.environment = node.environment();
+    const Run run = collect(setup, {m_plugins.knowledge().probes()}, ScriptLimits(),
+                            m_plugins.knowledge().distributions());
+    QVERIFY(run["cni.binaries"].output.contains("/expan*"));
+    for (const Artifact &artifact : run.artifacts) {
+        QVERIFY2(!artifact.output.contains("/expanded"), qPrintable(artifact.probe));
+    }
+    QVERIFY(calls.open(QIODevice::ReadOnly));
+    const QByteArray all = calls.readAll();
+    QVERIFY(all.contains("getent hosts") && all.contains("Exited") && all.contains("host[1-9]"));
+    for (const QByteArray &call : all.split('\n')) {
+        QVERIFY2(!call.contains(" -hostile") && !call.contains("/expanded"), call.constData());
+        QVERIFY2(!call.contains("host[1-9]") || call.contains(" -g "), call.constData());
+    }
 }
 
 QTEST_GUILESS_MAIN(TestHostileValues)

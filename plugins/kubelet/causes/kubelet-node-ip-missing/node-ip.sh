@@ -6,7 +6,7 @@ pids kubelet
 for p in $PIDS; do arguments "$p"; flag node-ip && flags=$v; done
 [ -n "$flags" ] || na no-node-ip
 recall own ip -o addr show || exit 0
-IFS=,
+set -f; IFS=,
 for a in $flags; do
   case $a in 0.0.0.0 | ::) continue ;; esac
   case $own in *" $a/"*) echo "node-ip $a here" ;; *) case $a in *:*) ;; *) echo "node-ip $a missing" ;; esac ;; esac

@@ -1,6 +1,6 @@
 # Any answer will do, a refusal by the API too.
 try() {
-  if curl -s -k --noproxy '*' --connect-timeout 2 --max-time 4 -o /dev/null "https://$1/livez"; then echo "upstream $1 answers"; else echo "upstream $1 silent"; fi
+  if curl -s -g -k --noproxy '*' --connect-timeout 2 --max-time 4 -o /dev/null "https://$1/livez"; then echo "upstream $1 answers"; else echo "upstream $1 silent"; fi
 }
 # nginx: server ADDRESS; haproxy: server NAME ADDRESS
 servers() {

@@ -1,10 +1,13 @@
 n=0
-for d in $(ls -td "$ROOT"/var/log/pods/*/*/ 2>/dev/null); do
+container() {
+  d=$ROW
   p=${d#"$ROOT"/var/log/pods/}; pod=${p%%/*}; c=${p#*/}; c=${c%/}
   ns=${pod%%_*}; rest=${pod#*_}; name=${rest%_*}
-  case $ns in kube-system|calico-system|tigera-operator|kube-flannel) continue;; esac
-  set -- "$d"*; [ $# -gt 1 ] || continue
-  n=$((n + 1)); [ $n -le 5 ] || break
+  case $ns in kube-system|calico-system|tigera-operator|kube-flannel) return;; esac
+  operand "$name" || return
+  set -- "$d"*; [ $# -gt 1 ] || return
+  n=$((n + 1)); [ $n -le 5 ] || return
   podlog "$ns" "$name" "$c" 40
-done
+}
+rows container "$(ls -td "$ROOT"/var/log/pods/*/*/ 2>/dev/null)"
 [ $n -gt 0 ] || na no-restarting-pod
