@@ -35,7 +35,7 @@ tell() {
 [ ! -r "$v" ] || rows tell "$(awk '$1 == "interface" && !told[$2]++ {print "vip-interface", $2} /virtual_ipaddress[ \t]*\{/ {on = 1; next} /\}/ {on = 0}
   on && $1 ~ /^[0-9]/ {split($1, p, "/"); if (!told[p[1]]++) print "vip", p[1]}' "$v")"
 set -- "$m"/kube-vip*.yaml
-[ ! -r "$1" ] || rows tell "$(awk '/name: *(vip_interface|address)[ \t]*$/ {n = ($NF == "address") ? "vip" : "vip-interface"; getline; gsub(/"/, ""); print n, $NF}' "$@")"
+[ ! -r "$1" ] || rows tell "$(awk '/name: *(vip_interface|address)[ \t]*$/ {n = ($NF == "address") ? "vip" : "vip-interface"; getline; gsub(/"/, ""); if ($1 == "value:") print n, $2}' "$@")"
 section settings
 x=; read -r x 2>/dev/null <"$ROOT/proc/sys/net/ipv4/ip_nonlocal_bind"
 echo "nonlocal-bind $x"

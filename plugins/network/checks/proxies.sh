@@ -30,9 +30,12 @@ fi
 section files
 grep -i -H -E '(https?|no|all)_proxy' "$ROOT/etc/environment" "$ROOT"/etc/profile.d/*.sh 2>/dev/null
 section manifests
-grep -i -H -A1 -E 'name: *"?(https?|no)_proxy' "$ROOT"{path.manifests}/*.yaml 2>/dev/null
+# Only the variable itself: the rest of its line, or the next one, may belong to another.
+grep -i -H -A1 -E 'name: *"?(https?|no)_proxy' "$ROOT"{path.manifests}/*.yaml 2>/dev/null |
+  grep -i -E '^[^ ]*[.]yaml(:[ -]*name: *"?(https?|no)_proxy"?[[:space:]]*$|- *value: )'
 none=$?
 section coverage
+set -f
 echo 'looked yes'
 flag() { sed -n "s#^ *- [\"']\{0,1\}--$2=\([^\"' ]*\).*#\1#p" "$ROOT{path.manifests}/$1.yaml" 2>/dev/null | head -n 1 | tr ',' ' '; }
 ranges() { for r in $(flag "$2" "$3"); do printf '%s=%s ' "$1" "$r"; done; }
