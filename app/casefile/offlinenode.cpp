@@ -77,7 +77,7 @@ void OfflineNode::add(const KeptText &text)
 
 void OfflineNode::addPart(const QString &probe, const QString &section, const KeptText &text)
 {
-    const QByteArray shown = withoutSecrets(text.bytes);
+    const QByteArray shown = withoutSecrets(text.bytes, section);
     m_parts[probe].append({section, shown.endsWith('\n') ? shown : shown + '\n'});
     m_texts.append(shown);
     if (text.shortened) {

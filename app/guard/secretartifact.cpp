@@ -14,7 +14,9 @@ Artifact withoutSecrets(Artifact artifact)
     artifact.errors = withoutSecrets(artifact.errors);
     // Each part by itself: a value that one file leaves open does not go on in the next.
     QMap<qsizetype, qsizetype> places{{0, 0}, {artifact.output.size(), 0}}; // before, and after
+    QMap<qsizetype, QString> names;
     for (const Section &part : std::as_const(artifact.sections)) {
+        names.insert(part.offset, part.name);
         places.insert(part.offset, 0);
         places.insert(part.offset + part.length, 0);
     }
@@ -23,7 +25,8 @@ Artifact withoutSecrets(Artifact artifact)
         place.value() = shown.size();
         const auto next = std::next(place);
         if (next != places.end()) {
-            shown += withoutSecrets(artifact.output.mid(place.key(), next.key() - place.key()));
+            shown += withoutSecrets(artifact.output.mid(place.key(), next.key() - place.key()),
+                                    names.value(place.key()));
         }
     }
     for (Section &part : artifact.sections) {

@@ -3,7 +3,9 @@
 
 #include "guard/secretfilter.h"
 
+#include "guard/allowlist.h"
 #include "guard/lineends.h"
+#include "guard/secretblobs.h"
 #include "guard/secretlines.h"
 #include "guard/secretmanifest.h"
 #include "guard/secretnames.h"
@@ -21,34 +23,6 @@ namespace gordian {
 
 namespace {
 
-/// What a log says without when and who is read as in a file; a line may end as Windows writes it.
-struct Parts {
-    explicit Parts(std::string_view line);
-
-    std::string_view head;
-    std::string_view text;
-    std::string_view tail;
-    bool isLogged;
-};
-
-Parts::Parts(std::string_view line)
-{
-    static const BytePattern logged("^([0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[^ ]+ "
-                                    R"((std(out|err) [FP]|[^ ]+ [^ ]+\[[0-9]+\]:)|)"
-                                    "[A-Z][a-z][a-z] [ 0-9][0-9] [0-9:]+ [^ ]+ [^ ]+:|"
-                                    R"((\[[ 0-9.]+\] )?[a-z][a-z0-9_.-]*\[[0-9][0-9][0-9]+\]:) )");
-    const size_t length = line.size() - (!line.empty() && line.back() == '\r' ? 1 : 0);
-    tail = line.substr(length);
-    static const BytePattern differs(R"(^([+][ \t]*|-)["']?[A-Za-z][A-Za-z0-9_./-]*["']?:([ \t]|$))");
-    head = logged.find(line.substr(0, length));
-    isLogged = !head.empty();
-    // What differs between two manifests is read as it stands in them.
-    if (!isLogged && differs.fits(line.substr(0, length))) {
-        head = line.substr(0, 1);
-    }
-    text = line.substr(head.size(), length - head.size());
-}
-
 /// The rules of script/filter.awk, line by line; only what a line leaves open is remembered.
 class SecretFilter {
 public:
@@ -59,6 +33,8 @@ public:
 private:
     enum class Wait { Nothing, Kind, Path, KeysEnd };
     void join();
+    void gather(std::string_view line);
+    void readGathered();
     void read(std::string_view line);
     bool isKnown(std::string_view text);
     bool isIdle() const;
@@ -66,7 +42,7 @@ private:
     bool isTakenOut(std::string_view text) const;
     void wait(std::string_view line, Wait reason);
     void release();
-    void put(const Parts &parts, const std::string &text);
+    void put(const LineParts &parts, const std::string &text);
     std::string clean(std::string_view text);
 
     QByteArray &m_made;
@@ -80,6 +56,8 @@ private:
     bool m_isPublic = false; ///< within a certificate or a public key
     std::vector<std::string> m_cut; ///< when and who of a line that a container's log has cut
     std::string m_cutText;
+    std::vector<std::pair<std::string, bool>> m_continued; ///< each line, and whether it is in m_joined
+    std::string m_joined;
     /// The last line may have to be changed after all: a variable's value can stand before its name.
     std::optional<std::string> m_held;
 };
@@ -88,7 +66,7 @@ private:
 bool isTelling(std::string_view line)
 {
     static const BytePattern telling(R"re((?i)(kind|data|path|contents?)["']?[ \t]*:| std(out|err) p )re"
-                                     "|-----(begin|end)|private-lines|"
+                                     "|-----(begin|end)|private-lines|\\\\\r?$|[a-z0-9+/_-]{40}|"
                                      + secretWords("SUSPECT"));
     constexpr size_t kLineOfKey = 40;
     // A line of a key, or of a static file of tokens, may stand without any word of these.
@@ -101,7 +79,7 @@ bool SecretFilter::isIdle() const
 {
     return m_unfinished.kind == Unfinished::Kind::Nothing && m_unfinished.below == Unfinished::Below::Nothing
         && m_waiting.empty() && m_cut.empty() && m_manifest.isEmpty() && !m_printed.isExpected()
-        && m_files.isEmpty() && !m_isPublic;
+        && m_files.isEmpty() && !m_isPublic && m_continued.empty();
 }
 
 /// A container's log cuts long lines: they are read as one, which stands where the first part stood.
@@ -114,10 +92,10 @@ void SecretFilter::take(std::string_view line)
     static const BytePattern ofContainer(" std(out|err) [FP] $");
     static const BytePattern isCut(" P $");
     constexpr size_t kLongest = 200000;
-    const Parts parts(line);
+    const LineParts parts(line);
     if (!ofContainer.fits(parts.head) || (m_cut.empty() && !isCut.fits(parts.head))) {
         join();
-        read(line);
+        gather(line);
         return;
     }
     m_cut.emplace_back(parts.head);
@@ -132,7 +110,54 @@ void SecretFilter::join()
     const std::vector<std::string> heads = std::exchange(m_cut, {});
     std::string text = std::exchange(m_cutText, {});
     for (const std::string &head : heads) {
-        read(head + std::exchange(text, {}));
+        gather(head + std::exchange(text, {}));
+    }
+}
+
+/// Lines that end in a backslash are filtered as one first, because a rule may need words from several of
+/// them.
+void SecretFilter::gather(std::string_view line)
+{
+    static const BytePattern comment(R"(^[ \t]*#)");
+    static const BytePattern noCommand(R"(^[ \t]*(#|$))");
+    constexpr size_t kMostLines = 500;
+    constexpr size_t kLongest = 65536;
+    const bool isContinued = line.ends_with('\\') || line.ends_with("\\\r");
+    if (m_continued.empty() && !isContinued) {
+        read(line);
+        return;
+    }
+    const std::string_view text = LineParts(line).text;
+    const bool isFull = m_continued.size() + 1 >= kMostLines;
+    // systemd skips comments between continued lines.
+    const bool isSkipped = comment.fits(text) && !noCommand.fits(m_joined) && !isFull;
+    m_continued.emplace_back(line, !isSkipped);
+    if (isSkipped) {
+        return;
+    }
+    m_joined += text.substr(0, text.size() - (isContinued ? 1 : 0));
+    if (!isContinued || isFull || m_joined.size() > kLongest) {
+        readGathered();
+    }
+}
+
+void SecretFilter::readGathered()
+{
+    static const RE2 blanks("[ \t]+", RE2::Latin1);
+    if (m_continued.empty()) {
+        return;
+    }
+    RE2::GlobalReplace(&m_joined, blanks, " ");
+    // With a word in front, no value is assumed to fill the line.
+    std::string shown = withoutUrlPasswords(withoutRuledSecrets(". " + std::exchange(m_joined, {})));
+    Unfinished unfinished = m_unfinished;
+    std::string nothing;
+    shown = withoutKnownShapes(withoutNamedSecrets(shown, unfinished, m_held ? *m_held : nothing));
+    std::string_view joined = std::string_view(shown).substr(2);
+    for (const auto &[line, isJoined] : std::exchange(m_continued, {})) {
+        const LineParts parts(line);
+        read(isJoined ? std::string(parts.head) + alignedWith(parts.text, joined) + std::string(parts.tail)
+                      : line);
     }
 }
 
@@ -181,7 +206,7 @@ bool SecretFilter::isTakenOut(std::string_view text) const
 void SecretFilter::read(std::string_view line)
 {
     constexpr size_t kLineOfKey = 40;
-    Parts parts(line);
+    LineParts parts(line);
     while (!m_waiting.empty()) {
         if (!isKnown(parts.text)) {
             m_waiting.emplace_back(line);
@@ -247,7 +272,7 @@ void SecretFilter::release()
     m_isReadAgain = false;
 }
 
-void SecretFilter::put(const Parts &parts, const std::string &text)
+void SecretFilter::put(const LineParts &parts, const std::string &text)
 {
     pass(std::string(parts.head) + text + std::string(parts.tail));
 }
@@ -265,6 +290,7 @@ void SecretFilter::pass(std::string_view line)
 void SecretFilter::end()
 {
     join();
+    readGathered();
     while (!m_waiting.empty()) {
         if (m_wait == Wait::Kind) {
             m_manifest.isKnown({}, true);
@@ -284,23 +310,21 @@ std::string SecretFilter::clean(std::string_view text)
     static const BytePattern asksNext(
         "((certificate|private|encryption|unseal|recovery|gossip|join|api|access) key( [0-9]+)?|"
         R"([a-z] (password|token|passphrase)( is)?|following (password|token|passphrase)[a-z ]*):[ \t]*$)");
-    static const BytePattern maybePassword(R"(^[ \t]*- ["']?-p["']?$)");
     static const BytePattern suspect(secretWords("SUSPECT"));
     static const BytePattern putty("^Private-Lines: [0-9]+$");
     static const BytePattern login(R"(^[ \t]*<auth-user-pass>$)");
     static const BytePattern headers(R"re(^[ \t]*\[.*headers?["']?\][ \t]*(#.*)?$)re");
     static const BytePattern beginsPublic("^-----BEGIN (CERTIFICATE|PUBLIC KEY)-----$");
     static const BytePattern encoded("^[A-Za-z0-9+/]+=?=?$");
-    constexpr size_t kLineOfPem = 64;
     // Base64 now and then looks like a token, and a certificate with a hole in it cannot be read.
-    if (m_isPublic && text.size() <= kLineOfPem && encoded.fits(text)) {
+    if (m_isPublic && encoded.fits(text)) {
         return std::string(text);
     }
     m_isPublic = beginsPublic.fits(text);
     const std::string line = withoutListedToken(text);
     const std::string low = lowerCase(line);
     if (!suspect.fits(low)) {
-        return line;
+        return withoutBlobs(line);
     }
     std::string shown = withoutRuledSecrets(line);
     shown = withoutUrlPasswords(shown);
@@ -319,21 +343,18 @@ std::string SecretFilter::clean(std::string_view text)
     }
     std::string nothing;
     shown = withoutNamedSecrets(shown, m_unfinished, m_held ? *m_held : nothing);
-    if (m_unfinished.kind == Unfinished::Kind::Nothing && maybePassword.fits(shown)) {
-        m_unfinished.kind = Unfinished::Kind::OddWord;
-    }
     const size_t end = low.find_last_not_of(" \t");
     if (m_unfinished.kind == Unfinished::Kind::Nothing && end != std::string::npos && low[end] == ':'
         && asksNext.fits(low)) {
         m_unfinished.kind = Unfinished::Kind::Word;
     }
     shown = m_printed.take(shown, low);
-    return withoutKnownShapes(shown);
+    return withoutBlobs(withoutKnownShapes(shown));
 }
 
 } // namespace
 
-QByteArray withoutSecrets(const QByteArray &text)
+QByteArray withoutSecrets(const QByteArray &text, const QString &path)
 {
     if (text.contains('\0') && looksLikeUtf16(text)) {
         const QString read =
@@ -343,7 +364,7 @@ QByteArray withoutSecrets(const QByteArray &text)
     }
     if (hasOtherLineEnds(text)) {
         const PlainLines lines(text);
-        return lines.withOldEnds(withoutSecrets(lines.text()));
+        return lines.withOldEnds(withoutSecrets(lines.text(), path));
     }
     QByteArray made;
     made.reserve(text.size());
@@ -355,7 +376,8 @@ QByteArray withoutSecrets(const QByteArray &text)
     }
     filter.take(left);
     filter.end();
-    return made;
+    return QByteArray::fromStdString(
+        withAllowedValues({made.constData(), size_t(made.size())}, path.toStdString()));
 }
 
 QString withoutSecrets(const QString &text)

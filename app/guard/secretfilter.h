@@ -13,7 +13,8 @@ namespace gordian {
 
 /// The text with each secret replaced by the word `withheld`. Lines stay where they are, and JSON, YAML and
 /// TOML parse as before. Text that has been through it once comes back as it is.
-QByteArray withoutSecrets(const QByteArray &text);
+/// `path` is the file that the text came from, if known: it identifies environment files.
+QByteArray withoutSecrets(const QByteArray &text, const QString &path = {});
 QString withoutSecrets(const QString &text);
 
 } // namespace gordian

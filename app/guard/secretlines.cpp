@@ -3,7 +3,6 @@
 
 #include "guard/secretlines.h"
 
-#include "guard/secretobjects.h"
 #include "guard/secretwords.h"
 
 #include <algorithm>
@@ -149,13 +148,50 @@ std::optional<std::string> untilQuote(std::string_view line, Unfinished &unfinis
 
 } // namespace
 
+LineParts::LineParts(std::string_view line)
+{
+    static const BytePattern logged("^([0-9][0-9][0-9][0-9]-[0-9][0-9]-[0-9][0-9]T[^ ]+ "
+                                    R"((std(out|err) [FP]|[^ ]+ [^ ]+\[[0-9]+\]:)|)"
+                                    "[A-Z][a-z][a-z] [ 0-9][0-9] [0-9:]+ [^ ]+ [^ ]+:|"
+                                    R"((\[[ 0-9.]+\] )?[a-z][a-z0-9_.-]*\[[0-9][0-9][0-9]+\]:) )");
+    const size_t length = line.size() - (!line.empty() && line.back() == '\r' ? 1 : 0);
+    tail = line.substr(length);
+    static const BytePattern differs(R"(^([+][ \t]*|-)["']?[A-Za-z][A-Za-z0-9_./-]*["']?:([ \t]|$))");
+    head = logged.find(line.substr(0, length));
+    isLogged = !head.empty();
+    // What differs between two manifests is read as it stands in them.
+    if (!isLogged && differs.fits(line.substr(0, length))) {
+        head = line.substr(0, 1);
+    }
+    text = line.substr(head.size(), length - head.size());
+}
+
 std::string withoutFirstWord(std::string_view line)
 {
-    static const BytePattern word(R"(^("[^"]*"|'[^']*'|[^- \t"'][^ \t"']*))");
-    const size_t start = indentOf(line);
-    const std::string_view found = word.find(line.substr(start));
-    return std::string(line.substr(0, start)) + withoutValue(found, {})
-        + std::string(line.substr(start + found.size()));
+    static const BytePattern key(R"(^[ \t]*"([^"\\]|\\.)*"[ \t]*:)");
+    static const BytePattern value(R"(^[ \t]*"([^"\\]|\\.)+)");
+    const size_t end = key.fits(line) ? 0 : value.find(line).size();
+    return (end == 0 ? "" : std::string(line.substr(0, indentOf(line))) + "\"withheld")
+        + std::string(line.substr(end));
+}
+
+std::string alignedWith(std::string_view line, std::string_view &joined)
+{
+    static const BytePattern words(R"([^ \t]+)");
+    static const BytePattern changed("^[^ ]*withheld[^ ]*");
+    const std::string end = line.ends_with('\\') ? "\\" : "";
+    line.remove_suffix(end.size());
+    std::string shown;
+    for (std::string_view word = words.find(line); !word.empty(); word = words.find(line)) {
+        const auto start = size_t(word.data() - line.data());
+        shown += line.substr(0, start);
+        line.remove_prefix(start + word.size());
+        joined.remove_prefix(std::min(joined.size(), joined.find_first_not_of(' ')));
+        const std::string_view filtered = joined.starts_with(word) ? word : changed.find(joined);
+        joined.remove_prefix(filtered.size());
+        shown += filtered.empty() ? "withheld" : filtered;
+    }
+    return shown + std::string(line) + end;
 }
 
 std::optional<std::string> continued(std::string_view line, Unfinished &unfinished)

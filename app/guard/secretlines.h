@@ -10,9 +10,21 @@
 
 namespace gordian {
 
+/// What a log says without when and who is read as in a file; a line may end as Windows writes it.
+struct LineParts {
+    explicit LineParts(std::string_view line);
+
+    std::string_view head;
+    std::string_view text;
+    std::string_view tail;
+    bool isLogged;
+};
+
 /// A line that goes on from an earlier one, as it is to be shown; none where it begins anew.
 std::optional<std::string> continued(std::string_view line, Unfinished &unfinished);
-/// The line before ended in a backslash: what its flag asks for is the first word here.
+/// The line above ended with the JSON key of a secret, so this one starts with its value.
 std::string withoutFirstWord(std::string_view line);
+/// One of several continued lines, with its words taken from the start of `joined`, their filtered form.
+std::string alignedWith(std::string_view line, std::string_view &joined);
 
 } // namespace gordian

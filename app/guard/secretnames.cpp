@@ -166,7 +166,7 @@ bool NamedSecrets::findSeparator(SecretName &name)
         return false;
     }
     if (last.fits(text)) {
-        m_unfinished.kind = continues.fits(text) ? Unfinished::Kind::FirstWord : Unfinished::Kind::Word;
+        m_unfinished.kind = continues.fits(text) ? m_unfinished.kind : Unfinished::Kind::Word;
         return false;
     }
     // --password x, and "--password", "x"; not the next flag, nor what kind of value it takes, in a list of

@@ -7,11 +7,24 @@
 #include "guard/secretnames.h"
 #include "guard/secretwords.h"
 
+#include <array>
 #include <deque>
 
 namespace gordian {
 
 namespace {
+
+struct Abbreviation {
+    const char *name;
+    const char *variable; ///< holds the pattern in awk
+    const char *pattern;
+};
+
+constexpr std::array kAbbreviations{
+    Abbreviation{"<q>", "Q", R"(\\*["'])"},
+    Abbreviation{"<s>", "S", R"((["', \\]+))"},
+    Abbreviation{"<w>", "W", R"(([^ "',;|&\\]|\\+[^"'n \\])+)"},
+};
 
 /// A line of the file, with what its abbreviations stand for.
 struct RuleText {
@@ -45,9 +58,9 @@ const QList<RuleText> &ruleTexts()
             if (line.isEmpty() || line.startsWith('#')) {
                 continue;
             }
-            line.replace("<q>", R"(\\*["'])")
-                .replace("<s>", R"((["', \\]+))")
-                .replace("<w>", R"(([^ "',;|&\\]|\\+[^"'n \\])+)");
+            for (const Abbreviation &each : kAbbreviations) {
+                line.replace(each.name, each.pattern);
+            }
             const QList<QByteArray> fields = line.replace(" ~~ ", "\n").split('\n');
             const bool isJudged = fields.value(2).startsWith('?');
             read.append({fields.value(0), fields.value(1), fields.value(2).mid(isJudged ? 1 : 0),
@@ -64,6 +77,16 @@ QByteArray inAwk(QByteArray pattern)
     return '"' + pattern.replace('\\', "\\\\").replace('"', "\\\"").replace('\'', "\\047") + '"';
 }
 
+/// The same, with variables in place of the abbreviations.
+QByteArray abbreviated(const QByteArray &pattern)
+{
+    QByteArray text = inAwk(pattern);
+    for (const Abbreviation &each : kAbbreviations) {
+        text.replace(inAwk(each.pattern).mid(1).chopped(1), '"' + QByteArray(each.variable) + '"');
+    }
+    return text;
+}
+
 /// The same between two slashes.
 QByteArray inProgram(QByteArray pattern)
 {
@@ -74,13 +97,13 @@ QByteArray inProgram(QByteArray pattern)
 QByteArray holdsInAwk(const QByteArray &words)
 {
     if (words.contains('[') || words.contains('(') || words.contains('.')) {
-        return "low ~ /" + words + '/';
+        return "low~/" + words + '/';
     }
     QByteArrayList tests;
     for (const QByteArray &word : words.split('|')) {
-        tests.append("index(low, " + inAwk(word) + ')');
+        tests.append("index(low," + inAwk(word) + ')');
     }
-    return tests.join(" || ");
+    return tests.join("||");
 }
 
 std::string withoutSecretsOf(const Rule &rule, std::string_view line)
@@ -147,12 +170,16 @@ std::string withoutToldOutput(std::string_view line)
 QByteArray rulesInAwk()
 {
     QByteArray made;
+    for (const Abbreviation &each : kAbbreviations) {
+        made += QByteArray(each.variable) + '=' + inAwk(each.pattern) + '\n';
+    }
     for (const RuleText &rule : ruleTexts()) {
         // gawk and busybox compile a pattern out of a text anew each time, one of the program once: it tells
         // whether there is anything to look for.
-        made += "if ((" + holdsInAwk(rule.word) + ") && s ~ /(" + inProgram(rule.before) + ")("
-            + inProgram(rule.secret) + ")/) s = behind(s, " + inAwk(rule.before) + ", " + inAwk(rule.secret)
-            + ", " + inAwk(rule.after) + ", " + (rule.isJudged ? "1" : "0") + ")\n";
+        made += "if((" + holdsInAwk(rule.word) + ")&&s~/" + inProgram(rule.before) + "/)s=behind(s,"
+            + abbreviated(rule.before) + ',' + abbreviated(rule.secret)
+            + (rule.isJudged || !rule.after.isEmpty() ? ',' + abbreviated(rule.after) : QByteArray())
+            + (rule.isJudged ? ",1)\n" : ")\n");
     }
     return made;
 }

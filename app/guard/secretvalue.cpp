@@ -349,11 +349,10 @@ Shown shownValue(std::string_view text, const SecretName &name, Unfinished &unfi
         Shown rest = shownValue(text.substr(kind.size()), name, unfinished);
         return {rest.length + kind.size(), std::string(kind) + rest.text};
     }
-    if (standsBelow(text, name, unfinished)) {
-        return {};
-    }
-    if (text == "\\") {
+    if (name.isQuoted && text.empty()) {
         unfinished.kind = Unfinished::Kind::FirstWord;
+    }
+    if (standsBelow(text, name, unfinished)) {
         return {};
     }
     if (beginsObject(text, name, unfinished)) {

@@ -21,8 +21,8 @@ struct Unfinished {
         Array, ///< until the closing bracket
         Value, ///< a variable's name was a secret's: its value follows
         Word, ///< a flag ended its line: its value follows
-        FirstWord, ///< the same, and a backslash said that the line goes on
-        OddWord, ///< after a flag that may be a password's
+        FirstWord, ///< a JSON key ended its line: the next one starts with its value
+        OddWord, ///< a value was announced, but an empty line came first
         Quote, ///< until `closing`, which may never come
         PrivateKey,
     };

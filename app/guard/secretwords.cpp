@@ -58,7 +58,8 @@ const QHash<QByteArray, QByteArray> &lists()
 {
     static const QHash<QByteArray, QByteArray> all = [] {
         QHash<QByteArray, QByteArray> read;
-        for (const QByteArray &line : guardText("secretwords.txt").split('\n')) {
+        const QByteArray lines = guardText("secretwords.txt") + guardText("allowlist.txt");
+        for (const QByteArray &line : lines.split('\n')) {
             const qsizetype space = line.indexOf(' ');
             if (space > 0 && !line.startsWith('#')) {
                 read.insert(line.first(space), line.mid(space + 1));
@@ -66,23 +67,30 @@ const QHash<QByteArray, QByteArray> &lists()
         }
         read["SUSPECT"].replace("@TRIGGERS@", ruleWords()).replace("@STEMS@", read.value("STEMS"));
         read["SUSPECT"] = shortest(read.value("SUSPECT"));
+        read["ARGUMENTS"]
+            .replace("@ROOTS@", read.value("ROOTS"))
+            .replace("@KNOWN_PROGRAMS@", read.value("KNOWN_PROGRAMS"));
         return read;
     }();
     return all;
 }
 
-/// A line of awk without blanks around its operators, as far as no string or expression can have begun: it
-/// travels to every node.
+/// A line of awk without optional blanks, because it is sent to every node. A line with a division must have
+/// no second slash, which would make it look like a regular expression.
 QByteArray tight(const QByteArray &line)
 {
-    const qsizetype literal =
-        std::find_if(line.cbegin(), line.cend(), [](char c) { return c == '"' || c == '/'; }) - line.cbegin();
-    QByteArray code = line.left(literal);
-    for (const QByteArray spaced :
-         {", ", "; ", " = ", " == ", " && ", " || ", " < ", " > ", " ~ ", " != ", " ? ", " : ", "{ ", " {"}) {
-        code.replace(spaced, spaced.trimmed());
+    static const BytePattern literal(R"re(^("([^"\\]|\\.)*"|/([^/\\]|\\.)+/))re");
+    static const BytePattern needsNoBlank(R"(([,;{}=<>~&|?:*%")+-]|\b(if|for|while))$)");
+    static const BytePattern followsDirectly(R"(^ ([{}=<>!~&|?:*%"]|[+-][ =]))");
+    std::string code;
+    for (std::string_view rest(line.constData(), size_t(line.size())); !rest.empty();) {
+        const std::string_view token = rest.substr(0, std::max<size_t>(1, literal.find(rest).size()));
+        if (token != " " || !(needsNoBlank.fits(code) || followsDirectly.fits(rest))) {
+            code += token;
+        }
+        rest.remove_prefix(token.size());
     }
-    return code + line.mid(literal);
+    return QByteArray::fromStdString(code);
 }
 
 } // namespace
@@ -137,12 +145,12 @@ std::string secretWords(const char *name)
     return words.toStdString();
 }
 
-QByteArray filterProgram()
+static QByteArray assembledProgram()
 {
     QByteArray program;
-    for (const char *file :
-         {"secretvalue.awk", "secretnames.awk", "secretshapes.awk", "secretrules.awk", "secretlines.awk",
-          "secretobjects.awk", "secretmanifest.awk", "secretoutput.awk", "filter.awk"}) {
+    for (const char *file : {"secretvalue.awk", "secretnames.awk", "secretshapes.awk", "secretrules.awk",
+                             "secretlines.awk", "secretobjects.awk", "secretmanifest.awk", "secretoutput.awk",
+                             "secretblobs.awk", "allowlist.awk", "allowedlists.awk", "filter.awk"}) {
         for (const QByteArray &line : guardText(file).split('\n')) {
             const QByteArray bare = line.trimmed();
             if (!bare.isEmpty() && !bare.startsWith('#')) {
@@ -154,6 +162,12 @@ QByteArray filterProgram()
     for (auto list = lists().cbegin(); list != lists().cend(); ++list) {
         program.replace('@' + list.key() + '@', list.value());
     }
+    return program;
+}
+
+QByteArray filterProgram()
+{
+    static const QByteArray program = assembledProgram();
     return program;
 }
 

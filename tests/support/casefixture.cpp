@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "support/casefixture.h"
+#include "guard/secretartifact.h"
 #include "support/sourcetree.h"
 
 #include <QDir>
@@ -221,7 +222,8 @@ private:
         if (m_artifact) {
             endSection();
             m_artifact->outputBytes = m_artifact->output.size();
-            m_case.put(*m_artifact);
+            // Rules must work with what the filter lets leave a node.
+            m_case.put(withoutSecrets(*m_artifact));
             m_artifact.reset();
         }
     }

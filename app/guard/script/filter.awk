@@ -8,16 +8,16 @@
 # Any awk: no intervals, no gensub; a slash in brackets is written \057, since busybox takes \/ there for two characters and
 # others end the expression at a bare one. No apostrophe: a shell quotes this text.
 #
-# The first line is "NONCE CAP": the mark of frames, and how many bytes may leave (0: all). "NONCE M MARK" names the mark
-# of sections. The writer adds one line end, since awk cannot tell whether the last line had one.
+# The first line is "NONCE CAP [PATH]": the mark of frames, how many bytes may leave (0: all), and the file that follows.
+# "NONCE M MARK" names the mark of sections. The writer adds one line end, since awk cannot tell whether the last line had one.
 
 function cleaned(s, low) {
     # Base64 now and then looks like a token, and a certificate with a hole in it cannot be read.
-    if (public && length(s) < 65 && s ~ /^[A-Za-z0-9+\057]+=?=?$/) return s
+    if (public && s ~ /^[A-Za-z0-9+\057]+=?=?$/) return s
     public = s ~ /^-----BEGIN (CERTIFICATE|PUBLIC KEY)-----$/
     if (index(s, ",") && !index(s, " ")) s = listed(s)
     low = tolower(s)
-    if (low !~ /@SUSPECT@/) return s
+    if (low !~ /@SUSPECT@/) return blobs(s)
     if (low ~ /@TRIGGERS@/) s = ruled(s)
     if (index(s, "://")) s = urls(s)
     if (index(s, "-----")) s = pem(s)
@@ -27,10 +27,9 @@ function cleaned(s, low) {
     if (s ~ /^[ \t]*<auth-user-pass>$/) { state = "long"; closing = "</" }
     if (low ~ /headers?["\047]?\][ \t]*(#.*)?$/ && s ~ /^[ \t]*\[/) { below = 0; how = "table" }
     s = keyed(s)
-    if (state == "" && s ~ /^[ \t]*- ["\047]?-p["\047]?$/) state = "odd"
     if (state == "" && low ~ /((certificate|private|encryption|unseal|recovery|gossip|join|api|access) key( [0-9]+)?|[a-z] (password|token|passphrase)( is)?|following (password|token|passphrase)[a-z ]*):[ \t]*$/) state = "next"
     s = typed(s, low)
-    return shapes(s)
+    return blobs(shapes(s))
 }
 
 # What a log says without when and who is read as in a file; a line may end as Windows writes it.
@@ -56,16 +55,44 @@ function take(s, x, n, i) {
         join()
     } else {
         if (begun) join()
-        read_(s)
+        gather(s)
     }
 }
 
 function join(n, i) {
     n = begun
     begun = 0
-    read_(cut[1] text)
+    gather(cut[1] text)
     text = ""
-    for (i = 2; i <= n; i++) read_(cut[i])
+    for (i = 2; i <= n; i++) gather(cut[i])
+}
+
+# Lines that end in a backslash are filtered as one first, because a rule may need words from several of them.
+function gather(s, x) {
+    if (!gathered && s !~ /\\\r?$/) { read_(s); return }
+    x = parts(s)
+    continued[++gathered] = s
+    # systemd skips comments between continued lines.
+    if (x ~ /^[ \t]*#/ && joined !~ /^[ \t]*(#|$)/ && gathered < 500) { skipped[gathered] = 1; return }
+    skipped[gathered] = 0
+    s = sub(/\\$/, "", x)
+    joined = joined x
+    if (!s || gathered >= 500 || length(joined) > 65536) readGathered()
+}
+
+function readGathered(n, i, x, was) {
+    n = gathered
+    gathered = 0
+    was = state
+    gsub(/[ \t]+/, " ", joined)
+    # With a word in front, no value is assumed to fill the line.
+    joined = substr(shapes(keyed(reversed(urls(ruled(". " joined))))), 3)
+    state = was
+    for (i = 1; i <= n; i++) {
+        x = parts(continued[i])
+        read_(head (skipped[i] ? x : aligned(x)) tail)
+    }
+    joined = ""
 }
 
 # Can the lines that wait be read, now that x follows?
@@ -116,9 +143,14 @@ function release(n, i) {
 
 # One line is held back: a name may follow its value.
 function put(s) {
-    if (holds) print_(held "\n")
+    if (holds) allow(held)
     held = s
     holds = 1
+}
+
+function emit(s) {
+    print_(lineBreak s)
+    lineBreak = "\n"
 }
 
 function print_(s) {
@@ -129,8 +161,9 @@ function print_(s) {
     print s
 }
 
-function fresh() {
+function fresh(path) {
     if (begun) join()
+    if (gathered) readGathered()
     while (waits) {
         if (waits == "kind") kindIsKnown("", 1)
         if (waits == "path") pathIsKnown("", 1)
@@ -140,9 +173,14 @@ function fresh() {
     deep = own = printing = answered = public = 0
     fileAt = -1
     close_()
+    if (holds) allow(held)
+    endList()
+    holds = inUnit = hasCommand = sends[0] = 0
+    held = lineKind = ""
+    envFile = path ~ /@ENV_FILES@/
 }
 
-NR == 1 { nonce = $1; cap = $2 + 0; fresh(); ORS = ""; next }
+NR == 1 { nonce = $1; cap = $2 + 0; fresh($0); ORS = ""; next }
 {
     at_ = index($0, nonce)
     if (!at_ && mark != "") at_ = index($0, mark)
@@ -150,8 +188,8 @@ NR == 1 { nonce = $1; cap = $2 + 0; fresh(); ORS = ""; next }
     if (at_ == 1 && substr($0, length(nonce) + 1, 3) == " M ") { mark = substr($0, length(nonce) + 4); next }
     # What an output ends with, without a line end, stands before the mark.
     if (at_ > 1) take(substr($0, 1, at_ - 1))
-    fresh()
-    if (at_ > 1) held = held substr($0, at_)
-    else put($0)
+    fresh(substr($0, at_))
+    if (at_ > 1) lineBreak = ""
+    emit(substr($0, at_))
 }
-END { if (!full) { fresh(); if (holds) print_(held) } }
+END { if (!full) fresh() }

@@ -66,10 +66,23 @@ function goesOn(s, was, n, x, e) {
     return 1
 }
 
-# The line before ended in a backslash: what its flag asks for is the first word here.
-function withoutFirstWord(s, n, k) {
-    n = lead(s)
-    if (!match(substr(s, n + 1), /^("[^"]*"|\047[^\047]*\047|[^- \t"\047][^ \t"\047]*)/)) return s
-    k = RLENGTH
-    return substr(s, 1, n) masked(substr(s, n + 1, k), "") substr(s, n + k + 1)
+# The line above ended with the JSON key of a secret, so this one starts with its value.
+function withoutFirstWord(s) {
+    if (s !~ /^[ \t]*"([^"\\]|\\.)*"[ \t]*:/ && match(s, /^[ \t]*"([^"\\]|\\.)+/)) return substr(s, 1, index(s, "\"")) "withheld" substr(s, RLENGTH + 1)
+    return s
+}
+
+# One of the continued lines, with its words taken from the start of `joined`, their filtered form.
+function aligned(s, out, w, end) {
+    if (sub(/\\$/, "", s)) end = "\\"
+    while (match(s, /[^ \t]+/)) {
+        out = out substr(s, 1, RSTART - 1)
+        w = substr(s, RSTART, RLENGTH)
+        s = substr(s, RSTART + RLENGTH)
+        sub(/^ +/, "", joined)
+        if (substr(joined, 1, length(w)) != w) w = match(joined, /^[^ ]*withheld[^ ]*/) ? substr(joined, 1, RLENGTH) : ""
+        joined = substr(joined, length(w) + 1)
+        out = out (w == "" ? "withheld" : w)
+    }
+    return out s end
 }

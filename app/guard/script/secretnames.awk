@@ -45,7 +45,7 @@ function separated(w, after) {
         return substr(after, RLENGTH + 1) ~ /^(["\047]|[^ ]*[0-9])/
     }
     if (w !~ /^-/) return 0
-    if (after ~ /^\\*["\047]?,?[ \t]*\\?$/) { state = after ~ /[ \t]\\$/ ? "word" : "next"; return 0 }
+    if (after ~ /^\\*["\047]?,?[ \t]*\\?$/) { if (after !~ /[ \t]\\$/) state = "next"; return 0 }
     # --password x, and "--password", "x"; not the next flag, nor what kind of value it takes, in a list of flags.
     if (match(after, /^\\*["\047]?(,[ \t]*|[ \t]+)/)) {
         sep = substr(after, 1, RLENGTH)

@@ -74,6 +74,7 @@ function value(v, w, sep, before, first, quoted, n, q, x) {
         shown = x shown
         return length(x) + n
     }
+    if (quoted && v == "") state = "word"
     x = v == "" || v ~ /^#/
     if (first && sep ~ /:/ && v ~ /^[|>][-+0-9]*[ \t]*(#.*)?$/) {
         state = "block"
@@ -81,7 +82,6 @@ function value(v, w, sep, before, first, quoted, n, q, x) {
         return 0
     }
     if (first && sep ~ /:/ && (x || v ~ /^[{[][ \t]*$/)) { open_(before, w); return 0 }
-    if (v == "\\") { state = "word"; return 0 }
     q = how ~ /^(all|table)$/ ? "all" : w ~ /@NEAR@/ ? "near" : "map"
     if (v ~ /^([{][ \t]*(\\*["\047]|[A-Za-z0-9_.\057-]+[ \t]*[:=])|\[[ \t]*[{].*\])/ && w !~ /authorization/ || q == "all" && v ~ /^\[.*\]/) return flow(v, q)
     if (x || v ~ /^[{]/ || q != "all" && v ~ /^(\(\*|\$[({][A-Za-z0-9_.]+[)}])/ || w == "passwd" && v ~ /^(files|compat|db|nis|sss|ldap|systemd|winbind)/) return 0

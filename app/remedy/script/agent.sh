@@ -98,7 +98,7 @@ gr_read() {
         esac
     done
     [ -f "$gr_real" ] && [ "$(stat -c %s "$gr_real")" -le 1048576 ] || return 7
-    gr_clean <"$gr_real" | base64
+    gr_clean "$1" <"$gr_real" | base64
 }
 
 # Onto the disk, and nothing else with it: on a node whose disk is the trouble all of it would take minutes.

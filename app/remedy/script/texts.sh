@@ -4,10 +4,11 @@
 # What leaves a node that is mended, and what comes back: texts without their secrets, and files changed all the same. Set
 # are gr_filter (guard/script/filter.awk) and gr_patch (patch.awk).
 
-# What a person will read has no secrets in it.
+# What a person will read has no secrets in it. $1 is the path, if the text is a file.
+# shellcheck disable=SC2120 # agent.sh passes it
 gr_clean() {
     if command -v awk >/dev/null; then
-        { echo "$gr_n 0"; cat; echo; } | awk "$gr_filter"
+        { echo "$gr_n 0 ${1-}"; cat; echo; } | awk "$gr_filter"
     else
         sed "/$gt_suspect/s/.*/withheld/"
     fi

@@ -107,6 +107,7 @@ private slots:
     void namesAndValuesAreNeverRun();
     void secretsStayOnTheNode_data();
     void secretsStayOnTheNode();
+    void unlistedVariablesStayOnTheNode();
     void aSecretIsNotMovedBlindly();
 };
 
@@ -424,6 +425,10 @@ void TestRepairHostile::secretsStayOnTheNode_data()
                                             {}})
                                    << QByteArray("kind: Pod\nspec:\n  env:\n  - name: DB_PASSWORD\n    "
                                                  "value: S3CRET-four\n  hostNetwork: true\n");
+    QTest::newRow("unlisted values in a unit")
+        << QByteArray("Environment=\"A=S3CRET b\" GOGC=1 C=S3CRET\nExecStartPre=/opt/x \\\n  S3CRET\n")
+        << edit(TextFormat::Lines, {TextChange::Kind::Replace, {}, "", {}, QStringLiteral(" GOGC=1")})
+        << QByteArray("Environment=\"A=S3CRET b\" C=S3CRET\nExecStartPre=/opt/x \\\n  S3CRET\n");
     QTest::newRow("in one line of JSON")
         << QByteArray(R"({"k8s_auth_token": "S3CRET-five", "cniVersion": "1.1.0"})")
         << edit(TextFormat::Json,
@@ -461,6 +466,24 @@ void TestRepairHostile::secretsStayOnTheNode()
     const auto undone = scene.goOn(plan.id, Way::Undo);
     QVERIFY2(undone.end && undone.end->state == RepairState::Undone, RepairScene::told(undone));
     QCOMPARE(scene.changedSince(all), QByteArray());
+}
+
+void TestRepairHostile::unlistedVariablesStayOnTheNode()
+{
+    RepairScene scene;
+    const QString name = QStringLiteral("etc/kubelet.env");
+    QByteArray text = "# S3CRET\nA=S3CRET\nKUBELET_ARGS=\"--v=2 \\\n--a=1 --gone=2\"\n# other\n";
+    scene.put(name, text);
+    Action edit;
+    edit.kind = Action::Kind::Edit;
+    edit.file = scene.path(name);
+    edit.format = TextFormat::Lines;
+    edit.changes = {{TextChange::Kind::Replace, {}, "", {}, QStringLiteral(" --gone=2")}};
+    const Plan plan = scene.plan(of(edit));
+    QVERIFY(plan.isAllowed() && !plan.actions.first().before.contains("S3CRET"));
+    const auto applied = scene.begin(plan);
+    QVERIFY2(applied.end && applied.end->state == RepairState::Applied, RepairScene::told(applied));
+    QCOMPARE(scene.text(name), text.replace(" --gone=2", ""));
 }
 
 void TestRepairHostile::aSecretIsNotMovedBlindly()

@@ -50,24 +50,45 @@ QByteArray nodeFiles()
 }
 
 /// What the node's program makes of it, run as the collector runs it.
-QByteArray onTheNode(const QStringList &awk, const QByteArray &text)
+QByteArray onTheNode(const QStringList &awk, const QByteArray &text, const QString &path)
 {
     QProcess process;
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
     environment.insert(QStringLiteral("LC_ALL"), QStringLiteral("C"));
     process.setProcessEnvironment(environment);
     process.start(awk.first(), awk.mid(1) + QStringList{QString::fromUtf8(filterProgram())});
-    process.write("0123456789abcdef 0\n" + text + '\n');
+    process.write("0123456789abcdef 0 " + path.toUtf8() + '\n' + text + '\n');
     process.closeWriteChannel();
     return process.waitForFinished(60000) ? process.readAllStandardOutput() : QByteArrayLiteral("no end");
 }
 
-/// The texts of kinds.txt, each with its title in the first line.
+/// The texts of kinds.txt and placements.txt, each with its title in the first line.
 QList<QByteArray> kinds()
 {
-    QList<QByteArray> texts = marked(dataFile("kinds.txt")).replace("\n=== ", "\n\x01").split('\x01');
-    texts.removeFirst();
+    QList<QByteArray> texts;
+    for (const char *name : {"kinds.txt", "placements.txt"}) {
+        texts += marked(dataFile(name)).replace("\n=== ", "\n\x01").split('\x01').mid(1);
+    }
     return texts;
+}
+
+QString pathIn(const QByteArray &title)
+{
+    return title.contains(" /") ? QString::fromUtf8(title.mid(title.lastIndexOf(' ') + 1)) : QString();
+}
+
+constexpr auto kKey = "-----BEGIN EC PRIVATE KEY-----\nS3cr3t\n-----END EC PRIVATE KEY-----\n";
+
+/// `padding` shifts what follows against the three-byte groups of base64.
+QByteArray certificate(int padding)
+{
+    return "-----BEGIN CERTIFICATE-----\nMIIBdDCC" + QByteArray(padding, 'A')
+        + "\n-----END CERTIFICATE-----\n";
+}
+
+QByteArray kubeconfigLine(const QByteArray &pem)
+{
+    return "client-certificate-data: " + pem.toBase64() + '\n';
 }
 
 QByteArray firstDifference(const QByteArray &one, const QByteArray &other)
@@ -82,10 +103,11 @@ QByteArray firstDifference(const QByteArray &one, const QByteArray &other)
     return left.size() == right.size() ? QByteArray() : QByteArrayLiteral("other numbers of lines");
 }
 
-/// Lines of both files, cut and put together anew: the same ones in every run.
+/// Lines of the files, cut and put together anew: the same ones in every run.
 QByteArray shuffled(quint32 seed)
 {
-    const QByteArray text = marked(nodeFiles()) + dataFile("harmless.txt");
+    const QByteArray text =
+        marked(nodeFiles()) + dataFile("harmless.txt") + marked(dataFile("placements.txt"));
     QRandomGenerator random(seed);
     QByteArray made;
     for (int i = 0; i < 400; ++i) {
@@ -123,13 +145,29 @@ private slots:
     void everyKindIsKnown()
     {
         QFETCH(QByteArray, text);
-        const QByteArray shown = withoutSecrets(text);
+        const QString path = pathIn(QTest::currentDataTag());
+        const QByteArray shown = withoutSecrets(text, path);
         QVERIFY2(!shown.contains("S3cr3t"), shown.constData());
         static const QRegularExpression word(QStringLiteral("stays[a-z0-9]*"));
         for (auto stays = word.globalMatch(QString::fromUtf8(text)); stays.hasNext();) {
             QVERIFY2(shown.contains(stays.next().captured(0).toUtf8()), shown.constData());
         }
-        QCOMPARE(firstDifference(withoutSecrets(shown), shown), QByteArray());
+        QCOMPARE(firstDifference(withoutSecrets(shown, path), shown), QByteArray());
+    }
+
+    void onlyCertificatesAreLeftInEncodedData()
+    {
+        for (int padding = 0; padding < 3; ++padding) {
+            const QByteArray chain = certificate(0) + certificate(padding);
+            QCOMPARE(withoutSecrets(kubeconfigLine(chain)), kubeconfigLine(chain));
+            for (const QByteArray &appended :
+                 {QByteArray(kKey), QByteArray("S3cr3t"), QByteArray(kKey + chain)}) {
+                const QByteArray shown = withoutSecrets(kubeconfigLine(chain + appended));
+                const QByteArray decoded = QByteArray::fromBase64(shown.mid(shown.indexOf(' ')));
+                QVERIFY2(decoded.startsWith(chain) && !decoded.contains("S3cr3t"), decoded.constData());
+                QCOMPARE(withoutSecrets(shown), shown);
+            }
+        }
     }
 
     void harmlessLinesStay()
@@ -163,11 +201,15 @@ private slots:
         QVector<QByteArray> texts{
             marked(nodeFiles()), dataFile("harmless.txt"), QByteArray("password=x"), {}};
         texts.append(kinds());
+        texts.append({kubeconfigLine(certificate(0) + kKey), kubeconfigLine(certificate(1) + kKey),
+                      kubeconfigLine(certificate(2) + kKey)});
         for (quint32 seed = 1; seed <= 8; ++seed) {
             texts.append(shuffled(seed));
         }
         for (const QByteArray &text : texts) {
-            const QByteArray difference = firstDifference(onTheNode(awk, text), withoutSecrets(text));
+            const QString path = pathIn(text.left(text.indexOf('\n')));
+            const QByteArray difference =
+                firstDifference(onTheNode(awk, text, path), withoutSecrets(text, path));
             QVERIFY2(difference.isEmpty(), difference.constData());
         }
     }
@@ -236,7 +278,8 @@ private slots:
     void endlessLinesEnd()
     {
         // Each of these made a filter that starts anew at every word read the line a hundred thousand times.
-        for (const char *word : {"key ", "a.b.", "://x", "token=", "\"secret\":", "password:{", "'", "\\"}) {
+        for (const char *word :
+             {"key ", "a.b.", "://x", "token=", "\"secret\":", "password:{", "'", "\\", ",env:[", "a \\\n"}) {
             const QByteArray line = QByteArray(word).repeated(50000);
             QVERIFY(!withoutSecrets(line + " password=S3cr3t").contains("S3cr3t"));
         }
