@@ -166,7 +166,7 @@ Result<void> Repairer::plan(const CauseVerdict &cause, const Remedy &remedy)
         end();
         QMetaObject::invokeMethod(
             this, [this, draft] { emit planned(draft); }, Qt::QueuedConnection);
-        return;
+        return {};
     }
     m_planner = std::make_unique<Planner>(*m_shell, draft);
     connect(m_shell.get(), &NodeShell::ready, m_planner.get(), &Planner::start);
