@@ -103,7 +103,7 @@ QByteArray firstDifference(const QByteArray &one, const QByteArray &other)
     return left.size() == right.size() ? QByteArray() : QByteArrayLiteral("other numbers of lines");
 }
 
-/// Lines of the files, cut and put together anew: the same ones in every run.
+/// Lines of the files, cut and recombined: the same ones in every run.
 QByteArray shuffled(quint32 seed)
 {
     const QByteArray text =
