@@ -84,6 +84,9 @@ QByteArray abbreviated(const QByteArray &pattern)
     for (const Abbreviation &each : kAbbreviations) {
         text.replace(inAwk(each.pattern).mid(1).chopped(1), '"' + QByteArray(each.variable) + '"');
     }
+    // No empty strings around a variable at either end.
+    text.remove(0, text.size() > 2 && text.startsWith("\"\"") ? 2 : 0);
+    text.chop(text.size() > 2 && text.endsWith("\"\"") && !text.endsWith("\\\"\"") ? 2 : 0);
     return text;
 }
 
@@ -93,15 +96,15 @@ QByteArray inProgram(QByteArray pattern)
     return pattern.replace('/', "\\057").replace('\'', "\\047");
 }
 
-/// `low` holds one of the words: where they are no more than words, each awk finds them sooner by index().
+/// `L` holds one of the words: where they are no more than words, each awk finds them sooner by index().
 QByteArray holdsInAwk(const QByteArray &words)
 {
     if (words.contains('[') || words.contains('(') || words.contains('.')) {
-        return "low~/" + words + '/';
+        return "L~/" + words + '/';
     }
     QByteArrayList tests;
     for (const QByteArray &word : words.split('|')) {
-        tests.append("index(low," + inAwk(word) + ')');
+        tests.append("H(" + inAwk(word) + ')');
     }
     return tests.join("||");
 }
@@ -174,12 +177,11 @@ QByteArray rulesInAwk()
         made += QByteArray(each.variable) + '=' + inAwk(each.pattern) + '\n';
     }
     for (const RuleText &rule : ruleTexts()) {
-        // gawk and busybox compile a pattern out of a text anew each time, one of the program once: it tells
-        // whether there is anything to look for.
-        made += "if((" + holdsInAwk(rule.word) + ")&&s~/" + inProgram(rule.before) + "/)s=behind(s,"
-            + abbreviated(rule.before) + ',' + abbreviated(rule.secret)
+        // A literal pattern: gawk and busybox compile one from a string on every use.
+        made += "if(" + holdsInAwk(rule.word) + ")while(hide(match(R,/" + inProgram(rule.before) + "/),"
+            + abbreviated(rule.secret)
             + (rule.isJudged || !rule.after.isEmpty() ? ',' + abbreviated(rule.after) : QByteArray())
-            + (rule.isJudged ? ",1)\n" : ")\n");
+            + (rule.isJudged ? ",1));\n" : "));\n");
     }
     return made;
 }

@@ -16,7 +16,7 @@ namespace gordian {
 std::string withoutRuledSecrets(std::string_view line);
 /// What a program has told of a command that prints a secret, without what it printed: "stdout": "x"
 std::string withoutToldOutput(std::string_view line);
-/// The rules as statements of awk, a line each, which change `s` by its lower case `low`.
+/// The rules as statements of awk, a line each, which change `R` by its lower case `L`.
 QByteArray rulesInAwk();
 /// What a line must hold, in lower case, for any rule to be tried.
 QByteArray ruleWords();

@@ -65,7 +65,9 @@ const QHash<QByteArray, QByteArray> &lists()
                 read.insert(line.first(space), line.mid(space + 1));
             }
         }
-        read["SUSPECT"].replace("@TRIGGERS@", ruleWords()).replace("@STEMS@", read.value("STEMS"));
+        read["SUSPECT"].replace("@STEMS@", read.value("STEMS"));
+        read.insert("OTHER_SUSPECTS", shortest(read.value("SUSPECT").replace("@TRIGGERS@|", "")));
+        read["SUSPECT"].replace("@TRIGGERS@", ruleWords());
         read["SUSPECT"] = shortest(read.value("SUSPECT"));
         read["ARGUMENTS"]
             .replace("@ROOTS@", read.value("ROOTS"))

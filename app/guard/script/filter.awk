@@ -17,8 +17,8 @@ function cleaned(s, low) {
     public = s ~ /^-----BEGIN (CERTIFICATE|PUBLIC KEY)-----$/
     if (index(s, ",") && !index(s, " ")) s = listed(s)
     low = tolower(s)
-    if (low !~ /@SUSPECT@/) return blobs(s)
     if (low ~ /@TRIGGERS@/) s = ruled(s)
+    else if (low !~ /@OTHER_SUSPECTS@/) return blobs(s)
     if (index(s, "://")) s = urls(s)
     if (index(s, "-----")) s = pem(s)
     if (low ~ /data/ && s ~ /Secret|\/registry\/secrets/) s = secretsIn(s)

@@ -13,7 +13,11 @@ function typed(s, low, told_) {
     if (low ~ /open(at)?[(].*(@PLACES@)[^\057"]*", o_rd/) { printing = 4; prompt = ""; return s }
     told_ = index(low, "\"cmd\": ")
     if (!told_ && low !~ /^(@PROMPT@|@PROGRAMS@ )/ || low !~ /@PRINTS@/ || low ~ /@UNPRINTED@/) return s
-    if (told_ && index(s, "\"stdout")) return behind(s, "\"stdout(_lines)?\": [[]?\"", "[^ \"\\\\]+", "(\\\\n)?\"", 0)
+    if (told_ && index(s, "\"stdout")) {
+        R = s
+        while (hide(match(R, /"stdout(_lines)?": [[]?"/), "[^ \"\\\\]+", "(\\\\n)?\"")) ;
+        return R
+    }
     printing = told_ ? 20 : 4
     prompt = match(s, /^@PROMPT@/) ? substr(s, 1, RLENGTH) : ""
     return s

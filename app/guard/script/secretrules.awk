@@ -3,22 +3,27 @@
 #
 # Secrets that are known by what stands before them. The same steps as in secretrules.cpp.
 
-# What stands behind p in s, if v fits it, and f what comes after it. judged: only what nobody would say.
-function behind(s, p, v, f, judged, out, n, k) {
-    out = ""
-    while (match(s, p)) {
-        n = RSTART + RLENGTH - 1
-        if (n < 1 || ++k > 1000) return out "withheld"
-        out = out substr(s, 1, n)
-        s = substr(s, n + 1)
-        if (!match(s, "^(" v ")") || RLENGTH < 1) continue
-        n = RLENGTH
-        if (plain(substr(s, 1, n), "") || judged && !odd(substr(s, 1, n)) || f != "" && substr(s, n + 1) !~ "^(" f ")") continue
-        out = out "withheld"
-        s = substr(s, n + 1)
+# One step of a rule over R, the rest of the line; `found` is the result of match() for what precedes the secret. Withholds what
+# follows if it matches v and is followed by f. judged: only if it is no ordinary word. Returns 0 when R is the whole line again.
+function hide(found, v, f, judged, n) {
+    n = RSTART + RLENGTH - 1
+    if (!found || n < 1 || ++steps > 1000) {
+        R = passed (found ? "withheld" : R)
+        passed = ""
+        return steps = 0
     }
-    return out s
+    passed = passed substr(R, 1, n)
+    R = substr(R, n + 1)
+    if (!match(R, "^(" v ")") || RLENGTH < 1) return 1
+    n = RLENGTH
+    if (plain(substr(R, 1, n), "") || judged && !odd(substr(R, 1, n)) || f != "" && substr(R, n + 1) !~ "^(" f ")") return 1
+    passed = passed "withheld"
+    R = substr(R, n + 1)
+    return 1
 }
+
+# Whether the line has the word. These names are short because every rule repeats them.
+function H(word) { return index(L, word) }
 
 # An endless line part by part: each rule may look to the end of what it is given.
 function ruled(s, out, n) {
@@ -32,8 +37,9 @@ function ruled(s, out, n) {
 }
 
 # The rules of secretrules.txt, for lines that hold one of their words.
-function ruledPart(s, low) {
-    low = tolower(s)
+function ruledPart(s) {
+    R = s
+    L = tolower(s)
 @RULES@
-    return s
+    return R
 }
