@@ -127,7 +127,10 @@ private slots:
     void nothingSecretIsLeft()
     {
         int count = 0;
-        const QByteArray shown = withoutSecrets(marked(nodeFiles(), &count));
+        QByteArray shown;
+        for (const QByteArray &file : marked(nodeFiles(), &count).replace("\n=== ", "\n\x01").split('\x01')) {
+            shown += withoutSecrets(file, pathIn(file.left(file.indexOf('\n'))));
+        }
         QVERIFY2(count >= 120, QByteArray::number(count).constData());
         for (const QByteArray &line : shown.split('\n')) {
             QVERIFY2(!line.contains("S3cr3t"), line.constData());
