@@ -23,22 +23,22 @@ gt_trusted "$data/member" || { echo "$gt_why"; exit %1; })sh")
         .arg(AgentExit::kExposed);
 }
 
-/// Up to etcdctl's verb: the node's own etcdctl where etcd is a service, else the one in its container.
-QString ifItAnswers(const Distribution &distribution)
+/// Runs etcdctl for `$limit` seconds: the node's own where etcd is a service, else the one in its container.
+QString etcdctlCall(const Distribution &distribution)
 {
     if (distribution.places.value(QStringLiteral("runs.etcd")) == QLatin1String("etcd.service")) {
         // Of several files that fit a wildcard the last, as the probes have it.
         return QStringLiteral(R"sh(for cert in {path.etcd-client-cert}; do :; done
 for key in {path.etcd-client-key}; do :; done
-if ETCDCTL_API=3 timeout 60 etcdctl --endpoints https://127.0.0.1:2379 --cacert {path.etcd-ca-cert} \
+ETCDCTL_API=3 timeout "$limit" etcdctl --endpoints https://127.0.0.1:2379 --cacert {path.etcd-ca-cert} \
     --cert "$cert" --key "$key")sh");
     }
     // A distribution with its own containerd, whose etcd has other files mounted than kubeadm's.
     if (distribution.places.contains(QStringLiteral("path.etcd-pod-client"))) {
         return QStringLiteral(
             R"sh(cri="{path.programs}/crictl -r unix://{path.runtime-socket} -i unix://{path.runtime-socket}"
-if gt_trusted {path.programs}/crictl && id=$($cri ps --name '^etcd$' -q 2>/dev/null | head -n 1) && [ -n "$id" ] &&
-    timeout 60 $cri exec "$id" etcdctl --endpoints https://127.0.0.1:2379 --cacert {path.etcd-pod-ca} \
+gt_trusted {path.programs}/crictl && id=$($cri ps --name '^etcd$' -q 2>/dev/null | head -n 1) && [ -n "$id" ] &&
+    timeout "$limit" $cri exec "$id" etcdctl --endpoints https://127.0.0.1:2379 --cacert {path.etcd-pod-ca} \
     --cert {path.etcd-pod-client}.crt --key {path.etcd-pod-client}.key)sh");
     }
     return QStringLiteral(R"sh(id=$(crictl ps --name '^etcd$' -q 2>/dev/null | head -n 1) in="crictl exec $id"
@@ -46,11 +46,36 @@ if [ -z "$id" ]; then
     for each in $(ctr -n k8s.io tasks ls | awk '$3 == "RUNNING" { print $1 }'); do
         ctr -n k8s.io containers info "$each" | grep -q '"io.kubernetes.container.name": *"etcd"' && id=$each
     done
-    in="ctr -n k8s.io tasks exec --exec-id gordian-snapshot $id"
+    in="ctr -n k8s.io tasks exec --exec-id gordian-$1-$$ $id"
 fi
-if [ -n "$id" ] && timeout 60 $in etcdctl --endpoints https://127.0.0.1:2379 --cacert {path.etcd-ca-cert} \
+[ -n "$id" ] && timeout "$limit" $in etcdctl --endpoints https://127.0.0.1:2379 --cacert {path.etcd-ca-cert} \
     --cert {path.etcd-server-cert} --key {path.etcd-server-key})sh");
 }
+
+// etcd can write only below its own data directory. A member that does not respond may still be running, so a
+// copy counts only if the database did not change meanwhile. The log is copied last: it must not be older.
+constexpr auto kSave =
+    R"sh([ -d "$data/member" ] || { echo "no etcd data in $data: nothing to back up"; exit 0; }
+limit=20
+if ctl endpoint status >/dev/null; then
+    limit=480
+    ctl snapshot save "$data/gordian.db" || { echo "etcd responds, but its snapshot failed: check its log and its disk"; exit 1; }
+    cp "$data/gordian.db" "$KEEP/etcd.db"
+    [ "$(sha256sum <"$KEEP/etcd.db")" = "$(sha256sum <"$data/gordian.db")" ]
+else
+    copy=$KEEP/etcd.member tries=0
+    mkdir -p "$copy"
+    while [ -d "$data/member/snap" ]; do
+        cp -a "$data/member/snap" "$copy/"
+        [ -e "$copy/snap/db" ] && [ "$(cksum <"$data/member/snap/db")" != "$(cksum <"$copy/snap/db")" ] || break
+        tries=$((tries + 1))
+        [ "$tries" -lt 20 ] || { echo "etcd keeps writing and gives no snapshot: take one on another member, then follow the manual steps"; exit 1; }
+    done
+    [ ! -d "$data/member/wal" ] || cp -a "$data/member/wal" "$copy/"
+    echo "etcdctl cannot reach etcd: its data directory was copied, and the database did not change meanwhile"
+fi
+rm -f "$data/gordian.db" "$data/gordian.db.part"
+sync)sh";
 
 } // namespace
 
@@ -65,21 +90,14 @@ Action etcdSnapshot(const Distribution &distribution)
     made.check = whereItIs() + QStringLiteral(R"sh(
 [ -d "$data/member" ] || exit 0
 need=$(($(du -sk "$data/member" | cut -f 1) * 2 + 10240))
-free=$(df -Pk "$KEEP" | tail -n 1 | tr -s ' ' | cut -d ' ' -f 4)
-[ "$free" -gt "$need" ] || { echo "no room for a copy of etcd's data: $free KiB are free, $need are needed"; exit 4; })sh");
-    // etcd writes where its container may: below its own data folder. $KEEP is the folder of the backups.
-    made.command = QStringLiteral("set -e\n") + whereItIs() + QStringLiteral(R"sh(
-[ -d "$data/member" ] || exit 0
-)sh") + ifItAnswers(distribution)
-        + QStringLiteral(R"sh( snapshot save "$data/gordian.db"; then
-    cp "$data/gordian.db" "$KEEP/etcd.db"
-    [ "$(sha256sum <"$KEEP/etcd.db")" = "$(sha256sum <"$data/gordian.db")" ]
-else
-    cp -a "$data/member" "$KEEP/etcd.member"
-    echo "etcd does not answer: its data folder was copied"
-fi
-rm -f "$data/gordian.db" "$data/gordian.db.part"
-sync)sh");
+has_space() {
+    free=$(df -Pk "$1" | tail -n 1 | tr -s ' ' | cut -d ' ' -f 4)
+    [ "$free" -gt "$2" ] || { echo "not enough space in $1 to back up etcd: $free KiB are free, $2 are needed"; exit 4; }
+}
+has_space "$KEEP" "$need"
+has_space "$data" $(($(du -sk "$data/member/snap" 2>/dev/null | cut -f 1) + 10240)))sh");
+    made.command = QStringLiteral("set -e\n") + whereItIs() + QStringLiteral("\nctl() {\n")
+        + etcdctlCall(distribution) + QStringLiteral(" \"$@\"\n}\n") + QLatin1String(kSave);
     // What was cut off leaves nothing behind in etcd's folder.
     made.undo = whereItIs() + QStringLiteral("\nrm -f \"$data/gordian.db\" \"$data/gordian.db.part\"");
     made.seconds = 600;

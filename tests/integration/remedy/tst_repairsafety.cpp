@@ -50,7 +50,7 @@ ps) echo 0123456789ab ;;
 exec)
     shift 2
     while [ $# -gt 1 ]; do shift; done
-    echo "all keys" >"$1"
+    [ "$1" = status ] || echo "all keys" >"$1"
     ;;
 esac
 )sh");
