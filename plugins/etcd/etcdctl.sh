@@ -1,7 +1,7 @@
 e=$(crictl ps --name '^etcd$' -q 2>/dev/null | head -n 1)
 in="crictl exec $e"
 if [ -z "$e" ]; then
-    e=$(for each in $(ctr -n k8s.io tasks ls | awk '$3 == "RUNNING" { print $1 }'); do
+    e=$(for each in $(ctr -n k8s.io tasks ls 2>/dev/null | awk '$3 == "RUNNING" { print $1 }'); do
         ctr -n k8s.io containers info "$each" | grep -q '"io.kubernetes.container.name": *"etcd"' && echo "$each"
     done | head -n 1)
     in="ctr -n k8s.io tasks exec --exec-id gordian-$$ $e"
@@ -9,6 +9,6 @@ fi
 # A service has no container, and etcdctl beside it.
 [ -n "$e" ] || in='env ETCDCTL_API=3'
 etcdctl() {
-    $in etcdctl --endpoints https://127.0.0.1:2379 --cacert {path.etcd-ca-cert} \
+    $in etcdctl --endpoints "${endpoint:-https://127.0.0.1:2379}" --cacert {path.etcd-ca-cert} \
         --cert {path.etcd-server-cert} --key {path.etcd-server-key} "$@"
 }

@@ -4,3 +4,16 @@ commands:
 
   etcd-metrics:
     run: !file etcd-metrics.sh
+
+  etcd-voters:
+    run: !file etcd-voters.sh
+
+verifications:
+  etcd-serves-data:
+    says: etcd has a quorum and serves its data
+    command: |
+      {use:etcdctl}
+      keys=$(etcdctl get / --prefix --keys-only --limit 1) || exit 1
+      [ -n "$keys" ] || ! grep -qs /registry/ {path.etcd-data}/member/snap/db || { echo 'etcd runs without its data'; exit 1; }
+    stable: 30
+    within: 300

@@ -321,19 +321,13 @@ texts:
     ru: etcd отвечает
   - en: Make room in etcd and lift its alarm
     ru: Освободить место в etcd и снять тревогу
-  - en: 'etcd of this node answers nothing while it is defragmented: seconds to a minute.'
-    ru: 'etcd этого узла не отвечает во время дефрагментации: от секунд до минуты.'
   - en: Forget all revisions but the newest.
     ru: Забыть все ревизии, кроме последней.
   - en: Old revisions cannot be brought back but from the snapshot; Kubernetes does not need them.
     ru: Старые ревизии вернёт только снимок; Kubernetes они не нужны.
-  - en: Give the room back to the disk, this member alone.
-    ru: Вернуть место диску, только на этом узле.
   - for: etcd-nospace
     en: Lift the alarm.
     ru: Снять тревогу.
-  - en: etcd answers without an alarm
-    ru: etcd отвечает без тревог
   - en: Let the probe ask after this member alone
     ru: Спрашивать в проверке только об этом участнике
   - en: The kubelet starts etcd anew once; its data stays.
@@ -514,6 +508,14 @@ texts:
     ru: Ждёт соседей на {etcd.host-listens-peer}, а сообщает им {etcd.host-announced-peer}
   - en: 'It does: {etcd.host-listens-peer}'
     ru: 'Да: {etcd.host-listens-peer}'
+  - en: Each etcd member in turn is unavailable while it is defragmented, for seconds to minutes.
+    ru: 'Участники etcd по очереди недоступны на время дефрагментации: от секунд до минут.'
+  - en: Defragment every voting member, one at a time, the leader last.
+    ru: Дефрагментировать всех голосующих участников по одному, лидера последним.
+  - en: every voting member is below its quota and accepts writes
+    ru: каждый голосующий участник укладывается в квоту и принимает запись
+  - en: etcd has a quorum and serves its data
+    ru: у etcd есть кворум, и он отдаёт свои данные
   - en: Port 2380 is its own
     ru: Порт 2380 принадлежит ей
   - en: '{network.port-owner} listens on 2380: etcd cannot'

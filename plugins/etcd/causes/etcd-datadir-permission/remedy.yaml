@@ -15,10 +15,4 @@ remedies:
         undo: cd {path.etcd-data} && tac "$KEEP/owners" | while read -r owner mode path; do [ ! -e "$path" ] && [ ! -h "$path" ] || { chown -h "$owner" "$path" && { [ -h "$path" ] || chmod "$mode" "$path"; }; } || exit; done
         seconds: 120
       - restart-etcd
-    verify:
-      command: |
-        {use:etcdctl}
-        etcdctl endpoint health
-      says: etcd answers
-      stable: 30
-      within: 300
+    verify: etcd-serves-data

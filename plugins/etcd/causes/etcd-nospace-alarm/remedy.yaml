@@ -2,7 +2,7 @@ remedies:
   etcd-nospace:
     causes: [etcd-nospace-alarm]
     title: Make room in etcd and lift its alarm
-    effect: 'etcd of this node answers nothing while it is defragmented: seconds to a minute.'
+    effect: Each etcd member in turn is unavailable while it is defragmented, for seconds to minutes.
     risk: high
     downtime: 30
     interrupts: [etcd]
@@ -11,17 +11,30 @@ remedies:
       - run: |
           {use:etcdctl}
           revision=$(etcdctl endpoint status -w json | sed 's/.*"revision":\([0-9]*\).*/\1/')
-          etcdctl compact "$revision"
+          output=$(etcdctl --command-timeout 100s compact --physical "$revision" 2>&1) ||
+              case $output in *'has been compacted'*) ;; *) echo "$output"; exit 1 ;; esac
+        check: |
+          {use:etcdctl}
+          {use:etcd-voters}
+          find_voters
+          # Disarming clears every alarm.
+          ! etcdctl alarm list | grep -q CORRUPT || { echo 'etcd also has a CORRUPT alarm: resolve that first'; exit 1; }
         irreversible: true
         seconds: 120
         text: Forget all revisions but the newest.
         risk: Old revisions cannot be brought back but from the snapshot; Kubernetes does not need them.
       - run: |
           {use:etcdctl}
-          etcdctl --command-timeout 120s defrag
+          {use:etcd-voters}
+          find_voters
+          for endpoint in $voters; do
+              etcdctl --command-timeout 300s defrag || exit 1
+              # All must be back before the next one is taken away.
+              find_voters
+          done
         irreversible: true
-        seconds: 150
-        text: Give the room back to the disk, this member alone.
+        seconds: 1800
+        text: Defragment every voting member, one at a time, the leader last.
       - run: |
           {use:etcdctl}
           etcdctl alarm disarm
@@ -31,7 +44,13 @@ remedies:
     verify:
       command: |
         {use:etcdctl}
-        ! etcdctl alarm list | grep -q NOSPACE && etcdctl endpoint health
-      says: etcd answers without an alarm
+        {use:etcd-voters}
+        find_voters
+        # A member compares its size with its own quota only on a write. A short lease is one that leaves nothing behind.
+        for endpoint in $voters; do
+            etcdctl lease grant 5 >/dev/null || { echo "$endpoint refuses writes: delete data or raise --quota-backend-bytes"; exit 1; }
+        done
+        alarms=$(etcdctl alarm list) && [ -z "$alarms" ]
+      says: every voting member is below its quota and accepts writes
       stable: 30
       within: 180

@@ -10,10 +10,4 @@ remedies:
     actions:
       - {unit: etcd, do: enable, text: Let it start at boot.}
       - {unit: etcd, do: start, text: Start it.}
-    verify:
-      command: |
-        {use:etcdctl}
-        etcdctl endpoint health
-      says: etcd answers
-      stable: 20
-      within: 180
+    verify: etcd-serves-data
