@@ -8,7 +8,7 @@ remedies:
         - apiserver.flag-service-cluster-ip-range exists
     title: Trust the pod and the service network in firewalld
     effect: Everything from pods is let in; nothing that runs is interrupted.
-    risk: low
+    risk: high
     actions:
       - run: firewall-cmd --permanent --zone=trusted --add-source={controller-manager.flag-cluster-cidr} && firewall-cmd --zone=trusted --add-source={controller-manager.flag-cluster-cidr}
         text: Trust the pod network.
@@ -28,8 +28,8 @@ remedies:
     causes: [firewall-blocks-ports, firewall-blocks-kubelet-10250]
     if: firewall.unit[firewalld] is active
     title: Open the cluster's ports that are blocked, in firewalld
-    effect: Whoever reaches these ports still has to show a certificate or a token.
-    risk: low
+    effect: The ports open to every source address, so only each component's own authentication protects them.
+    risk: high
     actions:
       - if: firewall.blocks[6443] exists and network.port-listening[6443] exists
         run: firewall-cmd --permanent --add-port=6443/tcp && firewall-cmd --add-port=6443/tcp
@@ -61,10 +61,8 @@ remedies:
         - not firewall.ufw is active
         - firewall.blocks matches "^(?:-A |INPUT policy )"
     title: Let connections to the cluster's ports in, until the next boot
-    effect: >-
-      Whoever reaches these ports still has to show a certificate or a token. What writes the blocking rule may write
-      it again: correct it there, too.
-    risk: low
+    effect: The ports open to every source address, so only each component's own authentication protects them. Also correct whatever created the blocking rule.
+    risk: high
     actions:
       - if: firewall.policy[INPUT] is DROP
         run: iptables -C INPUT -m conntrack --ctstate ESTABLISHED,RELATED -j ACCEPT 2>/dev/null || iptables -I INPUT -m conntrack --ctstate ESTABLISHED,RELATED -j ACCEPT
@@ -98,8 +96,8 @@ remedies:
     causes: [firewall-blocks-ports, firewall-blocks-kubelet-10250]
     if: firewall.ufw is active and not firewall.unit[firewalld] is active
     title: Open the cluster's ports that are blocked, in ufw
-    effect: Whoever reaches these ports still has to show a certificate or a token.
-    risk: low
+    effect: The ports open to every source address, so only each component's own authentication protects them.
+    risk: high
     actions:
       - if: firewall.blocks[6443] exists and network.port-listening[6443] exists
         run: ufw allow 6443/tcp

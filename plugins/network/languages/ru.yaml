@@ -569,8 +569,6 @@ texts:
     ru: Считать контрольные суммы vxlan.calico без участия карты сейчас и при следующей загрузке
   - en: Open the cluster's ports that are blocked, in firewalld
     ru: Открыть в firewalld закрытые порты кластера
-  - en: Whoever reaches these ports still has to show a certificate or a token.
-    ru: Тем, кто достигает этих портов, по-прежнему нужен сертификат или токен.
   - en: Let connections to the API server's port 6443 in by firewalld, now and at boot.
     ru: Пропускать соединения на порт API-сервера 6443 через firewalld, сейчас и при загрузке.
   - en: Let connections to etcd's port 2379 in by firewalld, now and at boot.
@@ -583,12 +581,6 @@ texts:
     ru: соединения с портами кластера по адресу узла проходят
   - en: Let connections to the cluster's ports in, until the next boot
     ru: Пропускать соединения на порты кластера до следующей загрузки
-  - en: >-
-      Whoever reaches these ports still has to show a certificate or a token. What writes the blocking rule may write
-      it again: correct it there, too.
-    ru: >-
-      Тем, кто достигает этих портов, по-прежнему нужен сертификат или токен. Тот, кто пишет запрещающее правило,
-      может написать его снова: исправьте и там.
   - en: Let answers to the node's own connections in.
     ru: Пропускать ответы на собственные соединения узла.
   - en: Let connections to the API server's port 6443 in, before all other rules.
@@ -962,6 +954,12 @@ texts:
     ru: 'Порт 10259: kube-scheduler'
   - en: '{network.port-owner} holds port {subject}: kube-scheduler cannot listen there'
     ru: 'Порт {subject} занят процессом {network.port-owner}: kube-scheduler не сможет его слушать'
+  - en: These rules come first in the FORWARD chain, so NetworkPolicies and firewall rules in that chain no longer restrict pod traffic.
+    ru: Эти правила стоят первыми в цепочке FORWARD, поэтому NetworkPolicy и правила брандмауэра в ней больше не ограничивают трафик подов.
+  - en: The ports open to every source address, so only each component's own authentication protects them. Also correct whatever created the blocking rule.
+    ru: Порты откроются для любых адресов, и защищать их будет только аутентификация самих компонентов. Исправьте и то, что создало запрещающее правило.
+  - en: The ports open to every source address, so only each component's own authentication protects them.
+    ru: Порты откроются для любых адресов, и защищать их будет только аутентификация самих компонентов.
   - en: 'Port 2379: etcd'
     ru: 'Порт 2379: etcd'
   - en: '{network.port-owner} holds port {subject}: etcd cannot listen there'
