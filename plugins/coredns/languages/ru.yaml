@@ -36,8 +36,6 @@ texts:
     ru: 'Задать resolvConf: /run/systemd/resolve/resolv.conf.'
   - en: Delete CoreDNS' pods of this node; their Deployment makes new ones.
     ru: Удалить поды CoreDNS этого узла; их Deployment создаст новые.
-  - en: the kubelet answers, and CoreDNS is ready
-    ru: kubelet отвечает, и CoreDNS готов
   - en: It reaches the API
     ru: Достигает API
   - en: It cannot read services from the API
@@ -46,6 +44,8 @@ texts:
     ru: Жалоб на это в журнале нет
   - en: Its Corefile is valid
     ru: Его Corefile верен
+  - en: the DNS server that pods use resolves cluster names
+    ru: DNS-сервер, которым пользуются поды, разрешает имена кластера
   - en: It cannot read its Corefile
     ru: Не может прочитать Corefile
   - en: It does not ask itself

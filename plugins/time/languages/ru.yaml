@@ -73,8 +73,6 @@ texts:
     ru: Обновить сертификат API-сервера, если по верному времени он ещё не действует.
   - en: Restart the API server, which then shows a certificate that is valid.
     ru: 'Перезапустить API-сервер: он предъявит действующий сертификат.'
-  - en: a time service runs, and the API server's certificate is valid by the clock
-    ru: служба времени работает, сертификат API-сервера действует по часам
   - en: The kernel counts time by a good clock
     ru: Ядро считает время по хорошим часам
   - en: 'The kernel counts time by {time.clock-source}: it lost its better clocks, time drifts'
@@ -99,6 +97,8 @@ texts:
     ru: Часы участников etcd согласованы
   - en: etcd says that the clocks of two nodes differ
     ru: etcd сообщает о расхождении часов двух узлов
+  - en: the clock is synchronized, and the API server's certificate is valid
+    ru: часы синхронизированы, и сертификат API-сервера действителен
   - en: etcd sees no difference
     ru: etcd расхождений не видит
   - en: The date can be true

@@ -15,6 +15,7 @@ remedies:
     verify:
       command: |
         {use:control-plane-runs}
+        {use:api-is-up}
         kubectl --kubeconfig {path.admin-kubeconfig} --cache-dir=/dev/null --request-timeout 10s -n kube-public get configmap cluster-info -o 'go-template={{ range $k, $v := .data }}{{ $k }} {{ end }}' | grep -q jws-kubeconfig- || ! kubectl --kubeconfig {path.admin-kubeconfig} --cache-dir=/dev/null --request-timeout 10s -n kube-system get secrets --field-selector type=bootstrap.kubernetes.io/token -o name | grep -q .
       says: the controller manager runs, and every token has its signature
       stable: 20

@@ -14,7 +14,9 @@ remedies:
         changes:
           - {setFlag: --allocate-node-cidrs, to: 'true', in: [spec, containers, 0, command]}
     verify:
-      command: '[ -z "$(kubectl --kubeconfig {path.admin-kubeconfig} --cache-dir=/dev/null --request-timeout 10s get nodes -o ''go-template={{ range .items }}{{ .metadata.name }}={{ with .spec.podCIDR }}{{ . }}{{ end }} {{ end }}'' | tr '' '' ''\n'' | grep ''=$'')" ]'
+      command: |
+        {use:kube}
+        nodes=$(kube get nodes -o 'go-template={{ range .items }}{{ if not .spec.podCIDR }}{{ .metadata.name }} {{ end }}{{ end }}') && [ -z "$nodes" ]
       says: every node has a network for its pods
       stable: 10
       within: 240

@@ -21,10 +21,7 @@ remedies:
           kube -n kube-system delete pod -l k8s-app=kube-dns --field-selector "spec.nodeName=$(hostname | tr '[:upper:]' '[:lower:]')" --wait=false
         text: Delete CoreDNS' pods of this node; their Deployment makes new ones.
     verify:
-      command: |
-        {use:kube}
-        {use:kubelet-is-up}
-        [ ! -r {path.admin-kubeconfig} ] || kube -n kube-system rollout status deployment coredns --timeout=3s >/dev/null || exit 1
-      says: the kubelet answers, and CoreDNS is ready
+      command: !file cluster-dns-resolves.sh
+      says: the DNS server that pods use resolves cluster names
       stable: 30
       within: 240
