@@ -20,9 +20,10 @@ namespace {
 constexpr const char *kObjections[] = {
     "missing-program", "not-root",           "busy",         "no-such-file", "file-in-the-way",
     "not-readable",    "cannot-edit",        "check-failed", "was-failed",   "quorum",
-    "nothing-to-do",   "last-control-plane", "other-node",   "exposed"};
+    "nothing-to-do",   "last-control-plane", "other-node",   "exposed",      "quorum-unknown",
+    "undeclared-path", "protected-setting"};
 constexpr const char *kRisks[] = {"low", "moderate", "high"};
-static_assert(std::size(kObjections) == static_cast<size_t>(Objection::Exposed) + 1);
+static_assert(std::size(kObjections) == static_cast<size_t>(Objection::ProtectedSetting) + 1);
 static_assert(std::size(kRisks) == static_cast<size_t>(RemedyRisk::High) + 1);
 
 template <typename Code, size_t N> QString name(const char *const (&table)[N], Code code)

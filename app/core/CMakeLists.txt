@@ -1,6 +1,6 @@
 gordian_add_room(core
     SOURCES artifact.cpp case.cpp distribution.cpp fact.cpp foreignfile.cpp glob.cpp lineshape.cpp linetime.cpp localtext.cpp node.cpp privatefile.cpp
-            secret.cpp yamltree.cpp
+            secret.cpp confinement.cpp yamltree.cpp
     OF_SYSTEM foreignfile.cpp privatefile.cpp system.cpp workfolder.cpp
     LINK tl::expected
     PRIVATE_LINK yaml-cpp)

@@ -54,6 +54,7 @@ struct Action {
     QString check; ///< a command that must succeed right before; empty: none
 
     QString file;
+    QString replacedBy; ///< SetAside: the file whose settings apply afterward, if any
     bool isOptional = false; ///< Edit: where there is no such file nothing is to be done
     TextFormat format = TextFormat::Lines;
     QVector<TextChange> changes;
@@ -89,6 +90,19 @@ enum class RemedyRisk {
     High, ///< something is away for a while, or data is touched
 };
 
+/// What a pack knows about a group of settings. Names have no leading dashes.
+struct SettingTable {
+    LocalText title; ///< what the protected settings control: "storage"
+    QStringList protectedNames; ///< case-insensitive regular expressions, searched for in a name
+    QStringList in; ///< logs (globs of probes) of the program that the next three lists describe
+    QStringList known;
+    QStringList obsolete; ///< safe to remove once the program rejects them
+    QMap<QString, QString> renamed; ///< old name -> current name
+    QStringList tuning; ///< globs; safe to reset to their defaults
+
+    friend bool operator==(const SettingTable &, const SettingTable &) = default;
+};
+
 struct Remedy {
     QString id;
     QString node;
@@ -101,6 +115,10 @@ struct Remedy {
     QVector<Action> actions;
     Verification verification;
     Distribution distribution; ///< of the node
+    QStringList paths; ///< globs of all paths that it may work on (core/confinement.h)
+    QStringList pathValues; ///< paths from evidence that were filled into commands and settings
+    QStringList affects; ///< globs of the protected settings that it may change
+    QVector<SettingTable> settings; ///< of all packs
 
     friend bool operator==(const Remedy &, const Remedy &) = default;
 };

@@ -24,12 +24,12 @@ template <>
 inline constexpr auto kFields<Action> = recordfields::all(
     fieldOf("kind", &Action::kind), fieldOf("text", &Action::text), fieldOf("risk", &Action::risk),
     fieldOf("check", &Action::check), fieldOf("file", &Action::file),
-    fieldOf("isOptional", &Action::isOptional), fieldOf("format", &Action::format),
-    fieldOf("changes", &Action::changes), fieldOf("content", &Action::content),
-    fieldOf("mode", &Action::mode), fieldOf("unit", &Action::unit), fieldOf("verb", &Action::verb),
-    fieldOf("command", &Action::command), fieldOf("undo", &Action::undo), fieldOf("was", &Action::was),
-    fieldOf("touches", &Action::touches), fieldOf("isIrreversible", &Action::isIrreversible),
-    fieldOf("seconds", &Action::seconds));
+    fieldOf<FieldForm::IfSet>("replacedBy", &Action::replacedBy), fieldOf("isOptional", &Action::isOptional),
+    fieldOf("format", &Action::format), fieldOf("changes", &Action::changes),
+    fieldOf("content", &Action::content), fieldOf("mode", &Action::mode), fieldOf("unit", &Action::unit),
+    fieldOf("verb", &Action::verb), fieldOf("command", &Action::command), fieldOf("undo", &Action::undo),
+    fieldOf("was", &Action::was), fieldOf("touches", &Action::touches),
+    fieldOf("isIrreversible", &Action::isIrreversible), fieldOf("seconds", &Action::seconds));
 
 template <>
 inline constexpr auto kFields<Verification> = recordfields::all(
@@ -45,6 +45,10 @@ inline constexpr auto kFields<Remedy> = recordfields::all(
     fieldOf("snapshotsEtcd", &Remedy::snapshotsEtcd),
     fieldOf<FieldForm::Omitted>("actions", &Remedy::actions),
     fieldOf<FieldForm::Flat>("verification", &Remedy::verification),
-    fieldOf<FieldForm::Omitted>("distribution", &Remedy::distribution));
+    fieldOf<FieldForm::Omitted>("distribution", &Remedy::distribution),
+    fieldOf<FieldForm::Omitted>("paths", &Remedy::paths),
+    fieldOf<FieldForm::Omitted>("pathValues", &Remedy::pathValues),
+    fieldOf<FieldForm::Omitted>("affects", &Remedy::affects),
+    fieldOf<FieldForm::Omitted>("settings", &Remedy::settings));
 
 } // namespace gordian

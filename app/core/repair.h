@@ -28,6 +28,9 @@ enum class Objection {
     LastControlPlane, ///< no other API server answers; `detail`: "0/3"
     OtherNode, ///< another node's repair, `detail`, has not ended: one node at a time
     Exposed, ///< an ordinary account can change `detail`, which root would read, run or write
+    QuorumUnknown, ///< an etcd member would be interrupted, and the membership is not known
+    UndeclaredPath, ///< `detail` is outside the paths that the fix declares
+    ProtectedSetting, ///< the fix would change the setting `detail` and does not declare that
 };
 
 struct Refusal {

@@ -3,7 +3,11 @@
 
 #include "diagnose/remedies.h"
 
+#include "core/confinement.h"
 #include "core/glob.h"
+#include "diagnose/rejectedsetting.h"
+
+#include <QRegularExpression>
 
 #include <algorithm>
 #include <optional>
@@ -11,6 +15,13 @@
 namespace gordian {
 
 namespace {
+
+/// Anything with a slash counts, except a CIDR or an image, which begin with an address or a registry.
+bool couldBePath(const QString &value)
+{
+    static const QRegularExpression host(QStringLiteral(R"(^(?:\w[\w-]*[.:]|localhost/))"));
+    return value.startsWith(u'.') || value.contains(u"..") || (value.contains(u'/') && !value.contains(host));
+}
 
 /// Fills one remedy; remembers whether anything was missing.
 class Filling {
@@ -24,6 +35,7 @@ public:
     }
 
     bool isWhole() const { return m_whole; }
+    const QStringList &pathValues() const { return m_pathValues; }
 
     LocalText text(const LocalText &sentence)
     {
@@ -35,6 +47,10 @@ public:
     QString command(const QString &pattern)
     {
         check(pattern);
+        for (const QString &value : takeEvidence(pattern)) {
+            // Quotes do not keep a program from reading it as an option.
+            m_whole = m_whole && !value.startsWith(u'-');
+        }
         return m_wording.fillCommand(pattern, m_node, m_component, m_grounds);
     }
 
@@ -60,6 +76,8 @@ public:
         made.risk = text(from.risk);
         made.check = command(from.check);
         made.file = plain(from.file);
+        made.replacedBy = plain(from.replacedBy);
+        takeEvidence(from.unit);
         made.unit = plain(from.unit);
         made.command = command(from.command);
         made.undo = command(from.undo);
@@ -71,6 +89,7 @@ public:
             for (QString &key : change.path) {
                 key = plain(key);
             }
+            takeEvidence(QString::fromUtf8(change.to));
             change.to = plain(QString::fromUtf8(change.to)).toUtf8();
             change.flag = plain(change.flag);
             change.pattern = linePattern(change.pattern);
@@ -79,6 +98,21 @@ public:
     }
 
 private:
+    /// The values in `pattern` that come from the node rather than from a pack. Records the paths among them.
+    QStringList takeEvidence(const QString &pattern)
+    {
+        static const QRegularExpression placeholder(
+            QStringLiteral(R"(\{(?!path\.|difference\.usual)[\w.-]+\})"));
+        QStringList values;
+        for (auto match = placeholder.globalMatch(pattern); match.hasNext();) {
+            values.append(plain(match.next().captured()));
+            if (couldBePath(values.last())) {
+                m_pathValues.append(values.last());
+            }
+        }
+        return values;
+    }
+
     void check(const QString &pattern)
     {
         m_whole = m_whole && m_wording.lacking(pattern, m_node).isEmpty()
@@ -89,6 +123,7 @@ private:
     QString m_node;
     QString m_component;
     Grounds m_grounds;
+    QStringList m_pathValues;
     bool m_whole = true;
 };
 
@@ -129,10 +164,36 @@ QString asItRuns(const QString &unit, const Distribution &there)
                                                                                                  : unit;
 }
 
+/// A path that an action spells out declares itself. Placeholders for evidence stay unfilled and match
+/// nothing.
+QStringList declaredPaths(const Remedy &fix, const Distribution &there)
+{
+    QStringList paths = fix.paths;
+    for (const Action &action : fix.actions) {
+        paths += pathsNamedBy(action);
+    }
+    for (QString &path : paths) {
+        path = there.filled(path);
+    }
+    return paths;
+}
+
+Filling fillingFor(Judge &judge, const RemedyRule &rule, const QString &node, const QString &component,
+                   Grounds grounds)
+{
+    if (!rule.rejected.isEmpty() && !grounds.seen.isEmpty()) {
+        const auto name = judge.wording().fillPlain(rule.rejected, node, component, grounds);
+        const QString probe = grounds.seen.first().lines.last().reading->artifact.probe;
+        grounds.difference.insert(
+            classifyRejected(judge.facts().knowledge().settings(), probe, name.value_or(QString())));
+    }
+    return {judge.wording(), node, component, grounds};
+}
+
 std::optional<Remedy> filled(Judge &judge, const RemedyRule &rule, const QString &node,
                              const QString &component, const Grounds &grounds)
 {
-    Filling filling(judge.wording(), node, component, grounds);
+    Filling filling = fillingFor(judge, rule, node, component, grounds);
     Remedy made = rule.remedy;
     made.node = node;
     made.distribution = judge.facts().distribution(node);
@@ -140,6 +201,12 @@ std::optional<Remedy> filled(Judge &judge, const RemedyRule &rule, const QString
     made.effect = filling.text(made.effect);
     made.verification.command = filling.command(made.verification.command);
     made.verification.says = filling.text(made.verification.says);
+    made.settings = judge.facts().knowledge().settings();
+    made.paths = declaredPaths(made, made.distribution);
+    made.pathValues = filling.pathValues();
+    for (QString &setting : made.affects) {
+        setting = filling.plain(setting);
+    }
     bool isWhole = filling.isWhole();
     made.actions.clear();
     for (qsizetype i = 0; i < rule.remedy.actions.size(); ++i) {
@@ -148,13 +215,15 @@ std::optional<Remedy> filled(Judge &judge, const RemedyRule &rule, const QString
             return std::nullopt;
         }
         if (answered.truth == Truth::True) {
-            Filling own(judge.wording(), node, component, before(answered.grounds, grounds));
+            Filling own = fillingFor(judge, rule, node, component, before(answered.grounds, grounds));
             made.actions.append(own.action(rule.remedy.actions.at(i)));
             made.actions.last().unit = asItRuns(made.actions.last().unit, made.distribution);
+            made.pathValues += own.pathValues();
             isWhole = isWhole && own.isWhole();
         }
     }
-    return isWhole && !made.actions.isEmpty() ? std::optional<Remedy>(made) : std::nullopt;
+    return isWhole && !made.actions.isEmpty() && !undeclaredPath(made) ? std::optional<Remedy>(made)
+                                                                       : std::nullopt;
 }
 
 } // namespace

@@ -3,6 +3,8 @@
 
 #include "diagnose/takeback.h"
 
+#include "core/glob.h"
+
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -71,6 +73,14 @@ QString onlyValueOf(QString pattern)
     return plain.match(pattern).hasMatch() ? pattern.remove(u'\\') : QString();
 }
 
+/// Only the file is known to have changed recently: the setting itself may have been there for years.
+bool isTuning(const KnowledgeBase &knowledge, const QString &name)
+{
+    return std::ranges::any_of(knowledge.settings(), [&name](const SettingTable &table) {
+        return anyGlobMatches(table.tuning, name.startsWith(u"--") ? name.mid(2) : name);
+    });
+}
+
 } // namespace
 
 QMap<QString, QString> waysBack(const ComplaintBook &book, const Suspect &suspect)
@@ -97,7 +107,7 @@ QMap<QString, QString> waysBack(const ComplaintBook &book, const Suspect &suspec
     const QString kind = name.startsWith(u'-') ? QStringLiteral("flag") : QStringLiteral("key");
     const QStringList values = usualValues(book, suspect, name);
     const bool isMissing = first.object().startsWith(QLatin1String("without "));
-    if (values.isEmpty() && !isMissing && !isBelowAKey(first)) {
+    if (values.isEmpty() && !isMissing && !isBelowAKey(first) && isTuning(book.facts().knowledge(), name)) {
         ways.insert(QLatin1String("added-") + kind, name);
     } else if (const QString usual = onlyValueOf(values.value(0));
                values.size() == 1 && !usual.isEmpty() && (!isMissing || name.startsWith(u'-'))) {

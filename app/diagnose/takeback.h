@@ -10,7 +10,7 @@ namespace gordian {
 
 /// The values of the placeholders `{difference.NAME}`, by NAME (resources/docs/knowledge.md, "Remedies").
 /// Only what is certain is there: "file" of few differences; of a single setting "added-flag" or "added-key"
-/// where the installer does not write it, "changed-flag" or "changed-key" with "usual" where it always writes
+/// for tuning that the installer omits, "changed-flag" or "changed-key" with "usual" where it always writes
 /// the same. Nothing where a pack says that such a line is to be kept.
 QMap<QString, QString> waysBack(const ComplaintBook &book, const Suspect &suspect);
 

@@ -68,6 +68,7 @@ public:
     const QVector<CauseRule> &causes() const { return m_causes; }
     const QVector<CycleRule> &cycles() const { return m_cycles; }
     const QVector<RemedyRule> &remedies() const { return m_remedies; }
+    const QVector<SettingTable> &settings() const { return m_settings; }
     const QVector<Complaint> &complaints() const { return m_complaints; } ///< those that tell most first
     const QVector<Question> &questions() const { return m_questions; } ///< in the order to ask them
     const QVector<ProvenanceRule> &provenance() const { return m_provenance; } ///< the first match decides
@@ -100,6 +101,7 @@ private:
     QVector<CauseRule> m_causes;
     QVector<CycleRule> m_cycles;
     QVector<RemedyRule> m_remedies;
+    QVector<SettingTable> m_settings;
     QVector<Complaint> m_complaints;
     QVector<Question> m_questions;
     QVector<ProvenanceRule> m_provenance;

@@ -24,7 +24,8 @@ struct KnowledgeParts {
         return std::tie(knowledge.m_distributions, knowledge.m_components, knowledge.m_probes,
                         knowledge.m_probeConditions, knowledge.m_facts, knowledge.m_signatures,
                         knowledge.m_checks, knowledge.m_causes, knowledge.m_cycles, knowledge.m_remedies,
-                        knowledge.m_complaints, knowledge.m_questions, knowledge.m_provenance);
+                        knowledge.m_complaints, knowledge.m_questions, knowledge.m_provenance,
+                        knowledge.m_settings);
     }
     static QVector<Signature> &signatures(KnowledgeBase &knowledge) { return knowledge.m_signatures; }
     static void index(KnowledgeBase &knowledge) { knowledge.index(); }

@@ -161,8 +161,8 @@ QString placeholderMistake(const KnowledgeBase &knowledge, const QString &name, 
         || name == QLatin1String("subject") || knowledge.isPlace(name)) {
         return {};
     }
-    static const QRegularExpression ofDifference(
-        QStringLiteral("^difference\\.(?:file|usual|(?:added|changed)-(?:flag|key))$"));
+    static const QRegularExpression ofDifference(QStringLiteral(
+        "^difference\\.(?:file|usual|rejected|corrected|obsolete|(?:added|changed)-(?:flag|key))$"));
     if (name.contains(ofDifference)) {
         return {};
     }

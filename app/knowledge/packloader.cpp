@@ -114,9 +114,10 @@ void PackLoader::putInOrder()
 
 void PackLoader::readPack(const Cursor &pack)
 {
-    if (!pack.object({"schema", "pack", "components", "probes", "facts", "signatures", "checks", "causes",
-                      "cycles", "remedies", "complaints", "commands", "actions", "verifications", "language",
-                      "texts", "distributions", "questions", "provenance"})) {
+    if (!pack.object({"schema",     "pack",          "components", "probes",        "facts",
+                      "signatures", "checks",        "causes",     "cycles",        "remedies",
+                      "complaints", "commands",      "actions",    "verifications", "language",
+                      "texts",      "distributions", "questions",  "provenance",    "settings"})) {
         return;
     }
     pack.require("schema");
@@ -138,7 +139,7 @@ void PackLoader::readPack(const Cursor &pack)
         {"cycles", &PackLoader::readCycle},         {"remedies", &PackLoader::readRemedy},
         {"complaints", &PackLoader::readComplaint}, {"commands", &PackLoader::readSharedCommand},
         {"actions", &PackLoader::readSharedAction}, {"verifications", &PackLoader::readSharedVerification},
-        {"questions", &PackLoader::readQuestion},
+        {"questions", &PackLoader::readQuestion},   {"settings", &PackLoader::readSettings},
     };
     for (const auto &[key, readOne] : parts) {
         for (const Cursor &item : pack.records(key)) {

@@ -101,7 +101,7 @@ private:
     void readComplaint(const Cursor &at);
     LocalText complaintText(const Cursor &at, const char *key, const QStringList &groups);
     void readRemedy(const Cursor &at);
-    void readRemedyAction(const Cursor &at, RemedyRule &rule);
+    void readSettings(const Cursor &at);
     Action readAction(const Cursor &at, const QVector<ExpressionPtr> &conditions);
     Verification readVerification(const Cursor &at, const QVector<ExpressionPtr> &conditions);
     void readSharedCommand(const Cursor &at);

@@ -5,6 +5,8 @@
 
 #include "knowledge/packloader.h"
 
+#include <QRegularExpression>
+
 #include <re2/re2.h>
 
 namespace gordian {
@@ -191,6 +193,17 @@ void readCommand(const Cursor &at, Action &action)
     }
 }
 
+void readImpact(const Cursor &at, Remedy &fix)
+{
+    const QStringList risks{QStringLiteral("low"), QStringLiteral("moderate"), QStringLiteral("high")};
+    at.require("risk");
+    fix.risk = RemedyRisk(risks.indexOf(at.oneOf("risk", risks, risks.last())));
+    fix.downtimeSeconds = at.integer("downtime", 0, 0, kLongestAction);
+    fix.snapshotsEtcd = at.flag("snapshotsEtcd", false);
+    fix.paths = at.texts("paths");
+    fix.affects = at.texts("affects");
+}
+
 QString actionKind(const Cursor &at)
 {
     for (const char *kind : {"edit", "place", "setAside", "unit", "run"}) {
@@ -206,9 +219,10 @@ QString actionKind(const Cursor &at)
 
 bool isAction(const Cursor &at)
 {
-    return at.object({"id",     "text",    "risk",  "if",      "check",   "seconds",      "edit",
-                      "format", "changes", "place", "content", "mode",    "setAside",     "unit",
-                      "do",     "run",     "undo",  "was",     "touches", "irreversible", "ifThere"});
+    return at.object({"id",       "text",         "risk",    "if",        "check",   "seconds",
+                      "edit",     "format",       "changes", "place",     "content", "mode",
+                      "setAside", "unit",         "do",      "run",       "undo",    "was",
+                      "touches",  "irreversible", "ifThere", "replacedBy"});
 }
 
 Action PackLoader::readAction(const Cursor &at, const QVector<ExpressionPtr> &conditions)
@@ -222,6 +236,7 @@ Action PackLoader::readAction(const Cursor &at, const QVector<ExpressionPtr> &co
     } else if (kind == QLatin1String("setAside")) {
         made.kind = Action::Kind::SetAside;
         made.file = absolutePath(at, "setAside");
+        made.replacedBy = at.text("replacedBy");
     } else if (kind == QLatin1String("unit")) {
         readUnit(at, made);
     } else if (kind == QLatin1String("run")) {
@@ -234,31 +249,42 @@ Action PackLoader::readAction(const Cursor &at, const QVector<ExpressionPtr> &co
     return made;
 }
 
-void PackLoader::readRemedyAction(const Cursor &at, RemedyRule &rule)
+void PackLoader::readSettings(const Cursor &at)
 {
-    if (at.json().is_string()) {
-        const QString id = QString::fromStdString(at.json().get<std::string>());
-        m_shared.actionUses.append(
-            {m_knowledge.m_remedies.size(), rule.remedy.actions.size(), id, at.place()});
-        rule.remedy.actions.append(Action());
-        rule.actionConditions.append(nullptr);
-    } else if (isAction(at)) {
-        if (at.has("id")) {
-            at.child("id").error(QStringLiteral("only an action of the pack's \"actions\" has one"));
-        }
-        const ExpressionPtr condition = expression(at, "if");
-        rule.remedy.actions.append(readAction(at, {rule.condition, condition}));
-        rule.actionConditions.append(condition);
+    if (!at.object({"id", "title", "protected", "in", "known", "obsolete", "renamed", "tuning"})) {
+        return;
     }
+    id(at, "id", QStringLiteral("settings"), kKebab);
+    const auto words = [&at](const char *key) {
+        return at.text(key).simplified().split(u' ', Qt::SkipEmptyParts);
+    };
+    SettingTable made;
+    made.title = sentence(at, "title", at.has("protected") ? Presence::Required : Presence::Optional, {});
+    made.protectedNames = words("protected");
+    for (const QString &name : std::as_const(made.protectedNames)) {
+        if (!QRegularExpression(name).isValid()) {
+            at.child("protected").error(QStringLiteral("\"%1\" is not a regular expression").arg(name));
+        }
+    }
+    made.in = references(at, "in", Reference::Kind::Probe);
+    made.known = words("known");
+    made.obsolete = words("obsolete");
+    made.tuning = words("tuning");
+    for (const QString &pair : words("renamed")) {
+        if (pair.count(u'=') != 1) {
+            at.child("renamed").error(QStringLiteral("\"%1\" must have the form OLD=NEW").arg(pair));
+        }
+        made.renamed.insert(pair.section(u'=', 0, 0), pair.section(u'=', 1));
+    }
+    m_knowledge.m_settings.append(made);
 }
 
 void PackLoader::readRemedy(const Cursor &at)
 {
     if (!at.object({"id", "causes", "if", "title", "effect", "risk", "downtime", "interrupts",
-                    "snapshotsEtcd", "actions", "verify"})) {
+                    "snapshotsEtcd", "actions", "verify", "paths", "affects", "rejected"})) {
         return;
     }
-    const QStringList risks{QStringLiteral("low"), QStringLiteral("moderate"), QStringLiteral("high")};
     RemedyRule made;
     made.remedy.id = id(at, "id", QStringLiteral("remedy"), kKebab);
     at.require("causes");
@@ -266,14 +292,25 @@ void PackLoader::readRemedy(const Cursor &at)
     made.condition = expression(at, "if");
     made.remedy.title = sentence(at, "title", Presence::Required, {made.condition});
     made.remedy.effect = sentence(at, "effect", Presence::Required, {made.condition});
-    at.require("risk");
-    made.remedy.risk = RemedyRisk(risks.indexOf(at.oneOf("risk", risks, risks.last())));
-    made.remedy.downtimeSeconds = at.integer("downtime", 0, 0, kLongestAction);
+    made.rejected = at.text("rejected");
+    readImpact(at, made.remedy);
     made.remedy.interrupts = references(at, "interrupts", Reference::Kind::Component);
-    made.remedy.snapshotsEtcd = at.flag("snapshotsEtcd", false);
     at.require("actions");
     for (const Cursor &item : at.items("actions")) {
-        readRemedyAction(item, made);
+        if (item.json().is_string()) {
+            const QString name = QString::fromStdString(item.json().get<std::string>());
+            m_shared.actionUses.append(
+                {m_knowledge.m_remedies.size(), made.remedy.actions.size(), name, item.place()});
+            made.remedy.actions.append(Action());
+            made.actionConditions.append(nullptr);
+        } else if (isAction(item)) {
+            if (item.has("id")) {
+                item.child("id").error(QStringLiteral("only an action of the pack's \"actions\" has one"));
+            }
+            const ExpressionPtr condition = expression(item, "if");
+            made.remedy.actions.append(readAction(item, {made.condition, condition}));
+            made.actionConditions.append(condition);
+        }
     }
     if (at.require("verify")) {
         const Cursor verify = at.child("verify");

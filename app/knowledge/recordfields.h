@@ -92,9 +92,14 @@ inline constexpr auto kFields<CauseRule> =
                       &CauseRule::explains, &CauseRule::tell, &CauseRule::steps, &CauseRule::sources);
 
 template <>
-inline constexpr auto kFields<RemedyRule> = recordfields::all(&RemedyRule::remedy, &RemedyRule::causes,
-                                                              &RemedyRule::condition,
-                                                              &RemedyRule::actionConditions);
+inline constexpr auto kFields<SettingTable> = recordfields::all(
+    &SettingTable::title, &SettingTable::protectedNames, &SettingTable::in, &SettingTable::known,
+    &SettingTable::obsolete, &SettingTable::renamed, &SettingTable::tuning);
+
+template <>
+inline constexpr auto
+    kFields<RemedyRule> = recordfields::all(&RemedyRule::remedy, &RemedyRule::causes, &RemedyRule::condition,
+                                            &RemedyRule::actionConditions, &RemedyRule::rejected);
 
 template <>
 inline constexpr auto

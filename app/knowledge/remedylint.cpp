@@ -3,6 +3,7 @@
 
 // What a remedy may not do, whatever pack it comes from, and what would keep it from ever being offered.
 
+#include "core/confinement.h"
 #include "knowledge/expressions.h"
 #include "knowledge/forbidden.h"
 #include "knowledge/packlint.h"
@@ -32,6 +33,7 @@ QVector<Filled> textsOf(const Action &action)
                           {action.undo},
                           {action.was},
                           {action.file, Filled::Kind::Word},
+                          {action.replacedBy, Filled::Kind::Word},
                           {action.unit, Filled::Kind::Word}};
     for (const QString &touched : action.touches) {
         texts.append({touched, Filled::Kind::Word});
@@ -165,6 +167,7 @@ public:
 
     void look(const RemedyRule &rule)
     {
+        checkPaths(rule.remedy);
         for (const Distribution &each : m_knowledge.distributions()) {
             lookOn(each, rule);
         }
@@ -174,6 +177,20 @@ public:
     }
 
 private:
+    void checkPaths(const Remedy &fix)
+    {
+        static const QRegularExpression fromEvidence(QStringLiteral(R"(\{(?!path\.|unit\.))"));
+        const Place place = m_notes.places.value(QStringLiteral("remedy ") + fix.id);
+        if (!fix.paths.filter(fromEvidence).isEmpty()) {
+            say(place, QStringLiteral("\"paths\" must not depend on evidence"));
+        }
+        for (const Action &action : fix.actions) {
+            if (fix.paths.isEmpty() && !pathsNamedBy(action).filter(fromEvidence).isEmpty()) {
+                say(place, QStringLiteral("evidence chooses a file: list the allowed ones in \"paths\""));
+            }
+        }
+    }
+
     void lookOn(const Distribution &distribution, const RemedyRule &rule)
     {
         m_manifests = distribution.places.value(QStringLiteral("path.manifests"));

@@ -139,6 +139,7 @@ struct RemedyRule {
     QStringList causes; ///< against which it helps
     ExpressionPtr condition; ///< null: always; unknown: it is not offered
     QVector<ExpressionPtr> actionConditions; ///< of `remedy.actions`, in their order; null: always
+    QString rejected; ///< placeholder for the name of a setting that a program rejects: "{seen.flag}"
 };
 
 /// Components that wait for each other, or seem to.

@@ -3,9 +3,12 @@
 
 #include "remedy/planner.h"
 
+#include "core/confinement.h"
+#include "core/glob.h"
 #include "remedy/etcdsnapshot.h"
 #include "remedy/linepatch.h"
 #include "remedy/needs.h"
+#include "remedy/protectedsettings.h"
 #include "remedy/textedit.h"
 
 #include <QCryptographicHash>
@@ -64,6 +67,11 @@ void Planner::start()
         PlannedAction made;
         made.action = action;
         m_plan.actions.append(made);
+    }
+    if (const auto path = undeclaredPath(m_plan.remedy)) {
+        refuse(Objection::UndeclaredPath, -1, *path);
+        QMetaObject::invokeMethod(this, &Planner::finish, Qt::QueuedConnection);
+        return;
     }
     m_shell.ask(this, "gr_tools", {}, kLookSeconds, [this](const AgentReply &reply) {
         const QStringList missing =
@@ -164,11 +172,17 @@ void Planner::takeFile(int index, const AgentReply &reply)
     const Looked looked = lookedOf(reply);
     PlannedAction &planned = at(index);
     planned.kept = {{looked.path, looked.digest}};
+    if (linksOutside(m_plan.remedy, planned.action.file, looked.path)) {
+        refuse(Objection::UndeclaredPath, index, looked.path);
+        lookAt(index + 1);
+        return;
+    }
     const bool isAbsent = looked.digest == kAbsent;
     switch (planned.action.kind) {
     case Action::Kind::Place:
         planned.after = planned.action.content;
         planned.diff = unifiedDiff({}, planned.after, looked.path);
+        guardSettings(index, {}, planned.after);
         planned.isDone = looked.digest == digestAfter(planned);
         if (!isAbsent && !planned.isDone) {
             refuse(Objection::FileInTheWay, index, looked.path);
@@ -176,6 +190,10 @@ void Planner::takeFile(int index, const AgentReply &reply)
         break;
     case Action::Kind::SetAside:
         planned.isDone = isAbsent;
+        if (isFile(looked.digest)) {
+            planSetAside(index);
+            return;
+        }
         break;
     default:
         if (const PlannedAction *earlier = earlierEdit(index, looked.path)) {
@@ -260,8 +278,37 @@ void Planner::planEdit(int index, const QByteArray &before)
     planned.isDone = !after && after.error().code == ErrorCode::NothingToDo;
     planned.after = after.value_or(planned.before);
     planned.diff = unifiedDiff(planned.before, planned.after, path);
+    guardSettings(index, planned.before, planned.after);
     if (!after && !planned.isDone) {
         refuse(Objection::CannotEdit, index, path + QStringLiteral(": ") + after.error().detail);
+    }
+}
+
+void Planner::planSetAside(int index)
+{
+    const QString path = at(index).kept.first().path;
+    m_shell.ask(this, "gr_read", {path.toUtf8()}, kLookSeconds, [this, index, path](const AgentReply &old) {
+        // A file that cannot be read may hold any setting.
+        if (old.exitCode != 0 && !m_plan.remedy.affects.contains(u"*")) {
+            refuse(Objection::NotToBeRead, index, path);
+        }
+        const auto compare = [this, index, old](const AgentReply &next) {
+            guardSettings(index, QByteArray::fromBase64(old.output), QByteArray::fromBase64(next.output));
+            askCheck(index);
+        };
+        const QByteArray other = at(index).action.replacedBy.toUtf8();
+        other.isEmpty() ? compare({}) : m_shell.ask(this, "gr_read", {other}, kLookSeconds, compare);
+    });
+}
+
+void Planner::guardSettings(int index, const QByteArray &before, const QByteArray &after)
+{
+    for (const ProtectedChange &change : protectedChanges(before, after, m_plan.remedy.settings)) {
+        at(index).action.risk = withDisclosure(at(index).action.risk, change);
+        m_plan.remedy.risk = RemedyRisk::High;
+        if (!anyGlobMatches(m_plan.remedy.affects, change.name)) {
+            refuse(Objection::ProtectedSetting, index, change.name);
+        }
     }
 }
 
@@ -285,13 +332,17 @@ void Planner::lookAtTouched(int index, QStringList left)
         return;
     }
     const QString path = left.takeFirst();
-    m_shell.ask(this, "gr_look", {path.toUtf8()}, kLookSeconds, [this, index, left](const AgentReply &reply) {
-        if (!isExposed(reply, index)) {
-            const Looked looked = lookedOf(reply);
-            at(index).kept.append({looked.path, looked.digest});
-        }
-        lookAtTouched(index, left);
-    });
+    m_shell.ask(this, "gr_look", {path.toUtf8()}, kLookSeconds,
+                [this, index, path, left](const AgentReply &reply) {
+                    if (!isExposed(reply, index)) {
+                        const Looked looked = lookedOf(reply);
+                        at(index).kept.append({looked.path, looked.digest});
+                        if (linksOutside(m_plan.remedy, path, looked.path)) {
+                            refuse(Objection::UndeclaredPath, index, looked.path);
+                        }
+                    }
+                    lookAtTouched(index, left);
+                });
 }
 
 void Planner::askWas(int index)

@@ -35,6 +35,8 @@ private:
     void takeText(int index, const AgentReply &reply);
     void planEdit(int index, const QByteArray &before);
     void askPatched(int index);
+    void planSetAside(int index);
+    void guardSettings(int index, const QByteArray &before, const QByteArray &after);
     const PlannedAction *earlierEdit(int index, const QString &path) const;
     void lookAtTouched(int index, QStringList left);
     void askWas(int index);

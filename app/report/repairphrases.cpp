@@ -33,7 +33,13 @@ const char *const kObjections[] = {
                       "Another node's repair stands half-way: %1. One node at a time: end that one first"),
     QT_TRANSLATE_NOOP("report",
                       "An ordinary account can change what root would work with here: %1. Let it belong to "
-                      "root alone, or mend by hand")};
+                      "root alone, or mend by hand"),
+    QT_TRANSLATE_NOOP("report",
+                      "Cannot confirm that etcd keeps its quorum, because its members are unknown. Diagnose "
+                      "all control plane nodes together, or follow the manual steps"),
+    QT_TRANSLATE_NOOP("report", "This fix is not allowed to use the path %1. Follow the manual steps"),
+    QT_TRANSLATE_NOOP("report",
+                      "This fix is not allowed to change the protected setting %1. Follow the manual steps")};
 const char *const kTroubles[] = {
     QT_TRANSLATE_NOOP("report", "Somebody changed it since the plan was made; it was not touched"),
     QT_TRANSLATE_NOOP("report", "The node has no room for a backup or a file: %1"),

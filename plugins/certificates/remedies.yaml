@@ -206,15 +206,18 @@ actions:
 
 verifications:
   api-answers:
-    says: the API server answers
-    command: '{use:api-is-up}'
+    says: the API server serves the cluster's data
+    command: |
+      {use:api-is-up}
+      {use:cluster-data-is-served}
     stable: 30
     within: 240
 
   control-plane-answers:
-    says: every control-plane container of this node runs and the API server answers
+    says: every control plane container on this node runs, and its API server serves the cluster's data
     command: |
       {use:control-plane-runs}
       {use:api-is-up}
+      {use:cluster-data-is-served}
     stable: 30
     within: 300

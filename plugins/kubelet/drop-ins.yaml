@@ -17,6 +17,7 @@ remedies:
     effect: The kubelet restarts; containers go on running.
     risk: moderate
     interrupts: [kubelet]
+    paths: [/etc/systemd/system/kubelet.service.d/*.conf]
     actions:
       - edit: /etc/systemd/system/kubelet.service.d/{kubelet.watchdog-drop-in}
         format: lines
@@ -33,6 +34,8 @@ remedies:
     effect: The kubelet restarts; containers go on running.
     risk: moderate
     interrupts: [kubelet]
+    paths: [/etc/systemd/system/kubelet.service.d/*.conf]
+    affects: [User, Group]
     actions:
       - edit: /etc/systemd/system/kubelet.service.d/{kubelet.account-drop-in}
         format: lines

@@ -248,7 +248,7 @@ signatures:
     component: kubelet
     title: The kubelet does not know a flag it was given
     in: [kubelet.journal*]
-    pattern: 'unknown (?:shorthand )?flag: ''?(?P<flag>--?[A-Za-z0-9-]+)'
+    pattern: 'unknown (?:shorthand )?flag: ''?(?P<flag>--?[A-Za-z0-9_-]+)'
 
   kubelet.log.registered:
     component: kubelet

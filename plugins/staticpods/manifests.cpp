@@ -145,17 +145,13 @@ void addCopies(const Artifact &artifact, const QString &component, const QString
 {
     const QString own = QLatin1Char('/') + component + QLatin1String(".yaml");
     const auto isOwn = [&own](const QString &file) { return file.endsWith(own); };
-    if (std::count_if(files.cbegin(), files.cend(), isOwn) != 1) {
+    if (files.size() < 2 || std::count_if(files.cbegin(), files.cend(), isOwn) != 1) {
         return;
     }
     for (const QString &file : files) {
-        if (!isOwn(file)) {
-            sink.add({QStringLiteral("static-pods.copy"),
-                      component,
-                      file,
-                      {artifact.node, artifact.probe, {}, 0, 0},
-                      {}});
-        }
+        const QString key =
+            isOwn(file) ? QStringLiteral("static-pods.original") : QStringLiteral("static-pods.copy");
+        sink.add({key, component, file, {artifact.node, artifact.probe, {}, 0, 0}, {}});
     }
 }
 

@@ -9,6 +9,7 @@ remedies:
     downtime: 60
     interrupts: [apiserver]
     snapshotsEtcd: true
+    paths: ['{path.manifests}/kube-apiserver.yaml', '{path.manifests}/etcd.yaml']
     actions: [added-flag-out]
     verify: control-plane-runs
 
@@ -20,6 +21,8 @@ remedies:
     downtime: 60
     interrupts: [apiserver]
     snapshotsEtcd: true
+    paths: ['{path.manifests}/kube-apiserver.yaml', '{path.manifests}/etcd.yaml']
+    affects: ['{difference.changed-flag}']
     actions: [changed-flag-back]
     verify: control-plane-runs
 
@@ -30,6 +33,7 @@ remedies:
     risk: moderate
     downtime: 30
     interrupts: [controller-manager, scheduler]
+    paths: ['{path.manifests}/kube-controller-manager.yaml', '{path.manifests}/kube-scheduler.yaml']
     actions: [added-flag-out]
     verify: control-plane-runs
 
@@ -40,6 +44,8 @@ remedies:
     risk: moderate
     downtime: 30
     interrupts: [controller-manager, scheduler]
+    paths: ['{path.manifests}/kube-controller-manager.yaml', '{path.manifests}/kube-scheduler.yaml']
+    affects: ['{difference.changed-flag}']
     actions: [changed-flag-back]
     verify: control-plane-runs
 
@@ -49,6 +55,8 @@ remedies:
     effect: The kubelet restarts; containers go on running.
     risk: moderate
     interrupts: [kubelet]
+    paths: ['{path.kubelet-config}']
+    affects: [address]
     actions:
       - edit: '{difference.file}'
         format: yaml
@@ -64,6 +72,8 @@ remedies:
     effect: The kubelet restarts; containers go on running.
     risk: moderate
     interrupts: [kubelet]
+    paths: ['{path.kubelet-config}']
+    affects: ['*{difference.changed-key}']
     actions:
       - edit: '{difference.file}'
         format: lines
@@ -79,6 +89,8 @@ remedies:
     effect: The kubelet restarts; containers go on running.
     risk: moderate
     interrupts: [kubelet]
+    paths: [/etc/systemd/system/kubelet.service.d/*.conf]
+    affects: [Protect*, Private*, Restrict*, NoNewPrivileges]
     actions: [drop-in-aside, restart-kubelet]
     verify: kubelet-answers
 
@@ -89,6 +101,8 @@ remedies:
     effect: containerd restarts; containers go on running.
     risk: moderate
     interrupts: [runtime]
+    paths: [/etc/systemd/system/containerd.service.d/*.conf]
+    affects: [Protect*, Private*, Restrict*, NoNewPrivileges]
     actions: [drop-in-aside, restart-containerd]
     verify: containerd-and-kubelet-answer
 

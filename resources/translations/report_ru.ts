@@ -920,6 +920,18 @@
         <translation>etcd на это время потеряет кворум: останется %1 участников</translation>
     </message>
     <message>
+        <source>Cannot confirm that etcd keeps its quorum, because its members are unknown. Diagnose all control plane nodes together, or follow the manual steps</source>
+        <translation>Нельзя подтвердить, что etcd сохранит кворум: его участники неизвестны. Проверьте все управляющие узлы вместе или выполните шаги вручную</translation>
+    </message>
+    <message>
+        <source>This fix is not allowed to use the path %1. Follow the manual steps</source>
+        <translation>Этому исправлению не разрешён путь %1. Выполните шаги вручную</translation>
+    </message>
+    <message>
+        <source>This fix is not allowed to change the protected setting %1. Follow the manual steps</source>
+        <translation>Этому исправлению не разрешено менять защищённую настройку %1. Выполните шаги вручную</translation>
+    </message>
+    <message>
         <source>All of it is so already; nothing is to be done</source>
         <translation>Всё уже так; делать нечего</translation>
     </message>

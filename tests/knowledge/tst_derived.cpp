@@ -181,6 +181,9 @@ void TestDerived::onlyWhatIsCertainAndSafeIsTakenBack_data()
     QTest::addColumn<QString>("offer");
     QTest::newRow("added") << QByteArray("--max-requests-inflight=1") << "Take --max-requests-inflight out";
     QTest::newRow("changed") << QByteArray("--authorization-mode=RBAC") << "to Node,RBAC,";
+    QTest::newRow("hardening") << QByteArray("--tls-min-version=VersionTLS13") << "";
+    QTest::newRow("an audit policy") << QByteArray("--audit-policy-file=/etc/a") << "";
+    QTest::newRow("a typo") << QByteArray("--athorization-mode=RBAC") << "";
     QTest::newRow("one of two") << QByteArray("--max-requests-inflight=1\n    - --watch-cache=false") << "";
     QTest::newRow("it holds the keys to the data") << QByteArray("--encryption-provider-config=/etc/k") << "";
     QTest::newRow("services have their addresses")

@@ -68,6 +68,9 @@ QString adviceFor(const Refusal &refusal)
     case Objection::LastControlPlane:
     case Objection::OtherNode:
     case Objection::Exposed:
+    case Objection::QuorumUnknown:
+    case Objection::UndeclaredPath:
+    case Objection::ProtectedSetting:
         break;
     }
     return {};

@@ -379,10 +379,6 @@ texts:
     ru: Перезапустить controller manager.
   - en: Restart the scheduler.
     ru: Перезапустить планировщик.
-  - en: the API server answers
-    ru: API-сервер отвечает
-  - en: every control-plane container of this node runs and the API server answers
-    ru: все контейнеры control plane этого узла работают, API-сервер отвечает
   - en: The administrator's certificate (admin.conf)
     ru: Сертификат администратора (admin.conf)
   - en: 'admin.conf''s certificate expired on {certificate.not-after}: kubectl is refused on this node'
@@ -585,6 +581,10 @@ texts:
     ru: 'Ключ рядом с front-proxy-ca.crt от другого центра: подписанному им никто не поверит'
   - en: 'front-proxy-ca.crt expires on {certificate.not-after}: plan its rotation'
     ru: 'front-proxy-ca.crt истекает {certificate.not-after}: запланируйте смену'
+  - en: the API server serves the cluster's data
+    ru: API-сервер отдаёт данные кластера
+  - en: every control plane container on this node runs, and its API server serves the cluster's data
+    ru: все контейнеры управляющего слоя на этом узле работают, и его API-сервер отдаёт данные кластера
   - en: The certificate for aggregated APIs (front-proxy-client)
     ru: Сертификат для агрегированных API (front-proxy-client)
   - en: >-

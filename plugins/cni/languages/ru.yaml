@@ -586,8 +586,6 @@ texts:
     ru: Вернуть адреса удалённых подов
   - en: Move the files whose sandbox no longer exists, and that are older than ten minutes, to the backup.
     ru: Перенести в резервную копию файлы, sandbox которых больше нет и которые старше десяти минут.
-  - en: neither the kubelet nor the runtime complains of the pod network
-    ru: ни kubelet, ни среда выполнения не жалуются на сеть подов
   - en: Pod addresses are given back
     ru: Адреса подов возвращаются
   - en: '{cni.leaked-leases} addresses are marked as used without a pod'
@@ -750,6 +748,10 @@ texts:
     ru: Программа loopback на месте
   - en: loopback is in none of the folders that the runtime looks in
     ru: loopback нет ни в одной из папок, где ищет среда выполнения
+  - en: the pod network is ready, and no network errors are logged
+    ru: сеть подов готова, и в журналах нет сетевых ошибок
+  - en: If this network plugin enforced NetworkPolicies or encrypted traffic, new pods lose that protection.
+    ru: Если этот сетевой плагин применял NetworkPolicy или шифровал трафик, новые поды лишатся этой защиты.
   - en: It is
     ru: Да
   - en: What Multus hands pods on to is there

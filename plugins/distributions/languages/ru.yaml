@@ -674,6 +674,8 @@ texts:
     ru: "Это Talos, в нём нет SSH: Gordian не может ни осмотреть его, ни исправить. Во вставленном тексте (talosctl dmesg, services, logs) он ищет сбои, общие для любого Kubernetes; изменения вносят в конфигурацию машины"
   - en: "This is OpenShift or OKD: Gordian judges the machine, CRI-O and the kubelet, but not the operators and the control plane that they run (oc get clusteroperators). It mends nothing here; changes go into a MachineConfig"
     ru: "Это OpenShift или OKD: Gordian оценивает машину, CRI-O и kubelet, но не операторы и не управляемый ими control plane (oc get clusteroperators). Здесь он ничего не исправляет; изменения вносят через MachineConfig"
+  - en: 'Authentication changes: the join tokens in the datastore become valid again, and those only in this file stop working.'
+    ru: 'Меняется аутентификация: токены присоединения из хранилища снова действуют, а записанные только в этом файле перестают.'
   - en: "The members of dqlite, and whether they can be reached"
     ru: "Узлы dqlite и доступны ли они"
   - en: "The members of etcd, as k0s lists them"

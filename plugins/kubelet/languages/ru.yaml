@@ -582,12 +582,6 @@ texts:
       cgroup v2.
   - en: 'Set failCgroupV1: false.'
     ru: 'Задать failCgroupV1: false.'
-  - en: Take {kubelet.unread-field} out of the kubelet's configuration
-    ru: Убрать {kubelet.unread-field} из конфигурации kubelet
-  - en: The kubelet restarts with its default for that setting; containers go on running.
-    ru: kubelet перезапускается со значением по умолчанию для этой настройки; контейнеры продолжают работать.
-  - en: Take out the setting whose value it cannot read.
-    ru: Убрать настройку, значение которой он не может прочитать.
   - en: Take the feature gate {seen.gate} out of the manifest
     ru: Убрать feature gate {seen.gate} из манифеста
   - en: The kubelet starts that static pod anew; no other is touched.
@@ -925,8 +919,6 @@ texts:
     ru: другой дистрибутив Kubernetes
   - en: part of Kubernetes
     ru: часть Kubernetes
-  - en: Setting of the kubelet whose value it cannot read
-    ru: Настройка kubelet, значение которой он не может прочитать
   - en: kubelet version
     ru: Версия kubelet
   - en: Client certificate of the kubelet
@@ -935,6 +927,12 @@ texts:
     ru: Конфигурация kubelet
   - en: kubelet environment files
     ru: Файлы окружения kubelet
+  - en: Correct --{difference.rejected} to --{difference.corrected}
+    ru: Исправить --{difference.rejected} на --{difference.corrected}
+  - en: Settings made only in the lost file are not restored, including authentication, authorization and TLS settings.
+    ru: Настройки, заданные только в утраченном файле, не восстанавливаются, в том числе аутентификация, авторизация и TLS.
+  - en: Rename the flag and keep its value.
+    ru: Переименовать флаг, сохранив его значение.
   - en: kubelet health endpoint
     ru: Проверка здоровья kubelet
   - en: What of Kubernetes is on this machine

@@ -170,8 +170,6 @@ texts:
     ru: >-
       Выпустить с помощью kubeadm каждую пару, половины которой нет, с подписью её CA; остаток пары переходит в
       резервные копии.
-  - en: every control-plane container of this node runs, and its API answers
-    ru: все контейнеры control plane этого узла работают, и его API отвечает
   - en: Let the API server ask the etcd of this node
     ru: Обращаться к etcd этого узла
   - en: The kubelet starts the API server anew; on a single control plane the API is away meanwhile.
@@ -260,6 +258,30 @@ texts:
     ru: В {static-pods.directory} нет манифеста kube-apiserver
   - en: There is no manifest for kube-controller-manager in {static-pods.directory}
     ru: В {static-pods.directory} нет манифеста kube-controller-manager
+  - en: Rename the flag and keep its value.
+    ru: Переименовать флаг, сохранив его значение.
+  - en: every control plane container on this node runs, and its API server serves the cluster's data
+    ru: все контейнеры управляющего слоя на этом узле работают, и его API-сервер отдаёт данные кластера
+  - en: Settings made only in the lost file are not restored, including authentication, authorization and TLS settings.
+    ru: Настройки, заданные только в утраченном файле, не восстанавливаются, в том числе аутентификация, авторизация и TLS.
+  - en: cluster
+    ru: кластер
+  - en: isolation
+    ru: изоляция
+  - en: audit
+    ru: аудит
+  - en: admission
+    ru: контроль допуска
+  - en: authorization
+    ru: авторизация
+  - en: authentication
+    ru: аутентификация
+  - en: encryption
+    ru: шифрование
+  - en: storage
+    ru: хранение данных
+  - en: Correct --{difference.rejected} to --{difference.corrected}
+    ru: Исправить --{difference.rejected} на --{difference.corrected}
   - en: There is no manifest for kube-scheduler in {static-pods.directory}
     ru: В {static-pods.directory} нет манифеста kube-scheduler
   - en: All expected manifests are there

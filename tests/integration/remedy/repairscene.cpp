@@ -3,6 +3,7 @@
 
 #include "repairscene.h"
 
+#include "core/confinement.h"
 #include "remedy/noderepairs.h"
 #include "remedy/textedit.h"
 #include "support/kubeadm.h"
@@ -210,6 +211,12 @@ Plan RepairScene::draft(const Remedy &remedy) const
     made.id = QUuid::createUuid().toString(QUuid::WithoutBraces);
     made.cause = QStringLiteral("a-cause");
     made.remedy = remedy;
+    if (remedy.paths.isEmpty()) {
+        // As in a pack, a path that is spelled out declares itself.
+        for (const Action &action : remedy.actions) {
+            made.remedy.paths += pathsNamedBy(action);
+        }
+    }
     made.node.id = QStringLiteral("n1");
     made.at = QDateTime::currentDateTimeUtc();
     return made;

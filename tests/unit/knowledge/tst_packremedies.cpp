@@ -122,6 +122,8 @@ void TestPackRemedies::refuses_data()
         "nothing fills {name}");
     row("a placeholder of no fact in a value", "remedies",
         edit("/etc/x", R"({"set": ["a"], "to": "{host.none}"})"), "nothing fills {host.none}");
+    row("a file chosen by evidence, without paths", "remedies", edit("{host.state}", R"({"remove": ["a"]})"),
+        "list the allowed ones");
     row("a diff that would show a key", "remedies",
         edit("/etc/kubernetes/scheduler.conf", R"({"remove": ["a"]})"), "its diff would show");
     row("a command that prints a key", "remedies", run("cat /etc/kubernetes/pki/sa.key"), "a private key");

@@ -8,6 +8,8 @@ remedies:
     downtime: 30
     interrupts: [apiserver]
     snapshotsEtcd: true
+    paths: ['{path.kubernetes}/**']
+    affects: ['*.encryption-configuration.*']
     actions:
       - edit: '{path.manifests}/kube-apiserver.yaml'
         format: yaml

@@ -9,6 +9,8 @@ remedies:
     downtime: 30
     interrupts: [apiserver]
     snapshotsEtcd: true
+    paths: ['{path.kubernetes}/**']
+    affects: [--service-account-issuer, --service-account-signing-key-file]
     actions:
       - edit: '{path.manifests}/kube-apiserver.yaml'
         format: yaml

@@ -6,6 +6,7 @@ remedies:
     effect: containerd restarts; containers go on running. Pods that waited for the network start.
     risk: moderate
     interrupts: [runtime]
+    paths: [/opt/cni/bin, /usr/lib/cni, /usr/libexec/cni]
     actions:
       - edit: '{path.runtime-settings}'
         format: toml

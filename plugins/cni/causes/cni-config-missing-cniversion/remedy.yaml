@@ -5,6 +5,7 @@ remedies:
     title: Name the cniVersion of the configuration
     effect: Nothing that runs is interrupted; pods that waited for the network start.
     risk: low
+    paths: ['{path.cni-config}/*']
     actions:
       - edit: '{cni.winner}'
         format: json

@@ -5,6 +5,7 @@ remedies:
     title: Lower the configuration's cniVersion to {cni.newest-supported}
     effect: Nothing that runs is interrupted; pods that waited for the network start.
     risk: low
+    paths: ['{path.cni-config}/*']
     actions:
       - edit: '{cni.winner}'
         format: json

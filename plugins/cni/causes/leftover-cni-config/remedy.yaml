@@ -6,8 +6,11 @@ remedies:
     effect: New pods are made by the network of the other file; those that run keep theirs until they are made anew.
     risk: moderate
     interrupts: [cni]
+    paths: ['{path.cni-config}/*']
+    affects: ['*']
     actions:
       - setAside: '{cni.winner}'
         check: !file cni-leftover-aside-check.sh
         text: Take the file out of the folder; the next one has a program that is there.
+        risk: If this network plugin enforced NetworkPolicies or encrypted traffic, new pods lose that protection.
     verify: network-serves

@@ -10,6 +10,8 @@ remedies:
     effect: The server starts as usual, as the only member of etcd.
     risk: moderate
     interrupts: [kubelet]
+    paths: [/etc/rancher/*/config.yaml, /etc/rancher/*/config.yaml.d/*]
+    affects: [cluster-reset]
     actions:
       - edit: '{subject}'
         format: lines

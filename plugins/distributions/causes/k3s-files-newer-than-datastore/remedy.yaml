@@ -7,9 +7,12 @@ remedies:
     effect: The service restarts and writes the file anew from the datastore.
     risk: moderate
     interrupts: [kubelet]
+    paths: ['{path.data}/server/cred/passwd']
+    affects: ['*']
     actions:
       - setAside: '{seen.file}'
         text: Move the file of passwords to the backups.
+        risk: 'Authentication changes: the join tokens in the datastore become valid again, and those only in this file stop working.'
       - restart-kubelet
     verify:
       command: systemctl is-active --quiet {unit.kubelet}

@@ -5,6 +5,8 @@ remedies:
     effect: The kubelet restarts; containers go on running.
     risk: moderate
     interrupts: [kubelet]
+    # Any other file may have held another CA: the cluster's CA would admit different clients.
+    paths: ['{path.ca-cert}']
     actions:
       - run: 'sed -n ''s/.*certificate-authority-data: //p'' {path.kubelet-kubeconfig} | base64 -d >{kubelet.client-ca-missing} && chmod 644 {kubelet.client-ca-missing} && openssl x509 -noout -subject -in {kubelet.client-ca-missing}'
         touches: ['{kubelet.client-ca-missing}']

@@ -55,13 +55,6 @@ steps:
     risk: The kubelet restarts; running pods stay.
 sources: [https://kubernetes.io/docs/reference/config-api/kubelet-config.v1beta1/]
 
-facts:
-  kubelet.unread-field:
-    type: text
-    from: [kubelet.journal*]
-    pattern: cannot unmarshal [^\n]* into Go struct field KubeletConfiguration\.(?P<value>[A-Za-z0-9]+) of type
-    title: Setting of the kubelet whose value it cannot read
-
 signatures:
   kubelet.log.config-load-failed:
     component: kubelet

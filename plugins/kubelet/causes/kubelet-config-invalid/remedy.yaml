@@ -15,22 +15,6 @@ remedies:
           [ ! -e {path.kubelet-config} ] && command -v kubeadm >/dev/null && kube get --raw /livez >/dev/null
         seconds: 120
         text: Write {path.kubelet-config} from the ConfigMap that kubeadm keeps.
-      - restart-kubelet
-    verify: kubelet-answers
-
-  kubelet-value-out:
-    causes: [kubelet-config-invalid]
-    if: kubelet.unread-field exists and kubelet.config-present is true
-    title: Take {kubelet.unread-field} out of the kubelet's configuration
-    effect: The kubelet restarts with its default for that setting; containers go on running.
-    risk: moderate
-    interrupts: [kubelet]
-    actions:
-      - edit: '{path.kubelet-config}'
-        format: yaml
-        check: grep -q '^{kubelet.unread-field}:' {path.kubelet-config}
-        changes:
-          - {remove: ['{kubelet.unread-field}']}
-        text: Take out the setting whose value it cannot read.
+        risk: Settings made only in the lost file are not restored, including authentication, authorization and TLS settings.
       - restart-kubelet
     verify: kubelet-answers

@@ -6,7 +6,7 @@ remedies:
     effect: 'Docker restarts, and with it every container of the node: drain it first, and do one node at a time.'
     risk: high
     downtime: 90
-    interrupts: [runtime, kubelet]
+    interrupts: [runtime, kubelet, etcd]
     actions:
       - edit: /etc/docker/daemon.json
         format: json

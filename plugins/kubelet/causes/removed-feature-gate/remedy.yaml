@@ -9,36 +9,38 @@ remedies:
     effect: The kubelet restarts; containers go on running.
     risk: moderate
     interrupts: [kubelet]
+    rejected: '{seen.gate}'
+    affects: ['featureGates.{difference.obsolete}']
     actions:
       - edit: '{path.kubelet-config}'
         format: yaml
         ifThere: true
         changes:
-          - {remove: [featureGates, '{seen.gate}']}
+          - {remove: [featureGates, '{difference.obsolete}']}
         text: Take it out of featureGates.
       - edit: '{path.kubelet-flags}'
         format: lines
         ifThere: true
         changes:
-          - {replace: '([=,]){seen.gate}=(?:true|false),', with: \1}
-          - {replace: ',{seen.gate}=(?:true|false)'}
-          - {replace: ' ?--feature-gates={seen.gate}=(?:true|false)'}
+          - {replace: '([=,]){difference.obsolete}=(?:true|false),', with: \1}
+          - {replace: ',{difference.obsolete}=(?:true|false)'}
+          - {replace: ' ?--feature-gates={difference.obsolete}=(?:true|false)'}
         text: Take it out of --feature-gates in {path.kubelet-flags}, if it stands there.
       - edit: /etc/default/kubelet
         format: lines
         ifThere: true
         changes:
-          - {replace: '([=,]){seen.gate}=(?:true|false),', with: \1}
-          - {replace: ',{seen.gate}=(?:true|false)'}
-          - {replace: ' ?--feature-gates={seen.gate}=(?:true|false)'}
+          - {replace: '([=,]){difference.obsolete}=(?:true|false),', with: \1}
+          - {replace: ',{difference.obsolete}=(?:true|false)'}
+          - {replace: ' ?--feature-gates={difference.obsolete}=(?:true|false)'}
         text: Take it out of --feature-gates in /etc/default/kubelet, if it stands there.
       - edit: /etc/sysconfig/kubelet
         format: lines
         ifThere: true
         changes:
-          - {replace: '([=,]){seen.gate}=(?:true|false),', with: \1}
-          - {replace: ',{seen.gate}=(?:true|false)'}
-          - {replace: ' ?--feature-gates={seen.gate}=(?:true|false)'}
+          - {replace: '([=,]){difference.obsolete}=(?:true|false),', with: \1}
+          - {replace: ',{difference.obsolete}=(?:true|false)'}
+          - {replace: ' ?--feature-gates={difference.obsolete}=(?:true|false)'}
         text: Take it out of --feature-gates in /etc/sysconfig/kubelet, if it stands there.
       - restart-kubelet
     verify: kubelet-answers
@@ -54,23 +56,24 @@ remedies:
     effect: The kubelet starts that static pod anew; no other is touched.
     risk: moderate
     downtime: 30
+    rejected: '{seen.gate}'
     actions:
       - edit: '{path.manifests}/kube-apiserver.yaml'
         format: yaml
         if: seen kubelet.log.feature-gate-refused in [apiserver.log]
         changes:
-          - {removeFromFlag: --feature-gates, item: '{seen.gate}', in: [spec, containers, 0, command]}
+          - {removeFromFlag: --feature-gates, item: '{difference.obsolete}', in: [spec, containers, 0, command]}
         text: Take it out of --feature-gates of kube-apiserver.
       - edit: '{path.manifests}/kube-controller-manager.yaml'
         format: yaml
         if: seen kubelet.log.feature-gate-refused in [controller-manager.log]
         changes:
-          - {removeFromFlag: --feature-gates, item: '{seen.gate}', in: [spec, containers, 0, command]}
+          - {removeFromFlag: --feature-gates, item: '{difference.obsolete}', in: [spec, containers, 0, command]}
         text: Take it out of --feature-gates of kube-controller-manager.
       - edit: '{path.manifests}/kube-scheduler.yaml'
         format: yaml
         if: seen kubelet.log.feature-gate-refused in [scheduler.log]
         changes:
-          - {removeFromFlag: --feature-gates, item: '{seen.gate}', in: [spec, containers, 0, command]}
+          - {removeFromFlag: --feature-gates, item: '{difference.obsolete}', in: [spec, containers, 0, command]}
         text: Take it out of --feature-gates of kube-scheduler.
     verify: control-plane-runs

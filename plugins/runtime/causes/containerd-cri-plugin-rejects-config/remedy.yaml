@@ -14,10 +14,11 @@ remedies:
     risk: moderate
     downtime: 30
     interrupts: [runtime, kubelet]
+    paths: [/etc/containerd/**, /etc/docker/certs.d]
     actions:
       - edit: '{path.runtime-settings}'
         format: toml
-        check: '[ -z "$(find {runtime.registry-config-path} -name hosts.toml 2>/dev/null | head -n 1)" ]'
+        check: '[ -z "$(find $(echo {runtime.registry-config-path} | tr '':'' '' '') ! -type d 2>/dev/null | head -n 1)" ]'
         changes:
           - {set: [plugins, io.containerd.grpc.v1.cri, registry, config_path], to: ''}
         text: 'Set config_path = "": the folder that it names configures no registry.'

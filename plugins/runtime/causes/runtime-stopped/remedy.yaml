@@ -1,7 +1,7 @@
 remedies:
   runtime-start:
     causes: [runtime-stopped]
-    if: runtime.name exists
+    if: runtime.name in [containerd, crio, docker, cri-docker]
     title: Start {runtime.name}
     effect: Nothing that runs is interrupted; the kubelet starts its pods again.
     risk: low

@@ -8,6 +8,7 @@ remedies:
     downtime: 30
     interrupts: [apiserver]
     snapshotsEtcd: true
+    affects: [--etcd-servers]
     actions:
       - edit: '{path.manifests}/kube-apiserver.yaml'
         format: yaml

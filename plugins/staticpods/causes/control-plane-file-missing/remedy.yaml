@@ -15,8 +15,10 @@ remedies:
           Let kubeadm make each pair of which a half is missing, signed by its CA; what is left of it goes to the
           backups.
     verify:
-      command: '{use:control-plane-is-up}'
-      says: every control-plane container of this node runs, and its API answers
+      command: |
+        {use:control-plane-is-up}
+        {use:cluster-data-is-served}
+      says: every control plane container on this node runs, and its API server serves the cluster's data
       stable: 30
       within: 420
 

@@ -40,6 +40,7 @@ sources: [https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/#s
 
 facts:
   static-pods.copy: {type: text, from: [static-pods.manifests]}
+  static-pods.original: {type: text, from: [static-pods.manifests]}
   static-pods.listed-copy:
     type: text
     from: [static-pods.folder]

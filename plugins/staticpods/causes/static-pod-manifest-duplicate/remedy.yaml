@@ -6,8 +6,12 @@ remedies:
     risk: moderate
     downtime: 30
     interrupts: [kubelet]
+    paths: ['{path.manifests}/*']
+    affects: ['*']
     actions:
       - setAside: '{static-pods.copy}'
+        replacedBy: '{static-pods.original}'
+        check: '[ ! -h {static-pods.copy} ] && [ ! -h {static-pods.original} ] && [ -s {static-pods.original} ]'
         text: It goes to the backups, outside the folder.
       - restart-kubelet
     verify: control-plane-runs

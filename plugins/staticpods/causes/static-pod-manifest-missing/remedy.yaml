@@ -21,6 +21,7 @@ remedies:
         seconds: 120
         if: static-pods.no-manifest[kube-scheduler] exists
         text: Write the manifest of kube-scheduler.
+        risk: Settings made only in the lost file are not restored, including authentication, authorization and TLS settings.
       - run: |
           {use:kube}
           kube -n kube-system get configmap kubeadm-config -o 'jsonpath={$.data.ClusterConfiguration}' >"$KEEP/kubeadm.yaml" && grep -q '^kind: ClusterConfiguration' "$KEEP/kubeadm.yaml" || exit 1
@@ -32,6 +33,7 @@ remedies:
         seconds: 120
         if: static-pods.no-manifest[kube-controller-manager] exists
         text: Write the manifest of kube-controller-manager.
+        risk: Settings made only in the lost file are not restored, including authentication, authorization and TLS settings.
     verify: control-plane-runs
 
   static-pod-path-back:
@@ -42,6 +44,7 @@ remedies:
     effect: The kubelet restarts and starts the control plane of this node.
     risk: moderate
     interrupts: [kubelet]
+    affects: [staticPodPath]
     actions:
       - edit: '{path.kubelet-config}'
         format: yaml

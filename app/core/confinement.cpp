@@ -1,0 +1,49 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "core/confinement.h"
+
+#include "core/glob.h"
+
+#include <QDir>
+
+#include <algorithm>
+
+namespace gordian {
+
+QStringList pathsNamedBy(const Action &action)
+{
+    QStringList paths = QStringList{action.file, action.replacedBy} + action.touches;
+    paths.removeAll(QString());
+    return paths;
+}
+
+bool declaresPath(const Remedy &fix, const QString &path)
+{
+    const auto matches = [&path](const QString &glob) {
+        return globMatches(glob, path) && (glob.endsWith(u"/**") || glob.count(u'/') == path.count(u'/'));
+    };
+    return path.startsWith(u'/') && QDir::cleanPath(path) == path && std::ranges::any_of(fix.paths, matches);
+}
+
+bool linksOutside(const Remedy &fix, const QString &path, const QString &resolved)
+{
+    return !fix.paths.contains(path) && !declaresPath(fix, resolved)
+        && path.section(u'/', -1) != resolved.section(u'/', -1);
+}
+
+std::optional<QString> undeclaredPath(const Remedy &fix)
+{
+    QStringList used = fix.pathValues;
+    for (const Action &action : fix.actions) {
+        used += pathsNamedBy(action);
+    }
+    for (const QString &path : std::as_const(used)) {
+        if (!declaresPath(fix, path)) {
+            return path;
+        }
+    }
+    return std::nullopt;
+}
+
+} // namespace gordian
