@@ -3,6 +3,8 @@
 
 #include "remedy/quorum.h"
 
+#include "core/confinement.h"
+
 #include <QSet>
 
 #include <algorithm>
@@ -28,40 +30,99 @@ bool isUp(const GraphVertex &vertex)
     return vertex.health == Health::Healthy || vertex.health == Health::Degraded;
 }
 
-bool isHealthy(const Diagnosis &diagnosis, const QString &node)
+bool reports(const Diagnosis &diagnosis, const QString &node, QStringView key, const FactValue &value,
+             QStringView subject = {})
 {
-    return std::any_of(
-        diagnosis.vertices.cbegin(), diagnosis.vertices.cend(), [&](const GraphVertex &vertex) {
-            return vertex.node == node && vertex.component == QLatin1String("etcd") && isUp(vertex);
-        });
+    return std::ranges::any_of(diagnosis.facts, [&](const Fact &fact) {
+        return fact.key == key && fact.source.node == node && fact.value == value && fact.subject == subject;
+    });
 }
 
-/// One service may be kubelet, API server and etcd at once: a restart that is meant for one takes all away.
+/// Judged by its actions too: one service may be kubelet, API server and etcd at once, and the kubelet
+/// restarts a static pod whose manifest changes.
 bool takesAway(const Remedy &remedy, const QString &component, const QString &program)
 {
     const QString service = remedy.distribution.places.value(QStringLiteral("runs.") + program);
-    return remedy.interrupts.contains(component)
-        || std::any_of(remedy.actions.cbegin(), remedy.actions.cend(), [&](const Action &action) {
-               return action.kind == Action::Kind::Unit && action.unit + QLatin1String(".service") == service
-                   && (action.verb == QLatin1String("restart") || action.verb == QLatin1String("stop"));
-           });
+    const QString manifest =
+        remedy.distribution.filled(QStringLiteral("{path.manifests}/%1.yaml").arg(program));
+    const auto interrupts = [&](const Action &action) {
+        const bool isItsUnit = action.unit == service || action.unit + QLatin1String(".service") == service
+            || action.unit == QLatin1String("static-pod:") + program;
+        return (isItsUnit && (action.verb == u"restart" || action.verb == u"stop"))
+            || pathsNamedBy(action).contains(manifest);
+    };
+    return remedy.interrupts.contains(component) || std::ranges::any_of(remedy.actions, interrupts);
+}
+
+/// Needs positive evidence. A failed check is none: a member with an alarm or an expired serving certificate
+/// still votes.
+bool castsNoVote(const Remedy &fix, const Diagnosis &diagnosis)
+{
+    const auto is = [&](QStringView key, const FactValue &value, QStringView subject = {}) {
+        return reports(diagnosis, fix.node, key, value, subject);
+    };
+    if (is(u"etcd.leader-metric", qint64(1)) || is(u"etcd.has-leader", true)) {
+        return is(u"etcd.learner-metric", qint64(1));
+    }
+    if (is(u"etcd.leader-metric", qint64(0)) || is(u"etcd.has-leader", false)
+        || is(u"etcd.data", QStringLiteral("absent"))
+        || !fix.distribution.places.contains(QStringLiteral("path.etcd-data"))) {
+        return true;
+    }
+    const QString runs = fix.distribution.places.value(QStringLiteral("runs.etcd"));
+    if (runs == u"static-pod") {
+        return is(u"static-pods.running", false, u"etcd");
+    }
+    const QStringView state = runs == u"etcd.service" ? u"etcd.unit-sub" : u"kubelet.unit-sub";
+    return is(state, QStringLiteral("dead")) || is(state, QStringLiteral("failed"))
+        || is(state, QStringLiteral("auto-restart"));
+}
+
+struct Votes {
+    qint64 voters = 0; ///< at most; 0: unknown
+    qint64 others = 0; ///< at least so many remain without this node
+};
+
+Votes votesWithout(const QString &node, const Diagnosis &diagnosis)
+{
+    QSet<QString> others;
+    qint64 learners = 0;
+    for (const Fact &fact : diagnosis.facts) {
+        if (const auto *names = std::get_if<QStringList>(&fact.value);
+            names && fact.key == u"etcd.learners") {
+            learners = std::max<qint64>(learners, names->size());
+        } else if (fact.key == u"etcd.leader-metric" && fact.value == FactValue(qint64(1))
+                   && fact.source.node != node
+                   && !reports(diagnosis, fact.source.node, u"etcd.learner-metric", qint64(1))) {
+            others.insert(fact.source.node);
+        }
+    }
+    if (const qint64 members = greatest(diagnosis, QStringLiteral("etcd.members")); members > 0) {
+        const qint64 answering = greatest(diagnosis, QStringLiteral("etcd.members-answering"));
+        return {members - learners, std::max<qint64>(others.size(), answering - learners - 1)};
+    }
+    // Metrics need no certificate. They list every peer, including learners and unreachable members.
+    const qint64 peers = greatest(diagnosis, QStringLiteral("etcd.peer-count"));
+    const bool isAlone = others.isEmpty() && reports(diagnosis, node, u"etcd.leading-metric", qint64(1));
+    return {peers > 0 || isAlone ? peers + 1 : 0, others.size()};
 }
 
 } // namespace
 
 std::optional<Refusal> quorumRefusal(const Remedy &remedy, const Diagnosis &diagnosis)
 {
-    if (!takesAway(remedy, QStringLiteral("etcd"), QStringLiteral("etcd"))) {
+    if (!takesAway(remedy, QStringLiteral("etcd"), QStringLiteral("etcd"))
+        || castsNoVote(remedy, diagnosis)) {
         return std::nullopt;
     }
-    const qint64 members = greatest(diagnosis, QStringLiteral("etcd.members"));
-    const qint64 answering = greatest(diagnosis, QStringLiteral("etcd.members-answering"));
-    const qint64 quorum = members / 2 + 1;
-    const qint64 left = answering - (isHealthy(diagnosis, remedy.node) ? 1 : 0);
-    if (members < 2 || answering < quorum || left >= quorum) {
+    const Votes votes = votesWithout(remedy.node, diagnosis);
+    if (votes.voters < 1) {
+        return Refusal{Objection::QuorumUnknown, -1, {}};
+    }
+    if (votes.voters == 1 || votes.others > votes.voters / 2) {
         return std::nullopt;
     }
-    return Refusal{Objection::QuorumAtRisk, -1, QStringLiteral("%1/%2").arg(left).arg(members)};
+    return Refusal{Objection::QuorumAtRisk, -1, QStringLiteral("%1/%2").arg(votes.others).arg(votes.voters)};
 }
 
 std::optional<Refusal> lastControlPlaneRefusal(const Remedy &remedy, const Diagnosis &diagnosis)

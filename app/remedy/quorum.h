@@ -11,8 +11,8 @@
 
 namespace gordian {
 
-/// Set if etcd has its quorum now and would not have it while this node's member is away. A cluster of one
-/// member is away as a whole, which the remedy's effect says; one without quorum has nothing to lose.
+/// Set if the fix interrupts this node's etcd member, unless the evidence confirms that a majority of voters
+/// remains, that the member is the only voter, or that it does not vote now. Learners do not count.
 /// https://etcd.io/docs/v3.5/faq/#what-is-failure-tolerance
 std::optional<Refusal> quorumRefusal(const Remedy &remedy, const Diagnosis &diagnosis);
 

@@ -54,6 +54,7 @@ struct Sum {
     int members = 0;
     int voters = 0;
     int alive = 0;
+    int votes = 0; ///< alive, without learners
     SourceRef membersAt;
     SourceRef clusterAt;
     QStringList learners;
@@ -66,6 +67,7 @@ struct Sum {
 void compareMember(const Json &answer, Sum &sum)
 {
     const Json &status = inner(answer, "Status");
+    sum.votes += inner(status, "isLearner") == Json(true) ? 0 : 1;
     const QString version = text(status, "version");
     if (!version.isEmpty() && !sum.versions.contains(version)) {
         sum.versions.append(version);
@@ -209,7 +211,7 @@ void EtcdStatusParser::parse(const Artifact &artifact, FactSink &sink) const
     if (sum.members > 0 && !sum.clusterAt.isNull()) {
         sink.add(
             factAt(sum.clusterAt, QStringLiteral("etcd.members-answering"), static_cast<qint64>(sum.alive)));
-        sink.add(factAt(sum.clusterAt, QStringLiteral("etcd.quorum"), sum.alive > sum.voters / 2));
+        sink.add(factAt(sum.clusterAt, QStringLiteral("etcd.quorum"), sum.votes > sum.voters / 2));
     }
     if (sum.alive > 0) {
         addComparison(sum, sink);

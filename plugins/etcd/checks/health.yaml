@@ -139,6 +139,13 @@ facts:
     from: [etcd.health]
     pattern: ^etcd_server_leader_changes_seen_total (?P<value>\d+)$
   etcd.leader-metric: {type: int, from: [etcd.health], pattern: '^etcd_server_has_leader (?P<value>[01])$'}
+  etcd.leading-metric: {type: int, from: [etcd.health], pattern: '^etcd_server_is_leader (?P<value>[01])$'}
+  etcd.learner-metric: {type: int, from: [etcd.health], pattern: '^etcd_server_is_learner (?P<value>[01])$'}
+  etcd.peer-count:
+    type: int
+    from: [etcd.health]
+    pattern: '^etcd_network_peer_round_trip_time_seconds_bucket\{.*le="\+Inf"'
+    count: true
   etcd.memory-mb: {type: int, from: [etcd.health]}
   etcd.peer-rtt-p99-ms: {type: real, from: [etcd.health]}
   etcd.proposals-pending: {type: int, from: [etcd.health], pattern: '^etcd_server_proposals_pending (?P<value>\d+)$'}

@@ -20,9 +20,10 @@ GraphVertex vertex(const QString &node, const QString &component, Health health)
     return made;
 }
 
-Fact number(const QString &key, qint64 value)
+Fact number(const QString &key, qint64 value, const QString &node = {})
 {
     Fact made;
+    made.source.node = node;
     made.key = key;
     made.value = value;
     return made;
@@ -36,6 +37,8 @@ class TestQuorum : public QObject {
 private slots:
     void theQuorumStays_data();
     void theQuorumStays();
+    void failsClosed_data();
+    void failsClosed();
     void oneApiServerStays_data();
     void oneApiServerStays();
 };
@@ -67,8 +70,8 @@ void TestQuorum::theQuorumStays()
     Diagnosis diagnosis;
     diagnosis.facts = {number(QStringLiteral("etcd.members"), members),
                        number(QStringLiteral("etcd.members-answering"), answering)};
-    diagnosis.vertices = {
-        vertex(remedy.node, QStringLiteral("etcd"), isOursUp ? Health::Healthy : Health::Failed)};
+    diagnosis.facts.append(number(QStringLiteral("etcd.leader-metric"),
+                                  isOursUp && answering > members / 2 ? 1 : 0, remedy.node));
     QVERIFY(!quorumRefusal(remedy, diagnosis));
 
     Remedy ofService = remedy;
@@ -85,6 +88,49 @@ void TestQuorum::theQuorumStays()
     const auto refusal = quorumRefusal(remedy, diagnosis);
     QCOMPARE(refusal ? refusal->detail : QString(), refused);
     QVERIFY(!refusal || refusal->objection == Objection::QuorumAtRisk);
+}
+
+void TestQuorum::failsClosed_data()
+{
+    QTest::addColumn<QString>("facts"); // NODE:KEY:VALUE
+    QTest::addColumn<bool>("isAllowed");
+    QTest::newRow("nothing is known") << "" << false;
+    QTest::newRow("a follower without a member list") << "n1:leader-metric:1" << false;
+    QTest::newRow("a member list without their state") << "n1:members:3" << false;
+    QTest::newRow("the others cannot be asked")
+        << "n1:members:3 n1:members-answering:1 n1:leader-metric:1" << false;
+    QTest::newRow("a failed member still votes") << "n1:members:3 n1:members-answering:2" << false;
+    QTest::newRow("two voters and a learner") << "n1:members:3 n1:members-answering:3 n1:learners:1" << false;
+    QTest::newRow("three voters and a learner")
+        << "n1:members:4 n1:members-answering:4 n1:learners:1" << true;
+    QTest::newRow("a leader without peers") << "n1:leader-metric:1 n1:leading-metric:1" << true;
+    QTest::newRow("a leader with peers") << "n1:leader-metric:1 n1:leading-metric:1 n1:peer-count:2" << false;
+    QTest::newRow("both peers vote") << "n1:peer-count:2 n2:leader-metric:1 n3:leader-metric:1" << true;
+    QTest::newRow("one peer is a learner")
+        << "n1:peer-count:2 n2:leader-metric:1 n3:leader-metric:1 n3:learner-metric:1" << false;
+}
+
+void TestQuorum::failsClosed()
+{
+    QFETCH(QString, facts);
+    QFETCH(bool, isAllowed);
+    Remedy fix;
+    fix.node = QStringLiteral("n1");
+    fix.distribution.places = {{QStringLiteral("path.manifests"), QStringLiteral("/m")},
+                               {QStringLiteral("path.etcd-data"), QStringLiteral("/d")}};
+    // It does not declare that it interrupts etcd.
+    fix.actions.emplaceBack().file = QStringLiteral("/m/etcd.yaml");
+    Diagnosis diagnosis;
+    diagnosis.vertices = {vertex(fix.node, QStringLiteral("etcd"), Health::Failed)};
+    for (const QString &fact : facts.split(u' ', Qt::SkipEmptyParts)) {
+        const QStringList parts = fact.split(u':');
+        diagnosis.facts.append(
+            number(QStringLiteral("etcd.") + parts.at(1), parts.at(2).toInt(), parts.at(0)));
+        if (parts.at(1) == u"learners") {
+            diagnosis.facts.last().value = QStringList{QStringLiteral("n4")};
+        }
+    }
+    QCOMPARE(!quorumRefusal(fix, diagnosis), isAllowed);
 }
 
 void TestQuorum::oneApiServerStays_data()
