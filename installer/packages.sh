@@ -13,7 +13,7 @@ GORDIAN_WINDOW_PACKAGES="xvfb xauth x11-utils"
 GORDIAN_TEST_PACKAGES="
     openssh-server openssh-client dash busybox sudo chromium nodejs npm poppler-utils procps iproute2 strace
     tcsh fish pssh clustershell python3 python3-jsonschema python3-yaml xdotool imagemagick dbus ripgrep mold
-    ansible-core netcat-openbsd openssl"
+    ansible-core netcat-openbsd openssl etcd-server etcd-client"
 GORDIAN_DEB_PACKAGES="dpkg-dev file"
 GORDIAN_WINDOWS_PACKAGES="
     g++-mingw-w64-x86-64-posix libz-mingw-w64-dev wine wine64 nsis zip icoutils librsvg2-bin osslsigncode bison flex tcl

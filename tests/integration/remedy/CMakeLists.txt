@@ -8,6 +8,10 @@ gordian_add_test(integration tst_repairsafety LINK gordian_test_repair TIMEOUT 6
 gordian_add_test(integration tst_repairhostile LINK gordian_test_repair TIMEOUT 900)
 gordian_add_test(integration tst_repaircommands LINK gordian_test_repair TIMEOUT 900)
 gordian_add_test(integration tst_repairfaults LINK gordian_test_repair TIMEOUT 900)
+gordian_add_test(integration tst_fixlimits
+    LINK gordian_test_repair gordian_test_fixtures gordian_diagnose gordian_pluginhost gordian_plugins TIMEOUT 600)
+gordian_add_test(integration tst_etcdfixes
+    LINK gordian_test_repair gordian_test_fixtures gordian_diagnose gordian_pluginhost gordian_plugins TIMEOUT 600)
 
 # With a real sshd and the real gordianctl.
 add_library(gordian_test_loopback_node STATIC loopbacknode.cpp loopbacknode.h)
