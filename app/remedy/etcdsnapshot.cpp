@@ -37,14 +37,15 @@ ETCDCTL_API=3 timeout "$limit" etcdctl --endpoints https://127.0.0.1:2379 --cace
     if (distribution.places.contains(QStringLiteral("path.etcd-pod-client"))) {
         return QStringLiteral(
             R"sh(cri="{path.programs}/crictl -r unix://{path.runtime-socket} -i unix://{path.runtime-socket}"
-gt_trusted {path.programs}/crictl && id=$($cri ps --name '^etcd$' -q 2>/dev/null | head -n 1) && [ -n "$id" ] &&
+gt_trusted {path.programs}/crictl && id=$($cri ps --label io.kubernetes.pod.namespace=kube-system --name '^etcd$' -q 2>/dev/null | head -n 1) && [ -n "$id" ] &&
     timeout "$limit" $cri exec "$id" etcdctl --endpoints https://127.0.0.1:2379 --cacert {path.etcd-pod-ca} \
     --cert {path.etcd-pod-client}.crt --key {path.etcd-pod-client}.key)sh");
     }
-    return QStringLiteral(R"sh(id=$(crictl ps --name '^etcd$' -q 2>/dev/null | head -n 1) in="crictl exec $id"
+    return QStringLiteral(
+        R"sh(id=$(crictl ps --label io.kubernetes.pod.namespace=kube-system --name '^etcd$' -q 2>/dev/null | head -n 1) in="crictl exec $id"
 if [ -z "$id" ]; then
     for each in $(ctr -n k8s.io tasks ls | awk '$3 == "RUNNING" { print $1 }'); do
-        ctr -n k8s.io containers info "$each" | grep -q '"io.kubernetes.container.name": *"etcd"' && id=$each
+        ctr -n k8s.io containers ls -q 'labels."io.kubernetes.pod.namespace"==kube-system,labels."io.kubernetes.container.name"==etcd' | grep -qx "$each" && id=$each
     done
     in="ctr -n k8s.io tasks exec --exec-id gordian-$1-$$ $id"
 fi
