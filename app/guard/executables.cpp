@@ -66,6 +66,10 @@ QStringList executablesIn(const QString &shell)
     for (const QString &command : commands) {
         words += commandWords(command).filter(executable);
     }
+    // Any phase of kubeadm may look these up in PATH, for a version or to detect the runtime.
+    if (words.contains(QLatin1String("kubeadm"))) {
+        words += QStringLiteral("crictl docker kubelet systemctl").split(u' ');
+    }
     words.removeDuplicates();
     words.sort();
     return words;

@@ -174,6 +174,7 @@ private slots:
 
     void executablesAreFoundInCommandPosition()
     {
+        QVERIFY(executablesIn(u"kubeadm certs renew all"_s).contains(u"kubelet"_s));
         for (const char *shell :
              {"a | tool", "x=$(A=1 tool)", "f() { exec tool; }", "timeout $((3 * PACE)) tool",
               "recall v tool -V", "set -- tool; \"$@\"", "find . -exec tool {} +",
