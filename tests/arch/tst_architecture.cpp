@@ -162,6 +162,7 @@ class TestArchitecture : public QObject {
 private slots:
     void includesFollowTheArrows();
     void aWrongArrowIsSeen();
+    void everySecurityPromiseNamesAnExistingTest();
     void libsshHeadersStayInTransportSources();
     void widgetsStayInTheWindow();
     void theTopLevelIsAsAgreed();
@@ -233,6 +234,28 @@ void TestArchitecture::theTopLevelIsAsAgreed()
     const QStringList entries = QDir(sourceDir).entryList(QDir::AllEntries | QDir::NoDotAndDotDot);
     for (const QString &entry : entries) {
         QVERIFY2(agreed.contains(entry), qPrintable(entry));
+    }
+}
+
+void TestArchitecture::everySecurityPromiseNamesAnExistingTest()
+{
+    const auto textOf = [](const QString &path) {
+        QFile file(path);
+        return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
+    };
+    const QStringList promises = textOf(sourceDir + QLatin1String("/.github/SECURITY.md"))
+                                     .split(u'\n')
+                                     .filter(QRegularExpression(QStringLiteral(R"(^\| (?!Promise|---))")));
+    QVERIFY(!promises.isEmpty());
+    for (const QString &promise : promises) {
+        const QStringList tests = promise.section(u'|', 2, 2).remove(u'`').remove(u' ').split(u',');
+        for (const QString &test : tests) {
+            QDirIterator source(sourceDir + QLatin1String("/tests"),
+                                {test.section(u':', 0, 0) + QLatin1String(".cpp")}, QDir::Files,
+                                QDirIterator::Subdirectories);
+            const QString text = textOf(source.hasNext() ? source.next() : QString(sourceDir + u'/' + test));
+            QVERIFY2(!text.isEmpty() && text.contains(test.section(u':', 2)), qPrintable(promise));
+        }
     }
 }
 
