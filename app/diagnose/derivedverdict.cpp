@@ -110,7 +110,7 @@ std::optional<CauseVerdict> verdictOfCertificate(Judge &judge, const Witness &wi
 {
     // A warning may be that it ends next month: that counts only if the API takes it for somebody else.
     const QString &said = word.line.record.message;
-    const bool isStranger =
+    const bool isOtherUser =
         said.contains(QLatin1String("User \"")) && !said.contains(QLatin1String("User \"system:"));
     // Of workloads Gordian asks as the administrator.
     const QString client = witness.component().id == QLatin1String("workloads") ? QStringLiteral("admin")
@@ -121,7 +121,7 @@ std::optional<CauseVerdict> verdictOfCertificate(Judge &judge, const Witness &wi
         const bool isOwn = finding.id.endsWith(u'.' + client + QLatin1String("-conf"));
         const bool isOfServer = finding.id == QLatin1String("certificates.apiserver");
         if ((finding.health == Health::Failed && (isOwn || (isOfServer && !found)))
-            || (isOwn && isStranger && isWrong(finding.health))) {
+            || (isOwn && isOtherUser && isWrong(finding.health))) {
             found = &finding;
         }
     }

@@ -17,7 +17,7 @@ qt_add_lrelease(gordian_report
 qt_add_resources(gordian_report report_words PREFIX /i18n BASE ${CMAKE_CURRENT_BINARY_DIR} FILES ${report_qm})
 qt_add_resources(gordian_report report_style PREFIX /report BASE ${CMAKE_SOURCE_DIR}/resources/report
                  FILES ${CMAKE_SOURCE_DIR}/resources/report/report.css)
-# A case for strangers' eyes, and what its report is called.
+# A case that can be shared, and what its report is called.
 target_sources(gordian_report PRIVATE addressaliases.cpp anonymise.cpp certificatealiases.cpp namealiases.cpp namepositions.cpp textaliases.cpp reportname.cpp)
 qt_add_resources(gordian_report report_names PREFIX /report FILES namepositions.txt)
 target_link_libraries(gordian_report PRIVATE OpenSSL::Crypto)

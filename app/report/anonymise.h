@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// A case for strangers' eyes: host names, domains, addresses, accounts and certificates are replaced, each by
+// A case that can be shared: host names, domains, addresses, accounts and certificates are replaced, each by
 // the same stand-in wherever it stands. It is judged like any other case, and reports are written of that, so
 // that no form can let a name through. The same case always gets the same stand-ins. Pure; any thread.
 

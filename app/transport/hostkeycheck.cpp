@@ -37,7 +37,7 @@ bool configure(const SshLink &link, const HopPlan &plan, const QStringList &host
     const QByteArray address = plan.address.toUtf8();
     const QByteArray user = plan.endpoint.user.toUtf8();
     const QByteArray algorithms = hostKeys.join(QLatin1Char(',')).toLatin1();
-    // Begins with the sign-in: what a stranger sends is not unpacked.
+    // Begins with the sign-in: what an unverified host sends is not unpacked.
     const char *const compression = plan.compresses ? "zlib@openssh.com,none" : "none";
     // libssh's own readers of config and known_hosts stay out of it: ours know markers, lines and jump
     // chains.

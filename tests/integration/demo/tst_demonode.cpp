@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-// The demo node over real SSH: what a newcomer meets first.
+// The demo node over real SSH: what installer/run shows.
 
 #include "collect/collector.h"
 #include "demo/demonode.h"
