@@ -11,7 +11,8 @@ namespace gordian {
 
 namespace {
 
-/// Members that every report shows, or that hold no text from a node. `parent` is empty at the top level.
+/// Members that every report shows, that hold no text from a node, or that are the result which scripts ask
+/// for: the causes in one sentence each, and the commands to run next. `parent` is empty at the top level.
 bool isAlwaysExported(const QString &parent, const QString &key)
 {
     static const QStringList names =
@@ -22,7 +23,7 @@ bool isAlwaysExported(const QString &parent, const QString &key)
             "nodes.privilege failure.layer causes.confidence causes.explains causes.silences causes.tell "
             "causes.sources causes.outrankedBy dismissed.why dismissed.by findings.reason gaps.reason "
             "cycles.components cause remedy planHash plannedAt finding began ended undone events.at "
-            "events.what")
+            "events.what causes.title causes.sentence next.command next.reason")
             .split(u' ');
     static const QSet<QString> members(names.cbegin(), names.cend());
     return members.contains(key) || members.contains(parent + u'.' + key);

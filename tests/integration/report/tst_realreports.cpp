@@ -75,6 +75,7 @@ private slots:
     void aTicketFitsAScreenAndIsWhole();
     void manyNodesAreToldBriefly();
     void exportsContainOnlyWhatThePreviewShows();
+    void jsonStatesEveryCause();
     void aGuessIsNoVerdict();
     void isCalledAfterNodeDayAndCause();
 
@@ -226,6 +227,17 @@ void TestRealReports::exportsContainOnlyWhatThePreviewShows()
             QVERIFY2(hidden.isEmpty(),
                      qPrintable(exported.mid(exported.indexOf(hidden.value(0)) - 100, 200)));
         }
+    }
+}
+
+void TestRealReports::jsonStatesEveryCause()
+{
+    const QJsonDocument report =
+        QJsonDocument::fromJson(renderJson(inputOf(m_cases[QStringLiteral("ten")]), {}));
+    const QJsonArray causes = report[u"causes"].toArray();
+    QVERIFY(!causes.isEmpty());
+    for (const QJsonValue cause : causes) {
+        QVERIFY(!cause[u"sentence"].toString().isEmpty());
     }
 }
 
