@@ -17,6 +17,21 @@ namespace gordian::test {
 
 namespace {
 
+/// Rules must work with what the filter lets leave a node. Cached: most fixtures share a base.
+Artifact filtered(Artifact artifact)
+{
+    thread_local QHash<QByteArray, Artifact> cache;
+    QByteArray key = artifact.output;
+    for (const Section &section : std::as_const(artifact.sections)) {
+        key += '\0' + section.name.toUtf8() + '\0' + QByteArray::number(section.offset);
+    }
+    const Artifact &known = cache.contains(key) ? cache[key] : *cache.insert(key, withoutSecrets(artifact));
+    artifact.output = known.output;
+    artifact.outputBytes = known.outputBytes;
+    artifact.sections = known.sections;
+    return artifact;
+}
+
 constexpr int kDeepestBase = 8;
 const auto kDefaultTime = QStringLiteral("2024-03-16T12:00:00Z");
 
@@ -222,8 +237,7 @@ private:
         if (m_artifact) {
             endSection();
             m_artifact->outputBytes = m_artifact->output.size();
-            // Rules must work with what the filter lets leave a node.
-            m_case.put(withoutSecrets(*m_artifact));
+            m_case.put(filtered(*m_artifact));
             m_artifact.reset();
         }
     }
