@@ -79,12 +79,26 @@ gx_queue() {
 # A script is only as safe as its interpreter and what it starts. Its first 100 lines are enough for a wrapper.
 gx_script() {
     read -r gx_line
-    case $gx_line in '#!'*) gx_line=${gx_line#??} gx_count=0 ;; *) return ;; esac
+    case $gx_line in ?ELF*) return ;; esac
+    gx_line=${gx_line#\#!} gx_count=0 gx_path="/root ${gx_file%/*} ${gt_real%/*}"
     set -f
     IFS=" 	\"'\`;:|&()=<>"
     while [ $((gx_count += 1)) -le 100 ]; do
         for gx_name in ${gx_line%%#*}; do
-            case $gx_name in /dev/* | /proc/* | [!/]*/* | *[!A-Za-z0-9._/+-]*) ;; [/A-Za-z]?*) gx_queue "$gx_name" ;; esac
+            case $gx_name in
+            /dev/* | /proc/*) continue ;;
+            \$0?* | \$?0\}?*) gx_name=${gx_name#*0} gx_name=$gx_file${gx_name#\}} ;;
+            */?*)
+                # A computed path is tried below the script's own directory, and below each one that it has named.
+                for gx_dir in $gx_path; do
+                    gx_dir=$gx_dir/${gx_name#*/}
+                    [ ! -e "$gx_dir" ] || gx_queue "$gx_dir"
+                done
+                gx_name=${gx_name#-} gx_name=${gx_name%\}}
+                [ ! -d "/$gx_name" ] || gx_path="$gx_path /${gx_name#/}"
+                ;;
+            esac
+            case $gx_name in [!/]*/* | *[!A-Za-z0-9._/+-]*) ;; [/A-Za-z]?*) gx_queue "$gx_name" ;; esac
         done
         read -r gx_line || [ -n "$gx_line" ] || break
     done
@@ -100,6 +114,6 @@ gx_kubeconfig() {
     [ -f "$gt_root$1" ] || return 0
     gt_why="$1 (users[].user.exec)"
     while read -r gx_line || [ -n "$gx_line" ]; do
-        case " $gx_line" in ' #'*) ;; *[\ \"\'{,]exec[\ \"\':]* | *cmd-path*) return 1 ;; esac
+        case " $gx_line " in ' #'*) ;; *[!A-Za-z0-9/+._-]exec[!A-Za-z0-9/+._-]* | *cmd-path* | *\\[xuU]*) return 1 ;; esac
     done <"$gt_root$1"
 }

@@ -86,6 +86,13 @@ private slots:
                                      << "home";
         QTest::newRow("wrapper, by path") << "plant home/x; echo exec $PWD/home/x >>bin/tool"
                                           << "home";
+        const QString real = u"plant bin/tool.real; chown 4711 bin/tool.real; "_s;
+        QTest::newRow("no shebang") << real + u"echo exec tool.real >bin/tool"_s << "bin/tool.real";
+        QTest::newRow("dirname") << real + u"echo '\"$(dirname \"$0\")/tool.real\"' >>bin/tool"_s
+                                 << "bin/tool.real";
+        QTest::newRow("own name") << real + u"echo '${0}.real' >>bin/tool"_s << "bin/tool.real";
+        QTest::newRow("variable") << real + u"echo D=$PWD '; $D/bin/tool.real' >>bin/tool"_s
+                                  << "bin/tool.real";
         QTest::newRow("wrapper, by name") << "plant bin/xy; chown 4711 bin/xy; echo xy >>bin/tool"
                                           << "bin/xy";
     }
@@ -148,6 +155,8 @@ private slots:
         QTest::addColumn<bool>("runs");
         QTest::newRow("certificate") << "    client-key: /etc/exec.key" << true;
         QTest::newRow("block") << "    exec:" << false;
+        QTest::newRow("tab") << "    exec\t:" << false;
+        QTest::newRow("escape") << "    \"\\x65xec\":" << false;
         QTest::newRow("flow") << "users: [{user: {exec: {command: x}}}]" << false;
         QTest::newRow("JSON") << R"({"users":[{"user":{"exec":{}}}]})" << false;
         QTest::newRow("auth provider") << "      cmd-path: /home/x" << false;
