@@ -33,7 +33,7 @@ provenance:
     namespaces: *system
     prefix: '^(?:(?:[^\s\]]+ +){0,4}[\w.-]+(?:\[\d+\])?: |\S+ std(?:out|err) [FP] )?[IWEF]\d{4} [\d:.]+ +\d+ \S+\] '
     lines:
-      - '"[^"]*"(?: \w+=(?:"(?:[^"\\]|\\.)*"|[^\s"]*))* (?:pod|object)="{namespaces}/'
+      - '"[^"]*"(?: \w+=(?:"(?:[^"\\]|\\.)*"|[^\s"]*))* (?:pod|object|lock)="{namespaces}/'
       - '(?:Error syncing pod \S+ \(|\w+ probe for )"[\w.-]+_{namespaces}[(_]'
       # A sandbox is set up before any of the pod's images, commands or volumes are used.
       - '"?(?:Failed to (?:create|generate) sandbox|CreatePodSandbox for pod|createPodSandbox for pod|GeneratePodSandboxConfig)'
@@ -64,6 +64,14 @@ provenance:
       - '&(?:v1\.)?(?:Event|Container)\{'
       - '\b(?:prober|nestedpendingoperations)\.go:\d+\]| lifecycle hook '
       - '(?:ExecSync|(?:Create|Start)Container|PullImage)\b.* from (?:runtime|image) service failed'
+  # The same holds for messages about one API request, or about any namespaced object. k3s logs all of them in one journal.
+  - in: [apiserver.log, controller-manager.log, scheduler.log, kube-proxy.log, kubelet.journal*]
+    writer: tenant
+    lines:
+      - '(?i)user-?agent[=:]|\bURI="|\] Trace\[|\bpath="/apis?/'
+      - ' [A-Z][A-Za-z]+/[a-z0-9-]+/[a-z0-9]'
+      - '(?:\w=|\bsync(?:ing \w+)? \\?)"[a-z0-9-]+/(?:[a-uw-z0-9]|v[a-z-])[a-z0-9.-]*\\?"'
+      - '\b(?:horizontal|cronjob_controller\w*|pv_controller|field[mM]anager|warnings)\.go:\d+\]|\bEvent\(v1\.'
   - in: [runtime.journal]
     writer: tenant
     lines: ['msg="(?:Exec(?:Sync)? for|(?:Create|Start)Container |Container creation error|PullImage )']

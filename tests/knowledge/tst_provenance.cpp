@@ -121,6 +121,10 @@ private slots:
         QTest::newRow("multi-line probe output")
             << "kubelet.journal"
             << kubelet + u"\"Probe failed\" pod=\"shop/web\" output=<\n%1 cp1 kubelet[7]:         %2"_s;
+        const QString pod = u"%1 stderr F E1123 15:19:00.000000       1 a.go:1] "_s;
+        QTest::newRow("request header") << "apiserver.log" << pod + u"\"List\" user-agent:%2"_s;
+        QTest::newRow("field of an object")
+            << "controller-manager.log" << pod + u"no metric for Deployment/shop/web: %2"_s;
         QTest::newRow("command, kubelet") << "kubelet.journal-errors"
                                           << kubelet
                 + u"\"Error syncing pod, skipping\" err=\"failed to start\" cmd=\"%2\" pod=\"shop/web\""_s;
