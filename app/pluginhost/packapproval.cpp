@@ -67,7 +67,17 @@ QString commandsOf(const Remedy &fix)
         text += fieldText("file", {action.file}) + fieldText("touches", action.touches)
             + fieldText("unit", {action.unit}) + fieldText("check", {action.check})
             + fieldText("was", {action.was}) + fieldText("command", {action.command})
-            + fieldText("undo", {action.undo});
+            + fieldText("undo", {action.undo}) + fieldText("do", {action.verb});
+        if (action.kind == Action::Kind::Place) {
+            text += fieldText("mode", {QString::number(action.mode, 8)})
+                + fieldText("content", {QString::fromUtf8(action.content)});
+        }
+        for (const TextChange &change : action.changes) {
+            text += fieldText("change",
+                              {QString::number(int(change.kind)), change.path.join(u'.'), change.flag,
+                               change.pattern})
+                + fieldText("to", {QString::fromUtf8(change.to)});
+        }
     }
     return text + fieldText("verify", {fix.verification.command});
 }

@@ -79,6 +79,7 @@ private slots:
     void theGuidesFixturesHold();
     void ownPacksAreFoundInTheDataFolder();
     void probesRunOnlyAfterApproval();
+    void theHashCoversWhatAFixWrites();
     void theTerminalAsksForApproval();
     void aDistributionNeedsApproval();
     void everyMistakeIsNamed();
@@ -213,6 +214,20 @@ void TestGordianctlPacks::probesRunOnlyAfterApproval()
     QVERIFY(home.run(approve).complainsOf("No pack has the hash"));
     QVERIFY(home.run(withPacks("diagnose --local")).err.contains("is not approved"));
     QVERIFY(!QFile::exists(home.path(QStringLiteral("second-marker"))));
+}
+
+void TestGordianctlPacks::theHashCoversWhatAFixWrites()
+{
+    const Gordianctl home;
+    QVERIFY(QDir(home.folder()).mkpath(QStringLiteral("packs")));
+    home.write(QStringLiteral("packs/check.yaml"), block(kCheck, QStringLiteral("yaml")));
+    home.write(QStringLiteral("packs/cause.yaml"), block(kCause, QStringLiteral("yaml")));
+    QByteArray fix = block(kRemedy, QStringLiteral("yaml"));
+    home.write(QStringLiteral("packs/fix.yaml"), fix);
+    const QString hash = home.pendingHash(QStringLiteral("packs"));
+    home.write(QStringLiteral("packs/fix.yaml"), fix.replace("content: vm.", "content: kernel."));
+    const QString changed = home.pendingHash(QStringLiteral("packs"));
+    QVERIFY(!hash.isEmpty() && !changed.isEmpty() && changed != hash);
 }
 
 void TestGordianctlPacks::theTerminalAsksForApproval()
