@@ -280,10 +280,10 @@ QVector<Block> PageComposer::wantedRights() const
     QVector<Block> blocks;
     if (!places.isEmpty()) {
         blocks << TextBlock{
-            say(QT_TRANSLATE_NOOP(
-                    "report",
-                    "Accounts without root's rights can change %1: root opened nothing there. Give it "
-                    "to root alone (chown root, chmod go-w), then examine the node again."))
+            say(QT_TRANSLATE_NOOP("report",
+                                  "Probes were skipped because of %1. Move such files to a location that "
+                                  "only root can change (chown root, chmod go-w), and use a kubeconfig "
+                                  "without a credential plugin. Then diagnose the node again."))
                 .arg(m_context.words.list(places))};
     }
     if (const QStringList sudoers = m_context.wantedSudoers(); !sudoers.isEmpty()) {

@@ -1484,8 +1484,8 @@
         <translation>Сценарий указан здесь по названию; дословно он записан в деле.</translation>
     </message>
     <message>
-        <source>Accounts without root&apos;s rights can change %1: root opened nothing there. Give it to root alone (chown root, chmod go-w), then examine the node again.</source>
-        <translation>Учётные записи без прав root могут изменить %1: root там ничего не открывал. Отдайте это одному root (chown root, chmod go-w) и проверьте узел снова.</translation>
+        <source>Probes were skipped because of %1. Move such files to a location that only root can change (chown root, chmod go-w), and use a kubeconfig without a credential plugin. Then diagnose the node again.</source>
+        <translation>Часть проверок пропущена из-за %1. Перенесите такие файлы туда, где их может менять только root (chown root, chmod go-w), и используйте kubeconfig без плагина аутентификации. Затем повторите диагностику узла.</translation>
     </message>
     <message>
         <source>All evidence, and what follows</source>
