@@ -171,7 +171,7 @@ remedies:
         for each in chronyd chrony systemd-timesyncd ntpsec ntpd ntp openntpd; do systemctl is-active --quiet $each && on=$each; done
         [ -n "$on" ] || { echo 'no time service runs'; exit 1; }
         case $on in
-        chrony*) chronyc -n waitsync 1 1 >/dev/null ;;
+        chrony*) chronyc -n tracking | grep -Ec '^System time *: 0[.]|^Leap status *: Normal' | grep -qx 2 ;;
         *) timedatectl status | grep -q 'synchronized: yes' ;;
         esac || { echo "$on runs, but the clock is not synchronized: check its time sources"; exit 1; }
         [ ! -e {path.manifests}/kube-apiserver.yaml ] || curl -s -o /dev/null --max-time 5 --noproxy '*' --resolve kubernetes:6443:127.0.0.1 --cacert {path.ca-cert} https://kubernetes:6443/livez || { echo 'the API server does not answer, or its certificate is not valid by the clock'; exit 1; }
