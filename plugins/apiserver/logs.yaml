@@ -8,12 +8,12 @@ signatures:
     component: apiserver
     health: healthy
     title: A bootstrap token is still good
-    pattern: ^[a-z0-9*x]{6}\.[a-z0-9*x]{16}\s+(?:\d+[dhms]\S*|<forever>)\s[^\n]*(?:authentication|signing)
+    pattern: ^(?:[a-z0-9*x]{6}\.[a-z0-9*x]{16}|withheld)\s+(?:\d+[dhms]\S*|<forever>)\s[^\n]*(?:authentication|signing)
 
   apiserver.join.token-refused:
     component: apiserver
     title: The bootstrap token has expired
-    pattern: '[Tt]oken id \\*"?[a-z0-9]{6}\\*"? is invalid for this cluster or it has expired|bootstrap token[^\n]*expired|[Dd]eleting expired secret \S*bootstrap-token|^[a-z0-9*x]{6}\.[a-z0-9*x]{16}\s+<invalid>\s'
+    pattern: '[Tt]oken id \\*"?[a-z0-9]{6}\\*"? is invalid for this cluster or it has expired|bootstrap token[^\n]*expired|[Dd]eleting expired secret \S*bootstrap-token|^(?:[a-z0-9*x]{6}\.[a-z0-9*x]{16}|withheld)\s+<invalid>\s'
 
   apiserver.log.aggregated:
     component: apiserver
