@@ -38,6 +38,8 @@ provenance:
       # A sandbox is set up before any of the pod's images, commands or volumes are used.
       - '"?(?:Failed to (?:create|generate) sandbox|CreatePodSandbox for pod|createPodSandbox for pod|GeneratePodSandboxConfig)'
       - '(?:"Error syncing pod, skipping" err="|Error syncing pod \S+ \S+, skipping: )(?:network is not ready|failed to \\?"(?:Create|Kill)PodSandbox|failed to ensure that the pod)'
+      # Only administrators configure admission webhooks.
+      - '(?:"Unhandled Error" err=")?sync \S+ failed with Internal error occurred: failed calling (?:admission )?webhook '
       # Static pods have a UID without dashes.
       - 'Operation for "\{volumeName:kubernetes\.io/host-path/[\w-]+ podName:[0-9a-f]+ '
 
@@ -68,7 +70,7 @@ provenance:
   - in: [apiserver.log, controller-manager.log, scheduler.log, kube-proxy.log, kubelet.journal*]
     writer: tenant
     lines:
-      - '(?i)user-?agent[=:]|\bURI="|\] Trace\[|\bpath="/apis?/'
+      - '(?i:user-?agent)[=:]|\bURI="|\] Trace\[|\bpath="/apis?/'
       - ' [A-Z][A-Za-z]+/[a-z0-9-]+/[a-z0-9]'
       - '(?:\w=|\bsync(?:ing \w+)? \\?)"[a-z0-9-]+/(?:[a-uw-z0-9]|v[a-z-])[a-z0-9.-]*\\?"'
       - '\b(?:horizontal|cronjob_controller\w*|pv_controller|field[mM]anager|warnings)\.go:\d+\]|\bEvent\(v1\.'
