@@ -24,6 +24,20 @@ QString withoutMentions(QString shell)
         .replace(casePattern, QStringLiteral("\\1;"));
 }
 
+/// A quoted list of names in a variable is data, unless the variable is used as a command: in="crictl exec".
+QString withoutQuotedValues(const QString &shell)
+{
+    static const QRegularExpression assignment(QStringLiteral(R"re(\b(\w+)=(["'])([^"'\n(`]*)\2)re"));
+    QString text = QString(shell).replace(assignment, QStringLiteral("\\1="));
+    for (const QRegularExpressionMatch &stored : assignment.globalMatch(shell)) {
+        const QRegularExpression call(QStringLiteral(R"re(\$%1 (?:[a-z-]|"\$))re").arg(stored.captured(1)));
+        if (text.contains(call)) {
+            text += u'\n' + stored.captured(3);
+        }
+    }
+    return text;
+}
+
 /// The words of one simple command that may be executed.
 QStringList commandWords(const QString &command)
 {
@@ -52,15 +66,7 @@ QStringList executablesIn(const QString &shell)
     static const QRegularExpression separator(QStringLiteral(R"re([\n;|&()`])re"));
     static const QRegularExpression executable(
         QStringLiteral(R"re(^(?:[A-Za-z][\w.+-]*|(?:\{path\.[a-z-]+\})?(?:/[\w.+*-]+)+)$)re"));
-    // in="crictl exec" keeps a command for later.
-    static const QRegularExpression storedCommand(QStringLiteral(R"re(\b(\w+)=["']([^"'\n]*))re"));
-    QString text = withoutMentions(shell).replace(arithmetic, QStringLiteral("0"));
-    for (const QRegularExpressionMatch &stored : storedCommand.globalMatch(QString(text))) {
-        if (text.contains(QRegularExpression(
-                QStringLiteral(R"re((?<!" )\$%1 (?:[a-z-]|"\$))re").arg(stored.captured(1))))) {
-            text += u'\n' + stored.captured(2);
-        }
-    }
+    QString text = withoutQuotedValues(withoutMentions(shell).replace(arithmetic, QStringLiteral("0")));
     QStringList words;
     const QStringList commands = text.remove(quoting).split(separator, Qt::SkipEmptyParts);
     for (const QString &command : commands) {
@@ -78,7 +84,7 @@ QStringList executablesIn(const QString &shell)
 bool loadsKubeconfig(const QString &shell)
 {
     static const QRegularExpression client(QStringLiteral(R"re(\b(?:kubectl|kubeadm) +[a-z"$-])re"));
-    return withoutMentions(shell).contains(client);
+    return withoutQuotedValues(withoutMentions(shell)).contains(client);
 }
 
 } // namespace gordian
