@@ -66,6 +66,8 @@ gx_check() {
         gt_prefetch "$@"
         for gx_file; do
             gt_trusted "$gx_file" || return 1
+            # A shell reads byte by byte, and a large file in the system's own directories is no wrapper.
+            case ${gt_real#/usr}$gt_large in /bin/*" $gt_real "* | /sbin/*" $gt_real "*) continue ;; esac
             [ ! -f "$gx_file" ] || [ ! -x "$gx_file" ] || gx_script <"$gx_file"
         done
     done

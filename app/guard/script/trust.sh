@@ -9,7 +9,7 @@
 
 gt_nl='
 '
-gt_good=$gt_nl gt_open=$gt_nl gt_small=$gt_nl gt_own='' gt_me='' gt_root='' gt_daemons='' gt_system=''
+gt_good=$gt_nl gt_open=$gt_nl gt_small=$gt_nl gt_large='' gt_own='' gt_me='' gt_root='' gt_daemons='' gt_system=''
 
 # Accounts that count as root's: root, this session's, and those that Kubespray gives Kubernetes' own folders to. Who may
 # write static pods or etcd's data is root already.
@@ -83,7 +83,7 @@ gt_learn() {
         gt_line "$@" || continue
         gt_e=/$9
         case $1 in
-        -*) [ "$5" -gt 16384 ] || gt_small="$gt_small$gt_e $5$gt_nl" ;;
+        -*) if [ "$5" -gt 16384 ]; then gt_large="$gt_large $gt_e "; else gt_small="$gt_small$gt_e $5$gt_nl"; fi ;;
         l*)
             gt_good="$gt_good>$gt_e ${11}$gt_nl"
             case ${11} in /*) gt_targets="$gt_targets ${11}" ;; *) gt_targets="$gt_targets ${gt_e%/*}/${11}" ;; esac
