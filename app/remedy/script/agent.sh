@@ -63,7 +63,7 @@ gr_tools() {
     for gr_t in base64 cp cut date find head ls mv readlink setsid sha256sum sort stat sync tail timeout wc; do
         command -v "$gr_t" >/dev/null 2>&1 || echo "$gr_t"
     done
-    [ "$gt_me" = 0 ] || echo root
+    [ -n "$gr_unsafe" ] || [ "$(id -u)" = 0 ] || echo root
 }
 
 # SELinux' label; "?" where there is none. Of a folder those of all that is in it.
