@@ -39,7 +39,8 @@ QByteArray agentText()
     const QByteArray common = trustShell() + guardText("number.sh") + scriptText("places.sh");
     QByteArray agent = scriptText("ours.sh") + scriptText("texts.sh") + scriptText("agent.sh");
     QStringList tools = executablesIn(QString::fromUtf8(common + agent));
-    tools.removeIf([](const QString &name) { return name.contains(u'/'); });
+    // Not its own functions, and not its patterns for paths.
+    tools.removeIf([](const QString &name) { return name.contains(u'/') || name.contains(u'_'); });
     agent.replace("@TOOLS@", tools.join(u' ').toUtf8()).replace("@FORBIDDEN@", secretPlacesCase());
     return "gr_common=" + shellWord(common) + "\ngr_filter=" + shellWord(filterProgram())
         + "\ngr_patch=" + shellWord(scriptText("patch.awk")) + '\n' + agent;
@@ -100,7 +101,8 @@ void NodeShell::start()
 {
     m_isOpen = true;
     m_transport->startShell(ShellRights::SudoPassword);
-    m_transport->write("gr_n=" + m_nonce + "\ngr_top=" + shellWord(m_folder.toUtf8()) + '\n' + agentText());
+    static const QByteArray agent = agentText();
+    m_transport->write("gr_n=" + m_nonce + "\ngr_top=" + shellWord(m_folder.toUtf8()) + '\n' + agent);
     emit ready();
     send();
 }
