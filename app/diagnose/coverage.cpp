@@ -39,6 +39,19 @@ QString placeOf(const FactBook &facts, const QString &node, const QString &probe
     return read && reason == UnknownReason::Changeable ? QString::fromUtf8(read->artifact.errors) : QString();
 }
 
+/// Why a node that was reached has no answer at all, if one of the script's own tools is untrusted.
+QVector<CoverageGap> skippedAsUntrusted(const FactBook &facts, const QString &node)
+{
+    QVector<CoverageGap> gaps;
+    for (const Reading *read : facts.readings(node)) {
+        if (const Artifact &skipped = read->artifact; skipped.note == ChangeableNote) {
+            gaps.append(
+                {node, skipped.probe, UnknownReason::Changeable, true, QString::fromUtf8(skipped.errors)});
+        }
+    }
+    return gaps;
+}
+
 } // namespace
 
 Coverage coverageOf(Judge &judge, const Diagnosis &diagnosis, const RankedCauses &ranked)
@@ -62,6 +75,7 @@ Coverage coverageOf(Judge &judge, const Diagnosis &diagnosis, const RankedCauses
         ++made.nodes;
         if (!judge.facts().examined(node)) {
             made.gaps.append({node, QString(), judge.facts().probeReason(node, QString()), true, {}});
+            made.gaps += skippedAsUntrusted(judge.facts(), node);
             continue;
         }
         ++made.nodesExamined;

@@ -284,7 +284,10 @@ Headline HeadlineWriter::ofNothingFound() const
     }
     return {Health::Unknown,
             {},
-            say(QT_TRANSLATE_NOOP("report", "Nothing wrong was found, but not everything could be examined")),
+            say(diagnosis().coverage.nodesExamined == 0
+                    ? QT_TRANSLATE_NOOP("report", "No node could be examined")
+                    : QT_TRANSLATE_NOOP("report",
+                                        "Nothing wrong was found, but not everything could be examined")),
             {},
             m_told.untold.isEmpty() ? m_told.coverage : sentenceOf(m_told.untold.first()),
             ask()};
