@@ -36,7 +36,7 @@ QString allNeedsOf(const Plan &plan)
         if (!planned.isDone) {
             needs << planned.action.command << planned.action.undo;
             for (const KeptPlace &kept : planned.kept) {
-                needs << kept.path;
+                needs << QLatin1String(": ") + kept.path; // an argument, not a command
             }
         }
     }
