@@ -35,7 +35,7 @@ bool isBlob(std::string_view text)
     static const BytePattern path("^/(" + secretWords("ROOTS") + ")/");
     constexpr size_t kLongestDigest = 128;
     if (hex.fits(text)) {
-        return text.size() > kLongestDigest;
+        return text.size() > kLongestDigest && digit.fits(text);
     }
     const auto isFrequent = [text](char first, char last) {
         const auto count =

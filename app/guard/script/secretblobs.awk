@@ -30,7 +30,7 @@ function publicLength(x, n) {
 # Paths and identifiers use the same characters as base64, but few capitals. Digests are at most 128 hex digits long.
 function isBlob(x, n) {
     n = length(x)
-    if (x ~ /^[0-9a-fA-F]+$/) return n > 128
+    if (x ~ /^[0-9a-fA-F]+$/) return n > 128 && x ~ /[0-9]/
     return x ~ /[0-9+]/ && x !~ /^\057(@ROOTS@)\057/ && gsub(/[A-Z]/, "", x) * 5 >= n && gsub(/[a-z]/, "", x) * 5 >= n
 }
 
