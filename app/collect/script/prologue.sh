@@ -310,20 +310,11 @@ theirs() (
     done
     shift
     [ -n "$gt_why" ] || exec "$@"
-    gn_owner "$ROOT$gt_why" && [ "$gn_a" != 0 ] || gn_a=65534
+    gn_a=$(ls -ldn "$ROOT$gt_why" | { read -r _ _ gn_a _; echo "$gn_a"; })
+    [ "${gn_a:-0}" != 0 ] || gn_a=65534
     # Root's group may read more than the owner.
     have setpriv && exec setpriv --reuid "$gn_a" --regid 65534 --clear-groups "$@"
 )
-
-# Sets gn_a to the UID of its owner.
-gn_owner() {
-    set -f
-    # shellcheck disable=SC2046 # the fields of one line
-    set -- $(ls -ldn "$1" 2>/dev/null)
-    set +f
-    gn_a=${3-}
-    [ -n "$gn_a" ]
-}
 
 # The kubelet's layout: /var/log/pods/NAMESPACE_POD_UID/CONTAINER/ATTEMPT.log, rotated ATTEMPT.log.DATE[.gz]
 # https://kubernetes.io/docs/concepts/cluster-administration/logging/#log-location-node
