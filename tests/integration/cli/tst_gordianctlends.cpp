@@ -153,8 +153,10 @@ void TestGordianctlEnds::aLaterSignalEndsAtOnce()
     const QByteArray path = QFile::encodeName(m_home->path(QStringLiteral("pipe")));
     QCOMPARE(::mkfifo(path.constData(), 0600), 0);
     const int reader = ::open(path.constData(), O_RDONLY | O_NONBLOCK | O_CLOEXEC);
-    const auto process = m_home->start(
-        {}, {QStringLiteral("diagnose"), QStringLiteral("--demo"), QStringLiteral("--html=pipe")});
+    const auto process =
+        m_home->start({},
+                      {QStringLiteral("diagnose"), QStringLiteral("--demo"), QStringLiteral("--embed-case"),
+                       QStringLiteral("--appendix"), QStringLiteral("--html=pipe")});
     pollfd written{reader, POLLIN, 0};
     QTRY_VERIFY_WITH_TIMEOUT(::poll(&written, 1, 0) == 1 && (written.revents & POLLIN) != 0, 30000);
     const auto pid = static_cast<pid_t>(process->processId());

@@ -125,8 +125,8 @@ void TestGordianctlFiles::aScriptRunByHandIsReadBack()
     shell.start(QStringLiteral("sh"), {m_home.path(QStringLiteral("collect.sh"))});
     QVERIFY(shell.waitForFinished(120000));
     m_home.write(QStringLiteral("node.txt"), shell.readAllStandardOutput());
-    const RunResult read =
-        m_home.run({QStringLiteral("triage"), QStringLiteral("--json"), QStringLiteral("node.txt")});
+    const RunResult read = m_home.run({QStringLiteral("triage"), QStringLiteral("--embed-case"),
+                                       QStringLiteral("--json"), QStringLiteral("node.txt")});
     // This machine is not a node, or is one: what counts is that it was examined.
     QVERIFY2(read.code != 1 && read.code != 2, read.all());
     QVERIFY2(read.out.contains("host.disks"), read.all());

@@ -158,7 +158,7 @@ void TestGordianctlPacks::everyMistakeIsNamed()
         home.run({QStringLiteral("packs"), QStringLiteral("--pack"), home.path(QStringLiteral("my-packs"))});
     QCOMPARE(listed.code, 1);
     const QByteArray place = ": /checks/elastic.map-count/outcomes/0";
-    QVERIFY2(listed.err.count(place) >= 2 && listed.err.contains("my-packs/elastic.yaml:16: "), listed.all());
+    QVERIFY2(listed.err.count(place) >= 2 && listed.err.contains("my-packs/elastic.yaml:17: "), listed.all());
     // The rest of what Gordian knows is not lost with it.
     QVERIFY2(listed.out.contains("kubelet"), listed.all());
     const RunResult missing =

@@ -81,6 +81,7 @@ void TestLocalTransport::becomeAccount(const QByteArray &sudo)
 {
     qputenv("PATH", m_folder.path().toLocal8Bit() + ':' + m_path);
     qputenv("FAKE_SUDO", sudo);
+    qputenv("GORDIAN_ROOT", "/"); // as for a recording: otherwise the launcher ignores an `id` in PATH
 }
 
 std::unique_ptr<TransportProbe> TestLocalTransport::opened()

@@ -164,14 +164,14 @@ private slots:
     {
         const Case pasted =
             caseFromText({"apiVersion: v1\nkind: Pod\nspec:\n  env:\n  - name: DB_PASSWORD\n    "
-                          "value: S3cr3tS3cr3t\n  - name: TZ\n    value: UTC\n",
+                          "value: S3cr3tS3cr3t\n  - name: GOGC\n    value: off\n",
                           "Nov 23 12:00:00 cp-1 kubelet[1]: Authorization: Bearer S3cr3tS3cr3t\n"},
                          probes());
         QVERIFY(!pasted.artifacts.isEmpty());
         for (const Artifact &artifact : pasted.artifacts) {
             QVERIFY2(!artifact.output.contains("S3cr3t"), artifact.output);
         }
-        QVERIFY(outputOf(pasted, "static-pods.manifests").contains("value: UTC"));
+        QVERIFY(outputOf(pasted, "static-pods.manifests").contains("value: off"));
     }
 
     void survivesAnything_data()
