@@ -53,6 +53,7 @@ struct Desk {
         node.origin = origin;
         cause.id = QStringLiteral("a-cause");
         remedy = scene.remedy();
+        remedy.paths = QStringList{scene.path(QStringLiteral("etc/**"))};
         remedy.node = investigation.addNodes({node}).value(0);
         panel.resize(700, 700);
         bar.refresh();
