@@ -48,7 +48,7 @@ QByteArray slim(const QByteArray &text)
             out += bare + '\n';
         }
     }
-    return out.replace(" ;;\n", ";;\n").replace("; then\n", ";then\n").replace("; do\n", ";do\n");
+    return out.replace(" ;;", ";;").replace("; then\n", ";then\n").replace("; do\n", ";do\n");
 }
 
 QByteArray quoted(const QString &text)
