@@ -279,7 +279,7 @@ void TestRepairPanel::whatIsPrintedIsSeenAtOnce()
 {
     RepairScene scene;
     Desk desk(scene);
-    desk.remedy = scene.shortRemedy();
+    desk.remedy.actions = scene.shortRemedy().actions;
     desk.remedy.node = desk.investigation.currentCase().nodes.first().node.id;
     desk.remedy.actions[1].command =
         QStringLiteral(
