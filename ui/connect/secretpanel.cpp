@@ -130,6 +130,7 @@ void SecretPanel::askAnew(const SecretRequest &request)
         field->setAccessibleName(m_title->text() + QStringLiteral(": ") + label->text());
         connect(field, &QLineEdit::returnPressed, this, &SecretPanel::answer);
         m_form->addRow(label, field);
+        field->show(); // at once: a page change in the same event moves the focus off a hidden field
         m_fields.append(field);
     }
     // A one-time code is worthless in a keyring.
