@@ -64,20 +64,17 @@ na() {
     exit 0
 }
 
-# Owners and rights of many files, absolute or relative to /, by one `ls` instead of one each. Only plain names in folders that
-# root alone changes: what else there is, gt_trusted looks at by itself.
+# Caches the owners and modes of many files, absolute or relative to /, and of their directories, with one `ls`.
 gn_learn() {
     [ "$gn_uid" = 0 ] || return 0
     gn_y=
     for gn_x; do
         [ -f "$gn_x" ] && [ ! -h "$gn_x" ] || continue
         gn_x=${gn_x#"$ROOT"/}
-        case $gn_x in -* | /* | proc/* | *. | *[!A-Za-z0-9._/-]*) continue ;; esac
-        case $gt_good in *"$NL/$gn_x$NL"*) continue ;; esac
-        gt_trusted "/${gn_x%/*}" && [ -z "$gt_sticky" ] && [ "$gt_real" = "/${gn_x%/*}" ] && gn_y="$gn_y $gn_x"
+        case $gn_x in /* | proc/* | *[!A-Za-z0-9._/-]*) ;; *) gn_y="$gn_y /$gn_x" ;; esac
     done
     # shellcheck disable=SC2086 # one word a file
-    [ -z "$gn_y" ] || gt_learn $gn_y
+    gt_prefetch $gn_y
 }
 
 # May the file $1 be read? Then gn_f is where it really is. Root reads nothing that an ordinary account can exchange, nor

@@ -85,7 +85,8 @@ gt_learn() {
         case $1 in
         -*) if [ "$5" -gt 16384 ]; then gt_large="$gt_large $gt_e "; else gt_small="$gt_small$gt_e $5$gt_nl"; fi ;;
         l*)
-            gt_good="$gt_good>$gt_e ${11}$gt_nl"
+            # In front: dash takes quadratic time to strip a long prefix.
+            gt_good="$gt_nl>$gt_e ${11}$gt_good"
             case ${11} in /*) gt_targets="$gt_targets ${11}" ;; *) gt_targets="$gt_targets ${gt_e%/*}/${11}" ;; esac
             ;;
         esac
@@ -97,7 +98,7 @@ gt_learn() {
 gt_prefetch() {
     gt_all=' '
     for gt_left; do
-        case $gt_left in [!/]* | *..* | *[!A-Za-z0-9._/+-]*) continue ;; esac
+        case $gt_left in [!/]* | *..* | *. | *./* | *//* | *[!A-Za-z0-9._/+-]*) continue ;; esac
         while [ -n "${gt_left#/}" ]; do
             case $gt_all$gt_good$gt_open in *" ${gt_left#/} "* | *"$gt_nl$gt_left$gt_nl"*) break ;; esac
             gt_all="$gt_all${gt_left#/} " gt_left=${gt_left%/*}
