@@ -38,11 +38,11 @@ QString withoutQuotedValues(const QString &shell)
     return text;
 }
 
-/// The words of one simple command that may be executed.
+/// The words of one simple command that may be executed. A leading variable may be empty or a wrapper.
 QStringList commandWords(const QString &command)
 {
-    static const QRegularExpression prefix(
-        QStringLiteral(R"re(^(?:then|do|else|if|elif|while|until|exec|!|\{|\w+=.*|\d?[<>].*)$)re"));
+    static const QRegularExpression prefix(QStringLiteral(
+        R"re(^(?:then|do|else|if|elif|while|until|exec|!|\{|\w+=.*|\$\{?[A-Za-z_]\w*\}?|\d?[<>].*)$)re"));
     static const QRegularExpression wrapper(QStringLiteral(
         R"re((?:^|/)(?:chroot|command|env|flock|gr_said|ionice|nice|nohup|nsenter|recall|requires|runuser|set|setpriv)re"
         R"re(|setsid|(?:ba|da)?sh|stdbuf|sudo|theirs|time|timeout|unshare|xargs|\.)$)re"));

@@ -68,7 +68,7 @@ gx_check() {
             gt_trusted "$gx_file" || return 1
             # A shell reads byte by byte, and a large file in the system's own directories is no wrapper.
             case ${gt_real#/usr}$gt_large in /bin/*" $gt_real "* | /sbin/*" $gt_real "*) continue ;; esac
-            [ ! -f "$gx_file" ] || [ ! -x "$gx_file" ] || gx_script <"$gx_file"
+            [ ! -f "$gx_file" ] || [ ! -x "$gx_file" ] || gx_script <"$gx_file" || return 1
         done
     done
     gx_safe=$gx_seen
@@ -78,44 +78,61 @@ gx_queue() {
     case $gx_seen in *" $1 "*) ;; *) gx_seen="$gx_seen$1 " gx_next=$gx_next:$1 ;; esac
 }
 
-# A script is only as safe as its interpreter and what it starts. Its first 100 lines are enough for a wrapper.
+# A script is only as safe as its interpreter and what it starts. False if it is too long to check.
 gx_script() {
     read -r gx_line
-    case $gx_line in ?ELF*) return ;; esac
+    case $gx_line in ?ELF*) return 0 ;; esac
     gx_line=${gx_line#\#!} gx_count=0 gx_path="/root ${gx_file%/*} ${gt_real%/*}"
     set -f
     IFS=" 	\"'\`;:|&()=<>"
-    while [ $((gx_count += 1)) -le 100 ]; do
-        for gx_name in ${gx_line%%#*}; do
-            case $gx_name in
-            /dev/* | /proc/*) continue ;;
-            \$0?* | \$?0\}?*) gx_name=${gx_name#*0} gx_name=$gx_file${gx_name#\}} ;;
-            */?*)
-                # A computed path is tried below the script's own directory, and below each one that it has named.
-                for gx_dir in $gx_path; do
-                    gx_dir=$gx_dir/${gx_name#*/}
-                    [ ! -e "$gx_dir" ] || gx_queue "$gx_dir"
-                done
-                gx_name=${gx_name#-} gx_name=${gx_name%\}}
-                [ ! -d "/$gx_name" ] || gx_path="$gx_path /${gx_name#/}"
-                ;;
-            esac
-            case $gx_name in [!/]*/* | *[!A-Za-z0-9._/+-]*) ;; [/A-Za-z]?*) gx_queue "$gx_name" ;; esac
-        done
+    while [ $((gx_count += 1)) -le 1000 ]; do
+        case $gx_line in \#*) gx_line= ;; esac
+        for gx_name in $gx_line; do gx_word; done
         read -r gx_line || [ -n "$gx_line" ] || break
     done
     unset IFS
     set +f
+    [ "$gx_count" -le 1000 ] || { gt_why="$gx_file (> 1000 lines)"; return 1; }
+}
+
+# Queues whatever the word gx_name of a script may refer to.
+gx_word() {
+    case $gx_name in
+    '' | /dev/* | /proc/*) return ;;
+    \$0?* | \$?0\}?*) gx_name=${gx_name#*0} gx_name=$gx_file${gx_name#\}} ;;
+    esac
+    # The script may compute a path or extend PATH, so try its own directory and each one that it has named.
+    for gx_dir in $gx_path; do
+        gx_dir=$gx_dir/${gx_name#*/}
+        [ ! -e "$gx_dir" ] || gx_queue "$gx_dir"
+    done
+    case $gx_name in */?*) gx_name=${gx_name#-} gx_name=${gx_name%\}} ;; esac
+    case $gx_name in
+    /[!*?[\$]*[*?[\$]*)
+        # A pattern or a variable can stand for any file in that directory.
+        gx_name=${gx_name%%[*?[\$]*}
+        gx_queue "${gx_name%/*}/"
+        set +f
+        for gx_dir in "$gx_name"*; do [ ! -e "$gx_dir" ] || gx_queue "$gx_dir"; done
+        set -f
+        ;;
+    /?*)
+        [ ! -d "$gx_name" ] || gx_path="$gx_path $gx_name"
+        gx_queue "$gx_name"
+        ;;
+    *[!A-Za-z0-9._+-]*) ;;
+    [A-Za-z]?*) gx_queue "$gx_name" ;;
+    esac
 }
 
 # gx_kubeconfig FILE: false if a client that loads it could start a credential plugin. Even a plugin that root owns takes
-# arbitrary arguments and environment variables, so none is run.
+# arbitrary arguments and environment variables, so none is run. Escapes and YAML tags could hide the key.
 # https://kubernetes.io/docs/reference/access-authn-authz/authentication/#client-go-credential-plugins
 gx_kubeconfig() {
     gt_trusted "$1" || return 1
     [ -f "$gt_root$1" ] || return 0
     gt_why="$1 (users[].user.exec)"
     while read -r gx_line || [ -n "$gx_line" ]; do
-        case " $gx_line " in ' #'*) ;; *[!A-Za-z0-9/+._-]exec[!A-Za-z0-9/+._-]* | *cmd-path* | *\\[xuU]*) return 1 ;; esac
+        case " $gx_line " in ' #'*) ;; *[!A-Za-z0-9/+._-]exec[!A-Za-z0-9/+._-]* | *cmd-path* | *\\* | *!*) return 1 ;; esac
     done <"$gt_root$1"
 }

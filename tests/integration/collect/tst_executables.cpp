@@ -93,6 +93,13 @@ private slots:
         QTest::newRow("own name") << real + u"echo '${0}.real' >>bin/tool"_s << "bin/tool.real";
         QTest::newRow("variable") << real + u"echo D=$PWD '; $D/bin/tool.real' >>bin/tool"_s
                                   << "bin/tool.real";
+        const QString library = u"mkdir lib@1; plant lib@1/xy; chown 4711 lib@1/xy; echo >>bin/tool "_s;
+        QTest::newRow("after a hash") << library + u"': $#;' $PWD/lib@1/xy"_s << "lib@1/xy";
+        QTest::newRow("late line") << library + u"\"$(yes : | head -200);\" $PWD/lib@1/xy"_s << "lib@1/xy";
+        QTest::newRow("pattern") << library + u"$PWD/lib@1/'*y'"_s << "lib@1/xy";
+        QTest::newRow("extended PATH") << library + u"PATH=$PWD/lib@1 xy"_s << "lib@1/xy";
+        QTest::newRow("too long") << "yes : | head -1000 >>bin/tool"
+                                  << "bin/tool (> 1000 lines)";
         QTest::newRow("wrapper, by name") << "plant bin/xy; chown 4711 bin/xy; echo xy >>bin/tool"
                                           << "bin/xy";
     }
@@ -157,6 +164,8 @@ private slots:
         QTest::newRow("block") << "    exec:" << false;
         QTest::newRow("tab") << "    exec\t:" << false;
         QTest::newRow("escape") << "    \"\\x65xec\":" << false;
+        QTest::newRow("escaped line break") << "    ? \"ex\\\n      ec\"" << false;
+        QTest::newRow("tag") << "    !!binary ZXhlYw==:" << false;
         QTest::newRow("flow") << "users: [{user: {exec: {command: x}}}]" << false;
         QTest::newRow("JSON") << R"({"users":[{"user":{"exec":{}}}]})" << false;
         QTest::newRow("auth provider") << "      cmd-path: /home/x" << false;
@@ -188,7 +197,7 @@ private slots:
              {"a | tool", "x=$(A=1 tool)", "f() { exec tool; }", "timeout $((3 * PACE)) tool",
               "recall v tool -V", "set -- tool; \"$@\"", "find . -exec tool {} +",
               "case $1 in a) tool ;; esac", "in=\"tool exec\"; $in ls", "if ! 'tool'; then :; fi",
-              "requires a \\\n tool"}) {
+              "requires a \\\n tool", "$sudo tool"}) {
             QVERIFY2(executablesIn(QLatin1String(shell)).contains(u"tool"_s), shell);
         }
         for (const char *shell : {"journalctl -u tool", "case $1 in a | tool) ;; tool) ;; esac", "# a; tool",
