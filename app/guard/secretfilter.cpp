@@ -66,12 +66,15 @@ private:
 bool isTelling(std::string_view line)
 {
     static const BytePattern telling(R"re((?i)(kind|data|path|contents?)["']?[ \t]*:| std(out|err) p )re"
-                                     "|-----(begin|end)|private-lines|\\\\\r?$|[a-z0-9+/_-]{40}|"
+                                     "|-----(begin|end)|private-lines|\\\\\r?$|"
                                      + secretWords("SUSPECT"));
+    // Kept apart: combined with the words, a counted repetition overflows the cache of RE2's automaton.
+    static const BytePattern encoded("[A-Za-z0-9+/_-]{40}");
     constexpr size_t kLineOfKey = 40;
     // A line of a key, or of a static file of tokens, may stand without any word of these.
     const std::string_view last = line.substr(line.rfind(' ') + 1);
-    return last.size() >= kLineOfKey || last.find(',') != std::string_view::npos || telling.fits(line);
+    return last.size() >= kLineOfKey || last.find(',') != std::string_view::npos || encoded.fits(line)
+        || telling.fits(line);
 }
 
 /// Does no earlier line say anything of the next one?
