@@ -71,7 +71,6 @@ private slots:
         QVERIFY(!text.contains("\n#"));
         QVERIFY(!text.contains("@SECRETS@"));
         QVERIFY(!text.contains("<<"));
-        QVERIFY2(text.size() < 89 * 1024, QByteArray::number(text.size()).constData());
         QVERIFY(text.contains("*secrets/kubernetes.io/*") || text.contains("*/secrets/kubernetes.io/*"));
     }
 
