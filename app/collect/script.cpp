@@ -48,7 +48,7 @@ QByteArray slim(const QByteArray &text)
             out += bare + '\n';
         }
     }
-    return out.replace(" ;;", ";;").replace("; then\n", ";then\n").replace("; do\n", ";do\n");
+    return out;
 }
 
 QByteArray quoted(const QString &text)
@@ -206,12 +206,13 @@ QVector<QVector<Probe>> wavesOf(const QVector<Probe> &probes)
 
 QByteArray scriptPrologue(const QByteArray &nonce, const QVector<Distribution> &distributions)
 {
-    QByteArray text = trustShell() + guardText("number.sh") + scriptText(QStringLiteral("prologue.sh"))
-        + scriptText(QStringLiteral("engine.sh"));
-    text.replace("@SECRETS@", secretPlacesCase());
-    text.replace("@PLACES@", placesShell(distributions));
-    return "gn_n=" + nonce + '\n' + "gn_filter=" + quoted(QString::fromUtf8(filterProgram())) + '\n'
-        + slim(text);
+    static const QByteArray filter = quoted(QString::fromUtf8(filterProgram()));
+    static const QByteArray engine =
+        slim(trustShell() + guardText("number.sh") + scriptText(QStringLiteral("prologue.sh"))
+             + scriptText(QStringLiteral("engine.sh")))
+            .replace("@SECRETS@", secretPlacesCase());
+    return "gn_n=" + nonce + "\ngn_filter=" + filter + '\n'
+        + QByteArray(engine).replace("@PLACES@\n", placesShell(distributions));
 }
 
 QByteArray scriptWave(const QByteArray &nonce, const QVector<Probe> &probes, const ScriptLimits &limits)

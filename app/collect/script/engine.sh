@@ -608,9 +608,9 @@ gn_hello() {
     gn_a= gn_b=
     read -r gn_a 2>/dev/null <"$ROOT/proc/sys/kernel/random/boot_id"
     read -r gn_b 2>/dev/null <"$ROOT/proc/1/stat"
-    gn_b=${gn_b##*) }
-    gn_b=${gn_b#* * * * * * * * * * * * * * * * * * * }
-    [ -z "$gn_a" ] || [ -z "$gn_b" ] || echo "boot=$gn_a.${gn_b%% *}"
+    # shellcheck disable=SC2086 # the fields after the name
+    set -- ${gn_b##*) }
+    [ -z "$gn_a" ] || [ -z "$gn_b" ] || echo "boot=$gn_a.${20}"
     echo "sudoer=${SUDO_USER-}"
     if have sudo; then echo sudo=present; else echo sudo=absent; fi
     echo "distribution=$gn_kind"

@@ -74,9 +74,11 @@ gt_entry() {
 # symlink target can forge a line. gt_small gets the small files with their sizes, gt_targets the targets of the symlinks.
 gt_learn() {
     gt_all=$(PATH=$gt_system$PATH; cd "$gt_root/" && exec ls -ldnq -- "$@" 2>/dev/null) gt_targets=
-    while [ -n "$gt_all" ]; do
-        gt_e=${gt_all%%"$gt_nl"*}
-        case $gt_all in *"$gt_nl"*) gt_all=${gt_all#*"$gt_nl"} ;; *) gt_all='' ;; esac
+    IFS=$gt_nl
+    # shellcheck disable=SC2086 # one word a line
+    { set -f; set -- $gt_all; set +f; }
+    unset IFS
+    for gt_e; do
         # shellcheck disable=SC2086
         { set -f; set -- $gt_e; set +f; }
         case $#$1$9${11-} in *[?]*) continue ;; 9[-d]* | 11l*) ;; *) continue ;; esac

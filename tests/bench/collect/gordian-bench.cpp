@@ -35,6 +35,7 @@ struct Plan {
     int roundTripMs = 50;
     int nodes = 50;
     int kilobytes = 0;
+    bool isPsshOnly = false;
 };
 
 // What each of many nodes prints: lines of a log, no two alike. Its probes share them.
@@ -283,6 +284,9 @@ bool manyNodes(const Plan &plan, const SshdServer &sshd)
                                         .arg(hosts.fileName(), sshd.clientOptions(), script));
                  }),
           ours);
+    if (plan.isPsshOnly) {
+        return ours.ms > 0;
+    }
     print(QStringLiteral("clush, one script"),
           median(plan.rounds,
                  [&] {
@@ -323,6 +327,8 @@ int main(int argc, char **argv)
     number("nodes", "how many are many", plan.nodes);
     number("kilobytes", "that each of the many answers; a worker has 500", plan.kilobytes);
     parser.addOption({QStringLiteral("many-only"), QStringLiteral("without the single node on a slow link")});
+    parser.addOption(
+        {QStringLiteral("pssh-only"), QStringLiteral("on many nodes, without clush and Ansible")});
     parser.addHelpOption();
     parser.process(app);
     plan.probes = std::max(1, parser.value(QStringLiteral("probes")).toInt());
@@ -336,6 +342,7 @@ int main(int argc, char **argv)
         return 0;
     }
     Plan ofMany = plan;
+    ofMany.isPsshOnly = parser.isSet(QStringLiteral("pssh-only"));
     ofMany.kilobytes = parser.value(QStringLiteral("kilobytes")).toInt();
     if (parser.isSet(QStringLiteral("many-only"))) {
         return manyNodes(ofMany, sshd) ? 0 : 1;
