@@ -70,10 +70,14 @@ Evidence Wording::evidence(const SeenGround &seen) const
 QVector<Evidence> Wording::evidence(const Grounds &grounds) const
 {
     QVector<Evidence> found;
+    // One piece of tenant text always stays: restsOnTenantText() decides by this list.
+    const auto isTenants = [this](const Evidence &piece) { return m_facts.isTenantText(piece.source); };
     // Asked first: to look up a line means to go through the whole answer, and a node may give thousands of
     // facts.
-    const auto isWanted = [&found](const SourceRef &source) {
-        return found.size() < kMostEvidence && !source.isNull()
+    const auto isWanted = [&](const SourceRef &source) {
+        return !source.isNull()
+            && (found.size() < kMostEvidence
+                || (m_facts.isTenantText(source) && std::ranges::none_of(found, isTenants)))
             && std::none_of(found.cbegin(), found.cend(),
                             [&](const Evidence &other) { return other.source == source; });
     };
@@ -99,7 +103,7 @@ QVector<Evidence> Wording::evidence(const Grounds &grounds) const
     // What has no line of its own only fills the page when something else can be read.
     const auto hasLines = [](const Evidence &piece) { return !piece.lines.isEmpty(); };
     if (std::any_of(found.cbegin(), found.cend(), hasLines)) {
-        found.removeIf([&](const Evidence &piece) { return !hasLines(piece); });
+        found.removeIf([&](const Evidence &piece) { return !hasLines(piece) && !isTenants(piece); });
     }
     return found;
 }

@@ -11,6 +11,9 @@ provenance:
     lines: ['^(?:(?:\S+ +){0,4}\S+\[\d+\]: |\S+ std(?:out|err) [FP] )?(?:\t| {4}| > )']
   - in: [host.kernel-log]
     lines: ['Memory cgroup out of memory: Killed process .* oom_score_adj:']
+  # An unstructured message can hold raw line breaks, followed by anything. journald gives all lines of one write the same time.
+  - in: [kubelet.journal*]
+    lines: ['^(\S+\.\d{6}\S* \S+ \S+\[\d+\]: )[IWEF]\d{4} [\d:.]+ +\d+ \S+\] [^"]']
 
   # Only administrators can create pods and events in these namespaces.
   - in: [workloads.events]
@@ -35,6 +38,7 @@ provenance:
     lines:
       - '"[^"]*"(?: \w+=(?:"(?:[^"\\]|\\.)*"|[^\s"]*))* (?:pod|object|lock)="{namespaces}/'
       - '(?:Error syncing pod \S+ \(|\w+ probe for )"[\w.-]+_{namespaces}[(_]'
+      - '(?:object-"{namespaces}"|Couldn''t get \w+ {namespaces})/'
       # A sandbox is set up before any of the pod's images, commands or volumes are used.
       - '"?(?:Failed to (?:create|generate) sandbox|CreatePodSandbox for pod|createPodSandbox for pod|GeneratePodSandboxConfig)'
       - '(?:"Error syncing pod, skipping" err="|Error syncing pod \S+ \S+, skipping: )(?:network is not ready|failed to \\?"(?:Create|Kill)PodSandbox|failed to ensure that the pod)'
@@ -42,6 +46,11 @@ provenance:
       - '(?:"Unhandled Error" err=")?sync \S+ failed with Internal error occurred: failed calling (?:admission )?webhook '
       # Static pods have a UID without dashes.
       - 'Operation for "\{volumeName:kubernetes\.io/host-path/[\w-]+ podName:[0-9a-f]+ '
+  # The line that closes a multi-line value. The lines inside it are indented, so they cannot imitate it.
+  - in: *klogs
+    writer: control-plane
+    namespaces: *system
+    lines: ['^(?:[^\s\]]+ +){0,4}[\w.-]+\[\d+\]:  > pod="{namespaces}/']
 
   # Runtime errors that are matched to their end and have no room for free text. Other errors of a container's start count for the
   # node only where the kubelet reports them for a pod in a system namespace.
@@ -63,6 +72,9 @@ provenance:
     lines:
       - '\b(?:pod|object)"?[=:](?:"[a-z0-9-]+/|\{"name")'
       - '\b[a-z0-9.-]+_[a-z0-9-]+\([0-9a-f]{8}-'
+      # Volumes, and the objects that they refer to: those names are not validated.
+      - '\b(?:configmap|secret|projected|downwardapi|atomic_writer|csi_mounter|empty_dir|operation_generator)\.go:\d+\]'
+      - '\bobject[ -]\\?"[a-z0-9-]+\\?"/|\(UniqueName: |/pods/[0-9a-f-]{36}/volume'
       - '&(?:v1\.)?(?:Event|Container)\{'
       - '\b(?:prober|nestedpendingoperations)\.go:\d+\]| lifecycle hook '
       - '(?:ExecSync|(?:Create|Start)Container|PullImage)\b.* from (?:runtime|image) service failed'

@@ -60,8 +60,11 @@ Case withLines(Case target, const QString &probe, const QString &format, const Q
         if (format.contains("\"%2"_L1)) {
             line.replace(u'\\', "\\\\"_L1).replace(u'"', "\\\""_L1);
         }
-        artifact.output +=
-            format.arg(artifact.collectedAt.addSecs(-25).toString(Qt::ISODate), line).toUtf8() + '\n';
+        QString time = artifact.collectedAt.addSecs(-25).toString(Qt::ISODate);
+        if (probe.contains("journal"_L1)) {
+            time.replace("Z"_L1, ".000001+0000"_L1);
+        }
+        artifact.output += format.arg(time, line).toUtf8() + '\n';
     }
     if (!artifact.sections.isEmpty()) {
         artifact.sections.last().length = artifact.output.size() - artifact.sections.last().offset;
@@ -121,6 +124,12 @@ private slots:
         QTest::newRow("multi-line probe output")
             << "kubelet.journal"
             << kubelet + u"\"Probe failed\" pod=\"shop/web\" output=<\n%1 cp1 kubelet[7]:         %2"_s;
+        QTest::newRow("pod named after the value") << "kubelet.journal"
+                                                   << kubelet
+                + u"\"Failed\" err=<\n%1 cp1 kubelet[7]: \t%2\n%1 cp1 kubelet[7]:  > pod=\"shop/web\""_s;
+        const QString volume = QString(kubelet).replace("a.go"_L1, "secret.go"_L1);
+        QTest::newRow("raw line break and forged header")
+            << "kubelet.journal" << QString(volume + u"Couldn't get secret shop/a\n"_s + kubelet + u"%2"_s);
         const QString pod = u"%1 stderr F E1123 15:19:00.000000       1 a.go:1] "_s;
         QTest::newRow("request header") << "apiserver.log" << pod + u"\"List\" user-agent:%2"_s;
         QTest::newRow("field of an object")

@@ -1,8 +1,11 @@
 have journalctl || na no-journal
 lately=$(journalctl -q -u {unit.kubelet} --since=-40s -o cat --no-pager) || exit 1
+# A tenant's text can follow within a write, so only its first line counts, and only in messages about the network.
 last() {
   case $lately in *[Pp]lugin* | *'cni config'*) ;; *) echo "$1 0"; return ;; esac
-  printf '%s ' "$1"; journalctl -q -u {unit.kubelet} --since="-$2s" -o cat --no-pager 2>/dev/null | grep -cE "$3"
+  printf '%s ' "$1"; journalctl -q -u {unit.kubelet} --since="-$2s" -o short-iso-precise --no-pager 2>/dev/null |
+    awk -v error="$3" '!seen[$1]++ && $0 ~ error &&
+      /^[^]]*\]: [EW][^]]*\] "?(Container runtime network not ready|RunPodSandbox|Error (validating|adding))/ { n++ } END { print n + 0 }'
 }
 last not-ready 20 'NetworkPluginNotReady|cni plugin not initialized|cni config uninitialized'
 last program-missing 40 'failed to find plugin'

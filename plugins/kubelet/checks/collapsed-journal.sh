@@ -1,13 +1,14 @@
 log() { journalctl --utc -a -q --no-pager -o short-iso-precise "$@" 2>/dev/null || journalctl --utc -a -q --no-pager -o short-iso "$@"; }
 # collapse LINES: the last of a pipeline, whose shell it replaces.
-# The rest of a multi-line record is kept only with its first line, which says who wrote it.
+# A multi-line record is kept or dropped as a whole, and a line brings along the earlier ones of the same write: they say who wrote it.
 collapse() {
   exec awk -v most="$1" '{ l[NR] = $0; k = $0; sub(/^[^ ]+ [^ ]+ [^ ]+: /, "", k); sub(/^[IWEF][0-9]+ [0-9:.]+ +[0-9]+ /, "", k)
     gsub(/[0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f][0-9a-f]+/, "H", k); gsub(/[0-9]+/, "N", k)
     k = substr(k, 1, 160); kind[NR] = k; n[k]++ }
     END { for (i = 1; i <= NR; i++) { k = kind[i]; s[k]++
-      more = k ~ /^(\t|    | > )/; keep = s[k] <= 4 || s[k] > n[k] - 12; if (!more) first = keep
-      if (keep && first) out[++m] = l[i]
-      else if (s[k] == 5 && !more) out[++m] = "-- " (n[k] - 16) " similar lines left out" }
+      time = substr(l[i], 1, 26); if (time != before || time !~ /T.*\./) from = start = i; before = time
+      if (k !~ /^(\t|    | >)/) keep = s[k] <= 4 || s[k] > n[k] - 12
+      if (!keep && s[k] == 5 && n[k] > 16 && i == start) out[++m] = "-- " (n[k] - 16) " similar lines left out"
+      while (keep && from <= i) out[++m] = l[from++] }
       for (i = m > most ? m - most + 1 : 1; i <= m; i++) print out[i] }'
 }
