@@ -1,3 +1,8 @@
 # SPDX-FileCopyrightText: 2026 The Gordian authors
 # SPDX-License-Identifier: Apache-2.0
 """What `run` and `mend` share: faults, the lab's nodes, gordianctl on them, and the scoreboard."""
+import pathlib
+import sys
+
+# For tests/accuracy.
+sys.path.append(str(pathlib.Path(__file__).resolve().parents[2]))

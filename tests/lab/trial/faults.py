@@ -6,88 +6,84 @@ import pathlib
 import re
 import sys
 
+from accuracy.scoring import SYMPTOMS, Truth, score
+
 FOLDER = pathlib.Path(__file__).resolve().parent.parent / "faults"
-HEAD = re.compile(r"^# (Causes|Names|Node|Diagnose|Host|Least|Topology|Finds|Undone|Mends): *(.*)$", re.M)
-
-
-def shown_of(cause):
-    """What it says of this node: a word in its general advice names nothing."""
-    lines = [line for each in cause.get("proof", []) + cause.get("supports", []) for line in each["lines"]]
-    return "\n".join([cause["sentence"], *lines])
 
 
 @dataclasses.dataclass
 class Fault:
+    """faults/README.md explains the header."""
     name: str
-    causes: list          # ids that are right
-    names: str            # or: what the first cause must name, whatever its id (a regular expression)
-    nodes: list           # where it is laid
-    diagnose: list
-    host: str             # where the node is reached while it is broken, if elsewhere
-    least: str            # confidence that is enough
-    topology: str
-    finds: list           # nodes that must be found from the first of those that are diagnosed
-    ends_well: bool       # whether the node is well when it is undone
-    remedied: bool        # whether a remedy of its cause reaches this fault too
+    header: dict
 
     @staticmethod
     def of(path):
-        """By its head's `# Key: value` lines."""
-        head = dict(HEAD.findall(path.read_text()))
-        node = head.get("Node", "cp1")
-        return Fault(path.name, head.get("Causes", "").split(), head.get("Names", ""), node.split(),
-                     head.get("Diagnose", node).split(), head.get("Host", ""),
-                     head.get("Least", "proved"), head.get("Topology", "workers"), head.get("Finds", "").split(),
-                     head.get("Undone", "") != "never", "Causes" in head and not head.get("Mends", "").startswith("never"))
+        fault = Fault(path.name, dict(re.findall(r"^# ([A-Z][a-z]+): *(.*)$", path.read_text(), re.M)))
+        if len(fault.words("Object")) < 2 or not (fault.causes or "Names" in fault.header):
+            sys.exit(f"{path}: the ground truth needs 'Object: KIND WHERE' and 'Names' or 'Causes': see {FOLDER}/README.md")
+        if unknown := set(fault.words("Symptoms")) - set(SYMPTOMS):
+            sys.exit(f"{path}: unknown symptom {', '.join(unknown)}: choose from {', '.join(SYMPTOMS)}")
+        return fault
 
-    def place_in(self, causes):
-        """Place of its first right cause among those named, 0 if there is none; and its confidence."""
-        for place, cause in enumerate(causes, 1):
-            if cause["id"] in self.causes or (self.names and re.search(self.names, shown_of(cause))):
-                return place, cause["confidence"]
-        return 0, "not named"
+    def words(self, key, default=""):
+        return self.header.get(key, default).split()
+
+    @property
+    def causes(self):
+        return self.words("Causes")
+
+    @property
+    def nodes(self):
+        return self.words("Node", "cp1")
+
+    @property
+    def topology(self):
+        return self.header.get("Topology", "workers")
+
+    def truth(self, addresses):
+        """`addresses`: of the nodes, by name. A fault may rename its node."""
+        kind, where = self.words("Object")[:2]
+        nodes = [] if kind == "api" else [*self.nodes, *(addresses[name] for name in self.nodes)]
+        return Truth(self.header["Object"], nodes, self.causes, self.header.get("Names", ""), self.words("Symptoms"),
+                     [rf"(?<![\w-]){re.escape(where)}"])
+
+    def accepts(self, confidence):
+        return confidence == "confirmed" or "Names" in self.header or self.header.get("Least") == "likely"
 
 
 @dataclasses.dataclass
 class Trial:
-    """One fault, or several that are laid together."""
+    """Faults that are injected together; none for a healthy cluster."""
     faults: list
 
     def name(self):
-        return "+".join(each.name for each in self.faults)
+        return "+".join(each.name for each in self.faults) or "healthy"
 
-    def row(self, topology):
-        """Its name on the scoreboard, where each topology that it runs on has a row."""
-        return self.name() if self.faults[0].topology == topology else f"{self.name()}-on-{topology}"
+    def words(self, key):
+        return [word for fault in self.faults for word in fault.words(key)]
 
-    def nodes(self):
-        return sorted({node for fault in self.faults for node in fault.diagnose})
-
-    def moved(self):
-        return {fault.nodes[0]: fault.host for fault in self.faults if fault.host}
+    def node(self):
+        return self.faults[0].nodes[0]
 
     def ends_well(self):
-        return all(fault.ends_well for fault in self.faults)
+        return not self.words("Undone")
 
-    def quiet(self):
-        """The same nodes, where they are reached once nothing is broken."""
-        return Trial([dataclasses.replace(fault, host="") for fault in self.faults])
+    def truths(self, answer):
+        return [fault.truth(answer.addresses) for fault in self.faults]
+
+    def score(self, answer):
+        return score(answer.report, self.truths(answer))
 
     def right(self, answer):
-        return answer.code in (3, 4) and all(self.named(fault, answer) for fault in self.faults)
-
-    def named(self, fault, answer):
-        place, confidence = fault.place_in(answer.causes)
-        enough = ("proved",) if fault.least == "proved" and not fault.names else ("proved", "likely")
-        return 0 < place <= len(self.faults) and confidence in enough
+        """Every root cause leads, with the confidence that its fault requires."""
+        leading = self.score(answer).statements[:len(self.faults)]
+        return answer.code in (3, 4) and all(any(truth.is_named_by(each) and fault.accepts(each.confidence) for each in leading)
+                                             for fault, truth in zip(self.faults, self.truths(answer)))
 
     def named_at_all(self, answer):
-        """At any place: enough for a remedy to be offered. On a machine with other labs their faults may come first."""
-        return all(fault.place_in(answer.causes)[1] in ("proved", "likely") for fault in self.faults)
-
-    def rank(self, answer):
-        """Of the fault that is named worst."""
-        return max((fault.place_in(answer.causes) for fault in self.faults), key=lambda each: each[0] or 1000)
+        """At any rank: enough for a fix to be offered."""
+        return all(any(map(truth.is_named_by, self.score(answer).statements)) for truth in self.truths(answer))
 
 
 def all_faults():
@@ -105,5 +101,5 @@ def trials_of(names, known):
     """Of names, those joined by + together; ends the program if one is not known."""
     lost = [each for name in names for each in name.split("+") if each not in known]
     if lost:
-        sys.exit(f"no such fault for this topology: {', '.join(lost)}")
+        sys.exit(f"no such fault for this topology: {', '.join(lost)} (see tests/lab/fault --list)")
     return [Trial([known[each] for each in name.split("+")]) for name in names]

@@ -18,6 +18,8 @@ WRITTEN_BY_ITSELF = {
     "/var/lib/kubelet/device-plugins": "the kubelet's socket and checkpoint",
     "/var/lib/kubelet/cpu_manager_state": "the kubelet's checkpoint",
     "/var/lib/kubelet/memory_manager_state": "the kubelet's checkpoint",
+    "/var/lib/kubelet/actuated_pods_state": "the kubelet's checkpoint",
+    "/var/lib/kubelet/allocated_pods_state": "the kubelet's checkpoint",
     "/var/lib/cni": "the addresses that the CNI plugin has leased to sandboxes, and its answers; it makes the folder",
     "/var/lib/systemd": "systemd's stamps of timers, random seed and lingering users",
     "/var/lib/private/systemd": "systemd's stamps",

@@ -206,8 +206,8 @@ class Accidents:
         pid = int((self.lab.disk(self.node).parent / "pid").read_text())
         os.kill(pid, signal.SIGKILL)
         watched.kill()  # it may see the end of the link or not: nobody waits for that
-        self.lab.script("down", self.node, stderr=subprocess.DEVNULL)
-        self.lab.script("up", "--boot", self.node, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        self.lab.script("down", self.node)
+        self.lab.script("up", "--boot", self.node)
         self.was_booted = True
         self.await_sshd()
         self.finish(watched, way)

@@ -1,6 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Gordian authors
 # SPDX-License-Identifier: Apache-2.0
 """The lab's nodes, and gordianctl on them."""
+import atexit
 import dataclasses
 import json
 import os
@@ -8,30 +9,46 @@ import pathlib
 import re
 import shutil
 import subprocess
+import sys
 import tempfile
 import time
 
 from .faults import all_faults
-from .packs import causes_of
+from .health import Health, state_directory
 
 HERE = pathlib.Path(__file__).resolve().parent.parent
-# What `up` is told, and where: the larger cluster is another lab beside the usual one.
+PROGRAM = HERE.parents[1] / "build/dev/app/cli/gordianctl"
+# The arguments of `up`, and the default LAB_NAME and LAB_NET.
 TOPOLOGIES = {
-    "workers": (["--workers", "1"], {}),
-    "control-planes": (["--control-planes", "3"], {"LAB_NAME": "lab3", "LAB_NET": "10.77.73"}),
-    "kubespray": (["--kubespray"], {"LAB_NAME": "labk", "LAB_NET": "10.77.74"}),
-    "jump": (["--jump"], {}),
+    "workers": (["--workers", "1"], "lab", "10.77.77"),
+    "control-planes": (["--control-planes", "3"], "lab3", "10.77.73"),
+    "kubespray": (["--kubespray"], "labk", "10.77.74"),
+    "kubespray-ha": (["--kubespray", "--control-planes", "3", "--workers", "0"], "labk3", "10.77.75"),
+    "jump": (["--jump"], "labj", "10.77.76"),
 }
+
+
+class LabError(subprocess.SubprocessError):
+    """The lab failed, so the trial says nothing about the diagnosis."""
 
 
 @dataclasses.dataclass
 class Answer:
     code: int
     output: str
-    causes: list
-    failed: set           # findings, without their nodes
+    report: dict
+    addresses: dict       # of the lab's nodes, by name
     took: float
     case: pathlib.Path
+
+    @property
+    def causes(self):
+        return self.report["causes"]
+
+    @property
+    def failed(self):
+        """IDs of findings."""
+        return {each["id"] for each in self.report["findings"] if each["health"] == "failed"}
 
     def named(self):
         return ", ".join(f"{c['id']} ({c['confidence']})" for c in self.causes[:3]) or "no cause"
@@ -40,30 +57,41 @@ class Answer:
         causes = {each["id"] for each in self.causes if each["confidence"] in ("proved", "likely")}
         return (causes | self.failed) if self.code not in (0, 4) else causes
 
-    def healthy(self, usual=frozenset()):
-        """Without any alarm but the usual ones."""
-        if usual and self.code == 3:
-            return not self.alarms() - usual
-        return self.code in (0, 4) and not self.alarms() - usual
+    def healthy(self):
+        return self.code in (0, 4) and not self.alarms()
 
 
 class Lab:
-    def __init__(self, topology, program, keep):
+    """One cluster. Each instance belongs to one thread; `index` above 0 selects a further cluster of the same topology."""
+
+    def __init__(self, topology, program, keep, index=0, kubernetes=None):
+        if not program.is_file():
+            sys.exit(f"{program} does not exist: build it with installer/test, or pass --program")
         self.topology = topology
-        self.arguments, more = TOPOLOGIES[topology]
+        arguments, name, network = TOPOLOGIES[topology]
+        self.arguments = [*arguments, *(["--kubernetes", kubernetes] if kubernetes else [])]
         self.work = pathlib.Path(tempfile.mkdtemp(prefix="gordian-lab-"))
-        # gordianctl keeps its repairs of these nodes there, and away from its user's own.
-        self.environment = os.environ | more | {"XDG_DATA_HOME": str(self.work / "data")}
-        self.program = program
+        atexit.register(shutil.rmtree, self.work, ignore_errors=True)
+        # XDG_DATA_HOME keeps the journals of these fixes apart from the user's own.
+        self.environment = {"LAB_NAME": name, "LAB_NET": network} | dict(os.environ) | {"XDG_DATA_HOME": str(self.work / "data")}
+        if index:
+            first, second, third = self.environment["LAB_NET"].split(".")
+            self.environment |= {"LAB_STATE": f"{state_directory(self.environment)}_{index}",
+                                 "LAB_NAME": f"{self.environment['LAB_NAME']}_{index}", "LAB_NET": f"{first}.{int(second) + index}.{third}"}
+        self.health = Health(self.environment)
+        self.program = program.resolve()
         self.keep = keep
         self.known = self.work / "known_hosts"
         self.node = {}
 
-    def script(self, name, *arguments, **more):
-        return subprocess.run([HERE / name, *arguments], env=self.environment, text=True, check=True, **more)
+    def script(self, name, *arguments):
+        run = subprocess.run([HERE / name, *arguments], env=self.environment, text=True, capture_output=True, stdin=subprocess.DEVNULL)
+        if run.returncode:
+            raise LabError(f"{name} {' '.join(arguments)}: exit code {run.returncode}: {run.stderr.strip()[-600:]}")
+        return run
 
     def up(self):
-        for line in self.script("up", *self.arguments, stdout=subprocess.PIPE).stdout.splitlines():
+        for line in self.script("up", *self.arguments).stdout.splitlines():
             if not line.startswith("node="):
                 continue  # what kubeadm said while it joined
             fields = dict(part.split("=", 1) for part in line.split())
@@ -85,10 +113,10 @@ class Lab:
         with self.known.open("w") as out:
             for name, fields in self.node.items():
                 key = self.disk(name) / "etc/ssh/ssh_host_ed25519_key.pub"
-                moved = [each.host for each in all_faults() if each.host and name in each.nodes]
+                moved = [f"{self.health.network}.{last}" for each in all_faults() if name in each.nodes for last in each.words("Host")]
                 out.write(f"{','.join([fields['host'], *moved])} {' '.join(key.read_text().split()[:2])}\n")
 
-    def lay(self, fault):
+    def inject(self, fault):
         self.script("fault", fault.name)
 
     def undo(self, fault):
@@ -96,7 +124,7 @@ class Lab:
 
     def undo_leftovers(self):
         """What a run that was broken off has left laid."""
-        for line in self.script("fault", "--active", stdout=subprocess.PIPE).stdout.splitlines():
+        for line in self.script("fault", "--active").stdout.splitlines():
             self.script("fault", "--undo", *line.split())
 
     def undo_all(self, trial):
@@ -114,19 +142,46 @@ class Lab:
         subprocess.run(["bash", "-c", '. "$0"/lib; load_images "$1"', HERE, node], env=self.environment, check=True)
 
     def settle(self, patience):
-        """Waits until every node and pod is ready again, or not for longer than that."""
-        ready = ("kubectl --kubeconfig /etc/kubernetes/admin.conf wait --for=condition=Ready --timeout=5s nodes --all && "
-                 "kubectl --kubeconfig /etc/kubernetes/admin.conf -n kube-system wait --for=condition=Ready --timeout=20s pods --all")
-        command = ["ssh", "-F", "none", "-i", self.node["cp1"]["key"], "-o", f"UserKnownHostsFile={self.known}", "-o", "BatchMode=yes",
-                   "-o", "ConnectTimeout=5", f"root@{self.node['cp1']['host']}", ready]
-        end = time.monotonic() + patience
-        while time.monotonic() < end:
-            try:
-                if subprocess.run(command, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, timeout=60, check=False).returncode == 0:
-                    return
-            except subprocess.TimeoutExpired:
-                pass
-            time.sleep(1)
+        """Waits for a healthy cluster. Returns the remaining problem, if any."""
+        return self.health.wait(patience)
+
+    def version(self):
+        """The minor version, such as 1.34."""
+        return (state_directory(self.environment) / "version").read_text().rsplit(".", 1)[0]
+
+    def reset(self):
+        """Boots the cluster as it was when it was new. Raises LabError if it does not become healthy."""
+        if self.topology == "jump":
+            return self.up()
+        if (self.health.nodes / "cp1/snapshot.ext4").exists():
+            self.script("snapshot", "restore")
+        self.up()
+        if problem := self.health.problem() and self.settle(60):
+            raise LabError(f"the restored cluster is not healthy: {problem}")
+        # The errors of a boot are history too. History mode keeps them.
+        for namespace in ("default", "kube-system", "site"):
+            self.health.request(f"/api/v1/namespaces/{namespace}/events", method="DELETE")
+        for node in self.members():
+            self.inside(node, "journalctl --rotate --vacuum-files=1; find /var/log/pods -name '*.log' -exec truncate -s 0 {} +")
+
+    def discard(self, trial):
+        """Powers the cluster off and restores its disks, which is faster than waiting for it to recover."""
+        if trial.words("Exclusive") or self.topology == "jump":
+            self.undo_all(trial)
+        if self.topology != "jump":
+            self.script("snapshot", "restore")
+
+    def reboot(self, node):
+        self.script("down", node)
+        self.script("up", "--boot", node)
+
+    def members(self):
+        return [name for name in self.node if name not in ("lb", "j1", "j2")]
+
+    def addresses(self, trial):
+        """Where each node is reached while the trial's faults are active."""
+        moved = {fault.nodes[0]: f"{self.health.network}.{last}" for fault in trial.faults for last in fault.words("Host")} if trial else {}
+        return {name: fields["host"] for name, fields in self.node.items()} | moved
 
     def way(self, node):
         """How it is reached: gordianctl's options."""
@@ -136,8 +191,8 @@ class Lab:
 
     def targets(self, trial, nodes=None):
         """The nodes that a trial's causes are looked for on, and the way to them."""
-        nodes, moved = (trial.nodes(), trial.moved()) if trial else (nodes or ["cp1"], {})
-        return [*[f"root@{moved.get(name, self.node[name]['host'])}" for name in nodes], *self.way(nodes[0])]
+        nodes = nodes or (trial and trial.words("Diagnose")) or self.members()
+        return [*[f"root@{self.addresses(trial)[name]}" for name in nodes], *self.way(nodes[0])]
 
     def diagnose(self, trial, nodes=None):
         report = self.work / "report.json"
@@ -149,42 +204,25 @@ class Lab:
             [self.program, "diagnose", *self.targets(trial, nodes), "--json", report, "--embed-case", "--case", case, "--quiet"],
             env=self.environment,
             stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, timeout=180)
-        found = json.loads(report.read_text()) if report.exists() else {"causes": [], "findings": []}
-        failed = {each["id"] for each in found["findings"] if each["health"] == "failed"}
-        return Answer(run.returncode, run.stdout, found["causes"], failed, time.monotonic() - start, case)
+        if not report.exists():
+            raise LabError(f"gordianctl wrote no report (exit code {run.returncode}): {run.stdout}")
+        return Answer(run.returncode, run.stdout, json.loads(report.read_text()), self.addresses(trial), time.monotonic() - start, case)
 
-    def well(self, trial):
-        """Whether an answer is healthy, for wait_until(). The kernel, its log and the processors are the machine's: an alarm
-        about those that a node raises to which nothing was done is none of the trial's."""
-        of_machines = causes_of("host")
-        others = [name for name in self.node if name not in (trial.nodes() if trial else ["cp1"])]
-
-        def is_well(answer):
-            strange = {each for each in answer.alarms() if each.startswith("host.") or each in of_machines}
-            if not strange or not others:
-                return answer.healthy()
-            other = self.diagnose(None, others[:1])
-            usual = strange & (other.alarms() | {each["id"] for each in other.causes})
-            if usual:
-                print(f"       {others[0]} says so too: {', '.join(sorted(usual))}", flush=True)
-            return answer.healthy(usual)
-        return is_well
-
-    def wait_until(self, trial, label, right, patience):
+    def wait_until(self, trial, label, right, patience, pause=8):
         """Diagnoses until `right` holds of the answer; the last answer, whether it does, and the seconds since the call."""
         begin = time.monotonic()
         attempt = 0
         while True:
             answer = self.diagnose(trial)
             since = time.monotonic() - begin
+            attempt += 1
+            self.keep_case(answer, f"{label.replace(' ', '-')}-{attempt}")
             if right(answer):
                 return answer, True, since
-            attempt += 1
             print(f"       {label} after {since:.0f} s: {answer.named()}; {', '.join(sorted(answer.failed)) or 'nothing failed'}", flush=True)
-            self.keep_case(answer, f"{label.replace(' ', '-')}-{attempt}")
             if since > patience:
                 return answer, False, since
-            time.sleep(3)
+            time.sleep(pause)
 
     def found(self, node):
         """The nodes that `discover` finds when it may ask this one only."""

@@ -24,10 +24,6 @@ def records(kind, plugin="*"):
     return found
 
 
-def causes_of(plugin):
-    return {path.parent.name for path in PLUGINS.glob(f"{plugin}/causes/*/cause.yaml")}
-
-
 def prompted_probes():
     """Those that a recent line of a log or a failed check asks for: the same node is asked them now, and not a minute later."""
     return {name for name, probe in records("probes").items() if re.search(r"\b(seen|check) ", str(probe.get("when", "")))}

@@ -102,10 +102,10 @@ class Repairer:
         return made, said
 
     def resume(self, repair):
-        return self.ask("resume", repair, *self.lab.way(self.trial.nodes()[0]))
+        return self.ask("resume", repair, *self.lab.way(self.trial.node()))
 
     def undo(self, repair):
-        return self.ask("undo", repair, *self.lab.way(self.trial.nodes()[0]))
+        return self.ask("undo", repair, *self.lab.way(self.trial.node()))
 
     def remembered(self):
         """All of this run's, the newest first."""

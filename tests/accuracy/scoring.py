@@ -1,0 +1,98 @@
+# SPDX-FileCopyrightText: 2026 The Gordian authors
+# SPDX-License-Identifier: Apache-2.0
+"""Compares gordianctl's JSON report with the ground truth. The lab and the replay share these rules."""
+import dataclasses
+import pathlib
+import re
+
+# From best to worst.
+OUTCOMES = ["root cause", "symptom only", "useful command", "unknown", "false all-clear", "wrong"]
+HEALTHY_OUTCOMES = ["healthy", "false alarm", "wrong"]
+CONFIDENCE = {"proved": "confirmed", "confirmed": "confirmed", "likely": "likely"}
+# Headlines that tell the user that nothing fails.
+ALL_CLEAR = ("healthy", "harmless", "nothing-found", "warnings")
+SYMPTOMS = dict(line.split("\t") for line in pathlib.Path(__file__).with_name("symptoms.tsv").read_text().splitlines()[1:])
+
+
+@dataclasses.dataclass
+class Truth:
+    """One fault. tests/lab/faults/README.md explains the fields."""
+    object: str
+    nodes: list = ()      # names or addresses; empty: any node
+    causes: list = ()
+    names: str = ""
+    symptoms: list = ()
+    asks: list = ()       # regular expressions for a useful next command
+
+    def is_named_by(self, cause):
+        if self.nodes and not cause.nodes & set(self.nodes):
+            return False
+        # The ID of a derived cause only gives its kind: "some setting differs".
+        return (cause.id in self.causes and not cause.id.startswith("derived.")) or bool(self.names and re.search(self.names, cause.text))
+
+    def has_symptom(self, cause):
+        return any(re.search(SYMPTOMS[name], f"{cause.id} {cause.text}", re.I) for name in self.symptoms)
+
+
+@dataclasses.dataclass
+class Statement:
+    """A confirmed or likely cause, without its evidence and advice."""
+    id: str
+    confidence: str
+    text: str
+    nodes: set
+    grade: str = ""       # "root cause", "symptom only" or "wrong"
+
+
+@dataclasses.dataclass
+class Score:
+    outcome: str
+    statements: list
+    headline: str
+
+    def wrong_confirmed(self):
+        """How many confirmed causes are wrong, at any rank."""
+        return sum(each.grade == "wrong" and each.confidence == "confirmed" for each in self.statements)
+
+    def is_miss(self):
+        return self.outcome not in ("root cause", "healthy") or self.wrong_confirmed() > 0
+
+    def stated(self):
+        return "; ".join(f"{each.id} ({each.confidence}, {each.grade})" for each in self.statements) or "no cause"
+
+
+def statements_of(report, truths):
+    names = {node["id"]: node["name"] for node in report["nodes"]}
+    statements = [Statement(each["id"], CONFIDENCE[each["confidence"]], f"{each['title']}\n{each['sentence']}",
+                            {each["node"], names.get(each["node"])})
+                  for each in report["causes"] if each["confidence"] != "possible"]
+    for each in statements:
+        if any(truth.is_named_by(each) for truth in truths):
+            each.grade = "root cause"
+        else:
+            each.grade = "symptom only" if any(truth.has_symptom(each) for truth in truths) else "wrong"
+    return statements
+
+
+def outcome_of(truth, leading, report):
+    if any(truth.is_named_by(each) for each in leading):
+        return "root cause"
+    if any(each.grade == "wrong" for each in leading):
+        return "wrong"
+    if any(each.grade == "symptom only" and truth.has_symptom(each) for each in leading):
+        return "symptom only"
+    if not leading and report["headline"]["situation"] in ALL_CLEAR:
+        return "false all-clear"
+    return "useful command" if any(re.search(ask, each["command"]) for ask in truth.asks for each in report["next"][:3]) else "unknown"
+
+
+def score(report, truths):
+    """`truths` is empty for a healthy input. With N faults the first N stated causes count, and the worst outcome is the case's."""
+    statements = statements_of(report, truths)
+    if truths:
+        outcome = max((outcome_of(truth, statements[:len(truths)], report) for truth in truths), key=OUTCOMES.index)
+    elif statements:
+        outcome = "wrong"
+    else:
+        outcome = "healthy" if report["headline"]["situation"] in (*ALL_CLEAR, "not-recognised") else "false alarm"
+    return Score(outcome, statements, report["verdict"])

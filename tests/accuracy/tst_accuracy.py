@@ -1,0 +1,77 @@
+#!/usr/bin/env -S python3 -B
+# SPDX-FileCopyrightText: 2026 The Gordian authors
+# SPDX-License-Identifier: Apache-2.0
+"""The scoring rules, the record of first attempts, and the ground truth of the lab's faults."""
+import pathlib
+import re
+import sys
+import tempfile
+import unittest
+
+sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lab"))
+from trial.faults import FOLDER, all_faults  # noqa: E402
+
+from accuracy import store  # noqa: E402
+from accuracy.scoring import Truth, score  # noqa: E402
+
+LIMIT = Truth("unit kubelet TasksMax", ["w1"], ["derived.unit-differs"], "TasksMax", ["not-ready"], ["systemctl cat kubelet"])
+BINDING = Truth("api clusterrolebinding admins", causes=["binding-missing"], symptoms=["forbidden"])
+
+
+def cause(sentence, **more):
+    return {"id": "other", "node": "10.0.0.2", "confidence": "proved", "title": "", "sentence": sentence} | more
+
+
+def report(*causes, situation="not-known", commands=()):
+    return {"nodes": [{"id": "10.0.0.1", "name": "cp1"}, {"id": "10.0.0.2", "name": "w1"}], "causes": causes, "verdict": "",
+            "headline": {"situation": situation}, "next": [{"command": each} for each in commands]}
+
+
+class Scoring(unittest.TestCase):
+    def expect(self, truths, *rows):
+        self.assertEqual([score(given, truths).outcome for _, given in rows], [outcome for outcome, _ in rows])
+
+    def test_each_outcome(self):
+        self.expect([LIMIT], ("root cause", report(cause("TasksMax is 6"))), ("symptom only", report(cause("w1 is NotReady"))),
+                    ("useful command", report(commands=["systemctl cat kubelet"])), ("unknown", report(commands=["df"])),
+                    ("false all-clear", report(situation="healthy")), ("wrong", report(cause("Swap is on"))))
+
+    def test_only_the_first_stated_cause_on_the_right_node_counts(self):
+        self.expect([LIMIT], ("wrong", report(cause("Swap is on", proof=[{"lines": ["TasksMax=6"]}], why="TasksMax"))),
+                    ("wrong", report(cause("TasksMax is 6", node="10.0.0.1"))),
+                    ("wrong", report(cause("Swap is on"), cause("TasksMax is 6"))),
+                    ("wrong", report(cause("Nice differs", id="derived.unit-differs"))),
+                    ("unknown", report(cause("TasksMax is 6", confidence="possible"))))
+
+    def test_a_wrong_confirmed_cause_is_a_miss_at_any_rank(self):
+        self.assertFalse(score(report(cause("TasksMax is 6")), [LIMIT]).is_miss())
+        self.assertTrue(score(report(cause("TasksMax is 6"), cause("Swap is on")), [LIMIT]).is_miss())
+
+    def test_a_pair_needs_both_causes(self):
+        binding = cause("", id="binding-missing")
+        self.expect([LIMIT, BINDING], ("root cause", report(binding, cause("TasksMax"))), ("unknown", report(binding)),
+                    ("wrong", report(binding, cause("Swap is on"))))
+
+    def test_healthy_inputs(self):
+        self.expect([], ("healthy", report(situation="healthy")), ("false alarm", report()), ("wrong", report(cause("Swap is on"))))
+
+
+class Records(unittest.TestCase):
+    def test_a_first_attempt_is_never_overwritten(self):
+        with tempfile.TemporaryDirectory() as directory:
+            path = pathlib.Path(directory, "first.tsv")
+            path.write_text("fault\toutcome\n")
+            for row in (["a", "wrong"], ["a", "root cause"], ["b", "unknown"]):
+                store.record_first_attempt(row, path)
+            self.assertEqual([row["outcome"] for row in store.read_table(path)], ["wrong", "unknown"])
+
+    def test_every_fault_has_a_usable_ground_truth(self):
+        causes = {path.name for path in store.HERE.parents[1].glob("plugins/*/causes/*")}
+        for fault in all_faults():
+            with self.subTest(fault.name):
+                self.assertIsNone(re.search(fault.header.get("Names", "^$"), "kubelet on w1 exits with an error"))
+                self.assertTrue("Names" in fault.header or causes & set(fault.causes))
+                self.assertRegex((FOLDER / fault.name).read_text(), r"(?ms)^inject\(\).*^undo\(\)")
+
+
+unittest.main()

@@ -1,0 +1,96 @@
+# SPDX-FileCopyrightText: 2026 The Gordian authors
+# SPDX-License-Identifier: Apache-2.0
+"""Injects faults, diagnoses the cluster once and scores the answer."""
+import datetime
+import itertools
+import pathlib
+import shutil
+import subprocess
+import threading
+import time
+
+from accuracy import store
+
+from .health import RESTARTING
+
+# An operator starts Gordian half a minute after an alert. A node becomes NotReady after 50 s.
+AFTER_ALERT, WITHOUT_ALERT = 30, 60
+
+
+class Results:
+    """Prints, counts and saves the results of all labs of one run. Thread-safe."""
+
+    def __init__(self, mode, directory, strict):
+        self.mode = mode
+        self.directory = directory
+        self.scores = []
+        self.counts = {"PASS": 0, "KNOWN": 0, "FAIL": 0}
+        self.numbers = itertools.count(1)
+        self.lock = threading.RLock()
+        missed = {} if strict else {row["case"]: row["outcome"] for row in store.read_table(store.KNOWN_MISSES)}
+        self.known = {(each["group"], each.get("trial"), missed[each["name"]]) for each in store.entries() if each["name"] in missed}
+
+    def report(self, status, text):
+        with self.lock:
+            self.counts[status] += 1
+            print(f"{status:6} {text}", flush=True)
+
+    def add(self, lab, trial, answer, name, observed):
+        """`observed`: what the lab's own health check saw."""
+        score = trial.score(answer)
+        group = f"Lab {lab.version()}, {self.mode}"
+        status = "KNOWN" if (group, name, score.outcome) in self.known else "FAIL"
+        if not score.is_miss() and (trial.right(answer) if trial.faults else answer.healthy()):
+            status = "PASS"
+        with self.lock:
+            self.scores.append(({"group": group, "truth": trial.faults}, score))
+            self.report(status, f"{name}: {score.outcome}: {score.stated()} [{observed}; diagnosis took {answer.took:.0f} s]")
+            self.save(lab, group, name, answer.case, trial.truths(answer), observed)
+            for fault in trial.faults:
+                if "Round" in fault.header:
+                    store.record_first_attempt([fault.name, fault.header["Round"], str(datetime.date.today()), answer.report["gordian"],
+                                                group, score.outcome, score.stated()])
+
+    def save(self, lab, group, name, source, truths, observed):
+        if self.directory:
+            store.save_input(self.directory, f"{next(self.numbers):03}-{name}", group, source, truths, trial=name, observed=observed,
+                             topology=lab.topology, lab=lab.environment["LAB_NAME"])
+
+
+def await_symptoms(lab, trial):
+    """Decides when to diagnose without asking Gordian: polling until it is right would hide its wrong answers."""
+    if trial.words("Wait") or lab.topology == "jump":
+        time.sleep(max(map(int, trial.words("Wait")), default=0))
+        return lab.health.problem()
+    start = quiet = time.monotonic()
+    while True:
+        problem, now = lab.health.problem(), time.monotonic()
+        if not problem or RESTARTING in problem:
+            quiet = now
+        if now - start >= WITHOUT_ALERT or (now - quiet >= AFTER_ALERT and len(trial.faults) == 1):
+            return problem
+        time.sleep(4)
+
+
+def measure(lab, trial, results):
+    """Leaves the faults in place and returns Gordian's answer."""
+    for fault in trial.faults:
+        lab.inject(fault)
+    observed = await_symptoms(lab, trial) or "no symptom seen by the lab"
+    answer = lab.diagnose(trial)
+    results.add(lab, trial, answer, trial.name(), observed)
+    if wanted := trial.words("Finds"):
+        found = lab.found(trial.words("Diagnose")[0])
+        results.report("PASS" if set(wanted) <= set(found) else "FAIL", f"{trial.name()}: discovered {', '.join(found)}")
+    return answer
+
+
+def save_bundle(lab, trial, answer, results):
+    """What a user would attach to a ticket, if the API server can still provide it."""
+    path = pathlib.Path("var/tmp/dump")
+    try:
+        lab.inside("cp1", f"timeout 30 kubectl cluster-info dump --all-namespaces --output-directory /{path}")
+        results.save(lab, "Bundles (kubectl cluster-info dump)", trial.name(), lab.disk("cp1") / path, trial.truths(answer), "")
+    except subprocess.SubprocessError:
+        print(f"       {trial.name()}: no bundle, since kubectl cluster-info dump fails", flush=True)
+    shutil.rmtree(lab.disk("cp1") / path, ignore_errors=True)
