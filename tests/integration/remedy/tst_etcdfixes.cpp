@@ -161,7 +161,9 @@ void TestEtcdFixes::freesSpaceOnEveryMember()
 
 void TestEtcdFixes::failsWhileTheDataExceedsTheQuota()
 {
-    QVERIFY(run("for n in 1 2 3 4 5 6; do fill /$n; done"));
+    // Without defragmenting, the copied pages can already exceed the first quota, depending on etcd's
+    // batches.
+    QVERIFY(run("for n in 1 2 3 4 5 6; do fill /$n && ctl 1 defrag --cluster || exit; done"));
     QProcess &third = m_members.back();
     third.kill();
     third.waitForFinished();
