@@ -21,6 +21,7 @@ jobs:
             ~/.cache/ccache
           key: ${{ matrix.image }}-${{ hashFiles('installer/**') }}
       - run: installer/test
+      - run: tests/accuracy/replay
 
   sanitizers:
     strategy:
