@@ -270,7 +270,11 @@ UnknownReason FactBook::reason(const QString &node, const QString &key) const
 const Reading *FactBook::reading(const QString &node, const QString &probe) const
 {
     const auto ofNode = m_readings.constFind(node);
-    return ofNode == m_readings.cend() ? nullptr : ofNode->value(probe).get();
+    if (ofNode == m_readings.cend()) {
+        return nullptr;
+    }
+    const auto found = ofNode->constFind(probe);
+    return found == ofNode->cend() ? nullptr : found->get();
 }
 
 QVector<const Reading *> FactBook::readings(const QString &node) const

@@ -38,18 +38,20 @@ private slots:
     void startsWithWhatThePacksSay();
     void everyCauseHasFixtures();
     void everyFixtureBelongsToACause();
-    void parsersGiveDeclaredFacts();
     void namesTheCause_data() { addRows(QStringLiteral("sick")); }
     void namesTheCause();
     void namesNothingForTheHealthy_data() { addRows(QStringLiteral("healthy")); }
     void namesNothingForTheHealthy();
     void isNotTakenIn_data() { addRows(QStringLiteral("look-alike")); }
     void isNotTakenIn();
+    void parsersGiveDeclaredFacts();
 
 private:
     void addRows(const QString &kind) const;
-    Diagnosis diagnosis(const QString &cause, const QString &file, bool *read) const;
+    Diagnosis diagnosis(const QString &cause, const QString &file, bool *read);
+    Diagnosis diagnose(const QString &file, const Case &fixture);
 
+    QHash<QString, QStringList> m_undeclared; ///< facts and probes by fixture, so that each is diagnosed once
     PluginHost m_plugins;
     std::unique_ptr<Diagnostician> m_diagnostician;
 };
@@ -101,7 +103,7 @@ void TestKnowledge::addRows(const QString &kind) const
     }
 }
 
-Diagnosis TestKnowledge::diagnosis(const QString &cause, const QString &file, bool *read) const
+Diagnosis TestKnowledge::diagnosis(const QString &cause, const QString &file, bool *read)
 {
     const auto fixture = readCaseFixture(causeFolder(cause) + QLatin1Char('/') + file);
     *read = fixture.has_value();
@@ -109,7 +111,24 @@ Diagnosis TestKnowledge::diagnosis(const QString &cause, const QString &file, bo
         qWarning("%s", qPrintable(fixture.error().detail));
         return {};
     }
-    return m_diagnostician->diagnose(*fixture);
+    return diagnose(causeFolder(cause) + QLatin1Char('/') + file, *fixture);
+}
+
+Diagnosis TestKnowledge::diagnose(const QString &file, const Case &fixture)
+{
+    Diagnosis found = m_diagnostician->diagnose(fixture);
+    QStringList &undeclared = m_undeclared[file];
+    for (const Artifact &artifact : fixture.artifacts) {
+        if (artifact.probe != unsortedText() && !m_plugins.knowledge().probe(artifact.probe)) {
+            undeclared.append(file + QLatin1String(": ") + artifact.probe);
+        }
+    }
+    for (const Fact &fact : std::as_const(found.facts)) {
+        if (!m_plugins.knowledge().fact(fact.key)) {
+            undeclared.append(fact.key + QLatin1String(" from ") + fact.source.probe);
+        }
+    }
+    return found;
 }
 
 void TestKnowledge::everyCauseHasFixtures()
@@ -147,17 +166,12 @@ void TestKnowledge::parsersGiveDeclaredFacts()
             || m_plugins.knowledge().check(QFileInfo(file).completeBaseName())) {
             continue; // a check's: tst_checks
         }
-        const auto fixture = readCaseFixture(file);
-        QVERIFY2(fixture.has_value(), fixture ? "" : qPrintable(fixture.error().detail));
-        for (const Artifact &artifact : fixture->artifacts) {
-            QVERIFY2(artifact.probe == unsortedText() || m_plugins.knowledge().probe(artifact.probe),
-                     qPrintable(file + QLatin1String(": ") + artifact.probe));
+        if (!m_undeclared.contains(file)) {
+            const auto fixture = readCaseFixture(file);
+            QVERIFY2(fixture.has_value(), fixture ? "" : qPrintable(fixture.error().detail));
+            diagnose(file, *fixture);
         }
-        for (const Fact &fact : m_diagnostician->diagnose(*fixture).facts) {
-            if (!m_plugins.knowledge().fact(fact.key)) {
-                undeclared.append(fact.key + QLatin1String(" from ") + fact.source.probe);
-            }
-        }
+        undeclared += m_undeclared.value(file);
     }
     undeclared.sort();
     undeclared.removeDuplicates();

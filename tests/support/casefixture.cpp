@@ -151,11 +151,17 @@ private:
         if (m_depth >= kDeepestBase) {
             return QStringLiteral("bases go in a circle");
         }
-        const auto read = FixtureReader(placeOf(relative), m_depth + 1).read();
-        if (!read) {
-            return read.error().detail;
+        // A thousand fixtures share a few bases.
+        thread_local QHash<QString, Case> bases;
+        const QString path = placeOf(relative);
+        if (!bases.contains(path)) {
+            const auto read = FixtureReader(path, m_depth + 1).read();
+            if (!read) {
+                return read.error().detail;
+            }
+            bases.insert(path, *read);
         }
-        m_case = *read;
+        m_case = bases.value(path);
         m_node = m_case.nodes.isEmpty() ? QString() : m_case.nodes.first().node.id;
         return {};
     }

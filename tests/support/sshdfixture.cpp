@@ -84,6 +84,8 @@ bool SshdFixture::start(const QStringList &lines, const QStringList &hostKeyType
            << QStringLiteral("PermitRootLogin yes") << QStringLiteral("PasswordAuthentication no")
            << QStringLiteral("KbdInteractiveAuthentication no") << QStringLiteral("LogLevel VERBOSE")
            << QStringLiteral("UseDNS no");
+    // bash would otherwise run this account's .bashrc at every login, which can take longer than the test.
+    config << QStringLiteral("SetEnv HOME=") + path({});
     // Of this one the last line wins.
     if (lines.filter(QStringLiteral("MaxStartups")).isEmpty()) {
         config << QStringLiteral("MaxStartups 100");

@@ -9,5 +9,5 @@ if(GORDIAN_LIBFUZZER)
     target_link_options(fuzz_parsers PRIVATE -fsanitize=fuzzer)
 else()
     add_test(NAME fuzz_parsers COMMAND fuzz_parsers)
-    set_tests_properties(fuzz_parsers PROPERTIES LABELS fuzz TIMEOUT 900) # under a sanitizer it takes ten times as long
+    set_tests_properties(fuzz_parsers PROPERTIES LABELS fuzz TIMEOUT 900 COST 600) # under a sanitizer it takes ten times as long
 endif()

@@ -14,3 +14,5 @@ gordian_add_test(integration tst_gordianctlends LINK gordian_test_cli gordian_ca
 gordian_add_test(integration tst_gordianctllink LINK gordian_test_cli gordian_test_ssh gordian_casefile Qt6::Network
                  TIMEOUT 400)
 gordian_add_test(integration tst_gordianctlways TIMEOUT 600 LINK gordian_test_cli gordian_test_ssh)
+# It waits for minutes without using the CPU, so it starts first.
+set_tests_properties(tst_gordianctllink PROPERTIES COST 2000)

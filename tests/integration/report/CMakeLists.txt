@@ -7,5 +7,5 @@ gordian_add_test(integration tst_realreports LINK ${real_cases} Qt6::Network TIM
 
 add_test(NAME tst_report_in_chromium
          COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/run $<TARGET_FILE:write_sample_reports> ${CMAKE_CURRENT_BINARY_DIR}/pages)
-set_tests_properties(tst_report_in_chromium PROPERTIES LABELS integration TIMEOUT 600
+set_tests_properties(tst_report_in_chromium PROPERTIES LABELS integration TIMEOUT 600 COST 600
                      ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8")

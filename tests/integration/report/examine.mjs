@@ -56,7 +56,7 @@ async function examineLook(browser, file, scheme, width) {
   await page.evaluate(() => document.querySelectorAll('details').forEach((fold) => { fold.open = true; }));
   expect(await page.evaluate(() => document.documentElement.scrollWidth <= window.innerWidth), `${name}: no sideways scrolling when unfolded`);
   await page.evaluate(axe);
-  const { violations } = await page.evaluate(() => window.axe.run(document));
+  const { violations } = await page.evaluate(() => window.axe.run(document, { resultTypes: ['violations'] }));
   expect(violations.length === 0, `${name}: no accessibility violation`,
     violations.map((v) => `${v.id}: ${v.help}\n  ${v.nodes.slice(0, 4).map((n) => n.html.slice(0, 200)).join('\n  ')}`).join('\n'));
   await page.evaluate(() => document.querySelectorAll('details').forEach((fold) => { fold.open = false; }));
