@@ -122,11 +122,6 @@ class Lab:
     def undo(self, fault):
         self.script("fault", "--undo", fault.name)
 
-    def undo_leftovers(self):
-        """What a run that was broken off has left laid."""
-        for line in self.script("fault", "--active").stdout.splitlines():
-            self.script("fault", "--undo", *line.split())
-
     def undo_all(self, trial):
         failure = None
         for fault in reversed(trial.faults):
