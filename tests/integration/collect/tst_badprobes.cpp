@@ -58,10 +58,7 @@ private slots:
     void muchOutput_data() { addShells(); }
     void muchOutput()
     {
-        // The filter's time goes with the number of lines: a million of them are for the nightly run.
-        const QString line = QStringLiteral(" xxxxxxx")
-                                 .repeated(qEnvironmentVariableIsSet("GORDIAN_TEST_EXHAUSTIVE") ? 1 : 10);
-        Probe head = probe(QStringLiteral("head"), QStringLiteral("yes%1 | head -c 10000000").arg(line), 30);
+        Probe head = probe(QStringLiteral("head"), QStringLiteral("yes xxxxxxx | head -c 10000000"), 30);
         Probe tail = head;
         tail.id = QStringLiteral("tail");
         tail.keep = Keep::Tail;

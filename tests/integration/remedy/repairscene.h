@@ -17,14 +17,6 @@
 
 namespace gordian {
 
-/// The step of a loop that interrupts a fix at one call after another. .ci/nightly sets
-/// GORDIAN_TEST_EXHAUSTIVE to try every call. It is odd, since some tests treat odd and even calls
-/// differently.
-inline int interruptionStep()
-{
-    return qEnvironmentVariableIsSet("GORDIAN_TEST_EXHAUSTIVE") ? 1 : 5;
-}
-
 /// Where the link breaks, or where else something happens.
 struct Cut {
     static constexpr int EveryCall = -1;

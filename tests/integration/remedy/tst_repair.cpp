@@ -120,7 +120,7 @@ void TestRepair::aCutLinkIsResumedAnywhere()
     const int calls = measured.begin(measured.plan(measured.remedy())).calls;
     QVERIFY(calls > 20);
     for (const Cut::When when : {Cut::When::BeforeTheCall, Cut::When::AfterTheCall}) {
-        for (int call = 1; call <= calls; call += interruptionStep()) {
+        for (int call = 1; call <= calls; ++call) {
             RepairScene scene;
             const QByteArray before = scene.everything();
             const Plan plan = scene.plan(scene.remedy());
@@ -141,7 +141,7 @@ void TestRepair::aCutLinkIsUndoneAnywhere()
     RepairScene measured;
     const int calls = measured.begin(measured.plan(measured.remedy())).calls;
     for (const Cut::When when : {Cut::When::BeforeTheCall, Cut::When::AfterTheCall}) {
-        for (int call = 1; call <= calls; call += interruptionStep()) {
+        for (int call = 1; call <= calls; ++call) {
             RepairScene scene;
             const QByteArray before = scene.everything();
             const Plan plan = scene.plan(scene.remedy());
@@ -161,7 +161,7 @@ void TestRepair::aCutWhileUndoingIsUndoneAnywhere()
     measured.begin(measuredPlan);
     const int calls = measured.goOn(measuredPlan.id, Way::Undo).calls;
     for (const Cut::When when : {Cut::When::BeforeTheCall, Cut::When::AfterTheCall}) {
-        for (int call = 1; call <= calls; call += interruptionStep()) {
+        for (int call = 1; call <= calls; ++call) {
             RepairScene scene;
             const QByteArray before = scene.everything();
             const Plan plan = scene.plan(scene.remedy());
@@ -180,7 +180,7 @@ void TestRepair::anotherLaptopTakesItOver()
 {
     RepairScene measured;
     const int calls = measured.begin(measured.plan(measured.remedy())).calls;
-    for (int call = 1; call <= calls; call += interruptionStep()) {
+    for (int call = 1; call <= calls; ++call) {
         RepairScene scene;
         const QByteArray before = scene.everything();
         const Plan plan = scene.plan(scene.remedy());

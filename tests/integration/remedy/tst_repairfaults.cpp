@@ -78,7 +78,7 @@ void everyBoundary()
     const Boundaries &all = boundaries();
     for (const bool isUndoing : {false, true}) {
         const QByteArrayList &calls = isUndoing ? all.undoing : all.applying;
-        for (int call = 1; call <= calls.size(); call += interruptionStep()) {
+        for (int call = 1; call <= calls.size(); ++call) {
             QTest::addRow("%s, before call %d: %s", isUndoing ? "undoing" : "applying", call,
                           calls.at(call - 1).constData())
                 << isUndoing << call;

@@ -120,7 +120,7 @@ void TestRepairKilled::survivesAtEveryCall_data()
     QTest::addColumn<What>("what");
     QTest::addColumn<When>("when");
     const auto add = [](const QString &verb, const QByteArrayList &calls, What what, const char *name) {
-        for (int call = 1; call <= calls.size(); call += interruptionStep()) {
+        for (int call = 1; call <= calls.size(); ++call) {
             const bool isBefore = what == What::LinkBreaks || (what == What::NodeRestarts && call % 2 == 0);
             QTest::addRow("%s, %s %s call %d: %s", qPrintable(verb), name, isBefore ? "before" : "after",
                           call, calls.at(call - 1).constData())
