@@ -34,11 +34,30 @@ provenance:
   - in: &klogs [kubelet.journal*, controller-manager.log, scheduler.log]
     writer: control-plane
     namespaces: *system
-    prefix: '^(?:(?:[^\s\]]+ +){0,4}[\w.-]+(?:\[\d+\])?: |\S+ std(?:out|err) [FP] )?[IWEF]\d{4} [\d:.]+ +\d+ \S+\] '
+    prefix: &header '^(?:(?:[^\s\]]+ +){0,4}[\w.-]+(?:\[\d+\])?: |\S+ std(?:out|err) [FP] )?[IWEF]\d{4} [\d:.]+ +\d+ \S+\] '
     lines:
       - '"[^"]*"(?: \w+=(?:"(?:[^"\\]|\\.)*"|[^\s"]*))* (?:pod|object|lock)="{namespaces}/'
       - '(?:Error syncing pod \S+ \(|\w+ probe for )"[\w.-]+_{namespaces}[(_]'
       - '(?:object-"{namespaces}"|Couldn''t get \w+ {namespaces})/'
+
+  # Sandbox errors about what a pod chooses. The list follows the fields of PodSandboxConfig:
+  # https://github.com/kubernetes/cri-api/blob/v0.34.0/pkg/apis/runtime/v1/api.proto
+  - in: [kubelet.journal*, runtime.journal]
+    writer: tenant
+    prefix: '(?:PodSandbox|[Ff]ailed to \w+ sandbox|failed to ensure that the pod).*'
+    lines:
+      - 'sethostname|FQDN'                                                         # hostname
+      - '(?i:sandbox DNS)'                                                         # dns_config
+      - ' --dport |--to-destination|(?i:host ?(?:port|ip)\b)'                      # port_mappings
+      - '(?i:annotation)|bandwidth info|type=\W+bandwidth\W+ failed \(add\): [^f]|label key and value'   # labels, annotations
+      - 'container init.*(?:/proc/sys/|sysctl)|sysctl \\*"'                        # sysctls
+      - 'seccomp (?:profile|spec)|(?i:selinux (?:option|label|level))|/attr/(?:exec|keycreate)|user (?:namespace|string)|unable to setup user|setgroups'   # security_context
+      - 'memory limit too low|unable to set memory limit|(?:cpu\.(?:cfs_quota_us|max)|memory\.(?:limit_in_bytes|max))\W+ (?:invalid argument|device or resource busy)'   # resources
+
+  - in: *klogs
+    writer: control-plane
+    prefix: *header
+    lines:
       # A sandbox is set up before any of the pod's images, commands or volumes are used.
       - '"?(?:Failed to (?:create|generate) sandbox|CreatePodSandbox for pod|createPodSandbox for pod|GeneratePodSandboxConfig)'
       - '(?:"Error syncing pod, skipping" err="|Error syncing pod \S+ \S+, skipping: )(?:network is not ready|failed to \\?"(?:Create|Kill)PodSandbox|failed to ensure that the pod)'

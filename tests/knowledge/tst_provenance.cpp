@@ -137,6 +137,13 @@ private slots:
         QTest::newRow("command, kubelet") << "kubelet.journal-errors"
                                           << kubelet
                 + u"\"Error syncing pod, skipping\" err=\"failed to start\" cmd=\"%2\" pod=\"shop/web\""_s;
+        QTest::newRow("seccomp profile of a sandbox") << "kubelet.journal"
+                                                      << kubelet
+                + u"\"Failed to create sandbox for pod\" err=\"cannot load seccomp profile\" path=\"%2\" pod=\"shop/web\""_s;
+        QTest::newRow("sysctl of a sandbox")
+            << "runtime.journal"
+            << "%1 cp1 containerd[5]: level=error msg=\"RunPodSandbox for ab failed, error\" error=\"error "
+               "during container init: write /proc/sys/net/ipv4/tcp_syncookies\" value=\"%2\"";
         QTest::newRow("command, containerd")
             << "runtime.journal"
             << "%1 cp1 containerd[5]: level=error msg=\"StartContainer for ab failed\" error=\"%2\"";
