@@ -7,11 +7,12 @@ network_ready() {
         -H 'content-type: application/grpc' --data-binary @- "http://localhost/runtime.$1.RuntimeService/Status" |
         tr '\020\001\000' '=1 ' | grep -q NetworkReady=1
 }
-ready=
-for socket in {path.runtime-socket} /run/crio/crio.sock /run/cri-dockerd.sock; do
-    if network_ready v1 || network_ready v1alpha2; then ready=1; break; fi
-done
-[ -n "$ready" ] || { echo 'the runtime does not report NetworkReady'; exit 1; }
+# Another runtime may be installed beside the kubelet's, and connecting to its socket could start it.
+socket=$(tr '\0' '\n' <"/proc/$(systemctl show -p MainPID --value {unit.kubelet})/cmdline" |
+    cat - {path.kubelet}/instance-config.yaml {path.kubelet}/config.yaml 2>/dev/null |
+    sed -n -E 's,^(--container-runtime-endpoint=|containerRuntimeEndpoint: *"?)(unix://)?(/[^" ]+).*,\3,p' | head -n 1)
+[ -n "$socket" ] || socket={path.runtime-socket}
+network_ready v1 || network_ready v1alpha2 || { echo 'the runtime does not report NetworkReady'; exit 1; }
 # Some sandboxes may be left over, or still being set up.
 pods=$(ip netns list 2>/dev/null | awk '/^cni-/ { print $1 }')
 for pod in $pods; do
