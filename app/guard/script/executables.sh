@@ -131,8 +131,11 @@ gx_word() {
 gx_kubeconfig() {
     gt_trusted "$1" || return 1
     [ -f "$gt_root$1" ] || return 0
-    gt_why="$1 (users[].user.exec)"
     while read -r gx_line || [ -n "$gx_line" ]; do
-        case " $gx_line " in ' #'*) ;; *[!A-Za-z0-9/+._-]exec[!A-Za-z0-9/+._-]* | *cmd-path* | *\\* | *!*) return 1 ;; esac
+        case " $gx_line " in
+        ' #'*) ;;
+        *[!A-Za-z0-9/+._-]exec[!A-Za-z0-9/+._-]* | *cmd-path*) gt_why="$1 (users[].user.exec)"; return 1 ;;
+        *\\* | *!*) gt_why="$1 (YAML escape or tag)"; return 1 ;;
+        esac
     done <"$gt_root$1"
 }

@@ -159,27 +159,29 @@ private slots:
     void aKubeconfigWithACredentialPluginIsNotLoaded_data()
     {
         QTest::addColumn<QString>("user");
-        QTest::addColumn<bool>("runs");
-        QTest::newRow("certificate") << "    client-key: /etc/exec.key" << true;
-        QTest::newRow("block") << "    exec:" << false;
-        QTest::newRow("tab") << "    exec\t:" << false;
-        QTest::newRow("escape") << "    \"\\x65xec\":" << false;
-        QTest::newRow("escaped line break") << "    ? \"ex\\\n      ec\"" << false;
-        QTest::newRow("tag") << "    !!binary ZXhlYw==:" << false;
-        QTest::newRow("flow") << "users: [{user: {exec: {command: x}}}]" << false;
-        QTest::newRow("JSON") << R"({"users":[{"user":{"exec":{}}}]})" << false;
-        QTest::newRow("auth provider") << "      cmd-path: /home/x" << false;
+        QTest::addColumn<QString>("reason");
+        const QString plugin = u"/etc/admin.conf (users[].user.exec)"_s;
+        const QString hidden = u"/etc/admin.conf (YAML escape or tag)"_s;
+        QTest::newRow("certificate") << "    client-key: /etc/exec.key" << QString();
+        QTest::newRow("block") << "    exec:" << plugin;
+        QTest::newRow("tab") << "    exec\t:" << plugin;
+        QTest::newRow("escape") << "    \"\\x65xec\":" << hidden;
+        QTest::newRow("escaped line break") << "    ? \"ex\\\n      ec\"" << hidden;
+        QTest::newRow("tag") << "    !!binary ZXhlYw==:" << hidden;
+        QTest::newRow("flow") << "users: [{user: {exec: {command: x}}}]" << plugin;
+        QTest::newRow("JSON") << R"({"users":[{"user":{"exec":{}}}]})" << plugin;
+        QTest::newRow("auth provider") << "      cmd-path: /home/x" << plugin;
     }
     void aKubeconfigWithACredentialPluginIsNotLoaded()
     {
         QFETCH(const QString, user);
-        QFETCH(const bool, runs);
+        QFETCH(const QString, reason);
         QVERIFY(prepare(u"plant bin/kubectl; mkdir etc; printf %s '"_s + user + u"' >etc/admin.conf"_s));
         ShellSetup node = withPath(plainShell());
         node.environment.insert(u"GORDIAN_ROOT"_s, m_directory->path());
         const Run run = collect(node, {{probe(u"a"_s, u"kubectl --kubeconfig $ROOT/etc/admin.conf"_s)}}, {});
-        QCOMPARE(!ran().isEmpty(), runs);
-        QCOMPARE(run["a"].errors, QByteArray(runs ? "" : "/etc/admin.conf (users[].user.exec)"));
+        QCOMPARE(!ran().isEmpty(), reason.isEmpty());
+        QCOMPARE(run["a"].errors, reason.toUtf8());
     }
 
     void aSymlinkBelowARootOwnedHomeRevealsNothing()
