@@ -10,7 +10,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [sanitizers, node, clean, history, fixes, interruptions, topologies, versions]
+        part: [exhaustive, sanitizers, node, clean, history, fixes, interruptions, topologies, versions]
     # A Debian 12 machine with micromamba whose runner is root: see tests/lab/README.md.
     runs-on: [self-hosted, linux]
     timeout-minutes: 720

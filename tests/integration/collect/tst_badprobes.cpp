@@ -5,6 +5,7 @@
 // or the session.
 
 #include "scriptrun.h"
+#include "support/nightly.h"
 #include "support/sourcetree.h"
 
 #include <QTest>
@@ -58,6 +59,7 @@ private slots:
     void muchOutput_data() { addShells(); }
     void muchOutput()
     {
+        NIGHTLY_ONLY();
         Probe head = probe(QStringLiteral("head"), QStringLiteral("yes xxxxxxx | head -c 10000000"), 30);
         Probe tail = head;
         tail.id = QStringLiteral("tail");
@@ -196,10 +198,12 @@ private slots:
     void forgery_data() { addShells(); }
     void forgery()
     {
+        // The process list includes the awk programs of parallel tests, which are slow to filter.
         const Run run =
             collect(shellOfRow(),
                     {{
-                        probe(QStringLiteral("env"), QStringLiteral("env; set; ps axww -o args 2>/dev/null")),
+                        probe(QStringLiteral("env"),
+                              QStringLiteral("env; set; ps axww -o args 2>/dev/null | grep -o 'gn_[n]=.*'")),
                         probe(QStringLiteral("guess"),
                               QStringLiteral(
                                   "echo \"$gn_n S 1 victim ran 0 0\"; echo \"$gn_n E 1 guess\"; echo rest")),

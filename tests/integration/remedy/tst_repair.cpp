@@ -4,6 +4,7 @@
 // Plans, applies and undoes on a node that is a folder, with a real shell; and breaks the link at every call.
 
 #include "repairscene.h"
+#include "support/nightly.h"
 
 #include <QtTest>
 
@@ -116,6 +117,7 @@ void TestRepair::itIsAppliedAndUndoneToTheByte()
 
 void TestRepair::aCutLinkIsResumedAnywhere()
 {
+    NIGHTLY_ONLY();
     RepairScene measured;
     const int calls = measured.begin(measured.plan(measured.remedy())).calls;
     QVERIFY(calls > 20);
@@ -138,6 +140,7 @@ void TestRepair::aCutLinkIsResumedAnywhere()
 
 void TestRepair::aCutLinkIsUndoneAnywhere()
 {
+    NIGHTLY_ONLY();
     RepairScene measured;
     const int calls = measured.begin(measured.plan(measured.remedy())).calls;
     for (const Cut::When when : {Cut::When::BeforeTheCall, Cut::When::AfterTheCall}) {
@@ -156,6 +159,7 @@ void TestRepair::aCutLinkIsUndoneAnywhere()
 
 void TestRepair::aCutWhileUndoingIsUndoneAnywhere()
 {
+    NIGHTLY_ONLY();
     RepairScene measured;
     const Plan measuredPlan = measured.plan(measured.remedy());
     measured.begin(measuredPlan);

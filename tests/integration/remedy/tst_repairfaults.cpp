@@ -5,6 +5,7 @@
 // lost, nothing that is somebody else's is overwritten, and what is called undone is as it was.
 
 #include "repairscene.h"
+#include "support/nightly.h"
 
 #include <QDirIterator>
 #include <QtTest>
@@ -143,6 +144,7 @@ private slots:
 
 void TestRepairFaults::initTestCase()
 {
+    NIGHTLY_ONLY();
     if (geteuid() != 0) {
         QSKIP("files are given back to their owners, which only root may");
     }

@@ -8,6 +8,7 @@
 #include "../cli/gordianctlrun.h"
 #include "loopbacknode.h"
 #include "repairscene.h"
+#include "support/nightly.h"
 
 #include <QtTest>
 
@@ -115,6 +116,7 @@ void TestRepairKilled::cleanupTestCase()
 
 void TestRepairKilled::survivesAtEveryCall_data()
 {
+    NIGHTLY_ONLY();
     QTest::addColumn<QString>("verb");
     QTest::addColumn<int>("call");
     QTest::addColumn<What>("what");
