@@ -9,8 +9,10 @@ from .measurement import measure
 from .repair import UNDONE, Repairer, Trouble
 
 RECOVERY_SECONDS = 60
+# A count, because a probability can leave a whole run without a pair.
+SINGLES_BETWEEN_PAIRS = 4
 # Probabilities for each trial.
-PAIR, FIX, REBOOT, NOISE = 0.15, 0.3, 0.12, 0.5
+FIX, REBOOT, NOISE = 0.3, 0.12, 0.5
 NODE_NOISE = {
     "kubelet restart": "systemctl restart kubelet",
     "containerd restart": "systemctl restart containerd",
@@ -34,12 +36,14 @@ def schedule(trials, random):
         return len(trial.faults) == 1 and trial.faults[0].nodes == [node] and not trial.words("Exclusive")
 
     left = random.sample(trials, len(trials))
+    singles = 0
     while left:
         trial = left.pop()
         partner = next((each for each in left if pairs_on(each, "w1")), None)
-        if partner and pairs_on(trial, "cp1") and random.random() < PAIR:
+        if partner and pairs_on(trial, "cp1") and singles >= SINGLES_BETWEEN_PAIRS:
             left.remove(partner)
             trial = Trial(partner.faults + trial.faults)
+        singles = singles + 1 if len(trial.faults) == 1 else 0
         yield trial
 
 
