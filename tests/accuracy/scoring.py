@@ -31,7 +31,8 @@ class Truth:
         return (cause.id in self.causes and not cause.id.startswith("derived.")) or bool(self.names and re.search(self.names, cause.text))
 
     def has_symptom(self, cause):
-        return any(re.search(SYMPTOMS[name], f"{cause.id} {cause.text}", re.I) for name in self.symptoms)
+        patterns = [SYMPTOMS[name] for name in self.symptoms if name in SYMPTOMS]
+        return cause.id in self.symptoms or any(re.search(each, f"{cause.id} {cause.text}", re.I) for each in patterns)
 
 
 @dataclasses.dataclass

@@ -3,13 +3,15 @@
 # SPDX-License-Identifier: Apache-2.0
 """The scoring rules, the record of first attempts, and the ground truth of the lab's faults."""
 import pathlib
+import random
 import re
 import sys
 import tempfile
 import unittest
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lab"))
-from trial.faults import FOLDER, all_faults  # noqa: E402
+from trial.faults import FOLDER, Trial, all_faults, faults_of  # noqa: E402
+from trial.history import schedule  # noqa: E402
 
 from accuracy import store  # noqa: E402
 from accuracy.scoring import Truth, score  # noqa: E402
@@ -52,8 +54,21 @@ class Scoring(unittest.TestCase):
         self.expect([LIMIT, BINDING], ("root cause", report(binding, cause("TasksMax"))), ("unknown", report(binding)),
                     ("wrong", report(binding, cause("Swap is on"))))
 
+    def test_a_true_but_general_cause_is_a_symptom(self):
+        truth = Truth("file config.toml snapshotter", names="zfs", symptoms=["config-rejected"])
+        self.expect([truth], ("symptom only", report(cause("", id="config-rejected"))), ("wrong", report(cause("config-rejected"))))
+
     def test_healthy_inputs(self):
         self.expect([], ("healthy", report(situation="healthy")), ("false alarm", report()), ("wrong", report(cause("Swap is on"))))
+
+
+class History(unittest.TestCase):
+    def test_every_run_has_pairs_and_each_fault_once(self):
+        faults = list(faults_of("workers").values())[:30]
+        for seed in range(100):
+            trials = list(schedule([Trial([each]) for each in faults], random.Random(seed)))
+            self.assertCountEqual([fault for each in trials for fault in each.faults], faults)
+            self.assertLess(len(trials), len(faults))
 
 
 class Records(unittest.TestCase):

@@ -9,6 +9,7 @@ import sys
 from accuracy.scoring import SYMPTOMS, Truth, score
 
 FOLDER = pathlib.Path(__file__).resolve().parent.parent / "faults"
+CAUSE_IDS = {each.name for each in FOLDER.parents[2].glob("plugins/*/causes/*")}
 
 
 @dataclasses.dataclass
@@ -22,8 +23,8 @@ class Fault:
         fault = Fault(path.name, dict(re.findall(r"^# ([A-Z][a-z]+): *(.*)$", path.read_text(), re.M)))
         if len(fault.words("Object")) < 2 or not (fault.causes or "Names" in fault.header):
             sys.exit(f"{path}: the ground truth needs 'Object: KIND WHERE' and 'Names' or 'Causes': see {FOLDER}/README.md")
-        if unknown := set(fault.words("Symptoms")) - set(SYMPTOMS):
-            sys.exit(f"{path}: unknown symptom {', '.join(unknown)}: choose from {', '.join(SYMPTOMS)}")
+        if unknown := set(fault.words("Symptoms")) - set(SYMPTOMS) - CAUSE_IDS:
+            sys.exit(f"{path}: unknown symptom {', '.join(unknown)}: give a cause's ID or one of {', '.join(SYMPTOMS)}")
         return fault
 
     def words(self, key, default=""):
