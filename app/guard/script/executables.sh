@@ -53,7 +53,7 @@ gx_find() {
 
 # gx_check NAME|PATH...: may root execute all of these? If not, gt_why is the path that another account can change.
 gx_check() {
-    gx_seen=$gx_safe gx_next=
+    gx_seen=$gx_safe gx_next= gx_sources=
     for gx_name; do gx_queue "$gx_name"; done
     while [ -n "$gx_next" ]; do
         set -f
@@ -62,13 +62,15 @@ gx_check() {
         { gx_find ${gx_next#:}; set -- ${gx_files#:}; }
         unset IFS
         set +f
-        gx_next=
+        # What a script sources needs no execute bit.
+        gx_next= gx_sourced=$gx_sources
         gt_prefetch "$@"
         for gx_file; do
             gt_trusted "$gx_file" || return 1
             # A shell reads byte by byte, and a large file in the system's own directories is no wrapper.
             case ${gt_real#/usr}$gt_large in /bin/*" $gt_real "* | /sbin/*" $gt_real "*) continue ;; esac
-            [ ! -f "$gx_file" ] || [ ! -x "$gx_file" ] || gx_script <"$gx_file" || return 1
+            [ -x "$gx_file" ] || [ -n "$gx_sourced" ] || continue
+            [ ! -f "$gx_file" ] || gx_script <"$gx_file" || return 1
         done
     done
     gx_safe=$gx_seen
@@ -78,11 +80,11 @@ gx_queue() {
     case $gx_seen in *" $1 "*) ;; *) gx_seen="$gx_seen$1 " gx_next=$gx_next:$1 ;; esac
 }
 
-# A script is only as safe as its interpreter and what it starts. False if it is too long to check.
+# A script is only as safe as its interpreter and what it starts. False if it cannot be checked.
 gx_script() {
     read -r gx_line
     case $gx_line in ?ELF*) return 0 ;; esac
-    gx_line=${gx_line#\#!} gx_count=0 gx_path="/root ${gx_file%/*} ${gt_real%/*}"
+    gx_line=${gx_line#\#!} gx_count=0 gx_split= gx_path="/root ${gx_file%/*} ${gt_real%/*}"
     set -f
     IFS=" 	\"'\`;:|&()=<>"
     while [ $((gx_count += 1)) -le 1000 ]; do
@@ -92,6 +94,7 @@ gx_script() {
     done
     unset IFS
     set +f
+    [ -z "$gx_split" ] || { gt_why="$gx_split (ambiguous name)"; return 1; }
     [ "$gx_count" -le 1000 ] || { gt_why="$gx_file (> 1000 lines)"; return 1; }
 }
 
@@ -99,6 +102,7 @@ gx_script() {
 gx_word() {
     case $gx_name in
     '' | /dev/* | /proc/*) return ;;
+    . | source) gx_sources=1 ;;
     \$0?* | \$?0\}?*) gx_name=${gx_name#*0} gx_name=$gx_file${gx_name#\}} ;;
     esac
     # The script may compute a path or extend PATH, so try its own directory and each one that it has named.
@@ -117,6 +121,10 @@ gx_word() {
         set -f
         ;;
     /?*)
+        # Quotes are ignored, so this may be only the start of a name that contains a separator.
+        set +f
+        for gx_dir in "${gx_name%\\}"["$IFS"]*; do [ ! -e "$gx_dir" ] || gx_split=$gx_dir; done
+        set -f
         [ ! -d "$gx_name" ] || gx_path="$gx_path $gx_name"
         gx_queue "$gx_name"
         ;;

@@ -98,6 +98,10 @@ private slots:
         QTest::newRow("late line") << library + u"\"$(yes : | head -200);\" $PWD/lib@1/xy"_s << "lib@1/xy";
         QTest::newRow("pattern") << library + u"$PWD/lib@1/'*y'"_s << "lib@1/xy";
         QTest::newRow("extended PATH") << library + u"PATH=$PWD/lib@1 xy"_s << "lib@1/xy";
+        QTest::newRow("nested source") << "plant home/x; echo . $PWD/home/x >rc; echo . $PWD/rc >>bin/tool"
+                                       << "home";
+        QTest::newRow("space in a path") << "mkdir 'a b'; echo \"'$PWD/a b/x'\" >>bin/tool"
+                                         << "a b (ambiguous name)";
         QTest::newRow("too long") << "yes : | head -1000 >>bin/tool"
                                   << "bin/tool (> 1000 lines)";
         QTest::newRow("wrapper, by name") << "plant bin/xy; chown 4711 bin/xy; echo xy >>bin/tool"
