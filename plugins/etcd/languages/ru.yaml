@@ -330,8 +330,8 @@ texts:
     ru: Снять тревогу.
   - en: Let the probe ask after this member alone
     ru: Спрашивать в проверке только об этом участнике
-  - en: The kubelet starts etcd anew once; its data stays.
-    ru: kubelet один раз запускает etcd заново; данные остаются.
+  - en: The kubelet restarts etcd once; its data stays. Never tried on a live node.
+    ru: kubelet один раз перезапускает etcd; данные остаются. На реальном узле не проверялось.
   - en: Let it ask for serializable health, which needs no leader.
     ru: 'Запрашивать состояние с serializable: для этого не нужен лидер.'
   - en: the member says that it is well

@@ -3,7 +3,7 @@ remedies:
     causes: [etcd-liveness-probe-kills]
     if: etcd.serializable-health is "true" and etcd.probe-path is /health
     title: Let the probe ask after this member alone
-    effect: The kubelet starts etcd anew once; its data stays.
+    effect: The kubelet restarts etcd once; its data stays. Never tried on a live node.
     risk: moderate
     downtime: 30
     interrupts: [etcd]
