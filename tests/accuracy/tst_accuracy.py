@@ -1,10 +1,12 @@
 #!/usr/bin/env -S python3 -B
 # SPDX-FileCopyrightText: 2026 The Gordian authors
 # SPDX-License-Identifier: Apache-2.0
-"""The scoring rules, the record of first attempts, and the ground truth of the lab's faults."""
+"""The scoring rules, the record of first attempts, and the parts of the lab that need no nodes."""
+import os
 import pathlib
 import random
 import re
+import subprocess
 import sys
 import tempfile
 import unittest
@@ -69,6 +71,22 @@ class History(unittest.TestCase):
             trials = list(schedule([Trial([each]) for each in faults], random.Random(seed)))
             self.assertCountEqual([fault for each in trials for fault in each.faults], faults)
             self.assertLess(len(trials), len(faults))
+
+
+@unittest.skipIf(os.geteuid(), "the lab needs root")
+class LabCommands(unittest.TestCase):
+    def test_bad_input_is_explained_and_deletes_nothing(self):
+        rows = [("down", "--purge", "..", "no node"), ("down", "--purge", "", "no node"), ("snapshot", "save", "cp1 is not running"),
+                ("snapshot", "other", "save | restore"), ("fault", "--undo", "no fault"), ("fault", "README.md", "no fault"),
+                ("up", "--bare", "needs a name"), ("up", "--kubernetes", "1.20", "1.29")]
+        with tempfile.TemporaryDirectory() as state:
+            node = pathlib.Path(state, "nodes/cp1")
+            node.mkdir(parents=True)
+            for command, *arguments, message in rows:
+                run = subprocess.run([FOLDER.parent / command, *arguments], env=os.environ | {"LAB_NAME": "labtest", "LAB_STATE": state},
+                                     capture_output=True, text=True, timeout=30)
+                self.assertIn(message, run.stderr)
+                self.assertTrue(run.returncode and node.exists())
 
 
 class Records(unittest.TestCase):
