@@ -48,9 +48,9 @@ provenance:
     lines:
       - 'sethostname|FQDN'                                                         # hostname
       - '(?i:sandbox DNS)'                                                         # dns_config
-      - ' --dport |--to-destination|(?i:host ?(?:port|ip)\b)'                      # port_mappings
+      - ' --dport |--to-destination|host ?(?:[Pp]ort|IP)\b'                        # port_mappings
       - '(?i:annotation)|bandwidth info|type=\W+bandwidth\W+ failed \(add\): [^f]|label key and value'   # labels, annotations
-      - 'container init.*(?:/proc/sys/|sysctl)|sysctl \\*"'                        # sysctls
+      - 'container init.*(?:write \S*/sys/|write sysctl|/proc/sys/\S+ no such file)|sysctl \\*"'   # sysctls
       - 'seccomp (?:profile|spec)|(?i:selinux (?:option|label|level))|/attr/(?:exec|keycreate)|user (?:namespace|string)|unable to setup user|setgroups'   # security_context
       - 'memory limit too low|unable to set memory limit|(?:cpu\.(?:cfs_quota_us|max)|memory\.(?:limit_in_bytes|max))\W+ (?:invalid argument|device or resource busy)'   # resources
 
