@@ -12,7 +12,7 @@ import tempfile
 import unittest
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lab"))
-from trial.faults import FOLDER, Trial, all_faults, faults_of  # noqa: E402
+from trial.faults import CAUSE_IDS, DIRECTORY, Trial, all_faults, faults_of  # noqa: E402
 from trial.history import schedule  # noqa: E402
 
 from accuracy import store  # noqa: E402
@@ -83,7 +83,7 @@ class LabCommands(unittest.TestCase):
             node = pathlib.Path(state, "nodes/cp1")
             node.mkdir(parents=True)
             for command, *arguments, message in rows:
-                run = subprocess.run([FOLDER.parent / command, *arguments], env=os.environ | {"LAB_NAME": "labtest", "LAB_STATE": state},
+                run = subprocess.run([DIRECTORY.parent / command, *arguments], env=os.environ | {"LAB_NAME": "labtest", "LAB_STATE": state},
                                      capture_output=True, text=True, timeout=30)
                 self.assertIn(message, run.stderr)
                 self.assertTrue(run.returncode and node.exists())
@@ -99,12 +99,11 @@ class Records(unittest.TestCase):
             self.assertEqual([row["outcome"] for row in store.read_table(path)], ["wrong", "unknown"])
 
     def test_every_fault_has_a_usable_ground_truth(self):
-        causes = {path.name for path in store.HERE.parents[1].glob("plugins/*/causes/*")}
         for fault in all_faults():
             with self.subTest(fault.name):
                 self.assertIsNone(re.search(fault.header.get("Names", "^$"), "kubelet on w1 exits with an error"))
-                self.assertTrue("Names" in fault.header or causes & set(fault.causes))
-                self.assertRegex((FOLDER / fault.name).read_text(), r"(?ms)^inject\(\).*^undo\(\)")
+                self.assertTrue("Names" in fault.header or CAUSE_IDS & set(fault.causes))
+                self.assertRegex((DIRECTORY / fault.name).read_text(), r"(?ms)^inject\(\).*^undo\(\)")
 
 
 unittest.main()

@@ -8,8 +8,8 @@ import sys
 
 from accuracy.scoring import SYMPTOMS, Truth, score
 
-FOLDER = pathlib.Path(__file__).resolve().parent.parent / "faults"
-CAUSE_IDS = {each.name for each in FOLDER.parents[2].glob("plugins/*/causes/*")}
+DIRECTORY = pathlib.Path(__file__).resolve().parent.parent / "faults"
+CAUSE_IDS = {each.name for each in DIRECTORY.parents[2].glob("plugins/*/causes/*")}
 
 
 @dataclasses.dataclass
@@ -22,7 +22,7 @@ class Fault:
     def of(path):
         fault = Fault(path.name, dict(re.findall(r"^# ([A-Z][a-z]+): *(.*)$", path.read_text(), re.M)))
         if len(fault.words("Object")) < 2 or not (fault.causes or "Names" in fault.header):
-            sys.exit(f"{path}: the ground truth needs 'Object: KIND WHERE' and 'Names' or 'Causes': see {FOLDER}/README.md")
+            sys.exit(f"{path}: the ground truth needs 'Object: KIND WHERE' and 'Names' or 'Causes': see {DIRECTORY}/README.md")
         if unknown := set(fault.words("Symptoms")) - set(SYMPTOMS) - CAUSE_IDS:
             sys.exit(f"{path}: unknown symptom {', '.join(unknown)}: give a cause's ID or one of {', '.join(SYMPTOMS)}")
         return fault
@@ -88,12 +88,12 @@ class Trial:
 
 
 def all_faults():
-    return [Fault.of(path) for path in sorted(FOLDER.iterdir()) if not path.suffix and path.name != "lib"]
+    return [Fault.of(path) for path in sorted(DIRECTORY.iterdir()) if not path.suffix and path.name != "lib"]
 
 
 def faults_of(topology):
     """By their names: those whose head asks for it, and those that faults/on-TOPOLOGY.txt lists."""
-    listed = FOLDER / f"on-{topology}.txt"
+    listed = DIRECTORY / f"on-{topology}.txt"
     also = re.sub("#.*", "", listed.read_text()).split() if listed.exists() else []
     return {each.name: each for each in all_faults() if each.topology == topology or each.name in also}
 
