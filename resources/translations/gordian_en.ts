@@ -2,6 +2,43 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="en" sourcelanguage="en">
 <context>
+    <name>InspectorTexts</name>
+    <message numerus="yes">
+        <source>and %n more</source>
+        <translation>
+            <numerusform>and %n more</numerusform>
+            <numerusform>and %n more</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>NarrativeTexts</name>
+    <message numerus="yes">
+        <source>and %n more</source>
+        <translation>
+            <numerusform>and %n more</numerusform>
+            <numerusform>and %n more</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n line(s) omitted</source>
+        <translation>
+            <numerusform>%n line omitted</numerusform>
+            <numerusform>%n lines omitted</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>NodeRows</name>
+    <message numerus="yes">
+        <source>%n command(s) run</source>
+        <translation>
+            <numerusform>%n command run</numerusform>
+            <numerusform>%n commands run</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>gordian::ui::AddNodesPanel</name>
     <message numerus="yes">
         <source>Add all (%n)</source>
@@ -15,6 +52,26 @@
         <translation>
             <numerusform>%n line not added. %1</numerusform>
             <numerusform>%n lines not added. %1</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::ChangesBar</name>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>%n more</numerusform>
+            <numerusform>%n more</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::CollectModel</name>
+    <message numerus="yes">
+        <source>Dot: no data from %n command(s)</source>
+        <translation>
+            <numerusform>Dot: no data from %n command</numerusform>
+            <numerusform>Dot: no data from %n commands</numerusform>
         </translation>
     </message>
 </context>
@@ -46,6 +103,23 @@
         <translation>
             <numerusform>%n command run</numerusform>
             <numerusform>%n commands run</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::DiscoveredBar</name>
+    <message numerus="yes">
+        <source>%1 and %n more</source>
+        <translation>
+            <numerusform>%1 and %n more</numerusform>
+            <numerusform>%1 and %n more</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Discovered %n more node(s), not diagnosed yet: %1</source>
+        <translation>
+            <numerusform>Discovered %n more node, not diagnosed yet: %1</numerusform>
+            <numerusform>Discovered %n more nodes, not diagnosed yet: %1</numerusform>
         </translation>
     </message>
 </context>
@@ -84,6 +158,26 @@
     </message>
 </context>
 <context>
+    <name>gordian::ui::FixRunCard</name>
+    <message numerus="yes">
+        <source>Show all %n line(s)</source>
+        <translation>
+            <numerusform>Show %n line</numerusform>
+            <numerusform>Show all %n lines</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::FixRunPanel</name>
+    <message numerus="yes">
+        <source>&amp;Apply %n step(s) on %1</source>
+        <translation>
+            <numerusform>&amp;Apply %n step on %1</numerusform>
+            <numerusform>&amp;Apply %n steps on %1</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>gordian::ui::GapsPanel</name>
     <message numerus="yes">
         <source>No data from %n command(s)</source>
@@ -107,6 +201,33 @@
         <translation>
             <numerusform>T&amp;rust %n and connect</numerusform>
             <numerusform>T&amp;rust %n and connect</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::NavRail</name>
+    <message numerus="yes">
+        <source>%n cause(s)</source>
+        <translation>
+            <numerusform>%n cause</numerusform>
+            <numerusform>%n causes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n command(s)</source>
+        <translation>
+            <numerusform>%n command</numerusform>
+            <numerusform>%n commands</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::NodeOperations</name>
+    <message numerus="yes">
+        <source>The watched issues on %1 are resolved. Remaining: %n pre-existing issue(s).</source>
+        <translation>
+            <numerusform>The watched issues on %1 are resolved. Remaining: %n pre-existing issue.</numerusform>
+            <numerusform>The watched issues on %1 are resolved. Remaining: %n pre-existing issues.</numerusform>
         </translation>
     </message>
 </context>
@@ -135,39 +256,12 @@
     </message>
 </context>
 <context>
-    <name>gordian::ui::NavRail</name>
+    <name>gordian::ui::RecentPanel</name>
     <message numerus="yes">
-        <source>%n cause(s)</source>
+        <source>Show all %n case(s)</source>
         <translation>
-            <numerusform>%n cause</numerusform>
-            <numerusform>%n causes</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n command(s)</source>
-        <translation>
-            <numerusform>%n command</numerusform>
-            <numerusform>%n commands</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::FixRunCard</name>
-    <message numerus="yes">
-        <source>Show all %n line(s)</source>
-        <translation>
-            <numerusform>Show %n line</numerusform>
-            <numerusform>Show all %n lines</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::FixRunPanel</name>
-    <message numerus="yes">
-        <source>&amp;Apply %n step(s) on %1</source>
-        <translation>
-            <numerusform>&amp;Apply %n step on %1</numerusform>
-            <numerusform>&amp;Apply %n steps on %1</numerusform>
+            <numerusform>Show %n case</numerusform>
+            <numerusform>Show all %n cases</numerusform>
         </translation>
     </message>
 </context>
@@ -182,69 +276,36 @@
     </message>
 </context>
 <context>
+    <name>gordian::ui::TimelineView</name>
+    <message numerus="yes">
+        <source>%n day(s)</source>
+        <translation>
+            <numerusform>%n day</numerusform>
+            <numerusform>%n days</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hour(s)</source>
+        <translation>
+            <numerusform>%n hour</numerusform>
+            <numerusform>%n hours</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n minute(s)</source>
+        <translation>
+            <numerusform>%n minute</numerusform>
+            <numerusform>%n minutes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>gordian::ui::WatchBar</name>
     <message numerus="yes">
         <source>Still unhealthy at check %1: %n issue(s).</source>
         <translation>
             <numerusform>Still unhealthy at check %1: %n issue.</numerusform>
             <numerusform>Still unhealthy at check %1: %n issues.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::NodeOperations</name>
-    <message numerus="yes">
-        <source>The watched issues on %1 are resolved. Remaining: %n pre-existing issue(s).</source>
-        <translation>
-            <numerusform>The watched issues on %1 are resolved. Remaining: %n pre-existing issue.</numerusform>
-            <numerusform>The watched issues on %1 are resolved. Remaining: %n pre-existing issues.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::CollectModel</name>
-    <message numerus="yes">
-        <source>Dot: no data from %n command(s)</source>
-        <translation>
-            <numerusform>Dot: no data from %n command</numerusform>
-            <numerusform>Dot: no data from %n commands</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>NodeRows</name>
-    <message numerus="yes">
-        <source>%n command(s) run</source>
-        <translation>
-            <numerusform>%n command run</numerusform>
-            <numerusform>%n commands run</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::DiscoveredBar</name>
-    <message numerus="yes">
-        <source>%1 and %n more</source>
-        <translation>
-            <numerusform>%1 and %n more</numerusform>
-            <numerusform>%1 and %n more</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Discovered %n more node(s), not diagnosed yet: %1</source>
-        <translation>
-            <numerusform>Discovered %n more node, not diagnosed yet: %1</numerusform>
-            <numerusform>Discovered %n more nodes, not diagnosed yet: %1</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::RecentPanel</name>
-    <message numerus="yes">
-        <source>Show all %n case(s)</source>
-        <translation>
-            <numerusform>Show %n case</numerusform>
-            <numerusform>Show all %n cases</numerusform>
         </translation>
     </message>
 </context>

@@ -2,6 +2,231 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="ru" sourcelanguage="en">
 <context>
+    <name>CauseItems</name>
+    <message>
+        <source>next checks</source>
+        <translation>следующие проверки</translation>
+    </message>
+</context>
+<context>
+    <name>EvidenceMenu</name>
+    <message>
+        <source>&amp;Filter by “%1”</source>
+        <translation>&amp;Фильтр по «%1»</translation>
+    </message>
+    <message>
+        <source>Show a&amp;ll lines</source>
+        <translation>Показать &amp;все строки</translation>
+    </message>
+    <message>
+        <source>&amp;Copy</source>
+        <translation>&amp;Копировать</translation>
+    </message>
+    <message>
+        <source>Copy &amp;entire line</source>
+        <translation>Копировать &amp;строку целиком</translation>
+    </message>
+    <message>
+        <source>Copy as &amp;Markdown</source>
+        <translation>Копировать как &amp;Markdown</translation>
+    </message>
+    <message>
+        <source>Select &amp;all</source>
+        <translation>В&amp;ыделить всё</translation>
+    </message>
+    <message>
+        <source>Open &amp;terminal on this node</source>
+        <translation>Открыть &amp;терминал на узле</translation>
+    </message>
+</context>
+<context>
+    <name>EvidenceTexts</name>
+    <message>
+        <source>The command timed out; the output is partial.</source>
+        <translation>Команда прервана по таймауту; вывод неполный.</translation>
+    </message>
+    <message>
+        <source>None of the binaries this command needs is installed on the node.</source>
+        <translation>На узле не установлена ни одна из утилит, нужных этой команде.</translation>
+    </message>
+    <message>
+        <source>Not applicable to this node (%1).</source>
+        <translation>Неприменимо к этому узлу (%1).</translation>
+    </message>
+    <message>
+        <source>Permission denied. This command requires root.</source>
+        <translation>Недостаточно прав. Для этой команды нужен root.</translation>
+    </message>
+    <message>
+        <source>Gordian did not open %1 as root because other users can modify it. Make it writable only by root (chown root, chmod go-w) and collect data again.</source>
+        <translation>Gordian не стал открывать %1 с правами root: этот путь могут изменять другие пользователи. Разрешите запись только root (chown root, chmod go-w) и повторите сбор данных.</translation>
+    </message>
+    <message>
+        <source>This output was not collected (%1). Collect data again to get it.</source>
+        <translation>Этот вывод не получен (%1). Повторите сбор данных.</translation>
+    </message>
+    <message>
+        <source>Full output (%1)</source>
+        <translation>Весь вывод (%1)</translation>
+    </message>
+    <message>
+        <source>stderr (%1)</source>
+        <translation>stderr (%1)</translation>
+    </message>
+    <message>
+        <source>exit code %1</source>
+        <translation>код выхода %1</translation>
+    </message>
+    <message>
+        <source>Output truncated from %1 to %2.</source>
+        <translation>Вывод обрезан с %1 до %2.</translation>
+    </message>
+    <message>
+        <source>Output truncated.</source>
+        <translation>Вывод обрезан.</translation>
+    </message>
+    <message>
+        <source>The command produced no output.</source>
+        <translation>Команда ничего не вывела.</translation>
+    </message>
+    <message>
+        <source>**%1**, `%2`, lines %3–%4:</source>
+        <translation>**%1**, `%2`, строки %3–%4:</translation>
+    </message>
+</context>
+<context>
+    <name>FindingsNames</name>
+    <message>
+        <source>%1 on %2</source>
+        <translation>%1 на %2</translation>
+    </message>
+</context>
+<context>
+    <name>FixRunAdvice</name>
+    <message>
+        <source>Install the missing binary on the node, then refresh the preview.</source>
+        <translation>Установите недостающую утилиту на узле и обновите предпросмотр.</translation>
+    </message>
+    <message>
+        <source>Check the user&apos;s privileges with “sudo -l” on the node. On the Connect page, remove the node and add it again as root or a user with sudo access.</source>
+        <translation>Проверьте права пользователя на узле командой «sudo -l». В разделе «Подключение» уберите узел и добавьте снова, указав root или пользователя с доступом к sudo.</translation>
+    </message>
+    <message>
+        <source>Resume or roll back the unfinished fix on the computer that started it; “gordianctl fix status” lists the fixes started from this computer.</source>
+        <translation>Продолжите или откатите незавершённое исправление на компьютере, где оно запущено; «gordianctl fix status» покажет исправления, запущенные с этого компьютера.</translation>
+    </message>
+    <message>
+        <source>Follow the manual steps listed for this cause.</source>
+        <translation>Выполните вручную шаги, указанные для этой причины.</translation>
+    </message>
+    <message>
+        <source>Refresh the preview to see the node&apos;s current state.</source>
+        <translation>Обновите предпросмотр, чтобы увидеть текущее состояние узла.</translation>
+    </message>
+    <message>
+        <source>The node may have changed since the diagnosis. Collect data again.</source>
+        <translation>Состояние узла могло измениться после диагностики. Повторите сбор данных.</translation>
+    </message>
+    <message>
+        <source>Fix the other etcd members first, then refresh the preview.</source>
+        <translation>Сначала восстановите остальных участников etcd, затем обновите предпросмотр.</translation>
+    </message>
+    <message>
+        <source>The findings are out of date. Collect data again.</source>
+        <translation>Результаты устарели. Повторите сбор данных.</translation>
+    </message>
+    <message>
+        <source>Free up disk space on the node (df -h, df -i), then refresh the preview.</source>
+        <translation>Освободите место на узле (df -h, df -i) и обновите предпросмотр.</translation>
+    </message>
+    <message>
+        <source>See the output below. Resolve the error and refresh the preview, or follow the manual steps for this cause.</source>
+        <translation>См. вывод ниже. Устраните ошибку и обновите предпросмотр либо выполните шаги для этой причины вручную.</translation>
+    </message>
+    <message>
+        <source>There may be another problem. Review the findings after data is collected again.</source>
+        <translation>Возможно, есть ещё одна проблема. Проверьте результаты после повторного сбора данных.</translation>
+    </message>
+    <message>
+        <source>Free up disk space on this computer, then resume or roll back.</source>
+        <translation>Освободите место на этом компьютере, затем продолжите или выполните откат.</translation>
+    </message>
+    <message>
+        <source>Manually compare the files on the node with the backup before restoring anything.</source>
+        <translation>Перед восстановлением вручную сравните файлы на узле с резервной копией.</translation>
+    </message>
+    <message>
+        <source>Make sure the node stays up, then refresh the preview.</source>
+        <translation>Убедитесь, что узел работает стабильно, и обновите предпросмотр.</translation>
+    </message>
+    <message>
+        <source>Find out who changed the path and why. Make root its owner, remove write access for others, then refresh the preview.</source>
+        <translation>Выясните, кто и зачем изменил этот файл или каталог. Назначьте его владельцем root, запретите запись остальным и обновите предпросмотр.</translation>
+    </message>
+</context>
+<context>
+    <name>FixRunPreview</name>
+    <message>
+        <source>backup</source>
+        <translation>резервная копия</translation>
+    </message>
+    <message>
+        <source>Risk: %1</source>
+        <translation>Риск: %1</translation>
+    </message>
+    <message>
+        <source>Expected downtime: %1</source>
+        <translation>Ожидаемый простой: %1</translation>
+    </message>
+    <message>
+        <source>Will be interrupted: %1</source>
+        <translation>Временно остановится: %1</translation>
+    </message>
+    <message>
+        <source>Step %1: </source>
+        <translation>Шаг %1: </translation>
+    </message>
+    <message>
+        <source>Verification (must keep passing for %1 s): %2</source>
+        <translation>Проверка (должна стабильно проходить в течение %1 с): %2</translation>
+    </message>
+    <message>
+        <source>Symptoms resolved: %1 of %2 expected.</source>
+        <translation>Устранено симптомов: %1, ожидалось: %2.</translation>
+    </message>
+    <message>
+        <source>The demo has ended. Restart it on the Connect page to try the fix.</source>
+        <translation>Демо завершено. Чтобы опробовать исправление, запустите демо снова в разделе «Подключение».</translation>
+    </message>
+    <message>
+        <source>This node was imported from a file or text. Connect to it to apply the fix.</source>
+        <translation>Данные узла загружены из файла или текста. Чтобы применить исправление, подключитесь к узлу.</translation>
+    </message>
+</context>
+<context>
+    <name>HealthMeaning</name>
+    <message>
+        <source>Healthy: all completed checks passed</source>
+        <translation>Исправно: все выполненные проверки пройдены</translation>
+    </message>
+    <message>
+        <source>Warning: working, but needs attention</source>
+        <translation>Предупреждение: работает, но требует внимания</translation>
+    </message>
+    <message>
+        <source>Failed: at least one check failed</source>
+        <translation>Сбой: есть непройденные проверки</translation>
+    </message>
+    <message>
+        <source>Blocked: waiting on a failed dependency</source>
+        <translation>Заблокировано: не работает компонент, от которого зависит этот</translation>
+    </message>
+    <message>
+        <source>Unknown: could not be fully checked</source>
+        <translation>Неизвестно: не всё удалось проверить</translation>
+    </message>
+</context>
+<context>
     <name>HealthStyle</name>
     <message>
         <source>H</source>
@@ -22,6 +247,168 @@
         <source>B</source>
         <comment>one letter: blocked</comment>
         <translation>Б</translation>
+    </message>
+</context>
+<context>
+    <name>InspectorTexts</name>
+    <message>
+        <source>open</source>
+        <translation>открыть</translation>
+    </message>
+    <message>
+        <source>copy</source>
+        <translation>копировать</translation>
+    </message>
+    <message>
+        <source>apparent dependency: %1</source>
+        <translation>мнимая зависимость: %1</translation>
+    </message>
+    <message>
+        <source>Depends on</source>
+        <translation>Зависит от</translation>
+    </message>
+    <message>
+        <source>blocked by %1: check that first</source>
+        <translation>заблокировано: сначала проверьте %1</translation>
+    </message>
+    <message>
+        <source>Checks</source>
+        <translation>Проверки</translation>
+    </message>
+    <message numerus="yes">
+        <source>and %n more</source>
+        <translation>
+            <numerusform>и ещё %n</numerusform>
+            <numerusform>и ещё %n</numerusform>
+            <numerusform>и ещё %n</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>circular dependency: %1</source>
+        <translation>циклическая зависимость: %1</translation>
+    </message>
+    <message>
+        <source>Check: %1</source>
+        <translation>Проверка: %1</translation>
+    </message>
+</context>
+<context>
+    <name>NarrativeTexts</name>
+    <message>
+        <source>Causal chain</source>
+        <translation>Цепочка причин</translation>
+    </message>
+    <message>
+        <source>Other issues, not linked to a current failure</source>
+        <translation>Другие проблемы, не связанные с текущим сбоем</translation>
+    </message>
+    <message>
+        <source>Not diagnosed</source>
+        <translation>Диагностика не выполнена</translation>
+    </message>
+    <message>
+        <source>Try&amp;nbsp;again</source>
+        <translation>Повторить</translation>
+    </message>
+    <message numerus="yes">
+        <source>and %n more</source>
+        <translation>
+            <numerusform>и ещё %n</numerusform>
+            <numerusform>и ещё %n</numerusform>
+            <numerusform>и ещё %n</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Overview</source>
+        <translation>Обзор</translation>
+    </message>
+    <message>
+        <source>Causes</source>
+        <translation>Причины</translation>
+    </message>
+    <message>
+        <source>Impact</source>
+        <translation>Последствия</translation>
+    </message>
+    <message>
+        <source>Symptoms</source>
+        <translation>Симптомы</translation>
+    </message>
+    <message>
+        <source>Other issues</source>
+        <translation>Другие проблемы</translation>
+    </message>
+    <message>
+        <source>Safe to ignore</source>
+        <translation>Можно игнорировать</translation>
+    </message>
+    <message>
+        <source>Next checks</source>
+        <translation>Следующие проверки</translation>
+    </message>
+    <message>
+        <source>Possible causes</source>
+        <translation>Возможные причины</translation>
+    </message>
+    <message>
+        <source>Not checked</source>
+        <translation>Не проверено</translation>
+    </message>
+    <message>
+        <source>Healthy</source>
+        <translation>Исправно</translation>
+    </message>
+    <message>
+        <source>Select a component in the graph to see its checks and evidence.</source>
+        <translation>Выберите компонент на графе, чтобы увидеть его проверки и данные.</translation>
+    </message>
+    <message>
+        <source>Evidence</source>
+        <translation>Подтверждения</translation>
+    </message>
+    <message>
+        <source>Supporting evidence</source>
+        <translation>Косвенные признаки</translation>
+    </message>
+    <message>
+        <source>How it causes the symptoms</source>
+        <translation>Механизм сбоя</translation>
+    </message>
+    <message>
+        <source>Symptoms a fix should resolve</source>
+        <translation>Симптомы, которые должно устранить исправление</translation>
+    </message>
+    <message>
+        <source>Conflicting evidence</source>
+        <translation>Противоречащие данные</translation>
+    </message>
+    <message>
+        <source>How to fix</source>
+        <translation>Как исправить</translation>
+    </message>
+    <message>
+        <source>Additional evidence</source>
+        <translation>Дополнительные подтверждения</translation>
+    </message>
+    <message>
+        <source>Causes considered</source>
+        <translation>Рассмотренные причины</translation>
+    </message>
+    <message>
+        <source>Annotated input</source>
+        <translation>Ваш текст с пояснениями</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n line(s) omitted</source>
+        <translation>
+            <numerusform>пропущена %n строка</numerusform>
+            <numerusform>пропущено %n строки</numerusform>
+            <numerusform>пропущено %n строк</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>open</source>
+        <translation>открыть</translation>
     </message>
 </context>
 <context>
@@ -132,108 +519,6 @@
     </message>
 </context>
 <context>
-    <name>FixRunAdvice</name>
-    <message>
-        <source>Install the missing binary on the node, then refresh the preview.</source>
-        <translation>Установите недостающую утилиту на узле и обновите предпросмотр.</translation>
-    </message>
-    <message>
-        <source>Check the user's privileges with “sudo -l” on the node. On the Connect page, remove the node and add it again as root or a user with sudo access.</source>
-        <translation>Проверьте права пользователя на узле командой «sudo -l». В разделе «Подключение» уберите узел и добавьте снова, указав root или пользователя с доступом к sudo.</translation>
-    </message>
-    <message>
-        <source>Resume or roll back the unfinished fix on the computer that started it; “gordianctl fix status” lists the fixes started from this computer.</source>
-        <translation>Продолжите или откатите незавершённое исправление на компьютере, где оно запущено; «gordianctl fix status» покажет исправления, запущенные с этого компьютера.</translation>
-    </message>
-    <message>
-        <source>Follow the manual steps listed for this cause.</source>
-        <translation>Выполните вручную шаги, указанные для этой причины.</translation>
-    </message>
-    <message>
-        <source>Refresh the preview to see the node's current state.</source>
-        <translation>Обновите предпросмотр, чтобы увидеть текущее состояние узла.</translation>
-    </message>
-    <message>
-        <source>The node may have changed since the diagnosis. Collect data again.</source>
-        <translation>Состояние узла могло измениться после диагностики. Повторите сбор данных.</translation>
-    </message>
-    <message>
-        <source>Fix the other etcd members first, then refresh the preview.</source>
-        <translation>Сначала восстановите остальных участников etcd, затем обновите предпросмотр.</translation>
-    </message>
-    <message>
-        <source>The findings are out of date. Collect data again.</source>
-        <translation>Результаты устарели. Повторите сбор данных.</translation>
-    </message>
-    <message>
-        <source>Free up disk space on the node (df -h, df -i), then refresh the preview.</source>
-        <translation>Освободите место на узле (df -h, df -i) и обновите предпросмотр.</translation>
-    </message>
-    <message>
-        <source>See the output below. Resolve the error and refresh the preview, or follow the manual steps for this cause.</source>
-        <translation>См. вывод ниже. Устраните ошибку и обновите предпросмотр либо выполните шаги для этой причины вручную.</translation>
-    </message>
-    <message>
-        <source>There may be another problem. Review the findings after data is collected again.</source>
-        <translation>Возможно, есть ещё одна проблема. Проверьте результаты после повторного сбора данных.</translation>
-    </message>
-    <message>
-        <source>Free up disk space on this computer, then resume or roll back.</source>
-        <translation>Освободите место на этом компьютере, затем продолжите или выполните откат.</translation>
-    </message>
-    <message>
-        <source>Manually compare the files on the node with the backup before restoring anything.</source>
-        <translation>Перед восстановлением вручную сравните файлы на узле с резервной копией.</translation>
-    </message>
-    <message>
-        <source>Make sure the node stays up, then refresh the preview.</source>
-        <translation>Убедитесь, что узел работает стабильно, и обновите предпросмотр.</translation>
-    </message>
-    <message>
-        <source>Find out who changed the path and why. Make root its owner, remove write access for others, then refresh the preview.</source>
-        <translation>Выясните, кто и зачем изменил этот файл или каталог. Назначьте его владельцем root, запретите запись остальным и обновите предпросмотр.</translation>
-    </message>
-</context>
-<context>
-    <name>FixRunPreview</name>
-    <message>
-        <source>backup</source>
-        <translation>резервная копия</translation>
-    </message>
-    <message>
-        <source>Risk: %1</source>
-        <translation>Риск: %1</translation>
-    </message>
-    <message>
-        <source>Expected downtime: %1</source>
-        <translation>Ожидаемый простой: %1</translation>
-    </message>
-    <message>
-        <source>Will be interrupted: %1</source>
-        <translation>Временно остановится: %1</translation>
-    </message>
-    <message>
-        <source>Step %1: </source>
-        <translation>Шаг %1: </translation>
-    </message>
-    <message>
-        <source>Verification (must keep passing for %1 s): %2</source>
-        <translation>Проверка (должна стабильно проходить в течение %1 с): %2</translation>
-    </message>
-    <message>
-        <source>Symptoms resolved: %1 of %2 expected.</source>
-        <translation>Устранено симптомов: %1, ожидалось: %2.</translation>
-    </message>
-    <message>
-        <source>The demo has ended. Restart it on the Connect page to try the fix.</source>
-        <translation>Демо завершено. Чтобы опробовать исправление, запустите демо снова в разделе «Подключение».</translation>
-    </message>
-    <message>
-        <source>This node was imported from a file or text. Connect to it to apply the fix.</source>
-        <translation>Данные узла загружены из файла или текста. Чтобы применить исправление, подключитесь к узлу.</translation>
-    </message>
-</context>
-<context>
     <name>gordian::ui::AboutPanel</name>
     <message>
         <source>About Gordian</source>
@@ -268,7 +553,7 @@
         <translation>&amp;Сохранить лог сеанса…</translation>
     </message>
     <message>
-        <source>A log of Gordian's actions, without passwords, keys or tokens. Attach it when reporting a bug in Gordian.</source>
+        <source>A log of Gordian&apos;s actions, without passwords, keys or tokens. Attach it when reporting a bug in Gordian.</source>
         <translation>Лог действий Gordian без паролей, ключей и токенов. Приложите его к сообщению об ошибке в Gordian.</translation>
     </message>
 </context>
@@ -380,6 +665,29 @@
     </message>
 </context>
 <context>
+    <name>gordian::ui::CaseTitle</name>
+    <message>
+        <source>Pasted text</source>
+        <translation>Вставленный текст</translation>
+    </message>
+    <message>
+        <source>saved</source>
+        <translation>сохранено</translation>
+    </message>
+    <message>
+        <source>not saved</source>
+        <translation>не сохранено</translation>
+    </message>
+    <message>
+        <source>from %1</source>
+        <translation>из %1</translation>
+    </message>
+    <message>
+        <source>New case</source>
+        <translation>Новая диагностика</translation>
+    </message>
+</context>
+<context>
     <name>gordian::ui::CausesPanel</name>
     <message>
         <source>Known causes</source>
@@ -396,6 +704,45 @@
     <message>
         <source>No cause matches all of these words. Try fewer words, or paste the full text on the Connect page.</source>
         <translation>По этому запросу причин не найдено. Сократите запрос или вставьте весь текст в разделе «Подключение».</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::ChangesBar</name>
+    <message numerus="yes">
+        <source>%n more</source>
+        <translation>
+            <numerusform>ещё %n</numerusform>
+            <numerusform>ещё %n</numerusform>
+            <numerusform>ещё %n</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No changes since the last diagnosis (%1)</source>
+        <translation>Без изменений с прошлой диагностики (%1)</translation>
+    </message>
+    <message>
+        <source>Since the last diagnosis (%1)</source>
+        <translation>С прошлой диагностики (%1)</translation>
+    </message>
+    <message>
+        <source>Resolved: %1</source>
+        <translation>Устранено: %1</translation>
+    </message>
+    <message>
+        <source>New: %1</source>
+        <translation>Новое: %1</translation>
+    </message>
+    <message>
+        <source>Not checked this time: %1</source>
+        <translation>В этот раз не проверено: %1</translation>
+    </message>
+    <message>
+        <source>Unresolved: %1</source>
+        <translation>Не устранено: %1</translation>
+    </message>
+    <message>
+        <source>Close change summary</source>
+        <translation>Закрыть сводку изменений</translation>
     </message>
 </context>
 <context>
@@ -541,10 +888,141 @@
     </message>
 </context>
 <context>
+    <name>gordian::ui::CollectTable</name>
+    <message>
+        <source>Retry</source>
+        <translation>Повторить</translation>
+    </message>
+    <message>
+        <source>Retry %1</source>
+        <translation>Повторить для %1</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::CommandBox</name>
+    <message>
+        <source>Command: %1</source>
+        <translation>Команда: %1</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>Копировать</translation>
+    </message>
+    <message>
+        <source>Copy command %1</source>
+        <translation>Копировать команду %1</translation>
+    </message>
+    <message>
+        <source>Copied</source>
+        <translation>Скопировано</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::ComponentMenu</name>
+    <message>
+        <source>Copy</source>
+        <translation>Копировать</translation>
+    </message>
+    <message>
+        <source>Filter by %1</source>
+        <translation>Фильтр по %1</translation>
+    </message>
+    <message>
+        <source>Open terminal on %1</source>
+        <translation>Открыть терминал на %1</translation>
+    </message>
+    <message>
+        <source>Restart %1 and watch…</source>
+        <translation>Перезапустить %1 и наблюдать…</translation>
+    </message>
+    <message>
+        <source>Open log</source>
+        <translation>Открыть лог</translation>
+    </message>
+</context>
+<context>
     <name>gordian::ui::ConnectPage</name>
     <message>
         <source>These nodes are already added.</source>
         <translation>Эти узлы уже добавлены.</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::CycleCard</name>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 из %2</translation>
+    </message>
+    <message>
+        <source>Previous cycle</source>
+        <translation>Предыдущий цикл</translation>
+    </message>
+    <message>
+        <source>Next cycle</source>
+        <translation>Следующий цикл</translation>
+    </message>
+    <message>
+        <source>%1 does not depend on %2</source>
+        <translation>%1 не зависит от %2</translation>
+    </message>
+    <message>
+        <source>Collapse explanation</source>
+        <translation>Свернуть пояснение</translation>
+    </message>
+    <message>
+        <source>Show in graph</source>
+        <translation>Показать на графе</translation>
+    </message>
+    <message>
+        <source>Show the cycle in the graph</source>
+        <translation>Показать цикл на графе</translation>
+    </message>
+    <message>
+        <source>How to break the cycle: %1</source>
+        <translation>Как разорвать цикл: %1</translation>
+    </message>
+    <message>
+        <source>%1 depends on %2, creating a cycle: break it here</source>
+        <translation>%1 зависит от %2, образуя цикл: разорвите его здесь</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::DiscoveredBar</name>
+    <message numerus="yes">
+        <source>%1 and %n more</source>
+        <translation>
+            <numerusform>%1 и ещё %n</numerusform>
+            <numerusform>%1 и ещё %n</numerusform>
+            <numerusform>%1 и ещё %n</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>Discovered %n more node(s), not diagnosed yet: %1</source>
+        <translation>
+            <numerusform>Обнаружен ещё %n непроверенный узел: %1</numerusform>
+            <numerusform>Обнаружено ещё %n непроверенных узла: %1</numerusform>
+            <numerusform>Обнаружено ещё %n непроверенных узлов: %1</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Diagnose &amp;node</source>
+        <translation>Проверить &amp;узел</translation>
+    </message>
+    <message>
+        <source>Diagnose &amp;nodes</source>
+        <translation>Проверить &amp;узлы</translation>
+    </message>
+    <message>
+        <source>Connect to %1</source>
+        <translation>Подключиться к %1</translation>
+    </message>
+    <message>
+        <source>Dismiss</source>
+        <translation>Скрыть</translation>
+    </message>
+    <message>
+        <source>Do not suggest these nodes again</source>
+        <translation>Больше не предлагать эти узлы</translation>
     </message>
 </context>
 <context>
@@ -584,6 +1062,213 @@
     <message>
         <source>Do not suggest these nodes again</source>
         <translation>Больше не предлагать эти узлы</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::Drawer</name>
+    <message>
+        <source>Hide timeline and findings</source>
+        <translation>Скрыть хронологию и результаты</translation>
+    </message>
+    <message>
+        <source>Show timeline and findings</source>
+        <translation>Показать хронологию и результаты</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::EvidenceHeader</name>
+    <message>
+        <source>Close</source>
+        <translation>Закрыть</translation>
+    </message>
+    <message>
+        <source>Close evidence (Esc)</source>
+        <translation>Закрыть панель данных (Esc)</translation>
+    </message>
+    <message>
+        <source>Copy command</source>
+        <translation>Копировать команду</translation>
+    </message>
+    <message>
+        <source>Copy a command to get this output on the node</source>
+        <translation>Копировать команду для получения этого вывода на узле</translation>
+    </message>
+    <message>
+        <source>Probe script</source>
+        <translation>Скрипт сбора данных</translation>
+    </message>
+    <message>
+        <source>Show the script that Gordian ran</source>
+        <translation>Показать скрипт, который выполнил Gordian</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::EvidenceStrip</name>
+    <message>
+        <source>Evidence: %1</source>
+        <translation>Подтверждение: %1</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <translation>Открыть</translation>
+    </message>
+    <message>
+        <source>Show the command and its full output</source>
+        <translation>Показать команду и весь её вывод</translation>
+    </message>
+    <message>
+        <source>Open %1</source>
+        <translation>Открыть %1</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::EvidenceView</name>
+    <message>
+        <source>%1 on %2</source>
+        <translation>%1 на %2</translation>
+    </message>
+    <message>
+        <source>Loading…</source>
+        <translation>Загрузка…</translation>
+    </message>
+    <message>
+        <source>Very long lines are truncated.</source>
+        <translation>Очень длинные строки обрезаны.</translation>
+    </message>
+    <message>
+        <source>Showing lines %1–%2 of %3.</source>
+        <translation>Показаны строки %1–%2 из %3.</translation>
+    </message>
+    <message>
+        <source>searching…</source>
+        <translation>поиск…</translation>
+    </message>
+    <message>
+        <source>not found</source>
+        <translation>не найдено</translation>
+    </message>
+    <message>
+        <source>more than %1</source>
+        <translation>более %1</translation>
+    </message>
+    <message>
+        <source>found: %1</source>
+        <translation>найдено: %1</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%1 из %2</translation>
+    </message>
+    <message>
+        <source>Copy as Markdown</source>
+        <translation>Копировать как Markdown</translation>
+    </message>
+    <message>
+        <source>Copy as Markdown with line numbers</source>
+        <translation>Копировать как Markdown с номерами строк</translation>
+    </message>
+    <message>
+        <source>Previous match (Shift+F3)</source>
+        <translation>Предыдущее совпадение (Shift+F3)</translation>
+    </message>
+    <message>
+        <source>Next match (F3)</source>
+        <translation>Следующее совпадение (F3)</translation>
+    </message>
+    <message>
+        <source>Match case</source>
+        <translation>Учитывать регистр</translation>
+    </message>
+    <message>
+        <source>Previous lines</source>
+        <translation>Строки выше</translation>
+    </message>
+    <message>
+        <source>Show previous lines</source>
+        <translation>Показать предыдущие строки</translation>
+    </message>
+    <message>
+        <source>Next lines</source>
+        <translation>Строки ниже</translation>
+    </message>
+    <message>
+        <source>Show next lines</source>
+        <translation>Показать следующие строки</translation>
+    </message>
+    <message>
+        <source>Expand long lines</source>
+        <translation>Развернуть длинные строки</translation>
+    </message>
+    <message>
+        <source>Show up to 256 KiB per line</source>
+        <translation>Показать до 256 КиБ каждой строки</translation>
+    </message>
+    <message>
+        <source>Find (/)</source>
+        <translation>Найти (/)</translation>
+    </message>
+    <message>
+        <source>Find in this output</source>
+        <translation>Найти в этом выводе</translation>
+    </message>
+    <message>
+        <source>Output section</source>
+        <translation>Раздел вывода</translation>
+    </message>
+    <message>
+        <source>Evidence text</source>
+        <translation>Текст вывода</translation>
+    </message>
+    <message>
+        <source>Matches</source>
+        <translation>Совпадения</translation>
+    </message>
+    <message>
+        <source>No lines match the filter.</source>
+        <translation>Нет строк, подходящих под фильтр.</translation>
+    </message>
+    <message>
+        <source>Matching lines: %1 of %2.</source>
+        <translation>Найдено строк: %1 из %2.</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::ExportStatus</name>
+    <message>
+        <source>Saving…</source>
+        <translation>Сохранение…</translation>
+    </message>
+    <message>
+        <source>Saved to</source>
+        <translation>Сохранено в</translation>
+    </message>
+    <message>
+        <source>Copied. Paste it into the ticket.</source>
+        <translation>Скопировано. Вставьте в тикет.</translation>
+    </message>
+    <message>
+        <source>The anonymization map is saved next to the report as %1. Do not share it.</source>
+        <translation>Таблица замен, сделанных при анонимизации, сохранена рядом с отчётом в %1. Никому её не передавайте.</translation>
+    </message>
+    <message>
+        <source>Saving the report</source>
+        <translation>Сохранение отчёта</translation>
+    </message>
+    <message>
+        <source>&amp;Open report</source>
+        <translation>&amp;Открыть отчёт</translation>
+    </message>
+    <message>
+        <source>Open report</source>
+        <translation>Открыть отчёт</translation>
+    </message>
+    <message>
+        <source>&amp;Directory</source>
+        <translation>Катало&amp;г</translation>
+    </message>
+    <message>
+        <source>Open the report directory</source>
+        <translation>Открыть каталог отчёта</translation>
     </message>
 </context>
 <context>
@@ -681,37 +1366,18 @@
     </message>
 </context>
 <context>
-    <name>gordian::ui::InterimVerdict</name>
+    <name>gordian::ui::FindingsModel</name>
     <message>
-        <source>Show f&amp;indings</source>
-        <translation>Показать &amp;результаты</translation>
+        <source>cluster</source>
+        <translation>кластер</translation>
     </message>
     <message>
-        <source>Show findings</source>
-        <translation>Показать результаты</translation>
+        <source>Finding</source>
+        <translation>Результат проверки</translation>
     </message>
     <message>
-        <source>Retry all nodes that could not be diagnosed</source>
-        <translation>Повторить для всех узлов, где диагностика не удалась</translation>
-    </message>
-    <message>
-        <source>Re&amp;try all</source>
-        <translation>Пов&amp;торить для всех</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::GapsPanel</name>
-    <message>
-        <source>Retry with s&amp;udo…</source>
-        <translation>Повторить с &amp;sudo…</translation>
-    </message>
-    <message>
-        <source>Prompt for the sudo password and collect data again</source>
-        <translation>Запросить пароль sudo и повторить сбор данных</translation>
-    </message>
-    <message>
-        <source>may affect the diagnosis</source>
-        <translation>может повлиять на результат диагностики</translation>
+        <source>Component</source>
+        <translation>Компонент</translation>
     </message>
     <message>
         <source>Node</source>
@@ -721,601 +1387,98 @@
         <source>Check</source>
         <translation>Проверка</translation>
     </message>
-    <message>
-        <source>Reason not checked</source>
-        <translation>Почему не проверено</translation>
-    </message>
-    <message numerus="yes">
-        <source>No data from %n command(s)</source>
-        <translation>
-            <numerusform>Нет данных от %n команды</numerusform>
-            <numerusform>Нет данных от %n команд</numerusform>
-            <numerusform>Нет данных от %n команд</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
-    <name>gordian::ui::HostKeyModel</name>
+    <name>gordian::ui::FindingsPanel</name>
     <message>
-        <source>If you trust the key, it is saved to %1</source>
-        <translation>После подтверждения ключ будет сохранён в %1</translation>
+        <source>%1 of %2</source>
+        <translation>%1 из %2</translation>
     </message>
-</context>
-<context>
-    <name>gordian::ui::HostKeysPanel</name>
-    <message numerus="yes">
-        <source>%n unknown host key(s)</source>
-        <translation>
-            <numerusform>%n неизвестный ключ хоста</numerusform>
-            <numerusform>%n неизвестных ключа хостов</numerusform>
-            <numerusform>%n неизвестных ключей хостов</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Verify the fingerprint on the node's console or with your provider:
-ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub
-Trusted keys are saved to known_hosts; nothing is sent until then.</source>
-        <translation>Сверьте отпечаток в консоли узла или у провайдера:
-ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub
-Принятые ключи сохраняются в known_hosts; до этого ничего не отправляется.</translation>
-    </message>
-    <message>
-        <source>Unknown host keys</source>
-        <translation>Неизвестные ключи хостов</translation>
-    </message>
-    <message>
-        <source>S&amp;elect all</source>
-        <translation>&amp;Выбрать все</translation>
-    </message>
-    <message>
-        <source>Select all keys</source>
-        <translation>Выбрать все ключи</translation>
-    </message>
-    <message>
-        <source>&amp;Do not connect</source>
-        <translation>Н&amp;е подключаться</translation>
-    </message>
-    <message>
-        <source>Reject these keys and do not connect</source>
-        <translation>Отклонить ключи и не подключаться</translation>
-    </message>
-    <message>
-        <source>Select keys to trust</source>
-        <translation>Выберите доверенные ключи</translation>
-    </message>
-    <message numerus="yes">
-        <source>T&amp;rust %n and connect</source>
-        <translation>
-            <numerusform>&amp;Принять %n и подключиться</numerusform>
-            <numerusform>&amp;Принять %n и подключиться</numerusform>
-            <numerusform>&amp;Принять %n и подключиться</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::HowItWorksPanel</name>
-    <message>
-        <source>How it works</source>
-        <translation>Как это работает</translation>
-    </message>
-    <message>
-        <source>Connect over SSH</source>
-        <translation>Подключение по SSH</translation>
-    </message>
-    <message>
-        <source>Uses your SSH agent, keys or password. Works when the Kubernetes API is down. Host keys are always verified.</source>
-        <translation>Вход через SSH-агент, по ключу или паролю. Работает, даже если Kubernetes API недоступен. Ключи хостов проверяются всегда.</translation>
-    </message>
-    <message>
-        <source>Collect data (read-only)</source>
-        <translation>Сбор данных (только чтение)</translation>
-    </message>
-    <message>
-        <source>One read-only script runs on each node, with a timeout on every command. Nothing is installed or written there. Keys and Secrets stay on the node.</source>
-        <translation>На каждом узле один скрипт читает данные; у всех команд есть таймаут. Ничего не устанавливается и не записывается. Ключи и объекты Secret остаются на узле.</translation>
-    </message>
-    <message>
-        <source>Identify the root cause</source>
-        <translation>Поиск первопричины</translation>
-    </message>
-    <message>
-        <source>Shows the evidence and which components are blocked or healthy. If the data is inconclusive, Gordian says so and suggests the next check.</source>
-        <translation>Gordian показывает подтверждающие данные, заблокированные и исправные компоненты. Если данных мало, сообщает об этом и предлагает следующую проверку.</translation>
-    </message>
-    <message>
-        <source>Review and fix</source>
-        <translation>Исправление</translation>
-    </message>
-    <message>
-        <source>Preview every step of a fix first. Gordian changes a node only after you confirm, and can roll back.</source>
-        <translation>Сначала вы видите все шаги исправления. Gordian изменяет узел только после подтверждения и может выполнить откат.</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::KnowledgePanel</name>
-    <message>
-        <source>Knowledge base</source>
-        <translation>База знаний</translation>
-    </message>
-    <message>
-        <source>Knowledge packs</source>
-        <translation>Пакеты знаний</translation>
-    </message>
-    <message>
-        <source>The knowledge pack in %1 needs approval to run these commands as root on your nodes:</source>
-        <translation>Пакету знаний в %1 нужно разрешение на запуск этих команд от root на ваших узлах:</translation>
-    </message>
-    <message>
-        <source>Approve these commands</source>
-        <translation>Разрешить эти команды</translation>
-    </message>
-    <message>
-        <source>Approved. The commands will run starting with the next diagnosis.</source>
-        <translation>Разрешено. Команды будут выполняться со следующей диагностики.</translation>
-    </message>
-    <message>
-        <source>Pack</source>
-        <translation>Пакет</translation>
-    </message>
-    <message>
-        <source>Causes</source>
-        <translation>Причины</translation>
-    </message>
-    <message>
-        <source>Checks</source>
-        <translation>Проверки</translation>
-    </message>
-    <message>
-        <source>Signatures</source>
-        <translation>Сигнатуры</translation>
-    </message>
-    <message>
-        <source>Source</source>
-        <translation>Источник</translation>
-    </message>
-    <message>
-        <source>built-in, %1</source>
-        <translation>встроенный, %1</translation>
-    </message>
-    <message>
-        <source>Not loaded due to errors</source>
-        <translation>Не загружено из-за ошибок</translation>
-    </message>
-    <message>
-        <source>Put custom packs in %1. They are loaded at the next start.</source>
-        <translation>Поместите свои пакеты в %1. Они загрузятся при следующем запуске.</translation>
-    </message>
-    <message>
-        <source>Open directory</source>
-        <translation>Открыть каталог</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::MainWindow</name>
-    <message>
-        <source>Report saved to %1.</source>
-        <translation>Отчёт сохранён в %1.</translation>
-    </message>
-    <message>
-        <source>Gordian</source>
-        <translation>Gordian</translation>
-    </message>
-    <message>
-        <source>The knowledge pack in %1 is not approved, so its commands do not run.</source>
-        <translation>Пакет знаний в %1 не одобрен, поэтому его команды не выполняются.</translation>
-    </message>
-    <message>
-        <source>Review</source>
-        <translation>Просмотреть</translation>
-    </message>
-    <message>
-        <source>Case %1</source>
-        <translation>Диагностика от %1</translation>
-    </message>
-    <message>
-        <source>Gordian will exit after the current step. Close the window again to exit now.</source>
-        <translation>Gordian закроется после текущего шага. Чтобы выйти сразу, закройте окно ещё раз.</translation>
-    </message>
-    <message>
-        <source>A fix is in progress. Wait for it to finish, or stop it first.</source>
-        <translation>Выполняется исправление. Дождитесь завершения или остановите его.</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::MessageBar</name>
-    <message>
-        <source>Close</source>
-        <translation>Закрыть</translation>
-    </message>
-    <message>
-        <source>Close this message</source>
-        <translation>Закрыть сообщение</translation>
-    </message>
-    <message>
-        <source>Done</source>
-        <translation>Готово</translation>
-    </message>
-    <message>
-        <source>Notice</source>
-        <translation>Уведомление</translation>
-    </message>
-    <message>
-        <source>Error</source>
-        <translation>Ошибка</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::NodeDetail</name>
-    <message>
-        <source>Save log…</source>
-        <translation>Сохранить лог…</translation>
-    </message>
-    <message>
-        <source>Save the connection log</source>
-        <translation>Сохранить лог подключения</translation>
-    </message>
-    <message>
-        <source>These settings were ignored because they are allowed only in your own SSH config: %1. Add the ones you trust to ~/.ssh/config.</source>
-        <translation>Пропущены параметры, допустимые только в вашей собственной конфигурации SSH: %1. Добавьте те, которым доверяете, в ~/.ssh/config.</translation>
-    </message>
-    <message>
-        <source>known:   %1 %2
-offered: %3 %4
-file:    %5, line %6</source>
-        <translation>известен: %1 %2
-получен:  %3 %4
-файл:     %5, строка %6</translation>
-    </message>
-    <message>
-        <source>authenticated with %1, RTT %2</source>
-        <translation>аутентификация: %1, RTT %2</translation>
-    </message>
-    <message>
-        <source>Some commands require root. Enter your sudo password, or ask the node's administrator to add these sudoers lines:</source>
-        <translation>Для части команд нужен root. Введите пароль sudo или попросите администратора узла добавить в sudoers эти строки:</translation>
-    </message>
-    <message>
-        <source>&amp;Use sudo…</source>
-        <translation>Через s&amp;udo…</translation>
-    </message>
-    <message>
-        <source>Prompt for the sudo password and collect data again</source>
-        <translation>Запросить пароль sudo и повторить сбор данных</translation>
-    </message>
-    <message>
-        <source>Re&amp;try</source>
-        <translation>Пов&amp;торить</translation>
-    </message>
-    <message>
-        <source>Retry this node</source>
-        <translation>Повторить для этого узла</translation>
-    </message>
-    <message>
-        <source>Remove</source>
-        <translation>Убрать</translation>
-    </message>
-    <message>
-        <source>Remove this node from the case</source>
-        <translation>Убрать этот узел из диагностики</translation>
-    </message>
-    <message>
-        <source>Copy</source>
-        <translation>Копировать</translation>
-    </message>
-    <message>
-        <source>Copy node details</source>
-        <translation>Копировать сведения об узле</translation>
-    </message>
-    <message>
-        <source>Logged in as %1</source>
-        <translation>Вход выполнен: %1</translation>
-    </message>
-    <message>
-        <source>Logged in as %1, %2</source>
-        <translation>Вход выполнен: %1, %2</translation>
-    </message>
-    <message>
-        <source>Logged in, %1</source>
-        <translation>Вход выполнен, %1</translation>
-    </message>
-    <message>
-        <source>Edit…</source>
-        <translation>Изменить…</translation>
-    </message>
-    <message>
-        <source>Edit user, address, key or jump hosts</source>
-        <translation>Изменить пользователя, адрес, ключ или jump-хосты</translation>
-    </message>
-    <message>
-        <source>Connection details</source>
-        <translation>Параметры подключения</translation>
-    </message>
-    <message>
-        <source>&amp;Run and connect</source>
-        <translation>Выполнить и подкл&amp;ючиться</translation>
-    </message>
-    <message>
-        <source>Run this command locally and connect through it</source>
-        <translation>Выполнить эту команду локально и подключиться через неё</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::NodesPanel</name>
-    <message numerus="yes">
-        <source>%n node(s)</source>
-        <translation>
-            <numerusform>%n узел</numerusform>
-            <numerusform>%n узла</numerusform>
-            <numerusform>%n узлов</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Node status</source>
-        <translation>Статус узлов</translation>
-    </message>
     <message>
-        <source>&amp;Stop</source>
-        <translation>&amp;Остановить</translation>
-    </message>
-    <message>
-        <source>Stop and keep collected data</source>
-        <translation>Остановить, сохранив собранные данные</translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Collect again from %n node(s)</source>
-        <translation>
-            <numerusform>Повторить с&amp;бор с %n узла</numerusform>
-            <numerusform>Повторить с&amp;бор с %n узлов</numerusform>
-            <numerusform>Повторить с&amp;бор с %n узлов</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>&amp;Connect to %n node(s) and collect</source>
-        <translation>
-            <numerusform>Подключиться к %n узлу и начать с&amp;бор</numerusform>
-            <numerusform>Подключиться к %n узлам и начать с&amp;бор</numerusform>
-            <numerusform>Подключиться к %n узлам и начать с&amp;бор</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::OtherSourcesPanel</name>
-    <message>
-        <source>Or without connecting</source>
-        <translation>Или без подключения</translation>
-    </message>
-    <message>
-        <source>&amp;Paste text or logs</source>
-        <translation>Вставить текст или ло&amp;ги</translation>
-    </message>
-    <message>
-        <source>crictl or journalctl output, or YAML, from a ticket or forum</source>
-        <translation>Вывод crictl, journalctl или YAML из тикета или с форума</translation>
-    </message>
-    <message>
-        <source>&amp;Try the demo node</source>
-        <translation>Запустить де&amp;мо</translation>
-    </message>
-    <message>
-        <source>A local demo of a broken control plane, using real SSH</source>
-        <translation>Локальное демо сбоя control plane с подключением по SSH</translation>
-    </message>
-    <message>
-        <source>Case file, report, sos report or other support bundle</source>
-        <translation>Файл диагностики, отчёт, sos report или другой архив</translation>
-    </message>
-    <message>
-        <source>Save a script, run it on the node, then open its output</source>
-        <translation>Сохраните скрипт, запустите на узле и откройте вывод</translation>
-    </message>
-    <message>
-        <source>Ope&amp;n a file</source>
-        <translation>Откр&amp;ыть файл</translation>
-    </message>
-    <message>
-        <source>&amp;Unreachable node</source>
-        <translation>&amp;Недоступный узел</translation>
-    </message>
-    <message>
-        <source>A recording of a broken control plane</source>
-        <translation>Запись сбоя control plane</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::PastePanel</name>
-    <message>
-        <source>Paste output or logs</source>
-        <translation>Вставьте вывод или логи</translation>
-    </message>
-    <message>
-        <source>Any mix of crictl, journalctl or kubectl output, logs and YAML, or an entire forum post. Formats are detected automatically.</source>
-        <translation>Вывод crictl, journalctl или kubectl, логи и YAML в любом порядке либо сообщение с форума целиком. Формат определяется автоматически.</translation>
-    </message>
-    <message>
-        <source>Text to analyze</source>
-        <translation>Текст для анализа</translation>
-    </message>
-    <message>
-        <source>Analy&amp;ze</source>
-        <translation>Анали&amp;зировать</translation>
-    </message>
-    <message>
-        <source>Analyze the pasted text</source>
-        <translation>Анализировать вставленный текст</translation>
-    </message>
-    <message>
-        <source>Back</source>
-        <translation>Назад</translation>
-    </message>
-    <message>
-        <source>Back without analyzing</source>
-        <translation>Назад без анализа</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::NavRail</name>
-    <message>
-        <source>needs input</source>
-        <translation>ожидает ввода</translation>
-    </message>
-    <message>
-        <source>authenticating</source>
-        <translation>аутентификация</translation>
-    </message>
-    <message>
-        <source>done</source>
-        <translation>готово</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n cause(s)</source>
-        <translation>
-            <numerusform>%n причина</numerusform>
-            <numerusform>%n причины</numerusform>
-            <numerusform>%n причин</numerusform>
-        </translation>
+        <source>Filter (/)</source>
+        <translation>Фильтр (/)</translation>
     </message>
     <message>
-        <source>ready</source>
-        <translation>готов</translation>
+        <source>Filter findings</source>
+        <translation>Фильтр результатов</translation>
     </message>
     <message>
-        <source>Connect</source>
-        <translation>Подключение</translation>
+        <source>Include healthy</source>
+        <translation>Включая исправные</translation>
     </message>
     <message>
-        <source>Collect</source>
-        <translation>Сбор данных</translation>
+        <source>Also show checks that passed</source>
+        <translation>Показывать также пройденные проверки</translation>
     </message>
     <message>
         <source>Findings</source>
         <translation>Результаты</translation>
     </message>
     <message>
-        <source>Fixes</source>
-        <translation>Исправление</translation>
+        <source>Findings shown</source>
+        <translation>Показано результатов</translation>
     </message>
     <message>
-        <source>Report</source>
-        <translation>Отчёт</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>Узлы</translation>
-    </message>
-    <message>
-        <source>Node health</source>
-        <translation>Состояние узлов</translation>
-    </message>
-    <message>
-        <source>Navigation</source>
-        <translation>Навигация</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n command(s)</source>
-        <translation>
-            <numerusform>%n команда</numerusform>
-            <numerusform>%n команды</numerusform>
-            <numerusform>%n команд</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>stopped</source>
-        <translation>остановка</translation>
-    </message>
-    <message>
-        <source>manual</source>
-        <translation>вручную</translation>
-    </message>
-    <message>
-        <source>available</source>
-        <translation>есть</translation>
+        <source>No issues found</source>
+        <translation>Проблем не найдено</translation>
     </message>
 </context>
 <context>
-    <name>gordian::ui::FixesPage</name>
+    <name>gordian::ui::FindingsStack</name>
     <message>
-        <source>Steps</source>
-        <translation>Шаги</translation>
+        <source>No findings yet</source>
+        <translation>Результатов пока нет</translation>
     </message>
     <message>
-        <source>Nothing to fix yet</source>
-        <translation>Исправлений пока нет</translation>
-    </message>
-    <message>
-        <source>Once a root cause is found, the steps to fix it and their risks appear here.</source>
-        <translation>Когда первопричина будет найдена, здесь появятся шаги исправления и их риски.</translation>
+        <source>Failures, root causes, evidence and next steps appear here. Connect to a node, paste a log or open a file first.</source>
+        <translation>Здесь появятся сбои, первопричины, подтверждения и следующие шаги. Подключитесь к узлу, вставьте лог или откройте файл.</translation>
     </message>
     <message>
         <source>Go to &amp;Connect</source>
         <translation>К подкл&amp;ючению</translation>
     </message>
     <message>
-        <source>No root cause found</source>
-        <translation>Первопричина не найдена</translation>
+        <source>Go to Connect</source>
+        <translation>К подключению</translation>
     </message>
     <message>
-        <source>See Findings for what was checked, what was ruled out and what to check next.</source>
-        <translation>Что проверено, что исключено и что проверить дальше — в разделе «Результаты».</translation>
+        <source>&amp;Try the demo node</source>
+        <translation>Запустить де&amp;мо</translation>
     </message>
     <message>
-        <source>Show f&amp;indings</source>
-        <translation>Показать &amp;результаты</translation>
+        <source>Try the demo node</source>
+        <translation>Запустить демо</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::FindingsView</name>
+    <message>
+        <source>Timeline</source>
+        <translation>Хронология</translation>
     </message>
     <message>
-        <source>No fix steps for this cause yet. See Findings for evidence and references.</source>
-        <translation>Для этой причины пока нет шагов исправления. Подтверждения и источники — в разделе «Результаты».</translation>
+        <source>Findings</source>
+        <translation>Результаты</translation>
     </message>
     <message>
-        <source>Causes</source>
-        <translation>Причины</translation>
+        <source>Timeline and findings</source>
+        <translation>Хронология и результаты</translation>
     </message>
     <message>
-        <source>Collect &amp;again</source>
-        <translation>Повторить с&amp;бор</translation>
+        <source>Show text</source>
+        <translation>Показать текст</translation>
     </message>
     <message>
-        <source>Show evi&amp;dence</source>
-        <translation>По&amp;дтверждения</translation>
+        <source>Show graph</source>
+        <translation>Показать граф</translation>
     </message>
     <message>
-        <source>Copy all as &amp;Markdown</source>
-        <translation>Копировать всё как &amp;Markdown</translation>
+        <source>Hide details</source>
+        <translation>Скрыть детали</translation>
     </message>
     <message>
-        <source>Copy all steps as Markdown</source>
-        <translation>Копировать все шаги как Markdown</translation>
-    </message>
-    <message>
-        <source>Or fix it manually, step by step</source>
-        <translation>Или вручную, по шагам</translation>
-    </message>
-    <message>
-        <source>Possible cause only. Confirm it before making changes.</source>
-        <translation>Это лишь возможная причина. Подтвердите её, прежде чем вносить изменения.</translation>
-    </message>
-    <message>
-        <source>Target node</source>
-        <translation>Целевой узел</translation>
-    </message>
-    <message>
-        <source>On %1</source>
-        <translation>На %1</translation>
-    </message>
-    <message>
-        <source>Open &amp;terminal on this node</source>
-        <translation>Открыть &amp;терминал на узле</translation>
-    </message>
-    <message>
-        <source>&amp;Watch until healthy</source>
-        <translation>&amp;Наблюдать до восстановления</translation>
-    </message>
-    <message>
-        <source>Preview: %1</source>
-        <translation>Предпросмотр: %1</translation>
-    </message>
-    <message>
-        <source>&amp;Copy cause</source>
-        <translation>&amp;Копировать причину</translation>
+        <source>Show details</source>
+        <translation>Показать детали</translation>
     </message>
 </context>
 <context>
@@ -1335,29 +1498,6 @@ file:    %5, line %6</source>
     <message>
         <source>Automated fix: %1</source>
         <translation>Автоматическое исправление: %1</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::FixRunSidebar</name>
-    <message>
-        <source>Risks</source>
-        <translation>Риски</translation>
-    </message>
-    <message>
-        <source>Backup location</source>
-        <translation>Резервная копия</translation>
-    </message>
-    <message>
-        <source>Rollback</source>
-        <translation>Откат</translation>
-    </message>
-    <message>
-        <source>Checking the result</source>
-        <translation>Проверка результата</translation>
-    </message>
-    <message>
-        <source>Gordian verifies the fix on the node and rolls it back if verification fails. It then collects data again and compares the results.</source>
-        <translation>Gordian проверяет исправление на узле и при неудаче откатывает его. Затем повторяет сбор данных и сравнивает результаты.</translation>
     </message>
 </context>
 <context>
@@ -1495,6 +1635,29 @@ file:    %5, line %6</source>
     <message>
         <source>Further output is not shown.</source>
         <translation>Дальнейший вывод не показан.</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::FixRunSidebar</name>
+    <message>
+        <source>Risks</source>
+        <translation>Риски</translation>
+    </message>
+    <message>
+        <source>Backup location</source>
+        <translation>Резервная копия</translation>
+    </message>
+    <message>
+        <source>Rollback</source>
+        <translation>Откат</translation>
+    </message>
+    <message>
+        <source>Checking the result</source>
+        <translation>Проверка результата</translation>
+    </message>
+    <message>
+        <source>Gordian verifies the fix on the node and rolls it back if verification fails. It then collects data again and compares the results.</source>
+        <translation>Gordian проверяет исправление на узле и при неудаче откатывает его. Затем повторяет сбор данных и сравнивает результаты.</translation>
     </message>
 </context>
 <context>
@@ -1642,6 +1805,1056 @@ file:    %5, line %6</source>
     <message>
         <source>Click Roll back. The demo node runs in a temporary directory; nothing else on this computer is changed.</source>
         <translation>Нажмите «Откатить». Демо-узел работает во временном каталоге; больше ничего на этом компьютере не меняется.</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::FixesPage</name>
+    <message>
+        <source>Steps</source>
+        <translation>Шаги</translation>
+    </message>
+    <message>
+        <source>Nothing to fix yet</source>
+        <translation>Исправлений пока нет</translation>
+    </message>
+    <message>
+        <source>Once a root cause is found, the steps to fix it and their risks appear here.</source>
+        <translation>Когда первопричина будет найдена, здесь появятся шаги исправления и их риски.</translation>
+    </message>
+    <message>
+        <source>Go to &amp;Connect</source>
+        <translation>К подкл&amp;ючению</translation>
+    </message>
+    <message>
+        <source>No root cause found</source>
+        <translation>Первопричина не найдена</translation>
+    </message>
+    <message>
+        <source>See Findings for what was checked, what was ruled out and what to check next.</source>
+        <translation>Что проверено, что исключено и что проверить дальше — в разделе «Результаты».</translation>
+    </message>
+    <message>
+        <source>Show f&amp;indings</source>
+        <translation>Показать &amp;результаты</translation>
+    </message>
+    <message>
+        <source>No fix steps for this cause yet. See Findings for evidence and references.</source>
+        <translation>Для этой причины пока нет шагов исправления. Подтверждения и источники — в разделе «Результаты».</translation>
+    </message>
+    <message>
+        <source>Causes</source>
+        <translation>Причины</translation>
+    </message>
+    <message>
+        <source>Collect &amp;again</source>
+        <translation>Повторить с&amp;бор</translation>
+    </message>
+    <message>
+        <source>Show evi&amp;dence</source>
+        <translation>По&amp;дтверждения</translation>
+    </message>
+    <message>
+        <source>Copy all as &amp;Markdown</source>
+        <translation>Копировать всё как &amp;Markdown</translation>
+    </message>
+    <message>
+        <source>Copy all steps as Markdown</source>
+        <translation>Копировать все шаги как Markdown</translation>
+    </message>
+    <message>
+        <source>Or fix it manually, step by step</source>
+        <translation>Или вручную, по шагам</translation>
+    </message>
+    <message>
+        <source>Possible cause only. Confirm it before making changes.</source>
+        <translation>Это лишь возможная причина. Подтвердите её, прежде чем вносить изменения.</translation>
+    </message>
+    <message>
+        <source>Target node</source>
+        <translation>Целевой узел</translation>
+    </message>
+    <message>
+        <source>On %1</source>
+        <translation>На %1</translation>
+    </message>
+    <message>
+        <source>Open &amp;terminal on this node</source>
+        <translation>Открыть &amp;терминал на узле</translation>
+    </message>
+    <message>
+        <source>&amp;Watch until healthy</source>
+        <translation>&amp;Наблюдать до восстановления</translation>
+    </message>
+    <message>
+        <source>Preview: %1</source>
+        <translation>Предпросмотр: %1</translation>
+    </message>
+    <message>
+        <source>&amp;Copy cause</source>
+        <translation>&amp;Копировать причину</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::GapsPanel</name>
+    <message>
+        <source>Retry with s&amp;udo…</source>
+        <translation>Повторить с &amp;sudo…</translation>
+    </message>
+    <message>
+        <source>Prompt for the sudo password and collect data again</source>
+        <translation>Запросить пароль sudo и повторить сбор данных</translation>
+    </message>
+    <message>
+        <source>may affect the diagnosis</source>
+        <translation>может повлиять на результат диагностики</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Узел</translation>
+    </message>
+    <message>
+        <source>Check</source>
+        <translation>Проверка</translation>
+    </message>
+    <message>
+        <source>Reason not checked</source>
+        <translation>Почему не проверено</translation>
+    </message>
+    <message numerus="yes">
+        <source>No data from %n command(s)</source>
+        <translation>
+            <numerusform>Нет данных от %n команды</numerusform>
+            <numerusform>Нет данных от %n команд</numerusform>
+            <numerusform>Нет данных от %n команд</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::GraphListModel</name>
+    <message>
+        <source>%1 (apparent dependency)</source>
+        <translation>%1 (мнимая зависимость)</translation>
+    </message>
+    <message>
+        <source>Component</source>
+        <translation>Компонент</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Узел</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Статус</translation>
+    </message>
+    <message>
+        <source>Depends on</source>
+        <translation>Зависит от</translation>
+    </message>
+    <message>
+        <source>%1 (circular)</source>
+        <translation>%1 (цикл)</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::GraphPanel</name>
+    <message>
+        <source>List</source>
+        <translation>Список</translation>
+    </message>
+    <message>
+        <source>Show components as a list</source>
+        <translation>Показать компоненты в виде списка</translation>
+    </message>
+    <message>
+        <source>Fit</source>
+        <translation>По размеру</translation>
+    </message>
+    <message>
+        <source>Zoom to fit (0)</source>
+        <translation>Показать весь граф (0)</translation>
+    </message>
+    <message>
+        <source>+</source>
+        <comment>zoom in</comment>
+        <translation>+</translation>
+    </message>
+    <message>
+        <source>Zoom in (+)</source>
+        <translation>Увеличить (+)</translation>
+    </message>
+    <message>
+        <source>−</source>
+        <comment>zoom out</comment>
+        <translation>−</translation>
+    </message>
+    <message>
+        <source>Zoom out (−)</source>
+        <translation>Уменьшить (−)</translation>
+    </message>
+    <message>
+        <source>Component list</source>
+        <translation>Список компонентов</translation>
+    </message>
+    <message>
+        <source>Graph</source>
+        <translation>Граф</translation>
+    </message>
+    <message>
+        <source>Show components as a graph</source>
+        <translation>Показать компоненты в виде графа</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::GraphView</name>
+    <message>
+        <source>%1 only appears to depend on %2. %3</source>
+        <translation>%1 лишь на первый взгляд зависит от %2. %3</translation>
+    </message>
+    <message>
+        <source>%1 depends on %2. %3</source>
+        <translation>%1 зависит от %2. %3</translation>
+    </message>
+    <message>
+        <source>Component graph</source>
+        <translation>Граф компонентов</translation>
+    </message>
+    <message>
+        <source>Building the graph…</source>
+        <translation>Построение графа…</translation>
+    </message>
+    <message>
+        <source>No components have been checked yet.</source>
+        <translation>Компоненты ещё не проверялись.</translation>
+    </message>
+    <message>
+        <source>%1 depends on %2, creating a cycle. %3</source>
+        <translation>%1 зависит от %2, образуя цикл. %3</translation>
+    </message>
+    <message>
+        <source>%1 is affected by %2. %3</source>
+        <translation>%1: источник проблемы — %2. %3</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::HostKeyModel</name>
+    <message>
+        <source>If you trust the key, it is saved to %1</source>
+        <translation>После подтверждения ключ будет сохранён в %1</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::HostKeysPanel</name>
+    <message numerus="yes">
+        <source>%n unknown host key(s)</source>
+        <translation>
+            <numerusform>%n неизвестный ключ хоста</numerusform>
+            <numerusform>%n неизвестных ключа хостов</numerusform>
+            <numerusform>%n неизвестных ключей хостов</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Verify the fingerprint on the node&apos;s console or with your provider:
+ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub
+Trusted keys are saved to known_hosts; nothing is sent until then.</source>
+        <translation>Сверьте отпечаток в консоли узла или у провайдера:
+ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub
+Принятые ключи сохраняются в known_hosts; до этого ничего не отправляется.</translation>
+    </message>
+    <message>
+        <source>Unknown host keys</source>
+        <translation>Неизвестные ключи хостов</translation>
+    </message>
+    <message>
+        <source>S&amp;elect all</source>
+        <translation>&amp;Выбрать все</translation>
+    </message>
+    <message>
+        <source>Select all keys</source>
+        <translation>Выбрать все ключи</translation>
+    </message>
+    <message>
+        <source>&amp;Do not connect</source>
+        <translation>Н&amp;е подключаться</translation>
+    </message>
+    <message>
+        <source>Reject these keys and do not connect</source>
+        <translation>Отклонить ключи и не подключаться</translation>
+    </message>
+    <message>
+        <source>Select keys to trust</source>
+        <translation>Выберите доверенные ключи</translation>
+    </message>
+    <message numerus="yes">
+        <source>T&amp;rust %n and connect</source>
+        <translation>
+            <numerusform>&amp;Принять %n и подключиться</numerusform>
+            <numerusform>&amp;Принять %n и подключиться</numerusform>
+            <numerusform>&amp;Принять %n и подключиться</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::HowItWorksPanel</name>
+    <message>
+        <source>How it works</source>
+        <translation>Как это работает</translation>
+    </message>
+    <message>
+        <source>Connect over SSH</source>
+        <translation>Подключение по SSH</translation>
+    </message>
+    <message>
+        <source>Uses your SSH agent, keys or password. Works when the Kubernetes API is down. Host keys are always verified.</source>
+        <translation>Вход через SSH-агент, по ключу или паролю. Работает, даже если Kubernetes API недоступен. Ключи хостов проверяются всегда.</translation>
+    </message>
+    <message>
+        <source>Collect data (read-only)</source>
+        <translation>Сбор данных (только чтение)</translation>
+    </message>
+    <message>
+        <source>One read-only script runs on each node, with a timeout on every command. Nothing is installed or written there. Keys and Secrets stay on the node.</source>
+        <translation>На каждом узле один скрипт читает данные; у всех команд есть таймаут. Ничего не устанавливается и не записывается. Ключи и объекты Secret остаются на узле.</translation>
+    </message>
+    <message>
+        <source>Identify the root cause</source>
+        <translation>Поиск первопричины</translation>
+    </message>
+    <message>
+        <source>Shows the evidence and which components are blocked or healthy. If the data is inconclusive, Gordian says so and suggests the next check.</source>
+        <translation>Gordian показывает подтверждающие данные, заблокированные и исправные компоненты. Если данных мало, сообщает об этом и предлагает следующую проверку.</translation>
+    </message>
+    <message>
+        <source>Review and fix</source>
+        <translation>Исправление</translation>
+    </message>
+    <message>
+        <source>Preview every step of a fix first. Gordian changes a node only after you confirm, and can roll back.</source>
+        <translation>Сначала вы видите все шаги исправления. Gordian изменяет узел только после подтверждения и может выполнить откат.</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::Inspector</name>
+    <message>
+        <source>Back to overview</source>
+        <translation>Назад к обзору</translation>
+    </message>
+    <message>
+        <source>Details</source>
+        <translation>Подробности</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>Назад</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::InterimVerdict</name>
+    <message>
+        <source>Show f&amp;indings</source>
+        <translation>Показать &amp;результаты</translation>
+    </message>
+    <message>
+        <source>Show findings</source>
+        <translation>Показать результаты</translation>
+    </message>
+    <message>
+        <source>Retry all nodes that could not be diagnosed</source>
+        <translation>Повторить для всех узлов, где диагностика не удалась</translation>
+    </message>
+    <message>
+        <source>Re&amp;try all</source>
+        <translation>Пов&amp;торить для всех</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::KnowledgePanel</name>
+    <message>
+        <source>Knowledge base</source>
+        <translation>База знаний</translation>
+    </message>
+    <message>
+        <source>Knowledge packs</source>
+        <translation>Пакеты знаний</translation>
+    </message>
+    <message>
+        <source>The knowledge pack in %1 needs approval to run these commands as root on your nodes:</source>
+        <translation>Пакету знаний в %1 нужно разрешение на запуск этих команд от root на ваших узлах:</translation>
+    </message>
+    <message>
+        <source>Approve these commands</source>
+        <translation>Разрешить эти команды</translation>
+    </message>
+    <message>
+        <source>Approved. The commands will run starting with the next diagnosis.</source>
+        <translation>Разрешено. Команды будут выполняться со следующей диагностики.</translation>
+    </message>
+    <message>
+        <source>Pack</source>
+        <translation>Пакет</translation>
+    </message>
+    <message>
+        <source>Causes</source>
+        <translation>Причины</translation>
+    </message>
+    <message>
+        <source>Checks</source>
+        <translation>Проверки</translation>
+    </message>
+    <message>
+        <source>Signatures</source>
+        <translation>Сигнатуры</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>Источник</translation>
+    </message>
+    <message>
+        <source>built-in, %1</source>
+        <translation>встроенный, %1</translation>
+    </message>
+    <message>
+        <source>Not loaded due to errors</source>
+        <translation>Не загружено из-за ошибок</translation>
+    </message>
+    <message>
+        <source>Put custom packs in %1. They are loaded at the next start.</source>
+        <translation>Поместите свои пакеты в %1. Они загрузятся при следующем запуске.</translation>
+    </message>
+    <message>
+        <source>Open directory</source>
+        <translation>Открыть каталог</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::LoginOptions</name>
+    <message>
+        <source>Select a private key</source>
+        <translation>Выберите закрытый ключ</translation>
+    </message>
+    <message>
+        <source>All files (*)</source>
+        <translation>Все файлы (*)</translation>
+    </message>
+    <message>
+        <source>Login &amp;options</source>
+        <translation>Параметры в&amp;хода</translation>
+    </message>
+    <message>
+        <source>Login options</source>
+        <translation>Параметры входа</translation>
+    </message>
+    <message>
+        <source>Key file, jump hosts, privileges on the node</source>
+        <translation>Файл ключа, jump-хосты, права на узле</translation>
+    </message>
+    <message>
+        <source>&amp;Key file</source>
+        <translation>Файл &amp;ключа</translation>
+    </message>
+    <message>
+        <source>Private key file</source>
+        <translation>Файл закрытого ключа</translation>
+    </message>
+    <message>
+        <source>agent and ssh config</source>
+        <translation>агент и ssh config</translation>
+    </message>
+    <message>
+        <source>Browse…</source>
+        <translation>Обзор…</translation>
+    </message>
+    <message>
+        <source>Select a key file</source>
+        <translation>Выбрать файл ключа</translation>
+    </message>
+    <message>
+        <source>&amp;Jump hosts</source>
+        <translation>&amp;Jump-хосты</translation>
+    </message>
+    <message>
+        <source>Jump hosts, in connection order</source>
+        <translation>Jump-хосты в порядке подключения</translation>
+    </message>
+    <message>
+        <source>ops@bastion, ops@inner:2222</source>
+        <translation>ops@bastion, ops@inner:2222</translation>
+    </message>
+    <message>
+        <source>P&amp;rivileges</source>
+        <translation>П&amp;рава</translation>
+    </message>
+    <message>
+        <source>Privileges on the node</source>
+        <translation>Права на узле</translation>
+    </message>
+    <message>
+        <source>Passwordless sudo</source>
+        <translation>sudo без пароля</translation>
+    </message>
+    <message>
+        <source>sudo with password prompt</source>
+        <translation>sudo с запросом пароля</translation>
+    </message>
+    <message>
+        <source>No sudo</source>
+        <translation>Без sudo</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::MainWindow</name>
+    <message>
+        <source>Report saved to %1.</source>
+        <translation>Отчёт сохранён в %1.</translation>
+    </message>
+    <message>
+        <source>Gordian</source>
+        <translation>Gordian</translation>
+    </message>
+    <message>
+        <source>The knowledge pack in %1 is not approved, so its commands do not run.</source>
+        <translation>Пакет знаний в %1 не одобрен, поэтому его команды не выполняются.</translation>
+    </message>
+    <message>
+        <source>Review</source>
+        <translation>Просмотреть</translation>
+    </message>
+    <message>
+        <source>Case %1</source>
+        <translation>Диагностика от %1</translation>
+    </message>
+    <message>
+        <source>Gordian will exit after the current step. Close the window again to exit now.</source>
+        <translation>Gordian закроется после текущего шага. Чтобы выйти сразу, закройте окно ещё раз.</translation>
+    </message>
+    <message>
+        <source>A fix is in progress. Wait for it to finish, or stop it first.</source>
+        <translation>Выполняется исправление. Дождитесь завершения или остановите его.</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::MessageBar</name>
+    <message>
+        <source>Close</source>
+        <translation>Закрыть</translation>
+    </message>
+    <message>
+        <source>Close this message</source>
+        <translation>Закрыть сообщение</translation>
+    </message>
+    <message>
+        <source>Done</source>
+        <translation>Готово</translation>
+    </message>
+    <message>
+        <source>Notice</source>
+        <translation>Уведомление</translation>
+    </message>
+    <message>
+        <source>Error</source>
+        <translation>Ошибка</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::NavRail</name>
+    <message>
+        <source>needs input</source>
+        <translation>ожидает ввода</translation>
+    </message>
+    <message>
+        <source>authenticating</source>
+        <translation>аутентификация</translation>
+    </message>
+    <message>
+        <source>done</source>
+        <translation>готово</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n cause(s)</source>
+        <translation>
+            <numerusform>%n причина</numerusform>
+            <numerusform>%n причины</numerusform>
+            <numerusform>%n причин</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>ready</source>
+        <translation>готов</translation>
+    </message>
+    <message>
+        <source>Connect</source>
+        <translation>Подключение</translation>
+    </message>
+    <message>
+        <source>Collect</source>
+        <translation>Сбор данных</translation>
+    </message>
+    <message>
+        <source>Findings</source>
+        <translation>Результаты</translation>
+    </message>
+    <message>
+        <source>Fixes</source>
+        <translation>Исправление</translation>
+    </message>
+    <message>
+        <source>Report</source>
+        <translation>Отчёт</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Узлы</translation>
+    </message>
+    <message>
+        <source>Node health</source>
+        <translation>Состояние узлов</translation>
+    </message>
+    <message>
+        <source>Navigation</source>
+        <translation>Навигация</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n command(s)</source>
+        <translation>
+            <numerusform>%n команда</numerusform>
+            <numerusform>%n команды</numerusform>
+            <numerusform>%n команд</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>stopped</source>
+        <translation>остановка</translation>
+    </message>
+    <message>
+        <source>manual</source>
+        <translation>вручную</translation>
+    </message>
+    <message>
+        <source>available</source>
+        <translation>есть</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::NodeActions</name>
+    <message>
+        <source>Show &amp;findings</source>
+        <translation>Показать &amp;результаты</translation>
+    </message>
+    <message>
+        <source>&amp;Diagnose node</source>
+        <translation>Запустить &amp;диагностику</translation>
+    </message>
+    <message>
+        <source>Re&amp;try</source>
+        <translation>Пов&amp;торить</translation>
+    </message>
+    <message>
+        <source>&amp;Diagnose again</source>
+        <translation>Повторить &amp;диагностику</translation>
+    </message>
+    <message>
+        <source>&amp;Copy address</source>
+        <translation>&amp;Копировать адрес</translation>
+    </message>
+    <message>
+        <source>Edit user or &amp;address…</source>
+        <translation>&amp;Изменить пользователя или адрес…</translation>
+    </message>
+    <message>
+        <source>&amp;Remove from case</source>
+        <translation>&amp;Убрать из диагностики</translation>
+    </message>
+    <message>
+        <source>&amp;Open terminal</source>
+        <translation>&amp;Открыть терминал</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::NodeDelegate</name>
+    <message>
+        <source>Retry</source>
+        <translation>Повторить</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::NodeDetail</name>
+    <message>
+        <source>Save log…</source>
+        <translation>Сохранить лог…</translation>
+    </message>
+    <message>
+        <source>Save the connection log</source>
+        <translation>Сохранить лог подключения</translation>
+    </message>
+    <message>
+        <source>These settings were ignored because they are allowed only in your own SSH config: %1. Add the ones you trust to ~/.ssh/config.</source>
+        <translation>Пропущены параметры, допустимые только в вашей собственной конфигурации SSH: %1. Добавьте те, которым доверяете, в ~/.ssh/config.</translation>
+    </message>
+    <message>
+        <source>known:   %1 %2
+offered: %3 %4
+file:    %5, line %6</source>
+        <translation>известен: %1 %2
+получен:  %3 %4
+файл:     %5, строка %6</translation>
+    </message>
+    <message>
+        <source>authenticated with %1, RTT %2</source>
+        <translation>аутентификация: %1, RTT %2</translation>
+    </message>
+    <message>
+        <source>Some commands require root. Enter your sudo password, or ask the node&apos;s administrator to add these sudoers lines:</source>
+        <translation>Для части команд нужен root. Введите пароль sudo или попросите администратора узла добавить в sudoers эти строки:</translation>
+    </message>
+    <message>
+        <source>&amp;Use sudo…</source>
+        <translation>Через s&amp;udo…</translation>
+    </message>
+    <message>
+        <source>Prompt for the sudo password and collect data again</source>
+        <translation>Запросить пароль sudo и повторить сбор данных</translation>
+    </message>
+    <message>
+        <source>Re&amp;try</source>
+        <translation>Пов&amp;торить</translation>
+    </message>
+    <message>
+        <source>Retry this node</source>
+        <translation>Повторить для этого узла</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Убрать</translation>
+    </message>
+    <message>
+        <source>Remove this node from the case</source>
+        <translation>Убрать этот узел из диагностики</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>Копировать</translation>
+    </message>
+    <message>
+        <source>Copy node details</source>
+        <translation>Копировать сведения об узле</translation>
+    </message>
+    <message>
+        <source>Logged in as %1</source>
+        <translation>Вход выполнен: %1</translation>
+    </message>
+    <message>
+        <source>Logged in as %1, %2</source>
+        <translation>Вход выполнен: %1, %2</translation>
+    </message>
+    <message>
+        <source>Logged in, %1</source>
+        <translation>Вход выполнен, %1</translation>
+    </message>
+    <message>
+        <source>Edit…</source>
+        <translation>Изменить…</translation>
+    </message>
+    <message>
+        <source>Edit user, address, key or jump hosts</source>
+        <translation>Изменить пользователя, адрес, ключ или jump-хосты</translation>
+    </message>
+    <message>
+        <source>Connection details</source>
+        <translation>Параметры подключения</translation>
+    </message>
+    <message>
+        <source>&amp;Run and connect</source>
+        <translation>Выполнить и подкл&amp;ючиться</translation>
+    </message>
+    <message>
+        <source>Run this command locally and connect through it</source>
+        <translation>Выполнить эту команду локально и подключиться через неё</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::NodeEditor</name>
+    <message>
+        <source>Invalid address. Use host or host:port.</source>
+        <translation>Неверный адрес. Формат: host или host:port.</translation>
+    </message>
+    <message>
+        <source>Invalid username.</source>
+        <translation>Недопустимое имя пользователя.</translation>
+    </message>
+    <message>
+        <source>Enter jump hosts as [user@]host[:port], separated by commas.</source>
+        <translation>Укажите jump-хосты через запятую в формате [user@]host[:port].</translation>
+    </message>
+    <message>
+        <source>&amp;User</source>
+        <translation>По&amp;льзователь</translation>
+    </message>
+    <message>
+        <source>A&amp;ddress</source>
+        <translation>&amp;Адрес</translation>
+    </message>
+    <message>
+        <source>&amp;Key file</source>
+        <translation>Файл &amp;ключа</translation>
+    </message>
+    <message>
+        <source>&amp;Jump hosts</source>
+        <translation>&amp;Jump-хосты</translation>
+    </message>
+    <message>
+        <source>from ssh config</source>
+        <translation>из ssh config</translation>
+    </message>
+    <message>
+        <source>&amp;Save and connect</source>
+        <translation>Со&amp;хранить и подключиться</translation>
+    </message>
+    <message>
+        <source>Connect with these settings</source>
+        <translation>Подключиться с этими параметрами</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>Назад</translation>
+    </message>
+    <message>
+        <source>Back without saving</source>
+        <translation>Назад без сохранения</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::NodeOperations</name>
+    <message>
+        <source>Stopped following the log: %1 is unreachable.</source>
+        <translation>Обновление лога остановлено: узел %1 недоступен.</translation>
+    </message>
+    <message>
+        <source>Stopped following the log: %1 requires interactive login. Collect data again and respond to the login prompt.</source>
+        <translation>Обновление лога остановлено: %1 требует интерактивного входа. Повторите сбор данных и ответьте на запрос при входе.</translation>
+    </message>
+    <message>
+        <source>Gordian stopped following the log to limit load on %1. Click Follow to resume.</source>
+        <translation>Обновление лога остановлено автоматически, чтобы не нагружать %1. Для продолжения нажмите «Следить».</translation>
+    </message>
+    <message>
+        <source>The demo node is a recording and has no terminal. On a real node, this opens an SSH session.</source>
+        <translation>Демо-узел — это запись, терминала у него нет. Для реального узла откроется SSH-сеанс.</translation>
+    </message>
+    <message>
+        <source>%1 was imported from a file and has no connection details.</source>
+        <translation>Узел %1 загружен из файла, параметры подключения неизвестны.</translation>
+    </message>
+    <message>
+        <source>Cannot open a terminal on %1: a name in its connection settings cannot be passed to ssh safely.</source>
+        <translation>Не удалось открыть терминал на %1: одно из имён в параметрах подключения нельзя безопасно передать ssh.</translation>
+    </message>
+    <message>
+        <source>No terminal found. Set the TERMINAL environment variable.</source>
+        <translation>Терминал не найден. Задайте переменную окружения TERMINAL.</translation>
+    </message>
+    <message>
+        <source>Could not open a terminal with ssh. Command copied to the clipboard: %1</source>
+        <translation>Не удалось открыть терминал с ssh. Команда скопирована в буфер обмена: %1</translation>
+    </message>
+    <message>
+        <source>A fix is in progress. Wait for it to finish.</source>
+        <translation>Выполняется исправление. Дождитесь завершения.</translation>
+    </message>
+    <message>
+        <source>Cannot restart %1: it is not a service or static pod on %2.</source>
+        <translation>Нельзя перезапустить %1: на %2 нет такой службы или статического пода.</translation>
+    </message>
+    <message>
+        <source>Restart of %1 requested</source>
+        <translation>Запрошен перезапуск %1</translation>
+    </message>
+    <message>
+        <source>Restart %1 and watch</source>
+        <translation>Перезапустить %1 и наблюдать</translation>
+    </message>
+    <message>
+        <source>No files are changed. If the component does not come up, it is restarted once more. The node is then watched until healthy.</source>
+        <translation>Файлы не изменяются. Если компонент не запустится, он будет перезапущен ещё раз. Затем Gordian наблюдает за узлом до восстановления.</translation>
+    </message>
+    <message>
+        <source>Restart %1.</source>
+        <translation>Перезапустить %1.</translation>
+    </message>
+    <message>
+        <source>%1 is running</source>
+        <translation>%1 работает</translation>
+    </message>
+    <message>
+        <source>%1 is healthy: two consecutive checks passed.</source>
+        <translation>Узел %1 исправен: пройдены две проверки подряд.</translation>
+    </message>
+    <message numerus="yes">
+        <source>The watched issues on %1 are resolved. Remaining: %n pre-existing issue(s).</source>
+        <translation>
+            <numerusform>Отслеживаемые проблемы на %1 устранены. Осталась %n прежняя проблема.</numerusform>
+            <numerusform>Отслеживаемые проблемы на %1 устранены. Остались %n прежние проблемы.</numerusform>
+            <numerusform>Отслеживаемые проблемы на %1 устранены. Осталось %n прежних проблем.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Stopped watching %1: still unhealthy after %2 minutes. See Findings.</source>
+        <translation>Наблюдение за %1 остановлено: узел не восстановился за %2 мин. См. «Результаты».</translation>
+    </message>
+    <message>
+        <source>Stopped watching %1: the node is still not responding after %2 minutes.</source>
+        <translation>Наблюдение за %1 остановлено: прошло %2 мин, а узел не отвечает.</translation>
+    </message>
+    <message>
+        <source>Stopped watching %1: could not diagnose the node. See the Connect page for details.</source>
+        <translation>Наблюдение за %1 остановлено: диагностика не удалась. Причина — в разделе «Подключение».</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::NodesPanel</name>
+    <message numerus="yes">
+        <source>%n node(s)</source>
+        <translation>
+            <numerusform>%n узел</numerusform>
+            <numerusform>%n узла</numerusform>
+            <numerusform>%n узлов</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Node status</source>
+        <translation>Статус узлов</translation>
+    </message>
+    <message>
+        <source>&amp;Stop</source>
+        <translation>&amp;Остановить</translation>
+    </message>
+    <message>
+        <source>Stop and keep collected data</source>
+        <translation>Остановить, сохранив собранные данные</translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Collect again from %n node(s)</source>
+        <translation>
+            <numerusform>Повторить с&amp;бор с %n узла</numerusform>
+            <numerusform>Повторить с&amp;бор с %n узлов</numerusform>
+            <numerusform>Повторить с&amp;бор с %n узлов</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>&amp;Connect to %n node(s) and collect</source>
+        <translation>
+            <numerusform>Подключиться к %n узлу и начать с&amp;бор</numerusform>
+            <numerusform>Подключиться к %n узлам и начать с&amp;бор</numerusform>
+            <numerusform>Подключиться к %n узлам и начать с&amp;бор</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::OtherSourcesPanel</name>
+    <message>
+        <source>Or without connecting</source>
+        <translation>Или без подключения</translation>
+    </message>
+    <message>
+        <source>&amp;Paste text or logs</source>
+        <translation>Вставить текст или ло&amp;ги</translation>
+    </message>
+    <message>
+        <source>crictl or journalctl output, or YAML, from a ticket or forum</source>
+        <translation>Вывод crictl, journalctl или YAML из тикета или с форума</translation>
+    </message>
+    <message>
+        <source>&amp;Try the demo node</source>
+        <translation>Запустить де&amp;мо</translation>
+    </message>
+    <message>
+        <source>A local demo of a broken control plane, using real SSH</source>
+        <translation>Локальное демо сбоя control plane с подключением по SSH</translation>
+    </message>
+    <message>
+        <source>Case file, report, sos report or other support bundle</source>
+        <translation>Файл диагностики, отчёт, sos report или другой архив</translation>
+    </message>
+    <message>
+        <source>Save a script, run it on the node, then open its output</source>
+        <translation>Сохраните скрипт, запустите на узле и откройте вывод</translation>
+    </message>
+    <message>
+        <source>Ope&amp;n a file</source>
+        <translation>Откр&amp;ыть файл</translation>
+    </message>
+    <message>
+        <source>&amp;Unreachable node</source>
+        <translation>&amp;Недоступный узел</translation>
+    </message>
+    <message>
+        <source>A recording of a broken control plane</source>
+        <translation>Запись сбоя control plane</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::PastePanel</name>
+    <message>
+        <source>Paste output or logs</source>
+        <translation>Вставьте вывод или логи</translation>
+    </message>
+    <message>
+        <source>Any mix of crictl, journalctl or kubectl output, logs and YAML, or an entire forum post. Formats are detected automatically.</source>
+        <translation>Вывод crictl, journalctl или kubectl, логи и YAML в любом порядке либо сообщение с форума целиком. Формат определяется автоматически.</translation>
+    </message>
+    <message>
+        <source>Text to analyze</source>
+        <translation>Текст для анализа</translation>
+    </message>
+    <message>
+        <source>Analy&amp;ze</source>
+        <translation>Анали&amp;зировать</translation>
+    </message>
+    <message>
+        <source>Analyze the pasted text</source>
+        <translation>Анализировать вставленный текст</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>Назад</translation>
+    </message>
+    <message>
+        <source>Back without analyzing</source>
+        <translation>Назад без анализа</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::RecentPanel</name>
+    <message>
+        <source>Reopen %1</source>
+        <translation>Снова открыть %1</translation>
+    </message>
+    <message>
+        <source>&amp;Copy path</source>
+        <translation>&amp;Копировать путь</translation>
+    </message>
+    <message>
+        <source>&amp;Delete case</source>
+        <translation>&amp;Удалить диагностику</translation>
+    </message>
+    <message>
+        <source>&amp;Remove from list</source>
+        <translation>&amp;Убрать из списка</translation>
+    </message>
+    <message>
+        <source>Reconnect to %1</source>
+        <translation>Снова подключиться к %1</translation>
+    </message>
+    <message>
+        <source>Recent</source>
+        <translation>Недавние</translation>
+    </message>
+    <message numerus="yes">
+        <source>Show all %n case(s)</source>
+        <translation>
+            <numerusform>Показать все (%n)</numerusform>
+            <numerusform>Показать все (%n)</numerusform>
+            <numerusform>Показать все (%n)</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -1886,81 +3099,6 @@ file:    %5, line %6</source>
     </message>
 </context>
 <context>
-    <name>gordian::ui::LoginOptions</name>
-    <message>
-        <source>Select a private key</source>
-        <translation>Выберите закрытый ключ</translation>
-    </message>
-    <message>
-        <source>All files (*)</source>
-        <translation>Все файлы (*)</translation>
-    </message>
-    <message>
-        <source>Login &amp;options</source>
-        <translation>Параметры в&amp;хода</translation>
-    </message>
-    <message>
-        <source>Login options</source>
-        <translation>Параметры входа</translation>
-    </message>
-    <message>
-        <source>Key file, jump hosts, privileges on the node</source>
-        <translation>Файл ключа, jump-хосты, права на узле</translation>
-    </message>
-    <message>
-        <source>&amp;Key file</source>
-        <translation>Файл &amp;ключа</translation>
-    </message>
-    <message>
-        <source>Private key file</source>
-        <translation>Файл закрытого ключа</translation>
-    </message>
-    <message>
-        <source>agent and ssh config</source>
-        <translation>агент и ssh config</translation>
-    </message>
-    <message>
-        <source>Browse…</source>
-        <translation>Обзор…</translation>
-    </message>
-    <message>
-        <source>Select a key file</source>
-        <translation>Выбрать файл ключа</translation>
-    </message>
-    <message>
-        <source>&amp;Jump hosts</source>
-        <translation>&amp;Jump-хосты</translation>
-    </message>
-    <message>
-        <source>Jump hosts, in connection order</source>
-        <translation>Jump-хосты в порядке подключения</translation>
-    </message>
-    <message>
-        <source>ops@bastion, ops@inner:2222</source>
-        <translation>ops@bastion, ops@inner:2222</translation>
-    </message>
-    <message>
-        <source>P&amp;rivileges</source>
-        <translation>П&amp;рава</translation>
-    </message>
-    <message>
-        <source>Privileges on the node</source>
-        <translation>Права на узле</translation>
-    </message>
-    <message>
-        <source>Passwordless sudo</source>
-        <translation>sudo без пароля</translation>
-    </message>
-    <message>
-        <source>sudo with password prompt</source>
-        <translation>sudo с запросом пароля</translation>
-    </message>
-    <message>
-        <source>No sudo</source>
-        <translation>Без sudo</translation>
-    </message>
-</context>
-<context>
     <name>gordian::ui::StepCard</name>
     <message>
         <source>Risk: %1</source>
@@ -1988,6 +3126,174 @@ file:    %5, line %6</source>
     </message>
 </context>
 <context>
+    <name>gordian::ui::StepsSidebar</name>
+    <message>
+        <source>These steps are read-only.</source>
+        <translation>Эти шаги ничего не изменяют.</translation>
+    </message>
+    <message>
+        <source>After these steps, collect data again: the cause should no longer be reported.</source>
+        <translation>После этих шагов повторите сбор данных: причина должна исчезнуть из результатов.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Collect again afterward: the cause and %n symptom(s) should be resolved.</source>
+        <translation>
+            <numerusform>Затем повторите сбор: причина и %n симптом должны исчезнуть.</numerusform>
+            <numerusform>Затем повторите сбор: причина и %n симптома должны исчезнуть.</numerusform>
+            <numerusform>Затем повторите сбор: причина и %n симптомов должны исчезнуть.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Manual steps only</source>
+        <translation>Только вручную</translation>
+    </message>
+    <message>
+        <source>Gordian only shows these steps. Run them on the node yourself, in order.</source>
+        <translation>Gordian только показывает шаги. Выполните их на узле самостоятельно, по порядку.</translation>
+    </message>
+    <message>
+        <source>Risks</source>
+        <translation>Риски</translation>
+    </message>
+    <message>
+        <source>Checking the result</source>
+        <translation>Проверка результата</translation>
+    </message>
+    <message>
+        <source>Collect &amp;again</source>
+        <translation>Повторить с&amp;бор</translation>
+    </message>
+    <message>
+        <source>Collect data again to verify the fix</source>
+        <translation>Повторить сбор данных для проверки исправления</translation>
+    </message>
+    <message>
+        <source>Show evi&amp;dence</source>
+        <translation>По&amp;дтверждения</translation>
+    </message>
+    <message>
+        <source>Show evidence for this cause</source>
+        <translation>Показать подтверждения этой причины</translation>
+    </message>
+    <message>
+        <source>Changes require your confirmation</source>
+        <translation>Изменения только с вашего согласия</translation>
+    </message>
+    <message>
+        <source>The preview is read-only and shows every command and change. A backup is taken first so that changes can be rolled back.</source>
+        <translation>Предпросмотр ничего не меняет и показывает все команды и изменения. Перед изменениями создаётся резервная копия для отката.</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::TimelineModel</name>
+    <message>
+        <source>%1 (attempt %2)</source>
+        <translation>%1 (попытка %2)</translation>
+    </message>
+    <message>
+        <source>%1 on %2</source>
+        <translation>%1 на %2</translation>
+    </message>
+    <message>
+        <source>Time (UTC)</source>
+        <translation>Время (UTC)</translation>
+    </message>
+    <message>
+        <source>Node</source>
+        <translation>Узел</translation>
+    </message>
+    <message>
+        <source>Component</source>
+        <translation>Компонент</translation>
+    </message>
+    <message>
+        <source>Event</source>
+        <translation>Событие</translation>
+    </message>
+    <message>
+        <source>Object</source>
+        <translation>Объект</translation>
+    </message>
+    <message>
+        <source>Line</source>
+        <translation>Строка</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::TimelinePanel</name>
+    <message>
+        <source>Table</source>
+        <translation>Таблица</translation>
+    </message>
+    <message>
+        <source>Show the timeline as a table</source>
+        <translation>Показать хронологию в виде таблицы</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <translation>Открыть</translation>
+    </message>
+    <message>
+        <source>Open the original line (Enter)</source>
+        <translation>Открыть исходную строку (Enter)</translation>
+    </message>
+    <message>
+        <source>Open the original line</source>
+        <translation>Открыть исходную строку</translation>
+    </message>
+    <message>
+        <source>Timeline of restarts and first errors</source>
+        <translation>Хронология перезапусков и первых ошибок</translation>
+    </message>
+    <message>
+        <source>Timeline table</source>
+        <translation>Таблица хронологии</translation>
+    </message>
+    <message>
+        <source>Chart</source>
+        <translation>График</translation>
+    </message>
+    <message>
+        <source>Show the timeline as a chart</source>
+        <translation>Показать хронологию в виде графика</translation>
+    </message>
+    <message>
+        <source>The red line marks the earliest error.</source>
+        <translation>Красной линией отмечена первая ошибка.</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::TimelineView</name>
+    <message numerus="yes">
+        <source>%n day(s)</source>
+        <translation>
+            <numerusform>%n день</numerusform>
+            <numerusform>%n дня</numerusform>
+            <numerusform>%n дней</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n hour(s)</source>
+        <translation>
+            <numerusform>%n час</numerusform>
+            <numerusform>%n часа</numerusform>
+            <numerusform>%n часов</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n minute(s)</source>
+        <translation>
+            <numerusform>%n минута</numerusform>
+            <numerusform>%n минуты</numerusform>
+            <numerusform>%n минут</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No restarts or timestamped errors found.</source>
+        <translation>Перезапусков и ошибок с меткой времени не найдено.</translation>
+    </message>
+</context>
+<context>
     <name>gordian::ui::UnfinishedBar</name>
     <message>
         <source>Unfinished fixes</source>
@@ -2008,6 +3314,139 @@ file:    %5, line %6</source>
     <message>
         <source>Hide this fix and take no further action. The backup stays on the node: gordianctl fix rollback %1 still rolls it back.</source>
         <translation>Скрыть исправление и оставить всё как есть. Резервная копия останется на узле: команда gordianctl fix rollback %1 по-прежнему выполнит откат.</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::VerdictBanner</name>
+    <message>
+        <source>Paste &amp;output</source>
+        <translation>Вставить в&amp;ывод</translation>
+    </message>
+    <message>
+        <source>Why</source>
+        <translation>Почему</translation>
+    </message>
+    <message>
+        <source>Why: show evidence</source>
+        <translation>Почему: показать подтверждения</translation>
+    </message>
+    <message>
+        <source>Show the evidence and how it explains the symptoms</source>
+        <translation>Показать подтверждения и механизм сбоя</translation>
+    </message>
+    <message>
+        <source>&amp;Review fix</source>
+        <translation>К &amp;исправлению</translation>
+    </message>
+    <message>
+        <source>All &amp;steps</source>
+        <translation>Все &amp;шаги</translation>
+    </message>
+    <message>
+        <source>Re&amp;try</source>
+        <translation>Пов&amp;торить</translation>
+    </message>
+    <message>
+        <source>&amp;Diagnose</source>
+        <translation>П&amp;роверить</translation>
+    </message>
+    <message>
+        <source>&amp;Why</source>
+        <translation>По&amp;чему</translation>
+    </message>
+    <message>
+        <source>Another cause</source>
+        <translation>Ещё одна причина</translation>
+    </message>
+    <message>
+        <source>Next step</source>
+        <translation>Следующий шаг</translation>
+    </message>
+    <message>
+        <source>Next step: %1</source>
+        <translation>Следующий шаг: %1</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::ViewOptionsBar</name>
+    <message>
+        <source>All lines</source>
+        <translation>Все строки</translation>
+    </message>
+    <message>
+        <source>Warnings and errors</source>
+        <translation>Предупреждения и ошибки</translation>
+    </message>
+    <message>
+        <source>Errors</source>
+        <translation>Ошибки</translation>
+    </message>
+    <message>
+        <source>Filter by log level</source>
+        <translation>Фильтр по уровню лога</translation>
+    </message>
+    <message>
+        <source>Filter lines…</source>
+        <translation>Фильтр строк…</translation>
+    </message>
+    <message>
+        <source>Show only lines containing this text</source>
+        <translation>Показывать только строки с этим текстом</translation>
+    </message>
+    <message>
+        <source>Wrap</source>
+        <translation>Перенос</translation>
+    </message>
+    <message>
+        <source>Wrap long lines</source>
+        <translation>Переносить длинные строки</translation>
+    </message>
+    <message>
+        <source>Raw lines</source>
+        <translation>Исходный вид</translation>
+    </message>
+    <message>
+        <source>Show lines as logged, with all timestamps and sources</source>
+        <translation>Показывать строки как в логе, со всеми метками времени и источниками</translation>
+    </message>
+    <message>
+        <source>Follow</source>
+        <translation>Следить</translation>
+    </message>
+    <message>
+        <source>Refresh from the node every few seconds</source>
+        <translation>Загружать новые данные с узла каждые несколько секунд</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::WatchBar</name>
+    <message>
+        <source>Checking now.</source>
+        <translation>Идёт проверка.</translation>
+    </message>
+    <message>
+        <source>The node is not responding; retrying.</source>
+        <translation>Узел не отвечает; повторная попытка.</translation>
+    </message>
+    <message>
+        <source>The node looks healthy; rechecking to confirm.</source>
+        <translation>Похоже, узел исправен; идёт повторная проверка.</translation>
+    </message>
+    <message numerus="yes">
+        <source>Still unhealthy at check %1: %n issue(s).</source>
+        <translation>
+            <numerusform>Проверка %1: остаётся %n проблема.</numerusform>
+            <numerusform>Проверка %1: остаются %n проблемы.</numerusform>
+            <numerusform>Проверка %1: остаётся %n проблем.</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Watching %1 until healthy, for up to %2 minutes.</source>
+        <translation>Наблюдение за %1 до восстановления, не дольше %2 мин.</translation>
+    </message>
+    <message>
+        <source>Stop watching</source>
+        <translation>Остановить наблюдение</translation>
     </message>
 </context>
 <context>
@@ -2156,7 +3595,7 @@ file:    %5, line %6</source>
 <context>
     <name>main</name>
     <message>
-        <source>Write Gordian's session log to the file</source>
+        <source>Write Gordian&apos;s session log to the file</source>
         <translation>Записывать лог сеанса Gordian в файл</translation>
     </message>
     <message>
@@ -2190,499 +3629,6 @@ file:    %5, line %6</source>
     <message>
         <source>No display available. Use gordianctl in a terminal instead.</source>
         <translation>Дисплей недоступен. Используйте gordianctl в терминале.</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::CommandBox</name>
-    <message>
-        <source>Command: %1</source>
-        <translation>Команда: %1</translation>
-    </message>
-    <message>
-        <source>Copy</source>
-        <translation>Копировать</translation>
-    </message>
-    <message>
-        <source>Copy command %1</source>
-        <translation>Копировать команду %1</translation>
-    </message>
-    <message>
-        <source>Copied</source>
-        <translation>Скопировано</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::StepsSidebar</name>
-    <message>
-        <source>These steps are read-only.</source>
-        <translation>Эти шаги ничего не изменяют.</translation>
-    </message>
-    <message>
-        <source>After these steps, collect data again: the cause should no longer be reported.</source>
-        <translation>После этих шагов повторите сбор данных: причина должна исчезнуть из результатов.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Collect again afterward: the cause and %n symptom(s) should be resolved.</source>
-        <translation>
-            <numerusform>Затем повторите сбор: причина и %n симптом должны исчезнуть.</numerusform>
-            <numerusform>Затем повторите сбор: причина и %n симптома должны исчезнуть.</numerusform>
-            <numerusform>Затем повторите сбор: причина и %n симптомов должны исчезнуть.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Manual steps only</source>
-        <translation>Только вручную</translation>
-    </message>
-    <message>
-        <source>Gordian only shows these steps. Run them on the node yourself, in order.</source>
-        <translation>Gordian только показывает шаги. Выполните их на узле самостоятельно, по порядку.</translation>
-    </message>
-    <message>
-        <source>Risks</source>
-        <translation>Риски</translation>
-    </message>
-    <message>
-        <source>Checking the result</source>
-        <translation>Проверка результата</translation>
-    </message>
-    <message>
-        <source>Collect &amp;again</source>
-        <translation>Повторить с&amp;бор</translation>
-    </message>
-    <message>
-        <source>Collect data again to verify the fix</source>
-        <translation>Повторить сбор данных для проверки исправления</translation>
-    </message>
-    <message>
-        <source>Show evi&amp;dence</source>
-        <translation>По&amp;дтверждения</translation>
-    </message>
-    <message>
-        <source>Show evidence for this cause</source>
-        <translation>Показать подтверждения этой причины</translation>
-    </message>
-    <message>
-        <source>Changes require your confirmation</source>
-        <translation>Изменения только с вашего согласия</translation>
-    </message>
-    <message>
-        <source>The preview is read-only and shows every command and change. A backup is taken first so that changes can be rolled back.</source>
-        <translation>Предпросмотр ничего не меняет и показывает все команды и изменения. Перед изменениями создаётся резервная копия для отката.</translation>
-    </message>
-</context>
-<context>
-    <name>CauseItems</name>
-    <message>
-        <source>next checks</source>
-        <translation>следующие проверки</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::WatchBar</name>
-    <message>
-        <source>Checking now.</source>
-        <translation>Идёт проверка.</translation>
-    </message>
-    <message>
-        <source>The node is not responding; retrying.</source>
-        <translation>Узел не отвечает; повторная попытка.</translation>
-    </message>
-    <message>
-        <source>The node looks healthy; rechecking to confirm.</source>
-        <translation>Похоже, узел исправен; идёт повторная проверка.</translation>
-    </message>
-    <message numerus="yes">
-        <source>Still unhealthy at check %1: %n issue(s).</source>
-        <translation>
-            <numerusform>Проверка %1: остаётся %n проблема.</numerusform>
-            <numerusform>Проверка %1: остаются %n проблемы.</numerusform>
-            <numerusform>Проверка %1: остаётся %n проблем.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Watching %1 until healthy, for up to %2 minutes.</source>
-        <translation>Наблюдение за %1 до восстановления, не дольше %2 мин.</translation>
-    </message>
-    <message>
-        <source>Stop watching</source>
-        <translation>Остановить наблюдение</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::NodeOperations</name>
-    <message>
-        <source>Stopped following the log: %1 is unreachable.</source>
-        <translation>Обновление лога остановлено: узел %1 недоступен.</translation>
-    </message>
-    <message>
-        <source>Stopped following the log: %1 requires interactive login. Collect data again and respond to the login prompt.</source>
-        <translation>Обновление лога остановлено: %1 требует интерактивного входа. Повторите сбор данных и ответьте на запрос при входе.</translation>
-    </message>
-    <message>
-        <source>Gordian stopped following the log to limit load on %1. Click Follow to resume.</source>
-        <translation>Обновление лога остановлено автоматически, чтобы не нагружать %1. Для продолжения нажмите «Следить».</translation>
-    </message>
-    <message>
-        <source>The demo node is a recording and has no terminal. On a real node, this opens an SSH session.</source>
-        <translation>Демо-узел — это запись, терминала у него нет. Для реального узла откроется SSH-сеанс.</translation>
-    </message>
-    <message>
-        <source>%1 was imported from a file and has no connection details.</source>
-        <translation>Узел %1 загружен из файла, параметры подключения неизвестны.</translation>
-    </message>
-    <message>
-        <source>Cannot open a terminal on %1: a name in its connection settings cannot be passed to ssh safely.</source>
-        <translation>Не удалось открыть терминал на %1: одно из имён в параметрах подключения нельзя безопасно передать ssh.</translation>
-    </message>
-    <message>
-        <source>No terminal found. Set the TERMINAL environment variable.</source>
-        <translation>Терминал не найден. Задайте переменную окружения TERMINAL.</translation>
-    </message>
-    <message>
-        <source>Could not open a terminal with ssh. Command copied to the clipboard: %1</source>
-        <translation>Не удалось открыть терминал с ssh. Команда скопирована в буфер обмена: %1</translation>
-    </message>
-    <message>
-        <source>A fix is in progress. Wait for it to finish.</source>
-        <translation>Выполняется исправление. Дождитесь завершения.</translation>
-    </message>
-    <message>
-        <source>Cannot restart %1: it is not a service or static pod on %2.</source>
-        <translation>Нельзя перезапустить %1: на %2 нет такой службы или статического пода.</translation>
-    </message>
-    <message>
-        <source>Restart of %1 requested</source>
-        <translation>Запрошен перезапуск %1</translation>
-    </message>
-    <message>
-        <source>Restart %1 and watch</source>
-        <translation>Перезапустить %1 и наблюдать</translation>
-    </message>
-    <message>
-        <source>No files are changed. If the component does not come up, it is restarted once more. The node is then watched until healthy.</source>
-        <translation>Файлы не изменяются. Если компонент не запустится, он будет перезапущен ещё раз. Затем Gordian наблюдает за узлом до восстановления.</translation>
-    </message>
-    <message>
-        <source>Restart %1.</source>
-        <translation>Перезапустить %1.</translation>
-    </message>
-    <message>
-        <source>%1 is running</source>
-        <translation>%1 работает</translation>
-    </message>
-    <message>
-        <source>%1 is healthy: two consecutive checks passed.</source>
-        <translation>Узел %1 исправен: пройдены две проверки подряд.</translation>
-    </message>
-    <message numerus="yes">
-        <source>The watched issues on %1 are resolved. Remaining: %n pre-existing issue(s).</source>
-        <translation>
-            <numerusform>Отслеживаемые проблемы на %1 устранены. Осталась %n прежняя проблема.</numerusform>
-            <numerusform>Отслеживаемые проблемы на %1 устранены. Остались %n прежние проблемы.</numerusform>
-            <numerusform>Отслеживаемые проблемы на %1 устранены. Осталось %n прежних проблем.</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Stopped watching %1: still unhealthy after %2 minutes. See Findings.</source>
-        <translation>Наблюдение за %1 остановлено: узел не восстановился за %2 мин. См. «Результаты».</translation>
-    </message>
-    <message>
-        <source>Stopped watching %1: the node is still not responding after %2 minutes.</source>
-        <translation>Наблюдение за %1 остановлено: прошло %2 мин, а узел не отвечает.</translation>
-    </message>
-    <message>
-        <source>Stopped watching %1: could not diagnose the node. See the Connect page for details.</source>
-        <translation>Наблюдение за %1 остановлено: диагностика не удалась. Причина — в разделе «Подключение».</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::ExportStatus</name>
-    <message>
-        <source>Saving…</source>
-        <translation>Сохранение…</translation>
-    </message>
-    <message>
-        <source>Saved to</source>
-        <translation>Сохранено в</translation>
-    </message>
-    <message>
-        <source>Copied. Paste it into the ticket.</source>
-        <translation>Скопировано. Вставьте в тикет.</translation>
-    </message>
-    <message>
-        <source>The anonymization map is saved next to the report as %1. Do not share it.</source>
-        <translation>Таблица замен, сделанных при анонимизации, сохранена рядом с отчётом в %1. Никому её не передавайте.</translation>
-    </message>
-    <message>
-        <source>Saving the report</source>
-        <translation>Сохранение отчёта</translation>
-    </message>
-    <message>
-        <source>&amp;Open report</source>
-        <translation>&amp;Открыть отчёт</translation>
-    </message>
-    <message>
-        <source>Open report</source>
-        <translation>Открыть отчёт</translation>
-    </message>
-    <message>
-        <source>&amp;Directory</source>
-        <translation>Катало&amp;г</translation>
-    </message>
-    <message>
-        <source>Open the report directory</source>
-        <translation>Открыть каталог отчёта</translation>
-    </message>
-</context>
-<context>
-    <name>HealthMeaning</name>
-    <message>
-        <source>Healthy: all completed checks passed</source>
-        <translation>Исправно: все выполненные проверки пройдены</translation>
-    </message>
-    <message>
-        <source>Warning: working, but needs attention</source>
-        <translation>Предупреждение: работает, но требует внимания</translation>
-    </message>
-    <message>
-        <source>Failed: at least one check failed</source>
-        <translation>Сбой: есть непройденные проверки</translation>
-    </message>
-    <message>
-        <source>Blocked: waiting on a failed dependency</source>
-        <translation>Заблокировано: не работает компонент, от которого зависит этот</translation>
-    </message>
-    <message>
-        <source>Unknown: could not be fully checked</source>
-        <translation>Неизвестно: не всё удалось проверить</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::CaseTitle</name>
-    <message>
-        <source>Pasted text</source>
-        <translation>Вставленный текст</translation>
-    </message>
-    <message>
-        <source>saved</source>
-        <translation>сохранено</translation>
-    </message>
-    <message>
-        <source>not saved</source>
-        <translation>не сохранено</translation>
-    </message>
-    <message>
-        <source>from %1</source>
-        <translation>из %1</translation>
-    </message>
-    <message>
-        <source>New case</source>
-        <translation>Новая диагностика</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::CollectTable</name>
-    <message>
-        <source>Retry</source>
-        <translation>Повторить</translation>
-    </message>
-    <message>
-        <source>Retry %1</source>
-        <translation>Повторить для %1</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::FindingsStack</name>
-    <message>
-        <source>No findings yet</source>
-        <translation>Результатов пока нет</translation>
-    </message>
-    <message>
-        <source>Failures, root causes, evidence and next steps appear here. Connect to a node, paste a log or open a file first.</source>
-        <translation>Здесь появятся сбои, первопричины, подтверждения и следующие шаги. Подключитесь к узлу, вставьте лог или откройте файл.</translation>
-    </message>
-    <message>
-        <source>Go to &amp;Connect</source>
-        <translation>К подкл&amp;ючению</translation>
-    </message>
-    <message>
-        <source>Go to Connect</source>
-        <translation>К подключению</translation>
-    </message>
-    <message>
-        <source>&amp;Try the demo node</source>
-        <translation>Запустить де&amp;мо</translation>
-    </message>
-    <message>
-        <source>Try the demo node</source>
-        <translation>Запустить демо</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::DiscoveredBar</name>
-    <message numerus="yes">
-        <source>%1 and %n more</source>
-        <translation>
-            <numerusform>%1 и ещё %n</numerusform>
-            <numerusform>%1 и ещё %n</numerusform>
-            <numerusform>%1 и ещё %n</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>Discovered %n more node(s), not diagnosed yet: %1</source>
-        <translation>
-            <numerusform>Обнаружен ещё %n непроверенный узел: %1</numerusform>
-            <numerusform>Обнаружено ещё %n непроверенных узла: %1</numerusform>
-            <numerusform>Обнаружено ещё %n непроверенных узлов: %1</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>Diagnose &amp;node</source>
-        <translation>Проверить &amp;узел</translation>
-    </message>
-    <message>
-        <source>Diagnose &amp;nodes</source>
-        <translation>Проверить &amp;узлы</translation>
-    </message>
-    <message>
-        <source>Connect to %1</source>
-        <translation>Подключиться к %1</translation>
-    </message>
-    <message>
-        <source>Dismiss</source>
-        <translation>Скрыть</translation>
-    </message>
-    <message>
-        <source>Do not suggest these nodes again</source>
-        <translation>Больше не предлагать эти узлы</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::RecentPanel</name>
-    <message>
-        <source>Reopen %1</source>
-        <translation>Снова открыть %1</translation>
-    </message>
-    <message>
-        <source>&amp;Copy path</source>
-        <translation>&amp;Копировать путь</translation>
-    </message>
-    <message>
-        <source>&amp;Delete case</source>
-        <translation>&amp;Удалить диагностику</translation>
-    </message>
-    <message>
-        <source>&amp;Remove from list</source>
-        <translation>&amp;Убрать из списка</translation>
-    </message>
-    <message>
-        <source>Reconnect to %1</source>
-        <translation>Снова подключиться к %1</translation>
-    </message>
-    <message>
-        <source>Recent</source>
-        <translation>Недавние</translation>
-    </message>
-    <message numerus="yes">
-        <source>Show all %n case(s)</source>
-        <translation>
-            <numerusform>Показать все (%n)</numerusform>
-            <numerusform>Показать все (%n)</numerusform>
-            <numerusform>Показать все (%n)</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::NodeActions</name>
-    <message>
-        <source>Show &amp;findings</source>
-        <translation>Показать &amp;результаты</translation>
-    </message>
-    <message>
-        <source>&amp;Diagnose node</source>
-        <translation>Запустить &amp;диагностику</translation>
-    </message>
-    <message>
-        <source>Re&amp;try</source>
-        <translation>Пов&amp;торить</translation>
-    </message>
-    <message>
-        <source>&amp;Diagnose again</source>
-        <translation>Повторить &amp;диагностику</translation>
-    </message>
-    <message>
-        <source>&amp;Copy address</source>
-        <translation>&amp;Копировать адрес</translation>
-    </message>
-    <message>
-        <source>Edit user or &amp;address…</source>
-        <translation>&amp;Изменить пользователя или адрес…</translation>
-    </message>
-    <message>
-        <source>&amp;Remove from case</source>
-        <translation>&amp;Убрать из диагностики</translation>
-    </message>
-    <message>
-        <source>&amp;Open terminal</source>
-        <translation>&amp;Открыть терминал</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::NodeDelegate</name>
-    <message>
-        <source>Retry</source>
-        <translation>Повторить</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::NodeEditor</name>
-    <message>
-        <source>Invalid address. Use host or host:port.</source>
-        <translation>Неверный адрес. Формат: host или host:port.</translation>
-    </message>
-    <message>
-        <source>Invalid username.</source>
-        <translation>Недопустимое имя пользователя.</translation>
-    </message>
-    <message>
-        <source>Enter jump hosts as [user@]host[:port], separated by commas.</source>
-        <translation>Укажите jump-хосты через запятую в формате [user@]host[:port].</translation>
-    </message>
-    <message>
-        <source>&amp;User</source>
-        <translation>По&amp;льзователь</translation>
-    </message>
-    <message>
-        <source>A&amp;ddress</source>
-        <translation>&amp;Адрес</translation>
-    </message>
-    <message>
-        <source>&amp;Key file</source>
-        <translation>Файл &amp;ключа</translation>
-    </message>
-    <message>
-        <source>&amp;Jump hosts</source>
-        <translation>&amp;Jump-хосты</translation>
-    </message>
-    <message>
-        <source>from ssh config</source>
-        <translation>из ssh config</translation>
-    </message>
-    <message>
-        <source>&amp;Save and connect</source>
-        <translation>Со&amp;хранить и подключиться</translation>
-    </message>
-    <message>
-        <source>Connect with these settings</source>
-        <translation>Подключиться с этими параметрами</translation>
-    </message>
-    <message>
-        <source>Back</source>
-        <translation>Назад</translation>
-    </message>
-    <message>
-        <source>Back without saving</source>
-        <translation>Назад без сохранения</translation>
     </message>
 </context>
 </TS>

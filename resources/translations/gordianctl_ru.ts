@@ -280,24 +280,24 @@
         <translation>Пропущены параметры, допустимые только в вашей собственной конфигурации SSH: %1. Укажите доверенную конфигурацию в --ssh-config.</translation>
     </message>
     <message>
-        <source>%1 expects an open file descriptor number, got "%2"</source>
-        <translation>%1 ожидает номер открытого файлового дескриптора, получено "%2"</translation>
+        <source>%1 expects an open file descriptor number, got &quot;%2&quot;</source>
+        <translation>%1 ожидает номер открытого файлового дескриптора, получено &quot;%2&quot;</translation>
     </message>
     <message>
-        <source>--jump expects a comma-separated list of [user@]host[:port], got "%1"</source>
-        <translation>--jump ожидает список [user@]host[:port] через запятую, получено "%1"</translation>
+        <source>--jump expects a comma-separated list of [user@]host[:port], got &quot;%1&quot;</source>
+        <translation>--jump ожидает список [user@]host[:port] через запятую, получено &quot;%1&quot;</translation>
     </message>
     <message>
-        <source>--connect-timeout expects a number of seconds, got "%1"</source>
-        <translation>--connect-timeout ожидает число секунд, получено "%1"</translation>
+        <source>--connect-timeout expects a number of seconds, got &quot;%1&quot;</source>
+        <translation>--connect-timeout ожидает число секунд, получено &quot;%1&quot;</translation>
     </message>
     <message>
-        <source>--fail-on expects warn or fail, got "%1"</source>
-        <translation>--fail-on ожидает warn или fail, получено "%1"</translation>
+        <source>--fail-on expects warn or fail, got &quot;%1&quot;</source>
+        <translation>--fail-on ожидает warn или fail, получено &quot;%1&quot;</translation>
     </message>
     <message>
-        <source>--lang expects a two-letter language code such as en, got "%1"</source>
-        <translation>--lang ожидает двухбуквенный код языка, например en, получено "%1"</translation>
+        <source>--lang expects a two-letter language code such as en, got &quot;%1&quot;</source>
+        <translation>--lang ожидает двухбуквенный код языка, например en, получено &quot;%1&quot;</translation>
     </message>
     <message>
         <source>%1 requires a value</source>
@@ -320,11 +320,11 @@
         <translation>укажите один файл диагностики или отчёт</translation>
     </message>
     <message>
-        <source>unknown command "%1"; see gordianctl --help</source>
-        <translation>неизвестная команда "%1"; см. gordianctl --help</translation>
+        <source>unknown command &quot;%1&quot;; see gordianctl --help</source>
+        <translation>неизвестная команда &quot;%1&quot;; см. gordianctl --help</translation>
     </message>
     <message>
-        <source>Unknown host keys. Verify the fingerprints on each node's console:</source>
+        <source>Unknown host keys. Verify the fingerprints on each node&apos;s console:</source>
         <translation>Неизвестные ключи хостов. Сверьте отпечатки в консоли каждого узла:</translation>
     </message>
     <message>
@@ -340,8 +340,8 @@
         <translation>Данные диагностики сохранены в %1. Чтобы создать по ним отчёт: gordianctl report %1 --html FILE</translation>
     </message>
     <message>
-        <source>unexpected argument "%1" for gordianctl probes</source>
-        <translation>лишний аргумент "%1" в команде gordianctl probes</translation>
+        <source>unexpected argument &quot;%1&quot; for gordianctl probes</source>
+        <translation>лишний аргумент &quot;%1&quot; в команде gordianctl probes</translation>
     </message>
     <message>
         <source>%1: cannot read from file descriptor %2</source>
@@ -412,12 +412,12 @@
         <translation>Текст сокращён до допустимого размера. Его начало и конец сохранены. Из остальных строк, различающихся только цифрами, оставлены первые, насколько хватило места.</translation>
     </message>
     <message>
-        <source>cause "%1" not found in any knowledge pack</source>
-        <translation>причина "%1" не найдена в пакетах знаний</translation>
+        <source>cause &quot;%1&quot; not found in any knowledge pack</source>
+        <translation>причина &quot;%1&quot; не найдена в пакетах знаний</translation>
     </message>
     <message>
-        <source>unexpected argument "%1" for gordianctl packs</source>
-        <translation>лишний аргумент "%1" в команде gordianctl packs</translation>
+        <source>unexpected argument &quot;%1&quot; for gordianctl packs</source>
+        <translation>лишний аргумент &quot;%1&quot; в команде gordianctl packs</translation>
     </message>
     <message>
         <source>log lines that should stop | %1</source>
@@ -616,8 +616,8 @@
         <translation>Новых данных нет; файл %1 не изменён.</translation>
     </message>
     <message>
-        <source>%1 requires a file name here; "-" is not accepted</source>
-        <translation>для %1 здесь нужно имя файла; "-" не допускается</translation>
+        <source>%1 requires a file name here; &quot;-&quot; is not accepted</source>
+        <translation>для %1 здесь нужно имя файла; &quot;-&quot; не допускается</translation>
     </message>
     <message>
         <source>only one report can go to stdout; specify files for the others</source>
@@ -628,8 +628,8 @@
         <translation>%1 и %2 нельзя использовать вместе</translation>
     </message>
     <message>
-        <source>--demo diagnoses only the demo node; remove --demo or "%1"</source>
-        <translation>--demo проверяет только демо-узел; уберите --demo или "%1"</translation>
+        <source>--demo diagnoses only the demo node; remove --demo or &quot;%1&quot;</source>
+        <translation>--demo проверяет только демо-узел; уберите --demo или &quot;%1&quot;</translation>
     </message>
     <message>
         <source>%1 requires --html, --pdf, --markdown or --json</source>

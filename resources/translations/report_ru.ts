@@ -144,7 +144,7 @@
         <translation>Не удалось разрешить имя %1</translation>
     </message>
     <message>
-        <source>Check the spelling, or use the node's IP address. If the name resolves only internally, use a jump host.</source>
+        <source>Check the spelling, or use the node&apos;s IP address. If the name resolves only internally, use a jump host.</source>
         <translation>Проверьте имя или укажите IP-адрес узла. Если имя разрешается только во внутренней сети, используйте jump-хост.</translation>
     </message>
     <message>
@@ -152,7 +152,7 @@
         <translation>%1 отклонил подключение</translation>
     </message>
     <message>
-        <source>The host is reachable, but nothing is listening on this port. Check the port, and run on the host's console: systemctl status ssh sshd</source>
+        <source>The host is reachable, but nothing is listening on this port. Check the port, and run on the host&apos;s console: systemctl status ssh sshd</source>
         <translation>Хост доступен, но порт не прослушивается. Проверьте порт и выполните в консоли хоста: systemctl status ssh sshd</translation>
     </message>
     <message>
@@ -184,7 +184,7 @@
         <translation>Не удалось согласовать алгоритм SSH с %1</translation>
     </message>
     <message>
-        <source>Client and server algorithms are listed below. Upgrade whichever is older, the client or the server, or allow one of the server's algorithms for this host in the SSH config (KexAlgorithms, HostKeyAlgorithms, Ciphers).</source>
+        <source>Client and server algorithms are listed below. Upgrade whichever is older, the client or the server, or allow one of the server&apos;s algorithms for this host in the SSH config (KexAlgorithms, HostKeyAlgorithms, Ciphers).</source>
         <translation>Алгоритмы клиента и сервера указаны ниже. Обновите устаревший клиент или сервер либо разрешите для этого хоста один из алгоритмов сервера в конфигурации SSH (KexAlgorithms, HostKeyAlgorithms, Ciphers).</translation>
     </message>
     <message>
@@ -192,7 +192,7 @@
         <translation>Неизвестный ключ хоста %1</translation>
     </message>
     <message>
-        <source>Verify the fingerprint on the host's console (ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub), then accept the key.</source>
+        <source>Verify the fingerprint on the host&apos;s console (ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub), then accept the key.</source>
         <translation>Сверьте отпечаток в консоли хоста (ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub) и примите ключ.</translation>
     </message>
     <message>
@@ -200,19 +200,19 @@
         <translation>Ключ хоста %1 изменился</translation>
     </message>
     <message>
-        <source>The host was reinstalled, or this is a man-in-the-middle attack. Contact the host's administrator. Remove the old key only after verifying the new one: ssh-keygen -f %2 -R '%1'</source>
-        <translation>На хосте переустановили систему, либо это атака man-in-the-middle. Обратитесь к администратору хоста. Удаляйте старый ключ только после проверки нового: ssh-keygen -f %2 -R '%1'</translation>
+        <source>The host was reinstalled, or this is a man-in-the-middle attack. Contact the host&apos;s administrator. Remove the old key only after verifying the new one: ssh-keygen -f %2 -R &apos;%1&apos;</source>
+        <translation>На хосте переустановили систему, либо это атака man-in-the-middle. Обратитесь к администратору хоста. Удаляйте старый ключ только после проверки нового: ssh-keygen -f %2 -R &apos;%1&apos;</translation>
     </message>
     <message>
         <source>Host key for %1 was rejected</source>
         <translation>Ключ хоста %1 отклонён</translation>
     </message>
     <message>
-        <source>This key is revoked in known_hosts or the SSH config. Contact the host's administrator before continuing.</source>
+        <source>This key is revoked in known_hosts or the SSH config. Contact the host&apos;s administrator before continuing.</source>
         <translation>Ключ отозван в known_hosts или конфигурации SSH. Прежде чем продолжить, обратитесь к администратору хоста.</translation>
     </message>
     <message>
-        <source>The SSH config does not allow accepting a new key here. Verify the fingerprint on the host's console (ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub) and add the key to known_hosts manually.</source>
+        <source>The SSH config does not allow accepting a new key here. Verify the fingerprint on the host&apos;s console (ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub) and add the key to known_hosts manually.</source>
         <translation>Конфигурация SSH запрещает принимать здесь новый ключ. Сверьте отпечаток в консоли хоста (ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub) и добавьте ключ в known_hosts вручную.</translation>
     </message>
     <message>
@@ -376,7 +376,7 @@
         <translation>%1 отвечает слишком медленно или перестал отвечать</translation>
     </message>
     <message>
-        <source>Only partial data was collected. Check the node's load and disks from its console, then diagnose again.</source>
+        <source>Only partial data was collected. Check the node&apos;s load and disks from its console, then diagnose again.</source>
         <translation>Собрана только часть данных. Проверьте нагрузку и диски в консоли узла и повторите диагностику.</translation>
     </message>
     <message>
@@ -784,7 +784,7 @@
         <translation>Событие</translation>
     </message>
     <message>
-        <source>All times are UTC, adjusted for each node's measured clock offset.</source>
+        <source>All times are UTC, adjusted for each node&apos;s measured clock offset.</source>
         <translation>Время указано в UTC с поправкой на измеренное расхождение часов каждого узла.</translation>
     </message>
     <message>
@@ -1332,16 +1332,16 @@
         <translation>Не удалось открыть %1: к отчёту не приложены данные. Запросите файл диагностики или отчёт с данными (--embed-case).</translation>
     </message>
     <message>
-        <source>"%2" is not a valid node address. Use [user@]host[:port].</source>
-        <translation>Неверный адрес узла "%2". Формат: [user@]host[:port].</translation>
+        <source>&quot;%2&quot; is not a valid node address. Use [user@]host[:port].</source>
+        <translation>Неверный адрес узла &quot;%2&quot;. Формат: [user@]host[:port].</translation>
     </message>
     <message>
         <source>Do not put a password in the address, where others may see it. Use [user@]%2 and provide the password at the prompt or with --password-fd.</source>
         <translation>Не указывайте пароль в адресе: его могут увидеть. Используйте [user@]%2, а пароль введите по запросу или передайте через --password-fd.</translation>
     </message>
     <message>
-        <source>%1: invalid port "%2". Use a number from 1 to 65535.</source>
-        <translation>%1: неверный порт "%2". Укажите число от 1 до 65535.</translation>
+        <source>%1: invalid port &quot;%2&quot;. Use a number from 1 to 65535.</source>
+        <translation>%1: неверный порт &quot;%2&quot;. Укажите число от 1 до 65535.</translation>
     </message>
     <message>
         <source>%1 lists no nodes and may not be an inventory. Add [user@]host[:port] entries or specify another file.</source>
@@ -1389,6 +1389,7 @@
     </message>
     <message>
         <source> on {node}| of {node}</source>
+        <extracomment>Phrases of the packs that place a thing on a node, between bars: left out where no node is named.</extracomment>
         <translation> на узле {node}| на {node}| узла {node}</translation>
     </message>
     <message>
@@ -1416,7 +1417,7 @@
         <translation>Остановлено на %1%</translation>
     </message>
     <message>
-        <source>Fix rolled back at the user's request: %1</source>
+        <source>Fix rolled back at the user&apos;s request: %1</source>
         <translation>Выполнен откат исправления по запросу пользователя: %1</translation>
     </message>
     <message>
@@ -1648,10 +1649,6 @@
         <translation>Анонимизация изменила результат диагностики. Проверьте отчёт перед отправкой.</translation>
     </message>
     <message>
-        <source>Another fix is in progress: %1. Wait for it to finish.</source>
-        <translation>Выполняется другое исправление: %1. Дождитесь его завершения.</translation>
-    </message>
-    <message>
         <source>Another cause</source>
         <translation>Ещё одна причина</translation>
     </message>
@@ -1772,7 +1769,7 @@
         <translation>ProxyCommand для %1 не подключилась к SSH-серверу</translation>
     </message>
     <message>
-        <source>The command's output, if any, is shown below. Try ssh in a terminal: the ProxyCommand binary may be missing or may require you to log in first.</source>
+        <source>The command&apos;s output, if any, is shown below. Try ssh in a terminal: the ProxyCommand binary may be missing or may require you to log in first.</source>
         <translation>Вывод команды, если он есть, приведён ниже. Попробуйте запустить ssh в терминале: возможно, утилита из ProxyCommand не установлена или требует аутентификации.</translation>
     </message>
     <message>
@@ -1842,6 +1839,10 @@
     <message>
         <source>%1 is a cloud or Rancher endpoint, not a node; list nodes with kubectl get nodes -o wide</source>
         <translation>%1 — адрес облака или Rancher, а не узел; список узлов: kubectl get nodes -o wide</translation>
+    </message>
+    <message>
+        <source>There is nothing to do.</source>
+        <translation>Никаких действий не требуется.</translation>
     </message>
 </context>
 </TS>

@@ -53,7 +53,7 @@ Language::Language(const QString &code, QObject *parent)
 
 Language::~Language()
 {
-    for (QTranslator *translator : {&m_texts, &m_findings, &m_qtTranslator}) {
+    for (QTranslator *translator : {&m_texts, &m_qtTranslator}) {
         QCoreApplication::removeTranslator(translator);
     }
 }
@@ -72,7 +72,7 @@ void Language::setCode(const QString &code)
 
 void Language::install()
 {
-    for (QTranslator *translator : {&m_texts, &m_findings, &m_qtTranslator}) {
+    for (QTranslator *translator : {&m_texts, &m_qtTranslator}) {
         QCoreApplication::removeTranslator(translator);
     }
     const QLocale locale(m_code);
@@ -83,9 +83,6 @@ void Language::install()
     // English has a file too: it holds the plural forms.
     if (m_texts.load(QLatin1String(":/gordian/translations/gordian_") + windowLanguage(m_code))) {
         QCoreApplication::installTranslator(&m_texts);
-    }
-    if (m_findings.load(QLatin1String(":/i18n/findings_") + windowLanguage(m_code))) {
-        QCoreApplication::installTranslator(&m_findings);
     }
     QLocale::setDefault(locale);
 }

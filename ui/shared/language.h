@@ -43,7 +43,6 @@ private:
     QString m_code;
     std::unique_ptr<Phrases> m_phrases;
     QTranslator m_texts; ///< for the window and its pages
-    QTranslator m_findings; ///< of findings, graph and evidence
     QTranslator m_qtTranslator; ///< Qt's own dialogs and menus
 };
 

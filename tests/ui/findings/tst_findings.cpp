@@ -423,7 +423,7 @@ private slots:
     void russianIsComplete()
     {
         QTranslator pages;
-        QVERIFY(pages.load(QStringLiteral(":/i18n/findings_ru")));
+        QVERIFY(pages.load(QStringLiteral(":/gordian/translations/gordian_ru")));
         qApp->installTranslator(&pages);
         const auto view = shownView(test::scenarioContent());
         QVERIFY(view);
