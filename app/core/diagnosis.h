@@ -118,6 +118,12 @@ struct GraphVertex {
     UnknownReason reason = UnknownReason::None;
     QString blockedBy; ///< vertex id, when health is Blocked
     QStringList causes; ///< ids of this vertex's causes
+    QString version = {}; ///< untrusted; "1.34.1"; empty if unknown
+    LocalizedText status = {}; ///< observed state: "CrashLoopBackOff · 7 restarts"; may be empty
+    QString icon = {}; ///< a name in resources/icons
+    QString lane = {}; ///< its column in the graph
+    int row = 0; ///< order within the lane
+    bool isDown = false; ///< stopped or crashing itself, even if a dependency is the reason
 };
 
 enum class EdgeKind {
