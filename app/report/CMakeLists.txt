@@ -2,7 +2,7 @@ gordian_add_module(report
     SOURCES causepage.cpp connectionphrases.cpp documentpieces.cpp errorphrases.cpp graphpainter.cpp graphpicture.cpp html.cpp htmlblocks.cpp htmlgraph.cpp
             htmlpieces.cpp htmltimeline.cpp htmlverdict.cpp fixrunphrases.cpp fixruntranscript.cpp phrases.cpp renderdocument.cpp renderhtml.cpp
             renderjson.cpp rendermarkdown.cpp renderpdf.cpp reportcontext.cpp timelinepicture.cpp visibletext.cpp
-            writefile.cpp document.cpp documentappendix.cpp documentpage.cpp documentparts.cpp jsonfilter.cpp jsonheadline.cpp verticesdown.cpp
+            writefile.cpp designtokens.cpp document.cpp documentappendix.cpp documentpage.cpp documentparts.cpp jsonfilter.cpp jsonheadline.cpp verticesdown.cpp
             annotatedtext.cpp caseformatter.cpp headline.cpp leadingsymptom.cpp narrative.cpp selectedevidence.cpp distributionpage.cpp
     LINK gordian_core gordian_knowledge gordian_layout gordian_casefile
     PRIVATE_LINK Qt6::Gui)

@@ -3,7 +3,7 @@ gordian_add_screen(shared
             language.cpp messagebar.cpp nodedelegate.cpp nodemodel.cpp noderows.cpp recent.cpp stylesheet.cpp
             currentnarrative.cpp
             summary.cpp syntaxcolors.cpp theme.cpp exacttext.cpp
-            commandbox.cpp
+            commandbox.cpp panel.cpp pill.cpp segmentedcontrol.cpp
     LINK gordian_core gordian_report gordian_session Qt6::Concurrent
     PRIVATE_LINK gordian_highlighting gordian_syntax)
 
@@ -31,13 +31,11 @@ qt_add_resources(gordian_ui_shared gordian_translations PREFIX /gordian/translat
                  BASE ${CMAKE_CURRENT_BINARY_DIR} FILES ${translated})
 
 # `ninja update_translations`: extracts new UI strings into the .ts files. Class names are found through -I: without them a string
-# would get a context that tr() does not look up. Findings, graph and evidence have their own files.
-set(directories connect fixes progress report shared shell)
-list(TRANSFORM directories PREPEND ${CMAKE_SOURCE_DIR}/ui/)
+# would get a context that tr() does not look up.
 set(lupdate Qt6::lupdate -silent -I ${CMAKE_SOURCE_DIR}/ui -I ${CMAKE_SOURCE_DIR}/app -locations none -no-obsolete)
 set(files ${CMAKE_SOURCE_DIR}/resources/translations)
 add_custom_target(update_translations
-    COMMAND ${lupdate} ${directories} -ts ${files}/gordian_ru.ts
-    COMMAND ${lupdate} -pluralonly ${directories} -ts ${files}/gordian_en.ts
+    COMMAND ${lupdate} ${CMAKE_SOURCE_DIR}/ui -ts ${files}/gordian_ru.ts
+    COMMAND ${lupdate} -pluralonly ${CMAKE_SOURCE_DIR}/ui -ts ${files}/gordian_en.ts
     COMMENT "Taking texts into resources/translations"
     VERBATIM)

@@ -66,21 +66,40 @@ QColor readable(const QColor &wanted, const QPalette &palette, double ratio)
     return best;
 }
 
+DesignTokens tokens(const QPalette &palette)
+{
+    const QColor window = palette.color(QPalette::Window);
+    const QColor text = palette.color(QPalette::WindowText);
+    DesignTokens colors = isDark(palette) ? darkTokens() : lightTokens();
+    if (window == colors.window || window == colors.panel) {
+        return colors;
+    }
+    colors.window = window;
+    colors.panel = colors.card = palette.color(QPalette::Base);
+    colors.sunken = colors.fill = mix(colors.panel, window, 0.6);
+    colors.text = text;
+    colors.primary = palette.color(QPalette::Highlight);
+    colors.accent = palette.color(QPalette::Link);
+    for (QColor *color : {&colors.secondaryText, &colors.mutedText, &colors.accent, &colors.green,
+                          &colors.amber, &colors.red}) {
+        *color = readable(*color, palette, kTextContrast);
+    }
+    for (QColor *color : {&colors.stroke, &colors.amberIcon}) {
+        *color = readable(*color, palette, kShapeContrast);
+    }
+    constexpr double kHighContrast = 20; // black on white, or the reverse: the user needs visible lines
+    colors.divider = contrast(window, text) > kHighContrast ? colors.stroke : mix(window, text, 0.16);
+    return colors;
+}
+
 QColor mutedText(const QPalette &palette)
 {
-    return readable(mix(palette.color(QPalette::WindowText), palette.color(QPalette::Window), 0.42), palette,
-                    kTextContrast);
+    return tokens(palette).mutedText;
 }
 
 QColor hairline(const QPalette &palette)
 {
-    const QColor window = palette.color(QPalette::Window);
-    const QColor text = palette.color(QPalette::WindowText);
-    constexpr double kHighContrast = 20; // black on white, or the reverse: the user needs visible lines
-    if (contrast(window, text) > kHighContrast) {
-        return readable(mix(window, text, 0.4), palette, kShapeContrast);
-    }
-    return mix(window, text, isDark(palette) ? 0.2 : 0.14);
+    return tokens(palette).divider;
 }
 
 QColor borderColor(const QPalette &palette)

@@ -5,6 +5,8 @@
 // Colors derived from a palette, so that light, dark, high-contrast and system themes all work: callers
 // request a role and a contrast, never a fixed value. Pure functions; any thread.
 
+#include "report/designtokens.h"
+
 #include <QColor>
 #include <QPalette>
 
@@ -23,6 +25,9 @@ bool isDark(const QPalette &palette);
 QColor readable(const QColor &wanted, const QPalette &palette, double ratio);
 
 QColor mix(const QColor &one, const QColor &other, double share);
+/// The design colors for the light or dark theme; derived from the palette if the desktop chose its own.
+DesignTokens tokens(const QPalette &palette = {});
+
 QColor mutedText(const QPalette &palette); ///< secondary text, still kTextContrast
 QColor hairline(const QPalette &palette); ///< separator lines; decorative only
 QColor borderColor(const QPalette &palette); ///< border of inputs and buttons

@@ -13,23 +13,30 @@ namespace gordian::ui {
 
 namespace {
 
-// Hues differ in both blue-yellow and red-green, and neighbors differ in lightness, to stay as distinct as
-// possible under protanopia, deuteranopia and grayscale; the shape does the rest.
-QColor baseHealthColor(Health health, bool dark)
+/// The check mark, exclamation mark, cross or dash inside a shape, on a 16 by 16 grid.
+QPainterPath healthMark(Health health)
 {
+    QPainterPath path;
+    const auto line = [&path](const QList<QPointF> &points) { path.addPolygon(points); };
     switch (health) {
     case Health::Healthy:
-        return dark ? QColor(0x5f, 0xb8, 0x9a) : QColor(0x1d, 0x7d, 0x62);
+        line({{4.9, 8.2}, {7.1, 10.4}, {11.1, 5.9}});
+        break;
     case Health::Degraded:
-        return dark ? QColor(0xf0, 0xb4, 0x3c) : QColor(0xb3, 0x6b, 0x00);
+        line({{8, 6.8}, {8, 10.2}});
+        line({{8, 13.2}, {8, 13.3}});
+        break;
     case Health::Failed:
-        return dark ? QColor(0xff, 0x6b, 0x5e) : QColor(0xc2, 0x1f, 0x1f);
+        line({{5.5, 5.5}, {10.5, 10.5}});
+        line({{10.5, 5.5}, {5.5, 10.5}});
+        break;
     case Health::Blocked:
-        return dark ? QColor(0xbd, 0xa4, 0xff) : QColor(0x68, 0x3c, 0xba);
+        line({{6.2, 8}, {9.8, 8}});
+        break;
     case Health::Unknown:
         break;
     }
-    return dark ? QColor(0x9a, 0xa3, 0xad) : QColor(0x6c, 0x75, 0x7f);
+    return path;
 }
 
 QPainterPath triangle(const QRectF &bounds)
@@ -59,7 +66,7 @@ QPainterPath diamond(const QRectF &bounds)
 QPainterPath hollowDiamond(const QRectF &bounds)
 {
     QPainterPath path = diamond(bounds);
-    const qreal rim = bounds.width() * 0.26;
+    const qreal rim = bounds.width() * 0.14;
     path.addPath(diamond(bounds.adjusted(rim, rim, -rim, -rim)));
     path.setFillRule(Qt::OddEvenFill);
     return path;
@@ -67,7 +74,7 @@ QPainterPath hollowDiamond(const QRectF &bounds)
 
 QPainterPath dashedRing(const QRectF &bounds)
 {
-    const qreal width = bounds.width() * 0.18;
+    const qreal width = bounds.width() * 0.11;
     const QRectF line = bounds.adjusted(width / 2, width / 2, -width / 2, -width / 2);
     QPainterPath circle;
     circle.addEllipse(line);
@@ -84,12 +91,12 @@ QPainterPath dashedRing(const QRectF &bounds)
 
 QColor healthColor(Health health, const QPalette &palette)
 {
-    return readable(baseHealthColor(health, isDark(palette)), palette, kShapeContrast);
+    return tokens(palette).iconOf(health);
 }
 
 QColor healthTextColor(Health health, const QPalette &palette)
 {
-    return readable(baseHealthColor(health, isDark(palette)), palette, kTextContrast);
+    return tokens(palette).textOf(health);
 }
 
 QPainterPath healthShape(Health health, const QRectF &bounds)
@@ -105,7 +112,7 @@ QPainterPath healthShape(Health health, const QRectF &bounds)
     case Health::Degraded:
         return triangle(box);
     case Health::Failed:
-        path.addRoundedRect(box.adjusted(side / 12, side / 12, -side / 12, -side / 12), side / 12, side / 12);
+        path.addRoundedRect(box.adjusted(side / 12, side / 12, -side / 12, -side / 12), side / 6, side / 6);
         return path;
     case Health::Blocked:
         return hollowDiamond(box);
@@ -122,27 +129,28 @@ void paintHealth(QPainter &painter, const QRectF &bounds, Health health, const Q
     painter.setPen(Qt::NoPen);
     painter.setBrush(healthColor(health, palette));
     painter.drawPath(healthShape(health, bounds));
+    const qreal scale = std::min(bounds.width(), bounds.height()) / 16;
+    painter.translate(bounds.center());
+    painter.scale(scale, scale);
+    painter.translate(-8, -8);
+    const QColor mark = health == Health::Blocked ? painter.brush().color() : tokens(palette).panel;
+    painter.strokePath(healthMark(health), QPen(mark, 1.7, Qt::SolidLine, Qt::RoundCap, Qt::RoundJoin));
     painter.restore();
 }
 
 QIcon healthIcon(Health health, const QPalette &palette)
 {
     QIcon icon;
-    const auto drawn = [health](int side, const QColor &color) {
+    for (const int side : {16, 32}) {
         QPixmap pixmap(side, side);
         pixmap.fill(Qt::transparent);
         QPainter painter(&pixmap);
-        painter.setRenderHint(QPainter::Antialiasing);
-        painter.setPen(Qt::NoPen);
-        painter.setBrush(color);
-        const qreal margin = side / 8.0;
-        painter.drawPath(healthShape(health, QRectF(margin, margin, side - 2 * margin, side - 2 * margin)));
-        return pixmap;
-    };
-    for (const int side : {12, 16, 24, 32, 48}) {
-        icon.addPixmap(drawn(side, healthColor(health, palette)));
-        // A selected row masks the health color, so rely on the shape alone.
-        icon.addPixmap(drawn(side, palette.color(QPalette::HighlightedText)), QIcon::Selected);
+        const qreal margin = side / 16.0;
+        paintHealth(painter, QRectF(pixmap.rect()).adjusted(margin, margin, -margin, -margin), health,
+                    palette);
+        painter.end();
+        icon.addPixmap(pixmap);
+        icon.addPixmap(pixmap, QIcon::Selected);
     }
     return icon;
 }

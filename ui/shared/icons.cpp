@@ -38,7 +38,7 @@ QIcon actionIcon(const QString &name, const QPalette &palette)
 {
     QIcon icon;
     for (const qreal ratio : {1.0, 2.0}) {
-        for (const int side : {16, 20, 24}) {
+        for (const int side : {16, 20}) {
             icon.addPixmap(iconPixmap(name, side, palette.color(QPalette::ButtonText), ratio));
             icon.addPixmap(
                 iconPixmap(name, side, palette.color(QPalette::Disabled, QPalette::ButtonText), ratio),

@@ -12,6 +12,7 @@ inline constexpr int kSpaceMd = 12; ///< inside a card
 inline constexpr int kSpaceLg = 16; ///< between groups
 inline constexpr int kSpaceXl = 24; ///< page margin
 
+inline constexpr int kCompactWidth = 1280; ///< a narrower window uses the compact layouts
 inline constexpr int kTextColumn = 760; ///< longer lines are hard to read
 
 } // namespace gordian::ui

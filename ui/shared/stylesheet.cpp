@@ -11,16 +11,17 @@ namespace {
 
 const char kStyleSheet[] = R"(
 QPushButton, QToolButton[framed="true"] {
-    background: @button; color: @buttonText; border: 1px solid @edge; border-radius: 6px; padding: 5px 13px;
+    background: @button; color: @buttonText; border: 1px solid @edge; border-radius: 6px; padding: 7px 13px;
+    font-weight: 500;
 }
 QPushButton:hover, QToolButton[framed="true"]:hover { background: @hover; }
 QPushButton:pressed { background: @pressed; }
-QPushButton:focus { border: 2px solid @focus; padding: 4px 12px; }
+QPushButton:focus { border: 2px solid @focus; padding: 6px 12px; }
 QPushButton:disabled { color: @disabled; background: transparent; border-color: @hairline; }
 QPushButton:checked { background: @hover; border-color: @focus; }
 QPushButton[primary="true"] { background: @accent; color: @accentText; border-color: @accent; font-weight: 600; }
 QPushButton[primary="true"]:hover { background: @accentHover; }
-QPushButton[primary="true"]:focus { border: 2px solid @text; padding: 4px 12px; }
+QPushButton[primary="true"]:focus { border: 2px solid @text; padding: 6px 12px; }
 QPushButton[primary="true"]:disabled { background: @hairline; color: @disabled; border-color: @hairline; }
 QPushButton[quiet="true"], QToolButton[quiet="true"] {
     background: transparent; border: 1px solid transparent; border-radius: 6px; padding: 4px 8px; color: @link;
@@ -40,19 +41,27 @@ QPushButton[quiet="true"]:disabled { color: @disabled; }
 QLineEdit, QPlainTextEdit, QTextEdit, QTextBrowser, QAbstractScrollArea[framed="true"] {
     background: @base; border: 1px solid @edge; border-radius: 6px; padding: 4px;
 }
-QLineEdit { padding: 5px 8px; }
+QLineEdit { padding: 6px 8px; }
 QLineEdit:focus, QPlainTextEdit:focus, QTextEdit:focus, QTextBrowser:focus, QAbstractScrollArea[framed="true"]:focus {
     border: 2px solid @focus; padding: 3px;
 }
-QLineEdit:focus { padding: 4px 7px; }
+QLineEdit:focus { padding: 5px 7px; }
 QLineEdit:disabled { color: @disabled; background: transparent; }
 QTextEdit[plain="true"] { background: transparent; border: 1px solid transparent; border-radius: 4px; padding: 0; }
 QTextEdit[plain="true"]:focus { border: 1px solid @focus; padding: 0; }
 QTextBrowser[paper="true"] { background: @paper; color: @printed; }
-QFrame[card="true"] { background: @base; border: 1px solid @hairline; border-radius: 8px; }
+QFrame[panel="true"] { background: @base; border: 1px solid @hairline; border-radius: 10px; }
+QFrame[sunken="true"] { background: @sunken; border: 1px solid @hairline; border-radius: 8px; }
+QFrame[segments="true"] { background: @window; border: none; border-radius: 7px; }
+QToolButton[segment="true"] {
+    background: transparent; color: @muted; border: 1px solid transparent; border-radius: 5px; padding: 2px 6px;
+}
+QToolButton[segment="true"]:checked { background: @button; color: @text; border-color: @edge; }
+QToolButton[segment="true"]:focus { border: 2px solid @focus; padding: 1px 5px; }
+QFrame[card="true"] { background: @button; border: 1px solid @hairline; border-radius: 8px; }
 QFrame[floating="true"] { background: @base; border: 1px solid @focus; border-radius: 8px; }
 QFrame[strip="true"] { background: @base; border: none; border-bottom: 1px solid @hairline; }
-QFrame[command="true"] { background: @window; border: 1px solid @hairline; border-radius: 6px; }
+QFrame[command="true"] { background: @sunken; border: 1px solid @hairline; border-radius: 6px; }
 QFrame[rule="true"] { background: @hairline; border: none; }
 QAbstractScrollArea::corner { background: transparent; border: none; }
 QScrollArea { background: transparent; border: none; }
@@ -64,6 +73,7 @@ QScrollBar::handle { background: @scroll; border-radius: 4px; margin: 2px; min-h
 QScrollBar::handle:hover { background: @scrollHover; }
 QScrollBar::add-line, QScrollBar::sub-line { width: 0; height: 0; }
 QScrollBar::add-page, QScrollBar::sub-page { background: transparent; }
+QAbstractItemView { selection-background-color: @selection; selection-color: @text; }
 QTreeView[roomy="true"]::item { padding: 4px 6px; }
 QTableView[roomy="true"]::item { padding: 4px 0; }
 QHeaderView::section {
@@ -112,7 +122,9 @@ QString styleSheetFor(const QPalette &palette)
         {QStringLiteral("@pressed"), mix(palette.color(QPalette::Button), text, 0.14).name()},
         {QStringLiteral("@hover"), mix(palette.color(QPalette::Button), text, 0.07).name()},
         {QStringLiteral("@window"), window.name()},
-        {QStringLiteral("@focus"), readable(accent, palette, kShapeContrast).name()},
+        {QStringLiteral("@focus"), tokens(palette).accent.name()},
+        {QStringLiteral("@selection"), tokens(palette).accentTint.name()},
+        {QStringLiteral("@sunken"), tokens(palette).sunken.name()},
         {QStringLiteral("@muted"), mutedText(palette).name()},
         {QStringLiteral("@edge"), borderColor(palette).name()},
         {QStringLiteral("@base"), palette.color(QPalette::Base).name()},

@@ -5,8 +5,10 @@
 
 #include "shared/basestyle.h"
 #include "shared/colors.h"
+#include "shared/icons.h"
 #include "shared/stylesheet.h"
 
+#include <QAbstractButton>
 #include <QApplication>
 #include <QFontDatabase>
 #include <QStyle>
@@ -19,34 +21,58 @@ namespace gordian::ui {
 namespace {
 
 constexpr char kFontRoleProperty[] = "gordianFontRole";
+constexpr char kIconProperty[] = "gordianIcon";
+constexpr qreal kBodyPixels = 13;
+constexpr qreal kBodyPoints = 9.75; // 13 pixels at 96 dpi
 
-struct Background {
-    QRgb window, base, alternate, button, text, muted, accent, accentText, link;
-};
+/// Size in pixels at 100% zoom, and weight.
+std::pair<qreal, QFont::Weight> typeOf(FontRole role)
+{
+    switch (role) {
+    case FontRole::Label:
+        return {11, QFont::DemiBold};
+    case FontRole::Small:
+    case FontRole::Mono:
+        return {12, QFont::Normal};
+    case FontRole::Medium:
+        return {kBodyPixels, QFont::Medium};
+    case FontRole::Strong:
+        return {kBodyPixels, QFont::DemiBold};
+    case FontRole::Title:
+        return {15, QFont::DemiBold};
+    case FontRole::Figure:
+        return {18, QFont::DemiBold};
+    case FontRole::Display:
+        return {22, QFont::DemiBold};
+    case FontRole::Body:
+        break;
+    }
+    return {kBodyPixels, QFont::Normal};
+}
 
-QPalette paletteOf(const Background &ground)
+QPalette paletteOf(const DesignTokens &colors)
 {
     QPalette palette;
-    const auto set = [&palette](QPalette::ColorRole role, QRgb color) {
-        palette.setColor(role, QColor(color));
+    const auto set = [&palette](QPalette::ColorRole role, const QColor &color) {
+        palette.setColor(role, color);
     };
-    set(QPalette::Window, ground.window);
-    set(QPalette::WindowText, ground.text);
-    set(QPalette::Base, ground.base);
-    set(QPalette::AlternateBase, ground.alternate);
-    set(QPalette::Text, ground.text);
-    set(QPalette::Button, ground.button);
-    set(QPalette::ButtonText, ground.text);
-    set(QPalette::BrightText, ground.accentText);
-    set(QPalette::ToolTipBase, ground.button);
-    set(QPalette::ToolTipText, ground.text);
-    set(QPalette::PlaceholderText, ground.muted);
-    set(QPalette::Highlight, ground.accent);
-    set(QPalette::HighlightedText, ground.accentText);
-    set(QPalette::Link, ground.link);
-    set(QPalette::LinkVisited, ground.link);
-    const QColor window(ground.window);
-    const QColor text(ground.text);
+    set(QPalette::Window, colors.window);
+    set(QPalette::WindowText, colors.text);
+    set(QPalette::Base, colors.panel);
+    set(QPalette::AlternateBase, colors.sunken);
+    set(QPalette::Text, colors.text);
+    set(QPalette::Button, colors.card);
+    set(QPalette::ButtonText, colors.text);
+    set(QPalette::BrightText, Qt::white);
+    set(QPalette::ToolTipBase, colors.card);
+    set(QPalette::ToolTipText, colors.text);
+    set(QPalette::PlaceholderText, colors.mutedText);
+    set(QPalette::Highlight, colors.primary);
+    set(QPalette::HighlightedText, Qt::white);
+    set(QPalette::Link, colors.accent);
+    set(QPalette::LinkVisited, colors.accent);
+    const QColor window(colors.window);
+    const QColor text(colors.text);
     palette.setColor(QPalette::Light, mix(window, Qt::white, 0.5));
     palette.setColor(QPalette::Midlight, mix(window, text, 0.06));
     palette.setColor(QPalette::Mid, mix(window, text, 0.28));
@@ -72,14 +98,12 @@ bool isDesktopPalette(const QApplication &application, const QPalette &palette)
 
 QPalette lightPalette()
 {
-    return paletteOf({0xfff3f4f6, 0xffffffff, 0xfff8f9fa, 0xffffffff, 0xff1b1f24, 0xff666d76, 0xff2060d0,
-                      0xffffffff, 0xff1a56c0});
+    return paletteOf(lightTokens());
 }
 
 QPalette darkPalette()
 {
-    return paletteOf({0xff191c20, 0xff212529, 0xff262a2f, 0xff2b3036, 0xffe4e7eb, 0xff9aa2ab, 0xff2f6fdd,
-                      0xffffffff, 0xff7fb0ff});
+    return paletteOf(darkTokens());
 }
 
 Theme::Theme(QApplication &application, Sheet sheet, QObject *parent)
@@ -136,10 +160,11 @@ QPalette Theme::effectivePalette() const
 void Theme::apply()
 {
     QFont font = m_platformFont;
-    // Below ten points evidence is hard to read on a workstation; some platforms without a theme start at
-    // nine.
-    const qreal platformSize = font.pointSizeF() > 0 ? font.pointSizeF() : 10.0;
-    font.setPointSizeF(std::max(platformSize, 10.0) * m_zoom / 100.0);
+    font.setFamilies({QStringLiteral("Inter"), m_platformFont.family()});
+    font.setHintingPreference(QFont::PreferVerticalHinting);
+    // Desktops default to at most 11 points; a larger font is the user's accessibility setting.
+    const qreal platformSize = font.pointSizeF();
+    font.setPointSizeF((platformSize > 11 ? platformSize : kBodyPoints) * m_zoom / 100.0);
     m_application.setFont(font);
     const QPalette palette = effectivePalette();
     m_application.setPalette(palette);
@@ -148,6 +173,9 @@ void Theme::apply()
     }
     const auto widgets = QApplication::allWidgets();
     for (QWidget *widget : widgets) {
+        if (const QVariant icon = widget->property(kIconProperty); icon.isValid()) {
+            useIcon(qobject_cast<QAbstractButton *>(widget), icon.toString());
+        }
         const QVariant role = widget->property(kFontRoleProperty);
         if (role.isValid()) {
             widget->setFont(fontFor(static_cast<FontRole>(role.toInt())));
@@ -158,31 +186,16 @@ void Theme::apply()
 
 QFont fontFor(FontRole role)
 {
-    const QFont body = QApplication::font();
-    QFont font = role == FontRole::Mono ? QFontDatabase::systemFont(QFontDatabase::FixedFont) : body;
-    qreal factor = 1.0;
-    switch (role) {
-    case FontRole::Small:
-        factor = 0.9;
-        break;
-    case FontRole::Strong:
-        font.setWeight(QFont::DemiBold);
-        break;
-    case FontRole::Title:
-        factor = 1.2;
-        font.setWeight(QFont::DemiBold);
-        break;
-    case FontRole::Display:
-        factor = 1.6;
-        font.setWeight(QFont::DemiBold);
-        break;
-    case FontRole::Mono:
-        factor = 0.95;
-        break;
-    case FontRole::Body:
-        break;
+    QFont font = QApplication::font();
+    if (role == FontRole::Mono) {
+        // Without ligatures, which would disguise the characters of a command.
+        font.setFamilies(
+            {QStringLiteral("JetBrains Mono"), QFontDatabase::systemFont(QFontDatabase::FixedFont).family()});
+        font.setStyleHint(QFont::Monospace, QFont::PreferNoShaping);
     }
-    font.setPointSizeF(body.pointSizeF() * factor);
+    const auto [pixels, weight] = typeOf(role);
+    font.setPointSizeF(font.pointSizeF() * pixels / kBodyPixels);
+    font.setWeight(weight);
     return font;
 }
 
@@ -190,6 +203,21 @@ void useFont(QWidget *widget, FontRole role)
 {
     widget->setProperty(kFontRoleProperty, static_cast<int>(role));
     widget->setFont(fontFor(role));
+}
+
+void useIcon(QAbstractButton *button, const QString &name)
+{
+    QPalette palette;
+    if (button->property("primary").toBool()) {
+        palette.setColor(QPalette::Active, QPalette::ButtonText, palette.color(QPalette::HighlightedText));
+    }
+    button->setProperty(kIconProperty, name);
+    button->setIcon(actionIcon(name, palette));
+}
+
+void makeSunken(QWidget *frame)
+{
+    frame->setProperty("sunken", true);
 }
 
 void makePrimary(QWidget *button)

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// The look of the whole application: palette, fonts in four sizes, the little stylesheet. Applied to the
+// The look of the whole application: palette, fonts and stylesheet. Applied to the
 // QApplication; owned by main(); GUI thread. Under System a palette that the desktop chose (high contrast
 // too) is kept as it is.
 
@@ -10,6 +10,7 @@
 #include <QObject>
 #include <QPalette>
 
+class QAbstractButton;
 class QApplication;
 class QWidget;
 
@@ -17,7 +18,7 @@ namespace gordian::ui {
 
 enum class ThemeChoice { System, Light, Dark };
 
-enum class FontRole { Small, Body, Strong, Title, Display, Mono };
+enum class FontRole { Label, Small, Body, Medium, Strong, Title, Figure, Display, Mono };
 
 class Theme : public QObject {
     Q_OBJECT
@@ -55,11 +56,15 @@ QFont fontFor(FontRole role);
 /// Gives `widget` the role's font and keeps it so when zoom or the platform's font changes.
 void useFont(QWidget *widget, FontRole role);
 
+/// Gives `button` an icon that follows the theme. Call it after makePrimary().
+void useIcon(QAbstractButton *button, const QString &name);
+
 /// Tags for the stylesheet.
 void makePrimary(QWidget *button); ///< the main action on this page
 void makeFlat(QWidget *button); ///< no frame until hovered
 void makeFlush(QWidget *button); ///< quiet, its text in line with the text above it
 void makeCard(QWidget *frame); ///< a raised area
+void makeSunken(QWidget *frame); ///< code and quoted evidence
 void makeStrip(QWidget *frame); ///< full width, above the related content
 
 QPalette lightPalette();
