@@ -52,6 +52,21 @@ inline constexpr auto kFields<Prediction> = recordfields::all(fieldOf("finding",
                                                               fieldOf("says", &Prediction::says));
 
 template <>
+inline constexpr auto
+    kFields<IncidentEvidence> = recordfields::all(fieldOf("title", &IncidentEvidence::title),
+                                                  fieldOf("location", &IncidentEvidence::location),
+                                                  fieldOf("lines", &IncidentEvidence::lines));
+
+template <>
+inline constexpr auto kFields<Incident> = recordfields::all(fieldOf("impact", &Incident::impact),
+                                                            fieldOf("isConfirmed", &Incident::isConfirmed),
+                                                            fieldOf("explanation", &Incident::explanation),
+                                                            fieldOf("evidence", &Incident::evidence),
+                                                            fieldOf("chain", &Incident::chain),
+                                                            fieldOf("firstErrorAt", &Incident::firstErrorAt),
+                                                            fieldOf("diagnosedAt", &Incident::diagnosedAt));
+
+template <>
 inline constexpr auto kFields<FixRunRecord> = recordfields::all(
     fieldOf("id", &FixRunRecord::id), fieldOf("node", &FixRunRecord::node),
     fieldOf("nodeName", &FixRunRecord::nodeName), fieldOf("address", &FixRunRecord::address),
@@ -63,7 +78,7 @@ inline constexpr auto kFields<FixRunRecord> = recordfields::all(
     fieldOf("steps", &FixRunRecord::steps), fieldOf("verification", &FixRunRecord::verification),
     fieldOf("verificationCommand", &FixRunRecord::verificationCommand),
     fieldOf("clears", &FixRunRecord::clears), fieldOf("stays", &FixRunRecord::stays),
-    fieldOf("events", &FixRunRecord::events));
+    fieldOf("events", &FixRunRecord::events), fieldOf<FieldForm::IfSet>("incident", &FixRunRecord::incident));
 
 QJsonObject fixRunToJson(const FixRunRecord &record)
 {

@@ -51,6 +51,25 @@ struct Prediction {
     friend bool operator==(const Prediction &, const Prediction &) = default;
 };
 
+struct IncidentEvidence {
+    LocalizedText title;
+    LocalizedText location;
+    QStringList lines;
+    friend bool operator==(const IncidentEvidence &, const IncidentEvidence &) = default;
+};
+
+/// The diagnosis that a fix was planned from. The next collection replaces the data behind it.
+struct Incident {
+    LocalizedText impact;
+    bool isConfirmed = false;
+    LocalizedText explanation;
+    QVector<IncidentEvidence> evidence;
+    QVector<LocalizedText> chain; ///< symptom first
+    QDateTime firstErrorAt; ///< UTC; invalid if unknown
+    QDateTime diagnosedAt; ///< UTC; invalid if the case has no such diagnosis, as for a restart
+    friend bool operator==(const Incident &, const Incident &) = default;
+};
+
 struct FixRunRecord {
     QString id;
     QString node; ///< its id in the case
@@ -72,6 +91,7 @@ struct FixRunRecord {
     QVector<Prediction> clears;
     QVector<Prediction> stays;
     QVector<FixRunEvent> events; ///< by time
+    Incident incident;
     friend bool operator==(const FixRunRecord &, const FixRunRecord &) = default;
 };
 

@@ -61,6 +61,14 @@ private:
     {
         replaceAll(step.text, step.change, step.undo, step.places, step.trouble);
     }
+    void replace(IncidentEvidence &evidence)
+    {
+        replaceAll(evidence.title, evidence.location, evidence.lines);
+    }
+    void replace(Incident &incident)
+    {
+        replaceAll(incident.impact, incident.explanation, incident.evidence, incident.chain);
+    }
     void replace(RunEntry &entry) { replaceAll(entry.node, entry.what, entry.outcome); }
     void replace(LocalizedText &text);
     void replace(Endpoint &endpoint);
@@ -241,7 +249,7 @@ void CaseAnonymizer::replace(FixRunRecord &record)
 {
     replaceAll(record.id, record.node, record.nodeName, record.address, record.causeSentence, record.title,
                record.effect, record.steps, record.verification, record.verificationCommand, record.clears,
-               record.stays, record.events);
+               record.stays, record.events, record.incident);
     record.account = m_aliases.name(record.account);
     // Even for names like "vm" or "laptop", which are kept in free text.
     record.by = m_aliases.name(record.by.section(u'@', 0, 0)) + QLatin1String("@workstation");
