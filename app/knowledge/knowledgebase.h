@@ -8,6 +8,7 @@
 
 #include "core/distribution.h"
 #include "core/result.h"
+#include "knowledge/overviewitem.h"
 #include "knowledge/rules.h"
 
 #include <QByteArray>
@@ -72,6 +73,7 @@ public:
     const QVector<ErrorPattern> &errorPatterns() const { return m_errorPatterns; } ///< most informative first
     const QVector<Question> &questions() const { return m_questions; } ///< in the order to ask them
     const QVector<ProvenanceRule> &provenance() const { return m_provenance; } ///< the first match decides
+    const QVector<OverviewItem> &overview() const { return m_overview; } ///< by their order
     /// The one named `id`, else the default; if none exist, it has no paths.
     const Distribution &distribution(const QString &id = {}) const;
     /// A distribution defines this path: "path.pki".
@@ -107,6 +109,7 @@ private:
     QVector<ErrorPattern> m_errorPatterns;
     QVector<Question> m_questions;
     QVector<ProvenanceRule> m_provenance;
+    QVector<OverviewItem> m_overview;
     QHash<QString, qsizetype> m_componentAt;
     QHash<QString, qsizetype> m_probeAt;
     QHash<QString, qsizetype> m_factAt;

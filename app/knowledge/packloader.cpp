@@ -110,14 +110,15 @@ void PackLoader::sortRecords()
     const auto byOrder = [](const auto &record) { return std::pair(record.order, record.id); };
     sort(m_knowledge.m_errorPatterns, byOrder);
     sort(m_knowledge.m_questions, byOrder);
+    sort(m_knowledge.m_overview, byOrder);
 }
 
 void PackLoader::readPack(const Cursor &pack)
 {
-    if (!pack.object({"schema",     "pack",          "components", "probes",        "facts",
-                      "signatures", "checks",        "causes",     "cycles",        "fixes",
-                      "errors",     "commands",      "actions",    "verifications", "language",
-                      "texts",      "distributions", "questions",  "provenance",    "settings"})) {
+    if (!pack.object({"schema",     "pack",          "components", "probes", "facts",         "signatures",
+                      "checks",     "causes",        "cycles",     "fixes",  "errors",        "commands",
+                      "actions",    "verifications", "language",   "texts",  "distributions", "questions",
+                      "provenance", "settings",      "overview"})) {
         return;
     }
     pack.require("schema");
@@ -133,13 +134,21 @@ void PackLoader::readPack(const Cursor &pack)
     m_knowledge.m_provenance += readProvenanceRules(pack);
     using ReadOne = void (PackLoader::*)(const Cursor &);
     const std::pair<const char *, ReadOne> parts[] = {
-        {"components", &PackLoader::readComponent}, {"probes", &PackLoader::readProbe},
-        {"facts", &PackLoader::readFact},           {"signatures", &PackLoader::readSignature},
-        {"checks", &PackLoader::readCheck},         {"causes", &PackLoader::readCause},
-        {"cycles", &PackLoader::readCycle},         {"fixes", &PackLoader::readFix},
-        {"errors", &PackLoader::readErrorPattern},  {"commands", &PackLoader::readSharedCommand},
-        {"actions", &PackLoader::readSharedAction}, {"verifications", &PackLoader::readSharedVerification},
-        {"questions", &PackLoader::readQuestion},   {"settings", &PackLoader::readSettings},
+        {"components", &PackLoader::readComponent},
+        {"probes", &PackLoader::readProbe},
+        {"facts", &PackLoader::readFact},
+        {"signatures", &PackLoader::readSignature},
+        {"checks", &PackLoader::readCheck},
+        {"causes", &PackLoader::readCause},
+        {"cycles", &PackLoader::readCycle},
+        {"fixes", &PackLoader::readFix},
+        {"errors", &PackLoader::readErrorPattern},
+        {"commands", &PackLoader::readSharedCommand},
+        {"actions", &PackLoader::readSharedAction},
+        {"verifications", &PackLoader::readSharedVerification},
+        {"questions", &PackLoader::readQuestion},
+        {"settings", &PackLoader::readSettings},
+        {"overview", &PackLoader::readOverviewItem},
     };
     for (const auto &[key, readOne] : parts) {
         for (const Cursor &item : pack.records(key)) {

@@ -98,6 +98,7 @@ private:
     QVector<FixStep> readSteps(const Cursor &at, const QVector<ExpressionPtr> &conditions);
     void readCycle(const Cursor &at);
     void readQuestion(const Cursor &at);
+    void readOverviewItem(const Cursor &at);
     void readErrorPattern(const Cursor &at);
     LocalizedText errorPatternText(const Cursor &at, const char *key, const QStringList &groups);
     void readFix(const Cursor &at);

@@ -6,6 +6,7 @@
 // (knowledge/packedknowledge). Omitting a member is a compile error.
 
 #include "core/fixfields.h"
+#include "knowledge/overviewitem.h"
 #include "knowledge/rules.h"
 
 namespace gordian {
@@ -125,5 +126,11 @@ inline constexpr auto kFields<Expression> = recordfields::all(
     &Expression::subject, &Expression::where, &Expression::quantifier, &Expression::atLeast,
     &Expression::withinMinutes, &Expression::history, &Expression::in, &Expression::health,
     &Expression::hasPathPlaceholders);
+
+template <>
+inline constexpr auto kFields<OverviewItem> = recordfields::all(
+    &OverviewItem::id, &OverviewItem::shows, &OverviewItem::order, &OverviewItem::component,
+    &OverviewItem::fact, &OverviewItem::subjects, &OverviewItem::value, &OverviewItem::name,
+    &OverviewItem::title, &OverviewItem::perRole, &OverviewItem::complete, &OverviewItem::optional);
 
 } // namespace gordian

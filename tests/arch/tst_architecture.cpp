@@ -39,6 +39,7 @@ const DependencyMap &appDependencies()
         {QStringLiteral("knowledge"), moduleSet("core sdk guard")},
         {QStringLiteral("match"), moduleSet("core knowledge")},
         {QStringLiteral("diagnose"), moduleSet("core sdk knowledge match")},
+        {QStringLiteral("overview"), moduleSet("core guard knowledge")},
         {QStringLiteral("fix"), moduleSet("core guard transport collect casefile")},
         {QStringLiteral("inventory"), moduleSet("core transport")},
         {QStringLiteral("casefile"), moduleSet("core guard")},
@@ -48,10 +49,10 @@ const DependencyMap &appDependencies()
         {QStringLiteral("demo"), moduleSet("core transport")},
         {QStringLiteral("session"),
          moduleSet("core sdk guard transport collect knowledge diagnose fix inventory casefile layout report "
-                   "pluginhost demo")},
+                   "pluginhost demo overview")},
         {QStringLiteral("cli"),
          moduleSet("core sdk guard transport collect knowledge diagnose fix inventory casefile layout "
-                   "report pluginhost demo session")},
+                   "report pluginhost demo overview session")},
     };
     return arrows;
 }

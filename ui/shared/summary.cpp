@@ -14,23 +14,6 @@ Health nodeHealth(const Diagnosis &diagnosis, const QString &node)
     return nodeHealths(diagnosis).value(node, Health::Unknown);
 }
 
-QHash<QString, Health> nodeHealths(const Diagnosis &diagnosis)
-{
-    QHash<QString, Health> worst;
-    for (const GraphVertex &vertex : diagnosis.vertices) {
-        if (vertex.health == Health::Unknown && vertex.reason == UnknownReason::NotApplicable) {
-            continue; // nothing to diagnose
-        }
-        const auto known = worst.find(vertex.node);
-        if (known == worst.end()) {
-            worst.insert(vertex.node, vertex.health);
-        } else if (urgencyOf(vertex.health) > urgencyOf(*known)) {
-            *known = vertex.health;
-        }
-    }
-    return worst;
-}
-
 QHash<QString, Health> componentHealths(const Diagnosis &diagnosis)
 {
     QHash<QString, Health> healths;

@@ -6,7 +6,7 @@
 // thread.
 
 #include "core/case.h"
-#include "core/diagnosis.h"
+#include "core/nodehealth.h"
 
 #include <QHash>
 #include <QSet>
@@ -15,8 +15,6 @@ namespace gordian::ui {
 
 /// The worst known health of a node; unknown if not evaluated, or only partly evaluated and healthy so far.
 Health nodeHealth(const Diagnosis &diagnosis, const QString &node);
-/// The same for all nodes at once, for hundreds of rows.
-QHash<QString, Health> nodeHealths(const Diagnosis &diagnosis);
 /// By "node/component"; missing keys were not evaluated.
 QHash<QString, Health> componentHealths(const Diagnosis &diagnosis);
 /// The health of the overall verdict.

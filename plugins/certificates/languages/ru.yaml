@@ -2,6 +2,18 @@ language: ru
 texts:
   - en: API server certificate has expired
     ru: Истёк сертификат API-сервера
+  - en: API server, front proxy
+    ru: 'API-сервер, front proxy'
+  - en: etcd server, peer, client
+    ru: 'etcd: сервер, peer, клиент'
+  - en: Control plane kubeconfigs
+    ru: 'kubeconfig для control plane'
+  - en: kubelet client
+    ru: 'kubelet, клиентский'
+  - en: kubelet serving
+    ru: 'kubelet, серверный'
+  - en: Certificate authorities
+    ru: 'Центры сертификации'
   - en: The kube-apiserver serving certificate on {node} has expired
     ru: Серверный сертификат kube-apiserver на {node} истёк
   - en: >-

@@ -1,0 +1,252 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "overview/overview.h"
+
+#include "core/nodehealth.h"
+#include "overview/drift.h"
+
+#include <QVersionNumber>
+
+#include <algorithm>
+#include <cmath>
+
+namespace gordian {
+
+namespace {
+
+using Field = OverviewField;
+
+QDateTime collectionTime(const Case &source)
+{
+    QDateTime latest;
+    for (const Artifact &artifact : source.artifacts) {
+        latest = std::max(latest, artifact.collectedAt);
+    }
+    return latest.isValid() ? latest : source.createdAt;
+}
+
+/// By node name. A node is Ready only if every API server that was asked says so.
+QHash<QString, bool> readinessOf(const QVector<NodeFacts> &nodes)
+{
+    QHash<QString, bool> ready;
+    for (const NodeFacts &node : nodes) {
+        for (const Fact *fact : node.facts(Field::Ready)) {
+            ready.insert(fact->subject,
+                         ready.value(fact->subject, true) && displayValue(fact->value) == u"True");
+        }
+    }
+    return ready;
+}
+
+NodeOverview describeNode(const NodeFacts &facts)
+{
+    const NodeRecord &record = facts.record();
+    NodeOverview node;
+    node.id = record.node.id;
+    node.name = facts.name();
+    node.isUnreachable = record.failure && record.failure->layer != ConnectLayer::Cancelled;
+    node.role = facts.role();
+    const auto addresses = facts.facts(Field::Address);
+    node.address = addresses.isEmpty() ? record.node.endpoint.host : addresses.first()->subject;
+    node.os = facts.text(Field::Os);
+    node.version = facts.text(Field::Version);
+    node.runtime = QString(facts.text(Field::Runtime) + u' ' + facts.text(Field::RuntimeVersion)).trimmed();
+    node.load = facts.number(Field::Load);
+    const auto total = facts.number(Field::MemoryTotal);
+    const auto available = facts.number(Field::MemoryAvailable);
+    if (total && available && *total > 0 && *available <= *total) {
+        node.memory = 1 - *available / *total;
+    }
+    if (const auto percent = facts.number(Field::DiskPercent)) {
+        node.disk = *percent / 100;
+    }
+    node.pods = facts.count(Field::Pods);
+    node.uptimeSeconds = facts.integer(Field::Uptime);
+    return node;
+}
+
+DatastoreMember describeMember(const NodeFacts &facts, Health health)
+{
+    DatastoreMember member;
+    member.node = facts.record().node.id;
+    const QString name = facts.text(Field::MemberName);
+    member.name = name.isEmpty() ? facts.name() : name;
+    member.health = health;
+    if (facts.integer(Field::Learner) == 1) {
+        member.role = MemberRole::Learner;
+    } else if (const auto leader = facts.integer(Field::Leader)) {
+        member.role = *leader == 1 ? MemberRole::Leader : MemberRole::Follower;
+    }
+    member.raftIndex = facts.integer(Field::RaftIndex);
+    member.bytes = facts.integer(Field::DatabaseSize);
+    member.quota = facts.integer(Field::Quota);
+    member.fsyncMs = facts.number(Field::FsyncMs);
+    return member;
+}
+
+/// The union of a list over all nodes; unset if no node has it.
+std::optional<QStringList> mergedList(const QVector<NodeFacts> &nodes, Field field)
+{
+    std::optional<QStringList> merged;
+    for (const NodeFacts &node : nodes) {
+        for (const Fact *fact : node.facts(field)) {
+            if (const auto *list = std::get_if<QStringList>(&fact->value)) {
+                merged = merged.value_or(QStringList()) + *list;
+                merged->removeDuplicates();
+            }
+        }
+    }
+    return merged;
+}
+
+/// Adds the members whose nodes were not checked: they count toward the quorum too.
+void applyMemberList(const QStringList &names, DatastoreOverview &datastore)
+{
+    constexpr qsizetype kMaxMembers = 50;
+    QVector<DatastoreMember> &members = datastore.members;
+    for (const QString &name : names.mid(0, kMaxMembers)) {
+        if (std::ranges::count(members, name, &DatastoreMember::name) == 0) {
+            members.emplace_back().name = name;
+        }
+    }
+    const auto healthy = std::ranges::count(members, Health::Healthy, &DatastoreMember::health);
+    if (healthy > 0 && healthy == members.size() && healthy == names.size()) {
+        const auto voters =
+            healthy - std::ranges::count(members, MemberRole::Learner, &DatastoreMember::role);
+        datastore.toleratedFailures = int(voters - 1) / 2;
+    }
+}
+
+DatastoreOverview describeDatastore(const Component &component, const QVector<NodeFacts> &nodes,
+                                    const Diagnosis &diagnosis)
+{
+    QHash<QString, Health> healths;
+    for (const GraphVertex &vertex : diagnosis.vertices) {
+        if (vertex.component == component.id) {
+            healths.insert(vertex.node, vertex.isDown ? Health::Failed : vertex.health);
+        }
+    }
+    DatastoreOverview datastore;
+    datastore.component = component.id;
+    datastore.name = component.name;
+    double fullest = -1;
+    for (const NodeFacts &node : nodes) {
+        const Health health = healths.value(node.record().node.id, Health::Unknown);
+        const DatastoreMember member = describeMember(node, health);
+        if (health != Health::Healthy && !isFaulty(health) && node.text(Field::MemberName).isEmpty()) {
+            continue; // nothing shows that it is a member
+        }
+        datastore.members.append(member);
+        const double share = member.bytes && member.quota && *member.quota > 0
+            ? double(*member.bytes) / double(*member.quota)
+            : -1;
+        if (share > fullest) {
+            fullest = share;
+            datastore.fullest = member;
+        }
+    }
+    applyMemberList(mergedList(nodes, Field::Members).value_or(QStringList()), datastore);
+    datastore.alarms = mergedList(nodes, Field::Alarms);
+    return datastore;
+}
+
+std::optional<CertificateExpiry> earliestExpiry(const OverviewItem &group, const QVector<NodeFacts> &nodes,
+                                                const QDateTime &collected)
+{
+    constexpr double kSecondsPerDay = 86'400;
+    CertificateExpiry earliest;
+    for (const NodeFacts &node : nodes) {
+        for (const Fact *fact : node.facts(group)) {
+            const QDateTime time = QDateTime::fromString(displayValue(fact->value), Qt::ISODate);
+            if (time.isValid() && (!earliest.time.isValid() || time < earliest.time)) {
+                earliest.time = time;
+                earliest.name = fact->subject;
+                earliest.nodeName = node.name();
+                earliest.source = fact->source;
+            }
+        }
+    }
+    if (!earliest.time.isValid()) {
+        return std::nullopt;
+    }
+    earliest.group = group.title;
+    earliest.isOptional = group.optional;
+    earliest.daysLeft = qint64(std::floor(double(collected.secsTo(earliest.time)) / kSecondsPerDay));
+    earliest.health = earliest.daysLeft < 0 && !group.optional ? Health::Failed
+        : earliest.daysLeft < kCertificateWarningDays          ? Health::Degraded
+                                                               : Health::Healthy;
+    return earliest;
+}
+
+/// The oldest one: an upgrade is not complete until all nodes have it.
+QString oldestVersion(const QVector<NodeFacts> &nodes, Field field)
+{
+    QVersionNumber oldest;
+    for (const NodeFacts &node : nodes) {
+        const QString text = node.text(field);
+        const auto version = QVersionNumber::fromString(text.startsWith(u'v') ? text.mid(1) : text);
+        if (!version.isNull() && (oldest.isNull() || version < oldest)) {
+            oldest = version;
+        }
+    }
+    return oldest.toString();
+}
+
+void summarizeCluster(const QVector<NodeFacts> &nodes, const KnowledgeBase &knowledge,
+                      ClusterOverview &overview)
+{
+    ClusterSnapshot &snapshot = overview.snapshot;
+    const QString version = oldestVersion(nodes, Field::ClusterVersion);
+    snapshot.kubernetesVersion = version.isEmpty() ? oldestVersion(nodes, Field::Version) : version;
+    for (const NodeFacts &node : nodes) {
+        if (snapshot.distribution.isEmpty() && !node.record().distribution.isEmpty()) {
+            snapshot.distribution = knowledge.distribution(node.record().distribution).name;
+        }
+    }
+    const auto next = std::ranges::find(overview.certificates, false, &CertificateExpiry::isOptional);
+    if (next != overview.certificates.end()) {
+        snapshot.certificateExpiry = next->time;
+        snapshot.certificateName = next->name.section(u'/', -1);
+    }
+}
+
+} // namespace
+
+ClusterOverview overviewOf(const Case &source, const Diagnosis &diagnosis, const KnowledgeBase &knowledge)
+{
+    const QVector<NodeFacts> nodes = NodeFacts::ofAllNodes(source, diagnosis, knowledge);
+    const QVector<NodeSettings> settings = readNodeSettings(nodes, knowledge);
+    const QHash<QString, Health> healths = nodeHealths(diagnosis);
+    const QHash<QString, bool> ready = readinessOf(nodes);
+    ClusterOverview overview;
+    overview.snapshot.time = collectionTime(source);
+    for (qsizetype i = 0; i < nodes.size(); ++i) {
+        NodeOverview node = describeNode(nodes.at(i));
+        node.health = healths.value(node.id, Health::Unknown);
+        if (ready.contains(node.name)) {
+            node.isReady = ready.value(node.name);
+        }
+        overview.nodes.append(node);
+        overview.snapshot.nodes.emplace_back(settings.at(i).snapshot).health = node.health;
+    }
+    for (const OverviewItem &item : knowledge.overview()) {
+        if (const Component *component = knowledge.component(item.component)) {
+            overview.components.append(component->id);
+            if (item.shows == Field::Datastore) {
+                overview.datastore = describeDatastore(*component, nodes, diagnosis);
+            }
+        } else if (item.shows == Field::Certificates) {
+            if (const auto expiry = earliestExpiry(item, nodes, overview.snapshot.time)) {
+                overview.certificates.append(*expiry);
+            }
+        }
+    }
+    std::stable_sort(overview.certificates.begin(), overview.certificates.end(),
+                     [](const auto &one, const auto &other) { return one.time < other.time; });
+    overview.drift = driftBetween(settings);
+    summarizeCluster(nodes, knowledge, overview);
+    return overview;
+}
+
+} // namespace gordian

@@ -1,0 +1,14 @@
+overview:
+  apiserver: {shows: component, component: apiserver, order: 20}
+  served-version: {shows: cluster-version, fact: apiserver.version, order: 10}
+  image-version: {shows: cluster-version, fact: apiserver.image-version}
+  apiserver-version: {shows: setting, name: kube-apiserver, fact: apiserver.image-version}
+  apiserver-flags: {shows: settings, name: kube-apiserver, fact: apiserver.tunable, complete: true}
+
+facts:
+  # Numbers, durations, booleans and lists of plugins or gates: other values belong to one node or may be secret.
+  apiserver.tunable:
+    type: text
+    from: [apiserver.manifest]
+    section: '*/kube-apiserver.yaml'
+    pattern: '^ +- ["\x27]?(?P<subject>--[a-z0-9-]+)=(?P<value>true|false|(?:[A-Z][A-Za-z]+\d?(?:=true|=false)?,?)+|-?\d{1,12}(?:\.\d+)?(?:[hms][\dms]{0,6})?)["\x27]? *(?:#.*)?$'

@@ -1,0 +1,2 @@
+overview:
+  coredns: {shows: component, component: coredns, order: 50}

@@ -1,0 +1,2 @@
+overview:
+  control-plane: {shows: control-plane, fact: static-pods.control-plane}
