@@ -294,7 +294,7 @@ Result<Artifact> artifactFromJson(const QJsonObject &json, const QByteArray &out
 {
     Artifact artifact;
     artifact.node = text(json, "node");
-    artifact.probe = withCurrentIds(text(json, "probe"));
+    artifact.probe = currentId(text(json, "probe"));
     if (artifact.node.isEmpty() || artifact.probe.isEmpty()) {
         return failure(ErrorCode::Malformed, QStringLiteral("artifact without node or probe"));
     }

@@ -350,7 +350,7 @@ Result<Arguments> parseArguments(const QStringList &given)
         arguments.connectionWords +=
             given.mid(start, isForConnecting(word) ? given.size() - words.size() - start : 0);
     }
-    arguments.fix = withCurrentIds(arguments.fix);
+    arguments.fix = currentId(arguments.fix);
     const auto checked = checkTargets(arguments)
                              .and_then([&] { return checkOptionConflicts(arguments, options); })
                              .and_then([&] { return checkOutputPaths(arguments); });

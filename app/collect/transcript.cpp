@@ -188,7 +188,7 @@ Result<TranscribedNode> Transcript::read(const QByteArray &frames)
     // In blocks, so that a file of millions of empty frames is never held as frames.
     for (qsizetype at = 0; at < frames.size(); at += kSniffedBytes) {
         for (Frame frame : reader.feed(frames.mid(at, kSniffedBytes))) {
-            frame.probe = withCurrentIds(frame.probe);
+            frame.probe = currentId(frame.probe);
             take(frame);
         }
     }

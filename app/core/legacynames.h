@@ -4,6 +4,7 @@
 
 // Names that changed in 0.5.0. Old scripts, case files and user packs still use them. Pure; any thread.
 
+#include <QMap>
 #include <QString>
 
 namespace gordian {
@@ -21,7 +22,9 @@ QString currentCliWord(const QString &word);
 /// A key in a pack.
 QString currentPackKey(const QString &key);
 
-/// The text with the current IDs of the built-in probes, facts, checks, signatures and fixes.
-QString withCurrentIds(QString text);
+/// The current IDs of the built-in probes, facts, checks, signatures and fixes, by former ID.
+const QMap<QString, QString> &renamedIds();
+/// Anything but a whole former ID is unchanged.
+QString currentId(const QString &id);
 
 } // namespace gordian

@@ -3,6 +3,8 @@
 
 #include "knowledge/expressionreader.h"
 
+#include "core/glob.h"
+#include "core/legacynames.h"
 #include "knowledge/conditiontext.h"
 #include "knowledge/pattern.h"
 
@@ -156,8 +158,8 @@ void Reader::readOther(const Cursor &at, const char *word, Expression &fact) con
     const Cursor operand = at.child(word);
     const QString other = at.text(word, Presence::Required);
     if (!isVersionTest(fact.test) || other.isEmpty() || !other.front().isDigit()) {
-        fact.otherKey = other;
-        m_references.append({Reference::Kind::Fact, other, operand.place()});
+        fact.otherKey = currentId(other);
+        m_references.append({Reference::Kind::Fact, fact.otherKey, operand.place()});
         return;
     }
     static const QRegularExpression version(QStringLiteral("^[0-9]{1,4}(\\.[0-9]{1,5}){1,2}$"));
@@ -232,8 +234,7 @@ ExpressionPtr Reader::readFact(const Cursor &at) const
                "differsFrom", "newerThan", "olderThan", "of",      "ofSubject", "byMinors"});
     Expression fact;
     fact.kind = Expression::Kind::Fact;
-    fact.id = at.text("fact", Presence::Required);
-    m_references.append({Reference::Kind::Fact, fact.id, at.child("fact").place()});
+    fact.id = readReference(at, "fact", Reference::Kind::Fact, m_references);
     fact.subject = at.text("subject");
     fact.quantifier = at.flag("every", false) ? Expression::Quantifier::Every : Expression::Quantifier::Some;
     fact.where = place(at, "where");
@@ -255,12 +256,8 @@ ExpressionPtr Reader::readSeen(const Cursor &at) const
     at.object({"seen", "in", "atLeast", "withinMinutes", "history", "where"});
     Expression seen;
     seen.kind = Expression::Kind::Seen;
-    seen.id = at.text("seen", Presence::Required);
-    m_references.append({Reference::Kind::Signature, seen.id, at.child("seen").place()});
-    seen.in = at.has("in") ? at.texts("in") : QStringList();
-    for (const QString &probe : std::as_const(seen.in)) {
-        m_references.append({Reference::Kind::Probe, probe, at.child("in").place()});
-    }
+    seen.id = readReference(at, "seen", Reference::Kind::Signature, m_references);
+    seen.in = readReferences(at, "in", Reference::Kind::Probe, m_references);
     seen.atLeast = at.integer("atLeast", 1, 1, 1'000'000);
     if (at.has("withinMinutes")) {
         seen.withinMinutes = at.integer("withinMinutes", 10, 1, 60 * 24 * 366);
@@ -279,8 +276,7 @@ ExpressionPtr Reader::readFinding(const Cursor &at) const
     at.object({"finding", "is", "where"});
     Expression finding;
     finding.kind = Expression::Kind::Finding;
-    finding.id = at.text("finding", Presence::Required);
-    m_references.append({Reference::Kind::Check, finding.id, at.child("finding").place()});
+    finding.id = readReference(at, "finding", Reference::Kind::Check, m_references);
     finding.where = place(at, "where");
     const QStringList words{QStringLiteral("healthy"), QStringLiteral("degraded"), QStringLiteral("failed")};
     if (at.has("is") && at.child("is").json().is_string()) {
@@ -349,7 +345,51 @@ ExpressionPtr Reader::read(const Cursor &at, int depth) const
     return nullptr;
 }
 
+/// The current IDs that the glob matches only by their former ID.
+QStringList renamedOutOf(const QString &glob)
+{
+    QStringList ids;
+    for (auto each = renamedIds().cbegin(); each != renamedIds().cend(); ++each) {
+        if (globMatches(glob, each.key()) && !globMatches(glob, each.value())) {
+            ids.append(each.value());
+        }
+    }
+    return ids;
+}
+
 } // namespace
+
+QString readReference(const Cursor &at, const char *key, Reference::Kind kind, QVector<Reference> &references,
+                      Presence presence)
+{
+    QString id = currentId(at.text(key, presence));
+    if (!id.isEmpty()) {
+        references.append({kind, id, at.child(key).place()});
+    }
+    return id;
+}
+
+QStringList readReferences(const Cursor &at, const char *key, Reference::Kind kind,
+                           QVector<Reference> &references)
+{
+    const QStringList written = at.texts(key);
+    QStringList ids;
+    for (qsizetype i = 0; i < written.size(); ++i) {
+        const QString id = currentId(written.at(i));
+        const QStringList renamed = renamedOutOf(id);
+        if (renamed.isEmpty()) {
+            references.append({kind, id, at.child(key).place().at(i)});
+        }
+        ids << id << renamed;
+    }
+    return ids;
+}
+
+QStringList readIdGlobs(const Cursor &at, const char *key)
+{
+    QVector<Reference> unchecked;
+    return readReferences(at, key, Reference::Kind::Explained, unchecked);
+}
 
 ExpressionPtr readExpression(const Cursor &at, QVector<Reference> &references)
 {

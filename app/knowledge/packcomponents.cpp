@@ -3,6 +3,7 @@
 
 // The part of the loader that reads components and their dependencies.
 
+#include "knowledge/expressionreader.h"
 #include "knowledge/packloader.h"
 #include "knowledge/pattern.h"
 
@@ -12,10 +13,7 @@ namespace {
 
 void readTraits(const Cursor &at, Component &made, PackLintInfo &notes)
 {
-    made.log = at.text("log");
-    if (!made.log.isEmpty()) {
-        notes.references.append({Reference::Kind::Probe, made.log, at.child("log").place()});
-    }
+    made.log = readReference(at, "log", Reference::Kind::Probe, notes.references, Presence::Optional);
     made.client = at.text("client");
     made.listens = at.texts("listens");
     made.namedBy = at.text("namedBy");
@@ -75,15 +73,10 @@ void PackLoader::readComponent(const Cursor &at)
         readDependency(need, made);
     }
     made.presentIf = expression(at, "presentIf");
-    made.startedFact = at.text("startedFact");
-    if (!made.startedFact.isEmpty()) {
-        m_notes.references.append({Reference::Kind::Fact, made.startedFact, at.child("startedFact").place()});
-    }
-    made.startedSeen = at.text("startedSeen");
-    if (!made.startedSeen.isEmpty()) {
-        m_notes.references.append(
-            {Reference::Kind::Signature, made.startedSeen, at.child("startedSeen").place()});
-    }
+    made.startedFact =
+        readReference(at, "startedFact", Reference::Kind::Fact, m_notes.references, Presence::Optional);
+    made.startedSeen =
+        readReference(at, "startedSeen", Reference::Kind::Signature, m_notes.references, Presence::Optional);
     made.looping = expression(at, "looping");
     made.runningIf = expression(at, "runningIf");
     made.exitedIf = expression(at, "exitedIf");

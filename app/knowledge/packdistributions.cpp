@@ -4,6 +4,7 @@
 // The part of the loader for Kubernetes distributions, which are read first, and the lint for their paths.
 
 #include "core/placeholderregex.h"
+#include "knowledge/expressionreader.h"
 #include "knowledge/expressions.h"
 #include "knowledge/packlint.h"
 #include "knowledge/packloader.h"
@@ -75,7 +76,7 @@ void PackLoader::readDistribution(const Cursor &at)
     made.marks = at.texts("marks");
     made.words = at.texts("words");
     made.without = at.texts("without");
-    made.exemptions = at.texts("spares");
+    made.exemptions = readIdGlobs(at, "spares");
     made.commands = readOwnCommands(at);
     made.tried = readTestedLevel(at);
     if (at.require("places")) {

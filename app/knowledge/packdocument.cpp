@@ -4,7 +4,9 @@
 #include "knowledge/packdocument.h"
 
 #include "core/legacynames.h"
+
 #include <QMap>
+#include <QRegularExpression>
 #include <QSet>
 
 namespace gordian {
@@ -41,11 +43,21 @@ private:
     QVector<QSet<QString>> m_keys;
 };
 
-/// Scripts and patterns are left as they are.
+QString withCurrentPlaceholders(const QString &text)
+{
+    static const QRegularExpression placeholder(QStringLiteral(R"((\{(?:other\.)?)([a-z.-]+)\})"));
+    QString current = text;
+    for (const QRegularExpressionMatch &match : placeholder.globalMatch(text)) {
+        current.replace(match.captured(), match.captured(1) + currentId(match.captured(2)) + u'}');
+    }
+    return current;
+}
+
+/// Only keys and placeholders. Any other text may be a path or a command; see readReference().
 nlohmann::json withCurrentNames(nlohmann::json value)
 {
     if (value.is_string()) {
-        return withCurrentIds(QString::fromStdString(value.get<std::string>())).toStdString();
+        return withCurrentPlaceholders(QString::fromStdString(value.get<std::string>())).toStdString();
     }
     if (value.is_array()) {
         for (nlohmann::json &item : value) {
@@ -59,8 +71,7 @@ nlohmann::json withCurrentNames(nlohmann::json value)
     for (const auto &[key, item] : value.items()) {
         // If both spellings are present, the old one stays and is reported as unknown.
         const std::string renamed = currentPackKey(QString::fromStdString(key)).toStdString();
-        current[value.contains(renamed) ? key : renamed] =
-            key == "run" || key == "pattern" ? std::move(item) : withCurrentNames(std::move(item));
+        current[value.contains(renamed) ? key : renamed] = withCurrentNames(std::move(item));
     }
     return current;
 }

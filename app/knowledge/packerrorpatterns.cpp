@@ -3,6 +3,7 @@
 
 // The part of the loader for error patterns: why a process exits or refuses.
 
+#include "knowledge/expressionreader.h"
 #include "knowledge/packloader.h"
 #include "knowledge/pattern.h"
 
@@ -62,7 +63,7 @@ void PackLoader::readErrorPattern(const Cursor &at)
         return;
     }
     readKind(at, made);
-    made.checks = at.texts("checks");
+    made.checks = readIdGlobs(at, "checks");
     made.component = at.has("component") || made.kind == ErrorPattern::Kind::Failure
         ? component(at, "component")
         : QString();

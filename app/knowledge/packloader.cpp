@@ -3,6 +3,7 @@
 
 #include "knowledge/packloader.h"
 
+#include "core/legacynames.h"
 #include "knowledge/expressionreader.h"
 #include "knowledge/packdocument.h"
 #include "knowledge/packprovenance.h"
@@ -53,6 +54,15 @@ QString validationError(const QString &linePattern)
     return linePattern.isEmpty() ? QString() : linePatternError(linePattern);
 }
 
+void resolveAliases(QStringList &ids, const QVector<CauseRule> &causes)
+{
+    for (const CauseRule &cause : causes) {
+        for (const QString &alias : cause.aliases) {
+            std::ranges::replace(ids, alias, cause.id);
+        }
+    }
+}
+
 } // namespace
 
 void PackLoader::read(const QVector<PackSource> &sources)
@@ -86,6 +96,12 @@ void PackLoader::read(const QVector<PackSource> &sources)
         }
     }
     expandSharedParts(m_shared, m_notes, m_knowledge.m_probes, m_knowledge.m_fixes, m_problems);
+    for (FixRule &fix : m_knowledge.m_fixes) {
+        resolveAliases(fix.causes, m_knowledge.m_causes);
+    }
+    for (Question &question : m_knowledge.m_questions) {
+        resolveAliases(question.confirms, m_knowledge.m_causes);
+    }
     sortRecords();
 }
 
@@ -159,7 +175,8 @@ void PackLoader::readPack(const Cursor &pack)
 
 QString PackLoader::id(const Cursor &at, const char *key, const QString &kind, const QString &form)
 {
-    QString value = at.name().isEmpty() || at.has(key) ? at.text(key, Presence::Required) : at.name();
+    QString value =
+        currentId(at.name().isEmpty() || at.has(key) ? at.text(key, Presence::Required) : at.name());
     m_record = value;
     if (value.isEmpty()) {
         return value;
@@ -182,20 +199,12 @@ QString PackLoader::id(const Cursor &at, const char *key, const QString &kind, c
 
 QString PackLoader::component(const Cursor &at, const char *key)
 {
-    QString value = at.text(key, Presence::Required);
-    if (!value.isEmpty()) {
-        m_notes.references.append({Reference::Kind::Component, value, at.child(key).place()});
-    }
-    return value;
+    return readReference(at, key, Reference::Kind::Component, m_notes.references);
 }
 
 QStringList PackLoader::references(const Cursor &at, const char *key, Reference::Kind kind)
 {
-    QStringList ids = at.texts(key);
-    for (qsizetype i = 0; i < ids.size(); ++i) {
-        m_notes.references.append({kind, ids.at(i), at.child(key).place().at(i)});
-    }
-    return ids;
+    return readReferences(at, key, kind, m_notes.references);
 }
 
 ExpressionPtr PackLoader::expression(const Cursor &at, const char *key)

@@ -3,6 +3,7 @@
 
 #include "knowledge/packprovenance.h"
 
+#include "knowledge/expressionreader.h"
 #include "knowledge/pattern.h"
 
 namespace gordian {
@@ -30,7 +31,7 @@ QVector<ProvenanceRule> readProvenanceRules(const Cursor &pack)
         if (const QString mistake = linePatternError(line); !mistake.isEmpty()) {
             at.error(mistake);
         } else {
-            rules.append({at.texts("in"), line, readWriter(at)});
+            rules.append({readIdGlobs(at, "in"), line, readWriter(at)});
         }
     }
     return rules;

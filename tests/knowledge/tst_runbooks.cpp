@@ -71,7 +71,19 @@ void TestRunbooks::aPackWithFormerNamesLoads()
 {
     PluginHost plugins;
     QVERIFY(plugins.load({}, {inSources("tests/data/pack-0.4")}));
-    QVERIFY(plugins.knowledge().check(QStringLiteral("host.site-size")));
+    QVERIFY2(plugins.failures().isEmpty(), qPrintable(plugins.failures().value(0).problems.join(u'\n')));
+    const KnowledgeBase &knowledge = plugins.knowledge();
+    QVERIFY(knowledge.check(QStringLiteral("host.site-size")));
+    QVERIFY(knowledge.signature(QStringLiteral("host.log.site"))->in.contains(u"cni.errors"));
+    const Probe *own = knowledge.probe(QStringLiteral("host.site-folder")); // stored name
+    QVERIFY(own);
+    QCOMPARE(own->ask, QStringLiteral("cat /etc/host.folder.conf host.processors")); // stored names
+    const auto rule = std::ranges::find_if(
+        knowledge.fixes(), [](const FixRule &each) { return each.fix.id == u"site-workers"; });
+    QVERIFY(rule != knowledge.fixes().cend());
+    QCOMPARE(rule->causes, QStringList{QStringLiteral("cpu-starvation")});
+    QCOMPARE(rule->fix.actions.first().command, QStringLiteral("sitectl {host.cpus}"));
+    QCOMPARE(rule->fix.actions.first().undo, QStringLiteral("sitectl /etc/host.folder.conf")); // stored name
 }
 
 QTEST_GUILESS_MAIN(TestRunbooks)
