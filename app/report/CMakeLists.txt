@@ -1,5 +1,5 @@
 gordian_add_module(report
-    SOURCES causepage.cpp connectionphrases.cpp documentpieces.cpp errorphrases.cpp graphpainter.cpp graphpicture.cpp html.cpp htmlblocks.cpp htmlgraph.cpp
+    SOURCES causepage.cpp clustercheck.cpp connectionphrases.cpp documentpieces.cpp errorphrases.cpp graphpainter.cpp graphpicture.cpp html.cpp htmlblocks.cpp htmlgraph.cpp
             htmlpieces.cpp htmltimeline.cpp htmlverdict.cpp fixrunphrases.cpp fixruntranscript.cpp phrases.cpp renderdocument.cpp renderhtml.cpp
             renderjson.cpp rendermarkdown.cpp renderpdf.cpp reportcontext.cpp timelinepicture.cpp visibletext.cpp
             writefile.cpp designtokens.cpp document.cpp documentappendix.cpp documentpage.cpp documentparts.cpp jsonfilter.cpp jsonheadline.cpp verticesdown.cpp

@@ -1844,5 +1844,69 @@
         <source>There is nothing to do.</source>
         <translation>Никаких действий не требуется.</translation>
     </message>
+    <message>
+        <source>Not checked: %1</source>
+        <translation>Не проверены: %1</translation>
+    </message>
+    <message>
+        <source>Login required</source>
+        <translation>Требуется вход</translation>
+    </message>
+    <message>
+        <source>Partly checked</source>
+        <translation>Проверен частично</translation>
+    </message>
+    <message>
+        <source>fix available</source>
+        <translation>есть исправление</translation>
+    </message>
+    <message>
+        <source>Health of %1</source>
+        <translation>Состояние %1</translation>
+    </message>
+    <message>
+        <source>Diagnosis changed</source>
+        <translation>Результат изменился</translation>
+    </message>
+    <message>
+        <source>was “%1”</source>
+        <translation>было: «%1»</translation>
+    </message>
+    <message>
+        <source>not set</source>
+        <translation>не задано</translation>
+    </message>
+    <message>
+        <source>Changes unknown</source>
+        <translation>Нет данных</translation>
+    </message>
+    <message>
+        <source>First check</source>
+        <translation>Первая проверка</translation>
+    </message>
+    <message>
+        <source>No changes</source>
+        <translation>Без изменений</translation>
+    </message>
+    <message>
+        <source>None in checked data</source>
+        <translation>В проверенном — нет</translation>
+    </message>
+    <message>
+        <source>A cluster name has 1 to 63 letters, digits, dots, hyphens or underscores, and starts with a letter or digit.</source>
+        <translation>Имя кластера — от 1 до 63 букв, цифр, точек, дефисов или подчёркиваний; первый символ — буква или цифра.</translation>
+    </message>
+    <message>
+        <source>A cluster named %2 already exists.</source>
+        <translation>Кластер с именем %2 уже существует.</translation>
+    </message>
+    <message>
+        <source>There is no saved cluster named %2.</source>
+        <translation>Нет сохранённого кластера с именем %2.</translation>
+    </message>
+    <message>
+        <source>Only nodes that are reached over SSH can be saved as a cluster.</source>
+        <translation>В кластер можно сохранить только узлы, доступные по SSH.</translation>
+    </message>
 </context>
 </TS>
