@@ -44,10 +44,31 @@ Result<void> checkStdoutUse(const Arguments &arguments)
                        : Result<void>();
 }
 
+Result<void> checkClusters(const Arguments &arguments)
+{
+    const qsizetype count = arguments.targets.size();
+    if (!arguments.cluster.isEmpty() && (count > 0 || arguments.fixVerb >= FixVerb::Resume)) {
+        return contradiction(
+            CliText::tr("--cluster replaces the nodes; it cannot be used with nodes or fix run IDs"));
+    }
+    if (arguments.command == Command::Clusters && count > 0) {
+        return contradiction(CliText::tr("gordianctl clusters list takes no arguments"));
+    }
+    if (arguments.command == Command::ClustersAdd
+        && (count < (arguments.inventoryFiles.isEmpty() ? 2 : 1) || arguments.identityFiles.size() > 1)) {
+        return contradiction(
+            CliText::tr("specify a name, its nodes or --inventory, and at most one --identity"));
+    }
+    if (arguments.command >= Command::ClustersRemove && count != 1) {
+        return contradiction(CliText::tr("specify one cluster; see gordianctl clusters list"));
+    }
+    return {};
+}
+
 Result<void> checkFix(const Arguments &arguments)
 {
     const bool namesNodes = !arguments.targets.isEmpty() || arguments.local || arguments.demo
-        || !arguments.inventoryFiles.isEmpty();
+        || !arguments.inventoryFiles.isEmpty() || !arguments.cluster.isEmpty();
     switch (arguments.fixVerb) {
     case FixVerb::Status:
         return arguments.targets.size() <= 1
@@ -80,7 +101,10 @@ Result<void> checkTargets(const Arguments &arguments)
                     [](const QString &target) { return target.trimmed().isEmpty(); })) {
         return contradiction(CliText::tr("name must not be empty; see gordianctl --help"));
     }
-    const bool none = arguments.targets.isEmpty();
+    if (auto checked = checkClusters(arguments); !checked) {
+        return checked;
+    }
+    const bool none = arguments.targets.isEmpty() && arguments.cluster.isEmpty();
     switch (arguments.command) {
     case Command::Diagnose:
         if (none && !arguments.local && !arguments.demo && arguments.inventoryFiles.isEmpty()) {
@@ -138,6 +162,8 @@ Result<void> checkOptionConflicts(const Arguments &arguments, const QStringList 
          QStringLiteral("--local --inventory --identity --jump --ssh-config --known-hosts --password-fd "
                         "--jump-password-fd --sudo-password-fd")
              .split(QLatin1Char(' '))},
+        {QStringLiteral("--cluster"),
+         QStringLiteral("--local --demo --demo-healthy --inventory").split(u' ')},
         // The last of --sudo, --ask-sudo and --no-sudo wins, so one set in a script can be overridden.
         {QStringLiteral("--no-sudo"), {QStringLiteral("--sudo-password-fd")}},
     };

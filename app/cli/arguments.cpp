@@ -5,6 +5,7 @@
 
 #include "cli/argumentchecks.h"
 #include "cli/clitext.h"
+#include "cli/commandreference.h"
 #include "cli/optionscope.h"
 #include "core/legacynames.h"
 #include "transport/sshline.h"
@@ -130,6 +131,7 @@ const QHash<QString, Setter> &valueOptions()
         {QStringLiteral("--inventory"), listSetter(&Arguments::inventoryFiles)},
         {QStringLiteral("--allow-command"), listSetter(&Arguments::allowedCommands)},
         {QStringLiteral("--jump"), setJumps},
+        {QStringLiteral("--cluster"), into(&Arguments::cluster)},
         {QStringLiteral("--known-hosts"), into(&Arguments::knownHostsFile)},
         {QStringLiteral("--ssh-config"), into(&Arguments::sshConfigFile)},
         {QStringLiteral("--sudo-password-fd"),
@@ -184,15 +186,25 @@ std::optional<Command> commandNamed(const QString &word)
         {QStringLiteral("-h"), Command::Help},           {QStringLiteral("--version"), Command::Version},
         {QStringLiteral("about"), Command::Version},     {QStringLiteral("causes"), Command::Causes},
         {QStringLiteral("nodes"), Command::Nodes},       {QStringLiteral("completion"), Command::Completion},
-        {QStringLiteral("version"), Command::Version},
+        {QStringLiteral("version"), Command::Version},   {QStringLiteral("clusters"), Command::Clusters},
     };
     const auto found = commands.constFind(currentCliWord(word));
     return found == commands.cend() ? std::nullopt : std::optional(*found);
 }
 
-/// The word after `fix`.
-Result<void> takeFixVerb(Arguments &arguments, QStringList &words)
+/// The word after `fix` or `clusters`.
+Result<void> takeVerb(Arguments &arguments, QStringList &words)
 {
+    if (arguments.command == Command::Clusters) {
+        for (const CommandEntry &entry : subcommandsOf(QStringLiteral("clusters"))) {
+            if (entry.name.section(u' ', 1) == words.value(0)) {
+                arguments.command = entry.command;
+                words.removeFirst();
+                return {};
+            }
+        }
+        return wrong(CliText::tr("clusters takes list, add, remove or history"));
+    }
     static const QHash<QString, FixVerb> verbs{
         {QStringLiteral("list"), FixVerb::List},     {QStringLiteral("plan"), FixVerb::Plan},
         {QStringLiteral("apply"), FixVerb::Apply},   {QStringLiteral("adopt"), FixVerb::Adopt},
@@ -281,7 +293,7 @@ std::optional<QStringList> helpTopic(Command command, const QStringList &given)
     QStringList topic = words.mid(command == Command::Help ? 1 : 0, 2);
     topic.removeIf([](const QString &word) { return word.startsWith(u'-'); });
     std::ranges::transform(topic, topic.begin(), currentCliWord);
-    return topic.mid(0, topic.value(0) == u"fix" ? 2 : 1);
+    return topic.mid(0, subcommandsOf(topic.value(0)).isEmpty() ? 1 : 2);
 }
 
 bool isForConnecting(const QString &word)
@@ -316,8 +328,8 @@ Result<Arguments> parseArguments(const QStringList &given)
         return arguments;
     }
     arguments.command = *command;
-    if (arguments.command == Command::Fix) {
-        if (auto taken = takeFixVerb(arguments, words); !taken) {
+    if (arguments.command == Command::Fix || arguments.command == Command::Clusters) {
+        if (auto taken = takeVerb(arguments, words); !taken) {
             return tl::unexpected(taken.error());
         }
     }

@@ -29,7 +29,11 @@ enum class Command {
     Explain,
     Packs,
     Causes,
-    Fix
+    Fix,
+    Clusters, ///< lists them; the other subcommands follow
+    ClustersAdd,
+    ClustersRemove,
+    ClustersHistory
 };
 
 /// `fix` subcommands. Those from Resume on take an optional fix ID.
@@ -64,6 +68,7 @@ struct Arguments {
     Command command = Command::Help;
     QStringList targets; ///< nodes, case files or text files, as the command takes
     QStringList connectionWords; ///< the nodes and the options needed to diagnose them, as typed
+    QString cluster; ///< the name of a saved one, instead of nodes
     bool local = false;
     bool demo = false; ///< the built-in demo node
     QStringList inventoryFiles;

@@ -16,7 +16,7 @@ QVector<CommandEntry> topLevelCommands()
          QStringLiteral("diagnose"),
          QStringLiteral("NODE..."),
          CliText::tr("Connect to nodes, collect evidence and find the root cause"),
-         {QStringLiteral("diagnose admin@cp1 admin@w1:2222"),
+         {QStringLiteral("diagnose admin@cp1 admin@w1:2222"), QStringLiteral("diagnose --cluster prod"),
           QStringLiteral("diagnose ssh -p 2222 -J bastion admin@cp1"),
           QStringLiteral("diagnose --inventory hosts.ini --html report.html"),
           QStringLiteral("diagnose --demo")}},
@@ -31,6 +31,11 @@ QVector<CommandEntry> topLevelCommands()
          QStringLiteral("fix"),
          QStringLiteral("COMMAND"),
          CliText::tr("Preview, apply and roll back fixes"),
+         {}},
+        {Command::Clusters,
+         QStringLiteral("clusters"),
+         QStringLiteral("COMMAND"),
+         CliText::tr("Manage saved clusters"),
          {}},
         {Command::Report,
          QStringLiteral("report"),
@@ -128,9 +133,38 @@ QVector<CommandEntry> fixCommands()
     };
 }
 
+QVector<CommandEntry> clustersCommands()
+{
+    return {
+        {Command::Clusters,
+         QStringLiteral("clusters list"),
+         {},
+         CliText::tr("List saved clusters with their last result, worst first"),
+         {QStringLiteral("clusters list")}},
+        {Command::ClustersAdd,
+         QStringLiteral("clusters add"),
+         QStringLiteral("NAME NODE..."),
+         CliText::tr("Save nodes and how to reach them, without connecting"),
+         {QStringLiteral("clusters add prod admin@cp1 admin@w1 --jump bastion"),
+          QStringLiteral("clusters add staging --inventory hosts.ini")}},
+        {Command::ClustersHistory,
+         QStringLiteral("clusters history"),
+         QStringLiteral("NAME"),
+         CliText::tr("Show past checks and what changed, newest first"),
+         {QStringLiteral("clusters history prod")}},
+        {Command::ClustersRemove,
+         QStringLiteral("clusters remove"),
+         QStringLiteral("NAME"),
+         CliText::tr("Remove a saved cluster and its history"),
+         {QStringLiteral("clusters remove prod")}},
+    };
+}
+
 QVector<OptionEntry> connectionOptions()
 {
     return {
+        {QStringLiteral("--cluster"), QStringLiteral("NAME"),
+         CliText::tr("Use the nodes of a saved cluster and record the check")},
         {QStringLiteral("--inventory"), QStringLiteral("FILE"),
          CliText::tr(
              "Read nodes from an Ansible inventory, kubeconfig, SSH config or host list (repeatable)")},
@@ -202,7 +236,10 @@ QVector<OptionEntry> otherOptions()
 
 QVector<CommandEntry> subcommandsOf(const QString &parent)
 {
-    return parent.isEmpty() ? topLevelCommands() : parent == u"fix" ? fixCommands() : QVector<CommandEntry>();
+    return parent.isEmpty()     ? topLevelCommands()
+        : parent == u"fix"      ? fixCommands()
+        : parent == u"clusters" ? clustersCommands()
+                                : QVector<CommandEntry>();
 }
 
 QVector<OptionEntry> optionsOfCommand(Command command)

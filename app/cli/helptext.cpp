@@ -30,7 +30,8 @@ std::pair<QString, QString> completionCases()
     QStringList byPrevious;
     for (const CommandEntry &entry : subcommandsOf({})) {
         QStringList options{QStringLiteral("--help")};
-        for (const OptionEntry &option : optionsOfCommand(entry.command)) {
+        const Command widest = entry.command == Command::Clusters ? Command::ClustersAdd : entry.command;
+        for (const OptionEntry &option : optionsOfCommand(widest)) {
             options += option.name;
             if (option.value.contains(u'|')) {
                 byPrevious += arm.arg(QLatin1String("*:") + option.name, option.value.split(u'|').join(u' '));

@@ -153,7 +153,7 @@ ExitCode LiveCommand::conclude()
 void LiveCommand::suggestOtherNodes()
 {
     constexpr qsizetype kMaxOffered = 8;
-    if (m_arguments.quiet || m_arguments.demo) {
+    if (m_arguments.quiet || m_arguments.demo || !m_arguments.cluster.isEmpty()) {
         return;
     }
     QVector<DiscoveredNode> finds = discoverNodes(m_investigation.currentCase());

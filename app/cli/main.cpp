@@ -3,6 +3,7 @@
 
 #include "casefile/casestore.h"
 #include "cli/arguments.h"
+#include "cli/clusterscommand.h"
 #include "cli/fixcommand.h"
 #include "cli/helptext.h"
 #include "cli/interrupts.h"
@@ -19,6 +20,7 @@
 #include "inventory/inventory.h"
 #include "pluginhost/pluginhost.h"
 #include "report/phrases.h"
+#include "session/clustertracker.h"
 #include "session/investigation.h"
 #include "session/libraries.h"
 #include "session/privatememory.h"
@@ -73,11 +75,16 @@ int runToCompletion(const Arguments &arguments, Investigation &investigation, Te
     return QCoreApplication::exec();
 }
 
-int runLive(const Arguments &arguments, const PluginHost &plugins, Terminal &terminal, const Phrases &phrases)
+int runLive(const Arguments &given, const PluginHost &plugins, Terminal &terminal, const Phrases &phrases)
 {
-    auto nodes = checkOutputsWritable(arguments.outputs).and_then([&] {
-        return nodesToDiagnose(arguments, terminal, phrases);
-    });
+    ClusterStore store;
+    const auto cluster = given.cluster.isEmpty() ? SavedCluster() : store.find(given.cluster);
+    const Arguments arguments = cluster ? withClusterDefaults(given, *cluster) : given;
+    auto nodes = checkOutputsWritable(arguments.outputs)
+                     .and_then([&] { return cluster; })
+                     .and_then([&](const SavedCluster &saved) {
+                         return nodesToDiagnose(arguments, terminal, phrases, saved.nodes);
+                     });
     if (!nodes) {
         terminal.say(phrases.error(nodes.error()));
         return static_cast<int>(ExitCode::UsageOrInternal);
@@ -95,15 +102,22 @@ int runLive(const Arguments &arguments, const PluginHost &plugins, Terminal &ter
     }
     DefaultTransportFactory transports(settings);
     Investigation investigation(plugins, transports);
-    if (auto started = investigation.startNew({}, arguments.outputs.caseFile); !started) {
+    if (auto started = investigation.startNew(cluster->name, arguments.outputs.caseFile); !started) {
         terminal.say(phrases.error(started.error()));
         return static_cast<int>(ExitCode::UsageOrInternal);
     }
     QObject::connect(&investigation, &Investigation::leftOut,
                      [&](const SkippedHost &left) { printSkippedHosts({left}, terminal, phrases); });
+    ClusterTracker tracker(investigation, store);
+    tracker.follow(*cluster);
+    QObject::connect(&tracker, &ClusterTracker::failed,
+                     [&](const Error &error) { terminal.say(phrases.error(error)); });
     const int code = arguments.command == Command::Fix
         ? runToCompletion<FixCommand>(arguments, investigation, terminal, phrases, *nodes)
         : runToCompletion<LiveCommand>(arguments, investigation, terminal, phrases, *nodes);
+    if (const auto &check = tracker.lastCheck()) {
+        printClusterChanges(*check, arguments, terminal, phrases);
+    }
     printCaseFileNotice(investigation.filePath(), investigation.currentCase(), terminal);
     return code;
 }
@@ -126,6 +140,9 @@ int run(const Arguments &arguments, Terminal &terminal, const Phrases &phrases)
     }
     if (arguments.command == Command::Nodes) {
         return static_cast<int>(runNodes(arguments, terminal, phrases));
+    }
+    if (arguments.command >= Command::Clusters) {
+        return static_cast<int>(runClusters(arguments, terminal, phrases));
     }
     PluginHost plugins;
     if (auto loaded = plugins.load({}, PluginHost::userPackDirectories() + arguments.packDirectories);

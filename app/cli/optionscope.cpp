@@ -17,12 +17,14 @@ QVector<Command> commandsAccepting(const QString &option)
         QVector<Command> commands;
         QStringList options;
     } groups[] = {
-        {live + QVector{Command::Nodes},
+        {live, {QStringLiteral("--cluster")}},
+        {live + QVector{Command::ClustersAdd}, QStringLiteral("--sudo --ask-sudo --no-sudo").split(u' ')},
+        {live + QVector{Command::Nodes, Command::ClustersAdd},
          QStringLiteral("--inventory --identity --jump --ssh-config").split(QLatin1Char(' '))},
         {reporting + QVector{Command::Nodes}, {QStringLiteral("--json")}},
         {live,
          QStringLiteral("--local --demo --allow-command --known-hosts --password-fd "
-                        "--jump-password-fd --sudo --ask-sudo --sudo-password-fd --no-sudo --connect-timeout")
+                        "--jump-password-fd --sudo-password-fd --connect-timeout")
              .split(QLatin1Char(' '))},
         {reporting, QStringLiteral("--html --pdf --appendix --embed-case").split(QLatin1Char(' '))},
         {{Command::Diagnose, Command::Report, Command::Triage}, {QStringLiteral("--anonymize")}},

@@ -145,16 +145,17 @@ ExitCode runNodes(const Arguments &arguments, Terminal &terminal, const Phrases 
     return list->nodes.isEmpty() ? ExitCode::NothingDiagnosed : ExitCode::NoProblems;
 }
 
-Result<QVector<Node>> nodesToDiagnose(const Arguments &arguments, Terminal &terminal, const Phrases &phrases)
+Result<QVector<Node>> nodesToDiagnose(const Arguments &arguments, Terminal &terminal, const Phrases &phrases,
+                                      const QVector<Node> &saved)
 {
     return namedBy(arguments).and_then([&](const NodeList &list) -> Result<QVector<Node>> {
         printSkippedHosts(list.leftOut, terminal, phrases);
-        printIgnored(list.nodes, arguments, terminal);
+        printIgnored(saved + list.nodes, arguments, terminal);
         if (list.nodes.isEmpty() && !list.leftOut.isEmpty()) {
             return failure(ErrorCode::Malformed, arguments.inventoryFiles.join(QStringLiteral(", ")),
                            {{QStringLiteral("bound"), QStringLiteral("nobody")}});
         }
-        return list.nodes;
+        return saved + list.nodes;
     });
 }
 

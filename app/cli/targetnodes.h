@@ -15,7 +15,8 @@ namespace gordian {
 ExitCode runNodes(const Arguments &arguments, Terminal &terminal, const Phrases &phrases);
 
 /// Reports skipped entries. Errors: inventory read errors; Malformed if no node remains.
-Result<QVector<Node>> nodesToDiagnose(const Arguments &arguments, Terminal &terminal, const Phrases &phrases);
+Result<QVector<Node>> nodesToDiagnose(const Arguments &arguments, Terminal &terminal, const Phrases &phrases,
+                                      const QVector<Node> &saved = {});
 
 void printSkippedHosts(const QVector<SkippedHost> &all, Terminal &terminal, const Phrases &phrases);
 

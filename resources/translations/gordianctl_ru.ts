@@ -665,5 +665,77 @@ Run it? (yes/no)</source>
         <translation>Обнаружены другие узлы. Для их диагностики добавьте в команду:
   %1</translation>
     </message>
+    <message>
+        <source>--cluster replaces the nodes; it cannot be used with nodes or fix run IDs</source>
+        <translation>--cluster заменяет список узлов; его нельзя указывать вместе с узлами или ID запуска исправления</translation>
+    </message>
+    <message>
+        <source>gordianctl clusters list takes no arguments</source>
+        <translation>gordianctl clusters list не принимает аргументов</translation>
+    </message>
+    <message>
+        <source>specify a name, its nodes or --inventory, and at most one --identity</source>
+        <translation>укажите имя, узлы или --inventory и не более одного --identity</translation>
+    </message>
+    <message>
+        <source>specify one cluster; see gordianctl clusters list</source>
+        <translation>укажите один кластер; см. gordianctl clusters list</translation>
+    </message>
+    <message>
+        <source>clusters takes list, add, remove or history</source>
+        <translation>clusters принимает list, add, remove или history</translation>
+    </message>
+    <message>
+        <source>%1: not checked yet</source>
+        <translation>%1: ещё не проверялся</translation>
+    </message>
+    <message>
+        <source>Last check: %1</source>
+        <translation>Последняя проверка: %1</translation>
+    </message>
+    <message>
+        <source>Next certificate expiry: %1 (%2)</source>
+        <translation>Ближайшее истечение сертификата: %1 (%2)</translation>
+    </message>
+    <message>
+        <source>Nodes: %1</source>
+        <translation>Узлы: %1</translation>
+    </message>
+    <message>
+        <source>No saved clusters. Add one with: gordianctl clusters add NAME NODE...</source>
+        <translation>Нет сохранённых кластеров. Чтобы добавить: gordianctl clusters add NAME NODE...</translation>
+    </message>
+    <message>
+        <source>Saved. To check it: gordianctl diagnose --cluster %1</source>
+        <translation>Сохранено. Чтобы проверить: gordianctl diagnose --cluster %1</translation>
+    </message>
+    <message>
+        <source>Changed since the last check:</source>
+        <translation>Изменения с прошлой проверки:</translation>
+    </message>
+    <message>
+        <source>Manage saved clusters</source>
+        <translation>Управлять сохранёнными кластерами</translation>
+    </message>
+    <message>
+        <source>List saved clusters with their last result, worst first</source>
+        <translation>Показать сохранённые кластеры и их состояние, начиная с проблемных</translation>
+    </message>
+    <message>
+        <source>Save nodes and how to reach them, without connecting</source>
+        <translation>Сохранить узлы и параметры доступа, не подключаясь</translation>
+    </message>
+    <message>
+        <source>Show past checks and what changed, newest first</source>
+        <translation>Показать прошлые проверки и изменения, начиная с последних</translation>
+    </message>
+    <message>
+        <source>Remove a saved cluster and its history</source>
+        <translation>Удалить сохранённый кластер и его историю</translation>
+    </message>
+    <message>
+        <source>Use the nodes of a saved cluster and record the check</source>
+        <translation>Использовать узлы сохранённого кластера и записать результат проверки</translation>
+    </message>
 </context>
 </TS>

@@ -10,6 +10,7 @@ gordian_add_test(integration tst_gordianctlpacks TIMEOUT 400
     LINK gordian_test_cli gordian_test_fixtures gordian_diagnose gordian_pluginhost gordian_plugins)
 gordian_add_test(integration tst_gordianctlpaths LINK gordian_test_cli)
 gordian_add_test(integration tst_gordianctlssh TIMEOUT 240 LINK gordian_test_cli gordian_test_ssh)
+gordian_add_test(integration tst_gordianctlclusters TIMEOUT 240 LINK gordian_test_cli gordian_test_ssh)
 gordian_add_test(integration tst_gordianctlsignals LINK gordian_test_cli gordian_casefile gordian_transport)
 gordian_add_test(integration tst_gordianctllink LINK gordian_test_cli gordian_test_ssh gordian_casefile Qt6::Network
                  TIMEOUT 400)

@@ -31,7 +31,8 @@ private slots:
 
 void TestHelpText::everyCommandHasHelpWithValidExamples()
 {
-    for (const CommandEntry &entry : subcommandsOf({}) + subcommandsOf(QStringLiteral("fix"))) {
+    for (const CommandEntry &entry : subcommandsOf({}) + subcommandsOf(QStringLiteral("fix"))
+             + subcommandsOf(QStringLiteral("clusters"))) {
         const auto help = parseLine(entry.name + QLatin1String(" --help"));
         QVERIFY(help && help->command == Command::Help);
         const QString text = laidOut(helpLines(help->targets.join(u' ')), {});
@@ -47,6 +48,8 @@ void TestHelpText::completes_data()
 {
     QTest::addColumn<QByteArray>("offered");
     QTest::newRow("dia") << QByteArray("diagnose");
+    QTest::newRow("clusters h") << QByteArray("history");
+    QTest::newRow("clusters add a --inv") << QByteArray("--inventory");
     QTest::newRow("fix r") << QByteArray("resume rollback");
     QTest::newRow("report a --an") << QByteArray("--anonymize");
     QTest::newRow("explain a --an") << QByteArray();
