@@ -4,6 +4,7 @@
 #include "diagnose/graph.h"
 
 #include "diagnose/outputstatus.h"
+#include "diagnose/version.h"
 
 #include <algorithm>
 
@@ -172,6 +173,45 @@ QString explainedByDependency(RuleEvaluator &eval, const QHash<QString, QString>
                                                                                       : QString();
 }
 
+void fillCard(RuleEvaluator &eval, const CardRule &card, GraphVertex &vertex)
+{
+    vertex.icon = card.icon;
+    vertex.lane = card.lane;
+    vertex.row = card.row;
+    const auto valueOf = [&](const QString &key) {
+        const Fact *fact = eval.facts().facts(vertex.node, key).value(0);
+        return fact ? displayValue(fact->value) : QString();
+    };
+    if (const QString name = valueOf(card.nameFact); !name.isEmpty()) {
+        vertex.name = {{{QStringLiteral("en"), name}}, {}};
+    }
+    for (const QString &key : card.versionFacts) {
+        // Only the tag of an image: its registry may be an IP address.
+        const auto found = Version::in(valueOf(key).section(u'/', -1));
+        if (found && found->patch && vertex.version.isEmpty()) {
+            vertex.version =
+                QStringLiteral("%1.%2.%3").arg(found->major).arg(found->minor).arg(*found->patch);
+        }
+    }
+    for (const Outcome &status : card.statuses) {
+        const bool applies = status.health == vertex.health
+            || (status.health == Health::Degraded && vertex.health == Health::Failed);
+        EvalResult result = applies ? eval.evaluator().evaluate(status.condition, vertex.node) : EvalResult();
+        if (result.truth == Truth::True) {
+            QMap<QString, const Fact *> lowest; // a card has room for one value per fact
+            for (const Fact *fact : std::as_const(result.evidenceSet.facts)) {
+                const Fact *&kept = lowest[fact->key];
+                kept = kept && kept->value < fact->value ? kept : fact;
+            }
+            result.evidenceSet.facts = lowest.values();
+            vertex.status =
+                eval.textRenderer().fill(status.says, vertex.node, vertex.component, result.evidenceSet);
+            vertex.isDown = status.health == Health::Failed;
+            return;
+        }
+    }
+}
+
 } // namespace
 
 GraphVertex makeVertex(RuleEvaluator &eval, const QString &node, const Component &component)
@@ -189,6 +229,7 @@ GraphVertex makeVertex(RuleEvaluator &eval, const QString &node, const Component
     }
     vertex.health = summary.health;
     vertex.reason = summary.reason;
+    fillCard(eval, component.card, vertex);
     return vertex;
 }
 
@@ -242,6 +283,7 @@ void blockFailures(RuleEvaluator &eval, Diagnosis &diagnosis)
         if (waitsForServer(eval, vertices, held, vertex)) {
             vertex.health = Health::Blocked;
             vertex.blockedBy = held;
+            vertex.status = {};
         }
     }
 }

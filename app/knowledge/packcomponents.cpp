@@ -43,6 +43,27 @@ void PackLoader::readDependency(const Cursor &at, Component &component)
     component.needs.append(need);
 }
 
+void PackLoader::readCard(const Cursor &at, CardRule &card)
+{
+    if (!at.object({"icon", "lane", "row", "nameFact", "versionFacts", "status"})) {
+        return;
+    }
+    card.icon = at.text("icon");
+    card.lane = at.oneOf("lane", QStringLiteral("host runtime control-plane networking").split(u' '),
+                         QStringLiteral("host"));
+    card.row = at.integer("row", 0, 0, 100);
+    card.nameFact = at.text("nameFact");
+    if (!card.nameFact.isEmpty()) {
+        m_notes.references.append({Reference::Kind::Fact, card.nameFact, at.child("nameFact").place()});
+    }
+    card.versionFacts = references(at, "versionFacts", Reference::Kind::Fact);
+    for (const Cursor &status : at.items("status")) {
+        if (status.object({"if", "healthy", "degraded", "failed"}) && status.require("if")) {
+            card.statuses.append(readOutcome(status, expression(status, "if")));
+        }
+    }
+}
+
 void PackLoader::readComponent(const Cursor &at)
 {
     // Packs written for 0.1.0 have a "letter", which nothing shows any more.
@@ -50,7 +71,7 @@ void PackLoader::readComponent(const Cursor &at)
                     "roles",       "needs",     "presentIf", "startedFact",   "startedSeen",
                     "looping",     "runningIf", "exitedIf",  "uses",          "log",
                     "client",      "listens",   "namedBy",   "objectPattern", "tenant",
-                    "mainService", "ownsFiles"})) {
+                    "mainService", "ownsFiles", "card"})) {
         return;
     }
     Component made;
@@ -82,6 +103,9 @@ void PackLoader::readComponent(const Cursor &at)
     made.exitedIf = expression(at, "exitedIf");
     made.uses = references(at, "uses", Reference::Kind::Component);
     readTraits(at, made, m_notes);
+    if (at.has("card")) {
+        readCard(at.child("card"), made.card);
+    }
     m_knowledge.m_components.append(made);
 }
 

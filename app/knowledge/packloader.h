@@ -86,6 +86,7 @@ private:
     QStringList paths(const Cursor &at, const char *key) const;
     void readComponent(const Cursor &at);
     void readDependency(const Cursor &at, Component &component);
+    void readCard(const Cursor &at, CardRule &card);
     void readProbe(const Cursor &at);
     void readFact(const Cursor &at);
     void readSignature(const Cursor &at);

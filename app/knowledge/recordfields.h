@@ -26,12 +26,21 @@ template <>
 inline constexpr auto kFields<Need> = recordfields::all(&Need::component, &Need::otherNodes, &Need::why);
 
 template <>
+inline constexpr auto kFields<Outcome> = recordfields::all(&Outcome::condition, &Outcome::health,
+                                                           &Outcome::says);
+
+template <>
+inline constexpr auto kFields<CardRule> = recordfields::all(&CardRule::icon, &CardRule::lane, &CardRule::row,
+                                                            &CardRule::nameFact, &CardRule::versionFacts,
+                                                            &CardRule::statuses);
+
+template <>
 inline constexpr auto kFields<Component> = recordfields::all(
     &Component::id, &Component::scope, &Component::name, &Component::layer, &Component::roles,
     &Component::needs, &Component::presentIf, &Component::startedFact, &Component::startedSeen,
     &Component::looping, &Component::runningIf, &Component::exitedIf, &Component::uses, &Component::log,
     &Component::client, &Component::listens, &Component::namedBy, &Component::objectPattern,
-    &Component::tenant, &Component::mainService, &Component::ownsFiles);
+    &Component::tenant, &Component::mainService, &Component::ownsFiles, &Component::card);
 
 template <>
 inline constexpr auto
@@ -60,10 +69,6 @@ inline constexpr auto kFields<Signature> = recordfields::all(&Signature::id, &Si
                                                              &Signature::pattern, &Signature::in,
                                                              &Signature::title, &Signature::noise,
                                                              &Signature::health, &Signature::literals);
-
-template <>
-inline constexpr auto kFields<Outcome> = recordfields::all(&Outcome::condition, &Outcome::health,
-                                                           &Outcome::says);
 
 template <>
 inline constexpr auto kFields<Check> = recordfields::all(&Check::id, &Check::component, &Check::title,

@@ -22,6 +22,22 @@ struct Need {
     LocalizedText why;
 };
 
+struct Outcome {
+    ExpressionPtr condition;
+    Health health = Health::Unknown;
+    LocalizedText says;
+};
+
+/// How a component appears in the dependency graph.
+struct CardRule {
+    QString icon;
+    QString lane;
+    int row = 0;
+    QString nameFact; ///< if known, it replaces the component's name
+    QStringList versionFacts; ///< the first that contains a version is used
+    QVector<Outcome> statuses; ///< the first that is true and agrees with the component's health
+};
+
 struct Component {
     QString id;
     Scope scope = Scope::Node;
@@ -45,6 +61,7 @@ struct Component {
     bool tenant = false; ///< represents workloads and may read tenant text
     bool mainService = false; ///< single-service distributions run the other components inside it
     bool ownsFiles = true; ///< false: its probes list the files of other components
+    CardRule card = {};
 };
 
 /// Timeline meaning of a timestamp.
@@ -71,12 +88,6 @@ struct Signature {
     Health health = Health::Failed;
     /// A line must contain one of these (knowledge/literals.h); empty: any line; unset: not computed.
     std::optional<QVector<QByteArray>> literals;
-};
-
-struct Outcome {
-    ExpressionPtr condition;
-    Health health = Health::Unknown;
-    LocalizedText says;
 };
 
 struct Check {

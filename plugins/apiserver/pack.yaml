@@ -19,6 +19,28 @@ components:
       all:
         - container.attempt[kube-system/kube-apiserver-*/kube-apiserver] at least 1
         - container.started[kube-system/kube-apiserver-*/kube-apiserver] at least now-10m
+    card:
+      icon: api
+      lane: control-plane
+      row: 1
+      versionFacts: [apiserver.version, apiserver.image]
+      status:
+        - if:
+            all:
+              - every container.state[*/kube-apiserver-*/kube-apiserver] is exited
+              - container.attempt[*/kube-apiserver-*/kube-apiserver] at least 2
+              - container.finished[*/kube-apiserver-*/kube-apiserver] at least now-6m
+              - kubelet.healthz is ok
+          failed: 'CrashLoopBackOff · {container.attempt} restarts'
+        - {if: 'every container.state[*/kube-apiserver-*/kube-apiserver] is exited', failed: Exited}
+        - {if: apiserver.livez-curl is 7, failed: Connection refused}
+        - {if: check apiserver.live is failed, failed: Health check fails}
+        - if:
+            all:
+              - check apiserver.live is healthy
+              - container.attempt[*/kube-apiserver-*/kube-apiserver] at least 2
+          healthy: 'Running · {container.attempt} restarts'
+        - {if: check apiserver.live is healthy, healthy: Running}
 
 cycles:
   vip-in-front-of-its-api:

@@ -11,6 +11,14 @@ components:
       - component: apiserver
         why: CNI agents are installed through the API and query it for IP addresses.
         otherNodes: true
+    card:
+      icon: network
+      lane: networking
+      row: 1
+      status:
+        - {if: check cni.agent is failed, failed: Agent exited}
+        - {if: check cni.ready is failed, degraded: Not initialized}
+        - {if: check cni.ready is healthy and cni.network exists, healthy: 'Ready · {cni.network}'}
 
 cycles:
   cni-apiserver:

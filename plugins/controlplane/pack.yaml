@@ -21,6 +21,27 @@ components:
       all:
         - container.attempt[kube-system/kube-controller-manager-*/kube-controller-manager] at least 1
         - container.started[kube-system/kube-controller-manager-*/kube-controller-manager] at least now-10m
+    card:
+      icon: loop
+      lane: control-plane
+      row: 2
+      versionFacts: [controller-manager.image]
+      status:
+        - if:
+            all:
+              - every container.state[*/kube-controller-manager-*/kube-controller-manager] is exited
+              - container.attempt[*/kube-controller-manager-*/kube-controller-manager] at least 2
+              - container.finished[*/kube-controller-manager-*/kube-controller-manager] at least now-6m
+              - kubelet.healthz is ok
+          failed: 'CrashLoopBackOff · {container.attempt} restarts'
+        - {if: 'every container.state[*/kube-controller-manager-*/kube-controller-manager] is exited', failed: Exited}
+        - {if: check controller-manager.healthy is failed, failed: Health check fails}
+        - if:
+            all:
+              - check controller-manager.healthy is healthy
+              - container.attempt[*/kube-controller-manager-*/kube-controller-manager] at least 2
+          healthy: 'Running · {container.attempt} restarts'
+        - {if: check controller-manager.healthy is healthy, healthy: Running}
 
   scheduler:
     name: kube-scheduler
@@ -40,3 +61,24 @@ components:
       all:
         - container.attempt[kube-system/kube-scheduler-*/kube-scheduler] at least 1
         - container.started[kube-system/kube-scheduler-*/kube-scheduler] at least now-10m
+    card:
+      icon: scheduler
+      lane: control-plane
+      row: 3
+      versionFacts: [scheduler.image]
+      status:
+        - if:
+            all:
+              - every container.state[*/kube-scheduler-*/kube-scheduler] is exited
+              - container.attempt[*/kube-scheduler-*/kube-scheduler] at least 2
+              - container.finished[*/kube-scheduler-*/kube-scheduler] at least now-6m
+              - kubelet.healthz is ok
+          failed: 'CrashLoopBackOff · {container.attempt} restarts'
+        - {if: 'every container.state[*/kube-scheduler-*/kube-scheduler] is exited', failed: Exited}
+        - {if: check scheduler.healthy is failed, failed: Health check fails}
+        - if:
+            all:
+              - check scheduler.healthy is healthy
+              - container.attempt[*/kube-scheduler-*/kube-scheduler] at least 2
+          healthy: 'Running · {container.attempt} restarts'
+        - {if: check scheduler.healthy is healthy, healthy: Running}

@@ -11,3 +11,17 @@ components:
     needs:
       - {component: cni, why: 'CoreDNS pods need an IP address from the pod network.'}
       - {component: apiserver, why: 'CoreDNS reads Services from the API.', otherNodes: true}
+    card:
+      icon: dns
+      lane: networking
+      row: 2
+      status:
+        - if:
+            all:
+              - every container.state[*/coredns-*/coredns] is exited
+              - container.attempt[*/coredns-*/coredns] at least 2
+              - container.finished[*/coredns-*/coredns] at least now-6m
+              - kubelet.healthz is ok
+          failed: 'CrashLoopBackOff · {container.attempt} restarts'
+        - {if: 'every container.state[*/coredns-*/coredns] is exited', failed: Exited}
+        - {if: check coredns.running is healthy, healthy: Running}

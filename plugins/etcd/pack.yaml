@@ -22,3 +22,26 @@ components:
         - all:
             - container.attempt[kube-system/etcd-*/etcd] at least 1
             - container.started[kube-system/etcd-*/etcd] at least now-10m
+    card:
+      icon: database
+      lane: control-plane
+      row: 0
+      versionFacts: [etcd.image]
+      status:
+        - if:
+            all:
+              - every container.state[*/etcd-*/etcd] is exited
+              - container.attempt[*/etcd-*/etcd] at least 2
+              - container.finished[*/etcd-*/etcd] at least now-6m
+              - kubelet.healthz is ok
+          failed: 'CrashLoopBackOff · {container.attempt} restarts'
+        - {if: 'every container.state[*/etcd-*/etcd] is exited', failed: Exited}
+        - {if: check etcd.service is failed, failed: Not running}
+        - {if: check etcd.leader is failed, failed: No leader}
+        - {if: check etcd.answering is failed, failed: Health check fails}
+        - if:
+            all:
+              - check etcd.answering is healthy
+              - container.attempt[*/etcd-*/etcd] at least 2
+          healthy: 'Running · {container.attempt} restarts'
+        - {if: check etcd.answering is healthy, healthy: Running}

@@ -5,3 +5,9 @@ components:
     log: host.kernel-log
     ownsFiles: false
     needs: []
+    card:
+      icon: host
+      lane: host
+      row: 0
+      status:
+        - {if: host.os exists, healthy: '{host.os}'}

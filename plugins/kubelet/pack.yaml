@@ -18,6 +18,19 @@ components:
       - {component: runtime, why: The kubelet starts every pod through the container runtime.}
       - {component: host, why: 'The kubelet depends on the node''s disk, memory and kernel settings.'}
       - {component: certificates, why: 'The kubelet authenticates to the API server with its client certificate.'}
+    card:
+      icon: kubelet
+      lane: runtime
+      row: 1
+      versionFacts: [kubelet.version]
+      status:
+        - if: kubelet.unit-sub is auto-restart and kubelet.restarts at least 2
+          failed: 'Restart loop · {kubelet.restarts} restarts'
+        - {if: check kubelet.running is failed, failed: Not running}
+        - {if: check kubelet.healthz is failed, failed: Health check fails}
+        - if: check runtime.cgroup-driver is failed and kubelet.healthz is ok and kubelet.cgroup-driver exists
+          healthy: 'Running · driver: {kubelet.cgroup-driver}'
+        - {if: kubelet.healthz is ok, healthy: Running}
 
 cycles:
   kubelet-cannot-renew:

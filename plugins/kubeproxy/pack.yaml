@@ -13,3 +13,24 @@ components:
       - {component: runtime, why: 'kube-proxy runs as a pod'}
       - {component: firewall, why: 'kube-proxy writes firewall rules'}
     presentIf: kube-proxy.pod is present or kube-proxy.healthz in [200, 503]
+    card:
+      icon: proxy
+      lane: networking
+      row: 3
+      status:
+        - if:
+            all:
+              - every container.state[*/kube-proxy-*/kube-proxy] is exited
+              - container.attempt[*/kube-proxy-*/kube-proxy] at least 2
+              - container.finished[*/kube-proxy-*/kube-proxy] at least now-6m
+              - kubelet.healthz is ok
+          failed: 'CrashLoopBackOff · {container.attempt} restarts'
+        - {if: 'every container.state[*/kube-proxy-*/kube-proxy] is exited', failed: Exited}
+        - {if: kube-proxy.healthz is 503, degraded: Stale rules}
+        - {if: check kube-proxy.healthy is failed, failed: Health check fails}
+        - if:
+            all:
+              - check kube-proxy.healthy is healthy
+              - container.attempt[*/kube-proxy-*/kube-proxy] at least 2
+          healthy: 'Running · {container.attempt} restarts'
+        - {if: check kube-proxy.healthy is healthy, healthy: Running}

@@ -11,6 +11,25 @@ components:
       any: [runtime.unit-sub is auto-restart, runtime.restarts at least 3 and runtime.started at least now-2m]
     needs:
       - {component: host, why: 'Containers need the node''s disk, memory and kernel.'}
+    card:
+      icon: container
+      lane: runtime
+      row: 0
+      nameFact: runtime.name
+      versionFacts: [runtime.version]
+      status:
+        - if: runtime.unit-sub is auto-restart and runtime.restarts at least 2
+          failed: 'Restart loop · {runtime.restarts} restarts'
+        - {if: check runtime.running is failed, failed: Not running}
+        - {if: check runtime.answers is failed, failed: Not responding}
+        - if:
+            all:
+              - check runtime.cgroup-driver is failed
+              - runtime.cgroup-driver exists
+              - runtime.unit-active is active
+          degraded: 'Running · driver: {runtime.cgroup-driver}'
+        - if: runtime.unit-active is active and runtime.cgroup-driver exists
+          healthy: 'Running · driver: {runtime.cgroup-driver}'
 
 cycles:
   registry-inside-its-cluster:

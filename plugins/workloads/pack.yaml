@@ -12,3 +12,7 @@ components:
     needs:
       - {component: cni, why: 'Pods need an IP address from the pod network.'}
       - {component: kubelet, why: Pods are started by the kubelet.}
+    card:
+      icon: cube
+      lane: runtime
+      row: 3

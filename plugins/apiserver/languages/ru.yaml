@@ -1,5 +1,17 @@
 language: ru
 texts:
+  - en: Running
+    ru: Работает
+  - en: 'Running · {container.attempt} restarts'
+    ru: 'Работает · рестартов: {container.attempt}'
+  - en: Health check fails
+    ru: Health check не проходит
+  - en: Connection refused
+    ru: Connection refused
+  - en: Exited
+    ru: Завершился
+  - en: 'CrashLoopBackOff · {container.attempt} restarts'
+    ru: 'CrashLoopBackOff · рестартов: {container.attempt}'
   - en: Aggregated API is unavailable
     ru: Агрегированный API недоступен
   - en: The backend of APIService {subject} is unavailable

@@ -1,5 +1,9 @@
 language: ru
 texts:
+  - en: '{certificate.days-left} days left'
+    ru: 'Ещё {certificate.days-left} дн.'
+  - en: Expired
+    ru: Срок истёк
   - en: API server certificate has expired
     ru: Истёк сертификат API-сервера
   - en: API server, front proxy

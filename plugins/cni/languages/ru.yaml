@@ -1,5 +1,11 @@
 language: ru
 texts:
+  - en: 'Ready · {cni.network}'
+    ru: 'Готова · {cni.network}'
+  - en: Not initialized
+    ru: Не инициализирована
+  - en: Agent exited
+    ru: Агент завершился
   - en: Calico CNI plugin token has expired
     ru: Истёк токен CNI-плагина Calico
   - en: 'The API server rejects the token in /etc/cni/net.d/calico-kubeconfig on {node}: pod setup and teardown fail'

@@ -1,5 +1,15 @@
 language: ru
 texts:
+  - en: Running
+    ru: Работает
+  - en: 'Running · {container.attempt} restarts'
+    ru: 'Работает · рестартов: {container.attempt}'
+  - en: Health check fails
+    ru: Health check не проходит
+  - en: Exited
+    ru: Завершился
+  - en: 'CrashLoopBackOff · {container.attempt} restarts'
+    ru: 'CrashLoopBackOff · рестартов: {container.attempt}'
   - en: 'bootstrapsigner controller is disabled: cluster-info is not signed'
     ru: 'Контроллер bootstrapsigner отключён: cluster-info не подписывается'
   - en: >-

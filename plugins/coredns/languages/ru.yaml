@@ -1,5 +1,11 @@
 language: ru
 texts:
+  - en: Running
+    ru: Работает
+  - en: Exited
+    ru: Завершился
+  - en: 'CrashLoopBackOff · {container.attempt} restarts'
+    ru: 'CrashLoopBackOff · рестартов: {container.attempt}'
   - en: 'CoreDNS forwarding loop: resolv.conf points to the local resolver'
     ru: 'Петля пересылки CoreDNS: resolv.conf указывает на локальный резолвер'
   - en: CoreDNS on {node} forwards queries to a loopback address, creating a loop

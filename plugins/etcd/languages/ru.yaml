@@ -1,5 +1,19 @@
 language: ru
 texts:
+  - en: Running
+    ru: Работает
+  - en: 'Running · {container.attempt} restarts'
+    ru: 'Работает · рестартов: {container.attempt}'
+  - en: Health check fails
+    ru: Health check не проходит
+  - en: No leader
+    ru: Нет лидера
+  - en: Not running
+    ru: Не запущен
+  - en: Exited
+    ru: Завершился
+  - en: 'CrashLoopBackOff · {container.attempt} restarts'
+    ru: 'CrashLoopBackOff · рестартов: {container.attempt}'
   - en: 'etcd crashes on WAL write: no space left on device'
     ru: 'etcd падает при записи WAL: no space left on device'
   - en: 'etcd on {node} cannot write its write-ahead log: no space left on its file system'

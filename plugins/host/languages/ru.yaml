@@ -1,5 +1,7 @@
 language: ru
 texts:
+  - en: '{host.os}'
+    ru: '{host.os}'
   - en: AppArmor is enabled but apparmor_parser is not installed
     ru: AppArmor включён, но apparmor_parser не установлен
   - en: AppArmor is enabled in the kernel on {node}, but apparmor_parser, which the runtime requires, is missing

@@ -1,5 +1,15 @@
 language: ru
 texts:
+  - en: Running
+    ru: Работает
+  - en: 'Running · driver: {kubelet.cgroup-driver}'
+    ru: 'Работает · драйвер {kubelet.cgroup-driver}'
+  - en: Health check fails
+    ru: Health check не проходит
+  - en: Not running
+    ru: Не запущен
+  - en: 'Restart loop · {kubelet.restarts} restarts'
+    ru: 'Падает · рестартов: {kubelet.restarts}'
   - en: Component config file uses a removed apiVersion
     ru: В конфигурации компонента указана apiVersion, которая больше не поддерживается
   - en: '{seen.kind} uses {seen.api}, which this release no longer supports'

@@ -1,5 +1,17 @@
 language: ru
 texts:
+  - en: Running
+    ru: Работает
+  - en: 'Running · {container.attempt} restarts'
+    ru: 'Работает · рестартов: {container.attempt}'
+  - en: Health check fails
+    ru: Health check не проходит
+  - en: Stale rules
+    ru: Правила устарели
+  - en: Exited
+    ru: Завершился
+  - en: 'CrashLoopBackOff · {container.attempt} restarts'
+    ru: 'CrashLoopBackOff · рестартов: {container.attempt}'
   - en: kube-proxy is in IPVS mode, but IPVS kernel modules are missing
     ru: kube-proxy в режиме IPVS, но нет модулей ядра IPVS
   - en: kube-proxy on {node} is configured for IPVS, but the kernel modules are not loaded

@@ -1,5 +1,11 @@
 language: ru
 texts:
+  - en: Ports allowed
+    ru: Порты открыты
+  - en: Ports blocked
+    ru: Порты закрыты
+  - en: API unreachable
+    ru: API недоступен
   - en: Workstation OS blocks the client's local network access
     ru: ОС рабочей станции блокирует клиенту доступ к локальной сети
   - en: >-

@@ -1,5 +1,13 @@
 language: ru
 texts:
+  - en: 'Running · driver: {runtime.cgroup-driver}'
+    ru: 'Работает · драйвер {runtime.cgroup-driver}'
+  - en: Not responding
+    ru: Не отвечает
+  - en: Not running
+    ru: Не запущен
+  - en: 'Restart loop · {runtime.restarts} restarts'
+    ru: 'Падает · рестартов: {runtime.restarts}'
   - en: containerd configuration is invalid
     ru: Некорректная конфигурация containerd
   - en: 'containerd on {node} exits at startup: it cannot load {path.runtime-config}'

@@ -1,5 +1,11 @@
 language: ru
 texts:
+  - en: Manifests valid
+    ru: Манифесты корректны
+  - en: Not all running
+    ru: Запущены не все
+  - en: Restarting
+    ru: Перезапускаются
   - en: Wrong etcd address in kube-apiserver --etcd-servers
     ru: Неверный адрес etcd в --etcd-servers у kube-apiserver
   - en: kube-apiserver on {node} points to etcd at {static-pods.other-etcd}, but etcd listens on a different address

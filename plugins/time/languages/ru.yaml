@@ -1,5 +1,9 @@
 language: ru
 texts:
+  - en: Synchronized
+    ru: NTP в норме
+  - en: Not synchronized
+    ru: Нет синхронизации
   - en: Clock skew on the node
     ru: Рассинхронизация времени на узле
   - en: The clock on {node} is not synchronized, and its time is outside the validity period of the node's certificates
