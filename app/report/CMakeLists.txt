@@ -8,7 +8,7 @@ gordian_add_module(report
     PRIVATE_LINK Qt6::Gui)
 
 # The picture of the graph, which the window shows too.
-target_sources(gordian_report PRIVATE graphcontent.cpp graphfigures.cpp graphlines.cpp graphparts.cpp graphplan.cpp graphtext.cpp)
+target_sources(gordian_report PRIVATE componentstate.cpp failurechain.cpp graphcontent.cpp graphfigures.cpp graphlines.cpp graphparts.cpp graphplan.cpp graphtext.cpp)
 
 # Reports have separate translations: an English window may write a report in Russian.
 qt_add_lrelease(gordian_report

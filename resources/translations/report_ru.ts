@@ -585,7 +585,7 @@
     </message>
     <message>
         <source>Healthy</source>
-        <translation>Исправны</translation>
+        <translation>В норме</translation>
     </message>
     <message>
         <source>Timeline</source>
@@ -1907,6 +1907,38 @@
     <message>
         <source>Only nodes that are reached over SSH can be saved as a cluster.</source>
         <translation>В кластер можно сохранить только узлы, доступные по SSH.</translation>
+    </message>
+    <message>
+        <source>Failing</source>
+        <translation>Сбой</translation>
+    </message>
+    <message>
+        <source>Needs %1</source>
+        <translation>Ждёт: %1</translation>
+    </message>
+    <message>
+        <source>%1 of %2 healthy</source>
+        <translation>%1 из %2 в норме</translation>
+    </message>
+    <message>
+        <source>Root cause</source>
+        <translation>Первопричина</translation>
+    </message>
+    <message>
+        <source>Suspected</source>
+        <translation>Под подозрением</translation>
+    </message>
+    <message>
+        <source>Down</source>
+        <translation>Сбой</translation>
+    </message>
+    <message>
+        <source>Degraded</source>
+        <translation>Есть проблемы</translation>
+    </message>
+    <message>
+        <source>Blocked</source>
+        <translation>Заблокирован</translation>
     </message>
 </context>
 </TS>

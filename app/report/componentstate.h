@@ -1,0 +1,64 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+// How components and the causal chain are displayed. Every view and report takes them from here, so they
+// cannot contradict each other. Pure functions and plain values; any thread. Texts may contain node output:
+// control characters are made visible, but markup is not escaped.
+
+#include "core/diagnosis.h"
+#include "report/phrases.h"
+
+namespace gordian {
+
+/// Most urgent first. Only a confirmed cause of a current failure is a RootCause.
+enum class ComponentState { RootCause, Suspected, Down, Degraded, Blocked, NotChecked, Healthy };
+
+struct ComponentCard {
+    QString id; ///< of the vertex
+    QString node; ///< empty: the cluster, or several nodes
+    QString component;
+    QString name;
+    QString icon; ///< a name in resources/icons
+    QString version; ///< may be empty
+    ComponentState state = ComponentState::NotChecked;
+    QString status; ///< "CrashLoopBackOff · 7 restarts", or else the name of the state
+    int step = 0; ///< its number in the chain; 0: not in the chain
+    friend bool operator==(const ComponentCard &, const ComponentCard &) = default;
+};
+
+struct ChainStep {
+    int number = 0; ///< 1: the symptom
+    QString node;
+    QString component;
+    QString text; ///< a few words: "etcd: CrashLoopBackOff"; the last step has the title of the cause
+    QString detail; ///< the finding in full
+    SourceRef source; ///< may be empty
+    friend bool operator==(const ChainStep &, const ChainStep &) = default;
+};
+inline constexpr qsizetype kMaxChainSteps = 5;
+
+/// One card per vertex, in the order of `diagnosis.vertices`.
+QVector<ComponentCard> componentCards(const Diagnosis &diagnosis, const Phrases &phrases);
+
+/// The chain of the leading cause: the symptom first, the cause last, one step per component. Empty without a
+/// confirmed or likely cause, or if the cause affects no other component.
+QVector<ChainStep> chainSteps(const Diagnosis &diagnosis, const Phrases &phrases);
+
+/// One card for each of `components` that exists, in that order, covering all nodes: the worst state and "2
+/// of 3 healthy". `id` and `node` are those of the worst instance.
+QVector<ComponentCard> summaryCards(const QVector<ComponentCard> &cards, const QStringList &components,
+                                    const Phrases &phrases);
+
+/// At most kMaxChainSteps cards, each needed by the next: the chain from its cause, or else the dependency
+/// path with the most problems. Empty if there is no problem.
+QVector<ComponentCard> failurePathCards(const Diagnosis &diagnosis, const Phrases &phrases);
+
+/// The diagnosis to display while collection is running or after it was stopped. A cause may only look likely
+/// because output is missing, so only confirmed ones remain, as in narrate().
+Diagnosis withConfirmedCausesOnly(Diagnosis diagnosis);
+
+QString stateName(ComponentState state, const Phrases &phrases); ///< "Root cause", "Down"
+Health healthOf(ComponentState state); ///< for colors and shapes; a cause is Failed
+
+} // namespace gordian
