@@ -4,15 +4,54 @@
 #include "shared/icons.h"
 
 #include <QFile>
+#include <QIconEngine>
 #include <QPainter>
+#include <QPixmapCache>
 #ifdef QT_SVG_LIB
 #include <QSvgRenderer>
 #endif
 
 namespace gordian::ui {
 
+namespace {
+
+/// Renders on demand: most icons are never shown in most of their modes and sizes.
+class TintedIconEngine : public QIconEngine {
+public:
+    TintedIconEngine(QString name, const QPalette &palette) : m_name(std::move(name)), m_palette(palette) { }
+
+    QIconEngine *clone() const override { return new TintedIconEngine(m_name, m_palette); }
+    QPixmap pixmap(const QSize &size, QIcon::Mode mode, QIcon::State) override
+    {
+        const QColor color = m_palette.color(mode == QIcon::Disabled ? QPalette::Disabled : QPalette::Active,
+                                             QPalette::ButtonText);
+        return size.isEmpty() ? QPixmap()
+                              : iconPixmap(m_name, std::min(size.width(), size.height()), color, 1);
+    }
+    QSize actualSize(const QSize &size, QIcon::Mode, QIcon::State) override
+    {
+        return size.boundedTo(size.transposed());
+    }
+    void paint(QPainter *painter, const QRect &bounds, QIcon::Mode mode, QIcon::State state) override
+    {
+        painter->drawPixmap(bounds,
+                            pixmap(bounds.size() * painter->device()->devicePixelRatioF(), mode, state));
+    }
+
+private:
+    QString m_name;
+    QPalette m_palette;
+};
+
+} // namespace
+
 QPixmap iconPixmap(const QString &name, int side, const QColor &color, qreal pixelRatio)
 {
+    const QString key =
+        QStringLiteral("gordian/%1/%2/%3/%4").arg(name, color.name()).arg(side).arg(pixelRatio);
+    if (QPixmap cached; QPixmapCache::find(key, &cached)) {
+        return cached;
+    }
     QPixmap pixmap(qRound(side * pixelRatio), qRound(side * pixelRatio));
     pixmap.fill(Qt::transparent);
     QPainter painter(&pixmap);
@@ -31,23 +70,13 @@ QPixmap iconPixmap(const QString &name, int side, const QColor &color, qreal pix
 #endif
     painter.end();
     pixmap.setDevicePixelRatio(pixelRatio);
+    QPixmapCache::insert(key, pixmap);
     return pixmap;
 }
 
 QIcon actionIcon(const QString &name, const QPalette &palette)
 {
-    QIcon icon;
-    for (const qreal ratio : {1.0, 2.0}) {
-        for (const int side : {16, 20}) {
-            icon.addPixmap(iconPixmap(name, side, palette.color(QPalette::ButtonText), ratio));
-            icon.addPixmap(
-                iconPixmap(name, side, palette.color(QPalette::Disabled, QPalette::ButtonText), ratio),
-                QIcon::Disabled);
-            icon.addPixmap(iconPixmap(name, side, palette.color(QPalette::HighlightedText), ratio),
-                           QIcon::Selected);
-        }
-    }
-    return icon;
+    return QIcon(new TintedIconEngine(name, palette));
 }
 
 QIcon programIcon()
