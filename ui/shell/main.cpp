@@ -53,9 +53,9 @@ Wanted parseArguments(const QApplication &application)
     parser.addHelpOption();
     parser.addVersionOption();
     parser.addPositionalArgument(
-        QStringLiteral("what"),
+        QStringLiteral("target"),
         QCoreApplication::translate("main", "Case, report or text file to open, or user@host"),
-        QStringLiteral("[what...]"));
+        QStringLiteral("[target...]"));
     const QCommandLineOption demo(QStringLiteral("demo"),
                                   QCoreApplication::translate("main", "Start and diagnose the demo node"));
     const QCommandLineOption pictures(
