@@ -37,6 +37,7 @@ public:
     bool isBusy() const { return m_shell != nullptr; }
     /// A fix is being applied or rolled back on a node.
     bool isChanging() const { return m_transaction != nullptr; }
+    const QString &currentNode() const { return m_node; } ///< its ID, while isBusy()
     /// The node's directory for backups and journals; override only for a node that is not a real machine.
     void setNodeDirectory(const QString &directory) { m_nodeDirectory = directory; }
     const QString &nodeDirectory() const { return m_nodeDirectory; }

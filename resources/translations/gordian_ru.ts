@@ -204,6 +204,77 @@
     </message>
 </context>
 <context>
+    <name>FrameState</name>
+    <message>
+        <source>needs input</source>
+        <translation>ожидает ввода</translation>
+    </message>
+    <message>
+        <source>in progress</source>
+        <translation>выполняется</translation>
+    </message>
+    <message>
+        <source>stopped</source>
+        <translation>остановка</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n cause(s)</source>
+        <translation>
+            <numerusform>%n причина</numerusform>
+            <numerusform>%n причины</numerusform>
+            <numerusform>%n причин</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>available</source>
+        <translation>есть</translation>
+    </message>
+    <message>
+        <source>Collecting…</source>
+        <translation>Идёт сбор…</translation>
+    </message>
+    <message>
+        <source>Stopped %1</source>
+        <translation>Остановлено %1</translation>
+    </message>
+    <message>
+        <source>Collected %1</source>
+        <translation>Собрано %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n command(s)</source>
+        <translation>
+            <numerusform>%n команда</numerusform>
+            <numerusform>%n команды</numerusform>
+            <numerusform>%n команд</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s)</source>
+        <translation>
+            <numerusform>%n узел</numerusform>
+            <numerusform>%n узла</numerusform>
+            <numerusform>%n узлов</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Pasted text</source>
+        <translation>Вставленный текст</translation>
+    </message>
+    <message>
+        <source>not connected</source>
+        <translation>без подключения</translation>
+    </message>
+    <message numerus="yes">
+        <source>%1 and %n more</source>
+        <translation>
+            <numerusform>%1 и ещё %n</numerusform>
+            <numerusform>%1 и ещё %n</numerusform>
+            <numerusform>%1 и ещё %n</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>HealthMeaning</name>
     <message>
         <source>Healthy: all completed checks passed</source>
@@ -987,6 +1058,33 @@
     </message>
 </context>
 <context>
+    <name>gordian::ui::DiagnosisViews</name>
+    <message>
+        <source>No findings yet</source>
+        <translation>Результатов пока нет</translation>
+    </message>
+    <message>
+        <source>Failures, root causes, evidence and next steps appear here. Connect to a node, paste a log or open a file first.</source>
+        <translation>Здесь появятся сбои, первопричины, подтверждения и следующие шаги. Подключитесь к узлу, вставьте лог или откройте файл.</translation>
+    </message>
+    <message>
+        <source>Go to &amp;Connect</source>
+        <translation>К подкл&amp;ючению</translation>
+    </message>
+    <message>
+        <source>Go to Connect</source>
+        <translation>К подключению</translation>
+    </message>
+    <message>
+        <source>&amp;Try the demo node</source>
+        <translation>Запустить де&amp;мо</translation>
+    </message>
+    <message>
+        <source>Try the demo node</source>
+        <translation>Запустить демо</translation>
+    </message>
+</context>
+<context>
     <name>gordian::ui::DiscoveredBar</name>
     <message numerus="yes">
         <source>%1 and %n more</source>
@@ -1421,33 +1519,6 @@
     <message>
         <source>No issues found</source>
         <translation>Проблем не найдено</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::FindingsStack</name>
-    <message>
-        <source>No findings yet</source>
-        <translation>Результатов пока нет</translation>
-    </message>
-    <message>
-        <source>Failures, root causes, evidence and next steps appear here. Connect to a node, paste a log or open a file first.</source>
-        <translation>Здесь появятся сбои, первопричины, подтверждения и следующие шаги. Подключитесь к узлу, вставьте лог или откройте файл.</translation>
-    </message>
-    <message>
-        <source>Go to &amp;Connect</source>
-        <translation>К подкл&amp;ючению</translation>
-    </message>
-    <message>
-        <source>Go to Connect</source>
-        <translation>К подключению</translation>
-    </message>
-    <message>
-        <source>&amp;Try the demo node</source>
-        <translation>Запустить де&amp;мо</translation>
-    </message>
-    <message>
-        <source>Try the demo node</source>
-        <translation>Запустить демо</translation>
     </message>
 </context>
 <context>
@@ -2356,85 +2427,6 @@ ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub
     </message>
 </context>
 <context>
-    <name>gordian::ui::NavRail</name>
-    <message>
-        <source>needs input</source>
-        <translation>ожидает ввода</translation>
-    </message>
-    <message>
-        <source>authenticating</source>
-        <translation>аутентификация</translation>
-    </message>
-    <message>
-        <source>done</source>
-        <translation>готово</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n cause(s)</source>
-        <translation>
-            <numerusform>%n причина</numerusform>
-            <numerusform>%n причины</numerusform>
-            <numerusform>%n причин</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>ready</source>
-        <translation>готов</translation>
-    </message>
-    <message>
-        <source>Connect</source>
-        <translation>Подключение</translation>
-    </message>
-    <message>
-        <source>Collect</source>
-        <translation>Сбор данных</translation>
-    </message>
-    <message>
-        <source>Findings</source>
-        <translation>Результаты</translation>
-    </message>
-    <message>
-        <source>Fixes</source>
-        <translation>Исправление</translation>
-    </message>
-    <message>
-        <source>Report</source>
-        <translation>Отчёт</translation>
-    </message>
-    <message>
-        <source>Nodes</source>
-        <translation>Узлы</translation>
-    </message>
-    <message>
-        <source>Node health</source>
-        <translation>Состояние узлов</translation>
-    </message>
-    <message>
-        <source>Navigation</source>
-        <translation>Навигация</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n command(s)</source>
-        <translation>
-            <numerusform>%n команда</numerusform>
-            <numerusform>%n команды</numerusform>
-            <numerusform>%n команд</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>stopped</source>
-        <translation>остановка</translation>
-    </message>
-    <message>
-        <source>manual</source>
-        <translation>вручную</translation>
-    </message>
-    <message>
-        <source>available</source>
-        <translation>есть</translation>
-    </message>
-</context>
-<context>
     <name>gordian::ui::NodeActions</name>
     <message>
         <source>Show &amp;findings</source>
@@ -2697,16 +2689,23 @@ file:    %5, line %6</source>
         </translation>
     </message>
     <message>
-        <source>Stopped watching %1: still unhealthy after %2 minutes. See Findings.</source>
-        <translation>Наблюдение за %1 остановлено: узел не восстановился за %2 мин. См. «Результаты».</translation>
-    </message>
-    <message>
         <source>Stopped watching %1: the node is still not responding after %2 minutes.</source>
         <translation>Наблюдение за %1 остановлено: прошло %2 мин, а узел не отвечает.</translation>
     </message>
     <message>
         <source>Stopped watching %1: could not diagnose the node. See the Connect page for details.</source>
         <translation>Наблюдение за %1 остановлено: диагностика не удалась. Причина — в разделе «Подключение».</translation>
+    </message>
+    <message>
+        <source>Stopped watching %1: still unhealthy after %2 minutes. See Diagnosis.</source>
+        <translation>Наблюдение за %1 остановлено: через %2 мин узел всё ещё неисправен. См. страницу «Диагностика».</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::NodePopup</name>
+    <message>
+        <source>Node health</source>
+        <translation>Состояние узлов</translation>
     </message>
 </context>
 <context>
@@ -2977,6 +2976,52 @@ file:    %5, line %6</source>
     </message>
 </context>
 <context>
+    <name>gordian::ui::SearchIndex</name>
+    <message>
+        <source>Search known causes for “%1”</source>
+        <translation>Искать «%1» в известных причинах</translation>
+    </message>
+    <message>
+        <source>Search logs for “%1”</source>
+        <translation>Искать «%1» в логах</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Узлы</translation>
+    </message>
+    <message>
+        <source>Components</source>
+        <translation>Компоненты</translation>
+    </message>
+    <message>
+        <source>Actions</source>
+        <translation>Действия</translation>
+    </message>
+    <message>
+        <source>Checks</source>
+        <translation>Проверки</translation>
+    </message>
+    <message>
+        <source>Known causes</source>
+        <translation>Известные причины</translation>
+    </message>
+    <message>
+        <source>Logs</source>
+        <translation>Логи</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::SearchPopup</name>
+    <message>
+        <source>Search nodes, components, checks, known causes, actions and logs</source>
+        <translation>Поиск по узлам, компонентам, проверкам, известным причинам, действиям и логам</translation>
+    </message>
+    <message>
+        <source>Search results</source>
+        <translation>Результаты поиска</translation>
+    </message>
+</context>
+<context>
     <name>gordian::ui::SecretPanel</name>
     <message>
         <source>Passphrase for key %1</source>
@@ -3096,6 +3141,32 @@ file:    %5, line %6</source>
     <message>
         <source>Clear the selection or close the evidence panel</source>
         <translation>Снять выделение или закрыть панель данных</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::StatusBar</name>
+    <message>
+        <source>Changing %1</source>
+        <translation>Изменяется %1</translation>
+    </message>
+    <message>
+        <source>Data stays on this computer</source>
+        <translation>Данные остаются на компьютере</translation>
+    </message>
+    <message>
+        <source>Read-only</source>
+        <translation>Только чтение</translation>
+    </message>
+    <message>
+        <source>Check again</source>
+        <translation>Проверить снова</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::StepButton</name>
+    <message>
+        <source>done</source>
+        <translation>готово</translation>
     </message>
 </context>
 <context>
@@ -3294,6 +3365,17 @@ file:    %5, line %6</source>
     </message>
 </context>
 <context>
+    <name>gordian::ui::TopBar</name>
+    <message>
+        <source>Clusters</source>
+        <translation>Кластеры</translation>
+    </message>
+    <message>
+        <source>Search</source>
+        <translation>Поиск</translation>
+    </message>
+</context>
+<context>
     <name>gordian::ui::UnfinishedBar</name>
     <message>
         <source>Unfinished fixes</source>
@@ -3419,6 +3501,33 @@ file:    %5, line %6</source>
     </message>
 </context>
 <context>
+    <name>gordian::ui::ViewRail</name>
+    <message>
+        <source>Views</source>
+        <translation>Представления</translation>
+    </message>
+    <message>
+        <source>Graph</source>
+        <translation>Граф</translation>
+    </message>
+    <message>
+        <source>no data</source>
+        <translation>нет данных</translation>
+    </message>
+    <message>
+        <source>Terminal</source>
+        <translation>Терминал</translation>
+    </message>
+    <message>
+        <source>not connected</source>
+        <translation>без подключения</translation>
+    </message>
+    <message>
+        <source>Settings</source>
+        <translation>Настройки</translation>
+    </message>
+</context>
+<context>
     <name>gordian::ui::WatchBar</name>
     <message>
         <source>Checking now.</source>
@@ -3512,20 +3621,8 @@ file:    %5, line %6</source>
         <translation>&amp;Сбор данных</translation>
     </message>
     <message>
-        <source>&amp;Findings</source>
-        <translation>&amp;Результаты</translation>
-    </message>
-    <message>
-        <source>Fi&amp;xes</source>
-        <translation>&amp;Исправление</translation>
-    </message>
-    <message>
         <source>&amp;Report</source>
         <translation>О&amp;тчёт</translation>
-    </message>
-    <message>
-        <source>Collect &amp;again</source>
-        <translation>Повторить с&amp;бор</translation>
     </message>
     <message>
         <source>&amp;Stop collecting</source>
@@ -3590,6 +3687,42 @@ file:    %5, line %6</source>
     <message>
         <source>Known &amp;causes</source>
         <translation>Известные &amp;причины</translation>
+    </message>
+    <message>
+        <source>Main menu</source>
+        <translation>Главное меню</translation>
+    </message>
+    <message>
+        <source>&amp;Find in view</source>
+        <translation>&amp;Найти на странице</translation>
+    </message>
+    <message>
+        <source>&amp;Diagnosis</source>
+        <translation>&amp;Диагностика</translation>
+    </message>
+    <message>
+        <source>Fi&amp;x</source>
+        <translation>&amp;Исправление</translation>
+    </message>
+    <message>
+        <source>O&amp;verview</source>
+        <translation>О&amp;бзор</translation>
+    </message>
+    <message>
+        <source>&amp;Timeline</source>
+        <translation>Соб&amp;ытия</translation>
+    </message>
+    <message>
+        <source>&amp;Logs</source>
+        <translation>&amp;Логи</translation>
+    </message>
+    <message>
+        <source>&amp;Nodes</source>
+        <translation>&amp;Узлы</translation>
+    </message>
+    <message>
+        <source>Check &amp;again</source>
+        <translation>Проверить с&amp;нова</translation>
     </message>
 </context>
 <context>

@@ -3,6 +3,7 @@
 
 #include "shared/messagebar.h"
 
+#include "shared/colors.h"
 #include "shared/flowtext.h"
 #include "shared/healthbadge.h"
 #include "shared/labels.h"
@@ -11,8 +12,7 @@
 #include <QAccessible>
 #include <QEvent>
 #include <QHBoxLayout>
-#include <QMainWindow>
-#include <QMenuBar>
+#include <QPainter>
 #include <QPushButton>
 
 #include <algorithm>
@@ -36,17 +36,19 @@ Health healthOf(MessageBar::Kind kind)
 
 } // namespace
 
-MessageBar::MessageBar(QMainWindow *window)
-    : QFrame(window),
-      m_window(*window),
+MessageBar::MessageBar(QWidget &area)
+    : QFrame(area.window()),
+      m_area(area),
       m_badge(new HealthBadge(14, this)),
       m_text(new FlowText(FontRole::Body, this)),
       m_action(new QPushButton(this)),
       m_close(new QPushButton(this))
 {
     setObjectName(QStringLiteral("messages"));
-    setProperty("floating", true);
-    window->installEventFilter(this);
+    QSizePolicy policy = area.sizePolicy();
+    policy.setRetainSizeWhenHidden(true);
+    area.setSizePolicy(policy);
+    area.parentWidget()->installEventFilter(this);
     makeFlat(m_action);
     makeFlat(m_close);
     m_text->setFocusPolicy(Qt::ClickFocus);
@@ -107,28 +109,45 @@ void MessageBar::dismissSuccess()
     }
 }
 
-// The row of the menus and the margin of the page below it hold two lines without covering anything.
+void MessageBar::setVisible(bool isVisible)
+{
+    QFrame::setVisible(isVisible);
+    m_area.setVisible(!isVisible);
+}
+
+void MessageBar::paintEvent(QPaintEvent *)
+{
+    QPainter painter(this);
+    painter.setRenderHint(QPainter::Antialiasing);
+    painter.setPen(tokens().iconOf(healthOf(m_kind)));
+    painter.setBrush(tokens().tintOf(healthOf(m_kind)));
+    painter.drawRoundedRect(QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5), kSpaceSm, kSpaceSm);
+}
+
+// The status bar and the padding of the panel above it hold two lines without covering a control.
 void MessageBar::place()
 {
-    const QMenuBar *menus = m_window.menuBar();
-    const int taken = menus->actions().isEmpty() ? 0 : menus->actionGeometry(menus->actions().last()).right();
-    const int room = m_window.width() - std::min(taken, m_window.width() / 2) - 2 * kSpaceSm;
+    const QRect area(m_area.mapTo(window(), QPoint()), m_area.size());
     const auto widthOf = [](const QWidget *part) {
         return part->isHidden() ? 0 : part->sizeHint().width() + kSpaceSm;
     };
-    const int beside = 2 * frameWidth() + kSpaceMd + m_badge->width() + kSpaceSm + widthOf(m_action)
-        + widthOf(m_close) + kSpaceXs;
-    const int width = std::min(room, beside + m_text->fontMetrics().horizontalAdvance(text()) + kSpaceSm);
+    const int beside =
+        kSpaceMd + m_badge->width() + kSpaceSm + widthOf(m_action) + widthOf(m_close) + kSpaceXs;
+    const int width =
+        std::min(area.width(), beside + m_text->fontMetrics().horizontalAdvance(text()) + kSpaceSm);
     const int textHeight = m_text->heightForWidth(width - beside);
     m_text->setFixedHeight(textHeight);
-    setGeometry(m_window.width() - width - kSpaceSm, 2, width,
-                std::max(textHeight + kSpaceXs, m_close->sizeHint().height()) + 2 * frameWidth());
+    const int height = std::max(textHeight, m_close->sizeHint().height()) + kSpaceXs;
+    setGeometry(area.left() + (area.width() - width) / 2, area.bottom() - height - 2, width, height);
     raise();
+    update();
 }
 
 bool MessageBar::eventFilter(QObject *watched, QEvent *event)
 {
-    if (!isHidden() && (event->type() == QEvent::Resize || event->type() == QEvent::LayoutRequest)) {
+    if (!isHidden()
+        && (event->type() == QEvent::Resize || event->type() == QEvent::Move
+            || event->type() == QEvent::LayoutRequest)) {
         place();
     }
     return QFrame::eventFilter(watched, event);

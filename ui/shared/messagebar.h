@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// Non-blocking error and success messages: a card that floats beside the menus, so that nothing moves under
+// Non-blocking error and success messages: a toast over the status bar, so that nothing moves under
 // the pointer, with a suggested action and a close button. Announced to screen readers. Owned by the main
 // window; GUI thread.
 
@@ -12,7 +12,6 @@
 
 #include <functional>
 
-class QMainWindow;
 class QPushButton;
 
 namespace gordian::ui {
@@ -26,7 +25,8 @@ class MessageBar : public QFrame {
 public:
     enum class Kind { Done, Notice, Problem };
 
-    explicit MessageBar(QMainWindow *window);
+    /// A message takes the place of `area`, and grows upward if it needs more lines.
+    explicit MessageBar(QWidget &area);
 
     void tell(Kind kind, const QString &text);
     /// With one action button.
@@ -36,16 +36,18 @@ public:
     /// Hides it if it only shows a success message.
     void dismissSuccess();
     QString text() const;
+    void setVisible(bool isVisible) override;
 
 protected:
     void changeEvent(QEvent *event) override;
+    void paintEvent(QPaintEvent *event) override;
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
     void retranslate();
     void place();
 
-    const QMainWindow &m_window;
+    QWidget &m_area;
     Kind m_kind = Kind::Done;
     HealthBadge *m_badge;
     FlowText *m_text;

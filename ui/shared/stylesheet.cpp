@@ -96,9 +96,7 @@ QMenu::item:selected { background: @accent; color: @accentText; }
 QMenu::item:disabled { color: @disabled; background: transparent; }
 QMenu::separator { height: 1px; background: @hairline; margin: 4px 8px; }
 QToolTip { background: @button; color: @buttonText; border: 1px solid @edge; padding: 4px; }
-QMenuBar { background: @window; }
-QMenuBar::item { padding: 5px 10px; background: transparent; border-radius: 4px; }
-QMenuBar::item:selected { background: @hover; }
+QFrame[popup="true"] { background: @base; border: 1px solid @edge; }
 )";
 
 } // namespace

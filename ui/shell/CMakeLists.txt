@@ -1,9 +1,10 @@
 gordian_add_screen(shell
-    SOURCES aboutpanel.cpp causespanel.cpp demotransports.cpp fileopener.cpp filesaver.cpp mainwindow.cpp pagenavigator.cpp pastedline.cpp screenshottour.cpp navrail.cpp navrailbutton.cpp appearancesettings.cpp
+    SOURCES aboutpanel.cpp causespanel.cpp demotransports.cpp fileopener.cpp filesaver.cpp mainwindow.cpp pagenavigator.cpp pastedline.cpp screenshottour.cpp appearancesettings.cpp
             knowledgepanel.cpp shortcutspanel.cpp windowactions.cpp windowappearance.cpp
             nodeoperations.cpp watchbar.cpp
-            casetitle.cpp findingsstack.cpp discoveredbar.cpp mnemonics.cpp nodeactions.cpp pagestack.cpp
-            windowkeys.cpp
+            casetitle.cpp diagnosisviews.cpp discoveredbar.cpp mnemonics.cpp nodeactions.cpp pagestack.cpp
+            windowkeys.cpp windowframe.cpp framebuttons.cpp framestate.cpp topbar.cpp viewrail.cpp statusbar.cpp
+            nodepopup.cpp searchindex.cpp searchpopup.cpp
     LINK gordian_ui_connect gordian_ui_progress gordian_ui_findings gordian_ui_fixes gordian_ui_report
          gordian_ui_shared gordian_pluginhost gordian_session gordian_casefile gordian_inventory gordian_demo
          gordian_transport)

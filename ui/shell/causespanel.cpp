@@ -48,6 +48,11 @@ CausesPanel::CausesPanel(const KnowledgeBase &knowledge, const QString &language
     listCauses({});
 }
 
+void CausesPanel::search(const QString &text)
+{
+    m_search->setText(text);
+}
+
 void CausesPanel::buildUi()
 {
     setAttribute(Qt::WA_DeleteOnClose);

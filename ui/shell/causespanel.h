@@ -22,6 +22,8 @@ public:
     /// `language`: a code as Phrases takes it.
     CausesPanel(const KnowledgeBase &knowledge, const QString &language, QWidget *parent);
 
+    void search(const QString &text);
+
 private:
     void buildUi();
     void listCauses(const QString &search);

@@ -22,7 +22,7 @@ DiscoveredBar::DiscoveredBar(DiscoveredHosts &found, QWidget *parent)
 {
     setObjectName(QStringLiteral("foundBar"));
     m_diagnose->setObjectName(QStringLiteral("examineFound"));
-    makeStrip(this);
+    makeCard(this);
     makeFlat(m_dismiss);
     m_text->setMinimumWidth(1); // a node-supplied name must not widen the page
     auto *row = new QHBoxLayout(this);

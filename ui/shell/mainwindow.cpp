@@ -16,16 +16,18 @@
 #include "shell/aboutpanel.h"
 #include "shell/casetitle.h"
 #include "shell/causespanel.h"
+#include "shell/diagnosisviews.h"
 #include "shell/fileopener.h"
 #include "shell/filesaver.h"
-#include "shell/findingsstack.h"
-#include "shell/navrail.h"
 #include "shell/nodeoperations.h"
+#include "shell/nodepopup.h"
 #include "shell/pagenavigator.h"
 #include "shell/pagestack.h"
+#include "shell/searchpopup.h"
 #include "shell/shortcutspanel.h"
 #include "shell/windowactions.h"
 #include "shell/windowappearance.h"
+#include "shell/windowframe.h"
 #include "shell/windowkeys.h"
 
 #include "demo/demonode.h"
@@ -34,7 +36,6 @@
 
 #include <QAction>
 #include <QCloseEvent>
-#include <QHBoxLayout>
 #include <QMimeData>
 #include <QVBoxLayout>
 
@@ -46,19 +47,14 @@ MainWindow::MainWindow(Investigation &investigation, Language &language, Theme &
       m_fixRunner(new FixRunner(investigation, defaultJournalDirectory(), this)),
       m_language(language),
       m_actions(new WindowActions(*this)),
-      m_rail(new NavRail(investigation, language, this)),
-      m_messages(new MessageBar(this)),
+      m_frame(new WindowFrame(investigation, *m_fixRunner, language, *m_actions, this)),
+      m_messages(new MessageBar(m_frame->messageArea())),
       m_opener(new FileOpener(investigation, language, *m_messages)),
       m_saver(new FileSaver(investigation, language, *m_messages)),
       m_title(new CaseTitle(investigation, language, *this)),
-      m_navigator(new PageNavigator(investigation, this)),
+      m_navigator(new PageNavigator(investigation, language, this)),
       m_pages(new PageStack(this)),
       m_connect(new ConnectPage(investigation, language, this)),
-      m_collect(new CollectPage(investigation, language, this)),
-      m_findings(new FindingsPage(investigation, language, this)),
-      m_findingsStack(new FindingsStack(investigation, m_connect->found(), m_findings)),
-      m_fixes(new FixesPage(investigation, *m_fixRunner, language, this)),
-      m_report(new ReportPage(investigation, language, this)),
       m_nodeOperations(new NodeOperations(investigation, *m_fixRunner, language, *m_messages,
                                           [this] { return m_connect->options(); }))
 {
@@ -67,16 +63,14 @@ MainWindow::MainWindow(Investigation &investigation, Language &language, Theme &
     setAcceptDrops(true);
     new WindowKeys(*this);
     buildUi();
-    connectPages();
+    connectHome();
     connectActions();
     m_actions->setLanguages(languagesOf(investigation.knowledge()));
     connectAppearance(*m_actions, theme, language);
-    m_nodeOperations->serve(*m_findings, *m_fixes);
     connectOpener();
-    connectNodeLists();
     connectInvestigation();
     retranslate();
-    restoreLayout(*this);
+    restoreWindowGeometry(*this);
     if (m_investigation.currentCase().title.isEmpty()) {
         newCase();
     }
@@ -85,28 +79,38 @@ MainWindow::MainWindow(Investigation &investigation, Language &language, Theme &
 
 void MainWindow::buildUi()
 {
-    for (QWidget *page : QWidgetList{m_connect, m_collect, m_findingsStack, m_fixes, m_report}) {
-        m_pages->addWidget(page);
-    }
-    auto *right = new QVBoxLayout;
-    right->setSpacing(0);
-    right->addWidget(m_fixes->unfinishedBar());
-    right->addWidget(m_nodeOperations->watchBar());
-    right->addWidget(m_pages, 1);
-    auto *central = new QWidget(this);
-    auto *row = new QHBoxLayout(central);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(0);
-    row->addWidget(m_rail);
-    row->addWidget(makeSeparator(central, Qt::Vertical));
-    row->addLayout(right, 1);
-    setCentralWidget(central);
+    m_pages->setCurrent(m_connect);
+    m_frame->content().addWidget(m_nodeOperations->watchBar());
+    m_frame->content().addWidget(m_pages, 1);
+    setCentralWidget(m_frame);
     setMinimumSize(960, 600);
+    connect(m_frame, &WindowFrame::painted, this, &MainWindow::loadPages, Qt::QueuedConnection);
+    connect(m_frame, &WindowFrame::terminalRequested, m_nodeOperations, &NodeOperations::openTerminal);
 }
 
-void MainWindow::connectPages()
+void MainWindow::loadPages()
 {
-    connect(m_rail, &NavRail::pageSelected, this, &MainWindow::goTo);
+    if (m_collect) {
+        return;
+    }
+    disconnect(m_frame, &WindowFrame::painted, this, &MainWindow::loadPages);
+    m_collect = new CollectPage(m_investigation, m_language, m_pages);
+    m_views = new DiagnosisViews(m_investigation, m_language, m_connect->found(), m_pages);
+    m_findings = m_views->findings();
+    m_fixes = new FixesPage(m_investigation, *m_fixRunner, m_language, m_pages);
+    m_report = new ReportPage(m_investigation, m_language, m_pages);
+    for (QWidget *step : QWidgetList{m_collect, m_views, m_fixes, m_report}) {
+        step->hide();
+    }
+    m_frame->content().insertWidget(0, m_fixes->unfinishedBar());
+    m_nodeOperations->serve(*m_findings, *m_fixes);
+    connectPages();
+    connectNodeLists();
+    restoreSplitters(*this);
+}
+
+void MainWindow::connectHome()
+{
     connect(m_connect, &ConnectPage::collectRequested, this, &MainWindow::collect);
     connect(m_connect, &ConnectPage::openRequested, m_opener, &FileOpener::chooseFile);
     connect(m_connect, &ConnectPage::scriptRequested, m_saver, &FileSaver::chooseScriptFile);
@@ -119,6 +123,18 @@ void MainWindow::connectPages()
     connect(m_connect, &ConnectPage::problemFound, this, &MainWindow::showProblem);
     connect(m_connect, &ConnectPage::noticePosted, this,
             [this](const QString &text) { m_messages->tell(MessageBar::Kind::Notice, text); });
+}
+
+void MainWindow::connectPages()
+{
+    connect(m_actions->exportReport, &QAction::triggered, m_report, &ReportPage::exportHtml);
+    connect(m_actions->copyMarkdown, &QAction::triggered, this, &MainWindow::copyAsMarkdown);
+    for (QAction *action : {m_actions->search, m_actions->nextFinding, m_actions->previousFinding}) {
+        connect(action, &QAction::triggered, this, [this] { goTo(Page::Findings); });
+    }
+    connect(m_actions->search, &QAction::triggered, m_findings, &FindingsPage::focusSearch);
+    connect(m_actions->nextFinding, &QAction::triggered, m_findings, &FindingsPage::nextFinding);
+    connect(m_actions->previousFinding, &QAction::triggered, m_findings, &FindingsPage::previousFinding);
     connect(m_collect, &CollectPage::connectRequested, this, [this] { goTo(Page::Connect); });
     connect(m_collect, &CollectPage::findingsRequested, this, [this] { goTo(Page::Findings); });
     connect(m_collect, &CollectPage::rerunRequested, this, &MainWindow::collectAgain);
@@ -153,22 +169,16 @@ void MainWindow::connectActions()
     connect(m_actions->newCase, &QAction::triggered, this, &MainWindow::newCase);
     connect(m_actions->open, &QAction::triggered, m_opener, &FileOpener::chooseFile);
     connect(m_actions->saveAs, &QAction::triggered, m_saver, &FileSaver::chooseCaseFile);
-    connect(m_actions->exportReport, &QAction::triggered, m_report, &ReportPage::exportHtml);
+    connect(m_actions->searchAll, &QAction::triggered, this, &MainWindow::showSearch);
     connect(m_actions->quit, &QAction::triggered, this, &QWidget::close);
-    connect(m_actions->copyMarkdown, &QAction::triggered, this, &MainWindow::copyAsMarkdown);
-    for (QAction *action : {m_actions->search, m_actions->nextFinding, m_actions->previousFinding}) {
-        connect(action, &QAction::triggered, this, [this] { goTo(Page::Findings); });
-    }
-    connect(m_actions->search, &QAction::triggered, m_findings, &FindingsPage::focusSearch);
-    connect(m_actions->nextFinding, &QAction::triggered, m_findings, &FindingsPage::nextFinding);
-    connect(m_actions->previousFinding, &QAction::triggered, m_findings, &FindingsPage::previousFinding);
     for (int page = 0; page < kPageCount; ++page) {
         connect(m_actions->pages.at(size_t(page)), &QAction::triggered, this,
                 [this, page] { goTo(Page(page)); });
     }
     connect(m_actions->collectAgain, &QAction::triggered, this, &MainWindow::collectAgain);
     connect(m_actions->stop, &QAction::triggered, &m_investigation, &Investigation::cancel);
-    connect(m_actions->shortcuts, &QAction::triggered, this, [this] { (new ShortcutsPanel(*this))->show(); });
+    connect(m_actions->shortcuts, &QAction::triggered, this,
+            [this] { (new ShortcutsPanel(m_actions->mainMenu(), *this))->show(); });
     connect(m_actions->causes, &QAction::triggered, this,
             [this] { (new CausesPanel(m_investigation.knowledge(), m_language.code(), this))->show(); });
     connect(m_actions->knowledge, &QAction::triggered, this, &MainWindow::knowledgeRequested);
@@ -186,6 +196,7 @@ void MainWindow::connectOpener()
             m_saver->persistCase();
         }
         goTo(Page::Findings);
+        m_navigator->waitForVerdict();
     });
     connect(m_opener, &FileOpener::hostsEntered, this, &MainWindow::addLines);
     connect(m_opener, &FileOpener::nodesFound, this, [this](const NodeList &nodes) {
@@ -208,14 +219,9 @@ void MainWindow::connectInvestigation()
     m_actions->stop->setEnabled(false);
 }
 
-Page MainWindow::page() const
-{
-    return Page(m_pages->currentIndex());
-}
-
 bool MainWindow::isSettled() const
 {
-    if (m_investigation.isDiagnosing()) {
+    if (m_investigation.isDiagnosing() || !m_frame->isSettled()) {
         return false;
     }
     switch (page()) {
@@ -224,7 +230,10 @@ bool MainWindow::isSettled() const
     case Page::Collect:
         return m_collect->isSettled();
     case Page::Findings:
-        return m_findings->isSettled();
+    case Page::Overview:
+    case Page::Timeline:
+    case Page::Logs:
+        return m_views->isSettled();
     case Page::Report:
         return m_report->isSettled();
     case Page::Fixes:
@@ -237,12 +246,20 @@ void MainWindow::goTo(Page page)
 {
     m_navigator->stop();
     m_messages->dismissSuccess();
-    m_pages->setCurrentIndex(int(page));
-    m_rail->setPage(page);
+    m_page = page;
+    if (page != Page::Connect) {
+        loadPages();
+    }
+    m_frame->setPage(page);
+    if (stepOf(page) == Page::Findings) {
+        m_views->setView(page);
+    }
+    m_pages->setCurrent(QWidgetList{m_connect, m_collect, m_views, m_fixes, m_report}.at(int(stepOf(page))));
 }
 
 void MainWindow::collect(const QStringList &nodes)
 {
+    loadPages();
     m_saver->persistCase();
     if (page() == Page::Connect) {
         m_navigator->start();
@@ -261,8 +278,9 @@ void MainWindow::collectAgain()
         return;
     }
     m_saver->persistCase();
-    m_investigation.collect(m_connect->options());
     goTo(Page::Collect);
+    m_navigator->waitForPrompts();
+    m_investigation.collect(m_connect->options());
 }
 
 void MainWindow::addLines(const QString &lines)
@@ -319,6 +337,30 @@ void MainWindow::showAbout()
     auto *panel = new AboutPanel(this);
     connect(panel, &AboutPanel::logRequested, m_saver, &FileSaver::chooseLogFile);
     panel->show();
+}
+
+void MainWindow::showSearch()
+{
+    loadPages();
+    auto *popup = new SearchPopup(SearchIndex(m_investigation, m_language.code(), actions()), this);
+    connect(popup, &SearchPopup::chosen, this, [this](const SearchResult &result) {
+        switch (result.kind) {
+        case SearchResult::Kind::Node:
+            return showNode(result.node);
+        case SearchResult::Kind::Component:
+        case SearchResult::Kind::Check:
+            return m_views->showComponent(result.node, result.target);
+        case SearchResult::Kind::Action:
+            return result.action->trigger();
+        case SearchResult::Kind::Logs:
+            return m_views->searchLogs(result.target);
+        case SearchResult::Kind::Cause:
+            auto *panel = new CausesPanel(m_investigation.knowledge(), m_language.code(), this);
+            panel->search(result.target);
+            panel->show();
+        }
+    });
+    popup->show();
 }
 
 void MainWindow::setSessionLog(const SessionLog &log)
@@ -398,7 +440,8 @@ void MainWindow::closeEvent(QCloseEvent *event)
 
 void MainWindow::connectNodeLists()
 {
-    for (QAbstractItemView *view : {m_rail->nodeView(), m_connect->nodeView(), m_collect->nodeView()}) {
+    for (QAbstractItemView *view :
+         {m_frame->nodes().nodeView(), m_connect->nodeView(), m_collect->nodeView()}) {
         const auto *actions = new NodeActions(m_investigation, *view);
         connect(actions, &NodeActions::findingsRequested, this, [this](const QString &node) {
             goTo(Page::Findings);
@@ -412,16 +455,16 @@ void MainWindow::connectNodeLists()
         });
     }
     connect(&m_investigation, &Investigation::collectingChanged, this, &MainWindow::warnUnapprovedPacks);
-    connect(m_rail, &NavRail::nodeSelected, this, &MainWindow::showNode);
-    connect(m_rail, &NavRail::retryRequested, this, &MainWindow::diagnoseNodes);
+    connect(&m_frame->nodes(), &NodePopup::nodeSelected, this, &MainWindow::showNode);
+    connect(&m_frame->nodes(), &NodePopup::retryRequested, this, &MainWindow::diagnoseNodes);
     connect(m_collect, &CollectPage::nodeSelected, this, &MainWindow::showNode);
     connect(m_collect, &CollectPage::retryRequested, this, &MainWindow::diagnoseNodes);
     connect(m_findings, &FindingsPage::tryAgainRequested, this, &MainWindow::diagnoseNodes);
     connect(m_findings, &FindingsPage::pasteRequested, m_opener, &FileOpener::addClipboardText);
     connect(m_findings, &FindingsPage::diagnoseRequested, this, &MainWindow::collectAgain);
-    connect(m_findingsStack, &FindingsStack::diagnosisRequested, this, &MainWindow::diagnoseNodes);
-    connect(m_findingsStack, &FindingsStack::connectRequested, this, [this] { goTo(Page::Connect); });
-    connect(m_findingsStack, &FindingsStack::demoRequested, this, &MainWindow::demoRequested);
+    connect(m_views, &DiagnosisViews::diagnosisRequested, this, &MainWindow::diagnoseNodes);
+    connect(m_views, &DiagnosisViews::pageRequested, this, &MainWindow::goTo);
+    connect(m_views, &DiagnosisViews::demoRequested, this, &MainWindow::demoRequested);
 }
 
 void MainWindow::warnUnapprovedPacks()

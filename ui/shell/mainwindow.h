@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// The window: the rail, the five pages, the menus. Holds no case itself; all its data comes from the
+// The window: the frame, the pages and the menu. Holds no case itself; all its data comes from the
 // investigation. Owned by main(); GUI thread; its arguments outlive it.
 
 #include "core/node.h"
@@ -24,17 +24,17 @@ class ConnectPage;
 class FileOpener;
 class FileSaver;
 class FindingsPage;
-class FindingsStack;
+class DiagnosisViews;
 class NodeOperations;
 class PageStack;
 class PageNavigator;
 class FixesPage;
 class Language;
 class MessageBar;
-class NavRail;
 class ReportPage;
 class Theme;
 class WindowActions;
+class WindowFrame;
 
 class MainWindow : public QMainWindow {
     Q_OBJECT
@@ -42,7 +42,7 @@ class MainWindow : public QMainWindow {
 public:
     MainWindow(Investigation &investigation, Language &language, Theme &theme, QWidget *parent = nullptr);
 
-    Page page() const;
+    Page page() const { return m_page; }
     /// The page is up to date: no layout, preview or refresh is in progress.
     bool isSettled() const;
     MessageBar &messages() { return *m_messages; }
@@ -50,6 +50,8 @@ public:
     void setSessionLog(const SessionLog &log);
 
 public slots:
+    /// Creates the steps after Connect. Runs by itself after the first paint, or earlier if one is needed.
+    void loadPages();
     void goTo(gordian::ui::Page page);
     void openFiles(const QStringList &paths);
     void addLines(const QString &lines);
@@ -71,6 +73,7 @@ protected:
 
 private:
     void buildUi();
+    void connectHome();
     void connectPages();
     void connectActions();
     void connectOpener();
@@ -84,6 +87,7 @@ private:
     void newCase();
     bool canCloseCase();
     void showAbout();
+    void showSearch();
     void showProblem(const QString &text);
 
     Investigation &m_investigation;
@@ -91,19 +95,20 @@ private:
     bool m_isQuitting = false; ///< exit after the running fix step
     Language &m_language;
     WindowActions *m_actions;
-    NavRail *m_rail;
+    WindowFrame *m_frame;
     MessageBar *m_messages;
     FileOpener *m_opener;
     FileSaver *m_saver;
     CaseTitle *m_title;
     PageNavigator *m_navigator;
+    Page m_page = Page::Connect;
     PageStack *m_pages;
     ConnectPage *m_connect;
-    CollectPage *m_collect;
-    FindingsPage *m_findings;
-    FindingsStack *m_findingsStack;
-    FixesPage *m_fixes;
-    ReportPage *m_report;
+    CollectPage *m_collect = nullptr;
+    FindingsPage *m_findings = nullptr;
+    DiagnosisViews *m_views = nullptr;
+    FixesPage *m_fixes = nullptr;
+    ReportPage *m_report = nullptr;
     NodeOperations *m_nodeOperations;
 };
 

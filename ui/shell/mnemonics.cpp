@@ -6,7 +6,6 @@
 #include <QAbstractButton>
 #include <QLabel>
 #include <QMenu>
-#include <QMenuBar>
 #include <QSet>
 #include <QTabBar>
 
@@ -128,11 +127,6 @@ QStringList withoutClashes(QStringList texts)
 void assignMnemonics(QWidget &window)
 {
     MnemonicRequests wishes;
-    if (const auto *bar = window.findChild<QMenuBar *>(QString(), Qt::FindDirectChildrenOnly)) {
-        for (QAction *action : bar->actions()) {
-            wishes.add(action);
-        }
-    }
     for (QWidget *widget : window.findChildren<QWidget *>()) {
         if (widget->isVisible() && widget->window() == &window) {
             collectMnemonics(widget, wishes);

@@ -15,7 +15,7 @@ namespace gordian::ui {
 /// The first label to request a letter keeps it; later ones get a free letter of their text, or none.
 QStringList withoutClashes(QStringList texts);
 
-/// Covers the menu bar and all visible buttons, labels and tabs.
+/// Covers all visible buttons, labels and tabs.
 void assignMnemonics(QWidget &window);
 void assignMnemonics(QMenu &menu);
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// Host actions for every host list: the same context menu and shortcuts in the rail, on Connect and on
+// Host actions for every host list: the same context menu and shortcuts in the top bar, on Connect and on
 // Collect. Actions added to the list view also appear in its menu. Owned by that view; GUI thread; the
 // investigation outlives it.
 

@@ -196,7 +196,7 @@ void NodeOperations::showWatchOutcome(NodeWatch::Outcome outcome)
     case NodeWatch::Outcome::DeadlineExceeded:
         return notify(Kind::Problem,
                       (now.isReached
-                           ? tr("Stopped watching %1: still unhealthy after %2 minutes. See Findings.")
+                           ? tr("Stopped watching %1: still unhealthy after %2 minutes. See Diagnosis.")
                            : tr("Stopped watching %1: the node is still not responding after %2 minutes."))
                           .arg(node, QString::number(m_watch->pace().limit.count())));
     case NodeWatch::Outcome::LoginRejected:

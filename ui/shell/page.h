@@ -2,14 +2,20 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// The five pages of the window, in the order in which a case is worked. Any may be visited at any time.
+// The pages of the window: the five steps of the wizard, then the other views of the Diagnosis step.
 
 #include <QMetaType>
 
 namespace gordian::ui {
 
-enum class Page { Connect, Collect, Findings, Fixes, Report };
+enum class Page { Connect, Collect, Findings, Fixes, Report, Overview, Timeline, Logs };
 
-inline constexpr int kPageCount = 5;
+inline constexpr int kStepCount = 5;
+inline constexpr int kPageCount = 8;
+
+constexpr Page stepOf(Page page)
+{
+    return int(page) < kStepCount ? page : Page::Findings;
+}
 
 } // namespace gordian::ui

@@ -3,12 +3,17 @@
 
 #include "shell/pagenavigator.h"
 
+#include "shared/currentnarrative.h"
+
 namespace gordian::ui {
 
-PageNavigator::PageNavigator(const Investigation &investigation, QObject *parent)
+PageNavigator::PageNavigator(const Investigation &investigation, const Language &language, QObject *parent)
     : QObject(parent),
-      m_investigation(investigation)
+      m_investigation(investigation),
+      m_language(language)
 {
+    connect(&investigation, &Investigation::diagnosisChanged, this, &PageNavigator::trackVerdict);
+    connect(&investigation, &Investigation::collectingChanged, this, &PageNavigator::trackVerdict);
     connect(&investigation, &Investigation::nodeChanged, this, &PageNavigator::trackConnections);
     connect(&investigation.questions().secrets, &SecretQueue::frontChanged, this,
             &PageNavigator::trackPrompts);
@@ -43,6 +48,26 @@ void PageNavigator::trackPrompts()
         || (m_waitsFor == Wait::Question && !m_investigation.questions().isEmpty())) {
         emit wanted(Page::Connect);
         start();
+    }
+}
+
+void PageNavigator::trackVerdict()
+{
+    if (m_waitsFor == Wait::Nothing || m_waitsFor == Wait::AllConnected || m_investigation.isCollecting()
+        || m_investigation.isDiagnosing()) {
+        return;
+    }
+    stop();
+    switch (currentNarrative(m_investigation, m_language).situation) {
+    case Situation::NothingCollected:
+    case Situation::NotReached:
+    case Situation::Stopped:
+        break; // Collect shows the reason and offers a retry
+    case Situation::Healthy:
+        emit wanted(Page::Overview);
+        break;
+    default:
+        emit wanted(Page::Findings);
     }
 }
 

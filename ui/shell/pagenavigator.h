@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// Advances from Connect to Collect once all nodes are connected, and returns on a prompt; never after the
-// user has switched pages. Owned by the main window; GUI thread.
+// Moves the wizard on: to Collect once all nodes are connected, back on a prompt, and to the diagnosis when
+// collection ends; never after the user has switched pages. Owned by the main window; GUI thread.
 
 #include "shell/page.h"
 
@@ -11,16 +11,20 @@
 
 namespace gordian::ui {
 
+class Language;
+
 class PageNavigator : public QObject {
     Q_OBJECT
 
 public:
-    PageNavigator(const Investigation &investigation, QObject *parent);
+    PageNavigator(const Investigation &investigation, const Language &language, QObject *parent);
 
     /// Connect is shown, and nodes are being connected.
     void start() { m_waitsFor = Wait::AllConnected; }
     /// Another page is shown, and nodes are being connected.
     void waitForPrompts() { m_waitsFor = Wait::Question; }
+    /// A case was opened and is being diagnosed.
+    void waitForVerdict() { m_waitsFor = Wait::Verdict; }
     /// The page changed.
     void stop() { m_waitsFor = Wait::Nothing; }
 
@@ -28,12 +32,14 @@ signals:
     void wanted(gordian::ui::Page page);
 
 private:
-    enum class Wait { Nothing, AllConnected, Refusal, Question };
+    enum class Wait { Nothing, AllConnected, Refusal, Question, Verdict };
 
     void trackConnections();
     void trackPrompts();
+    void trackVerdict();
 
     const Investigation &m_investigation;
+    const Language &m_language;
     Wait m_waitsFor = Wait::Nothing;
 };
 

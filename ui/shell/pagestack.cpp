@@ -38,28 +38,28 @@ PageStack::PageStack(QWidget *parent) : QWidget(parent)
     (new QVBoxLayout(this))->setContentsMargins(0, 0, 0, 0);
 }
 
-void PageStack::addWidget(QWidget *page)
+void PageStack::setCurrent(QWidget *page)
 {
-    layout()->addWidget(page);
-    page->setHidden(!m_pages.isEmpty());
-    m_pages.append(page);
-}
-
-void PageStack::setCurrentIndex(int index)
-{
-    if (index == m_current) {
+    QWidget *left = std::exchange(m_current, page);
+    if (left == page) {
         return;
     }
-    QWidget *left = m_pages.at(std::exchange(m_current, index));
-    const bool hadFocus = left->isAncestorOf(window()->focusWidget());
+    if (layout()->indexOf(page) < 0) {
+        layout()->addWidget(page);
+    }
+    const bool hadFocus = left && left->isVisible() && left->isAncestorOf(window()->focusWidget());
     if (hadFocus) {
         setFocus(); // else hiding moves focus and the page loses its focus widget
     }
-    left->hide();
-    m_pages.at(index)->show();
-    layout()->activate();
+    if (left) {
+        left->hide();
+    }
+    page->show();
+    if (isVisible()) {
+        layout()->activate();
+    }
     if (hadFocus) {
-        focusFor(*m_pages.at(index))->setFocus(Qt::TabFocusReason);
+        focusFor(*page)->setFocus(Qt::TabFocusReason);
     }
 }
 

@@ -13,14 +13,11 @@ class PageStack : public QWidget {
 public:
     explicit PageStack(QWidget *parent);
 
-    void addWidget(QWidget *page); ///< the first is shown
-    int currentIndex() const { return m_current; }
-    /// Focus follows if it was on the previous page.
-    void setCurrentIndex(int index);
+    /// Adds the page if it is new. Focus follows if it was on the previous page.
+    void setCurrent(QWidget *page);
 
 private:
-    QWidgetList m_pages;
-    int m_current = 0;
+    QWidget *m_current = nullptr;
 };
 
 } // namespace gordian::ui

@@ -36,7 +36,7 @@ ScreenshotTour::ScreenshotTour(MainWindow &window, Investigation &investigation,
 {
     for (const QString &code : {QStringLiteral("en"), QStringLiteral("ru")}) {
         for (const bool dark : {false, true}) {
-            for (int page = 0; page < kPageCount; ++page) {
+            for (int page = 0; page < kStepCount; ++page) {
                 m_stops.append({static_cast<Page>(page), dark, code});
             }
         }

@@ -10,13 +10,12 @@
 #include <QFormLayout>
 #include <QMainWindow>
 #include <QMenu>
-#include <QMenuBar>
 #include <QScrollArea>
 #include <QVBoxLayout>
 
 namespace gordian::ui {
 
-ShortcutsPanel::ShortcutsPanel(QMainWindow &window) : QDialog(&window)
+ShortcutsPanel::ShortcutsPanel(const QMenu &mainMenu, QMainWindow &window) : QDialog(&window)
 {
     setObjectName(QStringLiteral("shortcutsPanel"));
     setAttribute(Qt::WA_DeleteOnClose);
@@ -26,7 +25,7 @@ ShortcutsPanel::ShortcutsPanel(QMainWindow &window) : QDialog(&window)
     form->setContentsMargins(kSpaceXl, kSpaceLg, kSpaceXl, kSpaceLg);
     form->setHorizontalSpacing(kSpaceXl);
     form->setVerticalSpacing(kSpaceXs);
-    const auto menus = window.menuBar()->actions();
+    const auto menus = mainMenu.actions();
     for (const QAction *entry : menus) {
         addTitle(form, entry->text());
         addActions(form, entry->menu()->actions());
@@ -72,7 +71,7 @@ void ShortcutsPanel::addActions(QFormLayout *form, const QList<QAction *> &actio
         } else if (!keys.isEmpty() && action->isVisible() && !m_listed.contains(keys + what)) {
             m_listed.insert(keys + what);
             const auto *menu = qobject_cast<const QMenu *>(action->parent());
-            const bool isNested = menu && qobject_cast<const QMenu *>(menu->parent());
+            const bool isNested = menu && action->actionGroup();
             addBuiltInKey(form, keys,
                           isNested ? menu->title().remove(u'&') + QStringLiteral(": ") + what : what);
         }

@@ -11,6 +11,7 @@
 class QAction;
 class QFormLayout;
 class QMainWindow;
+class QMenu;
 
 namespace gordian::ui {
 
@@ -18,7 +19,7 @@ class ShortcutsPanel : public QDialog {
     Q_OBJECT
 
 public:
-    explicit ShortcutsPanel(QMainWindow &window);
+    ShortcutsPanel(const QMenu &mainMenu, QMainWindow &window);
 
 private:
     void addTitle(QFormLayout *form, const QString &text);

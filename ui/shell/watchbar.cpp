@@ -21,7 +21,7 @@ WatchBar::WatchBar(NodeWatch &watch, const Investigation &investigation, QWidget
       m_text(new TextLabel(FontRole::Body, this)),
       m_stop(new QPushButton(this))
 {
-    makeStrip(this);
+    makeCard(this);
     setObjectName(QStringLiteral("watchBar"));
     m_stop->setObjectName(QStringLiteral("stopWatching"));
     auto *row = new QHBoxLayout(this);

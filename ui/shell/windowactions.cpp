@@ -7,17 +7,21 @@
 #include <QActionGroup>
 #include <QMainWindow>
 #include <QMenu>
-#include <QMenuBar>
 
 namespace gordian::ui {
 
-WindowActions::WindowActions(QMainWindow &window) : QObject(&window)
+WindowActions::WindowActions(QMainWindow &window)
+    : QObject(&window),
+      m_window(window),
+      m_main(new QMenu(&window))
 {
-    buildFile(window);
-    buildEdit(window);
-    buildGo(window);
-    buildView(window);
-    buildHelp(window);
+    m_main->setObjectName(QStringLiteral("mainMenu"));
+    openMenu = window.addAction(QString(), QKeySequence(Qt::Key_F10));
+    buildFile();
+    buildEdit();
+    buildGo();
+    buildView();
+    buildHelp();
     retranslate();
 }
 
@@ -25,20 +29,22 @@ QAction *WindowActions::make(QMenu *menu, const QKeySequence &key)
 {
     QAction *action = menu->addAction(QString());
     action->setShortcut(key);
+    action->setShortcutVisibleInContextMenu(true);
+    m_window.addAction(action); // the shortcut works while the menu is closed
     return action;
 }
 
 QAction *WindowActions::choice(QMenu *menu, QActionGroup *group)
 {
-    QAction *action = menu->addAction(QString());
+    QAction *action = make(menu, {});
     action->setCheckable(true);
     group->addAction(action);
     return action;
 }
 
-void WindowActions::buildFile(QMainWindow &window)
+void WindowActions::buildFile()
 {
-    m_file = window.menuBar()->addMenu(QString());
+    m_file = m_main->addMenu(QString());
     newCase = make(m_file, QKeySequence(Qt::CTRL | Qt::Key_N));
     open = make(m_file, QKeySequence(Qt::CTRL | Qt::Key_O));
     saveAs = make(m_file, QKeySequence(Qt::CTRL | Qt::Key_S));
@@ -48,31 +54,34 @@ void WindowActions::buildFile(QMainWindow &window)
     quit = make(m_file, QKeySequence(Qt::CTRL | Qt::Key_Q));
 }
 
-void WindowActions::buildEdit(QMainWindow &window)
+void WindowActions::buildEdit()
 {
-    m_edit = window.menuBar()->addMenu(QString());
+    m_edit = m_main->addMenu(QString());
     copyMarkdown = make(m_edit, QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_C));
     m_edit->addSeparator();
+    searchAll = make(m_edit, QKeySequence(Qt::CTRL | Qt::Key_K));
     search = make(m_edit, QKeySequence::Find);
     search->setShortcuts({QKeySequence(Qt::CTRL | Qt::Key_F), QKeySequence(Qt::Key_Slash)});
     nextFinding = make(m_edit, QKeySequence(Qt::Key_N));
     previousFinding = make(m_edit, QKeySequence(Qt::Key_P));
 }
 
-void WindowActions::buildGo(QMainWindow &window)
+void WindowActions::buildGo()
 {
-    m_go = window.menuBar()->addMenu(QString());
+    m_go = m_main->addMenu(QString());
     for (int page = 0; page < kPageCount; ++page) {
         pages.at(size_t(page)) = make(m_go, QKeySequence(Qt::CTRL | Qt::Key(Qt::Key_1 + page)));
     }
+    m_go->insertSeparator(pages.at(kStepCount));
+    nodes = make(m_go, QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_N));
     m_go->addSeparator();
     collectAgain = make(m_go, QKeySequence(Qt::Key_F5));
     stop = make(m_go, QKeySequence(Qt::SHIFT | Qt::Key_F5));
 }
 
-void WindowActions::buildView(QMainWindow &window)
+void WindowActions::buildView()
 {
-    m_view = window.menuBar()->addMenu(QString());
+    m_view = m_main->addMenu(QString());
     m_theme = m_view->addMenu(QString());
     auto *themes = new QActionGroup(this);
     themeSystem = choice(m_theme, themes);
@@ -90,8 +99,8 @@ void WindowActions::buildView(QMainWindow &window)
     zoomReset = make(m_view, QKeySequence(Qt::CTRL | Qt::Key_0));
     m_view->addSeparator();
     fullScreen = make(m_view, QKeySequence(Qt::Key_F11));
-    connect(fullScreen, &QAction::triggered, &window,
-            [&window] { window.setWindowState(window.windowState() ^ Qt::WindowFullScreen); });
+    connect(fullScreen, &QAction::triggered, this,
+            [this] { m_window.setWindowState(m_window.windowState() ^ Qt::WindowFullScreen); });
 }
 
 // Each in its own language, so that a user who picked the wrong one can switch back.
@@ -111,12 +120,12 @@ void WindowActions::setLanguages(const QStringList &codes)
     }
 }
 
-void WindowActions::buildHelp(QMainWindow &window)
+void WindowActions::buildHelp()
 {
-    m_help = window.menuBar()->addMenu(QString());
+    m_help = m_main->addMenu(QString());
     shortcuts = make(m_help, QKeySequence(Qt::Key_Question));
     causes = make(m_help, QKeySequence(Qt::Key_F1));
-    knowledge = make(m_help, QKeySequence(Qt::CTRL | Qt::Key_K));
+    knowledge = make(m_help, QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_K));
     m_help->addSeparator();
     saveLog = make(m_help, QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_L));
     about = make(m_help, QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_A));
@@ -124,6 +133,8 @@ void WindowActions::buildHelp(QMainWindow &window)
 
 void WindowActions::retranslate()
 {
+    openMenu->setText(tr("Main menu"));
+    m_main->setAccessibleName(openMenu->text());
     m_file->setTitle(tr("&File"));
     newCase->setText(tr("&New case"));
     open->setText(tr("&Open…"));
@@ -132,16 +143,21 @@ void WindowActions::retranslate()
     quit->setText(tr("&Quit"));
     m_edit->setTitle(tr("&Edit"));
     copyMarkdown->setText(tr("&Copy as Markdown"));
-    search->setText(tr("&Search"));
+    searchAll->setText(tr("&Search"));
+    search->setText(tr("&Find in view"));
     nextFinding->setText(tr("&Next finding"));
     previousFinding->setText(tr("&Previous finding"));
     m_go->setTitle(tr("&Go"));
     pages[size_t(Page::Connect)]->setText(tr("&Connect"));
     pages[size_t(Page::Collect)]->setText(tr("C&ollect"));
-    pages[size_t(Page::Findings)]->setText(tr("&Findings"));
-    pages[size_t(Page::Fixes)]->setText(tr("Fi&xes"));
+    pages[size_t(Page::Findings)]->setText(tr("&Diagnosis"));
+    pages[size_t(Page::Fixes)]->setText(tr("Fi&x"));
     pages[size_t(Page::Report)]->setText(tr("&Report"));
-    collectAgain->setText(tr("Collect &again"));
+    pages[size_t(Page::Overview)]->setText(tr("O&verview"));
+    pages[size_t(Page::Timeline)]->setText(tr("&Timeline"));
+    pages[size_t(Page::Logs)]->setText(tr("&Logs"));
+    nodes->setText(tr("&Nodes"));
+    collectAgain->setText(tr("Check &again"));
     stop->setText(tr("&Stop collecting"));
     m_help->setTitle(tr("&Help"));
     shortcuts->setText(tr("&Keyboard shortcuts"));

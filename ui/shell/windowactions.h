@@ -27,9 +27,12 @@ public:
 
     void retranslate();
     void setLanguages(const QStringList &codes);
+    QMenu &mainMenu() const { return *m_main; }
+    QMenu &viewMenu() const { return *m_view; }
 
     QAction *newCase = nullptr, *open = nullptr, *saveAs = nullptr, *exportReport = nullptr, *quit = nullptr;
     QAction *copyMarkdown = nullptr, *search = nullptr, *nextFinding = nullptr, *previousFinding = nullptr;
+    QAction *searchAll = nullptr, *nodes = nullptr, *openMenu = nullptr;
     std::array<QAction *, kPageCount> pages{};
     QAction *collectAgain = nullptr, *stop = nullptr;
     QAction *themeSystem = nullptr, *themeLight = nullptr, *themeDark = nullptr;
@@ -41,13 +44,15 @@ public:
 private:
     QAction *make(QMenu *menu, const QKeySequence &key);
     QAction *choice(QMenu *menu, QActionGroup *group);
-    void buildFile(QMainWindow &window);
-    void buildEdit(QMainWindow &window);
-    void buildGo(QMainWindow &window);
-    void buildView(QMainWindow &window);
-    void buildHelp(QMainWindow &window);
+    void buildFile();
+    void buildEdit();
+    void buildGo();
+    void buildView();
+    void buildHelp();
     void retranslateView();
 
+    QMainWindow &m_window;
+    QMenu *m_main;
     QMenu *m_file = nullptr, *m_edit = nullptr, *m_go = nullptr, *m_view = nullptr, *m_theme = nullptr,
           *m_language = nullptr, *m_help = nullptr;
 };

@@ -11,6 +11,7 @@
 #include <QAbstractScrollArea>
 #include <QAction>
 #include <QActionGroup>
+#include <QScreen>
 #include <QScrollBar>
 #include <QSettings>
 #include <QSplitter>
@@ -62,12 +63,17 @@ void scrollToStart(const QWidget &pages)
     }
 }
 
-void restoreLayout(QWidget &window)
+void restoreWindowGeometry(QWidget &window)
 {
     const QSettings settings;
     if (!window.restoreGeometry(settings.value(QStringLiteral("window/geometry")).toByteArray())) {
-        window.resize(1280, 720);
+        window.resize(QSize(1440, 900).boundedTo(window.screen()->availableSize() * 0.95));
     }
+}
+
+void restoreSplitters(const QWidget &window)
+{
+    const QSettings settings;
     const auto splitters = window.findChildren<QSplitter *>();
     for (QSplitter *splitter : splitters) {
         if (!splitter->objectName().isEmpty()) {

@@ -16,7 +16,8 @@ class WindowActions;
 void connectAppearance(WindowActions &actions, Theme &theme, Language &language);
 /// Every list and text in it, for a new case.
 void scrollToStart(const QWidget &pages);
-void restoreLayout(QWidget &window);
+void restoreWindowGeometry(QWidget &window);
+void restoreSplitters(const QWidget &window);
 void saveLayout(const QWidget &window);
 
 } // namespace gordian::ui

@@ -203,12 +203,12 @@ void WindowBench::aLargeCase()
                 .arg(clock.restart())
                 .arg(heart.tell()));
     };
-    for (const char *name : {"rail-collect", "rail-fix", "rail-report", "rail-connect", "rail-findings",
+    for (const char *name : {"step-collect", "step-fix", "step-report", "step-connect", "step-diagnosis",
                              "drawerFold", "findingsDetails", "findingsDetails"}) {
         QVERIFY2(harness.find<QWidget>(name), name);
         click(QLatin1String(name), harness.find<QWidget>(name));
     }
-    const auto *nodes = harness.find<QAbstractItemView>("railNodes");
+    const auto *nodes = harness.find<QAbstractItemView>("clusterNodes");
     click(QStringLiteral("a node"), nodes->viewport(),
           nodes->visualRect(nodes->model()->index(7, 0)).center());
     QTest::keyClick(harness.window.get(), Qt::Key_C, Qt::ControlModifier | Qt::ShiftModifier);

@@ -129,7 +129,7 @@ private:
     void showDemo()
     {
         QVERIFY(m_harness->diagnoseDemo());
-        QTest::mouseClick(m_harness->find<QWidget>("rail-findings"), Qt::LeftButton);
+        QTest::mouseClick(m_harness->find<QWidget>("step-diagnosis"), Qt::LeftButton);
         QTRY_VERIFY_WITH_TIMEOUT(m_harness->window->isSettled(), kTimeout);
     }
 

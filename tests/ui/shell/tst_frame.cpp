@@ -10,7 +10,7 @@
 #include "shared/nodedelegate.h"
 #include "shared/nodemodel.h"
 #include "shared/recent.h"
-#include "shell/navrailbutton.h"
+#include "shell/framebuttons.h"
 #include "ui/shell/machines.h"
 #include "ui/shell/uiharness.h"
 
@@ -151,7 +151,7 @@ private:
     void createHarness(const QString &language);
     MainWindow &window() const { return *m_harness->window; }
     const Case &shown() const { return m_harness->investigation->currentCase(); }
-    QString rail(const char *page) const { return m_harness->find<NavRailButton>(page)->state(); }
+    QString step(const char *name) const { return m_harness->find<StepButton>(name)->state().detail; }
     QString verdict() const { return textShownIn(m_harness->find<QWidget>("firstVerdict")); }
     QPlainTextEdit *field() const { return m_harness->find<QPlainTextEdit>("nodeLines"); }
     bool isUiIdle() const;
@@ -382,7 +382,7 @@ void TestFrame::everyPageStartsFreshWithNewCase()
     for (const QScrollBar *bar : std::as_const(scrolled)) {
         QCOMPARE(bar->value(), 0);
     }
-    click("rail-connect");
+    click("step-connect");
     QVERIFY(field()->toPlainText().isEmpty());
     QVERIFY(!m_harness->find<QWidget>("pastedText")->isVisible());
 }
@@ -428,8 +428,8 @@ void TestFrame::stoppedRunHasNoVerdict()
     SOON(isUiIdle() && window().page() == Page::Collect);
     SAYS(verdict(), "no result");
     SAYS(verdict(), "Stopped at");
-    QTRY_COMPARE(rail("rail-collect"), QStringLiteral("stopped"));
-    QCOMPARE(rail("rail-findings"), QString());
+    QTRY_COMPARE(step("step-collect"), QStringLiteral("stopped"));
+    QCOMPARE(step("step-diagnosis"), QString());
     QVERIFY(!m_harness->find<QWidget>("gaps")->isVisible());
     picture(QStringLiteral("stopped"));
 }
@@ -446,7 +446,7 @@ void TestFrame::oneCauseOnManyNodesIsCountedOnce()
         }
     }
     QVERIFY(sure.size() < m_harness->investigation->diagnosis().causes.size());
-    QTRY_COMPARE(rail("rail-findings").section(u' ', 0, 0).toInt(), sure.size());
+    QTRY_COMPARE(step("step-diagnosis").section(u' ', 0, 0).toInt(), sure.size());
 }
 
 void TestFrame::aNodeNotReachedIsOneLineWithTryAgain()
@@ -454,7 +454,7 @@ void TestFrame::aNodeNotReachedIsOneLineWithTryAgain()
     QTest::keyClicks(field(), kUnreachableTarget);
     QTest::keyClick(field(), Qt::Key_Return);
     SOON(isUiIdle() && shown().nodes.value(0).failure);
-    click("rail-collect");
+    click("step-collect");
     SOON(isUiIdle());
     const auto *table = m_harness->find<QTableView>("collectTable");
     QVERIFY(table->isVisible());
@@ -466,7 +466,7 @@ void TestFrame::aNodeNotReachedIsOneLineWithTryAgain()
     click("retryRow");
     SOON(tries.size() == 2 && isUiIdle());
 
-    auto *list = m_harness->find<QListView>("railNodes");
+    auto *list = m_harness->find<QListView>("clusterNodes");
     const QModelIndex row = list->model()->index(0, 0);
     QTRY_COMPARE(row.data(NodeModel::StateRole).toString(), QStringLiteral("connection refused"));
     QTest::mouseClick(list->viewport(), Qt::LeftButton, {},
@@ -519,10 +519,10 @@ void TestFrame::enterConnectsAndPressesEveryButton()
     };
     enter("pasteCard");
     QVERIFY(m_harness->find<QWidget>("pastedText")->hasFocus());
-    enter("rail-report");
+    enter("step-report");
     QCOMPARE(window().page(), Page::Report);
-    QTRY_COMPARE(m_harness->find<QListView>("railNodes")->model()->rowCount(), 1);
-    enter("railNodes");
+    QTRY_COMPARE(m_harness->find<QListView>("clusterNodes")->model()->rowCount(), 1);
+    enter("clusterNodes");
     QCOMPARE(window().page(), Page::Connect);
 
     QWidget *retry = m_harness->find<QWidget>("retryNode");
@@ -709,7 +709,7 @@ void TestFrame::unprivilegedNodeIsNotGreen()
         std::ranges::count(m_harness->investigation->diagnosis().findings, Health::Healthy, &Finding::health)
         > 0);
     picture(QStringLiteral("privileges"));
-    const QAbstractItemModel *nodes = m_harness->find<QListView>("railNodes")->model();
+    const QAbstractItemModel *nodes = m_harness->find<QListView>("clusterNodes")->model();
     QTRY_COMPARE(nodes->rowCount(), 1);
     SAYS(nodes->index(0, 0).data(Qt::AccessibleTextRole).toString(), "Unknown: could not be fully checked");
     SAYS(m_harness->find<QTableView>("collectTable")->model()->index(0, 0).data(Qt::ToolTipRole).toString(),
@@ -718,7 +718,7 @@ void TestFrame::unprivilegedNodeIsNotGreen()
 
 void TestFrame::findingsPageHasEmptyState()
 {
-    click("rail-findings");
+    click("step-diagnosis");
     const auto *empty = m_harness->find<QWidget>("noFindings");
     SAYS(textShownIn(empty), "No findings yet");
     QVERIFY(!m_harness->find<QWidget>("findingsPage")->isVisible());
@@ -738,7 +738,7 @@ void TestFrame::everyListOfNodesHasTheirMenu()
                           menu->actionGeometry(const_cast<QAction *>(action)).center());
     };
     for (const auto &[list, page] :
-         {std::pair{"railNodes", Page::Report}, std::pair{"connectNodes", Page::Connect},
+         {std::pair{"clusterNodes", Page::Report}, std::pair{"connectNodes", Page::Connect},
           std::pair{"collectTable", Page::Collect}}) {
         Case two = caseWithDiscoveredNode();
         addFailed(two, QStringLiteral("w2"), ConnectLayer::TcpRefused);
@@ -758,7 +758,7 @@ void TestFrame::everyListOfNodesHasTheirMenu()
         window().goTo(page);
         choose(list, 1, "removeNode");
         QCOMPARE(shown().nodes.size(), 1);
-        QTRY_COMPARE(m_harness->find<QListView>("railNodes")->model()->rowCount(), 1);
+        QTRY_COMPARE(m_harness->find<QListView>("clusterNodes")->model()->rowCount(), 1);
     }
 }
 
@@ -775,14 +775,14 @@ void TestFrame::tooltipsExplainIcons()
     SAYS(tips, "Healthy: all completed checks passed");
     SAYS(tips, "Failed: at least one check failed");
     QVERIFY(!tips.contains(QLatin1String("<b>")));
-    const QAbstractItemModel *nodes = m_harness->find<QListView>("railNodes")->model();
+    const QAbstractItemModel *nodes = m_harness->find<QListView>("clusterNodes")->model();
     QTRY_VERIFY(nodes->index(0, 0).data(Qt::ToolTipRole).toString().contains(QLatin1String("Failed: ")));
 }
 
 void TestFrame::everyActionHasAKeyAndIsInThePanel()
 {
     QList<QAction *> actions =
-        window().menuBar()->actions() + m_harness->find<QWidget>("railNodes")->actions();
+        window().menuBar()->actions() + m_harness->find<QWidget>("clusterNodes")->actions();
     for (qsizetype at = 0; at < actions.size(); ++at) {
         actions += actions.at(at)->menu() ? actions.at(at)->menu()->actions() : QList<QAction *>();
     }
@@ -790,8 +790,8 @@ void TestFrame::everyActionHasAKeyAndIsInThePanel()
         return action->menu() || action->isSeparator() || !action->isVisible();
     });
     QVERIFY(actions.size() > 30);
-    click("rail-connect");
-    m_harness->find<QWidget>("rail-connect")->setFocus();
+    click("step-connect");
+    m_harness->find<QWidget>("step-connect")->setFocus();
     QTest::keyClick(QApplication::focusWidget(), Qt::Key_Question);
     const auto *panel = m_harness->find<QDialog>("shortcutsPanel");
     QVERIFY(panel);
@@ -895,7 +895,7 @@ void TestFrame::aScreenReaderFindsAllNamed()
                 nameless << QLatin1String(widget->metaObject()->className()) + u' ' + widget->objectName();
             }
         }
-        for (const char *list : {"railNodes", "connectNodes", "collectTable"}) {
+        for (const char *list : {"clusterNodes", "connectNodes", "collectTable"}) {
             const QAbstractItemModel *model = m_harness->find<QAbstractItemView>(list)->model();
             for (int row = 0; row < model->rowCount(); ++row) {
                 const QModelIndex index = model->index(row, 0);

@@ -9,7 +9,6 @@
 #include "shared/labels.h"
 #include "shared/messagebar.h"
 #include "shared/noderows.h"
-#include "shell/navrail.h"
 #include "ui/shell/uiharness.h"
 
 #include "casefile/casestore.h"
@@ -67,7 +66,7 @@ void TestWindow::shortcutsReachEveryPage()
         QTest::keyClick(harness.window.get(), Qt::Key(Qt::Key_1 + page), Qt::ControlModifier);
         QCOMPARE(harness.window->page(), Page(page));
     }
-    QTest::mouseClick(harness.find<QAbstractButton>("rail-report"), Qt::LeftButton);
+    QTest::mouseClick(harness.find<QAbstractButton>("step-report"), Qt::LeftButton);
     QCOMPARE(harness.window->page(), Page::Report);
 }
 
@@ -81,7 +80,7 @@ void TestWindow::typedMachinesBecomeRows()
     QTest::keyClicks(lines, QStringLiteral("ops@127.0.0.2"));
     QTest::mouseClick(harness.find<QPushButton>("addNodesButton"), Qt::LeftButton);
     QCOMPARE(harness.investigation->currentCase().nodes.size(), 2);
-    QTRY_COMPARE(harness.find<QListView>("railNodes")->model()->rowCount(), 2);
+    QTRY_COMPARE(harness.find<QListView>("clusterNodes")->model()->rowCount(), 2);
     QVERIFY(harness.find<QPushButton>("connectNow")->isVisible());
 }
 
@@ -215,14 +214,14 @@ void TestWindow::restoresWindowState()
              qPrintable(QStringLiteral("%1 wide").arg(harness.window->width())));
     QCOMPARE(harness.words->code(), QStringLiteral("ru"));
     QCOMPARE(harness.theme->choice(), ThemeChoice::Dark);
-    QCOMPARE(harness.find<QAbstractButton>("rail-connect")->text(), QStringLiteral("Подключение"));
+    QCOMPARE(harness.find<QAbstractButton>("step-connect")->text(), QStringLiteral("Подключение"));
 }
 
 void TestWindow::languageSwitchesWhileOpen()
 {
     UiHarness harness;
     harness.window->show();
-    auto *connectButton = harness.find<QAbstractButton>("rail-connect");
+    auto *connectButton = harness.find<QAbstractButton>("step-connect");
     QCOMPARE(connectButton->text(), QStringLiteral("Connect"));
     harness.words->setCode(QStringLiteral("ru"));
     QTRY_COMPARE(connectButton->text(), QStringLiteral("Подключение"));

@@ -63,6 +63,10 @@ void UiHarness::setUpWindow()
     }
     investigation = std::make_unique<Investigation>(plugins, transports);
     window = std::make_unique<ui::MainWindow>(*investigation, *words, *theme);
+    window->loadPages();
+    if (!QSettings().contains(QStringLiteral("window/geometry"))) {
+        window->resize(1280, 720); // the offscreen display is smaller
+    }
     theme->applyStyleSheet();
 }
 

@@ -1,0 +1,65 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+// The Diagnosis step: one of its views below the discovered nodes or, without a case, a prompt to start one.
+// Creates the views on first use and connects them to each other. Owned by the main window; GUI thread; its
+// arguments outlive it.
+
+#include "shell/page.h"
+
+#include <QWidget>
+
+class QPushButton;
+
+namespace gordian {
+class Investigation;
+}
+
+namespace gordian::ui {
+
+class DiscoveredBar;
+class DiscoveredHosts;
+class EmptyState;
+class FindingsPage;
+class Language;
+class PageStack;
+
+class DiagnosisViews : public QWidget {
+    Q_OBJECT
+
+public:
+    DiagnosisViews(Investigation &investigation, Language &language, DiscoveredHosts &found, QWidget *parent);
+
+    FindingsPage *findings() const { return m_findings; }
+    void setView(Page view);
+    bool isSettled() const;
+    /// An empty `component` shows the node.
+    void showComponent(const QString &node, const QString &component);
+    void searchLogs(const QString &text);
+
+signals:
+    void pageRequested(gordian::ui::Page page);
+    void demoRequested();
+    void diagnosisRequested(const QStringList &nodes);
+
+protected:
+    void changeEvent(QEvent *event) override;
+
+private:
+    QWidget *currentView();
+    void refresh();
+    void retranslate();
+
+    Investigation &m_investigation;
+    Language &m_language;
+    Page m_view = Page::Findings;
+    DiscoveredBar *m_discovered;
+    PageStack *m_stack;
+    EmptyState *m_empty;
+    QPushButton *m_connect;
+    QPushButton *m_demo;
+    FindingsPage *m_findings;
+};
+
+} // namespace gordian::ui
