@@ -32,12 +32,24 @@ class Gordian < Formula
     url "https://github.com/cubicdaiya/dtl.git", tag: "v1.21"
   end
 
+  # Homebrew has these fonts only as casks, which a formula cannot depend on.
+  resource "inter" do
+    url "https://github.com/rsms/inter.git", tag: "v3.19"
+  end
+
+  resource "jetbrains-mono" do
+    url "https://github.com/JetBrains/JetBrainsMono.git", tag: "v2.304"
+  end
+
   def install
     resource("dtl").stage buildpath/"build/dtl"
     ENV.append "CXXFLAGS", "-isystem #{buildpath}/build/dtl"
     system "cmake", "-S", ".", "-B", "build/brew", "-G", "Ninja", "-DGORDIAN_TESTS=OFF", "-DGORDIAN_WERROR=OFF", *std_cmake_args
     system "cmake", "--build", "build/brew"
     system "cmake", "--install", "build/brew"
+    fonts = prefix/"gordian.app/Contents/Resources/fonts"
+    resource("inter").stage { fonts.install Dir["docs/font-files/Inter-{Regular,Medium,SemiBold,Bold}.otf"], "LICENSE.txt" }
+    resource("jetbrains-mono").stage { fonts.install Dir["fonts/ttf/JetBrainsMono-{Regular,Bold}.ttf"], "OFL.txt" }
     bin.write_exec_script prefix/"gordian.app/Contents/MacOS/gordian"
   end
 

@@ -25,7 +25,9 @@
 
 #include <QApplication>
 #include <QCommandLineParser>
+#include <QDir>
 #include <QFileInfo>
+#include <QFontDatabase>
 #include <QStandardPaths>
 #include <QTextStream>
 
@@ -116,6 +118,28 @@ bool lacksDisplay()
 #endif
 }
 
+/// Packages that cannot depend on the distribution's fonts carry them: see installer/fonts.
+void loadBundledFonts()
+{
+    for (const char *relative : {"/fonts", "/../Resources/fonts"}) {
+        const QDir directory(QCoreApplication::applicationDirPath() + QLatin1String(relative));
+        for (const QFileInfo &file : directory.entryInfoList(
+                 {QStringLiteral("Inter-*"), QStringLiteral("JetBrainsMono-*")}, QDir::Files)) {
+            QFontDatabase::addApplicationFont(file.filePath());
+        }
+    }
+}
+
+void describeApplication()
+{
+    QApplication::setOrganizationName(QStringLiteral("gordian"));
+    QApplication::setApplicationName(QStringLiteral("gordian"));
+    QApplication::setApplicationDisplayName(QStringLiteral("Gordian"));
+    QApplication::setApplicationVersion(productVersion());
+    QApplication::setDesktopFileName(QStringLiteral("gordian"));
+    QApplication::setWindowIcon(programIcon());
+}
+
 int run(int argc, char **argv)
 {
     // All files written here hold cluster data, including screenshots and library output.
@@ -127,12 +151,8 @@ int run(int argc, char **argv)
         qputenv("QT_QPA_PLATFORM", "offscreen");
     }
     QApplication application(argc, argv);
-    QApplication::setOrganizationName(QStringLiteral("gordian"));
-    QApplication::setApplicationName(QStringLiteral("gordian"));
-    QApplication::setApplicationDisplayName(QStringLiteral("Gordian"));
-    QApplication::setApplicationVersion(productVersion());
-    QApplication::setDesktopFileName(QStringLiteral("gordian"));
-    QApplication::setWindowIcon(programIcon());
+    describeApplication();
+    loadBundledFonts();
 
     Language language(AppearanceSettings::language());
     Theme theme(application, Theme::Sheet::Later);
