@@ -7,6 +7,7 @@
 #include "shared/language.h"
 #include "shared/summary.h"
 
+#include "overview/snapshot.h"
 #include "report/headline.h"
 #include "session/investigation.h"
 
@@ -110,7 +111,7 @@ QString collectionText(const Investigation &investigation)
     const QString time =
         last.toString(last.date() == QDate::currentDate() ? QStringLiteral("HH:mm:ss")
                                                           : QStringLiteral("yyyy-MM-dd HH:mm"));
-    const auto notRun = std::ranges::count(shown.artifacts, ArtifactState::NotCollected, &Artifact::state);
+    const auto notRun = std::ranges::count_if(shown.artifacts, wasCancelled);
     return (wasStopped(shown) ? QCoreApplication::translate("FrameState", "Stopped %1")
                               : QCoreApplication::translate("FrameState", "Collected %1"))
                .arg(time)
@@ -122,7 +123,8 @@ QString collectionText(const Investigation &investigation)
 QString clusterDetail(const Investigation &investigation)
 {
     const Case &shown = investigation.currentCase();
-    const QString software = shown.nodes.first().distribution;
+    const ClusterSnapshot snapshot = snapshotOf(shown, investigation.diagnosis(), investigation.knowledge());
+    const QString software = (snapshot.distribution + u' ' + snapshot.kubernetesVersion).trimmed();
     const QString nodes =
         QCoreApplication::translate("FrameState", "%n node(s)", nullptr, int(shown.nodes.size()));
     return software.isEmpty() ? nodes : software + QStringLiteral(" · ") + nodes;
