@@ -8,7 +8,10 @@ gordian_add_module(report
     PRIVATE_LINK Qt6::Gui)
 
 # The picture of the graph, which the window shows too.
-target_sources(gordian_report PRIVATE componentstate.cpp failurechain.cpp graphcontent.cpp graphfigures.cpp graphlines.cpp graphparts.cpp graphplan.cpp graphtext.cpp)
+target_sources(gordian_report PRIVATE componentstate.cpp failurechain.cpp graphcontent.cpp graphfigures.cpp graphplan.cpp graphtext.cpp
+               drawing.cpp iconoutline.cpp)
+file(GLOB icons CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/icons/*.svg)
+qt_add_resources(gordian_report report_icons PREFIX /report BASE ${CMAKE_SOURCE_DIR}/resources FILES ${icons})
 
 # Reports have separate translations: an English window may write a report in Russian.
 qt_add_lrelease(gordian_report

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "report/graphcontent.h"
 
-#include "core/overallhealth.h"
+#include "report/failurechain.h"
 #include "report/visibletext.h"
 
 #include <QSet>
@@ -14,22 +14,27 @@ namespace gordian {
 namespace {
 
 constexpr qsizetype kMaxGraphNameLength = 80;
+constexpr qsizetype kMaxNodesInToolTip = 20;
 
 GraphLabels graphLabels(const Phrases &phrases)
 {
     GraphLabels words;
-    for (const Health health :
-         {Health::Healthy, Health::Degraded, Health::Failed, Health::Blocked, Health::Unknown}) {
-        words.healths.append(phrases.health(health));
+    for (int state = 0; state <= int(ComponentState::Healthy); ++state) {
+        words.states.append(stateName(ComponentState(state), phrases));
     }
-    words.causes = QStringList{phrases.say(QT_TRANSLATE_NOOP("report", "root cause")),
-                               phrases.say(QT_TRANSLATE_NOOP("report", "likely cause")),
-                               phrases.say(QT_TRANSLATE_NOOP("report", "possible cause"))};
-    words.onNode = phrases.say(QT_TRANSLATE_NOOP("report", "on %1"));
+    words.lanes = QStringList{phrases.say(QT_TRANSLATE_NOOP("report", "HOST")),
+                              phrases.say(QT_TRANSLATE_NOOP("report", "RUNTIME")),
+                              phrases.say(QT_TRANSLATE_NOOP("report", "CONTROL PLANE")),
+                              phrases.say(QT_TRANSLATE_NOOP("report", "NETWORKING"))};
+    words.edges = QStringList{phrases.say(QT_TRANSLATE_NOOP("report", "Required by")),
+                              phrases.say(QT_TRANSLATE_NOOP("report", "Not a dependency")),
+                              phrases.say(QT_TRANSLATE_NOOP("report", "Break the cycle here"))};
+    words.failurePath = phrases.say(QT_TRANSLATE_NOOP("report", "Failure path"));
+    words.notDeadlock = phrases.say(QT_TRANSLATE_NOOP("report", "This is not a deadlock"));
+    words.deadlock = phrases.say(QT_TRANSLATE_NOOP("report", "This is a deadlock"));
+    words.allNodes = phrases.say(QT_TRANSLATE_NOOP("report", "All nodes (%1)"));
     words.more = phrases.say(QT_TRANSLATE_NOOP("report", "%1 more"));
-    words.notReached = phrases.say(QT_TRANSLATE_NOOP("report", "not diagnosed"));
-    words.needs = phrases.say(QT_TRANSLATE_NOOP("report", "depends on"));
-    words.pathToCause = phrases.say(QT_TRANSLATE_NOOP("report", "path to root cause"));
+    words.healthyCount = phrases.say(QT_TRANSLATE_NOOP("report", "%1 of %2 healthy"));
     return words;
 }
 
@@ -38,7 +43,7 @@ QSet<QString> unreachableNodes(const Diagnosis &diagnosis)
     QSet<QString> silent;
     QSet<QString> heard;
     for (const GraphVertex &vertex : diagnosis.vertices) {
-        if (vertex.health != Health::Unknown || !vertex.causes.isEmpty()) {
+        if (vertex.health != Health::Unknown) {
             heard.insert(vertex.node);
         } else if (vertex.reason == UnknownReason::NodeNotReached && !vertex.node.isEmpty()) {
             silent.insert(vertex.node);
@@ -47,200 +52,179 @@ QSet<QString> unreachableNodes(const Diagnosis &diagnosis)
     return silent - heard;
 }
 
-class GraphReader {
-public:
-    GraphReader(const Diagnosis &diagnosis, const QHash<QString, QString> &nodeNames, const Phrases &phrases)
-        : m_diagnosis(diagnosis),
-          m_phrases(phrases)
-    {
-        m_content.words = graphLabels(phrases);
-        for (const GraphVertex &vertex : diagnosis.vertices) {
-            m_vertices.insert(vertex.id, &vertex);
-            if (!m_content.nodeNames.contains(vertex.node)) {
-                m_content.nodeNames.insert(
-                    vertex.node,
-                    vertex.node.isEmpty()
-                        ? phrases.say(QT_TRANSLATE_NOOP("report", "the cluster"))
-                        : visibleLine(nodeNames.value(vertex.node, vertex.node), kMaxGraphNameLength));
-            }
-        }
-        findExplanations();
+GraphBox componentBox(const ComponentCard &card, const GraphVertex &vertex, const GraphContent &content,
+                      const Phrases &phrases)
+{
+    static const QStringList lanes = QStringLiteral("host runtime control-plane networking").split(u' ');
+    GraphBox box{card, int(lanes.indexOf(vertex.lane)), vertex.row, true, vertex.blockedBy};
+    QStringList states{content.stateText(box)};
+    if (card.state == ComponentState::NotChecked && vertex.reason != UnknownReason::None) {
+        states.append(phrases.reason(vertex.reason));
     }
+    box.description =
+        phrases.say(QT_TRANSLATE_NOOP("report", "%1 on %2"))
+            .arg(QString(card.name + u' ' + card.version).trimmed(), content.nodeNames.value(card.node))
+        + QStringLiteral(": ") + states.join(QStringLiteral(", "));
+    return box;
+}
 
-    GraphContent read()
-    {
-        const QSet<QString> unreached = unreachableNodes(m_diagnosis);
-        QSet<QString> undetermined = unreached;
-        QSet<QString> joinable;
-        for (const GraphVertex &vertex : m_diagnosis.vertices) {
-            if (!unreached.contains(vertex.node)) {
-                m_content.boxes.append(boxOf(vertex));
-                joinable.insert(vertex.id);
-            } else if (undetermined.remove(vertex.node)) {
-                m_content.boxes.append(unreachableBox(vertex));
-            }
-        }
-        for (const GraphEdge &edge : m_diagnosis.edges) {
-            if (edge.from != edge.to && joinable.contains(edge.from) && joinable.contains(edge.to)) {
-                m_content.lines.append({edge.from, edge.to, edge.kind, edge.why.in(m_phrases.language())});
-            }
-        }
-        return m_content;
-    }
+GraphBox unreachableBox(const GraphVertex &vertex, const QString &name, const Phrases &phrases)
+{
+    GraphBox box;
+    box.id = vertex.id;
+    box.node = vertex.node;
+    box.component = vertex.component;
+    box.name = name;
+    box.icon = QStringLiteral("host");
+    box.isReached = false;
+    box.status = phrases.say(QT_TRANSLATE_NOOP("report", "not diagnosed"));
+    box.description = name + QStringLiteral(": ") + box.status;
+    return box;
+}
 
-private:
-    /// The vertex for a cause; for a cluster-wide cause, the one on `node` if it exists.
-    QString placeOf(const CauseVerdict &cause, const QString &node) const
-    {
-        const GraphVertex *found = nullptr;
-        for (const GraphVertex &vertex : m_diagnosis.vertices) {
-            if (vertex.causes.contains(cause.id) && isLocatedAt(cause, vertex)
-                && (!found || vertex.node == node)) {
-                found = &vertex;
-            }
-        }
-        return found ? found->id : QString();
-    }
-
-    static bool isLocatedAt(const CauseVerdict &cause, const GraphVertex &vertex)
-    {
-        return cause.node.isEmpty() || vertex.node.isEmpty() || cause.node == vertex.node;
-    }
-
-    // A guess gets a ring but no path, since the path is not confirmed.
-    void findExplanations()
-    {
-        QHash<QString, const CauseVerdict *> byFinding;
-        for (auto cause = m_diagnosis.causes.crbegin(); cause != m_diagnosis.causes.crend(); ++cause) {
-            for (const QString &finding : cause->explains) {
-                if (cause->confidence != Confidence::Possible) {
-                    byFinding.insert(finding, &*cause);
-                }
-            }
-        }
-        for (const Finding &finding : m_diagnosis.findings) {
-            if (finding.health == Health::Healthy || finding.health == Health::Unknown) {
+/// The fewest components of its node through which `dependent` needs `dependency`, starting at the
+/// dependency.
+QStringList componentsBetween(const GraphContent &content, const QString &dependency,
+                              const GraphBox &dependent)
+{
+    QVector<QStringList> queue{QStringList{dependent.id}};
+    QSet<QString> seen(content.path.cbegin(), content.path.cend());
+    for (qsizetype i = 0; i < queue.size(); ++i) {
+        const QStringList path = queue.at(i);
+        for (const GraphLine &line : content.lines) {
+            if (line.kind != EdgeKind::Needs || line.from != path.first()) {
                 continue;
             }
-            if (const CauseVerdict *cause = byFinding.value(finding.node + u'/' + finding.id)) {
-                const CauseVerdict *&best = m_explainedBy[finding.node + u'/' + finding.component];
-                best = best ? std::min(best, cause) : cause;
+            if (line.to == dependency) {
+                return path.first(path.size() - 1);
+            }
+            const GraphBox &next = *content.box(line.to);
+            if (!seen.contains(next.id) && next.node == dependent.node && next.step == 0) {
+                seen.insert(next.id);
+                queue.append(QStringList{next.id} + path);
             }
         }
     }
+    return {};
+}
 
-    QString nameOf(const GraphVertex &vertex) const
-    {
-        return visibleLine(vertex.name.isEmpty() ? vertex.component : vertex.name.in(m_phrases.language()),
-                           kMaxGraphNameLength);
-    }
-
-    QString nameRelativeTo(const QString &node, const GraphVertex &vertex) const
-    {
-        return vertex.node == node || vertex.node.isEmpty()
-            ? nameOf(vertex)
-            : m_phrases.say(QT_TRANSLATE_NOOP("report", "%1 on %2"))
-                  .arg(nameOf(vertex), m_content.nodeNames.value(vertex.node));
-    }
-
-    QString noteOf(const GraphVertex &vertex) const
-    {
-        if (const GraphVertex *blocker = m_vertices.value(vertex.blockedBy);
-            blocker && vertex.health == Health::Blocked) {
-            return m_phrases.say(QT_TRANSLATE_NOOP("report", "blocked by %1"))
-                .arg(nameRelativeTo(vertex.node, *blocker));
+QVector<NodeGroup> groupsOfNodes(const QVector<GraphBox> &boxes)
+{
+    QStringList nodes;
+    QHash<QString, QString> signatures;
+    QHash<QString, const GraphBox *> leads;
+    for (const GraphBox &box : boxes) {
+        const GraphBox *&lead = leads[box.node];
+        if (!lead && !box.node.isEmpty()) {
+            nodes.append(box.node);
         }
-        return vertex.health == Health::Unknown && vertex.reason != UnknownReason::None
-            ? m_phrases.reason(vertex.reason)
-            : m_phrases.health(vertex.health);
+        lead = !lead || hasHigherPriority(box, *lead) ? &box : lead;
+        signatures[box.node] += box.component + QString::number(int(box.state)) + box.version;
     }
-
-    QString followed(const GraphVertex &vertex, const GraphBox &box) const
-    {
-        if (vertex.health == Health::Blocked && m_vertices.contains(vertex.blockedBy)) {
-            return vertex.blockedBy;
+    QVector<NodeGroup> groups;
+    QStringList known;
+    for (const QString &node : std::as_const(nodes)) {
+        if (const qsizetype at = known.indexOf(signatures.value(node)); at >= 0) {
+            groups[at].nodes.append(node);
+        } else {
+            known.append(signatures.value(node));
+            groups.append({{node}, *leads.value(node)});
         }
-        const CauseVerdict *cause = m_explainedBy.value(vertex.id);
-        const bool isOrigin = box.cause && box.cause != Confidence::Possible;
-        return cause && !isOrigin && vertex.health != Health::Healthy ? placeOf(*cause, vertex.node)
-                                                                      : QString();
     }
-
-    GraphBox boxOf(const GraphVertex &vertex) const
-    {
-        GraphBox box;
-        box.id = vertex.id;
-        box.node = vertex.node;
-        box.name = nameOf(vertex);
-        box.health = vertex.health;
-        box.note = noteOf(vertex);
-        box.description = nameRelativeTo({}, vertex) + QStringLiteral(": ") + box.note;
-        for (int rank = 0; !vertex.causes.isEmpty() && !box.cause && rank < m_diagnosis.causes.size();
-             ++rank) {
-            const CauseVerdict &cause = m_diagnosis.causes.at(rank);
-            if (vertex.causes.contains(cause.id) && isLocatedAt(cause, vertex)) {
-                box.cause = cause.confidence;
-                box.causeRank = rank;
-                box.description += QStringLiteral(" (%1)").arg(m_content.words.of(cause.confidence));
-            }
-        }
-        box.follows = followed(vertex, box);
-        return box;
-    }
-
-    GraphBox unreachableBox(const GraphVertex &vertex) const
-    {
-        GraphBox box;
-        box.id = vertex.id;
-        box.node = vertex.node;
-        box.name = m_content.nodeNames.value(vertex.node);
-        box.isReached = false;
-        box.note = m_content.words.notReached;
-        box.description = box.name + QStringLiteral(": ") + box.note;
-        return box;
-    }
-
-    const Diagnosis &m_diagnosis;
-    const Phrases &m_phrases;
-    QHash<QString, const GraphVertex *> m_vertices;
-    QHash<QString, const CauseVerdict *> m_explainedBy; ///< by vertex
-    GraphContent m_content;
-};
+    std::ranges::stable_sort(groups, hasHigherPriority, &NodeGroup::lead);
+    return groups;
+}
 
 } // namespace
 
 const GraphBox *GraphContent::box(const QString &id) const
 {
-    const auto found =
-        std::find_if(boxes.cbegin(), boxes.cend(), [&id](const GraphBox &box) { return box.id == id; });
-    return found == boxes.cend() ? nullptr : &*found;
+    const qsizetype at = indexes.value(id, -1);
+    return at < 0 ? nullptr : &boxes.at(at);
 }
 
 QStringList GraphContent::byWeight() const
 {
-    QVector<GraphBox> order = boxes;
-    std::stable_sort(order.begin(), order.end(), hasHigherPriority);
     QStringList ids;
-    for (const GraphBox &box : std::as_const(order)) {
-        ids.append(box.id);
+    for (const GraphBox &each : boxes) {
+        ids.append(each.id);
     }
+    std::ranges::stable_sort(ids, [this](const QString &one, const QString &other) {
+        return hasHigherPriority(*box(one), *box(other));
+    });
     return ids;
 }
 
-bool hasHigherPriority(const GraphBox &one, const GraphBox &other)
+QString GraphContent::stateText(const GraphBox &box) const
 {
-    const auto weight = [](const GraphBox &box) {
-        const bool isLikelyCause = box.cause && box.cause != Confidence::Possible;
-        return std::tuple(!isLikelyCause, isLikelyCause ? box.causeRank : 0, -urgencyOf(box.health),
-                          !box.cause, box.causeRank, box.isReached);
-    };
-    return weight(one) < weight(other);
+    const QString state = words.of(box.state);
+    return state == box.status || !box.isReached ? box.status : state + QStringLiteral(", ") + box.status;
+}
+
+QString GraphContent::nodesLabel(const QStringList &nodes) const
+{
+    const QString first = nodeNames.value(nodes.value(0));
+    return nodes.size() > 1 ? first + QStringLiteral(" +%1").arg(nodes.size() - 1) : first;
+}
+
+QString GraphContent::nodesList(const QStringList &nodes) const
+{
+    QStringList names;
+    for (const QString &node : nodes.mid(0, kMaxNodesInToolTip)) {
+        names.append(nodeNames.value(node));
+    }
+    if (nodes.size() > names.size()) {
+        names.append(words.more.arg(nodes.size() - names.size()));
+    }
+    return names.join(QStringLiteral(", "));
+}
+
+bool hasHigherPriority(const ComponentCard &one, const ComponentCard &other)
+{
+    return one.state == other.state ? one.step > other.step : one.state < other.state;
 }
 
 GraphContent graphContent(const Diagnosis &diagnosis, const QHash<QString, QString> &nodeNames,
                           const Phrases &phrases)
 {
-    return GraphReader(diagnosis, nodeNames, phrases).read();
+    GraphContent content;
+    content.words = graphLabels(phrases);
+    const QVector<ComponentCard> cards = componentCards(diagnosis, phrases);
+    const QSet<QString> unreached = unreachableNodes(diagnosis);
+    for (qsizetype i = 0; i < cards.size(); ++i) {
+        const GraphVertex &vertex = diagnosis.vertices.at(i);
+        if (!content.nodeNames.contains(vertex.node)) {
+            content.nodeNames.insert(
+                vertex.node,
+                vertex.node.isEmpty()
+                    ? phrases.say(QT_TRANSLATE_NOOP("report", "the cluster"))
+                    : visibleLine(nodeNames.value(vertex.node, vertex.node), kMaxGraphNameLength));
+        } else if (unreached.contains(vertex.node)) {
+            continue;
+        }
+        content.indexes.insert(vertex.id, content.boxes.size());
+        content.boxes.append(unreached.contains(vertex.node)
+                                 ? unreachableBox(vertex, content.nodeNames.value(vertex.node), phrases)
+                                 : componentBox(cards.at(i), vertex, content, phrases));
+    }
+    for (const GraphEdge &edge : diagnosis.edges) {
+        const GraphBox *from = content.box(edge.from);
+        const GraphBox *to = content.box(edge.to);
+        if (from && to && from != to && from->isReached && to->isReached) {
+            const QString why = edge.why.in(phrases.language());
+            content.lines.append(
+                {edge.from, edge.to, edge.kind, edge.why.values.isEmpty() ? why : visibleLine(why)});
+        }
+    }
+    for (const ChainLink &link : failureChain(diagnosis).links) {
+        if (const GraphBox *box = content.box(vertexOf(link)); box && box->isReached) {
+            content.path += content.path.isEmpty() ? QStringList()
+                                                   : componentsBetween(content, content.path.last(), *box);
+            content.path += box->id;
+        }
+    }
+    content.groups = groupsOfNodes(content.boxes);
+    return content;
 }
 
 } // namespace gordian

@@ -2,72 +2,75 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// The content of the component graph in one language, before filtering, layout and painting. Input for both
-// the window and the reports. Plain values; any thread.
+// The dependency graph of all nodes in one language, before grouping and layout. Input for both the window
+// and the reports. Plain values; any thread.
 
-#include "core/diagnosis.h"
-#include "report/phrases.h"
+#include "report/componentstate.h"
 
 #include <QHash>
-#include <QVector>
-
-#include <optional>
 
 namespace gordian {
 
-struct GraphBox {
-    QString id;
-    QString node;
-    QString name;
-    Health health = Health::Unknown;
+inline constexpr int kLaneCount = 4;
+
+struct GraphBox : ComponentCard {
+    int lane = -1; ///< -1: any
+    int row = 0;
     bool isReached = true; ///< else this box represents the whole node
-    QString note; ///< "blocked by containerd", "failed", why unknown
-    std::optional<Confidence> cause; ///< of the top cause located here
-    int causeRank = 0; ///< its rank among the causes
-    QString follows; ///< the vertex that blocks it, else that of the cause which explains it
-    QString description; ///< one-sentence summary: tooltip and accessible name
+    QString blockedBy = {};
+    QString description = {}; ///< tooltip and accessible name
     friend bool operator==(const GraphBox &, const GraphBox &) = default;
 };
 
 struct GraphLine {
-    QString from;
+    QString from; ///< depends on `to`
     QString to;
     EdgeKind kind = EdgeKind::Needs;
     QString why;
-    bool isOnFaultPath = false; ///< on the path from a symptom to its cause
-    bool isDependency = true; ///< else `to` affects `from` without a direct dependency
     friend bool operator==(const GraphLine &, const GraphLine &) = default;
 };
 
-/// Diagram labels other than names.
-struct GraphLabels {
-    QStringList healths; ///< in the order of Health
-    QStringList causes; ///< in the order of Confidence
-    QString onNode; ///< "on %1"
-    QString more; ///< "%1 more"
-    QString notReached;
-    QString needs;
-    QString pathToCause;
+/// Nodes with the same components in the same states.
+struct NodeGroup {
+    QStringList nodes;
+    GraphBox lead; ///< the most urgent box of the first node
+    friend bool operator==(const NodeGroup &, const NodeGroup &) = default;
+};
 
-    QString of(Health health) const { return healths.value(int(health)); }
-    QString of(Confidence confidence) const { return causes.value(int(confidence)); }
+struct GraphLabels {
+    QStringList states; ///< in the order of ComponentState
+    QStringList lanes;
+    QStringList edges; ///< in the order of EdgeKind
+    QString failurePath;
+    QString notDeadlock;
+    QString deadlock;
+    QString allNodes; ///< "All nodes (%1)"
+    QString more; ///< "%1 more"
+    QString healthyCount; ///< "%1 of %2 healthy"
+
+    QString of(ComponentState state) const { return states.value(int(state)); }
     friend bool operator==(const GraphLabels &, const GraphLabels &) = default;
 };
 
 struct GraphContent {
     QVector<GraphBox> boxes;
-    QVector<GraphLine> lines; ///< all dependencies, including transitive ones
-    QHash<QString, QString> nodeNames; ///< of each node that has a box
+    QHash<QString, qsizetype> indexes; ///< in `boxes`, by id
+    QVector<GraphLine> lines;
+    QStringList path; ///< the chain from its cause, with the components between its steps
+    QVector<NodeGroup> groups; ///< most urgent first
+    QHash<QString, QString> nodeNames;
     GraphLabels words;
 
     const GraphBox *box(const QString &id) const;
-    /// Ids, by hasHigherPriority(): the Tab order.
-    QStringList byWeight() const;
+    QStringList byWeight() const; ///< ids, by hasHigherPriority()
+    QString stateText(const GraphBox &box) const; ///< "Down, CrashLoopBackOff"
+    QString nodesLabel(const QStringList &nodes) const; ///< "w1 +18"
+    QString nodesList(const QStringList &nodes) const; ///< "w1, w2, w3", limited for a tooltip
     friend bool operator==(const GraphContent &, const GraphContent &) = default;
 };
 
-/// Causes by rank, then worst health; a guess never ranks above a failure.
-bool hasHigherPriority(const GraphBox &one, const GraphBox &other);
+/// By state, and then along the chain from its cause.
+bool hasHigherPriority(const ComponentCard &one, const ComponentCard &other);
 
 /// `nodeNames`: by node id. Names are made visible, not escaped.
 GraphContent graphContent(const Diagnosis &diagnosis, const QHash<QString, QString> &nodeNames,

@@ -2,266 +2,311 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "report/graphfigures.h"
 
-#include <QLineF>
-#include <QSet>
+#include <algorithm>
 
 namespace gordian {
 
 namespace {
 
-constexpr double kBoxRadius = 4;
-constexpr double kShapeSide = 10;
-constexpr double kBaseline = 10.4; // below the top of a line
-constexpr double kMarkRadius = 6.5;
+constexpr double kCardRadius = 8;
+constexpr double kStatusHeight = 26;
+constexpr GraphFont kCardNameFont{13, 600};
+constexpr GraphFont kCaptionFont{11, 600};
+constexpr GraphFont kVersionFont{11, 400};
 
-Ink healthColorRole(Health health)
+QColor blended(const QColor &ground, const QColor &color, float share)
 {
-    constexpr Ink graphColors[] = {Ink::Healthy, Ink::Degraded, Ink::Failed, Ink::Blocked, Ink::Unknown};
-    return graphColors[int(health)];
+    const auto mix = [share](float from, float to) { return from + (to - from) * share; };
+    return QColor::fromRgbF(mix(ground.redF(), color.redF()), mix(ground.greenF(), color.greenF()),
+                            mix(ground.blueF(), color.blueF()));
 }
 
-Ink backgroundOf(Health health)
-{
-    constexpr Ink graphColors[] = {Ink::Background, Ink::DegradedBackground, Ink::FailedBackground,
-                                   Ink::BlockedBackground, Ink::Background};
-    return graphColors[int(health)];
-}
-
-QRectF grownBy(const QRectF &box, double by)
-{
-    return box.adjusted(-by, -by, by, by);
-}
-
-Figure boxFigure(const QRectF &box, double radius, Ink line, Ink fill, double width = 1, double dash = 0)
-{
-    return {Figure::Form::Box, {box.topLeft(), box.bottomRight()}, line, fill, width, dash, radius};
-}
-
-/// As everywhere in Gordian: disc, triangle, square, hollow diamond, dashed ring.
-Figure shapeFigure(Health health, QPointF centre)
-{
-    const double half = kShapeSide / 2;
-    const QRectF box = grownBy({centre, centre}, half);
-    const Ink ink = healthColorRole(health);
-    switch (health) {
-    case Health::Healthy:
-        return boxFigure(grownBy(box, -1), half - 1, Ink::None, ink);
-    case Health::Degraded:
-        return {
-            Figure::Form::Polygon,
-            {centre + QPointF(0, -half), box.bottomRight() - QPointF(0, 1), box.bottomLeft() - QPointF(0, 1)},
-            Ink::None,
-            ink};
-    case Health::Failed:
-        return boxFigure(grownBy(box, -0.5), 1, Ink::None, ink);
-    case Health::Blocked:
-        return {Figure::Form::Polygon,
-                {centre + QPointF(0, 1 - half), centre + QPointF(half - 1, 0), centre + QPointF(0, half - 1),
-                 centre + QPointF(1 - half, 0)},
-                ink,
-                Ink::None,
-                1.8};
-    case Health::Unknown:
-        break;
+/// One line of a card: a symbol and the text after it.
+struct CardLine {
+    CardLine(const QRectF &card, double y)
+        : symbol(card.left() + 18, card.top() + y),
+          text(card.left() + 32, card.top() + y - 8, card.width() - 40, 16)
+    {
     }
-    return boxFigure(grownBy(box, -1), half - 1, ink, Ink::None, 1.5, 2.4);
-}
 
-/// `top`: of the first line.
-QVector<Figure> textFigures(const QString &lines, QPointF top, Ink ink, TextWeight weight = TextWeight::Plain,
-                            Qt::AlignmentFlag align = Qt::AlignLeft)
-{
-    QVector<Figure> figures;
-    for (const QString &line : lines.split(u'\n', Qt::SkipEmptyParts)) {
-        const QPointF at = top + QPointF(0, kBaseline + double(figures.size()) * kGraphLineHeight);
-        figures.append({Figure::Form::Text, {at}, Ink::None, ink, 0, 0, 0, line, weight, align});
-    }
-    return figures;
-}
-
-struct LineStyle {
-    Ink ink = Ink::Edge;
-    double width = 1.1;
-    double dash = 0;
+    QPointF symbol;
+    QRectF text;
 };
 
-LineStyle lineStyleOf(EdgeKind kind, bool isOnFaultPath)
+void drawCardFrame(Drawing &drawing, const GraphCard &card)
 {
-    switch (kind) {
-    case EdgeKind::Apparent:
-        return {Ink::Degraded, 1.6, 3};
-    case EdgeKind::Circular:
-        return {Ink::Failed, 2.4};
-    case EdgeKind::Needs:
-        break;
+    const DesignTokens &colors = drawing.colors;
+    const QRectF &box = card.box;
+    if (card.state == ComponentState::RootCause) {
+        drawing.addBox(box, kCardRadius, colors.rootCause);
+        return;
     }
-    return isOnFaultPath ? LineStyle{Ink::Blocked, 2.4} : LineStyle();
-}
-
-// The line ends inside the head: its own end would blunt the tip.
-QVector<Figure> arrowFigures(QVector<QPointF> spline, const LineStyle &look)
-{
-    const QPointF tip = spline.constLast();
-    const QLineF last = QLineF(tip, spline.at(spline.size() - 4)).unitVector();
-    const QPointF back(last.dx(), last.dy());
-    const QPointF base = tip + back * (4.4 + look.width * 0.6);
-    const QPointF wing = QPointF(-back.y(), back.x()) * (1.8 + look.width);
-    spline[spline.size() - 1] = spline[spline.size() - 2] = base - back;
-    return {{Figure::Form::Curve, spline, look.ink, Ink::None, look.width, look.dash},
-            {Figure::Form::Polygon, {tip, base + wing, base - wing}, Ink::None, look.ink}};
-}
-
-QVector<Figure> markFigures(const QString &mark, QPointF centre, EdgeKind kind)
-{
-    return QVector<Figure>{boxFigure(grownBy({centre, centre}, kMarkRadius), kMarkRadius, Ink::None,
-                                     lineStyleOf(kind, false).ink)}
-    + textFigures(mark, centre - QPointF(0, kGraphLineHeight / 2 + 0.4), Ink::Background, TextWeight::Strong,
-                  Qt::AlignHCenter);
-}
-
-QVector<Figure> frameFigures(const PictureVertex &vertex, const QRectF &box)
-{
-    QVector<Figure> figures;
-    if (vertex.cause) {
-        const Ink ink = vertex.health == Health::Degraded ? Ink::Degraded : Ink::Failed;
-        const bool isGuess = vertex.cause == Confidence::Possible;
-        figures << boxFigure(grownBy(vertex.box, -0.5), kBoxRadius + kCauseRing - 0.5, ink, Ink::None,
-                             isGuess ? 1.4 : 2, isGuess ? 4 : 0);
-    }
-    const Ink ground = backgroundOf(vertex.health);
-    const Ink line = ground != Ink::Background ? healthColorRole(vertex.health)
-        : vertex.isOnPath                      ? Ink::Blocked
-                                               : Ink::Frame;
-    const bool isDashed = vertex.health == Health::Unknown && !vertex.isOnPath;
-    return figures << boxFigure(grownBy(box, -0.5), kBoxRadius, isDashed ? Ink::Edge : line, ground, 1,
-                                isDashed ? 3 : 0);
-}
-
-/// `align`: position of the text in a box that is taller than the text.
-QVector<Figure> vertexFigures(const PictureVertex &vertex, Qt::AlignmentFlag align)
-{
-    const QRectF box = grownBy(vertex.box, vertex.cause ? -kCauseRing : 0);
-    const double spare = box.height() - heightOfLines(vertex.name) - heightOfLines(vertex.note);
-    const QPointF top(box.left() + kTextIndent, box.top() + (align == Qt::AlignTop ? 2.5 : spare / 2));
-    const Ink second = vertex.health == Health::Healthy ? Ink::Unknown : healthColorRole(vertex.health);
-    return frameFigures(vertex, box) << shapeFigure(
-               vertex.health, {box.left() + kTextIndent / 2 + 0.5, top.y() + kGraphLineHeight / 2})
-                                     << textFigures(vertex.name, top, Ink::Text, vertex.weight)
-                                     << textFigures(vertex.aside, {box.right() - kTextMargin, top.y()},
-                                                    second, TextWeight::Plain, Qt::AlignRight)
-                                     << textFigures(vertex.note, top + QPointF(0, heightOfLines(vertex.name)),
-                                                    second);
-}
-
-Figure selectionFigure(const QRectF &box, const GraphEmphasis &emphasis)
-{
-    return boxFigure(grownBy(box, 2), kBoxRadius + 3, Ink::Accent, Ink::None, emphasis.hasFocus ? 2.2 : 1.4);
-}
-
-QVector<Figure> dimmed(QVector<Figure> figures)
-{
-    for (Figure &figure : figures) {
-        figure.isDimmed = true;
-    }
-    return figures;
-}
-
-QVector<Figure> sheetFigures(const GraphPicture &picture, const GraphEmphasis &emphasis)
-{
-    QSet<int> lit;
-    for (int i = 0; i < picture.vertices.size(); ++i) {
-        if (picture.vertices.at(i).id == emphasis.hovered) {
-            lit.insert(i);
+    const Health health = healthOf(card.state);
+    drawing.addBox(box, kCardRadius, colors.card);
+    if (card.size == CardSize::Full) {
+        const QRectF strip = box.adjusted(0, box.height() - kStatusHeight, 0, 0);
+        if (card.isOnPath) {
+            drawing.addBox(strip, kCardRadius, colors.tintOf(health));
         }
+        drawing.addBox({strip.topLeft(), QSizeF(box.width(), card.isOnPath ? kCardRadius : 1)}, 0,
+                       card.isOnPath ? colors.tintOf(health) : colors.divider);
     }
-    QVector<Figure> below;
-    QVector<Figure> above;
-    for (int i = 0; i < picture.edges.size(); ++i) {
-        const PictureEdge &edge = picture.edges.at(i);
-        const auto touches = [&](const QString &id) {
-            return picture.vertices.at(edge.fromVertex).id == id
-                || picture.vertices.at(edge.toVertex).id == id;
-        };
-        LineStyle look = lineStyleOf(edge.kind, edge.isOnFaultPath);
-        if (i == emphasis.hoveredEdge || touches(emphasis.hovered) || touches(emphasis.current)) {
-            look = {look.ink == Ink::Edge ? Ink::Text : look.ink, look.width + 0.4, look.dash};
-        }
-        QVector<Figure> figures = arrowFigures(edge.spline, look);
-        if (!edge.mark.isEmpty()) {
-            figures << markFigures(edge.mark, edge.markAt, edge.kind);
-        }
-        if (touches(emphasis.hovered)) {
-            lit << edge.fromVertex << edge.toVertex;
-        }
-        const bool isDimmed = !lit.isEmpty() && !touches(emphasis.hovered);
-        (edge.mark.isEmpty() ? below : above) << (isDimmed ? dimmed(figures) : figures);
+    FigureStroke border{blended(colors.divider, colors.stroke, card.size == CardSize::Full ? 0.25F : 0.1F)};
+    if (card.state == ComponentState::Suspected) {
+        border = {colors.red, 1.4, true};
+    } else if (card.isOnPath && health != Health::Healthy) {
+        border.color = blended(colors.card, colors.iconOf(health), 0.55F);
     }
-    for (int i = 0; i < picture.vertices.size(); ++i) {
-        const QVector<Figure> figures = vertexFigures(picture.vertices.at(i), Qt::AlignVCenter);
-        below << (lit.isEmpty() || lit.contains(i) ? figures : dimmed(figures));
-        if (picture.vertices.at(i).id == emphasis.current) {
-            below << selectionFigure(picture.vertices.at(i).box, emphasis);
-        }
+    drawing.addBox(box, kCardRadius, {}, border);
+}
+
+void drawCardName(Drawing &drawing, const GraphCard &card)
+{
+    static constexpr double offsets[] = {14, 15, 18, 44}; // by CardSize
+    const DesignTokens &colors = drawing.colors;
+    const auto ink = [&](const QColor &color) {
+        return card.state == ComponentState::RootCause ? QColor(Qt::white) : color;
+    };
+    CardLine line(card.box, offsets[int(card.size)]);
+    GraphFont font{card.size == CardSize::Large ? 15 : 13,
+                   card.size >= CardSize::Full || card.isOnPath ? 600 : 500};
+    font.size = drawing.widthOf(card.name, font) > line.text.width() ? 12 : font.size;
+    if (card.size == CardSize::Line) {
+        drawing.addState(line.symbol, card.state);
+    } else {
+        drawing.addIcon(line.symbol, card.icon, ink(colors.secondaryText));
     }
-    return below + above;
+    const double versionWidth = drawing.widthOf(card.version, kVersionFont) + 2;
+    if (!card.version.isEmpty() && drawing.widthOf(card.name, font) + versionWidth + 6 <= line.text.width()) {
+        drawing.addText(line.text.adjusted(0, 0, -2, 0), card.version, kVersionFont, ink(colors.mutedText),
+                        Qt::AlignRight);
+        line.text.adjust(0, 0, -versionWidth - 4, 0);
+    }
+    drawing.addText(line.text, card.name, font, ink(colors.text));
+}
+
+void drawCardStatus(Drawing &drawing, const GraphCard &card, const QString &heading)
+{
+    const QRectF &box = card.box;
+    const QColor white(Qt::white);
+    const bool isSolid = card.state == ComponentState::RootCause;
+    CardLine line(box, box.height() - (card.size == CardSize::Large ? 16 : 14));
+    if (card.size == CardSize::Large) {
+        const CardLine top(box, 19);
+        drawing.addState(top.symbol, card.state, white);
+        drawing.addText(top.text, heading.toUpper(), kCaptionFont, white);
+        drawing.addBox({box.left() + 11, box.top() + 61, box.width() - 22, 1}, 0,
+                       blended(drawing.colors.rootCause, white, 0.35F));
+        line.text.setLeft(box.left() + 11);
+    } else {
+        drawing.addState(line.symbol, card.state, isSolid ? white : QColor());
+    }
+    const bool isQuiet = card.state == ComponentState::Healthy && !card.isOnPath;
+    const auto fits = [&](GraphFont font) { return drawing.widthOf(card.status, font) <= line.text.width(); };
+    // A smaller font, or the state without its detail, reads better than half a word.
+    const bool isTight = !fits({}) && fits(kVersionFont);
+    drawing.addText(line.text,
+                    fits(kVersionFont) ? card.status : card.status.section(QStringLiteral(" · "), 0, 0),
+                    isTight ? kVersionFont : GraphFont(),
+                    isSolid       ? white
+                        : isQuiet ? drawing.colors.secondaryText
+                                  : drawing.colors.textOf(healthOf(card.state)));
+}
+
+/// The step number and the node names, on the top border.
+void drawCardBadges(Drawing &drawing, const GraphCard &card)
+{
+    const DesignTokens &colors = drawing.colors;
+    if (card.step > 0) {
+        const bool isCause = card.state <= ComponentState::Suspected;
+        const QPointF center = card.box.topLeft();
+        drawing.addDisc(center, 9.5, isCause ? colors.panel : colors.secondaryText,
+                        {isCause ? colors.red : QColor(), 1.5});
+        drawing.addText({center - QPointF(9, 9), QSizeF(18, 18)}, QString::number(card.step), kCaptionFont,
+                        isCause ? colors.red : colors.panel, Qt::AlignHCenter);
+    }
+    if (!card.tag.isEmpty()) {
+        const QString text =
+            elidedTo(card.box.width() / 2 - 24, card.tag, kVersionFont, drawing.widthOf, Qt::ElideMiddle);
+        const double width = qRound(drawing.widthOf(text, kVersionFont)) + 12;
+        const QRectF box(card.box.right() - width - 6, card.box.top() - 9, width, 16);
+        drawing.addBox(box, 8, colors.fill, {colors.divider});
+        drawing.addText(box, text, kVersionFont, colors.secondaryText, Qt::AlignHCenter);
+    }
+}
+
+FigureStroke strokeOfArrow(const GraphArrow &arrow, const DesignTokens &colors)
+{
+    if (arrow.role == GraphArrow::Role::Cycle) {
+        return arrow.kind == EdgeKind::Apparent ? FigureStroke{colors.accent, 1.5, true}
+                                                : FigureStroke{colors.amber, 2};
+    }
+    return arrow.role == GraphArrow::Role::Path ? FigureStroke{colors.red, 2.5}
+                                                : FigureStroke{colors.stroke, 1.2};
+}
+
+QColor tintOfCycle(const GraphArrow &arrow, const DesignTokens &colors)
+{
+    return arrow.kind == EdgeKind::Apparent ? colors.accentTint : colors.amberTint;
+}
+
+void drawCallout(Drawing &drawing, const GraphCallout &callout, const GraphArrow &arrow)
+{
+    const QColor color = strokeOfArrow(arrow, drawing.colors).color;
+    const QRectF &box = callout.box;
+    if (QRectF(box.left() - 32, box.bottom(), 24, 64).contains(arrow.cut)) {
+        QPainterPath leader(arrow.cut);
+        const QPointF corner(arrow.cut.x(), box.center().y());
+        leader.lineTo(corner + QPointF(0, 8));
+        leader.quadTo(corner, corner + QPointF(8, 0));
+        leader.lineTo(box.left(), corner.y());
+        drawing.addPath(leader, {}, {color});
+    }
+    drawing.addBox(box, kCardRadius, tintOfCycle(arrow, drawing.colors));
+    QRectF line(box.left() + 12, box.top() + 10, box.width() - 22, kGraphLineHeight);
+    drawing.addText(line.adjusted(0, 0, -16, 0), callout.title, kCardNameFont, color);
+    drawing.addIcon({line.right() - 7, line.center().y()}, QStringLiteral("info"), color);
+    line.translate(0, 4);
+    for (const QString &text :
+         wrappedTo(line.width(), callout.text, qsizetype((box.bottom() - line.bottom()) / kGraphLineHeight),
+                   drawing.widthOf)) {
+        line.translate(0, kGraphLineHeight);
+        drawing.addText(line, text, {}, drawing.colors.secondaryText);
+    }
+}
+
+void drawNodeChip(Drawing &drawing, const NodeChip &chip)
+{
+    const DesignTokens &colors = drawing.colors;
+    const bool hasState = chip.kind == NodeChip::Kind::Group;
+    drawing.addBox(chip.box, chip.box.height() / 2, chip.isCurrent ? colors.accentTint : colors.card,
+                   {chip.isCurrent ? colors.accent : colors.divider});
+    if (hasState) {
+        drawing.addState({chip.box.left() + 15, chip.box.center().y()}, chip.group.lead.state);
+    }
+    drawing.addText(chip.box.adjusted(hasState ? 23 : 5, 0, -5, 0), chip.text, {},
+                    chip.isCurrent ? colors.accent : colors.text, Qt::AlignHCenter);
 }
 
 } // namespace
 
-// Contrast: 3:1 for lines, 4.5:1 for text on every background. Health colors match the window's.
-const GraphColors &lightColors()
+bool GraphEmphasis::touches(const GraphPlan &plan, const GraphArrow &arrow) const
 {
-    static constexpr GraphColors graphColors{0,        0xffffff, 0x1b1f24, 0xc3c9d1, 0x78818c,
-                                             0x1f5fd0, 0x1d7d62, 0x945800, 0xc21f1f, 0x683cba,
-                                             0x626b75, 0xfdf4e3, 0xfbeded, 0xf3effa};
-    return graphColors;
+    const qsizetype card = plan.cardOf.value(hovered.isEmpty() ? current : hovered, -1);
+    return arrow.source == card || arrow.target == card;
 }
 
-const GraphColors &darkColors()
+bool GraphEmphasis::shows(const GraphPlan &plan, const GraphArrow &arrow) const
 {
-    static constexpr GraphColors graphColors{0,        0x171b21, 0xe7eaef, 0x454e5a, 0x808a96,
-                                             0x7fb2ff, 0x5fb89a, 0xf0b43c, 0xff6b5e, 0xbda4ff,
-                                             0x9aa3ad, 0x332c1e, 0x362427, 0x2c2b40};
-    return graphColors;
+    // A selection stays for long, so it adds only what the component needs.
+    return arrow.role != GraphArrow::Role::Minor
+        || (hovered.isEmpty() ? arrow.target == plan.cardOf.value(current, -1) : touches(plan, arrow));
 }
 
-QVector<Figure> bodyFigures(const GraphPicture &picture, const GraphEmphasis &emphasis)
+void drawCard(Drawing &drawing, const GraphCard &card, const QString &heading)
 {
-    QVector<Figure> figures =
-        textFigures(picture.title, {picture.titleBox.center().x(), picture.titleBox.top()}, Ink::Text,
-                    TextWeight::Strong, Qt::AlignHCenter);
-    figures << sheetFigures(picture, emphasis);
-    for (const PictureVertex &tile : picture.tiles) {
-        figures << vertexFigures(tile, Qt::AlignTop);
-        const QRectF box = grownBy(tile.box, tile.cause ? -kCauseRing : 0);
-        if (!tile.id.isEmpty() && tile.node == picture.node) { // like the tab of a page
-            figures << boxFigure({box.left() + kBoxRadius, box.bottom() - 2, box.width() - 2 * kBoxRadius, 2},
-                                 1, Ink::None, Ink::Accent);
-        } else if (!tile.id.isEmpty() && tile.id == emphasis.current) {
-            figures << selectionFigure(tile.box, emphasis);
+    drawCardFrame(drawing, card);
+    drawCardName(drawing, card);
+    if (card.size != CardSize::Line) {
+        drawCardStatus(drawing, card, heading);
+    }
+    drawCardBadges(drawing, card);
+}
+
+void drawSelection(Drawing &drawing, const QRectF &card)
+{
+    drawing.addBox(card.adjusted(-4, -4, 4, 4), kCardRadius + 4, {}, {drawing.colors.accent, 2});
+}
+
+void drawGraph(Drawing &drawing, const GraphPicture &picture, const GraphEmphasis &emphasis)
+{
+    const DesignTokens &colors = drawing.colors;
+    for (const NodeChip &chip : picture.chips) {
+        drawNodeChip(drawing, chip);
+    }
+    for (const GraphLane &lane : picture.lanes) {
+        drawing.addBox(lane.box, kCardRadius, colors.sunken);
+        drawing.addText({lane.box.left() + 12, lane.box.top() + 7, lane.box.width() - 12, 16}, lane.title,
+                        kCaptionFont, colors.mutedText);
+    }
+    for (const GraphCard &card : picture.cards) {
+        if (card.id == emphasis.current) {
+            drawSelection(drawing, card.box);
+        } else if (card.state == ComponentState::RootCause) {
+            drawing.addBox(card.box.adjusted(-5, -5, 5, 5), kCardRadius + 5,
+                           blended(colors.sunken, colors.rootCause, 0.24F));
         }
     }
-    return figures;
+    for (auto arrow = picture.arrows.crbegin(); arrow != picture.arrows.crend(); ++arrow) {
+        const bool isHovered = arrow->role >= GraphArrow::Role::Major && !emphasis.hovered.isEmpty()
+            && emphasis.touches(picture, *arrow);
+        if (emphasis.shows(picture, *arrow)) {
+            drawing.addArrow(arrow->points,
+                             isHovered ? FigureStroke{colors.text, 1.6} : strokeOfArrow(*arrow, colors));
+        }
+    }
+    if (picture.callout) {
+        drawCallout(drawing, *picture.callout, picture.arrows.at(picture.callout->arrow));
+    }
+    for (const GraphCard &card : picture.cards) {
+        drawCard(drawing, card, picture.content.words.of(card.state));
+    }
+    for (const GraphArrow &arrow : picture.arrows) {
+        if (arrow.role == GraphArrow::Role::Cycle) {
+            const QColor color = strokeOfArrow(arrow, colors).color;
+            drawing.addDisc(arrow.cut, 12, tintOfCycle(arrow, colors), {color});
+            drawing.addIcon(arrow.cut, QStringLiteral("scissors"), color);
+        }
+    }
 }
 
-QVector<Figure> legendFigures(const GraphPicture &picture)
+double drawLegend(Drawing &drawing, const GraphPlan &plan, double top, double width)
 {
-    QVector<Figure> figures;
-    for (const LegendEntry &entry : picture.legend) {
-        const QPointF left(entry.sign.left(), entry.sign.center().y());
-        const QPointF tip(entry.sign.right() - 4, left.y());
-        const LineStyle look = lineStyleOf(entry.kind, entry.isOnFaultPath);
-        if (entry.health) {
-            figures << shapeFigure(*entry.health, left + QPointF(kShapeSide / 2, 0));
-        } else if (entry.mark.isEmpty()) {
-            figures << arrowFigures({left, left, tip, tip}, look);
-        } else {
-            figures << markFigures(entry.mark, left + QPointF(kMarkRadius, 0), entry.kind);
+    constexpr double kRow = 22;
+    constexpr double kGap = 16;
+    constexpr double kArrow = 32;
+    constexpr double kIndent = 12;
+    const GraphLabels &words = plan.content.words;
+    QPointF at(kIndent, top + kRow / 2);
+    const auto addEntry = [&](double sign, const QString &text) {
+        const double textWidth = drawing.widthOf(text, {});
+        if (at.x() > kIndent && at.x() + sign + textWidth > width) {
+            at = {kIndent, at.y() + kRow};
         }
-        figures << textFigures(entry.text, entry.sign.topRight(),
-                               entry.mark.isEmpty() ? Ink::Unknown : look.ink);
+        drawing.addText({at.x() + sign, at.y() - 8, textWidth + kGap / 2, 16}, text, {},
+                        drawing.colors.secondaryText);
+        return std::exchange(at, at + QPointF(qRound(sign + textWidth + kGap), 0));
+    };
+    for (int state = 0; state < words.states.size(); ++state) {
+        if (std::ranges::count(plan.cards, ComponentState(state), &GraphCard::state) > 0) {
+            drawing.addState(addEntry(20, words.states.at(state)) + QPointF(7, 0), ComponentState(state));
+        }
     }
-    return figures;
+    QStringList names;
+    QVector<FigureStroke> strokes;
+    double needed = kIndent - kGap;
+    for (const GraphArrow &arrow : plan.arrows) {
+        const QString name =
+            arrow.role == GraphArrow::Role::Path ? words.failurePath : words.edges.value(int(arrow.kind));
+        if (arrow.role != GraphArrow::Role::Minor && !names.contains(name)) {
+            names.append(name);
+            strokes.append(strokeOfArrow(arrow, drawing.colors));
+            needed += kArrow + drawing.widthOf(name, {}) + kGap;
+        }
+    }
+    at.setX(std::max(at.x(), width - needed));
+    for (qsizetype i = 0; i < names.size(); ++i) {
+        const QPointF start = addEntry(kArrow, names.at(i));
+        drawing.addArrow({start, start + QPointF(kArrow - 7, 0)}, strokes.at(i));
+    }
+    return at.y() + kRow / 2 - top;
+}
+
+QSizeF drawGraphWithLegend(Drawing &drawing, const GraphPicture &picture)
+{
+    drawGraph(drawing, picture);
+    const double top = picture.body.bottom() + 6;
+    return {picture.body.width(), top + drawLegend(drawing, picture, top, picture.body.width())};
 }
 
 } // namespace gordian

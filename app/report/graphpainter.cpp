@@ -2,114 +2,94 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "report/graphpainter.h"
 
+#include <QFontMetricsF>
 #include <QImage>
 #include <QPainter>
-#include <QPainterPath>
-
-#include <algorithm>
-#include <cmath>
 
 namespace gordian {
 
 namespace {
 
-constexpr double kMaxPixels = 24e6;
-constexpr double kDimmedOpacity = 0.3;
+constexpr double kMaxGraphPixels = 4096;
 
-// Without hinting, text width scales linearly.
-QFont graphFont(QFont font, TextWeight weight)
+QFont withGraphFont(QFont font, GraphFont style)
 {
-    font.setPixelSize(kGraphTextSize);
-    font.setWeight(weight == TextWeight::Strong ? QFont::DemiBold : QFont::Normal);
-    font.setHintingPreference(QFont::PreferNoHinting);
+    font.setPixelSize(style.size);
+    font.setWeight(QFont::Weight(style.weight));
+    font.setHintingPreference(QFont::PreferVerticalHinting); // widths must scale with the zoom
     return font;
 }
 
-QPen penOf(const Figure &figure, const GraphColors &graphColors)
+QPen penOfStroke(const FigureStroke &stroke)
 {
-    if (figure.line == Ink::None) {
-        return Qt::NoPen;
-    }
-    QPen pen(QColor(graphColors.at(size_t(figure.line))), figure.width, Qt::SolidLine, Qt::FlatCap,
-             Qt::MiterJoin);
-    if (figure.dash > 0) {
-        pen.setDashPattern({figure.dash / figure.width, figure.dash * kDashGap / figure.width});
+    QPen pen(stroke.color, stroke.width, stroke.color.isValid() ? Qt::SolidLine : Qt::NoPen, Qt::RoundCap,
+             Qt::RoundJoin);
+    if (stroke.isDashed) {
+        pen.setDashPattern({kFigureDash / stroke.width, kFigureDash / stroke.width});
     }
     return pen;
-}
-
-void paintText(QPainter &painter, const Figure &figure)
-{
-    painter.setFont(graphFont(painter.font(), figure.weight));
-    painter.setPen(painter.brush().color());
-    const double share = figure.align == Qt::AlignLeft ? 0 : figure.align == Qt::AlignRight ? 1 : 0.5;
-    const double before = share * QFontMetricsF(painter.font()).horizontalAdvance(figure.text);
-    painter.drawText(figure.points.constFirst() - QPointF(before, 0), figure.text);
 }
 
 } // namespace
 
 TextWidth widthIn(const QFont &font)
 {
-    return [plain = QFontMetricsF(graphFont(font, TextWeight::Plain)),
-            strong = QFontMetricsF(graphFont(font, TextWeight::Strong)),
-            known = std::make_shared<QHash<std::pair<QString, int>, qreal>>()](const QString &line,
-                                                                               TextWeight weight) {
-        qreal &width = (*known)[{line, int(weight)}]; // every picture size measures the same text
+    return [font, known = std::make_shared<QHash<std::pair<QString, int>, double>>()](const QString &text,
+                                                                                      GraphFont style) {
+        double &width = (*known)[{text, style.weight + style.size}];
         if (width <= 0) {
-            width = (weight == TextWeight::Strong ? strong : plain).horizontalAdvance(line);
+            width = QFontMetricsF(withGraphFont(font, style)).horizontalAdvance(text);
         }
         return width;
     };
 }
 
-QPainterPath curveOf(const QVector<QPointF> &spline)
+double graphScaleFor(const QFont &bodyFont)
 {
-    QPainterPath path(spline.value(0));
-    for (qsizetype i = 1; i + 2 < spline.size(); i += 3) {
-        path.cubicTo(spline.at(i), spline.at(i + 1), spline.at(i + 2));
-    }
-    return path;
+    return QFontInfo(bodyFont).pixelSize() / 13.0;
 }
 
-void paintFigures(QPainter &painter, const QVector<Figure> &figures, const GraphColors &graphColors)
+void paintFigures(QPainter &painter, const QVector<Figure> &figures)
 {
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
     for (const Figure &figure : figures) {
-        painter.setOpacity(figure.isDimmed ? kDimmedOpacity : 1);
-        painter.setPen(penOf(figure, graphColors));
-        painter.setBrush(figure.fill == Ink::None ? QBrush()
-                                                  : QBrush(QColor(graphColors.at(size_t(figure.fill)))));
-        switch (figure.form) {
-        case Figure::Form::Box:
-            painter.drawRoundedRect(QRectF(figure.points.at(0), figure.points.at(1)), figure.radius,
-                                    figure.radius);
-            break;
-        case Figure::Form::Polygon:
-            painter.drawPolygon(QPolygonF(figure.points));
-            break;
-        case Figure::Form::Curve:
-            painter.drawPath(curveOf(figure.points));
-            break;
-        case Figure::Form::Text:
-            paintText(painter, figure);
-            break;
+        if (figure.form == Figure::Form::Text) {
+            painter.setFont(withGraphFont(painter.font(), figure.font));
+            painter.setPen(figure.fill);
+            const double spare = figure.align == Qt::AlignLeft
+                ? 0
+                : figure.box.width() - QFontMetricsF(painter.font()).horizontalAdvance(figure.text);
+            painter.drawText(QPointF(figure.box.left() + (figure.align == Qt::AlignRight ? spare : spare / 2),
+                                     figure.baseline()),
+                             figure.text);
+            continue;
+        }
+        painter.setPen(penOfStroke(figure.stroke));
+        painter.setBrush(figure.fill.isValid() ? QBrush(figure.fill) : QBrush());
+        if (figure.form == Figure::Form::Box) {
+            painter.drawRoundedRect(figure.box, figure.radius, figure.radius);
+        } else {
+            painter.drawPath(figure.path);
         }
     }
     painter.restore();
 }
 
-QImage paintGraph(const GraphPicture &picture, double scale)
+QImage paintGraph(const GraphPicture &picture, double scale, const DesignTokens &colors)
 {
-    const QSizeF size = picture.size.expandedTo({1, 1}) + 2 * QSizeF(kFigureOverhang, kFigureOverhang);
-    scale = std::min(scale, std::sqrt(kMaxPixels / (size.width() * size.height())));
+    QFont font;
+    font.setFamilies({QStringLiteral("Inter"), font.family()});
+    font.setStyleStrategy(QFont::NoSubpixelAntialias);
+    Drawing drawing{colors, widthIn(font)};
+    const QSizeF size = drawGraphWithLegend(drawing, picture);
+    scale = std::min(scale, kMaxGraphPixels / std::max(size.width(), size.height()));
     QImage image((size * scale).toSize(), QImage::Format_RGB32);
-    image.fill(Qt::white);
+    image.fill(colors.panel);
     QPainter painter(&image);
+    painter.setFont(font);
     painter.scale(scale, scale);
-    painter.translate(kFigureOverhang, kFigureOverhang);
-    paintFigures(painter, bodyFigures(picture) + legendFigures(picture), lightColors());
+    paintFigures(painter, drawing.figures);
     return image;
 }
 

@@ -2,25 +2,26 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// Paints the figures of the component graph, in the window and on paper. Needs a QGuiApplication.
+// Paints drawings in the window and on paper. Needs a QGuiApplication.
 
 #include "report/graphfigures.h"
 
 class QFont;
 class QImage;
 class QPainter;
-class QPainterPath;
 
 namespace gordian {
 
-/// Width in `font`'s family, as in paintFigures().
+/// Width in `font`'s family, as in paintFigures(). It caches its results, so use it on one thread.
 TextWidth widthIn(const QFont &font);
-QPainterPath curveOf(const QVector<QPointF> &spline);
+
+/// The scale at which the text of the graph is as large as `bodyFont`.
+double graphScaleFor(const QFont &bodyFont);
 
 /// In the family of the painter's font.
-void paintFigures(QPainter &painter, const QVector<Figure> &figures, const GraphColors &graphColors);
+void paintFigures(QPainter &painter, const QVector<Figure> &figures);
 
-/// On white; `scale` pixels per picture unit, bounded.
-QImage paintGraph(const GraphPicture &picture, double scale);
+/// With its legend; `scale` pixels per picture unit, bounded.
+QImage paintGraph(const GraphPicture &picture, double scale, const DesignTokens &colors = lightTokens());
 
 } // namespace gordian

@@ -2,197 +2,335 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "report/graphpicture.h"
 
-#include "report/graphparts.h"
+#include "layout/edgerouter.h"
 
 #include <algorithm>
 #include <cmath>
+#include <numeric>
 
 namespace gordian {
 
 namespace {
 
-constexpr double kBelowTitle = 4;
-constexpr double kAboveTiles = 5;
-constexpr double kBeforeTiles = 18; // when they are beside the sheet
-constexpr double kAboveLegend = 7;
-constexpr int kMaxTileLines = 4;
+constexpr double kLaneGap = 8;
+constexpr double kLanePadding = 12;
+constexpr double kGutterPadding = 20; // beside another lane
+constexpr double kLonePadding = 36; // a single column needs its own tracks
+constexpr double kCardWidth = 212;
+constexpr double kHostCardShare = 0.7;
+constexpr double kChipHeight = 26;
+constexpr double kChipGap = 6;
 
-/// The first that fits is taken.
-constexpr SheetDensity kDensities[] = {{9, 20, 34, 190, true},  {7, 14, 30, 165, true},
-                                       {7, 15, 28, 150, false}, {5, 11, 22, 142, false},
-                                       {3, 10, 22, 142, false}, {3, 10, 22, 120, false}};
+CardSize sizeOfCard(const GraphCard &card, GraphDensity density)
+{
+    if (density != GraphDensity::Regular) {
+        return card.step > 0 || card.state <= ComponentState::Down ? CardSize::Small : CardSize::Line;
+    }
+    if (card.lane == 0) {
+        return CardSize::Small;
+    }
+    return card.state == ComponentState::RootCause ? CardSize::Large : CardSize::Full;
+}
 
-enum class TilePlacement { Below, Beside };
+bool hasNodeChips(const GraphContent &content)
+{
+    const NodeGroup first = content.groups.value(0);
+    return content.groups.size() > 1 || first.nodes.size() > 1 || !first.lead.isReached;
+}
 
-/// Puts the parts together, the legend last.
-class Composer {
+/// One row. The groups that do not fit are counted in the last chip, but the current one is always shown.
+QVector<NodeChip> nodeChips(const GraphPlan &plan, double width, const TextWidth &widthOf)
+{
+    const GraphContent &content = plan.content;
+    QVector<NodeChip> chips;
+    qsizetype nodes = 0;
+    for (NodeGroup group : content.groups) {
+        const qsizetype current = group.nodes.indexOf(plan.node);
+        group.nodes.move(std::max<qsizetype>(current, 0), 0);
+        const QString name = elidedTo(150, content.nodesLabel(group.nodes), {}, widthOf, Qt::ElideMiddle);
+        chips.append({NodeChip::Kind::Group,
+                      group.lead.isReached ? name : name + QStringLiteral(": ") + group.lead.status, group,
+                      current >= 0});
+        nodes += group.nodes.size();
+    }
+    chips.prepend({NodeChip::Kind::Cluster, content.words.allNodes.arg(nodes), {}, plan.node.isEmpty()});
+    const auto widthOfChip = [&](const NodeChip &chip) {
+        return std::ceil(widthOf(chip.text, {}) * 1.1) + (chip.kind == NodeChip::Kind::Group ? 38 : 20);
+    };
+    double needed = 0;
+    for (const NodeChip &chip : std::as_const(chips)) {
+        needed += widthOfChip(chip) + kChipGap;
+    }
+    NodeChip more{NodeChip::Kind::More, {}};
+    for (qsizetype i = chips.size() - 1; i > 0 && needed + widthOfChip(more) > width; --i) {
+        if (!chips.at(i).isCurrent) {
+            needed -= widthOfChip(chips.at(i)) + kChipGap;
+            more.group.nodes = chips.takeAt(i).group.nodes + more.group.nodes;
+            more.text = content.words.more.arg(more.group.nodes.size());
+        }
+    }
+    if (!more.text.isEmpty()) {
+        chips.append(more);
+    }
+    double x = 0;
+    for (NodeChip &chip : chips) {
+        chip.box = {x, 0, widthOfChip(chip), kChipHeight};
+        x = chip.box.right() + kChipGap;
+    }
+    return chips;
+}
+
+/// Rows are shared by all lanes but the first, which has more and smaller cards.
+class LaneLayout {
 public:
-    Composer(const GraphPlan &plan, const GraphViewport &room) : m_plan(plan), m_room(room) { }
-
-    bool fits(const GraphPicture &picture) const { return shrinkFactor(picture) <= 1; }
-
-    GraphPicture withSheet(const GraphSheet &sheet) const
+    LaneLayout(const GraphPlan &plan, GraphDensity density)
+        : m_picture{plan},
+          m_isRegular(density == GraphDensity::Regular),
+          m_top(hasNodeChips(plan.content) ? kChipHeight + kLaneGap : 0)
     {
-        const int rows = m_plan.tiles.size() > 1 ? tileRows(m_plan, m_room) : 0;
-        const TilesPart all = rows > 0 ? tilesPart(m_plan, {rows, 1, sheet.node}, m_room) : TilesPart();
-        SheetPart smallest;
-        for (const SheetDensity &density : kDensities) {
-            const SheetPart part = sheetPart(sheet, m_plan.content.words, density, m_room.widthOf);
-            GraphPicture picture = composed(sheet.node, part, all);
-            if (!fits(picture) && rows > 0) {
-                picture = composed(sheet.node, part, tilesBeside(part), TilePlacement::Beside);
-            }
-            if (fits(picture)) {
-                picture.isSpacious = density.isSpacious;
-                return picture;
-            }
-            if (smallest.vertices.isEmpty()
-                || shrinkFactor(composed(sheet.node, part, {}))
-                    < shrinkFactor(composed(sheet.node, smallest, {}))) {
-                smallest = part;
-            }
+        addCallout(density);
+        QMap<std::pair<int, qsizetype>, GraphCard *> ordered;
+        for (GraphCard &card : m_picture.cards) {
+            card.size = sizeOfCard(card, density);
+            // A second card of a component goes last, so that it does not move the others.
+            const bool isRepeated =
+                &*std::ranges::find(m_picture.cards, card.component, &GraphCard::component) != &card;
+            ordered.insert({isRepeated ? std::numeric_limits<int>::max() : card.row, ordered.size()}, &card);
         }
-        return rows > 0 ? withFewerTiles(sheet.node, smallest) : composed(sheet.node, smallest, {});
+        for (GraphCard *card : std::as_const(ordered)) {
+            place(card->box, heightOfCard(card->size), card->lane, card->row);
+        }
+    }
+    Q_DISABLE_COPY_MOVE(LaneLayout)
+    ~LaneLayout() = default;
+
+    QSizeF minimumSize() const
+    {
+        const double height = std::max(heightOf(m_rows, m_isRegular ? 24 : 18), heightOf(m_hostRows, 12));
+        return {paddingWidth() + shares() * kCardWidth, m_top + titleHeight() + height + kLanePadding};
     }
 
-    GraphPicture withAllTiles() const
+    void arrangeColumns(const QSizeF &room)
     {
-        GraphPicture picture;
-        for (int lines = kMaxTileLines; lines >= 1; --lines) {
-            picture = composed({}, {}, tilesPart(m_plan, {tileRows(m_plan, m_room), lines, {}}, m_room));
-            if (fits(picture)) {
-                break;
+        const QSizeF least = minimumSize();
+        const QSizeF size = room.boundedTo({least.width() * 1.4, least.height() * 1.35}).expandedTo(least);
+        m_picture.body =
+            QRectF({},
+                   QSizeF(m_top > 0 ? std::max(size.width(), std::min(room.width(), 900.0)) : size.width(),
+                          size.height()));
+        const QMap<int, double> centers = spread(m_rows);
+        m_channels.append(size.height() - kLanePadding / 2);
+        const QVector<double> channels = m_channels;
+        const QMap<int, double> hostCenters = spread(m_hostRows);
+        m_channels = channels;
+        const double outer = m_cells.size() == 1 ? kLonePadding : kLanePadding;
+        double x = 0;
+        for (const auto &[lane, cells] : m_cells.asKeyValueRange()) {
+            const double width = std::floor((m_picture.body.width() - paddingWidth()) / shares()
+                                            * (lane == 0 ? kHostCardShare : 1));
+            const double left = lane == m_cells.firstKey() ? outer : kGutterPadding;
+            const double right = lane == m_cells.lastKey() ? outer : kGutterPadding;
+            for (const auto &[row, box] : cells.asKeyValueRange()) {
+                *box = {x + left, (lane == 0 ? hostCenters : centers).value(row) - box->height() / 2, width,
+                        box->height()};
             }
+            m_picture.lanes.append({m_picture.content.words.lanes.value(lane),
+                                    {x, m_top, left + width + right, size.height() - m_top}});
+            if (right > kLanePadding) {
+                addTracks(x + left + width, 1);
+            }
+            x += left + width + right + kLaneGap;
         }
-        return picture;
     }
 
-    /// As many rows as fit, one at least.
-    GraphPicture withFewerTiles(const std::optional<QString> &node, const SheetPart &sheet) const
+    void arrangeStack(double width)
     {
-        GraphPicture best;
-        for (int rows = 1; rows <= tileRows(m_plan, m_room); ++rows) {
-            const GraphPicture picture =
-                composed(node, sheet, tilesPart(m_plan, {rows, 1, node.value_or(QString())}, m_room));
-            if (rows > 1 && !fits(picture)) {
-                break;
+        double y = m_top;
+        for (const auto &[lane, cells] : m_cells.asKeyValueRange()) {
+            const double top = y;
+            y += titleHeight();
+            for (QRectF *box : std::as_const(cells)) {
+                *box = {kLonePadding, y, width - 2 * kLonePadding, box->height()};
+                y = box->bottom() + (lane == 0 ? 10 : 18);
             }
-            best = picture;
+            m_picture.lanes.append({m_picture.content.words.lanes.value(lane), {0, top, width, y - top}});
+            y += kLaneGap;
         }
-        return best;
+        addTracks(width - kLonePadding, 1);
+        addTracks(kLonePadding, -1);
+        m_picture.body = {0, 0, width, y};
+        for (GraphArrow &arrow : m_picture.arrows) {
+            arrow.role = arrow.role == GraphArrow::Role::Major ? GraphArrow::Role::Minor : arrow.role;
+        }
+    }
+
+    GraphPicture routed()
+    {
+        QVector<QRectF> boxes;
+        for (const auto &cells : std::as_const(m_cells)) {
+            for (const QRectF *box : cells) {
+                boxes.append(*box);
+            }
+        }
+        EdgeRouter router(boxes, m_tracks, m_channels);
+        for (GraphArrow &arrow : m_picture.arrows) {
+            const bool isCycle = arrow.role == GraphArrow::Role::Cycle;
+            // Only a few minor arrows are shown at a time, so they need not avoid each other.
+            const int bundle =
+                arrow.role == GraphArrow::Role::Minor ? -1 : int(arrow.source) * 3 + int(arrow.role);
+            arrow.points =
+                router.route(m_picture.cards.at(arrow.source).box, m_picture.cards.at(arrow.target).box,
+                             bundle, isCycle ? EdgeRouter::Shape::Detour : EdgeRouter::Shape::Shortest);
+            arrow.cut = isCycle ? cutOf(arrow.points) : QPointF();
+        }
+        return m_picture;
     }
 
 private:
-    double shrinkFactor(const GraphPicture &picture) const
+    using Rows = QMap<int, double>; ///< heights
+
+    void addCallout(GraphDensity density)
     {
-        return std::max(picture.body.width() / m_room.size.width(),
-                        picture.size.height() / m_room.size.height());
+        const auto cycle = std::ranges::find(m_picture.arrows, GraphArrow::Role::Cycle, &GraphArrow::role);
+        if (cycle == m_picture.arrows.end()) {
+            return;
+        }
+        const GraphLabels &words = m_picture.content.words;
+        const bool hasText = density != GraphDensity::Compact;
+        const GraphCallout callout{cycle - m_picture.arrows.begin(),
+                                   cycle->kind == EdgeKind::Apparent ? words.notDeadlock : words.deadlock,
+                                   hasText ? cycle->why : QString()};
+        const qsizetype lines =
+            wrappedTo(kCardWidth - 2 * kLanePadding, callout.text, 5, estimatedWidth).size();
+        place(m_picture.callout.emplace(callout).box, hasText ? 40 + double(lines) * kGraphLineHeight : 36,
+              kLaneCount - 1, 0);
     }
 
-    TilesPart tilesBeside(const SheetPart &sheet) const
+    void place(QRectF &box, double height, int lane, int row)
     {
-        GraphViewport rest = m_room;
-        rest.size.rwidth() -= sheet.size.width() + kBeforeTiles;
-        return tilesPart(m_plan, {tileRows(m_plan, rest), 1, {}}, rest);
+        while (m_cells[lane].contains(row)) {
+            ++row;
+        }
+        box.setHeight(height);
+        m_cells[lane].insert(row, &box);
+        double &tallest = (lane == 0 ? m_hostRows : m_rows)[row];
+        tallest = std::max(tallest, height);
     }
 
-    void addTitle(GraphPicture &picture, double titleSpaceAbove) const
+    static double heightOf(const Rows &rows, double gap)
     {
-        picture.title = wrappedTo(m_room.size.width(), m_plan.content.nodeNames.value(*picture.node),
-                                  TextWeight::Strong, m_room.widthOf);
-        const QSizeF size(widestLine(picture.title, TextWeight::Strong, m_room.widthOf),
-                          heightOfLines(picture.title));
-        const double top = size.width() <= titleSpaceAbove ? -size.height() - kBelowTitle : 0;
-        picture.titleBox = {{0, top}, size};
+        return std::accumulate(rows.cbegin(), rows.cend(), gap * double(rows.size() - 1));
+    }
+    double titleHeight() const { return m_isRegular ? 38 : 32; }
+    double shares() const { return double(m_cells.size()) - (m_cells.contains(0) ? 1 - kHostCardShare : 0); }
+    double paddingWidth() const
+    {
+        return m_cells.size() <= 1
+            ? 2 * kLonePadding
+            : 2 * kLanePadding + double(m_cells.size() - 1) * (2 * kGutterPadding + kLaneGap);
     }
 
-    GraphPicture composed(const std::optional<QString> &node, const SheetPart &sheet, const TilesPart &tiles,
-                          TilePlacement stand = TilePlacement::Below) const
+    /// The center of each row. Adds the channels between them.
+    QMap<int, double> spread(const Rows &rows)
     {
-        const bool isBeside = stand == TilePlacement::Beside;
-        const LegendPart legend = legendPart(sheet, tiles, m_plan.content.words, m_room);
-        GraphPicture picture;
-        picture.node = node;
-        if (node) {
-            addTitle(picture, isBeside ? 0 : m_room.titleSpaceAbove);
+        double y = m_top + titleHeight();
+        const double spare = m_picture.body.height() - kLanePadding - y - heightOf(rows, 0);
+        const double gap =
+            std::min(64.0, std::floor(spare / double(std::max<qsizetype>(rows.size() - 1, 1))));
+        QMap<int, double> centers;
+        for (const auto &[row, height] : rows.asKeyValueRange()) {
+            if (!centers.isEmpty()) {
+                m_channels.append(y - std::ceil(gap / 2) - 1);
+            }
+            centers.insert(row, y + height / 2);
+            y += height + gap;
         }
-        const double main =
-            std::max({sheet.size.width(), picture.titleBox.width(), isBeside ? 0 : tiles.size.width()});
-        const double body = main + (isBeside ? kBeforeTiles + tiles.size.width() : 0);
-        const double width = std::max(body, legend.size.width());
-        const double left = std::floor((width - body) / 2);
-        const auto leftOf = [&](double part) { return left + std::floor((main - part) / 2); };
-        picture.titleBox.moveLeft(leftOf(picture.titleBox.width()));
-        double bottom = 0;
-        if (node) {
-            const QPointF at(leftOf(sheet.size.width()), picture.titleBox.bottom() + kBelowTitle);
-            picture.vertices = movedBy(sheet.vertices, at);
-            picture.edges = movedBy(sheet.edges, at);
-            bottom = at.y() + sheet.size.height();
-        }
-        if (!tiles.tiles.isEmpty()) {
-            const QPointF at = isBeside
-                ? QPointF(left + main + kBeforeTiles, 0)
-                : QPointF(leftOf(tiles.size.width()), node ? bottom + kAboveTiles : 0);
-            picture.tiles = movedBy(tiles.tiles, at);
-            bottom = std::max(bottom, at.y() + tiles.size.height());
-        }
-        picture.body = {left, 0, body, bottom};
-        picture.legendBox = {{std::floor((width - legend.size.width()) / 2), bottom + kAboveLegend},
-                             legend.size};
-        picture.legend = legend.entries;
-        for (LegendEntry &entry : picture.legend) {
-            entry.sign.translate(picture.legendBox.topLeft());
-        }
-        picture.size = {width, picture.legendBox.bottom()};
-        return picture;
+        return centers;
     }
 
-    static QVector<PictureVertex> movedBy(QVector<PictureVertex> vertices, QPointF by)
+    void addTracks(double cardEdge, int direction)
     {
-        for (PictureVertex &vertex : vertices) {
-            vertex.box.translate(by);
+        for (const int distance : {24, 16, 32}) {
+            m_tracks.append(cardEdge + direction * distance);
         }
-        return vertices;
     }
 
-    static QVector<PictureEdge> movedBy(QVector<PictureEdge> edges, QPointF by)
+    /// On the longest segment, between two lanes if possible.
+    QPointF cutOf(const QVector<QPointF> &points) const
     {
-        for (PictureEdge &edge : edges) {
-            edge.markAt += by;
-            for (QPointF &point : edge.spline) {
-                point += by;
+        QRectF longest;
+        for (qsizetype i = 1; i < points.size(); ++i) {
+            const QRectF span = QRectF(points.at(i - 1), points.at(i)).normalized();
+            longest = span.width() + span.height() > longest.width() + longest.height() ? span : longest;
+        }
+        QPointF cut = longest.center();
+        for (const GraphLane &lane : m_picture.lanes) {
+            if (lane.box.left() > longest.left() + kGutterPadding
+                && lane.box.left() < longest.right() - kGutterPadding) {
+                cut.setX(lane.box.left() - kLaneGap / 2);
             }
         }
-        return edges;
+        return cut;
     }
 
-    const GraphPlan &m_plan;
-    const GraphViewport &m_room;
+    GraphPicture m_picture;
+    bool m_isRegular;
+    double m_top; ///< of the lanes
+    QMap<int, QMap<int, QRectF *>> m_cells; ///< by lane and row; they point into m_picture
+    Rows m_rows;
+    Rows m_hostRows;
+    QVector<double> m_tracks;
+    QVector<double> m_channels;
 };
 
 } // namespace
 
-GraphPicture overviewPicture(const GraphPlan &plan, const GraphViewport &room)
+const GraphCard *GraphPicture::cardAt(const QPointF &point) const
 {
-    const Composer composer(plan, room);
-    GraphPicture picture = nodePicture(plan, plan.firstNode, room);
-    if (composer.fits(picture) || plan.tiles.size() <= 1) {
-        return picture;
+    const auto found =
+        std::ranges::find_if(cards, [&](const GraphCard &card) { return card.box.contains(point); });
+    return found == cards.cend() ? nullptr : &*found;
+}
+
+const NodeChip *GraphPicture::chipAt(const QPointF &point) const
+{
+    const auto found =
+        std::ranges::find_if(chips, [&](const NodeChip &chip) { return chip.box.contains(point); });
+    return found == chips.cend() ? nullptr : &*found;
+}
+
+QRectF GraphPicture::placeOf(const QString &vertex) const
+{
+    if (cardOf.contains(vertex)) {
+        return cards.at(cardOf.value(vertex)).box;
     }
-    picture = composer.withAllTiles();
-    return composer.fits(picture) ? picture : composer.withFewerTiles({}, {});
+    const GraphBox *box = content.box(vertex);
+    const auto chip = std::ranges::find_if(
+        chips, [&](const NodeChip &each) { return box && each.group.nodes.contains(box->node); });
+    return chip == chips.cend() ? QRectF() : chip->box;
 }
 
-GraphPicture nodePicture(const GraphPlan &plan, const QString &node, const GraphViewport &room)
+double heightOfCard(CardSize size)
 {
-    const auto sheet = plan.sheets.constFind(node);
-    return sheet == plan.sheets.cend() ? tilesPicture(plan, room) : Composer(plan, room).withSheet(*sheet);
+    static constexpr double heights[] = {28, 48, 62, 92};
+    return heights[int(size)];
 }
 
-GraphPicture tilesPicture(const GraphPlan &plan, const GraphViewport &room)
+QSizeF minimumGraphSize(const GraphPlan &plan, GraphDensity density)
 {
-    return plan.tiles.isEmpty() ? GraphPicture() : Composer(plan, room).withAllTiles();
+    return LaneLayout(plan, density).minimumSize();
+}
+
+GraphPicture layOutGraph(const GraphPlan &plan, const QSizeF &room, GraphDensity density,
+                         const TextWidth &widthOf)
+{
+    LaneLayout layout(plan, density);
+    density == GraphDensity::Stacked ? layout.arrangeStack(room.width()) : layout.arrangeColumns(room);
+    GraphPicture picture = layout.routed();
+    if (hasNodeChips(plan.content)) {
+        picture.chips = nodeChips(plan, picture.body.width(), widthOf);
+    }
+    return picture;
 }
 
 } // namespace gordian

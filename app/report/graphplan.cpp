@@ -2,244 +2,186 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "report/graphplan.h"
 
-#include "core/overallhealth.h"
-#include "report/graphlines.h"
-
 #include <QSet>
 
 #include <algorithm>
+#include <array>
 
 namespace gordian {
 
 namespace {
 
-/// Fixed layout: each component has the same position on every node. In the middle column, each one depends
-/// on the one below it.
-std::optional<GridCell> fixedCellOf(const QString &component)
+using Instances = QVector<const GraphBox *>;
+
+/// By component, in the order of the diagnosis.
+QVector<Instances> instancesInView(const GraphContent &content, const QString &node)
 {
-    static const char *const rows[][kGridColumns] = {
-        {"", "cni", "workloads"},          {"kube-proxy", "apiserver", "controller-manager"},
-        {"firewall", "etcd", "scheduler"}, {"", "static-pods", ""},
-        {"", "kubelet", "certificates"},   {"", "runtime", ""},
-        {"network", "host", "time"}};
-    for (int row = 0; row < int(std::size(rows)); ++row) {
-        for (int column = 0; column < kGridColumns; ++column) {
-            if (component == QLatin1String(rows[row][column])) {
-                return GridCell{row, column};
-            }
+    QSet<QString> needed;
+    for (const GraphLine &line : content.lines) {
+        if (!node.isEmpty() && content.box(line.from)->node == node) {
+            needed.insert(line.to);
         }
     }
-    return std::nullopt;
-}
-
-GraphTile tileOf(QVector<GraphBox> boxes)
-{
-    std::stable_sort(boxes.begin(), boxes.end(), hasHigherPriority);
-    GraphTile tile{boxes.constFirst(), Health::Healthy, {}};
-    for (const GraphBox &box : std::as_const(boxes)) {
-        tile.health = urgencyOf(box.health) > urgencyOf(tile.health) ? box.health : tile.health;
-    }
-    for (const GraphBox &box : std::as_const(boxes)) {
-        const bool isReason = box.health == tile.health && box.health != Health::Healthy && box.isReached;
-        if (isReason || (box.cause && box.id == tile.lead.id)) {
-            tile.withFaults.append(box.name);
-        }
-    }
-    return tile;
-}
-
-/// Cluster-wide components appear on every sheet, and get a tile only if there is no other.
-QVector<GraphTile> tilesOf(const GraphContent &content)
-{
-    QStringList nodes;
-    QHash<QString, QVector<GraphBox>> boxes;
+    QStringList components;
+    QVector<Instances> all;
     for (const GraphBox &box : content.boxes) {
-        if (!boxes.contains(box.node)) {
-            nodes.append(box.node);
+        if (box.isReached
+            && (node.isEmpty() || box.node.isEmpty() || box.node == node || needed.contains(box.id))) {
+            if (!components.contains(box.component)) {
+                components.append(box.component);
+                all.emplace_back();
+            }
+            all[components.indexOf(box.component)].append(&box);
         }
-        boxes[box.node].append(box);
     }
-    if (std::any_of(content.boxes.cbegin(), content.boxes.cend(),
-                    [](const GraphBox &box) { return !box.node.isEmpty() && box.isReached; })) {
-        nodes.removeAll(QString());
-    }
-    QVector<GraphTile> tiles;
-    for (const QString &node : std::as_const(nodes)) {
-        tiles.append(tileOf(boxes.value(node)));
-    }
-    std::stable_sort(tiles.begin(), tiles.end(), [](const GraphTile &one, const GraphTile &other) {
-        return hasHigherPriority(one.lead, other.lead);
-    });
-    return tiles;
+    return all;
 }
 
-class SheetBuilder {
-public:
-    explicit SheetBuilder(const GraphContent &content) : m_content(content), m_lines(necessaryLines(content))
-    {
-        for (const GraphBox &box : content.boxes) {
-            m_boxes.insert(box.id, &box);
+/// The first of `instances` is displayed.
+void addGraphCard(GraphPlan &plan, const Instances &instances)
+{
+    const GraphContent &content = plan.content;
+    GraphCard card{*instances.first()};
+    card.isOnPath = content.path.contains(card.id);
+    QStringList nodes;
+    for (const GraphBox *box : instances) {
+        plan.cardOf.insert(box->id, plan.cards.size());
+        if (box->state == card.state
+            && (nodes.isEmpty() || !card.isOnPath || card.state != ComponentState::Healthy)) {
+            nodes.append(box->node);
+            card.version = box->version == card.version ? card.version : QString();
         }
-        for (const GraphLine &line : std::as_const(m_lines)) {
-            if (line.isOnFaultPath) {
-                m_faultSuccessors[line.from].append(line.to);
+    }
+    const bool isHealthy = card.state == ComponentState::Healthy && !card.isOnPath;
+    if (isHealthy && instances.size() > 1) {
+        card.status = content.words.healthyCount.arg(nodes.size()).arg(instances.size());
+    }
+    const bool hasOtherNodes = content.groups.size() > 1 || content.groups.value(0).nodes.size() > 1;
+    if (hasOtherNodes && !card.node.isEmpty()
+        && (plan.node.isEmpty() ? !isHealthy : card.node != plan.node)) {
+        card.tag = content.nodesLabel(nodes);
+    }
+    if (nodes.size() > 1) {
+        card.description +=
+            QStringLiteral(". %1: %2").arg(content.words.of(card.state), content.nodesList(nodes));
+    }
+    plan.cards.append(card);
+}
+
+/// An instance on the failure path has its own card. The others join it, unless it would hide a worse state.
+void addComponentCards(GraphPlan &plan, Instances instances)
+{
+    std::ranges::stable_sort(instances, {}, [](const GraphBox *box) { return box->state; });
+    QVector<Instances> cards;
+    Instances others;
+    for (const GraphBox *box : std::as_const(instances)) {
+        (plan.content.path.contains(box->id) ? cards.emplace_back() : others).append(box);
+    }
+    if (!others.isEmpty()) {
+        const bool joins = !cards.isEmpty() && cards.first().first()->state <= others.first()->state;
+        (joins ? cards.first() : cards.emplace_back()) += others;
+    }
+    for (const Instances &card : std::as_const(cards)) {
+        addGraphCard(plan, card);
+    }
+}
+
+void assignFreeLanes(QVector<GraphCard> &cards)
+{
+    std::array<int, kLaneCount> sizes{};
+    for (const GraphCard &card : std::as_const(cards)) {
+        sizes.at(size_t(std::max(card.lane, 0))) += card.lane < 0 ? 0 : 1;
+    }
+    for (GraphCard &card : cards) {
+        if (card.lane < 0) {
+            card.lane = int(std::ranges::min_element(sizes) - sizes.begin());
+            card.row = sizes.at(size_t(card.lane))++;
+        }
+    }
+}
+
+void addGraphArrows(GraphPlan &plan)
+{
+    using Role = GraphArrow::Role;
+    QMap<std::tuple<qsizetype, qsizetype, EdgeKind>, GraphArrow> arrows;
+    const QStringList &path = plan.content.path;
+    for (qsizetype i = 1; i < path.size(); ++i) {
+        const qsizetype source = plan.cardOf.value(path.at(i - 1), -1);
+        const qsizetype target = plan.cardOf.value(path.at(i), -1);
+        if (source >= 0 && target >= 0) {
+            arrows.insert({source, target, EdgeKind::Needs},
+                          {source, target, Role::Path, EdgeKind::Needs, {}, false});
+        }
+    }
+    for (const GraphLine &line : std::as_const(plan.content.lines)) {
+        const qsizetype source = plan.cardOf.value(line.to, -1);
+        const qsizetype target = plan.cardOf.value(line.from, -1);
+        // Otherwise a card would seem to depend on a failure of another node.
+        if (source < 0 || target < 0 || source == target
+            || (line.kind == EdgeKind::Needs && plan.cards.at(target).id != line.from)) {
+            continue;
+        }
+        const bool isRemoteBlocker = !plan.node.isEmpty() && plan.cards.at(source).node != plan.node
+            && plan.cards.at(source).isOnPath && plan.cards.at(target).blockedBy == line.to;
+        GraphArrow &arrow = arrows[{source, target, line.kind}];
+        arrow = {source, target,
+                 line.kind != EdgeKind::Needs ? Role::Cycle
+                     : isRemoteBlocker        ? Role::Path
+                                              : arrow.role,
+                 line.kind, line.why};
+    }
+    plan.arrows = arrows.values();
+}
+
+bool isImpliedArrow(const QVector<GraphArrow> &arrows, const GraphArrow &direct)
+{
+    QVector<qsizetype> reached{direct.source};
+    for (qsizetype i = 0; i < reached.size(); ++i) {
+        for (const GraphArrow &arrow : arrows) {
+            if (&arrow != &direct && arrow.source == reached.at(i) && arrow.kind == EdgeKind::Needs
+                && arrow.role != GraphArrow::Role::Minor && !reached.contains(arrow.target)) {
+                reached.append(arrow.target);
             }
         }
     }
+    return reached.contains(direct.target);
+}
 
-    GraphSheet sheetOf(const QString &node)
-    {
-        m_sheet = {node, {}, {}, {}, {}};
-        m_boxIndex.clear();
-        m_externals.clear();
-        for (const GraphBox &box : m_content.boxes) {
-            if (isOwn(box.id)) {
-                m_boxIndex.insert(box.id, int(m_sheet.boxes.size()));
-                m_sheet.boxes.append({box, {}});
-            }
-        }
-        // A guest box shows the state of its first component, so add those on a fault path first.
-        for (const bool faultEdges : {true, false}) {
-            for (const GraphLine &line : std::as_const(m_lines)) {
-                if (line.isOnFaultPath == faultEdges) {
-                    take(line);
-                }
-            }
-        }
-        nameExternals();
-        arrange();
-        return m_sheet;
-    }
-
-private:
-    struct ExternalBox {
-        int place = 0;
-        QStringList nodes;
-        QStringList names;
-    };
-
-    bool isOwn(const QString &id) const
-    {
-        const QString &node = m_boxes.value(id)->node;
-        return node.isEmpty() || node == m_sheet.node;
-    }
-
-    void take(const GraphLine &line)
-    {
-        if (isOwn(line.from) && isOwn(line.to)) {
-            join(m_boxIndex.value(line.from), m_boxIndex.value(line.to), line);
-        } else if (isOwn(line.from)) {
-            const int needed = externalDependency(line.to);
-            join(m_boxIndex.value(line.from), needed, line);
-            if (line.isOnFaultPath) {
-                extendFaultPath(needed, line.to);
-            }
-        } else if (isOwn(line.to) && line.isOnFaultPath) {
-            // Boxes affected by the same box share one guest, for fewer edges.
-            const int guest = externalFor(line.to, line.from);
-            m_sheet.boxes[guest].isImpacted = true;
-            m_sheet.boxes[guest].box.cause.reset();
-            join(guest, m_boxIndex.value(line.to), line);
+/// Minor: implied by other arrows, within the host, or across a whole lane without blocking its target.
+void demoteMinorArrows(GraphPlan &plan)
+{
+    using Role = GraphArrow::Role;
+    for (GraphArrow &arrow : plan.arrows) {
+        const GraphCard &source = plan.cards.at(arrow.source);
+        const GraphCard &target = plan.cards.at(arrow.target);
+        const bool isLong = std::ranges::any_of(plan.cards, [&](const GraphCard &card) {
+            return (card.lane - source.lane) * (card.lane - target.lane) < 0;
+        });
+        if (arrow.role == Role::Major && (target.lane == 0 || isLong) && target.blockedBy != source.id) {
+            arrow.role = Role::Minor;
         }
     }
-
-    /// All nodes that have the component share one guest.
-    int externalDependency(const QString &id) { return externalFor(m_boxes.value(id)->name, id); }
-
-    int externalFor(const QString &key, const QString &id)
-    {
-        const GraphBox &box = *m_boxes.value(id);
-        if (!m_externals.contains(key)) {
-            m_externals[key].place = int(m_sheet.boxes.size());
-            m_sheet.boxes.append({box, {}});
-        }
-        ExternalBox &guest = m_externals[key];
-        guest.nodes.append(m_content.nodeNames.value(box.node));
-        guest.names.append(box.name);
-        return guest.place;
-    }
-
-    /// Collapses a path on other nodes into one step to where it ends or returns.
-    void extendFaultPath(int guest, const QString &id)
-    {
-        QSet<QString> seen{id};
-        for (QStringList open = m_faultSuccessors.value(id); !open.isEmpty();) {
-            const QString at = open.takeFirst();
-            if (seen.contains(at)) {
-                continue;
-            }
-            seen.insert(at);
-            if (!isOwn(at) && m_faultSuccessors.contains(at)) {
-                open += m_faultSuccessors.value(at);
-                continue;
-            }
-            GraphLine line{id, at, EdgeKind::Needs, {}};
-            line.isOnFaultPath = true;
-            line.isDependency = false;
-            join(guest, isOwn(at) ? m_boxIndex.value(at) : externalDependency(at), line);
+    for (GraphArrow &arrow : plan.arrows) {
+        if (arrow.role == Role::Major && isImpliedArrow(plan.arrows, arrow)) {
+            arrow.role = Role::Minor;
         }
     }
-
-    void join(int from, int to, const GraphLine &line)
-    {
-        const GridEdge edge{from, to, line.kind != EdgeKind::Needs};
-        if (from != to && !m_sheet.edges.contains(edge)) {
-            m_sheet.edges.append(edge);
-            m_sheet.lines.append(line);
-        }
-    }
-
-    void nameExternals()
-    {
-        const auto firstOf = [](QStringList names) {
-            names.removeDuplicates();
-            return names.constFirst()
-                + (names.size() > 1 ? QStringLiteral(" +%1").arg(names.size() - 1) : QString());
-        };
-        for (const ExternalBox &guest : std::as_const(m_externals)) {
-            SheetBox &shown = m_sheet.boxes[guest.place];
-            const QString where = m_content.words.onNode.arg(firstOf(guest.nodes));
-            shown.box.name = shown.isImpacted ? firstOf(guest.nodes) : firstOf(guest.names);
-            shown.externalNote = shown.isImpacted ? firstOf(guest.names) : where;
-            // A small picture has no notes, and the node may have a failure of its own beside this one.
-            if (shown.isImpacted && guest.nodes.size() == 1) {
-                shown.box.name = guest.names.first() + u' ' + where;
-                shown.externalNote = m_content.words.of(shown.box.health);
-            }
-        }
-    }
-
-    void arrange()
-    {
-        QVector<std::optional<GridCell>> places;
-        for (const SheetBox &each : std::as_const(m_sheet.boxes)) {
-            places.append(each.externalNote.isEmpty() ? fixedCellOf(each.box.id.section(u'/', -1))
-                                                      : std::nullopt);
-        }
-        m_sheet.cells = arrangeGrid(places, m_sheet.edges);
-    }
-
-    const GraphContent &m_content;
-    const QVector<GraphLine> m_lines;
-    QHash<QString, const GraphBox *> m_boxes;
-    QHash<QString, QStringList> m_faultSuccessors;
-    GraphSheet m_sheet;
-    QHash<QString, int> m_boxIndex; ///< of the sheet's own boxes
-    QHash<QString, ExternalBox> m_externals;
-};
+}
 
 } // namespace
 
-GraphPlan planGraph(const GraphContent &content, PlannedSheets wanted)
+GraphPlan planGraph(const GraphContent &content, const QString &node)
 {
-    GraphPlan plan{content, tilesOf(content), {}, {}};
-    SheetBuilder maker(content);
-    for (const GraphTile &tile : std::as_const(plan.tiles)) {
-        if (tile.lead.isReached && (plan.sheets.isEmpty() || wanted == PlannedSheets::All)) {
-            plan.firstNode = plan.sheets.isEmpty() ? tile.lead.node : plan.firstNode;
-            plan.sheets.insert(tile.lead.node, maker.sheetOf(tile.lead.node));
-        }
+    GraphPlan plan{content, node, {}, {}, {}};
+    for (const Instances &instances : instancesInView(content, node)) {
+        addComponentCards(plan, instances);
     }
+    assignFreeLanes(plan.cards);
+    addGraphArrows(plan);
+    demoteMinorArrows(plan);
+    // A real cycle comes before an apparent one.
+    std::ranges::stable_sort(plan.arrows, {},
+                             [](const GraphArrow &arrow) { return std::pair(arrow.role, -int(arrow.kind)); });
     return plan;
 }
 

@@ -2,46 +2,48 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// Groups the component graph for display: a summary tile per node, and a sheet with one node's components. No
-// edge leaves a sheet: related components of other nodes appear on it as guest boxes. Plain values; any
-// thread.
+// Selects the cards and edges of one view of the graph: the whole cluster, or one node. In the cluster view a
+// card stands for a component on many nodes, so the size of the graph does not depend on their number. Pure;
+// any thread.
 
-#include "layout/graphgrid.h"
 #include "report/graphcontent.h"
+
+#include <QRectF>
 
 namespace gordian {
 
-struct GraphTile {
-    GraphBox lead; ///< the node's highest-priority box
-    Health health = Health::Unknown; ///< the worst
-    QStringList withFaults; ///< names of the components responsible, `lead` first
+enum class CardSize { Line, Small, Full, Large };
+
+/// The box of the most urgent instance.
+struct GraphCard : GraphBox {
+    QString tag = {}; ///< the nodes that are in this state: "w1 +18"; empty if that is obvious
+    bool isOnPath = false;
+    CardSize size = CardSize::Full; ///< this and `box` are set by the layout
+    QRectF box = {};
 };
 
-struct SheetBox {
-    GraphBox box;
-    /// For a guest box, which represents one or more components of other nodes: where the dependency runs, or
-    /// the affected components on the nodes the box is named after.
-    QString externalNote;
-    bool isImpacted = false; ///< a guest whose path to the cause leads into this sheet
-};
+struct GraphArrow {
+    enum class Role { Path, Cycle, Major, Minor /* shown on hover or selection */ };
 
-struct GraphSheet {
-    QString node;
-    QVector<SheetBox> boxes;
-    QVector<GridCell> cells; ///< of each box
-    QVector<GraphLine> lines;
-    QVector<GridEdge> edges; ///< of each line: its boxes
+    qsizetype source = 0; ///< the card of the dependency
+    qsizetype target = 0;
+    Role role = Role::Major;
+    EdgeKind kind = EdgeKind::Needs;
+    QString why = {};
+    bool isDependency = true; ///< else the source affects the target in another way
+    QVector<QPointF> points = {}; ///< this and `cut` are set by the layout
+    QPointF cut = {}; ///< of a cycle: where the scissors are
 };
 
 struct GraphPlan {
     GraphContent content;
-    QVector<GraphTile> tiles; ///< the node of the cause first, the healthy ones last
-    QHash<QString, GraphSheet> sheets; ///< by node; none for an unreachable node
-    QString firstNode; ///< its sheet is shown until the user selects another
+    QString node; ///< empty: the cluster
+    QVector<GraphCard> cards;
+    QHash<QString, qsizetype> cardOf; ///< by vertex: the card that stands for it
+    QVector<GraphArrow> arrows; ///< by role
 };
 
-enum class PlannedSheets { First, All };
-
-GraphPlan planGraph(const GraphContent &content, PlannedSheets wanted);
+/// A node's view includes what it needs from other nodes.
+GraphPlan planGraph(const GraphContent &content, const QString &node = {});
 
 } // namespace gordian

@@ -2,29 +2,28 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// Text measurement for the graph picture. All text has one font size and is never truncated: long text wraps.
-// Pure; any thread.
+// Measures, wraps and elides the text of the graph. Pure; any thread.
 
-#include <QString>
+#include <QStringList>
 
 #include <functional>
 
 namespace gordian {
 
-inline constexpr int kGraphTextSize = 11; ///< in picture units, which are pixels at 100% zoom
-inline constexpr double kGraphLineHeight = 13;
+struct GraphFont {
+    int size = 12; ///< in picture units, which are pixels at 100% zoom
+    int weight = 400;
+};
+inline constexpr double kGraphLineHeight = 16;
 
-enum class TextWeight { Plain, Strong };
+using TextWidth = std::function<double(const QString &, GraphFont)>;
 
-/// Line width.
-using TextWidth = std::function<double(const QString &, TextWeight)>;
+/// For when the viewer picks the font: close to Inter.
+double estimatedWidth(const QString &line, GraphFont font);
 
-/// For when the viewer picks the font: a generous estimate for common sans-serif fonts.
-double estimatedWidth(const QString &line, TextWeight weight);
-
-/// Inserts line feeds, after a space, hyphen or dot where possible.
-QString wrappedTo(double room, const QString &text, TextWeight weight, const TextWidth &widthOf);
-double widestLine(const QString &lines, TextWeight weight, const TextWidth &widthOf);
-double heightOfLines(const QString &lines);
+QString elidedTo(double room, const QString &text, GraphFont font, const TextWidth &widthOf,
+                 Qt::TextElideMode mode = Qt::ElideRight);
+/// Breaks at spaces. The last line takes the rest of the text, even if it is too long.
+QStringList wrappedTo(double room, const QString &text, qsizetype maxLines, const TextWidth &widthOf);
 
 } // namespace gordian

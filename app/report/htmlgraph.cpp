@@ -3,6 +3,7 @@
 #include "report/htmlsections.h"
 
 #include "report/graphfigures.h"
+#include "report/headline.h"
 
 #include <cmath>
 
@@ -10,56 +11,56 @@ namespace gordian {
 
 namespace {
 
-// For an A4 page at 96 dpi: the text width, by under a third and under half of the height.
-constexpr QSizeF kNodeGraphSize(636, 330);
-constexpr QSizeF kClusterGraphSize(636, 430);
-constexpr double kScreenScale = 1.2;
+constexpr QSizeF kWideGraphRoom(980, 430);
+constexpr QSizeF kPhoneGraphRoom(330, 0);
 
 QString number(double value)
 {
     return QString::number(std::round(value * 10) / 10);
 }
 
-QString pathOf(const Figure &figure)
+QString pathOf(const QPainterPath &path)
 {
-    const bool isCurve = figure.form == Figure::Form::Curve;
-    QString path;
-    for (qsizetype i = 0; i < figure.points.size(); ++i) {
-        const QChar letter = i == 0 ? u'M' : isCurve && i == 1 ? u'C' : u' ';
-        path += letter + number(figure.points.at(i).x()) + u' ' + number(figure.points.at(i).y());
+    QString data;
+    for (int i = 0; i < path.elementCount(); ++i) {
+        const QPainterPath::Element point = path.elementAt(i);
+        data += QLatin1Char("MLC "[point.type]) + number(point.x) + u' ' + number(point.y);
     }
-    return isCurve ? path : path + u'Z';
+    return data;
 }
 
-Html textElement(const Figure &figure)
+Html textElement(const Figure &figure, const HtmlAttribute &style)
 {
-    QString classes = QStringLiteral("f%1").arg(int(figure.fill));
-    classes += figure.weight == TextWeight::Strong ? QStringLiteral(" g-strong") : QString();
-    classes += figure.align == Qt::AlignRight ? QStringLiteral(" g-end")
-        : figure.align == Qt::AlignHCenter    ? QStringLiteral(" g-middle")
-                                              : QString();
-    const QPointF at = figure.points.constFirst();
-    return element("text", {{"class", classes}, {"x", number(at.x())}, {"y", number(at.y())}},
-                   Html::text(figure.text));
+    const QRectF &box = figure.box;
+    const HtmlAttribute x{"x",
+                          number(figure.align == Qt::AlignLeft        ? box.left()
+                                     : figure.align == Qt::AlignRight ? box.right()
+                                                                      : box.center().x())};
+    const HtmlAttribute y{"y", number(figure.baseline())};
+    // The viewer's font may be wider than estimated.
+    if (const double width = estimatedWidth(figure.text, figure.font); width * 1.2 > box.width()) {
+        return element("text",
+                       {style,
+                        x,
+                        y,
+                        {"textLength", number(width)},
+                        {"lengthAdjust", QStringLiteral("spacingAndGlyphs")}},
+                       Html::text(figure.text));
+    }
+    return element("text", {style, x, y}, Html::text(figure.text));
 }
 
-Html figureElement(const Figure &figure)
+Html figureElement(const Figure &figure, const HtmlAttribute &style)
 {
     if (figure.form == Figure::Form::Text) {
-        return textElement(figure);
+        return textElement(figure, style);
     }
-    const HtmlAttribute graphColors{"class",
-                                    QStringLiteral("f%1 s%2").arg(int(figure.fill)).arg(int(figure.line))};
-    const HtmlAttribute width{"stroke-width", number(figure.width)};
-    const HtmlAttribute dash{"stroke-dasharray", number(figure.dash) + u' ' + number(figure.dash * kDashGap)};
-    if (figure.form != Figure::Form::Box) {
-        return element("path", {graphColors, width, dash, {"d", pathOf(figure)}});
+    if (figure.form == Figure::Form::Path) {
+        return element("path", {style, {"d", pathOf(figure.path)}});
     }
-    const QRectF box(figure.points.at(0), figure.points.at(1));
+    const QRectF &box = figure.box;
     return element("rect",
-                   {graphColors,
-                    width,
-                    dash,
+                   {style,
                     {"x", number(box.x())},
                     {"y", number(box.y())},
                     {"width", number(box.width())},
@@ -67,51 +68,68 @@ Html figureElement(const Figure &figure)
                     {"rx", number(figure.radius)}});
 }
 
-QString colorCssRules(const GraphColors &graphColors)
+QString colorsCss(const Figure &figure)
 {
-    QString rules;
-    for (size_t ink = size_t(Ink::None) + 1; ink < kColorCount; ++ink) {
-        rules += QStringLiteral(".graph .f%1{fill:#%2}.graph .s%1{stroke:#%2}")
-                     .arg(ink)
-                     .arg(graphColors.at(ink), 6, 16, QLatin1Char('0'));
-    }
-    return rules;
+    const auto name = [](const QColor &color) {
+        return color.isValid() ? color.name() : QStringLiteral("none");
+    };
+    return QStringLiteral("fill:%1;stroke:%2").arg(name(figure.fill), name(figure.stroke.color));
 }
 
-// Inline, not in the page's style sheet: the colors are shared with the GUI and defined once.
-Html styleOf(double width)
+QString shapeCss(const Figure &figure)
 {
+    if (figure.form != Figure::Form::Text) {
+        return QStringLiteral(";stroke-width:%1;stroke-dasharray:%2")
+            .arg(figure.stroke.width)
+            .arg(figure.stroke.isDashed ? kFigureDash : 0);
+    }
+    const char *anchor = figure.align == Qt::AlignLeft ? "start"
+        : figure.align == Qt::AlignRight               ? "end"
+                                                       : "middle";
+    return QStringLiteral(";font-size:%1px;font-weight:%2;text-anchor:%3")
+        .arg(figure.font.size)
+        .arg(figure.font.weight)
+        .arg(QLatin1String(anchor));
+}
+
+/// Draws the picture in both themes. Each distinct pair of styles becomes a CSS class that begins with
+/// `variant`.
+Html graphSvg(const ReportContext &context, const GraphPicture &picture, const QString &variant)
+{
+    Drawing light{lightTokens()};
+    Drawing dark{darkTokens()};
+    const QSizeF size = drawGraphWithLegend(light, picture);
+    drawGraphWithLegend(dark, picture);
+    QHash<QString, QString> classes;
+    QString lightRules;
+    QString darkRules;
+    Html shapes;
+    for (qsizetype i = 0; i < light.figures.size(); ++i) {
+        const Figure &figure = light.figures.at(i);
+        const QString lightCss = colorsCss(figure) + shapeCss(figure);
+        const QString darkCss = colorsCss(dark.figures.at(i));
+        QString &name = classes[lightCss + darkCss];
+        if (name.isEmpty()) {
+            name = variant + QString::number(classes.size());
+            lightRules += QStringLiteral(".%1{%2}").arg(name, lightCss);
+            darkRules += QStringLiteral(".%1{%2}").arg(name, darkCss);
+        }
+        shapes << figureElement(figure, {"class", name});
+    }
     const QString rules =
-        QStringLiteral(".graph{display:block;margin-inline:auto;max-width:none;font-size:%1px}"
-                       ".graph .f0{fill:none}.g-strong{font-weight:600}.g-end{text-anchor:end}"
-                       ".g-middle{text-anchor:middle}%2@media screen and (prefers-color-scheme:dark){%3}"
-                       "@media screen and (min-width:900px){.graph{width:%4px;max-width:100%;height:auto}}")
-            .arg(QString::number(kGraphTextSize), colorCssRules(lightColors()), colorCssRules(darkColors()),
-                 number(width * kScreenScale));
-    return Html::verbatim("style", {}, rules.toUtf8());
-}
-
-Html drawing(const ReportContext &context, const GraphPicture &picture)
-{
-    const QSizeF size = picture.size + 2 * QSizeF(kFigureOverhang, kFigureOverhang);
-    Html inner = element("title", {{"id", QStringLiteral("graph-name")}},
-                         Html::text(context.say(QT_TRANSLATE_NOOP("report", "Dependency graph"))));
-    inner << element("desc", {{"id", QStringLiteral("graph-description")}},
-                     Html::text(context.say(QT_TRANSLATE_NOOP(
-                         "report", "Component health on each node; arrows point to dependencies."))))
-          << styleOf(size.width());
-    for (const Figure &figure : bodyFigures(picture) + legendFigures(picture)) {
-        inner << figureElement(figure);
-    }
-    const QString box = QStringLiteral("%1 %1 %2 %3")
-                            .arg(number(-kFigureOverhang), number(size.width()), number(size.height()));
+        QStringLiteral("%1@media screen and (prefers-color-scheme:dark){%2}").arg(lightRules, darkRules);
+    Html inner = element(
+        "desc", {},
+        Html::text(context.say(QT_TRANSLATE_NOOP(
+            "report", "The state of each component. Arrows point from a dependency to its dependent."))));
+    inner << Html::verbatim("style", {}, rules.toUtf8()) << shapes;
     return element("svg",
-                   {{"class", QStringLiteral("graph")},
+                   {{"class", QStringLiteral("graph graph-") + variant},
                     {"role", QStringLiteral("img")},
-                    {"viewBox", box},
+                    {"viewBox", QStringLiteral("0 0 %1 %2").arg(number(size.width()), number(size.height()))},
                     {"width", number(size.width())},
                     {"height", number(size.height())},
-                    {"aria-labelledby", QStringLiteral("graph-name graph-description")}},
+                    {"aria-label", context.say(QT_TRANSLATE_NOOP("report", "Dependency graph"))}},
                    inner);
 }
 
@@ -123,13 +141,9 @@ GraphContent contentOf(const ReportContext &context)
             names.insert(vertex.node, context.nodeName(vertex.node));
         }
     }
-    return graphContent(context.diagnosis(), names, context.phrases);
-}
-
-GraphPicture graphPictureOf(const GraphContent &content)
-{
-    const GraphPlan plan = planGraph(content, PlannedSheets::First);
-    return overviewPicture(plan, {plan.tiles.size() > 1 ? kClusterGraphSize : kNodeGraphSize});
+    return graphContent(wasStopped(context.investigated()) ? withConfirmedCausesOnly(context.diagnosis())
+                                                           : context.diagnosis(),
+                        names, context.phrases);
 }
 
 Html asTable(const ReportContext &context, const GraphContent &content)
@@ -147,7 +161,7 @@ Html asTable(const ReportContext &context, const GraphContent &content)
     QVector<QVector<Html>> rows;
     for (const GraphBox &box : content.boxes) {
         rows.append({Html::text(content.nodeNames.value(box.node)),
-                     Html::text(box.isReached ? box.name : QString()), Html::text(box.note),
+                     Html::text(box.isReached ? box.name : QString()), Html::text(content.stateText(box)),
                      Html::text(needs.value(box.id).join(QStringLiteral(", ")))});
     }
     return table(context.say(QT_TRANSLATE_NOOP("report", "Dependency table")),
@@ -162,7 +176,7 @@ Html asTable(const ReportContext &context, const GraphContent &content)
 
 GraphPicture graphPicture(const ReportContext &context)
 {
-    return graphPictureOf(contentOf(context));
+    return layOutGraph(planGraph(contentOf(context)), kWideGraphRoom, GraphDensity::Regular);
 }
 
 Html graphSection(const ReportContext &context)
@@ -171,12 +185,11 @@ Html graphSection(const ReportContext &context)
         return {};
     }
     const GraphContent content = contentOf(context);
-    Html inner = element("div",
-                         {{"class", QStringLiteral("scroller card")},
-                          {"tabindex", QStringLiteral("0")},
-                          {"role", QStringLiteral("group")},
-                          {"aria-label", context.say(QT_TRANSLATE_NOOP("report", "Dependency graph"))}},
-                         drawing(context, graphPictureOf(content)));
+    const GraphPlan plan = planGraph(content);
+    Html inner =
+        graphSvg(context, layOutGraph(plan, kWideGraphRoom, GraphDensity::Regular), QStringLiteral("wide"));
+    inner << graphSvg(context, layOutGraph(plan, kPhoneGraphRoom, GraphDensity::Stacked),
+                      QStringLiteral("phone"));
     if (context.options.appendix) { // it lists every node, including those that the picture omits
         inner << folded(context.say(QT_TRANSLATE_NOOP("report", "Dependency table")),
                         asTable(context, content));

@@ -116,10 +116,10 @@ public:
 
     void operator()(const GraphBlock &)
     {
-        const GraphPicture picture = graphPicture(m_context);
-        m_pieces.append(DocumentPicture{
-            QStringLiteral("gordian:graph"), paintGraph(picture, kGraphScale),
-            picture.size.scaled(kPrintGraphSize.boundedTo(picture.size), Qt::KeepAspectRatio)});
+        const QImage image = paintGraph(graphPicture(m_context), kGraphScale);
+        const QSizeF size = QSizeF(image.size()) / kGraphScale;
+        m_pieces.append(DocumentPicture{QStringLiteral("gordian:graph"), image,
+                                        size.scaled(kPrintGraphSize.boundedTo(size), Qt::KeepAspectRatio)});
     }
 
 private:

@@ -3,7 +3,6 @@
 
 #include "session/libraries.h"
 
-#include "layout/graphviz.h"
 #include "transport/sshlibrary.h"
 
 #include <QFileInfo>
@@ -77,7 +76,6 @@ QVector<Library> librariesInUse()
         {QStringLiteral("toml++"), QStringLiteral(GORDIAN_TOMLPLUSPLUS_VERSION)},
         {QStringLiteral("nlohmann/json"), json},
         {QStringLiteral("RE2"), re2File()},
-        {QStringLiteral("Graphviz"), graphvizVersion()},
         {QStringLiteral("QtKeychain"), QStringLiteral(GORDIAN_KEYCHAIN_VERSION)},
     };
 }

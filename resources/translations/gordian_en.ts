@@ -219,6 +219,16 @@
     </message>
 </context>
 <context>
+    <name>gordian::ui::GraphPanel</name>
+    <message numerus="yes">
+        <source>%n component(s)</source>
+        <translation>
+            <numerusform>%n component</numerusform>
+            <numerusform>%n components</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>gordian::ui::HostKeysPanel</name>
     <message numerus="yes">
         <source>%n unknown host key(s)</source>

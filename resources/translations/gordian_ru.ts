@@ -2026,6 +2026,10 @@
         <source>%1 (circular)</source>
         <translation>%1 (цикл)</translation>
     </message>
+    <message>
+        <source>Version</source>
+        <translation>Версия</translation>
+    </message>
 </context>
 <context>
     <name>gordian::ui::GraphPanel</name>
@@ -2034,30 +2038,12 @@
         <translation>Список</translation>
     </message>
     <message>
-        <source>Show components as a list</source>
-        <translation>Показать компоненты в виде списка</translation>
-    </message>
-    <message>
-        <source>Fit</source>
-        <translation>По размеру</translation>
-    </message>
-    <message>
         <source>Zoom to fit (0)</source>
         <translation>Показать весь граф (0)</translation>
     </message>
     <message>
-        <source>+</source>
-        <comment>zoom in</comment>
-        <translation>+</translation>
-    </message>
-    <message>
         <source>Zoom in (+)</source>
         <translation>Увеличить (+)</translation>
-    </message>
-    <message>
-        <source>−</source>
-        <comment>zoom out</comment>
-        <translation>−</translation>
     </message>
     <message>
         <source>Zoom out (−)</source>
@@ -2071,9 +2057,25 @@
         <source>Graph</source>
         <translation>Граф</translation>
     </message>
+    <message numerus="yes">
+        <source>%n component(s)</source>
+        <translation>
+            <numerusform>%n компонент</numerusform>
+            <numerusform>%n компонента</numerusform>
+            <numerusform>%n компонентов</numerusform>
+        </translation>
+    </message>
     <message>
-        <source>Show components as a graph</source>
-        <translation>Показать компоненты в виде графа</translation>
+        <source>Dependencies</source>
+        <translation>Зависимости</translation>
+    </message>
+    <message>
+        <source>Component graph</source>
+        <translation>Граф компонентов</translation>
+    </message>
+    <message>
+        <source>Home and the arrow keys select a component. Page Up and Page Down switch nodes. D explains the dependency cycle.</source>
+        <translation>Home и стрелки выбирают компонент. Page Up и Page Down переключают узлы. D объясняет цикл зависимостей.</translation>
     </message>
 </context>
 <context>
@@ -2085,14 +2087,6 @@
     <message>
         <source>%1 depends on %2. %3</source>
         <translation>%1 зависит от %2. %3</translation>
-    </message>
-    <message>
-        <source>Component graph</source>
-        <translation>Граф компонентов</translation>
-    </message>
-    <message>
-        <source>Building the graph…</source>
-        <translation>Построение графа…</translation>
     </message>
     <message>
         <source>No components have been checked yet.</source>

@@ -740,10 +740,6 @@
         <translation>Граф зависимостей</translation>
     </message>
     <message>
-        <source>Component health on each node; arrows point to dependencies.</source>
-        <translation>Состояние компонентов на каждом узле; стрелки указывают на зависимости.</translation>
-    </message>
-    <message>
         <source>Legend</source>
         <translation>Легенда</translation>
     </message>
@@ -1669,36 +1665,8 @@
         <translation>Параметр ssh %2 не поддерживается. Уберите его или перенесите в конфигурацию SSH.</translation>
     </message>
     <message>
-        <source>root cause</source>
-        <translation>первопричина</translation>
-    </message>
-    <message>
-        <source>likely cause</source>
-        <translation>вероятная причина</translation>
-    </message>
-    <message>
-        <source>possible cause</source>
-        <translation>возможная причина</translation>
-    </message>
-    <message>
-        <source>on %1</source>
-        <translation>на %1</translation>
-    </message>
-    <message>
         <source>%1 more</source>
         <translation>ещё %1</translation>
-    </message>
-    <message>
-        <source>depends on</source>
-        <translation>зависит от</translation>
-    </message>
-    <message>
-        <source>path to root cause</source>
-        <translation>путь к первопричине</translation>
-    </message>
-    <message>
-        <source>blocked by %1</source>
-        <translation>заблокирован из-за %1</translation>
     </message>
     <message>
         <source>Not checked</source>
@@ -1939,6 +1907,54 @@
     <message>
         <source>Blocked</source>
         <translation>Заблокирован</translation>
+    </message>
+    <message>
+        <source>HOST</source>
+        <translation>ХОСТ</translation>
+    </message>
+    <message>
+        <source>RUNTIME</source>
+        <translation>СРЕДА ВЫПОЛНЕНИЯ</translation>
+    </message>
+    <message>
+        <source>CONTROL PLANE</source>
+        <translation>CONTROL PLANE</translation>
+    </message>
+    <message>
+        <source>NETWORKING</source>
+        <translation>СЕТЬ КЛАСТЕРА</translation>
+    </message>
+    <message>
+        <source>Required by</source>
+        <translation>Нужен для</translation>
+    </message>
+    <message>
+        <source>Not a dependency</source>
+        <translation>Не зависимость</translation>
+    </message>
+    <message>
+        <source>Break the cycle here</source>
+        <translation>Место разрыва цикла</translation>
+    </message>
+    <message>
+        <source>Failure path</source>
+        <translation>Путь сбоя</translation>
+    </message>
+    <message>
+        <source>This is not a deadlock</source>
+        <translation>Это не дедлок</translation>
+    </message>
+    <message>
+        <source>This is a deadlock</source>
+        <translation>Это дедлок</translation>
+    </message>
+    <message>
+        <source>All nodes (%1)</source>
+        <translation>Все узлы (%1)</translation>
+    </message>
+    <message>
+        <source>The state of each component. Arrows point from a dependency to its dependent.</source>
+        <translation>Состояние компонентов. Стрелки ведут от зависимости к зависящему от неё компоненту.</translation>
     </message>
 </context>
 </TS>

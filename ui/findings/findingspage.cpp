@@ -64,7 +64,7 @@ void FindingsPage::refresh()
 
 bool FindingsPage::isSettled() const
 {
-    return !m_view->graph()->view()->isLayingOut();
+    return true;
 }
 
 void FindingsPage::showNode(const QString &node)

@@ -308,12 +308,12 @@ void FindingsView::restoreState(const QByteArray &state)
     }
 }
 
-FindingsView::FindingsView(QWidget *parent, GraphLayoutRunner::Place place)
+FindingsView::FindingsView(QWidget *parent)
     : QWidget(parent),
       m_banner(new VerdictBanner),
       m_changes(new ChangesBar),
       m_proof(new EvidenceStrip),
-      m_graph(new GraphPanel(nullptr, std::move(place))),
+      m_graph(new GraphPanel),
       m_text(new Inspector),
       m_reasons(new Inspector),
       m_evidence(new EvidenceView),

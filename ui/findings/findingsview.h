@@ -10,7 +10,6 @@
 #include "findings/componentmenu.h"
 #include "findings/findingscontent.h"
 #include "findings/inspectorwriter.h"
-#include "graph/graphlayoutrunner.h"
 
 #include <QPointer>
 #include <QWidget>
@@ -38,7 +37,7 @@ class FindingsView : public QWidget {
     Q_OBJECT
 
 public:
-    explicit FindingsView(QWidget *parent = nullptr, GraphLayoutRunner::Place place = {});
+    explicit FindingsView(QWidget *parent = nullptr);
 
     void setContent(const FindingsContent &content, std::shared_ptr<const Phrases> phrases);
     /// Resets selection, filter, open views and scrolling for a new case.

@@ -1,5 +1,4 @@
 gordian_add_screen(graph
-    SOURCES graphaccessible.cpp graphcamera.cpp graphframe.cpp graphlistmodel.cpp graphpanel.cpp
-            graphlayoutrunner.cpp graphview.cpp graphnavigation.cpp
-    LINK gordian_report gordian_ui_shared
-    PRIVATE_LINK Qt6::Concurrent)
+    SOURCES componentstrip.cpp graphaccessible.cpp graphcamera.cpp graphlistmodel.cpp graphpanel.cpp
+            graphview.cpp graphnavigation.cpp
+    LINK gordian_report gordian_ui_shared)

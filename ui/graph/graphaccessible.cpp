@@ -97,7 +97,7 @@ public:
     QAccessibleInterface *childAt(int x, int y) const override
     {
         const QPointF scene = m_view->camera().toScene(m_view->mapFromGlobal(QPoint(x, y)));
-        const PictureVertex *vertex = m_view->picture().vertexAt(scene);
+        const GraphCard *vertex = m_view->picture().cardAt(scene);
         return vertex && !vertex->id.isEmpty() ? of(vertex->id) : nullptr;
     }
 

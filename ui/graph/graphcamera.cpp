@@ -27,6 +27,7 @@ void GraphCamera::fit(const QRectF &scene, const QRectF &room, qreal largest)
     const qreal wanted = std::min(room.width() / scene.width(), room.height() / scene.height());
     m_scale = std::clamp<qreal>(wanted, kMinScale, largest);
     anchor(scene.center(), room.center());
+    m_offset = m_offset.toPoint(); // keeps one-pixel borders sharp
 }
 
 void GraphCamera::reveal(const QRectF &box, const QSizeF &view, qreal margin)

@@ -14,7 +14,7 @@ namespace gordian::ui {
 
 class GraphCamera {
 public:
-    static constexpr qreal kMinScale = 0.02;
+    static constexpr qreal kMinScale = 0.1;
     static constexpr qreal kMaxScale = 4.0;
 
     qreal scale() const { return m_scale; }

@@ -29,12 +29,7 @@ void GraphListModel::setContent(const GraphContent &content)
 
 QModelIndex GraphListModel::indexOf(const QString &vertex) const
 {
-    for (int row = 0; row < m_content.boxes.size(); ++row) {
-        if (m_content.boxes[row].id == vertex) {
-            return index(row, 0);
-        }
-    }
-    return {};
+    return index(int(m_content.indexes.value(vertex, -1)), 0);
 }
 
 int GraphListModel::rowCount(const QModelIndex &parent) const
@@ -75,14 +70,16 @@ QVariant GraphListModel::data(const QModelIndex &index, int role) const
             return box.name;
         case NodeColumn:
             return m_content.nodeNames.value(box.node);
+        case VersionColumn:
+            return box.version;
         case StateColumn:
-            return box.cause ? box.note + QStringLiteral(", ") + m_content.words.of(*box.cause) : box.note;
+            return m_content.stateText(box);
         default:
             return dependsOnText(box);
         }
     case Qt::DecorationRole:
         return index.column() == ComponentColumn
-            ? QVariant(m_icons.of(box.health, QGuiApplication::palette()))
+            ? QVariant(m_icons.of(healthOf(box.state), QGuiApplication::palette()))
             : QVariant();
     case Qt::ToolTipRole:
         return QStringLiteral("<p>%1</p>").arg(box.description.toHtmlEscaped());
@@ -91,9 +88,9 @@ QVariant GraphListModel::data(const QModelIndex &index, int role) const
     case VertexRole:
         return box.id;
     case HealthRole:
-        return int(box.health);
+        return int(healthOf(box.state));
     case SortRole:
-        return index.column() == StateColumn ? QVariant((box.cause ? 0 : 10) + healthRank(box.health))
+        return index.column() == StateColumn ? QVariant(int(box.state) * 10 - box.step)
                                              : data(index, Qt::DisplayRole);
     default:
         return {};
@@ -110,6 +107,8 @@ QVariant GraphListModel::headerData(int section, Qt::Orientation orientation, in
         return tr("Component");
     case NodeColumn:
         return tr("Node");
+    case VersionColumn:
+        return tr("Version");
     case StateColumn:
         return tr("Status");
     default:

@@ -16,7 +16,7 @@ class GraphListModel : public QAbstractTableModel {
     Q_OBJECT
 
 public:
-    enum Columns { ComponentColumn, NodeColumn, StateColumn, DependsOnColumn, ColumnCount };
+    enum Columns { ComponentColumn, NodeColumn, VersionColumn, StateColumn, DependsOnColumn, ColumnCount };
     enum Roles { VertexRole = Qt::UserRole, HealthRole, SortRole };
 
     using QAbstractTableModel::QAbstractTableModel;

@@ -5,11 +5,12 @@
 
 #include "graph/graphlistmodel.h"
 #include "graph/graphview.h"
+#include "shared/labels.h"
 #include "shared/metrics.h"
+#include "shared/segmentedcontrol.h"
 #include "shared/theme.h"
 
 #include <QEvent>
-#include <QGridLayout>
 #include <QHBoxLayout>
 #include <QHeaderView>
 #include <QSortFilterProxyModel>
@@ -19,52 +20,61 @@
 
 namespace gordian::ui {
 
-GraphPanel::GraphPanel(QWidget *parent, GraphLayoutRunner::Place place)
+GraphPanel::GraphPanel(QWidget *parent)
     : QWidget(parent),
-      m_view(new GraphView(nullptr, std::move(place))),
+      m_view(new GraphView),
       m_list(new QTreeView),
       m_model(new GraphListModel(this)),
       m_sorted(new QSortFilterProxyModel(this)),
       m_stack(new QStackedWidget),
-      m_tools(new QWidget)
+      m_title(new TextLabel(FontRole::Strong)),
+      m_count(new TextLabel(FontRole::Small)),
+      m_zoom(new TextLabel(FontRole::Small)),
+      m_modes(new SegmentedControl({QStringLiteral("graphAsGraph"), QStringLiteral("graphAsList")}))
 {
-    buildTools();
     buildList();
     m_stack->addWidget(m_view);
     m_stack->addWidget(m_list);
-    // The tools overlay the top corners of the graph to save vertical space.
-    auto *layers = new QGridLayout(this);
-    layers->setContentsMargins(0, 0, 0, 0);
-    layers->addWidget(m_stack, 0, 0);
-    layers->addWidget(m_asList, 0, 0, Qt::AlignTop | Qt::AlignLeft);
-    layers->addWidget(m_tools, 0, 0, Qt::AlignTop | Qt::AlignRight);
-    m_asList->raise();
-    m_tools->raise();
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins({});
+    column->setSpacing(0);
+    column->addLayout(buildHeader());
+    column->addWidget(m_stack, 1);
     connectSignals();
     retranslate();
 }
 
-QToolButton *GraphPanel::addTool(const QString &name)
+QToolButton *GraphPanel::addTool(const QString &name, const QString &icon)
 {
     auto *button = new QToolButton;
     button->setObjectName(name);
     makeFlat(button);
-    button->setProperty("overlay", true);
+    useIcon(button, icon);
     return button;
 }
 
-void GraphPanel::buildTools()
+QLayout *GraphPanel::buildHeader()
 {
-    auto *row = new QHBoxLayout(m_tools);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(0);
-    m_asList = addTool(QStringLiteral("graphAsList"));
-    m_out = addTool(QStringLiteral("graphZoomOut"));
-    m_in = addTool(QStringLiteral("graphZoomIn"));
-    m_fit = addTool(QStringLiteral("graphFit"));
-    for (QToolButton *button : {m_out, m_in, m_fit}) {
-        row->addWidget(button);
+    m_out = addTool(QStringLiteral("graphZoomOut"), QStringLiteral("minus"));
+    m_in = addTool(QStringLiteral("graphZoomIn"), QStringLiteral("add"));
+    m_fit = addTool(QStringLiteral("graphFit"), QStringLiteral("fit"));
+    for (TextLabel *label : {m_title, m_count, m_zoom}) {
+        label->setWordWrap(false);
+        label->setMuted(label != m_title);
     }
+    m_count->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    m_zoom->setObjectName(QStringLiteral("graphZoom"));
+    m_zoom->setAlignment(Qt::AlignCenter);
+    auto *row = new QHBoxLayout;
+    row->setContentsMargins(kSpaceXl, 6, kSpaceMd, 6);
+    row->setSpacing(kSpaceXs);
+    row->addWidget(m_title);
+    row->addSpacing(kSpaceXs);
+    row->addWidget(m_count, 1);
+    for (QWidget *tool : std::initializer_list<QWidget *>{m_modes, m_out, m_zoom, m_in, m_fit}) {
+        row->addWidget(tool);
+    }
+    return row;
 }
 
 void GraphPanel::buildList()
@@ -81,6 +91,7 @@ void GraphPanel::buildList()
     m_list->setSortingEnabled(true);
     m_list->setFrameShape(QFrame::NoFrame);
     m_list->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
+    m_list->header()->setResizeContentsPrecision(0); // only the visible rows: there may be thousands
     m_list->sortByColumn(GraphListModel::StateColumn, Qt::AscendingOrder);
 }
 
@@ -89,8 +100,10 @@ void GraphPanel::connectSignals()
     connect(m_fit, &QToolButton::clicked, m_view, &GraphView::fit);
     connect(m_in, &QToolButton::clicked, m_view, &GraphView::zoomIn);
     connect(m_out, &QToolButton::clicked, m_view, &GraphView::zoomOut);
-    connect(m_asList, &QToolButton::clicked, this,
-            [this] { setMode(mode() == Mode::List ? Mode::Picture : Mode::List); });
+    connect(m_modes, &SegmentedControl::currentChanged, this, [this](int index) { setMode(Mode(index)); });
+    connect(m_view, &GraphView::listRequested, this, [this] { setMode(Mode::List); });
+    connect(m_view, &GraphView::viewChanged, this, &GraphPanel::updateHeader);
+    connect(m_view, &GraphView::cycleRequested, this, &GraphPanel::cycleRequested);
     connect(m_view, &GraphView::menuRequested, this, &GraphPanel::menuRequested);
     connect(m_list, &QWidget::customContextMenuRequested, this, [this](const QPoint &at) {
         emit menuRequested(m_list->indexAt(at).data(GraphListModel::VertexRole).toString(),
@@ -135,11 +148,11 @@ void GraphPanel::setMode(Mode mode)
     const bool list = mode == Mode::List;
     const bool hadFocus = m_stack->currentWidget()->hasFocus();
     m_stack->setCurrentWidget(list ? static_cast<QWidget *>(m_list) : m_view);
-    retranslate();
+    m_modes->setCurrent(int(mode));
     for (QToolButton *button : {m_fit, m_in, m_out}) {
-        button->setVisible(!list);
+        button->setEnabled(!list);
     }
-    m_stack->setContentsMargins(0, list ? m_asList->sizeHint().height() : 0, 0, 0);
+    m_stack->setContentsMargins(0, 0, 0, list ? kSpaceSm : 0); // clear of the panel's rounded corners
     if (list) {
         setCurrent(m_view->current());
     }
@@ -171,40 +184,35 @@ void GraphPanel::startFresh()
     m_view->startFresh();
 }
 
-void GraphPanel::measureTools()
+void GraphPanel::updateHeader()
 {
-    const int zooming = m_out->sizeHint().width() + m_in->sizeHint().width() + m_fit->sizeHint().width();
-    m_tools->setMinimumWidth(zooming); // as an overlay, they would keep the width of the previous language
-    m_view->setToolsSize(m_asList->sizeHint().expandedTo({zooming, 0}));
+    m_count->setText(tr("%n component(s)", nullptr, int(m_view->picture().cardOf.size())));
+    m_zoom->setText(QStringLiteral("%1%").arg(m_view->zoomPercent()));
 }
 
 void GraphPanel::changeEvent(QEvent *event)
 {
     if (event->type() == QEvent::LanguageChange) {
         retranslate();
-    } else if (event->type() == QEvent::FontChange || event->type() == QEvent::StyleChange) {
-        // Buttons get the event after their parent.
-        QMetaObject::invokeMethod(this, &GraphPanel::measureTools, Qt::QueuedConnection);
     }
     QWidget::changeEvent(event);
 }
 
 void GraphPanel::retranslate()
 {
-    const auto name = [](QToolButton *button, const QString &text, const QString &tip) {
-        button->setText(text);
+    const auto name = [](QToolButton *button, const QString &tip) {
         button->setToolTip(tip);
         button->setAccessibleName(tip);
     };
-    if (mode() == Mode::List) {
-        name(m_asList, tr("Graph"), tr("Show components as a graph"));
-    } else {
-        name(m_asList, tr("List"), tr("Show components as a list"));
-    }
-    name(m_fit, tr("Fit"), tr("Zoom to fit (0)"));
-    name(m_in, tr("+", "zoom in"), tr("Zoom in (+)"));
-    name(m_out, tr("−", "zoom out"), tr("Zoom out (−)"));
-    measureTools();
+    m_title->setText(tr("Dependencies"));
+    m_modes->setTexts({tr("Graph"), tr("List")});
+    name(m_fit, tr("Zoom to fit (0)"));
+    name(m_in, tr("Zoom in (+)"));
+    name(m_out, tr("Zoom out (−)"));
+    updateHeader();
+    m_view->setAccessibleName(tr("Component graph"));
+    m_view->setAccessibleDescription(tr("Home and the arrow keys select a component. Page Up and Page Down "
+                                        "switch nodes. D explains the dependency cycle."));
     m_list->setAccessibleName(tr("Component list"));
 }
 

@@ -5,13 +5,13 @@
 // The graph with its tools: fit, zoom, and a list of the same components. Syncs the graph and list selection.
 // Owned by the page that shows it; GUI thread.
 
-#include "graph/graphlayoutrunner.h"
+#include "graph/graphcontent.h"
 
 #include "report/phrases.h"
 
 #include <QWidget>
 
-class QLabel;
+class QLayout;
 class QSortFilterProxyModel;
 class QStackedWidget;
 class QToolButton;
@@ -21,7 +21,8 @@ namespace gordian::ui {
 
 class GraphListModel;
 class GraphView;
-struct GraphNames;
+class SegmentedControl;
+class TextLabel;
 
 class GraphPanel : public QWidget {
     Q_OBJECT
@@ -29,7 +30,7 @@ class GraphPanel : public QWidget {
 public:
     enum class Mode { Picture, List };
 
-    explicit GraphPanel(QWidget *parent = nullptr, GraphLayoutRunner::Place place = {});
+    explicit GraphPanel(QWidget *parent = nullptr);
 
     void setDiagnosis(const Diagnosis &diagnosis, const GraphNames &names, const Phrases &phrases);
     GraphView *view() const { return m_view; }
@@ -48,29 +49,32 @@ signals:
     void vertexActivated(const QString &vertex);
     /// By mouse or Menu key, in the graph or list. `vertex` is empty on the background.
     void menuRequested(const QString &vertex, const QPoint &globalPosition);
+    void cycleRequested(); ///< the deadlock callout was activated
 
 protected:
     void changeEvent(QEvent *event) override;
 
 private:
-    void buildTools();
+    QLayout *buildHeader();
     void buildList();
     void connectSignals();
     void retranslate();
-    void measureTools();
+    void updateHeader();
     void listCurrentChanged(const QModelIndex &index);
-    QToolButton *addTool(const QString &name);
+    QToolButton *addTool(const QString &name, const QString &icon);
 
     GraphView *m_view;
     QTreeView *m_list;
     GraphListModel *m_model;
     QSortFilterProxyModel *m_sorted;
     QStackedWidget *m_stack;
-    QWidget *m_tools;
+    TextLabel *m_title;
+    TextLabel *m_count;
+    TextLabel *m_zoom;
+    SegmentedControl *m_modes;
     QToolButton *m_fit = nullptr;
     QToolButton *m_in = nullptr;
     QToolButton *m_out = nullptr;
-    QToolButton *m_asList = nullptr;
 };
 
 } // namespace gordian::ui

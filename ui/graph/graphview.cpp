@@ -4,6 +4,8 @@
 
 #include "graph/graphaccessible.h"
 #include "report/graphpainter.h"
+#include "shared/colors.h"
+#include "shared/metrics.h"
 
 #include <QContextMenuEvent>
 #include <QGestureEvent>
@@ -22,17 +24,9 @@ namespace gordian::ui {
 
 namespace {
 
-constexpr qreal kFitMargin = 5;
 constexpr qreal kZoomStep = 1.25;
-constexpr qreal kMaxFitScale = 1.2; // times base scale: graph text then matches the UI text size
-constexpr qreal kMinReadableScale = 0.7; // of base scale
-
-/// The minimum readable scale of the graph; grows with the UI font.
-qreal naturalScale(const QFont &font)
-{
-    return std::max<qreal>(1, QFontInfo(font).pixelSize() / (kGraphTextSize * kMaxFitScale));
-}
-
+constexpr qreal kMinRegularScale = 0.9; // below it, the cards become compact
+constexpr qreal kMaxFitScale = 1.4;
 constexpr qreal kPanStep = 48;
 constexpr qreal kEdgeHitRadius = 5;
 constexpr int kDragThreshold = 4;
@@ -43,105 +37,112 @@ bool isPinchGesture(QEvent *event)
         && static_cast<QNativeGestureEvent *>(event)->gestureType() == Qt::ZoomNativeGesture;
 }
 
-QString sentenceOf(const GraphLine &line, const GraphContent &content)
+QString sentenceOf(const GraphArrow &arrow, const GraphPicture &picture)
 {
-    const QString sentence = line.kind == EdgeKind::Apparent
+    const QString sentence = arrow.kind == EdgeKind::Apparent
         ? GraphView::tr("%1 only appears to depend on %2. %3")
-        : line.kind == EdgeKind::Circular ? GraphView::tr("%1 depends on %2, creating a cycle. %3")
-        : line.isDependency               ? GraphView::tr("%1 depends on %2. %3")
-                                          : GraphView::tr("%1 is affected by %2. %3");
-    return sentence.arg(content.box(line.from)->name, content.box(line.to)->name, line.why).trimmed();
+        : arrow.kind == EdgeKind::Circular ? GraphView::tr("%1 depends on %2, creating a cycle. %3")
+        : arrow.isDependency               ? GraphView::tr("%1 depends on %2. %3")
+                                           : GraphView::tr("%1 is affected by %2. %3");
+    return sentence.arg(picture.cards.at(arrow.target).name, picture.cards.at(arrow.source).name, arrow.why)
+        .trimmed();
+}
+
+bool isOnCallout(const GraphPicture &picture, const QPointF &point)
+{
+    return picture.callout && picture.callout->box.contains(point);
+}
+
+QString toolTipAt(const GraphPicture &picture, const GraphEmphasis &emphasis, const QPointF &point)
+{
+    if (const GraphCard *card = picture.cardAt(point)) {
+        return card->description;
+    }
+    if (const NodeChip *chip = picture.chipAt(point)) {
+        return picture.content.nodesList(chip->group.nodes);
+    }
+    if (picture.callout && picture.callout->box.contains(point)) {
+        return sentenceOf(picture.arrows.at(picture.callout->arrow), picture);
+    }
+    for (const GraphArrow &arrow : picture.arrows) {
+        for (qsizetype i = 1; i < arrow.points.size() && emphasis.shows(picture, arrow); ++i) {
+            const QRectF span = QRectF(arrow.points.at(i - 1), arrow.points.at(i)).normalized();
+            if (span.marginsAdded(QMarginsF() + kEdgeHitRadius).contains(point)) {
+                return sentenceOf(arrow, picture);
+            }
+        }
+    }
+    return {};
+}
+
+QVector<GraphCard> cardsByPriority(const GraphPlan &plan)
+{
+    QVector<GraphCard> cards = plan.cards;
+    std::ranges::stable_sort(cards, hasHigherPriority);
+    return cards;
 }
 
 } // namespace
 
-GraphView::GraphView(QWidget *parent, GraphLayoutRunner::Place place)
-    : QWidget(parent),
-      m_layoutRunner(std::move(place))
+GraphView::GraphView(QWidget *parent) : QWidget(parent)
 {
     installGraphAccessibility();
     setFocusPolicy(Qt::NoFocus); // until there are items to navigate
     setMouseTracking(true);
     setMinimumSize(160, 120);
-    setAttribute(Qt::WA_OpaquePaintEvent);
+    setObjectName(QStringLiteral("graphView"));
     grabGesture(Qt::PinchGesture);
-    setAccessibleName(tr("Component graph"));
-    connect(&m_layoutRunner, &GraphLayoutRunner::placed, this, &GraphView::adopt);
 }
 
 void GraphView::setContent(const GraphContent &content)
 {
-    if (content == m_content) {
-        return;
-    }
-    m_content = content;
-    m_held.reset();
-    if (content.boxes.isEmpty()) {
-        m_layoutRunner.forget();
-        adopt({});
-        return;
-    }
-    m_layoutRunner.place(content);
-}
-
-void GraphView::adopt(const GraphPlan &plan)
-{
-    if (m_dragging) {
-        m_held = plan;
+    if (content == m_plan.content) {
         return;
     }
     // Keep the item the user moved to or hovers over in place.
-    const PictureVertex *middle = m_picture.vertexAt(m_camera.toScene(rect().center()));
-    const QString anchor = !m_hovered.isEmpty() ? m_hovered
-        : !m_current.isEmpty() || !middle       ? m_current
-                                                : middle->id;
+    const QString anchor = m_hovered.isEmpty() ? m_current : m_hovered;
     const QRectF before = screenBox(anchor);
-    if (!m_fitted && !m_opened) {
-        m_opened = m_picture.node;
-    }
-    m_plan = plan;
+    m_plan = planGraph(content, content.nodeNames.contains(m_plan.node) ? m_plan.node : QString());
+    m_widths = widthIn(font());
     compose();
-    setFocusPolicy(plan.tiles.isEmpty() ? Qt::NoFocus : Qt::StrongFocus);
+    setFocusPolicy(content.boxes.isEmpty() ? Qt::NoFocus : Qt::StrongFocus);
     const QRectF after = m_picture.placeOf(anchor);
     if ((!m_fitted || !m_hovered.isEmpty()) && !before.isNull() && !after.isNull()) {
         m_camera.anchor(after.center(), before.center());
     }
-    if (!plan.content.box(m_current)) {
+    if (!content.box(m_current)) {
         setCurrent({});
     }
 }
 
 void GraphView::compose()
 {
-    if (!m_widths || m_measuredFont != font()) {
-        m_measuredFont = font();
-        m_widths = widthIn(font());
-    }
-    const auto pictureAt = [this](qreal scale) {
-        const GraphViewport given{
-            room().size() / scale, m_widths,
-            m_tools.isEmpty() ? 0 : (width() - 2 * m_tools.width()) / (scale * kMaxFitScale)};
-        m_legendScale = scale;
-        return m_distance == Distance::Far                  ? tilesPicture(m_plan, given)
-            : m_opened && m_plan.sheets.contains(*m_opened) ? nodePicture(m_plan, *m_opened, given)
-                                                            : overviewPicture(m_plan, given);
+    const qreal natural = graphScaleFor(font());
+    Drawing legend{tokens(), m_widths};
+    m_legendHeight = drawLegend(legend, m_plan, 0, room().width() / natural) * natural;
+    const auto scaleAt = [&](GraphDensity density) {
+        const QSizeF least = minimumGraphSize(m_plan, density) * natural;
+        return std::min(room().width() / least.width(), room().height() / least.height());
     };
-    const qreal life = naturalScale(font());
-    m_picture = {pictureAt(life * kMaxFitScale), m_plan.content};
-    if (!m_picture.isSpacious) {
-        m_picture = {pictureAt(life), m_plan.content};
-    }
-    m_hoveredEdge = -1;
+    const qreal regular = scaleAt(GraphDensity::Regular);
+    const bool isRegular = regular >= kMinRegularScale || regular >= scaleAt(GraphDensity::Compact);
+    // Spare room widens the cards before it enlarges the text, which is sharpest at 100%.
+    const qreal scale = natural
+        * (regular > 1     ? std::clamp(std::floor(regular * 9.5) / 10, 1.0, kMaxFitScale)
+               : isRegular ? regular
+                           : std::min(scaleAt(GraphDensity::Compact), 1.0));
+    m_picture = layOutGraph(m_plan, room().size() / scale,
+                            isRegular ? GraphDensity::Regular : GraphDensity::Compact, m_widths);
     if (m_fitted) {
-        QRectF free = room();
-        free.setHeight(free.height() - (m_picture.size.height() - m_picture.body.height()) * m_legendScale);
-        // Tiles must stay readable: extra ones overflow below the view.
-        if (!m_picture.node) {
-            free.setHeight(std::max(free.height(), m_picture.body.height() * life));
-        }
-        m_camera.fit(m_picture.body, free, life * kMaxFitScale);
+        m_camera.fit(m_picture.body, room(), std::max(scale, GraphCamera::kMinScale));
     }
     update();
+    emit viewChanged();
+}
+
+int GraphView::zoomPercent() const
+{
+    return qRound(100 * m_camera.scale() / graphScaleFor(font()));
 }
 
 QRectF GraphView::screenBox(const QString &vertex) const
@@ -152,14 +153,14 @@ QRectF GraphView::screenBox(const QString &vertex) const
 
 void GraphView::setCurrent(const QString &vertex)
 {
-    const GraphBox *box = m_content.box(vertex);
-    if (box && box->isReached && !m_picture.ownBoxes().contains(vertex)) {
-        showGroup(box->node.isEmpty() ? m_plan.firstNode : box->node);
+    const GraphBox *box = m_plan.content.box(vertex);
+    if (box && box->isReached
+        && std::ranges::count(std::as_const(m_plan.cards), vertex, &GraphCard::id) == 0) {
+        showGroup(m_plan.content.path.contains(vertex) ? QString() : box->node);
     }
     const QRectF place = m_picture.placeOf(vertex);
-    if (!place.isNull() && !QRectF(0, 0, width(), legendTop()).contains(m_camera.toScreen(place))) {
-        m_fitted = false;
-        m_camera.reveal(place, QSizeF(width(), legendTop()), m_tools.height() + kFitMargin);
+    if (!m_fitted && !place.isNull() && !room().contains(m_camera.toScreen(place))) {
+        m_camera.reveal(place, QSizeF(width(), room().bottom()), kSpaceMd);
     }
     update();
     if (vertex != m_current) {
@@ -169,49 +170,29 @@ void GraphView::setCurrent(const QString &vertex)
     }
 }
 
-void GraphView::setToolsSize(const QSize &size)
-{
-    m_tools = size;
-    compose();
-}
-
-// Excludes the area under the tools in the top corners, if enough is left.
 QRectF GraphView::room() const
 {
-    const QRectF all = QRectF(rect()).adjusted(kFitMargin, kFitMargin, -kFitMargin, -kFitMargin);
-    const QRectF below = all.adjusted(0, std::max<qreal>(0, m_tools.height() - kFitMargin), 0, 0);
-    return below.height() > all.height() / 2 ? below : all;
+    return {kSpaceMd, 0, width() - 2.0 * kSpaceMd,
+            std::max(height() - m_legendHeight - kSpaceLg, height() / 2.0)};
 }
 
-qreal GraphView::legendTop() const
+void GraphView::fit()
 {
-    return room().bottom() - m_picture.legendBox.height() * m_legendScale - kFitMargin / 2;
-}
-
-void GraphView::setViewDistance(Distance distance)
-{
-    m_distance = distance;
     m_fitted = true;
     m_hovered.clear();
     compose();
 }
 
-void GraphView::fit()
-{
-    setViewDistance(Distance::Near);
-}
-
 void GraphView::showGroup(const QString &node)
 {
-    m_opened = node;
+    m_plan = planGraph(m_plan.content, node);
     fit();
 }
 
 void GraphView::startFresh()
 {
-    m_opened.reset();
     setCurrent({});
-    fit();
+    showGroup({});
 }
 
 void GraphView::zoomIn()
@@ -226,21 +207,9 @@ void GraphView::zoomOut()
 
 void GraphView::zoom(const QPointF &at, qreal factor)
 {
-    if (!m_picture.node && factor > 1 && !m_plan.sheets.isEmpty()) {
-        const PictureVertex *tile = m_picture.vertexAt(m_camera.toScene(at));
-        const bool isOverTile = tile && at != rect().center() && m_plan.sheets.contains(tile->node);
-        showGroup(isOverTile ? tile->node : m_opened.value_or(m_plan.firstNode));
-        return;
-    }
-    if (factor < 1 && m_plan.tiles.size() > 1
-        && m_camera.scale() * factor < kMinReadableScale * naturalScale(font())) {
-        setViewDistance(Distance::Far);
-        return;
-    }
-    m_fitted = false;
     m_camera.zoomAt(at, factor);
-    m_camera.clampToView(m_picture.body, size());
-    update();
+    pan({});
+    emit viewChanged();
 }
 
 void GraphView::pan(const QPointF &delta)
@@ -251,27 +220,26 @@ void GraphView::pan(const QPointF &delta)
     update();
 }
 
-void GraphView::paintEvent(QPaintEvent *event)
+void GraphView::paintEvent(QPaintEvent *)
 {
     QPainter painter(this);
-    painter.fillRect(event->rect(), palette().color(QPalette::Base));
-    if (m_plan.tiles.isEmpty()) {
-        painter.setPen(palette().color(QPalette::PlaceholderText));
-        const QString text = m_layoutRunner.isLayingOut() ? tr("Building the graph…")
-                                                          : tr("No components have been checked yet.");
-        painter.drawText(rect().adjusted(24, 24, -24, -24), Qt::AlignCenter | Qt::TextWordWrap, text);
+    Drawing graph{tokens(), m_widths};
+    if (m_plan.content.boxes.isEmpty()) {
+        painter.setPen(graph.colors.mutedText);
+        painter.drawText(rect().adjusted(24, 24, -24, -24), Qt::AlignCenter | Qt::TextWordWrap,
+                         tr("No components have been checked yet."));
         return;
     }
-    const GraphColors graphColors = graphColorsFor(palette());
+    const qreal natural = graphScaleFor(font());
+    Drawing legend = graph;
+    drawLegend(legend, m_plan, 0, room().width() / natural);
+    drawGraph(graph, m_picture, {m_current, m_hovered});
+    painter.setClipRect(QRectF(0, 0, width(), room().bottom() + kSpaceSm));
     painter.setTransform(m_camera.transform());
-    paintFigures(painter, bodyFigures(m_picture, {m_current, hasFocus(), m_hovered, m_hoveredEdge}),
-                 graphColors);
-    painter.resetTransform();
-    painter.fillRect(QRectF(0, legendTop(), width(), height()), palette().color(QPalette::Base));
-    painter.translate(room().center().x(), room().bottom());
-    painter.scale(m_legendScale, m_legendScale);
-    painter.translate(-m_picture.legendBox.center().x(), -m_picture.legendBox.bottom());
-    paintFigures(painter, legendFigures(m_picture), graphColors);
+    paintFigures(painter, graph.figures);
+    painter.setClipping(false);
+    painter.setTransform({natural, 0, 0, natural, room().left(), room().bottom() + kSpaceSm});
+    paintFigures(painter, legend.figures);
 }
 
 bool GraphView::event(QEvent *event)
@@ -297,10 +265,8 @@ bool GraphView::event(QEvent *event)
         m_fitted ? compose() : pan({});
         break;
     case QEvent::FontChange:
+        m_widths = widthIn(font());
         compose();
-        break;
-    case QEvent::LanguageChange:
-        setAccessibleName(tr("Component graph"));
         break;
     default:
         break;
@@ -317,6 +283,9 @@ void GraphView::wheelEvent(QWheelEvent *event)
 {
     if (event->modifiers() & Qt::ControlModifier) {
         zoom(event->position(), std::pow(1.0015, event->angleDelta().y()));
+    } else if (m_fitted) {
+        event->ignore(); // there is nothing to scroll to
+        return;
     } else if (!event->pixelDelta().isNull()) {
         pan(event->pixelDelta());
     } else {
@@ -330,7 +299,7 @@ void GraphView::mousePressEvent(QMouseEvent *event)
     m_pressed = m_last = event->position();
     // The first click may have opened another node: ignore the item now there.
     m_isDoubleClick = event->type() == QEvent::MouseButtonDblClick;
-    if (m_isDoubleClick && m_current.isEmpty() && m_distance == Distance::Near) {
+    if (m_isDoubleClick && m_current.isEmpty()) {
         fit();
     }
 }
@@ -356,23 +325,29 @@ void GraphView::mouseReleaseEvent(QMouseEvent *event)
     if (m_dragging) {
         m_dragging = false;
         unsetCursor();
-        if (m_held) {
-            adopt(*std::exchange(m_held, {}));
+    } else if (event->button() == Qt::LeftButton && !m_isDoubleClick
+               && event->position().y() <= room().bottom()) {
+        click(m_camera.toScene(event->position()));
+    }
+}
+
+void GraphView::click(const QPointF &at)
+{
+    const NodeChip *chip = m_picture.chipAt(at);
+    if (isOnCallout(m_picture, at)) {
+        emit cycleRequested();
+    } else if (chip && chip->kind == NodeChip::Kind::More) {
+        emit listRequested();
+    } else if (chip && chip->group.lead.isReached) {
+        showGroup(chip->group.nodes.value(0));
+        setCurrent({});
+    } else {
+        const GraphBox *hit = chip ? &chip->group.lead : m_picture.cardAt(at);
+        const QString vertex = hit ? hit->id : QString();
+        setCurrent(vertex);
+        if (!vertex.isEmpty()) {
+            emit vertexActivated(vertex);
         }
-        return;
-    }
-    if (event->button() != Qt::LeftButton || m_isDoubleClick || event->position().y() > legendTop()) {
-        return;
-    }
-    const PictureVertex *hit = m_picture.vertexAt(m_camera.toScene(event->position()));
-    const QString vertex = hit ? hit->id : QString();
-    if (hit && vertex.isEmpty()) {
-        setViewDistance(Distance::Far);
-        return;
-    }
-    setCurrent(vertex);
-    if (!vertex.isEmpty()) {
-        emit vertexActivated(vertex);
     }
 }
 
@@ -383,9 +358,9 @@ void GraphView::contextMenuEvent(QContextMenuEvent *event)
         emit menuRequested(m_current, mapToGlobal(box.isNull() ? rect().center() : box.center().toPoint()));
         return;
     }
-    const PictureVertex *hit = m_picture.vertexAt(m_camera.toScene(event->pos()));
+    const GraphCard *hit = m_picture.cardAt(m_camera.toScene(event->pos()));
     const QString vertex = hit ? hit->id : QString();
-    if (m_picture.ownBoxes().contains(vertex)) { // another node would open below the menu
+    if (hit) {
         setCurrent(vertex);
     }
     emit menuRequested(vertex, event->globalPos());
@@ -394,41 +369,36 @@ void GraphView::contextMenuEvent(QContextMenuEvent *event)
 void GraphView::hover(const QPointF &at)
 {
     const QPointF scene = m_camera.toScene(at);
-    const bool isOnPicture = at.y() <= legendTop();
-    const PictureVertex *hit = isOnPicture ? m_picture.vertexAt(scene) : nullptr;
-    const QString vertex = hit ? hit->id : QString();
-    const int edge = isOnPicture && !hit ? m_picture.edgeAt(scene, kEdgeHitRadius / m_camera.scale()) : -1;
-    setCursor(hit ? Qt::PointingHandCursor : Qt::ArrowCursor);
-    if (vertex != m_hovered || edge != m_hoveredEdge) {
+    const GraphCard *hit = at.y() <= room().bottom() ? m_picture.cardAt(scene) : nullptr;
+    setCursor(hit || m_picture.chipAt(scene) || isOnCallout(m_picture, scene) ? Qt::PointingHandCursor
+                                                                              : Qt::ArrowCursor);
+    if (const QString vertex = hit ? hit->id : QString(); vertex != m_hovered) {
         m_hovered = vertex;
-        m_hoveredEdge = edge;
         update();
     }
 }
 
 void GraphView::showToolTip(const QPoint &at, const QPoint &global)
 {
-    hover(at);
-    const PictureVertex *vertex = at.y() <= legendTop() ? m_picture.vertexAt(m_camera.toScene(at)) : nullptr;
-    if (!vertex && m_hoveredEdge < 0) {
+    const QString text = toolTipAt(m_picture, {m_current}, m_camera.toScene(at));
+    if (text.isEmpty() || at.y() > room().bottom()) {
         QToolTip::hideText();
         return;
     }
-    const QString text =
-        vertex ? vertex->description : sentenceOf(m_picture.edges.at(m_hoveredEdge), m_picture.content);
     // As rich text so that long reasons wrap; escaped, because names may come from a node.
     QToolTip::showText(global, QStringLiteral("<p>%1</p>").arg(text.toHtmlEscaped()), this);
 }
 
 void GraphView::switchNode(int by)
 {
-    const GraphBox *box = m_plan.content.box(m_current);
-    const std::optional<QString> node = box ? box->node : m_picture.node;
-    const auto here = std::find_if(m_plan.tiles.cbegin(), m_plan.tiles.cend(),
-                                   [&](const GraphTile &tile) { return tile.lead.node == node; });
-    const qsizetype next = here == m_plan.tiles.cend() ? 0 : here - m_plan.tiles.cbegin() + by;
-    if (next >= 0 && next < m_plan.tiles.size()) {
-        setCurrent(QString(m_plan.tiles.at(next).lead.id));
+    QVector<NodeGroup> views = m_plan.content.groups;
+    views.removeIf([](const NodeGroup &group) { return !group.lead.isReached; });
+    views.prepend({{QString()}, {}});
+    const auto here = std::ranges::find_if(
+        views, [&](const NodeGroup &group) { return group.nodes.contains(m_plan.node); });
+    if (const qsizetype next = here - views.begin() + by; next >= 0 && next < views.size()) {
+        showGroup(views.at(next).nodes.first());
+        setCurrent(views.at(next).lead.id);
     }
 }
 
@@ -448,7 +418,11 @@ bool GraphView::moveByKey(int key)
         pan(move->second);
         return true;
     }
-    const QString next = nearestNeighbor(m_picture.ownBoxes(), m_current, move->first);
+    QHash<QString, QRectF> boxes;
+    for (const GraphCard &card : std::as_const(m_picture.cards)) {
+        boxes.insert(card.id, card.box);
+    }
+    const QString next = nearestNeighbor(boxes, m_current, move->first);
     if (!next.isEmpty()) {
         setCurrent(next);
     }
@@ -479,7 +453,12 @@ void GraphView::keyPressEvent(QKeyEvent *event)
         switchNode(1);
         return;
     case Qt::Key_Home:
-        setCurrent(m_picture.content.byWeight().value(0));
+        setCurrent(cardsByPriority(m_plan).value(0).id);
+        return;
+    case Qt::Key_D:
+        if (m_picture.callout) {
+            emit cycleRequested();
+        }
         return;
     case Qt::Key_Return:
     case Qt::Key_Enter:
@@ -505,10 +484,9 @@ bool GraphView::focusNextPrevChild(bool next)
 {
     if (hasFocus()) {
         QStringList stops;
-        for (const QString &id : m_picture.content.byWeight()) {
-            const GraphBox *box = m_picture.content.box(id);
-            if (box && (box->cause || isFaulty(box->health))) {
-                stops << id;
+        for (const GraphCard &card : cardsByPriority(m_plan)) {
+            if (card.state <= ComponentState::Degraded) {
+                stops << card.id;
             }
         }
         const qsizetype at = stops.indexOf(m_current) + (next ? 1 : -1);

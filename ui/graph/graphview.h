@@ -2,15 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// The component graph, identical to the one in reports: the components of one node, a tile per node, and a
-// fixed legend. Until the user zooms or pans, it is rebuilt on each resize. Owned by its panel; GUI thread;
-// GraphLayoutRunner computes the plan.
+// The dependency graph, identical to the one in reports, with a fixed legend. It shows the cluster or one
+// node. Until the user zooms or pans, it is laid out again on each resize. Owned by its panel; GUI thread.
 
 #include "graph/graphcamera.h"
 #include "graph/graphcontent.h"
-#include "graph/graphframe.h"
-#include "graph/graphlayoutrunner.h"
 #include "graph/graphnavigation.h"
+#include "report/graphfigures.h"
 
 #include <QWidget>
 
@@ -20,17 +18,15 @@ class GraphView : public QWidget {
     Q_OBJECT
 
 public:
-    explicit GraphView(QWidget *parent = nullptr, GraphLayoutRunner::Place place = {});
+    explicit GraphView(QWidget *parent = nullptr);
 
     void setContent(const GraphContent &content);
-    const GraphFrame &picture() const { return m_picture; }
+    const GraphPicture &picture() const { return m_picture; }
     const GraphCamera &camera() const { return m_camera; }
     QString current() const { return m_current; }
-    bool isLayingOut() const { return m_layoutRunner.isLayingOut(); }
-    /// Its box, else the tile representing it.
+    int zoomPercent() const;
+    /// The card that stands for it, or else the chip of its node.
     QRectF screenBox(const QString &vertex) const;
-    /// How much of each upper corner is covered by tools: the graph is shown below them, its title between.
-    void setToolsSize(const QSize &size);
 
 public slots:
     /// Empty: none. Brings it into view, and opens its node.
@@ -39,7 +35,7 @@ public slots:
     void fit();
     void zoomIn();
     void zoomOut();
-    /// The components of `node` fill the view.
+    /// The components of `node` fill the view. Empty: all nodes.
     void showGroup(const QString &node);
     /// Resets to the initial state.
     void startFresh();
@@ -49,6 +45,9 @@ signals:
     void vertexActivated(const QString &vertex);
     /// `vertex` is empty on blank space.
     void menuRequested(const QString &vertex, const QPoint &globalPosition);
+    void cycleRequested(); ///< the callout was activated
+    void listRequested(); ///< for the nodes that have no chip
+    void viewChanged(); ///< the zoom or the cards
 
 protected:
     bool event(QEvent *event) override;
@@ -62,35 +61,23 @@ protected:
     bool focusNextPrevChild(bool next) override;
 
 private:
-    enum class Distance { Near, Far }; ///< Far shows only tiles
-
-    void adopt(const GraphPlan &plan);
     void compose();
-    void setViewDistance(Distance distance);
+    void click(const QPointF &at);
     void zoom(const QPointF &at, qreal factor);
     void pan(const QPointF &delta);
     void hover(const QPointF &at);
     void showToolTip(const QPoint &at, const QPoint &global);
     bool moveByKey(int key);
     void switchNode(int by);
-    QRectF room() const; ///< for graph and legend
-    qreal legendTop() const;
+    QRectF room() const; ///< above the legend
 
-    GraphLayoutRunner m_layoutRunner;
-    GraphContent m_content; ///< the newest; the plan's may be older
     GraphPlan m_plan;
-    std::optional<GraphPlan> m_held; ///< arrived during a drag
-    GraphFrame m_picture;
+    GraphPicture m_picture;
     GraphCamera m_camera;
-    TextWidth m_widths; ///< caches measurements
-    QFont m_measuredFont;
-    qreal m_legendScale = 1;
-    std::optional<QString> m_opened; ///< the requested node
-    Distance m_distance = Distance::Near;
+    TextWidth m_widths = estimatedWidth; ///< caches measurements
+    qreal m_legendHeight = 0;
     QString m_current;
     QString m_hovered;
-    int m_hoveredEdge = -1;
-    QSize m_tools{0, 0};
     QPointF m_pressed;
     QPointF m_last;
     bool m_dragging = false;
