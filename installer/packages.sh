@@ -9,7 +9,7 @@ GORDIAN_BUILD_PACKAGES="
     libgl-dev libegl-dev libvulkan-dev libxkbcommon-dev qt6-qpa-plugins fonts-dejavu-core fontconfig
     fonts-inter fonts-jetbrains-mono
     libssh-dev nlohmann-json3-dev libyaml-cpp-dev libtomlplusplus-dev libexpected-dev
-    qtkeychain-qt6-dev libre2-dev libssl-dev zlib1g-dev libsqlite3-dev libarchive-dev libdtl-dev libgraphviz-dev"
+    qtkeychain-qt6-dev libre2-dev libssl-dev zlib1g-dev libsqlite3-dev libarchive-dev libdtl-dev"
 GORDIAN_WINDOW_PACKAGES="xvfb xauth x11-utils"
 GORDIAN_TEST_PACKAGES="
     openssh-server openssh-client dash busybox sudo chromium nodejs npm poppler-utils procps iproute2 strace
@@ -17,7 +17,7 @@ GORDIAN_TEST_PACKAGES="
     ansible-core netcat-openbsd openssl etcd-server etcd-client"
 GORDIAN_DEB_PACKAGES="dpkg-dev file"
 GORDIAN_WINDOWS_PACKAGES="
-    g++-mingw-w64-x86-64-posix libz-mingw-w64-dev wine wine64 nsis zip icoutils librsvg2-bin osslsigncode bison flex tcl
+    g++-mingw-w64-x86-64-posix libz-mingw-w64-dev wine wine64 nsis zip icoutils librsvg2-bin osslsigncode tcl
     python3 unicode-data"
 GORDIAN_LINT_PACKAGES="python3-ruamel.yaml clang clang-tidy clang-format clazy shellcheck"
 # Debian 12 has KSyntaxHighlighting for Qt 5 only; installer/ksyntaxhighlighting builds it with these.

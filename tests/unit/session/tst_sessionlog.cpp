@@ -176,7 +176,7 @@ void TestSessionLog::listsEveryLibrary()
         QVERIFY2(!library.version.isEmpty(), qPrintable(library.name));
     }
     for (const char *name : {"Qt", "libssh", "OpenSSL", "SQLite", "zlib", "libarchive", "yaml-cpp", "toml++",
-                             "nlohmann/json", "RE2", "Graphviz", "QtKeychain"}) {
+                             "nlohmann/json", "RE2", "QtKeychain"}) {
         QVERIFY2(names.contains(QLatin1String(name)), name);
     }
     const SessionLog log;
