@@ -47,6 +47,20 @@ const Row Rows[] = {
     {W1, "host", "Machine", "Узел", Health::Healthy, ""},
 };
 
+void placeInLane(GraphVertex &vertex)
+{
+    for (const char *lane :
+         {"host host certificates time network firewall", "runtime runtime kubelet static-pods workloads",
+          "control-plane etcd apiserver controller-manager scheduler",
+          "networking - cni coredns kube-proxy"}) {
+        const QStringList words = QString::fromLatin1(lane).split(u' ');
+        if (const qsizetype at = words.lastIndexOf(vertex.component); at > 0) {
+            vertex.lane = words.first();
+            vertex.row = int(at) - 1;
+        }
+    }
+}
+
 } // namespace
 
 LocalizedText text(const char *en, const char *ru)
@@ -64,6 +78,7 @@ void addVertices(Diagnosis &into)
         vertex.id = row.node + QLatin1Char('/') + vertex.component;
         vertex.name = text(row.en, row.ru);
         vertex.health = row.health;
+        placeInLane(vertex);
         vertex.blockedBy = QString::fromLatin1(row.blockedBy);
         vertex.reason = row.health != Health::Unknown ? UnknownReason::None
             : row.node == W1                          ? UnknownReason::NotPermitted

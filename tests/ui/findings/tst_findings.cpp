@@ -50,8 +50,7 @@ private:
         view->setContent(content, m_english);
         view->show();
         view->activateWindow();
-        if (!QTest::qWaitForWindowExposed(view.get())
-            || !QTest::qWaitFor([&] { return !view->graph()->view()->isLayingOut(); }, 20'000)) {
+        if (!QTest::qWaitForWindowExposed(view.get())) {
             return nullptr;
         }
         return view;

@@ -1,4 +1,8 @@
-gordian_add_test(ui tst_graph
-    SOURCES tst_graph.cpp graphsample.cpp
-    LINK gordian_test_findings_sample gordian_ui_graph gordian_test_fixtures gordian_diagnose gordian_pluginhost
-         gordian_plugins)
+add_library(gordian_test_graph_sample STATIC graphsample.cpp)
+gordian_use_headers(gordian_test_graph_sample core)
+target_include_directories(gordian_test_graph_sample PUBLIC ${CMAKE_SOURCE_DIR}/tests)
+target_link_libraries(gordian_test_graph_sample PUBLIC gordian_knowledge)
+
+set(graph_libraries gordian_test_graph_sample gordian_ui_graph gordian_test_fixtures gordian_diagnose gordian_pluginhost gordian_plugins)
+gordian_add_test(ui tst_graph LINK ${graph_libraries})
+gordian_add_test(ui tst_componentstate LINK ${graph_libraries})

@@ -2,12 +2,38 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "ui/graph/graphsample.h"
 
-#include "ui/findings/sample.h"
-#include "ui/findings/sampleparts.h"
-
 #include <algorithm>
 
 namespace gordian::test {
+
+namespace {
+
+LocalizedText text(const char *english, const char *russian)
+{
+    return {{{latin("en"), QString::fromUtf8(english)}, {latin("ru"), QString::fromUtf8(russian)}}, {}};
+}
+
+} // namespace
+
+QString latin(const char *text)
+{
+    return QString::fromLatin1(text);
+}
+
+GraphVertex &vertex(Diagnosis &diagnosis, const QString &id)
+{
+    return *std::ranges::find(diagnosis.vertices, id, &GraphVertex::id);
+}
+
+void failBecauseOf(Diagnosis &diagnosis, const QString &id, const QString &blocker)
+{
+    GraphVertex &failing = vertex(diagnosis, id);
+    failing.health = Health::Blocked;
+    failing.blockedBy = blocker;
+    diagnosis.findings.append(
+        {failing.component, failing.node, failing.component, Health::Failed, {}, {}, {}, {}});
+    diagnosis.causes.first().explains.append(id);
+}
 
 Diagnosis healthyCluster(const KnowledgeBase &knowledge, int nodes)
 {
@@ -25,7 +51,19 @@ Diagnosis healthyCluster(const KnowledgeBase &knowledge, int nodes)
                 continue;
             }
             const QString id = node + u'/' + component.id;
-            made.vertices.append({id, node, component.id, component.name, Health::Healthy, {}, {}, {}});
+            made.vertices.append({id,
+                                  node,
+                                  component.id,
+                                  component.name,
+                                  Health::Healthy,
+                                  {},
+                                  {},
+                                  {},
+                                  latin(component.card.versionFacts.isEmpty() ? "" : "1.34.1"),
+                                  {},
+                                  component.card.icon,
+                                  component.card.lane,
+                                  component.card.row});
             for (const Need &need : component.needs) {
                 const QString where = controlPlaneIds.contains(need.component) ? latin("cp1") : node;
                 made.edges.append({id, where + u'/' + need.component, EdgeKind::Needs, need.why});
@@ -39,16 +77,27 @@ Diagnosis brokenCluster(const KnowledgeBase &knowledge, int nodes)
 {
     Diagnosis made = healthyCluster(knowledge, nodes);
     made.overall = Overall::Failures;
-    CauseVerdict cause = scenarioContent().diagnosis.causes.constFirst();
+    CauseVerdict cause;
+    cause.id = latin("cgroup-driver");
+    cause.component = latin("runtime");
+    cause.confidence = Confidence::Confirmed;
     cause.node = latin("cp1");
     made.causes = {cause};
     vertex(made, latin("cp1/runtime")).health = Health::Failed;
     vertex(made, latin("cp1/runtime")).causes = QStringList{cause.id};
-    block(made, latin("cp1/etcd"), latin("cp1/runtime"));
-    block(made, latin("cp1/apiserver"), latin("cp1/etcd"));
-    block(made, latin("cp1/cni"), latin("cp1/runtime"));
+    failBecauseOf(made, latin("cp1/etcd"), latin("cp1/runtime"));
+    failBecauseOf(made, latin("cp1/apiserver"), latin("cp1/etcd"));
+    failBecauseOf(made, latin("cp1/cni"), latin("cp1/runtime"));
+    vertex(made, latin("cp1/runtime")).name = text("containerd", "containerd");
+    vertex(made, latin("cp1/runtime")).status =
+        text("Running · driver: cgroupfs", "Работает · драйвер cgroupfs");
+    for (const char *id : {"cp1/etcd", "cp1/apiserver"}) {
+        vertex(made, latin(id)).isDown = true;
+        vertex(made, latin(id)).status =
+            text("CrashLoopBackOff · 7 restarts", "CrashLoopBackOff · рестартов: 7");
+    }
     for (int worker = 1; worker < std::min(nodes, 3); ++worker) {
-        block(made, latin("w%1/cni").arg(worker), latin("cp1/apiserver"));
+        failBecauseOf(made, latin("w%1/cni").arg(worker), latin("cp1/apiserver"));
     }
     made.edges.append({latin("cp1/apiserver"), latin("cp1/cni"), EdgeKind::Apparent,
                        text("Not a dependency: the API server uses the host network and does not need CNI",

@@ -9,6 +9,11 @@
 
 namespace gordian::test {
 
+QString latin(const char *text);
+GraphVertex &vertex(Diagnosis &diagnosis, const QString &id);
+/// Adds a failed check that the first cause explains.
+void failBecauseOf(Diagnosis &diagnosis, const QString &id, const QString &blocker);
+
 /// "cp1" and the workers "w1", "w2" ..., all healthy.
 Diagnosis healthyCluster(const KnowledgeBase &knowledge, int nodes);
 /// The runtime of cp1 is the confirmed cause. Its kubelet and static pods look healthy; etcd, the API server

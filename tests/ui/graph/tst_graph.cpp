@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "diagnose/diagnose.h"
+#include "graph/componentstrip.h"
 #include "graph/graphcamera.h"
 #include "graph/graphlistmodel.h"
 #include "graph/graphpanel.h"
@@ -11,20 +12,15 @@
 #include "report/report.h"
 #include "report/reportcontext.h"
 #include "shared/colors.h"
-#include "shared/healthstyle.h"
 #include "shared/theme.h"
 #include "support/casefixture.h"
 #include "support/sourcetree.h"
-#include "ui/findings/sample.h"
-#include "ui/findings/sampleparts.h"
 #include "ui/graph/graphsample.h"
 
 #include <QAbstractItemModelTester>
 #include <QAccessible>
 #include <QContextMenuEvent>
 #include <QDir>
-#include <QPainterPathStroker>
-#include <QSemaphore>
 #include <QSignalSpy>
 #include <QTest>
 #include <QToolButton>
@@ -37,63 +33,59 @@ using test::latin;
 
 namespace {
 
-const QString Runtime = QStringLiteral("cp-1/runtime");
 const QString Cause = QStringLiteral("cp1/runtime");
 // Graph area next to the findings in 1024x700 and 1440x900 windows.
-constexpr QSize kSmallViewport(500, 330);
-constexpr QSize kLargeViewport(850, 480);
+constexpr QSize kSmallViewport(966, 380);
+constexpr QSize kLargeViewport(1010, 560);
 
-bool settles(GraphView *view)
+/// The cards along the failure path, from the cause.
+QString highlightedPath(const GraphPicture &picture, const QString &start = Cause)
 {
-    return QTest::qWaitFor([view] { return !view->isLayingOut(); }, 20'000);
-}
-
-const PictureVertex *vertexById(const QVector<PictureVertex> &all, const QString &id)
-{
-    const auto found =
-        std::find_if(all.cbegin(), all.cend(), [&](const PictureVertex &each) { return each.id == id; });
-    return found == all.cend() ? nullptr : &*found;
-}
-
-/// Vertices reached from `id` along the colored edges, in order.
-QStringList highlightedPath(const GraphPicture &picture, const QString &id)
-{
-    QStringList way{id};
-    for (qsizetype step = 0; step < way.size(); ++step) {
-        for (const PictureEdge &edge : picture.edges) {
-            const QString to = picture.vertices.at(edge.toVertex).id;
-            if (edge.isOnFaultPath && picture.vertices.at(edge.fromVertex).id == way.at(step)
-                && !way.contains(to)) {
-                way.append(to);
-            }
+    for (const GraphArrow &arrow : picture.arrows) {
+        if (arrow.role == GraphArrow::Role::Path && picture.cards.at(arrow.source).id == start) {
+            return start + u' ' + highlightedPath(picture, picture.cards.at(arrow.target).id);
         }
     }
-    return way;
+    return start;
 }
 
-QStringList edgesOf(const GraphPicture &picture)
+QStringList textsOf(const GraphPicture &picture, const TextWidth &widthOf = widthIn({}))
 {
-    QStringList reportedInfo;
-    for (const PictureEdge &edge : picture.edges) {
-        reportedInfo.append(
-            latin("%1>%2 %3%4").arg(edge.from, edge.to).arg(int(edge.kind)).arg(edge.isOnFaultPath));
+    Drawing drawing{lightTokens(), widthOf};
+    drawGraphWithLegend(drawing, picture);
+    QStringList texts;
+    for (const Figure &figure : std::as_const(drawing.figures)) {
+        texts.append(figure.text);
     }
-    return reportedInfo;
+    texts.removeAll(QString());
+    return texts;
 }
 
-QStringList legendOf(const GraphPicture &picture)
+QVector<QRectF> segmentsOf(const GraphArrow &arrow)
 {
-    QStringList reportedInfo;
-    for (const LegendEntry &entry : picture.legend) {
-        reportedInfo.append(entry.text.simplified());
+    QVector<QRectF> segments;
+    for (qsizetype i = 1; i < arrow.points.size(); ++i) {
+        segments.append(
+            QRectF(arrow.points.at(i - 1), arrow.points.at(i)).normalized().adjusted(-1, -1, 1, 1));
     }
-    return reportedInfo;
+    return segments;
 }
 
-QPoint middleOf(const GraphView *view, const PictureEdge &edge)
+bool arrowsAvoidCards(const GraphPicture &picture)
 {
-    const QPointF at = view->camera().toScreen(curveOf(edge.spline).pointAtPercent(0.3));
-    return {int(at.x()), int(at.y())};
+    return std::ranges::all_of(picture.arrows, [&](const GraphArrow &arrow) {
+        return arrow.points.size() >= 2
+            && std::ranges::none_of(segmentsOf(arrow), [&](const QRectF &segment) {
+                   return std::ranges::any_of(picture.cards, [&](const GraphCard &card) {
+                       return card.box.adjusted(2, 2, -2, -2).intersects(segment);
+                   });
+               });
+    });
+}
+
+GraphCard cardFor(const GraphPicture &picture, const char *vertex)
+{
+    return picture.cards.value(picture.cardOf.value(latin(vertex), -1));
 }
 
 bool fitsInViewport(const GraphView *view)
@@ -106,9 +98,9 @@ void click(GraphPanel &panel, const char *button)
     QTest::mouseClick(panel.findChild<QToolButton *>(latin(button)), Qt::LeftButton);
 }
 
-void click(GraphView *view, const PictureVertex &shown)
+void click(GraphView *view, const QRectF &box)
 {
-    QTest::mouseClick(view, Qt::LeftButton, {}, view->camera().toScreen(shown.box.center()).toPoint());
+    QTest::mouseClick(view, Qt::LeftButton, {}, view->camera().toScreen(box.center()).toPoint());
 }
 
 } // namespace
@@ -145,7 +137,7 @@ private:
         view->resize(900, 600);
         view->setContent(contentOf(diagnosis));
         view->show();
-        return QTest::qWaitForWindowExposed(view.get()) && settles(view.get()) ? std::move(view) : nullptr;
+        return QTest::qWaitForWindowExposed(view.get()) ? std::move(view) : nullptr;
     }
 
     std::unique_ptr<GraphPanel> shownPanel(const Diagnosis &diagnosis, QSize size,
@@ -155,8 +147,7 @@ private:
         panel->resize(size);
         panel->setDiagnosis(diagnosis, {}, Phrases(latin(language)));
         panel->show();
-        return QTest::qWaitForWindowExposed(panel.get()) && settles(panel->view()) ? std::move(panel)
-                                                                                   : nullptr;
+        return QTest::qWaitForWindowExposed(panel.get()) ? std::move(panel) : nullptr;
     }
 
     static void addSizesAndClusters()
@@ -165,7 +156,7 @@ private:
         QTest::addColumn<int>("nodes");
         QTest::addColumn<QByteArray>("language");
         for (const QSize viewport : {kSmallViewport, kLargeViewport}) {
-            for (const int nodes : {1, 2, 10, 20}) {
+            for (const int nodes : {1, 2, 20, 200}) {
                 for (const char *language : {"en", "ru"}) {
                     QTest::addRow("%d-%d-%s", viewport.width(), nodes, language)
                         << viewport << nodes << QByteArray(language);
@@ -180,12 +171,11 @@ private slots:
 
     void contentNamesTheBlocker()
     {
-        const GraphContent content = contentOf(test::scenarioContent().diagnosis);
-        QCOMPARE(content.box(QStringLiteral("cp-1/etcd"))->note, QStringLiteral("blocked by containerd"));
-        QCOMPARE(content.box(QStringLiteral("w-1/cni"))->note,
-                 QStringLiteral("blocked by kube-apiserver on cp-1"));
-        QCOMPARE(content.box(Runtime)->description, latin("containerd on cp-1: failed (root cause)"));
-        QCOMPARE(content.byWeight().first(), Runtime);
+        const GraphContent content = contentOf(broken(2));
+        QCOMPARE(content.box(latin("w1/cni"))->description,
+                 latin("Pod network (CNI) on w1: Blocked, Needs kube-apiserver"));
+        QVERIFY(content.box(Cause)->description.startsWith(latin("containerd 1.34.1 on cp1: Root cause")));
+        QCOMPARE(content.byWeight().first(), Cause);
     }
 
     void aNewCaseStartsFresh_data()
@@ -206,7 +196,6 @@ private slots:
         click(*panel, button);
         panel->startFresh();
         panel->setDiagnosis(broken(2), {}, m_english);
-        QVERIFY(settles(panel->view()));
         QCOMPARE(panel->mode(), GraphPanel::Mode::Picture);
         QVERIFY(panel->view()->current().isEmpty());
         QVERIFY(!panel->list()->currentIndex().isValid());
@@ -220,42 +209,35 @@ private slots:
         click(*panel, "graphFit");
         panel->setCurrent(latin("cp1/host"));
         panel->resize(kSmallViewport);
-        QTRY_COMPARE(panel->view()->size(), kSmallViewport);
+        QTRY_COMPARE(panel->view()->width(), kSmallViewport.width());
         QVERIFY(fitsInViewport(panel->view()));
         click(*panel, "graphZoomIn");
         const qreal chosen = panel->view()->camera().scale();
         panel->resize(kLargeViewport);
-        QTRY_COMPARE(panel->view()->size(), kLargeViewport);
+        QTRY_COMPARE(panel->view()->width(), kLargeViewport.width());
         QCOMPARE(panel->view()->camera().scale(), chosen);
     }
 
-    void edgesContrastWithBackground()
+    void edgesAndTextContrastWithBackground()
     {
-        for (const ThemeChoice choice : {ThemeChoice::Light, ThemeChoice::Dark}) {
-            m_theme.setChoice(choice);
-            const auto view = shownView(broken(1));
-            QVERIFY(view);
-            const GraphColors reportColors = choice == ThemeChoice::Light ? lightColors() : darkColors();
-            for (const GraphColors &graphColors : {graphColorsFor(view->palette()), reportColors}) {
-                const auto against = [&](Ink ink, Ink ground) {
-                    return contrast(QColor(graphColors.at(size_t(ink))),
-                                    QColor(graphColors.at(size_t(ground))));
-                };
-                for (const Figure &figure : bodyFigures(view->picture())) {
-                    QVERIFY(figure.form != Figure::Form::Curve
-                            || against(figure.line, Ink::Background) >= kShapeContrast);
+        const GraphPicture picture =
+            layOutGraph(planGraph(contentOf(withFaults(20))), kLargeViewport, GraphDensity::Regular);
+        for (const DesignTokens &colors : {lightTokens(), darkTokens()}) {
+            QVERIFY(contrast(colors.stroke, colors.sunken) >= kShapeContrast);
+            Drawing drawing{colors};
+            drawGraphWithLegend(drawing, picture);
+            for (qsizetype i = 0; i < drawing.figures.size(); ++i) {
+                const Figure &text = drawing.figures.at(i);
+                QColor ground = colors.panel;
+                for (const Figure &below : drawing.figures.first(i)) {
+                    if (below.form == Figure::Form::Box && below.fill.isValid()
+                        && below.box.contains(text.box.center())) {
+                        ground = below.fill;
+                    }
                 }
-                for (const Ink words : {Ink::Text, Ink::Unknown, Ink::Degraded}) {
-                    QVERIFY(against(words, Ink::Background) >= kTextContrast);
-                }
-                QVERIFY(against(Ink::Degraded, Ink::DegradedBackground) >= kTextContrast);
-                QVERIFY(against(Ink::Failed, Ink::FailedBackground) >= kTextContrast);
-                QVERIFY(against(Ink::Blocked, Ink::BlockedBackground) >= kTextContrast);
+                QVERIFY2(text.text.isEmpty() || contrast(text.fill, ground) >= kTextContrast,
+                         qPrintable(text.text));
             }
-            QCOMPARE(QColor(reportColors.at(size_t(Ink::Blocked))).rgb(),
-                     healthColor(Health::Blocked, view->palette()).rgb());
-            QCOMPARE(QColor(reportColors.at(size_t(Ink::Failed))).rgb(),
-                     healthColor(Health::Failed, view->palette()).rgb());
         }
     }
 
@@ -268,58 +250,38 @@ private slots:
         const auto panel = shownPanel(withFaults(nodes), viewport, language);
         QVERIFY(panel);
         const GraphView *view = panel->view();
-        const GraphFrame &picture = view->picture();
-        QVERIFY2(view->camera().scale() * kGraphTextSize >= 11, QByteArray::number(view->camera().scale()));
+        const GraphPicture &picture = view->picture();
+        QVERIFY2(view->zoomPercent() >= 90, QByteArray::number(view->zoomPercent()));
         QVERIFY(fitsInViewport(view));
-        const PictureVertex *cause = vertexById(picture.vertices + picture.tiles, Cause);
-        QVERIFY(cause && cause->cause);
-        // Only the longest labels in the smallest area fall back to tiles.
-        QVERIFY(picture.node || (viewport == kSmallViewport && nodes > 1 && language == "ru"));
-        const TextWidth widthOf = widthIn(view->font());
-        for (const PictureVertex &shown : picture.vertices + picture.tiles) {
-            const double words = std::max(widestLine(shown.name, shown.weight, widthOf),
-                                          widestLine(shown.note, TextWeight::Plain, widthOf));
-            QVERIFY2(kTextIndent + words <= shown.box.width(), qPrintable(shown.name));
-            QVERIFY(heightOfLines(shown.name) + heightOfLines(shown.note) <= shown.box.height());
-        }
+        QVERIFY(arrowsAvoidCards(picture));
+        QCOMPARE(cardFor(picture, "cp1/runtime").state, ComponentState::RootCause);
+        QCOMPARE(textsOf(picture).filter(QStringLiteral("…")).join(u'|'), QString());
     }
 
-    void noLabelIsCutOff()
+    void longNameIsElidedButDescribedInFull()
     {
         Diagnosis diagnosis = broken(1);
         const QString name = latin("ip-10-0-113-201.eu-central-1.compute.internal-and-then-some");
-        test::vertex(diagnosis, latin("cp1/etcd")).name = test::text(qPrintable(name), "");
-        diagnosis.edges.last().why = test::text(QByteArray("Not real: it is a long story. ").repeated(5), "");
-        const auto panel = shownPanel(diagnosis, kSmallViewport);
-        QVERIFY(panel);
-        const GraphFrame &picture = panel->view()->picture();
-        QCOMPARE(QString(vertexById(picture.vertices, latin("cp1/etcd"))->name).remove(u'\n'), name);
-        QCOMPARE(legendOf(picture).last(), diagnosis.edges.last().why.in(latin("en")).trimmed());
-        QVERIFY(picture.legendBox.width() <= kSmallViewport.width());
+        test::vertex(diagnosis, latin("cp1/etcd")).name = {{{latin("en"), name}}, {}};
+        const auto view = shownView(diagnosis);
+        QVERIFY(view);
+        QVERIFY(textsOf(view->picture()).filter(name.left(10)).value(0).endsWith(u'…'));
+        QVERIFY(cardFor(view->picture(), "cp1/etcd").description.contains(name));
     }
 
-    void onlyNecessaryEdgesAreDrawn()
+    void minorEdgesAppearOnSelection()
     {
-        const auto view = shownView(test::healthyCluster(m_plugins.knowledge(), 1));
-        QVERIFY(view);
-        const GraphFrame &picture = view->picture();
-        const auto isReachableWithout = [&](const GraphLine &line, const PictureEdge *without) {
-            QStringList reached{line.from};
-            for (qsizetype at = 0; at < reached.size(); ++at) {
-                for (const PictureEdge &edge : picture.edges) {
-                    if (&edge != without && edge.from == reached.at(at) && !reached.contains(edge.to)) {
-                        reached.append(edge.to);
-                    }
-                }
+        const GraphPlan plan = planGraph(contentOf(test::healthyCluster(m_plugins.knowledge(), 1)));
+        QCOMPARE(plan.arrows.size(), plan.content.lines.size());
+        QStringList shown;
+        for (const GraphArrow &arrow : plan.arrows) {
+            const GraphCard &target = plan.cards.at(arrow.target);
+            QVERIFY(GraphEmphasis{target.id}.shows(plan, arrow));
+            if (GraphEmphasis().shows(plan, arrow) && target.component == u"apiserver") {
+                shown << plan.cards.at(arrow.source).component;
             }
-            return reached.contains(line.to);
-        };
-        for (const GraphLine &need : picture.content.lines) {
-            QVERIFY2(isReachableWithout(need, nullptr), qPrintable(need.from + need.to));
         }
-        for (const PictureEdge &edge : picture.edges) {
-            QVERIFY2(!isReachableWithout(edge, &edge), qPrintable(edge.from + edge.to));
-        }
+        QCOMPARE(shown, QStringList{latin("etcd")});
     }
 
     void windowAndReportShowTheSamePicture()
@@ -327,27 +289,29 @@ private slots:
         const Diagnosis diagnosis = broken(2);
         const auto panel = shownPanel(diagnosis, kLargeViewport);
         QVERIFY(panel);
-        const GraphFrame &inWindow = panel->view()->picture();
+        const GraphPicture &inWindow = panel->view()->picture();
         const Case investigated;
         const ReportInput input{investigated, diagnosis, m_plugins.knowledge()};
         const ReportOptions options;
         const GraphPicture inReport = graphPicture(ReportContext(input, options));
-        QCOMPARE(edgesOf(inReport), edgesOf(inWindow));
-        QCOMPARE(legendOf(inReport), legendOf(inWindow));
-        QCOMPARE(legendOf(inWindow).join(u'|'),
-                 latin("failed|blocked|healthy|depends on|path to root cause|")
-                     + diagnosis.edges.last().why.in(latin("en")));
-        const PictureEdge &reportEdge = inReport.edges.last();
-        const QPointF there =
-            curveOf(reportEdge.spline).pointAtPercent(0.3) + QPointF(kFigureOverhang, kFigureOverhang);
-        const QColor causePathColor =
-            panel->view()->grab().toImage().pixelColor(middleOf(panel->view(), inWindow.edges.last()));
-        QCOMPARE(paintGraph(inReport, 2).pixelColor((2 * there).toPoint()), causePathColor);
+        QCOMPARE(highlightedPath(inReport), highlightedPath(inWindow));
+        const QPointF inside(100, 6);
+        const QColor solid = lightTokens().rootCause;
+        QCOMPARE(panel->view()->grab().toImage().pixelColor(
+                     (panel->view()->screenBox(Cause).topLeft() + inside).toPoint()),
+                 solid);
+        QCOMPARE(paintGraph(inReport, 1).pixelColor((inReport.placeOf(Cause).topLeft() + inside).toPoint()),
+                 solid);
         const QString page = QString::fromUtf8(renderHtml(input, options));
-        QVERIFY(page.contains(latin(".s%1{stroke:%2}").arg(int(Ink::Blocked)).arg(causePathColor.name())));
-        for (const PictureVertex &shown : inReport.vertices + inReport.tiles) {
-            QVERIFY(page.contains(shown.name.section(u'\n', 0, 0) + latin("</text>")));
+        QVERIFY(page.contains(latin("fill:") + solid.name()));
+        for (const GraphCard &card : inWindow.cards) {
+            QVERIFY2(page.contains(card.name + latin("</text>"))
+                         && page.contains(card.status + latin("</text>")),
+                     qPrintable(card.id));
         }
+        const GraphPicture phone = layOutGraph(planGraph(inWindow.content), {330, 0}, GraphDensity::Stacked);
+        QCOMPARE(phone.body.width(), 330);
+        QVERIFY(arrowsAvoidCards(phone));
     }
 
     void theReportsPictureTakesAThirdOrHalfOfAPage()
@@ -361,52 +325,51 @@ private slots:
                 ReportOptions options;
                 options.language = latin(language);
                 const GraphPicture picture = graphPicture(ReportContext(input, options));
-                QVERIFY(vertexById(picture.vertices, Cause));
-                QVERIFY(picture.size.width() <= kA4TextArea.width());
-                QVERIFY(picture.size.height() <= kA4TextArea.height() / (nodes == 1 ? 3 : 2));
+                QVERIFY(picture.cardOf.contains(Cause));
+                const QSizeF printed =
+                    QSizeF(paintGraph(picture, 1).size()).scaled(kA4TextArea, Qt::KeepAspectRatio);
+                QVERIFY(printed.height() <= kA4TextArea.height() / (nodes == 1 ? 3 : 2));
             }
         }
     }
 
     void thePathToTheCauseIsUnbroken()
     {
-        const auto view = shownView(broken(3));
+        Diagnosis diagnosis = broken(3);
+        test::failBecauseOf(diagnosis, latin("w2/coredns"), latin("w2/cni"));
+        const auto view = shownView(diagnosis);
         QVERIFY(view);
-        QCOMPARE(highlightedPath(view->picture(), latin("w1/cni")).join(u' '),
-                 latin("w1/cni cp1/apiserver cp1/etcd cp1/static-pods cp1/kubelet cp1/runtime"));
-        QCOMPARE(highlightedPath(view->picture(), latin("cp1/cni")).last(), Cause);
-        QVERIFY(vertexById(view->picture().vertices, latin("cp1/kubelet"))->isOnPath);
-        QCOMPARE(highlightedPath(view->picture(), latin("cp1/scheduler")).size(), 1);
-        view->showGroup(latin("w2"));
-        QCOMPARE(highlightedPath(view->picture(), latin("w2/cni")).join(u' '),
-                 latin("w2/cni cp1/apiserver cp1/runtime"));
+        QCOMPARE(highlightedPath(view->picture()),
+                 latin("cp1/runtime cp1/kubelet cp1/static-pods cp1/etcd cp1/apiserver w2/cni w2/coredns"));
+        view->showGroup(latin("w1"));
+        QCOMPARE(highlightedPath(view->picture(), latin("cp1/apiserver")), latin("cp1/apiserver w1/cni"));
     }
 
     void pathAvoidsHealthyComponents()
     {
         Diagnosis diagnosis = broken(1);
+        diagnosis.findings.remove(0, 2);
         test::vertex(diagnosis, latin("cp1/apiserver")).health = Health::Healthy;
         test::vertex(diagnosis, latin("cp1/etcd")).health = Health::Healthy;
         const auto view = shownView(diagnosis);
         QVERIFY(view);
-        QCOMPARE(highlightedPath(view->picture(), latin("cp1/cni")), QStringList({latin("cp1/cni"), Cause}));
+        QCOMPARE(highlightedPath(view->picture()), latin("cp1/runtime cp1/cni"));
     }
 
     void symptomWithoutDependencyHasPath()
     {
         Diagnosis diagnosis = broken(1);
         const QString clock = latin("cp1/time");
-        test::vertex(diagnosis, clock).health = Health::Degraded;
+        test::vertex(diagnosis, clock).health = Health::Failed;
         diagnosis.findings = {
-            {latin("time.off"), latin("cp1"), latin("time"), Health::Degraded, {}, {}, {}, {}}};
+            {latin("time.off"), latin("cp1"), latin("time"), Health::Failed, {}, {}, {}, {}}};
         diagnosis.causes.first().explains = QStringList{latin("cp1/time.off")};
         const auto view = shownView(diagnosis);
         QVERIFY(view);
-        QCOMPARE(highlightedPath(view->picture(), clock).last(), Cause);
+        QCOMPARE(highlightedPath(view->picture()), latin("cp1/runtime cp1/time"));
         diagnosis.causes.first().confidence = Confidence::Possible; // no path for a guess
         view->setContent(contentOf(diagnosis));
-        QVERIFY(settles(view.get()));
-        QCOMPARE(highlightedPath(view->picture(), clock).size(), 1);
+        QCOMPARE(highlightedPath(view->picture()), Cause);
     }
 
     void everyKnownCycleShowsBreakPoint_data()
@@ -427,13 +390,17 @@ private slots:
             DiagnosisEngine(m_plugins.knowledge(), m_plugins.parsers()).diagnose(*inspected);
         const auto panel = shownPanel(diagnosis, kLargeViewport);
         QVERIFY(panel && !diagnosis.cycles.isEmpty());
+        const GraphPicture &picture = panel->view()->picture();
         for (const GraphEdge &edge : diagnosis.edges) {
-            if (edge.kind != EdgeKind::Needs) {
-                panel->setCurrent(edge.from);
-                QVERIFY(legendOf(panel->view()->picture()).contains(edge.why.in(latin("en"))));
-                QVERIFY(panel->view()->camera().scale() >= 1);
-            }
+            QVERIFY(edge.kind == EdgeKind::Needs
+                    || textsOf(picture).join(u' ').contains(edge.why.in(latin("en"))));
         }
+        QVERIFY(panel->view()->zoomPercent() >= 100);
+        QVERIFY(arrowsAvoidCards(picture));
+        QSignalSpy requested(panel.get(), &GraphPanel::cycleRequested);
+        click(panel->view(), picture.callout.value_or(GraphCallout()).box);
+        QTest::keyClick(panel->view(), Qt::Key_D);
+        QCOMPARE(requested.size(), 2);
         if (const QString directory = qEnvironmentVariable("GORDIAN_SCREENSHOTS"); !directory.isEmpty()) {
             panel->startFresh();
             QVERIFY(
@@ -447,14 +414,15 @@ private slots:
         QVERIFY(view);
         for (const char *node : {"cp1", "w1"}) {
             view->showGroup(latin(node));
-            const QVector<PictureEdge> &edges = view->picture().edges;
-            for (const PictureEdge &one : edges) {
-                for (const PictureEdge &other : edges) {
-                    const QPainterPathStroker stroker;
-                    QVERIFY2(one.toVertex == other.toVertex
-                                 || !stroker.createStroke(curveOf(one.spline))
-                                         .intersects(stroker.createStroke(curveOf(other.spline))),
-                             qPrintable(one.from + u' ' + other.from));
+            QVector<std::pair<qsizetype, QRectF>> drawn;
+            for (const GraphArrow &arrow : view->picture().arrows) {
+                for (const QRectF &segment :
+                     arrow.role == GraphArrow::Role::Minor ? QVector<QRectF>() : segmentsOf(arrow)) {
+                    for (const auto &[source, other] : std::as_const(drawn)) {
+                        QVERIFY2(source == arrow.source || !other.intersects(segment),
+                                 qPrintable(view->picture().cards.at(arrow.target).id));
+                    }
+                    drawn.append({arrow.source, segment});
                 }
             }
         }
@@ -464,79 +432,75 @@ private slots:
     {
         Diagnosis diagnosis = broken(20);
         for (int worker = 1; worker < 20; ++worker) {
-            test::block(diagnosis, latin("w%1/cni").arg(worker), latin("cp1/apiserver"));
+            test::failBecauseOf(diagnosis, latin("w%1/cni").arg(worker), latin("cp1/apiserver"));
         }
         const auto many = shownView(diagnosis);
         const auto one = shownView(broken(1));
         QVERIFY(many && one);
-        QCOMPARE(many->picture().edges.size(), one->picture().edges.size() + 1);
-        QCOMPARE(vertexById(many->picture().vertices, latin("w1/cni"))->name, latin("w1 +18"));
+        QCOMPARE(many->picture().arrows.size(), one->picture().arrows.size());
+        QCOMPARE(cardFor(many->picture(), "w1/cni").tag, latin("cp1 +19"));
     }
 
-    void tilesNameWhatFailedAndRingTheCause()
+    void identicalNodesAreGroupedWithoutHidingFailures()
     {
-        const auto panel = shownPanel(withFaults(20), kSmallViewport);
+        const auto panel = shownPanel(withFaults(200), kLargeViewport);
         QVERIFY(panel);
         GraphView *view = panel->view();
-        QCOMPARE(view->picture().tiles.last().name, latin("18 more"));
-        click(view, view->picture().tiles.last());
-        const QVector<PictureVertex> tiles = view->picture().tiles;
-        QCOMPARE(tiles.size(), 20);
-        QVERIFY(tiles.at(0).cause && !tiles.at(1).cause);
-        QCOMPARE(tiles.at(0).note, latin("Container runtime"));
-        QCOMPARE(latin("%1 %2 %3").arg(tiles.at(1).name, tiles.at(1).aside, tiles.at(1).note),
-                 latin("w6 failed kubelet"));
-        click(view, tiles.at(1));
-        QCOMPARE(view->picture().title, latin("w6"));
-        QCOMPARE(view->current(), latin("w6/kubelet"));
+        const GraphPicture &picture = view->picture();
+        QCOMPARE(textsOf(picture).first(7).join(u'|'),
+                 latin("All nodes (200)|cp1|w6|w7|w1 +1|w199: not diagnosed|w3 +193"));
+        QCOMPARE(cardFor(picture, "w6/kubelet").state, ComponentState::Down);
+        QCOMPARE(cardFor(picture, "cp1/kubelet").state, ComponentState::Healthy);
+        click(view, picture.chips.at(2).box);
+        QCOMPARE(picture.node, latin("w6"));
         QTest::keyClick(view, Qt::Key_PageDown);
-        QCOMPARE(view->picture().title, latin("w7"));
-        QVERIFY(vertexById(view->picture().tiles, latin("w7/time")));
+        QCOMPARE(view->current(), latin("w7/time"));
+        panel->setCurrent(latin("w150/kubelet"));
+        QCOMPARE(picture.chips.last().text, latin("w150 +193"));
+        click(view, picture.chips.first().box);
+        QCOMPARE(picture.node, QString());
     }
 
-    void showsTilesWhenZoomedOut()
+    void nodesThatDoNotFitOpenTheList()
     {
-        const auto panel = shownPanel(withFaults(20), kLargeViewport);
-        QVERIFY(panel);
-        for (int step = 0; step < 3; ++step) {
-            click(*panel, "graphZoomOut");
+        Diagnosis diagnosis = broken(40);
+        for (GraphVertex &vertex : diagnosis.vertices) {
+            vertex.version = vertex.node;
         }
-        QVERIFY(panel->view()->picture().vertices.isEmpty());
-        QCOMPARE(panel->view()->picture().tiles.size(), 20);
-        click(*panel, "graphZoomIn");
-        QVERIFY(vertexById(panel->view()->picture().vertices, Cause));
+        const auto panel = shownPanel(diagnosis, kLargeViewport);
+        QVERIFY(panel);
+        const GraphPicture &picture = panel->view()->picture();
+        QVERIFY(picture.body.contains(picture.chips.last().box));
+        click(panel->view(), picture.chips.last().box);
+        QCOMPARE(panel->mode(), GraphPanel::Mode::List);
     }
 
-    void aNodeThatWasNotReachedIsOneTile()
+    void aNodeThatWasNotReachedIsOneChip()
     {
         Diagnosis diagnosis = broken(2);
         test::makeUnreachable(diagnosis, latin("w1"));
         const auto panel = shownPanel(diagnosis, kLargeViewport);
         QVERIFY(panel);
-        const GraphFrame &picture = panel->view()->picture();
-        QCOMPARE(picture.tiles.last().note, latin("not diagnosed"));
-        QCOMPARE(panel->list()->model()->rowCount(), picture.vertices.size() + 1);
-        click(panel->view(), picture.tiles.last());
-        QCOMPARE(picture.title, latin("cp1"));
+        const GraphPicture &picture = panel->view()->picture();
+        QCOMPARE(picture.chips.last().text, latin("w1: not diagnosed"));
+        QCOMPARE(panel->list()->model()->rowCount(), picture.cards.size() + 1);
+        click(panel->view(), picture.chips.last().box);
+        QCOMPARE(panel->view()->current(), latin("w1/host"));
         test::makeUnreachable(diagnosis, latin("cp1"));
         test::vertex(diagnosis, Cause).causes.clear();
         panel->setDiagnosis(diagnosis, {}, m_english);
-        QVERIFY(settles(panel->view()));
-        QVERIFY(picture.vertices.isEmpty());
-        QCOMPARE(picture.tiles.size(), 2);
+        QVERIFY(picture.cards.isEmpty());
+        QCOMPARE(picture.chips.last().text, latin("cp1 +1: not diagnosed"));
     }
 
-    void listButtonLabelToggles()
+    void switchesBetweenGraphAndList()
     {
         const auto panel = shownPanel(broken(1), kLargeViewport);
         QVERIFY(panel);
-        const auto *button = panel->findChild<QToolButton *>(latin("graphAsList"));
         click(*panel, "graphAsList");
         QVERIFY(panel->list()->isVisible());
-        QCOMPARE(button->text(), latin("Graph"));
-        click(*panel, "graphAsList");
+        click(*panel, "graphAsGraph");
         QVERIFY(panel->view()->isVisible());
-        QCOMPARE(button->text(), latin("List"));
     }
 
     void mouseAndMenuKeyAskForAMenu()
@@ -559,25 +523,22 @@ private slots:
         QCOMPARE(ask(panel->list()->viewport(), QContextMenuEvent::Mouse, {30, 5}).value(0), QVariant(Cause));
     }
 
-    void hoverDimsUnrelatedAndExplainsEdge()
+    void hoverShowsAndExplainsEdges()
     {
         const auto view = shownView(broken(1));
         QVERIFY(view);
-        const auto shown = [&](const char *id) {
-            return view->grab(view->screenBox(latin(id)).toRect()).toImage();
-        };
         QTest::mouseMove(view.get(), {2, 2});
-        const QImage far = shown("cp1/time");
+        const QImage before = view->grab().toImage();
         QTest::mouseMove(view.get(), view->screenBox(latin("cp1/etcd")).center().toPoint());
-        QTRY_VERIFY(shown("cp1/time") != far);
-        for (const PictureEdge &edge : view->picture().edges) {
-            if (edge.from == latin("cp1/apiserver")) {
-                QHelpEvent help(QEvent::ToolTip, middleOf(view.get(), edge), {});
+        QTRY_VERIFY(view->grab().toImage() != before);
+        for (const GraphArrow &arrow : view->picture().arrows) {
+            if (view->picture().cards.at(arrow.source).component == u"etcd") {
+                QHelpEvent help(QEvent::ToolTip,
+                                view->camera().toScreen(segmentsOf(arrow).first().center()).toPoint(), {});
                 QCoreApplication::sendEvent(view.get(), &help);
-                QVERIFY2(QToolTip::text().contains(edge.why.toHtmlEscaped()), qPrintable(QToolTip::text()));
             }
         }
-        QVERIFY(QToolTip::text().contains(latin("kube-apiserver depends on etcd")));
+        QVERIFY(QToolTip::text().contains(latin("kube-apiserver depends on etcd. it stores")));
         QToolTip::hideText();
     }
 
@@ -615,19 +576,12 @@ private slots:
         QCOMPARE(camera.scale(), GraphCamera::kMaxScale);
     }
 
-    void graphFitsBelowToolbar()
+    void growsWithALargePane()
     {
-        const auto view = shownView(test::scenarioContent().diagnosis);
-        QVERIFY(view);
-        view->setToolsSize({100, 40});
-        view->fit();
-        const QRectF shown = view->camera().toScreen(view->picture().body);
-        QVERIFY(shown.top() >= 40);
-        QVERIFY(QRectF(view->rect()).contains(shown));
-        // No spare height: overlap the tools rather than shrink.
-        view->setToolsSize({100, view->height() - 30});
-        view->fit();
-        QVERIFY(view->camera().toScreen(view->picture().body).top() < view->height() / 2);
+        const auto panel = shownPanel(broken(1), {1600, 900});
+        QVERIFY(panel);
+        QCOMPARE(panel->view()->zoomPercent(), 140);
+        QVERIFY(fitsInViewport(panel->view()));
     }
 
     void cameraNeverLosesThePicture()
@@ -650,43 +604,23 @@ private slots:
         QVERIFY(nearestNeighbor(boxes, QStringLiteral("gone"), NavDirection::Left).isEmpty());
     }
 
-    void onlyTheNewestLayoutIsTaken()
-    {
-        QSemaphore gate;
-        QAtomicInt runs;
-        GraphLayoutRunner placer([&](const GraphContent &content) {
-            gate.acquire();
-            ++runs;
-            return GraphPlan{content, {}, {}, {}};
-        });
-        QSignalSpy placed(&placer, &GraphLayoutRunner::placed);
-        for (const int boxes : {1, 2, 3}) {
-            placer.place({QVector<GraphBox>(boxes), {}, {}, {}});
-        }
-        gate.release(3);
-        QVERIFY(placed.wait());
-        QCOMPARE(placed.size(), 1);
-        QCOMPARE(placed.first().first().value<GraphPlan>().content.boxes.size(), 3);
-        QCOMPARE(runs.loadRelaxed(), 2);
-    }
-
     void aClickNamesTheComponent()
     {
-        const auto view = shownView(test::scenarioContent().diagnosis);
+        const auto view = shownView(broken(3));
         QVERIFY(view);
         QSignalSpy activated(view.get(), &GraphView::vertexActivated);
-        QTest::mouseClick(view.get(), Qt::LeftButton, {}, view->screenBox(Runtime).center().toPoint());
+        QTest::mouseClick(view.get(), Qt::LeftButton, {}, view->screenBox(Cause).center().toPoint());
         QCOMPARE(activated.size(), 1);
-        QCOMPARE(activated.first().first().toString(), Runtime);
-        QCOMPARE(view->current(), Runtime);
+        QCOMPARE(activated.first().first().toString(), Cause);
+        QCOMPARE(view->current(), Cause);
     }
 
     void dragPansWithoutSelecting()
     {
-        const auto view = shownView(test::scenarioContent().diagnosis);
+        const auto view = shownView(broken(3));
         QVERIFY(view);
         QSignalSpy activated(view.get(), &GraphView::vertexActivated);
-        const QPoint start = view->screenBox(Runtime).center().toPoint();
+        const QPoint start = view->screenBox(Cause).center().toPoint();
         const QPointF before = view->camera().offset();
         QTest::mousePress(view.get(), Qt::LeftButton, {}, start);
         QTest::mouseMove(view.get(), start + QPoint(30, 20));
@@ -701,7 +635,7 @@ private slots:
 
     void keysZoomFitPanAndWalk()
     {
-        const auto view = shownView(test::scenarioContent().diagnosis);
+        const auto view = shownView(broken(3));
         QVERIFY(view);
         view->setFocus();
         view->fit();
@@ -714,9 +648,9 @@ private slots:
         QTest::keyClick(view.get(), Qt::Key_Left);
         QVERIFY(view->camera().offset() != offset);
         QTest::keyClick(view.get(), Qt::Key_Home);
-        QCOMPARE(view->current(), Runtime);
-        QTest::keyClick(view.get(), Qt::Key_Up);
-        QCOMPARE(view->current(), latin("cp-1/kubelet"));
+        QCOMPARE(view->current(), Cause);
+        QTest::keyClick(view.get(), Qt::Key_Down);
+        QCOMPARE(view->current(), latin("cp1/kubelet"));
         QSignalSpy activated(view.get(), &GraphView::vertexActivated);
         QTest::keyClick(view.get(), Qt::Key_Return);
         QCOMPARE(activated.size(), 1);
@@ -726,34 +660,33 @@ private slots:
 
     void healthUpdateKeepsViewAndSelection()
     {
-        Diagnosis diagnosis = test::scenarioContent().diagnosis;
+        Diagnosis diagnosis = broken(3);
         const auto view = shownView(diagnosis);
         QVERIFY(view);
         view->zoomIn();
-        view->setCurrent(Runtime);
-        const QRectF before = view->screenBox(Runtime);
+        view->setCurrent(Cause);
+        const QRectF before = view->screenBox(Cause);
         diagnosis.vertices.first().health = Health::Failed;
         view->setContent(contentOf(diagnosis));
-        QVERIFY(settles(view.get()));
-        QCOMPARE(view->screenBox(Runtime).center(), before.center());
-        QCOMPARE(view->current(), Runtime);
-        QCOMPARE(view->picture().content.boxes.first().health, Health::Failed);
+        QCOMPARE(view->screenBox(Cause).center(), before.center());
+        QCOMPARE(view->current(), Cause);
+        QCOMPARE(view->picture().content.boxes.first().state, ComponentState::Down);
     }
 
     void newComponentsDoNotMoveWhatIsBelowThePointer()
     {
-        Diagnosis diagnosis = test::scenarioContent().diagnosis;
+        Diagnosis diagnosis = broken(3);
         const auto view = shownView(diagnosis);
         QVERIFY(view);
-        const QString id = QStringLiteral("cp-1/etcd");
+        const QString id = QStringLiteral("cp1/etcd");
         QTest::mouseMove(view.get(), view->screenBox(id).center().toPoint());
         const QPointF before = view->screenBox(id).center();
         GraphVertex added;
-        added.id = QStringLiteral("cp-1/added");
-        added.node = QStringLiteral("cp-1");
+        added.id = QStringLiteral("cp1/added");
+        added.node = QStringLiteral("cp1");
         diagnosis.vertices.prepend(added);
         view->setContent(contentOf(diagnosis));
-        QTRY_VERIFY(vertexById(view->picture().vertices, added.id));
+        QTRY_VERIFY(view->picture().cardOf.contains(added.id));
         QVERIFY(QLineF(view->screenBox(id).center(), before).length() < 1);
     }
 
@@ -761,17 +694,18 @@ private slots:
     {
         GraphPanel panel;
         panel.resize(900, 600);
-        panel.setDiagnosis(test::scenarioContent().diagnosis, {}, m_english);
+        panel.setDiagnosis(broken(3), {}, m_english);
         panel.show();
         QVERIFY(QTest::qWaitForWindowExposed(&panel));
-        QVERIFY(settles(panel.view()));
         panel.activateWindow();
         panel.view()->setFocus();
         QTRY_VERIFY(panel.view()->hasFocus());
         QTest::keyClick(panel.view(), Qt::Key_Tab);
-        QCOMPARE(panel.view()->current(), Runtime);
-        QTest::keyClick(panel.view(), Qt::Key_Tab);
-        QCOMPARE(panel.view()->current(), QStringLiteral("w-2/time"));
+        QCOMPARE(panel.view()->current(), Cause);
+        for (const char *next : {"cp1/etcd", "cp1/apiserver"}) {
+            QTest::keyClick(panel.view(), Qt::Key_Tab);
+            QCOMPARE(panel.view()->current(), latin(next));
+        }
         QTest::keyClick(panel.view(), Qt::Key_Tab);
         QVERIFY(!panel.view()->hasFocus());
     }
@@ -780,24 +714,24 @@ private slots:
     {
         GraphListModel model;
         QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::QtTest);
-        Diagnosis diagnosis = test::scenarioContent().diagnosis;
+        Diagnosis diagnosis = broken(3);
         model.setContent(contentOf(diagnosis));
         QCOMPARE(model.rowCount(), int(diagnosis.vertices.size()));
         QSignalSpy reset(&model, &QAbstractItemModel::modelReset);
         diagnosis.vertices.first().health = Health::Failed;
         model.setContent(contentOf(diagnosis));
         QCOMPARE(reset.size(), 0);
-        const QModelIndex api = model.indexOf(QStringLiteral("cp-1/apiserver"));
+        const QModelIndex api = model.indexOf(QStringLiteral("cp1/apiserver"));
         QVERIFY(api.siblingAtColumn(GraphListModel::DependsOnColumn)
                     .data()
                     .toString()
-                    .contains(QStringLiteral("Calico (apparent dependency)")));
+                    .contains(QStringLiteral("(CNI) (apparent dependency)")));
     }
 
     void everyComponentIsNamedForScreenReaders()
     {
         QAccessible::setActive(true);
-        const auto view = shownView(test::scenarioContent().diagnosis);
+        const auto view = shownView(broken(3));
         QVERIFY(view);
         QAccessibleInterface *graph = QAccessible::queryAccessibleInterface(view.get());
         QVERIFY(graph);
@@ -814,14 +748,15 @@ private slots:
         QCOMPARE(activated.size(), 1);
     }
 
-    void paintsFiftyNodesInTime()
+    void stripCardsAreButtons()
     {
-        const auto view = shownView(test::bigDiagnosis(50));
-        QVERIFY(view);
-        view->fit();
-        QVERIFY(!view->grab().isNull());
-        QVERIFY(fitsInViewport(view.get()));
-        QVERIFY(view->camera().scale() >= 1);
+        ComponentStrip strip;
+        strip.setCards(failurePathCards(broken(1), m_english));
+        QSignalSpy requested(&strip, &ComponentStrip::componentRequested);
+        auto *button = strip.findChild<QAbstractButton *>(latin("componentCard-etcd"));
+        QVERIFY(button && button->accessibleName().contains(latin("CrashLoopBackOff")));
+        QTest::keyClick(button, Qt::Key_Space);
+        QCOMPARE(requested.value(0), QVariantList({latin("cp1"), latin("etcd")}));
     }
 
     void emptyDiagnosisShowsPlaceholder()

@@ -1,1 +1,1 @@
-gordian_add_test(unit tst_graphlayout LINK gordian_layout)
+gordian_add_test(unit tst_edgerouter LINK gordian_layout)

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "casefile/casestore.h"
 #include "report/documentpieces.h"
-#include "report/graphpicture.h"
+#include "report/graphfigures.h"
 #include "report/phrases.h"
 #include "report/report.h"
 #include "report/reportcontext.h"
@@ -139,9 +139,12 @@ private slots:
         const ReportInput whole{m_case, named, m_knowledge};
         const ReportContext context(whole, options);
         const GraphPicture picture = graphPicture(context);
-        QVERIFY(!picture.vertices.isEmpty());
-        for (const PictureVertex &vertex : picture.vertices) {
-            QVERIFY2(!vertex.name.contains(QChar(0x2026)), qPrintable(vertex.name));
+        Drawing drawing{lightTokens()};
+        drawGraph(drawing, picture);
+        QVERIFY(!picture.cards.isEmpty());
+        for (const GraphCard &card : picture.cards) {
+            QVERIFY2(std::ranges::count(drawing.figures, card.name, &Figure::text) > 0,
+                     qPrintable(card.name));
         }
     }
 
