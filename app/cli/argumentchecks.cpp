@@ -154,16 +154,18 @@ Result<void> checkTargets(const Arguments &arguments)
 
 Result<void> checkOptionConflicts(const Arguments &arguments, const QStringList &options)
 {
+    static const QStringList connectionOptions =
+        QStringLiteral("--local --inventory --identity --jump --ssh-config --known-hosts --password-fd "
+                       "--jump-password-fd --sudo-password-fd")
+            .split(QLatin1Char(' '));
     static const struct {
         QString option;
         QStringList others;
     } rivals[] = {
-        {QStringLiteral("--demo"),
-         QStringLiteral("--local --inventory --identity --jump --ssh-config --known-hosts --password-fd "
-                        "--jump-password-fd --sudo-password-fd")
-             .split(QLatin1Char(' '))},
         {QStringLiteral("--cluster"),
          QStringLiteral("--local --demo --demo-healthy --inventory").split(u' ')},
+        {QStringLiteral("--demo"), connectionOptions},
+        {QStringLiteral("--demo-healthy"), connectionOptions + QStringList{QStringLiteral("--demo")}},
         // The last of --sudo, --ask-sudo and --no-sudo wins, so one set in a script can be overridden.
         {QStringLiteral("--no-sudo"), {QStringLiteral("--sudo-password-fd")}},
     };

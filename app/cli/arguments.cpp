@@ -162,6 +162,7 @@ const QHash<QString, std::function<void(Arguments &)>> &switches()
     static const QHash<QString, std::function<void(Arguments &)>> all{
         {QStringLiteral("--local"), [](Arguments &a) { a.local = true; }},
         {QStringLiteral("--demo"), [](Arguments &a) { a.demo = true; }},
+        {QStringLiteral("--demo-healthy"), [](Arguments &a) { a.demo = a.healthyDemo = true; }},
         {QStringLiteral("--sudo"), [](Arguments &a) { a.sudo = SudoMode::IfPasswordless; }},
         {QStringLiteral("--ask-sudo"), [](Arguments &a) { a.sudo = SudoMode::Ask; }},
         {QStringLiteral("--no-sudo"), [](Arguments &a) { a.sudo = SudoMode::Never; }},

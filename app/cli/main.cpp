@@ -3,6 +3,7 @@
 
 #include "casefile/casestore.h"
 #include "cli/arguments.h"
+#include "cli/clitext.h"
 #include "cli/clusterscommand.h"
 #include "cli/fixcommand.h"
 #include "cli/helptext.h"
@@ -16,6 +17,7 @@
 #include "core/system.h"
 #include "core/workdirectory.h"
 #include "demo/demonode.h"
+#include "demo/healthydemo.h"
 #include "diagnose/parserwatchdog.h"
 #include "inventory/inventory.h"
 #include "pluginhost/pluginhost.h"
@@ -157,9 +159,13 @@ int run(const Arguments &arguments, Terminal &terminal, const Phrases &phrases)
         return static_cast<int>(runPacks(plugins, terminal, phrases));
     }
     printLoadFailures(plugins, terminal, phrases);
-    if (arguments.demo && arguments.command == Command::Diagnose && !DemoNode::recordedCase().isEmpty()) {
+    const QString recording = arguments.healthyDemo ? healthyDemoCase() : DemoNode::recordedCase();
+    if (arguments.demo && arguments.command == Command::Diagnose && !recording.isEmpty()) {
+        if (!arguments.quiet) {
+            terminal.say(CliText::tr("Demo: this is a recording, not your cluster"));
+        }
         Arguments recorded = arguments;
-        recorded.targets = QStringList{DemoNode::recordedCase()};
+        recorded.targets = QStringList{recording};
         return static_cast<int>(runReport(recorded, plugins, terminal, phrases));
     }
     switch (arguments.command) {

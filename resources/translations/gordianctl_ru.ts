@@ -737,5 +737,13 @@ Run it? (yes/no)</source>
         <source>Use the nodes of a saved cluster and record the check</source>
         <translation>Использовать узлы сохранённого кластера и записать результат проверки</translation>
     </message>
+    <message>
+        <source>Use the built-in recording of a healthy cluster</source>
+        <translation>Использовать встроенную запись исправного кластера</translation>
+    </message>
+    <message>
+        <source>Demo: this is a recording, not your cluster</source>
+        <translation>Демо: это запись, а не ваш кластер</translation>
+    </message>
 </context>
 </TS>

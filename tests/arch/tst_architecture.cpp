@@ -46,7 +46,7 @@ const DependencyMap &appDependencies()
         {QStringLiteral("layout"), moduleSet("core")},
         {QStringLiteral("report"), moduleSet("core knowledge layout casefile")},
         {QStringLiteral("pluginhost"), moduleSet("core sdk knowledge")},
-        {QStringLiteral("demo"), moduleSet("core transport")},
+        {QStringLiteral("demo"), moduleSet("core transport casefile")},
         {QStringLiteral("session"),
          moduleSet("core sdk guard transport collect knowledge diagnose fix inventory casefile layout report "
                    "pluginhost demo overview")},
