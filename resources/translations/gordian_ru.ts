@@ -3611,10 +3611,6 @@ file:    %5, line %6</source>
         <translation>&amp;Подключение</translation>
     </message>
     <message>
-        <source>C&amp;ollect</source>
-        <translation>&amp;Сбор данных</translation>
-    </message>
-    <message>
         <source>&amp;Report</source>
         <translation>О&amp;тчёт</translation>
     </message>
@@ -3718,6 +3714,10 @@ file:    %5, line %6</source>
         <source>Check &amp;again</source>
         <translation>Проверить с&amp;нова</translation>
     </message>
+    <message>
+        <source>Coll&amp;ect</source>
+        <translation>&amp;Сбор</translation>
+    </message>
 </context>
 <context>
     <name>main</name>
@@ -3742,10 +3742,6 @@ file:    %5, line %6</source>
         <translation>Запустить демо-узел и выполнить диагностику</translation>
     </message>
     <message>
-        <source>Save a screenshot of each step to the directory and exit</source>
-        <translation>Сохранить скриншот каждого шага в каталог и выйти</translation>
-    </message>
-    <message>
         <source>directory</source>
         <translation>каталог</translation>
     </message>
@@ -3756,6 +3752,10 @@ file:    %5, line %6</source>
     <message>
         <source>No display available. Use gordianctl in a terminal instead.</source>
         <translation>Дисплей недоступен. Используйте gordianctl в терминале.</translation>
+    </message>
+    <message>
+        <source>Save a screenshot of each page to the directory and exit</source>
+        <translation>Сохранить снимок каждой страницы в каталог и выйти</translation>
     </message>
 </context>
 </TS>

@@ -28,7 +28,9 @@
 #include <QDir>
 #include <QFileInfo>
 #include <QFontDatabase>
+#include <QSettings>
 #include <QStandardPaths>
+#include <QTemporaryDir>
 #include <QTextStream>
 
 #include <algorithm>
@@ -62,7 +64,7 @@ Wanted parseArguments(const QApplication &application)
                                   QCoreApplication::translate("main", "Start and diagnose the demo node"));
     const QCommandLineOption pictures(
         QStringLiteral("screenshots"),
-        QCoreApplication::translate("main", "Save a screenshot of each step to the directory and exit"),
+        QCoreApplication::translate("main", "Save a screenshot of each page to the directory and exit"),
         QCoreApplication::translate("main", "directory"));
     const QCommandLineOption log(
         QStringLiteral("log"), QCoreApplication::translate("main", "Write Gordian's session log to the file"),
@@ -130,6 +132,17 @@ void loadBundledFonts()
     }
 }
 
+/// Screenshots must neither show nor change the user's settings, cases and saved clusters.
+std::unique_ptr<QTemporaryDir> useTemporaryProfile()
+{
+    auto home = std::make_unique<QTemporaryDir>();
+    QStandardPaths::setTestModeEnabled(true); // a separate tree, which is under HOME except on Windows
+    qputenv("HOME", QFile::encodeName(home->path()));
+    QSettings::setDefaultFormat(QSettings::IniFormat);
+    QSettings::setPath(QSettings::IniFormat, QSettings::UserScope, home->path());
+    return home;
+}
+
 void describeApplication()
 {
     QApplication::setOrganizationName(QStringLiteral("gordian"));
@@ -156,8 +169,9 @@ int run(int argc, char **argv)
 
     Language language(AppearanceSettings::language());
     Theme theme(application, Theme::Sheet::Later);
-    AppearanceSettings::apply(theme);
     const Wanted wanted = parseArguments(application);
+    const auto profile = wanted.pictures.isEmpty() ? nullptr : useTemporaryProfile();
+    AppearanceSettings::apply(theme);
     if (isHeadless && wanted.pictures.isEmpty()
         && QApplication::platformName() == QLatin1String("offscreen")) {
         QTextStream(stderr) << QCoreApplication::translate(
@@ -199,7 +213,7 @@ int run(int argc, char **argv)
     if (!wanted.pictures.isEmpty()) {
         QObject::connect(&pictures, &ScreenshotTour::finished, &application,
                          [](bool written) { QCoreApplication::exit(written ? 0 : 1); });
-        window.resize(1366, 768);
+        window.resize(1440, 900);
         pictures.start();
     }
     window.show();

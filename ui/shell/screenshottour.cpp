@@ -19,7 +19,8 @@ constexpr int kSettleMilliseconds = 60;
 
 QString nameOf(Page page)
 {
-    static const char *const names[] = {"connect", "collect", "findings", "fix", "report"};
+    static const char *const names[] = {"connect", "collect",  "diagnosis", "fix",
+                                        "report",  "overview", "timeline",  "logs"};
     return QLatin1String(names[static_cast<int>(page)]);
 }
 
@@ -36,7 +37,7 @@ ScreenshotTour::ScreenshotTour(MainWindow &window, Investigation &investigation,
 {
     for (const QString &code : {QStringLiteral("en"), QStringLiteral("ru")}) {
         for (const bool dark : {false, true}) {
-            for (int page = 0; page < kStepCount; ++page) {
+            for (int page = 0; page < kPageCount; ++page) {
                 m_stops.append({static_cast<Page>(page), dark, code});
             }
         }

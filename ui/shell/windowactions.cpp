@@ -149,7 +149,7 @@ void WindowActions::retranslate()
     previousFinding->setText(tr("&Previous finding"));
     m_go->setTitle(tr("&Go"));
     pages[size_t(Page::Connect)]->setText(tr("&Connect"));
-    pages[size_t(Page::Collect)]->setText(tr("C&ollect"));
+    pages[size_t(Page::Collect)]->setText(tr("Coll&ect"));
     pages[size_t(Page::Findings)]->setText(tr("&Diagnosis"));
     pages[size_t(Page::Fixes)]->setText(tr("Fi&x"));
     pages[size_t(Page::Report)]->setText(tr("&Report"));
