@@ -1,13 +1,19 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Saves a screenshot of every page for manual review to the directory in GORDIAN_SCREENSHOTS. If unset, they
-// are only rendered, which still checks that every page draws in every style.
+// Clicks through every screen and checks it in each theme, language and size: no clipped text, no overlap, no
+// unnamed control. GORDIAN_SCREENSHOTS names a directory for screenshots, and GORDIAN_LOOKS is a pattern for
+// their names: see tests/ui/shell/pictures.
 
+#include "shared/messagebar.h"
+#include "ui/shell/layoutchecks.h"
 #include "ui/shell/uiharness.h"
 
+#include <QApplication>
 #include <QCheckBox>
-#include <QDir>
+#include <QPainter>
+#include <QPlainTextEdit>
+#include <QRegularExpression>
 #include <QTest>
 
 using namespace gordian;
@@ -18,55 +24,176 @@ class TestScreens : public QObject {
     Q_OBJECT
 
 private slots:
-    void everyPageInEveryTheme_data();
-    void everyPageInEveryTheme();
+    void init();
+    void cleanup();
+    void theChecksFindProblems();
+    void brokenCluster();
+    void pastedText();
 
 private:
-    void take(UiHarness &harness, const QString &name);
+    static constexpr int kTimeout = 120'000;
+
+    MainWindow &window() const { return *m_harness->window; }
+    bool settle() const;
+    QWidget *waitFor(const char *name) const; ///< until it is visible and enabled; null on timeout
+    bool click(const char *button) const;
+    /// `openPopup` runs for each look, because a popup closes when the look changes.
+    void inspect(const char *screen, const std::function<void()> &openPopup = {});
+    void inspectLook(const QString &name);
+
+    std::unique_ptr<UiHarness> m_harness;
+    QStringList m_problems;
 };
 
-void TestScreens::everyPageInEveryTheme_data()
+void TestScreens::init()
 {
-    QTest::addColumn<QString>("language");
-    QTest::addColumn<bool>("dark");
-    QTest::newRow("light, English") << QStringLiteral("en") << false;
-    QTest::newRow("dark, English") << QStringLiteral("en") << true;
-    QTest::newRow("light, Russian") << QStringLiteral("ru") << false;
-    QTest::newRow("dark, Russian") << QStringLiteral("ru") << true;
+    m_harness = std::make_unique<UiHarness>();
+    window().show();
+    QVERIFY(QTest::qWaitForWindowActive(&window()));
 }
 
-void TestScreens::take(UiHarness &harness, const QString &name)
+void TestScreens::cleanup()
 {
-    const char *const pages[] = {"connect", "collect", "findings", "fix", "report"};
-    for (const QSize size : {QSize(1366, 768), QSize(1920, 1080)}) {
-        harness.window->resize(size);
-        for (int page = 0; page < kPageCount; ++page) {
-            harness.window->goTo(Page(page));
-            QTRY_VERIFY_WITH_TIMEOUT(harness.window->isSettled(), 30000);
-            const QPixmap picture = harness.window->grab();
-            QCOMPARE(picture.size(), size);
-            const QString directory = qEnvironmentVariable("GORDIAN_SCREENSHOTS");
-            if (!directory.isEmpty()) {
-                QDir().mkpath(directory);
-                QVERIFY(picture.save(QStringLiteral("%1/%2-%3-%4.png")
-                                         .arg(directory, name, QLatin1String(pages[page]))
-                                         .arg(size.width())));
+    m_harness.reset();
+    for (const QString &problem : std::as_const(m_problems)) {
+        qWarning().noquote() << problem;
+    }
+    QCOMPARE(std::exchange(m_problems, {}).size(), 0);
+}
+
+// Nested layouts take a turn of the event loop each.
+bool TestScreens::settle() const
+{
+    int quietTurns = 0;
+    return QTest::qWaitFor(
+        [&] {
+            quietTurns =
+                window().isSettled() && !m_harness->investigation->isCollecting() ? quietTurns + 1 : 0;
+            return quietTurns > 6;
+        },
+        kTimeout);
+}
+
+QWidget *TestScreens::waitFor(const char *name) const
+{
+    const auto find = [&] {
+        QWidgetList widgets = window().findChildren<QWidget *>(QLatin1String(name));
+        widgets.removeIf([](const QWidget *widget) { return !widget->isVisible() || !widget->isEnabled(); });
+        return widgets.value(0);
+    };
+    return QTest::qWaitFor([&] { return find() != nullptr; }, kTimeout) ? find() : nullptr;
+}
+
+bool TestScreens::click(const char *button) const
+{
+    QWidget *found = settle() ? waitFor(button) : nullptr;
+    if (found) {
+        QTest::mouseClick(found, Qt::LeftButton);
+    }
+    return found != nullptr;
+}
+
+void TestScreens::inspect(const char *screen, const std::function<void()> &openPopup)
+{
+    const QRegularExpression wanted(qEnvironmentVariable("GORDIAN_LOOKS"));
+    for (const ThemeChoice theme : {ThemeChoice::Dark, ThemeChoice::Light}) {
+        for (const QString &language : {QStringLiteral("ru"), QStringLiteral("en")}) {
+            for (const QSize size : {QSize(1024, 700), QSize(1440, 900)}) {
+                const QString name =
+                    QStringLiteral("%1-%2-%3-%4x%5")
+                        .arg(QLatin1String(screen),
+                             QLatin1String(theme == ThemeChoice::Dark ? "dark" : "light"), language)
+                        .arg(size.width())
+                        .arg(window().devicePixelRatio());
+                if (!name.contains(wanted)) {
+                    continue;
+                }
+                m_harness->theme->setChoice(theme);
+                m_harness->words->setCode(language);
+                window().resize(size);
+                if (openPopup) {
+                    openPopup();
+                }
+                inspectLook(name);
+                QCOMPARE(window().size(), size);
             }
         }
     }
 }
 
-void TestScreens::everyPageInEveryTheme()
+void TestScreens::inspectLook(const QString &name)
 {
-    QFETCH(QString, language);
-    QFETCH(bool, dark);
-    UiHarness harness(language, dark ? ThemeChoice::Dark : ThemeChoice::Light);
-    harness.window->show();
-    const QString look = language + (dark ? QStringLiteral("-dark") : QStringLiteral("-light"));
-    take(harness, look + QStringLiteral("-empty"));
-    QVERIFY(harness.diagnoseDemo());
-    harness.find<QCheckBox>("embedCase")->setChecked(dark); // shows its warning
-    take(harness, look + QStringLiteral("-demo"));
+    QVERIFY2(settle(), qPrintable(name));
+    for (const QString &problem : test::clippedTexts(window()) + test::overlappingSiblings(window())
+             + test::unnamedControls(window())) {
+        m_problems << name + QStringLiteral(": ") + problem;
+    }
+    QPixmap picture = window().grab();
+    if (QWidget *popup = QApplication::activePopupWidget()) {
+        QPainter(&picture).drawPixmap(window().mapFromGlobal(popup->pos()), popup->grab());
+        popup->close();
+    }
+    if (const QString directory = qEnvironmentVariable("GORDIAN_SCREENSHOTS"); !directory.isEmpty()) {
+        QVERIFY(QDir().mkpath(directory) && picture.save(QStringLiteral("%1/%2.png").arg(directory, name)));
+    }
+}
+
+void TestScreens::theChecksFindProblems()
+{
+    QWidget sample;
+    auto *row = new QWidget(&sample);
+    auto *grid = new QGridLayout(row);
+    auto *label = new QLabel(QStringLiteral("A text that is too long"), row);
+    label->setFixedWidth(20);
+    grid->addWidget(label, 0, 0);
+    grid->addWidget(new QCheckBox(row), 0, 0);
+    sample.show();
+    QCOMPARE(test::clippedTexts(sample).size(), 1);
+    QCOMPARE(test::overlappingSiblings(sample).size(), 1);
+    QCOMPARE(test::unnamedControls(sample).size(), 1);
+}
+
+void TestScreens::brokenCluster()
+{
+    inspect("first-start");
+    QVERIFY(m_harness->diagnoseDemo());
+    inspect("diagnosis");
+    inspect("search", [&] {
+        QVERIFY(click("searchButton"));
+        QTest::keyClicks(waitFor("searchQuery"), QStringLiteral("etcd"));
+    });
+    for (const auto &[screen, button] : {std::pair{"collect", "step-collect"},
+                                         {"overview-broken", "view-overview"},
+                                         {"timeline", "view-timeline"},
+                                         {"logs", "view-logs"},
+                                         {"report", "step-report"},
+                                         {"fix", "step-fix"}}) {
+        QVERIFY2(click(button), button);
+        inspect(screen);
+    }
+    inspect("message", [&] { QVERIFY(click("view-terminal") && click("clusterButton")); });
+    window().messages().hide();
+    QVERIFY(click("previewFix") && waitFor("applyFix"));
+    inspect("fix-preview");
+    const auto *mode = m_harness->find<QLabel>("statusMode");
+    const auto isChanging = [mode] { return mode->text().endsWith(u" k8s"); };
+    QVERIFY(!isChanging() && click("applyFix"));
+    QTRY_VERIFY_WITH_TIMEOUT(isChanging(), kTimeout);
+    QTRY_VERIFY_WITH_TIMEOUT(!isChanging(), kTimeout);
+    inspect("fix-result");
+    QVERIFY(click("step-report"));
+    inspect("postmortem");
+    m_harness->find<QCheckBox>("embedCase")->setChecked(true);
+    inspect("report-raw-data");
+}
+
+void TestScreens::pastedText()
+{
+    QVERIFY(click("pasteCard"));
+    m_harness->find<QPlainTextEdit>("pastedText")->setPlainText(QString::fromUtf8(test::scenarioText()));
+    inspect("paste");
+    QVERIFY(click("readPasted") && waitFor("findingsPage"));
+    inspect("pasted-text");
 }
 
 QTEST_MAIN(TestScreens)
