@@ -203,8 +203,12 @@ void WindowBench::aLargeCase()
                 .arg(clock.restart())
                 .arg(heart.tell()));
     };
-    for (const char *name : {"step-collect", "step-fix", "step-report", "step-connect", "step-diagnosis",
-                             "drawerFold", "findingsDetails", "findingsDetails"}) {
+    for (const char *name :
+         {"step-collect", "step-fix", "step-report", "step-connect", "step-diagnosis", "view-overview",
+          "view-timeline", "view-logs", "view-graph", "searchButton", "clusterButton"}) {
+        if (QWidget *popup = QApplication::activePopupWidget()) {
+            popup->close();
+        }
         QVERIFY2(harness.find<QWidget>(name), name);
         click(QLatin1String(name), harness.find<QWidget>(name));
     }

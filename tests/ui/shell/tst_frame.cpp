@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 // Tests the main window frame with real clicks and keys: opening and typing input, messages, titles, the
-// rail, Collect, menus and shortcuts. GORDIAN_SCREENSHOTS names a directory for screenshots.
+// wizard, Collect, menus and shortcuts. GORDIAN_SCREENSHOTS names a directory for screenshots.
 
 #include "casefile/casestore.h"
 #include "shared/labels.h"
@@ -11,10 +11,10 @@
 #include "shared/nodemodel.h"
 #include "shared/recent.h"
 #include "shell/framebuttons.h"
+#include "ui/shell/layoutchecks.h"
 #include "ui/shell/machines.h"
 #include "ui/shell/uiharness.h"
 
-#include <QAccessible>
 #include <QApplication>
 #include <QClipboard>
 #include <QContextMenuEvent>
@@ -23,7 +23,6 @@
 #include <QLineEdit>
 #include <QListView>
 #include <QMenu>
-#include <QMenuBar>
 #include <QPlainTextEdit>
 #include <QPushButton>
 #include <QScrollBar>
@@ -119,7 +118,7 @@ private slots:
     void messageClearsWhenResolved();
     void aMessageMovesNothing();
     void everyPageStartsFreshWithNewCase();
-    void noFalseCauseFlickersByAndEnterShowsTheFindings();
+    void noFalseCauseFlickersByBeforeTheDiagnosisOpens();
     void stoppedRunHasNoVerdict();
     void oneCauseOnManyNodesIsCountedOnce();
     void aNodeNotReachedIsOneLineWithTryAgain();
@@ -136,6 +135,10 @@ private slots:
     void showsActualAuthMethod();
     void unprivilegedNodeIsNotGreen();
     void findingsPageHasEmptyState();
+    void theWizardStaysWhereTheUserWent();
+    void theFrameDescribesTheCase();
+    void searchLeadsEverywhere();
+    void pagesAreCreatedAfterTheFirstPaint();
     void everyListOfNodesHasTheirMenu();
     void tooltipsExplainIcons();
     void everyActionHasAKeyAndIsInThePanel();
@@ -237,7 +240,7 @@ QMenu *TestFrame::menuOf(const char *list, int row)
 void TestFrame::picture(const QString &name) const
 {
     if (const QString directory = qEnvironmentVariable("GORDIAN_SCREENSHOTS"); !directory.isEmpty()) {
-        QTest::qWait(300); // the rail updates
+        QTest::qWait(300); // the frame updates
         window().grab().save(
             QStringLiteral("%1/frame-%2-%3.png").arg(directory, name, m_harness->words->code()));
     }
@@ -355,8 +358,11 @@ void TestFrame::aMessageMovesNothing()
     QCoreApplication::processEvents();
     QVERIFY(window().messages().isVisible());
     QCOMPARE(place(), before);
-    const QMenuBar *menus = window().menuBar();
-    QVERIFY(!window().messages().geometry().intersects(menus->actionGeometry(menus->actions().last())));
+    for (const QWidget *control : window().centralWidget()->findChildren<QAbstractButton *>()) {
+        const QRegion seen = control->visibleRegion().translated(control->mapTo(&window(), QPoint()));
+        QVERIFY2(!seen.intersects(window().messages().geometry()), qPrintable(control->objectName()));
+    }
+    QVERIFY(m_harness->find<QWidget>("statusMode")->geometry().right() < window().messages().x());
     QVERIFY(window().rect().contains(window().messages().geometry()));
 }
 
@@ -387,13 +393,15 @@ void TestFrame::everyPageStartsFreshWithNewCase()
     QVERIFY(!m_harness->find<QWidget>("pastedText")->isVisible());
 }
 
-void TestFrame::noFalseCauseFlickersByAndEnterShowsTheFindings()
+void TestFrame::noFalseCauseFlickersByBeforeTheDiagnosisOpens()
 {
     QStringList seen;
     QTimer eye;
     connect(&eye, &QTimer::timeout, this, [&] { seen << verdict(); });
     eye.start(20);
     QVERIFY(m_harness->diagnoseDemo());
+    QCOMPARE(window().page(), Page::Findings);
+    click("step-collect");
     SOON(isUiIdle());
     seen << verdict();
     seen.removeDuplicates();
@@ -407,8 +415,6 @@ void TestFrame::noFalseCauseFlickersByAndEnterShowsTheFindings()
     }
     SAYS(verdict(), "Root cause (confirmed)");
     picture(QStringLiteral("collected"));
-    QTest::keyClick(QApplication::focusWidget(), Qt::Key_Return);
-    QCOMPARE(window().page(), Page::Findings);
 }
 
 void TestFrame::stoppedRunHasNoVerdict()
@@ -469,9 +475,11 @@ void TestFrame::aNodeNotReachedIsOneLineWithTryAgain()
     auto *list = m_harness->find<QListView>("clusterNodes");
     const QModelIndex row = list->model()->index(0, 0);
     QTRY_COMPARE(row.data(NodeModel::StateRole).toString(), QStringLiteral("connection refused"));
+    click("clusterButton");
     QTest::mouseClick(list->viewport(), Qt::LeftButton, {},
                       NodeDelegate::retryArea(list->visualRect(row)).center());
     SOON(tries.size() == 4 && isUiIdle());
+    click("clusterButton");
     QTest::mouseClick(list->viewport(), Qt::LeftButton, {}, list->visualRect(row).topLeft() + QPoint(40, 8));
     QCOMPARE(window().page(), Page::Connect);
     QTRY_VERIFY(
@@ -522,6 +530,7 @@ void TestFrame::enterConnectsAndPressesEveryButton()
     enter("step-report");
     QCOMPARE(window().page(), Page::Report);
     QTRY_COMPARE(m_harness->find<QListView>("clusterNodes")->model()->rowCount(), 1);
+    enter("clusterButton");
     enter("clusterNodes");
     QCOMPARE(window().page(), Page::Connect);
 
@@ -666,10 +675,14 @@ void TestFrame::theNumbersOnCollectAgree()
     const QWidget *page = m_harness->find<QWidget>("collectPage");
     QVector<int> counts;
     QTimer eye;
-    connect(&eye, &QTimer::timeout, this,
-            [&] { counts << counted.match(textShownIn(page)).captured(1).toInt(); });
+    connect(&eye, &QTimer::timeout, this, [&] {
+        if (page->isVisible()) {
+            counts << counted.match(textShownIn(page)).captured(1).toInt();
+        }
+    });
     eye.start(20);
     QVERIFY(m_harness->diagnoseDemo());
+    click("step-collect");
     SOON(isUiIdle() && counts.last() == shown().artifacts.size());
     QVERIFY(std::ranges::is_sorted(counts));
     SAYS(verdict(), "checks completed"); // checks are not probes, so the term differs
@@ -728,9 +741,83 @@ void TestFrame::findingsPageHasEmptyState()
     QVERIFY(!empty->isVisible() && m_harness->find<QWidget>("findingsPage")->isVisible());
 }
 
+void TestFrame::theWizardStaysWhereTheUserWent()
+{
+    QVERIFY(m_harness->diagnoseDemo());
+    click("statusCheckAgain");
+    QCOMPARE(window().page(), Page::Collect);
+    SOON(isUiIdle());
+    QCOMPARE(window().page(), Page::Findings);
+    click("statusCheckAgain");
+    click("step-fix");
+    SOON(isUiIdle());
+    QCOMPARE(window().page(), Page::Fixes);
+}
+
+void TestFrame::theFrameDescribesTheCase()
+{
+    const auto isEnabled = [&](const char *name) { return m_harness->find<QWidget>(name)->isEnabled(); };
+    const auto *cluster = m_harness->find<QWidget>("clusterButton");
+    QVERIFY(!cluster->isVisible() && !isEnabled("view-graph") && !isEnabled("view-logs"));
+    resume(m_demo, Page::Findings);
+    QVERIFY2(cluster->accessibleName().contains(
+                 QRegularExpression(QStringLiteral("^k8s, kubeadm 1[.0-9]+ · 1 node$"))),
+             qPrintable(cluster->accessibleName()));
+    SAYS(cluster->accessibleDescription(), "Failed");
+    SAYS(textShownIn(m_harness->find<QWidget>("statusBar")), "Read-only");
+    for (int page = kStepCount; page < kPageCount; ++page) {
+        QTest::keyClick(&window(), Qt::Key(Qt::Key_1 + page), Qt::ControlModifier);
+        QCOMPARE(window().page(), Page(page));
+        QVERIFY(m_harness->find<StepButton>("step-diagnosis")->isChecked());
+    }
+    resume(caseFromText({test::scenarioText()}, m_harness->plugins.knowledge().probes()), Page::Findings);
+    QCOMPARE(cluster->accessibleName(), QStringLiteral("Pasted text, not connected"));
+    QVERIFY(isEnabled("view-logs") && !isEnabled("view-overview") && !isEnabled("view-terminal"));
+    QVERIFY(!m_harness->find<QWidget>("statusCheckAgain")->isVisible());
+}
+
+void TestFrame::searchLeadsEverywhere()
+{
+    const auto search = [&](const char *query, Qt::Key move = Qt::Key_End) {
+        window().activateWindow();
+        QVERIFY(QTest::qWaitForWindowActive(&window()));
+        QTest::keyClick(&window(), Qt::Key_K, Qt::ControlModifier);
+        QVERIFY(QApplication::activePopupWidget());
+        QWidget *input = QApplication::activePopupWidget()->focusWidget();
+        QTest::keyClicks(input, QLatin1String(query));
+        QTest::keyClick(input, move);
+        QTest::keyClick(input, Qt::Key_Return);
+        QVERIFY(!QApplication::activePopupWidget());
+        SOON(isUiIdle());
+    };
+    resume(m_demo, Page::Connect);
+    search("etcd k8s");
+    QCOMPARE(window().page(), Page::Findings);
+    search("theme dark");
+    QCOMPARE(m_harness->theme->choice(), ThemeChoice::Dark);
+    search("sandbox", Qt::Key_Up);
+    QCOMPARE(window().page(), Page::Logs);
+    search("swap-enabled");
+    const auto *causes = m_harness->find<QDialog>("causesPanel");
+    QVERIFY(causes);
+    SAYS(causes->findChild<QTextEdit *>()->toPlainText(), "swap-enabled");
+}
+
+void TestFrame::pagesAreCreatedAfterTheFirstPaint()
+{
+    MainWindow fresh(*m_harness->investigation, *m_harness->words, *m_harness->theme);
+    QVERIFY(!fresh.findChild<QWidget *>(QStringLiteral("fixesPage")));
+    fresh.show();
+    SOON(fresh.findChild<QWidget *>(QStringLiteral("fixesPage")));
+}
+
 void TestFrame::everyListOfNodesHasTheirMenu()
 {
     const auto choose = [&](const char *list, int row, const char *name) {
+        SOON(isUiIdle());
+        if (!m_harness->find<QWidget>(list)->isVisible()) {
+            click("clusterButton");
+        }
         QMenu *menu = menuOf(list, row);
         QVERIFY2(menu, list);
         const QAction *action = m_harness->find<QWidget>(list)->findChild<QAction *>(QLatin1String(name));
@@ -750,6 +837,7 @@ void TestFrame::everyListOfNodesHasTheirMenu()
         choose(list, 1, "examineNode");
         QVERIFY(m_harness->investigation->isCollecting());
         SOON(isUiIdle());
+        window().goTo(page);
         choose(list, 0, "showNodeFindings");
         QCOMPARE(window().page(), Page::Findings);
         window().goTo(page);
@@ -781,11 +869,7 @@ void TestFrame::tooltipsExplainIcons()
 
 void TestFrame::everyActionHasAKeyAndIsInThePanel()
 {
-    QList<QAction *> actions =
-        window().menuBar()->actions() + m_harness->find<QWidget>("clusterNodes")->actions();
-    for (qsizetype at = 0; at < actions.size(); ++at) {
-        actions += actions.at(at)->menu() ? actions.at(at)->menu()->actions() : QList<QAction *>();
-    }
+    QList<QAction *> actions = window().actions() + m_harness->find<QWidget>("clusterNodes")->actions();
     actions.removeIf([](const QAction *action) {
         return action->menu() || action->isSeparator() || !action->isVisible();
     });
@@ -815,25 +899,7 @@ void TestFrame::noTextIsClipped()
 {
     QFETCH(QString, language);
     createHarness(language);
-    const QStringList wrong = checkAllPages([&] {
-        QStringList cut;
-        for (const QWidget *widget : window().findChildren<QWidget *>()) {
-            const auto *label = qobject_cast<const QLabel *>(widget);
-            const auto *button = qobject_cast<const QAbstractButton *>(widget);
-            const QString text = label                      ? label->text()
-                : button                                    ? button->text()
-                : widget->inherits("gordian::ui::FlowText") ? widget->accessibleName()
-                                                            : QString();
-            const int height = widget->heightForWidth(widget->width());
-            const bool wraps = label ? label->wordWrap() : height > 0;
-            const bool isCut =
-                wraps ? height > widget->height() : widget->sizeHint().width() > widget->width();
-            if (!widget->visibleRegion().isEmpty() && !text.isEmpty() && isCut) { // not in a closed drawer
-                cut << text;
-            }
-        }
-        return cut;
-    });
+    const QStringList wrong = checkAllPages([&] { return test::clippedTexts(window()); });
     QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(u'\n')));
 }
 
@@ -858,7 +924,7 @@ void TestFrame::noTwoMnemonicsClash()
     };
     QStringList wrong = checkAllPages([&] {
         QTest::keyPress(&window(), Qt::Key_Alt);
-        QStringList texts = textsOf(window().menuBar());
+        QStringList texts;
         for (const QWidget *widget : window().findChildren<QWidget *>()) {
             const auto *label = qobject_cast<const QLabel *>(widget);
             if (widget->isVisible() && (widget->inherits("QAbstractButton") || (label && label->buddy()))) {
@@ -867,7 +933,7 @@ void TestFrame::noTwoMnemonicsClash()
         }
         return clashes(texts);
     });
-    for (QMenu *menu : window().menuBar()->findChildren<QMenu *>()) {
+    for (QMenu *menu : window().findChildren<QMenu *>()) {
         menu->popup({});
         wrong << clashes(textsOf(menu));
         menu->hide();
@@ -886,15 +952,7 @@ void TestFrame::aScreenReaderFindsAllNamed()
     QFETCH(QString, language);
     createHarness(language);
     const QStringList wrong = checkAllPages([&] {
-        QStringList nameless;
-        for (QWidget *widget : window().findChildren<QWidget *>()) {
-            const bool isTabStop = (widget->focusPolicy() & Qt::TabFocus) != 0 && !widget->focusProxy();
-            const QAccessibleInterface *heard =
-                isTabStop && widget->isVisible() ? QAccessible::queryAccessibleInterface(widget) : nullptr;
-            if (heard && heard->text(QAccessible::Name).isEmpty()) {
-                nameless << QLatin1String(widget->metaObject()->className()) + u' ' + widget->objectName();
-            }
-        }
+        QStringList nameless = test::unnamedControls(window());
         for (const char *list : {"clusterNodes", "connectNodes", "collectTable"}) {
             const QAbstractItemModel *model = m_harness->find<QAbstractItemView>(list)->model();
             for (int row = 0; row < model->rowCount(); ++row) {

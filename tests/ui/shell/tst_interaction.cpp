@@ -181,7 +181,7 @@ void TestInteraction::tabGoesEverywhereOnce()
         harness.window->goTo(Page(page));
         QTRY_VERIFY_WITH_TIMEOUT(harness.window->isSettled(), NodeTimeout);
         const QVector<QWidget *> wanted = stops(harness);
-        QVERIFY(wanted.size() >= kPageCount); // the rail at least
+        QVERIFY(wanted.size() >= kStepCount); // the wizard at least
         QVector<QWidget *> visited;
         QStringList here = walk(harness, wanted, &visited);
         for (const QWidget *widget : wanted) {

@@ -62,7 +62,7 @@ void TestWindow::shortcutsReachEveryPage()
     UiHarness harness;
     harness.window->show();
     QVERIFY(QTest::qWaitForWindowExposed(harness.window.get()));
-    for (int page = kPageCount - 1; page >= 0; --page) {
+    for (int page = kStepCount - 1; page >= 0; --page) {
         QTest::keyClick(harness.window.get(), Qt::Key(Qt::Key_1 + page), Qt::ControlModifier);
         QCOMPARE(harness.window->page(), Page(page));
     }
@@ -125,7 +125,7 @@ void TestWindow::demoRunsThroughToReport()
     UiHarness harness;
     harness.window->show();
     QVERIFY(harness.diagnoseDemo());
-    QVERIFY(harness.window->page() == Page::Collect || harness.window->page() == Page::Connect);
+    QCOMPARE(harness.window->page(), Page::Findings);
     QVERIFY(harness.window->windowTitle().contains(QStringLiteral("saved")));
     QTRY_VERIFY_WITH_TIMEOUT(!harness.investigation->diagnosis().causes.isEmpty(), 20000);
     harness.window->goTo(Page::Collect);
