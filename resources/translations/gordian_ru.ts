@@ -639,24 +639,8 @@
         <translation>Файлы inventory (*)</translation>
     </message>
     <message>
-        <source>Add nodes</source>
-        <translation>Добавление узлов</translation>
-    </message>
-    <message>
         <source>Nodes, one user@host per line</source>
         <translation>Узлы, по одному user@host в строке</translation>
-    </message>
-    <message>
-        <source>&amp;Add</source>
-        <translation>&amp;Добавить</translation>
-    </message>
-    <message>
-        <source>Add these nodes</source>
-        <translation>Добавить эти узлы</translation>
-    </message>
-    <message>
-        <source>Add these nodes (Ctrl+Enter)</source>
-        <translation>Добавить эти узлы (Ctrl+Enter)</translation>
     </message>
     <message>
         <source>Add a node from the SSH config</source>
@@ -665,10 +649,6 @@
     <message>
         <source>Hosts in the SSH config</source>
         <translation>Хосты из конфигурации SSH</translation>
-    </message>
-    <message>
-        <source>&amp;Inventory…</source>
-        <translation>&amp;Inventory…</translation>
     </message>
     <message>
         <source>Add nodes from an inventory</source>
@@ -703,14 +683,6 @@
         <translation>%1, строка %2: %3</translation>
     </message>
     <message>
-        <source>Some SSH config settings are not applied (%1). If a node is unreachable, enter its address, user and jump hosts below.</source>
-        <translation>Часть конфигурации SSH не применяется (%1). Если узел недоступен, укажите ниже его адрес, пользователя и jump-хосты.</translation>
-    </message>
-    <message>
-        <source>Enter one node per line or a full ssh command, then press Enter. Start with a control plane node; Gordian finds the others.</source>
-        <translation>Введите по одному узлу в строке или команду ssh целиком и нажмите Enter. Начните с узла control plane: остальные Gordian найдёт сам.</translation>
-    </message>
-    <message>
         <source>Enter connects, Shift+Enter starts a new line, Ctrl+Enter adds without connecting</source>
         <translation>Enter — подключиться, Shift+Enter — новая строка, Ctrl+Enter — добавить без подключения</translation>
     </message>
@@ -733,6 +705,50 @@
     <message>
         <source>Skipped: %1.</source>
         <translation>Пропущено: %1.</translation>
+    </message>
+    <message>
+        <source>Conn&amp;ect</source>
+        <translation>&amp;Подключиться</translation>
+    </message>
+    <message>
+        <source>Connect and diagnose</source>
+        <translation>Подключиться и провести диагностику</translation>
+    </message>
+    <message>
+        <source>Analy&amp;ze</source>
+        <translation>Анали&amp;зировать</translation>
+    </message>
+    <message>
+        <source>Analyze the pasted text</source>
+        <translation>Анализировать вставленный текст</translation>
+    </message>
+    <message>
+        <source>SSH &amp;options</source>
+        <translation>П&amp;араметры SSH</translation>
+    </message>
+    <message>
+        <source>SSH options</source>
+        <translation>Параметры SSH</translation>
+    </message>
+    <message>
+        <source>Key file, jump hosts, privileges on the node</source>
+        <translation>Файл ключа, jump-хосты, права на узле</translation>
+    </message>
+    <message>
+        <source>&amp;Import inventory</source>
+        <translation>&amp;Импорт инвентаря</translation>
+    </message>
+    <message>
+        <source>This looks like a log. Press Enter to analyze it without connecting.</source>
+        <translation>Похоже на лог. Нажмите Enter для анализа без подключения.</translation>
+    </message>
+    <message>
+        <source>user@host or a whole ssh command. Other nodes are discovered.</source>
+        <translation>user@host или команда ssh. Остальные узлы будут найдены.</translation>
+    </message>
+    <message>
+        <source>Some SSH config settings are not applied (%1). If a node is unreachable, enter its address, user and jump hosts manually.</source>
+        <translation>Часть настроек SSH не применяется (%1). Если узел недоступен, укажите адрес, пользователя и jump-хосты вручную.</translation>
     </message>
 </context>
 <context>
@@ -814,6 +830,262 @@
     <message>
         <source>Close change summary</source>
         <translation>Закрыть сводку изменений</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::ClusterDialogs</name>
+    <message>
+        <source>Keeps the nodes, how to reach them and a history of checks on this computer. Passwords and keys are not saved.</source>
+        <translation>Узлы, параметры доступа и история проверок хранятся на этом компьютере. Пароли и ключи не сохраняются.</translation>
+    </message>
+    <message>
+        <source>Keep the name to update the nodes of this cluster, or enter another one to save a new cluster.</source>
+        <translation>Оставьте имя, чтобы обновить узлы этого кластера, или введите другое, чтобы сохранить новый.</translation>
+    </message>
+    <message>
+        <source>Save cluster</source>
+        <translation>Сохранить кластер</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Сохранить</translation>
+    </message>
+    <message>
+        <source>Rename %1</source>
+        <translation>Переименовать %1</translation>
+    </message>
+    <message>
+        <source>Scripts that use --cluster will need the new name.</source>
+        <translation>В скриптах с --cluster нужно будет указать новое имя.</translation>
+    </message>
+    <message>
+        <source>Rename</source>
+        <translation>Переименовать</translation>
+    </message>
+    <message>
+        <source>Remove %1?</source>
+        <translation>Удалить %1?</translation>
+    </message>
+    <message>
+        <source>Its node list and history are deleted from this computer. The cluster itself is not changed.</source>
+        <translation>Список узлов и история будут удалены с этого компьютера. Сам кластер не изменится.</translation>
+    </message>
+    <message>
+        <source>Remove</source>
+        <translation>Удалить</translation>
+    </message>
+    <message>
+        <source>Cluster name</source>
+        <translation>Имя кластера</translation>
+    </message>
+    <message>
+        <source>Name, such as prod</source>
+        <translation>Имя, например prod</translation>
+    </message>
+    <message>
+        <source>Cancel</source>
+        <translation>Отмена</translation>
+    </message>
+    <message>
+        <source>History of %1</source>
+        <translation>История %1</translation>
+    </message>
+    <message>
+        <source>Not checked yet</source>
+        <translation>Ещё не проверялся</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Закрыть</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::ClusterRows</name>
+    <message>
+        <source>Never</source>
+        <translation>Никогда</translation>
+    </message>
+    <message>
+        <source>just now</source>
+        <translation>только что</translation>
+    </message>
+    <message>
+        <source>%1 min ago</source>
+        <translation>%1 мин назад</translation>
+    </message>
+    <message>
+        <source>%1 h ago</source>
+        <translation>%1 ч назад</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n day(s) ago</source>
+        <translation>
+            <numerusform>%n день назад</numerusform>
+            <numerusform>%n дня назад</numerusform>
+            <numerusform>%n дней назад</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Not checked yet</source>
+        <translation>Ещё не проверялся</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s)</source>
+        <translation>
+            <numerusform>%n узел</numerusform>
+            <numerusform>%n узла</numerusform>
+            <numerusform>%n узлов</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>and %n more</source>
+        <translation>
+            <numerusform>и ещё %n</numerusform>
+            <numerusform>и ещё %n</numerusform>
+            <numerusform>и ещё %n</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Unknown</source>
+        <translation>Неизвестно</translation>
+    </message>
+    <message>
+        <source>read %1</source>
+        <translation>получено %1</translation>
+    </message>
+    <message>
+        <source>Expired</source>
+        <translation>Истёк</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n day(s)</source>
+        <translation>
+            <numerusform>%n день</numerusform>
+            <numerusform>%n дня</numerusform>
+            <numerusform>%n дней</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Log in</source>
+        <translation>Войти</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <translation>Открыть</translation>
+    </message>
+    <message>
+        <source>Diagnose</source>
+        <translation>Проверить</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>Повторить</translation>
+    </message>
+    <message>
+        <source>%1 failing</source>
+        <translation>со сбоями: %1</translation>
+    </message>
+    <message>
+        <source>%1 degraded</source>
+        <translation>с предупреждениями: %1</translation>
+    </message>
+    <message>
+        <source>%1 not checked</source>
+        <translation>не проверено: %1</translation>
+    </message>
+    <message>
+        <source>%1 healthy</source>
+        <translation>исправно: %1</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::ClusterTable</name>
+    <message>
+        <source>Saved clusters</source>
+        <translation>Сохранённые кластеры</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Имя</translation>
+    </message>
+    <message>
+        <source>Health</source>
+        <translation>Состояние</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>Версия</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Узлы</translation>
+    </message>
+    <message>
+        <source>Changed since last check</source>
+        <translation>Что изменилось</translation>
+    </message>
+    <message>
+        <source>Next certificate expiry</source>
+        <translation>Срок сертификата</translation>
+    </message>
+    <message>
+        <source>Last check</source>
+        <translation>Проверен</translation>
+    </message>
+    <message>
+        <source>More actions for %1</source>
+        <translation>Другие действия для %1</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::ClustersPanel</name>
+    <message>
+        <source>Checking…</source>
+        <translation>Проверка…</translation>
+    </message>
+    <message>
+        <source>Queued</source>
+        <translation>В очереди</translation>
+    </message>
+    <message>
+        <source>&amp;Diagnose</source>
+        <translation>&amp;Диагностика</translation>
+    </message>
+    <message>
+        <source>&amp;Check in the background</source>
+        <translation>Проверить в &amp;фоне</translation>
+    </message>
+    <message>
+        <source>&amp;History</source>
+        <translation>&amp;История</translation>
+    </message>
+    <message>
+        <source>Re&amp;name…</source>
+        <translation>&amp;Переименовать…</translation>
+    </message>
+    <message>
+        <source>&amp;Remove…</source>
+        <translation>&amp;Удалить…</translation>
+    </message>
+    <message>
+        <source>Clusters</source>
+        <translation>Кластеры</translation>
+    </message>
+    <message>
+        <source>Stop checking</source>
+        <translation>Остановить проверку</translation>
+    </message>
+    <message>
+        <source>Check all</source>
+        <translation>Проверить все</translation>
+    </message>
+    <message>
+        <source>No saved clusters yet</source>
+        <translation>Сохранённых кластеров пока нет</translation>
+    </message>
+    <message>
+        <source>Connect to a node, then select Save cluster. Its health, changes and next certificate expiry appear here.</source>
+        <translation>Подключитесь к узлу и нажмите «Сохранить кластер». Здесь появятся его состояние, изменения и срок сертификатов.</translation>
     </message>
 </context>
 <context>
@@ -1016,6 +1288,14 @@
     <message>
         <source>These nodes are already added.</source>
         <translation>Эти узлы уже добавлены.</translation>
+    </message>
+    <message>
+        <source>Find the root cause</source>
+        <translation>Найдите первопричину</translation>
+    </message>
+    <message>
+        <source>Connect to any node over SSH. Works with the API server down. Read-only until you apply a fix.</source>
+        <translation>Подключитесь к любому узлу по SSH, даже если API-сервер недоступен. Только чтение, пока вы не примените исправление.</translation>
     </message>
 </context>
 <context>
@@ -2102,6 +2382,25 @@
     </message>
 </context>
 <context>
+    <name>gordian::ui::HostField</name>
+    <message numerus="yes">
+        <source>%n node(s)</source>
+        <translation>
+            <numerusform>%n узел</numerusform>
+            <numerusform>%n узла</numerusform>
+            <numerusform>%n узлов</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>User %1</source>
+        <translation>Пользователь %1</translation>
+    </message>
+    <message>
+        <source>Jump host %1</source>
+        <translation>Jump-хост %1</translation>
+    </message>
+</context>
+<context>
     <name>gordian::ui::HostKeyModel</name>
     <message>
         <source>If you trust the key, it is saved to %1</source>
@@ -2302,18 +2601,6 @@ ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub
         <translation>Все файлы (*)</translation>
     </message>
     <message>
-        <source>Login &amp;options</source>
-        <translation>Параметры в&amp;хода</translation>
-    </message>
-    <message>
-        <source>Login options</source>
-        <translation>Параметры входа</translation>
-    </message>
-    <message>
-        <source>Key file, jump hosts, privileges on the node</source>
-        <translation>Файл ключа, jump-хосты, права на узле</translation>
-    </message>
-    <message>
         <source>&amp;Key file</source>
         <translation>Файл &amp;ключа</translation>
     </message>
@@ -2364,6 +2651,10 @@ ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub
     <message>
         <source>No sudo</source>
         <translation>Без sudo</translation>
+    </message>
+    <message>
+        <source>No SSH access? Save a script to run on the node, then open its output</source>
+        <translation>Нет доступа по SSH? Сохраните скрипт, запустите его на узле и откройте вывод</translation>
     </message>
 </context>
 <context>
@@ -2744,44 +3035,36 @@ file:    %5, line %6</source>
 <context>
     <name>gordian::ui::OtherSourcesPanel</name>
     <message>
-        <source>Or without connecting</source>
-        <translation>Или без подключения</translation>
+        <source>&amp;Broken control plane</source>
+        <translation>&amp;Неисправный control plane</translation>
     </message>
     <message>
-        <source>&amp;Paste text or logs</source>
-        <translation>Вставить текст или ло&amp;ги</translation>
+        <source>&amp;Healthy multi-node cluster</source>
+        <translation>&amp;Исправный кластер из нескольких узлов</translation>
     </message>
     <message>
-        <source>crictl or journalctl output, or YAML, from a ticket or forum</source>
-        <translation>Вывод crictl, journalctl или YAML из тикета или с форума</translation>
+        <source>&amp;Paste logs</source>
+        <translation>&amp;Вставить логи</translation>
     </message>
     <message>
-        <source>&amp;Try the demo node</source>
-        <translation>Запустить де&amp;мо</translation>
+        <source>crictl, journalctl, a ticket or a forum post</source>
+        <translation>crictl, journalctl, тикет или сообщение с форума</translation>
     </message>
     <message>
-        <source>A local demo of a broken control plane, using real SSH</source>
-        <translation>Локальное демо сбоя control plane с подключением по SSH</translation>
+        <source>Ope&amp;n bundle</source>
+        <translation>&amp;Открыть архив</translation>
     </message>
     <message>
-        <source>Case file, report, sos report or other support bundle</source>
-        <translation>Файл диагностики, отчёт, sos report или другой архив</translation>
+        <source>Saved case, sos report or support bundle</source>
+        <translation>Файл диагностики, sos report или support bundle</translation>
     </message>
     <message>
-        <source>Save a script, run it on the node, then open its output</source>
-        <translation>Сохраните скрипт, запустите на узле и откройте вывод</translation>
+        <source>&amp;Try the demo</source>
+        <translation>Попробовать &amp;демо</translation>
     </message>
     <message>
-        <source>Ope&amp;n a file</source>
-        <translation>Откр&amp;ыть файл</translation>
-    </message>
-    <message>
-        <source>&amp;Unreachable node</source>
-        <translation>&amp;Недоступный узел</translation>
-    </message>
-    <message>
-        <source>A recording of a broken control plane</source>
-        <translation>Запись сбоя control plane</translation>
+        <source>A broken control plane or a healthy cluster</source>
+        <translation>Сбой control plane или исправный кластер</translation>
     </message>
 </context>
 <context>
@@ -2848,6 +3131,10 @@ file:    %5, line %6</source>
             <numerusform>Показать все (%n)</numerusform>
             <numerusform>Показать все (%n)</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>Recent connection</source>
+        <translation>Недавнее подключение</translation>
     </message>
 </context>
 <context>
@@ -3368,6 +3655,14 @@ file:    %5, line %6</source>
         <source>Search</source>
         <translation>Поиск</translation>
     </message>
+    <message>
+        <source>Save</source>
+        <translation>Сохранить</translation>
+    </message>
+    <message>
+        <source>Save cluster</source>
+        <translation>Сохранить кластер</translation>
+    </message>
 </context>
 <context>
     <name>gordian::ui::UnfinishedBar</name>
@@ -3717,6 +4012,10 @@ file:    %5, line %6</source>
     <message>
         <source>Coll&amp;ect</source>
         <translation>&amp;Сбор</translation>
+    </message>
+    <message>
+        <source>Save &amp;cluster…</source>
+        <translation>Сохранить &amp;кластер…</translation>
     </message>
 </context>
 <context>

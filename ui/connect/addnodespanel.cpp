@@ -3,8 +3,8 @@
 
 #include "connect/addnodespanel.h"
 
+#include "connect/hostfield.h"
 #include "connect/loginoptions.h"
-#include "connect/textbox.h"
 #include "shared/filedialogs.h"
 #include "shared/icons.h"
 #include "shared/labels.h"
@@ -13,12 +13,13 @@
 #include "shared/onworker.h"
 
 #include "inventory/inventory.h"
+#include "inventory/sshcommand.h"
 #include "transport/sshconfig.h"
 #include "transport/sshline.h"
 
+#include <QAccessible>
 #include <QEvent>
 #include <QHBoxLayout>
-#include <QKeyEvent>
 #include <QMenu>
 #include <QPlainTextEdit>
 #include <QPushButton>
@@ -26,22 +27,46 @@
 
 namespace gordian::ui {
 
+namespace {
+
+/// Most lines name no host, and one of them is too long to be a typo in an address.
+bool looksLikeLog(const TypedNodes &typed)
+{
+    constexpr int kMinSpaces = 3;
+    return typed.refused.size() > typed.nodes.size()
+        && std::ranges::any_of(typed.refused, [](const TypedNodes::Refusal &refusal) {
+               return refusal.line.simplified().count(u' ') >= kMinSpaces && !isSshCommand(refusal.line);
+           });
+}
+
+} // namespace
+
 AddNodesPanel::AddNodesPanel(Language &language, QWidget *parent)
     : QWidget(parent),
       m_language(language),
-      m_title(new TextLabel(FontRole::Display, this)),
-      m_hint(new TextLabel(FontRole::Body, this)),
-      m_text(new TextBox(this)),
-      m_add(new QPushButton(this)),
+      m_field(new HostField(this)),
+      m_text(m_field->editor()),
+      m_connect(new QPushButton(this)),
+      m_hint(new TextLabel(FontRole::Small, this)),
+      m_problem(new TextLabel(FontRole::Body, this)),
+      m_analyze(new QPushButton(this)),
       m_sshConfig(new QPushButton(this)),
       m_inventory(new QPushButton(this)),
+      m_showOptions(new QPushButton(this)),
       m_sshMenu(new QMenu(this)),
       m_options(new LoginOptions(this))
 {
     setObjectName(QStringLiteral("addNodes"));
     buildUi();
-    connect(m_add, &QPushButton::clicked, this, &AddNodesPanel::add);
-    connect(m_text, &QPlainTextEdit::textChanged, this, &AddNodesPanel::clearProblem);
+    connect(m_connect, &QPushButton::clicked, this, [this] { submit(Intent::Connect); });
+    connect(m_field, &HostField::enterPressed, this, &AddNodesPanel::pressEnter);
+    connect(m_text, &QPlainTextEdit::textChanged, this, &AddNodesPanel::previewInput);
+    connect(m_analyze, &QPushButton::clicked, this,
+            [this] { emit analysisRequested(m_text->toPlainText()); });
+    connect(m_showOptions, &QPushButton::toggled, m_options, &QWidget::setVisible);
+    connect(m_options, &LoginOptions::scriptRequested, this, &AddNodesPanel::scriptRequested);
+    connect(m_sshConfig, &QPushButton::clicked, this,
+            [this] { m_sshMenu->popup(m_sshConfig->mapToGlobal(m_sshConfig->rect().bottomLeft())); });
     connect(m_sshMenu, &QMenu::aboutToShow, this, &AddNodesPanel::fillSshConfigMenu);
     connect(m_inventory, &QPushButton::clicked, this, [this] {
         chooseFile(this, tr("Select an inventory"), tr("Inventory files (*)"),
@@ -53,53 +78,65 @@ AddNodesPanel::AddNodesPanel(Language &language, QWidget *parent)
 void AddNodesPanel::buildUi()
 {
     m_hint->setMuted(true);
-    useFont(m_text, FontRole::Mono);
-    m_text->setObjectName(QStringLiteral("nodeLines"));
-    m_text->setTabChangesFocus(true);
-    m_text->setFixedHeight(m_text->fontMetrics().height() * 4 + kSpaceLg);
-    m_text->installEventFilter(this);
-    m_text->setAcceptDrops(false); // the window handles dropped files; here they would become text
-    m_add->setObjectName(QStringLiteral("addNodesButton"));
-    makePrimary(m_add);
-    makeFlat(m_sshConfig);
-    makeFlat(m_inventory);
-    m_sshConfig->setMenu(m_sshMenu);
-    auto *buttons = new QHBoxLayout;
-    buttons->setSpacing(kSpaceXs);
-    buttons->addWidget(m_add);
-    buttons->addSpacing(kSpaceXs);
-    buttons->addWidget(m_sshConfig);
-    buttons->addWidget(m_inventory);
-    buttons->addStretch();
+    m_problem->setHealthTone(Health::Failed);
+    m_problem->setMinimumWidth(1); // a long word of input must not widen the page
+    m_problem->setObjectName(QStringLiteral("hostError"));
+    m_connect->setObjectName(QStringLiteral("connectButton"));
+    m_analyze->setObjectName(QStringLiteral("analyzeInstead"));
+    m_sshConfig->setObjectName(QStringLiteral("fromSshConfig"));
+    m_inventory->setObjectName(QStringLiteral("importInventory"));
+    m_showOptions->setObjectName(QStringLiteral("signInOptions"));
+    m_showOptions->setCheckable(true);
+    m_options->hide();
+
+    auto *entry = new QHBoxLayout;
+    entry->setSpacing(kSpaceSm);
+    entry->addWidget(m_field, 1);
+    for (QPushButton *button : {m_connect, m_analyze}) {
+        makePrimary(button);
+        useIcon(button, QStringLiteral("arrow-right"));
+        button->setLayoutDirection(Qt::RightToLeft); // the arrow follows the text
+        button->setMinimumHeight(m_field->sizeHint().height());
+        entry->addWidget(button, 0, Qt::AlignTop);
+    }
+    auto *links = new QHBoxLayout;
+    links->setSpacing(0);
+    links->addWidget(m_hint, 1);
+    links->addWidget(m_problem, 1);
+    for (QPushButton *link : {m_sshConfig, m_inventory, m_showOptions}) {
+        makeFlat(link);
+        useFont(link, FontRole::Small);
+        links->addWidget(link, 0, Qt::AlignTop);
+    }
     auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(kSpaceSm);
-    column->addWidget(m_title);
-    column->addWidget(m_hint);
-    column->addSpacing(kSpaceXs);
-    column->addWidget(m_text);
-    column->addLayout(buttons);
+    column->setContentsMargins({});
+    column->setSpacing(kSpaceXs);
+    column->addLayout(entry);
+    column->addLayout(links);
     column->addWidget(m_options);
 }
 
 void AddNodesPanel::retranslate()
 {
-    m_title->setText(tr("Add nodes"));
-    m_hint->setText(tr("Enter one node per line or a full ssh command, then press Enter. Start with a "
-                       "control plane node; Gordian finds the others."));
-    m_text->setPlaceholderText(QStringLiteral("root@192.168.124.8\nssh -J bastion ubuntu@cp-1.example.org"));
+    m_text->setPlaceholderText(QStringLiteral("ssh -J bastion ubuntu@cp-1.example.org"));
     m_text->setAccessibleName(tr("Nodes, one user@host per line"));
     m_text->setAccessibleDescription(
         tr("Enter connects, Shift+Enter starts a new line, Ctrl+Enter adds without connecting"));
-    m_add->setText(tr("&Add"));
-    m_add->setAccessibleName(tr("Add these nodes"));
-    m_add->setToolTip(tr("Add these nodes (Ctrl+Enter)"));
+    m_connect->setText(tr("Conn&ect"));
+    m_connect->setAccessibleName(tr("Connect and diagnose"));
+    m_connect->setToolTip(m_text->accessibleDescription());
+    m_analyze->setText(tr("Analy&ze"));
+    m_analyze->setAccessibleName(tr("Analyze the pasted text"));
+    m_showOptions->setText(tr("SSH &options"));
+    m_showOptions->setAccessibleName(tr("SSH options"));
+    m_showOptions->setAccessibleDescription(tr("Key file, jump hosts, privileges on the node"));
     m_sshConfig->setText(tr("From SS&H config"));
     m_sshConfig->setAccessibleName(tr("Add a node from the SSH config"));
     m_sshMenu->setAccessibleName(tr("Hosts in the SSH config"));
-    m_inventory->setText(tr("&Inventory…"));
+    m_inventory->setText(tr("&Import inventory"));
     m_inventory->setAccessibleName(tr("Add nodes from an inventory"));
     m_inventory->setToolTip(tr("Ansible inventory, kubeconfig or host list"));
+    previewInput();
 }
 
 void AddNodesPanel::changeEvent(QEvent *event)
@@ -108,18 +145,6 @@ void AddNodesPanel::changeEvent(QEvent *event)
     if (event->type() == QEvent::LanguageChange) {
         retranslate();
     }
-}
-
-bool AddNodesPanel::eventFilter(QObject *watched, QEvent *event)
-{
-    if (watched == m_text && event->type() == QEvent::KeyPress) {
-        const auto *key = static_cast<QKeyEvent *>(event);
-        if (key->key() == Qt::Key_Return || key->key() == Qt::Key_Enter) {
-            pressEnter(key->modifiers());
-            return true;
-        }
-    }
-    return QWidget::eventFilter(watched, event);
 }
 
 ShellPrivileges AddNodesPanel::rights() const
@@ -156,48 +181,70 @@ void AddNodesPanel::pressEnter(Qt::KeyboardModifiers modifiers)
     if (modifiers.testFlag(Qt::ShiftModifier) || typed.endsWith(u'\\')) {
         m_text->insertPlainText(QStringLiteral("\n"));
     } else if (modifiers.testFlag(Qt::ControlModifier)) {
-        add();
-    } else if (typed.trimmed().isEmpty() || add()) {
+        submit(Intent::Add);
+    } else if (typed.trimmed().isEmpty()) {
+        emit connectRequested();
+    } else {
+        submit(Intent::Connect);
+    }
+}
+
+void AddNodesPanel::submit(Intent intent)
+{
+    if (!m_analyze->isHidden()) {
+        m_analyze->click();
+        return;
+    }
+    const TypedNodes typed = nodesFromTyped(m_text->toPlainText());
+    if (typed.nodes.isEmpty()) {
+        reportProblem(typed.refused.isEmpty()
+                          ? tr("Enter a hostname or IP address, such as root@192.168.124.8.")
+                          : m_language.phrases().error(typed.refused.first().why));
+        m_text->setFocus();
+        return;
+    }
+    if (intent == Intent::Connect) {
+        emit aboutToConnect();
+    }
+    QStringList left;
+    for (const TypedNodes::Refusal &refusal : typed.refused) {
+        left << refusal.line;
+    }
+    m_text->setPlainText(left.join(u'\n'));
+    offer(NodeList{typed.nodes, {}});
+    if (!left.isEmpty()) {
+        reportProblem(tr("%n line(s) not added. %1", nullptr, int(left.size()))
+                          .arg(m_language.phrases().error(typed.refused.first().why)));
+    }
+    if (intent == Intent::Connect) {
         emit connectRequested();
     }
 }
 
-bool AddNodesPanel::add()
-{
-    const TypedNodes typed = nodesFromTyped(m_text->toPlainText());
-    if (typed.nodes.isEmpty() && typed.refused.isEmpty()) {
-        reportProblem(tr("Enter a hostname or IP address, such as root@192.168.124.8."));
-        m_text->setFocus();
-        return false;
-    }
-    if (!typed.nodes.isEmpty()) {
-        QStringList left;
-        for (const TypedNodes::Refusal &refusal : typed.refused) {
-            left << refusal.line;
-        }
-        m_text->setPlainText(left.join(u'\n'));
-        offer(NodeList{typed.nodes, {}});
-    }
-    if (!typed.refused.isEmpty()) {
-        const QString why = m_language.phrases().error(typed.refused.first().why);
-        reportProblem(typed.nodes.isEmpty()
-                          ? why
-                          : tr("%n line(s) not added. %1", nullptr, int(typed.refused.size())).arg(why));
-    }
-    return !typed.nodes.isEmpty();
-}
-
 void AddNodesPanel::reportProblem(const QString &text)
 {
-    m_lastProblem = text;
-    emit problemFound(text);
+    m_problem->setText(safeText(text));
+    m_problem->setVisible(!text.isEmpty());
+    m_hint->setVisible(text.isEmpty());
+    m_field->setInvalid(!text.isEmpty());
+    if (!text.isEmpty()) {
+        QAccessibleEvent alert(m_problem, QAccessible::Alert);
+        QAccessible::updateAccessibility(&alert);
+    }
 }
 
-void AddNodesPanel::clearProblem()
+void AddNodesPanel::previewInput()
 {
-    if (!m_lastProblem.isEmpty()) {
-        emit problemResolved(std::exchange(m_lastProblem, {}));
-    }
+    constexpr qsizetype kMaxParsed = 16 * 1024; // on every keystroke
+    const QString text = m_text->toPlainText();
+    const TypedNodes typed = nodesFromTyped(text.left(kMaxParsed));
+    const bool isLog = looksLikeLog(typed);
+    m_field->showParsed(isLog || text.size() > kMaxParsed ? QVector<Node>() : typed.nodes);
+    m_connect->setVisible(!isLog);
+    m_analyze->setVisible(isLog);
+    m_hint->setText(isLog ? tr("This looks like a log. Press Enter to analyze it without connecting.")
+                          : tr("user@host or a whole ssh command. Other nodes are discovered."));
+    reportProblem({});
 }
 
 void AddNodesPanel::offer(const Result<NodeList> &found)
@@ -213,7 +260,7 @@ void AddNodesPanel::offer(const Result<NodeList> &found)
         reportProblem(tr("No nodes found."));
         return;
     }
-    clearProblem();
+    reportProblem({});
     if (!list.nodes.isEmpty()) {
         emit nodesEntered(list.nodes);
         showConfigNotes();
@@ -253,7 +300,7 @@ void AddNodesPanel::showConfigNotes()
         if (!reportedInfo.isEmpty() && reportedInfo != m_shownNotes) {
             m_shownNotes = reportedInfo;
             emit noticePosted(tr("Some SSH config settings are not applied (%1). If a node is unreachable, "
-                                 "enter its address, user and jump hosts below.")
+                                 "enter its address, user and jump hosts manually.")
                                   .arg(reportedInfo));
         }
     });

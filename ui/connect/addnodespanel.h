@@ -11,17 +11,13 @@
 
 #include <QWidget>
 
-class QCheckBox;
-class QComboBox;
-class QLabel;
-class QLineEdit;
 class QMenu;
 class QPlainTextEdit;
 class QPushButton;
-class QToolButton;
 
 namespace gordian::ui {
 
+class HostField;
 class Language;
 class LoginOptions;
 class TextLabel;
@@ -37,41 +33,44 @@ public:
     void setText(const QString &text);
     void focusText();
     void addInventory(const QString &path);
-    /// Adds the hosts in the field; lines without a host stay there. False: none was added.
-    bool add();
+    enum class Intent { Add, Connect };
+    /// Adds the hosts in the field; lines without a host stay there.
+    void submit(Intent intent);
     void offer(const gordian::Result<gordian::NodeList> &found);
     void printSkippedHosts(const QVector<gordian::SkippedHost> &all);
 
 signals:
+    void aboutToConnect(); ///< before nodesEntered(), if connectRequested() follows
     void nodesEntered(const QVector<gordian::Node> &nodes);
     void connectRequested(); ///< Enter: to the new hosts and all pending ones
-    void problemFound(const QString &text);
-    void problemResolved(const QString &text);
+    void analysisRequested(const QString &text);
+    void scriptRequested();
     void noticePosted(const QString &text);
 
 protected:
     void changeEvent(QEvent *event) override;
-    bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
     void buildUi();
     void retranslate();
     void reportProblem(const QString &text);
-    void clearProblem();
+    void previewInput();
     void pressEnter(Qt::KeyboardModifiers modifiers);
     void fillSshConfigMenu();
     void showConfigNotes();
     void applyOptions(QVector<Node> &nodes) const;
 
     Language &m_language;
-    QString m_lastProblem; ///< last error, while it applies
     QString m_shownNotes; ///< shown once
-    TextLabel *m_title;
-    TextLabel *m_hint;
+    HostField *m_field;
     QPlainTextEdit *m_text;
-    QPushButton *m_add;
+    QPushButton *m_connect;
+    TextLabel *m_hint;
+    TextLabel *m_problem;
+    QPushButton *m_analyze;
     QPushButton *m_sshConfig;
     QPushButton *m_inventory;
+    QPushButton *m_showOptions;
     QMenu *m_sshMenu;
     LoginOptions *m_options;
 };

@@ -14,9 +14,9 @@
 namespace gordian::ui {
 
 namespace {
-constexpr int kIconSize = 22;
+constexpr int kIconSize = 32;
 constexpr int kTextLeft = kSpaceLg + kIconSize + kSpaceMd;
-constexpr int kCardPadding = 10;
+constexpr int kCardPadding = 12;
 } // namespace
 
 ChoiceCard::ChoiceCard(const QString &icon, QWidget *parent) : QAbstractButton(parent), m_icon(icon)
@@ -38,13 +38,25 @@ void ChoiceCard::setTexts(const QString &title, const QString &explanation)
     update();
 }
 
+void ChoiceCard::setKeyHint(const QKeySequence &keys)
+{
+    m_keyHint = keys.toString(QKeySequence::NativeText).replace(u'+', u' ');
+}
+
+int ChoiceCard::keyHintWidth() const
+{
+    return m_keyHint.isEmpty()
+        ? 0
+        : QFontMetrics(fontFor(FontRole::Label)).horizontalAdvance(m_keyHint) + kSpaceMd;
+}
+
 int ChoiceCard::heightForWidth(int width) const
 {
-    const QRect room(0, 0, width - kTextLeft - kSpaceMd, 0);
+    const QRect room(0, 0, width - kTextLeft - kSpaceLg - keyHintWidth(), 0);
     const QFontMetrics small(fontFor(FontRole::Small));
     const int below =
         m_explanation.isEmpty() ? 0 : small.boundingRect(room, Qt::TextWordWrap, m_explanation).height();
-    return fontMetrics().height() + below + 2 * kCardPadding;
+    return fontMetrics().height() + std::max(below, small.height()) + 2 * kCardPadding + kSpaceXs;
 }
 
 QSize ChoiceCard::sizeHint() const
@@ -60,32 +72,41 @@ QSize ChoiceCard::minimumSizeHint() const
 
 void ChoiceCard::paintEvent(QPaintEvent *)
 {
+    const DesignTokens colors = tokens();
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    const QColor accent = palette().color(QPalette::Highlight);
-    const bool hot = underMouse() || isDown();
-    const QColor ground = palette().color(QPalette::Base);
-    painter.setBrush(hot ? mix(ground, accent, isDown() ? 0.14 : 0.07) : ground);
-    const bool focused = hasFocus();
-    painter.setPen(
-        QPen(focused ? readable(accent, palette(), kShapeContrast) : hairline(palette()), focused ? 2 : 1));
-    painter.drawRoundedRect(QRectF(rect()).adjusted(1, 1, -1, -1), 8, 8);
+    const qreal inset = hasFocus() ? 1 : 0.5;
+    painter.setBrush(isDown() ? colors.accentTint : colors.card);
+    painter.setPen(QPen(hasFocus() || underMouse() ? colors.accent : colors.divider, 2 * inset));
+    painter.drawRoundedRect(QRectF(rect()).adjusted(inset, inset, -inset, -inset), 8, 8);
 
-    const QColor ink = readable(accent, palette(), kShapeContrast);
-    painter.drawPixmap(kSpaceLg, (height() - kIconSize) / 2,
-                       iconPixmap(m_icon, kIconSize, ink, devicePixelRatioF()));
-    const QRect text = rect().adjusted(kTextLeft, kCardPadding, -kSpaceMd, -kCardPadding);
-    QFont bold = font();
-    bold.setWeight(QFont::DemiBold);
-    painter.setFont(bold);
-    painter.setPen(palette().color(QPalette::Text));
+    if (!m_keyHint.isEmpty()) {
+        painter.setFont(fontFor(FontRole::Label));
+        QRectF cap(0, 0, keyHintWidth(), painter.fontMetrics().height() + kSpaceXs);
+        cap.moveTopRight({width() - kSpaceMd - 0.5, qRound((height() - cap.height()) / 2) - 0.5});
+        painter.setPen(colors.divider);
+        painter.drawRoundedRect(cap, 4, 4);
+        painter.setPen(colors.mutedText);
+        painter.drawText(cap, Qt::AlignCenter, m_keyHint);
+    }
+    const QRect tile(kSpaceLg, (height() - kIconSize) / 2, kIconSize, kIconSize);
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(colors.accentTint);
+    painter.drawRoundedRect(tile, 6, 6);
+    painter.drawPixmap(tile.topLeft() + QPoint(kSpaceSm, kSpaceSm),
+                       iconPixmap(m_icon, 16, colors.accent, devicePixelRatioF()));
+
+    const int padding = kCardPadding + 1 + (height() - heightForWidth(width())) / 2;
+    const QRect area = rect().adjusted(kTextLeft, padding, -kSpaceLg - keyHintWidth(), -padding);
+    painter.setFont(fontFor(FontRole::Medium));
+    painter.setPen(colors.text);
     const bool underlines = style()->styleHint(QStyle::SH_UnderlineShortcut, nullptr, this) != 0;
     painter.drawText(
-        text, Qt::AlignLeft | Qt::AlignTop | (underlines ? Qt::TextShowMnemonic : Qt::TextHideMnemonic),
-        painter.fontMetrics().elidedText(this->text(), Qt::ElideMiddle, text.width(), Qt::TextShowMnemonic));
+        area, Qt::AlignLeft | Qt::AlignTop | (underlines ? Qt::TextShowMnemonic : Qt::TextHideMnemonic),
+        painter.fontMetrics().elidedText(text(), Qt::ElideMiddle, area.width(), Qt::TextShowMnemonic));
     painter.setFont(fontFor(FontRole::Small));
-    painter.setPen(mutedText(palette()));
-    painter.drawText(text, Qt::AlignLeft | Qt::AlignBottom | Qt::TextWordWrap, m_explanation);
+    painter.setPen(colors.mutedText);
+    painter.drawText(area, Qt::AlignLeft | Qt::AlignBottom | Qt::TextWordWrap, m_explanation);
 }
 
 } // namespace gordian::ui

@@ -16,6 +16,7 @@ public:
 
     /// `title` may hold a mnemonic.
     void setTexts(const QString &title, const QString &explanation);
+    void setKeyHint(const QKeySequence &keys); ///< only displayed
     int heightForWidth(int width) const override; ///< the explanation wraps
     QSize sizeHint() const override;
     QSize minimumSizeHint() const override;
@@ -24,7 +25,10 @@ protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
+    int keyHintWidth() const;
+
     QString m_icon;
+    QString m_keyHint;
     QString m_explanation;
 };
 

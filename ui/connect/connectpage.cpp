@@ -4,6 +4,8 @@
 #include "connect/connectpage.h"
 
 #include "connect/addnodespanel.h"
+#include "connect/clusterdialogs.h"
+#include "connect/clusterspanel.h"
 #include "connect/discoveredhosts.h"
 #include "connect/discoveredpanel.h"
 #include "connect/hostkeyspanel.h"
@@ -13,6 +15,9 @@
 #include "connect/pastepanel.h"
 #include "connect/recentpanel.h"
 #include "connect/secretpanel.h"
+#include "shared/colors.h"
+#include "shared/icons.h"
+#include "shared/labels.h"
 #include "shared/language.h"
 #include "shared/metrics.h"
 #include "shared/recent.h"
@@ -20,114 +25,226 @@
 
 #include "guard/secretfilter.h"
 #include "inventory/sshcommand.h"
+#include "session/clusterchecker.h"
+#include "session/clustertracker.h"
 #include "session/investigation.h"
 
+#include <QClipboard>
+#include <QEvent>
+#include <QGuiApplication>
 #include <QHBoxLayout>
+#include <QPainter>
 #include <QScrollArea>
 #include <QScrollBar>
-#include <QStackedWidget>
+#include <QShortcut>
 #include <QVBoxLayout>
 
 namespace gordian::ui {
 
 namespace {
 constexpr int kRefreshMilliseconds = 80;
-constexpr int kLeftMinWidth = 360;
-constexpr int kLeftMaxWidth = 430;
+constexpr int kHomeContentWidth = 1232;
+constexpr int kHomeLogoSize = 52;
+
+/// The sunken top of the page, with the logo at the start of its layout.
+class HomeHeader : public QWidget {
+protected:
+    void paintEvent(QPaintEvent *) override
+    {
+        const DesignTokens colors = tokens();
+        QPainter painter(this);
+        painter.setRenderHint(QPainter::Antialiasing);
+        painter.setPen(Qt::NoPen);
+        painter.setBrush(colors.sunken);
+        painter.drawRoundedRect(rect().adjusted(0, 0, 0, kSpaceLg), 9, 9);
+        painter.fillRect(0, height() - 1, width(), 1, colors.divider);
+        m_logo.paint(&painter, {layout()->contentsRect().topLeft(), QSize(kHomeLogoSize, kHomeLogoSize)});
+    }
+
+private:
+    QIcon m_logo = programIcon();
+};
+
 } // namespace
 
-ConnectPage::ConnectPage(Investigation &investigation, Language &language, QWidget *parent)
-    : QWidget(parent),
+ConnectPage::ConnectPage(Investigation &investigation, ClusterChecker &checker, Language &language,
+                         QWidget *parent)
+    : Panel(parent),
       m_investigation(investigation),
       m_language(language),
       m_found(new DiscoveredHosts(investigation, this)),
+      m_tracker(new ClusterTracker(investigation, checker.store(), this)),
+      m_dialogs(new ClusterDialogs(
+          checker.store(), *m_tracker, language, [this] { return options().rights; }, this)),
+      m_scroll(new QScrollArea(this)),
+      m_headline(new TextLabel(FontRole::Display, this)),
+      m_tagline(new TextLabel(FontRole::Body, this)),
       m_add(new AddNodesPanel(language, this)),
       m_other(new OtherSourcesPanel(this)),
-      m_recent(new RecentPanel(investigation, this)),
-      m_hostKeys(new HostKeysPanel(investigation, this)),
       m_secret(new SecretPanel(investigation, this)),
+      m_hostKeys(new HostKeysPanel(investigation, this)),
       m_discovered(new DiscoveredPanel(*m_found, this)),
       m_nodes(new NodesPanel(investigation, language, this)),
+      m_clusters(new ClustersPanel(checker, *m_dialogs, language, this)),
+      m_recent(new RecentPanel(investigation, this)),
       m_howItWorks(new HowItWorksPanel(this)),
       m_paste(new PastePanel(this)),
-      m_right(new QStackedWidget(this))
+      m_lists(new QWidget(this))
 {
     setObjectName(QStringLiteral("connectPage"));
     buildUi();
     connectPanels();
     connectSignals();
+    connectClusters();
+    retranslate();
     refresh();
 }
 
 void ConnectPage::buildUi()
 {
-    auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(kSpaceXl, kSpaceLg, kSpaceXl, kSpaceLg);
-    row->setSpacing(kSpaceXl);
-    row->addWidget(buildLeft(), 1);
-    row->addWidget(buildRight(), 1);
-}
+    auto *lists = new QVBoxLayout(m_lists);
+    lists->setContentsMargins({});
+    lists->setSpacing(kSpaceLg);
+    for (QWidget *panel :
+         QWidgetList{m_secret, m_hostKeys, m_discovered, m_nodes, m_clusters, m_recent, m_howItWorks}) {
+        lists->addWidget(panel);
+    }
+    lists->addStretch(1);
+    m_paste->hide();
+    auto *lower = new QVBoxLayout;
+    lower->addWidget(m_lists);
+    lower->addWidget(m_paste);
 
-QWidget *ConnectPage::buildLeft()
-{
     auto *content = new QWidget;
     auto *column = new QVBoxLayout(content);
-    column->setContentsMargins(0, 0, kSpaceXs, 0);
-    column->setSpacing(kSpaceLg);
-    column->addWidget(m_add);
-    column->addWidget(m_other);
-    column->addWidget(m_recent);
-    column->addStretch();
-    auto *scroll = new QScrollArea(this);
-    scroll->setWidgetResizable(true);
-    scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    scroll->setFrameShape(QFrame::NoFrame);
-    scroll->setFocusPolicy(Qt::NoFocus);
-    scroll->setWidget(content);
+    column->setContentsMargins({});
+    column->setSpacing(0);
+    QWidget *header = buildHeader();
+    column->addWidget(header);
+    column->addLayout(lower, 1);
+    m_centered = {header->layout(), lower};
+    m_scroll->setWidgetResizable(true);
+    m_scroll->setFrameShape(QFrame::NoFrame);
+    m_scroll->setFocusPolicy(Qt::NoFocus);
+    m_scroll->setWidget(content);
     content->setAutoFillBackground(false);
-    scroll->viewport()->setAutoFillBackground(false);
-    scroll->setMinimumWidth(kLeftMinWidth);
-    scroll->setMaximumWidth(kLeftMaxWidth);
-    return scroll;
+    m_scroll->viewport()->setAutoFillBackground(false);
+    body()->addWidget(m_scroll);
 }
 
-QWidget *ConnectPage::buildRight()
+QWidget *ConnectPage::buildHeader()
 {
-    m_rightNodes = new QWidget(m_right);
-    auto *column = new QVBoxLayout(m_rightNodes);
-    column->setContentsMargins(0, 0, 0, 0);
+    m_tagline->setMuted(true);
+    auto *titles = new QVBoxLayout;
+    titles->setContentsMargins(kHomeLogoSize + kSpaceLg, 2, 0, kSpaceMd);
+    titles->setSpacing(kSpaceXs);
+    titles->addWidget(m_headline);
+    titles->addWidget(m_tagline);
+    auto *header = new HomeHeader;
+    auto *column = new QVBoxLayout(header);
     column->setSpacing(kSpaceMd);
-    column->addWidget(m_secret);
-    column->addWidget(m_hostKeys);
-    column->addWidget(m_discovered);
-    column->addWidget(m_nodes, 1);
-    m_right->addWidget(m_howItWorks);
-    m_right->addWidget(m_rightNodes);
-    m_right->addWidget(m_paste);
-    return m_right;
+    column->addLayout(titles);
+    column->addWidget(m_add);
+    column->addWidget(m_other);
+    return header;
+}
+
+void ConnectPage::resizeEvent(QResizeEvent *event)
+{
+    Panel::resizeEvent(event);
+    const int side = std::max(kSpaceXl, (width() - kHomeContentWidth) / 2);
+    const int padding = window()->width() < kCompactWidth ? kSpaceLg : 2 * kSpaceLg;
+    m_centered.first()->setContentsMargins(side, padding, side, padding);
+    m_centered.last()->setContentsMargins(side, kSpaceLg, side, kSpaceLg);
+}
+
+void ConnectPage::changeEvent(QEvent *event)
+{
+    Panel::changeEvent(event);
+    if (event->type() == QEvent::LanguageChange) {
+        retranslate();
+    }
+}
+
+void ConnectPage::retranslate()
+{
+    m_headline->setText(tr("Find the root cause"));
+    m_tagline->setText(
+        tr("Connect to any node over SSH. Works with the API server down. Read-only until you apply a fix."));
+}
+
+void ConnectPage::reveal(QWidget *panel)
+{
+    m_paste->hide();
+    m_lists->show();
+    // Its place is known only after the layouts have settled.
+    QTimer::singleShot(kRefreshMilliseconds, this, [this, panel] {
+        if (panel->isVisible() && panel != m_add) {
+            m_scroll->ensureWidgetVisible(panel, 0, kSpaceLg);
+        }
+    });
+}
+
+void ConnectPage::connectClusters()
+{
+    connect(m_clusters, &ClustersPanel::openRequested, this, &ConnectPage::openCluster);
+    connect(m_clusters, &ClustersPanel::rowFocused, this, [this](const QPoint &center) {
+        m_scroll->ensureVisible(0, m_clusters->mapTo(m_scroll->widget(), center).y());
+    });
+    connect(m_clusters, &ClustersPanel::reloaded, this, &ConnectPage::refresh);
+    connect(m_clusters, &ClustersPanel::problemFound, this, &ConnectPage::problemFound);
+    connect(m_tracker, &ClusterTracker::failed, this,
+            [this](const Error &error) { emit problemFound(m_language.phrases().error(error)); });
+    // An unrelated host must not end up in the history of the saved cluster that is open.
+    connect(m_add, &AddNodesPanel::aboutToConnect, this, [this] {
+        if (!m_tracker->name().isEmpty()) {
+            replaceCase({});
+        }
+    });
+}
+
+void ConnectPage::saveCluster()
+{
+    m_dialogs->saveOpenCase();
+}
+
+bool ConnectPage::replaceCase(const QString &title)
+{
+    return (!m_mayReplace || m_mayReplace()) && m_investigation.startNew(title).has_value();
+}
+
+void ConnectPage::openCluster(const SavedCluster &saved)
+{
+    if (replaceCase(saved.name)) {
+        m_add->setPrivileges(saved.privileges);
+        const QStringList nodes = m_investigation.addNodes(saved.nodes);
+        m_tracker->follow(saved);
+        reveal(m_nodes);
+        emit collectRequested(nodes);
+    }
 }
 
 void ConnectPage::connectPanels()
 {
-    connect(m_add, &AddNodesPanel::problemResolved, this, &ConnectPage::problemResolved);
+    connect(m_add, &AddNodesPanel::analysisRequested, this, &ConnectPage::textPasted);
     connect(m_add, &AddNodesPanel::connectRequested, this, &ConnectPage::connectNow);
-    connect(m_add, &AddNodesPanel::problemFound, this, &ConnectPage::problemFound);
     connect(m_add, &AddNodesPanel::noticePosted, this, &ConnectPage::noticePosted);
     connect(m_add, &AddNodesPanel::nodesEntered, this, [this](const QVector<Node> &nodes) {
-        m_right->setCurrentWidget(m_rightNodes);
+        reveal(m_nodes);
         if (m_investigation.addNodes(nodes).isEmpty()) {
             emit noticePosted(tr("These nodes are already added."));
         }
     });
     connect(m_other, &OtherSourcesPanel::openRequested, this, &ConnectPage::openRequested);
-    connect(m_other, &OtherSourcesPanel::scriptRequested, this, &ConnectPage::scriptRequested);
+    connect(m_add, &AddNodesPanel::scriptRequested, this, &ConnectPage::scriptRequested);
     connect(m_recent, &RecentPanel::fileChosen, this, &ConnectPage::openFileRequested);
     connect(m_other, &OtherSourcesPanel::demoRequested, this, &ConnectPage::demoRequested);
+    connect(m_other, &OtherSourcesPanel::healthyDemoRequested, this, &ConnectPage::healthyDemoRequested);
     connect(m_other, &OtherSourcesPanel::pasteRequested, this, &ConnectPage::showPaste);
     connect(m_recent, &RecentPanel::connectionSelected, this, &ConnectPage::addLines);
     connect(m_paste, &PastePanel::cancelled, this, [this] {
-        m_right->setCurrentWidget(m_rightNodes);
-        refresh();
+        reveal(m_add);
+        focusFirst();
     });
     connect(m_paste, &PastePanel::pasted, this,
             &ConnectPage::textPasted); // text stays until a case is created
@@ -154,13 +271,24 @@ void ConnectPage::connectSignals()
             [this](const SkippedHost &left) { m_add->printSkippedHosts({left}); });
     connect(&m_investigation, &Investigation::nodesChanged, this, &ConnectPage::refresh);
     connect(&m_investigation, &Investigation::caseReplaced, this, &ConnectPage::startFresh);
+    const auto revealPrompt = [this] {
+        if (const PendingQuestions &questions = m_investigation.questions(); !questions.isEmpty()) {
+            reveal(questions.secrets.front() ? static_cast<QWidget *>(m_secret) : m_hostKeys);
+        }
+    };
+    connect(&m_investigation.questions().secrets, &SecretQueue::frontChanged, this, revealPrompt);
+    connect(&m_investigation.questions().hostKeys, &HostKeyQueue::pendingChanged, this, revealPrompt);
+    connect(new QShortcut(QKeySequence::Paste, this), &QShortcut::activated, this, [this] {
+        m_paste->setText(QGuiApplication::clipboard()->text());
+        showPaste();
+    });
 }
 
 void ConnectPage::startFresh()
 {
     m_add->setText({});
-    m_paste->clear();
-    m_right->setCurrentWidget(m_rightNodes);
+    m_paste->setText({});
+    reveal(m_add);
     refresh();
 }
 
@@ -171,24 +299,22 @@ QAbstractItemView *ConnectPage::nodeView() const
 
 void ConnectPage::showNode(const QString &node)
 {
-    m_right->setCurrentWidget(m_rightNodes);
+    reveal(m_nodes);
     m_nodes->choose(node);
 }
 
 void ConnectPage::editNode(const QString &node)
 {
-    m_right->setCurrentWidget(m_rightNodes);
+    reveal(m_nodes);
     m_nodes->edit(node);
 }
 
 void ConnectPage::refresh()
 {
     m_nodes->refresh();
-    if (m_right->currentWidget() == m_paste) {
-        return;
-    }
-    const bool any = !m_investigation.currentCase().nodes.isEmpty();
-    m_right->setCurrentWidget(any ? m_rightNodes : static_cast<QWidget *>(m_howItWorks));
+    const bool hasNodes = !m_investigation.currentCase().nodes.isEmpty();
+    m_nodes->setVisible(hasNodes);
+    m_howItWorks->setVisible(!hasNodes && m_clusters->isEmpty());
 }
 
 CollectOptions ConnectPage::options() const
@@ -212,7 +338,7 @@ void ConnectPage::focusFirst()
 void ConnectPage::addLines(const QString &text)
 {
     m_add->setText(text);
-    m_add->add();
+    m_add->submit(AddNodesPanel::Intent::Add);
 }
 
 void ConnectPage::addNodes(const NodeList &nodes)
@@ -222,7 +348,8 @@ void ConnectPage::addNodes(const NodeList &nodes)
 
 void ConnectPage::showPaste()
 {
-    m_right->setCurrentWidget(m_paste);
+    m_lists->hide();
+    m_paste->show();
     m_paste->focusText();
 }
 

@@ -2,24 +2,31 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// The first page: add hosts, log in, respond to their prompts. Also opens a saved case, pasted text or the
-// demo. Owned by the main window; GUI thread; the investigation and the language outlive it.
+// Home: add hosts, log in and respond to their prompts, or open a saved cluster, a file, pasted text or the
+// demo. Owned by the main window; GUI thread; its arguments outlive it.
 
 #include "collect/collector.h"
+#include "shared/panel.h"
 
 #include <QTimer>
-#include <QWidget>
+
+#include <functional>
 
 class QAbstractItemView;
-class QStackedWidget;
+class QScrollArea;
 
 namespace gordian {
+class ClusterChecker;
+class ClusterTracker;
 class Investigation;
-}
+struct SavedCluster;
+} // namespace gordian
 
 namespace gordian::ui {
 
 class AddNodesPanel;
+class ClustersPanel;
+class ClusterDialogs;
 class DiscoveredPanel;
 class DiscoveredHosts;
 class HostKeysPanel;
@@ -31,11 +38,16 @@ class PastePanel;
 class HowItWorksPanel;
 class SecretPanel;
 
-class ConnectPage : public QWidget {
+class ConnectPage : public Panel {
     Q_OBJECT
 
 public:
-    ConnectPage(Investigation &investigation, Language &language, QWidget *parent = nullptr);
+    ConnectPage(Investigation &investigation, ClusterChecker &checker, Language &language,
+                QWidget *parent = nullptr);
+
+    /// Called before another cluster replaces the open case.
+    void setGuard(std::function<bool()> mayReplace) { m_mayReplace = std::move(mayReplace); }
+    const ClusterTracker &cluster() const { return *m_tracker; }
 
     /// Collects again from nodes with non-root accounts; prompts for the sudo password here.
     void collectWithSudo();
@@ -51,6 +63,7 @@ public slots:
     void addLines(const QString &text);
     void addNodes(const gordian::NodeList &nodes);
     void showPaste();
+    void saveCluster(); ///< asks for a name
     void showNode(const QString &node);
     void editNode(const QString &node);
     /// Collects from hosts not yet diagnosed, or from all if there are none.
@@ -64,14 +77,22 @@ signals:
     void openFileRequested(const QString &path); ///< this one
     void textPasted(const QString &text);
     void demoRequested();
+    void healthyDemoRequested();
     void problemFound(const QString &text);
-    void problemResolved(const QString &text);
     void noticePosted(const QString &text);
+
+protected:
+    void changeEvent(QEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
 
 private:
     void buildUi();
-    QWidget *buildLeft();
-    QWidget *buildRight();
+    QWidget *buildHeader();
+    void retranslate();
+    void reveal(QWidget *panel);
+    bool replaceCase(const QString &title);
+    void openCluster(const SavedCluster &saved);
+    void connectClusters();
     void connectSignals();
     void connectPanels();
     void refresh();
@@ -80,18 +101,25 @@ private:
     Investigation &m_investigation;
     Language &m_language;
     QTimer m_refresh;
+    std::function<bool()> m_mayReplace;
     DiscoveredHosts *m_found;
+    ClusterTracker *m_tracker;
+    ClusterDialogs *m_dialogs;
+    QScrollArea *m_scroll;
+    TextLabel *m_headline;
+    TextLabel *m_tagline;
     AddNodesPanel *m_add;
     OtherSourcesPanel *m_other;
-    RecentPanel *m_recent;
-    HostKeysPanel *m_hostKeys;
     SecretPanel *m_secret;
+    HostKeysPanel *m_hostKeys;
     DiscoveredPanel *m_discovered;
     NodesPanel *m_nodes;
+    ClustersPanel *m_clusters;
+    RecentPanel *m_recent;
     HowItWorksPanel *m_howItWorks;
     PastePanel *m_paste;
-    QStackedWidget *m_right;
-    QWidget *m_rightNodes = nullptr;
+    QWidget *m_lists; ///< everything that the paste panel replaces
+    QVector<QLayout *> m_centered;
 };
 
 } // namespace gordian::ui

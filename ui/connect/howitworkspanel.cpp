@@ -3,9 +3,9 @@
 
 #include "connect/howitworkspanel.h"
 
-#include "shared/colors.h"
 #include "shared/labels.h"
 #include "shared/metrics.h"
+#include "shared/pill.h"
 
 #include <QEvent>
 #include <QHBoxLayout>
@@ -14,47 +14,45 @@
 namespace gordian::ui {
 
 HowItWorksPanel::HowItWorksPanel(QWidget *parent)
-    : QFrame(parent),
+    : QWidget(parent),
       m_title(new TextLabel(FontRole::Title, this))
 {
-    makeCard(this);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(kSpaceXl, kSpaceXl, kSpaceXl, kSpaceXl);
-    column->setSpacing(kSpaceLg);
-    column->addWidget(m_title);
+    auto *steps = new QHBoxLayout;
+    steps->setSpacing(kSpaceXl);
     for (int number = 1; number <= 4; ++number) {
-        addStep(this, column, number);
+        steps->addWidget(makeStep(number), 1);
     }
-    column->addStretch();
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins(0, kSpaceSm, 0, 0);
+    column->setSpacing(kSpaceMd);
+    column->addWidget(m_title);
+    column->addLayout(steps);
     retranslate();
 }
 
-void HowItWorksPanel::addStep(QWidget *parent, QVBoxLayout *column, int number)
+QWidget *HowItWorksPanel::makeStep(int number)
 {
-    auto *count = new TextLabel(FontRole::Title, parent);
-    count->setText(QString::number(number));
-    count->setMuted(true);
-    count->setFixedWidth(kSpaceXl);
-    count->setAlignment(Qt::AlignTop | Qt::AlignLeft);
-    auto *head = new TextLabel(FontRole::Strong, parent);
-    auto *body = new TextLabel(FontRole::Body, parent);
-    body->setMuted(true);
-    auto *texts = new QVBoxLayout;
-    texts->setSpacing(2);
-    texts->addWidget(head);
-    texts->addWidget(body);
-    auto *row = new QHBoxLayout;
-    row->setSpacing(kSpaceSm);
-    row->addWidget(count, 0, Qt::AlignTop);
-    row->addLayout(texts, 1);
-    column->addLayout(row);
-    m_headings.append(head);
-    m_bodies.append(body);
+    auto *step = new QWidget(this);
+    auto *count = new Pill(step);
+    count->setContent(PillTone::Accent, QString::number(number));
+    m_headings.append(new TextLabel(FontRole::Medium, step));
+    m_bodies.append(new TextLabel(FontRole::Small, step));
+    m_bodies.last()->setMuted(true);
+    m_bodies.last()->setAlignment(Qt::AlignTop);
+    auto *heading = new QHBoxLayout;
+    heading->addWidget(count);
+    heading->addWidget(m_headings.last(), 1);
+    auto *column = new QVBoxLayout(step);
+    column->setContentsMargins({});
+    column->setSpacing(kSpaceSm);
+    column->addLayout(heading);
+    column->addWidget(m_bodies.last(), 1);
+    return step;
 }
 
 void HowItWorksPanel::changeEvent(QEvent *event)
 {
-    QFrame::changeEvent(event);
+    QWidget::changeEvent(event);
     if (event->type() == QEvent::LanguageChange) {
         retranslate();
     }

@@ -5,16 +5,14 @@
 // Explains what Gordian will do on the hosts before the user grants access; shown until a host is added.
 // Owned by the Connect page; GUI thread.
 
-#include <QFrame>
 #include <QVector>
-
-class QVBoxLayout;
+#include <QWidget>
 
 namespace gordian::ui {
 
 class TextLabel;
 
-class HowItWorksPanel : public QFrame {
+class HowItWorksPanel : public QWidget {
     Q_OBJECT
 
 public:
@@ -24,7 +22,7 @@ protected:
     void changeEvent(QEvent *event) override;
 
 private:
-    void addStep(QWidget *parent, QVBoxLayout *column, int number);
+    QWidget *makeStep(int number);
     void retranslate();
 
     TextLabel *m_title;

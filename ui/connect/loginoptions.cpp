@@ -13,71 +13,59 @@
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QToolButton>
-#include <QVBoxLayout>
 
 namespace gordian::ui {
 
 LoginOptions::LoginOptions(QWidget *parent)
-    : QWidget(parent),
-      m_expander(new QToolButton(this)),
-      m_body(new QWidget(this)),
-      m_identityLabel(new QLabel(m_body)),
-      m_identity(new QLineEdit(m_body)),
-      m_browse(new QPushButton(m_body)),
-      m_jumpsLabel(new QLabel(m_body)),
-      m_jumps(new QLineEdit(m_body)),
-      m_privilegesLabel(new QLabel(m_body)),
-      m_rights(new QComboBox(m_body))
+    : QFrame(parent),
+      m_identityLabel(new QLabel(this)),
+      m_identity(new QLineEdit(this)),
+      m_browse(new QPushButton(this)),
+      m_jumpsLabel(new QLabel(this)),
+      m_jumps(new QLineEdit(this)),
+      m_privilegesLabel(new QLabel(this)),
+      m_rights(new QComboBox(this)),
+      m_script(new QPushButton(this))
 {
     buildUi();
-    connect(m_expander, &QToolButton::toggled, this, &LoginOptions::setBodyExpanded);
+    connect(m_script, &QPushButton::clicked, this, &LoginOptions::scriptRequested);
     connect(m_browse, &QPushButton::clicked, this, [this] {
         chooseFile(this, tr("Select a private key"), tr("All files (*)"),
                    [this](const QString &path) { m_identity->setText(path); });
     });
     retranslate();
-    setBodyExpanded(false);
 }
 
 void LoginOptions::buildUi()
 {
-    makeFlush(m_expander);
-    m_expander->setCheckable(true);
-    m_expander->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
-    m_expander->setObjectName(QStringLiteral("signInOptions"));
+    makeCard(this);
+    makeFlush(m_script);
+    m_script->setObjectName(QStringLiteral("saveScript"));
     m_identityLabel->setBuddy(m_identity);
     m_jumpsLabel->setBuddy(m_jumps);
     m_privilegesLabel->setBuddy(m_rights);
     m_rights->addItem(QString(), int(ShellPrivileges::SudoIfPasswordless));
     m_rights->addItem(QString(), int(ShellPrivileges::SudoPassword));
     m_rights->addItem(QString(), int(ShellPrivileges::Account));
-    // A long entry must not widen the whole column.
-    m_rights->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
-    m_rights->setMinimumContentsLength(18);
-    auto *grid = new QGridLayout(m_body);
-    grid->setContentsMargins(kSpaceMd, 0, 0, 0);
+    m_rights->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+    m_rights->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Preferred);
+    auto *grid = new QGridLayout(this);
+    grid->setContentsMargins(kSpaceLg, kSpaceMd, kSpaceLg, kSpaceSm);
     grid->setSpacing(kSpaceSm);
     grid->addWidget(m_identityLabel, 0, 0);
-    grid->addWidget(m_identity, 0, 1);
-    grid->addWidget(m_browse, 0, 2);
-    grid->addWidget(m_jumpsLabel, 1, 0);
-    grid->addWidget(m_jumps, 1, 1, 1, 2);
-    grid->addWidget(m_privilegesLabel, 2, 0);
-    grid->addWidget(m_rights, 2, 1, 1, 2);
-    grid->setColumnStretch(1, 1);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(kSpaceSm);
-    column->addWidget(m_expander, 0, Qt::AlignLeft);
-    column->addWidget(m_body);
+    grid->addWidget(m_identity, 1, 0);
+    grid->addWidget(m_browse, 1, 1);
+    grid->addWidget(m_jumpsLabel, 0, 2);
+    grid->addWidget(m_jumps, 1, 2);
+    grid->addWidget(m_privilegesLabel, 0, 3);
+    grid->addWidget(m_rights, 1, 3);
+    grid->addWidget(m_script, 2, 0, 1, 4, Qt::AlignLeft);
 }
 
 void LoginOptions::retranslate()
 {
-    m_expander->setText(tr("Login &options"));
-    m_expander->setAccessibleName(tr("Login options"));
-    m_expander->setAccessibleDescription(tr("Key file, jump hosts, privileges on the node"));
+    m_script->setText(tr("No SSH access? Save a script to run on the node, then open its output"));
+    m_script->setAccessibleName(m_script->text());
     m_identityLabel->setText(tr("&Key file"));
     m_identity->setAccessibleName(tr("Private key file"));
     m_identity->setPlaceholderText(tr("agent and ssh config"));
@@ -95,16 +83,10 @@ void LoginOptions::retranslate()
 
 void LoginOptions::changeEvent(QEvent *event)
 {
-    QWidget::changeEvent(event);
+    QFrame::changeEvent(event);
     if (event->type() == QEvent::LanguageChange) {
         retranslate();
     }
-}
-
-void LoginOptions::setBodyExpanded(bool unfolded)
-{
-    m_expander->setArrowType(unfolded ? Qt::DownArrow : Qt::RightArrow);
-    m_body->setVisible(unfolded);
 }
 
 QString LoginOptions::identityFile() const

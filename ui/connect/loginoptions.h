@@ -8,19 +8,16 @@
 #include "core/node.h"
 #include "transport/transport.h"
 
-#include <QWidget>
+#include <QFrame>
 
 class QComboBox;
 class QLabel;
 class QLineEdit;
 class QPushButton;
-class QToolButton;
 
 namespace gordian::ui {
 
-class TextLabel;
-
-class LoginOptions : public QWidget {
+class LoginOptions : public QFrame {
     Q_OBJECT
 
 public:
@@ -31,16 +28,16 @@ public:
     ShellPrivileges rights() const;
     void setPrivileges(ShellPrivileges rights);
 
+signals:
+    void scriptRequested();
+
 protected:
     void changeEvent(QEvent *event) override;
 
 private:
     void buildUi();
     void retranslate();
-    void setBodyExpanded(bool unfolded);
 
-    QToolButton *m_expander;
-    QWidget *m_body;
     QLabel *m_identityLabel;
     QLineEdit *m_identity;
     QPushButton *m_browse;
@@ -48,6 +45,7 @@ private:
     QLineEdit *m_jumps;
     QLabel *m_privilegesLabel;
     QComboBox *m_rights;
+    QPushButton *m_script;
 };
 
 } // namespace gordian::ui

@@ -44,7 +44,7 @@ NodesPanel::NodesPanel(Investigation &investigation, Language &language, QWidget
 void NodesPanel::buildUi()
 {
     makeCard(this);
-    makePrimary(m_connect);
+    m_title->setWordWrap(false);
     m_connect->setObjectName(QStringLiteral("connectNow"));
     m_view->setObjectName(QStringLiteral("connectNodes"));
     m_view->setModel(m_model);
@@ -53,21 +53,27 @@ void NodesPanel::buildUi()
     m_view->setMouseTracking(true);
     m_view->setUniformItemSizes(true);
     m_view->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
-    m_view->setMinimumHeight(96);
+    m_view->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
+    m_view->viewport()->setAutoFillBackground(false);
     auto *buttons = new QHBoxLayout;
     buttons->setSpacing(kSpaceSm);
+    buttons->addWidget(m_title, 1);
     buttons->addWidget(m_connect);
     buttons->addWidget(m_cancel);
-    buttons->addStretch();
+    auto *selected = new QVBoxLayout;
+    selected->addWidget(m_detail);
+    selected->addWidget(m_editor);
+    selected->addStretch();
+    auto *body = new QHBoxLayout;
+    body->setSpacing(kSpaceLg);
+    body->addWidget(m_view, 2);
+    body->addWidget(makeSeparator(this, Qt::Vertical));
+    body->addLayout(selected, 3);
     auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(kSpaceLg, kSpaceLg, kSpaceLg, kSpaceLg);
+    column->setContentsMargins(kSpaceLg, kSpaceMd, kSpaceLg, kSpaceMd);
     column->setSpacing(kSpaceSm);
-    column->addWidget(m_title);
-    column->addWidget(m_view, 1);
-    column->addWidget(makeSeparator(this));
-    column->addWidget(m_detail);
-    column->addWidget(m_editor);
     column->addLayout(buttons);
+    column->addLayout(body);
 }
 
 void NodesPanel::connectSignals()
@@ -153,6 +159,8 @@ QStringList NodesPanel::waitingNodes() const
 void NodesPanel::refresh()
 {
     m_model->setRows(nodeRows(m_investigation, m_language));
+    constexpr int kMaxVisibleRows = 5;
+    m_view->setMinimumHeight(std::min(m_model->rowCount(), kMaxVisibleRows) * m_view->sizeHintForRow(0));
     if (!m_view->currentIndex().isValid() && m_model->rowCount() > 0) {
         m_view->setCurrentIndex(m_model->index(0));
     }

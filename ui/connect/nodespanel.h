@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// The added hosts with their live state, and details of the selected one below. Owned by the Connect page;
+// The added hosts with their live state, and details of the selected one. Owned by the Connect page;
 // GUI thread; the investigation and the language outlive it.
 
 #include "shared/nodemodel.h"

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// Alternatives to logging in: open a file, paste text, run a script manually, try the demo. Owned by the
+// Alternatives to logging in: open a file, paste text, try the demo. Owned by the
 // Connect page; GUI thread.
 
 #include <QWidget>
@@ -10,7 +10,6 @@
 namespace gordian::ui {
 
 class ChoiceCard;
-class TextLabel;
 
 class OtherSourcesPanel : public QWidget {
     Q_OBJECT
@@ -21,8 +20,8 @@ public:
 signals:
     void openRequested();
     void pasteRequested();
-    void scriptRequested();
     void demoRequested();
+    void healthyDemoRequested();
 
 protected:
     void changeEvent(QEvent *event) override;
@@ -30,10 +29,10 @@ protected:
 private:
     void retranslate();
 
-    TextLabel *m_title;
-    ChoiceCard *m_open;
+    void offerDemos();
+
     ChoiceCard *m_paste;
-    ChoiceCard *m_script;
+    ChoiceCard *m_open;
     ChoiceCard *m_demo;
 };
 

@@ -56,9 +56,9 @@ void PastePanel::focusText()
     m_text->setFocus();
 }
 
-void PastePanel::clear()
+void PastePanel::setText(const QString &text)
 {
-    m_text->clear();
+    m_text->setPlainText(text);
 }
 
 void PastePanel::retranslate()

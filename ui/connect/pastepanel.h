@@ -19,7 +19,7 @@ class PastePanel : public QFrame {
 public:
     explicit PastePanel(QWidget *parent = nullptr);
     void focusText();
-    void clear();
+    void setText(const QString &text);
 
 signals:
     void pasted(const QString &text);

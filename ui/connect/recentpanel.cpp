@@ -13,23 +13,29 @@
 #include <QAction>
 #include <QClipboard>
 #include <QEvent>
+#include <QGridLayout>
 #include <QGuiApplication>
 #include <QPushButton>
 #include <QVBoxLayout>
 
 namespace gordian::ui {
 
+constexpr int kRecentColumns = 3;
+
 RecentPanel::RecentPanel(const Investigation &investigation, QWidget *parent)
     : QWidget(parent),
       m_investigation(investigation),
       m_title(new TextLabel(FontRole::Title, this)),
-      m_cards(new QVBoxLayout),
+      m_cards(new QGridLayout),
       m_all(new QPushButton(this))
 {
     setObjectName(QStringLiteral("lately"));
     m_all->setObjectName(QStringLiteral("allKeptCases"));
     makeFlush(m_all);
-    m_cards->setSpacing(kSpaceSm);
+    m_cards->setSpacing(kSpaceMd);
+    for (int at = 0; at < kRecentColumns; ++at) {
+        m_cards->setColumnStretch(at, 1);
+    }
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(kSpaceSm);
@@ -52,7 +58,7 @@ ChoiceCard *RecentPanel::addCard(const QString &icon, const QString &title, cons
 {
     auto *card = new ChoiceCard(icon, this);
     card->setTexts(safeText(title).replace(u'&', QLatin1String("&&")), safeText(explanation));
-    m_cards->addWidget(card);
+    m_cards->addWidget(card, m_cards->count() / kRecentColumns, m_cards->count() % kRecentColumns);
     return card;
 }
 
@@ -86,7 +92,7 @@ void RecentPanel::addConnection(const QString &lines)
         addresses << (line.startsWith(QLatin1String("ssh ")) ? line.section(u' ', -1) : line);
     }
     const QString named = addresses.join(QStringLiteral(", "));
-    ChoiceCard *card = addCard(QStringLiteral("connect"), named, {});
+    ChoiceCard *card = addCard(QStringLiteral("connect"), named, tr("Recent connection"));
     card->setObjectName(QStringLiteral("latelyConnection"));
     card->setAccessibleName(tr("Reconnect to %1").arg(named));
     card->setToolTip(safeToolTip(lines));

@@ -8,7 +8,7 @@
 #include <QWidget>
 
 class QPushButton;
-class QVBoxLayout;
+class QGridLayout;
 
 namespace gordian {
 class Investigation;
@@ -42,7 +42,7 @@ private:
     const Investigation &m_investigation;
     bool m_showsAll = false;
     TextLabel *m_title;
-    QVBoxLayout *m_cards;
+    QGridLayout *m_cards;
     QPushButton *m_all;
 };
 

@@ -18,6 +18,7 @@
 #include "core/workdirectory.h"
 #include "diagnose/parserwatchdog.h"
 #include "pluginhost/pluginhost.h"
+#include "session/clusterchecker.h"
 #include "session/investigation.h"
 #include "session/privatememory.h"
 #include "session/secretstore.h"
@@ -195,7 +196,9 @@ int run(int argc, char **argv)
     DemoTransports transports{SshSettings()};
     Investigation investigation(plugins, transports);
     investigation.questions().secrets.setStore(std::make_unique<KeyringSecretStore>());
-    MainWindow window(investigation, language, theme);
+    ClusterStore clusters;
+    ClusterChecker checker(clusters, plugins, transports, std::make_unique<KeyringSecretStore>);
+    MainWindow window(investigation, checker, language, theme);
     theme.applyStyleSheet();
     window.setSessionLog(log);
     showPluginFailures(window, plugins);

@@ -31,6 +31,8 @@
 #include "shell/windowkeys.h"
 
 #include "demo/demonode.h"
+#include "demo/healthydemo.h"
+#include "session/clustertracker.h"
 #include "session/fixrunner.h"
 #include "shell/nodeactions.h"
 
@@ -41,7 +43,8 @@
 
 namespace gordian::ui {
 
-MainWindow::MainWindow(Investigation &investigation, Language &language, Theme &theme, QWidget *parent)
+MainWindow::MainWindow(Investigation &investigation, ClusterChecker &checker, Language &language,
+                       Theme &theme, QWidget *parent)
     : QMainWindow(parent),
       m_investigation(investigation),
       m_fixRunner(new FixRunner(investigation, defaultJournalDirectory(), this)),
@@ -54,7 +57,7 @@ MainWindow::MainWindow(Investigation &investigation, Language &language, Theme &
       m_title(new CaseTitle(investigation, language, *this)),
       m_navigator(new PageNavigator(investigation, language, this)),
       m_pages(new PageStack(this)),
-      m_connect(new ConnectPage(investigation, language, this)),
+      m_connect(new ConnectPage(investigation, checker, language, this)),
       m_nodeOperations(new NodeOperations(investigation, *m_fixRunner, language, *m_messages,
                                           [this] { return m_connect->options(); }))
 {
@@ -111,6 +114,12 @@ void MainWindow::loadPages()
 
 void MainWindow::connectHome()
 {
+    m_connect->setGuard([this] { return canCloseCase(); });
+    connect(m_actions->saveCluster, &QAction::triggered, m_connect, &ConnectPage::saveCluster);
+    connect(&m_connect->cluster(), &ClusterTracker::changed, this, [this] {
+        m_frame->setClusterName(m_connect->cluster().name());
+        m_actions->saveCluster->setEnabled(m_connect->cluster().hasUnsavedNodes());
+    });
     connect(m_connect, &ConnectPage::collectRequested, this, &MainWindow::collect);
     connect(m_connect, &ConnectPage::openRequested, m_opener, &FileOpener::chooseFile);
     connect(m_connect, &ConnectPage::scriptRequested, m_saver, &FileSaver::chooseScriptFile);
@@ -118,8 +127,8 @@ void MainWindow::connectHome()
     connect(m_connect, &ConnectPage::openFileRequested, this,
             [this](const QString &path) { openFiles({path}); });
     connect(m_connect, &ConnectPage::textPasted, m_opener, &FileOpener::handleText);
-    connect(m_connect, &ConnectPage::problemResolved, m_messages, &MessageBar::withdraw);
     connect(m_connect, &ConnectPage::demoRequested, this, &MainWindow::demoRequested);
+    connect(m_connect, &ConnectPage::healthyDemoRequested, this, [this] { openFiles({healthyDemoCase()}); });
     connect(m_connect, &ConnectPage::problemFound, this, &MainWindow::showProblem);
     connect(m_connect, &ConnectPage::noticePosted, this,
             [this](const QString &text) { m_messages->tell(MessageBar::Kind::Notice, text); });

@@ -11,6 +11,7 @@
 #include <QMainWindow>
 
 namespace gordian {
+class ClusterChecker;
 class Investigation;
 class FixRunner;
 class SessionLog;
@@ -40,7 +41,8 @@ class MainWindow : public QMainWindow {
     Q_OBJECT
 
 public:
-    MainWindow(Investigation &investigation, Language &language, Theme &theme, QWidget *parent = nullptr);
+    MainWindow(Investigation &investigation, ClusterChecker &checker, Language &language, Theme &theme,
+               QWidget *parent = nullptr);
 
     Page page() const { return m_page; }
     /// The page is up to date: no layout, preview or refresh is in progress.

@@ -7,6 +7,7 @@
 #include "shared/icons.h"
 #include "shared/labels.h"
 #include "shared/metrics.h"
+#include "shared/pill.h"
 #include "shell/windowactions.h"
 
 #include <QHBoxLayout>
@@ -19,6 +20,24 @@ namespace {
 constexpr int kLogoSide = 28;
 constexpr int kArrowSide = 12;
 constexpr std::array kStepNames{"step-connect", "step-collect", "step-diagnosis", "step-fix", "step-report"};
+class SaveClusterButton : public FrameButton {
+public:
+    using FrameButton::FrameButton;
+    QSize sizeHint() const override
+    {
+        return {pillSize(label(), QStringLiteral("add")).width() + kSpaceSm,
+                FrameButton::sizeHint().height()};
+    }
+
+private:
+    QString label() const { return isCompact() ? TopBar::tr("Save") : title(); }
+    qreal radius() const override { return height() / 2.0 - 1; }
+    void paintContent(QPainter &painter, const DesignTokens &) const override
+    {
+        paintPill(painter, rect().adjusted(3, 3, -3, -3), PillTone::Accent, label(), QStringLiteral("add"));
+    }
+};
+
 } // namespace
 
 TopBar::TopBar(const WindowActions &actions, QWidget *parent)
@@ -51,16 +70,21 @@ TopBar::TopBar(const WindowActions &actions, QWidget *parent)
         row->addSpacing(step > 0 ? kArrowSide + kSpaceSm : 0);
         row->addWidget(m_steps.at(step));
     }
+    m_save = new SaveClusterButton("saveClusterButton", "", this);
+    m_save->hide();
     m_search = new SearchButton("searchButton", "search", this);
     m_menu = new FrameButton("menuButton", "menu", this);
     auto *right = new QHBoxLayout;
     row->addLayout(right, 1);
     right->setSpacing(kSpaceSm);
     right->addStretch();
+    right->addWidget(m_save);
     right->addWidget(m_search);
     right->addWidget(m_menu);
     connect(m_clusters, &QAbstractButton::clicked, actions.pages.front(), &QAction::trigger);
     connect(m_cluster, &QAbstractButton::clicked, actions.nodes, &QAction::trigger);
+    connect(m_save, &QAbstractButton::clicked, actions.saveCluster, &QAction::trigger);
+    connect(actions.saveCluster, &QAction::enabledChanged, m_save, &QWidget::setVisible);
     connect(m_search, &QAbstractButton::clicked, actions.searchAll, &QAction::trigger);
     connect(m_menu, &QAbstractButton::clicked, actions.openMenu, &QAction::trigger);
     connect(actions.openMenu, &QAction::triggered, this, [this] {
@@ -81,6 +105,8 @@ void TopBar::setState(const FrameState &state)
     for (size_t step = 0; step < m_steps.size(); ++step) {
         m_steps.at(step)->setStep(m_actions.pages.at(step)->iconText(), state.steps.at(step));
     }
+    m_save->setTitle(tr("Save cluster"),
+                     m_actions.saveCluster->shortcut().toString(QKeySequence::NativeText));
     m_search->setTitle(tr("Search"), m_actions.searchAll->shortcut().toString(QKeySequence::NativeText));
     m_menu->setTitle(m_actions.openMenu->text(),
                      m_actions.openMenu->shortcut().toString(QKeySequence::NativeText));

@@ -34,6 +34,7 @@ private:
     TextLabel *m_slash;
     ClusterButton *m_cluster;
     std::array<StepButton *, kStepCount> m_steps{};
+    FrameButton *m_save = nullptr;
     SearchButton *m_search = nullptr;
     FrameButton *m_menu = nullptr;
     const WindowActions &m_actions;

@@ -48,6 +48,9 @@ void WindowActions::buildFile()
     newCase = make(m_file, QKeySequence(Qt::CTRL | Qt::Key_N));
     open = make(m_file, QKeySequence(Qt::CTRL | Qt::Key_O));
     saveAs = make(m_file, QKeySequence(Qt::CTRL | Qt::Key_S));
+    saveCluster = make(m_file, QKeySequence(Qt::CTRL | Qt::Key_D));
+    saveCluster->setObjectName(QStringLiteral("saveClusterAction"));
+    saveCluster->setEnabled(false);
     m_file->addSeparator();
     exportReport = make(m_file, QKeySequence(Qt::CTRL | Qt::Key_E));
     m_file->addSeparator();
@@ -139,6 +142,7 @@ void WindowActions::retranslate()
     newCase->setText(tr("&New case"));
     open->setText(tr("&Open…"));
     saveAs->setText(tr("&Save case as…"));
+    saveCluster->setText(tr("Save &cluster…"));
     exportReport->setText(tr("&Export report…"));
     quit->setText(tr("&Quit"));
     m_edit->setTitle(tr("&Edit"));

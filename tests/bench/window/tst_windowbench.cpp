@@ -136,7 +136,7 @@ void WindowBench::tenNodesAtOnce()
     DemoCluster cluster;
     QVERIFY(cluster.start(10));
     Investigation investigation(harness.plugins, cluster);
-    MainWindow window(investigation, *harness.words, *harness.theme);
+    MainWindow window(investigation, *harness.checker, *harness.words, *harness.theme);
     window.resize(1366, 768);
     window.show();
     QVERIFY(QTest::qWaitForWindowExposed(&window));

@@ -338,10 +338,10 @@ void TestFrame::oneRelevantLineCreatesCase()
 void TestFrame::messageClearsWhenResolved()
 {
     QTest::keyClicks(field(), QStringLiteral("root@cp-1:99999"));
-    click("addNodesButton");
-    QVERIFY(window().messages().isVisible());
+    click("connectButton");
+    QVERIFY(m_harness->find<QWidget>("hostError")->isVisible());
     QTest::keyClick(field(), Qt::Key_Backspace);
-    QVERIFY(!window().messages().isVisible());
+    QVERIFY(!m_harness->find<QWidget>("hostError")->isVisible());
 
     window().openFiles({m_harness->directory.filePath(QStringLiteral("absent"))});
     SOON(window().messages().isVisible() && window().messages().text().contains(QLatin1String("not exist")));
@@ -354,7 +354,7 @@ void TestFrame::aMessageMovesNothing()
     const QWidget *page = m_harness->find<QWidget>("connectPage");
     const auto place = [&] { return QRect(page->mapTo(&window(), QPoint()), page->size()); };
     const QRect before = place();
-    click("addNodesButton");
+    window().messages().tell(MessageBar::Kind::Problem, QStringLiteral("Cannot save the case."));
     QCoreApplication::processEvents();
     QVERIFY(window().messages().isVisible());
     QCOMPARE(place(), before);
@@ -491,7 +491,7 @@ void TestFrame::aWholeSshCommandIsUnderstood()
     const QByteArray line =
         "ssh -p 2222 -J ops@bastion,inner:22 -i '/my keys/lab' -l lab -o ConnectTimeout=5 -tt cp1 uptime";
     QTest::keyClicks(field(), QString::fromLatin1(line));
-    click("addNodesButton");
+    QTest::keyClick(field(), Qt::Key_Return, Qt::ControlModifier);
     QCOMPARE(shown().nodes.size(), 1);
     const Node node = shown().nodes.first().node;
     QCOMPARE(node.endpoint.display(), QStringLiteral("lab@cp1:2222"));
@@ -507,11 +507,10 @@ void TestFrame::aWholeSshCommandIsUnderstood()
 void TestFrame::skipsInvalidLinesAndProse()
 {
     field()->setPlainText(QStringLiteral("Hello\nroot@cp1\nwhat is this??\nroot@cp2:99999\nw1"));
-    click("addNodesButton");
+    QTest::keyClick(field(), Qt::Key_Return, Qt::ControlModifier);
     QCOMPARE(shown().nodes.size(), 2);
     QCOMPARE(field()->toPlainText(), QStringLiteral("Hello\nwhat is this??\nroot@cp2:99999"));
-    QVERIFY(window().messages().isVisible());
-    SAYS(window().messages().text(), "3 lines not added");
+    SAYS(textShownIn(m_harness->find<QWidget>("addNodes")), "3 lines not added");
     picture(QStringLiteral("lines"));
 }
 
@@ -805,7 +804,7 @@ void TestFrame::searchLeadsEverywhere()
 
 void TestFrame::pagesAreCreatedAfterTheFirstPaint()
 {
-    MainWindow fresh(*m_harness->investigation, *m_harness->words, *m_harness->theme);
+    MainWindow fresh(*m_harness->investigation, *m_harness->checker, *m_harness->words, *m_harness->theme);
     QVERIFY(!fresh.findChild<QWidget *>(QStringLiteral("fixesPage")));
     fresh.show();
     SOON(fresh.findChild<QWidget *>(QStringLiteral("fixesPage")));

@@ -30,7 +30,7 @@ private slots:
         PluginHost plugins;
         QVERIFY(plugins.load({}, {harness.directory.path()}) && plugins.failures().isEmpty());
         Investigation investigation(plugins, harness.transports);
-        ui::MainWindow window(investigation, *harness.words, *harness.theme);
+        ui::MainWindow window(investigation, *harness.checker, *harness.words, *harness.theme);
         Node node;
         node.endpoint = {{}, QStringLiteral("127.0.0.1"), 1};
         window.analyze(node);

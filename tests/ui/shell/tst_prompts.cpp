@@ -111,8 +111,7 @@ void TestPrompts::connectTo(const Machines &machines)
 {
     QTest::keyClicks(m_harness->find<QPlainTextEdit>("nodeLines"),
                      machines.lines().replace(QLatin1Char('\n'), QLatin1Char(',')));
-    press("addNodesButton");
-    press("connectNow");
+    press("connectButton");
 }
 
 void TestPrompts::press(const char *button)

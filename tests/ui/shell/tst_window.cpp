@@ -78,7 +78,7 @@ void TestWindow::typedMachinesBecomeRows()
     QTest::keyClicks(lines, QStringLiteral("root@127.0.0.1:2"));
     QTest::keyClick(lines, Qt::Key_Return, Qt::ShiftModifier);
     QTest::keyClicks(lines, QStringLiteral("ops@127.0.0.2"));
-    QTest::mouseClick(harness.find<QPushButton>("addNodesButton"), Qt::LeftButton);
+    QTest::keyClick(lines, Qt::Key_Return, Qt::ControlModifier);
     QCOMPARE(harness.investigation->currentCase().nodes.size(), 2);
     QTRY_COMPARE(harness.find<QListView>("clusterNodes")->model()->rowCount(), 2);
     QVERIFY(harness.find<QPushButton>("connectNow")->isVisible());
@@ -99,9 +99,10 @@ void TestWindow::reportsInvalidInput()
     UiHarness harness;
     harness.window->show();
     QTest::keyClicks(harness.find<QPlainTextEdit>("nodeLines"), QStringLiteral("root@cp-1:99999"));
-    QTest::mouseClick(harness.find<QPushButton>("addNodesButton"), Qt::LeftButton);
-    QVERIFY(harness.window->messages().isVisible());
-    QVERIFY(!harness.window->messages().text().isEmpty());
+    QTest::mouseClick(harness.find<QPushButton>("connectButton"), Qt::LeftButton);
+    QVERIFY(harness.find<QLabel>("hostError")->isVisible());
+    QVERIFY(harness.find<QLabel>("hostError")->text().contains(u"cp-1:99999"));
+    QVERIFY(!harness.window->messages().isVisible());
     QVERIFY(harness.investigation->currentCase().nodes.isEmpty());
 }
 
@@ -162,7 +163,8 @@ void TestWindow::offlineScriptCoversUnreachableNode()
 {
     UiHarness harness;
     harness.window->show();
-    QTest::mouseClick(harness.find<QAbstractButton>("scriptCard"), Qt::LeftButton);
+    QTest::mouseClick(harness.find<QAbstractButton>("signInOptions"), Qt::LeftButton);
+    QTest::mouseClick(harness.find<QAbstractButton>("saveScript"), Qt::LeftButton);
     auto *dialog = harness.window->findChild<QFileDialog *>();
     QVERIFY(dialog);
     const QString script = harness.directory.filePath(QStringLiteral("collect.sh"));

@@ -62,7 +62,9 @@ void UiHarness::setUpWindow()
         qFatal("failed to load packs: %s", qPrintable(loaded.error().detail));
     }
     investigation = std::make_unique<Investigation>(plugins, transports);
-    window = std::make_unique<ui::MainWindow>(*investigation, *words, *theme);
+    clusters = std::make_unique<ClusterStore>(directory.filePath(QStringLiteral("clusters")));
+    checker = std::make_unique<ClusterChecker>(*clusters, plugins, transports);
+    window = std::make_unique<ui::MainWindow>(*investigation, *checker, *words, *theme);
     window->loadPages();
     if (!QSettings().contains(QStringLiteral("window/geometry"))) {
         window->resize(1280, 720); // the offscreen display is smaller

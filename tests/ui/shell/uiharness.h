@@ -6,6 +6,7 @@
 // directory.
 
 #include "pluginhost/pluginhost.h"
+#include "session/clusterchecker.h"
 #include "session/investigation.h"
 #include "shared/language.h"
 #include "shared/theme.h"
@@ -38,6 +39,8 @@ public:
     std::unique_ptr<ui::Language> words;
     std::unique_ptr<ui::Theme> theme;
     std::unique_ptr<Investigation> investigation;
+    std::unique_ptr<ClusterStore> clusters;
+    std::unique_ptr<ClusterChecker> checker;
     std::unique_ptr<ui::MainWindow> window;
 
 private:

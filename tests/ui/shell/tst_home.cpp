@@ -1,0 +1,263 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+// Tests Home and saved clusters in the real window against real SSH servers. GORDIAN_SCREENSHOTS names a
+// directory for screenshots.
+
+#include "connect/clustertable.h"
+#include "connect/connectpage.h"
+#include "session/clustertracker.h"
+#include "shared/pill.h"
+#include "ui/shell/machines.h"
+#include "ui/shell/uiharness.h"
+
+#include <QApplication>
+#include <QClipboard>
+#include <QDialog>
+#include <QLabel>
+#include <QLineEdit>
+#include <QListWidget>
+#include <QMenu>
+#include <QPlainTextEdit>
+#include <QPushButton>
+#include <QTest>
+
+using namespace gordian;
+using namespace gordian::ui;
+
+#define SOON(condition) QTRY_VERIFY_WITH_TIMEOUT(condition, 90000)
+
+class TestHome : public QObject {
+    Q_OBJECT
+
+private slots:
+    void init();
+    void cleanup();
+    void fieldShowsWhatItParsed();
+    void pastedLogIsAnalyzedWithoutConnecting();
+    void demoCardOffersTheHealthyCluster();
+    void savedClusterRecordsEveryDiagnosis();
+    void checkAllNeverWaitsForTheUser();
+    void stoppedChecksAreNotRecorded();
+    void renamesAndRemovesByKeyboard();
+    void corruptFileIsReportedBesideTheOthers();
+
+private:
+    MainWindow &window() const { return *m_harness->window; }
+    ClusterStore &store() const { return *m_harness->clusters; }
+    ClusterTable *table() const { return m_harness->find<ClusterTable>("clusterTable"); }
+    QPlainTextEdit *field() const { return m_harness->find<QPlainTextEdit>("nodeLines"); }
+    QString cell(int row, int column) const
+    {
+        return table()->cellAt(table()->model()->index(row, column)).text;
+    }
+    bool isShown(const char *name) const { return m_harness->find<QWidget>(name)->isVisible(); }
+    void click(const char *name) const { QTest::mouseClick(m_harness->find<QWidget>(name), Qt::LeftButton); }
+    void save(const QString &name, const QString &lines) const
+    {
+        QVERIFY(store().add(name, nodesFromLines(lines).value(), ShellPrivileges::SudoIfPasswordless));
+    }
+    /// The demo's SSH server, which is saved like any other host when it is typed.
+    QString brokenHost() const { return m_harness->transports.startDemo().value().endpoint.display(); }
+    void pressInTable(Qt::Key key, Qt::KeyboardModifiers modifiers = {}) const;
+    void enterName(const QString &name) const;
+    void picture(const QString &name) const;
+
+    std::unique_ptr<test::UiHarness> m_harness;
+};
+
+void TestHome::init()
+{
+    m_harness = std::make_unique<test::UiHarness>();
+    window().resize(1440, 900);
+    window().show();
+    QVERIFY(QTest::qWaitForWindowActive(&window()));
+}
+
+void TestHome::cleanup()
+{
+    m_harness.reset();
+}
+
+void TestHome::pressInTable(Qt::Key key, Qt::KeyboardModifiers modifiers) const
+{
+    QTRY_VERIFY(!m_harness->find<QDialog>("clusterDialog"));
+    window().activateWindow();
+    QVERIFY(QTest::qWaitForWindowActive(&window()));
+    table()->setFocus();
+    QTest::keyClick(table(), key, modifiers);
+}
+
+void TestHome::enterName(const QString &name) const
+{
+    auto *edit = m_harness->find<QLineEdit>("clusterNameField");
+    QVERIFY(edit);
+    edit->setText(name);
+    QTest::keyClick(edit, Qt::Key_Return);
+}
+
+void TestHome::picture(const QString &name) const
+{
+    const QString directory = qEnvironmentVariable("GORDIAN_SCREENSHOTS");
+    if (directory.isEmpty()) {
+        return;
+    }
+    QWidget *shown = QApplication::activeModalWidget() ? QApplication::activeModalWidget() : &window();
+    for (const bool isCompact : {true, false}) {
+        m_harness->words->setCode(isCompact ? QStringLiteral("ru") : QStringLiteral("en"));
+        m_harness->theme->setChoice(isCompact ? ThemeChoice::Dark : ThemeChoice::Light);
+        window().resize(isCompact ? QSize(1024, 700) : QSize(1440, 900));
+        QTest::qWait(500);
+        shown->grab().save(
+            QStringLiteral("%1/home-%2-%3.png").arg(directory, name, m_harness->words->code()));
+    }
+}
+
+void TestHome::fieldShowsWhatItParsed()
+{
+    QVERIFY(isShown("noClusters") && !isShown("checkAll") && !isShown("saveClusterButton"));
+    QTest::keyClicks(field(), QStringLiteral("ssh -J ops@bastion ubuntu@192.0.2.61"));
+    QVERIFY(isShown("userChip") && isShown("jumpChip") && !isShown("countChip"));
+    QCOMPARE(m_harness->find<Pill>("userChip")->text(), QStringLiteral("User ubuntu"));
+    QCOMPARE(m_harness->find<Pill>("jumpChip")->text(), QStringLiteral("Jump host bastion"));
+    picture(QStringLiteral("empty"));
+    field()->appendPlainText(QStringLiteral("root@192.0.2.62"));
+    QVERIFY(!isShown("userChip") && !isShown("jumpChip") && isShown("countChip"));
+    click("signInOptions");
+    picture(QStringLiteral("options"));
+}
+
+void TestHome::pastedLogIsAnalyzedWithoutConnecting()
+{
+    QApplication::clipboard()->setText(QString::fromUtf8(test::scenarioText() + "127.0.0.1:2\n"));
+    QTest::keyClick(field(), Qt::Key_V, Qt::ControlModifier);
+    QVERIFY(isShown("analyzeInstead") && !isShown("connectButton") && !isShown("hostError"));
+    picture(QStringLiteral("log"));
+    QTest::keyClick(field(), Qt::Key_Return);
+    QVERIFY(!m_harness->investigation->isCollecting());
+    SOON(window().page() == Page::Findings);
+    QVERIFY(!m_harness->find<QAction>("saveClusterAction")->isEnabled());
+}
+
+void TestHome::demoCardOffersTheHealthyCluster()
+{
+    click("demoCard");
+    auto *menu = m_harness->find<QMenu>("demoMenu");
+    QTest::keyClick(menu, Qt::Key_Down);
+    QTest::keyClick(menu, Qt::Key_Return);
+    SOON(window().page() == Page::Overview && m_harness->investigation->currentCase().nodes.size() > 1);
+    QVERIFY(!m_harness->find<QAction>("saveClusterAction")->isEnabled());
+}
+
+void TestHome::savedClusterRecordsEveryDiagnosis()
+{
+    const ClusterTracker &tracker = window().findChild<ConnectPage *>()->cluster();
+    field()->setPlainText(brokenHost());
+    click("connectButton");
+    SOON(window().page() == Page::Findings && window().isSettled());
+    picture(QStringLiteral("unsaved"));
+    QVERIFY(isShown("saveClusterButton"));
+    click("saveClusterButton");
+    enterName(QStringLiteral("not valid"));
+    QVERIFY(isShown("clusterDialogError"));
+    picture(QStringLiteral("save"));
+    enterName(QStringLiteral("lab"));
+    QVERIFY(!isShown("saveClusterButton") && !tracker.baseline());
+    QTRY_VERIFY(m_harness->find<QWidget>("clusterButton")->accessibleName().contains(u"lab"));
+    window().goTo(Page::Connect);
+    QCOMPARE(cell(0, ClusterRow::Changes), QStringLiteral("First check"));
+    const LocalizedText cause = m_harness->investigation->diagnosis().causes.first().title;
+    for (const QString &language : {QStringLiteral("ru"), QStringLiteral("en")}) {
+        m_harness->words->setCode(language);
+        QTRY_COMPARE(cell(0, ClusterRow::Status), cause.in(language));
+    }
+    picture(QStringLiteral("saved"));
+
+    const ClusterSnapshot first = store().find(QStringLiteral("lab")).value().baseline;
+    pressInTable(Qt::Key_Return);
+    QCOMPARE(m_harness->investigation->currentCase().title, QStringLiteral("lab"));
+    SOON(tracker.lastCheck() && window().page() == Page::Findings);
+    QVERIFY(tracker.baseline() == first);
+    QCOMPARE(tracker.lastCheck()->changeCount, 0);
+
+    // Another host is another case.
+    window().goTo(Page::Connect);
+    field()->setPlainText(QStringLiteral("lab@127.0.0.1:2"));
+    click("connectButton");
+    SOON(!m_harness->investigation->isCollecting() && window().isSettled());
+    QCOMPARE(m_harness->investigation->currentCase().nodes.size(), 1);
+    window().goTo(Page::Connect);
+    pressInTable(Qt::Key_H, Qt::ControlModifier);
+    QCOMPARE(m_harness->find<QListWidget>("clusterHistory")->count(), 2);
+    picture(QStringLiteral("history"));
+}
+
+void TestHome::checkAllNeverWaitsForTheUser()
+{
+    SshServer::Account account;
+    account.password = "right";
+    test::Machines known;
+    test::Machines unknown;
+    QVERIFY(known.start(3, account) && unknown.start(2, account));
+    QVERIFY(writeFile(m_harness->knownHosts, known.knownHosts()));
+    save(QStringLiteral("ci"), known.lines());
+    save(QStringLiteral("edge"), unknown.lines());
+    save(QStringLiteral("lab"), QStringLiteral("lab@127.0.0.1:2"));
+    save(QStringLiteral("prod"), brokenHost());
+    click("checkAll");
+    QCOMPARE(table()->findItems(QStringLiteral("Checking…"), Qt::MatchExactly).size(),
+             ClusterChecker::kMaxRunning);
+    SOON(!m_harness->checker->isBusy());
+    picture(QStringLiteral("checked"));
+
+    QCOMPARE(cell(0, ClusterRow::Name), QStringLiteral("prod"));
+    QCOMPARE(cell(1, ClusterRow::Status), QStringLiteral("Login required"));
+    QCOMPARE(cell(2, ClusterRow::Status), QStringLiteral("Login required"));
+    QCOMPARE(cell(3, ClusterRow::Status), QStringLiteral("Not checked"));
+    QCOMPARE(m_harness->find<QLabel>("clusterTally")->text(), QStringLiteral("1 failing · 3 not checked"));
+    QCOMPARE(QFileInfo(m_harness->knownHosts).size(), known.knownHosts().size());
+    QVERIFY(m_harness->investigation->currentCase().nodes.isEmpty());
+
+    QTest::mouseClick(table()->cellWidget(1, ClusterRow::Action)->findChild<QPushButton *>(), Qt::LeftButton);
+    SOON(isShown("secret"));
+    picture(QStringLiteral("login"));
+}
+
+void TestHome::stoppedChecksAreNotRecorded()
+{
+    const QString host = brokenHost();
+    for (const QString &name : {QStringLiteral("a"), QStringLiteral("b"), QStringLiteral("c")}) {
+        save(name, host);
+    }
+    click("checkAll");
+    QVERIFY(m_harness->checker->isBusy());
+    click("checkAll");
+    SOON(!m_harness->checker->isBusy());
+    QCOMPARE(table()->findItems(QStringLiteral("Not checked yet"), Qt::MatchExactly).size(), 3);
+}
+
+void TestHome::renamesAndRemovesByKeyboard()
+{
+    save(QStringLiteral("lab"), QStringLiteral("lab@127.0.0.1:2"));
+    pressInTable(Qt::Key_F2);
+    enterName(QStringLiteral("staging"));
+    QCOMPARE(cell(0, ClusterRow::Name), QStringLiteral("staging"));
+    pressInTable(Qt::Key_Delete);
+    QTest::keyClick(m_harness->find<QDialog>("clusterDialog")->focusWidget(), Qt::Key_Return);
+    QCOMPARE(table()->rowCount(), 1);
+    pressInTable(Qt::Key_Delete);
+    click("confirmCluster");
+    QVERIFY(store().list().clusters.isEmpty() && isShown("noClusters"));
+}
+
+void TestHome::corruptFileIsReportedBesideTheOthers()
+{
+    save(QStringLiteral("a"), QStringLiteral("lab@127.0.0.1:2"));
+    QVERIFY(writeFile(m_harness->directory.filePath(QStringLiteral("clusters/broken.json")), "{"));
+    save(QStringLiteral("b"), QStringLiteral("lab@127.0.0.1:2"));
+    QVERIFY(isShown("unreadableClusters"));
+    QVERIFY(m_harness->find<QLabel>("unreadableClusters")->text().contains(u"broken.json is corrupted"));
+    QCOMPARE(table()->rowCount(), 2);
+}
+
+QTEST_MAIN(TestHome)
+#include "tst_home.moc"

@@ -1,0 +1,145 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+#include "connect/clusterdialogs.h"
+
+#include "shared/healthstyle.h"
+#include "shared/labels.h"
+#include "shared/language.h"
+#include "shared/metrics.h"
+
+#include <QDialog>
+#include <QDialogButtonBox>
+#include <QLineEdit>
+#include <QListWidget>
+#include <QPushButton>
+#include <QVBoxLayout>
+
+namespace gordian::ui {
+
+ClusterDialogs::ClusterDialogs(ClusterStore &store, ClusterTracker &tracker, const Language &language,
+                               std::function<ShellPrivileges()> privileges, QWidget *page)
+    : QObject(page),
+      m_store(store),
+      m_tracker(tracker),
+      m_language(language),
+      m_page(page),
+      m_privileges(std::move(privileges))
+{
+}
+
+void ClusterDialogs::saveOpenCase()
+{
+    const QString explanation = m_tracker.name().isEmpty()
+        ? tr("Keeps the nodes, how to reach them and a history of checks on this computer. Passwords and "
+             "keys are not saved.")
+        : tr("Keep the name to update the nodes of this cluster, or enter another one to save a new "
+             "cluster.");
+    ask({tr("Save cluster"), explanation, tr("Save"), m_tracker.name()},
+        [this](const QString &name) { return m_tracker.save(name, m_privileges()); });
+}
+
+void ClusterDialogs::rename(const SavedCluster &cluster)
+{
+    ask({tr("Rename %1").arg(cluster.name), tr("Scripts that use --cluster will need the new name."),
+         tr("Rename"), cluster.name},
+        [this, id = cluster.id](const QString &name) {
+            return m_store.update(id, [&](SavedCluster &stored) { stored.name = name; })
+                .map([](const SavedCluster &) {});
+        });
+}
+
+void ClusterDialogs::remove(const SavedCluster &cluster)
+{
+    ask({tr("Remove %1?").arg(cluster.name),
+         tr("Its node list and history are deleted from this computer. The cluster itself is not changed."),
+         tr("Remove"), std::nullopt},
+        [this, id = cluster.id](const QString &) { return m_store.remove(id); });
+}
+
+QDialog *ClusterDialogs::makeDialog(const QString &title) const
+{
+    auto *dialog = new QDialog(m_page->window());
+    dialog->setObjectName(QStringLiteral("clusterDialog"));
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    dialog->setWindowTitle(safeText(title));
+    auto *heading = new TextLabel(FontRole::Title, dialog);
+    heading->setText(dialog->windowTitle());
+    heading->setMinimumWidth(400);
+    auto *column = new QVBoxLayout(dialog);
+    column->setContentsMargins(kSpaceXl, kSpaceLg, kSpaceXl, kSpaceLg);
+    column->setSpacing(kSpaceMd);
+    column->addWidget(heading);
+    return dialog;
+}
+
+void ClusterDialogs::ask(const Request &request,
+                         const std::function<Result<void>(const QString &name)> &apply)
+{
+    QDialog *dialog = makeDialog(request.title);
+    auto *explanation = new TextLabel(FontRole::Body, dialog);
+    explanation->setText(request.explanation);
+    auto *name = new QLineEdit(request.name.value_or(QString()), dialog);
+    name->setObjectName(QStringLiteral("clusterNameField"));
+    name->setAccessibleName(tr("Cluster name"));
+    name->setPlaceholderText(tr("Name, such as prod"));
+    name->setVisible(request.name.has_value());
+    name->selectAll();
+    auto *problem = new TextLabel(FontRole::Body, dialog);
+    problem->setObjectName(QStringLiteral("clusterDialogError"));
+    problem->setHealthTone(Health::Failed);
+    problem->hide();
+    auto *buttons = new QDialogButtonBox(dialog);
+    QPushButton *cancel = buttons->addButton(tr("Cancel"), QDialogButtonBox::RejectRole);
+    QPushButton *confirm = buttons->addButton(request.button, QDialogButtonBox::AcceptRole);
+    confirm->setObjectName(QStringLiteral("confirmCluster"));
+    makePrimary(confirm);
+    for (QWidget *widget : QWidgetList{explanation, name, problem, buttons}) {
+        dialog->layout()->addWidget(widget);
+    }
+    dialog->layout()->setSizeConstraint(QLayout::SetFixedSize);
+    (request.name ? confirm : cancel)->setDefault(true);
+    (request.name ? static_cast<QWidget *>(name) : cancel)->setFocus();
+    connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
+    connect(buttons, &QDialogButtonBox::accepted, this, [this, apply, dialog, name, problem] {
+        if (const auto done = apply(name->text().trimmed())) {
+            dialog->accept();
+        } else {
+            problem->setText(m_language.phrases().error(done.error()));
+            problem->show();
+            name->setAccessibleDescription(problem->text());
+        }
+    });
+    dialog->open();
+}
+
+void ClusterDialogs::showHistory(const SavedCluster &cluster)
+{
+    const Phrases &phrases = m_language.phrases();
+    QDialog *dialog = makeDialog(tr("History of %1").arg(cluster.name));
+    auto *list = new QListWidget(dialog);
+    list->setObjectName(QStringLiteral("clusterHistory"));
+    list->setAccessibleName(dialog->windowTitle());
+    list->setWordWrap(true);
+    list->setSpacing(kSpaceSm);
+    list->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
+    makeCard(list);
+    for (const ClusterCheck &check : cluster.history) {
+        const QStringList lines{QStringLiteral("%1 · %2").arg(phrases.timePoint(check.snapshot.time),
+                                                              check.summary.in(phrases.language())),
+                                check.detail.in(phrases.language())};
+        new QListWidgetItem(healthIcon(check.health, {}),
+                            safeText((lines + changeLines(check, phrases)).join(u'\n')), list);
+    }
+    if (cluster.history.isEmpty()) {
+        list->addItem(tr("Not checked yet"));
+    }
+    auto *buttons = new QDialogButtonBox(dialog);
+    buttons->addButton(tr("Close"), QDialogButtonBox::RejectRole);
+    connect(buttons, &QDialogButtonBox::rejected, dialog, &QDialog::reject);
+    dialog->layout()->addWidget(list);
+    dialog->layout()->addWidget(buttons);
+    dialog->resize(kTextColumn, 520);
+    dialog->open();
+}
+
+} // namespace gordian::ui

@@ -1,0 +1,47 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+// The dialogs that save, rename and remove a cluster and show its history. None blocks the event loop. Owned
+// by the Connect page; GUI thread; its arguments outlive it.
+
+#include "session/clustertracker.h"
+
+class QDialog;
+class QWidget;
+
+namespace gordian::ui {
+
+class Language;
+
+class ClusterDialogs : public QObject {
+    Q_OBJECT
+
+public:
+    ClusterDialogs(ClusterStore &store, ClusterTracker &tracker, const Language &language,
+                   std::function<ShellPrivileges()> privileges, QWidget *page);
+
+    void saveOpenCase();
+    void rename(const SavedCluster &cluster);
+    void remove(const SavedCluster &cluster);
+    void showHistory(const SavedCluster &cluster);
+
+private:
+    struct Request {
+        QString title;
+        QString explanation;
+        QString button;
+        std::optional<QString> name; ///< shown in a field; without one, it is a confirmation
+    };
+    /// The dialog stays open and shows the error if `apply` fails.
+    void ask(const Request &request, const std::function<Result<void>(const QString &name)> &apply);
+    QDialog *makeDialog(const QString &title) const;
+
+    ClusterStore &m_store;
+    ClusterTracker &m_tracker;
+    const Language &m_language;
+    QWidget *m_page;
+    std::function<ShellPrivileges()> m_privileges;
+};
+
+} // namespace gordian::ui
