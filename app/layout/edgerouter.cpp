@@ -49,6 +49,12 @@ double offCenter(const QRectF &box, double y)
     return kOffCenterFactor * std::abs(y - box.center().y());
 }
 
+/// The middle track is preferred, so that the edges of a bundle merge.
+double offMiddle(const QRectF &box, double track)
+{
+    return 3 * std::abs(std::abs(track - sideFacing(box, track)) - kTrackReach / 2);
+}
+
 /// Without its ends, which touch the boxes that it connects.
 QRectF spanOf(const QPointF &from, const QPointF &to)
 {
@@ -108,7 +114,9 @@ void EdgeRouter::considerDirect(const QRectF &from, const QRectF &to, Candidate 
             for (const double end : sidePorts(to)) {
                 if (isBeside(from, x) || isBeside(to, x)) {
                     consider({{sideFacing(from, x), start}, {x, start}, {x, end}, {sideFacing(to, x), end}},
-                             offCenter(from, start) + offCenter(to, end), best);
+                             offCenter(from, start) + offCenter(to, end)
+                                 + offMiddle(isBeside(from, x) ? from : to, x),
+                             best);
                 }
             }
         }
@@ -149,7 +157,9 @@ EdgeRouter::Route EdgeRouter::route(const QRectF &from, const QRectF &to, int bu
         const Route start = exitTo(channel, from, to.center().x());
         const Route end = exitTo(channel, to, from.center().x());
         if (!start.isEmpty() && !end.isEmpty()) {
-            consider(start + Route(end.crbegin(), end.crend()), 0, best);
+            // A detour prefers to pass above: most other edges leave their boxes downward.
+            consider(start + Route(end.crbegin(), end.crend()), shape == Shape::Detour ? channel / 4 : 0,
+                     best);
         }
     }
     for (qsizetype i = 1; i < best.points.size(); ++i) {

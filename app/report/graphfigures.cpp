@@ -95,9 +95,15 @@ void drawCardStatus(Drawing &drawing, const GraphCard &card, const QString &head
         const CardLine top(box, 19);
         drawing.addState(top.symbol, card.state, white);
         drawing.addText(top.text, heading.toUpper(), kCaptionFont, white);
+        line.text.setLeft(box.left() + 11);
+        if (const QStringList lines = wrappedTo(line.text.width(), card.status, 2, drawing.widthOf);
+            lines.size() == 2) {
+            drawing.addText(line.text.translated(0, -12), lines.first(), {}, white);
+            drawing.addText(line.text.translated(0, 3), lines.last(), {}, white);
+            return;
+        }
         drawing.addBox({box.left() + 11, box.top() + 61, box.width() - 22, 1}, 0,
                        blended(drawing.colors.rootCause, white, 0.35F));
-        line.text.setLeft(box.left() + 11);
     } else {
         drawing.addState(line.symbol, card.state, isSolid ? white : QColor());
     }

@@ -16,15 +16,17 @@ constexpr double kLaneGap = 8;
 constexpr double kLanePadding = 12;
 constexpr double kGutterPadding = 20; // beside another lane
 constexpr double kLonePadding = 36; // a single column needs its own tracks
-constexpr double kCardWidth = 212;
+constexpr double kCardWidth = 208;
 constexpr double kHostCardShare = 0.7;
 constexpr double kChipHeight = 26;
 constexpr double kChipGap = 6;
 
-CardSize sizeOfCard(const GraphCard &card, GraphDensity density)
+CardSize sizeOfCard(const GraphCard &card, GraphDensity density, bool hasPath)
 {
     if (density != GraphDensity::Regular) {
-        return card.step > 0 || card.state <= ComponentState::Down ? CardSize::Small : CardSize::Line;
+        return card.step > 0 || card.state <= (hasPath ? ComponentState::Suspected : ComponentState::Down)
+            ? CardSize::Small
+            : CardSize::Line;
     }
     if (card.lane == 0) {
         return CardSize::Small;
@@ -91,7 +93,7 @@ public:
         addCallout(density);
         QMap<std::pair<int, qsizetype>, GraphCard *> ordered;
         for (GraphCard &card : m_picture.cards) {
-            card.size = sizeOfCard(card, density);
+            card.size = sizeOfCard(card, density, !plan.content.path.isEmpty());
             // A second card of a component goes last, so that it does not move the others.
             const bool isRepeated =
                 &*std::ranges::find(m_picture.cards, card.component, &GraphCard::component) != &card;
@@ -137,7 +139,7 @@ public:
             m_picture.lanes.append({m_picture.content.words.lanes.value(lane),
                                     {x, m_top, left + width + right, size.height() - m_top}});
             if (right > kLanePadding) {
-                addTracks(x + left + width, 1);
+                addTracks(x + left + width);
             }
             x += left + width + right + kLaneGap;
         }
@@ -145,19 +147,19 @@ public:
 
     void arrangeStack(double width)
     {
+        const double right = width - kLonePadding - 2 * kLanePadding;
         double y = m_top;
         for (const auto &[lane, cells] : m_cells.asKeyValueRange()) {
             const double top = y;
             y += titleHeight();
             for (QRectF *box : std::as_const(cells)) {
-                *box = {kLonePadding, y, width - 2 * kLonePadding, box->height()};
+                *box = {kLanePadding, y, right - kLanePadding, box->height()};
                 y = box->bottom() + (lane == 0 ? 10 : 18);
             }
             m_picture.lanes.append({m_picture.content.words.lanes.value(lane), {0, top, width, y - top}});
             y += kLaneGap;
         }
-        addTracks(width - kLonePadding, 1);
-        addTracks(kLonePadding, -1);
+        m_tracks = {right + 20, right + 42};
         m_picture.body = {0, 0, width, y};
         for (GraphArrow &arrow : m_picture.arrows) {
             arrow.role = arrow.role == GraphArrow::Role::Major ? GraphArrow::Role::Minor : arrow.role;
@@ -181,7 +183,9 @@ public:
             arrow.points =
                 router.route(m_picture.cards.at(arrow.source).box, m_picture.cards.at(arrow.target).box,
                              bundle, isCycle ? EdgeRouter::Shape::Detour : EdgeRouter::Shape::Shortest);
-            arrow.cut = isCycle ? cutOf(arrow.points) : QPointF();
+        }
+        for (GraphArrow &arrow : m_picture.arrows) {
+            arrow.cut = arrow.role == GraphArrow::Role::Cycle ? cutOf(arrow.points) : QPointF();
         }
         return m_picture;
     }
@@ -248,14 +252,15 @@ private:
         return centers;
     }
 
-    void addTracks(double cardEdge, int direction)
+    void addTracks(double cardEdge)
     {
         for (const int distance : {24, 16, 32}) {
-            m_tracks.append(cardEdge + direction * distance);
+            m_tracks.append(cardEdge + distance);
         }
     }
 
-    /// On the longest segment, between two lanes if possible.
+    /// On the longest segment, between two lanes if possible. The scissors must not seem to cut another
+    /// arrow.
     QPointF cutOf(const QVector<QPointF> &points) const
     {
         QRectF longest;
@@ -270,7 +275,24 @@ private:
                 cut.setX(lane.box.left() - kLaneGap / 2);
             }
         }
-        return cut;
+        const bool hasRoom = cut.x() + kLonePadding < longest.right();
+        return hasRoom && crossesDependency(cut) ? cut + QPointF(kLonePadding, 0) : cut;
+    }
+
+    bool crossesDependency(const QPointF &point) const
+    {
+        for (const GraphArrow &arrow : m_picture.arrows) {
+            const bool isShown = arrow.kind == EdgeKind::Needs && arrow.role != GraphArrow::Role::Minor;
+            for (qsizetype i = 1; isShown && i < arrow.points.size(); ++i) {
+                if (QRectF(arrow.points.at(i - 1), arrow.points.at(i))
+                        .normalized()
+                        .adjusted(-12, -12, 12, 12)
+                        .contains(point)) {
+                    return true;
+                }
+            }
+        }
+        return false;
     }
 
     GraphPicture m_picture;

@@ -16,7 +16,7 @@ class ReportContext;
 
 enum class GraphDensity {
     Regular,
-    Compact, ///< cards without a failure take one line
+    Compact, ///< cards off the failure path take one line
     Stacked ///< for phones: compact, with the lanes below each other
 };
 

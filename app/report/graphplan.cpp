@@ -100,6 +100,15 @@ void assignFreeLanes(QVector<GraphCard> &cards)
     }
 }
 
+/// Cards may show different nodes. A failure must not seem to follow from an unrelated one on another node.
+bool isTrueOfCards(const GraphPlan &plan, const GraphLine &line, const GraphCard &source,
+                   const GraphCard &target)
+{
+    return line.kind != EdgeKind::Needs
+        || (target.id == line.from
+            && (target.state == ComponentState::Healthy || plan.content.box(line.to)->state == source.state));
+}
+
 void addGraphArrows(GraphPlan &plan)
 {
     using Role = GraphArrow::Role;
@@ -116,9 +125,8 @@ void addGraphArrows(GraphPlan &plan)
     for (const GraphLine &line : std::as_const(plan.content.lines)) {
         const qsizetype source = plan.cardOf.value(line.to, -1);
         const qsizetype target = plan.cardOf.value(line.from, -1);
-        // Otherwise a card would seem to depend on a failure of another node.
         if (source < 0 || target < 0 || source == target
-            || (line.kind == EdgeKind::Needs && plan.cards.at(target).id != line.from)) {
+            || !isTrueOfCards(plan, line, plan.cards.at(source), plan.cards.at(target))) {
             continue;
         }
         const bool isRemoteBlocker = !plan.node.isEmpty() && plan.cards.at(source).node != plan.node
@@ -157,7 +165,12 @@ void demoteMinorArrows(GraphPlan &plan)
         const bool isLong = std::ranges::any_of(plan.cards, [&](const GraphCard &card) {
             return (card.lane - source.lane) * (card.lane - target.lane) < 0;
         });
-        if (arrow.role == Role::Major && (target.lane == 0 || isLong) && target.blockedBy != source.id) {
+        const bool leadsIntoCycle =
+            source.lane > 0 && std::ranges::any_of(plan.arrows, [&](const GraphArrow &other) {
+                return other.role == Role::Cycle && other.source == arrow.target;
+            });
+        if (arrow.role == Role::Major && (target.lane == 0 || isLong) && !leadsIntoCycle
+            && target.blockedBy != source.id) {
             arrow.role = Role::Minor;
         }
     }

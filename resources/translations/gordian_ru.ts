@@ -2350,10 +2350,6 @@
         <translation>Зависимости</translation>
     </message>
     <message>
-        <source>Component graph</source>
-        <translation>Граф компонентов</translation>
-    </message>
-    <message>
         <source>Home and the arrow keys select a component. Page Up and Page Down switch nodes. D explains the dependency cycle.</source>
         <translation>Home и стрелки выбирают компонент. Page Up и Page Down переключают узлы. D объясняет цикл зависимостей.</translation>
     </message>
@@ -2379,6 +2375,10 @@
     <message>
         <source>%1 is affected by %2. %3</source>
         <translation>%1: источник проблемы — %2. %3</translation>
+    </message>
+    <message>
+        <source>Component graph</source>
+        <translation>Граф компонентов</translation>
     </message>
 </context>
 <context>

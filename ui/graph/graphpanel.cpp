@@ -210,7 +210,6 @@ void GraphPanel::retranslate()
     name(m_in, tr("Zoom in (+)"));
     name(m_out, tr("Zoom out (−)"));
     updateHeader();
-    m_view->setAccessibleName(tr("Component graph"));
     m_view->setAccessibleDescription(tr("Home and the arrow keys select a component. Page Up and Page Down "
                                         "switch nodes. D explains the dependency cycle."));
     m_list->setAccessibleName(tr("Component list"));

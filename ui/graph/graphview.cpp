@@ -92,6 +92,7 @@ GraphView::GraphView(QWidget *parent) : QWidget(parent)
     setMinimumSize(160, 120);
     setObjectName(QStringLiteral("graphView"));
     grabGesture(Qt::PinchGesture);
+    setAccessibleName(tr("Component graph"));
 }
 
 void GraphView::setContent(const GraphContent &content)
@@ -267,6 +268,9 @@ bool GraphView::event(QEvent *event)
     case QEvent::FontChange:
         m_widths = widthIn(font());
         compose();
+        break;
+    case QEvent::LanguageChange:
+        setAccessibleName(tr("Component graph"));
         break;
     default:
         break;

@@ -451,6 +451,10 @@ private slots:
                  latin("All nodes (200)|cp1|w6|w7|w1 +1|w199: not diagnosed|w3 +193"));
         QCOMPARE(cardFor(picture, "w6/kubelet").state, ComponentState::Down);
         QCOMPARE(cardFor(picture, "cp1/kubelet").state, ComponentState::Healthy);
+        for (const GraphArrow &arrow : picture.arrows) {
+            QVERIFY(picture.cards.at(arrow.source).id != Cause
+                    || picture.cards.at(arrow.target).node != u"w6");
+        }
         click(view, picture.chips.at(2).box);
         QCOMPARE(picture.node, latin("w6"));
         QTest::keyClick(view, Qt::Key_PageDown);
