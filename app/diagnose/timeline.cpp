@@ -57,10 +57,12 @@ QDateTime Timeline::corrected(const QString &node, qint64 time) const
     return QDateTime::fromMSecsSinceEpoch(time - m_eval.facts().clockOffset(node), kUtc);
 }
 
-/// The component of the subject pod ("kube-system/kube-apiserver-cp1" -> apiserver), else the probe's.
+/// The component of the subject's pod ("NAMESPACE/POD[/CONTAINER]") or file, else the probe's. Other pods
+/// have none: their restarts are not restarts of the runtime that lists them.
 QString Timeline::componentOf(const Fact &fact, const QString &subject) const
 {
-    const QString pod = subject.mid(subject.lastIndexOf(QLatin1Char('/')) + 1);
+    const bool isPod = subject.indexOf(u'/') > 0;
+    const QString pod = isPod ? subject.section(u'/', 1, 1) : subject.section(u'/', -1);
     for (const Component &component : m_knowledge.components()) {
         if (pod.startsWith(component.id + QLatin1Char('-'))
             || pod.startsWith(QLatin1String("kube-") + component.id + QLatin1Char('-'))) {
@@ -68,7 +70,7 @@ QString Timeline::componentOf(const Fact &fact, const QString &subject) const
         }
     }
     const Probe *probe = m_knowledge.probe(fact.source.probe);
-    return probe ? probe->component : QString();
+    return probe && !isPod ? probe->component : QString();
 }
 
 void Timeline::addFact(const QString &node, const Fact &fact, TimelineUse use)
