@@ -122,7 +122,14 @@ Result<void> Recording::fill(const QString &source, const QDateTime &now)
                                            m_metadata.value(QStringLiteral("address")).toString())
                 .and_then([&] { return embedCertificates(); });
         })
-        .and_then([&] { return linkPrograms(); });
+        .and_then([&] { return linkPrograms(); })
+        .map([&] {
+            // Probes report files whose ctime, which cannot be backdated, is after the mtime of this one.
+            QFile marker(root() + u'/' + m_metadata.value(QStringLiteral("installedLast")).toString());
+            if (marker.open(QIODevice::ReadWrite | QIODevice::ExistingOnly)) {
+                marker.setFileTime(QDateTime::currentDateTimeUtc().addMSecs(1), QFileDevice::FileModificationTime);
+            }
+        });
 }
 
 Result<void> Recording::bringUpToDate(const QDateTime &now)
