@@ -5,6 +5,8 @@
 
 #include "shared/language.h"
 
+#include "report/componentstate.h"
+#include "report/headline.h"
 #include "session/investigation.h"
 
 namespace gordian::ui {
@@ -14,6 +16,13 @@ Narrative currentNarrative(const Investigation &investigation, const Language &l
     const bool isInProgress = investigation.isCollecting() || investigation.isDiagnosing();
     return narrate({investigation.currentCase(), investigation.diagnosis(), investigation.knowledge()},
                    language.phrases(), isInProgress ? DiagnosisPhase::InProgress : DiagnosisPhase::Completed);
+}
+
+Diagnosis displayedDiagnosis(const Investigation &investigation)
+{
+    const bool isPartial = investigation.isCollecting() || investigation.isDiagnosing()
+        || wasStopped(investigation.currentCase());
+    return isPartial ? withConfirmedCausesOnly(investigation.diagnosis()) : investigation.diagnosis();
 }
 
 } // namespace gordian::ui

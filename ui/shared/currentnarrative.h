@@ -16,5 +16,7 @@ class Language;
 
 /// The diagnosis is in progress until the last output is evaluated: partial results are not a verdict.
 Narrative currentNarrative(const Investigation &investigation, const Language &language);
+/// For component states: only confirmed causes while the data is incomplete, as in the narrative.
+Diagnosis displayedDiagnosis(const Investigation &investigation);
 
 } // namespace gordian::ui

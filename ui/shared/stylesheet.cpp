@@ -81,6 +81,10 @@ QTableView[roomy="true"]::item { padding: 4px 0; }
 QHeaderView::section {
     background: @base; color: @muted; border: none; border-bottom: 1px solid @hairline; padding: 6px 3px;
 }
+QAbstractScrollArea[rows="true"] { background: transparent; border: none; margin-bottom: 6px; }
+QTableView[rows="true"] QHeaderView::section { padding: 6px 0 6px 16px; }
+QPlainTextEdit[evidence="true"] { background: @sunken; border: 1px solid @hairline; border-radius: 8px; }
+QPlainTextEdit[evidence="true"]:focus { border: 2px solid @focus; }
 QTabWidget::pane { border: none; border-top: 1px solid @hairline; }
 QTabBar { background: transparent; qproperty-drawBase: 0; }
 QTabBar::tab {
