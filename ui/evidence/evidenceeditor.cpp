@@ -4,7 +4,6 @@
 #include "evidence/evidenceeditor.h"
 
 #include "shared/colors.h"
-#include "shared/healthstyle.h"
 #include "shared/theme.h"
 
 #include <QPaintEvent>
@@ -36,12 +35,14 @@ private:
 
 EvidenceEditor::EvidenceEditor(QWidget *parent) : QPlainTextEdit(parent), m_gutter(new EvidenceGutter(this))
 {
+    setObjectName(QStringLiteral("evidenceText"));
+    setProperty("evidence", true);
     setReadOnly(true);
     setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
     setLineWrapMode(QPlainTextEdit::NoWrap);
     setWordWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
     setUndoRedoEnabled(false);
-    setFont(fontFor(FontRole::Mono));
+    useFont(this, FontRole::Mono);
     // Evidence is always left-to-right: an Arabic word must not reverse a log line.
     QTextOption option = document()->defaultTextOption();
     option.setTextDirection(Qt::LeftToRight);
@@ -168,7 +169,7 @@ LineRange EvidenceEditor::selectedLines() const
 void EvidenceEditor::highlight()
 {
     QList<QTextEdit::ExtraSelection> selections;
-    const QColor accent = palette().color(QPalette::Highlight);
+    const DesignTokens colors = tokens();
     for (const int line : std::as_const(m_page.numbers)) {
         if (m_marked.contains(line)) {
             QTextEdit::ExtraSelection selection;
@@ -176,7 +177,7 @@ void EvidenceEditor::highlight()
             if (lineWrapMode() != NoWrap) {
                 selection.cursor.movePosition(QTextCursor::EndOfBlock, QTextCursor::KeepAnchor);
             }
-            selection.format.setBackground(tint(healthColor(Health::Degraded, palette()), palette()));
+            selection.format.setBackground(colors.accentTint);
             selection.format.setProperty(QTextFormat::FullWidthSelection, true);
             selections << selection;
         }
@@ -192,7 +193,8 @@ void EvidenceEditor::highlight()
         }
         QTextEdit::ExtraSelection selection;
         selection.cursor = match;
-        selection.format.setBackground(mix(palette().color(QPalette::Base), accent, 0.3));
+        selection.format.setBackground(mix(colors.panel, colors.amberIcon, 0.3));
+        selection.format.setForeground(colors.text);
         selections << selection;
     }
     setExtraSelections(selections);
@@ -251,8 +253,8 @@ void EvidenceEditor::changeEvent(QEvent *event)
 void EvidenceEditor::paintGutter(QPaintEvent *event)
 {
     QPainter painter(m_gutter);
-    const QPalette look = palette();
-    painter.fillRect(event->rect(), mix(look.color(QPalette::Base), look.color(QPalette::Window), 0.6));
+    const DesignTokens colors = tokens();
+    painter.fillRect(event->rect(), colors.sunken);
     painter.setFont(font());
     QTextBlock block = firstVisibleBlock();
     qreal top = blockBoundingGeometry(block).translated(contentOffset()).top();
@@ -262,9 +264,10 @@ void EvidenceEditor::paintGutter(QPaintEvent *event)
         if (block.isVisible() && top + height >= event->rect().top() && line > 0) {
             const bool marked = m_marked.contains(line);
             if (marked) {
-                painter.fillRect(QRectF(0, top, 4, height), healthColor(Health::Degraded, look));
+                painter.fillRect(QRectF(0, top, m_gutter->width(), height), colors.accentTint);
+                painter.fillRect(QRectF(0, top, 3, height), colors.accent);
             }
-            painter.setPen(marked ? look.color(QPalette::WindowText) : mutedText(look));
+            painter.setPen(marked ? colors.accent : colors.mutedText);
             painter.drawText(QRectF(0, top, m_gutter->width() - kGutterPadding, fontMetrics().height()),
                              Qt::AlignRight | Qt::AlignTop, QString::number(line));
         }

@@ -19,13 +19,14 @@ namespace gordian::ui {
 
 EvidenceHeader::EvidenceHeader(QWidget *parent)
     : QWidget(parent),
-      m_title(new TextLabel(FontRole::Title, this)),
+      m_titleRow(new QHBoxLayout),
+      m_title(new ElidedLabel(this)),
       m_close(new QToolButton(this)),
       m_command(new ElidedLabel(this)),
       m_copy(new QToolButton(this)),
       m_how(new QToolButton(this)),
       m_script(new QPlainTextEdit(this)),
-      m_status(new TextLabel(FontRole::Small, this)),
+      m_status(new ElidedLabel(this)),
       m_note(new TextLabel(FontRole::Small, this))
 {
     constexpr int kScriptHeight = 120;
@@ -46,8 +47,12 @@ EvidenceHeader::EvidenceHeader(QWidget *parent)
     m_script->setTabChangesFocus(true);
     m_script->setMaximumHeight(kScriptHeight);
     m_script->hide();
-    m_status->setMuted(true);
-    m_status->setWordWrap(false);
+    m_script->setProperty("evidence", true);
+    useFont(m_title, FontRole::Title);
+    useFont(m_status, FontRole::Small);
+    useIcon(m_close, QStringLiteral("close"));
+    m_status->setForegroundRole(QPalette::PlaceholderText);
+    m_note->setHealthTone(Health::Degraded);
     m_note->hide();
     layOut();
     connect(m_close, &QToolButton::clicked, this, &EvidenceHeader::closeRequested);
@@ -59,21 +64,38 @@ EvidenceHeader::EvidenceHeader(QWidget *parent)
 
 void EvidenceHeader::layOut()
 {
-    auto *first = new QHBoxLayout;
-    first->addWidget(m_title, 1);
-    first->addWidget(m_status);
-    first->addWidget(m_close);
-    auto *second = new QHBoxLayout;
-    second->addWidget(m_command, 1);
-    second->addWidget(m_copy);
-    second->addWidget(m_how);
+    m_titleRow->setContentsMargins(kSpaceLg, kSpaceXs, kSpaceLg, kSpaceXs);
+    m_titleRow->setSpacing(kSpaceSm);
+    m_titleRow->addStrut(36);
+    m_titleRow->addWidget(m_title);
+    m_titleRow->addWidget(m_status, 1);
+    m_titleRow->addWidget(m_close);
+    auto *command = new QHBoxLayout;
+    command->addWidget(m_command, 1);
+    command->addWidget(m_copy);
+    command->addWidget(m_how);
+    auto *details = new QVBoxLayout;
+    details->setContentsMargins(kSpaceLg, kSpaceSm, kSpaceLg, 0);
+    details->setSpacing(kSpaceXs);
+    details->addLayout(command);
+    details->addWidget(m_script);
+    details->addWidget(m_note);
     auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(kSpaceXs);
-    column->addLayout(first);
-    column->addLayout(second);
-    column->addWidget(m_script);
-    column->addWidget(m_note);
+    column->setContentsMargins({});
+    column->setSpacing(0);
+    column->addLayout(m_titleRow);
+    column->addWidget(makeSeparator(this));
+    column->addLayout(details);
+}
+
+void EvidenceHeader::addTool(QWidget *tool)
+{
+    m_titleRow->insertWidget(m_titleRow->indexOf(m_close), tool);
+}
+
+void EvidenceHeader::hideCloseButton()
+{
+    m_close->hide();
 }
 
 void EvidenceHeader::setTitle(const QString &title)

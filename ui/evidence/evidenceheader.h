@@ -10,6 +10,7 @@
 
 #include <QWidget>
 
+class QHBoxLayout;
 class QPlainTextEdit;
 class QToolButton;
 
@@ -28,6 +29,9 @@ public:
     void setArtifact(const Artifact &artifact, const Phrases &phrases);
     /// The equivalent manual command; empty if there is none.
     void setCommand(const QString &command);
+    /// Adds a control to the title row, before Close.
+    void addTool(QWidget *tool);
+    void hideCloseButton();
 
 signals:
     void closeRequested();
@@ -40,13 +44,14 @@ private:
     void retranslate();
 
     QString m_commandText;
-    TextLabel *m_title;
+    QHBoxLayout *m_titleRow;
+    ElidedLabel *m_title;
     QToolButton *m_close;
     ElidedLabel *m_command;
     QToolButton *m_copy;
     QToolButton *m_how;
     QPlainTextEdit *m_script;
-    TextLabel *m_status;
+    ElidedLabel *m_status;
     TextLabel *m_note;
 };
 

@@ -28,6 +28,38 @@ QString shownLine(const LineIndex &index, int number, qsizetype cut, bool *didTr
     return text;
 }
 
+/// The numbers of the lines on the page that starts at `from`.
+QVector<int> pageLines(const LineIndex &index, const LineRange &within, int from, const PageLimits &limits)
+{
+    QVector<int> lines;
+    qsizetype bytes = 0;
+    for (int line = limits.shownFrom(from); line <= within.last && lines.size() < limits.lines;
+         line = limits.shownFrom(line + 1)) {
+        bytes += std::min(index.length(line), limits.lineBytes);
+        if (bytes > limits.bytes && !lines.isEmpty()) {
+            break;
+        }
+        lines << line;
+    }
+    return lines;
+}
+
+/// The first line of the page that ends at `last`.
+int pageStart(const LineIndex &index, const LineRange &within, int last, const PageLimits &limits)
+{
+    int first = limits.shownUpTo(std::min(last, within.last));
+    qsizetype bytes = 0;
+    for (int lines = 1; limits.shownUpTo(first - 1) >= within.first && lines < limits.lines; ++lines) {
+        const int before = limits.shownUpTo(first - 1);
+        bytes += std::min(index.length(before), limits.lineBytes);
+        if (bytes > limits.bytes * 3 / 4) {
+            break;
+        }
+        first = before;
+    }
+    return first;
+}
+
 } // namespace
 
 int PageLimits::shownFrom(int line) const
@@ -53,17 +85,11 @@ EvidencePage pageFrom(const LineIndex &index, const LineRange &within, int from,
     EvidencePage page;
     page.range.first = std::clamp(from, within.first, std::max(within.first, within.last));
     page.range.last = page.range.first - 1;
-    qsizetype bytes = 0;
-    for (int line = limits.shownFrom(page.range.first);
-         line <= within.last && page.lines.size() < limits.lines; line = limits.shownFrom(line + 1)) {
-        bytes += std::min(index.length(line), limits.lineBytes);
-        if (bytes > limits.bytes && !page.lines.isEmpty()) {
-            break;
-        }
+    page.numbers = pageLines(index, within, page.range.first, limits);
+    for (const int line : std::as_const(page.numbers)) {
         bool didTruncate = false;
         const QString text = shownLine(index, line, limits.lineBytes, &didTruncate);
         page.lines << (limits.isBrief ? briefLine(text) : text);
-        page.numbers << line;
         page.truncatedLines += didTruncate ? 1 : 0;
         page.range.last = line;
     }
@@ -72,29 +98,18 @@ EvidencePage pageFrom(const LineIndex &index, const LineRange &within, int from,
 
 EvidencePage pageUpTo(const LineIndex &index, const LineRange &within, int last, const PageLimits &limits)
 {
-    int first = limits.shownUpTo(std::min(last, within.last));
-    qsizetype bytes = 0;
-    for (int lines = 1; limits.shownUpTo(first - 1) >= within.first && lines < limits.lines; ++lines) {
-        const int before = limits.shownUpTo(first - 1);
-        bytes += std::min(index.length(before), limits.lineBytes);
-        if (bytes > limits.bytes * 3 / 4) {
-            break;
-        }
-        first = before;
-    }
-    return pageFrom(index, within, first, limits);
+    return pageFrom(index, within, pageStart(index, within, last, limits), limits);
 }
 
 EvidencePage pageAround(const LineIndex &index, const LineRange &within, int line, const PageLimits &limits)
 {
-    EvidencePage fromStart = pageFrom(index, within, within.first, limits);
-    if (fromStart.range.contains(line)) {
-        return fromStart;
+    if (pageLines(index, within, within.first, limits).contains(line)) {
+        return pageFrom(index, within, within.first, limits);
     }
     PageLimits before = limits;
     before.lines = limits.lines / 4;
     before.bytes = limits.bytes / 4;
-    return pageFrom(index, within, pageUpTo(index, within, line, before).range.first, limits);
+    return pageFrom(index, within, pageStart(index, within, line, before), limits);
 }
 
 } // namespace gordian::ui

@@ -8,8 +8,6 @@
 #include "evidence/evidencemenu.h"
 #include "evidence/viewoptionsbar.h"
 #include "shared/exacttext.h"
-#include "shared/icons.h"
-#include "shared/labels.h"
 #include "shared/metrics.h"
 #include "shared/theme.h"
 
@@ -50,9 +48,9 @@ int partToFollow(const QVector<EvidencePart> &parts, const EvidencePart &shown, 
     return startingPart(parts, shown.name.isEmpty() ? QStringLiteral("current") : shown.name, artifact);
 }
 
-QToolButton *flatButton(const char *name)
+QToolButton *flatButton(const char *name, QWidget *parent)
 {
-    auto *button = new QToolButton;
+    auto *button = new QToolButton(parent);
     button->setObjectName(QLatin1String(name));
     makeFlat(button);
     return button;
@@ -82,9 +80,21 @@ void EvidenceView::open(const EvidenceRequest &request, const Phrases &phrases)
     m_limits = {};
     m_parts = evidenceParts(request.artifact);
     setPhrases(phrases);
-    selectPart(startingPart(m_parts, request.source.section, request.artifact));
+    selectPart(request.isStderr ? int(m_parts.size()) - 1
+                                : startingPart(m_parts, request.source.section, request.artifact));
     setLiveActions({});
     emit opened();
+}
+
+void EvidenceView::embedInPage()
+{
+    m_head->hideCloseButton();
+    m_findBar->hide();
+}
+
+void EvidenceView::setHighlight(const QString &text)
+{
+    m_find->setText(text);
 }
 
 void EvidenceView::setLiveActions(const Offer &offer)
@@ -96,7 +106,8 @@ void EvidenceView::setLiveActions(const Offer &offer)
 
 void EvidenceView::showNewer(const Artifact &artifact, const Phrases &phrases)
 {
-    if (isBusy() || m_editor->textCursor().hasSelection() || !m_editor->isAtEnd()) {
+    if (!m_reading->follow->isChecked() || isBusy() || m_editor->textCursor().hasSelection()
+        || !m_editor->isAtEnd()) {
         return;
     }
     const EvidencePart shown = m_parts.value(m_part->currentIndex());
@@ -153,6 +164,7 @@ void EvidenceView::selectPart(int number)
     const bool isStderr = chosen.kind == EvidencePart::Kind::Errors;
     m_search.stop();
     m_hit = -1;
+    m_editor->setPage({}); // or the previous text would be highlighted again
     m_highlighter->setDefinition(isStderr ? QString() : syntaxDefinition(m_request.syntax, chosen.name));
     index(isStderr ? m_request.artifact.errors : m_request.artifact.output);
 }
@@ -170,7 +182,6 @@ void EvidenceView::index(const QByteArray &bytes)
         return;
     }
     m_indexing = true;
-    m_editor->setPage({});
     m_editor->setPlaceholderText(tr("Loading…"));
     m_indexer.setFuture(QtConcurrent::run([bytes] { return LineIndex(bytes); }));
 }
@@ -179,6 +190,13 @@ void EvidenceView::indexed(const LineIndex &index)
 {
     m_index = index;
     m_partRange = linesOfPart(m_index, m_parts.value(m_part->currentIndex()));
+    // The searched text can be in the prefix that the brief format omits.
+    const QString marked = wholeLine(m_request.source.firstLine);
+    if (m_reading->isBrief() && marked.contains(m_find->text(), Qt::CaseInsensitive)
+        && !m_find->text().isEmpty() && !briefLine(marked).contains(m_find->text(), Qt::CaseInsensitive)) {
+        const QSignalBlocker quiet(m_reading);
+        m_reading->wholeLines->setChecked(true);
+    }
     filter();
 }
 
@@ -210,8 +228,8 @@ void EvidenceView::filter()
 void EvidenceView::showLines()
 {
     const SourceRef &source = m_request.source;
-    const bool marks =
-        source.firstLine > 0 && m_parts.value(m_part->currentIndex()).kind != EvidencePart::Kind::Errors;
+    const bool isStderr = m_parts.value(m_part->currentIndex()).kind == EvidencePart::Kind::Errors;
+    const bool marks = source.firstLine > 0 && isStderr == m_request.isStderr;
     m_editor->setPlaceholderText(m_limits.only ? tr("No lines match the filter.") : QString());
     m_editor->setMarked(marks ? LineRange{source.firstLine, std::max(source.firstLine, source.lastLine)}
                               : LineRange());
@@ -256,7 +274,7 @@ void EvidenceView::startSearch()
     const SearchQuery query{m_find->text(), m_case->isChecked() ? Qt::CaseSensitive : Qt::CaseInsensitive};
     m_hit = -1;
     m_editor->setQuery(query);
-    if (query.text.isEmpty() || m_indexing) {
+    if (query.text.isEmpty() || m_indexing || m_findBar->isHidden()) {
         m_search.stop();
     } else {
         m_search.start(m_index, m_partRange, query, m_limits);
@@ -322,27 +340,22 @@ void EvidenceView::copyAsMarkdown()
 
 void EvidenceView::keyPressEvent(QKeyEvent *event)
 {
-    if (event->key() == Qt::Key_Escape) {
-        if (m_find->hasFocus() && !m_find->text().isEmpty()) {
-            m_find->clear();
-        } else {
-            emit closeRequested();
-        }
-        return;
-    }
-    if (event->key() == Qt::Key_Slash || event->matches(QKeySequence::Find)) {
+    const bool canFind = !m_findBar->isHidden();
+    if (event->key() == Qt::Key_Escape && m_find->hasFocus() && !m_find->text().isEmpty()) {
+        m_find->clear();
+    } else if (event->key() == Qt::Key_Escape) {
+        emit closeRequested();
+    } else if (canFind && (event->key() == Qt::Key_Slash || event->matches(QKeySequence::Find))) {
         focusSearch();
-        return;
-    }
-    if (event->matches(QKeySequence::FindNext) || event->matches(QKeySequence::FindPrevious)) {
-        event->matches(QKeySequence::FindNext) ? findNext() : findPrevious();
-        return;
-    }
-    if (event->matches(QKeySequence::ZoomIn) || event->matches(QKeySequence::ZoomOut)) {
+    } else if (canFind && event->matches(QKeySequence::FindNext)) {
+        findNext();
+    } else if (canFind && event->matches(QKeySequence::FindPrevious)) {
+        findPrevious();
+    } else if (event->matches(QKeySequence::ZoomIn) || event->matches(QKeySequence::ZoomOut)) {
         m_editor->zoom(event->matches(QKeySequence::ZoomIn) ? 1 : -1);
-        return;
+    } else {
+        QWidget::keyPressEvent(event);
     }
-    QWidget::keyPressEvent(event);
 }
 
 void EvidenceView::updatePager()
@@ -373,33 +386,36 @@ void EvidenceView::updatePager()
 
 EvidenceView::EvidenceView(QWidget *parent)
     : QWidget(parent),
-      m_head(new EvidenceHeader),
-      m_reading(new ViewOptionsBar),
-      m_part(new QComboBox),
-      m_find(new QLineEdit),
-      m_count(new QLabel),
-      m_previous(flatButton("evidencePrevious")),
-      m_next(flatButton("evidenceNext")),
-      m_case(flatButton("evidenceCase")),
-      m_copy(flatButton("evidenceCopy")),
-      m_editor(new EvidenceEditor),
-      m_pager(new QWidget),
-      m_earlier(flatButton("evidenceEarlier")),
-      m_later(flatButton("evidenceLater")),
-      m_whole(flatButton("evidenceWhole")),
-      m_range(new QLabel),
+      m_head(new EvidenceHeader(this)),
+      m_part(new QComboBox(m_head)),
+      m_copy(flatButton("evidenceCopy", m_head)),
+      m_reading(new ViewOptionsBar(this)),
+      m_findBar(new QWidget(this)),
+      m_find(new QLineEdit(m_findBar)),
+      m_count(new QLabel(m_findBar)),
+      m_previous(flatButton("evidencePrevious", m_findBar)),
+      m_next(flatButton("evidenceNext", m_findBar)),
+      m_case(flatButton("evidenceCase", m_findBar)),
+      m_editor(new EvidenceEditor(this)),
+      m_pager(new QWidget(this)),
+      m_earlier(flatButton("evidenceEarlier", m_pager)),
+      m_later(flatButton("evidenceLater", m_pager)),
+      m_whole(flatButton("evidenceWhole", m_pager)),
+      m_range(new QLabel(m_pager)),
       m_highlighter(std::make_unique<SyntaxColors>(m_editor->document()))
 {
-    auto *tools = new QWidget;
-    buildTools(tools);
+    buildTools();
+    auto *body = new QVBoxLayout;
+    body->setContentsMargins(kSpaceLg, 0, kSpaceLg, kSpaceMd);
+    body->addWidget(m_reading);
+    body->addWidget(m_editor, 1);
+    body->addWidget(m_pager);
+    body->addWidget(m_findBar);
     auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(kSpaceMd, kSpaceSm, kSpaceMd, kSpaceSm);
+    column->setContentsMargins({});
     column->setSpacing(kSpaceSm);
     column->addWidget(m_head);
-    column->addWidget(tools);
-    column->addWidget(m_reading);
-    column->addWidget(m_editor, 1);
-    column->addWidget(m_pager);
+    column->addLayout(body, 1);
     setFocusProxy(m_editor);
     m_highlighter->setPalette(palette());
     connectSignals();
@@ -415,9 +431,9 @@ EvidenceView::~EvidenceView()
     }
 }
 
-void EvidenceView::buildTools(QWidget *tools)
+void EvidenceView::buildTools()
 {
-    auto *row = rowIn(tools);
+    auto *row = rowIn(m_findBar);
     m_part->setObjectName(QStringLiteral("evidencePart"));
     m_part->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     m_part->setMinimumContentsLength(18);
@@ -426,14 +442,17 @@ void EvidenceView::buildTools(QWidget *tools)
     m_find->setMaximumWidth(260);
     m_count->setObjectName(QStringLiteral("evidenceCount"));
     m_case->setCheckable(true);
-    row->addWidget(m_part);
+    useIcon(m_previous, QStringLiteral("chevron-up"));
+    useIcon(m_next, QStringLiteral("chevron-down"));
+    useIcon(m_copy, QStringLiteral("copy"));
+    m_head->addTool(m_part);
+    m_head->addTool(m_copy);
     row->addWidget(m_find, 1);
     row->addWidget(m_previous);
     row->addWidget(m_next);
     row->addWidget(m_case);
     row->addWidget(m_count);
     row->addStretch(1);
-    row->addWidget(m_copy);
     auto *pages = rowIn(m_pager);
     useFont(m_range, FontRole::Small);
     m_range->setObjectName(QStringLiteral("evidenceRange"));
@@ -509,9 +528,9 @@ void EvidenceView::updateCount()
 
 void EvidenceView::retranslate()
 {
-    setButtonText(m_copy, tr("Copy as Markdown"), tr("Copy as Markdown with line numbers"));
-    setButtonText(m_previous, QStringLiteral("↑"), tr("Previous match (Shift+F3)"));
-    setButtonText(m_next, QStringLiteral("↓"), tr("Next match (F3)"));
+    setButtonText(m_copy, {}, tr("Copy as Markdown with line numbers"));
+    setButtonText(m_previous, {}, tr("Previous match (Shift+F3)"));
+    setButtonText(m_next, {}, tr("Next match (F3)"));
     setButtonText(m_case, QStringLiteral("Aa"), tr("Match case"));
     setButtonText(m_earlier, tr("Previous lines"), tr("Show previous lines"));
     setButtonText(m_later, tr("Next lines"), tr("Show next lines"));

@@ -36,6 +36,7 @@ struct EvidenceRequest {
     QString title; ///< probe title
     QString syntax; ///< Probe::syntax
     SourceRef source; ///< relevant section and lines
+    bool isStderr = false; ///< `source` refers to standard error
 };
 
 class EvidenceView : public QWidget {
@@ -46,6 +47,10 @@ public:
     ~EvidenceView() override;
 
     void open(const EvidenceRequest &request, const Phrases &phrases);
+    /// For a page with its own navigation and search: hides Close and Find, and passes on the search keys.
+    void embedInPage();
+    /// Highlights the text that such a page searches for.
+    void setHighlight(const QString &text);
     /// Changes the language; keeps the position.
     void setPhrases(const Phrases &phrases);
     const EvidenceRequest &request() const { return m_request; }
@@ -65,7 +70,7 @@ public:
         bool canFollow = false;
     };
     void setLiveActions(const Offer &offer);
-    /// Newer output of the same probe. Deferred while the user has scrolled up or has a selection.
+    /// Newer output of the probe being followed. Deferred while the user has scrolled up or has a selection.
     void showNewer(const Artifact &artifact, const Phrases &phrases);
 
 public slots:
@@ -89,7 +94,7 @@ protected:
     void hideEvent(QHideEvent *event) override;
 
 private:
-    void buildTools(QWidget *tools);
+    void buildTools();
     void connectSignals();
     void retranslate();
     void selectPart(int number);
@@ -117,14 +122,15 @@ private:
     int m_hit = -1;
 
     EvidenceHeader *m_head;
-    ViewOptionsBar *m_reading;
     QComboBox *m_part;
+    QToolButton *m_copy;
+    ViewOptionsBar *m_reading;
+    QWidget *m_findBar;
     QLineEdit *m_find;
     QLabel *m_count;
     QToolButton *m_previous;
     QToolButton *m_next;
     QToolButton *m_case;
-    QToolButton *m_copy;
     EvidenceEditor *m_editor;
     QWidget *m_pager;
     QToolButton *m_earlier;

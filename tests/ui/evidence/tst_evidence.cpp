@@ -194,6 +194,9 @@ private slots:
         QSignalSpy following(&view, &EvidenceView::followingChanged);
         view.hide();
         QCOMPARE(following.value(0), QVariantList{false});
+        view.open(request(numbered(1)), m_english);
+        view.showNewer(request(numbered(2)).artifact, m_english); // followed in another viewer
+        QCOMPARE(view.editor()->page().range.last, 1);
     }
 
     void noLineNumberNextToScrollBar()
