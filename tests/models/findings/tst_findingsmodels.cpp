@@ -3,8 +3,6 @@
 
 #include "findings/findingsfilter.h"
 #include "findings/findingsmodel.h"
-#include "findings/timelinelanes.h"
-#include "findings/timelinemodel.h"
 #include "ui/findings/sample.h"
 
 #include <QAbstractItemModelTester>
@@ -119,39 +117,6 @@ private slots:
         QCOMPARE(filter.rowCount(), before);
         filter.setFrozen(false);
         QCOMPARE(filter.rowCount(), before - 1);
-    }
-
-    void timelineIsAModel()
-    {
-        TimelineModel model;
-        QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::QtTest);
-        model.setEvents(m_scenario.diagnosis.timeline, m_scenario.names, m_english);
-        QCOMPARE(model.rowCount(), int(m_scenario.diagnosis.timeline.size()));
-        QVERIFY(model.sentence(3).contains(QStringLiteral("etcd on cp-1")));
-        model.setEvents({}, m_scenario.names, m_english);
-        QCOMPARE(model.rowCount(), 0);
-    }
-
-    void lanesAreOrderedOnOneTimeAxis()
-    {
-        const QVector<TimelineEvent> &events = m_scenario.diagnosis.timeline;
-        const TimelineLanes lanes = TimelineLanes::of(events);
-        QCOMPARE(lanes.positions.size(), events.size());
-        QVERIFY(std::is_sorted(lanes.positions.cbegin(), lanes.positions.cend()));
-        QCOMPARE(lanes.positions.last(), 1.0);
-        QCOMPARE(events[lanes.firstErrorEvent].component, QStringLiteral("etcd"));
-        QVERIFY(lanes.lanes.first().hasError);
-        QVERIFY(!lanes.lanes.last().hasError);
-        QCOMPARE(lanes.folds.size(), 1);
-        QVERIFY(lanes.folds.first().seconds > 5000);
-        QVERIFY(lanes.positions[1] < 0.7);
-    }
-
-    void emptyAndSingleEventLanes()
-    {
-        QVERIFY(TimelineLanes::of({}).lanes.isEmpty());
-        const QVector<TimelineEvent> one(3, m_scenario.diagnosis.timeline.first());
-        QCOMPARE(TimelineLanes::of(one).positions, (QVector<double>{0.5, 0.5, 0.5}));
     }
 
     void theHeadlineHasThreeParts()

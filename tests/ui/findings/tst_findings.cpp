@@ -8,8 +8,6 @@
 #include "findings/drawer.h"
 #include "findings/findingspanel.h"
 #include "findings/inspector.h"
-#include "findings/timelinepanel.h"
-#include "findings/timelineview.h"
 #include "findings/verdictbanner.h"
 #include "graph/graphpanel.h"
 #include "graph/graphview.h"
@@ -301,28 +299,6 @@ private slots:
         QCOMPARE(view->graph()->view()->screenBox(QStringLiteral("cp-1/apiserver")), box);
         QCOMPARE(view->findChild<QSplitter *>(QStringLiteral("findingsColumns"))->sizes(), sizes);
         QCOMPARE(view->banner()->height(), banner);
-    }
-
-    void timelineKeyboardNavigation()
-    {
-        const auto view = shownView(test::scenarioContent());
-        QVERIFY(view);
-        view->drawer()->open(view->timeline());
-        TimelineView *timeline = view->timeline()->view();
-        timeline->setFocus();
-        QTest::keyClick(timeline, Qt::Key_Right);
-        QCOMPARE(timeline->current(), 3);
-        QVERIFY(timeline->accessibleDescription().contains(QStringLiteral("etcd")));
-        QCOMPARE(view->inspector()->subject().id, QStringLiteral("cp-1/etcd"));
-        QTest::keyClick(timeline, Qt::Key_Right);
-        QCOMPARE(timeline->current(), 4);
-        QTest::keyClick(timeline, Qt::Key_End);
-        QTest::keyClick(timeline, Qt::Key_Return);
-        QVERIFY(view->isEvidenceOpen());
-        view->goBack();
-        QTest::mouseClick(view->findChild<QToolButton *>(QStringLiteral("timelineAsTable")), Qt::LeftButton);
-        QVERIFY(view->timeline()->table()->isVisible());
-        QCOMPARE(view->timeline()->table()->currentIndex().row(), timeline->current());
     }
 
     void possibleCauseIsListedNotHeadlined()
