@@ -15,7 +15,8 @@ constexpr double kLabelWidth = 210;
 constexpr double kWidth = 1000;
 constexpr double kLaneHeight = 34;
 constexpr double kAxisHeight = 30;
-constexpr int kTicks = 5;
+constexpr int kTicks = 8;
+constexpr qsizetype kMaxTimelineLanes = 20;
 
 QString coordinate(double value)
 {
@@ -25,7 +26,8 @@ QString coordinate(double value)
 double xForPosition(double position)
 {
     constexpr double kAxisPadding = 32;
-    return kLabelWidth + kAxisPadding + position * (kWidth - kLabelWidth - 2 * kAxisPadding);
+    return kLabelWidth + kAxisPadding
+        + std::clamp(position, 0.0, 1.0) * (kWidth - kLabelWidth - 2 * kAxisPadding);
 }
 
 Html textAt(double x, double y, const char *classes, const QString &text, const char *anchor = "start")
@@ -48,39 +50,23 @@ Html line(double x1, double y1, double x2, double y2, const char *classes)
                     {"y2", coordinate(y2)}});
 }
 
-/// Distinguished by shape as well as color: disc = started, cross = exited, triangle = restarted, square =
-/// other.
-Html marker(const TimelineEvent &event, double x, double y)
+/// The style sheet colors each class like symbolColor().
+Html symbolPolygon(TimelineSymbol symbol, const QPolygonF &shape)
 {
-    const auto at = [&](double dx, double dy) {
-        return coordinate(x + dx) + QLatin1Char(' ') + coordinate(y + dy);
-    };
-    switch (event.kind) {
-    case TimelineKind::Started:
-    case TimelineKind::Boot:
-        return element("circle",
-                       {{"class", QStringLiteral("event started")},
-                        {"cx", coordinate(x)},
-                        {"cy", coordinate(y)},
-                        {"r", QStringLiteral("5.5")}});
-    case TimelineKind::Restarted:
-        return element("path",
-                       {{"class", QStringLiteral("event restarted")},
-                        {"d", QStringLiteral("M%1L%2L%3Z").arg(at(0, -7), at(7, 5.5), at(-7, 5.5))}});
-    case TimelineKind::Stopped:
-    case TimelineKind::Killed:
-        return element(
-            "path",
-            {{"class", QStringLiteral("event ended")},
-             {"d", QStringLiteral("M%1L%2M%3L%4").arg(at(-5, -5), at(5, 5), at(-5, 5), at(5, -5))}});
-    default:
-        return element("rect",
-                       {{"class", QStringLiteral("event other")},
-                        {"x", coordinate(x - 5)},
-                        {"y", coordinate(y - 5)},
-                        {"width", QStringLiteral("10")},
-                        {"height", QStringLiteral("10")}});
+    static const char *const classes[] = {"run",  "open-run", "start",  "restart",
+                                          "exit", "change",   "expiry", "error"};
+    QStringList points;
+    for (const QPointF &point : shape) {
+        points << coordinate(point.x()) + u',' + coordinate(point.y());
     }
+    return element("polygon",
+                   {{"class", QStringLiteral("event-") + QLatin1String(classes[int(symbol)])},
+                    {"points", points.join(u' ')}});
+}
+
+Html marker(TimelineSymbol symbol, double x, double y)
+{
+    return symbolPolygon(symbol, symbolShape(symbol).translated(x, y));
 }
 
 Html eventDrawing(const ReportContext &context, const TimelineEvent &event, double x, double y)
@@ -91,7 +77,7 @@ Html eventDrawing(const ReportContext &context, const TimelineEvent &event, doub
         words << context.say(QT_TRANSLATE_NOOP("report", "attempt %1")).arg(event.attempt);
     }
     Html inner = element("title", {}, Html::text(words.join(QStringLiteral(" · "))));
-    inner << marker(event, x, y);
+    inner << marker(timelineSymbol(event.kind), x, y);
     return element("g", {}, inner);
 }
 
@@ -104,34 +90,51 @@ QString shortened(const QString &title)
         : title.left(kLengthLimit / 2) + QChar(0x2026) + title.right(kLengthLimit / 2);
 }
 
-Html axis(const TimelinePicture &picture, double bottom)
+struct TimelinePicture {
+    QVector<TimelineEvent> events;
+    TimeAxis axis;
+    QVector<TimelineLane> lanes;
+    qsizetype omittedLanes = 0;
+};
+
+TimelinePicture timelinePicture(Diagnosis diagnosis)
+{
+    diagnosis.timeline = diagnosis.timeline.last(std::min(diagnosis.timeline.size(), kMaxEventsListed));
+    const QVector<TimelineEvent> &events = diagnosis.timeline;
+    const TimeAxis axis = timeAxis(events, kTimelineSpans.at(size_t(defaultTimelineSpan(events))));
+    QVector<TimelineLane> lanes = timelineLanes(diagnosis);
+    lanes.removeIf([&](const TimelineLane &lane) { return marksOf(lane, events, axis).isEmpty(); });
+    return {events, axis, lanes.mid(0, kMaxTimelineLanes),
+            std::max<qsizetype>(0, lanes.size() - kMaxTimelineLanes)};
+}
+
+Html axisDrawing(const TimeAxis &axis, double bottom)
 {
     Html drawn;
-    const bool days = picture.from.daysTo(picture.to) > 0;
-    for (int tick = 0; tick < kTicks; ++tick) {
-        const double share = double(tick) / (kTicks - 1);
-        const QDateTime time =
-            picture.from.addMSecs(static_cast<qint64>(share * double(picture.from.msecsTo(picture.to))));
-        const double x = xForPosition(share);
-        drawn << line(x, kAxisHeight - 6, x, bottom, "grid")
-              << textAt(
-                     x, 16, "tick",
-                     time.toUTC().toString(days ? QStringLiteral("MM-dd HH:mm") : QStringLiteral("HH:mm:ss")),
-                     "middle");
+    for (const TimeAxis::Tick &tick : axis.ticks(kTicks)) {
+        const double x = xForPosition(axis.position(tick.time));
+        drawn << line(x, kAxisHeight - 6, x, bottom, "grid") << textAt(x, 16, "tick", tick.label, "middle");
     }
     return drawn;
 }
 
-Html lanes(const ReportContext &context, const TimelinePicture &picture)
+Html lanesDrawing(const ReportContext &context, const TimelinePicture &picture)
 {
+    const auto xOf = [&](qint64 time) { return xForPosition(picture.axis.position(time)); };
     Html drawn;
     double y = kAxisHeight + kLaneHeight / 2;
     for (const TimelineLane &lane : picture.lanes) {
-        drawn << line(kLabelWidth, y, kWidth - 4, y, "lane")
-              << textAt(0, y, "lane-title", shortened(visibleLine(lane.title)))
+        const QString title =
+            lane.component.isEmpty() ? lane.pod.section(u'/', -1) : context.componentName(lane.component);
+        drawn << line(xForPosition(0), y, xForPosition(1), y, "lane")
+              << textAt(0, y, "lane-title", shortened(visibleLine(title)))
               << textAt(0, y + 13, "lane-node", context.nodeName(lane.node));
-        for (const TimelineEvent *event : lane.events) {
-            drawn << eventDrawing(context, *event, xForPosition(picture.position(event->time)), y);
+        for (const TimelineRun &run : lane.runs) {
+            drawn << symbolPolygon(run.symbol, QRectF(xOf(run.from), y - 4, xOf(run.to) - xOf(run.from), 8));
+        }
+        for (const int index : marksOf(lane, picture.events, picture.axis)) {
+            const TimelineEvent &event = picture.events.at(index);
+            drawn << eventDrawing(context, event, xOf(event.time.toMSecsSinceEpoch()), y);
         }
         y += kLaneHeight;
     }
@@ -143,7 +146,7 @@ Html drawing(const ReportContext &context, const TimelinePicture &picture)
     const double height = kAxisHeight + kLaneHeight * double(picture.lanes.size()) + 6;
     Html inner = element("title", {{"id", QStringLiteral("timeline-name")}},
                          Html::text(context.say(QT_TRANSLATE_NOOP("report", "Restart timeline"))));
-    inner << axis(picture, height) << lanes(context, picture);
+    inner << axisDrawing(picture.axis, height) << lanesDrawing(context, picture);
     return element("svg",
                    {{"class", QStringLiteral("timeline")},
                     {"role", QStringLiteral("img")},
@@ -152,25 +155,23 @@ Html drawing(const ReportContext &context, const TimelinePicture &picture)
                    inner);
 }
 
-Html legend(const ReportContext &context)
+Html legend(const ReportContext &context, const TimelinePicture &picture)
 {
-    static const TimelineKind kinds[] = {TimelineKind::Started, TimelineKind::Restarted, TimelineKind::Killed,
-                                         TimelineKind::FirstError};
-    static const char *const words[] = {QT_TRANSLATE_NOOP("report", "started"),
-                                        QT_TRANSLATE_NOOP("report", "restarted"),
-                                        QT_TRANSLATE_NOOP("report", "stopped or killed"),
-                                        QT_TRANSLATE_NOOP("report", "first error or change")};
     Html items;
-    for (int i = 0; i < 4; ++i) {
-        TimelineEvent sample;
-        sample.kind = kinds[i];
+    for (const TimelineSymbol symbol : symbolsShown(picture.lanes, picture.events, picture.axis)) {
         Html item = element("svg",
                             {{"class", QStringLiteral("icon timeline")},
                              {"viewBox", QStringLiteral("0 0 16 16")},
                              {"aria-hidden", QStringLiteral("true")}},
-                            marker(sample, 8, 8));
-        item << Html::text(context.say(words[i]));
+                            marker(symbol, 8, 8));
+        item << Html::text(symbolName(symbol, context.phrases));
         items << element("li", {}, element("span", {{"class", QStringLiteral("badge")}}, item));
+    }
+    if (picture.omittedLanes > 0) {
+        items << element(
+            "li", {},
+            Html::text(
+                context.say(QT_TRANSLATE_NOOP("report", "Rows omitted: %1")).arg(picture.omittedLanes)));
     }
     return element("ul",
                    {{"class", QStringLiteral("legend")},
@@ -182,7 +183,7 @@ Html legend(const ReportContext &context)
 
 Html timelineDrawing(const ReportContext &context)
 {
-    const TimelinePicture picture = timelinePicture(context);
+    const TimelinePicture picture = timelinePicture(context.diagnosis());
     if (picture.lanes.isEmpty()) {
         return {};
     }
@@ -192,7 +193,7 @@ Html timelineDrawing(const ReportContext &context)
                     {"role", QStringLiteral("group")},
                     {"aria-label", context.say(QT_TRANSLATE_NOOP("report", "Restart timeline"))}},
                    drawing(context, picture))
-        << legend(context);
+        << legend(context, picture);
 }
 
 } // namespace gordian

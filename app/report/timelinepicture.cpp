@@ -1,82 +1,261 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
+
 #include "report/timelinepicture.h"
 
+#include "core/utc.h"
+
+#include <QHash>
+#include <QLineF>
+#include <QSet>
+
 #include <algorithm>
+#include <set>
 
 namespace gordian {
 
 namespace {
 
-constexpr qsizetype kMaxLanes = 20;
-constexpr double kTargetFraction = 0.8;
-
-bool isDrawn(const TimelineEvent &event)
+bool startsRun(const TimelineEvent &event)
 {
-    // Certificate expiry is years away, and the collection itself is not a cluster event.
-    return event.time.isValid() && event.kind != TimelineKind::CertificateExpiry
-        && event.kind != TimelineKind::Collected;
+    return timelineSymbol(event.kind) == TimelineSymbol::Start || event.kind == TimelineKind::Restarted;
 }
 
-/// The shortest window up to the newest event that covers most events, so an old boot does not squeeze the
-/// rest.
-QDateTime windowStart(const QVector<const TimelineEvent *> &events)
+/// The runtime keeps only the last containers of a pod, so many starts have no matching exit. Such a run is
+/// open: it extends to the next start or exit in the lane. `tail` gives the end and symbol of the last one.
+QVector<TimelineRun> laneRuns(const TimelineLane &lane, const QVector<TimelineEvent> &events,
+                              const TimelineRun &tail)
 {
-    const QDateTime newest = events.constLast()->time;
-    for (const qint64 seconds : {900, 3600, 6 * 3600, 24 * 3600, 7 * 24 * 3600}) {
-        const QDateTime start = newest.addSecs(-seconds);
-        const auto inside = std::count_if(events.cbegin(), events.cend(),
-                                          [&](const TimelineEvent *e) { return e->time >= start; });
-        if (double(inside) >= kTargetFraction * double(events.size())) {
-            const auto first = std::find_if(events.cbegin(), events.cend(),
-                                            [&](const TimelineEvent *e) { return e->time >= start; });
-            return (*first)->time;
+    QVector<TimelineRun> open;
+    QVector<TimelineRun> known;
+    QHash<QString, qint64> starts; // by subject
+    const TimelineEvent *previous = nullptr;
+    for (const int index : lane.events) {
+        const TimelineEvent &event = events.at(index);
+        const bool isExit = timelineSymbol(event.kind) == TimelineSymbol::Exit;
+        if (!isExit && !startsRun(event)) {
+            continue;
         }
+        const qint64 time = event.time.toMSecsSinceEpoch();
+        if (isExit && starts.contains(event.subject)) {
+            known.append({starts.take(event.subject), time, TimelineSymbol::Run});
+        } else if (previous && startsRun(*previous)) {
+            open.append({previous->time.toMSecsSinceEpoch(), time, TimelineSymbol::OpenRun});
+        }
+        if (!isExit) {
+            starts.insert(event.subject, time);
+        }
+        previous = &event;
     }
-    return events.constFirst()->time;
+    if (previous && startsRun(*previous) && previous->time.toMSecsSinceEpoch() < tail.to) {
+        const TimelineSymbol symbol =
+            previous->kind == TimelineKind::Boot ? TimelineSymbol::Run : tail.symbol;
+        known.append({previous->time.toMSecsSinceEpoch(), tail.to, symbol});
+    }
+    return open + known;
+}
+
+void sortTimelineLanes(QVector<TimelineLane> &lanes, const Diagnosis &diagnosis)
+{
+    const CauseVerdict cause = diagnosis.causes.value(0);
+    const bool hasCause = cause.confidence != Confidence::Possible && !cause.isOtherIssue;
+    std::ranges::stable_sort(lanes, {}, [&](const TimelineLane &lane) {
+        const bool isCauseNode = hasCause && lane.node == cause.node;
+        const bool isSteady = std::ranges::none_of(lane.events, [&](int index) {
+            const TimelineSymbol symbol = timelineSymbol(diagnosis.timeline.at(index).kind);
+            return symbol == TimelineSymbol::Exit || symbol == TimelineSymbol::Restart;
+        });
+        return std::tuple(!isCauseNode, lane.node, !isCauseNode || lane.component != cause.component,
+                          isSteady, lane.component.isEmpty());
+    });
+}
+
+/// Not the collection itself, or an expiry that can be in the future.
+bool isClusterActivity(const TimelineEvent &event)
+{
+    return event.kind != TimelineKind::Collected && event.kind != TimelineKind::CertificateExpiry;
 }
 
 } // namespace
 
-double TimelinePicture::position(const QDateTime &time) const
+TimelineSymbol timelineSymbol(TimelineKind kind)
 {
-    const qint64 span = from.msecsTo(to);
-    return span <= 0 ? 0.5 : double(from.msecsTo(time)) / double(span);
+    switch (kind) {
+    case TimelineKind::Restarted:
+        return TimelineSymbol::Restart;
+    case TimelineKind::Stopped:
+    case TimelineKind::Killed:
+        return TimelineSymbol::Exit;
+    case TimelineKind::ConfigChanged:
+        return TimelineSymbol::Change;
+    case TimelineKind::CertificateExpiry:
+        return TimelineSymbol::Expiry;
+    case TimelineKind::FirstError:
+        return TimelineSymbol::Error;
+    case TimelineKind::Started:
+    case TimelineKind::Boot:
+    case TimelineKind::Collected:
+        break;
+    }
+    return TimelineSymbol::Start;
 }
 
-TimelinePicture timelinePicture(const ReportContext &context)
+QString symbolName(TimelineSymbol symbol, const Phrases &phrases)
 {
-    TimelinePicture picture;
-    QVector<const TimelineEvent *> events;
-    const auto &all = context.diagnosis().timeline;
-    for (qsizetype i = std::max<qsizetype>(0, all.size() - kMaxEventsListed); i < all.size(); ++i) {
-        if (const TimelineEvent &event = all.at(i); isDrawn(event)) {
-            events.append(&event);
+    static const char *const names[] = {QT_TRANSLATE_NOOP("report", "Running"),
+                                        QT_TRANSLATE_NOOP("report", "No exit recorded"),
+                                        QT_TRANSLATE_NOOP("report", "Started"),
+                                        QT_TRANSLATE_NOOP("report", "Restarted"),
+                                        QT_TRANSLATE_NOOP("report", "Exited"),
+                                        QT_TRANSLATE_NOOP("report", "Config change"),
+                                        QT_TRANSLATE_NOOP("report", "Certificate expiry"),
+                                        QT_TRANSLATE_NOOP("report", "First logged error")};
+    return phrases.say(names[int(symbol)]);
+}
+
+QPolygonF symbolShape(TimelineSymbol symbol)
+{
+    switch (symbol) {
+    case TimelineSymbol::Run:
+    case TimelineSymbol::OpenRun:
+        return QRectF(-8, -4, 16, 8);
+    case TimelineSymbol::Start:
+        return QRectF(-1.5, -5, 3, 10);
+    case TimelineSymbol::Exit:
+        return QRectF(-1.5, -8, 3, 16);
+    case TimelineSymbol::Restart:
+        return QList<QPointF>{{-2, -7}, {8, 0}, {-2, 7}};
+    case TimelineSymbol::Change:
+        return QList<QPointF>{{0, -7}, {7, 0}, {0, 7}, {-7, 0}};
+    case TimelineSymbol::Expiry:
+        return QList<QPointF>{{-6, -7}, {6, -7}, {1, 0}, {6, 7}, {-6, 7}, {-1, 0}};
+    case TimelineSymbol::Error:
+        break;
+    }
+    QPolygonF dot;
+    for (int degrees = 0; degrees < 360; degrees += 30) {
+        dot << QLineF::fromPolar(3, degrees).p2();
+    }
+    return dot;
+}
+
+QColor symbolColor(TimelineSymbol symbol, const DesignTokens &colors)
+{
+    QColor faint = colors.stroke;
+    faint.setAlphaF(0.35F);
+    const QColor all[] = {colors.stroke, faint,         colors.secondaryText, colors.amberIcon,
+                          colors.red,    colors.accent, colors.amberIcon,     colors.secondaryText};
+    return all[int(symbol)];
+}
+
+QVector<TimelineLane> timelineLanes(const Diagnosis &diagnosis)
+{
+    QVector<TimelineLane> lanes;
+    QHash<QStringList, qsizetype> laneIndexes;
+    QHash<QString, qint64> collected; // by node
+    for (int index = 0; index < diagnosis.timeline.size(); ++index) {
+        const TimelineEvent &event = diagnosis.timeline.at(index);
+        if (event.kind == TimelineKind::Collected) {
+            collected.insert(event.node, event.time.toMSecsSinceEpoch());
+            continue;
+        }
+        const QString pod = event.component.isEmpty() ? event.subject.section(u'/', 0, 1) : QString();
+        const QStringList key{event.node, event.component, pod};
+        if (!laneIndexes.contains(key)) {
+            laneIndexes.insert(key, lanes.size());
+            lanes.append({event.node, event.component, pod, {}, {}});
+        }
+        lanes[laneIndexes.value(key)].events.append(index);
+    }
+    QSet<QString> healthy;
+    for (const GraphVertex &vertex : diagnosis.vertices) {
+        if (vertex.health == Health::Healthy && !vertex.isDown) {
+            healthy.insert(vertex.id);
         }
     }
-    if (events.isEmpty()) {
-        return picture;
+    for (TimelineLane &lane : lanes) {
+        const bool isRunning = healthy.contains(lane.node + u'/' + lane.component);
+        lane.runs = laneRuns(
+            lane, diagnosis.timeline,
+            {0, collected.value(lane.node), isRunning ? TimelineSymbol::Run : TimelineSymbol::OpenRun});
     }
-    picture.from = windowStart(events);
-    picture.to = events.constLast()->time;
-    for (const TimelineEvent *event : std::as_const(events)) {
-        const QString title =
-            event->subject.isEmpty() ? context.componentName(event->component) : event->subject;
-        auto lane = std::find_if(picture.lanes.begin(), picture.lanes.end(), [&](const TimelineLane &l) {
-            return l.title == title && l.node == event->node;
+    sortTimelineLanes(lanes, diagnosis);
+    return lanes;
+}
+
+QVector<TimeAxis::Tick> TimeAxis::ticks(int intervals) const
+{
+    constexpr qint64 kMinuteMs = 60'000;
+    constexpr qint64 kDayMs = 86'400'000;
+    const qint64 least = (to - from) / std::max(1, intervals);
+    qint64 step = (least / kDayMs + 1) * kDayMs;
+    for (const qint64 seconds : {43'200, 21'600, 10'800, 3600, 1800, 900, 600, 300, 120, 60, 30, 10, 5, 1}) {
+        step = seconds * 1000 >= least ? seconds * 1000 : step;
+    }
+    const QString clock = step < kMinuteMs ? QStringLiteral("HH:mm:ss") : QStringLiteral("HH:mm");
+    QVector<Tick> result;
+    for (qint64 time = (from + step - 1) / step * step; time <= to; time += step) {
+        result.append({time,
+                       QDateTime::fromMSecsSinceEpoch(time, kUtc)
+                           .toString(time % kDayMs == 0 ? QStringLiteral("yyyy-MM-dd") : clock)});
+    }
+    return result;
+}
+
+TimeAxis timeAxis(const QVector<TimelineEvent> &events, qint64 seconds)
+{
+    constexpr qint64 kShortestMs = 60'000;
+    const auto last = std::find_if(events.crbegin(), events.crend(), [seconds](const TimelineEvent &event) {
+        return seconds == 0 || event.kind != TimelineKind::CertificateExpiry;
+    });
+    if (last == events.crend()) {
+        return {};
+    }
+    const qint64 to = last->time.toMSecsSinceEpoch();
+    return {seconds > 0 ? to - seconds * 1000
+                        : std::min(events.first().time.toMSecsSinceEpoch(), to - kShortestMs),
+            to};
+}
+
+int defaultTimelineSpan(const QVector<TimelineEvent> &events)
+{
+    const auto total = std::ranges::count_if(events, isClusterActivity);
+    const auto span = std::ranges::find_if(kTimelineSpans, [&](qint64 seconds) {
+        const TimeAxis axis = timeAxis(events, seconds);
+        const auto inside = std::ranges::count_if(events, [&](const TimelineEvent &event) {
+            return isClusterActivity(event) && axis.contains(event.time.toMSecsSinceEpoch());
         });
-        const bool inside = event->time >= picture.from;
-        if (inside && lane == picture.lanes.end() && picture.lanes.size() < kMaxLanes) {
-            picture.lanes.append({title, event->node, {}});
-            lane = picture.lanes.end() - 1;
+        return seconds == 0 || 2 * inside > total;
+    });
+    return int(span - kTimelineSpans.cbegin());
+}
+
+QVector<int> marksOf(const TimelineLane &lane, const QVector<TimelineEvent> &events, const TimeAxis &axis)
+{
+    QVector<int> marks = lane.events;
+    marks.removeIf([&](int index) { return !axis.contains(events.at(index).time.toMSecsSinceEpoch()); });
+    std::ranges::stable_sort(marks, {}, [&](int index) {
+        const TimelineSymbol symbol = timelineSymbol(events.at(index).kind);
+        return symbol == TimelineSymbol::Error ? TimelineSymbol::Start : symbol;
+    });
+    return marks;
+}
+
+QVector<TimelineSymbol> symbolsShown(const QVector<TimelineLane> &lanes, const QVector<TimelineEvent> &events,
+                                     const TimeAxis &axis)
+{
+    std::set<TimelineSymbol> symbols;
+    for (const TimelineLane &lane : lanes) {
+        for (const TimelineRun &run : lane.runs) {
+            if (run.to > axis.from) {
+                symbols.insert(run.symbol);
+            }
         }
-        if (inside && lane != picture.lanes.end()) {
-            lane->events.append(event);
-        } else {
-            ++picture.left;
+        for (const int index : marksOf(lane, events, axis)) {
+            symbols.insert(timelineSymbol(events.at(index).kind));
         }
     }
-    return picture;
+    return {symbols.cbegin(), symbols.cend()};
 }
 
 } // namespace gordian

@@ -10,7 +10,6 @@
 #include "findings/evidencestrip.h"
 #include "findings/findingspanel.h"
 #include "findings/inspector.h"
-#include "findings/timelinepanel.h"
 #include "findings/verdictbanner.h"
 #include "graph/graphpanel.h"
 #include "graph/graphview.h"
@@ -63,7 +62,6 @@ void FindingsView::setContent(const FindingsContent &content, std::shared_ptr<co
     m_changes->setChanges(m_content.changes, m_content.names, *m_phrases);
     m_graph->setDiagnosis(diagnosis, {m_content.names.nodes}, *m_phrases);
     m_cycle->setDiagnosis(diagnosis, m_content.names, *m_phrases);
-    m_timeline->setEvents(diagnosis.timeline, m_content.names, *m_phrases);
     m_findings->setFindings(listed(diagnosis, m_narrative), m_content.names, *m_phrases);
     arrange();
     rewrite();
@@ -322,7 +320,6 @@ FindingsView::FindingsView(QWidget *parent)
       m_side(new QWidget),
       m_cycle(new CycleCard),
       m_inspector(new Inspector),
-      m_timeline(new TimelinePanel),
       m_findings(new FindingsPanel),
       m_drawer(new Drawer),
       m_asGraph(m_drawer->addSwitch(QStringLiteral("findingsAsGraph"))),
@@ -345,7 +342,6 @@ void FindingsView::build()
     m_picture->addWidget(m_text);
     m_withDetails->setChecked(true);
     m_drawer->setObjectName(QStringLiteral("findingsTabs"));
-    m_drawer->addTab(m_timeline, {});
     m_drawer->addTab(m_findings, {});
     m_rows->setObjectName(QStringLiteral("findingsRows"));
     m_rows->addWidget(m_picture);
@@ -404,12 +400,6 @@ void FindingsView::connectSignals()
     connect(m_inspector, &Inspector::backRequested, this, [this] { showVertex({}); });
     connect(m_reasons, &Inspector::backRequested, this, &FindingsView::goBack);
     connect(m_cycle, &CycleCard::vertexRequested, this, &FindingsView::showVertex);
-    connect(m_timeline, &TimelinePanel::vertexRequested, this, showComponent);
-    connect(
-        m_timeline, &TimelinePanel::menuRequested, this,
-        [this](const TimelineEvent &event, const QPoint &where) {
-            showMenu({event.node, event.component, event.line.isEmpty() ? event.subject : event.line}, where);
-        });
     connect(m_findings, &FindingsPanel::currentChanged, this, [this, showComponent] {
         if (const Finding *finding = m_findings->current()) {
             showComponent(finding->node, finding->component);
@@ -438,8 +428,6 @@ void FindingsView::connectEvidence()
     for (const Inspector *each : {m_inspector, m_reasons, m_text}) {
         connect(each, &Inspector::evidenceRequested, this, &FindingsView::openEvidence);
     }
-    connect(m_timeline, &TimelinePanel::evidenceRequested, this,
-            [this](const TimelineEvent &event) { openEvidence(event.source); });
     connect(m_findings, &FindingsPanel::activated, this, [this] {
         const Finding *finding = m_findings->current();
         if (finding && !finding->evidence.isEmpty()) {
@@ -481,8 +469,7 @@ bool FindingsView::eventFilter(QObject *watched, QEvent *event)
 
 void FindingsView::retranslate()
 {
-    m_drawer->setTabText(0, tr("Timeline"));
-    m_drawer->setTabText(1, tr("Findings"));
+    m_drawer->setTabText(0, tr("Findings"));
     m_drawer->setAccessibleName(tr("Timeline and findings"));
     m_asGraph->setText(m_asGraph->isChecked() ? tr("Show text") : tr("Show graph"));
     m_withDetails->setText(m_withDetails->isChecked() ? tr("Hide details") : tr("Show details"));

@@ -30,7 +30,6 @@ class FindingsPanel;
 class GraphPanel;
 class Inspector;
 class EvidenceStrip;
-class TimelinePanel;
 class VerdictBanner;
 
 class FindingsView : public QWidget {
@@ -58,7 +57,6 @@ public:
     EvidenceView *evidence() const { return m_evidence; }
     Drawer *drawer() const { return m_drawer; }
     FindingsPanel *findings() const { return m_findings; }
-    TimelinePanel *timeline() const { return m_timeline; }
 
 public slots:
     void showNode(const QString &node);
@@ -114,7 +112,6 @@ private:
     QWidget *m_side;
     CycleCard *m_cycle;
     Inspector *m_inspector;
-    TimelinePanel *m_timeline;
     FindingsPanel *m_findings;
     Drawer *m_drawer;
     QToolButton *m_asGraph;

@@ -2,11 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// Timeline chart: lanes, one time axis, a mark per event. Arrow keys navigate; the selection is described
-// below by the panel and announced to screen readers. Owned by the panel; GUI thread.
+// The timeline chart: a lane per component, runs as bars and events as marks. Arrow keys select events; plus,
+// minus and Ctrl+wheel zoom. Only visible lanes are painted. Owned by the page; GUI thread.
 
-#include "findings/timelinelanes.h"
-#include "findings/timelinemodel.h"
+#include "timeline/timelinemodel.h"
 
 #include <QAbstractScrollArea>
 
@@ -16,11 +15,10 @@ class TimelineView : public QAbstractScrollArea {
     Q_OBJECT
 
 public:
-    explicit TimelineView(QWidget *parent = nullptr);
+    explicit TimelineView(const TimelineModel &model, QWidget *parent = nullptr);
 
-    /// `model` outlives it and holds the texts.
-    void setModel(const TimelineModel *model);
-    void setEvents(const QVector<TimelineEvent> &events, const FindingsNames &names, const QString &language);
+    void setAxis(const TimeAxis &axis);
+    const TimeAxis &axis() const { return m_axis; }
     int current() const { return m_current; }
     /// Center of an event's mark in the viewport.
     QPoint eventPosition(int event) const;
@@ -43,27 +41,26 @@ protected:
     void changeEvent(QEvent *event) override;
 
 private:
-    int laneHeight() const;
-    int labelWidth() const;
-    void measureLabels();
+    int rowHeight() const;
     QRect plot() const;
+    QRect rowBounds(int row) const;
+    int rowAt(int y) const;
+    qint64 timeOf(int event) const;
+    int xOf(qint64 time) const;
     int eventAt(const QPoint &at) const;
     void updateRanges();
     void reveal(int event);
-    void stepInTime(int step);
+    void stepInTime(int from, int step);
     void stepLane(int step);
-    void paintLanes(QPainter &painter) const;
-    void paintTimeAxis(QPainter &painter) const;
-    void paintMark(QPainter &painter, int event) const;
-    void stretch(double factor, int x);
+    void zoom(double factor, int x);
+    void paintAxis(QPainter &painter, const DesignTokens &colors) const;
+    void paintLabel(QPainter &painter, int row, const DesignTokens &colors) const;
+    void paintLane(QPainter &painter, int row, const DesignTokens &colors) const;
 
-    const TimelineModel *m_model = nullptr;
-    QVector<TimelineEvent> m_events;
-    QVector<QString> m_labels; ///< lanes
-    int m_widestLabel = 0; ///< cached: needed to position every mark
-    TimelineLanes m_lanes;
+    const TimelineModel &m_model;
+    TimeAxis m_axis;
     int m_current = -1;
-    double m_timeZoom = 1;
+    double m_zoom = 1;
 };
 
 } // namespace gordian::ui
