@@ -1,4 +1,4 @@
 gordian_add_screen(progress
-    SOURCES collectdelegate.cpp collectmodel.cpp collectpage.cpp collectrows.cpp gapspanel.cpp healthlegend.cpp rotatedheader.cpp
-            collecttable.cpp interimverdict.cpp
+    SOURCES collectclock.cpp collectmodel.cpp collectpage.cpp collectrows.cpp collecttable.cpp commandspanel.cpp
+            gapspanel.cpp interimverdict.cpp
     LINK gordian_ui_shared gordian_session)

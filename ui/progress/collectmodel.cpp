@@ -10,22 +10,6 @@
 
 namespace gordian::ui {
 
-void CollectModel::setColumns(const QVector<CollectColumn> &columns)
-{
-    const bool sameComponents =
-        std::equal(columns.begin(), columns.end(), m_columns.begin(), m_columns.end(),
-                   [](const CollectColumn &a, const CollectColumn &b) { return a.component == b.component; });
-    if (!sameComponents) {
-        beginResetModel();
-        m_columns = columns;
-        m_rows.clear();
-        endResetModel();
-    } else if (columns != m_columns) {
-        m_columns = columns;
-        emit headerDataChanged(Qt::Horizontal, 0, columnCount() - 1);
-    }
-}
-
 int CollectModel::rowOf(const QString &id) const
 {
     for (int row = 0; row < m_rows.size(); ++row) {
@@ -67,85 +51,61 @@ int CollectModel::rowCount(const QModelIndex &parent) const
 
 int CollectModel::columnCount(const QModelIndex &parent) const
 {
-    return parent.isValid() ? 0 : cellColumns() + 4;
+    return parent.isValid() ? 0 : ColumnCount;
 }
 
-QString CollectModel::plainText(const CollectRow &row, int column) const
+QString CollectModel::cellText(const CollectRow &row, int column)
 {
-    if (column == 0) {
+    switch (column) {
+    case NodeColumn:
         return row.name;
+    case StatusColumn:
+        return row.status;
+    case ComponentsColumn: {
+        QStringList counts;
+        for (const ComponentTally &tally : row.components) {
+            counts << tally.state + u' ' + QString::number(tally.names.size());
+        }
+        return counts.isEmpty() ? tr("Not checked") : counts.join(QStringLiteral(", "));
     }
-    if (column <= activityColumn()) {
-        return row.activityText;
+    case CommandsColumn:
+        return QString::number(row.commands);
+    case TimeColumn:
+        return row.time;
+    default:
+        return row.isUnreachable ? QString() : row.bytes; // the Retry button is there
     }
-    return column == timeColumn() ? row.time : row.bytes;
 }
 
-QString CollectModel::wholeText(const CollectRow &row, int column) const
+QString CollectModel::description(const CollectRow &row, int column)
 {
-    const QString more = column == 0 ? healthMeaning(row.health)
-        : column <= activityColumn() ? row.advice
-                                     : QString();
-    return more.isEmpty() ? plainText(row, column) : plainText(row, column) + u'\n' + more;
-}
-
-QString CollectModel::cellText(const CollectRow &row, int cell) const
-{
-    const CollectCell value = row.cells.value(cell);
-    QStringList lines{tr("%1 on %2").arg(m_columns.at(cell).name, row.name)};
-    if (value.judged) {
-        lines << healthMeaning(value.health);
-    } else {
-        lines << (value.arrived > 0 ? tr("The bar shows data collection progress") : tr("Not collected yet"));
-    }
-    if (value.gaps > 0) {
-        lines << tr("Dot: no data from %n command(s)", nullptr, value.gaps);
+    QStringList lines{cellText(row, column)};
+    if (column == NodeColumn) {
+        lines << healthMeaning(row.health);
+    } else if (row.isUnreachable) {
+        lines << row.advice;
+    } else if (column == ComponentsColumn) {
+        for (const ComponentTally &tally : row.components) {
+            lines << tally.state + QStringLiteral(": ") + tally.names.join(QStringLiteral(", "));
+        }
     }
     return lines.join(u'\n');
 }
 
-QVariant CollectModel::cellData(const CollectRow &row, int cell, int role) const
-{
-    const CollectCell value = row.cells.value(cell);
-    switch (role) {
-    case CellRole:
-        return QVariant::fromValue(value);
-    case IsCellRole:
-        return true;
-    case Qt::ToolTipRole:
-        return safeToolTip(cellText(row, cell));
-    case Qt::AccessibleTextRole:
-        return cellText(row, cell);
-    default:
-        return {};
-    }
-}
-
 QVariant CollectModel::data(const QModelIndex &index, int role) const
 {
-    if (!checkIndex(index, CheckIndexOption::IndexIsValid)) {
+    if (!index.isValid()) {
         return {};
     }
     const CollectRow &row = m_rows.at(index.row());
-    if (isCell(index.column()) && !row.isUnreachable) {
-        return cellData(row, index.column() - 1, role);
-    }
     switch (role) {
     case Qt::DisplayRole:
-        return plainText(row, index.column());
+        return cellText(row, index.column());
     case Qt::ToolTipRole:
-        return safeToolTip(wholeText(row, index.column()));
+        return safeToolTip(description(row, index.column()));
     case Qt::AccessibleTextRole:
-        return wholeText(row, index.column());
-    case Qt::TextAlignmentRole:
-        return index.column() >= timeColumn() ? QVariant(int(Qt::AlignRight | Qt::AlignVCenter)) : QVariant();
-    case HealthRole:
-        return int(row.health);
-    case WaitingRole:
-        return row.waitsForUser;
-    case ConnectionRole:
-        return int(row.connection);
-    case IdRole:
+        return description(row, index.column());
+    case NodeModel::IdRole:
         return row.id;
     default:
         return {};
@@ -154,22 +114,11 @@ QVariant CollectModel::data(const QModelIndex &index, int role) const
 
 QVariant CollectModel::headerData(int section, Qt::Orientation orientation, int role) const
 {
-    if (orientation == Qt::Horizontal && role == Qt::TextAlignmentRole) {
-        return section >= timeColumn() ? QVariant(int(Qt::AlignRight | Qt::AlignVCenter)) : QVariant();
-    }
-    if (orientation != Qt::Horizontal || (role != Qt::DisplayRole && role != Qt::ToolTipRole)) {
+    if (orientation != Qt::Horizontal || role != Qt::DisplayRole) {
         return {};
     }
-    if (section == 0) {
-        return tr("Node");
-    }
-    if (isCell(section)) {
-        return m_columns.at(section - 1).name;
-    }
-    if (section == activityColumn()) {
-        return tr("Activity");
-    }
-    return section == timeColumn() ? tr("Time") : tr("Received");
+    return QStringList{tr("Node"), tr("Status"), tr("Components"), tr("Commands"), tr("Time"), tr("Output")}
+        .value(section);
 }
 
 } // namespace gordian::ui

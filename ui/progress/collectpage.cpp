@@ -5,8 +5,8 @@
 
 #include "progress/collectrows.h"
 #include "progress/collecttable.h"
+#include "progress/commandspanel.h"
 #include "progress/gapspanel.h"
-#include "progress/healthlegend.h"
 #include "progress/interimverdict.h"
 #include "shared/emptystate.h"
 #include "shared/labels.h"
@@ -19,10 +19,8 @@
 
 #include <QEvent>
 #include <QHBoxLayout>
-#include <QHeaderView>
 #include <QProgressBar>
 #include <QPushButton>
-#include <QSplitter>
 #include <QStackedWidget>
 #include <QVBoxLayout>
 
@@ -33,8 +31,6 @@ namespace gordian::ui {
 namespace {
 constexpr int kRefreshMilliseconds = 120;
 constexpr int kTickMilliseconds = 1000;
-constexpr int kPlannedPercent = 90;
-constexpr qint64 kWidestBytes = 1'048'000; ///< four integer digits
 } // namespace
 
 CollectPage::CollectPage(Investigation &investigation, Language &language, QWidget *parent)
@@ -50,11 +46,13 @@ CollectPage::CollectPage(Investigation &investigation, Language &language, QWidg
       m_cancel(new QPushButton(this)),
       m_rerun(new QPushButton(this)),
       m_banner(new InterimVerdict(investigation, language, this)),
-      m_table(new CollectTable(this)),
+      m_nodes(new Panel(this)),
+      m_table(new CollectTable(m_nodes)),
       m_gaps(new GapsPanel(investigation, language, this)),
-      m_splitter(new QSplitter(Qt::Vertical, this))
+      m_commandList(new CommandsPanel(this))
 {
     setObjectName(QStringLiteral("collectPage"));
+    m_uptime.start();
     buildUi();
     connectSignals();
     retranslate();
@@ -62,26 +60,19 @@ CollectPage::CollectPage(Investigation &investigation, Language &language, QWidg
 
 void CollectPage::buildUi()
 {
-    m_splitter->setObjectName(QStringLiteral("collectSplitter"));
-    m_splitter->setHandleWidth(kSpaceMd);
-    auto *matrix = new QWidget(this);
-    auto *rows = new QVBoxLayout(matrix);
-    rows->setContentsMargins(0, 0, 0, 0);
-    rows->setSpacing(kSpaceXs);
-    rows->addWidget(m_table, 1);
-    rows->addWidget(new HealthLegend(m_language, matrix));
-    m_splitter->addWidget(matrix);
-    m_splitter->addWidget(m_gaps);
-    m_splitter->setCollapsible(0, false);
-    m_splitter->setStretchFactor(0, 3);
-    m_splitter->setStretchFactor(1, 2);
     auto *work = new QWidget(m_stack);
+    auto *summary = new Panel(work);
+    summary->body()->addLayout(buildHeader());
+    summary->body()->addWidget(makeSeparator(summary));
+    summary->body()->addWidget(m_banner);
+    m_nodes->body()->addWidget(m_table);
     auto *column = new QVBoxLayout(work);
-    column->setContentsMargins(kSpaceXl, kSpaceLg, kSpaceXl, kSpaceLg);
-    column->setSpacing(kSpaceMd);
-    column->addWidget(buildHeader());
-    column->addWidget(m_banner);
-    column->addWidget(m_splitter, 1);
+    column->setContentsMargins({});
+    column->setSpacing(kSpaceSm);
+    column->addWidget(summary);
+    column->addWidget(m_nodes);
+    column->addWidget(m_gaps);
+    column->addWidget(m_commandList, 1);
     m_stack->addWidget(m_empty);
     m_stack->addWidget(work);
     auto *outer = new QVBoxLayout(this);
@@ -89,9 +80,10 @@ void CollectPage::buildUi()
     outer->addWidget(m_stack);
 }
 
-QWidget *CollectPage::buildHeader()
+QLayout *CollectPage::buildHeader()
 {
-    auto *head = new QWidget(this);
+    useIcon(m_rerun, QStringLiteral("retry"));
+    m_state->setObjectName(QStringLiteral("collectState"));
     m_state->setMuted(true);
     m_bar->setTextVisible(false);
     m_bar->setFixedHeight(6);
@@ -106,12 +98,12 @@ QWidget *CollectPage::buildHeader()
     row->addLayout(texts, 1);
     row->addWidget(m_cancel, 0, Qt::AlignTop);
     row->addWidget(m_rerun, 0, Qt::AlignTop);
-    auto *column = new QVBoxLayout(head);
-    column->setContentsMargins(0, 0, 0, 0);
+    auto *column = new QVBoxLayout;
+    column->setContentsMargins(kSpaceXl, kSpaceLg, kSpaceXl, kSpaceLg);
     column->setSpacing(kSpaceSm);
     column->addLayout(row);
     column->addWidget(m_bar);
-    return head;
+    return column;
 }
 
 QAbstractItemView *CollectPage::nodeView() const
@@ -130,36 +122,38 @@ void CollectPage::connectSignals()
     connect(m_table, &CollectTable::retryRequested, this,
             [this](const QString &node) { emit retryRequested({node}); });
     connect(m_table, &QTableView::activated, this, [this](const QModelIndex &index) {
-        emit nodeSelected(index.siblingAtColumn(0).data(CollectModel::IdRole).toString());
+        emit nodeSelected(index.siblingAtColumn(0).data(NodeModel::IdRole).toString());
     });
     m_refresh.setSingleShot(true);
     m_refresh.setInterval(kRefreshMilliseconds);
     m_tick.setInterval(kTickMilliseconds);
     connect(&m_refresh, &QTimer::timeout, this, &CollectPage::refresh);
     connect(&m_tick, &QTimer::timeout, this, &CollectPage::refresh);
-    const auto soon = [this] {
-        if (!m_refresh.isActive()) {
-            m_refresh.start();
-        }
-    };
-    connect(&m_investigation, &Investigation::artifactArrived, this, soon);
-    connect(&m_investigation, &Investigation::diagnosisChanged, this, soon);
-    connect(&m_investigation, &Investigation::nodesChanged, this, soon);
-    connect(&m_investigation, &Investigation::nodeChanged, this, [this, soon](const QString &node) {
-        updateNodeTimer(node);
-        soon();
-    });
+    connect(m_table->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &CollectPage::refresh,
+            Qt::QueuedConnection);
+    connect(&m_investigation, &Investigation::artifactArrived, this, &CollectPage::refreshSoon);
+    connect(&m_investigation, &Investigation::diagnosisChanged, this, &CollectPage::refreshSoon);
+    connect(&m_investigation, &Investigation::nodesChanged, this, &CollectPage::refreshSoon);
+    connect(&m_investigation, &Investigation::nodeChanged, this, &CollectPage::refreshSoon);
+    connect(&m_investigation, &Investigation::nodeChanged, this, &CollectPage::updateNodeTimer);
     connect(&m_investigation, &Investigation::caseReplaced, this, [this] {
-        m_clocks.clear();
-        m_lastRun = -1;
+        m_clock = {};
+        m_runStart = {};
         refresh();
+    });
+    connect(&m_investigation, &Investigation::nodesChanged, this, [this] {
+        const QStringList timed = m_clock.nodes(); // a removed node reports no further state
+        for (const QString &node : timed) {
+            updateNodeTimer(node);
+        }
     });
     connect(&m_investigation, &Investigation::collectingChanged, this, [this](bool collecting) {
         if (collecting) {
-            m_run.start();
+            m_clock.startRun(m_uptime.elapsed());
+            m_runStart = QDateTime::currentDateTimeUtc();
+            m_bar->reset();
             m_tick.start();
         } else {
-            m_lastRun = m_run.isValid() ? m_run.elapsed() : -1;
             m_tick.stop();
         }
         refresh();
@@ -168,50 +162,61 @@ void CollectPage::connectSignals()
 
 void CollectPage::updateNodeTimer(const QString &node)
 {
+    using Activity = CollectClock::Activity;
     const NodeRecord *record = m_investigation.currentCase().node(node);
-    if (!record) {
-        return;
-    }
-    Clock &clock = m_clocks[node];
-    const bool working = isNodeBusy(*record);
-    if (working && (!clock.running.isValid() || clock.ended >= 0)) {
-        clock.running.start();
-        clock.ended = -1;
-    } else if (!working && clock.running.isValid() && clock.ended < 0) {
-        clock.ended = clock.running.elapsed();
-    }
+    const Activity busy =
+        m_investigation.progress(node).waitsForUser ? Activity::AtPrompt : Activity::Working;
+    m_clock.setActivity(node, record && isNodeBusy(*record) ? busy : Activity::Idle, m_uptime.elapsed());
 }
 
-QHash<QString, qint64> CollectPage::clocks() const
+void CollectPage::refreshSoon()
 {
-    QHash<QString, qint64> milliseconds;
-    for (auto it = m_clocks.cbegin(); it != m_clocks.cend(); ++it) {
-        if (it->running.isValid()) {
-            milliseconds.insert(it.key(), it->ended >= 0 ? it->ended : it->running.elapsed());
-        }
+    if (isVisible() && !m_refresh.isActive()) {
+        m_refresh.start();
     }
-    return milliseconds;
 }
 
 void CollectPage::refresh()
 {
-    m_stack->setCurrentIndex(hasBegun(m_investigation.currentCase()) || m_investigation.isCollecting() ? 1
-                                                                                                       : 0);
-    const QVector<CollectColumn> columns = collectColumns(m_investigation, m_language);
-    m_table->setContent(columns, collectRows(m_investigation, m_language, columns, clocks()),
-                        m_language.phrases().bytes(kWidestBytes));
+    if (!isVisible()) {
+        return;
+    }
+    const Case &shown = m_investigation.currentCase();
+    m_stack->setCurrentIndex(hasBegun(shown) || m_investigation.isCollecting() ? 1 : 0);
+    const CommandsByNode commands = commandsRun(shown, m_runStart);
+    QVector<CollectRow> rows = collectRows(m_investigation, m_language, commands);
+    m_commands = 0;
+    for (CollectRow &row : rows) {
+        const qint64 milliseconds = m_clock.ofNode(row.id, m_uptime.elapsed());
+        row.time = milliseconds < 0 ? QStringLiteral("—") : m_language.phrases().duration(milliseconds);
+        m_commands += row.commands;
+    }
+    m_table->setRows(rows);
+    const CollectRow current = m_table->currentRow();
+    const ReportInput input{shown, m_investigation.diagnosis(), m_investigation.knowledge()};
+    m_commandList->setCommands(current.name, commands.value(current.id),
+                               CaseFormatter(input, m_language.phrases()));
     refreshHeader();
     m_banner->refresh();
     m_gaps->refresh();
 }
 
+void CollectPage::showEvent(QShowEvent *event)
+{
+    QWidget::showEvent(event);
+    refresh();
+}
+
 QString CollectPage::remaining() const
 {
     constexpr qint64 kEtaDelayMs = 1500;
-    if (m_done == 0 || m_total <= m_done || !m_run.isValid() || m_run.elapsed() < kEtaDelayMs) {
+    if (m_clock.isAtPrompt()) {
+        return tr("waiting for your input");
+    }
+    if (m_done == 0 || m_total <= m_done || elapsed() < kEtaDelayMs) {
         return {};
     }
-    const qint64 seconds = m_run.elapsed() * (m_total - m_done) / m_done / 1000;
+    const qint64 seconds = elapsed() * (m_total - m_done) / m_done / 1000;
     if (seconds < 5) {
         return tr("a few seconds left");
     }
@@ -233,8 +238,8 @@ void CollectPage::refreshHeader()
     }
     const bool busy = m_investigation.isCollecting();
     m_bar->setVisible(busy);
-    // Output triggers more probes: the bar reserves space for those and never moves back.
-    m_bar->setValue(busy ? std::max(m_bar->value(), kPlannedPercent * m_done / std::max(1, m_total)) : 0);
+    // The bar never moves back when more commands are planned.
+    m_bar->setValue(busy ? std::max(m_bar->value(), collectPercent(m_done, m_total)) : 0);
     m_cancel->setVisible(busy);
     m_rerun->setVisible(!busy && anyLive);
     m_title->setText(titleText());
@@ -252,21 +257,20 @@ QString CollectPage::titleText() const
     if (shown.artifacts.isEmpty()) {
         return tr("No data collected");
     }
-    return wasStopped(shown) ? tr("Stopped") : tr("Collected");
+    return wasStopped(shown) ? tr("Stopped") : tr("Collection finished");
 }
 
 // No total is shown: the number of probes depends on their output.
 QString CollectPage::stateText() const
 {
-    const auto &artifacts = m_investigation.currentCase().artifacts;
     QStringList parts;
+    if (m_commands > 0) {
+        parts << tr("%n command(s) run", nullptr, m_commands);
+    }
     if (m_investigation.isCollecting()) {
-        parts << (m_done > 0 ? tr("%n command(s) run", nullptr, m_done) : tr("authenticating"))
-              << remaining();
-    } else if (const auto asked = artifacts.size() - std::ranges::count_if(artifacts, wasCancelled);
-               asked > 0) {
-        parts << tr("%n command(s) run", nullptr, int(asked))
-              << (m_lastRun >= 0 ? tr("in %1").arg(m_language.phrases().duration(m_lastRun)) : QString());
+        parts << (m_done > 0 ? QString() : tr("authenticating")) << remaining();
+    } else if (m_commands > 0 && elapsed() >= 0) {
+        parts << m_language.phrases().duration(elapsed());
     }
     parts.removeAll(QString());
     return parts.join(QStringLiteral(" · "));
@@ -285,7 +289,7 @@ void CollectPage::retranslate()
     m_rerun->setAccessibleName(tr("Collect data again from all nodes"));
     m_bar->setAccessibleName(tr("Collection progress"));
     m_table->setAccessibleName(tr("Nodes and components"));
-    m_table->horizontalHeader()->setAccessibleName(tr("Components"));
+    m_nodes->setTitle(tr("Nodes"));
     refresh();
 }
 

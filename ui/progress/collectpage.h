@@ -2,18 +2,19 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// The second page: activity per host, the verdict so far, and coverage gaps. Owned by the main window; GUI
+// The second page: activity per node, the verdict so far, and coverage gaps. Owned by the main window; GUI
 // thread; the investigation and the language outlive it.
 
+#include "progress/collectclock.h"
+
+#include <QDateTime>
 #include <QElapsedTimer>
-#include <QHash>
 #include <QTimer>
 #include <QWidget>
 
 class QAbstractItemView;
 class QProgressBar;
 class QPushButton;
-class QSplitter;
 class QStackedWidget;
 
 namespace gordian {
@@ -23,9 +24,11 @@ class Investigation;
 namespace gordian::ui {
 
 class CollectTable;
+class CommandsPanel;
 class EmptyState;
 class GapsPanel;
 class Language;
+class Panel;
 class TextLabel;
 class InterimVerdict;
 
@@ -37,6 +40,8 @@ public:
 
     QAbstractItemView *nodeView() const; ///< its rows have NodeModel::IdRole
     bool isSettled() const { return !m_refresh.isActive(); }
+    /// Duration of the last collection in milliseconds, without time at prompts; -1 for an opened case.
+    qint64 elapsed() const { return m_clock.total(m_uptime.elapsed()); }
 
 signals:
     void connectRequested();
@@ -48,32 +53,29 @@ signals:
 
 protected:
     void changeEvent(QEvent *event) override;
+    void showEvent(QShowEvent *event) override;
 
 private:
     void buildUi();
-    QWidget *buildHeader();
+    QLayout *buildHeader();
     void connectSignals();
     void retranslate();
     void refresh();
+    void refreshSoon();
     void refreshHeader();
     void updateNodeTimer(const QString &node);
     QString titleText() const;
     QString stateText() const;
     QString remaining() const;
-    QHash<QString, qint64> clocks() const;
-
-    struct Clock {
-        QElapsedTimer running;
-        qint64 ended = -1;
-    };
 
     Investigation &m_investigation;
     Language &m_language;
     QTimer m_refresh;
     QTimer m_tick;
-    QHash<QString, Clock> m_clocks;
-    QElapsedTimer m_run;
-    qint64 m_lastRun = -1;
+    QElapsedTimer m_uptime;
+    CollectClock m_clock;
+    QDateTime m_runStart;
+    int m_commands = 0;
     int m_done = 0;
     int m_total = 0;
     QStackedWidget *m_stack;
@@ -85,9 +87,10 @@ private:
     QPushButton *m_cancel;
     QPushButton *m_rerun;
     InterimVerdict *m_banner;
+    Panel *m_nodes;
     CollectTable *m_table;
     GapsPanel *m_gaps;
-    QSplitter *m_splitter;
+    CommandsPanel *m_commandList;
 };
 
 } // namespace gordian::ui

@@ -3,12 +3,15 @@
 
 #include "progress/collectrows.h"
 
-#include "shared/labels.h"
+#include "shared/currentnarrative.h"
 #include "shared/language.h"
 #include "shared/noderows.h"
 #include "shared/summary.h"
 
+#include "report/componentstate.h"
 #include "session/investigation.h"
+
+#include <QCoreApplication>
 
 #include <algorithm>
 
@@ -16,127 +19,85 @@ namespace gordian::ui {
 
 namespace {
 
-struct Question {
-    int column = 0;
-    bool firstWave = false;
-};
-
-QHash<QString, Question> questions(const KnowledgeBase &knowledge, const QVector<CollectColumn> &columns)
+QHash<QString, QMap<ComponentState, ComponentTally>> talliesByNode(const Investigation &investigation,
+                                                                   const Phrases &phrases)
 {
-    QHash<QString, int> columnOf;
-    for (int column = 0; column < columns.size(); ++column) {
-        columnOf.insert(columns.at(column).component, column);
+    const QVector<ComponentCard> cards = componentCards(displayedDiagnosis(investigation), phrases);
+    QHash<QString, QMap<ComponentState, ComponentTally>> tallies;
+    for (const ComponentCard &card : cards) {
+        ComponentTally &tally = tallies[card.node][card.state];
+        tally.health = healthOf(card.state);
+        tally.isCause = card.state == ComponentState::RootCause || card.state == ComponentState::Suspected;
+        tally.state = stateName(card.state, phrases);
+        tally.names.append(card.name);
     }
-    QHash<QString, Question> found;
-    for (const Probe &probe : knowledge.probes()) {
-        const auto column = columnOf.constFind(probe.component);
-        if (column != columnOf.constEnd()) {
-            found.insert(probe.id, {*column, probe.wave == 1});
-        }
-    }
-    return found;
+    return tallies;
 }
 
-/// `state`: as shown in the host lists.
-QString activityText(const NodeRow &state, const NodeProgress &progress, const KnowledgeBase &knowledge,
-                     const Language &language)
+QString collectStatus(const NodeRow &node)
 {
-    const Probe *last =
-        state.connection == ConnectState::Running ? knowledge.probe(progress.lastProbe) : nullptr;
-    return last && !state.waitsForUser ? last->title.in(language.code()) : state.state;
-}
-
-void countArtifacts(const Case &shown, const QHash<QString, Question> &asked,
-                    const QHash<QString, int> &rowOf, QVector<CollectRow> &rows)
-{
-    for (const Artifact &artifact : shown.artifacts) {
-        const auto row = rowOf.constFind(artifact.node);
-        const auto question = asked.constFind(artifact.probe);
-        if (row == rowOf.constEnd() || question == asked.constEnd() || wasCancelled(artifact)) {
-            continue;
-        }
-        CollectCell &cell = rows[*row].cells[question->column];
-        ++cell.arrived;
-        cell.expected += question->firstWave ? 0 : 1;
-        const bool missing = !artifact.answered() && artifact.state != ArtifactState::NotApplicable;
-        cell.gaps += missing || artifact.state == ArtifactState::TimedOut ? 1 : 0;
+    if (node.mayRetry) {
+        return node.detail;
     }
-}
-
-void evaluateCells(const Diagnosis &diagnosis, const QVector<CollectColumn> &columns,
-                   QVector<CollectRow> &rows)
-{
-    const QHash<QString, Health> healths = componentHealths(diagnosis);
-    for (CollectRow &row : rows) {
-        for (int column = 0; column < columns.size(); ++column) {
-            const auto known = healths.constFind(row.id + QLatin1Char('/') + columns.at(column).component);
-            CollectCell &cell = row.cells[column];
-            cell.judged = known != healths.constEnd() && cell.arrived > 0;
-            cell.health = cell.judged ? *known : Health::Unknown;
-        }
+    if (node.connection == ConnectState::Running && !node.waitsForUser) {
+        return QCoreApplication::translate("CollectRows", "collecting");
     }
+    return node.state.isEmpty() ? QCoreApplication::translate("CollectRows", "imported") : node.state;
 }
 
 } // namespace
 
-QVector<CollectColumn> collectColumns(const Investigation &investigation, const Language &language)
+CommandsByNode commandsRun(const Case &shown, const QDateTime &runStart)
 {
-    const KnowledgeBase &knowledge = investigation.knowledge();
-    QVector<Component> components = knowledge.components();
-    std::stable_sort(components.begin(), components.end(),
-                     [](const Component &a, const Component &b) { return a.layer < b.layer; });
-    QVector<CollectColumn> columns;
-    for (const Component &component : std::as_const(components)) {
-        const auto &probes = knowledge.probes();
-        const bool asked = std::any_of(probes.begin(), probes.end(),
-                                       [&](const Probe &probe) { return probe.component == component.id; });
-        if (asked) {
-            columns.append({component.id, component.name.in(language.code())});
+    CommandsByNode commands;
+    for (const Artifact &artifact : shown.artifacts) {
+        if (!wasCancelled(artifact)) {
+            commands[artifact.node].append(&artifact);
         }
     }
-    return columns;
+    for (const NodeRecord &record : shown.nodes) {
+        QVector<const Artifact *> &ofNode = commands[record.node.id];
+        if (isNodeBusy(record)) {
+            ofNode.removeIf([&](const Artifact *artifact) { return artifact->collectedAt < runStart; });
+        }
+        std::ranges::stable_sort(ofNode, {}, &Artifact::collectedAt);
+    }
+    return commands;
+}
+
+int collectPercent(int done, int planned)
+{
+    constexpr int kPlannedPercent = 90;
+    return kPlannedPercent * done / std::max(1, planned);
 }
 
 QVector<CollectRow> collectRows(const Investigation &investigation, const Language &language,
-                                const QVector<CollectColumn> &columns,
-                                const QHash<QString, qint64> &milliseconds)
+                                const CommandsByNode &commands)
 {
-    const Case &shown = investigation.currentCase();
-    const KnowledgeBase &knowledge = investigation.knowledge();
-    const QHash<QString, Question> asked = questions(knowledge, columns);
-    QVector<CollectCell> blank(columns.size());
-    for (const Question &question : asked) {
-        blank[question.column].expected += question.firstWave ? 1 : 0;
-    }
+    const Phrases &phrases = language.phrases();
+    const auto tallies = talliesByNode(investigation, phrases);
+    const QVector<NodeRow> nodes = nodeRows(investigation, language);
     QVector<CollectRow> rows;
-    QHash<QString, int> rowOf;
-    const QVector<NodeRow> states = nodeRows(investigation, language);
-    for (const NodeRow &state : states) {
-        const QString id = state.id;
-        const NodeProgress progress = investigation.progress(id);
-        CollectRow row;
-        row.id = id;
-        row.name = state.name;
-        row.health = state.health;
-        row.connection = state.connection;
-        row.waitsForUser = state.waitsForUser;
-        row.isUnreachable = state.mayRetry;
-        row.activityText =
-            row.isUnreachable ? state.detail : safeText(activityText(state, progress, knowledge, language));
-        row.advice =
-            row.isUnreachable ? language.phrases().failure(*shown.node(id)->failure).advice : QString();
-        row.time =
-            milliseconds.contains(id) ? language.phrases().duration(milliseconds.value(id)) : QString();
-        row.bytes = progress.bytes > 0 ? language.phrases().bytes(progress.bytes) : QString();
-        if (row.isUnreachable) {
-            row.time = row.bytes = QString(); // its button goes there
+    for (const NodeRow &node : nodes) {
+        const NodeRecord &record = *investigation.currentCase().node(node.id);
+        CollectRow &row = rows.emplace_back();
+        row.id = node.id;
+        row.name = node.name;
+        row.health = node.health;
+        row.waitsForUser = node.waitsForUser;
+        row.isUnreachable = node.mayRetry;
+        row.status = collectStatus(node);
+        row.advice = row.isUnreachable ? phrases.failure(*record.failure).advice : QString();
+        row.percent =
+            investigation.isCollecting() && isNodeBusy(record) ? collectPercent(node.done, node.total) : -1;
+        row.components = tallies.value(node.id).values();
+        qint64 bytes = 0;
+        for (const Artifact *artifact : commands[node.id]) {
+            ++row.commands;
+            bytes += artifact->output.size();
         }
-        row.cells = blank;
-        rowOf.insert(id, int(rows.size()));
-        rows.append(row);
+        row.bytes = bytes > 0 ? phrases.bytes(bytes) : QStringLiteral("—");
     }
-    countArtifacts(shown, asked, rowOf, rows);
-    evaluateCells(investigation.diagnosis(), columns, rows);
     return rows;
 }
 

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// Rows and columns of the Collect table, read from the investigation. Pure except for the clocks passed in;
-// GUI thread.
+// The content of the Collect page, read from the investigation. GUI thread.
 
+#include "core/case.h"
 #include "progress/collectmodel.h"
 
 #include <QHash>
@@ -17,11 +17,18 @@ namespace gordian::ui {
 
 class Language;
 
-QVector<CollectColumn> collectColumns(const Investigation &investigation, const Language &language);
+/// By node, in order of completion. The pointers are valid until the case changes.
+using CommandsByNode = QHash<QString, QVector<const Artifact *>>;
 
-/// `milliseconds`: elapsed time per host.
+/// The basis of every count on the page. For a node that is being collected, output from before `runStart`
+/// is omitted.
+CommandsByNode commandsRun(const Case &shown, const QDateTime &runStart);
+
+/// Output triggers more commands, so finishing the planned ones is less than 100%.
+int collectPercent(int done, int planned);
+
+/// Without CollectRow::time.
 QVector<CollectRow> collectRows(const Investigation &investigation, const Language &language,
-                                const QVector<CollectColumn> &columns,
-                                const QHash<QString, qint64> &milliseconds);
+                                const CommandsByNode &commands);
 
 } // namespace gordian::ui

@@ -3,11 +3,14 @@
 
 #include "progress/collecttable.h"
 
-#include "progress/collectdelegate.h"
-#include "progress/rotatedheader.h"
+#include "shared/colors.h"
+#include "shared/healthstyle.h"
+#include "shared/icons.h"
 #include "shared/metrics.h"
 #include "shared/theme.h"
 
+#include <QHeaderView>
+#include <QPainter>
 #include <QPushButton>
 
 #include <algorithm>
@@ -15,58 +18,111 @@
 namespace gordian::ui {
 
 namespace {
-constexpr int kCellWidth = 28;
-constexpr int kNarrowCellWidth = 24;
-constexpr int kNarrowTable = 980; ///< any narrower and the host activity does not fit
-} // namespace
 
-CollectTable::CollectTable(QWidget *parent)
-    : QTableView(parent),
-      m_model(new CollectModel(this)),
-      m_header(new RotatedHeader(this))
+constexpr int kShapeSize = 14;
+constexpr int kShapeAdvance = kShapeSize + 6;
+
+QRect shapeBounds(const QRect &area)
 {
-    setObjectName(QStringLiteral("collectTable"));
-    setHorizontalHeader(m_header);
-    setModel(m_model);
-    setItemDelegate(new CollectDelegate(this));
-    setTabKeyNavigation(false); // Tab leaves; arrow keys navigate
-    setShowGrid(false);
-    setAlternatingRowColors(true);
-    verticalHeader()->hide();
-    setSelectionBehavior(QAbstractItemView::SelectRows);
-    setSelectionMode(QAbstractItemView::SingleSelection);
-    setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
-    setProperty("framed", true);
-    setMinimumHeight(200);
+    return {area.left(), area.center().y() - kShapeSize / 2 + 1, kShapeSize, kShapeSize};
 }
 
-void CollectTable::setContent(const QVector<CollectColumn> &columns, const QVector<CollectRow> &rows,
-                              const QString &widestNumber)
+/// Returns the width used, including the shape.
+int paintTextAfterShape(QPainter &painter, const QRect &area, const QString &text)
 {
-    const int before = m_model->columnCount();
-    m_model->setColumns(columns);
-    m_model->setRows(rows);
-    if (std::exchange(m_widestNumber, widestNumber) != widestNumber || m_model->columnCount() != before) {
-        fitColumns();
+    const QString shown =
+        painter.fontMetrics().elidedText(text, Qt::ElideMiddle, area.width() - kShapeAdvance);
+    painter.drawText(area.adjusted(kShapeAdvance, 0, 0, 0), Qt::AlignVCenter, shown);
+    return kShapeAdvance + painter.fontMetrics().horizontalAdvance(shown);
+}
+
+/// Names as many states as fit, the worst first; the others keep their shape and count.
+void paintTallies(QPainter &painter, QRect area, const QVector<ComponentTally> &tallies)
+{
+    const QFontMetrics metrics = painter.fontMetrics();
+    int spare =
+        area.width() - int(tallies.size()) * (kShapeAdvance + 2 * metrics.horizontalAdvance(u'0') + kSpaceLg);
+    for (const ComponentTally &tally : tallies) {
+        const QString name = tally.state + u' ';
+        spare -= metrics.horizontalAdvance(name);
+        const QString text = (spare >= 0 ? name : QString()) + QString::number(tally.names.size());
+        if (tally.isCause) {
+            painter.drawPixmap(shapeBounds(area),
+                               iconPixmap(QStringLiteral("target"), kShapeSize, tokens().red,
+                                          painter.device()->devicePixelRatioF()));
+        } else {
+            paintHealth(painter, shapeBounds(area), tally.health, QPalette());
+        }
+        painter.setPen(tokens().textOf(tally.health));
+        area.setLeft(area.left() + paintTextAfterShape(painter, area, text) + kSpaceLg);
     }
+}
+
+void paintProgress(QPainter &painter, const QRect &area, int percent)
+{
+    QRectF track(area.left(), area.center().y() - 1, area.width() - kSpaceLg, 4);
+    painter.setPen(Qt::NoPen);
+    painter.setBrush(tokens().divider);
+    painter.drawRoundedRect(track, 2, 2);
+    track.setWidth(track.width() * percent / 100);
+    painter.setBrush(tokens().accent);
+    painter.drawRoundedRect(track, 2, 2);
+}
+
+class CollectDelegate : public RowTableDelegate {
+public:
+    explicit CollectDelegate(CollectModel *model) : RowTableDelegate(model), m_model(model) { }
+
+protected:
+    void paintContent(QPainter &painter, const QStyleOptionViewItem &cell) const override
+    {
+        const CollectRow &row = m_model->rows().at(cell.index.row());
+        const int column = cell.index.column();
+        if (column == CollectModel::NodeColumn) {
+            painter.setFont(fontFor(FontRole::Strong));
+            paintHealth(painter, shapeBounds(cell.rect), row.health, QPalette());
+            paintTextAfterShape(painter, cell.rect, row.name);
+        } else if (column == CollectModel::StatusColumn && (row.isUnreachable || row.waitsForUser)) {
+            painter.setPen(row.isUnreachable ? tokens().red : tokens().amber);
+            painter.drawText(cell.rect, Qt::AlignVCenter | Qt::TextWordWrap, row.status);
+        } else if (column == CollectModel::ComponentsColumn && row.percent >= 0) {
+            paintProgress(painter, cell.rect, row.percent);
+        } else if (column == CollectModel::ComponentsColumn && !row.components.isEmpty()) {
+            paintTallies(painter, cell.rect, row.components);
+        } else {
+            RowTableDelegate::paintContent(painter, cell);
+        }
+    }
+
+private:
+    const CollectModel *m_model;
+};
+
+} // namespace
+
+CollectTable::CollectTable(QWidget *parent) : RowTable(parent), m_model(new CollectModel(this))
+{
+    setObjectName(QStringLiteral("collectTable"));
+    setModel(m_model);
+    setItemDelegate(new CollectDelegate(m_model));
+    setColumnWidths({20, 17, 0, 9, 8, 11});
+}
+
+void CollectTable::setRows(const QVector<CollectRow> &rows)
+{
+    m_model->setRows(rows);
     fitRows();
 }
 
-void CollectTable::fitColumns()
+CollectRow CollectTable::currentRow() const
 {
-    m_header->setRotated(1, m_model->cellColumns());
-    m_isNarrow = width() < kNarrowTable;
-    const int numberWidth = fontMetrics().horizontalAdvance(m_widestNumber) + kSpaceXl;
-    for (int column = 1; column <= m_model->cellColumns(); ++column) {
-        m_header->setSectionResizeMode(column, QHeaderView::Fixed);
-        m_header->resizeSection(column, m_isNarrow ? kNarrowCellWidth : kCellWidth);
-    }
-    m_header->setSectionResizeMode(0, QHeaderView::Interactive);
-    m_header->resizeSection(0, m_isNarrow ? 120 : 168);
-    m_header->setSectionResizeMode(m_model->activityColumn(), QHeaderView::Stretch);
-    m_header->resizeSection(m_model->timeColumn(), numberWidth);
-    m_header->resizeSection(m_model->bytesColumn(), numberWidth);
-    m_header->setSectionHidden(m_model->timeColumn(), m_isNarrow);
+    return m_model->rows().value(std::max(0, currentIndex().row()));
+}
+
+QSize CollectTable::sizeHint() const
+{
+    return {RowTable::sizeHint().width(),
+            horizontalHeader()->sizeHint().height() + verticalHeader()->length() + kSpaceSm};
 }
 
 void CollectTable::fitRows()
@@ -74,22 +130,24 @@ void CollectTable::fitRows()
     const int usual = verticalHeader()->defaultSectionSize();
     for (int row = 0; row < m_model->rowCount(); ++row) {
         const CollectRow &shown = m_model->rows().at(row);
-        if (const int span = shown.isUnreachable ? m_model->timeColumn() : 1; columnSpan(row, 1) != span) {
+        if (const int span = shown.isUnreachable ? int(CollectModel::TimeColumn) : 1;
+            columnSpan(row, 1) != span) {
             setSpan(row, 1, 1, span);
         }
         offerRetry(row);
-        const QRect room(0, 0, visualRect(m_model->index(row, 1)).width() - 2 * kSpaceSm, 0);
+        const QRect room(0, 0, visualRect(m_model->index(row, 1)).width() - kSpaceXl, 0);
         const int needed = shown.isUnreachable
-            ? fontMetrics().boundingRect(room, Qt::TextWordWrap, shown.activityText).height()
+            ? fontMetrics().boundingRect(room, Qt::TextWordWrap, shown.status).height()
             : 0;
         setRowHeight(row, std::max(usual, needed + kSpaceSm));
     }
+    updateGeometry();
 }
 
 void CollectTable::offerRetry(int row)
 {
     const CollectRow &shown = m_model->rows().at(row);
-    const QModelIndex place = m_model->index(row, m_model->bytesColumn());
+    const QModelIndex place = m_model->index(row, CollectModel::BytesColumn);
     auto *button = qobject_cast<QPushButton *>(indexWidget(place));
     if (!shown.isUnreachable) {
         if (button) {
@@ -112,10 +170,7 @@ void CollectTable::offerRetry(int row)
 
 void CollectTable::resizeEvent(QResizeEvent *event)
 {
-    QTableView::resizeEvent(event);
-    if (m_isNarrow != (width() < kNarrowTable)) {
-        fitColumns();
-    }
+    RowTable::resizeEvent(event);
     fitRows();
 }
 

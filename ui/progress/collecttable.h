@@ -2,26 +2,24 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// The matrix of hosts and components. A host that could not be diagnosed gets one line: the reason and "Try
-// again". Owned by the Collect page; GUI thread.
+// The nodes of a collection. A node that could not be diagnosed gets one line: the reason and a Retry button.
+// Owned by the Collect page; GUI thread.
 
 #include "progress/collectmodel.h"
-
-#include <QTableView>
+#include "shared/rowtable.h"
 
 namespace gordian::ui {
 
-class RotatedHeader;
-
-class CollectTable : public QTableView {
+class CollectTable : public RowTable {
     Q_OBJECT
 
 public:
     explicit CollectTable(QWidget *parent = nullptr);
 
-    /// `widestNumber`: the longest possible time or size text.
-    void setContent(const QVector<CollectColumn> &columns, const QVector<CollectRow> &rows,
-                    const QString &widestNumber);
+    void setRows(const QVector<CollectRow> &rows);
+    CollectRow currentRow() const; ///< the first one if none is selected
+    QSize sizeHint() const override; ///< fits all rows
+    QSize minimumSizeHint() const override { return sizeHint().boundedTo(RowTable::minimumSizeHint()); }
 
 signals:
     void retryRequested(const QString &node);
@@ -30,14 +28,10 @@ protected:
     void resizeEvent(QResizeEvent *event) override;
 
 private:
-    void fitColumns();
     void fitRows();
     void offerRetry(int row);
 
     CollectModel *m_model;
-    RotatedHeader *m_header;
-    QString m_widestNumber;
-    bool m_isNarrow = false;
 };
 
 } // namespace gordian::ui

@@ -5,68 +5,38 @@
 
 #include "shared/labels.h"
 #include "shared/language.h"
-#include "shared/metrics.h"
+#include "shared/rowtable.h"
 #include "shared/summary.h"
 
 #include "report/caseformatter.h"
 #include "session/investigation.h"
 
-#include <QEvent>
-#include <QHBoxLayout>
 #include <QHeaderView>
 #include <QPushButton>
 #include <QStandardItemModel>
-#include <QTableView>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
 namespace gordian::ui {
 
 GapsPanel::GapsPanel(const Investigation &investigation, Language &language, QWidget *parent)
-    : QFrame(parent),
+    : Panel(parent),
       m_investigation(investigation),
       m_language(language),
-      m_title(new TextLabel(FontRole::Title, this)),
       m_sudo(new QPushButton(this)),
       m_model(new QStandardItemModel(0, 3, this)),
-      m_view(new QTableView(this))
+      m_view(new RowTable(this))
 {
     setObjectName(QStringLiteral("gaps"));
-    makeCard(this);
+    m_view->setObjectName(QStringLiteral("gapsTable"));
     m_view->setModel(m_model);
-    m_view->setShowGrid(false);
-    m_view->setAlternatingRowColors(true);
-    m_view->setProperty("roomy", true);
-    m_view->setTextElideMode(Qt::ElideNone);
-    m_view->setTabKeyNavigation(false);
-    m_view->setSelectionBehavior(QAbstractItemView::SelectRows);
-    m_view->setEditTriggers(QAbstractItemView::NoEditTriggers);
-    m_view->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
-    m_view->setFrameShape(QFrame::NoFrame);
-    m_view->verticalHeader()->hide();
-    m_view->verticalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents); // sentences wrap
-    QHeaderView *header = m_view->horizontalHeader();
-    header->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
-    header->setHighlightSections(false);
-    header->setSectionResizeMode(QHeaderView::Stretch);
-    header->setSectionResizeMode(0, QHeaderView::ResizeToContents);
-    connect(header, &QHeaderView::sectionResized, m_view, [this](int column) {
-        if (column == m_model->columnCount() - 1) {
-            m_view->resizeRowsToContents();
-        }
-    });
+    m_view->setWordWrap(true);
+    m_view->setColumnWidths({20, 28, 0});
     m_sudo->setObjectName(QStringLiteral("answerWithSudo"));
     connect(m_sudo, &QPushButton::clicked, this, &GapsPanel::sudoRequested);
-    auto *head = new QHBoxLayout;
-    head->addWidget(m_title, 1);
-    head->addWidget(m_sudo);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(kSpaceLg, kSpaceMd, kSpaceLg, kSpaceMd);
-    column->setSpacing(kSpaceSm);
-    column->addLayout(head);
-    column->addWidget(m_view, 1);
-    refresh();
+    addTool(m_sudo);
+    body()->addWidget(m_view);
+    hide();
 }
 
 QStringList GapsPanel::texts(const CoverageGap &gap, const CaseFormatter &words) const
@@ -84,7 +54,7 @@ void GapsPanel::refresh()
 {
     QVector<CoverageGap> gaps =
         m_investigation.isCollecting() ? QVector<CoverageGap>() : m_investigation.diagnosis().coverage.gaps;
-    // Only probes that ran: an unreachable or stopped host is a single row of the matrix.
+    // Only probes that ran: an unreachable or stopped host is a single row of the node table.
     gaps.removeIf([this](const CoverageGap &gap) {
         const Artifact *asked = m_investigation.currentCase().artifact(gap.node, gap.probe);
         // A containerd node is expected to lack CRI-O.
@@ -100,7 +70,7 @@ void GapsPanel::refresh()
     for (const CoverageGap &gap : std::as_const(gaps)) {
         rows.append(texts(gap, words));
     }
-    m_model->setHorizontalHeaderLabels({tr("Node"), tr("Check"), tr("Reason not checked")});
+    m_model->setHorizontalHeaderLabels({tr("Node"), tr("Command"), tr("Reason")});
     if (rows != m_shown) {
         m_shown = rows;
         m_model->removeRows(0, m_model->rowCount());
@@ -113,8 +83,10 @@ void GapsPanel::refresh()
             m_model->appendRow(items);
         }
     }
-    m_title->setText(tr("No data from %n command(s)", nullptr, int(gaps.size())));
-    m_view->setAccessibleName(m_title->text());
+    setTitle(tr("Missing data"), tr("Checks that need it are reported as not checked"));
+    m_view->setAccessibleName(accessibleName());
+    m_view->setMaximumHeight(int(rows.size() + 1) * m_view->verticalHeader()->defaultSectionSize()
+                             + kSpaceSm);
     m_sudo->setText(tr("Retry with s&udo…"));
     m_sudo->setAccessibleName(tr("Prompt for the sudo password and collect data again"));
     const bool needsPrivileges = std::any_of(gaps.cbegin(), gaps.cend(), [](const CoverageGap &gap) {
@@ -122,14 +94,6 @@ void GapsPanel::refresh()
     });
     m_sudo->setVisible(needsPrivileges && !nodesWithoutRoot(m_investigation.currentCase()).isEmpty());
     setVisible(!gaps.isEmpty());
-}
-
-void GapsPanel::changeEvent(QEvent *event)
-{
-    QFrame::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        refresh();
-    }
 }
 
 } // namespace gordian::ui

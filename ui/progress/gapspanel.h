@@ -5,13 +5,13 @@
 // Lists unreadable data and the reasons, so gaps are never taken as healthy. Hidden when nothing is missing.
 // Owned by the Collect page; GUI thread; the investigation and the language outlive it.
 
-#include <QFrame>
+#include "shared/panel.h"
+
 #include <QStringList>
 #include <QVector>
 
 class QPushButton;
 class QStandardItemModel;
-class QTableView;
 
 namespace gordian {
 class CaseFormatter;
@@ -22,9 +22,9 @@ struct CoverageGap;
 namespace gordian::ui {
 
 class Language;
-class TextLabel;
+class RowTable;
 
-class GapsPanel : public QFrame {
+class GapsPanel : public Panel {
     Q_OBJECT
 
 public:
@@ -35,19 +35,15 @@ signals:
     /// Requests a password prompt and a new collection from nodes with non-root accounts.
     void sudoRequested();
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     QStringList texts(const CoverageGap &gap, const CaseFormatter &words) const;
 
     const Investigation &m_investigation;
     Language &m_language;
     QVector<QStringList> m_shown;
-    TextLabel *m_title;
     QPushButton *m_sudo;
     QStandardItemModel *m_model;
-    QTableView *m_view;
+    RowTable *m_view;
 };
 
 } // namespace gordian::ui

@@ -12,7 +12,6 @@
 #include "session/investigation.h"
 
 #include <QAccessible>
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QPushButton>
 #include <QVBoxLayout>
@@ -27,21 +26,19 @@ InterimVerdict::InterimVerdict(const Investigation &investigation, Language &lan
       m_caveat(new TextLabel(FontRole::Strong, this)),
       m_what(new TextLabel(FontRole::Title, this)),
       m_why(new TextLabel(FontRole::Body, this)),
-      m_coverage(new TextLabel(FontRole::Small, this)),
       m_findings(new QPushButton(this)),
       m_retry(new QPushButton(this))
 {
     setObjectName(QStringLiteral("firstVerdict"));
-    makeCard(this);
     makePrimary(m_findings);
     m_findings->setObjectName(QStringLiteral("showFindings"));
     m_retry->setObjectName(QStringLiteral("retryAll"));
     m_findings->setProperty("firstFocus", true); // not "Stop": the Enter used to log in may repeat
     m_caveat->setHealthTone(Health::Degraded);
-    m_coverage->setMuted(true);
+    m_why->setMuted(true);
     auto *texts = new QVBoxLayout;
     texts->setSpacing(2);
-    for (TextLabel *label : {m_caveat, m_what, m_why, m_coverage}) {
+    for (TextLabel *label : {m_caveat, m_what, m_why}) {
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
         texts->addWidget(label);
     }
@@ -53,7 +50,7 @@ InterimVerdict::InterimVerdict(const Investigation &investigation, Language &lan
     buttons->addWidget(m_retry);
     buttons->addStretch();
     auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(kSpaceLg, kSpaceMd, kSpaceLg, kSpaceMd);
+    row->setContentsMargins(kSpaceXl, kSpaceLg, kSpaceXl, kSpaceLg);
     row->setSpacing(kSpaceMd);
     row->addWidget(m_badge, 0, Qt::AlignTop);
     row->addLayout(texts, 1);
@@ -61,7 +58,6 @@ InterimVerdict::InterimVerdict(const Investigation &investigation, Language &lan
     connect(m_findings, &QPushButton::clicked, this, &InterimVerdict::findingsRequested);
     connect(m_retry, &QPushButton::clicked, this,
             [this] { emit retryRequested(QStringList(m_unreachable)); });
-    refresh();
 }
 
 void InterimVerdict::refresh()
@@ -72,21 +68,19 @@ void InterimVerdict::refresh()
         label->setText(safeText(text));
         label->setVisible(!text.isEmpty());
     };
-    const bool isEvaluated = m_investigation.diagnosis().coverage.checksEvaluated > 0;
     const bool whyIsCoverage = headline.why == reportedInfo.coverage;
     m_badge->setHealth(headline.health);
     fill(m_caveat, headline.caveat);
     fill(m_what, headline.what);
     fill(m_why,
          ((whyIsCoverage ? headline.confidenceText : headline.reason()) + u'\n' + headline.also).trimmed());
-    fill(m_coverage, isEvaluated ? reportedInfo.coverage : QString());
     announce(safeText(QStringList{headline.caveat, m_what->text(), m_why->text()}.join(u'\n').trimmed()));
     m_unreachable.clear();
     for (const UnreachableNode &node : reportedInfo.unreached) {
         m_unreachable << node.node;
     }
-    m_findings->setText(tr("Show f&indings"));
-    m_findings->setAccessibleName(tr("Show findings"));
+    m_findings->setText(tr("View d&iagnosis"));
+    m_findings->setAccessibleName(tr("View diagnosis"));
     m_retry->setText(tr("Re&try all"));
     m_retry->setAccessibleName(tr("Retry all nodes that could not be diagnosed"));
     m_retry->setVisible(m_unreachable.size() > 1); // a single node has a button in its row
@@ -98,14 +92,6 @@ void InterimVerdict::announce(const QString &headline)
         setAccessibleName(headline);
         QAccessibleEvent said(this, QAccessible::Alert);
         QAccessible::updateAccessibility(&said);
-    }
-}
-
-void InterimVerdict::changeEvent(QEvent *event)
-{
-    QFrame::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange || event->type() == QEvent::ApplicationPaletteChange) {
-        refresh();
     }
 }
 

@@ -31,9 +31,6 @@ signals:
     void findingsRequested();
     void retryRequested(const QStringList &nodes); ///< all nodes left undiagnosed
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     void announce(const QString &headline);
 
@@ -44,7 +41,6 @@ private:
     TextLabel *m_caveat;
     TextLabel *m_what;
     TextLabel *m_why;
-    TextLabel *m_coverage;
     QPushButton *m_findings;
     QPushButton *m_retry;
 };

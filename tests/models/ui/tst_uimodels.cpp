@@ -6,6 +6,7 @@
 
 #include "connect/hostkeymodel.h"
 #include "fixes/causelistmodel.h"
+#include "progress/collectclock.h"
 #include "progress/collectmodel.h"
 #include "shared/nodemodel.h"
 #include "shared/summary.h"
@@ -33,7 +34,7 @@ CollectRow collected(const QString &id, int arrived)
     CollectRow row;
     row.id = id;
     row.name = id;
-    row.cells = {CollectCell{arrived, 4, 0, false, Health::Unknown}};
+    row.commands = arrived;
     return row;
 }
 
@@ -55,6 +56,7 @@ class TestUiModels : public QObject {
 private slots:
     void nodeRowsUpdateInPlace();
     void collectRowsNeverMove();
+    void timeAtPromptsIsNotCounted();
     void uncheckedIsNotHealthy_data();
     void uncheckedIsNotHealthy();
     void checkStateFollowsKey();
@@ -82,7 +84,6 @@ void TestUiModels::collectRowsNeverMove()
 {
     CollectModel model;
     QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::QtTest);
-    model.setColumns({{QStringLiteral("kubelet"), QStringLiteral("kubelet")}});
     model.setRows({collected(QStringLiteral("a"), 0), collected(QStringLiteral("b"), 0)});
     const QPersistentModelIndex second = model.index(1, 0);
     QSignalSpy resets(&model, &QAbstractItemModel::modelReset);
@@ -92,9 +93,32 @@ void TestUiModels::collectRowsNeverMove()
     QCOMPARE(second.data().toString(), QStringLiteral("b"));
     QCOMPARE(model.rowCount(), 3);
     QCOMPARE(resets.count(), 0);
-    model.setColumns({{QStringLiteral("kubelet"), QStringLiteral("Кубелет")}});
-    QCOMPARE(resets.count(), 0);
-    QCOMPARE(model.headerData(1, Qt::Horizontal, Qt::DisplayRole).toString(), QStringLiteral("Кубелет"));
+}
+
+void TestUiModels::timeAtPromptsIsNotCounted()
+{
+    using Activity = CollectClock::Activity;
+    const QString first = QStringLiteral("a");
+    const QString second = QStringLiteral("b");
+    CollectClock clock;
+    QCOMPARE(clock.total(0), -1);
+    clock.startRun(0);
+    clock.setActivity(first, Activity::Working, 0);
+    clock.setActivity(second, Activity::Working, 0);
+    clock.setActivity(first, Activity::AtPrompt, 1);
+    clock.setActivity(second, Activity::Idle, 5);
+    QVERIFY(clock.isAtPrompt());
+    QCOMPARE(clock.total(90), 1);
+    clock.setActivity(first, Activity::Working, 100);
+    clock.setActivity(first, Activity::Idle, 107);
+    QCOMPARE(clock.total(500), 8);
+    QCOMPARE(clock.ofNode(first, 500), 8);
+
+    clock.startRun(600);
+    clock.setActivity(first, Activity::Working, 600);
+    QCOMPARE(clock.total(602), 2);
+    QCOMPARE(clock.ofNode(first, 602), 2);
+    QCOMPARE(clock.ofNode(second, 602), 5);
 }
 
 void TestUiModels::uncheckedIsNotHealthy_data()

@@ -1,0 +1,30 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+// The commands that ran on one node, as they complete. Owned by the Collect page; GUI thread.
+
+#include "report/caseformatter.h"
+#include "shared/panel.h"
+
+class QStandardItemModel;
+
+namespace gordian::ui {
+
+class RowTable;
+
+class CommandsPanel : public Panel {
+    Q_OBJECT
+
+public:
+    explicit CommandsPanel(QWidget *parent = nullptr);
+
+    void setCommands(const QString &nodeName, const QVector<const Artifact *> &commands,
+                     const CaseFormatter &formatter);
+
+private:
+    QStandardItemModel *m_model;
+    RowTable *m_table;
+};
+
+} // namespace gordian::ui
