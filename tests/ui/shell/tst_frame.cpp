@@ -5,6 +5,7 @@
 // wizard, Collect, menus and shortcuts. GORDIAN_SCREENSHOTS names a directory for screenshots.
 
 #include "casefile/casestore.h"
+#include "progress/collectmodel.h"
 #include "shared/labels.h"
 #include "shared/messagebar.h"
 #include "shared/nodedelegate.h"
@@ -465,7 +466,7 @@ void TestFrame::aNodeNotReachedIsOneLineWithTryAgain()
     const auto *table = m_harness->find<QTableView>("collectTable");
     QVERIFY(table->isVisible());
     SAYS(table->model()->index(0, 1).data().toString(), "Connection refused by");
-    QVERIFY(table->columnSpan(0, 1) > 5);
+    QCOMPARE(table->columnSpan(0, 1), table->model()->columnCount() - 2); // between the name and Retry
     QVERIFY(!m_harness->find<QWidget>("gaps")->isVisible());
     picture(QStringLiteral("unreached"));
     QSignalSpy tries(m_harness->investigation.get(), &Investigation::collectingChanged);
@@ -684,7 +685,13 @@ void TestFrame::theNumbersOnCollectAgree()
     click("step-collect");
     SOON(isUiIdle() && counts.last() == shown().artifacts.size());
     QVERIFY(std::ranges::is_sorted(counts));
-    SAYS(verdict(), "checks completed"); // checks are not probes, so the term differs
+    const QAbstractItemModel *nodes = m_harness->find<QTableView>("collectTable")->model();
+    QCOMPARE(nodes->index(0, CollectModel::CommandsColumn).data().toInt(), counts.last());
+    QCOMPARE(m_harness->find<QTableView>("collectCommands")->model()->rowCount(), counts.last());
+    for (int column = 0; column < nodes->columnCount(); ++column) {
+        QVERIFY(!nodes->index(0, column).data().toString().isEmpty());
+    }
+    QVERIFY(!verdict().contains(QLatin1String("checks completed"))); // a second count would compete
     QVERIFY(!verdict().contains(QLatin1String("command")));
 }
 
@@ -859,7 +866,8 @@ void TestFrame::tooltipsExplainIcons()
     for (int column = 0; column < table->columnCount(); ++column) {
         tips += table->index(0, column).data(Qt::ToolTipRole).toString();
     }
-    SAYS(tips, "Healthy: all completed checks passed");
+    SAYS(tips, "Healthy: ");
+    SAYS(tips, "Root cause: containerd");
     SAYS(tips, "Failed: at least one check failed");
     QVERIFY(!tips.contains(QLatin1String("<b>")));
     const QAbstractItemModel *nodes = m_harness->find<QListView>("clusterNodes")->model();
