@@ -128,16 +128,6 @@
     </message>
 </context>
 <context>
-    <name>gordian::ui::CollectModel</name>
-    <message numerus="yes">
-        <source>Dot: no data from %n command(s)</source>
-        <translation>
-            <numerusform>Dot: no data from %n command</numerusform>
-            <numerusform>Dot: no data from %n commands</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>gordian::ui::CollectPage</name>
     <message numerus="yes">
         <source>about %n second(s) left</source>
@@ -240,16 +230,6 @@
     </message>
 </context>
 <context>
-    <name>gordian::ui::GapsPanel</name>
-    <message numerus="yes">
-        <source>No data from %n command(s)</source>
-        <translation>
-            <numerusform>No data from %n command</numerusform>
-            <numerusform>No data from %n commands</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>gordian::ui::GraphPanel</name>
     <message numerus="yes">
         <source>%n component(s)</source>
@@ -283,6 +263,33 @@
         <translation>
             <numerusform>T&amp;rust %n and connect</numerusform>
             <numerusform>T&amp;rust %n and connect</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::LogsPage</name>
+    <message numerus="yes">
+        <source>%Ln source(s)</source>
+        <translation>
+            <numerusform>%Ln source</numerusform>
+            <numerusform>%Ln sources</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::MatchList</name>
+    <message numerus="yes">
+        <source>%Ln matching line(s)</source>
+        <translation>
+            <numerusform>%Ln matching line</numerusform>
+            <numerusform>%Ln matching lines</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>in %Ln source(s)</source>
+        <translation>
+            <numerusform>in %Ln source</numerusform>
+            <numerusform>in %Ln sources</numerusform>
         </translation>
     </message>
 </context>
@@ -331,6 +338,16 @@
     </message>
 </context>
 <context>
+    <name>gordian::ui::SourceModel</name>
+    <message numerus="yes">
+        <source>%Ln matching line(s)</source>
+        <translation>
+            <numerusform>%Ln matching line</numerusform>
+            <numerusform>%Ln matching lines</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>gordian::ui::StepsSidebar</name>
     <message numerus="yes">
         <source>Collect again afterward: the cause and %n symptom(s) should be resolved.</source>
@@ -341,26 +358,12 @@
     </message>
 </context>
 <context>
-    <name>gordian::ui::TimelineView</name>
+    <name>gordian::ui::TimelinePage</name>
     <message numerus="yes">
-        <source>%n day(s)</source>
+        <source>%n earlier event(s)</source>
         <translation>
-            <numerusform>%n day</numerusform>
-            <numerusform>%n days</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n hour(s)</source>
-        <translation>
-            <numerusform>%n hour</numerusform>
-            <numerusform>%n hours</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n minute(s)</source>
-        <translation>
-            <numerusform>%n minute</numerusform>
-            <numerusform>%n minutes</numerusform>
+            <numerusform>%n earlier event</numerusform>
+            <numerusform>%n earlier events</numerusform>
         </translation>
     </message>
 </context>

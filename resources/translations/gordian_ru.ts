@@ -9,6 +9,17 @@
     </message>
 </context>
 <context>
+    <name>CollectRows</name>
+    <message>
+        <source>collecting</source>
+        <translation>идёт сбор</translation>
+    </message>
+    <message>
+        <source>imported</source>
+        <translation>импортирован</translation>
+    </message>
+</context>
+<context>
     <name>EvidenceMenu</name>
     <message>
         <source>&amp;Filter by “%1”</source>
@@ -1095,36 +1106,28 @@
         <translation>Узел</translation>
     </message>
     <message>
-        <source>Activity</source>
-        <translation>Действие</translation>
-    </message>
-    <message>
         <source>Time</source>
         <translation>Время</translation>
     </message>
     <message>
-        <source>Received</source>
-        <translation>Получено</translation>
+        <source>Not checked</source>
+        <translation>Не проверено</translation>
     </message>
     <message>
-        <source>%1 on %2</source>
-        <translation>%1 на %2</translation>
+        <source>Status</source>
+        <translation>Статус</translation>
     </message>
     <message>
-        <source>The bar shows data collection progress</source>
-        <translation>Индикатор показывает ход сбора данных</translation>
+        <source>Components</source>
+        <translation>Компоненты</translation>
     </message>
     <message>
-        <source>Not collected yet</source>
-        <translation>Ещё не собрано</translation>
+        <source>Commands</source>
+        <translation>Команды</translation>
     </message>
-    <message numerus="yes">
-        <source>Dot: no data from %n command(s)</source>
-        <translation>
-            <numerusform>Точка: нет данных от %n команды</numerusform>
-            <numerusform>Точка: нет данных от %n команд</numerusform>
-            <numerusform>Точка: нет данных от %n команд</numerusform>
-        </translation>
+    <message>
+        <source>Output</source>
+        <translation>Вывод</translation>
     </message>
 </context>
 <context>
@@ -1158,16 +1161,8 @@
         </translation>
     </message>
     <message>
-        <source>Collected</source>
-        <translation>Собрано</translation>
-    </message>
-    <message>
         <source>authenticating</source>
         <translation>аутентификация</translation>
-    </message>
-    <message>
-        <source>in %1</source>
-        <translation>за %1</translation>
     </message>
     <message>
         <source>No data collected yet</source>
@@ -1210,10 +1205,6 @@
         <translation>Узлы и компоненты</translation>
     </message>
     <message>
-        <source>Components</source>
-        <translation>Компоненты</translation>
-    </message>
-    <message>
         <source>No data collected</source>
         <translation>Данные не собраны</translation>
     </message>
@@ -1228,6 +1219,18 @@
             <numerusform>выполнено %n команды</numerusform>
             <numerusform>выполнено %n команд</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>waiting for your input</source>
+        <translation>ожидание ввода</translation>
+    </message>
+    <message>
+        <source>Collection finished</source>
+        <translation>Сбор завершён</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Узлы</translation>
     </message>
 </context>
 <context>
@@ -1258,6 +1261,41 @@
     <message>
         <source>Copied</source>
         <translation>Скопировано</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::CommandsPanel</name>
+    <message>
+        <source>Commands</source>
+        <translation>Команды</translation>
+    </message>
+    <message>
+        <source>Commands run on %1</source>
+        <translation>Команды, выполненные на %1</translation>
+    </message>
+    <message>
+        <source>Command</source>
+        <translation>Команда</translation>
+    </message>
+    <message>
+        <source>Component</source>
+        <translation>Компонент</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>Результат</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Время</translation>
+    </message>
+    <message>
+        <source>Output</source>
+        <translation>Вывод</translation>
+    </message>
+    <message>
+        <source>exit code %1</source>
+        <translation>код выхода %1</translation>
     </message>
 </context>
 <context>
@@ -1536,10 +1574,6 @@
     <message>
         <source>%1 of %2</source>
         <translation>%1 из %2</translation>
-    </message>
-    <message>
-        <source>Copy as Markdown</source>
-        <translation>Копировать как Markdown</translation>
     </message>
     <message>
         <source>Copy as Markdown with line numbers</source>
@@ -2264,20 +2298,20 @@
         <translation>Узел</translation>
     </message>
     <message>
-        <source>Check</source>
-        <translation>Проверка</translation>
+        <source>Command</source>
+        <translation>Команда</translation>
     </message>
     <message>
-        <source>Reason not checked</source>
-        <translation>Почему не проверено</translation>
+        <source>Reason</source>
+        <translation>Причина</translation>
     </message>
-    <message numerus="yes">
-        <source>No data from %n command(s)</source>
-        <translation>
-            <numerusform>Нет данных от %n команды</numerusform>
-            <numerusform>Нет данных от %n команд</numerusform>
-            <numerusform>Нет данных от %n команд</numerusform>
-        </translation>
+    <message>
+        <source>Missing data</source>
+        <translation>Недостающие данные</translation>
+    </message>
+    <message>
+        <source>Checks that need it are reported as not checked</source>
+        <translation>Зависящие от них проверки не выполнены</translation>
     </message>
 </context>
 <context>
@@ -2515,20 +2549,20 @@ ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub
 <context>
     <name>gordian::ui::InterimVerdict</name>
     <message>
-        <source>Show f&amp;indings</source>
-        <translation>Показать &amp;результаты</translation>
-    </message>
-    <message>
-        <source>Show findings</source>
-        <translation>Показать результаты</translation>
-    </message>
-    <message>
         <source>Retry all nodes that could not be diagnosed</source>
         <translation>Повторить для всех узлов, где диагностика не удалась</translation>
     </message>
     <message>
         <source>Re&amp;try all</source>
         <translation>Пов&amp;торить для всех</translation>
+    </message>
+    <message>
+        <source>View d&amp;iagnosis</source>
+        <translation>К &amp;диагностике</translation>
+    </message>
+    <message>
+        <source>View diagnosis</source>
+        <translation>К диагностике</translation>
     </message>
 </context>
 <context>
@@ -2658,6 +2692,45 @@ ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub
     </message>
 </context>
 <context>
+    <name>gordian::ui::LogsPage</name>
+    <message>
+        <source>Logs and files</source>
+        <translation>Логи и файлы</translation>
+    </message>
+    <message numerus="yes">
+        <source>%Ln source(s)</source>
+        <translation>
+            <numerusform>%Ln источник</numerusform>
+            <numerusform>%Ln источника</numerusform>
+            <numerusform>%Ln источников</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Search all logs and files</source>
+        <translation>Поиск по всем логам и файлам</translation>
+    </message>
+    <message>
+        <source>Logs and files by node and component</source>
+        <translation>Логи и файлы по узлам и компонентам</translation>
+    </message>
+    <message>
+        <source>No logs collected</source>
+        <translation>Логи не собраны</translation>
+    </message>
+    <message>
+        <source>Logs, files and command output appear here after collection.</source>
+        <translation>После сбора здесь появятся логи, файлы и вывод команд.</translation>
+    </message>
+    <message>
+        <source>Searching…</source>
+        <translation>Поиск…</translation>
+    </message>
+    <message>
+        <source>Press Esc to cancel</source>
+        <translation>Esc — отменить</translation>
+    </message>
+</context>
+<context>
     <name>gordian::ui::MainWindow</name>
     <message>
         <source>Report saved to %1.</source>
@@ -2686,6 +2759,41 @@ ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub
     <message>
         <source>A fix is in progress. Wait for it to finish, or stop it first.</source>
         <translation>Выполняется исправление. Дождитесь завершения или остановите его.</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::MatchList</name>
+    <message numerus="yes">
+        <source>%Ln matching line(s)</source>
+        <translation>
+            <numerusform>Найдена %Ln строка</numerusform>
+            <numerusform>Найдено %Ln строки</numerusform>
+            <numerusform>Найдено %Ln строк</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No matches</source>
+        <translation>Совпадений нет</translation>
+    </message>
+    <message numerus="yes">
+        <source>in %Ln source(s)</source>
+        <translation>
+            <numerusform>в %Ln источнике</numerusform>
+            <numerusform>в %Ln источниках</numerusform>
+            <numerusform>в %Ln источниках</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Only the last %1 matches of each source are listed. Refine the search to see earlier ones.</source>
+        <translation>Показаны только последние %1 совпадений в каждом источнике. Уточните запрос.</translation>
+    </message>
+    <message>
+        <source>Only collected data is searched. The logs on the nodes can contain more.</source>
+        <translation>Поиск идёт только по собранным данным. Логи на узлах могут быть полнее.</translation>
+    </message>
+    <message>
+        <source>Search results</source>
+        <translation>Результаты поиска</translation>
     </message>
 </context>
 <context>
@@ -3425,6 +3533,17 @@ file:    %5, line %6</source>
     </message>
 </context>
 <context>
+    <name>gordian::ui::SourceModel</name>
+    <message numerus="yes">
+        <source>%Ln matching line(s)</source>
+        <translation>
+            <numerusform>Найдена %Ln строка</numerusform>
+            <numerusform>Найдено %Ln строки</numerusform>
+            <numerusform>Найдено %Ln строк</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>gordian::ui::StatusBar</name>
     <message>
         <source>Changing %1</source>
@@ -3537,14 +3656,17 @@ file:    %5, line %6</source>
     </message>
 </context>
 <context>
+    <name>gordian::ui::TimelineLegend</name>
+    <message>
+        <source>Legend: %1</source>
+        <translation>Легенда: %1</translation>
+    </message>
+</context>
+<context>
     <name>gordian::ui::TimelineModel</name>
     <message>
         <source>%1 (attempt %2)</source>
         <translation>%1 (попытка %2)</translation>
-    </message>
-    <message>
-        <source>%1 on %2</source>
-        <translation>%1 на %2</translation>
     </message>
     <message>
         <source>Time (UTC)</source>
@@ -3563,86 +3685,94 @@ file:    %5, line %6</source>
         <translation>Событие</translation>
     </message>
     <message>
-        <source>Object</source>
-        <translation>Объект</translation>
+        <source>%1 (symptom)</source>
+        <translation>%1 (симптом)</translation>
     </message>
     <message>
-        <source>Line</source>
-        <translation>Строка</translation>
+        <source>Details</source>
+        <translation>Подробности</translation>
     </message>
 </context>
 <context>
-    <name>gordian::ui::TimelinePanel</name>
+    <name>gordian::ui::TimelinePage</name>
     <message>
-        <source>Table</source>
-        <translation>Таблица</translation>
+        <source>No timeline</source>
+        <translation>Событий нет</translation>
     </message>
     <message>
-        <source>Show the timeline as a table</source>
-        <translation>Показать хронологию в виде таблицы</translation>
+        <source>The collected data contains no starts, exits, changes or errors with a timestamp.</source>
+        <translation>В собранных данных нет запусков, завершений, изменений или ошибок с меткой времени.</translation>
     </message>
     <message>
-        <source>Open</source>
-        <translation>Открыть</translation>
+        <source>15 min</source>
+        <translation>15 мин</translation>
     </message>
     <message>
-        <source>Open the original line (Enter)</source>
-        <translation>Открыть исходную строку (Enter)</translation>
+        <source>1 h</source>
+        <translation>1 ч</translation>
     </message>
     <message>
-        <source>Open the original line</source>
-        <translation>Открыть исходную строку</translation>
+        <source>6 h</source>
+        <translation>6 ч</translation>
     </message>
     <message>
-        <source>Timeline of restarts and first errors</source>
-        <translation>Хронология перезапусков и первых ошибок</translation>
+        <source>24 h</source>
+        <translation>24 ч</translation>
     </message>
     <message>
-        <source>Timeline table</source>
-        <translation>Таблица хронологии</translation>
+        <source>All</source>
+        <translation>Все</translation>
     </message>
     <message>
-        <source>Chart</source>
-        <translation>График</translation>
+        <source>Time range</source>
+        <translation>Период</translation>
     </message>
     <message>
-        <source>Show the timeline as a chart</source>
-        <translation>Показать хронологию в виде графика</translation>
+        <source>Node</source>
+        <translation>Узел</translation>
     </message>
     <message>
-        <source>The red line marks the earliest error.</source>
-        <translation>Красной линией отмечена первая ошибка.</translation>
+        <source>Timeline of runs, restarts and changes</source>
+        <translation>Хронология работы, перезапусков и изменений</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>События</translation>
+    </message>
+    <message>
+        <source>Show in graph</source>
+        <translation>Показать на графе</translation>
+    </message>
+    <message>
+        <source>Open in Logs</source>
+        <translation>Открыть в логах</translation>
+    </message>
+    <message>
+        <source>All nodes</source>
+        <translation>Все узлы</translation>
+    </message>
+    <message>
+        <source>until %1</source>
+        <translation>до %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n earlier event(s)</source>
+        <translation>
+            <numerusform>ещё %n событие раньше</numerusform>
+            <numerusform>ещё %n события раньше</numerusform>
+            <numerusform>ещё %n событий раньше</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Timeline</source>
+        <translation>Хронология</translation>
     </message>
 </context>
 <context>
     <name>gordian::ui::TimelineView</name>
-    <message numerus="yes">
-        <source>%n day(s)</source>
-        <translation>
-            <numerusform>%n день</numerusform>
-            <numerusform>%n дня</numerusform>
-            <numerusform>%n дней</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n hour(s)</source>
-        <translation>
-            <numerusform>%n час</numerusform>
-            <numerusform>%n часа</numerusform>
-            <numerusform>%n часов</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n minute(s)</source>
-        <translation>
-            <numerusform>%n минута</numerusform>
-            <numerusform>%n минуты</numerusform>
-            <numerusform>%n минут</numerusform>
-        </translation>
-    </message>
     <message>
-        <source>No restarts or timestamped errors found.</source>
-        <translation>Перезапусков и ошибок с меткой времени не найдено.</translation>
+        <source>Component and current status</source>
+        <translation>Компонент и текущий статус</translation>
     </message>
 </context>
 <context>

@@ -304,14 +304,6 @@
         <translation>перезапуск</translation>
     </message>
     <message>
-        <source>stopped or killed</source>
-        <translation>остановка или принудительное завершение</translation>
-    </message>
-    <message>
-        <source>first error or change</source>
-        <translation>первая ошибка или изменение</translation>
-    </message>
-    <message>
         <source>healthy</source>
         <translation>исправен</translation>
     </message>
@@ -1955,6 +1947,38 @@
     <message>
         <source>The state of each component. Arrows point from a dependency to its dependent.</source>
         <translation>Состояние компонентов. Стрелки ведут от зависимости к зависящему от неё компоненту.</translation>
+    </message>
+    <message>
+        <source>Rows omitted: %1</source>
+        <translation>Не показано строк: %1</translation>
+    </message>
+    <message>
+        <source>Running</source>
+        <translation>Работает</translation>
+    </message>
+    <message>
+        <source>No exit recorded</source>
+        <translation>Завершение не записано</translation>
+    </message>
+    <message>
+        <source>Restarted</source>
+        <translation>Перезапуск</translation>
+    </message>
+    <message>
+        <source>Exited</source>
+        <translation>Завершение</translation>
+    </message>
+    <message>
+        <source>Config change</source>
+        <translation>Изменение конфигурации</translation>
+    </message>
+    <message>
+        <source>Certificate expiry</source>
+        <translation>Сроки сертификатов</translation>
+    </message>
+    <message>
+        <source>First logged error</source>
+        <translation>Первая ошибка в логе</translation>
     </message>
 </context>
 </TS>

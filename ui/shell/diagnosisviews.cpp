@@ -4,11 +4,13 @@
 #include "shell/diagnosisviews.h"
 
 #include "findings/findingspage.h"
+#include "logs/logspage.h"
 #include "shared/emptystate.h"
 #include "shared/metrics.h"
 #include "shared/summary.h"
 #include "shell/discoveredbar.h"
 #include "shell/pagestack.h"
+#include "timeline/timelinepage.h"
 
 #include "session/investigation.h"
 
@@ -61,12 +63,42 @@ void DiagnosisViews::setView(Page view)
 
 QWidget *DiagnosisViews::currentView()
 {
-    return m_findings;
+    switch (m_view) {
+    case Page::Timeline:
+        return timeline();
+    case Page::Logs:
+        return logs();
+    default:
+        return m_findings;
+    }
+}
+
+TimelinePage *DiagnosisViews::timeline()
+{
+    if (!m_timeline) {
+        m_timeline = new TimelinePage(m_investigation, m_language, m_stack);
+        m_timeline->setProperty("firstFocus", true);
+        connect(m_timeline, &TimelinePage::componentRequested, this, &DiagnosisViews::showComponent);
+        connect(m_timeline, &TimelinePage::evidenceRequested, this, &DiagnosisViews::showSource);
+    }
+    return m_timeline;
+}
+
+LogsPage *DiagnosisViews::logs()
+{
+    if (!m_logs) {
+        m_logs = new LogsPage(m_investigation, m_language, m_stack);
+        m_logs->setProperty("firstFocus", true);
+        m_logs->hide();
+        emit evidenceViewCreated(m_logs->evidence());
+    }
+    return m_logs;
 }
 
 bool DiagnosisViews::isSettled() const
 {
-    return m_findings->isHidden() || m_findings->isSettled();
+    const auto isDone = [](const auto *view) { return !view || view->isHidden() || view->isSettled(); };
+    return isDone(m_findings) && isDone(m_timeline) && isDone(m_logs);
 }
 
 void DiagnosisViews::showComponent(const QString &node, const QString &)
@@ -75,9 +107,26 @@ void DiagnosisViews::showComponent(const QString &node, const QString &)
     m_findings->showNode(node);
 }
 
-void DiagnosisViews::searchLogs(const QString &)
+void DiagnosisViews::searchLogs(const QString &text)
 {
     emit pageRequested(Page::Logs);
+    logs()->search(text);
+}
+
+void DiagnosisViews::showSource(const SourceRef &source)
+{
+    logs()->showSource(source);
+    emit pageRequested(Page::Logs);
+}
+
+void DiagnosisViews::focusSearch()
+{
+    if (m_logs && m_logs->isVisible()) {
+        m_logs->focusSearch();
+    } else {
+        emit pageRequested(Page::Findings);
+        m_findings->focusSearch();
+    }
 }
 
 void DiagnosisViews::retranslate()

@@ -14,16 +14,20 @@ class QPushButton;
 
 namespace gordian {
 class Investigation;
-}
+struct SourceRef;
+} // namespace gordian
 
 namespace gordian::ui {
 
 class DiscoveredBar;
 class DiscoveredHosts;
 class EmptyState;
+class EvidenceView;
 class FindingsPage;
 class Language;
+class LogsPage;
 class PageStack;
+class TimelinePage;
 
 class DiagnosisViews : public QWidget {
     Q_OBJECT
@@ -37,17 +41,22 @@ public:
     /// An empty `component` shows the node.
     void showComponent(const QString &node, const QString &component);
     void searchLogs(const QString &text);
+    void showSource(const SourceRef &source);
+    void focusSearch();
 
 signals:
     void pageRequested(gordian::ui::Page page);
     void demoRequested();
     void diagnosisRequested(const QStringList &nodes);
+    void evidenceViewCreated(gordian::ui::EvidenceView *view);
 
 protected:
     void changeEvent(QEvent *event) override;
 
 private:
     QWidget *currentView();
+    TimelinePage *timeline();
+    LogsPage *logs();
     void refresh();
     void retranslate();
 
@@ -60,6 +69,8 @@ private:
     QPushButton *m_connect;
     QPushButton *m_demo;
     FindingsPage *m_findings;
+    TimelinePage *m_timeline = nullptr;
+    LogsPage *m_logs = nullptr;
 };
 
 } // namespace gordian::ui

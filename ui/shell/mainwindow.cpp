@@ -107,6 +107,8 @@ void MainWindow::loadPages()
     }
     m_frame->content().insertWidget(0, m_fixes->unfinishedBar());
     m_nodeOperations->serve(*m_findings, *m_fixes);
+    connect(m_views, &DiagnosisViews::evidenceViewCreated, this,
+            [this](EvidenceView *view) { m_nodeOperations->attachEvidenceView(*view); });
     connectPages();
     connectNodeLists();
     restoreSplitters(*this);
@@ -138,10 +140,10 @@ void MainWindow::connectPages()
 {
     connect(m_actions->exportReport, &QAction::triggered, m_report, &ReportPage::exportHtml);
     connect(m_actions->copyMarkdown, &QAction::triggered, this, &MainWindow::copyAsMarkdown);
-    for (QAction *action : {m_actions->search, m_actions->nextFinding, m_actions->previousFinding}) {
+    for (QAction *action : {m_actions->nextFinding, m_actions->previousFinding}) {
         connect(action, &QAction::triggered, this, [this] { goTo(Page::Findings); });
     }
-    connect(m_actions->search, &QAction::triggered, m_findings, &FindingsPage::focusSearch);
+    connect(m_actions->search, &QAction::triggered, m_views, &DiagnosisViews::focusSearch);
     connect(m_actions->nextFinding, &QAction::triggered, m_findings, &FindingsPage::nextFinding);
     connect(m_actions->previousFinding, &QAction::triggered, m_findings, &FindingsPage::previousFinding);
     connect(m_collect, &CollectPage::connectRequested, this, [this] { goTo(Page::Connect); });

@@ -36,6 +36,7 @@ public:
     QWidget *watchBar() const { return m_bar; }
     /// Handles requests from these pages.
     void serve(FindingsPage &findings, FixesPage &fixes);
+    void attachEvidenceView(EvidenceView &view);
 
 public slots:
     void openTerminal(const QString &node);
@@ -47,7 +48,6 @@ signals:
     void fixPreviewRequested(const gordian::CauseVerdict &cause, const gordian::Fix &fix);
 
 private:
-    void attachEvidenceView(EvidenceView &view);
     QString nameOf(const QString &node) const;
     QString noTerminalReason(const Node &node) const;
     void showWatchOutcome(NodeWatch::Outcome outcome);

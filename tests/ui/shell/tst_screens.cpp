@@ -171,6 +171,10 @@ void TestScreens::brokenCluster()
         QVERIFY2(click(button), button);
         inspect(screen);
     }
+    QVERIFY(click("view-logs"));
+    QTest::keyClicks(waitFor("logSearch"), QStringLiteral("connection refused"));
+    inspect("logs-search");
+    QVERIFY(click("step-fix"));
     inspect("message", [&] { QVERIFY(click("view-terminal") && click("clusterButton")); });
     window().messages().hide();
     QVERIFY(click("previewFix") && waitFor("applyFix"));
