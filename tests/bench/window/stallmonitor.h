@@ -23,6 +23,8 @@ public:
         m_timer.start(Heartbeat);
     }
 
+    qint64 longest() const { return m_longest; } ///< milliseconds
+
     /// One-line summary since the last call.
     QString tell()
     {

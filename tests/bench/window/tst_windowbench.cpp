@@ -7,7 +7,10 @@
 #include "stallmonitor.h"
 
 #include "casefile/casestore.h"
+#include "evidence/evidenceview.h"
+#include "graph/graphview.h"
 #include "support/democluster.h"
+#include "timeline/timelineview.h"
 #include "transport/sshserver.h"
 #include "ui/shell/uiharness.h"
 
@@ -15,6 +18,7 @@
 #include <QApplication>
 #include <QFile>
 #include <QFileInfo>
+#include <QLineEdit>
 #include <QProcess>
 #include <QTest>
 
@@ -69,6 +73,10 @@ Case largeCase(const Case &demo)
                         + " of a log that says little\n";
                 }
                 artifact.output.prepend(before);
+                for (Section &section : artifact.sections) {
+                    (&section == artifact.sections.constData() ? section.length : section.offset) +=
+                        before.size();
+                }
             }
             large.artifacts.append(artifact);
         }
@@ -76,14 +84,116 @@ Case largeCase(const Case &demo)
     return large;
 }
 
-/// Time from the click until the window has repainted.
-qint64 answerTo(QWidget *clicked, QPoint where = {})
+/// Times inputs: until the window has handled them and repainted, and until the work they started is shown.
+class InputTimer {
+public:
+    explicit InputTimer(const UiHarness &harness) : m_harness(harness) { }
+
+    /// Null unless it is visible: a click on a hidden widget would measure nothing.
+    template <typename T = QWidget> T *find(const char *name = nullptr) const
+    {
+        auto widgets = m_harness.window->findChildren<T *>(QString::fromLatin1(name));
+        widgets.removeIf([](const T *widget) { return !widget->isVisible() || !widget->isEnabled(); });
+        return widgets.value(0);
+    }
+
+    void measure(const QString &name, const std::function<void()> &input)
+    {
+        constexpr qint64 kTargetMs = 100;
+        StallMonitor stalls;
+        QElapsedTimer clock;
+        clock.start();
+        input();
+        QCoreApplication::processEvents(); // layout
+        QCoreApplication::processEvents(); // painting
+        const qint64 responded = clock.elapsed();
+        QVERIFY(settle(*m_harness.investigation, *m_harness.window));
+        const auto *viewer = find<EvidenceView>();
+        QVERIFY(QTest::qWaitFor([viewer] { return !viewer || !viewer->isBusy(); }, NodeTimeout));
+        QCoreApplication::processEvents();
+        const qint64 done = clock.elapsed();
+        QTest::qWait(50); // allow one more heartbeat
+        if (std::max(responded, stalls.longest()) > kTargetMs) {
+            m_slow << name;
+        }
+        say(QStringLiteral("%1: responded after %2 ms, done after %3 ms; %4")
+                .arg(name)
+                .arg(responded)
+                .arg(done)
+                .arg(stalls.tell()));
+    }
+
+    void clickAt(const QString &name, QWidget *widget, QPoint where = {})
+    {
+        QVERIFY2(widget, qPrintable(name));
+        measure(name, [=] { QTest::mouseClick(widget, Qt::LeftButton, {}, where); });
+    }
+
+    void click(std::initializer_list<const char *> names)
+    {
+        for (const char *name : names) {
+            clickAt(QLatin1String(name), find(name));
+        }
+    }
+
+    /// `path` has one row per level of a tree.
+    void clickRow(const char *name, std::initializer_list<int> path)
+    {
+        auto *view = find<QAbstractItemView>(name);
+        QVERIFY2(view, name);
+        QModelIndex index;
+        for (const int row : path) {
+            index = view->model()->index(row, 0, index);
+            QVERIFY2(index.isValid(), name);
+            view->scrollTo(index);
+            clickAt(QLatin1String(name) + u' ' + index.data().toString(), view->viewport(),
+                    view->visualRect(index).center());
+        }
+    }
+
+    QStringList slowInputs() const { return m_slow; }
+
+private:
+    const UiHarness &m_harness;
+    QStringList m_slow;
+};
+
+void clickThroughGraph(InputTimer &timer)
 {
-    QElapsedTimer clock;
-    clock.start();
-    QTest::mouseClick(clicked, Qt::LeftButton, {}, where);
-    QCoreApplication::processEvents();
-    return clock.elapsed();
+    timer.click({"view-graph"});
+    auto *graph = timer.find<GraphView>();
+    QVERIFY(graph);
+    for (const QString &component : {QStringLiteral("etcd"), QStringLiteral("kubelet")}) {
+        timer.clickAt(QStringLiteral("card ") + component, graph,
+                      graph->screenBox(QStringLiteral("node-0/") + component).center().toPoint());
+        QVERIFY(graph->current().endsWith(component));
+    }
+    timer.click({"proofOpen", "evidenceClose"});
+}
+
+void clickThroughTimeline(InputTimer &timer)
+{
+    timer.click({"view-timeline", "timelineAll"});
+    const auto *chart = timer.find<TimelineView>();
+    QVERIFY(chart);
+    const int mark = chart->window()->findChild<TimelineModel *>()->lanes().first().events.last();
+    timer.clickAt(QStringLiteral("timeline mark"), chart->viewport(), chart->eventPosition(mark));
+    QCOMPARE(chart->current(), mark);
+    timer.click({"timelineOpen", "evidenceEarlier", "evidenceWholeLines"});
+}
+
+void clickThroughLogs(InputTimer &timer)
+{
+    timer.clickRow("logSources", {7, 0, 0});
+    auto *field = timer.find<QLineEdit>("logSearch");
+    QVERIFY(field);
+    // In no line, in a few, and in almost all of them.
+    for (const char *text : {"no such text", "connection refused", "e"}) {
+        timer.measure(QStringLiteral("search for ") + QLatin1String(text),
+                      [=] { field->setText(QLatin1String(text)); });
+    }
+    timer.clickRow("logMatches", {5000});
+    timer.measure(QStringLiteral("ending the search"), [=] { QTest::keyClick(field, Qt::Key_Escape); });
 }
 
 } // namespace
@@ -117,17 +227,16 @@ void WindowBench::firstPaint()
         clock.start();
         program.start(QStringLiteral(GORDIAN), QStringList());
         QByteArray said;
-        const bool painted = QTest::qWaitFor(
-            [&] {
-                said += program.readAll();
-                return said.contains("Flushing");
-            },
-            20000);
-        reportedInfo.append(painted ? QString::number(clock.elapsed()) : QStringLiteral("?"));
+        while (!said.contains("Flushing") && program.waitForReadyRead(20000)) {
+            said += program.readAll();
+        }
+        reportedInfo.append(QString::number(clock.elapsed()));
         program.kill();
         program.waitForFinished();
+        QVERIFY2(said.contains("Flushing"), said.right(500).constData());
     }
-    say(QStringLiteral("startup to first paint: %1 ms").arg(reportedInfo.join(QStringLiteral(", "))));
+    say(QStringLiteral("startup to first paint: %1 ms (target: 250)")
+            .arg(reportedInfo.join(QStringLiteral(", "))));
 }
 
 void WindowBench::tenNodesAtOnce()
@@ -175,7 +284,7 @@ void WindowBench::aLargeCase()
         bytes += artifact.output.size();
     }
     QVERIFY(CaseStore::create(file, large).has_value());
-    harness.window->resize(1366, 768);
+    harness.window->resize(1440, 900);
     harness.window->show();
     QVERIFY(QTest::qWaitForWindowExposed(harness.window.get()));
     QElapsedTimer clock;
@@ -193,28 +302,23 @@ void WindowBench::aLargeCase()
             .arg(shown)
             .arg(clock.restart())
             .arg(heart.tell()));
-    const auto click = [&](const QString &name, QWidget *widget, QPoint where = {}) {
-        const qint64 answered = answerTo(widget, where);
-        settle(*harness.investigation, *harness.window);
-        QTest::qWait(50);
-        say(QStringLiteral("a click on %1: responded after %2 ms (target: 100), all done after %3 ms; %4")
-                .arg(name)
-                .arg(answered)
-                .arg(clock.restart())
-                .arg(heart.tell()));
-    };
-    for (const char *name :
-         {"step-collect", "step-fix", "step-report", "step-connect", "step-diagnosis", "view-overview",
-          "view-timeline", "view-logs", "view-graph", "searchButton", "clusterButton"}) {
-        if (QWidget *popup = QApplication::activePopupWidget()) {
-            popup->close();
-        }
-        QVERIFY2(harness.find<QWidget>(name), name);
-        click(QLatin1String(name), harness.find<QWidget>(name));
+    InputTimer timer(harness);
+    for (int visit = 0; visit < 2; ++visit) { // the first one creates the page
+        timer.click({"step-collect", "step-fix", "step-report", "step-connect", "step-diagnosis",
+                     "view-overview", "view-timeline", "view-logs", "view-graph"});
     }
-    const auto *nodes = harness.find<QAbstractItemView>("clusterNodes");
-    click(QStringLiteral("a node"), nodes->viewport(),
-          nodes->visualRect(nodes->model()->index(7, 0)).center());
+    clickThroughGraph(timer);
+    clickThroughTimeline(timer);
+    clickThroughLogs(timer);
+    timer.click({"searchButton"});
+    QVERIFY(QApplication::activePopupWidget() && QApplication::activePopupWidget()->close());
+    timer.click({"clusterButton"});
+    timer.clickRow("clusterNodes", {7});
+    say(QStringLiteral("%1 inputs over the target of 100 ms: %2")
+            .arg(timer.slowInputs().size())
+            .arg(timer.slowInputs().join(QStringLiteral(", "))));
+    heart.tell();
+    clock.restart();
     QTest::keyClick(harness.window.get(), Qt::Key_C, Qt::ControlModifier | Qt::ShiftModifier);
     QTest::qWait(50);
     say(QStringLiteral("copying as Markdown: %1 ms; %2").arg(clock.restart()).arg(heart.tell()));
