@@ -9,12 +9,24 @@
 #include "shared/theme.h"
 
 #include <QPainter>
+#include <QTextLayout>
 
 namespace gordian::ui {
 
 namespace {
-constexpr int kTitleLines = 5;
+
+QString inTwoLines(const QString &text, const QFont &font, int width)
+{
+    QTextLayout layout(text, font);
+    layout.beginLayout();
+    QTextLine first = layout.createLine();
+    first.setLineWidth(width);
+    const int length = first.textLength();
+    layout.endLayout();
+    return text.left(length) + u'\n' + QFontMetrics(font).elidedText(text.mid(length), Qt::ElideRight, width);
 }
+
+} // namespace
 
 void CauseDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
                           const QModelIndex &index) const
@@ -22,42 +34,35 @@ void CauseDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option,
     painter->save();
     painter->setRenderHint(QPainter::Antialiasing);
     const QRectF box = QRectF(option.rect).adjusted(2, 2, -2, -2);
-    const QColor accent = option.palette.color(QPalette::Highlight);
     const bool selected = option.state.testFlag(QStyle::State_Selected);
     if (selected) {
         painter->setPen(Qt::NoPen);
-        painter->setBrush(
-            mix(option.palette.color(QPalette::Base), accent, isDark(option.palette) ? 0.3 : 0.13));
+        painter->setBrush(tokens().accentTint);
         painter->drawRoundedRect(box, 6, 6);
     }
     if (option.state.testFlag(QStyle::State_HasFocus)) {
-        painter->setPen(QPen(readable(accent, option.palette, kShapeContrast), 1.5));
+        painter->setPen(QPen(tokens().accent, 2));
         painter->setBrush(Qt::NoBrush);
         painter->drawRoundedRect(box, 6, 6);
     }
     const QRect area = option.rect.adjusted(kSpaceMd, kSpaceSm, -kSpaceMd, -kSpaceSm);
     painter->setFont(option.font);
     painter->setPen(option.palette.color(QPalette::Text));
-    painter->drawText(area, int(Qt::AlignTop | Qt::AlignLeft) | int(Qt::TextWordWrap),
-                      index.data().toString());
+    painter->drawText(area.adjusted(0, QFontMetrics(fontFor(FontRole::Small)).height() + kSpaceXs, 0, 0),
+                      Qt::AlignTop, inTwoLines(index.data().toString(), option.font, area.width()));
     painter->setFont(fontFor(FontRole::Small));
     painter->setPen(mutedText(option.palette));
-    painter->drawText(area, Qt::AlignBottom | Qt::AlignLeft,
+    painter->drawText(area, Qt::AlignTop,
                       painter->fontMetrics().elidedText(index.data(CauseListModel::SubtitleRole).toString(),
                                                         Qt::ElideRight, area.width()));
     painter->restore();
 }
 
-QSize CauseDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelIndex &index) const
+QSize CauseDelegate::sizeHint(const QStyleOptionViewItem &option, const QModelIndex &) const
 {
-    const QFontMetrics metrics(option.font);
-    const int width = std::max(120, option.rect.width() - 2 * kSpaceMd);
-    const QRect title = metrics.boundingRect(QRect(0, 0, width, metrics.height() * kTitleLines),
-                                             int(Qt::AlignTop | Qt::AlignLeft) | int(Qt::TextWordWrap),
-                                             index.data().toString());
-    const int small = QFontMetrics(fontFor(FontRole::Small)).height();
-    return QSize(width,
-                 std::min(title.height(), metrics.height() * kTitleLines) + small + kSpaceXs + 2 * kSpaceSm);
+    return {0,
+            2 * QFontMetrics(option.font).lineSpacing() + QFontMetrics(fontFor(FontRole::Small)).height()
+                + kSpaceXs + 2 * kSpaceSm};
 }
 
 } // namespace gordian::ui

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// Paints a CauseListModel cause: its title in up to two lines, confidence and location below. Owned by its
+// Paints a CauseListModel cause: its title in up to two lines, confidence and location above. Owned by its
 // view; GUI thread.
 
 #include <QStyledItemDelegate>

@@ -6,6 +6,7 @@
 #include "fixes/fixrunpreview.h"
 #include "shared/labels.h"
 #include "shared/metrics.h"
+#include "shared/pill.h"
 
 #include <QPushButton>
 #include <QVBoxLayout>
@@ -17,8 +18,11 @@ FixCard::FixCard(const Fix &fix, const QString &unavailableReason, const Phrases
 {
     makeCard(this);
     setObjectName(QStringLiteral("fixCard"));
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(kSpaceLg, kSpaceMd, kSpaceLg, kSpaceMd);
+    auto *row = new QHBoxLayout(this);
+    row->setContentsMargins(kSpaceLg, kSpaceMd, kSpaceLg, kSpaceMd);
+    row->setSpacing(kSpaceLg);
+    auto *column = new QVBoxLayout;
+    row->addLayout(column, 1);
     column->setSpacing(kSpaceXs);
     const auto add = [&](FontRole role, const QString &text, bool muted) {
         auto *label = new TextLabel(role, this);
@@ -28,18 +32,19 @@ FixCard::FixCard(const Fix &fix, const QString &unavailableReason, const Phrases
         column->addWidget(label);
     };
     const QString title = safeText(fix.title.in(phrases.language()));
-    add(FontRole::Small, tr("Automated fix"), true);
+    auto *pill = new Pill(this);
+    pill->setContent(PillTone::Accent, tr("Automated fix"), QStringLiteral("fix"));
+    column->addWidget(pill);
     add(FontRole::Title, title, false);
     add(FontRole::Body, safeText(fix.effect.in(phrases.language())), false);
-    add(FontRole::Body, fixFacts(fix, phrases), true);
+    add(FontRole::Small, fixFacts(fix, phrases).replace(u'\n', QStringLiteral(" · ")), true);
     add(FontRole::Body, unavailableReason, false);
     auto *preview = new QPushButton(tr("&Preview…"), this);
     preview->setObjectName(QStringLiteral("previewFix"));
     preview->setAccessibleName(tr("Preview: %1").arg(title));
     preview->setEnabled(unavailableReason.isEmpty());
     makePrimary(preview);
-    column->addSpacing(kSpaceXs);
-    column->addWidget(preview, 0, Qt::AlignLeft);
+    row->addWidget(preview, 0, Qt::AlignTop);
     connect(preview, &QPushButton::clicked, this, &FixCard::previewRequested);
     setAccessibleName(tr("Automated fix: %1").arg(title));
 }

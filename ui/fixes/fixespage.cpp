@@ -6,9 +6,9 @@
 #include "fixes/causedelegate.h"
 #include "fixes/causelistmodel.h"
 #include "fixes/fixcard.h"
+#include "fixes/fixlayout.h"
 #include "fixes/fixrunpanel.h"
 #include "fixes/fixrunpresenter.h"
-#include "fixes/fixrunsidebar.h"
 #include "fixes/planmarkdown.h"
 #include "fixes/stepcard.h"
 #include "fixes/stepssidebar.h"
@@ -18,6 +18,8 @@
 #include "shared/labels.h"
 #include "shared/language.h"
 #include "shared/metrics.h"
+#include "shared/panel.h"
+#include "shared/pill.h"
 #include "shared/summary.h"
 
 #include <QClipboard>
@@ -29,7 +31,6 @@
 #include <QMenu>
 #include <QPushButton>
 #include <QScrollArea>
-#include <QSplitter>
 #include <QStackedWidget>
 #include <QVBoxLayout>
 
@@ -44,15 +45,13 @@ FixesPage::FixesPage(Investigation &investigation, FixRunner &fixRunner, Languag
       m_presenter(new FixRunPresenter(fixRunner, investigation, language, this)),
       m_model(new CauseListModel(this)),
       m_unfinished(new UnfinishedBar(*m_presenter, this)),
-      m_middle(new QStackedWidget(this)),
       m_fixRun(new FixRunPanel(*m_presenter, this)),
-      m_right(new QStackedWidget(this)),
       m_stack(new QStackedWidget(this)),
       m_empty(new EmptyState(QStringLiteral("fix"), this)),
       m_emptyAction(m_empty->addButton()),
-      m_listTitle(new TextLabel(FontRole::Title, this)),
+      m_causes(new Panel(this)),
       m_list(new QListView(this)),
-      m_splitter(new QSplitter(Qt::Horizontal, this)),
+      m_confidence(new Pill(this)),
       m_title(new TextLabel(FontRole::Display, this)),
       m_why(new TextLabel(FontRole::Body, this)),
       m_copy(new QPushButton(this)),
@@ -75,33 +74,29 @@ void FixesPage::buildUi()
     m_list->setFrameShape(QFrame::NoFrame);
     m_list->setResizeMode(QListView::Adjust);
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    auto *left = new QFrame(this);
-    makeCard(left);
-    left->setMinimumWidth(150);
-    auto *column = new QVBoxLayout(left);
-    column->setContentsMargins(kSpaceSm, kSpaceMd, kSpaceSm, kSpaceSm);
-    m_listTitle->setContentsMargins(kSpaceXs, 0, 0, 0);
-    column->addWidget(m_listTitle);
-    column->addWidget(m_list, 1);
-    m_splitter->setObjectName(QStringLiteral("fixesSplitter"));
-    m_splitter->setHandleWidth(kSpaceLg);
-    m_splitter->addWidget(left);
-    m_middle->addWidget(buildPlan());
-    m_middle->addWidget(m_fixRun);
-    m_splitter->addWidget(m_middle);
-    m_right->addWidget(m_sidebar);
-    m_right->addWidget(new FixRunSidebar(*m_presenter, m_right));
-    m_right->setMinimumWidth(214);
-    m_splitter->addWidget(m_right);
-    m_splitter->setCollapsible(1, false);
-    m_splitter->setStretchFactor(1, 1);
-    m_splitter->setSizes({240, 560, 260});
+    m_list->setUniformItemSizes(true);
+    m_causes->body()->setContentsMargins(kSpaceXs, kSpaceXs, kSpaceXs, kSpaceXs);
+    m_causes->body()->addWidget(m_list);
+
+    auto *notes = new Panel(this);
+    m_notes = makeScrollArea(m_sidebar, notes);
+    m_notes->setObjectName(QStringLiteral("fixNotes"));
+    notes->body()->addWidget(m_notes);
+    auto *side = new QVBoxLayout;
+    for (Panel *panel : {m_causes, notes}) {
+        panel->setFixedWidth(kFixSidebarWidth);
+        side->addWidget(panel, 1);
+    }
+
     auto *work = new QWidget(m_stack);
-    auto *page = new QVBoxLayout(work);
-    page->setContentsMargins(kSpaceXl, kSpaceLg, kSpaceXl, kSpaceLg);
-    page->addWidget(m_splitter);
+    auto *page = new QHBoxLayout(work);
+    page->setContentsMargins({});
+    page->setSpacing(kSpaceSm);
+    page->addWidget(buildPlan(), 1);
+    page->addLayout(side);
     m_stack->addWidget(m_empty);
     m_stack->addWidget(work);
+    m_stack->addWidget(m_fixRun);
     auto *outer = new QVBoxLayout(this);
     outer->setContentsMargins(0, 0, 0, 0);
     outer->setSpacing(0);
@@ -113,7 +108,6 @@ QWidget *FixesPage::buildPlan()
     m_why->setMuted(true);
     for (TextLabel *label : {m_title, m_why}) {
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
-        label->setMaximumWidth(kTextColumn);
     }
     m_copy->setObjectName(QStringLiteral("copyPlan"));
     m_guess->setObjectName(QStringLiteral("fixGuess"));
@@ -123,11 +117,12 @@ QWidget *FixesPage::buildPlan()
     m_steps = new QWidget(this);
     m_stepRows = new QVBoxLayout(m_steps);
     m_stepRows->setContentsMargins(0, 0, 0, 0);
-    m_stepRows->setSpacing(kSpaceSm);
+    m_stepRows->setSpacing(0);
     auto *content = new QWidget;
     auto *column = new QVBoxLayout(content);
-    column->setContentsMargins(0, 0, kSpaceSm, 0);
+    column->setContentsMargins(kSpaceXl, kSpaceLg, kSpaceXl, kSpaceLg);
     column->setSpacing(kSpaceSm);
+    column->addWidget(m_confidence);
     column->addWidget(m_guess);
     column->addWidget(m_title);
     column->addWidget(m_why);
@@ -135,17 +130,12 @@ QWidget *FixesPage::buildPlan()
     column->addWidget(m_nodes, 0, Qt::AlignLeft);
     column->addWidget(m_steps);
     column->addWidget(m_copy, 0, Qt::AlignLeft);
-    column->addStretch();
-    auto *scroll = new QScrollArea(this);
-    scroll->setWidgetResizable(true);
-    scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    scroll->setFrameShape(QFrame::NoFrame);
-    scroll->setWidget(content);
-    scroll->viewport()->setAutoFillBackground(false);
-    content->setAutoFillBackground(false);
-    scroll->setMinimumWidth(356);
-    scroll->setAccessibleName(tr("Steps"));
-    return scroll;
+    column->addStretch(1);
+    auto *panel = new Panel(this);
+    m_plan = makeScrollArea(content, panel);
+    m_plan->setObjectName(QStringLiteral("fixSteps"));
+    panel->body()->addWidget(m_plan);
+    return panel;
 }
 
 void FixesPage::connectSignals()
@@ -185,6 +175,7 @@ void FixesPage::connectFixRun()
     connect(m_presenter, &FixRunPresenter::applied, this, &FixesPage::watchRequested);
     connect(m_presenter, &FixRunPresenter::rediagnoseRequested, this, &FixesPage::rediagnoseRequested);
     connect(m_fixRun, &FixRunPanel::connectRequested, this, &FixesPage::connectRequested);
+    connect(m_fixRun, &FixRunPanel::reportRequested, this, &FixesPage::reportRequested);
     connect(m_fixRun, &FixRunPanel::graphRequested, this, &FixesPage::showEvidenceRequested);
 }
 
@@ -197,10 +188,8 @@ QWidget *FixesPage::unfinishedBar() const
 void FixesPage::showFixRun()
 {
     const bool isShown = m_presenter->phase() != FixRunPresenter::Phase::None;
-    m_middle->setCurrentIndex(isShown ? 1 : 0);
-    m_right->setCurrentIndex(isShown ? 1 : 0);
-    m_splitter->widget(0)->setVisible(!isShown);
-    m_stack->setCurrentIndex(m_model->rowCount() == 0 && !isShown ? 0 : 1);
+    m_causes->setVisible(m_model->rowCount() > 1);
+    m_stack->setCurrentIndex(isShown ? 2 : m_model->rowCount() > 0 ? 1 : 0);
 }
 
 void FixesPage::preview(const QString &fix)
@@ -277,8 +266,8 @@ void FixesPage::refreshEmptyState()
     } else {
         m_empty->setTexts(
             tr("No root cause found"),
-            tr("See Findings for what was checked, what was ruled out and what to check next."));
-        m_emptyAction->setText(tr("Show f&indings"));
+            tr("See Diagnosis for what was checked, what was ruled out and what to check next."));
+        m_emptyAction->setText(tr("Show d&iagnosis"));
     }
     m_emptyAction->setAccessibleName(QString(m_emptyAction->text()).remove(QLatin1Char('&')));
 }
@@ -292,6 +281,13 @@ void FixesPage::showSelected()
     const QString language = m_language.code();
     const CauseItem &offer = m_offers.at(m_list->currentIndex().row());
     m_guess->setVisible(offer.isGuess());
+    const bool isRootCause = offer.confidence == Confidence::Confirmed && !cause->isOtherIssue;
+    m_confidence->setContent(isRootCause ? PillTone::RootCause : PillTone::Neutral,
+                             isRootCause               ? tr("Root cause")
+                                 : cause->isOtherIssue ? tr("Other issue")
+                                                       : m_language.phrases().confidence(offer.confidence),
+                             isRootCause ? QStringLiteral("target") : QString());
+    m_confidence->setVisible(!offer.id.isEmpty() && !offer.isGuess());
     m_nodes->clear();
     for (const CauseVerdict &each : offer.verdicts) {
         m_nodes->addItem(tr("On %1").arg(safeText(nodeName(m_investigation.currentCase(), each.node))),
@@ -308,13 +304,7 @@ void FixesPage::showSelected()
 
 void FixesPage::showSteps(const CauseVerdict &cause)
 {
-    while (QLayoutItem *item = m_stepRows->takeAt(0)) {
-        if (item->widget()) {
-            item->widget()->hide();
-            item->widget()->deleteLater();
-        }
-        delete item;
-    }
+    removeRows(*m_stepRows);
     showFixes(cause);
     int number = 0;
     for (const FixStep &step : cause.steps) {
@@ -322,7 +312,7 @@ void FixesPage::showSteps(const CauseVerdict &cause)
     }
     if (cause.steps.isEmpty()) {
         auto *none = new TextLabel(FontRole::Body, m_steps);
-        none->setText(tr("No fix steps for this cause yet. See Findings for evidence and references."));
+        none->setText(tr("No fix steps for this cause yet. See Diagnosis for evidence and references."));
         m_stepRows->addWidget(none);
     }
     m_copy->setVisible(!cause.steps.isEmpty());
@@ -336,9 +326,11 @@ void FixesPage::showFixes(const CauseVerdict &cause)
                                  m_language.phrases(), m_steps);
         connect(card, &FixCard::previewRequested, this, [this, id = fix.id] { preview(id); });
         m_stepRows->addWidget(card);
+        m_stepRows->addSpacing(kSpaceSm);
     }
     if (!cause.fixes.isEmpty() && !cause.steps.isEmpty()) {
-        auto *byHand = new TextLabel(FontRole::Strong, m_steps);
+        auto *byHand = new TextLabel(FontRole::Title, m_steps);
+        byHand->setContentsMargins(0, kSpaceMd, 0, kSpaceSm);
         byHand->setText(tr("Or fix it manually, step by step"));
         m_stepRows->addWidget(byHand);
     }
@@ -353,7 +345,9 @@ void FixesPage::copyAsMarkdown() const
 
 void FixesPage::retranslate()
 {
-    m_listTitle->setText(tr("Causes"));
+    m_causes->setTitle(tr("Causes"));
+    m_plan->setAccessibleName(tr("Steps"));
+    m_notes->setAccessibleName(tr("Risks"));
     m_list->setAccessibleName(tr("Causes"));
     m_unfinished->refresh();
     m_sidebar->setCause({}, m_language.code()); // it needs its labels even without a cause

@@ -15,7 +15,7 @@ class QComboBox;
 class QListView;
 class QMenu;
 class QPushButton;
-class QSplitter;
+class QScrollArea;
 class QStackedWidget;
 class QVBoxLayout;
 
@@ -30,6 +30,8 @@ class EmptyState;
 class Language;
 class FixRunPanel;
 class FixRunPresenter;
+class Panel;
+class Pill;
 class StepsSidebar;
 class TextLabel;
 class UnfinishedBar;
@@ -54,6 +56,7 @@ public slots:
 
 signals:
     void connectRequested();
+    void reportRequested();
     void collectAgainRequested();
     void showEvidenceRequested(const QString &node);
     /// An unfinished fix is resumed, or a fix requested elsewhere is previewed.
@@ -88,16 +91,16 @@ private:
     FixRunPresenter *m_presenter;
     CauseListModel *m_model;
     UnfinishedBar *m_unfinished;
-    QStackedWidget *m_middle; ///< the steps, or the current fix
     FixRunPanel *m_fixRun;
-    QStackedWidget *m_right; ///< beside the steps or the fix
     QStackedWidget *m_stack;
     EmptyState *m_empty;
     QPushButton *m_emptyAction;
-    TextLabel *m_listTitle;
+    Panel *m_causes;
     QListView *m_list;
     bool m_isUserSelected = false; ///< by the user: kept despite new findings
-    QSplitter *m_splitter;
+    QScrollArea *m_plan = nullptr;
+    QScrollArea *m_notes = nullptr;
+    Pill *m_confidence;
     TextLabel *m_title;
     TextLabel *m_why;
     QWidget *m_steps = nullptr;

@@ -5,7 +5,6 @@
 
 #include "fixes/diffview.h"
 #include "shared/flowtext.h"
-#include "shared/healthbadge.h"
 #include "shared/labels.h"
 #include "shared/metrics.h"
 
@@ -17,23 +16,7 @@ namespace gordian::ui {
 
 namespace {
 
-constexpr int kCardBadgeSize = 12;
 constexpr int kMaxCollapsedLines = 6; ///< per command: a long one would push the next steps out of view
-
-Health healthOf(ActionState state)
-{
-    switch (state) {
-    case ActionState::Done:
-    case ActionState::Skipped:
-        return Health::Healthy;
-    case ActionState::Failed:
-        return Health::Failed;
-    case ActionState::NotRestored:
-        return Health::Degraded;
-    default:
-        return Health::Unknown;
-    }
-}
 
 /// The first lines; hiding just one line would not save any space.
 QString folded(const QString &text)
@@ -85,17 +68,12 @@ QWidget *makeChangeBox(const QString &change, bool isDiff, QWidget *parent)
 }
 
 FixRunCard::FixRunCard(int number, const FixRunAction &action, QWidget *parent)
-    : QFrame(parent),
+    : StepRow(number, parent),
       m_name(tr("Step %1: %2").arg(number).arg(action.text)),
-      m_badge(new HealthBadge(kCardBadgeSize, this)),
       m_state(new TextLabel(FontRole::Small, this))
 {
-    makeCard(this);
-    auto *count = new TextLabel(FontRole::Title, this);
-    count->setText(QString::number(number));
-    count->setMuted(true);
-    count->setFixedWidth(kSpaceXl);
-    auto *what = new FlowText(FontRole::Body, this);
+    auto *what = new FlowText(action.isDone ? FontRole::Body : FontRole::Medium, this);
+    what->setFocusPolicy(Qt::ClickFocus);
     what->setPlainText(action.text);
     m_state->setMuted(true);
     m_state->setWordWrap(false);
@@ -103,22 +81,13 @@ FixRunCard::FixRunCard(int number, const FixRunAction &action, QWidget *parent)
     auto *top = new QHBoxLayout;
     top->setSpacing(kSpaceXs);
     top->addWidget(what, 1);
-    top->addWidget(m_badge, 0, Qt::AlignTop);
     top->addWidget(m_state, 0, Qt::AlignTop);
-    auto *column = new QVBoxLayout;
-    column->setSpacing(kSpaceSm);
+    QVBoxLayout *column = body();
     column->addLayout(top);
     if (!action.change.isEmpty()) {
         column->addWidget(makeChangeBox(action.change, action.isDiff, this));
     }
     addNotes(*column, action);
-    auto *row = new QHBoxLayout(this);
-    // No-op actions must not push the pending ones out of view.
-    const int rim = action.isDone ? kSpaceSm : kSpaceMd;
-    row->setContentsMargins(kSpaceLg, rim, kSpaceLg, rim);
-    row->setSpacing(kSpaceSm);
-    row->addWidget(count, 0, Qt::AlignTop);
-    row->addLayout(column, 1);
     setState(ActionState::Waiting, {});
 }
 
@@ -135,10 +104,10 @@ void FixRunCard::addNotes(QVBoxLayout &column, const FixRunAction &action)
         column.addWidget(note);
     };
     if (action.isIrreversible) {
-        add(QStringLiteral("▲ ") + tr("This cannot be rolled back."), true);
+        add(tr("This cannot be rolled back."), true);
     }
     if (!action.risk.isEmpty()) {
-        add(QStringLiteral("▲ ") + tr("Risk: %1").arg(action.risk), true);
+        add(tr("Risk: %1").arg(action.risk), true);
     }
     if (!action.kept.isEmpty()) {
         add(tr("Backup: %1").arg(action.kept.join(QStringLiteral(", "))), false);
@@ -151,17 +120,11 @@ void FixRunCard::addNotes(QVBoxLayout &column, const FixRunAction &action)
 
 void FixRunCard::setState(ActionState state, const QString &word)
 {
-    m_badge->setHealth(healthOf(state));
+    setMarker(state);
     m_state->setText(word);
-    m_badge->setVisible(!word.isEmpty() && state != ActionState::Running);
     m_state->setMuted(state != ActionState::Running);
     m_state->setVisible(!word.isEmpty());
     setAccessibleName(word.isEmpty() ? m_name : m_name + QStringLiteral(", ") + word);
-}
-
-QString FixRunCard::stateLabel() const
-{
-    return m_state->text();
 }
 
 } // namespace gordian::ui

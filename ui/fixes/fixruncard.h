@@ -7,17 +7,13 @@
 
 #include "core/fixrun.h"
 #include "fixes/fixrunpreview.h"
-
-#include <QFrame>
-
-class QVBoxLayout;
+#include "fixes/steprow.h"
 
 namespace gordian::ui {
 
-class HealthBadge;
 class TextLabel;
 
-class FixRunCard : public QFrame {
+class FixRunCard : public StepRow {
     Q_OBJECT
 
 public:
@@ -25,13 +21,11 @@ public:
 
     /// `word` is empty before anything is done.
     void setState(ActionState state, const QString &word);
-    QString stateLabel() const;
 
 private:
     void addNotes(QVBoxLayout &column, const FixRunAction &action);
 
     QString m_name;
-    HealthBadge *m_badge;
     TextLabel *m_state;
 };
 

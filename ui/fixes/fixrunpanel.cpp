@@ -3,15 +3,17 @@
 
 #include "fixes/fixrunpanel.h"
 
+#include "fixes/fixlayout.h"
 #include "fixes/fixruncard.h"
-#include "fixes/fixrunpresenter.h"
+#include "fixes/fixrunsidebar.h"
+#include "fixes/transcriptpanel.h"
 #include "shared/healthbadge.h"
 #include "shared/labels.h"
 #include "shared/metrics.h"
+#include "shared/pill.h"
 
 #include <QEvent>
 #include <QHBoxLayout>
-#include <QPlainTextEdit>
 #include <QProgressBar>
 #include <QPushButton>
 #include <QScrollArea>
@@ -22,18 +24,21 @@ namespace gordian::ui {
 
 namespace {
 constexpr int kBadgeSize = 16;
-constexpr int kBusyHeight = 6;
-constexpr int kLogHeight = 120;
+constexpr QSize kBusySize(120, 6);
 } // namespace
 
 FixRunPanel::FixRunPanel(FixRunPresenter &presenter, QWidget *parent)
     : QWidget(parent),
       m_presenter(presenter),
+      m_title(new TextLabel(FontRole::Display, this)),
+      m_effect(new TextLabel(FontRole::Body, this)),
+      m_progress(new Pill(this)),
       m_badge(new HealthBadge(kBadgeSize, this)),
-      m_headline(new TextLabel(FontRole::Title, this)),
+      m_headline(new TextLabel(FontRole::Strong, this)),
       m_detail(new TextLabel(FontRole::Body, this)),
       m_busy(new QProgressBar(this)),
-      m_log(new QPlainTextEdit(this)),
+      m_steps(new Panel(this)),
+      m_transcript(new TranscriptPanel(presenter.log(), this)),
       m_apply(new QPushButton(this)),
       m_resume(new QPushButton(this)),
       m_rerun(new QPushButton(this)),
@@ -42,6 +47,8 @@ FixRunPanel::FixRunPanel(FixRunPresenter &presenter, QWidget *parent)
       m_stop(new QPushButton(this)),
       m_ask(new QPushButton(this)),
       m_graph(new QPushButton(this)),
+      m_report(new QPushButton(this)),
+      m_confirm(new QPushButton(this)),
       m_close(new QPushButton(this))
 {
     buildUi();
@@ -53,34 +60,46 @@ void FixRunPanel::buildUi()
 {
     m_sheet = new QWidget;
     m_rows = new QVBoxLayout(m_sheet);
-    m_rows->setContentsMargins(0, 0, kSpaceSm, 0);
-    m_rows->setSpacing(kSpaceSm);
-    m_scroll = new QScrollArea(this);
-    m_scroll->setWidgetResizable(true);
-    m_scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    m_scroll->setFrameShape(QFrame::NoFrame);
+    m_rows->setContentsMargins(kSpaceSm, kSpaceSm, kSpaceSm, kSpaceSm);
+    m_rows->setSpacing(0);
+    m_scroll = makeScrollArea(m_sheet, m_steps);
     m_scroll->setObjectName(QStringLiteral("fixRunSteps"));
-    m_scroll->setWidget(m_sheet);
-    m_scroll->viewport()->setAutoFillBackground(false);
-    m_sheet->setAutoFillBackground(false);
-    m_log->setReadOnly(true);
-    m_log->setTabChangesFocus(true);
-    m_log->setObjectName(QStringLiteral("fixRunLog"));
-    m_log->setFixedHeight(kLogHeight);
-    useFont(m_log, FontRole::Mono);
+    m_scroll->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+    m_steps->body()->addWidget(m_scroll);
+    m_steps->addTool(m_busy);
+    m_steps->addTool(m_progress);
+    m_split = new QHBoxLayout;
+    m_split->addWidget(m_steps, 4);
+    m_split->addWidget(m_transcript, 3);
+
+    auto *side = new Panel(this);
+    side->setFixedWidth(kFixSidebarWidth);
+    m_details = makeScrollArea(new FixRunSidebar(m_presenter), side);
+    m_details->setObjectName(QStringLiteral("fixRunDetails"));
+    side->body()->addWidget(m_details);
+    auto *middle = new QHBoxLayout;
+    middle->addLayout(m_split, 1);
+    middle->addWidget(side);
+
     auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
+    column->setContentsMargins({});
     column->setSpacing(kSpaceSm);
     column->addWidget(buildHeader());
-    column->addWidget(m_scroll, 1);
-    column->addWidget(m_log);
+    column->addLayout(middle, 1);
     column->addWidget(buildButtons());
-    setMinimumWidth(356);
+}
+
+void FixRunPanel::resizeEvent(QResizeEvent *event)
+{
+    QWidget::resizeEvent(event);
+    m_split->setDirection(window()->width() < kCompactWidth ? QBoxLayout::TopToBottom
+                                                            : QBoxLayout::LeftToRight);
 }
 
 QWidget *FixRunPanel::buildHeader()
 {
-    auto *head = new QWidget(this);
+    auto *head = new Panel(this);
+    m_effect->setMuted(true);
     m_headline->setObjectName(QStringLiteral("fixRunHeadline"));
     m_detail->setObjectName(QStringLiteral("fixRunDetail"));
     for (TextLabel *label : {m_headline, m_detail}) {
@@ -88,41 +107,52 @@ QWidget *FixRunPanel::buildHeader()
     }
     m_busy->setRange(0, 0);
     m_busy->setTextVisible(false);
-    m_busy->setFixedHeight(kBusyHeight);
+    m_busy->setFixedSize(kBusySize);
     auto *line = new QHBoxLayout;
     line->setSpacing(kSpaceSm);
     line->addWidget(m_badge, 0, Qt::AlignTop);
     line->addWidget(m_headline, 1);
-    auto *column = new QVBoxLayout(head);
-    column->setContentsMargins(0, 0, kSpaceSm, 0);
-    column->setSpacing(kSpaceXs);
+    QVBoxLayout *column = head->body();
+    column->setContentsMargins(kSpaceXl, kSpaceLg, kSpaceXl, kSpaceLg);
+    column->setSpacing(kSpaceSm);
+    column->addWidget(m_title);
+    column->addWidget(m_effect);
     column->addLayout(line);
     column->addWidget(m_detail);
     m_takeOver->setObjectName(QStringLiteral("takeOverFix"));
     column->addWidget(m_takeOver, 0, Qt::AlignLeft); // in the button row it would raise the minimum width
-    column->addWidget(m_busy);
     return head;
 }
 
 QWidget *FixRunPanel::buildButtons()
 {
-    auto *bar = new QWidget(this);
-    makePrimary(m_apply);
-    makePrimary(m_resume);
-    makePrimary(m_rerun);
-    makePrimary(m_graph);
-    makeFlat(m_close);
-    auto *row = new QHBoxLayout(bar);
-    row->setContentsMargins(0, 0, kSpaceSm, 0);
+    auto *bar = new Panel(this);
+    for (QPushButton *button : {m_apply, m_resume, m_rerun, m_report, m_confirm, m_ask}) {
+        makePrimary(button);
+    }
+    useIcon(m_rollback, QStringLiteral("rollback"));
+    useIcon(m_stop, QStringLiteral("pause"));
+    auto *row = new QHBoxLayout;
+    bar->body()->addLayout(row);
+    row->setContentsMargins(kSpaceMd, kSpaceSm, kSpaceMd, kSpaceSm);
     row->setSpacing(kSpaceSm);
-    for (const auto &[button, name] :
-         {std::pair{m_apply, "applyFix"}, std::pair{m_resume, "resumeFix"}, std::pair{m_rerun, "lookAgain"},
-          std::pair{m_graph, "showGraph"}, std::pair{m_rollback, "rollBackFix"}, std::pair{m_stop, "stopFix"},
-          std::pair{m_ask, "answerFix"}, std::pair{m_close, "closeFix"}}) {
+    QWidget *previous = m_details;
+    for (const auto &[button, name] : {std::pair{m_rollback, "rollBackFix"},
+                                       {m_stop, "stopFix"},
+                                       {m_close, "closeFix"},
+                                       {m_graph, "showGraph"},
+                                       {m_report, "showReport"},
+                                       {m_rerun, "lookAgain"},
+                                       {m_ask, "answerFix"},
+                                       {m_resume, "resumeFix"},
+                                       {m_apply, "applyFix"},
+                                       {m_confirm, "confirmRollback"}}) {
         button->setObjectName(QLatin1String(name));
         row->addWidget(button);
+        setTabOrder(std::exchange(previous, button), button);
     }
-    row->addStretch();
+    // Roll back and its confirmation are at opposite ends, so that a double click cannot hit both.
+    row->insertStretch(row->indexOf(m_close));
     return bar;
 }
 
@@ -134,12 +164,14 @@ void FixRunPanel::connectSignals()
         showProgress();
         follow(action);
     });
-    connect(&m_presenter, &FixRunPresenter::logAppended, this, &FixRunPanel::addToLog);
     connect(m_apply, &QPushButton::clicked, &m_presenter, &FixRunPresenter::apply);
-    connect(m_resume, &QPushButton::clicked, &m_presenter, &FixRunPresenter::proceed);
+    connect(m_resume, &QPushButton::clicked, this, [this] { m_presenter.resume(m_presenter.plan().id); });
     connect(m_rerun, &QPushButton::clicked, &m_presenter, &FixRunPresenter::diagnoseAgain);
     connect(m_takeOver, &QPushButton::clicked, &m_presenter, &FixRunPresenter::takeOver);
-    connect(m_rollback, &QPushButton::clicked, &m_presenter, &FixRunPresenter::undo);
+    connect(m_rollback, &QPushButton::clicked, this,
+            [this] { m_presenter.previewRollback(m_presenter.plan().id); });
+    connect(m_confirm, &QPushButton::clicked, &m_presenter, &FixRunPresenter::confirmRollback);
+    connect(m_report, &QPushButton::clicked, this, &FixRunPanel::reportRequested);
     connect(m_stop, &QPushButton::clicked, &m_presenter, &FixRunPresenter::stop);
     connect(m_close, &QPushButton::clicked, &m_presenter, &FixRunPresenter::close);
     connect(m_ask, &QPushButton::clicked, this, &FixRunPanel::connectRequested);
@@ -149,7 +181,6 @@ void FixRunPanel::connectSignals()
 
 void FixRunPanel::refresh()
 {
-    const FixRunPresenter::Choices choices = m_presenter.choices();
     const auto phase = m_presenter.phase();
     m_badge->setHealth(m_presenter.words().tone());
     m_badge->setVisible(m_presenter.words().tone() != Health::Unknown);
@@ -158,14 +189,27 @@ void FixRunPanel::refresh()
     m_detail->setText(m_presenter.words().detail());
     m_detail->setVisible(!m_presenter.words().detail().isEmpty());
     showProgress();
-    if (m_shown != m_presenter.plan().id || phase == FixRunPresenter::Phase::Inspecting) {
+    if (m_shown != m_presenter.plan().id || m_shownActions != m_presenter.sheet().actions
+        || phase == FixRunPresenter::Phase::Inspecting) {
         rebuild();
     }
     showStates();
-    if (m_presenter.log().isEmpty()) {
-        m_log->clear();
+    const bool hasTranscript = phase != FixRunPresenter::Phase::RollbackPreview
+        && (phase == FixRunPresenter::Phase::Working || !m_presenter.log().text().isEmpty());
+    m_transcript->setVisible(hasTranscript);
+    m_effect->setVisible(!hasTranscript && !m_effect->text().isEmpty());
+    // The focus of a hidden button would pass to the next one, and a repeated key would press that.
+    if (std::exchange(m_shownPhase, phase) != phase && isAncestorOf(window()->focusWidget())) {
+        m_scroll->setFocus();
     }
-    m_log->setVisible(!m_presenter.log().isEmpty());
+    showButtons();
+}
+
+void FixRunPanel::showButtons()
+{
+    const FixRunPresenter::Choices choices = m_presenter.choices();
+    const auto phase = m_presenter.phase();
+    m_confirm->setVisible(choices.testFlag(FixRunPresenter::ConfirmRollback));
     m_apply->setVisible(choices.testFlag(FixRunPresenter::Apply));
     m_resume->setVisible(choices.testFlag(FixRunPresenter::Proceed));
     m_rerun->setVisible(choices.testFlag(FixRunPresenter::Recheck));
@@ -175,6 +219,7 @@ void FixRunPanel::refresh()
     m_ask->setVisible(m_presenter.isQueried());
     m_graph->setVisible(phase == FixRunPresenter::Phase::Ended && !m_rerun->isVisibleTo(this)
                         && m_presenter.words().tone() == Health::Healthy);
+    m_report->setVisible(m_graph->isVisibleTo(this));
     const bool mayCancel = choices.testFlag(FixRunPresenter::Cancel);
     m_close->setVisible(mayCancel || choices.testFlag(FixRunPresenter::Close));
     m_close->setText(mayCancel ? tr("&Cancel") : tr("C&lose"));
@@ -187,6 +232,11 @@ void FixRunPanel::showProgress()
     m_busy->setVisible(m_presenter.isBusy());
     m_busy->setRange(0, progress.wanted);
     m_busy->setValue(progress.done);
+    const bool isVerifying = m_presenter.verificationState() == ActionState::Running;
+    m_progress->setContent(PillTone::Accent,
+                           isVerifying ? tr("Verification")
+                                       : tr("%1 of %2 done").arg(progress.done).arg(progress.wanted));
+    m_progress->setVisible(progress.wanted > 0);
 }
 
 /// Scrolls to the running step.
@@ -197,26 +247,13 @@ void FixRunPanel::follow(int action)
     }
 }
 
-/// Auto-scrolls only at the bottom; otherwise keeps the scroll position.
-void FixRunPanel::addToLog(const QString &text)
-{
-    QScrollBar *bar = m_log->verticalScrollBar();
-    const bool isAtEnd = bar->value() == bar->maximum();
-    QTextCursor end(m_log->document());
-    end.movePosition(QTextCursor::End);
-    end.insertText(text);
-    m_log->setVisible(true);
-    if (isAtEnd) {
-        bar->setValue(bar->maximum());
-    }
-}
-
 void FixRunPanel::addText(const QString &text, bool isHeading)
 {
     auto *label = new TextLabel(isHeading ? FontRole::Strong : FontRole::Body, m_sheet);
     label->setText(text);
     label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     label->setMuted(!isHeading);
+    label->setContentsMargins(kSpaceSm, isHeading ? kSpaceMd : kSpaceXs, kSpaceSm, 0);
     m_rows->addWidget(label);
 }
 
@@ -224,22 +261,18 @@ void FixRunPanel::rebuild()
 {
     m_shown = m_presenter.plan().id;
     m_cards.clear();
-    while (QLayoutItem *item = m_rows->takeAt(0)) {
-        if (item->widget()) {
-            item->widget()->hide();
-            item->widget()->deleteLater();
-        }
-        delete item;
-    }
+    m_verification = nullptr;
+    removeRows(*m_rows);
+    m_scroll->verticalScrollBar()->setValue(0);
     const FixRunPreview sheet = m_presenter.sheet();
-    addText(sheet.title, true);
-    if (!sheet.effect.isEmpty()) {
-        addText(sheet.effect, false);
-    }
+    m_shownActions = sheet.actions;
+    m_title->setText(sheet.title);
+    m_effect->setText(sheet.effect);
     for (const QString &refusal : sheet.refusals) {
         auto *label = new TextLabel(FontRole::Body, m_sheet);
         label->setObjectName(QStringLiteral("refusal"));
-        label->setText(QStringLiteral("■ ") + refusal);
+        label->setText(refusal);
+        label->setMargin(kSpaceSm);
         label->setHealthTone(Health::Failed);
         m_rows->addWidget(label);
     }
@@ -247,22 +280,23 @@ void FixRunPanel::rebuild()
         m_cards.append(new FixRunCard(int(m_cards.size()) + 1, action, m_sheet));
         m_rows->addWidget(m_cards.last());
     }
-    if (!sheet.actions.isEmpty()) {
-        addFindings();
+    if (!sheet.actions.isEmpty() && !sheet.verification.isEmpty()) {
+        addVerification(sheet);
     }
-    m_rows->addStretch();
+    m_rows->addStretch(1);
+    m_confirm->setText(tr("Confirm rollback on %1").arg(sheet.node));
     m_apply->setText(tr("&Apply %n step(s) on %1", nullptr, sheet.toDo).arg(sheet.node));
     m_apply->setAccessibleName(QString(m_apply->text()).remove(QLatin1Char('&')));
 }
 
-void FixRunPanel::addFindings()
+void FixRunPanel::addVerification(const FixRunPreview &sheet)
 {
-    const FixRunPreview sheet = m_presenter.sheet();
+    FixRunAction action;
+    action.text = sheet.verification;
+    action.change = sheet.verificationCommand.trimmed();
+    m_verification = new FixRunCard(int(m_cards.size()) + 1, action, m_sheet);
+    m_rows->addWidget(m_verification);
     const QString point = QStringLiteral("• ");
-    addText(tr("Verification"), true);
-    addText(sheet.verification, false);
-    m_rows->addWidget(makeChangeBox(sheet.verificationCommand, false, m_sheet));
-    addText(tr("If verification fails, the fix is rolled back."), false);
     if (!sheet.clears.isEmpty()) {
         addText(tr("Expected to resolve"), true);
         addText(point + sheet.clears.join(QLatin1Char('\n') + point), false);
@@ -276,8 +310,11 @@ void FixRunPanel::addFindings()
 void FixRunPanel::showStates()
 {
     const auto phase = m_presenter.phase();
-    const bool wasStarted =
-        phase != FixRunPresenter::Phase::Preview && phase != FixRunPresenter::Phase::Inspecting;
+    const bool wasStarted = phase != FixRunPresenter::Phase::Preview
+        && phase != FixRunPresenter::Phase::Inspecting && phase != FixRunPresenter::Phase::RollbackPreview;
+    if (m_verification) {
+        m_verification->setState(m_presenter.verificationState(), {});
+    }
     for (int action = 0; action < m_cards.size(); ++action) {
         const ActionState state = m_presenter.stateOf(action);
         m_cards.at(action)->setState(
@@ -292,12 +329,16 @@ void FixRunPanel::retranslate()
     m_rerun->setToolTip(tr("Generate a new preview. Makes no changes."));
     m_takeOver->setText(tr("&Take over from another computer"));
     m_takeOver->setToolTip(tr("Load the state of the unfinished fix from the node. Makes no changes."));
-    m_rollback->setText(tr("Roll &back"));
+    m_rollback->setText(tr("Roll &back…"));
     m_stop->setText(tr("&Stop after this step"));
     m_stop->setToolTip(tr("It is safe to stop at any time: the current step finishes first."));
     m_ask->setText(tr("Ans&wer prompt"));
     m_graph->setText(tr("Show g&raph"));
-    m_log->setAccessibleName(tr("Node output"));
+    m_report->setText(tr("Show rep&ort"));
+    m_transcript->retranslate();
+    m_steps->setTitle(tr("Steps"));
+    m_busy->setAccessibleName(tr("Fix progress"));
+    m_details->setAccessibleName(tr("Risks and backup"));
     m_scroll->setAccessibleName(tr("Steps"));
     m_shown.clear();
     rebuild();

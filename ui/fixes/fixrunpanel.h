@@ -5,9 +5,11 @@
 // The current fix, from preview to completion: planned actions, progress, output, and buttons for the next
 // step. Displays the presenter's state. Owned by the Fix page; GUI thread.
 
+#include "fixes/fixrunpresenter.h"
+
 #include <QWidget>
 
-class QPlainTextEdit;
+class QBoxLayout;
 class QProgressBar;
 class QPushButton;
 class QScrollArea;
@@ -17,7 +19,9 @@ namespace gordian::ui {
 
 class HealthBadge;
 class FixRunCard;
-class FixRunPresenter;
+class Panel;
+class Pill;
+class TranscriptPanel;
 class TextLabel;
 
 class FixRunPanel : public QWidget {
@@ -28,10 +32,12 @@ public:
 
 signals:
     void connectRequested();
+    void reportRequested();
     void graphRequested(const QString &node);
 
 protected:
     void changeEvent(QEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
 
 private:
     void buildUi();
@@ -44,11 +50,14 @@ private:
     void showStates();
     void showProgress();
     void follow(int action);
-    void addToLog(const QString &text);
+    void showButtons();
     void addText(const QString &text, bool isHeading);
-    void addFindings();
+    void addVerification(const FixRunPreview &sheet);
 
     FixRunPresenter &m_presenter;
+    TextLabel *m_title;
+    TextLabel *m_effect;
+    Pill *m_progress;
     HealthBadge *m_badge;
     TextLabel *m_headline;
     TextLabel *m_detail;
@@ -57,7 +66,11 @@ private:
     QWidget *m_sheet = nullptr;
     QVBoxLayout *m_rows = nullptr;
     QVector<FixRunCard *> m_cards;
-    QPlainTextEdit *m_log;
+    FixRunCard *m_verification = nullptr;
+    Panel *m_steps;
+    TranscriptPanel *m_transcript;
+    QScrollArea *m_details = nullptr;
+    QBoxLayout *m_split = nullptr; ///< the steps and the transcript
     QPushButton *m_apply;
     QPushButton *m_resume;
     QPushButton *m_rerun;
@@ -66,8 +79,12 @@ private:
     QPushButton *m_stop;
     QPushButton *m_ask;
     QPushButton *m_graph;
+    QPushButton *m_report;
+    QPushButton *m_confirm;
     QPushButton *m_close;
     QString m_shown; ///< the plan shown by the cards
+    QVector<FixRunAction> m_shownActions;
+    FixRunPresenter::Phase m_shownPhase = FixRunPresenter::Phase::None;
 };
 
 } // namespace gordian::ui

@@ -11,16 +11,13 @@
 
 namespace gordian::ui {
 
-namespace {
-constexpr qsizetype kMaxLogLength = 200'000; ///< unbounded command output would exhaust memory
-}
-
 FixRunPresenter::FixRunPresenter(FixRunner &fixRunner, Investigation &investigation, const Language &language,
                                  QObject *parent)
     : QObject(parent),
       m_fixRunner(fixRunner),
       m_investigation(investigation),
-      m_language(language)
+      m_language(language),
+      m_log(fixRunner, language)
 {
     follow();
 }
@@ -33,7 +30,6 @@ void FixRunPresenter::follow()
             [this](const Error &why) { m_now.error = m_language.phrases().error(why); });
     connect(&m_fixRunner, &FixRunner::finished, this, &FixRunPresenter::onFixRunFinished);
     connect(&m_fixRunner, &FixRunner::lost, this, &FixRunPresenter::onConnectionLost);
-    connect(&m_fixRunner, &FixRunner::printed, this, &FixRunPresenter::takeOutput);
     connect(&m_fixRunner, &FixRunner::stateChanged, this, [this](FixRunState state) {
         m_now.state = state;
         emit changed();
@@ -41,7 +37,6 @@ void FixRunPresenter::follow()
     connect(&m_fixRunner, &FixRunner::actionChanged, this, [this](int action, ActionState state) {
         if (action >= 0 && action < m_now.states.size()) {
             m_now.states[action] = state;
-            m_running = state == ActionState::Running ? action : m_running;
             emit actionChanged(action);
             if (state == ActionState::Running
                 && (m_now.state == FixRunState::Planned || m_now.state == FixRunState::Claimed)) {
@@ -61,12 +56,14 @@ void FixRunPresenter::follow()
     connect(&m_investigation.questions().hostKeys, &HostKeyQueue::pendingChanged, this,
             &FixRunPresenter::changed);
     connect(&m_investigation, &Investigation::diagnosisChanged, this, [this] {
-        m_now.isCompared =
-            m_now.phase == Phase::Ended && (m_now.isCompared || !m_investigation.isCollecting());
+        FixRunViewState &shown = m_now.phase == Phase::RollbackPreview ? m_suspended : m_now;
+        shown.isCompared =
+            shown.phase == Phase::Ended && (shown.isCompared || !m_investigation.isCollecting());
         emit changed();
     });
     connect(&m_investigation, &Investigation::caseReplaced, this, [this] {
         // A preview is only valid for its own case.
+        m_suspended = {};
         if (m_now.phase != Phase::Working) {
             close();
         }
@@ -165,10 +162,7 @@ void FixRunPresenter::forget()
     m_now.isStopping = false;
     m_now.isCompared = false;
     m_now.isTakingOver = false;
-    m_log.clear();
-    m_output = {};
-    m_running = -1;
-    m_printing = -1;
+    m_log.setPlan(m_now.plan);
     m_now.error.clear();
 }
 
@@ -186,18 +180,29 @@ void FixRunPresenter::apply()
     }
 }
 
-void FixRunPresenter::resume(const QString &id, FixRunner::Way way)
+void FixRunPresenter::resume(const QString &id)
 {
     const std::optional<FixRun> known = m_fixRunner.remembered(id);
     if (!known || m_fixRunner.isBusy()) {
         return;
     }
+    if (known->state == FixRunState::RollingBack || known->state == FixRunState::Stuck) {
+        previewRollback(id);
+    } else {
+        run(*known, FixRunner::Way::Proceed);
+    }
+}
+
+void FixRunPresenter::run(const FixRun &fixRun, FixRunner::Way way)
+{
+    const QString &id = fixRun.plan.id;
     if (m_now.plan.id != id) {
         m_cause = {};
     }
-    m_now.plan = known->plan;
+    m_now.plan = fixRun.plan;
     forget();
-    const FixRunRecord so = transcriptOf(*known, {});
+    m_log.setRollingBack(way == FixRunner::Way::Undo);
+    const FixRunRecord so = transcriptOf(fixRun, {});
     for (qsizetype i = 0; i < std::min(m_now.states.size(), so.steps.size()); ++i) {
         m_now.states[i] = so.steps.at(i).state;
     }
@@ -224,19 +229,42 @@ void FixRunPresenter::stop()
     }
 }
 
-void FixRunPresenter::proceed()
+void FixRunPresenter::previewRollback(const QString &id)
 {
-    resume(m_now.plan.id, FixRunner::Way::Proceed);
+    const std::optional<FixRun> known = m_fixRunner.remembered(id);
+    if (!known || m_fixRunner.isBusy()) {
+        return;
+    }
+    if (m_now.phase != Phase::RollbackPreview) {
+        m_suspended = std::exchange(m_now, {});
+    }
+    m_now.plan = known->plan;
+    m_now.rollback = rollbackSteps(*known);
+    enter(Phase::RollbackPreview);
 }
 
-void FixRunPresenter::undo()
+void FixRunPresenter::confirmRollback()
 {
-    resume(m_now.plan.id, FixRunner::Way::Undo);
+    const std::optional<FixRun> known = m_fixRunner.remembered(m_now.plan.id);
+    if (m_now.phase != Phase::RollbackPreview || !known || m_fixRunner.isBusy()) {
+        return;
+    }
+    if (rollbackSteps(*known) != m_now.rollback) { // another process has continued the fix
+        previewRollback(known->plan.id);
+        return;
+    }
+    m_now = m_suspended;
+    run(*known, FixRunner::Way::Undo);
 }
 
 void FixRunPresenter::close()
 {
     if (m_now.phase == Phase::Working || m_now.phase == Phase::None) {
+        return;
+    }
+    if (m_now.phase == Phase::RollbackPreview) {
+        m_now = m_suspended;
+        enter(m_now.phase);
         return;
     }
     if (m_now.phase == Phase::Inspecting) {
@@ -269,29 +297,15 @@ void FixRunPresenter::onConnectionLost(const ConnectFailure &failure)
     enter(Phase::Lost);
 }
 
-void FixRunPresenter::takeOutput(const QByteArray &bytes)
+ActionState FixRunPresenter::verificationState() const
 {
-    QString text = m_output.take(bytes);
-    if (text.isEmpty() || m_log.size() > kMaxLogLength) {
-        return;
+    if (m_now.end.trouble && m_now.end.trouble->trouble == FixErrorCode::VerificationFailed) {
+        return ActionState::Failed;
     }
-    if (m_printing != m_running) {
-        m_printing = m_running;
-        text.prepend(logHeading());
+    if (m_now.state == FixRunState::Verifying && m_now.phase == Phase::Working) {
+        return ActionState::Running;
     }
-    if (m_log.size() + text.size() > kMaxLogLength) {
-        text.append(u'\n' + tr("Further output is not shown.") + u'\n');
-    }
-    m_log += text;
-    emit logAppended(text);
-}
-
-QString FixRunPresenter::logHeading() const
-{
-    const bool isMidLine = !m_log.isEmpty() && !m_log.endsWith(u'\n');
-    const QString title = safeText(m_now.plan.actions.value(m_running).action.text.in(m_language.code()));
-    return (isMidLine ? QStringLiteral("\n") : QString())
-        + QStringLiteral("── %1. %2\n").arg(m_running + 1).arg(title);
+    return m_now.state == FixRunState::Applied ? ActionState::Done : ActionState::Waiting;
 }
 
 FixRunPresenter::Progress FixRunPresenter::progress() const
@@ -318,6 +332,8 @@ FixRunPresenter::Choices FixRunPresenter::choices() const
                                       : again | Close
                 | (!currentNodeId().isEmpty() && m_fixRunner.belongsToOther(m_now.plan) ? TakeOver
                                                                                         : Choices());
+    case Phase::RollbackPreview:
+        return ConfirmRollback | Cancel;
     case Phase::Working:
         return m_now.isStopping ? Choices() : Choices(Stop);
     case Phase::Lost:
@@ -340,7 +356,9 @@ FixRunPresenter::Choices FixRunPresenter::choices() const
 
 FixRunPreview FixRunPresenter::sheet() const
 {
-    return sheetOf(m_now.plan, m_investigation.diagnosis(), m_language.phrases());
+    return m_now.phase == Phase::RollbackPreview
+        ? rollbackSheetOf(m_now.plan, m_now.rollback, m_language.phrases())
+        : sheetOf(m_now.plan, m_investigation.diagnosis(), m_language.phrases());
 }
 
 bool FixRunPresenter::isQueried() const

@@ -3,12 +3,12 @@
 #pragma once
 
 // State of the current fix for the Fix page: status, text and available actions. A node is only changed by
-// apply() of a previewed plan, proceed() and undo(). Owned by the Fix page; GUI thread; its arguments outlive
-// it.
+// apply() of a previewed plan, resume() and confirmRollback(). Owned by the Fix page; GUI thread; its
+// arguments outlive it.
 
+#include "fixes/fixrunlog.h"
 #include "fixes/fixrunpreview.h"
 #include "fixes/fixruntexts.h"
-#include "fixes/outputtext.h"
 #include "session/nodewatch.h"
 
 #include <QObject>
@@ -31,7 +31,8 @@ public:
         Undo = 16,
         Close = 32,
         Recheck = 64,
-        TakeOver = 128
+        TakeOver = 128,
+        ConfirmRollback = 256
     };
     Q_DECLARE_FLAGS(Choices, Choice)
 
@@ -45,7 +46,8 @@ public:
     FixRunPreview sheet() const;
     FixRunTexts words() const { return {m_now, m_fixRunner, m_investigation, m_language}; }
     ActionState stateOf(int action) const { return m_now.states.value(action); }
-    const QString &log() const { return m_log; }
+    const FixRunLog &log() const { return m_log; }
+    ActionState verificationState() const;
     /// In steps; while verifying, in seconds that it must stay healthy.
     Progress progress() const;
     /// A password prompt or unknown host key is pending on Connect.
@@ -67,18 +69,19 @@ public slots:
     void takeOver();
     void apply();
     void stop();
-    void proceed();
-    void undo();
+    /// Shows what a rollback would do. Changes nothing.
+    void previewRollback(const QString &id);
+    void confirmRollback();
     /// Closes the preview or finished fix.
     void close();
-    void resume(const QString &id, gordian::FixRunner::Way way);
+    /// A fix that can only be rolled back gets the rollback preview instead.
+    void resume(const QString &id);
     /// Abandons the fix.
     void leave(const QString &id);
 
 signals:
     void changed();
     void actionChanged(int action);
-    void logAppended(const QString &text);
     void unfinishedChanged();
     /// Right before rediagnoseRequested().
     void applied(const QString &node, const gordian::WatchGoal &goal);
@@ -92,11 +95,10 @@ private:
     void onAdopted(const QVector<FixRun> &fixRuns);
     void onFixRunFinished(const FixRunResult &end);
     void onConnectionLost(const ConnectFailure &failure);
-    void takeOutput(const QByteArray &bytes);
+    void run(const FixRun &fixRun, FixRunner::Way way);
     bool canRecheck() const;
     void nothingRuns();
     void forget();
-    QString logHeading() const;
     QString currentNodeId() const;
 
     FixRunner &m_fixRunner;
@@ -104,10 +106,8 @@ private:
     const Language &m_language;
     FixRunViewState m_now;
     CauseVerdict m_cause; ///< from the last preview; empty for a resumed fix
-    QString m_log;
-    OutputText m_output;
-    int m_running = -1; ///< the running action
-    int m_printing = -1; ///< the action that logged last
+    FixRunViewState m_suspended; ///< shown again if the rollback preview is canceled
+    FixRunLog m_log;
 };
 
 Q_DECLARE_OPERATORS_FOR_FLAGS(FixRunPresenter::Choices)

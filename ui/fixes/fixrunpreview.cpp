@@ -5,6 +5,7 @@
 
 #include "demo/demonode.h"
 #include "fix/transcript.h"
+#include "report/fixruntranscript.h"
 #include "shared/exacttext.h"
 #include "shared/labels.h"
 
@@ -53,9 +54,8 @@ QString shownChange(const PlannedAction &planned)
 }
 
 /// Keeps trailing whitespace on the last line.
-QString shownDiff(const PlannedAction &planned)
+QString shownDiff(const QString &diff)
 {
-    const QString diff = changeOf(planned);
     return visibleLines(diff.endsWith(u'\n') ? diff.chopped(1) : diff);
 }
 
@@ -70,12 +70,29 @@ FixRunAction actionOf(const PlannedAction &planned, const QString &language)
         return made;
     }
     made.isDiff = planned.action.kind == Action::Kind::Edit || planned.action.kind == Action::Kind::Place;
-    made.change = made.isDiff ? shownDiff(planned) : safeText(shownChange(planned)).trimmed();
+    made.change = made.isDiff ? shownDiff(changeOf(planned)) : safeText(shownChange(planned)).trimmed();
     made.undo = safeText(rollbackTextOf(planned));
     for (const BackedUpPath &kept : planned.kept) {
         made.kept.append(safeText(kept.path));
     }
     return made;
+}
+
+QString rollbackStepText(const RollbackStep &step, const QString &original)
+{
+    switch (step.kind) {
+    case RollbackStep::Kind::RestorePath:
+        return Texts::tr("Restore %1 from the backup.").arg(step.target);
+    case RollbackStep::Kind::RemovePath:
+        return Texts::tr("Remove %1, which did not exist before the fix.").arg(step.target);
+    case RollbackStep::Kind::Unit:
+        return Texts::tr("Return %1 to its previous state.").arg(step.target);
+    case RollbackStep::Kind::Irreversible:
+        return Texts::tr("Stays in effect: %1").arg(original);
+    case RollbackStep::Kind::Command:
+        break;
+    }
+    return Texts::tr("Revert: %1").arg(original);
 }
 
 } // namespace
@@ -117,14 +134,35 @@ FixRunPreview sheetOf(const Plan &plan, const Diagnosis &diagnosis, const Phrase
     return made;
 }
 
+FixRunPreview rollbackSheetOf(const Plan &plan, const QVector<RollbackStep> &steps, const Phrases &phrases)
+{
+    using Kind = RollbackStep::Kind;
+    const QString language = phrases.language();
+    FixRunPreview made;
+    made.title = Texts::tr("Roll back: %1").arg(safeText(plan.fix.title.in(language)));
+    made.node = safeText(plan.node.name.isEmpty() ? plan.node.endpoint.host : plan.node.name);
+    if (steps.isEmpty()) {
+        made.effect = Texts::tr("No step has changed the node. The rollback only releases its lock.");
+    }
+    for (const RollbackStep &step : steps) {
+        FixRunAction &action = made.actions.emplace_back();
+        action.text = safeText(rollbackStepText(step, plan.actions.at(step.action).action.text.in(language)));
+        action.isIrreversible = step.kind == Kind::Irreversible;
+        action.isDiff = step.kind == Kind::RestorePath || step.kind == Kind::RemovePath;
+        action.change = action.isDiff ? shownDiff(step.change) : safeText(step.change).trimmed();
+    }
+    return made;
+}
+
 QString comparisonText(const Plan &plan, const Diagnosis &after)
 {
-    const auto cleared = std::count_if(plan.clears.cbegin(), plan.clears.cend(), [&after](const QString &id) {
-        const Finding *finding = findingOf(id, after);
-        return finding == nullptr
-            || (finding->health != Health::Failed && finding->health != Health::Degraded);
-    });
-    return Texts::tr("Symptoms resolved: %1 of %2 expected.").arg(cleared).arg(plan.clears.size());
+    QVector<Prediction> expected;
+    for (const QString &finding : plan.clears) {
+        expected.append({finding, {}});
+    }
+    return Texts::tr("Symptoms resolved: %1 of %2 expected.")
+        .arg(checkPredictions(expected, after).cleared.size())
+        .arg(expected.size());
 }
 
 QString unfixableReason(const Node &node)

@@ -5,7 +5,7 @@
 // A plan as display text, for the user to review before anything runs. Pure functions; any thread.
 
 #include "core/diagnosis.h"
-#include "fix/plan.h"
+#include "fix/rollbackplan.h"
 #include "report/phrases.h"
 
 namespace gordian::ui {
@@ -19,6 +19,7 @@ struct FixRunAction {
     QString risk;
     bool isIrreversible = false;
     bool isDone = false;
+    friend bool operator==(const FixRunAction &, const FixRunAction &) = default;
 };
 
 struct FixRunPreview {
@@ -35,6 +36,7 @@ struct FixRunPreview {
 };
 
 FixRunPreview sheetOf(const Plan &plan, const Diagnosis &diagnosis, const Phrases &phrases);
+FixRunPreview rollbackSheetOf(const Plan &plan, const QVector<RollbackStep> &steps, const Phrases &phrases);
 QString fixFacts(const Fix &fix, const Phrases &phrases);
 /// How many findings predicted to clear have cleared.
 QString comparisonText(const Plan &plan, const Diagnosis &after);

@@ -16,7 +16,6 @@ FixRunSidebar::FixRunSidebar(FixRunPresenter &presenter, QWidget *parent)
     : QFrame(parent),
       m_presenter(presenter)
 {
-    makeCard(this);
     setObjectName(QStringLiteral("fixRunAside"));
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(kSpaceLg, kSpaceLg, kSpaceLg, kSpaceLg);
@@ -32,13 +31,13 @@ FixRunSidebar::FixRunSidebar(FixRunPresenter &presenter, QWidget *parent)
 
 FixRunSidebar::Paragraph FixRunSidebar::add(QVBoxLayout &column, const char *name)
 {
-    Paragraph made{new TextLabel(FontRole::Strong, this), new TextLabel(FontRole::Body, this)};
+    Paragraph made{new TextLabel(FontRole::Strong, this), new TextLabel(FontRole::Small, this)};
     made.text->setObjectName(QLatin1String(name));
     made.text->setMuted(true);
+    made.text->setContentsMargins(0, 0, 0, kSpaceMd);
     made.text->setTextInteractionFlags(Qt::TextSelectableByMouse);
     column.addWidget(made.title);
     column.addWidget(made.text);
-    column.addSpacing(kSpaceMd);
     return made;
 }
 
@@ -55,9 +54,7 @@ void FixRunSidebar::refresh()
     put(m_risk, tr("Risks"), m_presenter.words().risks());
     put(m_backup, tr("Backup location"), m_presenter.words().backupText());
     put(m_rollback, tr("Rollback"), m_presenter.words().rollbackText());
-    put(m_proof, tr("Checking the result"),
-        tr("Gordian verifies the fix on the node and rolls it back if verification fails. It then collects "
-           "data again and compares the results."));
+    put(m_proof, tr("Checking the result"), m_presenter.words().checkText());
 }
 
 void FixRunSidebar::changeEvent(QEvent *event)

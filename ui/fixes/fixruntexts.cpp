@@ -23,6 +23,8 @@ QString FixRunTexts::headline() const
         return m_now.plan.isAllowed()
             ? tr("Planned changes on %1. Nothing has been changed yet.").arg(nodeName())
             : tr("The fix cannot be applied. Nothing was changed on %1.").arg(nodeName());
+    case Phase::RollbackPreview:
+        return tr("Planned rollback on %1. It starts only after you confirm.").arg(nodeName());
     case Phase::Working:
         return workingText();
     case Phase::Lost:
@@ -106,7 +108,31 @@ QString FixRunTexts::runErrorText(const FixRunError &trouble) const
 
 QString FixRunTexts::risks() const
 {
-    return fixFacts(m_now.plan.fix, m_language.phrases());
+    if (m_now.phase != Phase::RollbackPreview) {
+        return fixFacts(m_now.plan.fix, m_language.phrases());
+    }
+    QStringList units;
+    for (const RollbackStep &step : m_now.rollback) {
+        if (step.kind == RollbackStep::Kind::Unit && !units.contains(step.target)) {
+            units << step.target;
+        }
+    }
+    QStringList lines{tr("Files that were modified after the fix are left as is.")};
+    if (!units.isEmpty()) {
+        lines.prepend(tr("Services affected: %1").arg(safeText(units.join(u", "))));
+    }
+    if (!m_now.rollback.isEmpty() && !m_now.plan.fix.interrupts.isEmpty()) {
+        lines.prepend(tr("May be interrupted: %1").arg(safeText(m_now.plan.fix.interrupts.join(u", "))));
+    }
+    return lines.join(u'\n');
+}
+
+QString FixRunTexts::checkText() const
+{
+    return m_now.phase == Phase::RollbackPreview || m_now.state == FixRunState::RolledBack
+        ? tr("Gordian diagnoses the node again after the rollback.")
+        : tr("Gordian verifies the fix on the node and rolls it back if verification fails. It then collects "
+             "data again and compares the results.");
 }
 
 QString FixRunTexts::backupText() const
@@ -123,7 +149,8 @@ QString FixRunTexts::backupText() const
 
 QString FixRunTexts::rollbackText() const
 {
-    if (m_now.plan.id.isEmpty() || (m_now.state == FixRunState::RolledBack && m_now.phase == Phase::Ended)) {
+    if (m_now.plan.id.isEmpty() || m_now.phase == Phase::RollbackPreview
+        || (m_now.state == FixRunState::RolledBack && m_now.phase == Phase::Ended)) {
         return {};
     }
     if (isDemo(m_now.plan.node)) {
@@ -153,6 +180,10 @@ QString FixRunTexts::detail() const
         advice.removeAll(QString());
         advice.removeDuplicates();
         return advice.join(QLatin1Char('\n'));
+    }
+    if (m_now.phase == Phase::RollbackPreview && !m_now.plan.causeSentence.isEmpty()) {
+        return tr("The original problem may return: %1")
+            .arg(safeText(m_now.plan.causeSentence.in(m_language.code())));
     }
     if (m_now.phase == Phase::Lost) {
         const Phrases::Explanation why = phrases.failure(m_now.failure);
@@ -207,6 +238,8 @@ QString FixRunTexts::endDetail() const
 Health FixRunTexts::tone() const
 {
     switch (m_now.phase) {
+    case Phase::RollbackPreview:
+        return Health::Degraded;
     case Phase::Lost:
         return Health::Failed;
     case Phase::Preview:

@@ -33,6 +33,7 @@ public:
     QString risks() const; ///< risk, expected downtime, interrupted services
     QString backupText() const; ///< backup path on the node
     QString rollbackText() const; ///< how to roll back, now and later
+    QString checkText() const; ///< how the result is checked
 
 private:
     using Phase = FixRunViewState::Phase;

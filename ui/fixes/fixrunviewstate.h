@@ -5,7 +5,7 @@
 // Status of the current fix. A plain value: FixRunPresenter holds it, FixRunTexts formats it.
 
 #include "core/connection.h"
-#include "fix/plan.h"
+#include "fix/rollbackplan.h"
 
 #include <algorithm>
 
@@ -16,6 +16,7 @@ struct FixRunViewState {
         None, ///< no fix is shown
         Inspecting,
         Preview, ///< or refused
+        RollbackPreview,
         Working, ///< apply, verify or rollback
         Ended,
         Lost, ///< the connection broke
@@ -36,6 +37,7 @@ struct FixRunViewState {
     Phase phase = Phase::None;
     Plan plan; ///< while Inspecting: only the fix
     QVector<ActionState> states;
+    QVector<RollbackStep> rollback; ///< in RollbackPreview
     FixRunState state = FixRunState::Planned;
     FixRunResult end;
     ConnectFailure failure;

@@ -6,19 +6,15 @@
 // thread.
 
 #include "core/diagnosis.h"
-
-#include <QFrame>
+#include "fixes/steprow.h"
 
 namespace gordian::ui {
 
-class StepCard : public QFrame {
+class StepCard : public StepRow {
     Q_OBJECT
 
 public:
     StepCard(int number, const FixStep &step, const QString &language, QWidget *parent = nullptr);
-
-private:
-    QWidget *buildCommand(const QString &command);
 };
 
 } // namespace gordian::ui

@@ -23,8 +23,8 @@ StepsSidebar::StepsSidebar(QWidget *parent)
       m_rerun(new QPushButton(this)),
       m_proof(new QPushButton(this))
 {
-    makeCard(this);
     makeFlush(m_proof);
+    m_proof->setObjectName(QStringLiteral("showCauseEvidence"));
     m_rerun->setObjectName(QStringLiteral("collectToVerify"));
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(kSpaceLg, kSpaceLg, kSpaceLg, kSpaceLg);

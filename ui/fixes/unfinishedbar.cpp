@@ -3,6 +3,7 @@
 
 #include "fixes/unfinishedbar.h"
 
+#include "fixes/fixlayout.h"
 #include "fixes/fixrunpresenter.h"
 #include "shared/healthbadge.h"
 #include "shared/labels.h"
@@ -27,13 +28,7 @@ UnfinishedBar::UnfinishedBar(FixRunPresenter &presenter, QWidget *parent)
 
 void UnfinishedBar::refresh()
 {
-    while (QLayoutItem *item = m_lines->takeAt(0)) {
-        if (item->widget()) {
-            item->widget()->hide();
-            item->widget()->deleteLater();
-        }
-        delete item;
-    }
+    removeRows(*m_lines);
     const QVector<FixRunPresenter::UnfinishedRun> all = m_presenter.unfinished();
     for (const FixRunPresenter::UnfinishedRun &each : all) {
         addLine(each.id, each.text, each.isRollbackOnly);
@@ -57,7 +52,7 @@ void UnfinishedBar::addLine(const QString &id, const QString &text, bool isRollb
     row->addWidget(label, 1);
     using Way = FixRunner::Way;
     for (const auto &[name, way] :
-         {std::pair{tr("Resume"), Way::Proceed}, std::pair{tr("Roll back"), Way::Undo}}) {
+         {std::pair{tr("Resume"), Way::Proceed}, std::pair{tr("Roll back…"), Way::Undo}}) {
         if (isRollbackOnly && way == Way::Proceed) {
             continue;
         }
@@ -68,7 +63,7 @@ void UnfinishedBar::addLine(const QString &id, const QString &text, bool isRollb
         button->setEnabled(!m_presenter.isBusy());
         connect(button, &QPushButton::clicked, &m_presenter, [this, id, way = way] {
             emit runResumed();
-            m_presenter.resume(id, way);
+            way == Way::Proceed ? m_presenter.resume(id) : m_presenter.previewRollback(id);
         });
         row->addWidget(button);
     }

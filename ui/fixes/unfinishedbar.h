@@ -23,7 +23,7 @@ public slots:
     void refresh();
 
 signals:
-    /// The fix has resumed.
+    /// The fix has resumed, or its rollback is previewed.
     void runResumed();
 
 private:

@@ -78,6 +78,14 @@ struct UiHarness {
     {
         return QTest::qWaitFor([&] { return presenter.phase() == phase; }, kTimeout);
     }
+    bool confirmsRollback()
+    {
+        if (!offers("confirmRollback")) {
+            return false;
+        }
+        button("confirmRollback")->click();
+        return reaches(Phase::Ended);
+    }
     bool previews()
     {
         presenter.look(cause, fix);

@@ -28,7 +28,10 @@ class TestFixRunPanel : public QObject {
 
 private slots:
     void aPreviewShowsAllAndChangesNothing();
-    void appliesAndRollsBackInTwoClicks();
+    void appliesAndRollsBack();
+    void rollbackWaitsForConfirmation();
+    void rollbackPreviewCoversOnlyStartedSteps();
+    void anotherCaseDiscardsTheRollbackPreview();
     void aRefusalLeavesNothingToApply();
     void reportsRollbackOfIneffectiveFix();
     void reportsDisconnectAndResumes();
@@ -73,7 +76,7 @@ void TestFixRunPanel::aPreviewShowsAllAndChangesNothing()
     QVERIFY(harness.fixRunner.remembered().isEmpty());
 }
 
-void TestFixRunPanel::appliesAndRollsBackInTwoClicks()
+void TestFixRunPanel::appliesAndRollsBack()
 {
     FixSandbox scene;
     const QByteArray before = scene.everything();
@@ -88,17 +91,79 @@ void TestFixRunPanel::appliesAndRollsBackInTwoClicks()
     QCOMPARE(harness.presenter.words().stateText(0), QStringLiteral("done"));
     QCOMPARE(harness.presenter.words().tone(), Health::Healthy);
     QVERIFY(scene.text(QStringLiteral("etc/config.toml")).contains("SystemdCgroup = true"));
-    QVERIFY(harness.presenter.log().contains(QStringLiteral("renewed")));
-    QVERIFY(!harness.presenter.log().contains(QStringLiteral("absent"))); // no digests
+    QVERIFY(harness.presenter.log().text().contains(QStringLiteral("\nrenewed")));
+    QVERIFY(!harness.presenter.log().text().contains(QStringLiteral("absent"))); // no digests
     QCOMPARE(wanted.size(), 1);
     harness.button("rollBackFix")->click();
-    QVERIFY(harness.reaches(Phase::Ended));
+    QVERIFY(harness.confirmsRollback());
     QCOMPARE(harness.presenter.words().headline(),
              QStringLiteral("Rolled back: cp-1 is in its previous state."));
     QCOMPARE(scene.changedSince(before), QByteArray());
     QCOMPARE(harness.presenter.words().stateText(0), QStringLiteral("rolled back"));
     QVERIFY(!harness.offers("rollBackFix") && harness.offers("closeFix"));
     QCOMPARE(wanted.size(), 2);
+}
+
+void TestFixRunPanel::rollbackWaitsForConfirmation()
+{
+    FixSandbox scene;
+    UiHarness harness(scene);
+    QVERIFY(harness.previews());
+    harness.presenter.apply();
+    QVERIFY(harness.reaches(Phase::Ended));
+    const QByteArray fixed = scene.everything();
+    harness.presenter.confirmRollback();
+    QVERIFY(!harness.fixRunner.isBusy());
+
+    harness.button("rollBackFix")->setFocus();
+    harness.button("rollBackFix")->click();
+    QVERIFY(!harness.fixRunner.isBusy());
+    QVERIFY(!qobject_cast<QPushButton *>(harness.panel.focusWidget()));
+    const QVector<FixRunAction> actions = harness.presenter.sheet().actions;
+    QString preview;
+    for (const FixRunAction &action : actions) {
+        preview += action.text + u'\n' + action.change + u'\n';
+    }
+    for (const char *text : {"\n-  SystemdCgroup = true", "\n+  SystemdCgroup = false", "WAS='0'; echo",
+                             "etc/modules, which did not exist"}) {
+        QVERIFY2(preview.contains(QLatin1String(text)), qPrintable(preview));
+    }
+    QVERIFY(preview.indexOf(u"WAS=") < preview.indexOf(u"SystemdCgroup"));
+    QVERIFY2(actions.last().change.startsWith(u"systemctl "), qPrintable(preview));
+    QVERIFY(harness.presenter.words().risks().contains(u"kubelet"));
+
+    harness.button("closeFix")->click();
+    QCOMPARE(harness.presenter.words().headline(), u"Applied and verified on cp-1.");
+    QVERIFY(harness.offers("rollBackFix") && !harness.offers("confirmRollback"));
+    QCOMPARE(scene.changedSince(fixed), QByteArray());
+}
+
+void TestFixRunPanel::rollbackPreviewCoversOnlyStartedSteps()
+{
+    FixSandbox scene;
+    FixRun run{scene.plan(scene.fix()), {}};
+    QVERIFY(rollbackSteps(run).isEmpty());
+    run.entries.append({{}, JournalEvent::Begin, int(run.plan.actions.size()) - 1, {}});
+    PlannedAction &restart = run.plan.actions.last();
+    restart.unitState = QStringLiteral("active enabled");
+    QCOMPARE(rollbackSteps(run).size(), 1);
+    QVERIFY(rollbackSteps(run).value(0).change.startsWith(u"systemctl restart kubelet"));
+    restart.unitState = QStringLiteral("inactive enabled");
+    QVERIFY(rollbackSteps(run).value(0).change.startsWith(u"systemctl stop kubelet"));
+    restart.action.isIrreversible = true;
+    QCOMPARE(rollbackSteps(run).value(0).kind, RollbackStep::Kind::Irreversible);
+}
+
+void TestFixRunPanel::anotherCaseDiscardsTheRollbackPreview()
+{
+    FixSandbox scene;
+    UiHarness harness(scene);
+    QVERIFY(harness.previews());
+    harness.presenter.apply();
+    QVERIFY(harness.reaches(Phase::Ended));
+    harness.button("rollBackFix")->click();
+    harness.investigation.resume(newCase({}));
+    QCOMPARE(harness.presenter.phase(), Phase::None);
 }
 
 void TestFixRunPanel::aRefusalLeavesNothingToApply()
@@ -168,7 +233,7 @@ void TestFixRunPanel::findsInterruptedFixOnNextStart()
     QVERIFY(undo != nullptr);
     undo->click();
     QVERIFY(harness.bar.isHidden());
-    QVERIFY(harness.reaches(Phase::Ended));
+    QVERIFY(harness.confirmsRollback());
     QCOMPARE(harness.presenter.words().headline(),
              QStringLiteral("Rolled back: cp-1 is in its previous state."));
     QCOMPARE(scene.changedSince(before), QByteArray());
@@ -293,14 +358,14 @@ void TestFixRunPanel::streamsCommandOutput()
             .arg(scene.path(QStringLiteral("go")));
     QVERIFY(harness.previews());
     harness.button("applyFix")->click();
-    QTRY_VERIFY_WITH_TIMEOUT(harness.presenter.log().endsWith(QStringLiteral("ждём ␛[1m")),
+    QTRY_VERIFY_WITH_TIMEOUT(harness.presenter.log().text().endsWith(QStringLiteral("ждём ␛[1m")),
                              UiHarness::kTimeout);
-    QVERIFY(harness.presenter.log().startsWith(QStringLiteral("── 2. ")));
+    QVERIFY(harness.presenter.log().text().section(QStringLiteral("── "), -1).startsWith(u"2. "));
     scene.put(QStringLiteral("go"), {});
     QVERIFY(harness.reaches(Phase::Ended));
-    QVERIFY(harness.presenter.log().contains(QStringLiteral("ждём ␛[1m\n 100 %\n")));
+    QVERIFY(harness.presenter.log().text().contains(QStringLiteral("ждём ␛[1m\n 100 %\n")));
     const auto *log = harness.panel.findChild<QPlainTextEdit *>(QStringLiteral("fixRunLog"));
-    QCOMPARE(log->toPlainText(), harness.presenter.log());
+    QCOMPARE(log->toPlainText(), harness.presenter.log().text());
 }
 
 void TestFixRunPanel::skipsWaitForMetCondition()
@@ -394,7 +459,7 @@ void TestFixRunPanel::showsBackupLocation()
     QVERIFY(harness.reaches(Phase::Ended));
     QVERIFY(QFile::exists(directory));
     harness.button("rollBackFix")->click();
-    QVERIFY(harness.reaches(Phase::Ended));
+    QVERIFY(harness.confirmsRollback());
     QVERIFY(!QFile::exists(directory));
     QVERIFY(!text("fixRunBackup").contains(directory));
 }

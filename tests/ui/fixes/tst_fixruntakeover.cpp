@@ -38,7 +38,7 @@ void TestFixRunTakeover::takesOverAndRollsBackForeignFix()
     QVERIFY(!harness.offers("takeOverFix") && harness.offers("lookAgain"));
     harness.presenter.close();
     harness.bar.findChild<QPushButton *>(QStringLiteral("undoRemembered"))->click();
-    QVERIFY(harness.reaches(Phase::Ended));
+    QVERIFY(harness.confirmsRollback());
     QCOMPARE(harness.presenter.words().headline(),
              QStringLiteral("Rolled back: cp-1 is in its previous state."));
     QCOMPARE(scene.changedSince(before), QByteArray());

@@ -173,7 +173,7 @@ private slots:
         }
         QVERIFY(harness.investigation->diagnosis().cycles.isEmpty());
 
-        QVERIFY(press(harness, "rollBackFix"));
+        QVERIFY(press(harness, "rollBackFix") && press(harness, "confirmRollback"));
         QTRY_VERIFY_WITH_TIMEOUT(
             findVisible<QLabel>(harness, "fixRunHeadline")->text().startsWith(u"Rolled back"), kTimeout);
         QVERIFY(!harness.window->messages().isVisible());

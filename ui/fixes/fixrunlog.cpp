@@ -1,0 +1,86 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "fixes/fixrunlog.h"
+
+#include "fix/transcript.h"
+#include "fixes/diffparts.h"
+#include "shared/exacttext.h"
+#include "shared/language.h"
+
+namespace gordian::ui {
+
+FixRunLog::FixRunLog(const FixRunner &fixRunner, const Language &language) : m_language(language)
+{
+    connect(&fixRunner, &FixRunner::actionChanged, this, &FixRunLog::addAction);
+    connect(&fixRunner, &FixRunner::stateChanged, this, &FixRunLog::addState);
+    connect(&fixRunner, &FixRunner::printed, this, &FixRunLog::addOutput);
+}
+
+void FixRunLog::setPlan(const Plan &plan)
+{
+    if (plan.id != m_plan.id) {
+        m_text.clear();
+        emit cleared();
+    }
+    m_plan = plan;
+    m_output = {};
+    m_isRollingBack = false;
+}
+
+void FixRunLog::append(const QString &text, Kind kind)
+{
+    m_text += text;
+    emit appended(text, kind);
+}
+
+void FixRunLog::addLine(const QString &line, Kind kind)
+{
+    if (!m_text.isEmpty() && !m_text.endsWith(u'\n')) {
+        append(QStringLiteral("\n"), Kind::Output);
+    }
+    append(kind == Kind::Heading ? QStringLiteral("── ") : QTime::currentTime().toString(Qt::ISODate) + u' ',
+           Kind::Heading);
+    append(visibleLines(line) + u'\n', kind);
+}
+
+void FixRunLog::addAction(int action, ActionState state)
+{
+    const PlannedAction planned = m_plan.actions.value(action);
+    if (state == ActionState::Running) {
+        const QString title = m_isRollingBack ? tr("Rolling back step %1: %2") : QStringLiteral("%1. %2");
+        addLine(title.arg(action + 1).arg(planned.action.text.in(m_language.code())), Kind::Heading);
+        if (!m_isRollingBack && planned.diff.isEmpty()) {
+            addLine(QStringLiteral("$ ") + changeOf(planned).trimmed(), Kind::Command);
+        }
+        return;
+    }
+    if (state == ActionState::Done) {
+        const QStringList lines = QString::fromUtf8(planned.diff).split(u'\n');
+        for (const DiffPart &part : diffParts(lines)) {
+            addLine(lines.at(part.line), Kind::Change);
+        }
+    }
+    addLine(m_language.phrases().actionState(state),
+            state == ActionState::Done || state == ActionState::RolledBack ? Kind::Success : Kind::Failure);
+}
+
+void FixRunLog::addState(FixRunState state)
+{
+    m_isRollingBack = state == FixRunState::RollingBack;
+    addLine(m_language.phrases().fixRunState(state),
+            state == FixRunState::Applied ? Kind::Success : Kind::Command);
+}
+
+void FixRunLog::addOutput(const QByteArray &bytes)
+{
+    constexpr qsizetype kMaxLength = 200'000; // unbounded command output would exhaust memory
+    if (m_text.size() <= kMaxLength) {
+        append(m_output.take(bytes), Kind::Output);
+        if (m_text.size() > kMaxLength) {
+            addLine(tr("Further output is not shown."), Kind::Heading);
+        }
+    }
+}
+
+} // namespace gordian::ui
