@@ -6,6 +6,7 @@
 #include "casefile/codetable.h"
 #include "core/fixfields.h"
 #include "core/legacynames.h"
+#include "guard/secretfilter.h"
 
 #include <iterator>
 
@@ -90,6 +91,11 @@ Result<FixRunRecord> fixRunFromJson(const QJsonObject &json)
     FixRunRecord made = JsonOf<FixRunRecord>::read(json);
     if (made.id.isEmpty()) {
         return failure(ErrorCode::Malformed, QStringLiteral("fix run without an id"));
+    }
+    for (IncidentEvidence &evidence : made.incident.evidence) { // as for artifacts: the writer is unknown
+        if (!evidence.lines.isEmpty()) {
+            evidence.lines = withoutSecrets(evidence.lines.join(u'\n')).split(u'\n');
+        }
     }
     return made;
 }

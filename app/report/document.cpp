@@ -4,6 +4,7 @@
 
 #include "core/overallhealth.h"
 #include "report/documentparts.h"
+#include "report/postmortem.h"
 #include "report/visibletext.h"
 
 #include <algorithm>
@@ -22,6 +23,7 @@ struct IsEmptyBlock {
     bool operator()(const StepsBlock &block) const { return block.steps.isEmpty(); }
     bool operator()(const QuotesBlock &block) const { return block.quotes.isEmpty(); }
     bool operator()(const TableBlock &block) const { return block.rows.isEmpty(); }
+    bool operator()(const ChainBlock &block) const { return block.steps.isEmpty(); }
     bool operator()(const auto &) const { return false; }
 };
 
@@ -90,7 +92,53 @@ QVector<ListEntry> nodesOf(const ReportContext &context)
     return nodes;
 }
 
+DocumentLead leadOf(const ReportContext &context, const Narrative &narrative, const ReportDocument &document)
+{
+    const Headline &headline = narrative.headline;
+    DocumentLead lead{headline.caveat, {}, headline.what, {TextBlock{headline.reason()}}};
+    if (narrative.situation == Situation::Cause) {
+        lead.tags = {{headline.confidenceText, headline.health,
+                      narrative.causes.first().confidence == Confidence::Confirmed}};
+        lead.title = headline.why;
+        lead.blocks = {TextBlock{headline.what, TextEmphasis::Plain,
+                                 context.say(QT_TRANSLATE_NOOP("report", "Impact"))}};
+    }
+    lead.blocks << TextBlock{headline.next.text, TextEmphasis::Plain, document.nextLabel}
+                << CommandBlock{headline.next.command}
+                << TextBlock{headline.also, TextEmphasis::Plain, document.alsoLabel};
+    return lead;
+}
+
+/// Moves the latest diagnosis to the second page. A ticket has room only for its summary.
+void startWithPostmortem(ReportDocument &document, const Postmortem &postmortem, const ReportContext &context,
+                         DetailLevel extent)
+{
+    if (extent == DetailLevel::Ticket) {
+        document.page.removeIf([](const DocumentPart &part) { return part.id != u"coverage"; });
+    }
+    for (DocumentPart &part : document.page) {
+        part.isInLead = false;
+    }
+    DocumentPart latest{QStringLiteral("latest"),
+                        context.say(QT_TRANSLATE_NOOP("report", "Latest diagnosis, %1"))
+                            .arg(context.phrases.timePoint(reportTime(context.investigated()))),
+                        document.lead.blocks};
+    latest.blocks.prepend(TextBlock{document.lead.taggedTitle(), TextEmphasis::Strong});
+    latest.startsPage = true;
+    document.page = withoutEmpty(postmortem.parts + QVector{latest} + document.page);
+    document.lead = postmortem.lead;
+}
+
 } // namespace
+
+QString DocumentLead::taggedTitle() const
+{
+    QStringList texts;
+    for (const DocumentTag &tag : tags) {
+        texts << tag.text;
+    }
+    return texts.isEmpty() ? title : texts.join(QStringLiteral(" · ")) + QLatin1String(": ") + title;
+}
 
 ReportDocument composeDocument(const ReportContext &context, DetailLevel extent)
 {
@@ -108,6 +156,13 @@ ReportDocument composeDocument(const ReportContext &context, DetailLevel extent)
         document.nodes = nodesOf(context);
     }
     document.page = withoutEmpty(pageOf(context, reportedInfo, extent));
+    document.lead = leadOf(context, reportedInfo, document);
+    // Scripts read the current verdict from the terminal.
+    if (const auto postmortem = postmortemOf(context, document.headline);
+        postmortem && extent != DetailLevel::Terminal) {
+        startWithPostmortem(document, *postmortem, context, extent);
+    }
+    document.lead.blocks.removeIf([](const Block &block) { return std::visit(IsEmptyBlock(), block); });
     if (extent == DetailLevel::WithAppendix) {
         document.appendixTitle = context.say(QT_TRANSLATE_NOOP("report", "Appendix"));
         document.appendix = withoutEmpty(appendixOf(context, reportedInfo));

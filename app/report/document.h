@@ -70,12 +70,17 @@ struct TableBlock {
     qsizetype codeColumn = -1; ///< contains machine input or output
 };
 
+struct ChainBlock {
+    QStringList steps; ///< numbered from 1 as in the graph: the symptom first, the cause last
+};
+
 /// Diagrams of the diagnosis; text-only formats omit them.
 struct GraphBlock { };
 struct TimelineBlock { };
 
-using Block = std::variant<TextBlock, HeadingBlock, CauseBlock, ListBlock, LinksBlock, CommandBlock,
-                           DiffBlock, StepsBlock, QuotesBlock, TableBlock, GraphBlock, TimelineBlock>;
+using Block =
+    std::variant<TextBlock, HeadingBlock, CauseBlock, ListBlock, LinksBlock, CommandBlock, DiffBlock,
+                 StepsBlock, QuotesBlock, TableBlock, ChainBlock, GraphBlock, TimelineBlock>;
 
 struct DocumentPart {
     enum class Kind { Text, Graph, Cause, ApparentCycle, RealCycle };
@@ -84,6 +89,8 @@ struct DocumentPart {
     QString title;
     QVector<Block> blocks = {};
     Kind kind = Kind::Text;
+    bool isInLead = false; ///< shares a panel with the title
+    bool startsPage = false;
 };
 
 struct KeyFigure {
@@ -91,8 +98,24 @@ struct KeyFigure {
     QString label;
 };
 
+struct DocumentTag {
+    QString text;
+    std::optional<Health> health = {};
+    bool isRootCause = false; ///< confirmed, and still present
+};
+
+/// The top of an exported report. If there is a cause, it is the title.
+struct DocumentLead {
+    QString caveat;
+    QVector<DocumentTag> tags; ///< they qualify the title
+    QString title;
+    QVector<Block> blocks;
+    QString taggedTitle() const;
+};
+
 struct ReportDocument {
-    Headline headline;
+    DocumentLead lead;
+    Headline headline; ///< of the latest diagnosis
     QString nextLabel; ///< "Next step"
     QString alsoLabel;
     QVector<KeyFigure> figures; ///< at a glance; the page repeats them in prose

@@ -4,6 +4,7 @@
 
 #include "core/overallhealth.h"
 #include "report/anonymize.h"
+#include "report/componentstate.h"
 #include "report/fixruntranscript.h"
 
 #include <algorithm>
@@ -128,7 +129,13 @@ void PageComposer::addKeyEvidence()
         return;
     }
     const ReportedCause &cause = m_narrative.causes.first();
-    QVector<Block> blocks{quotesOf(cause.proof), TextBlock{cause.why}};
+    ChainBlock chain;
+    if (!isTicket()) {
+        for (const ChainStep &step : chainSteps(m_context.diagnosis(), m_context.phrases)) {
+            chain.steps << step.text;
+        }
+    }
+    QVector<Block> blocks{quotesOf(cause.proof), chain, TextBlock{cause.why, TextEmphasis::Quiet}};
     if (!isTicket()) {
         blocks.prepend(CauseBlock{cause.title, cause});
     }
@@ -140,7 +147,7 @@ void PageComposer::addKeyEvidence()
                     cause.confidence == Confidence::Confirmed
                         ? say(QT_TRANSLATE_NOOP("report", "Confirming evidence"))
                         : say(QT_TRANSLATE_NOOP("report", "Supporting evidence")),
-                    blocks, DocumentPart::Kind::Cause});
+                    blocks, DocumentPart::Kind::Cause, true});
 }
 
 void PageComposer::addCycles()
@@ -326,9 +333,12 @@ void PageComposer::addCoverage()
 
 QVector<DocumentPart> PageComposer::compose()
 {
-    addGraph();
     addKeyEvidence();
-    add("chain", QT_TRANSLATE_NOOP("report", "Causal chain"),
+    addGraph();
+    add("chain",
+        m_detailLevel == DetailLevel::Terminal
+            ? QT_TRANSLATE_NOOP("report", "Causal chain")
+            : QT_TRANSLATE_NOOP("report", "Findings from cause to symptom"),
         {listOf(isTicket() ? QVector<Remark>() : m_narrative.causes.value(0).chain)});
     if (isTicket() && m_narrative.causes.size() > 1) {
         m_allowed.entries = 2; // leave space for more causes

@@ -37,8 +37,7 @@ QVector<double> columnWidthRatios(const DocumentTable &table)
 QTextTableFormat formatOf(const DocumentTable &table)
 {
     QTextTableFormat format;
-    format.setBorder(0.5);
-    format.setBorderBrush(QColor(0xc9, 0xce, 0xd6));
+    format.setBorder(0);
     format.setBorderCollapse(true);
     format.setCellPadding(3);
     format.setHeaderRowCount(table.heads.isEmpty() ? 0 : 1);
@@ -54,15 +53,41 @@ QTextTableFormat formatOf(const DocumentTable &table)
 
 void append(QTextCursor &cursor, const DocumentText &words)
 {
-    if (cursor.atStart()) {
+    if (cursor.atBlockStart()) { // the empty block that starts a document or cell, or follows a table
         cursor.setBlockFormat(words.block);
     } else {
         cursor.insertBlock(words.block, words.letters);
+    }
+    for (const auto &[text, format] : words.tags) {
+        cursor.insertText(text, format);
+        cursor.insertText(QStringLiteral("  "), words.letters);
     }
     QTextCharFormat heavy = words.letters;
     heavy.setFontWeight(QFont::DemiBold);
     cursor.insertText(words.lead, heavy);
     cursor.insertText(words.text, words.letters);
+}
+
+void append(QTextCursor &cursor, const DocumentCards &row)
+{
+    const int count = int(row.cards.size());
+    QTextTableFormat format;
+    format.setBorder(0);
+    format.setCellSpacing(count > 1 ? 3 : 0);
+    format.setTopMargin(2);
+    format.setBottomMargin(4);
+    format.setLeftMargin(row.indent);
+    format.setColumnWidthConstraints(
+        QVector<QTextLength>(count, QTextLength(QTextLength::PercentageLength, 100.0 / count)));
+    const QTextTable *table = cursor.insertTable(1, count, format);
+    for (int column = 0; column < count; ++column) {
+        QTextTableCell cell = table->cellAt(0, column);
+        cell.setFormat(row.format);
+        QTextCursor inside = cell.firstCursorPosition();
+        for (const DocumentText &text : row.cards.at(column)) {
+            append(inside, text);
+        }
+    }
 }
 
 void append(QTextCursor &cursor, const DocumentPicture &picture)
@@ -91,10 +116,15 @@ void append(QTextCursor &cursor, const DocumentTable &table)
     const QTextTable *made = cursor.insertTable(int(lines.size()), columns, formatOf(table));
     QTextCharFormat letters;
     letters.setFontPointSize(8.5);
+    QTextTableCellFormat ruled;
+    ruled.setBottomBorder(1);
+    ruled.setBottomBorderStyle(QTextFrameFormat::BorderStyle_Solid);
+    ruled.setBottomBorderBrush(table.lineColor);
     for (int row = 0; row < lines.size(); ++row) {
         const bool head = row == 0 && !table.heads.isEmpty();
         letters.setFontWeight(head ? QFont::DemiBold : QFont::Normal);
         for (int column = 0; column < columns; ++column) {
+            made->cellAt(row, column).setFormat(ruled);
             made->cellAt(row, column).firstCursorPosition().insertText(lines.at(row).value(column), letters);
         }
     }
@@ -111,7 +141,7 @@ QVector<DocumentPiece> withTablesSplit(const QVector<DocumentPiece> &pieces, int
             cut.append(piece);
             continue;
         }
-        DocumentTable part{table->heads, {}, columnWidthRatios(*table)};
+        DocumentTable part{table->heads, {}, columnWidthRatios(*table), table->lineColor};
         for (qsizetype first = 0; first < table->rows.size(); first += rows) {
             part.rows = table->rows.mid(first, rows);
             cut.append(part);

@@ -42,7 +42,7 @@ public:
         made.verificationCommand = m_record.verificationCommand;
         compare(made);
         for (const FixRunEvent &event : m_record.events) {
-            if (const QString what = eventText(event); !what.isEmpty()) {
+            if (const QString what = eventText(event, m_phrases); !what.isEmpty()) {
                 made.events.append({m_phrases.timePoint(event.at), what});
             }
         }
@@ -143,36 +143,6 @@ private:
                            .arg(m_record.clears.size());
     }
 
-    QString eventText(const FixRunEvent &event) const
-    {
-        static const QVector<std::pair<JournalEvent, const char *>> words{
-            {JournalEvent::Opening, QT_TRANSLATE_NOOP("report", "Locking the node")},
-            {JournalEvent::Begin, QT_TRANSLATE_NOOP("report", "Step %1 started")},
-            {JournalEvent::BackedUp, QT_TRANSLATE_NOOP("report", "Step %1: backup created")},
-            {JournalEvent::Done, QT_TRANSLATE_NOOP("report", "Step %1 completed")},
-            {JournalEvent::RollingBack, QT_TRANSLATE_NOOP("report", "Rolling back step %1")},
-            {JournalEvent::RolledBack, QT_TRANSLATE_NOOP("report", "Step %1 rolled back")},
-            {JournalEvent::NotRestored,
-             QT_TRANSLATE_NOOP("report", "Step %1: %2 was modified externally; left as is")}};
-        if (event.what == JournalEvent::State) {
-            const auto state = fixRunStateFromName(event.detail);
-            return state ? m_phrases.fixRunState(*state) : event.detail;
-        }
-        if (event.what == JournalEvent::Failed) {
-            const QString text = event.step < 0
-                ? say(QT_TRANSLATE_NOOP("report", "Fix failed"))
-                : say(QT_TRANSLATE_NOOP("report", "Step %1 failed")).arg(event.step + 1);
-            return event.detail.isEmpty() ? text : text + QStringLiteral(": ") + event.detail;
-        }
-        const auto found = std::find_if(words.cbegin(), words.cend(),
-                                        [&](const auto &each) { return each.first == event.what; });
-        if (found == words.cend()) {
-            return {};
-        }
-        QString text = say(found->second).replace(QLatin1String("%1"), QString::number(event.step + 1));
-        return text.replace(QLatin1String("%2"), event.detail);
-    }
-
     const FixRunRecord &m_record;
     const Diagnosis &m_now;
     const Phrases &m_phrases;
@@ -180,12 +150,57 @@ private:
 
 } // namespace
 
+QString eventText(const FixRunEvent &event, const Phrases &phrases)
+{
+    static const QVector<std::pair<JournalEvent, const char *>> words{
+        {JournalEvent::Opening, QT_TRANSLATE_NOOP("report", "Locking the node")},
+        {JournalEvent::Begin, QT_TRANSLATE_NOOP("report", "Step %1 started")},
+        {JournalEvent::BackedUp, QT_TRANSLATE_NOOP("report", "Step %1: backup created")},
+        {JournalEvent::Done, QT_TRANSLATE_NOOP("report", "Step %1 completed")},
+        {JournalEvent::RollingBack, QT_TRANSLATE_NOOP("report", "Rolling back step %1")},
+        {JournalEvent::RolledBack, QT_TRANSLATE_NOOP("report", "Step %1 rolled back")},
+        {JournalEvent::NotRestored,
+         QT_TRANSLATE_NOOP("report", "Step %1: %2 was modified externally; left as is")}};
+    if (event.what == JournalEvent::State) {
+        const auto state = fixRunStateFromName(event.detail);
+        return state ? phrases.fixRunState(*state) : event.detail;
+    }
+    if (event.what == JournalEvent::Failed) {
+        const QString text = event.step < 0
+            ? phrases.say(QT_TRANSLATE_NOOP("report", "Fix failed"))
+            : phrases.say(QT_TRANSLATE_NOOP("report", "Step %1 failed")).arg(event.step + 1);
+        return event.detail.isEmpty() ? text : text + QStringLiteral(": ") + event.detail;
+    }
+    const auto found = std::find_if(words.cbegin(), words.cend(),
+                                    [&](const auto &each) { return each.first == event.what; });
+    if (found == words.cend()) {
+        return {};
+    }
+    QString text = phrases.say(found->second).replace(QLatin1String("%1"), QString::number(event.step + 1));
+    return text.replace(QLatin1String("%2"), event.detail);
+}
+
+bool hasFailed(const FixRunRecord &record)
+{
+    for (const FixRunEvent &event : record.events) {
+        if (event.what == JournalEvent::State && event.detail == nameOf(FixRunState::Applied)) {
+            return false;
+        }
+    }
+    return std::ranges::count(record.events, JournalEvent::Failed, &FixRunEvent::what) > 0;
+}
+
 PredictionResults checkPredictions(const QVector<Prediction> &predicted, const Diagnosis &now)
 {
     PredictionResults made;
     for (const Prediction &each : predicted) {
         const Finding *finding = findingOf(each.finding, now);
-        (finding && isFaulty(finding->health) ? made.left : made.cleared).append(each);
+        if (!finding || finding->health == Health::Healthy
+            || finding->reason == UnknownReason::NotApplicable) {
+            made.cleared.append(each);
+        } else {
+            (isFaulty(finding->health) ? made.left : made.unchecked).append(each);
+        }
     }
     return made;
 }

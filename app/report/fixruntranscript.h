@@ -38,10 +38,16 @@ struct Transcript {
 
 Transcript transcriptText(const FixRunRecord &record, const Diagnosis &now, const Phrases &phrases);
 
+/// Empty for events that are only bookkeeping.
+QString eventText(const FixRunEvent &event, const Phrases &phrases);
+/// An error, not the user, kept the fix from being applied.
+bool hasFailed(const FixRunRecord &record);
+
 /// Which symptoms have cleared as predicted.
 struct PredictionResults {
     QVector<Prediction> cleared;
     QVector<Prediction> left;
+    QVector<Prediction> unchecked; ///< their checks have no result now
 };
 PredictionResults checkPredictions(const QVector<Prediction> &predicted, const Diagnosis &now);
 

@@ -4,6 +4,7 @@
 
 #include "core/overallhealth.h"
 #include "report/distributionpage.h"
+#include "report/fixruntranscript.h"
 #include "report/leadingsymptom.h"
 
 #include <QSet>
@@ -119,10 +120,7 @@ QString HeadlineWriter::caveat() const
         parts << say(QT_TRANSLATE_NOOP("report", "Stopped at %1%")).arg(percentCollected());
     }
     if (const FixRunRecord *rolledBack = lastFixRun(FixRunState::RolledBack)) {
-        const auto isSuccess = [](const FixRunEvent &each) {
-            return each.what == JournalEvent::State && each.detail == QLatin1String("applied");
-        };
-        parts << (!rolledBack->events.isEmpty() && std::ranges::none_of(rolledBack->events, isSuccess)
+        parts << (hasFailed(*rolledBack)
                       ? say(QT_TRANSLATE_NOOP("report", "Fix failed and was rolled back: %1"))
                       : say(QT_TRANSLATE_NOOP("report", "Fix rolled back at the user's request: %1")))
                      .arg(m_words.in(rolledBack->title));

@@ -98,6 +98,20 @@ public:
         return withClass("pre", "command diff", inner);
     }
 
+    Html operator()(const ChainBlock &block) const
+    {
+        Html items;
+        for (const QString &step : block.steps) {
+            const QString link = items.isEmpty() ? m_context.say(QT_TRANSLATE_NOOP("report", "Symptom"))
+                                                 : m_context.say(QT_TRANSLATE_NOOP("report", "because"));
+            items << element("li", {}, withClass("span", "label", link + u' ') << Html::text(step));
+        }
+        return element("ol",
+                       {{"class", QStringLiteral("chain")},
+                        {"aria-label", m_context.say(QT_TRANSLATE_NOOP("report", "Causal chain"))}},
+                       items);
+    }
+
     Html operator()(const StepsBlock &block) const
     {
         Html items;

@@ -24,13 +24,15 @@ Html healthIcon(Health health)
     static const auto shape = [](Health wanted) {
         switch (wanted) {
         case Health::Healthy:
-            return Html::markup(R"(<circle cx="8" cy="8" r="6.5"/>)");
+            return Html::markup(R"(<circle cx="8" cy="8" r="7"/><path class="mark" d="m5 8.2 2 2 4-4.3"/>)");
         case Health::Degraded:
-            return Html::markup("<path d=\"M8 1.2 15.2 14.4H.8Z\"/>");
+            return Html::markup(
+                R"(<path d="M8 1.2 15.2 14.4H.8Z"/><path class="mark" d="M8 6v3.4M8 12v.1"/>)");
         case Health::Failed:
-            return Html::markup(R"(<rect x="1.5" y="1.5" width="13" height="13" rx="1.5"/>)");
+            return Html::markup(R"(<rect x="1.5" y="1.5" width="13" height="13" rx="3"/>)"
+                                R"(<path class="mark" d="m5.5 5.5 5 5m0-5-5 5"/>)");
         case Health::Blocked:
-            return Html::markup("<path d=\"M8 .9 15.1 8 8 15.1.9 8Z\"/>");
+            return Html::markup("<path d=\"M8 .9 15.1 8 8 15.1.9 8ZM5.5 8h5\"/>");
         case Health::Unknown:
             break;
         }

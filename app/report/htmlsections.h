@@ -11,6 +11,9 @@
 namespace gordian {
 
 Html verdictSection(const ReportContext &context, const ReportDocument &document);
+Html partSection(const ReportContext &context, const DocumentPart &part);
+/// The nodes and key figures; empty for pasted text.
+Html figuresSection(const ReportContext &context, const ReportDocument &document);
 Html blocksAsHtml(const ReportContext &context, const QVector<Block> &blocks);
 /// Includes heading and legend.
 Html graphSection(const ReportContext &context);

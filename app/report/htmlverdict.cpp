@@ -35,35 +35,55 @@ Html figureTiles(const QVector<KeyFigure> &figures)
     return all.isEmpty() ? Html() : withClass("dl", "tiles", all);
 }
 
-Html headlineRow(const char *classes, const QString &label, const QString &text)
+Html tagPill(const DocumentTag &tag)
 {
-    Html inner;
-    if (!label.isEmpty()) {
-        inner << element("strong", {}, Html::text(text.isEmpty() ? label : label + QLatin1String(": ")));
-    }
-    return label.isEmpty() && text.isEmpty() ? Html() : withClass("p", classes, inner << Html::text(text));
+    const QString tone = tag.isRootCause ? QStringLiteral("root-cause")
+        : tag.health                     ? healthClass(*tag.health)
+                                         : QString();
+    Html inner = tag.health && !tag.isRootCause ? healthIcon(*tag.health) : Html();
+    return element("span", {{"class", QStringLiteral("pill ") + tone}}, inner << Html::text(tag.text))
+        << Html::markup(" ");
 }
 
 } // namespace
 
 Html verdictSection(const ReportContext &context, const ReportDocument &document)
 {
-    const Headline &headline = document.headline;
-    Html inner = healthBadge(context, headline.health);
-    inner << headlineRow("caveat", headline.caveat, {})
-          << element("h1", {{"id", QStringLiteral("verdict-title")}}, Html::text(headline.what))
-          << headlineRow("why", headline.confidenceText, headline.why);
-    if (!headline.next.text.isEmpty()) {
-        inner << headlineRow("next", document.nextLabel, headline.next.text)
-              << commandBox(headline.next.command);
+    const DocumentLead &lead = document.lead;
+    const Health health = document.headline.health;
+    Html tags = lead.tags.isEmpty() ? tagPill({context.phrases.health(health), health}) : Html();
+    for (const DocumentTag &tag : lead.tags) {
+        tags << tagPill(tag);
     }
-    inner << headlineRow("text", document.alsoLabel, headline.also) << figureTiles(document.figures)
-          << nodeChips(context, document.nodes);
+    Html inner = lead.caveat.isEmpty() ? Html() : withClass("p", "caveat", lead.caveat);
+    inner << withClass("p", "tags", tags)
+          << element("h1", {{"id", QStringLiteral("verdict-title")}}, Html::text(lead.title))
+          << blocksAsHtml(context, lead.blocks);
+    for (const DocumentPart &part : document.page) {
+        inner << (part.isInLead ? partSection(context, part) : Html());
+    }
     return element("section",
-                   {{"id", QStringLiteral("verdict")},
-                    {"class", QStringLiteral("verdict ") + healthClass(headline.health)},
-                    {"aria-labelledby", QStringLiteral("verdict-title")}},
+                   {{"id", QStringLiteral("verdict")}, {"aria-labelledby", QStringLiteral("verdict-title")}},
                    inner);
+}
+
+Html partSection(const ReportContext &context, const DocumentPart &part)
+{
+    static const char *const classes[] = {"", "", "cause", "cycle", "cycle real"};
+    Html blocks = blocksAsHtml(context, part.blocks);
+    if (part.kind == DocumentPart::Kind::Graph) {
+        return blocks;
+    }
+    return element(
+        "section",
+        {{"id", part.id}, {"class", QLatin1String(part.startsPage ? "new-page" : classes[int(part.kind)])}},
+        element("h2", {}, Html::text(part.title)) << blocks);
+}
+
+Html figuresSection(const ReportContext &context, const ReportDocument &document)
+{
+    const Html inner = figureTiles(document.figures) << nodeChips(context, document.nodes);
+    return inner.isEmpty() ? Html() : withClass("section", "figures", inner);
 }
 
 } // namespace gordian

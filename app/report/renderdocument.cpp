@@ -21,18 +21,33 @@ constexpr QSizeF kPrintGraphSize(640, 440); // in the document's pixels; the PDF
 constexpr double kGraphScale = 2.5;
 constexpr double kBodyPoints = 9;
 constexpr double kListIndent = 16;
-constexpr QColor kMutedColor(0x55, 0x55, 0x55);
 
-QColor printColorOf(Health health)
+DocumentText printedText(const QString &untrustedInput, const QColor &color, double points = kBodyPoints)
 {
-    static const QRgb graphColors[] = {0x16652f, 0x7a4900, 0xa11b14, 0x43566d, 0x555555};
-    return QColor(graphColors[int(health)]);
+    DocumentText made{visibleLine(untrustedInput), {}, {}};
+    made.letters.setFontPointSize(points);
+    made.letters.setForeground(color);
+    return made;
+}
+
+std::pair<QString, QTextCharFormat> printedTag(const QString &text, const QColor &color,
+                                               const QColor &background)
+{
+    QTextCharFormat letters = printedText({}, color).letters;
+    letters.setFontWeight(QFont::DemiBold);
+    letters.setBackground(background);
+    const QString padding(2, QChar::Nbsp);
+    return {padding + visibleLine(text) + padding, letters};
 }
 
 /// Writes the pieces of one document from top to bottom. Text goes in as text, never as markup.
 class PrintWriter {
 public:
-    explicit PrintWriter(const ReportContext &context) : m_context(context) { }
+    PrintWriter(const ReportContext &context, const DesignTokens &colors)
+        : m_context(context),
+          m_colors(colors)
+    {
+    }
 
     QVector<DocumentPiece> write(const ReportDocument &document)
     {
@@ -51,13 +66,47 @@ public:
         DocumentText &made = paragraph(block.label, block.text);
         made.letters.setFontWeight(block.textEmphasis == TextEmphasis::Strong ? QFont::DemiBold
                                                                               : QFont::Normal);
-        made.letters.setForeground(block.textEmphasis == TextEmphasis::Quiet ? kMutedColor
-                                                                             : QColor(Qt::black));
+        made.letters.setForeground(block.textEmphasis == TextEmphasis::Quiet ? m_colors.secondaryText
+                                                                             : m_colors.text);
     }
     void operator()(const HeadingBlock &block) { heading(block.text, 3); }
     void operator()(const CommandBlock &block) { code(block.text, 0); }
-    void operator()(const DiffBlock &block) { code(block.text, 0); }
+
     void operator()(const TimelineBlock &) { }
+
+    void operator()(const DiffBlock &block)
+    {
+        QVector<DocumentText> lines = codeLines(block.text);
+        bool isInHunk = false;
+        for (DocumentText &line : lines) {
+            isInHunk = isInHunk || line.text.startsWith(u"@@");
+            if (isInHunk && (line.text.startsWith(u'+') || line.text.startsWith(u'-'))) {
+                const Health tone = line.text.startsWith(u'+') ? Health::Healthy : Health::Failed;
+                line.letters.setForeground(m_colors.textOf(tone));
+                line.block.setBackground(m_colors.tintOf(tone));
+            }
+        }
+        cards({lines});
+    }
+
+    void operator()(const ChainBlock &block)
+    {
+        DocumentCards row;
+        row.format.setPadding(3);
+        for (const QString &step : block.steps) {
+            const qsizetype number = row.cards.size() + 1;
+            const bool isCause = number == block.steps.size();
+            DocumentText link =
+                printedText(number == 1 ? m_context.say(QT_TRANSLATE_NOOP("report", "Symptom"))
+                                        : m_context.say(QT_TRANSLATE_NOOP("report", "because")),
+                            m_colors.mutedText);
+            link.tags << printedTag(QString::number(number), m_colors.panel,
+                                    isCause ? m_colors.red : m_colors.secondaryText);
+            link.block.setBottomMargin(3);
+            row.cards.append({link, printedText(step, isCause ? m_colors.red : m_colors.text)});
+        }
+        m_pieces.append(row);
+    }
 
     void operator()(const CauseBlock &block)
     {
@@ -97,15 +146,22 @@ public:
 
     void operator()(const QuotesBlock &block)
     {
+        QVector<QVector<DocumentText>> all;
         for (const Quote &quote : block.quotes) {
-            paragraph({}, quote.place).lead = visibleLine(quote.what) + QStringLiteral(" · ");
-            code(quote.lines.join(u'\n'), 0);
+            DocumentText title = printedText(quote.what, m_colors.text);
+            title.letters.setFontWeight(QFont::DemiBold);
+            DocumentText place = printedText(quote.place, m_colors.mutedText, 8);
+            place.block.setBottomMargin(3);
+            all << QVector{title, place} + codeLines(quote.lines.join(u'\n'));
+        }
+        for (qsizetype first = 0; first < all.size(); first += 2) {
+            cards(all.mid(first, 2));
         }
     }
 
     void operator()(const TableBlock &block)
     {
-        DocumentTable table{block.heads, block.rows, {}};
+        DocumentTable table{block.heads, block.rows, {}, m_colors.divider};
         for (QStringList &row : table.rows) {
             for (QString &cell : row) {
                 cell = visibleLine(cell);
@@ -126,13 +182,10 @@ private:
     /// The reference is valid until a piece is added.
     DocumentText &paragraph(const QString &label, const QString &text, double points = kBodyPoints)
     {
-        DocumentText made;
+        DocumentText made = printedText(text, m_colors.text, points);
         made.lead = visibleLine(label) + QLatin1String(label.isEmpty() || text.isEmpty() ? "" : ": ");
-        made.text = visibleLine(text);
         made.block.setTopMargin(3);
         made.block.setBottomMargin(2);
-        made.letters.setFontPointSize(points);
-        made.letters.setForeground(QColor(Qt::black));
         return std::get<DocumentText>(m_pieces.emplace_back(made));
     }
 
@@ -141,7 +194,7 @@ private:
         static const double sizes[] = {15, 11.5, 10};
         DocumentText &made = paragraph({}, text, sizes[level - 1]);
         made.letters.setFontWeight(QFont::DemiBold);
-        made.block.setTopMargin(level == 1 ? 2 : 11);
+        made.block.setTopMargin(level == 1 ? 6 : 12);
         made.block.setHeadingLevel(level);
         return made;
     }
@@ -155,46 +208,64 @@ private:
         made.block.setTabPositions({QTextOption::Tab(kListIndent, QTextOption::LeftTab)});
     }
 
+    QVector<DocumentText> codeLines(const QString &text) const
+    {
+        DocumentText made = printedText({}, m_colors.text, 8);
+        made.letters.setFontFamilies(
+            {QStringLiteral("JetBrains Mono"), QFontDatabase::systemFont(QFontDatabase::FixedFont).family()});
+        made.letters.setFontStyleHint(QFont::Monospace, QFont::PreferNoShaping); // no ligatures
+        QVector<DocumentText> lines;
+        for (const QString &line : text.split(u'\n', Qt::SkipEmptyParts)) {
+            made.text = visibleText(line);
+            lines << made;
+        }
+        return lines;
+    }
+
+    void cards(const QVector<QVector<DocumentText>> &contents, double indent = 0)
+    {
+        DocumentCards row{contents, {}, indent};
+        row.format.setBackground(m_colors.sunken);
+        row.format.setPadding(5);
+        row.format.setBorder(1);
+        row.format.setBorderStyle(QTextFrameFormat::BorderStyle_Solid);
+        row.format.setBorderBrush(m_colors.divider);
+        m_pieces.append(row);
+    }
+
     void code(const QString &text, double indent)
     {
-        QTextBlockFormat block;
-        block.setLeftMargin(indent);
-        block.setBackground(QColor(0xf0, 0xf2, 0xf5));
-        QTextCharFormat letters;
-        letters.setFontFamilies(
-            {QFontDatabase::systemFont(QFontDatabase::FixedFont).family(), QStringLiteral("monospace")});
-        letters.setFontPointSize(8);
-        letters.setForeground(QColor(Qt::black));
-        for (const QString &line : text.split(u'\n', Qt::SkipEmptyParts)) {
-            m_pieces.append(DocumentText{visibleText(line), block, letters});
+        if (!text.isEmpty()) {
+            cards({codeLines(text)}, indent);
         }
     }
 
     void headline(const ReportDocument &document)
     {
-        const Headline &said = document.headline;
-        if (!said.caveat.isEmpty()) {
-            paragraph(said.caveat, {}, 10.5).letters.setForeground(printColorOf(Health::Degraded));
+        const DocumentLead &lead = document.lead;
+        if (!lead.caveat.isEmpty()) {
+            paragraph(lead.caveat, {}).letters.setForeground(m_colors.amber);
         }
-        heading(said.what, 1)
-            .letters.setForeground(said.health == Health::Unknown ? QColor(Qt::black)
-                                                                  : printColorOf(said.health));
-        if (!said.reason().isEmpty()) {
-            paragraph(said.confidenceText, said.why, 11.5);
+        const DocumentTag health{m_context.phrases.health(document.headline.health),
+                                 document.headline.health};
+        DocumentText &line = paragraph({}, {});
+        for (const DocumentTag &tag : lead.tags.isEmpty() ? QVector{health} : lead.tags) {
+            const Health tone = tag.health.value_or(Health::Unknown);
+            line.tags << (tag.isRootCause
+                              ? printedTag(tag.text, Qt::white, m_colors.rootCause)
+                              : printedTag(tag.text, m_colors.textOf(tone), m_colors.tintOf(tone)));
         }
-        if (!said.next.text.isEmpty()) {
-            paragraph(document.nextLabel, said.next.text, 10);
-            code(said.next.command, 0);
-        }
-        if (!said.also.isEmpty()) {
-            paragraph(document.alsoLabel, said.also, 10);
+        heading(lead.title, 1);
+        for (const Block &block : lead.blocks) {
+            std::visit(*this, block);
         }
     }
 
     /// HTML has these in its header.
     void subject(const ReportDocument &document)
     {
-        QStringList names{m_context.investigated().title};
+        QStringList names{m_context.investigated().title,
+                          m_context.phrases.timePoint(reportTime(m_context.investigated()))};
         for (const ListEntry &node : document.nodes) {
             names << (node.label.isEmpty() ? node.text
                                            : QStringLiteral("%1 (%2)").arg(node.label, node.text));
@@ -206,7 +277,9 @@ private:
     void parts(const QVector<DocumentPart> &all)
     {
         for (const DocumentPart &part : all) {
-            heading(part.title, 2);
+            heading(part.title, 2)
+                .block.setPageBreakPolicy(part.startsPage ? QTextFormat::PageBreak_AlwaysBefore
+                                                          : QTextFormat::PageBreak_Auto);
             for (const Block &block : part.blocks) {
                 std::visit(*this, block);
             }
@@ -214,15 +287,17 @@ private:
     }
 
     const ReportContext &m_context;
+    const DesignTokens m_colors;
     QVector<DocumentPiece> m_pieces;
 };
 
 } // namespace
 
-QVector<DocumentPiece> documentPieces(const ReportInput &input, const ReportOptions &options)
+QVector<DocumentPiece> documentPieces(const ReportInput &input, const ReportOptions &options,
+                                      const DesignTokens &colors)
 {
     const ReportContext context(input, options);
-    return PrintWriter(context).write(composeDocument(context, exportDetailLevel(options)));
+    return PrintWriter(context, colors).write(composeDocument(context, exportDetailLevel(options)));
 }
 
 std::unique_ptr<QTextDocument> renderDocument(const ReportInput &input, const ReportOptions &options)
@@ -231,9 +306,10 @@ std::unique_ptr<QTextDocument> renderDocument(const ReportInput &input, const Re
     const ReportDocument composed = composeDocument(context, exportDetailLevel(options));
     auto document = std::make_unique<QTextDocument>();
     document->setUndoRedoEnabled(false);
-    document->setMetaInformation(QTextDocument::DocumentTitle, visibleLine(inOneLine(composed.headline)));
+    document->setMetaInformation(QTextDocument::DocumentTitle, visibleLine(composed.lead.taggedTitle()));
+    document->setDefaultFont(QFont(QStringList{QStringLiteral("Inter"), QFont().family()}, int(kBodyPoints)));
     document->setDocumentMargin(16);
-    for (const DocumentPiece &piece : PrintWriter(context).write(composed)) {
+    for (const DocumentPiece &piece : PrintWriter(context, lightTokens()).write(composed)) {
         appendPiece(*document, piece);
     }
     return document;

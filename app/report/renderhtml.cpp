@@ -4,6 +4,7 @@
 
 #include "casefile/casestore.h"
 #include "core/productversion.h"
+#include "report/designtokens.h"
 #include "report/htmlsections.h"
 
 #include <QFile>
@@ -14,15 +15,47 @@ namespace gordian {
 
 namespace {
 
-QByteArray styleSheet()
+QByteArray reportResource(const char *name)
 {
-    QFile file(QStringLiteral(":/report/report.css"));
+    QFile file(QStringLiteral(":/report/") + QLatin1String(name));
     const bool opened = file.open(QIODevice::ReadOnly);
-    Q_ASSERT_X(opened, "renderHtml", "report.css is not embedded");
+    Q_ASSERT_X(opened, name, "not embedded");
     return opened ? file.readAll() : QByteArray();
 }
 
-Html head(const Headline &headline)
+QByteArray cssVariables(const DesignTokens &colors)
+{
+    const std::pair<const char *, QColor> named[] = {{"ground", colors.window},
+                                                     {"surface", colors.panel},
+                                                     {"raised", colors.sunken},
+                                                     {"fill", colors.fill},
+                                                     {"line", colors.divider},
+                                                     {"stroke", colors.stroke},
+                                                     {"text", colors.text},
+                                                     {"muted", colors.mutedText},
+                                                     {"secondary", colors.secondaryText},
+                                                     {"accent", colors.accent},
+                                                     {"accent-ground", colors.accentTint},
+                                                     {"root-cause", colors.rootCause}};
+    QString rules;
+    for (const auto &[name, color] : named) {
+        rules += QStringLiteral("--%1:%2;").arg(QLatin1String(name), color.name());
+    }
+    for (const Health health :
+         {Health::Healthy, Health::Degraded, Health::Failed, Health::Blocked, Health::Unknown}) {
+        rules += QStringLiteral("--%1:%2;--%1-ground:%3;")
+                     .arg(healthClass(health), colors.textOf(health).name(), colors.tintOf(health).name());
+    }
+    return ":root{" + rules.toLatin1() + '}';
+}
+
+QByteArray styleSheet()
+{
+    return cssVariables(lightTokens()) + "\n@media screen and (prefers-color-scheme: dark){"
+        + cssVariables(darkTokens()) + "}\n" + reportResource("report.css");
+}
+
+Html head(const DocumentLead &lead)
 {
     // Styles are inline; nothing else may load or run, even if escaping has a bug.
     Html inner =
@@ -35,31 +68,23 @@ Html head(const Headline &headline)
     inner << element(
         "meta",
         {{"name", QStringLiteral("generator")}, {"content", QStringLiteral("Gordian ") + productVersion()}})
-          << element("title", {}, Html::text(inOneLine(headline)))
+          << element("title", {}, Html::text(lead.taggedTitle()))
           << Html::verbatim("style", {}, styleSheet());
     return element("head", {}, inner);
 }
 
 Html banner(const ReportContext &context)
 {
-    Html inner = withClass("span", "brand", QStringLiteral("Gordian"));
-    inner << withClass("span", "case-title", context.investigated().title)
+    Html inner =
+        Html::verbatim("span", {{"class", QStringLiteral("logo")}, {"aria-hidden", QStringLiteral("true")}},
+                       reportResource("gordian.svg"));
+    inner << withClass("span", "brand", QStringLiteral("Gordian"))
+          << withClass("span", "case-title", context.investigated().title)
           << element("time",
                      {{"class", QStringLiteral("muted")},
-                      {"datetime", context.investigated().createdAt.toUTC().toString(Qt::ISODate)}},
-                     Html::text(context.phrases.timePoint(context.investigated().createdAt)));
+                      {"datetime", reportTime(context.investigated()).toUTC().toString(Qt::ISODate)}},
+                     Html::text(context.phrases.timePoint(reportTime(context.investigated()))));
     return element("header", {{"class", QStringLiteral("banner")}}, inner);
-}
-
-Html pagePart(const ReportContext &context, const DocumentPart &part)
-{
-    static const char *const classes[] = {"card", "", "card cause", "card cycle", "card cycle real"};
-    const Html blocks = blocksAsHtml(context, part.blocks);
-    if (part.kind == DocumentPart::Kind::Graph) {
-        return blocks;
-    }
-    return element("section", {{"id", part.id}, {"class", QLatin1String(classes[int(part.kind)])}},
-                   element("h2", {}, Html::text(part.title)) << blocks);
 }
 
 /// Only expanded parts are printed.
@@ -70,7 +95,7 @@ Html appendixFolds(const ReportContext &context, const ReportDocument &document)
         folds << folded(part.title, element("div", {{"id", part.id}}, blocksAsHtml(context, part.blocks)),
                         Fold::Open);
     }
-    return section("appendix", document.appendixTitle, withClass("div", "card", folds));
+    return section("appendix", document.appendixTitle, folds);
 }
 
 /// A data block: it has a non-script type, so it never runs and no policy applies. Returns bytes to avoid
@@ -105,15 +130,16 @@ QByteArray renderHtml(const ReportInput &input, const ReportOptions &options)
     const ReportDocument document = composeDocument(context, exportDetailLevel(options));
     Html main = verdictSection(context, document);
     for (const DocumentPart &part : document.page) {
-        main << pagePart(context, part) << Html::markup("\n");
+        main << (part.isInLead ? Html() : partSection(context, part)) << Html::markup("\n");
     }
+    main << figuresSection(context, document);
     if (!document.appendix.isEmpty()) {
         main << appendixFolds(context, document);
     }
     Html body = banner(context);
     body << element("main", {}, main) << footer(context);
     Html page = Html::markup("<!DOCTYPE html>\n");
-    Html root = head(document.headline);
+    Html root = head(document.lead);
     root << element("body", {}, body);
     page << element("html", {{"lang", context.phrases.language()}}, root) << Html::markup("\n");
     QByteArray bytes = page.toUtf8();

@@ -11,6 +11,7 @@
 #include "report/fixruntranscript.h"
 #include "report/jsonfilter.h"
 #include "report/jsonheadline.h"
+#include "report/postmortem.h"
 #include "report/reportcontext.h"
 #include "report/visibletext.h"
 
@@ -84,11 +85,10 @@ class JsonWriter {
 public:
     explicit JsonWriter(const ReportContext &context) : m_context(context) { }
 
-    QJsonObject report() const
+    QJsonObject report(const Narrative &reportedInfo) const
     {
         const Case &investigated = m_context.investigated();
         const Diagnosis &diagnosis = m_context.diagnosis();
-        const Narrative reportedInfo = narrate(m_context.input, m_context.phrases);
         return {
             {QStringLiteral("schema"), QStringLiteral("gordian.report/2")},
             {QStringLiteral("gordian"), productVersion()},
@@ -327,7 +327,7 @@ private:
         if (record.state == FixRunState::Applied) {
             const PredictionResults clearing = checkPredictions(record.clears, m_context.diagnosis());
             json.insert(QStringLiteral("cleared"), array(clearing.cleared, predicted));
-            json.insert(QStringLiteral("notCleared"), array(clearing.left, predicted));
+            json.insert(QStringLiteral("notCleared"), array(clearing.left + clearing.unchecked, predicted));
         }
         return json;
     }
@@ -384,7 +384,8 @@ private:
 QByteArray renderJson(const ReportInput &input, const ReportOptions &options)
 {
     const ReportContext context(input, options);
-    QJsonObject report = JsonWriter(context).report();
+    const Narrative narrative = narrate(input, context.phrases);
+    QJsonObject report = JsonWriter(context).report(narrative);
     insertIf(report, "anonymized", anonymizationSummary(input.investigated, context.phrases));
     if (options.embedCase) {
         report.insert(QStringLiteral("case"),
@@ -393,6 +394,10 @@ QByteArray renderJson(const ReportInput &input, const ReportOptions &options)
                                   {QStringLiteral("data"), QString::fromLatin1(context.embeddedCase())}});
     } else {
         report = limitedToDocument(report, composeDocument(context, exportDetailLevel(options)));
+    }
+    report.insert(QStringLiteral("collectedAt"), timePoint(reportTime(input.investigated)));
+    if (const auto postmortem = postmortemOf(context, narrative.headline)) {
+        report.insert(QStringLiteral("postmortem"), postmortemAsJson(*postmortem));
     }
     return escapeInvisible(QJsonDocument(report).toJson(QJsonDocument::Indented));
 }

@@ -84,7 +84,7 @@ public:
         }
         // This line marks a Gordian report, which may be overwritten.
         paragraphs << QStringLiteral("%1 · Gordian %2")
-                          .arg(m_context.phrases.timePoint(m_context.investigated().createdAt),
+                          .arg(m_context.phrases.timePoint(reportTime(m_context.investigated())),
                                plain(m_context.investigated().gordianVersion));
         paragraphs.removeAll(QString());
         return paragraphs.join(QLatin1String("\n\n")) + u'\n';
@@ -107,6 +107,16 @@ public:
                           plain(block.cause.explains)};
         words.removeAll(QString());
         return words.join(QStringLiteral(" · "));
+    }
+
+    QString operator()(const ChainBlock &block) const
+    {
+        QStringList steps;
+        for (const QString &step : block.steps) {
+            steps << QStringLiteral("(%1) ").arg(steps.size() + 1) + step;
+        }
+        return labelled(m_context.say(QT_TRANSLATE_NOOP("report", "Causal chain")),
+                        steps.join(QStringLiteral(" ← ")));
     }
 
     QString operator()(const LinksBlock &block) const
@@ -191,14 +201,13 @@ private:
 
     QStringList headline(const ReportDocument &document) const
     {
-        const Headline &said = document.headline;
-        return {said.caveat.isEmpty() ? QString() : QLatin1String("> ") + strong(said.caveat),
-                heading(said.what, 1),
-                said.why.isEmpty() ? plain(said.reason()) : labelled(said.confidenceText, said.why),
-                said.next.text.isEmpty()
-                    ? QString()
-                    : labelled(document.nextLabel, said.next.text) + command(said.next.command, 0),
-                labelled(document.alsoLabel, said.also)};
+        const DocumentLead &lead = document.lead;
+        QStringList paragraphs{lead.caveat.isEmpty() ? QString() : QLatin1String("> ") + strong(lead.caveat),
+                               heading(lead.taggedTitle(), 1)};
+        for (const Block &block : lead.blocks) {
+            paragraphs << std::visit(*this, block);
+        }
+        return paragraphs;
     }
 
     QStringList parts(const QVector<DocumentPart> &all, int level) const

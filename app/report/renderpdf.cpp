@@ -84,7 +84,7 @@ private:
                                                           Qt::ElideRight,
                                                           static_cast<int>(kTextWidth - 180)));
         painter.drawText(header, Qt::AlignRight | Qt::AlignVCenter,
-                         m_context.phrases.timePoint(m_context.investigated().createdAt));
+                         m_context.phrases.timePoint(reportTime(m_context.investigated())));
         painter.drawText(footer, Qt::AlignLeft | Qt::AlignVCenter,
                          QStringLiteral("Gordian %1").arg(productVersion()));
         painter.drawText(footer, Qt::AlignRight | Qt::AlignVCenter,

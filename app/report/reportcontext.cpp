@@ -16,6 +16,15 @@ int rankOf(Health health)
     return urgencyOf(Health::Failed) - urgencyOf(health);
 }
 
+QDateTime reportTime(const Case &investigated)
+{
+    QDateTime latest = investigated.createdAt;
+    for (const Artifact &artifact : investigated.artifacts) {
+        latest = std::max(latest, artifact.collectedAt);
+    }
+    return latest;
+}
+
 QString ReportContext::asked(const QString &probe, const QString &command) const
 {
     constexpr qsizetype kLengthLimit = 120;

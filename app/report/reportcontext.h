@@ -14,6 +14,9 @@ namespace gordian {
 /// The worst first: 1 for failed.
 int rankOf(Health health);
 
+/// When the latest data was collected or imported.
+QDateTime reportTime(const Case &investigated);
+
 class ReportContext {
 public:
     ReportContext(const ReportInput &reportInput, const ReportOptions &reportOptions)

@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "report/report.h"
 
-#include "report/caseformatter.h"
+#include "report/postmortem.h"
+#include "report/reportcontext.h"
 
 #include <QRegularExpression>
 
@@ -29,13 +30,15 @@ QString reportName(const ReportInput &input, NodeNaming naming)
     }
     QString what =
         reportedInfo.situation == Situation::Healthy ? QStringLiteral("healthy") : QStringLiteral("report");
-    if (!reportedInfo.causes.isEmpty()) {
+    if (postmortemOf(ReportContext(input, {}), reportedInfo.headline)) {
+        what = QStringLiteral("postmortem");
+    } else if (!reportedInfo.causes.isEmpty()) {
         what = reportedInfo.causes.first().id;
     } else if (!reportedInfo.unexplained.isEmpty()) {
         what = reportedInfo.unexplained.first().component + u'-'
             + english.health(reportedInfo.unexplained.first().health);
     }
-    QStringList parts{where, input.investigated.createdAt.toLocalTime().date().toString(Qt::ISODate), what};
+    QStringList parts{where, reportTime(input.investigated).toLocalTime().date().toString(Qt::ISODate), what};
     for (QString &part : parts) {
         part = part.replace(invalidChars, QStringLiteral("_")).left(kMaxPartLength);
     }

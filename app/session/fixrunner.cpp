@@ -11,6 +11,7 @@
 #include "fix/planner.h"
 #include "fix/quorum.h"
 #include "fix/transcript.h"
+#include "report/incident.h"
 #include "session/sametarget.h"
 
 #include <QRandomGenerator>
@@ -92,7 +93,10 @@ FixRunner::FixRunner(Investigation &investigation, QString journals, QObject *pa
       m_investigation(investigation),
       m_journals(std::move(journals))
 {
-    connect(&investigation, &Investigation::caseReplaced, this, [this] { m_demoJournals.reset(); });
+    connect(&investigation, &Investigation::caseReplaced, this, [this] {
+        m_demoJournals.reset();
+        m_incidents.clear();
+    });
 }
 
 FixRunner::~FixRunner() = default;
@@ -159,6 +163,10 @@ Result<void> FixRunner::plan(const CauseVerdict &cause, const Fix &fix)
     }
     open(fix.node);
     Plan draft = draftOf(cause, fix, *record, m_investigation.diagnosis());
+    m_incidents.insert(
+        draft.id,
+        incidentOf({m_investigation.currentCase(), m_investigation.diagnosis(), m_investigation.knowledge()},
+                   cause));
     if (const auto refusal = otherNodeRefusal(record->node)) {
         draft.refusals.append(*refusal);
     }
@@ -262,7 +270,7 @@ Result<void> FixRunner::leave(const QString &id)
     }
     auto left = journal->setState(FixRunState::Left);
     if (left) {
-        m_investigation.put(transcriptOf(journal->fixRun(), placeOf(journal->fixRun().plan.node)));
+        storeRun(journal->fixRun(), placeOf(journal->fixRun().plan.node));
     }
     return left;
 }
@@ -317,8 +325,18 @@ void FixRunner::note(const QString &what, const QString &outcome)
 void FixRunner::keepTranscript()
 {
     if (m_transaction) {
-        m_investigation.put(transcriptOf(m_journal->fixRun(), m_node));
+        storeRun(m_journal->fixRun(), m_node);
     }
+}
+
+/// The journal has no incident, so a fix that continues in a reopened case keeps the stored one.
+void FixRunner::storeRun(const FixRun &fixRun, const QString &node)
+{
+    FixRunRecord record = transcriptOf(fixRun, node);
+    const auto &stored = m_investigation.currentCase().fixRuns;
+    const auto earlier = std::ranges::find(stored, record.id, &FixRunRecord::id);
+    record.incident = earlier == stored.cend() ? m_incidents.value(record.id) : earlier->incident;
+    m_investigation.put(record);
 }
 
 /// Any of them may be emitting a signal.

@@ -84,6 +84,7 @@ private:
     QString placeOf(const Node &node);
     std::optional<Refusal> otherNodeRefusal(const Node &node) const;
     void keepTranscript();
+    void storeRun(const FixRun &fixRun, const QString &node);
     void open(const QString &node);
     void run(Journal journal, Way way);
     void fetchFixRuns(const Node &place);
@@ -100,6 +101,7 @@ private:
     std::unique_ptr<Journal> m_journal;
     std::unique_ptr<Transaction> m_transaction;
     QString m_node;
+    QHash<QString, Incident> m_incidents; ///< by plan id, for the plans of the current case
 };
 
 } // namespace gordian

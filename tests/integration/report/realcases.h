@@ -5,10 +5,12 @@
 // Realistically sized cases, for tests of report length and redaction. Test thread only.
 
 #include "pluginhost/pluginhost.h"
+#include "session/fixrunner.h"
 #include "session/investigation.h"
 #include "support/casefixture.h"
 #include "support/democluster.h"
 
+#include <QTemporaryDir>
 #include <QTest>
 
 namespace gordian::test {
@@ -27,6 +29,45 @@ inline Case collectedDemo(const PluginHost &plugins)
     return QTest::qWaitFor([&] { return !session.isCollecting() && !session.isDiagnosing(); }, kTimeout)
         ? session.currentCase()
         : Case();
+}
+
+/// The demo node at each stage of its fix. A stage that was not reached is empty.
+struct DemoFixStages {
+    Case applied; ///< not diagnosed again yet
+    Case resolved;
+    Case rolledBack; ///< the data is still that of the healthy node
+};
+
+inline DemoFixStages fixedDemo(const PluginHost &plugins)
+{
+    constexpr int kTimeout = 120'000;
+    DemoCluster cluster;
+    if (!cluster.start(1)) {
+        return {};
+    }
+    Investigation session(plugins, cluster);
+    const QTemporaryDir journals;
+    FixRunner runner(session, journals.path());
+    const auto settles = [&] {
+        return QTest::qWaitFor(
+            [&] { return !session.isCollecting() && !session.isDiagnosing() && !runner.isBusy(); }, kTimeout);
+    };
+    Plan plan;
+    QObject::connect(&runner, &FixRunner::planned, &runner, [&](const Plan &planned) { plan = planned; });
+    session.addNodes(cluster.nodes());
+    session.collect();
+    const CauseVerdict cause = settles() ? session.diagnosis().causes.value(0) : CauseVerdict();
+    Fix fix = cause.fixes.value(0);
+    fix.verification.stableSeconds = 1;
+    DemoFixStages stages;
+    if (runner.plan(cause, fix) && settles() && runner.apply(plan, hashOf(plan)) && settles()) {
+        stages.applied = session.currentCase();
+        session.collect();
+        stages.resolved = settles() ? session.currentCase() : Case();
+        stages.rolledBack =
+            runner.resume(plan.id, FixRunner::Way::Undo) && settles() ? session.currentCase() : Case();
+    }
+    return stages;
 }
 
 inline Case fixtureOf(const QString &cause, const QString &file = QStringLiteral("sick.case"))

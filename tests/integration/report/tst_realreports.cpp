@@ -143,17 +143,25 @@ void TestRealReports::everyFormatStartsWithHeadline()
     QFETCH(QString, language);
     const ReportInput input = inputOf(m_cases[name]);
     const ReportOptions options{.language = language, .embedCase = false};
-    const Headline headline = narrate(input, Phrases(language)).headline;
-    const QString expected = (headline.caveat + u' ' + headline.what + u' ' + headline.reason()).simplified();
+    const Phrases phrases(language);
+    const Narrative narrative = narrate(input, phrases);
+    const Headline &headline = narrative.headline;
+    // Only Markdown has a colon between the confidence and the cause.
+    const auto plain = [](QString text) { return text.remove(u':').simplified(); };
+    const QString expected = plain(
+        narrative.causes.isEmpty()
+            ? headline.caveat + u' ' + headline.what + u' ' + headline.reason()
+            : QStringList{headline.caveat, headline.reason(), phrases.say("Impact"), headline.what}.join(
+                u' '));
     for (const QString &form :
          {readHtml(renderHtml(input, options)), readMarkdown(renderMarkdown(input, options)),
           readMarkdown(renderTicket(input, options)), renderDocument(input, options)->toPlainText()}) {
-        const QString text = form.simplified();
+        const QString text = plain(form);
         constexpr qsizetype kHealthLabelLength = 20;
         QVERIFY2(text.left(expected.size() + kHealthLabelLength).contains(expected),
                  qPrintable(text.left(600)));
         QVERIFY(text.left(expected.size() + 2 * kHealthLabelLength + headline.next.text.size())
-                    .contains(headline.next.text));
+                    .contains(plain(headline.next.text)));
     }
     const QJsonObject json = QJsonDocument::fromJson(renderJson(input, options)).object();
     QCOMPARE(json[u"verdict"].toString(), inOneLine(headline));
@@ -259,7 +267,10 @@ void TestRealReports::possibleCauseIsNotAVerdict()
 void TestRealReports::nameHasNodeDateAndCause()
 {
     ExportedCase demo = m_cases[QStringLiteral("demo")];
-    demo.investigated.createdAt = QDateTime(QDate(2026, 12, 19), QTime(12, 0));
+    demo.investigated.createdAt = QDateTime(QDate(2026, 12, 18), QTime(12, 0));
+    for (Artifact &artifact : demo.investigated.artifacts) {
+        artifact.collectedAt = demo.investigated.createdAt.addDays(1);
+    }
     demo.investigated.nodes[0].node.name = QStringLiteral("cp1");
     QCOMPARE(reportName(inputOf(demo), NodeNaming::Named), u"cp1-2026-12-19-containerd-systemdcgroup-false");
     QVERIFY(!reportName(inputOf(demo), NodeNaming::Unnamed).contains(u"cp1"));

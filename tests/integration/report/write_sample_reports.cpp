@@ -44,8 +44,10 @@ bool writeReal(const QDir &directory)
     const auto write = [&](const QString &name, const Case &whole) {
         return writeAll(directory, name, whole, diagnostician.diagnose(whole), plugins.knowledge());
     };
+    const Case fixed = test::fixedDemo(plugins).resolved;
     return !demo.artifacts.isEmpty() && write(QStringLiteral("real-one"), demo)
-        && write(QStringLiteral("real-ten"), test::tenNodes(demo));
+        && write(QStringLiteral("real-ten"), test::tenNodes(demo)) && !fixed.fixRuns.isEmpty()
+        && write(QStringLiteral("postmortem"), fixed);
 }
 
 } // namespace

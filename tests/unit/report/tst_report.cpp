@@ -62,6 +62,25 @@ private slots:
         QVERIFY(!renderJson(input(), options).contains("vnd.gordian.case"));
     }
 
+    void omitsTheAppendixUnlessAsked()
+    {
+        QVERIFY(renderHtml(input(), {.appendix = true}).contains("Commands run"));
+        QVERIFY(!renderHtml(input(), {}).contains("Commands run"));
+    }
+
+    void isDatedByItsLatestData()
+    {
+        Case later = m_case;
+        later.artifacts.first().collectedAt = later.createdAt.addDays(3);
+        const ReportInput given{later, m_diagnosis, m_knowledge};
+        const QByteArray date = later.createdAt.addDays(3).toUTC().date().toString(Qt::ISODate).toLatin1();
+        for (const QByteArray &form :
+             {renderHtml(given, {}), renderMarkdown(given, {}), renderJson(given, {}),
+              renderDocument(given, {})->toPlainText().toUtf8()}) {
+            QVERIFY(form.contains(date));
+        }
+    }
+
     void formatsShortDurations_data()
     {
         QTest::addColumn<qint64>("milliseconds");
