@@ -48,12 +48,13 @@ ReportJob startJob(const Investigation &investigation, const ReportRequest &orde
 
 } // namespace
 
-ReportJob renderPreview(const Investigation &investigation, const ReportRequest &order)
+ReportJob renderPreview(const Investigation &investigation, const ReportRequest &order,
+                        const DesignTokens &colors)
 {
     return startJob(investigation, order,
-                    [order](const ReportInput &input, const ExportedCase &, ReportOutcome &outcome) {
+                    [order, colors](const ReportInput &input, const ExportedCase &, ReportOutcome &outcome) {
                         outcome.preview =
-                            withTablesSplit(documentPieces(input, order.options), kRowsPerChunk);
+                            withTablesSplit(documentPieces(input, order.options, colors), kRowsPerChunk);
                         return Result<void>();
                     });
 }

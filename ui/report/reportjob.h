@@ -35,7 +35,8 @@ struct ReportOutcome {
 };
 using ReportJob = QFuture<Result<ReportOutcome>>;
 
-ReportJob renderPreview(const Investigation &investigation, const ReportRequest &order);
+ReportJob renderPreview(const Investigation &investigation, const ReportRequest &order,
+                        const DesignTokens &colors);
 ReportJob renderForTicket(const Investigation &investigation, const ReportRequest &order);
 ReportJob renderAndWrite(const Investigation &investigation, const ReportRequest &order, ExportFormat form,
                          const QString &path);

@@ -12,6 +12,8 @@
 #include "shared/metrics.h"
 
 #include "session/investigation.h"
+#include "shared/colors.h"
+#include "shared/panel.h"
 
 #include <QCheckBox>
 #include <QClipboard>
@@ -30,7 +32,7 @@ namespace gordian::ui {
 namespace {
 
 constexpr int kRefreshMilliseconds = 300;
-constexpr int kSidebarWidth = 320;
+constexpr int kSidebarWidth = 336;
 
 QString ending(ReportPage::Form form)
 {
@@ -57,8 +59,9 @@ ReportPage::ReportPage(Investigation &investigation, Language &language, QWidget
       m_empty(new EmptyState(QStringLiteral("report"), this)),
       m_emptyAction(m_empty->addButton()),
       m_browser(new ReportPreview(this)),
-      m_title(new TextLabel(FontRole::Title, this)),
-      m_hint(new TextLabel(FontRole::Body, this)),
+      m_previewPanel(new Panel(this)),
+      m_exportPanel(new Panel(this)),
+      m_hint(new TextLabel(FontRole::Small, this)),
       m_languageLabel(new TextLabel(FontRole::Strong, this)),
       m_reportLanguage(new QComboBox(this)),
       m_embed(new QCheckBox(this)),
@@ -92,9 +95,10 @@ void ReportPage::buildUi()
 {
     auto *work = new QWidget(m_stack);
     auto *row = new QHBoxLayout(work);
-    row->setContentsMargins(kSpaceXl, kSpaceLg, kSpaceXl, kSpaceLg);
-    row->setSpacing(kSpaceLg);
-    row->addWidget(m_browser, 1);
+    row->setContentsMargins({});
+    row->setSpacing(kSpaceSm);
+    m_previewPanel->body()->addWidget(m_browser);
+    row->addWidget(m_previewPanel, 1);
     row->addWidget(buildSidebar());
     m_stack->addWidget(m_empty);
     m_stack->addWidget(work);
@@ -105,10 +109,11 @@ void ReportPage::buildUi()
 
 QWidget *ReportPage::buildSidebar()
 {
-    auto *aside = new QFrame(this);
-    makeCard(aside);
-    aside->setFixedWidth(kSidebarWidth);
+    m_exportPanel->setFixedWidth(kSidebarWidth);
     makePrimary(m_html);
+    useIcon(m_html, QStringLiteral("export"));
+    useIcon(m_copy, QStringLiteral("copy"));
+    m_reportLanguage->setObjectName(QStringLiteral("reportLanguage"));
     m_appendix->setObjectName(QStringLiteral("withAppendix"));
     m_anonymize->setObjectName(QStringLiteral("anonymize"));
     m_html->setObjectName(QStringLiteral("exportHtml"));
@@ -126,10 +131,9 @@ QWidget *ReportPage::buildSidebar()
     m_reportLanguage->addItem(QStringLiteral("Русский"), QStringLiteral("ru"));
     m_reportLanguage->setCurrentIndex(m_reportLanguage->findData(m_language.code()));
     m_languageLabel->setBuddy(m_reportLanguage);
-    auto *column = new QVBoxLayout(aside);
+    QVBoxLayout *column = m_exportPanel->body();
     column->setContentsMargins(kSpaceLg, kSpaceLg, kSpaceLg, kSpaceLg);
     column->setSpacing(kSpaceSm);
-    column->addWidget(m_title);
     column->addWidget(m_hint);
     column->addSpacing(kSpaceXs);
     column->addWidget(m_languageLabel);
@@ -137,6 +141,8 @@ QWidget *ReportPage::buildSidebar()
     for (QWidget *choice : QWidgetList{m_embed, m_embedWarning, m_appendix, m_anonymize}) {
         column->addWidget(choice);
     }
+    column->addSpacing(kSpaceXs);
+    column->addWidget(makeSeparator(m_exportPanel));
     column->addSpacing(kSpaceXs);
     column->addWidget(m_html);
     column->addWidget(m_copy);
@@ -149,7 +155,7 @@ QWidget *ReportPage::buildSidebar()
     column->addWidget(m_warnings);
     column->addWidget(m_status);
     column->addStretch();
-    return aside;
+    return m_exportPanel;
 }
 
 void ReportPage::connectSignals()
@@ -208,7 +214,8 @@ void ReportPage::refresh()
     }
     m_stale = false;
     m_previewed = ExportedCase{m_investigation.currentCase(), m_investigation.diagnosis()};
-    m_preview.setFuture(renderPreview(m_investigation, order()));
+    m_previewBackground = tokens().panel;
+    m_preview.setFuture(renderPreview(m_investigation, order(), tokens()));
 }
 
 bool ReportPage::isSettled() const
@@ -297,7 +304,8 @@ void ReportPage::retranslate()
            "commands run or skipped. Connect to a node or open a file first."));
     m_emptyAction->setText(tr("Go to &Connect"));
     m_emptyAction->setAccessibleName(tr("Go to Connect"));
-    m_title->setText(tr("Export"));
+    m_previewPanel->setTitle(tr("Report preview"));
+    m_exportPanel->setTitle(tr("Export"));
     m_hint->setText(tr("A single file that opens offline in any browser. Detected secrets are removed. "
                        "Review the report before you share it."));
     m_languageLabel->setText(tr("Report language"));
@@ -340,6 +348,9 @@ void ReportPage::changeEvent(QEvent *event)
     if (event->type() == QEvent::LanguageChange) {
         m_reportLanguage->setCurrentIndex(m_reportLanguage->findData(m_language.code()));
         retranslate();
+    } else if ((event->type() == QEvent::PaletteChange || event->type() == QEvent::StyleChange) && !m_stale
+               && m_previewBackground != tokens().panel) {
+        refreshSoon();
     }
 }
 

@@ -21,6 +21,7 @@ namespace gordian::ui {
 class EmptyState;
 class ExportStatus;
 class Language;
+class Panel;
 class ReportPreview;
 class TextLabel;
 
@@ -72,12 +73,14 @@ private:
     QTimer m_refresh;
     QFutureWatcher<Result<ReportOutcome>> m_preview;
     std::optional<ExportedCase> m_previewed;
+    QColor m_previewBackground; ///< identifies the theme of the preview
     bool m_stale = true; ///< changed since the preview was made
     QStackedWidget *m_stack;
     EmptyState *m_empty;
     QPushButton *m_emptyAction;
     ReportPreview *m_browser;
-    TextLabel *m_title;
+    Panel *m_previewPanel;
+    Panel *m_exportPanel;
     TextLabel *m_hint;
     TextLabel *m_languageLabel;
     QComboBox *m_reportLanguage;

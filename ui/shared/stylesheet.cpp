@@ -51,7 +51,8 @@ QHeaderView[sunken="true"]::section { background: @sunken; padding: 8px 0 8px 9p
 QLineEdit:disabled { color: @disabled; background: transparent; }
 QTextEdit[plain="true"] { background: transparent; border: 1px solid transparent; border-radius: 4px; padding: 0; }
 QTextEdit[plain="true"]:focus { border: 1px solid @focus; padding: 0; }
-QTextBrowser[paper="true"] { background: @paper; color: @printed; }
+QTextBrowser[paper="true"] { border: 2px solid transparent; border-radius: 9px; padding: 0; }
+QTextBrowser[paper="true"]:focus { border-color: @focus; }
 QFrame[panel="true"] { background: @base; border: 1px solid @hairline; border-radius: 10px; }
 QFrame[sunken="true"] { background: @sunken; border: 1px solid @hairline; border-radius: 8px; }
 QFrame[segments="true"] { background: @window; border: none; border-radius: 7px; }
@@ -134,9 +135,6 @@ QString styleSheetFor(const QPalette &palette)
         {QStringLiteral("@base"), palette.color(QPalette::Base).name()},
         {QStringLiteral("@link"), palette.color(QPalette::Link).name()},
         {QStringLiteral("@text"), text.name()},
-        // Reports use paper colors regardless of the theme.
-        {QStringLiteral("@paper"), QColor(Qt::white).name()},
-        {QStringLiteral("@printed"), QColor(0x1b, 0x1f, 0x24).name()},
     };
     QString sheet = QString::fromLatin1(kStyleSheet);
     for (const auto &[name, value] : values) {
