@@ -213,6 +213,34 @@
         <source>This node was imported from a file or text. Connect to it to apply the fix.</source>
         <translation>Данные узла загружены из файла или текста. Чтобы применить исправление, подключитесь к узлу.</translation>
     </message>
+    <message>
+        <source>Restore %1 from the backup.</source>
+        <translation>Восстановить %1 из резервной копии.</translation>
+    </message>
+    <message>
+        <source>Remove %1, which did not exist before the fix.</source>
+        <translation>Удалить %1: до исправления его не было.</translation>
+    </message>
+    <message>
+        <source>Return %1 to its previous state.</source>
+        <translation>Вернуть %1 в прежнее состояние.</translation>
+    </message>
+    <message>
+        <source>Stays in effect: %1</source>
+        <translation>Останется в силе: %1</translation>
+    </message>
+    <message>
+        <source>Revert: %1</source>
+        <translation>Отменить шаг: %1</translation>
+    </message>
+    <message>
+        <source>Roll back: %1</source>
+        <translation>Откат: %1</translation>
+    </message>
+    <message>
+        <source>No step has changed the node. The rollback only releases its lock.</source>
+        <translation>Ни один шаг не изменил узел. Откат только снимет с него блокировку.</translation>
+    </message>
 </context>
 <context>
     <name>FrameState</name>
@@ -1925,6 +1953,17 @@
     </message>
 </context>
 <context>
+    <name>gordian::ui::FixRunLog</name>
+    <message>
+        <source>Rolling back step %1: %2</source>
+        <translation>Откат шага %1: %2</translation>
+    </message>
+    <message>
+        <source>Further output is not shown.</source>
+        <translation>Дальнейший вывод не показан.</translation>
+    </message>
+</context>
+<context>
     <name>gordian::ui::FixRunPanel</name>
     <message>
         <source>&amp;Cancel</source>
@@ -1947,20 +1986,12 @@
         <translation>Проверка</translation>
     </message>
     <message>
-        <source>If verification fails, the fix is rolled back.</source>
-        <translation>Если проверка не пройдёт, будет выполнен откат.</translation>
-    </message>
-    <message>
         <source>Expected to resolve</source>
         <translation>Должно быть устранено</translation>
     </message>
     <message>
         <source>Will not resolve</source>
         <translation>Не будет устранено</translation>
-    </message>
-    <message>
-        <source>Roll &amp;back</source>
-        <translation>От&amp;катить</translation>
     </message>
     <message>
         <source>&amp;Stop after this step</source>
@@ -1977,10 +2008,6 @@
     <message>
         <source>Show g&amp;raph</source>
         <translation>Показать &amp;граф</translation>
-    </message>
-    <message>
-        <source>Node output</source>
-        <translation>Вывод узла</translation>
     </message>
     <message>
         <source>Steps</source>
@@ -2010,16 +2037,36 @@
         <source>Load the state of the unfinished fix from the node. Makes no changes.</source>
         <translation>Загрузить с узла состояние незавершённого исправления. Изменения не вносятся.</translation>
     </message>
+    <message>
+        <source>%1 of %2 done</source>
+        <translation>Выполнено %1 из %2</translation>
+    </message>
+    <message>
+        <source>Confirm rollback on %1</source>
+        <translation>Подтвердить откат на %1</translation>
+    </message>
+    <message>
+        <source>Roll &amp;back…</source>
+        <translation>&amp;Откатить…</translation>
+    </message>
+    <message>
+        <source>Show rep&amp;ort</source>
+        <translation>Показать от&amp;чёт</translation>
+    </message>
+    <message>
+        <source>Fix progress</source>
+        <translation>Ход исправления</translation>
+    </message>
+    <message>
+        <source>Risks and backup</source>
+        <translation>Риски и резервная копия</translation>
+    </message>
 </context>
 <context>
     <name>gordian::ui::FixRunPresenter</name>
     <message>
         <source>Unfinished fix on %1 (%2): %3</source>
         <translation>Незавершённое исправление на %1 (%2): %3</translation>
-    </message>
-    <message>
-        <source>Further output is not shown.</source>
-        <translation>Дальнейший вывод не показан.</translation>
     </message>
 </context>
 <context>
@@ -2039,10 +2086,6 @@
     <message>
         <source>Checking the result</source>
         <translation>Проверка результата</translation>
-    </message>
-    <message>
-        <source>Gordian verifies the fix on the node and rolls it back if verification fails. It then collects data again and compares the results.</source>
-        <translation>Gordian проверяет исправление на узле и при неудаче откатывает его. Затем повторяет сбор данных и сравнивает результаты.</translation>
     </message>
 </context>
 <context>
@@ -2191,6 +2234,34 @@
         <source>Click Roll back. The demo node runs in a temporary directory; nothing else on this computer is changed.</source>
         <translation>Нажмите «Откатить». Демо-узел работает во временном каталоге; больше ничего на этом компьютере не меняется.</translation>
     </message>
+    <message>
+        <source>Planned rollback on %1. It starts only after you confirm.</source>
+        <translation>План отката на %1. Откат начнётся только после подтверждения.</translation>
+    </message>
+    <message>
+        <source>Files that were modified after the fix are left as is.</source>
+        <translation>Файлы, изменённые после исправления, останутся как есть.</translation>
+    </message>
+    <message>
+        <source>Services affected: %1</source>
+        <translation>Затронутые сервисы: %1</translation>
+    </message>
+    <message>
+        <source>May be interrupted: %1</source>
+        <translation>Возможен перерыв в работе: %1</translation>
+    </message>
+    <message>
+        <source>Gordian diagnoses the node again after the rollback.</source>
+        <translation>После отката Gordian повторяет диагностику узла.</translation>
+    </message>
+    <message>
+        <source>Gordian verifies the fix on the node and rolls it back if verification fails. It then collects data again and compares the results.</source>
+        <translation>Gordian проверяет исправление на узле и при неудаче откатывает его. Затем повторяет сбор данных и сравнивает результаты.</translation>
+    </message>
+    <message>
+        <source>The original problem may return: %1</source>
+        <translation>Исходная проблема может вернуться: %1</translation>
+    </message>
 </context>
 <context>
     <name>gordian::ui::FixesPage</name>
@@ -2213,18 +2284,6 @@
     <message>
         <source>No root cause found</source>
         <translation>Первопричина не найдена</translation>
-    </message>
-    <message>
-        <source>See Findings for what was checked, what was ruled out and what to check next.</source>
-        <translation>Что проверено, что исключено и что проверить дальше — в разделе «Результаты».</translation>
-    </message>
-    <message>
-        <source>Show f&amp;indings</source>
-        <translation>Показать &amp;результаты</translation>
-    </message>
-    <message>
-        <source>No fix steps for this cause yet. See Findings for evidence and references.</source>
-        <translation>Для этой причины пока нет шагов исправления. Подтверждения и источники — в разделе «Результаты».</translation>
     </message>
     <message>
         <source>Causes</source>
@@ -2277,6 +2336,30 @@
     <message>
         <source>&amp;Copy cause</source>
         <translation>&amp;Копировать причину</translation>
+    </message>
+    <message>
+        <source>See Diagnosis for what was checked, what was ruled out and what to check next.</source>
+        <translation>В результатах диагностики указано, что проверено, что исключено и что проверить дальше.</translation>
+    </message>
+    <message>
+        <source>Show d&amp;iagnosis</source>
+        <translation>Показать &amp;результаты</translation>
+    </message>
+    <message>
+        <source>Root cause</source>
+        <translation>Первопричина</translation>
+    </message>
+    <message>
+        <source>Other issue</source>
+        <translation>Другая проблема</translation>
+    </message>
+    <message>
+        <source>No fix steps for this cause yet. See Diagnosis for evidence and references.</source>
+        <translation>Для этой причины пока нет шагов исправления. Доказательства и ссылки есть в результатах диагностики.</translation>
+    </message>
+    <message>
+        <source>Risks</source>
+        <translation>Риски</translation>
     </message>
 </context>
 <context>
@@ -3579,22 +3662,6 @@ file:    %5, line %6</source>
         <source>Step %1: %2</source>
         <translation>Шаг %1: %2</translation>
     </message>
-    <message>
-        <source>Command: %1</source>
-        <translation>Команда: %1</translation>
-    </message>
-    <message>
-        <source>Copy</source>
-        <translation>Копировать</translation>
-    </message>
-    <message>
-        <source>Copy command %1</source>
-        <translation>Копировать команду %1</translation>
-    </message>
-    <message>
-        <source>Copied</source>
-        <translation>Скопировано</translation>
-    </message>
 </context>
 <context>
     <name>gordian::ui::StepsSidebar</name>
@@ -3795,6 +3862,25 @@ file:    %5, line %6</source>
     </message>
 </context>
 <context>
+    <name>gordian::ui::TranscriptPanel</name>
+    <message>
+        <source>Transcript</source>
+        <translation>Лог выполнения</translation>
+    </message>
+    <message>
+        <source>Node output</source>
+        <translation>Вывод узла</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>Копировать</translation>
+    </message>
+    <message>
+        <source>Copy the transcript</source>
+        <translation>Скопировать лог выполнения</translation>
+    </message>
+</context>
+<context>
     <name>gordian::ui::UnfinishedBar</name>
     <message>
         <source>Unfinished fixes</source>
@@ -3805,16 +3891,16 @@ file:    %5, line %6</source>
         <translation>Продолжить</translation>
     </message>
     <message>
-        <source>Roll back</source>
-        <translation>Откатить</translation>
-    </message>
-    <message>
         <source>Dismiss</source>
         <translation>Скрыть</translation>
     </message>
     <message>
         <source>Hide this fix and take no further action. The backup stays on the node: gordianctl fix rollback %1 still rolls it back.</source>
         <translation>Скрыть исправление и оставить всё как есть. Резервная копия останется на узле: команда gordianctl fix rollback %1 по-прежнему выполнит откат.</translation>
+    </message>
+    <message>
+        <source>Roll back…</source>
+        <translation>Откатить…</translation>
     </message>
 </context>
 <context>

@@ -1980,5 +1980,109 @@
         <source>First logged error</source>
         <translation>Первая ошибка в логе</translation>
     </message>
+    <message>
+        <source>Latest diagnosis, %1</source>
+        <translation>Последняя диагностика, %1</translation>
+    </message>
+    <message>
+        <source>Findings from cause to symptom</source>
+        <translation>Результаты проверок: от причины к симптому</translation>
+    </message>
+    <message>
+        <source>Symptom</source>
+        <translation>Симптом</translation>
+    </message>
+    <message>
+        <source>because</source>
+        <translation>потому что</translation>
+    </message>
+    <message>
+        <source>Resolved</source>
+        <translation>Устранено</translation>
+    </message>
+    <message>
+        <source>Fixed, but other failures remain</source>
+        <translation>Исправлено, но остались другие сбои</translation>
+    </message>
+    <message>
+        <source>Fix applied, recovery not confirmed</source>
+        <translation>Исправление применено, восстановление не подтверждено</translation>
+    </message>
+    <message>
+        <source>Fix applied, not resolved</source>
+        <translation>Исправление применено, сбой не устранён</translation>
+    </message>
+    <message>
+        <source>Fix rolled back</source>
+        <translation>Выполнен откат исправления</translation>
+    </message>
+    <message>
+        <source>Fix failed and was rolled back</source>
+        <translation>Исправление не удалось, выполнен откат</translation>
+    </message>
+    <message>
+        <source>Fix or rollback incomplete</source>
+        <translation>Исправление или откат не завершены</translation>
+    </message>
+    <message>
+        <source>cannot be rolled back</source>
+        <translation>откат невозможен</translation>
+    </message>
+    <message>
+        <source>Earliest related error in the collected logs</source>
+        <translation>Самая ранняя связанная ошибка в собранных логах</translation>
+    </message>
+    <message>
+        <source>Cause identified</source>
+        <translation>Причина найдена</translation>
+    </message>
+    <message>
+        <source>Fix started by %1</source>
+        <translation>Исправление запущено пользователем %1</translation>
+    </message>
+    <message>
+        <source>Node diagnosed again</source>
+        <translation>Повторная диагностика узла</translation>
+    </message>
+    <message>
+        <source>Passed before the rollback</source>
+        <translation>Была пройдена до отката</translation>
+    </message>
+    <message>
+        <source>Did not pass</source>
+        <translation>Не пройдена</translation>
+    </message>
+    <message>
+        <source>Not run</source>
+        <translation>Не выполнялась</translation>
+    </message>
+    <message>
+        <source>Passed on the node</source>
+        <translation>Пройдена на узле</translation>
+    </message>
+    <message>
+        <source>Still present</source>
+        <translation>Осталось</translation>
+    </message>
+    <message>
+        <source>Postmortem</source>
+        <translation>Постмортем</translation>
+    </message>
+    <message>
+        <source>Unknown. The node has not been diagnosed since the last change.</source>
+        <translation>Неизвестно. После последнего изменения диагностика узла не выполнялась.</translation>
+    </message>
+    <message>
+        <source>Current state</source>
+        <translation>Текущее состояние</translation>
+    </message>
+    <message>
+        <source>Evidence before the fix</source>
+        <translation>Доказательства до исправления</translation>
+    </message>
+    <message>
+        <source>Fix on %1: %2</source>
+        <translation>Исправление на %1: %2</translation>
+    </message>
 </context>
 </TS>
