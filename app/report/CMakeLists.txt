@@ -25,7 +25,7 @@ target_sources(gordian_report PRIVATE addressaliases.cpp anonymize.cpp certifica
 qt_add_resources(gordian_report report_names PREFIX /report FILES namepositions.txt)
 target_link_libraries(gordian_report PRIVATE OpenSSL::Crypto)
 
-# The first page after a fix.
-target_sources(gordian_report PRIVATE incident.cpp postmortem.cpp)
+# Fixes and the postmortem.
+target_sources(gordian_report PRIVATE incident.cpp jsonfixrun.cpp postmortem.cpp)
 qt_add_resources(gordian_report report_logo PREFIX /report BASE ${CMAKE_SOURCE_DIR}/resources/icons
                  FILES ${CMAKE_SOURCE_DIR}/resources/icons/gordian.svg)

@@ -45,13 +45,6 @@ Html healthIcon(Health health)
                    shape(health));
 }
 
-Html healthBadge(const ReportContext &context, Health health)
-{
-    Html inner = healthIcon(health);
-    inner << Html::text(context.phrases.health(health));
-    return element("span", {{"class", QStringLiteral("badge ") + healthClass(health)}}, inner);
-}
-
 Html commandBox(const QString &command)
 {
     return command.isEmpty() ? Html() : withClass("pre", "command", Html::lines(command));

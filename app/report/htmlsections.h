@@ -25,8 +25,6 @@ Html timelineDrawing(const ReportContext &context);
 Html section(const char *id, const QString &title, const Html &contents);
 /// Colored health icon; hidden from screen readers, which get the adjacent label.
 Html healthIcon(Health health);
-/// Icon and label.
-Html healthBadge(const ReportContext &context, Health health);
 QString healthClass(Health health);
 /// Empty if the command is.
 Html commandBox(const QString &command);

@@ -4,13 +4,13 @@
 
 #include "casefile/casestore.h"
 #include "casefile/codenames.h"
-#include "casefile/fixrunrecords.h"
 #include "core/productversion.h"
 #include "report/anonymize.h"
 #include "report/document.h"
-#include "report/fixruntranscript.h"
 #include "report/jsonfilter.h"
+#include "report/jsonfixrun.h"
 #include "report/jsonheadline.h"
+#include "report/jsonvalues.h"
 #include "report/postmortem.h"
 #include "report/reportcontext.h"
 #include "report/visibletext.h"
@@ -43,28 +43,6 @@ const char *const kKinds[] = {"started",        "stopped",         "restarted", 
 template <typename Code, size_t N> QString name(const char *const (&table)[N], Code code)
 {
     return QLatin1String(table[static_cast<size_t>(code)]);
-}
-
-QString timePoint(const QDateTime &time)
-{
-    return time.toUTC().toString(Qt::ISODateWithMs);
-}
-
-void insertIf(QJsonObject &json, const char *key, const QString &value)
-{
-    if (!value.isEmpty()) {
-        json.insert(QLatin1String(key), value);
-    }
-}
-
-template <typename Value, typename Convert>
-QJsonArray array(const QVector<Value> &values, const Convert &convert)
-{
-    QJsonArray all;
-    for (const Value &value : values) {
-        all.append(convert(value));
-    }
-    return all;
 }
 
 QJsonObject evidence(const Evidence &piece)
@@ -122,7 +100,7 @@ public:
              array(diagnosis.timeline, [&](const TimelineEvent &e) { return event(e); })},
             {QStringLiteral("coverage"), coverage(diagnosis.coverage)},
             {QStringLiteral("appliedFixes"),
-             array(investigated.fixRuns, [&](const FixRunRecord &m) { return fixRun(m); })},
+             array(investigated.fixRuns, [&](const FixRunRecord &m) { return fixRunAsJson(m, m_context); })},
             {QStringLiteral("runs"),
              array(investigated.artifacts, [&](const Artifact &a) { return run(a); })}};
     }
@@ -297,67 +275,6 @@ private:
                          {QStringLiteral("gaps"), array(coverage.gaps, gap)}};
         if (const QStringList sudoers = m_context.requiredSudoers(); !sudoers.isEmpty()) {
             json.insert(QStringLiteral("sudoers"), QJsonArray::fromStringList(sudoers));
-        }
-        return json;
-    }
-
-    QJsonObject fixRun(const FixRunRecord &record) const
-    {
-        const auto predicted = [&](const Prediction &f) {
-            return QJsonObject{{QStringLiteral("finding"), f.finding},
-                               {QStringLiteral("says"), m_context.in(f.says)}};
-        };
-        QJsonObject json{
-            {QStringLiteral("id"), record.id},
-            {QStringLiteral("node"), record.node},
-            {QStringLiteral("address"), record.address},
-            {QStringLiteral("by"), record.by},
-            {QStringLiteral("account"), record.account},
-            {QStringLiteral("cause"), record.cause},
-            {QStringLiteral("fix"), record.fix},
-            {QStringLiteral("title"), m_context.in(record.title)},
-            {QStringLiteral("planHash"), record.planHash},
-            {QStringLiteral("state"), nameOf(record.state)},
-            {QStringLiteral("plannedAt"), timePoint(record.plannedAt)},
-            {QStringLiteral("steps"), array(record.steps, [&](const FixRunStep &s) { return step(s); })},
-            {QStringLiteral("verification"), record.verificationCommand},
-            {QStringLiteral("clears"), array(record.clears, predicted)},
-            {QStringLiteral("stays"), array(record.stays, predicted)},
-            {QStringLiteral("events"), array(record.events, fixRunEvent)}};
-        if (record.state == FixRunState::Applied) {
-            const PredictionResults clearing = checkPredictions(record.clears, m_context.diagnosis());
-            json.insert(QStringLiteral("cleared"), array(clearing.cleared, predicted));
-            json.insert(QStringLiteral("notCleared"), array(clearing.left + clearing.unchecked, predicted));
-        }
-        return json;
-    }
-
-    QJsonObject step(const FixRunStep &step) const
-    {
-        const auto place = [](const ChangedPath &p) {
-            return QJsonObject{{QStringLiteral("path"), p.path},
-                               {QStringLiteral("before"), p.before},
-                               {QStringLiteral("after"), p.after}};
-        };
-        QJsonObject json{{QStringLiteral("text"), m_context.in(step.text)},
-                         {QStringLiteral("state"), nameOf(step.state)},
-                         {QStringLiteral("places"), array(step.places, place)}};
-        insertIf(json, step.isDiff ? "diff" : "command", step.change);
-        insertIf(json, "undo", step.undo);
-        insertIf(json, "began", timePoint(step.began));
-        insertIf(json, "ended", timePoint(step.ended));
-        insertIf(json, "undone", timePoint(step.rolledBack));
-        insertIf(json, "trouble", step.trouble);
-        return json;
-    }
-
-    static QJsonObject fixRunEvent(const FixRunEvent &event)
-    {
-        QJsonObject json{{QStringLiteral("at"), timePoint(event.at)},
-                         {QStringLiteral("what"), nameOf(event.what)}};
-        insertIf(json, "detail", event.detail);
-        if (event.step >= 0) {
-            json.insert(QStringLiteral("step"), event.step + 1);
         }
         return json;
     }
