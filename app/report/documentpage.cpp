@@ -335,11 +335,15 @@ QVector<DocumentPart> PageComposer::compose()
 {
     addKeyEvidence();
     addGraph();
+    ListBlock links = listOf(isTicket() ? QVector<Remark>() : m_narrative.causes.value(0).chain);
+    for (ListEntry &link : links.entries) {
+        link.health.reset(); // the graph shows the state of each component
+    }
     add("chain",
         m_detailLevel == DetailLevel::Terminal
             ? QT_TRANSLATE_NOOP("report", "Causal chain")
             : QT_TRANSLATE_NOOP("report", "Findings from cause to symptom"),
-        {listOf(isTicket() ? QVector<Remark>() : m_narrative.causes.value(0).chain)});
+        {links});
     if (isTicket() && m_narrative.causes.size() > 1) {
         m_allowed.entries = 2; // leave space for more causes
     } else {

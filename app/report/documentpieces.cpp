@@ -53,7 +53,9 @@ QTextTableFormat formatOf(const DocumentTable &table)
 
 void append(QTextCursor &cursor, const DocumentText &words)
 {
-    if (cursor.atBlockStart()) { // the empty block that starts a document or cell, or follows a table
+    // Fills the empty block that starts a document or cell, or follows a table. There a heading would lose
+    // its margin.
+    if (cursor.atBlockStart() && words.block.headingLevel() == 0) {
         cursor.setBlockFormat(words.block);
     } else {
         cursor.insertBlock(words.block, words.letters);

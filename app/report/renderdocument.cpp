@@ -172,10 +172,9 @@ public:
 
     void operator()(const GraphBlock &)
     {
-        const QImage image = paintGraph(graphPicture(m_context), kGraphScale);
+        const QImage image = paintGraph(graphPicture(m_context), kGraphScale, m_colors);
         const QSizeF size = QSizeF(image.size()) / kGraphScale;
-        m_pieces.append(DocumentPicture{QStringLiteral("gordian:graph"), image,
-                                        size.scaled(kPrintGraphSize.boundedTo(size), Qt::KeepAspectRatio)});
+        m_pieces.append(DocumentPicture{QStringLiteral("gordian:graph"), image, size});
     }
 
 private:
@@ -309,7 +308,10 @@ std::unique_ptr<QTextDocument> renderDocument(const ReportInput &input, const Re
     document->setMetaInformation(QTextDocument::DocumentTitle, visibleLine(composed.lead.taggedTitle()));
     document->setDefaultFont(QFont(QStringList{QStringLiteral("Inter"), QFont().family()}, int(kBodyPoints)));
     document->setDocumentMargin(16);
-    for (const DocumentPiece &piece : PrintWriter(context, lightTokens()).write(composed)) {
+    for (DocumentPiece &piece : PrintWriter(context, lightTokens()).write(composed)) {
+        if (auto *picture = std::get_if<DocumentPicture>(&piece)) {
+            picture->size.scale(kPrintGraphSize.boundedTo(picture->size), Qt::KeepAspectRatio);
+        }
         appendPiece(*document, piece);
     }
     return document;
