@@ -158,6 +158,7 @@ void MainWindow::connectPages()
         m_fixes->showCause(cause, node);
     });
     connect(m_fixes, &FixesPage::connectRequested, this, [this] { goTo(Page::Connect); });
+    connect(m_fixes, &FixesPage::reportRequested, this, [this] { goTo(Page::Report); });
     connect(m_fixes, &FixesPage::fixRunResumed, this, [this] { goTo(Page::Fixes); });
     connect(m_fixes, &FixesPage::collectAgainRequested, this, &MainWindow::collectAgain);
     connect(m_fixes, &FixesPage::rediagnoseRequested, this,
