@@ -6,6 +6,7 @@
 #include "shared/colors.h"
 #include "shared/healthstyle.h"
 
+#include <QCoreApplication>
 #include <QFileInfo>
 #include <QHash>
 #include <QTextDocument>
@@ -126,7 +127,16 @@ private:
 } // namespace
 
 struct SyntaxColors::Private {
-    explicit Private(QTextDocument *document) : highlighter(document) { }
+    explicit Private(QTextDocument *document) : highlighter(document)
+    {
+        // The library queues calls that refer to blocks. Replacing the text leaves those dangling.
+        QObject::connect(document, &QTextDocument::contentsChange, &highlighter,
+                         [this](int from, int removed) {
+                             if (from == 0 && removed > 0) {
+                                 QCoreApplication::removePostedEvents(&highlighter, QEvent::MetaCall);
+                             }
+                         });
+    }
 
     // Deferred until first use, so startup never waits for the repository.
     void applySyntaxTheme(const KSyntaxHighlighting::Definition &definition)
