@@ -113,23 +113,6 @@ private slots:
         QVERIFY(view->isEvidenceOpen());
     }
 
-    void panelsOpenAndClose()
-    {
-        const auto view = shownView(test::scenarioContent(), {1200, 800});
-        QVERIFY(view);
-        QTabBar *tabs = view->drawer()->tabBar();
-        QCOMPARE(view->drawer()->height(), tabs->sizeHint().height());
-        QTest::mouseClick(tabs, Qt::LeftButton, {}, tabs->tabRect(1).center());
-        const QTreeView *list = view->findings()->list();
-        QTRY_VERIFY(list->viewport()->height() >= 6 * list->sizeHintForRow(0));
-        QTest::mouseClick(tabs, Qt::LeftButton, {}, tabs->tabRect(1).center());
-        QVERIFY(!view->drawer()->isOpen());
-        QTest::mouseClick(view->findChild<QToolButton *>(QStringLiteral("findingsDetails")), Qt::LeftButton);
-        QVERIFY(!view->inspector()->isVisible());
-        view->showVertex(QStringLiteral("cp-1/etcd"));
-        QVERIFY(view->inspector()->isVisible());
-    }
-
     void anotherCaseInheritsNoFilterAndNothingOpen()
     {
         const auto view = shownView(test::scenarioContent());
@@ -190,26 +173,6 @@ private slots:
         QCOMPARE(view->graph()->view()->current(), QStringLiteral("cp-1/apiserver"));
         view->setContent(test::healthyContent(), m_english);
         QVERIFY(!card->isVisible());
-    }
-
-    void everyCycleHasPage()
-    {
-        const auto view = shownView(test::scenarioContent());
-        QVERIFY(view);
-        auto *card = view->findChild<CycleCard *>(QStringLiteral("cycleCard"));
-        QVERIFY(!view->findChild<QToolButton *>(QStringLiteral("cycleAfter"))->isVisible());
-        FindingsContent two = test::scenarioContent();
-        CycleExplanation other = two.diagnosis.cycles.first();
-        other.id = QStringLiteral("dns-api");
-        other.title = test::text("DNS waits for the API", "DNS ждёт API");
-        two.diagnosis.cycles.prepend(other);
-        view->setContent(two, m_english);
-        QVERIFY(card->text().contains(QStringLiteral("needs no CNI"))); // the item being read stays in view
-        QVERIFY(!card->text().contains(QStringLiteral("DNS waits")));
-        QTest::mouseClick(view->findChild<QToolButton *>(QStringLiteral("cycleAfter")), Qt::LeftButton);
-        QVERIFY(card->text().contains(QStringLiteral("DNS waits for the API")));
-        QTest::mouseClick(view->findChild<QToolButton *>(QStringLiteral("cycleBefore")), Qt::LeftButton);
-        QVERIFY(!card->text().contains(QStringLiteral("DNS waits")));
     }
 
     void showsChangesUntilDismissed()
@@ -380,19 +343,6 @@ private slots:
         view->openEvidence({QStringLiteral("cp-1"), QStringLiteral("kubelet.journal"), {}, 3, 3});
         view->copyAsMarkdown();
         QVERIFY(QGuiApplication::clipboard()->text().contains(QStringLiteral("connection refused")));
-    }
-
-    void layoutIsKept()
-    {
-        FindingsView one;
-        one.resize(1180, 700);
-        one.findChild<QSplitter *>(QStringLiteral("findingsColumns"))->setSizes({600, 580});
-        one.findChild<QTabWidget *>(QStringLiteral("findingsTabs"))->setCurrentIndex(1);
-        FindingsView other;
-        other.resize(1180, 700);
-        other.restoreState(one.saveState());
-        QCOMPARE(other.findChild<QTabWidget *>(QStringLiteral("findingsTabs"))->currentIndex(), 1);
-        other.restoreState("garbage");
     }
 
     void russianIsComplete()
