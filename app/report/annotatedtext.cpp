@@ -22,6 +22,7 @@ constexpr qsizetype kMaxAnnotatedLength = 1000;
 struct Mark {
     QString meaning;
     Health health = Health::Unknown;
+    bool isKeyEvidence = false;
 };
 
 /// By node and probe, then by line. A line's first annotation wins.
@@ -30,10 +31,32 @@ public:
     void add(const SourceRef &source, const QString &meaning, Health health)
     {
         QMap<int, Mark> &marks = m_marks[source.node + u'/' + source.probe];
-        if (source.firstLine > 0 && !marks.contains(source.firstLine)) {
-            marks.insert(source.firstLine, {meaning, health});
+        const int last =
+            std::clamp(source.lastLine, source.firstLine, source.firstLine + kMaxUnabridgedLines);
+        for (int line = source.firstLine; line > 0 && line <= last; ++line) {
+            if (!marks.contains(line)) {
+                marks.insert(line, {meaning, health});
+            }
         }
     }
+    /// Covers all lines of `source`, such as the rows of a table. What the first line means is kept.
+    void addKeyEvidence(const SourceRef &source, const QString &fallback)
+    {
+        if (source.firstLine <= 0) {
+            return;
+        }
+        QMap<int, Mark> &marks = m_marks[source.node + u'/' + source.probe];
+        const Mark known = marks.value(source.firstLine);
+        const Mark key{isFaulty(known.health) ? known.meaning : fallback, Health::Failed, true};
+        marks.insert(source.firstLine, key);
+        for (int line = source.firstLine + 1;
+             line <= std::min(source.lastLine, source.firstLine + kMaxUnabridgedLines); ++line) {
+            if (!marks.contains(line) || marks.value(line).meaning == key.meaning) {
+                marks.insert(line, key);
+            }
+        }
+    }
+
     QMap<int, Mark> of(const Artifact &artifact) const
     {
         return m_marks.value(artifact.node + u'/' + artifact.probe);
@@ -47,28 +70,20 @@ Marks marksOf(const CaseFormatter &words, const Narrative &reportedInfo)
 {
     const Diagnosis &diagnosis = words.input().diagnosis;
     Marks marks;
-    for (const ReportedCause &cause : reportedInfo.causes) {
-        if (!cause.proof.isEmpty()) {
-            marks.add(cause.proof.first().evidence.source,
-                      words
-                          .say(cause.confidence == Confidence::Confirmed
-                                   ? QT_TRANSLATE_NOOP("report", "Root cause: %1")
-                                   : QT_TRANSLATE_NOOP("report", "Likely cause: %1"))
-                          .arg(cause.title),
-                      Health::Failed);
-        }
-    }
     for (const LineMeaning &line : diagnosis.meanings) {
-        const QString meaning = words.in(line.meaning);
-        marks.add(line.source,
-                  line.health == Health::Healthy
-                      ? words.say(QT_TRANSLATE_NOOP("report", "Harmless: %1")).arg(meaning)
-                      : meaning,
-                  line.health);
+        marks.add(line.source, words.in(line.meaning), line.health);
     }
     for (const Finding &finding : diagnosis.findings) {
         for (const Evidence &piece : isFaulty(finding.health) ? finding.evidence : QVector<Evidence>()) {
             marks.add(piece.source, words.in(finding.says), finding.health);
+        }
+    }
+    for (const ReportedCause &cause : reportedInfo.causes) {
+        // Every part of a proof is essential; of mere signs, only the strongest.
+        for (const Quote &quote : cause.proof.mid(0, cause.confidence == Confidence::Confirmed ? -1 : 1)) {
+            const SourceRef &source = quote.evidence.source;
+            marks.addKeyEvidence(source,
+                                 quote.what == words.probeTitle(source.probe) ? cause.title : quote.what);
         }
     }
     return marks;
@@ -100,7 +115,8 @@ AnnotatedPart partOf(const Artifact &artifact, const QMap<int, Mark> &marks)
                            end - at > kMaxAnnotatedLength ? text + u'…' : text,
                            mark.meaning,
                            mark.health,
-                           std::exchange(part.linesOmitted, 0)});
+                           std::exchange(part.linesOmitted, 0),
+                           mark.isKeyEvidence});
     }
     return part;
 }
@@ -126,6 +142,10 @@ QVector<AnnotatedPart> annotatedText(const ReportInput &input, const Narrative &
             parts.last().title = words.on(words.probeTitle(artifact.probe), {artifact.node});
         }
     }
+    std::ranges::stable_sort(parts, std::greater(), [](const AnnotatedPart &part) {
+        return std::pair(std::ranges::any_of(part.lines, &AnnotatedLine::isKeyEvidence),
+                         !std::ranges::all_of(part.lines, &QString::isEmpty, &AnnotatedLine::meaning));
+    });
     return parts;
 }
 

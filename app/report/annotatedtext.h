@@ -15,6 +15,7 @@ struct AnnotatedLine {
     QString meaning; ///< empty: not significant
     Health health = Health::Unknown; ///< of the meaning; healthy: harmless
     int linesOmitted = 0; ///< right before it
+    bool isKeyEvidence = false; ///< for a confirmed or likely cause
 };
 
 /// The output lines of one command.
@@ -27,7 +28,8 @@ struct AnnotatedPart {
 /// True if the case has only pasted text: no machine was probed and it has no bundle files.
 bool isPastedText(const Case &investigated);
 
-/// Short parts in full; for long ones, the significant lines with context, or else the tail.
+/// Short parts in full; for long ones, the significant lines with context, or else the tail. Parts with
+/// annotations come first.
 QVector<AnnotatedPart> annotatedText(const ReportInput &input, const Narrative &reportedInfo,
                                      const Phrases &phrases);
 
