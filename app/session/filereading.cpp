@@ -358,7 +358,6 @@ OpenedFiles readFollowUp(Case current, const Diagnosis &asked, const QByteArray 
                          const KnowledgeBase &knowledge)
 {
     OpenedFiles found;
-    found.isFollowUp = true;
     markAnswered(current, asked);
     storeBuiltCase(withFollowUp(current, caseFromTexts({text}, knowledge), knowledge), knowledge, found);
     return found;

@@ -25,7 +25,6 @@ struct OpenedFiles {
     bool isUnrelatedText = false; ///< text with no recognized line: no case is created
     NodeList listed; ///< from inventories, unfiltered
     QVector<Error> problems;
-    bool isFollowUp = false; ///< `opened` is the current case with more text
 };
 
 /// Stops at the first case file: only one case is open at a time.

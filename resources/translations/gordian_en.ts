@@ -2,6 +2,16 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="en" sourcelanguage="en">
 <context>
+    <name>CauseDetails</name>
+    <message numerus="yes">
+        <source>%n less likely cause(s)</source>
+        <translation>
+            <numerusform>%n less likely cause</numerusform>
+            <numerusform>%n less likely causes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>FrameState</name>
     <message numerus="yes">
         <source>%n cause(s)</source>
@@ -33,29 +43,26 @@
     </message>
 </context>
 <context>
-    <name>InspectorTexts</name>
+    <name>InspectorPage</name>
     <message numerus="yes">
-        <source>and %n more</source>
+        <source>%n read-only command(s)</source>
         <translation>
-            <numerusform>and %n more</numerusform>
-            <numerusform>and %n more</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
-    <name>NarrativeTexts</name>
-    <message numerus="yes">
-        <source>and %n more</source>
-        <translation>
-            <numerusform>and %n more</numerusform>
-            <numerusform>and %n more</numerusform>
+            <numerusform>%n read-only command</numerusform>
+            <numerusform>%n read-only commands</numerusform>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n line(s) omitted</source>
+        <source>%n check(s) without a result</source>
         <translation>
-            <numerusform>%n line omitted</numerusform>
-            <numerusform>%n lines omitted</numerusform>
+            <numerusform>%n check without a result</numerusform>
+            <numerusform>%n checks without a result</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n check(s) passed</source>
+        <translation>
+            <numerusform>%n check passed</numerusform>
+            <numerusform>%n checks passed</numerusform>
         </translation>
     </message>
 </context>
@@ -66,6 +73,23 @@
         <translation>
             <numerusform>%n command run</numerusform>
             <numerusform>%n commands run</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>Verdict</name>
+    <message numerus="yes">
+        <source>1 of %n cause(s)</source>
+        <translation>
+            <numerusform>1 of %n cause</numerusform>
+            <numerusform>1 of %n causes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more component(s) blocked.</source>
+        <translation>
+            <numerusform>%n more component is blocked.</numerusform>
+            <numerusform>%n more components are blocked.</numerusform>
         </translation>
     </message>
 </context>
@@ -83,6 +107,16 @@
         <translation>
             <numerusform>%n line not added. %1</numerusform>
             <numerusform>%n lines not added. %1</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::AnnotatedLines</name>
+    <message numerus="yes">
+        <source>%n line(s) omitted</source>
+        <translation>
+            <numerusform>%n line omitted</numerusform>
+            <numerusform>%n lines omitted</numerusform>
         </translation>
     </message>
 </context>
@@ -155,6 +189,16 @@
         <translation>
             <numerusform>%n command run</numerusform>
             <numerusform>%n commands run</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::DetailList</name>
+    <message numerus="yes">
+        <source>and %n more</source>
+        <translation>
+            <numerusform>and %n more</numerusform>
+            <numerusform>and %n more</numerusform>
         </translation>
     </message>
 </context>
@@ -328,12 +372,39 @@
     </message>
 </context>
 <context>
+    <name>gordian::ui::PastedTextView</name>
+    <message numerus="yes">
+        <source>%n line(s)</source>
+        <translation>
+            <numerusform>%n line</numerusform>
+            <numerusform>%n lines</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n step(s) in total</source>
+        <translation>
+            <numerusform>%n step in total</numerusform>
+            <numerusform>%n steps in total</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>gordian::ui::RecentPanel</name>
     <message numerus="yes">
         <source>Show all %n case(s)</source>
         <translation>
             <numerusform>Show %n case</numerusform>
             <numerusform>Show all %n cases</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::RestartBar</name>
+    <message numerus="yes">
+        <source>%n recorded exit(s)</source>
+        <translation>
+            <numerusform>%n recorded exit</numerusform>
+            <numerusform>%n recorded exits</numerusform>
         </translation>
     </message>
 </context>
@@ -364,6 +435,16 @@
         <translation>
             <numerusform>%n earlier event</numerusform>
             <numerusform>%n earlier events</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::VerdictBanner</name>
+    <message numerus="yes">
+        <source>%n cause(s) ruled out</source>
+        <translation>
+            <numerusform>%n cause ruled out</numerusform>
+            <numerusform>%n causes ruled out</numerusform>
         </translation>
     </message>
 </context>

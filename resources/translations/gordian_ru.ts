@@ -2,6 +2,85 @@
 <!DOCTYPE TS>
 <TS version="2.1" language="ru" sourcelanguage="en">
 <context>
+    <name>CauseDetails</name>
+    <message>
+        <source>Cause details</source>
+        <translation>Подробности о причине</translation>
+    </message>
+    <message>
+        <source>Causal chain</source>
+        <translation>Цепочка причин</translation>
+    </message>
+    <message>
+        <source>Evidence</source>
+        <translation>Подтверждения</translation>
+    </message>
+    <message>
+        <source>Supporting evidence</source>
+        <translation>Косвенные признаки</translation>
+    </message>
+    <message>
+        <source>Conflicting evidence</source>
+        <translation>Противоречащие данные</translation>
+    </message>
+    <message>
+        <source>How to fix</source>
+        <translation>Как исправить</translation>
+    </message>
+    <message>
+        <source>Fix, if confirmed</source>
+        <translation>Исправление, если подтвердится</translation>
+    </message>
+    <message>
+        <source>Symptoms a fix should resolve</source>
+        <translation>Симптомы, которые должно устранить исправление</translation>
+    </message>
+    <message>
+        <source>Additional evidence</source>
+        <translation>Дополнительные подтверждения</translation>
+    </message>
+    <message>
+        <source>Also considered</source>
+        <translation>Также рассмотрены</translation>
+    </message>
+    <message>
+        <source>“%1”</source>
+        <translation>«%1»</translation>
+    </message>
+    <message>
+        <source>Not the cause: the failure of %1 is a symptom of the root cause.</source>
+        <translation>Не причина: сбой компонента %1 — симптом первопричины.</translation>
+    </message>
+    <message>
+        <source>Causes ruled out</source>
+        <translation>Исключённые причины</translation>
+    </message>
+    <message>
+        <source>Dependency cycles</source>
+        <translation>Циклы зависимостей</translation>
+    </message>
+    <message>
+        <source>How to break the cycle: %1</source>
+        <translation>Как разорвать цикл: %1</translation>
+    </message>
+    <message>
+        <source>Next checks</source>
+        <translation>Следующие проверки</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n less likely cause(s)</source>
+        <translation>
+            <numerusform>Ещё %n менее вероятная причина</numerusform>
+            <numerusform>Ещё %n менее вероятные причины</numerusform>
+            <numerusform>Ещё %n менее вероятных причин</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Looked for, but not found: %1</source>
+        <translation>Проверено, но не обнаружено: %1</translation>
+    </message>
+</context>
+<context>
     <name>CauseItems</name>
     <message>
         <source>next checks</source>
@@ -360,165 +439,154 @@
     </message>
 </context>
 <context>
-    <name>InspectorTexts</name>
-    <message>
-        <source>open</source>
-        <translation>открыть</translation>
-    </message>
-    <message>
-        <source>copy</source>
-        <translation>копировать</translation>
-    </message>
-    <message>
-        <source>apparent dependency: %1</source>
-        <translation>мнимая зависимость: %1</translation>
-    </message>
-    <message>
-        <source>Depends on</source>
-        <translation>Зависит от</translation>
-    </message>
-    <message>
-        <source>blocked by %1: check that first</source>
-        <translation>заблокировано: сначала проверьте %1</translation>
-    </message>
-    <message>
-        <source>Checks</source>
-        <translation>Проверки</translation>
-    </message>
-    <message numerus="yes">
-        <source>and %n more</source>
-        <translation>
-            <numerusform>и ещё %n</numerusform>
-            <numerusform>и ещё %n</numerusform>
-            <numerusform>и ещё %n</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>circular dependency: %1</source>
-        <translation>циклическая зависимость: %1</translation>
-    </message>
-    <message>
-        <source>Check: %1</source>
-        <translation>Проверка: %1</translation>
-    </message>
-</context>
-<context>
-    <name>NarrativeTexts</name>
-    <message>
-        <source>Causal chain</source>
-        <translation>Цепочка причин</translation>
-    </message>
-    <message>
-        <source>Other issues, not linked to a current failure</source>
-        <translation>Другие проблемы, не связанные с текущим сбоем</translation>
-    </message>
+    <name>InspectorPage</name>
     <message>
         <source>Not diagnosed</source>
         <translation>Диагностика не выполнена</translation>
     </message>
     <message>
-        <source>Try&amp;nbsp;again</source>
+        <source>Retry</source>
         <translation>Повторить</translation>
     </message>
+    <message>
+        <source>Summary</source>
+        <translation>Сводка</translation>
+    </message>
+    <message>
+        <source>Select a component for details</source>
+        <translation>Выберите компонент на графе</translation>
+    </message>
+    <message>
+        <source>All checks</source>
+        <translation>Все проверки</translation>
+    </message>
+    <message>
+        <source>Next checks</source>
+        <translation>Следующие проверки</translation>
+    </message>
     <message numerus="yes">
-        <source>and %n more</source>
+        <source>%n read-only command(s)</source>
         <translation>
-            <numerusform>и ещё %n</numerusform>
-            <numerusform>и ещё %n</numerusform>
-            <numerusform>и ещё %n</numerusform>
+            <numerusform>%n команда, только чтение</numerusform>
+            <numerusform>%n команды, только чтение</numerusform>
+            <numerusform>%n команд, только чтение</numerusform>
         </translation>
     </message>
     <message>
-        <source>Overview</source>
-        <translation>Обзор</translation>
+        <source>Dependency cycles</source>
+        <translation>Циклы зависимостей</translation>
     </message>
     <message>
         <source>Causes</source>
         <translation>Причины</translation>
     </message>
     <message>
-        <source>Impact</source>
-        <translation>Последствия</translation>
+        <source>Nodes</source>
+        <translation>Узлы</translation>
     </message>
     <message>
         <source>Symptoms</source>
         <translation>Симптомы</translation>
     </message>
     <message>
-        <source>Other issues</source>
-        <translation>Другие проблемы</translation>
+        <source>Possible causes</source>
+        <translation>Возможные причины</translation>
     </message>
     <message>
         <source>Safe to ignore</source>
         <translation>Можно игнорировать</translation>
     </message>
     <message>
-        <source>Next checks</source>
-        <translation>Следующие проверки</translation>
-    </message>
-    <message>
-        <source>Possible causes</source>
-        <translation>Возможные причины</translation>
-    </message>
-    <message>
         <source>Not checked</source>
         <translation>Не проверено</translation>
     </message>
     <message>
-        <source>Healthy</source>
-        <translation>Исправно</translation>
+        <source>Node</source>
+        <translation>Узел</translation>
     </message>
     <message>
-        <source>Select a component in the graph to see its checks and evidence.</source>
-        <translation>Выберите компонент на графе, чтобы увидеть его проверки и данные.</translation>
+        <source>Unknown</source>
+        <translation>Неизвестно</translation>
     </message>
     <message>
-        <source>Evidence</source>
-        <translation>Подтверждения</translation>
+        <source>Role</source>
+        <translation>Роль</translation>
     </message>
     <message>
-        <source>Supporting evidence</source>
-        <translation>Косвенные признаки</translation>
+        <source>Address</source>
+        <translation>Адрес</translation>
     </message>
     <message>
-        <source>How it causes the symptoms</source>
-        <translation>Механизм сбоя</translation>
+        <source>OS</source>
+        <translation>ОС</translation>
     </message>
     <message>
-        <source>Symptoms a fix should resolve</source>
-        <translation>Симптомы, которые должно устранить исправление</translation>
+        <source>Version</source>
+        <translation>Версия</translation>
     </message>
     <message>
-        <source>Conflicting evidence</source>
-        <translation>Противоречащие данные</translation>
+        <source>Runtime</source>
+        <translation>Runtime</translation>
     </message>
     <message>
-        <source>How to fix</source>
-        <translation>Как исправить</translation>
+        <source>Pods</source>
+        <translation>Поды</translation>
     </message>
     <message>
-        <source>Additional evidence</source>
-        <translation>Дополнительные подтверждения</translation>
+        <source>Components</source>
+        <translation>Компоненты</translation>
     </message>
     <message>
-        <source>Causes considered</source>
-        <translation>Рассмотренные причины</translation>
+        <source>Check %1 first</source>
+        <translation>Сначала проверьте: %1</translation>
     </message>
     <message>
-        <source>Annotated input</source>
-        <translation>Ваш текст с пояснениями</translation>
+        <source>Node %1</source>
+        <translation>Узел %1</translation>
+    </message>
+    <message>
+        <source>Depends on</source>
+        <translation>Зависит от</translation>
+    </message>
+    <message>
+        <source>Not needed</source>
+        <translation>Не требуется</translation>
+    </message>
+    <message>
+        <source>Met</source>
+        <translation>В норме</translation>
+    </message>
+    <message>
+        <source>Partly met</source>
+        <translation>Частично</translation>
+    </message>
+    <message>
+        <source>Unmet</source>
+        <translation>Сбой</translation>
+    </message>
+    <message>
+        <source>%1 of %2 unmet</source>
+        <translation>сбой в %1 из %2</translation>
+    </message>
+    <message>
+        <source>Failed checks</source>
+        <translation>Непройденные проверки</translation>
     </message>
     <message numerus="yes">
-        <source>%n line(s) omitted</source>
+        <source>%n check(s) without a result</source>
         <translation>
-            <numerusform>пропущена %n строка</numerusform>
-            <numerusform>пропущено %n строки</numerusform>
-            <numerusform>пропущено %n строк</numerusform>
+            <numerusform>%n проверка без результата</numerusform>
+            <numerusform>%n проверки без результата</numerusform>
+            <numerusform>%n проверок без результата</numerusform>
         </translation>
     </message>
-    <message>
-        <source>open</source>
-        <translation>открыть</translation>
+    <message numerus="yes">
+        <source>%n check(s) passed</source>
+        <translation>
+            <numerusform>%n проверка пройдена</numerusform>
+            <numerusform>%n проверки пройдены</numerusform>
+            <numerusform>%n проверок пройдено</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -626,6 +694,93 @@
     <message>
         <source>command failed</source>
         <translation>ошибка команды</translation>
+    </message>
+</context>
+<context>
+    <name>Verdict</name>
+    <message>
+        <source>Root cause</source>
+        <translation>Первопричина</translation>
+    </message>
+    <message>
+        <source>Not confirmed</source>
+        <translation>Не подтверждено</translation>
+    </message>
+    <message>
+        <source>Warnings</source>
+        <translation>Предупреждения</translation>
+    </message>
+    <message>
+        <source>Healthy</source>
+        <translation>В норме</translation>
+    </message>
+    <message>
+        <source>Unreachable</source>
+        <translation>Недоступен</translation>
+    </message>
+    <message>
+        <source>Incomplete</source>
+        <translation>Неполные данные</translation>
+    </message>
+    <message>
+        <source>Collecting</source>
+        <translation>Идёт сбор</translation>
+    </message>
+    <message>
+        <source>No verdict</source>
+        <translation>Нет заключения</translation>
+    </message>
+    <message>
+        <source>Most likely: %1</source>
+        <translation>Вероятнее всего: %1</translation>
+    </message>
+    <message>
+        <source>Node %1</source>
+        <translation>Узел %1</translation>
+    </message>
+    <message>
+        <source>Nodes %1</source>
+        <translation>Узлы %1</translation>
+    </message>
+    <message>
+        <source>Another cause: %1</source>
+        <translation>Ещё одна причина: %1</translation>
+    </message>
+    <message numerus="yes">
+        <source>1 of %n cause(s)</source>
+        <translation>
+            <numerusform>1 из %n причины</numerusform>
+            <numerusform>1 из %n причин</numerusform>
+            <numerusform>1 из %n причин</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>&amp;Review fix</source>
+        <translation>К &amp;исправлению</translation>
+    </message>
+    <message>
+        <source>How to fix</source>
+        <translation>Как исправить</translation>
+    </message>
+    <message>
+        <source>Re&amp;try</source>
+        <translation>Пов&amp;торить</translation>
+    </message>
+    <message>
+        <source>&amp;Diagnose</source>
+        <translation>&amp;Диагностика</translation>
+    </message>
+    <message>
+        <source>Paste &amp;output</source>
+        <translation>Вставить в&amp;ывод</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n more component(s) blocked.</source>
+        <translation>
+            <numerusform>Заблокирован ещё %n компонент.</numerusform>
+            <numerusform>Заблокированы ещё %n компонента.</numerusform>
+            <numerusform>Заблокировано ещё %n компонентов.</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -788,6 +943,41 @@
     <message>
         <source>Some SSH config settings are not applied (%1). If a node is unreachable, enter its address, user and jump hosts manually.</source>
         <translation>Часть настроек SSH не применяется (%1). Если узел недоступен, укажите адрес, пользователя и jump-хосты вручную.</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::AnnotatedLines</name>
+    <message>
+        <source>Key evidence</source>
+        <translation>Главный признак</translation>
+    </message>
+    <message>
+        <source>Harmless</source>
+        <translation>Безвредно</translation>
+    </message>
+    <message>
+        <source>Symptom</source>
+        <translation>Симптом</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n line(s) omitted</source>
+        <translation>
+            <numerusform>пропущена %n строка</numerusform>
+            <numerusform>пропущено %n строки</numerusform>
+            <numerusform>пропущено %n строк</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Apparent cycle</source>
+        <translation>Мнимый цикл</translation>
+    </message>
+    <message>
+        <source>Deadlock</source>
+        <translation>Взаимная блокировка</translation>
+    </message>
+    <message>
+        <source>The rest of the text is under Logs</source>
+        <translation>Остальной текст — в разделе «Логи»</translation>
     </message>
 </context>
 <context>
@@ -1292,6 +1482,29 @@
     </message>
 </context>
 <context>
+    <name>gordian::ui::CommandCard</name>
+    <message>
+        <source>Copied</source>
+        <translation>Скопировано</translation>
+    </message>
+    <message>
+        <source>Copy</source>
+        <translation>Копировать</translation>
+    </message>
+    <message>
+        <source>Copy command %1</source>
+        <translation>Копировать команду %1</translation>
+    </message>
+    <message>
+        <source>Run</source>
+        <translation>Выполнить</translation>
+    </message>
+    <message>
+        <source>Run the equivalent read-only probe and show its full output, with secrets redacted</source>
+        <translation>Выполнить равнозначную команду сбора (только чтение) и показать весь вывод, скрыв секреты</translation>
+    </message>
+</context>
+<context>
     <name>gordian::ui::CommandsPanel</name>
     <message>
         <source>Commands</source>
@@ -1365,42 +1578,14 @@
     </message>
 </context>
 <context>
-    <name>gordian::ui::CycleCard</name>
-    <message>
-        <source>%1 of %2</source>
-        <translation>%1 из %2</translation>
-    </message>
-    <message>
-        <source>Previous cycle</source>
-        <translation>Предыдущий цикл</translation>
-    </message>
-    <message>
-        <source>Next cycle</source>
-        <translation>Следующий цикл</translation>
-    </message>
-    <message>
-        <source>%1 does not depend on %2</source>
-        <translation>%1 не зависит от %2</translation>
-    </message>
-    <message>
-        <source>Collapse explanation</source>
-        <translation>Свернуть пояснение</translation>
-    </message>
-    <message>
-        <source>Show in graph</source>
-        <translation>Показать на графе</translation>
-    </message>
-    <message>
-        <source>Show the cycle in the graph</source>
-        <translation>Показать цикл на графе</translation>
-    </message>
-    <message>
-        <source>How to break the cycle: %1</source>
-        <translation>Как разорвать цикл: %1</translation>
-    </message>
-    <message>
-        <source>%1 depends on %2, creating a cycle: break it here</source>
-        <translation>%1 зависит от %2, образуя цикл: разорвите его здесь</translation>
+    <name>gordian::ui::DetailList</name>
+    <message numerus="yes">
+        <source>and %n more</source>
+        <translation>
+            <numerusform>и ещё %n</numerusform>
+            <numerusform>и ещё %n</numerusform>
+            <numerusform>и ещё %n</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -1509,17 +1694,6 @@
     </message>
 </context>
 <context>
-    <name>gordian::ui::Drawer</name>
-    <message>
-        <source>Hide timeline and findings</source>
-        <translation>Скрыть хронологию и результаты</translation>
-    </message>
-    <message>
-        <source>Show timeline and findings</source>
-        <translation>Показать хронологию и результаты</translation>
-    </message>
-</context>
-<context>
     <name>gordian::ui::EvidenceHeader</name>
     <message>
         <source>Close</source>
@@ -1549,20 +1723,12 @@
 <context>
     <name>gordian::ui::EvidenceStrip</name>
     <message>
-        <source>Evidence: %1</source>
-        <translation>Подтверждение: %1</translation>
+        <source>Symptom</source>
+        <translation>Симптом</translation>
     </message>
     <message>
-        <source>Open</source>
-        <translation>Открыть</translation>
-    </message>
-    <message>
-        <source>Show the command and its full output</source>
-        <translation>Показать команду и весь её вывод</translation>
-    </message>
-    <message>
-        <source>Open %1</source>
-        <translation>Открыть %1</translation>
+        <source>because</source>
+        <translation>потому что</translation>
     </message>
 </context>
 <context>
@@ -1714,10 +1880,6 @@
 <context>
     <name>gordian::ui::FileOpener</name>
     <message>
-        <source>The clipboard is empty. Run the command and copy its output first.</source>
-        <translation>Буфер обмена пуст. Выполните команду и скопируйте её вывод.</translation>
-    </message>
-    <message>
         <source>Open a case, report, support bundle, inventory or text file</source>
         <translation>Открыть файл диагностики, отчёт, архив, inventory или текстовый файл</translation>
     </message>
@@ -1829,6 +1991,21 @@
     </message>
 </context>
 <context>
+    <name>gordian::ui::FindingsPage</name>
+    <message>
+        <source>This text added nothing new. Paste the complete output of the command.</source>
+        <translation>В этом тексте нет новых данных. Вставьте вывод команды целиком.</translation>
+    </message>
+    <message>
+        <source>Output added. It does not confirm or rule out a cause.</source>
+        <translation>Вывод добавлен. Он не подтверждает и не исключает ни одну причину.</translation>
+    </message>
+    <message>
+        <source>Output added. The diagnosis is updated.</source>
+        <translation>Вывод добавлен. Результат диагностики обновлён.</translation>
+    </message>
+</context>
+<context>
     <name>gordian::ui::FindingsPanel</name>
     <message>
         <source>%1 of %2</source>
@@ -1866,32 +2043,28 @@
 <context>
     <name>gordian::ui::FindingsView</name>
     <message>
-        <source>Timeline</source>
-        <translation>Хронология</translation>
+        <source>All checks</source>
+        <translation>Все проверки</translation>
     </message>
     <message>
-        <source>Findings</source>
-        <translation>Результаты</translation>
+        <source>Back</source>
+        <translation>Назад</translation>
     </message>
     <message>
-        <source>Timeline and findings</source>
-        <translation>Хронология и результаты</translation>
+        <source>Details</source>
+        <translation>Подробности</translation>
     </message>
     <message>
-        <source>Show text</source>
-        <translation>Показать текст</translation>
+        <source>Text</source>
+        <translation>Текст</translation>
     </message>
     <message>
-        <source>Show graph</source>
-        <translation>Показать граф</translation>
+        <source>Other &amp;issues: %1</source>
+        <translation>&amp;Ещё проблем: %1</translation>
     </message>
     <message>
-        <source>Hide details</source>
-        <translation>Скрыть детали</translation>
-    </message>
-    <message>
-        <source>Show details</source>
-        <translation>Показать детали</translation>
+        <source>&amp;Summary</source>
+        <translation>&amp;Сводка</translation>
     </message>
 </context>
 <context>
@@ -2617,16 +2790,28 @@ ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub
 <context>
     <name>gordian::ui::Inspector</name>
     <message>
-        <source>Back to overview</source>
-        <translation>Назад к обзору</translation>
-    </message>
-    <message>
         <source>Details</source>
         <translation>Подробности</translation>
     </message>
     <message>
-        <source>Back</source>
-        <translation>Назад</translation>
+        <source>Logs</source>
+        <translation>Логи</translation>
+    </message>
+    <message>
+        <source>Terminal</source>
+        <translation>Терминал</translation>
+    </message>
+    <message>
+        <source>Restart…</source>
+        <translation>Рестарт…</translation>
+    </message>
+    <message>
+        <source>Close details</source>
+        <translation>Закрыть подробности</translation>
+    </message>
+    <message>
+        <source>Other issues</source>
+        <translation>Другие проблемы</translation>
     </message>
 </context>
 <context>
@@ -3176,6 +3361,18 @@ file:    %5, line %6</source>
         <source>Stopped watching %1: still unhealthy after %2 minutes. See Diagnosis.</source>
         <translation>Наблюдение за %1 остановлено: через %2 мин узел всё ещё неисправен. См. страницу «Диагностика».</translation>
     </message>
+    <message>
+        <source>Running the command…</source>
+        <translation>Команда выполняется…</translation>
+    </message>
+    <message>
+        <source>The node requires interactive login. Run the command in a terminal.</source>
+        <translation>Узел требует интерактивного входа. Выполните команду в терминале.</translation>
+    </message>
+    <message>
+        <source>Could not run the command: the node did not respond.</source>
+        <translation>Не удалось выполнить команду: узел не ответил.</translation>
+    </message>
 </context>
 <context>
     <name>gordian::ui::NodePopup</name>
@@ -3259,6 +3456,13 @@ file:    %5, line %6</source>
     </message>
 </context>
 <context>
+    <name>gordian::ui::PaintedButton</name>
+    <message>
+        <source>Copy</source>
+        <translation>Копировать</translation>
+    </message>
+</context>
+<context>
     <name>gordian::ui::PastePanel</name>
     <message>
         <source>Paste output or logs</source>
@@ -3287,6 +3491,93 @@ file:    %5, line %6</source>
     <message>
         <source>Back without analyzing</source>
         <translation>Назад без анализа</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::PastedTextView</name>
+    <message>
+        <source>Analyze</source>
+        <translation>Анализировать</translation>
+    </message>
+    <message>
+        <source>Diagnosis</source>
+        <translation>Диагностика</translation>
+    </message>
+    <message>
+        <source>Pasted text</source>
+        <translation>Вставленный текст</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n line(s)</source>
+        <translation>
+            <numerusform>%n строка</numerusform>
+            <numerusform>%n строки</numerusform>
+            <numerusform>%n строк</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Add text</source>
+        <translation>Добавить текст</translation>
+    </message>
+    <message>
+        <source>Dependencies</source>
+        <translation>Зависимости</translation>
+    </message>
+    <message>
+        <source>Inferred from the text</source>
+        <translation>Определены по тексту</translation>
+    </message>
+    <message>
+        <source>Show graph</source>
+        <translation>Показать граф</translation>
+    </message>
+    <message>
+        <source>Fix</source>
+        <translation>Исправление</translation>
+    </message>
+    <message>
+        <source>Fix, if confirmed</source>
+        <translation>Исправление, если подтвердится</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n step(s) in total</source>
+        <translation>
+            <numerusform>всего %n шаг</numerusform>
+            <numerusform>всего %n шага</numerusform>
+            <numerusform>всего %n шагов</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Other issues</source>
+        <translation>Другие проблемы</translation>
+    </message>
+    <message>
+        <source>Run this command</source>
+        <translation>Выполните команду</translation>
+    </message>
+    <message>
+        <source>read-only</source>
+        <translation>только чтение</translation>
+    </message>
+    <message>
+        <source>Connect instead</source>
+        <translation>Подключиться к узлу</translation>
+    </message>
+    <message>
+        <source>Paste the output</source>
+        <translation>Вставьте вывод</translation>
+    </message>
+    <message>
+        <source>Added to this diagnosis and analyzed on paste</source>
+        <translation>Сразу добавляется в эту диагностику</translation>
+    </message>
+    <message>
+        <source>%1, or drop a file</source>
+        <translation>%1 или перетащите файл</translation>
+    </message>
+    <message>
+        <source>Run this on %1</source>
+        <translation>Выполните на %1</translation>
     </message>
 </context>
 <context>
@@ -3445,6 +3736,21 @@ file:    %5, line %6</source>
     <message>
         <source>Replaces hostnames, domains, addresses and usernames, including in the raw data. The anonymization map stays on this computer.</source>
         <translation>Заменяет имена хостов и пользователей, домены и адреса, в том числе в приложенных данных. Таблица замен остаётся на этом компьютере.</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::RestartBar</name>
+    <message numerus="yes">
+        <source>%n recorded exit(s)</source>
+        <translation>
+            <numerusform>Записано %n завершение</numerusform>
+            <numerusform>Записано %n завершения</numerusform>
+            <numerusform>Записано %n завершений</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Bar: running · tick: exit</source>
+        <translation>Полоса: работа · штрих: выход</translation>
     </message>
 </context>
 <context>
@@ -3906,52 +4212,20 @@ file:    %5, line %6</source>
 <context>
     <name>gordian::ui::VerdictBanner</name>
     <message>
-        <source>Paste &amp;output</source>
-        <translation>Вставить в&amp;ывод</translation>
-    </message>
-    <message>
-        <source>Why</source>
-        <translation>Почему</translation>
-    </message>
-    <message>
-        <source>Why: show evidence</source>
-        <translation>Почему: показать подтверждения</translation>
-    </message>
-    <message>
-        <source>Show the evidence and how it explains the symptoms</source>
-        <translation>Показать подтверждения и механизм сбоя</translation>
-    </message>
-    <message>
-        <source>&amp;Review fix</source>
-        <translation>К &amp;исправлению</translation>
-    </message>
-    <message>
-        <source>All &amp;steps</source>
-        <translation>Все &amp;шаги</translation>
-    </message>
-    <message>
-        <source>Re&amp;try</source>
-        <translation>Пов&amp;торить</translation>
-    </message>
-    <message>
-        <source>&amp;Diagnose</source>
-        <translation>П&amp;роверить</translation>
-    </message>
-    <message>
         <source>&amp;Why</source>
         <translation>По&amp;чему</translation>
     </message>
     <message>
-        <source>Another cause</source>
-        <translation>Ещё одна причина</translation>
+        <source>Confirmed</source>
+        <translation>Подтверждена</translation>
     </message>
-    <message>
-        <source>Next step</source>
-        <translation>Следующий шаг</translation>
-    </message>
-    <message>
-        <source>Next step: %1</source>
-        <translation>Следующий шаг: %1</translation>
+    <message numerus="yes">
+        <source>%n cause(s) ruled out</source>
+        <translation>
+            <numerusform>Исключена %n причина</numerusform>
+            <numerusform>Исключены %n причины</numerusform>
+            <numerusform>Исключено %n причин</numerusform>
+        </translation>
     </message>
 </context>
 <context>

@@ -86,14 +86,14 @@ ChangesBar::ChangesBar(QWidget *parent)
     makeStrip(this);
     makeFlat(m_close);
     m_close->setObjectName(QStringLiteral("closeChanges"));
-    m_close->setText(QStringLiteral("✕"));
+    useIcon(m_close, QStringLiteral("close"));
     m_lines->setTextInteractionFlags(Qt::TextSelectableByMouse);
     auto *texts = new QVBoxLayout;
     texts->setSpacing(2);
     texts->addWidget(m_first);
     texts->addWidget(m_lines);
     auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(kSpaceLg + kSpaceXs, kSpaceSm, kSpaceLg, kSpaceSm);
+    row->setContentsMargins(kSpaceXl, kSpaceSm, kSpaceLg, kSpaceSm);
     row->addLayout(texts, 1);
     row->addWidget(m_close, 0, Qt::AlignTop);
     connect(m_close, &QToolButton::clicked, this, [this] {

@@ -38,7 +38,9 @@ ComponentMenu::ComponentMenu(const FindingsContent &content, const Target &targe
                       [this, words] { emit filterRequested(words); });
         }
     }
-    addLog(content, target);
+    if (const SourceRef end = endOfLog(content, target.node, target.component); !end.isNull()) {
+        addAction(tr("Open log"), this, [this, end] { emit evidenceRequested(end); });
+    }
     const NodeRecord *record = content.shown.node(target.node);
     if (!record || record->node.via == Via::Offline) {
         return;
@@ -52,23 +54,21 @@ ComponentMenu::ComponentMenu(const FindingsContent &content, const Target &targe
     }
 }
 
-void ComponentMenu::addLog(const FindingsContent &content, const Target &target)
+SourceRef endOfLog(const FindingsContent &content, const QString &node, const QString &component)
 {
     for (const Probe &probe : content.knowledge.probes()) {
-        const bool isComponentLog = probe.component == target.component && isLogSyntax(probe.syntax);
-        const Artifact *log = isComponentLog ? content.shown.artifact(target.node, probe.id) : nullptr;
+        const bool isComponentLog = probe.component == component && isLogSyntax(probe.syntax);
+        const Artifact *log = isComponentLog ? content.shown.artifact(node, probe.id) : nullptr;
         if (log && !log->output.isEmpty()) {
             // The log of the previous run follows that of the current one.
             const auto current = std::ranges::find(log->sections, QStringLiteral("current"), &Section::name);
             const int last = log->lineAt(
                 (current == log->sections.cend() ? log->output.size() : current->offset + current->length)
                 - 1);
-            addAction(tr("Open log"), this, [this, end = SourceRef{target.node, probe.id, {}, last, last}] {
-                emit evidenceRequested(end);
-            });
-            return;
+            return {node, probe.id, {}, last, last};
         }
     }
+    return {};
 }
 
 } // namespace gordian::ui

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// Context menu of a component on a node, in the graph, findings and timeline. It only emits requests; the
+// Context menu of a component on a node, in the graph and the list of checks. It only emits requests; the
 // page handles them. Deletes itself on close; GUI thread.
 
 #include "findings/findingscontent.h"
@@ -30,9 +30,9 @@ signals:
     void evidenceRequested(const gordian::SourceRef &source);
     void terminalRequested(const QString &node);
     void restartRequested(const QString &node, const QString &component);
-
-private:
-    void addLog(const FindingsContent &content, const Target &target);
 };
+
+/// The last line that the current run of a component logged; null if it has no log.
+SourceRef endOfLog(const FindingsContent &content, const QString &node, const QString &component);
 
 } // namespace gordian::ui

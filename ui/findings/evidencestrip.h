@@ -2,35 +2,32 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// The full-width proof below the headline: conflicting evidence side by side, with file and line. Owned by
-// the page; GUI thread.
+// The key evidence and the causal chain of a verdict, each as one row of buttons. Owned by the banner; GUI
+// thread.
 
-#include "report/narrative.h"
+#include "findings/verdict.h"
 
-#include <QFrame>
+#include <QWidget>
 
-class QHBoxLayout;
+class QBoxLayout;
 
 namespace gordian::ui {
 
-class EvidenceStrip : public QFrame {
+class EvidenceStrip : public QWidget {
     Q_OBJECT
 
 public:
-    explicit EvidenceStrip(QWidget *parent = nullptr);
+    explicit EvidenceStrip(QWidget *parent);
 
-    /// Unchanged quotes keep the selection.
-    void setQuotes(const QVector<Quote> &quotes);
-    bool isEmpty() const { return m_quotes.isEmpty(); }
+    /// Each of these replaces the content.
+    void setExcerpts(const QVector<EvidenceExcerpt> &excerpts, bool isMismatch);
+    void setChain(const Verdict &verdict);
 
 signals:
-    void evidenceRequested(const gordian::SourceRef &source);
+    void activated(const gordian::ui::DetailLink &link);
 
 private:
-    QWidget *cardOf(const Quote &quote);
-
-    QVector<Quote> m_quotes;
-    QHBoxLayout *m_row;
+    QBoxLayout *m_row;
 };
 
 } // namespace gordian::ui

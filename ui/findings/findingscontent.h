@@ -8,6 +8,8 @@
 #include "findings/findingsnames.h"
 #include "report/narrative.h"
 
+#include <QSet>
+
 #include <optional>
 
 namespace gordian::ui {
@@ -19,6 +21,7 @@ struct FindingsContent {
     std::optional<Changes> changes = {}; ///< since the previous diagnosis
     KnowledgeBase knowledge = {};
     DiagnosisPhase diagnosisPhase = DiagnosisPhase::Completed;
+    QSet<QString> connected = {}; ///< nodes that this process has collected from
 
     ReportInput input() const { return {shown, diagnosis, knowledge}; }
 };

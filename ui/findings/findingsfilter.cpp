@@ -29,12 +29,6 @@ void FindingsFilter::setShow(Show show)
     invalidateFilter();
 }
 
-void FindingsFilter::setNode(const QString &node)
-{
-    m_node = node;
-    invalidateFilter();
-}
-
 void FindingsFilter::setFrozen(bool held)
 {
     setDynamicSortFilter(!held);
@@ -46,9 +40,6 @@ void FindingsFilter::setFrozen(bool held)
 bool FindingsFilter::filterAcceptsRow(int row, const QModelIndex &parent) const
 {
     const QModelIndex index = sourceModel()->index(row, 0, parent);
-    if (!m_node.isEmpty() && index.data(FindingsModel::NodeRole).toString() != m_node) {
-        return false;
-    }
     const auto health = Health(index.data(FindingsModel::HealthRole).toInt());
     // With a search filter, healthy rows can match too.
     const bool isQuiet = health == Health::Healthy || index.data(FindingsModel::IsInconclusiveRole).toBool();

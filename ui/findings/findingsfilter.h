@@ -20,7 +20,6 @@ public:
 
     void setFilterText(const QString &text);
     void setShow(Show show);
-    void setNode(const QString &node); ///< empty: all nodes
     void setFrozen(bool held);
 
 protected:
@@ -30,7 +29,6 @@ protected:
 private:
     QStringList m_words;
     Show m_show = Show::NeedsAttention;
-    QString m_node;
 };
 
 } // namespace gordian::ui

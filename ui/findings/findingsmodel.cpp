@@ -146,8 +146,6 @@ QVariant FindingsModel::data(const QModelIndex &index, int role) const
     case RankRole:
         return index.column() == FoundColumn ? QVariant(healthRank(row.finding.health))
                                              : text(row, index.column());
-    case NodeRole:
-        return row.finding.node;
     case ComponentRole:
         return row.finding.component;
     case SearchRole:

@@ -21,7 +21,6 @@ public:
         KeyRole = Qt::UserRole,
         HealthRole,
         RankRole,
-        NodeRole,
         ComponentRole,
         SearchRole,
         IsInconclusiveRole

@@ -4,92 +4,141 @@
 #include "findings/findingspage.h"
 
 #include "findings/findingsview.h"
-#include "graph/graphpanel.h"
-#include "graph/graphview.h"
+#include "findings/followup.h"
+#include "findings/pastedtextview.h"
 #include "session/investigation.h"
 #include "shared/language.h"
 
-#include <QSettings>
 #include <QVBoxLayout>
 
 namespace gordian::ui {
-
-namespace {
-
-const QString kStateKey = QStringLiteral("findings/state");
-
-} // namespace
 
 FindingsPage::FindingsPage(Investigation &investigation, Language &language, QWidget *parent)
     : QWidget(parent),
       m_investigation(investigation),
       m_language(language),
-      m_view(new FindingsView)
+      m_followUp(new FollowUp(investigation, this)),
+      m_view(new FindingsView(this))
 {
     setObjectName(QStringLiteral("findingsPage"));
     auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
+    column->setContentsMargins({});
     column->addWidget(m_view);
     setFocusProxy(m_view);
-    m_view->restoreState(QSettings().value(kStateKey).toByteArray());
-    connect(&investigation, &Investigation::diagnosisChanged, this, &FindingsPage::refresh);
-    connect(&investigation, &Investigation::nodesChanged, this, &FindingsPage::refresh);
-    connect(&investigation, &Investigation::collectingChanged, this, &FindingsPage::refresh);
+    connect(&investigation, &Investigation::diagnosisChanged, this, &FindingsPage::invalidate);
+    connect(&investigation, &Investigation::nodesChanged, this, &FindingsPage::invalidate);
+    connect(&investigation, &Investigation::collectingChanged, this, &FindingsPage::invalidate);
     connect(&investigation, &Investigation::caseReplaced, this, [this] {
-        m_view->resetSelection();
-        refresh();
+        if (!m_followUp->isReevaluating()) {
+            m_view->resetSelection();
+        }
+        invalidate();
     });
-    connect(&language, &Language::changed, this, &FindingsPage::refresh);
+    connect(&language, &Language::changed, this, &FindingsPage::invalidate);
     connect(m_view, &FindingsView::fixRequested, this, &FindingsPage::fixRequested);
     connect(m_view, &FindingsView::tryAgainRequested, this, &FindingsPage::tryAgainRequested);
-    connect(m_view, &FindingsView::pasteRequested, this, &FindingsPage::pasteRequested);
     connect(m_view, &FindingsView::diagnoseRequested, this, &FindingsPage::diagnoseRequested);
     connect(m_view, &FindingsView::terminalRequested, this, &FindingsPage::terminalRequested);
     connect(m_view, &FindingsView::restartRequested, this, &FindingsPage::restartRequested);
-    connect(m_view, &FindingsView::layoutChanged, this,
-            [this] { QSettings().setValue(kStateKey, m_view->saveState()); });
-    refresh();
+    connect(m_view, &FindingsView::runRequested, this, &FindingsPage::runRequested);
+    connectFollowUp();
 }
 
-void FindingsPage::refresh()
+void FindingsPage::connectFollowUp()
 {
+    const auto notify = [this](Health tone, const QString &text) {
+        if (PastedTextView *pasted = m_view->pastedText()) {
+            pasted->setNotice(tone, text);
+        }
+    };
+    connect(m_view, &FindingsView::textAdded, m_followUp, &FollowUp::addText);
+    connect(m_view, &FindingsView::fileAdded, m_followUp, &FollowUp::addFile);
+    connect(&m_language, &Language::changed, this, [notify] { notify(Health::Unknown, {}); });
+    connect(m_followUp, &FollowUp::caseExtended, this, &FindingsPage::caseExtended);
+    connect(m_followUp, &FollowUp::failed, this, [this, notify](const Error &error) {
+        notify(Health::Failed, m_language.phrases().error(error));
+    });
+    connect(m_followUp, &FollowUp::finished, this, [notify](FollowUp::Outcome outcome) {
+        switch (outcome) {
+        case FollowUp::Outcome::NothingNew:
+            return notify(Health::Degraded,
+                          tr("This text added nothing new. Paste the complete output of the command."));
+        case FollowUp::Outcome::SameCauses:
+            return notify(Health::Unknown, tr("Output added. It does not confirm or rule out a cause."));
+        case FollowUp::Outcome::CausesChanged:
+            return notify(Health::Healthy, tr("Output added. The diagnosis is updated."));
+        }
+    });
+}
+
+void FindingsPage::invalidate()
+{
+    m_isStale = true;
+    if (isVisible()) {
+        updatedView();
+    }
+}
+
+FindingsView &FindingsPage::updatedView()
+{
+    // The previous verdict stays until added text is evaluated, so the page does not flicker.
+    if (m_followUp->isReevaluating() || !std::exchange(m_isStale, false)) {
+        return *m_view;
+    }
     const Case &shown = m_investigation.currentCase();
     const KnowledgeBase &knowledge = m_investigation.knowledge();
     const bool grows = m_investigation.isCollecting() || m_investigation.isDiagnosing();
+    QSet<QString> connected;
+    for (const NodeRecord &record : shown.nodes) {
+        if (!record.failure && m_investigation.progress(record.node.id).probesDone > 0) {
+            connected << record.node.id;
+        }
+    }
     m_view->setContent({shown, m_investigation.diagnosis(), FindingsNames::of(shown, knowledge),
                         m_investigation.changes(), knowledge,
-                        grows ? DiagnosisPhase::InProgress : DiagnosisPhase::Completed},
+                        grows ? DiagnosisPhase::InProgress : DiagnosisPhase::Completed, connected},
                        std::make_shared<const Phrases>(m_language.code()));
+    return *m_view;
+}
+
+void FindingsPage::showEvent(QShowEvent *)
+{
+    updatedView();
 }
 
 bool FindingsPage::isSettled() const
 {
-    return true;
+    return !m_followUp->isBusy();
 }
 
 void FindingsPage::showNode(const QString &node)
 {
-    m_view->showNode(node);
+    updatedView().follow({DetailLink::Kind::Node, {}, node});
+}
+
+void FindingsPage::showComponent(const QString &node, const QString &component)
+{
+    component.isEmpty() ? showNode(node) : updatedView().showVertex(node + u'/' + component);
 }
 
 void FindingsPage::nextFinding()
 {
-    m_view->nextFinding();
+    updatedView().stepFinding(1);
 }
 
 void FindingsPage::previousFinding()
 {
-    m_view->previousFinding();
+    updatedView().stepFinding(-1);
 }
 
 void FindingsPage::copyAsMarkdown()
 {
-    m_view->copyAsMarkdown();
+    updatedView().copyAsMarkdown();
 }
 
 void FindingsPage::focusSearch()
 {
-    m_view->focusSearch();
+    updatedView().focusSearch();
 }
 
 } // namespace gordian::ui

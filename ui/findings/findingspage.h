@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// The Findings page: the view bound to a live investigation and the UI language. Owned by the shell; GUI
-// thread.
+// The graph view of the Diagnosis step, bound to a live investigation and the UI language. It does no work
+// while hidden. Owned by the shell; GUI thread.
 
 #include "core/diagnosis.h"
 
@@ -16,6 +16,7 @@ class Investigation;
 namespace gordian::ui {
 
 class FindingsView;
+class FollowUp;
 class Language;
 
 class FindingsPage : public QWidget {
@@ -24,11 +25,14 @@ class FindingsPage : public QWidget {
 public:
     /// Both outlive it.
     FindingsPage(Investigation &investigation, Language &language, QWidget *parent = nullptr);
+
     FindingsView *view() const { return m_view; }
     bool isSettled() const;
 
 public slots:
     void showNode(const QString &node);
+    /// An empty `component` means the node.
+    void showComponent(const QString &node, const QString &component);
     void nextFinding();
     void previousFinding();
     void copyAsMarkdown();
@@ -38,16 +42,24 @@ signals:
     void fixRequested(const QString &causeId, const QString &node);
     void tryAgainRequested(const QStringList &nodes);
     void diagnoseRequested();
-    void pasteRequested(); ///< of the output of a suggested command
+    void caseExtended(); ///< pasted output was added, and the case is not saved yet
     void terminalRequested(const QString &node);
     void restartRequested(const QString &node, const QString &component);
+    void runRequested(const QString &node, const QString &probe);
+
+protected:
+    void showEvent(QShowEvent *event) override;
 
 private:
-    void refresh();
+    void connectFollowUp();
+    void invalidate();
+    FindingsView &updatedView();
 
     Investigation &m_investigation;
     Language &m_language;
+    FollowUp *m_followUp;
     FindingsView *m_view;
+    bool m_isStale = true;
 };
 
 } // namespace gordian::ui

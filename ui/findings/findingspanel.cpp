@@ -81,6 +81,7 @@ void FindingsPanel::build()
     m_list->setModel(m_filter);
     m_list->setContextMenuPolicy(Qt::CustomContextMenu);
     m_list->setRootIsDecorated(false);
+    m_list->setProperty("roomy", true);
     m_list->setWordWrap(true);
     m_list->setItemDelegateForColumn(FindingsModel::FoundColumn, new FullTextDelegate(*m_list));
     m_list->setSortingEnabled(true);
@@ -118,12 +119,6 @@ void FindingsPanel::setFindings(const QVector<Finding> &findings, const Findings
     updateCount();
 }
 
-void FindingsPanel::setNode(const QString &node)
-{
-    m_filter->setNode(node);
-    updateCount();
-}
-
 const Finding *FindingsPanel::current() const
 {
     const QModelIndex row = m_filter->mapToSource(m_list->currentIndex());
@@ -148,7 +143,11 @@ void FindingsPanel::startFresh()
     m_all->setChecked(false);
     m_list->selectionModel()->clear();
     m_list->scrollToTop();
-    setNode({});
+}
+
+void FindingsPanel::showAll()
+{
+    m_all->setChecked(true);
 }
 
 void FindingsPanel::focusSearch()

@@ -24,7 +24,6 @@ public:
     explicit FindingsPanel(QWidget *parent = nullptr);
 
     void setFindings(const QVector<Finding> &findings, const FindingsNames &names, const Phrases &phrases);
-    void setNode(const QString &node);
     const FindingsFilter &filter() const { return *m_filter; }
     QTreeView *list() const { return m_list; }
     QLineEdit *field() const { return m_field; }
@@ -36,6 +35,7 @@ public slots:
     void step(int by);
     /// Resets filter, selection and scroll.
     void startFresh();
+    void showAll(); ///< including the checks that passed
     void focusSearch();
 
 signals:

@@ -4,41 +4,46 @@
 #include "findings/findingsview.h"
 
 #include "evidence/evidenceview.h"
+#include "findings/causedetails.h"
 #include "findings/changesbar.h"
-#include "findings/cyclecard.h"
-#include "findings/drawer.h"
-#include "findings/evidencestrip.h"
+#include "findings/detaillist.h"
 #include "findings/findingspanel.h"
 #include "findings/inspector.h"
+#include "findings/outputbox.h"
+#include "findings/paintedbutton.h"
+#include "findings/pastedtextview.h"
 #include "findings/verdictbanner.h"
 #include "graph/graphpanel.h"
 #include "graph/graphview.h"
 #include "report/annotatedtext.h"
+#include "shared/labels.h"
 #include "shared/metrics.h"
+#include "shared/panel.h"
 
 #include <QApplication>
 #include <QClipboard>
-#include <QDataStream>
-#include <QEvent>
 #include <QKeyEvent>
 #include <QLineEdit>
-#include <QSplitter>
+#include <QPushButton>
+#include <QScrollArea>
+#include <QScrollBar>
 #include <QStackedWidget>
-#include <QToolButton>
-#include <QVBoxLayout>
 
 namespace gordian::ui {
 
 namespace {
 
-constexpr int kFullLayoutHeight = 800; ///< minimum height to show proof, graph and timeline together
+constexpr int kInspectorWidth = 336;
 
 /// An unreachable node gets a single row, not one per check.
-QVector<Finding> listed(const Diagnosis &diagnosis, const Narrative &reportedInfo)
+QVector<Finding> listedChecks(const DiagnosisContext &context)
 {
-    QVector<Finding> findings = diagnosis.findings;
-    findings.removeIf([](const Finding &finding) { return finding.reason == UnknownReason::NodeNotReached; });
-    for (const UnreachableNode &node : reportedInfo.unreached) {
+    QVector<Finding> findings = context.diagnosis.findings;
+    findings.removeIf([](const Finding &finding) {
+        return finding.reason == UnknownReason::NodeNotReached
+            || finding.reason == UnknownReason::NotApplicable;
+    });
+    for (const UnreachableNode &node : context.narrative.unreached) {
         Finding line;
         line.id = QStringLiteral("reached");
         line.node = node.node;
@@ -49,145 +54,318 @@ QVector<Finding> listed(const Diagnosis &diagnosis, const Narrative &reportedInf
     return findings;
 }
 
+QStringList unreachableIds(const Narrative &narrative)
+{
+    QStringList nodes;
+    std::ranges::transform(narrative.unreached, std::back_inserter(nodes), &UnreachableNode::node);
+    return nodes;
+}
+
 } // namespace
+
+FindingsView::FindingsView(QWidget *parent)
+    : QWidget(parent),
+      m_layers(new QStackedWidget(this)),
+      m_main(new Panel(m_layers)),
+      m_banner(new VerdictBanner(QStringLiteral("verdict"), m_main)),
+      m_asText(namedButton(QStringLiteral("findingsAsText"), m_banner)),
+      m_openDrawer(namedButton(QStringLiteral("findingsDetails"), m_banner)),
+      m_changes(new ChangesBar(m_main)),
+      m_graph(new GraphPanel(m_main)),
+      m_detailsPanel(new Panel(m_layers)),
+      m_details(new DetailList(m_detailsPanel)),
+      m_detailsScroller(verticalScroller(m_details)),
+      m_findingsPanel(new Panel(m_layers)),
+      m_findings(new FindingsPanel(m_findingsPanel)),
+      m_evidencePanel(new Panel(m_layers)),
+      m_evidence(new EvidenceView(m_evidencePanel)),
+      m_inspector(new Inspector(this))
+{
+    build();
+    setContent({}, std::make_shared<const Phrases>(QString()));
+    connectSignals();
+}
+
+void FindingsView::build()
+{
+    setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
+    m_banner->setContentsMargins(kSpaceXl, kSpaceLg, kSpaceXl, kSpaceLg);
+    m_banner->addTool(m_asText);
+    m_banner->addTool(m_openDrawer);
+    m_main->body()->addWidget(m_banner);
+    m_main->body()->addWidget(makeSeparator(m_main));
+    m_main->body()->addWidget(m_changes);
+    m_main->body()->addWidget(m_graph, 1);
+    m_layers->addWidget(m_main);
+    m_detailsScroller->setObjectName(QStringLiteral("verdictDetails"));
+    m_evidencePanel->body()->setContentsMargins(kSpaceXs, kSpaceXs, kSpaceXs, kSpaceXs);
+    m_findingsPanel->body()->setContentsMargins(kSpaceXs, 0, kSpaceXs, kSpaceXs);
+    for (const auto &[panel, content] : {std::pair<Panel *, QWidget *>{m_detailsPanel, m_detailsScroller},
+                                         {m_findingsPanel, m_findings},
+                                         {m_evidencePanel, m_evidence}}) {
+        panel->body()->addWidget(content);
+        panel->setFocusProxy(content);
+        m_layers->addWidget(panel);
+    }
+    for (Panel *panel : {m_detailsPanel, m_findingsPanel}) {
+        QPushButton *back = namedButton(
+            panel == m_detailsPanel ? QStringLiteral("detailsBack") : QStringLiteral("checksBack"), panel);
+        makeFlat(back);
+        panel->addTool(back);
+        connect(back, &QPushButton::clicked, this, &FindingsView::goBack);
+        m_backButtons << back;
+    }
+}
+
+void FindingsView::connectSignals()
+{
+    connect(m_banner, &VerdictBanner::activated, this, &FindingsView::follow);
+    connect(m_details, &DetailList::activated, this, &FindingsView::follow);
+    connect(m_inspector, &Inspector::activated, this, &FindingsView::follow);
+    connect(m_inspector, &Inspector::closeRequested, this, [this] {
+        select({});
+        m_layers->currentWidget() == m_main ? m_graph->focusContent() : m_layers->currentWidget()->setFocus();
+    });
+    connect(m_asText, &QPushButton::clicked, this, [this] { follow({DetailLink::Kind::PastedText}); });
+    connect(m_openDrawer, &QPushButton::clicked, this, [this] {
+        m_isDrawerOpen = !m_isDrawerOpen;
+        arrange();
+        if (m_isDrawerOpen) {
+            m_inspector->setFocus();
+        }
+    });
+    connect(m_graph, &GraphPanel::currentChanged, this, [this](const QString &vertex) {
+        select({DetailLink::Kind::Vertex, vertex});
+    });
+    connect(m_graph, &GraphPanel::vertexActivated, this, [this](const QString &vertex) {
+        showVertex(vertex);
+        m_inspector->setFocus();
+    });
+    connect(m_graph, &GraphPanel::cycleRequested, this, [this] { follow({DetailLink::Kind::Cycles}); });
+    connect(m_graph, &GraphPanel::menuRequested, this, [this](const QString &vertex, const QPoint &where) {
+        if (const ComponentCard *card = m_context->card(vertex)) {
+            showMenu({card->node, card->component, m_context->words.on(card->name, {card->node})}, where);
+        }
+    });
+    connect(m_findings, &FindingsPanel::currentChanged, this, [this] {
+        if (const Finding *finding = m_findings->current()) {
+            select({DetailLink::Kind::Vertex, finding->node + u'/' + finding->component});
+        }
+    });
+    connect(m_findings, &FindingsPanel::menuRequested, this,
+            [this](const Finding &finding, const QPoint &where) {
+                showMenu({finding.node, finding.component, m_context->words.in(finding.says)}, where);
+            });
+    connect(m_findings, &FindingsPanel::activated, this, [this] {
+        if (const Finding *finding = m_findings->current()) {
+            openEvidence(finding->evidence.value(0).source);
+        }
+    });
+    connect(m_evidence, &EvidenceView::closeRequested, this, &FindingsView::goBack);
+}
 
 void FindingsView::setContent(const FindingsContent &content, std::shared_ptr<const Phrases> phrases)
 {
-    m_content = content;
-    m_phrases = std::move(phrases);
-    const Diagnosis &diagnosis = m_content.diagnosis;
-    m_narrative = narrate(m_content.input(), *m_phrases, m_content.diagnosisPhase);
-    m_banner->setNarrative(m_narrative);
-    m_proof->setQuotes(m_narrative.causes.value(0).proof);
-    m_changes->setChanges(m_content.changes, m_content.names, *m_phrases);
-    m_graph->setDiagnosis(diagnosis, {m_content.names.nodes}, *m_phrases);
-    m_cycle->setDiagnosis(diagnosis, m_content.names, *m_phrases);
-    m_findings->setFindings(listed(diagnosis, m_narrative), m_content.names, *m_phrases);
-    arrange();
-    rewrite();
-    if (isEvidenceOpen()) {
-        m_evidence->setPhrases(*m_phrases);
+    m_context = std::make_unique<const DiagnosisContext>(content, std::move(phrases));
+    const DiagnosisContext &context = *m_context;
+    m_banner->setVerdict(Verdict::of(context));
+    m_changes->setChanges(content.changes, content.names, *context.phrases);
+    m_graph->setDiagnosis(context.diagnosis, {content.names.nodes}, *context.phrases);
+    m_findings->setFindings(listedChecks(context), content.names, *context.phrases);
+    m_findingsPanel->setTitle(tr("All checks"));
+    m_inspector->setOtherIssues(InspectorPage::otherIssues(context));
+    m_inspector->setPage(InspectorPage::of(context, m_inspector->page().subject));
+    for (QPushButton *back : std::as_const(m_backButtons)) {
+        showButton(back, tr("Back"));
     }
+    if (isEvidenceOpen()) {
+        m_evidence->setPhrases(*context.phrases);
+    }
+    updateDetails();
+    updateBaseLayer();
 }
 
 void FindingsView::resetSelection()
 {
-    closeOverlay();
+    m_backStack.clear();
+    m_prefersText.reset();
+    m_detailsSubject = {};
+    m_layers->setCurrentWidget(m_main);
+    delete std::exchange(m_text, nullptr);
     m_findings->startFresh();
     m_graph->startFresh();
-    m_asGraph->setChecked(false);
-    for (Inspector *each : {m_inspector, m_reasons, m_text}) {
-        each->setPage({}, {});
+    select({});
+}
+
+void FindingsView::updateBaseLayer()
+{
+    const bool showsText =
+        narrative().acceptsText && m_prefersText.value_or(isPastedText(m_context->content.shown));
+    if (showsText && !m_text) {
+        m_text = new PastedTextView(m_layers);
+        m_layers->addWidget(m_text);
+        connect(m_text, &PastedTextView::activated, this, &FindingsView::follow);
+        connect(m_text->output(), &OutputBox::textSubmitted, this, &FindingsView::textAdded);
+        connect(m_text->output(), &OutputBox::fileDropped, this, &FindingsView::fileAdded);
     }
-}
-
-void FindingsView::arrange()
-{
-    const bool isText = isPastedText(m_content.shown);
-    const bool showsText = isText && !m_asGraph->isChecked();
-    m_asGraph->setVisible(isText);
-    m_picture->setCurrentWidget(showsText ? static_cast<QWidget *>(m_text) : m_graph);
-    // Pasted text has its proof marked inline; an overlay shows it in more detail.
-    const bool isCrowded = m_drawer->isOpen() && height() < kFullLayoutHeight;
-    m_proof->setVisible(!m_proof->isEmpty() && !showsText && m_backStack.isEmpty() && !isCrowded);
-    m_side->setVisible(m_withDetails->isChecked());
-    layoutSidebar();
-    retranslate();
-}
-
-/// The card yields space to the item the user selected.
-void FindingsView::layoutSidebar()
-{
-    m_cycle->setAvailableHeight(
-        m_inspector->subject().kind == InspectorSubject::Kind::Vertex ? 0 : m_side->height() * 3 / 5);
-}
-
-void FindingsView::inspect(Inspector *inspector, const InspectorSubject &subject)
-{
-    if (m_phrases) {
-        inspector->setPage(subject,
-                           InspectorWriter(m_content, m_narrative, *m_phrases, palette()).write(subject));
+    if (showsText) {
+        m_text->setContext(*m_context);
     }
-    layoutSidebar();
+    QWidget *base = showsText ? static_cast<QWidget *>(m_text) : m_main;
+    if (m_backStack.isEmpty()) {
+        m_layers->setCurrentWidget(base);
+    } else {
+        m_backStack.first().layer = base;
+    }
+    arrange();
+    orderTabsByLayout(*m_main);
 }
 
-void FindingsView::rewrite()
+void FindingsView::updateDetails()
 {
-    inspect(m_inspector, m_inspector->subject());
-    if (m_reasons->subject().kind == InspectorSubject::Kind::Cause) {
-        inspect(m_reasons, m_reasons->subject());
-    }
-    if (isPastedText(m_content.shown)) {
-        inspect(m_text, {InspectorSubject::Kind::PastedText, {}});
-    }
-}
-
-void FindingsView::showVertex(const QString &vertex)
-{
-    closeOverlay();
-    if (m_graph->view()->current() != vertex) {
-        m_graph->setCurrent(vertex);
-    }
-    if (vertex.isEmpty()) {
-        inspect(m_inspector, {});
-        return;
-    }
-    m_withDetails->setChecked(true);
-    inspect(m_inspector, {InspectorSubject::Kind::Vertex, vertex});
-}
-
-void FindingsView::showCause(const QString &id)
-{
-    inspect(m_reasons, {InspectorSubject::Kind::Cause, id});
-    pushOverlay(m_reasons);
-}
-
-void FindingsView::showNode(const QString &node)
-{
-    closeOverlay();
-    m_graph->view()->showGroup(node);
-    m_findings->setNode(node);
-    // Users want the node's worst component first.
-    for (const QString &vertex : m_graph->view()->picture().content.byWeight()) {
-        const GraphBox *box = m_graph->view()->picture().content.box(vertex);
-        if (box && box->node == node) {
-            inspect(m_inspector, {InspectorSubject::Kind::Vertex, vertex});
-            return;
+    const DetailPage page = CauseDetails::page(*m_context, m_detailsSubject);
+    m_detailsPanel->setTitle(page.title);
+    m_detailsScroller->setAccessibleName(dotSeparated({tr("Details"), page.title}));
+    m_details->setGroups(page.groups);
+    orderTabsByLayout(*m_detailsPanel);
+    if (page.groups.isEmpty()) {
+        m_backStack.removeIf([this](const Covered &covered) { return covered.layer == m_detailsPanel; });
+        if (m_layers->currentWidget() == m_detailsPanel) {
+            goBack();
         }
     }
+}
+
+// Without a layout, because the drawer overlaps the graph.
+void FindingsView::arrange()
+{
+    const bool isCompact = window()->width() < kCompactWidth;
+    const QWidget *top = m_layers->currentWidget();
+    const bool isDocked = !isCompact && top != m_text && top != m_evidencePanel;
+    const int side = std::max(kInspectorWidth, m_inspector->minimumSizeHint().width() - kSpaceSm) + kSpaceSm;
+    m_layers->setGeometry(0, 0, width() - (isDocked ? side : 0), height());
+    m_inspector->setGeometry(width() - side, 0, side, height());
+    m_inspector->setDrawer(isCompact);
+    m_inspector->setVisible(isDocked || (m_isDrawerOpen && top == m_main));
+    const int margin = std::max(0, (m_layers->width() - kTextColumn) / 2 - 2 * kSpaceXl);
+    m_details->layout()->setContentsMargins(margin, kSpaceSm, margin, kSpaceSm);
+    m_banner->setCompact(isCompact);
+    if (m_text) {
+        m_text->setCompact(isCompact);
+    }
+    const int issues = m_inspector->otherIssueCount();
+    const QString drawer = issues > 0 ? tr("Other &issues: %1").arg(issues) : tr("&Summary");
+    showButton(m_openDrawer, isCompact ? drawer : QString());
+    showButton(m_asText,
+               narrative().acceptsText && m_banner->verdict().action.kind != DetailLink::Kind::PastedText
+                   ? tr("Text")
+                   : QString());
+}
+
+void FindingsView::follow(DetailLink link)
+{
+    using Kind = DetailLink::Kind;
+    switch (link.kind) {
+    case Kind::None:
+        break;
+    case Kind::Vertex:
+    case Kind::Node:
+    case Kind::Graph:
+    case Kind::PastedText:
+        m_backStack.clear();
+        m_detailsSubject = {};
+        m_prefersText = link.kind == Kind::PastedText;
+        updateBaseLayer();
+        select(link);
+        if (m_layers->currentWidget() == m_text) {
+            m_text->setFocus();
+        }
+        break;
+    case Kind::Cause:
+    case Kind::RuledOut:
+    case Kind::Cycles:
+    case Kind::NextChecks:
+        m_detailsSubject = std::move(link);
+        m_details->foldAll();
+        m_detailsScroller->verticalScrollBar()->setValue(0);
+        pushLayer(m_detailsPanel);
+        updateDetails();
+        break;
+    case Kind::Evidence:
+        openEvidence(link.source);
+        break;
+    case Kind::AllChecks:
+        m_findings->showAll();
+        focusSearch();
+        break;
+    case Kind::Fix:
+        emit fixRequested(link.id, link.node);
+        break;
+    case Kind::Retry:
+        emit tryAgainRequested(link.node.isEmpty() ? unreachableIds(narrative()) : QStringList{link.node});
+        break;
+    case Kind::Diagnose:
+        emit diagnoseRequested();
+        break;
+    case Kind::Terminal:
+        emit terminalRequested(link.node);
+        break;
+    case Kind::Restart:
+        emit restartRequested(link.node, link.id);
+        break;
+    case Kind::Run:
+        emit runRequested(link.node, link.id);
+        break;
+    }
+}
+
+void FindingsView::select(const DetailLink &subject)
+{
+    DetailLink resolved = subject;
+    if (!subject.id.isEmpty()) {
+        resolved.id =
+            vertexOf(m_context->diagnosis, subject.id.section(u'/', 0, -2), subject.id.section(u'/', -1));
+    }
+    m_inspector->setPage(InspectorPage::of(*m_context, resolved));
+    m_isDrawerOpen = !m_inspector->page().subject.isNull();
+    const QSignalBlocker blocker(m_graph);
+    m_graph->setCurrent(m_inspector->page().subject.id);
+    if (subject.kind == DetailLink::Kind::Node) {
+        m_graph->view()->showGroup(subject.node);
+    }
+    arrange();
 }
 
 void FindingsView::openEvidence(const SourceRef &source)
 {
-    const Artifact *artifact = m_content.shown.artifact(source.node, source.probe);
-    if (!artifact || !m_phrases) {
-        return;
+    if (const Artifact *artifact = m_context->content.shown.artifact(source.node, source.probe)) {
+        openOutput(*artifact, source);
     }
-    const FindingsNames &names = m_content.names;
-    m_evidence->open({*artifact, names.node(source.node), names.probe(source.probe, m_phrases->language()),
+}
+
+void FindingsView::openOutput(const Artifact &artifact, const SourceRef &source)
+{
+    const FindingsNames &names = m_context->content.names;
+    const Phrases &phrases = *m_context->phrases;
+    m_evidence->open({artifact, names.node(source.node), names.probe(source.probe, phrases.language()),
                       names.syntaxes.value(source.probe), source},
-                     *m_phrases);
-    pushOverlay(m_evidence);
+                     phrases);
+    pushLayer(m_evidencePanel);
 }
 
 bool FindingsView::isEvidenceOpen() const
 {
-    return m_layers->currentWidget() == m_evidence;
+    return m_layers->currentWidget() == m_evidencePanel;
 }
 
-void FindingsView::pushOverlay(QWidget *with)
+void FindingsView::pushLayer(QWidget *layer)
 {
-    if (m_layers->currentWidget() != with) {
-        if (isEvidenceOpen()) {
-            goBack();
-        }
-        if (m_layers->currentWidget() != with) {
-            m_backStack.append(Covered{m_layers->currentWidget(), QApplication::focusWidget()});
-        }
-    }
-    m_layers->setCurrentWidget(with);
+    m_backStack.append(Covered{m_layers->currentWidget(), QApplication::focusWidget()});
+    m_backStack.removeIf(
+        [&](const Covered &covered) { return covered.layer == layer || covered.layer == m_evidencePanel; });
+    m_layers->setCurrentWidget(layer);
     arrange();
-    with->setFocus();
+    layer->setFocus();
 }
 
 void FindingsView::goBack()
@@ -200,59 +378,25 @@ void FindingsView::goBack()
     arrange();
     if (below.focus && below.focus->isVisible()) {
         below.focus->setFocus();
-    } else {
+    } else if (below.layer == m_main) {
         m_graph->focusContent();
+    } else {
+        below.layer->setFocus();
     }
 }
 
-void FindingsView::closeOverlay()
+void FindingsView::stepFinding(int by)
 {
-    while (!m_backStack.isEmpty()) {
-        goBack();
-    }
-}
-
-void FindingsView::takeStep(NextStep::Kind kind)
-{
-    if (kind == NextStep::Kind::TryAgain) {
-        QStringList nodes;
-        for (const UnreachableNode &node : std::as_const(m_narrative.unreached)) {
-            nodes << node.node;
-        }
-        emit tryAgainRequested(nodes);
-    } else if (kind == NextStep::Kind::RunDiagnosis) {
-        emit diagnoseRequested();
-    } else if (kind == NextStep::Kind::Ask) {
-        emit pasteRequested();
-    } else if (!m_narrative.causes.isEmpty()) {
-        emit fixRequested(m_narrative.causes.first().id, m_narrative.causes.first().nodes.first());
-    }
-}
-
-void FindingsView::nextFinding()
-{
-    m_drawer->open(m_findings);
-    m_findings->step(1);
-}
-
-void FindingsView::previousFinding()
-{
-    m_drawer->open(m_findings);
-    m_findings->step(-1);
-}
-
-QString FindingsView::markdown() const
-{
-    if (isEvidenceOpen()) {
-        return m_evidence->markdown();
-    }
-    return m_phrases ? QString::fromUtf8(renderTicket(m_content.input(), {m_phrases->language()}))
-                     : QString();
+    m_findings->step(by);
+    pushLayer(m_findingsPanel);
 }
 
 void FindingsView::copyAsMarkdown()
 {
-    QGuiApplication::clipboard()->setText(markdown());
+    QGuiApplication::clipboard()->setText(
+        isEvidenceOpen()
+            ? m_evidence->markdown()
+            : QString::fromUtf8(renderTicket(m_context->input, {m_context->phrases->language()})));
 }
 
 void FindingsView::focusSearch()
@@ -261,184 +405,13 @@ void FindingsView::focusSearch()
         m_evidence->focusSearch();
         return;
     }
-    closeOverlay();
-    m_drawer->open(m_findings);
+    pushLayer(m_findingsPanel);
     m_findings->focusSearch();
-}
-
-void FindingsView::keyPressEvent(QKeyEvent *event)
-{
-    if (event->matches(QKeySequence::Paste) && m_narrative.acceptsText) {
-        emit pasteRequested();
-        return;
-    }
-    if (event->key() == Qt::Key_Escape && !m_backStack.isEmpty()) {
-        goBack();
-        return;
-    }
-    QWidget::keyPressEvent(event);
-}
-
-QByteArray FindingsView::saveState() const
-{
-    QByteArray state;
-    QDataStream stream(&state, QIODevice::WriteOnly);
-    stream << m_columns->saveState() << m_rows->saveState() << qint32(m_drawer->currentIndex())
-           << m_drawer->isOpen() << m_withDetails->isChecked();
-    return state;
-}
-
-void FindingsView::restoreState(const QByteArray &state)
-{
-    QDataStream stream(state);
-    QByteArray columns;
-    QByteArray rows;
-    qint32 tab = 0;
-    bool isOpen = false;
-    bool hasDetails = true;
-    stream >> columns >> rows >> tab >> isOpen >> hasDetails;
-    if (stream.status() == QDataStream::Ok) {
-        m_drawer->setCurrentIndex(tab);
-        m_drawer->setOpen(isOpen);
-        m_withDetails->setChecked(hasDetails);
-        m_columns->restoreState(columns);
-        m_rows->restoreState(rows);
-    }
-}
-
-FindingsView::FindingsView(QWidget *parent)
-    : QWidget(parent),
-      m_banner(new VerdictBanner),
-      m_changes(new ChangesBar),
-      m_proof(new EvidenceStrip),
-      m_graph(new GraphPanel),
-      m_text(new Inspector),
-      m_reasons(new Inspector),
-      m_evidence(new EvidenceView),
-      m_picture(new QStackedWidget),
-      m_layers(new QStackedWidget),
-      m_side(new QWidget),
-      m_cycle(new CycleCard),
-      m_inspector(new Inspector),
-      m_findings(new FindingsPanel),
-      m_drawer(new Drawer),
-      m_asGraph(m_drawer->addSwitch(QStringLiteral("findingsAsGraph"))),
-      m_withDetails(m_drawer->addSwitch(QStringLiteral("findingsDetails"))),
-      m_columns(new QSplitter(Qt::Horizontal)),
-      m_rows(new QSplitter(Qt::Vertical))
-{
-    build();
-    connectSignals();
-    connectEvidence();
-    arrange();
-}
-
-void FindingsView::build()
-{
-    for (Inspector *wide : {m_text, m_reasons}) {
-        wide->fillPage();
-    }
-    m_picture->addWidget(m_graph);
-    m_picture->addWidget(m_text);
-    m_withDetails->setChecked(true);
-    m_drawer->setObjectName(QStringLiteral("findingsTabs"));
-    m_drawer->addTab(m_findings, {});
-    m_rows->setObjectName(QStringLiteral("findingsRows"));
-    m_rows->addWidget(m_picture);
-    m_rows->addWidget(m_drawer);
-    m_rows->setChildrenCollapsible(false);
-    auto *side = new QVBoxLayout(m_side);
-    side->setContentsMargins(0, kSpaceSm, kSpaceSm, kSpaceSm);
-    side->setSpacing(kSpaceSm);
-    side->addWidget(m_cycle);
-    side->addWidget(m_inspector, 1);
-    m_columns->setObjectName(QStringLiteral("findingsColumns"));
-    m_columns->addWidget(m_rows);
-    m_columns->addWidget(m_side);
-    m_columns->setSizes({8600, 3600}); // ratios: the splitter scales them
-    m_columns->setChildrenCollapsible(false);
-    m_side->setMinimumWidth(280);
-    m_side->installEventFilter(this);
-    for (QWidget *layer : QWidgetList{m_columns, m_reasons, m_evidence}) {
-        m_layers->addWidget(layer);
-    }
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
-    for (QWidget *strip : QWidgetList{m_banner, m_changes, m_proof}) {
-        column->addWidget(strip);
-    }
-    column->addWidget(m_layers, 1);
-}
-
-void FindingsView::connectSignals()
-{
-    const auto showComponent = [this](const QString &node, const QString &component) {
-        showVertex(component.isEmpty() ? QString() : vertexOf(m_content.diagnosis, node, component));
-    };
-    connect(m_banner, &VerdictBanner::whyRequested, this,
-            [this] { showCause(m_narrative.causes.value(0).id); });
-    connect(m_banner, &VerdictBanner::stepRequested, this, &FindingsView::takeStep);
-    connect(m_graph, &GraphPanel::currentChanged, this, &FindingsView::showVertex);
-    connect(m_graph, &GraphPanel::vertexActivated, this, [this](const QString &vertex) {
-        showVertex(vertex);
-        m_inspector->setFocus();
-    });
-    connect(m_graph, &GraphPanel::menuRequested, this, [this](const QString &id, const QPoint &where) {
-        if (const GraphVertex *vertex = findVertex(m_content.diagnosis, id)) {
-            const QString place =
-                m_content.names.place(vertex->component, vertex->node, m_phrases->language());
-            showMenu({vertex->node, vertex->component, place}, where);
-        }
-    });
-    for (const Inspector *each : {m_inspector, m_reasons}) {
-        connect(each, &Inspector::vertexRequested, this, &FindingsView::showVertex);
-        connect(each, &Inspector::causeRequested, this, &FindingsView::showCause);
-        connect(each, &Inspector::tryAgainRequested, this,
-                [this](const QString &node) { emit tryAgainRequested({node}); });
-    }
-    connect(m_inspector, &Inspector::backRequested, this, [this] { showVertex({}); });
-    connect(m_reasons, &Inspector::backRequested, this, &FindingsView::goBack);
-    connect(m_cycle, &CycleCard::vertexRequested, this, &FindingsView::showVertex);
-    connect(m_findings, &FindingsPanel::currentChanged, this, [this, showComponent] {
-        if (const Finding *finding = m_findings->current()) {
-            showComponent(finding->node, finding->component);
-        }
-    });
-    connect(m_findings, &FindingsPanel::menuRequested, this,
-            [this](const Finding &finding, const QPoint &where) {
-                showMenu({finding.node, finding.component, finding.says.in(m_phrases->language())}, where);
-            });
-    for (const QToolButton *each : {m_asGraph, m_withDetails}) {
-        connect(each, &QToolButton::toggled, this, &FindingsView::arrange);
-    }
-    for (const QSplitter *splitter : {m_columns, m_rows}) {
-        connect(splitter, &QSplitter::splitterMoved, this, &FindingsView::layoutChanged);
-    }
-    connect(m_drawer, &Drawer::currentChanged, this, &FindingsView::layoutChanged);
-    connect(m_drawer, &Drawer::toggled, this, &FindingsView::arrange);
-    connect(m_drawer, &Drawer::toggled, this, &FindingsView::layoutChanged);
-    connect(m_withDetails, &QToolButton::toggled, this, &FindingsView::layoutChanged);
-}
-
-void FindingsView::connectEvidence()
-{
-    connect(m_evidence, &EvidenceView::closeRequested, this, &FindingsView::goBack);
-    connect(m_proof, &EvidenceStrip::evidenceRequested, this, &FindingsView::openEvidence);
-    for (const Inspector *each : {m_inspector, m_reasons, m_text}) {
-        connect(each, &Inspector::evidenceRequested, this, &FindingsView::openEvidence);
-    }
-    connect(m_findings, &FindingsPanel::activated, this, [this] {
-        const Finding *finding = m_findings->current();
-        if (finding && !finding->evidence.isEmpty()) {
-            openEvidence(finding->evidence.first().source);
-        }
-    });
 }
 
 void FindingsView::showMenu(const ComponentMenu::Target &target, const QPoint &where)
 {
-    auto *menu = new ComponentMenu(m_content, target, m_phrases->language(), this);
+    auto *menu = new ComponentMenu(m_context->content, target, m_context->phrases->language(), this);
     connect(menu, &ComponentMenu::filterRequested, this, [this](const QString &words) {
         focusSearch();
         m_findings->field()->setText(words);
@@ -449,33 +422,25 @@ void FindingsView::showMenu(const ComponentMenu::Target &target, const QPoint &w
     menu->popup(where);
 }
 
-void FindingsView::changeEvent(QEvent *event)
+void FindingsView::keyPressEvent(QKeyEvent *event)
 {
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    } else if (event->type() == QEvent::PaletteChange) {
-        rewrite();
+    if (event->matches(QKeySequence::Paste) && narrative().acceptsText) {
+        follow({DetailLink::Kind::PastedText});
+        m_text->focusOutput();
+        m_text->output()->paste();
+    } else if (event->key() == Qt::Key_Escape && !m_backStack.isEmpty()) {
+        goBack();
+    } else if (event->key() == Qt::Key_Escape && m_isDrawerOpen) {
+        select({});
+        m_graph->focusContent();
+    } else {
+        QWidget::keyPressEvent(event);
     }
 }
 
-bool FindingsView::eventFilter(QObject *watched, QEvent *event)
+void FindingsView::resizeEvent(QResizeEvent *)
 {
-    if (watched == m_side && event->type() == QEvent::Resize) {
-        layoutSidebar();
-    }
-    return QWidget::eventFilter(watched, event);
-}
-
-void FindingsView::retranslate()
-{
-    m_drawer->setTabText(0, tr("Findings"));
-    m_drawer->setAccessibleName(tr("Timeline and findings"));
-    m_asGraph->setText(m_asGraph->isChecked() ? tr("Show text") : tr("Show graph"));
-    m_withDetails->setText(m_withDetails->isChecked() ? tr("Hide details") : tr("Show details"));
-    for (QToolButton *button : {m_asGraph, m_withDetails}) {
-        button->setAccessibleName(button->text());
-    }
+    arrange();
 }
 
 } // namespace gordian::ui

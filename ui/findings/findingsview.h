@@ -2,34 +2,31 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// The value-driven findings view: headline on top, proof below it, then the graph (or pasted text) beside the
-// inspector, with timeline and list in a drawer. Evidence and cause details open as full-width overlays and
-// close with Escape. Depends on a case and a diagnosis, not an investigation, so an opened case, a test and a
-// live run look alike. GUI thread.
+// The verdict above the graph, with the inspector beside them; or pasted text with its hypotheses. Evidence,
+// explanations and the list of all checks open on top and close with Escape. Depends on a case and a
+// diagnosis, not an investigation, so an opened case, a test and a live run look alike. Owned by the page;
+// GUI thread.
 
 #include "findings/componentmenu.h"
-#include "findings/findingscontent.h"
-#include "findings/inspectorwriter.h"
+#include "findings/diagnosiscontext.h"
 
 #include <QPointer>
 #include <QWidget>
 
-#include <memory>
-
-class QSplitter;
+class QPushButton;
+class QScrollArea;
 class QStackedWidget;
-class QToolButton;
 
 namespace gordian::ui {
 
 class ChangesBar;
-class CycleCard;
-class Drawer;
+class DetailList;
 class EvidenceView;
 class FindingsPanel;
 class GraphPanel;
 class Inspector;
-class EvidenceStrip;
+class Panel;
+class PastedTextView;
 class VerdictBanner;
 
 class FindingsView : public QWidget {
@@ -41,89 +38,79 @@ public:
     void setContent(const FindingsContent &content, std::shared_ptr<const Phrases> phrases);
     /// Resets selection, filter, open views and scrolling for a new case.
     void resetSelection();
+    /// By value: the widget that holds the link may be rebuilt.
+    void follow(DetailLink link);
+    void showVertex(const QString &vertex) { follow({DetailLink::Kind::Vertex, vertex}); }
     void openEvidence(const SourceRef &source);
+    /// For output that is not part of the case.
+    void openOutput(const Artifact &artifact, const SourceRef &source);
     bool isEvidenceOpen() const;
-    QString markdown() const;
-    QByteArray saveState() const;
-    void restoreState(const QByteArray &state);
+    /// Selects the next check in the list of all checks, or with -1 the previous one.
+    void stepFinding(int by);
+    void copyAsMarkdown();
+    void focusSearch();
+    /// Closes the top layer.
+    void goBack();
 
-    const Narrative &narrative() const { return m_narrative; }
-    ChangesBar *changes() const { return m_changes; }
+    const Narrative &narrative() const { return m_context->narrative; }
     VerdictBanner *banner() const { return m_banner; }
     GraphPanel *graph() const { return m_graph; }
     Inspector *inspector() const { return m_inspector; }
-    Inspector *reasons() const { return m_reasons; } ///< details of one cause
-    Inspector *pastedText() const { return m_text; }
+    PastedTextView *pastedText() const { return m_text; } ///< null until it is first shown
     EvidenceView *evidence() const { return m_evidence; }
-    Drawer *drawer() const { return m_drawer; }
     FindingsPanel *findings() const { return m_findings; }
-
-public slots:
-    void showNode(const QString &node);
-    void showVertex(const QString &vertex);
-    void showCause(const QString &id);
-    void nextFinding();
-    void previousFinding();
-    void copyAsMarkdown();
-    void focusSearch();
-    /// Closes the top overlay: evidence, then a cause.
-    void goBack();
 
 signals:
     void fixRequested(const QString &causeId, const QString &node);
     void tryAgainRequested(const QStringList &nodes);
     void diagnoseRequested();
-    void pasteRequested(); ///< of the output of a suggested command
     void terminalRequested(const QString &node);
     void restartRequested(const QString &node, const QString &component);
-    void layoutChanged();
+    void runRequested(const QString &node, const QString &probe);
+    void textAdded(const QString &text);
+    void fileAdded(const QString &path);
 
 protected:
     void keyPressEvent(QKeyEvent *event) override;
-    void changeEvent(QEvent *event) override;
-    bool eventFilter(QObject *watched, QEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
 
 private:
     void build();
     void connectSignals();
-    void connectEvidence();
-    void takeStep(NextStep::Kind kind);
+    void select(const DetailLink &subject);
     void showMenu(const ComponentMenu::Target &target, const QPoint &where);
-    void pushOverlay(QWidget *with);
-    void closeOverlay();
+    void pushLayer(QWidget *layer);
+    void updateBaseLayer();
+    void updateDetails();
     void arrange();
-    void layoutSidebar();
-    void inspect(Inspector *inspector, const InspectorSubject &subject);
-    void rewrite();
-    void retranslate();
 
-    FindingsContent m_content;
-    Narrative m_narrative;
-    std::shared_ptr<const Phrases> m_phrases;
+    std::unique_ptr<const DiagnosisContext> m_context; ///< never null
+    std::optional<bool> m_prefersText; ///< the user's choice between pasted text and the graph
+    bool m_isDrawerOpen = false;
+    DetailLink m_detailsSubject;
+    QStackedWidget *m_layers;
+    Panel *m_main;
     VerdictBanner *m_banner;
+    QPushButton *m_asText;
+    QPushButton *m_openDrawer;
     ChangesBar *m_changes;
-    EvidenceStrip *m_proof;
     GraphPanel *m_graph;
-    Inspector *m_text;
-    Inspector *m_reasons;
-    EvidenceView *m_evidence;
-    QStackedWidget *m_picture; ///< the graph, or the pasted text
-    QStackedWidget *m_layers; ///< the columns, or an overlay
-    QWidget *m_side;
-    CycleCard *m_cycle;
-    Inspector *m_inspector;
+    Panel *m_detailsPanel;
+    DetailList *m_details;
+    QScrollArea *m_detailsScroller;
+    Panel *m_findingsPanel;
     FindingsPanel *m_findings;
-    Drawer *m_drawer;
-    QToolButton *m_asGraph;
-    QToolButton *m_withDetails;
-    QSplitter *m_columns;
-    QSplitter *m_rows;
+    Panel *m_evidencePanel;
+    EvidenceView *m_evidence;
+    Inspector *m_inspector;
+    PastedTextView *m_text = nullptr;
+    QVector<QPushButton *> m_backButtons;
 
     struct Covered {
         QWidget *layer = nullptr;
         QPointer<QWidget> focus;
     };
-    QVector<Covered> m_backStack; ///< goBack() history, most recent first
+    QVector<Covered> m_backStack; ///< the base layer first
 };
 
 } // namespace gordian::ui

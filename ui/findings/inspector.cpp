@@ -3,139 +3,183 @@
 
 #include "findings/inspector.h"
 
-#include "shared/exacttext.h"
-#include "shared/healthstyle.h"
+#include "findings/detaillist.h"
+#include "findings/paintedbutton.h"
+#include "shared/colors.h"
+#include "shared/healthbadge.h"
+#include "shared/icons.h"
 #include "shared/labels.h"
 #include "shared/metrics.h"
+#include "shared/panel.h"
 
-#include <QClipboard>
 #include <QEvent>
-#include <QGuiApplication>
-#include <QHBoxLayout>
 #include <QPainter>
+#include <QPushButton>
+#include <QScrollArea>
 #include <QScrollBar>
-#include <QToolButton>
 
 namespace gordian::ui {
 
-InspectorText::InspectorText(QWidget *parent) : QTextBrowser(parent)
+Inspector::Inspector(QWidget *parent)
+    : QWidget(parent),
+      m_panel(new Panel(this)),
+      m_icon(new QLabel(m_panel)),
+      m_title(new ElidedLabel(m_panel)),
+      m_subtitle(new ElidedLabel(m_panel)),
+      m_close(namedButton(QStringLiteral("inspectorClose"), m_panel)),
+      m_badge(new HealthBadge(14, m_panel)),
+      m_status(new TextLabel(FontRole::Medium, m_panel)),
+      m_history(new RestartBar(m_panel)),
+      m_logs(namedButton(QStringLiteral("inspectorLogs"), m_panel)),
+      m_terminal(namedButton(QStringLiteral("inspectorTerminal"), m_panel)),
+      m_restart(namedButton(QStringLiteral("inspectorRestart"), m_panel)),
+      m_list(new DetailList(m_panel)),
+      m_scroller(verticalScroller(m_list)),
+      m_issuesPanel(new Panel(this)),
+      m_issues(new DetailList(m_issuesPanel)),
+      m_issuesScroller(verticalScroller(m_issues))
 {
-    setProperty("plain", true);
-    setOpenLinks(false);
-    setFrameShape(QFrame::NoFrame);
-    setTextInteractionFlags(Qt::TextBrowserInteraction);
-    document()->setDocumentMargin(2);
+    setObjectName(QStringLiteral("inspector"));
+    m_scroller->setObjectName(QStringLiteral("inspectorDetails"));
+    m_issuesPanel->setObjectName(QStringLiteral("otherIssuesPanel"));
+    m_issuesScroller->setObjectName(QStringLiteral("otherIssuesList"));
+    setAutoFillBackground(true);
+    setFocusProxy(m_scroller);
+    buildHeader();
+    m_panel->body()->addWidget(makeSeparator(m_panel));
+    m_panel->body()->addWidget(m_scroller, 1);
+    m_issuesPanel->body()->addWidget(m_issuesScroller);
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins(kSpaceSm, 0, 0, 0);
+    column->setSpacing(kSpaceSm);
+    column->addWidget(m_panel, 1);
+    column->addWidget(m_issuesPanel);
+    connect(m_close, &QPushButton::clicked, this, &Inspector::closeRequested);
+    connect(m_logs, &QPushButton::clicked, this, [this] { emit activated(m_page.logs); });
+    connect(m_terminal, &QPushButton::clicked, this, [this] { emit activated(m_page.terminal); });
+    connect(m_restart, &QPushButton::clicked, this, [this] { emit activated(m_page.restart); });
+    connect(m_list, &DetailList::activated, this, &Inspector::activated);
+    connect(m_issues, &DetailList::activated, this, &Inspector::activated);
+    setPage({});
+    setOtherIssues({});
 }
 
-QVariant InspectorText::loadResource(int type, const QUrl &name)
+void Inspector::buildHeader()
 {
-    if (type != QTextDocument::ImageResource || name.scheme() != QLatin1String("health")) {
-        return {};
+    useFont(m_title, FontRole::Title);
+    useFont(m_subtitle, FontRole::Small);
+    m_subtitle->setForegroundRole(QPalette::PlaceholderText);
+    makeFlat(m_close);
+    useIcon(m_close, QStringLiteral("close"));
+    auto *names = new QVBoxLayout;
+    names->setSpacing(0);
+    names->addWidget(m_title);
+    names->addWidget(m_subtitle);
+    auto *top = new QHBoxLayout;
+    top->addWidget(m_icon);
+    top->addLayout(names, 1);
+    top->addWidget(m_close);
+    auto *state = new QHBoxLayout;
+    state->setSpacing(kSpaceSm);
+    state->addWidget(m_badge);
+    state->addWidget(m_status, 1);
+    auto *actions = new QHBoxLayout;
+    actions->setSpacing(6);
+    for (const auto &[button, icon] :
+         {std::pair{m_logs, "logs"}, {m_terminal, "terminal"}, {m_restart, "retry"}}) {
+        useIcon(button, QLatin1String(icon));
+        useFont(button, FontRole::Small);
+        button->setProperty("dense", true);
+        actions->addWidget(button);
     }
-    const int side = 12;
+    auto *header = new QVBoxLayout;
+    header->setContentsMargins(kSpaceLg, kSpaceLg, kSpaceLg, kSpaceLg);
+    header->setSpacing(kSpaceMd);
+    header->addLayout(top);
+    header->addLayout(state);
+    header->addWidget(m_history);
+    header->addLayout(actions);
+    m_panel->body()->addLayout(header);
+}
+
+void Inspector::setPage(const InspectorPage &page)
+{
+    if (page.subject != m_page.subject) {
+        m_list->foldAll();
+        m_scroller->verticalScrollBar()->setValue(0);
+    }
+    m_page = page;
+    updateIcon();
+    m_title->setText(page.title);
+    m_subtitle->setText(page.subtitle);
+    m_badge->setHealth(page.health);
+    m_badge->setVisible(!page.status.isEmpty());
+    m_status->setText(safeText(page.status));
+    m_status->setHealthTone(page.health);
+    m_status->setVisible(!page.status.isEmpty());
+    m_history->setHistory(page.history);
+    showButton(m_logs, page.logs.isNull() ? QString() : tr("Logs"));
+    showButton(m_terminal, page.terminal.isNull() ? QString() : tr("Terminal"));
+    showButton(m_restart, page.restart.isNull() ? QString() : tr("Restart…"));
+    m_close->setAccessibleName(tr("Close details"));
+    m_close->setToolTip(tr("Close details"));
+    m_scroller->setAccessibleName(dotSeparated({tr("Details"), m_title->text(), m_status->text()}));
+    m_list->setGroups(page.groups);
+    setDrawer(m_isDrawer);
+    orderTabsByLayout(*this);
+}
+
+void Inspector::setOtherIssues(const QVector<DetailRow> &issues)
+{
+    m_issueCount = int(issues.size());
+    m_issuesPanel->setTitle(tr("Other issues"), QString::number(m_issueCount));
+    m_issuesScroller->setAccessibleName(tr("Other issues"));
+    m_issues->setGroups({{QStringLiteral("otherIssues"), {}, issues}});
+    m_issuesPanel->setVisible(!issues.isEmpty());
+    fitOtherIssues();
+}
+
+void Inspector::setDrawer(bool isDrawer)
+{
+    m_isDrawer = isDrawer;
+    m_close->setVisible(isDrawer || !m_page.subject.isNull());
+}
+
+void Inspector::fitOtherIssues()
+{
+    const int inner = width() - kSpaceSm - 2 * m_issuesPanel->frameWidth();
+    m_issuesScroller->setFixedHeight(std::clamp(m_issues->heightForWidth(inner), 0, height() / 4));
+}
+
+void Inspector::updateIcon()
+{
     const qreal ratio = devicePixelRatioF();
-    QImage image(QSize(side, side) * ratio, QImage::Format_ARGB32_Premultiplied);
-    image.setDevicePixelRatio(ratio);
-    image.fill(Qt::transparent);
-    QPainter painter(&image);
+    QPixmap tile(QSize(36, 36) * ratio);
+    tile.setDevicePixelRatio(ratio);
+    tile.fill(Qt::transparent);
+    QPainter painter(&tile);
     painter.setRenderHint(QPainter::Antialiasing);
     painter.setPen(Qt::NoPen);
-    painter.setBrush(QColor(u'#' + name.fragment()));
-    painter.drawPath(healthShape(Health(name.path().toInt()), QRectF(1, 1, side - 2, side - 2)));
-    return image;
-}
-
-// Widgets above get their preferred size; this gets the rest.
-QSize InspectorText::sizeHint() const
-{
-    return minimumSizeHint();
-}
-
-Inspector::Inspector(QWidget *parent)
-    : QFrame(parent),
-      m_title(new TextLabel(FontRole::Title)),
-      m_back(new QToolButton),
-      m_text(new InspectorText)
-{
-    makeCard(this);
-    makeFlat(m_back);
-    m_back->setObjectName(QStringLiteral("inspectorBack"));
-    m_text->setObjectName(QStringLiteral("inspectorText"));
-    auto *head = new QHBoxLayout;
-    head->addWidget(m_title, 1);
-    head->addWidget(m_back, 0, Qt::AlignTop);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(kSpaceMd, kSpaceSm, kSpaceXs, kSpaceXs);
-    column->setSpacing(kSpaceXs);
-    column->addLayout(head);
-    column->addWidget(m_text, 1);
-    setFocusProxy(m_text);
-    connect(m_text, &QTextBrowser::anchorClicked, this, &Inspector::follow);
-    connect(m_back, &QToolButton::clicked, this, &Inspector::backRequested);
-    retranslate();
-}
-
-void Inspector::fillPage()
-{
-    setProperty("card", false);
-    makeStrip(this);
-    layout()->setContentsMargins(kSpaceLg + kSpaceXs, kSpaceSm, kSpaceSm, 0);
-}
-
-void Inspector::setPage(const InspectorSubject &subject, const InspectorPage &page)
-{
-    const bool same = subject == m_subject;
-    const bool unchanged = same && page.html == m_page.html;
-    m_subject = subject;
-    m_page = page;
-    m_title->setText(exactText(page.title));
-    m_back->setVisible(subject.kind == InspectorSubject::Kind::Vertex
-                       || subject.kind == InspectorSubject::Kind::Cause);
-    if (unchanged) {
-        return;
+    painter.setBrush(tokens().tintOf(m_page.health));
+    painter.drawRoundedRect(0, 0, 36, 36, 8, 8);
+    if (!m_page.icon.isEmpty()) {
+        painter.drawPixmap(8, 8, iconPixmap(m_page.icon, 20, tokens().textOf(m_page.health), ratio));
     }
-    const int position = m_text->verticalScrollBar()->value();
-    m_text->setHtml(page.html);
-    m_text->verticalScrollBar()->setValue(same ? position : 0);
-    if (!same) {
-        m_text->scrollToAnchor(kInitialAnchor);
-    }
+    painter.end();
+    m_icon->setPixmap(tile);
 }
 
-void Inspector::follow(const QUrl &link)
+void Inspector::resizeEvent(QResizeEvent *)
 {
-    const QString scheme = link.scheme();
-    const QString target = link.path(QUrl::FullyDecoded);
-    const Evidence evidence = m_page.evidence.value(target.toInt());
-    if (scheme == QLatin1String("vertex")) {
-        emit vertexRequested(target);
-    } else if (scheme == QLatin1String("cause")) {
-        emit causeRequested(target);
-    } else if (scheme == QLatin1String("again")) {
-        emit tryAgainRequested(target);
-    } else if (scheme == QLatin1String("evidence")) {
-        emit evidenceRequested(evidence.source);
-    } else if (scheme == QLatin1String("copy")) {
-        QGuiApplication::clipboard()->setText(visibleLines(evidence.lines.join(u'\n')));
-    } else if (scheme == QLatin1String("command")) {
-        QGuiApplication::clipboard()->setText(m_page.commands.value(target.toInt()));
-    }
+    fitOtherIssues();
 }
 
 void Inspector::changeEvent(QEvent *event)
 {
-    QFrame::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
+    QWidget::changeEvent(event);
+    if (event->type() == QEvent::PaletteChange || event->type() == QEvent::StyleChange) {
+        updateIcon();
     }
-}
-
-void Inspector::retranslate()
-{
-    m_back->setText(tr("Back"));
-    m_back->setToolTip(tr("Back to overview"));
-    m_back->setAccessibleName(tr("Back to overview"));
-    m_text->setAccessibleName(tr("Details"));
 }
 
 } // namespace gordian::ui

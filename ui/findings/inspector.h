@@ -2,65 +2,68 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// Shows the overview, a component, a cause or pasted text, with clickable evidence. The scroll position
-// survives a new diagnosis. Owned by the page; GUI thread.
+// The column beside the graph: details of the selection, and the other issues in a panel below. The scroll
+// position survives a new diagnosis. Owned by the view; GUI thread.
 
-#include "findings/inspectorwriter.h"
+#include "findings/inspectorpage.h"
 
-#include <QFrame>
-#include <QTextBrowser>
-
-class QToolButton;
+class QLabel;
+class QPushButton;
+class QScrollArea;
 
 namespace gordian::ui {
 
+class DetailList;
+class ElidedLabel;
+class HealthBadge;
+class Panel;
 class TextLabel;
 
-/// Serves the health shapes and nothing else: a text from a node cannot make it load anything.
-class InspectorText : public QTextBrowser {
+class Inspector : public QWidget {
     Q_OBJECT
 
 public:
-    explicit InspectorText(QWidget *parent = nullptr);
-    QSize sizeHint() const override;
+    explicit Inspector(QWidget *parent);
 
-protected:
-    QVariant loadResource(int type, const QUrl &name) override;
-};
-
-class Inspector : public QFrame {
-    Q_OBJECT
-
-public:
-    explicit Inspector(QWidget *parent = nullptr);
-
-    /// Displays as a full page instead of a side card.
-    void fillPage();
-    /// Keeps the scroll position for the same subject.
-    void setPage(const InspectorSubject &subject, const InspectorPage &page);
-    const InspectorSubject &subject() const { return m_subject; }
+    void setPage(const InspectorPage &page);
     const InspectorPage &page() const { return m_page; }
-    QTextBrowser *text() const { return m_text; }
+    void setOtherIssues(const QVector<DetailRow> &issues);
+    int otherIssueCount() const { return m_issueCount; }
+    /// A drawer covers the graph, so even the summary can be closed.
+    void setDrawer(bool isDrawer);
 
 signals:
-    void evidenceRequested(const gordian::SourceRef &source);
-    void vertexRequested(const QString &vertex);
-    void causeRequested(const QString &id);
-    void tryAgainRequested(const QString &node);
-    void backRequested();
+    void activated(const gordian::ui::DetailLink &link);
+    void closeRequested();
 
 protected:
+    void resizeEvent(QResizeEvent *event) override;
     void changeEvent(QEvent *event) override;
 
 private:
-    void follow(const QUrl &link);
-    void retranslate();
+    void buildHeader();
+    void updateIcon();
+    void fitOtherIssues();
 
-    InspectorSubject m_subject;
     InspectorPage m_page;
-    TextLabel *m_title;
-    QToolButton *m_back;
-    InspectorText *m_text;
+    bool m_isDrawer = false;
+    int m_issueCount = 0;
+    Panel *m_panel;
+    QLabel *m_icon;
+    ElidedLabel *m_title;
+    ElidedLabel *m_subtitle;
+    QPushButton *m_close;
+    HealthBadge *m_badge;
+    TextLabel *m_status;
+    RestartBar *m_history;
+    QPushButton *m_logs;
+    QPushButton *m_terminal;
+    QPushButton *m_restart;
+    DetailList *m_list;
+    QScrollArea *m_scroller;
+    Panel *m_issuesPanel;
+    DetailList *m_issues;
+    QScrollArea *m_issuesScroller;
 };
 
 } // namespace gordian::ui

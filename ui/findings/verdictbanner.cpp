@@ -3,178 +3,137 @@
 
 #include "findings/verdictbanner.h"
 
-#include "shared/colors.h"
-#include "shared/commandbox.h"
+#include "findings/commandcard.h"
+#include "findings/detaillist.h"
+#include "findings/evidencestrip.h"
+#include "findings/paintedbutton.h"
 #include "shared/exacttext.h"
-#include "shared/healthbadge.h"
-#include "shared/healthstyle.h"
 #include "shared/labels.h"
 #include "shared/metrics.h"
 
 #include <QAccessible>
-#include <QEvent>
-#include <QGridLayout>
-#include <QPainter>
+#include <QBoxLayout>
 #include <QPushButton>
 
 namespace gordian::ui {
 
-namespace {
-
-constexpr int kBadgeSize = 22;
-constexpr int kStripeWidth = 4;
-
-void setSafeText(TextLabel *label, const QString &untrustedInput)
+VerdictBanner::VerdictBanner(const QString &name, QWidget *parent)
+    : QWidget(parent),
+      m_top(new QHBoxLayout),
+      m_label(new Pill(this)),
+      m_confirmed(new Pill(this)),
+      m_scope(new ElidedLabel(this)),
+      m_why(namedButton(name + QStringLiteral("Why"), this)),
+      m_ruledOut(namedButton(name + QStringLiteral("RuledOut"), this)),
+      m_action(namedButton(name + QStringLiteral("Step"), this)),
+      m_caveat(new TextLabel(FontRole::Medium, this)),
+      m_headline(new TextLabel(FontRole::Display, this)),
+      m_impact(new TextLabel(FontRole::Body, this)),
+      m_evidence(new EvidenceStrip(this)),
+      m_chain(new EvidenceStrip(this)),
+      m_otherCauses(new DetailList(this)),
+      m_advice(new TextLabel(FontRole::Body, this)),
+      m_command(new CommandCard(CommandCard::Emphasis::Primary, this))
 {
-    label->setText(exactText(untrustedInput));
-    label->setVisible(!untrustedInput.isEmpty());
-}
-
-} // namespace
-
-VerdictBanner::VerdictBanner(QWidget *parent)
-    : QFrame(parent),
-      m_badge(new HealthBadge(kBadgeSize)),
-      m_caveat(new TextLabel(FontRole::Strong)),
-      m_what(new TextLabel(FontRole::Title)),
-      m_confidence(new TextLabel(FontRole::Body)),
-      m_why(new TextLabel(FontRole::Strong)),
-      m_alsoLabel(new TextLabel(FontRole::Body)),
-      m_also(new TextLabel(FontRole::Strong)),
-      m_nextLabel(new TextLabel(FontRole::Body)),
-      m_next(new TextLabel(FontRole::Body)),
-      m_command(new CommandBox),
-      m_explain(new QPushButton),
-      m_step(new QPushButton)
-{
+    setObjectName(name + QStringLiteral("Banner"));
+    m_caveat->setObjectName(name + QStringLiteral("Caveat"));
+    m_headline->setObjectName(name + QStringLiteral("Headline"));
+    m_impact->setObjectName(name + QStringLiteral("Impact"));
     build();
-    connect(m_explain, &QPushButton::clicked, this, &VerdictBanner::whyRequested);
-    connect(m_step, &QPushButton::clicked, this, [this] { emit stepRequested(m_headline.next.kind); });
+    connect(m_why, &QPushButton::clicked, this, [this] { emit activated(m_verdict.why); });
+    connect(m_ruledOut, &QPushButton::clicked, this,
+            [this] { emit activated({DetailLink::Kind::RuledOut}); });
+    connect(m_action, &QPushButton::clicked, this, [this] { emit activated(m_verdict.action); });
+    connect(m_evidence, &EvidenceStrip::activated, this, &VerdictBanner::activated);
+    connect(m_chain, &EvidenceStrip::activated, this, &VerdictBanner::activated);
+    connect(m_otherCauses, &DetailList::activated, this, &VerdictBanner::activated);
+    connect(m_command, &CommandCard::activated, this, &VerdictBanner::activated);
     refresh();
 }
 
 void VerdictBanner::build()
 {
-    setObjectName(QStringLiteral("verdictBanner"));
-    m_explain->setObjectName(QStringLiteral("verdictWhy"));
-    m_step->setObjectName(QStringLiteral("verdictStep"));
-    m_caveat->setObjectName(QStringLiteral("verdictCaveat"));
-    m_what->setObjectName(QStringLiteral("verdictHeadline"));
-    m_why->setObjectName(QStringLiteral("verdictReason"));
-    m_command->setObjectName(QStringLiteral("verdictCommand"));
-    makePrimary(m_step);
+    makePrimary(m_action);
+    useIcon(m_action, QStringLiteral("arrow-right"));
+    m_action->setLayoutDirection(Qt::RightToLeft); // the arrow follows the text
+    makeCard(m_otherCauses);
+    useFont(m_scope, FontRole::Small);
+    m_scope->setForegroundRole(QPalette::PlaceholderText);
+    m_scope->setMinimumWidth(1);
     m_caveat->setHealthTone(Health::Degraded);
-    for (TextLabel *name : {m_confidence, m_alsoLabel, m_nextLabel}) {
-        name->setWordWrap(false);
-    }
-    for (TextLabel *text : {m_caveat, m_what, m_why, m_also, m_next}) {
+    m_impact->setMuted(true);
+    for (TextLabel *text : {m_caveat, m_headline, m_impact, m_advice}) {
         text->setTextInteractionFlags(Qt::TextSelectableByMouse);
         text->setMinimumWidth(1); // a long path must not widen the window
     }
-    auto *grid = new QGridLayout(this);
-    grid->setContentsMargins(kSpaceLg + kSpaceXs, kSpaceMd, kSpaceLg, kSpaceMd);
-    grid->setHorizontalSpacing(kSpaceMd);
-    grid->setVerticalSpacing(kSpaceXs);
-    grid->setColumnStretch(2, 1);
-    grid->addWidget(m_caveat, 0, 1, 1, 3);
-    grid->addWidget(m_badge, 1, 0);
-    grid->addWidget(m_what, 1, 1, 1, 3);
-    grid->addWidget(m_confidence, 2, 1);
-    grid->addWidget(m_why, 2, 2);
-    grid->addWidget(m_explain, 2, 3);
-    grid->addWidget(m_alsoLabel, 3, 1);
-    grid->addWidget(m_also, 3, 2);
-    grid->addWidget(m_nextLabel, 4, 1);
-    grid->addWidget(m_next, 4, 2);
-    grid->addWidget(m_step, 4, 3);
-    grid->addWidget(m_command, 5, 2, 1, 2);
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins({});
+    column->setSpacing(6);
+    column->addLayout(m_top);
+    m_top->setSpacing(kSpaceSm);
+    m_top->addStrut(32);
+    m_top->setContentsMargins(0, 0, 0, 2);
+    for (QWidget *part : QWidgetList{m_label, m_confirmed, m_scope, m_why, m_ruledOut, m_action}) {
+        m_top->addWidget(part, part == m_scope ? 1 : 0);
+    }
+    for (QWidget *part : QWidgetList{m_caveat, m_headline, m_impact, m_evidence, m_chain, m_otherCauses,
+                                     m_advice, m_command}) {
+        column->addWidget(part);
+    }
 }
 
-void VerdictBanner::setNarrative(const Narrative &reportedInfo)
+void VerdictBanner::addTool(QWidget *tool)
 {
-    if (reportedInfo.headline == m_headline) {
+    m_top->insertWidget(m_top->indexOf(m_why), tool);
+}
+
+void VerdictBanner::setCompact(bool isCompact)
+{
+    m_isCompact = isCompact;
+    m_chain->setVisible(!isCompact && !m_verdict.chain.isEmpty());
+}
+
+void VerdictBanner::setVerdict(const Verdict &verdict)
+{
+    if (verdict == m_verdict) {
         return;
     }
-    const bool news = reportedInfo.headline.what != m_headline.what
-        || reportedInfo.headline.confidenceText != m_headline.confidenceText;
-    m_headline = reportedInfo.headline;
-    m_acceptsText = reportedInfo.acceptsText;
-    m_hasCause = !reportedInfo.causes.isEmpty();
+    const bool isNews = verdict.headline != m_verdict.headline;
+    m_verdict = verdict;
     refresh();
-    if (news && QAccessible::isActive()) {
-        QAccessibleEvent said(this, QAccessible::Alert);
-        QAccessible::updateAccessibility(&said);
+    if (isNews && QAccessible::isActive()) {
+        QAccessibleEvent alert(this, QAccessible::Alert);
+        QAccessible::updateAccessibility(&alert);
     }
-}
-
-QString VerdictBanner::stepName() const
-{
-    switch (m_headline.next.kind) {
-    case NextStep::Kind::FixRun:
-        return tr("&Review fix");
-    case NextStep::Kind::Steps:
-        return tr("All &steps");
-    case NextStep::Kind::TryAgain:
-        return tr("Re&try");
-    case NextStep::Kind::RunDiagnosis:
-        return tr("&Diagnose");
-    case NextStep::Kind::Ask:
-        return m_acceptsText ? tr("Paste &output") : QString();
-    case NextStep::Kind::None:
-        break;
-    }
-    return {};
 }
 
 void VerdictBanner::refresh()
 {
-    const Headline &reportedInfo = m_headline;
-    m_badge->setHealth(reportedInfo.health);
-    setSafeText(m_caveat, reportedInfo.caveat);
-    setSafeText(m_what, reportedInfo.what);
-    setSafeText(m_confidence,
-                reportedInfo.confidenceText.isEmpty() && !reportedInfo.why.isEmpty()
-                    ? tr("Why")
-                    : reportedInfo.confidenceText);
-    setSafeText(m_why, reportedInfo.why);
-    useFont(m_why, m_hasCause ? FontRole::Strong : FontRole::Body);
-    setSafeText(m_alsoLabel, reportedInfo.also.isEmpty() ? QString() : tr("Another cause"));
-    setSafeText(m_also, reportedInfo.also);
-    setSafeText(m_nextLabel, reportedInfo.next.text.isEmpty() ? QString() : tr("Next step"));
-    setSafeText(m_next, reportedInfo.next.text);
-    m_command->setCommand(reportedInfo.next.command);
-    m_command->setVisible(!reportedInfo.next.command.isEmpty());
-    m_explain->setText(tr("&Why"));
-    m_explain->setAccessibleName(tr("Why: show evidence"));
-    m_explain->setToolTip(tr("Show the evidence and how it explains the symptoms"));
-    m_explain->setVisible(m_hasCause);
-    m_step->setText(stepName());
-    m_step->setAccessibleName(tr("Next step: %1").arg(m_next->text()));
-    m_step->setVisible(!stepName().isEmpty());
-    QStringList spoken{reportedInfo.caveat, reportedInfo.what, reportedInfo.reason(), reportedInfo.also,
-                       reportedInfo.next.text};
-    spoken.removeAll(QString());
-    setAccessibleName(exactText(spoken.join(QStringLiteral(". "))));
-    update();
-}
-
-void VerdictBanner::changeEvent(QEvent *event)
-{
-    QFrame::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        refresh();
+    const Verdict &shown = m_verdict;
+    m_label->setContent(shown.tone, shown.label, shown.icon);
+    m_confirmed->setContent(PillTone::Outline, tr("Confirmed"), QStringLiteral("check"));
+    m_confirmed->setVisible(shown.isConfirmed);
+    m_scope->setText(shown.scope);
+    showButton(m_why, shown.why.isNull() ? QString() : tr("&Why"));
+    showButton(m_ruledOut,
+               shown.ruledOut == 0 ? QString() : tr("%n cause(s) ruled out", nullptr, shown.ruledOut));
+    showButton(m_action, shown.actionText);
+    for (const auto &[label, text] : {std::pair{m_caveat, shown.caveat},
+                                      {m_headline, shown.headline},
+                                      {m_impact, shown.impact},
+                                      {m_advice, shown.advice}}) {
+        label->setText(exactText(text));
+        label->setVisible(!text.isEmpty());
     }
-}
-
-void VerdictBanner::paintEvent(QPaintEvent *)
-{
-    QPainter painter(this);
-    const QColor color = healthColor(m_headline.health, palette());
-    const bool calm = m_headline.health == Health::Unknown;
-    painter.fillRect(rect(), calm ? palette().color(QPalette::Base) : tint(color, palette()));
-    painter.fillRect(0, 0, kStripeWidth, height(), color);
-    painter.setPen(hairline(palette()));
-    painter.drawLine(rect().bottomLeft(), rect().bottomRight());
+    m_evidence->setExcerpts(shown.evidence, shown.isMismatch);
+    m_evidence->setVisible(!shown.evidence.isEmpty());
+    m_chain->setChain(shown);
+    setCompact(m_isCompact);
+    m_otherCauses->setGroups({{QStringLiteral("otherCauses"), {}, shown.otherCauses}});
+    m_otherCauses->setVisible(!shown.otherCauses.isEmpty());
+    m_command->setCommand(shown.command);
+    setAccessibleName(
+        exactText(dotSeparated({shown.label, shown.caveat, shown.headline, shown.impact, shown.advice})));
 }
 
 } // namespace gordian::ui

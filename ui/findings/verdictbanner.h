@@ -2,58 +2,59 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// The narrative's headline across the top of the page: what is down, why, and the next step as a button or a
-// command to copy. Owned by the page; GUI thread.
+// Displays a verdict and announces a new one to screen readers. Owned by its parent; GUI thread.
 
-#include "report/narrative.h"
+#include "findings/verdict.h"
 
-#include <QFrame>
-
+class QBoxLayout;
 class QPushButton;
 
 namespace gordian::ui {
 
-class CommandBox;
-class HealthBadge;
+class CommandCard;
+class DetailList;
+class ElidedLabel;
+class EvidenceStrip;
 class TextLabel;
 
-class VerdictBanner : public QFrame {
+class VerdictBanner : public QWidget {
     Q_OBJECT
 
 public:
-    explicit VerdictBanner(QWidget *parent = nullptr);
+    /// `name` is the prefix of the object names.
+    VerdictBanner(const QString &name, QWidget *parent);
 
-    void setNarrative(const Narrative &reportedInfo);
-    const Headline &headline() const { return m_headline; }
+    void setVerdict(const Verdict &verdict);
+    const Verdict &verdict() const { return m_verdict; }
+    /// Leaves the chain to the page behind "Why".
+    void setCompact(bool isCompact);
+    /// Inserts a button before the banner's own.
+    void addTool(QWidget *tool);
 
 signals:
-    void whyRequested();
-    void stepRequested(gordian::NextStep::Kind kind);
-
-protected:
-    void changeEvent(QEvent *event) override;
-    void paintEvent(QPaintEvent *event) override;
+    void activated(const gordian::ui::DetailLink &link);
 
 private:
     void build();
     void refresh();
-    QString stepName() const;
 
-    Headline m_headline;
-    bool m_acceptsText = false;
-    bool m_hasCause = false;
-    HealthBadge *m_badge;
+    Verdict m_verdict;
+    bool m_isCompact = false;
+    QBoxLayout *m_top;
+    Pill *m_label;
+    Pill *m_confirmed;
+    ElidedLabel *m_scope;
+    QPushButton *m_why;
+    QPushButton *m_ruledOut;
+    QPushButton *m_action;
     TextLabel *m_caveat;
-    TextLabel *m_what;
-    TextLabel *m_confidence;
-    TextLabel *m_why;
-    TextLabel *m_alsoLabel;
-    TextLabel *m_also;
-    TextLabel *m_nextLabel;
-    TextLabel *m_next;
-    CommandBox *m_command;
-    QPushButton *m_explain;
-    QPushButton *m_step;
+    TextLabel *m_headline;
+    TextLabel *m_impact;
+    EvidenceStrip *m_evidence;
+    EvidenceStrip *m_chain;
+    DetailList *m_otherCauses;
+    TextLabel *m_advice;
+    CommandCard *m_command;
 };
 
 } // namespace gordian::ui

@@ -17,6 +17,8 @@ QPushButton, QToolButton[framed="true"] {
 QPushButton:hover, QToolButton[framed="true"]:hover { background: @hover; }
 QPushButton:pressed { background: @pressed; }
 QPushButton:focus { border: 2px solid @focus; padding: 6px 12px; }
+QPushButton[dense="true"] { padding: 5px 6px; }
+QPushButton[dense="true"]:focus { padding: 4px 5px; }
 QPushButton:disabled { color: @disabled; background: transparent; border-color: @hairline; }
 QPushButton:checked { background: @hover; border-color: @focus; }
 QPushButton[primary="true"] { background: @accent; color: @accentText; border-color: @accent; font-weight: 600; }

@@ -10,9 +10,7 @@
 #include "shared/recent.h"
 #include "shell/pastedline.h"
 
-#include <QClipboard>
 #include <QFileInfo>
-#include <QGuiApplication>
 #include <QMimeData>
 #include <QMimeDatabase>
 #include <QTimer>
@@ -67,20 +65,6 @@ void FileOpener::handleText(const QString &text)
             return readPasted(text.toUtf8(), knowledge);
         });
     }
-}
-
-void FileOpener::addClipboardText()
-{
-    const QString text = QGuiApplication::clipboard()->text();
-    if (text.trimmed().isEmpty()) {
-        reportProblem(tr("The clipboard is empty. Run the command and copy its output first."));
-        return;
-    }
-    readInBackground({},
-                     [text, current = m_investigation.currentCase(), asked = m_investigation.diagnosis(),
-                      knowledge = m_investigation.knowledge()] {
-                         return readFollowUp(current, asked, text.toUtf8(), knowledge);
-                     });
 }
 
 // Shows progress only if the read is slow. A newer read supersedes this one.
@@ -141,7 +125,7 @@ void FileOpener::reportProblem(const QString &text)
 void FileOpener::onFilesOpened(const OpenedFiles &found, const QStringList &paths)
 {
     m_messages.withdraw(m_lastProblem);
-    if (found.opened && !found.isFollowUp && m_mayReplace && !m_mayReplace()) {
+    if (found.opened && m_mayReplace && !m_mayReplace()) {
         return;
     }
     if (found.opened) {

@@ -30,8 +30,6 @@ public:
     void openFiles(const QStringList &paths);
     /// Pasted or dropped text: added as hosts if it lists any, else parsed as content.
     void handleText(const QString &text);
-    /// Adds the text on the clipboard to the current case.
-    void addClipboardText();
     void openDropped(const QMimeData &dropped);
 
 signals:

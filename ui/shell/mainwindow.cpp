@@ -472,7 +472,7 @@ void MainWindow::connectNodeLists()
     connect(m_collect, &CollectPage::nodeSelected, this, &MainWindow::showNode);
     connect(m_collect, &CollectPage::retryRequested, this, &MainWindow::diagnoseNodes);
     connect(m_findings, &FindingsPage::tryAgainRequested, this, &MainWindow::diagnoseNodes);
-    connect(m_findings, &FindingsPage::pasteRequested, m_opener, &FileOpener::addClipboardText);
+    connect(m_findings, &FindingsPage::caseExtended, m_saver, &FileSaver::persistCase);
     connect(m_findings, &FindingsPage::diagnoseRequested, this, &MainWindow::collectAgain);
     connect(m_views, &DiagnosisViews::diagnosisRequested, this, &MainWindow::diagnoseNodes);
     connect(m_views, &DiagnosisViews::pageRequested, this, &MainWindow::goTo);

@@ -55,11 +55,39 @@ QString NodeOperations::nameOf(const QString &node) const
 void NodeOperations::serve(FindingsPage &findings, FixesPage &fixes)
 {
     attachEvidenceView(*findings.view()->evidence());
+    serveRunButtons(findings);
     connect(&findings, &FindingsPage::terminalRequested, this, &NodeOperations::openTerminal);
     connect(&findings, &FindingsPage::restartRequested, this, &NodeOperations::restart);
     connect(&fixes, &FixesPage::terminalRequested, this, &NodeOperations::openTerminal);
     connect(&fixes, &FixesPage::watchRequested, this, &NodeOperations::watch);
     connect(this, &NodeOperations::fixPreviewRequested, &fixes, &FixesPage::previewFixRun);
+}
+
+void NodeOperations::serveRunButtons(FindingsPage &findings)
+{
+    // With no time to follow, it ends after the first round.
+    auto *runner = new ProbeFollower(m_investigation, {.limit = std::chrono::minutes(0)}, this);
+    const auto running = [] { return tr("Running the command…"); };
+    connect(&findings, &FindingsPage::runRequested, this,
+            [this, runner, running](const QString &node, const QString &probe) {
+                m_messages.tell(MessageBar::Kind::Notice, running());
+                runner->start(node, probe, m_options());
+            });
+    connect(runner, &ProbeFollower::answered, &findings, [this, &findings, running](const Artifact &output) {
+        if (m_messages.text() == running()) {
+            m_messages.hide();
+        }
+        findings.view()->openOutput(output, {output.node, output.probe, {}, 0, 0});
+    });
+    connect(runner, &ProbeFollower::ended, this, [this, running](ProbeFollower::Reason reason) {
+        if (reason == ProbeFollower::Reason::PromptsEachTime) {
+            m_messages.tell(MessageBar::Kind::Problem,
+                            tr("The node requires interactive login. Run the command in a terminal."));
+        } else if (m_messages.isVisible() && m_messages.text() == running()) {
+            m_messages.tell(MessageBar::Kind::Problem,
+                            tr("Could not run the command: the node did not respond."));
+        }
+    });
 }
 
 void NodeOperations::attachEvidenceView(EvidenceView &view)

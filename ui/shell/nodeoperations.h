@@ -48,6 +48,7 @@ signals:
     void fixPreviewRequested(const gordian::CauseVerdict &cause, const gordian::Fix &fix);
 
 private:
+    void serveRunButtons(FindingsPage &findings);
     QString nameOf(const QString &node) const;
     QString noTerminalReason(const Node &node) const;
     void showWatchOutcome(NodeWatch::Outcome outcome);

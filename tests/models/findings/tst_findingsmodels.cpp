@@ -78,7 +78,7 @@ private slots:
         filter.setFilterText({});
         filter.setShow(FindingsFilter::Show::All);
         QCOMPARE(filter.rowCount(), model.rowCount());
-        filter.setNode(QStringLiteral("w-1"));
+        filter.setFilterText(QStringLiteral("w-1"));
         QCOMPARE(filter.rowCount(), 0);
     }
 

@@ -4,8 +4,6 @@
 #include "evidence/evidenceeditor.h"
 #include "evidence/evidenceview.h"
 #include "findings/changesbar.h"
-#include "findings/cyclecard.h"
-#include "findings/drawer.h"
 #include "findings/findingspanel.h"
 #include "findings/inspector.h"
 #include "findings/verdictbanner.h"
@@ -14,6 +12,8 @@
 #include "shared/language.h"
 #include "shared/theme.h"
 #include "ui/findings/sample.h"
+#include "ui/findings/sampleparts.h"
+#include "ui/findings/visiblerows.h"
 
 #include <QApplication>
 #include <QClipboard>
@@ -22,11 +22,9 @@
 #include <QLineEdit>
 #include <QMenu>
 #include <QPushButton>
+#include <QScrollArea>
 #include <QScrollBar>
 #include <QSignalSpy>
-#include <QSplitter>
-#include <QTabBar>
-#include <QTabWidget>
 #include <QTest>
 #include <QToolButton>
 #include <QTranslator>
@@ -34,6 +32,8 @@
 
 using namespace gordian;
 using namespace gordian::ui;
+using gordian::test::clickRow;
+using gordian::test::rowsText;
 
 class TestFindings : public QObject {
     Q_OBJECT
@@ -54,11 +54,6 @@ private:
         return view;
     }
 
-    static void clickLink(const Inspector *page, const QString &link)
-    {
-        emit page->text()->anchorClicked(QUrl(link));
-    }
-
 private slots:
     void init() { qApp->setStyle(QStringLiteral("Fusion")); }
 
@@ -66,7 +61,7 @@ private slots:
     {
         const auto view = shownView(test::scenarioContent());
         QVERIFY(view);
-        QCOMPARE(view->findChild<QLabel *>(QStringLiteral("verdictReason"))->text(),
+        QCOMPARE(view->findChild<QLabel *>(QStringLiteral("verdictHeadline"))->text(),
                  QStringLiteral("containerd on cp-1 uses the cgroupfs driver, but its kubelet uses systemd"));
         QVERIFY(view->banner()->accessibleName().contains(QStringLiteral("cgroupfs")));
         QSignalSpy fix(view.get(), &FindingsView::fixRequested);
@@ -81,36 +76,122 @@ private slots:
         const auto view = shownView(test::scenarioContent());
         QVERIFY(view);
         QTest::mouseClick(view->findChild<QPushButton *>(QStringLiteral("verdictWhy")), Qt::LeftButton);
-        QVERIFY(view->reasons()->isVisible());
-        QCOMPARE(view->reasons()->width(), view->width());
-        QVERIFY(view->reasons()->text()->toPlainText().contains(QStringLiteral("SystemdCgroup = false")));
-        clickLink(view->reasons(), QStringLiteral("copy:0"));
-        QCOMPARE(QGuiApplication::clipboard()->text().trimmed(), QStringLiteral("SystemdCgroup = false"));
-        clickLink(view->reasons(), QStringLiteral("evidence:0"));
+        auto *details = view->findChild<QWidget *>(QStringLiteral("verdictDetails"));
+        VERIFY_SHOWS(details, "systemd finds cgroups");
+        QVERIFY(clickRow(details, "SystemdCgroup = false"));
         QVERIFY(view->isEvidenceOpen());
         QCOMPARE(view->evidence()->editor()->lineText(14),
                  QStringLiteral("            SystemdCgroup = false"));
         QCOMPARE(view->evidence()->editor()->selectedLines(), (LineRange{14, 14}));
         QTest::keyClick(view->evidence()->editor(), Qt::Key_Escape);
-        QVERIFY(view->reasons()->isVisible());
-        QTest::keyClick(view->reasons()->text(), Qt::Key_Escape);
+        QVERIFY(details->isVisible());
+        QTest::keyClick(details, Qt::Key_Escape);
         QVERIFY(view->graph()->isVisible());
     }
 
-    void evidenceIsFullWidthByDefault()
+    void evidenceIsVisibleInSmallWindow()
     {
         const auto view = shownView(test::scenarioContent(), {800, 670});
         QVERIFY(view);
-        const auto *strip = view->findChild<QWidget *>(QStringLiteral("proofStrip"));
-        QCOMPARE(strip->width(), 800);
-        QStringList lines;
-        for (const QTextEdit *each : strip->findChildren<QTextEdit *>(QStringLiteral("proofLines"))) {
-            QVERIFY(each->isVisible());
-            lines << each->toPlainText();
-        }
-        QCOMPARE(lines.join(u'|'), QStringLiteral("SystemdCgroup = false|cgroupDriver: systemd"));
-        QTest::mouseClick(strip->findChild<QToolButton *>(QStringLiteral("proofOpen")), Qt::LeftButton);
+        VERIFY_SHOWS(view->banner(), "SystemdCgroup = false");
+        VERIFY_SHOWS(view->banner(), "cgroupDriver: systemd");
+        QVERIFY(!view->banner()->verdict().isMismatch); // no facts say that these are the same setting
+        QVERIFY(clickRow(view.get(), "proofOpen"));
         QVERIFY(view->isEvidenceOpen());
+    }
+
+    void unrelatedFailureIsKeptApart()
+    {
+        FindingsContent content = test::scenarioContent();
+        content.diagnosis.findings << Finding{QStringLiteral("time.offset"),
+                                              QStringLiteral("w-2"),
+                                              QStringLiteral("time"),
+                                              Health::Failed,
+                                              {},
+                                              {},
+                                              test::text("Clock is 9 s ahead", ""),
+                                              {}};
+        test::vertex(content.diagnosis, QStringLiteral("w-2/time")).health = Health::Failed;
+        const auto view = shownView(content);
+        QVERIFY(view);
+        VERIFY_SHOWS(view->findChild<QWidget *>(QStringLiteral("otherIssuesPanel")), "Clock is 9 s ahead");
+        const QString impact = view->banner()->verdict().impact;
+        QVERIFY2(impact.contains(u"etcd")
+                     && !impact.contains(content.names.component(QStringLiteral("time"), {})),
+                 qPrintable(impact));
+    }
+
+    void stoppedRunSuspectsNothing()
+    {
+        FindingsContent content = test::unconfirmedContent();
+        const auto state = [&] {
+            return DiagnosisContext(content, m_english).card(QStringLiteral("cp-1/runtime"))->state;
+        };
+        QCOMPARE(state(), ComponentState::Suspected);
+        content.shown.unfinished = true;
+        QCOMPARE(state(), ComponentState::Down);
+    }
+
+    void onlyRefutedCausesCountAsRuledOut()
+    {
+        FindingsContent content = test::scenarioContent();
+        DismissedCause cause;
+        cause.id = QStringLiteral("swap");
+        cause.why = DismissalReason::Disproved;
+        cause.against = {{{QStringLiteral("cp-1"), QStringLiteral("kubelet.journal"), {}, 1, 1},
+                          {},
+                          {QStringLiteral("SwapTotal: 0 kB")},
+                          {},
+                          1}};
+        content.diagnosis.dismissed << cause;
+        cause.id = QStringLiteral("undecided");
+        cause.why = DismissalReason::Outweighed;
+        cause.against.clear();
+        content.diagnosis.dismissed << cause;
+        const auto view = shownView(content);
+        QVERIFY(view);
+        QCOMPARE(view->banner()->verdict().ruledOut, 1);
+        QVERIFY(clickRow(view.get(), "verdictRuledOut"));
+        QVERIFY(clickRow(view.get(), "SwapTotal: 0 kB"));
+        QVERIFY(view->isEvidenceOpen());
+    }
+
+    void inspectorIsDrawerInSmallWindow()
+    {
+        const auto view = shownView(test::scenarioContent(), {968, 620});
+        QVERIFY(view);
+        QVERIFY(!view->inspector()->isVisible());
+        QVERIFY(clickRow(view.get(), "findingsDetails"));
+        QVERIFY(view->inspector()->isVisible());
+        QTest::keyClick(view->inspector(), Qt::Key_Escape);
+        QVERIFY(!view->inspector()->isVisible());
+        view->showVertex(QStringLiteral("cp-1/etcd"));
+        QVERIFY(clickRow(view.get(), "inspectorClose"));
+        QVERIFY(!view->inspector()->isVisible());
+        view->resize(1356, 820);
+        QTRY_VERIFY(view->inspector()->isVisible());
+    }
+
+    void passedChecksAreFolded()
+    {
+        const auto view = shownView(test::scenarioContent());
+        QVERIFY(view);
+        view->showVertex(QStringLiteral("cp-1/runtime"));
+        VERIFY_SHOWS(view->inspector(), "containerd uses cgroupfs");
+        QVERIFY(!rowsText(view->inspector()).contains(u"running for 3 hours"));
+        QVERIFY(clickRow(view.get(), "passedChecksHeader"));
+        VERIFY_SHOWS(view->inspector(), "running for 3 hours");
+    }
+
+    void uncheckedDependencyIsNotMet()
+    {
+        FindingsContent content = test::scenarioContent();
+        content.diagnosis.edges = {
+            {QStringLiteral("cp-1/etcd"), QStringLiteral("cp-1/network"), EdgeKind::Needs, {}}};
+        const auto view = shownView(content);
+        QVERIFY(view);
+        view->showVertex(QStringLiteral("cp-1/etcd"));
+        QVERIFY(rowsText(view->findChild<QWidget *>(QStringLiteral("dependencies"))).endsWith(u"\nUnknown"));
     }
 
     void anotherCaseInheritsNoFilterAndNothingOpen()
@@ -121,20 +202,20 @@ private slots:
         view->focusSearch();
         QTest::keyClicks(view->findings()->field(), QStringLiteral("etcd"));
         QVERIFY(view->findings()->filter().rowCount() < rows);
-        view->showCause(view->narrative().causes.first().id);
+        view->follow(view->banner()->verdict().why);
         view->openEvidence({QStringLiteral("cp-1"), QStringLiteral("kubelet.journal"), {}, 3, 3});
         view->resetSelection();
         view->setContent(test::scenarioContent(), m_english);
         QCOMPARE(view->findings()->filter().rowCount(), rows);
         QVERIFY(view->graph()->isVisible());
-        QCOMPARE(view->inspector()->subject(), InspectorSubject());
+        QVERIFY(view->inspector()->page().subject.isNull());
     }
 
     void aFindingHasAMenu()
     {
         const auto view = shownView(test::scenarioContent());
         QVERIFY(view);
-        view->nextFinding();
+        view->stepFinding(1);
         const QString says = view->findings()->current()->says.in({});
         QSignalSpy terminal(view.get(), &FindingsView::terminalRequested);
         emit view->findings()->list()->customContextMenuRequested({5, 5});
@@ -154,25 +235,31 @@ private slots:
         GraphView *graph = view->graph()->view();
         QTest::mouseClick(graph, Qt::LeftButton, {},
                           graph->screenBox(QStringLiteral("cp-1/apiserver")).center().toPoint());
-        const QString text = view->inspector()->text()->toPlainText();
-        QVERIFY(text.contains(QStringLiteral("blocked by containerd")));
+        const QString text = rowsText(view->inspector());
+        QVERIFY(text.contains(QStringLiteral("Unmet")));
         QVERIFY(text.contains(QStringLiteral("connection refused on 192.168.124.8:6443")));
-        QVERIFY(text.contains(QStringLiteral("apparent dependency: ")));
-        clickLink(view->inspector(), QStringLiteral("vertex:cp-1/runtime"));
+        QVERIFY(text.contains(QStringLiteral("Not needed")));
+        QVERIFY(clickRow(view->inspector(), "Check containerd first"));
         QCOMPARE(graph->current(), QStringLiteral("cp-1/runtime"));
     }
 
-    void cycleHasItsOwnCard()
+    void everyCycleIsExplained()
     {
-        const auto view = shownView(test::scenarioContent());
+        FindingsContent content = test::scenarioContent();
+        CycleExplanation other = content.diagnosis.cycles.first();
+        other.title = test::text("DNS waits for the API", "DNS ждёт API");
+        content.diagnosis.cycles << other;
+        const auto view = shownView(content);
         QVERIFY(view);
-        auto *card = view->findChild<CycleCard *>(QStringLiteral("cycleCard"));
-        QVERIFY(card->isVisible());
-        QVERIFY(card->text().contains(QStringLiteral("needs no CNI")));
-        QTest::mouseClick(card->findChild<QToolButton *>(QStringLiteral("cycleShow")), Qt::LeftButton);
-        QCOMPARE(view->graph()->view()->current(), QStringLiteral("cp-1/apiserver"));
+        QVERIFY(clickRow(view.get(), "Dependency cycles"));
+        VERIFY_SHOWS(view.get(), "needs no CNI");
+        VERIFY_SHOWS(view.get(), "DNS waits for the API");
+        QVERIFY(clickRow(view.get(), " → "));
+        QCOMPARE(view->graph()->view()->current(), QStringLiteral("cp-1/cni"));
+        view->follow({DetailLink::Kind::Cycles});
         view->setContent(test::healthyContent(), m_english);
-        QVERIFY(!card->isVisible());
+        QVERIFY(view->graph()->isVisible());
+        QVERIFY(!rowsText(view.get()).contains(u"Dependency cycles"));
     }
 
     void showsChangesUntilDismissed()
@@ -180,13 +267,14 @@ private slots:
         FindingsContent content = test::scenarioContent();
         const auto view = shownView(content);
         QVERIFY(view);
-        QVERIFY(!view->changes()->isVisible());
+        QVERIFY(!view->findChild<ChangesBar *>()->isVisible());
         Changes changes;
         changes.since = QDateTime::currentDateTimeUtc();
         content.changes = changes;
         view->setContent(content, m_english);
-        QVERIFY(view->changes()->isVisible());
-        QVERIFY(view->changes()->text().startsWith(QStringLiteral("No changes since the last diagnosis")));
+        QVERIFY(view->findChild<ChangesBar *>()->isVisible());
+        QVERIFY(view->findChild<ChangesBar *>()->text().startsWith(
+            QStringLiteral("No changes since the last diagnosis")));
         changes.gone = {{QStringLiteral("a"), {}, test::text("the disk is full", "диск полон")}};
         changes.undetermined = {{QStringLiteral("b"), {}, test::text("the clock is wrong", "часы неверны")}};
         changes.health = {{QStringLiteral("cp-1/runtime"),
@@ -197,34 +285,34 @@ private slots:
                            Health::Healthy}};
         content.changes = changes;
         view->setContent(content, m_english);
-        const QString reportedInfo = view->changes()->text();
+        const QString reportedInfo = view->findChild<ChangesBar *>()->text();
         QVERIFY2(reportedInfo.contains(QStringLiteral("Resolved: the disk is full")),
                  qPrintable(reportedInfo));
         QVERIFY2(reportedInfo.contains(QStringLiteral("Not checked this time: the clock is wrong")),
                  qPrintable(reportedInfo));
         QVERIFY2(reportedInfo.contains(QStringLiteral("failed → healthy")), qPrintable(reportedInfo));
         QTest::mouseClick(view->findChild<QToolButton *>(QStringLiteral("closeChanges")), Qt::LeftButton);
-        QVERIFY(!view->changes()->isVisible());
+        QVERIFY(!view->findChild<ChangesBar *>()->isVisible());
         view->setContent(content, m_english);
-        QVERIFY(!view->changes()->isVisible());
+        QVERIFY(!view->findChild<ChangesBar *>()->isVisible());
         changes.since = changes.since.addSecs(1);
         content.changes = changes;
         view->setContent(content, m_english); // a new diagnosis
-        QVERIFY(view->changes()->isVisible());
+        QVERIFY(view->findChild<ChangesBar *>()->isVisible());
     }
 
     void nextAndPreviousWalkTheFindings()
     {
         const auto view = shownView(test::scenarioContent());
         QVERIFY(view);
-        view->nextFinding();
+        view->stepFinding(1);
         QVERIFY(view->findings()->isVisible());
-        const QString first = view->inspector()->subject().id;
+        const QString first = view->inspector()->page().subject.id;
         QVERIFY(!first.isEmpty());
-        view->nextFinding();
-        QVERIFY(view->inspector()->subject().id != first);
-        view->previousFinding();
-        QCOMPARE(view->inspector()->subject().id, first);
+        view->stepFinding(1);
+        QVERIFY(view->inspector()->page().subject.id != first);
+        view->stepFinding(-1);
+        QCOMPARE(view->inspector()->page().subject.id, first);
         view->findings()->list()->setFocus();
         QTest::keyClick(view->findings()->list(), Qt::Key_Return);
         QVERIFY(view->isEvidenceOpen());
@@ -248,19 +336,22 @@ private slots:
         QVERIFY(view);
         view->showVertex(QStringLiteral("cp-1/apiserver"));
         view->graph()->view()->zoomIn();
-        view->inspector()->text()->verticalScrollBar()->setValue(20);
-        const int scroll = view->inspector()->text()->verticalScrollBar()->value();
+        auto *area = view->findChild<QScrollArea *>(QStringLiteral("inspectorDetails"));
+        area->setFixedHeight(100);
+        QScrollBar *scroll = area->verticalScrollBar();
+        QTRY_VERIFY(scroll->maximum() > 20);
+        scroll->setValue(20);
         const QRectF box = view->graph()->view()->screenBox(QStringLiteral("cp-1/apiserver"));
-        const QList<int> sizes = view->findChild<QSplitter *>(QStringLiteral("findingsColumns"))->sizes();
         const int banner = view->banner()->height();
         content.diagnosis.vertices.last().health = Health::Failed;
         content.diagnosis.findings.removeLast();
+        content.diagnosis.findings[5].says = test::text("no response", "нет ответа");
         content.diagnosis.timeline.removeLast();
         view->setContent(content, m_english);
-        QCOMPARE(view->inspector()->subject().id, QStringLiteral("cp-1/apiserver"));
-        QCOMPARE(view->inspector()->text()->verticalScrollBar()->value(), scroll);
+        QCOMPARE(view->inspector()->page().subject.id, QStringLiteral("cp-1/apiserver"));
+        QCoreApplication::processEvents();
+        QCOMPARE(scroll->value(), 20);
         QCOMPARE(view->graph()->view()->screenBox(QStringLiteral("cp-1/apiserver")), box);
-        QCOMPARE(view->findChild<QSplitter *>(QStringLiteral("findingsColumns"))->sizes(), sizes);
         QCOMPARE(view->banner()->height(), banner);
     }
 
@@ -269,10 +360,9 @@ private slots:
         const auto view = shownView(test::unconfirmedContent());
         QVERIFY(view);
         QVERIFY(!view->banner()->accessibleName().contains(QStringLiteral("Swap")));
-        QVERIFY(view->inspector()->text()->toPlainText().contains(QStringLiteral("Swap is on")));
-        clickLink(view->inspector(), QStringLiteral("cause:swap-on"));
-        QVERIFY(view->reasons()->isVisible());
-        QCOMPARE(view->reasons()->subject().id, QStringLiteral("swap-on"));
+        QVERIFY(rowsText(view->inspector()).contains(QStringLiteral("Swap is on")));
+        QVERIFY(clickRow(view->inspector(), "Swap is on"));
+        VERIFY_SHOWS(view->findChild<QWidget *>(QStringLiteral("verdictDetails")), "Swap is on");
     }
 
     void hostileTextIsNeverMarkup()
@@ -289,11 +379,13 @@ private slots:
         const auto view = shownView(content);
         QVERIFY(view);
         view->showVertex(QStringLiteral("cp-1/runtime"));
-        const QString text = view->inspector()->text()->toPlainText();
+        const QString text = rowsText(view->inspector());
         QVERIFY(text.contains(QStringLiteral("<img src=x onerror=alert(1)>")));
         QVERIFY(!text.contains(QChar(0x202e)));
-        QVERIFY(!view->inspector()->page().html.contains(QStringLiteral("<img src=x")));
-        QVERIFY(!view->inspector()->page().html.contains(QStringLiteral("<b>cp</b>")));
+        for (const QLabel *label : view->findChildren<QLabel *>()) {
+            QVERIFY(!label->text().contains(u'<') || label->textFormat() == Qt::PlainText);
+            QVERIFY(!label->text().contains(QChar(0x202e)));
+        }
     }
 
     void sourceLabelUsesKnownFields()
@@ -313,7 +405,7 @@ private slots:
         const auto view = shownView(content);
         QVERIFY(view);
         view->showVertex(QStringLiteral("cp-1/runtime"));
-        const QString text = view->inspector()->text()->toPlainText();
+        const QString text = rowsText(view->inspector());
         QVERIFY(text.contains(QStringLiteral("SystemdCgroup = false")));
         QVERIFY(!text.contains(QStringLiteral("| hide")));
         QVERIFY(!text.contains(QStringLiteral("sed s/a/b/")));
@@ -355,6 +447,7 @@ private slots:
         QCOMPARE(view->findChild<QPushButton *>(QStringLiteral("verdictWhy"))->text(),
                  QStringLiteral("По&чему"));
         qApp->removeTranslator(&pages);
+        view->setContent(test::scenarioContent(), m_english);
         QTRY_COMPARE(view->findChild<QPushButton *>(QStringLiteral("verdictWhy"))->text(),
                      QStringLiteral("&Why"));
     }

@@ -14,4 +14,5 @@ gordian_add_test(ui tst_home LINK gordian_test_desk gordian_plugins gordian_tran
 gordian_add_test(ui tst_help LINK gordian_test_desk gordian_plugins)
 gordian_add_test(ui tst_situations SOURCES tst_situations.cpp situations.cpp
                  LINK gordian_test_desk gordian_test_fixtures gordian_plugins TIMEOUT 400)
-gordian_add_test(ui tst_findingspage LINK gordian_test_desk gordian_plugins TIMEOUT 300)
+gordian_add_test(ui tst_findingspage SOURCES tst_findingspage.cpp situations.cpp
+                 LINK gordian_test_desk gordian_test_fixtures gordian_plugins TIMEOUT 300)

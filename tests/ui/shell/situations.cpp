@@ -7,6 +7,7 @@
 #include "support/casefixture.h"
 #include "support/sourcetree.h"
 
+#include <QDir>
 #include <QRegularExpression>
 #include <QTest>
 
@@ -222,6 +223,41 @@ bool enterSituation(UiHarness &harness, const QString &name)
     }
     harness.window->goTo(ui::Page::Findings);
     return QTest::qWaitFor([&] { return harness.window->isSettled(); }, 60'000);
+}
+
+void takeScreenshots(UiHarness &harness, const QString &situation)
+{
+    const QString directory = qEnvironmentVariable("GORDIAN_SCREENSHOTS");
+    if (directory.isEmpty()) {
+        return;
+    }
+    QDir().mkpath(directory);
+    const QRegularExpression wanted(qEnvironmentVariable("GORDIAN_LOOKS"));
+    // The loop finishes on the initial style.
+    for (const QString &language : {QStringLiteral("ru"), QStringLiteral("en")}) {
+        for (const ui::ThemeChoice theme : {ui::ThemeChoice::Dark, ui::ThemeChoice::Light}) {
+            for (const QSize size : {QSize(1440, 900), QSize(1024, 700)}) {
+                const QString look =
+                    QStringLiteral("%1-%2-%3x%4")
+                        .arg(QLatin1String(theme == ui::ThemeChoice::Dark ? "dark" : "light"), language)
+                        .arg(size.width())
+                        .arg(harness.window->devicePixelRatio());
+                if (!look.contains(wanted)) {
+                    continue;
+                }
+                harness.words->setCode(language);
+                harness.theme->setChoice(theme);
+                harness.window->resize(size);
+                QTest::qWait(100); // layouts pick up new text one at a time
+                QTRY_VERIFY_WITH_TIMEOUT(harness.window->isSettled(), 30'000);
+                QVERIFY(harness.window->grab().save(
+                    QStringLiteral("%1/%2-%3.png").arg(directory, situation, look)));
+            }
+        }
+    }
+    harness.words->setCode(QStringLiteral("en"));
+    harness.window->resize(1024, 700);
+    QCoreApplication::processEvents();
 }
 
 } // namespace gordian::test

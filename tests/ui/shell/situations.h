@@ -13,4 +13,7 @@ QStringList situationNames();
 /// Loads the scenario and waits for the verdict. False if setup failed.
 bool enterSituation(UiHarness &harness, const QString &name);
 
+/// Saves the window to $GORDIAN_SCREENSHOTS, if set, in each look that matches $GORDIAN_LOOKS.
+void takeScreenshots(UiHarness &harness, const QString &situation);
+
 } // namespace gordian::test

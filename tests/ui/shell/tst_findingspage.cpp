@@ -4,24 +4,30 @@
 // Tests the Findings page in the full window by mouse and keys: demo content, and state the next case
 // inherits.
 
-#include "findings/cyclecard.h"
-#include "findings/drawer.h"
+#include "evidence/evidenceview.h"
+#include "findings/findingspage.h"
 #include "findings/findingspanel.h"
 #include "findings/findingsview.h"
+#include "findings/inspector.h"
+#include "findings/pastedtextview.h"
 #include "findings/verdictbanner.h"
 #include "graph/graphpanel.h"
 #include "graph/graphview.h"
-#include "ui/shell/uiharness.h"
+#include "support/sourcetree.h"
+#include "ui/findings/visiblerows.h"
+#include "ui/shell/situations.h"
 
+#include <QClipboard>
 #include <QHeaderView>
+#include <QLabel>
 #include <QLineEdit>
 #include <QMenu>
 #include <QTest>
-#include <QToolButton>
 #include <QTreeView>
 
 using namespace gordian;
 using namespace gordian::ui;
+using gordian::test::clickRow;
 using gordian::test::UiHarness;
 
 namespace {
@@ -54,7 +60,82 @@ private slots:
 
     void cleanupTestCase() { m_harness.reset(); }
 
-    void deadlockIsVisible() { QVERIFY(m_harness->find<CycleCard>("cycleCard")->isVisible()); }
+    void deadlockIsExplained()
+    {
+        QVERIFY(clickRow(&view(), "findingsDetails"));
+        QVERIFY(clickRow(view().inspector(), "Not a deadlock"));
+        VERIFY_SHOWS(&view(), "hostNetwork: true");
+        screenshot("cycle");
+        QVERIFY(clickRow(&view(), "detailsBack"));
+        QVERIFY(clickRow(&view(), "inspectorClose"));
+    }
+
+    void ruledOutCausesHaveMeasurements()
+    {
+        QVERIFY(view().banner()->verdict().isMismatch);
+        QVERIFY(clickRow(&view(), "verdictRuledOut"));
+        screenshot("ruled-out");
+        VERIFY_SHOWS(&view(), "CNI configuration is missing\nNot the cause");
+        VERIFY_SHOWS(&view(), "28%");
+        VERIFY_SHOWS(&view(), "Available memory: ");
+        view().goBack();
+    }
+
+    void inspectorHasActionsAndNodeFacts()
+    {
+        m_harness->find<FindingsPage>("findingsPage")->showComponent(node(), QStringLiteral("apiserver"));
+        screenshot("component");
+        VERIFY_SHOWS(view().inspector(), "Logs\nTerminal\nRestart…");
+        QVERIFY(clickRow(&view(), "inspectorLogs"));
+        QCOMPARE(view().evidence()->request().artifact.probe, QStringLiteral("apiserver.log"));
+        view().goBack();
+        QVERIFY(clickRow(view().inspector(), "Node k8s"));
+        screenshot("node");
+        VERIFY_SHOWS(view().inspector(), "Runtime\ncontainerd");
+        QVERIFY(clickRow(&view(), "inspectorClose"));
+    }
+
+    void allChecksIncludePassedOnes()
+    {
+        const int failing = view().findings()->filter().rowCount();
+        QVERIFY(clickRow(&view(), "findingsDetails"));
+        QVERIFY(clickRow(&view(), "All checks"));
+        screenshot("checks");
+        QVERIFY(view().findings()->isVisible() && view().findings()->filter().rowCount() > failing);
+        view().resetSelection();
+    }
+
+    void runExecutesTheProbe()
+    {
+        QVERIFY(clickRow(&view(), "verdictWhy"));
+        screenshot("why");
+        const Artifact collected =
+            *m_harness->investigation->currentCase().artifact(node(), QStringLiteral("runtime.config"));
+        QVERIFY(clickRow(&view(), "runCommand"));
+        QTRY_VERIFY_WITH_TIMEOUT(view().isEvidenceOpen(), kTimeout);
+        const Artifact output = view().evidence()->request().artifact;
+        QCOMPARE(output.command, collected.command);
+        QVERIFY(output.collectedAt > collected.collectedAt);
+        QVERIFY(output.output.contains("SystemdCgroup = false"));
+        view().showVertex({});
+    }
+
+    void runIsOnlyOfferedForProbesOfConnectedNodes()
+    {
+        FindingsContent content;
+        content.shown = m_harness->investigation->currentCase();
+        content.knowledge = m_harness->plugins.knowledge();
+        const auto probeFor = [&](const char *command) {
+            return DiagnosisContext(content, std::make_shared<Phrases>(QString()))
+                .command(node(), QLatin1String(command))
+                .run.id;
+        };
+        QVERIFY(probeFor("containerd config dump").isEmpty());
+        content.connected << node();
+        QCOMPARE(probeFor("containerd config dump"), QStringLiteral("runtime.config"));
+        QVERIFY(probeFor("containerd config dump | grep x; reboot").isEmpty());
+        QVERIFY(probeFor("systemctl restart containerd kubelet").isEmpty());
+    }
 
     void aLongFindingGetsMoreLinesAndItsMenuOpensTheLog()
     {
@@ -82,7 +163,7 @@ private slots:
     void theNextCaseInheritsNeitherZoomNorFilter()
     {
         view().goBack();
-        view().drawer()->setOpen(false);
+        view().goBack();
         GraphView *graph = view().graph()->view();
         QTest::keyClick(graph, Qt::Key_Plus);
         QTest::keyClick(graph, Qt::Key_Plus);
@@ -91,7 +172,7 @@ private slots:
         showDemo();
         QVERIFY(graph->camera().scale() < zoomed);
         QVERIFY(view().findings()->field()->text().isEmpty());
-        deadlockIsVisible();
+        QVERIFY(graph->isVisible());
     }
 
     void everyToggleHasMnemonic()
@@ -99,13 +180,13 @@ private slots:
         m_harness->window->activateWindow();
         QVERIFY(QTest::qWaitForWindowActive(m_harness->window.get()));
         QTest::keyPress(m_harness->window.get(), Qt::Key_Alt);
-        const auto *details = m_harness->find<QToolButton>("findingsDetails");
+        const auto *details = m_harness->find<QAbstractButton>("findingsDetails");
         const QKeySequence key = QKeySequence::mnemonic(details->text());
         QVERIFY2(!key.isEmpty(), qPrintable(details->text()));
         QTest::keyRelease(m_harness->window.get(), Qt::Key_Alt);
         QTest::keySequence(m_harness->window.get(), key);
-        QTRY_VERIFY(!details->isChecked());
-        QTest::mouseClick(m_harness->find<QWidget>("findingsDetails"), Qt::LeftButton);
+        QTRY_VERIFY(view().inspector()->isVisible());
+        QVERIFY(clickRow(&view(), "inspectorClose"));
     }
 
     void aTableSwallowsNoLinesBelowIt()
@@ -113,8 +194,51 @@ private slots:
         QFile post(m_harness->directory.filePath(QStringLiteral("post.txt")));
         QVERIFY(post.open(QIODevice::WriteOnly) && post.write(kLinesBelowATable) > 0 && post.flush());
         m_harness->window->openFiles({post.fileName()});
-        const auto said = [&] { return view().banner()->headline().what + view().banner()->headline().why; };
+        const auto said = [&] { return view().banner()->accessibleName(); };
         QTRY_VERIFY2_WITH_TIMEOUT(said().contains(QLatin1String("expired")), qPrintable(said()), kTimeout);
+    }
+
+    void pastedOutputConfirmsTheCause()
+    {
+        m_harness->window->openFiles({inSources("tests/data/story/pasted.txt")});
+        const auto verdict = [&] {
+            return view().pastedText() ? view().pastedText()->banner()->verdict() : Verdict();
+        };
+        QTRY_VERIFY_WITH_TIMEOUT(verdict().headline.startsWith(u"Most likely: cgroup driver mismatch"),
+                                 kTimeout);
+        screenshot("story");
+        const QString id = m_harness->investigation->currentCase().id;
+        VERIFY_SHOWS(&view(), "+ SystemdCgroup = true");
+        QVERIFY(!clickRow(&view(), "runCommand"));
+        QVERIFY(clickRow(&view(), "copyCommand"));
+        QVERIFY(
+            QGuiApplication::clipboard()->text().startsWith(u"containerd config dump | grep SystemdCgroup"));
+
+        QVERIFY(paste("Thanks, I will try it.\n").contains(u"nothing new"));
+        QVERIFY(!verdict().isConfirmed);
+        const char *output = "            SystemdCgroup = false\ncgroupDriver: systemd\n";
+        QVERIFY(paste(output).contains(u"diagnosis is updated"));
+        QVERIFY(verdict().isConfirmed);
+        QVERIFY(verdict().headline.contains(u"uses cgroupfs"));
+        QCOMPARE(m_harness->investigation->currentCase().id, id);
+        screenshot("story-confirmed");
+        QVERIFY(paste(output).contains(u"nothing new"));
+        QVERIFY(clickRow(&view(), "pastedTextTab"));
+        VERIFY_SHOWS(&view(), "kube-proxy-f8rc4");
+        VERIFY_SHOWS(&view(), "\nHarmless\n");
+        QVERIFY(clickRow(&view(), "findingsAsGraph"));
+        QVERIFY(view().graph()->isVisible());
+    }
+
+    void matchingDriversRuleTheCauseOut()
+    {
+        m_harness->window->openFiles({inSources("tests/data/story/pasted.txt")});
+        QTRY_VERIFY_WITH_TIMEOUT(view().banner()->verdict().headline.startsWith(u"Most likely: cgroup"),
+                                 kTimeout);
+        QVERIFY(paste("            SystemdCgroup = true\ncgroupDriver: systemd\n")
+                    .contains(u"diagnosis is updated"));
+        screenshot("story-refuted");
+        QVERIFY(view().narrative().causes.isEmpty());
     }
 
     void theDemoDoesNotJoinAnotherCase()
@@ -125,6 +249,21 @@ private slots:
 
 private:
     FindingsView &view() const { return *m_harness->window->findChild<FindingsView *>(); }
+
+    QString node() const { return m_harness->investigation->currentCase().nodes.first().node.id; }
+
+    /// Returns the notice.
+    QString paste(const char *text)
+    {
+        QGuiApplication::clipboard()->setText(QString::fromUtf8(text));
+        auto *box = m_harness->find<QAbstractScrollArea>("outputBox");
+        QTest::mouseClick(box->viewport(), Qt::LeftButton);
+        QTest::keyClick(box, Qt::Key_V, Qt::ControlModifier);
+        const bool isDone = QTest::qWaitFor([&] { return m_harness->window->isSettled(); }, kTimeout);
+        return isDone ? m_harness->find<QLabel>("outputNotice")->text() : QString();
+    }
+
+    void screenshot(const char *name) { test::takeScreenshots(*m_harness, QLatin1String(name)); }
 
     void showDemo()
     {

@@ -7,11 +7,13 @@
 #include "findings/findingspanel.h"
 #include "findings/findingsview.h"
 #include "findings/inspector.h"
+#include "findings/pastedtextview.h"
 #include "findings/verdictbanner.h"
+#include "ui/findings/visiblerows.h"
 #include "ui/shell/situations.h"
 
-#include <QDir>
 #include <QLabel>
+#include <QLineEdit>
 #include <QRegularExpression>
 #include <QTest>
 
@@ -28,7 +30,6 @@ private slots:
 
 private:
     void checkDetails(const QString &situation, const FindingsView &view);
-    void takeScreenshots(UiHarness &harness, const QString &situation);
 };
 
 void TestSituations::initialViewShowsVerdict_data()
@@ -71,14 +72,27 @@ void TestSituations::initialViewShowsVerdict()
     QVERIFY(test::enterSituation(harness, situation));
     takeScreenshots(harness, situation);
     const auto *view = harness.window->findChild<FindingsView *>();
-    const Headline &headline = view->banner()->headline();
+    const Headline &headline = view->narrative().headline;
     const QString said = (headline.caveat + u' ' + headline.what).trimmed();
     QVERIFY2(said.contains(QRegularExpression(what)), qPrintable(said));
     QVERIFY2(headline.reason().contains(QRegularExpression(why)), qPrintable(headline.reason()));
     QCOMPARE(int(headline.next.kind), next);
     QVERIFY(!headline.next.text.isEmpty());
     QCOMPARE(harness.window->size(), QSize(1024, 700));
-    for (const QLabel *label : view->banner()->findChildren<QLabel *>()) {
+    const VerdictBanner *banner = view->pastedText() ? view->pastedText()->banner() : view->banner();
+    QVERIFY(banner->isVisible());
+    const ReportedCause cause = view->narrative().causes.value(0);
+    const QString shown = banner->verdict().headline;
+    QVERIFY2(cause.id.isEmpty() ? shown == headline.what
+                                : shown.endsWith(cause.sentence) || shown.endsWith(cause.title),
+             qPrintable(shown));
+    QCOMPARE(banner->verdict().tone == PillTone::RootCause, cause.confidence == Confidence::Confirmed);
+    QCOMPARE(banner->verdict().tone == PillTone::Green, headline.health == Health::Healthy);
+    QCOMPARE(banner->verdict().caveat, headline.caveat);
+    const auto isPrimary = [](const QWidget *button) { return button->property("primary").toBool(); };
+    QCOMPARE(int(std::ranges::count_if(test::visibleButtons(view), isPrimary)),
+             next == int(NextStep::Kind::None) ? 0 : 1);
+    for (const QLabel *label : banner->findChildren<QLabel *>()) {
         QTRY_VERIFY2(!label->isVisible() || label->heightForWidth(label->width()) <= label->height(),
                      qPrintable(label->text()));
     }
@@ -110,51 +124,18 @@ void TestSituations::checkDetails(const QString &situation, const FindingsView &
     } else if (situation == QLatin1String("stopped")) {
         QVERIFY(reportedInfo.causes.isEmpty() && reportedInfo.possibleCauses.isEmpty());
     } else if (situation == QLatin1String("half-reached")) {
-        view.findings()->setNode(QStringLiteral("w2"));
+        view.findings()->field()->setText(QStringLiteral("w2"));
         QCOMPARE(view.findings()->filter().rowCount(), 1);
-        QCOMPARE(view.inspector()->page().html.count(QStringLiteral("\"again:")), 6);
+        QVERIFY(test::clickRow(&view, "findingsDetails"));
+        QCOMPARE(test::rowsText(view.inspector()).count(QStringLiteral("\nRetry")), 6);
     } else if (situation == QLatin1String("pasted")) {
         QVERIFY(view.pastedText()->isVisible());
-        const QString shown = view.pastedText()->text()->toPlainText();
+        QVERIFY(test::clickRow(&view, "pastedTextTab"));
+        const QString shown = test::rowsText(&view);
         QVERIFY(shown.contains(QStringLiteral("any ideas?")));
-        QVERIFY2(shown.contains(QRegularExpression(QStringLiteral("flag to false\\.\"\\W*Likely cause: "))),
+        QVERIFY2(shown.contains(QRegularExpression(QStringLiteral("flag to false\\.\"\\W*Key evidence"))),
                  qPrintable(shown));
     }
-}
-
-void TestSituations::takeScreenshots(UiHarness &harness, const QString &situation)
-{
-    const QString directory = qEnvironmentVariable("GORDIAN_SCREENSHOTS");
-    if (directory.isEmpty()) {
-        return;
-    }
-    QDir().mkpath(directory);
-    const QRegularExpression wanted(qEnvironmentVariable("GORDIAN_LOOKS"));
-    // The loop finishes on the initial style.
-    for (const QString &language : {QStringLiteral("ru"), QStringLiteral("en")}) {
-        for (const ThemeChoice theme : {ThemeChoice::Dark, ThemeChoice::Light}) {
-            for (const QSize size : {QSize(1440, 900), QSize(1024, 700)}) {
-                const QString look =
-                    QStringLiteral("%1-%2-%3x%4")
-                        .arg(QLatin1String(theme == ThemeChoice::Dark ? "dark" : "light"), language)
-                        .arg(size.width())
-                        .arg(harness.window->devicePixelRatio());
-                if (!look.contains(wanted)) {
-                    continue;
-                }
-                harness.words->setCode(language);
-                harness.theme->setChoice(theme);
-                harness.window->resize(size);
-                QTest::qWait(100); // layouts pick up new text one at a time
-                QTRY_VERIFY_WITH_TIMEOUT(harness.window->isSettled(), 30'000);
-                QVERIFY(harness.window->grab().save(
-                    QStringLiteral("%1/%2-%3.png").arg(directory, situation, look)));
-            }
-        }
-    }
-    harness.words->setCode(QStringLiteral("en"));
-    harness.window->resize(1024, 700);
-    QCoreApplication::processEvents();
 }
 
 QTEST_MAIN(TestSituations)

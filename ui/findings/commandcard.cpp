@@ -1,0 +1,76 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "findings/commandcard.h"
+
+#include "findings/paintedbutton.h"
+#include "shared/flowtext.h"
+#include "shared/labels.h"
+#include "shared/metrics.h"
+
+#include <QBoxLayout>
+#include <QClipboard>
+#include <QGuiApplication>
+#include <QPushButton>
+#include <QStyle>
+
+namespace gordian::ui {
+
+CommandCard::CommandCard(Emphasis emphasis, QWidget *parent)
+    : QFrame(parent),
+      m_emphasis(emphasis),
+      m_text(new FlowText(FontRole::Mono, this)),
+      m_copy(namedButton(QStringLiteral("copyCommand"), this)),
+      m_run(namedButton(QStringLiteral("runCommand"), this)),
+      m_separator(makeSeparator(this)),
+      m_meaning(new TextLabel(FontRole::Small, this))
+{
+    makeSunken(this);
+    m_text->setFocusPolicy(Qt::ClickFocus);
+    m_run->setProperty("primary", emphasis == Emphasis::Primary);
+    useIcon(m_run, QStringLiteral("terminal"));
+    m_meaning->setContentsMargins(kSpaceMd, kSpaceSm, kSpaceMd, kSpaceSm);
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins({});
+    column->setSpacing(0);
+    auto *row = new QHBoxLayout;
+    column->addLayout(row);
+    row->setContentsMargins(kSpaceMd, kSpaceSm, kSpaceSm, kSpaceSm);
+    row->setSpacing(kSpaceSm);
+    row->addWidget(m_text, 1, Qt::AlignVCenter);
+    row->addWidget(m_copy, 0, Qt::AlignTop);
+    row->addWidget(m_run, 0, Qt::AlignTop);
+    column->addWidget(m_separator);
+    column->addWidget(m_meaning);
+    connect(m_run, &QPushButton::clicked, this, [this] { emit activated(m_command.run); });
+    connect(m_copy, &QPushButton::clicked, this, [this] {
+        QGuiApplication::clipboard()->setText(m_command.text);
+        m_copy->setText(tr("Copied"));
+    });
+    setCommand({});
+}
+
+void CommandCard::setCommand(const SuggestedCommand &command)
+{
+    m_command = command;
+    // Without quotes or comments, a line break after a semicolon does not change the command.
+    const bool isPlainList =
+        std::ranges::none_of(command.text, [](QChar each) { return QStringView(u"'\"\\#").contains(each); });
+    m_text->setPlainText(
+        safeText(isPlainList ? QString(command.text).replace(QStringLiteral("; "), QStringLiteral(";\n"))
+                             : command.text));
+    m_meaning->setText(safeText(command.meaning));
+    m_meaning->setVisible(!command.meaning.isEmpty());
+    m_separator->setVisible(!command.meaning.isEmpty());
+    m_copy->setProperty("primary", m_emphasis == Emphasis::Primary && command.run.isNull());
+    m_copy->style()->polish(m_copy);
+    useIcon(m_copy, QStringLiteral("copy"));
+    m_copy->setText(tr("Copy"));
+    m_copy->setAccessibleName(tr("Copy command %1").arg(m_text->text()));
+    showButton(m_run, command.run.isNull() ? QString() : tr("Run"));
+    m_run->setToolTip(
+        tr("Run the equivalent read-only probe and show its full output, with secrets redacted"));
+    setVisible(!command.text.isEmpty());
+}
+
+} // namespace gordian::ui

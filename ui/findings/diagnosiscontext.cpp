@@ -1,0 +1,86 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "findings/diagnosiscontext.h"
+
+#include "report/headline.h"
+
+#include <QRegularExpression>
+
+namespace gordian::ui {
+
+DiagnosisContext::DiagnosisContext(const FindingsContent &source, std::shared_ptr<const Phrases> language)
+    : content(source),
+      phrases(std::move(language)),
+      input(content.input()),
+      words(input, *phrases),
+      narrative(narrate(input, *phrases, content.diagnosisPhase)),
+      diagnosis(content.diagnosisPhase == DiagnosisPhase::InProgress || wasStopped(content.shown)
+                    ? withConfirmedCausesOnly(content.diagnosis)
+                    : content.diagnosis),
+      cards(componentCards(diagnosis, *phrases))
+{
+}
+
+const ComponentCard *DiagnosisContext::card(const QString &vertex) const
+{
+    const auto found = std::ranges::find(cards, vertex, &ComponentCard::id);
+    return found == cards.cend() ? nullptr : &*found;
+}
+
+QSet<QString> DiagnosisContext::affectedBy(const ReportedCause &cause) const
+{
+    QSet<QString> affected;
+    for (const QString &node : cause.nodes) {
+        affected << vertexOf(diagnosis, node, cause.component);
+    }
+    for (const Remark &symptom : cause.follows + cause.chain) {
+        affected << vertexOf(diagnosis, symptom.node, symptom.component);
+    }
+    for (qsizetype known = 0; known != affected.size();) {
+        known = affected.size();
+        for (const GraphVertex &vertex : diagnosis.vertices) {
+            if (affected.contains(vertex.blockedBy)) {
+                affected << vertex.id;
+            }
+        }
+    }
+    return affected;
+}
+
+// The text may contain values from a node, and no guard or pack approval covers it. It only selects a probe.
+SuggestedCommand DiagnosisContext::command(const QString &node, const QString &text) const
+{
+    const NodeRecord *record = content.shown.node(node);
+    if (text.isEmpty() || !record || !content.connected.contains(node)) {
+        return {text};
+    }
+    static const QRegularExpression filter(QStringLiteral(R"( \| grep [\w -]+$)"));
+    const QString unfiltered = QString(text).remove(filter);
+    const Distribution &distribution = content.knowledge.distribution(record->distribution);
+    for (const Probe &probe : content.knowledge.probes()) {
+        const QString manual = distribution.filled(distribution.typed(probe.ask));
+        if (!manual.isEmpty() && (manual == text || manual == unfiltered)) {
+            return {text, {DetailLink::Kind::Run, probe.id, node}};
+        }
+    }
+    return {text};
+}
+
+QString leadingSentences(const QString &text, int count)
+{
+    return text.section(QStringLiteral(". "), 0, count - 1, QString::SectionIncludeTrailingSep).trimmed();
+}
+
+QString withCapital(const QString &text)
+{
+    return text.left(1).toUpper() + text.mid(1);
+}
+
+QString dotSeparated(QStringList parts)
+{
+    parts.removeAll(QString());
+    return parts.join(QStringLiteral(" · "));
+}
+
+} // namespace gordian::ui

@@ -1,0 +1,221 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "findings/verdict.h"
+
+#include "findings/causedetails.h"
+#include "report/leadingsymptom.h"
+
+namespace gordian::ui {
+
+namespace {
+
+constexpr qsizetype kMaxHeadlineLength = 120;
+constexpr qsizetype kMaxImpactLength = 280;
+
+QString cutTo(const QString &text, qsizetype length)
+{
+    return text.size() > length ? text.left(length) + u'…' : text;
+}
+
+/// Only what this cause explains, in the states that the graph shows.
+QString impactOf(const DiagnosisContext &context, const ReportedCause &cause)
+{
+    const QSet<QString> affected = context.affectedBy(cause);
+    QStringList sentences;
+    for (const ComponentState state :
+         {ComponentState::Down, ComponentState::Degraded, ComponentState::Blocked}) {
+        QStringList names;
+        for (const ComponentCard &card : context.cards) {
+            if (card.state == state && affected.contains(card.id) && !names.contains(card.name)) {
+                names << card.name;
+            }
+        }
+        if (state == ComponentState::Blocked && names.size() > 2 && !sentences.isEmpty()) {
+            sentences << Verdict::tr("%n more component(s) blocked.", nullptr, int(names.size()));
+        } else if (!names.isEmpty()) {
+            sentences << QStringLiteral("%1: %2.").arg(stateName(state, *context.phrases),
+                                                       context.words.list(names));
+        }
+    }
+    return sentences.isEmpty() ? cause.follows.value(0).says : sentences.join(u' ');
+}
+
+/// Two components report a fact of the same name, with different values.
+bool disagree(const QVector<Fact> &facts, const SourceRef &one, const SourceRef &other)
+{
+    const auto isAt = [](const Fact &fact, const SourceRef &source) {
+        return fact.source.firstLine == source.firstLine && fact.source == source;
+    };
+    return std::ranges::any_of(facts, [&](const Fact &first) {
+        return isAt(first, one) && std::ranges::any_of(facts, [&](const Fact &second) {
+                   return isAt(second, other) && first.key != second.key
+                       && first.key.section(u'.', 1) == second.key.section(u'.', 1)
+                       && first.value != second.value;
+               });
+    });
+}
+
+QVector<EvidenceExcerpt> excerptsOf(const DiagnosisContext &context, const ReportedCause &cause)
+{
+    QVector<EvidenceExcerpt> excerpts;
+    for (const Quote &quote : cause.proof.mid(0, 2)) {
+        const SourceRef &source = quote.evidence.source;
+        const Probe *probe = context.content.knowledge.probe(source.probe);
+        const ComponentCard *card =
+            probe ? context.card(vertexOf(context.diagnosis, source.node, probe->component)) : nullptr;
+        const QString node = context.words.nodeNames({source.node}) + QStringLiteral(" · ");
+        const bool isNodeObvious = context.content.shown.nodes.size() == 1 && quote.place.startsWith(node);
+        excerpts.append({card ? card->name : QString(), quote.place.mid(isNodeObvious ? node.size() : 0),
+                         quote.what, quote.lines.isEmpty() ? QStringList{quote.what} : quote.lines, source,
+                         probe && probe->component == cause.component});
+    }
+    std::ranges::stable_partition(excerpts, &EvidenceExcerpt::isAtFault);
+    return excerpts;
+}
+
+} // namespace
+
+Verdict Verdict::of(const DiagnosisContext &context)
+{
+    const Headline &summary = context.narrative.headline;
+    Verdict verdict;
+    verdict.setStatus(context.narrative);
+    verdict.caveat = summary.caveat;
+    if (context.narrative.causes.isEmpty()) {
+        verdict.headline = summary.what;
+        // Unless the pill says so, it starts with the confidence. A quoted error keeps its spelling.
+        const bool isLabeled = summary.confidenceText == verdict.label;
+        const bool isQuote = isLabeled && summary.why == quotedError(context.narrative, context.words);
+        verdict.impact = !isLabeled ? summary.reason() : isQuote ? summary.why : withCapital(summary.why);
+        verdict.scope =
+            context.narrative.acceptsText ? QString() : context.narrative.coverage.section(u';', 0, 0);
+    } else {
+        verdict.setCause(context);
+    }
+    verdict.headline = cutTo(verdict.headline, kMaxHeadlineLength * 3 / 2);
+    verdict.impact = cutTo(verdict.impact, kMaxImpactLength);
+    if (context.narrative.situation == Situation::Cause
+        || context.narrative.situation == Situation::CauseUnknown) {
+        verdict.ruledOut = CauseDetails::ruledOutCount(context.content.diagnosis);
+    }
+    verdict.setAction(context);
+    return verdict;
+}
+
+Verdict Verdict::ofText(const DiagnosisContext &context)
+{
+    Verdict verdict = of(context);
+    verdict.chain.clear();
+    verdict.otherCauses.clear();
+
+    verdict.command = {};
+    if (const QString explanation = context.narrative.causes.value(0).why; !explanation.isEmpty()) {
+        verdict.impact = leadingSentences(explanation, 2);
+    }
+    if (verdict.isConfirmed) {
+        verdict.ruledOut = 0; // the column is too narrow for three buttons
+    } else {
+        verdict.why = {}; // the hypotheses link to it
+        verdict.evidence.clear();
+    }
+    if (!context.narrative.questions.isEmpty()) {
+        verdict.advice.clear();
+        verdict.actionText.clear();
+    }
+    return verdict;
+}
+
+void Verdict::setStatus(const Narrative &narrative)
+{
+    const auto set = [this](PillTone color, const QString &text, const char *iconName) {
+        tone = color;
+        label = text;
+        icon = QLatin1String(iconName);
+    };
+    switch (narrative.situation) {
+    case Situation::Cause:
+        isConfirmed = narrative.causes.first().confidence == Confidence::Confirmed;
+        return isConfirmed ? set(PillTone::RootCause, tr("Root cause"), "target")
+                           : set(PillTone::Amber, tr("Not confirmed"), "target");
+    case Situation::CauseUnknown:
+        return set(PillTone::Red, narrative.headline.confidenceText, "warning");
+    case Situation::Warnings:
+        return set(PillTone::Amber, tr("Warnings"), "warning");
+    case Situation::Healthy:
+        return set(PillTone::Green, tr("Healthy"), "check");
+    case Situation::NotReached:
+        return set(PillTone::Red, tr("Unreachable"), "connect");
+    case Situation::NothingFound:
+        return set(PillTone::Amber, tr("Incomplete"), "warning");
+    case Situation::Collecting:
+        return set(PillTone::Accent, tr("Collecting"), "clock");
+    case Situation::Stopped:
+        return set(PillTone::Neutral, tr("Incomplete"), "pause");
+    case Situation::Harmless:
+    case Situation::NothingCollected:
+    case Situation::NotRecognized:
+    case Situation::Inconclusive:
+        return set(PillTone::Neutral, tr("No verdict"), "info");
+    }
+}
+
+void Verdict::setCause(const DiagnosisContext &context)
+{
+    const auto &causes = context.narrative.causes;
+    const ReportedCause &cause = causes.first();
+    // A long sentence quotes an error, which the evidence shows as well.
+    const QString &statement = cause.sentence.size() <= kMaxHeadlineLength ? cause.sentence : cause.title;
+    headline = isConfirmed ? statement : tr("Most likely: %1").arg(statement);
+    impact = impactOf(context, cause);
+    if (const QString nodes = context.words.nodeNames(cause.nodes); !nodes.isEmpty()) {
+        scope = (cause.nodes.size() == 1 ? tr("Node %1") : tr("Nodes %1")).arg(nodes);
+    }
+    evidence = excerptsOf(context, cause);
+    isMismatch = isConfirmed && evidence.size() == 2
+        && disagree(context.diagnosis.facts, evidence.first().source, evidence.last().source);
+    chain = chainSteps(context.diagnosis, *context.phrases);
+    why = {DetailLink::Kind::Cause, cause.id, cause.nodes.value(0)};
+    if (causes.size() > 1) {
+        const ReportedCause &second = causes.at(1);
+        otherCauses << DetailRow{
+            .health = Health::Failed,
+            .title = tr("Another cause: %1").arg(context.words.on(second.title, second.nodes)),
+            .tag = withCapital(second.confidenceText),
+            .link = {DetailLink::Kind::Cause, second.id, second.nodes.value(0)}};
+        scope = dotSeparated({scope, tr("1 of %n cause(s)", nullptr, int(causes.size()))});
+    }
+}
+
+void Verdict::setAction(const DiagnosisContext &context)
+{
+    const NextStep &next = context.narrative.headline.next;
+    switch (next.kind) {
+    case NextStep::Kind::FixRun:
+    case NextStep::Kind::Steps:
+        actionText = next.kind == NextStep::Kind::FixRun ? tr("&Review fix") : tr("How to fix");
+        action = {DetailLink::Kind::Fix, why.id, why.node};
+        return;
+    case NextStep::Kind::TryAgain:
+        actionText = tr("Re&try");
+        action = {DetailLink::Kind::Retry};
+        break;
+    case NextStep::Kind::RunDiagnosis:
+        actionText = tr("&Diagnose");
+        action = {DetailLink::Kind::Diagnose};
+        break;
+    case NextStep::Kind::Ask:
+        if (context.narrative.acceptsText) {
+            actionText = tr("Paste &output");
+            action = {DetailLink::Kind::PastedText};
+            return;
+        }
+        command = context.command(context.content.diagnosis.next.value(0).node, next.command);
+        break;
+    case NextStep::Kind::None:
+        break;
+    }
+    advice = next.text;
+}
+
+} // namespace gordian::ui

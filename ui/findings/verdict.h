@@ -1,0 +1,59 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+// The text at the top of the page. A plain value built with the window's translations; GUI thread. All text
+// is untrusted.
+
+#include "findings/diagnosiscontext.h"
+#include "shared/pill.h"
+
+#include <QCoreApplication>
+
+namespace gordian::ui {
+
+struct EvidenceExcerpt {
+    QString component;
+    QString place;
+    QString meaning;
+    QStringList lines;
+    SourceRef source;
+    bool isAtFault = false; ///< from the component that has the cause
+    friend bool operator==(const EvidenceExcerpt &, const EvidenceExcerpt &) = default;
+};
+
+class Verdict {
+    Q_DECLARE_TR_FUNCTIONS(Verdict)
+
+public:
+    static Verdict of(const DiagnosisContext &context);
+    /// Beside pasted text, which shows the evidence, the chain and the next command separately.
+    static Verdict ofText(const DiagnosisContext &context);
+
+    PillTone tone = PillTone::Neutral;
+    QString label;
+    QString icon;
+    bool isConfirmed = false;
+    QString scope;
+    QString caveat;
+    QString headline;
+    QString impact;
+    QVector<EvidenceExcerpt> evidence;
+    bool isMismatch = false; ///< the two excerpts are different values of the same setting
+    QVector<ChainStep> chain;
+    QVector<DetailRow> otherCauses;
+    QString advice;
+    SuggestedCommand command;
+    int ruledOut = 0;
+    DetailLink why;
+    QString actionText; ///< of the primary button; empty: none
+    DetailLink action;
+    friend bool operator==(const Verdict &, const Verdict &) = default;
+
+private:
+    void setStatus(const Narrative &narrative);
+    void setCause(const DiagnosisContext &context);
+    void setAction(const DiagnosisContext &context);
+};
+
+} // namespace gordian::ui
