@@ -31,18 +31,6 @@ void readTraits(const Cursor &at, Component &made, PackLintInfo &notes)
 
 } // namespace
 
-void PackLoader::readDependency(const Cursor &at, Component &component)
-{
-    if (!at.object({"component", "otherNodes", "why"})) {
-        return;
-    }
-    Need need;
-    need.component = this->component(at, "component");
-    need.otherNodes = at.flag("otherNodes", false);
-    need.why = sentence(at, "why", Presence::Required, {});
-    component.needs.append(need);
-}
-
 void PackLoader::readCard(const Cursor &at, CardRule &card)
 {
     if (!at.object({"icon", "lane", "row", "nameFact", "versionFacts", "status"})) {
@@ -91,7 +79,10 @@ void PackLoader::readComponent(const Cursor &at)
         }
     }
     for (const Cursor &need : at.items("needs")) {
-        readDependency(need, made);
+        if (need.object({"component", "otherNodes", "why"})) {
+            made.needs.append({component(need, "component"), need.flag("otherNodes", false),
+                               sentence(need, "why", Presence::Required, {})});
+        }
     }
     made.presentIf = expression(at, "presentIf");
     made.startedFact =

@@ -310,18 +310,6 @@ void PackLoader::readSignature(const Cursor &at)
     m_knowledge.m_signatures.append(made);
 }
 
-void PackLoader::readOutcomes(const Cursor &at, Check &check)
-{
-    for (const Cursor &item : at.items("outcomes")) {
-        item.require("if");
-        const ExpressionPtr condition = expression(item, "if");
-        check.outcomes.append(readOutcome(item, condition));
-    }
-    if (at.has("otherwise")) {
-        check.otherwise = readOutcome(at.child("otherwise"), nullptr);
-    }
-}
-
 /// {"health": "failed", "says": TEXT}, or in short {"failed": TEXT}.
 Outcome PackLoader::readOutcome(const Cursor &at, const ExpressionPtr &condition)
 {
@@ -361,7 +349,14 @@ void PackLoader::readCheck(const Cursor &at)
         at.child("outcomes").error(QStringLiteral("needs at least one outcome"));
     }
     at.require("otherwise");
-    readOutcomes(at, made);
+    for (const Cursor &item : at.items("outcomes")) {
+        item.require("if");
+        const ExpressionPtr condition = expression(item, "if");
+        made.outcomes.append(readOutcome(item, condition));
+    }
+    if (at.has("otherwise")) {
+        made.otherwise = readOutcome(at.child("otherwise"), nullptr);
+    }
     m_knowledge.m_checks.append(made);
 }
 

@@ -85,13 +85,11 @@ private:
     QString pattern(const Cursor &at, const char *key, Presence presence = Presence::Optional) const;
     QStringList paths(const Cursor &at, const char *key) const;
     void readComponent(const Cursor &at);
-    void readDependency(const Cursor &at, Component &component);
     void readCard(const Cursor &at, CardRule &card);
     void readProbe(const Cursor &at);
     void readFact(const Cursor &at);
     void readSignature(const Cursor &at);
     void readCheck(const Cursor &at);
-    void readOutcomes(const Cursor &at, Check &check);
     Outcome readOutcome(const Cursor &at, const ExpressionPtr &condition);
     void readCause(const Cursor &at);
     void readCauseTexts(const Cursor &at, CauseRule &cause);
