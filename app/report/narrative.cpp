@@ -3,6 +3,7 @@
 #include "report/narrative.h"
 
 #include "core/overallhealth.h"
+#include "report/componentstate.h"
 #include "report/headline.h"
 #include "report/selectedevidence.h"
 
@@ -223,9 +224,10 @@ void Narrator::addHealthySummary()
         inspected << (artifact.answered() ? artifact.node : QString());
     }
     QSet<QString> doubtful;
-    for (const GraphVertex &vertex : diagnosis().vertices) {
-        if (vertex.health != Health::Healthy && (vertex.node.isEmpty() || inspected.contains(vertex.node))) {
-            doubtful << vertex.component;
+    for (const ComponentCard &card : componentCards(
+             isPartial() ? withConfirmedCausesOnly(diagnosis()) : diagnosis(), m_words.phrases())) {
+        if (card.state != ComponentState::Healthy && (card.node.isEmpty() || inspected.contains(card.node))) {
+            doubtful << card.component;
         }
     }
     for (const HealthyCheck &healthyCheck : diagnosis().healthyChecks) {
