@@ -5,8 +5,11 @@
 
 #include "collect/collector.h"
 #include "demo/recording.h"
+#include "diagnose/diagnose.h"
 #include "integration/collect/shelltransport.h"
 #include "knowledge/packedknowledge.h"
+#include "pluginhost/pluginhost.h"
+#include "report/componentstate.h"
 
 #include <QSignalSpy>
 #include <QTest>
@@ -109,6 +112,32 @@ private slots:
         QFETCH(QByteArray, line);
         QVERIFY2(m_artifacts.value(probe).output.contains(line),
                  m_artifacts.value(probe).output.right(2000).constData());
+    }
+
+    void chainLeadsFromThePodNetworkToTheRuntime()
+    {
+        PluginHost plugins;
+        QVERIFY(plugins.load({}, {}).has_value());
+        Case collected;
+        collected.nodes = {m_record};
+        for (const Artifact &artifact : std::as_const(m_artifacts)) {
+            collected.put(artifact);
+        }
+        const Diagnosis diagnosis =
+            DiagnosisEngine(plugins.knowledge(), plugins.parsers()).diagnose(collected);
+        QStringList cards;
+        for (const ComponentCard &card : failurePathCards(diagnosis, Phrases(QStringLiteral("en")))) {
+            cards << QStringLiteral("%1 %2 %3 %4")
+                         .arg(card.step)
+                         .arg(card.name, card.version, card.status)
+                         .simplified();
+        }
+        QCOMPARE(cards,
+                 QStringList({QStringLiteral("5 containerd 1.7.24 Running · driver: cgroupfs"),
+                              QStringLiteral("4 Static pods Restarting"),
+                              QStringLiteral("3 etcd 3.5.24 CrashLoopBackOff · 6 restarts"),
+                              QStringLiteral("2 kube-apiserver 1.35.2 CrashLoopBackOff · 2 restarts"),
+                              QStringLiteral("1 Pod network (CNI) Not initialized")}));
     }
 
     void matchesRecordedNode()
