@@ -18,6 +18,7 @@ constexpr double kOffCenterFactor = 1.2;
 
 constexpr double kClearance = 2; // on each side of a segment
 constexpr double kTrackReach = 48;
+constexpr double kArrowheadRoom = 8;
 
 std::array<double, 3> sidePorts(const QRectF &box)
 {
@@ -127,8 +128,10 @@ EdgeRouter::Route EdgeRouter::exitTo(double channel, const QRectF &box, double t
 {
     Candidate best;
     for (const double x : topPorts(box)) {
-        consider({{x, channel < box.top() ? box.top() : box.bottom()}, {x, channel}},
-                 std::abs(x - towardX) / 8, best);
+        if (const double y = channel < box.top() ? box.top() : box.bottom();
+            std::abs(channel - y) >= kArrowheadRoom) {
+            consider({{x, y}, {x, channel}}, std::abs(x - towardX) / 8, best);
+        }
     }
     for (const double x : m_tracks) {
         for (const double y : sidePorts(box)) {

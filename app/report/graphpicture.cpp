@@ -18,6 +18,7 @@ constexpr double kGutterPadding = 20; // beside another lane
 constexpr double kLonePadding = 36; // a single column needs its own tracks
 constexpr double kCardWidth = 208;
 constexpr double kHostCardShare = 0.7;
+constexpr qsizetype kMaxHostNameLength = 14;
 constexpr double kChipHeight = 26;
 constexpr double kChipGap = 6;
 
@@ -94,6 +95,10 @@ public:
         QMap<std::pair<int, qsizetype>, GraphCard *> ordered;
         for (GraphCard &card : m_picture.cards) {
             card.size = sizeOfCard(card, density, !plan.content.path.isEmpty());
+            if (card.lane == 0
+                && (card.state <= ComponentState::Suspected || card.name.size() > kMaxHostNameLength)) {
+                m_hostShare = 1;
+            }
             // A second card of a component goes last, so that it does not move the others.
             const bool isRepeated =
                 &*std::ranges::find(m_picture.cards, card.component, &GraphCard::component) != &card;
@@ -129,7 +134,7 @@ public:
         double x = 0;
         for (const auto &[lane, cells] : m_cells.asKeyValueRange()) {
             const double width = std::floor((m_picture.body.width() - paddingWidth()) / shares()
-                                            * (lane == 0 ? kHostCardShare : 1));
+                                            * (lane == 0 ? m_hostShare : 1));
             const double left = lane == m_cells.firstKey() ? outer : kGutterPadding;
             const double right = lane == m_cells.lastKey() ? outer : kGutterPadding;
             for (const auto &[row, box] : cells.asKeyValueRange()) {
@@ -226,7 +231,7 @@ private:
         return std::accumulate(rows.cbegin(), rows.cend(), gap * double(rows.size() - 1));
     }
     double titleHeight() const { return m_isRegular ? 38 : 32; }
-    double shares() const { return double(m_cells.size()) - (m_cells.contains(0) ? 1 - kHostCardShare : 0); }
+    double shares() const { return double(m_cells.size()) - (m_cells.contains(0) ? 1 - m_hostShare : 0); }
     double paddingWidth() const
     {
         return m_cells.size() <= 1
@@ -297,6 +302,7 @@ private:
 
     GraphPicture m_picture;
     bool m_isRegular;
+    double m_hostShare = kHostCardShare; ///< the width of its cards, relative to the others
     double m_top; ///< of the lanes
     QMap<int, QMap<int, QRectF *>> m_cells; ///< by lane and row; they point into m_picture
     Rows m_rows;
