@@ -61,7 +61,8 @@ const DependencyMap &appDependencies()
 QSet<QString> screensOf(const QString &screen)
 {
     return screen == QLatin1String("shell")
-        ? moduleSet("shared connect progress findings graph evidence fixes report logs timeline")
+        ? moduleSet("shared connect progress findings graph evidence fixes report logs timeline overview")
+        : screen == QLatin1String("overview") ? moduleSet("shared graph")
         : screen == QLatin1String("logs")     ? moduleSet("shared evidence")
         : screen == QLatin1String("findings") ? moduleSet("shared graph evidence")
                                               : moduleSet("shared");

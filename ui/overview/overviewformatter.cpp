@@ -1,0 +1,311 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "overview/overviewformatter.h"
+
+#include "core/overallhealth.h"
+#include "overview/snapshot.h"
+
+#include <algorithm>
+
+namespace gordian::ui {
+
+namespace {
+
+using Style = TableSpan::Style;
+
+TableCell textCell(const QString &text, Style style = Style::Plain)
+{
+    return text.isEmpty() ? TableCell() : TableCell{TableSpan{text, style}};
+}
+
+TableCell meterCell(std::optional<double> share)
+{
+    return share ? TableCell{TableSpan{QStringLiteral("%1%").arg(*share * 100, 0, 'f', 0), Style::Meter,
+                                       Health::Healthy, *share}}
+                 : TableCell();
+}
+
+QString joinDetails(QStringList parts)
+{
+    parts.removeAll(QString());
+    return parts.join(QStringLiteral(" · "));
+}
+
+/// Removes the columns without any value, and marks the values that the others lack.
+TableContent withoutEmptyCells(TableContent table)
+{
+    for (qsizetype column = table.columns.size() - 1; column >= 0; --column) {
+        const auto isEmpty = [column](const TableRow &row) { return row.cells.at(column).isEmpty(); };
+        const bool isUnused = std::ranges::all_of(table.rows, isEmpty);
+        for (TableRow &row : table.rows) {
+            if (isUnused) {
+                row.cells.removeAt(column);
+            } else if (isEmpty(row)) {
+                row.cells[column] = textCell(QStringLiteral("—"), Style::Muted);
+            }
+        }
+        if (isUnused) {
+            table.columns.removeAt(column);
+        }
+    }
+    return table;
+}
+
+/// Empty unless all nodes have the same value.
+QString commonValue(const QVector<NodeOverview> &nodes, QString NodeOverview::*field)
+{
+    const QString first = nodes.value(0).*field;
+    return std::ranges::count(nodes, first, field) == nodes.size() ? first : QString();
+}
+
+} // namespace
+
+OverviewFormatter::OverviewFormatter(const ClusterOverview &overview, const Phrases &phrases)
+    : m_overview(overview),
+      m_phrases(phrases),
+      m_locale(phrases.language())
+{
+}
+
+TableSpan OverviewFormatter::status(const NodeOverview &node) const
+{
+    if (node.isReady == false) {
+        return {QStringLiteral("NotReady"), Style::Status, Health::Failed};
+    }
+    if (node.isUnreachable && !isFaulty(node.health)) {
+        return {tr("Unreachable"), Style::Status, Health::Unknown};
+    }
+    const bool isReady = node.isReady.has_value() && node.health == Health::Healthy;
+    const QString text = isReady ? QStringLiteral("Ready") : m_phrases.health(node.health);
+    return {text.left(1).toUpper() + text.mid(1), Style::Status, node.health};
+}
+
+QString OverviewFormatter::uptime(qint64 seconds)
+{
+    const qint64 hours = seconds / 3600;
+    return hours >= 48 ? tr("%1 d").arg(hours / 24)
+        : hours > 0    ? tr("%1 h").arg(hours)
+                       : tr("%1 min").arg(seconds / 60);
+}
+
+TableContent OverviewFormatter::nodes() const
+{
+    const QString version = commonValue(m_overview.nodes, &NodeOverview::version);
+    TableContent table;
+    table.title = tr("Nodes");
+    table.detail = joinDetails({commonValue(m_overview.nodes, &NodeOverview::os),
+                                commonValue(m_overview.nodes, &NodeOverview::runtime),
+                                version.isEmpty() ? version : QStringLiteral("Kubernetes %1").arg(version)});
+    table.placeholder = tr("No nodes have been checked.");
+    table.columns = {{tr("Name")},
+                     {tr("Status")},
+                     {tr("Role")},
+                     {tr("Address")},
+                     {tr("Version")},
+                     {tr("CPU load")},
+                     {tr("Memory")},
+                     {tr("Disk")},
+                     {tr("Pods"), Qt::AlignRight},
+                     {tr("Uptime"), Qt::AlignRight}};
+    for (const NodeOverview &node : m_overview.nodes) {
+        TableRow &row = table.rows.emplace_back();
+        row.node = node.id;
+        row.toolTip = joinDetails({node.name, node.address, node.os, node.runtime});
+        row.cells = {textCell(node.name, Style::Name),
+                     {status(node)},
+                     textCell(node.role == NodeRole::Unknown ? QString() : m_phrases.role(node.role)),
+                     textCell(node.address, Style::Code),
+                     textCell(version.isEmpty() ? node.version : QString()),
+                     meterCell(node.load),
+                     meterCell(node.memory),
+                     meterCell(node.disk),
+                     textCell(node.pods ? m_phrases.number(*node.pods) : QString()),
+                     textCell(node.uptimeSeconds ? uptime(*node.uptimeSeconds) : QString())};
+    }
+    const auto urgency = [](const TableRow &row) { return urgencyOf(row.cells.at(1).first().health); };
+    std::stable_sort(table.rows.begin(), table.rows.end(), [&](const TableRow &one, const TableRow &other) {
+        return urgency(one) > urgency(other);
+    });
+    return withoutEmptyCells(table);
+}
+
+TableCell OverviewFormatter::memberRole(MemberRole role)
+{
+    switch (role) {
+    case MemberRole::Leader:
+        return textCell(tr("Leader"), Style::Tag);
+    case MemberRole::Follower:
+        return textCell(tr("Follower"));
+    case MemberRole::Learner:
+        return textCell(tr("Learner"));
+    case MemberRole::Unknown:
+        break;
+    }
+    return textCell(tr("No data"), Style::Muted);
+}
+
+TableContent OverviewFormatter::datastore() const
+{
+    const DatastoreOverview &store = m_overview.datastore;
+    QStringList details;
+    if (store.toleratedFailures) {
+        details << (*store.toleratedFailures == 0
+                        ? tr("No redundancy")
+                        : tr("Tolerates %n failure(s)", nullptr, *store.toleratedFailures));
+    }
+    if (store.alarms) {
+        details << (store.alarms->isEmpty() ? tr("No alarms")
+                                            : tr("Alarms: %1").arg(store.alarms->join(u", ")));
+    }
+    TableContent table;
+    table.title = store.name.in(m_phrases.language());
+    table.detail = joinDetails(details);
+    table.placeholder = tr("No members were found on the checked nodes.");
+    table.columns = {{tr("Member")},
+                     {tr("Role")},
+                     {tr("Raft index"), Qt::AlignRight},
+                     {tr("DB size"), Qt::AlignRight},
+                     {QStringLiteral("fsync p99"), Qt::AlignRight}};
+    for (const DatastoreMember &member : store.members) {
+        const QString health = m_phrases.health(member.health);
+        TableRow &row = table.rows.emplace_back();
+        row.node = member.node;
+        row.component = store.component;
+        row.toolTip = joinDetails({member.name, health});
+        row.cells = {
+            {TableSpan{health, Style::Shape, member.health}, TableSpan{member.name, Style::Name}},
+            memberRole(member.role),
+            textCell(member.raftIndex ? m_phrases.number(*member.raftIndex) : QString()),
+            textCell(member.bytes ? m_phrases.bytes(*member.bytes) : QString()),
+            textCell(member.fsyncMs ? tr("≤ %1 ms").arg(m_locale.toString(*member.fsyncMs)) : QString())};
+    }
+    return withoutEmptyCells(table);
+}
+
+TableSpan OverviewFormatter::timeLeft(const CertificateExpiry &certificate)
+{
+    constexpr int kYear = 365;
+    const int days = int(certificate.daysLeft);
+    const QString text = days < 0 ? tr("Expired")
+        : days < 2 * kYear        ? tr("%n day(s)", nullptr, days)
+                                  : tr("%n year(s)", nullptr, days / kYear);
+    return {text, certificate.health == Health::Healthy ? Style::Name : Style::Status, certificate.health};
+}
+
+TableContent OverviewFormatter::certificates() const
+{
+    constexpr double kAxisDays = 400; // a new one-year certificate ends on the axis
+    const QDate start = m_overview.snapshot.time.date();
+    TableColumn expiry{tr("Expires")};
+    expiry.warningShare = kCertificateWarningDays / kAxisDays;
+    for (int i = 1; i <= 13; ++i) {
+        const QDate month = QDate(start.year(), start.month(), 1).addMonths(i);
+        expiry.axis.append({double(start.daysTo(month)) / kAxisDays,
+                            m_locale.standaloneMonthName(month.month(), QLocale::ShortFormat)});
+    }
+    const auto date = [this](const QDateTime &time) {
+        return m_locale.toString(time.date(), tr("MMM d, yyyy"));
+    };
+    TableContent table;
+    table.title = tr("Certificate expiry");
+    table.placeholder = tr("No certificates were read.");
+    table.columns = {{tr("Certificates")}, expiry, {tr("Time left"), Qt::AlignRight}};
+    for (const CertificateExpiry &certificate : m_overview.certificates) {
+        TableRow &row = table.rows.emplace_back();
+        row.source = certificate.source;
+        row.toolTip =
+            joinDetails({certificate.nodeName, certificate.name, m_phrases.timePoint(certificate.time)});
+        row.cells = {textCell(certificate.group.in(m_phrases.language())),
+                     {TableSpan{date(certificate.time), Style::Bar, certificate.health,
+                                double(certificate.daysLeft) / kAxisDays}},
+                     {timeLeft(certificate)}};
+    }
+    if (!table.rows.isEmpty()) {
+        table.detail = tr("Earliest on any checked node, as of %1 · The first %2 days are shaded")
+                           .arg(date(m_overview.snapshot.time))
+                           .arg(kCertificateWarningDays);
+    }
+    return table;
+}
+
+QString OverviewFormatter::nodeList(const QStringList &names)
+{
+    return names.size() <= 2 ? names.join(u", ") : tr("%n node(s)", nullptr, int(names.size()));
+}
+
+QString OverviewFormatter::settingValue(const QString &value)
+{
+    return value.isEmpty() ? tr("not set") : value;
+}
+
+TableRow OverviewFormatter::settingRow(const ComparedSetting &setting)
+{
+    constexpr qsizetype kShownValues = 3;
+    TableRow row;
+    row.heading = row.toolTip = setting.name;
+    TableCell &cell = row.cells.emplace_back();
+    for (qsizetype i = 0; i < setting.values.size(); ++i) {
+        const SettingValue &value = setting.values.at(i);
+        row.toolTip += QStringLiteral("\n%1: %2").arg(settingValue(value.value), value.nodes.join(u", "));
+        if (i >= kShownValues) {
+            continue;
+        }
+        if (i > 0) {
+            cell += textCell(QStringLiteral("·"), Style::Muted);
+        }
+        cell += textCell(nodeList(value.nodes), i == 0 ? Style::Muted : Style::Name);
+        cell += textCell(settingValue(value.value), i == 0 ? Style::Code : Style::Changed);
+        row.source = value.source.isNull() ? row.source : value.source;
+    }
+    if (setting.values.size() > kShownValues) {
+        cell += textCell(QStringLiteral("+%1").arg(setting.values.size() - kShownValues), Style::Muted);
+    }
+    return row;
+}
+
+TableContent OverviewFormatter::drift(bool withIdentical) const
+{
+    const auto &[different, identical] = m_overview.drift;
+    TableContent table;
+    table.title = tr("Drift");
+    table.detail = different.isEmpty() ? QString() : tr("%n difference(s)", nullptr, int(different.size()));
+    table.placeholder = identical.isEmpty() ? tr("Check at least two nodes to compare their settings.")
+                                            : tr("No differences between comparable nodes.");
+    table.columns = {TableColumn{table.title}};
+    const QVector<ComparedSetting> shown = withIdentical ? different + identical : different;
+    for (const ComparedSetting &setting : shown) {
+        table.rows.append(settingRow(setting));
+    }
+    return table;
+}
+
+TableContent OverviewFormatter::changes(const std::optional<ClusterSnapshot> &baseline) const
+{
+    TableContent table;
+    table.title = tr("Drift");
+    table.columns = {TableColumn{table.title}};
+    if (!baseline) {
+        table.placeholder =
+            tr("There is no earlier check. Save the cluster and check it again to see what changed.");
+        return table;
+    }
+    const QVector<SettingChange> found = changesBetween(*baseline, m_overview.snapshot);
+    table.detail = found.isEmpty() ? QString() : tr("%n change(s)", nullptr, int(found.size()));
+    table.placeholder = tr("No changes in the settings that both checks collected.");
+    for (const SettingChange &change : found) {
+        const QString before = settingValue(change.before);
+        const QString after = settingValue(change.after);
+        TableRow &row = table.rows.emplace_back();
+        row.heading = change.setting;
+        row.toolTip =
+            QStringLiteral("%1: %2 → %3\n%4").arg(change.setting, before, after, change.nodes.join(u", "));
+        row.cells = {textCell(nodeList(change.nodes), Style::Muted) + textCell(before, Style::Code)
+                     + textCell(QStringLiteral("→"), Style::Muted) + textCell(after, Style::Changed)};
+        const auto node = std::ranges::find(m_overview.nodes, change.nodes.first(), &NodeOverview::name);
+        row.node = node == m_overview.nodes.end() ? QString() : node->id;
+    }
+    return table;
+}
+
+} // namespace gordian::ui
