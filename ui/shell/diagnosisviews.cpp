@@ -5,6 +5,7 @@
 
 #include "findings/findingspage.h"
 #include "logs/logspage.h"
+#include "overview/overviewpage.h"
 #include "shared/emptystate.h"
 #include "shared/metrics.h"
 #include "shared/summary.h"
@@ -64,6 +65,8 @@ void DiagnosisViews::setView(Page view)
 QWidget *DiagnosisViews::currentView()
 {
     switch (m_view) {
+    case Page::Overview:
+        return overview();
     case Page::Timeline:
         return timeline();
     case Page::Logs:
@@ -71,6 +74,28 @@ QWidget *DiagnosisViews::currentView()
     default:
         return m_findings;
     }
+}
+
+void DiagnosisViews::setBaseline(const std::optional<ClusterSnapshot> &baseline)
+{
+    m_baseline = baseline;
+    if (m_overview) {
+        m_overview->setBaseline(baseline);
+    }
+}
+
+OverviewPage *DiagnosisViews::overview()
+{
+    if (!m_overview) {
+        m_overview = new OverviewPage(m_investigation, m_language, m_stack);
+        m_overview->setProperty("firstFocus", true);
+        m_overview->setBaseline(m_baseline);
+        connect(m_overview, &OverviewPage::componentRequested, this, &DiagnosisViews::showComponent);
+        connect(m_overview, &OverviewPage::evidenceRequested, this, &DiagnosisViews::showSource);
+        connect(m_overview, &OverviewPage::exportRequested, this,
+                [this] { emit pageRequested(Page::Report); });
+    }
+    return m_overview;
 }
 
 TimelinePage *DiagnosisViews::timeline()
@@ -98,7 +123,7 @@ LogsPage *DiagnosisViews::logs()
 bool DiagnosisViews::isSettled() const
 {
     const auto isDone = [](const auto *view) { return !view || view->isHidden() || view->isSettled(); };
-    return isDone(m_findings) && isDone(m_timeline) && isDone(m_logs);
+    return isDone(m_findings) && isDone(m_overview) && isDone(m_timeline) && isDone(m_logs);
 }
 
 void DiagnosisViews::showComponent(const QString &node, const QString &)

@@ -6,6 +6,7 @@
 // Creates the views on first use and connects them to each other. Owned by the main window; GUI thread; its
 // arguments outlive it.
 
+#include "core/clustersnapshot.h"
 #include "shell/page.h"
 
 #include <QWidget>
@@ -26,6 +27,7 @@ class EvidenceView;
 class FindingsPage;
 class Language;
 class LogsPage;
+class OverviewPage;
 class PageStack;
 class TimelinePage;
 
@@ -37,6 +39,8 @@ public:
 
     FindingsPage *findings() const { return m_findings; }
     void setView(Page view);
+    /// The earlier check that the overview compares with.
+    void setBaseline(const std::optional<ClusterSnapshot> &baseline);
     bool isSettled() const;
     /// An empty `component` shows the node.
     void showComponent(const QString &node, const QString &component);
@@ -55,6 +59,7 @@ protected:
 
 private:
     QWidget *currentView();
+    OverviewPage *overview();
     TimelinePage *timeline();
     LogsPage *logs();
     void refresh();
@@ -69,6 +74,8 @@ private:
     QPushButton *m_connect;
     QPushButton *m_demo;
     FindingsPage *m_findings;
+    std::optional<ClusterSnapshot> m_baseline;
+    OverviewPage *m_overview = nullptr;
     TimelinePage *m_timeline = nullptr;
     LogsPage *m_logs = nullptr;
 };

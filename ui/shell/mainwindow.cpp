@@ -475,6 +475,9 @@ void MainWindow::connectNodeLists()
     connect(m_findings, &FindingsPage::caseExtended, m_saver, &FileSaver::persistCase);
     connect(m_findings, &FindingsPage::diagnoseRequested, this, &MainWindow::collectAgain);
     connect(m_views, &DiagnosisViews::diagnosisRequested, this, &MainWindow::diagnoseNodes);
+    const auto updateBaseline = [this] { m_views->setBaseline(m_connect->cluster().baseline()); };
+    connect(&m_connect->cluster(), &ClusterTracker::changed, m_views, updateBaseline);
+    updateBaseline();
     connect(m_views, &DiagnosisViews::pageRequested, this, &MainWindow::goTo);
     connect(m_views, &DiagnosisViews::demoRequested, this, &MainWindow::demoRequested);
 }
