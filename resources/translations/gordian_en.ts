@@ -77,6 +77,51 @@
     </message>
 </context>
 <context>
+    <name>OverviewFormatter</name>
+    <message numerus="yes">
+        <source>Tolerates %n failure(s)</source>
+        <translation>
+            <numerusform>Tolerates %n failure</numerusform>
+            <numerusform>Tolerates %n failures</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n day(s)</source>
+        <translation>
+            <numerusform>%n day</numerusform>
+            <numerusform>%n days</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n year(s)</source>
+        <translation>
+            <numerusform>%n year</numerusform>
+            <numerusform>%n years</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s)</source>
+        <translation>
+            <numerusform>%n node</numerusform>
+            <numerusform>%n nodes</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n difference(s)</source>
+        <translation>
+            <numerusform>%n difference</numerusform>
+            <numerusform>%n differences</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n change(s)</source>
+        <translation>
+            <numerusform>%n change</numerusform>
+            <numerusform>%n changes</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>Verdict</name>
     <message numerus="yes">
         <source>1 of %n cause(s)</source>
@@ -368,6 +413,16 @@
         <translation>
             <numerusform>&amp;Connect to %n node and collect</numerusform>
             <numerusform>&amp;Connect to %n nodes and collect</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::OverviewPage</name>
+    <message numerus="yes">
+        <source>Show %n identical setting(s)</source>
+        <translation>
+            <numerusform>Show %n identical setting</numerusform>
+            <numerusform>Show %n identical settings</numerusform>
         </translation>
     </message>
 </context>

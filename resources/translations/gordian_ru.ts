@@ -697,6 +697,225 @@
     </message>
 </context>
 <context>
+    <name>OverviewFormatter</name>
+    <message>
+        <source>Unreachable</source>
+        <translation>Недоступен</translation>
+    </message>
+    <message>
+        <source>%1 d</source>
+        <translation>%1 д</translation>
+    </message>
+    <message>
+        <source>%1 h</source>
+        <translation>%1 ч</translation>
+    </message>
+    <message>
+        <source>%1 min</source>
+        <translation>%1 мин</translation>
+    </message>
+    <message>
+        <source>Nodes</source>
+        <translation>Узлы</translation>
+    </message>
+    <message>
+        <source>No nodes have been checked.</source>
+        <translation>Узлы ещё не проверялись.</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Имя</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Статус</translation>
+    </message>
+    <message>
+        <source>Role</source>
+        <translation>Роль</translation>
+    </message>
+    <message>
+        <source>Address</source>
+        <translation>Адрес</translation>
+    </message>
+    <message>
+        <source>Version</source>
+        <translation>Версия</translation>
+    </message>
+    <message>
+        <source>CPU load</source>
+        <translation>Нагрузка CPU</translation>
+    </message>
+    <message>
+        <source>Memory</source>
+        <translation>Память</translation>
+    </message>
+    <message>
+        <source>Disk</source>
+        <translation>Диск</translation>
+    </message>
+    <message>
+        <source>Pods</source>
+        <translation>Поды</translation>
+    </message>
+    <message>
+        <source>Uptime</source>
+        <translation>Аптайм</translation>
+    </message>
+    <message>
+        <source>Leader</source>
+        <translation>Лидер</translation>
+    </message>
+    <message>
+        <source>Follower</source>
+        <translation>Ведомый</translation>
+    </message>
+    <message>
+        <source>Learner</source>
+        <translation>Без голоса</translation>
+    </message>
+    <message>
+        <source>No data</source>
+        <translation>Нет данных</translation>
+    </message>
+    <message>
+        <source>No redundancy</source>
+        <translation>Без резервирования</translation>
+    </message>
+    <message numerus="yes">
+        <source>Tolerates %n failure(s)</source>
+        <translation>
+            <numerusform>Выдержит %n отказ</numerusform>
+            <numerusform>Выдержит %n отказа</numerusform>
+            <numerusform>Выдержит %n отказов</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No alarms</source>
+        <translation>Нет активных alarm</translation>
+    </message>
+    <message>
+        <source>Alarms: %1</source>
+        <translation>Активные alarm: %1</translation>
+    </message>
+    <message>
+        <source>No members were found on the checked nodes.</source>
+        <translation>На проверенных узлах участники не найдены.</translation>
+    </message>
+    <message>
+        <source>Member</source>
+        <translation>Участник</translation>
+    </message>
+    <message>
+        <source>Raft index</source>
+        <translation>Индекс Raft</translation>
+    </message>
+    <message>
+        <source>DB size</source>
+        <translation>Размер БД</translation>
+    </message>
+    <message>
+        <source>≤ %1 ms</source>
+        <translation>≤ %1 мс</translation>
+    </message>
+    <message>
+        <source>Expired</source>
+        <translation>Истёк</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n day(s)</source>
+        <translation>
+            <numerusform>%n день</numerusform>
+            <numerusform>%n дня</numerusform>
+            <numerusform>%n дней</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>%n year(s)</source>
+        <translation>
+            <numerusform>%n год</numerusform>
+            <numerusform>%n года</numerusform>
+            <numerusform>%n лет</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Expires</source>
+        <translation>Истекает</translation>
+    </message>
+    <message>
+        <source>MMM d, yyyy</source>
+        <translation>dd.MM.yyyy</translation>
+    </message>
+    <message>
+        <source>Certificate expiry</source>
+        <translation>Сроки сертификатов</translation>
+    </message>
+    <message>
+        <source>No certificates were read.</source>
+        <translation>Сертификаты не прочитаны.</translation>
+    </message>
+    <message>
+        <source>Certificates</source>
+        <translation>Сертификаты</translation>
+    </message>
+    <message>
+        <source>Time left</source>
+        <translation>Осталось</translation>
+    </message>
+    <message>
+        <source>Earliest on any checked node, as of %1 · The first %2 days are shaded</source>
+        <translation>Ближайшие по проверенным узлам на %1 · Выделены первые %2 дней</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n node(s)</source>
+        <translation>
+            <numerusform>%n узел</numerusform>
+            <numerusform>%n узла</numerusform>
+            <numerusform>%n узлов</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>not set</source>
+        <translation>не задано</translation>
+    </message>
+    <message>
+        <source>Drift</source>
+        <translation>Дрейф</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n difference(s)</source>
+        <translation>
+            <numerusform>%n отличие</numerusform>
+            <numerusform>%n отличия</numerusform>
+            <numerusform>%n отличий</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Check at least two nodes to compare their settings.</source>
+        <translation>Чтобы сравнить настройки, проверьте хотя бы два узла.</translation>
+    </message>
+    <message>
+        <source>No differences between comparable nodes.</source>
+        <translation>Между однотипными узлами отличий нет.</translation>
+    </message>
+    <message>
+        <source>There is no earlier check. Save the cluster and check it again to see what changed.</source>
+        <translation>Прошлой проверки нет. Сохраните кластер и проверьте его снова, чтобы увидеть изменения.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n change(s)</source>
+        <translation>
+            <numerusform>%n изменение</numerusform>
+            <numerusform>%n изменения</numerusform>
+            <numerusform>%n изменений</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>No changes in the settings that both checks collected.</source>
+        <translation>Настройки, собранные в обеих проверках, не изменились.</translation>
+    </message>
+</context>
+<context>
     <name>Verdict</name>
     <message>
         <source>Root cause</source>
@@ -3453,6 +3672,52 @@ file:    %5, line %6</source>
     <message>
         <source>A broken control plane or a healthy cluster</source>
         <translation>Сбой control plane или исправный кластер</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::OverviewHeader</name>
+    <message>
+        <source>Demo recording</source>
+        <translation>Демозапись</translation>
+    </message>
+    <message>
+        <source>Export report</source>
+        <translation>Экспорт отчёта</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::OverviewPage</name>
+    <message>
+        <source>Overview</source>
+        <translation>Обзор</translation>
+    </message>
+    <message>
+        <source>of the %1 database quota</source>
+        <translation>из квоты базы данных %1</translation>
+    </message>
+    <message>
+        <source>Between nodes</source>
+        <translation>По узлам</translation>
+    </message>
+    <message>
+        <source>Since last check</source>
+        <translation>С прошлой проверки</translation>
+    </message>
+    <message>
+        <source>Hide identical settings</source>
+        <translation>Скрыть одинаковые настройки</translation>
+    </message>
+    <message numerus="yes">
+        <source>Show %n identical setting(s)</source>
+        <translation>
+            <numerusform>Показать %n одинаковую настройку</numerusform>
+            <numerusform>Показать %n одинаковые настройки</numerusform>
+            <numerusform>Показать %n одинаковых настроек</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>Compared with %1</source>
+        <translation>В сравнении с %1</translation>
     </message>
 </context>
 <context>
