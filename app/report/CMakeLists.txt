@@ -27,5 +27,3 @@ target_link_libraries(gordian_report PRIVATE OpenSSL::Crypto)
 
 # Fixes and the postmortem.
 target_sources(gordian_report PRIVATE incident.cpp jsonfixrun.cpp postmortem.cpp)
-qt_add_resources(gordian_report report_logo PREFIX /report BASE ${CMAKE_SOURCE_DIR}/resources/icons
-                 FILES ${CMAKE_SOURCE_DIR}/resources/icons/gordian.svg)

@@ -77,7 +77,7 @@ Html banner(const ReportContext &context)
 {
     Html inner =
         Html::verbatim("span", {{"class", QStringLiteral("logo")}, {"aria-hidden", QStringLiteral("true")}},
-                       reportResource("gordian.svg"));
+                       reportResource("icons/gordian.svg"));
     inner << withClass("span", "brand", QStringLiteral("Gordian"))
           << withClass("span", "case-title", context.investigated().title)
           << element("time",
