@@ -207,7 +207,7 @@ QVector<Remark> CaseFormatter::remarks(const QVector<const Finding *> &findings)
     }
     QSet<QString> waiting; // as in the graph
     for (const GraphVertex &vertex : m_input.diagnosis.vertices) {
-        waiting << (vertex.health == Health::Blocked ? vertex.id : QString());
+        waiting << (vertex.health == Health::Blocked && !vertex.isDown ? vertex.id : QString());
     }
     QVector<Remark> made;
     for (const auto &group : std::as_const(groups)) {
