@@ -1445,6 +1445,10 @@
         <source>%1 healthy</source>
         <translation>исправно: %1</translation>
     </message>
+    <message>
+        <source>Within a day</source>
+        <translation>Меньше суток</translation>
+    </message>
 </context>
 <context>
     <name>gordian::ui::ClusterTable</name>
@@ -2982,10 +2986,6 @@ ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub
         <translation>Вход через SSH-агент, по ключу или паролю. Работает, даже если Kubernetes API недоступен. Ключи хостов проверяются всегда.</translation>
     </message>
     <message>
-        <source>Collect data (read-only)</source>
-        <translation>Сбор данных (только чтение)</translation>
-    </message>
-    <message>
         <source>One read-only script runs on each node, with a timeout on every command. Nothing is installed or written there. Keys and Secrets stay on the node.</source>
         <translation>На каждом узле один скрипт читает данные; у всех команд есть таймаут. Ничего не устанавливается и не записывается. Ключи и объекты Secret остаются на узле.</translation>
     </message>
@@ -3004,6 +3004,10 @@ ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub
     <message>
         <source>Preview every step of a fix first. Gordian changes a node only after you confirm, and can roll back.</source>
         <translation>Сначала вы видите все шаги исправления. Gordian изменяет узел только после подтверждения и может выполнить откат.</translation>
+    </message>
+    <message>
+        <source>Collect data</source>
+        <translation>Сбор данных</translation>
     </message>
 </context>
 <context>

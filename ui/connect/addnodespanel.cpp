@@ -181,9 +181,7 @@ void AddNodesPanel::pressEnter(Qt::KeyboardModifiers modifiers)
     if (modifiers.testFlag(Qt::ShiftModifier) || typed.endsWith(u'\\')) {
         m_text->insertPlainText(QStringLiteral("\n"));
     } else if (modifiers.testFlag(Qt::ControlModifier)) {
-        submit(Intent::Add);
-    } else if (typed.trimmed().isEmpty()) {
-        emit connectRequested();
+        submit(Intent::Extend);
     } else {
         submit(Intent::Connect);
     }
@@ -196,6 +194,10 @@ void AddNodesPanel::submit(Intent intent)
         return;
     }
     const TypedNodes typed = nodesFromTyped(m_text->toPlainText());
+    if (typed.nodes.isEmpty() && typed.refused.isEmpty() && m_hasNodes && intent == Intent::Connect) {
+        emit connectRequested();
+        return;
+    }
     if (typed.nodes.isEmpty()) {
         reportProblem(typed.refused.isEmpty()
                           ? tr("Enter a hostname or IP address, such as root@192.168.124.8.")
@@ -203,15 +205,12 @@ void AddNodesPanel::submit(Intent intent)
         m_text->setFocus();
         return;
     }
-    if (intent == Intent::Connect) {
-        emit aboutToConnect();
-    }
+    offer(NodeList{typed.nodes, {}}, intent);
     QStringList left;
     for (const TypedNodes::Refusal &refusal : typed.refused) {
         left << refusal.line;
     }
     m_text->setPlainText(left.join(u'\n'));
-    offer(NodeList{typed.nodes, {}});
     if (!left.isEmpty()) {
         reportProblem(tr("%n line(s) not added. %1", nullptr, int(left.size()))
                           .arg(m_language.phrases().error(typed.refused.first().why)));
@@ -247,7 +246,7 @@ void AddNodesPanel::previewInput()
     reportProblem({});
 }
 
-void AddNodesPanel::offer(const Result<NodeList> &found)
+void AddNodesPanel::offer(const Result<NodeList> &found, Intent intent)
 {
     if (!found) {
         reportProblem(m_language.phrases().error(found.error()));
@@ -262,7 +261,7 @@ void AddNodesPanel::offer(const Result<NodeList> &found)
     }
     reportProblem({});
     if (!list.nodes.isEmpty()) {
-        emit nodesEntered(list.nodes);
+        emit nodesEntered(list.nodes, intent);
         showConfigNotes();
     }
     printSkippedHosts(list.leftOut);

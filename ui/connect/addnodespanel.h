@@ -33,15 +33,20 @@ public:
     void setText(const QString &text);
     void focusText();
     void addInventory(const QString &path);
-    enum class Intent { Add, Connect };
+    /// Whether there is something to connect to while the field is empty.
+    void setHasNodes(bool hasNodes) { m_hasNodes = hasNodes; }
+    enum class Intent {
+        Add,
+        Connect,
+        Extend ///< add to the open case, even if it is a saved cluster
+    };
     /// Adds the hosts in the field; lines without a host stay there.
     void submit(Intent intent);
-    void offer(const gordian::Result<gordian::NodeList> &found);
+    void offer(const gordian::Result<gordian::NodeList> &found, Intent intent = Intent::Add);
     void printSkippedHosts(const QVector<gordian::SkippedHost> &all);
 
 signals:
-    void aboutToConnect(); ///< before nodesEntered(), if connectRequested() follows
-    void nodesEntered(const QVector<gordian::Node> &nodes);
+    void nodesEntered(const QVector<gordian::Node> &nodes, gordian::ui::AddNodesPanel::Intent intent);
     void connectRequested(); ///< Enter: to the new hosts and all pending ones
     void analysisRequested(const QString &text);
     void scriptRequested();
@@ -61,6 +66,7 @@ private:
     void applyOptions(QVector<Node> &nodes) const;
 
     Language &m_language;
+    bool m_hasNodes = false;
     QString m_shownNotes; ///< shown once
     HostField *m_field;
     QPlainTextEdit *m_text;

@@ -71,7 +71,7 @@ ClusterCell ClusterRows::certificate(const SavedCluster &cluster, const QDateTim
         return {tr("Expired"), detail, Health::Failed};
     }
     const int days = int(now.secsTo(known.certificateExpiry) / 3600 / 24);
-    return {tr("%n day(s)", nullptr, days), detail,
+    return {days == 0 ? tr("Within a day") : tr("%n day(s)", nullptr, days), detail,
             days < kWarningDays ? std::optional(Health::Degraded) : std::nullopt};
 }
 

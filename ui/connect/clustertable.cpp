@@ -30,7 +30,7 @@ public:
     {
         const DesignTokens colors = tokens();
         const QRect &bounds = option.rect;
-        if (m_table.hasFocus() && option.state.testFlag(QStyle::State_Selected)) {
+        if (m_table.hasFocus() && index.row() == m_table.currentRow()) {
             painter->fillRect(bounds, colors.accentTint);
             painter->fillRect(0, bounds.top(), 2, bounds.height(), colors.accent);
         }
@@ -70,7 +70,7 @@ private:
                   cell.detail.isEmpty() ? colors.secondaryText : colors.text);
         }
         for (const Health health : cell.nodes.mid(0, line.width() / kClusterIconSize)) {
-            paintHealth(painter, icon.adjusted(0, 1, -2, -1), health, {});
+            paintHealth(painter, icon.adjusted(0, 2, -3, -1), health, {});
             icon.translate(kClusterIconSize, 0);
         }
         line.translate(0, pitch);
@@ -89,8 +89,7 @@ ClusterTable::ClusterTable(QWidget *parent) : QTableWidget(0, ClusterRow::Column
     viewport()->setAutoFillBackground(false);
     setItemDelegate(new ClusterCellDelegate(*this));
     setShowGrid(false);
-    setSelectionBehavior(SelectRows);
-    setSelectionMode(SingleSelection);
+    setSelectionMode(NoSelection); // the current row is marked only while the table has focus
     setEditTriggers(NoEditTriggers);
     setTabKeyNavigation(false);
     setContextMenuPolicy(Qt::ActionsContextMenu);
@@ -98,13 +97,13 @@ ClusterTable::ClusterTable(QWidget *parent) : QTableWidget(0, ClusterRow::Column
     setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     verticalHeader()->hide();
     QHeaderView *header = horizontalHeader();
-    useFont(header, FontRole::Small);
-    header->setProperty("sunken", true);
+    header->setProperty("shaded", true);
     header->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     header->setHighlightSections(false);
     header->setSectionsClickable(false);
     header->setSectionResizeMode(QHeaderView::Fixed);
     header->setSectionResizeMode(ClusterRow::Status, QHeaderView::Stretch);
+    connect(this, &QTableWidget::currentCellChanged, viewport(), qOverload<>(&QWidget::update));
     connect(this, &QTableWidget::cellDoubleClicked, this, [this] { actions().constFirst()->trigger(); });
 }
 
@@ -190,9 +189,12 @@ void ClusterTable::fitToContents()
     const std::pair<int, int> widths[] = {
         {ClusterRow::Name, isCompact ? 9 : 8},  {ClusterRow::Version, 5},
         {ClusterRow::Nodes, isCompact ? 5 : 7}, {ClusterRow::Changes, isCompact ? 11 : 12},
-        {ClusterRow::Certificate, 8},           {ClusterRow::LastCheck, 7}};
+        {ClusterRow::Certificate, 8},           {ClusterRow::LastCheck, 6}};
     for (const auto &[column, lines] : widths) {
-        setColumnWidth(column, std::max(lines * line, horizontalHeader()->sectionSizeHint(column)));
+        if (QTableWidgetItem *title = horizontalHeaderItem(column)) {
+            setColumnWidth(column,
+                           std::max(lines * line, fontMetrics().horizontalAdvance(title->text()) + kSpaceLg));
+        }
     }
     setColumnHidden(ClusterRow::Version, isCompact);
     setColumnHidden(ClusterRow::LastCheck, isCompact);

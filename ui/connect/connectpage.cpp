@@ -23,6 +23,8 @@
 #include "shared/recent.h"
 #include "shared/summary.h"
 
+#include "demo/demonode.h"
+#include "demo/healthydemo.h"
 #include "guard/secretfilter.h"
 #include "inventory/sshcommand.h"
 #include "session/clusterchecker.h"
@@ -58,7 +60,8 @@ protected:
         painter.setBrush(colors.sunken);
         painter.drawRoundedRect(rect().adjusted(0, 0, 0, kSpaceLg), 9, 9);
         painter.fillRect(0, height() - 1, width(), 1, colors.divider);
-        m_logo.paint(&painter, {layout()->contentsRect().topLeft(), QSize(kHomeLogoSize, kHomeLogoSize)});
+        m_logo.paint(&painter,
+                     {layout()->itemAt(0)->geometry().topLeft(), QSize(kHomeLogoSize, kHomeLogoSize)});
     }
 
 private:
@@ -156,6 +159,7 @@ void ConnectPage::resizeEvent(QResizeEvent *event)
     const int padding = window()->width() < kCompactWidth ? kSpaceLg : 2 * kSpaceLg;
     m_centered.first()->setContentsMargins(side, padding, side, padding);
     m_centered.last()->setContentsMargins(side, kSpaceLg, side, kSpaceLg);
+    m_scroll->widget()->update(); // the logo moves with the margins
 }
 
 void ConnectPage::changeEvent(QEvent *event)
@@ -195,12 +199,6 @@ void ConnectPage::connectClusters()
     connect(m_clusters, &ClustersPanel::problemFound, this, &ConnectPage::problemFound);
     connect(m_tracker, &ClusterTracker::failed, this,
             [this](const Error &error) { emit problemFound(m_language.phrases().error(error)); });
-    // An unrelated host must not end up in the history of the saved cluster that is open.
-    connect(m_add, &AddNodesPanel::aboutToConnect, this, [this] {
-        if (!m_tracker->name().isEmpty()) {
-            replaceCase({});
-        }
-    });
 }
 
 void ConnectPage::saveCluster()
@@ -229,12 +227,21 @@ void ConnectPage::connectPanels()
     connect(m_add, &AddNodesPanel::analysisRequested, this, &ConnectPage::textPasted);
     connect(m_add, &AddNodesPanel::connectRequested, this, &ConnectPage::connectNow);
     connect(m_add, &AddNodesPanel::noticePosted, this, &ConnectPage::noticePosted);
-    connect(m_add, &AddNodesPanel::nodesEntered, this, [this](const QVector<Node> &nodes) {
-        reveal(m_nodes);
-        if (m_investigation.addNodes(nodes).isEmpty()) {
-            emit noticePosted(tr("These nodes are already added."));
-        }
-    });
+    connect(m_add, &AddNodesPanel::nodesEntered, this,
+            [this](const QVector<Node> &nodes, AddNodesPanel::Intent intent) {
+                // An unrelated host must not end up in a demo, or in the history of the saved cluster that is
+                // open.
+                const Case &open = m_investigation.currentCase();
+                const bool isClosedSet = !m_tracker->name().isEmpty() || isHealthyDemo(open)
+                    || std::ranges::any_of(open.nodes, isDemo, &NodeRecord::node);
+                if (isClosedSet && intent != AddNodesPanel::Intent::Extend && !replaceCase({})) {
+                    return;
+                }
+                reveal(m_nodes);
+                if (m_investigation.addNodes(nodes).isEmpty()) {
+                    emit noticePosted(tr("These nodes are already added."));
+                }
+            });
     connect(m_other, &OtherSourcesPanel::openRequested, this, &ConnectPage::openRequested);
     connect(m_add, &AddNodesPanel::scriptRequested, this, &ConnectPage::scriptRequested);
     connect(m_recent, &RecentPanel::fileChosen, this, &ConnectPage::openFileRequested);
@@ -314,6 +321,7 @@ void ConnectPage::refresh()
     m_nodes->refresh();
     const bool hasNodes = !m_investigation.currentCase().nodes.isEmpty();
     m_nodes->setVisible(hasNodes);
+    m_add->setHasNodes(!m_nodes->waitingNodes().isEmpty());
     m_howItWorks->setVisible(!hasNodes && m_clusters->isEmpty());
 }
 

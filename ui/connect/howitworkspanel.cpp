@@ -64,7 +64,7 @@ void HowItWorksPanel::retranslate()
     m_headings.at(0)->setText(tr("Connect over SSH"));
     m_bodies.at(0)->setText(tr("Uses your SSH agent, keys or password. Works when the Kubernetes API is "
                                "down. Host keys are always verified."));
-    m_headings.at(1)->setText(tr("Collect data (read-only)"));
+    m_headings.at(1)->setText(tr("Collect data"));
     m_bodies.at(1)->setText(tr("One read-only script runs on each node, with a timeout on every command. "
                                "Nothing is installed or written there. Keys and Secrets stay on the node."));
     m_headings.at(2)->setText(tr("Identify the root cause"));

@@ -49,7 +49,8 @@ QLineEdit:focus, QPlainTextEdit:focus, QTextEdit:focus, QTextBrowser:focus, QAbs
 }
 QLineEdit:focus { padding: 5px 7px; }
 QPlainTextEdit[frameless="true"], QPlainTextEdit[frameless="true"]:focus { border: none; padding: 0; }
-QHeaderView[sunken="true"]::section { background: @sunken; padding: 8px 0 8px 9px; }
+QHeaderView[shaded="true"] { background: @sunken; border-top-left-radius: 7px; border-top-right-radius: 7px; }
+QHeaderView[shaded="true"]::section { background: transparent; padding: 8px 0 8px 12px; }
 QLineEdit:disabled { color: @disabled; background: transparent; }
 QTextEdit[plain="true"] { background: transparent; border: 1px solid transparent; border-radius: 4px; padding: 0; }
 QTextEdit[plain="true"]:focus { border: 1px solid @focus; padding: 0; }

@@ -5,8 +5,10 @@
 
 #include "connect/clustertable.h"
 #include "connect/connectpage.h"
+#include "overview/snapshot.h"
 #include "session/clustertracker.h"
 #include "shared/pill.h"
+#include "shared/recent.h"
 #include "ui/shell/machines.h"
 #include "ui/shell/uiharness.h"
 
@@ -90,7 +92,7 @@ void TestHome::pressInTable(Qt::Key key, Qt::KeyboardModifiers modifiers) const
 void TestHome::enterName(const QString &name) const
 {
     auto *edit = m_harness->find<QLineEdit>("clusterNameField");
-    QVERIFY(edit);
+    QVERIFY(edit && QTest::qWaitForWindowActive(edit->window()));
     edit->setText(name);
     QTest::keyClick(edit, Qt::Key_Return);
 }
@@ -146,6 +148,19 @@ void TestHome::demoCardOffersTheHealthyCluster()
     QTest::keyClick(menu, Qt::Key_Return);
     SOON(window().page() == Page::Overview && m_harness->investigation->currentCase().nodes.size() > 1);
     QVERIFY(!m_harness->find<QAction>("saveClusterAction")->isEnabled());
+    QVERIFY(Recent::files().isEmpty());
+
+    const Investigation &demo = *m_harness->investigation;
+    const ClusterCheck check =
+        clusterCheckOf({demo.currentCase(), demo.diagnosis(), demo.knowledge()},
+                       snapshotOf(demo.currentCase(), demo.diagnosis(), demo.knowledge()), {});
+    QCOMPARE(check.health, Health::Healthy);
+
+    // A real host replaces the demo, and Connect needs no text once it is listed.
+    window().addLines(QStringLiteral("lab@127.0.0.1:2"));
+    QCOMPARE(demo.currentCase().nodes.size(), 1);
+    click("connectButton");
+    QVERIFY(demo.isCollecting());
 }
 
 void TestHome::savedClusterRecordsEveryDiagnosis()
@@ -242,6 +257,7 @@ void TestHome::renamesAndRemovesByKeyboard()
     enterName(QStringLiteral("staging"));
     QCOMPARE(cell(0, ClusterRow::Name), QStringLiteral("staging"));
     pressInTable(Qt::Key_Delete);
+    QVERIFY(QTest::qWaitForWindowActive(m_harness->find<QDialog>("clusterDialog")));
     QTest::keyClick(m_harness->find<QDialog>("clusterDialog")->focusWidget(), Qt::Key_Return);
     QCOMPARE(table()->rowCount(), 1);
     pressInTable(Qt::Key_Delete);
