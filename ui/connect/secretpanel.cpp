@@ -125,9 +125,7 @@ void SecretPanel::showPrompt(const SecretRequest &request)
         field->setEchoMode(request.prompts.at(prompt).echo ? QLineEdit::Normal : QLineEdit::Password);
         field->setInputMethodHints(Qt::ImhSensitiveData | Qt::ImhNoPredictiveText | Qt::ImhNoAutoUppercase);
         auto *label = new TextLabel(FontRole::Body, this);
-        label->setText(promptLabel(request, prompt));
         label->setBuddy(field);
-        field->setAccessibleName(m_title->text() + QStringLiteral(": ") + label->text());
         connect(field, &QLineEdit::returnPressed, this, &SecretPanel::answer);
         m_form->addRow(label, field);
         field->show(); // at once: a page change in the same event moves the focus off a hidden field
@@ -196,6 +194,11 @@ void SecretPanel::retranslate()
     if (const SecretRequest *request = m_investigation.questions().secrets.front();
         request && request->number == m_shown) {
         m_title->setText(heading(*request));
+        for (int prompt = 0; prompt < m_fields.size(); ++prompt) {
+            const QString text = promptLabel(*request, prompt);
+            static_cast<QLabel *>(m_form->labelForField(m_fields.at(prompt)))->setText(text);
+            m_fields.at(prompt)->setAccessibleName(m_title->text() + QStringLiteral(": ") + text);
+        }
     }
 }
 
