@@ -53,7 +53,7 @@ void paintProgress(QPainter *painter, const QRect &line, const QModelIndex &inde
     painter->setPen(Qt::NoPen);
     painter->setBrush(hairline(palette));
     painter->drawRoundedRect(line, 1.5, 1.5);
-    painter->setBrush(palette.color(QPalette::Highlight));
+    painter->setBrush(tokens().accent);
     painter->drawRoundedRect(QRect(line.topLeft(), QSize(int(line.width() * share), line.height())), 1.5,
                              1.5);
 }
@@ -67,7 +67,7 @@ NodeDelegate::NodeDelegate(Density density, QObject *parent) : QStyledItemDelega
 void NodeDelegate::paintBackground(QPainter *painter, const QStyleOptionViewItem &option) const
 {
     const QRect box = option.rect.adjusted(2, 1, -2, -1);
-    const QColor accent = option.palette.color(QPalette::Highlight);
+    const QColor accent = tokens().accent;
     if (option.state.testFlag(QStyle::State_Selected)) {
         painter->setPen(Qt::NoPen);
         painter->setBrush(
