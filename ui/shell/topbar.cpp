@@ -96,9 +96,8 @@ TopBar::TopBar(const WindowActions &actions, QWidget *parent)
 void TopBar::setState(const FrameState &state)
 {
     m_product->setVisible(state.name.isEmpty());
-    for (QWidget *part : QWidgetList{m_clusters, m_slash, m_cluster}) {
-        part->setVisible(!state.name.isEmpty());
-    }
+    m_cluster->setVisible(!state.name.isEmpty());
+    updateBreadcrumb();
     m_clusters->setTitle(tr("Clusters"));
     m_cluster->setTitle(state.name, state.detail);
     m_cluster->setHealth(state.health);
@@ -119,6 +118,18 @@ void TopBar::setPage(Page page)
     for (size_t step = 0; step < m_steps.size(); ++step) {
         m_steps.at(step)->setChecked(Page(step) == stepOf(page));
     }
+}
+
+void TopBar::updateBreadcrumb()
+{
+    for (QWidget *part : QWidgetList{m_clusters, m_slash}) {
+        part->setVisible(!m_cluster->isHidden() && width() >= kCompactWidth);
+    }
+}
+
+void TopBar::resizeEvent(QResizeEvent *)
+{
+    updateBreadcrumb();
 }
 
 void TopBar::setRailWidth(int width)

@@ -25,9 +25,12 @@ public:
     const QWidget &clusterButton() const { return *m_cluster; }
 
 protected:
+    void resizeEvent(QResizeEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
 
 private:
+    void updateBreadcrumb();
+
     QWidget *m_logo; ///< reserves the space
     TextLabel *m_product;
     FrameButton *m_clusters;
