@@ -10,6 +10,8 @@
 #include "shared/recent.h"
 #include "shell/pastedline.h"
 
+#include "demo/healthydemo.h"
+
 #include <QFileInfo>
 #include <QMimeData>
 #include <QMimeDatabase>
@@ -130,7 +132,7 @@ void FileOpener::onFilesOpened(const OpenedFiles &found, const QStringList &path
     }
     if (found.opened) {
         m_investigation.resume(*found.opened, found.isContinuing ? found.path : QString());
-        if (!found.path.isEmpty()) {
+        if (!found.path.isEmpty() && found.path != healthyDemoCase()) {
             Recent::addFile(found.path);
         }
     }
