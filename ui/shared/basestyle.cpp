@@ -63,7 +63,7 @@ void paintBox(QPainter &painter, const QStyleOptionComboBox &box)
     const QColor button = palette.color(QPalette::Button);
     const QColor ground = under ? mix(button, palette.color(QPalette::WindowText), 0.07) : button;
     const QColor rim = focused ? readable(palette.color(QPalette::Highlight), palette, kShapeContrast)
-        : enabled              ? borderColor(palette)
+        : enabled              ? tokens(palette).stroke
                                : hairline(palette);
     painter.save();
     painter.setRenderHint(QPainter::Antialiasing);
@@ -82,7 +82,7 @@ void paintCheck(QPainter &painter, const QStyleOption &option)
     const bool focused = enabled && (option.state & QStyle::State_HasFocus);
     const QColor accent = readable(palette.color(QPalette::Highlight), palette, kShapeContrast);
     const QColor rim = focused || (checked && enabled) ? accent
-        : enabled                                      ? borderColor(palette)
+        : enabled                                      ? tokens(palette).stroke
                                                        : hairline(palette);
     const qreal side = std::min(option.rect.width(), option.rect.height()) - 1;
     QRectF box(0, 0, side, side);
