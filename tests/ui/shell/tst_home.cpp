@@ -86,13 +86,14 @@ void TestHome::pressInTable(Qt::Key key, Qt::KeyboardModifiers modifiers) const
     window().activateWindow();
     QVERIFY(QTest::qWaitForWindowActive(&window()));
     table()->setFocus();
+    QTRY_VERIFY(table()->hasFocus());
     QTest::keyClick(table(), key, modifiers);
 }
 
 void TestHome::enterName(const QString &name) const
 {
     auto *edit = m_harness->find<QLineEdit>("clusterNameField");
-    QVERIFY(edit && QTest::qWaitForWindowActive(edit->window()));
+    QTRY_VERIFY(edit && edit->hasFocus());
     edit->setText(name);
     QTest::keyClick(edit, Qt::Key_Return);
 }
@@ -257,7 +258,7 @@ void TestHome::renamesAndRemovesByKeyboard()
     enterName(QStringLiteral("staging"));
     QCOMPARE(cell(0, ClusterRow::Name), QStringLiteral("staging"));
     pressInTable(Qt::Key_Delete);
-    QVERIFY(QTest::qWaitForWindowActive(m_harness->find<QDialog>("clusterDialog")));
+    QTRY_VERIFY(m_harness->find<QDialog>("clusterDialog")->isAncestorOf(QApplication::focusWidget()));
     QTest::keyClick(m_harness->find<QDialog>("clusterDialog")->focusWidget(), Qt::Key_Return);
     QCOMPARE(table()->rowCount(), 1);
     pressInTable(Qt::Key_Delete);
