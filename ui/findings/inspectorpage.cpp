@@ -169,7 +169,7 @@ void InspectorPage::describeComponent(const DiagnosisContext &context, const Com
         ? dotSeparated({state, card.status})
         : card.status;
     const GraphVertex &vertex = *findVertex(context.diagnosis, card.id);
-    history = RunHistory::of(context.diagnosis.timeline, vertex);
+    history = RunHistory::of(context.diagnosis, vertex);
     logs = DetailLink::to(endOfLog(context.content, card.node, card.component));
     addUnreachable(context);
     QVector<ReportedCause> causes = context.narrative.causes + context.narrative.otherIssues;

@@ -3,6 +3,7 @@
 
 #include "findings/restartbar.h"
 
+#include "core/utc.h"
 #include "shared/colors.h"
 #include "shared/theme.h"
 
@@ -10,38 +11,32 @@
 
 namespace gordian::ui {
 
-RunHistory RunHistory::of(const QVector<TimelineEvent> &timeline, const GraphVertex &vertex)
+RunHistory RunHistory::of(const Diagnosis &diagnosis, const GraphVertex &vertex)
 {
     RunHistory history;
-    QHash<std::pair<QString, int>, qsizetype> started;
-    for (const TimelineEvent &event : timeline) {
-        if (event.node != vertex.node) {
+    for (const TimelineLane &lane : timelineLanes(diagnosis)) {
+        if (lane.node != vertex.node || lane.component != vertex.component) {
             continue;
         }
-        const bool isStart = event.kind == TimelineKind::Started || event.kind == TimelineKind::Restarted;
-        const bool isExit = event.kind == TimelineKind::Stopped || event.kind == TimelineKind::Killed;
-        if (event.kind == TimelineKind::Collected) {
-            history.to = event.time;
-        }
-        if (event.component != vertex.component || !(isStart || isExit)) {
-            continue;
-        }
-        history.from = history.from.isValid() ? history.from : event.time;
-        history.to = event.time;
-        const std::pair run(event.subject, event.attempt);
-        if (isStart) {
-            started.insert(run, history.runs.size());
-            history.runs.append({event.time, event.time});
-        } else {
-            history.exits << event.time;
-            if (started.contains(run)) {
-                history.runs[started.take(run)].second = event.time;
+        history.runs = lane.runs;
+        for (const int index : lane.events) {
+            if (const TimelineEvent &event = diagnosis.timeline.at(index);
+                timelineSymbol(event.kind) == TimelineSymbol::Exit) {
+                history.exits << event.time.toMSecsSinceEpoch();
             }
         }
     }
-    if (!vertex.isDown && vertex.health != Health::Unknown
-        && std::ranges::count(started, history.runs.size() - 1) > 0) {
-        history.runs.last().second = history.to;
+    if (history.exits.isEmpty()) {
+        return history;
+    }
+    history.axis = {history.exits.first(), history.exits.last() + 1};
+    for (const TimelineRun &run : std::as_const(history.runs)) {
+        history.axis = {std::min(history.axis.from, run.from), std::max(history.axis.to, run.to)};
+    }
+    for (const TimelineEvent &event : diagnosis.timeline) {
+        if (event.kind == TimelineKind::Collected && event.node == vertex.node) {
+            history.axis.to = std::max(history.axis.to, event.time.toMSecsSinceEpoch());
+        }
     }
     return history;
 }
@@ -58,26 +53,27 @@ void RestartBar::setHistory(const RunHistory &history)
 void RestartBar::paintEvent(QPaintEvent *)
 {
     const DesignTokens colors = tokens();
-    const qint64 span = std::max<qint64>(1, m_history.from.msecsTo(m_history.to));
-    const auto xOf = [&](const QDateTime &time) {
-        return int((width() - 2) * m_history.from.msecsTo(time) / span);
-    };
+    const TimeAxis &axis = m_history.axis;
+    const auto xOf = [&](qint64 time) { return int((width() - 2) * axis.position(time)); };
     QPainter painter(this);
     painter.fillRect(0, 0, width(), 12, colors.fill);
-    for (const auto &[start, end] : std::as_const(m_history.runs)) {
-        painter.fillRect(xOf(start), 3, std::max(2, xOf(end) - xOf(start)), 6, colors.stroke);
+    for (const auto &[start, end, symbol] : std::as_const(m_history.runs)) {
+        painter.fillRect(xOf(start), 3, std::max(2, xOf(end) - xOf(start)), 6, symbolColor(symbol, colors));
     }
-    for (const QDateTime &time : std::as_const(m_history.exits)) {
+    for (const qint64 time : std::as_const(m_history.exits)) {
         painter.fillRect(xOf(time), 0, 2, 12, colors.red);
     }
-    QFont small = fontFor(FontRole::Label);
-    small.setWeight(QFont::Normal);
-    painter.setFont(small);
+    QFont caption = fontFor(FontRole::Label);
+    caption.setWeight(QFont::Normal);
+    painter.setFont(caption);
     painter.setPen(colors.mutedText);
-    const QString format = span < 24 * 3600 * 1000 ? QStringLiteral("HH:mm") : QStringLiteral("MM-dd");
-    painter.drawText(rect(), Qt::AlignBottom | Qt::AlignLeft, m_history.from.toLocalTime().toString(format));
+    const QString format =
+        axis.to - axis.from < 24 * 3600 * 1000 ? QStringLiteral("HH:mm") : QStringLiteral("MM-dd");
+    painter.drawText(rect(), Qt::AlignBottom | Qt::AlignLeft,
+                     QDateTime::fromMSecsSinceEpoch(axis.from, kUtc).toString(format));
     painter.drawText(rect(), Qt::AlignBottom | Qt::AlignHCenter, tr("Bar: running · tick: exit"));
-    painter.drawText(rect(), Qt::AlignBottom | Qt::AlignRight, m_history.to.toLocalTime().toString(format));
+    painter.drawText(rect(), Qt::AlignBottom | Qt::AlignRight,
+                     QDateTime::fromMSecsSinceEpoch(axis.to, kUtc).toString(format) + QStringLiteral(" UTC"));
 }
 
 } // namespace gordian::ui

@@ -4,20 +4,19 @@
 
 // The runs and exits of one component over time. Owned by the inspector; GUI thread.
 
-#include "core/diagnosis.h"
+#include "report/timelinepicture.h"
 
 #include <QWidget>
 
 namespace gordian::ui {
 
-/// A plain value. A run whose end is unknown has no length.
+/// A component's lane of the timeline. A plain value.
 struct RunHistory {
-    QDateTime from;
-    QDateTime to;
-    QVector<std::pair<QDateTime, QDateTime>> runs;
-    QVector<QDateTime> exits;
+    TimeAxis axis;
+    QVector<TimelineRun> runs;
+    QVector<qint64> exits;
 
-    static RunHistory of(const QVector<TimelineEvent> &timeline, const GraphVertex &vertex);
+    static RunHistory of(const Diagnosis &diagnosis, const GraphVertex &vertex);
 };
 
 class RestartBar : public QWidget {

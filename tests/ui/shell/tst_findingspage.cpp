@@ -85,6 +85,7 @@ private slots:
     {
         m_harness->find<FindingsPage>("findingsPage")->showComponent(node(), QStringLiteral("apiserver"));
         screenshot("component");
+        QVERIFY(view().inspector()->findChild<RestartBar *>()->isVisible());
         VERIFY_SHOWS(view().inspector(), "Logs\nTerminal\nRestart…");
         QVERIFY(clickRow(&view(), "inspectorLogs"));
         QCOMPARE(view().evidence()->request().artifact.probe, QStringLiteral("apiserver.log"));
