@@ -90,7 +90,8 @@ void ElidedLabel::setText(const QString &text)
 
 QSize ElidedLabel::sizeHint() const
 {
-    return QSize(fontMetrics().horizontalAdvance(inOneLine()), fontMetrics().height());
+    // The advance is rounded, but eliding uses the exact width.
+    return QSize(fontMetrics().horizontalAdvance(inOneLine()) + 1, fontMetrics().height());
 }
 
 QSize ElidedLabel::minimumSizeHint() const
