@@ -226,6 +226,9 @@ QString Phrases::number(qint64 count) const
 
 QString Phrases::bytes(qint64 count) const
 {
+    if (count < 1024) { // Qt does not inflect the word "bytes"
+        return number(count) + QStringLiteral(" B");
+    }
     return d->locale.formattedDataSize(count, 1, QLocale::DataSizeIecFormat);
 }
 
