@@ -180,6 +180,10 @@ void EvidenceEditor::highlight()
             selection.format.setBackground(colors.accentTint);
             selection.format.setProperty(QTextFormat::FullWidthSelection, true);
             selections << selection;
+            if (selection.cursor.hasSelection()) { // which ends with the text in its last row
+                selection.cursor.clearSelection();
+                selections << selection;
+            }
         }
     }
     const QTextDocument::FindFlags flags = m_query.sensitivity == Qt::CaseSensitive

@@ -51,6 +51,7 @@ EvidenceHeader::EvidenceHeader(QWidget *parent)
     useFont(m_title, FontRole::Title);
     useFont(m_status, FontRole::Small);
     useIcon(m_close, QStringLiteral("close"));
+    m_status->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred); // elided before the title
     m_status->setForegroundRole(QPalette::PlaceholderText);
     m_note->setHealthTone(Health::Degraded);
     m_note->hide();

@@ -15,7 +15,7 @@ namespace gordian::ui {
 
 struct PageLimits {
     int lines = 2000;
-    qsizetype bytes = 512 * 1024;
+    qsizetype bytes = 160 * 1024; ///< a page is highlighted on the GUI thread
     qsizetype lineBytes = 4096; ///< per line
     std::optional<QVector<int>> only; ///< lines that pass the filter, ascending; nullopt: all
     bool isBrief = false; ///< log lines are formatted by briefLine()

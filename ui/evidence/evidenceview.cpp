@@ -89,6 +89,7 @@ void EvidenceView::open(const EvidenceRequest &request, const Phrases &phrases)
 void EvidenceView::embedInPage()
 {
     m_head->hideCloseButton();
+    m_part->setMinimumContentsLength(10); // the page names the section
     m_findBar->hide();
 }
 

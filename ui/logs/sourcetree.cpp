@@ -109,7 +109,7 @@ void SourceTree::drawRow(QPainter *painter, const QStyleOptionViewItem &option,
         detail =
             QStyle::alignedRect(Qt::LeftToRight, Qt::AlignRight | Qt::AlignVCenter, pillSize(count), area);
         paintPill(*painter, detail, item.source < 0 ? PillTone::Neutral : PillTone::Accent, count);
-    } else {
+    } else if (item.source < 0 || width() > 20 * fontMetrics().height()) { // or the title needs the space
         painter->setFont(fontFor(FontRole::Small));
         painter->setPen(colors.mutedText);
         painter->drawText(area, Qt::AlignRight | Qt::AlignVCenter, m_language.phrases().bytes(item.bytes),
