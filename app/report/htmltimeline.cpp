@@ -53,8 +53,8 @@ Html line(double x1, double y1, double x2, double y2, const char *classes)
 /// The style sheet colors each class like symbolColor().
 Html symbolPolygon(TimelineSymbol symbol, const QPolygonF &shape)
 {
-    static const char *const classes[] = {"run",  "open-run", "start",  "restart",
-                                          "exit", "change",   "expiry", "error"};
+    static const char *const classes[] = {"run",  "open-run", "open-run", "start", "restart",
+                                          "exit", "change",   "expiry",   "error"};
     QStringList points;
     for (const QPointF &point : shape) {
         points << coordinate(point.x()) + u',' + coordinate(point.y());

@@ -104,9 +104,10 @@ QString symbolName(TimelineSymbol symbol, const Phrases &phrases)
 {
     static const char *const names[] = {QT_TRANSLATE_NOOP("report", "Running"),
                                         QT_TRANSLATE_NOOP("report", "No exit recorded"),
-                                        QT_TRANSLATE_NOOP("report", "Started"),
-                                        QT_TRANSLATE_NOOP("report", "Restarted"),
-                                        QT_TRANSLATE_NOOP("report", "Exited"),
+                                        QT_TRANSLATE_NOOP("report", "Stopped or no data"),
+                                        QT_TRANSLATE_NOOP("report", "Start"),
+                                        QT_TRANSLATE_NOOP("report", "Restart"),
+                                        QT_TRANSLATE_NOOP("report", "Exit"),
                                         QT_TRANSLATE_NOOP("report", "Config change"),
                                         QT_TRANSLATE_NOOP("report", "Certificate expiry"),
                                         QT_TRANSLATE_NOOP("report", "First logged error")};
@@ -119,6 +120,8 @@ QPolygonF symbolShape(TimelineSymbol symbol)
     case TimelineSymbol::Run:
     case TimelineSymbol::OpenRun:
         return QRectF(-8, -4, 16, 8);
+    case TimelineSymbol::NoRun:
+        return QRectF(-8, -0.5, 16, 1);
     case TimelineSymbol::Start:
         return QRectF(-1.5, -5, 3, 10);
     case TimelineSymbol::Exit:
@@ -143,8 +146,9 @@ QColor symbolColor(TimelineSymbol symbol, const DesignTokens &colors)
 {
     QColor faint = colors.stroke;
     faint.setAlphaF(0.35F);
-    const QColor all[] = {colors.stroke, faint,         colors.secondaryText, colors.amberIcon,
-                          colors.red,    colors.accent, colors.amberIcon,     colors.secondaryText};
+    const QColor all[] = {colors.stroke,       faint,      faint,         colors.secondaryText,
+                          colors.amberIcon,    colors.red, colors.accent, colors.amberIcon,
+                          colors.secondaryText};
     return all[int(symbol)];
 }
 
@@ -244,7 +248,7 @@ QVector<int> marksOf(const TimelineLane &lane, const QVector<TimelineEvent> &eve
 QVector<TimelineSymbol> symbolsShown(const QVector<TimelineLane> &lanes, const QVector<TimelineEvent> &events,
                                      const TimeAxis &axis)
 {
-    std::set<TimelineSymbol> symbols;
+    std::set<TimelineSymbol> symbols{TimelineSymbol::NoRun};
     for (const TimelineLane &lane : lanes) {
         for (const TimelineRun &run : lane.runs) {
             if (run.to > axis.from) {

@@ -22,7 +22,7 @@ inline constexpr qsizetype kMaxEventsListed = 300;
 inline constexpr std::array<qint64, 5> kTimelineSpans{900, 3600, 21'600, 86'400, 0};
 
 /// In the order of the legend.
-enum class TimelineSymbol { Run, OpenRun, Start, Restart, Exit, Change, Expiry, Error };
+enum class TimelineSymbol { Run, OpenRun, NoRun, Start, Restart, Exit, Change, Expiry, Error };
 
 TimelineSymbol timelineSymbol(TimelineKind kind);
 QString symbolName(TimelineSymbol symbol, const Phrases &phrases);

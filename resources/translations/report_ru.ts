@@ -1961,14 +1961,6 @@
         <translation>Завершение не записано</translation>
     </message>
     <message>
-        <source>Restarted</source>
-        <translation>Перезапуск</translation>
-    </message>
-    <message>
-        <source>Exited</source>
-        <translation>Завершение</translation>
-    </message>
-    <message>
         <source>Config change</source>
         <translation>Изменение конфигурации</translation>
     </message>
@@ -2083,6 +2075,22 @@
     <message>
         <source>Fix on %1: %2</source>
         <translation>Исправление на %1: %2</translation>
+    </message>
+    <message>
+        <source>Stopped or no data</source>
+        <translation>Остановлен или нет данных</translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation>Запуск</translation>
+    </message>
+    <message>
+        <source>Restart</source>
+        <translation>Перезапуск</translation>
+    </message>
+    <message>
+        <source>Exit</source>
+        <translation>Завершение</translation>
     </message>
 </context>
 </TS>

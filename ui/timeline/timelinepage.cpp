@@ -75,6 +75,7 @@ void TimelinePage::buildUi()
     column->setContentsMargins({});
     column->addWidget(m_empty);
     column->addWidget(m_splitter);
+    m_view->setProperty("firstFocus", true);
     setFocusProxy(m_view);
 }
 

@@ -112,7 +112,7 @@ private slots:
         QVERIFY(m_model->sentence(m_model->find(*first)).contains(u"(symptom)"));
         QVERIFY(find("timelineLegend")
                     ->accessibleName()
-                    .contains(u"Running, No exit recorded, Started, Restarted, Exited"));
+                    .contains(u"Running, No exit recorded, Stopped or no data, Start, Restart, Exit"));
     }
 
     void keyboardNavigation()
