@@ -70,8 +70,7 @@ void NodeDelegate::paintBackground(QPainter *painter, const QStyleOptionViewItem
     const QColor accent = tokens().accent;
     if (option.state.testFlag(QStyle::State_Selected)) {
         painter->setPen(Qt::NoPen);
-        painter->setBrush(
-            mix(option.palette.color(QPalette::Base), accent, isDark(option.palette) ? 0.3 : 0.13));
+        painter->setBrush(tokens().accentTint);
         painter->drawRoundedRect(box, 6, 6);
     } else if (option.state.testFlag(QStyle::State_MouseOver)) {
         painter->setPen(Qt::NoPen);
