@@ -16,6 +16,7 @@
 #include "core/productversion.h"
 #include "core/system.h"
 #include "core/workdirectory.h"
+#include "demo/healthydemo.h"
 #include "diagnose/parserwatchdog.h"
 #include "pluginhost/pluginhost.h"
 #include "session/clusterchecker.h"
@@ -63,6 +64,9 @@ Wanted parseArguments(const QApplication &application)
         QStringLiteral("[target...]"));
     const QCommandLineOption demo(QStringLiteral("demo"),
                                   QCoreApplication::translate("main", "Start and diagnose the demo node"));
+    const QCommandLineOption healthyDemo(
+        QStringLiteral("demo-healthy"),
+        QCoreApplication::translate("main", "Open the recorded healthy demo cluster"));
     const QCommandLineOption pictures(
         QStringLiteral("screenshots"),
         QCoreApplication::translate("main", "Save a screenshot of each page to the directory and exit"),
@@ -70,10 +74,13 @@ Wanted parseArguments(const QApplication &application)
     const QCommandLineOption log(
         QStringLiteral("log"), QCoreApplication::translate("main", "Write Gordian's session log to the file"),
         QCoreApplication::translate("main", "file"));
-    parser.addOptions({demo, pictures, log});
+    parser.addOptions({demo, healthyDemo, pictures, log});
     parser.process(application);
     Wanted wanted;
     wanted.demo = parser.isSet(demo);
+    if (parser.isSet(healthyDemo)) {
+        wanted.files << healthyDemoCase();
+    }
     wanted.pictures = parser.value(pictures);
     wanted.log = parser.value(log);
     const auto arguments = parser.positionalArguments();
@@ -154,6 +161,48 @@ void describeApplication()
     QApplication::setWindowIcon(programIcon());
 }
 
+int runWindow(const Wanted &wanted, Language &language, Theme &theme, const SessionLog &log)
+{
+    PluginHost plugins;
+    if (const auto loaded =
+            plugins.load(directories(QStringLiteral("plugins")), PluginHost::userPackDirectories());
+        !loaded) {
+        QTextStream(stderr) << language.phrases().error(loaded.error()) << Qt::endl;
+        return 1;
+    }
+    DemoTransports transports{SshSettings()};
+    Investigation investigation(plugins, transports);
+    investigation.questions().secrets.setStore(std::make_unique<KeyringSecretStore>());
+    ClusterStore clusters;
+    ClusterChecker checker(clusters, plugins, transports, std::make_unique<KeyringSecretStore>);
+    MainWindow window(investigation, checker, language, theme);
+    theme.applyStyleSheet();
+    window.setSessionLog(log);
+    showPluginFailures(window, plugins);
+    QObject::connect(&window, &MainWindow::knowledgeRequested, &window,
+                     [&] { (new KnowledgePanel(plugins, language.phrases(), &window))->show(); });
+    QObject::connect(&window, &MainWindow::demoRequested, &window,
+                     [&] { startDemo(window, transports, language); });
+    if (!wanted.machines.isEmpty()) {
+        window.addLines(wanted.machines.join(QLatin1Char('\n')));
+    }
+    if (!wanted.files.isEmpty()) {
+        window.openFiles(wanted.files);
+    }
+    ScreenshotTour pictures(window, investigation, language, theme, wanted.pictures);
+    if (!wanted.pictures.isEmpty()) {
+        QObject::connect(&pictures, &ScreenshotTour::finished, &window,
+                         [](bool written) { QCoreApplication::exit(written ? 0 : 1); });
+        window.resize(1440, 900);
+        pictures.start();
+    }
+    window.show();
+    if (wanted.demo) {
+        startDemo(window, transports, language);
+    }
+    return QApplication::exec();
+}
+
 int run(int argc, char **argv)
 {
     // All files written here hold cluster data, including screenshots and library output.
@@ -186,44 +235,7 @@ int run(int argc, char **argv)
         return 1;
     }
 
-    PluginHost plugins;
-    if (const auto loaded =
-            plugins.load(directories(QStringLiteral("plugins")), PluginHost::userPackDirectories());
-        !loaded) {
-        QTextStream(stderr) << language.phrases().error(loaded.error()) << Qt::endl;
-        return 1;
-    }
-    DemoTransports transports{SshSettings()};
-    Investigation investigation(plugins, transports);
-    investigation.questions().secrets.setStore(std::make_unique<KeyringSecretStore>());
-    ClusterStore clusters;
-    ClusterChecker checker(clusters, plugins, transports, std::make_unique<KeyringSecretStore>);
-    MainWindow window(investigation, checker, language, theme);
-    theme.applyStyleSheet();
-    window.setSessionLog(log);
-    showPluginFailures(window, plugins);
-    QObject::connect(&window, &MainWindow::knowledgeRequested, &window,
-                     [&] { (new KnowledgePanel(plugins, language.phrases(), &window))->show(); });
-    QObject::connect(&window, &MainWindow::demoRequested, &window,
-                     [&] { startDemo(window, transports, language); });
-    if (!wanted.machines.isEmpty()) {
-        window.addLines(wanted.machines.join(QLatin1Char('\n')));
-    }
-    if (!wanted.files.isEmpty()) {
-        window.openFiles(wanted.files);
-    }
-    ScreenshotTour pictures(window, investigation, language, theme, wanted.pictures);
-    if (!wanted.pictures.isEmpty()) {
-        QObject::connect(&pictures, &ScreenshotTour::finished, &application,
-                         [](bool written) { QCoreApplication::exit(written ? 0 : 1); });
-        window.resize(1440, 900);
-        pictures.start();
-    }
-    window.show();
-    if (wanted.demo) {
-        startDemo(window, transports, language);
-    }
-    return QApplication::exec();
+    return runWindow(wanted, language, theme, log);
 }
 
 } // namespace
