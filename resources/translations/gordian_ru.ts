@@ -3603,6 +3603,10 @@ file:    %5, line %6</source>
         <source>Node health</source>
         <translation>Состояние узлов</translation>
     </message>
+    <message>
+        <source>Right-click a node for more actions</source>
+        <translation>Другие действия — в контекстном меню узла</translation>
+    </message>
 </context>
 <context>
     <name>gordian::ui::NodesPanel</name>
@@ -4814,6 +4818,10 @@ file:    %5, line %6</source>
     <message>
         <source>Save a screenshot of each page to the directory and exit</source>
         <translation>Сохранить снимок каждой страницы в каталог и выйти</translation>
+    </message>
+    <message>
+        <source>Open the recorded healthy demo cluster</source>
+        <translation>Открыть запись исправного демо-кластера</translation>
     </message>
 </context>
 </TS>

@@ -3,6 +3,7 @@
 
 #include "shell/nodepopup.h"
 
+#include "shared/labels.h"
 #include "shared/metrics.h"
 #include "shared/nodedelegate.h"
 
@@ -18,7 +19,8 @@ namespace gordian::ui {
 NodePopup::NodePopup(QWidget *parent)
     : QFrame(parent, Qt::Popup),
       m_model(new NodeModel(this)),
-      m_list(new QListView(this))
+      m_list(new QListView(this)),
+      m_hint(new TextLabel(FontRole::Small, this))
 {
     setObjectName(QStringLiteral("nodePopup"));
     setProperty("popup", true);
@@ -31,9 +33,13 @@ NodePopup::NodePopup(QWidget *parent)
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_list->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     m_list->viewport()->installEventFilter(this);
+    m_hint->setMuted(true);
+    m_hint->setWordWrap(false);
+    m_hint->setContentsMargins(kSpaceLg, 0, kSpaceLg, 0);
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, kSpaceSm, 0, kSpaceSm);
-    column->addWidget(m_list);
+    column->addWidget(m_list, 1);
+    column->addWidget(m_hint);
     connect(m_list, &QListView::clicked, this, &NodePopup::select);
     connect(m_list, &QListView::activated, this, &NodePopup::select);
 }
@@ -46,6 +52,7 @@ QAbstractItemView *NodePopup::nodeView() const
 void NodePopup::setRows(const QVector<NodeRow> &rows)
 {
     m_list->setAccessibleName(tr("Node health"));
+    m_hint->setText(tr("Right-click a node for more actions"));
     m_model->setRows(rows);
     m_list->doItemsLayout(); // failed rows are taller
 }
@@ -53,7 +60,8 @@ void NodePopup::setRows(const QVector<NodeRow> &rows)
 void NodePopup::showBelow(const QWidget &anchor)
 {
     constexpr int kMaxVisibleRows = 12;
-    int wanted = 2 * (kSpaceSm + 1);
+    ensurePolished();
+    int wanted = minimumSizeHint().height();
     for (int row = 0; row < std::min(m_model->rowCount(), kMaxVisibleRows); ++row) {
         wanted += m_list->sizeHintForRow(row);
     }

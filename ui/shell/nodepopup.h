@@ -13,6 +13,8 @@ class QListView;
 
 namespace gordian::ui {
 
+class TextLabel;
+
 class NodePopup : public QFrame {
     Q_OBJECT
 
@@ -35,6 +37,7 @@ private:
 
     NodeModel *m_model;
     QListView *m_list;
+    TextLabel *m_hint;
 };
 
 } // namespace gordian::ui
