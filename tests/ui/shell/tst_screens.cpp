@@ -5,6 +5,8 @@
 // unnamed control. GORDIAN_SCREENSHOTS names a directory for screenshots, and GORDIAN_LOOKS is a pattern for
 // their names: see tests/ui/shell/pictures.
 
+#include "demo/healthydemo.h"
+#include "overview/snapshot.h"
 #include "shared/messagebar.h"
 #include "ui/shell/layoutchecks.h"
 #include "ui/shell/uiharness.h"
@@ -28,6 +30,7 @@ private slots:
     void cleanup();
     void theChecksFindProblems();
     void brokenCluster();
+    void healthyAndSavedClusters();
     void pastedText();
 
 private:
@@ -40,6 +43,7 @@ private:
     /// `openPopup` runs for each look, because a popup closes when the look changes.
     void inspect(const char *screen, const std::function<void()> &openPopup = {});
     void inspectLook(const QString &name);
+    void saveCluster(const QString &name, const QString &address);
 
     std::unique_ptr<UiHarness> m_harness;
     QStringList m_problems;
@@ -189,6 +193,43 @@ void TestScreens::brokenCluster()
     inspect("postmortem");
     m_harness->find<QCheckBox>("embedCase")->setChecked(true);
     inspect("report-raw-data");
+    QVERIFY(click("step-fix") && click("rollBackFix") && waitFor("confirmRollback"));
+    inspect("rollback-preview");
+}
+
+// The demos cannot be saved, so their results are recorded for nodes at documentation addresses.
+void TestScreens::saveCluster(const QString &name, const QString &address)
+{
+    const Investigation &source = *m_harness->investigation;
+    QVector<Node> nodes;
+    for (const NodeRecord &record : source.currentCase().nodes) {
+        Node &node = nodes.emplace_back();
+        node.id = record.node.id;
+        node.name = record.node.name;
+        node.endpoint.host = address.arg(nodes.size());
+    }
+    const auto saved = m_harness->clusters->add(name, nodes, ShellPrivileges::SudoIfPasswordless);
+    QVERIFY(saved);
+    const ClusterCheck check =
+        clusterCheckOf({source.currentCase(), source.diagnosis(), source.knowledge()},
+                       snapshotOf(source.currentCase(), source.diagnosis(), source.knowledge()), {});
+    QVERIFY(m_harness->clusters->update(saved->id, [&](SavedCluster &cluster) { cluster.addCheck(check); }));
+}
+
+void TestScreens::healthyAndSavedClusters()
+{
+    QVERIFY(m_harness->diagnoseDemo() && click("step-connect"));
+    saveCluster(QStringLiteral("lab"), QStringLiteral("192.0.2.8%1"));
+    inspect("connected");
+    window().openFiles({healthyDemoCase()});
+    QTRY_COMPARE_WITH_TIMEOUT(window().page(), Page::Overview, kTimeout);
+    inspect("overview");
+    QVERIFY(click("view-graph"));
+    inspect("diagnosis-healthy");
+    saveCluster(QStringLiteral("prod"), QStringLiteral("192.0.2.1%1"));
+    QTest::keyClick(&window(), Qt::Key_N, Qt::ControlModifier);
+    QCOMPARE(window().page(), Page::Connect);
+    inspect("home");
 }
 
 void TestScreens::pastedText()
