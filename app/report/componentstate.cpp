@@ -12,7 +12,6 @@ namespace gordian {
 namespace {
 
 constexpr qsizetype kMaxCardText = 300;
-constexpr qsizetype kMaxStatusLength = 30;
 
 /// Keeps the cause and the steps closest to the symptom.
 template <typename Step> QVector<Step> limitedToChainLength(QVector<Step> steps)
@@ -123,13 +122,8 @@ private:
             return m_phrases.say(QT_TRANSLATE_NOOP("report", "Needs %1")).arg(nameOf(*blocker));
         }
         const Finding *finding = m_findings.value(vertex.id);
-        if (!finding) {
-            return {};
-        }
-        // The name of the check says more than the first words of a long message.
-        const QString message = shown(finding->says);
-        return message.size() > kMaxStatusLength && !finding->title.isEmpty() ? shown(finding->title)
-                                                                              : message;
+        // Not the message: it rarely fits, and may quote output that the rest of a report leaves out.
+        return finding ? shown(finding->title) : QString();
     }
 
     const Phrases &m_phrases;
