@@ -11,7 +11,7 @@ namespace gordian {
 namespace {
 
 // In pixels of length.
-constexpr double kBendCost = 40;
+constexpr double kBendCost = 70;
 constexpr double kCrossingCost = 70;
 constexpr double kOverlapCost = 600;
 constexpr double kOffCenterFactor = 1.2;
