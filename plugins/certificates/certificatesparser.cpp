@@ -62,7 +62,7 @@ public:
         put("certificate.not-after", certificate.notAfter.toString(Qt::ISODate));
         put("certificate.validity", validity(certificate));
         if (m_book.now <= certificate.notAfter) {
-            put("certificate.days-left", m_book.now.daysTo(certificate.notAfter));
+            put("certificate.days-left", m_book.now.secsTo(certificate.notAfter) / 86'400);
         }
         put("certificate.sha256", certificate.sha256);
         put("certificate.usage", certificate.usages);
