@@ -45,16 +45,16 @@ void drawCardFrame(Drawing &drawing, const GraphCard &card)
     drawing.addBox(box, kCardRadius, colors.card);
     if (card.size == CardSize::Full) {
         const QRectF strip = box.adjusted(0, box.height() - kStatusHeight, 0, 0);
-        if (card.isOnPath) {
+        if (card.isTinted) {
             drawing.addBox(strip, kCardRadius, colors.tintOf(health));
         }
-        drawing.addBox({strip.topLeft(), QSizeF(box.width(), card.isOnPath ? kCardRadius : 1)}, 0,
-                       card.isOnPath ? colors.tintOf(health) : colors.divider);
+        drawing.addBox({strip.topLeft(), QSizeF(box.width(), card.isTinted ? kCardRadius : 1)}, 0,
+                       card.isTinted ? colors.tintOf(health) : colors.divider);
     }
     FigureStroke border{blended(colors.divider, colors.stroke, card.size == CardSize::Full ? 0.25F : 0.1F)};
     if (card.state == ComponentState::Suspected) {
         border = {colors.red, 1.4, true};
-    } else if (card.isOnPath && health != Health::Healthy) {
+    } else if (card.isTinted && health != Health::Healthy) {
         border.color = blended(colors.card, colors.iconOf(health), 0.55F);
     }
     drawing.addBox(box, kCardRadius, {}, border);
@@ -69,7 +69,7 @@ void drawCardName(Drawing &drawing, const GraphCard &card)
     };
     CardLine line(card.box, offsets[int(card.size)]);
     GraphFont font{card.size == CardSize::Large ? 15 : 13,
-                   card.size >= CardSize::Full || card.isOnPath ? 600 : 500};
+                   card.size >= CardSize::Full || card.isTinted ? 600 : 500};
     font.size = drawing.widthOf(card.name, font) > line.text.width() ? 12 : font.size;
     if (card.size == CardSize::Line) {
         drawing.addState(line.symbol, card.state);
@@ -107,7 +107,7 @@ void drawCardStatus(Drawing &drawing, const GraphCard &card, const QString &head
     } else {
         drawing.addState(line.symbol, card.state, isSolid ? white : QColor());
     }
-    const bool isQuiet = card.state == ComponentState::Healthy && !card.isOnPath;
+    const bool isQuiet = card.state == ComponentState::Healthy && !card.isTinted;
     const auto fits = [&](GraphFont font) { return drawing.widthOf(card.status, font) <= line.text.width(); };
     // A smaller font, or the state without its detail, reads better than half a word.
     const bool isTight = !fits({}) && fits(kVersionFont);

@@ -43,6 +43,7 @@ void addGraphCard(GraphPlan &plan, const Instances &instances)
     const GraphContent &content = plan.content;
     GraphCard card{*instances.first()};
     card.isOnPath = content.path.contains(card.id);
+    card.isTinted = card.isOnPath && card.state != ComponentState::Healthy;
     QStringList nodes;
     for (const GraphBox *box : instances) {
         plan.cardOf.insert(box->id, plan.cards.size());

@@ -18,6 +18,7 @@ enum class CardSize { Line, Small, Full, Large };
 struct GraphCard : GraphBox {
     QString tag = {}; ///< the nodes that are in this state: "w1 +18"; empty if that is obvious
     bool isOnPath = false;
+    bool isTinted = false;
     CardSize size = CardSize::Full; ///< this and `box` are set by the layout
     QRectF box = {};
 };

@@ -24,7 +24,7 @@ public:
     {
         m_card.size = size;
         m_card.step = 0;
-        m_card.isOnPath = size == CardSize::Full;
+        m_card.isTinted = size == CardSize::Full;
         m_card.version = size == CardSize::Full ? card.version : QString();
         setObjectName(QStringLiteral("componentCard-") + card.component);
         setAccessibleName(QStringLiteral("%1: %2").arg(card.name, card.status));
