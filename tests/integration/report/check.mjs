@@ -55,7 +55,7 @@ async function checkLayout(browser, file, scheme, width) {
     `${name}: the only script element is the data block`);
   await page.evaluate(() => document.querySelectorAll('details').forEach((fold) => { fold.open = true; }));
   expect(await page.evaluate(() => document.documentElement.scrollWidth <= window.innerWidth), `${name}: no horizontal scrolling when expanded`);
-  expect(await page.evaluate(() => [...document.querySelectorAll('#graph .scroller')].every((box) => box.scrollWidth <= box.clientWidth)),
+  expect(await page.evaluate(() => [...document.querySelectorAll('#graph svg[role=img]')].every((svg) => svg.getBoundingClientRect().right <= window.innerWidth)),
     `${name}: the whole graph is visible`);
   await page.evaluate(axe);
   const { violations } = await page.evaluate(() => window.axe.run(document, { resultTypes: ['violations'] }));
