@@ -316,6 +316,7 @@ void FixesPage::showSteps(const CauseVerdict &cause)
         m_stepRows->addWidget(none);
     }
     m_copy->setVisible(!cause.steps.isEmpty());
+    orderTabStops(m_list, {m_plan, m_notes});
 }
 
 void FixesPage::showFixes(const CauseVerdict &cause)

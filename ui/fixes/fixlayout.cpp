@@ -19,6 +19,18 @@ QScrollArea *makeScrollArea(QWidget *content, QWidget *parent)
     return scroll;
 }
 
+void orderTabStops(QWidget *previous, const QWidgetList &areas)
+{
+    for (QWidget *area : areas) {
+        for (QWidget *control : QWidgetList{area} + area->findChildren<QWidget *>()) {
+            if ((control->focusPolicy() & Qt::TabFocus) != 0 && !control->focusProxy()) {
+                QWidget::setTabOrder(previous, control);
+                previous = control;
+            }
+        }
+    }
+}
+
 void removeRows(QLayout &layout)
 {
     while (QLayoutItem *item = layout.takeAt(0)) {

@@ -55,6 +55,8 @@ QWidget *makeChangeBox(const QString &change, bool isDiff, QWidget *parent)
         text->setObjectName(QStringLiteral("command"));
     }
     text->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
+    // FlowText would replace the name whenever the diff is highlighted again.
+    QObject::disconnect(text, &QTextEdit::textChanged, text, nullptr);
     text->setAccessibleName(
         (isDiff ? FixRunCard::tr("Change: %1") : FixRunCard::tr("Command: %1")).arg(change));
     auto *column = new QVBoxLayout(box);

@@ -136,7 +136,6 @@ QWidget *FixRunPanel::buildButtons()
     bar->body()->addLayout(row);
     row->setContentsMargins(kSpaceMd, kSpaceSm, kSpaceMd, kSpaceSm);
     row->setSpacing(kSpaceSm);
-    QWidget *previous = m_details;
     for (const auto &[button, name] : {std::pair{m_rollback, "rollBackFix"},
                                        {m_stop, "stopFix"},
                                        {m_close, "closeFix"},
@@ -149,7 +148,6 @@ QWidget *FixRunPanel::buildButtons()
                                        {m_confirm, "confirmRollback"}}) {
         button->setObjectName(QLatin1String(name));
         row->addWidget(button);
-        setTabOrder(std::exchange(previous, button), button);
     }
     // Roll back and its confirmation are at opposite ends, so that a double click cannot hit both.
     row->insertStretch(row->indexOf(m_close));
@@ -284,6 +282,7 @@ void FixRunPanel::rebuild()
         addVerification(sheet);
     }
     m_rows->addStretch(1);
+    orderTabStops(m_scroll, {m_sheet, m_transcript, m_details, m_apply->parentWidget()});
     m_confirm->setText(tr("Confirm rollback on %1").arg(sheet.node));
     m_apply->setText(tr("&Apply %n step(s) on %1", nullptr, sheet.toDo).arg(sheet.node));
     m_apply->setAccessibleName(QString(m_apply->text()).remove(QLatin1Char('&')));
