@@ -186,7 +186,7 @@ Postmortem PostmortemWriter::write() const
     made.lead.caveat = m_current.caveat;
     made.lead.blocks = {
         TextBlock{m_context.in(incident.impact), TextEmphasis::Plain,
-                  say(QT_TRANSLATE_NOOP("report", "Impact"))},
+                  say(QT_TRANSLATE_NOOP("report", "Impact before the fix"))},
         TextBlock{m_recheckedAt.isValid()
                       ? m_current.what
                       : say(QT_TRANSLATE_NOOP(

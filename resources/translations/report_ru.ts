@@ -1569,14 +1569,6 @@
         <translation>Сбоев нет</translation>
     </message>
     <message>
-        <source>Root cause: %1</source>
-        <translation>Первопричина: %1</translation>
-    </message>
-    <message>
-        <source>Harmless: %1</source>
-        <translation>Не влияет на работу: %1</translation>
-    </message>
-    <message>
         <source>Run this</source>
         <translation>Выполните команду</translation>
     </message>
@@ -1691,10 +1683,6 @@
     <message>
         <source>%1; the remaining checks would not affect the diagnosis</source>
         <translation>%1; остальные проверки не повлияли бы на результат</translation>
-    </message>
-    <message>
-        <source>Likely cause: %1</source>
-        <translation>Вероятная причина: %1</translation>
     </message>
     <message>
         <source>%1 is not installed</source>
@@ -2091,6 +2079,10 @@
     <message>
         <source>Exit</source>
         <translation>Завершение</translation>
+    </message>
+    <message>
+        <source>Impact before the fix</source>
+        <translation>Последствия до исправления</translation>
     </message>
 </context>
 </TS>
