@@ -71,7 +71,7 @@ QWidget *makeChangeBox(const QString &change, bool isDiff, QWidget *parent)
 
 FixRunCard::FixRunCard(int number, const FixRunAction &action, QWidget *parent)
     : StepRow(number, parent),
-      m_name(tr("Step %1: %2").arg(number).arg(action.text)),
+      m_name(number == 0 ? action.text : tr("Step %1: %2").arg(number).arg(action.text)),
       m_state(new TextLabel(FontRole::Small, this))
 {
     auto *what = new FlowText(action.isDone ? FontRole::Body : FontRole::Medium, this);

@@ -293,7 +293,7 @@ void FixRunPanel::addVerification(const FixRunPreview &sheet)
     FixRunAction action;
     action.text = sheet.verification;
     action.change = sheet.verificationCommand.trimmed();
-    m_verification = new FixRunCard(int(m_cards.size()) + 1, action, m_sheet);
+    m_verification = new FixRunCard(0, action, m_sheet);
     m_rows->addWidget(m_verification);
     const QString point = QStringLiteral("• ");
     if (!sheet.clears.isEmpty()) {

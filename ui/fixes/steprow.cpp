@@ -78,7 +78,7 @@ void StepRow::paintEvent(QPaintEvent *)
         painter.drawEllipse(QRectF(kStepMarker).adjusted(0.5, 0.5, -0.5, -0.5));
         painter.setPen(isRunning ? colors.accent : colors.secondaryText);
         painter.setFont(fontFor(FontRole::Label));
-        painter.drawText(kStepMarker, Qt::AlignCenter, QString::number(m_number));
+        painter.drawText(kStepMarker, Qt::AlignCenter, m_number > 0 ? QString::number(m_number) : QString());
     }
 }
 

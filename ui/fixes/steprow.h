@@ -15,6 +15,7 @@ namespace gordian::ui {
 class StepRow : public QWidget {
     Q_OBJECT
 public:
+    /// `number` is 0 for a row that is not counted, such as the verification.
     StepRow(int number, QWidget *parent);
 
 protected:

@@ -40,6 +40,16 @@ TranscriptPanel::TranscriptPanel(const FixRunLog &log, QWidget *parent)
     addTool(m_copy);
     connect(m_copy, &QPushButton::clicked, this,
             [this] { QGuiApplication::clipboard()->setText(m_text->toPlainText()); });
+    // The end stays in view as text arrives or the panel shrinks, unless the user has scrolled up.
+    QScrollBar *bar = m_text->verticalScrollBar();
+    connect(
+        bar, &QScrollBar::rangeChanged, this,
+        [bar, end = 0]() mutable {
+            if (bar->value() >= std::exchange(end, bar->maximum())) {
+                bar->setValue(end);
+            }
+        },
+        Qt::QueuedConnection);
     connect(&log, &FixRunLog::cleared, m_text, &QPlainTextEdit::clear);
     connect(&log, &FixRunLog::appended, this, &TranscriptPanel::append);
 }
@@ -52,21 +62,15 @@ void TranscriptPanel::retranslate()
     m_copy->setAccessibleName(tr("Copy the transcript"));
 }
 
-/// Scrolls along only while the end is in view.
 void TranscriptPanel::append(const QString &text, FixRunLog::Kind kind)
 {
     const DesignTokens dark = darkTokens();
     const QColor byKind[] = {dark.mutedText, dark.text, dark.amber, dark.secondaryText, dark.green, dark.red};
     QTextCharFormat format;
     format.setForeground(byKind[int(kind)]);
-    QScrollBar *bar = m_text->verticalScrollBar();
-    const bool isAtEnd = bar->value() == bar->maximum();
     QTextCursor end(m_text->document());
     end.movePosition(QTextCursor::End);
     end.insertText(text, format);
-    if (isAtEnd) {
-        bar->setValue(bar->maximum());
-    }
 }
 
 } // namespace gordian::ui
