@@ -91,21 +91,18 @@ public:
 
     void operator()(const ChainBlock &block)
     {
-        DocumentCards row;
-        row.format.setPadding(3);
+        // One line per step: a narrow preview would break the words in five columns.
+        int number = 0;
         for (const QString &step : block.steps) {
-            const qsizetype number = row.cards.size() + 1;
-            const bool isCause = number == block.steps.size();
-            DocumentText link =
-                printedText(number == 1 ? m_context.say(QT_TRANSLATE_NOOP("report", "Symptom"))
-                                        : m_context.say(QT_TRANSLATE_NOOP("report", "because")),
-                            m_colors.mutedText);
-            link.tags << printedTag(QString::number(number), m_colors.panel,
-                                    isCause ? m_colors.red : m_colors.secondaryText);
-            link.block.setBottomMargin(3);
-            row.cards.append({link, printedText(step, isCause ? m_colors.red : m_colors.text)});
+            const bool isCause = ++number == block.steps.size();
+            DocumentText &line = paragraph({}, step);
+            line.letters.setForeground(isCause ? m_colors.red : m_colors.text);
+            line.tags = {printedTag(QString::number(number), m_colors.panel,
+                                    isCause ? m_colors.red : m_colors.secondaryText),
+                         {number == 1 ? m_context.say(QT_TRANSLATE_NOOP("report", "Symptom"))
+                                      : m_context.say(QT_TRANSLATE_NOOP("report", "because")),
+                          printedText({}, m_colors.mutedText).letters}};
         }
-        m_pieces.append(row);
     }
 
     void operator()(const CauseBlock &block)
