@@ -173,15 +173,9 @@ std::optional<bool> Comparison::holds(const FactValue &value, const Expression &
         return order().value_or(0) > 0;
     case Expression::Test::Below:
         return order().value_or(0) < 0;
-    case Expression::Test::NewerThan:
-    case Expression::Test::OlderThan:
-        return versionHolds(value, test, wanted);
-    case Expression::Test::Exists:
-    case Expression::Test::SameAs:
-    case Expression::Test::DiffersFrom:
-        return false; // handled by the evaluator: not single-value tests
+    default:
+        return holdsBetween(value, test, wanted);
     }
-    return false;
 }
 
 } // namespace gordian

@@ -95,15 +95,10 @@ void placeCauses(Diagnosis &diagnosis)
 {
     const Vertices vertices(diagnosis.vertices);
     for (const CauseVerdict &cause : std::as_const(diagnosis.causes)) {
-        if (cause.node.isEmpty()) { // cluster-wide: applies to every node
-            for (const qsizetype place : vertices.ofComponent(cause.component)) {
-                diagnosis.vertices[place].causes.append(cause.id);
-            }
-            continue;
-        }
-        for (const QString &node : {cause.node, QString()}) {
-            if (GraphVertex *vertex = vertices.at(vertexId(node, cause.component))) {
-                vertex->causes.append(cause.id);
+        for (const qsizetype place : vertices.ofComponent(cause.component)) {
+            GraphVertex &vertex = diagnosis.vertices[place];
+            if (cause.node.isEmpty() || vertex.node.isEmpty() || vertex.node == cause.node) {
+                vertex.causes.append(cause.id);
             }
         }
     }

@@ -153,7 +153,7 @@ EvalResult Evaluator::missingFact(const QString &node, const QString &key, bool 
         return {wantAbsent ? Truth::True : Truth::False, {}};
     }
     EvalResult unknown;
-    unknown.evidenceSet.reason = m_facts.reason(node, key);
+    unknown.evidenceSet.reason = m_facts.reason(node, m_facts.reader().probesOfFact(key));
     unknown.evidenceSet.missing = MissingOutputs({node}, m_facts.reader().probesOfFact(key));
     return unknown;
 }
@@ -292,7 +292,7 @@ EvalResult Evaluator::seenOn(const Expression &condition, const QString &node)
         part.evidenceSet.seen.append(ground);
     } else if (const QStringList probes = probesOf(condition); !m_log.searched(node, probes)) {
         part.truth = Truth::Unknown;
-        part.evidenceSet.reason = m_log.reason(node, probes);
+        part.evidenceSet.reason = m_facts.reason(node, probes);
         part.evidenceSet.missing = MissingOutputs({node}, probes);
     }
     return part;

@@ -190,9 +190,7 @@ void FactStore::setClock(const QString &node)
     }
     const qint64 newestLine = newestOf(lastLines, collected + clockOffset(node), m_zone[node]);
     // Text may be pasted long after it was printed: then its own last line is "now".
-    const NodeRecord *known = record(node);
-    const bool pasted = known && known->node.origin == NodeOrigin::Pasted;
-    m_now[node] = pasted && newestLine > 0 ? newestLine : collected + clockOffset(node);
+    m_now[node] = isPasted(node) && newestLine > 0 ? newestLine : collected + clockOffset(node);
 }
 
 qint64 FactStore::clockOffset(const QString &node) const
@@ -291,10 +289,10 @@ UnknownReason FactStore::probeReason(const QString &node, const QString &probe) 
     return why == UnknownReason::None ? UnknownReason::Unparsable : why;
 }
 
-UnknownReason FactStore::reason(const QString &node, const QString &key) const
+UnknownReason FactStore::reason(const QString &node, const QStringList &probes) const
 {
     UnknownReason worst = UnknownReason::None;
-    for (const QString &probe : m_reader.probesOfFact(key)) {
+    for (const QString &probe : probes) {
         worst = moreActionable(worst, probeReason(node, probe));
     }
     return worst == UnknownReason::None ? UnknownReason::NotCollected : worst;
@@ -302,22 +300,15 @@ UnknownReason FactStore::reason(const QString &node, const QString &key) const
 
 const ParsedArtifact *FactStore::reading(const QString &node, const QString &probe) const
 {
-    const auto ofNode = m_parsedArtifacts.constFind(node);
-    if (ofNode == m_parsedArtifacts.cend()) {
-        return nullptr;
-    }
-    const auto found = ofNode->constFind(probe);
-    return found == ofNode->cend() ? nullptr : found->get();
+    return m_parsedArtifacts.value(node).value(probe).get();
 }
 
 QVector<const ParsedArtifact *> FactStore::parsedArtifacts(const QString &node) const
 {
     QVector<const ParsedArtifact *> found;
-    const auto ofNode = m_parsedArtifacts.constFind(node);
-    if (ofNode != m_parsedArtifacts.cend()) {
-        for (const auto &each : *ofNode) {
-            found.append(each.get());
-        }
+    const auto ofNode = m_parsedArtifacts.value(node);
+    for (const auto &each : ofNode) {
+        found.append(each.get());
     }
     return found;
 }

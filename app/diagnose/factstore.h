@@ -61,8 +61,8 @@ public:
     bool isAbsent(const QString &node, const QString &key) const;
     /// An output that would contain it is complete, so anything missing is absent.
     bool hasCompleteOutput(const QString &node, const QString &key) const;
-    /// Why a fact that is neither known nor absent is unknown.
-    UnknownReason reason(const QString &node, const QString &key) const;
+    /// Why these probes leave a fact or a signature unknown.
+    UnknownReason reason(const QString &node, const QStringList &probes) const;
     UnknownReason probeReason(const QString &node, const QString &probe) const;
     /// The node (empty: some node) lacks its full output.
     bool lacksOutput(const QString &node, const QString &probe) const;

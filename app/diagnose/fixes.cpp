@@ -56,18 +56,10 @@ public:
     }
 
     /// Verbatim, unquoted: for file names and values in files.
-    QString plain(const QString &pattern)
+    QString plain(const QString &pattern, TextRenderer::Quoting quoting = TextRenderer::Quoting::None)
     {
         check(pattern);
-        return m_textRenderer.fillPlain(pattern, m_node, m_component, m_evidenceSet).value_or(QString());
-    }
-
-    /// Evidence values match literally in a pattern.
-    QString linePattern(const QString &pattern)
-    {
-        check(pattern);
-        return m_textRenderer
-            .fillPlain(pattern, m_node, m_component, m_evidenceSet, TextRenderer::Quoting::Pattern)
+        return m_textRenderer.fillPlain(pattern, m_node, m_component, m_evidenceSet, quoting)
             .value_or(QString());
     }
 
@@ -94,7 +86,7 @@ public:
             takeEvidence(QString::fromUtf8(change.to));
             change.to = plain(QString::fromUtf8(change.to)).toUtf8();
             change.flag = plain(change.flag);
-            change.pattern = linePattern(change.pattern);
+            change.pattern = plain(change.pattern, TextRenderer::Quoting::Pattern);
         }
         return made;
     }
@@ -145,9 +137,7 @@ EvidenceSet before(EvidenceSet own, const EvidenceSet &others)
 {
     const QVector<const Fact *> facts = own.facts;
     for (const Fact *fact : others.facts) {
-        const bool isNamed = std::any_of(facts.cbegin(), facts.cend(),
-                                         [fact](const Fact *each) { return each->key == fact->key; });
-        if (!isNamed) {
+        if (std::ranges::count(facts, fact->key, &Fact::key) == 0) {
             own.facts.append(fact);
         }
     }

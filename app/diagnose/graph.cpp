@@ -236,11 +236,10 @@ GraphVertex makeVertex(RuleEvaluator &eval, const QString &node, const Component
 void buildGraph(RuleEvaluator &eval, Diagnosis &diagnosis)
 {
     const KnowledgeBase &knowledge = eval.facts().knowledge();
-    const QVector<const Component *> components = byLayer(knowledge.components());
     for (const QString &node : eval.facts().nodes() + QStringList{QString()}) {
-        for (const Component *component : components) {
-            if (shown(eval, node, *component)) {
-                diagnosis.vertices.append(makeVertex(eval, node, *component));
+        for (const Component &component : knowledge.components()) {
+            if (shown(eval, node, component)) {
+                diagnosis.vertices.append(makeVertex(eval, node, component));
             }
         }
     }

@@ -182,9 +182,7 @@ QVector<LogLine> LogIndex::occurrences(const QString &node, const QString &signa
                 continue;
             }
             LogLine line{reading, hit, std::nullopt, false};
-            const auto raw =
-                lineTime(QByteArrayView(reading->artifact.output).sliced(hit.offset, hit.length));
-            if (raw) {
+            if (const auto raw = lineTime(textOf(line))) {
                 line.time = resolveTime(*raw, reference, m_facts.zone(node));
             }
             // A pasted event table gives neither a line's source nor its time; prefer the log itself.
@@ -305,15 +303,6 @@ bool LogIndex::ownLogSearched(const QString &node, const Signature &signature) c
     });
 }
 
-UnknownReason LogIndex::reason(const QString &node, const QStringList &probes) const
-{
-    UnknownReason worst = UnknownReason::None;
-    for (const QString &probe : probes) {
-        worst = moreActionable(worst, m_facts.probeReason(node, probe));
-    }
-    return worst == UnknownReason::None ? UnknownReason::NotCollected : worst;
-}
-
 bool LogIndex::isOngoing(const LogEvidence &seen) const
 {
     constexpr qint64 kAttemptMs = 10'000; // one attempt is often logged several times
@@ -383,8 +372,7 @@ QMap<QString, QString> LogIndex::captures(const QString &signature, const LogLin
 {
     const Signature *declared = m_facts.knowledge().signature(signature);
     const qsizetype index = declared - m_facts.knowledge().signatures().constData();
-    return m_facts.reader().matcher().captures(
-        index, QByteArrayView(line.reading->artifact.output).sliced(line.hit.offset, line.hit.length));
+    return m_facts.reader().matcher().captures(index, textOf(line));
 }
 
 } // namespace gordian

@@ -93,8 +93,7 @@ void PendingOutputs::add(const MissingOutputs &missing)
 
 bool PendingOutputs::contains(const QString &node, const QString &probe) const
 {
-    const auto known = m_probes.constFind(node);
-    return known != m_probes.cend() && known->contains(probe);
+    return m_probes.value(node).contains(probe);
 }
 
 } // namespace gordian

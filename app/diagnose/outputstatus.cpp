@@ -91,34 +91,11 @@ UnknownReason reasonOf(const Artifact &artifact)
 
 UnknownReason moreActionable(UnknownReason one, UnknownReason other)
 {
-    const auto rank = [](UnknownReason reason) {
-        switch (reason) {
-        case UnknownReason::NodeNotReached:
-            return 10;
-        case UnknownReason::UntrustedPath:
-            return 9;
-        case UnknownReason::NotPermitted:
-            return 8;
-        case UnknownReason::OutputTooLarge:
-            return 7;
-        case UnknownReason::ParseTimedOut:
-            return 6;
-        case UnknownReason::TimedOut:
-            return 5;
-        case UnknownReason::CommandMissing:
-            return 4;
-        case UnknownReason::Unparsable:
-            return 3;
-        case UnknownReason::NotCollected:
-            return 2;
-        case UnknownReason::NotApplicable:
-            return 1;
-        case UnknownReason::None:
-            return 0;
-        }
-        return 0;
-    };
-    return rank(one) >= rank(other) ? one : other;
+    using enum UnknownReason;
+    static constexpr UnknownReason kRising[] = {None,           NotApplicable, NotCollected,  Unparsable,
+                                                CommandMissing, TimedOut,      ParseTimedOut, OutputTooLarge,
+                                                NotPermitted,   UntrustedPath, NodeNotReached};
+    return std::ranges::find(kRising, one) >= std::ranges::find(kRising, other) ? one : other;
 }
 
 bool isInferredAbsence(const Fact &fact, const Artifact &artifact)

@@ -36,7 +36,7 @@ PeerValues::PeerValues(const FactStore &facts, const Expression &condition, cons
         const auto &found = facts.facts(node, condition.otherKey);
         if (found.isEmpty() && !facts.isAbsent(node, condition.otherKey)) {
             EvalResult unknown;
-            unknown.evidenceSet.reason = facts.reason(node, condition.otherKey);
+            unknown.evidenceSet.reason = facts.reason(node, facts.reader().probesOfFact(condition.otherKey));
             unknown.evidenceSet.missing =
                 MissingOutputs({node}, facts.reader().probesOfFact(condition.otherKey));
             m_silent.add(node, unknown);

@@ -24,18 +24,6 @@ bool hasRole(const Component &component, NodeRole role)
 
 } // namespace
 
-QVector<const Component *> byLayer(const QVector<Component> &components)
-{
-    QVector<const Component *> sorted;
-    for (const Component &component : components) {
-        sorted.append(&component);
-    }
-    std::sort(sorted.begin(), sorted.end(), [](const Component *one, const Component *other) {
-        return std::tuple(one->layer, one->id) < std::tuple(other->layer, other->id);
-    });
-    return sorted;
-}
-
 bool reliesOnTenantText(const FactStore &facts, const CauseVerdict &cause)
 {
     return facts.tenantTextFor(cause.component) == TenantText::Included
@@ -135,6 +123,13 @@ Finding RuleEvaluator::eval(const QString &node, const Check &check, MissingOutp
     made.node = node;
     made.component = check.component;
     made.title = m_textRenderer.fill(check.title, node, check.component, {});
+    const auto conclude = [&](const Outcome &outcome, const EvidenceSet &evidenceSet) {
+        made.health = outcome.health;
+        made.says = m_textRenderer.fill(outcome.says, node, check.component, evidenceSet);
+        made.evidence = m_textRenderer.evidence(evidenceSet);
+        made.reason = made.health == Health::Unknown ? UnknownReason::Unparsable : UnknownReason::None;
+        return made;
+    };
     EvidenceSet unknowns;
     EvidenceSet against;
     bool unknown = false;
@@ -145,11 +140,7 @@ Finding RuleEvaluator::eval(const QString &node, const Check &check, MissingOutp
             continue;
         }
         if (answer.truth == Truth::True && !(mayBeHealthy && outcome.health != Health::Healthy)) {
-            made.health = outcome.health;
-            made.says = m_textRenderer.fill(outcome.says, node, check.component, answer.evidenceSet);
-            made.evidence = m_textRenderer.evidence(answer.evidenceSet);
-            made.reason = made.health == Health::Unknown ? UnknownReason::Unparsable : UnknownReason::None;
-            return made;
+            return conclude(outcome, answer.evidenceSet);
         }
         unknown = unknown || answer.truth != Truth::False;
         mayBeHealthy = mayBeHealthy
@@ -163,11 +154,7 @@ Finding RuleEvaluator::eval(const QString &node, const Check &check, MissingOutp
         *missing = unknowns.missing;
         return made;
     }
-    made.health = check.otherwise.health;
-    made.says = m_textRenderer.fill(check.otherwise.says, node, check.component, against);
-    made.evidence = m_textRenderer.evidence(against);
-    made.reason = made.health == Health::Unknown ? UnknownReason::Unparsable : UnknownReason::None;
-    return made;
+    return conclude(check.otherwise, against);
 }
 
 void RuleEvaluator::evaluateComponent(const QString &node, const Component &component)
@@ -188,9 +175,6 @@ void RuleEvaluator::evaluateComponent(const QString &node, const Component &comp
     if (present == Truth::Unknown && !tells) {
         return;
     }
-    std::sort(found.begin(), found.end(), [](const EvaluatedCheck *one, const EvaluatedCheck *other) {
-        return one->finding.id < other->finding.id;
-    });
     m_all += found;
     m_componentResults.insert(keyOf(node, component.id), found);
 }
@@ -199,10 +183,9 @@ const QVector<const EvaluatedCheck *> &RuleEvaluator::all()
 {
     if (!m_complete) {
         m_complete = true;
-        const auto components = byLayer(m_facts.knowledge().components());
         for (const QString &node : m_facts.nodes() + QStringList{QString()}) {
-            for (const Component *component : components) {
-                evaluateComponent(node, *component);
+            for (const Component &component : m_facts.knowledge().components()) {
+                evaluateComponent(node, component);
             }
         }
     }

@@ -20,9 +20,6 @@ struct EvaluatedCheck {
     bool healthyCheck = false; ///< of a check that clears its component
 };
 
-/// From the host upwards.
-QVector<const Component *> byLayer(const QVector<Component> &components);
-
 /// It is about workloads, and a tenant can write some of its evidence.
 bool reliesOnTenantText(const FactStore &facts, const CauseVerdict &cause);
 

@@ -176,12 +176,11 @@ QVector<Symptom> SymptomFinder::run()
             addCheck(each->finding);
         }
     }
-    const auto components = byLayer(facts().knowledge().components());
     for (const QString &node : facts().nodes()) {
-        for (const Component *component : components) {
+        for (const Component &component : facts().knowledge().components()) {
             // The kernel log, at layer 0, is not a process log.
-            if (component->layer > 0 && !facts().isSilent(node)) {
-                addErrors(node, *component);
+            if (component.layer > 0 && !facts().isSilent(node)) {
+                addErrors(node, component);
             }
         }
         if (facts().isExcerpt(node)) {

@@ -79,7 +79,7 @@ QString shellQuoted(const QString &value)
 /// Unknown values appear in uppercase for the user to fill in.
 QString commandWord(const QString &name, const QString &value)
 {
-    return value.isEmpty() ? name.section(u'.', -1).toUpper() : shellQuoted(shortened(value));
+    return value.isEmpty() ? name.section(u'.', -1).toUpper() : TextRenderer::shellWord(value);
 }
 
 constexpr int kMaxLines = 12;

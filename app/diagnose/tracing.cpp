@@ -69,7 +69,8 @@ private:
     Hypothesis fromLine(const QString &node, const QString &component, const ErrorMatch &line) const;
     Hypothesis fromDependency(const Symptom &symptom, ErrorMatch line) const;
     Hypothesis fromError(const Symptom &symptom, const ErrorMatch &error,
-                         const std::optional<ConfigChange> &change) const;
+                         const std::optional<ConfigChange> &change,
+                         const std::optional<ErrorMatch> &dependency) const;
     std::optional<Hypothesis> fromChange(const Symptom &symptom, const ConfigChange &change) const;
     std::optional<Hypothesis> fromCheck(const Symptom &symptom, const QStringList &checks) const;
 
@@ -150,7 +151,8 @@ Hypothesis Tracer::fromDependency(const Symptom &symptom, ErrorMatch line) const
 }
 
 Hypothesis Tracer::fromError(const Symptom &symptom, const ErrorMatch &error,
-                             const std::optional<ConfigChange> &change) const
+                             const std::optional<ConfigChange> &change,
+                             const std::optional<ErrorMatch> &dependency) const
 {
     const Finding &failing = symptom.finding;
     Hypothesis made = fromLine(failing.node, failing.component, error);
@@ -179,7 +181,7 @@ Hypothesis Tracer::fromError(const Symptom &symptom, const ErrorMatch &error,
         if (verdict.fixes.isEmpty() && !reliesOnTenantText(facts(), verdict)) {
             verdict.fixes = fromChange(symptom, *change).value_or(Hypothesis()).verdict.fixes;
         }
-    } else if (const auto dependency = m_dependencies.unmetBy(symptom)) {
+    } else if (dependency) {
         made.setting = dependency->object();
         made.settingEvidence = {m_eval.textRenderer().evidence(dependency->line.source)};
     } else if (change) {
@@ -268,7 +270,7 @@ std::optional<Hypothesis> Tracer::trace(const Symptom &symptom) const
     }
     if (error && facts().isTenantText(error->line.source)) {
         return error->namesCause() || (change && change->matchesError)
-            ? std::optional(fromError(symptom, *error, change))
+            ? std::optional(fromError(symptom, *error, change, dependency))
             : std::nullopt;
     }
     const bool isOwnSetting = hasSetting && vertexId(change->node, change->component->id) == symptom.vertex();
@@ -286,7 +288,7 @@ std::optional<Hypothesis> Tracer::trace(const Symptom &symptom) const
         && (error->namesCause()
             || (!error->errorPattern->quotes && !relatedState(symptom, *error).isEmpty()));
     if (error && (namesCause ? !isPropagated || error->errorPattern->ends : isExitError && isOwnSetting)) {
-        return fromError(symptom, *error, change);
+        return fromError(symptom, *error, change, dependency);
     }
     if (auto unmet = symptom.isDown() && !hasSetting && facts().isQueried(symptom.finding.node)
             ? fromCheck(symptom, {QStringLiteral("*")})
