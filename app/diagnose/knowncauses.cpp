@@ -190,9 +190,8 @@ Hypothesis CauseEvaluation::hypothesis(const Impact &impact) const
     verdict.sentence = sentence(verdict);
     verdict.why = fill(m_rule.why);
     verdict.silences = errorsIn(impact.of(made.broken));
-    verdict.steps =
-        textRenderer().fillSteps(m_rule.steps, m_node, m_rule.component,
-                                 reliesOnTenantText(facts(), verdict) ? EvidenceSet() : m_evidenceSet);
+    verdict.steps = textRenderer().fillSteps(
+        m_rule, m_node, reliesOnTenantText(facts(), verdict) ? EvidenceSet() : m_evidenceSet);
     verdict.fixes = made.isCircumstantial ? QVector<Fix>() : fixesFor(m_eval, verdict, m_evidenceSet);
     verdict.tell = made.isObserved ? QStringList() : openProbes();
     verdict.sources = m_rule.sources;

@@ -300,17 +300,14 @@ QString TextRenderer::commandForNode(const QString &command, const QString &node
     return missingPrerequisite(typed, node).isEmpty() ? there.filled(typed) : QString();
 }
 
-QVector<FixStep> TextRenderer::fillSteps(const QVector<FixStep> &steps, const QString &node,
-                                         const QString &component, const EvidenceSet &evidenceSet) const
+QVector<FixStep> TextRenderer::fillSteps(const CauseRule &cause, const QString &node,
+                                         const EvidenceSet &evidenceSet) const
 {
-    const bool hasOwnProcedure = std::ranges::any_of(steps, [&](const FixStep &step) {
-        const QString text = step.text.in(QStringLiteral("en"));
-        return text.startsWith(QLatin1String("On "))
-            && text.section(u':', 0, 0).contains(m_facts.distribution(node).name);
-    });
+    const bool hasOwnProcedure =
+        m_facts.distribution(node).exemptions.contains(QLatin1String("steps:") + cause.id);
     QVector<FixStep> made;
-    for (const FixStep &step : steps) {
-        const FixStep filled = fillStep(step, node, component, evidenceSet);
+    for (const FixStep &step : cause.steps) {
+        const FixStep filled = fillStep(step, node, cause.component, evidenceSet);
         if (!hasOwnProcedure || !filled.command.isEmpty() || step.command.isEmpty()) {
             made.append(filled);
         }

@@ -23,9 +23,8 @@ public:
     QString fillCommand(const QString &command, const QString &node, const QString &component,
                         const EvidenceSet &evidenceSet) const;
 
-    /// The steps adapted to the node. If one starts with the node's distribution ("On k3s and RKE2:"), steps
-    /// that cannot run there are omitted as misleading.
-    QVector<FixStep> fillSteps(const QVector<FixStep> &steps, const QString &node, const QString &component,
+    /// Adapted to the node. If its distribution has its own procedure, steps that cannot run are omitted.
+    QVector<FixStep> fillSteps(const CauseRule &cause, const QString &node,
                                const EvidenceSet &evidenceSet) const;
     /// The command as typed on the node, with its paths; empty if it is for another distribution.
     QString commandForNode(const QString &command, const QString &node) const;

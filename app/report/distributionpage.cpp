@@ -160,7 +160,8 @@ QString sectionOf(const Distribution &there, const KnowledgeBase &knowledge, con
     }
     QStringList parts{limitsOf(there.id, knowledge, phrases), own.trimmed()};
     QStringList spared = there.exemptions;
-    spared.removeIf([](const QString &each) { return each.startsWith(QLatin1String("setting:")); });
+    spared.removeIf(
+        [](const QString &each) { return each.startsWith(u"setting:") || each.startsWith(u"steps:"); });
     if (!spared.isEmpty()) {
         parts << phrases.say(QT_TRANSLATE_NOOP("report", "Excluded: %1"))
                      .arg(u'`' + spared.join(QLatin1String("`, `")) + u'`');

@@ -8,6 +8,12 @@ distributions:
     words: [/var/lib/rancher/k3s/server, k3s.service, Starting k3s v, 'Run: k3s kubectl']
     without: [kubeadm]
     spares:
+      - steps:apiserver-san-missing
+      - steps:etcd-quorum-lost
+      - steps:etcd-stale-member
+      - steps:node-ip-changed
+      - steps:overlayfs-backing-fs-unsupported
+      - steps:sandbox-image-unreachable
       - static-pods.*
       - static-pod-*
       - certificates.served-is-current

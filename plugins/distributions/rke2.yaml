@@ -9,6 +9,13 @@ distributions:
     words: [/var/lib/rancher/rke2/server, rke2-server, Starting rke2 v, 'waiting for probes: ']
     without: [kubeadm]
     spares:
+      - steps:apiserver-san-missing
+      - steps:control-plane-images-unreachable
+      - steps:etcd-quorum-lost
+      - steps:etcd-stale-member
+      - steps:node-ip-changed
+      - steps:overlayfs-backing-fs-unsupported
+      - steps:sandbox-image-unreachable
       - static-pods.*
       - static-pod-*
       - certificates.served-is-current

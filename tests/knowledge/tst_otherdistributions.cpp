@@ -120,6 +120,7 @@ private slots:
     void initTestCase();
     void findsSameCause_data();
     void findsSameCause();
+    void anOwnProcedureReplacesUnavailableSteps();
     void commandsMatchDistribution_data();
     void commandsMatchDistribution();
     void pathsFollowDataDirectory();
@@ -208,6 +209,25 @@ void TestOtherDistributions::pathsFollowDataDirectory()
     for (const char *untrustedInput : {"/srv/$(reboot)", "/srv/../etc", "srv", "/", "/srv/a b", "/srv\n"}) {
         QVERIFY2(k3s.movedTo(QLatin1String(untrustedInput)) == k3s, untrustedInput);
     }
+}
+
+void TestOtherDistributions::anOwnProcedureReplacesUnavailableSteps()
+{
+    auto fixture =
+        readCaseFixture(causeDirectory(QStringLiteral("etcd-stale-member")) + QLatin1String("/sick.case"));
+    QVERIFY(fixture.has_value());
+    const auto stepsOn = [&](const QString &distribution) {
+        fixture->nodes.first().distribution = distribution;
+        QString texts;
+        const CauseVerdict cause = m_diagnostician->diagnose(*fixture).causes.value(0);
+        for (const FixStep &step : cause.steps) {
+            texts += step.text.in({});
+        }
+        return texts;
+    };
+    QVERIFY(stepsOn({}).contains(u"kubeadm reset"));
+    const QString steps = stepsOn(QStringLiteral("rke2"));
+    QVERIFY2(steps.contains(u"Node object") && !steps.contains(u"kubeadm reset"), qPrintable(steps));
 }
 
 QTEST_GUILESS_MAIN(TestOtherDistributions)
