@@ -9,6 +9,7 @@
 #include <QSet>
 
 #include <algorithm>
+#include <map>
 
 namespace gordian {
 
@@ -87,6 +88,13 @@ double similarityOf(const QString &one, const QString &other)
     return share < kMinShare ? 0 : share;
 }
 
+/// A search runs on every keystroke, over hundreds of patterns.
+bool matchesSignature(const QString &line, const Signature &signature)
+{
+    thread_local std::map<QString, QRegularExpression> compiled;
+    return line.contains(compiled.try_emplace(signature.pattern, signature.pattern).first->second);
+}
+
 /// How strongly a log line points to the cause, by its patterns and messages; 0 if not at all.
 double relevanceOf(const QString &line, const CauseRule &cause, const KnowledgeBase &knowledge)
 {
@@ -98,7 +106,7 @@ double relevanceOf(const QString &line, const CauseRule &cause, const KnowledgeB
         double matching = 0;
         forEachLeaf(each.condition, [&](const Expression &leaf) {
             const Signature *signature = knowledge.signature(leaf.id);
-            matching += signature && line.contains(QRegularExpression(signature->pattern)) ? 1 : 0;
+            matching += signature && matchesSignature(line, *signature) ? 1 : 0;
             ++leaves;
         });
         // A pattern among several required ones may also be a negated one.
