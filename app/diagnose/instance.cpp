@@ -36,9 +36,10 @@ bool Instance::owns(const ParsedArtifact &reading) const
 /// For outputs that list every component. Whatever no other component claims is a workload.
 bool Instance::isAbout(const TailLine &line) const
 {
-    const auto claims = [&](const Component &each) {
-        return m_book.matches(each.namedBy, QString::fromUtf8(line.text));
-    };
+    // A table has the namespace and the name in separate columns.
+    const QString text =
+        QString::fromUtf8(line.text) + u' ' + facts().pods().objectIn(line.text).replace(u' ', u'/');
+    const auto claims = [&](const Component &each) { return m_book.matches(each.namedBy, text); };
     return m_component.tenant
         ? facts().isTenantText(line.source) || std::ranges::none_of(facts().knowledge().components(), claims)
         : line.text.startsWith(m_component.id.toUtf8() + ": ") || claims(m_component);

@@ -258,13 +258,27 @@ errors:
         command: 'kubectl -n kube-system logs --previous POD | grep -E ''^[EF][0-9]|rror'''
     sources: ['https://kubernetes.io/docs/tasks/debug/debug-application/determine-reason-pod-failure/']
 
+  # It may pass its health check while it waits for the lease, and exit once it has it.
+  exited-again:
+    order: 76
+    kind: stuck
+    afterSeconds: 0
+    in: [workloads.pods]
+    line: '^kube-system +(?P<object>(?:etcd|kube-(?:apiserver|controller-manager|scheduler))-\S+) +0/1 +(?P<detail>Error) +[1-9]\d* \(\d\d?s ago\)'
+    ends: true
+    title: '{object} keeps exiting before it becomes Ready'
+    steps:
+      - text: Check the previous container log for errors.
+        command: 'kubectl -n kube-system logs --previous {object}'
+    sources: ['https://kubernetes.io/docs/tasks/debug/debug-application/determine-reason-pod-failure/']
+
   pod-gated:
     order: 71
     kind: stuck
     afterSeconds: 40
     in: [workloads.objects]
     quotes: false
-    line: '^\S+ Pod (?P<object>\S+) (?P<detail>(?:scheduling|readiness)Gates=.+)'
+    line: '^\S+ Pod (?P<object>\S+) (?:unplaced )?(?P<detail>(?:scheduling|readiness)Gates=.+|"Scheduling is blocked .* gates")'
     title: Pod {object} is blocked by a scheduling or readiness gate that no controller has cleared
     steps:
       - text: 'Start the controller that owns the gate, or remove the gate from the pod template.'
