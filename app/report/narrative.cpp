@@ -319,11 +319,18 @@ Situation Narrator::situation() const
     }
     // A failing workload leaves the cluster degraded, but is more than a warning.
     const auto isError = [&](const Finding *each) { return each->id.startsWith(u"derived."); };
+    // A text with a warning and real signs of a cause cannot show that nothing fails.
+    const auto isSuspected = [&](const CauseVerdict &each) {
+        return m_words.isPasted(each.node) && each.confidence == Confidence::Possible && each.weight >= 1;
+    };
     switch (diagnosis().overall) {
     case Overall::Failures:
         return Situation::CauseUnknown;
     case Overall::Warnings:
-        return std::ranges::any_of(m_symptoms, isError) ? Situation::CauseUnknown : Situation::Warnings;
+        return std::ranges::any_of(m_symptoms, isError)
+                || std::ranges::any_of(diagnosis().causes, isSuspected)
+            ? Situation::CauseUnknown
+            : Situation::Warnings;
     case Overall::NoProblems:
         return Situation::Healthy;
     case Overall::PartlyDiagnosedNoProblems:
