@@ -145,11 +145,26 @@ std::optional<ErrorMatch> findExitError(const ErrorCatalog &book, const LogTail 
 
 LogTail sinceLastSuccess(const ErrorCatalog &book, const LogTail &log)
 {
-    const auto isSuccess = [&](TailLine line) {
+    const auto name = QStringLiteral("name");
+    LogTail since;
+    QSet<QString> working;
+    for (TailLine line : log) {
+        since.append(line);
         line.record.message = QString::fromUtf8(line.text);
-        return book.classifyLine(line, ErrorPattern::Kind::Success).has_value();
-    };
-    return {std::find_if(log.crbegin(), log.crend(), isSuccess).base(), log.cend()};
+        if (const auto success = book.classifyLine(line, ErrorPattern::Kind::Success)) {
+            if (success->groups.contains(name)) {
+                working.insert(success->groups.value(name));
+            } else {
+                since.clear();
+            }
+        }
+    }
+    since.removeIf([&](const TailLine &line) {
+        const auto error =
+            working.isEmpty() ? std::nullopt : book.classifyLine(line, ErrorPattern::Kind::Failure);
+        return error && working.contains(error->groups.value(name));
+    });
+    return since;
 }
 
 std::optional<ErrorMatch> findRepeatedError(const ErrorCatalog &book, const LogTail &tail,

@@ -25,7 +25,7 @@ std::optional<ErrorMatch> findRepeatedError(const ErrorCatalog &book, const LogT
 /// Keeps the more informative one; `next` wins a tie.
 void keepMoreSpecific(std::optional<ErrorMatch> &best, std::optional<ErrorMatch> next);
 
-/// The lines after the last one that reports a success.
+/// The lines after the last one that reports a success. One with a `name` clears only failures of that name.
 LogTail sinceLastSuccess(const ErrorCatalog &book, const LogTail &log);
 
 } // namespace gordian

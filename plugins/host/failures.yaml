@@ -38,6 +38,22 @@ errors:
     line: 'error execution phase \S+|^\[[a-z/-]+\] FATAL: |\[ERROR \w+\]: '
     title: 'kubeadm failed'
 
+  # The chart runs two replicas that cannot share a node. One is enough: see standby-not-needed.
+  standby-pending:
+    order: 91
+    kind: failure
+    in: ['*']
+    component: workloads
+    line: '(?:^|\s)(?P<object>(?P<name>cilium-operator-\w+)-\w+) +0/1 +Pending +\d'
+    title: 'Pod {object} is not ready'
+
+  standby-not-needed:
+    order: 98
+    kind: success
+    in: ['*']
+    line: '(?:^|\s)(?P<name>cilium-operator-\w+)-\w+ +1/1 +Running +\d'
+    title: 'An operation succeeded'
+
   pod-failing:
     order: 92
     kind: failure

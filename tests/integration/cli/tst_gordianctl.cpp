@@ -51,6 +51,7 @@ private slots:
     void diagnosesLocalNodeUnprivileged();
     void diagnosesPastedText_data();
     void diagnosesPastedText();
+    void aPendingStandbyIsNoFailure();
     void colorsOnlyOnTerminal();
     void everyShellAcceptsProbes_data();
     void everyShellAcceptsProbes();
@@ -367,6 +368,20 @@ void TestGordianctl::supportsRussian()
     const RunResult help =
         m_home.run({QStringLiteral("diagnose"), QStringLiteral("--lang=ru"), QStringLiteral("--nonsense")});
     QVERIFY2(!help.err.contains("unknown option"), help.all());
+}
+
+void TestGordianctl::aPendingStandbyIsNoFailure()
+{
+    const auto isReported = [&](const QByteArray &one, const QByteArray &other) {
+        const QByteArray table = "NAME READY STATUS RESTARTS AGE\ncilium-operator-7f6b9c8d54-b5k2r " + one
+            + " 0 12m\ncilium-operator-7f6b9c8d54-t9x7d " + other + " 0 12m\n";
+        const int code = m_home.run({QStringLiteral("triage")}, table).code;
+        return code == 3 || code == 4;
+    };
+    QVERIFY(!isReported("0/1 Pending", "1/1 Running"));
+    QVERIFY(!isReported("1/1 Running", "0/1 Pending"));
+    QVERIFY(isReported("0/1 Pending", "0/1 Pending"));
+    QVERIFY(isReported("0/1 Error", "1/1 Running"));
 }
 
 QTEST_GUILESS_MAIN(TestGordianctl)
