@@ -187,6 +187,10 @@ Hypothesis Tracer::fromError(const Symptom &symptom, const ErrorMatch &error,
     } else if (change) {
         verdict.supports = evidenceOf(*change);
     }
+    if (ErrorMatch traced = error; !error.isClassified() && !made.setting.isEmpty()) {
+        traced.groups.insert(QStringLiteral("object"), made.setting);
+        verdict.steps = fromLine(failing.node, failing.component, traced).verdict.steps;
+    }
     return made;
 }
 

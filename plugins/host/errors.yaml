@@ -396,7 +396,7 @@ errors:
       This is the last message logged before the exit. It matches no failure known to Gordian, but shows which operation
       failed.
     steps:
-      - {text: 'Fix {object}, which is named in the error.'}
+      - {text: 'Fix {object}, the likely source of the error.'}
       - {text: 'Fix the error reported in the log line. Search for that message for more information.'}
     sources: ['https://kubernetes.io/docs/tasks/debug/debug-cluster/']
 

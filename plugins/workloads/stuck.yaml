@@ -64,7 +64,7 @@ errors:
     order: 74
     kind: stuck
     in: [workloads.objects]
-    line: '^\S+ CertificateSigningRequest /(?P<detail>\S+ signer=kubernetes.io/kube-apiserver-client-kubelet state=(?:Approved)?)$'
+    line: '^\S+ CertificateSigningRequest /(?P<detail>\S+ signer=kubernetes.io/kube-apiserver-client-kubelet(?: state=Approved)?)(?: state=)?$'
     proof: {in: [controller-manager.manifest, apiserver.manifest, etcd.manifest], line: '--controllers=|--cluster-signing'}
     title: kubelet CSR is Pending, or its certificate has not been issued
     why: >-

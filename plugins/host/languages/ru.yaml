@@ -2353,8 +2353,8 @@ texts:
     ru: >-
       Это последнее сообщение перед завершением. Такого сбоя нет в базе Gordian, но из строки видно, какая операция не
       удалась.
-  - en: Fix {object}, which is named in the error.
-    ru: Исправьте {object} (см. текст ошибки).
+  - en: Fix {object}, the likely source of the error.
+    ru: Исправьте {object} — это вероятный источник ошибки.
   - en: kubeReserved and systemReserved exceed the capacity of {node}
     ru: kubeReserved и systemReserved превышают ресурсы {node}
   - en: Lower kubeReserved and systemReserved, and check their units of measurement.
