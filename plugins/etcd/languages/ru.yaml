@@ -285,11 +285,11 @@ texts:
   - en: 'etcd on {node} raised NOSPACE: its database reached the quota and all writes are rejected'
     ru: 'В etcd на {node} сработал NOSPACE: база достигла квоты, любая запись отклоняется'
   - en: >-
-      The quota limits etcd database growth. Health endpoints still pass and nodes show Ready, but nothing can be
-      created, updated, or deleted, including leases.
+      The quota limits etcd database growth. The etcd /health endpoint fails unless it is called with exclude=NOSPACE.
+      Reads still work and nodes may show Ready, but nothing can be created, updated, or deleted, including leases.
     ru: >-
-      Квота ограничивает рост базы etcd. Проверки состояния проходят, узлы остаются в Ready, но ничего нельзя создать,
-      изменить или удалить, включая lease.
+      Квота ограничивает рост базы etcd. Запрос /health к etcd возвращает ошибку, если не указан exclude=NOSPACE. Чтение
+      работает, узлы могут оставаться в Ready, но ничего нельзя создать, изменить или удалить, включая lease.
   - en: API writes fail with "database space exceeded", including lease renewals. Nodes may still show Ready.
     ru: >-
       Запись в API, включая продление lease, завершается ошибкой "database space exceeded". Узлы могут оставаться в

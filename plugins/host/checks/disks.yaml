@@ -37,8 +37,8 @@ checks:
     outcomes:
       - if: host.kubelet-disk-available-kb below 102400
         failed: >-
-          Only {host.kubelet-disk-available-kb} kB of disk space is free: below 100 MB, the kubelet evicts pods
-          regardless of the percentage used
+          Only {host.kubelet-disk-available-kb} kB of disk space is free: the kubelet and pod volumes are about to run
+          out of space
       - if: host.kubelet-disk-available-kb below 524288
         degraded: Only {host.kubelet-disk-available-kb} kB free on the kubelet disk
       - {if: host.kubelet-disk-available-kb exists, healthy: '{host.kubelet-disk-available-kb} kB free on the kubelet disk'}

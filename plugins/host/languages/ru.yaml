@@ -313,11 +313,11 @@ texts:
   - en: 'A disk on {node} is full or nearly full: the kubelet evicts pods or cannot write'
     ru: 'Диск на {node} заполнен или почти заполнен: kubelet вытесняет поды или не может записывать данные'
   - en: >-
-      Below 10% free space (15% for images), the kubelet deletes images and evicts pods, control plane pods last. New
-      pods are rejected.
+      Below 10% free space (15% for images), the kubelet deletes images and evicts pods, except static and other
+      critical pods. New pods are rejected.
     ru: >-
-      Когда свободно менее 10% (для образов — 15%), kubelet удаляет образы и вытесняет поды, control plane — в последнюю
-      очередь. Новые поды не принимаются.
+      Когда свободно менее 10% (для образов — 15%), kubelet удаляет образы и вытесняет поды, кроме статических и других
+      критически важных. Новые поды не принимаются.
   - en: The node reports DiskPressure. Pods are Evicted and new pods are rejected.
     ru: Узел сообщает о DiskPressure. Поды переходят в Evicted, новые не принимаются.
   - en: A disk is at least 90% full. If the kubelet logged disk pressure in the last 10 minutes, 80% is enough.
@@ -1303,11 +1303,10 @@ texts:
   - en: Space for the kubelet and volumes
     ru: Место для kubelet и томов
   - en: >-
-      Only {host.kubelet-disk-available-kb} kB of disk space is free: below 100 MB, the kubelet evicts pods regardless
-      of the percentage used
+      Only {host.kubelet-disk-available-kb} kB of disk space is free: the kubelet and pod volumes are about to run out
+      of space
     ru: >-
-      На диске свободно всего {host.kubelet-disk-available-kb} кБ: когда остаётся меньше 100 МБ, kubelet вытесняет поды
-      при любом проценте заполнения
+      На диске свободно всего {host.kubelet-disk-available-kb} кБ: место для kubelet и томов подов почти закончилось
   - en: Only {host.kubelet-disk-available-kb} kB free on the kubelet disk
     ru: На диске kubelet свободно всего {host.kubelet-disk-available-kb} кБ
   - en: '{host.kubelet-disk-available-kb} kB free on the kubelet disk'

@@ -540,12 +540,12 @@ texts:
     ru: 'iptables на {node} не может прочитать таблицу {firewall.incompatible-table}: в ней есть нативные правила nft'
   - en: >-
       iptables (nf_tables) stores its rules in the filter, nat and mangle tables. If something else (a VPN,
-      nftables.conf, kube-proxy in nftables mode) adds native rules there, iptables rejects the whole table, and Felix
-      or kube-proxy can no longer write rules.
+      nftables.conf, a newer iptables release) adds rules there that it cannot parse, iptables rejects the whole table,
+      and Felix or kube-proxy can no longer write rules.
     ru: >-
-      iptables (nf_tables) хранит правила в таблицах filter, nat и mangle. Если что-то ещё (VPN, nftables.conf,
-      kube-proxy в режиме nftables) добавляет туда нативные правила, iptables перестаёт работать со всей таблицей, и
-      Felix или kube-proxy не могут записывать правила.
+      iptables (nf_tables) хранит правила в таблицах filter, nat и mangle. Если что-то ещё (VPN, nftables.conf, более
+      новая версия iptables) добавляет туда правила, которые он не может разобрать, iptables перестаёт работать со всей
+      таблицей, и Felix или kube-proxy не могут записывать правила.
   - en: kube-proxy or Felix cannot update rules, so Service or NetworkPolicy changes do not take effect on the node.
     ru: >-
       kube-proxy или Felix не могут обновить правила, поэтому изменения Service или NetworkPolicy на узле не

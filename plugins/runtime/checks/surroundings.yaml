@@ -32,9 +32,9 @@ checks:
     component: runtime
     title: Registry hosts.toml files
     outcomes:
-      - if: runtime.mirror-file is without-scheme
-        degraded: hosts.toml for {subject} has a host without https:// or http://, which containerd rejects
       - {if: runtime.mirror-file is empty, degraded: 'hosts.toml for {subject} has no "server" or "host" entry'}
+      - if: runtime.mirror-file is without-scheme
+        healthy: hosts.toml for {subject} has a host without https:// or http://, so containerd uses HTTPS
       - {if: runtime.surroundings-looked is true, healthy: 'No invalid hosts.toml files'}
     otherwise: {unknown: 'No data on registry hosts.toml files'}
 

@@ -182,13 +182,13 @@ texts:
   - en: 'containerd on {node} runs without the CRI plugin: systemd_cgroup = true is not valid for runc'
     ru: 'containerd на {node} работает без плагина CRI: systemd_cgroup = true недопустим для runc'
   - en: >-
-      systemd_cgroup applies to a runtime removed from containerd (io.containerd.runtime.v1.linux). If it is set,
-      containerd starts without the CRI plugin and the kubelet gets 'unknown service runtime'. For runc, use
-      SystemdCgroup in the runc options.
+      systemd_cgroup applies only to io.containerd.runtime.v1.linux, which was removed in containerd 2.0. If it is set
+      with any other runtime, containerd 1.x starts without the CRI plugin and the kubelet gets 'unknown service
+      runtime'. For runc, use SystemdCgroup in the runc options.
     ru: >-
-      systemd_cgroup относится к runtime, удалённому из containerd (io.containerd.runtime.v1.linux). С этим параметром
-      containerd запускается без плагина CRI, а kubelet получает 'unknown service runtime'. Для runc нужен SystemdCgroup
-      в его секции options.
+      systemd_cgroup относится только к io.containerd.runtime.v1.linux, удалённому в containerd 2.0. Если задать его для
+      другого runtime, containerd 1.x запускается без плагина CRI, а kubelet получает 'unknown service runtime'. Для
+      runc нужен SystemdCgroup в его секции options.
   - en: The kubelet fails with "unknown service runtime". The node is NotReady and no pods can start.
     ru: kubelet получает ошибку "unknown service runtime". Узел в состоянии NotReady, поды не запускаются.
   - en: >-
@@ -1113,8 +1113,8 @@ texts:
     ru: Нет данных о файлах, оставшихся от dockershim
   - en: Registry hosts.toml files
     ru: Файлы hosts.toml реестров
-  - en: hosts.toml for {subject} has a host without https:// or http://, which containerd rejects
-    ru: 'В hosts.toml для {subject} указан host без https:// или http://: containerd его отклоняет'
+  - en: hosts.toml for {subject} has a host without https:// or http://, so containerd uses HTTPS
+    ru: 'В hosts.toml для {subject} указан host без https:// или http://: containerd использует HTTPS'
   - en: hosts.toml for {subject} has no "server" or "host" entry
     ru: В hosts.toml для {subject} нет ни параметра server, ни секции host
   - en: No invalid hosts.toml files

@@ -29,7 +29,7 @@ checks:
     title: Control plane pod priority
     outcomes:
       - if: {all: [static-pods.apiserver-version exists, 'static-pods.priority[*kube-apiserver.yaml] does not exist']}
-        degraded: 'kube-apiserver has no PriorityClass: under memory pressure, it is evicted like any other pod'
+        degraded: 'kube-apiserver has no PriorityClass: a graceful node shutdown may stop it together with regular pods'
       - {if: static-pods.priority matches ^system-, healthy: 'Control plane pods have a system PriorityClass'}
     otherwise: {unknown: 'No kubeadm manifests found'}
 

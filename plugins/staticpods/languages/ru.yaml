@@ -457,8 +457,8 @@ texts:
     ru: Данные о манифестах не собраны
   - en: Control plane pod priority
     ru: Приоритет подов control plane
-  - en: 'kube-apiserver has no PriorityClass: under memory pressure, it is evicted like any other pod'
-    ru: 'У kube-apiserver нет PriorityClass: при нехватке памяти он вытесняется как обычный под'
+  - en: 'kube-apiserver has no PriorityClass: a graceful node shutdown may stop it together with regular pods'
+    ru: 'У kube-apiserver нет PriorityClass: при штатном выключении узла он может быть остановлен вместе с обычными подами'
   - en: Control plane pods have a system PriorityClass
     ru: У подов control plane системный PriorityClass
   - en: No kubeadm manifests found

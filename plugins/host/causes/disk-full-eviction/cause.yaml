@@ -8,8 +8,8 @@ messages:
   - 'no space left on device'
   - 'failed to garbage collect required amount of images'
 why: >-
-  Below 10% free space (15% for images), the kubelet deletes images and evicts pods, control plane pods last. New pods
-  are rejected.
+  Below 10% free space (15% for images), the kubelet deletes images and evicts pods, except static and other critical
+  pods. New pods are rejected.
 impact: The node reports DiskPressure. Pods are Evicted and new pods are rejected.
 diagnosis: A disk is at least 90% full. If the kubelet logged disk pressure in the last 10 minutes, 80% is enough.
 proof:

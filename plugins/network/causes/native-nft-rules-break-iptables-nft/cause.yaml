@@ -6,9 +6,9 @@ messages:
   - 'table ... is incompatible, use ''nft'' tool'
   - 'iptables-save failed because there are incompatible nft rules in the table'
 why: >-
-  iptables (nf_tables) stores its rules in the filter, nat and mangle tables. If something else (a VPN, nftables.conf,
-  kube-proxy in nftables mode) adds native rules there, iptables rejects the whole table, and Felix or kube-proxy can no
-  longer write rules.
+  iptables (nf_tables) stores its rules in the filter, nat and mangle tables. If something else (a VPN, nftables.conf, a
+  newer iptables release) adds rules there that it cannot parse, iptables rejects the whole table, and Felix or
+  kube-proxy can no longer write rules.
 impact: kube-proxy or Felix cannot update rules, so Service or NetworkPolicy changes do not take effect on the node.
 diagnosis: iptables reports that a table is incompatible and cannot list its rules.
 proof: firewall.incompatible-table exists

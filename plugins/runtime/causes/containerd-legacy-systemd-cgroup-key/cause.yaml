@@ -6,9 +6,9 @@ messages:
   - '`systemd_cgroup` only works for runtime io.containerd.runtime.v1.linux'
   - 'unknown service runtime.v1.RuntimeService'
 why: >-
-  systemd_cgroup applies to a runtime removed from containerd (io.containerd.runtime.v1.linux). If it is set, containerd
-  starts without the CRI plugin and the kubelet gets 'unknown service runtime'. For runc, use SystemdCgroup in the runc
-  options.
+  systemd_cgroup applies only to io.containerd.runtime.v1.linux, which was removed in containerd 2.0. If it is set with
+  any other runtime, containerd 1.x starts without the CRI plugin and the kubelet gets 'unknown service runtime'. For
+  runc, use SystemdCgroup in the runc options.
 impact: The kubelet fails with "unknown service runtime". The node is NotReady and no pods can start.
 diagnosis: >-
   containerd logs an error about systemd_cgroup. In addition, the CRI plugin is in the error state or config.toml sets
