@@ -75,8 +75,8 @@ Result<void> checkFix(const Arguments &arguments)
             ? Result<void>{}
             : Result<void>(contradiction(CliText::tr("specify one fix run ID; see gordianctl fix status")));
     case FixVerb::Resume:
-    case FixVerb::Undo:
-    case FixVerb::Leave:
+    case FixVerb::Rollback:
+    case FixVerb::Abandon:
         return arguments.targets.size() == 1
             ? Result<void>{}
             : Result<void>(contradiction(CliText::tr("specify one fix run ID; see gordianctl fix status")));

@@ -207,10 +207,10 @@ Result<void> takeVerb(Arguments &arguments, QStringList &words)
         return wrong(CliText::tr("clusters takes list, add, remove or history"));
     }
     static const QHash<QString, FixVerb> verbs{
-        {QStringLiteral("list"), FixVerb::List},     {QStringLiteral("plan"), FixVerb::Plan},
-        {QStringLiteral("apply"), FixVerb::Apply},   {QStringLiteral("adopt"), FixVerb::Adopt},
-        {QStringLiteral("resume"), FixVerb::Resume}, {QStringLiteral("rollback"), FixVerb::Undo},
-        {QStringLiteral("abandon"), FixVerb::Leave}, {QStringLiteral("status"), FixVerb::Status},
+        {QStringLiteral("list"), FixVerb::List},       {QStringLiteral("plan"), FixVerb::Plan},
+        {QStringLiteral("apply"), FixVerb::Apply},     {QStringLiteral("adopt"), FixVerb::Adopt},
+        {QStringLiteral("resume"), FixVerb::Resume},   {QStringLiteral("rollback"), FixVerb::Rollback},
+        {QStringLiteral("abandon"), FixVerb::Abandon}, {QStringLiteral("status"), FixVerb::Status},
     };
     const auto found = verbs.constFind(currentCliWord(words.value(0)));
     if (found == verbs.cend()) {

@@ -37,7 +37,7 @@ enum class Command {
 };
 
 /// `fix` subcommands. Those from Resume on take an optional fix ID.
-enum class FixVerb { List, Plan, Apply, Adopt, Resume, Undo, Leave, Status };
+enum class FixVerb { List, Plan, Apply, Adopt, Resume, Rollback, Abandon, Status };
 
 struct Outputs {
     QString caseFile;

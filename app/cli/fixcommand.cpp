@@ -78,11 +78,11 @@ void FixCommand::start(const QVector<Node> &nodes)
     case FixVerb::Resume:
         resume(FixRunner::Way::Proceed);
         return;
-    case FixVerb::Undo:
+    case FixVerb::Rollback:
         resume(FixRunner::Way::Undo);
         return;
-    case FixVerb::Leave:
-        leave();
+    case FixVerb::Abandon:
+        abandon();
         return;
     case FixVerb::Adopt:
         m_toAdopt = m_investigation.addNodes(nodes);
@@ -400,7 +400,7 @@ void FixCommand::onAdopted(const QVector<FixRun> &fixRuns)
     adoptNext();
 }
 
-void FixCommand::leave()
+void FixCommand::abandon()
 {
     if (!named()) {
         printUnknown();

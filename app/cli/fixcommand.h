@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// `fix list|plan|apply|resume|undo|status`: diagnoses the nodes, shows available fixes, and applies one
+// `fix list|plan|apply|resume|rollback|status`: diagnoses the nodes, shows available fixes, and applies one
 // when given the hash of the reviewed plan. Owned by main(); lives on the main thread; finished() carries the
 // exit code.
 
@@ -52,7 +52,7 @@ private:
     void adoptNext();
     void onAdopted(const QVector<FixRun> &fixRuns);
     void printLockOwner(const Plan &plan);
-    void leave();
+    void abandon();
     void printUnknown();
     std::optional<FixRun> named() const;
     void printStatus();

@@ -169,7 +169,7 @@ void printSkippedHosts(const QVector<SkippedHost> &all, Terminal &terminal, cons
 QStringList confirmProxyCommands(const Arguments &arguments, const QVector<Node> &nodes, Terminal &terminal)
 {
     QVector<Node> all = nodes;
-    if (namesFixRun(arguments) && arguments.fixVerb <= FixVerb::Undo) {
+    if (namesFixRun(arguments) && arguments.fixVerb <= FixVerb::Rollback) {
         if (const auto fixRun = fixRunOf(defaultJournalDirectory(), arguments.targets.value(0))) {
             all.append(fixRun->plan.node);
         }
