@@ -81,9 +81,9 @@ Result<void> checkFix(const Arguments &arguments)
             ? Result<void>{}
             : Result<void>(contradiction(CliText::tr("specify one fix run ID; see gordianctl fix status")));
     case FixVerb::Apply:
-        if (arguments.fix.isEmpty() || arguments.yes.isEmpty()) {
-            return contradiction(CliText::tr("gordianctl fix apply requires --fix ID and --yes HASH from the "
-                                             "output of gordianctl fix plan"));
+        if (arguments.fix.isEmpty()) {
+            return contradiction(
+                CliText::tr("gordianctl fix apply requires --fix ID; see gordianctl fix list"));
         }
         break;
     default:

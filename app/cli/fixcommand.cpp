@@ -142,7 +142,8 @@ void FixCommand::printOffers()
         return;
     }
     for (const Offer &offer : all) {
-        m_terminal.print(offerLines(*offer.cause, *offer.fix, m_phrases));
+        m_terminal.print(offerLines(*offer.cause, *offer.fix, m_phrases,
+                                    fixCommandLine(m_arguments, QStringLiteral("apply"), offer.fix->id)));
     }
     if (all.isEmpty()) {
         m_terminal.say(CliText::tr(
@@ -203,7 +204,13 @@ void FixCommand::onPlanReady(const Plan &plan)
         end(plan.isAllowed() ? ExitCode::NoProblems : ExitCode::Failures);
         return;
     }
-    if (m_arguments.yes != hash) {
+    if (m_arguments.yes.isEmpty()) {
+        if (!m_terminal.confirm(CliText::tr("Apply this plan now? (yes/no)"))) {
+            m_terminal.say(CliText::tr("The plan was not confirmed. No changes were made."));
+            end(ExitCode::UsageOrInternal);
+            return;
+        }
+    } else if (m_arguments.yes != hash) {
         m_terminal.say(CliText::tr("The plan does not match the --yes hash. No changes were made. Review the "
                                    "plan and pass its hash."));
         end(ExitCode::Failures);

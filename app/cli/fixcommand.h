@@ -3,8 +3,8 @@
 #pragma once
 
 // `fix list|plan|apply|resume|rollback|status`: diagnoses the nodes, shows available fixes, and applies one
-// when given the hash of the reviewed plan. Owned by main(); lives on the main thread; finished() carries the
-// exit code.
+// once its plan is confirmed, or by its hash. Owned by main(); lives on the main thread; finished() carries
+// the exit code.
 
 #include "cli/arguments.h"
 #include "cli/questions.h"

@@ -133,7 +133,7 @@ ExitCode LiveCommand::conclude()
     if (!m_arguments.outputs.printsReport()) {
         const QString offered = input.diagnosis.causes.value(0).fixes.value(0).id;
         m_terminal.print(
-            verdictLines(input, m_phrases, fixCommandLine(m_arguments, QStringLiteral("plan"), offered)));
+            verdictLines(input, m_phrases, fixCommandLine(m_arguments, QStringLiteral("apply"), offered)));
         suggestOtherNodes();
     }
     const auto errors =

@@ -46,7 +46,7 @@ ExitCode eval(const Case &investigated, const Arguments &arguments, const Plugin
     const ReportInput input{investigated, diagnosis, plugins.knowledge()};
     if (!arguments.outputs.printsReport()) {
         terminal.print(verdictLines(input, phrases,
-                                    QLatin1String("gordianctl fix plan NODE --fix ")
+                                    QLatin1String("gordianctl fix apply NODE --fix ")
                                         + diagnosis.causes.value(0).fixes.value(0).id));
     }
     ExitCode code = exitCodeFor(diagnosis, arguments.failOn);

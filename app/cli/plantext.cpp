@@ -120,14 +120,15 @@ QString actionText(const PlannedAction &planned, const Phrases &phrases)
     return Terminal::harmless(planned.action.text.in(phrases.language()));
 }
 
-QVector<TextLine> offerLines(const CauseVerdict &cause, const Fix &fix, const Phrases &phrases)
+QVector<TextLine> offerLines(const CauseVerdict &cause, const Fix &fix, const Phrases &phrases,
+                             const QString &applyCommand)
 {
     Sheet sheet(phrases);
     sheet.add(Tone::Heading, 0, sheet.in(cause.sentence));
     sheet.add(Tone::Plain, 2, QStringLiteral("%1  %2").arg(fix.id, sheet.in(fix.title)));
     sheet.add(Tone::Plain, 2, sheet.in(fix.effect));
     sheet.add(Tone::Plain, 2, CliText::tr("Risk: %1").arg(phrases.risk(fix.risk)));
-    sheet.add(Tone::Command, 2, QStringLiteral("gordianctl fix plan NODE --fix %1").arg(fix.id));
+    sheet.add(Tone::Command, 2, applyCommand);
     sheet.add(Tone::Plain, 0, {});
     return sheet.lines();
 }

@@ -12,7 +12,8 @@
 
 namespace gordian {
 
-QVector<TextLine> offerLines(const CauseVerdict &cause, const Fix &fix, const Phrases &phrases);
+QVector<TextLine> offerLines(const CauseVerdict &cause, const Fix &fix, const Phrases &phrases,
+                             const QString &applyCommand);
 QVector<TextLine> planLines(const Plan &plan, const Diagnosis &diagnosis, const Phrases &phrases,
                             const QString &applyCommand);
 /// Compares the outcome with the prediction.

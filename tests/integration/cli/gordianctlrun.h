@@ -23,7 +23,13 @@ struct RunResult {
         return code == 1 && err.contains(what) && err.count('\n') == 1;
     }
     /// What `report` prints for this run of the demo: a saved case has no connection options.
-    QByteArray outWhenReopened() const { return QByteArray(out).replace("fix plan --demo", "fix plan NODE"); }
+    /// Nothing else may differ, and the run must have printed the command exactly once.
+    QByteArray outWhenReopened() const
+    {
+        const QByteArray live = "\n  $ gordianctl fix apply --demo --fix ";
+        return out.count(live) == 1 ? QByteArray(out).replace(live, "\n  $ gordianctl fix apply NODE --fix ")
+                                    : "no fix command in: " + out;
+    }
     /// For failure messages.
     QByteArray all() const { return "exit " + QByteArray::number(code) + '\n' + out + "\n--\n" + err; }
 };

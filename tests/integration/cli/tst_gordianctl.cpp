@@ -40,6 +40,7 @@ class TestGordianctl : public QObject {
 private slots:
     void initTestCase();
     void findsDemoCause();
+    void theOfferedCommandPreviewsAndAsks();
     void reopensOwnOutput_data();
     void reopensOwnOutput();
     void exitCodesReflectFindings_data();
@@ -382,6 +383,25 @@ void TestGordianctl::aPendingStandbyIsNoFailure()
     QVERIFY(!isReported("1/1 Running", "0/1 Pending"));
     QVERIFY(isReported("0/1 Pending", "0/1 Pending"));
     QVERIFY(isReported("0/1 Error", "1/1 Running"));
+}
+
+void TestGordianctl::theOfferedCommandPreviewsAndAsks()
+{
+    const QStringList offered = QString::fromUtf8(m_demo.out)
+                                    .section(QLatin1String("$ gordianctl "), 1)
+                                    .section(u'\n', 0, 0)
+                                    .split(u' ');
+    QCOMPARE(offered.value(1), QStringLiteral("apply"));
+    const RunResult piped = m_home.run(offered, "yes\n");
+    QVERIFY2(piped.code == 1 && piped.out.contains("--yes") && piped.err.contains("not confirmed"),
+             piped.all());
+    for (const bool confirms : {false, true}) {
+        TerminalRun terminal(m_home, offered);
+        QVERIFY2(terminal.waitFor("SystemdCgroup = true", 60) && terminal.waitFor("(yes/no)"),
+                 terminal.shown());
+        terminal.type(confirms ? "yes\n" : "\n");
+        QVERIFY2(terminal.finish(120) == (confirms ? 0 : 1), terminal.shown());
+    }
 }
 
 QTEST_GUILESS_MAIN(TestGordianctl)
