@@ -292,9 +292,17 @@ std::optional<QStringList> helpTopic(Command command, const QStringList &given)
         return std::nullopt;
     }
     QStringList topic = words.mid(command == Command::Help ? 1 : 0, 2);
-    topic.removeIf([](const QString &word) { return word.startsWith(u'-'); });
+    topic.erase(
+        std::find_if(topic.cbegin(), topic.cend(), [](const QString &word) { return word.startsWith(u'-'); }),
+        topic.cend());
     std::ranges::transform(topic, topic.begin(), currentCliWord);
     return topic.mid(0, subcommandsOf(topic.value(0)).isEmpty() ? 1 : 2);
+}
+
+bool isHelpTopic(const QString &name)
+{
+    return name.isEmpty() || commandNamed(name)
+        || std::ranges::count(subcommandsOf(name.section(u' ', 0, 0)), name, &CommandEntry::name) > 0;
 }
 
 bool isForConnecting(const QString &word)
@@ -319,12 +327,12 @@ Result<Arguments> parseArguments(const QStringList &given)
     if (words.isEmpty()) {
         return arguments;
     }
-    const QString first = words.takeFirst();
-    const auto command = commandNamed(first);
-    if (!command) {
-        return wrong(CliText::tr("unknown command \"%1\"; see gordianctl --help").arg(first));
+    const auto command = commandNamed(words.takeFirst());
+    const auto topic = command ? helpTopic(*command, given) : std::nullopt;
+    if (const QString name = topic ? topic->join(u' ') : given.first(); !command || !isHelpTopic(name)) {
+        return wrong(CliText::tr("unknown command \"%1\"; see gordianctl --help").arg(name));
     }
-    if (const auto topic = helpTopic(*command, given)) {
+    if (topic) {
         arguments.targets = *topic;
         return arguments;
     }

@@ -236,6 +236,34 @@ QVector<OptionEntry> otherOptions()
     };
 }
 
+/// Scripts pass one set of options to several commands, so more are accepted than help lists.
+bool hasEffect(const QString &option, const CommandEntry &entry)
+{
+    static const struct {
+        QString options;
+        QString commands; ///< "plan" is `fix plan`
+    } limits[] = {
+        {QStringLiteral("--fail-on"), QStringLiteral("diagnose triage report explain")},
+        {QStringLiteral("--quiet"), QStringLiteral("diagnose discover fix apply resume rollback")},
+        {QStringLiteral("--fix"), QStringLiteral("fix plan apply")},
+        {QStringLiteral("--yes"), QStringLiteral("fix apply")},
+        {QStringLiteral("--inventory --cluster --local --demo"),
+         QStringLiteral("diagnose discover nodes clusters add fix list plan apply adopt")},
+        {QStringLiteral("--html --markdown --pdf --appendix --embed-case"),
+         QStringLiteral("diagnose triage report causes fix apply resume rollback status")},
+    };
+    const QString verb = entry.name.section(u' ', -1);
+    for (const auto &limit : limits) {
+        if (limit.options.split(u' ').contains(option)) {
+            return limit.commands.split(u' ').contains(verb);
+        }
+    }
+    // These two work on the local journal.
+    const QVector<Command> commands = commandsAccepting(option);
+    return commands.isEmpty()
+        || (verb == u"status" ? commands.contains(Command::Report) : verb != u"abandon");
+}
+
 } // namespace
 
 QVector<CommandEntry> subcommandsOf(const QString &parent)
@@ -246,14 +274,16 @@ QVector<CommandEntry> subcommandsOf(const QString &parent)
                                 : QVector<CommandEntry>();
 }
 
-QVector<OptionEntry> optionsOfCommand(Command command)
+QVector<OptionEntry> optionsOfCommand(const CommandEntry &entry)
 {
+    const Command command = entry.command;
     QVector<OptionEntry> options = connectionOptions() + otherOptions();
     options.removeIf([&](const OptionEntry &option) {
         const QVector<Command> commands = commandsAccepting(option.name);
         return commands.isEmpty() ? command == Command::Version || command == Command::Completion
                                   : !commands.contains(command);
     });
+    options.removeIf([&](const OptionEntry &option) { return !hasEffect(option.name, entry); });
     return options;
 }
 

@@ -24,6 +24,6 @@ struct OptionEntry {
 
 /// The commands directly below `parent`; the top-level ones if it is empty.
 QVector<CommandEntry> subcommandsOf(const QString &parent);
-QVector<OptionEntry> optionsOfCommand(Command command);
+QVector<OptionEntry> optionsOfCommand(const CommandEntry &entry);
 
 } // namespace gordian

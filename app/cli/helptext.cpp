@@ -30,7 +30,8 @@ std::pair<QString, QString> completionCases()
     QStringList byPrevious;
     for (const CommandEntry &entry : subcommandsOf({})) {
         QStringList options{QStringLiteral("--help")};
-        const Command widest = entry.command == Command::Clusters ? Command::ClustersAdd : entry.command;
+        CommandEntry widest = entry;
+        widest.command = entry.command == Command::Clusters ? Command::ClustersAdd : entry.command;
         for (const OptionEntry &option : optionsOfCommand(widest)) {
             options += option.name;
             if (option.value.contains(u'|')) {
@@ -73,8 +74,7 @@ QVector<TextLine> helpLines(const QString &topic)
         examples += each.examples.mid(0, examples.size() < 3 ? 1 : 0);
     }
     QVector<TextLine> options;
-    for (const OptionEntry &each :
-         commands.isEmpty() ? optionsOfCommand(entry.command) : QVector<OptionEntry>()) {
+    for (const OptionEntry &each : commands.isEmpty() ? optionsOfCommand(entry) : QVector<OptionEntry>()) {
         options += helpRow(each.name + u' ' + each.value, each.summary, kOptionWidth);
     }
     const auto invocation = [](const QString &words) {

@@ -25,6 +25,8 @@ private slots:
     void everyCommandHasHelpWithValidExamples();
     void completes_data();
     void completes();
+    void anUnknownTopicIsAnError();
+    void listsOnlyOptionsWithAnEffect();
     void theFixCommandKeepsTheConnectionOptions();
     void formerSpellingsStillWork();
 };
@@ -94,6 +96,26 @@ void TestHelpText::formerSpellingsStillWork()
     QCOMPARE(parseLine(QStringLiteral("fix undo 1")).value().fixVerb,
              parseLine(QStringLiteral("fix rollback 1")).value().fixVerb);
     QVERIFY(parseLine(QStringLiteral("report a --json - --anonymise"))->outputs.anonymize); // stored name
+}
+
+void TestHelpText::listsOnlyOptionsWithAnEffect()
+{
+    const auto lists = [](const char *topic, const char *option) {
+        return laidOut(helpLines(QLatin1String(topic)), {})
+            .contains(QLatin1String("\n  ") + QLatin1String(option));
+    };
+    QVERIFY(lists("diagnose", "--fail-on") && !lists("causes", "--fail-on")
+            && !lists("fix apply", "--fail-on"));
+    QVERIFY(lists("fix apply", "--yes") && !lists("fix status", "--yes"));
+    QVERIFY(lists("fix rollback", "--identity") && !lists("fix status", "--identity"));
+    QVERIFY(lists("fix status", "--html") && !lists("fix plan", "--html"));
+}
+
+void TestHelpText::anUnknownTopicIsAnError()
+{
+    QVERIFY(!parseLine(QStringLiteral("fix bogus --help")));
+    QVERIFY(!parseLine(QStringLiteral("help bogus")));
+    QVERIFY(parseLine(QStringLiteral("--help --lang ru")));
 }
 
 QTEST_GUILESS_MAIN(TestHelpText)
