@@ -197,6 +197,12 @@ ExitCode runCauses(const Arguments &arguments, const PluginHost &plugins, Termin
                      + CliText::tr("cause \"%1\" not found in any knowledge pack").arg(id));
         return ExitCode::UsageOrInternal;
     }
+    if (arguments.outputs.printsReport()) {
+        for (const CauseRule *cause : knowledge.cause(id) ? QVector{knowledge.cause(id)} : found) {
+            terminal.print(causePage(knowledge, *cause, phrases) + u'\n');
+        }
+        return ExitCode::NoProblems;
+    }
     if (!arguments.outputs.markdown.isEmpty()) {
         const auto written = writePages(knowledge, arguments.outputs.markdown, phrases);
         return written ? ExitCode::NoProblems : reportProblem(written.error(), terminal, phrases);

@@ -58,6 +58,7 @@ private slots:
     void everyShellAcceptsProbes();
     void discoversFromTheDemo();
     void supportsRussian();
+    void printsRunbooksToStandardOutput();
     void reportsHaveNoCaseByDefault();
     void anonymizesItsReports();
 
@@ -402,6 +403,13 @@ void TestGordianctl::theOfferedCommandPreviewsAndAsks()
         terminal.type(confirms ? "yes\n" : "\n");
         QVERIFY2(terminal.finish(120) == (confirms ? 0 : 1), terminal.shown());
     }
+}
+
+void TestGordianctl::printsRunbooksToStandardOutput()
+{
+    const RunResult run = m_home.run(QStringLiteral("causes swap-enabled --markdown -").split(u' '));
+    QVERIFY2(run.code == 0 && run.out.count("## Meaning") == 1, run.all());
+    QVERIFY(!QFile::exists(m_home.path(QStringLiteral("-"))));
 }
 
 QTEST_GUILESS_MAIN(TestGordianctl)
