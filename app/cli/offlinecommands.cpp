@@ -3,7 +3,9 @@
 
 #include "cli/offlinecommands.h"
 
+#include "casefile/casebudget.h"
 #include "casefile/casestore.h"
+#include "casefile/filetexts.h"
 #include "cli/clitext.h"
 #include "cli/explaintext.h"
 #include "cli/outputs.h"
@@ -38,11 +40,28 @@ Result<void> persistCase(const QString &path, const Case &whole)
     return made ? Result<void>() : tl::unexpected(made.error());
 }
 
+bool hasSameConclusions(const Diagnosis &one, const Diagnosis &other)
+{
+    const auto ofFinding = [](const Finding &each) {
+        return std::tie(each.node, each.id, each.health, each.says);
+    };
+    const auto ofCause = [](const CauseVerdict &each) {
+        return std::tie(each.node, each.id, each.confidence);
+    };
+    return std::ranges::equal(one.findings, other.findings, {}, ofFinding, ofFinding)
+        && std::ranges::equal(one.causes, other.causes, {}, ofCause, ofCause);
+}
+
+/// `earlier`: the diagnosis before text was added to the case.
 ExitCode eval(const Case &investigated, const Arguments &arguments, const PluginHost &plugins,
-              Terminal &terminal, const Phrases &phrases)
+              Terminal &terminal, const Phrases &phrases, const std::optional<Diagnosis> &earlier = {})
 {
     const DiagnosisEngine diagnostician(plugins.knowledge(), plugins.parsers());
     const Diagnosis diagnosis = diagnostician.diagnose(investigated);
+    if (earlier && hasSameConclusions(*earlier, diagnosis)) {
+        terminal.say(QStringLiteral("gordianctl: ")
+                     + CliText::tr("The added text did not change the diagnosis."));
+    }
     const ReportInput input{investigated, diagnosis, plugins.knowledge()};
     if (!arguments.outputs.printsReport()) {
         terminal.print(verdictLines(input, phrases,
@@ -118,17 +137,21 @@ ExitCode runTriage(const Arguments &arguments, const PluginHost &plugins, Termin
 {
     const QStringList files =
         arguments.targets.isEmpty() ? QStringList{QStringLiteral("-")} : arguments.targets;
-    auto pasted = caseFromFiles(files, plugins.knowledge());
+    auto saved = files.size() > 1 && QFileInfo(files.first()).isFile() ? CaseStore::read(files.first())
+                                                                       : failure(ErrorCode::NothingToDo);
+    auto pasted = caseFromFiles(files.mid(saved ? 1 : 0), plugins.knowledge());
+    std::optional<Diagnosis> earlier;
+    if (saved && pasted) {
+        earlier = DiagnosisEngine(plugins.knowledge(), plugins.parsers()).diagnose(*saved);
+        markAnswered(*saved, *earlier);
+        addFollowUp(*saved, *pasted, plugins.knowledge().probes());
+        pasted = CaseBudget::checked(*saved);
+    }
     if (!pasted) {
         return reportProblem(pasted.error(), terminal, phrases);
     }
-    if (files.size() > 1 && QFileInfo(files.first()).isFile()) {
-        if (const auto earlier = CaseStore::read(files.first())) {
-            markAnswered(*pasted, DiagnosisEngine(plugins.knowledge(), plugins.parsers()).diagnose(*earlier));
-        }
-    }
     warnIfTruncated(*pasted, terminal);
-    return eval(*pasted, arguments, plugins, terminal, phrases);
+    return eval(*pasted, arguments, plugins, terminal, phrases, earlier);
 }
 
 ExitCode runExplain(const Arguments &arguments, const PluginHost &plugins, Terminal &terminal,

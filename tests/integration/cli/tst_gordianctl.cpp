@@ -52,6 +52,7 @@ private slots:
     void diagnosesLocalNodeUnprivileged();
     void diagnosesPastedText_data();
     void diagnosesPastedText();
+    void saysWhenAddedTextChangesNothing();
     void aPendingStandbyIsNoFailure();
     void colorsOnlyOnTerminal();
     void everyShellAcceptsProbes_data();
@@ -410,6 +411,17 @@ void TestGordianctl::printsRunbooksToStandardOutput()
     const RunResult run = m_home.run(QStringLiteral("causes swap-enabled --markdown -").split(u' '));
     QVERIFY2(run.code == 0 && run.out.count("## Meaning") == 1, run.all());
     QVERIFY(!QFile::exists(m_home.path(QStringLiteral("-"))));
+}
+
+void TestGordianctl::saysWhenAddedTextChangesNothing()
+{
+    m_home.run({QStringLiteral("triage"), QStringLiteral("--case=t.gordian")},
+               "cni plugin not initialized\n");
+    const QStringList add = QStringLiteral("triage t.gordian -").split(u' ');
+    const RunResult idle = m_home.run(add, "So much depends\n");
+    QVERIFY2(idle.err.contains("did not change"), idle.all());
+    const RunResult useful = m_home.run(add, "SystemdCgroup = false\ncgroupDriver: systemd\n");
+    QVERIFY2(useful.out.contains(kCause) && !useful.err.contains("did not change"), useful.all());
 }
 
 QTEST_GUILESS_MAIN(TestGordianctl)
