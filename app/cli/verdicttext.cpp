@@ -119,7 +119,10 @@ void VerdictWriter::addHeadline(const QString &fixCommand)
     // A pipe has no colors.
     const QString alarm =
         said.health == Health::Failed ? m_context.phrases.health(said.health).toUpper() : QString();
-    m_sheet.add(toneOf(said.health), 0, afterLabel(alarm, said.what));
+    // The alarm replaces the headline's own label.
+    const QString label = m_context.phrases.say("Not working: %1").arg(QLatin1String(""));
+    const bool hasLabel = !alarm.isEmpty() && said.what.startsWith(label);
+    m_sheet.add(toneOf(said.health), 0, afterLabel(alarm, said.what.mid(hasLabel ? label.size() : 0)));
     if (!said.reason().isEmpty()) {
         m_sheet.add(Tone::Heading, 0, said.reason());
     }

@@ -84,6 +84,7 @@ void TestGordianctl::findsDemoCause()
     QCOMPARE(m_demo.err, QByteArray());
     const QByteArray first = m_demo.out.left(m_demo.out.indexOf('[')); // up to the first cause's id
     QVERIFY2(m_demo.out.mid(first.size() + 1).startsWith(kCause), m_demo.all());
+    QVERIFY2(m_demo.out.startsWith("FAILED: kube-apiserver"), m_demo.all());
     QVERIFY(m_demo.out.contains("How to fix"));
     QVERIFY(m_demo.out.contains("checks completed on 1 of 1 nodes"));
     QCOMPARE(causesIn(m_home.contents(QStringLiteral("d.json"))).value(0), QString::fromLatin1(kCause));
