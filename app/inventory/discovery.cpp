@@ -113,7 +113,10 @@ public:
         if (isNonNodeHost(host) || m_service.contains(host)) {
             return;
         }
-        if (m_found.size() == kMaxDiscovered) {
+        // Unless a text shows the node's own addresses, the server that it calls may be the node itself.
+        const bool mayBeSource = m_sourceNode && m_sourceNode->node.origin == NodeOrigin::Pasted
+            && m_own.isEmpty() && name.isEmpty() && role == NodeRole::ControlPlane;
+        if (mayBeSource || m_found.size() == kMaxDiscovered) {
             return;
         }
         const auto known = std::find_if(m_found.begin(), m_found.end(), [&](const DiscoveredNode &f) {

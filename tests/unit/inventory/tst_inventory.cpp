@@ -77,6 +77,7 @@ private slots:
     void windowsTextIsRead();
     void otherNodesAreFoundWithoutTheApi();
     void otherNodesAreFoundByBalancerTunnelAndApi();
+    void aPastedNodeIsNotDiscoveredAgain();
     void parsesSshCommands_data();
     void parsesSshCommands();
     void foundNodesInheritFromTheSshConfig();
@@ -599,6 +600,19 @@ void TestInventory::idsAreUnique()
     QCOMPARE(nodes[0].id, QStringLiteral("a"));
     QCOMPARE(nodes[1].id, QStringLiteral("a-3"));
     QCOMPARE(nodes[2].id, QStringLiteral("a-4"));
+}
+
+void TestInventory::aPastedNodeIsNotDiscoveredAgain()
+{
+    Case inspected = newCase({});
+    inspected.put(artifactOf(QStringLiteral("kubelet.journal"), "dial tcp 10.0.0.3:6443: i/o timeout\n"));
+    NodeRecord record;
+    record.node.id = inspected.artifacts.first().node;
+    record.node.origin = NodeOrigin::Pasted;
+    inspected.nodes = {record};
+    QVERIFY(discoverNodes(inspected).isEmpty());
+    inspected.put(artifactOf(QStringLiteral("network.addresses"), "inet 10.0.0.9/24\n"));
+    QCOMPARE(discoverNodes(inspected).size(), 1);
 }
 
 QTEST_GUILESS_MAIN(TestInventory)
