@@ -243,6 +243,7 @@ private slots:
         QVERIFY(QFile::setPermissions(name, kOwnerOnly | QFile::ReadOther));
         store = CaseStore::open(name);
         QVERIFY(store);
+        QVERIFY((*store)->putArtifact(numbered(2)));
         QCOMPARE(nonOwnerPermissions(name), QFile::Permissions());
     }
 
