@@ -97,6 +97,23 @@ void removeLogs(const QString &path)
     }
 }
 
+/// Our journals cover at most one page. A foreign one can name any of the user's files, which SQLite
+/// deletes after replaying the journal (https://www.sqlite.org/fileformat2.html#the_rollback_journal).
+void removeJournal(const QString &path)
+{
+    QFile::remove(path + QStringLiteral("-journal"));
+}
+
+/// Does not connect for writing, which would modify a case that is only viewed.
+Result<void> checkWritableCase(const QString &path)
+{
+    if (const QFileInfo file(path); !file.isWritable() || !QFileInfo(file.path()).isWritable()) {
+        return failure(ErrorCode::FileNotWritable, path, {{QStringLiteral("path"), path}});
+    }
+    const auto opened = CaseDatabase::open(path, CaseDatabase::Mode::ReadOnly);
+    return opened ? Result<void>() : tl::unexpected(opened.error());
+}
+
 /// The name is ours alone, so an existing file is a useless leftover from a killed process.
 Result<QString> createSiblingFile(const QString &path)
 {
@@ -184,6 +201,8 @@ struct CaseStore::Private {
 
 Result<void> CaseStore::Private::connect()
 {
+    QFile::setPermissions(path, kOwnerOnly); // older versions left it to the umask
+    removeJournal(path);
     auto opened = CaseDatabase::open(path, CaseDatabase::Mode::ReadWrite);
     if (!opened) {
         return tl::unexpected(opened.error());
@@ -288,13 +307,12 @@ Result<std::unique_ptr<CaseStore>> CaseStore::open(const QString &path)
         return tl::unexpected(lock.error());
     }
     store->d->lock = *std::move(lock);
-    QFile::setPermissions(store->d->path, kOwnerOnly); // older versions left it to the umask
-    // Our journals cover at most one page. A foreign one can name any of the user's files, which SQLite
-    // deletes after replaying the journal (https://www.sqlite.org/fileformat2.html#the_rollback_journal).
-    QFile::remove(store->d->path + QStringLiteral("-journal"));
+    removeJournal(store->d->path);
     // WAL data left by a killed process.
     store->d->needsCheckpoint = QFileInfo(store->d->path + QStringLiteral("-wal")).size() > 0;
-    const auto opened = store->d->connect().and_then([&] { return store->gather(); });
+    const auto opened = store->d->needsCheckpoint
+        ? store->d->connect().and_then([&] { return store->gather(); })
+        : checkWritableCase(store->d->path);
     return opened ? Result<std::unique_ptr<CaseStore>>(std::move(store)) : tl::unexpected(opened.error());
 }
 
@@ -336,8 +354,11 @@ QString CaseStore::path() const
 
 Result<Case> CaseStore::load() const
 {
-    const auto connected = d->database ? Result<void>() : d->connect();
-    return connected ? readCase(*d->database) : tl::unexpected(connected.error());
+    if (d->database) {
+        return readCase(*d->database);
+    }
+    const auto opened = CaseDatabase::open(d->path, CaseDatabase::Mode::ReadOnly);
+    return opened ? readCase(**opened) : tl::unexpected(opened.error());
 }
 
 Result<void> CaseStore::putNode(const NodeRecord &record)

@@ -247,6 +247,21 @@ private slots:
         QCOMPARE(nonOwnerPermissions(name), QFile::Permissions());
     }
 
+    void openingChangesNothing()
+    {
+        const QString name = path("shared.gordian");
+        QVERIFY(CaseStore::create(name, test::sampleCase()));
+        QVERIFY(QFile::setPermissions(name, kOwnerOnly | QFile::ReadOther));
+        const auto state = [&] {
+            QFile file(name);
+            return std::pair(file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray(),
+                             QFile::permissions(name));
+        };
+        const auto before = state();
+        QVERIFY(CaseStore::open(name).value()->load());
+        QVERIFY(state() == before);
+    }
+
     void allowsSingleWriter()
     {
         auto first = CaseStore::create(path("one.gordian"), test::sampleCase());
