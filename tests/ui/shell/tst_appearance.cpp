@@ -177,7 +177,8 @@ void TestAppearance::translationsAreFinished()
     QVERIFY(ts.open(QIODevice::ReadOnly));
     const QString text = QString::fromUtf8(ts.readAll());
     QVERIFY(text.contains(QLatin1String("<message")));
-    QVERIFY(!text.contains(QLatin1String("type=\"unfinished\"")));
+    // Any attribute marks it as unfinished or obsolete. A message may contain those words.
+    QVERIFY(!text.contains(QLatin1String("<translation ")));
     QVERIFY(!text.contains(QLatin1String("vanished")));
     static const QRegularExpression empty(QStringLiteral("<translation ?/>|<translation></translation>"));
     QVERIFY(!text.contains(empty));

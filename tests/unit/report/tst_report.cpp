@@ -337,6 +337,7 @@ private slots:
 
     void everyLimitHasText()
     {
+        QStringList seen;
         for (const char *language : {"en", "ru"}) {
             const Phrases phrases(QString::fromLatin1(language));
             for (const char *bound : {"bytes", "unpacked", "files", "records", "nodes", "entries", "levels",
@@ -346,7 +347,12 @@ private slots:
                 QVERIFY2(!words.contains(QLatin1Char('%')) && !words.contains(QLatin1Char('\n'))
                              && !words.contains(QChar(0x1b)),
                          qPrintable(words));
-                QVERIFY2(words.contains(u"x␊: ") && words.section(u':', 1).size() > 10, qPrintable(words));
+                const QString start = phrases.language() == u"en"
+                    ? QStringLiteral("Cannot read x␊: ")
+                    : QStringLiteral("Не удалось прочитать x␊: ");
+                QVERIFY2(words.startsWith(start) && words.size() > start.size() + 15, qPrintable(words));
+                QVERIFY2(!seen.contains(words), qPrintable(words));
+                seen.append(words);
             }
         }
     }
