@@ -60,10 +60,6 @@
         <translation>Показать все команды и diff исправления, ничего не меняя</translation>
     </message>
     <message>
-        <source>Back up, apply a plan and verify it; roll back on failure</source>
-        <translation>Сделать резервную копию, применить план и проверить; при ошибке откатить</translation>
-    </message>
-    <message>
         <source>List applied fixes, or show the log of one</source>
         <translation>Вывести применённые исправления или лог одного из них</translation>
     </message>
@@ -444,10 +440,6 @@
         <translation>укажите один ID запуска исправления; см. gordianctl fix status</translation>
     </message>
     <message>
-        <source>gordianctl fix apply requires --fix ID and --yes HASH from the output of gordianctl fix plan</source>
-        <translation>для gordianctl fix apply нужны --fix ID и --yes HASH из вывода gordianctl fix plan</translation>
-    </message>
-    <message>
         <source>specify at least one node, or use --local</source>
         <translation>укажите хотя бы один узел или --local</translation>
     </message>
@@ -744,6 +736,26 @@ Run it? (yes/no)</source>
     <message>
         <source>Demo: this is a recording, not your cluster</source>
         <translation>Демо: это запись, а не ваш кластер</translation>
+    </message>
+    <message>
+        <source>gordianctl fix apply requires --fix ID; see gordianctl fix list</source>
+        <translation>для gordianctl fix apply нужен --fix ID; см. gordianctl fix list</translation>
+    </message>
+    <message>
+        <source>Preview a fix, confirm, apply and verify it; roll back on failure</source>
+        <translation>Показать план, после подтверждения применить и проверить; при сбое откатить</translation>
+    </message>
+    <message>
+        <source>Apply this plan now? (yes/no)</source>
+        <translation>Применить этот план сейчас? (да/нет)</translation>
+    </message>
+    <message>
+        <source>The plan was not confirmed. No changes were made.</source>
+        <translation>План не подтверждён. Изменения не внесены.</translation>
+    </message>
+    <message>
+        <source>The added text did not change the diagnosis.</source>
+        <translation>Добавленный текст не изменил результат диагностики.</translation>
     </message>
 </context>
 </TS>
