@@ -25,12 +25,15 @@ public:
     {
         const QColor color = m_palette.color(mode == QIcon::Disabled ? QPalette::Disabled : QPalette::Active,
                                              QPalette::ButtonText);
-        return size.isEmpty() ? QPixmap()
-                              : iconPixmap(m_name, std::min(size.width(), size.height()), color, 1);
-    }
-    QSize actualSize(const QSize &size, QIcon::Mode, QIcon::State) override
-    {
-        return size.boundedTo(size.transposed());
+        if (size.isEmpty()) {
+            return {};
+        }
+        const int side = std::min(size.width(), size.height());
+        QPixmap padded(size);
+        padded.fill(Qt::transparent);
+        QPainter(&padded).drawPixmap((size.width() - side) / 2, (size.height() - side) / 2,
+                                     iconPixmap(m_name, side, color, 1));
+        return padded;
     }
     void paint(QPainter *painter, const QRect &bounds, QIcon::Mode mode, QIcon::State state) override
     {

@@ -212,6 +212,9 @@ void useIcon(QAbstractButton *button, const QString &name)
         palette.setColor(QPalette::Active, QPalette::ButtonText, palette.color(QPalette::HighlightedText));
     }
     button->setProperty(kIconProperty, name);
+    if (button->inherits("QPushButton")) {
+        button->setIconSize({22, 16}); // Qt has no setting for the gap between icon and text
+    }
     button->setIcon(actionIcon(name, palette));
 }
 
