@@ -88,6 +88,7 @@ GraphView::GraphView(QWidget *parent) : QWidget(parent)
 {
     installGraphAccessibility();
     setFocusPolicy(Qt::NoFocus); // until there are items to navigate
+    setProperty("focusRing", true);
     setMouseTracking(true);
     setMinimumSize(160, 120);
     setObjectName(QStringLiteral("graphView"));

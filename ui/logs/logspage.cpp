@@ -80,6 +80,7 @@ void LogsPage::buildUi()
     m_sidebar->body()->addLayout(field);
     m_sidebar->body()->addWidget(m_tree, 1);
     m_viewer->embedInPage();
+    m_viewer->setFocusProxy(nullptr); // Tab would skip its toolbar
     m_viewerPanel->body()->addWidget(m_viewer);
     for (QSplitter *splitter : {m_columns, m_rows}) {
         splitter->setHandleWidth(kSpaceSm);

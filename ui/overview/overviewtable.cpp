@@ -133,6 +133,7 @@ OverviewTable::OverviewTable(int visibleRows, QWidget *parent)
     setModel(m_model);
     verticalHeader()->hide();
     setFrameShape(NoFrame);
+    setProperty("focusRing", true);
     setShowGrid(false);
     setTabKeyNavigation(false);
     setSelectionBehavior(SelectRows);

@@ -8,6 +8,7 @@
 #include "shared/icons.h"
 #include "shared/labels.h"
 #include "shared/metrics.h"
+#include "shell/windowkeys.h"
 
 #include <QPainter>
 
@@ -89,7 +90,9 @@ void FrameButton::paintEvent(QPaintEvent *)
     const DesignTokens colors = tokens();
     QPainter painter(this);
     painter.setRenderHint(QPainter::Antialiasing);
-    painter.setPen(hasFocus() ? QPen(colors.accent, 2) : isRaised() ? QPen(colors.divider) : QPen(Qt::NoPen));
+    painter.setPen(hasFocus() && !isUsingMouse(*this) ? QPen(colors.accent, 2)
+                       : isRaised()                   ? QPen(colors.divider)
+                                                      : QPen(Qt::NoPen));
     if (isRaised()) {
         painter.setBrush(colors.card);
     } else if (isEnabled() && underMouse()) {

@@ -208,6 +208,7 @@ void MainWindow::connectOpener()
             m_saver->persistCase();
         }
         goTo(Page::Findings);
+        m_findings->setFocus();
         m_navigator->waitForVerdict();
     });
     connect(m_opener, &FileOpener::hostsEntered, this, &MainWindow::addLines);

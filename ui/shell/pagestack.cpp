@@ -3,6 +3,8 @@
 
 #include "shell/pagestack.h"
 
+#include "shell/windowkeys.h"
+
 #include <QVBoxLayout>
 
 namespace gordian::ui {
@@ -47,7 +49,7 @@ void PageStack::setCurrent(QWidget *page)
     if (layout()->indexOf(page) < 0) {
         layout()->addWidget(page);
     }
-    const bool hadFocus = left && left->isVisible() && left->isAncestorOf(window()->focusWidget());
+    const bool hadFocus = left && left->isVisible() && isAncestorOf(window()->focusWidget());
     if (hadFocus) {
         setFocus(); // else hiding moves focus and the page loses its focus widget
     }
@@ -59,7 +61,11 @@ void PageStack::setCurrent(QWidget *page)
         layout()->activate();
     }
     if (hadFocus) {
-        focusFor(*page)->setFocus(Qt::TabFocusReason);
+        QWidget *target = focusFor(*page);
+        const bool showsRing = target->inherits("QAbstractButton") || target->inherits("QAbstractItemView");
+        if (!showsRing || !isUsingMouse(*this)) {
+            target->setFocus();
+        }
     }
 }
 

@@ -4,16 +4,50 @@
 #include "shell/windowkeys.h"
 
 #include "shared/basestyle.h"
+#include "shared/colors.h"
 #include "shell/mnemonics.h"
 
 #include <QAbstractButton>
 #include <QApplication>
 #include <QKeyEvent>
 #include <QMenu>
+#include <QPainter>
 
 namespace gordian::ui {
 
 namespace {
+
+constexpr char kUsesMouse[] = "gordianUsesMouse";
+
+/// Covers its parent until that loses focus.
+class FocusRing : public QWidget {
+public:
+    explicit FocusRing(QWidget *area) : QWidget(area)
+    {
+        setAttribute(Qt::WA_TransparentForMouseEvents);
+        resize(area->size());
+        area->installEventFilter(this);
+    }
+
+private:
+    bool eventFilter(QObject *, QEvent *event) override
+    {
+        if (event->type() == QEvent::Resize) {
+            resize(parentWidget()->size());
+        } else if (event->type() == QEvent::FocusOut) {
+            hide();
+            deleteLater();
+        }
+        return false;
+    }
+    void paintEvent(QPaintEvent *) override
+    {
+        QPainter painter(this);
+        painter.setRenderHint(QPainter::Antialiasing);
+        painter.setPen(QPen(tokens().accent, 2));
+        painter.drawRoundedRect(rect().adjusted(1, 1, -1, -1), 8, 8);
+    }
+};
 
 enum class Underlines { Hidden, Shown };
 
@@ -41,6 +75,11 @@ bool pressesButton(QWidget &widget, const QKeyEvent &key)
 
 } // namespace
 
+bool isUsingMouse(const QWidget &widget)
+{
+    return widget.window()->property(kUsesMouse).toBool();
+}
+
 WindowKeys::WindowKeys(QWidget &window) : QObject(&window)
 {
     qApp->installEventFilter(this);
@@ -55,8 +94,23 @@ QWidget *WindowKeys::ownWidget(QObject *watched) const
     return above ? qobject_cast<QWidget *>(watched) : nullptr;
 }
 
+void WindowKeys::trackFocus(QObject *watched, const QEvent &event)
+{
+    if (event.type() == QEvent::MouseButtonPress || event.type() == QEvent::ShortcutOverride) {
+        parent()->setProperty(kUsesMouse, event.type() == QEvent::MouseButtonPress);
+    } else if (QWidget *widget = event.type() == QEvent::FocusIn ? ownWidget(watched) : nullptr) {
+        const Qt::FocusReason reason = static_cast<const QFocusEvent &>(event).reason();
+        const bool needsRing = widget->inherits("QScrollArea") || widget->property("focusRing").toBool();
+        if (needsRing && !isUsingMouse(*widget)
+            && (reason == Qt::TabFocusReason || reason == Qt::BacktabFocusReason)) {
+            (new FocusRing(widget))->show();
+        }
+    }
+}
+
 bool WindowKeys::eventFilter(QObject *watched, QEvent *event)
 {
+    trackFocus(watched, *event);
     const QEvent::Type type = event->type();
     const bool isKey =
         type == QEvent::KeyPress || type == QEvent::KeyRelease || type == QEvent::ShortcutOverride;

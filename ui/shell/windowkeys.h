@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// Keyboard behavior common to all pages: Enter presses the focused button; Alt shows the mnemonics, which are
-// kept unique. Owned by the main window; GUI thread.
+// Keyboard behavior common to all pages: areas without a focus style get a ring; Enter presses the focused
+// button; Alt shows the mnemonics, which are kept unique. Owned by the main window; GUI thread.
 
 #include <QObject>
 
@@ -11,6 +11,9 @@ class QKeyEvent;
 class QWidget;
 
 namespace gordian::ui {
+
+/// The last input in the window of `widget` was a click, so focus rings would only distract.
+bool isUsingMouse(const QWidget &widget);
 
 class WindowKeys : public QObject {
     Q_OBJECT
@@ -24,6 +27,7 @@ protected:
 
 private:
     QWidget *ownWidget(QObject *watched) const;
+    void trackFocus(QObject *watched, const QEvent &event);
 };
 
 } // namespace gordian::ui

@@ -76,7 +76,6 @@ void TimelinePage::buildUi()
     column->addWidget(m_empty);
     column->addWidget(m_splitter);
     m_view->setProperty("firstFocus", true);
-    setFocusProxy(m_view);
 }
 
 void TimelinePage::connectSignals()
@@ -119,7 +118,9 @@ void TimelinePage::retranslate()
     m_eventsPanel->setTitle(tr("Events"), m_language.phrases().number(m_model->rowCount()));
     m_table->setAccessibleName(tr("Events"));
     m_showComponent->setText(tr("Show in graph"));
+    m_showComponent->setAccessibleName(m_showComponent->text());
     m_open->setText(tr("Open in Logs"));
+    m_open->setAccessibleName(m_open->text());
 }
 
 void TimelinePage::listNodes()
