@@ -12,6 +12,7 @@
 
 #include <QAbstractButton>
 #include <QApplication>
+#include <QButtonGroup>
 #include <QClipboard>
 #include <QDropEvent>
 #include <QListView>
@@ -73,6 +74,25 @@ GraphView *scenarioGraph(UiHarness &harness)
         return !harness.investigation->diagnosis().vertices.isEmpty() && harness.window->isSettled();
     };
     return QTest::qWaitFor(isShown, NodeTimeout) ? harness.window->findChild<GraphView *>() : nullptr;
+}
+
+/// A group of exclusive buttons is one Tab stop; the arrow keys move within it.
+bool isReachedByArrows(const QWidget *widget, const QVector<QWidget *> &visited)
+{
+    const auto *button = qobject_cast<const QAbstractButton *>(widget);
+    const auto group = button && button->group() ? button->group()->buttons() : QList<QAbstractButton *>();
+    const auto stop = std::ranges::find_if(group, [&](QWidget *each) { return visited.contains(each); });
+    if (stop == group.end()) {
+        return false;
+    }
+    const qsizetype distance = group.indexOf(button) - (stop - group.begin());
+    (*stop)->setFocus();
+    for (qsizetype step = 0; step < qAbs(distance); ++step) {
+        QTest::keyClick(QApplication::focusWidget(), distance > 0 ? Qt::Key_Right : Qt::Key_Left);
+    }
+    const bool isReached = button->isChecked();
+    (*stop)->click();
+    return isReached;
 }
 
 bool write(const QString &path, const QByteArray &text)
@@ -185,7 +205,8 @@ void TestInteraction::tabGoesEverywhereOnce()
         QVector<QWidget *> visited;
         QStringList here = walk(harness, wanted, &visited);
         for (const QWidget *widget : wanted) {
-            if (!visited.contains(widget) && widget->isVisible() && widget->isEnabled()) {
+            if (!visited.contains(widget) && widget->isVisible() && widget->isEnabled()
+                && !isReachedByArrows(widget, visited)) {
                 here.append(QStringLiteral("not reached: ") + nameOf(widget));
             }
         }
