@@ -23,6 +23,7 @@
 #include <QListView>
 #include <QMimeData>
 #include <QPlainTextEdit>
+#include <QPointer>
 #include <QProcess>
 #include <QProgressBar>
 #include <QPushButton>
@@ -249,12 +250,19 @@ void TestWindow::everyControlHasAnAccessibleName()
     }
     harness.window->show();
     QStringList nameless;
-    const auto widgets = harness.window->findChildren<QWidget *>();
-    for (const QWidget *widget : widgets) {
+    QVector<QPointer<QWidget>> widgets;
+    for (int page = 0; page < kPageCount; ++page) {
+        harness.window->goTo(Page(page));
+        QTRY_VERIFY_WITH_TIMEOUT(harness.window->isSettled(), 20000);
+        std::ranges::copy_if(harness.window->findChildren<QWidget *>(), std::back_inserter(widgets),
+                             &QWidget::isVisible);
+    }
+    widgets.removeIf([](const QPointer<QWidget> &widget) { return widget.isNull(); });
+    for (const QWidget *widget : std::as_const(widgets)) {
         // A combo box popup is internal to Qt and exposed through the combo box.
         const bool internal =
             widget->objectName().startsWith(QLatin1String("qt_")) || widget->inherits("QComboBoxListView");
-        if (internal || widget->focusPolicy() == Qt::NoFocus || widget->isHidden() || widget->focusProxy()
+        if (internal || widget->focusPolicy() == Qt::NoFocus || widget->focusProxy()
             || qobject_cast<const QAbstractScrollArea *>(widget->parentWidget())
             || qobject_cast<const QComboBox *>(widget->parentWidget()) || widget->inherits("QLabel")) {
             continue;
