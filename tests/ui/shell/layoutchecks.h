@@ -42,7 +42,8 @@ inline QStringList clippedTexts(const QWidget &window)
     for (const QWidget *widget : window.findChildren<QWidget *>()) {
         const bool hasText = !widget->property("text").toString().isEmpty()
             || widget->inherits("gordian::ui::FlowText") || widget->inherits("gordian::ui::Pill");
-        if (!hasText || !widget->isVisible() || widget->inherits("QLineEdit")) {
+        if (!hasText || !widget->isVisible() || widget->inherits("QLineEdit")
+            || widget->property("textVisible") == QVariant(false)) {
             continue;
         }
         const auto *label = qobject_cast<const QLabel *>(widget);

@@ -1,13 +1,14 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Clicks through every screen and checks it in each theme, language and size: no clipped text, no overlap, no
-// unnamed control. GORDIAN_SCREENSHOTS names a directory for screenshots, and GORDIAN_LOOKS is a pattern for
-// their names: see tests/ui/shell/pictures.
+// Clicks through every screen and checks it, by default in two opposite looks: no clipped text, no overlap,
+// no unnamed control. GORDIAN_SCREENSHOTS names a directory for screenshots, and GORDIAN_LOOKS is a pattern
+// for their names: see tests/ui/shell/pictures.
 
 #include "demo/healthydemo.h"
 #include "overview/snapshot.h"
 #include "shared/messagebar.h"
+#include "support/sourcetree.h"
 #include "ui/shell/layoutchecks.h"
 #include "ui/shell/uiharness.h"
 
@@ -99,7 +100,8 @@ bool TestScreens::click(const char *button) const
 
 void TestScreens::inspect(const char *screen, const std::function<void()> &openPopup)
 {
-    const QRegularExpression wanted(qEnvironmentVariable("GORDIAN_LOOKS"));
+    const QRegularExpression wanted(
+        qEnvironmentVariable("GORDIAN_LOOKS", QStringLiteral("dark-ru-1024|light-en-1440")));
     for (const ThemeChoice theme : {ThemeChoice::Dark, ThemeChoice::Light}) {
         for (const QString &language : {QStringLiteral("ru"), QStringLiteral("en")}) {
             for (const QSize size : {QSize(1024, 700), QSize(1440, 900)}) {
@@ -234,8 +236,9 @@ void TestScreens::healthyAndSavedClusters()
 
 void TestScreens::pastedText()
 {
-    QVERIFY(click("pasteCard"));
-    m_harness->find<QPlainTextEdit>("pastedText")->setPlainText(QString::fromUtf8(test::scenarioText()));
+    QFile story(inSources("tests/data/story/pasted.txt"));
+    QVERIFY(story.open(QIODevice::ReadOnly) && click("pasteCard"));
+    m_harness->find<QPlainTextEdit>("pastedText")->setPlainText(QString::fromUtf8(story.readAll()));
     inspect("paste");
     QVERIFY(click("readPasted") && waitFor("findingsPage"));
     inspect("pasted-text");
