@@ -107,6 +107,7 @@ QWidget *FixRunPanel::buildHeader()
     }
     m_busy->setRange(0, 0);
     m_busy->setTextVisible(false);
+    m_busy->setFormat({});
     m_busy->setFixedSize(kBusySize);
     auto *line = new QHBoxLayout;
     line->setSpacing(kSpaceSm);

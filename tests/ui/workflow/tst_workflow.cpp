@@ -115,6 +115,7 @@ void TestWorkflow::checkScreen(const char *name) const
         m_harness->window->resize(isCompact ? QSize(1024, 700) : QSize(1440, 900));
         QTest::qWait(300);
         QVERIFY(settles());
+        QTRY_COMPARE(test::clippedTexts(*m_harness->window).join(u'\n'), QString());
         m_harness->window->grab().save(
             QStringLiteral("%1/%2-%3.png").arg(directory, QLatin1String(name), m_harness->words->code()));
     }
