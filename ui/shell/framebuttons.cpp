@@ -73,10 +73,9 @@ void FrameButton::setTitle(const QString &title, const QString &detail)
 
 void FrameButton::setCompact(bool isCompact)
 {
-    if (std::exchange(m_isCompact, isCompact) != isCompact) {
-        updateGeometry();
-        update();
-    }
+    m_isCompact = isCompact;
+    updateGeometry();
+    update();
 }
 
 QSize FrameButton::sizeHint() const
@@ -207,7 +206,8 @@ QSize ClusterButton::sizeHint() const
 
 QSize ClusterButton::minimumSizeHint() const
 {
-    return sizeHint().boundedTo({isCompact() ? 190 : 250, controlHeight()});
+    return sizeHint().boundedTo(
+        {isCompact() ? 190 : 250 + (window()->width() - kCompactWidth) / 2, controlHeight()});
 }
 
 void ClusterButton::paintContent(QPainter &painter, const DesignTokens &colors) const
