@@ -78,6 +78,10 @@ Coverage coverageOf(RuleEvaluator &eval, const Diagnosis &diagnosis, const Hypot
             made.gaps += skippedAsUntrusted(eval.facts(), node);
             continue;
         }
+        if (eval.facts().isUnreachable(node)) {
+            made.gaps.append({node, QString(), UnknownReason::NodeNotReached, true, {}});
+            continue;
+        }
         ++made.nodesDiagnosed;
         for (const QString &probe : expectedProbes(eval, telling, node)) {
             const UnknownReason reason = eval.facts().probeReason(node, probe);

@@ -268,6 +268,15 @@ bool FactStore::lacksOutput(const QString &node, const QString &probe) const
                        [&](const QString &each) { return probeReason(each, probe) != UnknownReason::None; });
 }
 
+bool FactStore::isUnreachable(const QString &node) const
+{
+    const auto failed = [this](const QString &id) {
+        const NodeRecord *known = record(id);
+        return known && known->failure && known->account.isEmpty();
+    };
+    return node.isEmpty() ? std::ranges::all_of(nodes(), failed) : failed(node);
+}
+
 UnknownReason FactStore::probeReason(const QString &node, const QString &probe) const
 {
     if (!inspected(node)) {

@@ -47,6 +47,8 @@ public:
     const PodStates &pods() const { return *m_pods; }
     /// A probe returned output.
     bool inspected(const QString &node) const { return m_inspected.contains(node); }
+    /// The latest login failed, so any output is from an earlier run. For the cluster: on every node.
+    bool isUnreachable(const QString &node) const;
 
     /// The node returned no output at all, not even a refusal.
     bool isSilent(const QString &node) const { return m_representatives.contains(node); }

@@ -230,6 +230,11 @@ GraphVertex makeVertex(RuleEvaluator &eval, const QString &node, const Component
     vertex.health = summary.health;
     vertex.reason = summary.reason;
     fillCard(eval, component.card, vertex);
+    if (vertex.health == Health::Healthy && eval.facts().isUnreachable(node)) {
+        vertex.health = Health::Unknown;
+        vertex.reason = UnknownReason::NodeNotReached;
+        vertex.status = {};
+    }
     return vertex;
 }
 
