@@ -26,7 +26,8 @@ void describeIncident(Incident &incident, const ReportInput &input, const QStrin
     incident.impact.byLanguage[language] =
         isOnlyCause ? narrative.headline.what : CaseFormatter(input, phrases).list(affected);
 
-    const QVector<Quote> quotes = quotesOf(cause.proof).quotes;
+    // Not truncated: anonymization runs later and would miss half of a name.
+    const QVector<Quote> &quotes = cause.proof;
     incident.evidence.resize(quotes.size());
     for (qsizetype i = 0; i < quotes.size(); ++i) {
         incident.evidence[i].title.byLanguage[language] = quotes.at(i).what;

@@ -4,7 +4,10 @@
 #include "report/postmortem.h"
 
 #include "casefile/fixrunrecords.h"
+#include "report/documentparts.h"
+#include "report/failurechain.h"
 #include "report/fixruntranscript.h"
+#include "report/headline.h"
 #include "report/reportcontext.h"
 #include "report/visibletext.h"
 
@@ -28,6 +31,11 @@ constexpr struct {
     {"failed", Health::Failed, QT_TRANSLATE_NOOP("report", "Fix failed and was rolled back")},
     {"incomplete", Health::Failed, QT_TRANSLATE_NOOP("report", "Fix or rollback incomplete")}};
 
+bool hasBegunChanges(const FixRunRecord &run)
+{
+    return std::ranges::count(run.events, JournalEvent::Begin, &FixRunEvent::what) > 0;
+}
+
 class PostmortemWriter {
 public:
     /// `run` has at least one event.
@@ -37,9 +45,19 @@ public:
           m_current(current),
           m_symptoms(checkPredictions(run.clears, context.diagnosis()))
     {
+        // A recheck that did not finish leaves a mix of old and new output.
+        const NodeRecord *node = context.investigated().node(run.node);
+        if (!node || node->failure || wasStopped(context.investigated())) {
+            return;
+        }
+        QDateTime changedAt;
+        for (const FixRunRecord &each : context.investigated().fixRuns) {
+            if (each.node == run.node && hasBegunChanges(each)) {
+                changedAt = std::max(changedAt, each.events.last().at);
+            }
+        }
         for (const Artifact &artifact : context.investigated().artifacts) {
-            if (artifact.node == run.node && artifact.answered()
-                && artifact.collectedAt >= run.events.last().at) {
+            if (artifact.node == run.node && artifact.answered() && artifact.collectedAt >= changedAt) {
                 m_recheckedAt = std::max(m_recheckedAt, artifact.collectedAt);
             }
         }
@@ -79,7 +97,7 @@ Postmortem::Outcome PostmortemWriter::outcome() const
     if (m_run.state != FixRunState::Applied) {
         return Outcome::Incomplete;
     }
-    if (!m_recheckedAt.isValid() || m_context.investigated().unfinished) {
+    if (!m_recheckedAt.isValid()) {
         return Outcome::Unconfirmed;
     }
     const bool causeRemains =
@@ -89,11 +107,14 @@ Postmortem::Outcome PostmortemWriter::outcome() const
     if (causeRemains || !m_symptoms.left.isEmpty()) {
         return Outcome::NotResolved;
     }
-    const NodeRecord *node = m_context.investigated().node(m_run.node);
-    if (!node || node->failure || !m_symptoms.unchecked.isEmpty() || m_current.health == Health::Unknown) {
+    if (!m_symptoms.unchecked.isEmpty() || m_current.health == Health::Unknown) {
         return Outcome::Unconfirmed;
     }
-    return m_current.health == Health::Failed ? Outcome::OtherFailures : Outcome::Resolved;
+    const Diagnosis &now = m_context.diagnosis();
+    if (m_current.health == Health::Failed || std::ranges::any_of(now.causes, isStatedCause)) {
+        return Outcome::OtherFailures;
+    }
+    return hasRelevantGaps(now.coverage) ? Outcome::Unconfirmed : Outcome::Resolved;
 }
 
 /// Commands can be long scripts, so they are only in the appendix.
@@ -204,7 +225,8 @@ Postmortem PostmortemWriter::write() const
     made.parts = {
         {QStringLiteral("incident"),
          say(QT_TRANSLATE_NOOP("report", "Evidence before the fix")),
-         {evidence, chain, TextBlock{m_context.in(incident.explanation), TextEmphasis::Quiet}},
+         {quotesOf(evidence.quotes), chain,
+          TextBlock{m_context.in(incident.explanation), TextEmphasis::Quiet}},
          DocumentPart::Kind::Text,
          true},
         {QStringLiteral("fix"),
@@ -267,8 +289,7 @@ std::optional<Postmortem> postmortemOf(const ReportContext &context, const Headl
 {
     const auto &runs = context.investigated().fixRuns;
     const auto last = std::find_if(runs.crbegin(), runs.crend(), [](const FixRunRecord &run) {
-        return run.incident.diagnosedAt.isValid()
-            && std::ranges::count(run.events, JournalEvent::Begin, &FixRunEvent::what) > 0;
+        return run.incident.diagnosedAt.isValid() && hasBegunChanges(run);
     });
     return last == runs.crend() ? std::nullopt
                                 : std::optional(PostmortemWriter(context, *last, current).write());

@@ -103,6 +103,41 @@ private slots:
         QCOMPARE(outcome(after), u"other-failures");
     }
 
+    void anUnreachableNodeIsNotHealthyFromEarlierOutput()
+    {
+        Case dead = m_stages.resolved;
+        dead.nodes.first().state = ConnectState::Failed;
+        dead.nodes.first().failure = ConnectFailure();
+        dead.nodes.first().account.clear();
+        const ExportedCase after = diagnosed(dead);
+        QCOMPARE(after.diagnosis.overall, Overall::NothingDiagnosed);
+        QCOMPARE(std::ranges::count(after.diagnosis.vertices, Health::Healthy, &GraphVertex::health), 0);
+        QCOMPARE(outcome(after), u"unconfirmed");
+    }
+
+    void aWarningHidesNeitherGapsNorOtherCauses()
+    {
+        ExportedCase after = diagnosed(m_stages.resolved);
+        after.diagnosis.overall = Overall::Warnings;
+        after.diagnosis.coverage.gaps.append(
+            {after.investigated.nodes.first().node.id, {}, UnknownReason::TimedOut, true, {}});
+        QCOMPARE(outcome(after), u"unconfirmed");
+        after.diagnosis.causes << diagnosed(m_stages.applied).diagnosis.causes.first();
+        after.diagnosis.causes.last().id = QStringLiteral("another");
+        QCOMPARE(outcome(after), u"other-failures");
+    }
+
+    void aLaterRestartNeedsItsOwnRecheck()
+    {
+        ExportedCase after = diagnosed(m_stages.resolved);
+        FixRunRecord restart = after.investigated.fixRuns.first();
+        restart.id = QStringLiteral("restart");
+        restart.incident = {};
+        restart.events.last().at = QDateTime::currentDateTimeUtc().addSecs(60);
+        after.investigated.put(restart);
+        QCOMPARE(outcome(after), u"unconfirmed");
+    }
+
     void reportsAFailedFix()
     {
         ExportedCase failed = diagnosed(m_stages.rolledBack);
