@@ -67,10 +67,19 @@ ClusterCheck clusterCheckOf(const ReportInput &input, const ClusterSnapshot &sna
     ClusterCheck check;
     check.snapshot = snapshot;
     QStringList unchecked;
+    // Rechecking one node says nothing about the others in a case that has been open for hours.
+    constexpr int kMaxAgeSeconds = 30 * 60;
+    QSet<QString> current;
+    for (const Artifact &artifact : input.investigated.artifacts) {
+        if (artifact.collectedAt.secsTo(snapshot.time) <= kMaxAgeSeconds) {
+            current << artifact.node;
+        }
+    }
     for (NodeSnapshot &node : check.snapshot.nodes) {
         // A case keeps the earlier output of a node that has become unreachable.
         const NodeRecord *record = input.investigated.node(node.id);
-        if (!record || record->state != ConnectState::Closed || record->failure) {
+        if (!record || record->state != ConnectState::Closed || record->failure
+            || !current.contains(node.id)) {
             node = {node.id, node.name, Health::Unknown, {}};
             unchecked << node.name;
         }

@@ -133,6 +133,14 @@ void SavedCluster::addCheck(ClusterCheck check)
             check.changes << describeSettingChange(change.setting, change.nodes, change.before, change.after);
         }
         check.changes = check.changes.mid(0, kMaxChanges);
+        // The certificate that expires first may be on a node that was not reached.
+        if (QDateTime &expiry = check.snapshot.certificateExpiry; !check.isComplete
+            && baseline.certificateExpiry.isValid()
+            && (!expiry.isValid() || baseline.certificateExpiry < expiry)
+            && std::ranges::count(check.snapshot.nodes, Health::Unknown, &NodeSnapshot::health) > 0) {
+            expiry = baseline.certificateExpiry;
+            check.snapshot.certificateName = baseline.certificateName;
+        }
         baseline = withLastKnownSettings(check.snapshot, baseline);
     }
     for (NodeSnapshot &node : check.snapshot.nodes) {

@@ -13,6 +13,15 @@ namespace gordian {
 
 namespace {
 
+/// A node is polled after a fix. Each poll would hide what the fix changed and push out older checks.
+bool isRepeatedCheck(const ClusterCheck &earlier, const ClusterCheck &later)
+{
+    constexpr int kPollingSeconds = 15 * 60;
+    return later.changeCount == 0 && later.summary == earlier.summary
+        && later.isComplete == earlier.isComplete
+        && earlier.snapshot.time.secsTo(later.snapshot.time) < kPollingSeconds;
+}
+
 /// wasStopped() misses a node that was stopped before its first probe.
 bool hasCanceledNode(const Case &checked)
 {
@@ -126,6 +135,15 @@ void ClusterTracker::recordIfComplete()
         || m_investigation.isDiagnosing()) {
         return;
     }
+    // A node that was not saved may belong to another cluster. save() records the check.
+    const auto isSaved = [this](const Node &node) {
+        return std::ranges::any_of(m_cluster.nodes, [&](const Node &saved) {
+            return saved.endpoint.host == node.endpoint.host && saved.endpoint.port == node.endpoint.port;
+        });
+    };
+    if (!std::ranges::all_of(caseNodes(), isSaved)) {
+        return;
+    }
     m_isUnrecorded = false;
     const Case &checked = m_investigation.currentCase();
     if (wasStopped(checked) || hasCanceledNode(checked)) {
@@ -138,8 +156,16 @@ void ClusterTracker::recordIfComplete()
         check.snapshot.time = QDateTime::currentDateTimeUtc();
     }
     const auto recorded = m_store.update(m_cluster.id, [&](SavedCluster &cluster) {
-        m_baseline = cluster.baseline;
+        const ClusterSnapshot previous = cluster.baseline;
+        const bool followsOwnCheck = m_lastCheck && !cluster.history.isEmpty()
+            && cluster.history.first().snapshot.time.secsTo(m_lastCheck->snapshot.time) == 0;
         cluster.addCheck(check);
+        if (followsOwnCheck && isRepeatedCheck(*m_lastCheck, cluster.history.first())) {
+            const ClusterCheck repeated = cluster.history.takeFirst();
+            cluster.history.first().snapshot = repeated.snapshot;
+        } else {
+            m_baseline = previous;
+        }
     });
     if (recorded) {
         m_lastCheck = recorded->history.first();

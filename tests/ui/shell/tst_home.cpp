@@ -156,6 +156,19 @@ void TestHome::demoCardOffersTheHealthyCluster()
         clusterCheckOf({demo.currentCase(), demo.diagnosis(), demo.knowledge()},
                        snapshotOf(demo.currentCase(), demo.diagnosis(), demo.knowledge()), {});
     QCOMPARE(check.health, Health::Healthy);
+    Case aged = demo.currentCase();
+    for (Artifact &artifact : aged.artifacts) {
+        if (artifact.node == aged.nodes.last().node.id) {
+            artifact.collectedAt = artifact.collectedAt.addSecs(-3600);
+        }
+    }
+    const ClusterCheck partial =
+        clusterCheckOf({aged, demo.diagnosis(), demo.knowledge()}, check.snapshot, {});
+    QCOMPARE(partial.health, Health::Unknown);
+    SavedCluster expiring;
+    expiring.baseline.certificateExpiry = check.snapshot.time.addDays(5);
+    expiring.addCheck(partial);
+    QCOMPARE(expiring.baseline.certificateExpiry, check.snapshot.time.addDays(5));
 
     // A real host replaces the demo, and Connect needs no text once it is listed.
     window().addLines(QStringLiteral("lab@127.0.0.1:2"));
@@ -194,6 +207,14 @@ void TestHome::savedClusterRecordsEveryDiagnosis()
     SOON(tracker.lastCheck() && window().page() == Page::Findings);
     QVERIFY(tracker.baseline() == first);
     QCOMPARE(tracker.lastCheck()->changeCount, 0);
+
+    // Neither a poll nor a node that was never saved adds to the history.
+    for (const QString &added : {QString(), QStringLiteral("lab@127.0.0.1:3")}) {
+        m_harness->investigation->addNodes(nodesFromLines(added).value_or(QVector<Node>()));
+        m_harness->investigation->collect();
+        SOON(!m_harness->investigation->isCollecting() && window().isSettled());
+        QCOMPARE(store().find(QStringLiteral("lab")).value().history.size(), 2);
+    }
 
     // Another host is another case.
     window().goTo(Page::Connect);
