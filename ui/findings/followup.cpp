@@ -12,8 +12,8 @@ namespace gordian::ui {
 
 namespace {
 
-/// Pasting the same lines twice must not make an error look repeated.
-bool isAlreadyIn(const Case &current, const QByteArray &text)
+/// Pasting the same lines twice must not make an error look repeated. Another node may give the same output.
+bool isAlreadyIn(const Case &current, const QString &node, const QByteArray &text)
 {
     QSet<QByteArray> unseen;
     for (const QByteArray &line : text.split('\n')) {
@@ -21,6 +21,9 @@ bool isAlreadyIn(const Case &current, const QByteArray &text)
     }
     unseen.remove({});
     for (const Artifact &artifact : current.artifacts) {
+        if (!node.isEmpty() && artifact.node != node) {
+            continue;
+        }
         for (const QByteArray &line : artifact.output.split('\n')) {
             unseen.remove(line.trimmed());
         }
@@ -72,7 +75,7 @@ void FollowUp::start()
         OpenedFiles found;
         if (const auto text = read(); !text) {
             found.problems << text.error();
-        } else if (!isAlreadyIn(current, *text)) {
+        } else if (!isAlreadyIn(current, asked.next.value(0).node, *text)) {
             found = readFollowUp(current, asked, *text, knowledge);
         }
         return found;
@@ -84,8 +87,13 @@ void FollowUp::start()
         if (found.opened) {
             m_before = m_investigation.diagnosis();
             m_isResuming = true;
+            const QString path = m_investigation.filePath();
             m_investigation.resume(*found.opened);
-            emit caseExtended();
+            if (path.isEmpty()) {
+                emit caseExtended();
+            } else {
+                m_investigation.saveLater(path);
+            }
             return;
         }
         advance();

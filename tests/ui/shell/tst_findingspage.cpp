@@ -253,14 +253,18 @@ private:
 
     QString node() const { return m_harness->investigation->currentCase().nodes.first().node.id; }
 
-    /// Returns the notice.
+    /// Returns the notice, once the text is saved in the same case file.
     QString paste(const char *text)
     {
         QGuiApplication::clipboard()->setText(QString::fromUtf8(text));
         auto *box = m_harness->find<QAbstractScrollArea>("outputBox");
         QTest::mouseClick(box->viewport(), Qt::LeftButton);
+        const auto file = [this] { return m_harness->investigation->filePath(); };
+        const QString before =
+            QTest::qWaitFor([&] { return !file().isEmpty(); }, kTimeout) ? file() : QString();
         QTest::keyClick(box, Qt::Key_V, Qt::ControlModifier);
-        const bool isDone = QTest::qWaitFor([&] { return m_harness->window->isSettled(); }, kTimeout);
+        const bool isDone =
+            QTest::qWaitFor([&] { return m_harness->window->isSettled() && file() == before; }, kTimeout);
         return isDone ? m_harness->find<QLabel>("outputNotice")->text() : QString();
     }
 
