@@ -126,10 +126,10 @@ bool DiagnosisViews::isSettled() const
     return isDone(m_findings) && isDone(m_overview) && isDone(m_timeline) && isDone(m_logs);
 }
 
-void DiagnosisViews::showComponent(const QString &node, const QString &)
+void DiagnosisViews::showComponent(const QString &node, const QString &component)
 {
     emit pageRequested(Page::Findings);
-    m_findings->showNode(node);
+    m_findings->showComponent(node, component);
 }
 
 void DiagnosisViews::searchLogs(const QString &text)
