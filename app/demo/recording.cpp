@@ -127,7 +127,8 @@ Result<void> Recording::fill(const QString &source, const QDateTime &now)
             // Probes report files whose ctime, which cannot be backdated, is after the mtime of this one.
             QFile marker(root() + u'/' + m_metadata.value(QStringLiteral("installedLast")).toString());
             if (marker.open(QIODevice::ReadWrite | QIODevice::ExistingOnly)) {
-                marker.setFileTime(QDateTime::currentDateTimeUtc().addMSecs(1), QFileDevice::FileModificationTime);
+                marker.setFileTime(QDateTime::currentDateTimeUtc().addMSecs(1),
+                                   QFileDevice::FileModificationTime);
             }
         });
 }

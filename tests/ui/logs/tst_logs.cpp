@@ -114,7 +114,8 @@ private slots:
         QVERIFY(count >= 6);
         QSet<QString> visited;
         for (int step = 0; step < count; ++step) {
-            QVERIFY2(currentLine().contains(u"SystemdCgroup", Qt::CaseInsensitive), qPrintable(currentLine()));
+            QVERIFY2(currentLine().contains(u"SystemdCgroup", Qt::CaseInsensitive),
+                     qPrintable(currentLine()));
             visited << location().node + location().probe + QString::number(location().firstLine);
             QTest::keyClick(find("logSearch"), Qt::Key_Return);
         }
