@@ -69,17 +69,16 @@ ClusterCheck clusterCheckOf(const ReportInput &input, const ClusterSnapshot &sna
     QStringList unchecked;
     // Rechecking one node says nothing about the others in a case that has been open for hours.
     constexpr int kMaxAgeSeconds = 30 * 60;
-    QSet<QString> current;
+    QHash<QString, QDateTime> collectedAt;
     for (const Artifact &artifact : input.investigated.artifacts) {
-        if (artifact.collectedAt.secsTo(snapshot.time) <= kMaxAgeSeconds) {
-            current << artifact.node;
-        }
+        QDateTime &latest = collectedAt[artifact.node];
+        latest = std::max(latest, artifact.collectedAt);
     }
     for (NodeSnapshot &node : check.snapshot.nodes) {
         // A case keeps the earlier output of a node that has become unreachable.
         const NodeRecord *record = input.investigated.node(node.id);
         if (!record || record->state != ConnectState::Closed || record->failure
-            || !current.contains(node.id)) {
+            || collectedAt.value(node.id).secsTo(snapshot.time) > kMaxAgeSeconds) {
             node = {node.id, node.name, Health::Unknown, {}};
             unchecked << node.name;
         }
