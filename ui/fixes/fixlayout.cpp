@@ -23,7 +23,8 @@ void orderTabStops(QWidget *previous, const QWidgetList &areas)
 {
     for (QWidget *area : areas) {
         for (QWidget *control : QWidgetList{area} + area->findChildren<QWidget *>()) {
-            if ((control->focusPolicy() & Qt::TabFocus) != 0 && !control->focusProxy()) {
+            const bool isInPopup = control->window() != area->window();
+            if ((control->focusPolicy() & Qt::TabFocus) != 0 && !control->focusProxy() && !isInPopup) {
                 QWidget::setTabOrder(previous, control);
                 previous = control;
             }
