@@ -38,6 +38,16 @@
 
 namespace gordian::ui {
 
+namespace {
+
+bool hasLiveNode(const Case &shown)
+{
+    return std::ranges::any_of(shown.nodes,
+                               [](const NodeRecord &record) { return record.node.via != Via::Offline; });
+}
+
+} // namespace
+
 FixesPage::FixesPage(Investigation &investigation, FixRunner &fixRunner, Language &language, QWidget *parent)
     : QWidget(parent),
       m_investigation(investigation),
@@ -298,7 +308,7 @@ void FixesPage::showSelected()
     m_title->setText(safeText(offer.sentence));
     m_why->setText(safeText(cause->why.in(language)));
     m_why->setVisible(!m_why->text().isEmpty());
-    m_sidebar->setCause(*cause, language);
+    m_sidebar->setCause(*cause, language, hasLiveNode(m_investigation.currentCase()));
     showSteps(*cause);
 }
 
@@ -351,7 +361,7 @@ void FixesPage::retranslate()
     m_notes->setAccessibleName(tr("Risks"));
     m_list->setAccessibleName(tr("Causes"));
     m_unfinished->refresh();
-    m_sidebar->setCause({}, m_language.code()); // it needs its labels even without a cause
+    m_sidebar->setCause({}, m_language.code(), true); // it needs its labels even without a cause
     m_guess->setText(tr("Possible cause only. Confirm it before making changes."));
     m_nodes->setAccessibleName(tr("Target node"));
     m_copy->setText(tr("Copy all as &Markdown"));
@@ -391,7 +401,8 @@ void FixesPage::contextMenuEvent(QContextMenuEvent *event)
         watch->setObjectName(QStringLiteral("watchNode"));
         watch->setEnabled(!m_presenter->isBusy());
     }
-    menu->addAction(tr("Collect &again"), this, &FixesPage::collectAgainRequested);
+    menu->addAction(hasLiveNode(m_investigation.currentCase()) ? tr("Collect &again") : tr("&Add a node"),
+                    this, &FixesPage::collectAgainRequested);
     menu->popup(event->globalPos());
 }
 

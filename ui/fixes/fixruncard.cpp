@@ -72,7 +72,8 @@ QWidget *makeChangeBox(const QString &change, bool isDiff, QWidget *parent)
 FixRunCard::FixRunCard(int number, const FixRunAction &action, QWidget *parent)
     : StepRow(number, parent),
       m_name(number == 0 ? action.text : tr("Step %1: %2").arg(number).arg(action.text)),
-      m_state(new TextLabel(FontRole::Small, this))
+      m_state(new TextLabel(FontRole::Small, this)),
+      m_isIrreversible(action.isIrreversible)
 {
     auto *what = new FlowText(action.isDone ? FontRole::Body : FontRole::Medium, this);
     what->setFocusPolicy(Qt::ClickFocus);
@@ -87,7 +88,8 @@ FixRunCard::FixRunCard(int number, const FixRunAction &action, QWidget *parent)
     QVBoxLayout *column = body();
     column->addLayout(top);
     if (!action.change.isEmpty()) {
-        column->addWidget(makeChangeBox(action.change, action.isDiff, this));
+        m_change = makeChangeBox(action.change, action.isDiff, this);
+        column->addWidget(m_change);
     }
     addNotes(*column, action);
     setState(ActionState::Waiting, {});
@@ -123,6 +125,10 @@ void FixRunCard::addNotes(QVBoxLayout &column, const FixRunAction &action)
 void FixRunCard::setState(ActionState state, const QString &word)
 {
     setMarker(state);
+    if (m_change) {
+        // A reverted change must not look like the current state of the node.
+        m_change->setVisible(state != ActionState::RolledBack || m_isIrreversible);
+    }
     m_state->setText(word);
     m_state->setMuted(state != ActionState::Running);
     m_state->setVisible(!word.isEmpty());

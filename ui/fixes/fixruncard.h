@@ -27,6 +27,8 @@ private:
 
     QString m_name;
     TextLabel *m_state;
+    QWidget *m_change = nullptr; ///< null if there is no command or diff
+    bool m_isIrreversible;
 };
 
 /// A themed box for a command, or for a diff with added and removed lines colored.

@@ -3,6 +3,7 @@
 
 #include "fixes/fixrunlog.h"
 
+#include "fix/rollbackplan.h"
 #include "fix/transcript.h"
 #include "fixes/diffparts.h"
 #include "shared/exacttext.h"
@@ -10,7 +11,9 @@
 
 namespace gordian::ui {
 
-FixRunLog::FixRunLog(const FixRunner &fixRunner, const Language &language) : m_language(language)
+FixRunLog::FixRunLog(const FixRunner &fixRunner, const Language &language)
+    : m_fixRunner(fixRunner),
+      m_language(language)
 {
     connect(&fixRunner, &FixRunner::actionChanged, this, &FixRunLog::addAction);
     connect(&fixRunner, &FixRunner::stateChanged, this, &FixRunLog::addState);
@@ -44,7 +47,40 @@ void FixRunLog::addLine(const QString &line, Kind kind)
     append(visibleLines(line) + u'\n', kind);
 }
 
+/// Empty unless `action` is the last one to be rolled back.
+QStringList FixRunLog::unitsRestoredAfter(int action) const
+{
+    const FixRun fixRun = m_fixRunner.remembered(m_plan.id).value_or(FixRun());
+    for (int earlier = 0; earlier < action; ++earlier) {
+        if (fixRun.has(JournalEvent::Begin, earlier)) {
+            return {};
+        }
+    }
+    QStringList units;
+    for (const RollbackStep &step : rollbackSteps(fixRun)) {
+        if (step.kind == RollbackStep::Kind::Unit && !units.contains(step.target)) {
+            units << step.target;
+        }
+    }
+    return units;
+}
+
+// A rollback does nothing at a service's own step: services are restored last, after their files.
 void FixRunLog::addAction(int action, ActionState state)
+{
+    if (!m_isRollingBack || m_plan.actions.value(action).action.kind != Action::Kind::Unit) {
+        addStep(action, state);
+    }
+    if (state == ActionState::Running) {
+        m_unitsToRestore = m_isRollingBack ? unitsRestoredAfter(action) : QStringList();
+    } else if (state != ActionState::Failed && !m_unitsToRestore.isEmpty()) {
+        addLine(tr("Returning services to their previous state: %1")
+                    .arg(std::exchange(m_unitsToRestore, {}).join(u", ")),
+                Kind::Heading);
+    }
+}
+
+void FixRunLog::addStep(int action, ActionState state)
 {
     const PlannedAction planned = m_plan.actions.value(action);
     if (state == ActionState::Running) {

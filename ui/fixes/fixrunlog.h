@@ -33,12 +33,16 @@ private:
     void append(const QString &text, Kind kind);
     void addLine(const QString &line, Kind kind);
     void addAction(int action, ActionState state);
+    QStringList unitsRestoredAfter(int action) const;
+    void addStep(int action, ActionState state);
     void addState(FixRunState state);
     void addOutput(const QByteArray &bytes);
 
+    const FixRunner &m_fixRunner;
     const Language &m_language;
     Plan m_plan;
     QString m_text;
+    QStringList m_unitsToRestore; ///< after the running step
     OutputText m_output;
     bool m_isRollingBack = false;
 };

@@ -43,7 +43,7 @@ StepsSidebar::StepsSidebar(QWidget *parent)
     connect(m_proof, &QPushButton::clicked, this, &StepsSidebar::showEvidenceRequested);
 }
 
-void StepsSidebar::setCause(const CauseVerdict &cause, const QString &language)
+void StepsSidebar::setCause(const CauseVerdict &cause, const QString &language, bool canCollect)
 {
     QStringList risks;
     for (const FixStep &step : cause.steps) {
@@ -58,10 +58,15 @@ void StepsSidebar::setCause(const CauseVerdict &cause, const QString &language)
             ? tr("After these steps, collect data again: the cause should no longer be reported.")
             : tr("Collect again afterward: the cause and %n symptom(s) should be resolved.", nullptr,
                  int(cause.explains.size())));
+    if (!canCollect) {
+        m_verify->setText(tr("This data is from text or a file. After these steps, paste new output or add a "
+                             "node to collect from."));
+    }
     m_riskTitle->setText(tr("Risks"));
     m_verifyTitle->setText(tr("Checking the result"));
-    m_rerun->setText(tr("Collect &again"));
-    m_rerun->setAccessibleName(tr("Collect data again to verify the fix"));
+    m_rerun->setText(canCollect ? tr("Collect &again") : tr("&Add a node"));
+    m_rerun->setAccessibleName(canCollect ? tr("Collect data again to verify the fix")
+                                          : tr("Add a node to verify the fix"));
     m_proof->setText(tr("Show evi&dence"));
     m_proof->setAccessibleName(tr("Show evidence for this cause"));
     m_verifyTitle->setVisible(!cause.id.isEmpty());

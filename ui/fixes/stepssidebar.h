@@ -21,7 +21,7 @@ class StepsSidebar : public QFrame {
 public:
     explicit StepsSidebar(QWidget *parent = nullptr);
 
-    void setCause(const CauseVerdict &cause, const QString &language);
+    void setCause(const CauseVerdict &cause, const QString &language, bool canCollect);
 
 signals:
     void collectAgainRequested();
