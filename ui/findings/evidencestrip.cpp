@@ -18,10 +18,11 @@ namespace {
 
 class ExcerptCard : public PaintedButton {
 public:
-    ExcerptCard(const EvidenceExcerpt &excerpt, QWidget *parent)
+    ExcerptCard(const EvidenceExcerpt &excerpt, bool showsMeaning, QWidget *parent)
         : PaintedButton(DetailLink::to(excerpt.source),
                         QStringList{excerpt.meaning, excerpt.place} + excerpt.lines, parent),
-          m_excerpt(excerpt)
+          m_excerpt(excerpt),
+          m_showsMeaning(showsMeaning)
     {
         setObjectName(QStringLiteral("proofOpen"));
         setToolTip(safeToolTip(excerpt.meaning + u'\n' + excerpt.place));
@@ -44,7 +45,11 @@ private:
                  colors.secondaryText);
         int y = kSpaceSm + 2
             + drawText(painter, {kSpaceMd + name, kSpaceSm, inner - name - kSpaceXl, 0}, m_excerpt.place,
-                       FontRole::Small, colors.mutedText, 1);
+                       FontRole::Small, colors.mutedText, 3);
+        if (m_showsMeaning && !m_excerpt.place.contains(m_excerpt.meaning)) {
+            y += drawText(painter, {kSpaceMd, y, inner, 0}, m_excerpt.meaning, FontRole::Medium, colors.text,
+                          2);
+        }
         for (const QString &line : m_excerpt.lines) {
             y += 1 + drawLine(painter, {kSpaceMd, y, inner, 0}, line.trimmed());
         }
@@ -59,7 +64,7 @@ private:
         const auto match = setting.match(line);
         if (!match.hasMatch() || textWidth(line, FontRole::Mono) + kSpaceMd > area.width()) {
             return drawText(painter, area, line, FontRole::Mono, colors.text,
-                            m_excerpt.lines.size() == 1 ? 3 : 1);
+                            m_excerpt.lines.size() == 1 ? 4 : 2);
         }
         const int tall = drawText(painter, area, match.captured(1), FontRole::Mono, colors.text);
         if (painter) {
@@ -75,6 +80,7 @@ private:
     }
 
     EvidenceExcerpt m_excerpt;
+    bool m_showsMeaning; ///< false for the two sides of a mismatch, which the headline explains
 };
 
 class ChainButton : public PaintedButton {
@@ -165,7 +171,7 @@ void EvidenceStrip::setExcerpts(const QVector<EvidenceExcerpt> &excerpts, bool i
             sign->setHealthTone(Health::Failed);
             m_row->addWidget(sign);
         }
-        auto *card = new ExcerptCard(excerpt, this);
+        auto *card = new ExcerptCard(excerpt, !isMismatch, this);
         connect(card, &PaintedButton::activated, this, &EvidenceStrip::activated);
         m_row->addWidget(card, 1);
     }

@@ -34,6 +34,11 @@ FindingsPage::FindingsPage(Investigation &investigation, Language &language, QWi
         }
         invalidate();
     });
+    connect(&investigation, &Investigation::collectingChanged, this, [this](bool isCollecting) {
+        if (isCollecting && !isVisible()) { // never while the user is reading
+            closeLayers();
+        }
+    });
     connect(&language, &Language::changed, this, &FindingsPage::invalidate);
     connect(m_view, &FindingsView::fixRequested, this, &FindingsPage::fixRequested);
     connect(m_view, &FindingsView::tryAgainRequested, this, &FindingsPage::tryAgainRequested);
@@ -119,6 +124,11 @@ void FindingsPage::showNode(const QString &node)
 void FindingsPage::showComponent(const QString &node, const QString &component)
 {
     component.isEmpty() ? showNode(node) : updatedView().showVertex(node + u'/' + component);
+}
+
+void FindingsPage::closeLayers()
+{
+    m_view->closeLayers();
 }
 
 void FindingsPage::nextFinding()

@@ -33,6 +33,7 @@ public slots:
     void showNode(const QString &node);
     /// An empty `component` means the node.
     void showComponent(const QString &node, const QString &component);
+    void closeLayers();
     void nextFinding();
     void previousFinding();
     void copyAsMarkdown();

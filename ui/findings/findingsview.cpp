@@ -84,6 +84,7 @@ FindingsView::FindingsView(QWidget *parent)
     build();
     setContent({}, std::make_shared<const Phrases>(QString()));
     connectSignals();
+    m_banner->installEventFilter(this);
 }
 
 void FindingsView::build()
@@ -244,7 +245,8 @@ void FindingsView::arrange()
     const bool isDocked = !isCompact && top != m_text && top != m_evidencePanel;
     const int side = std::max(kInspectorWidth, m_inspector->minimumSizeHint().width() - kSpaceSm) + kSpaceSm;
     m_layers->setGeometry(0, 0, width() - (isDocked ? side : 0), height());
-    m_inspector->setGeometry(width() - side, 0, side, height());
+    const int y = isCompact ? m_banner->geometry().bottom() + 1 : 0;
+    m_inspector->setGeometry(width() - side, y, side, height() - y);
     m_inspector->setDrawer(isCompact);
     m_inspector->setVisible(isDocked || (m_isDrawerOpen && top == m_main));
     const int margin = std::max(0, (m_layers->width() - kTextColumn) / 2 - 2 * kSpaceXl);
@@ -385,6 +387,14 @@ void FindingsView::goBack()
     }
 }
 
+void FindingsView::closeLayers()
+{
+    if (!m_backStack.isEmpty()) {
+        m_layers->setCurrentWidget(std::exchange(m_backStack, {}).constFirst().layer);
+        arrange();
+    }
+}
+
 void FindingsView::stepFinding(int by)
 {
     m_findings->step(by);
@@ -436,6 +446,14 @@ void FindingsView::keyPressEvent(QKeyEvent *event)
     } else {
         QWidget::keyPressEvent(event);
     }
+}
+
+bool FindingsView::eventFilter(QObject *watched, QEvent *event)
+{
+    if (event->type() == QEvent::Resize && m_isDrawerOpen) {
+        QMetaObject::invokeMethod(this, &FindingsView::arrange, Qt::QueuedConnection);
+    }
+    return QWidget::eventFilter(watched, event);
 }
 
 void FindingsView::resizeEvent(QResizeEvent *)

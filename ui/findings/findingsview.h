@@ -51,6 +51,7 @@ public:
     void focusSearch();
     /// Closes the top layer.
     void goBack();
+    void closeLayers();
 
     const Narrative &narrative() const { return m_context->narrative; }
     VerdictBanner *banner() const { return m_banner; }
@@ -71,6 +72,7 @@ signals:
     void fileAdded(const QString &path);
 
 protected:
+    bool eventFilter(QObject *watched, QEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
 

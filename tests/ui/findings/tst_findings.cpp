@@ -163,6 +163,7 @@ private slots:
         QVERIFY(!view->inspector()->isVisible());
         QVERIFY(clickRow(view.get(), "findingsDetails"));
         QVERIFY(view->inspector()->isVisible());
+        QTRY_VERIFY(view->inspector()->y() >= view->banner()->height());
         QTest::keyClick(view->inspector(), Qt::Key_Escape);
         QVERIFY(!view->inspector()->isVisible());
         view->showVertex(QStringLiteral("cp-1/etcd"));
