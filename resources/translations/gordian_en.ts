@@ -130,13 +130,6 @@
             <numerusform>1 of %n causes</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%n more component(s) blocked.</source>
-        <translation>
-            <numerusform>%n more component is blocked.</numerusform>
-            <numerusform>%n more components are blocked.</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>gordian::ui::AddNodesPanel</name>

@@ -993,14 +993,6 @@
         <source>Paste &amp;output</source>
         <translation>Вставить в&amp;ывод</translation>
     </message>
-    <message numerus="yes">
-        <source>%n more component(s) blocked.</source>
-        <translation>
-            <numerusform>Заблокирован ещё %n компонент.</numerusform>
-            <numerusform>Заблокированы ещё %n компонента.</numerusform>
-            <numerusform>Заблокировано ещё %n компонентов.</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>gordian::ui::AboutPanel</name>
@@ -1942,6 +1934,10 @@
         <source>Show the script that Gordian ran</source>
         <translation>Показать скрипт, который выполнил Gordian</translation>
     </message>
+    <message>
+        <source>Similar command:</source>
+        <translation>Похожая команда:</translation>
+    </message>
 </context>
 <context>
     <name>gordian::ui::EvidenceStrip</name>
@@ -2358,6 +2354,10 @@
         <source>Further output is not shown.</source>
         <translation>Дальнейший вывод не показан.</translation>
     </message>
+    <message>
+        <source>Returning services to their previous state: %1</source>
+        <translation>Возврат служб в прежнее состояние: %1</translation>
+    </message>
 </context>
 <context>
     <name>gordian::ui::FixRunPanel</name>
@@ -2756,6 +2756,10 @@
     <message>
         <source>Risks</source>
         <translation>Риски</translation>
+    </message>
+    <message>
+        <source>&amp;Add a node</source>
+        <translation>Добавить &amp;узел</translation>
     </message>
 </context>
 <context>
@@ -4300,6 +4304,18 @@ file:    %5, line %6</source>
         <source>The preview is read-only and shows every command and change. A backup is taken first so that changes can be rolled back.</source>
         <translation>Предпросмотр ничего не меняет и показывает все команды и изменения. Перед изменениями создаётся резервная копия для отката.</translation>
     </message>
+    <message>
+        <source>This data is from text or a file. After these steps, paste new output or add a node to collect from.</source>
+        <translation>Данные взяты из текста или файла. После этих шагов вставьте новый вывод или добавьте узел для сбора данных.</translation>
+    </message>
+    <message>
+        <source>&amp;Add a node</source>
+        <translation>Добавить &amp;узел</translation>
+    </message>
+    <message>
+        <source>Add a node to verify the fix</source>
+        <translation>Добавить узел, чтобы проверить исправление</translation>
+    </message>
 </context>
 <context>
     <name>gordian::ui::TimelineLegend</name>
@@ -4780,6 +4796,10 @@ file:    %5, line %6</source>
         <source>Save &amp;cluster…</source>
         <translation>Сохранить &amp;кластер…</translation>
     </message>
+    <message>
+        <source>Try the &amp;demo</source>
+        <translation>Открыть &amp;демо</translation>
+    </message>
 </context>
 <context>
     <name>main</name>
@@ -4822,6 +4842,10 @@ file:    %5, line %6</source>
     <message>
         <source>Open the recorded healthy demo cluster</source>
         <translation>Открыть запись исправного демо-кластера</translation>
+    </message>
+    <message>
+        <source>--screenshots requires a file or --demo.</source>
+        <translation>Для --screenshots нужен файл или --demo.</translation>
     </message>
 </context>
 </TS>

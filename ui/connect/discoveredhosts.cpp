@@ -5,6 +5,7 @@
 
 #include "shared/onworker.h"
 
+#include "demo/healthydemo.h"
 #include "session/investigation.h"
 
 #include <algorithm>
@@ -35,6 +36,9 @@ void DiscoveredHosts::look()
     if (m_isScanning) {
         m_delay.start();
         return;
+    }
+    if (isHealthyDemo(m_investigation.currentCase())) {
+        return; // its addresses are not the user's
     }
     m_isScanning = true;
     const auto find = [inspected = m_investigation.currentCase()] {

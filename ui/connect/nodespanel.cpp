@@ -53,7 +53,7 @@ void NodesPanel::buildUi()
     m_view->setMouseTracking(true);
     m_view->setUniformItemSizes(true);
     m_view->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
-    m_view->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Ignored);
+    m_view->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     m_view->viewport()->setAutoFillBackground(false);
     auto *buttons = new QHBoxLayout;
     buttons->setSpacing(kSpaceSm);
@@ -66,7 +66,7 @@ void NodesPanel::buildUi()
     selected->addStretch();
     auto *body = new QHBoxLayout;
     body->setSpacing(kSpaceLg);
-    body->addWidget(m_view, 2);
+    body->addWidget(m_view, 2, Qt::AlignTop);
     body->addWidget(makeSeparator(this, Qt::Vertical));
     body->addLayout(selected, 3);
     auto *column = new QVBoxLayout(this);
@@ -160,7 +160,7 @@ void NodesPanel::refresh()
 {
     m_model->setRows(nodeRows(m_investigation, m_language));
     constexpr int kMaxVisibleRows = 5;
-    m_view->setMinimumHeight(std::min(m_model->rowCount(), kMaxVisibleRows) * m_view->sizeHintForRow(0));
+    m_view->setFixedHeight(std::min(m_model->rowCount(), kMaxVisibleRows) * m_view->sizeHintForRow(0));
     if (!m_view->currentIndex().isValid() && m_model->rowCount() > 0) {
         m_view->setCurrentIndex(m_model->index(0));
     }

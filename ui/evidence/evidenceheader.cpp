@@ -72,6 +72,11 @@ void EvidenceHeader::layOut()
     m_titleRow->addWidget(m_status, 1);
     m_titleRow->addWidget(m_close);
     auto *command = new QHBoxLayout;
+    m_commandCaption = new TextLabel(FontRole::Small, this);
+    m_commandCaption->setMuted(true);
+    m_commandCaption->setWordWrap(false);
+    m_commandCaption->hide();
+    command->addWidget(m_commandCaption);
     command->addWidget(m_command, 1);
     command->addWidget(m_copy);
     command->addWidget(m_how);
@@ -120,6 +125,7 @@ void EvidenceHeader::setCommand(const QString &command)
 {
     m_commandText = visibleLines(command);
     m_command->setText(m_commandText.simplified());
+    m_commandCaption->setVisible(!command.isEmpty());
     m_copy->setVisible(!command.isEmpty());
 }
 
@@ -130,6 +136,7 @@ void EvidenceHeader::retranslate()
         button->setToolTip(tip);
         button->setAccessibleName(tip);
     };
+    m_commandCaption->setText(tr("Similar command:"));
     name(m_close, tr("Close"), tr("Close evidence (Esc)"));
     name(m_copy, tr("Copy command"), tr("Copy a command to get this output on the node"));
     name(m_how, tr("Probe script"), tr("Show the script that Gordian ran"));

@@ -47,6 +47,7 @@ private:
     QHBoxLayout *m_titleRow;
     ElidedLabel *m_title;
     QToolButton *m_close;
+    TextLabel *m_commandCaption = nullptr;
     ElidedLabel *m_command;
     QToolButton *m_copy;
     QToolButton *m_how;

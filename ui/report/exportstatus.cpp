@@ -69,6 +69,13 @@ void ExportStatus::clearStatus()
     tell(State::Nothing);
 }
 
+void ExportStatus::clearCopied()
+{
+    if (m_state == State::Copied) {
+        clearStatus();
+    }
+}
+
 void ExportStatus::tell(State state, const QString &path, const QString &map)
 {
     m_state = state;

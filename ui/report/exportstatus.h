@@ -26,6 +26,8 @@ public:
     void showWritten(const QString &path, const QString &map);
     void showCopied();
     void clearStatus();
+    /// The clipboard no longer matches the report.
+    void clearCopied();
 
 protected:
     void changeEvent(QEvent *event) override;

@@ -196,6 +196,7 @@ void ReportPage::onPreviewReady()
 
 void ReportPage::refreshSoon()
 {
+    m_status->clearCopied();
     m_stale = true;
     m_stack->setCurrentIndex(m_investigation.currentCase().nodes.isEmpty() ? 0 : 1);
     if (isVisible()) {

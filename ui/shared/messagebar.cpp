@@ -79,6 +79,7 @@ void MessageBar::tell(Kind kind, const QString &text)
 void MessageBar::tell(Kind kind, const QString &text, const QString &action, std::function<void()> act)
 {
     m_kind = kind;
+    setProperty("transient", kind != Kind::Problem && action.isEmpty());
     m_badge->setHealth(healthOf(kind));
     m_badge->setAccessibleName(kind == Kind::Done         ? tr("Done")
                                    : kind == Kind::Notice ? tr("Notice")

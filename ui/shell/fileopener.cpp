@@ -145,8 +145,11 @@ void FileOpener::onFilesOpened(const OpenedFiles &found, const QStringList &path
     }
     if (!found.problems.isEmpty()) {
         reportProblem(m_language.phrases().error(found.problems.last()));
-    } else if (found.isUnrelatedText && !containsHosts) {
+    } else if ((found.isUnrelatedText || !found.opened) && !containsHosts) {
         reportProblem(unrecognized(paths));
+    }
+    if (!found.opened && !containsHosts) {
+        emit nothingOpened();
     }
 }
 

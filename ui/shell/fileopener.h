@@ -34,6 +34,7 @@ public:
 
 signals:
     void caseOpened(const QString &path); ///< empty: created from text and not yet saved
+    void nothingOpened();
     void nodesFound(const gordian::NodeList &nodes);
     void hostsEntered(const QString &lines);
 

@@ -54,7 +54,8 @@ void FileSaver::showSaved(const QString &path)
 {
     Recent::addFile(path);
     m_autosaveCase.clear();
-    if (!m_autosavePaths.removeOne(path)) {
+    m_autosavePaths.removeOne(path);
+    if (m_chosenPaths.removeOne(path)) {
         m_messages.tell(MessageBar::Kind::Done, tr("Case saved to %1.").arg(path));
     }
 }
@@ -71,8 +72,10 @@ void FileSaver::showSaveError(const Error &error)
 void FileSaver::chooseCaseFile()
 {
     chooseTarget(m_messages.window(), tr("Save case as"), freshCasePath(),
-                 tr("Gordian case files (*.gordian)"),
-                 [this](const QString &path) { m_investigation.saveLater(path); });
+                 tr("Gordian case files (*.gordian)"), [this](const QString &path) {
+                     m_chosenPaths.append(path);
+                     m_investigation.saveLater(path);
+                 });
 }
 
 void FileSaver::chooseScriptFile()

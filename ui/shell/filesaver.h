@@ -39,6 +39,7 @@ private:
     MessageBar &m_messages;
     const SessionLog *m_log = nullptr;
     QStringList m_autosavePaths; ///< autosave files that are being created
+    QStringList m_chosenPaths; ///< saves that the user asked for; only these are announced
     QString m_autosaveCase; ///< case id of the latest autosave file
 };
 

@@ -145,6 +145,10 @@ FrameState frameStateOf(const Investigation &investigation, const Language &lang
         state.detail = QCoreApplication::translate("FrameState", "not connected");
     } else {
         state.name = nodeName(shown, shown.nodes.first().node.id);
+        if (const int others = int(shown.nodes.size()) - 1; others > 0) {
+            state.name =
+                QCoreApplication::translate("FrameState", "%1 and %n more", nullptr, others).arg(state.name);
+        }
         state.detail = clusterDetail(investigation);
         state.health = narrative.headline.health;
     }

@@ -193,6 +193,10 @@ int runWindow(const Wanted &wanted, Language &language, Theme &theme, const Sess
     if (!wanted.pictures.isEmpty()) {
         QObject::connect(&pictures, &ScreenshotTour::finished, &window,
                          [](bool written) { QCoreApplication::exit(written ? 0 : 1); });
+        QObject::connect(&window, &MainWindow::openFailed, &window, [&window] {
+            QTextStream(stderr) << window.messages().text() << Qt::endl;
+            QCoreApplication::exit(1);
+        });
         window.resize(1440, 900);
         pictures.start();
     }
@@ -226,6 +230,11 @@ int run(int argc, char **argv)
         && QApplication::platformName() == QLatin1String("offscreen")) {
         QTextStream(stderr) << QCoreApplication::translate(
             "main", "No display available. Use gordianctl in a terminal instead.")
+                            << Qt::endl;
+        return 1;
+    }
+    if (!wanted.pictures.isEmpty() && !wanted.demo && wanted.files.isEmpty() && wanted.machines.isEmpty()) {
+        QTextStream(stderr) << QCoreApplication::translate("main", "--screenshots requires a file or --demo.")
                             << Qt::endl;
         return 1;
     }

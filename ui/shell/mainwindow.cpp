@@ -184,8 +184,16 @@ void MainWindow::connectActions()
     connect(m_actions->searchAll, &QAction::triggered, this, &MainWindow::showSearch);
     connect(m_actions->quit, &QAction::triggered, this, &QWidget::close);
     for (int page = 0; page < kPageCount; ++page) {
-        connect(m_actions->pages.at(size_t(page)), &QAction::triggered, this,
-                [this, page] { goTo(Page(page)); });
+        connect(m_actions->pages.at(size_t(page)), &QAction::triggered, this, [this, page] {
+            // Not in goTo(): the wizard also advances by itself, before a notice can be read.
+            if (m_messages->property("transient").toBool() && !m_isQuitting) {
+                m_messages->hide();
+            }
+            goTo(Page(page));
+            if (Page(page) == Page::Findings) {
+                m_findings->closeLayers();
+            }
+        });
     }
     connect(m_actions->collectAgain, &QAction::triggered, this, &MainWindow::collectAgain);
     connect(m_actions->stop, &QAction::triggered, &m_investigation, &Investigation::cancel);
@@ -193,6 +201,7 @@ void MainWindow::connectActions()
             [this] { (new ShortcutsPanel(m_actions->mainMenu(), *this))->show(); });
     connect(m_actions->causes, &QAction::triggered, this,
             [this] { (new CausesPanel(m_investigation.knowledge(), m_language.code(), this))->show(); });
+    connect(m_actions->demo, &QAction::triggered, this, &MainWindow::demoRequested);
     connect(m_actions->knowledge, &QAction::triggered, this, &MainWindow::knowledgeRequested);
     connect(m_actions->saveLog, &QAction::triggered, m_saver, &FileSaver::chooseLogFile);
     m_actions->saveLog->setVisible(false);
@@ -211,6 +220,7 @@ void MainWindow::connectOpener()
         m_findings->setFocus();
         m_navigator->waitForVerdict();
     });
+    connect(m_opener, &FileOpener::nothingOpened, this, &MainWindow::openFailed);
     connect(m_opener, &FileOpener::hostsEntered, this, &MainWindow::addLines);
     connect(m_opener, &FileOpener::nodesFound, this, [this](const NodeList &nodes) {
         goTo(Page::Connect);

@@ -64,6 +64,7 @@ public slots:
     void diagnoseNodes(const QStringList &nodes);
 
 signals:
+    void openFailed(); ///< messages() shows why
     void demoRequested();
     void knowledgeRequested();
 

@@ -129,6 +129,7 @@ void WindowActions::buildHelp()
     shortcuts = make(m_help, QKeySequence(Qt::Key_Question));
     causes = make(m_help, QKeySequence(Qt::Key_F1));
     knowledge = make(m_help, QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_K));
+    demo = make(m_help, QKeySequence(Qt::SHIFT | Qt::Key_F1));
     m_help->addSeparator();
     saveLog = make(m_help, QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_L));
     about = make(m_help, QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_A));
@@ -167,6 +168,7 @@ void WindowActions::retranslate()
     shortcuts->setText(tr("&Keyboard shortcuts"));
     causes->setText(tr("Known &causes"));
     knowledge->setText(tr("K&nowledge base…"));
+    demo->setText(tr("Try the &demo"));
     saveLog->setText(tr("Save session &log…"));
     about->setText(tr("&About Gordian"));
     retranslateView();

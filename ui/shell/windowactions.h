@@ -39,7 +39,7 @@ public:
     QActionGroup *languages = nullptr; ///< an action's data is its code
     QAction *zoomIn = nullptr, *zoomOut = nullptr, *zoomReset = nullptr, *fullScreen = nullptr;
     QAction *shortcuts = nullptr, *causes = nullptr, *knowledge = nullptr, *saveLog = nullptr,
-            *about = nullptr;
+            *demo = nullptr, *about = nullptr;
 
 private:
     QAction *make(QMenu *menu, const QKeySequence &key);

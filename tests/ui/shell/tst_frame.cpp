@@ -5,6 +5,7 @@
 // wizard, Collect, menus and shortcuts. GORDIAN_SCREENSHOTS names a directory for screenshots.
 
 #include "casefile/casestore.h"
+#include "demo/healthydemo.h"
 #include "progress/collectmodel.h"
 #include "shared/labels.h"
 #include "shared/messagebar.h"
@@ -12,6 +13,7 @@
 #include "shared/nodemodel.h"
 #include "shared/recent.h"
 #include "shell/framebuttons.h"
+#include "shell/windowactions.h"
 #include "ui/shell/layoutchecks.h"
 #include "ui/shell/machines.h"
 #include "ui/shell/uiharness.h"
@@ -118,6 +120,8 @@ private slots:
     void oneRelevantLineCreatesCase();
     void messageClearsWhenResolved();
     void aMessageMovesNothing();
+    void navigationClearsNoticesAndDetails();
+    void healthyDemoListsItsNodes();
     void everyPageStartsFreshWithNewCase();
     void noFalseCauseFlickersByBeforeTheDiagnosisOpens();
     void stoppedRunHasNoVerdict();
@@ -348,6 +352,32 @@ void TestFrame::messageClearsWhenResolved()
     SOON(window().messages().isVisible() && window().messages().text().contains(QLatin1String("not exist")));
     QTest::keyClick(&window(), Qt::Key_N, Qt::ControlModifier);
     QVERIFY(!window().messages().isVisible());
+}
+
+void TestFrame::navigationClearsNoticesAndDetails()
+{
+    const auto *actions = window().findChild<WindowActions *>();
+    window().openFiles({healthyDemoCase()});
+    SOON(window().page() == Page::Overview && window().isSettled());
+    actions->search->trigger();
+    QVERIFY(m_harness->find<QWidget>("checksBack")->isVisible());
+    for (const auto kind : {MessageBar::Kind::Notice, MessageBar::Kind::Problem}) {
+        window().messages().tell(kind, QStringLiteral("text"));
+        actions->pages.at(size_t(Page::Findings))->trigger();
+        QCOMPARE(window().messages().isVisible(), kind == MessageBar::Kind::Problem);
+    }
+    QVERIFY(!m_harness->find<QWidget>("checksBack")->isVisible());
+}
+
+void TestFrame::healthyDemoListsItsNodes()
+{
+    window().openFiles({healthyDemoCase()});
+    SOON(window().page() == Page::Overview && window().isSettled());
+    SAYS(m_harness->find<QWidget>("clusterButton")->accessibleName(), "cp1 and 4 more");
+    window().goTo(Page::Connect);
+    const auto *list = m_harness->find<QListView>("connectNodes");
+    QTRY_VERIFY(list->height() >= 5 * list->sizeHintForRow(0)
+                && list->parentWidget()->rect().contains(list->geometry()));
 }
 
 void TestFrame::aMessageMovesNothing()
