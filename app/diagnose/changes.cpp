@@ -47,15 +47,19 @@ Changes changesBetween(const Diagnosis &before, const Diagnosis &after)
     for (const CauseVerdict &cause : after.causes) {
         (names(before, cause) ? changes.persisted : changes.appeared).append(reportedInfo(cause));
     }
+    // As in the graph: a component that has stopped is down, even if a dependency is the reason.
+    const auto shownHealth = [](const GraphVertex &vertex) {
+        return vertex.health == Health::Blocked && vertex.isDown ? Health::Failed : vertex.health;
+    };
     QHash<QString, Health> healths;
     for (const GraphVertex &vertex : before.vertices) {
-        healths.insert(vertex.id, vertex.health);
+        healths.insert(vertex.id, shownHealth(vertex));
     }
     for (const GraphVertex &vertex : after.vertices) {
         const auto known = healths.constFind(vertex.id);
-        if (known != healths.cend() && *known != vertex.health) {
+        if (known != healths.cend() && *known != shownHealth(vertex)) {
             changes.health.append(
-                {vertex.id, vertex.node, vertex.component, vertex.name, *known, vertex.health});
+                {vertex.id, vertex.node, vertex.component, vertex.name, *known, shownHealth(vertex)});
         }
     }
     return changes;

@@ -118,6 +118,22 @@ void applyMemberList(const QStringList &names, DatastoreOverview &datastore)
     }
 }
 
+LocalizedText leadingProblem(const QString &component, const Diagnosis &diagnosis)
+{
+    for (const CauseVerdict &cause : diagnosis.causes) {
+        if (cause.component == component && cause.confidence == Confidence::Confirmed
+            && !cause.isOtherIssue) {
+            return cause.title;
+        }
+    }
+    for (const Finding &finding : diagnosis.findings) {
+        if (finding.component == component && finding.health == Health::Failed) {
+            return finding.says;
+        }
+    }
+    return {};
+}
+
 DatastoreOverview describeDatastore(const Component &component, const QVector<NodeFacts> &nodes,
                                     const Diagnosis &diagnosis)
 {
@@ -148,6 +164,7 @@ DatastoreOverview describeDatastore(const Component &component, const QVector<No
     }
     applyMemberList(mergedList(nodes, Field::Members).value_or(QStringList()), datastore);
     datastore.alarms = mergedList(nodes, Field::Alarms);
+    datastore.problem = leadingProblem(component.id, diagnosis);
     return datastore;
 }
 

@@ -54,6 +54,7 @@ struct DatastoreOverview {
     std::optional<DatastoreMember> fullest; ///< closest to its quota; it has `bytes` and `quota`
     std::optional<int> toleratedFailures; ///< only if all members are known and healthy
     std::optional<QStringList> alarms;
+    LocalizedText problem; ///< its confirmed cause, or else its first failure; may be empty
 };
 
 inline constexpr int kCertificateWarningDays = 30;

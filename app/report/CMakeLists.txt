@@ -9,7 +9,7 @@ gordian_add_module(report
 
 # The picture of the graph, which the window shows too.
 target_sources(gordian_report PRIVATE componentstate.cpp failurechain.cpp graphcontent.cpp graphfigures.cpp graphplan.cpp graphtext.cpp
-               drawing.cpp iconoutline.cpp)
+               drawing.cpp iconoutline.cpp impactsummary.cpp)
 file(GLOB icons CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/icons/*.svg)
 qt_add_resources(gordian_report report_icons PREFIX /report BASE ${CMAKE_SOURCE_DIR}/resources FILES ${icons})
 

@@ -31,9 +31,17 @@ bool failedAtPrompt(const NodeRecord &record)
         || why.layer == ConnectLayer::Sudo || !commandToApprove(why).isEmpty();
 }
 
+bool failedToConnect(const NodeRecord &record)
+{
+    using enum ConnectLayer;
+    return record.failure
+        && QList{Name, TcpRefused, TcpUnreachable, TcpTimedOut, Banner, Jump}.contains(record.failure->layer);
+}
+
 /// The summary and the detail. `unchecked`: node names.
 std::pair<QString, QString> checkTexts(const ClusterCheck &check, const Narrative &narrative,
-                                       const QStringList &unchecked, const Phrases &phrases)
+                                       const QStringList &unchecked, bool isUnreachable,
+                                       const Phrases &phrases)
 {
     const QString gap = unchecked.isEmpty() ? QString()
                                             : phrases.say(QT_TRANSLATE_NOOP("report", "Not checked: %1"))
@@ -44,6 +52,7 @@ std::pair<QString, QString> checkTexts(const ClusterCheck &check, const Narrativ
     if (check.health == Health::Unknown) {
         return {check.needsLogin    ? phrases.say(QT_TRANSLATE_NOOP("report", "Login required"))
                     : check.hasData ? phrases.say(QT_TRANSLATE_NOOP("report", "Partly checked"))
+                    : isUnreachable ? phrases.say(QT_TRANSLATE_NOOP("report", "Unreachable"))
                                     : phrases.say(QT_TRANSLATE_NOOP("report", "Not checked")),
                 !narrative.unreached.isEmpty() ? narrative.unreached.first().why.title
                     : gap.isEmpty()            ? narrative.coverage
@@ -96,8 +105,11 @@ ClusterCheck clusterCheckOf(const ReportInput &input, const ClusterSnapshot &sna
         unchecked.isEmpty() && found != Health::Unknown && !hasRelevantGaps(input.diagnosis.coverage);
     check.health = check.hasData && (check.isComplete || isFaulty(found)) ? found : Health::Unknown;
     check.needsLogin = std::ranges::any_of(input.investigated.nodes, failedAtPrompt);
+    const bool isUnreachable =
+        !input.investigated.nodes.isEmpty() && std::ranges::all_of(input.investigated.nodes, failedToConnect);
     forEachCheckLanguage([&](const Phrases &phrases) {
-        const auto [summary, detail] = checkTexts(check, narrate(input, phrases), unchecked, phrases);
+        const auto [summary, detail] =
+            checkTexts(check, narrate(input, phrases), unchecked, isUnreachable, phrases);
         setCheckText(check.summary, phrases, summary);
         setCheckText(check.detail, phrases, detail);
     });

@@ -4,6 +4,7 @@
 
 #include "core/overallhealth.h"
 #include "report/documentparts.h"
+#include "report/impactsummary.h"
 #include "report/postmortem.h"
 #include "report/visibletext.h"
 
@@ -100,7 +101,7 @@ DocumentLead leadOf(const ReportContext &context, const Narrative &narrative, co
         lead.tags = {{headline.confidenceText, headline.health,
                       narrative.causes.first().confidence == Confidence::Confirmed}};
         lead.title = headline.why;
-        lead.blocks = {TextBlock{headline.what, TextEmphasis::Plain,
+        lead.blocks = {TextBlock{overallImpact(narrative, context.words), TextEmphasis::Plain,
                                  context.say(QT_TRANSLATE_NOOP("report", "Impact"))}};
     }
     lead.blocks << TextBlock{headline.next.text, TextEmphasis::Plain, document.nextLabel}

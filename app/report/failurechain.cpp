@@ -37,6 +37,30 @@ struct PathSearch {
     QHash<QString, Path> known = {};
 };
 
+/// The vertices of the other stated causes, and those whose symptoms a narrower cause explains.
+QSet<QString> ownedByOtherCauses(const CauseVerdict &cause, const Diagnosis &diagnosis)
+{
+    QSet<QString> owned;
+    QSet<QString> symptoms;
+    for (const CauseVerdict &other : diagnosis.causes) {
+        if (other.id == cause.id || !isStatedCause(other)) {
+            continue;
+        }
+        for (const GraphVertex *vertex : verticesOfCause(other, diagnosis)) {
+            owned << vertex->id;
+        }
+        if (other.explains.size() < cause.explains.size()) {
+            symptoms += QSet<QString>(other.explains.cbegin(), other.explains.cend());
+        }
+    }
+    for (const Finding &finding : diagnosis.findings) {
+        if (symptoms.contains(finding.node + u'/' + finding.id)) {
+            owned << vertexOf(finding);
+        }
+    }
+    return owned;
+}
+
 /// By vertex. The engine's own choice of a finding wins.
 QHash<QString, ChainLink> explainedFailures(const CauseVerdict &cause, const Diagnosis &diagnosis)
 {
@@ -50,6 +74,9 @@ QHash<QString, ChainLink> explainedFailures(const CauseVerdict &cause, const Dia
     }
     for (const ChainLink &link : cause.chain.mid(1)) {
         links.insert(vertexOf(link), link);
+    }
+    for (const QString &vertex : ownedByOtherCauses(cause, diagnosis)) {
+        links.remove(vertex);
     }
     return links;
 }

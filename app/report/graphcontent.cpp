@@ -99,7 +99,10 @@ QStringList componentsBetween(const GraphContent &content, const QString &depend
                 return path.first(path.size() - 1);
             }
             const GraphBox &next = *content.box(line.to);
-            if (!seen.contains(next.id) && next.node == dependent.node && next.step == 0) {
+            // A healthy component can pass a fault on within its lane. Elsewhere it would look involved.
+            const bool isDetour =
+                next.state == ComponentState::Healthy && next.lane != content.box(dependency)->lane;
+            if (!isDetour && !seen.contains(next.id) && next.node == dependent.node && next.step == 0) {
                 seen.insert(next.id);
                 queue.append(QStringList{next.id} + path);
             }

@@ -5,6 +5,7 @@
 
 #include "report/componentstate.h"
 #include "report/documentparts.h"
+#include "report/impactsummary.h"
 
 #include <algorithm>
 
@@ -13,18 +14,20 @@ namespace gordian {
 namespace {
 
 /// `input` has one cause. If there were others, the outage as a whole is not attributed to it.
-void describeIncident(Incident &incident, const ReportInput &input, const QString &language, bool isOnlyCause)
+void describeIncident(Incident &incident, const ReportInput &input, const QString &language,
+                      const QVector<CauseVerdict> &others)
 {
     const Phrases phrases(language);
     const Narrative narrative = narrate(input, phrases);
     const ReportedCause cause = narrative.causes.value(0);
+    const CaseFormatter words(input, phrases);
     QStringList affected;
     for (const Remark &symptom : cause.follows) {
         affected << symptom.place;
     }
     affected.removeDuplicates();
     incident.impact.byLanguage[language] =
-        isOnlyCause ? narrative.headline.what : CaseFormatter(input, phrases).list(affected);
+        others.isEmpty() ? overallImpact(narrative, words) : words.list(affected);
 
     // Not truncated: anonymization runs later and would miss half of a name.
     const QVector<Quote> &quotes = cause.proof;
@@ -34,7 +37,9 @@ void describeIncident(Incident &incident, const ReportInput &input, const QStrin
         incident.evidence[i].location.byLanguage[language] = quotes.at(i).place;
         incident.evidence[i].lines = quotes.at(i).lines;
     }
-    const QVector<ChainStep> steps = chainSteps(input.diagnosis, phrases);
+    Diagnosis withOthers = input.diagnosis;
+    withOthers.causes += others;
+    const QVector<ChainStep> steps = chainSteps(withOthers, phrases);
     incident.chain.resize(steps.size());
     for (qsizetype i = 0; i < steps.size(); ++i) {
         incident.chain[i].byLanguage[language] = steps.at(i).text;
@@ -49,9 +54,10 @@ Incident incidentOf(const ReportInput &input, const CauseVerdict &cause)
     alone.causes.removeIf([](const CauseVerdict &each) {
         return each.isOtherIssue || each.confidence == Confidence::Possible;
     });
-    const bool isOnlyCause =
-        alone.causes.removeIf([&](const CauseVerdict &each) { return each.id != cause.id; }) == 0;
-    alone.causes.removeIf([&](const CauseVerdict &each) { return each.node != cause.node; });
+    QVector<CauseVerdict> others = alone.causes;
+    others.removeIf([&](const CauseVerdict &each) { return each.id == cause.id; });
+    alone.causes.removeIf(
+        [&](const CauseVerdict &each) { return each.id != cause.id || each.node != cause.node; });
     if (alone.causes.isEmpty()) {
         return {};
     }
@@ -67,7 +73,7 @@ Incident incidentOf(const ReportInput &input, const CauseVerdict &cause)
         }
     }
     for (const QString &language : {QStringLiteral("en"), QStringLiteral("ru")}) {
-        describeIncident(incident, {input.investigated, alone, input.knowledge}, language, isOnlyCause);
+        describeIncident(incident, {input.investigated, alone, input.knowledge}, language, others);
     }
     return incident;
 }

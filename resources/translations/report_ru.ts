@@ -2084,5 +2084,13 @@
         <source>Impact before the fix</source>
         <translation>Последствия до исправления</translation>
     </message>
+    <message>
+        <source>Unreachable</source>
+        <translation>Недоступен</translation>
+    </message>
+    <message>
+        <source>%1 more components are blocked.</source>
+        <translation>Заблокировано ещё компонентов: %1.</translation>
+    </message>
 </context>
 </TS>

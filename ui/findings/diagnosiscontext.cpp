@@ -4,6 +4,7 @@
 #include "findings/diagnosiscontext.h"
 
 #include "report/headline.h"
+#include "report/impactsummary.h"
 
 #include <QRegularExpression>
 
@@ -30,22 +31,7 @@ const ComponentCard *DiagnosisContext::card(const QString &vertex) const
 
 QSet<QString> DiagnosisContext::affectedBy(const ReportedCause &cause) const
 {
-    QSet<QString> affected;
-    for (const QString &node : cause.nodes) {
-        affected << vertexOf(diagnosis, node, cause.component);
-    }
-    for (const Remark &symptom : cause.follows + cause.chain) {
-        affected << vertexOf(diagnosis, symptom.node, symptom.component);
-    }
-    for (qsizetype known = 0; known != affected.size();) {
-        known = affected.size();
-        for (const GraphVertex &vertex : diagnosis.vertices) {
-            if (affected.contains(vertex.blockedBy)) {
-                affected << vertex.id;
-            }
-        }
-    }
-    return affected;
+    return verticesAffectedBy(cause, diagnosis);
 }
 
 // The text may contain values from a node, and no guard or pack approval covers it. It only selects a probe.

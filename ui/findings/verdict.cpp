@@ -4,6 +4,7 @@
 #include "findings/verdict.h"
 
 #include "findings/causedetails.h"
+#include "report/impactsummary.h"
 #include "report/leadingsymptom.h"
 
 namespace gordian::ui {
@@ -21,24 +22,8 @@ QString cutTo(const QString &text, qsizetype length)
 /// Only what this cause explains, in the states that the graph shows.
 QString impactOf(const DiagnosisContext &context, const ReportedCause &cause)
 {
-    const QSet<QString> affected = context.affectedBy(cause);
-    QStringList sentences;
-    for (const ComponentState state :
-         {ComponentState::Down, ComponentState::Degraded, ComponentState::Blocked}) {
-        QStringList names;
-        for (const ComponentCard &card : context.cards) {
-            if (card.state == state && affected.contains(card.id) && !names.contains(card.name)) {
-                names << card.name;
-            }
-        }
-        if (state == ComponentState::Blocked && names.size() > 2 && !sentences.isEmpty()) {
-            sentences << Verdict::tr("%n more component(s) blocked.", nullptr, int(names.size()));
-        } else if (!names.isEmpty()) {
-            sentences << QStringLiteral("%1: %2.").arg(stateName(state, *context.phrases),
-                                                       context.words.list(names));
-        }
-    }
-    return sentences.isEmpty() ? cause.follows.value(0).says : sentences.join(u' ');
+    const QString summary = impactSummary(context.affectedBy(cause), context.cards, context.words);
+    return summary.isEmpty() ? cause.follows.value(0).says : summary;
 }
 
 /// Two components report a fact of the same name, with different values.

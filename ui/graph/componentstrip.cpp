@@ -74,12 +74,13 @@ ComponentStrip::ComponentStrip(Size size, QWidget *parent) : QWidget(parent), m_
     row->setSpacing(size == Size::Full ? 20 : 8);
 }
 
-void ComponentStrip::setCards(const QVector<ComponentCard> &cards)
+void ComponentStrip::setCards(const QVector<ComponentCard> &cards, int unlinked)
 {
-    if (cards == m_cards) {
+    if (cards == m_cards && unlinked == m_unlinked) {
         return;
     }
     m_cards = cards;
+    m_unlinked = unlinked;
     qDeleteAll(findChildren<QAbstractButton *>());
     for (const ComponentCard &card : cards) {
         auto *button = new CardButton(card, m_size == Size::Full ? CardSize::Full : CardSize::Small, this);
@@ -93,7 +94,7 @@ void ComponentStrip::setCards(const QVector<ComponentCard> &cards)
 void ComponentStrip::paintEvent(QPaintEvent *)
 {
     Drawing drawing{tokens()};
-    for (int i = 1; i < layout()->count(); ++i) {
+    for (int i = m_unlinked + 1; i < layout()->count(); ++i) {
         const QRectF from = layout()->itemAt(i - 1)->geometry();
         const QRectF to = layout()->itemAt(i)->geometry();
         drawing.addArrow(

@@ -20,8 +20,8 @@ public:
     explicit ComponentStrip(Size size = Size::Full, QWidget *parent = nullptr);
 
     /// From left to right: see summaryCards() and failurePathCards(). Call it again when the language
-    /// changes.
-    void setCards(const QVector<ComponentCard> &cards);
+    /// changes. The first `unlinked` cards have no arrow.
+    void setCards(const QVector<ComponentCard> &cards, int unlinked = 0);
     const QVector<ComponentCard> &cards() const { return m_cards; }
 
 signals:
@@ -32,6 +32,7 @@ protected:
 
 private:
     Size m_size;
+    int m_unlinked = 0;
     QVector<ComponentCard> m_cards;
 };
 

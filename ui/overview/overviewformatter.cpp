@@ -148,13 +148,13 @@ TableCell OverviewFormatter::memberRole(MemberRole role)
 TableContent OverviewFormatter::datastore() const
 {
     const DatastoreOverview &store = m_overview.datastore;
-    QStringList details;
+    QStringList details{store.problem.in(m_phrases.language())};
     if (store.toleratedFailures) {
         details << (*store.toleratedFailures == 0
                         ? tr("No redundancy")
                         : tr("Tolerates %n failure(s)", nullptr, *store.toleratedFailures));
     }
-    if (store.alarms) {
+    if (store.alarms && (store.problem.isEmpty() || !store.alarms->isEmpty())) {
         details << (store.alarms->isEmpty() ? tr("No alarms")
                                             : tr("Alarms: %1").arg(store.alarms->join(u", ")));
     }

@@ -50,7 +50,7 @@ OverviewHeader::OverviewHeader(QWidget *parent)
 }
 
 void OverviewHeader::setContent(const Narrative &narrative, const QVector<ComponentCard> &cards,
-                                bool isDemoCase)
+                                int unlinkedCards, bool isDemoCase)
 {
     const Headline &headline = narrative.headline;
     // On a healthy cluster, the next step says what was not tested.
@@ -65,7 +65,7 @@ void OverviewHeader::setContent(const Narrative &narrative, const QVector<Compon
     m_export->setText(tr("Export report"));
     m_export->setAccessibleName(m_export->text());
     m_export->setVisible(narrative.situation != Situation::NothingCollected);
-    m_strip->setCards(cards);
+    m_strip->setCards(cards, unlinkedCards);
     m_strip->setVisible(!cards.isEmpty());
 }
 

@@ -22,7 +22,8 @@ class OverviewHeader : public Panel {
 public:
     explicit OverviewHeader(QWidget *parent);
 
-    void setContent(const Narrative &narrative, const QVector<ComponentCard> &cards, bool isDemoCase);
+    void setContent(const Narrative &narrative, const QVector<ComponentCard> &cards, int unlinkedCards,
+                    bool isDemoCase);
 
 signals:
     void componentRequested(const QString &node, const QString &component);

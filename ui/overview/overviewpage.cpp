@@ -8,6 +8,7 @@
 #include "overview/overviewformatter.h"
 #include "overview/overviewheader.h"
 #include "overview/tablepanel.h"
+#include "report/impactsummary.h"
 #include "session/investigation.h"
 #include "shared/labels.h"
 #include "shared/language.h"
@@ -30,6 +31,7 @@ struct PageContent {
     ClusterOverview overview;
     Narrative narrative;
     QVector<ComponentCard> cards;
+    int unlinkedCards = 0;
     bool isDemo = false;
 };
 
@@ -54,6 +56,46 @@ void alignMembers(DatastoreOverview &datastore, QVector<ComponentCard> &cards)
     }
 }
 
+/// An unreachable node has no cards for its control plane components. They count as not checked.
+void addUnreachableReplicas(const ClusterOverview &overview, QVector<ComponentCard> &cards)
+{
+    QStringList unreachable;
+    qsizetype byRole = 0;
+    for (const NodeOverview &node : overview.nodes) {
+        if (node.isUnreachable && node.role != NodeRole::Worker) {
+            unreachable << node.id;
+            byRole += node.role == NodeRole::ControlPlane ? 1 : 0;
+        }
+    }
+    const qsizetype byMembership =
+        std::ranges::count(overview.datastore.members, QString(), &DatastoreMember::node);
+    for (const QString &component : overview.components) {
+        const qsizetype missing = std::clamp(byMembership, byRole, unreachable.size())
+            - std::ranges::count_if(cards, [&](const ComponentCard &card) {
+                                      return card.component == component && unreachable.contains(card.node);
+                                  });
+        const auto known = std::ranges::find(cards, component, &ComponentCard::component);
+        if (missing > 0 && known != cards.end() && !known->node.isEmpty()
+            && component != overview.datastore.component) {
+            ComponentCard replica = *known;
+            replica.state = ComponentState::NotChecked;
+            cards.insert(cards.size(), missing, replica);
+        }
+    }
+}
+
+/// The component in the worst state, if the `listed` ones would not show that state.
+QStringList worstUnlisted(const QVector<ComponentCard> &cards, const QStringList &listed)
+{
+    const auto worst = std::ranges::min_element(cards, {}, [&](const ComponentCard &card) {
+        return std::tuple(card.state, -card.step, !listed.contains(card.component));
+    });
+    return worst == cards.end() || worst->state > ComponentState::Degraded
+            || listed.contains(worst->component)
+        ? QStringList()
+        : QStringList{worst->component};
+}
+
 PageContent pageContentOf(const ReportInput &input, const Phrases &phrases, bool isInProgress)
 {
     const Case &source = input.investigated;
@@ -66,7 +108,11 @@ PageContent pageContentOf(const ReportInput &input, const Phrases &phrases, bool
     auto cards =
         componentCards(isPartial ? withConfirmedCausesOnly(input.diagnosis) : input.diagnosis, phrases);
     alignMembers(content.overview.datastore, cards);
-    content.cards = summaryCards(cards, content.overview.components, phrases);
+    addUnreachableReplicas(content.overview, cards);
+    content.narrative.headline.what = overallImpact(content.narrative, CaseFormatter(input, phrases));
+    const QStringList extra = worstUnlisted(cards, content.overview.components);
+    content.unlinkedCards = int(extra.size());
+    content.cards = summaryCards(cards, extra + content.overview.components, phrases);
     content.isDemo = isHealthyDemo(source) || isDemo(source.nodes.value(0).node);
     return content;
 }
@@ -229,7 +275,7 @@ void OverviewPage::compute()
     onWorker(this, work, [this](const PageContent &content) {
         if (content.caseId == m_investigation.currentCase().id) {
             m_overview = content.overview;
-            m_header->setContent(content.narrative, content.cards, content.isDemo);
+            m_header->setContent(content.narrative, content.cards, content.unlinkedCards, content.isDemo);
             showTables();
             m_content->show();
             arrange();

@@ -41,7 +41,7 @@ void TestGordianctlClusters::savesChecksAndRemoves()
     QCOMPARE(down.code, 2);
     QVERIFY2(QJsonDocument::fromJson(down.out).isObject(), down.all());
 
-    QVERIFY(run(QStringLiteral("clusters list")).out.startsWith("prod: Not checked\n"));
+    QVERIFY(run(QStringLiteral("clusters list")).out.startsWith("prod: Unreachable\n"));
     QCOMPARE(run(QStringLiteral("clusters history prod")).out.count("UTC: "), 3);
     QVERIFY(run(QStringLiteral("clusters history prod --lang ru")).out.contains("Первая проверка"));
     QCOMPARE(run(QStringLiteral("clusters remove prod")).code, 0);

@@ -75,6 +75,19 @@ private slots:
         QCOMPARE(failurePathCards(diagnosis, m_english).first().id, latin("cp1/runtime"));
     }
 
+    void chainLeavesOutWhatAnotherCauseOwns()
+    {
+        Diagnosis diagnosis = broken();
+        CauseVerdict other = diagnosis.causes.first();
+        other.id = other.component = latin("cni");
+        other.explains = {latin("cp1/cni")};
+        test::vertex(diagnosis, latin("cp1/cni")).causes << other.id;
+        diagnosis.causes << other;
+        QCOMPARE(chainOf(diagnosis), latin("1 cp1/apiserver 2 cp1/etcd 3 cp1/runtime"));
+        diagnosis.causes.last().confidence = Confidence::Possible;
+        QCOMPARE(chainOf(diagnosis), chainOf(broken()));
+    }
+
     void summaryDoesNotCountUnknownAsHealthy()
     {
         Diagnosis diagnosis = broken(3);

@@ -50,7 +50,7 @@ private:
                                60'000);
     }
     bool open(const Case &shown);
-    void verifyHeader(Health health);
+    void verifyHeader(Health health, const QString &impact = {});
     void screenshot(const QString &name);
     OverviewTable *table(const QString &name) const
     {
@@ -110,12 +110,13 @@ void TestOverviewPage::screenshot(const QString &name)
     }
 }
 
-void TestOverviewPage::verifyHeader(Health health)
+void TestOverviewPage::verifyHeader(Health health, const QString &impact)
 {
     screenshot(QLatin1String(QTest::currentTestFunction()));
     const Headline headline = currentNarrative(*m_investigation, m_language).headline;
     QCOMPARE(m_page->findChild<HealthBadge *>(u"overviewHealth"_s)->health(), health);
-    QCOMPARE(m_page->findChild<QLabel *>(u"overviewHeadline"_s)->text(), headline.what);
+    QCOMPARE(m_page->findChild<QLabel *>(u"overviewHeadline"_s)->text(),
+             impact.isEmpty() ? headline.what : impact);
     const QString summary = m_page->findChild<QLabel *>(u"overviewSummary"_s)->text();
     QVERIFY(summary.contains(headline.caveat) && summary.contains(headline.reason()));
 }
@@ -136,7 +137,10 @@ void TestOverviewPage::healthyCluster()
 void TestOverviewPage::brokenCluster()
 {
     QVERIFY(open(CaseStore::read(inSources("resources/demo/demo.html")).value()));
-    verifyHeader(Health::Failed);
+    verifyHeader(Health::Failed,
+                 u"Down: Static pods, etcd, kube-apiserver. 5 more components are blocked."_s);
+    QCOMPARE(m_page->findChild<ComponentStrip *>()->cards().first().state, ComponentState::RootCause);
+    QVERIFY(table(u"Datastore"_s)->content().detail.contains(u"etcd"));
     QCOMPARE(table(u"Nodes"_s)->content().rows.first().cells.at(1).first().health, Health::Failed);
     QVERIFY(
         m_page->findChild<QLabel *>(u"overviewDriftPlaceholder"_s)->text().contains(u"at least two nodes"));
@@ -152,6 +156,7 @@ void TestOverviewPage::partlyCheckedCluster()
     QVERIFY(open(partial));
     verifyHeader(Health::Degraded);
     QCOMPARE(m_page->findChild<ComponentStrip *>()->cards().first().status, u"2 of 3 healthy"_s);
+    QCOMPARE(m_page->findChild<ComponentStrip *>()->cards().at(1).status, u"2 of 3 healthy"_s);
     QCOMPARE(cell(u"Nodes"_s, 0, 0), u"cp3"_s);
     QCOMPARE(cell(u"Nodes"_s, 0, 1), u"Unreachable"_s);
     QCOMPARE(cell(u"Nodes"_s, 0, 5), u"—"_s);

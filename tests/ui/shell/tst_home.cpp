@@ -249,7 +249,7 @@ void TestHome::checkAllNeverWaitsForTheUser()
     QCOMPARE(cell(0, ClusterRow::Name), QStringLiteral("prod"));
     QCOMPARE(cell(1, ClusterRow::Status), QStringLiteral("Login required"));
     QCOMPARE(cell(2, ClusterRow::Status), QStringLiteral("Login required"));
-    QCOMPARE(cell(3, ClusterRow::Status), QStringLiteral("Not checked"));
+    QCOMPARE(cell(3, ClusterRow::Status), QStringLiteral("Unreachable"));
     QCOMPARE(m_harness->find<QLabel>("clusterTally")->text(), QStringLiteral("1 failing · 3 not checked"));
     QCOMPARE(QFileInfo(m_harness->knownHosts).size(), known.knownHosts().size());
     QVERIFY(m_harness->investigation->currentCase().nodes.isEmpty());
