@@ -131,8 +131,8 @@ errors:
     line: '^\S+ Node /(?P<object>\S+) under=(?P<detail>.+)'
     ends: true
     proof: {in: [kubelet.config], line: '^eviction|Reserved:|\.(?:available|inodesFree):'}
-    title: '{object} is under resource pressure: it rejects and evicts pods'
-    why: Free resources are below the kubelet eviction thresholds. Either the node is full or a threshold is too high.
+    title: '{object} reports resource pressure or another unhealthy node condition'
+    why: A pressure condition means that the node is full or a kubelet eviction threshold is too high.
     steps:
       - text: Compare free memory and disk space with the eviction thresholds.
         command: 'free -m; df -h; grep -A5 -i eviction {path.kubelet-config}'

@@ -468,8 +468,8 @@ texts:
     ru: kubelet не находит bootstrap kubeconfig (строка лога обрезана)
   - en: kubelet config file is invalid or missing
     ru: Файл конфигурации kubelet некорректен или отсутствует
-  - en: 'The kubelet on {node} exits at startup: {path.kubelet-config} cannot be read'
-    ru: 'kubelet на {node} завершается при запуске: не удаётся прочитать {path.kubelet-config}'
+  - en: 'The kubelet on {node} exits at startup: {path.kubelet-config} cannot be loaded'
+    ru: 'kubelet на {node} завершается при запуске: не удаётся загрузить {path.kubelet-config}'
   - en: The kubelet exits immediately if the file is missing, has bad indentation or has a value of the wrong type.
     ru: kubelet сразу завершается, если файла нет либо в нём неверный отступ или тип значения.
   - en: The kubelet is in a restart loop. The node is NotReady, and its pods are not started or restarted.

@@ -261,8 +261,8 @@ texts:
     ru: Ошибка вида "failed to reserve sandbox name" встречается в логах не менее 3 раз за последние 3 минуты.
   - en: 'Find the stale sandbox: its ID follows "reserved for" in the error.'
     ru: 'Найдите устаревший sandbox: его ID указан в ошибке после "reserved for".'
-  - en: Remove the stale etcd member by ID.
-    ru: Удалите устаревшего участника etcd по ID.
+  - en: Remove the stale sandbox by ID.
+    ru: Удалите устаревший sandbox по ID.
   - en: Stops the sandbox if it is still running.
     ru: Sandbox будет остановлен, если он ещё работает.
   - en: If the sandbox is not listed, restart the runtime to refresh its list of reserved names.

@@ -597,10 +597,10 @@ texts:
     ru: Лидер продлевает Lease каждые 2 секунды. Без Lease компонент бездействует, даже если проходит пробы.
   - en: Check the lease's last holder and renewal time.
     ru: Проверьте последнего владельца и время продления Lease.
-  - en: '{object} is under resource pressure: it rejects and evicts pods'
-    ru: 'На {object} не хватает ресурсов: узел отклоняет и вытесняет поды'
-  - en: Free resources are below the kubelet eviction thresholds. Either the node is full or a threshold is too high.
-    ru: Объём свободных ресурсов ниже порогов вытеснения kubelet. Либо ресурсы узла исчерпаны, либо порог завышен.
+  - en: '{object} reports resource pressure or another unhealthy node condition'
+    ru: '{object} сообщает о нехватке ресурсов или другой проблеме в условиях узла (conditions)'
+  - en: A pressure condition means that the node is full or a kubelet eviction threshold is too high.
+    ru: Условие Pressure означает, что ресурсы узла исчерпаны или порог вытеснения kubelet завышен.
   - en: Compare free memory and disk space with the eviction thresholds.
     ru: Сравните свободную память и место на диске с порогами вытеснения.
   - en: 'API server cannot reach the kubelet on {object}: kubectl logs and kubectl exec fail'

@@ -1,7 +1,7 @@
 cause: kubelet-config-invalid
 component: kubelet
 title: kubelet config file is invalid or missing
-sentence: 'The kubelet on {node} exits at startup: {path.kubelet-config} cannot be read'
+sentence: 'The kubelet on {node} exits at startup: {path.kubelet-config} cannot be loaded'
 messages:
   - 'failed to load kubelet config file ... failed to decode'
   - 'failed to validate kubelet configuration'
@@ -46,6 +46,7 @@ steps:
       Back up the kubelet config and fix that line. If the file is missing, kubeadm can regenerate it from the cluster
       configuration once the API is up.
     command: cp -a {path.kubelet-config} /root/kubelet-config.before
+    risk: Changes one line in the kubelet config.
   - text: Restart the kubelet.
     command: systemctl restart {unit.kubelet}
     risk: The kubelet restarts; running pods are not affected.

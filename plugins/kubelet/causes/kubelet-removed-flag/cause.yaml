@@ -36,6 +36,7 @@ steps:
     command: grep -rsn -- {seen.flag} {path.kubelet-flags} /etc/default/kubelet /etc/sysconfig/kubelet /etc/systemd/system/kubelet.service.d /usr/lib/systemd/system/kubelet.service.d
   - text: Back up that file and remove the flag (or correct its name).
     command: cp -a {path.kubelet-flags} /root/kubeadm-flags.env.before
+    risk: Changes one line in the kubelet config.
   - text: Restart the kubelet.
     command: systemctl daemon-reload && systemctl restart {unit.kubelet}
     risk: The kubelet restarts; running pods are not affected.

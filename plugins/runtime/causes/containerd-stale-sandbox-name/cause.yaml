@@ -27,7 +27,7 @@ tell: [runtime.sandboxes, runtime.journal]
 steps:
   - text: 'Find the stale sandbox: its ID follows "reserved for" in the error.'
     command: crictl pods; ctr -n k8s.io containers ls | grep {seen.holder}
-  - text: Remove the stale etcd member by ID.
+  - text: Remove the stale sandbox by ID.
     command: crictl rmp -f {seen.holder}
     risk: Stops the sandbox if it is still running.
   - text: If the sandbox is not listed, restart the runtime to refresh its list of reserved names.
