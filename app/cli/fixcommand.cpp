@@ -107,7 +107,7 @@ void FixCommand::interrupt()
 
 void FixCommand::judged()
 {
-    if (m_done || m_fixRunner.isBusy() || m_investigation.isCollecting() || m_investigation.isDiagnosing()) {
+    if (m_done || m_fixRunner.isBusy() || m_investigation.isBusy()) {
         return;
     }
     if (m_symptomsDeadline) {

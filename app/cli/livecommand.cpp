@@ -119,7 +119,7 @@ void LiveCommand::showProgress()
 
 void LiveCommand::finishIfDone()
 {
-    if (m_done || m_investigation.isCollecting() || m_investigation.isDiagnosing()) {
+    if (m_done || m_investigation.isBusy()) {
         return;
     }
     m_done = true;

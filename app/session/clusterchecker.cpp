@@ -78,7 +78,7 @@ void ClusterChecker::start(const SavedCluster &cluster)
     connect(tracker, &ClusterTracker::failed, this, &ClusterChecker::failed);
     // Connected after the tracker, which has recorded the result by then.
     connect(investigation, &Investigation::diagnosisChanged, this, [this, investigation, id = cluster.id] {
-        if (!investigation->isCollecting() && !investigation->isDiagnosing()) {
+        if (!investigation->isBusy()) {
             m_running.remove(id);
             investigation->deleteLater();
             startQueued();

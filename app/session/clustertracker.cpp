@@ -117,8 +117,7 @@ Result<void> ClusterTracker::save(const QString &name, ShellPrivileges privilege
 
 void ClusterTracker::recordIfComplete()
 {
-    if (!m_isUnrecorded || m_cluster.id.isEmpty() || m_investigation.isCollecting()
-        || m_investigation.isDiagnosing()) {
+    if (!m_isUnrecorded || m_cluster.id.isEmpty() || m_investigation.isBusy()) {
         return;
     }
     // A node that was not saved may belong to another cluster. save() records the check.

@@ -138,7 +138,7 @@ void Investigation::handleDiagnosis(const Diagnosis &diagnosis)
     if (!isDiagnosing()) {
         d->unverifiedInDiagnosis = d->unverified;
     }
-    if (d->previousDiagnosis && !isCollecting() && !isDiagnosing()) {
+    if (d->previousDiagnosis && !isBusy()) {
         d->changes = changesBetween(*d->previousDiagnosis, diagnosis);
         d->changes->since = d->previousAt;
     }

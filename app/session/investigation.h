@@ -40,6 +40,7 @@ public:
     NodeProgress progress(const QString &node) const;
     bool isCollecting() const;
     bool isDiagnosing() const;
+    bool isBusy() const { return isCollecting() || isDiagnosing(); } ///< diagnosis() is not final yet
     /// Whether a fix for `node` may be planned from diagnosis(): this object collected the node's evidence
     /// recently, and no other evidence comes from a file or pasted text, because fixes also take values from
     /// other nodes. Errors: NothingToDo, naming the node to re-diagnose.

@@ -88,7 +88,7 @@ void NodeWatch::look()
 
 void NodeWatch::handleCheckResult()
 {
-    if (!m_now.isChecking || m_investigation.isCollecting() || m_investigation.isDiagnosing()) {
+    if (!m_now.isChecking || m_investigation.isBusy()) {
         return;
     }
     const NodeRecord *record = m_investigation.currentCase().node(m_now.node);

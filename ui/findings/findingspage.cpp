@@ -92,7 +92,7 @@ FindingsView &FindingsPage::updatedView()
     }
     const Case &shown = m_investigation.currentCase();
     const KnowledgeBase &knowledge = m_investigation.knowledge();
-    const bool grows = m_investigation.isCollecting() || m_investigation.isDiagnosing();
+    const bool grows = m_investigation.isBusy();
     QSet<QString> connected;
     for (const NodeRecord &record : shown.nodes) {
         if (!record.failure && m_investigation.progress(record.node.id).probesDone > 0) {

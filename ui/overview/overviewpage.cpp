@@ -267,7 +267,7 @@ void OverviewPage::compute()
     m_isComputing = true;
     const auto work = [source = m_investigation.currentCase(), diagnosis = m_investigation.diagnosis(),
                        knowledge = m_investigation.knowledge(), language = m_language.phrases().language(),
-                       isInProgress = m_investigation.isCollecting() || m_investigation.isDiagnosing()] {
+                       isInProgress = m_investigation.isBusy()] {
         return pageContentOf({source, diagnosis, knowledge}, Phrases(language), isInProgress);
     };
     onWorker(this, work, [this](const PageContent &content) {

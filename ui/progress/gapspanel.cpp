@@ -53,7 +53,7 @@ QStringList GapsPanel::texts(const CoverageGap &gap, const CaseFormatter &words)
 void GapsPanel::refresh()
 {
     // An interim diagnosis reports output that has arrived since as missing.
-    const bool isInterim = m_investigation.isCollecting() || m_investigation.isDiagnosing();
+    const bool isInterim = m_investigation.isBusy();
     QVector<CoverageGap> gaps =
         isInterim ? QVector<CoverageGap>() : m_investigation.diagnosis().coverage.gaps;
     // Only probes that ran: an unreachable or stopped host is a single row of the node table.

@@ -33,7 +33,7 @@ Narrative currentNarrative(const Investigation &investigation, const Language &l
     const ReportInput input{investigation.currentCase(), investigation.diagnosis(),
                             investigation.knowledge()};
     std::shared_ptr<const CachedNarrative> &cached = language.narrativeCache();
-    if (investigation.isCollecting() || investigation.isDiagnosing()) {
+    if (investigation.isBusy()) {
         cached.reset();
         return narrate(input, language.phrases(), DiagnosisPhase::InProgress);
     }
@@ -48,8 +48,7 @@ Narrative currentNarrative(const Investigation &investigation, const Language &l
 
 Diagnosis displayedDiagnosis(const Investigation &investigation)
 {
-    const bool isPartial = investigation.isCollecting() || investigation.isDiagnosing()
-        || wasStopped(investigation.currentCase());
+    const bool isPartial = investigation.isBusy() || wasStopped(investigation.currentCase());
     return isPartial ? withConfirmedCausesOnly(investigation.diagnosis()) : investigation.diagnosis();
 }
 

@@ -53,8 +53,7 @@ void PageNavigator::trackPrompts()
 
 void PageNavigator::trackVerdict()
 {
-    if (m_waitsFor == Wait::Nothing || m_waitsFor == Wait::AllConnected || m_investigation.isCollecting()
-        || m_investigation.isDiagnosing()) {
+    if (m_waitsFor == Wait::Nothing || m_waitsFor == Wait::AllConnected || m_investigation.isBusy()) {
         return;
     }
     stop();

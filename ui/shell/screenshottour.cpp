@@ -53,7 +53,7 @@ void ScreenshotTour::start()
 {
     QDir().mkpath(m_directory);
     connect(&m_watchdog, &QTimer::timeout, this, [this] {
-        const bool isWorking = m_investigation.isCollecting() || m_investigation.isDiagnosing();
+        const bool isWorking = m_investigation.isBusy();
         if (!isWorking || !m_investigation.questions().isEmpty()) {
             emit stalled();
         }
@@ -65,8 +65,7 @@ void ScreenshotTour::start()
 
 void ScreenshotTour::waitForVerdict()
 {
-    if (m_investigation.isCollecting() || m_investigation.isDiagnosing()
-        || m_investigation.diagnosis().overall == Overall::NothingDiagnosed) {
+    if (m_investigation.isBusy() || m_investigation.diagnosis().overall == Overall::NothingDiagnosed) {
         return;
     }
     m_investigation.disconnect(this);
