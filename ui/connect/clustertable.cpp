@@ -14,13 +14,55 @@
 #include <QPainter>
 #include <QPushButton>
 #include <QStyledItemDelegate>
+#include <QTextLayout>
 #include <QToolButton>
+#include <QtMath>
 
 namespace gordian::ui {
 
 namespace {
 
 constexpr int kClusterIconSize = 16;
+
+/// Breaks inside a word if it must, as in a path. Returns the height; without a painter, it only measures.
+int drawWrapped(QPainter *painter, const QRect &bounds, const QString &text, FontRole role,
+                const QColor &color)
+{
+    QTextLayout layout(safeText(text).simplified(), fontFor(role));
+    QTextOption option;
+    option.setWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
+    layout.setTextOption(option);
+    int height = 0;
+    layout.beginLayout();
+    for (QTextLine line = layout.createLine(); line.isValid(); line = layout.createLine()) {
+        line.setLineWidth(bounds.width());
+        line.setPosition(QPoint(0, height));
+        height += qCeil(line.height());
+    }
+    layout.endLayout();
+    if (painter) {
+        painter->setPen(color);
+        layout.draw(painter, bounds.topLeft());
+    }
+    return height;
+}
+
+void paintNodeHealths(QPainter &painter, QRect bounds, const QVector<Health> &nodes)
+{
+    const qsizetype room = bounds.width() / kClusterIconSize;
+    // The number of the remaining nodes takes the place of two icons.
+    const qsizetype drawn = nodes.size() <= room ? nodes.size() : std::max<qsizetype>(room - 2, 1);
+    for (const Health health : nodes.mid(0, drawn)) {
+        paintHealth(painter,
+                    QRect(bounds.left(), bounds.top() + 2, kClusterIconSize - 3, kClusterIconSize - 3),
+                    health, {});
+        bounds.adjust(kClusterIconSize, 0, 0, 0);
+    }
+    if (drawn < nodes.size()) {
+        drawWrapped(&painter, bounds, QStringLiteral("+%1").arg(nodes.size() - drawn), FontRole::Small,
+                    tokens().mutedText);
+    }
+}
 
 class ClusterCellDelegate : public QStyledItemDelegate {
 public:
@@ -39,51 +81,48 @@ public:
         }
         if (index.column() != ClusterRow::Action) {
             painter->save();
-            paintCell(*painter, bounds.adjusted(kSpaceMd, 0, 0, 0), index);
+            const int spare = bounds.height() - drawCell(nullptr, bounds, index);
+            drawCell(painter, bounds.translated(0, spare / 2), index);
             painter->restore();
         }
     }
 
+    QSize sizeHint(const QStyleOptionViewItem &, const QModelIndex &index) const override
+    {
+        const int width = m_table.columnWidth(index.column());
+        return {width, drawCell(nullptr, QRect(0, 0, width, 1), index) + 2 * kSpaceSm};
+    }
+
 private:
-    void paintCell(QPainter &painter, const QRect &bounds, const QModelIndex &index) const
+    /// Returns the height; without a painter, it only measures.
+    int drawCell(QPainter *painter, QRect bounds, const QModelIndex &index) const
     {
         const DesignTokens colors = tokens();
         const ClusterCell cell = m_table.cellAt(index);
-        const int pitch = m_table.fontMetrics().height() + kSpaceXs;
-        QRect line(bounds.left(), bounds.center().y() + 1 - (cell.detail.isEmpty() ? pitch / 2 : pitch),
-                   bounds.width(), pitch);
-        const auto write = [&](const QString &text, FontRole role, const QColor &color) {
-            painter.setFont(fontFor(role));
-            painter.setPen(color);
-            painter.drawText(
-                line, Qt::AlignVCenter,
-                painter.fontMetrics().elidedText(safeText(text).simplified(), Qt::ElideRight, line.width()));
-        };
-        QRect icon(line.left(), line.top() + (pitch - kClusterIconSize) / 2, kClusterIconSize,
-                   kClusterIconSize);
+        bounds.adjust(kSpaceMd, 0, 0, 0);
+        int height = m_table.fontMetrics().height();
         if (cell.health) {
-            paintHealth(painter, icon, *cell.health, {});
-            line.setLeft(icon.right() + kSpaceSm);
-            write(cell.text, FontRole::Medium, colors.textOf(*cell.health));
+            if (painter) {
+                paintHealth(*painter,
+                            QRect(bounds.left(), bounds.top() + (height - kClusterIconSize) / 2,
+                                  kClusterIconSize, kClusterIconSize),
+                            *cell.health, {});
+            }
+            bounds.adjust(kClusterIconSize + kSpaceSm, 0, 0, 0);
+            height = drawWrapped(painter, bounds, cell.text, FontRole::Medium, colors.textOf(*cell.health));
         } else if (cell.nodes.isEmpty()) {
-            write(cell.text, index.column() == ClusterRow::Name ? FontRole::Title : FontRole::Body,
-                  cell.detail.isEmpty() ? colors.secondaryText : colors.text);
+            height = drawWrapped(painter, bounds, cell.text,
+                                 index.column() == ClusterRow::Name ? FontRole::Title : FontRole::Body,
+                                 cell.detail.isEmpty() ? colors.secondaryText : colors.text);
+        } else if (painter) {
+            paintNodeHealths(*painter, bounds, cell.nodes);
         }
-        const qsizetype room = line.width() / kClusterIconSize;
-        // The number of the remaining nodes takes the place of two icons.
-        const qsizetype drawn =
-            cell.nodes.size() <= room ? cell.nodes.size() : std::max<qsizetype>(room - 2, 1);
-        for (const Health health : cell.nodes.mid(0, drawn)) {
-            paintHealth(painter, icon.adjusted(0, 2, -3, -1), health, {});
-            icon.translate(kClusterIconSize, 0);
+        if (!cell.detail.isEmpty()) {
+            height += kSpaceXs;
+            height += drawWrapped(painter, bounds.translated(0, height), cell.detail, FontRole::Small,
+                                  colors.mutedText);
         }
-        if (drawn < cell.nodes.size()) {
-            line.setLeft(icon.left());
-            write(QStringLiteral("+%1").arg(cell.nodes.size() - drawn), FontRole::Small, colors.mutedText);
-            line.setLeft(bounds.left());
-        }
-        line.translate(0, pitch);
-        write(cell.detail, FontRole::Small, colors.mutedText);
+        return height;
     }
 
     const ClusterTable &m_table;
@@ -111,7 +150,6 @@ ClusterTable::ClusterTable(QWidget *parent) : QTableWidget(0, ClusterRow::Column
     header->setHighlightSections(false);
     header->setSectionsClickable(false);
     header->setSectionResizeMode(QHeaderView::Fixed);
-    header->setSectionResizeMode(ClusterRow::Status, QHeaderView::Stretch);
     connect(this, &QTableWidget::currentCellChanged, viewport(), qOverload<>(&QWidget::update));
     connect(this, &QTableWidget::cellDoubleClicked, this, [this] { actions().constFirst()->trigger(); });
 }
@@ -213,7 +251,18 @@ void ClusterTable::fitToContents()
         actionWidth = std::max(actionWidth, buttons ? buttons->sizeHint().width() : 0);
     }
     setColumnWidth(ClusterRow::Action, actionWidth);
-    verticalHeader()->setDefaultSectionSize(2 * line + (isCompact ? kSpaceXl : 2 * kSpaceLg));
+    // Not a stretched section, which gets its width only after the rows are measured.
+    const int others = horizontalHeader()->length() - columnWidth(ClusterRow::Status);
+    setColumnWidth(ClusterRow::Status, std::max(6 * line, width() - 2 * frameWidth() - others));
+    for (int row = 0; row < rowCount(); ++row) {
+        int needed = 2 * line + (isCompact ? kSpaceXl : 2 * kSpaceLg);
+        for (int column = 0; column < ClusterRow::Action; ++column) {
+            if (!isColumnHidden(column)) {
+                needed = std::max(needed, sizeHintForIndex(model()->index(row, column)).height());
+            }
+        }
+        setRowHeight(row, needed);
+    }
     setFixedHeight(horizontalHeader()->sizeHint().height() + verticalHeader()->length() + 2 * frameWidth());
 }
 

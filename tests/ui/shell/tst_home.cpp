@@ -42,6 +42,7 @@ private slots:
     void stoppedChecksAreNotRecorded();
     void renamesAndRemovesByKeyboard();
     void corruptFileIsReportedBesideTheOthers();
+    void longTextsWrap();
 
 private:
     MainWindow &window() const { return *m_harness->window; }
@@ -301,6 +302,27 @@ void TestHome::corruptFileIsReportedBesideTheOthers()
     QVERIFY(isShown("unreadableClusters"));
     QVERIFY(m_harness->find<QLabel>("unreadableClusters")->text().contains(u"broken.json is corrupted"));
     QCOMPARE(table()->rowCount(), 2);
+}
+
+void TestHome::longTextsWrap()
+{
+    ClusterTable sample;
+    sample.resize(920, 100);
+    sample.show();
+    const ClusterCell brief{QStringLiteral("a"), QStringLiteral("b")};
+    QVector<ClusterRow> rows(4, {{}, QVector<ClusterCell>(ClusterRow::ColumnCount, brief)});
+    rows[1].cells[ClusterRow::Status] = {QStringLiteral("long cause ").repeated(20), {}, Health::Failed};
+    rows[2].cells[ClusterRow::Changes].detail = QStringLiteral("long detail ").repeated(10);
+    rows[3].cells[ClusterRow::Certificate].detail = QString(100, u'x');
+    sample.setRows(rows);
+    for (int row = 1; row < rows.size(); ++row) {
+        QVERIFY(sample.rowHeight(row) > sample.rowHeight(0));
+    }
+    QTRY_VERIFY(
+        sample.viewport()->rect().contains(sample.visualRect(sample.model()->index(3, ClusterRow::Action))));
+    const int narrow = sample.rowHeight(1);
+    sample.resize(1900, 100);
+    QTRY_VERIFY(sample.rowHeight(1) < narrow);
 }
 
 QTEST_MAIN(TestHome)
