@@ -85,7 +85,7 @@ FindingsView::FindingsView(QWidget *parent)
     build();
     setContent({}, std::make_shared<const Phrases>(QString()));
     connectSignals();
-    m_banner->installEventFilter(this);
+    m_graph->installEventFilter(this);
 }
 
 void FindingsView::build()
@@ -238,7 +238,7 @@ void FindingsView::updateDetails()
     }
 }
 
-// Without a layout, because the drawer overlaps the graph.
+// Without a layout, because the drawer shares the main panel: below the banner, beside the graph.
 void FindingsView::arrange()
 {
     const bool isCompact = window()->width() < kCompactWidth;
@@ -246,10 +246,13 @@ void FindingsView::arrange()
     const bool isDocked = !isCompact && top != m_text && top != m_evidencePanel;
     const int side = std::max(kInspectorWidth, m_inspector->minimumSizeHint().width() - kSpaceSm) + kSpaceSm;
     m_layers->setGeometry(0, 0, width() - (isDocked ? side : 0), height());
-    const int y = isCompact ? m_banner->geometry().bottom() + 1 : 0;
-    m_inspector->setGeometry(width() - side, y, side, height() - y);
+    const bool hasDrawer = isCompact && m_isDrawerOpen && top == m_main;
+    m_graph->setContentsMargins(0, 0, hasDrawer ? side + kSpaceSm : 0, 0);
+    const int inset = isCompact ? kSpaceSm : 0;
+    const int y = isCompact ? m_graph->y() + inset : 0;
+    m_inspector->setGeometry(width() - side - inset, y, side, height() - y - inset);
     m_inspector->setDrawer(isCompact);
-    m_inspector->setVisible(isDocked || (m_isDrawerOpen && top == m_main));
+    m_inspector->setVisible(isDocked || hasDrawer);
     const int margin = std::max(0, (m_layers->width() - kTextColumn) / 2 - 2 * kSpaceXl);
     m_details->layout()->setContentsMargins(margin, kSpaceSm, margin, kSpaceSm);
     m_banner->setCompact(isCompact);

@@ -44,7 +44,6 @@ Inspector::Inspector(QWidget *parent)
     m_scroller->setObjectName(QStringLiteral("inspectorDetails"));
     m_issuesPanel->setObjectName(QStringLiteral("otherIssuesPanel"));
     m_issuesScroller->setObjectName(QStringLiteral("otherIssuesList"));
-    setAutoFillBackground(true);
     setFocusProxy(m_scroller);
     buildHeader();
     m_panel->body()->addWidget(makeSeparator(m_panel));

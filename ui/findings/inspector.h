@@ -29,7 +29,7 @@ public:
     const InspectorPage &page() const { return m_page; }
     void setOtherIssues(const QVector<DetailRow> &issues);
     int otherIssueCount() const { return m_issueCount; }
-    /// A drawer covers the graph, so even the summary can be closed.
+    /// A drawer takes room from the graph, so even the summary can be closed.
     void setDrawer(bool isDrawer);
 
 signals:

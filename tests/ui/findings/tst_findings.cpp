@@ -164,6 +164,8 @@ private slots:
         QVERIFY(clickRow(view.get(), "findingsDetails"));
         QVERIFY(view->inspector()->isVisible());
         QTRY_VERIFY(view->inspector()->y() >= view->banner()->height());
+        const auto *graph = view->findChild<GraphView *>();
+        QTRY_VERIFY(graph->mapTo(view.get(), graph->rect().topRight()).x() < view->inspector()->x());
         QTest::keyClick(view->inspector(), Qt::Key_Escape);
         QVERIFY(!view->inspector()->isVisible());
         view->showVertex(QStringLiteral("cp-1/etcd"));

@@ -6,6 +6,7 @@
 // for their names: see tests/ui/shell/pictures.
 
 #include "demo/healthydemo.h"
+#include "findings/findingsview.h"
 #include "overview/snapshot.h"
 #include "shared/messagebar.h"
 #include "support/sourcetree.h"
@@ -164,6 +165,10 @@ void TestScreens::brokenCluster()
     inspect("first-start");
     QVERIFY(m_harness->diagnoseDemo());
     inspect("diagnosis");
+    const QString node = m_harness->investigation->currentCase().nodes.first().node.id;
+    window().findChild<FindingsView *>()->showVertex(node + QStringLiteral("/etcd"));
+    inspect("inspector");
+    QVERIFY(click("inspectorClose"));
     inspect("search", [&] {
         QVERIFY(click("searchButton"));
         QTest::keyClicks(waitFor("searchQuery"), QStringLiteral("etcd"));
