@@ -220,7 +220,7 @@ void AddNodesPanel::submit(Intent intent)
     }
 }
 
-void AddNodesPanel::reportProblem(const QString &text)
+void AddNodesPanel::reportProblem(const LiveText &text)
 {
     m_problem->setText(safeText(text));
     m_problem->setVisible(!text.isEmpty());
@@ -249,7 +249,7 @@ void AddNodesPanel::previewInput()
 void AddNodesPanel::offer(const Result<NodeList> &found, Intent intent)
 {
     if (!found) {
-        reportProblem(m_language.phrases().error(found.error()));
+        reportProblem(m_language.errorText(found.error()));
         return;
     }
     NodeList named = *found;
@@ -269,17 +269,20 @@ void AddNodesPanel::offer(const Result<NodeList> &found, Intent intent)
 
 void AddNodesPanel::printSkippedHosts(const QVector<SkippedHost> &all)
 {
-    constexpr qsizetype kMax = 6;
-    QStringList reasons;
-    for (const SkippedHost &left : all.mid(0, kMax)) {
-        reasons.append(safeText(m_language.phrases().leftOut(left)));
+    if (all.isEmpty()) {
+        return;
     }
-    if (all.size() > kMax) {
-        reasons.append(tr("and %1 more").arg(all.size() - kMax));
-    }
-    if (!reasons.isEmpty()) {
-        emit noticePosted(tr("Skipped: %1.").arg(reasons.join(QStringLiteral("; "))));
-    }
+    emit noticePosted([this, all] {
+        constexpr qsizetype kMax = 6;
+        QStringList reasons;
+        for (const SkippedHost &left : all.mid(0, kMax)) {
+            reasons.append(safeText(m_language.phrases().leftOut(left)));
+        }
+        if (all.size() > kMax) {
+            reasons.append(tr("and %1 more").arg(all.size() - kMax));
+        }
+        return tr("Skipped: %1.").arg(reasons.join(QStringLiteral("; ")));
+    });
 }
 
 // Unsupported ssh config options explain why ssh can reach a host that Gordian cannot.
@@ -290,17 +293,19 @@ void AddNodesPanel::showConfigNotes()
         return config ? config->notes() : QVector<SshConfigNote>();
     };
     onWorker(this, read, [this](const QVector<SshConfigNote> &notes) {
-        constexpr int kMax = 3;
-        QStringList places;
-        for (const SshConfigNote &note : notes.mid(0, kMax)) {
-            places.append(tr("%1, line %2: %3").arg(note.file).arg(note.line).arg(safeText(note.text)));
-        }
-        const QString reportedInfo = places.join(QStringLiteral("; "));
-        if (!reportedInfo.isEmpty() && reportedInfo != m_shownNotes) {
-            m_shownNotes = reportedInfo;
-            emit noticePosted(tr("Some SSH config settings are not applied (%1). If a node is unreachable, "
-                                 "enter its address, user and jump hosts manually.")
-                                  .arg(reportedInfo));
+        const auto notice = [notes] {
+            constexpr int kMax = 3;
+            QStringList places;
+            for (const SshConfigNote &note : notes.mid(0, kMax)) {
+                places.append(tr("%1, line %2: %3").arg(note.file).arg(note.line).arg(safeText(note.text)));
+            }
+            return tr("Some SSH config settings are not applied (%1). If a node is unreachable, "
+                      "enter its address, user and jump hosts manually.")
+                .arg(places.join(QStringLiteral("; ")));
+        };
+        if (!notes.isEmpty() && notice() != m_shownNotes) {
+            m_shownNotes = notice();
+            emit noticePosted(notice);
         }
     });
 }

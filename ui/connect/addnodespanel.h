@@ -8,6 +8,7 @@
 #include "collect/collector.h"
 #include "core/node.h"
 #include "core/result.h"
+#include "shared/livetext.h"
 
 #include <QWidget>
 
@@ -50,7 +51,7 @@ signals:
     void connectRequested(); ///< Enter: to the new hosts and all pending ones
     void analysisRequested(const QString &text);
     void scriptRequested();
-    void noticePosted(const QString &text);
+    void noticePosted(const gordian::ui::LiveText &text);
 
 protected:
     void changeEvent(QEvent *event) override;
@@ -58,7 +59,7 @@ protected:
 private:
     void buildUi();
     void retranslate();
-    void reportProblem(const QString &text);
+    void reportProblem(const LiveText &text);
     void previewInput();
     void pressEnter(Qt::KeyboardModifiers modifiers);
     void fillSshConfigMenu();

@@ -47,7 +47,7 @@ ClustersPanel::ClustersPanel(ClusterChecker &checker, ClusterDialogs &dialogs, c
     connect(&checker.store(), &ClusterStore::changed, this, &ClustersPanel::reload);
     connect(&checker, &ClusterChecker::stateChanged, this, &ClustersPanel::refresh);
     connect(&checker, &ClusterChecker::failed, this,
-            [this](const Error &error) { emit problemFound(m_language.phrases().error(error)); });
+            [this](const Error &error) { emit problemFound(m_language.errorText(error)); });
     // Ages advance, and gordianctl may record a check.
     auto *clock = new QTimer(this);
     connect(clock, &QTimer::timeout, this, &ClustersPanel::reload);
@@ -97,7 +97,7 @@ void ClustersPanel::addRowAction(const QKeySequence &key,
         if (const auto cluster = m_checker.store().read(m_table->currentId())) {
             act(*cluster);
         } else {
-            emit problemFound(m_language.phrases().error(cluster.error()));
+            emit problemFound(m_language.errorText(cluster.error()));
             reload();
         }
     });

@@ -6,6 +6,7 @@
 // page; GUI thread; its arguments outlive it.
 
 #include "session/clusterchecker.h"
+#include "shared/livetext.h"
 
 #include <QWidget>
 
@@ -31,7 +32,7 @@ signals:
     void openRequested(const gordian::SavedCluster &cluster);
     void rowFocused(const QPoint &center);
     void reloaded();
-    void problemFound(const QString &text);
+    void problemFound(const gordian::ui::LiveText &text);
 
 protected:
     void changeEvent(QEvent *event) override;

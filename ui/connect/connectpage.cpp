@@ -198,7 +198,7 @@ void ConnectPage::connectClusters()
     connect(m_clusters, &ClustersPanel::reloaded, this, &ConnectPage::refresh);
     connect(m_clusters, &ClustersPanel::problemFound, this, &ConnectPage::problemFound);
     connect(m_tracker, &ClusterTracker::failed, this,
-            [this](const Error &error) { emit problemFound(m_language.phrases().error(error)); });
+            [this](const Error &error) { emit problemFound(m_language.errorText(error)); });
 }
 
 void ConnectPage::saveCluster()
@@ -239,7 +239,7 @@ void ConnectPage::connectPanels()
                 }
                 reveal(m_nodes);
                 if (m_investigation.addNodes(nodes).isEmpty()) {
-                    emit noticePosted(tr("These nodes are already added."));
+                    emit noticePosted([] { return tr("These nodes are already added."); });
                 }
             });
     connect(m_other, &OtherSourcesPanel::openRequested, this, &ConnectPage::openRequested);

@@ -6,6 +6,7 @@
 // demo. Owned by the main window; GUI thread; its arguments outlive it.
 
 #include "collect/collector.h"
+#include "shared/livetext.h"
 #include "shared/panel.h"
 
 #include <QTimer>
@@ -78,8 +79,8 @@ signals:
     void textPasted(const QString &text);
     void demoRequested();
     void healthyDemoRequested();
-    void problemFound(const QString &text);
-    void noticePosted(const QString &text);
+    void problemFound(const gordian::ui::LiveText &text);
+    void noticePosted(const gordian::ui::LiveText &text);
 
 protected:
     void changeEvent(QEvent *event) override;

@@ -251,7 +251,8 @@ QString ReportPage::suggestedName(Form form) const
 void ReportPage::chooseAndExport(Form form)
 {
     if (m_investigation.currentCase().nodes.isEmpty()) {
-        emit problemFound(tr("Nothing to report yet. Connect to a node or open a file first."));
+        emit problemFound(
+            [] { return tr("Nothing to report yet. Connect to a node or open a file first."); });
         return;
     }
     chooseTarget(this, tr("Save report as"), suggestedName(form), tr("Report (*.%1)").arg(ending(form)),
@@ -272,7 +273,7 @@ void ReportPage::follow(const ReportJob &job, const std::function<void(const Rep
             done(*made);
         } else {
             m_status->clearStatus();
-            emit problemFound(m_language.phrases().error(made.error()));
+            emit problemFound(m_language.errorText(made.error()));
         }
     });
     watcher->setFuture(job);

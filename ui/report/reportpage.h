@@ -6,6 +6,7 @@
 // does not block the UI. Owned by the main window; GUI thread; the investigation and the language outlive it.
 
 #include "report/reportjob.h"
+#include "shared/livetext.h"
 
 #include <QFutureWatcher>
 #include <QTimer>
@@ -49,7 +50,7 @@ public slots:
 signals:
     void connectRequested();
     void writtenWhileHidden(const QString &path); ///< when visible, the page reports this itself
-    void problemFound(const QString &text);
+    void problemFound(const gordian::ui::LiveText &text);
 
 protected:
     void changeEvent(QEvent *event) override;

@@ -7,6 +7,7 @@
 // changed(). Owned by main(); GUI thread; needs a QCoreApplication.
 
 #include "report/phrases.h"
+#include "shared/livetext.h"
 
 #include <QObject>
 #include <QTranslator>
@@ -34,6 +35,10 @@ public:
 
     QString code() const { return m_code; }
     const Phrases &phrases() const { return *m_phrases; }
+    LiveText errorText(const Error &error) const
+    {
+        return [this, error] { return phrases().error(error); };
+    }
     void setCode(const QString &code);
     /// For currentNarrative(): several pages show the same narrative, which is slow to write for many nodes.
     std::shared_ptr<const CachedNarrative> &narrativeCache() const { return m_narrative; }

@@ -71,25 +71,21 @@ MessageBar::MessageBar(QWidget &area)
     hide();
 }
 
-void MessageBar::tell(Kind kind, const QString &text)
+void MessageBar::tell(Kind kind, const LiveText &text)
 {
-    tell(kind, text, QString(), {});
+    tell(kind, text, {}, {});
 }
 
-void MessageBar::tell(Kind kind, const QString &text, const QString &action, std::function<void()> act)
+void MessageBar::tell(Kind kind, const LiveText &text, const LiveText &action, std::function<void()> act)
 {
     m_kind = kind;
-    setProperty("transient", kind != Kind::Problem && action.isEmpty());
+    setProperty("transient", kind != Kind::Problem && !action);
     m_badge->setHealth(healthOf(kind));
-    m_badge->setAccessibleName(kind == Kind::Done         ? tr("Done")
-                                   : kind == Kind::Notice ? tr("Notice")
-                                                          : tr("Error"));
-    m_text->setPlainText(safeText(text));
-    m_action->setText(action);
-    m_action->setAccessibleName(action);
-    m_action->setVisible(!action.isEmpty());
+    m_message = text;
+    m_actionText = action;
+    m_action->setVisible(bool(action));
     m_act = std::move(act);
-    setAccessibleName(m_text->text());
+    retranslate();
     show();
     place();
     QAccessibleEvent alert(this, QAccessible::Alert);
@@ -164,11 +160,19 @@ void MessageBar::changeEvent(QEvent *event)
     QFrame::changeEvent(event);
     if (event->type() == QEvent::LanguageChange) {
         retranslate();
+        place();
     }
 }
 
 void MessageBar::retranslate()
 {
+    m_badge->setAccessibleName(m_kind == Kind::Done         ? tr("Done")
+                                   : m_kind == Kind::Notice ? tr("Notice")
+                                                            : tr("Error"));
+    m_text->setPlainText(m_message ? safeText(m_message()) : QString());
+    m_action->setText(m_actionText ? m_actionText() : QString());
+    m_action->setAccessibleName(m_action->text());
+    setAccessibleName(text());
     m_text->setAccessibleName(text().isEmpty() ? tr("Notice") : text());
     m_close->setText(tr("Close"));
     m_close->setAccessibleName(tr("Close this message"));

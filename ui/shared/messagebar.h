@@ -7,6 +7,7 @@
 // window; GUI thread.
 
 #include "core/finding.h"
+#include "shared/livetext.h"
 
 #include <QFrame>
 
@@ -28,9 +29,9 @@ public:
     /// A message takes the place of `area`, and grows upward if it needs more lines.
     explicit MessageBar(QWidget &area);
 
-    void tell(Kind kind, const QString &text);
+    void tell(Kind kind, const LiveText &text);
     /// With one action button.
-    void tell(Kind kind, const QString &text, const QString &action, std::function<void()> act);
+    void tell(Kind kind, const LiveText &text, const LiveText &action, std::function<void()> act);
     /// The error is fixed: hides it, unless another message has been shown since.
     void withdraw(const QString &text);
     /// Hides it if it only shows a success message.
@@ -53,6 +54,8 @@ private:
     FlowText *m_text;
     QPushButton *m_action;
     QPushButton *m_close;
+    LiveText m_message;
+    LiveText m_actionText;
     std::function<void()> m_act;
 };
 

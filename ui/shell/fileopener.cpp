@@ -72,19 +72,24 @@ void FileOpener::handleText(const QString &text)
 // Shows progress only if the read is slow. A newer read supersedes this one.
 void FileOpener::readInBackground(const QStringList &paths, std::function<OpenedFiles()> work)
 {
-    const QString what = paths.isEmpty() ? tr("the text")
-        : paths.size() == 1              ? QFileInfo(paths.first()).fileName()
-                                         : tr("%n file(s)", nullptr, int(paths.size()));
+    const auto what = [paths] {
+        return paths.isEmpty()  ? tr("the text")
+            : paths.size() == 1 ? QFileInfo(paths.first()).fileName()
+                                : tr("%n file(s)", nullptr, int(paths.size()));
+    };
     constexpr int kBusyNoticeDelayMs = 400;
     const int number = ++m_reading;
     const auto reportedInfo = std::make_shared<bool>(false);
     QTimer::singleShot(kBusyNoticeDelayMs, this, [this, number, reportedInfo, what] {
         if (number == m_reading) {
             *reportedInfo = true;
-            m_messages.tell(MessageBar::Kind::Notice, tr("Reading %1…").arg(what), tr("Cancel"), [this] {
-                ++m_reading;
-                m_messages.hide();
-            });
+            m_messages.tell(
+                MessageBar::Kind::Notice, [what] { return tr("Reading %1…").arg(what()); },
+                [] { return tr("Cancel"); },
+                [this] {
+                    ++m_reading;
+                    m_messages.hide();
+                });
         }
     });
     onWorker(this, std::move(work), [this, number, reportedInfo, paths](const OpenedFiles &found) {
@@ -117,7 +122,7 @@ QString FileOpener::unrecognized(const QStringList &paths) const
         .arg(name);
 }
 
-void FileOpener::reportProblem(const QString &text)
+void FileOpener::reportProblem(const LiveText &text)
 {
     m_lastProblem = text;
     m_messages.tell(MessageBar::Kind::Problem, text);
@@ -126,7 +131,9 @@ void FileOpener::reportProblem(const QString &text)
 // Problems come last: a new case clears away the messages before it.
 void FileOpener::onFilesOpened(const OpenedFiles &found, const QStringList &paths)
 {
-    m_messages.withdraw(m_lastProblem);
+    if (m_lastProblem) {
+        m_messages.withdraw(m_lastProblem());
+    }
     if (found.opened && m_mayReplace && !m_mayReplace()) {
         return;
     }
@@ -144,9 +151,9 @@ void FileOpener::onFilesOpened(const OpenedFiles &found, const QStringList &path
         emit caseOpened(found.path);
     }
     if (!found.problems.isEmpty()) {
-        reportProblem(m_language.phrases().error(found.problems.last()));
+        reportProblem(m_language.errorText(found.problems.last()));
     } else if ((found.isUnrelatedText || !found.opened) && !containsHosts) {
-        reportProblem(unrecognized(paths));
+        reportProblem([this, paths] { return unrecognized(paths); });
     }
     if (!found.opened && !containsHosts) {
         emit nothingOpened();

@@ -7,6 +7,7 @@
 
 #include "session/filereading.h"
 #include "session/investigation.h"
+#include "shared/livetext.h"
 
 #include <functional>
 
@@ -41,14 +42,14 @@ signals:
 private:
     void readInBackground(const QStringList &paths, std::function<OpenedFiles()> work);
     void onFilesOpened(const OpenedFiles &found, const QStringList &paths);
-    void reportProblem(const QString &text);
+    void reportProblem(const LiveText &text);
     QString unrecognized(const QStringList &paths) const;
 
     Investigation &m_investigation;
     const Language &m_language;
     MessageBar &m_messages;
     std::function<bool()> m_mayReplace;
-    QString m_lastProblem; ///< error from the last open
+    LiveText m_lastProblem; ///< error from the last open
     int m_reading = 0; ///< id of the current read
 };
 

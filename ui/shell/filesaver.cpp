@@ -56,7 +56,7 @@ void FileSaver::showSaved(const QString &path)
     m_autosaveCase.clear();
     m_autosavePaths.removeOne(path);
     if (m_chosenPaths.removeOne(path)) {
-        m_messages.tell(MessageBar::Kind::Done, tr("Case saved to %1.").arg(path));
+        m_messages.tell(MessageBar::Kind::Done, [path] { return tr("Case saved to %1.").arg(path); });
     }
 }
 
@@ -65,8 +65,11 @@ void FileSaver::showSaveError(const Error &error)
     m_autosaveCase.clear();
     m_messages.tell(
         MessageBar::Kind::Problem,
-        tr("Could not save the case; it is still in memory. %1").arg(m_language.phrases().error(error)),
-        tr("Save elsewhere…"), [this] { chooseCaseFile(); });
+        [this, error] {
+            return tr("Could not save the case; it is still in memory. %1")
+                .arg(m_language.phrases().error(error));
+        },
+        [] { return tr("Save elsewhere…"); }, [this] { chooseCaseFile(); });
 }
 
 void FileSaver::chooseCaseFile()
@@ -97,12 +100,13 @@ void FileSaver::saveScript(const QString &path)
         },
         [this, path](const Result<void> &written) {
             if (!written) {
-                m_messages.tell(MessageBar::Kind::Problem, m_language.phrases().error(written.error()));
+                m_messages.tell(MessageBar::Kind::Problem, m_language.errorText(written.error()));
                 return;
             }
-            m_messages.tell(MessageBar::Kind::Done,
-                            tr("Saved to %1. Run sudo sh %2 > node.txt on the node, then open node.txt here.")
-                                .arg(path, QFileInfo(path).fileName()));
+            m_messages.tell(MessageBar::Kind::Done, [path] {
+                return tr("Saved to %1. Run sudo sh %2 > node.txt on the node, then open node.txt here.")
+                    .arg(path, QFileInfo(path).fileName());
+            });
         });
 }
 
@@ -126,13 +130,14 @@ void FileSaver::saveLog(const QString &path)
         }, // user confirmed
         [this, path](const Result<void> &written) {
             if (!written) {
-                m_messages.tell(MessageBar::Kind::Problem, m_language.phrases().error(written.error()));
+                m_messages.tell(MessageBar::Kind::Problem, m_language.errorText(written.error()));
                 return;
             }
-            m_messages.tell(MessageBar::Kind::Done,
-                            tr("Log saved to %1. Passwords, keys and tokens are redacted; hostnames and "
-                               "addresses are not.")
-                                .arg(path));
+            m_messages.tell(MessageBar::Kind::Done, [path] {
+                return tr("Log saved to %1. Passwords, keys and tokens are redacted; hostnames and "
+                          "addresses are not.")
+                    .arg(path);
+            });
         });
 }
 

@@ -133,7 +133,7 @@ void MainWindow::connectHome()
     connect(m_connect, &ConnectPage::healthyDemoRequested, this, [this] { openFiles({healthyDemoCase()}); });
     connect(m_connect, &ConnectPage::problemFound, this, &MainWindow::showProblem);
     connect(m_connect, &ConnectPage::noticePosted, this,
-            [this](const QString &text) { m_messages->tell(MessageBar::Kind::Notice, text); });
+            [this](const LiveText &text) { m_messages->tell(MessageBar::Kind::Notice, text); });
 }
 
 void MainWindow::connectPages()
@@ -172,7 +172,7 @@ void MainWindow::connectPages()
     connect(m_report, &ReportPage::connectRequested, this, [this] { goTo(Page::Connect); });
     connect(m_report, &ReportPage::problemFound, this, &MainWindow::showProblem);
     connect(m_report, &ReportPage::writtenWhileHidden, this, [this](const QString &path) {
-        m_messages->tell(MessageBar::Kind::Done, tr("Report saved to %1.").arg(path));
+        m_messages->tell(MessageBar::Kind::Done, [path] { return tr("Report saved to %1.").arg(path); });
     });
 }
 
@@ -335,7 +335,7 @@ void MainWindow::analyze(const Node &node)
     collect(ids);
 }
 
-void MainWindow::showProblem(const QString &text)
+void MainWindow::showProblem(const LiveText &text)
 {
     m_messages->tell(MessageBar::Kind::Problem, text);
 }
@@ -397,10 +397,12 @@ bool MainWindow::canCloseCase()
 {
     if (m_fixRunner->isChanging()) {
         goTo(Page::Fixes);
-        const QString refusal = tr("A fix is in progress. Wait for it to finish, or stop it first.");
+        const auto refusal = [] {
+            return tr("A fix is in progress. Wait for it to finish, or stop it first.");
+        };
         showProblem(refusal);
         connect(
-            m_fixRunner, &FixRunner::finished, this, [this, refusal] { m_messages->withdraw(refusal); },
+            m_fixRunner, &FixRunner::finished, this, [this, refusal] { m_messages->withdraw(refusal()); },
             Qt::SingleShotConnection);
     }
     return !m_fixRunner->isChanging();
@@ -413,7 +415,7 @@ void MainWindow::newCase()
     }
     const QString title = tr("Case %1").arg(QDate::currentDate().toString(Qt::ISODate));
     if (const auto started = m_investigation.startNew(title); !started) {
-        showProblem(m_language.phrases().error(started.error()));
+        showProblem(m_language.errorText(started.error()));
         return;
     }
     goTo(Page::Connect);
@@ -455,8 +457,9 @@ void MainWindow::closeEvent(QCloseEvent *event)
         m_fixRunner->stop();
         connect(m_fixRunner, &FixRunner::finished, this, &QWidget::close);
         connect(m_fixRunner, &FixRunner::lost, this, &QWidget::close);
-        m_messages->tell(MessageBar::Kind::Notice,
-                         tr("Gordian will exit after the current step. Close the window again to exit now."));
+        m_messages->tell(MessageBar::Kind::Notice, [] {
+            return tr("Gordian will exit after the current step. Close the window again to exit now.");
+        });
         event->ignore();
         return;
     }
@@ -501,10 +504,13 @@ void MainWindow::warnUnapprovedPacks()
 {
     const QVector<PackCommands> pending = m_investigation.plugins().approvals().pending();
     if (m_investigation.isCollecting() && !pending.isEmpty()) {
-        m_messages->tell(MessageBar::Kind::Notice,
-                         tr("The knowledge pack in %1 is not approved, so its commands do not run.")
-                             .arg(pending.first().directory),
-                         tr("Review"), [this] { emit knowledgeRequested(); });
+        m_messages->tell(
+            MessageBar::Kind::Notice,
+            [pending] {
+                return tr("The knowledge pack in %1 is not approved, so its commands do not run.")
+                    .arg(pending.first().directory);
+            },
+            [] { return tr("Review"); }, [this] { emit knowledgeRequested(); });
     }
 }
 

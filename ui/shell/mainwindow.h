@@ -6,6 +6,7 @@
 // investigation. Owned by main(); GUI thread; its arguments outlive it.
 
 #include "core/node.h"
+#include "shared/livetext.h"
 #include "shell/page.h"
 
 #include <QMainWindow>
@@ -91,7 +92,7 @@ private:
     bool canCloseCase();
     void showAbout();
     void showSearch();
-    void showProblem(const QString &text);
+    void showProblem(const LiveText &text);
 
     Investigation &m_investigation;
     FixRunner *m_fixRunner;

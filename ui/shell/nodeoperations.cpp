@@ -41,8 +41,8 @@ NodeOperations::NodeOperations(Investigation &investigation, FixRunner &fixRunne
     // The node is being changed again: watch and message are stale.
     connect(&fixRunner, &FixRunner::stateChanged, this, [this] {
         m_watch->stop();
-        if (m_messages.text() == std::exchange(m_outcome, {})) {
-            m_messages.hide();
+        if (m_outcome) {
+            m_messages.withdraw(std::exchange(m_outcome, {})());
         }
     });
 }
@@ -70,7 +70,7 @@ void NodeOperations::serveRunButtons(FindingsPage &findings)
     const auto running = [] { return tr("Running the command…"); };
     connect(&findings, &FindingsPage::runRequested, this,
             [this, runner, running](const QString &node, const QString &probe) {
-                m_messages.tell(MessageBar::Kind::Notice, running());
+                m_messages.tell(MessageBar::Kind::Notice, running);
                 runner->start(node, probe, m_options());
             });
     connect(runner, &ProbeFollower::answered, &findings, [this, &findings, running](const Artifact &output) {
@@ -85,11 +85,12 @@ void NodeOperations::serveRunButtons(FindingsPage &findings)
     });
     connect(runner, &ProbeFollower::ended, this, [this, running](ProbeFollower::Reason reason) {
         if (reason == ProbeFollower::Reason::PromptsEachTime) {
-            m_messages.tell(MessageBar::Kind::Problem,
-                            tr("The node requires interactive login. Run the command in a terminal."));
+            m_messages.tell(MessageBar::Kind::Problem, [] {
+                return tr("The node requires interactive login. Run the command in a terminal.");
+            });
         } else if (m_messages.isVisible() && m_messages.text() == running()) {
             m_messages.tell(MessageBar::Kind::Problem,
-                            tr("Could not run the command: the node did not respond."));
+                            [] { return tr("Could not run the command: the node did not respond."); });
         }
     });
 }
@@ -123,15 +124,21 @@ void NodeOperations::attachEvidenceView(EvidenceView &view)
 
 void NodeOperations::showFollowEnded(const QString &node, ProbeFollower::Reason reason)
 {
-    const auto tell = [&](const QString &text) { m_messages.tell(MessageBar::Kind::Notice, text.arg(node)); };
+    const auto tell = [&](const LiveText &text) {
+        m_messages.tell(MessageBar::Kind::Notice, [text, node] { return text().arg(node); });
+    };
     switch (reason) {
     case ProbeFollower::Reason::NotReached:
-        return tell(tr("Stopped following the log: %1 is unreachable."));
+        return tell([] { return tr("Stopped following the log: %1 is unreachable."); });
     case ProbeFollower::Reason::PromptsEachTime:
-        return tell(tr("Stopped following the log: %1 requires interactive login. Collect data again and "
-                       "respond to the login prompt."));
+        return tell([] {
+            return tr("Stopped following the log: %1 requires interactive login. Collect data again and "
+                      "respond to the login prompt.");
+        });
     case ProbeFollower::Reason::DeadlineExceeded:
-        return tell(tr("Gordian stopped following the log to limit load on %1. Click Follow to resume."));
+        return tell([] {
+            return tr("Gordian stopped following the log to limit load on %1. Click Follow to resume.");
+        });
     }
 }
 
@@ -158,7 +165,8 @@ void NodeOperations::openTerminal(const QString &node)
     if (record == nullptr) {
         return;
     }
-    if (const QString unavailableReason = noTerminalReason(record->node); !unavailableReason.isEmpty()) {
+    const auto unavailableReason = [this, target = record->node] { return noTerminalReason(target); };
+    if (!unavailableReason().isEmpty()) {
         m_messages.tell(MessageBar::Kind::Notice, unavailableReason);
         return;
     }
@@ -171,13 +179,14 @@ void NodeOperations::openTerminal(const QString &node)
     }
     if (command.isEmpty()) {
         m_messages.tell(MessageBar::Kind::Notice,
-                        tr("No terminal found. Set the TERMINAL environment variable."));
+                        [] { return tr("No terminal found. Set the TERMINAL environment variable."); });
         return;
     }
     QGuiApplication::clipboard()->setText(toShellCommand(command));
-    m_messages.tell(MessageBar::Kind::Notice,
-                    tr("Could not open a terminal with ssh. Command copied to the clipboard: %1")
-                        .arg(toShellCommand(command)));
+    m_messages.tell(MessageBar::Kind::Notice, [command] {
+        return tr("Could not open a terminal with ssh. Command copied to the clipboard: %1")
+            .arg(toShellCommand(command));
+    });
 }
 
 void NodeOperations::restart(const QString &node, const QString &component)
@@ -189,11 +198,14 @@ void NodeOperations::restart(const QString &node, const QString &component)
     }
     const QString name = known->name.in(m_language.code());
     auto made = restartOf(*record, component, m_investigation.diagnosis(), m_investigation.knowledge());
-    const QString unavailableReason = m_fixRunner.isBusy()
-        ? tr("A fix is in progress. Wait for it to finish.")
-        : made ? unfixableReason(record->node)
-               : tr("Cannot restart %1: it is not a service or static pod on %2.").arg(name, nameOf(node));
-    if (!made || !unavailableReason.isEmpty()) {
+    const auto unavailableReason = [this, isBusy = m_fixRunner.isBusy(), canRestart = bool(made),
+                                    target = record->node, title = known->name] {
+        return isBusy    ? tr("A fix is in progress. Wait for it to finish.")
+            : canRestart ? unfixableReason(target)
+                         : tr("Cannot restart %1: it is not a service or static pod on %2.")
+                               .arg(title.in(m_language.code()), nameOf(target.id));
+    };
+    if (!made || !unavailableReason().isEmpty()) {
         m_messages.tell(MessageBar::Kind::Notice, unavailableReason);
         return;
     }
@@ -219,30 +231,33 @@ void NodeOperations::showWatchOutcome(NodeWatch::Outcome outcome)
     const QString node = nameOf(now.node);
     switch (outcome) {
     case NodeWatch::Outcome::Healthy:
-        return notify(Kind::Done, tr("%1 is healthy: two consecutive checks passed.").arg(node));
+        return notify(Kind::Done,
+                      [node] { return tr("%1 is healthy: two consecutive checks passed.").arg(node); });
     case NodeWatch::Outcome::Cleared:
-        return notify(Kind::Notice,
-                      tr("The watched issues on %1 are resolved. Remaining: %n pre-existing issue(s).",
-                         nullptr, now.staying)
-                          .arg(node));
+        return notify(Kind::Notice, [node, now] {
+            return tr("The watched issues on %1 are resolved. Remaining: %n pre-existing issue(s).", nullptr,
+                      now.staying)
+                .arg(node);
+        });
     case NodeWatch::Outcome::DeadlineExceeded:
-        return notify(Kind::Problem,
-                      (now.isReached
-                           ? tr("Stopped watching %1: still unhealthy after %2 minutes. See Diagnosis.")
-                           : tr("Stopped watching %1: the node is still not responding after %2 minutes."))
-                          .arg(node, QString::number(m_watch->pace().limit.count())));
+        return notify(Kind::Problem, [this, node, now] {
+            return (now.isReached
+                        ? tr("Stopped watching %1: still unhealthy after %2 minutes. See Diagnosis.")
+                        : tr("Stopped watching %1: the node is still not responding after %2 minutes."))
+                .arg(node, QString::number(m_watch->pace().limit.count()));
+        });
     case NodeWatch::Outcome::LoginRejected:
-        return notify(
-            Kind::Problem,
-            tr("Stopped watching %1: could not diagnose the node. See the Connect page for details.")
-                .arg(node));
+        return notify(Kind::Problem, [node] {
+            return tr("Stopped watching %1: could not diagnose the node. See the Connect page for details.")
+                .arg(node);
+        });
     case NodeWatch::Outcome::Stopped:
         break;
     }
 }
 
 /// A user waiting for minutes is looking elsewhere.
-void NodeOperations::notify(MessageBar::Kind kind, const QString &text)
+void NodeOperations::notify(MessageBar::Kind kind, const LiveText &text)
 {
     constexpr int kShownMilliseconds = 15'000;
     m_messages.tell(kind, text);
@@ -255,7 +270,7 @@ void NodeOperations::notify(MessageBar::Kind kind, const QString &text)
     connect(tray, &QSystemTrayIcon::messageClicked, m_messages.window(), &QWidget::activateWindow);
     tray->show();
     // Notification servers parse markup; the node name is untrusted.
-    tray->showMessage(QGuiApplication::applicationDisplayName(), text.toHtmlEscaped(),
+    tray->showMessage(QGuiApplication::applicationDisplayName(), text().toHtmlEscaped(),
                       kind == MessageBar::Kind::Problem ? QSystemTrayIcon::Warning
                                                         : QSystemTrayIcon::Information,
                       kShownMilliseconds);

@@ -53,7 +53,7 @@ private:
     QString noTerminalReason(const Node &node) const;
     void showWatchOutcome(NodeWatch::Outcome outcome);
     void showFollowEnded(const QString &node, ProbeFollower::Reason reason);
-    void notify(MessageBar::Kind kind, const QString &text);
+    void notify(MessageBar::Kind kind, const LiveText &text);
 
     Investigation &m_investigation;
     const FixRunner &m_fixRunner;
@@ -63,7 +63,7 @@ private:
     NodeWatch *m_watch;
     ProbeFollower *m_follower;
     QWidget *m_bar;
-    QString m_outcome; ///< message from the last watch
+    LiveText m_outcome; ///< message from the last watch
 };
 
 } // namespace gordian::ui

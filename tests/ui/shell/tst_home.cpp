@@ -7,6 +7,7 @@
 #include "connect/connectpage.h"
 #include "overview/snapshot.h"
 #include "session/clustertracker.h"
+#include "shared/messagebar.h"
 #include "shared/pill.h"
 #include "shared/recent.h"
 #include "ui/shell/machines.h"
@@ -43,6 +44,7 @@ private slots:
     void renamesAndRemovesByKeyboard();
     void corruptFileIsReportedBesideTheOthers();
     void longTextsWrap();
+    void openMessageFollowsTheLanguage();
 
 private:
     MainWindow &window() const { return *m_harness->window; }
@@ -323,6 +325,15 @@ void TestHome::longTextsWrap()
     const int narrow = sample.rowHeight(1);
     sample.resize(1900, 100);
     QTRY_VERIFY(sample.rowHeight(1) < narrow);
+}
+
+void TestHome::openMessageFollowsTheLanguage()
+{
+    window().openFiles({m_harness->directory.filePath(QStringLiteral("missing.gordian"))});
+    SOON(window().messages().text().contains(u"does not exist"));
+    m_harness->words->setCode(QStringLiteral("ru"));
+    QTRY_VERIFY(!window().messages().text().contains(u"does not exist"));
+    QVERIFY(window().messages().isVisible() && window().messages().text().contains(u"missing.gordian"));
 }
 
 QTEST_MAIN(TestHome)
