@@ -11,6 +11,15 @@
 
 namespace gordian::ui {
 
+namespace {
+
+LiveText untranslated(const QString &text)
+{
+    return [text] { return text; };
+}
+
+} // namespace
+
 FixRunLog::FixRunLog(const FixRunner &fixRunner, const Language &language)
     : m_fixRunner(fixRunner),
       m_language(language)
@@ -18,11 +27,13 @@ FixRunLog::FixRunLog(const FixRunner &fixRunner, const Language &language)
     connect(&fixRunner, &FixRunner::actionChanged, this, &FixRunLog::addAction);
     connect(&fixRunner, &FixRunner::stateChanged, this, &FixRunLog::addState);
     connect(&fixRunner, &FixRunner::printed, this, &FixRunLog::addOutput);
+    connect(&language, &Language::changed, this, &FixRunLog::retranslate);
 }
 
 void FixRunLog::setPlan(const Plan &plan)
 {
     if (plan.id != m_plan.id) {
+        m_parts.clear();
         m_text.clear();
         emit cleared();
     }
@@ -31,20 +42,33 @@ void FixRunLog::setPlan(const Plan &plan)
     m_isRollingBack = false;
 }
 
-void FixRunLog::append(const QString &text, Kind kind)
+void FixRunLog::append(const LiveText &text, Kind kind)
 {
-    m_text += text;
-    emit appended(text, kind);
+    m_parts.emplace_back(text, kind);
+    const QString written = text();
+    m_text += written;
+    emit appended(written, kind);
 }
 
-void FixRunLog::addLine(const QString &line, Kind kind)
+void FixRunLog::retranslate()
+{
+    m_text.clear();
+    emit cleared();
+    const auto parts = std::exchange(m_parts, {});
+    for (const auto &[text, kind] : parts) {
+        append(text, kind);
+    }
+}
+
+void FixRunLog::addLine(const LiveText &line, Kind kind)
 {
     if (!m_text.isEmpty() && !m_text.endsWith(u'\n')) {
-        append(QStringLiteral("\n"), Kind::Output);
+        append(untranslated(QStringLiteral("\n")), Kind::Output);
     }
-    append(kind == Kind::Heading ? QStringLiteral("── ") : QTime::currentTime().toString(Qt::ISODate) + u' ',
+    append(untranslated(kind == Kind::Heading ? QStringLiteral("── ")
+                                              : QTime::currentTime().toString(Qt::ISODate) + u' '),
            Kind::Heading);
-    append(visibleLines(line) + u'\n', kind);
+    append([line]() -> QString { return visibleLines(line()) + u'\n'; }, kind);
 }
 
 /// Empty unless `action` is the last one to be rolled back.
@@ -74,8 +98,8 @@ void FixRunLog::addAction(int action, ActionState state)
     if (state == ActionState::Running) {
         m_unitsToRestore = m_isRollingBack ? unitsRestoredAfter(action) : QStringList();
     } else if (state != ActionState::Failed && !m_unitsToRestore.isEmpty()) {
-        addLine(tr("Returning services to their previous state: %1")
-                    .arg(std::exchange(m_unitsToRestore, {}).join(u", ")),
+        const QString units = std::exchange(m_unitsToRestore, {}).join(u", ");
+        addLine([units] { return tr("Returning services to their previous state: %1").arg(units); },
                 Kind::Heading);
     }
 }
@@ -84,27 +108,30 @@ void FixRunLog::addStep(int action, ActionState state)
 {
     const PlannedAction planned = m_plan.actions.value(action);
     if (state == ActionState::Running) {
-        const QString title = m_isRollingBack ? tr("Rolling back step %1: %2") : QStringLiteral("%1. %2");
-        addLine(title.arg(action + 1).arg(planned.action.text.in(m_language.code())), Kind::Heading);
+        const auto heading = [this, action, text = planned.action.text, isRollback = m_isRollingBack] {
+            const QString title = isRollback ? tr("Rolling back step %1: %2") : QStringLiteral("%1. %2");
+            return title.arg(action + 1).arg(text.in(m_language.code()));
+        };
+        addLine(heading, Kind::Heading);
         if (!m_isRollingBack && planned.diff.isEmpty()) {
-            addLine(QStringLiteral("$ ") + changeOf(planned).trimmed(), Kind::Command);
+            addLine(untranslated(QStringLiteral("$ ") + changeOf(planned).trimmed()), Kind::Command);
         }
         return;
     }
     if (state == ActionState::Done) {
         const QStringList lines = QString::fromUtf8(planned.diff).split(u'\n');
         for (const DiffPart &part : diffParts(lines)) {
-            addLine(lines.at(part.line), Kind::Change);
+            addLine(untranslated(lines.at(part.line)), Kind::Change);
         }
     }
-    addLine(m_language.phrases().actionState(state),
+    addLine([this, state] { return m_language.phrases().actionState(state); },
             state == ActionState::Done || state == ActionState::RolledBack ? Kind::Success : Kind::Failure);
 }
 
 void FixRunLog::addState(FixRunState state)
 {
     m_isRollingBack = state == FixRunState::RollingBack;
-    addLine(m_language.phrases().fixRunState(state),
+    addLine([this, state] { return m_language.phrases().fixRunState(state); },
             state == FixRunState::Applied ? Kind::Success : Kind::Command);
 }
 
@@ -112,9 +139,9 @@ void FixRunLog::addOutput(const QByteArray &bytes)
 {
     constexpr qsizetype kMaxLength = 200'000; // unbounded command output would exhaust memory
     if (m_text.size() <= kMaxLength) {
-        append(m_output.take(bytes), Kind::Output);
+        append(untranslated(m_output.take(bytes)), Kind::Output);
         if (m_text.size() > kMaxLength) {
-            addLine(tr("Further output is not shown."), Kind::Heading);
+            addLine([] { return tr("Further output is not shown."); }, Kind::Heading);
         }
     }
 }

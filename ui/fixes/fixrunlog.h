@@ -7,6 +7,7 @@
 
 #include "fixes/outputtext.h"
 #include "session/fixrunner.h"
+#include "shared/livetext.h"
 
 namespace gordian::ui {
 
@@ -30,8 +31,9 @@ signals:
     void appended(const QString &text, gordian::ui::FixRunLog::Kind kind);
 
 private:
-    void append(const QString &text, Kind kind);
-    void addLine(const QString &line, Kind kind);
+    void append(const LiveText &text, Kind kind);
+    void retranslate();
+    void addLine(const LiveText &line, Kind kind);
     void addAction(int action, ActionState state);
     QStringList unitsRestoredAfter(int action) const;
     void addStep(int action, ActionState state);
@@ -41,7 +43,8 @@ private:
     const FixRunner &m_fixRunner;
     const Language &m_language;
     Plan m_plan;
-    QString m_text;
+    QVector<std::pair<LiveText, Kind>> m_parts;
+    QString m_text; ///< the parts in the current language
     QStringList m_unitsToRestore; ///< after the running step
     OutputText m_output;
     bool m_isRollingBack = false;

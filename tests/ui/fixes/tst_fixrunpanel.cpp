@@ -369,6 +369,12 @@ void TestFixRunPanel::streamsCommandOutput()
     QVERIFY(harness.presenter.log().text().contains(QStringLiteral("ждём ␛[1m\n 100 %\n")));
     const auto *log = harness.panel.findChild<QPlainTextEdit *>(QStringLiteral("fixRunLog"));
     QCOMPARE(log->toPlainText(), harness.presenter.log().text());
+
+    const QString english = log->toPlainText();
+    harness.language.setCode(QStringLiteral("ru"));
+    QVERIFY(log->toPlainText().contains(harness.language.phrases().fixRunState(FixRunState::Applied)));
+    harness.language.setCode(QStringLiteral("en"));
+    QCOMPARE(log->toPlainText(), english);
 }
 
 void TestFixRunPanel::skipsWaitForMetCondition()
