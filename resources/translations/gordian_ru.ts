@@ -1194,10 +1194,6 @@
 <context>
     <name>gordian::ui::CaseTitle</name>
     <message>
-        <source>Pasted text</source>
-        <translation>Вставленный текст</translation>
-    </message>
-    <message>
         <source>saved</source>
         <translation>сохранено</translation>
     </message>

@@ -4,6 +4,7 @@
 #include "shared/recent.h"
 
 #include <QDir>
+#include <QLocale>
 #include <QSettings>
 #include <QStandardPaths>
 #include <QUrl>
@@ -66,15 +67,22 @@ void Recent::addFile(const QString &path)
 
 Recent::Title Recent::titleOf(const QString &path)
 {
-    const QStringList parts = read(titleKey(path));
+    const QVariant stored = QSettings().value(titleKey(path));
+    const QVariantMap titles = stored.toMap();
+    // Versions up to 0.8 stored a single title.
+    const QVariant fallback = titles.isEmpty() ? stored : titles.first();
+    const QStringList parts =
+        titles.value(QLocale::languageToCode(QLocale().language()), fallback).toStringList();
     return {parts.value(0, QFileInfo(path).fileName()), parts.value(1)};
 }
 
-void Recent::setTitle(const QString &path, const Title &title)
+void Recent::setTitles(const QString &path, const QMap<QString, Title> &byLanguage)
 {
-    if (const QStringList parts{title.subject, title.verdict}; parts != read(titleKey(path))) {
-        QSettings().setValue(titleKey(path), parts);
+    QVariantMap titles;
+    for (auto title = byLanguage.cbegin(); title != byLanguage.cend(); ++title) {
+        titles.insert(title.key(), QStringList{title->subject, title->verdict});
     }
+    QSettings().setValue(titleKey(path), titles);
 }
 
 QString Recent::caseDirectory()

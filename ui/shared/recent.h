@@ -4,6 +4,7 @@
 
 // Recent connections and cases: addresses, paths and titles, never secrets. Stored in QSettings. GUI thread.
 
+#include <QMap>
 #include <QStringList>
 
 namespace gordian::ui {
@@ -13,6 +14,7 @@ public:
     struct Title {
         QString subject; ///< hosts and date
         QString verdict; ///< may be empty
+        friend bool operator==(const Title &, const Title &) = default;
     };
 
     static QStringList connections(); ///< each as typed input, one host per line; newest first
@@ -20,8 +22,8 @@ public:
     /// Recently opened or saved files, then all other autosaved cases; existing files only.
     static QStringList files();
     static void addFile(const QString &path);
-    static Title titleOf(const QString &path); ///< defaults to the file name
-    static void setTitle(const QString &path, const Title &title);
+    static Title titleOf(const QString &path); ///< in the window's language; defaults to the file name
+    static void setTitles(const QString &path, const QMap<QString, Title> &byLanguage);
     /// Directory for cases with no user-chosen path.
     static QString caseDirectory();
     static bool isKept(const QString &path); ///< in caseDirectory()

@@ -25,6 +25,26 @@ QString firstNodeOf(const Case &shown)
                                  : nodeName(shown, shown.nodes.first().node.id).left(kMaxNodeNameLength);
 }
 
+QString caseSubject(const Case &shown, const Phrases &phrases)
+{
+    const Node &first = shown.nodes.first().node;
+    const bool isNameless = first.origin == NodeOrigin::Pasted && first.name == QLatin1String("pasted");
+    const QString name = isNameless ? phrases.say("Pasted text") : firstNodeOf(shown);
+    const int others = int(shown.nodes.size()) - 1;
+    return QStringLiteral("%1 · %2").arg(
+        others > 0 ? name + QStringLiteral(" +%1").arg(others) : name,
+        shown.createdAt.toLocalTime().toString(QStringLiteral("yyyy-MM-dd HH:mm")));
+}
+
+QString caseVerdict(const Narrative &reportedInfo)
+{
+    if (reportedInfo.situation == Situation::NothingCollected
+        || reportedInfo.situation == Situation::Collecting) {
+        return {};
+    }
+    return reportedInfo.causes.isEmpty() ? reportedInfo.headline.what : reportedInfo.causes.first().title;
+}
+
 } // namespace
 
 QString caseFileName(const Investigation &investigation, const Language &language)
@@ -67,28 +87,6 @@ void CaseTitle::setSource(const QString &path)
     refresh();
 }
 
-QString CaseTitle::subject() const
-{
-    const Case &shown = m_investigation.currentCase();
-    const Node &first = shown.nodes.first().node;
-    const bool isNameless = first.origin == NodeOrigin::Pasted && first.name == QLatin1String("pasted");
-    const QString name = isNameless ? tr("Pasted text") : firstNodeOf(shown);
-    const int others = int(shown.nodes.size()) - 1;
-    return QStringLiteral("%1 · %2").arg(
-        others > 0 ? name + QStringLiteral(" +%1").arg(others) : name,
-        shown.createdAt.toLocalTime().toString(QStringLiteral("yyyy-MM-dd HH:mm")));
-}
-
-QString CaseTitle::verdict() const
-{
-    const Narrative reportedInfo = currentNarrative(m_investigation, m_language);
-    if (reportedInfo.situation == Situation::NothingCollected
-        || reportedInfo.situation == Situation::Collecting) {
-        return {};
-    }
-    return reportedInfo.causes.isEmpty() ? reportedInfo.headline.what : reportedInfo.causes.first().title;
-}
-
 QString CaseTitle::keeping() const
 {
     if (!m_investigation.filePath().isEmpty() && !m_isUnsaved) {
@@ -104,15 +102,39 @@ void CaseTitle::refresh()
         m_window.setWindowTitle(tr("New case"));
         return;
     }
-    const Recent::Title title{subject(), verdict()};
+    const Recent::Title title{caseSubject(m_investigation.currentCase(), m_language.phrases()),
+                              caseVerdict(currentNarrative(m_investigation, m_language))};
     const QString whole =
         title.verdict.isEmpty() ? title.subject : title.subject + QStringLiteral(" · ") + title.verdict;
     m_window.setWindowTitle(safeText(whole + QStringLiteral(" — ") + keeping()).simplified());
     // Keep the known verdict during re-evaluation.
     const QString path = m_investigation.filePath().isEmpty() ? m_source : m_investigation.filePath();
     if (!path.isEmpty() && !title.verdict.isEmpty()) {
-        Recent::setTitle(path, title);
+        remember(path, title);
     }
+}
+
+// Recent lists a case without opening it, so it needs the title in every language. Narrating is slow for many
+// nodes: a preliminary title is not translated.
+void CaseTitle::remember(const QString &path, const Recent::Title &title)
+{
+    const bool isFinal = !m_investigation.isBusy();
+    if (title == Recent::titleOf(path) && (!isFinal || path == m_translatedPath)) {
+        return;
+    }
+    const ReportInput input{m_investigation.currentCase(), m_investigation.diagnosis(),
+                            m_investigation.knowledge()};
+    QMap<QString, Recent::Title> titles{{m_language.code(), title}};
+    for (const QString &code : isFinal ? languagesOf(input.knowledge) : QStringList()) {
+        if (!titles.contains(code)) {
+            const Phrases phrases(code);
+            titles.insert(code,
+                          {caseSubject(input.investigated, phrases),
+                           caseVerdict(narrate(input, phrases, DiagnosisPhase::Completed))});
+        }
+    }
+    m_translatedPath = isFinal ? path : QString();
+    Recent::setTitles(path, titles);
 }
 
 } // namespace gordian::ui

@@ -32,8 +32,7 @@ public:
     void setSource(const QString &path);
 
 private:
-    QString subject() const;
-    QString verdict() const;
+    void remember(const QString &path, const Recent::Title &title);
     QString keeping() const;
     void refresh();
 
@@ -41,6 +40,7 @@ private:
     const Language &m_language;
     QWidget &m_window;
     QString m_source;
+    QString m_translatedPath; ///< its entry in Recent has every language
     bool m_isUnsaved = false; ///< has unsaved changes
 };
 

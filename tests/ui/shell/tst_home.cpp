@@ -45,6 +45,7 @@ private slots:
     void corruptFileIsReportedBesideTheOthers();
     void longTextsWrap();
     void openMessageFollowsTheLanguage();
+    void recentCaseFollowsTheLanguage();
 
 private:
     MainWindow &window() const { return *m_harness->window; }
@@ -334,6 +335,21 @@ void TestHome::openMessageFollowsTheLanguage()
     m_harness->words->setCode(QStringLiteral("ru"));
     QTRY_VERIFY(!window().messages().text().contains(u"does not exist"));
     QVERIFY(window().messages().isVisible() && window().messages().text().contains(u"missing.gordian"));
+}
+
+void TestHome::recentCaseFollowsTheLanguage()
+{
+    QApplication::clipboard()->setText(QString::fromUtf8(test::scenarioText()));
+    QTest::keyClick(field(), Qt::Key_V, Qt::ControlModifier);
+    QTest::keyClick(field(), Qt::Key_Return);
+    SOON(!m_harness->investigation->filePath().isEmpty() && !m_harness->investigation->isBusy());
+    const QString path = m_harness->investigation->filePath();
+    const LocalizedText cause = m_harness->investigation->diagnosis().causes.value(0).title;
+    QVERIFY(m_harness->investigation->startNew({}));
+    for (const QString &code : {QStringLiteral("ru"), QStringLiteral("en")}) {
+        m_harness->words->setCode(code);
+        QCOMPARE(Recent::titleOf(path).verdict, cause.in(code));
+    }
 }
 
 QTEST_MAIN(TestHome)
