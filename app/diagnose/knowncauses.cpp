@@ -66,6 +66,7 @@ private:
     QStringList errorsIn(const Impact::Reach &reach) const;
     LocalizedText sentence(const CauseVerdict &verdict) const;
     bool hasConflictingProof() const;
+    const Component *failingProgram(const QVector<Evidence> &proof) const;
     Hypothesis hypothesis(const Impact &impact) const;
 
     RuleEvaluator &m_eval;
@@ -210,6 +211,23 @@ bool CauseEvaluation::hasConflictingProof() const
            });
 }
 
+/// A cause that several programs can have belongs to the one whose log proves it.
+const Component *CauseEvaluation::failingProgram(const QVector<Evidence> &proof) const
+{
+    const KnowledgeBase &knowledge = facts().knowledge();
+    const bool isShared = !proof.isEmpty() && m_rule.explains.contains(m_rule.component)
+        && knowledge.component(m_rule.component)->runningIf;
+    for (const QString &id : isShared ? m_rule.explains : QStringList()) {
+        const Component *other = id == m_rule.component ? nullptr : knowledge.component(id);
+        if (other && std::ranges::all_of(proof, [&](const Evidence &each) {
+                return each.source.probe == other->log;
+            })) {
+            return other;
+        }
+    }
+    return nullptr;
+}
+
 Hypothesis CauseEvaluation::hypothesis(const Impact &impact) const
 {
     const LogIndex &log = m_eval.log();
@@ -231,6 +249,10 @@ Hypothesis CauseEvaluation::hypothesis(const Impact &impact) const
     verdict.component = m_rule.component;
     verdict.weight = m_for.weight - m_against.weight + m_rule.prior;
     verdict.proof = textRenderer().evidence(hasProof() ? m_proof.evidenceSet : EvidenceSet());
+    if (const Component *writer = failingProgram(verdict.proof)) {
+        verdict.component = writer->id;
+        made.broken = QStringList{vertexId(m_node, writer->id)};
+    }
     verdict.supports = textRenderer().evidence(m_for.evidenceSet);
     verdict.contradicts = textRenderer().evidence(m_against.evidenceSet);
     verdict.title = fill(m_rule.title);

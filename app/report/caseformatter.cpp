@@ -3,6 +3,7 @@
 #include "report/caseformatter.h"
 
 #include "core/completeness.h"
+#include "knowledge/syntaxes.h"
 
 #include <QRegularExpression>
 
@@ -18,13 +19,17 @@ const QString kNodePlaceholder = QStringLiteral("node");
 const QString kDot = QStringLiteral(" · ");
 
 /// Strips journal, runtime and klog prefixes: the time and source are shown next to the message.
-QStringList messagesOf(const QStringList &lines)
+QStringList messagesOf(const QStringList &lines, bool isLogged)
 {
     static const QRegularExpression before(QStringLiteral(
         R"(^(?:\d{4}-\S+ std(?:err|out) [FP] |(?:\d{4}-\S+|\w{3} +\d+ [\d:.]+) \S+ [\w.-]+\[\d+\]: )?)"
         R"((?:[IWEF]\d{4} [\d:.]+ +\d+ \S+\] )?)"));
     QStringList messages = lines;
-    return messages.replaceInStrings(before, {});
+    messages.replaceInStrings(before, {});
+    // Structured logs escape the quotes inside a value. In a configuration file, the escapes may be the
+    // fault.
+    static const QRegularExpression escapedQuote(QStringLiteral("\\\\+\""));
+    return isLogged ? messages.replaceInStrings(escapedQuote, QStringLiteral("\"")) : messages;
 }
 
 } // namespace
@@ -187,13 +192,18 @@ QString CaseFormatter::placeOf(const Evidence &evidence) const
 Quote CaseFormatter::quote(const Evidence &evidence) const
 {
     const SourceRef &source = evidence.source;
-    Quote made{
-        factAt(source), placeOf(evidence), messagesOf(evidence.lines.mid(0, kQuotedLines)), {}, evidence};
+    const Probe *probe = m_input.knowledge.probe(source.probe);
+    const bool isLogged = evidence.time.isValid() || (probe && isLogSyntax(probe->syntax));
+    Quote made{factAt(source),
+               placeOf(evidence),
+               messagesOf(evidence.lines.mid(0, kQuotedLines), isLogged),
+               {},
+               evidence};
     if (made.what.isEmpty()) {
         made.what = probeTitle(source.probe);
     }
     const NodeRecord *record = m_input.investigated.node(source.node);
-    if (const Probe *probe = m_input.knowledge.probe(source.probe); probe && record) {
+    if (probe && record) {
         const Distribution &there = m_input.knowledge.distribution(record->distribution);
         made.asked = there.filled(there.typed(probe->ask));
     }

@@ -1,2 +1,3 @@
 add_test(NAME tst_accuracy COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/tst_accuracy.py)
-set_tests_properties(tst_accuracy PROPERTIES LABELS accuracy TIMEOUT 60)
+add_test(NAME tst_wording COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/tst_wording.py $<TARGET_FILE:gordianctl>)
+set_tests_properties(tst_accuracy tst_wording PROPERTIES LABELS accuracy TIMEOUT 60)

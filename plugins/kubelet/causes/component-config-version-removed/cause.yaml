@@ -19,6 +19,7 @@ proof: seen kubelet.log.config-version and seen kubelet.log.config-version withi
 supports:
   - strong: seen kubelet.log.config-version
 prior: 0.35
+explains: [kubelet, scheduler, apiserver, controller-manager, kube-proxy]
 tell: [scheduler.log, apiserver.log, kube-proxy.log]
 steps:
   - text: Find the config file path in the component's flags.

@@ -1,0 +1,36 @@
+#!/usr/bin/env -S python3 -B
+# SPDX-FileCopyrightText: 2026 The Gordian authors
+# SPDX-License-Identifier: Apache-2.0
+"""tst_wording.py GORDIANCTL: how the report words a recorded fault, which the scores do not cover."""
+import pathlib
+import subprocess
+import sys
+import tempfile
+import unittest
+
+PROGRAM = sys.argv.pop(1)
+CORPUS = pathlib.Path(__file__).resolve().parent / "corpus"
+
+
+class SchedulerCannotStart(unittest.TestCase):
+    @classmethod
+    def setUpClass(cls):
+        case = "068-any-scheduler-config-version.gordian"
+        with tempfile.TemporaryDirectory() as work:
+            subprocess.run(["tar", "-xf", CORPUS / "clean-1.34.tar.xz", "-C", work, case], check=True)
+            cls.report = subprocess.run([PROGRAM, "report", f"{work}/{case}", "--markdown", "-", "--lang", "en"],
+                                        capture_output=True, text=True).stdout
+
+    def test_the_headline_names_the_path_once(self):
+        self.assertEqual(self.report.splitlines()[0].count("/etc/kubernetes/scheduler-config.yaml"), 1)
+
+    def test_the_chain_starts_at_the_scheduler(self):
+        self.assertIn("**kube-scheduler on cp1:** Component config file", self.report)
+        self.assertNotIn("kubelet on cp1", self.report)
+
+    def test_quotes_in_a_log_line_are_not_escaped(self):
+        self.assertIn('no kind "KubeSchedulerConfiguration" is registered', self.report)
+        self.assertNotIn('\\"', self.report)
+
+
+unittest.main()
