@@ -21,16 +21,13 @@ QString settingsOf(const ConfigChange &change)
 {
     QStringList settings;
     for (const ErrorMatch &each : change.differences) {
-        settings.append(each.object());
+        // A volume and its mount repeat the path of the flag that needs them.
+        const QString value = each.object().section(QStringLiteral(": "), 1);
+        const auto hasValue = [&](const QString &known) { return known.mid(known.indexOf(u'/')) == value; };
+        if (!value.startsWith(u'/') || std::ranges::none_of(settings, hasValue)) {
+            settings.append(each.object());
+        }
     }
-    // A volume and its mount name the same path.
-    settings.removeIf([all = settings](const QString &path) {
-        const auto repeatsIt = [&](const QString &other) {
-            return other.endsWith(QString(u' ' + path)) || other.endsWith(QString(u'=' + path));
-        };
-        return path.startsWith(u'/') && std::ranges::any_of(all, repeatsIt);
-    });
-    settings.removeDuplicates();
     const QString &file = change.change->subject;
     return change.isNarrow() ? QStringLiteral("%1 [%2]").arg(settings.join(u"; "), file) : file;
 }
