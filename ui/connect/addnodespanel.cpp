@@ -220,7 +220,7 @@ void AddNodesPanel::submit(Intent intent)
     }
 }
 
-void AddNodesPanel::reportProblem(const LiveText &text)
+void AddNodesPanel::reportProblem(const QString &text)
 {
     m_problem->setText(safeText(text));
     m_problem->setVisible(!text.isEmpty());
@@ -249,7 +249,7 @@ void AddNodesPanel::previewInput()
 void AddNodesPanel::offer(const Result<NodeList> &found, Intent intent)
 {
     if (!found) {
-        reportProblem(m_language.errorText(found.error()));
+        reportProblem(m_language.phrases().error(found.error()));
         return;
     }
     NodeList named = *found;

@@ -59,7 +59,7 @@ protected:
 private:
     void buildUi();
     void retranslate();
-    void reportProblem(const LiveText &text);
+    void reportProblem(const QString &text);
     void previewInput();
     void pressEnter(Qt::KeyboardModifiers modifiers);
     void fillSshConfigMenu();
