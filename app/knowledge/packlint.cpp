@@ -152,6 +152,18 @@ bool isNumeric(const QString &type)
     return type == QLatin1String("int") || type == QLatin1String("real") || type == QLatin1String("moment");
 }
 
+/// Whether `given` terms alone can make the condition true.
+bool holdsByContext(const ExpressionPtr &condition)
+{
+    using enum Expression::Kind;
+    if (!condition) {
+        return false;
+    }
+    return condition->kind == Given
+        || (condition->kind == Any && std::ranges::any_of(condition->children, holdsByContext))
+        || (condition->kind == All && std::ranges::all_of(condition->children, holdsByContext));
+}
+
 } // namespace
 
 QString placeholderError(const KnowledgeBase &knowledge, const QString &name, const TextUse &use)
@@ -338,6 +350,11 @@ void lintCauses(const KnowledgeBase &knowledge, const PackLintInfo &notes, Probl
 {
     for (const CauseRule &cause : knowledge.causes()) {
         const Place place = placeOf(notes, QStringLiteral("cause ") + cause.id);
+        if (holdsByContext(cause.proof)) {
+            problems.error(
+                place.at(QStringLiteral("proof")),
+                QStringLiteral("a branch has only \"given\" terms, which a healthy node meets too"));
+        }
         if (cause.steps.isEmpty()) {
             problems.question(place.at(QStringLiteral("steps")),
                               QStringLiteral("no steps: add at least one"));

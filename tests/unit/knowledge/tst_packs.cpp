@@ -195,6 +195,9 @@ void TestPacks::refuses_data()
     row("a cause that explains nothing", "causes",
         cause(QStringLiteral(R"("proof": {"seen": "kubelet.log.x"}, "tell": ["a.b"])")), "no probe \"a.b\"");
     row("a proof that is always true", "causes", cause(QStringLiteral("\"proof\": true")), "a valid proof");
+    row("a proof branch of context alone", "causes",
+        cause(QStringLiteral(R"("proof": "seen kubelet.log.x or given kubelet.state is a")")),
+        "only \"given\"");
     row("a cause that settles without proof", "causes",
         cause(QStringLiteral("\"supports\": [], \"settles\": true")), "needs a \"proof\"");
     row("a likely cause that nothing would settle", "causes",
