@@ -102,8 +102,8 @@ texts:
       перезаписывают статус друг друга. При этом etcd пишет об ошибках learner, а k3s — об ошибках пароля.
   - en: The second node cannot join, or both nodes keep overwriting the status of one Node object.
     ru: Второй узел не может присоединиться, либо оба узла перезаписывают статус одного объекта Node.
-  - en: Two nodes have the same hostname but different values in /etc/machine-id.
-    ru: У двух узлов одинаковое имя хоста, но разные значения в /etc/machine-id.
+  - en: Two different machines have the same hostname and register under the same Node name.
+    ru: У двух разных машин одинаковое имя хоста, и они регистрируются под одним именем Node.
   - en: Compare each hostname and machine-id with the cluster's node list.
     ru: Сверьте имена и machine-id всех хостов со списком узлов кластера.
   - en: Give this node a unique hostname.

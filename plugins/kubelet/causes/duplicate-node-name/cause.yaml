@@ -10,12 +10,19 @@ why: >-
   A cloned or reinstalled host has the name of another node. The cluster treats both as one node: the join is rejected,
   or they overwrite each other's status. etcd then logs learner errors, and k3s logs password errors.
 impact: The second node cannot join, or both nodes keep overwriting the status of one Node object.
-diagnosis: Two nodes have the same hostname but different values in /etc/machine-id.
+diagnosis: Two different machines have the same hostname and register under the same Node name.
 proof:
   all:
     - host.host-name same as host.host-name of another node
-    - host.identity[/etc/machine-id] differs from host.identity of another node
-
+    # Otherwise one machine is listed twice.
+    - host.identity exists and not every host.identity same as host.identity of another node
+    # --hostname-override or a cloud provider can give the Nodes different names.
+    - any:
+        - kubelet.client-name same as kubelet.client-name of another node
+        - seen kubelet.log.name-taken
+        - all:
+            - kubelet.client-name does not exist and kubelet.hostname-override does not exist
+            - host.host-name same as kubelet.client-name of another node
 supports:
   - {if: seen kubelet.log.name-taken, weight: 4}
   - moderate: host.host-name same as host.host-name of another node
