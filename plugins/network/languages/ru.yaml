@@ -1,5 +1,7 @@
 language: ru
 texts:
+  - en: 'A rule on the node blocks port 10250, and a connection to its kubelet fails.'
+    ru: 'Правило на узле блокирует порт 10250, и подключиться к его kubelet не удаётся.'
   - en: 'A port is closed or already in use'
     ru: 'Порт закрыт или уже занят'
   - en: 'which process holds the port, and whether it listens only on 127.0.0.1'
@@ -76,12 +78,6 @@ texts:
     ru: >-
       Узел остаётся Ready, но kubectl logs, exec, port-forward и сбор метрик для его подов зависают или завершаются
       ошибкой.
-  - en: >-
-      The API server is ready, but requests from the control plane to the kubelet on a Ready node time out.
-      Alternatively, the kubelet listens on 10250, a rule blocks that port but not 6443, and a test connection fails.
-    ru: >-
-      API-сервер готов, но запросы с control plane к kubelet на узле в Ready завершаются по таймауту. Либо kubelet
-      слушает 10250, правило блокирует этот порт, но не 6443, и тестовое соединение не проходит.
   - en: Test port 10250 from a control plane node.
     ru: Проверьте порт 10250 с узла control plane.
   - en: Check the blocking rule, its counters and the active firewall service.

@@ -9,12 +9,13 @@ why: >-
   The kubelet still reports to the API server, so the node is Ready. But the API server and metrics-server connect to
   port 10250 on the node, so logs, exec, port-forward and metrics hang or fail.
 impact: The node stays Ready, but kubectl logs, exec, port-forward and metrics hang or fail for its pods.
-diagnosis: >-
-  The API server is ready, but requests from the control plane to the kubelet on a Ready node time out. Alternatively,
-  the kubelet listens on 10250, a rule blocks that port but not 6443, and a test connection fails.
+diagnosis: A rule on the node blocks port 10250, and a connection to its kubelet fails.
 proof:
   any:
-    - apiserver.ready-kubelet is 28 and apiserver.readyz is 200
+    # A timeout alone shows no firewall: a node that has just failed or hung is still Ready.
+    - all:
+        - firewall.blocks[10250] exists
+        - kubelet.client-name same as apiserver.unreachable-kubelet[*] of any node
     - all:
         - firewall.blocks[10250] exists
         - not firewall.blocks[6443] exists
@@ -53,6 +54,10 @@ checks:
     otherwise: {unknown: 'No kubelets were probed from this node'}
 
 facts:
+  apiserver.unreachable-kubelet:
+    type: text
+    from: [apiserver.objects]
+    pattern: ^kubelet (?P<value>\S+) \S+ ready True curl 28$
   apiserver.ready-kubelet:
     type: int
     from: [apiserver.objects]
