@@ -99,6 +99,11 @@ class Records(unittest.TestCase):
                 store.record_first_attempt(row, path)
             self.assertEqual([row["outcome"] for row in store.read_table(path)], ["wrong", "unknown"])
 
+    def test_the_readme_leaves_the_scores_to_the_benchmark(self):
+        readme = (store.HERE.parents[1] / "README.md").read_text()
+        self.assertIn("(resources/docs/accuracy.md)", readme)
+        self.assertNotIn("<!-- accuracy:", readme)
+
     def test_every_fault_has_a_usable_ground_truth(self):
         for fault in all_faults():
             with self.subTest(fault.name):
