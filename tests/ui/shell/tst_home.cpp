@@ -203,6 +203,17 @@ void TestHome::savedClusterRecordsEveryDiagnosis()
     QTRY_VERIFY(m_harness->find<QWidget>("clusterButton")->accessibleName().contains(u"lab"));
     window().goTo(Page::Connect);
     QCOMPARE(cell(0, ClusterRow::Changes), QStringLiteral("First check"));
+    const LocalizedText cause = m_harness->investigation->diagnosis().causes.first().title;
+    for (const QString &language : {QStringLiteral("ru"), QStringLiteral("en")}) {
+        m_harness->words->setCode(language);
+        QTRY_COMPARE(cell(0, ClusterRow::Status), cause.in(language));
+    }
+    picture(QStringLiteral("saved"));
+
+    const ClusterSnapshot first = store().find(QStringLiteral("lab")).value().baseline;
+    pressInTable(Qt::Key_Return);
+    QCOMPARE(m_harness->investigation->currentCase().title, QStringLiteral("lab"));
+    SOON(tracker.lastCheck() && window().page() == Page::Findings);
     QVERIFY(tracker.baseline() == first);
     QCOMPARE(tracker.lastCheck()->changeCount, 0);
 
@@ -333,7 +344,6 @@ void TestHome::recentCaseFollowsTheLanguage()
     QTest::keyClick(field(), Qt::Key_Return);
     SOON(!m_harness->investigation->filePath().isEmpty() && !m_harness->investigation->isBusy());
     const QString path = m_harness->investigation->filePath();
-    const LocalizedText cause = m_harness->investigation->diagnosis().causes.value(0).title;
     QVERIFY(m_harness->investigation->startNew({}));
     for (const QString &code : {QStringLiteral("ru"), QStringLiteral("en")}) {
         m_harness->words->setCode(code);
