@@ -51,6 +51,15 @@ constexpr int kHomeLogoSize = 52;
 /// The sunken top of the page, with the logo at the start of its layout.
 class HomeHeader : public QWidget {
 protected:
+    bool event(QEvent *event) override
+    {
+        // Qt repaints only the children that a layout moves, not the logo beside them.
+        if (event->type() == QEvent::LayoutRequest) {
+            update();
+        }
+        return QWidget::event(event);
+    }
+
     void paintEvent(QPaintEvent *) override
     {
         const DesignTokens colors = tokens();

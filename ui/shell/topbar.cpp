@@ -10,6 +10,7 @@
 #include "shared/pill.h"
 #include "shell/windowactions.h"
 
+#include <QEvent>
 #include <QHBoxLayout>
 #include <QMenu>
 #include <QPainter>
@@ -125,6 +126,15 @@ void TopBar::updateBreadcrumb()
     for (QWidget *part : QWidgetList{m_clusters, m_slash}) {
         part->setVisible(!m_cluster->isHidden() && width() >= kCompactWidth);
     }
+}
+
+bool TopBar::event(QEvent *event)
+{
+    // Qt repaints only the children that a layout moves, not the arrows beside them.
+    if (event->type() == QEvent::LayoutRequest) {
+        update();
+    }
+    return QWidget::event(event);
 }
 
 void TopBar::resizeEvent(QResizeEvent *)

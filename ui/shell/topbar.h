@@ -25,6 +25,7 @@ public:
     const QWidget &clusterButton() const { return *m_cluster; }
 
 protected:
+    bool event(QEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
 

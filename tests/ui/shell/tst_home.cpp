@@ -17,11 +17,13 @@
 #include <QClipboard>
 #include <QDialog>
 #include <QLabel>
+#include <QLayout>
 #include <QLineEdit>
 #include <QListWidget>
 #include <QMenu>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QScreen>
 #include <QTest>
 
 using namespace gordian;
@@ -44,6 +46,7 @@ private slots:
     void renamesAndRemovesByKeyboard();
     void corruptFileIsReportedBesideTheOthers();
     void longTextsWrap();
+    void layoutChangesLeaveNoStalePixels();
     void openMessageFollowsTheLanguage();
     void recentCaseFollowsTheLanguage();
 
@@ -326,6 +329,27 @@ void TestHome::longTextsWrap()
     const int narrow = sample.rowHeight(1);
     sample.resize(1900, 100);
     QTRY_VERIFY(sample.rowHeight(1) < narrow);
+}
+
+// QWidget::grab() paints everything again, so only the screen shows what a partial repaint left behind.
+void TestHome::layoutChangesLeaveNoStalePixels()
+{
+    const auto shown = [&] {
+        QTest::qWait(200);
+        const int aboveCursor = field()->mapTo(&window(), QPoint()).y() - 20;
+        return window().screen()->grabWindow(window().winId(), 0, 0, window().width(), aboveCursor).toImage();
+    };
+    QVERIFY(!shown().isNull());
+    for (QWidget *child : {m_harness->find<QWidget>("searchButton"), static_cast<QWidget *>(field())}) {
+        for (QWidget *parent = child; parent != &window(); parent = parent->parentWidget()) {
+            if (QLayout *layout = parent->layout()) {
+                layout->setContentsMargins(layout->contentsMargins() + QMargins(10, 0, 0, 0));
+                const QImage partial = shown();
+                window().update();
+                QVERIFY2(partial == shown(), parent->metaObject()->className());
+            }
+        }
+    }
 }
 
 void TestHome::openMessageFollowsTheLanguage()
