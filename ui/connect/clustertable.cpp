@@ -246,14 +246,22 @@ void ClusterTable::fitToContents()
     setColumnHidden(ClusterRow::Version, isCompact);
     setColumnHidden(ClusterRow::LastCheck, isCompact);
     int actionWidth = 0;
+    int nameWidth = 0;
+    const QFontMetrics nameMetrics(fontFor(FontRole::Title));
     for (int row = 0; row < rowCount(); ++row) {
+        const QString name = cellAt(model()->index(row, ClusterRow::Name)).text;
+        nameWidth = std::max(nameWidth, nameMetrics.horizontalAdvance(name) + kSpaceLg);
         const QWidget *buttons = cellWidget(row, ClusterRow::Action);
         actionWidth = std::max(actionWidth, buttons ? buttons->sizeHint().width() : 0);
     }
     setColumnWidth(ClusterRow::Action, actionWidth);
     // Not a stretched section, which gets its width only after the rows are measured.
     const int others = horizontalHeader()->length() - columnWidth(ClusterRow::Status);
-    setColumnWidth(ClusterRow::Status, std::max(6 * line, width() - 2 * frameWidth() - others));
+    const int room = std::max(6 * line, width() - 2 * frameWidth() - others);
+    // Long names may take up to a third of it.
+    const int extra = std::clamp(nameWidth - columnWidth(ClusterRow::Name), 0, room / 3);
+    setColumnWidth(ClusterRow::Name, columnWidth(ClusterRow::Name) + extra);
+    setColumnWidth(ClusterRow::Status, room - extra);
     for (int row = 0; row < rowCount(); ++row) {
         int needed = 2 * line + (isCompact ? kSpaceXl : 2 * kSpaceLg);
         for (int column = 0; column < ClusterRow::Action; ++column) {

@@ -329,6 +329,10 @@ void TestHome::longTextsWrap()
     const int narrow = sample.rowHeight(1);
     sample.resize(1900, 100);
     QTRY_VERIFY(sample.rowHeight(1) < narrow);
+    const int nameWidth = sample.columnWidth(ClusterRow::Name);
+    rows[0].cells[ClusterRow::Name].text = QString(60, u'x');
+    sample.setRows(rows);
+    QVERIFY(sample.columnWidth(ClusterRow::Name) > nameWidth);
 }
 
 // QWidget::grab() paints everything again, so only the screen shows what a partial repaint left behind.
