@@ -3427,16 +3427,16 @@ file:    %5, line %6</source>
         <translation>Копировать сведения об узле</translation>
     </message>
     <message>
-        <source>Logged in as %1</source>
-        <translation>Вход выполнен: %1</translation>
+        <source>Last login as %1</source>
+        <translation>Последний вход: %1</translation>
     </message>
     <message>
-        <source>Logged in as %1, %2</source>
-        <translation>Вход выполнен: %1, %2</translation>
+        <source>Last login as %1, %2</source>
+        <translation>Последний вход: %1, %2</translation>
     </message>
     <message>
-        <source>Logged in, %1</source>
-        <translation>Вход выполнен, %1</translation>
+        <source>Last login: %1</source>
+        <translation>Последний вход: %1</translation>
     </message>
     <message>
         <source>Edit…</source>

@@ -190,12 +190,12 @@ QString NodeDetail::sessionText(const NodeRecord &record) const
 QString NodeDetail::accountText(const NodeRecord &record) const
 {
     if (record.privilege == Privilege::Root) {
-        return tr("Logged in as %1").arg(record.account);
+        return tr("Last login as %1").arg(record.account);
     }
     const QString account = record.privilege == Privilege::None ? record.account : record.node.endpoint.user;
     const QString rights = m_language.phrases().privilege(record.privilege);
-    return account.isEmpty() ? tr("Logged in, %1").arg(rights)
-                             : tr("Logged in as %1, %2").arg(account, rights);
+    return account.isEmpty() ? tr("Last login: %1").arg(rights)
+                             : tr("Last login as %1, %2").arg(account, rights);
 }
 
 void NodeDetail::showSession(const NodeRecord &record)

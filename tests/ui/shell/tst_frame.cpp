@@ -731,7 +731,7 @@ void TestFrame::showsActualAuthMethod()
     Case reportedInfo = caseWithDiscoveredNode();
     resume(reportedInfo, Page::Connect);
     const auto *detail = m_harness->find<QWidget>("nodeDetail");
-    SAYS(textShownIn(detail), "Logged in as lab, root via sudo");
+    SAYS(textShownIn(detail), "Last login as lab, root via sudo");
     addFailed(reportedInfo, QStringLiteral("w2"), ConnectLayer::Name);
     addFailed(reportedInfo, QStringLiteral("w3"), ConnectLayer::Authentication);
     resume(reportedInfo, Page::Connect);
