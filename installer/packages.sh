@@ -6,7 +6,7 @@
 GORDIAN_BUILD_PACKAGES="
     build-essential cmake ninja-build ccache pkgconf git ca-certificates
     qt6-base-dev qt6-base-dev-tools qt6-tools-dev qt6-tools-dev-tools qt6-l10n-tools qt6-svg-dev|libqt6svg6-dev libqt6sql6-sqlite
-    libgl-dev libegl-dev libvulkan-dev libxkbcommon-dev qt6-qpa-plugins fonts-dejavu-core fontconfig
+    libgl-dev libegl-dev libvulkan-dev libxkbcommon-dev qt6-qpa-plugins qt6-translations-l10n fonts-dejavu-core fontconfig
     fonts-inter fonts-jetbrains-mono
     libssh-dev nlohmann-json3-dev libyaml-cpp-dev libtomlplusplus-dev libexpected-dev
     qtkeychain-qt6-dev libre2-dev libssl-dev zlib1g-dev libsqlite3-dev libarchive-dev libdtl-dev"
