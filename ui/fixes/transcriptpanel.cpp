@@ -51,6 +51,9 @@ TranscriptPanel::TranscriptPanel(const FixRunLog &log, QWidget *parent)
         },
         Qt::QueuedConnection);
     connect(&log, &FixRunLog::cleared, m_text, &QPlainTextEdit::clear);
+    // A language switch writes the whole text again, which looks like scrolling up.
+    connect(
+        &log, &FixRunLog::cleared, bar, [bar] { bar->setValue(bar->maximum()); }, Qt::QueuedConnection);
     connect(&log, &FixRunLog::appended, this, &TranscriptPanel::append);
 }
 

@@ -370,11 +370,15 @@ void TestFixRunPanel::streamsCommandOutput()
     const auto *log = harness.panel.findChild<QPlainTextEdit *>(QStringLiteral("fixRunLog"));
     QCOMPARE(log->toPlainText(), harness.presenter.log().text());
 
+    harness.panel.findChild<QPlainTextEdit *>(QStringLiteral("fixRunLog"))->setFixedHeight(50);
+    const QScrollBar *bar = log->verticalScrollBar();
+    QTRY_VERIFY(bar->value() > 0);
     const QString english = log->toPlainText();
     harness.language.setCode(QStringLiteral("ru"));
     QVERIFY(log->toPlainText().contains(harness.language.phrases().fixRunState(FixRunState::Applied)));
     harness.language.setCode(QStringLiteral("en"));
     QCOMPARE(log->toPlainText(), english);
+    QTRY_VERIFY(bar->value() > 0 && bar->value() == bar->maximum());
 }
 
 void TestFixRunPanel::skipsWaitForMetCondition()
