@@ -306,6 +306,9 @@ ActionState FixRunPresenter::verificationState() const
     if (m_now.state == FixRunState::Verifying && m_now.phase == Phase::Working) {
         return ActionState::Running;
     }
+    if (m_now.state == FixRunState::RolledBack && !m_now.end.trouble) {
+        return ActionState::RolledBack;
+    }
     return m_now.state == FixRunState::Applied ? ActionState::Done : ActionState::Waiting;
 }
 

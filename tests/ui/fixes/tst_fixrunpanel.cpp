@@ -100,6 +100,7 @@ void TestFixRunPanel::appliesAndRollsBack()
              QStringLiteral("Rolled back: cp-1 is in its previous state."));
     QCOMPARE(scene.changedSince(before), QByteArray());
     QCOMPARE(harness.presenter.words().stateText(0), QStringLiteral("rolled back"));
+    QCOMPARE(harness.presenter.verificationState(), ActionState::RolledBack);
     const QString lastStep = harness.presenter.log().text().section(QStringLiteral("── "), -1);
     QVERIFY2(lastStep.startsWith(u"Returning services") && lastStep.contains(u"kubelet"),
              qPrintable(lastStep));
