@@ -166,12 +166,16 @@ private slots:
         view().goBack();
         view().goBack();
         GraphView *graph = view().graph()->view();
+        QVERIFY(clickRow(&view(), "inspectorClose")); // compare scales at the same graph width
         QTest::keyClick(graph, Qt::Key_Plus);
         QTest::keyClick(graph, Qt::Key_Plus);
         const qreal zoomed = graph->camera().scale();
         QVERIFY(!view().findings()->field()->text().isEmpty());
         showDemo();
-        QVERIFY(graph->camera().scale() < zoomed);
+        const qreal initial = graph->camera().scale();
+        QVERIFY(initial < zoomed);
+        graph->fit();
+        QCOMPARE(graph->camera().scale(), initial);
         QVERIFY(view().findings()->field()->text().isEmpty());
         QVERIFY(graph->isVisible());
     }
