@@ -14,6 +14,7 @@ namespace gordian::network {
 namespace {
 
 constexpr int kMaxPods = 12;
+constexpr int kMaxRoutedPods = 256;
 constexpr int kMaxPodRanges = 2000;
 constexpr int kMaxResolvers = 3;
 constexpr int kMaxPort = 65535;
@@ -82,6 +83,10 @@ void readEndpoint(NodeNetwork &node, const QStringList &row)
     } else if (kind == u"pod-range" && node.podRanges.size() < kMaxPodRanges) {
         node.podRanges.append(
             {first, row.value(2) == u"local" ? QString() : row.value(2), row.value(2) == u"local"});
+        if (node.podRanges.last().isLocal && isClusterAddress(first)
+            && node.routedPods.size() < kMaxRoutedPods) {
+            node.routedPods.append({first});
+        }
     } else if (kind == u"dns-name" && first.contains(domain)) {
         node.dnsName = first;
     } else if (kind == u"dns-service" && isAddress(first)) {

@@ -58,6 +58,7 @@ struct NodeNetwork {
 
     // Validated, because they become arguments on other nodes.
     QVector<Pod> pods; ///< workloads first
+    QVector<Pod> routedPods; ///< every pod that has a host route; only its address is known
     QStringList nodeAddresses;
     QStringList resolvers;
     QString api;

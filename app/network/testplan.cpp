@@ -62,6 +62,33 @@ void readOutcome(PlannedTest &test)
                                            : Timeout;
 }
 
+QString gatewayFor(const NodeNetwork &node, const QString &address)
+{
+    QMap<int, QString> byPrefixLength{{0, {}}};
+    for (const PodRange &range : node.podRanges) {
+        if (isInRange(address, range.cidr)) {
+            byPrefixLength.insert(range.cidr.contains(u'/') ? range.cidr.section(u'/', 1).toInt() : 128,
+                                  range.gateway);
+        }
+    }
+    return byPrefixLength.last();
+}
+
+/// One pod stands for all pods of its node only if the sender has the same next hop for them.
+Pod podOnOtherRoute(const NodeNetwork &from, const NodeNetwork &to, const Pod &tested)
+{
+    if (tested.address.isEmpty()) {
+        return {};
+    }
+    const QString usual = gatewayFor(from, tested.address);
+    for (const Pod &pod : to.pods + to.routedPods) {
+        if (isIpv6(pod.address) == isIpv6(tested.address) && gatewayFor(from, pod.address) != usual) {
+            return pod;
+        }
+    }
+    return {};
+}
+
 /// Plans the tests of one address family.
 class FamilyPlanner {
     using enum NetworkTest::Kind;
@@ -176,6 +203,9 @@ private:
         }
         if (&from != &to) {
             add(NodeToNode, from, &to, addressOf(to), kKubeletPort, "tcp");
+            if (const Pod other = podOnOtherRoute(from, to, pod); !other.address.isEmpty()) {
+                add(PodToPod, from, &to, other.address, 0, "icmp", other);
+            }
         }
         if (&from != &to && !podsTalk
             && (podsOf(from).isEmpty() || pod.address.isEmpty()

@@ -141,7 +141,9 @@ pod_ranges FLANNEL_IPV6_NETWORK= "$ROOT/run/flannel/subnet.env"
 for logs in /var/log/pods/kube-system_kube-proxy-*; do
   pod_ranges clusterCIDR: "$ROOT{path.kubelet}/pods/${logs##*_}/volumes/kubernetes.io~configmap/kube-proxy/config.conf"
 done
-ip route show table all | awk -v tunnels="$tunnels tunl0 " '$1 ~ /[.:]/ && $1 !~ /^fe80/ && ++routes <= 1500 {
+ip route show table all | awk -v tunnels="$tunnels tunl0 " '
+$1 ~ /^(blackhole|unreachable|prohibit)$/ && ++routes <= 1500 { print "pod-range", $2, $1 }
+$1 ~ /[.:]/ && $1 !~ /^fe80/ && ++routes <= 1500 {
   for (i = 2; i < NF; i++) if ($i == "dev") link = $(i + 1)
   if (link ~ /^(cali|lxc|veth|cni0|cbr0|kube-bridge)/) print "pod-range", $1, "local"
   else if (link ~ /^(cilium_host|weave|antrea-gw|ovn)/ || (/ onlink/ && index(tunnels, " " link " "))) print "pod-range", $1

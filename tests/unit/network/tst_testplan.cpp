@@ -84,6 +84,24 @@ private slots:
         QTEST(sent.contains(u",%1,"_s.arg(claim.section(u' ', 1, 1).remove(u';'))), "isSent");
     }
 
+    void testsPodsThatAreRoutedDifferently_data()
+    {
+        QTest::addColumn<QString>("route");
+        QTest::addColumn<bool>("isSent");
+        QTest::newRow("same route") << "" << false;
+        QTest::newRow("borrowed address") << "pod-range 10.244.2.9" << false;
+        QTest::newRow("other gateway") << "pod-range 10.244.2.9 192.0.2.99" << true;
+        QTest::newRow("blackhole") << "pod-range 10.244.2.8/29 blackhole" << true;
+    }
+
+    void testsPodsThatAreRoutedDifferently()
+    {
+        QFETCH(QString, route);
+        const Case cluster = twoNodes("pod-range 10.244.2.0/24; " + route.toUtf8(),
+                                      "pod 10.244.2.5 70 4 1450; pod-range 10.244.2.9 local");
+        QTEST(sentByFirst(cluster).contains(u",10.244.2.9,"), "isSent");
+    }
+
     void onlyConclusiveTestsFail_data()
     {
         QTest::addColumn<QString>("endpoints");
