@@ -180,6 +180,7 @@ NodeNetwork readNode(const Case &investigated, const NodeRecord &record)
     });
     readWebhooks(node, output(QStringLiteral("apiserver.objects")), output(QStringLiteral("apiserver.log")));
     readAnswers(node, output(TestsProbe), node.answers);
+    node.hasAllAnswers = isComplete(output(TestsProbe));
     readAnswers(node, output(SuspectsProbe), node.answers);
     readAnswers(node, output(RecheckProbe), node.answers);
     readAnswers(node, output(ResendProbe), node.resendAnswers);

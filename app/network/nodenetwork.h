@@ -76,6 +76,7 @@ struct NodeNetwork {
     QVector<Link> links;
     QMap<QString, QString> state; ///< "route ADDRESS", "fdb LINK MAC", ... to the rest of that line
     QMap<QString, QStringList> answers; ///< by test key
+    bool hasAllAnswers = false; ///< the first round of tests ran to its end
     QMap<QString, QStringList> resendAnswers;
     QMap<QString, NetworkDrop::Counter> counters; ///< empty unless all three readings are complete
     QByteArray dump; ///< for Topology; empty unless a test has failed

@@ -293,8 +293,8 @@ private:
         // hooks.
         if (const PlannedTest fromPod = m_tests.last(); fromPod.isRunnable) {
             add(ApiService, from, nullptr, fromPod.target, kHttpsPort, "tcp", {}, Pod{addressOf(from), 1});
-            // The test from the pod already reports any gap in the coverage.
-            if (!from.answers.isEmpty() && m_tests.last().outcome == NetworkTest::Outcome::NotChecked) {
+            // Every requested test prints a line, so this case was saved by a version without this test.
+            if (from.hasAllAnswers && !from.answers.contains(m_tests.last().key())) {
                 m_tests.removeLast();
             }
         }
