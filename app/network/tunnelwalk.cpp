@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "network/packetwalk.h"
+#include "network/targetvalidation.h"
 
 #include <algorithm>
 
@@ -115,15 +116,16 @@ Device counterpart(const Netns &at, const Device &tunnel)
     if (Device named = at.devices.value(tunnel.name); named.kind == u"vxlan") {
         return named;
     }
-    const auto isRouted = [&](const Device &device) {
-        return std::ranges::any_of(at.rows("route") + at.rows("route6"), [&](const QString &line) {
-            return wordAfter(line, "dev") == device.name && line.contains(u" via ");
-        });
+    const auto carriesPods = [&](const Device &device) {
+        return isPodAddress(device.address(at.node->pods.value(0).address), *at.node, *at.node)
+            || std::ranges::any_of(at.rows("route") + at.rows("route6"), [&](const QString &line) {
+                   return wordAfter(line, "dev") == device.name && line.contains(u" via ");
+               });
     };
     // Some plugins put the VNI into the name.
     Device similar;
     for (const Device &device : at.devices) {
-        if (device.isVxlan() && tunnelSettings(device) == tunnelSettings(tunnel) && isRouted(device)) {
+        if (device.isVxlan() && tunnelSettings(device) == tunnelSettings(tunnel) && carriesPods(device)) {
             return device;
         }
         if (device.isVxlan() && device.name.section(u'.', 0, 0) == tunnel.name.section(u'.', 0, 0)) {
