@@ -103,7 +103,7 @@ Route lookUpRoute(const Netns &at, const Packet &packet);
 bool checkRoute(Walk &walk, const Netns &at, const Packet &packet, const Route &route);
 Obstacle &blameRoute(Walk &walk, const Netns &at, const Packet &packet, const Route &route);
 /// The route back to the sender, if it is usable and has another device. An unusable one is the fault itself.
-std::optional<Route> arrivesOffRoute(Walk &walk, const Netns &at, const Packet &packet);
+std::optional<Route> arrivesOffRoute(Walk &walk, const Netns &at, const Packet &packet, bool usesMark);
 void checkReversePath(Walk &walk, const Netns &at, const Packet &packet);
 void checkIpsec(Walk &walk, const Netns &at, const Packet &packet, QStringView direction);
 

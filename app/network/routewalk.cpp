@@ -223,11 +223,15 @@ bool checkRoute(Walk &walk, const Netns &at, const Packet &packet, const Route &
     return !isWrong;
 }
 
-std::optional<Route> arrivesOffRoute(Walk &walk, const Netns &at, const Packet &packet)
+std::optional<Route> arrivesOffRoute(Walk &walk, const Netns &at, const Packet &packet, bool usesMark)
 {
     Packet reverse;
     reverse.source = packet.target;
     reverse.target = packet.source;
+    if (usesMark) {
+        reverse.local.mark = packet.local.mark;
+        reverse.local.unknownMarkBits = packet.local.unknownMarkBits;
+    }
     const Route back = lookUpRoute(at, reverse);
     const bool isOff = back.device != packet.local.in && checkRoute(walk, at, reverse, back);
     return isOff ? std::optional(back) : std::nullopt;
@@ -249,7 +253,8 @@ void checkReversePath(Walk &walk, const Netns &at, const Packet &packet)
     const int mode = at.sysctls.value(effective).toInt();
     const bool isStrict =
         mode == 1 || (mode == 2 && at.devices.value(packet.local.in).address(packet.source).isEmpty());
-    if (const auto back = isStrict ? arrivesOffRoute(walk, at, packet) : std::nullopt) {
+    const bool usesMark = at.sysctls.value(u"net/ipv4/conf/all/src_valid_mark"_s) == u"1";
+    if (const auto back = isStrict ? arrivesOffRoute(walk, at, packet, usesMark) : std::nullopt) {
         walk.add(at, "reverse-path", packet.local.in,
                  u"%1 = %2; %3"_s.arg(effective, QString::number(mode), back->text))
             .counter = at.node->counters.value(at.counterName(counter));

@@ -272,7 +272,7 @@ private:
             }
             return;
         }
-        if (rule.checksReversePath && !arrivesOffRoute(m_walk, m_at, m_packet)) {
+        if (rule.checksReversePath && !arrivesOffRoute(m_walk, m_at, m_packet, rule.text.contains(u"mark"))) {
             return;
         }
         // ARP requests are rate limited, so they are not repeated with the test.
