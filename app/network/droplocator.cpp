@@ -3,6 +3,7 @@
 
 #include "network/droplocator.h"
 
+#include "network/inconclusive.h"
 #include "network/packetwalk.h"
 
 #include <QRegularExpression>
@@ -152,7 +153,7 @@ Drop differenceDrop(const Walk &walk)
 }
 
 /// A rule that drops invalid packets only enforces the verdict of connection tracking.
-Drop conntrackDrop(const Walk &walk, const Drop &counted)
+Drop conntrackDrop(const Walk &walk, const Drop &counted, const Drop &difference)
 {
     if (!counted || !counted->evidence.contains(u"state invalid", Qt::CaseInsensitive)) {
         return {};
@@ -163,7 +164,6 @@ Drop conntrackDrop(const Walk &walk, const Drop &counted)
             return obstacle;
         }
     }
-    const Drop difference = differenceDrop(walk);
     return difference && difference->evidence.contains(u"nf_conntrack") ? difference : Drop();
 }
 
@@ -205,10 +205,11 @@ public:
             return {};
         }
         const Drop counted = countedDrop(walk);
-        const Drop difference = isTargetAlive(test) ? differenceDrop(walk) : Drop();
+        const Drop setting = differenceDrop(walk);
+        const Drop difference = isTargetAlive(test) ? setting : Drop();
         // A tunnel discards packets with options that it lacks before it counts them.
-        return firstDrop({found.isEmpty() ? Drop() : Drop(found.first()), conntrackDrop(walk, counted),
-                          counted, mtuDrop(walk), kernelDrop(walk),
+        return firstDrop({found.isEmpty() ? Drop() : Drop(found.first()),
+                          conntrackDrop(walk, counted, setting), counted, mtuDrop(walk), kernelDrop(walk),
                           difference && difference->code == u"vxlan" ? difference : transitDrop(walk),
                           difference});
     }
@@ -386,8 +387,7 @@ void locateDrops(QVector<PlannedTest> &tests, const QVector<NodeNetwork> &nodes)
         if (test->drop && test->drop->kind == NetworkDrop::Kind::Policy) {
             test->outcome = NetworkTest::Outcome::Denied;
         } else if (!test->drop && locator.hasLearnedMtu(*test)) {
-            test->outcome = NetworkTest::Outcome::NotChecked;
-            test->reason = NetworkTest::Reason::LowerPathMtu;
+            discount(*test, NetworkTest::Reason::LowerPathMtu);
         }
     }
 }

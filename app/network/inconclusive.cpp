@@ -11,14 +11,6 @@ namespace gordian::network {
 
 namespace {
 
-void discount(PlannedTest &test, NetworkTest::Reason reason)
-{
-    test.outcome = NetworkTest::Outcome::NotChecked;
-    test.reason = reason;
-    test.detail.clear();
-    test.drop.reset();
-}
-
 bool isGone(const NodeNetwork *node, const Pod &pod)
 {
     return node && !node->value("gone", QString::number(pod.pid)).isEmpty();
@@ -43,6 +35,14 @@ bool hasUnreadPolicies(const PlannedTest &test, const NodeNetwork *node)
 }
 
 } // namespace
+
+void discount(PlannedTest &test, NetworkTest::Reason reason)
+{
+    test.outcome = NetworkTest::Outcome::NotChecked;
+    test.reason = reason;
+    test.detail.clear();
+    test.drop.reset();
+}
 
 void discountAbsentTargets(QVector<PlannedTest> &tests, const QVector<NodeNetwork> &nodes)
 {

@@ -8,6 +8,8 @@
 
 namespace gordian::network {
 
+void discount(PlannedTest &test, NetworkTest::Reason reason);
+
 /// Before the resend, which they would only delay: the other end is gone, or was never there.
 void discountAbsentTargets(QVector<PlannedTest> &tests, const QVector<NodeNetwork> &nodes);
 

@@ -219,13 +219,12 @@ checks:
         failed: 'A pod cannot resolve a cluster name: {connectivity.failed}'
       # Isolating a namespace is common. Allowing other traffic but not DNS over UDP, or closing the DNS pods to everyone, is a mistake.
       - if:
-          all:
-            - connectivity.dns-policy exists and connectivity.passed[dns-service] contains tcp/
-            - not connectivity.denied[dns-service] contains tcp/
-        failed: 'A NetworkPolicy denies DNS queries: {connectivity.dns-policy}'
-      - if: connectivity.dns-policy exists and connectivity.passed[pod-to-pod] exists and not connectivity.passed[dns-service] exists
-        failed: 'A NetworkPolicy denies DNS queries: {connectivity.dns-policy}'
-      - if: connectivity.dns-policy contains kube-system/ and not connectivity.passed[dns-service] exists on any node
+          any:
+            - all:
+                - connectivity.dns-policy exists and connectivity.passed[dns-service] contains tcp/
+                - not connectivity.denied[dns-service] contains tcp/
+            - connectivity.dns-policy exists and connectivity.passed[pod-to-pod] exists and not connectivity.passed[dns-service] exists
+            - connectivity.dns-policy contains kube-system/ and not connectivity.passed[dns-service] exists on any node
         failed: 'A NetworkPolicy denies DNS queries: {connectivity.dns-policy}'
       - if: 'connectivity.denied[dns-pod] exists or connectivity.denied[dns-service] exists'
         healthy: 'A NetworkPolicy denies the test traffic, which is not a fault: {connectivity.denied}'

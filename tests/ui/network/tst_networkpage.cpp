@@ -9,6 +9,7 @@
 #include "network/hopdiagram.h"
 #include "network/networkboard.h"
 #include "network/networkpage.h"
+#include "network/networksteps.h"
 #include "network/testgridview.h"
 #include "report/caseformatter.h"
 #include "report/networkblocks.h"
@@ -136,7 +137,7 @@ void TestNetworkPage::offersTestsOnlyForLiveNodes()
     QVERIFY(!page.findChild<QWidget *>(u"networkEmpty"_s)->isVisible() && !run->isVisible());
     QVERIFY(!healthyAdvice(CaseFormatter(input(), m_language.phrases())).contains(u"not tested"));
 
-    saved.artifacts.removeIf([](const Artifact &each) { return each.probe.startsWith(u"connectivity."); });
+    saved.artifacts.removeIf(isNetworkTestOutput);
     QVERIFY(open(page, saved));
     QVERIFY(page.findChild<QWidget *>(u"networkEmpty"_s)->isVisible() && !run->isVisible());
     QVERIFY(!renderMarkdown(input(), {}).contains("Network tests"));
