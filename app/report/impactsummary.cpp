@@ -59,7 +59,11 @@ QString outageOfCause(const VertexList &origins, const CaseFormatter &words)
         const Check *check = words.input().knowledge.check(finding.id);
         if (origins.size() == 1 && finding.health == Health::Failed && check && check->state
             && vertexOf(finding) == origins.first()->id) {
-            return QStringLiteral("%1 (%2).").arg(outage, words.in(finding.says));
+            constexpr qsizetype kMaxLength = 140; // longer details are left to the causal chain
+            const QString message = words.in(finding.says);
+            return QStringLiteral("%1 (%2).")
+                .arg(outage,
+                     message.size() > kMaxLength ? message.section(QLatin1String(": "), 0, 0) : message);
         }
     }
     return outage + u'.';
