@@ -32,6 +32,7 @@ struct PatternFact {
     std::unique_ptr<RE2> pattern;
     int valueGroup = 0;
     int subjectGroup = 0;
+    QHash<QString, QString> table;
 
     const PatternFact &compiled();
 };
@@ -46,6 +47,12 @@ const PatternFact &PatternFact::compiled()
         const auto &groups = pattern->NamedCapturingGroups();
         valueGroup = groups.count("value") ? groups.at("value") : 0;
         subjectGroup = groups.count("subject") ? groups.at("subject") : 0;
+        for (const QString &row : declaration->table.split(u'\n')) {
+            const QStringList words = row.section(u'#', 0, 0).split(u' ', Qt::SkipEmptyParts);
+            for (const QString &name : words.mid(1)) {
+                table.insert(name, words.first());
+            }
+        }
     });
     return *this;
 }
@@ -116,11 +123,29 @@ private:
             m_first = m_count++ == 0 ? source : m_first;
             return;
         }
+        if (!m_fact.table.isEmpty()) {
+            lookUp(decoded(groups[std::size_t(m_fact.valueGroup)]), source);
+            return;
+        }
         const auto value = valueOf(decoded(groups[std::size_t(m_fact.valueGroup)]), m_fact.declaration->type);
         if (value) {
             const QString subject =
                 m_fact.subjectGroup > 0 ? decoded(groups[std::size_t(m_fact.subjectGroup)]) : source.section;
             m_facts.append({m_fact.declaration->key, subject, *value, source, {}});
+        }
+    }
+
+    void lookUp(const QString &text, const SourceRef &source)
+    {
+        static const QRegularExpression setting(QStringLiteral(R"(([\w-]+)(?:(?:=|"?: *)(true|false)\b)?)"));
+        for (const auto &match : setting.globalMatch(text)) {
+            const QString name = match.captured(1).replace(u'_', u'-'); // pflag accepts both
+            const QString assignment = name + u'=' + match.captured(2);
+            const QString &subject = m_fact.table.contains(assignment) ? assignment : name;
+            const auto value = valueOf(m_fact.table.value(subject), m_fact.declaration->type);
+            if (value && m_fact.table.contains(subject)) {
+                m_facts.append({m_fact.declaration->key, subject, *value, source, {}});
+            }
         }
     }
 

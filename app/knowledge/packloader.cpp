@@ -258,7 +258,7 @@ void PackLoader::readProbe(const Cursor &at)
 
 void PackLoader::readFact(const Cursor &at)
 {
-    if (!at.object({"key", "type", "from", "title", "pattern", "section", "count", "timeline"})) {
+    if (!at.object({"key", "type", "from", "title", "pattern", "section", "count", "timeline", "table"})) {
         return;
     }
     FactDeclaration made;
@@ -273,6 +273,7 @@ void PackLoader::readFact(const Cursor &at)
     made.title = sentence(at, "title", Presence::Optional, {});
     made.pattern = pattern(at, "pattern");
     made.section = at.text("section");
+    made.table = at.text("table");
     made.count = at.flag("count", false);
     if (!made.pattern.isEmpty()) {
         const QString mistake = validationError(made.pattern);

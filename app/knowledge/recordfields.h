@@ -58,11 +58,10 @@ inline constexpr auto kFields<ProbeCondition> = recordfields::all(&ProbeConditio
                                                                   &ProbeCondition::when);
 
 template <>
-inline constexpr auto
-    kFields<FactDeclaration> = recordfields::all(&FactDeclaration::key, &FactDeclaration::from,
-                                                 &FactDeclaration::type, &FactDeclaration::title,
-                                                 &FactDeclaration::pattern, &FactDeclaration::section,
-                                                 &FactDeclaration::count, &FactDeclaration::timeline);
+inline constexpr auto kFields<FactDeclaration> =
+    recordfields::all(&FactDeclaration::key, &FactDeclaration::from, &FactDeclaration::type,
+                      &FactDeclaration::title, &FactDeclaration::pattern, &FactDeclaration::section,
+                      &FactDeclaration::count, &FactDeclaration::timeline, &FactDeclaration::table);
 
 template <>
 inline constexpr auto kFields<Signature> = recordfields::all(&Signature::id, &Signature::component,

@@ -76,6 +76,7 @@ struct FactDeclaration {
     QString section; ///< glob on the sections the pattern is applied to; empty: all
     bool count = false; ///< the value is the number of matches
     TimelineUse timeline = TimelineUse::None;
+    QString table; ///< rows of "VALUE NAME..."; each listed name in a match is a subject with that value
 };
 
 struct Signature {

@@ -127,59 +127,8 @@ checks:
     component: apiserver
     title: Feature gates
     outcomes:
-      - if:
-          any:
-            - all:
-                - apiserver.image-minor at least 21
-                - apiserver.flag-feature-gates matches "\b(?:ServiceLoadBalancerFinalizer|SupportIPVSProxyMode|TaintBasedEvictions|WindowsGMSA|WindowsRunAsUserName|HyperVContainer|DynamicAuditing|ResourceLimitsPriorityFunction)="
-            - all:
-                - apiserver.image-minor at least 22
-                - apiserver.flag-feature-gates matches "\b(?:AttachVolumeLimit|BlockVolume|CSIBlockVolume|CSIDriverRegistry|CSIMigrationAWSComplete|CSIMigrationAzureDiskComplete|CSIMigrationAzureFileComplete|CSIMigrationGCEComplete|CSIMigrationOpenStackComplete|EvenPodsSpread|RotateKubeletClientCertificate|TokenRequest|TokenRequestProjection|VolumePVCDataSource)="
-            - all:
-                - apiserver.image-minor at least 23
-                - apiserver.flag-feature-gates matches "\b(?:BalanceAttachedNodeVolumes|CRIContainerLogRotation|CSIMigrationvSphereComplete|CSINodeInfo|ExternalPolicyForExternalIP|LegacyNodeRoleBehavior|NodeDisruptionExclusion|RootCAConfigMap|RunAsGroup|SCTPSupport|ServiceAppProtocol|ServiceNodeExclusion|ServiceTopology|Sysctls|VolumeSnapshotDataSource)="
-            - all:
-                - apiserver.image-minor at least 24
-                - apiserver.flag-feature-gates matches "\b(?:BoundServiceAccountTokenVolume|CronJobControllerV2|EnableEquivalenceClassCache|NamespaceDefaultLabelName|NodeLease|ServiceAccountIssuerDiscovery|StartupProbe|SupportNodePidsLimit|SupportPodPidsLimit)="
-            - all:
-                - apiserver.image-minor at least 25
-                - apiserver.flag-feature-gates matches "\b(?:CSIServiceAccountToken|EndpointSlice|EndpointSliceNodeName|EndpointSliceProxying|GenericEphemeralVolume|HugePageStorageMediumSize|IPv6DualStack|ImmutableEphemeralVolumes|IngressClassNamespacedParams|RuntimeClass|SetHostnameAsFQDN|StorageObjectInUseProtection|StreamingProxyRedirects|TTLAfterFinished|ValidateProxyRedirects|VolumeSubpath|VolumeSubpathEnvExpansion|WarningHeaders|WindowsEndpointSliceProxying)="
-            - all:
-                - apiserver.image-minor at least 26
-                - apiserver.flag-feature-gates matches "\b(?:AllowInsecureBackendProxy|CSIMigrationOpenStack|CSIVolumeFSGroupPolicy|CSRDuration|ConfigurableFSGroupPolicy|DefaultPodTopologySpread|DynamicKubeletConfig|IndexedJob|NonPreemptingPriority|PodAffinityNamespaceSelector|PodDisruptionBudget|PodOverhead|PreferNominatedNode|SelectorIndex|ServiceLBNodePortControl|ServiceLoadBalancerClass|SuspendJob)="
-            - all:
-                - apiserver.image-minor at least 27
-                - apiserver.flag-feature-gates matches "\b(?:CSIInlineVolume|CSIMigration|CSIMigrationAWS|CSIMigrationAzureDisk|ControllerManagerLeaderMigration|DaemonSetUpdateSurge|EphemeralContainers|ExpandCSIVolumes|ExpandInUsePersistentVolumes|ExpandPersistentVolumes|IdentifyPodOS|LocalStorageCapacityIsolation|NetworkPolicyEndPort|StatefulSetMinReadySeconds)="
-            - all:
-                - apiserver.image-minor at least 28
-                - apiserver.flag-feature-gates matches "\b(?:AdvancedAuditing|CSIMigrationGCE|CSIStorageCapacity|DelegateFSGroupToCSIDriver|DevicePlugins|DisableAcceleratorUsageMetrics|DryRun|EndpointSliceTerminatingCondition|MixedProtocolLBService|NetworkPolicyStatus|PodHasNetworkCondition|PodSecurity|ServiceIPStaticSubrange|ServiceInternalTrafficPolicy|UserNamespacesStatelessPodsSupport|WindowsHostProcessContainers)="
-            - all:
-                - apiserver.image-minor at least 29
-                - apiserver.flag-feature-gates matches "\b(?:CSIMigrationvSphere|CronJobTimeZone|DownwardAPIHugePages|GRPCContainerProbe|JobMutableNodeSchedulingDirectives|JobTrackingWithFinalizers|KubeletCredentialProviders|LegacyServiceAccountTokenNoAutoGeneration|MultiCIDRRangeAllocator|OpenAPIV3|ProbeTerminationGracePeriod|RetroactiveDefaultStorageClass|SeccompDefault|TopologyManager)="
-            - all:
-                - apiserver.image-minor at least 30
-                - apiserver.flag-feature-gates matches "\b(?:APISelfSubjectReview|CSIMigrationAzureFile|ExpandedDNSConfig|ExperimentalHostUserNamespaceDefaulting|IPTablesOwnershipCleanup|KubeletPodResources|KubeletPodResourcesGetAllocatable|LegacyServiceAccountTokenTracking|MinimizeIPTablesRestore|ProxyTerminatingEndpoints|RemoveSelfLink|SecurityContextDeny)="
-            - all:
-                - apiserver.image-minor at least 31
-                - apiserver.flag-feature-gates matches "\b(?:APIPriorityAndFairness|CSIMigrationRBD|CSINodeExpandSecret|ConsistentHTTPGetHandlers|CustomResourceValidationExpressions|DefaultHostNetworkHostPortsInPodTemplates|InTreePlugin(?:AWS|AzureDisk|AzureFile|GCE|OpenStack|RBD|vSphere)Unregister|JobReadyPods|ReadWriteOncePod|ServiceNodePortStaticSubrange|SkipReadOnlyValidationGCE)="
-            - all:
-                - apiserver.image-minor at least 32
-                - apiserver.flag-feature-gates matches "\b(?:AllowServiceLBStatusOnNonLB|CloudDualStackNodeIPs|DRAControlPlaneController|HPAContainerMetrics|KMSv2|KMSv2KDF|LegacyServiceAccountTokenCleanUp|MinDomainsInPodTopologySpread|NewVolumeManagerReconstruction|NodeOutOfServiceVolumeDetach|PodHostIPs|ServerSideApply|ServerSideFieldValidation|StableLoadBalancerNodeSet|ValidatingAdmissionPolicy|ZeroLimitedNominalConcurrencyShares)="
-            - all:
-                - apiserver.image-minor at least 33
-                - apiserver.flag-feature-gates matches "\b(?:AppArmor|AppArmorFields|CPUManager|DisableCloudProviders|DisableKubeletCloudCredentialProviders|JobPodFailurePolicy|KubeProxyDrainingTerminatingNodes|PDBUnhealthyPodEvictionPolicy|PersistentVolumeLastPhaseTransitionTime|VolumeCapacityPriority|WatchBookmark)="
-            - all:
-                - apiserver.image-minor at least 34
-                - apiserver.flag-feature-gates matches "\b(?:DevicePluginCDIDevices)="
-            - all:
-                - apiserver.image-minor at least 35
-                - apiserver.flag-feature-gates matches "\b(?:ComponentSLIs|SizeMemoryBackedVolumes|UserNamespacesPodSecurityStandards)="
-            - all:
-                - apiserver.image-minor at least 36
-                - apiserver.flag-feature-gates matches "\b(?:CSIMigrationPortworx|InTreePluginPortworxUnregister)="
-        failed: >-
-          Kubernetes 1.{apiserver.image-minor} no longer supports one of the feature gates
-          {apiserver.flag-feature-gates}: the API server exits at startup
+      - if: apiserver.gate-until older than apiserver.image-version
+        failed: 'Feature gate {subject} is not supported after Kubernetes {apiserver.gate-until}'
       - {if: apiserver.image-minor exists, healthy: 'kube-apiserver uses no removed feature gates'}
     otherwise: {unknown: 'No data on the kube-apiserver manifest or version'}
 
@@ -194,20 +143,8 @@ checks:
     component: apiserver
     title: Flag compatibility
     outcomes:
-      - if:
-          any:
-            - all:
-                - apiserver.image-minor at least 24
-                - apiserver.flag-gone matches "^--(?:insecure-(?:port|bind-address)|kubelet-https|basic-auth-file|enable-swagger-ui|repair-malformed-updates|target-ram-mb|deserialization-cache-size|experimental-encryption-provider-config)"
-            - all: [apiserver.image-minor at least 25, apiserver.flag-gone is --service-account-api-audiences]
-            - all:
-                - apiserver.image-minor at least 26
-                - apiserver.flag-gone matches "^--(?:add-dir-header|alsologtostderr|log-backtrace-at|log-dir|log-file|log-file-max-size|logtostderr|one-output|skip-headers|skip-log-headers|stderrthreshold)$"
-            - apiserver.image-minor at least 27 and apiserver.flag-gone is --master-service-namespace
-            - all: [apiserver.image-minor at least 33, 'apiserver.flag-gone matches "^--cloud-(?:provider|config)$"']
-        failed: Kubernetes 1.{apiserver.image-minor} no longer supports {apiserver.flag-gone}
-      - if: apiserver.image-minor at least 19 and apiserver.flag-gone is --basic-auth-file
-        failed: Kubernetes 1.{apiserver.image-minor} no longer supports {apiserver.flag-gone}
+      - if: apiserver.flag-until older than apiserver.image-version
+        failed: '{subject} is not supported after Kubernetes {apiserver.flag-until}'
       - {if: apiserver.image-minor exists, healthy: 'kube-apiserver uses no removed flags'}
     otherwise: {unknown: 'No data on the kube-apiserver manifest or version'}
 
@@ -329,16 +266,6 @@ facts:
   apiserver.flag-etcd-cafile: {type: text, from: [apiserver.manifest, static-pods.manifests]}
   apiserver.flag-etcd-certfile: {type: text, from: [apiserver.manifest, static-pods.manifests]}
   apiserver.flag-etcd-servers: {type: text, from: [apiserver.manifest, static-pods.manifests]}
-  apiserver.flag-feature-gates:
-    type: text
-    from: [apiserver.manifest]
-    pattern: ^ +- ["\']?--feature-gates=(?P<value>[^"\'\s]+)
-    section: '*/kube-apiserver.yaml'
-  apiserver.flag-gone:
-    type: text
-    from: [apiserver.manifest]
-    pattern: ^ +- ["\']?(?P<value>--(?:insecure-port|insecure-bind-address|kubelet-https|basic-auth-file|enable-swagger-ui|repair-malformed-updates|service-account-api-audiences|target-ram-mb|deserialization-cache-size|experimental-encryption-provider-config|master-service-namespace|cloud-provider|cloud-config|add-dir-header|alsologtostderr|log-backtrace-at|log-dir|log-file|log-file-max-size|logtostderr|one-output|skip-headers|skip-log-headers|stderrthreshold))(?:=|["\']?$)
-    section: '*/kube-apiserver.yaml'
   apiserver.flag-kubelet-client-certificate:
     type: text
     from: [apiserver.manifest]

@@ -740,12 +740,6 @@ texts:
     ru: Шифрование настроено, но его состояние неизвестно
   - en: Feature gates
     ru: Feature gates
-  - en: >-
-      Kubernetes 1.{apiserver.image-minor} no longer supports one of the feature gates {apiserver.flag-feature-gates}:
-      the API server exits at startup
-    ru: >-
-      Kubernetes 1.{apiserver.image-minor} больше не поддерживает один из feature gates {apiserver.flag-feature-gates}:
-      API-сервер завершается при запуске
   - en: kube-apiserver uses no removed feature gates
     ru: kube-apiserver не использует feature gates, удалённые из Kubernetes
   - en: No data on the kube-apiserver manifest or version
@@ -758,8 +752,6 @@ texts:
     ru: Во флагах API-сервера не найдено ссылок на отсутствующие файлы
   - en: Flag compatibility
     ru: Совместимость флагов
-  - en: Kubernetes 1.{apiserver.image-minor} no longer supports {apiserver.flag-gone}
-    ru: Kubernetes 1.{apiserver.image-minor} больше не поддерживает {apiserver.flag-gone}
   - en: kube-apiserver uses no removed flags
     ru: kube-apiserver не использует флаги, удалённые из Kubernetes
   - en: API server authentication to kubelets
@@ -1021,3 +1013,7 @@ texts:
     ru: 'В сертификате сервера есть только Common Name и нет SAN'
   - en: 'Reissue the certificate with the host name in subjectAltName.'
     ru: 'Перевыпустите сертификат с именем хоста в subjectAltName.'
+  - en: '{subject} is not supported after Kubernetes {apiserver.flag-until}'
+    ru: '{subject} не поддерживается после Kubernetes {apiserver.flag-until}'
+  - en: 'Feature gate {subject} is not supported after Kubernetes {apiserver.gate-until}'
+    ru: 'Feature gate {subject} не поддерживается после Kubernetes {apiserver.gate-until}'

@@ -18,59 +18,8 @@ checks:
     component: controller-manager
     title: Feature gates
     outcomes:
-      - if:
-          any:
-            - all:
-                - controller-manager.image-minor at least 21
-                - controller-manager.flag-feature-gates matches "\b(?:ServiceLoadBalancerFinalizer|SupportIPVSProxyMode|TaintBasedEvictions|WindowsGMSA|WindowsRunAsUserName|HyperVContainer|DynamicAuditing|ResourceLimitsPriorityFunction)="
-            - all:
-                - controller-manager.image-minor at least 22
-                - controller-manager.flag-feature-gates matches "\b(?:AttachVolumeLimit|BlockVolume|CSIBlockVolume|CSIDriverRegistry|CSIMigrationAWSComplete|CSIMigrationAzureDiskComplete|CSIMigrationAzureFileComplete|CSIMigrationGCEComplete|CSIMigrationOpenStackComplete|EvenPodsSpread|RotateKubeletClientCertificate|TokenRequest|TokenRequestProjection|VolumePVCDataSource)="
-            - all:
-                - controller-manager.image-minor at least 23
-                - controller-manager.flag-feature-gates matches "\b(?:BalanceAttachedNodeVolumes|CRIContainerLogRotation|CSIMigrationvSphereComplete|CSINodeInfo|ExternalPolicyForExternalIP|LegacyNodeRoleBehavior|NodeDisruptionExclusion|RootCAConfigMap|RunAsGroup|SCTPSupport|ServiceAppProtocol|ServiceNodeExclusion|ServiceTopology|Sysctls|VolumeSnapshotDataSource)="
-            - all:
-                - controller-manager.image-minor at least 24
-                - controller-manager.flag-feature-gates matches "\b(?:BoundServiceAccountTokenVolume|CronJobControllerV2|EnableEquivalenceClassCache|NamespaceDefaultLabelName|NodeLease|ServiceAccountIssuerDiscovery|StartupProbe|SupportNodePidsLimit|SupportPodPidsLimit)="
-            - all:
-                - controller-manager.image-minor at least 25
-                - controller-manager.flag-feature-gates matches "\b(?:CSIServiceAccountToken|EndpointSlice|EndpointSliceNodeName|EndpointSliceProxying|GenericEphemeralVolume|HugePageStorageMediumSize|IPv6DualStack|ImmutableEphemeralVolumes|IngressClassNamespacedParams|RuntimeClass|SetHostnameAsFQDN|StorageObjectInUseProtection|StreamingProxyRedirects|TTLAfterFinished|ValidateProxyRedirects|VolumeSubpath|VolumeSubpathEnvExpansion|WarningHeaders|WindowsEndpointSliceProxying)="
-            - all:
-                - controller-manager.image-minor at least 26
-                - controller-manager.flag-feature-gates matches "\b(?:AllowInsecureBackendProxy|CSIMigrationOpenStack|CSIVolumeFSGroupPolicy|CSRDuration|ConfigurableFSGroupPolicy|DefaultPodTopologySpread|DynamicKubeletConfig|IndexedJob|NonPreemptingPriority|PodAffinityNamespaceSelector|PodDisruptionBudget|PodOverhead|PreferNominatedNode|SelectorIndex|ServiceLBNodePortControl|ServiceLoadBalancerClass|SuspendJob)="
-            - all:
-                - controller-manager.image-minor at least 27
-                - controller-manager.flag-feature-gates matches "\b(?:CSIInlineVolume|CSIMigration|CSIMigrationAWS|CSIMigrationAzureDisk|ControllerManagerLeaderMigration|DaemonSetUpdateSurge|EphemeralContainers|ExpandCSIVolumes|ExpandInUsePersistentVolumes|ExpandPersistentVolumes|IdentifyPodOS|LocalStorageCapacityIsolation|NetworkPolicyEndPort|StatefulSetMinReadySeconds)="
-            - all:
-                - controller-manager.image-minor at least 28
-                - controller-manager.flag-feature-gates matches "\b(?:AdvancedAuditing|CSIMigrationGCE|CSIStorageCapacity|DelegateFSGroupToCSIDriver|DevicePlugins|DisableAcceleratorUsageMetrics|DryRun|EndpointSliceTerminatingCondition|MixedProtocolLBService|NetworkPolicyStatus|PodHasNetworkCondition|PodSecurity|ServiceIPStaticSubrange|ServiceInternalTrafficPolicy|UserNamespacesStatelessPodsSupport|WindowsHostProcessContainers)="
-            - all:
-                - controller-manager.image-minor at least 29
-                - controller-manager.flag-feature-gates matches "\b(?:CSIMigrationvSphere|CronJobTimeZone|DownwardAPIHugePages|GRPCContainerProbe|JobMutableNodeSchedulingDirectives|JobTrackingWithFinalizers|KubeletCredentialProviders|LegacyServiceAccountTokenNoAutoGeneration|MultiCIDRRangeAllocator|OpenAPIV3|ProbeTerminationGracePeriod|RetroactiveDefaultStorageClass|SeccompDefault|TopologyManager)="
-            - all:
-                - controller-manager.image-minor at least 30
-                - controller-manager.flag-feature-gates matches "\b(?:APISelfSubjectReview|CSIMigrationAzureFile|ExpandedDNSConfig|ExperimentalHostUserNamespaceDefaulting|IPTablesOwnershipCleanup|KubeletPodResources|KubeletPodResourcesGetAllocatable|LegacyServiceAccountTokenTracking|MinimizeIPTablesRestore|ProxyTerminatingEndpoints|RemoveSelfLink|SecurityContextDeny)="
-            - all:
-                - controller-manager.image-minor at least 31
-                - controller-manager.flag-feature-gates matches "\b(?:APIPriorityAndFairness|CSIMigrationRBD|CSINodeExpandSecret|ConsistentHTTPGetHandlers|CustomResourceValidationExpressions|DefaultHostNetworkHostPortsInPodTemplates|InTreePlugin(?:AWS|AzureDisk|AzureFile|GCE|OpenStack|RBD|vSphere)Unregister|JobReadyPods|ReadWriteOncePod|ServiceNodePortStaticSubrange|SkipReadOnlyValidationGCE)="
-            - all:
-                - controller-manager.image-minor at least 32
-                - controller-manager.flag-feature-gates matches "\b(?:AllowServiceLBStatusOnNonLB|CloudDualStackNodeIPs|DRAControlPlaneController|HPAContainerMetrics|KMSv2|KMSv2KDF|LegacyServiceAccountTokenCleanUp|MinDomainsInPodTopologySpread|NewVolumeManagerReconstruction|NodeOutOfServiceVolumeDetach|PodHostIPs|ServerSideApply|ServerSideFieldValidation|StableLoadBalancerNodeSet|ValidatingAdmissionPolicy|ZeroLimitedNominalConcurrencyShares)="
-            - all:
-                - controller-manager.image-minor at least 33
-                - controller-manager.flag-feature-gates matches "\b(?:AppArmor|AppArmorFields|CPUManager|DisableCloudProviders|DisableKubeletCloudCredentialProviders|JobPodFailurePolicy|KubeProxyDrainingTerminatingNodes|PDBUnhealthyPodEvictionPolicy|PersistentVolumeLastPhaseTransitionTime|VolumeCapacityPriority|WatchBookmark)="
-            - all:
-                - controller-manager.image-minor at least 34
-                - controller-manager.flag-feature-gates matches "\b(?:DevicePluginCDIDevices)="
-            - all:
-                - controller-manager.image-minor at least 35
-                - controller-manager.flag-feature-gates matches "\b(?:ComponentSLIs|SizeMemoryBackedVolumes|UserNamespacesPodSecurityStandards)="
-            - all:
-                - controller-manager.image-minor at least 36
-                - controller-manager.flag-feature-gates matches "\b(?:CSIMigrationPortworx|InTreePluginPortworxUnregister)="
-        failed: >-
-          Kubernetes 1.{controller-manager.image-minor} no longer supports one of the feature gates
-          {controller-manager.flag-feature-gates}: kube-controller-manager exits on startup
+      - if: controller-manager.gate-until older than controller-manager.image-version
+        failed: 'Feature gate {subject} is not supported after Kubernetes {controller-manager.gate-until}'
       - {if: controller-manager.image-minor exists, healthy: 'kube-controller-manager uses no removed feature gates'}
     otherwise: {unknown: No data on the kube-controller-manager manifest or version}
 
@@ -78,24 +27,8 @@ checks:
     component: controller-manager
     title: Flag compatibility
     outcomes:
-      - if:
-          any:
-            - all:
-                - controller-manager.image-minor at least 24
-                - controller-manager.flag-gone matches "^--(?:port|address)$"
-            - all:
-                - controller-manager.image-minor at least 25
-                - controller-manager.flag-gone matches "^--(?:experimental-cluster-signing-duration|deleting-pods-(?:qps|burst)|register-retry-count)$"
-            - all:
-                - controller-manager.image-minor at least 26
-                - controller-manager.flag-gone matches "^--(?:add-dir-header|alsologtostderr|log-backtrace-at|log-dir|log-file|log-file-max-size|logtostderr|one-output|skip-headers|skip-log-headers|stderrthreshold)$"
-            - all:
-                - controller-manager.image-minor at least 31
-                - controller-manager.flag-gone matches "^--(?:volume-host-(?:cidr-denylist|allow-local-loopback)|horizontal-pod-autoscaler-(?:up|down)scale-delay)$"
-            - all:
-                - controller-manager.image-minor at least 27
-                - controller-manager.flag-gone matches "^--(?:pod-eviction-timeout|enable-taint-manager)$"
-        failed: Kubernetes 1.{controller-manager.image-minor} no longer supports {controller-manager.flag-gone}
+      - if: controller-manager.flag-until older than controller-manager.image-version
+        failed: '{subject} is not supported after Kubernetes {controller-manager.flag-until}'
       - {if: controller-manager.image-minor exists, healthy: 'kube-controller-manager uses no removed flags'}
     otherwise: {unknown: No data on the kube-controller-manager manifest or version}
 
@@ -169,59 +102,8 @@ checks:
     component: scheduler
     title: Feature gates
     outcomes:
-      - if:
-          any:
-            - all:
-                - scheduler.image-minor at least 21
-                - scheduler.flag-feature-gates matches "\b(?:ServiceLoadBalancerFinalizer|SupportIPVSProxyMode|TaintBasedEvictions|WindowsGMSA|WindowsRunAsUserName|HyperVContainer|DynamicAuditing|ResourceLimitsPriorityFunction)="
-            - all:
-                - scheduler.image-minor at least 22
-                - scheduler.flag-feature-gates matches "\b(?:AttachVolumeLimit|BlockVolume|CSIBlockVolume|CSIDriverRegistry|CSIMigrationAWSComplete|CSIMigrationAzureDiskComplete|CSIMigrationAzureFileComplete|CSIMigrationGCEComplete|CSIMigrationOpenStackComplete|EvenPodsSpread|RotateKubeletClientCertificate|TokenRequest|TokenRequestProjection|VolumePVCDataSource)="
-            - all:
-                - scheduler.image-minor at least 23
-                - scheduler.flag-feature-gates matches "\b(?:BalanceAttachedNodeVolumes|CRIContainerLogRotation|CSIMigrationvSphereComplete|CSINodeInfo|ExternalPolicyForExternalIP|LegacyNodeRoleBehavior|NodeDisruptionExclusion|RootCAConfigMap|RunAsGroup|SCTPSupport|ServiceAppProtocol|ServiceNodeExclusion|ServiceTopology|Sysctls|VolumeSnapshotDataSource)="
-            - all:
-                - scheduler.image-minor at least 24
-                - scheduler.flag-feature-gates matches "\b(?:BoundServiceAccountTokenVolume|CronJobControllerV2|EnableEquivalenceClassCache|NamespaceDefaultLabelName|NodeLease|ServiceAccountIssuerDiscovery|StartupProbe|SupportNodePidsLimit|SupportPodPidsLimit)="
-            - all:
-                - scheduler.image-minor at least 25
-                - scheduler.flag-feature-gates matches "\b(?:CSIServiceAccountToken|EndpointSlice|EndpointSliceNodeName|EndpointSliceProxying|GenericEphemeralVolume|HugePageStorageMediumSize|IPv6DualStack|ImmutableEphemeralVolumes|IngressClassNamespacedParams|RuntimeClass|SetHostnameAsFQDN|StorageObjectInUseProtection|StreamingProxyRedirects|TTLAfterFinished|ValidateProxyRedirects|VolumeSubpath|VolumeSubpathEnvExpansion|WarningHeaders|WindowsEndpointSliceProxying)="
-            - all:
-                - scheduler.image-minor at least 26
-                - scheduler.flag-feature-gates matches "\b(?:AllowInsecureBackendProxy|CSIMigrationOpenStack|CSIVolumeFSGroupPolicy|CSRDuration|ConfigurableFSGroupPolicy|DefaultPodTopologySpread|DynamicKubeletConfig|IndexedJob|NonPreemptingPriority|PodAffinityNamespaceSelector|PodDisruptionBudget|PodOverhead|PreferNominatedNode|SelectorIndex|ServiceLBNodePortControl|ServiceLoadBalancerClass|SuspendJob)="
-            - all:
-                - scheduler.image-minor at least 27
-                - scheduler.flag-feature-gates matches "\b(?:CSIInlineVolume|CSIMigration|CSIMigrationAWS|CSIMigrationAzureDisk|ControllerManagerLeaderMigration|DaemonSetUpdateSurge|EphemeralContainers|ExpandCSIVolumes|ExpandInUsePersistentVolumes|ExpandPersistentVolumes|IdentifyPodOS|LocalStorageCapacityIsolation|NetworkPolicyEndPort|StatefulSetMinReadySeconds)="
-            - all:
-                - scheduler.image-minor at least 28
-                - scheduler.flag-feature-gates matches "\b(?:AdvancedAuditing|CSIMigrationGCE|CSIStorageCapacity|DelegateFSGroupToCSIDriver|DevicePlugins|DisableAcceleratorUsageMetrics|DryRun|EndpointSliceTerminatingCondition|MixedProtocolLBService|NetworkPolicyStatus|PodHasNetworkCondition|PodSecurity|ServiceIPStaticSubrange|ServiceInternalTrafficPolicy|UserNamespacesStatelessPodsSupport|WindowsHostProcessContainers)="
-            - all:
-                - scheduler.image-minor at least 29
-                - scheduler.flag-feature-gates matches "\b(?:CSIMigrationvSphere|CronJobTimeZone|DownwardAPIHugePages|GRPCContainerProbe|JobMutableNodeSchedulingDirectives|JobTrackingWithFinalizers|KubeletCredentialProviders|LegacyServiceAccountTokenNoAutoGeneration|MultiCIDRRangeAllocator|OpenAPIV3|ProbeTerminationGracePeriod|RetroactiveDefaultStorageClass|SeccompDefault|TopologyManager)="
-            - all:
-                - scheduler.image-minor at least 30
-                - scheduler.flag-feature-gates matches "\b(?:APISelfSubjectReview|CSIMigrationAzureFile|ExpandedDNSConfig|ExperimentalHostUserNamespaceDefaulting|IPTablesOwnershipCleanup|KubeletPodResources|KubeletPodResourcesGetAllocatable|LegacyServiceAccountTokenTracking|MinimizeIPTablesRestore|ProxyTerminatingEndpoints|RemoveSelfLink|SecurityContextDeny)="
-            - all:
-                - scheduler.image-minor at least 31
-                - scheduler.flag-feature-gates matches "\b(?:APIPriorityAndFairness|CSIMigrationRBD|CSINodeExpandSecret|ConsistentHTTPGetHandlers|CustomResourceValidationExpressions|DefaultHostNetworkHostPortsInPodTemplates|InTreePlugin(?:AWS|AzureDisk|AzureFile|GCE|OpenStack|RBD|vSphere)Unregister|JobReadyPods|ReadWriteOncePod|ServiceNodePortStaticSubrange|SkipReadOnlyValidationGCE)="
-            - all:
-                - scheduler.image-minor at least 32
-                - scheduler.flag-feature-gates matches "\b(?:AllowServiceLBStatusOnNonLB|CloudDualStackNodeIPs|DRAControlPlaneController|HPAContainerMetrics|KMSv2|KMSv2KDF|LegacyServiceAccountTokenCleanUp|MinDomainsInPodTopologySpread|NewVolumeManagerReconstruction|NodeOutOfServiceVolumeDetach|PodHostIPs|ServerSideApply|ServerSideFieldValidation|StableLoadBalancerNodeSet|ValidatingAdmissionPolicy|ZeroLimitedNominalConcurrencyShares)="
-            - all:
-                - scheduler.image-minor at least 33
-                - scheduler.flag-feature-gates matches "\b(?:AppArmor|AppArmorFields|CPUManager|DisableCloudProviders|DisableKubeletCloudCredentialProviders|JobPodFailurePolicy|KubeProxyDrainingTerminatingNodes|PDBUnhealthyPodEvictionPolicy|PersistentVolumeLastPhaseTransitionTime|VolumeCapacityPriority|WatchBookmark)="
-            - all:
-                - scheduler.image-minor at least 34
-                - scheduler.flag-feature-gates matches "\b(?:DevicePluginCDIDevices)="
-            - all:
-                - scheduler.image-minor at least 35
-                - scheduler.flag-feature-gates matches "\b(?:ComponentSLIs|SizeMemoryBackedVolumes|UserNamespacesPodSecurityStandards)="
-            - all:
-                - scheduler.image-minor at least 36
-                - scheduler.flag-feature-gates matches "\b(?:CSIMigrationPortworx|InTreePluginPortworxUnregister)="
-        failed: >-
-          Kubernetes 1.{scheduler.image-minor} no longer supports one of the feature gates
-          {scheduler.flag-feature-gates}: kube-scheduler exits on startup
+      - if: scheduler.gate-until older than scheduler.image-version
+        failed: 'Feature gate {subject} is not supported after Kubernetes {scheduler.gate-until}'
       - {if: scheduler.image-minor exists, healthy: 'kube-scheduler uses no removed feature gates'}
     otherwise: {unknown: No data on the kube-scheduler manifest or version}
 
@@ -229,16 +111,8 @@ checks:
     component: scheduler
     title: Flag compatibility
     outcomes:
-      - if:
-          any:
-            - scheduler.image-minor at least 24 and scheduler.flag-gone matches "^--(?:port|address)$"
-            - all:
-                - scheduler.image-minor at least 26
-                - scheduler.flag-gone matches "^--(?:add-dir-header|alsologtostderr|log-backtrace-at|log-dir|log-file|log-file-max-size|logtostderr|one-output|skip-headers|skip-log-headers|stderrthreshold)$"
-            - all:
-                - scheduler.image-minor at least 23
-                - scheduler.flag-gone matches "^--(?:policy-[a-z-]+|algorithm-provider)$"
-        failed: Kubernetes 1.{scheduler.image-minor} no longer supports {scheduler.flag-gone}
+      - if: scheduler.flag-until older than scheduler.image-version
+        failed: '{subject} is not supported after Kubernetes {scheduler.flag-until}'
       - {if: scheduler.image-minor exists, healthy: 'kube-scheduler uses no removed flags'}
     otherwise: {unknown: No data on the kube-scheduler manifest or version}
 
@@ -285,16 +159,6 @@ facts:
   controller-manager.flag-cluster-signing-cert-file:
     type: text
     from: [controller-manager.manifest, static-pods.manifests]
-  controller-manager.flag-feature-gates:
-    type: text
-    from: [controller-manager.manifest]
-    pattern: ^ +- ["\']?--feature-gates=(?P<value>[^"\'\s]+)
-    section: '*/kube-controller-manager.yaml'
-  controller-manager.flag-gone:
-    type: text
-    from: [controller-manager.manifest]
-    pattern: ^ +- ["\']?(?P<value>--(?:port|address|pod-eviction-timeout|enable-taint-manager|experimental-cluster-signing-duration|deleting-pods-qps|deleting-pods-burst|register-retry-count|volume-host-cidr-denylist|volume-host-allow-local-loopback|horizontal-pod-autoscaler-upscale-delay|horizontal-pod-autoscaler-downscale-delay|add-dir-header|alsologtostderr|log-backtrace-at|log-dir|log-file|log-file-max-size|logtostderr|one-output|skip-headers|skip-log-headers|stderrthreshold))(?:=|["\']?$)
-    section: '*/kube-controller-manager.yaml'
   controller-manager.flag-kubeconfig: {type: text, from: [controller-manager.manifest, static-pods.manifests]}
   controller-manager.flag-leader-elect: {type: text, from: [controller-manager.manifest, static-pods.manifests]}
   controller-manager.flag-root-ca-file: {type: text, from: [controller-manager.manifest, static-pods.manifests]}
@@ -323,16 +187,6 @@ facts:
     from: [controller-manager.manifest]
     pattern: ^(?P<value>present|absent) {path.manifests}/kube-controller-manager\.yaml$
   scheduler.flag-bind-address: {type: text, from: [scheduler.manifest, static-pods.manifests]}
-  scheduler.flag-feature-gates:
-    type: text
-    from: [scheduler.manifest]
-    pattern: ^ +- ["\']?--feature-gates=(?P<value>[^"\'\s]+)
-    section: '*/kube-scheduler.yaml'
-  scheduler.flag-gone:
-    type: text
-    from: [scheduler.manifest]
-    pattern: ^ +- ["\']?(?P<value>--(?:port|address|policy-[a-z-]+|algorithm-provider|add-dir-header|alsologtostderr|log-backtrace-at|log-dir|log-file|log-file-max-size|logtostderr|one-output|skip-headers|skip-log-headers|stderrthreshold))(?:=|["\']?$)
-    section: '*/kube-scheduler.yaml'
   scheduler.flag-kubeconfig: {type: text, from: [scheduler.manifest, static-pods.manifests]}
   scheduler.flag-leader-elect: {type: text, from: [scheduler.manifest, static-pods.manifests]}
   scheduler.flag-secure-port: {type: text, from: [scheduler.manifest, static-pods.manifests]}

@@ -138,20 +138,12 @@ texts:
     ru: За выделение CIDR подов отвечает плагин CNI
   - en: Feature gates
     ru: Feature gates
-  - en: >-
-      Kubernetes 1.{controller-manager.image-minor} no longer supports one of the feature gates
-      {controller-manager.flag-feature-gates}: kube-controller-manager exits on startup
-    ru: >-
-      Kubernetes 1.{controller-manager.image-minor} больше не поддерживает один из feature gates
-      {controller-manager.flag-feature-gates}: kube-controller-manager завершается при запуске
   - en: kube-controller-manager uses no removed feature gates
     ru: 'kube-controller-manager не использует feature gates, удалённые из Kubernetes'
   - en: No data on the kube-controller-manager manifest or version
     ru: Нет данных о манифесте или версии kube-controller-manager
   - en: Flag compatibility
     ru: Совместимость флагов
-  - en: Kubernetes 1.{controller-manager.image-minor} no longer supports {controller-manager.flag-gone}
-    ru: Kubernetes 1.{controller-manager.image-minor} больше не поддерживает {controller-manager.flag-gone}
   - en: kube-controller-manager uses no removed flags
     ru: 'kube-controller-manager не использует флаги, удалённые из Kubernetes'
   - en: Leader election
@@ -201,18 +193,10 @@ texts:
     ru: Версия kube-controller-manager — {controller-manager.image-version}
   - en: Not enough data to check version skew with API servers
     ru: Недостаточно данных, чтобы проверить расхождение версий с API-серверами
-  - en: >-
-      Kubernetes 1.{scheduler.image-minor} no longer supports one of the feature gates {scheduler.flag-feature-gates}:
-      kube-scheduler exits on startup
-    ru: >-
-      Kubernetes 1.{scheduler.image-minor} больше не поддерживает один из feature gates {scheduler.flag-feature-gates}:
-      kube-scheduler завершается при запуске
   - en: kube-scheduler uses no removed feature gates
     ru: 'kube-scheduler не использует feature gates, удалённые из Kubernetes'
   - en: No data on the kube-scheduler manifest or version
     ru: Нет данных о манифесте или версии kube-scheduler
-  - en: Kubernetes 1.{scheduler.image-minor} no longer supports {scheduler.flag-gone}
-    ru: Kubernetes 1.{scheduler.image-minor} больше не поддерживает {scheduler.flag-gone}
   - en: kube-scheduler uses no removed flags
     ru: 'kube-scheduler не использует флаги, удалённые из Kubernetes'
   - en: kube-scheduler leader election is enabled
@@ -281,3 +265,11 @@ texts:
     ru: 'Основные контроллеры'
   - en: 'No core controller is excluded'
     ru: 'Ни один из основных контроллеров не исключен'
+  - en: '{subject} is not supported after Kubernetes {controller-manager.flag-until}'
+    ru: '{subject} не поддерживается после Kubernetes {controller-manager.flag-until}'
+  - en: 'Feature gate {subject} is not supported after Kubernetes {controller-manager.gate-until}'
+    ru: 'Feature gate {subject} не поддерживается после Kubernetes {controller-manager.gate-until}'
+  - en: '{subject} is not supported after Kubernetes {scheduler.flag-until}'
+    ru: '{subject} не поддерживается после Kubernetes {scheduler.flag-until}'
+  - en: 'Feature gate {subject} is not supported after Kubernetes {scheduler.gate-until}'
+    ru: 'Feature gate {subject} не поддерживается после Kubernetes {scheduler.gate-until}'

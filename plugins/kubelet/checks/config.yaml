@@ -93,10 +93,6 @@ facts:
     section: '*/config.yaml'
   kubelet.fail-cgroup-v1: {type: bool, from: [kubelet.config]}
   kubelet.fail-swap-on: {type: bool, from: [kubelet.config]}
-  kubelet.feature-gate:
-    type: text
-    from: [kubelet.config]
-    pattern: '^ +(?P<value>[A-Z][A-Za-z0-9]+): *(?:true|false)$'
   kubelet.resolv-conf: {type: text, from: [kubelet.config]}
   kubelet.rotate-certificates: {type: bool, from: [kubelet.config]}
   kubelet.static-pod-path: {type: text, from: [kubelet.config]}

@@ -1519,25 +1519,12 @@ texts:
     ru: Служба kubelet
   - en: Feature gates
     ru: Feature gates
-  - en: >-
-      Feature gate {kubelet.feature-gate} no longer exists in Kubernetes 1.{kubelet.version-minor}: the kubelet cannot
-      start with it
-    ru: >-
-      В Kubernetes 1.{kubelet.version-minor} больше нет feature gate {kubelet.feature-gate}: kubelet с ним не запустится
-  - en: >-
-      A feature gate in {kubelet.flags} no longer exists in Kubernetes 1.{kubelet.version-minor}: the kubelet cannot
-      start with it
-    ru: >-
-      Одного из feature gates в {kubelet.flags} больше нет в Kubernetes 1.{kubelet.version-minor}: kubelet с ним не
-      запустится
   - en: The kubelet uses no removed feature gates
     ru: 'У kubelet не заданы feature gates, удалённые из Kubernetes'
   - en: The kubelet configuration or version is unknown
     ru: Конфигурация или версия kubelet неизвестна
   - en: Removed kubelet flags
     ru: Флаги, удалённые из kubelet
-  - en: 'Kubernetes 1.{kubelet.version-minor} no longer supports one of these flags: {kubelet.flags}'
-    ru: Kubernetes 1.{kubelet.version-minor} больше не поддерживает один из флагов {kubelet.flags}
   - en: The kubelet uses no removed flags
     ru: 'У kubelet нет флагов, которые больше не поддерживаются'
   - en: The kubelet has no flags, or its version is unknown
@@ -1796,3 +1783,9 @@ texts:
     ru: 'с какой версией, конфигурацией и файлами работал kubeadm'
   - en: 'A kubeadm phase failed on its configuration or files'
     ru: 'Фаза kubeadm завершилась ошибкой при работе с конфигурацией или файлами'
+  - en: '{subject} is not supported after Kubernetes {kubelet.flag-until}'
+    ru: '{subject} не поддерживается после Kubernetes {kubelet.flag-until}'
+  - en: '--pod-infra-container-image is not supported after Kubernetes 1.34'
+    ru: '--pod-infra-container-image не поддерживается после Kubernetes 1.34'
+  - en: 'Feature gate {subject} is not supported after Kubernetes {kubelet.gate-until}'
+    ru: 'Feature gate {subject} не поддерживается после Kubernetes {kubelet.gate-until}'
