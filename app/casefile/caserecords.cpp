@@ -221,6 +221,11 @@ QJsonObject nodeToJson(const NodeRecord &record)
     if (record.failure) {
         json.insert(QStringLiteral("failure"), failureToJson(*record.failure));
     }
+    if (record.change.isValid()) {
+        json.insert(QStringLiteral("change"), record.change.kind);
+        json.insert(QStringLiteral("changeVersion"), record.change.version);
+        json.insert(QStringLiteral("isChangeTarget"), record.isChangeTarget);
+    }
     if (record.clockOffsetMs) {
         json.insert(QStringLiteral("clockOffsetMs"), *record.clockOffsetMs);
         json.insert(QStringLiteral("clockUncertaintyMs"), record.clockUncertaintyMs);
@@ -253,6 +258,8 @@ Result<NodeRecord> nodeFromJson(const QJsonObject &json)
     record.privilege = code(json, "privilege", Privilege::None);
     record.account = text(json, "account");
     record.distribution = text(json, "distribution");
+    record.change = {text(json, "change"), text(json, "changeVersion")};
+    record.isChangeTarget = json.value(QLatin1String("isChangeTarget")).toBool();
     if (json.contains(QLatin1String("failure"))) {
         record.failure = failureFromJson(json.value(QLatin1String("failure")).toObject());
     }

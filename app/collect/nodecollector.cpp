@@ -45,6 +45,10 @@ NodeCollector::NodeCollector(Node node, std::unique_ptr<Transport> transport, Co
       m_reader(m_nonce)
 {
     m_record.node = std::move(node);
+    m_record.change = options.change;
+    m_record.isChangeTarget = options.change.isValid()
+        && QStringList{QString(), m_record.node.id, m_record.node.name, m_record.node.endpoint.host}.contains(
+            options.changeTarget);
     connect(&m_timeout, &NodeTimeout::over, this, &NodeCollector::onNodeTimeout);
     connectTransport();
 }
@@ -255,6 +259,7 @@ void NodeCollector::onHello(const Frame &frame)
     m_pace = qBound(1, hello.pace, m_options.limits.maxTimeoutScale);
     m_progress.system = systemOf(hello, m_record.connection);
     m_record.account = hello.user;
+    m_record.isChangeTarget |= m_record.change.isValid() && hello.host == m_options.changeTarget;
     m_record.distribution = hello.distribution;
     m_record.privilege = privilegeOf(hello, m_sudoPassword);
     const ClockReading clock = readClock(hello, QDateTime::currentDateTimeUtc(), m_shellStarted.elapsed(),

@@ -1,5 +1,5 @@
 gordian_add_module(core
-    SOURCES artifact.cpp case.cpp distribution.cpp fact.cpp untrustedfile.cpp glob.cpp legacynames.cpp lineshape.cpp linetime.cpp localizedtext.cpp node.cpp privatefile.cpp
+    SOURCES plannedchange.cpp artifact.cpp case.cpp distribution.cpp fact.cpp untrustedfile.cpp glob.cpp legacynames.cpp lineshape.cpp linetime.cpp localizedtext.cpp node.cpp privatefile.cpp
             productversion.cpp secret.cpp confinement.cpp yamltree.cpp
     OF_SYSTEM untrustedfile.cpp privatefile.cpp system.cpp workdirectory.cpp
     LINK tl::expected

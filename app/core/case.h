@@ -9,6 +9,7 @@
 #include "core/connection.h"
 #include "core/fixrunrecord.h"
 #include "core/node.h"
+#include "core/plannedchange.h"
 
 #include <QDateTime>
 #include <QVector>
@@ -27,6 +28,8 @@ struct NodeRecord {
     QString distribution; ///< Distribution::id; empty: not probed
     std::optional<qint64> clockOffsetMs; ///< node's clock minus the workstation's, measured at login
     int clockUncertaintyMs = 0; ///< half the round trip of that measurement
+    PlannedChange change; ///< what its latest collection was for
+    bool isChangeTarget = false; ///< the change applies to this node
 };
 
 /// One audit log entry: operation, node, time and outcome.

@@ -8,9 +8,12 @@
 
 #include "core/finding.h"
 #include "core/fix.h"
+#include "core/plannedchange.h"
 
 #include <QDateTime>
 #include <QVector>
+
+#include <optional>
 
 namespace gordian {
 
@@ -197,6 +200,21 @@ struct Coverage {
 
 enum class Overall { NothingDiagnosed, NoProblems, PartlyDiagnosedNoProblems, Warnings, Failures };
 
+/// Failed is a blocker, degraded is a warning, and unknown could not be checked.
+struct PreflightItem {
+    Finding finding;
+    QVector<FixStep> steps = {};
+    QStringList dependents = {}; ///< of a blocker: the components on its node that need the affected one
+    QStringList sources = {}; ///< URLs
+};
+
+struct Preflight {
+    PlannedChange change;
+    QStringList nodes; ///< the IDs of its targets
+    QVector<PreflightItem> items; ///< failed, unknown, degraded, healthy
+    Health verdict = Health::Unknown; ///< that of the first item
+};
+
 struct Diagnosis {
     Overall overall = Overall::NothingDiagnosed;
     QVector<CauseVerdict> causes; ///< best first
@@ -211,6 +229,7 @@ struct Diagnosis {
     QVector<TimelineEvent> timeline; ///< by time
     QVector<Fact> facts;
     Coverage coverage;
+    std::optional<Preflight> preflight; ///< if the case was collected for a planned change
 };
 
 } // namespace gordian

@@ -8,6 +8,7 @@
 #include "diagnose/log.h"
 #include "diagnose/meanings.h"
 #include "diagnose/nextprobes.h"
+#include "diagnose/preflight.h"
 #include "diagnose/timeline.h"
 #include "network/networksteps.h"
 
@@ -103,10 +104,13 @@ void placeCauses(Diagnosis &diagnosis)
 /// Active tests, which can be turned off, and probes of wave 2 whose condition is known not to hold.
 QSet<QString> notNeeded(RuleEvaluator &eval, const QString &node)
 {
+    const NodeRecord *record = eval.facts().record(node);
+    const bool isPreflight = record && record->change.isValid();
     QSet<QString> found;
     for (const Probe &probe : eval.facts().knowledge().probes()) {
         const auto when = eval.facts().knowledge().conditionForProbe(probe.id);
-        if (probe.wave == kActiveTestWave
+        if (probe.wave == kActiveTestWave || probe.id == kPlanProbe
+            || (probe.wave == kPreflightWave && !isPreflight)
             || (when && eval.evaluator().evaluate(when, node).truth == Truth::False)) {
             found.insert(probe.id);
         }
@@ -152,6 +156,7 @@ DiagnosisEngine::Interim DiagnosisEngine::diagnosePartial(const Case &investigat
     for (const Artifact &summary : networkSummaries(investigated)) {
         analyzed.put(summary);
     }
+    addPlannedChanges(analyzed);
     FactStore facts(analyzed, d->knowledge, d->reader, timeout);
     {
         RuleEvaluator planning(facts);
@@ -174,6 +179,7 @@ DiagnosisEngine::Interim DiagnosisEngine::diagnosePartial(const Case &investigat
     diagnosis.overall = overallOf(eval, diagnosis);
     diagnosis.next = suggestNextProbes(eval, diagnosis);
     addUnread(facts, diagnosis);
+    diagnosis.preflight = preflightOf(eval, diagnosis);
     d->reader.keepOnly(analyzed.artifacts);
     qCInfo(diagnoseLog, "evaluated %lld outputs of %lld nodes in %lld ms: %lld findings, %lld causes",
            qint64(investigated.artifacts.size()), qint64(investigated.nodes.size()), clock.elapsed(),
@@ -196,6 +202,7 @@ QVector<Probe> DiagnosisEngine::plan(const NodeRecord &node, int wave, const QVe
             known.put(artifact);
         }
     }
+    addPlannedChanges(known);
     const FactStore facts(known, d->knowledge, d->reader, QDeadlineTimer(kPlanningTimeout));
     RuleEvaluator eval(facts);
     const QSet<QString> unneeded = wave == 1 ? QSet<QString>() : notNeeded(eval, node.node.id);
@@ -204,7 +211,8 @@ QVector<Probe> DiagnosisEngine::plan(const NodeRecord &node, int wave, const QVe
         const Component *component = d->knowledge.component(probe.component);
         const bool absent = component && component->scope == Scope::Node
             && eval.isPresent(node.node.id, *component) == Truth::False;
-        if (probe.wave == wave && !absent && !unneeded.contains(probe.id) && node.node.via != Via::Offline) {
+        const bool isDue = (probe.wave == kPreflightWave ? 2 : probe.wave) == wave;
+        if (isDue && !absent && !unneeded.contains(probe.id) && node.node.via != Via::Offline) {
             planned.append(probe);
         }
     }

@@ -40,7 +40,9 @@ RuleEvaluator::RuleEvaluator(const FactStore &facts)
       m_textRenderer(facts, m_log)
 {
     for (const Check &check : facts.knowledge().checks()) {
-        m_checks[check.component].append(&check);
+        if (check.before.isEmpty()) {
+            m_checks[check.component].append(&check);
+        }
     }
 }
 

@@ -23,6 +23,10 @@ public:
     QString fillCommand(const QString &command, const QString &node, const QString &component,
                         const EvidenceSet &evidenceSet) const;
 
+    /// A step adapted to the node. A command meant for another distribution is dropped, and the reason is
+    /// given instead.
+    FixStep fillStep(const FixStep &step, const QString &node, const QString &component,
+                     const EvidenceSet &evidenceSet) const;
     /// Adapted to the node. If its distribution has its own procedure, steps that cannot run are omitted.
     QVector<FixStep> fillSteps(const CauseRule &cause, const QString &node,
                                const EvidenceSet &evidenceSet) const;
@@ -53,10 +57,6 @@ public:
     Evidence evidence(const LogEvidence &seen) const;
 
 private:
-    /// A step adapted to the node. A command meant for another distribution is dropped, and the reason is
-    /// given instead.
-    FixStep fillStep(const FixStep &step, const QString &node, const QString &component,
-                     const EvidenceSet &evidenceSet) const;
     /// Braces around any other name are shell syntax.
     bool isPlaceholder(const QString &name) const;
     QString substitute(const QString &text, const std::function<QString(const QString &)> &valueOf) const;

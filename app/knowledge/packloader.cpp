@@ -221,7 +221,7 @@ void PackLoader::readProbe(const Cursor &at)
     Probe made;
     made.id = id(at, "id", QStringLiteral("probe"), kDottedIdPattern);
     made.component = component(at, "component");
-    made.wave = at.integer("wave", 1, 1, 3);
+    made.wave = at.integer("wave", 1, 1, kPreflightWave);
     made.title = sentence(at, "title", Presence::Required, {});
     made.ask = at.text("ask");
     made.suggest = at.flag("suggest", true);
@@ -248,7 +248,7 @@ void PackLoader::readProbe(const Cursor &at)
         at.child("recognize").error(mistake);
     }
     if (const auto when = expression(at, "when")) {
-        if (made.wave != 2) {
+        if (made.wave != 2 && made.wave != kPreflightWave) {
             at.child("when").error(QStringLiteral("only wave 2 probes can have a condition"));
         }
         m_knowledge.m_probeConditions.append({made.id, when});
@@ -335,8 +335,8 @@ Outcome PackLoader::readOutcome(const Cursor &at, const ExpressionPtr &condition
 
 void PackLoader::readCheck(const Cursor &at)
 {
-    if (!at.object(
-            {"id", "component", "title", "showsHealth", "state", "observes", "outcomes", "otherwise"})) {
+    if (!at.object({"id", "component", "title", "showsHealth", "state", "observes", "outcomes", "otherwise",
+                    "before", "stops", "steps", "sources"})) {
         return;
     }
     Check made;
@@ -358,6 +358,18 @@ void PackLoader::readCheck(const Cursor &at)
     if (at.has("otherwise")) {
         made.otherwise = readOutcome(at.child("otherwise"), nullptr);
     }
+    made.before = at.texts("before");
+    if (std::ranges::any_of(made.before, [](const QString &kind) {
+            return kind != kUpgrade && kind != kReboot && kind != kExpiry;
+        })) {
+        at.child("before").error(QStringLiteral("takes upgrade, reboot and certificates"));
+    }
+    if (!made.before.isEmpty()) {
+        at.require("steps");
+    }
+    made.stopsComponent = at.flag("stops", false);
+    made.steps = readSteps(at, {});
+    made.sources = at.texts("sources");
     m_knowledge.m_checks.append(made);
 }
 

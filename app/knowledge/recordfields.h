@@ -70,10 +70,12 @@ inline constexpr auto kFields<Signature> = recordfields::all(&Signature::id, &Si
                                                              &Signature::health, &Signature::literals);
 
 template <>
-inline constexpr auto kFields<Check> = recordfields::all(&Check::id, &Check::component, &Check::title,
-                                                         &Check::outcomes, &Check::otherwise,
-                                                         &Check::healthyCheck, &Check::state,
-                                                         &Check::observes);
+inline constexpr auto kFields<FixStep> = recordfields::all(&FixStep::text, &FixStep::command, &FixStep::risk);
+
+template <>
+inline constexpr auto kFields<Check> = recordfields::all(
+    &Check::id, &Check::component, &Check::title, &Check::outcomes, &Check::otherwise, &Check::healthyCheck,
+    &Check::state, &Check::observes, &Check::before, &Check::stopsComponent, &Check::steps, &Check::sources);
 
 template <>
 inline constexpr auto kFields<ErrorPatternProof> = recordfields::all(&ErrorPatternProof::in,
@@ -90,9 +92,6 @@ inline constexpr auto kFields<ErrorPattern> = recordfields::all(
 template <>
 inline constexpr auto kFields<WeightedCondition> = recordfields::all(&WeightedCondition::condition,
                                                                      &WeightedCondition::weight);
-
-template <>
-inline constexpr auto kFields<FixStep> = recordfields::all(&FixStep::text, &FixStep::command, &FixStep::risk);
 
 template <>
 inline constexpr auto kFields<CauseRule> =

@@ -100,6 +100,10 @@ struct Check {
     bool healthyCheck = false; ///< healthy: rules out the component
     bool state = false; ///< failed: shows that the component is down, but not why
     QStringList observes; ///< other components on the node whose failure also fails this check
+    QStringList before; ///< kinds of PlannedChange; if any, it is evaluated only in their preflight check
+    bool stopsComponent = false; ///< of a preflight check: after the change, the component would be down
+    QVector<FixStep> steps;
+    QStringList sources;
 };
 
 struct WeightedCondition {

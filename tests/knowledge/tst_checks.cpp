@@ -187,7 +187,10 @@ void TestChecks::evaluates()
         QVERIFY2(artifact.probe == unsortedText() || m_plugins.knowledge().probe(artifact.probe),
                  qPrintable(artifact.probe));
     }
-    const Diagnosis found = m_diagnostician->diagnose(inspected);
+    Diagnosis found = m_diagnostician->diagnose(inspected);
+    for (const PreflightItem &item : found.preflight.value_or(Preflight()).items) {
+        found.findings.append(item.finding);
+    }
     const Finding *finding = findingOf(found, check);
     const QString said = finding
         ? wordOf(finding->health) + QLatin1String(": ") + finding->says.in(QStringLiteral("en"))

@@ -108,6 +108,11 @@ private:
             node().clockOffsetMs = rest.toLongLong();
             return {};
         }
+        if (word == QLatin1String("before")) {
+            node().change = {rest.section(u' ', 0, 0), rest.section(u' ', 1)};
+            node().isChangeTarget = true;
+            return {};
+        }
         if (word == QLatin1String("distribution")) {
             node().distribution = rest;
             return {};

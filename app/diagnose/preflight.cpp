@@ -1,0 +1,170 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "diagnose/preflight.h"
+
+#include <algorithm>
+
+namespace gordian {
+
+namespace {
+
+QStringList dependentsOn(RuleEvaluator &eval, const QString &node, const QString &stopped)
+{
+    QStringList down{stopped};
+    for (qsizetype i = 0; i < down.size(); ++i) {
+        for (const Component &each : eval.facts().knowledge().components()) {
+            const bool needsIt = std::ranges::any_of(each.needs, [&](const Need &need) {
+                return need.component == down.at(i) && !need.otherNodes;
+            });
+            if (needsIt && !down.contains(each.id) && eval.isPresent(node, each) == Truth::True) {
+                down.append(each.id);
+            }
+        }
+    }
+    return down.mid(1);
+}
+
+void addPredictions(RuleEvaluator &eval, const QString &node, Preflight &preflight)
+{
+    for (const Check &check : eval.facts().knowledge().checks()) {
+        const Finding *finding =
+            check.before.contains(preflight.change.kind) ? eval.finding(node, check.id) : nullptr;
+        if (!finding) {
+            continue;
+        }
+        PreflightItem item{*finding, {}, {}, check.sources};
+        if (finding->health != Health::Healthy && !finding->says.isEmpty()) {
+            for (const FixStep &step : check.steps) {
+                item.steps.append(eval.textRenderer().fillStep(step, node, check.component, {}));
+            }
+        }
+        if (finding->health == Health::Failed && check.stopsComponent) {
+            item.dependents = dependentsOn(eval, node, check.component);
+        }
+        preflight.items.append(item);
+    }
+}
+
+/// Maintenance must not start while any node is failing. A failing workload is only a warning.
+void addCurrentProblems(const KnowledgeBase &knowledge, const Diagnosis &diagnosis, Preflight &preflight)
+{
+    const auto severityFor = [&](const QString &id) {
+        const Component *component = knowledge.component(id);
+        return component && component->tenant ? Health::Degraded : Health::Failed;
+    };
+    QMap<QString, Finding> failures;
+    for (const Finding &finding : diagnosis.findings) {
+        if (finding.health == Health::Failed || finding.health == Health::Blocked) {
+            failures.insert(finding.node + u'/' + finding.id, finding)->health =
+                severityFor(finding.component);
+        }
+    }
+    for (const CauseVerdict &cause : diagnosis.causes) {
+        if (cause.confidence == Confidence::Possible) {
+            continue;
+        }
+        Health health = Health::Degraded;
+        for (const QString &id : cause.explains) {
+            if (failures.contains(id)
+                && (failures.take(id).health == Health::Failed
+                    || severityFor(cause.component) == Health::Failed)) {
+                health = Health::Failed;
+            }
+        }
+        preflight.items.append({{cause.id, cause.node, cause.component, health, UnknownReason::None,
+                                 cause.title, cause.sentence, cause.proof + cause.supports},
+                                cause.steps,
+                                {},
+                                cause.sources});
+    }
+    for (const Finding &finding : std::as_const(failures)) {
+        preflight.items.append({finding});
+    }
+}
+
+void addCoverageGaps(const KnowledgeBase &knowledge, const Coverage &coverage, Preflight &preflight)
+{
+    for (const CoverageGap &gap : coverage.gaps) {
+        if (gap.couldChangeVerdict) {
+            const Probe *probe = knowledge.probe(gap.probe);
+            preflight.items.append({{gap.probe,
+                                     gap.node,
+                                     {},
+                                     Health::Unknown,
+                                     gap.reason,
+                                     probe ? probe->title : LocalizedText(),
+                                     {},
+                                     {}}});
+        }
+    }
+}
+
+} // namespace
+
+void addPlannedChanges(Case &investigated)
+{
+    for (const NodeRecord &record : std::as_const(investigated.nodes)) {
+        if (!record.change.isValid() || record.failure) {
+            continue;
+        }
+        const auto other =
+            std::ranges::find(std::as_const(investigated.artifacts), record.node.id, &Artifact::node);
+        if (other == investigated.artifacts.cend()) {
+            continue; // it must not count as diagnosed
+        }
+        Artifact plan;
+        plan.node = record.node.id;
+        plan.probe = kPlanProbe;
+        plan.state = ArtifactState::Collected;
+        plan.collectedAt = other->collectedAt;
+        plan.output = QStringLiteral("change %1 %2\ndistribution %3\n")
+                          .arg(record.change.kind, record.change.version, record.distribution)
+                          .toUtf8();
+        investigated.put(plan);
+    }
+}
+
+std::optional<Preflight> preflightOf(RuleEvaluator &eval, const Diagnosis &diagnosis)
+{
+    const FactStore &facts = eval.facts();
+    Preflight preflight;
+    for (const NodeRecord &record : facts.investigated().nodes) {
+        if (facts.isPasted(record.node.id)) {
+            continue;
+        }
+        // Once a node is diagnosed again by itself, the result no longer covers the cluster.
+        if (!record.change.isValid() || (preflight.change.isValid() && record.change != preflight.change)) {
+            return std::nullopt;
+        }
+        preflight.change = record.change;
+        if (record.isChangeTarget) {
+            preflight.nodes.append(record.node.id);
+        }
+    }
+    if (!preflight.change.isValid()) {
+        return std::nullopt;
+    }
+    if (preflight.nodes.isEmpty()) {
+        return preflight;
+    }
+    for (const QString &node : std::as_const(preflight.nodes)) {
+        if (facts.inspected(node) && !facts.isUnreachable(node)) {
+            addPredictions(eval, node, preflight);
+        }
+    }
+    if (preflight.change.kind != kExpiry) {
+        addCurrentProblems(facts.knowledge(), diagnosis, preflight);
+    }
+    addCoverageGaps(facts.knowledge(), diagnosis.coverage, preflight);
+    for (PreflightItem &item : preflight.items) {
+        item.finding.evidence.removeIf([](const Evidence &each) { return each.source.probe == kPlanProbe; });
+    }
+    const QVector order{Health::Failed, Health::Unknown, Health::Degraded, Health::Healthy};
+    std::ranges::stable_sort(preflight.items, {},
+                             [&](const PreflightItem &item) { return order.indexOf(item.finding.health); });
+    preflight.verdict = preflight.items.isEmpty() ? Health::Unknown : preflight.items.first().finding.health;
+    return preflight;
+}
+
+} // namespace gordian

@@ -1,0 +1,20 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+// Preflight checks: the current diagnosis, and the checks that packs declare for a planned change (ADR 29).
+// Pure functions; the thread of the evaluator.
+
+#include "diagnose/ruleevaluator.h"
+
+namespace gordian {
+
+/// Adds each node's planned change as output, so that conditions can refer to it.
+void addPlannedChanges(Case &investigated);
+
+/// No value if no change is planned. `diagnosis` is otherwise complete.
+std::optional<Preflight> preflightOf(RuleEvaluator &eval, const Diagnosis &diagnosis);
+
+inline constexpr QLatin1String kPlanProbe("preflight.plan");
+
+} // namespace gordian
