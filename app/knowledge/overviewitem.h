@@ -56,6 +56,8 @@ struct OverviewItem {
     bool perRole = false; ///< of Settings: control plane nodes may differ from workers
     bool complete = false; ///< of Settings: one that the output does not list is not set
     bool optional = false; ///< of Certificates: the cluster usually works after they expire
+    LocalizedText renewal; ///< of Certificates: who renews them
+    QStringList upgradeChanges; ///< of settings: globs of the names that an upgrade is expected to change
 };
 
 } // namespace gordian

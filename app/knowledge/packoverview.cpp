@@ -14,7 +14,7 @@ void PackLoader::readOverviewItem(const Cursor &at)
                        "certificates setting settings")
             .split(u' ');
     if (!at.object({"id", "shows", "order", "component", "fact", "subjects", "value", "name", "title",
-                    "perRole", "complete", "optional"})
+                    "perRole", "complete", "optional", "renewal", "upgradeChanges"})
         || !at.require("shows")) {
         return;
     }
@@ -43,6 +43,8 @@ void PackLoader::readOverviewItem(const Cursor &at)
     item.perRole = at.flag("perRole", false);
     item.complete = at.flag("complete", false);
     item.optional = at.flag("optional", false);
+    item.renewal = sentence(at, "renewal", Presence::Optional, {});
+    item.upgradeChanges = at.texts("upgradeChanges");
     m_knowledge.m_overview.append(item);
 }
 

@@ -131,9 +131,10 @@ inline constexpr auto kFields<Expression> = recordfields::all(
     &Expression::hasPathPlaceholders);
 
 template <>
-inline constexpr auto kFields<OverviewItem> = recordfields::all(
-    &OverviewItem::id, &OverviewItem::shows, &OverviewItem::order, &OverviewItem::component,
-    &OverviewItem::fact, &OverviewItem::subjects, &OverviewItem::value, &OverviewItem::name,
-    &OverviewItem::title, &OverviewItem::perRole, &OverviewItem::complete, &OverviewItem::optional);
+inline constexpr auto kFields<OverviewItem> =
+    recordfields::all(&OverviewItem::id, &OverviewItem::shows, &OverviewItem::order, &OverviewItem::component,
+                      &OverviewItem::fact, &OverviewItem::subjects, &OverviewItem::value, &OverviewItem::name,
+                      &OverviewItem::title, &OverviewItem::perRole, &OverviewItem::complete,
+                      &OverviewItem::optional, &OverviewItem::renewal, &OverviewItem::upgradeChanges);
 
 } // namespace gordian

@@ -168,32 +168,27 @@ DatastoreOverview describeDatastore(const Component &component, const QVector<No
     return datastore;
 }
 
-std::optional<CertificateExpiry> earliestExpiry(const OverviewItem &group, const QVector<NodeFacts> &nodes,
-                                                const QDateTime &collected)
+QVector<CertificateExpiry> expiriesOf(const OverviewItem &group, const QVector<NodeFacts> &nodes,
+                                      const QDateTime &collected, const KnowledgeBase &knowledge)
 {
     constexpr double kSecondsPerDay = 86'400;
-    CertificateExpiry earliest;
+    QVector<CertificateExpiry> all;
     for (const NodeFacts &node : nodes) {
+        const bool isDefault =
+            knowledge.distribution(node.record().distribution).id == knowledge.distribution({}).id;
         for (const Fact *fact : node.facts(group)) {
             const QDateTime time = QDateTime::fromString(displayValue(fact->value), Qt::ISODate);
-            if (time.isValid() && (!earliest.time.isValid() || time < earliest.time)) {
-                earliest.time = time;
-                earliest.name = fact->subject;
-                earliest.nodeName = node.name();
-                earliest.source = fact->source;
+            const auto daysLeft = qint64(std::floor(double(collected.secsTo(time)) / kSecondsPerDay));
+            const Health health = daysLeft < 0 && !group.optional ? Health::Failed
+                : daysLeft < kCertificateWarningDays              ? Health::Degraded
+                                                                  : Health::Healthy;
+            if (time.isValid()) {
+                all.append({group.id, group.title, isDefault ? group.renewal : LocalizedText(), fact->subject,
+                            node.name(), time, daysLeft, health, group.optional, fact->source});
             }
         }
     }
-    if (!earliest.time.isValid()) {
-        return std::nullopt;
-    }
-    earliest.group = group.title;
-    earliest.isOptional = group.optional;
-    earliest.daysLeft = qint64(std::floor(double(collected.secsTo(earliest.time)) / kSecondsPerDay));
-    earliest.health = earliest.daysLeft < 0 && !group.optional ? Health::Failed
-        : earliest.daysLeft < kCertificateWarningDays          ? Health::Degraded
-                                                               : Health::Healthy;
-    return earliest;
+    return all;
 }
 
 /// The oldest one: an upgrade is not complete until all nodes have it.
@@ -254,13 +249,15 @@ ClusterOverview overviewOf(const Case &source, const Diagnosis &diagnosis, const
                 overview.datastore = describeDatastore(*component, nodes, diagnosis);
             }
         } else if (item.shows == Field::Certificates) {
-            if (const auto expiry = earliestExpiry(item, nodes, overview.snapshot.time)) {
-                overview.certificates.append(*expiry);
-            }
+            overview.allCertificates += expiriesOf(item, nodes, overview.snapshot.time, knowledge);
         }
     }
-    std::stable_sort(overview.certificates.begin(), overview.certificates.end(),
-                     [](const auto &one, const auto &other) { return one.time < other.time; });
+    std::ranges::stable_sort(overview.allCertificates, {}, &CertificateExpiry::time);
+    for (const CertificateExpiry &each : std::as_const(overview.allCertificates)) {
+        if (std::ranges::count(overview.certificates, each.groupId, &CertificateExpiry::groupId) == 0) {
+            overview.certificates.append(each);
+        }
+    }
     overview.drift = driftBetween(settings);
     summarizeCluster(nodes, knowledge, overview);
     return overview;

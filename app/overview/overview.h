@@ -59,9 +59,10 @@ struct DatastoreOverview {
 
 inline constexpr int kCertificateWarningDays = 30;
 
-/// The certificate of a group that expires first.
 struct CertificateExpiry {
+    QString groupId;
     LocalizedText group;
+    LocalizedText renewal; ///< who renews it; known only for the default distribution
     QString name; ///< usually a path
     QString nodeName;
     QDateTime time;
@@ -92,7 +93,8 @@ struct ClusterOverview {
     QStringList components; ///< the ones to summarize, each needed by the next
     QVector<NodeOverview> nodes; ///< in the order of the case
     DatastoreOverview datastore;
-    QVector<CertificateExpiry> certificates; ///< the earliest first
+    QVector<CertificateExpiry> certificates; ///< the first of each group to expire; the earliest first
+    QVector<CertificateExpiry> allCertificates; ///< the earliest first
     Drift drift;
     ClusterSnapshot snapshot;
 };

@@ -3,7 +3,11 @@
 
 #include "overview/snapshot.h"
 
+#include "core/glob.h"
+#include "knowledge/knowledgebase.h"
 #include "overview/overview.h"
+
+#include <QVersionNumber>
 
 #include <algorithm>
 #include <map>
@@ -52,6 +56,30 @@ QVector<SettingChange> changesBetween(const ClusterSnapshot &before, const Clust
         changes.append({name, oldValue, newValue, nodes});
     }
     return changes;
+}
+
+ClusterComparison compareChecks(const ClusterSnapshot &before, const ClusterSnapshot &after,
+                                const KnowledgeBase &knowledge)
+{
+    const auto earlier = QVersionNumber::fromString(before.kubernetesVersion);
+    const bool isUpgrade = !earlier.isNull() && earlier < QVersionNumber::fromString(after.kubernetesVersion);
+    ClusterComparison comparison;
+    for (const SettingChange &change : changesBetween(before, after)) {
+        const bool isExpected =
+            isUpgrade && std::ranges::any_of(knowledge.overview(), [&](const OverviewItem &item) {
+                return anyGlobMatches(item.upgradeChanges, change.setting);
+            });
+        (isExpected ? comparison.expected : comparison.unexpected).append(change);
+    }
+    for (const auto &[one, other] : {std::pair(&before, &after), std::pair(&after, &before)}) {
+        for (const NodeSnapshot &node : one->nodes) {
+            if (const NodeSnapshot *same = sameNodeIn(*other, node); !same || same->settings.isEmpty()) {
+                comparison.unmatchedNodes.append(node.name);
+            }
+        }
+    }
+    comparison.unmatchedNodes.removeDuplicates();
+    return comparison;
 }
 
 } // namespace gordian

@@ -27,4 +27,13 @@ ClusterSnapshot snapshotOf(const Case &source, const Diagnosis &diagnosis, const
 /// Ordered by setting. A node or a value that only one of the checks collected is not a change.
 QVector<SettingChange> changesBetween(const ClusterSnapshot &before, const ClusterSnapshot &after);
 
+struct ClusterComparison {
+    QVector<SettingChange> unexpected;
+    QVector<SettingChange> expected; ///< of the upgrade between the two checks; empty if there was none
+    QStringList unmatchedNodes; ///< names of those that only one check has settings for
+};
+
+ClusterComparison compareChecks(const ClusterSnapshot &before, const ClusterSnapshot &after,
+                                const KnowledgeBase &knowledge);
+
 } // namespace gordian

@@ -3,6 +3,7 @@ overview:
   apiserver-certificates:
     shows: certificates
     title: API server, front proxy
+    renewal: 'Operator: kubeadm certs renew, or an upgrade'
     fact: certificate.not-after
     subjects:
       - '{path.apiserver-cert}'
@@ -13,6 +14,7 @@ overview:
   etcd-certificates:
     shows: certificates
     title: etcd server, peer, client
+    renewal: 'Operator: kubeadm certs renew, or an upgrade'
     fact: certificate.not-after
     subjects:
       - '{path.etcd-server-cert}'
@@ -25,6 +27,7 @@ overview:
   kubeconfig-certificates:
     shows: certificates
     title: Control plane kubeconfigs
+    renewal: 'Operator: kubeadm certs renew, or an upgrade'
     fact: certificate.not-after
     subjects:
       - '{path.admin-kubeconfig} (client)'
@@ -34,6 +37,7 @@ overview:
   kubelet-client-certificates:
     shows: certificates
     title: kubelet client
+    renewal: 'kubelet, if rotateCertificates is on'
     fact: certificate.not-after
     subjects:
       - '{path.kubelet-client-cert}'
@@ -42,6 +46,7 @@ overview:
   kubelet-serving-certificates:
     shows: certificates
     title: kubelet serving
+    renewal: 'Operator, or kubelet with serverTLSBootstrap'
     fact: certificate.not-after
     # It is self-signed by default, and the API server does not verify it.
     optional: true
@@ -51,6 +56,7 @@ overview:
   ca-certificates:
     shows: certificates
     title: Certificate authorities
+    renewal: 'Operator: kubeadm never renews a CA'
     fact: certificate.not-after
     subjects:
       - '{path.ca-cert}'

@@ -9,8 +9,8 @@ overview:
   etcd-quota: {shows: quota, fact: etcd.quota}
   etcd-fsync: {shows: fsync-ms, fact: etcd.fsync-p99-ms}
   etcd-alarms: {shows: alarms, fact: etcd.alarms}
-  etcd-version: {shows: setting, name: etcd, fact: etcd.version}
-  etcd-flags: {shows: settings, name: etcd, fact: etcd.tunable, complete: true}
+  etcd-version: {shows: setting, name: etcd, fact: etcd.version, upgradeChanges: [etcd]}
+  etcd-flags: {shows: settings, name: etcd, fact: etcd.tunable, upgradeChanges: ['etcd *initial-corrupt-check', 'etcd *watch-progress-notify-interval'], complete: true}
 
 facts:
   etcd.raft-index: {type: int, from: [etcd.status], section: status, pattern: '"raftIndex":(?P<value>\d+)'}

@@ -2,7 +2,7 @@ overview:
   kubelet: {shows: component, component: kubelet, order: 30}
   node-version: {shows: version, fact: kubelet.version}
   node-ip: {shows: address, fact: kubelet.node-ip}
-  kubelet-version: {shows: setting, name: kubelet, fact: kubelet.version}
+  kubelet-version: {shows: setting, name: kubelet, fact: kubelet.version, upgradeChanges: [kubelet]}
   cluster-dns: {shows: setting, name: clusterDNS, fact: kubelet.cluster-dns}
   kubelet-settings: {shows: settings, name: kubelet, fact: kubelet.tunable, perRole: true, complete: true}
 
