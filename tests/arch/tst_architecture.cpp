@@ -45,7 +45,7 @@ const DependencyMap &appDependencies()
         {QStringLiteral("inventory"), moduleSet("core transport")},
         {QStringLiteral("casefile"), moduleSet("core guard")},
         {QStringLiteral("layout"), moduleSet("core")},
-        {QStringLiteral("report"), moduleSet("core knowledge layout casefile network")},
+        {QStringLiteral("report"), moduleSet("core knowledge layout casefile network overview")},
         {QStringLiteral("pluginhost"), moduleSet("core sdk knowledge")},
         {QStringLiteral("demo"), moduleSet("core transport casefile")},
         {QStringLiteral("session"),
