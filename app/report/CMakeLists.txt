@@ -4,7 +4,7 @@ gordian_add_module(report
             renderjson.cpp rendermarkdown.cpp renderpdf.cpp reportcontext.cpp timelinepicture.cpp visibletext.cpp
             writefile.cpp designtokens.cpp document.cpp documentappendix.cpp documentpage.cpp documentparts.cpp jsonfilter.cpp jsonheadline.cpp verticesdown.cpp
             annotatedtext.cpp caseformatter.cpp headline.cpp leadingsymptom.cpp narrative.cpp selectedevidence.cpp distributionpage.cpp
-    LINK gordian_core gordian_knowledge gordian_layout gordian_casefile gordian_network
+    LINK gordian_core gordian_knowledge gordian_layout gordian_casefile gordian_network gordian_overview
     PRIVATE_LINK Qt6::Gui)
 
 # The picture of the graph, which the window shows too.
@@ -27,6 +27,9 @@ target_link_libraries(gordian_report PRIVATE OpenSSL::Crypto)
 
 # The network tests.
 target_sources(gordian_report PRIVATE htmlnetwork.cpp jsonnetwork.cpp networkblocks.cpp networksummary.cpp)
+
+# Preflight checks.
+target_sources(gordian_report PRIVATE calendar.cpp preflightsummary.cpp preflightreport.cpp)
 
 # Fixes and the postmortem.
 target_sources(gordian_report PRIVATE incident.cpp jsonfixrun.cpp postmortem.cpp)

@@ -5,6 +5,7 @@
 #include "core/overallhealth.h"
 #include "report/documentparts.h"
 #include "report/postmortem.h"
+#include "report/preflightreport.h"
 #include "report/visibletext.h"
 
 #include <algorithm>
@@ -157,9 +158,12 @@ ReportDocument composeDocument(const ReportContext &context, DetailLevel extent)
     }
     document.page = withoutEmpty(pageOf(context, reportedInfo, extent));
     document.lead = leadOf(context, reportedInfo, document);
-    // Scripts read the current verdict from the terminal.
-    if (const auto postmortem = postmortemOf(context, document.headline);
-        postmortem && extent != DetailLevel::Terminal) {
+    // Scripts read the current verdict from the terminal, so it has no postmortem.
+    if (const auto &preflight = context.diagnosis().preflight) {
+        showPreflight(document, *preflight, context, extent);
+        document.page = withoutEmpty(document.page);
+    } else if (const auto postmortem = postmortemOf(context, document.headline);
+               postmortem && extent != DetailLevel::Terminal) {
         startWithPostmortem(document, *postmortem, context, extent);
     }
     document.lead.blocks.removeIf([](const Block &block) { return std::visit(IsEmptyBlock(), block); });

@@ -14,6 +14,7 @@
 #include "report/jsonnetwork.h"
 #include "report/jsonvalues.h"
 #include "report/postmortem.h"
+#include "report/preflightreport.h"
 #include "report/reportcontext.h"
 #include "report/visibletext.h"
 
@@ -331,6 +332,9 @@ QByteArray renderJson(const ReportInput &input, const ReportOptions &options)
         report = limitedToDocument(report, composeDocument(context, exportDetailLevel(options)));
     }
     report.insert(QStringLiteral("collectedAt"), timePoint(reportTime(input.investigated)));
+    if (const auto &preflight = input.diagnosis.preflight) {
+        report.insert(QStringLiteral("preflight"), preflightAsJson(*preflight, context));
+    }
     if (const auto postmortem = postmortemOf(context, narrative.headline)) {
         report.insert(QStringLiteral("postmortem"), postmortemAsJson(*postmortem));
     }

@@ -2388,5 +2388,81 @@
         <source>A setting on %1 may stop the packets.</source>
         <translation>Возможно, пакеты не проходят из-за настройки на %1.</translation>
     </message>
+    <message>
+        <source>All checks</source>
+        <translation>Все проверки</translation>
+    </message>
+    <message>
+        <source>Also affects: %1</source>
+        <translation>Также затронет: %1</translation>
+    </message>
+    <message>
+        <source>upgrade to Kubernetes %1</source>
+        <translation>обновление до Kubernetes %1</translation>
+    </message>
+    <message>
+        <source>the node to reboot is not among the checked nodes</source>
+        <translation>узла для перезагрузки нет среди проверенных</translation>
+    </message>
+    <message>
+        <source>reboot of %1</source>
+        <translation>перезагрузка %1</translation>
+    </message>
+    <message>
+        <source>reboot of %1, one at a time</source>
+        <translation>перезагрузка %1 по очереди</translation>
+    </message>
+    <message>
+        <source>Go: %1</source>
+        <translation>Можно: %1</translation>
+    </message>
+    <message>
+        <source>No action needed.</source>
+        <translation>Действий не требуется.</translation>
+    </message>
+    <message>
+        <source>Go with warnings: %1</source>
+        <translation>Можно, с предупреждениями: %1</translation>
+    </message>
+    <message>
+        <source>Review the warnings first.</source>
+        <translation>Сначала просмотрите предупреждения.</translation>
+    </message>
+    <message>
+        <source>No-go: %1</source>
+        <translation>Нельзя: %1</translation>
+    </message>
+    <message>
+        <source>Fix the blockers, then run this check again.</source>
+        <translation>Устраните препятствия и повторите проверку.</translation>
+    </message>
+    <message>
+        <source>Could not check: %1</source>
+        <translation>Не удалось проверить: %1</translation>
+    </message>
+    <message>
+        <source>Include every node, with root privileges, and verify the unchecked items manually.</source>
+        <translation>Укажите все узлы с правами root, а непроверенные пункты проверьте вручную.</translation>
+    </message>
+    <message>
+        <source>Blockers</source>
+        <translation>Препятствия</translation>
+    </message>
+    <message>
+        <source>Warnings</source>
+        <translation>Предупреждения</translation>
+    </message>
+    <message>
+        <source>Checks passed</source>
+        <translation>Пройденные проверки</translation>
+    </message>
+    <message>
+        <source>Renewed by</source>
+        <translation>Кто обновляет</translation>
+    </message>
+    <message>
+        <source>Certificate expires on %1: %2</source>
+        <translation>На %1 истекает сертификат: %2</translation>
+    </message>
 </context>
 </TS>

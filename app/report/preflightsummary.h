@@ -1,0 +1,33 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+// A preflight result in words, for the window and every report format. Texts are untrusted. Pure; any thread.
+
+#include "report/caseformatter.h"
+
+namespace gordian {
+
+/// One result, for all nodes that share it. The evidence comes from the first.
+struct PreflightEntry {
+    QString id;
+    Health health = Health::Unknown;
+    QStringList nodes; ///< IDs
+    QString title; ///< with the node names
+    QString message;
+    QString impact;
+    QVector<Quote> quotes;
+    QVector<ReportedStep> steps;
+    QStringList sources;
+};
+
+struct PreflightSummary {
+    Headline headline;
+    QVector<PreflightEntry> entries; ///< in the order of Preflight::items
+};
+
+PreflightSummary summarizePreflight(const Preflight &preflight, const CaseFormatter &words);
+/// "Blockers", "Warnings", ...
+QString preflightGroupTitle(Health health, const Phrases &phrases);
+
+} // namespace gordian
