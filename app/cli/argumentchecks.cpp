@@ -25,11 +25,9 @@ Result<void> checkStdoutUse(const Arguments &arguments)
         const char *option;
         const QString &path;
         bool allowsStdout;
-    } all[] = {{"--case", outputs.caseFile, false},
-               {"--pdf", outputs.pdf, false},
-               {"--log", arguments.logFile, false},
-               {"--html", outputs.html, !speaks},
-               {"--markdown", outputs.markdown, !speaks}};
+    } all[] = {{"--case", outputs.caseFile, false}, {"--pdf", outputs.pdf, false},
+               {"--ical", outputs.calendar, false}, {"--log", arguments.logFile, false},
+               {"--html", outputs.html, !speaks},   {"--markdown", outputs.markdown, !speaks}};
     int printed = outputs.jsonToStandardOutput ? 1 : 0;
     for (const auto &each : all) {
         const bool isPrinted = Outputs::isStandardOutput(each.path);
@@ -127,6 +125,10 @@ Result<void> checkTargets(const Arguments &arguments)
         return arguments.targets.size() != 1
             ? Result<void>(contradiction(CliText::tr("specify one case file or report")))
             : Result<void>{};
+    case Command::Compare:
+        return arguments.targets.size() == 2
+            ? Result<void>{}
+            : contradiction(CliText::tr("specify two case files, the earlier one first"));
     case Command::Explain:
         return none ? Result<void>(contradiction(CliText::tr("specify a case file, a report or text files")))
                     : Result<void>{};
@@ -200,8 +202,8 @@ Result<void> checkOutputPaths(const Arguments &arguments)
         return printed;
     }
     QStringList places;
-    for (const QString &path :
-         {outputs.caseFile, outputs.html, outputs.json, outputs.markdown, outputs.pdf, arguments.logFile}) {
+    for (const QString &path : {outputs.caseFile, outputs.html, outputs.json, outputs.markdown, outputs.pdf,
+                                outputs.calendar, arguments.logFile}) {
         const QFileInfo there(path);
         const QString real = there.canonicalFilePath();
         const QString directory = QFileInfo(there.absolutePath()).canonicalFilePath();

@@ -38,7 +38,8 @@ std::optional<Command> commandNamed(const QString &word)
         {QStringLiteral("about"), Command::Version},     {QStringLiteral("causes"), Command::Causes},
         {QStringLiteral("nodes"), Command::Nodes},       {QStringLiteral("completion"), Command::Completion},
         {QStringLiteral("version"), Command::Version},   {QStringLiteral("clusters"), Command::Clusters},
-        {QStringLiteral("network"), Command::Diagnose},
+        {QStringLiteral("network"), Command::Diagnose},  {QStringLiteral("preflight"), Command::Diagnose},
+        {QStringLiteral("compare"), Command::Compare},
     };
     const auto found = commands.constFind(currentCliWord(word));
     return found == commands.cend() ? std::nullopt : std::optional(*found);
@@ -72,10 +73,12 @@ Result<void> takeVerb(Arguments &arguments, QStringList &words)
     return {};
 }
 
-/// Takes `--json`, which stands alone for triage and nodes and takes a file elsewhere.
+/// Takes `--json`, which stands alone for triage, nodes and compare, and takes a file elsewhere.
 Result<void> takeJson(Arguments &arguments, QStringList &words, const std::optional<QString> &inlineValue)
 {
-    if ((arguments.command == Command::Triage || arguments.command == Command::Nodes) && !inlineValue) {
+    if ((arguments.command == Command::Triage || arguments.command == Command::Nodes
+         || arguments.command == Command::Compare)
+        && !inlineValue) {
         arguments.outputs.jsonToStandardOutput = true;
         return {};
     }
@@ -156,6 +159,21 @@ bool isHelpTopic(const QString &name)
         || std::ranges::count(subcommandsOf(name.section(u' ', 0, 0)), name, &CommandEntry::name) > 0;
 }
 
+Result<void> checkPreflight(const QString &command, const QStringList &options)
+{
+    const auto changes = std::ranges::count_if(options, [](const QString &option) {
+        return option == u"--upgrade" || option == u"--reboot" || option == u"--certificates";
+    });
+    if (changes != (command == u"preflight" ? 1 : 0)) {
+        return wrong(CliText::tr(
+            "use gordianctl preflight with one of --upgrade VERSION, --reboot NODE or --certificates"));
+    }
+    if (changes > 0 && !options.filter(u"--demo").isEmpty()) {
+        return wrong(CliText::tr("a preflight check needs real nodes, not the demo"));
+    }
+    return {};
+}
+
 bool isForConnecting(const QString &word)
 {
     const QString name = word.section(u'=', 0, 0);
@@ -224,13 +242,11 @@ Result<Arguments> parseArguments(const QStringList &given)
             given.mid(start, isForConnecting(word) ? given.size() - words.size() - start : 0);
     }
     arguments.fix = currentId(arguments.fix);
-    const auto checked = checkTargets(arguments)
-                             .and_then([&] { return checkOptionConflicts(arguments, options); })
-                             .and_then([&] { return checkOutputPaths(arguments); });
-    if (!checked) {
-        return tl::unexpected(checked.error());
-    }
-    return arguments;
+    return checkTargets(arguments)
+        .and_then([&] { return checkPreflight(given.first(), options); })
+        .and_then([&] { return checkOptionConflicts(arguments, options); })
+        .and_then([&] { return checkOutputPaths(arguments); })
+        .map([&] { return arguments; });
 }
 
 SshSettings sshSettings(const Arguments &arguments)

@@ -27,6 +27,7 @@ enum class Command {
     Probes,
     Triage,
     Explain,
+    Compare,
     Packs,
     Causes,
     Fix,
@@ -45,6 +46,7 @@ struct Outputs {
     QString json;
     QString markdown;
     QString pdf;
+    QString calendar;
     bool jsonToStandardOutput = false; ///< --json without a file, or "-"
     bool embedCase = false;
     bool appendix = false;
@@ -72,6 +74,8 @@ struct Arguments {
     bool local = false;
     bool demo = false; ///< the built-in demo node
     bool networkTests = true;
+    PlannedChange change; ///< of `preflight`
+    QString changeTarget;
     bool healthyDemo = false; ///< the built-in recording of a healthy cluster
     QStringList inventoryFiles;
     QStringList allowedCommands; ///< ProxyCommands, verbatim

@@ -9,6 +9,37 @@ namespace gordian {
 
 namespace {
 
+QVector<CommandEntry> maintenanceCommands()
+{
+    return {
+        {Command::Diagnose,
+         QStringLiteral("preflight"),
+         QStringLiteral("NODE..."),
+         CliText::tr("Check an upgrade, a reboot or certificate expiry in advance"),
+         {QStringLiteral("preflight --cluster prod --upgrade 1.35"),
+          QStringLiteral("preflight admin@cp1 admin@w1 --reboot w1"),
+          QStringLiteral("preflight --cluster prod --certificates --ical expiry.ics")}},
+        {Command::Compare,
+         QStringLiteral("compare"),
+         QStringLiteral("CASE CASE"),
+         CliText::tr("Show what changed between two saved checks"),
+         {QStringLiteral("compare before.gordian after.gordian")}},
+    };
+}
+
+QVector<OptionEntry> preflightOptions()
+{
+    return {
+        {QStringLiteral("--upgrade"), QStringLiteral("VERSION"),
+         CliText::tr("Check an upgrade to this Kubernetes version")},
+        {QStringLiteral("--reboot"), QStringLiteral("NODE"),
+         CliText::tr("Check a reboot of this node, or of all nodes in turn (all)")},
+        {QStringLiteral("--certificates"), {}, CliText::tr("List certificate expiry dates")},
+        {QStringLiteral("--ical"), QStringLiteral("FILE"),
+         CliText::tr("Write certificate expiry dates as iCalendar")},
+    };
+}
+
 QVector<CommandEntry> topLevelCommands()
 {
     return {
@@ -251,14 +282,18 @@ bool hasEffect(const QString &option, const CommandEntry &entry)
         QString options;
         QString commands; ///< "plan" is `fix plan`
     } limits[] = {
-        {QStringLiteral("--fail-on"), QStringLiteral("diagnose triage report explain")},
-        {QStringLiteral("--quiet"), QStringLiteral("diagnose discover fix apply resume rollback")},
+        {QStringLiteral("--upgrade --reboot --certificates"), QStringLiteral("preflight")},
+        {QStringLiteral("--demo --demo-healthy"),
+         QStringLiteral("diagnose network discover fix list plan apply adopt")},
+        {QStringLiteral("--fail-on"), QStringLiteral("diagnose network preflight triage report explain")},
+        {QStringLiteral("--quiet"),
+         QStringLiteral("diagnose network preflight discover fix apply resume rollback")},
         {QStringLiteral("--fix"), QStringLiteral("fix plan apply")},
         {QStringLiteral("--yes"), QStringLiteral("fix apply")},
-        {QStringLiteral("--inventory --cluster --local --demo"),
-         QStringLiteral("diagnose discover nodes clusters add fix list plan apply adopt")},
+        {QStringLiteral("--inventory --cluster --local"),
+         QStringLiteral("diagnose network preflight discover nodes clusters add fix list plan apply adopt")},
         {QStringLiteral("--html --markdown --pdf --appendix --embed-case"),
-         QStringLiteral("diagnose triage report causes fix apply resume rollback status")},
+         QStringLiteral("diagnose network preflight triage report causes fix apply resume rollback status")},
     };
     const QString verb = entry.name.section(u' ', -1);
     for (const auto &limit : limits) {
@@ -276,7 +311,8 @@ bool hasEffect(const QString &option, const CommandEntry &entry)
 
 QVector<CommandEntry> subcommandsOf(const QString &parent)
 {
-    return parent.isEmpty()     ? topLevelCommands()
+    const QVector<CommandEntry> top = topLevelCommands();
+    return parent.isEmpty()     ? top.first(2) + maintenanceCommands() + top.mid(2)
         : parent == u"fix"      ? fixCommands()
         : parent == u"clusters" ? clustersCommands()
                                 : QVector<CommandEntry>();
@@ -285,7 +321,7 @@ QVector<CommandEntry> subcommandsOf(const QString &parent)
 QVector<OptionEntry> optionsOfCommand(const CommandEntry &entry)
 {
     const Command command = entry.command;
-    QVector<OptionEntry> options = connectionOptions() + otherOptions();
+    QVector<OptionEntry> options = preflightOptions() + connectionOptions() + otherOptions();
     options.removeIf([&](const OptionEntry &option) {
         const QVector<Command> commands = commandsAccepting(option.name);
         return commands.isEmpty() ? command == Command::Version || command == Command::Completion

@@ -9,7 +9,12 @@ namespace gordian {
 
 ExitCode exitCodeFor(const Diagnosis &diagnosis, FailOn failOn)
 {
-    switch (diagnosis.overall) {
+    static const QMap<Health, Overall> byVerdict{{Health::Healthy, Overall::NoProblems},
+                                                 {Health::Degraded, Overall::Warnings},
+                                                 {Health::Failed, Overall::Failures}};
+    switch (diagnosis.preflight && diagnosis.overall != Overall::NothingDiagnosed
+                ? byVerdict.value(diagnosis.preflight->verdict, Overall::PartlyDiagnosedNoProblems)
+                : diagnosis.overall) {
     case Overall::NothingDiagnosed:
         return ExitCode::NothingDiagnosed;
     case Overall::NoProblems:

@@ -5,6 +5,7 @@
 #include "cli/arguments.h"
 #include "cli/clitext.h"
 #include "cli/clusterscommand.h"
+#include "cli/comparecommand.h"
 #include "cli/fixcommand.h"
 #include "cli/helptext.h"
 #include "cli/interrupts.h"
@@ -173,6 +174,8 @@ int run(const Arguments &arguments, Terminal &terminal, const Phrases &phrases)
         return static_cast<int>(runReport(arguments, plugins, terminal, phrases));
     case Command::Explain:
         return static_cast<int>(runExplain(arguments, plugins, terminal, phrases));
+    case Command::Compare:
+        return static_cast<int>(runCompare(arguments, plugins, terminal, phrases));
     case Command::Triage:
         return static_cast<int>(runTriage(arguments, plugins, terminal, phrases));
     case Command::Causes:

@@ -258,7 +258,8 @@ ExitCode runProbes(const Arguments &arguments, const PluginHost &plugins, Termin
     // As comments, because their arguments depend on the other nodes.
     for (const Probe &probe : probes) {
         if (probe.wave > 2) {
-            script += "# Unless --no-network-tests: "
+            script += QByteArray(probe.wave == kPreflightWave ? "# Only for preflight: "
+                                                              : "# Unless --no-network-tests: ")
                 + (probe.id + u'\n' + probe.run).toUtf8().replace("\n", "\n#   ") + '\n';
         }
     }

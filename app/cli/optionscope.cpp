@@ -21,7 +21,7 @@ QVector<Command> commandsAccepting(const QString &option)
         {live + QVector{Command::ClustersAdd}, QStringLiteral("--sudo --ask-sudo --no-sudo").split(u' ')},
         {live + QVector{Command::Nodes, Command::ClustersAdd},
          QStringLiteral("--inventory --identity --jump --ssh-config").split(QLatin1Char(' '))},
-        {reporting + QVector{Command::Nodes}, {QStringLiteral("--json")}},
+        {reporting + QVector{Command::Nodes, Command::Compare}, {QStringLiteral("--json")}},
         {live,
          QStringLiteral("--local --demo --allow-command --known-hosts --password-fd "
                         "--jump-password-fd --sudo-password-fd --connect-timeout")
@@ -30,7 +30,8 @@ QVector<Command> commandsAccepting(const QString &option)
         {{Command::Diagnose, Command::Report, Command::Triage}, {QStringLiteral("--anonymize")}},
         {reporting + QVector{Command::Causes}, {QStringLiteral("--markdown")}},
         {reporting + QVector{Command::Discover}, {QStringLiteral("--case")}},
-        {{Command::Diagnose}, {QStringLiteral("--demo-healthy")}},
+        {{Command::Diagnose}, QStringLiteral("--demo-healthy --upgrade --reboot --certificates").split(u' ')},
+        {{Command::Diagnose, Command::Report}, {QStringLiteral("--ical")}},
         {{Command::Diagnose, Command::Fix}, {QStringLiteral("--no-network-tests")}},
         {{Command::Explain}, {QStringLiteral("--cause")}},
         {{Command::Fix}, {QStringLiteral("--fix"), QStringLiteral("--yes")}},

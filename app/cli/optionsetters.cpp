@@ -111,6 +111,23 @@ Result<void> setLanguage(Arguments &arguments, const QString &value)
     return {};
 }
 
+Result<void> setUpgrade(Arguments &arguments, const QString &value)
+{
+    arguments.change = {kUpgrade, value.mid(value.startsWith(u'v') ? 1 : 0)};
+    if (!arguments.change.isValid()) {
+        return failure(ErrorCode::Malformed,
+                       CliText::tr("--upgrade expects a Kubernetes version such as 1.35 or 1.35.2"));
+    }
+    return {};
+}
+
+Result<void> setReboot(Arguments &arguments, const QString &value)
+{
+    arguments.change = {kReboot, {}};
+    arguments.changeTarget = value == u"all" ? QString() : value.section(u'@', -1);
+    return {};
+}
+
 } // namespace
 
 const QHash<QString, Setter> &valueOptions()
@@ -134,6 +151,9 @@ const QHash<QString, Setter> &valueOptions()
         {QStringLiteral("--html"), into(&Outputs::html)},
         {QStringLiteral("--markdown"), into(&Outputs::markdown)},
         {QStringLiteral("--pdf"), into(&Outputs::pdf)},
+        {QStringLiteral("--ical"), into(&Outputs::calendar)},
+        {QStringLiteral("--upgrade"), setUpgrade},
+        {QStringLiteral("--reboot"), setReboot},
         {QStringLiteral("--fail-on"), setFailOn},
         {QStringLiteral("--lang"), setLanguage},
         {QStringLiteral("--cause"), into(&Arguments::cause)},
@@ -153,6 +173,10 @@ const QHash<QString, std::function<void(Arguments &)>> &switches()
         {QStringLiteral("--demo"), [](Arguments &a) { a.demo = true; }},
         {QStringLiteral("--demo-healthy"), [](Arguments &a) { a.demo = a.healthyDemo = true; }},
         {QStringLiteral("--no-network-tests"), [](Arguments &a) { a.networkTests = false; }},
+        {QStringLiteral("--certificates"),
+         [](Arguments &a) {
+             a.change = {kExpiry, {}};
+         }},
         {QStringLiteral("--sudo"), [](Arguments &a) { a.sudo = SudoMode::IfPasswordless; }},
         {QStringLiteral("--ask-sudo"), [](Arguments &a) { a.sudo = SudoMode::Ask; }},
         {QStringLiteral("--no-sudo"), [](Arguments &a) { a.sudo = SudoMode::Never; }},

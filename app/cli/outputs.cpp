@@ -5,6 +5,7 @@
 
 #include "casefile/casestore.h"
 #include "cli/clitext.h"
+#include "report/calendar.h"
 
 #include <QFileInfo>
 
@@ -39,6 +40,7 @@ QVector<Error> writeReports(const Outputs &wanted, const ReportInput &input, Ter
     write(wanted.json, renderJson);
     write(wanted.markdown, renderMarkdown);
     write(wanted.pdf, renderPdf);
+    write(wanted.calendar, renderCalendar);
     return errors;
 }
 
@@ -83,7 +85,7 @@ QVector<Error> writeOutputs(const Outputs &wanted, const ReportInput &input, con
 Result<void> checkOutputsWritable(const Outputs &wanted)
 {
     Result<void> may;
-    for (const QString &path : {wanted.html, wanted.json, wanted.markdown, wanted.pdf}) {
+    for (const QString &path : {wanted.html, wanted.json, wanted.markdown, wanted.pdf, wanted.calendar}) {
         if (may && !path.isEmpty() && !Outputs::isStandardOutput(path)) {
             may = mayWriteFile(path);
         }

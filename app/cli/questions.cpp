@@ -46,6 +46,8 @@ Questions::Questions(const Arguments &arguments, Investigation &investigation, T
 CollectOptions Questions::collectOptions() const
 {
     CollectOptions options;
+    options.change = m_arguments.change;
+    options.changeTarget = m_arguments.changeTarget;
     options.networkTests = m_arguments.networkTests;
     if (m_arguments.sudo == SudoMode::Never) {
         options.rights = ShellPrivileges::Account;

@@ -765,5 +765,65 @@ Run it? (yes/no)</source>
         <source>The added text did not change the diagnosis.</source>
         <translation>Добавленный текст не изменил результат диагностики.</translation>
     </message>
+    <message>
+        <source>--upgrade expects a Kubernetes version such as 1.35 or 1.35.2</source>
+        <translation>--upgrade ожидает версию Kubernetes, например 1.35 или 1.35.2</translation>
+    </message>
+    <message>
+        <source>use gordianctl preflight with one of --upgrade VERSION, --reboot NODE or --certificates</source>
+        <translation>используйте gordianctl preflight с одним из параметров --upgrade VERSION, --reboot NODE или --certificates</translation>
+    </message>
+    <message>
+        <source>a preflight check needs real nodes, not the demo</source>
+        <translation>для предварительной проверки нужны настоящие узлы, а не демо</translation>
+    </message>
+    <message>
+        <source>specify two case files, the earlier one first</source>
+        <translation>укажите два файла дела, сначала более ранний</translation>
+    </message>
+    <message>
+        <source>Check an upgrade, a reboot or certificate expiry in advance</source>
+        <translation>Заранее проверить обновление, перезагрузку или срок действия сертификатов</translation>
+    </message>
+    <message>
+        <source>Show what changed between two saved checks</source>
+        <translation>Показать изменения между двумя сохраненными проверками</translation>
+    </message>
+    <message>
+        <source>Check an upgrade to this Kubernetes version</source>
+        <translation>Проверить обновление до этой версии Kubernetes</translation>
+    </message>
+    <message>
+        <source>Check a reboot of this node, or of all nodes in turn (all)</source>
+        <translation>Проверить перезагрузку этого узла или всех по очереди (all)</translation>
+    </message>
+    <message>
+        <source>List certificate expiry dates</source>
+        <translation>Показать сроки действия сертификатов</translation>
+    </message>
+    <message>
+        <source>Write certificate expiry dates as iCalendar</source>
+        <translation>Записать сроки действия сертификатов в формате iCalendar</translation>
+    </message>
+    <message>
+        <source>New failures</source>
+        <translation>Новые сбои</translation>
+    </message>
+    <message>
+        <source>Resolved failures</source>
+        <translation>Устраненные сбои</translation>
+    </message>
+    <message>
+        <source>Changed settings</source>
+        <translation>Измененные настройки</translation>
+    </message>
+    <message>
+        <source>Expected changes of the upgrade: %1 (--json lists them)</source>
+        <translation>Ожидаемые изменения при обновлении: %1 (список выводит --json)</translation>
+    </message>
+    <message>
+        <source>Some data is missing. Nodes not compared</source>
+        <translation>Части данных нет. Не сравнивались узлы</translation>
+    </message>
 </context>
 </TS>
