@@ -914,6 +914,10 @@
         <source>No changes in the settings that both checks collected.</source>
         <translation>Настройки, собранные в обеих проверках, не изменились.</translation>
     </message>
+    <message>
+        <source>Expected changes of the upgrade: %1</source>
+        <translation>Ожидаемые изменения при обновлении: %1</translation>
+    </message>
 </context>
 <context>
     <name>Verdict</name>
@@ -3708,6 +3712,30 @@ file:    %5, line %6</source>
         <source>Export report</source>
         <translation>Экспорт отчёта</translation>
     </message>
+    <message>
+        <source>Preflight check</source>
+        <translation>Проверить заранее</translation>
+    </message>
+    <message>
+        <source>Check an upgrade to %1</source>
+        <translation>Проверить обновление до %1</translation>
+    </message>
+    <message>
+        <source>Check a patch upgrade within %1</source>
+        <translation>Проверить обновление в пределах %1</translation>
+    </message>
+    <message>
+        <source>Check certificate expiry</source>
+        <translation>Проверить срок действия сертификатов</translation>
+    </message>
+    <message>
+        <source>Check a reboot of each node</source>
+        <translation>Проверить перезагрузку каждого узла</translation>
+    </message>
+    <message>
+        <source>Check a reboot of %1</source>
+        <translation>Проверить перезагрузку %1</translation>
+    </message>
 </context>
 <context>
     <name>gordian::ui::OverviewPage</name>
@@ -3742,6 +3770,10 @@ file:    %5, line %6</source>
     <message>
         <source>Compared with %1</source>
         <translation>В сравнении с %1</translation>
+    </message>
+    <message>
+        <source>Export calendar</source>
+        <translation>В календарь</translation>
     </message>
 </context>
 <context>
@@ -4949,6 +4981,21 @@ file:    %5, line %6</source>
     <message>
         <source>Destination</source>
         <translation>Получатель</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::PreflightPanel</name>
+    <message>
+        <source>Show evidence</source>
+        <translation>Показать данные</translation>
+    </message>
+    <message>
+        <source>Show passed checks</source>
+        <translation>Показать пройденные проверки</translation>
+    </message>
+    <message>
+        <source>The report lists the remaining items.</source>
+        <translation>Остальные пункты перечислены в отчете.</translation>
     </message>
 </context>
 </TS>

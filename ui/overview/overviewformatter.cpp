@@ -215,7 +215,8 @@ TableContent OverviewFormatter::certificates() const
         TableRow &row = table.rows.emplace_back();
         row.source = certificate.source;
         row.toolTip =
-            joinDetails({certificate.nodeName, certificate.name, m_phrases.timePoint(certificate.time)});
+            joinDetails({certificate.nodeName, certificate.name, m_phrases.timePoint(certificate.time),
+                         certificate.renewal.in(m_phrases.language())});
         row.cells = {textCell(certificate.group.in(m_phrases.language())),
                      {TableSpan{date(certificate.time), Style::Bar, certificate.health,
                                 double(certificate.daysLeft) / kAxisDays}},
@@ -280,7 +281,8 @@ TableContent OverviewFormatter::drift(bool withIdentical) const
     return table;
 }
 
-TableContent OverviewFormatter::changes(const std::optional<ClusterSnapshot> &baseline) const
+TableContent OverviewFormatter::changes(const std::optional<ClusterSnapshot> &baseline,
+                                        const KnowledgeBase &knowledge) const
 {
     TableContent table;
     table.title = tr("Drift");
@@ -290,7 +292,8 @@ TableContent OverviewFormatter::changes(const std::optional<ClusterSnapshot> &ba
             tr("There is no earlier check. Save the cluster and check it again to see what changed.");
         return table;
     }
-    const QVector<SettingChange> found = changesBetween(*baseline, m_overview.snapshot);
+    const ClusterComparison comparison = compareChecks(*baseline, m_overview.snapshot, knowledge);
+    const QVector<SettingChange> &found = comparison.unexpected;
     table.detail = found.isEmpty() ? QString() : tr("%n change(s)", nullptr, int(found.size()));
     table.placeholder = tr("No changes in the settings that both checks collected.");
     for (const SettingChange &change : found) {
@@ -304,6 +307,16 @@ TableContent OverviewFormatter::changes(const std::optional<ClusterSnapshot> &ba
                      + textCell(QStringLiteral("→"), Style::Muted) + textCell(after, Style::Changed)};
         const auto node = std::ranges::find(m_overview.nodes, change.nodes.first(), &NodeOverview::name);
         row.node = node == m_overview.nodes.end() ? QString() : node->id;
+    }
+    if (!comparison.expected.isEmpty()) {
+        TableRow &row = table.rows.emplace_back();
+        row.heading = QStringLiteral("Kubernetes %1 → %2")
+                          .arg(baseline->kubernetesVersion, m_overview.snapshot.kubernetesVersion);
+        row.cells = {textCell(tr("Expected changes of the upgrade: %1").arg(comparison.expected.size()),
+                              Style::Muted)};
+        for (const SettingChange &change : comparison.expected) {
+            row.toolTip += QStringLiteral("%1: %2 → %3\n").arg(change.setting, change.before, change.after);
+        }
     }
     return table;
 }

@@ -24,7 +24,8 @@ public:
     TableContent datastore() const;
     TableContent certificates() const;
     TableContent drift(bool withIdentical) const;
-    TableContent changes(const std::optional<ClusterSnapshot> &baseline) const;
+    TableContent changes(const std::optional<ClusterSnapshot> &baseline,
+                         const KnowledgeBase &knowledge) const;
 
 private:
     TableSpan status(const NodeOverview &node) const;

@@ -7,8 +7,11 @@
 #include "demo/healthydemo.h"
 #include "overview/overviewformatter.h"
 #include "overview/overviewheader.h"
+#include "overview/preflightpanel.h"
 #include "overview/tablepanel.h"
+#include "report/calendar.h"
 #include "session/investigation.h"
+#include "shared/filedialogs.h"
 #include "shared/labels.h"
 #include "shared/language.h"
 #include "shared/metrics.h"
@@ -32,6 +35,8 @@ struct PageContent {
     QVector<ComponentCard> cards;
     int unlinkedCards = 0;
     bool isDemo = false;
+    bool canCollect = false;
+    PreflightSummary preflight;
 };
 
 /// Makes the member table and the summary card agree: members take the state of their cards, and those on
@@ -112,6 +117,13 @@ PageContent pageContentOf(const ReportInput &input, const Phrases &phrases, bool
     content.unlinkedCards = int(extra.size());
     content.cards = summaryCards(cards, extra + content.overview.components, phrases);
     content.isDemo = isHealthyDemo(source) || isDemo(source.nodes.value(0).node);
+    content.canCollect = !content.isDemo && !isInProgress
+        && std::ranges::any_of(source.nodes,
+                               [](const NodeRecord &each) { return each.node.via != Via::Offline; });
+    if (const auto &preflight = input.diagnosis.preflight; preflight && !isInProgress) {
+        content.preflight = summarizePreflight(*preflight, CaseFormatter(input, phrases));
+        content.narrative.headline = content.preflight.headline;
+    }
     return content;
 }
 
@@ -124,6 +136,7 @@ OverviewPage::OverviewPage(Investigation &investigation, Language &language, QWi
       m_content(new QWidget(viewport())),
       m_grid(new QGridLayout(m_content)),
       m_header(new OverviewHeader(m_content)),
+      m_preflight(new PreflightPanel(m_content)),
       m_nodes(addPanel(QStringLiteral("overviewNodes"), 10)),
       m_datastore(addPanel(QStringLiteral("overviewDatastore"), 7)),
       m_certificates(addPanel(QStringLiteral("overviewCertificates"), 8)),
@@ -137,12 +150,20 @@ OverviewPage::OverviewPage(Investigation &investigation, Language &language, QWi
     m_grid->setSpacing(kSpaceSm);
     addQuota();
     addDriftControls();
+    m_calendar = new QPushButton;
+    m_calendar->setObjectName(QStringLiteral("exportCalendar"));
+    makeFlush(m_calendar);
+    m_certificates->addTool(m_calendar);
+    setTabOrder(m_datastore->table(), m_calendar);
     arrange();
     setWidget(m_content);
     m_content->setAutoFillBackground(false);
     m_content->hide();
 
     connect(m_header, &OverviewHeader::componentRequested, this, &OverviewPage::componentRequested);
+    connect(m_calendar, &QPushButton::clicked, this, &OverviewPage::exportCalendar);
+    connect(m_preflight, &PreflightPanel::evidenceRequested, this, &OverviewPage::evidenceRequested);
+    connect(m_header, &OverviewHeader::preflightRequested, this, &OverviewPage::preflightRequested);
     connect(m_header, &OverviewHeader::exportRequested, this, &OverviewPage::exportRequested);
     connect(&investigation, &Investigation::caseReplaced, m_content, &QWidget::hide);
     connect(&investigation, &Investigation::caseReplaced, this, &OverviewPage::invalidate);
@@ -212,6 +233,20 @@ void OverviewPage::addDriftControls()
     });
 }
 
+void OverviewPage::exportCalendar()
+{
+    chooseTarget(this, m_calendar->text(), QStringLiteral("certificates.ics"),
+                 QStringLiteral("iCalendar (*.ics)"), [this](const QString &path) {
+                     const ReportInput input{m_investigation.currentCase(), m_investigation.diagnosis(),
+                                             m_investigation.knowledge()};
+                     if (const auto written =
+                             writeFile(path, renderCalendar(input, {m_language.phrases().language()}));
+                         !written) {
+                         emit failed(written.error());
+                     }
+                 });
+}
+
 void OverviewPage::arrange()
 {
     // Long node names need the whole width even in a large window. The margin is for frames and scroll bars.
@@ -223,7 +258,9 @@ void OverviewPage::arrange()
     m_grid->setColumnMinimumWidth(1, columns == 1 ? 0 : right);
     m_grid->removeWidget(m_header);
     m_grid->addWidget(m_header, 0, 0, 1, columns);
-    int position = columns;
+    m_grid->removeWidget(m_preflight);
+    m_grid->addWidget(m_preflight, 1, 0, 1, columns);
+    int position = 2 * columns;
     for (TablePanel *panel : {m_nodes, m_datastore, m_certificates, m_drift}) {
         m_grid->removeWidget(panel);
         m_grid->addWidget(panel, position / columns, position % columns);
@@ -231,7 +268,7 @@ void OverviewPage::arrange()
     }
     m_grid->setColumnStretch(0, 9);
     m_grid->setColumnStretch(1, columns == 1 ? 0 : 5);
-    m_grid->setRowStretch(2, 1);
+    m_grid->setRowStretch(3, 1);
 }
 
 void OverviewPage::resizeEvent(QResizeEvent *event)
@@ -274,6 +311,8 @@ void OverviewPage::compute()
         if (content.caseId == m_investigation.currentCase().id) {
             m_overview = content.overview;
             m_header->setContent(content.narrative, content.cards, content.unlinkedCards, content.isDemo);
+            m_header->setPreflightChoices(m_overview, content.canCollect);
+            m_preflight->setContent(content.preflight, m_language.phrases());
             showTables();
             m_content->show();
             arrange();
@@ -291,6 +330,9 @@ void OverviewPage::showTables()
     m_nodes->setContent(formatter.nodes());
     m_datastore->setContent(formatter.datastore());
     m_certificates->setContent(formatter.certificates());
+    m_calendar->setText(tr("Export calendar"));
+    m_calendar->setAccessibleName(m_calendar->text());
+    m_calendar->setVisible(!m_overview.certificates.isEmpty());
     const DatastoreMember fullest = m_overview.datastore.fullest.value_or(DatastoreMember());
     m_quotaFooter->setVisible(fullest.bytes && fullest.quota);
     if (fullest.bytes && fullest.quota) {
@@ -309,7 +351,8 @@ void OverviewPage::showDrift()
     const bool isBetweenNodes = m_driftMode->current() == 0;
     const int identical = int(m_overview.drift.identical.size());
     m_driftMode->setTexts({tr("Between nodes"), tr("Since last check")});
-    m_drift->setContent(isBetweenNodes ? formatter.drift(m_showsIdentical) : formatter.changes(baseline));
+    m_drift->setContent(isBetweenNodes ? formatter.drift(m_showsIdentical)
+                                       : formatter.changes(baseline, m_investigation.knowledge()));
     m_identical->setText(m_showsIdentical ? tr("Hide identical settings")
                                           : tr("Show %n identical setting(s)", nullptr, identical));
     m_identical->setAccessibleName(m_identical->text());

@@ -95,6 +95,8 @@ OverviewPage *DiagnosisViews::overview()
         m_overview->setBaseline(m_baseline);
         connect(m_overview, &OverviewPage::componentRequested, this, &DiagnosisViews::showComponent);
         connect(m_overview, &OverviewPage::evidenceRequested, this, &DiagnosisViews::showSource);
+        connect(m_overview, &OverviewPage::preflightRequested, this, &DiagnosisViews::preflightRequested);
+        connect(m_overview, &OverviewPage::failed, this, &DiagnosisViews::failed);
         connect(m_overview, &OverviewPage::exportRequested, this,
                 [this] { emit pageRequested(Page::Report); });
     }

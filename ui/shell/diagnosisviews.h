@@ -7,6 +7,8 @@
 // arguments outlive it.
 
 #include "core/clustersnapshot.h"
+#include "core/plannedchange.h"
+#include "core/result.h"
 #include "shell/page.h"
 
 #include <QWidget>
@@ -52,6 +54,8 @@ public:
 signals:
     void pageRequested(gordian::ui::Page page);
     void demoRequested();
+    void preflightRequested(const gordian::PlannedChange &change, const QString &node);
+    void failed(const gordian::Error &error);
     void networkTestsRequested();
     void diagnosisRequested(const QStringList &nodes);
     void evidenceViewCreated(gordian::ui::EvidenceView *view);

@@ -493,15 +493,20 @@ void MainWindow::connectNodeLists()
     connect(m_findings, &FindingsPage::caseExtended, m_saver, &FileSaver::persistCase);
     connect(m_findings, &FindingsPage::diagnoseRequested, this, &MainWindow::collectAgain);
     connect(m_views, &DiagnosisViews::diagnosisRequested, this, &MainWindow::diagnoseNodes);
-    connect(m_views, &DiagnosisViews::networkTestsRequested, this, [this] {
+    const auto collectFor = [this](const PlannedChange &change, const QString &node) {
         CollectOptions options = m_connect->options();
-        options.networkTests = true;
+        options.networkTests |= !change.isValid();
+        options.change = change;
+        options.changeTarget = node;
         m_saver->persistCase();
         goTo(Page::Collect);
         m_navigator->waitForPrompts();
         m_investigation.collect(options);
-        m_navigator->setDestination(Page::Network);
-    });
+        m_navigator->setDestination(change.isValid() ? Page::Overview : Page::Network);
+    };
+    connect(m_views, &DiagnosisViews::networkTestsRequested, this, [collectFor] { collectFor({}, {}); });
+    connect(m_views, &DiagnosisViews::preflightRequested, this, collectFor);
+    connect(m_views, &DiagnosisViews::failed, this, &MainWindow::showError);
     const auto updateBaseline = [this] { m_views->setBaseline(m_connect->cluster().baseline()); };
     connect(&m_connect->cluster(), &ClusterTracker::changed, m_views, updateBaseline);
     updateBaseline();
