@@ -88,7 +88,7 @@ void addCoverageGaps(const KnowledgeBase &knowledge, const Coverage &coverage, P
     for (const CoverageGap &gap : coverage.gaps) {
         if (gap.couldChangeVerdict) {
             const Probe *probe = knowledge.probe(gap.probe);
-            preflight.items.append({{gap.probe,
+            preflight.items.append(PreflightItem{{gap.probe,
                                      gap.node,
                                      {},
                                      Health::Unknown,

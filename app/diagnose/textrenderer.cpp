@@ -88,6 +88,8 @@ QString TextRenderer::otherValue(const QString &name, const EvidenceSet &evidenc
     for (const Fact *fact : evidenceSet.others) {
         if (name == QLatin1String("node")) {
             values.append(nodeName(fact->source.node));
+        } else if (name == u"subject") {
+            values.append(fact->subject);
         } else if (fact->key == name) {
             values.append(displayValue(fact->value));
         }

@@ -140,7 +140,7 @@ QString otherNameError(const QString &name, const TextUse &use)
     for (const ExpressionPtr &condition : use.conditions) {
         forEachLeaf(condition, [&](const Expression &leaf) {
             const bool compares = !leaf.otherKey.isEmpty() && leaf.of != Expression::Where::SameNode;
-            filled = filled || (compares && (key == QLatin1String("node") || key == leaf.otherKey));
+            filled = filled || (compares && (key == u"node" || key == u"subject" || key == leaf.otherKey));
         });
     }
     return filled ? QString()

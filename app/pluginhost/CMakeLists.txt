@@ -4,7 +4,7 @@ gordian_add_module(pluginhost SOURCES packapproval.cpp pluginhost.cpp LINK gordi
 # reads the gordian-packlint output (knowledge/packedknowledge.h), not these packs. Its strings are used in place, so that file is
 # not compressed.
 file(GLOB_RECURSE packs CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/plugins/*.yaml ${CMAKE_SOURCE_DIR}/plugins/*.json
-     ${CMAKE_SOURCE_DIR}/plugins/*.sh)
+     ${CMAKE_SOURCE_DIR}/plugins/*.sh ${CMAKE_SOURCE_DIR}/plugins/*.txt)
 file(GLOB pack_directories CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/plugins/*/*.yaml)
 list(TRANSFORM pack_directories REPLACE "/[^/]+$" "")
 list(REMOVE_DUPLICATES pack_directories)

@@ -212,6 +212,8 @@ void EtcdStatusParser::parse(const Artifact &artifact, FactSink &sink) const
         sink.add(
             factAt(sum.clusterAt, QStringLiteral("etcd.members-answering"), static_cast<qint64>(sum.alive)));
         sink.add(factAt(sum.clusterAt, QStringLiteral("etcd.quorum"), sum.votes > sum.voters / 2));
+        sink.add(factAt(sum.clusterAt, QStringLiteral("etcd.spare-voters"),
+                        qint64(sum.votes - sum.voters / 2 - 1)));
     }
     if (sum.alive > 0) {
         addComparison(sum, sink);

@@ -506,7 +506,9 @@ void MainWindow::connectNodeLists()
     };
     connect(m_views, &DiagnosisViews::networkTestsRequested, this, [collectFor] { collectFor({}, {}); });
     connect(m_views, &DiagnosisViews::preflightRequested, this, collectFor);
-    connect(m_views, &DiagnosisViews::failed, this, &MainWindow::showError);
+    connect(m_views, &DiagnosisViews::failed, this, [this](const Error &error) {
+        m_messages->tell(MessageBar::Kind::Problem, m_language.errorText(error));
+    });
     const auto updateBaseline = [this] { m_views->setBaseline(m_connect->cluster().baseline()); };
     connect(&m_connect->cluster(), &ClusterTracker::changed, m_views, updateBaseline);
     updateBaseline();

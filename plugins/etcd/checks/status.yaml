@@ -95,6 +95,7 @@ facts:
   etcd.member-names: {type: list, from: [etcd.status]}
   etcd.member-peers: {type: list, from: [etcd.status]}
   etcd.member-versions: {type: list, from: [etcd.status]}
+  etcd.spare-voters: {type: int, from: [etcd.status]}
   etcd.members: {type: int, from: [etcd.status]}
   etcd.members-answering: {type: int, from: [etcd.status], pattern: '^members that answer: (?P<value>\d+)$'}
   etcd.quorum: {type: bool, from: [etcd.status], pattern: '^majority of voters: (?P<value>yes|no)$'}

@@ -1,0 +1,85 @@
+fstab_row() {
+  case "$1 $2 $3 ,${4-}," in '#'* | *' / '* | *' swap '* | *,nofail,* | *,noauto,* | *,x-systemd.automount,* | //*) return ;; esac
+  case $1 in
+    /dev/*) [ -e "$1" ] ;;
+    *UUID=* | *LABEL=*) ! have findfs || findfs "$1" >/dev/null 2>&1 ;;
+    /*) case ${4-} in *bind*) ;; *) [ -e "$1" ] ;; esac ;;
+  esac || echo "missing-device $1 ($2)"
+}
+rows fstab_row "$(awk 'NF > 2' /etc/fstab 2>/dev/null)"
+# A mount that is missing after the boot exposes an empty directory. One that appears hides the data.
+{
+  awk '!/^[ \t]*#/ && NF > 2 && $4 !~ /noauto/ { print "saved", $2, $3 }' /etc/fstab
+  sed -n 's/^Where=/saved /p' /etc/systemd/system/*.wants/*.mount /etc/systemd/system/*.requires/*.mount /run/systemd/generator*/*.mount
+  # The kubelet binds its directory onto itself. ZFS mounts its own datasets.
+  awk '{ for (i = 7; $i != "-"; i++); if ($4 != $5 && $(i + 1) != "zfs") print "mounted", $5, $(i + 1); else print "implicit", $5 }' /proc/1/mountinfo
+  for path in {path.pki} {path.manifests} {path.etcd-data} {path.kubelet-pki} {path.runtime-data} {path.cni-programs} {path.cni-config}/* \
+    {path.kubelet-config} {path.kubelet-kubeconfig} {path.runtime-config} "$(command -v kubelet)"; do
+    [ ! -e "$path" ] || echo "needed $(readlink -f "$path")"
+  done
+} 2>/dev/null | awk '
+  { sub(/\/$/, "", $2) }
+  $1 != "needed" { if ($2 != "") { points[$2]; state[$1, $2] = $3 } next }
+  $2 ~ /^\/(tmp|run)\// { print "unsaved-mount", $2; next }
+  { for (point in points) if (index($2 "/", point "/") == 1 && !(("implicit", point) in state) && !said[point]++) {
+      if (!(("mounted", point) in state)) print "pending-mount", point
+      else if (!(("saved", point) in state) || state["mounted", point] ~ /^(tmp|ram)fs$/) print "unsaved-mount", point
+  } }'
+grep -lsE '^(ExecStart=.*(swapon|swapfile|zramswap)|\[Swap\])' /etc/systemd/system/*.wants/* | sed 's|.*/|swap-unit |'
+
+# systemd-sysctl applies the files by name, and the last value wins.
+for binary in /usr/lib/systemd/systemd-sysctl /lib/systemd/systemd-sysctl; do [ ! -x $binary ] || break; done
+saved=$($binary --cat-config) && printf '%s\n' "$saved" | awk -F= '
+  function running(key,    path, value) { path = key; gsub(/\./, "/", path); if ((getline value <("/proc/sys/" path)) > 0) return value; return "" }
+  /^# \// { file = substr($0, 3) }
+  /^[ \t]*-?net[.\/]/ { gsub(/[ \t]|^-/, ""); gsub(/\//, "."); sub(/^net.ipv4.conf.all.forwarding/, "net.ipv4.ip_forward"); saved[$1] = $2; from[$1] = file }
+  END {
+    split("net.ipv4.ip_forward net.ipv6.conf.all.forwarding net.ipv4.ip_nonlocal_bind", keys, " ")
+    for (i in keys) if (!(keys[i] in saved) && running(keys[i]) == 1) print "unsaved-sysctl", keys[i]
+    for (key in saved) {
+      value = running(key); gsub(/[ \t]/, "", value)
+      if (value != "" && value != saved[key]) print (value == 1 && key ~ /forward|nf-call|nonlocal/ ? "disabled-sysctl" : "other-sysctl"), key "=" saved[key], "(" from[key] ")"
+    }
+    print "sysctls-read"
+  }'
+# Nothing loads br_netfilter on demand, and a pod network on a bridge needs it.
+if [ -e /sys/class/net/cni0 ] && [ {unit.kubelet} = kubelet ] && grep -qs '^br_netfilter ' /proc/modules; then
+  grep -rqsE '^[^#]*br[_-]netfilter' /etc/modules /etc/modules-load.d /usr/lib/modules-load.d /etc/systemd/system /etc/rc.local || echo 'module br_netfilter'
+fi
+for module in overlay br_netfilter vxlan ipip nf_conntrack; do
+  grep -qs "^$module " /proc/modules && grep -qsE "^install +$module +[a-z/]*(false|true)" /etc/modprobe.d/*.conf && echo "module $module (/etc/modprobe.d)"
+done
+next=$(printf '%s\n' /boot/vmlinuz-[1-9]* | sort -V | tail -n 1)
+if [ -e "$next" ] && next=${next#*-} && current=$(uname -r) && [ "$next" != "$current" ]; then
+  echo "next-kernel $next"
+  for pattern in /lib/modules/@/modules.dep /boot/initrd.img-@ /boot/initramfs-@.img; do
+    [ ! -s "${pattern%@*}$current${pattern#*@}" ] || [ -s "${pattern%@*}$next${pattern#*@}" ] || echo "kernel-file ${pattern%@*}$next${pattern#*@}"
+  done
+fi
+
+# Rules that are loaded at boot, but are not the ones in effect.
+is_enabled() { systemctl -q is-enabled "$1" 2>/dev/null; }
+if is_enabled firewalld; then
+  if ! systemctl -q is-active firewalld; then echo 'firewall firewalld.service'; else
+    for list in ports services sources rich-rules; do
+      [ "$(firewall-cmd --list-$list | tr ' ' '\n' | sort)" = "$(firewall-cmd --permanent --list-$list | tr ' ' '\n' | sort)" ] || echo "firewall firewall-cmd --permanent --list-$list"
+    done
+  fi
+fi
+if is_enabled ufw && grep -qs '^ENABLED=yes' /etc/ufw/ufw.conf; then ufw status | grep -q ': active' || echo 'firewall /etc/ufw/ufw.conf'; fi
+for file in /etc/nftables.conf /etc/sysconfig/nftables.conf; do
+  is_enabled nftables && grep -qsE '^[^#]*(drop|reject)' $file || continue
+  loaded=$(systemctl show nftables -p ActiveEnterTimestamp --value)
+  if ! systemctl -q is-active nftables; then echo "firewall $file"; elif [ -n "$(find $file -newermt "$loaded + 1 second")" ]; then echo "firewall-edited $file"; fi
+done
+for file in /etc/iptables/rules.v4 /etc/sysconfig/iptables; do
+  [ -f $file ] && { is_enabled netfilter-persistent || is_enabled iptables; } || continue
+  iptables-save | awk -v file=$file '
+    /KUBE-|cali|CNI-|FLANNEL|CILIUM|DOCKER/ { next }
+    { sub(/ *\[[0-9:]*\] */, "") }
+    FILENAME == file { saved[$0]; if (/DROP|REJECT/) drops[$0] = filters = 1; next }
+    { delete drops[$0] }
+    filters && /^-A.* ACCEPT/ && !($0 in saved) { differs = 1 }
+    END { for (rule in drops) differs = 1; if (differs) print "firewall", file }' $file -
+done
+echo 'done'

@@ -1,0 +1,70 @@
+checks:
+  preflight.drain:
+    component: kubelet
+    before: [upgrade, reboot]
+    title: 'Node drain'
+    outcomes:
+      - if: 'preflight.node-name same as preflight.budget[*] of any node'
+        failed: 'The drain would hang, because a PodDisruptionBudget allows no disruptions: {other.subject}'
+      - if: 'preflight.node-name same as preflight.unmanaged[*] of any node'
+        degraded: 'Pods without a controller are not recreated after a drain: {other.subject}'
+      - if: 'preflight.node-name same as preflight.node[*] of any node and preflight.cluster-read exists on any node'
+        healthy: 'No PodDisruptionBudget blocks the drain'
+    otherwise: {unknown: 'This node was not found through the API server: include a control plane node'}
+    steps:
+      - text: 'Add replicas or relax the budget. Save the manifests of pods without a controller.'
+        command: 'kubectl get pdb -A'
+    sources: ['https://kubernetes.io/docs/tasks/administer-cluster/safely-drain-node/']
+
+  preflight.quorum:
+    component: etcd
+    before: [upgrade, reboot]
+    stops: true
+    title: 'etcd quorum without this member'
+    outcomes:
+      - if: 'etcd.members is 1'
+        degraded: 'This is the only member: the API is unavailable while it restarts'
+      - if: 'etcd.spare-voters below 1'
+        failed: 'etcd loses its quorum without this member: {etcd.members-answering} of {etcd.members} members respond'
+      - if: 'etcd.spare-voters at least 1'
+        healthy: 'The other members keep the quorum'
+    otherwise: {unknown: 'The data for this check could not be read'}
+    steps:
+      - text: 'Plan for API downtime, or continue when at least three members are healthy.'
+    sources: ['https://etcd.io/docs/v3.6/faq/']
+
+  preflight.restart:
+    component: kubelet
+    before: [upgrade, reboot]
+    title: 'Service restart'
+    outcomes:
+      - if: 'preflight.cannot-start exists'
+        failed: 'A service cannot start again, because this is missing or invalid: {preflight.cannot-start}'
+      - if: 'check kubelet.swap is degraded'
+        failed: 'Swap is on, so the kubelet cannot start again'
+      - if: 'preflight.changed exists'
+        unknown: 'The next start uses a configuration or binary that has not run yet: {preflight.changed}'
+      - if: 'preflight.services-read exists'
+        healthy: 'The configuration on disk is the one that is running'
+    otherwise: {unknown: 'The data for this check could not be read'}
+    steps:
+      - text: 'Correct or roll back the change. Then restart that service by itself, while you can still watch it.'
+
+  preflight.expiry:
+    component: certificates
+    before: [certificates]
+    title: 'Certificate expiry'
+    outcomes:
+      - if: 'certificate.validity is expired'
+        failed: '{subject} has expired'
+      - if: 'check certificates.expire-soon is degraded'
+        failed: 'A certificate expires within three weeks'
+      - if: 'check certificates.served-is-current is degraded'
+        degraded: 'A component still serves an older certificate than the one on disk'
+      - if: 'check certificates.not-expired is healthy'
+        healthy: 'No certificate expires within three weeks'
+    otherwise: {unknown: 'The data for this check could not be read'}
+    steps:
+      - text: 'Renew the certificates on each control plane node, then restart its static pods.'
+        command: 'kubeadm certs renew all'
+    sources: ['https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/']

@@ -1,0 +1,34 @@
+[ -f "$ROOT{path.manifests}/kube-apiserver.yaml" ] || na no-control-plane
+get() { kubectl --cache-dir=/dev/null --kubeconfig "$ROOT{path.admin-kubeconfig}" --request-timeout=10s -n kube-system get "$@"; }
+configuration=$(get configmap kubeadm-config -o 'jsonpath={.data.ClusterConfiguration}') || exit
+printf '%s\n' "$configuration" | awk '/^[a-z]/ { key = $1 } /^apiVersion:/ || key == "featureGates:" { print "kubeadm", $0 }'
+# `kubeadm upgrade diff` omits etcd. The defaults are from cmd/kubeadm/app/phases/etcd/local.go.
+[ ! -f "$ROOT{path.manifests}/etcd.yaml" ] || printf '%s\n' "$configuration" | awk '
+  { gsub(/["\047]/, "") }
+  NR == FNR {
+    if (/^[a-z]/) key = $1
+    if (key == "etcd:") { sub(/^ *- /, ""); if ($1 == "name:") name = $2 ":"; else saved[$1 == "value:" ? name : $1] = $2 }
+    next
+  }
+  /^  volumes:/ { volumes = 1 }
+  volumes && $1 == "path:" && $2 != saved["dataDir:"] && $2 != "{path.etcd-pki}" { print "etcd-edit hostPath", $2 }
+  $1 != "-" || $2 !~ /^--/ { next }
+  { name = value = substr($2, 3); sub(/=.*/, ":", name); sub(/^[^=]*=/, "", value) }
+  name == "data-dir:" { name = "dataDir:" }
+  name in saved { if (saved[name] != value) print "etcd-edit", $2; next }
+  name ~ /^(name|(listen|advertise)-(client|peer)-urls|initial-(advertise-peer-urls|cluster|cluster-state)|(peer-)?(cert|key|trusted-ca)-file):/ { next }
+  $2 !~ /(client-cert-auth=true|snapshot-count=10000|metrics-urls=http:..(127.0.0.1|.::1.):2381|corrupt-check=true|gates=InitialCorruptCheck=true|notify-interval=5s)$/ { print "etcd-edit", $2 }
+' - "$ROOT{path.manifests}/etcd.yaml"
+# kubeadm replaces both objects, and keeps only the number of replicas.
+# shellcheck disable=SC2016
+for addon in daemonset/kube-proxy deployment/coredns; do
+  get $addon --ignore-not-found --show-managed-fields -o go-template='{{ range .metadata.managedFields }}{{ if ne .manager "kubeadm" }}{{ with index .fieldsV1 "f:spec" }}
+    {{- with index . "f:template" }}{{ if index . "f:spec" }}addon-edit {{ $.kind }} {{ println $.metadata.name }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}' || exit
+done
+# Each API server counts only its own requests, so this bypasses the load balancer.
+setting address --advertise-address= "$ROOT{path.manifests}/kube-apiserver.yaml"
+setting port --secure-port= "$ROOT{path.manifests}/kube-apiserver.yaml"
+case $address in *:*) address="[$address]" ;; esac
+get --server "https://$address:${port:-6443}" --raw /metrics | awk -F'"' '
+  /^apiserver_requested_deprecated_apis.*removed_release="1/ { print "api 1." substr($4, 3) - 1, $2 "/" $10 "/" $6 } END { if (NR) print "metrics-read" }'
+echo 'done'

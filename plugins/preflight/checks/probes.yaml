@@ -1,0 +1,170 @@
+# The output for the checks in this pack. Each script prints "done" last, so that a failed command never passes a check.
+probes:
+  preflight.plan:
+    component: host
+    writer: root
+    wave: 4
+    title: 'Planned change'
+    ask: gordianctl preflight
+    suggest: false
+    run: na computed-on-the-workstation
+
+  preflight.cluster:
+    component: host
+    writer: root
+    wave: 4
+    when: preflight.change in [upgrade, reboot]
+    title: 'Nodes, pods and PodDisruptionBudgets'
+    ask: kubectl get nodes,pdb,pods -A -o wide
+    suggest: false
+    run: !file cluster.sh
+    rights: root
+    seconds: 30
+
+  preflight.identity:
+    component: host
+    writer: root
+    wave: 4
+    when: preflight.change in [upgrade, reboot]
+    title: 'Hostname and addresses after a reboot'
+    ask: hostnamectl; ip address
+    suggest: false
+    run: !file identity.sh
+    rights: root
+    seconds: 30
+
+  preflight.services:
+    component: host
+    writer: root
+    wave: 4
+    when: preflight.change in [upgrade, reboot]
+    title: 'Service configuration on disk'
+    ask: systemctl cat {unit.kubelet}
+    suggest: false
+    run: !file services.sh
+    rights: root
+    seconds: 30
+
+  preflight.boot:
+    component: host
+    writer: root
+    wave: 4
+    when: preflight.change in [reboot]
+    title: 'Boot configuration'
+    ask: findmnt --verify; systemd-analyze cat-config sysctl.d
+    suggest: false
+    run: !file boot.sh
+    rights: root
+    seconds: 30
+
+  preflight.manifests:
+    component: host
+    writer: root
+    wave: 4
+    when: preflight.change in [upgrade]
+    title: 'Manifests that kubeadm would write'
+    ask: kubeadm upgrade diff
+    suggest: false
+    run: !file generated.sh
+    rights: root
+    seconds: 30
+
+  preflight.kubelet:
+    component: host
+    writer: root
+    wave: 4
+    when: preflight.change in [upgrade]
+    title: 'kubelet configuration that kubeadm would write'
+    ask: kubectl -n kube-system get configmap kubelet-config -o yaml
+    suggest: false
+    run: !file kubelet.sh
+    rights: root
+    seconds: 30
+
+  preflight.control-plane:
+    component: host
+    writer: root
+    wave: 4
+    when: preflight.change in [upgrade]
+    title: 'kubeadm configuration and deprecated API requests'
+    ask: kubectl -n kube-system get configmap kubeadm-config -o yaml
+    suggest: false
+    run: !file control-plane.sh
+    rights: root
+    seconds: 30
+
+  preflight.prerequisites:
+    component: host
+    writer: root
+    wave: 4
+    when: preflight.change in [upgrade]
+    title: 'Packages, images, disk space and etcd snapshots'
+    ask: df -h; crictl images
+    suggest: false
+    run: !file prerequisites.sh
+    rights: root
+    seconds: 30
+
+facts:
+  preflight.change: {type: text, from: [preflight.plan], pattern: '^change (?P<value>\S+)'}
+  preflight.target: {type: text, from: [preflight.plan], pattern: '^change upgrade (?P<value>\S+)'}
+  preflight.distribution: {type: text, from: [preflight.plan], pattern: '^distribution (?P<value>\S+)'}
+  preflight.manifests-edit: {type: text, from: [preflight.manifests]}
+  preflight.kubelet-edit: {type: text, from: [preflight.kubelet]}
+  preflight.kubeadm-until:
+    type: text
+    from: [preflight.control-plane]
+    pattern: '^kubeadm (?P<value>.+)'
+    table: !file kubeadm.txt
+  preflight.image: {type: text, from: [preflight.prerequisites], pattern: '^image (?P<subject>\S+) (?P<value>\S+)'}
+  preflight.ignores-cgroup-v1: {type: text, from: [preflight.kubelet], section: generated, pattern: '^failCgroupV1: (?P<value>false)'}
+
+  preflight.cluster-read: {type: text, from: [preflight.cluster], pattern: '^(?P<value>done)$'}
+  preflight.node: {type: text, from: [preflight.cluster], pattern: '^node (?P<value>.+)'}
+  preflight.budget: {type: text, from: [preflight.cluster], pattern: '^budget (?P<value>\S+) (?P<subject>.+)'}
+  preflight.unmanaged: {type: text, from: [preflight.cluster], pattern: '^unmanaged (?P<value>\S+) (?P<subject>.+)'}
+  preflight.last-replica: {type: text, from: [preflight.cluster], pattern: '^last-replica (?P<value>\S+) (?P<subject>.+)'}
+
+  preflight.identity-read: {type: text, from: [preflight.identity], pattern: '^(?P<value>done)$'}
+  preflight.node-name: {type: text, from: [preflight.identity], pattern: '^node-name (?P<value>.+)'}
+  preflight.next-hostname: {type: text, from: [preflight.identity], pattern: '^next-hostname (?P<value>.+)'}
+  preflight.dhcp-address: {type: text, from: [preflight.identity], pattern: '^dhcp-address (?P<value>.+)'}
+  preflight.unsaved-address: {type: text, from: [preflight.identity], pattern: '^unsaved-address (?P<value>.+)'}
+
+  preflight.services-read: {type: text, from: [preflight.services], pattern: '^(?P<value>done)$'}
+  preflight.not-enabled: {type: text, from: [preflight.services], pattern: '^not-enabled (?P<value>.+)'}
+  preflight.cannot-start: {type: text, from: [preflight.services], pattern: '^cannot-start (?P<value>.+)'}
+  preflight.changed: {type: text, from: [preflight.services], pattern: '^changed (?P<value>.+)'}
+
+  preflight.boot-read: {type: text, from: [preflight.boot], pattern: '^(?P<value>done)$'}
+  preflight.missing-device: {type: text, from: [preflight.boot], pattern: '^missing-device (?P<value>.+)'}
+  preflight.unsaved-mount: {type: text, from: [preflight.boot], pattern: '^unsaved-mount (?P<value>.+)'}
+  preflight.pending-mount: {type: text, from: [preflight.boot], pattern: '^pending-mount (?P<value>.+)'}
+  preflight.swap-unit: {type: text, from: [preflight.boot], pattern: '^swap-unit (?P<value>.+)'}
+  preflight.unsaved-sysctl: {type: text, from: [preflight.boot], pattern: '^unsaved-sysctl (?P<value>.+)'}
+  preflight.disabled-sysctl: {type: text, from: [preflight.boot], pattern: '^disabled-sysctl (?P<value>.+)'}
+  preflight.other-sysctl: {type: text, from: [preflight.boot], pattern: '^other-sysctl (?P<value>.+)'}
+  preflight.sysctls-read: {type: text, from: [preflight.boot], pattern: '^(?P<value>sysctls-read)$'}
+  preflight.module: {type: text, from: [preflight.boot], pattern: '^module (?P<value>.+)'}
+  preflight.next-kernel: {type: text, from: [preflight.boot], pattern: '^next-kernel (?P<value>.+)'}
+  preflight.kernel-file: {type: text, from: [preflight.boot], pattern: '^kernel-file (?P<value>.+)'}
+  preflight.firewall: {type: text, from: [preflight.boot], pattern: '^firewall (?P<value>.+)'}
+  preflight.firewall-edited: {type: text, from: [preflight.boot], pattern: '^firewall-edited (?P<value>.+)'}
+
+  preflight.manifests-read: {type: text, from: [preflight.manifests], pattern: '^(?P<value>done)$'}
+  preflight.rejected: {type: text, from: [preflight.manifests], pattern: '^rejected (?P<value>.+)'}
+
+  preflight.kubelet-read: {type: text, from: [preflight.kubelet], pattern: '^(?P<value>done)$'}
+
+  preflight.control-plane-read: {type: text, from: [preflight.control-plane], pattern: '^(?P<value>done)$'}
+  preflight.etcd-edit: {type: text, from: [preflight.control-plane], pattern: '^etcd-edit (?P<value>.+)'}
+  preflight.addon-edit: {type: text, from: [preflight.control-plane], pattern: '^addon-edit (?P<value>.+)'}
+  preflight.api: {type: text, from: [preflight.control-plane], pattern: '^api (?P<value>\S+) (?P<subject>.+)'}
+  preflight.metrics-read: {type: text, from: [preflight.control-plane], pattern: '^(?P<value>metrics-read)$'}
+
+  preflight.prerequisites-read: {type: text, from: [preflight.prerequisites], pattern: '^(?P<value>done)$'}
+  preflight.repository: {type: text, from: [preflight.prerequisites], pattern: '^repository (?P<value>.+)'}
+  preflight.api-reference: {type: text, from: [preflight.prerequisites], pattern: '^api-reference (?P<value>.+)'}
+  preflight.immutable: {type: text, from: [preflight.prerequisites], pattern: '^immutable (?P<value>.+)'}
+  preflight.no-space: {type: text, from: [preflight.prerequisites], pattern: '^no-space (?P<value>.+)'}
+  preflight.snapshot: {type: text, from: [preflight.prerequisites], pattern: '^snapshot (?P<value>.+)'}

@@ -1,0 +1,168 @@
+checks:
+  reboot.replicas:
+    component: kubelet
+    before: [reboot]
+    title: 'Last replicas'
+    outcomes:
+      - if: 'preflight.node-name same as preflight.last-replica[*] of any node'
+        degraded: 'All ready replicas are on this node: {other.subject}'
+      - if: 'preflight.node-name same as preflight.node[*] of any node and preflight.cluster-read exists on any node'
+        healthy: 'Its workloads have ready replicas on other nodes'
+    otherwise: {unknown: 'This node was not found through the API server: include a control plane node'}
+    steps:
+      - text: 'To avoid downtime, start a replica on another node first.'
+
+  reboot.autostart:
+    component: kubelet
+    before: [reboot]
+    title: 'Services enabled at boot'
+    outcomes:
+      - if: 'preflight.not-enabled exists'
+        failed: 'Running now, but not started at boot: {preflight.not-enabled}'
+      - if: 'preflight.services-read exists'
+        healthy: 'The running Kubernetes services and SSH start at boot'
+    otherwise: {unknown: 'The data for this check could not be read'}
+    steps:
+      - text: 'Enable the unit with systemctl enable, after systemctl unmask if it is masked.'
+
+  reboot.swap:
+    component: kubelet
+    before: [reboot]
+    stops: true
+    title: 'Swap after the reboot'
+    outcomes:
+      - if: 'check host.swap-later is degraded'
+        failed: '{host.swap-later} enables swap at boot, and the kubelet then fails to start'
+      - if: 'preflight.swap-unit exists and not kubelet.fail-swap-on is false'
+        failed: '{preflight.swap-unit} enables swap at boot, and the kubelet then fails to start'
+      - if: 'preflight.boot-read exists and host.swap-later-looked is true'
+        healthy: 'Swap stays off, or the kubelet allows it'
+    otherwise: {unknown: 'The data for this check could not be read'}
+    steps:
+      - text: 'Remove the swap entry or disable the unit.'
+
+  reboot.mounts:
+    component: host
+    before: [reboot]
+    stops: true
+    title: 'File systems after the reboot'
+    outcomes:
+      - if: 'preflight.missing-device exists'
+        failed: 'The boot stops in emergency mode, because a device in /etc/fstab is missing: {preflight.missing-device}'
+      - if: 'preflight.unsaved-mount exists'
+        failed: 'Kubernetes data is on temporary storage or a manual mount: {preflight.unsaved-mount}'
+      - if: 'preflight.pending-mount exists'
+        failed: 'A file system that is mounted at boot will hide the data in {preflight.pending-mount}'
+      - if: 'preflight.boot-read exists'
+        healthy: 'Kubernetes data is on file systems that are mounted at boot'
+    otherwise: {unknown: 'The data for this check could not be read'}
+    steps:
+      - text: 'Keep the data on persistent storage, and make /etc/fstab match the current mounts. Add nofail to optional entries.'
+        command: 'findmnt --verify'
+
+  reboot.sysctls:
+    component: network
+    before: [reboot]
+    title: 'Network sysctls after the reboot'
+    outcomes:
+      - if: 'preflight.disabled-sysctl exists'
+        failed: 'On now, but turned off at boot: {preflight.disabled-sysctl}'
+      - if: 'preflight.unsaved-sysctl exists'
+        degraded: 'On now, but not saved, so it depends on a service or CNI plugin that sets it: {preflight.unsaved-sysctl}'
+      - if: 'preflight.other-sysctl exists'
+        degraded: 'The saved value differs from the current one: {preflight.other-sysctl}'
+      - if: 'preflight.sysctls-read exists'
+        healthy: 'The saved values are in effect'
+    otherwise: {unknown: 'The data for this check could not be read'}
+    steps:
+      - text: 'Save the intended value in /etc/sysctl.d, in the file that sorts last.'
+
+  reboot.modules:
+    component: host
+    before: [reboot]
+    title: 'Kernel modules after the reboot'
+    outcomes:
+      - if: 'preflight.module exists'
+        failed: 'Loaded now, but not at boot: {preflight.module}'
+      - if: 'preflight.boot-read exists'
+        healthy: 'The required modules are loaded at boot or on demand'
+    otherwise: {unknown: 'The data for this check could not be read'}
+    steps:
+      - text: 'Add the module to /etc/modules-load.d, and remove any rule in /etc/modprobe.d that blocks it.'
+
+  reboot.kernel:
+    component: host
+    before: [reboot]
+    stops: true
+    title: 'Next kernel'
+    outcomes:
+      - if: 'preflight.kernel-file exists'
+        failed: 'The newest kernel is incomplete: {preflight.kernel-file} is missing or empty'
+      - if: 'preflight.next-kernel exists'
+        degraded: 'The node will probably boot a different kernel: {preflight.next-kernel}'
+      - if: 'preflight.boot-read exists'
+        healthy: 'No newer kernel is installed in /boot'
+    otherwise: {unknown: 'The data for this check could not be read'}
+    steps:
+      - text: 'Have console access ready. If files are missing, free up space in /boot and reinstall the kernel package.'
+
+  reboot.firewall:
+    component: firewall
+    before: [reboot]
+    title: 'Firewall after the reboot'
+    outcomes:
+      - if: 'preflight.firewall exists'
+        failed: 'The boot loads filter rules that are not in effect now: {preflight.firewall}'
+      - if: 'preflight.firewall-edited exists'
+        unknown: '{preflight.firewall-edited} was edited after its service loaded it'
+      - if: 'preflight.boot-read exists'
+        healthy: 'No pending firewall rules were found'
+    otherwise: {unknown: 'The data for this check could not be read'}
+    steps:
+      - text: 'Save the rules that are in effect, or disable the firewall service if it is meant to be off.'
+
+  reboot.hostname:
+    component: kubelet
+    before: [reboot]
+    stops: true
+    title: 'Hostname after the reboot'
+    outcomes:
+      - if: 'preflight.next-hostname exists'
+        failed: 'The hostname changes to {preflight.next-hostname}, which the kubelet certificate does not allow'
+      - if: 'preflight.identity-read exists'
+        healthy: 'The node keeps its name'
+    otherwise: {unknown: 'The data for this check could not be read'}
+    steps:
+      - text: 'Save the current hostname.'
+        command: 'hostnamectl set-hostname "$(uname -n)"'
+
+  reboot.address:
+    component: network
+    before: [reboot]
+    stops: true
+    title: 'IP addresses after the reboot'
+    outcomes:
+      - if: 'preflight.unsaved-address exists'
+        failed: 'An address in the Kubernetes configuration was added manually: {preflight.unsaved-address}'
+      - if: 'preflight.dhcp-address exists'
+        degraded: 'An address in the Kubernetes configuration comes from DHCP: {preflight.dhcp-address}'
+      - if: 'preflight.identity-read exists'
+        healthy: 'The configuration uses no DHCP address or unsaved secondary address'
+    otherwise: {unknown: 'The data for this check could not be read'}
+    steps:
+      - text: 'Add the address to the network configuration, or verify its DHCP reservation.'
+
+  reboot.images:
+    component: runtime
+    before: [reboot]
+    title: 'Images needed at boot'
+    outcomes:
+      - if: 'runtime.sandbox-image-here is absent'
+        failed: 'No pod starts until the sandbox image {subject} is pulled'
+      - if: 'static-pods.absent-image exists'
+        failed: 'A static pod cannot start until {static-pods.absent-image} is pulled'
+      - if: 'runtime.sandbox-image-here is present or runtime.pause-image-count at least 1'
+        healthy: 'No sandbox or static pod image is known to be missing'
+    otherwise: {unknown: 'The data for this check could not be read'}
+    steps:
+      - text: 'Pull or import the image now.'

@@ -1,0 +1,71 @@
+{use:kubelet-flags}
+requires kubelet
+units=$(systemctl show -p Id,ActiveState,LoadState,UnitFileState,WantedBy,RequiredBy,TriggeredBy,Requires,ExecStart,ExecStartPre,EnvironmentFiles,FragmentPath,DropInPaths,NeedDaemonReload,MainPID \
+  {unit.kubelet} {unit.runtime} crio cri-docker etcd haproxy keepalived ssh sshd) || exit
+booted=$(awk '$1 == "btime" { print $2 }' /proc/stat)
+# changed NAME PID SECONDS FILE...: prints the files that were modified more than SECONDS after the process started.
+changed() {
+  read -r status <"/proc/$2/stat" || return
+  owner=$1 slack=$3; shift 3
+  stat -Lc '%Y %n' -- "$@" 2>/dev/null | awk -v name="$owner" -v status="${status##*) }" -v booted="$booted" -v slack="$slack" '
+    BEGIN { split(status, field, " ") } $1 > booted + field[20] / 100 + slack { print "changed", $2, "(" name ")" }'
+}
+unit_row() {
+  case $1 in
+    binary) case $4 in /*) [ -x "$4" ] || echo "cannot-start $4 ($2)" ;; esac ;;
+    required) [ -e "$4" ] || echo "cannot-start $4 ($2)" ;;
+    unit) [ "$(systemctl show -p LoadState --value -- "$4")" = loaded ] || echo "cannot-start $4 ($2)" ;;
+    file) case $4 in /run/systemd/system/*) echo "changed $4 ($2)" ;; *) changed "$2" "$3" 2 "$4" ;; esac ;;
+    *) echo "$ROW" ;;
+  esac
+}
+rows unit_row "$(printf '%s\n\n' "$units" | awk -F= '
+  function each(kind, words,    n, word, i) { n = split(words, word, " "); for (i = 1; i <= n; i++) print kind, p["Id"], p["MainPID"], word[i] }
+  NF { p[$1] = $2; split($0, word, "[= ]") }
+  /^ExecStart.*ignore_errors=no/ { p["binaries"] = p["binaries"] " " word[4] }
+  /^EnvironmentFiles/ { p["files"] = p["files"] " " word[2]; if (/ignore_errors=no/) p["required"] = p["required"] " " word[2] }
+  NF { next }
+  p["ActiveState"] == "active" && !done[p["Id"]]++ {
+    state = p["LoadState"] == "loaded" ? p["UnitFileState"] : p["LoadState"]
+    if (state ~ /masked|runtime|not-found|bad|error/ || (state == "disabled" && (p["WantedBy"] p["RequiredBy"] p["TriggeredBy"]) !~ /\.s(ervice|ocket)/)) print "not-enabled", p["Id"], "(" state ")"
+    each("binary", p["binaries"]); each("required", p["required"])
+    if (p["Id"] !~ /^ssh/) {
+      gsub(/"[^ ]*"/, "", p["Requires"]); each("unit", p["Requires"])
+      each("file", p["FragmentPath"] " " p["DropInPaths"] p["files"])
+    }
+  }
+  { split("", p) }')"
+case $(systemctl get-default) in rescue.* | emergency.*) echo 'not-enabled multi-user.target (systemctl get-default)' ;; esac
+if have sshd && error=$(! sshd -t 2>&1); then case $error in *sshd_config*) echo 'cannot-start /etc/ssh/sshd_config (sshd -t)' ;; esac; fi
+
+is_replaced() { case $(readlink "/proc/$2/exe") in *' (deleted)') echo "changed $1 (/proc/$2/exe)" ;; esac; }
+if pids containerd; then for pid in $PIDS; do
+  changed containerd "$pid" 2 {path.runtime-config} /etc/containerd/conf.d/* /etc/systemd/system/containerd.service.d/*
+  is_replaced containerd "$pid"
+done; fi
+if pids kubelet; then for pid in $PIDS; do
+  changed kubelet "$pid" 2 {path.kubelet-config} /etc/systemd/system/kubelet.service.d/*
+  # The kubelet writes this file itself while it joins.
+  changed kubelet "$pid" 20 {path.kubelet-kubeconfig}
+  is_replaced kubelet "$pid"
+  arguments "$pid"
+  for name in config kubeconfig; do flag "$name" && [ ! -e "$v" ] && echo "cannot-start $v (kubelet)"; done
+  # With --version, the kubelet only parses its flags.
+  running=$all
+  words {path.kubelet-flags} /etc/default/kubelet /etc/sysconfig/kubelet
+  for name in $(printf '%s' "$all" | sed -n 's/^\([A-Z_]*=\)*\(--[a-z0-9_-]*\).*/\2/p'); do
+    case $running in *"$NL$name"[="$NL"]*) continue ;; esac
+    case $(timeout 5 kubelet "$name=1" --version 2>&1) in *'unknown flag'*) echo "cannot-start $name (kubelet)" ;; esac
+  done
+done; fi
+# Control plane components read most files only at startup. Certificates are reloaded, and have their own checks.
+for process in /proc/[0-9]*; do
+  read -r name <"$process/comm" || continue
+  case $name in kube-apiserver | kube-scheduler) ;; kube-controller) name=kube-controller-manager ;; *) continue ;; esac
+  host_network "$process" || continue
+  set -f
+  # shellcheck disable=SC2046 # one path per word
+  changed "$name" "${process##*/}" 2 $(sed -n 's/^ *- --[a-z-]*\(config\|config-file\|policy-file\|auth-file\)=\(\/[^ ]*\)$/\2/p' "{path.manifests}/$name.yaml")
+  set +f
+done 2>/dev/null
+echo 'done'
