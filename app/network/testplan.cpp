@@ -289,10 +289,14 @@ private:
         }
         add(ApiService, from, nullptr, from.apiService.isEmpty() ? m_apiService : from.apiService, kHttpsPort,
             "tcp");
+        const PlannedTest first = m_tests.last();
         // CNI plugins and their agents use the Service from the host network, which has other routes and
-        // hooks.
-        if (const PlannedTest fromPod = m_tests.last(); fromPod.isRunnable) {
-            add(ApiService, from, nullptr, fromPod.target, kHttpsPort, "tcp", {}, Pod{addressOf(from), 1});
+        // hooks. The second pod only receives the other tests.
+        for (const Pod &source : {Pod{addressOf(from), 1}, podsOf(from).value(1)}) {
+            if (!first.isRunnable || source.pid == 0) {
+                continue;
+            }
+            add(ApiService, from, nullptr, first.target, kHttpsPort, "tcp", {}, source);
             // Every requested test prints a line, so this case was saved by a version without this test.
             if (from.hasAllAnswers && !from.answers.contains(m_tests.last().key())) {
                 m_tests.removeLast();

@@ -102,6 +102,13 @@ private slots:
         QTEST(sentByFirst(cluster).contains(u",10.244.2.9,"), "isSent");
     }
 
+    void bothPodsOpenAConnection()
+    {
+        const QString sent = sentByFirst(twoNodes("pod 10.244.1.6 71 5 1450; api-service 10.96.0.1", ""));
+        QVERIFY(sent.contains(u"tcp,10.244.1.5,10.96.0.1,"));
+        QVERIFY(sent.contains(u"tcp,10.244.1.6,10.96.0.1,"));
+    }
+
     void onlyConclusiveTestsFail_data()
     {
         QTest::addColumn<QString>("endpoints");
