@@ -281,7 +281,15 @@ void checkBridgePort(Walk &walk, const Netns &host, const Device &veth, const De
 bool checkUp(Walk &walk, const Netns &at, const Device &device)
 {
     const bool isUp = device.flags.contains(u"UP");
-    if (!isUp) {
+    // A flow-based tunnel, as of Open vSwitch or Cilium, cannot share its UDP socket.
+    const auto rival = std::ranges::find_if(at.devices, [&](const Device &each) {
+        return !isUp && device.isVxlan() && each.kind == u"vxlan" && !each.isVxlan()
+            && each.flags.contains(u"UP") && each.get("dstport") == device.get("dstport");
+    });
+    if (rival != at.devices.end()) {
+        walk.add(at, "tunnel-taken", device.name,
+                 u"%1 (external dstport %2)"_s.arg(rival->name, device.get("dstport")));
+    } else if (!isUp) {
         walk.add(at, "link-down", device.name, u"<%1>"_s.arg(device.flags.join(u',')));
     }
     return isUp;
