@@ -73,7 +73,8 @@ bool isAboutRecoveredPod(const FactStore &facts, const QString &node, QByteArray
     constexpr qint64 kStatusDelayMs = 40'000; // the pod list lags, and omits a static pod that never started
     const bool isOld =
         facts.isPasted(node) ? !facts.isExcerpt(node) : time && facts.now(node) - *time > kStatusDelayMs;
-    return isOld && facts.pods().hasRecovered(line);
+    return (isOld && facts.pods().hasRecovered(line))
+        || (!facts.isPasted(node) && facts.pods().isSuperseded(line, node));
 }
 
 QVector<LogTail> tailsOf(const FactStore &facts, const ParsedArtifact &reading, TenantText tenantText)

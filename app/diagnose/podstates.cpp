@@ -50,6 +50,11 @@ PodStates::PodStates(const FactStore &facts)
             m_ready.insert(pod->subject.simplified());
         }
     }
+    for (const auto &[name, node] : m_nodes.asKeyValueRange()) {
+        if (name.contains(u' ') && !m_ready.contains(name)) {
+            m_nodesWithUnreadyPods.insert(node);
+        }
+    }
 }
 
 PodStates::~PodStates() = default;
@@ -80,6 +85,26 @@ bool PodStates::hasRecovered(QByteArrayView line) const
     const QString pod = m_listsAll || !m_ready.isEmpty() ? objectIn(line) : QString();
     return m_ready.contains(pod)
         || (m_listsAll && pod.contains(u' ') && !m_nodes.contains(pod) && logRecord(line).isEvent);
+}
+
+bool PodStates::isSuperseded(QByteArrayView line, const QString &node) const
+{
+    if (!m_listsAll || m_nodesWithUnreadyPods.isEmpty()) {
+        return false;
+    }
+    const QString pod = objectIn(line);
+    // An event does not name its node.
+    if (!pod.contains(u' ') || m_nodes.contains(pod)
+        || !(m_nodesWithUnreadyPods.contains(node) || logRecord(line).isEvent)) {
+        return false;
+    }
+    // A static pod that never started is not listed either. Its name ends with that of its node.
+    for (qsizetype dash = pod.indexOf(u'-'); dash >= 0; dash = pod.indexOf(u'-', dash + 1)) {
+        if (m_nodes.contains(pod.mid(dash + 1))) {
+            return false;
+        }
+    }
+    return true;
 }
 
 } // namespace gordian

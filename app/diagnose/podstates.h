@@ -30,6 +30,8 @@ public:
     QString nodeOf(QByteArrayView line) const;
     /// The line is about a pod that is ready now, or is an event of a pod that no longer exists.
     bool hasRecovered(QByteArrayView line) const;
+    /// The line is about a deleted pod, while an existing pod on `node` is not ready and has its own errors.
+    bool isSuperseded(QByteArrayView line, const QString &node) const;
 
 private:
     struct Pattern;
@@ -37,6 +39,7 @@ private:
     std::unique_ptr<Pattern> m_pattern;
     QHash<QString, QString> m_nodes; ///< by pod and by node name
     QSet<QString> m_ready;
+    QSet<QString> m_nodesWithUnreadyPods;
     bool m_listsAll = false;
 };
 
