@@ -4,7 +4,12 @@ checks:
     title: Calico CNI token
     outcomes:
       - {if: calico.access is accepted, healthy: 'The API server accepts the Calico CNI token'}
-      - if: calico.access in [unauthorized, forbidden, untrusted] and calico.pod is calico-node
+      - if:
+          all:
+            - calico.pod is calico-node
+            - any:
+                - calico.access in [unauthorized, forbidden, untrusted]
+                - calico.access is unreachable and calico.server differs from calico.server of most nodes
         failed: 'The API request of the Calico CNI plugin fails: {calico.access}'
       - {if: seen cni.log.token-refused within 10 minutes, failed: 'The API server rejects the Calico CNI token: pods cannot get IP addresses'}
       - {if: cni.calico-token exists, healthy: 'No Calico CNI token errors found'}
