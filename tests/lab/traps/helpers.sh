@@ -1,0 +1,22 @@
+#!/bin/sh
+# SPDX-FileCopyrightText: 2026 The Gordian authors
+# SPDX-License-Identifier: Apache-2.0
+#
+# Functions for the scripts in *.ini, which run on the node.
+export KUBECONFIG=/etc/kubernetes/admin.conf
+has_flag() { pgrep -f -- "$1" > /dev/null; }
+await_flag() {
+    for _ in $(seq 120); do has_flag "$1" && kubectl get --raw /readyz && return; sleep 1; done
+    return 1
+}
+# The kubelet would take a temporary file in its directory for a manifest.
+edit_manifest() { # COMPONENT SED-SCRIPT
+    sed "$2" "/etc/kubernetes/manifests/$1.yaml" > /etc/kubernetes/edited
+    mv /etc/kubernetes/edited "/etc/kubernetes/manifests/$1.yaml"
+}
+add_flag() { edit_manifest "$1" "/^    - $1\$/a\\    - $2"; }
+in_manifest() { grep -q -- "$2" "/etc/kubernetes/manifests/$1.yaml"; }
+edit_configmap() { # NAME SED-SCRIPT
+    kubectl -n kube-system get configmap "$1" -o yaml | sed "$2" | kubectl replace -f -
+}
+logged() { journalctl -b --since -3min | grep -q -- "$1"; }
