@@ -21,6 +21,9 @@ PreflightEntry preflightEntryOf(const PreflightItem &item, const CaseFormatter &
     entry.title = finding.title.isEmpty() ? words.say(QT_TRANSLATE_NOOP("report", "All checks"))
                                           : words.in(finding.title);
     entry.message = finding.says.isEmpty() ? words.phrases().reason(finding.reason) : words.in(finding.says);
+    if (entry.message.startsWith(entry.title + u':')) {
+        entry.message = entry.message.mid(entry.title.size() + 1).trimmed();
+    }
     if (finding.health == Health::Healthy) {
         return entry;
     }

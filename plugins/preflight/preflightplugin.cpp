@@ -40,7 +40,7 @@ private:
         if (depth > kMaxDepth || ++m_visited > kMaxNodes) {
             throw std::length_error("the document is too large");
         }
-        if (node.IsScalar()) {
+        if (node.IsScalar() && !path.endsWith(u"].name")) {
             m_leaves.insert(path, {scalar(node), node.Mark().line + 1});
         }
         int index = 0;

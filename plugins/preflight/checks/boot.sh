@@ -17,6 +17,10 @@ rows fstab_row "$(awk 'NF > 2' /etc/fstab 2>/dev/null)"
     {path.kubelet-config} {path.kubelet-kubeconfig} {path.runtime-config} "$(command -v kubelet)"; do
     [ ! -e "$path" ] || echo "needed $(readlink -f "$path")"
   done
+  # The source of a local or hostPath volume: a mount of the node whose files a pod has mounted too.
+  cat /proc/[0-9]*/mountinfo | awk '
+    FILENAME != "-" { own[$3, $4, $5]; if ($5 ~ /^\/(mnt|data|srv|media|opt|var\/(local|openebs|lib\/(longhorn|rook)))/) root[$5] = $3 ($4 == "/" ? "" : $4) "/"; next }
+    !(($3, $4, $5) in own) && !seen[$3, $4, $5]++ { for (point in root) if (index($3 $4 "/", root[point]) == 1 && $5 !~ /^\/(host|rootfs)/) print "needed", point }' /proc/1/mountinfo -
 } 2>/dev/null | awk '
   { sub(/\/$/, "", $2) }
   $1 != "needed" { if ($2 != "") { points[$2]; state[$1, $2] = $3 } next }
@@ -82,4 +86,18 @@ for file in /etc/iptables/rules.v4 /etc/sysconfig/iptables; do
     filters && /^-A.* ACCEPT/ && !($0 in saved) { differs = 1 }
     END { for (rule in drops) differs = 1; if (differs) print "firewall", file }' $file -
 done
+
+setting resolver resolvConf: {path.kubelet-config}
+case $resolver in
+  /run/systemd/resolve/*) is_enabled systemd-resolved ;;
+  /run/NetworkManager/*) is_enabled NetworkManager ;;
+  /tmp/*) false ;;
+esac || echo "volatile-file $resolver"
+stopped_row() {
+  port=$(grep -rhsoE '^[[:space:]]*(bind|listen|Listen)[[:space:]]+([*]?:|0.0.0.0:)?(6443|2379|2380|1025[0-9])\b' "/etc/${1%.service}" | grep -oE '[0-9]+$' | head -n 1)
+  if [ -n "$port" ] && [ -n "$(ss -Hltn "sport = :$port")" ]; then echo "port-conflict $1 ($port)"; else echo "stopped-unit $1"; fi
+}
+# Only daemons: other units exit by design.
+rows stopped_row "$(cd /etc/systemd/system/multi-user.target.wants && systemctl show -p Id,ActiveState,UnitFileState,Restart,Type,ConditionResult,ConditionTimestampMonotonic -- *.service | awk -v RS= '
+  /ActiveState=(inactive|failed)/ && /UnitFileState=enabled/ && /Restart=always|Type=(notify|forking)/ && /ConditionResult=yes|Monotonic=0/ { sub(/.*Id=/, ""); print $1 }')"
 echo 'done'

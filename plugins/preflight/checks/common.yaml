@@ -7,7 +7,7 @@ checks:
       - if: 'preflight.node-name same as preflight.budget[*] of any node'
         failed: 'The drain would hang, because a PodDisruptionBudget allows no disruptions: {other.subject}'
       - if: 'preflight.node-name same as preflight.unmanaged[*] of any node'
-        degraded: 'Pods without a controller are not recreated after a drain: {other.subject}'
+        failed: 'Pods without a controller stop the drain, or are lost with --force: {other.subject}'
       - if: 'preflight.node-name same as preflight.node[*] of any node and preflight.cluster-read exists on any node'
         healthy: 'No PodDisruptionBudget blocks the drain'
     otherwise: {unknown: 'This node was not found through the API server: include a control plane node'}

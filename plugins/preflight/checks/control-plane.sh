@@ -25,6 +25,9 @@ for addon in daemonset/kube-proxy deployment/coredns; do
   get $addon --ignore-not-found --show-managed-fields -o go-template='{{ range .metadata.managedFields }}{{ if ne .manager "kubeadm" }}{{ with index .fieldsV1 "f:spec" }}
     {{- with index . "f:template" }}{{ if index . "f:spec" }}addon-edit {{ $.kind }} {{ println $.metadata.name }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}' || exit
 done
+# A server-side dry run passes through admission, and stores nothing.
+kubectl --cache-dir=/dev/null --kubeconfig "$ROOT{path.admin-kubeconfig}" --request-timeout=10s -n kube-system \
+  create job upgrade-health-check-dry-run --image=pause:3.10 --dry-run=server 2>&1 | sed -n '/[Ii]mage/d; /denied\|forbidden\|failed calling webhook/s/^/job-denied /p'
 # Each API server counts only its own requests, so this bypasses the load balancer.
 setting address --advertise-address= "$ROOT{path.manifests}/kube-apiserver.yaml"
 setting port --secure-port= "$ROOT{path.manifests}/kube-apiserver.yaml"

@@ -150,6 +150,9 @@ facts:
   preflight.kernel-file: {type: text, from: [preflight.boot], pattern: '^kernel-file (?P<value>.+)'}
   preflight.firewall: {type: text, from: [preflight.boot], pattern: '^firewall (?P<value>.+)'}
   preflight.firewall-edited: {type: text, from: [preflight.boot], pattern: '^firewall-edited (?P<value>.+)'}
+  preflight.volatile-file: {type: text, from: [preflight.boot], pattern: '^volatile-file (?P<value>.+)'}
+  preflight.port-conflict: {type: text, from: [preflight.boot], pattern: '^port-conflict (?P<value>.+)'}
+  preflight.stopped-unit: {type: text, from: [preflight.boot], pattern: '^stopped-unit (?P<value>.+)'}
 
   preflight.manifests-read: {type: text, from: [preflight.manifests], pattern: '^(?P<value>done)$'}
   preflight.rejected: {type: text, from: [preflight.manifests], pattern: '^rejected (?P<value>.+)'}
@@ -157,6 +160,7 @@ facts:
   preflight.kubelet-read: {type: text, from: [preflight.kubelet], pattern: '^(?P<value>done)$'}
 
   preflight.control-plane-read: {type: text, from: [preflight.control-plane], pattern: '^(?P<value>done)$'}
+  preflight.job-denied: {type: text, from: [preflight.control-plane], pattern: '^job-denied (?P<value>.+)'}
   preflight.etcd-edit: {type: text, from: [preflight.control-plane], pattern: '^etcd-edit (?P<value>.+)'}
   preflight.addon-edit: {type: text, from: [preflight.control-plane], pattern: '^addon-edit (?P<value>.+)'}
   preflight.api: {type: text, from: [preflight.control-plane], pattern: '^api (?P<value>\S+) (?P<subject>.+)'}

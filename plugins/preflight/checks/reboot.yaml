@@ -51,6 +51,8 @@ checks:
         failed: 'The boot stops in emergency mode, because a device in /etc/fstab is missing: {preflight.missing-device}'
       - if: 'preflight.unsaved-mount exists'
         failed: 'Kubernetes data is on temporary storage or a manual mount: {preflight.unsaved-mount}'
+      - if: 'preflight.volatile-file exists'
+        failed: 'The kubelet needs a file that no enabled service recreates at boot: {preflight.volatile-file}'
       - if: 'preflight.pending-mount exists'
         failed: 'A file system that is mounted at boot will hide the data in {preflight.pending-mount}'
       - if: 'preflight.boot-read exists'
@@ -166,3 +168,18 @@ checks:
     otherwise: {unknown: 'The data for this check could not be read'}
     steps:
       - text: 'Pull or import the image now.'
+
+  reboot.boot-services:
+    component: host
+    before: [reboot]
+    title: 'Stopped services that start at boot'
+    outcomes:
+      - if: 'preflight.port-conflict exists'
+        failed: 'A stopped service will start at boot and take a Kubernetes port: {preflight.port-conflict}'
+      - if: 'preflight.stopped-unit exists'
+        degraded: 'Stopped now, but started at boot: {preflight.stopped-unit}'
+      - if: 'preflight.boot-read exists'
+        healthy: 'No stopped service starts at boot'
+    otherwise: {unknown: 'The data for this check could not be read'}
+    steps:
+      - text: 'Disable the service if it is not meant to run.'

@@ -24,14 +24,30 @@ checks:
   upgrade.nodes:
     component: apiserver
     before: [upgrade]
-    title: 'Node coverage'
+    title: 'All nodes'
     outcomes:
+      - if: 'check workloads.nodes-ready is failed'
+        failed: 'A node is NotReady'
       - if: 'preflight.cluster-read exists and every preflight.node same as preflight.node-name[*] of any node'
         healthy: 'Every node of the cluster was checked'
     otherwise: {unknown: 'Some nodes of the cluster were not checked'}
     steps:
-      - text: 'Run the check on all nodes.'
+      - text: 'Make sure that all nodes are Ready, and run the check on all of them.'
         command: 'kubectl get nodes -o wide'
+
+  upgrade.health-job:
+    component: apiserver
+    before: [upgrade]
+    title: 'kubeadm health check Job'
+    outcomes:
+      - if: 'preflight.job-denied exists'
+        failed: 'Admission rejects the Job that kubeadm creates first: {preflight.job-denied}'
+      - if: 'preflight.control-plane-read exists'
+        healthy: 'Admission does not reject a dry run of the Job'
+    otherwise: {unknown: 'The data for this check could not be read'}
+    steps:
+      - text: 'Exempt kube-system from the policy or quota during the upgrade.'
+    sources: ['https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-upgrade/']
 
   upgrade.apiserver-edits:
     component: apiserver
@@ -114,7 +130,7 @@ checks:
     title: 'Manual edits to CoreDNS and kube-proxy'
     outcomes:
       - if: 'preflight.addon-edit exists'
-        degraded: 'kubeadm will replace the edited pod template of {preflight.addon-edit}'
+        failed: 'kubeadm will replace the edited pod template of {preflight.addon-edit}'
       - if: 'preflight.control-plane-read exists'
         healthy: 'Only kubeadm has changed their pod templates'
     otherwise: {unknown: 'The data for this check could not be read'}
@@ -226,15 +242,18 @@ checks:
   upgrade.static-pods:
     component: kubelet
     before: [upgrade]
-    title: 'Static pods that refer to API objects'
+    title: 'Static pod manifests'
     outcomes:
+      - if: 'static-pods.duplicate exists'
+        failed: 'Duplicate manifests define the same pod, so the old version can keep running: {static-pods.duplicate}'
       - if: 'preflight.api-reference exists and preflight.target newer than 1.33'
-        failed: 'From 1.34, the kubelet rejects {preflight.api-reference}'
+        failed: 'From 1.34, the kubelet rejects static pods that refer to API objects: {preflight.api-reference}'
       - if: 'preflight.prerequisites-read exists'
         healthy: 'No static pod is affected'
     otherwise: {unknown: 'The data for this check could not be read'}
     steps:
-      - text: 'Remove the reference to the ServiceAccount, Secret, ConfigMap or volume claim, or run the pod as a DaemonSet.'
+      - text: 'Move backup copies out of {path.manifests}.'
+      - text: 'Remove any reference to a ServiceAccount, Secret, ConfigMap or volume claim, or run the pod as a DaemonSet.'
 
   upgrade.cgroup:
     component: kubelet
@@ -256,7 +275,7 @@ checks:
     before: [upgrade]
     title: 'containerd version'
     outcomes:
-      - if: 'runtime.name is containerd and runtime.version older than 2.2 and preflight.target newer than 1.35'
+      - if: '(runtime.version older than 1.8 or runtime.version matches "^2[.][01][.]") and preflight.target newer than 1.35'
         degraded: 'containerd {runtime.version} is not tested with Kubernetes {preflight.target}'
       - if: 'runtime.version exists'
         healthy: 'No known incompatibility'
@@ -338,8 +357,8 @@ checks:
     title: 'etcd snapshot'
     outcomes:
       - if: 'preflight.snapshot exists on any node'
-        healthy: '{preflight.snapshot} is less than a day old, and its checksum is valid'
-      - if: 'preflight.prerequisites-read exists'
+        healthy: 'Less than a day old, with a valid checksum: {preflight.snapshot}'
+      - if: 'not preflight.snapshot exists on any node'
         degraded: 'No valid snapshot from the last 24 hours was found in the usual directories'
     otherwise: {unknown: 'The data for this check could not be read'}
     steps:
