@@ -64,6 +64,9 @@ void readOutcome(PlannedTest &test)
 
 QString gatewayFor(const NodeNetwork &node, const QString &address)
 {
+    if (!node.value("address", address).isEmpty()) {
+        return address; // the node takes it for its own
+    }
     QMap<int, QString> byPrefixLength{{0, {}}};
     for (const PodRange &range : node.podRanges) {
         if (isInRange(address, range.cidr)) {
@@ -75,7 +78,7 @@ QString gatewayFor(const NodeNetwork &node, const QString &address)
 }
 
 /// One pod stands for all pods of its node only if the sender has the same next hop for them.
-Pod podOnOtherRoute(const NodeNetwork &from, const NodeNetwork &to, const Pod &tested)
+std::optional<Pod> podOnOtherRoute(const NodeNetwork &from, const NodeNetwork &to, const Pod &tested)
 {
     if (tested.address.isEmpty()) {
         return {};
@@ -187,6 +190,16 @@ private:
         m_tests.append(test);
     }
 
+    /// Every requested test prints a line, so a complete output without one is from a version before that
+    /// test.
+    void omitIfNeverRequested()
+    {
+        const PlannedTest &last = m_tests.last();
+        if (!m_isForSuspect && last.sender->hasAllAnswers && !last.sender->answers.contains(last.key())) {
+            m_tests.removeLast();
+        }
+    }
+
     void addPair(const NodeNetwork &from, const NodeNetwork &to)
     {
         if (m_pairs.contains({from.id, to.id})) {
@@ -203,8 +216,10 @@ private:
         }
         if (&from != &to) {
             add(NodeToNode, from, &to, addressOf(to), kKubeletPort, "tcp");
-            if (const Pod other = podOnOtherRoute(from, to, pod); !other.address.isEmpty()) {
+            const Pod other = podOnOtherRoute(from, to, pod).value_or(podsOf(to).value(1));
+            if (!other.address.isEmpty() && !podsOf(from).isEmpty()) {
                 add(PodToPod, from, &to, other.address, 0, "icmp", other);
+                omitIfNeverRequested();
             }
         }
         if (&from != &to && !podsTalk
@@ -297,10 +312,7 @@ private:
                 continue;
             }
             add(ApiService, from, nullptr, first.target, kHttpsPort, "tcp", {}, source);
-            // Every requested test prints a line, so this case was saved by a version without this test.
-            if (from.hasAllAnswers && !from.answers.contains(m_tests.last().key())) {
-                m_tests.removeLast();
-            }
+            omitIfNeverRequested();
         }
     }
 

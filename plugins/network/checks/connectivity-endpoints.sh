@@ -60,9 +60,10 @@ for process in /proc/[0-9]*; do
   # Tenants run CoreDNS too. The log directory has the namespace and the UID of the pod.
   for logs in /var/log/pods/kube-system_*coredns*; do in_cgroup "${logs##*[-_]}" && pod dns; done
 done 2>/dev/null
-# Few pods are tested, so those whose veth or default route looks broken come first.
-detached=$({ ip route show table all; ip -d -o link show type veth; } | awk '
-  $1 !~ /:$/ { if ($2 == "dev" && $1 !~ /^fe80/) routed[$3] = 1; next }
+# Few pods are tested, so those whose veth or default route looks broken, or that a routing rule singles out, come first.
+detached=$({ ip rule; ip route show table all; ip -d -o link show type veth; } | awk '
+  $2 == "from" || $2 == "not" { for (i = 3; i <= NF; i++) diverted[$i]; next }
+  $1 !~ /:$/ { if ($2 == "dev" && $1 !~ /^fe80/ && !($1 in diverted)) routed[$3] = 1; next }
   { split($2, name, "@") }
   !/LOWER_UP/ || (/ master / ? /bridge_slave state [^f]| isolated on/ : !(name[1] in routed) && name[1] !~ /^lxc/) { print "eth0@if" $1 }')
 looks_broken() {

@@ -91,6 +91,7 @@ private slots:
         QTest::newRow("same route") << "" << false;
         QTest::newRow("borrowed address") << "pod-range 10.244.2.9" << false;
         QTest::newRow("other gateway") << "pod-range 10.244.2.9 192.0.2.99" << true;
+        QTest::newRow("own address") << "address 10.244.2.9 cni0" << true;
         QTest::newRow("blackhole") << "pod-range 10.244.2.8/29 blackhole" << true;
     }
 
