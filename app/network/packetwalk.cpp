@@ -43,6 +43,9 @@ void deliverLocally(Walk &walk, const Netns &at, const Route &route, Packet pack
     if (walk.test.isService() && packet.target == walk.test.target) {
         if (at.isPod()) {
             walk.add(at, "duplicate-address", holder.name, packet.target);
+        } else if (packet.local.untrackedBy && walk.test.reason == NetworkTest::Reason::Refused) {
+            // The cache may have been removed, or may only be down.
+            walk.add(at, "duplicate-address", holder.name, packet.target).isProven = false;
         }
         runHook(walk, at, u"ip", u"input", packet);
         return;
