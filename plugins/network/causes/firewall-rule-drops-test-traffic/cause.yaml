@@ -11,14 +11,17 @@ proof:
     - connectivity.drop[firewall] exists
     - connectivity.drop-evidence[firewall] exists
     - connectivity.drop-location[firewall] exists
-# Reported as forward-chain-drops-pod-traffic.
 excludedBy:
-  all:
-    - connectivity.drop-evidence[firewall] is "-P FORWARD DROP" and connectivity.drop-location[firewall] contains "iptables filter FORWARD"
-    - firewall.forward-drops exists and host.sysctl[net.ipv4.ip_forward] is 1 and cni.plugin-types matches "^(bridge|ptp|flannel)$"
+  any:
+    # Felix has not programmed the pod. That is a symptom, and the rule must stay.
+    - connectivity.drop-location[firewall] matches "cali-(?:to|from)-wl-dispatch"
+    # Reported as forward-chain-drops-pod-traffic.
+    - all:
+        - connectivity.drop-evidence[firewall] is "-P FORWARD DROP" and connectivity.drop-location[firewall] contains "iptables filter FORWARD"
+        - firewall.forward-drops exists and host.sysctl[net.ipv4.ip_forward] is 1 and cni.plugin-types matches "^(bridge|ptp|flannel)$"
 prior: 0.3
 explains: [connectivity, firewall.overlay]
 tell: [connectivity.results]
 steps:
-  - text: 'Remove the rule, or allow the node and pod networks before it, in the tool that manages the firewall on {node}.'
+  - text: 'Allow the node and pod networks before the rule, in the tool that manages the firewall on {node}. Remove the rule only if nothing else needs it.'
 sources: ['https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/']
