@@ -131,6 +131,8 @@ ExitCode runCompare(const Arguments &arguments, const PluginHost &plugins, Termi
     if (arguments.outputs.jsonToStandardOutput) {
         terminal.print(QString::fromUtf8(differenceAsJson(found)));
     } else {
+        terminal.print(u"%1 → %2\n"_s.arg(phrases.timePoint(before->snapshot.time),
+                                          phrases.timePoint(after->snapshot.time)));
         printDifference(found, terminal, phrases.language());
     }
     if (const QString &path = arguments.outputs.json; !path.isEmpty()) {

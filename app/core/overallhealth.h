@@ -51,15 +51,17 @@ constexpr int urgencyOf(Health health)
     return 0;
 }
 
+inline bool isRelevantGap(const CoverageGap &gap)
+{
+    // Output may be made unreadable to hide something.
+    return gap.couldChangeVerdict || gap.reason == UnknownReason::ParseTimedOut
+        || gap.reason == UnknownReason::OutputTooLarge;
+}
+
 /// The fault may be in something that was not diagnosed or was unreadable.
 inline bool hasRelevantGaps(const Coverage &coverage)
 {
-    return coverage.nodesDiagnosed < coverage.nodes
-        || std::any_of(coverage.gaps.cbegin(), coverage.gaps.cend(), [](const CoverageGap &gap) {
-               // Output may be made unreadable to hide something.
-               return gap.couldChangeVerdict || gap.reason == UnknownReason::ParseTimedOut
-                   || gap.reason == UnknownReason::OutputTooLarge;
-           });
+    return coverage.nodesDiagnosed < coverage.nodes || std::ranges::any_of(coverage.gaps, isRelevantGap);
 }
 
 } // namespace gordian

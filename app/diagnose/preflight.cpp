@@ -3,6 +3,8 @@
 
 #include "diagnose/preflight.h"
 
+#include "core/overallhealth.h"
+
 #include <algorithm>
 
 namespace gordian {
@@ -86,16 +88,16 @@ void addCurrentProblems(const KnowledgeBase &knowledge, const Diagnosis &diagnos
 void addCoverageGaps(const KnowledgeBase &knowledge, const Coverage &coverage, Preflight &preflight)
 {
     for (const CoverageGap &gap : coverage.gaps) {
-        if (gap.couldChangeVerdict) {
+        if (isRelevantGap(gap)) {
             const Probe *probe = knowledge.probe(gap.probe);
             preflight.items.append(PreflightItem{{gap.probe,
-                                     gap.node,
-                                     {},
-                                     Health::Unknown,
-                                     gap.reason,
-                                     probe ? probe->title : LocalizedText(),
-                                     {},
-                                     {}}});
+                                                  gap.node,
+                                                  {},
+                                                  Health::Unknown,
+                                                  gap.reason,
+                                                  probe ? probe->title : LocalizedText(),
+                                                  {},
+                                                  {}}});
         }
     }
 }
@@ -148,13 +150,13 @@ std::optional<Preflight> preflightOf(RuleEvaluator &eval, const Diagnosis &diagn
     if (preflight.nodes.isEmpty()) {
         return preflight;
     }
+    if (preflight.change.kind != kExpiry) {
+        addCurrentProblems(facts.knowledge(), diagnosis, preflight);
+    }
     for (const QString &node : std::as_const(preflight.nodes)) {
         if (facts.inspected(node) && !facts.isUnreachable(node)) {
             addPredictions(eval, node, preflight);
         }
-    }
-    if (preflight.change.kind != kExpiry) {
-        addCurrentProblems(facts.knowledge(), diagnosis, preflight);
     }
     addCoverageGaps(facts.knowledge(), diagnosis.coverage, preflight);
     for (PreflightItem &item : preflight.items) {

@@ -121,7 +121,8 @@ QStringList CaseAnonymizer::learnNodes()
 void CaseAnonymizer::learnFacts()
 {
     static const QRegularExpression hosts(QStringLiteral(
-        R"(^certificate\.names$|^etcd\.flag-name$|[.-](?:host-name|hostname-override|node-name|member-names|server-name)$)"));
+        R"(^certificate\.names$|^etcd\.flag-name$|[.-](?:host-name|hostname-override|node-name|member-names|server-name)$)"
+        R"(|^preflight\.(?:node|next-hostname)$)"));
     static const QRegularExpression between(QStringLiteral(R"([,\s]+(?:\*\.)?|^\*\.)"));
     for (const Fact &fact : m_input.diagnosis.facts) {
         const auto each = [&] {

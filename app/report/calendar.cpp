@@ -56,7 +56,8 @@ QByteArray renderCalendar(const ReportInput &input, const ReportOptions &options
         events.insert(key);
         const QString summary =
             calendarText(context.say(QT_TRANSLATE_NOOP("report", "Certificate expires on %1: %2"))
-                             .arg(each.nodeName, context.in(each.group)));
+                             .arg(u"%1 %2"_s.arg(input.investigated.title, each.nodeName).trimmed(),
+                                  context.in(each.group)));
         lines << u"BEGIN:VEVENT"_s
               << u"UID:"_s
                 + QString::fromLatin1(
@@ -64,8 +65,11 @@ QByteArray renderCalendar(const ReportInput &input, const ReportOptions &options
               << u"DTSTAMP:"_s + stamp(overview.snapshot.time) << u"DTSTART:"_s + stamp(each.time)
               << u"SEQUENCE:%1"_s.arg(overview.snapshot.time.toSecsSinceEpoch() / 60)
               << u"SUMMARY:"_s + summary
-              << uR"(DESCRIPTION:%1\n%2)"_s.arg(calendarText(each.name),
-                                                calendarText(context.in(each.renewal)))
+              << uR"(DESCRIPTION:%1\n%2)"_s.arg(
+                     calendarText(each.name),
+                     calendarText(each.renewal.isEmpty()
+                                      ? QString()
+                                      : u"%1: %2"_s.arg(context.say("Renewed by"), context.in(each.renewal))))
               << u"BEGIN:VALARM"_s << u"ACTION:DISPLAY"_s << u"DESCRIPTION:"_s + summary
               << u"TRIGGER:-P%1D"_s.arg(kCertificateWarningDays) << u"END:VALARM"_s << u"END:VEVENT"_s;
     }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "report/preflightsummary.h"
+#include "report/reportcontext.h"
 
 #include <algorithm>
 
@@ -26,6 +27,10 @@ PreflightEntry preflightEntryOf(const PreflightItem &item, const CaseFormatter &
     }
     if (finding.health == Health::Healthy) {
         return entry;
+    }
+    const Check *check = words.input().knowledge.check(finding.id);
+    if (finding.health != Health::Unknown && (!check || check->before.isEmpty())) {
+        entry.title = words.say(QT_TRANSLATE_NOOP("report", "Current issue: %1")).arg(entry.title);
     }
     QStringList names;
     for (const QString &component : item.dependents) {
@@ -116,6 +121,7 @@ PreflightSummary summarizePreflight(const Preflight &preflight, const CaseFormat
                       .arg(std::ranges::count(summary.entries, entry.health, &PreflightEntry::health));
     }
     totals.removeDuplicates();
+    totals << words.phrases().timePoint(reportTime(words.input().investigated));
     const auto [verdict, next] = preflightVerdict(preflight.verdict);
     summary.headline.health = preflight.verdict;
     summary.headline.what = words.say(verdict).arg(preflightSubject(preflight, words));

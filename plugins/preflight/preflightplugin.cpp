@@ -70,7 +70,7 @@ bool isKubeadmDefault(const QString &difference)
     static const QRegularExpression pattern(
         uR"(\[(?:etc-pki\S*|(?:etc|usr)-\S*ca-certificates|flexvolume-dir|probe-port)\]|Probe\.httpGet\.|readinessProbe\.\w+: <none>)"
         uR"(|^containerRuntimeEndpoint:|^resolvConf: /run/systemd/resolve/resolv.conf → <none>)"
-        uR"(|^[a-z]\S*: (?:(?:0|0s)? → <none>|<none> → (?:0|0s)?)$)"_s);
+        uR"(|^[a-z]\S*: (?:0s → <none>|<none> → 0s)$|^logging\.\S*: (?:0 → <none>|<none> → 0)$)"_s);
     return difference.contains(pattern);
 }
 

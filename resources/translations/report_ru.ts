@@ -2464,5 +2464,9 @@
         <source>Certificate expires on %1: %2</source>
         <translation>На %1 истекает сертификат: %2</translation>
     </message>
+    <message>
+        <source>Current issue: %1</source>
+        <translation>Текущая проблема: %1</translation>
+    </message>
 </context>
 </TS>

@@ -2,15 +2,21 @@ fstab_row() {
   case "$1 $2 $3 ,${4-}," in '#'* | *' / '* | *' swap '* | *,nofail,* | *,noauto,* | *,x-systemd.automount,* | //*) return ;; esac
   case $1 in
     /dev/*) [ -e "$1" ] ;;
-    *UUID=* | *LABEL=*) ! have findfs || findfs "$1" >/dev/null 2>&1 ;;
-    /*) case ${4-} in *bind*) ;; *) [ -e "$1" ] ;; esac ;;
-  esac || echo "missing-device $1 ($2)"
+    *UUID=* | *LABEL=*) ! have findfs || BLKID_FILE=/dev/null findfs "$1" >/dev/null 2>&1 ;;
+    /*) [ -e "$1" ] ;;
+  esac || { echo "missing-device $1 ($2)"; return; }
+  grep -qF " $2 " /proc/1/mountinfo || return
+  # shellcheck disable=SC3013 # dash and BusyBox have -ef
+  case "$1 ${4-}" in
+    *' '*bind*) [ "$1" -ef "$2" ] ;;
+    /dev/* | *UUID=* | *LABEL=*) BLKID_FILE=/dev/null findmnt --source "$1" --mountpoint "$2" >/dev/null ;;
+  esac || echo "pending-mount $2 ($1)"
 }
 rows fstab_row "$(awk 'NF > 2' /etc/fstab 2>/dev/null)"
 # A mount that is missing after the boot exposes an empty directory. One that appears hides the data.
 {
   awk '!/^[ \t]*#/ && NF > 2 && $4 !~ /noauto/ { print "saved", $2, $3 }' /etc/fstab
-  sed -n 's/^Where=/saved /p' /etc/systemd/system/*.wants/*.mount /etc/systemd/system/*.requires/*.mount /run/systemd/generator*/*.mount
+  sed -n 's/^Where=/saved /p' /etc/systemd/system/*.wants/*.mount /etc/systemd/system/*.requires/*.mount
   # The kubelet binds its directory onto itself. ZFS mounts its own datasets.
   awk '{ for (i = 7; $i != "-"; i++); if ($4 != $5 && $(i + 1) != "zfs") print "mounted", $5, $(i + 1); else print "implicit", $5 }' /proc/1/mountinfo
   for path in {path.pki} {path.manifests} {path.etcd-data} {path.kubelet-pki} {path.runtime-data} {path.cni-programs} {path.cni-config}/* \
@@ -65,21 +71,20 @@ fi
 is_enabled() { systemctl -q is-enabled "$1" 2>/dev/null; }
 if is_enabled firewalld; then
   if ! systemctl -q is-active firewalld; then echo 'firewall firewalld.service'; else
-    for list in ports services sources rich-rules; do
-      [ "$(firewall-cmd --list-$list | tr ' ' '\n' | sort)" = "$(firewall-cmd --permanent --list-$list | tr ' ' '\n' | sort)" ] || echo "firewall firewall-cmd --permanent --list-$list"
-    done
+    zones() { firewall-cmd "$@" --list-all-zones | awk '/^[a-z]/ { zone = $1; next } $1 != "interfaces:" { for (i = 2; i <= NF; i++) print zone, $1, $i }' | sort; }
+    [ "$(zones)" = "$(zones --permanent)" ] || echo 'firewall firewall-cmd --permanent --list-all-zones'
   fi
 fi
 if is_enabled ufw && grep -qs '^ENABLED=yes' /etc/ufw/ufw.conf; then ufw status | grep -q ': active' || echo 'firewall /etc/ufw/ufw.conf'; fi
 for file in /etc/nftables.conf /etc/sysconfig/nftables.conf; do
-  is_enabled nftables && grep -qsE '^[^#]*(drop|reject)' $file || continue
+  is_enabled nftables && grep -qsE '^[^#]*(drop|reject|include)' $file || continue
   loaded=$(systemctl show nftables -p ActiveEnterTimestamp --value)
   if ! systemctl -q is-active nftables; then echo "firewall $file"; elif [ -n "$(find $file -newermt "$loaded + 1 second")" ]; then echo "firewall-edited $file"; fi
 done
 for file in /etc/iptables/rules.v4 /etc/sysconfig/iptables; do
   [ -f $file ] && { is_enabled netfilter-persistent || is_enabled iptables; } || continue
   iptables-save | awk -v file=$file '
-    /KUBE-|cali|CNI-|FLANNEL|CILIUM|DOCKER/ { next }
+    /KUBE-|cali|CNI-|FLANNEL|CILIUM|DOCKER|docker0| br-| ts-|ufw-|LIBVIRT|169\.254\./ { next }
     { sub(/ *\[[0-9:]*\] */, "") }
     FILENAME == file { saved[$0]; if (/DROP|REJECT/) drops[$0] = filters = 1; next }
     { delete drops[$0] }

@@ -5,10 +5,10 @@ get() { kubectl --cache-dir=/dev/null --kubeconfig "$k" --request-timeout=10s ge
 # shellcheck disable=SC2016
 lines='{{ range .items }}{{ $name := print (or .metadata.namespace "-") " " .metadata.name }}
 {{- if eq .kind "Node" }}node {{ $name }}
-{{- else if eq .kind "PodDisruptionBudget" }}{{ if and (eq (print .status.disruptionsAllowed) "0") (ne (print .status.expectedPods) "0") }}budget {{ $name }}{{ with .spec.selector }}
+{{- else if eq .kind "PodDisruptionBudget" }}{{ if ne (print .status.expectedPods) "0" }}budget {{ $name }} {{ print .status.disruptionsAllowed }}{{ with .spec.selector }}
   {{- range $key, $value := .matchLabels }} {{ $key }}=In=,{{ $value }},{{ end }}
   {{- range .matchExpressions }} {{ .key }}={{ .operator }}=,{{ range .values }}{{ urlquery . }},{{ end }}{{ end }}{{ end }}{{ end }}
-{{- else if eq .status.phase "Running" }}pod {{ $name }} {{ .spec.nodeName }} /{{ range .metadata.ownerReferences }}{{ if .controller }}{{ urlquery .kind }}/{{ urlquery .name }}{{ end }}{{ end }}
+{{- else if and .spec.nodeName (eq .status.phase "Running" "Pending") }}pod {{ $name }} {{ .spec.nodeName }} /{{ range .metadata.ownerReferences }}{{ if .controller }}{{ urlquery .kind }}/{{ urlquery .name }}{{ end }}{{ end }}
   {{- " -" }}{{ range .status.conditions }}{{ if and (eq .type "Ready") (eq .status "True") }}ready{{ end }}{{ end }}
   {{- range $key, $value := .metadata.labels }} {{ $key }}={{ $value }}{{ end }}
 {{- end }}{{ println }}{{ end }}'
@@ -19,7 +19,7 @@ printf '%s\n' "$objects" | awk '
   }
   function selects(budget,    terms, n, i, term, listed) {
     n = split(budget, terms, " ")
-    for (i = 4; i <= n; i++) {
+    for (i = 5; i <= n; i++) {
       split(terms[i], term, "=")
       listed = (term[1] in label) && (term[2] ~ /Exist/ || index(term[3], "," label[term[1]] ","))
       if (listed == (term[2] ~ /Not/)) return 0
@@ -27,12 +27,14 @@ printf '%s\n' "$objects" | awk '
     return terms[2] == $2
   }
   $1 == "node" { print "node", $3 }
-  $1 == "budget" { budgets[$2 "/" $3] = $0 }
+  $1 == "budget" { budgets[$2 "/" $3] = $0; allowed[$2 "/" $3] = $4 }
   $1 != "pod" || $5 ~ /^\/(DaemonSet|Node)\// { next }
   {
     split("", label)
     for (i = 7; i <= NF; i++) { split($i, pair, "="); label[pair[1]] = pair[2] }
-    for (name in budgets) if (selects(budgets[name])) note("budget", $4, name)
+    # The eviction API also rejects a pod that has two budgets.
+    matches = 0
+    for (name in budgets) if (selects(budgets[name]) && (++matches > 1 || allowed[name] == 0)) note("budget", $4, name)
   }
   $5 == "/" { note("unmanaged", $4, $2 "/" $3) }
   $5 ~ /Set\// && $6 == "-ready" { split($5, part, "/"); owner = $2 "/" part[3]; if (owner in home && home[owner] != $4) spread[owner]; home[owner] = $4 }

@@ -5,7 +5,7 @@ checks:
     title: 'Node drain'
     outcomes:
       - if: 'preflight.node-name same as preflight.budget[*] of any node'
-        failed: 'The drain would hang, because a PodDisruptionBudget allows no disruptions: {other.subject}'
+        failed: 'The drain would hang, because a PodDisruptionBudget allows no disruptions or overlaps another: {other.subject}'
       - if: 'preflight.node-name same as preflight.unmanaged[*] of any node'
         failed: 'Pods without a controller stop the drain, or are lost with --force: {other.subject}'
       - if: 'preflight.node-name same as preflight.node[*] of any node and preflight.cluster-read exists on any node'
@@ -61,6 +61,8 @@ checks:
         failed: 'A certificate expires within three weeks'
       - if: 'check certificates.served-is-current is degraded'
         degraded: 'A component still serves an older certificate than the one on disk'
+      - if: 'certificate.days-left[*] below 21'
+        degraded: '{subject} expires within three weeks'
       - if: 'check certificates.not-expired is healthy'
         healthy: 'No certificate expires within three weeks'
     otherwise: {unknown: 'The data for this check could not be read'}

@@ -7,6 +7,8 @@ printf '%s\n' "$configuration" | awk '/^[a-z]/ { key = $1 } /^apiVersion:/ || ke
   { gsub(/["\047]/, "") }
   NR == FNR {
     if (/^[a-z]/) key = $1
+    if (/^    [a-z]/) field = $1
+    if (key == "etcd:" && field == "extraArgs:" && $1 != field && $1 != "value:") pending[$1 == "-" ? $3 ":" : $1]
     if (key == "etcd:") { sub(/^ *- /, ""); if ($1 == "name:") name = $2 ":"; else saved[$1 == "value:" ? name : $1] = $2 }
     next
   }
@@ -14,8 +16,11 @@ printf '%s\n' "$configuration" | awk '/^[a-z]/ { key = $1 } /^apiVersion:/ || ke
   volumes && $1 == "path:" && $2 != saved["dataDir:"] && $2 != "{path.etcd-pki}" { print "etcd-edit hostPath", $2 }
   $1 != "-" || $2 !~ /^--/ { next }
   { name = value = substr($2, 3); sub(/=.*/, ":", name); sub(/^[^=]*=/, "", value) }
+  { delete pending[name] }
+  END { for (name in pending) print "etcd-edit --" name " <none>" }
   name == "data-dir:" { name = "dataDir:" }
   name in saved { if (saved[name] != value) print "etcd-edit", $2; next }
+  value ~ /0\.0\.0\.0/ || (name ~ /-file:/ && index(value, "{path.etcd-pki}/") != 1) { print "etcd-edit", $2; next }
   name ~ /^(name|(listen|advertise)-(client|peer)-urls|initial-(advertise-peer-urls|cluster|cluster-state)|(peer-)?(cert|key|trusted-ca)-file):/ { next }
   $2 !~ /(client-cert-auth=true|snapshot-count=10000|metrics-urls=http:..(127.0.0.1|.::1.):2381|corrupt-check=true|gates=InitialCorruptCheck=true|notify-interval=5s)$/ { print "etcd-edit", $2 }
 ' - "$ROOT{path.manifests}/etcd.yaml"
@@ -27,7 +32,10 @@ for addon in daemonset/kube-proxy deployment/coredns; do
 done
 # A server-side dry run passes through admission, and stores nothing.
 kubectl --cache-dir=/dev/null --kubeconfig "$ROOT{path.admin-kubeconfig}" --request-timeout=10s -n kube-system \
-  create job upgrade-health-check-dry-run --image=pause:3.10 --dry-run=server 2>&1 | sed -n '/[Ii]mage/d; /denied\|forbidden\|failed calling webhook/s/^/job-denied /p'
+  create job upgrade-health-check-dry-run --image=pause:3.10 --dry-run=server 2>&1 | awk '
+  /created .server dry run/ { print "job-admitted" }
+  # kubeadm uses another image, so a policy on images says nothing.
+  !/^Warning/ && (/failed calling webhook/ || (/denied|forbidden/ && !/[Ii]mage/)) { print "job-denied", $0 }'
 # Each API server counts only its own requests, so this bypasses the load balancer.
 setting address --advertise-address= "$ROOT{path.manifests}/kube-apiserver.yaml"
 setting port --secure-port= "$ROOT{path.manifests}/kube-apiserver.yaml"

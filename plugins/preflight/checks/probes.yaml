@@ -130,6 +130,7 @@ facts:
   preflight.next-hostname: {type: text, from: [preflight.identity], pattern: '^next-hostname (?P<value>.+)'}
   preflight.dhcp-address: {type: text, from: [preflight.identity], pattern: '^dhcp-address (?P<value>.+)'}
   preflight.unsaved-address: {type: text, from: [preflight.identity], pattern: '^unsaved-address (?P<value>.+)'}
+  preflight.unlisted-address: {type: text, from: [preflight.identity], pattern: '^unlisted-address (?P<value>.+)'}
 
   preflight.services-read: {type: text, from: [preflight.services], pattern: '^(?P<value>done)$'}
   preflight.not-enabled: {type: text, from: [preflight.services], pattern: '^not-enabled (?P<value>.+)'}
@@ -161,6 +162,7 @@ facts:
 
   preflight.control-plane-read: {type: text, from: [preflight.control-plane], pattern: '^(?P<value>done)$'}
   preflight.job-denied: {type: text, from: [preflight.control-plane], pattern: '^job-denied (?P<value>.+)'}
+  preflight.job-admitted: {type: text, from: [preflight.control-plane], pattern: '^(?P<value>job-admitted)$'}
   preflight.etcd-edit: {type: text, from: [preflight.control-plane], pattern: '^etcd-edit (?P<value>.+)'}
   preflight.addon-edit: {type: text, from: [preflight.control-plane], pattern: '^addon-edit (?P<value>.+)'}
   preflight.api: {type: text, from: [preflight.control-plane], pattern: '^api (?P<value>\S+) (?P<subject>.+)'}

@@ -148,8 +148,10 @@ checks:
         failed: 'An address in the Kubernetes configuration was added manually: {preflight.unsaved-address}'
       - if: 'preflight.dhcp-address exists'
         degraded: 'An address in the Kubernetes configuration comes from DHCP: {preflight.dhcp-address}'
+      - if: 'preflight.unlisted-address exists'
+        degraded: 'An address in use is in no network configuration file, so something else must assign it: {preflight.unlisted-address}'
       - if: 'preflight.identity-read exists'
-        healthy: 'The configuration uses no DHCP address or unsaved secondary address'
+        healthy: 'The addresses in use are saved'
     otherwise: {unknown: 'The data for this check could not be read'}
     steps:
       - text: 'Add the address to the network configuration, or verify its DHCP reservation.'

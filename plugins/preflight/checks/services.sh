@@ -1,13 +1,13 @@
 {use:kubelet-flags}
 requires kubelet
-units=$(systemctl show -p Id,ActiveState,LoadState,UnitFileState,WantedBy,RequiredBy,TriggeredBy,Requires,ExecStart,ExecStartPre,EnvironmentFiles,FragmentPath,DropInPaths,NeedDaemonReload,MainPID \
+units=$(systemctl show -p Id,ActiveState,LoadState,UnitFileState,WantedBy,RequiredBy,TriggeredBy,Requires,ExecStart,ExecStartPre,EnvironmentFiles,FragmentPath,DropInPaths,MainPID \
   {unit.kubelet} {unit.runtime} crio cri-docker etcd haproxy keepalived ssh sshd) || exit
 booted=$(awk '$1 == "btime" { print $2 }' /proc/stat)
 # changed NAME PID SECONDS FILE...: prints the files that were modified more than SECONDS after the process started.
 changed() {
   read -r status <"/proc/$2/stat" || return
   owner=$1 slack=$3; shift 3
-  stat -Lc '%Y %n' -- "$@" 2>/dev/null | awk -v name="$owner" -v status="${status##*) }" -v booted="$booted" -v slack="$slack" '
+  stat -Lc '%Z %n' -- "$@" 2>/dev/null | awk -v name="$owner" -v status="${status##*) }" -v booted="$booted" -v slack="$slack" '
     BEGIN { split(status, field, " ") } $1 > booted + field[20] / 100 + slack { print "changed", $2, "(" name ")" }'
 }
 unit_row() {
@@ -15,6 +15,7 @@ unit_row() {
     binary) case $4 in /*) [ -x "$4" ] || echo "cannot-start $4 ($2)" ;; esac ;;
     required) [ -e "$4" ] || echo "cannot-start $4 ($2)" ;;
     unit) [ "$(systemctl show -p LoadState --value -- "$4")" = loaded ] || echo "cannot-start $4 ($2)" ;;
+    loaded) [ -e "$4" ] || echo "changed $4 ($2)" ;;
     file) case $4 in /run/systemd/system/*) echo "changed $4 ($2)" ;; *) changed "$2" "$3" 2 "$4" ;; esac ;;
     *) echo "$ROW" ;;
   esac
@@ -31,6 +32,7 @@ rows unit_row "$(printf '%s\n\n' "$units" | awk -F= '
     each("binary", p["binaries"]); each("required", p["required"])
     if (p["Id"] !~ /^ssh/) {
       gsub(/"[^ ]*"/, "", p["Requires"]); each("unit", p["Requires"])
+      each("loaded", p["FragmentPath"] " " p["DropInPaths"])
       each("file", p["FragmentPath"] " " p["DropInPaths"] p["files"])
     }
   }
@@ -41,6 +43,7 @@ if have sshd && error=$(! sshd -t 2>&1); then case $error in *sshd_config*) echo
 is_replaced() { case $(readlink "/proc/$2/exe") in *' (deleted)') echo "changed $1 (/proc/$2/exe)" ;; esac; }
 if pids containerd; then for pid in $PIDS; do
   changed containerd "$pid" 2 {path.runtime-config} /etc/containerd/conf.d/* /etc/systemd/system/containerd.service.d/*
+  [ -e {path.runtime-config} ] || changed containerd "$pid" 2 /etc/containerd
   is_replaced containerd "$pid"
 done; fi
 if pids kubelet; then for pid in $PIDS; do

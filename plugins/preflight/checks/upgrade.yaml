@@ -42,8 +42,8 @@ checks:
     outcomes:
       - if: 'preflight.job-denied exists'
         failed: 'Admission rejects the Job that kubeadm creates first: {preflight.job-denied}'
-      - if: 'preflight.control-plane-read exists'
-        healthy: 'Admission does not reject a dry run of the Job'
+      - if: 'preflight.job-admitted exists'
+        healthy: 'A dry run of the Job is admitted'
     otherwise: {unknown: 'The data for this check could not be read'}
     steps:
       - text: 'Exempt kube-system from the policy or quota during the upgrade.'
@@ -60,7 +60,7 @@ checks:
         healthy: 'The manifest matches kubeadm-config'
     otherwise: {unknown: 'The data for this check could not be read'}
     steps:
-      - text: 'Make the kubeadm-config ConfigMap match (extraArgs, extraVolumes, extraEnvs), or pass these settings to the upgrade with --patches.'
+      - text: 'To keep these settings, add them to the kubeadm-config ConfigMap (extraArgs, extraVolumes, extraEnvs) or upgrade with --patches.'
         command: 'kubectl -n kube-system edit configmap kubeadm-config'
     sources: ['https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-reconfigure/']
 
@@ -75,7 +75,7 @@ checks:
         healthy: 'The manifest matches kubeadm-config'
     otherwise: {unknown: 'The data for this check could not be read'}
     steps:
-      - text: 'Make the kubeadm-config ConfigMap match (extraArgs, extraVolumes, extraEnvs), or pass these settings to the upgrade with --patches.'
+      - text: 'To keep these settings, add them to the kubeadm-config ConfigMap (extraArgs, extraVolumes, extraEnvs) or upgrade with --patches.'
         command: 'kubectl -n kube-system edit configmap kubeadm-config'
     sources: ['https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-reconfigure/']
 
@@ -90,7 +90,7 @@ checks:
         healthy: 'The manifest matches kubeadm-config'
     otherwise: {unknown: 'The data for this check could not be read'}
     steps:
-      - text: 'Make the kubeadm-config ConfigMap match (extraArgs, extraVolumes, extraEnvs), or pass these settings to the upgrade with --patches.'
+      - text: 'To keep these settings, add them to the kubeadm-config ConfigMap (extraArgs, extraVolumes, extraEnvs) or upgrade with --patches.'
         command: 'kubectl -n kube-system edit configmap kubeadm-config'
     sources: ['https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-reconfigure/']
 
@@ -105,7 +105,7 @@ checks:
         healthy: 'The etcd flags and volumes match kubeadm-config'
     otherwise: {unknown: 'The data for this check could not be read'}
     steps:
-      - text: 'Make the kubeadm-config ConfigMap match (extraArgs, extraVolumes, extraEnvs), or pass these settings to the upgrade with --patches.'
+      - text: 'To keep these settings, add them to the kubeadm-config ConfigMap (extraArgs, extraVolumes, extraEnvs) or upgrade with --patches.'
         command: 'kubectl -n kube-system edit configmap kubeadm-config'
     sources: ['https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-reconfigure/']
 
@@ -146,7 +146,7 @@ checks:
       - if: 'preflight.rejected exists'
         failed: 'kubeadm cannot plan the upgrade: {preflight.rejected}'
       - if: 'preflight.kubeadm-until older than preflight.target'
-        failed: '{subject} is not supported after Kubernetes {preflight.kubeadm-until}'
+        failed: 'Not supported in Kubernetes {preflight.target}: {subject}'
       - if: 'preflight.control-plane-read exists'
         healthy: 'kubeadm-config has no removed settings'
     otherwise: {unknown: 'The data for this check could not be read'}
@@ -162,9 +162,9 @@ checks:
     title: 'Flags and feature gates of kubelet'
     outcomes:
       - if: 'kubelet.flag-until older than preflight.target'
-        failed: '{subject} is not supported after Kubernetes {kubelet.flag-until}'
+        failed: 'Not supported in Kubernetes {preflight.target}: {subject}'
       - if: 'kubelet.gate-until older than preflight.target'
-        failed: 'Feature gate {subject} is not supported after Kubernetes {kubelet.gate-until}'
+        failed: 'Removed or locked in Kubernetes {preflight.target}: {subject}'
       - if: '(kubelet.pause-flag[/etc/*] exists and preflight.target newer than 1.34) or (kubelet.pause-flag exists and preflight.target newer than 1.35)'
         failed: '--pod-infra-container-image is not supported after Kubernetes 1.34'
       - if: 'check kubelet.feature-gates is healthy'
@@ -181,9 +181,9 @@ checks:
     title: 'Flags and feature gates of kube-apiserver'
     outcomes:
       - if: 'apiserver.flag-until older than preflight.target'
-        failed: '{subject} is not supported after Kubernetes {apiserver.flag-until}'
+        failed: 'Not supported in Kubernetes {preflight.target}: {subject}'
       - if: 'apiserver.gate-until older than preflight.target'
-        failed: 'Feature gate {subject} is not supported after Kubernetes {apiserver.gate-until}'
+        failed: 'Removed or locked in Kubernetes {preflight.target}: {subject}'
       - if: 'check apiserver.feature-gates is healthy'
         healthy: 'None is known to be removed or locked in {preflight.target}'
     otherwise: {unknown: 'The data for this check could not be read'}
@@ -198,9 +198,9 @@ checks:
     title: 'Flags and feature gates of kube-controller-manager'
     outcomes:
       - if: 'controller-manager.flag-until older than preflight.target'
-        failed: '{subject} is not supported after Kubernetes {controller-manager.flag-until}'
+        failed: 'Not supported in Kubernetes {preflight.target}: {subject}'
       - if: 'controller-manager.gate-until older than preflight.target'
-        failed: 'Feature gate {subject} is not supported after Kubernetes {controller-manager.gate-until}'
+        failed: 'Removed or locked in Kubernetes {preflight.target}: {subject}'
       - if: 'check controller-manager.feature-gates is healthy'
         healthy: 'None is known to be removed or locked in {preflight.target}'
     otherwise: {unknown: 'The data for this check could not be read'}
@@ -215,9 +215,9 @@ checks:
     title: 'Flags and feature gates of kube-scheduler'
     outcomes:
       - if: 'scheduler.flag-until older than preflight.target'
-        failed: '{subject} is not supported after Kubernetes {scheduler.flag-until}'
+        failed: 'Not supported in Kubernetes {preflight.target}: {subject}'
       - if: 'scheduler.gate-until older than preflight.target'
-        failed: 'Feature gate {subject} is not supported after Kubernetes {scheduler.gate-until}'
+        failed: 'Removed or locked in Kubernetes {preflight.target}: {subject}'
       - if: 'check scheduler.feature-gates is healthy'
         healthy: 'None is known to be removed or locked in {preflight.target}'
     otherwise: {unknown: 'The data for this check could not be read'}
@@ -231,7 +231,7 @@ checks:
     title: 'Removed APIs in use'
     outcomes:
       - if: 'preflight.api older than preflight.target'
-        failed: '{subject} is not supported after Kubernetes {preflight.api}'
+        failed: 'Not supported in Kubernetes {preflight.target}: {subject}'
       - if: 'preflight.metrics-read exists'
         healthy: 'No client has requested one since the API server started'
     otherwise: {unknown: 'The data for this check could not be read'}
