@@ -1,0 +1,136 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Preflight results for clean lab clusters, and for the same cases with evidence removed.
+
+#include "casefile/casestore.h"
+#include "cli/arguments.h"
+#include "diagnose/diagnose.h"
+#include "overview/snapshot.h"
+#include "pluginhost/pluginhost.h"
+#include "report/calendar.h"
+#include "support/sourcetree.h"
+
+#include <QJsonDocument>
+#include <QTest>
+
+using namespace gordian;
+using namespace Qt::StringLiterals;
+
+class TestPreflight : public QObject {
+    Q_OBJECT
+
+    PluginHost m_plugins;
+    std::unique_ptr<DiagnosisEngine> m_engine;
+
+    static Case saved(const char *name)
+    {
+        return CaseStore::read(inSources("tests/data/preflight/") + QLatin1String(name) + u".json"_s).value();
+    }
+    ExitCode exitCode(const Case &checked) const
+    {
+        return exitCodeFor(m_engine->diagnose(checked), FailOn::Fail);
+    }
+    ClusterSnapshot snapshot(const Case &checked) const
+    {
+        return snapshotOf(checked, m_engine->diagnose(checked), m_plugins.knowledge());
+    }
+
+private slots:
+    void initTestCase()
+    {
+        QVERIFY(m_plugins.load({}, {}));
+        m_engine = std::make_unique<DiagnosisEngine>(m_plugins.knowledge(), m_plugins.parsers());
+    }
+
+    void missingOutputIsNeverGo()
+    {
+        for (const Case &clean : {saved("upgrade"), saved("reboot")}) {
+            QCOMPARE(exitCode(clean), ExitCode::NoProblems);
+            for (Artifact artifact : clean.artifacts) {
+                if (artifact.probe.startsWith(u"preflight.") && artifact.state == ArtifactState::Collected) {
+                    Case partial = clean;
+                    artifact.output.clear();
+                    artifact.sections.clear();
+                    partial.put(artifact);
+                    QVERIFY2(exitCode(partial) == ExitCode::PartlyDiagnosed, qPrintable(artifact.probe));
+                }
+            }
+        }
+    }
+
+    void missingNodeIsNeverGo()
+    {
+        Case checked = saved("reboot");
+        checked.nodes.last().state = ConnectState::Failed;
+        checked.nodes.last().failure = ConnectFailure();
+        QCOMPARE(exitCode(checked), ExitCode::PartlyDiagnosed);
+        checked = saved("reboot");
+        checked.nodes.first().isChangeTarget = checked.nodes.last().isChangeTarget = false;
+        QCOMPARE(exitCode(checked), ExitCode::PartlyDiagnosed);
+    }
+
+    void reportsLeadWithTheVerdict()
+    {
+        Case checked = saved("upgrade");
+        checked.nodes.first().change.version = checked.nodes.last().change.version = u"1.36"_s;
+        const Diagnosis diagnosis = m_engine->diagnose(checked);
+        const ReportInput input{checked, diagnosis, m_plugins.knowledge()};
+        QCOMPARE(exitCodeFor(diagnosis, FailOn::AsFound), ExitCode::Failures);
+        QVERIFY(renderHtml(input, {}).contains("No-go: upgrade to Kubernetes 1.36"));
+        QVERIFY(renderMarkdown(input, {}).contains("minor versions cannot be skipped"));
+        QCOMPARE(QJsonDocument::fromJson(renderJson(input, {}))[u"preflight"][u"verdict"].toString(),
+                 u"no-go"_s);
+    }
+
+    void ordinaryDiagnosisRunsNoPreflightProbe()
+    {
+        const Case checked = saved("reboot");
+        NodeRecord node = checked.nodes.first();
+        const auto planned = [&] {
+            return std::ranges::count(m_engine->plan(node, 2, checked.artifacts), kPreflightWave,
+                                      &Probe::wave);
+        };
+        QVERIFY(planned() > 0);
+        node.change = {};
+        QCOMPARE(planned(), 0);
+    }
+
+    void calendarEscapesAndFolds()
+    {
+        Case checked = saved("reboot");
+        checked.nodes.last().node.name = u"w1,\r\nATTENDEE:x"_s + QString(90, u'я');
+        const Diagnosis diagnosis = m_engine->diagnose(checked);
+        const QByteArray calendar = renderCalendar({checked, diagnosis, m_plugins.knowledge()}, {});
+        QCOMPARE(calendar.count("BEGIN:VEVENT"), 9);
+        QVERIFY(calendar.contains("w1\\,"));
+        for (const QByteArray &line : calendar.split('\n')) {
+            QVERIFY(line.size() <= 76 && line.isValidUtf8() && !line.startsWith("ATTENDEE"));
+        }
+    }
+
+    void onlyAnUpgradeHasExpectedChanges()
+    {
+        const ClusterSnapshot older = snapshot(saved("reboot"));
+        const ClusterSnapshot newer = snapshot(saved("upgrade"));
+        const ClusterComparison upgrade = compareChecks(older, newer, m_plugins.knowledge());
+        QCOMPARE(upgrade.expected.size(), 2);
+        QVERIFY(upgrade.unexpected.isEmpty());
+        QCOMPARE(compareChecks(newer, older, m_plugins.knowledge()).unexpected.size(), 2);
+    }
+
+    void rejectsAmbiguousCommandLines()
+    {
+        QCOMPARE(parseArguments(u"preflight cp1 --upgrade=v1.35.2"_s.split(u' ')).value().change.version,
+                 u"1.35.2"_s);
+        for (const QString &line :
+             {u"preflight cp1"_s, u"preflight cp1 --upgrade latest"_s, u"diagnose cp1 --reboot cp1"_s,
+              u"preflight cp1 --reboot cp1 --reboot cp2"_s, u"preflight --demo --certificates"_s,
+              u"compare one"_s}) {
+            QVERIFY2(!parseArguments(line.split(u' ')), qPrintable(line));
+        }
+    }
+};
+
+QTEST_GUILESS_MAIN(TestPreflight)
+#include "tst_preflight.moc"
