@@ -306,9 +306,9 @@ private:
             "tcp");
         const PlannedTest first = m_tests.last();
         // CNI plugins and their agents use the Service from the host network, which has other routes and
-        // hooks. The second pod only receives the other tests.
-        for (const Pod &source : {Pod{addressOf(from), 1}, podsOf(from).value(1)}) {
-            if (!first.isRunnable || source.pid == 0) {
+        // hooks. The other pods, among them CoreDNS, otherwise only receive packets.
+        for (const Pod &source : QVector{Pod{addressOf(from), 1}} + podsOf(from).mid(1, kMaxBackends)) {
+            if (!first.isRunnable) {
                 continue;
             }
             add(ApiService, from, nullptr, first.target, kHttpsPort, "tcp", {}, source);

@@ -11,7 +11,10 @@ supports:
   - strong:
       all:
         - connectivity.failed[dns-pod] contains bad-answer
-excludedBy: coredns.corefile-mistake exists on any node or check workloads.cluster-domain is failed or apiserver.livez is 0 on any node
+excludedBy:
+  any:
+    - connectivity.system-api-policy exists on any node
+    - coredns.corefile-mistake exists on any node or check workloads.cluster-domain is failed or apiserver.livez is 0 on any node
 prior: 0.3
 explains: [connectivity]
 tell: [connectivity.results]
