@@ -10,7 +10,7 @@ namespace_state() {
     required route ip -4 -o route show table all && required neighbor ip neighbor show nud all || return
   required rule6 ip -6 rule && required route6 ip -6 -o route show table all
   if is_loaded xfrm xfrm_user; then inside ip -o xfrm policy | label xfrm; fi
-  inside grep -rs . /proc/sys/net/ipv4 /proc/sys/net/ipv6/conf/all /proc/sys/net/bridge /proc/sys/net/netfilter \
+  inside grep -rs '^' /proc/sys/net/ipv4 /proc/sys/net/ipv6/conf/all /proc/sys/net/bridge /proc/sys/net/netfilter \
     --include=forwarding --include=rp_filter --include=src_valid_mark --include=proxy_arp --include='arp_[fi]*' --include=drop_unicast_in_l2_multicast \
     --include=ip_default_ttl --include=icmp_echo_ignore_all --include='ip_local_*' --include='ip_*_pmtu*' --include='bridge-nf-call-ip*' \
     --include='nf_conntrack_*p_timeout' --include='nf_conntrack_tcp_timeout_syn_*' | cut -d/ -f4- | label sysctl
