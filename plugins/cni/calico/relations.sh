@@ -81,6 +81,7 @@ calico_relations() {
     $0 == "setting default nodeToNodeMeshEnabled false" { meshless = 1 }
     /^[^@]/ { print }
     END {
+      if (service != "" && configured !~ /^(calico-typha|none)?$/) print "typha-service is not the one that calico-config names in typha_service_name"
       if (listed["workloads"] && (configured == "calico-typha" || (configured == "" && typha_labels != ""))) { print "typha-used true"; typha() }
       if (!listed["resources"]) exit !listed["workloads"]
       for (n = 1; n <= count; n++) {
