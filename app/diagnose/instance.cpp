@@ -120,6 +120,16 @@ std::optional<ErrorMatch> Instance::repeatedError(ErrorPattern::Kind kind, Liven
                                            hasGivenUp ? newestIn(log).value_or(readAt) : readAt,
                                            isExcerpt ? 1 : repeats));
     }
+    if (isDuty && !best && facts().isQueried(m_node)) {
+        // A failed operation is not retried while its cleanup fails too, but then the pod stays unready.
+        constexpr qint64 kStartupMs = 10'000;
+        LogTail stuck = events();
+        const qint64 readAt = stuck.isEmpty() ? 0 : facts().readAt(m_node, stuck.last().source.probe);
+        stuck.removeIf([&](const TailLine &line) {
+            return readAt - line.time.value_or(readAt) < kStartupMs || !facts().pods().isUnready(line.text);
+        });
+        best = findRepeatedError(m_book, stuck, kind, readAt, 1);
+    }
     return best;
 }
 

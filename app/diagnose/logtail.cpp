@@ -74,7 +74,7 @@ bool isAboutRecoveredPod(const FactStore &facts, const QString &node, QByteArray
     const bool isOld =
         facts.isPasted(node) ? !facts.isExcerpt(node) : time && facts.now(node) - *time > kStatusDelayMs;
     return (isOld && facts.pods().hasRecovered(line))
-        || (!facts.isPasted(node) && facts.pods().isSuperseded(line, node));
+        || (!facts.isPasted(node) && facts.pods().isSuperseded(line));
 }
 
 QVector<LogTail> tailsOf(const FactStore &facts, const ParsedArtifact &reading, TenantText tenantText)

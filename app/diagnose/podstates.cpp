@@ -52,7 +52,7 @@ PodStates::PodStates(const FactStore &facts)
     }
     for (const auto &[name, node] : m_nodes.asKeyValueRange()) {
         if (name.contains(u' ') && !m_ready.contains(name)) {
-            m_nodesWithUnreadyPods.insert(node);
+            m_unready.insert(name);
         }
     }
 }
@@ -87,15 +87,13 @@ bool PodStates::hasRecovered(QByteArrayView line) const
         || (m_listsAll && pod.contains(u' ') && !m_nodes.contains(pod) && logRecord(line).isEvent);
 }
 
-bool PodStates::isSuperseded(QByteArrayView line, const QString &node) const
+bool PodStates::isSuperseded(QByteArrayView line) const
 {
-    if (!m_listsAll || m_nodesWithUnreadyPods.isEmpty()) {
+    if (!m_listsAll || m_unready.isEmpty()) {
         return false;
     }
     const QString pod = objectIn(line);
-    // An event does not name its node.
-    if (!pod.contains(u' ') || m_nodes.contains(pod)
-        || !(m_nodesWithUnreadyPods.contains(node) || logRecord(line).isEvent)) {
+    if (!pod.contains(u' ') || m_nodes.contains(pod)) {
         return false;
     }
     // A static pod that never started is not listed either. Its name ends with that of its node.

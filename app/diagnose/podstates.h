@@ -30,8 +30,10 @@ public:
     QString nodeOf(QByteArrayView line) const;
     /// The line is about a pod that is ready now, or is an event of a pod that no longer exists.
     bool hasRecovered(QByteArrayView line) const;
-    /// The line is about a deleted pod, while an existing pod on `node` is not ready and has its own errors.
-    bool isSuperseded(QByteArrayView line, const QString &node) const;
+    /// The line is about a deleted pod, while an existing pod is not ready and has its own errors.
+    bool isSuperseded(QByteArrayView line) const;
+    /// The line is about a pod that exists and is not ready.
+    bool isUnready(QByteArrayView line) const { return m_unready.contains(objectIn(line)); }
 
 private:
     struct Pattern;
@@ -39,7 +41,7 @@ private:
     std::unique_ptr<Pattern> m_pattern;
     QHash<QString, QString> m_nodes; ///< by pod and by node name
     QSet<QString> m_ready;
-    QSet<QString> m_nodesWithUnreadyPods;
+    QSet<QString> m_unready;
     bool m_listsAll = false;
 };
 
