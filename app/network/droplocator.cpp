@@ -207,11 +207,13 @@ public:
         const Drop counted = countedDrop(walk);
         const Drop setting = differenceDrop(walk);
         const Drop difference = isTargetAlive(test) ? setting : Drop();
-        // A tunnel discards packets with options that it lacks before it counts them.
+        // A tunnel discards packets with options that it lacks before it counts them. A pod may not have sent
+        // any.
+        const bool isLocal =
+            difference && (difference->code == u"vxlan" || difference->evidence.contains(u"/ip_local_"));
         return firstDrop({found.isEmpty() ? Drop() : Drop(found.first()),
                           conntrackDrop(walk, counted, setting), counted, mtuDrop(walk), kernelDrop(walk),
-                          difference && difference->code == u"vxlan" ? difference : transitDrop(walk),
-                          difference});
+                          isLocal ? difference : transitDrop(walk), difference});
     }
 
     /// Path MTU discovery works, so nothing is lost. Its result outlives a corrected MTU by ten minutes.
