@@ -2505,3 +2505,5 @@ texts:
     ru: 'CoreDNS отвечает ошибками, а политика в kube-system запрещает тест API.'
   - en: 'Allow egress to the addresses and port of the API servers.'
     ru: 'Разрешите исходящий трафик на адреса и порт API-серверов.'
+  - en: 'Felix cannot set its tunnel interface up'
+    ru: 'Felix не может поднять туннельный интерфейс'

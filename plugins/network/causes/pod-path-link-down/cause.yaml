@@ -7,6 +7,8 @@ why: >-
 impact: Pod connections that use the affected path fail.
 diagnosis: Test packets are lost, and an interface on their path is down.
 proof: connectivity.drop-location[link-down] exists
+# The agent tries to set the tunnel up and cannot, so its error is the cause.
+excludedBy: connectivity.drop-location[link-down] contains vxlan and seen calico.log.tunnel-stays-down within 1 minutes
 prior: 0.3
 explains: [connectivity]
 tell: [connectivity.results]
@@ -16,3 +18,11 @@ steps:
     command: 'kubectl -n NAMESPACE delete pod CNI_AGENT_POD'
     risk: 'Pod traffic on the node can be interrupted briefly.'
 sources: ['https://man7.org/linux/man-pages/man8/ip-link.8.html']
+
+signatures:
+  calico.log.tunnel-stays-down:
+    component: cni
+    health: degraded
+    title: Felix cannot set its tunnel interface up
+    in: [calico.node-log]
+    pattern: Failed to set tunnel device up
