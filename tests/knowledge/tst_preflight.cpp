@@ -115,8 +115,8 @@ private slots:
         const ClusterSnapshot newer = snapshot(saved("upgrade"));
         const ClusterComparison upgrade = compareChecks(older, newer, m_plugins.knowledge());
         QCOMPARE(upgrade.expected.size(), 2);
-        QVERIFY(upgrade.unexpected.isEmpty());
-        QCOMPARE(compareChecks(newer, older, m_plugins.knowledge()).unexpected.size(), 2);
+        QCOMPARE(upgrade.unexpected.value(0).setting, u"kube-scheduler --profiling"_s);
+        QCOMPARE(compareChecks(newer, older, m_plugins.knowledge()).unexpected.size(), 3);
     }
 
     void rejectsAmbiguousCommandLines()

@@ -60,6 +60,8 @@ checks:
         healthy: 'The manifest matches kubeadm-config'
     otherwise: {unknown: 'The data for this check could not be read'}
     steps:
+      - text: 'Review all differences.'
+        command: 'kubeadm upgrade diff'
       - text: 'To keep these settings, add them to the kubeadm-config ConfigMap (extraArgs, extraVolumes, extraEnvs) or upgrade with --patches.'
         command: 'kubectl -n kube-system edit configmap kubeadm-config'
     sources: ['https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-reconfigure/']
@@ -75,6 +77,8 @@ checks:
         healthy: 'The manifest matches kubeadm-config'
     otherwise: {unknown: 'The data for this check could not be read'}
     steps:
+      - text: 'Review all differences.'
+        command: 'kubeadm upgrade diff'
       - text: 'To keep these settings, add them to the kubeadm-config ConfigMap (extraArgs, extraVolumes, extraEnvs) or upgrade with --patches.'
         command: 'kubectl -n kube-system edit configmap kubeadm-config'
     sources: ['https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-reconfigure/']
@@ -90,6 +94,8 @@ checks:
         healthy: 'The manifest matches kubeadm-config'
     otherwise: {unknown: 'The data for this check could not be read'}
     steps:
+      - text: 'Review all differences.'
+        command: 'kubeadm upgrade diff'
       - text: 'To keep these settings, add them to the kubeadm-config ConfigMap (extraArgs, extraVolumes, extraEnvs) or upgrade with --patches.'
         command: 'kubectl -n kube-system edit configmap kubeadm-config'
     sources: ['https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-reconfigure/']

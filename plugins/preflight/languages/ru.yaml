@@ -228,6 +228,8 @@ texts:
     ru: 'kubeadm перезапишет {preflight.manifests-edit}'
   - en: 'The manifest matches kubeadm-config'
     ru: 'Манифест соответствует kubeadm-config'
+  - en: 'Review all differences.'
+    ru: 'Просмотрите все различия.'
   - en: 'To keep these settings, add them to the kubeadm-config ConfigMap (extraArgs, extraVolumes, extraEnvs) or upgrade with --patches.'
     ru: 'Чтобы сохранить эти настройки, внесите их в ConfigMap kubeadm-config (extraArgs, extraVolumes, extraEnvs) или передайте их при обновлении через --patches.'
   - en: 'Manual edits to kube-controller-manager.yaml'
