@@ -1,3 +1,4 @@
+[ -z "$ROOT" ] || na recorded-node
 fstab_row() {
   case "$1 $2 $3 ,${4-}," in '#'* | *' / '* | *' swap '* | *,nofail,* | *,noauto,* | *,x-systemd.automount,* | //*) return ;; esac
   case $1 in
@@ -52,8 +53,9 @@ saved=$($binary --cat-config) && printf '%s\n' "$saved" | awk -F= '
     }
     print "sysctls-read"
   }'
-# Nothing loads br_netfilter on demand, and a pod network on a bridge needs it.
-if [ -e /sys/class/net/cni0 ] && [ {unit.kubelet} = kubelet ] && grep -qs '^br_netfilter ' /proc/modules; then
+# Nothing loads br_netfilter on demand, and a pod network on a bridge needs it. k3s and RKE2 load it themselves.
+service={unit.kubelet}
+if [ -e /sys/class/net/cni0 ] && [ "$service" = kubelet ] && grep -qs '^br_netfilter ' /proc/modules; then
   grep -rqsE '^[^#]*br[_-]netfilter' /etc/modules /etc/modules-load.d /usr/lib/modules-load.d /etc/systemd/system /etc/rc.local || echo 'module br_netfilter'
 fi
 for module in overlay br_netfilter vxlan ipip nf_conntrack; do

@@ -1,3 +1,4 @@
+[ -z "$ROOT" ] || na recorded-node
 k="$ROOT{path.admin-kubeconfig}"
 [ -r "$k" ] || na no-admin-kubeconfig
 get() { kubectl --cache-dir=/dev/null --kubeconfig "$k" --request-timeout=10s get "$@"; }

@@ -1,3 +1,4 @@
+[ -z "$ROOT" ] || na recorded-node
 [ -f "$ROOT{path.manifests}/kube-apiserver.yaml" ] || na no-control-plane
 get() { kubectl --cache-dir=/dev/null --kubeconfig "$ROOT{path.admin-kubeconfig}" --request-timeout=10s -n kube-system get "$@"; }
 configuration=$(get configmap kubeadm-config -o 'jsonpath={.data.ClusterConfiguration}') || exit

@@ -1,6 +1,8 @@
+[ -z "$ROOT" ] || na recorded-node
 {use:kubelet-flags}
 running=$(uname -n)
-all='' saved=''
+saved=''
+words {path.kubelet-flags}
 if pids kubelet; then for pid in $PIDS; do arguments "$pid"; done; fi
 flag hostname-override
 echo "node-name ${v:-$running}" | tr '[:upper:]' '[:lower:]'

@@ -1,3 +1,4 @@
+[ -z "$ROOT" ] || na recorded-node
 grep -rhsE '^[^#]*core:/stable:/v1\.' /etc/apt/sources.list /etc/apt/sources.list.d /etc/yum.repos.d /etc/zypp/repos.d | sed 's|.*stable:/v\(1\.[0-9]*\).*|repository \1|'
 grep -lsE '^[^#]*(serviceAccountName|secretName|(secret|configMap)(Key)?Ref|configMap|persistentVolumeClaim):' "$ROOT{path.manifests}"/* | sed 's/^/api-reference /'
 # kubeadm replaces these files, and cannot if they are immutable.

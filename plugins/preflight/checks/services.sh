@@ -1,3 +1,4 @@
+[ -z "$ROOT" ] || na recorded-node
 {use:kubelet-flags}
 requires kubelet
 units=$(systemctl show -p Id,ActiveState,LoadState,UnitFileState,WantedBy,RequiredBy,TriggeredBy,Requires,ExecStart,ExecStartPre,EnvironmentFiles,FragmentPath,DropInPaths,MainPID \
