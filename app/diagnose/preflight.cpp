@@ -104,29 +104,6 @@ void addCoverageGaps(const KnowledgeBase &knowledge, const Coverage &coverage, P
 
 } // namespace
 
-void addPlannedChanges(Case &investigated)
-{
-    for (const NodeRecord &record : std::as_const(investigated.nodes)) {
-        if (!record.change.isValid() || record.failure) {
-            continue;
-        }
-        const auto other =
-            std::ranges::find(std::as_const(investigated.artifacts), record.node.id, &Artifact::node);
-        if (other == investigated.artifacts.cend()) {
-            continue; // it must not count as diagnosed
-        }
-        Artifact plan;
-        plan.node = record.node.id;
-        plan.probe = kPlanProbe;
-        plan.state = ArtifactState::Collected;
-        plan.collectedAt = other->collectedAt;
-        plan.output = QStringLiteral("change %1 %2\ndistribution %3\n")
-                          .arg(record.change.kind, record.change.version, record.distribution)
-                          .toUtf8();
-        investigated.put(plan);
-    }
-}
-
 std::optional<Preflight> preflightOf(RuleEvaluator &eval, const Diagnosis &diagnosis)
 {
     const FactStore &facts = eval.facts();

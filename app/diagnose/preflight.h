@@ -9,12 +9,7 @@
 
 namespace gordian {
 
-/// Adds each node's planned change as output, so that conditions can refer to it.
-void addPlannedChanges(Case &investigated);
-
 /// No value if no change is planned. `diagnosis` is otherwise complete.
 std::optional<Preflight> preflightOf(RuleEvaluator &eval, const Diagnosis &diagnosis);
-
-inline constexpr QLatin1String kPlanProbe("preflight.plan");
 
 } // namespace gordian
