@@ -117,6 +117,11 @@ std::optional<Preflight> preflightOf(RuleEvaluator &eval, const Diagnosis &diagn
             return std::nullopt;
         }
         preflight.change = record.change;
+        if (record.failure && facts.inspected(record.node.id) && !facts.isUnreachable(record.node.id)) {
+            // The connection was lost midway, which leaves no gap for the whole node.
+            preflight.items.append(PreflightItem{
+                {{}, record.node.id, {}, Health::Unknown, UnknownReason::NodeNotReached, {}, {}, {}}});
+        }
         if (record.isChangeTarget) {
             preflight.nodes.append(record.node.id);
         }
