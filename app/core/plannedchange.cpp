@@ -3,7 +3,7 @@
 
 #include "core/plannedchange.h"
 
-#include "core/case.h"
+#include "core/planoutput.h"
 
 #include <QRegularExpression>
 

@@ -22,11 +22,4 @@ struct PlannedChange {
     friend bool operator==(const PlannedChange &, const PlannedChange &) = default;
 };
 
-struct Case;
-
-inline constexpr QLatin1String kPlanProbe("preflight.plan");
-
-/// Adds each node's planned change as output, so that conditions can refer to it.
-void addPlannedChanges(Case &investigated);
-
 } // namespace gordian

@@ -5,6 +5,7 @@
 // Preflight checks: the current diagnosis, and the checks that packs declare for a planned change (ADR 29).
 // Pure functions; the thread of the evaluator.
 
+#include "core/planoutput.h"
 #include "diagnose/ruleevaluator.h"
 
 namespace gordian {
