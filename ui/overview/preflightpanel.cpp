@@ -113,6 +113,7 @@ void PreflightPanel::setContent(const PreflightSummary &summary, const Phrases &
         column->addWidget(passedList(passed));
     }
     body()->addWidget(m_list);
+    m_list->show(); // now, so that the page is laid out with its height
 }
 
 } // namespace gordian::ui

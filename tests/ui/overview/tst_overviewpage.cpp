@@ -187,6 +187,7 @@ void TestOverviewPage::preflightCheck()
     Case checked = CaseStore::read(inSources("tests/data/preflight/upgrade.json")).value();
     checked.nodes.first().change.version = checked.nodes.last().change.version = u"1.35"_s;
     QVERIFY(open(checked));
+    QTRY_VERIFY(m_page->verticalScrollBar()->maximum() > 0); // the list is not squeezed into the window
     screenshot(u"preflight"_s);
     QCOMPARE(m_page->findChild<QLabel *>(u"overviewHeadline"_s)->text(),
              u"No-go: upgrade to Kubernetes 1.35"_s);
