@@ -14,10 +14,10 @@
 class DemoCluster : public gordian::TransportFactory {
 public:
     /// False if any of them fails to start.
-    bool start(int count)
+    bool start(int count, const gordian::DemoNode::Clock &clock = &QDateTime::currentDateTimeUtc)
     {
         for (int i = 0; i < count; ++i) {
-            m_nodes.push_back(std::make_unique<gordian::DemoNode>());
+            m_nodes.push_back(std::make_unique<gordian::DemoNode>(clock));
             if (!m_nodes.back()->start()) {
                 return false;
             }

@@ -98,6 +98,7 @@ private:
 
     PluginHost m_plugins;
     DemoCluster m_cluster;
+    DemoCluster m_frozenCluster;
     std::unique_ptr<QTemporaryDir> m_directory;
     std::unique_ptr<Investigation> m_session;
 };
@@ -274,12 +275,16 @@ void TestInvestigation::aNodeMayBeCollectedAgainWhileOthersRun()
 
 void TestInvestigation::fullDiskIsReportedOnceAndCaseIsIntact()
 {
+    // As time passes, a demo node rewrites its logs at login, which the size limit of this process would
+    // break.
+    QVERIFY(m_frozenCluster.start(1, [now = QDateTime::currentDateTimeUtc()] { return now; }));
+    m_session = std::make_unique<Investigation>(m_plugins, m_frozenCluster);
     QVERIFY(m_session->startNew({}, path(QStringLiteral("small.gordian"))).has_value());
     QSignalSpy failed(m_session.get(), &Investigation::savingFailed);
     {
         constexpr rlim_t someArtifacts = 100000;
         const SmallDisk small(someArtifacts);
-        m_session->addNodes({m_cluster.nodes().first()});
+        m_session->addNodes(m_frozenCluster.nodes());
         m_session->collect();
         QVERIFY(finish());
         QTRY_COMPARE(failed.size(), 1);
