@@ -106,7 +106,8 @@ std::optional<ErrorMatch> Instance::repeatedError(ErrorPattern::Kind kind, Liven
 {
     std::optional<ErrorMatch> best;
     const bool isDuty = kind == ErrorPattern::Kind::Malfunction;
-    for (const LogTail &log : {logs().value(0), isDuty ? events() : LogTail()}) {
+    const LogTail eventLog = isDuty ? events() : LogTail();
+    for (const LogTail &log : {logs().value(0), eventLog}) {
         if (log.isEmpty()) {
             continue;
         }
@@ -123,7 +124,7 @@ std::optional<ErrorMatch> Instance::repeatedError(ErrorPattern::Kind kind, Liven
     if (isDuty && !best && facts().isQueried(m_node)) {
         // A failed operation is not retried while its cleanup fails too, but then the pod stays unready.
         constexpr qint64 kStartupMs = 10'000;
-        LogTail stuck = events();
+        LogTail stuck = eventLog;
         const qint64 readAt = stuck.isEmpty() ? 0 : facts().readAt(m_node, stuck.last().source.probe);
         stuck.removeIf([&](const TailLine &line) {
             return readAt - line.time.value_or(readAt) < kStartupMs || !facts().pods().isUnready(line.text);

@@ -24,6 +24,16 @@ QString workloadIn(QByteArrayView line)
     return QString::fromStdString(name);
 }
 
+namespace {
+
+/// `pod` is "NAMESPACE NAME".
+QString workloadOfPod(QString pod)
+{
+    return workloadIn(QStringLiteral("- %1 ").arg(pod.replace(u' ', u'/')).toUtf8());
+}
+
+} // namespace
+
 PodStates::PodStates(const FactStore &facts)
 {
     constexpr qsizetype kMaxListed = 499; // the probe stops there
@@ -102,7 +112,10 @@ bool PodStates::isSuperseded(QByteArrayView line) const
             return false;
         }
     }
-    return true;
+    // Otherwise a node whose pods are deleted and recreated elsewhere would look healthy.
+    const QString workload = workloadOfPod(pod);
+    return std::ranges::any_of(m_unready,
+                               [&](const QString &other) { return workloadOfPod(other) == workload; });
 }
 
 } // namespace gordian

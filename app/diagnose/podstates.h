@@ -30,7 +30,7 @@ public:
     QString nodeOf(QByteArrayView line) const;
     /// The line is about a pod that is ready now, or is an event of a pod that no longer exists.
     bool hasRecovered(QByteArrayView line) const;
-    /// The line is about a deleted pod, while an existing pod is not ready and has its own errors.
+    /// The line is about a deleted pod, while another pod of its workload is not ready.
     bool isSuperseded(QByteArrayView line) const;
     /// The line is about a pod that exists and is not ready.
     bool isUnready(QByteArrayView line) const { return m_unready.contains(objectIn(line)); }
