@@ -24,7 +24,15 @@ ctl endpoint health -w json
 section alarms
 ctl alarm list
 section members
-ctl member list -w json
-section cluster
-ctl endpoint status --cluster -w json
+if ctl member list -w json; then
+  section cluster
+  ctl endpoint status --cluster -w json
+elif have curl; then
+  # Since 3.5 etcdctl lists members only with a quorum. The API answers from the member's own state by default.
+  members=$(curl -qsf --max-time 2 --noproxy '*' --cacert "$ROOT$ca" --cert "$ROOT$cert" --key "$ROOT$kf" -d '{}' --url "$u/v3/cluster/member/list") || exit 0
+  printf '%s\n' "$members"
+  u=$(printf '%s\n' "$members" | grep -o '"clientURLs":\["[^"]*' | cut -d '"' -f 4 | tr '\n' ,); u=${u%,}
+  section cluster
+  ctl endpoint status -w json
+fi
 :
