@@ -264,8 +264,16 @@ EvalResult Evaluator::seenOn(const Expression &condition, const QString &node)
     }
     const QStringList probes =
         condition.in.isEmpty() ? m_facts.reader().probesOfSignature(condition.id) : condition.in;
-    return m_facts.isConclusive(node, probes) ? EvalResult{Truth::False, {}}
-                                              : unknownWithout(m_facts, node, probes);
+    // Most signatures share a few long probe lists.
+    const std::pair key(node, probes.join(u' '));
+    auto known = m_unseenResults.find(key);
+    if (known == m_unseenResults.end()) {
+        known = m_unseenResults.insert(key,
+                                       m_facts.isConclusive(node, probes)
+                                           ? EvalResult{Truth::False, {}}
+                                           : unknownWithout(m_facts, node, probes));
+    }
+    return *known;
 }
 
 bool Evaluator::isClusterScoped(const Expression &finding) const

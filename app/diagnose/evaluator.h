@@ -52,6 +52,7 @@ private:
     qsizetype m_evalCount = 0;
     QHash<std::pair<const Expression *, QString>, EvalResult> m_silentResults; ///< by condition and stand-in
     QHash<const Expression *, NodeResults> m_nodeResults;
+    QHash<std::pair<QString, QString>, EvalResult> m_unseenResults; ///< by node and probe list
     std::map<std::pair<const Expression *, const Distribution *>, Expression> m_resolvedConditions;
     std::map<const Expression *, PeerValues> m_peers; ///< of all nodes
 };
