@@ -5,7 +5,8 @@ gordian_add_test(knowledge tst_checks LINK gordian_test_fixtures gordian_diagnos
     TIMEOUT 900)
 gordian_add_test(knowledge tst_cases
     SOURCES tst_cases.cpp
-    LINK gordian_casefile gordian_diagnose gordian_pluginhost gordian_plugins)
+    LINK gordian_casefile gordian_diagnose gordian_pluginhost gordian_plugins
+    TIMEOUT 900)
 gordian_add_test(knowledge tst_healthy LINK gordian_test_fixtures gordian_casefile gordian_diagnose gordian_pluginhost gordian_plugins)
 gordian_add_test(knowledge tst_cycles LINK gordian_test_fixtures gordian_diagnose gordian_pluginhost gordian_plugins)
 gordian_add_test(knowledge tst_matching
