@@ -19,10 +19,10 @@ constexpr const char *kFixRunStates[] = {"planned", "claimed", "applying", "veri
                                          "undoing", "undone",  "stuck",    "left"};
 constexpr const char *kActionStates[] = {"waiting", "running", "done",      "skipped",
                                          "failed",  "undone",  "left-alone"};
-constexpr const char *kJournalEvents[] = {"unknown", "opening", "given-up", "begin",   "kept",
-                                          "after",   "done",    "failed",   "undoing", "undone",
-                                          "left",    "state",   "adopted"};
-static_assert(std::size(kJournalEvents) == static_cast<size_t>(JournalEvent::Adopted) + 1);
+constexpr const char *kJournalEvents[] = {"unknown", "opening", "given-up", "begin",    "kept",
+                                          "after",   "done",    "failed",   "undoing",  "undone",
+                                          "left",    "state",   "adopted",  "confirmed"};
+static_assert(std::size(kJournalEvents) == static_cast<size_t>(JournalEvent::Confirmed) + 1);
 static_assert(std::size(kFixRunStates) == static_cast<size_t>(FixRunState::Left) + 1);
 static_assert(std::size(kActionStates) == static_cast<size_t>(ActionState::NotRestored) + 1);
 

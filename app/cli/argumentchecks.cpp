@@ -66,6 +66,9 @@ Result<void> checkFix(const Arguments &arguments)
 {
     const bool namesNodes = !arguments.targets.isEmpty() || arguments.local || arguments.demo
         || !arguments.inventoryFiles.isEmpty() || !arguments.cluster.isEmpty();
+    if (arguments.isRecovery && arguments.fix.isEmpty()) {
+        return {};
+    }
     switch (arguments.fixVerb) {
     case FixVerb::Status:
         return arguments.targets.size() <= 1

@@ -39,15 +39,20 @@ std::optional<Command> commandNamed(const QString &word)
         {QStringLiteral("nodes"), Command::Nodes},       {QStringLiteral("completion"), Command::Completion},
         {QStringLiteral("version"), Command::Version},   {QStringLiteral("clusters"), Command::Clusters},
         {QStringLiteral("network"), Command::Diagnose},  {QStringLiteral("preflight"), Command::Diagnose},
-        {QStringLiteral("compare"), Command::Compare},
+        {QStringLiteral("compare"), Command::Compare},   {QStringLiteral("recover"), Command::Fix},
     };
     const auto found = commands.constFind(currentCliWord(word));
     return found == commands.cend() ? std::nullopt : std::optional(*found);
 }
 
-/// The word after `fix` or `clusters`.
+/// The word after `fix`, `recover` or `clusters`.
 Result<void> takeVerb(Arguments &arguments, QStringList &words)
 {
+    if (arguments.isRecovery) {
+        arguments.fixVerb = FixVerb::Apply;
+        arguments.fix = words.isEmpty() || words.first().startsWith(u'-') ? QString() : words.takeFirst();
+        return {};
+    }
     if (arguments.command == Command::Clusters) {
         for (const CommandEntry &entry : subcommandsOf(QStringLiteral("clusters"))) {
             if (entry.name.section(u' ', 1) == words.value(0)) {
@@ -159,8 +164,16 @@ bool isHelpTopic(const QString &name)
         || std::ranges::count(subcommandsOf(name.section(u' ', 0, 0)), name, &CommandEntry::name) > 0;
 }
 
-Result<void> checkPreflight(const QString &command, const QStringList &options)
+/// For commands that share their Command with another.
+Result<void> checkVariantOptions(const QString &command, const QStringList &options)
 {
+    const QString foreign = command == u"recover" ? QStringLiteral("--fix --demo")
+                                                  : QStringLiteral("--set --dry-run --show-script");
+    for (const QString &option : foreign.split(u' ')) {
+        if (options.contains(option)) {
+            return wrong(CliText::tr("this command does not support %1; see gordianctl --help").arg(option));
+        }
+    }
     const auto changes = std::ranges::count_if(options, [](const QString &option) {
         return option == u"--upgrade" || option == u"--reboot" || option == u"--certificates";
     });
@@ -177,7 +190,7 @@ Result<void> checkPreflight(const QString &command, const QStringList &options)
 bool isForConnecting(const QString &word)
 {
     const QString name = word.section(u'=', 0, 0);
-    return !name.startsWith(u'-') || name == u"--pack"
+    return !name.startsWith(u'-') || name == u"--pack" || name == u"--set"
         || (name != u"--case" && commandsAccepting(name).contains(Command::Discover));
 }
 
@@ -185,6 +198,10 @@ bool isForConnecting(const QString &word)
 
 QString fixCommandLine(const Arguments &arguments, const QString &verb, const QString &id)
 {
+    if (arguments.isRecovery) {
+        return shellLine(QStringList{QStringLiteral("gordianctl"), QStringLiteral("recover"), id}
+                         + arguments.connectionWords);
+    }
     return shellLine(QStringList{QStringLiteral("gordianctl"), QStringLiteral("fix"), verb}
                      + arguments.connectionWords + QStringList{QStringLiteral("--fix"), id});
 }
@@ -206,7 +223,8 @@ Result<Arguments> parseArguments(const QStringList &given)
         return arguments;
     }
     arguments.command = *command;
-    arguments.networkTests = arguments.command != Command::Discover;
+    arguments.isRecovery = given.first() == u"recover";
+    arguments.networkTests = arguments.command != Command::Discover && !arguments.isRecovery;
     if (arguments.command == Command::Fix || arguments.command == Command::Clusters) {
         if (auto taken = takeVerb(arguments, words); !taken) {
             return tl::unexpected(taken.error());
@@ -243,7 +261,7 @@ Result<Arguments> parseArguments(const QStringList &given)
     }
     arguments.fix = currentId(arguments.fix);
     return checkTargets(arguments)
-        .and_then([&] { return checkPreflight(given.first(), options); })
+        .and_then([&] { return checkVariantOptions(given.first(), options); })
         .and_then([&] { return checkOptionConflicts(arguments, options); })
         .and_then([&] { return checkOutputPaths(arguments); })
         .map([&] { return arguments; });

@@ -7,6 +7,7 @@
 
 #include "cli/exitcode.h"
 #include "core/node.h"
+#include "core/recovery.h"
 #include "core/result.h"
 #include "transport/transportfactory.h"
 
@@ -53,6 +54,11 @@ struct Outputs {
     bool anonymize = false; ///< reports only; not the case file or terminal output
 
     static bool isStandardOutput(const QString &path) { return path == QLatin1String("-"); }
+    bool hasReport() const
+    {
+        return jsonToStandardOutput || !html.isEmpty() || !json.isEmpty() || !markdown.isEmpty()
+            || !pdf.isEmpty();
+    }
     /// If so, print nothing else.
     bool printsReport() const
     {
@@ -96,6 +102,10 @@ struct Arguments {
     FixVerb fixVerb = FixVerb::List;
     QString fix; ///< its id; empty: the first that is offered
     QString yes; ///< hash of the plan to apply
+    bool isRecovery = false; ///< `fix` names a recovery; if empty, they are listed
+    Labels recoveryOptions;
+    QString confirmation; ///< passes the point of no return
+    bool showScript = false;
     QStringList packDirectories;
     QStringList approvedPacks; ///< hashes
     QString logFile; ///< Gordian's own log

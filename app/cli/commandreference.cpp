@@ -19,6 +19,12 @@ QVector<CommandEntry> maintenanceCommands()
          {QStringLiteral("preflight --cluster prod --upgrade 1.35"),
           QStringLiteral("preflight admin@cp1 admin@w1 --reboot w1"),
           QStringLiteral("preflight --cluster prod --certificates --ical expiry.ics")}},
+        {Command::Fix,
+         QStringLiteral("recover"),
+         QStringLiteral("[NAME NODE...]"),
+         CliText::tr("Back up or recover etcd and the control plane"),
+         {QStringLiteral("recover"), QStringLiteral("recover etcd-quorum --cluster prod --dry-run"),
+          QStringLiteral("recover etcd-snapshot admin@cp1 --set download=etcd.db")}},
         {Command::Compare,
          QStringLiteral("compare"),
          QStringLiteral("CASE CASE"),
@@ -27,13 +33,20 @@ QVector<CommandEntry> maintenanceCommands()
     };
 }
 
-QVector<OptionEntry> preflightOptions()
+QVector<OptionEntry> maintenanceOptions()
 {
     return {
         {QStringLiteral("--upgrade"), QStringLiteral("VERSION"),
          CliText::tr("Check an upgrade to this Kubernetes version")},
         {QStringLiteral("--reboot"), QStringLiteral("NODE"),
          CliText::tr("Check a reboot of this node, or of all nodes in turn (all)")},
+        {QStringLiteral("--set"), QStringLiteral("NAME=VALUE"), CliText::tr("Set an option of the recovery")},
+        {QStringLiteral("--dry-run"), {}, CliText::tr("Show the plan and change nothing")},
+        {QStringLiteral("--show-script"),
+         {},
+         CliText::tr("Also show the shell functions that the steps call")},
+        {QStringLiteral("--confirm"), QStringLiteral("NAME"),
+         CliText::tr("Pass the point of no return of the recovery with this name")},
         {QStringLiteral("--certificates"), {}, CliText::tr("List certificate expiry dates")},
         {QStringLiteral("--ical"), QStringLiteral("FILE"),
          CliText::tr("Write certificate expiry dates as iCalendar")},
@@ -287,13 +300,17 @@ bool hasEffect(const QString &option, const CommandEntry &entry)
          QStringLiteral("diagnose network discover fix list plan apply adopt")},
         {QStringLiteral("--fail-on"), QStringLiteral("diagnose network preflight triage report explain")},
         {QStringLiteral("--quiet"),
-         QStringLiteral("diagnose network preflight discover fix apply resume rollback")},
+         QStringLiteral("diagnose network preflight recover discover fix apply resume rollback")},
         {QStringLiteral("--fix"), QStringLiteral("fix plan apply")},
-        {QStringLiteral("--yes"), QStringLiteral("fix apply")},
+        {QStringLiteral("--yes"), QStringLiteral("fix apply recover")},
+        {QStringLiteral("--set --dry-run --show-script"), QStringLiteral("recover")},
+        {QStringLiteral("--confirm"), QStringLiteral("fix resume recover")},
         {QStringLiteral("--inventory --cluster --local"),
-         QStringLiteral("diagnose network preflight discover nodes clusters add fix list plan apply adopt")},
+         QStringLiteral(
+             "diagnose network preflight recover discover nodes clusters add fix list plan apply adopt")},
         {QStringLiteral("--html --markdown --pdf --appendix --embed-case"),
-         QStringLiteral("diagnose network preflight triage report causes fix apply resume rollback status")},
+         QStringLiteral(
+             "diagnose network preflight recover triage report causes fix apply resume rollback status")},
     };
     const QString verb = entry.name.section(u' ', -1);
     for (const auto &limit : limits) {
@@ -321,7 +338,7 @@ QVector<CommandEntry> subcommandsOf(const QString &parent)
 QVector<OptionEntry> optionsOfCommand(const CommandEntry &entry)
 {
     const Command command = entry.command;
-    QVector<OptionEntry> options = preflightOptions() + connectionOptions() + otherOptions();
+    QVector<OptionEntry> options = maintenanceOptions() + connectionOptions() + otherOptions();
     options.removeIf([&](const OptionEntry &option) {
         const QVector<Command> commands = commandsAccepting(option.name);
         return commands.isEmpty() ? command == Command::Version || command == Command::Completion

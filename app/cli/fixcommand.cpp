@@ -58,7 +58,7 @@ void FixCommand::connectFixRunner()
     });
     connect(&m_fixRunner, &FixRunner::lost, this, [this](const ConnectFailure &failure) {
         m_terminal.say(m_phrases.failure(failure).title);
-        if (!m_plan.id.isEmpty()) {
+        if (!m_plan.id.isEmpty() && !printIfPastRollback()) {
             m_terminal.say(
                 CliText::tr("Progress is saved. Check the state of the fix, then resume or roll back:\n"
                             "  gordianctl fix resume %1\n"
@@ -112,6 +112,8 @@ void FixCommand::judged()
     }
     if (m_symptomsDeadline) {
         compare();
+    } else if (m_arguments.isRecovery) {
+        planRecovery();
     } else if (m_investigation.diagnosis().overall == Overall::NothingDiagnosed) {
         m_terminal.say(CliText::tr("No nodes could be diagnosed."));
         end(ExitCode::NothingDiagnosed);
@@ -173,6 +175,59 @@ void FixCommand::makePlan()
     }
 }
 
+void FixCommand::planRecovery()
+{
+    bool isConnected = false;
+    for (const NodeRecord &record : m_investigation.currentCase().nodes) {
+        isConnected |= !record.failure;
+        if (record.failure) {
+            const auto why = m_phrases.failure(*record.failure);
+            m_terminal.say(why.title + u'\n' + why.advice);
+        }
+    }
+    if (!isConnected) {
+        end(ExitCode::NothingDiagnosed);
+        return;
+    }
+    const auto rule =
+        std::ranges::find(m_investigation.knowledge().recoveries(), m_arguments.fix, &RecoveryRule::id);
+    if (const auto begun = m_fixRunner.planRecovery(*rule, m_arguments.recoveryOptions); !begun) {
+        m_terminal.say(m_phrases.error(begun.error()));
+        end(ExitCode::Failures);
+    }
+}
+
+void FixCommand::askToPassPointOfNoReturn()
+{
+    const RecoveryTerms &terms = m_plan.recovery;
+    for (const LocalizedText &warning : terms.warnings) {
+        m_terminal.say(warning.in(m_phrases.language()));
+    }
+    m_terminal.say(CliText::tr("Point of no return: %1").arg(terms.consequence.in(m_phrases.language())));
+    const QString typed = m_arguments.confirmation.isEmpty()
+        ? m_terminal.ask(CliText::tr("Type %1 to continue:").arg(terms.confirmation))
+        : m_arguments.confirmation;
+    if (typed != terms.confirmation || !m_fixRunner.resume(m_plan.id, FixRunner::Way::Proceed, typed)) {
+        m_terminal.say(CliText::tr("The recovery is paused. Continue or roll back:\n  gordianctl fix resume "
+                                   "%1 --confirm %2\n  gordianctl fix rollback %1")
+                           .arg(m_plan.id, terms.confirmation));
+        end(withReports(ExitCode::Warnings));
+    }
+}
+
+bool FixCommand::printIfPastRollback()
+{
+    const auto known = m_fixRunner.knownRun(m_plan.id);
+    if (!known || !known->isPastRollback()) {
+        return false;
+    }
+    m_terminal.say(CliText::tr("The recovery is past its point of no return and cannot be rolled back."));
+    if (known->isUnfinished()) {
+        m_terminal.say(CliText::tr("To continue: gordianctl fix resume %1").arg(m_plan.id));
+    }
+    return true;
+}
+
 /// The cause for a known fix may still appear: the node may have looked healthy only briefly.
 bool FixCommand::causeMayStillAppear()
 {
@@ -196,6 +251,7 @@ void FixCommand::onPlanReady(const Plan &plan)
     if (!isApplyVerb && m_arguments.hasJson()) {
         printJson(planJson(plan, m_phrases));
     } else if (!isApplyVerb || !plan.isAllowed() || m_arguments.yes != hash) {
+        m_terminal.print(m_arguments.showScript ? plan.recovery.script : QString());
         m_terminal.print(planLines(plan, m_investigation.diagnosis(), m_phrases,
                                    fixCommandLine(m_arguments, QStringLiteral("apply"), plan.fix.id)));
         printLockOwner(plan);
@@ -241,7 +297,9 @@ void FixCommand::resume(FixRunner::Way way)
         return;
     }
     m_plan = known->plan;
-    if (auto begun = m_fixRunner.resume(m_plan.id, way); !begun) {
+    if (way == FixRunner::Way::Undo && printIfPastRollback()) {
+        end(ExitCode::UsageOrInternal);
+    } else if (auto begun = m_fixRunner.resume(m_plan.id, way); !begun) {
         m_terminal.say(m_phrases.error(begun.error()));
         end(ExitCode::UsageOrInternal);
     }
@@ -277,6 +335,10 @@ void FixCommand::showAction(int action, ActionState state)
 
 void FixCommand::onFixRunFinished(const FixRunResult &how)
 {
+    if (how.awaitsConfirmation) {
+        askToPassPointOfNoReturn();
+        return;
+    }
     for (const auto &trouble : {how.trouble, how.rollbackError}) {
         if (trouble) {
             m_terminal.say(Terminal::harmless(m_phrases.trouble(*trouble)));
@@ -286,13 +348,20 @@ void FixCommand::onFixRunFinished(const FixRunResult &how)
         m_terminal.say(CliText::tr("Skipped %1: modified outside this fix.").arg(Terminal::harmless(path)));
     }
     const bool isOver = how.state == FixRunState::Applied || how.state == FixRunState::RolledBack;
-    if (!isOver && how.state != FixRunState::Planned) {
+    if (!isOver && how.state != FixRunState::Planned && !printIfPastRollback()) {
         m_terminal.say(CliText::tr("The fix is incomplete. Resume or roll back:\n"
                                    "  gordianctl fix resume %1\n"
                                    "  gordianctl fix rollback %1")
                            .arg(m_plan.id));
     }
-    if (how.state == FixRunState::Applied && m_arguments.fixVerb == FixVerb::Apply) {
+    if (isOver && m_plan.isRecovery()) {
+        m_terminal.say(CliText::tr("Backups on each node: %1").arg(m_fixRunner.backupDirectory(m_plan.id)));
+        if (how.state == FixRunState::Applied && m_arguments.outputs.hasReport()) {
+            m_symptomsDeadline = QDeadlineTimer(0); // the report shows the cluster as it is now
+            m_investigation.collect(m_questions.collectOptions());
+            return;
+        }
+    } else if (how.state == FixRunState::Applied && m_arguments.fixVerb == FixVerb::Apply) {
         if (!m_arguments.demo) { // the demo ends on exit
             m_terminal.say(CliText::tr("To roll back: gordianctl fix rollback %1").arg(m_plan.id));
         }
@@ -325,7 +394,7 @@ void FixCommand::compare()
         return;
     }
     const QVector<TextLine> lines = comparisonLines(m_plan, m_investigation.diagnosis(), m_phrases);
-    if (!printsJson()) {
+    if (!printsJson() && !m_plan.isRecovery()) {
         m_terminal.print(lines);
     }
     const bool remains = std::ranges::count(causes, m_plan.cause, &CauseVerdict::id) > 0;

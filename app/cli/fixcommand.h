@@ -45,6 +45,9 @@ private:
     QVector<Offer> offers() const;
     void printOffers();
     void makePlan();
+    void planRecovery();
+    void askToPassPointOfNoReturn();
+    bool printIfPastRollback();
     bool causeMayStillAppear();
     void onPlanReady(const Plan &plan);
     void onFixRunFinished(const FixRunResult &end);

@@ -13,6 +13,7 @@
 #include "cli/offlinecommands.h"
 #include "cli/outputs.h"
 #include "cli/packreview.h"
+#include "cli/recoverycatalog.h"
 #include "cli/targetnodes.h"
 #include "core/productversion.h"
 #include "core/system.h"
@@ -80,6 +81,12 @@ int runToCompletion(const Arguments &arguments, Investigation &investigation, Te
 
 int runLive(const Arguments &given, const PluginHost &plugins, Terminal &terminal, const Phrases &phrases)
 {
+    if (given.isRecovery) {
+        if (const auto code =
+                checkRecoveryRequest(given, plugins.knowledge().recoveries(), terminal, phrases)) {
+            return static_cast<int>(*code);
+        }
+    }
     ClusterStore store;
     const auto cluster = given.cluster.isEmpty() ? SavedCluster() : store.find(given.cluster);
     const Arguments arguments = cluster ? withClusterDefaults(given, *cluster) : given;
@@ -112,7 +119,7 @@ int runLive(const Arguments &given, const PluginHost &plugins, Terminal &termina
     QObject::connect(&investigation, &Investigation::leftOut,
                      [&](const SkippedHost &left) { printSkippedHosts({left}, terminal, phrases); });
     ClusterTracker tracker(investigation, store);
-    tracker.follow(*cluster);
+    tracker.follow(arguments.isRecovery ? SavedCluster() : *cluster);
     QObject::connect(&tracker, &ClusterTracker::failed,
                      [&](const Error &error) { terminal.say(phrases.error(error)); });
     const int code = arguments.command == Command::Fix

@@ -34,7 +34,7 @@ QVector<Command> commandsAccepting(const QString &option)
         {{Command::Diagnose, Command::Report}, {QStringLiteral("--ical")}},
         {{Command::Diagnose, Command::Fix}, {QStringLiteral("--no-network-tests")}},
         {{Command::Explain}, {QStringLiteral("--cause")}},
-        {{Command::Fix}, {QStringLiteral("--fix"), QStringLiteral("--yes")}},
+        {{Command::Fix}, QStringLiteral("--fix --yes --set --dry-run --show-script --confirm").split(u' ')},
         {live + QVector{Command::Packs, Command::Probes}, {QStringLiteral("--approve-pack")}},
         {{Command::Probes}, {QStringLiteral("--script")}},
     };

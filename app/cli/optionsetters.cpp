@@ -121,6 +121,15 @@ Result<void> setUpgrade(Arguments &arguments, const QString &value)
     return {};
 }
 
+Result<void> setRecoveryOption(Arguments &arguments, const QString &value)
+{
+    if (value.indexOf(u'=') < 1) {
+        return failure(ErrorCode::Malformed, CliText::tr("--set expects NAME=VALUE; see gordianctl recover"));
+    }
+    arguments.recoveryOptions.insert(value.section(u'=', 0, 0), value.section(u'=', 1));
+    return {};
+}
+
 Result<void> setReboot(Arguments &arguments, const QString &value)
 {
     arguments.change = {kReboot, {}};
@@ -159,6 +168,8 @@ const QHash<QString, Setter> &valueOptions()
         {QStringLiteral("--cause"), into(&Arguments::cause)},
         {QStringLiteral("--fix"), into(&Arguments::fix)},
         {QStringLiteral("--yes"), into(&Arguments::yes)},
+        {QStringLiteral("--set"), setRecoveryOption},
+        {QStringLiteral("--confirm"), into(&Arguments::confirmation)},
         {QStringLiteral("--log"), into(&Arguments::logFile)},
         {QStringLiteral("--approve-pack"), listSetter(&Arguments::approvedPacks)},
         {QStringLiteral("--pack"), listSetter(&Arguments::packDirectories)},
@@ -181,6 +192,8 @@ const QHash<QString, std::function<void(Arguments &)>> &switches()
         {QStringLiteral("--ask-sudo"), [](Arguments &a) { a.sudo = SudoMode::Ask; }},
         {QStringLiteral("--no-sudo"), [](Arguments &a) { a.sudo = SudoMode::Never; }},
         {QStringLiteral("--script"), [](Arguments &a) { a.asScript = true; }},
+        {QStringLiteral("--dry-run"), [](Arguments &a) { a.fixVerb = FixVerb::Plan; }},
+        {QStringLiteral("--show-script"), [](Arguments &a) { a.showScript = true; }},
         {QStringLiteral("--appendix"), [](Arguments &a) { a.outputs.appendix = true; }},
         {QStringLiteral("--embed-case"), [](Arguments &a) { a.outputs.embedCase = true; }},
         {QStringLiteral("--anonymize"), [](Arguments &a) { a.outputs.anonymize = true; }},

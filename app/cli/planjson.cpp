@@ -70,6 +70,27 @@ QJsonObject stepJson(const PlannedAction &planned, const QString &language)
     return json;
 }
 
+QJsonObject recoveryJson(const Plan &plan, const QString &language)
+{
+    QJsonArray nodes;
+    for (const Participant &each : plan.participants) {
+        nodes.append(QJsonObject{{QStringLiteral("name"), each.name},
+                                 {QStringLiteral("role"), each.role.in(language)}});
+    }
+    const RecoveryTerms &terms = plan.recovery;
+    QJsonArray warnings;
+    for (const LocalizedText &warning : terms.warnings) {
+        warnings.append(warning.in(language));
+    }
+    return {{QStringLiteral("nodes"), nodes},
+            {QStringLiteral("warnings"), warnings},
+            {QStringLiteral("script"), terms.script},
+            {QStringLiteral("firstIrreversibleStep"),
+             terms.pointOfNoReturn < 0 ? QJsonValue() : terms.pointOfNoReturn + 1},
+            {QStringLiteral("consequence"), terms.consequence.in(language)},
+            {QStringLiteral("confirmation"), terms.confirmation}};
+}
+
 QJsonArray predictionsJson(const QStringList &findings, const Plan &plan, const QString &language)
 {
     QJsonArray all;
@@ -127,6 +148,9 @@ QByteArray planJson(const Plan &plan, const Phrases &phrases)
                             {QStringLiteral("withinSeconds"), verification.withinSeconds}});
     json.insert(QStringLiteral("clears"), predictionsJson(plan.clears, plan, language));
     json.insert(QStringLiteral("stays"), predictionsJson(plan.stays, plan, language));
+    if (plan.isRecovery()) {
+        json.insert(QStringLiteral("recovery"), recoveryJson(plan, language));
+    }
     return document("gordian.plan/1", json);
 }
 

@@ -93,6 +93,10 @@ void addActions(Sheet &sheet, const Plan &plan, const Phrases &phrases)
 {
     int number = 0;
     for (const PlannedAction &planned : plan.actions) {
+        if (number == plan.recovery.pointOfNoReturn) {
+            sheet.add(Tone::Failed, 0,
+                      CliText::tr("Point of no return: %1").arg(sheet.in(plan.recovery.consequence)));
+        }
         const QString done = planned.isDone
             ? QStringLiteral(" (%1)").arg(phrases.actionState(ActionState::Skipped))
             : QString();
@@ -110,6 +114,52 @@ void addActions(Sheet &sheet, const Plan &plan, const Phrases &phrases)
         if (!planned.action.risk.isEmpty()) {
             sheet.add(Tone::Degraded, 6, sheet.in(planned.action.risk));
         }
+    }
+}
+
+void addFix(Sheet &sheet, const Plan &plan, const Diagnosis &diagnosis, const Phrases &phrases)
+{
+    const Fix &fix = plan.fix;
+    sheet.add(Tone::Heading, 0, QStringLiteral("%1: %2").arg(plan.node.name, sheet.in(fix.title)));
+    sheet.add(Tone::Plain, 2, sheet.in(fix.effect));
+    sheet.add(Tone::Plain, 2, CliText::tr("Risk: %1").arg(phrases.risk(fix.risk)));
+    if (fix.downtimeSeconds > 0) {
+        sheet.add(
+            Tone::Plain, 2,
+            CliText::tr("Expected downtime: %1").arg(phrases.duration(fix.downtimeSeconds * qint64(1000))));
+    }
+    addActions(sheet, plan, phrases);
+    sheet.add(Tone::Plain, 2,
+              CliText::tr("Verification (must keep passing for %1 s): %2")
+                  .arg(fix.verification.stableSeconds)
+                  .arg(sheet.in(fix.verification.says)));
+    sheet.add(Tone::Command, 6, fix.verification.command);
+    sheet.add(Tone::Plain, 2, CliText::tr("If verification fails, the fix is rolled back."));
+    sheet.add(Tone::Plain, 2, CliText::tr("%n symptom(s) should clear", nullptr, int(plan.clears.size())));
+    addFindings(sheet, plan.clears, plan, diagnosis);
+    if (!plan.stays.isEmpty()) {
+        sheet.add(Tone::Plain, 2, CliText::tr("%n will remain", nullptr, int(plan.stays.size())));
+        addFindings(sheet, plan.stays, plan, diagnosis);
+    }
+}
+
+void addRecovery(Sheet &sheet, const Plan &plan, const Phrases &phrases)
+{
+    sheet.add(Tone::Heading, 0, sheet.in(plan.fix.title));
+    if (!plan.isAllowed()) {
+        return;
+    }
+    sheet.add(Tone::Plain, 2, sheet.in(plan.fix.effect));
+    for (const Participant &each : plan.participants) {
+        sheet.add(Tone::Evidence, 4, QStringLiteral("%1: %2").arg(each.name, sheet.in(each.role)));
+    }
+    addActions(sheet, plan, phrases);
+    sheet.add(Tone::Plain, 2, CliText::tr("Verification: %1").arg(sheet.in(plan.fix.verification.says)));
+    sheet.add(Tone::Command, 6, plan.fix.verification.command);
+    sheet.add(Tone::Plain, 2,
+              CliText::tr("If a step fails, the recovery pauses. --show-script prints the shell functions."));
+    for (const LocalizedText &warning : plan.recovery.warnings) {
+        sheet.add(Tone::Degraded, 0, CliText::tr("Warning: %1").arg(sheet.in(warning)));
     }
 }
 
@@ -137,28 +187,7 @@ QVector<TextLine> planLines(const Plan &plan, const Diagnosis &diagnosis, const 
                             const QString &applyCommand)
 {
     Sheet sheet(phrases);
-    const Fix &fix = plan.fix;
-    sheet.add(Tone::Heading, 0, QStringLiteral("%1: %2").arg(plan.node.name, sheet.in(fix.title)));
-    sheet.add(Tone::Plain, 2, sheet.in(fix.effect));
-    sheet.add(Tone::Plain, 2, CliText::tr("Risk: %1").arg(phrases.risk(fix.risk)));
-    if (fix.downtimeSeconds > 0) {
-        sheet.add(
-            Tone::Plain, 2,
-            CliText::tr("Expected downtime: %1").arg(phrases.duration(fix.downtimeSeconds * qint64(1000))));
-    }
-    addActions(sheet, plan, phrases);
-    sheet.add(Tone::Plain, 2,
-              CliText::tr("Verification (must keep passing for %1 s): %2")
-                  .arg(fix.verification.stableSeconds)
-                  .arg(sheet.in(fix.verification.says)));
-    sheet.add(Tone::Command, 6, fix.verification.command);
-    sheet.add(Tone::Plain, 2, CliText::tr("If verification fails, the fix is rolled back."));
-    sheet.add(Tone::Plain, 2, CliText::tr("%n symptom(s) should clear", nullptr, int(plan.clears.size())));
-    addFindings(sheet, plan.clears, plan, diagnosis);
-    if (!plan.stays.isEmpty()) {
-        sheet.add(Tone::Plain, 2, CliText::tr("%n will remain", nullptr, int(plan.stays.size())));
-        addFindings(sheet, plan.stays, plan, diagnosis);
-    }
+    plan.isRecovery() ? addRecovery(sheet, plan, phrases) : addFix(sheet, plan, diagnosis, phrases);
     for (const Refusal &refusal : plan.refusals) {
         const QString where = refusal.action < 0 ? QString() : QStringLiteral("%1. ").arg(refusal.action + 1);
         sheet.add(Tone::Failed, 2, where + phrases.refusal(refusal));

@@ -48,6 +48,10 @@ CollectOptions Questions::collectOptions() const
     CollectOptions options;
     options.change = m_arguments.change;
     options.changeTarget = m_arguments.changeTarget;
+    // A recovery inspects the nodes itself.
+    options.connectOnly =
+        m_arguments.isRecovery && !m_arguments.outputs.hasReport() && m_arguments.outputs.caseFile.isEmpty();
+    options.connectOnly |= m_arguments.isRecovery && m_arguments.fixVerb == FixVerb::Plan;
     options.networkTests = m_arguments.networkTests;
     if (m_arguments.sudo == SudoMode::Never) {
         options.rights = ShellPrivileges::Account;

@@ -113,12 +113,14 @@ QString Terminal::answerTo(const QString &question, Console::Echo echo)
     return m_console.answerTo(sanitizedLines(question), echo, m_interrupt);
 }
 
+QString Terminal::ask(const QString &question)
+{
+    return canAsk() ? answerTo(question + QLatin1Char('\n'), Console::Echo::Shown).trimmed() : QString();
+}
+
 bool Terminal::confirm(const QString &question)
 {
-    if (!canAsk()) {
-        return false;
-    }
-    const QString answer = answerTo(question + QLatin1Char('\n'), Console::Echo::Shown).trimmed().toLower();
+    const QString answer = ask(question).toLower();
     return answer == QLatin1String("yes") || answer == QLatin1String("y") || answer == QStringLiteral("да")
         || answer == QStringLiteral("д");
 }

@@ -44,6 +44,8 @@ public:
     /// Prompts are aborted once this descriptor is readable.
     void setInterruptFd(int descriptor) { m_interrupt = descriptor; }
     bool confirm(const QString &question);
+    /// Empty if prompting is not possible.
+    QString ask(const QString &question);
     std::optional<Secret> askSecret(const QString &prompt, bool echo);
 
     /// Replaces ANSI sequences and control, invisible and bidi characters with visible symbols.

@@ -48,6 +48,7 @@ struct CollectOptions {
     int maxParallelLogins = 5; ///< through the same first hop (sshd's MaxStartups drops beyond ten); lowered
                                ///< if one is still rejected
     bool networkTests = true; ///< Investigation also sends test packets (ADR 28)
+    bool connectOnly = false; ///< runs no probes; only the name, privileges and distribution are learned
     PlannedChange change; ///< if valid, this is a preflight check
     QString changeTarget; ///< the ID, name or address of a node; empty: every node
     /// The nodes for which this is true stay connected after their waves.

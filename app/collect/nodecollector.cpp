@@ -155,7 +155,9 @@ void NodeCollector::onOpened(const ConnectionInfo &info)
     m_transport->startShell(m_options.rights);
     m_transport->write(scriptPrologue(m_nonce, m_options.distributions));
     // Sent immediately: waiting for the hello would cost a round trip.
-    nextWave();
+    if (!m_options.connectOnly) {
+        nextWave();
+    }
     if (!m_finished && !m_helloReceived && !m_progress.waitsForUser) {
         waitFor(kHelloSeconds);
     }
@@ -273,6 +275,9 @@ void NodeCollector::onHello(const Frame &frame)
         waitFor(m_pace * (m_options.limits.totalSeconds + kNodeGraceSeconds));
     }
     emit changed();
+    if (m_options.connectOnly) {
+        finish(ConnectState::Closed);
+    }
 }
 
 void NodeCollector::waveDone()

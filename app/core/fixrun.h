@@ -4,6 +4,8 @@
 
 // The blockers, states and outcomes of a fix. Plain values, any thread. Messages are in report/phrases.h.
 
+#include "core/localizedtext.h"
+
 #include <QString>
 #include <QStringList>
 
@@ -36,6 +38,7 @@ struct Refusal {
     RefusalReason refusalReason = RefusalReason::CheckFailed;
     int action = -1; ///< index; -1: whole fix
     QString detail; ///< hostile
+    LocalizedText text = {}; ///< the explanation from a pack, shown instead of the standard one
     friend bool operator==(const Refusal &, const Refusal &) = default;
 };
 
@@ -68,6 +71,7 @@ enum class JournalEvent {
     NotRestored, ///< detail: the externally modified path
     State, ///< detail: the name of a FixRunState
     Adopted, ///< from another workstation
+    Confirmed, ///< the user agreed to pass the point of no return
 };
 
 enum class FixErrorCode {
@@ -84,6 +88,7 @@ enum class FixErrorCode {
     CommandTimedOut, ///< a command was killed on timeout
     CommandKilled, ///< a command was killed externally, e.g. by a node reboot
     Exposed, ///< an ordinary account can change `detail` now, which root would read, run or write
+    DownloadFailed, ///< `detail`: the reason
 };
 
 struct FixRunError {
@@ -100,6 +105,7 @@ struct FixRunResult {
     std::optional<FixRunError> rollbackError; ///< why rollback is pending
     QStringList notRestored; ///< externally modified paths, which were not restored
     bool wasStopped = false; ///< by stop(): left as is
+    bool awaitsConfirmation = false; ///< paused at the point of no return
 };
 
 } // namespace gordian

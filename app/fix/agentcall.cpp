@@ -33,7 +33,7 @@ AgentCall queryCall(const QString &command, const QString &needs)
 
 QString allRequiredPaths(const Plan &plan)
 {
-    QStringList needs{plan.fix.verification.command};
+    QStringList needs{plan.recovery.script + plan.fix.verification.command};
     for (const PlannedAction &planned : plan.actions) {
         if (!planned.isDone) {
             needs << planned.action.command << planned.action.undo;
@@ -116,7 +116,8 @@ AgentCall callForAction(const Instruction &instruction, const Plan &plan)
     const QByteArray number = QByteArray::number(instruction.action);
     const PlannedAction &planned = plan.actions.at(instruction.action);
     const Action &action = planned.action;
-    const auto run = [&](const QByteArray &name, const QString &command) {
+    const auto run = [&](const QByteArray &name, const QString &step) {
+        const QString command = plan.recovery.script + step;
         return AgentCall{"gr_run",
                          {id, name, QByteArray::number(action.seconds), command.toUtf8(),
                           planned.was.toUtf8(), neededBy(command)},
@@ -140,6 +141,10 @@ AgentCall callForAction(const Instruction &instruction, const Plan &plan)
         return {"gr_note", {id, "done", number}, kShortCallSeconds};
     case Do::CheckIfRan:
         return {"gr_ran", {id, 'a' + number}, action.seconds};
+    case Do::ReadOutbox:
+        return {"gr_outbox", {id}, kFileSeconds};
+    case Do::ResetCommand:
+        return {"gr_again", {id, 'a' + number}, action.seconds};
     case Do::ResetRollback:
         return {"gr_again", {id, 'u' + number}, action.seconds};
     case Do::RunRollback:
@@ -161,11 +166,12 @@ AgentCall callForPlan(Do kind, const Plan &plan)
         return queryCall(QStringLiteral(":"), allRequiredPaths(plan));
     case Do::Claim:
     case Do::Reclaim:
-        return {"gr_open", {id}, kFileSeconds};
+        return {"gr_open", {id, plan.recovery.abandoned.join(u' ').toUtf8()}, kFileSeconds};
     case Do::StorePlan:
         return {"gr_store", {id, "plan.json", planToJson(plan).toBase64()}, kShortCallSeconds};
     case Do::Verify:
-        return queryCall(plan.fix.verification.command, plan.fix.verification.command);
+        return queryCall(plan.recovery.script + plan.fix.verification.command,
+                         plan.recovery.script + plan.fix.verification.command);
     case Do::RecordApplied:
         return {"gr_note", {id, "applied"}, kShortCallSeconds};
     case Do::RecordRollingBack:
@@ -183,8 +189,13 @@ AgentCall callForPlan(Do kind, const Plan &plan)
 
 } // namespace
 
-AgentCall callFor(const Instruction &instruction, const FixRun &fixRun)
+AgentCall callFor(const Instruction &instruction, const FixRun &fixRun, const QByteArray &outbox)
 {
+    if (instruction.kind == Do::WriteInbox) {
+        return {"gr_store",
+                {fixRun.plan.id.toLatin1(), "backup/inbox." + QByteArray::number(instruction.place), outbox},
+                kFileSeconds};
+    }
     if (instruction.place >= 0) {
         return callForPath(instruction, fixRun);
     }

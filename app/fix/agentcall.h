@@ -14,6 +14,7 @@ struct AgentCall {
     int seconds = 0; ///< timeout
 };
 
-AgentCall callFor(const Instruction &instruction, const FixRun &fixRun);
+/// `outbox`: for WriteInbox, in base64.
+AgentCall callFor(const Instruction &instruction, const FixRun &fixRun, const QByteArray &outbox = {});
 
 } // namespace gordian

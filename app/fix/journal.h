@@ -30,6 +30,7 @@ struct FixRun {
     bool isUnfinished() const;
     bool hasChangedNothing() const { return state == FixRunState::Planned || state == FixRunState::Claimed; }
     bool has(JournalEvent what, int action) const;
+    bool isPastRollback() const { return has(JournalEvent::Confirmed, -1); }
 };
 
 class Journal {

@@ -78,7 +78,8 @@ QVector<FixRun> fixRunsOnNode(const QByteArray &printed, const Node &node)
     for (const QByteArray &line : printed.split('\n')) {
         const QByteArrayList fields = line.split(' ');
         const auto plan = parseStoredPlan(fields.value(0));
-        if (!plan) {
+        // One node must not dictate commands for others, and it has only its own part of the journal.
+        if (!plan || plan->recovery != RecoveryTerms() || !plan->peers.isEmpty()) {
             continue;
         }
         FixRun made;

@@ -25,22 +25,40 @@ inline constexpr auto kFields<PlannedAction> = recordfields::all(
     fieldOf("kept", &PlannedAction::kept), fieldOf("before", &PlannedAction::before),
     fieldOf("after", &PlannedAction::after), fieldOf<FieldForm::IfSet>("patch", &PlannedAction::patch),
     fieldOf<FieldForm::IfSet>("patched", &PlannedAction::patched), fieldOf("diff", &PlannedAction::diff),
-    fieldOf("was", &PlannedAction::was), fieldOf("unitState", &PlannedAction::unitState));
+    fieldOf("was", &PlannedAction::was), fieldOf("unitState", &PlannedAction::unitState),
+    fieldOf<FieldForm::IfSet>("node", &PlannedAction::node),
+    fieldOf<FieldForm::IfSet>("senders", &PlannedAction::senders));
 
-// The node is serialized as in a case; a plan with refusals is never applied.
+template <>
+inline constexpr auto kFields<Participant> = recordfields::all(fieldOf("name", &Participant::name),
+                                                               fieldOf("role", &Participant::role));
+
+template <>
+inline constexpr auto kFields<RecoveryTerms> = recordfields::all(
+    fieldOf("script", &RecoveryTerms::script), fieldOf("warnings", &RecoveryTerms::warnings),
+    fieldOf("pointOfNoReturn", &RecoveryTerms::pointOfNoReturn),
+    fieldOf("consequence", &RecoveryTerms::consequence),
+    fieldOf("confirmation", &RecoveryTerms::confirmation), fieldOf("download", &RecoveryTerms::download),
+    fieldOf("abandoned", &RecoveryTerms::abandoned));
+
+// Nodes are serialized as in a case; a plan with refusals is never applied.
 template <>
 inline constexpr auto kFields<Plan> = recordfields::all(
     fieldOf("id", &Plan::id), fieldOf("cause", &Plan::cause), fieldOf("causeSentence", &Plan::causeSentence),
     fieldOf("by", &Plan::by), fieldOf("account", &Plan::account), fieldOf(kStoredFixField, &Plan::fix),
     fieldOf<FieldForm::Omitted>("node", &Plan::node), fieldOf("at", &Plan::at),
     fieldOf("actions", &Plan::actions), fieldOf<FieldForm::Omitted>("refusals", &Plan::refusals),
-    fieldOf("clears", &Plan::clears), fieldOf("stays", &Plan::stays), fieldOf("says", &Plan::says));
+    fieldOf("clears", &Plan::clears), fieldOf("stays", &Plan::stays), fieldOf("says", &Plan::says),
+    fieldOf<FieldForm::Omitted>("peers", &Plan::peers),
+    fieldOf<FieldForm::IfSet>("participants", &Plan::participants),
+    fieldOf<FieldForm::IfSet>("recovery", &Plan::recovery));
 
 namespace {
 
-/// Time, author and expected result. All other fields are hashed, including any added later.
-constexpr const char *kUnhashedKeys[] = {"id",     "at",    "by",  "account", "causeSentence",
-                                         "clears", "stays", "says"};
+/// Time, author, expected result and descriptions with changing values. All other fields are hashed,
+/// including any added later.
+constexpr const char *kUnhashedKeys[] = {"id",     "at",    "by",   "account",     "causeSentence",
+                                         "clears", "stays", "says", "participants"};
 
 /// A crash-looping unit alternates between active, activating and failed; a stopped unit stays stopped.
 QString steadyState(const QString &unitState)
@@ -54,6 +72,9 @@ QJsonObject planObject(const Plan &plan)
 {
     QJsonObject json = JsonOf<Plan>::write(plan);
     json.insert(QStringLiteral("host"), plan.node.endpoint.display());
+    for (qsizetype i = 0; i < plan.peers.size(); ++i) {
+        json.insert(QStringLiteral("host%1").arg(i + 1), plan.peers.at(i).endpoint.display());
+    }
     return json;
 }
 
@@ -105,6 +126,14 @@ QByteArray planToJson(const Plan &plan)
     NodeRecord record;
     record.node = plan.node;
     json.insert(QStringLiteral("node"), nodeToJson(record));
+    QJsonArray peers;
+    for (const Node &peer : plan.peers) {
+        record.node = peer;
+        peers.append(nodeToJson(record));
+    }
+    if (!peers.isEmpty()) {
+        json.insert(QStringLiteral("peers"), peers);
+    }
     json.insert(QStringLiteral("hash"), hashOf(plan));
     return compactJson(json);
 }
@@ -128,6 +157,10 @@ Result<Plan> planFromJson(const QByteArray &json)
     }
     Plan made = JsonOf<Plan>::read(*object);
     made.node = record->node;
+    const QJsonArray peers = object->value(QStringLiteral("peers")).toArray();
+    for (const auto peer : peers) {
+        made.peers.append(nodeFromJson(peer.toObject()).value_or(NodeRecord()).node);
+    }
     if (made.id.isEmpty() || hashOf(made) != object->value(QStringLiteral("hash")).toString()) {
         return failure(ErrorCode::Malformed, QStringLiteral("the plan does not match its hash"));
     }

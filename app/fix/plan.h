@@ -2,8 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// A fix prepared for one node: every command as it will run, every file before and after, and any reasons to
-// refuse. The user reviews it before anything runs, and its hash identifies it. A plain value, any thread.
+// A fix prepared for one node, or a recovery for several: every command as it will run, every file before and
+// after, and any reasons to refuse. The user reviews it before anything runs, and its hash identifies it. A
+// plain value, any thread.
 
 #include "core/fix.h"
 #include "core/fixrun.h"
@@ -32,7 +33,28 @@ struct PlannedAction {
     QByteArray diff; ///< Edit, Place
     QString was; ///< Command: output of `was`
     QString unitState; ///< Unit: "active enabled"
+    int node = 0; ///< index in Plan::nodes()
+    QVector<int> senders; ///< the nodes whose outbox it receives first
     friend bool operator==(const PlannedAction &, const PlannedAction &) = default;
+};
+
+/// A node's part in a recovery.
+struct Participant {
+    QString name;
+    LocalizedText role;
+    friend bool operator==(const Participant &, const Participant &) = default;
+};
+
+/// What a recovery adds to a plan (core/recovery.h).
+struct RecoveryTerms {
+    QString script; ///< precedes every command
+    QVector<LocalizedText> warnings; ///< possible data loss, and what the user vouches for
+    int pointOfNoReturn = -1; ///< the first action after it; -1: there is none
+    LocalizedText consequence; ///< of passing it
+    QString confirmation; ///< what the user must type to pass it; never empty in a recovery
+    QString download; ///< absolute path on the workstation; empty: none
+    QStringList abandoned; ///< runs that the user abandoned, whose locks it takes over
+    friend bool operator==(const RecoveryTerms &, const RecoveryTerms &) = default;
 };
 
 struct Plan {
@@ -49,7 +71,12 @@ struct Plan {
     QStringList clears; ///< findings ("node/check") cleared with the cause
     QStringList stays; ///< unhealthy findings that the cause does not explain
     QMap<QString, LocalizedText> says; ///< their messages at plan time
+    QVector<Node> peers; ///< the other nodes that a recovery changes
+    QVector<Participant> participants; ///< also nodes that it leaves unchanged
+    RecoveryTerms recovery;
 
+    QVector<Node> nodes() const { return QVector{node} + peers; }
+    bool isRecovery() const { return !recovery.confirmation.isEmpty(); }
     bool isAllowed() const { return refusals.isEmpty(); }
 };
 

@@ -124,7 +124,10 @@ QString validationError(const Plan &plan)
     }
     for (qsizetype i = 0; i < plan.actions.size(); ++i) {
         const PlannedAction &planned = plan.actions.at(i);
-        QString mistake = validateKinds(planned.action);
+        const auto isNode = [&](int node) { return isBetween(node, 0, int(plan.peers.size())); };
+        QString mistake = isNode(planned.node) && std::ranges::all_of(planned.senders, isNode)
+            ? validateKinds(planned.action)
+            : QStringLiteral("unknown node");
         mistake = mistake.isEmpty() ? validateAction(planned) : mistake;
         if (!mistake.isEmpty()) {
             return QStringLiteral("step %1: %2").arg(i + 1).arg(mistake);

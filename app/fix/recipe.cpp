@@ -21,6 +21,41 @@ Recipe forEachPath(Do kind, const FixRun &fixRun, int action)
     return made;
 }
 
+Recipe onEveryNode(const FixRun &fixRun, std::initializer_list<Do> kinds)
+{
+    Recipe made;
+    for (const Do kind : kinds) {
+        for (int node = 0; node <= fixRun.plan.peers.size(); ++node) {
+            made.append({kind, -1, -1, node});
+        }
+    }
+    return made;
+}
+
+Recipe onNode(Recipe recipe, int node)
+{
+    for (Instruction &instruction : recipe) {
+        instruction.node = node;
+    }
+    return recipe;
+}
+
+Recipe toPrepare(const FixRun &fixRun, int action)
+{
+    const PlannedAction &planned = fixRun.plan.actions.at(action);
+    Recipe made;
+    if (action == fixRun.plan.recovery.pointOfNoReturn && !fixRun.isPastRollback()) {
+        made.append({Do::Confirm, -1});
+    }
+    if (fixRun.plan.isRecovery() && fixRun.has(JournalEvent::Begin, action)) {
+        made.append({Do::ResetCommand, action, -1, planned.node});
+    }
+    for (const int sender : planned.senders) {
+        made += Recipe{{Do::ReadOutbox, action, -1, sender}, {Do::WriteInbox, action, sender, planned.node}};
+    }
+    return made;
+}
+
 Recipe toApply(const FixRun &fixRun, int action)
 {
     const Action &what = fixRun.plan.actions.at(action).action;
@@ -89,36 +124,49 @@ Recipe toRestoreUnits(const FixRun &fixRun)
 
 Recipe recipeToApply(const FixRun &fixRun)
 {
-    Recipe made{{Do::CheckPrivileges}};
+    Recipe made = onEveryNode(fixRun, {Do::CheckPrivileges});
     if (fixRun.state == FixRunState::Planned) {
         made.append({Do::RecordStart, -1});
     }
     if (fixRun.hasChangedNothing()) {
-        made.append({Do::CheckPaths, -1});
+        made += onEveryNode(fixRun, {Do::CheckPaths});
     }
-    made += Recipe{{Do::Claim}, {Do::StorePlan}};
+    made += onEveryNode(fixRun, {Do::Claim, Do::StorePlan});
     for (int i = 0; i < fixRun.plan.actions.size(); ++i) {
         if (!fixRun.plan.actions.at(i).isDone && !fixRun.has(JournalEvent::Done, i)) {
-            made += toApply(fixRun, i);
+            made += toPrepare(fixRun, i) + onNode(toApply(fixRun, i), fixRun.plan.actions.at(i).node);
         }
     }
-    return made
-        + Recipe{{Do::BeginVerifying}, {Do::Verify}, {Do::RecordApplied}, {Do::Release}, {Do::EndApplied}};
+    if (!fixRun.plan.recovery.download.isEmpty()) {
+        made.append({Do::Download, -1});
+    }
+    return made + Recipe{{Do::BeginVerifying}, {Do::Verify}}
+    + onEveryNode(fixRun, {Do::RecordApplied, Do::Release}) + Recipe{{Do::EndApplied}};
 }
 
 Recipe recipeToRollBack(const FixRun &fixRun)
 {
-    Recipe made{{Do::CheckPrivileges}, {Do::Reclaim}, {Do::RecordRollingBack}};
+    if (fixRun.isPastRollback()) {
+        return {};
+    }
+    Recipe made = onEveryNode(fixRun, {Do::CheckPrivileges, Do::Reclaim, Do::RecordRollingBack});
     bool isIrreversible = false;
     for (int i = int(fixRun.plan.actions.size()) - 1; i >= 0; --i) {
         if (fixRun.has(JournalEvent::Begin, i)) {
-            made += toRollBack(fixRun, i);
+            made += onNode(toRollBack(fixRun, i), fixRun.plan.actions.at(i).node);
         }
         isIrreversible = isIrreversible
             || (fixRun.plan.actions.at(i).action.isIrreversible && fixRun.has(JournalEvent::BackedUp, i));
     }
     return made + toRestoreUnits(fixRun)
-        + Recipe{{isIrreversible ? Do::EndKeepBackups : Do::EndDeleteBackups}};
+        + onEveryNode(
+               fixRun,
+               {isIrreversible || fixRun.plan.isRecovery() ? Do::EndKeepBackups : Do::EndDeleteBackups});
+}
+
+Recipe recipeToGiveUp(const FixRun &fixRun)
+{
+    return onEveryNode(fixRun, {Do::GiveUp});
 }
 
 QString textOf(const Instruction &instruction)

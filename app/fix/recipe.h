@@ -28,9 +28,14 @@ public:
         InspectFile, ///< skips work done by an earlier attempt
         WriteFile,
         RunUnit,
+        Confirm, ///< pauses at the point of no return
+        ReadOutbox, ///< of `node`
+        WriteInbox, ///< with what ReadOutbox returned; `place`: the sender
+        ResetCommand, ///< retries a failed step of a recovery
         RunCommand,
         ReadAfter, ///< for the transcript: one path's state after the command
         RecordDone,
+        Download,
         BeginVerifying,
         Verify, ///< repeated until healthy for long enough
         RecordApplied,
@@ -55,6 +60,7 @@ public:
     Kind kind = Kind::CheckPrivileges;
     int action = -1; ///< in Plan::actions; -1: the whole plan
     int place = -1; ///< in PlannedAction::kept
+    int node = 0; ///< in Plan::nodes()
 };
 
 using Recipe = QVector<Instruction>;
@@ -63,6 +69,9 @@ using Recipe = QVector<Instruction>;
 Recipe recipeToApply(const FixRun &fixRun);
 /// Rolls back started actions in reverse order, units last.
 Recipe recipeToRollBack(const FixRun &fixRun);
+
+/// Releases all nodes, if nothing was changed yet.
+Recipe recipeToGiveUp(const FixRun &fixRun);
 
 /// "Keep 2.0"
 QString textOf(const Instruction &instruction);

@@ -5,6 +5,7 @@
 
 #include "casefile/fixrunrecords.h"
 #include "fix/agentcall.h"
+#include "fix/download.h"
 #include "fix/log.h"
 #include "guard/secretfilter.h"
 
@@ -86,9 +87,9 @@ bool skipsRollback(FixErrorCode trouble)
 
 } // namespace
 
-Transaction::Transaction(NodeShell &shell, Journal &journal, QObject *parent)
+Transaction::Transaction(QVector<NodeShell *> shells, Journal &journal, QObject *parent)
     : QObject(parent),
-      m_shell(shell),
+      m_shells(std::move(shells)),
       m_journal(journal),
       m_states(journal.fixRun().plan.actions.size())
 {
@@ -101,8 +102,9 @@ Transaction::Transaction(NodeShell &shell, Journal &journal, QObject *parent)
     }
 }
 
-void Transaction::apply()
+void Transaction::apply(const QString &confirmation)
 {
+    m_confirmation = confirmation;
     m_isRollingBack = false;
     m_applyError.reset();
     m_rollbackError.reset();
@@ -137,21 +139,38 @@ void Transaction::next()
 void Transaction::perform(const Instruction &instruction)
 {
     qCInfo(fixLog, "%s: %s", qUtf8Printable(fixRun().plan.id), qUtf8Printable(textOf(instruction)));
-    const AgentCall call = prepare(instruction) ? callFor(instruction, fixRun()) : AgentCall();
+    if (instruction.kind == Do::Confirm && m_confirmation != fixRun().plan.recovery.confirmation) {
+        end(true);
+        return;
+    }
+    if (instruction.kind == Do::Download) {
+        download();
+        return;
+    }
+    const AgentCall call = prepare(instruction) ? callFor(instruction, fixRun(), m_outbox) : AgentCall();
     if (call.function.isEmpty()) {
         next();
         return;
     }
-    m_shell.ask(this, call.function, call.arguments, call.seconds,
-                [this, instruction](const AgentReply &reply) {
-                    if (instruction.kind == Do::Verify && reply.exitCode != AgentExit::kInsecurePath) {
-                        handleVerification(reply);
-                    } else if (const auto trouble = eval(instruction, reply)) {
-                        fail(*trouble);
-                    } else {
-                        next();
-                    }
-                });
+    m_shells.at(instruction.node)
+        ->ask(this, call.function, call.arguments, call.seconds,
+              [this, instruction](const AgentReply &reply) {
+                  if (instruction.kind == Do::Verify && reply.exitCode != AgentExit::kInsecurePath) {
+                      handleVerification(reply);
+                  } else if (const auto trouble = eval(instruction, reply)) {
+                      fail(*trouble);
+                  } else {
+                      next();
+                  }
+              });
+}
+
+void Transaction::download()
+{
+    const auto done = [this](const QString &error) {
+        error.isEmpty() ? next() : fail({FixErrorCode::DownloadFailed, -1, 0, error});
+    };
+    new Download(*m_shells.first(), fixRun().plan.id, fixRun().plan.recovery.download, done, this);
 }
 
 bool Transaction::prepare(const Instruction &instruction)
@@ -164,6 +183,8 @@ bool Transaction::prepare(const Instruction &instruction)
         return isWritten;
     };
     switch (instruction.kind) {
+    case Do::Confirm:
+        return write(JournalEvent::Confirmed, -1);
     case Do::RecordStart:
         return write(JournalEvent::Opening, -1);
     case Do::Begin:
@@ -223,8 +244,13 @@ std::optional<FixRunError> Transaction::eval(const Instruction &instruction, con
         write(JournalEvent::After, instruction.action,
               QStringLiteral("%1 %2").arg(instruction.place).arg(said));
         return {};
+    case Do::ReadOutbox:
+        m_outbox = reply.output;
+        return trouble;
     case Do::GiveUp:
-        write(JournalEvent::Abandoned, -1);
+        if (m_recipe.isEmpty()) {
+            write(JournalEvent::Abandoned, -1);
+        }
         return {};
     default:
         return m_isRollingBack ? evaluateRollback(instruction, reply) : trouble;
@@ -260,7 +286,9 @@ std::optional<FixRunError> Transaction::evaluateRollback(const Instruction &inst
     case Do::EndKeepBackups:
     case Do::EndDeleteBackups:
         // Only after cleanup on the node: a fix marked finished here is never revisited.
-        enter(m_notRestored.isEmpty() ? FixRunState::RolledBack : FixRunState::Stuck);
+        if (m_recipe.isEmpty()) {
+            enter(m_notRestored.isEmpty() ? FixRunState::RolledBack : FixRunState::Stuck);
+        }
         return {};
     default:
         return errorInReply(reply, action);
@@ -321,8 +349,12 @@ void Transaction::fail(const FixRunError &trouble)
         show(trouble.action, ActionState::Failed);
     }
     m_recipe.clear();
-    if (fixRun().hasChangedNothing() && trouble.trouble == FixErrorCode::Busy
-        && trouble.detail != fixRun().plan.id) {
+    if (fixRun().plan.isRecovery()) {
+        // The user decides: a rollback would only bring the outage back.
+        m_recipe = fixRun().hasChangedNothing() ? recipeToGiveUp(fixRun()) : Recipe();
+        next();
+    } else if (fixRun().hasChangedNothing() && trouble.trouble == FixErrorCode::Busy
+               && trouble.detail != fixRun().plan.id) {
         write(JournalEvent::Abandoned, -1); // the node is untouched
         end();
     } else if (m_isRollingBack || skipsRollback(trouble.trouble)) {
@@ -360,11 +392,12 @@ void Transaction::show(int action, ActionState state)
     emit actionChanged(action, state);
 }
 
-void Transaction::end()
+void Transaction::end(bool awaitsConfirmation)
 {
     const bool wasStopped = m_stopRequested;
     m_stopRequested = false;
-    emit finished({m_journal.fixRun().state, m_applyError, m_rollbackError, m_notRestored, wasStopped});
+    emit finished({m_journal.fixRun().state, m_applyError, m_rollbackError, m_notRestored, wasStopped,
+                   awaitsConfirmation});
 }
 
 } // namespace gordian

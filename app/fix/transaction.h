@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// Applies or rolls back a plan on its node, one recipe instruction at a time, journaling each on the
+// Applies or rolls back a plan on its nodes, one recipe instruction at a time, journaling each on the
 // workstation and the node before it runs. After any interruption, another Transaction with the same journal
 // can resume or roll back: every step is idempotent. Owned by the caller; on its thread; the shell and the
 // journal outlive it.
@@ -23,10 +23,12 @@ class Transaction : public QObject {
     Q_OBJECT
 
 public:
-    Transaction(NodeShell &shell, Journal &journal, QObject *parent = nullptr);
+    /// One shell for each of Plan::nodes().
+    Transaction(QVector<NodeShell *> shells, Journal &journal, QObject *parent = nullptr);
 
-    /// Starts, or resumes after an interruption. Rolls back automatically on failure.
-    void apply();
+    /// Starts, or resumes after an interruption. On failure, a fix rolls back and a recovery pauses. A
+    /// recovery also pauses at its point of no return, unless `confirmation` matches.
+    void apply(const QString &confirmation = {});
     void undo();
     /// Stops cleanly after the current step; apply() resumes, undo() rolls back.
     void stop() { m_stopRequested = true; }
@@ -47,18 +49,21 @@ private:
     std::optional<FixRunError> eval(const Instruction &instruction, const AgentReply &reply);
     std::optional<FixRunError> evaluateRollback(const Instruction &instruction, const AgentReply &reply);
     std::optional<FixRunError> evaluateRestore(const Instruction &instruction, const AgentReply &reply);
+    void download();
     void handleVerification(const AgentReply &reply);
     void fail(const FixRunError &trouble);
     void runRollback();
     bool enter(FixRunState state);
     bool write(JournalEvent what, int action, const QString &detail = {});
     void show(int action, ActionState state);
-    void end();
+    void end(bool awaitsConfirmation = false);
 
     const FixRun &fixRun() const { return m_journal.fixRun(); }
     const PlannedAction &at(int action) const { return fixRun().plan.actions.at(action); }
 
-    NodeShell &m_shell;
+    QVector<NodeShell *> m_shells;
+    QString m_confirmation;
+    QByteArray m_outbox;
     Journal &m_journal;
     Recipe m_recipe; ///< remaining steps
     QVector<ActionState> m_states;

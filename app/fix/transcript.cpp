@@ -108,6 +108,11 @@ FixRunRecord transcriptOf(const FixRun &fixRun, const QString &node)
     made.fix = plan.fix.id;
     made.title = plan.fix.title;
     made.effect = plan.fix.effect;
+    for (const LocalizedText &warning : plan.recovery.warnings) {
+        for (auto [language, text] : made.effect.byLanguage.asKeyValueRange()) {
+            text += u' ' + warning.in(language);
+        }
+    }
     made.planHash = hashOf(plan);
     made.state = fixRun.state;
     made.plannedAt = plan.at;

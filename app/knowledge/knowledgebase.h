@@ -7,6 +7,7 @@
 // resources/docs/knowledge.md describes them.
 
 #include "core/distribution.h"
+#include "core/recovery.h"
 #include "core/result.h"
 #include "knowledge/overviewitem.h"
 #include "knowledge/rules.h"
@@ -69,6 +70,7 @@ public:
     const QVector<CauseRule> &causes() const { return m_causes; }
     const QVector<CycleRule> &cycles() const { return m_cycles; }
     const QVector<FixRule> &fixes() const { return m_fixes; }
+    const QVector<RecoveryRule> &recoveries() const { return m_recoveries; } ///< by their order
     const QVector<SettingTable> &settings() const { return m_settings; }
     const QVector<ErrorPattern> &errorPatterns() const { return m_errorPatterns; } ///< most informative first
     const QVector<Question> &questions() const { return m_questions; } ///< in the order to ask them
@@ -105,6 +107,7 @@ private:
     QVector<CauseRule> m_causes;
     QVector<CycleRule> m_cycles;
     QVector<FixRule> m_fixes;
+    QVector<RecoveryRule> m_recoveries;
     QVector<SettingTable> m_settings;
     QVector<ErrorPattern> m_errorPatterns;
     QVector<Question> m_questions;

@@ -89,12 +89,14 @@ void PackLoader::read(const QVector<PackSource> &sources)
         }
     }
     completeDistributions();
+    QVector<Cursor> packs;
     for (const Document &document : documents) {
-        readPack(Cursor(document.json, document.place, m_problems));
+        readPack(packs.emplace_back(document.json, document.place, m_problems));
         if (!document.cause.is_null()) {
             readCause(Cursor(document.cause, document.place, m_problems));
         }
     }
+    m_knowledge.m_recoveries = readRecoveries(packs, m_knowledge, m_catalogs, m_shared);
     expandSharedParts(m_shared, m_notes, m_knowledge.m_probes, m_knowledge.m_fixes, m_problems);
     for (FixRule &fix : m_knowledge.m_fixes) {
         resolveAliases(fix.causes, m_knowledge.m_causes);
@@ -127,14 +129,16 @@ void PackLoader::sortRecords()
     sort(m_knowledge.m_errorPatterns, byOrder);
     sort(m_knowledge.m_questions, byOrder);
     sort(m_knowledge.m_overview, byOrder);
+    sort(m_knowledge.m_recoveries, byOrder);
 }
 
 void PackLoader::readPack(const Cursor &pack)
 {
-    if (!pack.object({"schema",     "pack",          "components", "probes", "facts",         "signatures",
-                      "checks",     "causes",        "cycles",     "fixes",  "errors",        "commands",
-                      "actions",    "verifications", "language",   "texts",  "distributions", "questions",
-                      "provenance", "settings",      "overview"})) {
+    if (!pack.object({"schema",     "pack",          "components",   "probes",        "facts",
+                      "signatures", "checks",        "causes",       "cycles",        "fixes",
+                      "errors",     "commands",      "actions",      "verifications", "language",
+                      "texts",      "distributions", "questions",    "provenance",    "settings",
+                      "overview",   "recoveries",    "recoveryParts"})) {
         return;
     }
     pack.require("schema");

@@ -64,6 +64,10 @@ bool isAction(const Cursor &at);
 void expandSharedParts(const SharedParts &shared, const PackLintInfo &notes, QVector<Probe> &probes,
                        QVector<FixRule> &fixes, Problems &problems);
 
+/// Once the shared commands of all packs are read.
+QVector<RecoveryRule> readRecoveries(const QVector<Cursor> &packs, const KnowledgeBase &knowledge,
+                                     const Catalogs &catalogs, const SharedParts &shared);
+
 /// The valid keys of a cause.
 inline constexpr std::initializer_list<const char *> kCauseKeys = {
     "id",        "component", "scope",    "title", "sentence", "why",         "impact",

@@ -82,6 +82,17 @@ QString commandsOf(const Fix &fix)
     return text + fieldText("verify", {fix.verification.command});
 }
 
+QString commandsOf(const RecoveryRule &rule)
+{
+    QString text = QStringLiteral("recovery %1\n").arg(rule.id) + fieldText("script", {rule.script})
+        + fieldText("inspect", rule.inspections);
+    for (const RecoveryStep &step : rule.steps) {
+        text += fieldText("nodes", {step.selector}) + fieldText("receive", {step.receivesFrom})
+            + fieldText("command", {step.action.command}) + fieldText("undo", {step.action.undo});
+    }
+    return text + fieldText("verify", {rule.verification.command});
+}
+
 QVector<Fix> fixesOf(const KnowledgeBase &knowledge)
 {
     QVector<Fix> fixes;
@@ -113,6 +124,7 @@ void PackApprovals::add(const QString &directory, const KnowledgeBase &before, c
     pack.probes = appendChanged(before.probes(), after.probes(), pack.text);
     pack.distributions = appendChanged(before.distributions(), after.distributions(), pack.text);
     pack.fixes = appendChanged(fixesOf(before), fixesOf(after), pack.text);
+    pack.fixes += appendChanged(before.recoveries(), after.recoveries(), pack.text);
     pack.hash =
         QString::fromLatin1(QCryptographicHash::hash(pack.text.toUtf8(), QCryptographicHash::Sha256).toHex());
     if (!pack.text.isEmpty()) {

@@ -53,7 +53,8 @@ const char *const kFixErrorTexts[] = {
     QT_TRANSLATE_NOOP("report", "The backup is missing or modified and was not restored: %1"),
     QT_TRANSLATE_NOOP("report", "Command timed out and was terminated: %1"),
     QT_TRANSLATE_NOOP("report", "Command interrupted externally, for example by a node reboot: %1"),
-    QT_TRANSLATE_NOOP("report", "Skipped a path that a non-root user can now modify: %1")};
+    QT_TRANSLATE_NOOP("report", "Skipped a path that a non-root user can now modify: %1"),
+    QT_TRANSLATE_NOOP("report", "Download failed: %1")};
 const char *const kStates[] = {QT_TRANSLATE_NOOP("report", "not started"),
                                QT_TRANSLATE_NOOP("report", "started; no changes yet"),
                                QT_TRANSLATE_NOOP("report", "applying"),
@@ -90,6 +91,9 @@ QString with(const QString &sentence, const QString &detail)
 
 QString Phrases::refusal(const Refusal &refusal) const
 {
+    if (!refusal.text.isEmpty()) {
+        return refusal.text.in(language());
+    }
     return with(translate(wordsOf(kRefusalReasons, refusal.refusalReason)), refusal.detail);
 }
 

@@ -165,6 +165,7 @@ private:
 QString eventText(const FixRunEvent &event, const Phrases &phrases)
 {
     static const QVector<std::pair<JournalEvent, const char *>> words{
+        {JournalEvent::Confirmed, QT_TRANSLATE_NOOP("report", "Point of no return confirmed")},
         {JournalEvent::Opening, QT_TRANSLATE_NOOP("report", "Locking the node")},
         {JournalEvent::Begin, QT_TRANSLATE_NOOP("report", "Step %1 started")},
         {JournalEvent::BackedUp, QT_TRANSLATE_NOOP("report", "Step %1: backup created")},

@@ -10,6 +10,7 @@
 #include "fix/nodefixruns.h"
 #include "fix/planner.h"
 #include "fix/quorum.h"
+#include "fix/recoveryplanner.h"
 #include "fix/transcript.h"
 #include "report/incident.h"
 #include "session/sametarget.h"
@@ -83,7 +84,7 @@ std::optional<FixRunner::Way> directionOf(const FixRun &fixRun, FixRunner::Way w
         return fixRun.isUnfinished() ? std::optional(wanted) : std::nullopt;
     }
     const bool isNotApplied = fixRun.state == FixRunState::RolledBack || fixRun.state == FixRunState::Planned;
-    return isNotApplied ? std::nullopt : std::optional(FixRunner::Way::Undo);
+    return isNotApplied || fixRun.isPastRollback() ? std::nullopt : std::optional(FixRunner::Way::Undo);
 }
 
 } // namespace
@@ -146,16 +147,32 @@ std::optional<Error> FixRunner::unreadable(const QString &id) const
     return known || known.error().code != ErrorCode::Malformed ? std::nullopt : std::optional(known.error());
 }
 
-void FixRunner::open(const QString &node)
+void FixRunner::open(const QStringList &nodes)
 {
-    m_node = node;
-    m_shell = std::make_unique<NodeShell>(m_investigation.transportTo(node), m_nodeDirectory);
-    connect(m_shell.get(), &NodeShell::lost, this, [this](const ConnectFailure &failure) {
-        note(QStringLiteral("fix"), QStringLiteral("link-lost"));
-        keepTranscript();
-        end();
-        emit lost(failure);
-    });
+    m_node = nodes.first();
+    for (const QString &node : nodes) {
+        m_shells.append(new NodeShell(m_investigation.transportTo(node), m_nodeDirectory, this));
+        connect(m_shells.last(), &NodeShell::lost, this, [this, node](ConnectFailure failure) {
+            const NodeRecord *record = m_investigation.currentCase().node(node);
+            if (record && failure.hop.host.isEmpty()) {
+                failure.hop = record->node.endpoint;
+            }
+            note(QStringLiteral("fix"), QStringLiteral("link-lost"));
+            keepTranscript();
+            end();
+            emit lost(failure);
+        });
+    }
+}
+
+/// Connects one node after another, so that prompts do not overlap.
+void FixRunner::whenConnected(QObject *context, const std::function<void()> &start)
+{
+    for (qsizetype i = 1; i < m_shells.size(); ++i) {
+        connect(m_shells.at(i - 1), &NodeShell::ready, m_shells.at(i), &NodeShell::open);
+    }
+    connect(m_shells.last(), &NodeShell::ready, context, start);
+    m_shells.first()->open();
 }
 
 Result<void> FixRunner::plan(const CauseVerdict &cause, const Fix &fix)
@@ -167,7 +184,6 @@ Result<void> FixRunner::plan(const CauseVerdict &cause, const Fix &fix)
     if (auto fresh = m_investigation.checkEvidenceIsFresh(fix.node); !fresh) {
         return fresh;
     }
-    open(fix.node);
     Plan draft = draftOf(cause, fix, *record, m_investigation.diagnosis());
     m_incidents.insert(
         draft.id,
@@ -176,22 +192,74 @@ Result<void> FixRunner::plan(const CauseVerdict &cause, const Fix &fix)
     if (const auto refusal = otherNodeRefusal(record->node)) {
         draft.refusals.append(*refusal);
     }
-    if (!m_investigation.plugins().approvals().mayPlan(fix)) {
-        draft.refusals.append({RefusalReason::CheckFailed, -1, PackApprovals::kNotApproved});
-        end();
-        QMetaObject::invokeMethod(
-            this, [this, draft] { emit planned(draft); }, Qt::QueuedConnection);
-        return {};
+    if (!refuseUnapproved(draft)) {
+        open({fix.node});
+        auto *planner = new Planner(*m_shells.first(), draft);
+        m_planner.reset(planner);
+        connect(planner, &Planner::planned, this, &FixRunner::finishPlanning);
+        whenConnected(planner, [planner] { planner->start(); });
     }
-    m_planner = std::make_unique<Planner>(*m_shell, draft);
-    connect(m_shell.get(), &NodeShell::ready, m_planner.get(), &Planner::start);
-    connect(m_planner.get(), &Planner::planned, this, [this](const Plan &made) {
-        note(QStringLiteral("fix %1: plan").arg(made.fix.id), QStringLiteral("ok"));
-        end();
-        emit planned(made);
-    });
-    m_shell->open();
     return {};
+}
+
+Result<void> FixRunner::planRecovery(const RecoveryRule &rule, const Labels &options)
+{
+    RecoveryRequest request{rule, options, {}, {}};
+    QStringList reachable;
+    Plan draft;
+    for (const NodeRecord &record : m_investigation.currentCase().nodes) {
+        Fix fix;
+        fix.id = rule.id;
+        fix.title = rule.title;
+        fix.distribution = m_investigation.knowledge().distribution(record.distribution);
+        if (record.failure || record.distribution.isEmpty() || isDemo(record.node)) {
+            request.nodes.append({record.node, fix.distribution, false});
+            continue;
+        }
+        if (auto fresh = m_investigation.checkEvidenceIsFresh(record.node.id); !fresh) {
+            return fresh;
+        }
+        draft = draftOf({}, fix, record, {});
+        draft.recovery.confirmation = rule.id;
+        if (refuseUnapproved(draft)) {
+            return {};
+        }
+        request.nodes.insert(reachable.size(), {record.node, fix.distribution});
+        reachable.append(record.node.id);
+    }
+    if (isBusy() || reachable.isEmpty()) {
+        return failure(ErrorCode::NothingToDo, rule.id);
+    }
+    for (const FixRun &known : knownRuns()) {
+        if (known.state == FixRunState::Left) {
+            request.abandoned.append(known.plan.id);
+        }
+    }
+    open(reachable);
+    auto *planner = new RecoveryPlanner(m_shells, request, draft);
+    m_planner.reset(planner);
+    connect(planner, &RecoveryPlanner::planned, this, &FixRunner::finishPlanning);
+    whenConnected(planner, [planner] { planner->start(); });
+    return {};
+}
+
+/// True if the commands come from a pack that the user has not approved; planned() then reports that.
+bool FixRunner::refuseUnapproved(Plan draft)
+{
+    if (m_investigation.plugins().approvals().mayPlan(draft.fix)) {
+        return false;
+    }
+    draft.refusals.append({RefusalReason::CheckFailed, -1, PackApprovals::kNotApproved});
+    QMetaObject::invokeMethod(
+        this, [this, draft] { emit planned(draft); }, Qt::QueuedConnection);
+    return true;
+}
+
+void FixRunner::finishPlanning(const Plan &plan)
+{
+    note(QStringLiteral("fix %1: plan").arg(plan.fix.id), QStringLiteral("ok"));
+    end();
+    emit planned(plan);
 }
 
 /// One node at a time: while one is half fixed, the risk to another is unknown.
@@ -235,12 +303,14 @@ Result<void> FixRunner::apply(const Plan &plan, const QString &hash)
     if (!journal) {
         return tl::unexpected<Error>(journal.error());
     }
-    open(plan.fix.node);
+    QStringList nodes{plan.fix.node};
+    std::ranges::transform(plan.peers, std::back_inserter(nodes), &Node::id);
+    open(nodes);
     run(*std::move(journal), Way::Proceed);
     return {};
 }
 
-Result<void> FixRunner::resume(const QString &id, Way way)
+Result<void> FixRunner::resume(const QString &id, Way way, const QString &confirmation)
 {
     auto journal = Journal::resume(journalsWith(id), id);
     if (!journal) {
@@ -250,18 +320,20 @@ Result<void> FixRunner::resume(const QString &id, Way way)
     if (isBusy() || !direction) {
         return failure(ErrorCode::NothingToDo, id);
     }
-    const Node &journaled = journal->fixRun().plan.node;
-    const QString node = placeOf(journaled);
-    // An opened case must not redirect our own fix through its jump hosts or SSH options.
-    const NodeRecord *record = m_investigation.currentCase().node(node);
-    if (record
-        && (record->node.jumps != journaled.jumps || record->node.sshOptions != journaled.sshOptions)) {
-        if (auto fresh = m_investigation.checkEvidenceIsFresh(node); !fresh) {
-            return fresh;
+    QStringList nodes;
+    for (const Node &journaled : journal->fixRun().plan.nodes()) {
+        const QString node = nodes.emplace_back(placeOf(journaled));
+        // An opened case must not redirect our own fix through its jump hosts or SSH options.
+        const NodeRecord *record = m_investigation.currentCase().node(node);
+        if (record
+            && (record->node.jumps != journaled.jumps || record->node.sshOptions != journaled.sshOptions)) {
+            if (auto fresh = m_investigation.checkEvidenceIsFresh(node); !fresh) {
+                return fresh;
+            }
         }
     }
-    open(node);
-    run(*std::move(journal), *direction);
+    open(nodes);
+    run(*std::move(journal), *direction, confirmation);
     return {};
 }
 
@@ -292,14 +364,14 @@ QString FixRunner::placeOf(const Node &node)
     return m_investigation.addNodes({node}).value(0);
 }
 
-void FixRunner::run(Journal journal, Way way)
+void FixRunner::run(Journal journal, Way way, const QString &confirmation)
 {
     m_journal = std::make_unique<Journal>(std::move(journal));
-    m_transaction = std::make_unique<Transaction>(*m_shell, *m_journal);
+    m_transaction = std::make_unique<Transaction>(m_shells, *m_journal);
     Transaction *transaction = m_transaction.get();
-    connect(m_shell.get(), &NodeShell::printed, this, &FixRunner::printed);
-    connect(m_shell.get(), &NodeShell::ready, transaction,
-            [transaction, way] { way == Way::Proceed ? transaction->apply() : transaction->undo(); });
+    for (NodeShell *shell : std::as_const(m_shells)) {
+        connect(shell, &NodeShell::printed, this, &FixRunner::printed);
+    }
     connect(transaction, &Transaction::stateChanged, this, [this](FixRunState state) {
         note(QStringLiteral("fix %1 (%2)").arg(m_journal->fixRun().plan.fix.id, m_journal->fixRun().plan.id),
              nameOf(state));
@@ -313,7 +385,9 @@ void FixRunner::run(Journal journal, Way way)
         end();
         emit finished(how);
     });
-    m_shell->open();
+    whenConnected(transaction, [transaction, way, confirmation] {
+        way == Way::Proceed ? transaction->apply(confirmation) : transaction->undo();
+    });
 }
 
 void FixRunner::stop()
@@ -348,18 +422,20 @@ void FixRunner::storeRun(const FixRun &fixRun, const QString &node)
 /// Any of them may be emitting a signal.
 void FixRunner::end()
 {
-    if (m_shell) {
-        m_shell->disconnect(this);
-        m_shell->close();
-        if (m_planner) {
-            m_planner.release()->deleteLater();
-        }
-        if (m_transaction) {
-            m_transaction->disconnect(this);
-            m_transaction.release()->deleteLater();
-            m_journal->close();
-        }
-        m_shell.release()->deleteLater();
+    const QVector<NodeShell *> shells = std::exchange(m_shells, {});
+    if (m_planner) {
+        m_planner->disconnect(this);
+        m_planner.release()->deleteLater();
+    }
+    if (m_transaction) {
+        m_transaction->disconnect(this);
+        m_transaction.release()->deleteLater();
+        m_journal->close();
+    }
+    for (NodeShell *shell : shells) {
+        shell->disconnect();
+        shell->close();
+        shell->deleteLater();
     }
 }
 
@@ -369,9 +445,10 @@ constexpr int kAdoptTimeoutSeconds = 60;
 
 bool FixRunner::belongsToOther(const Plan &plan) const
 {
-    return std::any_of(plan.refusals.cbegin(), plan.refusals.cend(), [this](const Refusal &refusal) {
-        return refusal.refusalReason == RefusalReason::Busy && !knownRun(refusal.detail);
-    });
+    return !plan.isRecovery()
+        && std::any_of(plan.refusals.cbegin(), plan.refusals.cend(), [this](const Refusal &refusal) {
+               return refusal.refusalReason == RefusalReason::Busy && !knownRun(refusal.detail);
+           });
 }
 
 void FixRunner::adopt(const QString &node)
@@ -380,43 +457,44 @@ void FixRunner::adopt(const QString &node)
     if (isBusy() || record == nullptr) {
         return;
     }
-    open(node);
-    connect(m_shell.get(), &NodeShell::ready, this, [this, place = record->node] {
-        m_shell->ask(this, "gr_tools", {}, kAdoptTimeoutSeconds, [this, place](const AgentReply &reply) {
-            if (reply.output.trimmed().endsWith("root")) {
-                end();
-                emit finished(
-                    {FixRunState::Planned, FixRunError{FixErrorCode::NotRoot, -1, 0, {}}, {}, {}, false});
-            } else {
-                fetchFixRuns(place);
-            }
-        });
+    open({node});
+    whenConnected(this, [this, place = record->node] {
+        m_shells.first()->ask(
+            this, "gr_tools", {}, kAdoptTimeoutSeconds, [this, place](const AgentReply &reply) {
+                if (reply.output.trimmed().endsWith("root")) {
+                    end();
+                    emit finished(
+                        {FixRunState::Planned, FixRunError{FixErrorCode::NotRoot, -1, 0, {}}, {}, {}, false});
+                } else {
+                    fetchFixRuns(place);
+                }
+            });
     });
-    m_shell->open();
 }
 
 void FixRunner::fetchFixRuns(const Node &place)
 {
-    m_shell->ask(this, "gr_hand_over", {}, kAdoptTimeoutSeconds, [this, place](const AgentReply &reply) {
-        if (reply.exitCode == AgentExit::kInsecurePath) {
-            end();
-            emit finished({FixRunState::Planned,
-                           FixRunError{FixErrorCode::Exposed, -1, reply.exitCode,
-                                       QString::fromUtf8(reply.output).trimmed()},
-                           {},
-                           {},
-                           false});
-            return;
-        }
-        for (Error &why : invalidFixRunsOnNode(reply.output)) {
-            why.context.insert(QStringLiteral("path"), place.endpoint.display());
-            emit adoptionFailed(why);
-        }
-        const QVector<FixRun> taken = keepUnknown(fixRunsOnNode(reply.output, place));
-        note(QStringLiteral("fix adopt"), QStringLiteral("ok"));
-        end();
-        emit adopted(taken);
-    });
+    m_shells.first()->ask(this, "gr_hand_over", {}, kAdoptTimeoutSeconds,
+                          [this, place](const AgentReply &reply) {
+                              if (reply.exitCode == AgentExit::kInsecurePath) {
+                                  end();
+                                  emit finished({FixRunState::Planned,
+                                                 FixRunError{FixErrorCode::Exposed, -1, reply.exitCode,
+                                                             QString::fromUtf8(reply.output).trimmed()},
+                                                 {},
+                                                 {},
+                                                 false});
+                                  return;
+                              }
+                              for (Error &why : invalidFixRunsOnNode(reply.output)) {
+                                  why.context.insert(QStringLiteral("path"), place.endpoint.display());
+                                  emit adoptionFailed(why);
+                              }
+                              const QVector<FixRun> taken = keepUnknown(fixRunsOnNode(reply.output, place));
+                              note(QStringLiteral("fix adopt"), QStringLiteral("ok"));
+                              end();
+                              emit adopted(taken);
+                          });
 }
 
 /// The local journal of a fix has more detail than the node's copy.

@@ -6,6 +6,7 @@
 // investigation, over a dedicated connection. Owned by the window or the command; on its thread; the
 // investigation outlives it.
 
+#include "core/recovery.h"
 #include "core/workdirectory.h"
 #include "fix/transaction.h"
 #include "session/investigation.h"
@@ -16,8 +17,6 @@
 #include <optional>
 
 namespace gordian {
-
-class Planner;
 
 class FixRunner : public QObject {
     Q_OBJECT
@@ -33,7 +32,7 @@ public:
     std::optional<FixRun> knownRun(const QString &id) const;
     /// Why the fix with this ID cannot be loaded; nullopt if it never existed.
     std::optional<Error> unreadable(const QString &id) const;
-    bool isBusy() const { return m_shell != nullptr; }
+    bool isBusy() const { return !m_shells.isEmpty(); }
     /// A fix is being applied or rolled back on a node.
     bool isChanging() const { return m_transaction != nullptr; }
     const QString &currentNode() const { return m_node; } ///< its ID, while isBusy()
@@ -45,6 +44,8 @@ public:
     /// Inspects the node; changes nothing. Emits planned() or lost(). Errors: NothingToDo (busy, no such
     /// node, or see Investigation::checkEvidenceIsFresh()); the caller must then discard `fix`.
     Result<void> plan(const CauseVerdict &cause, const Fix &fix);
+    /// Like plan(), with all nodes of the case. Those that could not be diagnosed count as unreachable.
+    Result<void> planRecovery(const RecoveryRule &rule, const Labels &options);
     /// Cancels plan() or adopt(); planned() and adopted() are not emitted.
     void cancelPreview();
     /// Applies the plan from planned(); `hash` confirms it is the reviewed one. Errors: NothingToDo
@@ -53,8 +54,9 @@ public:
     enum class Way { Proceed, Undo };
     /// Continues a locally journaled fix in its current direction, or rolls it back. Errors: FileNotFound,
     /// FileNotReadable, Malformed, FileNotWritable (with "inUse": held by another process), NothingToDo
-    /// (already finished).
-    Result<void> resume(const QString &id, Way way);
+    /// (already finished, or a rollback after the point of no return). `confirmation`: see
+    /// Transaction::apply().
+    Result<void> resume(const QString &id, Way way, const QString &confirmation = {});
     /// Abandons the fix without touching the node. Errors: as resume().
     Result<void> leave(const QString &id);
     /// Whether `plan` is blocked by a fix that another workstation started and that is unknown here.
@@ -85,8 +87,11 @@ private:
     std::optional<Refusal> otherNodeRefusal(const Node &node) const;
     void keepTranscript();
     void storeRun(const FixRun &fixRun, const QString &node);
-    void open(const QString &node);
-    void run(Journal journal, Way way);
+    void open(const QStringList &nodes);
+    void whenConnected(QObject *context, const std::function<void()> &start);
+    void finishPlanning(const Plan &plan);
+    bool refuseUnapproved(Plan draft);
+    void run(Journal journal, Way way, const QString &confirmation = {});
     void fetchFixRuns(const Node &place);
     QVector<FixRun> keepUnknown(const QVector<FixRun> &held);
     void note(const QString &what, const QString &outcome);
@@ -96,8 +101,8 @@ private:
     QString m_journals;
     std::unique_ptr<WorkDirectory> m_demoJournals;
     QString m_nodeDirectory = QStringLiteral("/var/lib/gordian/fixes");
-    std::unique_ptr<NodeShell> m_shell;
-    std::unique_ptr<Planner> m_planner;
+    QVector<NodeShell *> m_shells; ///< children, in the order of Plan::nodes()
+    std::unique_ptr<QObject> m_planner;
     std::unique_ptr<Journal> m_journal;
     std::unique_ptr<Transaction> m_transaction;
     QString m_node;

@@ -4,6 +4,82 @@
 <context>
     <name>CliText</name>
     <message>
+        <source>Warning: %1</source>
+        <translation>Предупреждение: %1</translation>
+    </message>
+    <message>
+        <source>If a step fails, the recovery pauses. --show-script prints the shell functions.</source>
+        <translation>При ошибке шага восстановление приостанавливается. --show-script выводит функции оболочки.</translation>
+    </message>
+    <message>
+        <source>Backups on each node: %1</source>
+        <translation>Резервные копии на каждом узле: %1</translation>
+    </message>
+    <message>
+        <source>To continue: gordianctl fix resume %1</source>
+        <translation>Чтобы продолжить: gordianctl fix resume %1</translation>
+    </message>
+    <message>
+        <source>The recovery is past its point of no return and cannot be rolled back.</source>
+        <translation>Восстановление прошло точку невозврата, откат невозможен.</translation>
+    </message>
+    <message>
+        <source>The recovery is paused. Continue or roll back:
+  gordianctl fix resume %1 --confirm %2
+  gordianctl fix rollback %1</source>
+        <translation>Восстановление приостановлено. Продолжите или откатите его:
+  gordianctl fix resume %1 --confirm %2
+  gordianctl fix rollback %1</translation>
+    </message>
+    <message>
+        <source>Type %1 to continue:</source>
+        <translation>Чтобы продолжить, введите %1:</translation>
+    </message>
+    <message>
+        <source>Point of no return: %1</source>
+        <translation>Точка невозврата: %1</translation>
+    </message>
+    <message>
+        <source>%1; see gordianctl recover</source>
+        <translation>%1; см. gordianctl recover</translation>
+    </message>
+    <message>
+        <source>Unknown recovery %1</source>
+        <translation>Неизвестное восстановление %1</translation>
+    </message>
+    <message>
+        <source>%1 has no option %2</source>
+        <translation>У %1 нет параметра %2</translation>
+    </message>
+    <message>
+        <source>%1 requires --set %2=VALUE</source>
+        <translation>Для %1 нужен параметр --set %2=ЗНАЧЕНИЕ</translation>
+    </message>
+    <message>
+        <source>Pass the point of no return of the recovery with this name</source>
+        <translation>Пройти точку невозврата восстановления с этим именем</translation>
+    </message>
+    <message>
+        <source>Also show the shell functions that the steps call</source>
+        <translation>Показать также функции оболочки, которые вызываются в шагах</translation>
+    </message>
+    <message>
+        <source>Show the plan and change nothing</source>
+        <translation>Показать план, ничего не меняя</translation>
+    </message>
+    <message>
+        <source>Set an option of the recovery</source>
+        <translation>Задать параметр восстановления</translation>
+    </message>
+    <message>
+        <source>Back up or recover etcd and the control plane</source>
+        <translation>Резервное копирование и восстановление etcd и control plane</translation>
+    </message>
+    <message>
+        <source>--set expects NAME=VALUE; see gordianctl recover</source>
+        <translation>--set ожидает ИМЯ=ЗНАЧЕНИЕ; см. gordianctl recover</translation>
+    </message>
+    <message>
         <source>Connect to nodes, collect evidence and find the root cause</source>
         <translation>Подключиться к узлам, собрать данные и найти первопричину</translation>
     </message>

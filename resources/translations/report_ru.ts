@@ -4,6 +4,14 @@
 <context>
     <name>report</name>
     <message>
+        <source>Point of no return confirmed</source>
+        <translation>Точка невозврата подтверждена</translation>
+    </message>
+    <message>
+        <source>Download failed: %1</source>
+        <translation>Не удалось скачать файл: %1</translation>
+    </message>
+    <message>
         <source>Passed</source>
         <translation>Пройден</translation>
     </message>

@@ -91,6 +91,7 @@ QString adviceFor(const FixRunError &trouble)
     case FixErrorCode::VerificationFailed:
         return Advice::tr("There may be another problem. Review the findings after data is collected again.");
     case FixErrorCode::JournalFailed:
+    case FixErrorCode::DownloadFailed:
         return Advice::tr("Free up disk space on this computer, then resume or roll back.");
     case FixErrorCode::NotRoot:
         return rootAdvice();

@@ -125,7 +125,7 @@ gr_owner() {
 }
 
 # One fix at a time per node. The lock, with its owner file, is renamed onto an empty or missing directory, so a crash leaves no
-# ownerless lock.
+# ownerless lock. $2 lists abandoned runs, whose lock is released once their commands have exited.
 gr_open() {
     mkdir -p "$gr_top" || return 4
     # An older version may have created its directory since this shell started.
@@ -133,6 +133,14 @@ gr_open() {
         rmdir "$gr_top" 2>/dev/null
         return 6
     fi
+    ! gr_first "$gr_top/$1/superseded" || return 6
+    for gr_o in ${2-}; do
+        for gr_f in "$gr_top/$gr_o"/run.*.pid; do
+            ! gr_lives "$gr_f" || { echo "$gr_o"; return 6; }
+        done
+        [ ! -d "$gr_top/$gr_o" ] || echo "$1" >"$gr_top/$gr_o/superseded"
+        gr_close "$gr_o"
+    done
     if [ "$(gr_owner)" != "$1" ]; then
         rm -rf "$gr_top/lock.$1"
         mkdir "$gr_top/lock.$1" && echo "$1" >"$gr_top/lock.$1/owner" || { gr_forget "$1"; return 4; }
@@ -175,6 +183,21 @@ gr_forget() {
 gr_store() {
     gr_f=$gr_top/$1/$2
     printf %s "$3" | base64 -d >"$gr_f.new" && gr_sync "$gr_f.new" && mv -f "$gr_f.new" "$gr_f" || return 4
+}
+
+# What a step of recovery $1 has prepared for other nodes.
+gr_outbox() {
+    base64 "$gr_top/$1/backup/outbox"
+}
+
+# MiB number $2 of the file that the user asked to download. Without $2, its size and hash.
+gr_download() {
+    gr_f=$gr_top/$1/backup/download
+    if [ $# = 1 ]; then
+        stat -Lc %s "$gr_f" && gr_hash <"$gr_f"
+    else
+        dd if="$gr_f" bs=1048576 skip="$2" count=1 2>/dev/null | base64
+    fi
 }
 
 gr_note() {
@@ -408,7 +431,7 @@ gr_ran() {
     return 0
 }
 
-# A rollback command can be retried until it succeeds.
+# A rollback command, or a step of a recovery, can be retried until it succeeds.
 gr_again() {
     gr_r=$gr_top/$1/run.$2
     [ -d "$gr_r.begun" ] || return 0

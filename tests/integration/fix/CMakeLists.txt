@@ -20,3 +20,4 @@ target_include_directories(gordian_test_loopback_node PUBLIC ${CMAKE_CURRENT_SOU
 target_link_libraries(gordian_test_loopback_node PUBLIC gordian_test_fix gordian_test_cli gordian_test_ssh)
 gordian_add_test(integration tst_fixrunkilled LINK gordian_test_loopback_node TIMEOUT 1200)
 gordian_add_test(integration tst_gordianctlfix LINK gordian_test_loopback_node TIMEOUT 600)
+gordian_add_test(integration tst_gordianctlrecover LINK gordian_test_loopback_node TIMEOUT 600)

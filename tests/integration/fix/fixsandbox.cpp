@@ -317,7 +317,7 @@ FixSandbox::Outcome FixSandbox::run(Journal &journal, Way way, Cut cut)
 {
     Outcome made;
     NodeShell shell(transport(cut), m_state);
-    Transaction transaction(shell, journal);
+    Transaction transaction({&shell}, journal);
     m_inProgress = &transaction;
     QEventLoop waiting;
     QObject::connect(&transaction, &Transaction::finished, &waiting, [&](const FixRunResult &end) {

@@ -1,0 +1,85 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+// A guided recovery as a pack declares it: how to inspect the nodes, which role each gets, when to refuse,
+// and the steps (ADR 30). Nodes are selected by the labels that their inspection prints:
+// "etcd,!quorum,role=a|b". Plain values, any thread.
+
+#include "core/fixfields.h"
+
+namespace gordian {
+
+using Labels = QMap<QString, QString>;
+
+struct RecoveryOption {
+    QString id;
+    LocalizedText title;
+    bool isRequired = false;
+};
+
+struct RecoveryRole {
+    QString id;
+    QString selector;
+    QStringList highest; ///< numeric labels that rank the candidates for the first role
+    LocalizedText title;
+};
+
+struct RecoveryCheck {
+    enum class Kind { Some, None, Several, Differs };
+    Kind kind = Kind::Some;
+    QString selector; ///< Differs: a label
+    LocalizedText text;
+    bool isWarning = false; ///< otherwise the plan is refused
+};
+
+struct RecoveryStep {
+    QString selector;
+    Action action; ///< a command
+    QString receivesFrom; ///< selects the nodes whose $KEEP/outbox arrives as $KEEP/inbox.N
+    bool isPastRollback = false; ///< it follows the point of no return
+};
+
+struct RecoveryRule {
+    QString id;
+    int order = 0;
+    LocalizedText title;
+    LocalizedText effect;
+    LocalizedText pointOfNoReturn; ///< why a rollback is impossible from there on; empty: there is none
+    QString script; ///< shell functions that all its commands can call
+    QStringList inspections; ///< read-only commands; each can use the labels of the earlier ones
+    QVector<RecoveryOption> options;
+    QVector<RecoveryRole> roles; ///< the first goes to one node, the primary
+    QVector<RecoveryCheck> checks;
+    QVector<RecoveryStep> steps;
+    Verification verification; ///< runs on the primary
+};
+
+/// The option that names a workstation file for the primary's $KEEP/download.
+inline constexpr QLatin1String kDownloadOption("download");
+
+template <>
+inline constexpr auto kFields<RecoveryOption> = recordfields::all(&RecoveryOption::id, &RecoveryOption::title,
+                                                                  &RecoveryOption::isRequired);
+
+template <>
+inline constexpr auto kFields<RecoveryRole> = recordfields::all(&RecoveryRole::id, &RecoveryRole::selector,
+                                                                &RecoveryRole::highest, &RecoveryRole::title);
+
+template <>
+inline constexpr auto
+    kFields<RecoveryCheck> = recordfields::all(&RecoveryCheck::kind, &RecoveryCheck::selector,
+                                               &RecoveryCheck::text, &RecoveryCheck::isWarning);
+
+template <>
+inline constexpr auto
+    kFields<RecoveryStep> = recordfields::all(&RecoveryStep::selector, &RecoveryStep::action,
+                                              &RecoveryStep::receivesFrom, &RecoveryStep::isPastRollback);
+
+template <>
+inline constexpr auto kFields<RecoveryRule> = recordfields::all(
+    &RecoveryRule::id, &RecoveryRule::order, &RecoveryRule::title, &RecoveryRule::effect,
+    &RecoveryRule::pointOfNoReturn, &RecoveryRule::script, &RecoveryRule::inspections, &RecoveryRule::options,
+    &RecoveryRule::roles, &RecoveryRule::checks, &RecoveryRule::steps, &RecoveryRule::verification);
+
+} // namespace gordian
