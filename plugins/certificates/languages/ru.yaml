@@ -1233,3 +1233,5 @@ texts:
     ru: 'Оператор или kubelet с serverTLSBootstrap'
   - en: 'Operator: kubeadm never renews a CA'
     ru: 'Оператор: kubeadm не обновляет CA'
+  - en: 'For a guided recovery instead, run gordianctl recover certificates on your workstation.'
+    ru: 'Для пошагового восстановления выполните вместо этого gordianctl recover certificates на рабочей станции.'

@@ -343,8 +343,6 @@ texts:
       невозможны.
   - en: The etcd cluster has multiple members, and no more than half of them respond.
     ru: В кластере etcd несколько участников, и отвечает не более половины.
-  - en: List the etcd members and their addresses.
-    ru: Выведите список участников etcd с их адресами.
   - en: >-
       Recover the missing members first: check why etcd is down on each of their nodes. The cluster recovers once a
       majority is up.
@@ -353,31 +351,8 @@ texts:
       когда запустится большинство.
   - en: This causes no data loss.
     ru: Данные при этом не теряются.
-  - en: >-
-      Only if the missing members are permanently lost: stop the most up-to-date member (highest RAFT INDEX) and back up
-      its data.
-    ru: >-
-      Только если недоступные участники потеряны безвозвратно: остановите участника с наибольшим RAFT INDEX и создайте
-      резервную копию его данных.
   - en: kube-apiserver goes down
     ru: kube-apiserver станет недоступен
-  - en: >-
-      Start etcd with --force-new-cluster on the most up-to-date member only. This removes the other members and keeps
-      the data.
-    ru: >-
-      Запустите etcd с --force-new-cluster только на участнике с самыми свежими данными: остальные будут исключены,
-      данные сохранятся.
-  - en: 'Never use --force-new-cluster on two members: you get two separate clusters. To roll back: restore /root/etcd.yaml and /root/etcd.last'
-    ru: >-
-      Не запускайте с --force-new-cluster двух участников: получится два кластера. Откат: восстановите /root/etcd.yaml и /root/etcd.last
-  - en: >-
-      Once the API responds, remove --force-new-cluster and rejoin the other control plane nodes (kubeadm reset, kubeadm
-      join).
-    ru: >-
-      Когда API ответит, уберите --force-new-cluster и заново присоедините остальные узлы control plane (kubeadm reset,
-      kubeadm join).
-  - en: etcd restarts once
-    ru: etcd один раз перезапустится
   - en: >-
       On k3s and RKE2, only if the other servers are permanently lost: back up the data and remove the "server:" key
       from the config. Then run k3s server or rke2 server with --cluster-reset and the flags from the systemd unit.
@@ -929,3 +904,13 @@ texts:
     ru: 'У снимка нет хеша: он обрезан или скопирован из каталога данных'
   - en: 'Use a complete snapshot. Add --skip-hash-check only for a copy of the database file.'
     ru: 'Используйте полный снимок. Добавляйте --skip-hash-check только для копии файла базы.'
+  - en: 'For a guided recovery instead, run gordianctl recover etcd-member on your workstation.'
+    ru: 'Для пошагового восстановления выполните вместо этого gordianctl recover etcd-member на рабочей станции.'
+  - en: 'For a guided recovery instead, run gordianctl recover etcd-member or etcd-restore on your workstation.'
+    ru: 'Для пошагового восстановления выполните вместо этого gordianctl recover etcd-member или etcd-restore на рабочей станции.'
+  - en: 'Only if the missing members are permanently lost: run gordianctl recover etcd-quorum on your workstation. Do not restart the survivor first.'
+    ru: 'Только если отсутствующие участники потеряны навсегда: выполните gordianctl recover etcd-quorum на рабочей станции. Не перезапускайте до этого уцелевшего участника.'
+  - en: 'Writes that only the lost members hold are lost.'
+    ru: 'Записи, которые есть только у потерянных участников, пропадут.'
+  - en: 'Check the state of this member. This works without a quorum.'
+    ru: 'Проверьте состояние этого участника. Кворум для этого не нужен.'

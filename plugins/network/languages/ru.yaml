@@ -2507,3 +2507,5 @@ texts:
     ru: 'Разрешите исходящий трафик на адреса и порт API-серверов.'
   - en: 'Felix cannot set its tunnel interface up'
     ru: 'Felix не может поднять туннельный интерфейс'
+  - en: 'For a guided recovery instead, run gordianctl recover address-change on your workstation.'
+    ru: 'Для пошагового восстановления выполните вместо этого gordianctl recover address-change на рабочей станции.'

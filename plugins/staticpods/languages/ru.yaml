@@ -623,3 +623,5 @@ texts:
     ru: 'Объявляемый адрес {object} не является маршрутизируемым адресом узла'
   - en: 'Set --apiserver-advertise-address to an IP address of the node, and verify that it has a default route.'
     ru: 'Укажите в --apiserver-advertise-address IP-адрес узла и проверьте маршрут по умолчанию.'
+  - en: 'For a guided recovery instead, run gordianctl recover upgrade-finish or upgrade-rollback on your workstation.'
+    ru: 'Для пошагового восстановления выполните вместо этого gordianctl recover upgrade-finish или upgrade-rollback на рабочей станции.'

@@ -53,6 +53,7 @@ steps:
       back.
     command: mv {path.manifests}/etcd.yaml /root/ && sleep 20 && mv /root/etcd.yaml {path.manifests}/
     risk: The API is unavailable for a few seconds
+  - text: For a guided recovery instead, run gordianctl recover certificates on your workstation.
 sources: [https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/]
 
 signatures:

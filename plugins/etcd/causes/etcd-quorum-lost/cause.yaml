@@ -33,29 +33,15 @@ contradicts:
 prior: 0.2
 tell: [etcd.status, etcd.log]
 steps:
-  - text: List the etcd members and their addresses.
-    command: crictl exec $(crictl ps --name '^etcd$' -q | head -n 1) etcdctl --endpoints https://127.0.0.1:2379 --cacert {path.etcd-ca-cert} --cert {path.etcd-server-cert} --key {path.etcd-server-key} member list -w table
+  - text: Check the state of this member. This works without a quorum.
+    command: crictl exec $(crictl ps --name '^etcd$' -q | head -n 1) etcdctl --endpoints https://127.0.0.1:2379 --cacert {path.etcd-ca-cert} --cert {path.etcd-server-cert} --key {path.etcd-server-key} endpoint status -w table
   - text: >-
       Recover the missing members first: check why etcd is down on each of their nodes. The cluster recovers once a
       majority is up.
     command: crictl ps -a --name '^etcd$'; crictl logs --tail 20 $(crictl ps -a --name '^etcd$' -q | head -n 1)
     risk: This causes no data loss.
-  - text: >-
-      Only if the missing members are permanently lost: stop the most up-to-date member (highest RAFT INDEX) and back up
-      its data.
-    command: mv {path.manifests}/etcd.yaml /root/ && while pidof etcd; do sleep 1; done; cp -a {path.etcd-data} /root/etcd.last
-    risk: kube-apiserver goes down
-  - text: >-
-      Start etcd with --force-new-cluster on the most up-to-date member only. This removes the other members and keeps
-      the data.
-    command: sed 's/^    - etcd$/&\n    - --force-new-cluster/' /root/etcd.yaml > {path.manifests}/etcd.yaml
-    risk: >-
-      Never use --force-new-cluster on two members: you get two separate clusters. To roll back: restore /root/etcd.yaml and /root/etcd.last
-  - text: >-
-      Once the API responds, remove --force-new-cluster and rejoin the other control plane nodes (kubeadm reset, kubeadm
-      join).
-    command: kubectl --kubeconfig {path.admin-kubeconfig} get --raw /readyz && cp /root/etcd.yaml {path.manifests}/
-    risk: etcd restarts once
+  - text: 'Only if the missing members are permanently lost: run gordianctl recover etcd-quorum on your workstation. Do not restart the survivor first.'
+    risk: Writes that only the lost members hold are lost.
   - text: >-
       On k3s and RKE2, only if the other servers are permanently lost: back up the data and remove the "server:" key
       from the config. Then run k3s server or rke2 server with --cluster-reset and the flags from the systemd unit.

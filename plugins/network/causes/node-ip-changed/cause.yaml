@@ -73,6 +73,7 @@ steps:
       k3s with rke2 in the command.
     command: "systemctl stop {unit.kubelet} && k3s server --cluster-reset; systemctl start {unit.kubelet}"
     risk: Data is preserved; all other servers are removed from etcd.
+  - text: For a guided recovery instead, run gordianctl recover address-change on your workstation.
 sources: [https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/troubleshooting-kubeadm/]
 
 facts:

@@ -1,0 +1,1 @@
+gordian_add_plugin(recovery CLASS RecoveryPlugin SOURCES recoveryplugin.h)

@@ -1,0 +1,122 @@
+# Issues certificates again for the same keys, which stay on their nodes.
+# https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/
+authorities='{path.ca-cert} {path.front-proxy-ca-cert} {path.etcd-ca-cert}'
+
+expiring() { [ -f "$1" ] && ! valid_for 2592000 "$1"; }
+signer_of() { case $1 in *.pem) echo "${1%.pem}-key.pem" ;; *) echo "${1%.crt}.key" ;; esac; }
+issued_by() { openssl verify -no_check_time -no-CApath -partial_chain -CAfile "$2" "$1" >/dev/null 2>&1; }
+extension() { openssl x509 -in "$1" -noout -text | sed -n "/X509v3 $2:/ { n; s/^ *//; p; }"; }
+alternative_names() { extension "$1" 'Subject Alternative Name' | sed 's/IP Address:/IP:/g'; }
+subject_of() { openssl x509 -in "$1" -noout -subject -nameopt compat | sed 's/^subject= *//'; }
+embedded() { sed -n "s/^ *$1-data: //p" "$2" | head -n 1; }
+
+# reissue CERTIFICATE CA NAMES: writes $KEEP/issued.crt. The request only carries the subject.
+reissue() {
+    issued_by "$1" "$2" || fail "$1 was not issued by $2"
+    usage=$(extension "$1" 'Extended Key Usage' | sed 's/TLS Web Server Authentication/serverAuth/; s/TLS Web Client Authentication/clientAuth/')
+    printf '%s\n' basicConstraints=critical,CA:FALSE keyUsage=critical,digitalSignature,keyEncipherment authorityKeyIdentifier=keyid \
+        "${usage:+extendedKeyUsage=$usage}" "${3:+subjectAltName=$3}" >"$KEEP/extensions"
+    openssl x509 -in "$1" -noout -pubkey >"$KEEP/public"
+    quietly openssl req -new -key "$(signer_of "$2")" -subj "$(subject_of "$1")" -out "$KEEP/request"
+    # Kubespray issues etcd certificates for a century, and nothing renews them.
+    if valid_for 63072000 "$1"; then days=36500; else days=365; fi
+    quietly openssl x509 -req -in "$KEEP/request" -force_pubkey "$KEEP/public" -CA "$2" -CAkey "$(signer_of "$2")" -days "$days" \
+        -set_serial "0x$(openssl rand -hex 15)" -extfile "$KEEP/extensions" -out "$KEEP/issued.crt"
+}
+
+inspect_authorities() {
+    for ca in $authorities; do
+        [ -f "$ca" ] || continue
+        [ -f "$(signer_of "$ca")" ] || echo "external=$ca"
+        expiring "$ca" || continue
+        echo "expiring-ca=$ca"
+        [ "$(grep -c BEGIN "$ca")" = 1 ] && [ "$(openssl x509 -in "$ca" -noout -subject_hash -issuer_hash | uniq | wc -l)" = 1 ] || echo "chained=$ca"
+    done
+}
+
+inspect_certificates() {
+    inspect_authorities
+    label kubeadm have kubeadm
+    label etcd-service etcd_is_service
+    label expiring test -d "$stopped"  # an abandoned recovery must be completed
+    if [ -e {path.kubelet-kubeconfig} ]; then
+        [ -e {path.kubelet-client-cert} ] && [ -z "$(embedded client-certificate {path.kubelet-kubeconfig})" ] || echo unrotated=yes
+    fi
+    for file in {path.pki}/*.crt {path.etcd-pki}/*.crt {path.kubelet-client-cert}; do label expiring expiring "$file"; done
+    for file in $(grep -ls client-certificate-data {path.kubernetes}/*.conf); do
+        embedded client-certificate "$file" | base64 -d | openssl x509 -noout -checkend 2592000 >/dev/null 2>&1 || echo expiring=yes
+    done
+}
+
+back_up_certificates() {
+    back_up {path.pki}/* {path.etcd-pki}/* {path.kubernetes}/*.conf {path.kubelet-client-cert}
+    touch "$KEEP/outbox"
+    expiring {path.kubelet-client-cert} || return 0
+    openssl x509 -in {path.kubelet-client-cert} -out "$KEEP/kubelet.crt"
+    send kubelet "$KEEP/kubelet.crt"
+}
+
+sign_certificates() {
+    for ca in $authorities; do
+        [ -f "$ca" ] || continue
+        if expiring "$ca"; then
+            quietly openssl x509 -in "$ca" -signkey "$(signer_of "$ca")" -days 3650 -out "$KEEP/ca.crt"
+            [ "$(public_id "$ca")" = "$(public_id "$KEEP/ca.crt")" ] || fail "$ca does not match its key"
+            replace "$ca" "$KEEP/ca.crt"
+        fi
+        send issued "$ca"
+    done
+    for message in $(received kubelet); do
+        echo "$message" | base64 -d >"$KEEP/old.crt"
+        subject_of "$KEEP/old.crt" | grep -qx '.O=system:nodes.CN=system:node:[a-z0-9.-]*' || fail 'a node sent a certificate that is not that of a kubelet'
+        reissue "$KEEP/old.crt" {path.ca-cert} ''
+        send issued "$KEEP/issued.crt"
+    done
+}
+
+install_certificates() {
+    wanted=$(for file in $authorities {path.kubelet-client-cert}; do ! expiring "$file" || echo "$(public_id "$file") $file"; done)
+    for message in $(received issued); do
+        echo "$message" | base64 -d | openssl x509 -out "$KEEP/new.crt"
+        for file in $(echo "$wanted" | sed -n "s/^$(public_id "$KEEP/new.crt") //p"); do
+            { cat "$KEEP/new.crt"; sed '/BEGIN CERTIFICATE/,/END CERTIFICATE/d' "$file"; } >"$KEEP/edited"
+            replace "$file" "$KEEP/edited"
+        done
+    done
+    for file in $(grep -ls certificate-authority-data {path.kubernetes}/*.conf); do
+        embedded certificate-authority "$file" | base64 -d >"$KEEP/old.crt"
+        expiring "$KEEP/old.crt" && [ "$(public_id "$KEEP/old.crt")" = "$(public_id {path.ca-cert})" ] || continue
+        with_current_ca <"$file" >"$KEEP/edited"
+        replace "$file" "$KEEP/edited"
+    done
+}
+
+with_current_ca() { sed "s|\(certificate-authority-data: \)[A-Za-z0-9+/=]*|\1$(base64 -w 0 {path.ca-cert})|"; }
+
+# Without a kubeconfig, kubeadm does not wait for the API server. It keeps the names of each certificate.
+renew_control_plane() {
+    quietly kubeadm certs renew all --cert-dir {path.pki} --kubeconfig "$KEEP/none"
+    quietly openssl verify -CAfile {path.ca-cert} {path.apiserver-cert}
+    ! cmp -s /root/.kube/config "$KEEP/files"{path.admin-kubeconfig} || replace /root/.kube/config {path.admin-kubeconfig}
+}
+
+# The kubelet creates its self-signed serving certificate only if there is none.
+start_with_new_certificates() {
+    if expiring {path.kubelet-pki}/kubelet.crt && subject_of {path.kubelet-pki}/kubelet.crt | grep -q '@[0-9]*$'; then
+        mv {path.kubelet-pki}/kubelet.crt {path.kubelet-pki}/kubelet.key "$KEEP/"
+    fi
+    start_control_plane
+}
+
+kubelet_authenticates() {
+    systemctl is-active -q kubelet && kubectl --kubeconfig {path.kubelet-kubeconfig} --cache-dir= --request-timeout=10s get service kubernetes >/dev/null
+}
+
+ca_published() { [ "$(kube -n kube-system get configmap kube-root-ca.crt -o 'jsonpath={.data.ca\.crt}')" = "$(cat {path.ca-cert})" ]; }
+
+publish_ca() {
+    kube -n kube-public get configmap cluster-info -o yaml >"$KEEP/cluster-info.yaml"
+    with_current_ca <"$KEEP/cluster-info.yaml" | kube replace -f -
+    retry 180 ca_published
+    kube -n kube-system rollout restart daemonset,deployment
+}

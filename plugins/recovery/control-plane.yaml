@@ -1,0 +1,238 @@
+recoveries:
+  control-plane-node:
+    order: 50
+    title: 'Replace a control plane node'
+    effect: 'Removes a dead node from etcd and Kubernetes, and joins a prepared machine in its place. The other nodes keep serving.'
+    scripts: [recovery-node, recovery-etcd, recovery-members, recovery-join]
+    inspect:
+      - inspect_node; inspect_etcd; inspect_replacement {option.member} {option.replacement}
+      - label majority has_majority {primary.peers} {all.voter}; inspect_absent {primary.peers} {all.voter}
+    options:
+      - id: member
+        required: true
+        title: 'Name of the dead node'
+      - id: replacement
+        title: 'Hostname of the new machine, with kubeadm, the kubelet and a runtime installed (default: only remove)'
+      - kubeadm
+    roles:
+      - majority
+      - id: new
+        nodes: replacement,option.replacement
+        title: 'Joins as a control plane node'
+      - cluster
+    checks:
+      - some: distribution=k3s|rke2
+        refuse: "{distribution} has its own procedure. On {node}, run:\nkubectl delete node {option.member}\nThen install the new server with the same {path.kubelet-settings}, with \"server:\" pointing to {node}."
+      - some: distribution=kubespray
+        refuse: "Kubespray provisions its nodes. Run:\nansible-playbook -b -i INVENTORY remove-node.yml -e node={option.member} -e reset_nodes=false -e allow_ungraceful_removal=true\nThen replace the node in the inventory, and run cluster.yml."
+      - cluster
+      - etcd
+      - majority
+      - some: role=primary,!api
+        refuse: '{node} cannot reach the API through {path.admin-kubeconfig}. Fix that first.'
+      - some: role=primary,!dead,absent
+        refuse: 'The missing etcd member is {absent}, not {option.member}.'
+      - some: role=primary,!dead,!registered,!option.replacement
+        refuse: '{option.member} is neither an etcd member nor a control plane node that is NotReady.'
+      - some: alive
+        refuse: '{option.member} is still running. Power it off, or fix it with etcd-member.'
+      - some: option.replacement,!all.replacement
+        refuse: 'No reachable node has the hostname {option.replacement}. Add the new machine to the nodes.'
+      - several: replacement
+        refuse: 'Several nodes claim the hostname {option.replacement}.'
+      - some: replacement,!blank
+        refuse: '{node} already has manifests, certificates or etcd data. Use a clean machine.'
+      - some: replacement,!minor
+        refuse: 'Install kubeadm {primary.minor} on {node}.'
+      - differs: minor
+        refuse: 'The nodes have different Kubernetes versions: {all.minor}.'
+      - some: replacement,!primary.shared-endpoint
+        refuse: 'kubeadm needs a controlPlaneEndpoint to join a control plane node.'
+      - some: role=primary
+        warn: 'By continuing, you confirm that {option.member} is powered off. Its pods will be deleted. Update your load balancer afterward.'
+    steps:
+      - snapshot
+      - nodes: role=new
+        text: 'Create a key on {node} to receive the join credentials.'
+        run: request_join
+      - pointOfNoReturn: 'A removed member cannot return with its old data.'
+      - nodes: role=primary
+        text: 'Remove {option.member} from etcd and Kubernetes.'
+        run: need_tools; require_fenced {dead}; retry 60 remove_member {option.member}; retry 60 kube delete node --ignore-not-found -- {option.member}
+      - nodes: role=primary,option.replacement
+        receive: role=new
+        text: 'Create join credentials on {node}, encrypted for the new machine.'
+        run: grant_join {shared-endpoint}
+      - nodes: role=new
+        receive: role=primary
+        text: 'Run kubeadm join on {node}.'
+        run: join_node {primary.peer} {option.ignore-preflight-errors}
+      - nodes: role=primary,option.replacement
+        text: 'Revoke the join credentials.'
+        run: retry 60 revoke_join
+      - nodes: role=new
+        text: 'Wait for the control plane on {node}.'
+        run: await_control_plane
+    verify:
+      says: 'etcd and the API server are healthy'
+      command: verify_cluster {client}
+      stable: 10
+
+  address-change:
+    order: 60
+    title: 'Recover from an IP address change'
+    effect: 'Updates manifests, certificates, kubeconfigs, etcd and ConfigMaps. If etcd has lost its quorum, it is rebuilt. If you can, restore the old address instead.'
+    scripts: [recovery-node, recovery-etcd, recovery-members, recovery-certificates, recovery-address]
+    inspect:
+      - inspect_node; inspect_addresses {option.addresses}; inspect_source {option.source}
+      - has_majority {primary.peers} {all.voter} || { echo rebuild=yes; echo rank={index}; inspect_absent {all.peers} {all.peer}; }
+      - test -n {malformed} || inspect_unassigned {option.addresses} {all.address}
+    options:
+      - id: addresses
+        required: true
+        title: 'IPv4 addresses as OLD=NEW, separated by commas'
+      - survivor
+    roles:
+      - id: primary
+        nodes: data,eligible,!learner
+        highest: [votes, rank]
+        title: 'Source; raft index {index}'
+      - rebuild
+      - id: moved
+        nodes: moved
+        title: 'Moves to {address}'
+      - id: other
+        nodes: joined
+        title: 'References to the old addresses are updated'
+      - cluster
+    checks:
+      - some: distribution=k3s|rke2
+        refuse: 'On {distribution}, update node-ip, tls-san and server in {path.kubelet-settings}. Then follow the procedure that etcd-member shows, or etcd-quorum if most servers have moved.'
+      - some: malformed
+        refuse: 'Specify IPv4 addresses as OLD=NEW, separated by commas. Each address may appear only once.'
+      - cluster
+      - etcd
+      - none: moved
+        refuse: 'No control plane node is configured with one of the old addresses.'
+      - some: unassigned
+        refuse: '{node} does not have the address {unassigned}.'
+      - some: unknown-address
+        refuse: 'No reachable node has the address {unknown-address}.'
+      - some: external,control-plane
+        refuse: '{node} has no key for {external}. Issue the certificates with your external CA.'
+      - some: role=primary,!control-plane
+        refuse: 'This recovery requires etcd on the control plane nodes.'
+      - some: role=primary,!rebuild,!votes
+        refuse: 'etcd has a quorum without {node}. Remove the option source.'
+      - survivor
+      - rebuild
+      - some: role=primary
+        warn: 'Update these yourself: load balancers (also nginx-proxy), DNS, CNI settings, your inventory, copies of the kubeconfig, and nodes that are not listed.'
+    steps:
+      - snapshot
+      - rebuild
+      - stop
+      - nodes: role=moved
+        text: 'Stop etcd and the control plane on {node}.'
+        run: stop_control_plane
+        undo: start_control_plane
+      - survivor
+      - nodes: role
+        text: 'Back up and update the configuration and certificates on {node}.'
+        run: change_addresses {option.addresses}
+        undo: restore_files
+      - new-cluster
+      - nodes: role=moved,etcd
+        text: 'Update the peer URL of {node} in etcd.'
+        run: need_tools; endpoint={primary.client}; retry 60 update_member
+      - nodes: role=moved
+        text: 'Start the control plane on {node}.'
+        run: start_control_plane
+      - nodes: role=primary|other
+        text: 'Restart the kubelet and the controllers on {node} if files have changed.'
+        run: restart_clients
+      - ready
+      - nodes: role=primary
+        text: 'Update the ConfigMaps kubeadm-config, kube-proxy and cluster-info.'
+        run: update_config_maps {option.addresses}
+    verify:
+      says: 'etcd and the API server are healthy'
+      command: verify_cluster {all.client}
+      stable: 10
+
+  certificates:
+    order: 70
+    title: 'Renew expired certificates'
+    effect: 'Renews the control plane and kubelet certificates on all nodes, and re-signs an expired CA with its key. The whole control plane restarts at once.'
+    scripts: [recovery-node, recovery-etcd, recovery-certificates]
+    inspect: [inspect_node; inspect_etcd; inspect_certificates]
+    roles:
+      - id: primary
+        nodes: control-plane
+        title: 'Signs the CA and kubelet certificates'
+      - id: other
+        nodes: joined
+        title: 'Gets new certificates'
+      - cluster
+    checks:
+      - some: distribution=k3s
+        refuse: "k3s has its own procedure. On each server in turn, starting with {node}, run:\nsystemctl stop {unit.kubelet}\nk3s certificate rotate --data-dir {path.data}\nsystemctl start {unit.kubelet}\nThen restart the agents."
+      - some: distribution=rke2
+        refuse: "RKE2 has its own procedure. On each server in turn, starting with {node}, run:\nsystemctl stop {unit.kubelet}\nrke2 certificate rotate --data-dir {path.data}\nsystemctl start {unit.kubelet}\nThen restart the agents."
+      - cluster
+      - none: control-plane
+        refuse: 'Specify all control plane nodes.'
+      - some: etcd-service,etcd-expired
+        refuse: 'kubeadm does not manage the etcd certificates on {node}. Renew them with the tool that installed etcd.'
+      - none: expiring
+        refuse: 'No certificate on these nodes expires within 30 days.'
+      - some: external,control-plane
+        refuse: '{node} has no key for {external}. Issue the certificates with your external CA.'
+      - some: chained
+        refuse: '{chained} on {node} is a bundle or an intermediate CA. Renew it with its issuer.'
+      - some: control-plane,!kubeadm
+        refuse: 'Install kubeadm on {node}.'
+      - some: unrotated
+        refuse: 'The kubelet on {node} does not use {path.kubelet-client-cert}. Correct {path.kubelet-kubeconfig} first.'
+      - some: role=primary
+        warn: 'Make sure that the clocks of the nodes are correct. Nodes that are not listed, and copies of the kubeconfig, keep their old certificates.'
+      - some: expiring-ca
+        warn: 'The CA is re-signed for 10 years, and the pods in kube-system are restarted. Restart other pods that use the API yourself.'
+    steps:
+      - snapshot
+      - nodes: role
+        text: 'Back up the certificates and kubeconfigs on {node}.'
+        run: back_up_certificates
+        undo: restore_files
+      - nodes: role=primary
+        receive: role
+        text: 'Sign the expiring CA and kubelet certificates on {node}.'
+        run: sign_certificates
+      - nodes: role
+        receive: role=primary
+        text: 'Install the signed certificates on {node}.'
+        run: install_certificates
+      - nodes: control-plane
+        text: 'Run kubeadm certs renew on {node}.'
+        run: renew_control_plane
+      - pointOfNoReturn: 'From here on, the cluster runs with the new certificates and distributes them.'
+      - nodes: control-plane
+        text: 'Stop etcd and the control plane on {node}.'
+        run: stop_control_plane
+      - nodes: control-plane
+        text: 'Start the control plane on {node}.'
+        run: start_with_new_certificates
+      - ready
+      - nodes: '!control-plane'
+        text: 'Restart the kubelet on {node}.'
+        run: start_with_new_certificates
+      - nodes: joined
+        text: 'Check that the kubelet on {node} can authenticate.'
+        run: retry 120 kubelet_authenticates
+      - nodes: role=primary,expiring-ca
+        text: 'Publish the CA in cluster-info, and restart the pods in kube-system.'
+        run: publish_ca
+    verify:
+      says: 'etcd and the API server are healthy'
+      command: verify_cluster {all.client}
+      stable: 10

@@ -1,0 +1,179 @@
+recoveries:
+  etcd-snapshot:
+    order: 10
+    title: 'Take an etcd snapshot'
+    effect: 'Saves a snapshot on the node and verifies it with a test restore. Nothing is interrupted.'
+    scripts: [recovery-node, recovery-etcd]
+    inspect: [inspect_node; inspect_etcd]
+    options:
+      - id: download
+        title: 'New file on this computer to copy the snapshot to'
+    roles:
+      - id: primary
+        nodes: responds,!learner
+        highest: [votes]
+        title: 'Source; raft index {index}'
+    checks:
+      - some: distribution=k3s
+        refuse: "k3s has its own procedure. On {node}, run:\nk3s etcd-snapshot save --data-dir {path.data}"
+      - some: distribution=rke2
+        refuse: "RKE2 has its own procedure. On {node}, run:\nrke2 etcd-snapshot save --data-dir {path.data}"
+      - cluster
+      - none: role=primary
+        refuse: 'etcd does not respond on any of these nodes. Diagnose the cluster first.'
+      - differs: quorum
+        refuse: 'These nodes form separate etcd clusters. Specify only the node to back up.'
+      - some: role=primary,!quorum
+        warn: '{node} has no quorum, so its snapshot may lack recent writes.'
+      - some: option.download
+        warn: '{option.download} will contain every Secret of the cluster. It is not redacted.'
+    steps: [snapshot]
+    verify:
+      says: 'etcd still responds'
+      command: http "$endpoint/version" >/dev/null
+      stable: 1
+
+  etcd-quorum:
+    order: 20
+    title: 'Recover etcd quorum'
+    effect: 'Rebuilds etcd from a surviving member. Use it only if the other members cannot be started again. Workloads keep running.'
+    scripts: [recovery-node, recovery-etcd, recovery-members]
+    inspect:
+      - inspect_node; inspect_etcd; inspect_source {option.source}; echo rebuild=yes
+      - inspect_absent {all.peers} {all.peer}
+    options: [survivor]
+    roles:
+      - id: primary
+        nodes: data,eligible,!learner
+        highest: [responds, index]
+        title: 'Survivor; raft index {index}'
+      - rebuild
+      - cluster
+    checks:
+      - some: distribution=k3s
+        refuse: "k3s has its own procedure. Stop {unit.kubelet} on all servers. On the most recent one, remove \"server:\" from {path.kubelet-settings} and run:\ncp -a {path.etcd-data} /root/etcd.backup\nk3s server --cluster-reset\nsystemctl start {unit.kubelet}\nThen, on each other server:\nmv {path.data}/server/db {path.data}/server/db.old\nsystemctl start {unit.kubelet}"
+      - some: distribution=rke2
+        refuse: "RKE2 has its own procedure. Stop {unit.kubelet} on all servers. On the most recent one, remove \"server:\" from {path.kubelet-settings} and run:\ncp -a {path.etcd-data} /root/etcd.backup\nrke2 server --cluster-reset\nsystemctl start {unit.kubelet}\nThen, on each other server:\nmv {path.data}/server/db {path.data}/server/db.old\nsystemctl start {unit.kubelet}"
+      - cluster
+      - etcd
+      - some: quorum,eligible
+        refuse: 'etcd on {node} has a quorum. To replace a single member, use etcd-member. If {node} has formed an empty cluster, name the survivor with the option source.'
+      - some: quorum
+        warn: 'etcd on {node} has a quorum. It will be stopped, and its data replaced.'
+      - survivor
+      - rebuild
+    steps:
+      - snapshot
+      - rebuild
+      - nodes: role=primary
+        text: 'Check that {node} still has no quorum.'
+        run: require_no_quorum
+      - stop
+      - survivor
+      - new-cluster
+      - ready
+    verify:
+      says: 'etcd and the API server are healthy'
+      command: verify_cluster {all.client}
+      stable: 10
+
+  etcd-restore:
+    order: 30
+    title: 'Restore etcd from a snapshot'
+    effect: 'Returns all Kubernetes objects to their state in the snapshot. The current data is moved aside. The API is down meanwhile, and newer pods are then stopped.'
+    scripts: [recovery-node, recovery-etcd, recovery-members]
+    inspect:
+      - inspect_node; inspect_etcd; inspect_snapshot {option.snapshot}; echo rebuild=yes
+      - inspect_absent {all.peers} {all.peer}
+    options:
+      - id: snapshot
+        required: true
+        title: 'Absolute path of the snapshot on one of the etcd nodes'
+    roles:
+      - id: primary
+        nodes: etcd,snapshot
+        title: 'Restores the snapshot'
+      - rebuild
+      - cluster
+    checks:
+      - some: distribution=k3s
+        refuse: "k3s has its own procedure. Stop {unit.kubelet} on all servers. On the one with the snapshot, run:\ncp -a {path.etcd-data} /root/etcd.backup\nk3s server --cluster-reset --cluster-reset-restore-path={option.snapshot}\nsystemctl start {unit.kubelet}\nThen, on each other server:\nmv {path.data}/server/db {path.data}/server/db.old\nsystemctl start {unit.kubelet}"
+      - some: distribution=rke2
+        refuse: "RKE2 has its own procedure. Stop {unit.kubelet} on all servers. On the one with the snapshot, run:\ncp -a {path.etcd-data} /root/etcd.backup\nrke2 server --cluster-reset --cluster-reset-restore-path={option.snapshot}\nsystemctl start {unit.kubelet}\nThen, on each other server:\nmv {path.data}/server/db {path.data}/server/db.old\nsystemctl start {unit.kubelet}"
+      - cluster
+      - etcd
+      - none: role=primary
+        refuse: 'No etcd node has {option.snapshot}. Copy the snapshot to one of them, and specify its absolute path.'
+      - differs: snapshot
+        refuse: '{option.snapshot} differs between the nodes. Give the snapshot to restore a unique name.'
+      - some: snapshot,!intact
+        refuse: '{option.snapshot} fails its checksum: it is damaged, or was not made by etcdctl snapshot save.'
+      - some: snapshot,!kubernetes
+        refuse: '{option.snapshot} contains no Kubernetes data.'
+      - some: role=primary,!same-ca
+        warn: 'The CA of this cluster was not found in the snapshot. Make sure that it is not from another cluster.'
+      - some: role=primary
+        warn: 'All writes after the snapshot will be lost. Its file is dated {modified}. Encrypted resources need the encryption keys of that time.'
+      - rebuild
+    steps:
+      - rebuild
+      - nodes: role=primary
+        text: 'Restore the snapshot into a new directory on {node}, with a revision bump.'
+        run: prepare_from_file {option.snapshot} {snapshot}
+      - stop
+      - new-cluster
+      - ready
+    verify:
+      says: 'etcd and the API server are healthy'
+      command: verify_cluster {all.client}
+      stable: 10
+
+  etcd-member:
+    order: 40
+    title: 'Replace an etcd member'
+    effect: 'Removes a member with lost, damaged or outdated data, and adds it again on the same node. The other members keep serving.'
+    scripts: [recovery-node, recovery-etcd, recovery-members]
+    inspect:
+      - inspect_node; inspect_etcd
+      - if is_named {option.member}; then echo target=yes; label serving test -n {quorum}; not_a_voter; fi
+      - label majority has_majority {primary.peers} {all.voter}; label listed listed {peer} {primary.peers}
+    options:
+      - id: member
+        required: true
+        title: 'Member name or hostname'
+    roles:
+      - majority
+      - id: member
+        nodes: etcd,target
+        title: 'Rejoins with an empty data directory; raft index {index}'
+    checks:
+      - some: distribution=k3s|rke2
+        refuse: "{distribution} has its own procedure. Stop {unit.kubelet} on {option.member}. On a healthy server, run:\nkubectl delete node {option.member}\nThen, on {option.member}, set \"server:\" in {path.kubelet-settings} and run:\nmv {path.data}/server/db {path.data}/server/db.old\nsystemctl start {unit.kubelet}"
+      - cluster
+      - etcd
+      - none: role=member
+        refuse: '{option.member} is not among the reachable members ({all.name}). If its node is gone, use control-plane-node.'
+      - majority
+      - some: serving
+        warn: 'etcd on {node} has a leader. If it has formed a separate cluster, the writes to that cluster will be lost.'
+    steps:
+      - snapshot
+      - nodes: role=member
+        text: 'Stop etcd and the control plane on {node}.'
+        run: stop_control_plane
+        undo: start_control_plane
+      - nodes: role=member,data,!listed
+        text: 'Check that {node} has no data that is newer than the cluster.'
+        run: require_not_ahead {primary.client}
+      - pointOfNoReturn: 'A removed member cannot return with its old data.'
+      - nodes: role=member
+        text: 'Remove {node} from etcd, and move its data aside.'
+        run: need_tools; endpoint={primary.client}; retry 60 remove_member {peer}; move_data_aside
+      - nodes: role=member
+        text: 'Add {node} as a learner, promote it, and start its control plane.'
+        run: join_cluster {primary.client}; retry 60 etcd_healthy {client}
+      - ready
+    verify:
+      says: 'etcd and the API server are healthy'
+      command: verify_cluster {client}
+      stable: 10
