@@ -2370,6 +2370,14 @@
 <context>
     <name>gordian::ui::FixRunPanel</name>
     <message>
+        <source>Shell functions that the steps call</source>
+        <translation>Функции оболочки, которые вызываются в шагах</translation>
+    </message>
+    <message>
+        <source>Point of no return: %1</source>
+        <translation>Точка невозврата: %1</translation>
+    </message>
+    <message>
         <source>&amp;Cancel</source>
         <translation>О&amp;тмена</translation>
     </message>
@@ -2494,6 +2502,26 @@
 </context>
 <context>
     <name>gordian::ui::FixRunTexts</name>
+    <message>
+        <source>Possible only before step %1. The recovery pauses there for your confirmation.</source>
+        <translation>Возможен только до шага %1. Перед ним восстановление ждёт вашего подтверждения.</translation>
+    </message>
+    <message>
+        <source>On each node in %1. Backups and old etcd data are never deleted.</source>
+        <translation>На каждом узле в %1. Резервные копии и старые данные etcd не удаляются.</translation>
+    </message>
+    <message>
+        <source>If a step or the verification fails, the recovery pauses. Resume repeats that step.</source>
+        <translation>При ошибке шага или проверки восстановление приостанавливается. При продолжении шаг повторяется.</translation>
+    </message>
+    <message>
+        <source>The recovery is incomplete and cannot be rolled back. Resume it.</source>
+        <translation>Восстановление не завершено, откат невозможен. Продолжите его.</translation>
+    </message>
+    <message>
+        <source>Paused at the point of no return.</source>
+        <translation>Приостановлено в точке невозврата.</translation>
+    </message>
     <message>
         <source>Checking %1 for a fix started by another workstation. No changes are made.</source>
         <translation>Поиск на %1 исправления, запущенного с другого компьютера. Изменения не вносятся.</translation>
@@ -4077,6 +4105,10 @@ file:    %5, line %6</source>
 <context>
     <name>gordian::ui::RollbackBar</name>
     <message>
+        <source>Back up or recover…</source>
+        <translation>Резервная копия или восстановление…</translation>
+    </message>
+    <message>
         <source>Roll back a fix…</source>
         <translation>Откатить исправление…</translation>
     </message>
@@ -4996,6 +5028,36 @@ file:    %5, line %6</source>
     <message>
         <source>The report lists the remaining items.</source>
         <translation>Остальные пункты перечислены в отчете.</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::RecoveryDialog</name>
+    <message>
+        <source>Cancel</source>
+        <translation>Отмена</translation>
+    </message>
+    <message>
+        <source>%1 (optional)</source>
+        <translation>%1 (необязательно)</translation>
+    </message>
+    <message>
+        <source>Preview</source>
+        <translation>Предпросмотр</translation>
+    </message>
+    <message>
+        <source>Back up or recover</source>
+        <translation>Резервное копирование и восстановление</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::ConfirmationBar</name>
+    <message>
+        <source>Continue</source>
+        <translation>Продолжить</translation>
+    </message>
+    <message>
+        <source>Type %1 to pass the point of no return</source>
+        <translation>Введите %1, чтобы пройти точку невозврата</translation>
     </message>
 </context>
 </TS>

@@ -10,6 +10,7 @@
 #include "fixes/fixrunpanel.h"
 #include "fixes/fixrunpresenter.h"
 #include "fixes/planmarkdown.h"
+#include "fixes/recoverydialog.h"
 #include "fixes/rollbackbar.h"
 #include "fixes/stepcard.h"
 #include "fixes/stepssidebar.h"
@@ -116,7 +117,17 @@ void FixesPage::buildUi()
     outer->addWidget(m_stack, 1);
     auto *rollback = new RollbackBar(*m_presenter, this);
     connect(&m_investigation, &Investigation::nodesChanged, rollback, &RollbackBar::refresh);
+    connect(rollback, &RollbackBar::recoveryRequested, this, &FixesPage::chooseRecovery);
     outer->addWidget(rollback);
+}
+
+void FixesPage::chooseRecovery()
+{
+    auto *dialog = new RecoveryDialog(m_investigation.knowledge().recoveries(), m_language.code(), this);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &QDialog::accepted, this,
+            [this, dialog] { m_presenter->previewRecovery(dialog->rule(), dialog->options()); });
+    dialog->open();
 }
 
 QWidget *FixesPage::buildPlan()
@@ -188,6 +199,7 @@ void FixesPage::connectFixRun()
 {
     connect(m_presenter, &FixRunPresenter::changed, this, &FixesPage::showFixRun);
     connect(m_unfinished, &UnfinishedBar::runResumed, this, &FixesPage::fixRunResumed);
+    connect(m_presenter, &FixRunPresenter::clusterChanged, this, [this] { emit rediagnoseRequested({}); });
     connect(m_presenter, &FixRunPresenter::applied, this, &FixesPage::watchRequested);
     connect(m_presenter, &FixRunPresenter::rediagnoseRequested, this, &FixesPage::rediagnoseRequested);
     connect(m_fixRun, &FixRunPanel::connectRequested, this, &FixesPage::connectRequested);

@@ -61,7 +61,7 @@ signals:
     void showEvidenceRequested(const QString &node);
     /// An unfinished fix is resumed, or a fix requested elsewhere is previewed.
     void fixRunResumed();
-    /// A fix finished on `node`.
+    /// A fix finished on `node`; empty: a recovery changed several nodes.
     void rediagnoseRequested(const QString &node);
     void watchRequested(const QString &node, const gordian::WatchGoal &goal);
     void terminalRequested(const QString &node);
@@ -82,6 +82,7 @@ private:
     void showSteps(const CauseVerdict &cause);
     void showFixes(const CauseVerdict &cause);
     void showFixRun();
+    void chooseRecovery();
     void preview(const QString &fix);
     void addStepActions(QMenu &menu, const CauseVerdict &cause);
     const CauseVerdict *chosen() const;

@@ -6,6 +6,7 @@
 #include "fixes/fixlayout.h"
 #include "fixes/fixruncard.h"
 #include "fixes/fixrunsidebar.h"
+#include "fixes/recoverywidgets.h"
 #include "fixes/transcriptpanel.h"
 #include "shared/healthbadge.h"
 #include "shared/labels.h"
@@ -153,6 +154,8 @@ QWidget *FixRunPanel::buildButtons()
     }
     // Roll back and its confirmation are at opposite ends, so that a double click cannot hit both.
     row->insertStretch(row->indexOf(m_close));
+    m_confirmation = new ConfirmationBar(m_presenter, bar);
+    row->addWidget(m_confirmation, 1);
     return bar;
 }
 
@@ -209,6 +212,7 @@ void FixRunPanel::showButtons()
 {
     const FixRunPresenter::Choices choices = m_presenter.choices();
     const auto phase = m_presenter.phase();
+    m_confirmation->refresh();
     m_confirm->setVisible(choices.testFlag(FixRunPresenter::ConfirmRollback));
     m_apply->setVisible(choices.testFlag(FixRunPresenter::Apply));
     m_resume->setVisible(choices.testFlag(FixRunPresenter::Proceed));
@@ -247,7 +251,7 @@ void FixRunPanel::follow(int action)
     }
 }
 
-void FixRunPanel::addText(const QString &text, bool isHeading)
+TextLabel *FixRunPanel::addText(const QString &text, bool isHeading)
 {
     auto *label = new TextLabel(isHeading ? FontRole::Strong : FontRole::Body, m_sheet);
     label->setText(text);
@@ -255,6 +259,7 @@ void FixRunPanel::addText(const QString &text, bool isHeading)
     label->setMuted(!isHeading);
     label->setContentsMargins(kSpaceSm, isHeading ? kSpaceMd : kSpaceXs, kSpaceSm, 0);
     m_rows->addWidget(label);
+    return label;
 }
 
 void FixRunPanel::rebuild()
@@ -272,11 +277,20 @@ void FixRunPanel::rebuild()
         auto *label = new TextLabel(FontRole::Body, m_sheet);
         label->setObjectName(QStringLiteral("refusal"));
         label->setText(refusal);
+        label->setTextInteractionFlags(Qt::TextSelectableByMouse);
         label->setMargin(kSpaceSm);
         label->setHealthTone(Health::Failed);
         m_rows->addWidget(label);
     }
+    if (!sheet.roles.isEmpty()) {
+        m_rows->addWidget(makeRecoveryHeader(sheet, m_sheet));
+    }
     for (const FixRunAction &action : sheet.actions) {
+        if (m_cards.size() == sheet.pointOfNoReturn) {
+            TextLabel *marker = addText(tr("Point of no return: %1").arg(sheet.consequence), true);
+            marker->setHealthTone(Health::Failed);
+            marker->setContentsMargins(kSpaceSm, kSpaceMd, kSpaceSm, kSpaceMd);
+        }
         m_cards.append(new FixRunCard(int(m_cards.size()) + 1, action, m_sheet));
         m_rows->addWidget(m_cards.last());
     }
@@ -297,6 +311,10 @@ void FixRunPanel::addVerification(const FixRunPreview &sheet)
     action.change = sheet.verificationCommand.trimmed();
     m_verification = new FixRunCard(0, action, m_sheet);
     m_rows->addWidget(m_verification);
+    if (!sheet.script.isEmpty()) {
+        addText(tr("Shell functions that the steps call"), true);
+        m_rows->addWidget(makeChangeBox(sheet.script, false, m_sheet));
+    }
     const QString point = QStringLiteral("• ");
     if (!sheet.clears.isEmpty()) {
         addText(tr("Expected to resolve"), true);

@@ -17,6 +17,7 @@ class QVBoxLayout;
 
 namespace gordian::ui {
 
+class ConfirmationBar;
 class HealthBadge;
 class FixRunCard;
 class Panel;
@@ -51,7 +52,7 @@ private:
     void showProgress();
     void follow(int action);
     void showButtons();
-    void addText(const QString &text, bool isHeading);
+    TextLabel *addText(const QString &text, bool isHeading);
     void addVerification(const FixRunPreview &sheet);
 
     FixRunPresenter &m_presenter;
@@ -82,6 +83,7 @@ private:
     QPushButton *m_report;
     QPushButton *m_confirm;
     QPushButton *m_close;
+    ConfirmationBar *m_confirmation = nullptr;
     QString m_shown; ///< the plan shown by the cards
     QVector<FixRunAction> m_shownActions;
     FixRunPresenter::Phase m_shownPhase = FixRunPresenter::Phase::None;

@@ -3,6 +3,7 @@
 
 #include "fixes/fixrunpresenter.h"
 
+#include "demo/demonode.h"
 #include "fix/transcript.h"
 #include "session/sametarget.h"
 #include "shared/labels.h"
@@ -75,6 +76,8 @@ void FixRunPresenter::follow()
 void FixRunPresenter::enter(Phase phase)
 {
     m_now.phase = phase;
+    m_now.isPastRollback =
+        m_now.plan.isRecovery() && m_fixRunner.knownRun(m_now.plan.id).value_or(FixRun()).isPastRollback();
     emit changed();
     emit unfinishedChanged();
 }
@@ -94,6 +97,33 @@ void FixRunPresenter::look(const CauseVerdict &cause, const Fix &fix)
     enter(Phase::Inspecting);
     if (const auto begun = m_fixRunner.plan(cause, fix); !begun) {
         m_cause = {}; // diagnoseAgain() must not resubmit this fix once the node is diagnosed
+        m_now.error = m_language.phrases().error(begun.error());
+        enter(Phase::Ended);
+    }
+}
+
+bool FixRunPresenter::canRecover() const
+{
+    return std::ranges::any_of(m_investigation.currentCase().nodes, [](const NodeRecord &record) {
+        return !isDemo(record.node) && unfixableReason(record.node).isEmpty();
+    });
+}
+
+void FixRunPresenter::previewRecovery(const RecoveryRule &rule, const Labels &options)
+{
+    if (m_fixRunner.isBusy() || !canRecover()) {
+        return;
+    }
+    m_cause = {};
+    m_now.plan = {};
+    m_now.plan.fix.title = rule.title;
+    m_now.plan.recovery.confirmation = rule.id;
+    std::ranges::transform(m_investigation.currentCase().nodes, std::back_inserter(m_now.plan.peers),
+                           &NodeRecord::node);
+    m_now.plan.node = m_now.plan.peers.takeFirst();
+    forget();
+    enter(Phase::Inspecting);
+    if (const auto begun = m_fixRunner.planRecovery(rule, options); !begun) {
         m_now.error = m_language.phrases().error(begun.error());
         enter(Phase::Ended);
     }
@@ -181,7 +211,7 @@ void FixRunPresenter::apply()
     }
 }
 
-void FixRunPresenter::resume(const QString &id)
+void FixRunPresenter::resume(const QString &id, const QString &confirmation)
 {
     const std::optional<FixRun> known = m_fixRunner.knownRun(id);
     if (!known || m_fixRunner.isBusy()) {
@@ -190,11 +220,11 @@ void FixRunPresenter::resume(const QString &id)
     if (known->state == FixRunState::RollingBack || known->state == FixRunState::Stuck) {
         previewRollback(id);
     } else {
-        run(*known, FixRunner::Way::Proceed);
+        run(*known, FixRunner::Way::Proceed, confirmation);
     }
 }
 
-void FixRunPresenter::run(const FixRun &fixRun, FixRunner::Way way)
+void FixRunPresenter::run(const FixRun &fixRun, FixRunner::Way way, const QString &confirmation)
 {
     const QString &id = fixRun.plan.id;
     if (m_now.plan.id != id) {
@@ -209,7 +239,7 @@ void FixRunPresenter::run(const FixRun &fixRun, FixRunner::Way way)
     }
     nothingRuns();
     enter(Phase::Working);
-    if (const auto begun = m_fixRunner.resume(id, way); !begun) {
+    if (const auto begun = m_fixRunner.resume(id, way, confirmation); !begun) {
         m_now.error = m_language.phrases().error(begun.error());
         enter(Phase::Ended);
     }
@@ -280,6 +310,12 @@ void FixRunPresenter::onFixRunFinished(const FixRunResult &end)
     m_now.state = end.state;
     nothingRuns();
     enter(Phase::Ended);
+    if (m_now.plan.isRecovery()) {
+        if (end.state == FixRunState::Applied || end.state == FixRunState::RolledBack) {
+            emit clusterChanged();
+        }
+        return;
+    }
     if (end.state == FixRunState::Applied) {
         emit applied(currentNodeId(), {m_now.plan.clears, m_now.plan.stays});
     }
@@ -291,9 +327,6 @@ void FixRunPresenter::onFixRunFinished(const FixRunResult &end)
 void FixRunPresenter::onConnectionLost(const ConnectFailure &failure)
 {
     m_now.failure = failure;
-    if (m_now.failure.hop.host.isEmpty()) {
-        m_now.failure.hop = m_now.plan.node.endpoint; // shell has no host names
-    }
     nothingRuns();
     enter(Phase::Lost);
 }
@@ -326,6 +359,7 @@ FixRunPresenter::Progress FixRunPresenter::progress() const
 FixRunPresenter::Choices FixRunPresenter::choices() const
 {
     const Choices again = canRecheck() ? Choices(Recheck) : Choices();
+    const Choices undo = m_now.isPastRollback ? Choices() : Choices(Undo);
     switch (m_now.phase) {
     case Phase::None:
         return {};
@@ -341,7 +375,7 @@ FixRunPresenter::Choices FixRunPresenter::choices() const
     case Phase::Working:
         return m_now.isStopping ? Choices() : Choices(Stop);
     case Phase::Lost:
-        return m_now.plan.id.isEmpty() ? again | Close : Proceed | Undo;
+        return m_now.plan.id.isEmpty() ? again | Close : undo | Proceed;
     case Phase::Ended:
         break;
     }
@@ -352,9 +386,9 @@ FixRunPresenter::Choices FixRunPresenter::choices() const
     case FixRunState::Applied:
     case FixRunState::Stuck:
     case FixRunState::RollingBack:
-        return Undo | Close;
+        return undo | Close;
     default:
-        return Proceed | Undo | Close;
+        return undo | (m_now.end.awaitsConfirmation ? Confirm : Proceed) | Close;
     }
 }
 
@@ -395,7 +429,8 @@ QVector<FixRunPresenter::UnfinishedRun> FixRunPresenter::unfinished() const
                       tr("Unfinished fix on %1 (%2): %3")
                           .arg(safeText(node), m_language.phrases().fixRunState(fixRun.state),
                                safeText(plan.fix.title.in(m_language.code()))),
-                      fixRun.state == FixRunState::RollingBack || fixRun.state == FixRunState::Stuck});
+                      fixRun.state == FixRunState::RollingBack || fixRun.state == FixRunState::Stuck,
+                      fixRun.isPastRollback()});
     }
     return found;
 }
@@ -406,7 +441,7 @@ QVector<FixRunPresenter::AppliedRun> FixRunPresenter::appliedRuns() const
     for (const FixRun &fixRun : m_fixRunner.knownRuns()) {
         const Plan &made = fixRun.plan;
         const auto isTarget = [&](const NodeRecord &record) { return isSameTarget(record.node, made.node); };
-        if (fixRun.state == FixRunState::Applied
+        if (fixRun.state == FixRunState::Applied && !made.isRecovery()
             && std::ranges::any_of(m_investigation.currentCase().nodes, isTarget)) {
             const QStringList parts{made.fix.title.in(m_language.code()),
                                     made.node.name.isEmpty() ? made.node.endpoint.host : made.node.name,

@@ -32,7 +32,8 @@ public:
         Close = 32,
         Recheck = 64,
         TakeOver = 128,
-        ConfirmRollback = 256
+        ConfirmRollback = 256,
+        Confirm = 512 ///< the point of no return
     };
     Q_DECLARE_FLAGS(Choices, Choice)
 
@@ -57,6 +58,7 @@ public:
         QString id;
         QString text;
         bool isRollbackOnly = false; ///< rollback only
+        bool isPastRollback = false;
     };
     /// Unfinished fixes, except the one shown.
     QVector<UnfinishedRun> unfinished() const;
@@ -67,9 +69,12 @@ public:
     };
     /// Fixes applied to the nodes of this case, also in earlier cases; newest first.
     QVector<AppliedRun> appliedRuns() const;
+    /// The case has a real node.
+    bool canRecover() const;
 
 public slots:
     void look(const gordian::CauseVerdict &cause, const gordian::Fix &fix);
+    void previewRecovery(const gordian::RecoveryRule &rule, const gordian::Labels &options);
     /// Previews the same fix again: the node may have changed since.
     void diagnoseAgain();
     /// Adopts fixes that another workstation started on the node and lists them as unfinished.
@@ -82,7 +87,7 @@ public slots:
     /// Closes the preview or finished fix.
     void close();
     /// A fix that can only be rolled back gets the rollback preview instead.
-    void resume(const QString &id);
+    void resume(const QString &id, const QString &confirmation = {});
     /// Abandons the fix.
     void leave(const QString &id);
 
@@ -94,6 +99,8 @@ signals:
     void applied(const QString &node, const gordian::WatchGoal &goal);
     /// The node was changed: the displayed data is stale.
     void rediagnoseRequested(const QString &node);
+    /// The same for all nodes.
+    void clusterChanged();
 
 private:
     void follow();
@@ -102,7 +109,7 @@ private:
     void onAdopted(const QVector<FixRun> &fixRuns);
     void onFixRunFinished(const FixRunResult &end);
     void onConnectionLost(const ConnectFailure &failure);
-    void run(const FixRun &fixRun, FixRunner::Way way);
+    void run(const FixRun &fixRun, FixRunner::Way way, const QString &confirmation = {});
     bool canRecheck() const;
     void nothingRuns();
     void forget();

@@ -97,6 +97,17 @@ QString rollbackStepText(const RollbackStep &step, const QString &original)
 
 } // namespace
 
+QString nodeNamesOf(const Plan &plan)
+{
+    constexpr int kMaxNames = 3;
+    QStringList names;
+    for (const Node &node : plan.nodes().mid(0, kMaxNames)) {
+        names.append(safeText(node.name.isEmpty() ? node.endpoint.host : node.name));
+    }
+    const qsizetype more = plan.nodes().size() - names.size();
+    return names.join(u", ") + (more > 0 ? QStringLiteral(" +%1").arg(more) : QString());
+}
+
 QString fixFacts(const Fix &fix, const Phrases &phrases)
 {
     QStringList facts{Texts::tr("Risk: %1").arg(phrases.risk(fix.risk))};
@@ -116,7 +127,16 @@ FixRunPreview sheetOf(const Plan &plan, const Diagnosis &diagnosis, const Phrase
     FixRunPreview made;
     made.title = safeText(plan.fix.title.in(language));
     made.effect = safeText(plan.fix.effect.in(language));
-    made.node = safeText(plan.node.name.isEmpty() ? plan.node.endpoint.host : plan.node.name);
+    made.node = nodeNamesOf(plan);
+    for (const Participant &each : plan.participants) {
+        made.roles.append({safeText(each.name), safeText(each.role.in(language))});
+    }
+    for (const LocalizedText &warning : plan.recovery.warnings) {
+        made.warnings.append(safeText(warning.in(language)));
+    }
+    made.pointOfNoReturn = plan.recovery.pointOfNoReturn;
+    made.consequence = safeText(plan.recovery.consequence.in(language));
+    made.script = safeText(plan.recovery.script).trimmed();
     for (const Refusal &refusal : plan.refusals) {
         const QString where = refusal.action < 0 ? QString() : Texts::tr("Step %1: ").arg(refusal.action + 1);
         made.refusals.append(where + safeText(phrases.refusal(refusal)));
@@ -140,7 +160,7 @@ FixRunPreview rollbackSheetOf(const Plan &plan, const QVector<RollbackStep> &ste
     const QString language = phrases.language();
     FixRunPreview made;
     made.title = Texts::tr("Roll back: %1").arg(safeText(plan.fix.title.in(language)));
-    made.node = safeText(plan.node.name.isEmpty() ? plan.node.endpoint.host : plan.node.name);
+    made.node = nodeNamesOf(plan);
     if (steps.isEmpty()) {
         made.effect =
             Texts::tr("No step has changed the node. The rollback only releases the lock on the node.");

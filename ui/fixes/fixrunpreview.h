@@ -27,6 +27,11 @@ struct FixRunPreview {
     QString effect;
     QString node; ///< its name
     QStringList refusals;
+    QVector<std::pair<QString, QString>> roles; ///< of a recovery, by node
+    QStringList warnings;
+    int pointOfNoReturn = -1; ///< the first action after it
+    QString consequence;
+    QString script;
     QVector<FixRunAction> actions;
     int toDo = 0; ///< actions that will do something
     QString verification;
@@ -37,6 +42,8 @@ struct FixRunPreview {
 
 FixRunPreview sheetOf(const Plan &plan, const Diagnosis &diagnosis, const Phrases &phrases);
 FixRunPreview rollbackSheetOf(const Plan &plan, const QVector<RollbackStep> &steps, const Phrases &phrases);
+/// The nodes that the plan changes; a long list is shortened.
+QString nodeNamesOf(const Plan &plan);
 QString fixFacts(const Fix &fix, const Phrases &phrases);
 /// How many findings predicted to clear have cleared.
 QString comparisonText(const Plan &plan, const Diagnosis &after);

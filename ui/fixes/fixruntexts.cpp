@@ -63,6 +63,12 @@ QString FixRunTexts::endText() const
     if (!m_now.error.isEmpty()) {
         return tr("Could not start the fix.");
     }
+    if (m_now.end.awaitsConfirmation) {
+        return tr("Paused at the point of no return.");
+    }
+    if (m_now.isPastRollback && m_now.end.state != FixRunState::Applied) {
+        return tr("The recovery is incomplete and cannot be rolled back. Resume it.");
+    }
     switch (m_now.end.state) {
     case FixRunState::Applied:
         return tr("Applied and verified on %1.").arg(nodeName());
@@ -117,6 +123,9 @@ QString FixRunTexts::risks() const
             units << step.target;
         }
     }
+    if (m_now.plan.isRecovery()) {
+        return {};
+    }
     QStringList lines{tr("Files that were modified after the fix are left as is.")};
     if (!units.isEmpty()) {
         lines.prepend(tr("Services affected: %1").arg(safeText(units.join(u", "))));
@@ -129,6 +138,9 @@ QString FixRunTexts::risks() const
 
 QString FixRunTexts::checkText() const
 {
+    if (m_now.plan.isRecovery()) {
+        return tr("If a step or the verification fails, the recovery pauses. Resume repeats that step.");
+    }
     return m_now.phase == Phase::RollbackPreview || m_now.state == FixRunState::RolledBack
         ? tr("Gordian diagnoses the node again after the rollback.")
         : tr("Gordian verifies the fix on the node and rolls it back if verification fails. It then collects "
@@ -139,6 +151,10 @@ QString FixRunTexts::backupText() const
 {
     if (m_now.plan.id.isEmpty()) {
         return {};
+    }
+    if (m_now.plan.isRecovery()) {
+        return tr("On each node in %1. Backups and old etcd data are never deleted.")
+            .arg(safeText(m_fixRunner.backupDirectory(m_now.plan.id)));
     }
     if (m_now.state == FixRunState::RolledBack && !isIrreversible()) {
         return tr("The files were restored, and the backup was then removed from %1.").arg(nodeName());
@@ -152,6 +168,10 @@ QString FixRunTexts::rollbackText() const
     if (m_now.plan.id.isEmpty() || m_now.phase == Phase::RollbackPreview
         || (m_now.state == FixRunState::RolledBack && m_now.phase == Phase::Ended)) {
         return {};
+    }
+    if (m_now.plan.recovery.pointOfNoReturn >= 0) {
+        return tr("Possible only before step %1. The recovery pauses there for your confirmation.")
+            .arg(m_now.plan.recovery.pointOfNoReturn + 1);
     }
     if (isDemo(m_now.plan.node)) {
         return tr("Click Roll back. The demo node runs in a temporary directory; nothing else on this "
@@ -171,7 +191,7 @@ QString FixRunTexts::detail() const
     if (m_now.phase == Phase::Preview && !m_now.plan.isAllowed()) {
         QStringList advice;
         for (const Refusal &refusal : m_now.plan.refusals) {
-            advice.append(adviceFor(refusal));
+            advice.append(refusal.text.isEmpty() ? adviceFor(refusal) : QString());
         }
         if (m_fixRunner.belongsToOther(m_now.plan)) {
             advice.append(tr("If the computer that started the fix is no longer available, take over the "
@@ -209,7 +229,11 @@ QString FixRunTexts::endDetail() const
         }
     }
     const auto &last = m_now.end.rollbackError ? m_now.end.rollbackError : m_now.end.trouble;
-    if (last) {
+    if (m_now.end.awaitsConfirmation) {
+        const FixRunPreview sheet = sheetOf(m_now.plan, {}, m_language.phrases());
+        lines << sheet.consequence << sheet.warnings;
+    }
+    if (last && !m_now.plan.isRecovery()) {
         lines.append(adviceFor(*last));
     }
     if (m_now.isTakingOver && !m_now.end.trouble) {
@@ -267,7 +291,7 @@ QString FixRunTexts::stateText(int action) const
 
 QString FixRunTexts::nodeName() const
 {
-    return safeText(m_now.plan.node.name.isEmpty() ? m_now.plan.node.endpoint.host : m_now.plan.node.name);
+    return nodeNamesOf(m_now.plan);
 }
 
 } // namespace gordian::ui

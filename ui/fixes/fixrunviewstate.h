@@ -45,6 +45,7 @@ struct FixRunViewState {
     int healthySeconds = 0;
     int requiredHealthySeconds = 0;
     bool isStopping = false;
+    bool isPastRollback = false;
     bool isCompared = false;
     bool isTakingOver = false;
 };

@@ -16,12 +16,17 @@ namespace gordian::ui {
 RollbackBar::RollbackBar(FixRunPresenter &presenter, QWidget *parent)
     : QWidget(parent),
       m_presenter(presenter),
-      m_button(new QPushButton(this))
+      m_button(new QPushButton(this)),
+      m_recover(new QPushButton(this))
 {
     m_button->setObjectName(QStringLiteral("rollBackApplied"));
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(0, kSpaceSm, 0, 0);
-    row->addWidget(m_button, 0, Qt::AlignLeft);
+    row->addWidget(m_button);
+    row->addWidget(m_recover);
+    row->addStretch();
+    m_recover->setObjectName(QStringLiteral("recover"));
+    connect(m_recover, &QPushButton::clicked, this, &RollbackBar::recoveryRequested);
     connect(m_button, &QPushButton::clicked, this, &RollbackBar::showMenu);
     connect(&presenter, &FixRunPresenter::unfinishedChanged, this, &RollbackBar::refresh);
     refresh();
@@ -31,7 +36,12 @@ void RollbackBar::refresh()
 {
     m_button->setText(tr("Roll back a fix…"));
     m_button->setAccessibleName(m_button->text());
-    setVisible(m_presenter.phase() == FixRunPresenter::Phase::None && !m_presenter.appliedRuns().isEmpty());
+    m_recover->setText(tr("Back up or recover…"));
+    m_recover->setAccessibleName(m_recover->text());
+    const bool isIdle = m_presenter.phase() == FixRunPresenter::Phase::None;
+    m_button->setVisible(isIdle && !m_presenter.appliedRuns().isEmpty());
+    m_recover->setVisible(isIdle && m_presenter.canRecover());
+    setVisible(!m_button->isHidden() || !m_recover->isHidden());
 }
 
 void RollbackBar::changeEvent(QEvent *event)

@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// Offers the rollback preview of applied fixes while no fix is shown. Owned by the Fix page; GUI thread.
+// Offers the rollback preview of applied fixes, and the recoveries, while no fix is shown. Owned by the Fix
+// page; GUI thread.
 
 #include <QWidget>
 
@@ -21,6 +22,9 @@ public:
 public slots:
     void refresh();
 
+signals:
+    void recoveryRequested();
+
 protected:
     void changeEvent(QEvent *event) override;
 
@@ -29,6 +33,7 @@ private:
 
     FixRunPresenter &m_presenter;
     QPushButton *m_button;
+    QPushButton *m_recover;
 };
 
 } // namespace gordian::ui

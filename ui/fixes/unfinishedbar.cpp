@@ -31,13 +31,13 @@ void UnfinishedBar::refresh()
     discardWidgets(*m_lines);
     const QVector<FixRunPresenter::UnfinishedRun> all = m_presenter.unfinished();
     for (const FixRunPresenter::UnfinishedRun &each : all) {
-        addLine(each.id, each.text, each.isRollbackOnly);
+        addLine(each.id, each.text, each.isRollbackOnly, each.isPastRollback);
     }
     setAccessibleName(tr("Unfinished fixes"));
     setVisible(!all.isEmpty());
 }
 
-void UnfinishedBar::addLine(const QString &id, const QString &text, bool isRollbackOnly)
+void UnfinishedBar::addLine(const QString &id, const QString &text, bool isRollbackOnly, bool isPastRollback)
 {
     constexpr int kBadgeSize = 14;
     auto *line = new QWidget(this);
@@ -53,7 +53,7 @@ void UnfinishedBar::addLine(const QString &id, const QString &text, bool isRollb
     using Way = FixRunner::Way;
     for (const auto &[name, way] :
          {std::pair{tr("Resume"), Way::Proceed}, std::pair{tr("Roll back…"), Way::Undo}}) {
-        if (isRollbackOnly && way == Way::Proceed) {
+        if (way == Way::Proceed ? isRollbackOnly : isPastRollback) {
             continue;
         }
         auto *button = new QPushButton(name, line);

@@ -27,7 +27,7 @@ signals:
     void runResumed();
 
 private:
-    void addLine(const QString &id, const QString &text, bool isRollbackOnly);
+    void addLine(const QString &id, const QString &text, bool isRollbackOnly, bool isPastRollback);
 
     FixRunPresenter &m_presenter;
     QVBoxLayout *m_lines;

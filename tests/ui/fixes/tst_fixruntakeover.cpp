@@ -1,9 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Tests the UI for taking over a fix that another workstation started on a node.
+// Tests the UI for taking over a fix that another workstation started on a node, or a paused recovery.
 
 #include "fixharness.h"
+
+#include <QLineEdit>
 
 using namespace gordian;
 using namespace gordian::ui;
@@ -15,6 +17,7 @@ class TestFixRunTakeover : public QObject {
 private slots:
     void takesOverAndRollsBackForeignFix();
     void reportsFixFinishedElsewhere();
+    void resumedRecoveryNeedsTypedConfirmation();
     void takingOverIsCancelledAndSurvivesALostLink();
 };
 
@@ -77,6 +80,28 @@ void TestFixRunTakeover::takingOverIsCancelledAndSurvivesALostLink()
     QCOMPARE(harness.presenter.phase(), Phase::None);
     QVERIFY(!harness.fixRunner.isBusy());
     QVERIFY(harness.fixRunner.knownRuns().isEmpty());
+}
+
+void TestFixRunTakeover::resumedRecoveryNeedsTypedConfirmation()
+{
+    FixSandbox scene;
+    Plan plan = scene.plan(scene.shortFix());
+    plan.recovery.confirmation = QStringLiteral("scene");
+    plan.recovery.pointOfNoReturn = 1;
+    QVERIFY(scene.begin(plan).end.value().awaitsConfirmation);
+    UiHarness harness(scene);
+    harness.presenter.resume(plan.id);
+    QVERIFY(harness.reaches(Phase::Ended));
+    QVERIFY(harness.offers("rollBackFix") && harness.offers("passPointOfNoReturn")
+            && !harness.offers("resumeFix"));
+    auto *typed = harness.panel.findChild<QLineEdit *>(QStringLiteral("typedConfirmation"));
+    QTest::keyClicks(typed, QStringLiteral("scen"));
+    QVERIFY(!harness.button("passPointOfNoReturn")->isEnabled());
+    QTest::keyClicks(typed, QStringLiteral("e"));
+    harness.button("passPointOfNoReturn")->click();
+    QVERIFY(harness.reaches(Phase::Ended));
+    QCOMPARE(harness.presenter.verificationState(), ActionState::Done);
+    QVERIFY(!harness.offers("rollBackFix") && !harness.offers("passPointOfNoReturn"));
 }
 
 QTEST_MAIN(TestFixRunTakeover)
