@@ -162,10 +162,6 @@ void MainWindow::connectPages()
     connect(m_fixes, &FixesPage::reportRequested, this, [this] { goTo(Page::Report); });
     connect(m_fixes, &FixesPage::fixRunResumed, this, [this] { goTo(Page::Fixes); });
     connect(m_fixes, &FixesPage::collectAgainRequested, this, &MainWindow::collectAgain);
-    connect(m_fixes, &FixesPage::rediagnoseRequested, this, [this](const QString &node) {
-        node.isEmpty() ? m_investigation.collect(m_connect->options())
-                       : m_investigation.collectNode(node, m_connect->options());
-    });
     connect(m_fixes, &FixesPage::showEvidenceRequested, this, [this](const QString &node) {
         goTo(Page::Findings);
         if (!node.isEmpty()) {

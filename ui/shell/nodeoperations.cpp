@@ -59,6 +59,7 @@ void NodeOperations::serve(FindingsPage &findings, FixesPage &fixes)
     connect(&findings, &FindingsPage::terminalRequested, this, &NodeOperations::openTerminal);
     connect(&findings, &FindingsPage::restartRequested, this, &NodeOperations::restart);
     connect(&fixes, &FixesPage::terminalRequested, this, &NodeOperations::openTerminal);
+    connect(&fixes, &FixesPage::rediagnoseRequested, this, &NodeOperations::rediagnose);
     connect(&fixes, &FixesPage::watchRequested, this, &NodeOperations::watch);
     connect(this, &NodeOperations::fixPreviewRequested, &fixes, &FixesPage::previewFixRun);
 }
@@ -217,6 +218,25 @@ void NodeOperations::restart(const QString &node, const QString &component)
     made->fix.actions.first().text = said(tr("Restart %1.").arg(name));
     made->fix.verification.says = said(tr("%1 is running").arg(name));
     emit fixPreviewRequested(made->reason, made->fix);
+}
+
+void NodeOperations::rediagnose(const QString &node)
+{
+    if (!m_investigation.isCollecting() || m_watch->isWatching()) {
+        node.isEmpty() ? m_investigation.collect(m_options())
+                       : m_investigation.collectNode(node, m_options());
+        return;
+    }
+    // The running collection began before the change, so another must follow it.
+    auto *pending = new QObject(this);
+    connect(&m_investigation, &Investigation::caseReplaced, pending, [pending] { delete pending; });
+    connect(
+        &m_investigation, &Investigation::collectingChanged, pending,
+        [this, pending, node] {
+            pending->deleteLater();
+            rediagnose(node);
+        },
+        Qt::ConnectionType(Qt::QueuedConnection | Qt::SingleShotConnection));
 }
 
 void NodeOperations::watch(const QString &node, const WatchGoal &goal)

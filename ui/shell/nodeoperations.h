@@ -49,6 +49,8 @@ signals:
 
 private:
     void serveRunButtons(FindingsPage &findings);
+    /// After a change to `node`; empty: to several nodes.
+    void rediagnose(const QString &node);
     QString nameOf(const QString &node) const;
     QString noTerminalReason(const Node &node) const;
     void showWatchOutcome(NodeWatch::Outcome outcome);
