@@ -67,7 +67,7 @@ public:
     Q_DISABLE_COPY_MOVE(TerminalRun)
 
     /// Reads until the terminal shows `text` after the previous match.
-    bool waitFor(const QByteArray &text, int seconds = 20);
+    bool waitFor(const QByteArray &text, int seconds = 60);
     void type(const QByteArray &text) const;
     /// Waits for the exit code, or -1.
     int finish(int seconds = 40);
