@@ -143,7 +143,7 @@ private:
     void compare(Transcript &made) const
     {
         made.stays = texts(m_record.stays);
-        if (m_record.state != FixRunState::Applied) {
+        if (m_record.state != FixRunState::Applied || m_record.clears.isEmpty()) {
             made.notCleared = texts(m_record.clears);
             return;
         }
