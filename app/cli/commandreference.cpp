@@ -309,8 +309,8 @@ bool hasEffect(const QString &option, const CommandEntry &entry)
          QStringLiteral(
              "diagnose network preflight recover discover nodes clusters add fix list plan apply adopt")},
         {QStringLiteral("--html --markdown --pdf --appendix --embed-case"),
-         QStringLiteral(
-             "diagnose network preflight recover triage report causes fix apply resume rollback status")},
+         QStringLiteral("diagnose network preflight recover triage report compare causes fix apply resume "
+                        "rollback status")},
     };
     const QString verb = entry.name.section(u' ', -1);
     for (const auto &limit : limits) {

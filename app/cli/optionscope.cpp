@@ -26,9 +26,10 @@ QVector<Command> commandsAccepting(const QString &option)
          QStringLiteral("--local --demo --allow-command --known-hosts --password-fd "
                         "--jump-password-fd --sudo-password-fd --connect-timeout")
              .split(QLatin1Char(' '))},
-        {reporting, QStringLiteral("--html --pdf --appendix --embed-case").split(QLatin1Char(' '))},
+        {reporting + QVector{Command::Compare},
+         QStringLiteral("--html --pdf --appendix --embed-case").split(QLatin1Char(' '))},
         {{Command::Diagnose, Command::Report, Command::Triage}, {QStringLiteral("--anonymize")}},
-        {reporting + QVector{Command::Causes}, {QStringLiteral("--markdown")}},
+        {reporting + QVector{Command::Causes, Command::Compare}, {QStringLiteral("--markdown")}},
         {reporting + QVector{Command::Discover}, {QStringLiteral("--case")}},
         {{Command::Diagnose}, QStringLiteral("--demo-healthy --upgrade --reboot --certificates").split(u' ')},
         {{Command::Diagnose, Command::Report}, {QStringLiteral("--ical")}},

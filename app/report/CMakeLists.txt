@@ -29,7 +29,7 @@ target_link_libraries(gordian_report PRIVATE OpenSSL::Crypto)
 target_sources(gordian_report PRIVATE htmlnetwork.cpp jsonnetwork.cpp networkblocks.cpp networksummary.cpp)
 
 # Preflight checks.
-target_sources(gordian_report PRIVATE calendar.cpp preflightsummary.cpp preflightreport.cpp)
+target_sources(gordian_report PRIVATE calendar.cpp comparison.cpp preflightsummary.cpp preflightreport.cpp)
 
 # Fixes and the postmortem.
 target_sources(gordian_report PRIVATE incident.cpp jsonfixrun.cpp postmortem.cpp)

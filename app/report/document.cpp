@@ -3,6 +3,7 @@
 #include "report/document.h"
 
 #include "core/overallhealth.h"
+#include "report/comparison.h"
 #include "report/documentparts.h"
 #include "report/postmortem.h"
 #include "report/preflightreport.h"
@@ -110,6 +111,12 @@ DocumentLead leadOf(const ReportContext &context, const Narrative &narrative, co
     return lead;
 }
 
+void insertAfterLead(ReportDocument &document, const DocumentPart &part)
+{
+    document.page.insert(std::ranges::count(document.page, true, &DocumentPart::isInLead), part);
+    document.page = withoutEmpty(document.page);
+}
+
 /// Moves the latest diagnosis to the second page. A ticket has room only for its summary.
 void startWithPostmortem(ReportDocument &document, const Postmortem &postmortem, const ReportContext &context,
                          DetailLevel extent)
@@ -165,6 +172,11 @@ ReportDocument composeDocument(const ReportContext &context, DetailLevel extent)
     } else if (const auto postmortem = postmortemOf(context, document.headline);
                postmortem && extent != DetailLevel::Terminal) {
         startWithPostmortem(document, *postmortem, context, extent);
+    }
+    if (const ReportInput *earlier = context.input.earlier) {
+        insertAfterLead(
+            document,
+            comparisonPart(differenceOf(*earlier, context.input, context.phrases), context.phrases));
     }
     document.lead.blocks.removeIf([](const Block &block) { return std::visit(IsEmptyBlock(), block); });
     if (extent == DetailLevel::WithAppendix) {

@@ -6,6 +6,7 @@
 #include "casefile/codenames.h"
 #include "core/productversion.h"
 #include "report/anonymize.h"
+#include "report/comparison.h"
 #include "report/componentstate.h"
 #include "report/document.h"
 #include "report/jsonfilter.h"
@@ -334,6 +335,10 @@ QByteArray renderJson(const ReportInput &input, const ReportOptions &options)
     report.insert(QStringLiteral("collectedAt"), timePoint(reportTime(input.investigated)));
     if (const auto &preflight = input.diagnosis.preflight) {
         report.insert(QStringLiteral("preflight"), preflightAsJson(*preflight, context));
+    }
+    if (input.earlier) {
+        report.insert(QStringLiteral("comparison"),
+                      differenceAsJson(differenceOf(*input.earlier, input, context.phrases)));
     }
     if (const auto postmortem = postmortemOf(context, narrative.headline)) {
         report.insert(QStringLiteral("postmortem"), postmortemAsJson(*postmortem));

@@ -31,6 +31,7 @@ struct ReportInput {
     const Diagnosis &diagnosis;
     const KnowledgeBase &knowledge; ///< titles of probes, components, checks
     QByteArray packed = {}; ///< the packCase() result: pass it when writing several formats
+    const ReportInput *earlier = nullptr; ///< if set, the report starts with what changed since then
 };
 
 /// One self-contained page: no network, no script needed.

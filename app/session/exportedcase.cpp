@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "session/exportedcase.h"
 
+#include "casefile/casestore.h"
 #include "diagnose/diagnose.h"
 
 namespace gordian {
@@ -16,6 +17,13 @@ Result<ExportedCase> anonymized(const ExportedCase &original, const PluginHost &
             return ExportedCase{made.investigated, judged, made.map,
                                 warningsOf(made, original.diagnosis, judged, phrases)};
         });
+}
+
+Result<ExportedCase> readDiagnosedCase(const QString &path, const PluginHost &plugins)
+{
+    return CaseStore::read(path).map([&](const Case &saved) {
+        return ExportedCase{saved, DiagnosisEngine(plugins.knowledge(), plugins.parsers()).diagnose(saved)};
+    });
 }
 
 } // namespace gordian

@@ -20,4 +20,7 @@ struct ExportedCase {
 Result<ExportedCase> anonymized(const ExportedCase &original, const PluginHost &plugins,
                                 const Phrases &phrases);
 
+/// Errors: those of CaseStore::read().
+Result<ExportedCase> readDiagnosedCase(const QString &path, const PluginHost &plugins);
+
 } // namespace gordian

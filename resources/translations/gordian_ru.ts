@@ -3971,6 +3971,10 @@ file:    %5, line %6</source>
 <context>
     <name>gordian::ui::ReportPage</name>
     <message>
+        <source>Compare with an earlier case</source>
+        <translation>Сравнить с прошлой проверкой</translation>
+    </message>
+    <message>
         <source>Nothing to report yet. Connect to a node or open a file first.</source>
         <translation>Для отчёта пока нет данных. Подключитесь к узлу или откройте файл.</translation>
     </message>

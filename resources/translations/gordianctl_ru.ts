@@ -881,25 +881,5 @@ Run it? (yes/no)</source>
         <source>Write certificate expiry dates as iCalendar</source>
         <translation>Записать сроки действия сертификатов в формате iCalendar</translation>
     </message>
-    <message>
-        <source>New failures</source>
-        <translation>Новые сбои</translation>
-    </message>
-    <message>
-        <source>Resolved failures</source>
-        <translation>Устраненные сбои</translation>
-    </message>
-    <message>
-        <source>Changed settings</source>
-        <translation>Измененные настройки</translation>
-    </message>
-    <message>
-        <source>Expected changes of the upgrade: %1 (--json lists them)</source>
-        <translation>Ожидаемые изменения при обновлении: %1 (список выводит --json)</translation>
-    </message>
-    <message>
-        <source>Some data is missing. Nodes not compared</source>
-        <translation>Части данных нет. Не сравнивались узлы</translation>
-    </message>
 </context>
 </TS>

@@ -4,6 +4,30 @@
 <context>
     <name>report</name>
     <message>
+        <source>Some data is missing. Nodes not compared</source>
+        <translation>Часть данных отсутствует. Не сравнивались узлы</translation>
+    </message>
+    <message>
+        <source>Expected changes of the upgrade: %1 (the JSON lists them)</source>
+        <translation>Ожидаемые при обновлении изменения: %1 (перечислены в JSON)</translation>
+    </message>
+    <message>
+        <source>Changed settings</source>
+        <translation>Изменённые настройки</translation>
+    </message>
+    <message>
+        <source>Resolved failures</source>
+        <translation>Устранённые сбои</translation>
+    </message>
+    <message>
+        <source>New failures</source>
+        <translation>Новые сбои</translation>
+    </message>
+    <message>
+        <source>Changes since the earlier check</source>
+        <translation>Изменения после предыдущей проверки</translation>
+    </message>
+    <message>
         <source>Point of no return confirmed</source>
         <translation>Точка невозврата подтверждена</translation>
     </message>

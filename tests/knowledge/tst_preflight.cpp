@@ -119,6 +119,15 @@ private slots:
         QCOMPARE(compareChecks(newer, older, m_plugins.knowledge()).unexpected.size(), 3);
     }
 
+    void reportsShowTheComparison()
+    {
+        const Case older = saved("reboot"), newer = saved("upgrade");
+        const Diagnosis before = m_engine->diagnose(older), after = m_engine->diagnose(newer);
+        const ReportInput earlier{older, before, m_plugins.knowledge()};
+        const QByteArray html = renderHtml({newer, after, m_plugins.knowledge(), {}, &earlier}, {});
+        QVERIFY(html.contains("--profiling") && html.contains("Expected changes of the upgrade: 2"));
+    }
+
     void rejectsAmbiguousCommandLines()
     {
         QCOMPARE(parseArguments(u"preflight cp1 --upgrade=v1.35.2"_s.split(u' ')).value().change.version,

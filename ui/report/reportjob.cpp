@@ -40,7 +40,17 @@ ReportJob startJob(const Investigation &investigation, const ReportRequest &orde
         return handed.and_then([&](const ExportedCase &ready) {
             ReportOutcome outcome;
             outcome.warnings = ready.warnings;
-            return work(ReportInput{ready.investigated, ready.diagnosis, plugins.knowledge()}, ready, outcome)
+            const bool compares = !order.earlierCase.isEmpty() && !order.anonymize;
+            return (compares ? readDiagnosedCase(order.earlierCase, plugins) : ExportedCase())
+                .and_then([&](const ExportedCase &before) {
+                    const ReportInput earlier{before.investigated, before.diagnosis, plugins.knowledge()};
+                    return work(ReportInput{ready.investigated,
+                                            ready.diagnosis,
+                                            plugins.knowledge(),
+                                            {},
+                                            compares ? &earlier : nullptr},
+                                ready, outcome);
+                })
                 .map([&] { return outcome; });
         });
     });

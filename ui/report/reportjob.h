@@ -24,6 +24,7 @@ struct ReportRequest {
     bool anonymize = false;
     std::optional<ExportedCase> previewed =
         {}; ///< used instead of the current case, which may have grown since
+    QString earlierCase = {}; ///< a file to compare with; ignored if anonymized, as its names have no aliases
 };
 
 /// A job's result; each job fills its own fields.

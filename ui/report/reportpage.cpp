@@ -68,6 +68,7 @@ ReportPage::ReportPage(Investigation &investigation, Language &language, QWidget
       m_embedWarning(new TextLabel(FontRole::Small, this)),
       m_appendix(new QCheckBox(this)),
       m_anonymize(new QCheckBox(this)),
+      m_compare(new QCheckBox(this)),
       m_html(new QPushButton(this)),
       m_copy(new QPushButton(this)),
       m_pdf(new QPushButton(this)),
@@ -138,7 +139,7 @@ QWidget *ReportPage::buildSidebar()
     column->addSpacing(kSpaceXs);
     column->addWidget(m_languageLabel);
     column->addWidget(m_reportLanguage);
-    for (QWidget *choice : QWidgetList{m_embed, m_embedWarning, m_appendix, m_anonymize}) {
+    for (QWidget *choice : QWidgetList{m_embed, m_embedWarning, m_appendix, m_anonymize, m_compare}) {
         column->addWidget(choice);
     }
     column->addSpacing(kSpaceXs);
@@ -170,6 +171,8 @@ void ReportPage::connectSignals()
     connect(m_appendix, &QCheckBox::toggled, this, &ReportPage::refreshSoon);
     connect(m_anonymize, &QCheckBox::toggled, this, &ReportPage::refreshSoon);
     connect(m_reportLanguage, &QComboBox::currentIndexChanged, this, &ReportPage::refreshSoon);
+    connect(m_anonymize, &QCheckBox::toggled, m_compare, &QWidget::setDisabled);
+    connect(m_compare, &QCheckBox::clicked, this, &ReportPage::chooseEarlierCase);
     m_refresh.setSingleShot(true);
     m_refresh.setInterval(kRefreshMilliseconds);
     connect(&m_refresh, &QTimer::timeout, this, &ReportPage::refresh);
@@ -179,10 +182,25 @@ void ReportPage::connectSignals()
     connect(&m_investigation, &Investigation::collectingChanged, this, &ReportPage::refreshSoon);
     connect(&m_investigation, &Investigation::caseReplaced, m_browser, [this] {
         m_previewed.reset();
+        m_compare->setChecked(false);
         m_browser->setPieces({});
     });
     connect(&m_investigation, &Investigation::caseReplaced, m_status, &ExportStatus::clearStatus);
     connect(&m_preview, &QFutureWatcherBase::finished, this, &ReportPage::onPreviewReady);
+}
+
+void ReportPage::chooseEarlierCase(bool compares)
+{
+    m_compare->setChecked(false); // until a file is chosen
+    if (!compares) {
+        refreshSoon();
+        return;
+    }
+    chooseFile(this, m_compare->text(), {}, [this](const QString &path) {
+        m_earlierCase = path;
+        m_compare->setChecked(true);
+        refreshSoon();
+    });
 }
 
 void ReportPage::onPreviewReady()
@@ -236,7 +254,8 @@ ReportRequest ReportPage::order() const
 {
     return {{m_reportLanguage->currentData().toString(), m_embed->isChecked(), m_appendix->isChecked()},
             m_anonymize->isChecked(),
-            isVisible() ? m_previewed : std::nullopt};
+            isVisible() ? m_previewed : std::nullopt,
+            m_compare->isChecked() ? m_earlierCase : QString()};
 }
 
 QString ReportPage::suggestedName(Form form) const
@@ -324,6 +343,8 @@ void ReportPage::retranslate()
     m_anonymize->setAccessibleName(tr("Anonymize names and addresses"));
     m_anonymize->setToolTip(tr("Replaces hostnames, domains, addresses and usernames, including in the raw "
                                "data. The anonymization map stays on this computer."));
+    m_compare->setText(tr("Compare with an earlier case"));
+    m_compare->setAccessibleName(m_compare->text());
     m_browser->setAccessibleName(tr("Report preview"));
     retranslateButtons();
 }

@@ -65,6 +65,7 @@ private:
     void refreshSoon();
     void refresh();
     void onPreviewReady();
+    void chooseEarlierCase(bool compares);
     ReportRequest order() const;
     QString suggestedName(Form form) const;
     void follow(const ReportJob &job, const std::function<void(const ReportOutcome &)> &done);
@@ -89,6 +90,8 @@ private:
     TextLabel *m_embedWarning;
     QCheckBox *m_appendix;
     QCheckBox *m_anonymize;
+    QCheckBox *m_compare;
+    QString m_earlierCase;
     QPushButton *m_html;
     QPushButton *m_copy;
     QPushButton *m_pdf;

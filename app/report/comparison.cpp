@@ -1,0 +1,118 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "report/comparison.h"
+
+#include "core/overallhealth.h"
+#include "report/caseformatter.h"
+#include "report/clustercheck.h"
+#include "report/jsonvalues.h"
+
+namespace gordian {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+struct SavedCheck {
+    ClusterSnapshot snapshot;
+    QMap<QString, QString> failures; ///< by node name and check
+    QStringList passed; ///< the same keys
+    bool hasGaps = false;
+};
+
+SavedCheck savedCheckOf(const ReportInput &input, const Phrases &phrases)
+{
+    const Diagnosis &diagnosis = input.diagnosis;
+    const CaseFormatter words(input, phrases);
+    SavedCheck check{snapshotOf(input.investigated, diagnosis, input.knowledge),
+                     {},
+                     {},
+                     hasRelevantGaps(diagnosis.coverage)};
+    for (const Finding &each : diagnosis.findings) {
+        const QString key = words.nodeName(each.node) + u'/' + each.id;
+        if (each.health == Health::Failed || each.health == Health::Blocked) {
+            check.failures.insert(
+                key, u"%1: %2"_s.arg(words.on(words.in(each.title), {each.node}), words.in(each.says)));
+        } else if (each.health == Health::Healthy) {
+            check.passed << key;
+        }
+    }
+    return check;
+}
+
+} // namespace
+
+CheckDifference differenceOf(const ReportInput &earlier, const ReportInput &later, const Phrases &phrases)
+{
+    const SavedCheck before = savedCheckOf(earlier, phrases);
+    const SavedCheck after = savedCheckOf(later, phrases);
+    CheckDifference found;
+    found.settings = compareChecks(before.snapshot, after.snapshot, later.knowledge);
+    found.period =
+        u"%1 → %2"_s.arg(phrases.timePoint(before.snapshot.time), phrases.timePoint(after.snapshot.time));
+    found.isComplete = found.settings.unmatchedNodes.isEmpty() && !before.hasGaps && !after.hasGaps;
+    for (const auto &[key, text] : after.failures.asKeyValueRange()) {
+        if (!before.failures.contains(key)) {
+            found.appeared << text;
+        }
+    }
+    for (const auto &[key, text] : before.failures.asKeyValueRange()) {
+        if (after.passed.contains(key)) {
+            found.resolved << text;
+        }
+    }
+    return found;
+}
+
+QJsonObject differenceAsJson(const CheckDifference &found)
+{
+    const auto change = [](const SettingChange &each) {
+        return QJsonObject{{u"setting"_s, each.setting},
+                           {u"before"_s, each.before},
+                           {u"after"_s, each.after},
+                           {u"nodes"_s, QJsonArray::fromStringList(each.nodes)}};
+    };
+    return {{u"newFailures"_s, QJsonArray::fromStringList(found.appeared)},
+            {u"resolvedFailures"_s, QJsonArray::fromStringList(found.resolved)},
+            {u"changes"_s, array(found.settings.unexpected, change)},
+            {u"expectedChanges"_s, array(found.settings.expected, change)},
+            {u"nodesNotCompared"_s, QJsonArray::fromStringList(found.settings.unmatchedNodes)},
+            {u"complete"_s, found.isComplete}};
+}
+
+DocumentPart comparisonPart(const CheckDifference &found, const Phrases &phrases)
+{
+    DocumentPart part{u"comparison"_s,
+                      phrases.say(QT_TRANSLATE_NOOP("report", "Changes since the earlier check")),
+                      {TextBlock{found.period, TextEmphasis::Quiet}}};
+    const auto addList = [&](const char *title, const QStringList &lines) {
+        ListBlock list;
+        for (const QString &line : lines) {
+            list.entries.append({{}, line});
+        }
+        part.blocks << TextBlock{u"%1: %2"_s.arg(phrases.say(title)).arg(lines.size()), TextEmphasis::Strong}
+                    << list;
+    };
+    QStringList changes;
+    for (const SettingChange &each : found.settings.unexpected) {
+        const ClusterChange text = describeSettingChange(each.setting, each.nodes, each.before, each.after);
+        changes << u"%1: %2"_s.arg(text.subject.in(phrases.language()), text.detail.in(phrases.language()));
+    }
+    addList(QT_TRANSLATE_NOOP("report", "New failures"), found.appeared);
+    addList(QT_TRANSLATE_NOOP("report", "Resolved failures"), found.resolved);
+    addList(QT_TRANSLATE_NOOP("report", "Changed settings"), changes);
+    if (!found.settings.expected.isEmpty()) {
+        part.blocks << TextBlock{
+            phrases
+                .say(QT_TRANSLATE_NOOP("report", "Expected changes of the upgrade: %1 (the JSON lists them)"))
+                .arg(found.settings.expected.size())};
+    }
+    if (!found.isComplete) {
+        addList(QT_TRANSLATE_NOOP("report", "Some data is missing. Nodes not compared"),
+                found.settings.unmatchedNodes);
+    }
+    return part;
+}
+
+} // namespace gordian
