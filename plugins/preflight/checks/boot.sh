@@ -45,7 +45,7 @@ saved=$($binary --cat-config) && printf '%s\n' "$saved" | awk -F= '
   /^# \// { file = substr($0, 3) }
   /^[ \t]*-?net[.\/]/ { gsub(/[ \t]|^-/, ""); gsub(/\//, "."); sub(/^net.ipv4.conf.all.forwarding/, "net.ipv4.ip_forward"); saved[$1] = $2; from[$1] = file }
   END {
-    split("net.ipv4.ip_forward net.ipv6.conf.all.forwarding net.ipv4.ip_nonlocal_bind", keys, " ")
+    split("net.ipv4.ip_forward net.ipv6.conf.all.forwarding", keys, " ")
     for (i in keys) if (!(keys[i] in saved) && running(keys[i]) == 1) print "unsaved-sysctl", keys[i]
     for (key in saved) {
       value = running(key); gsub(/[ \t]/, "", value)
@@ -107,4 +107,8 @@ stopped_row() {
 # Only daemons: other units exit by design.
 rows stopped_row "$(cd /etc/systemd/system/multi-user.target.wants && systemctl show -p Id,ActiveState,UnitFileState,Restart,Type,ConditionResult,ConditionTimestampMonotonic -- *.service | awk -v RS= '
   /ActiveState=(inactive|failed)/ && /UnitFileState=enabled/ && /Restart=always|Type=(notify|forking)/ && /ConditionResult=yes|Monotonic=0/ { sub(/.*Id=/, ""); print $1 }')"
+{use:unsaved-state}
+! have ctr || { ctr -n k8s.io images ls -q; ctr -n k8s.io tasks ls; ctr -n k8s.io containers ls; } 2>/dev/null | awk '
+  NF == 1 || $3 == "RUNNING" { present[$1]; next }
+  $1 in present && $2 != "-" && !($2 in present) && !said[$2]++ { print "absent-image", $2 }'
 echo 'done'

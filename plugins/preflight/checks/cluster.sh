@@ -4,17 +4,29 @@ k="$ROOT{path.admin-kubeconfig}"
 get() { kubectl --cache-dir=/dev/null --kubeconfig "$k" --request-timeout=10s get "$@"; }
 # Names and labels are validated by the API server, so a tenant cannot add words or lines.
 # shellcheck disable=SC2016
-lines='{{ range .items }}{{ $name := print (or .metadata.namespace "-") " " .metadata.name }}
-{{- if eq .kind "Node" }}node {{ $name }}
+lines='{{ define "reference" }}{{ with or .secretRef .secretKeyRef }}{{ if not .optional }} secret/{{ urlquery .name }}{{ end }}{{ end }}
+  {{- with or .configMapRef .configMapKeyRef }}{{ if not .optional }} configmap/{{ urlquery .name }}{{ end }}{{ end }}{{ end }}
+{{- range .items }}{{ $name := print (or .metadata.namespace "-") " " .metadata.name }}
+{{- if eq .kind "Node" }}node {{ $name }} {{ with .status.images }}{{ len . }}{{ range . }}{{ range .names }} {{ urlquery . }}{{ end }}{{ end }}{{ end }}
 {{- else if eq .kind "PodDisruptionBudget" }}{{ if ne (print .status.expectedPods) "0" }}budget {{ $name }} {{ print .status.disruptionsAllowed }}{{ with .spec.selector }}
   {{- range $key, $value := .matchLabels }} {{ $key }}=In=,{{ $value }},{{ end }}
   {{- range .matchExpressions }} {{ .key }}={{ .operator }}=,{{ range .values }}{{ urlquery . }},{{ end }}{{ end }}{{ end }}{{ end }}
 {{- else if and .spec.nodeName (eq .status.phase "Running" "Pending") }}pod {{ $name }} {{ .spec.nodeName }} /{{ range .metadata.ownerReferences }}{{ if .controller }}{{ urlquery .kind }}/{{ urlquery .name }}{{ end }}{{ end }}
   {{- " -" }}{{ range .status.conditions }}{{ if and (eq .type "Ready") (eq .status "True") }}ready{{ end }}{{ end }}
-  {{- range $key, $value := .metadata.labels }} {{ $key }}={{ $value }}{{ end }}
+  {{- range $key, $value := .metadata.labels }} {{ $key }}={{ $value }}{{ end }}{{ $node := .spec.nodeName }}{{ $needs := print "\nneeds " $name " " $node }}
+  {{- range .spec.volumes }}{{ with .hostPath }}{{ println }}path {{ $name }} {{ $node }} {{ urlquery .path }}{{ end }}
+    {{- with .secret }}{{ if not .optional }}{{ $needs }} secret/{{ urlquery .secretName }}{{ end }}{{ end }}
+    {{- with .configMap }}{{ if not .optional }}{{ $needs }} configmap/{{ urlquery .name }}{{ end }}{{ end }}{{ end }}
+  {{- if not .spec.nodeSelector }}{{ range .status.containerStatuses }}{{ println }}image {{ $name }} {{ $node }} {{ urlquery .image }} {{ urlquery .imageID }}{{ end }}{{ end }}
+  {{- with .spec.serviceAccountName }}{{ $needs }} serviceaccount/{{ urlquery . }}{{ end }}
+  {{- range $field, $containers := .spec }}{{ if eq $field "containers" "initContainers" }}{{ range $containers }}
+    {{- range .envFrom }}{{ $needs }}{{ template "reference" . }}{{ end }}{{ range .env }}{{ with .valueFrom }}{{ $needs }}{{ template "reference" . }}{{ end }}{{ end }}
+  {{- end }}{{ end }}{{ end }}
 {{- end }}{{ println }}{{ end }}'
 objects=$(for kind in nodes poddisruptionbudgets pods; do get "$kind" -A -o go-template="$lines" || exit; done) || exit
-printf '%s\n' "$objects" | awk '
+# The server formats this table, so it sends only names.
+names=$(get configmaps,secrets,serviceaccounts -A --no-headers --show-kind) || exit
+{ printf '%s\n' "$names" | sed 's/^/exists /'; printf '%s\n' "$objects"; } | awk '
   function note(kind, node, name) {
     if (!noted[kind, node, name]++ && ++count[kind, node] <= 6) list[kind " " node] = list[kind " " node] (count[kind, node] > 1 ? ", " : "") (count[kind, node] < 6 ? name : "...")
   }
@@ -27,7 +39,13 @@ printf '%s\n' "$objects" | awk '
     }
     return terms[2] == $2
   }
-  $1 == "node" { print "node", $3 }
+  $1 == "node" { print "node", $3; nodes++; if ($4 >= 50) partial = 1; for (i = 5; i <= NF; i++) { copies[$i]++; has[$3, $i] } }
+  $1 == "pod" { moves = $5 ~ /^\/(Replica|Stateful)Set\// }
+  # An image that was not pulled has no registry digest. A Node lists at most 50 images.
+  $1 == "image" && moves && nodes > 1 && !partial && $6 ~ /^sha256|import-/ && copies[$5] + 0 == (($4, $5) in has) { note("local-image", $4, $2 "/" $3) }
+  $1 == "path" && gsub(/%2F/, "/", $5) && $5 ~ /^\/(tmp|dev\/shm)\/./ && $5 !~ /sock/ { note("temporary-volume", $4, $5 " (" $2 "/" $3 ")") }
+  $1 == "exists" { exists[$2, $3] }
+  $1 == "needs" && NF == 5 && !(($2, $5) in exists) { note("missing-object", $4, $5 " (" $2 "/" $3 ")") }
   $1 == "budget" { budgets[$2 "/" $3] = $0; allowed[$2 "/" $3] = $4 }
   $1 != "pod" || $5 ~ /^\/(DaemonSet|Node)\// { next }
   {

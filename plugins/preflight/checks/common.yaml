@@ -8,6 +8,8 @@ checks:
         failed: 'The drain would hang, because a PodDisruptionBudget allows no disruptions or overlaps another: {other.subject}'
       - if: 'preflight.node-name same as preflight.unmanaged[*] of any node'
         failed: 'Pods without a controller stop the drain, or are lost with --force: {other.subject}'
+      - if: 'preflight.node-name same as preflight.local-image[*] of any node'
+        failed: 'These pods cannot move, because their image was imported only on this node: {other.subject}'
       - if: 'preflight.node-name same as preflight.node[*] of any node and preflight.cluster-read exists on any node'
         healthy: 'No PodDisruptionBudget blocks the drain'
     otherwise: {unknown: 'This node was not found through the API server: include a control plane node'}
@@ -15,6 +17,19 @@ checks:
       - text: 'Add replicas or relax the budget. Save the manifests of pods without a controller.'
         command: 'kubectl get pdb -A'
     sources: ['https://kubernetes.io/docs/tasks/administer-cluster/safely-drain-node/']
+
+  preflight.references:
+    component: kubelet
+    before: [upgrade, reboot]
+    title: 'Objects that pods need to start'
+    outcomes:
+      - if: 'preflight.node-name same as preflight.missing-object[*] of any node'
+        failed: 'A pod cannot start again without {other.subject}'
+      - if: 'preflight.node-name same as preflight.node[*] of any node and preflight.cluster-read exists on any node'
+        healthy: 'Their ConfigMaps, Secrets and ServiceAccounts exist'
+    otherwise: {unknown: 'This node was not found through the API server: include a control plane node'}
+    steps:
+      - text: 'Restore the object while the pod still has its values.'
 
   preflight.quorum:
     component: etcd

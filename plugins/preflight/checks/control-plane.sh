@@ -25,12 +25,35 @@ printf '%s\n' "$configuration" | awk '/^[a-z]/ { key = $1 } /^apiVersion:/ || ke
   name ~ /^(name|(listen|advertise)-(client|peer)-urls|initial-(advertise-peer-urls|cluster|cluster-state)|(peer-)?(cert|key|trusted-ca)-file):/ { next }
   $2 !~ /(client-cert-auth=true|snapshot-count=10000|metrics-urls=http:..(127.0.0.1|.::1.):2381|corrupt-check=true|gates=InitialCorruptCheck=true|notify-interval=5s)$/ { print "etcd-edit", $2 }
 ' - "$ROOT{path.manifests}/etcd.yaml"
-# kubeadm replaces both objects, and keeps only the number of replicas.
-# shellcheck disable=SC2016
-for addon in daemonset/kube-proxy deployment/coredns; do
-  get $addon --ignore-not-found --show-managed-fields -o go-template='{{ range .metadata.managedFields }}{{ if ne .manager "kubeadm" }}{{ with index .fieldsV1 "f:spec" }}
-    {{- with index . "f:template" }}{{ if index . "f:spec" }}addon-edit {{ $.kind }} {{ println $.metadata.name }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}' || exit
+# kubeadm replaces these objects. It keeps the number of replicas and the kube-proxy configuration.
+for addon in daemonset/kube-proxy configmap/kube-proxy deployment/coredns service/kube-dns clusterrole/system:coredns; do
+  edits=$(get $addon --ignore-not-found --show-managed-fields -o go-template='{{ range .metadata.managedFields }}{{ if and (not (eq .manager "kubeadm" "kube-controller-manager")) (not .subresource) }}{{ println (index .fieldsV1 "f:spec") (index .fieldsV1 "f:data") }}{{ if eq (printf "%v" (index .fieldsV1 "f:rules")) "map[]" }}f:rules:map[]{{ end }}{{ end }}{{ end }}') || exit
+  printf '%s\n' "$edits" | awk -v addon=$addon '
+    { while (match($0, /f:[A-Za-z0-9.\/-]+:map\[\]/)) {
+        field = substr($0, RSTART + 2, RLENGTH - 8); $0 = substr($0, RSTART + RLENGTH)
+        if (field !~ /^(replicas|config.conf|kubectl\..*)$/ && !seen[field]++ && n++ < 6) fields = fields (n > 1 ? ", " : "") field } }
+    END { if (n) print "addon-edit", addon, "(" fields ")" }'
 done
+# It also restores its RBAC bindings.
+get -n kube-public rolebinding/kubeadm:bootstrap-signer-clusterinfo clusterrolebinding/kubeadm:kubelet-bootstrap clusterrolebinding/kubeadm:get-nodes \
+  clusterrolebinding/kubeadm:node-autoapprove-bootstrap clusterrolebinding/kubeadm:node-autoapprove-certificate-rotation -o name 2>&1 |
+  sed -n 's/.*NotFound.: \([a-z]*\)s\.[^"]*"\([^"]*\)".*/addon-edit \1\/\2 (deleted)/p'
+get configmap kube-proxy --ignore-not-found -o 'jsonpath={.data.config\.conf}' | awk '/^[a-z]/ { key = $1 } key == "featureGates:" { print "proxy-gate", $0 }'
+# The new add-on images come from the repositories in kubeadm-config.
+for addon in deployment/coredns daemonset/kube-proxy; do
+  image=$(get $addon --ignore-not-found -o 'jsonpath={.spec.template.spec.containers[0].image}') || exit
+  printf '%s\n' "$configuration" | tr -d '{},"' | awk -v addon=$addon -v image="$image" '
+    /^[a-z]/ { key = $1 }
+    { for (i = 1; i < NF; i++) value[key, $i] = $(i + 1) }
+    END {
+      if (addon ~ /dns/) { repository = value["dns:", "imageRepository:"]; tag = value["dns:", "imageTag:"] }
+      if (!repository) repository = value["imageRepository:", "imageRepository:"]
+      if (image && (index(image, repository "/") != 1 || !index(image, ":" tag))) print "addon-edit", addon, "(image " image " -> " repository (tag ? ":" tag : "") ")" }'
+done
+# kubeadm stops if it cannot migrate a plugin: https://github.com/coredns/corefile-migration
+get configmap coredns --ignore-not-found -o 'jsonpath={.data.Corefile}' | awk '
+  depth == 1 && $1 ~ /^[a-z]/ && $1 !~ /^(errors|log|health|ready|autopath|kubernetes|k8s_external|prometheus|forward|cache|loop|reload|loadbalance|hosts|rewrite|transfer)$/ { print "dns-plugin", $1 }
+  { sub(/#.*/, ""); depth += gsub(/[{]/, "") - gsub(/[}]/, "") }'
 # A server-side dry run passes through admission, and stores nothing.
 kubectl --cache-dir=/dev/null --kubeconfig "$ROOT{path.admin-kubeconfig}" --request-timeout=10s -n kube-system \
   create job upgrade-health-check-dry-run --image=pause:3.10 --dry-run=server 2>&1 | awk '

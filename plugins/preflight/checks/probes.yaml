@@ -1,4 +1,7 @@
 # The output for the checks in this pack. Each script prints "done" last, so that a failed command never passes a check.
+commands:
+  unsaved-state: {run: !file unsaved.sh}
+
 probes:
   preflight.plan:
     component: host
@@ -122,6 +125,9 @@ facts:
   preflight.cluster-read: {type: text, from: [preflight.cluster], pattern: '^(?P<value>done)$'}
   preflight.node: {type: text, from: [preflight.cluster], pattern: '^node (?P<value>.+)'}
   preflight.budget: {type: text, from: [preflight.cluster], pattern: '^budget (?P<value>\S+) (?P<subject>.+)'}
+  preflight.temporary-volume: {type: text, from: [preflight.cluster], pattern: '^temporary-volume (?P<value>\S+) (?P<subject>.+)'}
+  preflight.missing-object: {type: text, from: [preflight.cluster], pattern: '^missing-object (?P<value>\S+) (?P<subject>.+)'}
+  preflight.local-image: {type: text, from: [preflight.cluster], pattern: '^local-image (?P<value>\S+) (?P<subject>.+)'}
   preflight.unmanaged: {type: text, from: [preflight.cluster], pattern: '^unmanaged (?P<value>\S+) (?P<subject>.+)'}
   preflight.last-replica: {type: text, from: [preflight.cluster], pattern: '^last-replica (?P<value>\S+) (?P<subject>.+)'}
 
@@ -135,6 +141,7 @@ facts:
   preflight.services-read: {type: text, from: [preflight.services], pattern: '^(?P<value>done)$'}
   preflight.not-enabled: {type: text, from: [preflight.services], pattern: '^not-enabled (?P<value>.+)'}
   preflight.cannot-start: {type: text, from: [preflight.services], pattern: '^cannot-start (?P<value>.+)'}
+  preflight.other-binary: {type: text, from: [preflight.services], pattern: '^other-binary (?P<value>.+)'}
   preflight.changed: {type: text, from: [preflight.services], pattern: '^changed (?P<value>.+)'}
 
   preflight.boot-read: {type: text, from: [preflight.boot], pattern: '^(?P<value>done)$'}
@@ -146,6 +153,8 @@ facts:
   preflight.disabled-sysctl: {type: text, from: [preflight.boot], pattern: '^disabled-sysctl (?P<value>.+)'}
   preflight.other-sysctl: {type: text, from: [preflight.boot], pattern: '^other-sysctl (?P<value>.+)'}
   preflight.sysctls-read: {type: text, from: [preflight.boot], pattern: '^(?P<value>sysctls-read)$'}
+  preflight.unsaved-state: {type: text, from: [preflight.boot], pattern: '^unsaved-state (?P<value>.+)'}
+  preflight.absent-image: {type: text, from: [preflight.boot], pattern: '^absent-image (?P<value>.+)'}
   preflight.module: {type: text, from: [preflight.boot], pattern: '^module (?P<value>.+)'}
   preflight.next-kernel: {type: text, from: [preflight.boot], pattern: '^next-kernel (?P<value>.+)'}
   preflight.kernel-file: {type: text, from: [preflight.boot], pattern: '^kernel-file (?P<value>.+)'}
@@ -165,6 +174,7 @@ facts:
   preflight.job-admitted: {type: text, from: [preflight.control-plane], pattern: '^(?P<value>job-admitted)$'}
   preflight.etcd-edit: {type: text, from: [preflight.control-plane], pattern: '^etcd-edit (?P<value>.+)'}
   preflight.addon-edit: {type: text, from: [preflight.control-plane], pattern: '^addon-edit (?P<value>.+)'}
+  preflight.dns-plugin: {type: text, from: [preflight.control-plane], pattern: '^dns-plugin (?P<value>.+)'}
   preflight.api: {type: text, from: [preflight.control-plane], pattern: '^api (?P<value>\S+) (?P<subject>.+)'}
   preflight.metrics-read: {type: text, from: [preflight.control-plane], pattern: '^(?P<value>metrics-read)$'}
 

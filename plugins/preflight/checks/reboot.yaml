@@ -165,6 +165,8 @@ checks:
         failed: 'No pod starts until the sandbox image {subject} is pulled'
       - if: 'static-pods.absent-image exists'
         failed: 'A static pod cannot start until {static-pods.absent-image} is pulled'
+      - if: 'preflight.absent-image exists'
+        failed: 'A running container cannot start again until its image is pulled: {preflight.absent-image}'
       - if: 'runtime.sandbox-image-here is present or runtime.pause-image-count at least 1'
         healthy: 'No sandbox or static pod image is known to be missing'
     otherwise: {unknown: 'The data for this check could not be read'}
@@ -185,3 +187,29 @@ checks:
     otherwise: {unknown: 'The data for this check could not be read'}
     steps:
       - text: 'Disable the service if it is not meant to run.'
+
+  reboot.unsaved:
+    component: network
+    before: [reboot]
+    title: 'Unsaved network settings'
+    outcomes:
+      - if: 'preflight.unsaved-state exists'
+        failed: 'In effect now, but in no configuration file: {preflight.unsaved-state}'
+      - if: 'preflight.boot-read exists'
+        healthy: 'No manual route, address, sysctl or firewall rule was found'
+    otherwise: {unknown: 'The data for this check could not be read'}
+    steps:
+      - text: 'Save each setting, unless a service or DaemonSet applies it at boot.'
+
+  reboot.volumes:
+    component: kubelet
+    before: [reboot]
+    title: 'hostPath volumes'
+    outcomes:
+      - if: 'preflight.node-name same as preflight.temporary-volume[*] of any node'
+        failed: 'A pod keeps data in a temporary directory: {other.subject}'
+      - if: 'preflight.node-name same as preflight.node[*] of any node and preflight.cluster-read exists on any node'
+        healthy: 'No volume is in a temporary directory'
+    otherwise: {unknown: 'This node was not found through the API server: include a control plane node'}
+    steps:
+      - text: 'Move the data to a persistent directory.'

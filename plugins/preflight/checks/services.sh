@@ -1,8 +1,9 @@
 [ -z "$ROOT" ] || na recorded-node
 {use:kubelet-flags}
 requires kubelet
-units=$(systemctl show -p Id,ActiveState,LoadState,UnitFileState,WantedBy,RequiredBy,TriggeredBy,Requires,ExecStart,ExecStartPre,EnvironmentFiles,FragmentPath,DropInPaths,MainPID \
-  {unit.kubelet} {unit.runtime} crio cri-docker etcd haproxy keepalived ssh sshd) || exit
+units=$(systemctl show -p Id,Type,ActiveState,LoadState,UnitFileState,WantedBy,RequiredBy,TriggeredBy,Requires,ExecStart,ExecStartPre,EnvironmentFiles,FragmentPath,DropInPaths,MainPID \
+  {unit.kubelet} {unit.runtime} crio cri-docker etcd haproxy keepalived ssh sshd \
+  $(systemctl list-units --type service --state running --plain --no-legend | awk '/^[a-z]/ && !/@|^(dbus|systemd-[jlnu]|run-)/ { print $1 }')) || exit
 booted=$(awk '$1 == "btime" { print $2 }' /proc/stat)
 # changed NAME PID SECONDS FILE...: prints the files that were modified more than SECONDS after the process started.
 changed() {
@@ -29,9 +30,9 @@ rows unit_row "$(printf '%s\n\n' "$units" | awk -F= '
   NF { next }
   p["ActiveState"] == "active" && !done[p["Id"]]++ {
     state = p["LoadState"] == "loaded" ? p["UnitFileState"] : p["LoadState"]
-    if (state ~ /masked|runtime|not-found|bad|error/ || (state == "disabled" && (p["WantedBy"] p["RequiredBy"] p["TriggeredBy"]) !~ /\.s(ervice|ocket)/)) print "not-enabled", p["Id"], "(" state ")"
+    if (state ~ /masked|runtime|transient|not-found|bad|error/ || (state == "disabled" && p["Type"] != "dbus" && (p["WantedBy"] p["RequiredBy"] p["TriggeredBy"]) !~ /\.s(ervice|ocket)/)) print "not-enabled", p["Id"], "(" state ")"
     each("binary", p["binaries"]); each("required", p["required"])
-    if (p["Id"] !~ /^ssh/) {
+    if (p["Id"] ~ /^(kubelet|containerd|cri|etcd|haproxy|keepalived|nginx|k[03]s|rke2)/) {
       gsub(/"[^ ]*"/, "", p["Requires"]); each("unit", p["Requires"])
       each("loaded", p["FragmentPath"] " " p["DropInPaths"])
       each("file", p["FragmentPath"] " " p["DropInPaths"] p["files"])
@@ -40,6 +41,8 @@ rows unit_row "$(printf '%s\n\n' "$units" | awk -F= '
   { split("", p) }')"
 case $(systemctl get-default) in rescue.* | emergency.*) echo 'not-enabled multi-user.target (systemctl get-default)' ;; esac
 if have sshd && error=$(! sshd -t 2>&1); then case $error in *sshd_config*) echo 'cannot-start /etc/ssh/sshd_config (sshd -t)' ;; esac; fi
+
+if systemctl -q is-active haproxy && have haproxy && ! grep -qsF '$' /etc/haproxy/haproxy.cfg && [ ! -d /etc/haproxy/conf.d ] && ! haproxy -c -q -f /etc/haproxy/haproxy.cfg >/dev/null 2>&1; then echo 'cannot-start /etc/haproxy/haproxy.cfg (haproxy -c)'; fi
 
 is_replaced() { case $(readlink "/proc/$2/exe") in *' (deleted)') echo "changed $1 (/proc/$2/exe)" ;; esac; }
 if pids containerd; then for pid in $PIDS; do
@@ -52,6 +55,8 @@ if pids kubelet; then for pid in $PIDS; do
   # The kubelet writes this file itself while it joins.
   changed kubelet "$pid" 20 {path.kubelet-kubeconfig}
   is_replaced kubelet "$pid"
+  # shellcheck disable=SC3013 # dash and BusyBox have -ef
+  if binary=$(readlink -e "/proc/$pid/exe") && [ -e {path.kubelet-program} ] && [ ! "$binary" -ef {path.kubelet-program} ]; then echo "other-binary $binary"; fi
   arguments "$pid"
   for name in config kubeconfig; do flag "$name" && [ ! -e "$v" ] && echo "cannot-start $v (kubelet)"; done
   # With --version, the kubelet only parses its flags.

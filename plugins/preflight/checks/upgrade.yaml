@@ -136,13 +136,28 @@ checks:
     title: 'Manual edits to CoreDNS and kube-proxy'
     outcomes:
       - if: 'preflight.addon-edit exists'
-        failed: 'kubeadm will replace the edited pod template of {preflight.addon-edit}'
+        failed: 'kubeadm will overwrite {preflight.addon-edit}'
       - if: 'preflight.control-plane-read exists'
-        healthy: 'Only kubeadm has changed their pod templates'
+        healthy: 'They match what kubeadm installs'
     otherwise: {unknown: 'The data for this check could not be read'}
     steps:
       - text: 'Save the changes, and apply them again after the upgrade.'
     sources: ['https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-reconfigure/']
+
+  upgrade.addon-settings:
+    component: apiserver
+    before: [upgrade]
+    title: 'Configuration of CoreDNS and kube-proxy'
+    outcomes:
+      - if: 'kube-proxy.gate-until older than preflight.target'
+        failed: 'Removed or locked in Kubernetes {preflight.target}: {subject}'
+      - if: 'preflight.dns-plugin exists'
+        degraded: 'kubeadm may be unable to migrate these Corefile plugins: {preflight.dns-plugin}'
+      - if: 'preflight.control-plane-read exists'
+        healthy: 'No known incompatibility'
+    otherwise: {unknown: 'The data for this check could not be read'}
+    steps:
+      - text: 'Review the setting in the kube-proxy or coredns ConfigMap.'
 
   upgrade.kubeadm:
     component: apiserver
@@ -317,6 +332,8 @@ checks:
     before: [upgrade]
     title: 'Package repository and holds'
     outcomes:
+      - if: 'preflight.other-binary exists'
+        failed: 'The running kubelet binary is not the one that the package replaces: {preflight.other-binary}'
       - if: 'every preflight.repository older than preflight.target'
         degraded: 'The package repository only has Kubernetes {preflight.repository}'
       - if: 'host.package-wanted[kube*] is hold'

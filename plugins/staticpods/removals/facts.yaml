@@ -10,6 +10,11 @@ facts:
     from: [kubelet.config, kubelet.flags, kubelet.process]
     pattern: '^[^#\n]*?(?P<value>feature-gates[= ]\S+|featureGates: *[{].*|^ +[A-Z][[:alnum:]]+: *(?:true|false))'
     table: !file feature-gates.txt
+  kube-proxy.gate-until:
+    type: text
+    from: [preflight.control-plane]
+    pattern: '^proxy-gate (?P<value>.+)'
+    table: !file feature-gates.txt
   apiserver.flag-until:
     type: text
     from: [apiserver.manifest]

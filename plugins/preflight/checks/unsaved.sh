@@ -1,0 +1,50 @@
+# Kernel state that differs from its default, and that no configuration file mentions, is gone after a reboot.
+# Only files that the boot loads count.
+restored=
+! is_enabled netfilter-persistent || restored=/etc/iptables
+is_configured() {
+  grep -rqsIE --exclude='*.bak' --exclude='*~' "^[^#]*$1\\b" /etc/wireguard /etc/openvpn /etc/netplan/*.yaml /etc/network* /etc/systemd/network /etc/systemd/system/*.wants/* /etc/systemd/system/*.d /etc/NetworkManager /etc/sysconfig \
+    /etc/keepalived /etc/rc.local /etc/dhcpcd.conf /etc/cron* /etc/udev /etc/ufw /etc/tuned /usr/lib/tuned /etc/sysctl.conf \
+    /etc/sysctl.d/*.conf /usr/lib/sysctl.d /run/sysctl.d /var/lib/dhcp ${restored:+"$restored"}
+}
+unsaved_row() { is_configured "$1" || echo "unsaved-state ${ROW#* }"; }
+manual_routes() {
+  # Routes to pods belong to the CNI plugin. Daemons and DHCP clients mark theirs with a protocol.
+  subnet=$(grep -hsE 'FLANNEL_NETWORK|"subnet"' /run/flannel/subnet.env {path.cni-config}/* | grep -oE '[="][0-9]+\.[0-9]+\.[0-9.]+/' | head -n 1 | cut -c 2- | cut -d . -f 1,2)
+  ip -4 route show table all | awk -v pods="${subnet:+$subnet.}" '
+    /^[0-9].* dev (cni0|kube-bridge|cilium_host) / { split($1, byte, "."); pods = byte[1] "." byte[2] "." }
+    !/ proto | dev (cali|tun|vxlan|flannel|cilium|lxc|cni|kube|tailscale|wg|wireguard|eni|antrea|ovn|weave)|^(default|local|broadcast|169\.254)/ { routes[$0] = $1 ~ /^[0-9]/ ? $1 : $2 }
+    END { for (route in routes) if (!pods || index(routes[route], pods) != 1) { sub(/\/.*/, "", routes[route]); print routes[route], "ip route", route } }'
+  runs aws-k8s-agent || runs cilium-agent || ip -4 rule | awk '!/fwmark| proto / && match($0, /[0-9]+\.[0-9.]+/) { print substr($0, RSTART, RLENGTH), "ip rule", $0 }'
+}
+manual_link_settings() {
+  uplink=$(ip -4 route show default | sed -n '1s/.* dev \([^ ]*\).*/\1/p')
+  addresses=$(ip -o -4 address show dev "$uplink") || return
+  runs kube-vip || runs pacemakerd || printf '%s\n' "$addresses" | awk 'NR > 1 && !/ dynamic / { sub(/\/.*/, "", $4); print $4, "ip address", $4, "dev", $2 }'
+  # DHCP or the hypervisor may have set the MTU.
+  case "$addresses $(readlink "/sys/class/net/$uplink/device/driver")" in *' dynamic '* | *virtio*) return ;; esac
+  ip -o link show dev "$uplink" | awk '$5 != 1500 { print "[Mm][Tt][Uu].*" $5, "ip link", $2, "mtu", $5 }'
+}
+manual_sysctls() {
+  # A new network namespace has the defaults.
+  set -- /proc/sys/net/ipv4/ip_* /proc/sys/net/ipv4/tcp_keepalive* /proc/sys/net/ipv4/tcp_*_timeout /proc/sys/net/ipv4/tcp_mtu* /proc/sys/net/ipv4/tcp_tw* \
+    /proc/sys/net/ipv4/tcp_retries* /proc/sys/net/ipv4/ping_* /proc/sys/net/ipv6/ip_* /proc/sys/net/core/somaxconn
+  defaults=$(unshare -n grep -H '' "$@")
+  [ -n "$defaults" ] || return
+  grep -H '' "$@" | grep -vxF "$defaults" | awk -F: '!/ip_forward:|reserved_ports:8472$/ { key = substr($1, 11); gsub(/\//, ".", key); print key, "sysctl", key "=" $2 }'
+}
+manual_rules() {
+  # Software that manages rules uses its own chains, marks or comments.
+  is_enabled firewalld || iptables-save | awk '
+    /^-A (INPUT|OUTPUT|FORWARD|PREROUTING|POSTROUTING) .*-j (ACCEPT|MASQUERADE|[SD]NAT|REDIRECT|TCPMSS)/ && !/comment|mark|docker|br-|virbr|cni|weave|169\.254\.|port 53 / {
+      sub(/^-A /, ""); key = match($0, /[0-9][0-9.]+/) ? substr($0, RSTART, RLENGTH) : $1; print key, "iptables -A", $0 }'
+  for file in /etc/nftables.conf /etc/sysconfig/nftables.conf; do
+    [ -f $file ] && is_enabled nftables && ! grep -qE '^[^#]*include|port [{ ]*[a-z]' $file || continue
+    nft -s list ruleset | awk '
+      NR == FNR { if ($1 == "table") tables[$2, $3]; n = split($0, word, /[^0-9.]+/); while (n) saved[word[n--]]; next }
+      $1 == "table" { own = ($2, $3) in tables } $1 == "chain" { chain = $2 }
+      own && chain !~ /^(KUBE|cali|CNI|FLANNEL|CILIUM|DOCKER)/ && / accept$/ && !/mark|comment/ {
+        $1 = $1; for (n = split($0, word, /[^0-9.]+/); n; n--) if (word[n] != "" && !(word[n] in saved)) { print "nft.*" word[n], "nftables", $0; break } }' $file -
+  done
+}
+rows unsaved_row "$({ manual_routes; manual_link_settings; manual_sysctls; manual_rules; } 2>/dev/null)"
