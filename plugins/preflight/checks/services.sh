@@ -3,7 +3,7 @@
 requires kubelet
 units=$(systemctl show -p Id,Type,ActiveState,LoadState,UnitFileState,WantedBy,RequiredBy,TriggeredBy,Requires,ExecStart,ExecStartPre,EnvironmentFiles,FragmentPath,DropInPaths,MainPID \
   {unit.kubelet} {unit.runtime} crio cri-docker etcd haproxy keepalived ssh sshd \
-  $(systemctl list-units --type service --state running --plain --no-legend | awk '/^[a-z]/ && !/@|^(dbus|systemd-[jlnu]|run-)/ { print $1 }')) || exit
+  $(systemctl list-units --type service --state active --plain --no-legend | awk '/^[a-z]/ && !/@|^(dbus|systemd-([fjlnpu]|rem)|netplan|cloud-|run-)/ { print $1 }')) || exit
 booted=$(awk '$1 == "btime" { print $2 }' /proc/stat)
 # changed NAME PID SECONDS FILE...: prints the files that were modified more than SECONDS after the process started.
 changed() {
@@ -49,6 +49,8 @@ if pids containerd; then for pid in $PIDS; do
   changed containerd "$pid" 2 {path.runtime-config} /etc/containerd/conf.d/* /etc/systemd/system/containerd.service.d/*
   [ -e {path.runtime-config} ] || changed containerd "$pid" 2 /etc/containerd
   is_replaced containerd "$pid"
+  data=$(sed -n 's/^root *= *.\(\/.*\).$/\1/p' {path.runtime-config} 2>/dev/null)
+  [ -z "$data" ] || [ -d "$data/io.containerd.metadata.v1.bolt" ] || echo "cannot-start $data (containerd root, {path.runtime-config})"
 done; fi
 if pids kubelet; then for pid in $PIDS; do
   changed kubelet "$pid" 2 {path.kubelet-config} /etc/systemd/system/kubelet.service.d/*
@@ -59,6 +61,11 @@ if pids kubelet; then for pid in $PIDS; do
   if binary=$(readlink -e "/proc/$pid/exe") && [ -e {path.kubelet-program} ] && [ ! "$binary" -ef {path.kubelet-program} ]; then echo "other-binary $binary"; fi
   arguments "$pid"
   for name in config kubeconfig; do flag "$name" && [ ! -e "$v" ] && echo "cannot-start $v (kubelet)"; done
+  # The kubelet exits if a policy differs from its checkpoint.
+  for manager in cpu memory; do
+    setting policy "${manager}ManagerPolicy:" {path.kubelet-config} && ! flag "$manager-manager-policy" && [ -f {path.kubelet}/${manager}_manager_state ] || continue
+    grep -qF -e "\"$policy\"" {path.kubelet}/${manager}_manager_state || echo "cannot-start {path.kubelet}/${manager}_manager_state (${manager}ManagerPolicy)"
+  done
   # With --version, the kubelet only parses its flags.
   running=$all
   words {path.kubelet-flags} /etc/default/kubelet /etc/sysconfig/kubelet
@@ -77,4 +84,6 @@ for process in /proc/[0-9]*; do
   changed "$name" "${process##*/}" 2 $(sed -n 's/^ *- --[a-z-]*\(config\|config-file\|policy-file\|auth-file\)=\(\/[^ ]*\)$/\2/p' "{path.manifests}/$name.yaml")
   set +f
 done 2>/dev/null
+# CoreDNS keeps its old configuration after a failed reload.
+podlog kube-system 'coredns-*' coredns 200 | awk '/previous$/ { exit } /Restart failed/ { failed = 1 } /Reloading complete/ { failed = 0 } END { if (failed) print "cannot-start Corefile (CoreDNS)" }'
 echo 'done'

@@ -3,7 +3,7 @@
 restored=
 ! is_enabled netfilter-persistent || restored=/etc/iptables
 is_configured() {
-  grep -rqsIE --exclude='*.bak' --exclude='*~' "^[^#]*$1\\b" /etc/wireguard /etc/openvpn /etc/netplan/*.yaml /etc/network* /etc/systemd/network /etc/systemd/system/*.wants/* /etc/systemd/system/*.d /etc/NetworkManager /etc/sysconfig \
+  grep -rqsIE --exclude='*.bak' --exclude='*~' "^[^#]*$1\\b" /etc/wireguard /etc/openvpn /etc/netplan/*.yaml /etc/network* /etc/systemd/network /etc/systemd/system.conf* /etc/systemd/system/*.wants/* /etc/systemd/system/*.d /etc/NetworkManager /etc/sysconfig \
     /etc/keepalived /etc/rc.local /etc/dhcpcd.conf /etc/cron* /etc/udev /etc/ufw /etc/tuned /usr/lib/tuned /etc/sysctl.conf \
     /etc/sysctl.d/*.conf /usr/lib/sysctl.d /run/sysctl.d /var/lib/dhcp ${restored:+"$restored"}
 }
@@ -21,17 +21,22 @@ manual_link_settings() {
   uplink=$(ip -4 route show default | sed -n '1s/.* dev \([^ ]*\).*/\1/p')
   addresses=$(ip -o -4 address show dev "$uplink") || return
   runs kube-vip || runs pacemakerd || printf '%s\n' "$addresses" | awk 'NR > 1 && !/ dynamic / { sub(/\/.*/, "", $4); print $4, "ip address", $4, "dev", $2 }'
+  ! ethtool -k "$uplink" | grep -q 'tx-checksum-ip.*: off$' || echo "(ethtool|[Oo]ffload) ethtool -K $uplink tx off"
   # DHCP or the hypervisor may have set the MTU.
   case "$addresses $(readlink "/sys/class/net/$uplink/device/driver")" in *' dynamic '* | *virtio*) return ;; esac
   ip -o link show dev "$uplink" | awk '$5 != 1500 { print "[Mm][Tt][Uu].*" $5, "ip link", $2, "mtu", $5 }'
 }
 manual_sysctls() {
-  # A new network namespace has the defaults.
-  set -- /proc/sys/net/ipv4/ip_* /proc/sys/net/ipv4/tcp_keepalive* /proc/sys/net/ipv4/tcp_*_timeout /proc/sys/net/ipv4/tcp_mtu* /proc/sys/net/ipv4/tcp_tw* \
-    /proc/sys/net/ipv4/tcp_retries* /proc/sys/net/ipv4/ping_* /proc/sys/net/ipv6/ip_* /proc/sys/net/core/somaxconn
-  defaults=$(unshare -n grep -H '' "$@")
-  [ -n "$defaults" ] || return
-  grep -H '' "$@" | grep -vxF "$defaults" | awk -F: '!/ip_forward:|reserved_ports:8472$/ { key = substr($1, 11); gsub(/\//, ".", key); print key, "sysctl", key "=" $2 }'
+  # A new network namespace has the defaults. Skipped: values that the kernel derives, or that kube-proxy and CNI plugins set.
+  set -- /proc/sys/net/ipv4/* /proc/sys/net/ipv6/* /proc/sys/net/core/* /proc/sys/net/netfilter/*
+  { unshare -n grep -sH '' "$@"; echo current; grep -sH '' "$@"; } | awk -F: '
+    $0 == "current" { current = 1 }
+    /ip_forward:|reserved_ports:8472$|_key:|_entries:|buckets:|syn_backlog:|bpf_|fib_|conntrack_(count|max|acct|tcp_timeout_(established|close_wait)):/ { next }
+    !current { defaults[$1] = $2; next }
+    $1 in defaults && defaults[$1] != $2 { key = substr($1, 11); gsub(/\//, ".", key); print key, "sysctl", key "=" $2 }'
+}
+manual_environment() {
+  systemctl show-environment | awk -F= 'tolower($1) ~ /^[a-z]+_proxy$/ { print $1, "systemctl set-environment", $1 }'
 }
 manual_rules() {
   # Software that manages rules uses its own chains, marks or comments.
@@ -47,4 +52,4 @@ manual_rules() {
         $1 = $1; for (n = split($0, word, /[^0-9.]+/); n; n--) if (word[n] != "" && !(word[n] in saved)) { print "nft.*" word[n], "nftables", $0; break } }' $file -
   done
 }
-rows unsaved_row "$({ manual_routes; manual_link_settings; manual_sysctls; manual_rules; } 2>/dev/null)"
+rows unsaved_row "$({ manual_routes; manual_link_settings; manual_sysctls; manual_environment; manual_rules; } 2>/dev/null)"
