@@ -2,8 +2,9 @@ gordian_add_module(cli
     SOURCES argumentchecks.cpp arguments.cpp commandreference.cpp exitcode.cpp explaintext.cpp helptext.cpp suppliedsecrets.cpp optionscope.cpp optionsetters.cpp interrupts.h linewriter.cpp livecommand.cpp
             livecommand.h offlinecommands.cpp outputs.cpp planjson.cpp plantext.cpp questions.cpp questions.h fixcommand.cpp fixcommand.h
             terminal.cpp textlayout.cpp verdicttext.cpp targetnodes.cpp packreview.cpp clusterscommand.cpp comparecommand.cpp recoverycatalog.cpp
+            mcpcommand.cpp opinioncommand.cpp
     OF_SYSTEM console.cpp interrupts.cpp
-    LINK gordian_session gordian_report gordian_demo)
+    LINK gordian_assistant gordian_session gordian_report gordian_demo)
 
 qt_add_lrelease(gordian_cli
     TS_FILES ${CMAKE_SOURCE_DIR}/resources/translations/gordianctl_ru.ts

@@ -27,6 +27,7 @@ Result<void> checkStdoutUse(const Arguments &arguments)
         bool allowsStdout;
     } all[] = {{"--case", outputs.caseFile, false}, {"--pdf", outputs.pdf, false},
                {"--ical", outputs.calendar, false}, {"--log", arguments.logFile, false},
+               {"--brief", outputs.brief, true},    {"--audit-log", arguments.auditLog, false},
                {"--html", outputs.html, !speaks},   {"--markdown", outputs.markdown, !speaks}};
     int printed = outputs.jsonToStandardOutput ? 1 : 0;
     for (const auto &each : all) {
@@ -62,10 +63,22 @@ Result<void> checkClusters(const Arguments &arguments)
     return {};
 }
 
+bool namesNodes(const Arguments &arguments)
+{
+    return !arguments.targets.isEmpty() || arguments.local || arguments.demo
+        || !arguments.inventoryFiles.isEmpty() || !arguments.cluster.isEmpty();
+}
+
+Result<void> checkAssistant(const Arguments &arguments)
+{
+    const bool isValid = arguments.sourceFiles.isEmpty()
+        ? arguments.command != Command::SecondOpinion || namesNodes(arguments)
+        : !namesNodes(arguments);
+    return isValid ? Result<void>() : contradiction(CliText::tr("specify either nodes or --from FILE"));
+}
+
 Result<void> checkFix(const Arguments &arguments)
 {
-    const bool namesNodes = !arguments.targets.isEmpty() || arguments.local || arguments.demo
-        || !arguments.inventoryFiles.isEmpty() || !arguments.cluster.isEmpty();
     if (arguments.isRecovery && arguments.fix.isEmpty()) {
         return {};
     }
@@ -89,8 +102,9 @@ Result<void> checkFix(const Arguments &arguments)
     default:
         break;
     }
-    return namesNodes ? Result<void>{}
-                      : Result<void>(contradiction(CliText::tr("specify at least one node, or use --local")));
+    return namesNodes(arguments)
+        ? Result<void>{}
+        : Result<void>(contradiction(CliText::tr("specify at least one node, or use --local")));
 }
 
 } // namespace
@@ -101,7 +115,8 @@ Result<void> checkTargets(const Arguments &arguments)
                     [](const QString &target) { return target.trimmed().isEmpty(); })) {
         return contradiction(CliText::tr("name must not be empty; see gordianctl --help"));
     }
-    if (auto checked = checkClusters(arguments); !checked) {
+    if (auto checked = checkClusters(arguments).and_then([&] { return checkAssistant(arguments); });
+        !checked) {
         return checked;
     }
     const bool none = arguments.targets.isEmpty() && arguments.cluster.isEmpty();
@@ -180,10 +195,10 @@ Result<void> checkOptionConflicts(const Arguments &arguments, const QStringList 
             }
         }
     }
-    const bool writesReport =
-        std::ranges::any_of(QStringList{QStringLiteral("--html"), QStringLiteral("--json"),
-                                        QStringLiteral("--markdown"), QStringLiteral("--pdf")},
-                            [&](const QString &option) { return options.contains(option); });
+    const bool writesReport = std::ranges::any_of(
+        QStringList{QStringLiteral("--html"), QStringLiteral("--json"), QStringLiteral("--markdown"),
+                    QStringLiteral("--pdf"), QStringLiteral("--brief")},
+        [&](const QString &option) { return options.contains(option); });
     if (arguments.outputs.embedCase && arguments.outputs.html.isEmpty() && !arguments.hasJson()) {
         return contradiction(CliText::tr("--embed-case requires --html or --json"));
     }
@@ -206,7 +221,7 @@ Result<void> checkOutputPaths(const Arguments &arguments)
     }
     QStringList places;
     for (const QString &path : {outputs.caseFile, outputs.html, outputs.json, outputs.markdown, outputs.pdf,
-                                outputs.calendar, arguments.logFile}) {
+                                outputs.calendar, outputs.brief, arguments.auditLog, arguments.logFile}) {
         const QFileInfo there(path);
         const QString real = there.canonicalFilePath();
         const QString directory = QFileInfo(there.absolutePath()).canonicalFilePath();

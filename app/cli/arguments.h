@@ -29,6 +29,8 @@ enum class Command {
     Triage,
     Explain,
     Compare,
+    Mcp,
+    SecondOpinion,
     Packs,
     Causes,
     Fix,
@@ -48,6 +50,7 @@ struct Outputs {
     QString markdown;
     QString pdf;
     QString calendar;
+    QString brief; ///< for an AI assistant
     bool jsonToStandardOutput = false; ///< --json without a file, or "-"
     bool embedCase = false;
     bool appendix = false;
@@ -62,7 +65,8 @@ struct Outputs {
     /// If so, print nothing else.
     bool printsReport() const
     {
-        return jsonToStandardOutput || isStandardOutput(html) || isStandardOutput(markdown);
+        return jsonToStandardOutput || isStandardOutput(html) || isStandardOutput(markdown)
+            || isStandardOutput(brief);
     }
 };
 
@@ -106,6 +110,18 @@ struct Arguments {
     Labels recoveryOptions;
     QString confirmation; ///< passes the point of no return
     bool showScript = false;
+    QStringList sourceFiles; ///< a case or text files for an assistant, instead of nodes
+    QString auditLog; ///< empty: the default
+    QString endpoint; ///< this and the next three override the saved settings
+    QString model;
+    std::optional<int> maxToolCalls;
+    std::optional<int> timeoutSeconds;
+    std::optional<int> apiKeyFd;
+    QString question;
+    bool sendsRealNames = false;
+    bool sendsWithoutPrompt = false;
+    bool showsRequest = false;
+    bool savesModel = false;
     QStringList packDirectories;
     QStringList approvedPacks; ///< hashes
     QString logFile; ///< Gordian's own log

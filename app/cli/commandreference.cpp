@@ -53,6 +53,45 @@ QVector<OptionEntry> maintenanceOptions()
     };
 }
 
+QVector<CommandEntry> assistantCommands()
+{
+    return {{Command::Mcp,
+             QStringLiteral("mcp"),
+             QStringLiteral("[NODE...]"),
+             CliText::tr("Serve read-only tools to an AI assistant over MCP"),
+             {QStringLiteral("mcp --cluster prod"), QStringLiteral("mcp --from outage.gordian")}},
+            {Command::SecondOpinion,
+             QStringLiteral("second-opinion"),
+             QStringLiteral("NODE..."),
+             CliText::tr("Ask your own language model about a diagnosis"),
+             {QStringLiteral("second-opinion admin@cp1 --endpoint URL --model NAME --save")}}};
+}
+
+QVector<OptionEntry> assistantOptions()
+{
+    return {
+        {QStringLiteral("--from"), QStringLiteral("FILE"),
+         CliText::tr("Use a saved case or a log instead of nodes")},
+        {QStringLiteral("--endpoint"), QStringLiteral("URL"), CliText::tr("OpenAI-compatible base URL")},
+        {QStringLiteral("--model"), QStringLiteral("NAME"), CliText::tr("Model name")},
+        {QStringLiteral("--api-key-fd"), QStringLiteral("N"),
+         CliText::tr("Read the API key from this descriptor")},
+        {QStringLiteral("--save"), {}, CliText::tr("Save these settings, and the key in the keyring")},
+        {QStringLiteral("--question"), QStringLiteral("TEXT"),
+         CliText::tr("Tell the model what you observe")},
+        {QStringLiteral("--max-tool-calls"), QStringLiteral("N"),
+         CliText::tr("Limit the tool calls (default: 20)")},
+        {QStringLiteral("--timeout"), QStringLiteral("N"),
+         CliText::tr("Time limit in seconds (default: 300)")},
+        {QStringLiteral("--real-names"), {}, CliText::tr("Do not anonymize what is sent")},
+        {QStringLiteral("--show-request"), {}, CliText::tr("Print the request and send nothing")},
+        {QStringLiteral("--send"), {}, CliText::tr("Send without confirmation")},
+        {QStringLiteral("--audit-log"), QStringLiteral("FILE"),
+         CliText::tr("Append tool calls to this file")},
+        {QStringLiteral("--brief"), QStringLiteral("FILE"), CliText::tr("Write a brief for an AI assistant")},
+    };
+}
+
 QVector<CommandEntry> topLevelCommands()
 {
     return {
@@ -297,7 +336,7 @@ bool hasEffect(const QString &option, const CommandEntry &entry)
     } limits[] = {
         {QStringLiteral("--upgrade --reboot --certificates"), QStringLiteral("preflight")},
         {QStringLiteral("--demo --demo-healthy"),
-         QStringLiteral("diagnose network discover fix list plan apply adopt")},
+         QStringLiteral("diagnose network mcp second-opinion discover fix list plan apply adopt")},
         {QStringLiteral("--fail-on"), QStringLiteral("diagnose network preflight triage report explain")},
         {QStringLiteral("--quiet"),
          QStringLiteral("diagnose network preflight recover discover fix apply resume rollback")},
@@ -306,10 +345,11 @@ bool hasEffect(const QString &option, const CommandEntry &entry)
         {QStringLiteral("--set --dry-run --show-script"), QStringLiteral("recover")},
         {QStringLiteral("--confirm"), QStringLiteral("fix resume recover")},
         {QStringLiteral("--inventory --cluster --local"),
-         QStringLiteral(
-             "diagnose network preflight recover discover nodes clusters add fix list plan apply adopt")},
+         QStringLiteral("diagnose network preflight recover discover mcp second-opinion nodes clusters add "
+                        "fix list plan apply adopt")},
         {QStringLiteral("--html --markdown --pdf --appendix --embed-case"),
-         QStringLiteral("diagnose network preflight recover triage report compare causes fix apply resume "
+         QStringLiteral("diagnose network preflight recover triage report compare second-opinion causes fix "
+                        "apply resume "
                         "rollback status")},
     };
     const QString verb = entry.name.section(u' ', -1);
@@ -329,7 +369,7 @@ bool hasEffect(const QString &option, const CommandEntry &entry)
 QVector<CommandEntry> subcommandsOf(const QString &parent)
 {
     const QVector<CommandEntry> top = topLevelCommands();
-    return parent.isEmpty()     ? top.first(2) + maintenanceCommands() + top.mid(2)
+    return parent.isEmpty()     ? top.first(2) + maintenanceCommands() + assistantCommands() + top.mid(2)
         : parent == u"fix"      ? fixCommands()
         : parent == u"clusters" ? clustersCommands()
                                 : QVector<CommandEntry>();
@@ -338,7 +378,8 @@ QVector<CommandEntry> subcommandsOf(const QString &parent)
 QVector<OptionEntry> optionsOfCommand(const CommandEntry &entry)
 {
     const Command command = entry.command;
-    QVector<OptionEntry> options = maintenanceOptions() + connectionOptions() + otherOptions();
+    QVector<OptionEntry> options =
+        maintenanceOptions() + assistantOptions() + connectionOptions() + otherOptions();
     options.removeIf([&](const OptionEntry &option) {
         const QVector<Command> commands = commandsAccepting(option.name);
         return commands.isEmpty() ? command == Command::Version || command == Command::Completion

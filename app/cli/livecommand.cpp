@@ -135,6 +135,7 @@ ExitCode LiveCommand::conclude()
         m_terminal.print(
             verdictLines(input, m_phrases, fixCommandLine(m_arguments, QStringLiteral("apply"), offered)));
         suggestOtherNodes();
+        offerSecondOpinion(input, m_terminal, m_phrases);
     }
     const auto errors =
         writeOutputs(m_arguments.outputs, input, m_investigation.plugins(), m_terminal, m_phrases);

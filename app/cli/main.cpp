@@ -10,7 +10,9 @@
 #include "cli/helptext.h"
 #include "cli/interrupts.h"
 #include "cli/livecommand.h"
+#include "cli/mcpcommand.h"
 #include "cli/offlinecommands.h"
+#include "cli/opinioncommand.h"
 #include "cli/outputs.h"
 #include "cli/packreview.h"
 #include "cli/recoverycatalog.h"
@@ -79,6 +81,20 @@ int runToCompletion(const Arguments &arguments, Investigation &investigation, Te
     return QCoreApplication::exec();
 }
 
+auto runnerOf(Command command)
+{
+    switch (command) {
+    case Command::Fix:
+        return &runToCompletion<FixCommand>;
+    case Command::Mcp:
+        return &runToCompletion<McpCommand>;
+    case Command::SecondOpinion:
+        return &runToCompletion<OpinionCommand>;
+    default:
+        return &runToCompletion<LiveCommand>;
+    }
+}
+
 int runLive(const Arguments &given, const PluginHost &plugins, Terminal &terminal, const Phrases &phrases)
 {
     if (given.isRecovery) {
@@ -119,12 +135,12 @@ int runLive(const Arguments &given, const PluginHost &plugins, Terminal &termina
     QObject::connect(&investigation, &Investigation::leftOut,
                      [&](const SkippedHost &left) { printSkippedHosts({left}, terminal, phrases); });
     ClusterTracker tracker(investigation, store);
-    tracker.follow(arguments.isRecovery ? SavedCluster() : *cluster);
+    const bool isForAssistant =
+        arguments.command == Command::Mcp || arguments.command == Command::SecondOpinion;
+    tracker.follow(arguments.isRecovery || isForAssistant ? SavedCluster() : *cluster);
     QObject::connect(&tracker, &ClusterTracker::failed,
                      [&](const Error &error) { terminal.say(phrases.error(error)); });
-    const int code = arguments.command == Command::Fix
-        ? runToCompletion<FixCommand>(arguments, investigation, terminal, phrases, *nodes)
-        : runToCompletion<LiveCommand>(arguments, investigation, terminal, phrases, *nodes);
+    const int code = runnerOf(arguments.command)(arguments, investigation, terminal, phrases, *nodes);
     if (const auto &check = tracker.lastCheck()) {
         printClusterChanges(*check, arguments, terminal, phrases);
     }
@@ -236,6 +252,9 @@ int runMain(QCoreApplication &application)
             terminal.say(phrases.error(kept.error()));
             return static_cast<int>(ExitCode::UsageOrInternal);
         }
+    }
+    if (arguments->command == Command::Mcp) {
+        terminal.disablePrompts();
     }
     WorkDirectory::removeAbandoned();
     const int code = run(*arguments, terminal, phrases);

@@ -13,6 +13,7 @@
 #include "collect/script.h"
 #include "collect/transcript.h"
 #include "core/productversion.h"
+#include "core/toolprobe.h"
 #include "diagnose/diagnose.h"
 #include "report/causepage.h"
 #include "report/distributionpage.h"
@@ -67,6 +68,7 @@ ExitCode eval(const Case &investigated, const Arguments &arguments, const Plugin
         terminal.print(verdictLines(input, phrases,
                                     QLatin1String("gordianctl fix apply NODE --fix ")
                                         + diagnosis.causes.value(0).fixes.value(0).id));
+        offerSecondOpinion(input, terminal, phrases);
     }
     ExitCode code = exitCodeFor(diagnosis, arguments.failOn);
     const QString &caseFile = arguments.outputs.caseFile;
@@ -258,8 +260,9 @@ ExitCode runProbes(const Arguments &arguments, const PluginHost &plugins, Termin
     // As comments, because their arguments depend on the other nodes.
     for (const Probe &probe : probes) {
         if (probe.wave > 2) {
-            script += QByteArray(probe.wave == kPreflightWave ? "# Only for preflight: "
-                                                              : "# Unless --no-network-tests: ")
+            script += QByteArray(probe.wave == kPreflightWave  ? "# Only for preflight: "
+                                     : probe.wave == kToolWave ? "# Only for an AI assistant: "
+                                                               : "# Unless --no-network-tests: ")
                 + (probe.id + u'\n' + probe.run).toUtf8().replace("\n", "\n#   ") + '\n';
         }
     }

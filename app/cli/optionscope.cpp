@@ -10,9 +10,10 @@ namespace gordian {
 
 QVector<Command> commandsAccepting(const QString &option)
 {
-    static const QVector<Command> live{Command::Diagnose, Command::Discover, Command::Fix};
-    static const QVector<Command> reporting{Command::Diagnose, Command::Report, Command::Triage,
-                                            Command::Fix};
+    static const QVector<Command> live{Command::Diagnose, Command::Discover, Command::Fix, Command::Mcp,
+                                       Command::SecondOpinion};
+    static const QVector<Command> reporting{Command::Diagnose, Command::Report, Command::Triage, Command::Fix,
+                                            Command::SecondOpinion};
     static const struct {
         QVector<Command> commands;
         QStringList options;
@@ -28,12 +29,19 @@ QVector<Command> commandsAccepting(const QString &option)
              .split(QLatin1Char(' '))},
         {reporting + QVector{Command::Compare},
          QStringLiteral("--html --pdf --appendix --embed-case").split(QLatin1Char(' '))},
-        {{Command::Diagnose, Command::Report, Command::Triage}, {QStringLiteral("--anonymize")}},
+        {{Command::Diagnose, Command::Report, Command::Triage, Command::SecondOpinion},
+         {QStringLiteral("--anonymize"), QStringLiteral("--brief")}},
+        {{Command::Mcp, Command::SecondOpinion}, {QStringLiteral("--from"), QStringLiteral("--audit-log")}},
+        {{Command::SecondOpinion},
+         QStringLiteral("--endpoint --model --api-key-fd --save --question --max-tool-calls --timeout "
+                        "--real-names --send --show-request")
+             .split(u' ')},
         {reporting + QVector{Command::Causes, Command::Compare}, {QStringLiteral("--markdown")}},
         {reporting + QVector{Command::Discover}, {QStringLiteral("--case")}},
         {{Command::Diagnose}, QStringLiteral("--demo-healthy --upgrade --reboot --certificates").split(u' ')},
         {{Command::Diagnose, Command::Report}, {QStringLiteral("--ical")}},
-        {{Command::Diagnose, Command::Fix}, {QStringLiteral("--no-network-tests")}},
+        {{Command::Diagnose, Command::Fix, Command::Mcp, Command::SecondOpinion},
+         {QStringLiteral("--no-network-tests")}},
         {{Command::Explain}, {QStringLiteral("--cause")}},
         {{Command::Fix}, QStringLiteral("--fix --yes --set --dry-run --show-script --confirm").split(u' ')},
         {live + QVector{Command::Packs, Command::Probes}, {QStringLiteral("--approve-pack")}},

@@ -58,6 +58,21 @@ Setter descriptorSetter(const QString &option, std::optional<int> Arguments::*me
     };
 }
 
+Setter limitSetter(int lowest, std::optional<int> Arguments::*member)
+{
+    return [lowest, member](Arguments &arguments, const QString &value) -> Result<void> {
+        constexpr int kHighest = 3600;
+        bool isNumber = false;
+        arguments.*member = value.toInt(&isNumber);
+        if (!isNumber || arguments.*member < lowest || arguments.*member > kHighest) {
+            return failure(
+                ErrorCode::Malformed,
+                CliText::tr("expected a number from %1 to %2, got %3").arg(lowest).arg(kHighest).arg(value));
+        }
+        return {};
+    };
+}
+
 Result<void> setJumps(Arguments &arguments, const QString &value)
 {
     const QStringList hops = value.split(QLatin1Char(','), Qt::SkipEmptyParts);
@@ -161,6 +176,16 @@ const QHash<QString, Setter> &valueOptions()
         {QStringLiteral("--markdown"), into(&Outputs::markdown)},
         {QStringLiteral("--pdf"), into(&Outputs::pdf)},
         {QStringLiteral("--ical"), into(&Outputs::calendar)},
+        {QStringLiteral("--brief"), into(&Outputs::brief)},
+        {QStringLiteral("--from"), listSetter(&Arguments::sourceFiles)},
+        {QStringLiteral("--audit-log"), into(&Arguments::auditLog)},
+        {QStringLiteral("--endpoint"), into(&Arguments::endpoint)},
+        {QStringLiteral("--model"), into(&Arguments::model)},
+        {QStringLiteral("--question"), into(&Arguments::question)},
+        {QStringLiteral("--api-key-fd"),
+         descriptorSetter(QStringLiteral("--api-key-fd"), &Arguments::apiKeyFd)},
+        {QStringLiteral("--max-tool-calls"), limitSetter(0, &Arguments::maxToolCalls)},
+        {QStringLiteral("--timeout"), limitSetter(1, &Arguments::timeoutSeconds)},
         {QStringLiteral("--upgrade"), setUpgrade},
         {QStringLiteral("--reboot"), setReboot},
         {QStringLiteral("--fail-on"), setFailOn},
@@ -197,6 +222,10 @@ const QHash<QString, std::function<void(Arguments &)>> &switches()
         {QStringLiteral("--appendix"), [](Arguments &a) { a.outputs.appendix = true; }},
         {QStringLiteral("--embed-case"), [](Arguments &a) { a.outputs.embedCase = true; }},
         {QStringLiteral("--anonymize"), [](Arguments &a) { a.outputs.anonymize = true; }},
+        {QStringLiteral("--real-names"), [](Arguments &a) { a.sendsRealNames = true; }},
+        {QStringLiteral("--send"), [](Arguments &a) { a.sendsWithoutPrompt = true; }},
+        {QStringLiteral("--show-request"), [](Arguments &a) { a.showsRequest = true; }},
+        {QStringLiteral("--save"), [](Arguments &a) { a.savesModel = true; }},
         {QStringLiteral("--quiet"), [](Arguments &a) { a.quiet = true; }},
         {QStringLiteral("-q"), [](Arguments &a) { a.quiet = true; }},
     };

@@ -5,6 +5,7 @@
 
 #include "casefile/casestore.h"
 #include "cli/clitext.h"
+#include "report/brief.h"
 #include "report/calendar.h"
 
 #include <QFileInfo>
@@ -41,13 +42,14 @@ QVector<Error> writeReports(const Outputs &wanted, const ReportInput &input, Ter
     write(wanted.markdown, renderMarkdown);
     write(wanted.pdf, renderPdf);
     write(wanted.calendar, renderCalendar);
+    write(wanted.brief, renderBrief);
     return errors;
 }
 
 /// Beside the first report that is a file.
 Result<void> writeAliasMap(const Outputs &wanted, const QVector<Alias> &map, Terminal &terminal)
 {
-    for (const QString &report : {wanted.html, wanted.pdf, wanted.markdown, wanted.json}) {
+    for (const QString &report : {wanted.html, wanted.pdf, wanted.markdown, wanted.json, wanted.brief}) {
         if (!Outputs::isStandardOutput(report) && QFileInfo(report).isFile()
             && !report.startsWith(QLatin1String("/dev/"))) {
             const QString path = aliasMapPath(report);
@@ -85,7 +87,8 @@ QVector<Error> writeOutputs(const Outputs &wanted, const ReportInput &input, con
 Result<void> checkOutputsWritable(const Outputs &wanted)
 {
     Result<void> may;
-    for (const QString &path : {wanted.html, wanted.json, wanted.markdown, wanted.pdf, wanted.calendar}) {
+    for (const QString &path :
+         {wanted.html, wanted.json, wanted.markdown, wanted.pdf, wanted.calendar, wanted.brief}) {
         if (may && !path.isEmpty() && !Outputs::isStandardOutput(path)) {
             may = mayWriteFile(path);
         }
@@ -101,6 +104,15 @@ void printCaseFileNotice(const QString &caseFile, const Case &investigated, Term
     const auto there = CaseStore::read(caseFile);
     if (!there || containsEvidence(*there)) {
         terminal.say(CliText::tr("No new data was collected; %1 is unchanged.").arg(caseFile));
+    }
+}
+
+void offerSecondOpinion(const ReportInput &input, Terminal &terminal, const Phrases &phrases)
+{
+    if (terminal.showsProgress() && !input.diagnosis.preflight
+        && needsSecondOpinion(narrate(input, phrases))) {
+        terminal.say(
+            CliText::tr("To ask an AI assistant: gordianctl second-opinion, or add --brief - --anonymize"));
     }
 }
 

@@ -22,4 +22,7 @@ Result<void> checkOutputsWritable(const Outputs &wanted);
 /// happened.
 void printCaseFileNotice(const QString &caseFile, const Case &investigated, Terminal &terminal);
 
+/// On a terminal, if the root cause is not confirmed.
+void offerSecondOpinion(const ReportInput &input, Terminal &terminal, const Phrases &phrases);
+
 } // namespace gordian

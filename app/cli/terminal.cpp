@@ -50,7 +50,7 @@ bool Terminal::showsProgress() const
 
 bool Terminal::canAsk() const
 {
-    return m_console.isOpen();
+    return m_mayPrompt && m_console.isOpen();
 }
 
 Screen Terminal::screen() const

@@ -28,6 +28,8 @@ public:
     bool showsProgress() const;
     /// Prompting is possible.
     bool canAsk() const;
+    /// For when the terminal belongs to another process.
+    void disablePrompts() { m_mayPrompt = false; }
 
     /// The screen for standard output; colored unless NO_COLOR (https://no-color.org) or TERM disables it.
     Screen screen() const;
@@ -59,6 +61,7 @@ private:
     int m_interrupt = -1;
     std::optional<Error> m_printError;
     bool m_progressDrawn = false;
+    bool m_mayPrompt = true;
 };
 
 /// Reads one line from an open file descriptor: --password-fd. No input: std::nullopt.

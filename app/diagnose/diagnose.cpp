@@ -3,6 +3,7 @@
 
 #include "diagnose/diagnose.h"
 
+#include "core/toolprobe.h"
 #include "diagnose/coverage.h"
 #include "diagnose/grading.h"
 #include "diagnose/log.h"
@@ -109,7 +110,7 @@ QSet<QString> notNeeded(RuleEvaluator &eval, const QString &node)
     QSet<QString> found;
     for (const Probe &probe : eval.facts().knowledge().probes()) {
         const auto when = eval.facts().knowledge().conditionForProbe(probe.id);
-        if (probe.wave == kActiveTestWave || probe.id == kPlanProbe
+        if (probe.wave == kActiveTestWave || probe.wave == kToolWave || probe.id == kPlanProbe
             || (probe.wave == kPreflightWave && !isPreflight)
             || (when && eval.evaluator().evaluate(when, node).truth == Truth::False)) {
             found.insert(probe.id);

@@ -4,6 +4,7 @@
 #include "knowledge/packloader.h"
 
 #include "core/legacynames.h"
+#include "core/toolprobe.h"
 #include "knowledge/expressionreader.h"
 #include "knowledge/packdocument.h"
 #include "knowledge/packprovenance.h"
@@ -225,7 +226,7 @@ void PackLoader::readProbe(const Cursor &at)
     Probe made;
     made.id = id(at, "id", QStringLiteral("probe"), kDottedIdPattern);
     made.component = component(at, "component");
-    made.wave = at.integer("wave", 1, 1, kPreflightWave);
+    made.wave = at.integer("wave", 1, 1, kToolWave);
     made.title = sentence(at, "title", Presence::Required, {});
     made.ask = at.text("ask");
     made.suggest = at.flag("suggest", true);

@@ -33,3 +33,6 @@ target_sources(gordian_report PRIVATE calendar.cpp comparison.cpp preflightsumma
 
 # Fixes and the postmortem.
 target_sources(gordian_report PRIVATE incident.cpp jsonfixrun.cpp postmortem.cpp)
+
+# AI assistants.
+target_sources(gordian_report PRIVATE brief.cpp modelanswer.cpp)

@@ -5,6 +5,7 @@
 #include "core/completeness.h"
 #include "core/legacynames.h"
 #include "core/overallhealth.h"
+#include "report/modelanswer.h"
 #include "report/textaliases.h"
 #include "report/visibletext.h"
 
@@ -36,14 +37,11 @@ constexpr struct {
 
 class CaseAnonymizer {
 public:
-    /// The case id is random and is not exported, so it serves as the secret.
-    explicit CaseAnonymizer(const ReportInput &input)
-        : m_input(input),
-          m_aliases(input.knowledge, input.investigated.id.toUtf8())
-    {
-    }
+    CaseAnonymizer(const ReportInput &input, TextAliases &aliases) : m_input(input), m_aliases(aliases) { }
 
-    Result<AnonymizedCase> run();
+    /// Returns the node names that stay.
+    Result<QStringList> learnCase();
+    AnonymizedCase run(const QStringList &left);
 
 private:
     void learn(const Endpoint &endpoint);
@@ -84,7 +82,7 @@ private:
     void replaceAll(auto &...values) { (replace(values), ...); }
 
     const ReportInput &m_input;
-    TextAliases m_aliases;
+    TextAliases &m_aliases;
     Rewrite m_rewrite;
 };
 
@@ -256,16 +254,24 @@ void CaseAnonymizer::replace(FixRunRecord &record)
     record.by = m_aliases.name(record.by.section(u'@', 0, 0)) + QLatin1String("@workstation");
 }
 
-Result<AnonymizedCase> CaseAnonymizer::run()
+Result<QStringList> CaseAnonymizer::learnCase()
 {
-    AnonymizedCase made{m_input.investigated, {}, learnNodes()};
+    const QStringList left = learnNodes();
     learnFacts();
     learnTexts();
     if (m_aliases.names().isIncomplete()) {
         return tl::unexpected(
-            tooLarge(made.investigated.title, QStringLiteral("nodes"), NameAliases::kMaxNames));
+            tooLarge(m_input.investigated.title, QStringLiteral("nodes"), NameAliases::kMaxNames));
     }
+    return left;
+}
+
+AnonymizedCase CaseAnonymizer::run(const QStringList &left)
+{
+    AnonymizedCase made{m_input.investigated, {}, left};
     Case &whole = made.investigated;
+    // A model may repeat names from tool results, which the case does not have.
+    whole.runs.removeIf([](const RunEntry &entry) { return entry.what.startsWith(kSecondOpinionRun); });
     whole.id = QString::fromLatin1(keyedHash(whole.id.toUtf8(), "id").left(16).toHex());
     rewrite(whole, [this](const QByteArray &text) { return m_aliases.replaced(text); });
     made.map = m_aliases.map();
@@ -302,7 +308,16 @@ QStringList causesAndSymptomsOf(const Diagnosis &diagnosis)
 
 Result<AnonymizedCase> anonymize(const ReportInput &input)
 {
-    return CaseAnonymizer(input).run();
+    // The case id is random and is not exported, so it serves as the secret.
+    TextAliases aliases(input.knowledge, input.investigated.id.toUtf8());
+    CaseAnonymizer anonymizer(input, aliases);
+    return anonymizer.learnCase().map([&](const QStringList &left) { return anonymizer.run(left); });
+}
+
+Result<std::shared_ptr<TextAliases>> aliasesFor(const ReportInput &input)
+{
+    const auto aliases = std::make_shared<TextAliases>(input.knowledge, input.investigated.id.toUtf8());
+    return CaseAnonymizer(input, *aliases).learnCase().map([&](const QStringList &) { return aliases; });
 }
 
 QString anonymizationSummary(const Case &investigated, const Phrases &phrases)

@@ -28,6 +28,10 @@ struct AnonymizedCase {
 /// Errors: TooLarge, if there are too many names to search for.
 Result<AnonymizedCase> anonymize(const ReportInput &input);
 
+class TextAliases;
+/// The same aliases, for text that is not part of the case. Errors: as anonymize().
+Result<std::shared_ptr<TextAliases>> aliasesFor(const ReportInput &input);
+
 /// Summary of replacements by kind; empty if the case is not anonymized.
 QString anonymizationSummary(const Case &investigated, const Phrases &phrases);
 /// Warnings to read before sharing the case, one sentence each; usually none.

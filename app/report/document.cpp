@@ -5,6 +5,7 @@
 #include "core/overallhealth.h"
 #include "report/comparison.h"
 #include "report/documentparts.h"
+#include "report/modelanswer.h"
 #include "report/postmortem.h"
 #include "report/preflightreport.h"
 #include "report/visibletext.h"
@@ -172,6 +173,10 @@ ReportDocument composeDocument(const ReportContext &context, DetailLevel extent)
     } else if (const auto postmortem = postmortemOf(context, document.headline);
                postmortem && extent != DetailLevel::Terminal) {
         startWithPostmortem(document, *postmortem, context, extent);
+    }
+    if (const auto answer = latestModelAnswer(context.investigated());
+        answer && extent != DetailLevel::Ticket) {
+        document.page << modelAnswerPart(*answer, context.phrases);
     }
     if (const ReportInput *earlier = context.input.earlier) {
         insertAfterLead(

@@ -14,6 +14,7 @@
 #include "report/jsonheadline.h"
 #include "report/jsonnetwork.h"
 #include "report/jsonvalues.h"
+#include "report/modelanswer.h"
 #include "report/postmortem.h"
 #include "report/preflightreport.h"
 #include "report/reportcontext.h"
@@ -335,6 +336,9 @@ QByteArray renderJson(const ReportInput &input, const ReportOptions &options)
     report.insert(QStringLiteral("collectedAt"), timePoint(reportTime(input.investigated)));
     if (const auto &preflight = input.diagnosis.preflight) {
         report.insert(QStringLiteral("preflight"), preflightAsJson(*preflight, context));
+    }
+    if (const auto answer = latestModelAnswer(input.investigated)) {
+        report.insert(QStringLiteral("secondOpinion"), modelAnswerAsJson(*answer));
     }
     if (input.earlier) {
         report.insert(QStringLiteral("comparison"),

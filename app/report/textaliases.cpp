@@ -236,4 +236,38 @@ QVector<Alias> TextAliases::map() const
     return all;
 }
 
+QString TextAliases::learnAndReplace(const QString &text)
+{
+    m_names.learnNamesIn(text);
+    learnCertificatesIn(text);
+    m_names.learnDomainsIn(text);
+    return replaced(text);
+}
+
+QString TextAliases::restored(const QString &text) const
+{
+    QMap<qsizetype, Alias> found; // the longest alias at each position
+    const auto isInWord = [&](qsizetype at) {
+        return at >= 0 && at < text.size() && text.at(at).isLetterOrNumber();
+    };
+    for (const Alias &each : m_replaced) {
+        const QString &alias = each.representative;
+        for (qsizetype at = text.indexOf(alias); at >= 0; at = text.indexOf(alias, at + 1)) {
+            if (!isInWord(at - 1) && !isInWord(at + alias.size())
+                && found.value(at).representative.size() < alias.size()) {
+                found.insert(at, each);
+            }
+        }
+    }
+    QString result;
+    qsizetype done = 0;
+    for (const auto &[at, alias] : found.asKeyValueRange()) {
+        if (at >= done) {
+            result += text.mid(done, at - done) + alias.original;
+            done = at + alias.representative.size();
+        }
+    }
+    return result + text.mid(done);
+}
+
 } // namespace gordian

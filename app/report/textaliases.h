@@ -23,6 +23,10 @@ public:
 
     QByteArray replaced(const QByteArray &bytes);
     QString replaced(const QString &text) { return QString::fromUtf8(replaced(text.toUtf8())); }
+    /// For text that arrives later, and may have new names.
+    QString learnAndReplace(const QString &text);
+    /// Turns the aliases that were handed out back into the original names.
+    QString restored(const QString &text) const;
     /// For text that is just a name.
     QString name(const QString &text);
     QVector<Alias> map() const;

@@ -6,6 +6,7 @@
 #include "casefile/casestore.h"
 #include "casefile/codenames.h"
 #include "core/freshness.h"
+#include "report/modelanswer.h"
 #include "session/investigation_p.h"
 #include "session/log.h"
 #include "session/sametarget.h"
@@ -507,7 +508,7 @@ void Investigation::handleArtifact(const Artifact &artifact)
 void Investigation::note(const RunEntry &entry)
 {
     qCInfo(sessionLog, "%s: %s: %s", qUtf8Printable(entry.node), qUtf8Printable(entry.what),
-           qUtf8Printable(entry.outcome));
+           entry.what.startsWith(kSecondOpinionRun) ? "" : qUtf8Printable(entry.outcome));
     d->investigated.runs.append(entry);
     d->writer.put(entry);
 }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "session/probefollower.h"
+#include "transport/sshline.h"
 
 namespace gordian {
 
@@ -55,11 +56,16 @@ bool ProbeFollower::canFollow(const QString &node, const QString &probe) const
         && m_investigation.knowledge().probe(probe) != nullptr;
 }
 
-void ProbeFollower::start(const QString &node, const QString &probe, const CollectOptions &options)
+void ProbeFollower::start(const QString &node, const QString &probe, const CollectOptions &options,
+                          const QMap<QString, QString> &variables)
 {
     stop();
     m_node = node;
     m_probe = probe;
+    m_assignments.clear();
+    for (const auto &[name, value] : variables.asKeyValueRange()) {
+        m_assignments += name + u'=' + shellLine({value}) + u'\n';
+    }
     m_options = options;
     m_options.authPrompter = &m_investigation.questions();
     m_options.distributions =
@@ -90,8 +96,11 @@ void ProbeFollower::ask()
         m_pause.start(m_pace.pause); // the node is already busy
         return;
     }
-    const QVector<Probe> probes =
+    QVector<Probe> probes =
         m_investigation.plugins().approvals().runnable(QVector{*m_investigation.knowledge().probe(m_probe)});
+    for (Probe &probe : probes) {
+        probe.run.prepend(m_assignments);
+    }
     const auto onlyThisProbe = [probes](const NodeRecord &, int wave, const QVector<Artifact> &) {
         return wave == 1 ? probes : QVector<Probe>();
     };

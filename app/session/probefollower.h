@@ -35,7 +35,9 @@ public:
     ~ProbeFollower() override;
 
     bool canFollow(const QString &node, const QString &probe) const;
-    void start(const QString &node, const QString &probe, const CollectOptions &options);
+    /// `variables` are set in the shell of the probe. Their names must be valid there.
+    void start(const QString &node, const QString &probe, const CollectOptions &options,
+               const QMap<QString, QString> &variables = {});
     /// No more signals, not even ended().
     void stop();
 
@@ -54,6 +56,7 @@ private:
     std::unique_ptr<Collector> m_collector; ///< for the current round
     QString m_node;
     QString m_probe;
+    QString m_assignments;
     CollectOptions m_options;
     bool m_hasFailed = false;
     QTimer m_pause;

@@ -4,6 +4,94 @@
 <context>
     <name>CliText</name>
     <message>
+        <source>To ask an AI assistant: gordianctl second-opinion, or add --brief - --anonymize</source>
+        <translation>Спросить ИИ-ассистента: gordianctl second-opinion или --brief - --anonymize</translation>
+    </message>
+    <message>
+        <source>The model calls %1</source>
+        <translation>Модель вызывает %1</translation>
+    </message>
+    <message>
+        <source>Nothing was sent. Review the request with --show-request, and confirm it with --send.</source>
+        <translation>Ничего не отправлено. Просмотрите запрос с --show-request и подтвердите его с --send.</translation>
+    </message>
+    <message>
+        <source>Send this, and the results of up to %1 tool calls, to %2? (yes/no)</source>
+        <translation>Отправить это и результаты вызовов инструментов (не более %1) на %2? (yes/no)</translation>
+    </message>
+    <message>
+        <source>--api-key-fd: no key could be read</source>
+        <translation>--api-key-fd: не удалось прочитать ключ</translation>
+    </message>
+    <message>
+        <source>Write a brief for an AI assistant</source>
+        <translation>Записать сводку для ИИ-ассистента</translation>
+    </message>
+    <message>
+        <source>Append tool calls to this file</source>
+        <translation>Записывать вызовы инструментов в этот файл</translation>
+    </message>
+    <message>
+        <source>Send without confirmation</source>
+        <translation>Отправить без подтверждения</translation>
+    </message>
+    <message>
+        <source>Print the request and send nothing</source>
+        <translation>Показать запрос и ничего не отправлять</translation>
+    </message>
+    <message>
+        <source>Do not anonymize what is sent</source>
+        <translation>Не анонимизировать отправляемые данные</translation>
+    </message>
+    <message>
+        <source>Time limit in seconds (default: 300)</source>
+        <translation>Лимит времени в секундах (по умолчанию: 300)</translation>
+    </message>
+    <message>
+        <source>Limit the tool calls (default: 20)</source>
+        <translation>Лимит вызовов инструментов (по умолчанию: 20)</translation>
+    </message>
+    <message>
+        <source>Tell the model what you observe</source>
+        <translation>Сообщить модели, что вы наблюдаете</translation>
+    </message>
+    <message>
+        <source>Save these settings, and the key in the keyring</source>
+        <translation>Сохранить настройки, а ключ в связке ключей</translation>
+    </message>
+    <message>
+        <source>Read the API key from this descriptor</source>
+        <translation>Прочитать ключ API из этого дескриптора</translation>
+    </message>
+    <message>
+        <source>Model name</source>
+        <translation>Имя модели</translation>
+    </message>
+    <message>
+        <source>OpenAI-compatible base URL</source>
+        <translation>Базовый URL сервера, совместимого с OpenAI</translation>
+    </message>
+    <message>
+        <source>Use a saved case or a log instead of nodes</source>
+        <translation>Использовать сохранённую проверку или журнал вместо узлов</translation>
+    </message>
+    <message>
+        <source>Ask your own language model about a diagnosis</source>
+        <translation>Спросить свою языковую модель о диагнозе</translation>
+    </message>
+    <message>
+        <source>Serve read-only tools to an AI assistant over MCP</source>
+        <translation>Предоставить ИИ-ассистенту инструменты чтения по MCP</translation>
+    </message>
+    <message>
+        <source>specify either nodes or --from FILE</source>
+        <translation>укажите либо узлы, либо --from FILE</translation>
+    </message>
+    <message>
+        <source>expected a number from %1 to %2, got %3</source>
+        <translation>ожидалось число от %1 до %2, получено %3</translation>
+    </message>
+    <message>
         <source>Warning: %1</source>
         <translation>Предупреждение: %1</translation>
     </message>

@@ -51,9 +51,11 @@ const DependencyMap &appDependencies()
         {QStringLiteral("session"),
          moduleSet("core sdk guard transport collect knowledge diagnose fix inventory casefile layout report "
                    "pluginhost demo overview network")},
+        {QStringLiteral("assistant"),
+         moduleSet("core guard knowledge diagnose fix casefile report session network")},
         {QStringLiteral("cli"),
          moduleSet("core sdk guard transport collect knowledge diagnose fix inventory casefile layout "
-                   "report pluginhost demo overview session network")},
+                   "report pluginhost demo overview session network assistant")},
     };
     return arrows;
 }
@@ -61,8 +63,9 @@ const DependencyMap &appDependencies()
 /// Screens depend only on shared code; the shell combines them.
 QSet<QString> screensOf(const QString &screen)
 {
-    return screen == QLatin1String("shell") ? moduleSet(
-               "shared connect progress findings graph evidence fixes report logs timeline overview network")
+    return screen == QLatin1String("shell")
+        ? moduleSet("shared connect progress findings graph evidence fixes report logs timeline overview "
+                    "network assistant")
         : screen == QLatin1String("overview") ? moduleSet("shared graph")
         : screen == QLatin1String("logs")     ? moduleSet("shared evidence")
         : screen == QLatin1String("findings") ? moduleSet("shared graph evidence")

@@ -1,0 +1,249 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "assistant/secondopinion.h"
+
+#include "assistant/quotations.h"
+#include "guard/secretfilter.h"
+#include "report/brief.h"
+#include "report/textaliases.h"
+
+#include <QJsonDocument>
+#include <QNetworkAccessManager>
+#include <QNetworkProxy>
+#include <QNetworkReply>
+
+namespace gordian {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+constexpr qint64 kMaxResponseBytes = qint64(16) * 1024 * 1024;
+constexpr qsizetype kMaxAnswerLength = 12'000;
+constexpr int kHttpOk = 200;
+
+QJsonObject chatMessage(const QString &role, const QString &content)
+{
+    return {{u"role"_s, role}, {u"content"_s, content}};
+}
+
+QString answerInstructions()
+{
+    return u" Answer in the user's language, in plain text of at most 250 words: the root cause, the "
+           u"evidence, and the fix. "
+           "Put each piece of evidence on its own line that starts with \"> \", copied exactly; quotations "
+           "are checked. "
+           "If the evidence is not enough, say so and name the next check."_s;
+}
+
+} // namespace
+
+std::function<Result<AssistantBrief>()> briefJob(const Investigation &investigation, const QString &language,
+                                                 bool anonymize)
+{
+    return [investigated = investigation.currentCase(), diagnosis = investigation.diagnosis(),
+            knowledge = investigation.knowledge(), language, anonymize] {
+        const ReportInput input{investigated, diagnosis, knowledge};
+        const QString text = QString::fromUtf8(withoutSecrets(renderBrief(input, {language})));
+        return (anonymize ? aliasesFor(input) : std::shared_ptr<TextAliases>()).map([&](const auto &aliases) {
+            return AssistantBrief{aliases ? aliases->replaced(text) : text, aliases};
+        });
+    };
+}
+
+SecondOpinion::SecondOpinion(Investigation &investigation, const ToolAccess &access, ModelSettings settings,
+                             AssistantBrief brief, const QString &question, QObject *parent)
+    : QObject(parent),
+      m_investigation(investigation),
+      m_auditLog(access.auditLog),
+      m_settings(std::move(settings)),
+      m_brief(std::move(brief)),
+      m_toolbox(investigation, {access.mayConnect, access.options, access.auditLog, m_brief.aliases}),
+      m_evidence(m_brief.text),
+      m_callsLeft(m_settings.maxToolCalls)
+{
+    m_messages << chatMessage(u"system"_s, toolInstructions() + answerInstructions())
+               << chatMessage(u"user"_s,
+                              QString(m_brief.text + u'\n' + outgoing(withoutSecrets(question))).trimmed());
+    connect(&m_toolbox, &Toolbox::finished, this, &SecondOpinion::addToolResult);
+    connect(&m_deadline, &QTimer::timeout, this, [this] { fail({ModelFailure::Reason::Timeout}); });
+    connect(&investigation, &Investigation::caseReplaced, this, &SecondOpinion::stop);
+}
+
+QString SecondOpinion::outgoing(const QString &text) const
+{
+    return m_brief.aliases ? m_brief.aliases->learnAndReplace(text) : text;
+}
+
+QString SecondOpinion::incoming(const QString &text) const
+{
+    return m_brief.aliases ? m_brief.aliases->restored(text) : text;
+}
+
+QByteArray SecondOpinion::request() const
+{
+    QJsonObject body{{u"model"_s, m_settings.model}, {u"messages"_s, m_messages}, {u"stream"_s, true}};
+    if (m_settings.maxToolCalls > 0) {
+        QJsonArray tools;
+        for (const Tool &tool : m_toolbox.tools()) {
+            tools << QJsonObject{{u"type"_s, u"function"_s},
+                                 {u"function"_s,
+                                  QJsonObject{{u"name"_s, tool.name},
+                                              {u"description"_s, tool.description},
+                                              {u"parameters"_s, tool.inputSchema()}}}};
+        }
+        body.insert(u"tools"_s, tools);
+        body.insert(u"tool_choice"_s, m_callsLeft > 0 ? u"auto"_s : u"none"_s);
+    }
+    return QJsonDocument(body).toJson(QJsonDocument::Compact);
+}
+
+QString SecondOpinion::transcript() const
+{
+    QStringList names;
+    for (const Tool &tool : m_toolbox.tools()) {
+        names << tool.name;
+    }
+    QString text = m_settings.maxToolCalls > 0 ? u"[tools]\n%1\n\n"_s.arg(names.join(u", ")) : QString();
+    for (const QJsonValue message : m_messages) {
+        text += u"[%1]\n%2\n"_s.arg(message[u"role"].toString(), message[u"content"].toString());
+        for (const QJsonValue call : message[u"tool_calls"].toArray()) {
+            text += u"%1 %2\n"_s.arg(call[u"function"][u"name"].toString(),
+                                     call[u"function"][u"arguments"].toString());
+        }
+        text += u'\n';
+    }
+    return text;
+}
+
+void SecondOpinion::start(const Secret &apiKey)
+{
+    m_apiKey = apiKey;
+    m_deadline.start(std::chrono::seconds(std::max(1, m_settings.timeoutSeconds)));
+    m_network = new QNetworkAccessManager(this);
+    // A redirect would send the evidence and the key to a host that the user did not name.
+    m_network->setRedirectPolicy(QNetworkRequest::ManualRedirectPolicy);
+    m_network->setAutoDeleteReplies(true);
+    if (m_settings.isLoopback()) {
+        m_network->setProxy(QNetworkProxy::NoProxy);
+    }
+    if (!m_settings.isValid()) {
+        fail({ModelFailure::Reason::InvalidEndpoint});
+    } else if (!apiKey.isEmpty() && m_settings.url().scheme() != u"https" && !m_settings.isLoopback()) {
+        fail({ModelFailure::Reason::InsecureKey});
+    } else {
+        post();
+    }
+}
+
+void SecondOpinion::post()
+{
+    const QByteArray body = request();
+    const auto logged = appendToAuditLog(m_auditLog,
+                                         {{u"sentTo"_s, m_settings.url().toString(QUrl::RemoveQuery)},
+                                          {u"model"_s, m_settings.model},
+                                          {u"bytes"_s, body.size()},
+                                          {u"anonymized"_s, bool(m_brief.aliases)}});
+    if (!logged) {
+        fail({ModelFailure::Reason::Stopped, u"%1: %2"_s.arg(m_auditLog, logged.error().detail)});
+        return;
+    }
+    QNetworkRequest header(m_settings.url());
+    header.setHeader(QNetworkRequest::ContentTypeHeader, u"application/json"_s);
+    if (!m_apiKey.isEmpty()) {
+        header.setRawHeader("Authorization", "Bearer " + m_apiKey.reveal());
+    }
+    header.setRawHeader("Accept-Encoding", "identity"); // so that the size limit applies to what is parsed
+    QNetworkReply *reply = m_network->post(header, body);
+    connect(reply, &QNetworkReply::finished, this, [this, reply] { handleReply(*reply); });
+    connect(reply, &QNetworkReply::readyRead, this, [this, reply] {
+        if (reply->bytesAvailable() > kMaxResponseBytes) {
+            fail({ModelFailure::Reason::Malformed});
+        }
+    });
+    emit transcriptChanged();
+}
+
+void SecondOpinion::handleReply(QNetworkReply &reply)
+{
+    if (!m_deadline.isActive()) {
+        return;
+    }
+    const int status = reply.attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt();
+    const auto response = parseChatResponse(reply.readAll());
+    if (status == 0) {
+        fail({ModelFailure::Reason::Connection, reply.errorString()});
+    } else if (status != kHttpOk) {
+        fail({ModelFailure::Reason::Rejected,
+              u"HTTP %1 %2"_s.arg(status).arg(response ? QString() : response.error().detail).trimmed()});
+    } else if (!response) {
+        fail(response.error());
+    } else if (response->calls.isEmpty()) {
+        conclude(response->text);
+    } else if (m_callsLeft <= 0) {
+        fail({ModelFailure::Reason::CallLimit});
+    } else {
+        m_messages << response->toMessage();
+        m_pending = response->calls;
+        callNextTool();
+    }
+}
+
+void SecondOpinion::callNextTool()
+{
+    if (m_pending.isEmpty()) {
+        post();
+    } else if (m_callsLeft-- <= 0) {
+        addToolResult({u"No tool calls are left. Answer now."_s, true});
+    } else {
+        const ChatToolCall call = m_pending.first();
+
+        m_toolbox.call(call.name, QJsonDocument::fromJson(call.arguments.toUtf8()).object());
+        emit toolCalled(call.name + u' ' + incoming(call.arguments).simplified());
+    }
+}
+
+void SecondOpinion::addToolResult(const ToolResult &result)
+{
+
+    if (result.isEvidence) {
+        m_evidence += u'\n' + result.text;
+    }
+    QJsonObject message = chatMessage(u"tool"_s, result.forModel());
+    message.insert(u"tool_call_id"_s, m_pending.takeFirst().id);
+    m_messages << message;
+    callNextTool();
+}
+
+void SecondOpinion::conclude(const QString &text)
+{
+    m_deadline.stop();
+    const QString kept =
+        withoutSecrets(text.size() > kMaxAnswerLength ? QString(text.left(kMaxAnswerLength) + u'…') : text);
+    ModelAnswer answer{m_settings.model, QDateTime::currentDateTimeUtc(), incoming(kept)};
+    m_evidence = m_evidence.simplified();
+    for (const QString &quote : quotationsIn(kept)) {
+        (isQuotedFrom(quote, m_evidence) ? answer.quotesFound : answer.quotesNotFound) << incoming(quote);
+    }
+    for (const RunEntry &entry : runEntriesOf(answer)) {
+        m_investigation.note(entry);
+    }
+    emit answered(answer);
+}
+
+void SecondOpinion::fail(ModelFailure failure)
+{
+    if (!m_deadline.isActive()) {
+        return;
+    }
+    m_deadline.stop();
+    m_toolbox.cancel();
+    std::exchange(m_network, nullptr)->deleteLater(); // aborts the request
+    if (!m_apiKey.isEmpty()) { // servers echo a rejected key
+        failure.detail = QString::fromUtf8(failure.detail.toUtf8().replace(m_apiKey.reveal(), "withheld"));
+    }
+    emit failed(failure);
+}
+
+} // namespace gordian

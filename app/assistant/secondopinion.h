@@ -1,0 +1,77 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+// One conversation with the user's language model, which may call the tools. Nothing is sent before start().
+// Owned by its dialog or command; on the thread of the investigation, which outlives it.
+
+#include "assistant/chatresponse.h"
+#include "assistant/modelsettings.h"
+#include "assistant/toolbox.h"
+#include "core/secret.h"
+#include "report/anonymize.h"
+
+#include <QJsonArray>
+
+class QNetworkAccessManager;
+class QNetworkReply;
+
+namespace gordian {
+
+struct AssistantBrief {
+    QString text; ///< redacted and, with `aliases`, anonymized
+    std::shared_ptr<TextAliases> aliases; ///< null: real names are sent
+};
+
+/// The job has a copy of the case and may run on any thread. It is slow on a large case. Errors: those of
+/// anonymize().
+std::function<Result<AssistantBrief>()> briefJob(const Investigation &investigation, const QString &language,
+                                                 bool anonymize);
+
+class SecondOpinion : public QObject {
+    Q_OBJECT
+
+public:
+    /// `question`: what the user observes; may be empty.
+    SecondOpinion(Investigation &investigation, const ToolAccess &access, ModelSettings settings,
+                  AssistantBrief brief, const QString &question, QObject *parent = nullptr);
+
+    /// The body of the next request.
+    QByteArray request() const;
+    /// Every message so far, as it is sent, and the names of the tools.
+    QString transcript() const;
+    /// Once. Ends with answered(), which also adds the answer to the case, or failed().
+    void start(const Secret &apiKey);
+    void stop() { fail({ModelFailure::Reason::Stopped}); }
+
+signals:
+    void toolCalled(const QString &call); ///< untrusted
+    void transcriptChanged();
+    void answered(const gordian::ModelAnswer &answer);
+    void failed(const gordian::ModelFailure &failure);
+
+private:
+    void post();
+    void handleReply(QNetworkReply &reply);
+    void callNextTool();
+    void addToolResult(const ToolResult &result);
+    void conclude(const QString &text);
+    void fail(ModelFailure failure);
+    QString outgoing(const QString &text) const;
+    QString incoming(const QString &text) const;
+
+    Investigation &m_investigation;
+    QString m_auditLog;
+    ModelSettings m_settings;
+    AssistantBrief m_brief;
+    Toolbox m_toolbox;
+    Secret m_apiKey;
+    QNetworkAccessManager *m_network = nullptr; ///< a child
+    QJsonArray m_messages;
+    QVector<ChatToolCall> m_pending;
+    QString m_evidence;
+    QTimer m_deadline; ///< active during the conversation
+    int m_callsLeft;
+};
+
+} // namespace gordian

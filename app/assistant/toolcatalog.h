@@ -1,0 +1,56 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+// The read-only tools that an AI assistant may call, and their arguments (ADR 31). Their texts are for a
+// model, and are not translated. Plain values; any thread.
+
+#include "core/probe.h"
+#include "core/result.h"
+
+#include <QJsonObject>
+
+namespace gordian {
+
+using ToolArguments = QMap<QString, QString>;
+
+struct Tool {
+    enum class Kind {
+        Diagnose,
+        Component,
+        ListEvidence,
+        ReadEvidence,
+        Search,
+        Network,
+        Upgrade,
+        Reboot,
+        PreviewFix,
+        NodeProbe,
+        Triage,
+        LookUpCause,
+        NextPage
+    };
+
+    Kind kind = Kind::NodeProbe;
+    QString name;
+    QString description;
+    QStringList required = {};
+    QStringList optional = {};
+    QString probe = {}; ///< of a NodeProbe
+
+    /// Its result comes from the cluster, not from the caller or the documentation.
+    bool readsCluster() const { return kind <= Kind::NodeProbe; }
+    bool needsConnection() const { return kind >= Kind::Network && readsCluster(); }
+    QJsonObject inputSchema() const;
+    /// Errors: Malformed, with a message for the caller.
+    Result<ToolArguments> validated(const QJsonObject &arguments) const;
+};
+
+/// The built-in tools, and one for each of `probes` in kToolWave.
+QVector<Tool> toolCatalog(const QVector<Probe> &probes);
+/// The shell variable that holds an argument.
+QString toolVariable(const QString &argument);
+/// How to use the tools.
+QString toolInstructions();
+
+} // namespace gordian

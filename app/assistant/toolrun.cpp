@@ -1,0 +1,188 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "assistant/toolrun.h"
+
+#include "assistant/casequeries.h"
+#include "casefile/casestore.h"
+#include "guard/secretartifact.h"
+#include "guard/secretfilter.h"
+#include "report/brief.h"
+#include "report/textaliases.h"
+#include "session/fixrunner.h"
+#include "session/probefollower.h"
+
+namespace gordian {
+
+using namespace Qt::StringLiterals;
+
+ToolRun::ToolRun(Investigation &investigation, const ToolAccess &access, Tool tool, ToolArguments arguments,
+                 QObject *parent)
+    : QObject(parent),
+      m_investigation(investigation),
+      m_options(access.options),
+      m_aliases(access.aliases),
+      m_tool(std::move(tool)),
+      m_arguments(std::move(arguments))
+{
+    const auto resume = [this] {
+        if (m_next) {
+            whenIdle(std::exchange(m_next, {}));
+        }
+    };
+    connect(&investigation, &Investigation::diagnosisChanged, this, resume, Qt::QueuedConnection);
+    connect(&investigation, &Investigation::collectingChanged, this, resume, Qt::QueuedConnection);
+}
+
+void ToolRun::start(bool collects)
+{
+    whenIdle([this, collects] { collects ? collect(m_options, [this] { dispatch(); }) : dispatch(); });
+}
+
+void ToolRun::cancel()
+{
+    blockSignals(true);
+    m_next = {};
+    if (m_isCollecting) {
+        m_investigation.cancel();
+    }
+}
+
+void ToolRun::whenIdle(const std::function<void()> &next)
+{
+    if (m_investigation.isBusy()) {
+        m_next = next;
+        return;
+    }
+    m_isCollecting = false;
+    next();
+}
+
+void ToolRun::collect(const CollectOptions &options, const std::function<void()> &next)
+{
+    m_isCollecting = true;
+    m_investigation.collect(options);
+    whenIdle(next);
+}
+
+QString ToolRun::redacted(const QString &text) const
+{
+    return m_aliases ? m_aliases->learnAndReplace(withoutSecrets(text)) : withoutSecrets(text);
+}
+
+void ToolRun::finish(const Result<QString> &text)
+{
+    emit finished(text ? Result<QString>(redacted(*text))
+                       : failure(text.error().code, redacted(text.error().detail)));
+}
+
+void ToolRun::dispatch()
+{
+    const auto node = nodeIdByName(m_investigation.currentCase(), m_arguments.take(u"node"_s));
+    m_node = node.value_or(QString());
+    if (!node) {
+        finish(node);
+    } else if (m_tool.kind == Tool::Kind::Search) {
+        emit finished(searchEvidence(m_investigation.currentCase(), m_arguments[u"pattern"_s], m_node,
+                                     m_arguments[u"source"_s],
+                                     [this](const QString &text) { return redacted(text); }));
+    } else if (m_tool.kind == Tool::Kind::NodeProbe) {
+        runProbe();
+    } else if (m_tool.kind == Tool::Kind::PreviewFix) {
+        previewFix();
+    } else if (m_tool.kind == Tool::Kind::Upgrade || m_tool.kind == Tool::Kind::Reboot) {
+        runPreflight();
+    } else {
+        finish(query());
+    }
+}
+
+Result<QString> ToolRun::query() const
+{
+    const KnowledgeBase &knowledge = m_investigation.knowledge();
+    const ReportInput input{m_investigation.currentCase(), m_investigation.diagnosis(), knowledge};
+    const CaseFormatter words(input, m_phrases);
+    switch (m_tool.kind) {
+    case Tool::Kind::Component:
+        return describeComponent(words, m_arguments[u"component"_s], m_node);
+    case Tool::Kind::ListEvidence:
+        return listEvidence(words, m_node);
+    case Tool::Kind::ReadEvidence:
+        if (const Artifact *artifact = input.investigated.artifact(m_node, m_arguments[u"source"_s])) {
+            return describeArtifact(*artifact, m_phrases);
+        }
+        return failure(ErrorCode::NothingToDo, u"This node has no such source. See list_evidence."_s);
+
+    case Tool::Kind::Network:
+        return describeNetworkTests(words);
+    case Tool::Kind::Upgrade:
+    case Tool::Kind::Reboot:
+        return describePreflight(words);
+    case Tool::Kind::LookUpCause:
+        return lookUpCause(knowledge, m_arguments[u"query"_s], m_phrases);
+    case Tool::Kind::Triage: {
+        const Case pasted = caseFromText({m_arguments[u"text"_s].toUtf8()}, knowledge.probes());
+        const Diagnosis diagnosis =
+            DiagnosisEngine(knowledge, m_investigation.plugins().parsers()).diagnose(pasted);
+        return briefOf({pasted, diagnosis, knowledge}, m_phrases);
+    }
+    default:
+        return briefOf(input, m_phrases);
+    }
+}
+
+void ToolRun::runPreflight()
+{
+    CollectOptions options = m_options;
+    options.change = {m_tool.kind == Tool::Kind::Upgrade ? kUpgrade : kReboot,
+                      m_arguments.value(u"version"_s)};
+    options.changeTarget = m_node;
+    // The second collection keeps the user's case and report from turning into this check.
+    collect(options, [this] { collect(m_options, [this, text = query()] { finish(text); }); });
+}
+
+void ToolRun::runProbe()
+{
+    auto *follower = new ProbeFollower(m_investigation, {.limit = std::chrono::minutes(0)}, this);
+    connect(follower, &ProbeFollower::answered, this, [this](const Artifact &artifact) {
+        const QString text = describeArtifact(withoutSecrets(artifact), m_phrases);
+        const bool succeeded =
+            artifact.state == ArtifactState::Collected && (artifact.exitCode == 0 || artifact.truncated);
+        finish(succeeded ? Result<QString>(text) : failure(ErrorCode::FileNotReadable, text));
+    });
+    connect(follower, &ProbeFollower::ended, this, [this](ProbeFollower::Reason reason) {
+        finish(failure(ErrorCode::FileNotReadable,
+                       reason == ProbeFollower::Reason::DeadlineExceeded
+                           ? u"Refused: a non-root account can change a path that this would use."_s
+                           : u"The node was not reached, or the login needs the user."_s));
+    });
+    QMap<QString, QString> variables;
+    for (const auto &[name, value] : m_arguments.asKeyValueRange()) {
+        variables.insert(toolVariable(name), value);
+    }
+    follower->start(m_node, m_tool.probe, m_options, variables);
+}
+
+void ToolRun::previewFix()
+{
+    for (const CauseVerdict &cause : m_investigation.diagnosis().causes) {
+        for (const Fix &fix : cause.fixes) {
+            if (fix.id != m_arguments[u"fix"_s] || (!m_node.isEmpty() && fix.node != m_node)) {
+                continue;
+            }
+            auto *runner = new FixRunner(m_investigation, defaultJournalDirectory(), this);
+            connect(runner, &FixRunner::planned, this,
+                    [this](const Plan &plan) { finish(describePlan(plan, m_phrases)); });
+            connect(runner, &FixRunner::lost, this, [this](const ConnectFailure &why) {
+                finish(failure(ErrorCode::NothingToDo, m_phrases.failure(why).title));
+            });
+            if (const auto started = runner->plan(cause, fix); !started) {
+                finish(failure(ErrorCode::NothingToDo, m_phrases.error(started.error())));
+            }
+            return;
+        }
+    }
+    finish(failure(ErrorCode::NothingToDo, u"The diagnosis offers no such fix. Call diagnose."_s));
+}
+
+} // namespace gordian

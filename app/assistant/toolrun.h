@@ -1,0 +1,52 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+// One validated tool call, with the collection or connection that it needs. Owned by the Toolbox; on the
+// investigation's thread.
+
+#include "assistant/toolbox.h"
+#include "report/caseformatter.h"
+#include "session/investigation.h"
+
+namespace gordian {
+
+class ToolRun : public QObject {
+    Q_OBJECT
+
+public:
+    ToolRun(Investigation &investigation, const ToolAccess &access, Tool tool, ToolArguments arguments,
+            QObject *parent);
+
+    /// `collects`: refresh the evidence first.
+    void start(bool collects);
+    /// Stops its own collection and connections. No signal follows.
+    void cancel();
+
+signals:
+    /// Redacted and, if requested, anonymized.
+    void finished(const gordian::Result<QString> &text);
+
+private:
+    void whenIdle(const std::function<void()> &next);
+    void collect(const CollectOptions &options, const std::function<void()> &next);
+    void dispatch();
+    void finish(const Result<QString> &text);
+    QString redacted(const QString &text) const;
+    Result<QString> query() const;
+    void runPreflight();
+    void runProbe();
+    void previewFix();
+
+    Investigation &m_investigation;
+    CollectOptions m_options;
+    std::shared_ptr<TextAliases> m_aliases;
+    Tool m_tool;
+    ToolArguments m_arguments;
+    Phrases m_phrases{QStringLiteral("en")};
+    QString m_node; ///< ID; empty: all
+    std::function<void()> m_next;
+    bool m_isCollecting = false;
+};
+
+} // namespace gordian

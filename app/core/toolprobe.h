@@ -1,0 +1,13 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+// Probes that run only when an AI assistant calls them as a tool (ADR 31).
+
+#include <QtGlobal>
+
+namespace gordian {
+
+inline constexpr int kToolWave = 5;
+
+} // namespace gordian

@@ -1,0 +1,1 @@
+gordian_add_plugin(tools CLASS ToolsPlugin SOURCES toolsplugin.h)

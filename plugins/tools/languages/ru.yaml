@@ -1,0 +1,18 @@
+language: ru
+texts:
+  - en: 'Read a Kubernetes, runtime, CNI, systemd or kernel configuration file'
+    ru: 'Прочитать файл конфигурации Kubernetes, среды выполнения, CNI, systemd или ядра'
+  - en: 'List a configuration directory, with modes and modification times'
+    ru: 'Показать каталог конфигурации с правами и временем изменения'
+  - en: 'Show the subject, issuer, names and validity of a certificate file'
+    ru: 'Показать субъект, издателя, имена и срок действия сертификата'
+  - en: 'Show the state, limits, files and latest log of a systemd unit'
+    ru: 'Показать состояние, лимиты, файлы и журнал юнита systemd'
+  - en: 'Show the listeners, connections and firewall rules of a port'
+    ru: 'Показать слушающие процессы, соединения и правила брандмауэра для порта'
+  - en: 'List API objects, or show one as YAML, through a control plane node; never Secrets'
+    ru: 'Перечислить объекты API или показать один как YAML через узел control plane; кроме Secret'
+  - en: 'Read the latest log of a pod from its node, by name or name prefix; works without the API server'
+    ru: 'Прочитать журнал пода с его узла по имени или префиксу; работает без API-сервера'
+  - en: 'Show one topic of a node: processes, units, mounts, network, firewall, sysctls or cgroups'
+    ru: 'Показать сведения об узле: processes, units, mounts, network, firewall, sysctls или cgroups'

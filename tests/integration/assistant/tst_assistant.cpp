@@ -1,0 +1,210 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+// The tools, the MCP server and the second opinion, over SSH to the demo node. See also tests/lab/mcp.
+
+#include "assistant/mcpserver.h"
+#include "assistant/quotations.h"
+#include "assistant/secondopinion.h"
+#include "demo/demonode.h"
+#include "integration/assistant/scriptedmodel.h"
+
+#include <QtTest>
+
+using namespace gordian;
+using namespace Qt::StringLiterals;
+
+class TestAssistant : public QObject {
+    Q_OBJECT
+
+    static constexpr int kTimeout = 120'000;
+    using Model = ScriptedModel;
+    using Outcome = tl::expected<ModelAnswer, ModelFailure>;
+
+    QTemporaryDir m_home;
+    PluginHost m_plugins;
+    DemoNode m_demo;
+    std::unique_ptr<DefaultTransportFactory> m_transports;
+    std::unique_ptr<Investigation> m_session;
+    std::unique_ptr<Toolbox> m_tools;
+    AssistantBrief m_brief;
+
+    ToolAccess access() const { return {true, {}, m_home.filePath(u"audit"_s)}; }
+    QByteArray nodeName() const { return m_session->currentCase().nodes.first().node.name.toUtf8(); }
+
+    ToolResult call(const char *tool, QByteArray arguments = "{}", Toolbox *toolbox = nullptr)
+    {
+        toolbox = toolbox ? toolbox : m_tools.get();
+        QSignalSpy done(toolbox, &Toolbox::finished);
+        toolbox->call(
+            QLatin1String(tool),
+            QJsonDocument::fromJson(arguments.replace('\'', '"').replace("NODE", nodeName())).object());
+        return done.wait(kTimeout) ? done.first().first().value<ToolResult>() : ToolResult();
+    }
+
+    Outcome ask(const QString &endpoint, int maxCalls = 8, int seconds = 120)
+    {
+        SecondOpinion opinion(*m_session, access(), {endpoint, u"scripted"_s, maxCalls, seconds}, m_brief,
+                              u"password=hunter2hunter2"_s);
+        std::optional<Outcome> outcome;
+        connect(&opinion, &SecondOpinion::answered, [&](const ModelAnswer &answer) { outcome = answer; });
+        connect(&opinion, &SecondOpinion::failed,
+                [&](const ModelFailure &why) { outcome = tl::unexpected(why); });
+        opinion.start(Secret("the-api-key"));
+        std::ignore = QTest::qWaitFor([&] { return outcome.has_value(); }, 2 * kTimeout);
+        return outcome.value();
+    }
+
+    QByteArray exchange(QByteArray input)
+    {
+        McpServer server(*m_tools);
+        QByteArray output;
+        connect(&server, &McpServer::sent, [&](const QByteArray &line) { output += line; });
+        QSignalSpy closed(&server, &McpServer::closed);
+        server.receive(input.replace("RPC", "'jsonrpc':'2.0'")
+                           .replace("META",
+                                    "'_meta':{'progressToken':7,'NS/protocolVersion':'2026-07-28','NS/"
+                                    "clientCapabilities':{}}")
+                           .replace("NS", "io.modelcontextprotocol")
+                           .replace('\'', '"'));
+        server.receive({});
+        return !closed.isEmpty() || closed.wait(kTimeout) ? output : "timeout"_ba;
+    }
+
+private slots:
+    void initTestCase()
+    {
+        QStandardPaths::setTestModeEnabled(true);
+        QVERIFY(m_plugins.load({}, {}) && m_demo.start());
+        m_transports = std::make_unique<DefaultTransportFactory>(m_demo.settings());
+        m_session = std::make_unique<Investigation>(m_plugins, *m_transports);
+        QVERIFY(m_session->startNew(u"test"_s));
+        m_session->addNodes({m_demo.node()});
+        m_tools = std::make_unique<Toolbox>(*m_session, access());
+        const ToolResult result = call("diagnose");
+        QVERIFY2(result.text.contains(u"[containerd-systemdcgroup-false]") && result.text.size() < 6000,
+                 qPrintable(result.text));
+        m_brief = briefJob(*m_session, u"en"_s, true)().value();
+    }
+
+    void refusesWhatIsOutOfScope()
+    {
+        QVERIFY(call("read_file", "{'node':'NODE','path':'/etc/containerd/config.toml'}")
+                    .text.contains(u"SystemdCgroup = false"));
+        for (const QByteArray path :
+             {"/etc/os-release", "/etc/kubernetes/../ld.so.conf", "/etc/kubernetes/pki/ca.key"}) {
+            QVERIFY2(call("read_file", "{'node':'NODE','path':'" + path + "'}").text.startsWith(u"Refused"),
+                     path);
+        }
+        for (const QByteArray unit : {"-Hhost", "a;id", "$(id)", "*", "a\\n", "{path.pki}"}) {
+            QVERIFY2(call("inspect_unit", "{'node':'NODE','unit':'" + unit + "'}")
+                         .text.contains(u"invalid argument"),
+                     unit);
+        }
+        QVERIFY(call("inspect_port", "{'node':'127.0.0.2','port':22}").text.startsWith(u"Unknown node"));
+        QVERIFY(
+            call("get_api_object", "{'node':'NODE','resource':'secrets.v1.'}").text.startsWith(u"Refused"));
+    }
+
+    void anOpenedCaseConnectsNowhere()
+    {
+        Toolbox offline(*m_session, {false, {}, access().auditLog});
+        const qsizetype runs = m_session->currentCase().runs.size();
+        QVERIFY(call("diagnose", "{'refresh':true}", &offline).isEvidence);
+        QVERIFY(call("inspect_port", "{'node':'NODE','port':22}", &offline).isError);
+        QCOMPARE(m_session->currentCase().runs.size(), runs);
+    }
+
+    void nothingRunsWithoutTheAuditLog()
+    {
+        Toolbox unlogged(*m_session, {true, {}, m_home.path()});
+        QVERIFY(call("diagnose", "{}", &unlogged).text.startsWith(u"The audit log"));
+        call("shell", "{'command':'login --password=hunter2hunter2'}");
+        QFile log(access().auditLog);
+        QVERIFY(log.open(QIODevice::ReadOnly) && !(log.permissions() & QFile::ReadOther));
+        QVERIFY(log.readAll().contains("login --password=withheld"));
+    }
+
+    void longResultsArePaged()
+    {
+        const ToolResult first = call("search_logs", "{'pattern':'.'}");
+        const ToolResult second = call("next_page", "{'cursor':'" + first.nextCursor.toUtf8() + "'}");
+        QVERIFY(first.text.size() <= 8000 && second.isEvidence && second.text != first.text);
+        QVERIFY(call("search_logs", "{'pattern':'('}").isError);
+    }
+
+    void followsTheProtocol()
+    {
+        const QByteArray refresh = "{RPC,'id':1,'method':'tools/"
+                                   "call','params':{META,'name':'diagnose','arguments':{'refresh':true}}}\n";
+        QCOMPARE(exchange(refresh + "{RPC,'method':'notifications/cancelled','params':{'requestId':1}}"), "");
+        const std::pair<QByteArray, const char *> cases[] = {
+            {refresh, "notifications/progress"},
+            {"{", "-32700"},
+            {"[]", "-32600"},
+            {QByteArray(3'000'000, ' '), "2 MiB"},
+            {"{RPC,'id':1,'method':'tools/list'}", "-32602"},
+            {"{RPC,'id':1,'method':'ping','params':{META}}", "-32601"},
+            {"{RPC,'id':1,'method':'tools/list','params':{'_meta':{'NS/protocolVersion':'1999'}}}", "-32022"},
+            {"{RPC,'id':1,'method':'initialize'}\n{RPC,'id':2,'method':'tools/list'}", "outputSchema"},
+        };
+        for (const auto &[input, expected] : cases) {
+            QVERIFY2(exchange(input).contains(expected), expected);
+        }
+    }
+
+    void secondOpinionIsAnonymizedAndChecked()
+    {
+        Model model({Model::calls("read_file",
+                                  "{'node':'host-1','path':'/etc/containerd/config.toml','match':'^state'}"),
+                     Model::calls("triage_text", "{'text':'kubelet: error: the disk is on fire'}"),
+                     Model::calls("diagnose", "{}"),
+                     Model::says("<b>Restart host-1\\n> state =\\n> the disk is on fire")});
+        const ModelAnswer answer = ask(model.endpoint()).value();
+        QCOMPARE(answer.quotesFound, QStringList{u"state ="_s});
+        QCOMPARE(answer.quotesNotFound, QStringList{u"the disk is on fire"_s});
+        QVERIFY(!model.requests.last().contains(nodeName()) && !model.requests.last().contains("hunter2"));
+        const QByteArray html =
+            renderHtml({m_session->currentCase(), m_session->diagnosis(), m_plugins.knowledge()}, {});
+        QVERIFY(html.contains("&lt;b&gt;Restart " + nodeName())
+                && html.contains("possibly invented: the disk"));
+    }
+
+    void aFailureIsNeverAnAnswer()
+    {
+        using enum ModelFailure::Reason;
+        Model elsewhere({});
+        const std::pair<QByteArray, ModelFailure::Reason> cases[] = {
+            {Model::http("<html>"), Malformed},
+            {Model::http("data: \xff\n\n"), Malformed},
+            {Model::http(QByteArray(20'000'000, 'x')), Malformed},
+            {Model::http(Model::chunk("{\"content\":\"The cause\"}") + "data: {"), Truncated},
+            {Model::http(Model::chunk("{\"refusal\":\"No\"}", "\"stop\"")), Refused},
+            {Model::http("{\"error\":\"bad the-api-key\"}", "401 Unauthorized"), Rejected},
+            {Model::http("", "307 Moved\r\nLocation: " + elsewhere.endpoint().toUtf8()), Rejected},
+            {Model::calls("diagnose", "{"), CallLimit},
+        };
+        for (const auto &[response, reason] : cases) {
+            const Outcome outcome = ask(Model({response, response}).endpoint(), 1);
+            QVERIFY2(!outcome && outcome.error().reason == reason
+                         && !outcome.error().detail.contains(u"the-api-key"),
+                     response.left(200));
+        }
+        QVERIFY(elsewhere.requests.isEmpty());
+        QVERIFY(ask(elsewhere.endpoint(), 1, 1).error().reason == Timeout);
+        QVERIFY(ask(u"http://0.0.0.0:1"_s).error().reason == InsecureKey);
+        QVERIFY(ask(u"file:///etc/hosts"_s).error().reason == InvalidEndpoint);
+    }
+
+    void findsQuotations()
+    {
+        QCOMPARE(quotationsIn(u"It logs \"no space left\" for \"etcd\". Run `grep \"a b c\"`.\n- > `x: 1`"_s)
+                     .join(u'|'),
+                 u"no space left|x: 1"_s);
+        QVERIFY(isQuotedFrom(u"... has  failed"_s, u"etcd has failed"_s));
+        QVERIFY(!isQuotedFrom(u"etcd ... failed"_s, u"etcd has not failed"_s));
+    }
+};
+
+QTEST_GUILESS_MAIN(TestAssistant)
+#include "tst_assistant.moc"
