@@ -4588,6 +4588,14 @@ file:    %5, line %6</source>
 <context>
     <name>gordian::ui::VerdictBanner</name>
     <message>
+        <source>Copy for an assistant</source>
+        <translation>Копировать для ИИ</translation>
+    </message>
+    <message>
+        <source>Second opinion…</source>
+        <translation>Второе мнение…</translation>
+    </message>
+    <message>
         <source>&amp;Why</source>
         <translation>По&amp;чему</translation>
     </message>
@@ -4715,6 +4723,14 @@ file:    %5, line %6</source>
 </context>
 <context>
     <name>gordian::ui::WindowActions</name>
+    <message>
+        <source>Second &amp;opinion…</source>
+        <translation>Второе &amp;мнение…</translation>
+    </message>
+    <message>
+        <source>Copy for an &amp;assistant</source>
+        <translation>Копировать для &amp;ассистента</translation>
+    </message>
     <message>
         <source>Save session &amp;log…</source>
         <translation>Сохранить &amp;лог сеанса…</translation>
@@ -5062,6 +5078,96 @@ file:    %5, line %6</source>
     <message>
         <source>Type %1 to pass the point of no return</source>
         <translation>Введите %1, чтобы пройти точку невозврата</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::AssistantActions</name>
+    <message>
+        <source>Copied, redacted and anonymized. Review it before you send it.</source>
+        <translation>Скопировано без секретов и с анонимизацией. Просмотрите текст перед отправкой.</translation>
+    </message>
+    <message>
+        <source>An assistant needs a finished diagnosis.</source>
+        <translation>Ассистенту нужна завершённая диагностика.</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::OpinionDialog</name>
+    <message>
+        <source>The report now includes this suggestion.</source>
+        <translation>Это предположение добавлено в отчёт.</translation>
+    </message>
+    <message>
+        <source>The model calls %1</source>
+        <translation>Модель вызывает %1</translation>
+    </message>
+    <message>
+        <source>Waiting for the model…</source>
+        <translation>Ожидание ответа модели…</translation>
+    </message>
+    <message>
+        <source>This text and the results of the read-only tool calls will be sent to %1.</source>
+        <translation>Этот текст и результаты вызовов инструментов чтения будут отправлены на %1.</translation>
+    </message>
+    <message>
+        <source>Preparing…</source>
+        <translation>Подготовка…</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Закрыть</translation>
+    </message>
+    <message>
+        <source>Answer of the model</source>
+        <translation>Ответ модели</translation>
+    </message>
+    <message>
+        <source>Data sent to the model</source>
+        <translation>Данные, отправляемые модели</translation>
+    </message>
+    <message>
+        <source>Timeout in seconds</source>
+        <translation>Тайм-аут в секундах</translation>
+    </message>
+    <message>
+        <source>Maximum tool calls</source>
+        <translation>Максимум вызовов инструментов</translation>
+    </message>
+    <message>
+        <source>What you observe (optional)</source>
+        <translation>Что вы наблюдаете (необязательно)</translation>
+    </message>
+    <message>
+        <source>Empty: the saved key, if any</source>
+        <translation>Пусто: сохранённый ключ, если есть</translation>
+    </message>
+    <message>
+        <source>API key (saved in the keyring)</source>
+        <translation>Ключ API (хранится в связке ключей)</translation>
+    </message>
+    <message>
+        <source>Model</source>
+        <translation>Модель</translation>
+    </message>
+    <message>
+        <source>Endpoint (OpenAI-compatible)</source>
+        <translation>Адрес (совместимый с OpenAI)</translation>
+    </message>
+    <message>
+        <source>Second opinion</source>
+        <translation>Второе мнение</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>Остановить</translation>
+    </message>
+    <message>
+        <source>Send</source>
+        <translation>Отправить</translation>
+    </message>
+    <message>
+        <source>Anonymize names and addresses</source>
+        <translation>Скрыть имена и адреса</translation>
     </message>
 </context>
 </TS>

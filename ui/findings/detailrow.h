@@ -27,6 +27,8 @@ struct DetailLink {
         Fix, ///< for the cause `id`
         Retry, ///< empty `node`: all unreachable nodes
         Diagnose,
+        SecondOpinion,
+        CopyBrief,
         Terminal,
         Restart, ///< the component `id`
         Run, ///< the probe `id`

@@ -310,6 +310,12 @@ void FindingsView::follow(DetailLink link)
     case Kind::Retry:
         emit tryAgainRequested(link.node.isEmpty() ? unreachableIds(narrative()) : QStringList{link.node});
         break;
+    case Kind::SecondOpinion:
+        emit secondOpinionRequested();
+        break;
+    case Kind::CopyBrief:
+        emit briefRequested();
+        break;
     case Kind::Diagnose:
         emit diagnoseRequested();
         break;

@@ -65,6 +65,8 @@ signals:
     void fixRequested(const QString &causeId, const QString &node);
     void tryAgainRequested(const QStringList &nodes);
     void diagnoseRequested();
+    void secondOpinionRequested();
+    void briefRequested();
     void terminalRequested(const QString &node);
     void restartRequested(const QString &node, const QString &component);
     void runRequested(const QString &node, const QString &probe);

@@ -4,6 +4,7 @@
 #include "findings/verdict.h"
 
 #include "findings/causedetails.h"
+#include "report/brief.h"
 #include "report/leadingsymptom.h"
 
 namespace gordian::ui {
@@ -58,6 +59,7 @@ Verdict Verdict::of(const DiagnosisContext &context)
     Verdict verdict;
     verdict.setStatus(context.narrative);
     verdict.caveat = summary.caveat;
+    verdict.offersAssistant = needsSecondOpinion(context.narrative);
     if (context.narrative.causes.isEmpty()) {
         // Unless the pill says so, it starts with the confidence. A quoted error keeps its spelling.
         const bool isLabeled = summary.confidenceText == verdict.label;

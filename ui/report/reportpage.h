@@ -45,6 +45,7 @@ public:
 public slots:
     void chooseAndExport(gordian::ui::ExportFormat form);
     void exportHtml();
+    void refreshSoon();
     void copyAsMarkdown();
 
 signals:
@@ -62,7 +63,6 @@ private:
     void connectSignals();
     void retranslate();
     void retranslateButtons();
-    void refreshSoon();
     void refresh();
     void onPreviewReady();
     void chooseEarlierCase(bool compares);

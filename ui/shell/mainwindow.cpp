@@ -34,6 +34,7 @@
 #include "demo/healthydemo.h"
 #include "session/clustertracker.h"
 #include "session/fixrunner.h"
+#include "shell/assistantwiring.h"
 #include "shell/nodeactions.h"
 
 #include <QAction>
@@ -109,6 +110,9 @@ void MainWindow::loadPages()
     m_nodeOperations->serve(*m_findings, *m_fixes);
     connect(m_views, &DiagnosisViews::evidenceViewCreated, this,
             [this](EvidenceView *view) { m_nodeOperations->attachEvidenceView(*view); });
+    connectAssistant(new AssistantActions(m_investigation, m_language, *m_messages,
+                                          [this] { return m_connect->options(); }),
+                     *m_actions, *m_findings, *m_report);
     connectPages();
     connectNodeLists();
     restoreSplitters(*this);

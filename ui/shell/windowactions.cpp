@@ -61,6 +61,8 @@ void WindowActions::buildEdit()
 {
     m_edit = m_main->addMenu(QString());
     copyMarkdown = make(m_edit, QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_C));
+    copyBrief = make(m_edit, {});
+    secondOpinion = make(m_edit, {});
     m_edit->addSeparator();
     searchAll = make(m_edit, QKeySequence(Qt::CTRL | Qt::Key_K));
     search = make(m_edit, QKeySequence::Find);
@@ -148,6 +150,8 @@ void WindowActions::retranslate()
     quit->setText(tr("&Quit"));
     m_edit->setTitle(tr("&Edit"));
     copyMarkdown->setText(tr("&Copy as Markdown"));
+    copyBrief->setText(tr("Copy for an &assistant"));
+    secondOpinion->setText(tr("Second &opinion…"));
     searchAll->setText(tr("&Search"));
     search->setText(tr("&Find in view"));
     nextFinding->setText(tr("&Next finding"));

@@ -33,6 +33,7 @@ public:
     QAction *newCase = nullptr, *open = nullptr, *saveAs = nullptr, *exportReport = nullptr, *quit = nullptr;
     QAction *copyMarkdown = nullptr, *search = nullptr, *nextFinding = nullptr, *previousFinding = nullptr;
     QAction *searchAll = nullptr, *nodes = nullptr, *openMenu = nullptr, *saveCluster = nullptr;
+    QAction *copyBrief = nullptr, *secondOpinion = nullptr;
     std::array<QAction *, kPageCount> pages{};
     QAction *collectAgain = nullptr, *stop = nullptr;
     QAction *themeSystem = nullptr, *themeLight = nullptr, *themeDark = nullptr;
