@@ -1,5 +1,5 @@
 found=
-for directory in "$ROOT"/var/log/pods/"${TOOL_NAMESPACE:?}_${TOOL_NAME:?}"*/*; do
+for directory in "$ROOT/var/log/pods/${TOOL_NAMESPACE:?}_${TOOL_NAME:?}"*/*; do
   [ -d "$directory" ] || continue
   case $found in *" ${directory##*/} "*) continue ;; esac
   found="$found ${directory##*/} "

@@ -3,6 +3,7 @@ refuse() { echo "$1" >&2; exit 64; }
 resolve() {
   real=$(readlink -f -- "$ROOT$1") || real=$ROOT$1
   real=${real#"$ROOT"}
+  # shellcheck disable=SC2221,SC2222 # the linter replaces all placeholders with one word
   case $real/ in
     */../* | */pods/*) return 1 ;;
     {path.kubernetes}/* | {path.manifests}/* | {path.pki}/* | {path.etcd-pki}/* | {path.kubelet}/* | {path.runtime-config}/ | {path.cni-config}/* | {path.cni-programs}/*) return ;;
