@@ -9,6 +9,8 @@
 namespace gordian {
 
 struct ModelSettings {
+    static constexpr int kHighestLimit = 3600; ///< of the tool calls and of the timeout
+
     QString endpoint; ///< the base URL, such as http://localhost:11434/v1
     QString model;
     int maxToolCalls = 20;

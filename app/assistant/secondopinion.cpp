@@ -53,32 +53,25 @@ std::function<Result<AssistantBrief>()> briefJob(const Investigation &investigat
 }
 
 SecondOpinion::SecondOpinion(Investigation &investigation, const ToolAccess &access, ModelSettings settings,
-                             AssistantBrief brief, const QString &question, QObject *parent)
+                             const AssistantBrief &brief, const QString &question, QObject *parent)
     : QObject(parent),
       m_investigation(investigation),
-      m_auditLog(access.auditLog),
+      m_access{access.mayConnect, access.options, access.auditLog, brief.aliases},
       m_settings(std::move(settings)),
-      m_brief(std::move(brief)),
-      m_toolbox(investigation, {access.mayConnect, access.options, access.auditLog, m_brief.aliases}),
-      m_evidence(m_brief.text),
+      m_toolbox(investigation, m_access),
+      m_evidence(brief.text),
       m_callsLeft(m_settings.maxToolCalls)
 {
     m_messages << chatMessage(u"system"_s, toolInstructions() + answerInstructions())
-               << chatMessage(u"user"_s,
-                              QString(m_brief.text + u'\n' + outgoing(withoutSecrets(question))).trimmed());
+               << chatMessage(u"user"_s, QString(brief.text + u'\n' + m_access.redacted(question)).trimmed());
     connect(&m_toolbox, &Toolbox::finished, this, &SecondOpinion::addToolResult);
     connect(&m_deadline, &QTimer::timeout, this, [this] { fail({ModelFailure::Reason::Timeout}); });
     connect(&investigation, &Investigation::caseReplaced, this, &SecondOpinion::stop);
 }
 
-QString SecondOpinion::outgoing(const QString &text) const
-{
-    return m_brief.aliases ? m_brief.aliases->learnAndReplace(text) : text;
-}
-
 QString SecondOpinion::incoming(const QString &text) const
 {
-    return m_brief.aliases ? m_brief.aliases->restored(text) : text;
+    return m_access.aliases ? m_access.aliases->restored(text) : text;
 }
 
 QByteArray SecondOpinion::request() const
@@ -140,13 +133,13 @@ void SecondOpinion::start(const Secret &apiKey)
 void SecondOpinion::post()
 {
     const QByteArray body = request();
-    const auto logged = appendToAuditLog(m_auditLog,
+    const auto logged = appendToAuditLog(m_access.auditLog,
                                          {{u"sentTo"_s, m_settings.url().toString(QUrl::RemoveQuery)},
                                           {u"model"_s, m_settings.model},
                                           {u"bytes"_s, body.size()},
-                                          {u"anonymized"_s, bool(m_brief.aliases)}});
+                                          {u"anonymized"_s, bool(m_access.aliases)}});
     if (!logged) {
-        fail({ModelFailure::Reason::Stopped, u"%1: %2"_s.arg(m_auditLog, logged.error().detail)});
+        fail({ModelFailure::Reason::Stopped, u"%1: %2"_s.arg(m_access.auditLog, logged.error().detail)});
         return;
     }
     QNetworkRequest header(m_settings.url());

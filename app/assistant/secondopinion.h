@@ -34,7 +34,7 @@ class SecondOpinion : public QObject {
 public:
     /// `question`: what the user observes; may be empty.
     SecondOpinion(Investigation &investigation, const ToolAccess &access, ModelSettings settings,
-                  AssistantBrief brief, const QString &question, QObject *parent = nullptr);
+                  const AssistantBrief &brief, const QString &question, QObject *parent = nullptr);
 
     /// The body of the next request.
     QByteArray request() const;
@@ -57,13 +57,11 @@ private:
     void addToolResult(const ToolResult &result);
     void conclude(const QString &text);
     void fail(ModelFailure failure);
-    QString outgoing(const QString &text) const;
     QString incoming(const QString &text) const;
 
     Investigation &m_investigation;
-    QString m_auditLog;
+    ToolAccess m_access;
     ModelSettings m_settings;
-    AssistantBrief m_brief;
     Toolbox m_toolbox;
     Secret m_apiKey;
     QNetworkAccessManager *m_network = nullptr; ///< a child

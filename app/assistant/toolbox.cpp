@@ -55,6 +55,11 @@ QJsonObject auditedArguments(const QJsonObject &arguments)
 
 } // namespace
 
+QString ToolAccess::redacted(const QString &text) const
+{
+    return aliases ? aliases->learnAndReplace(withoutSecrets(text)) : withoutSecrets(text);
+}
+
 QString ToolResult::forModel() const
 {
     return (isError ? u"The call failed.\n"_s : QString()) + markedUntrusted(text)

@@ -36,6 +36,9 @@ struct ToolAccess {
     CollectOptions options = {};
     QString auditLog = defaultAuditLog();
     std::shared_ptr<TextAliases> aliases = {}; ///< if set, the caller sees and uses only these names
+
+    /// The text as a model may see it: without secrets, and with the aliases.
+    QString redacted(const QString &text) const;
 };
 
 class Toolbox : public QObject {

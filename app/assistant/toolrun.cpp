@@ -6,9 +6,7 @@
 #include "assistant/casequeries.h"
 #include "casefile/casestore.h"
 #include "guard/secretartifact.h"
-#include "guard/secretfilter.h"
 #include "report/brief.h"
-#include "report/textaliases.h"
 #include "session/fixrunner.h"
 #include "session/probefollower.h"
 
@@ -20,8 +18,7 @@ ToolRun::ToolRun(Investigation &investigation, const ToolAccess &access, Tool to
                  QObject *parent)
     : QObject(parent),
       m_investigation(investigation),
-      m_options(access.options),
-      m_aliases(access.aliases),
+      m_access(access),
       m_tool(std::move(tool)),
       m_arguments(std::move(arguments))
 {
@@ -36,7 +33,7 @@ ToolRun::ToolRun(Investigation &investigation, const ToolAccess &access, Tool to
 
 void ToolRun::start(bool collects)
 {
-    whenIdle([this, collects] { collects ? collect(m_options, [this] { dispatch(); }) : dispatch(); });
+    whenIdle([this, collects] { collects ? collect(m_access.options, [this] { dispatch(); }) : dispatch(); });
 }
 
 void ToolRun::cancel()
@@ -65,15 +62,10 @@ void ToolRun::collect(const CollectOptions &options, const std::function<void()>
     whenIdle(next);
 }
 
-QString ToolRun::redacted(const QString &text) const
-{
-    return m_aliases ? m_aliases->learnAndReplace(withoutSecrets(text)) : withoutSecrets(text);
-}
-
 void ToolRun::finish(const Result<QString> &text)
 {
-    emit finished(text ? Result<QString>(redacted(*text))
-                       : failure(text.error().code, redacted(text.error().detail)));
+    emit finished(text ? Result<QString>(m_access.redacted(*text))
+                       : failure(text.error().code, m_access.redacted(text.error().detail)));
 }
 
 void ToolRun::dispatch()
@@ -85,7 +77,7 @@ void ToolRun::dispatch()
     } else if (m_tool.kind == Tool::Kind::Search) {
         emit finished(searchEvidence(m_investigation.currentCase(), m_arguments[u"pattern"_s], m_node,
                                      m_arguments[u"source"_s],
-                                     [this](const QString &text) { return redacted(text); }));
+                                     [this](const QString &text) { return m_access.redacted(text); }));
     } else if (m_tool.kind == Tool::Kind::NodeProbe) {
         runProbe();
     } else if (m_tool.kind == Tool::Kind::PreviewFix) {
@@ -133,12 +125,12 @@ Result<QString> ToolRun::query() const
 
 void ToolRun::runPreflight()
 {
-    CollectOptions options = m_options;
+    CollectOptions options = m_access.options;
     options.change = {m_tool.kind == Tool::Kind::Upgrade ? kUpgrade : kReboot,
                       m_arguments.value(u"version"_s)};
     options.changeTarget = m_node;
     // The second collection keeps the user's case and report from turning into this check.
-    collect(options, [this] { collect(m_options, [this, text = query()] { finish(text); }); });
+    collect(options, [this] { collect(m_access.options, [this, text = query()] { finish(text); }); });
 }
 
 void ToolRun::runProbe()
@@ -160,7 +152,7 @@ void ToolRun::runProbe()
     for (const auto &[name, value] : m_arguments.asKeyValueRange()) {
         variables.insert(toolVariable(name), value);
     }
-    follower->start(m_node, m_tool.probe, m_options, variables);
+    follower->start(m_node, m_tool.probe, m_access.options, variables);
 }
 
 void ToolRun::previewFix()

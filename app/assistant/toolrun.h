@@ -32,15 +32,13 @@ private:
     void collect(const CollectOptions &options, const std::function<void()> &next);
     void dispatch();
     void finish(const Result<QString> &text);
-    QString redacted(const QString &text) const;
     Result<QString> query() const;
     void runPreflight();
     void runProbe();
     void previewFix();
 
     Investigation &m_investigation;
-    CollectOptions m_options;
-    std::shared_ptr<TextAliases> m_aliases;
+    ToolAccess m_access;
     Tool m_tool;
     ToolArguments m_arguments;
     Phrases m_phrases{QStringLiteral("en")};

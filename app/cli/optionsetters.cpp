@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "cli/optionsetters.h"
+#include "assistant/modelsettings.h"
 #include "cli/clitext.h"
 
 #include <QRegularExpression>
@@ -61,7 +62,7 @@ Setter descriptorSetter(const QString &option, std::optional<int> Arguments::*me
 Setter limitSetter(int lowest, std::optional<int> Arguments::*member)
 {
     return [lowest, member](Arguments &arguments, const QString &value) -> Result<void> {
-        constexpr int kHighest = 3600;
+        constexpr int kHighest = ModelSettings::kHighestLimit;
         bool isNumber = false;
         arguments.*member = value.toInt(&isNumber);
         if (!isNumber || arguments.*member < lowest || arguments.*member > kHighest) {

@@ -62,7 +62,6 @@ OpinionDialog::OpinionDialog(Investigation &investigation, ToolAccess access, Se
 void OpinionDialog::buildForm()
 {
     constexpr int kWidth = 290;
-    constexpr int kHighestLimit = 3600;
     auto *column = new QVBoxLayout(m_form);
     column->setContentsMargins({});
     column->setSpacing(kSpaceXs);
@@ -85,8 +84,8 @@ void OpinionDialog::buildForm()
     addField(m_question, tr("What you observe (optional)"), {});
     addField(m_calls, tr("Maximum tool calls"), QString::number(saved.maxToolCalls));
     addField(m_timeout, tr("Timeout in seconds"), QString::number(saved.timeoutSeconds));
-    m_calls->setValidator(new QIntValidator(0, kHighestLimit, this));
-    m_timeout->setValidator(new QIntValidator(1, kHighestLimit, this));
+    m_calls->setValidator(new QIntValidator(0, ModelSettings::kHighestLimit, this));
+    m_timeout->setValidator(new QIntValidator(1, ModelSettings::kHighestLimit, this));
     // A key belongs to one endpoint.
     connect(m_endpoint, &QLineEdit::textChanged, m_key, &QLineEdit::clear);
     m_key->setEchoMode(QLineEdit::Password);
