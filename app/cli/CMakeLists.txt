@@ -2,7 +2,7 @@ gordian_add_module(cli
     SOURCES argumentchecks.cpp arguments.cpp commandreference.cpp exitcode.cpp explaintext.cpp helptext.cpp suppliedsecrets.cpp optionscope.cpp optionsetters.cpp interrupts.h linewriter.cpp livecommand.cpp
             livecommand.h offlinecommands.cpp outputs.cpp planjson.cpp plantext.cpp questions.cpp questions.h fixcommand.cpp fixcommand.h
             terminal.cpp textlayout.cpp verdicttext.cpp targetnodes.cpp packreview.cpp clusterscommand.cpp comparecommand.cpp recoverycatalog.cpp
-            mcpcommand.cpp opinioncommand.cpp
+            mcpcommand.cpp nodecommand.h opinioncommand.cpp
     OF_SYSTEM console.cpp interrupts.cpp
     LINK gordian_assistant gordian_session gordian_report gordian_demo)
 

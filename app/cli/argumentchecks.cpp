@@ -122,7 +122,7 @@ Result<void> checkTargets(const Arguments &arguments)
     const bool none = arguments.targets.isEmpty() && arguments.cluster.isEmpty();
     switch (arguments.command) {
     case Command::Diagnose:
-        if (none && !arguments.local && !arguments.demo && arguments.inventoryFiles.isEmpty()) {
+        if (!namesNodes(arguments)) {
             return contradiction(
                 CliText::tr("specify at least one node, or use --local, --demo or --inventory FILE"));
         }
@@ -136,7 +136,7 @@ Result<void> checkTargets(const Arguments &arguments)
             ? Result<void>(contradiction(CliText::tr("specify a node or an --inventory file")))
             : Result<void>{};
     case Command::Discover:
-        return none && !arguments.local && !arguments.demo && arguments.inventoryFiles.isEmpty()
+        return !namesNodes(arguments)
             ? Result<void>(contradiction(CliText::tr("specify one control plane node")))
             : Result<void>{};
     case Command::Report:

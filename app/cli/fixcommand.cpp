@@ -24,13 +24,8 @@ constexpr int kCauseWaitSeconds = 45;
 } // namespace
 
 FixCommand::FixCommand(const Arguments &arguments, Investigation &investigation, Terminal &terminal,
-                       const Phrases &phrases, QObject *parent)
-    : QObject(parent),
-      m_arguments(arguments),
-      m_investigation(investigation),
-      m_terminal(terminal),
-      m_phrases(phrases),
-      m_questions(arguments, investigation, terminal),
+                       const Phrases &phrases)
+    : NodeCommand(arguments, investigation, terminal, phrases),
       m_fixRunner(investigation, defaultJournalDirectory())
 {
     connect(&m_investigation, &Investigation::collectingChanged, this, &FixCommand::judged);
@@ -426,8 +421,7 @@ void FixCommand::printJson(const QByteArray &json)
 
 ExitCode FixCommand::withReports(ExitCode code)
 {
-    const ReportInput input{m_investigation.currentCase(), m_investigation.diagnosis(),
-                            m_investigation.knowledge()};
+    const ReportInput input = reportInput();
     const auto errors =
         writeOutputs(m_arguments.outputs, input, m_investigation.plugins(), m_terminal, m_phrases);
     for (const Error &error : errors) {

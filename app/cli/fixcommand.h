@@ -7,7 +7,7 @@
 // the exit code.
 
 #include "cli/arguments.h"
-#include "cli/questions.h"
+#include "cli/nodecommand.h"
 #include "cli/terminal.h"
 #include "report/phrases.h"
 #include "session/fixrunner.h"
@@ -19,21 +19,17 @@
 
 namespace gordian {
 
-class FixCommand : public QObject {
+class FixCommand : public NodeCommand {
     Q_OBJECT
 
 public:
     FixCommand(const Arguments &arguments, Investigation &investigation, Terminal &terminal,
-               const Phrases &phrases, QObject *parent = nullptr);
+               const Phrases &phrases);
     ~FixCommand() override;
 
-    Result<void> readSecrets() { return m_questions.readSecrets(); }
-    void start(const QVector<Node> &nodes);
+    void start(const QVector<Node> &nodes) override;
     /// Stops after the current step; a second call stops at once and leaves it running on the node.
-    void interrupt();
-
-signals:
-    void finished(gordian::ExitCode code);
+    void interrupt() override;
 
 private:
     struct Offer {
@@ -71,11 +67,6 @@ private:
     void diagnoseAgain();
     void end(ExitCode code);
 
-    const Arguments &m_arguments;
-    Investigation &m_investigation;
-    Terminal &m_terminal;
-    const Phrases &m_phrases;
-    Questions m_questions;
     FixRunner m_fixRunner;
     QStringList m_toAdopt; ///< nodes not yet queried
     QVector<FixRun> m_adopted;

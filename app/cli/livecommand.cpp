@@ -31,13 +31,8 @@ bool hasEnded(const NodeRecord &record)
 } // namespace
 
 LiveCommand::LiveCommand(const Arguments &arguments, Investigation &investigation, Terminal &terminal,
-                         const Phrases &phrases, QObject *parent)
-    : QObject(parent),
-      m_arguments(arguments),
-      m_investigation(investigation),
-      m_terminal(terminal),
-      m_phrases(phrases),
-      m_questions(arguments, investigation, terminal)
+                         const Phrases &phrases)
+    : NodeCommand(arguments, investigation, terminal, phrases)
 {
     connect(&m_investigation, &Investigation::nodeChanged, this, &LiveCommand::showProgress);
     connect(&m_investigation, &Investigation::nodeChanged, this, &LiveCommand::countEnded);
@@ -76,8 +71,7 @@ void LiveCommand::printPartialResults()
     if (m_done || m_arguments.quiet || awaited.isEmpty()) {
         return;
     }
-    const ReportInput input{m_investigation.currentCase(), m_investigation.diagnosis(),
-                            m_investigation.knowledge()};
+    const ReportInput input = reportInput();
     m_terminal.say(CliText::tr("Still waiting for %1; press Ctrl+C to skip. So far: %2")
                        .arg(awaited.join(QStringLiteral(", ")),
                             Terminal::harmless(
@@ -128,8 +122,7 @@ void LiveCommand::finishIfDone()
 
 ExitCode LiveCommand::conclude()
 {
-    const ReportInput input{m_investigation.currentCase(), m_investigation.diagnosis(),
-                            m_investigation.knowledge()};
+    const ReportInput input = reportInput();
     if (!m_arguments.outputs.printsReport()) {
         const QString offered = input.diagnosis.causes.value(0).fixes.value(0).id;
         m_terminal.print(

@@ -6,7 +6,7 @@
 // the main thread; finished() carries the exit code.
 
 #include "cli/arguments.h"
-#include "cli/questions.h"
+#include "cli/nodecommand.h"
 #include "cli/terminal.h"
 #include "report/phrases.h"
 #include "session/investigation.h"
@@ -18,21 +18,17 @@ namespace gordian {
 
 class DemoNode;
 
-class LiveCommand : public QObject {
+class LiveCommand : public NodeCommand {
     Q_OBJECT
 
 public:
     LiveCommand(const Arguments &arguments, Investigation &investigation, Terminal &terminal,
-                const Phrases &phrases, QObject *parent = nullptr);
+                const Phrases &phrases);
     ~LiveCommand() override;
 
-    Result<void> readSecrets() { return m_questions.readSecrets(); }
-    void start(const QVector<Node> &nodes);
+    void start(const QVector<Node> &nodes) override;
     /// Stops collecting; evaluates and writes the results.
-    void interrupt();
-
-signals:
-    void finished(gordian::ExitCode code);
+    void interrupt() override;
 
 private:
     void showProgress();
@@ -44,11 +40,6 @@ private:
     void persistCase();
     ExitCode printDiscovered();
 
-    Arguments m_arguments;
-    Investigation &m_investigation;
-    Terminal &m_terminal;
-    const Phrases &m_phrases;
-    Questions m_questions;
     QTimer m_sinceLastEnd; ///< of a node, while others are still pending
     qsizetype m_ended = 0;
     bool m_interrupted = false;

@@ -62,36 +62,34 @@ QString languageFor(const QStringList &words)
 }
 
 /// Logs in, runs and prompts until the command has finished.
-template <typename CommandType>
-int runToCompletion(const Arguments &arguments, Investigation &investigation, Terminal &terminal,
-                    const Phrases &phrases, const QVector<Node> &nodes)
+int runToCompletion(NodeCommand &command, Terminal &terminal, const QVector<Node> &nodes)
 {
-    CommandType command(arguments, investigation, terminal, phrases);
     if (auto read = command.readSecrets(); !read) {
         terminal.say(QStringLiteral("gordianctl: ") + read.error().detail);
         return static_cast<int>(ExitCode::UsageOrInternal);
     }
     const Interrupts interrupts;
     terminal.setInterruptFd(interrupts.descriptor());
-    QObject::connect(&interrupts, &Interrupts::interrupted, &command, &CommandType::interrupt);
-    QObject::connect(&command, &CommandType::finished, qApp,
+    QObject::connect(&interrupts, &Interrupts::interrupted, &command, &NodeCommand::interrupt);
+    QObject::connect(&command, &NodeCommand::finished, qApp,
                      [](ExitCode code) { QCoreApplication::exit(static_cast<int>(code)); });
     QMetaObject::invokeMethod(
         &command, [&] { command.start(nodes); }, Qt::QueuedConnection);
     return QCoreApplication::exec();
 }
 
-auto runnerOf(Command command)
+std::unique_ptr<NodeCommand> makeCommand(const Arguments &arguments, Investigation &investigation,
+                                         Terminal &terminal, const Phrases &phrases)
 {
-    switch (command) {
+    switch (arguments.command) {
     case Command::Fix:
-        return &runToCompletion<FixCommand>;
+        return std::make_unique<FixCommand>(arguments, investigation, terminal, phrases);
     case Command::Mcp:
-        return &runToCompletion<McpCommand>;
+        return std::make_unique<McpCommand>(arguments, investigation, terminal, phrases);
     case Command::SecondOpinion:
-        return &runToCompletion<OpinionCommand>;
+        return std::make_unique<OpinionCommand>(arguments, investigation, terminal, phrases);
     default:
-        return &runToCompletion<LiveCommand>;
+        return std::make_unique<LiveCommand>(arguments, investigation, terminal, phrases);
     }
 }
 
@@ -140,7 +138,8 @@ int runLive(const Arguments &given, const PluginHost &plugins, Terminal &termina
     tracker.follow(arguments.isRecovery || isForAssistant ? SavedCluster() : *cluster);
     QObject::connect(&tracker, &ClusterTracker::failed,
                      [&](const Error &error) { terminal.say(phrases.error(error)); });
-    const int code = runnerOf(arguments.command)(arguments, investigation, terminal, phrases, *nodes);
+    const int code =
+        runToCompletion(*makeCommand(arguments, investigation, terminal, phrases), terminal, *nodes);
     if (const auto &check = tracker.lastCheck()) {
         printClusterChanges(*check, arguments, terminal, phrases);
     }

@@ -75,16 +75,6 @@ Result<ToolAccess> openForAssistant(const Arguments &arguments, const QVector<No
         .map([&] { return access; });
 }
 
-McpCommand::McpCommand(const Arguments &arguments, Investigation &investigation, Terminal &terminal,
-                       const Phrases &phrases)
-    : m_arguments(arguments),
-      m_investigation(investigation),
-      m_terminal(terminal),
-      m_phrases(phrases),
-      m_questions(arguments, investigation, terminal)
-{
-}
-
 void McpCommand::start(const QVector<Node> &nodes)
 {
     const auto access = openForAssistant(m_arguments, nodes, m_investigation, m_questions);

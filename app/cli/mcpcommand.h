@@ -5,7 +5,7 @@
 // `mcp`: serves the tools on standard input and output. Owned by main(); lives on the main thread.
 
 #include "assistant/toolbox.h"
-#include "cli/questions.h"
+#include "cli/nodecommand.h"
 #include "report/phrases.h"
 
 namespace gordian {
@@ -14,26 +14,14 @@ namespace gordian {
 Result<ToolAccess> openForAssistant(const Arguments &arguments, const QVector<Node> &nodes,
                                     Investigation &investigation, const Questions &questions);
 
-class McpCommand : public QObject {
+class McpCommand : public NodeCommand {
     Q_OBJECT
 
 public:
-    McpCommand(const Arguments &arguments, Investigation &investigation, Terminal &terminal,
-               const Phrases &phrases);
+    using NodeCommand::NodeCommand;
 
-    Result<void> readSecrets() { return m_questions.readSecrets(); }
-    void start(const QVector<Node> &nodes);
-    void interrupt();
-
-signals:
-    void finished(gordian::ExitCode code);
-
-private:
-    const Arguments &m_arguments;
-    Investigation &m_investigation;
-    Terminal &m_terminal;
-    const Phrases &m_phrases;
-    Questions m_questions;
+    void start(const QVector<Node> &nodes) override;
+    void interrupt() override;
 };
 
 } // namespace gordian

@@ -15,11 +15,7 @@ using namespace Qt::StringLiterals;
 
 OpinionCommand::OpinionCommand(const Arguments &arguments, Investigation &investigation, Terminal &terminal,
                                const Phrases &phrases)
-    : m_arguments(arguments),
-      m_investigation(investigation),
-      m_terminal(terminal),
-      m_phrases(phrases),
-      m_questions(arguments, investigation, terminal)
+    : NodeCommand(arguments, investigation, terminal, phrases)
 {
     m_settings = {arguments.endpoint.isEmpty() ? m_settings.endpoint : arguments.endpoint,
                   arguments.model.isEmpty() ? m_settings.model : arguments.model,
@@ -40,11 +36,6 @@ Result<void> OpinionCommand::readSecrets()
         return failure(ErrorCode::Malformed, CliText::tr("--api-key-fd: no key could be read"));
     }
     return m_questions.readSecrets();
-}
-
-ReportInput OpinionCommand::input() const
-{
-    return {m_investigation.currentCase(), m_investigation.diagnosis(), m_investigation.knowledge()};
 }
 
 void OpinionCommand::start(const QVector<Node> &nodes)
@@ -132,14 +123,14 @@ void OpinionCommand::interrupt()
 void OpinionCommand::conclude(const QString &error)
 {
     if (!m_arguments.outputs.printsReport()) {
-        m_terminal.print(headlineLines(input(), m_phrases));
+        m_terminal.print(headlineLines(reportInput(), m_phrases));
         if (const auto answer = latestModelAnswer(m_investigation.currentCase()); answer && error.isEmpty()) {
             m_terminal.print(u'\n' + modelAnswerText(*answer, m_phrases) + u'\n');
         }
     }
     QStringList errors(error.isEmpty() ? 0 : 1, error);
     for (const Error &each :
-         writeOutputs(m_arguments.outputs, input(), m_investigation.plugins(), m_terminal, m_phrases)) {
+         writeOutputs(m_arguments.outputs, reportInput(), m_investigation.plugins(), m_terminal, m_phrases)) {
         errors << m_phrases.error(each);
     }
     if (errors.isEmpty()) {

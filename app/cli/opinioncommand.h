@@ -6,37 +6,28 @@
 // the main thread. The answer never changes the exit code.
 
 #include "assistant/secondopinion.h"
-#include "cli/questions.h"
+#include "cli/nodecommand.h"
 #include "session/secretstore.h"
 
 namespace gordian {
 
-class OpinionCommand : public QObject {
+class OpinionCommand : public NodeCommand {
     Q_OBJECT
 
 public:
     OpinionCommand(const Arguments &arguments, Investigation &investigation, Terminal &terminal,
                    const Phrases &phrases);
 
-    Result<void> readSecrets();
-    void start(const QVector<Node> &nodes);
-    void interrupt();
-
-signals:
-    void finished(gordian::ExitCode code);
+    Result<void> readSecrets() override;
+    void start(const QVector<Node> &nodes) override;
+    void interrupt() override;
 
 private:
-    ReportInput input() const;
     void prepareIfIdle();
     void send();
     void conclude(const QString &error);
     void abort(const QString &error);
 
-    const Arguments &m_arguments;
-    Investigation &m_investigation;
-    Terminal &m_terminal;
-    const Phrases &m_phrases;
-    Questions m_questions;
     ModelSettings m_settings = ModelSettings::load();
     std::optional<Secret> m_apiKey;
     KeyringSecretStore m_keyring;
