@@ -12,7 +12,7 @@ resolve() {
     tmpfiles.d default/kubelet sysconfig/kubelet hosts hostname resolv.conf nsswitch.conf fstab nftables.conf chrony chrony.conf security/limits.conf; do
     case ${real#/}/ in "etc/$name/"*) return ;; esac
   done
-  case ${real#/}/ in usr/lib/systemd/system/* | lib/systemd/system/* | run/systemd/system* | run/systemd/transient/* | run/systemd/resolve/* | run/flannel/*) return ;; esac
+  case ${real#/}/ in usr/lib/systemd/system/* | lib/systemd/system/* | run/systemd/system* | run/systemd/resolve/* | run/flannel/*) return ;; esac
   return 1
 }
 require_scope() { resolve "$1" || refuse 'Refused: the path is outside the Kubernetes, runtime, CNI, systemd and kernel configuration directories.'; }

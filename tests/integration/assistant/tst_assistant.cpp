@@ -91,8 +91,8 @@ private slots:
     {
         QVERIFY(call("read_file", "{'node':'NODE','path':'/etc/containerd/config.toml'}")
                     .text.contains(u"SystemdCgroup = false"));
-        for (const QByteArray path :
-             {"/etc/os-release", "/etc/kubernetes/../ld.so.conf", "/etc/kubernetes/pki/ca.key"}) {
+        for (const QByteArray path : {"/etc/os-release", "/run/systemd/transient/run-u1.service",
+                                      "/etc/kubernetes/../ld.so.conf", "/etc/kubernetes/pki/ca.key"}) {
             QVERIFY2(call("read_file", "{'node':'NODE','path':'" + path + "'}").text.startsWith(u"Refused"),
                      path);
         }
