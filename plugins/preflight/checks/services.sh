@@ -22,7 +22,7 @@ unit_row() {
     *) echo "$ROW" ;;
   esac
 }
-rows unit_row "$(printf '%s\n\n' "$units" | awk -F= '
+rows unit_row "$(printf '%s\n\n' "$units" | awk -F= -v kubelet={unit.kubelet} -v runtime={unit.runtime} '
   function each(kind, words,    n, word, i) { n = split(words, word, " "); for (i = 1; i <= n; i++) print kind, p["Id"], p["MainPID"], word[i] }
   NF { p[$1] = $2; split($0, word, "[= ]") }
   /^ExecStart.*ignore_errors=no/ { p["binaries"] = p["binaries"] " " word[4] }
@@ -32,7 +32,7 @@ rows unit_row "$(printf '%s\n\n' "$units" | awk -F= '
     state = p["LoadState"] == "loaded" ? p["UnitFileState"] : p["LoadState"]
     if (state ~ /masked|runtime|transient|not-found|bad|error/ || (state == "disabled" && p["Type"] != "dbus" && (p["WantedBy"] p["RequiredBy"] p["TriggeredBy"]) !~ /\.s(ervice|ocket)/)) print "not-enabled", p["Id"], "(" state ")"
     each("binary", p["binaries"]); each("required", p["required"])
-    if (p["Id"] ~ /^(kubelet|containerd|cri|etcd|haproxy|keepalived|nginx|k[03]s|rke2)/) {
+    if (index(p["Id"], kubelet) == 1 || index(p["Id"], runtime) == 1 || p["Id"] ~ /^(kubelet|containerd|cri|etcd|haproxy|keepalived|nginx|k[03]s|rke2)/) {
       gsub(/"[^ ]*"/, "", p["Requires"]); each("unit", p["Requires"])
       each("loaded", p["FragmentPath"] " " p["DropInPaths"])
       each("file", p["FragmentPath"] " " p["DropInPaths"] p["files"])
