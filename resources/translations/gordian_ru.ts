@@ -4303,8 +4303,8 @@ file:    %5, line %6</source>
         <translation>Изменяется %1</translation>
     </message>
     <message>
-        <source>Data stays on this computer</source>
-        <translation>Данные остаются на компьютере</translation>
+        <source>Nothing is sent unless you ask</source>
+        <translation>Отправка только по запросу</translation>
     </message>
     <message>
         <source>Read-only</source>

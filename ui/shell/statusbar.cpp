@@ -57,7 +57,7 @@ void StatusBar::setState(const FrameState &state, const QString &changingNode)
                             .arg(fontMetrics().elidedText(safeText(changingNode).simplified(),
                                                           Qt::ElideMiddle, kMaxNameWidth)));
     } else {
-        m_mode->setText(state.liveNodes.isEmpty() ? tr("Data stays on this computer") : tr("Read-only"));
+        m_mode->setText(state.liveNodes.isEmpty() ? tr("Nothing is sent unless you ask") : tr("Read-only"));
     }
     m_mode->setHealthTone(m_isChanging ? Health::Degraded : Health::Unknown);
     m_addresses->setText(state.addresses);
