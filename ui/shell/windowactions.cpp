@@ -61,8 +61,8 @@ void WindowActions::buildEdit()
 {
     m_edit = m_main->addMenu(QString());
     copyMarkdown = make(m_edit, QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_C));
-    copyBrief = make(m_edit, {});
-    secondOpinion = make(m_edit, {});
+    copyBrief = make(m_edit, QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_B));
+    secondOpinion = make(m_edit, QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_M));
     m_edit->addSeparator();
     searchAll = make(m_edit, QKeySequence(Qt::CTRL | Qt::Key_K));
     search = make(m_edit, QKeySequence::Find);
