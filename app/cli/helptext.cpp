@@ -56,7 +56,7 @@ std::pair<QString, QString> completionCases()
 
 QVector<TextLine> helpLines(const QString &topic)
 {
-    constexpr int kCommandWidth = 12;
+    constexpr int kCommandWidth = 16;
     constexpr int kOptionWidth = 23;
     const QVector<CommandEntry> siblings = subcommandsOf(topic.section(u' ', 0, -2));
     const CommandEntry overview{
