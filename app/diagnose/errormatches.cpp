@@ -97,6 +97,7 @@ struct Series {
     ErrorMatch word;
     std::optional<qint64> first;
     qint64 longestPause = 0;
+    int retries = 0; ///< one attempt often logs several lines at once
 };
 
 bool isPersistent(const Series &series, qint64 now, int times)
@@ -108,8 +109,10 @@ bool isPersistent(const Series &series, qint64 now, int times)
     if (!last.time || !series.first) {
         return true;
     }
-    // A rejected client doubles its backoff.
-    return now - *last.time <= std::clamp(2 * series.longestPause, kStillLoggedMs, kMaxBackOffMs)
+    // A rejected client doubles its backoff. Two bursts are no backoff yet: each start of a server causes
+    // one.
+    const qint64 backOff = series.retries + 1 >= times || last.record.isEvent ? series.longestPause : 0;
+    return now - *last.time <= std::clamp(2 * backOff, kStillLoggedMs, kMaxBackOffMs)
         && (times == 1 || last.record.isEvent || *last.time - *series.first >= kSettlingMs);
 }
 
@@ -170,6 +173,7 @@ LogTail sinceLastSuccess(const ErrorCatalog &book, const LogTail &log)
 std::optional<ErrorMatch> findRepeatedError(const ErrorCatalog &book, const LogTail &tail,
                                             ErrorPattern::Kind kind, qint64 now, int times)
 {
+    constexpr qint64 kRetryPauseMs = 500;
     QMap<QString, Series> all; // by error pattern
     for (const TailLine &line : tail) {
         if (beginsRun(line)) {
@@ -188,7 +192,8 @@ std::optional<ErrorMatch> findRepeatedError(const ErrorCatalog &book, const LogT
         word->occurrences += series.word.errorPattern ? series.word.occurrences : 0;
         const std::optional<qint64> before = series.word.line.time;
         const qint64 pause = before && line.time ? *line.time - *before : 0;
-        series = {*word, series.first ? series.first : line.time, std::max(series.longestPause, pause)};
+        series = {*word, series.first ? series.first : line.time, std::max(series.longestPause, pause),
+                  series.retries + int(pause >= kRetryPauseMs)};
     }
     std::optional<ErrorMatch> best;
     for (const Series &series : std::as_const(all)) {
