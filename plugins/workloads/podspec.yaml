@@ -313,16 +313,29 @@ errors:
       - text: 'In the pod template, correct the field whose value appears in the error.'
     sources: ['https://kubernetes.io/docs/tasks/debug/debug-application/debug-pods/']
 
+  image-differs:
+    order: 36
+    kind: dependency
+    in: [workloads.objects]
+    scope: cluster
+    suspected: true
+    line: '^- Spec (?P<pod>\S+) variants=(?P<object>\S+) (?P<here>\S+) (?P<there>\S+)'
+    error: ' {workload} .*(?:exec:? |shared librar)'
+    title: '{object} is a different image on {here} than on {there}, and pod {pod} is failing: {error}'
+    steps:
+      - text: 'Pull or import the intended image on that node, or refer to it by digest.'
+    sources: ['https://kubernetes.io/docs/concepts/containers/images/']
+
   pod-command:
     order: 37
     kind: dependency
     in: [workloads.objects]
     scope: cluster
-    line: '^- Spec (?P<pod>\S+) (?P<object>command=(?P<path>\S+))'
+    line: '^- Spec (?P<pod>\S+) (?P<object>command=(?P<path>\S+).*)'
     error: ' {workload} .*exec:? \W*{path}\W'
     title: 'Pod {pod} with {object} is failing: {error}'
     steps:
-      - text: Correct the command or arguments in the pod template.
+      - text: Correct the command in the pod template, or use an image that contains it.
     sources: ['https://kubernetes.io/docs/tasks/inject-data-application/define-command-argument-container/']
 
   claim-unbound:

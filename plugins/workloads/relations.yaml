@@ -110,6 +110,29 @@ errors:
       - text: 'Resume the Deployment rollout.'
     sources: ['https://kubernetes.io/docs/concepts/workloads/controllers/deployment/']
 
+  rollout-partitioned:
+    order: 77
+    kind: stuck
+    in: [workloads.objects]
+    quotes: false
+    line: '^\S+ StatefulSet (?P<object>\S+) (?P<detail>partition=\d+ updatedReplicas=0)'
+    title: 'The partition of StatefulSet {object} excludes all its pods from the rollout'
+    steps:
+      - text: 'Lower spec.updateStrategy.rollingUpdate.partition.'
+    sources: ['https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#partitions']
+
+  external-ip-takes-node-port:
+    order: 30
+    kind: stuck
+    in: [workloads.objects]
+    quotes: false
+    afterSeconds: 1
+    line: '^\S+ ExternalIP (?P<object>\S+) (?P<detail>.+)'
+    title: 'The externalIPs of Service {object} capture a Kubernetes port of a node'
+    steps:
+      - text: 'Remove the node''s address from spec.externalIPs, or use another port.'
+    sources: ['https://kubernetes.io/docs/concepts/services-networking/service/#external-ips']
+
   autoscaler-inactive:
     order: 77
     kind: stuck

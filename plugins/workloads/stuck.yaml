@@ -145,7 +145,7 @@ errors:
     line: '^\S+ Node /(?P<object>\S+) unserved (?P<detail>.+)'
     unless: '(?i)time-?out|timed out|deadline|canceled|EOF|currently unable|reset by peer|address not allowed|User "kubernetes-admin"'
     ends: true
-    proof: {in: [apiserver.manifest], line: '--kubelet-|--egress|^(?:clientCAFile|address|port|enableServer|mode|tls\w+):'}
+    proof: {in: [apiserver.manifest], line: '--kubelet-|--egress|^(?:clientCAFile|address|port|enable(?:Server|DebuggingHandlers)|mode|tls\w+):'}
     title: 'API server cannot reach the kubelet on {object}: kubectl logs and kubectl exec fail'
     why: >-
       The node posts status and its pods are running. Connections from the API server to the kubelet fail because of a problem with the node address,

@@ -18,7 +18,9 @@ said=$(each "go-template=$lines" '/api/v1/nodes?limit=4' '/api/v1/namespaces?lim
 judge() {
   first=$1 kind=$2 name=$3 rest=${ROW#* * * }
   case $first/$kind in
-  ask/*) answer=$(q get --raw "/api/v1/nodes/$kind/proxy/healthz" 2>&1) || echo "$before Node /$kind unserved $answer" ;;
+  # The log of a pod that cannot exist. /healthz also responds while logs are disabled or forbidden.
+  ask/*) answer=$(q get --raw "/api/v1/nodes/$kind/proxy/containerLogs/-/-/-" 2>&1) ||
+    case $answer in *'(NotFound)'*) ;; *) echo "$before Node /$kind unserved $answer" ;; esac ;;
   # Disabling or moving leader election leaves the old lease behind.
   */Lease) case $name in */kube-scheduler | */kube-controller-manager)
     grep -qsE -e '--(leader-elect=false|leader-elect-res|config=)' "$ROOT{path.manifests}/${name#*/}.yaml" || echo "$first $kind $name $rest" ;;

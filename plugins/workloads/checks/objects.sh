@@ -46,6 +46,8 @@ lines='{{ $it := . }}{{ $made := .metadata.creationTimestamp }}
   {{- if ne (print .status.currentNumberScheduled) (print .status.desiredNumberScheduled) }} lacks-pods{{ end }}{{ if not .status.observedGeneration }} unseen{{ end }}{{ println }}
 {{- else if eq .kind "StatefulSet" }}{{ if ne (print .spec.replicas) (print .status.replicas) }}{{ println $made $name "lacks-pods" }}
   {{- if not .status.observedGeneration }}{{ println $made $name "unseen" }}{{ end }}{{ end }}
+  {{- if and .status.replicas (not .status.updatedReplicas) }}{{ with .spec.updateStrategy.rollingUpdate }}
+    {{- if and .partition (ge (printf "%9v" .partition) (printf "%9v" $it.spec.replicas)) }}{{ printf "%v %v partition=%v updatedReplicas=0\n" $made $name .partition }}{{ end }}{{ end }}{{ end }}
 {{- else if eq .kind "Job" }}{{ if not (or .status.active .status.conditions) }}{{ println $made $name (or (and .status.startTime "lacks-pods") "unseen lacks-pods") }}{{ end }}
   {{- range .status.conditions }}{{ if and (eq .type "Failed") (eq (print .reason) "DeadlineExceeded") (gt (print .lastTransitionTime) "'$recent'") }}
   {{- printf "%v %v activeDeadlineSeconds=%v\n" $made $name $it.spec.activeDeadlineSeconds }}{{ end }}{{ end }}

@@ -13,6 +13,7 @@ references() {
   {{- range $key, $_ := .metadata.annotations }}{{ if eq $key "kubernetes.io/limit-ranger" }}{{ println "is defaulted 1" }}{{ end }}{{ end }}
   {{- with .metadata.generateName }}{{ println "is owner" . }}{{ end }}
   {{- with .status }}{{ println "is phase" .phase }}{{ range $key, $value := .capacity }}{{ println "is" (print "capacity." $key) $value }}{{ end }}
+    {{- range $image := .images }}{{ range .names }}{{ println "image" (js .) $image.sizeBytes }}{{ end }}{{ end }}
     {{- range .conditions }}{{ if and (eq .type "Ready") (eq .status "True") }}{{ println "is ready 1" }}{{ end }}{{ end }}{{ end }}'
   set --
   for kind in nodes pods persistentvolumes persistentvolumeclaims serviceaccounts limitranges; do set -- "$@" "/api/v1/$kind?limit=500"; done
@@ -115,13 +116,22 @@ references() {
         say("volume", name[volume] fields(volume, "", "^(local|hostPath|nfs|csi.driver|volumeMode|nodeAffinity.*values)"))
       }
     }
+    # Imported images have no digest, so this compares sizes, between nodes of one architecture.
+    function variants(image,   here, o) {
+      here = id["Node", get(pod, "nodeName")]
+      for (o = 1; o <= last && (here, image) in size; o++)
+        if ((o, image) in size && (size[o, image] - size[here, image]) ^ 2 > 65536 ^ 2 && get(o, "label.kubernetes.io/arch") == get(here, "label.kubernetes.io/arch"))
+          return image " " name[here] " " name[o]
+    }
     function container(at,   i, part, user, text) {
       user = fields(pod, "securityContext.", "^(runAs|fsGroup)") fields(pod, at "securityContext.", "^runAs")
       for (i = 0; has(pod, part = at "volumeMounts." i); i++) if ((text = get(pod, part ".name")) !~ /^kube-api-access/)
         say("mountPath", get(pod, part ".mountPath") " volume=" text mounted[text] fields(pod, part ".", "^(subPath|readOnly|mountProp)") user)
       for (i = 0; has(pod, part = at "env." i); i++) say("env", get(pod, part ".name") fields(pod, part ".valueFrom.", "."))
       for (i = split("readiness liveness startup", probes); i > 0; i--) say(probes[i] "Probe", fields(pod, at probes[i] "Probe.", "^[^s]"))
-      for (i = split("command workingDir securityContext.readOnlyRootFilesystem", named); i > 0; i--) say(named[i], get(pod, at named[i]))
+      for (i = split("workingDir securityContext.readOnlyRootFilesystem", named); i > 0; i--) say(named[i], get(pod, at named[i]))
+      if (has(pod, at "command")) say("command", get(pod, at "command") " image=" get(pod, at "image"))
+      say("variants", variants(get(pod, at "image")))
       say("envFrom", fields(pod, at "envFrom.", "name$"))
       say("image", get(pod, at "image") fields(pod, at, "^imagePullPolicy") fields(pod, "", "^imagePullSecrets"))
       say("securityContext", user fields(pod, at "securityContext.", "^(capabilities|privileged|allowPriv)"))
@@ -139,6 +149,7 @@ references() {
       else if (get(pod, "serviceAccountName") == "default") say("defaultAccount", "default")
     }
     $1 == "@" { kind[++last] = $2; space[last] = $3; id[$2, name[last] = ($3 == "-" ? "" : $3 "/") $4] = last; if ($2 == "LimitRange") limits[$3] = $4 }
+    $1 == "image" { size[last, $2] = $3 }
     $1 == "is" { value[last, $2] = $3 }
     $1 == "label" { value[last, "label." $2] = $3; if (kind[last] == "Node") labeled[$2] = labeled[$2, $3] = 1 }
     /^>/ { depth++; stack[depth] = (depth > 1 ? stack[depth - 1] "." : "") substr($0, 3, length($0) - 3); exists[last, stack[depth]] = 1 }

@@ -12,9 +12,13 @@ related='{{ define "labels" }}{{ range $key, $value := . }}{{ urlquery $key }}={
 {{- else if eq .kind "Service" }}{{ template "labels" .spec.selector }} {{ or .spec.clusterIP "None" }} ,
   {{- with .spec.externalName }}externalName={{ urlquery . }},{{ end }}{{ if eq (print .spec.internalTrafficPolicy) "Local" }}internalTrafficPolicy=Local,{{ end }}
   {{- range $key, $value := .metadata.labels }}{{ if eq $key "service.kubernetes.io/service-proxy-name" }}{{ $key }}={{ $value }},{{ end }}{{ end }}
-  {{- range .spec.ports }} {{ .targetPort }}/{{ .protocol }}{{ end }}
+  {{- range .spec.ports }} {{ .targetPort }}/{{ .protocol }}{{ end }}{{ $service := . }}
+  {{- range $address := .spec.externalIPs }}{{ range $port := $service.spec.ports }}{{ with $service.metadata }}
+    {{- printf "\n@externalIP %v %v %v %v %v/%v" .namespace .name .creationTimestamp $address $port.port $port.protocol }}{{ end }}{{ end }}{{ end }}
 {{- else if eq .kind "Deployment" "StatefulSet" "DaemonSet" }}{{ template "labels" .spec.template.metadata.labels }} {{ or .spec.template.spec.nodeName "-" }} {{ or .spec.replicas 0 }} {{ urlquery (or .spec.serviceName "") }}
-{{- else if eq .kind "Node" }}{{ or .spec.unschedulable false }}
+{{- else if eq .kind "Node" }}{{ or .spec.unschedulable false }} 10250
+  {{- range $key, $_ := .metadata.labels }}{{ if eq $key "node-role.kubernetes.io/control-plane" }}|6443|2379|2380{{ end }}{{ end }}
+  {{- range .status.addresses }}{{ if eq .type "InternalIP" }} {{ js .address }}{{ end }}{{ end }}
 {{- else if eq .kind "Job" }}{{ or .status.succeeded 0 }} {{ or .status.failed 0 }} {{ or .spec.backoffLimit 0 }}
 {{- else if and (eq .kind "PodDisruptionBudget") .spec.selector }}{{ if not (or .status.disruptionsAllowed .spec.selector.matchExpressions) }}
   {{- template "labels" .spec.selector.matchLabels }} {{ .status.desiredHealthy }} {{ .status.expectedPods }}
@@ -78,7 +82,8 @@ relations() {
     }
     !/^@/ { print; next }
     $1 == "@Pod" { pod(); next }
-    $1 == "@Node" { cordoned[$3] = $5 == "true" }
+    $1 == "@Node" { cordoned[$3] = $5 == "true"; for (n = 7; n <= NF; n++) { owner[$n] = $3; reserved[$n] = "^(" $6 ")/TCP" } }
+    $1 == "@externalIP" && $5 in owner && $6 ~ reserved[$5] { print $4, "ExternalIP", $2 "/" $3, owner[$5], $5, $6 }
     $1 == "@Job" && !$5 && ($6 > 1 || $6 > $7) { failed[$2, $3] = 1 }
     # Pods are listed before Services.
     $1 == "@Service" { address[$2, $3] = $6; services[$2]++; for (n = 1; n <= pods[$2]; n++) if (selects($5, labels[$2, n])) selected[$2, n]++ }

@@ -523,8 +523,8 @@ texts:
     ru: 'Исправьте в шаблоне пода настройки пробы, которая не проходит.'
   - en: 'In the pod template, correct the field whose value appears in the error.'
     ru: 'Исправьте в шаблоне пода поле, значение которого указано в ошибке.'
-  - en: Correct the command or arguments in the pod template.
-    ru: Исправьте команду или аргументы в шаблоне пода.
+  - en: Correct the command in the pod template, or use an image that contains it.
+    ru: Исправьте команду в шаблоне пода или используйте образ, в котором она есть.
   - en: 'The PVC''s StorageClass does not exist, or there is no default StorageClass: {object}'
     ru: 'StorageClass для PVC не существует или не задан класс по умолчанию: {object}'
   - en: Check that the StorageClass exists and has a running provisioner, or create a matching PersistentVolume.
@@ -830,3 +830,15 @@ texts:
     ru: 'Соединения с затронутыми Service не работают.'
   - en: 'A ready pod refuses connections on its target ports and listens on another port or address.'
     ru: 'Готовый под отклоняет соединения на целевых портах и слушает другой порт или адрес.'
+  - en: 'The partition of StatefulSet {object} excludes all its pods from the rollout'
+    ru: 'Параметр partition у StatefulSet {object} исключает из обновления все его поды'
+  - en: 'Lower spec.updateStrategy.rollingUpdate.partition.'
+    ru: 'Уменьшите spec.updateStrategy.rollingUpdate.partition.'
+  - en: 'The externalIPs of Service {object} capture a Kubernetes port of a node'
+    ru: 'externalIPs сервиса {object} перехватывает порт Kubernetes на узле'
+  - en: 'Remove the node''s address from spec.externalIPs, or use another port.'
+    ru: 'Удалите адрес узла из spec.externalIPs или используйте другой порт.'
+  - en: '{object} is a different image on {here} than on {there}, and pod {pod} is failing: {error}'
+    ru: '{object} на {here} и на {there} — разные образы, и под {pod} не работает: {error}'
+  - en: 'Pull or import the intended image on that node, or refer to it by digest.'
+    ru: 'Загрузите или импортируйте нужный образ на этот узел либо укажите его по дайджесту.'
