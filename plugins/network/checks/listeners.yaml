@@ -129,6 +129,7 @@ checks:
 
 facts:
   network.port-listening: {type: list, from: [network.listeners]}
+  network.udp-resolver: {type: text, from: [network.listeners], pattern: '^udp6? +(?:UNCONN +)?\d+ +\d+ +(?P<value>\S+):53 '}
   network.port-owner: {type: text, from: [network.listeners]}
 
 probes:

@@ -9,6 +9,7 @@ checks:
             - not network.nameserver matches "^(?:[2-9]|1[013-9]|12[0-689]|1$|1\.)"
             - network.port-listening exists
             - not network.port-listening[53] exists
+            - not network.udp-resolver exists
         failed: '/etc/resolv.conf points to {network.nameserver}, but nothing is listening on port 53: DNS lookups fail'
       - {if: network.nameserver-count exists, healthy: 'The local resolver is listening, or none is used'}
     otherwise: {unknown: 'No data on the local DNS resolver'}
