@@ -2509,3 +2509,7 @@ texts:
     ru: 'Felix не может поднять туннельный интерфейс'
   - en: 'For a guided recovery instead, run gordianctl recover address-change on your workstation.'
     ru: 'Для пошагового восстановления выполните вместо этого gordianctl recover address-change на рабочей станции.'
+  - en: 'The kubelet is listening, but new connections to its port are rejected: kubectl exec fails'
+    ru: 'kubelet слушает порт, но новые подключения к нему отклоняются: kubectl exec не работает'
+  - en: 'The kubelet on {subject} did not accept a connection'
+    ru: 'kubelet на {subject} не принял подключение'

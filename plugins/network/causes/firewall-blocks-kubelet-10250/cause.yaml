@@ -47,9 +47,17 @@ checks:
   firewall.kubelets:
     component: firewall
     title: Control plane to kubelet connectivity
+    state: true
     outcomes:
+      - if:
+          all:
+            - kubelet.client-name same as apiserver.refusing-kubelet[*] of any node
+            - kubelet.healthz is ok and network.port-listening[10250] exists and kubelet.started below now-30s
+            - {fact: network.connection, subject: kubelet *, is: refused}
+        failed: 'The kubelet is listening, but new connections to its port are rejected: kubectl exec fails'
       - if: apiserver.ready-kubelet is 28
         degraded: 'Node {subject} is Ready, but its kubelet is unreachable from this node: kubectl logs and exec time out'
+      - {if: apiserver.ready-kubelet is 7, unknown: 'The kubelet on {subject} did not accept a connection'}
       - {if: apiserver.ready-kubelet exists, healthy: 'The kubelet responds on all Ready nodes'}
     otherwise: {unknown: 'No kubelets were probed from this node'}
 
@@ -58,6 +66,10 @@ facts:
     type: text
     from: [apiserver.objects]
     pattern: ^kubelet (?P<value>\S+) \S+ ready True curl 28$
+  apiserver.refusing-kubelet:
+    type: text
+    from: [apiserver.objects]
+    pattern: ^kubelet (?P<value>\S+) \S+ ready True curl 7$
   apiserver.ready-kubelet:
     type: int
     from: [apiserver.objects]
