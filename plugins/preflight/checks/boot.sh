@@ -100,6 +100,11 @@ case $resolver in
   /run/NetworkManager/*) is_enabled NetworkManager ;;
   /tmp/*) false ;;
 esac || echo "volatile-file $resolver"
+[ "$service" != kubelet ] || ! grep -qsx coredns /proc/[0-9]*/comm || awk '$1 == "nameserver" && $2 ~ /^(127\.|::1$)/ { print "loopback-resolver", $2, "(" FILENAME ")" }' "${resolver:-/etc/resolv.conf}"
+# /run is empty after the boot. A unit or tmpfiles.d entry that recreates a path mentions its name.
+{ grep -RhsI '^[^#]' /etc/tmpfiles.d /usr/lib/tmpfiles.d /etc/systemd/system /usr/lib/systemd/system /etc/rc.local /etc/fstab; printf '@ %s\n' /run/*; } | awk '
+  $1 != "@" { for (n = split(tolower($0), word, /[^a-z0-9]+/); n; n--) mentioned[word[n]]; next }
+  { split(tolower(substr($2, 6)), word, /[^a-z0-9]+/); if (!(word[1] in mentioned) && word[1] !~ /^(netns|xtables|flannel|calico|cilium)$/) print "manual-path", $2 }'
 stopped_row() {
   port=$(grep -rhsoE '^[[:space:]]*(bind|listen|Listen)[[:space:]]+([*]?:|0.0.0.0:)?(6443|2379|2380|1025[0-9])\b' "/etc/${1%.service}" | grep -oE '[0-9]+$' | head -n 1)
   if [ -n "$port" ] && [ -n "$(ss -Hltn "sport = :$port")" ]; then echo "port-conflict $1 ($port)"; else echo "stopped-unit $1"; fi

@@ -13,23 +13,28 @@ lines='{{ define "reference" }}{{ with or .secretRef .secretKeyRef }}{{ if not .
   {{- range .matchExpressions }} {{ .key }}={{ .operator }}=,{{ range .values }}{{ urlquery . }},{{ end }}{{ end }}{{ end }}{{ end }}
 {{- else if and .spec.nodeName (eq .status.phase "Running" "Pending") }}pod {{ $name }} {{ .spec.nodeName }} /{{ range .metadata.ownerReferences }}{{ if .controller }}{{ urlquery .kind }}/{{ urlquery .name }}{{ end }}{{ end }}
   {{- " -" }}{{ range .status.conditions }}{{ if and (eq .type "Ready") (eq .status "True") }}ready{{ end }}{{ end }}
-  {{- range $key, $value := .metadata.labels }} {{ $key }}={{ $value }}{{ end }}{{ $node := .spec.nodeName }}{{ $needs := print "\nneeds " $name " " $node }}
-  {{- range .spec.volumes }}{{ with .hostPath }}{{ println }}path {{ $name }} {{ $node }} {{ urlquery .path }}{{ end }}
+  {{- range $key, $value := .metadata.labels }} {{ $key }}={{ $value }}{{ end }}{{ $node := .spec.nodeName }}{{ $uid := .metadata.uid }}{{ $needs := print "\nneeds " $name " " $node }}
+  {{- range .spec.volumes }}{{ with .hostPath }}{{ println }}path {{ $name }} {{ $node }} {{ urlquery .path }} {{ .type }}{{ end }}
+    {{- range $type, $_ := . }}{{ if eq $type "emptyDir" }}{{ println }}emptyDir {{ $name }} {{ $uid }}{{ end }}{{ end }}
     {{- with .secret }}{{ if not .optional }}{{ $needs }} secret/{{ urlquery .secretName }}{{ end }}{{ end }}
     {{- with .configMap }}{{ if not .optional }}{{ $needs }} configmap/{{ urlquery .name }}{{ end }}{{ end }}{{ end }}
   {{- if not .spec.nodeSelector }}{{ range .status.containerStatuses }}{{ println }}image {{ $name }} {{ $node }} {{ urlquery .image }} {{ urlquery .imageID }}{{ end }}{{ end }}
+  {{- if eq .status.phase "Running" }}{{ range .spec.containers }}{{ println }}tag {{ $name }} {{ $node }} {{ urlquery .image }}{{ end }}{{ end }}
   {{- with .spec.serviceAccountName }}{{ $needs }} serviceaccount/{{ urlquery . }}{{ end }}
   {{- range $field, $containers := .spec }}{{ if eq $field "containers" "initContainers" }}{{ range $containers }}
     {{- range .envFrom }}{{ $needs }}{{ template "reference" . }}{{ end }}{{ range .env }}{{ with .valueFrom }}{{ $needs }}{{ template "reference" . }}{{ end }}{{ end }}
   {{- end }}{{ end }}{{ end }}
 {{- end }}{{ println }}{{ end }}'
 objects=$(for kind in nodes poddisruptionbudgets pods; do get "$kind" -A -o go-template="$lines" || exit; done) || exit
+{use:addon-restart}
 # The server formats this table, so it sends only names.
 names=$(get configmaps,secrets,serviceaccounts -A --no-headers --show-kind) || exit
 { printf '%s\n' "$names" | sed 's/^/exists /'; printf '%s\n' "$objects"; } | awk '
   function note(kind, node, name) {
     if (!noted[kind, node, name]++ && ++count[kind, node] <= 6) list[kind " " node] = list[kind " " node] (count[kind, node] > 1 ? ", " : "") (count[kind, node] < 6 ? name : "...")
   }
+  # Runtimes expand short image names in different ways.
+  function tag(image) { sub(/.*%2F/, "", image); return sub(/%3A/, ":", image) ? image : image ":latest" }
   function selects(budget,    terms, n, i, term, listed) {
     n = split(budget, terms, " ")
     for (i = 5; i <= n; i++) {
@@ -39,15 +44,18 @@ names=$(get configmaps,secrets,serviceaccounts -A --no-headers --show-kind) || e
     }
     return terms[2] == $2
   }
-  $1 == "node" { print "node", $3; nodes++; if ($4 >= 50) partial = 1; for (i = 5; i <= NF; i++) { copies[$i]++; has[$3, $i] } }
-  $1 == "pod" { moves = $5 ~ /^\/(Replica|Stateful)Set\// }
+  $1 == "node" { print "node", $3; nodes++; if ($4 >= 50) partial = 1; for (i = 5; i <= NF; i++) { copies[$i]++; has[$3, $i]; has[$3, tag($i)] } images[$3] = $4 }
+  $1 == "pod" { moves = $5 ~ /^\/(Replica|Stateful)Set\//; stays = $5 ~ /^\/(DaemonSet|Node)\// }
+  $1 == "emptyDir" && !stays && !drained[$4]++ { print "drained-pod", $4, $2 "/" $3 }
+  $1 == "tag" && images[$4] > 0 && images[$4] < 50 && $5 !~ /%40|^sha256/ && !(($4, tag($5)) in has) { note("absent-tag", $4, tag($5)) }
   # An image that was not pulled has no registry digest. A Node lists at most 50 images.
   $1 == "image" && moves && nodes > 1 && !partial && $6 ~ /^sha256|import-/ && copies[$5] + 0 == (($4, $5) in has) { note("local-image", $4, $2 "/" $3) }
   $1 == "path" && gsub(/%2F/, "/", $5) && $5 ~ /^\/(tmp|dev\/shm)\/./ && $5 !~ /sock/ { note("temporary-volume", $4, $5 " (" $2 "/" $3 ")") }
+  $1 == "path" && sub(/^(\/var)?\/run\//, "", $5) { sub(/\/.*/, "", $5); if ($6 ~ /^(Directory|File)$/) required[$5] = $2 "/" $3; else created[$5] }
   $1 == "exists" { exists[$2, $3] }
   $1 == "needs" && NF == 5 && !(($2, $5) in exists) { note("missing-object", $4, $5 " (" $2 "/" $3 ")") }
   $1 == "budget" { budgets[$2 "/" $3] = $0; allowed[$2 "/" $3] = $4 }
-  $1 != "pod" || $5 ~ /^\/(DaemonSet|Node)\// { next }
+  $1 != "pod" || stays { next }
   {
     split("", label)
     for (i = 7; i <= NF; i++) { split($i, pair, "="); label[pair[1]] = pair[2] }
@@ -59,6 +67,7 @@ names=$(get configmaps,secrets,serviceaccounts -A --no-headers --show-kind) || e
   $5 ~ /Set\// && $6 == "-ready" { split($5, part, "/"); owner = $2 "/" part[3]; if (owner in home && home[owner] != $4) spread[owner]; home[owner] = $4 }
   END {
     for (owner in home) if (!(owner in spread)) note("last-replica", home[owner], owner)
+    for (key in required) if (!(key in created)) print "required-path /run/" key, required[key]
     for (key in list) print key, list[key]
     print "done"
   }'

@@ -10,6 +10,8 @@ checks:
         failed: 'Pods without a controller stop the drain, or are lost with --force: {other.subject}'
       - if: 'preflight.node-name same as preflight.local-image[*] of any node'
         failed: 'These pods cannot move, because their image was imported only on this node: {other.subject}'
+      - if: 'preflight.database same as preflight.drained-pod[*] of any node'
+        failed: 'The drain deletes a database in an emptyDir volume of {other.subject}'
       - if: 'preflight.node-name same as preflight.node[*] of any node and preflight.cluster-read exists on any node'
         healthy: 'No PodDisruptionBudget blocks the drain'
     otherwise: {unknown: 'This node was not found through the API server: include a control plane node'}
@@ -55,10 +57,16 @@ checks:
     outcomes:
       - if: 'preflight.cannot-start exists'
         failed: 'A service cannot start again, because this is missing or invalid: {preflight.cannot-start}'
+      - if: 'preflight.addon-invalid exists on any node'
+        failed: 'CoreDNS or kube-proxy cannot start with its edited configuration: {preflight.addon-invalid}'
+      - if: 'preflight.config-until older than apiserver.version or preflight.config-until older than preflight.target'
+        failed: 'A control plane configuration file uses a removed API version: {subject}'
       - if: 'check kubelet.swap is degraded'
         failed: 'Swap is on, so the kubelet cannot start again'
       - if: 'preflight.changed exists'
         unknown: 'The next start uses a configuration or binary that has not run yet: {preflight.changed}'
+      - if: 'preflight.addon-changed exists on any node'
+        unknown: '{preflight.addon-changed} was edited after its pods started'
       - if: 'preflight.services-read exists'
         healthy: 'The configuration on disk is the one that is running'
     otherwise: {unknown: 'The data for this check could not be read'}
@@ -84,4 +92,18 @@ checks:
     steps:
       - text: 'Renew the certificates on each control plane node, then restart its static pods.'
         command: 'kubeadm certs renew all'
+    sources: ['https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/']
+
+  upgrade.certificates:
+    component: apiserver
+    before: [upgrade]
+    title: 'Certificates that kubeadm renews'
+    outcomes:
+      - if: 'preflight.renews-for-one-year exists and certificate.days-left[{path.apiserver-cert}] above 400'
+        failed: 'The upgrade replaces a long-lived API server certificate with one that is valid for one year'
+      - if: 'preflight.control-plane-read exists'
+        healthy: 'The upgrade does not shorten their validity'
+    otherwise: {unknown: 'The data for this check could not be read'}
+    steps:
+      - text: 'Set certificateValidityPeriod in kubeadm-config, or upgrade with --certificate-renewal=false.'
     sources: ['https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/']

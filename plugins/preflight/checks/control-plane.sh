@@ -25,6 +25,8 @@ printf '%s\n' "$configuration" | awk '/^[a-z]/ { key = $1 } /^apiVersion:/ || ke
   name ~ /^(name|(listen|advertise)-(client|peer)-urls|initial-(advertise-peer-urls|cluster|cluster-state)|(peer-)?(cert|key|trusted-ca)-file):/ { next }
   $2 !~ /(client-cert-auth=true|snapshot-count=10000|metrics-urls=http:..(127.0.0.1|.::1.):2381|corrupt-check=true|gates=InitialCorruptCheck=true|notify-interval=5s)$/ { print "etcd-edit", $2 }
 ' - "$ROOT{path.manifests}/etcd.yaml"
+# The upgrade renews the certificates, by default for one year.
+case $configuration in *'certificateValidityPeriod: 8760h'*) ;; *certificateValidityPeriod*) false ;; esac && echo 'renews-for-one-year'
 # kubeadm replaces these objects. It keeps the number of replicas and the kube-proxy configuration.
 for addon in daemonset/kube-proxy configmap/kube-proxy deployment/coredns service/kube-dns clusterrole/system:coredns; do
   edits=$(get $addon --ignore-not-found --show-managed-fields -o go-template='{{ range .metadata.managedFields }}{{ if and (not (eq .manager "kubeadm" "kube-controller-manager")) (not .subresource) }}{{ println (index .fieldsV1 "f:spec") (index .fieldsV1 "f:data") }}{{ if eq (printf "%v" (index .fieldsV1 "f:rules")) "map[]" }}f:rules:map[]{{ end }}{{ end }}{{ end }}') || exit

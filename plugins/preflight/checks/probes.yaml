@@ -1,5 +1,6 @@
 # The output for the checks in this pack. Each script prints "done" last, so that a failed command never passes a check.
 commands:
+  addon-restart: {run: !file addons.sh}
   unsaved-state: {run: !file unsaved.sh}
 
 probes:
@@ -119,10 +120,22 @@ facts:
     from: [preflight.control-plane]
     pattern: '^kubeadm (?P<value>.+)'
     table: !file kubeadm.txt
+  # The last version that reads a configuration API: https://github.com/kubernetes/kubernetes/tree/master/CHANGELOG
+  preflight.config-until:
+    type: text
+    from: [preflight.services]
+    pattern: '^config-version (?P<value>.+)'
+    table: !file config-versions.txt
+  preflight.dns-forward: {type: text, from: [workloads.policies], pattern: '^- ConfigMap kube-system/coredns forward=(?P<value>.+)'}
   preflight.image: {type: text, from: [preflight.prerequisites], pattern: '^image (?P<subject>\S+) (?P<value>\S+)'}
   preflight.ignores-cgroup-v1: {type: text, from: [preflight.kubelet], section: generated, pattern: '^failCgroupV1: (?P<value>false)'}
 
   preflight.cluster-read: {type: text, from: [preflight.cluster], pattern: '^(?P<value>done)$'}
+  preflight.drained-pod: {type: text, from: [preflight.cluster], pattern: '^drained-pod (?P<value>\S+) (?P<subject>.+)'}
+  preflight.absent-tag: {type: text, from: [preflight.cluster], pattern: '^absent-tag (?P<value>\S+) (?P<subject>.+)'}
+  preflight.required-path: {type: text, from: [preflight.cluster], pattern: '^required-path (?P<value>\S+) (?P<subject>.+)'}
+  preflight.addon-changed: {type: text, from: [preflight.cluster], pattern: '^addon-changed (?P<value>.+)'}
+  preflight.addon-invalid: {type: text, from: [preflight.cluster], pattern: '^addon-invalid (?P<value>.+)'}
   preflight.node: {type: text, from: [preflight.cluster], pattern: '^node (?P<value>.+)'}
   preflight.budget: {type: text, from: [preflight.cluster], pattern: '^budget (?P<value>\S+) (?P<subject>.+)'}
   preflight.temporary-volume: {type: text, from: [preflight.cluster], pattern: '^temporary-volume (?P<value>\S+) (?P<subject>.+)'}
@@ -139,12 +152,15 @@ facts:
   preflight.unlisted-address: {type: text, from: [preflight.identity], pattern: '^unlisted-address (?P<value>.+)'}
 
   preflight.services-read: {type: text, from: [preflight.services], pattern: '^(?P<value>done)$'}
+  preflight.database: {type: text, from: [preflight.services], pattern: '^database (?P<value>.+)'}
   preflight.not-enabled: {type: text, from: [preflight.services], pattern: '^not-enabled (?P<value>.+)'}
   preflight.cannot-start: {type: text, from: [preflight.services], pattern: '^cannot-start (?P<value>.+)'}
   preflight.other-binary: {type: text, from: [preflight.services], pattern: '^other-binary (?P<value>.+)'}
   preflight.changed: {type: text, from: [preflight.services], pattern: '^changed (?P<value>.+)'}
 
   preflight.boot-read: {type: text, from: [preflight.boot], pattern: '^(?P<value>done)$'}
+  preflight.manual-path: {type: text, from: [preflight.boot], pattern: '^manual-path (?P<value>.+)'}
+  preflight.loopback-resolver: {type: text, from: [preflight.boot], pattern: '^loopback-resolver (?P<value>.+)'}
   preflight.missing-device: {type: text, from: [preflight.boot], pattern: '^missing-device (?P<value>.+)'}
   preflight.unsaved-mount: {type: text, from: [preflight.boot], pattern: '^unsaved-mount (?P<value>.+)'}
   preflight.pending-mount: {type: text, from: [preflight.boot], pattern: '^pending-mount (?P<value>.+)'}
@@ -170,6 +186,7 @@ facts:
   preflight.kubelet-read: {type: text, from: [preflight.kubelet], pattern: '^(?P<value>done)$'}
 
   preflight.control-plane-read: {type: text, from: [preflight.control-plane], pattern: '^(?P<value>done)$'}
+  preflight.renews-for-one-year: {type: text, from: [preflight.control-plane], pattern: '^(?P<value>renews-for-one-year)$'}
   preflight.job-denied: {type: text, from: [preflight.control-plane], pattern: '^job-denied (?P<value>.+)'}
   preflight.job-admitted: {type: text, from: [preflight.control-plane], pattern: '^(?P<value>job-admitted)$'}
   preflight.etcd-edit: {type: text, from: [preflight.control-plane], pattern: '^etcd-edit (?P<value>.+)'}

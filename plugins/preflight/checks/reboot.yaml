@@ -167,6 +167,8 @@ checks:
         failed: 'A static pod cannot start until {static-pods.absent-image} is pulled'
       - if: 'preflight.absent-image exists'
         failed: 'A running container cannot start again until its image is pulled: {preflight.absent-image}'
+      - if: 'preflight.node-name same as preflight.absent-tag[*] of any node'
+        failed: 'A running container cannot start again until its image is pulled: {other.subject}'
       - if: 'runtime.sandbox-image-here is present or runtime.pause-image-count at least 1'
         healthy: 'No sandbox or static pod image is known to be missing'
     otherwise: {unknown: 'The data for this check could not be read'}
@@ -208,8 +210,24 @@ checks:
     outcomes:
       - if: 'preflight.node-name same as preflight.temporary-volume[*] of any node'
         failed: 'A pod keeps data in a temporary directory: {other.subject}'
+      - if: 'preflight.manual-path same as preflight.required-path[*] of any node'
+        failed: '{other.subject} needs {other.preflight.required-path}, which no unit or tmpfiles.d entry creates at boot'
       - if: 'preflight.node-name same as preflight.node[*] of any node and preflight.cluster-read exists on any node'
         healthy: 'No volume is in a temporary directory'
     otherwise: {unknown: 'This node was not found through the API server: include a control plane node'}
     steps:
       - text: 'Move the data to a persistent directory.'
+
+  reboot.resolver:
+    component: network
+    before: [reboot]
+    title: 'Upstream DNS servers of new CoreDNS pods'
+    outcomes:
+      - if: 'preflight.loopback-resolver exists and preflight.dns-forward contains /etc/resolv.conf on any node'
+        failed: 'A new CoreDNS pod forwards queries to itself and exits: nameserver {preflight.loopback-resolver}'
+      - if: 'preflight.boot-read exists'
+        healthy: 'CoreDNS does not inherit a loopback resolver'
+    otherwise: {unknown: 'The data for this check could not be read'}
+    steps:
+      - text: 'Set the kubelet''s resolvConf to a file that lists the upstream servers.'
+    sources: ['https://coredns.io/plugins/loop/#troubleshooting']

@@ -81,9 +81,14 @@ for process in /proc/[0-9]*; do
   host_network "$process" || continue
   set -f
   # shellcheck disable=SC2046 # one path per word
-  changed "$name" "${process##*/}" 2 $(sed -n 's/^ *- --[a-z-]*\(config\|config-file\|policy-file\|auth-file\)=\(\/[^ ]*\)$/\2/p' "{path.manifests}/$name.yaml")
+  set -- $(sed -n 's/^ *- --[a-z-]*\(config\|config-file\|policy-file\|auth-file\)=\(\/[^ ]*\)$/\2/p' "{path.manifests}/$name.yaml")
   set +f
+  changed "$name" "${process##*/}" 2 "$@"
+  show "$@" | sed -n 's|^apiVersion: *\([a-z]*\)[a-z0-9.]*/|config-version \1-|p'
 done 2>/dev/null
 # CoreDNS keeps its old configuration after a failed reload.
 podlog kube-system 'coredns-*' coredns 200 | awk '/previous$/ { exit } /Restart failed/ { failed = 1 } /Reloading complete/ { failed = 0 } END { if (failed) print "cannot-start Corefile (CoreDNS)" }'
+# Most emptyDir volumes are caches. These files mark a database.
+find {path.kubelet}/pods/*/volumes/kubernetes.io~empty-dir -maxdepth 3 \( -name '*.db' -o -name '*.sqlite*' -o -name PG_VERSION -o -name ibdata1 -o -name WiredTiger -o -name wal \) \
+  -printf '%H\n' 2>/dev/null | awk -F/ '!seen[$0]++ { print "database", $(NF - 2) }'
 echo 'done'

@@ -3,7 +3,8 @@
 restored=
 ! is_enabled netfilter-persistent || restored=/etc/iptables
 is_configured() {
-  grep -rqsIE --exclude='*.bak' --exclude='*~' "^[^#]*$1\\b" /etc/wireguard /etc/openvpn /etc/netplan/*.yaml /etc/network* /etc/systemd/network /etc/systemd/system.conf* /etc/systemd/system/*.wants/* /etc/systemd/system/*.d /etc/NetworkManager /etc/sysconfig \
+  # The ethtool package installs hooks that name every setting.
+  grep -rqsIE --exclude=ethtool --exclude='*.bak' --exclude='*~' "^[^#]*$1\\b" /etc/wireguard /etc/openvpn /etc/netplan/*.yaml /etc/network* /etc/systemd/network /etc/systemd/system.conf* /etc/systemd/system/*.wants/* /etc/systemd/system/*.d /etc/NetworkManager /etc/sysconfig \
     /etc/keepalived /etc/rc.local /etc/dhcpcd.conf /etc/cron* /etc/udev /etc/ufw /etc/tuned /usr/lib/tuned /etc/sysctl.conf \
     /etc/sysctl.d/*.conf /usr/lib/sysctl.d /run/sysctl.d /var/lib/dhcp ${restored:+"$restored"}
 }
