@@ -77,7 +77,7 @@ probes:
     component: host
     writer: tenant
     wave: 5
-    title: 'Show one topic of a node: processes, units, mounts, network, firewall, sysctls or cgroups'
+    title: 'Show one topic of a node: processes, units, images, mounts, network, firewall, sysctls or cgroups'
     ask: gordianctl mcp
     suggest: false
     run: !file inspect-host.sh

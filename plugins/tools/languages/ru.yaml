@@ -14,5 +14,5 @@ texts:
     ru: 'Перечислить объекты API или показать один как YAML через узел control plane; кроме Secret'
   - en: 'Read the latest log of a pod from its node, by name or name prefix; works without the API server'
     ru: 'Прочитать журнал пода с его узла по имени или префиксу; работает без API-сервера'
-  - en: 'Show one topic of a node: processes, units, mounts, network, firewall, sysctls or cgroups'
-    ru: 'Показать сведения об узле: processes, units, mounts, network, firewall, sysctls или cgroups'
+  - en: 'Show one topic of a node: processes, units, images, mounts, network, firewall, sysctls or cgroups'
+    ru: 'Показать сведения об узле: processes, units, images, mounts, network, firewall, sysctls или cgroups'
