@@ -6,6 +6,7 @@
 #include "overview/overview.h"
 #include "report/caseformatter.h"
 #include "report/document.h"
+#include "report/preflightsummary.h"
 #include "report/reportcontext.h"
 #include "report/visibletext.h"
 
@@ -27,6 +28,19 @@ QString cutAtWord(const QString &text, qsizetype limit)
 {
     return visibleLine(text.size() > limit ? QString(text.left(text.lastIndexOf(u' ', limit) + 1) + u'…')
                                            : text);
+}
+
+/// The files that changed in the last day, the latest first.
+QStringList recentChanges(const CaseFormatter &words)
+{
+    const QDateTime since = reportTime(words.input().investigated).addDays(-1);
+    QStringList lines;
+    for (const TimelineEvent &each : words.input().diagnosis.timeline) {
+        if (each.kind == TimelineKind::ConfigChanged && each.time > since) {
+            lines.prepend(each.time.toString(Qt::ISODate) + u' ' + words.on(each.subject, {each.node}));
+        }
+    }
+    return lines;
 }
 
 class BriefWriter {
@@ -58,6 +72,20 @@ private:
     const Phrases &m_phrases;
 };
 
+/// A cluster that is healthy now can still be a no-go.
+void addPreflight(BriefWriter &brief, const CaseFormatter &words)
+{
+    if (const auto &preflight = words.input().diagnosis.preflight) {
+        const PreflightSummary summary = summarizePreflight(*preflight, words);
+        brief.text += cutAtWord(inOneLine(summary.headline), kMaxBriefLine) + u'\n';
+        brief.add(QT_TRANSLATE_NOOP("report", "Preflight check"), kLongSection, summary.entries,
+                  [](const PreflightEntry &each) {
+                      return each.health == Health::Healthy ? QString()
+                                                            : u"%1: %2"_s.arg(each.title, each.message);
+                  });
+    }
+}
+
 } // namespace
 
 QString briefOf(const ReportInput &input, const Phrases &phrases)
@@ -81,7 +109,8 @@ QString briefOf(const ReportInput &input, const Phrases &phrases)
         roles.insert(each.id, each.role);
     }
     BriefWriter brief(phrases);
-    brief.text =
+    addPreflight(brief, words);
+    brief.text +=
         cutAtWord(inOneLine(narrative.headline), 2 * kMaxBriefLine) + u'\n' + narrative.coverage + u'\n';
     brief.add(QT_TRANSLATE_NOOP("report", "Nodes"), kShortSection, input.investigated.nodes,
               [&](const NodeRecord &each) {
@@ -101,6 +130,8 @@ QString briefOf(const ReportInput &input, const Phrases &phrases)
     brief.add(QT_TRANSLATE_NOOP("report", "Evidence"), kLongSection, quotes, [](const Quote &each) {
         return u"%1: %2"_s.arg(each.place, each.lines.join(u' ').simplified());
     });
+    brief.add(QT_TRANSLATE_NOOP("report", "Recent changes"), kShortSection, recentChanges(words),
+              std::identity());
     brief.add(QT_TRANSLATE_NOOP("report", "Other issues"), kShortSection, narrative.otherIssues, cause);
     brief.add(QT_TRANSLATE_NOOP("report", "Ruled out"), kShortSection, input.diagnosis.dismissed,
               [&](const DismissedCause &each) {

@@ -8,6 +8,7 @@
 #include "diagnose/diagnose.h"
 #include "overview/snapshot.h"
 #include "pluginhost/pluginhost.h"
+#include "report/brief.h"
 #include "report/calendar.h"
 #include "support/sourcetree.h"
 
@@ -126,6 +127,13 @@ private slots:
         const ReportInput earlier{older, before, m_plugins.knowledge()};
         const QByteArray html = renderHtml({newer, after, m_plugins.knowledge(), {}, &earlier}, {});
         QVERIFY(html.contains("--profiling") && html.contains("Expected changes of the upgrade: 2"));
+    }
+
+    void briefBeginsWithTheVerdict()
+    {
+        const Case checked = saved("upgrade");
+        const Diagnosis diagnosis = m_engine->diagnose(checked);
+        QVERIFY(briefOf({checked, diagnosis, m_plugins.knowledge()}, Phrases(u"en"_s)).startsWith(u"No-go"));
     }
 
     void rejectsAmbiguousCommandLines()
