@@ -191,8 +191,8 @@ Result<QString> describePreflight(const CaseFormatter &words)
     const PreflightSummary summary = summarizePreflight(*preflight, words);
     QStringList lines{inOneLine(summary.headline)};
     for (const PreflightEntry &entry : summary.entries) {
-        lines << u"[%1] %2: %3 %4"_s.arg(preflightGroupTitle(entry.health, words.phrases()), entry.title,
-                                         entry.message, entry.steps.value(0).text);
+        lines << u"[%1] %2: %3. %4"_s.arg(preflightGroupTitle(entry.health, words.phrases()), entry.title,
+                                          entry.message, entry.steps.value(0).text);
     }
     return lines.join(u'\n');
 }

@@ -8,10 +8,12 @@
 #include "report/brief.h"
 #include "report/textaliases.h"
 
+#include <QFile>
 #include <QJsonDocument>
 #include <QNetworkAccessManager>
 #include <QNetworkProxy>
 #include <QNetworkReply>
+#include <QSslConfiguration>
 
 namespace gordian {
 
@@ -26,6 +28,18 @@ constexpr int kHttpOk = 200;
 QJsonObject chatMessage(const QString &role, const QString &content)
 {
     return {{u"role"_s, role}, {u"content"_s, content}};
+}
+
+/// Qt ignores the variable with which curl and OpenSSL take a private CA.
+void trustPrivateCa([[maybe_unused]] QNetworkRequest &request)
+{
+#if QT_CONFIG(ssl)
+    if (QFile file(qEnvironmentVariable("SSL_CERT_FILE")); file.exists() && file.open(QIODevice::ReadOnly)) {
+        QSslConfiguration tls = request.sslConfiguration();
+        tls.setCaCertificates(QSslConfiguration::systemCaCertificates() + QSslCertificate::fromDevice(&file));
+        request.setSslConfiguration(tls);
+    }
+#endif
 }
 
 QString answerInstructions()
@@ -56,7 +70,9 @@ SecondOpinion::SecondOpinion(Investigation &investigation, const ToolAccess &acc
                              const AssistantBrief &brief, const QString &question, QObject *parent)
     : QObject(parent),
       m_investigation(investigation),
-      m_access{access.mayConnect, access.options, access.auditLog, brief.aliases},
+      // A copy, so that the names in a discarded draft of the question do not become aliases.
+      m_access{access.mayConnect, access.options, access.auditLog,
+               brief.aliases ? std::make_shared<TextAliases>(*brief.aliases) : nullptr},
       m_settings(std::move(settings)),
       m_toolbox(investigation, m_access),
       m_evidence(brief.text),
@@ -143,6 +159,9 @@ void SecondOpinion::post()
         return;
     }
     QNetworkRequest header(m_settings.url());
+    if (header.url().scheme() == u"https") {
+        trustPrivateCa(header);
+    }
     header.setHeader(QNetworkRequest::ContentTypeHeader, u"application/json"_s);
     if (!m_apiKey.isEmpty()) {
         header.setRawHeader("Authorization", "Bearer " + m_apiKey.reveal());
@@ -165,7 +184,9 @@ void SecondOpinion::handleReply(QNetworkReply &reply)
     }
     const int status = reply.attribute(QNetworkRequest::HttpStatusCodeAttribute).toInt();
     const auto response = parseChatResponse(reply.readAll());
-    if (status == 0) {
+    if (reply.error() == QNetworkReply::SslHandshakeFailedError) {
+        fail({ModelFailure::Reason::Certificate, reply.errorString()});
+    } else if (status == 0) {
         fail({ModelFailure::Reason::Connection, reply.errorString()});
     } else if (status != kHttpOk) {
         fail({ModelFailure::Reason::Rejected,

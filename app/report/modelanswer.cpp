@@ -26,6 +26,8 @@ constexpr const char *kModelFailures[] = {
     QT_TRANSLATE_NOOP("report",
                       "Could not connect to the model. Check the endpoint and that its server is running."),
     QT_TRANSLATE_NOOP(
+        "report", "The TLS handshake failed. For a private CA, set SSL_CERT_FILE to its certificate file."),
+    QT_TRANSLATE_NOOP(
         "report",
         "The endpoint rejected the request. Check the URL, the model, its context size and the API key."),
     QT_TRANSLATE_NOOP(

@@ -27,6 +27,7 @@ struct ModelFailure {
         InvalidEndpoint,
         InsecureKey,
         Connection,
+        Certificate,
         Rejected,
         Malformed,
         Truncated,

@@ -4,6 +4,18 @@
 <context>
     <name>report</name>
     <message>
+        <source>The TLS handshake failed. For a private CA, set SSL_CERT_FILE to its certificate file.</source>
+        <translation>Не удалось установить TLS-соединение. Для частного CA укажите файл его сертификата в SSL_CERT_FILE.</translation>
+    </message>
+    <message>
+        <source>Preflight check</source>
+        <translation>Предварительная проверка</translation>
+    </message>
+    <message>
+        <source>Recent changes</source>
+        <translation>Недавние изменения</translation>
+    </message>
+    <message>
         <source>Dependency cycles</source>
         <translation>Циклические зависимости</translation>
     </message>
