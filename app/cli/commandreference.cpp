@@ -27,7 +27,7 @@ QVector<CommandEntry> maintenanceCommands()
           QStringLiteral("recover etcd-snapshot admin@cp1 --set download=etcd.db")}},
         {Command::Compare,
          QStringLiteral("compare"),
-         QStringLiteral("CASE CASE"),
+         QStringLiteral("BEFORE AFTER"),
          CliText::tr("Show what changed between two saved checks"),
          {QStringLiteral("compare before.gordian after.gordian")}},
     };

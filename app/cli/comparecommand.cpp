@@ -5,6 +5,7 @@
 
 #include "cli/outputs.h"
 #include "report/comparison.h"
+#include "report/reportcontext.h"
 
 #include <QJsonDocument>
 
@@ -37,6 +38,10 @@ ExitCode runCompare(const Arguments &arguments, const PluginHost &plugins, Termi
     if (!after) {
         terminal.say(phrases.error(after.error()));
         return ExitCode::UsageOrInternal;
+    }
+    if (reportTime(before->investigated) > reportTime(after->investigated)) {
+        terminal.say(
+            CliText::tr("The first case is the later one, so new and resolved failures are swapped."));
     }
     const ReportInput earlier{before->investigated, before->diagnosis, plugins.knowledge()};
     const ReportInput later{after->investigated, after->diagnosis, plugins.knowledge(), {}, &earlier};

@@ -4,6 +4,10 @@
 <context>
     <name>CliText</name>
     <message>
+        <source>The first case is the later one, so new and resolved failures are swapped.</source>
+        <translation>Первый файл новее второго, поэтому новые и устраненные сбои поменялись местами.</translation>
+    </message>
+    <message>
         <source>To ask an AI assistant: gordianctl second-opinion, or add --brief - --anonymize</source>
         <translation>Спросить ИИ-ассистента: gordianctl second-opinion или --brief - --anonymize</translation>
     </message>
