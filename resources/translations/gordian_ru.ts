@@ -4336,6 +4336,14 @@ file:    %5, line %6</source>
 <context>
     <name>gordian::ui::StepsSidebar</name>
     <message>
+        <source>Preview it with the button at the bottom of this page, or run the steps yourself.</source>
+        <translation>Откройте его предпросмотр кнопкой внизу страницы или выполните шаги вручную.</translation>
+    </message>
+    <message>
+        <source>Guided recovery available</source>
+        <translation>Доступно пошаговое восстановление</translation>
+    </message>
+    <message>
         <source>These steps are read-only.</source>
         <translation>Эти шаги ничего не изменяют.</translation>
     </message>

@@ -124,6 +124,9 @@ void FixesPage::buildUi()
 void FixesPage::chooseRecovery()
 {
     auto *dialog = new RecoveryDialog(m_investigation.knowledge().recoveries(), m_language.code(), this);
+    if (const CauseVerdict *cause = chosen()) {
+        dialog->select(recommendedRecovery(*cause));
+    }
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &QDialog::accepted, this,
             [this, dialog] { m_presenter->previewRecovery(dialog->rule(), dialog->options()); });

@@ -11,9 +11,21 @@
 #include <QDialogButtonBox>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QRegularExpression>
 #include <QVBoxLayout>
 
 namespace gordian::ui {
+
+QString recommendedRecovery(const CauseVerdict &cause)
+{
+    static const QRegularExpression command(QStringLiteral("gordianctl recover ([a-z-]+)"));
+    for (const FixStep &step : cause.steps) {
+        if (const auto match = command.match(step.text.in(QStringLiteral("en"))); match.hasMatch()) {
+            return match.captured(1);
+        }
+    }
+    return {};
+}
 
 RecoveryDialog::RecoveryDialog(QVector<RecoveryRule> rules, QString language, QWidget *parent)
     : QDialog(parent),
@@ -51,6 +63,11 @@ RecoveryDialog::RecoveryDialog(QVector<RecoveryRule> rules, QString language, QW
 const RecoveryRule &RecoveryDialog::rule() const
 {
     return m_rules.at(m_choice->currentIndex());
+}
+
+void RecoveryDialog::select(const QString &id)
+{
+    m_choice->setCurrentIndex(std::max(0, m_choice->findData(id)));
 }
 
 void RecoveryDialog::showOptions()

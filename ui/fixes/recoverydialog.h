@@ -4,6 +4,7 @@
 
 // Lets the user choose a guided recovery and its options. Changes nothing. Owned by its parent; GUI thread.
 
+#include "core/diagnosis.h"
 #include "core/recovery.h"
 
 #include <QDialog>
@@ -13,6 +14,9 @@ class QVBoxLayout;
 
 namespace gordian::ui {
 
+/// The ID of the recovery that a step of the cause recommends, or empty.
+QString recommendedRecovery(const CauseVerdict &cause);
+
 class RecoveryDialog : public QDialog {
     Q_OBJECT
 
@@ -20,6 +24,8 @@ public:
     /// `rules` is not empty.
     RecoveryDialog(QVector<RecoveryRule> rules, QString language, QWidget *parent);
 
+    /// An unknown ID selects the first recovery.
+    void select(const QString &id);
     const RecoveryRule &rule() const;
     const Labels &options() const { return m_options; }
 

@@ -3,6 +3,7 @@
 
 #include "fixes/stepssidebar.h"
 
+#include "fixes/recoverydialog.h"
 #include "shared/labels.h"
 #include "shared/metrics.h"
 
@@ -72,6 +73,11 @@ void StepsSidebar::setCause(const CauseVerdict &cause, const QString &language, 
     m_verifyTitle->setVisible(!cause.id.isEmpty());
     m_verify->setVisible(!cause.id.isEmpty());
     showNotice(cause);
+    if (canCollect && cause.fixes.isEmpty() && !recommendedRecovery(cause).isEmpty()) {
+        m_noticeTitle->setText(tr("Guided recovery available"));
+        m_notice->setText(
+            tr("Preview it with the button at the bottom of this page, or run the steps yourself."));
+    }
 }
 
 void StepsSidebar::showNotice(const CauseVerdict &cause)

@@ -3,6 +3,7 @@
 
 // Tests the UI for taking over a fix that another workstation started on a node, or a paused recovery.
 
+#include "fixes/recoverydialog.h"
 #include "fixharness.h"
 
 #include <QLineEdit>
@@ -18,6 +19,7 @@ private slots:
     void takesOverAndRollsBackForeignFix();
     void reportsFixFinishedElsewhere();
     void resumedRecoveryNeedsTypedConfirmation();
+    void preselectsTheRecommendedRecovery();
     void takingOverIsCancelledAndSurvivesALostLink();
 };
 
@@ -45,6 +47,21 @@ void TestFixRunTakeover::takesOverAndRollsBackForeignFix()
     QCOMPARE(harness.presenter.words().headline(),
              QStringLiteral("Rolled back: cp-1 is in its previous state."));
     QCOMPARE(scene.changedSince(before), QByteArray());
+}
+
+void TestFixRunTakeover::preselectsTheRecommendedRecovery()
+{
+    QVector<RecoveryRule> rules(2);
+    rules[0].id = QStringLiteral("etcd-snapshot");
+    rules[1].id = QStringLiteral("etcd-quorum");
+    RecoveryDialog dialog(rules, QStringLiteral("en"), nullptr);
+    CauseVerdict cause;
+    dialog.select(recommendedRecovery(cause));
+    QCOMPARE(dialog.rule().id, rules[0].id);
+    cause.steps.emplace_back().text.byLanguage.insert(QStringLiteral("en"),
+                                                      QStringLiteral("Run gordianctl recover etcd-quorum."));
+    dialog.select(recommendedRecovery(cause));
+    QCOMPARE(dialog.rule().id, rules[1].id);
 }
 
 void TestFixRunTakeover::reportsFixFinishedElsewhere()
