@@ -47,6 +47,8 @@ class Disaster:
     may_lose: typing.Callable = lambda key: False
     check: typing.Callable = lambda: None
     keeps_topology: bool = True  # the lab's own health check applies, and the next scenario can follow
+    after_recovery: typing.Callable = lambda: None  # runs while the writer is still active
+    refused: typing.Iterable = ()  # instead of a recovery: the names and options of those that must be refused
 
 
 def kubectl(lab, arguments):
