@@ -20,6 +20,7 @@ inspect_etcd() {
     [ -n "$name" ] || return 0
     printf '%s\n' etcd=yes "name=$name" "peer=$peer" "client=$client"
     label custom has_custom_layout
+    label forced forces_new_cluster
     trusted "$data/member"
     label tools has_tools
     label space has_space
@@ -44,11 +45,12 @@ inspect_etcd() {
 has_custom_layout() {
     case $data:$peer in *,*) return 0 ;; [/]?*:https:*) ;; *) return 0 ;; esac
     [ -z "$(etcd_flag wal-dir)" ] && [ ! -h "$data/member" ] || return 0
-    if etcd_is_service; then
-        [ "$(etcd_flag force-new-cluster)" = true ]
-    else
-        grep -q force-new-cluster "$(manifest etcd)" || ! manifest_values etcd | grep -qx " *path: $data"
-    fi
+    ! etcd_is_service && ! manifest_values etcd | grep -qx " *path: $data"
+}
+
+# A rollback restarts etcd, which would then drop the other members.
+forces_new_cluster() {
+    if etcd_is_service; then [ "$(etcd_flag force-new-cluster)" = true ]; else grep -q force-new-cluster "$(manifest etcd)"; fi
 }
 
 has_host_tools() { have etcd && have etcdctl && have etcdutl; }

@@ -58,6 +58,8 @@ recoveries:
       - etcd
       - some: quorum,eligible
         refuse: 'etcd on {node} has a quorum. To replace a single member, use etcd-member. If {node} has formed an empty cluster, name the survivor with the option source.'
+      - several: quorum
+        refuse: 'Several members have a quorum. To replace the other one, use etcd-member. If their data is wrong, stop etcd on them first.'
       - some: quorum
         warn: 'etcd on {node} has a quorum. It will be stopped, and its data replaced.'
       - survivor

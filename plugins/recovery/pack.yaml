@@ -40,7 +40,9 @@ recoveryParts:
       - none: etcd
         refuse: 'None of these nodes is an etcd member. Specify the control plane and etcd nodes.'
       - some: role,custom
-        refuse: 'etcd on {node} has a separate WAL directory, a remapped data directory, a nonstandard peer URL or --force-new-cluster. Recover it manually.'
+        refuse: 'etcd on {node} has a separate WAL directory, a remapped data directory or a nonstandard peer URL. Recover it manually.'
+      - some: role,forced
+        refuse: 'etcd on {node} still has --force-new-cluster, and would drop the other members at its next start. Remove that flag, then try again.'
       - some: etcd-expired
         refuse: 'An etcd certificate on {node} has expired or is unreadable. Run the recovery "certificates" first.'
 

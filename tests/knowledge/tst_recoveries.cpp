@@ -49,6 +49,8 @@ private slots:
             QTest::newRow(reason) << QString::fromLatin1(id) << QByteArray(labels);
         };
         row("etcd-quorum", ";quorum=1;quorum=1", "cp2 has a quorum");
+        row("etcd-quorum", ";forced=yes;", "cp2 still has --force-new-cluster");
+        row("etcd-quorum", ";quorum=1 eligible=;quorum=1 eligible=", "Several members have a quorum");
         row("etcd-quorum", ";;ca=b", "cp3 has a different cluster CA");
         row("etcd-quorum", "unfenced=https://cp3:2380;", "is running");
         row("etcd-quorum", "learner=yes;data=;data=", "No matching member");

@@ -16,8 +16,6 @@ texts:
     ru: "Освободите место на {node}: нужен пятикратный объём данных etcd и ещё 400 МБ."
   - en: "None of these nodes is an etcd member. Specify the control plane and etcd nodes."
     ru: "Среди этих узлов нет участников etcd. Укажите узлы control plane и etcd."
-  - en: "etcd on {node} has a separate WAL directory, a remapped data directory, a nonstandard peer URL or --force-new-cluster. Recover it manually."
-    ru: "У etcd на {node} отдельный каталог WAL, переназначенный каталог данных, нестандартный peer URL или --force-new-cluster. Восстановите его вручную."
   - en: "An etcd certificate on {node} has expired or is unreadable. Run the recovery \"certificates\" first."
     ru: "Сертификат etcd на {node} истёк или не читается. Сначала выполните восстановление certificates."
   - en: "Take and verify an etcd snapshot on {node}."
@@ -328,3 +326,9 @@ texts:
     ru: "Объекты и поля, известные только новому API-серверу, могут быть потеряны."
   - en: "Restore the manifests of {target} on {node}."
     ru: "Восстановить манифесты {target} на {node}."
+  - en: 'Several members have a quorum. To replace the other one, use etcd-member. If their data is wrong, stop etcd on them first.'
+    ru: 'У нескольких участников есть кворум. Чтобы заменить оставшегося, используйте etcd-member. Если их данные неверны, сначала остановите на них etcd.'
+  - en: 'etcd on {node} has a separate WAL directory, a remapped data directory or a nonstandard peer URL. Recover it manually.'
+    ru: 'У etcd на {node} отдельный каталог WAL, переназначенный каталог данных или нестандартный peer URL. Восстановите его вручную.'
+  - en: 'etcd on {node} still has --force-new-cluster, and would drop the other members at its next start. Remove that flag, then try again.'
+    ru: 'У etcd на {node} остался флаг --force-new-cluster: при следующем запуске он удалит остальных участников. Уберите флаг и повторите попытку.'

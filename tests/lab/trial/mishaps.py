@@ -68,7 +68,8 @@ def manual_attempt(lab, writer):
     """cp1 falls behind, and cp3 loses its data. cp2 is started with --force-new-cluster and accepts writes. The operator leaves the flag
     in place and adds cp1 again without clearing its intact but outdated data, which costs cp2 its quorum.
 
-    Expected: etcd-quorum chooses cp2 without options. All three members have every key, and no manifest retains the flag.
+    Expected: etcd-quorum refuses until the flag is removed (added after the first run), and then chooses cp2 without options.
+    All three members have every key, and no manifest retains the flag.
     """
     release = write_only_to(writer, "cp2")
     lab.inside("cp1", STOP_ETCD)
@@ -85,7 +86,12 @@ def manual_attempt(lab, writer):
     def check():
         for name in writer.members:
             assert "--force-new-cluster=true" not in lab.inside(name, f"cat {MANIFEST}"), f"{name} will split off at its next restart"
-    return Disaster("etcd-quorum", check=check, after_recovery=release)
+
+    def requests():
+        yield "etcd-quorum", {}
+        lab.inside("cp2", f"sed /force-new-cluster/d {MANIFEST} > /root/etcd.yaml && {START_ETCD}")
+        time.sleep(30)  # the plan depends on which members respond
+    return Disaster("etcd-quorum", check=check, after_recovery=release, refused=requests())
 
 
 def refusals(lab, writer):
@@ -106,7 +112,7 @@ def refusals(lab, writer):
         writer.await_writes()
         yield "etcd-member", {"member": "cp2"}
         yield "etcd-quorum", {"source": "cp3"}
-        lab.inside("cp3", "systemctl start kubelet")
+        lab.inside("cp3", "pkill -KILL -x kube-apiserver; systemctl start kubelet")  # the kubelet would wait minutes for a hung API server
         count = max(writer.acknowledged.copy())
         wait_for(lambda: any(each > count and each % 3 == 2 for each in writer.acknowledged.copy()), 120, "cp3 to accept writes")
     return Disaster("", refused=requests())
