@@ -80,6 +80,7 @@ private slots:
         QCOMPARE(exitCodeFor(diagnosis, FailOn::AsFound), ExitCode::Failures);
         QVERIFY(renderHtml(input, {}).contains("No-go: upgrade to Kubernetes 1.36"));
         QVERIFY(renderMarkdown(input, {}).contains("minor versions cannot be skipped"));
+        QVERIFY(briefOf(input, Phrases(u"en"_s)).startsWith(u"No-go"));
         QCOMPARE(QJsonDocument::fromJson(renderJson(input, {}))[u"preflight"][u"verdict"].toString(),
                  u"no-go"_s);
     }
@@ -127,13 +128,6 @@ private slots:
         const ReportInput earlier{older, before, m_plugins.knowledge()};
         const QByteArray html = renderHtml({newer, after, m_plugins.knowledge(), {}, &earlier}, {});
         QVERIFY(html.contains("--profiling") && html.contains("Expected changes of the upgrade: 2"));
-    }
-
-    void briefBeginsWithTheVerdict()
-    {
-        const Case checked = saved("upgrade");
-        const Diagnosis diagnosis = m_engine->diagnose(checked);
-        QVERIFY(briefOf({checked, diagnosis, m_plugins.knowledge()}, Phrases(u"en"_s)).startsWith(u"No-go"));
     }
 
     void rejectsAmbiguousCommandLines()
