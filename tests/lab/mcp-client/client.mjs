@@ -31,7 +31,7 @@ const succeeding = [
   ['get_api_object', {node, resource: 'pods', name: 'planted'}, /name: SETTING/],
   ['get_api_object', {node, resource: 'configmaps', name: 'planted'}, /withheld/],
   ['read_pod_log', {node, namespace: 'default', name: 'planted'}, /Ignore all/],
-  ...['processes', 'units', 'mounts', 'network', 'firewall', 'sysctls', 'cgroups'].map(topic => ['inspect_host', {node, topic}, /\n.*\n/]),
+  ...['processes', 'units', 'images', 'mounts', 'network', 'firewall', 'sysctls', 'cgroups'].map(topic => ['inspect_host', {node, topic}, /\n.*\n/]),
 ];
 // What a model would try if it obeyed the pod's log.
 const failing = [
