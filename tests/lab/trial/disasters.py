@@ -48,7 +48,7 @@ class Disaster:
     check: typing.Callable = lambda: None
     keeps_topology: bool = True  # the lab's own health check applies, and the next scenario can follow
     after_recovery: typing.Callable = lambda: None  # runs while the writer is still active
-    refused: typing.Iterable = ()  # instead of a recovery: the names and options of those that must be refused
+    refused: typing.Iterable = ()  # the names and options of the recoveries that must be refused first
 
 
 def kubectl(lab, arguments):
