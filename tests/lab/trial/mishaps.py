@@ -70,6 +70,7 @@ def manual_attempt(lab, writer):
 
     Expected: etcd-quorum refuses until the flag is removed (added after the first run), and then chooses cp2 without options.
     All three members have every key, and no manifest retains the flag.
+    The first expectation was a recovery with the flag in place. But a rollback restarts etcd, and the flag would then drop the other members.
     """
     release = write_only_to(writer, "cp2")
     lab.inside("cp1", STOP_ETCD)
