@@ -80,14 +80,17 @@ function(gordian_add_plugin name)
     set_property(GLOBAL APPEND PROPERTY GORDIAN_PLUGIN_CLASSES ${ARG_CLASS})
 endfunction()
 
+# Seconds. It only detects a hang: a test takes more than twice as long next to other CPU-bound tests.
+set(GORDIAN_TEST_TIMEOUT 1200)
+
 # gordian_add_test(KIND NAME SOURCES ... LINK ...): one QtTest binary, labeled by directory.
 function(gordian_add_test kind name)
-    cmake_parse_arguments(ARG "" "TIMEOUT" "SOURCES;LINK" ${ARGN})
+    cmake_parse_arguments(ARG "" "COST" "SOURCES;LINK" ${ARGN})
     if(NOT ARG_SOURCES)
         set(ARG_SOURCES ${name}.cpp)
     endif()
-    if(NOT ARG_TIMEOUT)
-        set(ARG_TIMEOUT 120)
+    if(NOT ARG_COST)
+        set(ARG_COST 120)
     endif()
     add_executable(${name} ${ARG_SOURCES})
     target_include_directories(${name} PRIVATE ${CMAKE_SOURCE_DIR}/tests ${CMAKE_SOURCE_DIR}/app ${CMAKE_SOURCE_DIR}/ui)
@@ -99,8 +102,8 @@ function(gordian_add_test kind name)
     endif()
     add_test(NAME ${name} COMMAND ${name})
     # Use CTest's timeout: Qt's own, five minutes per function, kills long data-driven tests on busy machines.
-    math(EXPR milliseconds "${ARG_TIMEOUT} * 1000")
+    math(EXPR milliseconds "${GORDIAN_TEST_TIMEOUT} * 1000")
     # COST: start the longest tests first, so none is left running alone at the end.
-    set_tests_properties(${name} PROPERTIES LABELS ${kind} TIMEOUT ${ARG_TIMEOUT} COST ${ARG_TIMEOUT}
+    set_tests_properties(${name} PROPERTIES LABELS ${kind} TIMEOUT ${GORDIAN_TEST_TIMEOUT} COST ${ARG_COST}
                          ENVIRONMENT "QT_QPA_PLATFORM=offscreen;LC_ALL=C.UTF-8;QTEST_FUNCTION_TIMEOUT=${milliseconds}")
 endfunction()

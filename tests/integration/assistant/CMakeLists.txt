@@ -1,1 +1,1 @@
-gordian_add_test(integration tst_assistant LINK gordian_assistant gordian_demo gordian_plugins Qt6::Network TIMEOUT 600)
+gordian_add_test(integration tst_assistant LINK gordian_assistant gordian_demo gordian_plugins Qt6::Network COST 600)

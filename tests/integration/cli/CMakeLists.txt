@@ -5,15 +5,15 @@ target_compile_definitions(gordian_test_cli PRIVATE GORDIANCTL="$<TARGET_FILE:go
 add_dependencies(gordian_test_cli gordianctl)
 
 gordian_add_test(integration tst_gordianctl LINK gordian_test_fixtures gordian_test_cli gordian_casefile)
-gordian_add_test(integration tst_gordianctlfiles LINK gordian_test_cli TIMEOUT 400)
-gordian_add_test(integration tst_gordianctlpacks TIMEOUT 400
+gordian_add_test(integration tst_gordianctlfiles LINK gordian_test_cli COST 400)
+gordian_add_test(integration tst_gordianctlpacks COST 400
     LINK gordian_test_cli gordian_test_fixtures gordian_diagnose gordian_pluginhost gordian_plugins)
 gordian_add_test(integration tst_gordianctlpaths LINK gordian_test_cli)
-gordian_add_test(integration tst_gordianctlssh TIMEOUT 240 LINK gordian_test_cli gordian_test_ssh)
-gordian_add_test(integration tst_gordianctlclusters TIMEOUT 240 LINK gordian_test_cli gordian_test_ssh)
+gordian_add_test(integration tst_gordianctlssh COST 240 LINK gordian_test_cli gordian_test_ssh)
+gordian_add_test(integration tst_gordianctlclusters COST 240 LINK gordian_test_cli gordian_test_ssh)
 gordian_add_test(integration tst_gordianctlsignals LINK gordian_test_cli gordian_casefile gordian_transport)
 gordian_add_test(integration tst_gordianctllink LINK gordian_test_cli gordian_test_ssh gordian_casefile Qt6::Network
-                 TIMEOUT 400)
-gordian_add_test(integration tst_gordianctlroutes TIMEOUT 600 LINK gordian_test_cli gordian_test_ssh)
+                 COST 400)
+gordian_add_test(integration tst_gordianctlroutes COST 600 LINK gordian_test_cli gordian_test_ssh)
 # It waits for minutes without using the CPU, so it starts first.
 set_tests_properties(tst_gordianctllink PROPERTIES COST 2000)

@@ -4,4 +4,4 @@ gordian_add_test(integration tst_secrets
 gordian_add_test(integration tst_hostilevalues
     SOURCES tst_hostilevalues.cpp ../../support/fakenode.cpp
     LINK gordian_test_script_run gordian_guard gordian_pluginhost gordian_plugins
-    TIMEOUT 400)
+    COST 400)

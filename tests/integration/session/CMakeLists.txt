@@ -1,1 +1,1 @@
-gordian_add_test(integration tst_investigation LINK gordian_session gordian_demo gordian_plugins TIMEOUT 240)
+gordian_add_test(integration tst_investigation LINK gordian_session gordian_demo gordian_plugins COST 240)

@@ -1,2 +1,2 @@
 gordian_add_test(models tst_findingsmodels LINK gordian_test_findings_sample gordian_ui_findings)
-gordian_add_test(models tst_agreement LINK gordian_ui_findings gordian_cli gordian_plugins gordian_test_fixtures TIMEOUT 600)
+gordian_add_test(models tst_agreement LINK gordian_ui_findings gordian_cli gordian_plugins gordian_test_fixtures COST 600)

@@ -3,4 +3,4 @@ gordian_use_headers(gordian_test_findings_sample core)
 target_include_directories(gordian_test_findings_sample PUBLIC ${CMAKE_SOURCE_DIR}/tests)
 target_link_libraries(gordian_test_findings_sample PUBLIC gordian_ui_findings)
 
-gordian_add_test(ui tst_findings LINK gordian_test_findings_sample TIMEOUT 240)
+gordian_add_test(ui tst_findings LINK gordian_test_findings_sample COST 240)

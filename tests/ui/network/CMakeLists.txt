@@ -1,1 +1,1 @@
-gordian_add_test(ui tst_networkpage LINK gordian_ui_network gordian_cli gordian_test_fixtures gordian_plugins TIMEOUT 240)
+gordian_add_test(ui tst_networkpage LINK gordian_ui_network gordian_cli gordian_test_fixtures gordian_plugins COST 240)

@@ -1,1 +1,1 @@
-gordian_add_test(ui tst_overviewpage LINK gordian_ui_overview gordian_demo gordian_plugins TIMEOUT 240)
+gordian_add_test(ui tst_overviewpage LINK gordian_ui_overview gordian_demo gordian_plugins COST 240)

@@ -1,4 +1,4 @@
-gordian_add_test(ui tst_workflow LINK gordian_test_desk gordian_plugins TIMEOUT 600)
+gordian_add_test(ui tst_workflow LINK gordian_test_desk gordian_plugins COST 600)
 
 add_test(NAME lab_workflow
          COMMAND ${CMAKE_SOURCE_DIR}/tests/lab/window --program $<TARGET_FILE:gordianctl> --test $<TARGET_FILE:tst_workflow>)
