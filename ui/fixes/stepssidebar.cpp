@@ -72,20 +72,21 @@ void StepsSidebar::setCause(const CauseVerdict &cause, const QString &language, 
     m_proof->setAccessibleName(tr("Show evidence for this cause"));
     m_verifyTitle->setVisible(!cause.id.isEmpty());
     m_verify->setVisible(!cause.id.isEmpty());
-    showNotice(cause);
-    if (canCollect && cause.fixes.isEmpty() && !recommendedRecovery(cause).isEmpty()) {
-        m_noticeTitle->setText(tr("Guided recovery available"));
-        m_notice->setText(
-            tr("Preview it with the button at the bottom of this page, or run the steps yourself."));
-    }
+    showNotice(cause, canCollect);
 }
 
-void StepsSidebar::showNotice(const CauseVerdict &cause)
+void StepsSidebar::showNotice(const CauseVerdict &cause, bool canCollect)
 {
     // Only one primary action: the preview, if there is one.
     m_rerun->setProperty("primary", cause.fixes.isEmpty());
     m_rerun->style()->unpolish(m_rerun);
     m_rerun->style()->polish(m_rerun);
+    if (canCollect && cause.fixes.isEmpty() && !recommendedRecovery(cause).isEmpty()) {
+        m_noticeTitle->setText(tr("Guided recovery available"));
+        m_notice->setText(
+            tr("Preview it with the button at the bottom of this page, or run the steps yourself."));
+        return;
+    }
     m_noticeTitle->setText(cause.fixes.isEmpty() ? tr("Manual steps only")
                                                  : tr("Changes require your confirmation"));
     m_notice->setText(cause.fixes.isEmpty()

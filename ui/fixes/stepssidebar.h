@@ -28,7 +28,7 @@ signals:
     void showEvidenceRequested();
 
 private:
-    void showNotice(const CauseVerdict &cause);
+    void showNotice(const CauseVerdict &cause, bool canCollect);
 
     TextLabel *m_noticeTitle;
     TextLabel *m_notice;
