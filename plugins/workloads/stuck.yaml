@@ -151,8 +151,8 @@ errors:
       The node posts status and its pods are running. Connections from the API server to the kubelet fail because of a problem with the node address,
       the kubelet port, or a client or serving certificate.
     steps:
-      - text: Query the kubelet's /healthz endpoint through the API server.
-        command: 'kubectl get --raw /api/v1/nodes/{object}/proxy/healthz'
+      - text: Request the logs of a nonexistent pod through the API server. A healthy kubelet returns NotFound.
+        command: 'kubectl get --raw /api/v1/nodes/{object}/proxy/containerLogs/-/-/-'
     sources: ['https://kubernetes.io/docs/concepts/architecture/control-plane-node-communication/']
 
   work-refused:

@@ -642,8 +642,8 @@ texts:
     ru: >-
       Узел отправляет статус, поды работают. Соединения от API-сервера к kubelet не проходят из-за проблемы с адресом узла, портом kubelet, клиентским
       или серверным сертификатом.
-  - en: Query the kubelet's /healthz endpoint through the API server.
-    ru: Проверьте эндпоинт /healthz у kubelet через API-сервер.
+  - en: 'Request the logs of a nonexistent pod through the API server. A healthy kubelet returns NotFound.'
+    ru: 'Запросите логи несуществующего пода через API-сервер. Исправный kubelet вернёт NotFound.'
   - en: Deployment {object} is paused and has no pods
     ru: Deployment {object} приостановлен, и у него нет подов
   - en: A paused Deployment creates no new ReplicaSet, even if its spec changes.
