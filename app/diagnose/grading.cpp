@@ -3,6 +3,7 @@
 #include "diagnose/grading.h"
 
 #include "core/glob.h"
+#include "diagnose/candidate.h"
 #include "diagnose/causalchain.h"
 #include "diagnose/combinedfix.h"
 #include "diagnose/evidenceset.h"
@@ -14,37 +15,6 @@
 namespace gordian {
 
 namespace {
-
-struct Candidate : Hypothesis {
-    QVector<const Symptom *> explained;
-    bool isLinked = false; ///< to something that fails now
-    bool explainsOutage = false;
-    bool isConsequence = false; ///< of a component that is down
-    bool isAlternative = false; ///< a better candidate, not confirmed, explains the same
-
-    QVector<Evidence> evidence() const { return verdict.proof + verdict.supports + settingEvidence; }
-    bool isPossible() const { return isAlternative || isCircumstantial; }
-    QString vertex() const { return vertexId(verdict.node, verdict.component); }
-};
-
-Confidence grade(const Candidate &candidate)
-{
-    if (candidate.isPossible()) {
-        return Confidence::Possible;
-    }
-    return candidate.isObserved && candidate.isLinked ? Confidence::Confirmed : Confidence::Likely;
-}
-
-/// The component exits for its own reason, long after the last log line that supports the hypothesis.
-bool hasNewerReason(const Symptom &symptom, const Candidate &candidate)
-{
-    constexpr qint64 kLaterMs = 60'000;
-    return symptom.exitedAt && candidate.rule && !candidate.isObserved
-        && std::ranges::any_of(candidate.evidence(), [](const Evidence &each) { return each.time.isValid(); })
-        && std::ranges::none_of(candidate.evidence(), [&](const Evidence &each) {
-               return each.time.isValid() && each.time.toMSecsSinceEpoch() + kLaterMs > *symptom.exitedAt;
-           });
-}
 
 class Grader {
 public:
@@ -90,6 +60,7 @@ auto Grader::sortKey(const Candidate &candidate) const
         {!candidate.explainsOutage, ExplainsMore},
         {isWorkload(candidate) && (m_facts.isQueried(verdict.node) || reliesOnTenantText(m_facts, verdict)),
          Deeper},
+        {candidate.isDownstream, NotAConsequence},
         {int(candidate.source), MoreEvidence},
         {candidate.isConsequence, NotAConsequence},
         {int(grade(candidate)), HigherConfidence},
@@ -354,6 +325,11 @@ QVector<Finding> Grader::run(const Hypotheses &hypotheses)
         } else {
             dismiss(candidate, DismissalReason::ExplainsNothing);
         }
+    }
+    for (Candidate &each : candidates) {
+        each.isDownstream = std::ranges::any_of(candidates, [&](const Candidate &other) {
+            return !isWorkload(other) && isDownstreamOf(each, other);
+        });
     }
     std::ranges::stable_sort(candidates, {}, [&](const Candidate &each) { return sortKey(each); });
     for (const Candidate &each : std::as_const(candidates)) {
