@@ -73,7 +73,8 @@ calico_relations() {
     $1 == "@block" && $2 !~ /:/ { block() }
     $1 == "@reserved" && $3 !~ /:/ { for (n in cidrs) if (size($3) >= size(cidrs[n]) && within(cidrs[n], $3)) unusable[n] = "is reserved by IPReservation " $2 }
     $1 == "@peer" { peer() }
-    $1 == "@agents" { agents = $2 }
+    $1 == "agents" { desired = $4 }
+    $1 == "@agent" && !agent[$2]++ { scheduled++ }
     $1 == "@typha" { typha_labels = $2 }
     $1 == "@service" { service = $2; ports = $3 }
     $1 == "@config" { configured = $2 }
@@ -86,7 +87,8 @@ calico_relations() {
       if (!listed["resources"]) exit !listed["workloads"]
       for (n = 1; n <= count; n++) {
         if (labels[nodes[n]] ~ /os=windows/) continue
-        if (!includes(labels[nodes[n]], agents)) print "unselected", nodes[n], plain(agents)
+        # The controller has all the pods that it wants, so a selector, an affinity rule or a taint excludes this node.
+        if (listed["pods"] && desired != "" && scheduled + 0 >= desired + 0 && !agent[nodes[n]]) print "unselected", nodes[n]
         else if (blocks) addresses(nodes[n])   # without blocks, another IPAM plugin is in use
         stray(nodes[n])
       }

@@ -12,7 +12,8 @@ lines='{{ define "labels" }},{{ range $key, $value := . }}{{ $key }}={{ $value }
 {{- else if eq .kind "BGPPeer" }}@peer {{ $name }} ;{{ or .spec.nodeSelector "all()" }};{{ or .spec.peerSelector "all()" }}
 {{- else if eq .kind "BGPConfiguration" "FelixConfiguration" "ClusterInformation" }}{{ range $key, $value := .spec }}
   {{- if eq $key "nodeToNodeMeshEnabled" "vxlanEnabled" "ipipEnabled" "datastoreReady" }}{{ println "setting" $name $key $value }}{{ end }}{{ end }}
-{{- else if eq .kind "DaemonSet" }}@agents {{ template "labels" .spec.template.spec.nodeSelector }}{{ println }}agents {{ .status.numberReady }} of {{ .status.desiredNumberScheduled }}
+{{- else if eq .kind "Pod" }}{{ if and .spec.nodeName (not .metadata.deletionTimestamp) }}@agent {{ .spec.nodeName }}{{ end }}
+{{- else if eq .kind "DaemonSet" }}agents {{ .status.numberReady }} of {{ .status.desiredNumberScheduled }}
 {{- else if eq .kind "Deployment" }}typha {{ or .status.readyReplicas 0 }} of {{ .spec.replicas }} {{ .metadata.namespace }}{{ println }}@typha {{ template "labels" .spec.template.metadata.labels }}
 {{- else if eq .kind "Service" }}@service {{ template "labels" .spec.selector }} ,{{ range .spec.ports }}{{ .name }},{{ end }}
 {{- else if eq .kind "ConfigMap" }}@config {{ or .data.typha_service_name "none" }}
@@ -33,6 +34,7 @@ g=crd.projectcalico.org
   list reservations "ipreservations.$g"
   for n in $namespaces; do
     list workloads -n "$n" --ignore-not-found daemonset/calico-node deployment/calico-typha service/calico-typha configmap/calico-config
+    list pods -n "$n" pods -l k8s-app=calico-node
   done
   [ "$namespaces" = kube-system ] || list operator installations.operator.tigera.io,tigerastatuses.operator.tigera.io
 } | calico_relations

@@ -1,7 +1,7 @@
 cause: calico-node-not-scheduled
 component: cni
 title: 'The calico-node DaemonSet does not select the node'
-sentence: 'calico-node does not run on {node}: the node does not match the nodeSelector of the DaemonSet'
+sentence: 'calico-node does not run on {node}: the nodeSelector, affinity or tolerations of the DaemonSet exclude the node'
 why: 'Every node that uses the Calico CNI plugin needs its own calico-node pod.'
 impact: Pods on the node may fail to start or to reach other nodes.
 diagnosis: The calico-node DaemonSet excludes the node, and Felix is not running on it.
@@ -13,6 +13,6 @@ tell: [calico.resources]
 steps:
   - text: 'Compare the nodeSelector with the node labels.'
     command: 'kubectl get daemonsets -A -l k8s-app=calico-node; kubectl get node {node} --show-labels'
-  - text: 'Label the node, or correct the nodeSelector.'
+  - text: 'Label the node, or correct the nodeSelector, affinity or tolerations.'
 sources:
   - https://docs.tigera.io/calico/latest/reference/architecture/overview
