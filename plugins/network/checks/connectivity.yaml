@@ -257,8 +257,12 @@ checks:
       - if:
           all:
             - connectivity.failed[dns-upstream] exists and connectivity.passed[dns-upstream] exists
-            - coredns.forward matches "^(?:\w+://)?\d" on any node
-            - not network.nameserver same as coredns.forward[*] of any node
+            - any:
+                - coredns.forward matches "^(?:\w+://)?\d" on any node and not network.nameserver same as coredns.forward[*] of any node
+                # CoreDNS should be using the resolvers that respond to its node.
+                - all:
+                    - coredns.forward is /etc/resolv.conf on any node and not connectivity.located exists
+                    - every connectivity.failed[dns-upstream] contains "("
         failed: 'A DNS query for an external name fails: {connectivity.failed}'
       - if: 'connectivity.failed[dns-upstream] exists'
         degraded: 'A DNS query for an external name fails: {connectivity.failed}'
