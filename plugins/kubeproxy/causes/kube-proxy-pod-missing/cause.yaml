@@ -22,4 +22,7 @@ steps:
 sources: ['https://kubernetes.io/docs/reference/networking/virtual-ips/']
 
 facts:
-  kube-proxy.pod-waiting: {type: text, from: [workloads.objects], pattern: '^\S+ Pod (?P<value>kube-system/kube-proxy\S*)'}
+  kube-proxy.pod-waiting:
+    type: text
+    from: [workloads.objects]
+    pattern: '^\S+ (?P<value>Pod kube-system/kube-proxy\S*|DaemonSet kube-system/kube-proxy nodes=[1-9].* lacks-pods)'

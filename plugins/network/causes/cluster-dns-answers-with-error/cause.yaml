@@ -14,6 +14,8 @@ supports:
 excludedBy:
   any:
     - connectivity.system-api-policy exists on any node
+    # CoreDNS reads Services through the API server, so that path comes first.
+    - connectivity.failed[api-service] exists on any node
     - coredns.corefile-mistake exists on any node or check workloads.cluster-domain is failed or apiserver.livez is 0 on any node
 prior: 0.3
 explains: [connectivity]
