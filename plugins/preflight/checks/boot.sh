@@ -106,12 +106,15 @@ esac || echo "volatile-file $resolver"
   $1 != "@" { for (n = split(tolower($0), word, /[^a-z0-9]+/); n; n--) mentioned[word[n]]; next }
   { split(tolower(substr($2, 6)), word, /[^a-z0-9]+/); if (!(word[1] in mentioned) && word[1] !~ /^(netns|xtables|flannel|calico|cilium)$/) print "manual-path", $2 }'
 stopped_row() {
+  [ $# = 1 ] || { echo "untested $1"; return; }
   port=$(grep -rhsoE '^[[:space:]]*(bind|listen|Listen)[[:space:]]+([*]?:|0.0.0.0:)?(6443|2379|2380|1025[0-9])\b' "/etc/${1%.service}" | grep -oE '[0-9]+$' | head -n 1)
   if [ -n "$port" ] && [ -n "$(ss -Hltn "sport = :$port")" ]; then echo "port-conflict $1 ($port)"; else echo "stopped-unit $1"; fi
 }
-# Only daemons: other units exit by design.
-rows stopped_row "$(cd /etc/systemd/system/multi-user.target.wants && systemctl show -p Id,ActiveState,UnitFileState,Restart,Type,ConditionResult,ConditionTimestampMonotonic -- *.service | awk -v RS= '
-  /ActiveState=(inactive|failed)/ && /UnitFileState=enabled/ && /Restart=always|Type=(notify|forking)/ && /ConditionResult=yes|Monotonic=0/ { sub(/.*Id=/, ""); print $1 }')"
+# Only daemons count as stopped: other units exit by design.
+rows stopped_row "$(cd /etc/systemd/system/multi-user.target.wants && systemctl show -p Id,ActiveState,FragmentPath,UnitFileState,Restart,Type,ConditionResult,ConditionTimestampMonotonic -- *.service | awk -v RS= '
+  /ActiveState=(inactive|failed)/ && /UnitFileState=enabled/ && /Restart=always|Type=(notify|forking)/ && /ConditionResult=yes|Monotonic=0/ { sub(/.*Id=/, ""); print $1; next }
+  /ActiveState=inactive/ && /UnitFileState=enabled/ && /FragmentPath=.etc/ && /Monotonic=0/ { sub(/.*Id=/, ""); print $1, "never-started" }')"
+{use:runtime-inventory}
 {use:unsaved-state}
 ! have ctr || { ctr -n k8s.io images ls -q; ctr -n k8s.io tasks ls; ctr -n k8s.io containers ls; } 2>/dev/null | awk '
   NF == 1 || $3 == "RUNNING" { present[$1]; next }

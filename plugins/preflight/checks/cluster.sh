@@ -7,7 +7,7 @@ get() { kubectl --cache-dir=/dev/null --kubeconfig "$k" --request-timeout=10s ge
 lines='{{ define "reference" }}{{ with or .secretRef .secretKeyRef }}{{ if not .optional }} secret/{{ urlquery .name }}{{ end }}{{ end }}
   {{- with or .configMapRef .configMapKeyRef }}{{ if not .optional }} configmap/{{ urlquery .name }}{{ end }}{{ end }}{{ end }}
 {{- range .items }}{{ $name := print (or .metadata.namespace "-") " " .metadata.name }}
-{{- if eq .kind "Node" }}node {{ $name }} {{ with .status.images }}{{ len . }}{{ range . }}{{ range .names }} {{ urlquery . }}{{ end }}{{ end }}{{ end }}
+{{- if eq .kind "Node" }}{{ range $key, $value := .metadata.labels }}label {{ $name }} {{ $key }}={{ $value }}{{ println }}{{ end }}node {{ $name }} {{ with .status.images }}{{ len . }}{{ range . }}{{ range .names }} {{ urlquery . }}{{ end }}{{ end }}{{ end }}
 {{- else if eq .kind "PodDisruptionBudget" }}{{ if ne (print .status.expectedPods) "0" }}budget {{ $name }} {{ print .status.disruptionsAllowed }}{{ with .spec.selector }}
   {{- range $key, $value := .matchLabels }} {{ $key }}=In=,{{ $value }},{{ end }}
   {{- range .matchExpressions }} {{ .key }}={{ .operator }}=,{{ range .values }}{{ urlquery . }},{{ end }}{{ end }}{{ end }}{{ end }}
@@ -18,7 +18,9 @@ lines='{{ define "reference" }}{{ with or .secretRef .secretKeyRef }}{{ if not .
     {{- range $type, $_ := . }}{{ if eq $type "emptyDir" }}{{ println }}emptyDir {{ $name }} {{ $uid }}{{ end }}{{ end }}
     {{- with .secret }}{{ if not .optional }}{{ $needs }} secret/{{ urlquery .secretName }}{{ end }}{{ end }}
     {{- with .configMap }}{{ if not .optional }}{{ $needs }} configmap/{{ urlquery .name }}{{ end }}{{ end }}{{ end }}
-  {{- if not .spec.nodeSelector }}{{ range .status.containerStatuses }}{{ println }}image {{ $name }} {{ $node }} {{ urlquery .image }} {{ urlquery .imageID }}{{ end }}{{ end }}
+  {{- range $key, $value := .spec.nodeSelector }}{{ println }}selector {{ $name }} {{ $node }} {{ $key }}={{ $value }}{{ end }}
+  {{- range .status.containerStatuses }}{{ println }}image {{ $name }} {{ $node }} {{ urlquery .image }} {{ urlquery .imageID }}{{ end }}
+  {{- with .spec.priorityClassName }}{{ $needs }} priorityclass/{{ urlquery . }}{{ end }}{{ with .spec.runtimeClassName }}{{ $needs }} runtimeclass/{{ urlquery . }}{{ end }}
   {{- if eq .status.phase "Running" }}{{ range .spec.containers }}{{ println }}tag {{ $name }} {{ $node }} {{ urlquery .image }}{{ end }}{{ end }}
   {{- with .spec.serviceAccountName }}{{ $needs }} serviceaccount/{{ urlquery . }}{{ end }}
   {{- range $field, $containers := .spec }}{{ if eq $field "containers" "initContainers" }}{{ range $containers }}
@@ -28,7 +30,7 @@ lines='{{ define "reference" }}{{ with or .secretRef .secretKeyRef }}{{ if not .
 objects=$(for kind in nodes poddisruptionbudgets pods; do get "$kind" -A -o go-template="$lines" || exit; done) || exit
 {use:addon-restart}
 # The server formats this table, so it sends only names.
-names=$(get configmaps,secrets,serviceaccounts -A --no-headers --show-kind) || exit
+names=$(get configmaps,secrets,serviceaccounts -A --no-headers --show-kind && get priorityclasses,runtimeclasses -o name | sed 's|\.[^/]*||; s/^/- /') || exit
 { printf '%s\n' "$names" | sed 's/^/exists /'; printf '%s\n' "$objects"; } | awk '
   function note(kind, node, name) {
     if (!noted[kind, node, name]++ && ++count[kind, node] <= 6) list[kind " " node] = list[kind " " node] (count[kind, node] > 1 ? ", " : "") (count[kind, node] < 6 ? name : "...")
@@ -46,6 +48,9 @@ names=$(get configmaps,secrets,serviceaccounts -A --no-headers --show-kind) || e
   }
   $1 == "node" { print "node", $3; nodes++; if ($4 >= 50) partial = 1; for (i = 5; i <= NF; i++) { copies[$i]++; has[$3, $i]; has[$3, tag($i)] } images[$3] = $4 }
   $1 == "pod" { moves = $5 ~ /^\/(Replica|Stateful)Set\//; stays = $5 ~ /^\/(DaemonSet|Node)\// }
+  $1 == "label" { labeled[$3, $4] }
+  # The kubelet admits its pods again when it starts.
+  $1 == "selector" { moves = 0; if (!(($4, $5) in labeled)) note("missing-object", $4, "nodeSelector " $5 " (" $2 "/" $3 ")") }
   $1 == "emptyDir" && !stays && !drained[$4]++ { print "drained-pod", $4, $2 "/" $3 }
   $1 == "tag" && images[$4] > 0 && images[$4] < 50 && $5 !~ /%40|^sha256/ && !(($4, tag($5)) in has) { note("absent-tag", $4, tag($5)) }
   # An image that was not pulled has no registry digest. A Node lists at most 50 images.
@@ -53,7 +58,7 @@ names=$(get configmaps,secrets,serviceaccounts -A --no-headers --show-kind) || e
   $1 == "path" && gsub(/%2F/, "/", $5) && $5 ~ /^\/(tmp|dev\/shm)\/./ && $5 !~ /sock/ { note("temporary-volume", $4, $5 " (" $2 "/" $3 ")") }
   $1 == "path" && sub(/^(\/var)?\/run\//, "", $5) { sub(/\/.*/, "", $5); if ($6 ~ /^(Directory|File)$/) required[$5] = $2 "/" $3; else created[$5] }
   $1 == "exists" { exists[$2, $3] }
-  $1 == "needs" && NF == 5 && !(($2, $5) in exists) { note("missing-object", $4, $5 " (" $2 "/" $3 ")") }
+  $1 == "needs" && NF == 5 && !(($2, $5) in exists) && !(("-", $5) in exists) { note("missing-object", $4, $5 " (" $2 "/" $3 ")") }
   $1 == "budget" { budgets[$2 "/" $3] = $0; allowed[$2 "/" $3] = $4 }
   $1 != "pod" || stays { next }
   {

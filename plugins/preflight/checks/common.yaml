@@ -101,6 +101,8 @@ checks:
     outcomes:
       - if: 'preflight.renews-for-one-year exists and certificate.days-left[{path.apiserver-cert}] above 400'
         failed: 'The upgrade replaces a long-lived API server certificate with one that is valid for one year'
+      - if: 'preflight.short-validity exists'
+        failed: 'The renewed certificates expire within three weeks: certificateValidityPeriod is {preflight.short-validity}'
       - if: 'preflight.control-plane-read exists'
         healthy: 'The upgrade does not shorten their validity'
     otherwise: {unknown: 'The data for this check could not be read'}

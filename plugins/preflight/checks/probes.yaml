@@ -2,6 +2,7 @@
 commands:
   addon-restart: {run: !file addons.sh}
   unsaved-state: {run: !file unsaved.sh}
+  runtime-inventory: {run: !file inventory.sh}
 
 probes:
   preflight.plan:
@@ -159,6 +160,7 @@ facts:
   preflight.changed: {type: text, from: [preflight.services], pattern: '^changed (?P<value>.+)'}
 
   preflight.boot-read: {type: text, from: [preflight.boot], pattern: '^(?P<value>done)$'}
+  preflight.untested: {type: text, from: [preflight.boot], pattern: '^untested (?P<value>.+)'}
   preflight.manual-path: {type: text, from: [preflight.boot], pattern: '^manual-path (?P<value>.+)'}
   preflight.loopback-resolver: {type: text, from: [preflight.boot], pattern: '^loopback-resolver (?P<value>.+)'}
   preflight.missing-device: {type: text, from: [preflight.boot], pattern: '^missing-device (?P<value>.+)'}
@@ -187,6 +189,7 @@ facts:
 
   preflight.control-plane-read: {type: text, from: [preflight.control-plane], pattern: '^(?P<value>done)$'}
   preflight.renews-for-one-year: {type: text, from: [preflight.control-plane], pattern: '^(?P<value>renews-for-one-year)$'}
+  preflight.short-validity: {type: text, from: [preflight.control-plane], pattern: '^short-validity (?P<value>.+)'}
   preflight.job-denied: {type: text, from: [preflight.control-plane], pattern: '^job-denied (?P<value>.+)'}
   preflight.job-admitted: {type: text, from: [preflight.control-plane], pattern: '^(?P<value>job-admitted)$'}
   preflight.etcd-edit: {type: text, from: [preflight.control-plane], pattern: '^etcd-edit (?P<value>.+)'}

@@ -182,6 +182,8 @@ checks:
     outcomes:
       - if: 'preflight.port-conflict exists'
         failed: 'A stopped service will start at boot and take a Kubernetes port: {preflight.port-conflict}'
+      - if: 'preflight.untested exists'
+        unknown: 'Added or edited since the last boot, so its effect at boot is untested: {preflight.untested}'
       - if: 'preflight.stopped-unit exists'
         degraded: 'Stopped now, but started at boot: {preflight.stopped-unit}'
       - if: 'preflight.boot-read exists'
@@ -193,12 +195,12 @@ checks:
   reboot.unsaved:
     component: network
     before: [reboot]
-    title: 'Unsaved network settings'
+    title: 'Unsaved settings'
     outcomes:
       - if: 'preflight.unsaved-state exists'
         failed: 'In effect now, but in no configuration file: {preflight.unsaved-state}'
       - if: 'preflight.boot-read exists'
-        healthy: 'No manual route, address, sysctl or firewall rule was found'
+        healthy: 'No manual network setting, mount or server process was found'
     otherwise: {unknown: 'The data for this check could not be read'}
     steps:
       - text: 'Save each setting, unless a service or DaemonSet applies it at boot.'

@@ -1,9 +1,9 @@
 [ -z "$ROOT" ] || na recorded-node
 {use:kubelet-flags}
 requires kubelet
-units=$(systemctl show -p Id,Type,ActiveState,LoadState,UnitFileState,WantedBy,RequiredBy,TriggeredBy,Requires,ExecStart,ExecStartPre,EnvironmentFiles,FragmentPath,DropInPaths,MainPID \
+units=$(systemctl show -p Id,Type,ActiveState,LoadState,UnitFileState,WantedBy,RequiredBy,TriggeredBy,Requires,ExecStart,ExecStartPre,EnvironmentFiles,FragmentPath,DropInPaths,MainPID,User,WorkingDirectory,LimitNOFILE \
   {unit.kubelet} {unit.runtime} crio cri-docker etcd haproxy keepalived ssh sshd \
-  $(systemctl list-units --type service --state active --plain --no-legend | awk '/^[a-z]/ && !/@|^(dbus|systemd-([fjlnpu]|rem)|netplan|cloud-|run-)/ { print $1 }')) || exit
+  $(systemctl list-units --type service,timer,path --state active --plain --no-legend | awk '/^[a-z]/ && !/@|^(dbus|systemd-([fjlnpu]|rem)|netplan|cloud-|run-)/ { print $1 }')) || exit
 booted=$(awk '$1 == "btime" { print $2 }' /proc/stat)
 # changed NAME PID SECONDS FILE...: prints the files that were modified more than SECONDS after the process started.
 changed() {
@@ -14,9 +14,12 @@ changed() {
 }
 unit_row() {
   case $1 in
-    binary) case $4 in /*) [ -x "$4" ] || echo "cannot-start $4 ($2)" ;; esac ;;
-    required) [ -e "$4" ] || echo "cannot-start $4 ($2)" ;;
+    binary) case $4 in /tmp/* | /dev/shm/*) echo "not-enabled $2 ($4)" ;; /*) [ -x "$4" ] || echo "cannot-start $4 ($2)" ;; esac ;;
+    required) case $4 in /tmp/?* | /dev/shm/?*) echo "not-enabled $2 ($4)" ;; /*) [ -e "$4" ] || echo "cannot-start $4 ($2)" ;; esac ;;
     unit) [ "$(systemctl show -p LoadState --value -- "$4")" = loaded ] || echo "cannot-start $4 ($2)" ;;
+    user) getent passwd "$4" >/dev/null || echo "cannot-start User=$4 ($2)" ;;
+    limit) awk -v unit="$2" -v saved="$4" '/^Max open files/ && $5 > saved + 0 { print "changed LimitNOFILE=" saved, "(" unit ")" }' "/proc/$3/limits" ;;
+    conditions) for path in $(sed -n 's/^\(Condition\|Assert\)Path\(Exists\|IsDirectory\)=\(\/[A-Za-z0-9_./-]*\)$/\3/p' "$4"); do unit_row required "$2" "$3" "$path"; done ;;
     loaded) [ -e "$4" ] || echo "changed $4 ($2)" ;;
     file) case $4 in /run/systemd/system/*) echo "changed $4 ($2)" ;; *) changed "$2" "$3" 2 "$4" ;; esac ;;
     *) echo "$ROW" ;;
@@ -31,10 +34,12 @@ rows unit_row "$(printf '%s\n\n' "$units" | awk -F= -v kubelet={unit.kubelet} -v
   p["ActiveState"] == "active" && !done[p["Id"]]++ {
     state = p["LoadState"] == "loaded" ? p["UnitFileState"] : p["LoadState"]
     if (state ~ /masked|runtime|transient|not-found|bad|error/ || (state == "disabled" && p["Type"] != "dbus" && (p["WantedBy"] p["RequiredBy"] p["TriggeredBy"]) !~ /\.s(ervice|ocket)/)) print "not-enabled", p["Id"], "(" state ")"
-    each("binary", p["binaries"]); each("required", p["required"])
-    if (index(p["Id"], kubelet) == 1 || index(p["Id"], runtime) == 1 || p["Id"] ~ /^(kubelet|containerd|cri|etcd|haproxy|keepalived|nginx|k[03]s|rke2)/) {
+    each("binary", p["binaries"]); each("required", p["required"] " " p["WorkingDirectory"])
+    if (p["User"] ~ /^[a-z_]/) each("user", p["User"])
+    if ((p["FragmentPath"] ~ /^\/etc\// && p["MainPID"] > 0) || index(p["Id"], kubelet) == 1 || index(p["Id"], runtime) == 1 || p["Id"] ~ /^(kubelet|containerd|cri|etcd|haproxy|keepalived|nginx|k[03]s|rke2)/) {
       gsub(/"[^ ]*"/, "", p["Requires"]); each("unit", p["Requires"])
-      each("loaded", p["FragmentPath"] " " p["DropInPaths"])
+      each("loaded", p["FragmentPath"] " " p["DropInPaths"]); each("conditions", p["FragmentPath"] " " p["DropInPaths"])
+      if (p["LimitNOFILE"] + 0) each("limit", p["LimitNOFILE"])
       each("file", p["FragmentPath"] " " p["DropInPaths"] p["files"])
     }
   }
@@ -86,6 +91,9 @@ for process in /proc/[0-9]*; do
   changed "$name" "${process##*/}" 2 "$@"
   show "$@" | sed -n 's|^apiVersion: *\([a-z]*\)[a-z0-9.]*/|config-version \1-|p'
 done 2>/dev/null
+# A container keeps a deleted hostPath until it restarts. The kubelet replaces the files of its own volumes.
+cat /proc/[0-9]*/mountinfo 2>/dev/null | awk 'sub(/\/\/deleted$/, "", $4) && $4 ~ /^\/(etc|opt|srv|data|mnt|var\/(lib|local))\// && $4 !~ /\/(pods|sandboxes|containers)\// && !seen[$4]++ { print $4 }' |
+  while read -r path; do [ -e "$path" ] || printf 'cannot-start %s (hostPath)\n' "$path"; done
 # CoreDNS keeps its old configuration after a failed reload.
 podlog kube-system 'coredns-*' coredns 200 | awk '/previous$/ { exit } /Restart failed/ { failed = 1 } /Reloading complete/ { failed = 0 } END { if (failed) print "cannot-start Corefile (CoreDNS)" }'
 # Most emptyDir volumes are caches. These files mark a database.

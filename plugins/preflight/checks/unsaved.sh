@@ -2,11 +2,16 @@
 # Only files that the boot loads count.
 restored=
 ! is_enabled netfilter-persistent || restored=/etc/iptables
+nftables=
+! is_enabled nftables || nftables=/etc/nftables
+# Scripts that an enabled unit runs.
+scripts=$(sed -n 's/^Exec[A-Za-z]*=//p' /etc/systemd/system/*.wants/*.service 2>/dev/null | grep -oE '/(usr/local|opt|root|etc)/[A-Za-z0-9_./-]+' | while read -r file; do [ ! -f "$file" ] || [ "$(head -c 2 "$file")" != '#!' ] || echo "$file"; done)
 is_configured() {
   # The ethtool package installs hooks that name every setting.
+  # shellcheck disable=SC2086 # one path per word
   grep -rqsIE --exclude=ethtool --exclude='*.bak' --exclude='*~' "^[^#]*$1\\b" /etc/wireguard /etc/openvpn /etc/netplan/*.yaml /etc/network* /etc/systemd/network /etc/systemd/system.conf* /etc/systemd/system/*.wants/* /etc/systemd/system/*.d /etc/NetworkManager /etc/sysconfig \
     /etc/keepalived /etc/rc.local /etc/dhcpcd.conf /etc/cron* /etc/udev /etc/ufw /etc/tuned /usr/lib/tuned /etc/sysctl.conf \
-    /etc/sysctl.d/*.conf /usr/lib/sysctl.d /run/sysctl.d /var/lib/dhcp ${restored:+"$restored"}
+    /etc/sysctl.d/*.conf /usr/lib/sysctl.d /run/sysctl.d /var/lib/dhcp ${restored:+"$restored"} ${nftables:+"$nftables"*} $scripts
 }
 unsaved_row() { is_configured "$1" || echo "unsaved-state ${ROW#* }"; }
 manual_routes() {
@@ -20,7 +25,7 @@ manual_routes() {
 }
 manual_link_settings() {
   uplink=$(ip -4 route show default | sed -n '1s/.* dev \([^ ]*\).*/\1/p')
-  addresses=$(ip -o -4 address show dev "$uplink") || return
+  addresses=$(ip -o -4 address show dev "$uplink" && ip -o -4 address show dev lo scope global) || return
   runs kube-vip || runs pacemakerd || printf '%s\n' "$addresses" | awk 'NR > 1 && !/ dynamic / { sub(/\/.*/, "", $4); print $4, "ip address", $4, "dev", $2 }'
   ! ethtool -k "$uplink" | grep -q 'tx-checksum-ip.*: off$' || echo "(ethtool|[Oo]ffload) ethtool -K $uplink tx off"
   # DHCP or the hypervisor may have set the MTU.
@@ -35,6 +40,9 @@ manual_sysctls() {
     /ip_forward:|reserved_ports:8472$|_key:|_entries:|buckets:|syn_backlog:|bpf_|fib_|conntrack_(count|max|acct|tcp_timeout_(established|close_wait)):/ { next }
     !current { defaults[$1] = $2; next }
     $1 in defaults && defaults[$1] != $2 { key = substr($1, 11); gsub(/\//, ".", key); print key, "sysctl", key "=" $2 }'
+  # A namespace inherits these from the host. Their default is 0, and kube-proxy sets some in IPVS mode.
+  [ -e /sys/class/net/kube-ipvs0 ] || grep -rsvx 0 /proc/sys/net/ipv4/conf |
+    awk -F'[/:]' -v uplink="$uplink" '($7 == "all" || $7 == uplink) && $8 ~ /^(arp_(ignore|announce|filter|accept)|proxy_arp|accept_local)$/ { print $8, "sysctl net.ipv4.conf." $7 "." $8 "=" $9 }'
 }
 manual_environment() {
   systemctl show-environment | awk -F= 'tolower($1) ~ /^[a-z]+_proxy$/ { print $1, "systemctl set-environment", $1 }'
@@ -42,7 +50,7 @@ manual_environment() {
 manual_rules() {
   # Software that manages rules uses its own chains, marks or comments.
   is_enabled firewalld || iptables-save | awk '
-    /^-A (INPUT|OUTPUT|FORWARD|PREROUTING|POSTROUTING) .*-j (ACCEPT|MASQUERADE|[SD]NAT|REDIRECT|TCPMSS)/ && !/comment|mark|docker|br-|virbr|cni|weave|169\.254\.|port 53 / {
+    /^-A (INPUT|OUTPUT|FORWARD|PREROUTING|POSTROUTING) .*-j (ACCEPT|DROP|REJECT|MASQUERADE|[SD]NAT|REDIRECT|TCPMSS|NOTRACK|CT)/ && !/comment|mark|docker|br-|virbr|cni|weave|169\.254\.|port 53 / {
       sub(/^-A /, ""); key = match($0, /[0-9][0-9.]+/) ? substr($0, RSTART, RLENGTH) : $1; print key, "iptables -A", $0 }'
   for file in /etc/nftables.conf /etc/sysconfig/nftables.conf; do
     [ -f $file ] && is_enabled nftables && ! grep -qE '^[^#]*include|port [{ ]*[a-z]' $file || continue
@@ -53,4 +61,4 @@ manual_rules() {
         $1 = $1; for (n = split($0, word, /[^0-9.]+/); n; n--) if (word[n] != "" && !(word[n] in saved)) { print "nft.*" word[n], "nftables", $0; break } }' $file -
   done
 }
-rows unsaved_row "$({ manual_routes; manual_link_settings; manual_sysctls; manual_environment; manual_rules; } 2>/dev/null)"
+rows unsaved_row "$({ manual_routes; manual_link_settings; manual_sysctls; manual_environment; manual_rules; manual_links; manual_tables; manual_mounts; } 2>/dev/null)"
