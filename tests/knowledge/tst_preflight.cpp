@@ -26,7 +26,19 @@ class TestPreflight : public QObject {
 
     static Case saved(const char *name)
     {
-        return CaseStore::read(inSources("tests/data/preflight/") + QLatin1String(name) + u".json"_s).value();
+        Case recorded =
+            CaseStore::read(inSources("tests/data/preflight/") + QLatin1String(name) + u".json"_s).value();
+        // The recording is older than preflight.replacements, which runs on the same nodes as this probe.
+        const auto artifacts = recorded.artifacts;
+        for (Artifact artifact : artifacts) {
+            if (artifact.probe == u"preflight.control-plane") {
+                artifact.probe = u"preflight.replacements"_s;
+                artifact.output = artifact.state == ArtifactState::Collected ? "done\n" : "";
+                artifact.sections.clear();
+                recorded.put(artifact);
+            }
+        }
+        return recorded;
     }
     ExitCode exitCode(const Case &checked) const
     {
