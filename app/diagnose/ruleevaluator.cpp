@@ -118,6 +118,22 @@ bool RuleEvaluator::wasTruncated(const QString &node, const MissingOutputs &miss
            });
 }
 
+/// A preflight check lists all of its blockers, so that fixing one does not reveal the next.
+static void addBlocker(Finding *made, const LocalizedText &added, const QVector<Evidence> &evidence)
+{
+    // Both texts may have the same placeholder.
+    const QString suffix = QString::number(made->says.values.size());
+    for (auto [language, text] : made->says.byLanguage.asKeyValueRange()) {
+        QString sentence = added.byLanguage.value(language, added.byLanguage.value(QStringLiteral("en")));
+        for (const auto &[name, value] : added.values.asKeyValueRange()) {
+            sentence.replace(u'{' + name + u'}', u'{' + name + suffix + u'}');
+            made->says.values.insert(name + suffix, value);
+        }
+        text += QLatin1String(". ") + sentence;
+    }
+    made->evidence += evidence;
+}
+
 Finding RuleEvaluator::eval(const QString &node, const Check &check, MissingOutputs *missing)
 {
     Finding made;
@@ -134,6 +150,7 @@ Finding RuleEvaluator::eval(const QString &node, const Check &check, MissingOutp
     };
     EvidenceSet unknowns;
     EvidenceSet against;
+    bool isBlocked = false;
     bool unknown = false;
     bool mayBeHealthy = false; // truncated output may have shown it
     for (const Outcome &outcome : check.outcomes) {
@@ -141,14 +158,27 @@ Finding RuleEvaluator::eval(const QString &node, const Check &check, MissingOutp
         if (answer.truth == Truth::True && isFaulty(outcome.health) && m_log.hasStopped(answer.evidenceSet)) {
             continue;
         }
-        if (answer.truth == Truth::True && !(mayBeHealthy && outcome.health != Health::Healthy)) {
-            return conclude(outcome, answer.evidenceSet);
+        if (isBlocked) {
+            if (answer.truth == Truth::True && outcome.health == Health::Failed) {
+                addBlocker(&made,
+                           m_textRenderer.fill(outcome.says, node, check.component, answer.evidenceSet),
+                           m_textRenderer.evidence(answer.evidenceSet));
+            }
+        } else if (answer.truth == Truth::True && !(mayBeHealthy && outcome.health != Health::Healthy)) {
+            conclude(outcome, answer.evidenceSet);
+            isBlocked = !check.before.isEmpty() && outcome.health == Health::Failed;
+            if (!isBlocked) {
+                return made;
+            }
         }
         unknown = unknown || answer.truth != Truth::False;
         mayBeHealthy = mayBeHealthy
             || (outcome.health == Health::Healthy && answer.truth == Truth::Unknown
                 && wasTruncated(node, answer.evidenceSet.missing));
         (answer.truth == Truth::Unknown ? unknowns : against).add(answer.evidenceSet);
+    }
+    if (isBlocked) {
+        return made;
     }
     if (unknown) {
         made.health = Health::Unknown;

@@ -26,19 +26,7 @@ class TestPreflight : public QObject {
 
     static Case saved(const char *name)
     {
-        Case recorded =
-            CaseStore::read(inSources("tests/data/preflight/") + QLatin1String(name) + u".json"_s).value();
-        // The recording is older than preflight.replacements, which runs on the same nodes as this probe.
-        const auto artifacts = recorded.artifacts;
-        for (Artifact artifact : artifacts) {
-            if (artifact.probe == u"preflight.control-plane") {
-                artifact.probe = u"preflight.replacements"_s;
-                artifact.output = artifact.state == ArtifactState::Collected ? "done\n" : "";
-                artifact.sections.clear();
-                recorded.put(artifact);
-            }
-        }
-        return recorded;
+        return CaseStore::read(inSources("tests/data/preflight/") + QLatin1String(name) + u".json"_s).value();
     }
     ExitCode exitCode(const Case &checked) const
     {
@@ -70,6 +58,21 @@ private slots:
                 }
             }
         }
+    }
+
+    void oneBlockerDoesNotHideAnother()
+    {
+        Case checked = saved("upgrade");
+        for (Artifact artifact : saved("upgrade").artifacts) {
+            if (artifact.probe == u"preflight.cluster" && artifact.state == ArtifactState::Collected) {
+                artifact.output += "budget cp1 shop/cart\nunmanaged cp1 shop/debug\n";
+                artifact.sections.clear();
+                checked.put(artifact);
+            }
+        }
+        const Diagnosis diagnosis = m_engine->diagnose(checked);
+        const QByteArray json = renderJson({checked, diagnosis, m_plugins.knowledge()}, {});
+        QVERIFY(json.contains("another: shop/cart") && json.contains("--force: shop/debug"));
     }
 
     void missingNodeIsNeverGo()
