@@ -5,7 +5,7 @@ get() { kubectl --cache-dir=/dev/null --kubeconfig "$k" --request-timeout=10s ge
 # Names and labels are validated by the API server, so a tenant cannot add words or lines.
 # shellcheck disable=SC2016
 lines='{{ define "reference" }}{{ with or .secretRef .secretKeyRef }}{{ if not .optional }} secret/{{ urlquery .name }}{{ end }}{{ end }}
-  {{- with or .configMapRef .configMapKeyRef }}{{ if not .optional }} configmap/{{ urlquery .name }}{{ end }}{{ end }}{{ end }}
+  {{- with or .configMapRef .configMapKeyRef }}{{ if not .optional }} configmap/{{ urlquery .name }}{{ with .key }}/{{ urlquery . }}{{ end }}{{ end }}{{ end }}{{ end }}
 {{- range .items }}{{ $name := print (or .metadata.namespace "-") " " .metadata.name }}
 {{- if eq .kind "Node" }}{{ range $key, $value := .metadata.labels }}label {{ $name }} {{ $key }}={{ $value }}{{ println }}{{ end }}node {{ $name }} {{ with .status.images }}{{ len . }}{{ range . }}{{ range .names }} {{ urlquery . }}{{ end }}{{ end }}{{ end }}
 {{- else if eq .kind "PodDisruptionBudget" }}{{ if ne (print .status.expectedPods) "0" }}budget {{ $name }} {{ print .status.disruptionsAllowed }}{{ with .spec.selector }}
@@ -21,7 +21,8 @@ lines='{{ define "reference" }}{{ with or .secretRef .secretKeyRef }}{{ if not .
   {{- range $key, $value := .spec.nodeSelector }}{{ println }}selector {{ $name }} {{ $node }} {{ $key }}={{ $value }}{{ end }}
   {{- range .status.containerStatuses }}{{ println }}image {{ $name }} {{ $node }} {{ urlquery .image }} {{ urlquery .imageID }}{{ end }}
   {{- with .spec.priorityClassName }}{{ $needs }} priorityclass/{{ urlquery . }}{{ end }}{{ with .spec.runtimeClassName }}{{ $needs }} runtimeclass/{{ urlquery . }}{{ end }}
-  {{- if eq .status.phase "Running" }}{{ range .spec.containers }}{{ println }}tag {{ $name }} {{ $node }} {{ urlquery .image }}{{ end }}{{ end }}
+  {{- if eq .status.phase "Running" }}{{ range .spec.containers }}{{ println }}tag {{ $name }} {{ $node }} {{ urlquery .image }} {{ .imagePullPolicy }}{{ end }}{{ end }}
+  {{- range .spec.initContainers }}{{ println }}init {{ $name }} {{ $node }} {{ urlquery .command .args }}{{ end }}
   {{- with .spec.serviceAccountName }}{{ $needs }} serviceaccount/{{ urlquery . }}{{ end }}
   {{- range $field, $containers := .spec }}{{ if eq $field "containers" "initContainers" }}{{ range $containers }}
     {{- range .envFrom }}{{ $needs }}{{ template "reference" . }}{{ end }}{{ range .env }}{{ with .valueFrom }}{{ $needs }}{{ template "reference" . }}{{ end }}{{ end }}
@@ -30,8 +31,14 @@ lines='{{ define "reference" }}{{ with or .secretRef .secretKeyRef }}{{ if not .
 objects=$(for kind in nodes poddisruptionbudgets pods; do get "$kind" -A -o go-template="$lines" || exit; done) || exit
 {use:addon-restart}
 # The server formats this table, so it sends only names.
-names=$(get configmaps,secrets,serviceaccounts -A --no-headers --show-kind && get priorityclasses,runtimeclasses -o name | sed 's|\.[^/]*||; s/^/- /') || exit
-{ printf '%s\n' "$names" | sed 's/^/exists /'; printf '%s\n' "$objects"; } | awk '
+names=$(get configmaps,secrets,serviceaccounts,services -A --no-headers --show-kind) && classes=$(get priorityclasses,runtimeclasses -o name) || exit
+# Keys are read only from the ConfigMaps whose keys a pod names. Secrets are never read.
+keyed=$(printf '%s\n' "$objects" | awk '$1 == "needs" && split($5, part, "/") == 3 && !seen[$2, part[2]]++ {
+  printf "{\"apiVersion\":\"v1\",\"kind\":\"ConfigMap\",\"metadata\":{\"namespace\":\"%s\",\"name\":\"%s\"}}\n", $2, part[2] }')
+# shellcheck disable=SC2016
+[ -z "$keyed" ] || keyed=$(printf '%s\n' "$keyed" | get -f - --ignore-not-found -o go-template='{{ define "keys" }}{{ $it := .metadata }}{{ range $key, $_ := .data }}
+  {{- printf "%v configmap/%v/%v\n" $it.namespace $it.name $key }}{{ end }}{{ end }}{{ range .items }}{{ template "keys" . }}{{ else }}{{ template "keys" . }}{{ end }}') || exit
+{ printf '%s\n' "$names" "$keyed" | sed 's/^/exists /'; printf '%s\n' "$classes" | sed 's|\.[^/]*||; s/^/exists - /'; printf '%s\n' "$objects"; } | awk '
   function note(kind, node, name) {
     if (!noted[kind, node, name]++ && ++count[kind, node] <= 6) list[kind " " node] = list[kind " " node] (count[kind, node] > 1 ? ", " : "") (count[kind, node] < 6 ? name : "...")
   }
@@ -53,11 +60,16 @@ names=$(get configmaps,secrets,serviceaccounts -A --no-headers --show-kind && ge
   $1 == "selector" { moves = 0; if (!(($4, $5) in labeled)) note("missing-object", $4, "nodeSelector " $5 " (" $2 "/" $3 ")") }
   $1 == "emptyDir" && !stays && !drained[$4]++ { print "drained-pod", $4, $2 "/" $3 }
   $1 == "tag" && images[$4] > 0 && images[$4] < 50 && $5 !~ /%40|^sha256/ && !(($4, tag($5)) in has) { note("absent-tag", $4, tag($5)) }
+  $1 == "tag" && $6 == "Always" { note("pull-always", $4, tag($5)) }
   # An image that was not pulled has no registry digest. A Node lists at most 50 images.
   $1 == "image" && moves && nodes > 1 && !partial && $6 ~ /^sha256|import-/ && copies[$5] + 0 == (($4, $5) in has) { note("local-image", $4, $2 "/" $3) }
   $1 == "path" && gsub(/%2F/, "/", $5) && $5 ~ /^\/(tmp|dev\/shm)\/./ && $5 !~ /sock/ { note("temporary-volume", $4, $5 " (" $2 "/" $3 ")") }
   $1 == "path" && sub(/^(\/var)?\/run\//, "", $5) { sub(/\/.*/, "", $5); if ($6 ~ /^(Directory|File)$/) required[$5] = $2 "/" $3; else created[$5] }
   $1 == "exists" { exists[$2, $3] }
+  # Init containers run again, and often wait for a Service.
+  $1 == "init" && $5 ~ /until|while|wait/ { $5 = substr($5, 1, 4096); gsub(/%24|%7D|svc\.clusterset/, "X", $5); gsub(/%../, "+", $5); while (match($5, /[+][a-z][a-z0-9-]*\.[a-z0-9-]+\.svc/)) {
+    split(substr($5, RSTART + 1, RLENGTH), host, "."); $5 = substr($5, RSTART + RLENGTH)
+    if (!((host[2], "service/" host[1]) in exists)) note("missing-object", $4, "service/" host[1] " (" $2 "/" $3 ")") } }
   $1 == "needs" && NF == 5 && !(($2, $5) in exists) && !(("-", $5) in exists) { note("missing-object", $4, $5 " (" $2 "/" $3 ")") }
   $1 == "budget" { budgets[$2 "/" $3] = $0; allowed[$2 "/" $3] = $4 }
   $1 != "pod" || stays { next }

@@ -10,8 +10,12 @@ checks:
         failed: 'Pods without a controller stop the drain, or are lost with --force: {other.subject}'
       - if: 'preflight.node-name same as preflight.local-image[*] of any node'
         failed: 'These pods cannot move, because their image was imported only on this node: {other.subject}'
+      - if: 'preflight.layer-data exists'
+        failed: 'A database is outside the volumes of its pod, and is deleted with the container: {preflight.layer-data}'
       - if: 'preflight.database same as preflight.drained-pod[*] of any node'
         failed: 'The drain deletes a database in an emptyDir volume of {other.subject}'
+      - if: 'preflight.redis same as preflight.drained-pod[*] of any node'
+        degraded: 'The drain deletes the Redis data of {other.subject}, which is safe only for a cache'
       - if: 'preflight.node-name same as preflight.node[*] of any node and preflight.cluster-read exists on any node'
         healthy: 'No PodDisruptionBudget blocks the drain'
     otherwise: {unknown: 'This node was not found through the API server: include a control plane node'}
@@ -57,6 +61,8 @@ checks:
     outcomes:
       - if: 'preflight.cannot-start exists'
         failed: 'A service cannot start again, because this is missing or invalid: {preflight.cannot-start}'
+      - if: 'preflight.lost-configuration exists'
+        failed: 'Configuration in use was deleted or overridden on disk: {preflight.lost-configuration}'
       - if: 'preflight.addon-invalid exists on any node'
         failed: 'CoreDNS or kube-proxy cannot start with its edited configuration: {preflight.addon-invalid}'
       - if: 'preflight.config-until older than apiserver.version or preflight.config-until older than preflight.target'

@@ -27,7 +27,7 @@ printf '%s\n' "$configuration" | awk '/^[a-z]/ { key = $1 } /^apiVersion:/ || ke
 ' - "$ROOT{path.manifests}/etcd.yaml"
 # The upgrade renews the certificates, by default for one year.
 case $configuration in *'certificateValidityPeriod: 8760h'*) ;; *certificateValidityPeriod*) false ;; esac && echo 'renews-for-one-year'
-printf '%s\n' "$configuration" | awk '$1 == "certificateValidityPeriod:" && $2 + 0 < 21 * 24 { print "short-validity", $2 }'
+printf '%s\n' "$configuration" | tr -d "\"'" | awk '$1 == "certificateValidityPeriod:" && $2 + 0 < 21 * 24 { print "short-validity", $2 }'
 # kubeadm replaces these objects. It keeps the number of replicas and the kube-proxy configuration.
 for addon in daemonset/kube-proxy configmap/kube-proxy deployment/coredns service/kube-dns clusterrole/system:coredns; do
   edits=$(get $addon --ignore-not-found --show-managed-fields -o go-template='{{ range .metadata.managedFields }}{{ if and (not (eq .manager "kubeadm" "kube-controller-manager")) (not .subresource) }}{{ println (index .fieldsV1 "f:spec") (index .fieldsV1 "f:data") }}{{ if eq (printf "%v" (index .fieldsV1 "f:rules")) "map[]" }}f:rules:map[]{{ end }}{{ end }}{{ end }}') || exit

@@ -1,6 +1,6 @@
 # Lists everything of a kind that exists now, and drops what the system, Kubernetes or a CNI plugin creates.
 # Each row is a pattern for is_configured, followed by the description.
-managed='cali|tunl|vxlan|flannel|cilium|lxc|cni|kube|KUBE|CNI|FLANNEL|tailscale|wireguard|wg-v6|eni|antrea|ANTREA|ovn|weave|docker|br-|virbr|lxd|nodelocaldns|bpf|f2b|crowdsec|libvirt|firewalld|netavark'
+managed='cali|tunl|vxlan|flannel|cilium|lxc|cni|kube|KUBE|CNI|FLANNEL|tailscale|wireguard|wg-v6|eni|antrea|ANTREA|ovn|weave|docker|br-(int|ex|[0-9a-f]+)$|virbr|lxd|nodelocaldns|bpf|f2b|crowdsec|libvirt|firewalld|netavark'
 manual_links() {
   for type in dummy vlan bond bridge macvlan ipvlan wireguard gre vrf; do ip -o link show up type $type; done |
     awk -F'[:@] ?' -v managed="^($managed)" 'NF > 2 && $2 !~ managed { print $2, "ip link", $2 }'
@@ -12,13 +12,14 @@ manual_tables() {
   is_enabled firewalld || ipset list -n | awk -v managed="^($managed)" '$1 !~ managed { print $1, "ipset", $1 }'
   nft list tables | awk -v managed="^($managed)" '$3 !~ managed && ($2 " " $3) !~ /^(ip6?|arp|bridge) (filter|nat|mangle|raw|security)$/ { print "table.*" $3, "nftables", $0 }'
 }
+# A tmpfs is scratch space, unless boot.sh finds that Kubernetes or a pod uses it.
 manual_mounts() {
   awk -v managed='^(/(proc|sys|dev|run|snap|sysroot|var/(snap|lib/(docker|containers|nfs|snapd|kubelet|rancher)))|{path.kubelet}|{path.runtime-data})/|/(pods|plugins)/|/rootfs/$' '
     FILENAME == "/etc/fstab" { sub(/\/$/, "", $2); if ($1 !~ /^#/ && $4 !~ /noauto/) saved[$2] = $4; next }
     { for (i = 7; $i != "-"; i++); type = $(i + 1) }
     type == "autofs" || $2 in automatic { automatic[$1]; next }
     $5 in saved { for (n = split(saved[$5], option, ","); n; n--) if (option[n] ~ /^(ro|noexec)$/ && !index("," $6 ",", "," option[n] ",")) print "remount.*" $5, "mount", $5, "-o", $6, "(/etc/fstab: " option[n] ")"; next }
-    $4 != $5 && $5 !~ /^\/(tmp|usr|var|etc|boot)?$/ && $5 "/" !~ managed && type !~ /^(zfs|fuse\.|squashfs)/ { print "(Where=|mount.*)" $5, "mount", $5 }' /etc/fstab /proc/1/mountinfo
+    $4 != $5 && $5 !~ /^\/(tmp|usr|var|etc|boot)?$/ && $5 "/" !~ managed && type !~ /^(tmpfs|zfs|fuse\.|squashfs)/ { print "(Where=|mount.*)" $5, "mount", $5 }' /etc/fstab /proc/1/mountinfo
 }
 # A server that belongs to no service or container was started from a shell.
 server_row() {
@@ -30,6 +31,10 @@ for file in /run/systemd/system/*.service.d/*.conf /run/systemd/system.control/*
   case $file in */systemd-* | *netplan* | *lxc*) ;; *) [ ! -f "$file" ] || echo "unsaved-state $file" ;; esac
 done
 find /etc /opt /usr/local {path.kubelet} {path.runtime-data} /var/log -xdev -maxdepth 4 -user root -type l ! -xtype l -printf 'unsaved-mount %p -> %l\n' 2>/dev/null | grep -E '^unsaved-mount .* -> /(tmp|dev/shm)/'
+# tmpfiles.d rules of these types delete at boot. That matters if a container has mounted the directory.
+rules=$(grep -sHE '^[DR]!?[[:space:]]' /etc/tmpfiles.d/*.conf) && { printf '%s\n' "$rules"; cat /proc/[0-9]*/mountinfo 2>/dev/null; } | awk '
+  sub(/:[DR]!?$/, "", $1) { sub(/[\/*]+$/, "", $2); if ($2 !~ /^(\/var)?\/(run|tmp|cache)/) rule[$2] = $1; next }
+  { for (path in rule) if (index($4 "/", path "/") == 1 && !said[path]++) print "unsaved-mount", path, "(" rule[path] ")" }'
 # The boot runs these for the first time.
 find /etc/rc.local /etc/tmpfiles.d /etc/netplan /etc/network/interfaces /etc/systemd/network /etc/default/grub /etc/crypttab $(grep -lsr '^@reboot' /etc/crontab /etc/cron.d) \
   -maxdepth 1 -type f -newermt "$(systemctl show multi-user.target -p ActiveEnterTimestamp --value) + 1 second" -printf 'untested %p\n' 2>/dev/null

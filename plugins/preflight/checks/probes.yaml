@@ -1,6 +1,7 @@
 # The output for the checks in this pack. Each script prints "done" last, so that a failed command never passes a check.
 commands:
   addon-restart: {run: !file addons.sh}
+  placement: {run: !file placement.sh}
   unsaved-state: {run: !file unsaved.sh}
   runtime-inventory: {run: !file inventory.sh}
 
@@ -153,6 +154,10 @@ facts:
   preflight.unlisted-address: {type: text, from: [preflight.identity], pattern: '^unlisted-address (?P<value>.+)'}
 
   preflight.services-read: {type: text, from: [preflight.services], pattern: '^(?P<value>done)$'}
+  preflight.layer-data: {type: text, from: [preflight.services], pattern: '^layer-data (?P<value>.+)'}
+  preflight.lost-configuration: {type: text, from: [preflight.services], pattern: '^lost-configuration (?P<value>.+)'}
+  preflight.redis: {type: text, from: [preflight.services], pattern: '^redis (?P<value>.+)'}
+  preflight.pull-always: {type: text, from: [preflight.cluster], pattern: '^pull-always (?P<value>\S+) (?P<subject>.+)'}
   preflight.database: {type: text, from: [preflight.services], pattern: '^database (?P<value>.+)'}
   preflight.not-enabled: {type: text, from: [preflight.services], pattern: '^not-enabled (?P<value>.+)'}
   preflight.cannot-start: {type: text, from: [preflight.services], pattern: '^cannot-start (?P<value>.+)'}

@@ -169,6 +169,8 @@ checks:
         failed: 'A running container cannot start again until its image is pulled: {preflight.absent-image}'
       - if: 'preflight.node-name same as preflight.absent-tag[*] of any node'
         failed: 'A running container cannot start again until its image is pulled: {other.subject}'
+      - if: 'preflight.node-name same as preflight.pull-always[*] of any node'
+        degraded: 'With imagePullPolicy Always, these start only if their registry responds, which was not tested: {other.subject}'
       - if: 'runtime.sandbox-image-here is present or runtime.pause-image-count at least 1'
         healthy: 'No sandbox or static pod image is known to be missing'
     otherwise: {unknown: 'The data for this check could not be read'}

@@ -11,14 +11,21 @@ lines='{{ range .items }}{{ $name := print .metadata.namespace "/" .metadata.nam
 {{- end }}{{ end }}'
 objects=$(for kind in jobs statefulsets pods; do get "$kind" -A -o go-template="$lines" || exit; done) || exit
 printf '%s\n' "$objects" | grep '^[a-z]'
+{use:placement}
 # One pod of each controller, and after the first 50 one of each namespace.
 sample=$(printf '%s\n' "$objects" | awk -F'[ /]' '$1 == "@" && !owners[$4]++ && (!spaces[$2]++ || ++n < 50) {
   printf "{\"apiVersion\":\"v1\",\"kind\":\"Pod\",\"metadata\":{\"namespace\":\"%s\",\"name\":\"%s\"}}\n", $2, $3 }')
 # A server-side dry run passes through admission and stores nothing. An admitted pod gets AlreadyExists.
-# A quota still counts the old pod, and a replacement has no nodeName, so these rejections say nothing.
-[ -z "$sample" ] || printf '%s\n' "$sample" | get -f - --ignore-not-found -o json |
-  kubectl --cache-dir=/dev/null --kubeconfig "$k" --request-timeout=15s create --dry-run=server --validate=false -f - 2>&1 | awk '
-    /AlreadyExists/ { answered = 1 }
-    !/^Warning|nodeName/ && /violates PodSecurity|failed calling webhook|denied (the )?request/ { answered = 1; sub(/.*"STDIN": /, ""); if (n++ < 5) print "pod-denied", substr($0, 1, 240) }
-    END { exit !answered }' || exit
-echo 'done'
+# Some rejections apply only to the copy: a quota still counts the old pod, and a replacement lacks the fields that were set later.
+[ -n "$sample" ] || { echo 'done'; exit; }
+pods=$(printf '%s\n' "$sample" | get -f - --ignore-not-found -o json) || exit
+printf '%s\n' "$pods" | kubectl --cache-dir=/dev/null --kubeconfig "$k" --request-timeout=15s create --dry-run=server --validate=false -f - 2>&1 | awk '
+  /^(Warning|[IWE][0-9]+ |\* |$)|AlreadyExists|server dry run|exceeded quota|nodeName|ephemeralContainers|Duplicate value|must not be provided|is invalid: $/ { next }
+  /is forbidden|failed calling webhook|denied (the )?request/ && !/cannot create resource/ {
+    # The details after the name of the policy or webhook would crowd out the other pods.
+    sub(/.*"STDIN": (Internal error occurred: )?/, ""); sub(/": .*/, "\"")
+    if (n++ < 5) print "pod-denied", substr($0, 1, 240)
+    next
+  }
+  { unanswered = 1 }
+  END { if (NR && !unanswered) print "done" }'

@@ -14,6 +14,8 @@ probes:
 facts:
   preflight.replacements-read: {type: text, from: [preflight.replacements], pattern: '^(?P<value>done)$'}
   preflight.pod-denied: {type: text, from: [preflight.replacements], pattern: '^pod-denied (?P<value>.+)'}
+  preflight.irreplaceable: {type: text, from: [preflight.replacements], pattern: '^irreplaceable (?P<value>.+)'}
+  preflight.left-behind: {type: text, from: [preflight.replacements], pattern: '^left-behind (?P<value>.+)'}
   preflight.last-attempt: {type: text, from: [preflight.replacements], pattern: '^last-attempt (?P<value>.+)'}
   preflight.pending-revision: {type: text, from: [preflight.replacements], pattern: '^pending-revision (?P<value>.+)'}
   preflight.git-volume: {type: text, from: [preflight.replacements], pattern: '^git-volume (?P<value>.+)'}
@@ -26,6 +28,10 @@ checks:
     outcomes:
       - if: 'preflight.pod-denied exists'
         failed: 'Admission rejects the replacement of a running pod: {preflight.pod-denied}'
+      - if: 'preflight.irreplaceable exists'
+        failed: 'The replacement of a running pod cannot be created or scheduled: {preflight.irreplaceable}'
+      - if: 'preflight.left-behind exists'
+        failed: 'The replacement of a pod lacks a manually added label or the data on its node: {preflight.left-behind}'
       - if: 'preflight.last-attempt exists'
         failed: 'The drain fails a running Job that has no retries left: {preflight.last-attempt}'
       - if: 'preflight.pending-revision exists'

@@ -20,7 +20,9 @@ unit_row() {
     user) getent passwd "$4" >/dev/null || echo "cannot-start User=$4 ($2)" ;;
     limit) awk -v unit="$2" -v saved="$4" '/^Max open files/ && $5 > saved + 0 { print "changed LimitNOFILE=" saved, "(" unit ")" }' "/proc/$3/limits" ;;
     conditions) for path in $(sed -n 's/^\(Condition\|Assert\)Path\(Exists\|IsDirectory\)=\(\/[A-Za-z0-9_./-]*\)$/\3/p' "$4"); do unit_row required "$2" "$3" "$path"; done ;;
-    loaded) [ -e "$4" ] || echo "changed $4 ($2)" ;;
+    loaded) [ -e "$4" ] || echo "lost-configuration $4 ($2)" ;;
+    # A generator, such as the one for rc.local, enables its units at every boot.
+    not-enabled) ls /run/systemd/generator*/*.wants/"$2" >/dev/null 2>&1 || echo "$ROW" ;;
     file) case $4 in /run/systemd/system/*) echo "changed $4 ($2)" ;; *) changed "$2" "$3" 2 "$4" ;; esac ;;
     *) echo "$ROW" ;;
   esac
@@ -97,6 +99,19 @@ cat /proc/[0-9]*/mountinfo 2>/dev/null | awk 'sub(/\/\/deleted$/, "", $4) && $4 
 # CoreDNS keeps its old configuration after a failed reload.
 podlog kube-system 'coredns-*' coredns 200 | awk '/previous$/ { exit } /Restart failed/ { failed = 1 } /Reloading complete/ { failed = 0 } END { if (failed) print "cannot-start Corefile (CoreDNS)" }'
 # Most emptyDir volumes are caches. These files mark a database.
-find {path.kubelet}/pods/*/volumes/kubernetes.io~empty-dir -maxdepth 3 \( -name '*.db' -o -name '*.sqlite*' -o -name PG_VERSION -o -name ibdata1 -o -name WiredTiger -o -name wal \) \
-  -printf '%H\n' 2>/dev/null | awk -F/ '!seen[$0]++ { print "database", $(NF - 2) }'
+find {path.kubelet}/pods/*/volumes/kubernetes.io~empty-dir -maxdepth 3 \( -name '*.db' -o -name '*.sqlite*' -o -name PG_VERSION -o -name ibdata1 -o -name WiredTiger -o -name dump.rdb -o -name 'appendonly*' -o -name wal \) \
+  \( \( -name dump.rdb -o -name 'appendonly*' \) -printf 'redis %H\n' -o -printf 'database %H\n' \) 2>/dev/null | awk -F'[ /]' '!seen[$0]++ { print $1, $(NF - 2) }'
+# The node sees the root file system of a container without its volumes. containerd deletes the VOLUME of an image too.
+for bundle in /run/containerd/*.task/k8s.io/* /run/k3s/containerd/*.task/k8s.io/*; do
+  data=$(cd "$bundle/rootfs" 2>/dev/null && find var data bitnami "{path.runtime-data}/io.containerd.grpc.v1.cri/containers/${bundle##*/}/volumes" \
+    -xdev -maxdepth 5 \( -name PG_VERSION -o -name ibdata1 -o -name WiredTiger \) -newer ../config.json -printf %f -quit 2>/dev/null)
+  [ -z "$data" ] || sed -n 's/.*"io.kubernetes.cri.sandbox-name":"\([a-z0-9.-]*\)".*/layer-data \1 ('"$data"')\n/p' "$bundle/config.json"
+done
+# New pods use the CNI configuration that sorts first. libcni records the network of each existing pod.
+first=$(printf '%s\n' {path.cni-config}/* | LC_ALL=C sort | grep -E '\.(conf|conflist|json)$' | head -n 1)
+[ -z "$first" ] || printf '%s\n' /run/containerd/*.task/k8s.io/* /var/lib/cni/results/*-eth0 | awk -v file="$first" '
+  FILENAME == file { gsub(/[ \t]/, ""); text = text $0; next }
+  { sub(/.*\//, ""); live[$0]; n = split($0, word, "-") }
+  n > 2 && word[n - 1] in live { sub(/-[0-9a-f]+-eth0$/, ""); if (!index(text, "\"name\":\"" $0 "\"")) network = $0 }
+  END { if (network != "" && text !~ /multus/) print "lost-configuration", file, "(CNI network " network ")" }' "$first" -
 echo 'done'

@@ -13,6 +13,11 @@ is_configured() {
     /etc/keepalived /etc/rc.local /etc/dhcpcd.conf /etc/cron* /etc/udev /etc/ufw /etc/tuned /usr/lib/tuned /etc/sysctl.conf \
     /etc/sysctl.d/*.conf /usr/lib/sysctl.d /run/sysctl.d /var/lib/dhcp ${restored:+"$restored"} ${nftables:+"$nftables"*} $scripts
 }
+# A chain policy that a boot script sets, and that was changed afterward.
+for file in /etc/rc.local $scripts; do
+  [ ! -x "$file" ] || sed -n 's|^[a-z/]*iptables -P \([A-Z]*\) \([A-Z]*\) *$|\1 \2|p' "$file" | awk '{ last[$1] = $2 } END { for (chain in last) if (last[chain] == "DROP") print chain }' |
+    while read -r chain; do iptables-save | grep -q "^:$chain DROP" || echo "firewall $file ($chain DROP)"; done
+done
 unsaved_row() { is_configured "$1" || echo "unsaved-state ${ROW#* }"; }
 manual_routes() {
   # Routes to pods belong to the CNI plugin. Daemons and DHCP clients mark theirs with a protocol.

@@ -1,0 +1,67 @@
+# Quotas, taints and node affinity apply only to new pods, so a running pod may violate them.
+# A new pod also lacks the labels that were added to the old one, and the hostPath data of its node.
+# A sidecar may add its labels again, and a ReadWriteMany hostPath is usually a shared file system.
+# shellcheck disable=SC2016
+constraints='{{ range .items }}{{ $name := print (or .metadata.namespace "-") " " .metadata.name }}
+{{- if eq .kind "Node" }}node {{ $name }}{{ range $key, $value := .metadata.labels }}{{ println }}label {{ $name }} {{ $key }} {{ $value }}{{ end }}
+  {{- range .spec.taints }}{{ if and (eq .effect "NoSchedule" "NoExecute") (not (eq .key "node.kubernetes.io/unschedulable" "ToBeDeletedByClusterAutoscaler")) }}{{ println }}taint {{ $name }} {{ .key }}={{ or .value "" }}={{ .effect }}{{ end }}{{ end }}
+{{- else if eq .kind "ResourceQuota" }}{{ $used := and (not (or .spec.scopes .spec.scopeSelector)) .status.used }}{{ range $key, $hard := .status.hard }}{{ if $used }}{{ println "quota" $name $key (index $used $key) $hard }}{{ end }}{{ end }}
+{{- else if eq .kind "Service" }}{{ range $key, $value := .spec.selector }}{{ println "selects" $name $key $value }}{{ end }}
+{{- else if eq .kind "PersistentVolume" }}{{ if and .spec.hostPath .spec.claimRef (not .spec.nodeAffinity) (eq (print .spec.accessModes) "[ReadWriteOnce]" "[ReadWriteOncePod]") }}unpinned {{ urlquery .spec.claimRef.namespace }} {{ urlquery .spec.claimRef.name }}{{ end }}
+{{- else if eq .kind "PersistentVolumeClaim" }}{{ if .metadata.deletionTimestamp }}deleted {{ $name }}{{ end }}
+{{- else if and (eq .status.phase "Running") .metadata.ownerReferences (not .metadata.deletionTimestamp) }}{{ if eq (index .metadata.ownerReferences 0).kind "ReplicaSet" "StatefulSet" }}
+  {{- range .spec.volumes }}{{ with .persistentVolumeClaim }}{{ println "claim" $name (urlquery .claimName) }}{{ end }}{{ end }}
+  {{- $labels := .metadata.labels }}{{ $alone := eq (len .spec.containers) 1 }}{{ range .metadata.managedFields }}{{ if and $alone (eq (printf "%.7v" .manager) "kubectl") .fieldsV1 }}{{ with index .fieldsV1 "f:metadata" }}
+    {{- range $field, $_ := index . "f:labels" }}{{ range $key, $value := $labels }}{{ if eq $field (print "f:" $key) }}labeled {{ $name }} {{ $key }} {{ $value }}
+    {{- range $key, $value := $labels }} {{ $key }}={{ $value }}{{ end }}{{ println }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}
+  {{- range .metadata.managedFields }}{{ with .fieldsV1 }}{{ range $field, $_ := index . "f:spec" }}{{ if eq $field "f:nodeName" }}{{ println "pinned" $name }}{{ end }}{{ end }}{{ end }}{{ end }}
+  {{- range .spec.tolerations }}tolerates {{ $name }} {{ or .key "*" }}={{ if eq (print .operator) "Exists" }}*{{ else }}{{ or .value "" }}{{ end }}={{ or .effect "*" }}{{ println }}{{ end }}
+  {{- "" }}pod {{ $name }} {{ .spec.nodeName }}{{ range $key, $value := .spec.nodeSelector }} {{ $key }}=In=,{{ $value }},{{ end }}
+  {{- with .spec.affinity }}{{ with .nodeAffinity }}{{ with .requiredDuringSchedulingIgnoredDuringExecution }}{{ range .nodeSelectorTerms }} |
+    {{- range .matchFields }} @name={{ .operator }}=,{{ range .values }}{{ urlquery . }},{{ end }}{{ end }}
+    {{- range .matchExpressions }} {{ .key }}={{ .operator }}=,{{ range .values }}{{ urlquery . }},{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}
+{{- end }}{{ end }}{{ println }}{{ end }}'
+constraints=$(for kind in nodes,services,resourcequotas,persistentvolumes,persistentvolumeclaims pods; do get "$kind" -A --show-managed-fields -o go-template="$constraints" || exit; done) || exit
+printf '%s\n' "$constraints" | awk '
+  function amount(text) { return text * (text ~ /m$/ ? 0.001 : match(text, /[kKMGTP]/) ? (text ~ /i$/ ? 1024 : 1000) ^ index("KMGTP", toupper(substr(text, RSTART, 1))) : 1) }
+  function satisfies(node, terms,    n, list, term, listed) {
+    for (n = split(terms, list, " "); n; n--) if (split(list[n], term, "=") == 3 && term[2] !~ /^[GL]t/) {
+      listed = ((node, term[1]) in label) && (term[2] ~ /Exist/ || index(term[3], "," label[node, term[1]] ","))
+      if (listed == (term[2] ~ /Not/)) { unmet = term[1]; return 0 }
+    }
+    return 1
+  }
+  function tolerates(taint,    n, i, list, wanted, given) {
+    split(taint, wanted, "=")
+    for (n = split(tolerations[$2, $3], list, " "); n; n--) {
+      for (i = split(list[n], given, "="); i && (given[i] == "*" || given[i] == wanted[i]); i--);
+      if (!i) return 1
+    }
+  }
+  function selects(name,    n, list) { for (n = split(selector[$2, name], list, " "); n; n--) if (!index($0 " ", " " list[n] " ")) return 0; return 1 }
+  function obstacle(node,    n, list) {
+    for (n = split(taints[node], list, " "); n; n--) if (!tolerates(list[n])) { sub(/=.*/, "", list[n]); return "taint " list[n] }
+    n = split($0, list, "|")
+    if (!satisfies(node, list[1])) return "nodeSelector " unmet
+    if (n == 1) return ""
+    for (; n > 1; n--) if (satisfies(node, list[n])) return ""
+    return "nodeAffinity " unmet
+  }
+  function report(reason, kind) { if (!said[$2, reason]++ && count++ < 10) print (kind ? kind : "irreplaceable"), $2 "/" $3, "(" reason ")" }
+  $1 == "node" { taints[$3] = ""; label[$3, "@name"] = $3 }
+  $1 == "label" { label[$3, $4] = $5 }
+  $1 == "taint" { taints[$3] = taints[$3] " " $4 }
+  $1 == "tolerates" { tolerations[$2, $3] = tolerations[$2, $3] " " $4 }
+  $1 == "pinned" { pinned[$2, $3] }
+  $1 == "deleted" { deleted[$2, $3] }
+  $1 == "claim" && ($2, $4) in deleted { report("persistentvolumeclaim/" $4 " Terminating") }
+  $1 == "quota" && $4 ~ /(pods|cpu|memory|ephemeral-storage)$/ && amount($5) > amount($6) { exceeded[$2] = "resourcequota/" $3 " " $4 " " $5 " > " $6 }
+  $1 == "selects" { service[$2, $4, $5] = $3; selector[$2, $3] = selector[$2, $3] " " $4 "=" $5 }
+  $1 == "labeled" && ($2, $4, $5) in service && selects(service[$2, $4, $5]) { report("label " $4 "=" $5 ", service/" service[$2, $4, $5], "left-behind") }
+  $1 == "unpinned" { unpinned[$2, $3] }
+  $1 == "claim" && ($2, $4) in unpinned { local[$2, $3] = $4 }
+  $1 != "pod" { next }
+  $2 in exceeded { report(exceeded[$2]) }
+  ($2, $3) in pinned { next }
+  ($2, $3) in local { for (node in taints) if (node != $4 && obstacle(node) == "") report("hostPath, persistentvolumeclaim/" local[$2, $3], "left-behind") }
+  { for (node in taints) if (obstacle(node) == "") next; report(obstacle($4)) }'
