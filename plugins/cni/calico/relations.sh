@@ -73,7 +73,9 @@ calico_relations() {
     $1 == "@block" && $2 !~ /:/ { block() }
     $1 == "@reserved" && $3 !~ /:/ { for (n in cidrs) if (size($3) >= size(cidrs[n]) && within(cidrs[n], $3)) unusable[n] = "is reserved by IPReservation " $2 }
     $1 == "@peer" { peer() }
-    $1 == "agents" { desired = $4 }
+    # The status of the DaemonSet is current only while the controller manager renews its Lease.
+    $1 == "@stale" { stale = 1 }
+    $1 == "agents" && !stale { desired = $4 }
     $1 == "@agent" && !agent[$2]++ { scheduled++ }
     $1 == "@typha" { typha_labels = $2 }
     $1 == "@service" { service = $2; ports = $3 }

@@ -1,5 +1,7 @@
 k="$ROOT{path.admin-kubeconfig}"; [ -r "$k" ] || k="$ROOT{path.super-admin-kubeconfig}"
 [ -r "$k" ] || na no-admin-kubeconfig
+clock; number NOW
+stamp recent $((NOW - 15))
 # Lines that begin with "@" are input for calico_relations, and stay on the node.
 # shellcheck disable=SC2016
 lines='{{ define "labels" }},{{ range $key, $value := . }}{{ $key }}={{ $value }},{{ end }}{{ end }}
@@ -17,6 +19,7 @@ lines='{{ define "labels" }},{{ range $key, $value := . }}{{ $key }}={{ $value }
 {{- else if eq .kind "Deployment" }}typha {{ or .status.readyReplicas 0 }} of {{ .spec.replicas }} {{ .metadata.namespace }}{{ println }}@typha {{ template "labels" .spec.template.metadata.labels }}
 {{- else if eq .kind "Service" }}@service {{ template "labels" .spec.selector }} ,{{ range .spec.ports }}{{ .name }},{{ end }}
 {{- else if eq .kind "ConfigMap" }}@config {{ or .data.typha_service_name "none" }}
+{{- else if eq .kind "Lease" }}{{ if and (eq $name "kube-controller-manager") (lt (print .spec.renewTime) "'$recent'") }}@stale{{ end }}
 {{- else if eq .kind "Installation" }}installation {{ $name }}
 {{- else if eq .kind "TigeraStatus" }}{{ range .status.conditions }}{{ if eq .status "True" }}{{ printf "tigerastatus %v %v %.400q\n" $name .type (print (or .reason "") ": " (or .message "")) }}{{ end }}{{ end }}
 {{- end }}{{ println }}{{ end }}'
@@ -31,7 +34,7 @@ for n in $namespaces; do for d in "$ROOT/var/log/pods/$n"_calico-node-*; do [ -d
 g=crd.projectcalico.org
 {
   list resources "nodes,ippools.$g,ipamblocks.$g,bgppeers.$g,bgpconfigurations.$g,felixconfigurations.$g,clusterinformations.$g"
-  list reservations "ipreservations.$g"
+  list reservations -n kube-system "ipreservations.$g,leases"
   for n in $namespaces; do
     list workloads -n "$n" --ignore-not-found daemonset/calico-node deployment/calico-typha service/calico-typha configmap/calico-config
     list pods -n "$n" pods -l k8s-app=calico-node
