@@ -5,3 +5,4 @@ facts:
   coredns.bind: {type: text, from: [workloads.policies], pattern: '^- ConfigMap kube-system/coredns binds=(?P<value>.+)'}
   coredns.service-mistake: {type: text, from: [workloads.policies], pattern: '^\S+ Service kube-system/kube-dns unusable (?P<value>.+)'}
   coredns.corefile-mistake: {type: text, from: [workloads.policies], pattern: '^\S+ ConfigMap kube-system/coredns unusable (?P<value>.+)'}
+  coredns.dns-policy-removed: {type: text, from: [workloads.policies], pattern: '^- Deployment kube-system/coredns without.* (?P<value>dnsPolicy=Default)'}

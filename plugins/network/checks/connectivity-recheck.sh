@@ -16,8 +16,14 @@ fi || echo 'policy-engine unreadable yes'
     for (i = 1; i <= count; i++) found = found policies(called[i], depth + 1)
     return found
   }
-  $2 !~ /^cali-([tf]w|[pg][io])-/ { next }
+  $2 !~ /^cali-([tf](w|h|hfw)|[pg][io])-/ { next }
   { chains[$2] }
+  # Each rule of a policy sets a mark, which is followed by a DROP if the rule denies.
+  / -j MARK / { rules[$2]++; specific[$2] += / (-[psd]|--match-set) / }
+  $NF == "DROP" { denials[$2]++ }
   match($0, /"Policy [^ ]+ (in|e)gress"/) { split(substr($0, RSTART), word, " "); sub(/knp\.default\./, "", word[2]); sub(/^default\./, "", word[2]); name[$2] = word[2] }
   $NF ~ /^cali-[pg][io]-/ { calls[$2] = calls[$2] " " $NF }
-  END { for (chain in chains) if (policies(chain, 0) != "") print "policies", chain policies(chain, 0) }'
+  END {
+    for (chain in chains) if (policies(chain, 0) != "") print "policies", chain policies(chain, 0)
+    for (chain in name) if (rules[chain] && rules[chain] == denials[chain] && rules[chain] == specific[chain]) print "denylist", name[chain], "yes"
+  }'

@@ -143,6 +143,34 @@ facts:
     type: text
     from: [connectivity.results]
     pattern: '^denied dns-service (?P<value>.* udp/\d+: policy.*)'
+  connectivity.policy-port:
+    type: text
+    from: [workloads.objects]
+    pattern: '^- NetworkPolicy (?P<subject>(?P<value>\S+) service=.+)'
+  connectivity.denying-policy:
+    type: text
+    from: [connectivity.results]
+    pattern: '^denied pod-to-pod .*: policy (?P<value>[^\s,]+)'
+  connectivity.only-policy:
+    type: text
+    from: [connectivity.results]
+    pattern: '^denied pod-to-pod .*: policy (?P<value>\S+)$'
+  connectivity.denylist:
+    type: text
+    from: [connectivity.recheck]
+    pattern: '^denylist (?P<subject>(?P<value>\S+))'
+  connectivity.host-policies:
+    type: text
+    from: [connectivity.recheck]
+    pattern: '^policies (?P<value>cali-[tf]h\S+) (?P<subject>.+)'
+  connectivity.host-chain:
+    type: text
+    from: [connectivity.results]
+    pattern: '^drop firewall .*\| -A (?P<value>cali-[tf]h\S+) .*End of tier'
+  connectivity.captured-resolver:
+    type: text
+    from: [workloads.objects]
+    pattern: '^- Nameserver (?P<subject>\S+) (?P<value>\S+)'
   connectivity.drop:
     type: text
     from: [connectivity.results]
@@ -173,6 +201,11 @@ checks:
         failed: 'A running pod has no IP address'
       - if: 'connectivity.failed[tunnel] exists'
         failed: 'The tunnel between two nodes loses packets: {connectivity.failed}'
+      # The denied test shows that the CNI plugin enforces policies.
+      - if: 'connectivity.denying-policy same as connectivity.policy-port[*] of any node'
+        failed: 'A NetworkPolicy allows the port of a Service instead of its targetPort: {other.subject}'
+      - if: 'connectivity.only-policy same as connectivity.denylist[*] of any node'
+        failed: 'Policy {other.subject} has only Deny rules, so Calico also drops the traffic that they do not match'
       - if: 'connectivity.denied[pod-to-pod] exists'
         healthy: 'A NetworkPolicy denies the test traffic, which is not a fault: {connectivity.denied}'
       - if: 'connectivity.passed[pod-to-pod] exists'
@@ -268,6 +301,8 @@ checks:
         degraded: 'A DNS query for an external name fails: {connectivity.failed}'
       - if: 'connectivity.passed[dns-upstream] exists'
         healthy: 'Upstream DNS responds'
+      - if: 'network.nameserver same as connectivity.captured-resolver[*] of any node and connectivity.passed exists and seen coredns.log.upstream within 15 minutes'
+        failed: 'The resolver of the node is an external IP of Service {other.subject}, which does not answer'
     otherwise: {unknown: 'No pod or address to test'}
 
   connectivity.nodes:

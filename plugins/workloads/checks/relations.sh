@@ -13,12 +13,16 @@ related='{{ define "labels" }}{{ range $key, $value := . }}{{ urlquery $key }}={
   {{- with .spec.externalName }}externalName={{ urlquery . }},{{ end }}{{ if eq (print .spec.internalTrafficPolicy) "Local" }}internalTrafficPolicy=Local,{{ end }}
   {{- range $key, $value := .metadata.labels }}{{ if eq $key "service.kubernetes.io/service-proxy-name" }}{{ $key }}={{ $value }},{{ end }}{{ end }}
   {{- range .spec.ports }} {{ .targetPort }}/{{ .protocol }}{{ end }}{{ $service := . }}
+  {{- range .spec.ports }}{{ if and $service.spec.selector (ne (print .port) (print .targetPort)) }}
+    {{- printf "\n@mapping %v %v - " $service.metadata.namespace $service.metadata.name }}{{ template "labels" $service.spec.selector }} {{ .port }}/{{ .protocol }} {{ .targetPort }}/{{ .protocol }}{{ end }}{{ end }}
   {{- range $address := .spec.externalIPs }}{{ range $port := $service.spec.ports }}{{ with $service.metadata }}
     {{- printf "\n@externalIP %v %v %v %v %v/%v" .namespace .name .creationTimestamp $address $port.port $port.protocol }}{{ end }}{{ end }}{{ end }}
 {{- else if eq .kind "Deployment" "StatefulSet" "DaemonSet" }}{{ template "labels" .spec.template.metadata.labels }} {{ or .spec.template.spec.nodeName "-" }} {{ or .spec.replicas 0 }} {{ urlquery (or .spec.serviceName "") }}
 {{- else if eq .kind "Node" }}{{ or .spec.unschedulable false }} 10250
   {{- range $key, $_ := .metadata.labels }}{{ if eq $key "node-role.kubernetes.io/control-plane" }}|6443|2379|2380{{ end }}{{ end }}
   {{- range .status.addresses }}{{ if eq .type "InternalIP" }} {{ js .address }}{{ end }}{{ end }}
+{{- else if eq .kind "NetworkPolicy" }}{{ with .spec.podSelector }}{{ template "labels" .matchLabels }}{{ if .matchExpressions }} any{{ end }}{{ else }},{{ end }}
+  {{- range .spec.ingress }}{{ range .ports }} {{ if and .port (not .endPort) }}{{ .port }}/{{ .protocol }}{{ else }}any{{ end }}{{ else }} any{{ end }}{{ end }}
 {{- else if eq .kind "Job" }}{{ or .status.succeeded 0 }} {{ or .status.failed 0 }} {{ or .spec.backoffLimit 0 }}
 {{- else if and (eq .kind "PodDisruptionBudget") .spec.selector }}{{ if not (or .status.disruptionsAllowed .spec.selector.matchExpressions) }}
   {{- template "labels" .spec.selector.matchLabels }} {{ .status.desiredHealthy }} {{ .status.expectedPods }}
@@ -70,6 +74,16 @@ relations() {
       i = !fitting && (targets !~ / [0-9]+\// || (backend in serving && selected[backend] == 1))
       say(i, (i ? "unusable" : "forwards") " targetPort" targets (fitting || ports[backend] == "" ? "" : ", but " name[backend] " has containerPort" ports[backend]))
     }
+    # A policy sees a packet after the Service has replaced its port. Named ports, ranges and expressions may allow anything.
+    function mapping(   i, j, p, rule, mistaken) {
+      for (i = 1; i <= pods[$2]; i++) if (ready[p = $2 SUBSEP i] && selects($5, labels[p])) for (j = 1; j <= policies[$2]; j++) {
+        split(policy[$2, j], rule, " ")
+        if (rule[5] != "," && !selects(rule[5], labels[p])) continue
+        if (allowed[$2, j] ~ /[a-z]/ || index(allowed[$2, j], " " $7) || (p, $6) in declared) return
+        if (rule[5] != "," && index(allowed[$2, j], " " $6)) mistaken = rule[3]
+      }
+      if (mistaken != "") print "- NetworkPolicy", $2 "/" mistaken, "service=" $3, "port=" $6, "targetPort=" $7
+    }
     function workload() {
       if ($6 != "-" && $7) print (($6 in cordoned) ? "-" : $4), substr($1, 2), $2 "/" $3, "nodeName=" $6
       if (NF > 7 && troubled && (!(($2, $8) in address) || address[$2, $8] != "None")) print "- StatefulSet", $2 "/" $3, "serviceName=" $8
@@ -84,6 +98,8 @@ relations() {
     $1 == "@Pod" { pod(); next }
     $1 == "@Node" { cordoned[$3] = $5 == "true"; for (n = 7; n <= NF; n++) { owner[$n] = $3; reserved[$n] = "^(" $6 ")/TCP" } }
     $1 == "@externalIP" && $5 in owner && $6 ~ reserved[$5] { print $4, "ExternalIP", $2 "/" $3, owner[$5], $5, $6 }
+    $1 == "@externalIP" && $6 == "53/UDP" { print "- Nameserver", $2 "/" $3, $5 }
+    $1 == "@NetworkPolicy" { policy[$2, ++policies[$2]] = $0; for (n = 6; n <= NF; n++) allowed[$2, policies[$2]] = allowed[$2, policies[$2]] " " $n }
     $1 == "@Job" && !$5 && ($6 > 1 || $6 > $7) { failed[$2, $3] = 1 }
     # Pods are listed before Services.
     $1 == "@Service" { address[$2, $3] = $6; services[$2]++; for (n = 1; n <= pods[$2]; n++) if (selects($5, labels[$2, n])) selected[$2, n]++ }
@@ -96,6 +112,7 @@ relations() {
         else if (total >= 500) continue   # the list is incomplete
         else if ($1 == "@Service" && $2 != "kube-system" && $3 != "kubernetes") service()
         else if ($1 ~ /^@(Deployment|StatefulSet)$/) workload()
+        else if ($1 == "@mapping" && $7 ~ /^[0-9]+\//) mapping()
         else if ($1 == "@PodDisruptionBudget" && NF > 7 && $6 >= $7) budget()
       }
     }'

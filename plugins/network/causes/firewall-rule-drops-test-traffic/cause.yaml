@@ -15,6 +15,8 @@ excludedBy:
   any:
     # Felix has not programmed the pod. That is a symptom, and the rule must stay.
     - connectivity.drop-location[firewall] matches "cali-(?:to|from)-wl-dispatch"
+    # Reported as calico-host-policy-drops-traffic.
+    - connectivity.host-chain same as connectivity.host-policies[*] of any node
     # Reported as forward-chain-drops-pod-traffic.
     - all:
         - connectivity.drop-evidence[firewall] is "-P FORWARD DROP" and connectivity.drop-location[firewall] contains "iptables filter FORWARD"

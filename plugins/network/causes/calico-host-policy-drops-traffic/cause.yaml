@@ -1,0 +1,15 @@
+cause: calico-host-policy-drops-traffic
+component: connectivity
+title: 'A Calico host endpoint policy drops cluster traffic'
+sentence: 'The policies of the Calico HostEndpoint on {node} do not allow cluster traffic: {other.subject} ({connectivity.drop-location})'
+why: 'A HostEndpoint drops what its policies do not allow. With applyOnForward, this includes the traffic of pods.'
+impact: Pod connections that use the affected path fail.
+diagnosis: 'Test packets are dropped at the end of a tier in the chain of a host endpoint.'
+proof: connectivity.host-chain same as connectivity.host-policies[*] of any node and connectivity.drop-location[firewall] exists
+prior: 0.4
+explains: [connectivity, firewall.overlay]
+tell: [connectivity.results]
+steps:
+  - text: 'Allow the node and pod networks in the policy. Felix restores any rule that is changed on the node.'
+    command: kubectl get hostendpoints.crd.projectcalico.org,globalnetworkpolicies.crd.projectcalico.org -o yaml
+sources: ['https://docs.tigera.io/calico/latest/reference/host-endpoints/forwarded']
