@@ -166,8 +166,11 @@ checks:
     outcomes:
       - if: 'preflight.rejected exists'
         failed: 'kubeadm cannot plan the upgrade: {preflight.rejected}'
-      - if: 'preflight.kubeadm-until older than preflight.target'
+      - if: 'preflight.kubeadm-until[v1*] older than preflight.target'
         failed: 'Not supported in Kubernetes {preflight.target}: {subject}'
+      # kubeadm rejects a removed feature gate in a file, but upgrades with one in kubeadm-config.
+      - if: 'preflight.kubeadm-until older than preflight.target'
+        degraded: 'Not supported in Kubernetes {preflight.target}: {subject}'
       - if: 'preflight.control-plane-read exists'
         healthy: 'kubeadm-config has no removed settings'
     otherwise: {unknown: 'The data for this check could not be read'}
