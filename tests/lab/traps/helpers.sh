@@ -20,3 +20,9 @@ edit_configmap() { # NAME SED-SCRIPT
     kubectl -n kube-system get configmap "$1" -o yaml | sed "$2" | kubectl replace -f -
 }
 logged() { journalctl -b --since -3min | grep -q -- "$1"; }
+deploy_on_cp1() { # NAMESPACE [JQ-FILTER for the pod spec]
+    kubectl create namespace "$1"
+    kubectl -n "$1" create deployment "$1" --image=images.lab.test/idle:1 --dry-run=client -o json |
+        jq '.spec.template.spec |= (.nodeSelector = {"kubernetes.io/hostname":"cp1"} | .terminationGracePeriodSeconds = 1 | '"${2:-.})" | kubectl create -f -
+    kubectl -n "$1" rollout status "deploy/$1" --timeout=90s
+}
