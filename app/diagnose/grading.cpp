@@ -150,6 +150,10 @@ bool Grader::covers(const Candidate &better, const Candidate &other) const
             || (!other.object.isEmpty() && better.object == other.object);
     }
     if (other.rule) {
+        // Text that a tenant can write must not demote a cause about the cluster.
+        if (!isWorkload(other) && reliesOnTenantText(m_facts, better.verdict)) {
+            return false;
+        }
         const auto isExplained = [&](const Symptom *each) {
             // A tenant must not be able to add a cause about the cluster by breaking a pod.
             return !each->isFailure() || better.explained.contains(each)
