@@ -12,7 +12,7 @@ diagnosis: apiserver-etcd-client.crt has expired, but the etcd serving certifica
 proof:
   all:
     - certificate.validity[{path.apiserver-etcd-client-cert}] is expired
-    - given not certificate.validity[{path.etcd-server-cert}] is expired
+    - not certificate.validity[{path.etcd-server-cert}] is expired
 supports:
   - moderate: seen certificates.log.etcd-client-either-end
   - strong: certificate.validity[{path.apiserver-etcd-client-cert}] is expired
