@@ -6,8 +6,9 @@ sentence: 'The resolver of the node is an external IP of Service {other.subject}
 why: 'kube-proxy sends all traffic for an external IP to the pods of the Service, even if another machine has that address.'
 impact: 'Nodes and pods cannot resolve external names.'
 diagnosis: 'A Service has UDP port 53 on a nameserver address of the node, and upstream queries fail.'
-proof: network.nameserver same as connectivity.captured-resolver[*] of any node and check connectivity.upstream is failed and given not connectivity.passed[dns-upstream] exists
-prior: 0.4
+# Never confirmed: the Service may be the intended resolver, with pods that fail for another reason.
+supports:
+  - strong: network.nameserver same as connectivity.captured-resolver[*] of any node and check connectivity.upstream is failed and not connectivity.passed[dns-upstream] exists
 explains: [connectivity.upstream, coredns.upstream]
 tell: [connectivity.results]
 steps:
