@@ -174,7 +174,13 @@ QStringList mutatingCommands(const QString &run)
         R"re(killall|swapoff|swapon -a)\s+[^\s=]|reboot$|sed (?:-\w+ )*-i|sysctl (?:-\w+ )*(?:-w|-p|--system|\S+=)|)re"
         R"re(systemctl (?:-\S+ )*(?:start|stop|restart|reload|enable|disable|mask|unmask|kill|daemon-reload)\b))re"
         R"re(|(?:^|[\s\d])>>?\s*"?(?:\$\{?ROOT\}?"?)?/(?!dev/(?:null|std|fd/|tcp/))\w)re"));
+    static const QRegularExpression awkOutput(QStringLiteral(
+        R"re((?:[{};)]|\belse|\n)\s*print (?:"(?:\\.|[^"\\])*+"|(\((?:[^()]|(?1))*+\))|[^>;{}()"'\n])*+>(?! ?"/dev/std))re"));
     QStringList lintErrors;
+    for (const QRegularExpressionMatch &found : awkOutput.globalMatch(run)) {
+        lintErrors.append(QStringLiteral("awk would write a file; put a comparison in parentheses: %1")
+                              .arg(found.captured().left(120)));
+    }
     for (const Command &command : commandsOf(expandDirectories(run))) {
         if (command.text.contains(change)) {
             lintErrors.append(
