@@ -104,11 +104,56 @@ void readEdits(const Artifact &artifact, FactSink &sink)
     }
 }
 
+/// /configz shows defaults in place of zero values, reformats durations and quantities, and includes flags.
+bool isComparable(const QString &path, const QString &value, const QString &flags)
+{
+    static const QRegularExpression rewritten(
+        uR"(^(?:kind|apiVersion|cgroupDriver|logging\..*|(?:reservedMemory|staticPodURLHeader).*)=|=(?:0|false|(?:[\d.]+(?:ms|[hms]))*)$)"_s);
+    const QString key = path.section(u'.', 0, 0).section(u'[', 0, 0);
+    return !u"%1=%2"_s.arg(path, value).contains(rewritten) && !flags.contains(key, Qt::CaseInsensitive);
+}
+
+/// Sections: "running NODE" for each node, then "flags NODE" and the files of this node in the order of loading.
+void readKubeletSettings(const Artifact &artifact, FactSink &sink)
+{
+    QString node;
+    QString flags;
+    QMap<QString, std::pair<Part, FlatYaml::Leaf>> saved;
+    for (const Part &part : partsOf(artifact)) {
+        const QString name = part.name.section(u' ', 1).toLower();
+        if (part.name.startsWith(u"flags ")) {
+            node = name;
+            flags = QString::fromUtf8(part.text).remove(u'-');
+            continue;
+        }
+        const bool isRunning = part.name.startsWith(u"running ");
+        const FlatYaml document(part);
+        PartFacts facts(artifact, part, sink);
+        for (const auto &[path, leaf] : document.leaves().asKeyValueRange()) {
+            if (isRunning) {
+                facts.add(u"preflight.kubelet-running"_s, leaf.value, leaf.line,
+                          u"%1 (%2)"_s.arg(path.section(u'.', 1), name));
+            } else {
+                saved.insert(path, {part, leaf});
+            }
+        }
+        if (isRunning && !document.leaves().isEmpty()) {
+            facts.add(u"preflight.configz-read"_s, name, 1, name);
+        }
+    }
+    for (const auto &[path, source] : saved.asKeyValueRange()) {
+        if (const auto &[part, leaf] = source; isComparable(path, leaf.value, flags)) {
+            PartFacts(artifact, part, sink)
+                .add(u"preflight.kubelet-saved"_s, leaf.value, leaf.line, u"%1 (%2)"_s.arg(path, node));
+        }
+    }
+}
+
 } // namespace
 
 std::vector<std::unique_ptr<Parser>> PreflightPlugin::createParsers() const
 {
-    return probeReaders({{"preflight.manifests", readEdits}, {"preflight.kubelet", readEdits}});
+    return probeReaders({{"preflight.manifests", readEdits}, {"preflight.kubelet", readEdits}, {"preflight.configz", readKubeletSettings}});
 }
 
 } // namespace gordian

@@ -1,4 +1,6 @@
 [ -z "$ROOT" ] || na recorded-node
+booted=$(systemctl show multi-user.target -p ActiveEnterTimestamp --value)
+edited_since_boot() { find -L "$@" -maxdepth 1 -type f -newermt "$booted + 1 second" 2>/dev/null; }
 fstab_row() {
   case "$1 $2 $3 ,${4-}," in '#'* | *' / '* | *' swap '* | *,nofail,* | *,noauto,* | *,x-systemd.automount,* | //*) return ;; esac
   case $1 in
@@ -26,7 +28,7 @@ rows fstab_row "$(awk 'NF > 2' /etc/fstab 2>/dev/null)"
   done
   # The source of a local or hostPath volume: a mount of the node whose files a pod has mounted too.
   cat /proc/[0-9]*/mountinfo | awk '
-    FILENAME != "-" { own[$3, $4, $5]; if ($5 ~ /^\/(mnt|data|srv|media|opt|var\/(local|openebs|lib\/(longhorn|rook)))/) root[$5] = $3 ($4 == "/" ? "" : $4) "/"; next }
+    FILENAME != "-" { own[$3, $4, $5]; if ($5 "/" !~ /^\/(proc|sys|dev|run|tmp|usr|etc|boot|snap|sysroot|var\/(snap|tmp|lib\/(docker|container[sd]|rancher|lxcfs|nfs|calico)))\/|^\/(var)?\/$|\/(pods|plugins|sandboxes|rootfs)\//) root[$5] = $3 ($4 == "/" ? "" : $4) "/"; next }
     !(($3, $4, $5) in own) && !seen[$3, $4, $5]++ { for (point in root) if (index($3 $4 "/", root[point]) == 1 && $5 !~ /^\/(host|rootfs)/) print "needed", point }' /proc/1/mountinfo -
 } 2>/dev/null | awk '
   { sub(/\/$/, "", $2) }
@@ -40,16 +42,21 @@ grep -lsE '^(ExecStart=.*(swapon|swapfile|zramswap)|\[Swap\])' /etc/systemd/syst
 
 # systemd-sysctl applies the files by name, and the last value wins.
 for binary in /usr/lib/systemd/systemd-sysctl /lib/systemd/systemd-sysctl; do [ ! -x $binary ] || break; done
-saved=$($binary --cat-config) && printf '%s\n' "$saved" | awk -F= '
+saved=$($binary --cat-config) && printf '%s\n' "$saved" | awk -F= -v edited="$(edited_since_boot /etc/sysctl.d /etc/sysctl.conf | tr '\n' ' ')" '
   function running(key,    path, value) { path = key; gsub(/\./, "/", path); if ((getline value <("/proc/sys/" path)) > 0) return value; return "" }
   /^# \// { file = substr($0, 3) }
-  /^[ \t]*-?net[.\/]/ { gsub(/[ \t]|^-/, ""); gsub(/\//, "."); sub(/^net.ipv4.conf.all.forwarding/, "net.ipv4.ip_forward"); saved[$1] = $2; from[$1] = file }
+  /^[ \t]*-?(net[.\/]|vm.max_map_count|fs.inotify)/ { gsub(/[ \t]|^-/, ""); gsub(/\//, "."); sub(/^net.ipv4.conf.all.forwarding/, "net.ipv4.ip_forward"); saved[$1] = $2; from[$1] = file }
   END {
     split("net.ipv4.ip_forward net.ipv6.conf.all.forwarding", keys, " ")
     for (i in keys) if (!(keys[i] in saved) && running(keys[i]) == 1) print "unsaved-sysctl", keys[i]
+    # Kernel defaults that databases and log collectors outgrow.
+    limit["vm.max_map_count"] = 65530; limit["fs.inotify.max_user_instances"] = 128
+    for (key in limit) if (!(key in saved) && running(key) + 0 > limit[key]) print "unsaved-sysctl", key
     for (key in saved) {
       value = running(key); gsub(/[ \t]/, "", value)
-      if (value != "" && value != saved[key]) print (value == 1 && key ~ /forward|nf-call|nonlocal/ ? "disabled-sysctl" : "other-sysctl"), key "=" saved[key], "(" from[key] ")"
+      # kube-proxy, ufw and CNI plugins override some saved values at every start. So may anything else, if the last boot had the file.
+      overridden = !index(edited, from[key]) || key !~ /^net/ || key ~ /conntrack|redirects|martians|tempaddr|accept_ra|reserved_ports|route_localnet|\.vs\.|bpf/ || saved[key] ~ /#|0x/
+      if (value != "" && value != saved[key]) print (!overridden || (value == 1 && key ~ /forward|nf-call|nonlocal/) ? "disabled-sysctl" : "other-sysctl"), key "=" saved[key], "(" from[key] ")"
     }
     print "sysctls-read"
   }'
@@ -119,4 +126,11 @@ rows stopped_row "$(cd /etc/systemd/system/multi-user.target.wants && systemctl 
 ! have ctr || { ctr -n k8s.io images ls -q; ctr -n k8s.io tasks ls; ctr -n k8s.io containers ls; } 2>/dev/null | awk '
   NF == 1 || $3 == "RUNNING" { present[$1]; next }
   $1 in present && $2 != "-" && !($2 in present) && !said[$2]++ { print "absent-image", $2 }'
+# The content store links a tag to its manifests, their configuration and its layers. A container's snapshot names the layers that it runs.
+! have ctr || for kind in content images snapshots tasks containers; do ctr -n k8s.io $kind ls | awk -v kind=$kind '{ print kind, $0 }'; done 2>/dev/null | awk '
+  function reaches(digest, layers, depth,    n, label) {
+    for (n = split(labels[digest], label, /[,=]/); n && depth < 3; n--) if (label[n] == layers || (label[n] in labels && reaches(label[n], layers, depth + 1))) return 1
+  }
+  $1 == "content" { labels[$2] = $NF } $1 == "images" { target[$2] = $4 } $1 == "snapshots" && $3 ~ /^sha256:[0-9a-f]+$/ { parent[$2] = $3 } $4 == "RUNNING" { running[$2] }
+  $1 == "containers" && $2 in running && $2 in parent && target[$3] in labels && !reaches(target[$3], parent[$2], 0) && !said[$3]++ { print "moved-tag", $3 }'
 echo 'done'

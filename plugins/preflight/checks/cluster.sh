@@ -17,7 +17,9 @@ lines='{{ define "reference" }}{{ with or .secretRef .secretKeyRef }}{{ if not .
   {{- range .spec.volumes }}{{ with .hostPath }}{{ println }}path {{ $name }} {{ $node }} {{ urlquery .path }} {{ .type }}{{ end }}
     {{- range $type, $_ := . }}{{ if eq $type "emptyDir" }}{{ println }}emptyDir {{ $name }} {{ $uid }}{{ end }}{{ end }}
     {{- with .secret }}{{ if not .optional }}{{ $needs }} secret/{{ urlquery .secretName }}{{ end }}{{ end }}
-    {{- with .configMap }}{{ if not .optional }}{{ $needs }} configmap/{{ urlquery .name }}{{ end }}{{ end }}{{ end }}
+    {{- with .configMap }}{{ if not .optional }}{{ $map := print $needs " configmap/" (urlquery .name) }}{{ $map }}{{ range .items }}{{ $map }}/{{ urlquery .key }}{{ end }}{{ end }}{{ end }}
+    {{- with .projected }}{{ range .sources }}{{ with .secret }}{{ if not .optional }}{{ $needs }} secret/{{ urlquery .name }}{{ end }}{{ end }}
+      {{- with .configMap }}{{ if not .optional }}{{ $needs }} configmap/{{ urlquery .name }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}
   {{- range $key, $value := .spec.nodeSelector }}{{ println }}selector {{ $name }} {{ $node }} {{ $key }}={{ $value }}{{ end }}
   {{- range .status.containerStatuses }}{{ println }}image {{ $name }} {{ $node }} {{ urlquery .image }} {{ urlquery .imageID }}{{ end }}
   {{- with .spec.priorityClassName }}{{ $needs }} priorityclass/{{ urlquery . }}{{ end }}{{ with .spec.runtimeClassName }}{{ $needs }} runtimeclass/{{ urlquery . }}{{ end }}
@@ -36,8 +38,8 @@ names=$(get configmaps,secrets,serviceaccounts,services -A --no-headers --show-k
 keyed=$(printf '%s\n' "$objects" | awk '$1 == "needs" && split($5, part, "/") == 3 && !seen[$2, part[2]]++ {
   printf "{\"apiVersion\":\"v1\",\"kind\":\"ConfigMap\",\"metadata\":{\"namespace\":\"%s\",\"name\":\"%s\"}}\n", $2, part[2] }')
 # shellcheck disable=SC2016
-[ -z "$keyed" ] || keyed=$(printf '%s\n' "$keyed" | get -f - --ignore-not-found -o go-template='{{ define "keys" }}{{ $it := .metadata }}{{ range $key, $_ := .data }}
-  {{- printf "%v configmap/%v/%v\n" $it.namespace $it.name $key }}{{ end }}{{ end }}{{ range .items }}{{ template "keys" . }}{{ else }}{{ template "keys" . }}{{ end }}') || exit
+[ -z "$keyed" ] || keyed=$(printf '%s\n' "$keyed" | get -f - --ignore-not-found -o go-template='{{ define "keys" }}{{ $it := .metadata }}{{ range $field, $data := . }}{{ if eq $field "data" "binaryData" }}{{ range $key, $_ := $data }}
+  {{- printf "%v configmap/%v/%v\n" $it.namespace $it.name $key }}{{ end }}{{ end }}{{ end }}{{ end }}{{ range .items }}{{ template "keys" . }}{{ else }}{{ template "keys" . }}{{ end }}') || exit
 { printf '%s\n' "$names" "$keyed" | sed 's/^/exists /'; printf '%s\n' "$classes" | sed 's|\.[^/]*||; s/^/exists - /'; printf '%s\n' "$objects"; } | awk '
   function note(kind, node, name) {
     if (!noted[kind, node, name]++ && ++count[kind, node] <= 6) list[kind " " node] = list[kind " " node] (count[kind, node] > 1 ? ", " : "") (count[kind, node] < 6 ? name : "...")

@@ -26,6 +26,10 @@ server_row() {
   grep -qsE '\.service|kubepods|docker|libpod|machine|k8s' "/proc/$1/cgroup" || echo "unsaved-state $2 $3 (PID $1)"
 }
 rows server_row "$(ss -Hltunp | sed -n 's/^[^ ]* *[^ ]* *[0-9]* *[0-9]* *\([^ ]*\) .*users:(("\([A-Za-z0-9._-]*\)",pid=\([0-9]*\).*/\3 \2 \1/p' | awk '$1 > 1 && $2 !~ /^(ssh|kube)/ && !seen[$1]++')"
+# A unit that was masked with --runtime starts again.
+for file in /run/systemd/system/*.*; do
+  [ ! -c "$file" ] || ! ls /etc/systemd/system/*.wants/"${file##*/}" >/dev/null 2>&1 || echo "unsaved-state systemctl mask --runtime ${file##*/}"
+done
 # Drop-ins in /run come from --runtime. The kubelet and netplan write their own.
 for file in /run/systemd/system/*.service.d/*.conf /run/systemd/system.control/*.service.d/*.conf; do
   case $file in */systemd-* | *netplan* | *lxc*) ;; *) [ ! -f "$file" ] || echo "unsaved-state $file" ;; esac
@@ -36,5 +40,5 @@ rules=$(grep -sHE '^[DR]!?[[:space:]]' /etc/tmpfiles.d/*.conf) && { printf '%s\n
   sub(/:[DR]!?$/, "", $1) { sub(/[\/*]+$/, "", $2); if ($2 !~ /^(\/var)?\/(run|tmp|cache)/) rule[$2] = $1; next }
   { for (path in rule) if (index($4 "/", path "/") == 1 && !said[path]++) print "unsaved-mount", path, "(" rule[path] ")" }'
 # The boot runs these for the first time.
-find /etc/rc.local /etc/tmpfiles.d /etc/netplan /etc/network/interfaces /etc/systemd/network /etc/default/grub /etc/crypttab $(grep -lsr '^@reboot' /etc/crontab /etc/cron.d) \
-  -maxdepth 1 -type f -newermt "$(systemctl show multi-user.target -p ActiveEnterTimestamp --value) + 1 second" -printf 'untested %p\n' 2>/dev/null
+edited_since_boot /etc/rc.local /etc/tmpfiles.d /etc/netplan /etc/network/interfaces /etc/systemd/network /etc/default/grub /etc/crypttab $(grep -lsr '^@reboot' /etc/crontab /etc/cron.d) |
+  awk '{ print "untested", $0 }'

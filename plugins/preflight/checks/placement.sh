@@ -7,10 +7,17 @@ constraints='{{ range .items }}{{ $name := print (or .metadata.namespace "-") " 
   {{- range .spec.taints }}{{ if and (eq .effect "NoSchedule" "NoExecute") (not (eq .key "node.kubernetes.io/unschedulable" "ToBeDeletedByClusterAutoscaler")) }}{{ println }}taint {{ $name }} {{ .key }}={{ or .value "" }}={{ .effect }}{{ end }}{{ end }}
 {{- else if eq .kind "ResourceQuota" }}{{ $used := and (not (or .spec.scopes .spec.scopeSelector)) .status.used }}{{ range $key, $hard := .status.hard }}{{ if $used }}{{ println "quota" $name $key (index $used $key) $hard }}{{ end }}{{ end }}
 {{- else if eq .kind "Service" }}{{ range $key, $value := .spec.selector }}{{ println "selects" $name $key $value }}{{ end }}
+{{- else if eq .kind "Endpoints" }}{{ $writer := "-" }}{{ range .metadata.managedFields }}{{ $writer = urlquery .manager }}{{ end }}{{ range .subsets }}{{ range .addresses }}{{ with .targetRef }}{{ println "backend" $name (urlquery .name) }}{{ else }}{{ println "address" $name .ip $writer }}{{ end }}{{ end }}{{ end }}
+{{- else if eq .kind "ValidatingWebhookConfiguration" "MutatingWebhookConfiguration" }}{{ range $hook := .webhooks }}{{ if and (eq .failurePolicy "Fail") (not (or .namespaceSelector .objectSelector .matchConditions)) }}{{ with .clientConfig.service }}{{ $service := print (urlquery .namespace) " " (urlquery .name) }}
+  {{- range $rule := $hook.rules }}{{ range .resources }}{{ if eq . "pods" }}{{ range $rule.operations }}{{ if eq . "CREATE" "*" }}{{ println "webhook" $service $hook.name }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}
 {{- else if eq .kind "PersistentVolume" }}{{ if and .spec.hostPath .spec.claimRef (not .spec.nodeAffinity) (eq (print .spec.accessModes) "[ReadWriteOnce]" "[ReadWriteOncePod]") }}unpinned {{ urlquery .spec.claimRef.namespace }} {{ urlquery .spec.claimRef.name }}{{ end }}
 {{- else if eq .kind "PersistentVolumeClaim" }}{{ if .metadata.deletionTimestamp }}deleted {{ $name }}{{ end }}
 {{- else if and (eq .status.phase "Running") .metadata.ownerReferences (not .metadata.deletionTimestamp) }}{{ if eq (index .metadata.ownerReferences 0).kind "ReplicaSet" "StatefulSet" }}
   {{- range .spec.volumes }}{{ with .persistentVolumeClaim }}{{ println "claim" $name (urlquery .claimName) }}{{ end }}{{ end }}
+  {{- if not .spec.hostNetwork }}{{ println "ip" $name .status.podIP }}{{ end }}{{ $pod := . }}
+  {{- range $volume := .spec.volumes }}{{ if .hostPath }}{{ range $pod.spec.containers }}{{ range .volumeMounts }}
+    {{- if and (eq .name $volume.name) (not .readOnly) }}{{ println "writes" $name (urlquery $volume.hostPath.path) }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}
+  {{- range .metadata.managedFields }}{{ if and (eq (printf "%.7v" .manager) "kubectl") .fieldsV1 }}{{ range $field, $_ := index .fieldsV1 "f:spec" }}{{ if eq $field "f:containers" "f:tolerations" }}{{ println "patched" $name (slice $field 2) }}{{ end }}{{ end }}{{ end }}{{ end }}
   {{- $labels := .metadata.labels }}{{ $alone := eq (len .spec.containers) 1 }}{{ range .metadata.managedFields }}{{ if and $alone (eq (printf "%.7v" .manager) "kubectl") .fieldsV1 }}{{ with index .fieldsV1 "f:metadata" }}
     {{- range $field, $_ := index . "f:labels" }}{{ range $key, $value := $labels }}{{ if eq $field (print "f:" $key) }}labeled {{ $name }} {{ $key }} {{ $value }}
     {{- range $key, $value := $labels }} {{ $key }}={{ $value }}{{ end }}{{ println }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}
@@ -21,7 +28,7 @@ constraints='{{ range .items }}{{ $name := print (or .metadata.namespace "-") " 
     {{- range .matchFields }} @name={{ .operator }}=,{{ range .values }}{{ urlquery . }},{{ end }}{{ end }}
     {{- range .matchExpressions }} {{ .key }}={{ .operator }}=,{{ range .values }}{{ urlquery . }},{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}
 {{- end }}{{ end }}{{ println }}{{ end }}'
-constraints=$(for kind in nodes,services,resourcequotas,persistentvolumes,persistentvolumeclaims pods; do get "$kind" -A --show-managed-fields -o go-template="$constraints" || exit; done) || exit
+constraints=$(for kind in validatingwebhookconfigurations,mutatingwebhookconfigurations,endpoints,nodes,services,resourcequotas,persistentvolumes,persistentvolumeclaims pods; do get "$kind" -A --show-managed-fields -o go-template="$constraints" || exit; done) || exit
 printf '%s\n' "$constraints" | awk '
   function amount(text) { return text * (text ~ /m$/ ? 0.001 : match(text, /[kKMGTP]/) ? (text ~ /i$/ ? 1024 : 1000) ^ index("KMGTP", toupper(substr(text, RSTART, 1))) : 1) }
   function satisfies(node, terms,    n, list, term, listed) {
@@ -47,7 +54,7 @@ printf '%s\n' "$constraints" | awk '
     for (; n > 1; n--) if (satisfies(node, list[n])) return ""
     return "nodeAffinity " unmet
   }
-  function report(reason, kind) { if (!said[$2, reason]++ && count++ < 10) print (kind ? kind : "irreplaceable"), $2 "/" $3, "(" reason ")" }
+  function report(reason, kind) { if (!said[$2, reason]++ && count[kind]++ < 10) print (kind ? kind : "irreplaceable"), $2 "/" $3, "(" reason ")" }
   $1 == "node" { taints[$3] = ""; label[$3, "@name"] = $3 }
   $1 == "label" { label[$3, $4] = $5 }
   $1 == "taint" { taints[$3] = taints[$3] " " $4 }
@@ -59,9 +66,17 @@ printf '%s\n' "$constraints" | awk '
   $1 == "selects" { service[$2, $4, $5] = $3; selector[$2, $3] = selector[$2, $3] " " $4 "=" $5 }
   $1 == "labeled" && ($2, $4, $5) in service && selects(service[$2, $4, $5]) { report("label " $4 "=" $5 ", service/" service[$2, $4, $5], "left-behind") }
   $1 == "unpinned" { unpinned[$2, $3] }
-  $1 == "claim" && ($2, $4) in unpinned { local[$2, $3] = $4 }
+  $1 == "claim" && ($2, $4) in unpinned { local[$2, $3] = "persistentvolumeclaim/" $4 }
+  $1 == "writes" && gsub(/%2F/, "/", $4) && $4 !~ /^\/($|(proc|sys|dev|run|tmp|etc|usr|lib|var\/(run|log|tmp|lib\/(docker|containerd|calico|rook)))(\/|$))|kubelet|plugins|cni|sock|\/logs?(\/|$)|cache|nfs|ceph|gluster|share/ { local[$2, $3] = $4 }
+  $1 == "patched" { report("spec." $4, "left-behind") }
+  $1 == "address" && $5 ~ /^kubectl|^helm/ { endpoints[$2, $4] = $3 }
+  $1 == "ip" && ($2, $4) in endpoints { report($4 ", endpoints/" endpoints[$2, $4], "left-behind") }
+  $1 == "webhook" { webhook[$2, $3] = $4 }
+  $1 == "backend" && ($2, $3) in webhook { serves[$2, $4] = webhook[$2, $3]; backends[webhook[$2, $3]]++ }
   $1 != "pod" { next }
+  # A webhook that must admit its own pods cannot return once the drain has stopped all of them.
+  ($2, $3) in serves && ++drained[serves[$2, $3], $4] == backends[serves[$2, $3]] { report("webhook " serves[$2, $3]) }
   $2 in exceeded { report(exceeded[$2]) }
   ($2, $3) in pinned { next }
-  ($2, $3) in local { for (node in taints) if (node != $4 && obstacle(node) == "") report("hostPath, persistentvolumeclaim/" local[$2, $3], "left-behind") }
+  ($2, $3) in local { for (node in taints) if (node != $4 && obstacle(node) == "") report("hostPath " local[$2, $3], "left-behind") }
   { for (node in taints) if (obstacle(node) == "") next; report(obstacle($4)) }'

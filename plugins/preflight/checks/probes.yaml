@@ -1,6 +1,7 @@
 # The output for the checks in this pack. Each script prints "done" last, so that a failed command never passes a check.
 commands:
   addon-restart: {run: !file addons.sh}
+  pending-changes: {run: !file pending.sh}
   placement: {run: !file placement.sh}
   unsaved-state: {run: !file unsaved.sh}
   runtime-inventory: {run: !file inventory.sh}
@@ -63,6 +64,18 @@ probes:
     rights: root
     seconds: 30
 
+  preflight.configz:
+    component: host
+    writer: root
+    wave: 4
+    when: preflight.change in [reboot]
+    title: 'Running kubelet configuration'
+    ask: kubectl get --raw /api/v1/nodes/NODE/proxy/configz
+    suggest: false
+    run: !file configz.sh
+    rights: root
+    seconds: 30
+
   preflight.manifests:
     component: host
     writer: root
@@ -117,6 +130,9 @@ facts:
   preflight.distribution: {type: text, from: [preflight.plan], pattern: '^distribution (?P<value>\S+)'}
   preflight.manifests-edit: {type: text, from: [preflight.manifests]}
   preflight.kubelet-edit: {type: text, from: [preflight.kubelet]}
+  preflight.kubelet-saved: {type: text, from: [preflight.configz]}
+  preflight.kubelet-running: {type: text, from: [preflight.configz]}
+  preflight.configz-read: {type: text, from: [preflight.configz]}
   preflight.kubeadm-until:
     type: text
     from: [preflight.control-plane]
@@ -153,6 +169,8 @@ facts:
   preflight.unsaved-address: {type: text, from: [preflight.identity], pattern: '^unsaved-address (?P<value>.+)'}
   preflight.unlisted-address: {type: text, from: [preflight.identity], pattern: '^unlisted-address (?P<value>.+)'}
 
+  preflight.pending-setting: {type: text, from: [preflight.services], pattern: '^pending-setting (?P<value>.+)'}
+  preflight.moved-volume: {type: text, from: [preflight.services], pattern: '^moved-volume (?P<value>.+)'}
   preflight.services-read: {type: text, from: [preflight.services], pattern: '^(?P<value>done)$'}
   preflight.layer-data: {type: text, from: [preflight.services], pattern: '^layer-data (?P<value>.+)'}
   preflight.lost-configuration: {type: text, from: [preflight.services], pattern: '^lost-configuration (?P<value>.+)'}
@@ -164,6 +182,7 @@ facts:
   preflight.other-binary: {type: text, from: [preflight.services], pattern: '^other-binary (?P<value>.+)'}
   preflight.changed: {type: text, from: [preflight.services], pattern: '^changed (?P<value>.+)'}
 
+  preflight.moved-tag: {type: text, from: [preflight.boot], pattern: '^moved-tag (?P<value>.+)'}
   preflight.boot-read: {type: text, from: [preflight.boot], pattern: '^(?P<value>done)$'}
   preflight.untested: {type: text, from: [preflight.boot], pattern: '^untested (?P<value>.+)'}
   preflight.manual-path: {type: text, from: [preflight.boot], pattern: '^manual-path (?P<value>.+)'}

@@ -68,7 +68,7 @@ checks:
     title: 'Network sysctls after the reboot'
     outcomes:
       - if: 'preflight.disabled-sysctl exists'
-        failed: 'On now, but turned off at boot: {preflight.disabled-sysctl}'
+        failed: 'The boot replaces the current value with {preflight.disabled-sysctl}'
       - if: 'preflight.unsaved-sysctl exists'
         degraded: 'On now, but not saved, so it depends on a service or CNI plugin that sets it: {preflight.unsaved-sysctl}'
       - if: 'preflight.other-sysctl exists'
@@ -167,6 +167,8 @@ checks:
         failed: 'A static pod cannot start until {static-pods.absent-image} is pulled'
       - if: 'preflight.absent-image exists'
         failed: 'A running container cannot start again until its image is pulled: {preflight.absent-image}'
+      - if: 'preflight.moved-tag exists'
+        failed: 'A container restarts with another image, because its tag was moved: {preflight.moved-tag}'
       - if: 'preflight.node-name same as preflight.absent-tag[*] of any node'
         failed: 'A running container cannot start again until its image is pulled: {other.subject}'
       - if: 'preflight.node-name same as preflight.pull-always[*] of any node'

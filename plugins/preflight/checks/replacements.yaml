@@ -31,7 +31,7 @@ checks:
       - if: 'preflight.irreplaceable exists'
         failed: 'The replacement of a running pod cannot be created or scheduled: {preflight.irreplaceable}'
       - if: 'preflight.left-behind exists'
-        failed: 'The replacement of a pod lacks a manually added label or the data on its node: {preflight.left-behind}'
+        failed: 'The replacement of a pod lacks a manual edit, its IP address or the data on its node: {preflight.left-behind}'
       - if: 'preflight.last-attempt exists'
         failed: 'The drain fails a running Job that has no retries left: {preflight.last-attempt}'
       - if: 'preflight.pending-revision exists'

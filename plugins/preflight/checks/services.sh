@@ -30,7 +30,10 @@ unit_row() {
 rows unit_row "$(printf '%s\n\n' "$units" | awk -F= -v kubelet={unit.kubelet} -v runtime={unit.runtime} '
   function each(kind, words,    n, word, i) { n = split(words, word, " "); for (i = 1; i <= n; i++) print kind, p["Id"], p["MainPID"], word[i] }
   NF { p[$1] = $2; split($0, word, "[= ]") }
-  /^ExecStart.*ignore_errors=no/ { p["binaries"] = p["binaries"] " " word[4] }
+  /^ExecStart.*ignore_errors=no/ {
+    p["binaries"] = p["binaries"] " " word[4]
+    for (i = 8; i in word; i++) if (word[i] ~ /^\/(etc|opt|usr|home|root|srv|tmp)\/[A-Za-z0-9_.\/-]+\.(sh|py|jar|conf|cfg|ya?ml|toml|pem|crt)$/ && word[i] !~ /bootstrap/ && /^ExecStart=/ && !/sh -e?c | run /) p["inputs"] = p["inputs"] " " word[i]
+  }
   /^EnvironmentFiles/ { p["files"] = p["files"] " " word[2]; if (/ignore_errors=no/) p["required"] = p["required"] " " word[2] }
   NF { next }
   p["ActiveState"] == "active" && !done[p["Id"]]++ {
@@ -41,15 +44,14 @@ rows unit_row "$(printf '%s\n\n' "$units" | awk -F= -v kubelet={unit.kubelet} -v
     if ((p["FragmentPath"] ~ /^\/etc\// && p["MainPID"] > 0) || index(p["Id"], kubelet) == 1 || index(p["Id"], runtime) == 1 || p["Id"] ~ /^(kubelet|containerd|cri|etcd|haproxy|keepalived|nginx|k[03]s|rke2)/) {
       gsub(/"[^ ]*"/, "", p["Requires"]); each("unit", p["Requires"])
       each("loaded", p["FragmentPath"] " " p["DropInPaths"]); each("conditions", p["FragmentPath"] " " p["DropInPaths"])
+      each("required", p["inputs"])
       if (p["LimitNOFILE"] + 0) each("limit", p["LimitNOFILE"])
       each("file", p["FragmentPath"] " " p["DropInPaths"] p["files"])
     }
   }
   { split("", p) }')"
 case $(systemctl get-default) in rescue.* | emergency.*) echo 'not-enabled multi-user.target (systemctl get-default)' ;; esac
-if have sshd && error=$(! sshd -t 2>&1); then case $error in *sshd_config*) echo 'cannot-start /etc/ssh/sshd_config (sshd -t)' ;; esac; fi
-
-if systemctl -q is-active haproxy && have haproxy && ! grep -qsF '$' /etc/haproxy/haproxy.cfg && [ ! -d /etc/haproxy/conf.d ] && ! haproxy -c -q -f /etc/haproxy/haproxy.cfg >/dev/null 2>&1; then echo 'cannot-start /etc/haproxy/haproxy.cfg (haproxy -c)'; fi
+{use:pending-changes}
 
 is_replaced() { case $(readlink "/proc/$2/exe") in *' (deleted)') echo "changed $1 (/proc/$2/exe)" ;; esac; }
 if pids containerd; then for pid in $PIDS; do
@@ -67,14 +69,21 @@ if pids kubelet; then for pid in $PIDS; do
   # shellcheck disable=SC3013 # dash and BusyBox have -ef
   if binary=$(readlink -e "/proc/$pid/exe") && [ -e {path.kubelet-program} ] && [ ! "$binary" -ef {path.kubelet-program} ]; then echo "other-binary $binary"; fi
   arguments "$pid"
+  ! flag config-dir || changed kubelet "$pid" 2 "$v"/*.conf
   for name in config kubeconfig; do flag "$name" && [ ! -e "$v" ] && echo "cannot-start $v (kubelet)"; done
   # The kubelet exits if a policy differs from its checkpoint.
   for manager in cpu memory; do
     setting policy "${manager}ManagerPolicy:" {path.kubelet-config} && ! flag "$manager-manager-policy" && [ -f {path.kubelet}/${manager}_manager_state ] || continue
     grep -qF -e "\"$policy\"" {path.kubelet}/${manager}_manager_state || echo "cannot-start {path.kubelet}/${manager}_manager_state (${manager}ManagerPolicy)"
   done
-  # With --version, the kubelet only parses its flags.
   running=$all
+  for file in {path.kubelet-flags} /etc/default/kubelet /etc/sysconfig/kubelet; do
+    [ -n "$(changed kubelet "$pid" 2 "$file")" ] && words "$file" || continue
+    printf '%s' "$all" | sed -n 's/^\([A-Z_]*=\)*\(--[^$]*\)$/\2/p' | while read -r word; do
+      case $running in *"$NL$word$NL"*) ;; *) printf 'pending-setting %s (%s)\n' "$word" "$file" ;; esac
+    done
+  done
+  # With --version, the kubelet only parses its flags.
   words {path.kubelet-flags} /etc/default/kubelet /etc/sysconfig/kubelet
   for name in $(printf '%s' "$all" | sed -n 's/^\([A-Z_]*=\)*\(--[a-z0-9_-]*\).*/\2/p'); do
     case $running in *"$NL$name"[="$NL"]*) continue ;; esac

@@ -53,10 +53,10 @@ manual_environment() {
   systemctl show-environment | awk -F= 'tolower($1) ~ /^[a-z]+_proxy$/ { print $1, "systemctl set-environment", $1 }'
 }
 manual_rules() {
-  # Software that manages rules uses its own chains, marks or comments.
-  is_enabled firewalld || iptables-save | awk '
-    /^-A (INPUT|OUTPUT|FORWARD|PREROUTING|POSTROUTING) .*-j (ACCEPT|DROP|REJECT|MASQUERADE|[SD]NAT|REDIRECT|TCPMSS|NOTRACK|CT)/ && !/comment|mark|docker|br-|virbr|cni|weave|169\.254\.|port 53 / {
-      sub(/^-A /, ""); key = match($0, /[0-9][0-9.]+/) ? substr($0, RSTART, RLENGTH) : $1; print key, "iptables -A", $0 }'
+  # Software that manages rules uses its own chains, marks, or comments with its name.
+  is_enabled firewalld || { iptables-save; ip6tables-save; } | awk -v managed="$managed" '
+    /^-A (INPUT|OUTPUT|FORWARD|PREROUTING|POSTROUTING) .*-j (ACCEPT|DROP|REJECT|MASQUERADE|[SD]NAT|REDIRECT|TCPMSS|NOTRACK|CT)/ && tolower($0) !~ "[^a-z](" managed "|aws|ip-masq)|mark|br-|169[.]254[.]|port 53 " {
+      sub(/^-A /, ""); key = match($0, /[0-9a-f]+:[0-9a-f]+:[0-9a-f]+|[0-9][0-9.]+/) ? substr($0, RSTART, RLENGTH) : $1; print key, "iptables -A", $0 }'
   for file in /etc/nftables.conf /etc/sysconfig/nftables.conf; do
     [ -f $file ] && is_enabled nftables && ! grep -qE '^[^#]*include|port [{ ]*[a-z]' $file || continue
     nft -s list ruleset | awk '
