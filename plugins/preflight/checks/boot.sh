@@ -113,13 +113,18 @@ esac || echo "volatile-file $resolver"
   $1 != "@" { for (n = split(tolower($0), word, /[^a-z0-9]+/); n; n--) mentioned[word[n]]; next }
   { split(tolower(substr($2, 6)), word, /[^a-z0-9]+/); if (!(word[1] in mentioned) && word[1] !~ /^(netns|xtables|flannel|calico|cilium)$/) print "manual-path", $2 }'
 stopped_row() {
-  [ $# = 1 ] || { echo "untested $1"; return; }
-  port=$(grep -rhsoE '^[[:space:]]*(bind|listen|Listen)[[:space:]]+([*]?:|0.0.0.0:)?(6443|2379|2380|1025[0-9])\b' "/etc/${1%.service}" | grep -oE '[0-9]+$' | head -n 1)
-  if [ -n "$port" ] && [ -n "$(ss -Hltn "sport = :$port")" ]; then echo "port-conflict $1 ($port)"; else echo "stopped-unit $1"; fi
+  # A port option may also belong to a client, so it counts only in a unit that keeps running.
+  for port in $({
+    grep -rhsoE '^[[:space:]]*(bind|listen|Listen)[[:space:]]+([*]?:|0.0.0.0:)?[0-9]+([; ]|$)' "/etc/${1%.service}"
+    systemctl show -p Type,ExecStart --value -- "$1" | sed '/^oneshot$/q' | grep -oiE '( -p|--port|listen[a-z-]*)[ =:]+(0.0.0.0:)?[0-9]+[, ]'
+  } | sed 's/[;, ]$//; s/.*[^0-9]//'); do
+    [ "$port" = 22 ] || [ -z "$(ss -Hltn "sport = :$port")" ] || echo "port-conflict $1 ($port)"
+  done
+  if [ $# = 1 ]; then echo "stopped-unit $1"; else echo "untested $1"; fi
 }
 # Only daemons count as stopped: other units exit by design.
 rows stopped_row "$(cd /etc/systemd/system/multi-user.target.wants && systemctl show -p Id,ActiveState,FragmentPath,UnitFileState,Restart,Type,ConditionResult,ConditionTimestampMonotonic -- *.service | awk -v RS= '
-  /ActiveState=(inactive|failed)/ && /UnitFileState=enabled/ && /Restart=always|Type=(notify|forking)/ && /ConditionResult=yes|Monotonic=0/ { sub(/.*Id=/, ""); print $1; next }
+  /ActiveState=(inactive|failed)/ && /UnitFileState=enabled/ && /Restart=(always|on-failure)|Type=(notify|forking)/ && !/Type=oneshot/ && /ConditionResult=yes|Monotonic=0/ { sub(/.*Id=/, ""); print $1; next }
   /ActiveState=inactive/ && /UnitFileState=enabled/ && /FragmentPath=.etc/ && /Monotonic=0/ { sub(/.*Id=/, ""); print $1, "never-started" }')"
 {use:runtime-inventory}
 {use:unsaved-state}

@@ -8,12 +8,9 @@ lines='{{ define "reference" }}{{ with or .secretRef .secretKeyRef }}{{ if not .
   {{- with or .configMapRef .configMapKeyRef }}{{ if not .optional }} configmap/{{ urlquery .name }}{{ with .key }}/{{ urlquery . }}{{ end }}{{ end }}{{ end }}{{ end }}
 {{- range .items }}{{ $name := print (or .metadata.namespace "-") " " .metadata.name }}
 {{- if eq .kind "Node" }}{{ range $key, $value := .metadata.labels }}label {{ $name }} {{ $key }}={{ $value }}{{ println }}{{ end }}node {{ $name }} {{ with .status.images }}{{ len . }}{{ range . }}{{ range .names }} {{ urlquery . }}{{ end }}{{ end }}{{ end }}
-{{- else if eq .kind "PodDisruptionBudget" }}{{ if ne (print .status.expectedPods) "0" }}budget {{ $name }} {{ print .status.disruptionsAllowed }}{{ with .spec.selector }}
-  {{- range $key, $value := .matchLabels }} {{ $key }}=In=,{{ $value }},{{ end }}
-  {{- range .matchExpressions }} {{ .key }}={{ .operator }}=,{{ range .values }}{{ urlquery . }},{{ end }}{{ end }}{{ end }}{{ end }}
 {{- else if and .spec.nodeName (eq .status.phase "Running" "Pending") }}pod {{ $name }} {{ .spec.nodeName }} /{{ range .metadata.ownerReferences }}{{ if .controller }}{{ urlquery .kind }}/{{ urlquery .name }}{{ end }}{{ end }}
   {{- " -" }}{{ range .status.conditions }}{{ if and (eq .type "Ready") (eq .status "True") }}ready{{ end }}{{ end }}
-  {{- range $key, $value := .metadata.labels }} {{ $key }}={{ $value }}{{ end }}{{ $node := .spec.nodeName }}{{ $uid := .metadata.uid }}{{ $needs := print "\nneeds " $name " " $node }}
+  {{- $node := .spec.nodeName }}{{ $uid := .metadata.uid }}{{ $needs := print "\nneeds " $name " " $node }}
   {{- range .spec.volumes }}{{ with .hostPath }}{{ println }}path {{ $name }} {{ $node }} {{ urlquery .path }} {{ .type }}{{ end }}
     {{- range $type, $_ := . }}{{ if eq $type "emptyDir" }}{{ println }}emptyDir {{ $name }} {{ $uid }}{{ end }}{{ end }}
     {{- with .secret }}{{ if not .optional }}{{ $needs }} secret/{{ urlquery .secretName }}{{ end }}{{ end }}
@@ -21,40 +18,34 @@ lines='{{ define "reference" }}{{ with or .secretRef .secretKeyRef }}{{ if not .
     {{- with .projected }}{{ range .sources }}{{ with .secret }}{{ if not .optional }}{{ $needs }} secret/{{ urlquery .name }}{{ end }}{{ end }}
       {{- with .configMap }}{{ if not .optional }}{{ $needs }} configmap/{{ urlquery .name }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}
   {{- range $key, $value := .spec.nodeSelector }}{{ println }}selector {{ $name }} {{ $node }} {{ $key }}={{ $value }}{{ end }}
-  {{- range .status.containerStatuses }}{{ println }}image {{ $name }} {{ $node }} {{ urlquery .image }} {{ urlquery .imageID }}{{ end }}
+  {{- range .status.containerStatuses }}{{ println }}image {{ $name }} {{ $node }} {{ urlquery .image }} {{ urlquery .imageID }} {{ with .state.running }}{{ .startedAt }}{{ end }}{{ end }}
   {{- with .spec.priorityClassName }}{{ $needs }} priorityclass/{{ urlquery . }}{{ end }}{{ with .spec.runtimeClassName }}{{ $needs }} runtimeclass/{{ urlquery . }}{{ end }}
   {{- if eq .status.phase "Running" }}{{ range .spec.containers }}{{ println }}tag {{ $name }} {{ $node }} {{ urlquery .image }} {{ .imagePullPolicy }}{{ end }}{{ end }}
   {{- range .spec.initContainers }}{{ println }}init {{ $name }} {{ $node }} {{ urlquery .command .args }}{{ end }}
   {{- with .spec.serviceAccountName }}{{ $needs }} serviceaccount/{{ urlquery . }}{{ end }}
   {{- range $field, $containers := .spec }}{{ if eq $field "containers" "initContainers" }}{{ range $containers }}
-    {{- range .envFrom }}{{ $needs }}{{ template "reference" . }}{{ end }}{{ range .env }}{{ with .valueFrom }}{{ $needs }}{{ template "reference" . }}{{ end }}{{ end }}
+    {{- range .envFrom }}{{ $needs }}{{ template "reference" . }} env{{ end }}{{ range .env }}{{ with .valueFrom }}{{ $needs }}{{ template "reference" . }} env{{ end }}{{ end }}
   {{- end }}{{ end }}{{ end }}
 {{- end }}{{ println }}{{ end }}'
-objects=$(for kind in nodes poddisruptionbudgets pods; do get "$kind" -A -o go-template="$lines" || exit; done) || exit
+objects=$(for kind in nodes pods; do get "$kind" -A -o go-template="$lines" || exit; done) || exit
 {use:addon-restart}
+{use:placement}
 # The server formats this table, so it sends only names.
 names=$(get configmaps,secrets,serviceaccounts,services -A --no-headers --show-kind) && classes=$(get priorityclasses,runtimeclasses -o name) || exit
-# Keys are read only from the ConfigMaps whose keys a pod names. Secrets are never read.
-keyed=$(printf '%s\n' "$objects" | awk '$1 == "needs" && split($5, part, "/") == 3 && !seen[$2, part[2]]++ {
+# Keys are read only from the ConfigMaps that a pod uses by key or as its environment. Secrets are never read.
+keyed=$(printf '%s\n' "$objects" | awk '$1 == "needs" && (split($5, part, "/") == 3 || $NF == "env") && part[1] == "configmap" && !seen[$2, part[2]]++ {
   printf "{\"apiVersion\":\"v1\",\"kind\":\"ConfigMap\",\"metadata\":{\"namespace\":\"%s\",\"name\":\"%s\"}}\n", $2, part[2] }')
 # shellcheck disable=SC2016
-[ -z "$keyed" ] || keyed=$(printf '%s\n' "$keyed" | get -f - --ignore-not-found -o go-template='{{ define "keys" }}{{ $it := .metadata }}{{ range $field, $data := . }}{{ if eq $field "data" "binaryData" }}{{ range $key, $_ := $data }}
+[ -z "$keyed" ] || keyed=$(printf '%s\n' "$keyed" | get -f - --ignore-not-found --show-managed-fields -o go-template='{{ define "keys" }}{{ $it := .metadata }}
+  {{- range $it.managedFields }}{{ range $field, $_ := .fieldsV1 }}{{ if eq $field "f:data" }}{{ printf "%v configmap/%v edited " $it.namespace $it.name }}{{ end }}{{ end }}{{ println .time }}{{ end }}
+  {{- range $field, $data := . }}{{ if eq $field "data" "binaryData" }}{{ range $key, $_ := $data }}
   {{- printf "%v configmap/%v/%v\n" $it.namespace $it.name $key }}{{ end }}{{ end }}{{ end }}{{ end }}{{ range .items }}{{ template "keys" . }}{{ else }}{{ template "keys" . }}{{ end }}') || exit
-{ printf '%s\n' "$names" "$keyed" | sed 's/^/exists /'; printf '%s\n' "$classes" | sed 's|\.[^/]*||; s/^/exists - /'; printf '%s\n' "$objects"; } | awk '
+{ printf '%s\n' "$names" "$keyed" | sed 's/^/exists /'; printf '%s\n' "$classes" | sed 's|\.[^/]*||; s/^/exists - /'; printf '%s\n' "$objects" "$placement"; } | awk '
   function note(kind, node, name) {
     if (!noted[kind, node, name]++ && ++count[kind, node] <= 6) list[kind " " node] = list[kind " " node] (count[kind, node] > 1 ? ", " : "") (count[kind, node] < 6 ? name : "...")
   }
   # Runtimes expand short image names in different ways.
   function tag(image) { sub(/.*%2F/, "", image); return sub(/%3A/, ":", image) ? image : image ":latest" }
-  function selects(budget,    terms, n, i, term, listed) {
-    n = split(budget, terms, " ")
-    for (i = 5; i <= n; i++) {
-      split(terms[i], term, "=")
-      listed = (term[1] in label) && (term[2] ~ /Exist/ || index(term[3], "," label[term[1]] ","))
-      if (listed == (term[2] ~ /Not/)) return 0
-    }
-    return terms[2] == $2
-  }
   $1 == "node" { print "node", $3; nodes++; if ($4 >= 50) partial = 1; for (i = 5; i <= NF; i++) { copies[$i]++; has[$3, $i]; has[$3, tag($i)] } images[$3] = $4 }
   $1 == "pod" { moves = $5 ~ /^\/(Replica|Stateful)Set\//; stays = $5 ~ /^\/(DaemonSet|Node)\// }
   $1 == "label" { labeled[$3, $4] }
@@ -67,21 +58,16 @@ keyed=$(printf '%s\n' "$objects" | awk '$1 == "needs" && split($5, part, "/") ==
   $1 == "image" && moves && nodes > 1 && !partial && $6 ~ /^sha256|import-/ && copies[$5] + 0 == (($4, $5) in has) { note("local-image", $4, $2 "/" $3) }
   $1 == "path" && gsub(/%2F/, "/", $5) && $5 ~ /^\/(tmp|dev\/shm)\/./ && $5 !~ /sock/ { note("temporary-volume", $4, $5 " (" $2 "/" $3 ")") }
   $1 == "path" && sub(/^(\/var)?\/run\//, "", $5) { sub(/\/.*/, "", $5); if ($6 ~ /^(Directory|File)$/) required[$5] = $2 "/" $3; else created[$5] }
-  $1 == "exists" { exists[$2, $3] }
+  $1 == "note" { note($2, $3, substr($0, length($1 $2 $3) + 4)) }
+  $1 == "exists" { exists[$2, $3]; if ($4 == "edited" && $5 > edited[$2, $3]) edited[$2, $3] = $5 }
+  $1 == "image" { started[$2, $3] = $7 }
+  $1 == "needs" && $6 == "env" && started[$2, $3] != "" { split($5, part, "/"); name = part[1] "/" part[2]; if (edited[$2, name] > started[$2, $3]) note("stale-environment", $4, name " (" $2 "/" $3 ")") }
   # Init containers run again, and often wait for a Service.
   $1 == "init" && $5 ~ /until|while|wait/ { $5 = substr($5, 1, 4096); gsub(/%24|%7D|svc\.clusterset/, "X", $5); gsub(/%../, "+", $5); while (match($5, /[+][a-z][a-z0-9-]*\.[a-z0-9-]+\.svc/)) {
     split(substr($5, RSTART + 1, RLENGTH), host, "."); $5 = substr($5, RSTART + RLENGTH)
     if (!((host[2], "service/" host[1]) in exists)) note("missing-object", $4, "service/" host[1] " (" $2 "/" $3 ")") } }
-  $1 == "needs" && NF == 5 && !(($2, $5) in exists) && !(("-", $5) in exists) { note("missing-object", $4, $5 " (" $2 "/" $3 ")") }
-  $1 == "budget" { budgets[$2 "/" $3] = $0; allowed[$2 "/" $3] = $4 }
+  $1 == "needs" && $5 != "env" && !(($2, $5) in exists) && !(("-", $5) in exists) { note("missing-object", $4, $5 " (" $2 "/" $3 ")") }
   $1 != "pod" || stays { next }
-  {
-    split("", label)
-    for (i = 7; i <= NF; i++) { split($i, pair, "="); label[pair[1]] = pair[2] }
-    # The eviction API also rejects a pod that has two budgets.
-    matches = 0
-    for (name in budgets) if (selects(budgets[name]) && (++matches > 1 || allowed[name] == 0)) note("budget", $4, name)
-  }
   $5 == "/" { note("unmanaged", $4, $2 "/" $3) }
   $5 ~ /Set\// && $6 == "-ready" { split($5, part, "/"); owner = $2 "/" part[3]; if (owner in home && home[owner] != $4) spread[owner]; home[owner] = $4 }
   END {

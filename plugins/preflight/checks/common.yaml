@@ -31,6 +31,8 @@ checks:
     outcomes:
       - if: 'preflight.node-name same as preflight.missing-object[*] of any node'
         failed: 'A pod cannot start again without {other.subject}'
+      - if: 'preflight.node-name same as preflight.stale-environment[*] of any node'
+        degraded: 'A pod restarts with variables from a ConfigMap that was edited after it started: {other.subject}'
       - if: 'preflight.node-name same as preflight.node[*] of any node and preflight.cluster-read exists on any node'
         healthy: 'Their ConfigMaps, Secrets and ServiceAccounts exist'
     otherwise: {unknown: 'This node was not found through the API server: include a control plane node'}

@@ -2,38 +2,47 @@
 # A new pod also lacks the labels that were added to the old one, and the hostPath data of its node.
 # A sidecar may add its labels again, and a ReadWriteMany hostPath is usually a shared file system.
 # shellcheck disable=SC2016
-constraints='{{ range .items }}{{ $name := print (or .metadata.namespace "-") " " .metadata.name }}
+constraints='{{ define "selector" }}{{ range $key, $value := .matchLabels }} {{ $key }}=In=,{{ $value }},{{ end }}
+  {{- range .matchExpressions }} {{ .key }}={{ .operator }}=,{{ range .values }}{{ urlquery . }},{{ end }}{{ end }}{{ end }}
+{{- range .items }}{{ $name := print (or .metadata.namespace "-") " " .metadata.name }}
 {{- if eq .kind "Node" }}node {{ $name }}{{ range $key, $value := .metadata.labels }}{{ println }}label {{ $name }} {{ $key }} {{ $value }}{{ end }}
   {{- range .spec.taints }}{{ if and (eq .effect "NoSchedule" "NoExecute") (not (eq .key "node.kubernetes.io/unschedulable" "ToBeDeletedByClusterAutoscaler")) }}{{ println }}taint {{ $name }} {{ .key }}={{ or .value "" }}={{ .effect }}{{ end }}{{ end }}
+{{- else if eq .kind "PodDisruptionBudget" }}{{ if ne (print .status.expectedPods) "0" }}budget {{ $name }} {{ print .status.disruptionsAllowed }}{{ with .spec.selector }}{{ template "selector" . }}{{ end }}{{ end }}
 {{- else if eq .kind "ResourceQuota" }}{{ $used := and (not (or .spec.scopes .spec.scopeSelector)) .status.used }}{{ range $key, $hard := .status.hard }}{{ if $used }}{{ println "quota" $name $key (index $used $key) $hard }}{{ end }}{{ end }}
 {{- else if eq .kind "Service" }}{{ range $key, $value := .spec.selector }}{{ println "selects" $name $key $value }}{{ end }}
 {{- else if eq .kind "Endpoints" }}{{ $writer := "-" }}{{ range .metadata.managedFields }}{{ $writer = urlquery .manager }}{{ end }}{{ range .subsets }}{{ range .addresses }}{{ with .targetRef }}{{ println "backend" $name (urlquery .name) }}{{ else }}{{ println "address" $name .ip $writer }}{{ end }}{{ end }}{{ end }}
 {{- else if eq .kind "ValidatingWebhookConfiguration" "MutatingWebhookConfiguration" }}{{ range $hook := .webhooks }}{{ if and (eq .failurePolicy "Fail") (not (or .namespaceSelector .objectSelector .matchConditions)) }}{{ with .clientConfig.service }}{{ $service := print (urlquery .namespace) " " (urlquery .name) }}
   {{- range $rule := $hook.rules }}{{ range .resources }}{{ if eq . "pods" }}{{ range $rule.operations }}{{ if eq . "CREATE" "*" }}{{ println "webhook" $service $hook.name }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}
-{{- else if eq .kind "PersistentVolume" }}{{ if and .spec.hostPath .spec.claimRef (not .spec.nodeAffinity) (eq (print .spec.accessModes) "[ReadWriteOnce]" "[ReadWriteOncePod]") }}unpinned {{ urlquery .spec.claimRef.namespace }} {{ urlquery .spec.claimRef.name }}{{ end }}
+{{- else if eq .kind "PersistentVolume" }}{{ if and .spec.claimRef .spec.nodeAffinity }}volume {{ urlquery .spec.claimRef.namespace }} {{ urlquery .spec.claimRef.name }}
+  {{- range .spec.nodeAffinity.required.nodeSelectorTerms }} |{{ template "selector" . }}{{ end }}{{ end }}
+  {{- if and .spec.hostPath .spec.claimRef (not .spec.nodeAffinity) (eq (print .spec.accessModes) "[ReadWriteOnce]" "[ReadWriteOncePod]") }}unpinned {{ urlquery .spec.claimRef.namespace }} {{ urlquery .spec.claimRef.name }}{{ end }}
 {{- else if eq .kind "PersistentVolumeClaim" }}{{ if .metadata.deletionTimestamp }}deleted {{ $name }}{{ end }}
-{{- else if and (eq .status.phase "Running") .metadata.ownerReferences (not .metadata.deletionTimestamp) }}{{ if eq (index .metadata.ownerReferences 0).kind "ReplicaSet" "StatefulSet" }}
+{{- else if and (eq .status.phase "Running") (not .metadata.deletionTimestamp) }}{{ $owner := "" }}{{ range .metadata.ownerReferences }}{{ $owner = .kind }}{{ end }}
+  {{- range $key, $value := .metadata.labels }}{{ println "label" $name $key $value }}{{ end }}{{ println "running" $name .spec.nodeName (urlquery $owner) }}
+  {{- if eq $owner "ReplicaSet" "StatefulSet" }}{{ range .metadata.finalizers }}{{ println "finalizer" $name . }}{{ end }}
+  {{- with .spec.affinity }}{{ with .podAffinity }}{{ range .requiredDuringSchedulingIgnoredDuringExecution }}{{ with .labelSelector }}beside {{ $name }}{{ template "selector" . }}{{ println }}{{ end }}{{ end }}{{ end }}{{ end }}
+  {{- with .spec.securityContext }}{{ with .seccompProfile }}{{ with .localhostProfile }}{{ println "reads" $name (urlquery .) }}{{ end }}{{ end }}{{ end }}
   {{- range .spec.volumes }}{{ with .persistentVolumeClaim }}{{ println "claim" $name (urlquery .claimName) }}{{ end }}{{ end }}
-  {{- if not .spec.hostNetwork }}{{ println "ip" $name .status.podIP }}{{ end }}{{ $pod := . }}
+  {{- if not .spec.hostNetwork }}{{ println "ip" $name .status.podIP }}{{ end }}{{ range .spec.containers }}{{ range .ports }}{{ with .hostPort }}{{ println "port" $name . }}{{ end }}{{ end }}{{ end }}{{ $pod := . }}
   {{- range $volume := .spec.volumes }}{{ if .hostPath }}{{ range $pod.spec.containers }}{{ range .volumeMounts }}
-    {{- if and (eq .name $volume.name) (not .readOnly) }}{{ println "writes" $name (urlquery $volume.hostPath.path) }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}
+    {{- if eq .name $volume.name }}{{ if .readOnly }}reads {{ else }}writes {{ end }}{{ println $name (urlquery $volume.hostPath.path) }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}
   {{- range .metadata.managedFields }}{{ if and (eq (printf "%.7v" .manager) "kubectl") .fieldsV1 }}{{ range $field, $_ := index .fieldsV1 "f:spec" }}{{ if eq $field "f:containers" "f:tolerations" }}{{ println "patched" $name (slice $field 2) }}{{ end }}{{ end }}{{ end }}{{ end }}
   {{- $labels := .metadata.labels }}{{ $alone := eq (len .spec.containers) 1 }}{{ range .metadata.managedFields }}{{ if and $alone (eq (printf "%.7v" .manager) "kubectl") .fieldsV1 }}{{ with index .fieldsV1 "f:metadata" }}
-    {{- range $field, $_ := index . "f:labels" }}{{ range $key, $value := $labels }}{{ if eq $field (print "f:" $key) }}labeled {{ $name }} {{ $key }} {{ $value }}
-    {{- range $key, $value := $labels }} {{ $key }}={{ $value }}{{ end }}{{ println }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}
+    {{- range $field, $_ := index . "f:labels" }}{{ range $key, $value := $labels }}{{ if eq $field (print "f:" $key) }}labeled {{ $name }} {{ $key }} {{ $value }}{{ println }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}
   {{- range .metadata.managedFields }}{{ with .fieldsV1 }}{{ range $field, $_ := index . "f:spec" }}{{ if eq $field "f:nodeName" }}{{ println "pinned" $name }}{{ end }}{{ end }}{{ end }}{{ end }}
   {{- range .spec.tolerations }}tolerates {{ $name }} {{ or .key "*" }}={{ if eq (print .operator) "Exists" }}*{{ else }}{{ or .value "" }}{{ end }}={{ or .effect "*" }}{{ println }}{{ end }}
   {{- "" }}pod {{ $name }} {{ .spec.nodeName }}{{ range $key, $value := .spec.nodeSelector }} {{ $key }}=In=,{{ $value }},{{ end }}
+  {{- range .spec.topologySpreadConstraints }}{{ if eq .whenUnsatisfiable "DoNotSchedule" }} {{ js .topologyKey }}=Exists=,{{ end }}{{ end }}
   {{- with .spec.affinity }}{{ with .nodeAffinity }}{{ with .requiredDuringSchedulingIgnoredDuringExecution }}{{ range .nodeSelectorTerms }} |
     {{- range .matchFields }} @name={{ .operator }}=,{{ range .values }}{{ urlquery . }},{{ end }}{{ end }}
-    {{- range .matchExpressions }} {{ .key }}={{ .operator }}=,{{ range .values }}{{ urlquery . }},{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}
+    {{- template "selector" . }}{{ end }}{{ end }}{{ end }}{{ end }}
 {{- end }}{{ end }}{{ println }}{{ end }}'
-constraints=$(for kind in validatingwebhookconfigurations,mutatingwebhookconfigurations,endpoints,nodes,services,resourcequotas,persistentvolumes,persistentvolumeclaims pods; do get "$kind" -A --show-managed-fields -o go-template="$constraints" || exit; done) || exit
-printf '%s\n' "$constraints" | awk '
+constraints=$(for kind in validatingwebhookconfigurations,mutatingwebhookconfigurations,endpoints,nodes,services,poddisruptionbudgets,resourcequotas,persistentvolumes,persistentvolumeclaims pods; do get "$kind" -A --show-managed-fields -o go-template="$constraints" || exit; done) || exit
+placement=$(printf '%s\n' "$constraints" | awk '
   function amount(text) { return text * (text ~ /m$/ ? 0.001 : match(text, /[kKMGTP]/) ? (text ~ /i$/ ? 1024 : 1000) ^ index("KMGTP", toupper(substr(text, RSTART, 1))) : 1) }
-  function satisfies(node, terms,    n, list, term, listed) {
+  function satisfies(object, terms,    n, list, term, listed) {
     for (n = split(terms, list, " "); n; n--) if (split(list[n], term, "=") == 3 && term[2] !~ /^[GL]t/) {
-      listed = ((node, term[1]) in label) && (term[2] ~ /Exist/ || index(term[3], "," label[node, term[1]] ","))
+      listed = ((object, term[1]) in label) && (term[2] ~ /Exist/ || index(term[3], "," label[object, term[1]] ","))
       if (listed == (term[2] ~ /Not/)) { unmet = term[1]; return 0 }
     }
     return 1
@@ -45,29 +54,41 @@ printf '%s\n' "$constraints" | awk '
       if (!i) return 1
     }
   }
-  function selects(name,    n, list) { for (n = split(selector[$2, name], list, " "); n; n--) if (!index($0 " ", " " list[n] " ")) return 0; return 1 }
+  function allows(node, terms,    n, list) { for (n = split(terms, list, "|"); n > 1; n--) if (satisfies(node, list[n])) return 1; return !index(terms, "|") }
   function obstacle(node,    n, list) {
     for (n = split(taints[node], list, " "); n; n--) if (!tolerates(list[n])) { sub(/=.*/, "", list[n]); return "taint " list[n] }
-    n = split($0, list, "|")
+    split($0, list, "|")
     if (!satisfies(node, list[1])) return "nodeSelector " unmet
-    if (n == 1) return ""
-    for (; n > 1; n--) if (satisfies(node, list[n])) return ""
-    return "nodeAffinity " unmet
+    return !allows(node, $0) ? "nodeAffinity " unmet : !allows(node, bound[$2, $3]) ? "persistentvolume nodeAffinity " unmet : ""
   }
-  function report(reason, kind) { if (!said[$2, reason]++ && count[kind]++ < 10) print (kind ? kind : "irreplaceable"), $2 "/" $3, "(" reason ")" }
+  function report(reason, kind) { if (!said[running[$2 "/" $3], $2, reason]++) print "note", (kind ? kind : "irreplaceable"), running[$2 "/" $3], $2 "/" $3, "(" reason ")" }
   $1 == "node" { taints[$3] = ""; label[$3, "@name"] = $3 }
-  $1 == "label" { label[$3, $4] = $5 }
+  $1 == "label" { label[$2 == "-" ? $3 : $2 "/" $3, $4] = $5 }
+  $1 == "running" { running[$2 "/" $3] = $4 }
+  $1 == "budget" { budgets[$2 "/" $3] = $0; allowed[$2 "/" $3] = $4 }
+  # The eviction API also rejects a pod that has two budgets.
+  $1 == "running" && $5 !~ /^(DaemonSet|Node)$/ {
+    matches = 0
+    for (name in budgets) if (index(name, $2 "/") == 1 && satisfies($2 "/" $3, budgets[name]) && (++matches > 1 || allowed[name] == 0)) print "note budget", $4, name
+  }
+  $1 == "beside" { affinities[$0] }
+  $1 == "finalizer" { report("finalizer " $4, "unverified") }
+  # The clients of add-ons, such as Typha, find them through the API.
+  $1 == "port" && $2 !~ /-(system|operator)$|ceph|cilium|cert-manager/ { users[$4]++; published[$2, $3] = $4 }
+  $1 == "volume" { pv = $0; sub(/^[^|]*/, "", pv); volumes[$2, $3] = pv }
+  $1 == "claim" && ($2, $4) in volumes { bound[$2, $3] = volumes[$2, $4] }
   $1 == "taint" { taints[$3] = taints[$3] " " $4 }
   $1 == "tolerates" { tolerations[$2, $3] = tolerations[$2, $3] " " $4 }
   $1 == "pinned" { pinned[$2, $3] }
   $1 == "deleted" { deleted[$2, $3] }
   $1 == "claim" && ($2, $4) in deleted { report("persistentvolumeclaim/" $4 " Terminating") }
   $1 == "quota" && $4 ~ /(pods|cpu|memory|ephemeral-storage)$/ && amount($5) > amount($6) { exceeded[$2] = "resourcequota/" $3 " " $4 " " $5 " > " $6 }
-  $1 == "selects" { service[$2, $4, $5] = $3; selector[$2, $3] = selector[$2, $3] " " $4 "=" $5 }
-  $1 == "labeled" && ($2, $4, $5) in service && selects(service[$2, $4, $5]) { report("label " $4 "=" $5 ", service/" service[$2, $4, $5], "left-behind") }
+  $1 == "selects" { service[$2, $4, $5] = $3; selector[$2, $3] = selector[$2, $3] " " $4 "=In=," $5 "," }
+  $1 == "labeled" && ($2, $4, $5) in service && satisfies($2 "/" $3, selector[$2, service[$2, $4, $5]]) { report("label " $4 "=" $5 ", service/" service[$2, $4, $5], "left-behind") }
   $1 == "unpinned" { unpinned[$2, $3] }
   $1 == "claim" && ($2, $4) in unpinned { local[$2, $3] = "persistentvolumeclaim/" $4 }
   $1 == "writes" && gsub(/%2F/, "/", $4) && $4 !~ /^\/($|(proc|sys|dev|run|tmp|etc|usr|lib|var\/(run|log|tmp|lib\/(docker|containerd|calico|rook)))(\/|$))|kubelet|plugins|cni|sock|\/logs?(\/|$)|cache|nfs|ceph|gluster|share/ { local[$2, $3] = $4 }
+  $1 ~ /^(reads|writes)$/ { gsub(/%2F/, "/", $4); if ($4 !~ /^\/($|proc|sys|dev|run|usr\/share|lib|tmp|var\/(run|log|lib\/kubelet)|etc\/(ssl|pki|localtime|machine-id|os-release|kubernetes))/) file[$2, $3] = $4 }
   $1 == "patched" { report("spec." $4, "left-behind") }
   $1 == "address" && $5 ~ /^kubectl|^helm/ { endpoints[$2, $4] = $3 }
   $1 == "ip" && ($2, $4) in endpoints { report($4 ", endpoints/" endpoints[$2, $4], "left-behind") }
@@ -78,5 +99,13 @@ printf '%s\n' "$constraints" | awk '
   ($2, $3) in serves && ++drained[serves[$2, $3], $4] == backends[serves[$2, $3]] { report("webhook " serves[$2, $3]) }
   $2 in exceeded { report(exceeded[$2]) }
   ($2, $3) in pinned { next }
-  ($2, $3) in local { for (node in taints) if (node != $4 && obstacle(node) == "") report("hostPath " local[$2, $3], "left-behind") }
-  { for (node in taints) if (obstacle(node) == "") next; report(obstacle($4)) }'
+  { movable = 0; for (node in taints) if (node != $4 && obstacle(node) == "") { movable = 1; break } }
+  !movable { if (obstacle($4) != "") report(obstacle($4)); next }
+  ($2, $3) in local { report("hostPath " local[$2, $3], "left-behind") }
+  ($2, $3) in file { report(file[$2, $3], "unverified") }
+  ($2, $3) in published { moving["port " $2 " " $3 " " published[$2, $3]] }
+  END {
+    # With several replicas, clients probably use a load balancer.
+    for (row in moving) { $0 = row; if (users[$4] == 1) report("hostPort " $4, "left-behind") }
+    for (row in affinities) { $0 = row; found = 0; for (pod in running) if (found = satisfies(pod, row)) break; if (!found) report("podAffinity " unmet) }
+  }') || exit

@@ -148,6 +148,10 @@ facts:
   preflight.image: {type: text, from: [preflight.prerequisites], pattern: '^image (?P<subject>\S+) (?P<value>\S+)'}
   preflight.ignores-cgroup-v1: {type: text, from: [preflight.kubelet], section: generated, pattern: '^failCgroupV1: (?P<value>false)'}
 
+  preflight.irreplaceable: {type: text, from: [preflight.cluster], pattern: '^irreplaceable (?P<value>\S+) (?P<subject>.+)'}
+  preflight.left-behind: {type: text, from: [preflight.cluster], pattern: '^left-behind (?P<value>\S+) (?P<subject>.+)'}
+  preflight.unverified: {type: text, from: [preflight.cluster], pattern: '^unverified (?P<value>\S+) (?P<subject>.+)'}
+  preflight.stale-environment: {type: text, from: [preflight.cluster], pattern: '^stale-environment (?P<value>\S+) (?P<subject>.+)'}
   preflight.cluster-read: {type: text, from: [preflight.cluster], pattern: '^(?P<value>done)$'}
   preflight.drained-pod: {type: text, from: [preflight.cluster], pattern: '^drained-pod (?P<value>\S+) (?P<subject>.+)'}
   preflight.absent-tag: {type: text, from: [preflight.cluster], pattern: '^absent-tag (?P<value>\S+) (?P<subject>.+)'}

@@ -185,7 +185,7 @@ checks:
     title: 'Stopped services that start at boot'
     outcomes:
       - if: 'preflight.port-conflict exists'
-        failed: 'A stopped service will start at boot and take a Kubernetes port: {preflight.port-conflict}'
+        failed: 'A stopped service will start at boot and take a port that is in use: {preflight.port-conflict}'
       - if: 'preflight.untested exists'
         unknown: 'Added or edited since the last boot, so its effect at boot is untested: {preflight.untested}'
       - if: 'preflight.stopped-unit exists'

@@ -11,7 +11,6 @@ lines='{{ range .items }}{{ $name := print .metadata.namespace "/" .metadata.nam
 {{- end }}{{ end }}'
 objects=$(for kind in jobs statefulsets pods; do get "$kind" -A -o go-template="$lines" || exit; done) || exit
 printf '%s\n' "$objects" | grep '^[a-z]'
-{use:placement}
 # One pod of each controller, and after the first 50 one of each namespace.
 sample=$(printf '%s\n' "$objects" | awk -F'[ /]' '$1 == "@" && !owners[$4]++ && (!spaces[$2]++ || ++n < 50) {
   printf "{\"apiVersion\":\"v1\",\"kind\":\"Pod\",\"metadata\":{\"namespace\":\"%s\",\"name\":\"%s\"}}\n", $2, $3 }')

@@ -14,8 +14,6 @@ probes:
 facts:
   preflight.replacements-read: {type: text, from: [preflight.replacements], pattern: '^(?P<value>done)$'}
   preflight.pod-denied: {type: text, from: [preflight.replacements], pattern: '^pod-denied (?P<value>.+)'}
-  preflight.irreplaceable: {type: text, from: [preflight.replacements], pattern: '^irreplaceable (?P<value>.+)'}
-  preflight.left-behind: {type: text, from: [preflight.replacements], pattern: '^left-behind (?P<value>.+)'}
   preflight.last-attempt: {type: text, from: [preflight.replacements], pattern: '^last-attempt (?P<value>.+)'}
   preflight.pending-revision: {type: text, from: [preflight.replacements], pattern: '^pending-revision (?P<value>.+)'}
   preflight.git-volume: {type: text, from: [preflight.replacements], pattern: '^git-volume (?P<value>.+)'}
@@ -28,10 +26,6 @@ checks:
     outcomes:
       - if: 'preflight.pod-denied exists'
         failed: 'Admission rejects the replacement of a running pod: {preflight.pod-denied}'
-      - if: 'preflight.irreplaceable exists'
-        failed: 'The replacement of a running pod cannot be created or scheduled: {preflight.irreplaceable}'
-      - if: 'preflight.left-behind exists'
-        failed: 'The replacement of a pod lacks a manual edit, its IP address or the data on its node: {preflight.left-behind}'
       - if: 'preflight.last-attempt exists'
         failed: 'The drain fails a running Job that has no retries left: {preflight.last-attempt}'
       - if: 'preflight.pending-revision exists'
@@ -46,3 +40,21 @@ checks:
     sources:
       - https://kubernetes.io/docs/reference/using-api/api-concepts/#dry-run
       - https://kubernetes.io/docs/concepts/storage/volumes/#gitrepo
+
+  preflight.placement:
+    component: kubelet
+    before: [upgrade, reboot]
+    title: 'Scheduling of drained pods'
+    outcomes:
+      - if: 'preflight.node-name same as preflight.irreplaceable[*] of any node'
+        failed: 'The replacement of a running pod cannot be created or scheduled: {other.subject}'
+      - if: 'preflight.node-name same as preflight.left-behind[*] of any node'
+        failed: 'The replacement of a pod lacks a manual edit, its IP address or the data on its node: {other.subject}'
+      - if: 'preflight.node-name same as preflight.unverified[*] of any node'
+        degraded: 'Moving a pod depends on a file on the other nodes or on a finalizer, which was not checked: {other.subject}'
+      - if: 'preflight.node-name same as preflight.node[*] of any node and preflight.cluster-read exists on any node'
+        healthy: 'Each pod has a node that meets its constraints'
+    otherwise: {unknown: 'This node was not found through the API server: include a control plane node'}
+    steps:
+      - text: 'Correct the pod template or the named object. Pin a pod that needs its node with a nodeSelector.'
+    sources: ['https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/']
