@@ -8,8 +8,7 @@ is_edited_since_start() { # CONFIGMAP POD-LABEL
 if is_edited_since_start kube-proxy kube-proxy; then
   echo 'addon-changed configmap/kube-proxy'
   server=$(addon_data kube-proxy 'kubeconfig\.conf' | sed -n 's|^ *server: https://\([][A-Za-z0-9.:-]*\)$|\1|p')
-  [ -z "$server" ] || curl -sgk --noproxy '*' --max-time 3 -o /dev/null "https://$server/livez"
-  case $? in 6 | 7 | 28) echo "addon-invalid server $server (configmap/kube-proxy)" ;; esac
+  [ -z "$server" ] || is_reachable "$server" || echo "addon-invalid server $server (configmap/kube-proxy)"
 fi
 # The plugins of the official image: https://github.com/coredns/coredns/blob/master/plugin.cfg
 ! is_edited_since_start coredns kube-dns || addon_data coredns Corefile | awk '

@@ -1,13 +1,16 @@
 [ -z "$ROOT" ] || na recorded-node
 booted=$(systemctl show multi-user.target -p ActiveEnterTimestamp --value)
 edited_since_boot() { find -L "$@" -maxdepth 1 -type f -newermt "$booted + 1 second" 2>/dev/null; }
-fstab_row() {
-  case "$1 $2 $3 ,${4-}," in '#'* | *' / '* | *' swap '* | *,nofail,* | *,noauto,* | *,x-systemd.automount,* | //*) return ;; esac
+exists() {
   case $1 in
     /dev/*) [ -e "$1" ] ;;
     *UUID=* | *LABEL=*) ! have findfs || BLKID_FILE=/dev/null findfs "$1" >/dev/null 2>&1 ;;
     /*) [ -e "$1" ] ;;
-  esac || { echo "missing-device $1 ($2)"; return; }
+  esac
+}
+fstab_row() {
+  case "$1 $2 $3 ,${4-}," in '#'* | *' / '* | *' swap '* | *,noauto,* | *,x-systemd.automount,* | //*) return ;; esac
+  case ,${4-}, in *,nofail,*) ;; *) exists "$1" || { echo "missing-device $1 ($2)"; return; } ;; esac
   grep -qF " $2 " /proc/1/mountinfo || return
   # shellcheck disable=SC3013 # dash and BusyBox have -ef
   case "$1 ${4-}" in

@@ -10,30 +10,34 @@ lines='{{ define "reference" }}{{ with or .secretRef .secretKeyRef }}{{ if not .
 {{- if eq .kind "Node" }}{{ range $key, $value := .metadata.labels }}label {{ $name }} {{ $key }}={{ $value }}{{ println }}{{ end }}node {{ $name }} {{ with .status.images }}{{ len . }}{{ range . }}{{ range .names }} {{ urlquery . }}{{ end }}{{ end }}{{ end }}
 {{- else if and .spec.nodeName (eq .status.phase "Running" "Pending") }}pod {{ $name }} {{ .spec.nodeName }} /{{ range .metadata.ownerReferences }}{{ if .controller }}{{ urlquery .kind }}/{{ urlquery .name }}{{ end }}{{ end }}
   {{- " -" }}{{ range .status.conditions }}{{ if and (eq .type "Ready") (eq .status "True") }}ready{{ end }}{{ end }}
-  {{- $node := .spec.nodeName }}{{ $uid := .metadata.uid }}{{ $needs := print "\nneeds " $name " " $node }}
+  {{- $node := .spec.nodeName }}{{ $containers := .spec.containers }}{{ $uid := .metadata.uid }}{{ $needs := print "\nneeds " $name " " $node }}
+  {{- range .status.containerStatuses }}{{ with .state.running }}{{ println }}started {{ $name }} {{ .startedAt }}{{ end }}{{ end }}
   {{- range .spec.volumes }}{{ with .hostPath }}{{ println }}path {{ $name }} {{ $node }} {{ urlquery .path }} {{ .type }}{{ end }}
     {{- range $type, $_ := . }}{{ if eq $type "emptyDir" }}{{ println }}emptyDir {{ $name }} {{ $uid }}{{ end }}{{ end }}
     {{- with .secret }}{{ if not .optional }}{{ $needs }} secret/{{ urlquery .secretName }}{{ end }}{{ end }}
     {{- with .configMap }}{{ if not .optional }}{{ $map := print $needs " configmap/" (urlquery .name) }}{{ $map }}{{ range .items }}{{ $map }}/{{ urlquery .key }}{{ end }}{{ end }}{{ end }}
+    {{- $volume := . }}{{ if .configMap }}{{ if not .configMap.optional }}{{ range $containers }}{{ range .volumeMounts }}
+      {{- if and .subPath (eq .name $volume.name) }}{{ $needs }} configmap/{{ urlquery $volume.configMap.name }} once{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}
     {{- with .projected }}{{ range .sources }}{{ with .secret }}{{ if not .optional }}{{ $needs }} secret/{{ urlquery .name }}{{ end }}{{ end }}
       {{- with .configMap }}{{ if not .optional }}{{ $needs }} configmap/{{ urlquery .name }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}
   {{- range $key, $value := .spec.nodeSelector }}{{ println }}selector {{ $name }} {{ $node }} {{ $key }}={{ $value }}{{ end }}
-  {{- range .status.containerStatuses }}{{ println }}image {{ $name }} {{ $node }} {{ urlquery .image }} {{ urlquery .imageID }} {{ with .state.running }}{{ .startedAt }}{{ end }}{{ end }}
+  {{- range .status.containerStatuses }}{{ println }}image {{ $name }} {{ $node }} {{ urlquery .image }} {{ urlquery .imageID }}{{ end }}
   {{- with .spec.priorityClassName }}{{ $needs }} priorityclass/{{ urlquery . }}{{ end }}{{ with .spec.runtimeClassName }}{{ $needs }} runtimeclass/{{ urlquery . }}{{ end }}
   {{- if eq .status.phase "Running" }}{{ range .spec.containers }}{{ println }}tag {{ $name }} {{ $node }} {{ urlquery .image }} {{ .imagePullPolicy }}{{ end }}{{ end }}
   {{- range .spec.initContainers }}{{ println }}init {{ $name }} {{ $node }} {{ urlquery .command .args }}{{ end }}
   {{- with .spec.serviceAccountName }}{{ $needs }} serviceaccount/{{ urlquery . }}{{ end }}
   {{- range $field, $containers := .spec }}{{ if eq $field "containers" "initContainers" }}{{ range $containers }}
-    {{- range .envFrom }}{{ $needs }}{{ template "reference" . }} env{{ end }}{{ range .env }}{{ with .valueFrom }}{{ $needs }}{{ template "reference" . }} env{{ end }}{{ end }}
+    {{- range .envFrom }}{{ $needs }}{{ template "reference" . }} once{{ end }}{{ range .env }}{{ with .valueFrom }}{{ $needs }}{{ template "reference" . }} once{{ end }}{{ end }}
   {{- end }}{{ end }}{{ end }}
 {{- end }}{{ println }}{{ end }}'
 objects=$(for kind in nodes pods; do get "$kind" -A -o go-template="$lines" || exit; done) || exit
+{use:api-reachable}
 {use:addon-restart}
 {use:placement}
 # The server formats this table, so it sends only names.
 names=$(get configmaps,secrets,serviceaccounts,services -A --no-headers --show-kind) && classes=$(get priorityclasses,runtimeclasses -o name) || exit
-# Keys are read only from the ConfigMaps that a pod uses by key or as its environment. Secrets are never read.
-keyed=$(printf '%s\n' "$objects" | awk '$1 == "needs" && (split($5, part, "/") == 3 || $NF == "env") && part[1] == "configmap" && !seen[$2, part[2]]++ {
+# Keys are read only from the ConfigMaps that a pod uses by key, or reads only once: as variables or through subPath. Secrets are never read.
+keyed=$(printf '%s\n' "$objects" | awk '$1 == "needs" && (split($5, part, "/") == 3 || $NF == "once") && part[1] == "configmap" && !seen[$2, part[2]]++ {
   printf "{\"apiVersion\":\"v1\",\"kind\":\"ConfigMap\",\"metadata\":{\"namespace\":\"%s\",\"name\":\"%s\"}}\n", $2, part[2] }')
 # shellcheck disable=SC2016
 [ -z "$keyed" ] || keyed=$(printf '%s\n' "$keyed" | get -f - --ignore-not-found --show-managed-fields -o go-template='{{ define "keys" }}{{ $it := .metadata }}
@@ -60,13 +64,13 @@ keyed=$(printf '%s\n' "$objects" | awk '$1 == "needs" && (split($5, part, "/") =
   $1 == "path" && sub(/^(\/var)?\/run\//, "", $5) { sub(/\/.*/, "", $5); if ($6 ~ /^(Directory|File)$/) required[$5] = $2 "/" $3; else created[$5] }
   $1 == "note" { note($2, $3, substr($0, length($1 $2 $3) + 4)) }
   $1 == "exists" { exists[$2, $3]; if ($4 == "edited" && $5 > edited[$2, $3]) edited[$2, $3] = $5 }
-  $1 == "image" { started[$2, $3] = $7 }
-  $1 == "needs" && $6 == "env" && started[$2, $3] != "" { split($5, part, "/"); name = part[1] "/" part[2]; if (edited[$2, name] > started[$2, $3]) note("stale-environment", $4, name " (" $2 "/" $3 ")") }
+  $1 == "started" { started[$2, $3] = $4 }
+  $1 == "needs" && $6 == "once" && started[$2, $3] != "" { split($5, part, "/"); name = part[1] "/" part[2]; if (edited[$2, name] > started[$2, $3]) note("stale-configmap", $4, name " (" $2 "/" $3 ")") }
   # Init containers run again, and often wait for a Service.
   $1 == "init" && $5 ~ /until|while|wait/ { $5 = substr($5, 1, 4096); gsub(/%24|%7D|svc\.clusterset/, "X", $5); gsub(/%../, "+", $5); while (match($5, /[+][a-z][a-z0-9-]*\.[a-z0-9-]+\.svc/)) {
     split(substr($5, RSTART + 1, RLENGTH), host, "."); $5 = substr($5, RSTART + RLENGTH)
     if (!((host[2], "service/" host[1]) in exists)) note("missing-object", $4, "service/" host[1] " (" $2 "/" $3 ")") } }
-  $1 == "needs" && $5 != "env" && !(($2, $5) in exists) && !(("-", $5) in exists) { note("missing-object", $4, $5 " (" $2 "/" $3 ")") }
+  $1 == "needs" && $5 != "once" && !(($2, $5) in exists) && !(("-", $5) in exists) { note("missing-object", $4, $5 " (" $2 "/" $3 ")") }
   $1 != "pod" || stays { next }
   $5 == "/" { note("unmanaged", $4, $2 "/" $3) }
   $5 ~ /Set\// && $6 == "-ready" { split($5, part, "/"); owner = $2 "/" part[3]; if (owner in home && home[owner] != $4) spread[owner]; home[owner] = $4 }

@@ -31,8 +31,6 @@ checks:
     outcomes:
       - if: 'preflight.node-name same as preflight.missing-object[*] of any node'
         failed: 'A pod cannot start again without {other.subject}'
-      - if: 'preflight.node-name same as preflight.stale-environment[*] of any node'
-        degraded: 'A pod restarts with variables from a ConfigMap that was edited after it started: {other.subject}'
       - if: 'preflight.node-name same as preflight.node[*] of any node and preflight.cluster-read exists on any node'
         healthy: 'Their ConfigMaps, Secrets and ServiceAccounts exist'
     otherwise: {unknown: 'This node was not found through the API server: include a control plane node'}
@@ -77,10 +75,23 @@ checks:
         failed: 'A control plane configuration file uses a removed API version: {subject}'
       - if: 'check kubelet.swap is degraded'
         failed: 'Swap is on, so the kubelet cannot start again'
+      - if: 'preflight.services-read exists'
+        healthy: 'Nothing that a service needs is missing or invalid'
+    otherwise: {unknown: 'The data for this check could not be read'}
+    steps:
+      - text: 'Correct or roll back the change. Then restart that service by itself, while you can still watch it.'
+
+  preflight.edits:
+    component: kubelet
+    before: [upgrade, reboot]
+    title: 'Edits since the last start'
+    outcomes:
       - if: 'preflight.changed exists'
         unknown: 'The next start uses a configuration or binary that has not run yet: {preflight.changed}'
       - if: 'preflight.addon-changed exists on any node'
         unknown: '{preflight.addon-changed} was edited after its pods started'
+      - if: 'preflight.node-name same as preflight.stale-configmap[*] of any node'
+        degraded: 'A pod restarts with a ConfigMap that was edited after it started: {other.subject}'
       - if: 'preflight.services-read exists'
         healthy: 'The configuration on disk is the one that is running'
     otherwise: {unknown: 'The data for this check could not be read'}

@@ -29,18 +29,24 @@ printf '%s\n' "$configuration" | awk '/^[a-z]/ { key = $1 } /^apiVersion:/ || ke
 case $configuration in *'certificateValidityPeriod: 8760h'*) ;; *certificateValidityPeriod*) false ;; esac && echo 'renews-for-one-year'
 printf '%s\n' "$configuration" | tr -d "\"'" | awk '$1 == "certificateValidityPeriod:" && $2 + 0 < 21 * 24 { print "short-validity", $2 }'
 # kubeadm replaces these objects. It keeps the number of replicas and the kube-proxy configuration.
-for addon in daemonset/kube-proxy configmap/kube-proxy deployment/coredns service/kube-dns clusterrole/system:coredns; do
-  edits=$(get $addon --ignore-not-found --show-managed-fields -o go-template='{{ range .metadata.managedFields }}{{ if and (not (eq .manager "kubeadm" "kube-controller-manager")) (not .subresource) }}{{ println (index .fieldsV1 "f:spec") (index .fieldsV1 "f:data") }}{{ if eq (printf "%v" (index .fieldsV1 "f:rules")) "map[]" }}f:rules:map[]{{ end }}{{ end }}{{ end }}') || exit
+for addon in daemonset/kube-proxy configmap/kube-proxy deployment/coredns service/kube-dns; do
+  edits=$(get $addon --ignore-not-found --show-managed-fields -o go-template='{{ range .metadata.managedFields }}{{ if and (not (eq .manager "kubeadm" "kube-controller-manager")) (not .subresource) }}{{ println (index .fieldsV1 "f:spec") (index .fieldsV1 "f:data") }}{{ end }}{{ end }}') || exit
   printf '%s\n' "$edits" | awk -v addon=$addon '
     { while (match($0, /f:[A-Za-z0-9.\/-]+:map\[\]/)) {
         field = substr($0, RSTART + 2, RLENGTH - 8); $0 = substr($0, RSTART + RLENGTH)
         if (field !~ /^(replicas|config.conf|kubectl\..*)$/ && !seen[field]++ && n++ < 6) fields = fields (n > 1 ? ", " : "") field } }
     END { if (n) print "addon-edit", addon, "(" fields ")" }'
 done
-# It also restores its RBAC bindings.
-get -n kube-public rolebinding/kubeadm:bootstrap-signer-clusterinfo clusterrolebinding/kubeadm:kubelet-bootstrap clusterrolebinding/kubeadm:get-nodes \
-  clusterrolebinding/kubeadm:node-autoapprove-bootstrap clusterrolebinding/kubeadm:node-autoapprove-certificate-rotation -o name 2>&1 |
-  sed -n 's/.*NotFound.: \([a-z]*\)s\.[^"]*"\([^"]*\)".*/addon-edit \1\/\2 (deleted)/p'
+# It also restores its RBAC objects.
+# shellcheck disable=SC2016
+edited='{{ range $it := .items }}{{ range .metadata.managedFields }}{{ if ne .manager "kubeadm" }}{{ range $field, $_ := .fieldsV1 }}
+  {{- if eq $field "f:rules" "f:subjects" }}{{ printf "addon-edit %v/%v (%v)\n" $it.kind $it.metadata.name (slice $field 2) }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}'
+{
+  get -n kube-public rolebinding/kubeadm:bootstrap-signer-clusterinfo clusterrolebinding/kubeadm:kubelet-bootstrap clusterrolebinding/kubeadm:get-nodes \
+    clusterrolebinding/kubeadm:node-autoapprove-bootstrap clusterrolebinding/kubeadm:node-autoapprove-certificate-rotation --show-managed-fields -o go-template="$edited"
+  get clusterrole/system:coredns clusterrolebinding/system:coredns clusterrolebinding/kubeadm:node-proxier role/kube-proxy rolebinding/kube-proxy role/kubeadm:kubelet-config \
+    rolebinding/kubeadm:kubelet-config role/kubeadm:nodes-kubeadm-config rolebinding/kubeadm:nodes-kubeadm-config --ignore-not-found --show-managed-fields -o go-template="$edited"
+} 2>&1 | sed -n '/^addon-edit /p; s/.*NotFound.: \([a-z]*\)s\.[^"]*"\([^"]*\)".*/addon-edit \1\/\2 (deleted)/p'
 get configmap kube-proxy --ignore-not-found -o 'jsonpath={.data.config\.conf}' | awk '/^[a-z]/ { key = $1 } key == "featureGates:" { print "proxy-gate", $0 }'
 # The new add-on images come from the repositories in kubeadm-config.
 for addon in deployment/coredns daemonset/kube-proxy; do

@@ -34,6 +34,10 @@ volume_row() { # PID DESTINATION SOURCE
   grep -qsE "^([^ ]+ ){4}$2 .* - (ext[34]|xfs|btrfs|zfs|tmpfs) " "/proc/$1/mountinfo" || return 0
   # shellcheck disable=SC3013 # dash and BusyBox have -ef
   if [ -d "/proc/$1/root$2" ] && [ ! "/proc/$1/root$2" -ef "$3" ]; then echo "moved-volume $3"; fi
+  # It also keeps its open files after a chown or chmod, which changes only the ctime, has locked it out of the directory.
+  stat -Lc '%u %g %A %Y %Z' "$3" 2>/dev/null | awk -v path="$3" '
+    FILENAME != "-" { if ($1 == "Uid:") user = $3; if ($1 ~ /^(Gid|Groups):/) for (i = 2; i <= NF; i++) member[$i]; next }
+    user && $5 > $4 && substr($3, $1 == user ? 4 : $2 in member ? 7 : 10, 1) !~ /[xst]/ { print "cannot-start", path, "(" $3, $1 ":" $2 ", uid " user ")" }' "/proc/$1/status" -
 }
 rows volume_row "$(grep -sHoE '"destination":"[A-Za-z0-9_./-]+","type":"bind","source":"[A-Za-z0-9_./-]+"' /run/containerd/*.task/k8s.io/*/config.json | awk -F'"' '
   $12 ~ /^\/(proc|sys|dev|run)(\/|$)|\/(pods|sandboxes|containers)\// { next }

@@ -6,6 +6,7 @@ constraints='{{ define "selector" }}{{ range $key, $value := .matchLabels }} {{ 
   {{- range .matchExpressions }} {{ .key }}={{ .operator }}=,{{ range .values }}{{ urlquery . }},{{ end }}{{ end }}{{ end }}
 {{- range .items }}{{ $name := print (or .metadata.namespace "-") " " .metadata.name }}
 {{- if eq .kind "Node" }}node {{ $name }}{{ range $key, $value := .metadata.labels }}{{ println }}label {{ $name }} {{ $key }} {{ $value }}{{ end }}
+  {{- range $key, $value := .status.allocatable }}{{ println }}allocatable {{ $name }} {{ urlquery $key }} {{ $value }}{{ end }}
   {{- range .spec.taints }}{{ if and (eq .effect "NoSchedule" "NoExecute") (not (eq .key "node.kubernetes.io/unschedulable" "ToBeDeletedByClusterAutoscaler")) }}{{ println }}taint {{ $name }} {{ .key }}={{ or .value "" }}={{ .effect }}{{ end }}{{ end }}
 {{- else if eq .kind "PodDisruptionBudget" }}{{ if ne (print .status.expectedPods) "0" }}budget {{ $name }} {{ print .status.disruptionsAllowed }}{{ with .spec.selector }}{{ template "selector" . }}{{ end }}{{ end }}
 {{- else if eq .kind "ResourceQuota" }}{{ $used := and (not (or .spec.scopes .spec.scopeSelector)) .status.used }}{{ range $key, $hard := .status.hard }}{{ if $used }}{{ println "quota" $name $key (index $used $key) $hard }}{{ end }}{{ end }}
@@ -19,6 +20,7 @@ constraints='{{ define "selector" }}{{ range $key, $value := .matchLabels }} {{ 
 {{- else if eq .kind "PersistentVolumeClaim" }}{{ if .metadata.deletionTimestamp }}deleted {{ $name }}{{ end }}
 {{- else if and (eq .status.phase "Running") (not .metadata.deletionTimestamp) }}{{ $owner := "" }}{{ range .metadata.ownerReferences }}{{ $owner = .kind }}{{ end }}
   {{- range $key, $value := .metadata.labels }}{{ println "label" $name $key $value }}{{ end }}{{ println "running" $name .spec.nodeName (urlquery $owner) }}
+  {{- range .spec.containers }}{{ range $key, $value := .resources.requests }}{{ println "request" $name (urlquery $key) $value }}{{ end }}{{ end }}{{ println "request" $name "pods 1" }}
   {{- if eq $owner "ReplicaSet" "StatefulSet" }}{{ range .metadata.finalizers }}{{ println "finalizer" $name . }}{{ end }}
   {{- with .spec.affinity }}{{ with .podAffinity }}{{ range .requiredDuringSchedulingIgnoredDuringExecution }}{{ with .labelSelector }}beside {{ $name }}{{ template "selector" . }}{{ println }}{{ end }}{{ end }}{{ end }}{{ end }}
   {{- with .spec.securityContext }}{{ with .seccompProfile }}{{ with .localhostProfile }}{{ println "reads" $name (urlquery .) }}{{ end }}{{ end }}{{ end }}
@@ -61,6 +63,16 @@ placement=$(printf '%s\n' "$constraints" | awk '
     if (!satisfies(node, list[1])) return "nodeSelector " unmet
     return !allows(node, $0) ? "nodeAffinity " unmet : !allows(node, bound[$2, $3]) ? "persistentvolume nodeAffinity " unmet : ""
   }
+  # First fit, with one node drained at a time. Returns the resource that is short.
+  function place(    node, name, short, fits) {
+    for (node in taints) if (node != $4 && obstacle(node) == "") {
+      fits = 1
+      for (name in resources) if (request[$2, $3, name] && request[$2, $3, name] > free[node, name] - taken[$4, node, name]) { fits = 0; short = name }
+      if (fits) { for (name in resources) taken[$4, node, name] += request[$2, $3, name]; return "" }
+    }
+    sub(/%2F/, "/", short)
+    return short
+  }
   function report(reason, kind) { if (!said[running[$2 "/" $3], $2, reason]++) print "note", (kind ? kind : "irreplaceable"), running[$2 "/" $3], $2 "/" $3, "(" reason ")" }
   $1 == "node" { taints[$3] = ""; label[$3, "@name"] = $3 }
   $1 == "label" { label[$2 == "-" ? $3 : $2 "/" $3, $4] = $5 }
@@ -71,6 +83,8 @@ placement=$(printf '%s\n' "$constraints" | awk '
     matches = 0
     for (name in budgets) if (index(name, $2 "/") == 1 && satisfies($2 "/" $3, budgets[name]) && (++matches > 1 || allowed[name] == 0)) print "note budget", $4, name
   }
+  $1 == "allocatable" { free[$3, $4] = amount($5) }
+  $1 == "request" { resources[$4]; request[$2, $3, $4] += amount($5); free[running[$2 "/" $3], $4] -= amount($5) }
   $1 == "beside" { affinities[$0] }
   $1 == "finalizer" { report("finalizer " $4, "unverified") }
   # The clients of add-ons, such as Typha, find them through the API.
@@ -103,9 +117,13 @@ placement=$(printf '%s\n' "$constraints" | awk '
   !movable { if (obstacle($4) != "") report(obstacle($4)); next }
   ($2, $3) in local { report("hostPath " local[$2, $3], "left-behind") }
   ($2, $3) in file { report(file[$2, $3], "unverified") }
-  ($2, $3) in published { moving["port " $2 " " $3 " " published[$2, $3]] }
+  { moving[++moved] = $0 }
   END {
-    # With several replicas, clients probably use a load balancer.
-    for (row in moving) { $0 = row; if (users[$4] == 1) report("hostPort " $4, "left-behind") }
+    for (row = 1; row <= moved; row++) {
+      $0 = moving[row]
+      # With several replicas, clients probably use a load balancer.
+      if (users[published[$2, $3]] == 1) report("hostPort " published[$2, $3], "left-behind")
+      if ((lacking = place()) != "") report(lacking, "no-capacity")
+    }
     for (row in affinities) { $0 = row; found = 0; for (pod in running) if (found = satisfies(pod, row)) break; if (!found) report("podAffinity " unmet) }
   }') || exit

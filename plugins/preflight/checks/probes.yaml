@@ -2,6 +2,9 @@
 commands:
   addon-restart: {run: !file addons.sh}
   pending-changes: {run: !file pending.sh}
+  api-reachable:
+    run: |
+      is_reachable() { curl -sgk --noproxy '*' --max-time 3 -o /dev/null "https://$1/livez"; case $? in 6 | 7 | 28) false ;; esac; }
   placement: {run: !file placement.sh}
   unsaved-state: {run: !file unsaved.sh}
   runtime-inventory: {run: !file inventory.sh}
@@ -151,7 +154,8 @@ facts:
   preflight.irreplaceable: {type: text, from: [preflight.cluster], pattern: '^irreplaceable (?P<value>\S+) (?P<subject>.+)'}
   preflight.left-behind: {type: text, from: [preflight.cluster], pattern: '^left-behind (?P<value>\S+) (?P<subject>.+)'}
   preflight.unverified: {type: text, from: [preflight.cluster], pattern: '^unverified (?P<value>\S+) (?P<subject>.+)'}
-  preflight.stale-environment: {type: text, from: [preflight.cluster], pattern: '^stale-environment (?P<value>\S+) (?P<subject>.+)'}
+  preflight.stale-configmap: {type: text, from: [preflight.cluster], pattern: '^stale-configmap (?P<value>\S+) (?P<subject>.+)'}
+  preflight.no-capacity: {type: text, from: [preflight.cluster], pattern: '^no-capacity (?P<value>\S+) (?P<subject>.+)'}
   preflight.cluster-read: {type: text, from: [preflight.cluster], pattern: '^(?P<value>done)$'}
   preflight.drained-pod: {type: text, from: [preflight.cluster], pattern: '^drained-pod (?P<value>\S+) (?P<subject>.+)'}
   preflight.absent-tag: {type: text, from: [preflight.cluster], pattern: '^absent-tag (?P<value>\S+) (?P<subject>.+)'}

@@ -58,3 +58,17 @@ checks:
     steps:
       - text: 'Correct the pod template or the named object. Pin a pod that needs its node with a nodeSelector.'
     sources: ['https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/']
+
+  preflight.capacity:
+    component: kubelet
+    before: [upgrade, reboot]
+    title: 'Capacity of the other nodes'
+    outcomes:
+      - if: 'preflight.node-name same as preflight.no-capacity[*] of any node'
+        degraded: 'These pods fit on no other node, and stay Pending until this one returns: {other.subject}'
+      - if: 'preflight.node-name same as preflight.node[*] of any node and preflight.cluster-read exists on any node'
+        healthy: 'They have room for the pods that can move'
+    otherwise: {unknown: 'This node was not found through the API server: include a control plane node'}
+    steps:
+      - text: 'Add a node, lower the requests, or plan for the downtime.'
+    sources: ['https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/']

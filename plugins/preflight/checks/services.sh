@@ -1,5 +1,6 @@
 [ -z "$ROOT" ] || na recorded-node
 {use:kubelet-flags}
+{use:api-reachable}
 requires kubelet
 units=$(systemctl show -p Id,Type,ActiveState,LoadState,UnitFileState,WantedBy,RequiredBy,TriggeredBy,Requires,ExecStart,ExecStartPre,EnvironmentFiles,FragmentPath,DropInPaths,MainPID,User,WorkingDirectory,LimitNOFILE \
   {unit.kubelet} {unit.runtime} crio cri-docker etcd haproxy keepalived ssh sshd \
@@ -20,6 +21,9 @@ unit_row() {
     user) getent passwd "$4" >/dev/null || echo "cannot-start User=$4 ($2)" ;;
     limit) awk -v unit="$2" -v saved="$4" '/^Max open files/ && $5 > saved + 0 { print "changed LimitNOFILE=" saved, "(" unit ")" }' "/proc/$3/limits" ;;
     conditions) for path in $(sed -n 's/^\(Condition\|Assert\)Path\(Exists\|IsDirectory\)=\(\/[A-Za-z0-9_./-]*\)$/\3/p' "$4"); do unit_row required "$2" "$3" "$path"; done ;;
+    drop-ins) for file in "/etc/systemd/system/$2.d"/*.conf; do
+      case "$ROW " in *" $file "*) ;; *) ! grep -qs '^[A-Z].*=' "$file" || echo "pending-setting $file (drop-in)" ;; esac
+    done ;;
     loaded) [ -e "$4" ] || echo "lost-configuration $4 ($2)" ;;
     # A generator, such as the one for rc.local, enables its units at every boot.
     not-enabled) ls /run/systemd/generator*/*.wants/"$2" >/dev/null 2>&1 || echo "$ROW" ;;
@@ -39,6 +43,7 @@ rows unit_row "$(printf '%s\n\n' "$units" | awk -F= -v kubelet={unit.kubelet} -v
   p["ActiveState"] == "active" && !done[p["Id"]]++ {
     state = p["LoadState"] == "loaded" ? p["UnitFileState"] : p["LoadState"]
     if (state ~ /masked|runtime|transient|not-found|bad|error/ || (state == "disabled" && p["Type"] != "dbus" && (p["WantedBy"] p["RequiredBy"] p["TriggeredBy"]) !~ /\.s(ervice|ocket)/)) print "not-enabled", p["Id"], "(" state ")"
+    print "drop-ins", p["Id"], p["DropInPaths"]
     each("binary", p["binaries"]); each("required", p["required"] " " p["WorkingDirectory"])
     if (p["User"] ~ /^[a-z_]/) each("user", p["User"])
     if ((p["FragmentPath"] ~ /^\/etc\// && p["MainPID"] > 0) || index(p["Id"], kubelet) == 1 || index(p["Id"], runtime) == 1 || p["Id"] ~ /^(kubelet|containerd|cri|etcd|haproxy|keepalived|nginx|k[03]s|rke2)/) {
@@ -53,6 +58,12 @@ rows unit_row "$(printf '%s\n\n' "$units" | awk -F= -v kubelet={unit.kubelet} -v
 case $(systemctl get-default) in rescue.* | emergency.*) echo 'not-enabled multi-user.target (systemctl get-default)' ;; esac
 {use:pending-changes}
 
+# An edited kubeconfig must name a server that responds.
+input_row() {
+  echo "$ROW"
+  case $2 in {path.kubelet-kubeconfig} | {path.scheduler-kubeconfig} | {path.controller-manager-kubeconfig}) setting server server: "$2" ;; *) false ;; esac || return 0
+  is_reachable "${server#https://}" || echo "cannot-start $server ($2)"
+}
 is_replaced() { case $(readlink "/proc/$2/exe") in *' (deleted)') echo "changed $1 (/proc/$2/exe)" ;; esac; }
 if pids containerd; then for pid in $PIDS; do
   changed containerd "$pid" 2 {path.runtime-config} /etc/containerd/conf.d/* /etc/systemd/system/containerd.service.d/*
@@ -64,7 +75,7 @@ done; fi
 if pids kubelet; then for pid in $PIDS; do
   changed kubelet "$pid" 2 {path.kubelet-config} /etc/systemd/system/kubelet.service.d/*
   # The kubelet writes this file itself while it joins.
-  changed kubelet "$pid" 20 {path.kubelet-kubeconfig}
+  rows input_row "$(changed kubelet "$pid" 20 {path.kubelet-kubeconfig})"
   is_replaced kubelet "$pid"
   # shellcheck disable=SC3013 # dash and BusyBox have -ef
   if binary=$(readlink -e "/proc/$pid/exe") && [ -e {path.kubelet-program} ] && [ ! "$binary" -ef {path.kubelet-program} ]; then echo "other-binary $binary"; fi
@@ -99,7 +110,7 @@ for process in /proc/[0-9]*; do
   # shellcheck disable=SC2046 # one path per word
   set -- $(sed -n 's/^ *- --[a-z-]*\(config\|config-file\|policy-file\|auth-file\)=\(\/[^ ]*\)$/\2/p' "{path.manifests}/$name.yaml")
   set +f
-  changed "$name" "${process##*/}" 2 "$@"
+  rows input_row "$(changed "$name" "${process##*/}" 2 "$@")"
   show "$@" | sed -n 's|^apiVersion: *\([a-z]*\)[a-z0-9.]*/|config-version \1-|p'
 done 2>/dev/null
 # A container keeps a deleted hostPath until it restarts. The kubelet replaces the files of its own volumes.
