@@ -162,7 +162,11 @@ facts:
   connectivity.host-policies:
     type: text
     from: [connectivity.recheck]
-    pattern: '^policies (?P<value>cali-[tf]h\S+) (?P<subject>.+)'
+    pattern: '^policies (?P<subject>cali-[tf]h\S+) (?P<value>.+)'
+  connectivity.policy-chain:
+    type: text
+    from: [connectivity.recheck]
+    pattern: '^policies (?P<subject>(?P<value>cali-[tf]h\S+))'
   connectivity.host-chain:
     type: text
     from: [connectivity.results]

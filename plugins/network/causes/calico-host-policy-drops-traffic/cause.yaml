@@ -1,11 +1,11 @@
 cause: calico-host-policy-drops-traffic
 component: connectivity
 title: 'A Calico host endpoint policy drops cluster traffic'
-sentence: 'The policies of the Calico HostEndpoint on {node} do not allow cluster traffic: {other.subject} ({connectivity.drop-location})'
+sentence: 'The policies of the Calico HostEndpoint on {node} do not allow cluster traffic: {connectivity.host-policies} ({connectivity.drop-location})'
 why: 'A HostEndpoint drops what its policies do not allow. With applyOnForward, this includes the traffic of pods.'
 impact: Pod connections that use the affected path fail.
 diagnosis: 'Test packets are dropped at the end of a tier in the chain of a host endpoint.'
-proof: connectivity.host-chain same as connectivity.host-policies[*] of any node and connectivity.drop-location[firewall] exists
+proof: connectivity.host-chain same as connectivity.policy-chain[*] and connectivity.drop-location[firewall] exists
 prior: 0.4
 explains: [connectivity, firewall.overlay]
 tell: [connectivity.results]

@@ -16,7 +16,7 @@ excludedBy:
     # Felix has not programmed the pod. That is a symptom, and the rule must stay.
     - connectivity.drop-location[firewall] matches "cali-(?:to|from)-wl-dispatch"
     # Reported as calico-host-policy-drops-traffic.
-    - connectivity.host-chain same as connectivity.host-policies[*] of any node
+    - connectivity.host-chain same as connectivity.policy-chain[*]
     # Reported as forward-chain-drops-pod-traffic.
     - all:
         - connectivity.drop-evidence[firewall] is "-P FORWARD DROP" and connectivity.drop-location[firewall] contains "iptables filter FORWARD"
