@@ -9,10 +9,8 @@ messages:
 why: etcd is healthy but rejects the connection, so kube-apiserver cannot start or serve requests.
 impact: kube-apiserver cannot connect to etcd, and the API on this node is unavailable.
 diagnosis: apiserver-etcd-client.crt has expired, but the etcd serving certificate has not.
-proof:
-  all:
-    - certificate.validity[{path.apiserver-etcd-client-cert}] is expired
-    - not certificate.validity[{path.etcd-server-cert}] is expired
+proof: certificate.validity[{path.apiserver-etcd-client-cert}] is expired
+excludedBy: certificate.validity[{path.etcd-server-cert}] is expired
 supports:
   - moderate: seen certificates.log.etcd-client-either-end
   - strong: certificate.validity[{path.apiserver-etcd-client-cert}] is expired
