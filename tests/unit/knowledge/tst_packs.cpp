@@ -297,11 +297,14 @@ void TestPacks::writesToTheNode()
     QVERIFY(!forbiddenWrites(QStringLiteral("x=$(/usr/bin/kubectl get pods -A)")).isEmpty());
     QVERIFY(forbiddenWrites(QStringLiteral("kubectl --cache-dir=/dev/null get nodes")).isEmpty());
     QVERIFY(forbiddenWrites(QStringLiteral("have kubectl || na no-kubectl")).isEmpty());
-    for (const char *run : {"echo 1 > /proc/sys/vm/x", "date >>\"$ROOT/tmp/x\"", "a && rm -f /x",
-                            "sysctl a=1", "sed -i s/a/b/ /x", "systemctl restart x", "awk '{ print NF > 2 ? $3 : 0 }'"}) {
+    for (const char *run :
+         {"echo 1 > /proc/sys/vm/x", "date >>\"$ROOT/tmp/x\"", "a && rm -f /x", "sysctl a=1",
+          "sed -i s/a/b/ /x", "systemctl restart x", "awk '{ print NF > 2 ? $3 : 0 }'"}) {
         QVERIFY2(!mutatingCommands(QLatin1String(run)).isEmpty(), run);
     }
-    QVERIFY(mutatingCommands(QStringLiteral("sysctl -n a 2>/dev/null | awk '$1 > 2 { print (NF > 2) }'; have rm")).isEmpty());
+    QVERIFY(
+        mutatingCommands(QStringLiteral("sysctl -n a 2>/dev/null | awk '$1 > 2 { print (NF > 2) }'; have rm"))
+            .isEmpty());
 }
 
 void TestPacks::asksProcForSizes()
