@@ -113,7 +113,8 @@ bool isComparable(const QString &path, const QString &value, const QString &flag
     return !u"%1=%2"_s.arg(path, value).contains(rewritten) && !flags.contains(key, Qt::CaseInsensitive);
 }
 
-/// Sections: "running NODE" for each node, then "flags NODE" and the files of this node in the order of loading.
+/// Sections: "running NODE" for each node, then "flags NODE" and the files of this node in the order of
+/// loading.
 void readKubeletSettings(const Artifact &artifact, FactSink &sink)
 {
     QString node;
@@ -153,7 +154,9 @@ void readKubeletSettings(const Artifact &artifact, FactSink &sink)
 
 std::vector<std::unique_ptr<Parser>> PreflightPlugin::createParsers() const
 {
-    return probeReaders({{"preflight.manifests", readEdits}, {"preflight.kubelet", readEdits}, {"preflight.configz", readKubeletSettings}});
+    return probeReaders({{"preflight.manifests", readEdits},
+                         {"preflight.kubelet", readEdits},
+                         {"preflight.configz", readKubeletSettings}});
 }
 
 } // namespace gordian

@@ -21,3 +21,10 @@ fi
   $1 == "reload" { reloads = 1 }
   { sub(/#.*/, ""); depth += gsub(/[{]/, "") - gsub(/[}]/, "") }
   END { if (depth) print "addon-invalid { } (Corefile)"; if (!reloads) print "addon-changed configmap/coredns" }'
+# An open watch outlives the permission for it.
+for account in kube-proxy coredns; do
+  printf '%s\n' "$objects" | grep -q "^needs kube-system .* serviceaccount/$account\$" || continue
+  case $(get --raw '/api/v1/services?limit=1' --as "system:serviceaccount:kube-system:$account" 2>&1 >/dev/null) in
+    *'cannot list'*) echo "unauthorized serviceaccount/$account (RBAC)" ;;
+  esac
+done

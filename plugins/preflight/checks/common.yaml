@@ -31,6 +31,8 @@ checks:
     outcomes:
       - if: 'preflight.node-name same as preflight.missing-object[*] of any node'
         failed: 'A pod cannot start again without {other.subject}'
+      - if: 'preflight.change is reboot and preflight.unauthorized exists on any node'
+        failed: 'A restarted add-on has no access to the API: {preflight.unauthorized}'
       - if: 'preflight.node-name same as preflight.node[*] of any node and preflight.cluster-read exists on any node'
         healthy: 'Their ConfigMaps, Secrets and ServiceAccounts exist'
     otherwise: {unknown: 'This node was not found through the API server: include a control plane node'}

@@ -24,6 +24,7 @@ constraints='{{ define "selector" }}{{ range $key, $value := .matchLabels }} {{ 
   {{- if eq $owner "ReplicaSet" "StatefulSet" }}{{ range .metadata.finalizers }}{{ println "finalizer" $name . }}{{ end }}
   {{- with .spec.affinity }}{{ with .podAffinity }}{{ range .requiredDuringSchedulingIgnoredDuringExecution }}{{ with .labelSelector }}beside {{ $name }}{{ template "selector" . }}{{ println }}{{ end }}{{ end }}{{ end }}{{ end }}
   {{- with .spec.securityContext }}{{ with .seccompProfile }}{{ with .localhostProfile }}{{ println "reads" $name (urlquery .) }}{{ end }}{{ end }}{{ end }}
+  {{- range .spec.containers }}{{ with .securityContext }}{{ with .seccompProfile }}{{ with .localhostProfile }}{{ println "reads" $name (urlquery .) }}{{ end }}{{ end }}{{ end }}{{ end }}
   {{- range .spec.volumes }}{{ with .persistentVolumeClaim }}{{ println "claim" $name (urlquery .claimName) }}{{ end }}{{ end }}
   {{- if not .spec.hostNetwork }}{{ println "ip" $name .status.podIP }}{{ end }}{{ range .spec.containers }}{{ range .ports }}{{ with .hostPort }}{{ println "port" $name . }}{{ end }}{{ end }}{{ end }}{{ $pod := . }}
   {{- range $volume := .spec.volumes }}{{ if .hostPath }}{{ range $pod.spec.containers }}{{ range .volumeMounts }}

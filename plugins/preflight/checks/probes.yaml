@@ -156,6 +156,7 @@ facts:
   preflight.unverified: {type: text, from: [preflight.cluster], pattern: '^unverified (?P<value>\S+) (?P<subject>.+)'}
   preflight.stale-configmap: {type: text, from: [preflight.cluster], pattern: '^stale-configmap (?P<value>\S+) (?P<subject>.+)'}
   preflight.no-capacity: {type: text, from: [preflight.cluster], pattern: '^no-capacity (?P<value>\S+) (?P<subject>.+)'}
+  preflight.unauthorized: {type: text, from: [preflight.cluster], pattern: '^unauthorized (?P<value>.+)'}
   preflight.cluster-read: {type: text, from: [preflight.cluster], pattern: '^(?P<value>done)$'}
   preflight.drained-pod: {type: text, from: [preflight.cluster], pattern: '^drained-pod (?P<value>\S+) (?P<subject>.+)'}
   preflight.absent-tag: {type: text, from: [preflight.cluster], pattern: '^absent-tag (?P<value>\S+) (?P<subject>.+)'}

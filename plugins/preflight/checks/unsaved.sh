@@ -18,6 +18,10 @@ for file in /etc/rc.local $scripts; do
   [ ! -x "$file" ] || sed -n 's|^[a-z/]*iptables -P \([A-Z]*\) \([A-Z]*\) *$|\1 \2|p' "$file" | awk '{ last[$1] = $2 } END { for (chain in last) if (last[chain] == "DROP") print chain }' |
     while read -r chain; do iptables-save | grep -q "^:$chain DROP" || echo "firewall $file ($chain DROP)"; done
 done
+# cloud-init rewrites /etc/hosts from a template at every boot, and says so in the file.
+if grep -qs manage_etc_hosts /etc/hosts && [ ! -e /etc/cloud/cloud-init.disabled ] && ! grep -rqsiE '^manage_etc_hosts: *(false|localhost)' /etc/cloud/cloud.cfg*; then
+  awk 'FILENAME != "/etc/hosts" { saved[$1]; next } /^[0-9a-f]/ && !($1 in saved) { print "unsaved-state /etc/hosts", $1, $2, "(cloud-init)" }' /etc/cloud/templates/hosts.*.tmpl /etc/hosts 2>/dev/null
+fi
 unsaved_row() { is_configured "$1" || echo "unsaved-state ${ROW#* }"; }
 manual_routes() {
   # Routes to pods belong to the CNI plugin. Daemons and DHCP clients mark theirs with a protocol.

@@ -492,3 +492,5 @@ texts:
     ru: 'На них хватает места для переносимых подов'
   - en: 'Add a node, lower the requests, or plan for the downtime.'
     ru: 'Добавьте узел, уменьшите requests или запланируйте простой.'
+  - en: 'A restarted add-on has no access to the API: {preflight.unauthorized}'
+    ru: 'После перезапуска дополнение не получит доступ к API: {preflight.unauthorized}'
