@@ -41,6 +41,7 @@ constraints='{{ define "selector" }}{{ range $key, $value := .matchLabels }} {{ 
     {{- template "selector" . }}{{ end }}{{ end }}{{ end }}{{ end }}
 {{- end }}{{ end }}{{ println }}{{ end }}'
 constraints=$(for kind in validatingwebhookconfigurations,mutatingwebhookconfigurations,endpoints,nodes,services,poddisruptionbudgets,resourcequotas,persistentvolumes,persistentvolumeclaims pods; do get "$kind" -A --show-managed-fields -o go-template="$constraints" || exit; done) || exit
+# shellcheck disable=SC2034 # cluster.sh reads it
 placement=$(printf '%s\n' "$constraints" | awk '
   function amount(text) { return text * (text ~ /m$/ ? 0.001 : match(text, /[kKMGTP]/) ? (text ~ /i$/ ? 1024 : 1000) ^ index("KMGTP", toupper(substr(text, RSTART, 1))) : 1) }
   function satisfies(object, terms,    n, list, term, listed) {

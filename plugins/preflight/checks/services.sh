@@ -61,6 +61,7 @@ case $(systemctl get-default) in rescue.* | emergency.*) echo 'not-enabled multi
 # An edited kubeconfig must name a server that responds.
 input_row() {
   echo "$ROW"
+  # shellcheck disable=SC2221,SC2222 # the placeholders are different paths
   case $2 in {path.kubelet-kubeconfig} | {path.scheduler-kubeconfig} | {path.controller-manager-kubeconfig}) setting server server: "$2" ;; *) false ;; esac || return 0
   is_reachable "${server#https://}" || echo "cannot-start $server ($2)"
 }
