@@ -65,6 +65,7 @@ struct CauseVerdict {
     Precedence outrankedBy = Precedence::None; ///< why the cause before it comes first
     QVector<ChainLink> chain = {}; ///< the fault first; empty for possible causes and other issues
     bool isOtherIssue = false; ///< a real fault that explains no current failure: never the headline
+    QString recovery = {}; ///< ID of the guided recovery to recommend; may be empty
 };
 
 enum class DismissalReason {

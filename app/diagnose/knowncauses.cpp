@@ -268,6 +268,7 @@ Hypothesis CauseEvaluation::hypothesis(const Impact &impact) const
     verdict.steps = textRenderer().fillSteps(
         m_rule, m_node, reliesOnTenantText(facts(), verdict) ? EvidenceSet() : m_evidenceSet);
     verdict.fixes = made.isCircumstantial ? QVector<Fix>() : fixesFor(m_eval, verdict, m_evidenceSet);
+    verdict.recovery = m_rule.recovery;
     verdict.tell = made.isObserved ? QStringList() : openProbes();
     verdict.sources = m_rule.sources;
     return made;

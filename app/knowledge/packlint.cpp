@@ -61,6 +61,10 @@ QString unresolved(const KnowledgeBase &knowledge, const Reference &reference)
     case Reference::Kind::Cause:
         return knowledge.cause(id) || isDerivable(knowledge, id) ? QString()
                                                                  : QStringLiteral("no cause \"%1\"").arg(id);
+    case Reference::Kind::Recovery:
+        return std::ranges::count(knowledge.recoveries(), id, &RecoveryRule::id) > 0
+            ? QString()
+            : QStringLiteral("no recovery \"%1\"").arg(id);
     case Reference::Kind::Explained:
         return anyId(knowledge.checks(), id) || anyId(knowledge.signatures(), id)
                 || anyId(knowledge.components(), id) || isDerivable(knowledge, id)

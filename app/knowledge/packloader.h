@@ -14,7 +14,7 @@
 namespace gordian {
 
 struct Reference {
-    enum class Kind { Component, Probe, Fact, Signature, Check, Explained, Cause };
+    enum class Kind { Component, Probe, Fact, Signature, Check, Explained, Cause, Recovery };
     Kind kind = Kind::Component;
     QString id; ///< Probe and Explained: a glob
     Place place;
@@ -72,7 +72,7 @@ QVector<RecoveryRule> readRecoveries(const QVector<Cursor> &packs, const Knowled
 inline constexpr std::initializer_list<const char *> kCauseKeys = {
     "id",        "component", "scope",    "title", "sentence", "why",         "impact",
     "diagnosis", "aliases",   "messages", "proof", "supports", "contradicts", "excludedBy",
-    "settles",   "prior",     "explains", "tell",  "steps",    "sources"};
+    "settles",   "prior",     "explains", "tell",  "steps",    "recovery",    "sources"};
 
 class PackLoader {
 public:

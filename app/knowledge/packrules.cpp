@@ -136,6 +136,8 @@ void PackLoader::readCause(const Cursor &at)
     made.tell = references(at, "tell", Reference::Kind::Probe);
     at.require("steps");
     readCauseTexts(at, made);
+    made.recovery =
+        readReference(at, "recovery", Reference::Kind::Recovery, m_notes.references, Presence::Optional);
     at.require("sources");
     made.sources = at.texts("sources");
     checkSources(at, made.sources);

@@ -94,12 +94,12 @@ inline constexpr auto kFields<WeightedCondition> = recordfields::all(&WeightedCo
                                                                      &WeightedCondition::weight);
 
 template <>
-inline constexpr auto kFields<CauseRule> =
-    recordfields::all(&CauseRule::id, &CauseRule::component, &CauseRule::scope, &CauseRule::title,
-                      &CauseRule::sentence, &CauseRule::why, &CauseRule::impact, &CauseRule::diagnosis,
-                      &CauseRule::aliases, &CauseRule::messages, &CauseRule::proof, &CauseRule::supports,
-                      &CauseRule::contradicts, &CauseRule::excludedBy, &CauseRule::settles, &CauseRule::prior,
-                      &CauseRule::explains, &CauseRule::tell, &CauseRule::steps, &CauseRule::sources);
+inline constexpr auto kFields<CauseRule> = recordfields::all(
+    &CauseRule::id, &CauseRule::component, &CauseRule::scope, &CauseRule::title, &CauseRule::sentence,
+    &CauseRule::why, &CauseRule::impact, &CauseRule::diagnosis, &CauseRule::aliases, &CauseRule::messages,
+    &CauseRule::proof, &CauseRule::supports, &CauseRule::contradicts, &CauseRule::excludedBy,
+    &CauseRule::settles, &CauseRule::prior, &CauseRule::explains, &CauseRule::tell, &CauseRule::steps,
+    &CauseRule::recovery, &CauseRule::sources);
 
 template <>
 inline constexpr auto kFields<SettingTable> = recordfields::all(

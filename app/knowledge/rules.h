@@ -131,6 +131,7 @@ struct CauseRule {
     QStringList explains; ///< components or checks (globs) that it breaks directly; empty: its own component
     QStringList tell; ///< probes that would decide it
     QVector<FixStep> steps;
+    QString recovery; ///< ID of the guided recovery to recommend; may be empty
     QStringList sources;
 };
 

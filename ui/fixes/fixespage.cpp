@@ -125,7 +125,7 @@ void FixesPage::chooseRecovery()
 {
     auto *dialog = new RecoveryDialog(m_investigation.knowledge().recoveries(), m_language.code(), this);
     if (const CauseVerdict *cause = chosen()) {
-        dialog->select(recommendedRecovery(*cause));
+        dialog->select(cause->recovery);
     }
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &QDialog::accepted, this,

@@ -11,21 +11,9 @@
 #include <QDialogButtonBox>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QRegularExpression>
 #include <QVBoxLayout>
 
 namespace gordian::ui {
-
-QString recommendedRecovery(const CauseVerdict &cause)
-{
-    static const QRegularExpression command(QStringLiteral("gordianctl recover ([a-z-]+)"));
-    for (const FixStep &step : cause.steps) {
-        if (const auto match = command.match(step.text.in(QStringLiteral("en"))); match.hasMatch()) {
-            return match.captured(1);
-        }
-    }
-    return {};
-}
 
 RecoveryDialog::RecoveryDialog(QVector<RecoveryRule> rules, QString language, QWidget *parent)
     : QDialog(parent),

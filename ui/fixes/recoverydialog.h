@@ -4,7 +4,6 @@
 
 // Lets the user choose a guided recovery and its options. Changes nothing. Owned by its parent; GUI thread.
 
-#include "core/diagnosis.h"
 #include "core/recovery.h"
 
 #include <QDialog>
@@ -13,9 +12,6 @@ class QComboBox;
 class QVBoxLayout;
 
 namespace gordian::ui {
-
-/// The ID of the recovery that a step of the cause recommends, or empty.
-QString recommendedRecovery(const CauseVerdict &cause);
 
 class RecoveryDialog : public QDialog {
     Q_OBJECT

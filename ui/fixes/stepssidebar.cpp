@@ -3,7 +3,6 @@
 
 #include "fixes/stepssidebar.h"
 
-#include "fixes/recoverydialog.h"
 #include "shared/labels.h"
 #include "shared/metrics.h"
 
@@ -81,7 +80,7 @@ void StepsSidebar::showNotice(const CauseVerdict &cause, bool canCollect)
     m_rerun->setProperty("primary", cause.fixes.isEmpty());
     m_rerun->style()->unpolish(m_rerun);
     m_rerun->style()->polish(m_rerun);
-    if (canCollect && cause.fixes.isEmpty() && !recommendedRecovery(cause).isEmpty()) {
+    if (canCollect && cause.fixes.isEmpty() && !cause.recovery.isEmpty()) {
         m_noticeTitle->setText(tr("Guided recovery available"));
         m_notice->setText(
             tr("Preview it with the button at the bottom of this page, or run the steps yourself."));

@@ -194,6 +194,9 @@ void TestPacks::refuses_data()
         "it can never be reported");
     row("a cause that explains nothing", "causes",
         cause(QStringLiteral(R"("proof": {"seen": "kubelet.log.x"}, "tell": ["a.b"])")), "no probe \"a.b\"");
+    row("a cause that recommends no known recovery", "causes",
+        cause(QStringLiteral(R"("proof": {"seen": "kubelet.log.x"}, "recovery": "none")")),
+        "no recovery \"none\"");
     row("a proof that is always true", "causes", cause(QStringLiteral("\"proof\": true")), "a valid proof");
     row("a proof branch of context alone", "causes",
         cause(QStringLiteral(R"("proof": "seen kubelet.log.x or given kubelet.state is a")")),

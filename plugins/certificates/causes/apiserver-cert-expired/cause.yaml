@@ -65,6 +65,7 @@ steps:
   - text: Verify that port 6443 serves the renewed certificate.
     command: openssl s_client -connect 127.0.0.1:6443 </dev/null 2>/dev/null | openssl x509 -noout -dates
   - text: For a guided recovery instead, run gordianctl recover certificates on your workstation.
+recovery: certificates
 sources: [https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/]
 
 signatures:

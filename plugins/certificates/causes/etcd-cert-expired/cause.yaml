@@ -54,6 +54,7 @@ steps:
     command: mv {path.manifests}/etcd.yaml /root/ && sleep 20 && mv /root/etcd.yaml {path.manifests}/
     risk: The API is unavailable for a few seconds
   - text: For a guided recovery instead, run gordianctl recover certificates on your workstation.
+recovery: certificates
 sources: [https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/]
 
 signatures:

@@ -43,4 +43,5 @@ steps:
   - text: Verify that etcd and the API respond.
     command: kubectl --kubeconfig {path.admin-kubeconfig} get --raw '/readyz?verbose' | grep etcd
   - text: For a guided recovery instead, run gordianctl recover etcd-member or etcd-restore on your workstation.
+recovery: etcd-member
 sources: [https://etcd.io/docs/v3.5/op-guide/recovery/]

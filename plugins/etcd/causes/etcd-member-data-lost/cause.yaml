@@ -32,6 +32,7 @@ steps:
     command: mv {path.manifests}/etcd.yaml /root/ && mv {path.etcd-data} {path.etcd-data}.lost && kubeadm join phase control-plane-join etcd --control-plane
     risk: If the data was restored from an old backup, keep that backup until the member is healthy.
   - text: For a guided recovery instead, run gordianctl recover etcd-member on your workstation.
+recovery: etcd-member
 sources:
   - https://etcd.io/docs/v3.5/op-guide/runtime-configuration/
   - https://etcd.io/docs/v3.5/op-guide/recovery/

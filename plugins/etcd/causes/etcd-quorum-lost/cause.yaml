@@ -47,6 +47,7 @@ steps:
       from the config. Then run k3s server or rke2 server with --cluster-reset and the flags from the systemd unit.
     command: "systemctl stop {unit.kubelet} && cp -a {path.etcd-data} /root/etcd.last && k3s server --cluster-reset && systemctl start {unit.kubelet}"
     risk: 'On each of the other servers, you must move the server/db directory aside and rejoin the cluster.'
+recovery: etcd-quorum
 sources: [https://etcd.io/docs/v3.5/op-guide/recovery/]
 
 signatures:

@@ -74,6 +74,7 @@ steps:
     command: "systemctl stop {unit.kubelet} && k3s server --cluster-reset; systemctl start {unit.kubelet}"
     risk: Data is preserved; all other servers are removed from etcd.
   - text: For a guided recovery instead, run gordianctl recover address-change on your workstation.
+recovery: address-change
 sources: [https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/troubleshooting-kubeadm/]
 
 facts:

@@ -16,5 +16,6 @@ steps:
     command: 'pgrep -a kubeadm'
   - text: 'Run the same kubeadm upgrade command again. It is idempotent.'
   - text: For a guided recovery instead, run gordianctl recover upgrade-finish or upgrade-rollback on your workstation.
+recovery: upgrade-finish
 sources:
   - https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-upgrade/#recovering-from-a-failure-state
