@@ -21,6 +21,8 @@ private slots:
     void aFlagIsReadInEveryForm_data();
     void aFlagIsReadInEveryForm();
     void distinguishesDockerAndK3sContainerd();
+    void asksTheRunningKubeletForItsHealth_data();
+    void asksTheRunningKubeletForItsHealth();
 
 private:
     QByteArray answer(const test::FakeNode &node, const char *id) const
@@ -92,6 +94,36 @@ void TestProbeOutputs::distinguishesDockerAndK3sContainerd()
                       "=== file /var/lib/rancher/k3s/agent/etc/containerd/config.toml.tmpl\nversion = 2\n"));
     const QByteArray said = answer(node, "runtime.config-file");
     QVERIFY2(said.contains("version = 2") && !said.contains("disabled_plugins"), said.constData());
+}
+
+void TestProbeOutputs::asksTheRunningKubeletForItsHealth_data()
+{
+    QTest::addColumn<QByteArray>("savedPort");
+    QTest::addColumn<QByteArray>("listener");
+    QTest::addColumn<QByteArray>("expected");
+    const auto row = [](const char *name, QByteArray savedPort, QByteArray listener, QByteArray expected) {
+        QTest::newRow(name) << savedPort << listener << expected;
+    };
+    const QByteArray kubelet = " *:* users:((\"kubelet\",pid=101,fd=9))";
+    row("edited since the start", "10300", "127.0.0.1:10400" + kubelet, "ok");
+    row("set by a flag, on all addresses", "10248", "*:10400" + kubelet, "ok");
+    row("disabled", "0", "*:10250" + kubelet, "");
+    row("disabled, and the kubelet has not started", "0", "", "refused");
+    row("another process responds", "10300", "*:10400 *:* users:((\"nginx\",pid=1010,fd=9))", "refused");
+}
+
+void TestProbeOutputs::asksTheRunningKubeletForItsHealth()
+{
+    QFETCH(QByteArray, savedPort);
+    QFETCH(QByteArray, listener);
+    QFETCH(QByteArray, expected);
+    test::FakeNode node;
+    QVERIFY(node.make("\n=== file /var/lib/kubelet/config.yaml\nhealthzPort: " + savedPort
+                      + "\n=== process kubelet\n/usr/bin/kubelet\n=== program ss\ntcp LISTEN 0 4096 "
+                      + listener + '\n'));
+    QVERIFY(node.putProgram(QStringLiteral("curl"),
+                            "case $* in *127.0.0.1:10400/*) echo ok ;; *) echo refused; exit 7 ;; esac"));
+    QCOMPARE(answer(node, "kubelet.healthz").trimmed(), expected);
 }
 
 QTEST_GUILESS_MAIN(TestProbeOutputs)
