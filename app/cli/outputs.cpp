@@ -28,9 +28,11 @@ QVector<Error> writeReports(const Outputs &wanted, const ReportInput &input, Ter
         if (path.isEmpty()) {
             return;
         }
-        if (Outputs::isStandardOutput(path)) {
-            terminal.print(QString::fromUtf8(render(shared, options)));
-        } else if (auto written = writeFile(path, render(shared, options)); !written) {
+        if (const QByteArray bytes = render(shared, options); bytes.isEmpty()) {
+            terminal.say(CliText::tr("There is no data for %1, so it was not written.").arg(path));
+        } else if (Outputs::isStandardOutput(path)) {
+            terminal.print(QString::fromUtf8(bytes));
+        } else if (auto written = writeFile(path, bytes); !written) {
             errors.append(written.error());
         }
     };

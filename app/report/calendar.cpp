@@ -73,6 +73,9 @@ QByteArray renderCalendar(const ReportInput &input, const ReportOptions &options
               << u"BEGIN:VALARM"_s << u"ACTION:DISPLAY"_s << u"DESCRIPTION:"_s + summary
               << u"TRIGGER:-P%1D"_s.arg(kCertificateWarningDays) << u"END:VALARM"_s << u"END:VEVENT"_s;
     }
+    if (events.isEmpty()) {
+        return {};
+    }
     QByteArray calendar;
     for (const QString &line : lines << u"END:VCALENDAR"_s) {
         calendar += foldedLine(line);

@@ -9,6 +9,7 @@
 namespace gordian {
 
 /// One event per node and group of certificates, with a reminder. Importing a later export moves the events.
+/// Empty if no certificate was read: RFC 5545 has no calendar without components.
 QByteArray renderCalendar(const ReportInput &input, const ReportOptions &options);
 
 } // namespace gordian

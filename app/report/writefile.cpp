@@ -19,7 +19,7 @@ namespace {
 constexpr qint64 kBlock = 256 * 1024;
 
 /// Uses markers present in all report versions: the HTML generator, the JSON schema, the PDF creator in
-/// UTF-16, the last Markdown line.
+/// UTF-16, the iCalendar product ID, the last Markdown line.
 bool isGordianFile(QFile &file)
 {
     static const struct {
@@ -27,6 +27,7 @@ bool isGordianFile(QFile &file)
         QByteArray mark;
     } kinds[] = {{"<!DOCTYPE html>", R"(<meta name="generator" content="Gordian )"},
                  {"{", R"("schema": "gordian.)"},
+                 {"BEGIN:VCALENDAR", "\nPRODID:-//Gordian//"},
                  {"%PDF", QByteArray("\0G\0o\0r\0d\0i\0a\0n\0 ", 16)}};
     QByteArray read = file.read(kBlock);
     const auto *const kind = std::find_if(std::begin(kinds), std::end(kinds),

@@ -780,6 +780,10 @@
         <translation>имя не может быть пустым; см. gordianctl --help</translation>
     </message>
     <message>
+        <source>There is no data for %1, so it was not written.</source>
+        <translation>Нет данных для %1, файл не записан.</translation>
+    </message>
+    <message>
         <source>No new data was collected; %1 is unchanged.</source>
         <translation>Новых данных нет; файл %1 не изменён.</translation>
     </message>

@@ -45,6 +45,7 @@ private slots:
     void allFilesAreOwnerOnly();
     void preservesOtherUsersFile_data();
     void preservesOtherUsersFile();
+    void replacesCalendarOnlyWithNewDates();
     void secondInstanceGetsError();
     void killedRunLeavesIncompleteCase();
     void namesCannotMoveTheCursor_data();
@@ -343,6 +344,22 @@ void TestGordianctlFiles::preservesOtherUsersFile()
     QVERIFY2(run.code == 1 && run.err.contains("notes.txt was not overwritten: it is not a Gordian file"),
              run.all());
     QCOMPARE(m_home.contents(name), QByteArray("mine\n"));
+}
+
+void TestGordianctlFiles::replacesCalendarOnlyWithNewDates()
+{
+    const auto name = QStringLiteral("expiry.ics");
+    const auto exportFrom = [&](const char *command, const char *input) {
+        return m_home.run({QLatin1String(command), QLatin1String(input), QStringLiteral("--ical"), name});
+    };
+    exportFrom("report", "d.gordian");
+    const QByteArray calendar = m_home.contents(name);
+    QVERIFY(calendar.contains("BEGIN:VEVENT"));
+    const RunResult again = exportFrom("report", "d.gordian");
+    QVERIFY2(again.code != 1, again.all());
+    const RunResult unreachable = exportFrom("diagnose", "root@127.0.0.1:1");
+    QVERIFY2(unreachable.err.contains("no data for expiry.ics"), unreachable.all());
+    QCOMPARE(m_home.contents(name), calendar);
 }
 
 void TestGordianctlFiles::secondInstanceGetsError()
