@@ -51,6 +51,31 @@ PreflightEntry preflightEntryOf(const PreflightItem &item, const CaseFormatter &
     return entry;
 }
 
+/// A node that could not be reached is listed with its connection error, in place of the general gap.
+QVector<PreflightEntry> preflightEntries(const Preflight &preflight, const CaseFormatter &words)
+{
+    QVector<PreflightEntry> entries;
+    QStringList unreached;
+    for (const NodeRecord &record : words.input().investigated.nodes) {
+        if (record.failure && record.failure->layer != ConnectLayer::Cancelled) {
+            const Phrases::Explanation error = words.phrases().failure(*record.failure);
+            PreflightEntry &entry = entries.emplace_back();
+            entry.nodes = QStringList{record.node.id};
+            entry.title = words.say(QT_TRANSLATE_NOOP("report", "All checks"));
+            entry.message = error.title;
+            entry.steps.append({error.advice, {}, {}});
+            unreached << record.node.id;
+        }
+    }
+    for (const PreflightItem &item : preflight.items) {
+        if (!item.finding.id.isEmpty() || !unreached.contains(item.finding.node)) {
+            entries << preflightEntryOf(item, words);
+        }
+    }
+    std::ranges::stable_partition(entries, [](const auto &each) { return each.health == Health::Failed; });
+    return entries;
+}
+
 QString preflightSubject(const Preflight &preflight, const CaseFormatter &words)
 {
     if (preflight.change.kind == kUpgrade) {
@@ -102,8 +127,7 @@ QString preflightGroupTitle(Health health, const Phrases &phrases)
 PreflightSummary summarizePreflight(const Preflight &preflight, const CaseFormatter &words)
 {
     PreflightSummary summary;
-    for (const PreflightItem &item : preflight.items) {
-        const PreflightEntry entry = preflightEntryOf(item, words);
+    for (const PreflightEntry &entry : preflightEntries(preflight, words)) {
         const auto same = std::ranges::find_if(summary.entries, [&](const PreflightEntry &other) {
             return other.id == entry.id && other.health == entry.health && other.message == entry.message;
         });

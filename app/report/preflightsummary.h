@@ -23,7 +23,7 @@ struct PreflightEntry {
 
 struct PreflightSummary {
     Headline headline;
-    QVector<PreflightEntry> entries; ///< in the order of Preflight::items
+    QVector<PreflightEntry> entries; ///< blockers, connection errors, then in the order of Preflight::items
 };
 
 PreflightSummary summarizePreflight(const Preflight &preflight, const CaseFormatter &words);

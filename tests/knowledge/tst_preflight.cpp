@@ -86,6 +86,21 @@ private slots:
         QCOMPARE(exitCode(checked), ExitCode::PartlyDiagnosed);
     }
 
+    void connectionErrorIsShown()
+    {
+        Case checked = saved("reboot");
+        checked.nodes.first().isChangeTarget = checked.nodes.last().isChangeTarget = false;
+        ConnectFailure failure;
+        failure.layer = ConnectLayer::Authentication;
+        checked.nodes.last().state = ConnectState::Failed;
+        checked.nodes.last().failure = failure;
+        const Diagnosis diagnosis = m_engine->diagnose(checked);
+        const auto json =
+            QJsonDocument::fromJson(renderJson({checked, diagnosis, m_plugins.knowledge()}, {}));
+        QCOMPARE(json[u"preflight"][u"items"][0][u"message"].toString(),
+                 Phrases(u"en"_s).failure(failure).title);
+    }
+
     void reportsLeadWithTheVerdict()
     {
         Case checked = saved("upgrade");
