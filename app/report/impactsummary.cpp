@@ -102,7 +102,10 @@ QString statesOf(const QSet<QString> &affected, const VertexList &outages, const
             sentences << words.say(QT_TRANSLATE_NOOP("report", "%1 more components are blocked."))
                              .arg(distinct.size());
         } else if (!distinct.isEmpty()) {
-            const QString list = hasSeveralNodes && sentences.isEmpty()
+            // A component that was named for one node needs its node here too.
+            const bool isRepeated = std::ranges::any_of(
+                distinct, [&](const QString &name) { return !sentences.filter(name).isEmpty(); });
+            const QString list = hasSeveralNodes && (sentences.isEmpty() || isRepeated)
                 ? componentsByNode(byState.value(state), words)
                 : words.list(distinct);
             sentences << QStringLiteral("%1: %2.").arg(stateName(state, words.phrases()), list);
