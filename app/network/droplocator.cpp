@@ -183,7 +183,8 @@ public:
             const Walk walk = walkTest(m_topology, test, 0);
             for (const Obstacle &obstacle : walk.isRandom ? QVector<Obstacle>() : walk.obstacles) {
                 // A node that holds the address of its target answers itself.
-                if (obstacle.evidence != test.target) {
+                // br_netfilter routes a packet that it has translated, whatever its destination MAC address.
+                if (obstacle.evidence != test.target && !(test.isService() && obstacle.code == u"neighbor")) {
                     m_harmless.insert(obstacle.key());
                 }
             }
