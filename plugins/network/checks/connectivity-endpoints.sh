@@ -23,10 +23,10 @@ is_settled() {
   number started uptime && [ $((uptime - started / 100)) -ge 5 ]
 }
 # A mesh proxy (Istio on 15001, Linkerd on 4140), a VPN or a virtual machine in the pod would answer in place of the network.
-# A second network (Multus) may hold the default route.
+# So would a second network (Multus) that holds the default route.
 is_intercepted() {
-  grep -qsE ':(3A99|102C) 0+:0000 0A|^ *(tap|tun|wg|net)[0-9].*:|^nat$' \
-    "$process/net/dev" "$process/net/ip_tables_names" "$process/net/tcp" "$process/net/tcp6" && return
+  grep -qsE ':(3A99|102C) 0+:0000 0A|^ *(tap|tun|wg)[0-9].*:|^nat$|^net[0-9]+.0{8}|^0{32} 00 .* net[0-9]+$' \
+    "$process/net/route" "$process/net/ipv6_route" "$process/net/dev" "$process/net/ip_tables_names" "$process/net/tcp" "$process/net/tcp6" && return
   rules=$(nsenter -t "${process##*/}" -n iptables-save)
   case $rules in *' -j TPROXY'*) return 0 ;; *' -j REDIRECT --to-ports '*) ;; *) return 1 ;; esac
   # A redirect to a port on which no proxy listens is a fault.
