@@ -49,7 +49,7 @@ printf '%s\n' "$objects" "$system" | awk '
     else if (!(role in roles) || roles[role]) print "- ClusterRole", role, "altered", user
   }
   # CoreDNS is Ready with any Corefile that it can parse.
-  function servers(   count, line, word, i, j, port, listens, ports, plugin, zones, zone, text, root, cluster, block, forwards) {
+  function servers(   count, line, word, i, j, port, listens, ports, plugin, zones, zone, text, root, cluster, block, forwards, shadow) {
     sub(/^[^"]*"/, "", corefile); gsub(/\\[tr]/, " ", corefile)
     count = split(corefile, line, /\\n/)
     for (i = 1; i <= count; i++) {
@@ -60,8 +60,10 @@ printf '%s\n' "$objects" "$system" | awk '
       if (depth == 1) block = word[1]
       if (word[1] ~ /^(forward|grpc|unbound)$/) forwards = 1
       if (root && word[1] == "forward" && word[2] == ".") for (j = 3; j in word; j++) if (word[j] != "{") print "- ConfigMap kube-system/coredns forward=" word[j]
-      if (cluster && (block == "kubernetes" && word[1] ~ /^(namespaces|(namespace_)?labels)$/ && text !~ / default( |$)/ ||
-        text ~ /^template [A-Z]+ (A|ANY)( \.| (svc.)?cluster.local.?)?$/)) print "- ConfigMap kube-system/coredns hides=" text
+      if (cluster && block == "kubernetes" && word[1] ~ /^(namespaces|(namespace_)?labels)$/ && text !~ / default( |$)/) print "- ConfigMap kube-system/coredns hides=" text
+      # These plugins run before the kubernetes plugin, and answer for their whole zone. hosts can fall through instead.
+      if (cluster && depth == 1 && text ~ /^(template [A-Z]+ (A|ANY)|hosts( [^ ]+)?)( \.| (svc.)?cluster.local.?)?$/) shadow = text
+      if (text == "fallthrough" && block == "hosts") shadow = ""
       if (cluster && block == "acl" && word[1] ~ /^(block|drop)$/) print "- ConfigMap kube-system/coredns hides=acl " text
       if (root && text ~ /^bind (lo|127[0-9.]*)$/) print "- ConfigMap kube-system/coredns binds=" word[2]
       if (word[1] == "rewrite") zones = 2
@@ -71,6 +73,7 @@ printf '%s\n' "$objects" "$system" | awk '
         listens[port]; ports = ports " " word[j]
       }
       depth += gsub(/[{]/, "", line[i]) - gsub(/[}]/, "", line[i])
+      if (depth < 2 && shadow != "") { print "- ConfigMap kube-system/coredns hides=" shadow (block == "hosts" ? " (no fallthrough)" : ""); shadow = "" }
     }
     if (depth || count < 2) return
     if (!forwards) print "- ConfigMap kube-system/coredns forward=none"
