@@ -29,6 +29,7 @@ private:
     void suggestForCause(const CauseVerdict &cause);
     void suggestForSymptoms(qsizetype most, bool general = false);
     void suggestForWorkloads();
+    void suggestAsLastResort();
     void suggestLogProbe(const QString &node, const Component &component);
 
     RuleEvaluator &m_eval;
@@ -155,6 +156,19 @@ void Suggester::suggestForWorkloads()
     }
 }
 
+/// Another diagnosis of a live node would collect the same data, so any question that applies is better.
+void Suggester::suggestAsLastResort()
+{
+    for (const Question &question : facts().knowledge().questions()) {
+        for (const QString &node : facts().nodes()) {
+            if (question.condition->kind != Expression::Kind::Always && question.confirms.isEmpty()
+                && facts().isQueried(node) && m_questions.isEmpty()) {
+                addQuestion(node, question);
+            }
+        }
+    }
+}
+
 /// A container that never started has no log. The service that starts it says why.
 void Suggester::suggestLogProbe(const QString &node, const Component &component)
 {
@@ -191,6 +205,9 @@ QVector<NextProbe> Suggester::run()
     }
     if (m_questions.isEmpty() && first.confidence != Confidence::Likely) {
         suggestForWorkloads();
+    }
+    if (m_diagnosis.overall == Overall::Failures && first.confidence != Confidence::Likely) {
+        suggestAsLastResort();
     }
     suggestForSymptoms(first.confidence == Confidence::Likely ? 0 : 3, true);
     return m_questions;

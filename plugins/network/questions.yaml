@@ -1,5 +1,10 @@
 # First probes, by symptom.
 questions:
+  lost-packets:
+    order: 10
+    if: connectivity.failed exists
+    ask: 'ip -d link; ip neighbor; timeout 20 tcpdump -eni any -c 60 arp or icmp or port 53 or tcp port 443'
+    reason: 'on which interface the packets stop while you repeat the failed request from the pod'
   node-ports:
     order: 39
     if: seen firewall.text.node-ports

@@ -1,5 +1,7 @@
 language: ru
 texts:
+  - en: 'on which interface the packets stop while you repeat the failed request from the pod'
+    ru: 'на каком интерфейсе теряются пакеты, когда вы повторяете неудачный запрос из пода'
   - en: 'Allow VXLAN (UDP {network.peer-port}) from the other nodes'
     ru: 'Разрешить VXLAN (UDP {network.peer-port}) с других узлов'
   - en: 'Only the nodes in this diagnosis are allowed. VXLAN has no authentication, so any host that can use their addresses can send packets to pods.'
