@@ -61,7 +61,8 @@ keyed=$(printf '%s\n' "$objects" | awk '$1 == "needs" && (split($5, part, "/") =
   # An image that was not pulled has no registry digest. A Node lists at most 50 images.
   $1 == "image" && moves && nodes > 1 && !partial && $6 ~ /^sha256|import-/ && copies[$5] + 0 == (($4, $5) in has) { note("local-image", $4, $2 "/" $3) }
   $1 == "path" && gsub(/%2F/, "/", $5) && $5 ~ /^\/(tmp|dev\/shm)\/./ && $5 !~ /sock/ { note("temporary-volume", $4, $5 " (" $2 "/" $3 ")") }
-  $1 == "path" && sub(/^(\/var)?\/run\//, "", $5) { sub(/\/.*/, "", $5); if ($6 ~ /^(Directory|File)$/) required[$5] = $2 "/" $3; else created[$5] }
+  $1 == "path" && $6 ~ /Device$/ { required[$5] = $2 "/" $3 }
+  $1 == "path" && sub(/^(\/var)?\/run\//, "", $5) { sub(/\/.*/, "", $5); if ($6 ~ /^(Directory|File)$/) required["/run/" $5] = $2 "/" $3; else created["/run/" $5] }
   $1 == "note" { note($2, $3, substr($0, length($1 $2 $3) + 4)) }
   $1 == "exists" { exists[$2, $3]; if ($4 == "edited" && $5 > edited[$2, $3]) edited[$2, $3] = $5 }
   $1 == "started" { started[$2, $3] = $4 }
@@ -76,7 +77,7 @@ keyed=$(printf '%s\n' "$objects" | awk '$1 == "needs" && (split($5, part, "/") =
   $5 ~ /Set\// && $6 == "-ready" { split($5, part, "/"); owner = $2 "/" part[3]; if (owner in home && home[owner] != $4) spread[owner]; home[owner] = $4 }
   END {
     for (owner in home) if (!(owner in spread)) note("last-replica", home[owner], owner)
-    for (key in required) if (!(key in created)) print "required-path /run/" key, required[key]
+    for (key in required) if (!(key in created)) print "required-path", key, required[key]
     for (key in list) print key, list[key]
     print "done"
   }'

@@ -63,6 +63,9 @@ checks:
     outcomes:
       - if: 'preflight.cannot-start exists'
         failed: 'A service cannot start again, because this is missing or invalid: {preflight.cannot-start}'
+      # kubeadm mounts the PKI directory at the same path in its pods.
+      - if: 'static-pods.absent-file contains /pki/'
+        failed: 'A control plane component cannot start again without {static-pods.absent-file}'
       - if: 'preflight.lost-configuration exists'
         failed: 'Configuration in use was deleted or overridden on disk: {preflight.lost-configuration}'
       - if: 'preflight.pending-setting exists'

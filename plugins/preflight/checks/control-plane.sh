@@ -32,8 +32,9 @@ printf '%s\n' "$configuration" | tr -d "\"'" | awk '$1 == "certificateValidityPe
 for addon in daemonset/kube-proxy configmap/kube-proxy deployment/coredns service/kube-dns; do
   edits=$(get $addon --ignore-not-found --show-managed-fields -o go-template='{{ range .metadata.managedFields }}{{ if and (not (eq .manager "kubeadm" "kube-controller-manager")) (not .subresource) }}{{ println (index .fieldsV1 "f:spec") (index .fieldsV1 "f:data") }}{{ end }}{{ end }}') || exit
   printf '%s\n' "$edits" | awk -v addon=$addon '
-    { while (match($0, /f:[A-Za-z0-9.\/-]+:map\[\]/)) {
-        field = substr($0, RSTART + 2, RLENGTH - 8); $0 = substr($0, RSTART + RLENGTH)
+    # A field without subfields, or a list of such items.
+    { while (match($0, /f:[A-Za-z0-9.\/-]+:map\[(\]|(\.:map\[\] )?[kv]:[^ []*:map\[\])/)) {
+        field = substr($0, RSTART + 2, RLENGTH); $0 = substr($0, RSTART + RLENGTH); sub(/:.*/, "", field)
         if (field !~ /^(replicas|config.conf|kubectl\..*)$/ && !seen[field]++ && n++ < 6) fields = fields (n > 1 ? ", " : "") field } }
     END { if (n) print "addon-edit", addon, "(" fields ")" }'
 done

@@ -5,7 +5,7 @@ validate() { # UNIT FILE COMMAND...
   [ -f "$file" ] && have "$1" && systemctl -q is-enabled "$unit" 2>/dev/null || return 0
   "$@" "$file" >/dev/null 2>&1 || echo "cannot-start $file ($*)"
 }
-requires nft iptables-restore ip6tables-restore haproxy
+requires nft iptables-restore ip6tables-restore haproxy chronyd
 validate nftables /etc/nftables.conf nft -c -f
 validate nftables /etc/sysconfig/nftables.conf nft -c -f
 validate iptables /etc/sysconfig/iptables iptables-restore -w --test
@@ -13,6 +13,11 @@ validate netfilter-persistent /etc/iptables/rules.v4 iptables-restore -w --test
 validate netfilter-persistent /etc/iptables/rules.v6 ip6tables-restore -w --test
 # HAProxy may get variables and further files from its unit.
 grep -qsF '$' /etc/haproxy/haproxy.cfg || [ -d /etc/haproxy/conf.d ] || validate haproxy /etc/haproxy/haproxy.cfg haproxy -c -f
+# -p needs chrony 4.
+if have chronyd && chronyd --version | grep -qE 'version ([4-9]|[1-9][0-9])'; then
+  validate chrony /etc/chrony/chrony.conf chronyd -p -f
+  validate chronyd /etc/chrony.conf chronyd -p -f
+fi
 if have sshd && error=$(! sshd -t 2>&1); then case $error in *sshd_config* | *hostkeys*) echo 'cannot-start /etc/ssh/sshd_config (sshd -t)' ;; esac; fi
 
 # A reload rewrites the PID file of sshd, and replaces the worker of HAProxy.

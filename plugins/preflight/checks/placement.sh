@@ -14,7 +14,8 @@ constraints='{{ define "selector" }}{{ range $key, $value := .matchLabels }} {{ 
 {{- else if eq .kind "Endpoints" }}{{ $writer := "-" }}{{ range .metadata.managedFields }}{{ $writer = urlquery .manager }}{{ end }}{{ range .subsets }}{{ range .addresses }}{{ with .targetRef }}{{ println "backend" $name (urlquery .name) }}{{ else }}{{ println "address" $name .ip $writer }}{{ end }}{{ end }}{{ end }}
 {{- else if eq .kind "ValidatingWebhookConfiguration" "MutatingWebhookConfiguration" }}{{ range $hook := .webhooks }}{{ if and (eq .failurePolicy "Fail") (not (or .namespaceSelector .objectSelector .matchConditions)) }}{{ with .clientConfig.service }}{{ $service := print (urlquery .namespace) " " (urlquery .name) }}
   {{- range $rule := $hook.rules }}{{ range .resources }}{{ if eq . "pods" }}{{ range $rule.operations }}{{ if eq . "CREATE" "*" }}{{ println "webhook" $service $hook.name }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}
-{{- else if eq .kind "PersistentVolume" }}{{ if and .spec.claimRef .spec.nodeAffinity }}volume {{ urlquery .spec.claimRef.namespace }} {{ urlquery .spec.claimRef.name }}
+{{- else if eq .kind "StorageClass" }}class {{ $name }}
+{{- else if eq .kind "PersistentVolume" }}{{ if not .spec.claimRef }}{{ println "class -" (urlquery .spec.storageClassName) }}{{ end }}{{ if and .spec.claimRef .spec.nodeAffinity }}volume {{ urlquery .spec.claimRef.namespace }} {{ urlquery .spec.claimRef.name }}
   {{- range .spec.nodeAffinity.required.nodeSelectorTerms }} |{{ template "selector" . }}{{ end }}{{ end }}
   {{- if and .spec.hostPath .spec.claimRef (not .spec.nodeAffinity) (eq (print .spec.accessModes) "[ReadWriteOnce]" "[ReadWriteOncePod]") }}unpinned {{ urlquery .spec.claimRef.namespace }} {{ urlquery .spec.claimRef.name }}{{ end }}
 {{- else if eq .kind "PersistentVolumeClaim" }}{{ if .metadata.deletionTimestamp }}deleted {{ $name }}{{ end }}
@@ -25,7 +26,9 @@ constraints='{{ define "selector" }}{{ range $key, $value := .matchLabels }} {{ 
   {{- with .spec.affinity }}{{ with .podAffinity }}{{ range .requiredDuringSchedulingIgnoredDuringExecution }}{{ with .labelSelector }}beside {{ $name }}{{ template "selector" . }}{{ println }}{{ end }}{{ end }}{{ end }}{{ end }}
   {{- with .spec.securityContext }}{{ with .seccompProfile }}{{ with .localhostProfile }}{{ println "reads" $name (urlquery .) }}{{ end }}{{ end }}{{ end }}
   {{- range .spec.containers }}{{ with .securityContext }}{{ with .seccompProfile }}{{ with .localhostProfile }}{{ println "reads" $name (urlquery .) }}{{ end }}{{ end }}{{ end }}{{ end }}
-  {{- range .spec.volumes }}{{ with .persistentVolumeClaim }}{{ println "claim" $name (urlquery .claimName) }}{{ end }}{{ end }}
+  {{- range .spec.volumes }}{{ with .persistentVolumeClaim }}{{ println "claim" $name (urlquery .claimName) }}{{ end }}
+    {{- with .ephemeral }}{{ with .volumeClaimTemplate.spec.storageClassName }}{{ println "provisions" $name (urlquery .) }}{{ end }}{{ end }}{{ end }}
+  {{- if ne .spec.schedulerName "default-scheduler" }}{{ println "scheduler" $name (urlquery .spec.schedulerName) }}{{ end }}
   {{- if not .spec.hostNetwork }}{{ println "ip" $name .status.podIP }}{{ end }}{{ range .spec.containers }}{{ range .ports }}{{ with .hostPort }}{{ println "port" $name . }}{{ end }}{{ end }}{{ end }}{{ $pod := . }}
   {{- range $volume := .spec.volumes }}{{ if .hostPath }}{{ range $pod.spec.containers }}{{ range .volumeMounts }}
     {{- if eq .name $volume.name }}{{ if .readOnly }}reads {{ else }}writes {{ end }}{{ println $name (urlquery $volume.hostPath.path) }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}
@@ -40,9 +43,9 @@ constraints='{{ define "selector" }}{{ range $key, $value := .matchLabels }} {{ 
     {{- range .matchFields }} @name={{ .operator }}=,{{ range .values }}{{ urlquery . }},{{ end }}{{ end }}
     {{- template "selector" . }}{{ end }}{{ end }}{{ end }}{{ end }}
 {{- end }}{{ end }}{{ println }}{{ end }}'
-constraints=$(for kind in validatingwebhookconfigurations,mutatingwebhookconfigurations,endpoints,nodes,services,poddisruptionbudgets,resourcequotas,persistentvolumes,persistentvolumeclaims pods; do get "$kind" -A --show-managed-fields -o go-template="$constraints" || exit; done) || exit
+constraints=$(for kind in validatingwebhookconfigurations,mutatingwebhookconfigurations,endpoints,nodes,services,poddisruptionbudgets,resourcequotas,storageclasses,persistentvolumes,persistentvolumeclaims pods; do get "$kind" -A --show-managed-fields -o go-template="$constraints" || exit; done) || exit
 # shellcheck disable=SC2034 # cluster.sh reads it
-placement=$(printf '%s\n' "$constraints" | awk '
+placement=$(printf '%s\n' "$constraints" | awk -v profiles="$(grep -hs -e --config= {path.manifests}/kube-scheduler.yaml || [ -e {path.manifests}/kube-scheduler.yaml ] || echo unknown)" '
   function amount(text) { return text * (text ~ /m$/ ? 0.001 : match(text, /[kKMGTP]/) ? (text ~ /i$/ ? 1024 : 1000) ^ index("KMGTP", toupper(substr(text, RSTART, 1))) : 1) }
   function satisfies(object, terms,    n, list, term, listed) {
     for (n = split(terms, list, " "); n; n--) if (split(list[n], term, "=") == 3 && term[2] !~ /^[GL]t/) {
@@ -96,6 +99,10 @@ placement=$(printf '%s\n' "$constraints" | awk '
   $1 == "taint" { taints[$3] = taints[$3] " " $4 }
   $1 == "tolerates" { tolerations[$2, $3] = tolerations[$2, $3] " " $4 }
   $1 == "pinned" { pinned[$2, $3] }
+  $1 == "class" { classes[$3] }
+  $1 == "provisions" && !($4 in classes) { report("ephemeral volume, storageclass/" $4 " not found") }
+  # A kube-scheduler configuration file can define further scheduler names.
+  $1 == "scheduler" && profiles == "" { scheduled[$0] }
   $1 == "deleted" { deleted[$2, $3] }
   $1 == "claim" && ($2, $4) in deleted { report("persistentvolumeclaim/" $4 " Terminating") }
   $1 == "quota" && $4 ~ /(pods|cpu|memory|ephemeral-storage)$/ && amount($5) > amount($6) { exceeded[$2] = "resourcequota/" $3 " " $4 " " $5 " > " $6 }
@@ -126,6 +133,11 @@ placement=$(printf '%s\n' "$constraints" | awk '
       # With several replicas, clients probably use a load balancer.
       if (users[published[$2, $3]] == 1) report("hostPort " published[$2, $3], "left-behind")
       if ((lacking = place()) != "") report(lacking, "no-capacity")
+    }
+    for (row in scheduled) {
+      $0 = row; split($4, word, "-"); found = ($2, $3) in pinned
+      for (pod in running) if (index(pod, word[1]) || (pod ~ /scheduler/ && pod !~ /^kube-system\/kube-scheduler-/)) found = 1
+      if (!found) report("schedulerName " $4 ", no such scheduler pod")
     }
     for (row in affinities) { $0 = row; found = 0; for (pod in running) if (found = satisfies(pod, row)) break; if (!found) report("podAffinity " unmet) }
   }') || exit

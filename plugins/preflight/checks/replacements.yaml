@@ -16,6 +16,7 @@ facts:
   preflight.pod-denied: {type: text, from: [preflight.replacements], pattern: '^pod-denied (?P<value>.+)'}
   preflight.last-attempt: {type: text, from: [preflight.replacements], pattern: '^last-attempt (?P<value>.+)'}
   preflight.pending-revision: {type: text, from: [preflight.replacements], pattern: '^pending-revision (?P<value>.+)'}
+  preflight.waits-for-pod: {type: text, from: [preflight.replacements], pattern: '^waits-for-pod (?P<value>.+)'}
   preflight.git-volume: {type: text, from: [preflight.replacements], pattern: '^git-volume (?P<value>.+)'}
 
 checks:
@@ -30,6 +31,8 @@ checks:
         failed: 'The drain fails a running Job that has no retries left: {preflight.last-attempt}'
       - if: 'preflight.pending-revision exists'
         failed: 'The drain rolls out a StatefulSet revision that has never run: {preflight.pending-revision}'
+      - if: 'preflight.waits-for-pod exists'
+        failed: 'A StatefulSet does not replace drained pods until this pod is Ready: {preflight.waits-for-pod}'
       - if: 'preflight.git-volume exists and preflight.target newer than 1.32'
         failed: 'gitRepo volumes are disabled by default from Kubernetes 1.33: {preflight.git-volume}'
       - if: 'preflight.replacements-read exists'

@@ -78,6 +78,10 @@ if pids kubelet; then for pid in $PIDS; do
   # The kubelet writes this file itself while it joins.
   rows input_row "$(changed kubelet "$pid" 20 {path.kubelet-kubeconfig})"
   is_replaced kubelet "$pid"
+  # systemd reads its own configuration at boot, and passes DefaultEnvironment to every service.
+  for name in $(grep -hs '^DefaultEnvironment=' /etc/systemd/system.conf /etc/systemd/system.conf.d/*.conf | grep -oiE '[a-z]+_proxy=[^" ]' | cut -d = -f 1); do
+    grep -qz "^$name=" "/proc/$pid/environ" || echo "pending-setting $name (systemd DefaultEnvironment)"
+  done
   # shellcheck disable=SC3013 # dash and BusyBox have -ef
   if binary=$(readlink -e "/proc/$pid/exe") && [ -e {path.kubelet-program} ] && [ ! "$binary" -ef {path.kubelet-program} ]; then echo "other-binary $binary"; fi
   arguments "$pid"

@@ -66,8 +66,15 @@ manual_rules() {
     nft -s list ruleset | awk '
       NR == FNR { if ($1 == "table") tables[$2, $3]; n = split($0, word, /[^0-9.]+/); while (n) saved[word[n--]]; next }
       $1 == "table" { own = ($2, $3) in tables } $1 == "chain" { chain = $2 }
-      own && chain !~ /^(KUBE|cali|CNI|FLANNEL|CILIUM|DOCKER)/ && / accept$/ && !/mark|comment/ {
+      # Rules fill a dynamic set, and its elements expire.
+      $1 == "set" { static = 1 } $1 ~ /^(flags|timeout)$/ && /dynamic|timeout/ { static = 0 } $1 == "elements" { listing = static } $1 == "}" { listing = 0 }
+      own && (listing || (chain !~ /^(KUBE|cali|CNI|FLANNEL|CILIUM|DOCKER)/ && / accept$/ && !/mark|comment/)) {
         $1 = $1; for (n = split($0, word, /[^0-9.]+/); n; n--) if (word[n] != "" && !(word[n] in saved)) { print "nft.*" word[n], "nftables", $0; break } }' $file -
   done
 }
+# The kernel creates a device node only under the name in its uevent file. The NVIDIA driver has its own helper.
+device_row() { # CHAR-OR-BLOCK MAJOR MINOR NAME
+  grep -qsx "DEVNAME=$4" "/sys/dev/$1/$(printf %d:%d "0x$2" "0x$3")/uevent" || is_configured "$4" || echo "manual-path /dev/$4"
+}
+rows device_row "$(find /dev -maxdepth 1 \( -type c -o -type b \) ! -name 'nvidia*' -exec stat -c '%A %t %T %n' {} + 2>/dev/null | sed 's/^c[^ ]*/char/; s/^b[^ ]*/block/; s| /dev/| |')"
 rows unsaved_row "$({ manual_routes; manual_link_settings; manual_sysctls; manual_environment; manual_rules; manual_links; manual_tables; manual_mounts; } 2>/dev/null)"
