@@ -27,9 +27,8 @@ private:
     void addProbe(const QString &node, const QString &id, const LocalizedText &cause = {});
     void addQuestion(const QString &node, const Question &question);
     void suggestForCause(const CauseVerdict &cause);
-    void suggestForSymptoms(qsizetype most, bool general = false);
+    void suggestForSymptoms(const QStringList &nodes, qsizetype most, bool general = false);
     void suggestForWorkloads();
-    void suggestAsLastResort();
     void suggestLogProbe(const QString &node, const Component &component);
 
     RuleEvaluator &m_eval;
@@ -122,15 +121,13 @@ void Suggester::suggestForCause(const CauseVerdict &cause)
     }
 }
 
-/// A live node has already run these.
-void Suggester::suggestForSymptoms(qsizetype most, bool general)
+/// `general` selects the questions without a condition, which are for input that gives little to go on.
+void Suggester::suggestForSymptoms(const QStringList &nodes, qsizetype most, bool general)
 {
     for (const Question &question : facts().knowledge().questions()) {
-        for (const QString &node : facts().nodes()) {
-            // One without a condition is for texts that give little to go on.
-            const bool isGeneral = question.condition->kind == Expression::Kind::Always;
-            if (facts().isPasted(node) && question.confirms.isEmpty() && m_questions.size() < most
-                && isGeneral == general) {
+        const bool isGeneral = question.condition->kind == Expression::Kind::Always;
+        for (const QString &node : nodes) {
+            if (question.confirms.isEmpty() && m_questions.size() < most && isGeneral == general) {
                 addQuestion(node, question);
             }
         }
@@ -147,24 +144,8 @@ void Suggester::suggestForWorkloads()
             continue;
         }
         const QString node = finding.node.isEmpty() ? facts().nodes().value(0) : finding.node;
-        for (const Question &question : facts().knowledge().questions()) {
-            if (question.condition->kind == Expression::Kind::Always && question.confirms.isEmpty()
-                && facts().isQueried(node) && m_questions.isEmpty()) {
-                addQuestion(node, question);
-            }
-        }
-    }
-}
-
-/// Another diagnosis of a live node would collect the same data, so any question that applies is better.
-void Suggester::suggestAsLastResort()
-{
-    for (const Question &question : facts().knowledge().questions()) {
-        for (const QString &node : facts().nodes()) {
-            if (question.condition->kind != Expression::Kind::Always && question.confirms.isEmpty()
-                && facts().isQueried(node) && m_questions.isEmpty()) {
-                addQuestion(node, question);
-            }
+        if (facts().isQueried(node)) {
+            suggestForSymptoms({node}, 1, true);
         }
     }
 }
@@ -183,13 +164,17 @@ QVector<NextProbe> Suggester::run()
     if (first.confidence == Confidence::Confirmed || m_diagnosis.overall == Overall::NoProblems) {
         return {};
     }
+    QStringList pasted = facts().nodes();
+    pasted.removeIf([&](const QString &node) { return !facts().isPasted(node); });
+    QStringList live = facts().nodes();
+    live.removeIf([&](const QString &node) { return !facts().isQueried(node); });
     // Probes that confirm a likely cause come first. Probes for a symptom come before guesses.
     if (first.confidence == Confidence::Likely) {
         suggestForCause(first);
     }
-    suggestForSymptoms(m_questions.size() + 1);
+    suggestForSymptoms(pasted, m_questions.size() + 1);
     suggestForCause(first);
-    suggestForSymptoms(kMaxQuestions - 1);
+    suggestForSymptoms(pasted, kMaxQuestions - 1);
     for (const CauseVerdict &cause : m_diagnosis.causes.mid(0, kMaxQuestions)) {
         suggestForCause(cause);
     }
@@ -206,10 +191,11 @@ QVector<NextProbe> Suggester::run()
     if (m_questions.isEmpty() && first.confidence != Confidence::Likely) {
         suggestForWorkloads();
     }
+    // A live node has run most of these, but another diagnosis would only collect the same data again.
     if (m_diagnosis.overall == Overall::Failures && first.confidence != Confidence::Likely) {
-        suggestAsLastResort();
+        suggestForSymptoms(live, 1);
     }
-    suggestForSymptoms(first.confidence == Confidence::Likely ? 0 : 3, true);
+    suggestForSymptoms(pasted, first.confidence == Confidence::Likely ? 0 : 3, true);
     return m_questions;
 }
 

@@ -25,6 +25,7 @@ private slots:
     void anApiObjectBelongsToNoNode();
     void aChainConcernsOneFault();
     void faultsThatBlockEachOtherGetOneFix();
+    void aCauseRecommendsItsRecovery();
     void theEngineNamesNoComponentOrProbe();
     void effectsFollowFromTheGraph();
 
@@ -106,6 +107,14 @@ void TestVerdict::faultsThatBlockEachOtherGetOneFix()
     }
     QVERIFY(std::ranges::is_partitioned(both.actions,
                                         [](const Action &each) { return each.kind != Action::Kind::Unit; }));
+}
+
+void TestVerdict::aCauseRecommendsItsRecovery()
+{
+    const auto cluster =
+        readCaseFixture(inSources("plugins/staticpods/causes/kubeadm-upgrade-unfinished/sick.case"));
+    QVERIFY(cluster.has_value());
+    QCOMPARE(m_diagnostician->diagnose(*cluster).causes.value(0).recovery, u"upgrade-finish");
 }
 
 void TestVerdict::theEngineNamesNoComponentOrProbe()
