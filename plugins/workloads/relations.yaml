@@ -8,7 +8,7 @@ errors:
     line: '^\d\S+ Service (?P<object>\S+) \S+ unusable (?P<detail>.+)'
     title: 'Service {object} does not route to its pods'
     steps:
-      - text: 'Compare the Service''s selector and ports with the labels and ports of its pods.'
+      - text: 'Compare the Service''s selector, ports and EndpointSlices with the labels, ports and addresses of its pods.'
     sources: ['https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/']
 
   # It also matches the Service's own symptom, so that the Service and its clients have one cause.
@@ -22,7 +22,7 @@ errors:
     error: ' Service {object} |[(/ ]{address}[:)]|\b{service}\.{namespace}\b| {namespace}/.*(?:(?://|address \W|lookup |resolve \W){service}[:/ \x27]|initContainer=|probe failed: +(?:$|\(x|wget|curl|nc:))'
     title: 'Service {object} does not route to its pods: {detail}'
     steps:
-      - text: 'Compare the Service''s selector and ports with the labels and ports of its pods.'
+      - text: 'Compare the Service''s selector, ports and EndpointSlices with the labels, ports and addresses of its pods.'
     sources: ['https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/']
 
   service-unusable:
@@ -35,7 +35,7 @@ errors:
     error: '[(/ ]{address}[:)]|\b{service}\.{namespace}\b| {namespace}/.*(?:(?://|address \W|lookup |resolve \W){service}[:/ \x27])'
     title: 'Service {object} does not route to its pods: {detail}'
     steps:
-      - text: 'Compare the Service''s selector and ports with the labels and ports of its pods.'
+      - text: 'Compare the Service''s selector, ports and EndpointSlices with the labels, ports and addresses of its pods.'
     sources: ['https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/']
 
   service-port-closed:
@@ -48,7 +48,7 @@ errors:
     error: '[(/ ]{address}[:)].*[Cc]onnection refused'
     title: 'The pods of Service {object} are Ready but refuse connections: {detail}'
     steps:
-      - text: 'Compare the Service''s selector and ports with the labels and ports of its pods.'
+      - text: 'Compare the Service''s selector, ports and EndpointSlices with the labels, ports and addresses of its pods.'
     sources: ['https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/']
 
   service-in-other-namespace:

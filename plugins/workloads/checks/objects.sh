@@ -56,7 +56,7 @@ lines='{{ $it := . }}{{ $made := .metadata.creationTimestamp }}
 {{- end }}'
 most='?limit=500'
 listed=$(each "go-template=$related$lines" "/api/v1/nodes$most" "/api/v1/pods$most" "/apis/apps/v1/deployments$most" \
-  daemonsets.apps,statefulsets.apps,services,poddisruptionbudgets.policy,horizontalpodautoscalers.autoscaling,networkpolicies.networking.k8s.io \
+  daemonsets.apps,statefulsets.apps,services,endpointslices.discovery.k8s.io,poddisruptionbudgets.policy,horizontalpodautoscalers.autoscaling,networkpolicies.networking.k8s.io \
   "/apis/batch/v1/jobs$most" "/apis/certificates.k8s.io/v1/certificatesigningrequests$most") || exit 1
 # A container that does not restart is not in workloads.log, and only its output says what it waits for or why it failed.
 asked=0

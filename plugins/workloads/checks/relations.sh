@@ -9,6 +9,11 @@ related='{{ define "labels" }}{{ range $key, $value := . }}{{ urlquery $key }}={
   {{- range $key, $list := .spec }}{{ if eq $key "containers" "initContainers" }}{{ range $list }}
     {{- range .ports }} {{ .containerPort }}/{{ .protocol }}/{{ or .name "" }}{{ end }}
     {{- with or .readinessProbe .livenessProbe }}{{ with or .httpGet .tcpSocket }} probe/{{ .port }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}
+  {{- if eq .status.phase "Pending" "Running" }}{{ range .status.podIPs }}{{ printf "\n@podIP %v" .ip }}{{ end }}{{ end }}
+{{- else if eq .kind "EndpointSlice" }}{{ $slice := . }}{{ with .metadata.labels }}{{ $service := index . "kubernetes.io/service-name" }}
+  {{- if and $service (ne (print (index . "endpointslice.kubernetes.io/managed-by")) "endpointslice-controller.k8s.io") (eq $slice.addressType "IPv4") }}{{ $service }}
+    {{- range $slice.endpoints }}{{ $ready := true }}{{ with .conditions }}{{ $ready = ne (print .ready) "false" }}{{ end }}
+      {{- if $ready }}{{ range .addresses }} {{ . }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}
 {{- else if eq .kind "Service" }}{{ template "labels" .spec.selector }} {{ or .spec.clusterIP "None" }} ,
   {{- with .spec.externalName }}externalName={{ urlquery . }},{{ end }}{{ if eq (print .spec.internalTrafficPolicy) "Local" }}internalTrafficPolicy=Local,{{ end }}
   {{- range $key, $value := .metadata.labels }}{{ if eq $key "service.kubernetes.io/service-proxy-name" }}{{ $key }}={{ $value }},{{ end }}{{ end }}
@@ -21,6 +26,7 @@ related='{{ define "labels" }}{{ range $key, $value := . }}{{ urlquery $key }}={
 {{- else if eq .kind "Node" }}{{ or .spec.unschedulable false }} 10250
   {{- range $key, $_ := .metadata.labels }}{{ if eq $key "node-role.kubernetes.io/control-plane" }}|6443|2379|2380{{ end }}{{ end }}
   {{- range .status.addresses }}{{ if eq .type "InternalIP" }} {{ js .address }}{{ end }}{{ end }}
+  {{- range .spec.podCIDRs }}{{ printf "\n@podCIDR %v" . }}{{ end }}
 {{- else if eq .kind "NetworkPolicy" }}{{ with .spec.podSelector }}{{ template "labels" .matchLabels }}{{ if .matchExpressions }} any{{ end }}{{ else }},{{ end }}
   {{- range .spec.ingress }}{{ range .ports }} {{ if and .port (not .endPort) }}{{ .port }}/{{ .protocol }}{{ else }}any{{ end }}{{ else }} any{{ end }}{{ end }}
 {{- else if eq .kind "Job" }}{{ or .status.succeeded 0 }} {{ or .status.failed 0 }} {{ or .spec.backoffLimit 0 }}
@@ -84,6 +90,15 @@ relations() {
       }
       if (mistaken != "") print "- NetworkPolicy", $2 "/" mistaken, "service=" $3, "port=" $6, "targetPort=" $7
     }
+    function numeric(text,   byte) { split(text, byte, /[.\/]/); return ((byte[1] * 256 + byte[2]) * 256 + byte[3]) * 256 + byte[4] }
+    # No controller removes a deleted pod from a restored or handwritten slice. An address outside the pod ranges can be a
+    # server elsewhere, and the first two of a range belong to its node.
+    function slice(   i, first, stale) {
+      for (i = 6; i <= NF; i++) if (!($i in used)) for (first in ranges) {
+        if (numeric($i) > numeric(first) + 1 && numeric($i) < numeric(first) + ranges[first]) stale = stale " " $i
+      }
+      if (stale != "" && ($2, $5) in address) print $4, "Service", $2 "/" $5, address[$2, $5], "unusable EndpointSlice", $3, "lists addresses of no pod:", plain(stale)
+    }
     function workload() {
       if ($6 != "-" && $7) print (($6 in cordoned) ? "-" : $4), substr($1, 2), $2 "/" $3, "nodeName=" $6
       if (NF > 7 && troubled && (!(($2, $8) in address) || address[$2, $8] != "None")) print "- StatefulSet", $2 "/" $3, "serviceName=" $8
@@ -96,6 +111,8 @@ relations() {
     }
     !/^@/ { print; next }
     $1 == "@Pod" { pod(); next }
+    $1 == "@podIP" { used[$2]; next }
+    $1 == "@podCIDR" { if (split($2, cidr, "/") == 2 && !/:/) ranges[cidr[1]] = 2 ^ (32 - cidr[2]); next }
     $1 == "@Node" { cordoned[$3] = $5 == "true"; for (n = 7; n <= NF; n++) { owner[$n] = $3; reserved[$n] = "^(" $6 ")/TCP" } }
     $1 == "@externalIP" && $5 in owner && $6 ~ reserved[$5] { print $4, "ExternalIP", $2 "/" $3, owner[$5], $5, $6 }
     $1 == "@externalIP" && $6 == "53/UDP" { print "- Nameserver", $2 "/" $3, $5 }
@@ -112,6 +129,7 @@ relations() {
         else if (total >= 500) continue   # the list is incomplete
         else if ($1 == "@Service" && $2 != "kube-system" && $3 != "kubernetes") service()
         else if ($1 ~ /^@(Deployment|StatefulSet)$/) workload()
+        else if ($1 == "@EndpointSlice") slice()
         else if ($1 == "@mapping" && $7 ~ /^[0-9]+\//) mapping()
         else if ($1 == "@PodDisruptionBudget" && NF > 7 && $6 >= $7) budget()
       }

@@ -722,8 +722,8 @@ texts:
     ru: kubelet завершил под {object}
   - en: 'Service {object} does not route to its pods'
     ru: 'Service {object} не направляет трафик в свои поды'
-  - en: 'Compare the Service''s selector and ports with the labels and ports of its pods.'
-    ru: 'Сравните селектор и порты Service с метками и портами его подов.'
+  - en: 'Compare the Service''s selector, ports and EndpointSlices with the labels, ports and addresses of its pods.'
+    ru: 'Сравните селектор, порты и EndpointSlice объекта Service с метками, портами и адресами его подов.'
   - en: 'Service {object} does not route to its pods: {detail}'
     ru: 'Service {object} не направляет трафик в свои поды: {detail}'
   - en: 'The pods of Service {object} are Ready but refuse connections: {detail}'

@@ -23,6 +23,7 @@ private slots:
     void distinguishesDockerAndK3sContainerd();
     void asksTheRunningKubeletForItsHealth_data();
     void asksTheRunningKubeletForItsHealth();
+    void findsStaleEndpointSliceAddresses();
 
 private:
     QByteArray answer(const test::FakeNode &node, const char *id) const
@@ -124,6 +125,20 @@ void TestProbeOutputs::asksTheRunningKubeletForItsHealth()
     QVERIFY(node.putProgram(QStringLiteral("curl"),
                             "case $* in *127.0.0.1:10400/*) echo ok ;; *) echo refused; exit 7 ;; esac"));
     QCOMPARE(answer(node, "kubelet.healthz").trimmed(), expected);
+}
+
+void TestProbeOutputs::findsStaleEndpointSliceAddresses()
+{
+    test::FakeNode node;
+    QVERIFY(node.make("\n=== file /etc/kubernetes/admin.conf\nkind: Config\n=== program kubectl\n\"uid\"\n"
+                      "@podCIDR 10.244.2.0/23\n@podCIDR fd00::/64\n@podIP 10.244.2.5\n"
+                      "@Service shop db 2026-01-01T00:00:00Z , 10.96.0.5 , 5432/TCP\n"
+                      "@EndpointSlice shop manual 2026-01-02T00:00:00Z db "
+                      "10.244.2.1 10.244.2.5 10.244.3.9 10.244.4.9 192.0.2.7\n"
+                      "@EndpointSlice shop orphan 2026-01-02T00:00:00Z deleted 10.244.2.9\n"));
+    QCOMPARE(answer(node, "workloads.objects"),
+             "\"uid\"\n2026-01-02T00:00:00Z Service shop/db 10.96.0.5 unusable EndpointSlice manual lists "
+             "addresses of no pod: 10.244.3.9\n");
 }
 
 QTEST_GUILESS_MAIN(TestProbeOutputs)
