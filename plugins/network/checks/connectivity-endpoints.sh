@@ -85,10 +85,11 @@ process=$unaddressed
 if [ -n "$process" ] && is_settled && ! is_intercepted && sleep 1 && has_no_address; then
   for logs in /var/log/pods/*; do name=${logs##*/}; in_cgroup "${logs##*[-_]}" && echo "no-address ${name%_*}" | tr _ /; done
 fi 2>/dev/null
-for process in /proc/[0-9]*; do
-  [ "$pods" != xx ] && [ "${#skipped}" -lt 20 ] || break
-  ! host_network "$process" && in_cgroup '' && pod workload
-done 2>/dev/null
+# The tests enter a pod through one process, which must outlive them. CRI-O may run no pause process.
+for wanted in pause ''; do for process in /proc/[0-9]*; do
+  [ "$pods" != xx ] && [ "${#skipped}" -lt 20 ] || break 2
+  read -r name <"$process/comm" && [ "$name" = "${wanted:-$name}" ] && ! host_network "$process" && in_cgroup '' && pod workload
+done; done 2>/dev/null
 
 link_row() {
   printf 'link %s\n' "${ROW%% addrgenmode *}"
