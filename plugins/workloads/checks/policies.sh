@@ -49,7 +49,7 @@ printf '%s\n' "$objects" "$system" | awk '
     else if (!(role in roles) || roles[role]) print "- ClusterRole", role, "altered", user
   }
   # CoreDNS is Ready with any Corefile that it can parse.
-  function servers(   count, line, word, i, j, port, listens, ports, plugin, zones, zone, text, root, cluster, block, forwards, shadow) {
+  function servers(   count, line, word, i, j, port, listens, ports, plugin, zones, zone, text, root, cluster, block, forwards, shadow, stub, scoped) {
     sub(/^[^"]*"/, "", corefile); gsub(/\\[tr]/, " ", corefile)
     count = split(corefile, line, /\\n/)
     for (i = 1; i <= count; i++) {
@@ -57,6 +57,9 @@ printf '%s\n' "$objects" "$system" | awk '
       if (word[1] == "import" || line[i] ~ /[{][$%]/) return
       text = line[i]; gsub(/^ +|[ {]+$/, "", text)
       if (!depth && 1 in word) { root = word[1] ~ /^(dns:..)?\.(:|$)/; cluster = root || word[1] ~ /cluster/ }
+      # The server block with the longest matching zone gets the query.
+      if (!depth && word[1] ~ /^(dns:..)?((svc\.)?cluster\.)?local\.?(:53)?$/) stub = text
+      if (word[1] == "kubernetes" && !root) scoped = 1
       if (depth == 1) block = word[1]
       if (word[1] ~ /^(forward|grpc|unbound)$/) forwards = 1
       if (root && word[1] == "forward" && word[2] == ".") for (j = 3; j in word; j++) if (word[j] != "{") print "- ConfigMap kube-system/coredns forward=" word[j]
@@ -76,6 +79,7 @@ printf '%s\n' "$objects" "$system" | awk '
       if (depth < 2 && shadow != "") { print "- ConfigMap kube-system/coredns hides=" shadow (block == "hosts" ? " (no fallthrough)" : ""); shadow = "" }
     }
     if (depth || count < 2) return
+    if (stub != "" && !scoped) print "- ConfigMap kube-system/coredns hides=" stub " (a server block without the kubernetes plugin)"
     if (!forwards) print "- ConfigMap kube-system/coredns forward=none"
     if (!plugin) print since, "ConfigMap kube-system/coredns unusable the kubernetes plugin is missing"
     else if (resolvers == 1 && target ~ /^[0-9]+$/ && target in has && !(target in listens)) print since, "ConfigMap kube-system/coredns unusable it listens on" ports ", not on port", target
