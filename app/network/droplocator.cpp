@@ -310,8 +310,8 @@ private:
         return crossing.to->node->counters.contains(counter) && crossing.to->excess(counter) < sent;
     }
 
-    /// Finds a partial loss, which the packets of other flows hide from missesPackets(). Each flow has its own
-    /// outer source port, so an ACL or one bad link of an ECMP group affects only some of them.
+    /// Finds a partial loss, which the packets of other flows hide from missesPackets(). Each flow has its
+    /// own outer source port, so an ACL or one bad link of an ECMP group affects only some of them.
     qint64 lostBetweenTunnels() const
     {
         qint64 lost = 0;

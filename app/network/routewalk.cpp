@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "network/packetwalk.h"
+#include "network/targetvalidation.h"
 
 #include <algorithm>
 
@@ -143,6 +144,24 @@ bool checkRemoteRoute(Walk &walk, const Netns &at, const Packet &packet, const R
     return true;
 }
 
+/// The cluster CIDR, if a pod on another node's bridge is outside it: then no node can be expected to have a
+/// route. Plugins without a bridge may have address pools of their own.
+QString missedClusterRange(const Walk &walk, const Netns &at, const Netns &pod)
+{
+    if (!pod.isPod() || pod.node == at.node || walk.topology.veth(pod).get("master").isEmpty()
+        || isPodAddress(pod.pod.address, *at.node, *pod.node)) {
+        return {};
+    }
+    const QString own = at.node->pods.value(0).address;
+    for (const PodRange &range : at.node->podRanges) {
+        if (!range.isLocal && isIpv6(own) == isIpv6(pod.pod.address) && isInRange(own, range.cidr)
+            && std::ranges::count(pod.node->podRanges, range.cidr, &PodRange::cidr) > 0) {
+            return range.cidr;
+        }
+    }
+    return {};
+}
+
 } // namespace
 
 Route lookUpRoute(const Netns &at, const Packet &packet)
@@ -169,6 +188,11 @@ Route lookUpRoute(const Netns &at, const Packet &packet)
 
 Obstacle &blameRoute(Walk &walk, const Netns &at, const Packet &packet, const Route &route)
 {
+    const Netns *pod = walk.topology.owner(packet.target);
+    if (const QString range = pod && !at.isPod() ? missedClusterRange(walk, at, *pod) : QString();
+        !range.isEmpty()) {
+        return walk.add(*walk.topology.host(pod->node), "pod-outside-range", packet.target, range);
+    }
     if (!route.rule.isEmpty()) {
         QStringList parts{u"ip rule "_s + route.rule, route.text};
         const quint32 selected = wordAfter(route.rule, "fwmark").section(u'/', 0, 0).toUInt(nullptr, 0);

@@ -99,6 +99,14 @@ struct TunnelWalk {
         const auto overrides = [&](const char *word, const char *setting) {
             return !wordAfter(entry, word).isEmpty() && wordAfter(entry, word) != theirs.get(setting);
         };
+        QStringList owners = poll([&](const Netns &netns, const Device &device) {
+            return device.mac() == theirs.mac() ? netns.node->name : QString();
+        });
+        owners.removeAll(QString());
+        if (owners.size() > 1) {
+            walk.add(peer, "tunnel-mac-shared", theirs.name,
+                     u"%1 (%2)"_s.arg(theirs.mac(), owners.join(u", ")));
+        }
         // Behind NAT, no node uses an address that the peer has itself.
         if (entry.isEmpty() || (!isPeers(entry) && std::ranges::any_of(poll(recorded), isPeers))) {
             blameEntry(name, wordAfter(entry, "dst"), peer.node->nodeAddresses.value(0));

@@ -159,6 +159,10 @@ facts:
     type: text
     from: [connectivity.recheck]
     pattern: '^denylist (?P<subject>(?P<value>\S+))'
+  connectivity.stopped-pod:
+    type: text
+    from: [connectivity.recheck]
+    pattern: '^gone (?P<value>\d+)'
   connectivity.host-policies:
     type: text
     from: [connectivity.recheck]
@@ -203,6 +207,8 @@ checks:
         failed: 'A pod cannot reach another pod: {connectivity.failed}'
       - if: connectivity.no-address exists
         failed: 'A running pod has no IP address'
+      - if: 'kubelet.client-name same as connectivity.duplicate-ip[*] of any node or host.host-name same as connectivity.duplicate-ip[*] of any node'
+        failed: 'Two pods have the same IP address: {other.subject}'
       - if: 'connectivity.failed[tunnel] exists'
         failed: 'The tunnel between two nodes loses packets: {connectivity.failed}'
       # The denied test shows that the CNI plugin enforces policies.
@@ -210,6 +216,8 @@ checks:
         failed: 'A NetworkPolicy allows the port of a Service instead of its targetPort: {other.subject}'
       - if: 'connectivity.only-policy same as connectivity.denylist[*] of any node'
         failed: 'Policy {other.subject} has only Deny rules, so Calico also drops the traffic that they do not match'
+      - if: connectivity.stopped-pod exists
+        degraded: 'A pod stopped during the network tests, so they are incomplete. Run the diagnosis again'
       - if: 'connectivity.denied[pod-to-pod] exists'
         healthy: 'A NetworkPolicy denies the test traffic, which is not a fault: {connectivity.denied}'
       - if: 'connectivity.passed[pod-to-pod] exists'

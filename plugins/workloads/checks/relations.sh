@@ -9,7 +9,7 @@ related='{{ define "labels" }}{{ range $key, $value := . }}{{ urlquery $key }}={
   {{- range $key, $list := .spec }}{{ if eq $key "containers" "initContainers" }}{{ range $list }}
     {{- range .ports }} {{ .containerPort }}/{{ .protocol }}/{{ or .name "" }}{{ end }}
     {{- with or .readinessProbe .livenessProbe }}{{ with or .httpGet .tcpSocket }} probe/{{ .port }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}
-  {{- if eq .status.phase "Pending" "Running" }}{{ range .status.podIPs }}{{ printf "\n@podIP %v" .ip }}{{ end }}{{ end }}
+  {{- if eq .status.phase "Pending" "Running" }}{{ $shared := or .spec.hostNetwork false }}{{ range .status.podIPs }}{{ printf "\n@podIP %v %v" .ip $shared }}{{ end }}{{ end }}
 {{- else if eq .kind "EndpointSlice" }}{{ $slice := . }}{{ with .metadata.labels }}{{ $service := index . "kubernetes.io/service-name" }}
   {{- if and $service (ne (print (index . "endpointslice.kubernetes.io/managed-by")) "endpointslice-controller.k8s.io") (eq $slice.addressType "IPv4") }}{{ $service }}
     {{- range $slice.endpoints }}{{ $ready := true }}{{ with .conditions }}{{ $ready = ne (print .ready) "false" }}{{ end }}
@@ -46,6 +46,7 @@ relations() {
     }
     function pod(   p, i, port) {
       p = $2 SUBSEP (++pods[$2]); total++
+      current = $7 == "RunningTrue" ? $2 "/" $3 : ""; host = $6
       name[p] = $3; labels[p] = $5; node[p] = $6; ready[p] = $7 == "RunningTrue"
       if ($7 ~ /^(Running|Pending|Failed)False/) troubled = failing[$2] = 1
       for (i = 8; i <= NF; i++) {
@@ -111,7 +112,10 @@ relations() {
     }
     !/^@/ { print; next }
     $1 == "@Pod" { pod(); next }
-    $1 == "@podIP" { used[$2]; next }
+    $1 == "@podIP" {
+      if (current != "" && $3 == "false") { if ($2 in holder) print "- DuplicateIP", host, $2, "(" holder[$2] ", " current ")"; holder[$2] = current }
+      used[$2]; next
+    }
     $1 == "@podCIDR" { if (split($2, cidr, "/") == 2 && !/:/) ranges[cidr[1]] = 2 ^ (32 - cidr[2]); next }
     $1 == "@Node" { cordoned[$3] = $5 == "true"; for (n = 7; n <= NF; n++) { owner[$n] = $3; reserved[$n] = "^(" $6 ")/TCP" } }
     $1 == "@externalIP" && $5 in owner && $6 ~ reserved[$5] { print $4, "ExternalIP", $2 "/" $3, owner[$5], $5, $6 }

@@ -24,6 +24,9 @@ private slots:
     void asksTheRunningKubeletForItsHealth_data();
     void asksTheRunningKubeletForItsHealth();
     void findsStaleEndpointSliceAddresses();
+    void findsDuplicatePodAddresses();
+    void findsCorefileBlocksThatHideClusterNames_data();
+    void findsCorefileBlocksThatHideClusterNames();
 
 private:
     QByteArray answer(const test::FakeNode &node, const char *id) const
@@ -139,6 +142,49 @@ void TestProbeOutputs::findsStaleEndpointSliceAddresses()
     QCOMPARE(answer(node, "workloads.objects"),
              "\"uid\"\n2026-01-02T00:00:00Z Service shop/db 10.96.0.5 unusable EndpointSlice manual lists "
              "addresses of no pod: 10.244.3.9\n");
+}
+
+void TestProbeOutputs::findsDuplicatePodAddresses()
+{
+    const auto pod = [](const char *name, const char *state, const char *address) {
+        return QByteArray("@Pod shop ") + name + " 2026-01-01T00:00:00Z , w1 " + state + "\n@podIP " + address
+            + '\n';
+    };
+    test::FakeNode node;
+    QVERIFY(node.make(
+        "\n=== file /etc/kubernetes/admin.conf\nkind: Config\n=== program kubectl\n\"uid\"\n"
+        + pod("a", "RunningTrue", "10.244.1.2 false") + pod("stale", "RunningFalse", "10.244.1.2 false")
+        + pod("b", "RunningTrue", "10.244.1.2 false") + pod("host-1", "RunningTrue", "192.0.2.1 true")
+        + pod("host-2", "RunningTrue", "192.0.2.1 true")));
+    QCOMPARE(answer(node, "workloads.objects").split('\n').mid(1, 2),
+             QByteArrayList({"- DuplicateIP w1 10.244.1.2 (shop/a, shop/b)", ""}));
+}
+
+void TestProbeOutputs::findsCorefileBlocksThatHideClusterNames_data()
+{
+    QTest::addColumn<QByteArray>("corefile");
+    QTest::addColumn<bool>("hides");
+    const QByteArray root = ".:53 {;kubernetes cluster.local;forward . /etc/resolv.conf;";
+    QTest::newRow("default") << root + "};" << false;
+    QTest::newRow("hosts") << root + "hosts {;192.0.2.1 db;};};" << true;
+    QTest::newRow("hosts with fallthrough") << root + "hosts {;192.0.2.1 db;fallthrough;};};" << false;
+    QTest::newRow("stub zone above the cluster domain")
+        << root + "};local:53 {;forward . 192.0.2.1;};" << true;
+    QTest::newRow("stub zone beside it") << root + "};corp.local:53 {;forward . 192.0.2.1;};" << false;
+    QTest::newRow("own block for the cluster domain")
+        << QByteArray("cluster.local:53 {;kubernetes;};local:53 {;forward . 192.0.2.1;};") << false;
+}
+
+void TestProbeOutputs::findsCorefileBlocksThatHideClusterNames()
+{
+    QFETCH(QByteArray, corefile);
+    test::FakeNode node;
+    QVERIFY(node.make("\n=== file /etc/kubernetes/admin.conf\nkind: Config\n=== program kubectl\nhas 53 dns\n"
+                      "corefile 2026-01-01T00:00:00Z \""
+                      + corefile.replace(';', "\\n") + "\"\n"));
+    const QByteArray output = answer(node, "workloads.policies");
+    QVERIFY2(output.contains("coredns lacks ready"), output.constData());
+    QTEST(output.contains(" hides="), "hides");
 }
 
 QTEST_GUILESS_MAIN(TestProbeOutputs)

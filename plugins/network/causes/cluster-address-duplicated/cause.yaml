@@ -7,6 +7,7 @@ why: >-
 impact: Pod connections that use the affected path fail.
 diagnosis: Test packets are lost, and their source or destination address is also assigned to a node.
 proof: connectivity.drop-location[duplicate-address] exists and connectivity.drop-evidence[duplicate-address] exists
+excludedBy: connectivity.drop-location[duplicate-address] contains "pod " and connectivity.duplicate-ip exists on any node
 prior: 0.3
 explains: [connectivity]
 tell: [connectivity.results]

@@ -12,6 +12,7 @@ supports:
       all:
         - connectivity.drop-evidence[in-transit] exists
         - connectivity.drop-location[in-transit] exists
+excludedBy: connectivity.unencapsulated-loss exists and connectivity.passed[node-to-node] exists and not connectivity.failed[node-to-node] exists
 prior: 0.3
 explains: [connectivity]
 tell: [connectivity.results]

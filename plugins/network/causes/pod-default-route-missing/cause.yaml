@@ -14,5 +14,6 @@ steps:
   - text: 'Recreate the pod, so that the CNI plugin sets up its network again.'
     command: 'kubectl -n NAMESPACE delete pod POD'
     risk: 'The pod is unavailable until its controller replaces it.'
+  - text: 'If new pods lack it too, check the routes and isDefaultGateway in the CNI configuration.'
   - text: 'If the fault returns, check the containers of the pod that have NET_ADMIN.'
 sources: ['https://man7.org/linux/man-pages/man8/ip-route.8.html']

@@ -17,6 +17,7 @@ excludedBy:
   any:
     # The kernel flushes the neighbor entries of a device whose MAC address changes.
     - connectivity.drop[tunnel-mac] exists
+    - connectivity.drop[tunnel-mac-shared] exists on any node
     - check cni.agent is failed or check calico.running is failed or check calico.felix is failed
 prior: 0.3
 explains: [connectivity]
