@@ -310,22 +310,6 @@ private:
         return crossing.to->node->counters.contains(counter) && crossing.to->excess(counter) < sent;
     }
 
-    /// Finds a partial loss, which the packets of other flows hide from missesPackets(). Each flow has its
-    /// own outer source port, so an ACL or one bad link of an ECMP group affects only some of them.
-    qint64 lostBetweenTunnels() const
-    {
-        qint64 lost = 0;
-        for (const Netns &netns : m_topology.all()) {
-            for (const Device &device : netns.devices) {
-                if (!netns.isPod() && device.isVxlan()) {
-                    lost += netns.node->excess(QStringLiteral("tx ") + device.name)
-                        - netns.growth(QStringLiteral("rx ") + device.name);
-                }
-            }
-        }
-        return lost;
-    }
-
     Drop transitDrop(const Walk &walk) const
     {
         const PlannedTest &test = walk.test;
@@ -340,7 +324,7 @@ private:
             || lost.from->growth(QStringLiteral("tx ") + lost.device.name) < test.resent) {
             return {};
         }
-        if (isTunnel && lost.to && !missesPackets(lost) && lostBetweenTunnels() < test.resent) {
+        if (isTunnel && lost.to && !missesPackets(lost) && lostBetweenTunnels(m_topology) < test.resent) {
             return {};
         }
         const QString port =

@@ -116,6 +116,10 @@ void transmit(Walk &walk, const Netns &at, const Route &route, Packet packet);
 // tunnelwalk.cpp
 /// The VXLAN device on which `at` receives from this device of another node.
 Device counterpart(const Netns &at, const Device &tunnel);
+/// Test packets that the tunnels of all nodes sent, but did not receive; 0 if a counter is missing. This
+/// shows a partial loss: each flow has its own outer source port, so an ACL or one bad ECMP link affects only
+/// some.
+qint64 lostBetweenTunnels(const Topology &topology);
 void blameMissingTunnel(Walk &walk, const Netns &at, const Netns &peer, const Route &peerRoute);
 void encapsulate(Walk &walk, const Netns &at, const Route &route, const Packet &packet);
 

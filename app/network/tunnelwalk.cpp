@@ -119,6 +119,23 @@ struct TunnelWalk {
 
 } // namespace
 
+qint64 lostBetweenTunnels(const Topology &topology)
+{
+    qint64 lost = 0;
+    for (const Netns &netns : topology.all()) {
+        for (const Device &device : netns.devices) {
+            if (netns.isPod() || !device.isVxlan()) {
+                continue;
+            }
+            if (!netns.node->counters.contains(u"rx "_s + device.name)) {
+                return 0;
+            }
+            lost += netns.node->excess(u"tx "_s + device.name) - netns.growth(u"rx "_s + device.name);
+        }
+    }
+    return lost;
+}
+
 Device counterpart(const Netns &at, const Device &tunnel)
 {
     if (Device named = at.devices.value(tunnel.name); named.kind == u"vxlan") {
