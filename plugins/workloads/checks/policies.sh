@@ -49,7 +49,7 @@ printf '%s\n' "$objects" "$system" | awk '
     else if (!(role in roles) || roles[role]) print "- ClusterRole", role, "altered", user
   }
   # CoreDNS is Ready with any Corefile that it can parse.
-  function servers(   count, line, word, i, j, port, listens, ports, plugin, zones, zone, text, root, cluster, block, forwards, shadow, stub, scoped) {
+  function servers(   count, line, word, i, j, port, listens, ports, plugin, zones, zone, text, root, cluster, block, forwards, shadow, name, stubs, scoped) {
     sub(/^[^"]*"/, "", corefile); gsub(/\\[tr]/, " ", corefile)
     count = split(corefile, line, /\\n/)
     for (i = 1; i <= count; i++) {
@@ -58,7 +58,7 @@ printf '%s\n' "$objects" "$system" | awk '
       text = line[i]; gsub(/^ +|[ {]+$/, "", text)
       if (!depth && 1 in word) { root = word[1] ~ /^(dns:..)?\.(:|$)/; cluster = root || word[1] ~ /cluster/ }
       # The server block with the longest matching zone gets the query.
-      if (!depth && word[1] ~ /^(dns:..)?((svc\.)?cluster\.)?local\.?(:53)?$/) stub = text
+      if (!depth && 1 in word && !root) { name = word[1]; gsub(/^dns:..|\.?(:53)?$/, "", name); stubs[name] = text }
       if (word[1] == "kubernetes" && !root) scoped = 1
       if (depth == 1) block = word[1]
       if (word[1] ~ /^(forward|grpc|unbound)$/) forwards = 1
@@ -79,12 +79,13 @@ printf '%s\n' "$objects" "$system" | awk '
       if (depth < 2 && shadow != "") { print "- ConfigMap kube-system/coredns hides=" shadow (block == "hosts" ? " (no fallthrough)" : ""); shadow = "" }
     }
     if (depth || count < 2) return
-    if (stub != "" && !scoped) print "- ConfigMap kube-system/coredns hides=" stub " (a server block without the kubernetes plugin)"
     if (!forwards) print "- ConfigMap kube-system/coredns forward=none"
     if (!plugin) print since, "ConfigMap kube-system/coredns unusable the kubernetes plugin is missing"
     else if (resolvers == 1 && target ~ /^[0-9]+$/ && target in has && !(target in listens)) print since, "ConfigMap kube-system/coredns unusable it listens on" ports ", not on port", target
     sub(/\.$/, "", zone)
-    if (zones == 1 && zone != "") print "- ConfigMap kube-system/coredns zone=" zone
+    if (zones != 1 || zone == "") return
+    print "- ConfigMap kube-system/coredns zone=" zone
+    for (name in stubs) if (!scoped && index(".svc." zone " ", "." name " ")) print "- ConfigMap kube-system/coredns hides=" stubs[name] " (a server block without the kubernetes plugin)"
   }
   $1 == "binding" { for (i = 4; i <= NF; i++) bound[$3, $i]; known[$3]; next }
   $1 == "role" { roles[$2] = NF > 2; known[$2]; next }

@@ -171,6 +171,9 @@ void TestProbeOutputs::findsCorefileBlocksThatHideClusterNames_data()
     QTest::newRow("stub zone above the cluster domain")
         << root + "};local:53 {;forward . 192.0.2.1;};" << true;
     QTest::newRow("stub zone beside it") << root + "};corp.local:53 {;forward . 192.0.2.1;};" << false;
+    const QByteArray custom = ".:53 {;kubernetes k8s.example;forward . /etc/resolv.conf;};";
+    QTest::newRow("stub zone above a custom domain") << custom + "example {;forward . 192.0.2.1;};" << true;
+    QTest::newRow("stub zone beside a custom domain") << custom + "local {;forward . 192.0.2.1;};" << false;
     QTest::newRow("own block for the cluster domain")
         << QByteArray("cluster.local:53 {;kubernetes;};local:53 {;forward . 192.0.2.1;};") << false;
 }
