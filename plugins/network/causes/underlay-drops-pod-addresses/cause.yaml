@@ -1,6 +1,7 @@
 cause: underlay-drops-pod-addresses
+aliases: [calico-unencapsulated-traffic-dropped]
 component: connectivity
-title: 'The network between nodes drops packets with pod addresses'
+title: 'The network between nodes drops unencapsulated packets with pod addresses'
 sentence: 'Pod packets are routed directly, without a tunnel, and are lost in the network between nodes: {connectivity.drop-evidence} ({connectivity.drop-location})'
 why: 'The nodes reach each other. Cloud networks and hypervisors drop packets whose source is not the address of the machine.'
 impact: Traffic between pods on different nodes fails.
@@ -11,6 +12,8 @@ supports:
         - connectivity.drop-evidence[in-transit] exists and connectivity.drop-location[in-transit] exists
         - connectivity.unencapsulated-loss exists
         - connectivity.passed[node-to-node] exists and not connectivity.failed[node-to-node] exists
+  - strong: connectivity.drop[in-transit] exists and check connectivity.pods is failed and calico.direct-routes above 0
+  - hint: connectivity.drop[in-transit] exists and calico.direct-routes above 0 and calico.direct-routes same as calico.remote-routes
 prior: 0.35
 explains: [connectivity]
 tell: [connectivity.results]
@@ -18,7 +21,10 @@ steps:
   - text: 'Capture on both nodes while you repeat the tests. If the packets arrive, check nftables and tc on the receiver.'
     command: 'tcpdump -c 20 -ni any icmp'
   - text: 'Turn off the source/destination check or port security for the nodes, or use encapsulation.'
-sources: ['https://docs.tigera.io/calico/latest/reference/public-cloud/aws']
+  - text: 'On Calico, set vxlanMode to Always and ipipMode to Never in the IPPool. With the operator, set encapsulation to VXLAN in the Installation.'
+sources:
+  - https://docs.tigera.io/calico/latest/reference/public-cloud/aws
+  - https://docs.tigera.io/calico/latest/networking/configuring/vxlan-ipip
 
 facts:
   connectivity.unencapsulated-loss:
