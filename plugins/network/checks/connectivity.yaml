@@ -195,6 +195,15 @@ facts:
     type: text
     from: [connectivity.results]
     pattern: '^drop (?P<subject>\S+) [^|\n]+\|[^|\n]*\| (?P<value>.+?)(?: \| counter .*)?$'
+  # The bridges of the kubelet's default network. kube-router and Multus leave hairpin mode off on theirs by design.
+  connectivity.hairpin:
+    type: text
+    from: [connectivity.endpoints]
+    pattern: '^link \d+: (?P<subject>veth\w+)@.* master (?:cni0|cbr0) state UP .* hairpin (?P<value>on|off) '
+  connectivity.promiscuous-bridge:
+    type: text
+    from: [connectivity.endpoints]
+    pattern: '^link \d+: (?P<value>cni0|cbr0): <[A-Z,]*PROMISC'
 
 checks:
   connectivity.pods:
@@ -330,3 +339,15 @@ checks:
       - if: 'connectivity.passed[*-to-node] exists'
         healthy: 'The tested node addresses respond'
     otherwise: {unknown: 'No pod or address to test'}
+
+  # https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/#a-pod-fails-to-reach-itself-via-the-service-ip
+  connectivity.hairpin:
+    component: connectivity
+    title: 'Traffic from a pod to its own Service'
+    state: true
+    outcomes:
+      - if: connectivity.promiscuous-bridge exists
+        healthy: 'No bridge stops packets that return to their pod'
+      - if: connectivity.hairpin is off
+        degraded: 'Hairpin mode is off on {subject}, so its pod cannot reach itself through a Service. Set hairpinMode to true in the CNI configuration, then recreate the pod'
+    otherwise: {healthy: 'No bridge stops packets that return to their pod'}
