@@ -6,12 +6,14 @@ nftables=
 ! is_enabled nftables || nftables=/etc/nftables
 # Scripts that an enabled unit runs.
 scripts=$(sed -n 's/^Exec[A-Za-z]*=//p' /etc/systemd/system/*.wants/*.service 2>/dev/null | grep -oE '/(usr/local|opt|root|etc)/[A-Za-z0-9_./-]+' | while read -r file; do [ ! -f "$file" ] || [ "$(head -c 2 "$file")" != '#!' ] || echo "$file"; done)
+# shellcheck disable=SC2086 # one path per word
+sourced=$(sed -nE 's#^[[:space:]]*(\.|source) +"?(/(usr/local|opt|root|etc)/[A-Za-z0-9_./-]+).*#\2#p' /dev/null $scripts)
 is_configured() {
   # The ethtool package installs hooks that name every setting.
   # shellcheck disable=SC2086 # one path per word
   grep -rqsIE --exclude=ethtool --exclude='*.bak' --exclude='*~' "^[^#]*$1\\b" /etc/wireguard /etc/openvpn /etc/netplan/*.yaml /etc/network* /etc/systemd/network /etc/systemd/system.conf* /etc/systemd/system/*.wants/* /etc/systemd/system/*.d /etc/NetworkManager /etc/sysconfig \
     /etc/keepalived /etc/rc.local /etc/dhcpcd.conf /etc/cron* /etc/udev /etc/ufw /etc/tuned /usr/lib/tuned /etc/sysctl.conf \
-    /etc/sysctl.d/*.conf /usr/lib/sysctl.d /run/sysctl.d /var/lib/dhcp ${restored:+"$restored"} ${nftables:+"$nftables"*} $scripts
+    /etc/sysctl.d/*.conf /usr/lib/sysctl.d /run/sysctl.d /var/lib/dhcp ${restored:+"$restored"} ${nftables:+"$nftables"*} $scripts $sourced
 }
 # A chain policy that a boot script sets, and that was changed afterward.
 for file in /etc/rc.local $scripts; do
