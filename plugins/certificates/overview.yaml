@@ -31,6 +31,7 @@ overview:
     fact: certificate.not-after
     subjects:
       - '{path.admin-kubeconfig} (client)'
+      - '{path.super-admin-kubeconfig} (client)'
       - '{path.controller-manager-kubeconfig} (client)'
       - '{path.scheduler-kubeconfig} (client)'
 
