@@ -116,8 +116,20 @@ checks:
         degraded: 'A component still serves an older certificate than the one on disk'
       - if: 'certificate.days-left[*] below 21'
         degraded: '{subject} expires within three weeks'
-      - if: 'check certificates.not-expired is healthy'
+      - if:
+          all:
+            - check certificates.not-expired is healthy
+            - any:
+                - every preflight.listed-node same as kubelet.client-name[*] of any node
+                - every preflight.listed-node same as host.host-name[*] of any node
         healthy: 'No certificate expires within three weeks'
+      - if: 'preflight.listed-node exists'
+        unknown: 'Some nodes of the cluster were not checked'
+      # A worker has no list of nodes, and neither has a control plane node whose API server is down.
+      - if: 'check certificates.not-expired is healthy and apiserver.server-cert is present on any node'
+        healthy: 'No certificate expires within three weeks'
+      - if: 'check certificates.not-expired is healthy'
+        unknown: 'No control plane node was checked'
     otherwise: {unknown: 'The data for this check could not be read'}
     steps:
       - text: 'Renew the certificates on each control plane node, then restart its static pods.'

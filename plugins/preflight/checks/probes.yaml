@@ -163,6 +163,7 @@ facts:
   preflight.required-path: {type: text, from: [preflight.cluster], pattern: '^required-path (?P<value>\S+) (?P<subject>.+)'}
   preflight.addon-changed: {type: text, from: [preflight.cluster], pattern: '^addon-changed (?P<value>.+)'}
   preflight.addon-invalid: {type: text, from: [preflight.cluster], pattern: '^addon-invalid (?P<value>.+)'}
+  preflight.listed-node: {type: text, from: [workloads.objects], pattern: '^\S+ Node /(?P<value>\S+) ready='}
   preflight.node: {type: text, from: [preflight.cluster], pattern: '^node (?P<value>.+)'}
   preflight.budget: {type: text, from: [preflight.cluster], pattern: '^budget (?P<value>\S+) (?P<subject>.+)'}
   preflight.temporary-volume: {type: text, from: [preflight.cluster], pattern: '^temporary-volume (?P<value>\S+) (?P<subject>.+)'}

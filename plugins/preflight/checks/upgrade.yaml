@@ -30,7 +30,9 @@ checks:
         failed: 'A node is NotReady'
       - if: 'preflight.cluster-read exists and every preflight.node same as preflight.node-name[*] of any node'
         healthy: 'Every node of the cluster was checked'
-    otherwise: {unknown: 'Some nodes of the cluster were not checked'}
+      - if: 'preflight.cluster-read exists'
+        unknown: 'Some nodes of the cluster were not checked'
+    otherwise: {unknown: 'The data for this check could not be read'}
     steps:
       - text: 'Make sure that all nodes are Ready, and run the check on all of them.'
         command: 'kubectl get nodes -o wide'

@@ -498,3 +498,5 @@ texts:
     ru: 'Добавьте узел, уменьшите requests или запланируйте простой.'
   - en: 'A restarted add-on has no access to the API: {preflight.unauthorized}'
     ru: 'После перезапуска дополнение не получит доступ к API: {preflight.unauthorized}'
+  - en: 'No control plane node was checked'
+    ru: 'Ни один узел control plane не проверен'
