@@ -351,6 +351,9 @@ void FixCommand::onFixRunFinished(const FixRunResult &how)
     }
     if (isOver && m_plan.isRecovery()) {
         m_terminal.say(CliText::tr("Backups on each node: %1").arg(m_fixRunner.backupDirectory(m_plan.id)));
+        if (how.state == FixRunState::Applied && !m_plan.recovery.download.isEmpty()) {
+            m_terminal.say(CliText::tr("Downloaded to %1").arg(m_plan.recovery.download));
+        }
         if (how.state == FixRunState::Applied && m_arguments.outputs.hasReport()) {
             m_symptomsDeadline = QDeadlineTimer(0); // the report shows the cluster as it is now
             m_investigation.collect(m_questions.collectOptions());

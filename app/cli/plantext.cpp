@@ -195,6 +195,11 @@ QVector<TextLine> planLines(const Plan &plan, const Diagnosis &diagnosis, const 
     if (plan.isAllowed()) {
         sheet.add(Tone::Plain, 0, CliText::tr("No changes were made. To apply this plan:"));
         sheet.add(Tone::Command, 2, applyCommand + QLatin1String(" --yes ") + hashOf(plan));
+        if (plan.recovery.pointOfNoReturn >= 0) {
+            sheet.add(Tone::Plain, 0,
+                      CliText::tr("It pauses at the point of no return. To run unattended, add --confirm %1")
+                          .arg(Terminal::harmless(plan.recovery.confirmation)));
+        }
     } else {
         sheet.add(Tone::Failed, 0, CliText::tr("This plan cannot be applied. No changes were made."));
     }

@@ -22,7 +22,13 @@ RecoveryPlanner::RecoveryPlanner(QVector<NodeShell *> shells, RecoveryRequest re
     m_plan.fix.effect = rule.effect;
     m_plan.fix.risk = rule.pointOfNoReturn.isEmpty() ? FixRisk::Low : FixRisk::High;
     if (const QString path = m_request.options.value(kDownloadOption); !path.isEmpty()) {
-        m_plan.recovery.download = QFileInfo(path).absoluteFilePath();
+        const QFileInfo file(path);
+        m_plan.recovery.download = file.absoluteFilePath();
+        if (file.exists()) {
+            m_plan.refusals.append({RefusalReason::FileAlreadyExists, -1, file.absoluteFilePath()});
+        } else if (!QFileInfo(file.absolutePath()).isDir()) {
+            m_plan.refusals.append({RefusalReason::NoSuchFile, -1, file.absolutePath()});
+        }
     }
 }
 

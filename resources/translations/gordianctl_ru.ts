@@ -104,6 +104,14 @@
         <translation>При ошибке шага восстановление приостанавливается. --show-script выводит функции оболочки.</translation>
     </message>
     <message>
+        <source>It pauses at the point of no return. To run unattended, add --confirm %1</source>
+        <translation>В точке невозврата выполнение приостановится. Для запуска без участия оператора добавьте --confirm %1</translation>
+    </message>
+    <message>
+        <source>Downloaded to %1</source>
+        <translation>Сохранено в %1</translation>
+    </message>
+    <message>
         <source>Backups on each node: %1</source>
         <translation>Резервные копии на каждом узле: %1</translation>
     </message>

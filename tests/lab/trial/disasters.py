@@ -66,7 +66,8 @@ def snapshot(lab, writer):
     def check():
         data = path.read_bytes()
         assert hashlib.sha256(data[:-32]).digest() == data[-32:] and key.encode() in data and path.stat().st_mode & 0o77 == 0
-    return Disaster("etcd-snapshot", {"download": path}, check=check)
+    unusable = [("etcd-snapshot", {"download": each}) for each in (lab.known, path / "etcd.db")]
+    return Disaster("etcd-snapshot", {"download": path}, check=check, refused=unusable)
 
 
 def member(lab, writer):
