@@ -4,17 +4,13 @@
 #include "cli/exitcode.h"
 
 #include "core/overallhealth.h"
+#include "report/preflightsummary.h"
 
 namespace gordian {
 
 ExitCode exitCodeFor(const Diagnosis &diagnosis, FailOn failOn)
 {
-    static const QMap<Health, Overall> byVerdict{{Health::Healthy, Overall::NoProblems},
-                                                 {Health::Degraded, Overall::Warnings},
-                                                 {Health::Failed, Overall::Failures}};
-    switch (diagnosis.preflight && diagnosis.overall != Overall::NothingDiagnosed
-                ? byVerdict.value(diagnosis.preflight->verdict, Overall::PartlyDiagnosedNoProblems)
-                : diagnosis.overall) {
+    switch (overallResult(diagnosis)) {
     case Overall::NothingDiagnosed:
         return ExitCode::NothingDiagnosed;
     case Overall::NoProblems:

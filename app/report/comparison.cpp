@@ -108,9 +108,13 @@ DocumentPart comparisonPart(const CheckDifference &found, const Phrases &phrases
                 .say(QT_TRANSLATE_NOOP("report", "Expected changes of the upgrade: %1 (the JSON lists them)"))
                 .arg(found.settings.expected.size())};
     }
-    if (!found.isComplete) {
+    if (!found.settings.unmatchedNodes.isEmpty()) {
         addList(QT_TRANSLATE_NOOP("report", "Some data is missing. Nodes not compared"),
                 found.settings.unmatchedNodes);
+    } else if (!found.isComplete) {
+        part.blocks << TextBlock{phrases.say(QT_TRANSLATE_NOOP(
+            "report",
+            "One of the checks is incomplete, so changes may be missing. Its report lists the gaps."))};
     }
     return part;
 }

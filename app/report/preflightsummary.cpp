@@ -86,7 +86,13 @@ QString preflightSubject(const Preflight &preflight, const CaseFormatter &words)
         return words.say(QT_TRANSLATE_NOOP("report", "certificate expiry"));
     }
     if (preflight.nodes.isEmpty()) {
-        return words.say(QT_TRANSLATE_NOOP("report", "the node to reboot is not among the checked nodes"));
+        QStringList checked;
+        for (const NodeRecord &record : words.input().investigated.nodes) {
+            checked << record.node.id;
+        }
+        return words
+            .say(QT_TRANSLATE_NOOP("report", "the node to reboot is not among the checked nodes (%1)"))
+            .arg(words.nodeNames(checked));
     }
     return words
         .say(preflight.nodes.size() == 1 ? QT_TRANSLATE_NOOP("report", "reboot of %1")
@@ -115,6 +121,16 @@ std::pair<const char *, const char *> preflightVerdict(Health health)
 }
 
 } // namespace
+
+Overall overallResult(const Diagnosis &diagnosis)
+{
+    static const QMap<Health, Overall> byVerdict{{Health::Healthy, Overall::NoProblems},
+                                                 {Health::Degraded, Overall::Warnings},
+                                                 {Health::Failed, Overall::Failures}};
+    return diagnosis.preflight && diagnosis.overall != Overall::NothingDiagnosed
+        ? byVerdict.value(diagnosis.preflight->verdict, Overall::PartlyDiagnosedNoProblems)
+        : diagnosis.overall;
+}
 
 QString preflightGroupTitle(Health health, const Phrases &phrases)
 {

@@ -27,6 +27,8 @@ struct PreflightSummary {
 };
 
 PreflightSummary summarizePreflight(const Preflight &preflight, const CaseFormatter &words);
+/// The result for pipelines: that of the preflight check if the diagnosis has one.
+Overall overallResult(const Diagnosis &diagnosis);
 /// "Blockers", "Warnings", ...
 QString preflightGroupTitle(Health health, const Phrases &phrases);
 

@@ -17,6 +17,7 @@
 #include "report/modelanswer.h"
 #include "report/postmortem.h"
 #include "report/preflightreport.h"
+#include "report/preflightsummary.h"
 #include "report/reportcontext.h"
 #include "report/visibletext.h"
 
@@ -80,7 +81,7 @@ public:
             {QStringLiteral("title"), investigated.title},
             {QStringLiteral("createdAt"), timePoint(investigated.createdAt)},
             {QStringLiteral("unfinished"), investigated.unfinished},
-            {QStringLiteral("overall"), name(kOverallCodes, diagnosis.overall)},
+            {QStringLiteral("overall"), name(kOverallCodes, overallResult(diagnosis))},
             {QStringLiteral("verdict"), inOneLine(reportedInfo.headline)},
             {QStringLiteral("headline"), headlineAsJson(reportedInfo)},
             {QStringLiteral("nodes"),
@@ -319,7 +320,10 @@ private:
 QByteArray renderJson(const ReportInput &input, const ReportOptions &options)
 {
     const ReportContext context(input, options);
-    const Narrative narrative = narrate(input, context.phrases);
+    Narrative narrative = narrate(input, context.phrases);
+    if (const auto &preflight = input.diagnosis.preflight) {
+        narrative.headline = summarizePreflight(*preflight, context.words).headline;
+    }
     QJsonObject report = JsonWriter(context).report(narrative);
     insertIf(report, "anonymized", anonymizationSummary(input.investigated, context.phrases));
     if (const QJsonObject network = networkAsJson(context); !network.isEmpty()) {

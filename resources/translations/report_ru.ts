@@ -96,6 +96,10 @@
         <translation>Причины</translation>
     </message>
     <message>
+        <source>One of the checks is incomplete, so changes may be missing. Its report lists the gaps.</source>
+        <translation>Одна из проверок неполная, поэтому часть изменений может отсутствовать. Пробелы перечислены в её отчёте.</translation>
+    </message>
+    <message>
         <source>Some data is missing. Nodes not compared</source>
         <translation>Часть данных отсутствует. Не сравнивались узлы</translation>
     </message>
@@ -2525,8 +2529,8 @@
         <translation>обновление до Kubernetes %1</translation>
     </message>
     <message>
-        <source>the node to reboot is not among the checked nodes</source>
-        <translation>узла для перезагрузки нет среди проверенных</translation>
+        <source>the node to reboot is not among the checked nodes (%1)</source>
+        <translation>узла для перезагрузки нет среди проверенных (%1)</translation>
     </message>
     <message>
         <source>reboot of %1</source>

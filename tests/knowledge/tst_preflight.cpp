@@ -86,6 +86,19 @@ private slots:
         QCOMPARE(exitCode(checked), ExitCode::PartlyDiagnosed);
     }
 
+    void certificatesOfWorkersAloneAreNeverGo()
+    {
+        Case checked = saved("reboot");
+        for (NodeRecord &record : checked.nodes) {
+            record.change = {kExpiry, {}};
+            record.isChangeTarget = true;
+        }
+        QCOMPARE(exitCode(checked), ExitCode::NoProblems);
+        const QString controlPlane = checked.nodes.takeFirst().node.id;
+        checked.artifacts.removeIf([&](const Artifact &each) { return each.node == controlPlane; });
+        QCOMPARE(exitCode(checked), ExitCode::PartlyDiagnosed);
+    }
+
     void connectionErrorIsShown()
     {
         Case checked = saved("reboot");
@@ -111,8 +124,10 @@ private slots:
         QVERIFY(renderHtml(input, {}).contains("No-go: upgrade to Kubernetes 1.36"));
         QVERIFY(renderMarkdown(input, {}).contains("minor versions cannot be skipped"));
         QVERIFY(briefOf(input, Phrases(u"en"_s)).startsWith(u"No-go"));
-        QCOMPARE(QJsonDocument::fromJson(renderJson(input, {}))[u"preflight"][u"verdict"].toString(),
-                 u"no-go"_s);
+        const auto json = QJsonDocument::fromJson(renderJson(input, {}));
+        QCOMPARE(json[u"preflight"][u"verdict"].toString(), u"no-go"_s);
+        QVERIFY(json[u"verdict"].toString().startsWith(u"No-go"));
+        QCOMPARE(json[u"overall"].toString(), u"failures"_s);
     }
 
     void ordinaryDiagnosisRunsNoPreflightProbe()
