@@ -346,8 +346,9 @@ checks:
     title: 'Traffic from a pod to its own Service'
     state: true
     outcomes:
-      - if: connectivity.promiscuous-bridge exists
-        healthy: 'No bridge stops packets that return to their pod'
-      - if: connectivity.hairpin is off
+      - if: connectivity.hairpin is off and not connectivity.promiscuous-bridge exists
         degraded: 'Hairpin mode is off on {subject}, so its pod cannot reach itself through a Service. Set hairpinMode to true in the CNI configuration, then recreate the pod'
-    otherwise: {healthy: 'No bridge stops packets that return to their pod'}
+      # Without tests, this check alone would show pod traffic as healthy.
+      - if: connectivity.passed exists
+        healthy: 'No bridge stops packets that return to their pod'
+    otherwise: {unknown: 'No pod or address to test'}
