@@ -49,7 +49,7 @@ printf '%s\n' "$objects" "$system" | awk '
     else if (!(role in roles) || roles[role]) print "- ClusterRole", role, "altered", user
   }
   # CoreDNS is Ready with any Corefile that it can parse.
-  function servers(   count, line, word, i, j, port, listens, ports, plugin, zones, zone, text, root, cluster, block, forwards, shadow, name, stubs, scoped) {
+  function servers(   count, line, word, i, j, port, listens, ports, plugin, zones, zone, text, root, cluster, block, forwards, shadow, name, stubs, scoped, domains) {
     sub(/^[^"]*"/, "", corefile); gsub(/\\[tr]/, " ", corefile)
     count = split(corefile, line, /\\n/)
     for (i = 1; i <= count; i++) {
@@ -70,7 +70,7 @@ printf '%s\n' "$objects" "$system" | awk '
       if (cluster && block == "acl" && word[1] ~ /^(block|drop)$/) print "- ConfigMap kube-system/coredns hides=acl " text
       if (root && text ~ /^bind (lo|127[0-9.]*)$/) print "- ConfigMap kube-system/coredns binds=" word[2]
       if (word[1] == "rewrite") zones = 2
-      if (word[1] == "kubernetes") for (j = plugin = 2; j in word; j++) if (word[j] !~ /arpa|[{\/]/) { zones++; zone = word[j] }
+      if (word[1] == "kubernetes") for (j = plugin = 2; j in word; j++) if (word[j] !~ /arpa|[{\/]/) { zones++; zone = word[j]; sub(/\.$/, "", zone); domains = domains ".svc." zone " " }
       if (!depth) for (j = 1; j in word; j++) if (word[j] ~ /[.a-z]/) {
         port = match(word[j], /:[0-9]+/) ? substr(word[j], RSTART + 1, RLENGTH - 1) : target
         listens[port]; ports = ports " " word[j]
@@ -82,10 +82,8 @@ printf '%s\n' "$objects" "$system" | awk '
     if (!forwards) print "- ConfigMap kube-system/coredns forward=none"
     if (!plugin) print since, "ConfigMap kube-system/coredns unusable the kubernetes plugin is missing"
     else if (resolvers == 1 && target ~ /^[0-9]+$/ && target in has && !(target in listens)) print since, "ConfigMap kube-system/coredns unusable it listens on" ports ", not on port", target
-    sub(/\.$/, "", zone)
-    if (zones != 1 || zone == "") return
-    print "- ConfigMap kube-system/coredns zone=" zone
-    for (name in stubs) if (!scoped && index(".svc." zone " ", "." name " ")) print "- ConfigMap kube-system/coredns hides=" stubs[name] " (a server block without the kubernetes plugin)"
+    if (zones == 1 && zone != "") print "- ConfigMap kube-system/coredns zone=" zone
+    for (name in stubs) if (!scoped && index(domains, "." name " ")) print "- ConfigMap kube-system/coredns hides=" stubs[name] " (a server block without the kubernetes plugin)"
   }
   $1 == "binding" { for (i = 4; i <= NF; i++) bound[$3, $i]; known[$3]; next }
   $1 == "role" { roles[$2] = NF > 2; known[$2]; next }

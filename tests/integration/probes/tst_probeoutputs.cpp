@@ -174,6 +174,11 @@ void TestProbeOutputs::findsCorefileBlocksThatHideClusterNames_data()
     const QByteArray custom = ".:53 {;kubernetes k8s.example;forward . /etc/resolv.conf;};";
     QTest::newRow("stub zone above a custom domain") << custom + "example {;forward . 192.0.2.1;};" << true;
     QTest::newRow("stub zone beside a custom domain") << custom + "local {;forward . 192.0.2.1;};" << false;
+    QTest::newRow("stub zone and a rewrite")
+        << root + "rewrite name a.example b.example;};local {;forward . 192.0.2.1;};" << true;
+    QTest::newRow("stub zone above one of two domains")
+        << QByteArray(".:53 {;kubernetes cluster.local. k8s.example;};local {;forward . 192.0.2.1;};")
+        << true;
     QTest::newRow("own block for the cluster domain")
         << QByteArray("cluster.local:53 {;kubernetes;};local:53 {;forward . 192.0.2.1;};") << false;
 }
