@@ -16,12 +16,13 @@ supports:
   - hint: connectivity.drop[in-transit] exists and calico.direct-routes above 0 and calico.direct-routes same as calico.remote-routes
 prior: 0.35
 explains: [connectivity]
-tell: [connectivity.results]
+tell: [connectivity.results, calico.resources]
 steps:
   - text: 'Capture on both nodes while you repeat the tests. If the packets arrive, check nftables and tc on the receiver.'
     command: 'tcpdump -c 20 -ni any icmp'
   - text: 'Turn off the source/destination check or port security for the nodes, or use encapsulation.'
   - text: 'On Calico, set vxlanMode to Always and ipipMode to Never in the IPPool. With the operator, set encapsulation to VXLAN in the Installation.'
+    command: 'kubectl get ippools.crd.projectcalico.org -o yaml'
 sources:
   - https://docs.tigera.io/calico/latest/reference/public-cloud/aws
   - https://docs.tigera.io/calico/latest/networking/configuring/vxlan-ipip
