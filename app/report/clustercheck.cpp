@@ -5,6 +5,7 @@
 #include "core/freshness.h"
 #include "core/overallhealth.h"
 #include "report/narrative.h"
+#include "report/preflightsummary.h"
 #include "report/visibletext.h"
 
 #include <algorithm>
@@ -105,7 +106,12 @@ ClusterCheck clusterCheckOf(const ReportInput &input, const ClusterSnapshot &sna
     check.isUnreachable =
         !input.investigated.nodes.isEmpty() && std::ranges::all_of(input.investigated.nodes, failedToConnect);
     forEachCheckLanguage([&](const Phrases &phrases) {
-        const auto [summary, detail] = checkTexts(check, narrate(input, phrases), unchecked, phrases);
+        auto [summary, detail] = checkTexts(check, narrate(input, phrases), unchecked, phrases);
+        if (const auto &preflight = input.diagnosis.preflight) {
+            const QString verdict =
+                summarizePreflight(*preflight, CaseFormatter(input, phrases)).headline.what;
+            detail = detail.isEmpty() ? verdict : verdict + QStringLiteral(" · ") + detail;
+        }
         setCheckText(check.summary, phrases, summary);
         setCheckText(check.detail, phrases, detail);
     });

@@ -94,7 +94,8 @@ void showPreflight(ReportDocument &document, const Preflight &preflight, const R
                           certificateBlocks(listedCertificates(preflight, context), context)});
 }
 
-QJsonObject preflightAsJson(const Preflight &preflight, const ReportContext &context)
+QJsonObject preflightAsJson(const Preflight &preflight, const PreflightSummary &summary,
+                            const ReportContext &context)
 {
     const auto certificate = [&](const CertificateExpiry &each) {
         return QJsonObject{{u"node"_s, each.nodeName},
@@ -110,7 +111,7 @@ QJsonObject preflightAsJson(const Preflight &preflight, const ReportContext &con
              preflight.verdict == Health::Failed        ? u"no-go"_s
                  : preflight.verdict == Health::Unknown ? u"could-not-check"_s
                                                         : u"go"_s},
-            {u"items"_s, array(summarizePreflight(preflight, context.words).entries, preflightEntryAsJson)},
+            {u"items"_s, array(summary.entries, preflightEntryAsJson)},
             {u"certificates"_s, array(listedCertificates(preflight, context), certificate)}};
 }
 

@@ -5,6 +5,7 @@
 // A preflight result as a document and as JSON. Pure; any thread.
 
 #include "report/document.h"
+#include "report/preflightsummary.h"
 
 #include <QJsonObject>
 
@@ -15,6 +16,7 @@ void showPreflight(ReportDocument &document, const Preflight &preflight, const R
                    DetailLevel extent);
 
 /// Has no text from a node that the document lacks.
-QJsonObject preflightAsJson(const Preflight &preflight, const ReportContext &context);
+QJsonObject preflightAsJson(const Preflight &preflight, const PreflightSummary &summary,
+                            const ReportContext &context);
 
 } // namespace gordian

@@ -163,6 +163,10 @@ PreflightSummary summarizePreflight(const Preflight &preflight, const CaseFormat
     totals.removeDuplicates();
     totals << words.phrases().timePoint(reportTime(words.input().investigated));
     const auto [verdict, next] = preflightVerdict(preflight.verdict);
+    static const QMap<Health, Situation> situations{{Health::Healthy, Situation::Healthy},
+                                                    {Health::Degraded, Situation::Warnings},
+                                                    {Health::Failed, Situation::Cause}};
+    summary.situation = situations.value(preflight.verdict, Situation::Inconclusive);
     summary.headline.health = preflight.verdict;
     summary.headline.what = words.say(verdict).arg(preflightSubject(preflight, words));
     summary.headline.why = totals.join(QStringLiteral(" · "));

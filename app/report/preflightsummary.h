@@ -22,6 +22,7 @@ struct PreflightEntry {
 };
 
 struct PreflightSummary {
+    Situation situation = Situation::Inconclusive; ///< a blocker counts as a cause
     Headline headline;
     QVector<PreflightEntry> entries; ///< blockers, connection errors, then in the order of Preflight::items
 };

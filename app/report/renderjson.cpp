@@ -321,8 +321,13 @@ QByteArray renderJson(const ReportInput &input, const ReportOptions &options)
 {
     const ReportContext context(input, options);
     Narrative narrative = narrate(input, context.phrases);
-    if (const auto &preflight = input.diagnosis.preflight) {
-        narrative.headline = summarizePreflight(*preflight, context.words).headline;
+    const auto postmortem = postmortemOf(context, narrative.headline);
+    const auto &preflight = input.diagnosis.preflight;
+    PreflightSummary prediction;
+    if (preflight) {
+        prediction = summarizePreflight(*preflight, context.words);
+        narrative.headline = prediction.headline;
+        narrative.situation = prediction.situation;
     }
     QJsonObject report = JsonWriter(context).report(narrative);
     insertIf(report, "anonymized", anonymizationSummary(input.investigated, context.phrases));
@@ -338,8 +343,8 @@ QByteArray renderJson(const ReportInput &input, const ReportOptions &options)
         report = limitedToDocument(report, composeDocument(context, exportDetailLevel(options)));
     }
     report.insert(QStringLiteral("collectedAt"), timePoint(reportTime(input.investigated)));
-    if (const auto &preflight = input.diagnosis.preflight) {
-        report.insert(QStringLiteral("preflight"), preflightAsJson(*preflight, context));
+    if (preflight) {
+        report.insert(QStringLiteral("preflight"), preflightAsJson(*preflight, prediction, context));
     }
     if (const auto answer = latestModelAnswer(input.investigated)) {
         report.insert(QStringLiteral("secondOpinion"), modelAnswerAsJson(*answer));
@@ -348,7 +353,7 @@ QByteArray renderJson(const ReportInput &input, const ReportOptions &options)
         report.insert(QStringLiteral("comparison"),
                       differenceAsJson(differenceOf(*input.earlier, input, context.phrases)));
     }
-    if (const auto postmortem = postmortemOf(context, narrative.headline)) {
+    if (postmortem) {
         report.insert(QStringLiteral("postmortem"), postmortemAsJson(*postmortem));
     }
     return escapeInvisible(QJsonDocument(report).toJson(QJsonDocument::Indented));
