@@ -118,8 +118,8 @@ bool RuleEvaluator::wasTruncated(const QString &node, const MissingOutputs &miss
            });
 }
 
-/// A preflight check lists all of its blockers, so that fixing one does not reveal the next.
-static void addBlocker(Finding *made, const LocalizedText &added, const QVector<Evidence> &evidence)
+/// A preflight check lists all of its blockers or warnings, so that fixing one does not reveal the next.
+static void addOutcome(Finding *made, const LocalizedText &added, const QVector<Evidence> &evidence)
 {
     // Both texts may have the same placeholder.
     const QString suffix = QString::number(made->says.values.size());
@@ -150,7 +150,7 @@ Finding RuleEvaluator::eval(const QString &node, const Check &check, MissingOutp
     };
     EvidenceSet unknowns;
     EvidenceSet against;
-    bool isBlocked = false;
+    bool isListing = false;
     bool unknown = false;
     bool mayBeHealthy = false; // truncated output may have shown it
     for (const Outcome &outcome : check.outcomes) {
@@ -158,16 +158,16 @@ Finding RuleEvaluator::eval(const QString &node, const Check &check, MissingOutp
         if (answer.truth == Truth::True && isFaulty(outcome.health) && m_log.hasStopped(answer.evidenceSet)) {
             continue;
         }
-        if (isBlocked) {
-            if (answer.truth == Truth::True && outcome.health == Health::Failed) {
-                addBlocker(&made,
+        if (isListing) {
+            if (answer.truth == Truth::True && outcome.health == made.health) {
+                addOutcome(&made,
                            m_textRenderer.fill(outcome.says, node, check.component, answer.evidenceSet),
                            m_textRenderer.evidence(answer.evidenceSet));
             }
         } else if (answer.truth == Truth::True && !(mayBeHealthy && outcome.health != Health::Healthy)) {
             conclude(outcome, answer.evidenceSet);
-            isBlocked = !check.before.isEmpty() && outcome.health == Health::Failed;
-            if (!isBlocked) {
+            isListing = !check.before.isEmpty() && isFaulty(outcome.health);
+            if (!isListing) {
                 return made;
             }
         }
@@ -177,7 +177,7 @@ Finding RuleEvaluator::eval(const QString &node, const Check &check, MissingOutp
                 && wasTruncated(node, answer.evidenceSet.missing));
         (answer.truth == Truth::Unknown ? unknowns : against).add(answer.evidenceSet);
     }
-    if (isBlocked) {
+    if (isListing) {
         return made;
     }
     if (unknown) {

@@ -10,6 +10,7 @@
 #include "pluginhost/pluginhost.h"
 #include "report/brief.h"
 #include "report/calendar.h"
+#include "report/clustercheck.h"
 #include "support/sourcetree.h"
 
 #include <QJsonDocument>
@@ -60,12 +61,13 @@ private slots:
         }
     }
 
-    void oneBlockerDoesNotHideAnother()
+    void oneResultDoesNotHideAnother()
     {
         Case checked = saved("upgrade");
         for (Artifact artifact : saved("upgrade").artifacts) {
             if (artifact.probe == u"preflight.cluster" && artifact.state == ArtifactState::Collected) {
-                artifact.output += "budget cp1 shop/cart\nunmanaged cp1 shop/debug\n";
+                artifact.output += "budget cp1 shop/cart\nunmanaged cp1 shop/debug\n"
+                                   "local-service cp1 shop/agent\nunverified cp1 shop/sync\n";
                 artifact.sections.clear();
                 checked.put(artifact);
             }
@@ -73,6 +75,7 @@ private slots:
         const Diagnosis diagnosis = m_engine->diagnose(checked);
         const QByteArray json = renderJson({checked, diagnosis, m_plugins.knowledge()}, {});
         QVERIFY(json.contains("another: shop/cart") && json.contains("--force: shop/debug"));
+        QVERIFY(json.contains("there: shop/agent") && json.contains("not checked: shop/sync"));
     }
 
     void missingNodeIsNeverGo()
@@ -128,6 +131,8 @@ private slots:
         QCOMPARE(json[u"preflight"][u"verdict"].toString(), u"no-go"_s);
         QVERIFY(json[u"verdict"].toString().startsWith(u"No-go"));
         QCOMPARE(json[u"overall"].toString(), u"failures"_s);
+        QCOMPARE(json[u"headline"][u"situation"].toString(), u"cause"_s);
+        QVERIFY(clusterCheckOf(input, snapshot(checked), {}).detail.in(u"en"_s).startsWith(u"No-go"));
     }
 
     void ordinaryDiagnosisRunsNoPreflightProbe()

@@ -44,14 +44,20 @@ keyed=$(printf '%s\n' "$objects" | awk '$1 == "needs" && (split($5, part, "/") =
   {{- range $it.managedFields }}{{ range $field, $_ := .fieldsV1 }}{{ if eq $field "f:data" }}{{ printf "%v configmap/%v edited " $it.namespace $it.name }}{{ end }}{{ end }}{{ println .time }}{{ end }}
   {{- range $field, $data := . }}{{ if eq $field "data" "binaryData" }}{{ range $key, $_ := $data }}
   {{- printf "%v configmap/%v/%v\n" $it.namespace $it.name $key }}{{ end }}{{ end }}{{ end }}{{ end }}{{ range .items }}{{ template "keys" . }}{{ else }}{{ template "keys" . }}{{ end }}') || exit
-{ printf '%s\n' "$names" "$keyed" | sed 's/^/exists /'; printf '%s\n' "$classes" | sed 's|\.[^/]*||; s/^/exists - /'; printf '%s\n' "$objects" "$placement"; } | awk '
+# The kubelet refreshes the volumes of running pods, so its events show a missing key without reading the Secret.
+clock; number NOW
+stamp recent $((NOW - 600))
+# shellcheck disable=SC2154 # stamp sets it
+mounts=$(get events -A --field-selector reason=FailedMount -o go-template='{{ range .items }}{{ if and .lastTimestamp (gt (print .lastTimestamp) "'"$recent"'") }}
+  {{- println "failed-mount" .metadata.namespace (urlquery .involvedObject.name) .lastTimestamp (urlquery .message) }}{{ end }}{{ end }}') || exit
+{ printf '%s\n' "$names" "$keyed" | sed 's/^/exists /'; printf '%s\n' "$classes" | sed 's|\.[^/]*||; s/^/exists - /'; printf '%s\n' "$objects" "$placement" "$mounts"; } | awk '
   function note(kind, node, name) {
     if (!noted[kind, node, name]++ && ++count[kind, node] <= 6) list[kind " " node] = list[kind " " node] (count[kind, node] > 1 ? ", " : "") (count[kind, node] < 6 ? name : "...")
   }
   # Runtimes expand short image names in different ways.
   function tag(image) { sub(/.*%2F/, "", image); return sub(/%3A/, ":", image) ? image : image ":latest" }
   $1 == "node" { print "node", $3; nodes++; if ($4 >= 50) partial = 1; for (i = 5; i <= NF; i++) { copies[$i]++; has[$3, $i]; has[$3, tag($i)] } images[$3] = $4 }
-  $1 == "pod" { moves = $5 ~ /^\/(Replica|Stateful)Set\//; stays = $5 ~ /^\/(DaemonSet|Node)\// }
+  $1 == "pod" { host[$2, $3] = $4; moves = $5 ~ /^\/(Replica|Stateful)Set\//; stays = $5 ~ /^\/(DaemonSet|Node)\// }
   $1 == "label" { labeled[$3, $4] }
   # The kubelet admits its pods again when it starts.
   $1 == "selector" { moves = 0; if (!(($4, $5) in labeled)) note("missing-object", $4, "nodeSelector " $5 " (" $2 "/" $3 ")") }
@@ -67,6 +73,7 @@ keyed=$(printf '%s\n' "$objects" | awk '$1 == "needs" && (split($5, part, "/") =
   $1 == "exists" { exists[$2, $3]; if ($4 == "edited" && $5 > edited[$2, $3]) edited[$2, $3] = $5 }
   $1 == "started" { started[$2, $3] = $4 }
   $1 == "needs" && $6 == "once" && started[$2, $3] != "" { split($5, part, "/"); name = part[1] "/" part[2]; if (edited[$2, name] > started[$2, $3]) note("stale-configmap", $4, name " (" $2 "/" $3 ")") }
+  $1 == "failed-mount" && $5 ~ /non-existent/ && started[$2, $3] != "" && $4 > started[$2, $3] { note($1, host[$2, $3], $2 "/" $3) }
   # Init containers run again, and often wait for a Service.
   $1 == "init" && $5 ~ /until|while|wait/ { $5 = substr($5, 1, 4096); gsub(/%24|%7D|svc\.clusterset/, "X", $5); gsub(/%../, "+", $5); while (match($5, /[+][a-z][a-z0-9-]*\.[a-z0-9-]+\.svc/)) {
     split(substr($5, RSTART + 1, RLENGTH), host, "."); $5 = substr($5, RSTART + RLENGTH)

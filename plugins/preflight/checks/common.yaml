@@ -33,6 +33,8 @@ checks:
         failed: 'A pod cannot start again without {other.subject}'
       - if: 'preflight.change is reboot and preflight.unauthorized exists on any node'
         failed: 'A restarted add-on has no access to the API: {preflight.unauthorized}'
+      - if: 'preflight.node-name same as preflight.failed-mount[*] of any node'
+        degraded: 'The kubelet recently failed to refresh a volume of a running pod (FailedMount), so the pod may not start again: {other.subject}'
       - if: 'preflight.node-name same as preflight.node[*] of any node and preflight.cluster-read exists on any node'
         healthy: 'Their ConfigMaps, Secrets and ServiceAccounts exist'
     otherwise: {unknown: 'This node was not found through the API server: include a control plane node'}
@@ -116,25 +118,36 @@ checks:
         degraded: 'A component still serves an older certificate than the one on disk'
       - if: 'certificate.days-left[*] below 21'
         degraded: '{subject} expires within three weeks'
-      - if:
-          all:
-            - check certificates.not-expired is healthy
-            - any:
-                - every preflight.listed-node same as kubelet.client-name[*] of any node
-                - every preflight.listed-node same as host.host-name[*] of any node
-        healthy: 'No certificate expires within three weeks'
-      - if: 'preflight.listed-node exists'
-        unknown: 'Some nodes of the cluster were not checked'
-      # A worker has no list of nodes, and neither has a control plane node whose API server is down.
-      - if: 'check certificates.not-expired is healthy and apiserver.server-cert is present on any node'
-        healthy: 'No certificate expires within three weeks'
       - if: 'check certificates.not-expired is healthy'
-        unknown: 'No control plane node was checked'
+        healthy: 'No certificate expires within three weeks'
     otherwise: {unknown: 'The data for this check could not be read'}
     steps:
       - text: 'Renew the certificates on each control plane node, then restart its static pods.'
         command: 'kubeadm certs renew all'
     sources: ['https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/']
+
+  preflight.expiry-coverage:
+    component: certificates
+    before: [certificates]
+    title: 'All nodes'
+    outcomes:
+      - if:
+          any:
+            - every preflight.listed-node same as kubelet.client-name[*] of any node
+            - every preflight.listed-node same as host.host-name[*] of any node
+        healthy: 'Every node of the cluster was checked'
+      - if: 'preflight.listed-node exists'
+        unknown: 'Some nodes of the cluster were not checked'
+      - if: 'preflight.listed-node exists on any node'
+        healthy: 'A control plane node has the list of nodes'
+      - if: 'apiserver.server-cert is present on any node'
+        degraded: 'The API server did not list the nodes, so the result covers only those that you specified'
+      - if: 'check certificates.not-expired is healthy'
+        unknown: 'No control plane node was checked'
+    otherwise: {unknown: 'The data for this check could not be read'}
+    steps:
+      - text: 'Run the check on all nodes of the cluster.'
+        command: 'kubectl get nodes -o wide'
 
   upgrade.certificates:
     component: apiserver

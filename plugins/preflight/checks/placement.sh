@@ -11,6 +11,7 @@ constraints='{{ define "selector" }}{{ range $key, $value := .matchLabels }} {{ 
 {{- else if eq .kind "PodDisruptionBudget" }}{{ if ne (print .status.expectedPods) "0" }}budget {{ $name }} {{ print .status.disruptionsAllowed }}{{ with .spec.selector }}{{ template "selector" . }}{{ end }}{{ end }}
 {{- else if eq .kind "ResourceQuota" }}{{ $used := and (not (or .spec.scopes .spec.scopeSelector)) .status.used }}{{ range $key, $hard := .status.hard }}{{ if $used }}{{ println "quota" $name $key (index $used $key) $hard }}{{ end }}{{ end }}
 {{- else if eq .kind "Service" }}{{ range $key, $value := .spec.selector }}{{ println "selects" $name $key $value }}{{ end }}
+  {{- if and .spec.selector (eq (print .spec.internalTrafficPolicy) "Local") }}node-local {{ $name }}{{ end }}
 {{- else if eq .kind "Endpoints" }}{{ $writer := "-" }}{{ range .metadata.managedFields }}{{ $writer = urlquery .manager }}{{ end }}{{ range .subsets }}{{ range .addresses }}{{ with .targetRef }}{{ println "backend" $name (urlquery .name) }}{{ else }}{{ println "address" $name .ip $writer }}{{ end }}{{ end }}{{ end }}
 {{- else if eq .kind "ValidatingWebhookConfiguration" "MutatingWebhookConfiguration" }}{{ range $hook := .webhooks }}{{ if and (eq .failurePolicy "Fail") (not (or .namespaceSelector .objectSelector .matchConditions)) }}{{ with .clientConfig.service }}{{ $service := print (urlquery .namespace) " " (urlquery .name) }}
   {{- range $rule := $hook.rules }}{{ range .resources }}{{ if eq . "pods" }}{{ range $rule.operations }}{{ if eq . "CREATE" "*" }}{{ println "webhook" $service $hook.name }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}
@@ -88,6 +89,9 @@ placement=$(printf '%s\n' "$constraints" | awk -v profiles="$(grep -hs -e --conf
     matches = 0
     for (name in budgets) if (index(name, $2 "/") == 1 && satisfies($2 "/" $3, budgets[name]) && (++matches > 1 || allowed[name] == 0)) print "note budget", $4, name
   }
+  $1 == "running" && $5 !~ /^(DaemonSet|Node|ReplicaSet|StatefulSet|Job|ReplicationController)?$/ { report("controller of " $5, "unverified") }
+  $1 == "node-local" { node_local[$2 "/" $3] = selector[$2, $3] }
+  $1 == "running" { for (name in node_local) if (index(name, $2 "/") == 1 && satisfies($2 "/" $3, node_local[name])) served[name, $4] }
   $1 == "allocatable" { free[$3, $4] = amount($5) }
   $1 == "request" { resources[$4]; request[$2, $3, $4] += amount($5); free[running[$2 "/" $3], $4] -= amount($5) }
   $1 == "beside" { affinities[$0] }
@@ -133,6 +137,10 @@ placement=$(printf '%s\n' "$constraints" | awk -v profiles="$(grep -hs -e --conf
       # With several replicas, clients probably use a load balancer.
       if (users[published[$2, $3]] == 1) report("hostPort " published[$2, $3], "left-behind")
       if ((lacking = place()) != "") report(lacking, "no-capacity")
+    }
+    for (row in served) {
+      split(row, word, SUBSEP)
+      for (node in taints) if (taints[node] == "" && !((word[1], node) in served)) print "note local-service", word[2], word[1]
     }
     for (row in scheduled) {
       $0 = row; split($4, word, "-"); found = ($2, $3) in pinned

@@ -53,8 +53,10 @@ checks:
         failed: 'The replacement of a running pod cannot be created or scheduled: {other.subject}'
       - if: 'preflight.node-name same as preflight.left-behind[*] of any node'
         failed: 'The replacement of a pod lacks a manual edit, its IP address or the data on its node: {other.subject}'
+      - if: 'preflight.node-name same as preflight.local-service[*] of any node'
+        degraded: 'Clients that move to another node may lose a Service with internalTrafficPolicy Local, which has no pod there: {other.subject}'
       - if: 'preflight.node-name same as preflight.unverified[*] of any node'
-        degraded: 'Moving a pod depends on a file on the other nodes or on a finalizer, which was not checked: {other.subject}'
+        degraded: 'Moving a pod depends on a file on the other nodes, a finalizer or an operator, which was not checked: {other.subject}'
       - if: 'preflight.node-name same as preflight.node[*] of any node and preflight.cluster-read exists on any node'
         healthy: 'Each pod has a node that meets its constraints'
     otherwise: {unknown: 'This node was not found through the API server: include a control plane node'}
