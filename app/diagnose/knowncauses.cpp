@@ -5,7 +5,6 @@
 #include "core/glob.h"
 #include "diagnose/fixes.h"
 #include "diagnose/vertices.h"
-#include "network/networksteps.h"
 
 #include <algorithm>
 
@@ -186,10 +185,8 @@ QStringList CauseEvaluation::errorsIn(const Impact::Reach &reach) const
 /// The cause's sentence states a fact. Without proof it is the title, with the error that has the details.
 LocalizedText CauseEvaluation::sentence(const CauseVerdict &verdict) const
 {
-    // What a network test measured is a fact, even if the reason for it is only likely.
-    const bool isMeasured = !m_rule.proof && !verdict.supports.isEmpty()
-        && std::ranges::all_of(verdict.supports,
-                               [](const Evidence &each) { return isNetworkTestProbe(each.source.probe); });
+    // A measurement or a setting is a fact, even if it is only likely to be the reason.
+    const bool isMeasured = !m_rule.proof && !verdict.supports.isEmpty() && m_for.evidenceSet.seen.isEmpty();
     if (LocalizedText stated = fill(m_rule.sentence);
         (hasProof() || isMeasured) && !TextRenderer::hasGaps(stated)) {
         return stated;

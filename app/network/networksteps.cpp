@@ -120,12 +120,7 @@ QHash<QString, Probe> nextNetworkStep(const Case &investigated, const QVector<Pr
 
 bool isNetworkTestOutput(const Artifact &artifact)
 {
-    return isNetworkTestProbe(artifact.probe);
-}
-
-bool isNetworkTestProbe(const QString &id)
-{
-    return id.startsWith(u"connectivity.");
+    return artifact.probe.startsWith(u"connectivity.");
 }
 
 } // namespace gordian

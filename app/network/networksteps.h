@@ -24,6 +24,5 @@ QHash<QString, Probe> nextNetworkStep(const Case &investigated, const QVector<Pr
 QVector<Artifact> networkSummaries(const Case &investigated);
 
 bool isNetworkTestOutput(const Artifact &artifact);
-bool isNetworkTestProbe(const QString &id);
 
 } // namespace gordian
