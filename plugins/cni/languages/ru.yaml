@@ -2237,3 +2237,5 @@ texts:
     ru: 'calico-kubeconfig хранит адрес сервера, пока calico-node не перезапишет файл.'
   - en: 'The server in calico-kubeconfig is unreachable, and most nodes use a different one.'
     ru: 'Сервер из calico-kubeconfig недоступен, а большинство узлов используют другой.'
+  - en: 'Set vxlanMode to Always and ipipMode to Never in the IPPool. With the operator, set encapsulation to VXLAN in the Installation.'
+    ru: 'Задайте в IPPool vxlanMode: Always и ipipMode: Never. При установке оператором задайте encapsulation: VXLAN в Installation.'
