@@ -26,10 +26,20 @@ QString answerValue(const QStringList &answers, const char *name)
     return answers.filter(QString::fromLatin1(name) + u'=').value(0).section(u'=', 1);
 }
 
+/// Responses without a record. The name of an IPv6 Service rightly has no A record.
+qsizetype emptyAnswers(const PlannedTest &test, const QStringList &answers)
+{
+    const QString &service = test.sender->apiService;
+    const bool needsRecord =
+        test.kind != NetworkTest::Kind::DnsUpstream && !service.isEmpty() && !isIpv6(service);
+    return needsRecord ? answers.count(QStringLiteral("empty")) : 0;
+}
+
 qsizetype successes(const PlannedTest &test, const QStringList &answers)
 {
     const bool expectsReset = test.isToNode() || test.kind == NetworkTest::Kind::PodToPod;
-    return answers.count(QStringLiteral("ok")) + (expectsReset ? answers.count(QStringLiteral("refused")) : 0)
+    return answers.count(QStringLiteral("ok")) - emptyAnswers(test, answers)
+        + (expectsReset ? answers.count(QStringLiteral("refused")) : 0)
         + (test.kind == NetworkTest::Kind::DnsUpstream ? answers.count(QStringLiteral("rcode=3")) : 0);
 }
 
@@ -51,11 +61,13 @@ void readOutcome(PlannedTest &test)
         }
         return;
     }
-    static const QStringList codes = QStringLiteral(",FORMERR,SERVFAIL,NXDOMAIN,NOTIMP,REFUSED").split(u',');
-    const QString code = answerValue(answers, "rcode");
+    static const QStringList codes =
+        QStringLiteral("NODATA,FORMERR,SERVFAIL,NXDOMAIN,NOTIMP,REFUSED").split(u',');
+    const QString code =
+        emptyAnswers(test, answers) > 0 ? QStringLiteral("0") : answerValue(answers, "rcode");
     test.outcome = NetworkTest::Outcome::Failed;
     test.resent = again.contains(u"sent") ? ResendCount : 0;
-    test.detail = codes.value(code.toInt(), code);
+    test.detail = code.isEmpty() ? code : codes.value(code.toInt(), code);
     test.reason = !code.isEmpty()          ? BadAnswer
         : answers.contains(u"refused")     ? Refused
         : answers.contains(u"unreachable") ? Unreachable

@@ -21,7 +21,7 @@ socket() {
       exec 3<>"/dev/$1/$2/$3" || return
       [ -n "$5" ] || { echo connected; return; }
       printf "$5" | dd ibs=512 obs=512 >&3 2>/dev/null
-      echo "$1" $(od -An -tu1 -N6 <&3)
+      echo "$1" $(od -An -tu1 -N10 <&3)
     }
     started=
     while [ "${#started}" -lt "$4" ]; do started=x$started; attempt "$@" & done
@@ -29,7 +29,7 @@ socket() {
     wait' gordian "$1" "$target" "$2" "$count" "${3-}" 2>&1 | awk '
     $0 == "sent" { print }
     $0 == "connected" { print "ok" }
-    /^(udp|tcp) / && NF == 7 { code = ($1 == "udp" ? $5 : $7) % 16; print code ? "rcode=" code : "ok" }
+    /^(udp|tcp) / && NF == 11 { at = $1 == "udp" ? 5 : 7; code = $at % 16; print code ? "rcode=" code : $(at + 3) + $(at + 4) ? "ok" : "ok empty" }
     /(connect|od): .*refused/ { print "refused" }
     /(connect|od): .*(unreachable|No route|denied|not permitted|Invalid)/ { print "unreachable" }'
 }

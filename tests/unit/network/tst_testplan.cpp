@@ -110,6 +110,18 @@ private slots:
         QVERIFY(sent.contains(u"tcp,10.244.1.6,10.96.0.1,"));
     }
 
+    void emptyDnsAnswerFailsOnlyForAnIpv4Service()
+    {
+        const auto failures = [](const QByteArray &service) {
+            Case cluster = twoNodes("dns-service 10.96.0.10; api-service " + service, "");
+            put(cluster, 1, "connectivity.tests",
+                "test dns-udp 10.244.1.5 10.96.0.10 53 sent" + QByteArray(" ok empty").repeated(8));
+            return std::ranges::count(networkResults(cluster).tests, u"NODATA"_s, &NetworkTest::detail);
+        };
+        QCOMPARE(failures("10.96.0.1"), 1);
+        QCOMPARE(failures("fd00::1"), 0);
+    }
+
     void onlyConclusiveTestsFail_data()
     {
         QTest::addColumn<QString>("endpoints");
