@@ -18,6 +18,13 @@ signatures:
     in: [coredns.log]
     pattern: 'plugin/kubernetes: .*(?:connection refused|i/o timeout|no route to host|Unauthorized)|plugin/ready: Still waiting on: "kubernetes"'
 
+  coredns.log.reloaded:
+    component: coredns
+    health: healthy
+    title: CoreDNS has reloaded its Corefile
+    in: [coredns.log]
+    pattern: '\[INFO\] Reloading complete'
+
   coredns.log.upstream:
     component: coredns
     health: degraded

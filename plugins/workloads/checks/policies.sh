@@ -34,7 +34,9 @@ lines='{{ define "fields" }}{{ range $key, $below := . }}{{ if $below }}{{ if eq
   {{- end }}{{ println }}{{ end }}{{ end }}{{ end }}{{ end }}
 {{- if eq .kind "Service" }}{{ range .spec.ports }}{{ if and (eq (print .port) "53") (eq .protocol "UDP") }}{{ println "resolver" $name $it.spec.clusterIP .targetPort }}{{ end }}{{ end }}
 {{- else if eq .kind "ServiceAccount" }}{{ println "account" .metadata.name }}
-{{- else if eq .kind "Deployment" "DaemonSet" }}{{ println "runs" $name (or .spec.template.spec.serviceAccountName "default") }}{{ end }}
+{{- else if eq .kind "Deployment" "DaemonSet" }}{{ println "runs" $name (or .spec.template.spec.serviceAccountName "default") }}
+  {{- if or .status.readyReplicas .status.numberReady }}pods {{ $name }} {{ range $key, $value := .spec.template.metadata.labels }}{{ $key }}={{ $value }} {{ end }}
+    {{- range .spec.template.spec.containers }}{{ range .ports }}{{ .containerPort }} {{ end }}{{ end }}{{ println }}{{ end }}{{ end }}
 {{- if eq .kind "Deployment" "DaemonSet" "ConfigMap" }}{{ range .metadata.managedFields }}
   {{- if and .time (gt (print .time) "'$recent'") (gt (printf "%.16v" .time) $it.metadata.creationTimestamp) (not .subresource) (not (eq .manager "kubeadm" "kube-apiserver" "kube-controller-manager" "kubectl-rollout")) }}
   {{- print .time " " $name " edited=" }}{{ template "fields" .fieldsV1 }}{{ println }}{{ end }}{{ end }}{{ end }}
@@ -49,7 +51,7 @@ printf '%s\n' "$objects" "$system" | awk '
     else if (!(role in roles) || roles[role]) print "- ClusterRole", role, "altered", user
   }
   # CoreDNS is Ready with any Corefile that it can parse.
-  function servers(   count, line, word, i, j, port, listens, ports, plugin, zones, zone, text, root, cluster, block, forwards, shadow, name, stubs, scoped, domains) {
+  function servers(   count, line, word, i, j, port, listens, ports, plugin, zones, zone, text, root, cluster, block, forwards, shadow, name, stubs, scoped, domains, rewrites) {
     sub(/^[^"]*"/, "", corefile); gsub(/\\[tr]/, " ", corefile)
     count = split(corefile, line, /\\n/)
     for (i = 1; i <= count; i++) {
@@ -70,6 +72,11 @@ printf '%s\n' "$objects" "$system" | awk '
       if (cluster && block == "acl" && word[1] ~ /^(block|drop)$/) print "- ConfigMap kube-system/coredns hides=acl " text
       if (root && text ~ /^bind (lo|127[0-9.]*)$/) print "- ConfigMap kube-system/coredns binds=" word[2]
       if (word[1] == "rewrite") zones = 2
+      # Only a pattern that is literal, apart from its wildcards, is compared with the name that the tests query.
+      if (cluster && block == "rewrite" && text ~ /^(rewrite (stop |continue )?)?name (suffix|substring|regex) /) {
+        name = text; sub(/^.*name (suffix|substring|regex) /, "", name); sub(/ .*/, "", name); gsub(/[(][.][*+][)]|[\\$^]/, "", name)
+        if (name != "") rewrites[name] = (depth > 1 ? "rewrite " : "") text
+      }
       if (word[1] == "kubernetes") for (j = plugin = 2; j in word; j++) if (word[j] !~ /arpa|[{\/]/) { zones++; zone = word[j]; sub(/\.$/, "", zone); domains = domains ".svc." zone " " }
       if (!depth) for (j = 1; j in word; j++) if (word[j] ~ /[.a-z]/) {
         port = match(word[j], /:[0-9]+/) ? substr(word[j], RSTART + 1, RLENGTH - 1) : target
@@ -83,8 +90,15 @@ printf '%s\n' "$objects" "$system" | awk '
     if (!plugin) print since, "ConfigMap kube-system/coredns unusable the kubernetes plugin is missing"
     else if (resolvers == 1 && target ~ /^[0-9]+$/ && target in has && !(target in listens)) print since, "ConfigMap kube-system/coredns unusable it listens on" ports ", not on port", target
     if (zones == 1 && zone != "") print "- ConfigMap kube-system/coredns zone=" zone
+    for (name in rewrites) if (index("kubernetes.default.svc." zone ".", name)) print "- ConfigMap kube-system/coredns hides=" rewrites[name]
     for (name in stubs) if (!scoped && index(domains, "." name " ")) print "- ConfigMap kube-system/coredns hides=" stubs[name] " (a server block without the kubernetes plugin)"
   }
+  # With a numeric targetPort, every selected pod becomes an endpoint.
+  function is_foreign_backend(pods,   value, selected) {
+    for (value in wants) if (wants[value] == "selector" && !(selected = index(pods, " " value " "))) return 0
+    return selected && target ~ /^[0-9]+$/ && target in has && !index(pods, " " target " ")
+  }
+  $1 == "pods" { workloads[$2 " " $3] = $0 " "; next }
   $1 == "binding" { for (i = 4; i <= NF; i++) bound[$3, $i]; known[$3]; next }
   $1 == "role" { roles[$2] = NF > 2; known[$2]; next }
   $1 == "dns" { dns = $2 " Service kube-system/kube-dns unusable"; next }
@@ -127,5 +141,6 @@ printf '%s\n' "$objects" "$system" | awk '
     if (coredns && since && !dns && !resolvers) print since, "Service kube-system/kube-dns unusable the Service does not exist"
     if (resolvers == 1 && !cached) print "- Service", resolver
     if (dns && coredns) for (value in wants) if (!(value in has)) print dns, wants[value], value
+    for (value in workloads) if (resolvers == 1 && is_foreign_backend(workloads[value])) print dns, "selector also matches", value
     if (dns && !("UDP" in serves)) print dns, "ports: no 53/UDP"
   }'

@@ -2,7 +2,7 @@ cause: corefile-hides-services
 component: coredns
 title: 'A Corefile directive blocks queries for cluster names'
 sentence: 'CoreDNS does not resolve kubernetes.default because the Corefile has "{coredns.restriction}"'
-why: 'The acl, template and hosts plugins respond before the kubernetes plugin, whose namespaces and labels options hide all other Services.'
+why: 'The acl, rewrite, template and hosts plugins run before the kubernetes plugin, whose namespaces and labels options hide all other Services.'
 impact: Some or all Service names do not resolve.
 diagnosis: The Corefile restricts answers, and a test query gets a bad answer.
 scope: cluster

@@ -16,6 +16,7 @@ excludedBy:
     - connectivity.system-api-policy exists on any node
     # CoreDNS reads Services through the API server, so that path comes first.
     - connectivity.failed[api-service] exists on any node
+    - coredns.restriction exists on any node
     - coredns.corefile-mistake exists on any node or check workloads.cluster-domain is failed or apiserver.livez is 0 on any node
 prior: 0.3
 explains: [connectivity]
