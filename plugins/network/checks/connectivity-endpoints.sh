@@ -175,5 +175,12 @@ dns_settings() {
   done
 } 2>/dev/null
 awk '$1 == "nameserver" { print "resolver", $2 }' "$ROOT/etc/resolv.conf" 2>/dev/null
+# A pod keeps the resolver that it was created with. It can write to this file, so only a namespace and an address are taken from it.
+set --
+for task in /run/containerd/*.task/k8s.io/*; do set -- "$@" "${task##*/}/resolv.conf"; done
+(cd {path.runtime-data}/io.containerd.grpc.v1.cri/sandboxes && head -v -c 1024 -- "$@") 2>/dev/null | awk '
+  $1 == "==>" { space = "" }
+  $1 == "search" && match($2, /^[a-z0-9-]+\.svc\./) && RLENGTH < 69 { space = substr($2, 1, RLENGTH - 5) }
+  $1 == "nameserver" { if (space != "" && $2 ~ /^[0-9.]+$/ && !seen[$2]++ && n++ < 8) print "pod-resolver", substr($2, 1, 15), space; space = "" }'
 {use:connectivity-ports}
 :

@@ -30,7 +30,18 @@ checks:
       - {if: node.ready exists, healthy: 'No unready pods found'}
     otherwise: {healthy: 'No support bundle'}
 
+  # A pod that is not Ready becomes a symptom only after a delay, but its Service is down from the start.
+  workloads.endpoints:
+    component: workloads
+    title: Ready endpoints of Services
+    state: true
+    outcomes:
+      - if: workloads.service-without-endpoints exists
+        degraded: 'None of the pods of Service {workloads.service-without-endpoints} is Ready. If they are still starting, run the diagnosis again in a minute'
+    otherwise: {healthy: 'No Service with only unready pods was found'}
+
 facts:
+  workloads.service-without-endpoints: {type: text, from: [workloads.objects], pattern: '^- NoEndpoints (?P<value>\S+)'}
   node.ready: {type: text, from: [workloads.objects]}
   pod.not-ready: {type: text, from: [workloads.objects]}
   workloads.short-of-pods:

@@ -49,6 +49,7 @@ relations() {
       current = $7 == "RunningTrue" ? $2 "/" $3 : ""; host = $6
       name[p] = $3; labels[p] = $5; node[p] = $6; ready[p] = $7 == "RunningTrue"
       if ($7 ~ /^(Running|Pending|Failed)False/) troubled = failing[$2] = 1
+      unready[p] = $7 ~ /^(Running|Pending)False/
       for (i = 8; i <= NF; i++) {
         split($i, port, "/")
         if (port[1] == "probe") { if ((p, port[2] "/TCP") in declared && !((p, port[2]) in auxiliary)) serving[p]; continue }
@@ -57,6 +58,13 @@ relations() {
       }
     }
     function fits(p,   i) { for (i = 8; i <= NF; i++) if ((p, $i) in declared) return 1 }
+    function is_namesake(p) { return name[p] ~ "^" $3 "(-[b-df-hj-np-tv-z0-9]+)*$" }
+    function without_selector(   i, p) {
+      if ($6 ~ /^[0-9.]+$/ && $7 == "," && !(($2, $3) in sliced)) for (i = 1; i <= pods[$2]; i++) if (ready[p = $2 SUBSEP i] && !(p in selected) && is_namesake(p)) {
+        say(1, "unusable no selector and no EndpointSlice; " name[p] " has labels " plain(labels[p]))
+        return
+      }
+    }
     # A Service without pods is common. It is a mistake if its own pods are running, and no Service selects them.
     function unmatched(   i, p, meant, list) {
       for (i = split(templates[$2], list, " "); i > 0; i--) if (selects($5, list[i])) {
@@ -65,16 +73,17 @@ relations() {
       }
       for (i = 1; i <= pods[$2]; i++) {
         p = $2 SUBSEP i
-        if (ready[p] && !(p in selected) && (name[p] ~ "^" $3 "(-[b-df-hj-np-tv-z0-9]+)*$" || (!meant && services[$2] == 1 && fits(p)))) meant = p
+        if (ready[p] && !(p in selected) && (is_namesake(p) || (!meant && services[$2] == 1 && fits(p)))) meant = p
       }
       say(meant != "", "unusable selector " plain($5) " matches no pod" (meant ? "; " name[meant] " has labels " plain(labels[meant]) : ""))
     }
-    function service(   i, p, backend, matched, fitting, targets) {
+    function service(   i, p, backend, matched, fitting, targets, waiting) {
       if ($7 != ",") say(0, "unusable " plain($7))
       for (i in failing) if (!((i, $3) in address)) say(0, "outside " i)
-      if ($5 == ",") return
-      for (i = 1; i <= pods[$2]; i++) if (selects($5, labels[p = $2 SUBSEP i])) { matched = 1; fitting += fits(p); if (ready[p]) backend = p }
+      if ($5 == ",") return without_selector()
+      for (i = 1; i <= pods[$2]; i++) if (selects($5, labels[p = $2 SUBSEP i])) { matched = 1; fitting += fits(p); waiting += unready[p]; if (ready[p]) backend = p }
       if (!matched) unmatched()
+      if (waiting && !backend && $6 != "None") print "- NoEndpoints", $2 "/" $3
       if (!backend || $6 == "None") return
       for (i = 8; i <= NF; i++) targets = targets " " $i
       # A numeric port need not be declared, so it takes a probe to show that the pod serves on another one.
@@ -121,6 +130,7 @@ relations() {
     $1 == "@externalIP" && $5 in owner && $6 ~ reserved[$5] { print $4, "ExternalIP", $2 "/" $3, owner[$5], $5, $6 }
     $1 == "@externalIP" && $6 == "53/UDP" { print "- Nameserver", $2 "/" $3, $5 }
     $1 == "@NetworkPolicy" { policy[$2, ++policies[$2]] = $0; for (n = 6; n <= NF; n++) allowed[$2, policies[$2]] = allowed[$2, policies[$2]] " " $n }
+    $1 == "@EndpointSlice" { prefix = $3; sub(/-[^-]*$/, "", prefix); sliced[$2, NF > 4 ? $5 : prefix] }
     $1 == "@Job" && !$5 && ($6 > 1 || $6 > $7) { failed[$2, $3] = 1 }
     # Pods are listed before Services.
     $1 == "@Service" { address[$2, $3] = $6; services[$2]++; for (n = 1; n <= pods[$2]; n++) if (selects($5, labels[$2, n])) selected[$2, n]++ }

@@ -25,6 +25,7 @@ private slots:
     void asksTheRunningKubeletForItsHealth();
     void findsStaleEndpointSliceAddresses();
     void findsDuplicatePodAddresses();
+    void findsServicesWithoutReadyPods();
     void findsCorefileBlocksThatHideClusterNames_data();
     void findsCorefileBlocksThatHideClusterNames();
 
@@ -160,6 +161,23 @@ void TestProbeOutputs::findsDuplicatePodAddresses()
              QByteArrayList({"- DuplicateIP w1 10.244.1.2 (shop/a, shop/b)", ""}));
 }
 
+void TestProbeOutputs::findsServicesWithoutReadyPods()
+{
+    test::FakeNode node;
+    QVERIFY(node.make("\n=== file /etc/kubernetes/admin.conf\nkind: Config\n=== program kubectl\n\"uid\"\n"
+                      "@Pod shop cart-1 - app=cart, w1 RunningFalse\n"
+                      "@Pod shop web-1 - app=web, w1 RunningFalse\n"
+                      "@Pod shop web-2 - app=web, w1 RunningTrue\n"
+                      "@Pod shop job-1 - app=job, w1 SucceededFalse\n"
+                      "@Service shop cart - app=cart, 10.96.0.5 , 80/TCP\n"
+                      "@Service shop web - app=web, 10.96.0.6 , 80/TCP\n"
+                      "@Service shop job - app=job, 10.96.0.7 , 80/TCP\n"));
+    const QByteArray output = answer(node, "workloads.objects");
+    QVERIFY2(output.contains("- NoEndpoints shop/cart\n"), output.constData());
+    QVERIFY2(!output.contains("NoEndpoints shop/web") && !output.contains("NoEndpoints shop/job"),
+             output.constData());
+}
+
 void TestProbeOutputs::findsCorefileBlocksThatHideClusterNames_data()
 {
     QTest::addColumn<QByteArray>("corefile");
@@ -179,6 +197,11 @@ void TestProbeOutputs::findsCorefileBlocksThatHideClusterNames_data()
     QTest::newRow("stub zone above one of two domains")
         << QByteArray(".:53 {;kubernetes cluster.local. k8s.example;};local {;forward . 192.0.2.1;};")
         << true;
+    QTest::newRow("rewrite of cluster names") << root + "rewrite name suffix .local. .example.;};" << true;
+    QTest::newRow("rewrite block") << root + "rewrite stop {;name regex (.*)\\\\.local {1}.example;};};"
+                                   << true;
+    QTest::newRow("rewrite to cluster names")
+        << root + "rewrite name suffix .example .default.svc.cluster.local;};" << false;
     QTest::newRow("own block for the cluster domain")
         << QByteArray("cluster.local:53 {;kubernetes;};local:53 {;forward . 192.0.2.1;};") << false;
 }

@@ -19,6 +19,7 @@ facts:
   kubelet.dns-address: {type: text, from: [kubelet.config], pattern: '^clusterDNS:[\s\["\x27-]+(?P<value>\d+\.[\d.]+)'}
   coredns.address: {type: text, from: [workloads.policies], pattern: '^- Service kube-system/\S+ clusterIP=(?P<value>[\d.]+)$'}
   kubelet.dns-flag: {type: text, from: [kubelet.flags, kubelet.process], pattern: '(?P<value>--cluster-(?:dns|domain))\b'}
+  workloads.pod-resolver: {type: text, from: [connectivity.endpoints], pattern: '^pod-resolver (?P<value>\S+) (?P<subject>\S+)'}
   # A node-local cache. The stub of systemd-resolved is out of the reach of pods.
   network.dns-listeners: {type: int, from: [network.listeners], pattern: '\s(?:\*|\[::\]|(?:\d\d?|1[013-9]\d|2\d\d)\.\S+):53\s', count: true}
 
@@ -31,4 +32,15 @@ checks:
         failed: 'kubelet clusterDNS on {node} is {kubelet.dns-address}, but the clusterIP of the DNS Service (kube-dns) is {other.coredns.address}'
       - if: kubelet.dns-address same as coredns.address of any node
         healthy: 'clusterDNS is the address of the DNS Service'
+    otherwise: {unknown: 'Not enough data to compare the kubelet with cluster DNS'}
+
+  workloads.pod-resolvers:
+    component: workloads
+    title: 'Resolvers of running pods'
+    state: true
+    outcomes:
+      - if: workloads.pod-resolver differs from kubelet.dns-address and not kubelet.dns-flag exists and kubelet.dns-address same as coredns.address of any node
+        degraded: 'A pod in the namespace {subject} has nameserver {workloads.pod-resolver} in its resolv.conf instead of the cluster DNS address, and that server was not tested. Unless its dnsConfig sets this, recreate the pod'
+      - if: every workloads.pod-resolver same as kubelet.dns-address
+        healthy: 'Pods with cluster search domains use the cluster DNS address'
     otherwise: {unknown: 'Not enough data to compare the kubelet with cluster DNS'}
