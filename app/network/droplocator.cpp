@@ -183,8 +183,7 @@ public:
             const Walk walk = walkTest(m_topology, test, 0);
             for (const Obstacle &obstacle : walk.isRandom ? QVector<Obstacle>() : walk.obstacles) {
                 // A node that holds the address of its target answers itself.
-                // br_netfilter routes a packet that it has translated, whatever its destination MAC address.
-                if (obstacle.evidence != test.target && !(test.isService() && obstacle.code == u"neighbor")) {
+                if (!obstacle.canBeBypassed && obstacle.evidence != test.target) {
                     m_harmless.insert(obstacle.key());
                 }
             }
@@ -287,7 +286,8 @@ private:
     Drop mtuDrop(const Walk &walk) const
     {
         const PlannedTest &test = walk.test;
-        if (test.kind != FullSize || !answersPing(test)) {
+        // An MTU stops every packet of that size.
+        if (test.kind != FullSize || !answersPing(test) || walk.threshold() < ResendCount) {
             return {};
         }
         const bool isReply = hasArrived(test);

@@ -122,6 +122,24 @@ void resolveNeighbor(Walk &walk, const LinkEnd &from, const LinkEnd &to, const Q
     }
 }
 
+void checkUniqueMac(Walk &walk, const Netns &pod, const QString &bridge)
+{
+    const QString mac = podDevice(pod).mac();
+    QMap<int, QString> owners; // by veth: a dual-stack pod is listed twice
+    for (const Netns &each : walk.topology.all()) {
+        if (each.node == pod.node && each.isPod() && podDevice(each).mac() == mac
+            && walk.topology.veth(each).get("master") == bridge) {
+            owners.insert(each.pod.hostLink, each.pod.address);
+        }
+    }
+    if (!mac.isEmpty() && owners.size() > 1) {
+        // The bridge delivers to the pod that sent last, so a test that passes does not refute this.
+        walk.add(*walk.topology.host(pod.node), "pod-mac-shared", bridge,
+                 u"%1 (%2)"_s.arg(mac, owners.values().join(u", ")))
+            .isMeasured = true;
+    }
+}
+
 /// From the node into a pod. `in`: the port of another pod, if the bridge forwards the frame itself.
 void deliverToPod(Walk &walk, const Netns &pod, const QString &in, Packet packet)
 {
@@ -132,6 +150,7 @@ void deliverToPod(Walk &walk, const Netns &pod, const QString &in, Packet packet
             walk.add(host, "bridge-port", u"%1, %2 (%3)"_s.arg(in, veth.name, veth.get("master")),
                      u"isolated on"_s);
         }
+        checkUniqueMac(walk, pod, veth.get("master"));
         const QString entry = host.row("fdb", podDevice(pod).mac());
         if (entry.contains(u" master ")
             && (wordAfter(entry, "dev") != veth.name || entry.endsWith(u"permanent"))) {
@@ -211,7 +230,12 @@ void leavePod(Walk &walk, const Netns &pod, const Route &route, Packet packet)
         resolveNeighbor(walk, {pod, podDevice(pod), walk.topology.veth(*neighbor).name},
                         {*neighbor, podDevice(*neighbor), veth.name}, next);
     } else if (host.has(next) || checkProxyArp(walk, pod, gateway, route, packet)) {
+        qsizetype found = walk.obstacles.size();
         resolveNeighbor(walk, {pod, podDevice(pod)}, gateway, next);
+        // br_netfilter routes a packet that it has translated, whatever its destination MAC address.
+        for (; isBridged && walk.test.isService() && found < walk.obstacles.size(); ++found) {
+            walk.obstacles[found].canBeBypassed = true;
+        }
     } else {
         return;
     }

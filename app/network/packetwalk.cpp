@@ -52,7 +52,8 @@ void deliverLocally(Walk &walk, const Netns &at, const Route &route, Packet pack
     }
     if (owner && owner != &at) {
         if (holder.name.isEmpty()) {
-            blameRoute(walk, at, packet, route);
+            // With a local route, the node answers in place of the target.
+            blameRoute(walk, at, packet, route).canBeBypassed = !walk.isReply;
         } else {
             walk.add(at, "duplicate-address", holder.name, packet.target);
         }

@@ -20,6 +20,7 @@ struct Flow {
 struct Obstacle : NetworkDrop {
     bool isMeasured = false; ///< a counter shows it, so it stands even if other packets pass
     bool isInbound = false;
+    bool canBeBypassed = false; ///< this test can pass in spite of it, which then does not refute it
 
     /// Equal for the tests that meet the same obstacle.
     QString key() const;

@@ -201,6 +201,10 @@ private:
         if ((rule.action == Accept || (rule.action == Return && depth == 0)) && areServicesAhead()) {
             m_packet.local.natSkippedBy = described("nat-skipped");
         }
+        if (m_packet.inner && isServiceChain(chain)
+            && rule.text.contains(u"dport %1 "_s.arg(m_packet.targetPort))) {
+            m_walk.obstacles.append(described("tunnel-captured"));
+        }
         switch (rule.action) {
         case Jump:
         case Goto:
