@@ -12,6 +12,10 @@ fstab_row() {
   case "$1 $2 $3 ,${4-}," in '#'* | *' / '* | *' swap '* | *,noauto,* | *,x-systemd.automount,* | //*) return ;; esac
   case ,${4-}, in *,nofail,*) ;; *) exists "$1" || { echo "missing-device $1 ($2)"; return; } ;; esac
   grep -qF " $2 " /proc/1/mountinfo || return
+  # The file system is mounted, so the kernel or a mount helper knows its real type.
+  case "$3 ${4-}" in auto* | *,*' '* | *' '*bind*) ;; *)
+    grep -qwF -e "${3%%.*}" /proc/filesystems || [ -e "/sbin/mount.$3" ] || echo "unsaved-state mount $2 (/etc/fstab: type $3)" ;;
+  esac
   # shellcheck disable=SC3013 # dash and BusyBox have -ef
   case "$1 ${4-}" in
     *' '*bind*) [ "$1" -ef "$2" ] ;;
@@ -125,9 +129,9 @@ stopped_row() {
   done
   if [ $# = 1 ]; then echo "stopped-unit $1"; else echo "untested $1"; fi
 }
-# Only daemons count as stopped: other units exit by design.
-rows stopped_row "$(cd /etc/systemd/system/multi-user.target.wants && systemctl show -p Id,ActiveState,FragmentPath,UnitFileState,Restart,Type,ConditionResult,ConditionTimestampMonotonic -- *.service | awk -v RS= '
-  /ActiveState=(inactive|failed)/ && /UnitFileState=enabled/ && /Restart=(always|on-failure)|Type=(notify|forking)/ && !/Type=oneshot/ && /ConditionResult=yes|Monotonic=0/ { sub(/.*Id=/, ""); print $1; next }
+# Only daemons, and processes that a signal ended, count as stopped: other units exit by design.
+rows stopped_row "$(cd /etc/systemd/system/multi-user.target.wants && systemctl show -p Id,ActiveState,FragmentPath,UnitFileState,Restart,Type,ExecMainCode,ConditionResult,ConditionTimestampMonotonic -- *.service | awk -v RS= '
+  /ActiveState=(inactive|failed)/ && /UnitFileState=enabled/ && /Restart=(always|on-failure)|Type=(notify|forking)|ExecMainCode=2/ && !/Type=oneshot/ && /ConditionResult=yes|Monotonic=0/ { sub(/.*Id=/, ""); print $1; next }
   /ActiveState=inactive/ && /UnitFileState=enabled/ && /FragmentPath=.etc/ && /Monotonic=0/ { sub(/.*Id=/, ""); print $1, "never-started" }')"
 {use:runtime-inventory}
 {use:unsaved-state}

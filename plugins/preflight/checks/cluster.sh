@@ -21,9 +21,9 @@ lines='{{ define "reference" }}{{ with or .secretRef .secretKeyRef }}{{ if not .
     {{- with .projected }}{{ range .sources }}{{ with .secret }}{{ if not .optional }}{{ $needs }} secret/{{ urlquery .name }}{{ end }}{{ end }}
       {{- with .configMap }}{{ if not .optional }}{{ $needs }} configmap/{{ urlquery .name }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}
   {{- range $key, $value := .spec.nodeSelector }}{{ println }}selector {{ $name }} {{ $node }} {{ $key }}={{ $value }}{{ end }}
-  {{- range .status.containerStatuses }}{{ println }}image {{ $name }} {{ $node }} {{ urlquery .image }} {{ urlquery .imageID }}{{ end }}
+  {{- range .status.containerStatuses }}{{ println }}image {{ $name }} {{ $node }} {{ urlquery .image }} {{ urlquery (or .imageID "-") }} {{ .name }}{{ end }}
   {{- with .spec.priorityClassName }}{{ $needs }} priorityclass/{{ urlquery . }}{{ end }}{{ with .spec.runtimeClassName }}{{ $needs }} runtimeclass/{{ urlquery . }}{{ end }}
-  {{- if eq .status.phase "Running" }}{{ range .spec.containers }}{{ println }}tag {{ $name }} {{ $node }} {{ urlquery .image }} {{ .imagePullPolicy }}{{ end }}{{ end }}
+  {{- if eq .status.phase "Running" }}{{ range .spec.containers }}{{ println }}tag {{ $name }} {{ $node }} {{ urlquery .image }} {{ .imagePullPolicy }} {{ .name }}{{ end }}{{ end }}
   {{- range .spec.initContainers }}{{ println }}init {{ $name }} {{ $node }} {{ urlquery .command .args }}{{ end }}
   {{- with .spec.serviceAccountName }}{{ $needs }} serviceaccount/{{ urlquery . }}{{ end }}
   {{- range $field, $containers := .spec }}{{ if eq $field "containers" "initContainers" }}{{ range $containers }}
@@ -56,7 +56,8 @@ mounts=$(get events -A --field-selector reason=FailedMount -o go-template='{{ ra
   }
   # Runtimes expand short image names in different ways.
   function tag(image) { sub(/.*%2F/, "", image); return sub(/%3A/, ":", image) ? image : image ":latest" }
-  $1 == "node" { print "node", $3; nodes++; if ($4 >= 50) partial = 1; for (i = 5; i <= NF; i++) { copies[$i]++; has[$3, $i]; has[$3, tag($i)] } images[$3] = $4 }
+  function needs_copy(image) { if (copies[image] + 0 == (($4, image) in has)) note("local-image", $4, $2 "/" $3) }
+  $1 == "node" { print "node", $3; nodes++; if ($4 >= 50) partial = 1; for (i = 5; i <= NF; i++) { copies[$i]++; has[$3, $i]; if (!(($3, tag($i)) in has)) copies[tag($i)]++; has[$3, tag($i)] } images[$3] = $4 }
   $1 == "pod" { host[$2, $3] = $4; moves = $5 ~ /^\/(Replica|Stateful)Set\//; stays = $5 ~ /^\/(DaemonSet|Node)\// }
   $1 == "label" { labeled[$3, $4] }
   # The kubelet admits its pods again when it starts.
@@ -65,7 +66,9 @@ mounts=$(get events -A --field-selector reason=FailedMount -o go-template='{{ ra
   $1 == "tag" && images[$4] > 0 && images[$4] < 50 && $5 !~ /%40|^sha256/ && !(($4, tag($5)) in has) { note("absent-tag", $4, tag($5)) }
   $1 == "tag" && $6 == "Always" { note("pull-always", $4, tag($5)) }
   # An image that was not pulled has no registry digest. A Node lists at most 50 images.
-  $1 == "image" && moves && nodes > 1 && !partial && $6 ~ /^sha256|import-/ && copies[$5] + 0 == (($4, $5) in has) { note("local-image", $4, $2 "/" $3) }
+  $1 == "image" && moves && nodes > 1 && !partial && $6 ~ /^sha256|import-/ { imported[$2, $3, $7]; needs_copy($5) }
+  # The status may give another tag of the same image.
+  $1 == "tag" && ($2, $3, $7) in imported && $5 !~ /%40|^sha256/ { needs_copy(tag($5)) }
   $1 == "path" && gsub(/%2F/, "/", $5) && $5 ~ /^\/(tmp|dev\/shm)\/./ && $5 !~ /sock/ { note("temporary-volume", $4, $5 " (" $2 "/" $3 ")") }
   $1 == "path" && $6 ~ /Device$/ { required[$5] = $2 "/" $3 }
   $1 == "path" && sub(/^(\/var)?\/run\//, "", $5) { sub(/\/.*/, "", $5); if ($6 ~ /^(Directory|File)$/) required["/run/" $5] = $2 "/" $3; else created["/run/" $5] }

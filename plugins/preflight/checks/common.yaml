@@ -10,6 +10,8 @@ checks:
         failed: 'Pods without a controller stop the drain, or are lost with --force: {other.subject}'
       - if: 'preflight.node-name same as preflight.local-image[*] of any node'
         failed: 'These pods cannot move, because their image was imported only on this node: {other.subject}'
+      - if: 'preflight.dead-webhook exists on any node'
+        failed: 'A webhook that must admit evictions or pod bindings has no endpoints: {preflight.dead-webhook}'
       - if: 'preflight.layer-data exists'
         failed: 'A database is outside the volumes of its pod, and is deleted with the container: {preflight.layer-data}'
       - if: 'preflight.database same as preflight.drained-pod[*] of any node'
@@ -22,6 +24,7 @@ checks:
     steps:
       - text: 'Add replicas or relax the budget. Save the manifests of pods without a controller.'
         command: 'kubectl get pdb -A'
+      - text: 'If a webhook is named, restore its Service or delete its configuration. Copy local images and data to the other nodes or to persistent storage.'
     sources: ['https://kubernetes.io/docs/tasks/administer-cluster/safely-drain-node/']
 
   preflight.references:

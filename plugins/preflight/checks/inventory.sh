@@ -21,6 +21,8 @@ manual_mounts() {
     $5 in saved { for (n = split(saved[$5], option, ","); n; n--) if (option[n] ~ /^(ro|noexec)$/ && !index("," $6 ",", "," option[n] ",")) print "remount.*" $5, "mount", $5, "-o", $6, "(/etc/fstab: " option[n] ")"; next }
     $4 != $5 && $5 !~ /^\/(tmp|usr|var|etc|boot)?$/ && $5 "/" !~ managed && type !~ /^(tmpfs|zfs|fuse\.|squashfs)/ { print "(Where=|mount.*)" $5, "mount", $5 }' /etc/fstab /proc/1/mountinfo
 }
+# The runtime creates its socket at each start, without access for others.
+manual_modes() { find {path.runtime-socket} -type s -perm /006 -printf '(chmod.*%f|SocketMode) %p mode %m\n'; }
 # A server that belongs to no service or container was started from a shell.
 server_row() {
   grep -qsE '\.service|kubepods|docker|libpod|machine|k8s' "/proc/$1/cgroup" || echo "unsaved-state $2 $3 (PID $1)"

@@ -11,10 +11,12 @@ constraints='{{ define "selector" }}{{ range $key, $value := .matchLabels }} {{ 
 {{- else if eq .kind "PodDisruptionBudget" }}{{ if ne (print .status.expectedPods) "0" }}budget {{ $name }} {{ print .status.disruptionsAllowed }}{{ with .spec.selector }}{{ template "selector" . }}{{ end }}{{ end }}
 {{- else if eq .kind "ResourceQuota" }}{{ $used := and (not (or .spec.scopes .spec.scopeSelector)) .status.used }}{{ range $key, $hard := .status.hard }}{{ if $used }}{{ println "quota" $name $key (index $used $key) $hard }}{{ end }}{{ end }}
 {{- else if eq .kind "Service" }}{{ range $key, $value := .spec.selector }}{{ println "selects" $name $key $value }}{{ end }}
-  {{- if and .spec.selector (eq (print .spec.internalTrafficPolicy) "Local") }}node-local {{ $name }}{{ end }}
+  {{- if and .spec.selector (eq (print .spec.internalTrafficPolicy) "Local") }}node-local {{ $name }}{{ else if .spec.externalName }}external {{ $name }}{{ end }}
 {{- else if eq .kind "Endpoints" }}{{ $writer := "-" }}{{ range .metadata.managedFields }}{{ $writer = urlquery .manager }}{{ end }}{{ range .subsets }}{{ range .addresses }}{{ with .targetRef }}{{ println "backend" $name (urlquery .name) }}{{ else }}{{ println "address" $name .ip $writer }}{{ end }}{{ end }}{{ end }}
 {{- else if eq .kind "ValidatingWebhookConfiguration" "MutatingWebhookConfiguration" }}{{ range $hook := .webhooks }}{{ if and (eq .failurePolicy "Fail") (not (or .namespaceSelector .objectSelector .matchConditions)) }}{{ with .clientConfig.service }}{{ $service := print (urlquery .namespace) " " (urlquery .name) }}
   {{- range $rule := $hook.rules }}{{ range .resources }}{{ if eq . "pods" }}{{ range $rule.operations }}{{ if eq . "CREATE" "*" }}{{ println "webhook" $service $hook.name }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}
+  {{- range $hook := .webhooks }}{{ if and (eq .failurePolicy "Fail") .clientConfig.service }}{{ range .rules }}{{ range .resources }}{{ if eq . "pods/eviction" "pods/binding" }}
+    {{- with $hook.clientConfig.service }}{{ println "drain-webhook" (urlquery .namespace) (urlquery .name) $hook.name }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}
 {{- else if eq .kind "StorageClass" }}class {{ $name }}
 {{- else if eq .kind "PersistentVolume" }}{{ if not .spec.claimRef }}{{ println "class -" (urlquery .spec.storageClassName) }}{{ end }}{{ if and .spec.claimRef .spec.nodeAffinity }}volume {{ urlquery .spec.claimRef.namespace }} {{ urlquery .spec.claimRef.name }}
   {{- range .spec.nodeAffinity.required.nodeSelectorTerms }} |{{ template "selector" . }}{{ end }}{{ end }}
@@ -92,7 +94,7 @@ placement=$(printf '%s\n' "$constraints" | awk -v profiles="$(grep -hs -e --conf
   $1 == "running" && $5 !~ /^(DaemonSet|Node|ReplicaSet|StatefulSet|Job|ReplicationController)?$/ { report("controller of " $5, "unverified") }
   $1 == "node-local" { node_local[$2 "/" $3] = selector[$2, $3] }
   $1 == "running" { for (name in node_local) if (index(name, $2 "/") == 1 && satisfies($2 "/" $3, node_local[name])) served[name, $4] }
-  $1 == "allocatable" { free[$3, $4] = amount($5) }
+  $1 == "allocatable" { free[$3, $4] = amount($5); if (amount($5) >= largest[$4] + 0) largest[$4] = amount($5) }
   $1 == "request" { resources[$4]; request[$2, $3, $4] += amount($5); free[running[$2 "/" $3], $4] -= amount($5) }
   $1 == "beside" { affinities[$0] }
   $1 == "finalizer" { report("finalizer " $4, "unverified") }
@@ -119,11 +121,14 @@ placement=$(printf '%s\n' "$constraints" | awk -v profiles="$(grep -hs -e --conf
   $1 == "patched" { report("spec." $4, "left-behind") }
   $1 == "address" && $5 ~ /^kubectl|^helm/ { endpoints[$2, $4] = $3 }
   $1 == "ip" && ($2, $4) in endpoints { report($4 ", endpoints/" endpoints[$2, $4], "left-behind") }
+  $1 == "drain-webhook" { unserved[$2, $3] = $4 }
+  $1 ~ /^(backend|address|external)$/ { delete unserved[$2, $3] }
   $1 == "webhook" { webhook[$2, $3] = $4 }
   $1 == "backend" && ($2, $3) in webhook { serves[$2, $4] = webhook[$2, $3]; backends[webhook[$2, $3]]++ }
   $1 != "pod" { next }
   # A webhook that must admit its own pods cannot return once the drain has stopped all of them.
   ($2, $3) in serves && ++drained[serves[$2, $3], $4] == backends[serves[$2, $3]] { report("webhook " serves[$2, $3]) }
+  { for (name in largest) if (request[$2, $3, name] > largest[name]) { sub(/%2F/, "/", name); report("no node has enough " name); next } }
   $2 in exceeded { report(exceeded[$2]) }
   ($2, $3) in pinned { next }
   { movable = 0; for (node in taints) if (node != $4 && obstacle(node) == "") { movable = 1; break } }
@@ -138,6 +143,7 @@ placement=$(printf '%s\n' "$constraints" | awk -v profiles="$(grep -hs -e --conf
       if (users[published[$2, $3]] == 1) report("hostPort " published[$2, $3], "left-behind")
       if ((lacking = place()) != "") report(lacking, "no-capacity")
     }
+    for (row in unserved) print "note dead-webhook -", unserved[row]
     for (row in served) {
       split(row, word, SUBSEP)
       for (node in taints) if (taints[node] == "" && !((word[1], node) in served)) print "note local-service", word[2], word[1]

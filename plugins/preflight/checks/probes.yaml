@@ -166,6 +166,7 @@ facts:
   preflight.listed-node: {type: text, from: [workloads.objects], pattern: '^\S+ Node /(?P<value>\S+) ready='}
   preflight.node: {type: text, from: [preflight.cluster], pattern: '^node (?P<value>.+)'}
   preflight.local-service: {type: text, from: [preflight.cluster], pattern: '^local-service (?P<value>\S+) (?P<subject>.+)'}
+  preflight.dead-webhook: {type: text, from: [preflight.cluster], pattern: '^dead-webhook - (?P<value>.+)'}
   preflight.failed-mount: {type: text, from: [preflight.cluster], pattern: '^failed-mount (?P<value>\S+) (?P<subject>.+)'}
   preflight.budget: {type: text, from: [preflight.cluster], pattern: '^budget (?P<value>\S+) (?P<subject>.+)'}
   preflight.temporary-volume: {type: text, from: [preflight.cluster], pattern: '^temporary-volume (?P<value>\S+) (?P<subject>.+)'}

@@ -13,6 +13,11 @@ changed() {
   stat -Lc '%Z %n' -- "$@" 2>/dev/null | awk -v name="$owner" -v status="${status##*) }" -v booted="$booted" -v slack="$slack" '
     BEGIN { split(status, field, " ") } $1 > booted + field[20] / 100 + slack { print "changed", $2, "(" name ")" }'
 }
+# systemd does not start a unit without these. It creates a log file, but not its directory.
+required_paths() { # UNIT-FILE
+  sed -nE 's#^((Condition|Assert)Path(Exists|IsDirectory)|Read(Write|Only)Paths|RootDirectory)=(/[A-Za-z0-9_./-]*)$#\5#p
+    s#^Standard(Output|Error)=(file|append|truncate):(/[A-Za-z0-9_./-]*)/[^/]*$#\3#p' "$1"
+}
 unit_row() {
   case $1 in
     binary) case $4 in /tmp/* | /dev/shm/*) echo "not-enabled $2 ($4)" ;; /*) [ -x "$4" ] || echo "cannot-start $4 ($2)" ;; esac ;;
@@ -20,7 +25,7 @@ unit_row() {
     unit) [ "$(systemctl show -p LoadState --value -- "$4")" = loaded ] || echo "cannot-start $4 ($2)" ;;
     user) getent passwd "$4" >/dev/null || echo "cannot-start User=$4 ($2)" ;;
     limit) awk -v unit="$2" -v saved="$4" '/^Max open files/ && $5 > saved + 0 { print "changed LimitNOFILE=" saved, "(" unit ")" }' "/proc/$3/limits" ;;
-    conditions) for path in $(sed -n 's/^\(Condition\|Assert\)Path\(Exists\|IsDirectory\)=\(\/[A-Za-z0-9_./-]*\)$/\3/p' "$4"); do unit_row required "$2" "$3" "$path"; done ;;
+    conditions) for path in $(required_paths "$4"); do unit_row required "$2" "$3" "$path"; done ;;
     drop-ins) for file in "/etc/systemd/system/$2.d"/*.conf; do
       case "$ROW " in *" $file "*) ;; *) ! grep -qs '^[A-Z].*=' "$file" || echo "pending-setting $file (drop-in)" ;; esac
     done ;;
@@ -86,7 +91,14 @@ if pids kubelet; then for pid in $PIDS; do
   if binary=$(readlink -e "/proc/$pid/exe") && [ -e {path.kubelet-program} ] && [ ! "$binary" -ef {path.kubelet-program} ]; then echo "other-binary $binary"; fi
   arguments "$pid"
   ! flag config-dir || changed kubelet "$pid" 2 "$v"/*.conf
-  for name in config kubeconfig; do flag "$name" && [ ! -e "$v" ] && echo "cannot-start $v (kubelet)"; done
+  for name in config kubeconfig client-ca-file tls-cert-file image-credential-provider-config; do
+    flag "$name" && [ -n "$v" ] && [ ! -e "$v" ] && echo "cannot-start $v (kubelet)"
+  done
+  if flag image-credential-provider-bin-dir && providers=$v && flag image-credential-provider-config; then
+    # The variables of a provider also have names, but are indented further.
+    show "$v" | tr -d "\"'" | awk 'match($0, /name: [a-z][a-z0-9.-]*$/) && !/#/ && (!column || RSTART == column) { column = RSTART; print $NF }' |
+      while read -r name; do [ -x "$providers/$name" ] || echo "cannot-start $providers/$name (kubelet)"; done
+  fi
   # The kubelet exits if a policy differs from its checkpoint.
   for manager in cpu memory; do
     setting policy "${manager}ManagerPolicy:" {path.kubelet-config} && ! flag "$manager-manager-policy" && [ -f {path.kubelet}/${manager}_manager_state ] || continue

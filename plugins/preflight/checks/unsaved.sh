@@ -79,4 +79,4 @@ device_row() { # CHAR-OR-BLOCK MAJOR MINOR NAME
   grep -qsx "DEVNAME=$4" "/sys/dev/$1/$(printf %d:%d "0x$2" "0x$3")/uevent" || is_configured "$4" || echo "manual-path /dev/$4"
 }
 rows device_row "$(find /dev -maxdepth 1 \( -type c -o -type b \) ! -name 'nvidia*' -exec stat -c '%A %t %T %n' {} + 2>/dev/null | sed 's/^c[^ ]*/char/; s/^b[^ ]*/block/; s| /dev/| |')"
-rows unsaved_row "$({ manual_routes; manual_link_settings; manual_sysctls; manual_environment; manual_rules; manual_links; manual_tables; manual_mounts; } 2>/dev/null)"
+rows unsaved_row "$({ manual_routes; manual_link_settings; manual_sysctls; manual_environment; manual_rules; manual_links; manual_tables; manual_mounts; manual_modes; } 2>/dev/null)"
