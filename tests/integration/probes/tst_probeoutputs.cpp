@@ -7,7 +7,10 @@
 #include "scriptrun.h"
 #include "support/fakenode.h"
 
+#include <QFileInfo>
 #include <QTest>
+
+#include <unistd.h>
 
 using namespace gordian;
 
@@ -24,16 +27,16 @@ private slots:
     void asksTheRunningKubeletForItsHealth_data();
     void asksTheRunningKubeletForItsHealth();
     void findsStaleEndpointSliceAddresses();
+    void unreadableEtcdDataIsNotAbsent();
     void findsDuplicatePodAddresses();
     void findsServicesWithoutReadyPods();
     void findsCorefileBlocksThatHideClusterNames_data();
     void findsCorefileBlocksThatHideClusterNames();
 
 private:
-    QByteArray answer(const test::FakeNode &node, const char *id) const
+    QByteArray answer(const test::FakeNode &node, const char *id, ShellSetup setup = plainShell()) const
     {
         const Probe *asked = m_plugins.knowledge().probe(QLatin1String(id));
-        ShellSetup setup = plainShell();
         setup.environment = node.environment();
         return asked
             ? collect(setup, {{*asked}}, ScriptLimits(), m_plugins.knowledge().distributions())[id].output
@@ -143,6 +146,25 @@ void TestProbeOutputs::findsStaleEndpointSliceAddresses()
     QCOMPARE(answer(node, "workloads.objects"),
              "\"uid\"\n2026-01-02T00:00:00Z Service shop/db 10.96.0.5 unusable EndpointSlice manual lists "
              "addresses of no pod: 10.244.3.9\n");
+}
+
+void TestProbeOutputs::unreadableEtcdDataIsNotAbsent()
+{
+    test::FakeNode node;
+    QVERIFY(node.make("\n=== file /var/lib/etcd/member/snap/db\nx\n"));
+    ShellSetup setup = plainShell();
+    if (::geteuid() == 0) {
+        setup.arguments = QStringList{QStringLiteral("--reuid=65534"), setup.program} + setup.arguments;
+        setup.program = QStringLiteral("/usr/bin/setpriv");
+    }
+    for (const QString &path : {node.root(), QFileInfo(node.root()).path()}) {
+        QVERIFY(QFile::setPermissions(path, QFile::permissions(path) | QFile::ExeGroup));
+    }
+    const QString data = node.root() + QStringLiteral("/var/lib/etcd");
+    QVERIFY(QFile::setPermissions(data, {}));
+    const QByteArray output = answer(node, "etcd.manifest", setup);
+    QVERIFY(QFile::setPermissions(data, QFile::ReadOwner | QFile::WriteOwner | QFile::ExeOwner));
+    QVERIFY2(output.contains("absent /etc/etcd.env") && !output.contains("/member"), output.constData());
 }
 
 void TestProbeOutputs::findsDuplicatePodAddresses()
