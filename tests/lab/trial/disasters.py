@@ -10,7 +10,8 @@ import typing
 from .keywriter import wait_for
 from .lab import HERE
 
-DAMAGE_WAL = "pkill -STOP -x etcd; for f in /var/lib/etcd/member/wal/*.wal; do yes | dd of=$f bs=1 seek=200 count=400 conv=notrunc; done; pkill -KILL -x etcd"
+# Inside the metadata record, for a CRC mismatch. etcd can take a damaged record length for a torn write, and start anyway.
+DAMAGE_WAL = "pkill -STOP -x etcd; for f in /var/lib/etcd/member/wal/*.wal; do yes | dd of=$f bs=1 seek=40 count=8 conv=notrunc; done; pkill -KILL -x etcd"
 KILL_CONTROL_PLANE = "pkill -KILL -f '^(/usr/local/bin/)?(etcd|kube-apiserver|kube-controller-manager|kube-scheduler)'; systemctl restart kubelet"
 # RSA signatures are deterministic, and the frozen time makes the expired CAs equal on all nodes.
 EXPIRE = r"""
