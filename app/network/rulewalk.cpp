@@ -108,6 +108,13 @@ Applies ruleApplies(const Netns &at, const Packet &packet, const Rule &rule)
     return all;
 }
 
+bool selectsByPort(const Netns &at, const Packet &packet, Rule rule)
+{
+    rule.matches.removeIf(
+        [](const Match &match) { return match.isNegated || !match.fields.contains(u"dport"); });
+    return !rule.matches.isEmpty() && ruleApplies(at, packet, rule) == Applies::Yes;
+}
+
 QString describePacket(const Packet &packet)
 {
     return (packet.inner ? u"VXLAN "_s : QString()) + packet.protocol.toUpper()
@@ -201,8 +208,7 @@ private:
         if ((rule.action == Accept || (rule.action == Return && depth == 0)) && areServicesAhead()) {
             m_packet.local.natSkippedBy = described("nat-skipped");
         }
-        if (m_packet.inner && isServiceChain(chain)
-            && rule.text.contains(u"dport %1 "_s.arg(m_packet.targetPort))) {
+        if (m_packet.inner && isServiceChain(chain) && selectsByPort(m_at, m_packet, rule)) {
             m_walk.obstacles.append(described("tunnel-captured"));
         }
         switch (rule.action) {
