@@ -182,8 +182,7 @@ public:
             }
             const Walk walk = walkTest(m_topology, test, 0);
             for (const Obstacle &obstacle : walk.isRandom ? QVector<Obstacle>() : walk.obstacles) {
-                // A node that holds the address of its target answers itself.
-                if (!obstacle.canBeBypassed && obstacle.evidence != test.target) {
+                if (!obstacle.canBeBypassed) {
                     m_harmless.insert(obstacle.key());
                 }
             }

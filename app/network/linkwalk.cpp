@@ -110,7 +110,7 @@ void resolveNeighbor(Walk &walk, const LinkEnd &from, const LinkEnd &to, const Q
     } else if (mac != to.device.mac()) {
         for (const Netns &other : walk.topology.all()) {
             if (&other != &to.netns && other.deviceWith(address).mac() == mac) {
-                walk.add(other, "duplicate-address", other.deviceWith(address).name, address);
+                walk.addDuplicate(other, address);
             }
         }
         // Some cloud networks answer ARP requests with an address of their own.
@@ -136,7 +136,7 @@ void checkUniqueMac(Walk &walk, const Netns &pod, const QString &bridge)
         // The bridge delivers to the pod that sent last, so a test that passes does not refute this.
         walk.add(*walk.topology.host(pod.node), "pod-mac-shared", bridge,
                  u"%1 (%2)"_s.arg(mac, owners.values().join(u", ")))
-            .isMeasured = true;
+            .canBeBypassed = true;
     }
 }
 

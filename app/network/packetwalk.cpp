@@ -42,10 +42,10 @@ void deliverLocally(Walk &walk, const Netns &at, const Route &route, Packet pack
     // IPVS and DNS caches hold Service addresses, and handle the packets out of sight.
     if (walk.test.isService() && packet.target == walk.test.target) {
         if (at.isPod()) {
-            walk.add(at, "duplicate-address", holder.name, packet.target);
+            walk.addDuplicate(at, packet.target);
         } else if (packet.local.untrackedBy && walk.test.reason == NetworkTest::Reason::Refused) {
             // The cache may have been removed, or may only be down.
-            walk.add(at, "duplicate-address", holder.name, packet.target).isProven = false;
+            walk.addDuplicate(at, packet.target).isProven = false;
         }
         runHook(walk, at, u"ip", u"input", packet);
         return;
@@ -55,7 +55,7 @@ void deliverLocally(Walk &walk, const Netns &at, const Route &route, Packet pack
             // With a local route, the node answers in place of the target.
             blameRoute(walk, at, packet, route).canBeBypassed = !walk.isReply;
         } else {
-            walk.add(at, "duplicate-address", holder.name, packet.target);
+            walk.addDuplicate(at, packet.target);
         }
         return;
     }
@@ -184,6 +184,13 @@ Obstacle Walk::describe(const Netns &at, const char *code, const QString &locati
 Obstacle &Walk::add(const Netns &at, const char *code, const QString &location, const QString &evidence)
 {
     return obstacles.emplace_back(describe(at, code, location, evidence));
+}
+
+Obstacle &Walk::addDuplicate(const Netns &holder, const QString &address)
+{
+    Obstacle &found = add(holder, "duplicate-address", holder.deviceWith(address).name, address);
+    found.canBeBypassed = address == test.target; // the holder answers in place of the target
+    return found;
 }
 
 qint64 Walk::threshold() const

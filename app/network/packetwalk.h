@@ -89,6 +89,8 @@ struct Walk {
     Obstacle describe(const Netns &at, const char *code, const QString &location,
                       const QString &evidence) const;
     Obstacle &add(const Netns &at, const char *code, const QString &location, const QString &evidence);
+    /// `holder` has an address that belongs to another node, pod or Service.
+    Obstacle &addDuplicate(const Netns &holder, const QString &address);
     /// Enough to tell the lost packets from stray ones.
     qint64 threshold() const;
 };

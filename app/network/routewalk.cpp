@@ -144,14 +144,9 @@ bool checkRemoteRoute(Walk &walk, const Netns &at, const Packet &packet, const R
     return true;
 }
 
-/// The cluster CIDR, if a pod on another node's bridge is outside it: then no node can be expected to have a
-/// route. Plugins without a bridge may have address pools of their own.
-QString missedClusterRange(const Walk &walk, const Netns &at, const Netns &pod)
+/// The cluster CIDR, if both nodes agree on it.
+QString sharedClusterRange(const Netns &at, const Netns &pod)
 {
-    if (!pod.isPod() || pod.node == at.node || walk.topology.veth(pod).get("master").isEmpty()
-        || isPodAddress(pod.pod.address, *at.node, *pod.node)) {
-        return {};
-    }
     const QString own = at.node->pods.value(0).address;
     for (const PodRange &range : at.node->podRanges) {
         if (!range.isLocal && isIpv6(own) == isIpv6(pod.pod.address) && isInRange(own, range.cidr)
@@ -160,6 +155,37 @@ QString missedClusterRange(const Walk &walk, const Netns &at, const Netns &pod)
         }
     }
     return {};
+}
+
+/// The pod CIDR of the pod's node, if that is routed as it should be and no node routes the pod's own
+/// address.
+QString missedNodeRange(const Walk &walk, const Netns &at, const Netns &pod)
+{
+    const QString &address = pod.pod.address;
+    const auto holdsPod = [&](const PodRange &range) {
+        return range.isLocal && isInRange(address, range.cidr);
+    };
+    if (std::ranges::any_of(pod.node->podRanges, holdsPod) || !expectedRoute(walk, at, address).isEmpty()) {
+        return {};
+    }
+    for (const PodRange &range : pod.node->podRanges) {
+        if (range.isLocal && isIpv6(range.cidr) == isIpv6(address)
+            && isDirect(at, routeTo(at, range.cidr.section(u'/', 0, 0)), *walk.topology.host(pod.node))) {
+            return range.cidr;
+        }
+    }
+    return {};
+}
+
+/// The range that a pod on another node's bridge should be in, if it is not: then no node can be expected to
+/// have a route. Plugins without a bridge may have address pools of their own.
+QString missedRange(const Walk &walk, const Netns &at, const Netns &pod)
+{
+    if (!pod.isPod() || pod.node == at.node || walk.topology.veth(pod).get("master").isEmpty()) {
+        return {};
+    }
+    return isPodAddress(pod.pod.address, *at.node, *pod.node) ? missedNodeRange(walk, at, pod)
+                                                              : sharedClusterRange(at, pod);
 }
 
 } // namespace
@@ -189,7 +215,7 @@ Route lookUpRoute(const Netns &at, const Packet &packet)
 Obstacle &blameRoute(Walk &walk, const Netns &at, const Packet &packet, const Route &route)
 {
     const Netns *pod = walk.topology.owner(packet.target);
-    if (const QString range = pod && !at.isPod() ? missedClusterRange(walk, at, *pod) : QString();
+    if (const QString range = pod && !at.isPod() ? missedRange(walk, at, *pod) : QString();
         !range.isEmpty()) {
         return walk.add(*walk.topology.host(pod->node), "pod-outside-range", packet.target, range);
     }
@@ -263,8 +289,8 @@ std::optional<Route> arrivesOffRoute(Walk &walk, const Netns &at, const Packet &
 
 void checkReversePath(Walk &walk, const Netns &at, const Packet &packet)
 {
-    if (const Device holder = at.deviceWith(packet.source); !holder.name.isEmpty()) {
-        walk.add(at, "duplicate-address", holder.name, packet.source);
+    if (!at.deviceWith(packet.source).name.isEmpty()) {
+        walk.addDuplicate(at, packet.source);
         return;
     }
     const auto counter = u"kernel TcpExtIPReversePathFilter"_s;
