@@ -517,8 +517,8 @@ texts:
     ru: При запуске kubeadm проигнорирована preflight-ошибка Port-6443
   - en: Admission webhook has no backend
     ru: У admission-вебхука нет бэкенда
-  - en: 'Objects cannot be created: the admission webhook is not responding'
-    ru: 'Объекты не создаются: admission-вебхук не отвечает'
+  - en: 'Objects cannot be created: the admission webhook {subject} is not responding'
+    ru: 'Объекты не создаются: admission-вебхук {subject} не отвечает'
   - en: >-
       The webhook's Service is missing or its pods are not running. With failurePolicy Fail, the API server rejects all
       requests that match the webhook.

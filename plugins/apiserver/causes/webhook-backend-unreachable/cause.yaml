@@ -1,7 +1,7 @@
 cause: webhook-backend-unreachable
 component: apiserver
 title: Admission webhook has no backend
-sentence: 'Objects cannot be created: the admission webhook is not responding'
+sentence: 'Objects cannot be created: the admission webhook {subject} is not responding'
 messages:
   - 'Internal error occurred: failed calling webhook'
   - 'failed to call webhook: ... no endpoints available for service'
