@@ -16,7 +16,14 @@ signatures:
     health: degraded
     title: CoreDNS cannot reach the API server
     in: [coredns.log]
-    pattern: 'plugin/kubernetes: .*(?:connection refused|i/o timeout|no route to host|Unauthorized)|plugin/ready: Still waiting on: "kubernetes"'
+    pattern: 'plugin/kubernetes: .*(?:connection refused|i/o timeout|no route to host|Unauthorized)'
+
+  coredns.log.waiting:
+    component: coredns
+    health: degraded
+    title: CoreDNS is waiting for the API server
+    in: [coredns.log]
+    pattern: 'plugin/ready: Still waiting on: "kubernetes"'
 
   coredns.log.reloaded:
     component: coredns

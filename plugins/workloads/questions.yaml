@@ -29,6 +29,7 @@ questions:
         - seen firewall.log.service-rejected
         - seen firewall.log.dns-timeout
         - seen coredns.log.no-api
+        - seen coredns.log.waiting
     ask: kubectl get pods,networkpolicies -A -o wide; kubectl logs -n kube-system -l k8s-app=kube-proxy --tail 30; kubectl logs -n kube-system -l k8s-app=kube-dns --tail 30; kubectl get nodes -o wide
     reason: whether the pod network components run on every node, and whether a NetworkPolicy blocks traffic
 

@@ -6,8 +6,8 @@ checks:
       # Each pod waits for the API for a moment during a reload.
       - if:
           any:
-            - seen coredns.log.no-api 3 times within 15 minutes
-            - seen coredns.log.no-api within 15 minutes and not seen coredns.log.reloaded within 1 minutes
+            - seen coredns.log.no-api within 15 minutes
+            - seen coredns.log.waiting within 15 minutes and not seen coredns.log.reloaded within 1 minutes
         failed: 'CoreDNS cannot read Services from the API'
     otherwise: {healthy: 'No API errors in the CoreDNS log'}
 

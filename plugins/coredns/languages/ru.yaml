@@ -236,3 +236,5 @@ texts:
     ru: 'Укажите dnsPolicy: Default в шаблоне пода.'
   - en: 'CoreDNS has reloaded its Corefile'
     ru: 'CoreDNS перечитал Corefile'
+  - en: 'CoreDNS is waiting for the API server'
+    ru: 'CoreDNS ожидает API-сервер'
