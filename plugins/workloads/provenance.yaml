@@ -119,3 +119,7 @@ provenance:
   - in: [host.kernel-log]
     writer: tenant
     lines: [' invoked oom-killer', 'task_memcg=\S*pod[0-9a-f]{8}[_-]']
+  # A pod can write its own resolv.conf.
+  - in: [connectivity.endpoints]
+    writer: tenant
+    lines: ['^pod-resolver ']
