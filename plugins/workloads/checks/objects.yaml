@@ -38,10 +38,13 @@ checks:
     outcomes:
       - if: workloads.service-without-endpoints exists
         degraded: 'None of the pods of Service {workloads.service-without-endpoints} is Ready. If they are still starting, run the diagnosis again in a minute'
+      - if: workloads.service-without-proxy exists
+        degraded: 'kube-proxy ignores Service {workloads.service-without-proxy} because of its label service.kubernetes.io/service-proxy-name, and no pod of that proxy was found'
     otherwise: {healthy: 'No Service with only unready pods was found'}
 
 facts:
   workloads.service-without-endpoints: {type: text, from: [workloads.objects], pattern: '^- NoEndpoints (?P<value>\S+)'}
+  workloads.service-without-proxy: {type: text, from: [workloads.objects], pattern: '^- NoProxy (?P<value>\S+)'}
   node.ready: {type: text, from: [workloads.objects]}
   pod.not-ready: {type: text, from: [workloads.objects]}
   workloads.short-of-pods:

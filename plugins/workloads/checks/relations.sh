@@ -77,8 +77,16 @@ relations() {
       }
       say(meant != "", "unusable selector " plain($5) " matches no pod" (meant ? "; " name[meant] " has labels " plain(labels[meant]) : ""))
     }
+    # kube-proxy leaves a labeled Service to the proxy that the label names.
+    function lacks_proxy(   p, proxy) {
+      proxy = $7
+      if (!sub(/.*\/service-proxy-name=/, "", proxy) || $6 == "None") return 0
+      for (p in name) if (ready[p] && plain(proxy) != "" && index(name[p], plain(proxy))) return 0
+      return 1
+    }
     function service(   i, p, backend, matched, fitting, targets, waiting) {
       if ($7 != ",") say(0, "unusable " plain($7))
+      if (lacks_proxy()) print "- NoProxy", $2 "/" $3
       for (i in failing) if (!((i, $3) in address)) say(0, "outside " i)
       if ($5 == ",") return without_selector()
       for (i = 1; i <= pods[$2]; i++) if (selects($5, labels[p = $2 SUBSEP i])) { matched = 1; fitting += fits(p); waiting += unready[p]; if (ready[p]) backend = p }

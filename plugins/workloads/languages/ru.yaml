@@ -854,3 +854,5 @@ texts:
     ru: 'У пода в пространстве имён {subject} в resolv.conf указан nameserver {workloads.pod-resolver} вместо адреса DNS кластера, и этот сервер не проверялся. Если он не задан в dnsConfig, пересоздайте под'
   - en: 'Pods with cluster search domains use the cluster DNS address'
     ru: 'Поды с поисковыми доменами кластера используют адрес DNS кластера'
+  - en: 'kube-proxy ignores Service {workloads.service-without-proxy} because of its label service.kubernetes.io/service-proxy-name, and no pod of that proxy was found'
+    ru: 'kube-proxy игнорирует Service {workloads.service-without-proxy} из-за метки service.kubernetes.io/service-proxy-name, а под указанного прокси не найден'

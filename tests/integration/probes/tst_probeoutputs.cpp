@@ -30,6 +30,9 @@ private slots:
     void unreadableEtcdDataIsNotAbsent();
     void findsDuplicatePodAddresses();
     void findsServicesWithoutReadyPods();
+    void findsServicesThatLostTheirSelector();
+    void findsServicesOfARemovedProxy();
+    void findsOtherPodsBehindTheDnsService();
     void findsCorefileBlocksThatHideClusterNames_data();
     void findsCorefileBlocksThatHideClusterNames();
 
@@ -198,6 +201,50 @@ void TestProbeOutputs::findsServicesWithoutReadyPods()
     QVERIFY2(output.contains("- NoEndpoints shop/cart\n"), output.constData());
     QVERIFY2(!output.contains("NoEndpoints shop/web") && !output.contains("NoEndpoints shop/job"),
              output.constData());
+}
+
+void TestProbeOutputs::findsServicesThatLostTheirSelector()
+{
+    test::FakeNode node;
+    QVERIFY(node.make("\n=== file /etc/kubernetes/admin.conf\nkind: Config\n=== program kubectl\n\"uid\"\n"
+                      "@Pod shop cart-1 - app=cart, w1 RunningTrue\n"
+                      "@Pod shop db-1 - app=db, w1 RunningTrue\n"
+                      "@Service shop cart - , 10.96.0.5 , 80/TCP\n"
+                      "@Service shop db - , 10.96.0.6 , 80/TCP\n"
+                      "@Service shop external - , 10.96.0.7 , 80/TCP\n"
+                      "@EndpointSlice shop manual - db 192.0.2.9\n"));
+    const QByteArray output = answer(node, "workloads.objects");
+    QVERIFY2(output.contains("shop/cart 10.96.0.5 unusable no selector"), output.constData());
+    QCOMPARE(output.count("no selector"), 1);
+}
+
+void TestProbeOutputs::findsServicesOfARemovedProxy()
+{
+    test::FakeNode node;
+    QVERIFY(node.make(
+        "\n=== file /etc/kubernetes/admin.conf\nkind: Config\n=== program kubectl\n\"uid\"\n"
+        "@Pod kube-system kube-router-x - , w1 RunningTrue\n"
+        "@Service shop a - app=a, 10.96.0.5 ,service.kubernetes.io/service-proxy-name=kpng, 80/TCP\n"
+        "@Service shop b - app=b, 10.96.0.6 ,service.kubernetes.io/service-proxy-name=kube-router, 80/TCP\n"
+        "@Service shop c - app=c, 10.96.0.7 , 80/TCP\n"));
+    const QByteArray output = answer(node, "workloads.objects");
+    QVERIFY2(output.contains("- NoProxy shop/a\n"), output.constData());
+    QCOMPARE(output.count("NoProxy"), 1);
+}
+
+void TestProbeOutputs::findsOtherPodsBehindTheDnsService()
+{
+    test::FakeNode node;
+    QVERIFY(node.make("\n=== file /etc/kubernetes/admin.conf\nkind: Config\n"));
+    QVERIFY(node.putProgram(QStringLiteral("kubectl"),
+                            "case $* in *' -A '*) exit ;; esac; echo 'has 53 dns\n"
+                            "dns -\nresolver - kube-system/kube-dns 10.96.0.10 53\nwants selector app=dns\n"
+                            "pods Deployment coredns app=dns 53\n"
+                            "pods Deployment exporter app=dns 9100\n"
+                            "pods Deployment web app=web 80'\n"));
+    const QByteArray output = answer(node, "workloads.policies");
+    QVERIFY2(output.contains("also matches Deployment exporter"), output.constData());
+    QCOMPARE(output.count("also matches"), 1);
 }
 
 void TestProbeOutputs::findsCorefileBlocksThatHideClusterNames_data()
