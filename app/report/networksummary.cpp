@@ -326,6 +326,9 @@ TestGrid NetworkNarrator::grid(const QVector<ReportedTest> &tests, bool isForPod
                              : say(QT_TRANSLATE_NOOP("report", "%1 of %2 checks OK")))
                       .arg(std::ranges::count(made.cells.values(), Health::Healthy, &ReportedTest::health))
                       .arg(made.cells.size());
+    if (const auto count = std::ranges::count(made.cells.values(), Health::Unknown, &ReportedTest::health)) {
+        made.detail += QStringLiteral(" · ") + say("not checked: %1").arg(count);
+    }
     return made;
 }
 

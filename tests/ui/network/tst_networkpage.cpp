@@ -180,6 +180,7 @@ void TestNetworkPage::opensAtTheDrop()
         summarizeNetwork(ringOf(nodes), CaseFormatter(input(), m_language.phrases()));
     QCOMPARE(summary.notChecked.size(), 1);
     QCOMPARE(summary.services.cells.first().health, Health::Unknown);
+    QVERIFY(summary.services.detail.endsWith(u": %1"_s.arg(nodes))); // not checked
     board->setSummary(summary);
     inspect(window, QLatin1String(QTest::currentDataTag()));
 
