@@ -148,6 +148,9 @@ Result<void> setRecoveryOption(Arguments &arguments, const QString &value)
 
 Result<void> setReboot(Arguments &arguments, const QString &value)
 {
+    if (value.section(u'@', -1).isEmpty()) {
+        return failure(ErrorCode::Malformed, CliText::tr("--reboot expects the name of a node, or all"));
+    }
     arguments.change = {kReboot, {}};
     arguments.changeTarget = value == u"all" ? QString() : value.section(u'@', -1);
     return {};

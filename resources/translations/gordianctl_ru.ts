@@ -946,6 +946,10 @@ Run it? (yes/no)</source>
         <translation>Добавленный текст не изменил результат диагностики.</translation>
     </message>
     <message>
+        <source>--reboot expects the name of a node, or all</source>
+        <translation>--reboot ожидает имя узла или all</translation>
+    </message>
+    <message>
         <source>--upgrade expects a Kubernetes version such as 1.35 or 1.35.2</source>
         <translation>--upgrade ожидает версию Kubernetes, например 1.35 или 1.35.2</translation>
     </message>
