@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "report/calendar.h"
+#include "core/overallhealth.h"
 #include "overview/overview.h"
 #include "report/reportcontext.h"
 
@@ -39,6 +40,28 @@ QByteArray foldedLine(const QString &line)
     return folded + "\r\n";
 }
 
+bool mayLackCertificates(const Diagnosis &diagnosis)
+{
+    const auto isUnchecked = [](const PreflightItem &item) { return item.finding.health == Health::Unknown; };
+    return hasRelevantGaps(diagnosis.coverage)
+        || (diagnosis.preflight && std::ranges::any_of(diagnosis.preflight->items, isUnchecked));
+}
+
+/// The calendar is read long after the check's own output, so each event states a gap in the coverage.
+QString eventDescription(const CertificateExpiry &certificate, bool isPartial, const ReportContext &context)
+{
+    QStringList lines{certificate.name};
+    if (!certificate.renewal.isEmpty()) {
+        lines << u"%1: %2"_s.arg(context.say("Renewed by"), context.in(certificate.renewal));
+    }
+    if (isPartial) {
+        lines << context.say(
+            QT_TRANSLATE_NOOP("report", "The check was incomplete: other certificates may expire earlier."));
+    }
+    std::ranges::transform(lines, lines.begin(), calendarText);
+    return lines.join(uR"(\n)");
+}
+
 } // namespace
 
 QByteArray renderCalendar(const ReportInput &input, const ReportOptions &options)
@@ -47,6 +70,7 @@ QByteArray renderCalendar(const ReportInput &input, const ReportOptions &options
     const ClusterOverview overview = overviewOf(input.investigated, input.diagnosis, input.knowledge);
     const auto stamp = [](const QDateTime &time) { return time.toUTC().toString(u"yyyyMMdd'T'HHmmss'Z'"); };
     QStringList lines{u"BEGIN:VCALENDAR"_s, u"VERSION:2.0"_s, u"PRODID:-//Gordian//Certificate expiry//EN"_s};
+    const bool isPartial = mayLackCertificates(input.diagnosis);
     QSet<QString> events;
     for (const CertificateExpiry &each : overview.allCertificates) {
         const QString key = QStringList{input.investigated.title, each.source.node, each.groupId}.join(u'/');
@@ -64,12 +88,7 @@ QByteArray renderCalendar(const ReportInput &input, const ReportOptions &options
                      QCryptographicHash::hash(key.toUtf8(), QCryptographicHash::Sha256).toHex())
               << u"DTSTAMP:"_s + stamp(overview.snapshot.time) << u"DTSTART:"_s + stamp(each.time)
               << u"SEQUENCE:%1"_s.arg(overview.snapshot.time.toSecsSinceEpoch() / 60)
-              << u"SUMMARY:"_s + summary
-              << uR"(DESCRIPTION:%1\n%2)"_s.arg(
-                     calendarText(each.name),
-                     calendarText(each.renewal.isEmpty()
-                                      ? QString()
-                                      : u"%1: %2"_s.arg(context.say("Renewed by"), context.in(each.renewal))))
+              << u"SUMMARY:"_s + summary << u"DESCRIPTION:"_s + eventDescription(each, isPartial, context)
               << u"BEGIN:VALARM"_s << u"ACTION:DISPLAY"_s << u"DESCRIPTION:"_s + summary
               << u"TRIGGER:-P%1D"_s.arg(kCertificateWarningDays) << u"END:VALARM"_s << u"END:VEVENT"_s;
     }

@@ -2589,6 +2589,10 @@
         <translation>Кто обновляет</translation>
     </message>
     <message>
+        <source>The check was incomplete: other certificates may expire earlier.</source>
+        <translation>Проверка была неполной: другие сертификаты могут истечь раньше.</translation>
+    </message>
+    <message>
         <source>Certificate expires on %1: %2</source>
         <translation>На %1 истекает сертификат: %2</translation>
     </message>

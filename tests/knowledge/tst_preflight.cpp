@@ -161,6 +161,20 @@ private slots:
         }
     }
 
+    void calendarStatesAnIncompleteCheck()
+    {
+        Case checked = saved("reboot");
+        const auto isMarked = [&] {
+            const Diagnosis diagnosis = m_engine->diagnose(checked);
+            return renderCalendar({checked, diagnosis, m_plugins.knowledge()}, {})
+                .replace("\r\n ", "")
+                .contains("was incomplete");
+        };
+        QVERIFY(!isMarked());
+        checked.nodes.emplace_back().node.id = u"unreachable"_s;
+        QVERIFY(isMarked());
+    }
+
     void onlyAnUpgradeHasExpectedChanges()
     {
         const ClusterSnapshot older = snapshot(saved("reboot"));
@@ -187,7 +201,7 @@ private slots:
         for (const QString &line :
              {u"preflight cp1"_s, u"preflight cp1 --upgrade latest"_s, u"diagnose cp1 --reboot cp1"_s,
               u"preflight cp1 --reboot cp1 --reboot cp2"_s, u"preflight --demo --certificates"_s,
-              u"compare one"_s}) {
+              u"preflight cp1 --reboot="_s, u"preflight cp1 --reboot root@"_s, u"compare one"_s}) {
             QVERIFY2(!parseArguments(line.split(u' ')), qPrintable(line));
         }
     }
