@@ -100,8 +100,10 @@ done
 for file in /etc/iptables/rules.v4 /etc/sysconfig/iptables; do
   [ -f $file ] && { is_enabled netfilter-persistent || is_enabled iptables; } || continue
   iptables-save | awk -v file=$file '
-    /KUBE-|cali|CNI-|FLANNEL|CILIUM|DOCKER|docker0| br-| ts-|ufw-|LIBVIRT|169\.254\./ { next }
     { sub(/ *\[[0-9:]*\] */, "") }
+    # The other add-ons rewrite their chains. The portmap plugin only appends, behind the rule for a pod that is gone.
+    /^-A CNI-DN-.* DNAT/ { if (FILENAME == file) drops[$0] = 1; else delete drops[$0] }
+    /KUBE-|cali|CNI-|FLANNEL|CILIUM|DOCKER|docker0| br-| ts-|ufw-|LIBVIRT|169\.254\./ { next }
     FILENAME == file { saved[$0]; if (/DROP|REJECT/) drops[$0] = filters = 1; next }
     { delete drops[$0] }
     filters && /^-A.* ACCEPT/ && !($0 in saved) { differs = 1 }

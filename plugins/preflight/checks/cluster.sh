@@ -79,8 +79,8 @@ mounts=$(get events -A --field-selector reason=FailedMount -o go-template='{{ ra
   $1 == "failed-mount" && $5 ~ /non-existent/ && started[$2, $3] != "" && $4 > started[$2, $3] { note($1, host[$2, $3], $2 "/" $3) }
   # Init containers run again, and often wait for a Service.
   $1 == "init" && $5 ~ /until|while|wait/ { $5 = substr($5, 1, 4096); gsub(/%24|%7D|svc\.clusterset/, "X", $5); gsub(/%../, "+", $5); while (match($5, /[+][a-z][a-z0-9-]*\.[a-z0-9-]+\.svc/)) {
-    split(substr($5, RSTART + 1, RLENGTH), host, "."); $5 = substr($5, RSTART + RLENGTH)
-    if (!((host[2], "service/" host[1]) in exists)) note("missing-object", $4, "service/" host[1] " (" $2 "/" $3 ")") } }
+    split(substr($5, RSTART + 1, RLENGTH), part, "."); $5 = substr($5, RSTART + RLENGTH)
+    if (!((part[2], "service/" part[1]) in exists)) note("missing-object", $4, "service/" part[1] " (" $2 "/" $3 ")") } }
   $1 == "needs" && $5 != "once" && !(($2, $5) in exists) && !(("-", $5) in exists) { note("missing-object", $4, $5 " (" $2 "/" $3 ")") }
   $1 != "pod" || stays { next }
   $5 == "/" { note("unmanaged", $4, $2 "/" $3) }

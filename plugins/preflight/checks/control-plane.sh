@@ -28,6 +28,12 @@ printf '%s\n' "$configuration" | awk '/^[a-z]/ { key = $1 } /^apiVersion:/ || ke
 # The upgrade renews the certificates, by default for one year.
 case $configuration in *'certificateValidityPeriod: 8760h'*) ;; *certificateValidityPeriod*) false ;; esac && echo 'renews-for-one-year'
 printf '%s\n' "$configuration" | tr -d "\"'" | awk '$1 == "certificateValidityPeriod:" && $2 + 0 < 21 * 24 { print "short-validity", $2 }'
+# kubeadm skips an add-on that is disabled in kubeadm-config, or whose ConfigMap is gone.
+for addon in proxy:daemonset/kube-proxy dns:deployment/coredns; do
+  [ "$(get "${addon#*:}" "configmap/${addon#*/}" --ignore-not-found -o name)" = "configmap/${addon#*/}" ] || continue
+  printf '%s\n' "$configuration" | awk -v section="${addon%:*}:" -v addon="${addon#*:}" '
+    /^[a-z]/ { key = $1 } key == section && /disabled: true/ { disabled = 1 } END { if (!disabled) print "addon-removed", addon }'
+done
 # kubeadm replaces these objects. It keeps the number of replicas and the kube-proxy configuration.
 for addon in daemonset/kube-proxy configmap/kube-proxy deployment/coredns service/kube-dns; do
   edits=$(get $addon --ignore-not-found --show-managed-fields -o go-template='{{ range .metadata.managedFields }}{{ if and (not (eq .manager "kubeadm" "kube-controller-manager")) (not .subresource) }}{{ println (index .fieldsV1 "f:spec") (index .fieldsV1 "f:data") }}{{ end }}{{ end }}') || exit

@@ -7,11 +7,13 @@ constraints='{{ define "selector" }}{{ range $key, $value := .matchLabels }} {{ 
 {{- range .items }}{{ $name := print (or .metadata.namespace "-") " " .metadata.name }}
 {{- if eq .kind "Node" }}node {{ $name }}{{ range $key, $value := .metadata.labels }}{{ println }}label {{ $name }} {{ $key }} {{ $value }}{{ end }}
   {{- range $key, $value := .status.allocatable }}{{ println }}allocatable {{ $name }} {{ urlquery $key }} {{ $value }}{{ end }}
+  {{- range .status.addresses }}{{ println }}node-address {{ $name }} {{ urlquery .address }}{{ end }}
   {{- range .spec.taints }}{{ if and (eq .effect "NoSchedule" "NoExecute") (not (eq .key "node.kubernetes.io/unschedulable" "ToBeDeletedByClusterAutoscaler")) }}{{ println }}taint {{ $name }} {{ .key }}={{ or .value "" }}={{ .effect }}{{ end }}{{ end }}
 {{- else if eq .kind "PodDisruptionBudget" }}{{ if ne (print .status.expectedPods) "0" }}budget {{ $name }} {{ print .status.disruptionsAllowed }}{{ with .spec.selector }}{{ template "selector" . }}{{ end }}{{ end }}
 {{- else if eq .kind "ResourceQuota" }}{{ $used := and (not (or .spec.scopes .spec.scopeSelector)) .status.used }}{{ range $key, $hard := .status.hard }}{{ if $used }}{{ println "quota" $name $key (index $used $key) $hard }}{{ end }}{{ end }}
 {{- else if eq .kind "Service" }}{{ range $key, $value := .spec.selector }}{{ println "selects" $name $key $value }}{{ end }}
   {{- if and .spec.selector (eq (print .spec.internalTrafficPolicy) "Local") }}node-local {{ $name }}{{ else if .spec.externalName }}external {{ $name }}{{ end }}
+  {{- if and .spec.selector (eq (print .spec.externalTrafficPolicy) "Local") }}{{ range .spec.externalIPs }}{{ println }}local-address {{ $name }} {{ urlquery . }}{{ end }}{{ end }}
 {{- else if eq .kind "Endpoints" }}{{ $writer := "-" }}{{ range .metadata.managedFields }}{{ $writer = urlquery .manager }}{{ end }}{{ range .subsets }}{{ range .addresses }}{{ with .targetRef }}{{ println "backend" $name (urlquery .name) }}{{ else }}{{ println "address" $name .ip $writer }}{{ end }}{{ end }}{{ end }}
 {{- else if eq .kind "ValidatingWebhookConfiguration" "MutatingWebhookConfiguration" }}{{ range $hook := .webhooks }}{{ if and (eq .failurePolicy "Fail") (not (or .namespaceSelector .objectSelector .matchConditions)) }}{{ with .clientConfig.service }}{{ $service := print (urlquery .namespace) " " (urlquery .name) }}
   {{- range $rule := $hook.rules }}{{ range .resources }}{{ if eq . "pods" }}{{ range $rule.operations }}{{ if eq . "CREATE" "*" }}{{ println "webhook" $service $hook.name }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}
@@ -25,7 +27,7 @@ constraints='{{ define "selector" }}{{ range $key, $value := .matchLabels }} {{ 
 {{- else if and (eq .status.phase "Running") (not .metadata.deletionTimestamp) }}{{ $owner := "" }}{{ range .metadata.ownerReferences }}{{ $owner = .kind }}{{ end }}
   {{- range $key, $value := .metadata.labels }}{{ println "label" $name $key $value }}{{ end }}{{ println "running" $name .spec.nodeName (urlquery $owner) }}
   {{- range .spec.containers }}{{ range $key, $value := .resources.requests }}{{ println "request" $name (urlquery $key) $value }}{{ end }}{{ end }}{{ println "request" $name "pods 1" }}
-  {{- if eq $owner "ReplicaSet" "StatefulSet" }}{{ range .metadata.finalizers }}{{ println "finalizer" $name . }}{{ end }}
+  {{- if eq $owner "ReplicaSet" "StatefulSet" }}{{ range .metadata.finalizers }}{{ println "finalizer" $name . }}{{ end }}{{ range .spec.readinessGates }}{{ println "readinessGate" $name .conditionType }}{{ end }}
   {{- with .spec.affinity }}{{ with .podAffinity }}{{ range .requiredDuringSchedulingIgnoredDuringExecution }}{{ with .labelSelector }}beside {{ $name }}{{ template "selector" . }}{{ println }}{{ end }}{{ end }}{{ end }}{{ end }}
   {{- with .spec.securityContext }}{{ with .seccompProfile }}{{ with .localhostProfile }}{{ println "reads" $name (urlquery .) }}{{ end }}{{ end }}{{ end }}
   {{- range .spec.containers }}{{ with .securityContext }}{{ with .seccompProfile }}{{ with .localhostProfile }}{{ println "reads" $name (urlquery .) }}{{ end }}{{ end }}{{ end }}{{ end }}
@@ -94,10 +96,17 @@ placement=$(printf '%s\n' "$constraints" | awk -v profiles="$(grep -hs -e --conf
   $1 == "running" && $5 !~ /^(DaemonSet|Node|ReplicaSet|StatefulSet|Job|ReplicationController)?$/ { report("controller of " $5, "unverified") }
   $1 == "node-local" { node_local[$2 "/" $3] = selector[$2, $3] }
   $1 == "running" { for (name in node_local) if (index(name, $2 "/") == 1 && satisfies($2 "/" $3, node_local[name])) served[name, $4] }
+  $1 == "node-address" { holder[$4] = $3 }
+  $1 == "local-address" && $4 in holder { exposed[$2, holder[$4], $3] }
   $1 == "allocatable" { free[$3, $4] = amount($5); if (amount($5) >= largest[$4] + 0) largest[$4] = amount($5) }
   $1 == "request" { resources[$4]; request[$2, $3, $4] += amount($5); free[running[$2 "/" $3], $4] -= amount($5) }
   $1 == "beside" { affinities[$0] }
-  $1 == "finalizer" { report("finalizer " $4, "unverified") }
+  $1 ~ /^(finalizer|readinessGate)$/ { report($1 " " $4, "unverified") }
+  # A host port is a resource that each node has once.
+  $1 == "port" {
+    if (!((name = "hostPort " $4) in resources)) for (node in taints) free[node, name] = 1
+    resources[name]; request[$2, $3, name] = 1; free[running[$2 "/" $3], name] = 0
+  }
   # The clients of add-ons, such as Typha, find them through the API.
   $1 == "port" && $2 !~ /-(system|operator)$|ceph|cilium|cert-manager/ { users[$4]++; published[$2, $3] = $4 }
   $1 == "volume" { pv = $0; sub(/^[^|]*/, "", pv); volumes[$2, $3] = pv }
@@ -135,6 +144,8 @@ placement=$(printf '%s\n' "$constraints" | awk -v profiles="$(grep -hs -e --conf
   !movable { if (obstacle($4) != "") report(obstacle($4)); next }
   ($2, $3) in local { report("hostPath " local[$2, $3], "left-behind") }
   ($2, $3) in file { report(file[$2, $3], "unverified") }
+  # The address of a node serves such a Service only while its pod stays there.
+  { for (row in exposed) if (split(row, word, SUBSEP) && word[1] == $2 && word[2] == $4 && satisfies($2 "/" $3, selector[$2, word[3]])) report("externalTrafficPolicy Local, service/" word[3], "left-behind") }
   { moving[++moved] = $0 }
   END {
     for (row = 1; row <= moved; row++) {

@@ -230,6 +230,7 @@ facts:
   preflight.job-denied: {type: text, from: [preflight.control-plane], pattern: '^job-denied (?P<value>.+)'}
   preflight.job-admitted: {type: text, from: [preflight.control-plane], pattern: '^(?P<value>job-admitted)$'}
   preflight.etcd-edit: {type: text, from: [preflight.control-plane], pattern: '^etcd-edit (?P<value>.+)'}
+  preflight.addon-removed: {type: text, from: [preflight.control-plane], pattern: '^addon-removed (?P<value>\S+)'}
   preflight.addon-edit: {type: text, from: [preflight.control-plane], pattern: '^addon-edit (?P<value>.+)'}
   preflight.dns-plugin: {type: text, from: [preflight.control-plane], pattern: '^dns-plugin (?P<value>.+)'}
   preflight.api: {type: text, from: [preflight.control-plane], pattern: '^api (?P<value>\S+) (?P<subject>.+)'}

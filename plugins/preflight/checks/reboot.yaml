@@ -114,7 +114,7 @@ checks:
     title: 'Firewall after the reboot'
     outcomes:
       - if: 'preflight.firewall exists'
-        failed: 'The boot loads filter rules that are not in effect now: {preflight.firewall}'
+        failed: 'The boot loads firewall rules that are not in effect now: {preflight.firewall}'
       - if: 'preflight.firewall-edited exists'
         unknown: '{preflight.firewall-edited} was edited after its service loaded it'
       - if: 'preflight.boot-read exists'

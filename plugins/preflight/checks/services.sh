@@ -2,7 +2,7 @@
 {use:kubelet-flags}
 {use:api-reachable}
 requires kubelet
-units=$(systemctl show -p Id,Type,ActiveState,LoadState,UnitFileState,WantedBy,RequiredBy,TriggeredBy,Requires,ExecStart,ExecStartPre,EnvironmentFiles,FragmentPath,DropInPaths,MainPID,User,WorkingDirectory,LimitNOFILE \
+units=$(systemctl show -p Id,Type,ActiveState,LoadState,UnitFileState,WantedBy,RequiredBy,TriggeredBy,Requires,ExecStart,ExecStartPre,EnvironmentFiles,FragmentPath,DropInPaths,MainPID,Restart,User,WorkingDirectory,LimitNOFILE \
   {unit.kubelet} {unit.runtime} crio cri-docker etcd haproxy keepalived ssh sshd \
   $(systemctl list-units --type service,timer,path --state active --plain --no-legend | awk '/^[a-z]/ && !/@|^(dbus|systemd-([fjlnpu]|rem)|netplan|cloud-|run-)/ { print $1 }')) || exit
 booted=$(awk '$1 == "btime" { print $2 }' /proc/stat)
@@ -18,6 +18,7 @@ required_paths() { # UNIT-FILE
   sed -nE 's#^((Condition|Assert)Path(Exists|IsDirectory)|Read(Write|Only)Paths|RootDirectory)=(/[A-Za-z0-9_./-]*)$#\5#p
     s#^Standard(Output|Error)=(file|append|truncate):(/[A-Za-z0-9_./-]*)/[^/]*$#\3#p' "$1"
 }
+is_replaced() { case $(readlink "/proc/$2/exe") in *' (deleted)') echo "changed $1 (/proc/$2/exe)" ;; esac; }
 unit_row() {
   case $1 in
     binary) case $4 in /tmp/* | /dev/shm/*) echo "not-enabled $2 ($4)" ;; /*) [ -x "$4" ] || echo "cannot-start $4 ($2)" ;; esac ;;
@@ -29,6 +30,10 @@ unit_row() {
     drop-ins) for file in "/etc/systemd/system/$2.d"/*.conf; do
       case "$ROW " in *" $file "*) ;; *) ! grep -qs '^[A-Z].*=' "$file" || echo "pending-setting $file (drop-in)" ;; esac
     done ;;
+    # A package update is routine. A binary that was replaced by hand loses its file capabilities, which a service without root may need.
+    process) case $(readlink "/proc/$3/exe") in /opt/* | /usr/local/*) is_replaced "$2" "$3" ;; esac ;;
+    # The first pod creates the pod bridge, long after the service has tried to bind its address.
+    address) ! ip -o address show to "$4" | grep -qE '^[0-9]+: (cni0|cbr0|kube-bridge|flannel|cilium_|vxlan\.calico|tunl0)' || echo "cannot-start $4 ($2)" ;;
     loaded) [ -e "$4" ] || echo "lost-configuration $4 ($2)" ;;
     # A generator, such as the one for rc.local, enables its units at every boot.
     not-enabled) ls /run/systemd/generator*/*.wants/"$2" >/dev/null 2>&1 || echo "$ROW" ;;
@@ -40,6 +45,7 @@ rows unit_row "$(printf '%s\n\n' "$units" | awk -F= -v kubelet={unit.kubelet} -v
   function each(kind, words,    n, word, i) { n = split(words, word, " "); for (i = 1; i <= n; i++) print kind, p["Id"], p["MainPID"], word[i] }
   NF { p[$1] = $2; split($0, word, "[= ]") }
   /^ExecStart.*ignore_errors=no/ {
+    for (i = 8; i in word; i++) if (word[i] ~ /^[0-9]+\.[0-9]+\.[0-9]+\.[0-9]+:[0-9]+$/) p["addresses"] = p["addresses"] " " substr(word[i], 1, index(word[i], ":") - 1)
     p["binaries"] = p["binaries"] " " word[4]
     for (i = 8; i in word; i++) if (word[i] ~ /^\/(etc|opt|usr|home|root|srv|tmp)\/[A-Za-z0-9_.\/-]+\.(sh|py|jar|conf|cfg|ya?ml|toml|pem|crt)$/ && word[i] !~ /bootstrap/ && /^ExecStart=/ && !/sh -e?c | run /) p["inputs"] = p["inputs"] " " word[i]
   }
@@ -55,6 +61,8 @@ rows unit_row "$(printf '%s\n\n' "$units" | awk -F= -v kubelet={unit.kubelet} -v
       gsub(/"[^ ]*"/, "", p["Requires"]); each("unit", p["Requires"])
       each("loaded", p["FragmentPath"] " " p["DropInPaths"]); each("conditions", p["FragmentPath"] " " p["DropInPaths"])
       each("required", p["inputs"])
+      if (p["User"] != "") each("process", "-")
+      if (p["Restart"] == "no") each("address", p["addresses"])
       if (p["LimitNOFILE"] + 0) each("limit", p["LimitNOFILE"])
       each("file", p["FragmentPath"] " " p["DropInPaths"] p["files"])
     }
@@ -70,7 +78,6 @@ input_row() {
   case $2 in {path.kubelet-kubeconfig} | {path.scheduler-kubeconfig} | {path.controller-manager-kubeconfig}) setting server server: "$2" ;; *) false ;; esac || return 0
   is_reachable "${server#https://}" || echo "cannot-start $server ($2)"
 }
-is_replaced() { case $(readlink "/proc/$2/exe") in *' (deleted)') echo "changed $1 (/proc/$2/exe)" ;; esac; }
 if pids containerd; then for pid in $PIDS; do
   changed containerd "$pid" 2 {path.runtime-config} /etc/containerd/conf.d/* /etc/systemd/system/containerd.service.d/*
   [ -e {path.runtime-config} ] || changed containerd "$pid" 2 /etc/containerd
