@@ -33,7 +33,7 @@ unit_row() {
     # A package update is routine. A binary that was replaced by hand loses its file capabilities, which a service without root may need.
     process) case $(readlink "/proc/$3/exe") in /opt/* | /usr/local/*) is_replaced "$2" "$3" ;; esac ;;
     # The first pod creates the pod bridge, long after the service has tried to bind its address.
-    address) ! ip -o address show to "$4" | grep -qE '^[0-9]+: (cni0|cbr0|kube-bridge|flannel|cilium_|vxlan\.calico|tunl0)' || echo "cannot-start $4 ($2)" ;;
+    address) ! ip -o address show to "$4" | grep -qE '^[0-9]+: (cni0|cbr0|kube-bridge|flannel|cilium_|vxlan\.calico|tunl0)' || echo "not-enabled $2 (cannot bind $4)" ;;
     loaded) [ -e "$4" ] || echo "lost-configuration $4 ($2)" ;;
     # A generator, such as the one for rc.local, enables its units at every boot.
     not-enabled) ls /run/systemd/generator*/*.wants/"$2" >/dev/null 2>&1 || echo "$ROW" ;;
