@@ -5,6 +5,7 @@
 
 #include "diagnose/outputstatus.h"
 
+#include <QRegularExpression>
 #include <algorithm>
 
 namespace gordian {
@@ -32,6 +33,14 @@ bool mentions(const QVector<Evidence> &evidence, const QString &name)
     return name.size() >= kMinNameLength && std::ranges::any_of(evidence, [&](const Evidence &each) {
                return each.lines.join(u' ').contains(name);
            });
+}
+
+bool citesWorkload(const QVector<Evidence> &evidence, const QString &workload)
+{
+    const QRegularExpression name(QRegularExpression::escape(workload) + QLatin1String("\\b"));
+    return !workload.isEmpty() && std::ranges::any_of(evidence, [&](const Evidence &each) {
+        return each.lines.join(u' ').simplified().replace(u' ', u'/').contains(name);
+    });
 }
 
 void addOnce(QVector<const Fact *> &list, const QVector<const Fact *> &more)

@@ -42,6 +42,8 @@ struct EvalResult {
 bool overlap(const QVector<Evidence> &some, const QVector<Evidence> &others);
 /// False for a name so short that it could occur by chance.
 bool mentions(const QVector<Evidence> &evidence, const QString &name);
+/// The evidence names `workload` (NAMESPACE/NAME) or any of its replicas. False if `workload` is empty.
+bool citesWorkload(const QVector<Evidence> &evidence, const QString &workload);
 
 /// Appends the facts that are not in `list` yet.
 void addOnce(QVector<const Fact *> &list, const QVector<const Fact *> &more);

@@ -164,7 +164,8 @@ bool Grader::covers(const Candidate &better, const Candidate &other) const
         // The pod of a component is also in the list of workloads.
         if (isWorkload(other) && !isWorkload(better)
             && std::ranges::any_of(better.explained, [&](const Symptom *each) {
-                   return each->finding.component != other.verdict.component && isOwnSymptom(other, *each);
+                   return each->finding.component != other.verdict.component
+                       && (isOwnSymptom(other, *each) || citesWorkload(other.verdict.proof, each->workload));
                })) {
             return true;
         }

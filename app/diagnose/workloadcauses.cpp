@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "diagnose/hypothesis.h"
 
-#include <QRegularExpression>
 #include <algorithm>
 
 namespace gordian {
@@ -14,11 +13,7 @@ bool isAbout(const Hypothesis &hypothesis, const QString &workload)
     if (hypothesis.symptom) {
         return hypothesis.symptom->workload == workload;
     }
-    const QRegularExpression name(QRegularExpression::escape(workload) + QLatin1String("\\b"));
-    return std::ranges::any_of(
-        hypothesis.verdict.proof + hypothesis.verdict.supports, [&](const Evidence &each) {
-            return each.lines.join(u' ').simplified().replace(u' ', u'/').contains(name);
-        });
+    return citesWorkload(hypothesis.verdict.proof + hypothesis.verdict.supports, workload);
 }
 
 Hypothesis refined(Hypothesis known, const Symptom &symptom, const Hypothesis *traced)
