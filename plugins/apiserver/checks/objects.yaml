@@ -19,6 +19,14 @@ facts:
     type: text
     from: [apiserver.objects]
     pattern: ^webhook (?P<subject>\S+) (?P<value>(?:Fail|Ignore) (?:none|some|url))$
+  apiserver.webhook-without-backend:
+    type: text
+    from: [apiserver.objects]
+    pattern: ^webhook (?P<subject>(?P<value>\S+)) Fail none$
+  apiserver.webhook-in-error:
+    type: text
+    from: [apiserver.log]
+    pattern: failed calling webhook \\?"(?P<subject>(?P<value>[\w.-]+))
   controller-manager.join-tokens:
     type: int
     from: [apiserver.objects]

@@ -16,7 +16,9 @@ diagnosis: >-
   minutes. The logs show no sign of a deadlock.
 proof:
   all:
-    - apiserver.webhook-endpoints is "Fail none"
+    - any:
+        - apiserver.webhook-without-backend same as apiserver.webhook-in-error
+        - apiserver.webhook-without-backend exists and apiserver.webhook-in-error does not exist
     - apiserver.livez in [200, 401, 403]
     - seen apiserver.log.webhook within 10 minutes
     - any:

@@ -16,7 +16,9 @@ diagnosis: >-
   webhook fail with "no endpoints available" or that it blocks system components.
 proof:
   all:
-    - apiserver.webhook-endpoints is "Fail none"
+    - any:
+        - apiserver.webhook-without-backend same as apiserver.webhook-in-error
+        - apiserver.webhook-without-backend exists and apiserver.webhook-in-error does not exist
     - apiserver.livez in [200, 401, 403]
     - any:
         - all:
