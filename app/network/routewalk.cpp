@@ -289,7 +289,7 @@ std::optional<Route> arrivesOffRoute(Walk &walk, const Netns &at, const Packet &
 
 void checkReversePath(Walk &walk, const Netns &at, const Packet &packet)
 {
-    if (!at.deviceWith(packet.source).name.isEmpty()) {
+    if (at.has(packet.source)) {
         walk.addDuplicate(at, packet.source);
         return;
     }
