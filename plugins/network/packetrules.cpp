@@ -304,7 +304,8 @@ std::optional<PacketRules::Block> PacketRules::dropsForwarded() const
         if (plugins || allows) {
             return std::nullopt;
         }
-        if (rule.verdict == Verdict::Block && !rule.conditional && rule.canMatch("tcp")) {
+        if (rule.verdict == Verdict::Block && !rule.conditional && rule.ports.isEmpty()
+            && rule.canMatch("tcp")) {
             return Block{rule.text, rule.line};
         }
     }
