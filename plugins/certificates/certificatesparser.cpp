@@ -36,8 +36,10 @@ QString authorityOf(const QString &subject, const FactSink &node)
     if (subject.contains(QLatin1String("front-proxy"))) {
         return node.place("path.front-proxy-ca-cert");
     }
-    const bool cluster = isBelow(subject, node.place("path.pki")) || subject == kApiServerServed
-        || subject.contains(QLatin1String("kubelet-client-current"))
+    // The PKI directory may also hold certificates of other CAs, for OIDC or SNI.
+    const bool cluster = isLocation(subject, node.place("path.apiserver-cert"))
+        || isLocation(subject, node.place("path.apiserver-kubelet-client-cert"))
+        || subject == kApiServerServed || subject.contains(QLatin1String("kubelet-client-current"))
         || subject.endsWith(QLatin1String(" (client)"));
     return cluster ? node.place("path.ca-cert") : QString();
 }

@@ -10,7 +10,17 @@ setting r --initial-advertise-peer-urls= "$ROOT{path.manifests}/etcd.yaml" || se
 r=${r#*://}; r=${r%%:*}
 case $r in '' | *[!0-9.]*) ;; *) echo "wanted-name {path.etcd-peer-cert} etcd-peer-address $r" ;; esac
 echo 'wanted-name {path.etcd-server-cert} etcd-loopback 127.0.0.1'
-certs "$ROOT"{path.pki}/*.crt "$ROOT"{path.etcd-pki}/*.crt "$ROOT"{path.etcd-pki}/*.pem \
+# A copy, such as apiserver-old.crt, is not in use unless a manifest or configuration file names it.
+# Distributions that embed the kubelet name their certificates in no file.
+service={unit.kubelet}
+is_in_use() {
+  case $1 in ca.crt | apiserver.crt | front-proxy-ca.crt | *-client.crt) return 0 ;; esac
+  [ "$service" = kubelet ] && [ -r "$ROOT{path.manifests}/kube-apiserver.yaml" ] || return 0
+  grep -qsF -e "$1" "$ROOT"{path.manifests}/../*.* "$ROOT"{path.manifests}/../*/*.y*ml "$ROOT{path.kubelet-config}"
+}
+set --
+for f in "$ROOT"{path.pki}/*.crt; do ! is_in_use "${f##*/}" || set -- "$@" "$f"; done
+certs "$@" "$ROOT"{path.etcd-pki}/*.crt "$ROOT"{path.etcd-pki}/*.pem \
   "$ROOT"{path.kubelet-pki}/*.crt "$ROOT"{path.kubelet-client-cert} "$ROOT"{path.kubelet-pki}/kubelet-server-current.pem
 if have openssl; then
 section public-keys

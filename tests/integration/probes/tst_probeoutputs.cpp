@@ -21,6 +21,7 @@ private slots:
     void initTestCase() { QVERIFY(m_plugins.load({}, {}).has_value()); }
     void calicoPolicyIsNotABinary();
     void stripsPasswordFromUrl();
+    void skipsUnusedCertificates();
     void aFlagIsReadInEveryForm_data();
     void aFlagIsReadInEveryForm();
     void distinguishesDockerAndK3sContainerd();
@@ -75,6 +76,18 @@ void TestProbeOutputs::stripsPasswordFromUrl()
                       "    server: https://admin:S3cr3t@10.0.0.11:6443\n"));
     const QByteArray said = answer(node, "certificates.files");
     QVERIFY2(said.contains("api-host 10.0.0.11\n"), said.constData());
+}
+
+void TestProbeOutputs::skipsUnusedCertificates()
+{
+    test::FakeNode node;
+    QVERIFY(node.make("\n=== file /etc/kubernetes/manifests/kube-apiserver.yaml\n"
+                      "    - --oidc-ca-file=/etc/kubernetes/pki/oidc.crt\n"));
+    for (const char *name : {"ca", "oidc", "apiserver-old"}) {
+        QVERIFY(node.putFile(QStringLiteral("/etc/kubernetes/pki/%1.crt").arg(QLatin1String(name)),
+                             "-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n"));
+    }
+    QCOMPARE(answer(node, "certificates.files").count("BEGIN CERTIFICATE"), 2);
 }
 
 void TestProbeOutputs::aFlagIsReadInEveryForm_data()

@@ -87,6 +87,10 @@ void TestCertificatesParser::signerIsVerifiedNotRead()
     QTEST(files.text(QStringLiteral("certificate.signer"), kLeaf), "signer");
     const auto served = parsed("certificates.served", {{kCa, pem("ca.crt")}, {kServed, leaf}});
     QTEST(served.text(QStringLiteral("certificate.signer"), kServed), "signer");
+    const auto oidc = QStringLiteral("/etc/kubernetes/pki/oidc.crt");
+    QVERIFY(parsed("certificates.files", {{oidc, leaf}, {kCa, pem("ca.crt")}})
+                .text(QStringLiteral("certificate.signer"), oidc)
+                .isNull());
     QVERIFY(parsed("certificates.files", {{kLeaf, leaf}})
                 .text(QStringLiteral("certificate.signer"), kLeaf)
                 .isNull());
