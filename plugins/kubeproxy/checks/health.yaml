@@ -13,6 +13,7 @@ checks:
     state: true
     outcomes:
       - {if: kube-proxy.healthz is 200, healthy: 'kube-proxy rules are up to date'}
+      - {if: kube-proxy.node-eligible is false, failed: kube-proxy reports that its Node is missing or being deleted}
       - {if: kube-proxy.healthz is 503, failed: kube-proxy reports that its Service rules are out of date}
       - if: kube-proxy.healthz-curl in [7, 28] and kube-proxy.pod is present
         failed: The kube-proxy health port does not respond
@@ -93,6 +94,7 @@ checks:
     otherwise: {unknown: 'No data on Service rules'}
 
 facts:
+  kube-proxy.node-eligible: {type: bool, from: [kube-proxy.health], pattern: '"nodeEligible": ?(?P<value>true|false)'}
   kube-proxy.healthz: {type: int, from: [kube-proxy.health], pattern: '^# http (?P<value>\d+)$', section: healthz}
   kube-proxy.healthz-curl:
     type: int
