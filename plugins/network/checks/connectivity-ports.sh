@@ -21,13 +21,23 @@
     }
     close(file)
   }
+  function binds(file, port,    line, word, found) {
+    while ((getline line < file) > 0) if (split(line, word, " ") && decimal(substr(word[2], length(word[2]) - 3)) == port) found = 1
+    close(file)
+    return found
+  }
   $1 == "sandbox" {
     file = $2 "fib_trie"
     while ((getline line < file) > 0) if (line ~ /host LOCAL/) owner[word[2]] = $2; else split(line, word, " ")
     close(file); sockets($2, $2 "tcp"); sockets($2, $2 "tcp6")
   }
-  /^-A KUBE-SEP-.* -p tcp .* -j DNAT / && !/kube-dns/ && split($NF, target, ":") && target[1] in owner && match($0, /"[-a-z0-9]+\/[-a-z0-9]+/) {
+  /^-A KUBE-SEP-.* -p (tcp|udp) .* -j DNAT / && !/kube-dns/ && split($NF, target, ":") && target[1] in owner && match($0, /"[-a-z0-9]+\/[-a-z0-9]+/) {
     pod = owner[target[1]]
+    # Media servers open UDP ports on demand, so it takes a TCP socket with the same number to show a mistake.
+    if (/ -p udp /) {
+      if ((pod, target[2]) in open && !binds(pod "udp", target[2]) && !binds(pod "udp6", target[2])) closed[pod] = substr($0, RSTART + 1, RLENGTH - 1) " " target[2] "/UDP TCP"
+      next
+    }
     # Charts often declare a metrics port that is turned off.
     if ((pod, target[2]) in open || /metric/) serves[pod]
     else closed[pod] = substr($0, RSTART + 1, RLENGTH - 1) " " target[2]

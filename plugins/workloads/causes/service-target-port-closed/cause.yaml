@@ -17,8 +17,8 @@ steps:
 sources: ['https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/']
 
 facts:
-  workloads.closed-port: {type: text, from: [connectivity.endpoints], pattern: '^closed (?P<subject>\S+) (?P<value>\d+)'}
-  workloads.listening-ports: {type: text, from: [connectivity.endpoints], pattern: '^closed (?P<subject>\S+) \d+ (?P<value>.+)'}
+  workloads.closed-port: {type: text, from: [connectivity.endpoints], pattern: '^closed (?P<subject>\S+) (?P<value>\S+)'}
+  workloads.listening-ports: {type: text, from: [connectivity.endpoints], pattern: '^closed (?P<subject>\S+) \S+ (?P<value>.+)'}
   workloads.open-port: {type: text, from: [connectivity.endpoints], pattern: '^open (?P<value>yes)'}
 
 checks:
