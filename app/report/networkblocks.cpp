@@ -142,6 +142,18 @@ QString healthyAdvice(const CaseFormatter &words)
     if (!has(DnsService, Passed)) {
         return words.say(QT_TRANSLATE_NOOP("report", "No action needed. Cluster DNS was not tested."));
     }
+    QStringList untested;
+    for (const QString &node : results.nodes) {
+        if (std::ranges::none_of(results.tests, [&](const NetworkTest &test) {
+                return test.from == node && test.kind == PodToPod && test.outcome == Passed;
+            })) {
+            untested << words.nodeName(node);
+        }
+    }
+    if (!untested.isEmpty()) {
+        return words.say(QT_TRANSLATE_NOOP("report", "No action needed. Pod traffic was not tested on %1."))
+            .arg(untested.join(u", "));
+    }
     return words.say(
         results.nodes.size() == 1
             ? QT_TRANSLATE_NOOP("report", "No action needed. Traffic between nodes was not tested.")

@@ -2497,6 +2497,10 @@
         <translation>Действия не требуются. Трафик между узлами не проверялся.</translation>
     </message>
     <message>
+        <source>No action needed. Pod traffic was not tested on %1.</source>
+        <translation>Действия не требуются. Трафик подов не проверялся на %1.</translation>
+    </message>
+    <message>
         <source>No action needed. The tested pods reach each other and resolve names.</source>
         <translation>Действия не требуются. Проверенные поды доступны друг другу и разрешают имена.</translation>
     </message>

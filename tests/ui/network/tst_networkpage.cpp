@@ -137,6 +137,12 @@ void TestNetworkPage::offersTestsOnlyForLiveNodes()
     QVERIFY(!page.findChild<QWidget *>(u"networkEmpty"_s)->isVisible() && !run->isVisible());
     QVERIFY(!healthyAdvice(CaseFormatter(input(), m_language.phrases())).contains(u"not tested"));
 
+    saved.artifacts.removeIf([node = saved.nodes.last().node.id](const Artifact &each) {
+        return each.node == node && isNetworkTestOutput(each);
+    });
+    QVERIFY(open(page, saved));
+    QVERIFY(healthyAdvice(CaseFormatter(input(), m_language.phrases())).contains(u"not tested on"));
+
     saved.artifacts.removeIf(isNetworkTestOutput);
     QVERIFY(open(page, saved));
     QVERIFY(page.findChild<QWidget *>(u"networkEmpty"_s)->isVisible() && !run->isVisible());
