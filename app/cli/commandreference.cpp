@@ -302,7 +302,7 @@ QVector<OptionEntry> otherOptions()
         {QStringLiteral("--case"), QStringLiteral("FILE"), CliText::tr("Save the case to this file")},
         {QStringLiteral("--html"), QStringLiteral("FILE"), CliText::tr("Write HTML; - is standard output")},
         {QStringLiteral("--json"), QStringLiteral("FILE"),
-         CliText::tr("Write JSON; - is standard output. triage and nodes take no FILE")},
+         CliText::tr("Write JSON; - is standard output. triage, nodes and compare take no FILE")},
         {QStringLiteral("--markdown"), QStringLiteral("FILE"),
          CliText::tr("Write Markdown; - is standard output. causes takes a directory")},
         {QStringLiteral("--pdf"), QStringLiteral("FILE"), CliText::tr("Write PDF")},

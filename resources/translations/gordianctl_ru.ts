@@ -348,8 +348,8 @@
         <translation>Записать HTML; - означает стандартный вывод</translation>
     </message>
     <message>
-        <source>Write JSON; - is standard output. triage and nodes take no FILE</source>
-        <translation>Записать JSON; - означает стандартный вывод. Для triage и nodes FILE не указывается</translation>
+        <source>Write JSON; - is standard output. triage, nodes and compare take no FILE</source>
+        <translation>Записать JSON; - означает стандартный вывод. Для triage, nodes и compare FILE не указывается</translation>
     </message>
     <message>
         <source>Write Markdown; - is standard output. causes takes a directory</source>
