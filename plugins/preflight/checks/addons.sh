@@ -24,7 +24,10 @@ fi
 # An open watch outlives the permission for it.
 for account in kube-proxy coredns; do
   printf '%s\n' "$objects" | grep -q "^needs kube-system .* serviceaccount/$account\$" || continue
-  case $(get --raw '/api/v1/services?limit=1' --as "system:serviceaccount:kube-system:$account" 2>&1 >/dev/null) in
-    *'cannot list'*) echo "unauthorized serviceaccount/$account (RBAC)" ;;
-  esac
+  case $account in coredns) own=namespaces ;; *) own=nodes ;; esac
+  for resource in api/v1/services apis/discovery.k8s.io/v1/endpointslices api/v1/$own; do
+    case $(get --raw "/$resource?limit=1" --as "system:serviceaccount:kube-system:$account" 2>&1 >/dev/null) in
+      *'cannot list'*) echo "unauthorized serviceaccount/$account (RBAC: ${resource##*/})"; break ;;
+    esac
+  done
 done

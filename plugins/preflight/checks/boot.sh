@@ -49,11 +49,17 @@ grep -lsE '^(ExecStart=.*(swapon|swapfile|zramswap)|\[Swap\])' /etc/systemd/syst
 
 # systemd-sysctl applies the files by name, and the last value wins.
 for binary in /usr/lib/systemd/systemd-sysctl /lib/systemd/systemd-sysctl; do [ ! -x $binary ] || break; done
-saved=$($binary --cat-config) && printf '%s\n' "$saved" | awk -F= -v edited="$(edited_since_boot /etc/sysctl.d /etc/sysctl.conf | tr '\n' ' ')" '
+protected=$(grep -hsE '^(protectKernelDefaults: *true|[^#]*--protect-kernel-defaults(=true|[ "]|$))' {path.kubelet-config} {path.kubelet-flags} /etc/default/kubelet /etc/sysconfig/kubelet)
+saved=$($binary --cat-config) && printf '%s\n' "$saved" | awk -F= -v protected="${protected:+1}" -v edited="$(edited_since_boot /etc/sysctl.d /etc/sysctl.conf | tr '\n' ' ')" '
   function running(key,    path, value) { path = key; gsub(/\./, "/", path); if ((getline value <("/proc/sys/" path)) > 0) return value; return "" }
   /^# \// { file = substr($0, 3) }
   /^[ \t]*-?(net[.\/]|vm.max_map_count|fs.inotify)/ { gsub(/[ \t]|^-/, ""); gsub(/\//, "."); sub(/^net.ipv4.conf.all.forwarding/, "net.ipv4.ip_forward"); saved[$1] = $2; from[$1] = file }
+  /^[ \t]*-?(vm|kernel)[.\/]/ { gsub(/[ \t]|^-/, ""); gsub(/\//, "."); tunable[$1] = $2 }
   END {
+    # The kubelet sets these itself. With protectKernelDefaults, it exits instead (setupKernelTunables in its source).
+    n = split("vm.overcommit_memory 1 vm.panic_on_oom 0 kernel.panic 10 kernel.panic_on_oops 1 kernel.keys.root_maxkeys 1000000 kernel.keys.root_maxbytes 25000000", keys, " ")
+    if (!(keys[1] in tunable)) tunable[keys[1]] = 0
+    for (i = 1; protected && i < n; i += 2) if (keys[i] in tunable && tunable[keys[i]] + 0 != keys[i + 1]) print "disabled-sysctl", keys[i] "=" tunable[keys[i]], "(protectKernelDefaults)"
     split("net.ipv4.ip_forward net.ipv6.conf.all.forwarding", keys, " ")
     for (i in keys) if (!(keys[i] in saved) && running(keys[i]) == 1) print "unsaved-sysctl", keys[i]
     # Kernel defaults that databases and log collectors outgrow.

@@ -28,12 +28,6 @@ printf '%s\n' "$configuration" | awk '/^[a-z]/ { key = $1 } /^apiVersion:/ || ke
 # The upgrade renews the certificates, by default for one year.
 case $configuration in *'certificateValidityPeriod: 8760h'*) ;; *certificateValidityPeriod*) false ;; esac && echo 'renews-for-one-year'
 printf '%s\n' "$configuration" | tr -d "\"'" | awk '$1 == "certificateValidityPeriod:" && $2 + 0 < 21 * 24 { print "short-validity", $2 }'
-# kubeadm skips an add-on that is disabled in kubeadm-config, or whose ConfigMap is gone.
-for addon in proxy:daemonset/kube-proxy dns:deployment/coredns; do
-  [ "$(get "${addon#*:}" "configmap/${addon#*/}" --ignore-not-found -o name)" = "configmap/${addon#*/}" ] || continue
-  printf '%s\n' "$configuration" | awk -v section="${addon%:*}:" -v addon="${addon#*:}" '
-    /^[a-z]/ { key = $1 } key == section && /disabled: true/ { disabled = 1 } END { if (!disabled) print "addon-removed", addon }'
-done
 # kubeadm replaces these objects. It keeps the number of replicas and the kube-proxy configuration.
 for addon in daemonset/kube-proxy configmap/kube-proxy deployment/coredns service/kube-dns; do
   edits=$(get $addon --ignore-not-found --show-managed-fields -o go-template='{{ range .metadata.managedFields }}{{ if and (not (eq .manager "kubeadm" "kube-controller-manager")) (not .subresource) }}{{ println (index .fieldsV1 "f:spec") (index .fieldsV1 "f:data") }}{{ end }}{{ end }}') || exit
@@ -58,10 +52,13 @@ get configmap kube-proxy --ignore-not-found -o 'jsonpath={.data.config\.conf}' |
 # The new add-on images come from the repositories in kubeadm-config.
 for addon in deployment/coredns daemonset/kube-proxy; do
   image=$(get $addon --ignore-not-found -o 'jsonpath={.spec.template.spec.containers[0].image}') || exit
+  # kubeadm skips an add-on that is disabled in kubeadm-config, or whose ConfigMap is gone.
+  [ -n "$image" ] || get "configmap/${addon#*/}" >/dev/null 2>&1 || continue
   printf '%s\n' "$configuration" | tr -d '{},"' | awk -v addon=$addon -v image="$image" '
     /^[a-z]/ { key = $1 }
     { for (i = 1; i < NF; i++) value[key, $i] = $(i + 1) }
     END {
+      if (!image && value[addon ~ /dns/ ? "dns:" : "proxy:", "disabled:"] != "true") print "addon-removed", addon
       if (addon ~ /dns/) { repository = value["dns:", "imageRepository:"]; tag = value["dns:", "imageTag:"] }
       if (!repository) repository = value["imageRepository:", "imageRepository:"]
       if (image && (index(image, repository "/") != 1 || !index(image, ":" tag))) print "addon-edit", addon, "(image " image " -> " repository (tag ? ":" tag : "") ")" }'

@@ -15,10 +15,12 @@ constraints='{{ define "selector" }}{{ range $key, $value := .matchLabels }} {{ 
   {{- if and .spec.selector (eq (print .spec.internalTrafficPolicy) "Local") }}node-local {{ $name }}{{ else if .spec.externalName }}external {{ $name }}{{ end }}
   {{- if and .spec.selector (eq (print .spec.externalTrafficPolicy) "Local") }}{{ range .spec.externalIPs }}{{ println }}local-address {{ $name }} {{ urlquery . }}{{ end }}{{ end }}
 {{- else if eq .kind "Endpoints" }}{{ $writer := "-" }}{{ range .metadata.managedFields }}{{ $writer = urlquery .manager }}{{ end }}{{ range .subsets }}{{ range .addresses }}{{ with .targetRef }}{{ println "backend" $name (urlquery .name) }}{{ else }}{{ println "address" $name .ip $writer }}{{ end }}{{ end }}{{ end }}
-{{- else if eq .kind "ValidatingWebhookConfiguration" "MutatingWebhookConfiguration" }}{{ range $hook := .webhooks }}{{ if and (eq .failurePolicy "Fail") (not (or .namespaceSelector .objectSelector .matchConditions)) }}{{ with .clientConfig.service }}{{ $service := print (urlquery .namespace) " " (urlquery .name) }}
-  {{- range $rule := $hook.rules }}{{ range .resources }}{{ if eq . "pods" }}{{ range $rule.operations }}{{ if eq . "CREATE" "*" }}{{ println "webhook" $service $hook.name }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}
+{{- else if eq .kind "ValidatingWebhookConfiguration" "MutatingWebhookConfiguration" }}{{ range $hook := .webhooks }}{{ if and (eq .failurePolicy "Fail") (not .matchConditions) }}{{ with .clientConfig.service }}{{ $service := print (urlquery .namespace) " " (urlquery .name) }}
+  {{- range $rule := $hook.rules }}{{ range .resources }}{{ if eq . "pods" }}{{ range $rule.operations }}{{ if eq . "CREATE" "*" }}webhook {{ $service }} {{ $hook.name }}
+    {{- with $hook.namespaceSelector }}{{ template "selector" . }}{{ end }} |{{ with $hook.objectSelector }}{{ template "selector" . }}{{ end }}{{ println }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}
   {{- range $hook := .webhooks }}{{ if and (eq .failurePolicy "Fail") .clientConfig.service }}{{ range .rules }}{{ range .resources }}{{ if eq . "pods/eviction" "pods/binding" }}
     {{- with $hook.clientConfig.service }}{{ println "drain-webhook" (urlquery .namespace) (urlquery .name) $hook.name }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}
+{{- else if eq .kind "Namespace" }}{{ $namespace := .metadata.name }}{{ range $key, $value := .metadata.labels }}{{ println "label" $namespace "-" $key $value }}{{ end }}
 {{- else if eq .kind "StorageClass" }}class {{ $name }}
 {{- else if eq .kind "PersistentVolume" }}{{ if not .spec.claimRef }}{{ println "class -" (urlquery .spec.storageClassName) }}{{ end }}{{ if and .spec.claimRef .spec.nodeAffinity }}volume {{ urlquery .spec.claimRef.namespace }} {{ urlquery .spec.claimRef.name }}
   {{- range .spec.nodeAffinity.required.nodeSelectorTerms }} |{{ template "selector" . }}{{ end }}{{ end }}
@@ -27,6 +29,8 @@ constraints='{{ define "selector" }}{{ range $key, $value := .matchLabels }} {{ 
 {{- else if and (eq .status.phase "Running") (not .metadata.deletionTimestamp) }}{{ $owner := "" }}{{ range .metadata.ownerReferences }}{{ $owner = .kind }}{{ end }}
   {{- range $key, $value := .metadata.labels }}{{ println "label" $name $key $value }}{{ end }}{{ println "running" $name .spec.nodeName (urlquery $owner) }}
   {{- range .spec.containers }}{{ range $key, $value := .resources.requests }}{{ println "request" $name (urlquery $key) $value }}{{ end }}{{ end }}{{ println "request" $name "pods 1" }}
+  {{- with .spec.affinity }}{{ with .podAntiAffinity }}{{ range .requiredDuringSchedulingIgnoredDuringExecution }}{{ if and .labelSelector (not (or .namespaces .namespaceSelector)) }}apart {{ $name }}
+    {{- range $field, $_ := . }}{{ if eq $field "namespaceSelector" }} *{{ end }}{{ end }}{{ template "selector" .labelSelector }}{{ println }}{{ end }}{{ end }}{{ end }}{{ end }}
   {{- if eq $owner "ReplicaSet" "StatefulSet" }}{{ range .metadata.finalizers }}{{ println "finalizer" $name . }}{{ end }}{{ range .spec.readinessGates }}{{ println "readinessGate" $name .conditionType }}{{ end }}
   {{- with .spec.affinity }}{{ with .podAffinity }}{{ range .requiredDuringSchedulingIgnoredDuringExecution }}{{ with .labelSelector }}beside {{ $name }}{{ template "selector" . }}{{ println }}{{ end }}{{ end }}{{ end }}{{ end }}
   {{- with .spec.securityContext }}{{ with .seccompProfile }}{{ with .localhostProfile }}{{ println "reads" $name (urlquery .) }}{{ end }}{{ end }}{{ end }}
@@ -48,7 +52,7 @@ constraints='{{ define "selector" }}{{ range $key, $value := .matchLabels }} {{ 
     {{- range .matchFields }} @name={{ .operator }}=,{{ range .values }}{{ urlquery . }},{{ end }}{{ end }}
     {{- template "selector" . }}{{ end }}{{ end }}{{ end }}{{ end }}
 {{- end }}{{ end }}{{ println }}{{ end }}'
-constraints=$(for kind in validatingwebhookconfigurations,mutatingwebhookconfigurations,endpoints,nodes,services,poddisruptionbudgets,resourcequotas,storageclasses,persistentvolumes,persistentvolumeclaims pods; do get "$kind" -A --show-managed-fields -o go-template="$constraints" || exit; done) || exit
+constraints=$(for kind in validatingwebhookconfigurations,mutatingwebhookconfigurations,endpoints,namespaces,nodes,services,poddisruptionbudgets,resourcequotas,storageclasses,persistentvolumes,persistentvolumeclaims pods; do get "$kind" -A --show-managed-fields -o go-template="$constraints" || exit; done) || exit
 # shellcheck disable=SC2034 # cluster.sh reads it
 placement=$(printf '%s\n' "$constraints" | awk -v profiles="$(grep -hs -e --config= {path.manifests}/kube-scheduler.yaml || [ -e {path.manifests}/kube-scheduler.yaml ] || echo unknown)" '
   function amount(text) { return text * (text ~ /m$/ ? 0.001 : match(text, /[kKMGTP]/) ? (text ~ /i$/ ? 1024 : 1000) ^ index("KMGTP", toupper(substr(text, RSTART, 1))) : 1) }
@@ -76,7 +80,7 @@ placement=$(printf '%s\n' "$constraints" | awk -v profiles="$(grep -hs -e --conf
   # First fit, with one node drained at a time. Returns the resource that is short.
   function place(    node, name, short, fits) {
     for (node in taints) if (node != $4 && obstacle(node) == "") {
-      fits = 1
+      if (!(fits = !(($2 "/" $3, node) in repelled))) short = "podAntiAffinity"
       for (name in resources) if (request[$2, $3, name] && request[$2, $3, name] > free[node, name] - taken[$4, node, name]) { fits = 0; short = name }
       if (fits) { for (name in resources) taken[$4, node, name] += request[$2, $3, name]; return "" }
     }
@@ -86,7 +90,7 @@ placement=$(printf '%s\n' "$constraints" | awk -v profiles="$(grep -hs -e --conf
   function report(reason, kind) { if (!said[running[$2 "/" $3], $2, reason]++) print "note", (kind ? kind : "irreplaceable"), running[$2 "/" $3], $2 "/" $3, "(" reason ")" }
   $1 == "node" { taints[$3] = ""; label[$3, "@name"] = $3 }
   $1 == "label" { label[$2 == "-" ? $3 : $2 "/" $3, $4] = $5 }
-  $1 == "running" { running[$2 "/" $3] = $4 }
+  $1 == "running" { running[$2 "/" $3] = $4; members[$2] = members[$2] " " $2 "/" $3; members["*"] = members["*"] " " $2 "/" $3 }
   $1 == "budget" { budgets[$2 "/" $3] = $0; allowed[$2 "/" $3] = $4 }
   # The eviction API also rejects a pod that has two budgets.
   $1 == "running" && $5 !~ /^(DaemonSet|Node)$/ {
@@ -100,6 +104,7 @@ placement=$(printf '%s\n' "$constraints" | awk -v profiles="$(grep -hs -e --conf
   $1 == "local-address" && $4 in holder { exposed[$2, holder[$4], $3] }
   $1 == "allocatable" { free[$3, $4] = amount($5); if (amount($5) >= largest[$4] + 0) largest[$4] = amount($5) }
   $1 == "request" { resources[$4]; request[$2, $3, $4] += amount($5); free[running[$2 "/" $3], $4] -= amount($5) }
+  $1 == "apart" { anti_affinities[$0] }
   $1 == "beside" { affinities[$0] }
   $1 ~ /^(finalizer|readinessGate)$/ { report($1 " " $4, "unverified") }
   # A host port is a resource that each node has once.
@@ -132,11 +137,14 @@ placement=$(printf '%s\n' "$constraints" | awk -v profiles="$(grep -hs -e --conf
   $1 == "ip" && ($2, $4) in endpoints { report($4 ", endpoints/" endpoints[$2, $4], "left-behind") }
   $1 == "drain-webhook" { unserved[$2, $3] = $4 }
   $1 ~ /^(backend|address|external)$/ { delete unserved[$2, $3] }
-  $1 == "webhook" { webhook[$2, $3] = $4 }
+  $1 == "webhook" { webhook[$2, $3] = $4; scope[$4] = $0 }
   $1 == "backend" && ($2, $3) in webhook { serves[$2, $4] = webhook[$2, $3]; backends[webhook[$2, $3]]++ }
   $1 != "pod" { next }
   # A webhook that must admit its own pods cannot return once the drain has stopped all of them.
-  ($2, $3) in serves && ++drained[serves[$2, $3], $4] == backends[serves[$2, $3]] { report("webhook " serves[$2, $3]) }
+  ($2, $3) in serves && ++drained[serves[$2, $3], $4] == backends[serves[$2, $3]] {
+    split(scope[serves[$2, $3]], word, "|")
+    if (satisfies($2 "/-", word[1]) && satisfies($2 "/" $3, word[2])) report("webhook " serves[$2, $3])
+  }
   { for (name in largest) if (request[$2, $3, name] > largest[name]) { sub(/%2F/, "/", name); report("no node has enough " name); next } }
   $2 in exceeded { report(exceeded[$2]) }
   ($2, $3) in pinned { next }
@@ -148,6 +156,11 @@ placement=$(printf '%s\n' "$constraints" | awk -v profiles="$(grep -hs -e --conf
   { for (row in exposed) if (split(row, word, SUBSEP) && word[1] == $2 && word[2] == $4 && satisfies($2 "/" $3, selector[$2, word[3]])) report("externalTrafficPolicy Local, service/" word[3], "left-behind") }
   { moving[++moved] = $0 }
   END {
+    # Anti-affinity applies in both directions. Each topology domain includes the node of the pod.
+    for (row in anti_affinities) {
+      $0 = row
+      for (n = split(members[$4 == "*" ? $4 : $2], word, " "); n; n--) if (satisfies(word[n], row)) { repelled[word[n], running[$2 "/" $3]]; repelled[$2 "/" $3, running[word[n]]] }
+    }
     for (row = 1; row <= moved; row++) {
       $0 = moving[row]
       # With several replicas, clients probably use a load balancer.

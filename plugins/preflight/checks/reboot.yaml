@@ -65,7 +65,7 @@ checks:
   reboot.sysctls:
     component: network
     before: [reboot]
-    title: 'Network sysctls after the reboot'
+    title: 'Sysctls after the reboot'
     outcomes:
       - if: 'preflight.disabled-sysctl exists'
         failed: 'The boot replaces the current value with {preflight.disabled-sysctl}'

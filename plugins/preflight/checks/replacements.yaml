@@ -58,7 +58,7 @@ checks:
       - if: 'preflight.node-name same as preflight.unverified[*] of any node'
         degraded: 'Moving a pod depends on a file on the other nodes, a finalizer or an operator, which was not checked: {other.subject}'
       - if: 'preflight.node-name same as preflight.node[*] of any node and preflight.cluster-read exists on any node'
-        healthy: 'Each pod has a node that meets its constraints'
+        healthy: 'Each pod has a node that meets its constraints, possibly only its current one'
     otherwise: {unknown: 'This node was not found through the API server: include a control plane node'}
     steps:
       - text: 'Correct the pod template or the named object. Pin a pod that needs its node with a nodeSelector.'
@@ -75,5 +75,5 @@ checks:
         healthy: 'They have room for the pods that can move'
     otherwise: {unknown: 'This node was not found through the API server: include a control plane node'}
     steps:
-      - text: 'Add a node, lower the requests, or plan for the downtime.'
+      - text: 'Add a node, relax the requests or constraints, or plan for the downtime.'
     sources: ['https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/']

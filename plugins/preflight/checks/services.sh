@@ -6,6 +6,8 @@ units=$(systemctl show -p Id,Type,ActiveState,LoadState,UnitFileState,WantedBy,R
   {unit.kubelet} {unit.runtime} crio cri-docker etcd haproxy keepalived ssh sshd \
   $(systemctl list-units --type service,timer,path --state active --plain --no-legend | awk '/^[a-z]/ && !/@|^(dbus|systemd-([fjlnpu]|rem)|netplan|cloud-|run-)/ { print $1 }')) || exit
 booted=$(awk '$1 == "btime" { print $2 }' /proc/stat)
+bridge_sockets=$(ip -o -4 address | awk '$2 ~ /^(cni0|cbr0|kube-bridge|flannel|cilium_|vxlan\.calico|tunl0)/ { sub(/\/.*/, "", $4); print $4 }' |
+  while read -r address; do grep -q 1 /proc/sys/net/ipv4/ip_nonlocal_bind || ss -Hlnptu src "$address"; done 2>/dev/null)
 # changed NAME PID SECONDS FILE...: prints the files that were modified more than SECONDS after the process started.
 changed() {
   read -r status <"/proc/$2/stat" || return
@@ -14,26 +16,40 @@ changed() {
     BEGIN { split(status, field, " ") } $1 > booted + field[20] / 100 + slack { print "changed", $2, "(" name ")" }'
 }
 # systemd does not start a unit without these. It creates a log file, but not its directory.
-required_paths() { # UNIT-FILE
-  sed -nE 's#^((Condition|Assert)Path(Exists|IsDirectory)|Read(Write|Only)Paths|RootDirectory)=(/[A-Za-z0-9_./-]*)$#\5#p
-    s#^Standard(Output|Error)=(file|append|truncate):(/[A-Za-z0-9_./-]*)/[^/]*$#\3#p' "$1"
+required_paths() { # UNIT-FILE DROP-IN...
+  cat /dev/null "$@" 2>/dev/null | awk -F= '
+    { key = match($1, /^(Condition|Assert)/) ? substr($1, 1, RLENGTH) : $1 }
+    # An empty value resets a list.
+    $2 == "" || /^(Standard|RootDirectory)/ { delete paths[key] }
+    /^Standard(Output|Error)=/ && sub(/^(file|append|truncate):/, "", $2) { sub(/\/[^\/]*$/, "", $2) }
+    $1 ~ /^((Condition|Assert)(PathExists|PathIsDirectory|File.*|DirectoryNotEmpty)|Read(Write|Only)Paths|RootDirectory|Standard(Output|Error))$/ && $2 ~ /^\/[A-Za-z0-9_.\/-]*$/ { paths[key] = paths[key] " " $2 }
+    END { for (key in paths) print paths[key] }'
 }
+# Daemons create their own directories and PID files in /run. Another file there needs a command or rule that names it.
+is_volatile() {
+  case $1 in /tmp/?* | /dev/shm/?*) return 0 ;; /run/*/* | *.pid) return 1 ;; /run/*) [ -f "$1" ] || return 1 ;; *) return 1 ;; esac
+  ! grep -rhsIF -e "$1" /etc/tmpfiles.d /usr/lib/tmpfiles.d /etc/systemd/system /usr/lib/systemd/system /etc/rc.local /usr/local/bin /usr/local/sbin | grep -qvE '^(Condition|Assert|EnvironmentFile)'
+}
+interpreter() { head -c 200 "$1" | sed -n '1s|^#! *\(/[A-Za-z0-9_./-]*\).*|\1|p'; }
 is_replaced() { case $(readlink "/proc/$2/exe") in *' (deleted)') echo "changed $1 (/proc/$2/exe)" ;; esac; }
 unit_row() {
   case $1 in
-    binary) case $4 in /tmp/* | /dev/shm/*) echo "not-enabled $2 ($4)" ;; /*) [ -x "$4" ] || echo "cannot-start $4 ($2)" ;; esac ;;
-    required) case $4 in /tmp/?* | /dev/shm/?*) echo "not-enabled $2 ($4)" ;; /*) [ -e "$4" ] || echo "cannot-start $4 ($2)" ;; esac ;;
+    binary) case $4 in /tmp/* | /dev/shm/*) echo "not-enabled $2 ($4)" ;; /*)
+      for path in "$4" $(interpreter "$4" 2>/dev/null); do [ -x "$path" ] || echo "cannot-start $path ($2)"; done ;;
+    esac ;;
+    required) if is_volatile "$4"; then echo "not-enabled $2 ($4)"; else case $4 in /*) [ -e "$4" ] || echo "cannot-start $4 ($2)" ;; esac; fi ;;
     unit) [ "$(systemctl show -p LoadState --value -- "$4")" = loaded ] || echo "cannot-start $4 ($2)" ;;
     user) getent passwd "$4" >/dev/null || echo "cannot-start User=$4 ($2)" ;;
-    limit) awk -v unit="$2" -v saved="$4" '/^Max open files/ && $5 > saved + 0 { print "changed LimitNOFILE=" saved, "(" unit ")" }' "/proc/$3/limits" ;;
-    conditions) for path in $(required_paths "$4"); do unit_row required "$2" "$3" "$path"; done ;;
+    # Other daemons may raise their own limit.
+    limit) awk -v unit="$2" -v saved="$4" '/^Max open files/ && $5 > saved + 0 { print (unit ~ /^containerd/ ? "pending-setting" : "changed"), "LimitNOFILE=" saved, "(" unit ")" }' "/proc/$3/limits" ;;
+    conditions) for path in $(shift 3; required_paths "$@"); do unit_row required "$2" "$3" "$path"; done ;;
     drop-ins) for file in "/etc/systemd/system/$2.d"/*.conf; do
       case "$ROW " in *" $file "*) ;; *) ! grep -qs '^[A-Z].*=' "$file" || echo "pending-setting $file (drop-in)" ;; esac
     done ;;
     # A package update is routine. A binary that was replaced by hand loses its file capabilities, which a service without root may need.
     process) case $(readlink "/proc/$3/exe") in /opt/* | /usr/local/*) is_replaced "$2" "$3" ;; esac ;;
     # The first pod creates the pod bridge, long after the service has tried to bind its address.
-    address) ! ip -o address show to "$4" | grep -qE '^[0-9]+: (cni0|cbr0|kube-bridge|flannel|cilium_|vxlan\.calico|tunl0)' || echo "not-enabled $2 (cannot bind $4)" ;;
+    sockets) printf '%s\n' "$bridge_sockets" | awk -v unit="$2" -v owner="pid=$3," 'index($0, owner) { print "not-enabled", unit, "(cannot bind " $5 ")"; exit }' ;;
     loaded) [ -e "$4" ] || echo "lost-configuration $4 ($2)" ;;
     # A generator, such as the one for rc.local, enables its units at every boot.
     not-enabled) ls /run/systemd/generator*/*.wants/"$2" >/dev/null 2>&1 || echo "$ROW" ;;
@@ -45,8 +61,8 @@ rows unit_row "$(printf '%s\n\n' "$units" | awk -F= -v kubelet={unit.kubelet} -v
   function each(kind, words,    n, word, i) { n = split(words, word, " "); for (i = 1; i <= n; i++) print kind, p["Id"], p["MainPID"], word[i] }
   NF { p[$1] = $2; split($0, word, "[= ]") }
   /^ExecStart.*ignore_errors=no/ {
-    for (i = 8; i in word; i++) if (word[i] ~ /^[0-9]+\.[0-9]+\.[0-9]+\.[0-9]+:[0-9]+$/) p["addresses"] = p["addresses"] " " substr(word[i], 1, index(word[i], ":") - 1)
     p["binaries"] = p["binaries"] " " word[4]
+    if (word[4] ~ /\/((ba|da)?sh|python[0-9.]*|perl)$/ && word[8] ~ /^\/[A-Za-z0-9_.\/-]+$/) p["inputs"] = p["inputs"] " " word[8]
     for (i = 8; i in word; i++) if (word[i] ~ /^\/(etc|opt|usr|home|root|srv|tmp)\/[A-Za-z0-9_.\/-]+\.(sh|py|jar|conf|cfg|ya?ml|toml|pem|crt)$/ && word[i] !~ /bootstrap/ && /^ExecStart=/ && !/sh -e?c | run /) p["inputs"] = p["inputs"] " " word[i]
   }
   /^EnvironmentFiles/ { p["files"] = p["files"] " " word[2]; if (/ignore_errors=no/) p["required"] = p["required"] " " word[2] }
@@ -56,13 +72,15 @@ rows unit_row "$(printf '%s\n\n' "$units" | awk -F= -v kubelet={unit.kubelet} -v
     if (state ~ /masked|runtime|transient|not-found|bad|error/ || (state == "disabled" && p["Type"] != "dbus" && (p["WantedBy"] p["RequiredBy"] p["TriggeredBy"]) !~ /\.s(ervice|ocket)/)) print "not-enabled", p["Id"], "(" state ")"
     print "drop-ins", p["Id"], p["DropInPaths"]
     each("binary", p["binaries"]); each("required", p["required"] " " p["WorkingDirectory"])
+    # A unit that has finished may have used up the file of its condition.
+    if (p["MainPID"] > 0) print "conditions", p["Id"], p["MainPID"], p["FragmentPath"], p["DropInPaths"]
     if (p["User"] ~ /^[a-z_]/) each("user", p["User"])
     if ((p["FragmentPath"] ~ /^\/etc\// && p["MainPID"] > 0) || index(p["Id"], kubelet) == 1 || index(p["Id"], runtime) == 1 || p["Id"] ~ /^(kubelet|containerd|cri|etcd|haproxy|keepalived|nginx|k[03]s|rke2)/) {
       gsub(/"[^ ]*"/, "", p["Requires"]); each("unit", p["Requires"])
-      each("loaded", p["FragmentPath"] " " p["DropInPaths"]); each("conditions", p["FragmentPath"] " " p["DropInPaths"])
+      each("loaded", p["FragmentPath"] " " p["DropInPaths"])
       each("required", p["inputs"])
       if (p["User"] != "") each("process", "-")
-      if (p["Restart"] == "no") each("address", p["addresses"])
+      if (p["Restart"] == "no") each("sockets", "-")
       if (p["LimitNOFILE"] + 0) each("limit", p["LimitNOFILE"])
       each("file", p["FragmentPath"] " " p["DropInPaths"] p["files"])
     }
@@ -71,12 +89,18 @@ rows unit_row "$(printf '%s\n\n' "$units" | awk -F= -v kubelet={unit.kubelet} -v
 case $(systemctl get-default) in rescue.* | emergency.*) echo 'not-enabled multi-user.target (systemctl get-default)' ;; esac
 {use:pending-changes}
 
-# An edited kubeconfig must name a server that responds.
+# An edited kubeconfig must name a server that responds, and a user that it accepts. All three components list Services.
 input_row() {
   echo "$ROW"
   # shellcheck disable=SC2221,SC2222 # the placeholders are different paths
   case $2 in {path.kubelet-kubeconfig} | {path.scheduler-kubeconfig} | {path.controller-manager-kubeconfig}) setting server server: "$2" ;; *) false ;; esac || return 0
-  is_reachable "${server#https://}" || echo "cannot-start $server ($2)"
+  is_reachable "${server#https://}" || { echo "cannot-start $server ($2)"; return; }
+  # kubectl would run a credential plugin.
+  grep -qE '(exec|auth-provider).?:' "$2" || case $(kubectl --cache-dir=/dev/null --kubeconfig "$2" --request-timeout=3s get --raw '/api/v1/services?limit=1' 2>&1 >/dev/null) in
+    *'cannot list'*) echo "cannot-start $2 (Forbidden)" ;;
+    *'must be logged in'*) echo "cannot-start $2 (Unauthorized)" ;;
+    *x509:*) echo "cannot-start $2 (x509)" ;;
+  esac
 }
 if pids containerd; then for pid in $PIDS; do
   changed containerd "$pid" 2 {path.runtime-config} /etc/containerd/conf.d/* /etc/systemd/system/containerd.service.d/*

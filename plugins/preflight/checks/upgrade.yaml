@@ -154,7 +154,7 @@ checks:
       - if: 'kube-proxy.gate-until older than preflight.target'
         failed: 'Removed or locked in Kubernetes {preflight.target}: {subject}'
       - if: 'preflight.addon-removed exists'
-        failed: 'kubeadm will install {preflight.addon-removed} again, because its ConfigMap still exists. Delete that, or skip the add-on phase'
+        failed: 'kubeadm will install {preflight.addon-removed} again, because its ConfigMap still exists. Skip that add-on phase, or disable the add-on in kubeadm-config'
       - if: 'preflight.dns-plugin exists'
         degraded: 'kubeadm may be unable to migrate these Corefile plugins: {preflight.dns-plugin}'
       - if: 'preflight.control-plane-read exists'
