@@ -87,13 +87,22 @@ struct TunnelWalk {
         }
     }
 
+    /// An address on the peer's pod bridge or tunnel, which cannot be the endpoint of that tunnel.
+    bool isBehindTunnel(const QString &address) const
+    {
+        return peer.has(address) && !peer.node->nodeAddresses.contains(address)
+            && isPodAddress(address, *at.node, *peer.node);
+    }
+
     /// Returns the destination of the outer packet.
     QString checkFdb() const
     {
         const auto recorded = [&](const Netns &netns, const Device &device) {
             return netns.row("fdb", u"%1 dev %2 dst"_s.arg(theirs.mac(), device.name));
         };
-        const auto isPeers = [&](const QString &line) { return peer.has(wordAfter(line, "dst")); };
+        const auto isPeers = [&](const QString &line) {
+            return peer.has(wordAfter(line, "dst")) && !isBehindTunnel(wordAfter(line, "dst"));
+        };
         const QString entry = recorded(at, ours);
         const QString name = u"fdb %1 dst"_s.arg(theirs.mac());
         const auto overrides = [&](const char *word, const char *setting) {
@@ -108,7 +117,8 @@ struct TunnelWalk {
                      u"%1 (%2)"_s.arg(theirs.mac(), owners.join(u", ")));
         }
         // Behind NAT, no node uses an address that the peer has itself.
-        if (entry.isEmpty() || (!isPeers(entry) && std::ranges::any_of(poll(recorded), isPeers))) {
+        if (entry.isEmpty() || isBehindTunnel(wordAfter(entry, "dst"))
+            || (!isPeers(entry) && std::ranges::any_of(poll(recorded), isPeers))) {
             blameEntry(name, wordAfter(entry, "dst"), peer.node->nodeAddresses.value(0));
         } else if (overrides("port", "dstport") || overrides("vni", "id") || entry.contains(u" via ")) {
             blameEntry(name, entry.section(u' ', 4), tunnelSettings(theirs));
