@@ -362,6 +362,15 @@ private:
 
 } // namespace
 
+int PlannedTest::packetSize() const
+{
+    // A veth pair whose ends differ drops what the larger end sends, without an ICMP error, so try that size.
+    if (const int veth = sender->vethOf(sourcePod).mtu; veth > 0 && veth < sourcePod.mtu) {
+        return sourcePod.mtu;
+    }
+    return qMin(sourcePod.mtu, qMax(targetPod.mtu, receiver ? receiver->vethOf(targetPod).mtu : 0));
+}
+
 QString PlannedTest::key() const
 {
     const bool isDns = kind == Kind::DnsPod || kind == Kind::DnsService || kind == Kind::DnsUpstream;

@@ -27,11 +27,8 @@ struct PlannedTest : NetworkTest {
     bool isBetweenPods() const { return !source.isEmpty() && !targetPod.address.isEmpty(); }
     /// A Service selects a backend for each connection.
     int attempts() const { return isService() ? 3 : 1; }
-    /// Nothing tells the sender if the target's MTU is below that of its veth, so such packets must be tried.
-    int packetSize() const
-    {
-        return qMin(sourcePod.mtu, qMax(targetPod.mtu, receiver ? receiver->vethOf(targetPod).mtu : 0));
-    }
+    /// Of a full-size packet, in bytes with the IP header.
+    int packetSize() const;
     /// Identifies it in the arguments and the output of the probe.
     QString key() const;
 };

@@ -103,6 +103,27 @@ private slots:
         QTEST(sentByFirst(cluster).contains(u",10.244.2.9,"), "isSent");
     }
 
+    void fullSizeFollowsTheMtus_data()
+    {
+        QTest::addColumn<int>("ownVeth");
+        QTest::addColumn<int>("targetVeth");
+        QTest::addColumn<int>("payload");
+        QTest::newRow("the target has a smaller MTU") << 1450 << 1400 << 1372;
+        QTest::newRow("the target is below its veth") << 1450 << 1450 << 1422;
+        QTest::newRow("the sender is above its veth") << 1400 << 1400 << 1422;
+    }
+
+    void fullSizeFollowsTheMtus()
+    {
+        QFETCH(int, ownVeth);
+        QFETCH(int, targetVeth);
+        QFETCH(int, payload);
+        const auto veth = [](int mtu) { return "link 4: veth1@if2: <UP> mtu " + QByteArray::number(mtu); };
+        const Case cluster = twoNodes("pod-range 10.244.0.0/16; " + veth(ownVeth),
+                                      "pod 10.244.2.5 70 4 1400; " + veth(targetVeth));
+        QVERIFY(sentByFirst(cluster).contains(u"full-size,10.244.1.5,10.244.2.5,%1,"_s.arg(payload)));
+    }
+
     void bothPodsOpenAConnection()
     {
         const QString sent = sentByFirst(twoNodes("pod 10.244.1.6 71 5 1450; api-service 10.96.0.1", ""));
