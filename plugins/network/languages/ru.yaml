@@ -2239,7 +2239,7 @@ texts:
     ru: 'MAC-адрес следующего узла пути не определяется, поэтому пакеты ему не отправляются.'
   - en: 'Revert this setting, also in /etc/sysctl.d or the network manager.'
     ru: 'Отмените эту настройку, в том числе в /etc/sysctl.d или сетевом менеджере.'
-  - en: 'The network namespace of {connectivity.drop-location} on {node} has no default route ({connectivity.drop-evidence})'
+  - en: 'On {node}, the network namespace of {connectivity.drop-location} has no default route ({connectivity.drop-evidence})'
     ru: 'В сетевом пространстве имен {connectivity.drop-location} на {node} нет маршрута по умолчанию ({connectivity.drop-evidence})'
   - en: 'The pod {connectivity.no-address} on {node} has no IP address: the address of eth0, or the veth pair, is missing'
     ru: 'У пода {connectivity.no-address} на {node} нет IP-адреса: отсутствует адрес eth0 или пара veth'

@@ -1,7 +1,7 @@
 cause: pod-default-route-missing
 component: connectivity
 title: 'A pod has no default route'
-sentence: 'The network namespace of {connectivity.drop-location} on {node} has no default route ({connectivity.drop-evidence})'
+sentence: 'On {node}, the network namespace of {connectivity.drop-location} has no default route ({connectivity.drop-evidence})'
 why: >-
   The pod can reach only its own subnet. The CNI plugin adds routes only when the pod is created.
 impact: The affected pod loses some or all network connectivity.
