@@ -27,6 +27,19 @@ checks:
       - text: 'If a webhook is named, restore its Service or delete its configuration. Copy local images and data to the other nodes or to persistent storage.'
     sources: ['https://kubernetes.io/docs/tasks/administer-cluster/safely-drain-node/']
 
+  preflight.replicas:
+    component: kubelet
+    before: [upgrade, reboot]
+    title: 'Last replicas'
+    outcomes:
+      - if: 'preflight.node-name same as preflight.last-replica[*] of any node'
+        degraded: 'All ready replicas are on this node: {other.subject}'
+      - if: 'preflight.node-name same as preflight.node[*] of any node and preflight.cluster-read exists on any node'
+        healthy: 'Its workloads have ready replicas on other nodes'
+    otherwise: {unknown: 'This node was not found through the API server: include a control plane node'}
+    steps:
+      - text: 'To avoid downtime, start a replica on another node first.'
+
   preflight.references:
     component: kubelet
     before: [upgrade, reboot]

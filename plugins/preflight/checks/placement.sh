@@ -25,7 +25,7 @@ constraints='{{ define "selector" }}{{ range $key, $value := .matchLabels }} {{ 
 {{- else if eq .kind "PersistentVolume" }}{{ if not .spec.claimRef }}{{ println "class -" (urlquery .spec.storageClassName) }}{{ end }}{{ if and .spec.claimRef .spec.nodeAffinity }}volume {{ urlquery .spec.claimRef.namespace }} {{ urlquery .spec.claimRef.name }}
   {{- range .spec.nodeAffinity.required.nodeSelectorTerms }} |{{ template "selector" . }}{{ end }}{{ end }}
   {{- if and .spec.hostPath .spec.claimRef (not .spec.nodeAffinity) (eq (print .spec.accessModes) "[ReadWriteOnce]" "[ReadWriteOncePod]") }}unpinned {{ urlquery .spec.claimRef.namespace }} {{ urlquery .spec.claimRef.name }}{{ end }}
-{{- else if eq .kind "PersistentVolumeClaim" }}{{ if .metadata.deletionTimestamp }}deleted {{ $name }}{{ end }}
+{{- else if eq .kind "PersistentVolumeClaim" }}{{ if .metadata.deletionTimestamp }}unusable {{ $name }} Terminating{{ else if eq (print .status.phase) "Lost" }}unusable {{ $name }} Lost{{ end }}
 {{- else if and (eq .status.phase "Running") (not .metadata.deletionTimestamp) }}{{ $owner := "" }}{{ range .metadata.ownerReferences }}{{ $owner = .kind }}{{ end }}
   {{- range $key, $value := .metadata.labels }}{{ println "label" $name $key $value }}{{ end }}{{ println "running" $name .spec.nodeName (urlquery $owner) }}
   {{- range .spec.containers }}{{ range $key, $value := .resources.requests }}{{ println "request" $name (urlquery $key) $value }}{{ end }}{{ end }}{{ println "request" $name "pods 1" }}
@@ -123,8 +123,8 @@ placement=$(printf '%s\n' "$constraints" | awk -v profiles="$(grep -hs -e --conf
   $1 == "provisions" && !($4 in classes) { report("ephemeral volume, storageclass/" $4 " not found") }
   # A kube-scheduler configuration file can define further scheduler names.
   $1 == "scheduler" && profiles == "" { scheduled[$0] }
-  $1 == "deleted" { deleted[$2, $3] }
-  $1 == "claim" && ($2, $4) in deleted { report("persistentvolumeclaim/" $4 " Terminating") }
+  $1 == "unusable" { unusable[$2, $3] = $4 }
+  $1 == "claim" && ($2, $4) in unusable { report("persistentvolumeclaim/" $4 " " unusable[$2, $4]) }
   $1 == "quota" && $4 ~ /(pods|cpu|memory|ephemeral-storage)$/ && amount($5) > amount($6) { exceeded[$2] = "resourcequota/" $3 " " $4 " " $5 " > " $6 }
   $1 == "selects" { service[$2, $4, $5] = $3; selector[$2, $3] = selector[$2, $3] " " $4 "=In=," $5 "," }
   $1 == "labeled" && ($2, $4, $5) in service && satisfies($2 "/" $3, selector[$2, service[$2, $4, $5]]) { report("label " $4 "=" $5 ", service/" service[$2, $4, $5], "left-behind") }

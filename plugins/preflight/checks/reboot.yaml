@@ -1,17 +1,4 @@
 checks:
-  reboot.replicas:
-    component: kubelet
-    before: [reboot]
-    title: 'Last replicas'
-    outcomes:
-      - if: 'preflight.node-name same as preflight.last-replica[*] of any node'
-        degraded: 'All ready replicas are on this node: {other.subject}'
-      - if: 'preflight.node-name same as preflight.node[*] of any node and preflight.cluster-read exists on any node'
-        healthy: 'Its workloads have ready replicas on other nodes'
-    otherwise: {unknown: 'This node was not found through the API server: include a control plane node'}
-    steps:
-      - text: 'To avoid downtime, start a replica on another node first.'
-
   reboot.autostart:
     component: kubelet
     before: [reboot]
