@@ -13,7 +13,10 @@ impact: CoreDNS is in CrashLoopBackOff, and DNS lookups from pods fail.
 diagnosis: The CoreDNS loop plugin reports a loop, and the node's resolv.conf lists a loopback nameserver.
 proof:
   all:
-    - given network.nameserver matches ^127\.
+    # CoreDNS gets the file that the kubelet's resolvConf names.
+    - any:
+        - given network.nameserver matches ^127\.
+        - given kubelet.resolv-conf is not /etc/resolv.conf and given coredns.forward is /etc/resolv.conf on any node
     - any:
         - seen coredns.log.loop-found within 180 minutes
         # Confirmed only while CoreDNS is down and pods get the file that names the local resolver.
