@@ -12,6 +12,8 @@ checks:
     showsHealth: true
     state: true
     outcomes:
+      - if: kube-proxy.slow-sync same as kube-proxy.mode and kube-proxy.pending-changes exists
+        failed: kube-proxy reports that its Service rules are out of date
       - {if: kube-proxy.healthz is 200, healthy: 'kube-proxy rules are up to date'}
       - {if: kube-proxy.node-eligible is false, failed: kube-proxy reports that its Node is missing or being deleted}
       - {if: kube-proxy.healthz is 503, failed: kube-proxy reports that its Service rules are out of date}
@@ -106,6 +108,8 @@ facts:
     from: [kube-proxy.health]
     pattern: ^(?P<value>iptables|ipvs|nftables|userspace|kernelspace)$
     section: mode
+  kube-proxy.slow-sync: {type: text, from: [kube-proxy.health], pattern: '^slow (?P<value>\w+): (?P<subject>\S+)$', section: sync}
+  kube-proxy.pending-changes: {type: int, from: [kube-proxy.health], pattern: '^pending (?P<value>\d+)$', section: sync}
   kube-proxy.pod: {type: text, from: [kube-proxy.health], pattern: '^pod (?P<value>present|absent)$'}
 
 probes:
