@@ -215,8 +215,11 @@ void Grader::select(Candidate candidate)
     better->isApiObject |= candidate.isApiObject && candidate.isObserved && better->rule && isSameObject;
     // A known cause explains the fault; tracing its symptom finds the line to change.
     const bool isRelated = isSameObject || overlap(better->evidence(), candidate.evidence());
-    const bool isSameFault = candidate.vertex() == better->vertex()
-        || (!candidate.isConsequence && (!better->isObserved || isRelated));
+    // An API object that is only suspected would read as part of a confirmed cause.
+    const bool isGuess = candidate.isApiObject && !candidate.isObserved && better->isObserved;
+    const bool isSameFault = !isGuess
+        && (candidate.vertex() == better->vertex()
+            || (!candidate.isConsequence && (!better->isObserved || isRelated)));
     const QString file = candidate.settingEvidence.value(0).source.section;
     const auto isSameFile = [&](const Evidence &in) { return !file.isEmpty() && in.source.section == file; };
     for (Candidate &each : m_selected) {
