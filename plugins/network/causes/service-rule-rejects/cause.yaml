@@ -12,7 +12,9 @@ excludedBy:
   any:
     - check kube-proxy.healthy is failed
     # Pods that are not ready are rightly left out, even if they respond.
-    - connectivity.drop-evidence[service-rejected] contains dns and check coredns.api is failed on any node
+    - all:
+        - connectivity.drop-evidence[service-rejected] contains dns
+        - check coredns.api is failed on any node or coredns.unready-pod exists on any node
     - all:
         - connectivity.failed[api-service] exists
         - check apiserver.live is failed on any node or check apiserver.ready is failed on any node
