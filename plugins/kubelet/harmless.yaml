@@ -7,6 +7,13 @@ signatures:
     in: [kubelet.journal*]
     pattern: 'invalid capacity 0 on image filesystem|Image garbage collection failed once|pleg has yet to be successful|container runtime status check may not have completed yet|[Ff]ailed to read data from checkpoint[^\n]*checkpoint is not found|[Ff]ailed to get summary stats[^\n]*failed to get node info'
 
+  kubelet.log.first-cache-sync:
+    component: kubelet
+    noise: true
+    title: The kubelet waits one second for a ConfigMap or Secret and then retries, so a single timeout is normal
+    in: [workloads.events]
+    pattern: 'failed to sync (?:configmap|secret) cache: timed out waiting for the condition \(x1\)'
+
   kubelet.log.many-name-servers:
     component: kubelet
     noise: true

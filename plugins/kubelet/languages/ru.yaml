@@ -1789,3 +1789,5 @@ texts:
     ru: '--pod-infra-container-image не поддерживается после Kubernetes 1.34'
   - en: 'Feature gate {subject} is not supported after Kubernetes {kubelet.gate-until}'
     ru: 'Feature gate {subject} не поддерживается после Kubernetes {kubelet.gate-until}'
+  - en: 'The kubelet waits one second for a ConfigMap or Secret and then retries, so a single timeout is normal'
+    ru: 'kubelet ждёт ConfigMap или Secret одну секунду и повторяет попытку, поэтому однократный тайм-аут нормален'
