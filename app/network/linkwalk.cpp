@@ -259,9 +259,7 @@ void leaveNode(Walk &walk, const Netns &at, const Route &route, Packet packet)
     const Netns *owner = walk.topology.owner(packet.target);
     const Netns *peer = owner ? walk.topology.host(owner->node) : nullptr;
     const QString next = route.gateway.isEmpty() ? packet.target : route.gateway;
-    const QString entry = at.row("neighbor", u"%1 dev %2"_s.arg(next, device.name));
-    if (!route.gateway.isEmpty() && !walk.topology.owner(next)
-        && (entry.contains(u"FAILED") || entry.contains(u"INCOMPLETE"))) {
+    if (isDeadNextHop(walk, at, route.gateway, device.name)) {
         blameRoute(walk, at, packet, route);
     }
     walk.crossings.append({&at, peer, packet.inner ? packet.tunnel : device, walk.isReply});
@@ -304,17 +302,18 @@ void checkBridgePort(Walk &walk, const Netns &host, const Device &veth, const De
 
 bool checkUp(Walk &walk, const Netns &at, const Device &device)
 {
-    const bool isUp = device.flags.contains(u"UP");
+    const bool isUp = device.isUp();
     // A flow-based tunnel, as of Open vSwitch or Cilium, cannot share its UDP socket.
     const auto rival = std::ranges::find_if(at.devices, [&](const Device &each) {
-        return !isUp && device.isVxlan() && each.kind == u"vxlan" && !each.isVxlan()
-            && each.flags.contains(u"UP") && each.get("dstport") == device.get("dstport");
+        return !isUp && device.isVxlan() && each.kind == u"vxlan" && !each.isVxlan() && each.isUp()
+            && each.get("dstport") == device.get("dstport");
     });
     if (rival != at.devices.end()) {
         walk.add(at, "tunnel-taken", device.name,
                  u"%1 (external dstport %2)"_s.arg(rival->name, device.get("dstport")));
     } else if (!isUp) {
-        walk.add(at, "link-down", device.name, u"<%1>"_s.arg(device.flags.join(u',')));
+        walk.add(at, "link-down", device.name,
+                 device.flags.contains(u"UP") ? u"protodown on"_s : u"<%1>"_s.arg(device.flags.join(u',')));
     }
     return isUp;
 }

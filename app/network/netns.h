@@ -23,6 +23,8 @@ struct Device {
 
     QString get(const char *attribute) const { return wordAfter(text, attribute); }
     QString mac() const { return get("link/ether"); }
+    /// protodown takes the carrier from a device that keeps its UP flag and its routes.
+    bool isUp() const { return flags.contains(u"UP") && get("protodown") != u"on"; }
     bool isVxlan() const { return kind == u"vxlan" && !text.contains(u" external "); }
     /// The node chooses the MAC address of the next hop.
     bool isEthernet() const { return !mac().isEmpty() && kind != u"vxlan" && kind != u"geneve"; }

@@ -105,6 +105,8 @@ Route lookUpRoute(const Netns &at, const Packet &packet);
 /// False if the packet cannot be followed further.
 bool checkRoute(Walk &walk, const Netns &at, const Packet &packet, const Route &route);
 Obstacle &blameRoute(Walk &walk, const Netns &at, const Packet &packet, const Route &route);
+/// A gateway that is none of the nodes, and does not answer ARP or neighbor discovery.
+bool isDeadNextHop(const Walk &walk, const Netns &at, const QString &gateway, const QString &device);
 /// The route back to the sender, if it is usable and has another device. An unusable one is the fault itself.
 std::optional<Route> arrivesOffRoute(Walk &walk, const Netns &at, const Packet &packet, bool usesMark);
 void checkReversePath(Walk &walk, const Netns &at, const Packet &packet);

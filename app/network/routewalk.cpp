@@ -188,7 +188,29 @@ QString missedRange(const Walk &walk, const Netns &at, const Netns &pod)
                                                               : sharedClusterRange(at, pod);
 }
 
+/// The walk follows the first next hop of a multipath route, but each flow may take another.
+void checkNextHops(Walk &walk, const Netns &at, const Route &route)
+{
+    for (const QString &hop : route.text.split(u"nexthop"_s).mid(1)) {
+        if (!hop.contains(u" dead")
+            && isDeadNextHop(walk, at, wordAfter(hop, "via"), wordAfter(hop, "dev"))) {
+            Obstacle &found = walk.add(at, "no-route", wordAfter(hop, "dev"),
+                                       QString(route.text).remove(u'\\').simplified());
+            // With fib_multipath_use_neigh, the kernel avoids such a hop.
+            found.isProven = false;
+            found.canBeBypassed = true;
+        }
+    }
+}
+
 } // namespace
+
+bool isDeadNextHop(const Walk &walk, const Netns &at, const QString &gateway, const QString &device)
+{
+    const QString entry = at.row("neighbor", u"%1 dev %2"_s.arg(gateway, device));
+    return !gateway.isEmpty() && !walk.topology.owner(gateway)
+        && (entry.contains(u"FAILED") || entry.contains(u"INCOMPLETE"));
+}
 
 Route lookUpRoute(const Netns &at, const Packet &packet)
 {
@@ -245,6 +267,7 @@ bool checkRoute(Walk &walk, const Netns &at, const Packet &packet, const Route &
         walk.add(at, "link-mtu", u"route "_s + route.text.section(u' ', 0, 0),
                  u"%1 < %2"_s.arg(route.text, QString::number(packet.size)));
     }
+    checkNextHops(walk, at, route);
     const Netns *owner = at.isPod() ? nullptr : walk.topology.owner(packet.target);
     const Device device = at.devices.value(route.device);
     bool isWrong =

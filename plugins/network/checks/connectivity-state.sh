@@ -9,7 +9,11 @@ namespace_state() {
   required link ip -d -o link && required address ip -o address && required rule ip -4 rule &&
     required route ip -4 -o route show table all && required neighbor ip neighbor show nud all || return
   required rule6 ip -6 rule && required route6 ip -6 -o route show table all
-  if is_loaded xfrm xfrm_user; then inside ip -o xfrm policy | label xfrm; fi
+  if is_loaded xfrm xfrm_user; then
+    inside ip -o xfrm policy | label xfrm
+    # The default policy (Linux 5.16 and later) applies after all others.
+    inside ip xfrm policy getdefault | awk '$2 == "block" { sub(/:/, "", $1); print "default dir", $1, "action block priority 4294967295" }' | label xfrm
+  fi
   inside grep -rs '^' /proc/sys/net/ipv4 /proc/sys/net/ipv6/conf/all /proc/sys/net/bridge /proc/sys/net/netfilter \
     --include=forwarding --include=rp_filter --include=src_valid_mark --include=proxy_arp --include='arp_[fi]*' --include=drop_unicast_in_l2_multicast \
     --include=ip_default_ttl --include=icmp_echo_ignore_all --include='ip_local_*' --include='ip_*_pmtu*' --include='bridge-nf-call-ip*' \

@@ -1,12 +1,12 @@
 cause: pod-path-link-down
 component: connectivity
 title: 'An interface that carries pod traffic is down'
-sentence: 'The interface {connectivity.drop-location} on {node} is down'
+sentence: 'The interface {connectivity.drop-location} on {node} is down: {connectivity.drop-evidence}'
 why: >-
   An interface that is administratively down passes no packets, and the kernel removes its routes.
 impact: Pod connections that use the affected path fail.
 diagnosis: Test packets are lost, and an interface on their path is down.
-proof: connectivity.drop-location[link-down] exists
+proof: connectivity.drop-location[link-down] exists and connectivity.drop-evidence[link-down] exists
 # The agent tries to set the tunnel up and cannot, so its error is the cause.
 excludedBy: connectivity.drop-location[link-down] contains vxlan and seen calico.log.tunnel-stays-down within 1 minutes
 prior: 0.3
