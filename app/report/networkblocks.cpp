@@ -158,7 +158,8 @@ QString healthyAdvice(const CaseFormatter &words)
         results.nodes.size() == 1
             ? QT_TRANSLATE_NOOP("report", "No action needed. Traffic between nodes was not tested.")
             : QT_TRANSLATE_NOOP("report",
-                                "No action needed. The tested pods reach each other and resolve names."));
+                                "No action needed. The tested pods reach each other and resolve names. "
+                                "Application Services were not tested."));
 }
 
 QVector<Block> networkAppendixBlocks(const ReportContext &context)

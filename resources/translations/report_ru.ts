@@ -2501,8 +2501,8 @@
         <translation>Действия не требуются. Трафик подов не проверялся на %1.</translation>
     </message>
     <message>
-        <source>No action needed. The tested pods reach each other and resolve names.</source>
-        <translation>Действия не требуются. Проверенные поды доступны друг другу и разрешают имена.</translation>
+        <source>No action needed. The tested pods reach each other and resolve names. Application Services were not tested.</source>
+        <translation>Действия не требуются. Проверенные поды доступны друг другу и разрешают имена. Service приложений не проверялись.</translation>
     </message>
     <message>
         <source>%1 denies %2 of the network tests. No action is needed if that is intended.</source>
