@@ -5,7 +5,7 @@ clock; number NOW
 stamp recent $((NOW - 900))
 # Only the names of edited fields leave the node, never their values.
 # shellcheck disable=SC2016
-lines='{{ define "fields" }}{{ range $key, $below := . }}{{ if $below }}{{ if eq $key "f:limits" "f:requests" "f:livenessProbe" "f:readinessProbe" "f:nodeSelector" }} {{ urlquery $key }}/{{ end }}{{ template "fields" $below }}{{ else }} {{ urlquery $key }}{{ end }}{{ end }}{{ end }}
+lines='{{ define "fields" }}{{ range $key, $below := . }}{{ if eq $key "f:env" }}{{ range $name, $_ := $below }} env={{ urlquery $name }}{{ end }}{{ else if $below }}{{ if eq $key "f:limits" "f:requests" "f:livenessProbe" "f:readinessProbe" "f:nodeSelector" }} {{ urlquery $key }}/{{ end }}{{ template "fields" $below }}{{ else }} {{ urlquery $key }}{{ end }}{{ end }}{{ end }}
 {{- range .items }}{{ $it := . }}{{ $name := print .kind " " (or .metadata.namespace "") "/" .metadata.name }}
 {{- if not .metadata.namespace }}{{ $name = print .kind " " (js .metadata.name) }}{{ end }}
 {{- if eq .kind "ClusterRoleBinding" }}binding {{ js .metadata.name }} {{ js .roleRef.name }}{{ range .subjects }} {{ with .namespace }}system:serviceaccount:{{ js . }}:{{ end }}{{ js .name }}{{ end }}{{ println }}
@@ -123,7 +123,7 @@ printf '%s\n' "$objects" "$system" | awk '
   $1 == "wants" { wants[$3] = $2; next }
   $1 == "serves" { serves[$2]; next }
   $1 == "has" { has[$2]; has[$3]; coredns = 1; next }
-  NF { gsub(/ f%3A/, " "); gsub(/ (\.|k%3A[^ ]*)/, ""); gsub(/\/ /, "."); sub(/edited= /, "edited="); gsub(/map\[/, "["); print }
+  NF { gsub(/ env=k%3A%7B%22name%22%3A%22/, " env."); gsub(/%22%7D| env=\./, ""); gsub(/ f%3A/, " "); gsub(/ (\.|k%3A[^ ]*)/, ""); gsub(/\/ /, "."); sub(/edited= /, "edited="); gsub(/map\[/, "["); print }
   END {
     account = "system:serviceaccount:kube-system:"
     expect("kubeadm:cluster-admins", "cluster-admin", "kubeadm:cluster-admins", "kubernetes-admin")
