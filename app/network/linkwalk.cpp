@@ -18,11 +18,6 @@ struct LinkEnd {
     QString port = {};
 };
 
-Device podDevice(const Netns &pod)
-{
-    return pod.deviceWith(pod.pod.address);
-}
-
 void checkQueues(Walk &walk, const Netns &at, const Device &device, bool isInbound)
 {
     const QString start = at.counterName(u"tc %1 "_s.arg(device.name));
@@ -124,10 +119,10 @@ void resolveNeighbor(Walk &walk, const LinkEnd &from, const LinkEnd &to, const Q
 
 void checkUniqueMac(Walk &walk, const Netns &pod, const QString &bridge)
 {
-    const QString mac = podDevice(pod).mac();
+    const QString mac = pod.podDevice().mac();
     QMap<int, QString> owners; // by veth: a dual-stack pod is listed twice
     for (const Netns &each : walk.topology.all()) {
-        if (each.node == pod.node && each.isPod() && podDevice(each).mac() == mac
+        if (each.node == pod.node && each.isPod() && each.podDevice().mac() == mac
             && walk.topology.veth(each).get("master") == bridge) {
             owners.insert(each.pod.hostLink, each.pod.address);
         }
@@ -151,7 +146,7 @@ void deliverToPod(Walk &walk, const Netns &pod, const QString &in, Packet packet
                      u"isolated on"_s);
         }
         checkUniqueMac(walk, pod, veth.get("master"));
-        const QString entry = host.row("fdb", podDevice(pod).mac());
+        const QString entry = host.row("fdb", pod.podDevice().mac());
         if (entry.contains(u" master ")
             && (wordAfter(entry, "dev") != veth.name || entry.endsWith(u"permanent"))) {
             walk.add(host, "bridge-port", veth.name, u"fdb "_s + entry);
@@ -163,7 +158,7 @@ void deliverToPod(Walk &walk, const Netns &pod, const QString &in, Packet packet
         passDevice(walk, host, veth, packet, false);
     }
     packet.local = {};
-    receivePacket(walk, pod, podDevice(pod), packet);
+    receivePacket(walk, pod, pod.podDevice(), packet);
 }
 
 /// Between two pods on one bridge. The IP hooks see the packet only through br_netfilter.
@@ -222,16 +217,16 @@ void leavePod(Walk &walk, const Netns &pod, const Route &route, Packet packet)
     const QString next = route.gateway.isEmpty() ? packet.target : route.gateway;
     const Netns *neighbor = walk.topology.owner(next);
     const bool isNeighbor = isBridged && neighbor && neighbor->isPod() && neighbor->node == pod.node;
-    if (route.device != podDevice(pod).name || (isNeighbor && next != packet.target)) {
+    if (route.device != pod.podDevice().name || (isNeighbor && next != packet.target)) {
         blameRoute(walk, pod, packet, route);
         return;
     }
     if (isNeighbor) {
-        resolveNeighbor(walk, {pod, podDevice(pod), walk.topology.veth(*neighbor).name},
-                        {*neighbor, podDevice(*neighbor), veth.name}, next);
+        resolveNeighbor(walk, {pod, pod.podDevice(), walk.topology.veth(*neighbor).name},
+                        {*neighbor, neighbor->podDevice(), veth.name}, next);
     } else if (host.has(next) || checkProxyArp(walk, pod, gateway, route, packet)) {
         qsizetype found = walk.obstacles.size();
-        resolveNeighbor(walk, {pod, podDevice(pod)}, gateway, next);
+        resolveNeighbor(walk, {pod, pod.podDevice()}, gateway, next);
         // br_netfilter routes a packet that it has translated, whatever its destination MAC address.
         for (; isBridged && walk.test.isService() && found < walk.obstacles.size(); ++found) {
             walk.obstacles[found].canBeBypassed = true;
@@ -281,74 +276,7 @@ void leaveNode(Walk &walk, const Netns &at, const Route &route, Packet packet)
     receivePacket(walk, *peer, arrival, packet);
 }
 
-void checkBridgePort(Walk &walk, const Netns &host, const Device &veth, const Device &bridge)
-{
-    const QString port = u"%1 (%2)"_s.arg(veth.name, bridge.name);
-    if (const QString state = wordAfter(veth.text.section(u" bridge_slave "_s, 1), "state");
-        !state.isEmpty() && state != u"forwarding") {
-        walk.add(host, "bridge-port", port, u"state %1, stp_state %2"_s.arg(state, bridge.get("stp_state")));
-    }
-    if (veth.get("locked") == u"on") {
-        walk.add(host, "bridge-port", port, u"locked on"_s);
-    }
-    const auto vlan = [&](const Device &device) { return host.row("vlan", device.name).section(u' ', 1); };
-    if (bridge.get("vlan_filtering") == u"1" && vlan(veth) != vlan(bridge)) {
-        walk.add(host, "bridge-port", port,
-                 u"vlan_filtering 1, VLAN [%1] ≠ [%2]"_s.arg(vlan(veth), vlan(bridge)));
-    }
-}
-
 } // namespace
-
-bool checkUp(Walk &walk, const Netns &at, const Device &device)
-{
-    const bool isUp = device.isUp();
-    // A flow-based tunnel, as of Open vSwitch or Cilium, cannot share its UDP socket.
-    const auto rival = std::ranges::find_if(at.devices, [&](const Device &each) {
-        return !isUp && device.isVxlan() && each.kind == u"vxlan" && !each.isVxlan() && each.isUp()
-            && each.get("dstport") == device.get("dstport");
-    });
-    if (rival != at.devices.end()) {
-        walk.add(at, "tunnel-taken", device.name,
-                 u"%1 (external dstport %2)"_s.arg(rival->name, device.get("dstport")));
-    } else if (!isUp) {
-        walk.add(at, "link-down", device.name,
-                 device.flags.contains(u"UP") ? u"protodown on"_s : u"<%1>"_s.arg(device.flags.join(u',')));
-    }
-    return isUp;
-}
-
-void checkAttachment(Walk &walk, const Netns &pod)
-{
-    const Netns &host = *walk.topology.host(pod.node);
-    const Device veth = walk.topology.veth(pod);
-    const Device master = host.devices.value(veth.get("master"));
-    if (veth.name.isEmpty()
-        || (!master.name.isEmpty() && master.kind != u"bridge" && master.kind != u"vrf")) {
-        walk.hopsLeft = 0; // a datapath that is not modeled
-        return;
-    }
-    checkUp(walk, pod, podDevice(pod));
-    checkUp(walk, host, veth);
-    const QString gateway =
-        wordAfter(pod.row(isIpv6(pod.pod.address) ? "route6" : "route", u"default"_s), "via");
-    const Device expected = host.deviceWith(gateway);
-    if (expected.kind == u"bridge" && expected.isOnLink(pod.pod.address)
-        && !master.isOnLink(pod.pod.address)) {
-        walk.add(host, "bridge-detached", veth.name,
-                 master.name.isEmpty() ? expected.name : u"%1 (master %2)"_s.arg(expected.name, master.name));
-    } else if (master.kind == u"bridge" && checkUp(walk, host, master)) {
-        checkBridgePort(walk, host, veth, master);
-        // By convention the gateway is the lowest address, which tells a changed bridge from a changed pod.
-        const QString own = master.address(gateway);
-        const bool isReplaced =
-            !master.isOnLink(gateway) || std::pair(gateway.size(), gateway) < std::pair(own.size(), own);
-        if (expected.name.isEmpty() && podDevice(pod).isOnLink(gateway) && isReplaced) {
-            walk.add(host, "gateway-address", master.name,
-                     own.isEmpty() ? gateway : u"%1 (%2: %3)"_s.arg(gateway, master.name, own));
-        }
-    }
-}
 
 void passDevice(Walk &walk, const Netns &at, const Device &device, Packet &packet, bool isInbound)
 {
@@ -389,7 +317,7 @@ void transmit(Walk &walk, const Netns &at, const Route &route, Packet packet)
         encapsulate(walk, at, route, packet);
     } else if (owner && owner->isPod() && owner->node == at.node) {
         const QString port = device.kind == u"bridge" ? walk.topology.veth(*owner).name : QString();
-        resolveNeighbor(walk, {at, device, port}, {*owner, podDevice(*owner)}, packet.target);
+        resolveNeighbor(walk, {at, device, port}, {*owner, owner->podDevice()}, packet.target);
         deliverToPod(walk, *owner, packet.local.isDnatted ? packet.local.bridgePort : QString(), packet);
     } else if (owner || !device.isOnLink(at.node->pods.value(0).address)) {
         leaveNode(walk, at, route, packet);

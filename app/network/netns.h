@@ -47,6 +47,8 @@ struct Netns {
     /// The first row that begins with these words.
     QString row(const char *kind, const QString &start) const;
     Device deviceWith(const QString &address) const;
+    /// The interface of a pod that has its address.
+    Device podDevice() const { return deviceWith(pod.address); }
     bool has(const QString &address) const { return !deviceWith(address).name.isEmpty(); }
     /// The name under which the node reports a counter of this namespace.
     QString counterName(const QString &name) const;

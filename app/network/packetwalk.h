@@ -112,9 +112,11 @@ std::optional<Route> arrivesOffRoute(Walk &walk, const Netns &at, const Packet &
 void checkReversePath(Walk &walk, const Netns &at, const Packet &packet);
 void checkIpsec(Walk &walk, const Netns &at, const Packet &packet, QStringView direction);
 
-// linkwalk.cpp: veth pairs, bridges and the underlay
+// attachment.cpp: the state of links, whatever the packet
 bool checkUp(Walk &walk, const Netns &at, const Device &device);
 void checkAttachment(Walk &walk, const Netns &pod);
+
+// linkwalk.cpp: veth pairs, bridges and the underlay
 void passDevice(Walk &walk, const Netns &at, const Device &device, Packet &packet, bool isInbound);
 void transmit(Walk &walk, const Netns &at, const Route &route, Packet packet);
 
