@@ -37,6 +37,8 @@ checks:
     component: host
     title: Hostname uniqueness
     outcomes:
+      - if: host.instance same as host.instance of another node
+        degraded: 'This machine is also listed as {other.node}: specify it only once'
       - if: {all: [host.host-name same as host.host-name of another node, kubelet.hostname-override does not exist]}
         failed: 'Another node is also named {host.host-name}: they overwrite each other''s Node object'
       - {if: host.host-name exists, healthy: 'Hostname {host.host-name} is unique'}

@@ -2671,3 +2671,5 @@ texts:
       Find the limit on the pod's cgroup or one of its parents, and raise it.
     ru: >-
       Найдите лимит в cgroup пода или в одной из родительских cgroup и увеличьте его.
+  - en: 'This machine is also listed as {other.node}: specify it only once'
+    ru: 'Эта же машина указана как {other.node}: укажите её один раз'

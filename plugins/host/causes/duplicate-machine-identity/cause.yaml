@@ -19,6 +19,7 @@ supports:
   - strong: host.identity[/etc/machine-id] same as host.identity of another node
   - strong: host.identity[/sys/class/dmi/id/product_uuid] same as host.identity of another node
   - strong: {all: [host.host-name same as host.host-name of another node, kubelet.hostname-override does not exist]}
+excludedBy: host.instance same as host.instance of another node
 prior: 0.15
 explains: [kubelet]
 tell: [host.identity, network.addresses]
