@@ -11,7 +11,12 @@ impact: >-
   Nodes stay Ready and pods stay Running, but cross-node pod traffic to this node is lost. DNS lookups fail and Services
   respond intermittently.
 diagnosis: The node uses VXLAN on UDP port 8472 or 4789, and a firewall rule blocks that port.
-proof: check firewall.overlay is failed
+proof:
+  all:
+    - any:
+        - firewall.blocks[8472] exists and network.vxlan-socket[8472] exists
+        - firewall.blocks[4789] exists and network.vxlan-socket[4789] exists
+    - check firewall.overlay is failed
 supports:
   - hint: seen cni.text.cross-node
 # The network tests have found where the packets are lost.
