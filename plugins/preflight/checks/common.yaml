@@ -5,7 +5,7 @@ checks:
     title: 'Node drain'
     outcomes:
       - if: 'preflight.node-name same as preflight.budget[*] of any node'
-        failed: 'The drain would hang, because a PodDisruptionBudget allows no disruptions or overlaps another: {other.subject}'
+        failed: 'The drain would hang, because a PodDisruptionBudget allows too few disruptions or overlaps another: {other.subject}'
       - if: 'preflight.node-name same as preflight.unmanaged[*] of any node'
         failed: 'Pods without a controller stop the drain, or are lost with --force: {other.subject}'
       - if: 'preflight.node-name same as preflight.local-image[*] of any node'

@@ -149,6 +149,8 @@ placement=$(printf '%s\n' "$constraints" | awk -v profiles="$(grep -hs -e --conf
   $2 in exceeded { report(exceeded[$2]) }
   ($2, $3) in pinned { next }
   { movable = 0; for (node in taints) if (node != $4 && obstacle(node) == "") { movable = 1; break } }
+  # The replacement of such a pod stays Pending during the drain, so its share of the budget does not return.
+  !movable { for (name in budgets) if (index(name, $2 "/") == 1 && satisfies($2 "/" $3, budgets[name]) && ++spent[name, $4] > allowed[name] + 0) print "note budget", $4, name }
   !movable { if (obstacle($4) != "") report(obstacle($4)); next }
   ($2, $3) in local { report("hostPath " local[$2, $3], "left-behind") }
   ($2, $3) in file { report(file[$2, $3], "unverified") }

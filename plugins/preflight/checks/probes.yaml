@@ -1,6 +1,7 @@
 # The output for the checks in this pack. Each script prints "done" last, so that a failed command never passes a check.
 commands:
   addon-restart: {run: !file addons.sh}
+  changed-files: {run: !file changed.sh}
   pending-changes: {run: !file pending.sh}
   api-reachable:
     run: |
@@ -54,6 +55,19 @@ probes:
     run: !file services.sh
     rights: root
     seconds: 30
+
+  # Not part of preflight.services: the guard vets every configuration file of a probe that runs kubectl as a kubeconfig.
+  preflight.credentials:
+    component: host
+    writer: root
+    wave: 4
+    when: preflight.change in [upgrade, reboot]
+    title: 'API access with edited kubeconfigs'
+    ask: kubectl --kubeconfig {path.kubelet-kubeconfig} get services
+    suggest: false
+    run: !file credentials.sh
+    rights: root
+    seconds: 15
 
   preflight.boot:
     component: host
@@ -191,7 +205,7 @@ facts:
   preflight.pull-always: {type: text, from: [preflight.cluster], pattern: '^pull-always (?P<value>\S+) (?P<subject>.+)'}
   preflight.database: {type: text, from: [preflight.services], pattern: '^database (?P<value>.+)'}
   preflight.not-enabled: {type: text, from: [preflight.services], pattern: '^not-enabled (?P<value>.+)'}
-  preflight.cannot-start: {type: text, from: [preflight.services], pattern: '^cannot-start (?P<value>.+)'}
+  preflight.cannot-start: {type: text, from: [preflight.services, preflight.credentials], pattern: '^cannot-start (?P<value>.+)'}
   preflight.other-binary: {type: text, from: [preflight.services], pattern: '^other-binary (?P<value>.+)'}
   preflight.changed: {type: text, from: [preflight.services], pattern: '^changed (?P<value>.+)'}
 

@@ -30,6 +30,8 @@ sample=$(printf '%s\n' "$objects" | awk -F'[ /]' '$1 == "@" && !owners[$4]++ && 
 [ -n "$sample" ] || { echo 'done'; exit; }
 pods=$(printf '%s\n' "$sample" | get -f - --ignore-not-found -o json) || exit
 printf '%s\n' "$pods" | kubectl --cache-dir=/dev/null --kubeconfig "$k" --request-timeout=15s create --dry-run=server --validate=false -f - 2>&1 | awk '
+  # A default from a LimitRange can contradict the request of the pod.
+  match($0, /Pod "[^"]*" is invalid: .*\.resources\./) { if (n++ < 5) print "pod-denied", substr($0, RSTART, 240); next }
   /^(Warning|[IWE][0-9]+ |\* |$)|AlreadyExists|server dry run|exceeded quota|nodeName|ephemeralContainers|Duplicate value|must not be provided|is invalid: $/ { next }
   /is forbidden|failed calling webhook|denied (the )?request/ && !/cannot create resource/ {
     # The details after the name of the policy or webhook would crowd out the other pods.

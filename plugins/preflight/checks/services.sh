@@ -1,20 +1,13 @@
 [ -z "$ROOT" ] || na recorded-node
 {use:kubelet-flags}
 {use:api-reachable}
+{use:changed-files}
 requires kubelet
 units=$(systemctl show -p Id,Type,ActiveState,LoadState,UnitFileState,WantedBy,RequiredBy,TriggeredBy,Requires,ExecStart,ExecStartPre,EnvironmentFiles,FragmentPath,DropInPaths,MainPID,Restart,User,WorkingDirectory,LimitNOFILE \
   {unit.kubelet} {unit.runtime} crio cri-docker etcd haproxy keepalived ssh sshd \
   $(systemctl list-units --type service,timer,path --state active --plain --no-legend | awk '/^[a-z]/ && !/@|^(dbus|systemd-([fjlnpu]|rem)|netplan|cloud-|run-)/ { print $1 }')) || exit
-booted=$(awk '$1 == "btime" { print $2 }' /proc/stat)
 bridge_sockets=$(ip -o -4 address | awk '$2 ~ /^(cni0|cbr0|kube-bridge|flannel|cilium_|vxlan\.calico|tunl0)/ { sub(/\/.*/, "", $4); print $4 }' |
   while read -r address; do grep -q 1 /proc/sys/net/ipv4/ip_nonlocal_bind || ss -Hlnptu src "$address"; done 2>/dev/null)
-# changed NAME PID SECONDS FILE...: prints the files that were modified more than SECONDS after the process started.
-changed() {
-  read -r status <"/proc/$2/stat" || return
-  owner=$1 slack=$3; shift 3
-  stat -Lc '%Z %n' -- "$@" 2>/dev/null | awk -v name="$owner" -v status="${status##*) }" -v booted="$booted" -v slack="$slack" '
-    BEGIN { split(status, field, " ") } $1 > booted + field[20] / 100 + slack { print "changed", $2, "(" name ")" }'
-}
 # systemd does not start a unit without these. It creates a log file, but not its directory.
 required_paths() { # UNIT-FILE DROP-IN...
   cat /dev/null "$@" 2>/dev/null | awk -F= '
@@ -70,6 +63,8 @@ rows unit_row "$(printf '%s\n\n' "$units" | awk -F= -v kubelet={unit.kubelet} -v
   p["ActiveState"] == "active" && !done[p["Id"]]++ {
     state = p["LoadState"] == "loaded" ? p["UnitFileState"] : p["LoadState"]
     if (state ~ /masked|runtime|transient|not-found|bad|error/ || (state == "disabled" && p["Type"] != "dbus" && (p["WantedBy"] p["RequiredBy"] p["TriggeredBy"]) !~ /\.s(ervice|ocket)/)) print "not-enabled", p["Id"], "(" state ")"
+    # A unit counts as enabled even if the target that wants it does not exist.
+    if (state == "enabled" && p["Type"] != "dbus" && p["FragmentPath"] ~ /^\/etc\// && (p["WantedBy"] p["RequiredBy"] p["TriggeredBy"]) == "") print "not-enabled", p["Id"], "(WantedBy)"
     print "drop-ins", p["Id"], p["DropInPaths"]
     each("binary", p["binaries"]); each("required", p["required"] " " p["WorkingDirectory"])
     # A unit that has finished may have used up the file of its condition.
@@ -89,18 +84,12 @@ rows unit_row "$(printf '%s\n\n' "$units" | awk -F= -v kubelet={unit.kubelet} -v
 case $(systemctl get-default) in rescue.* | emergency.*) echo 'not-enabled multi-user.target (systemctl get-default)' ;; esac
 {use:pending-changes}
 
-# An edited kubeconfig must name a server that responds, and a user that it accepts. All three components list Services.
+# An edited kubeconfig must name a server that responds.
 input_row() {
   echo "$ROW"
   # shellcheck disable=SC2221,SC2222 # the placeholders are different paths
   case $2 in {path.kubelet-kubeconfig} | {path.scheduler-kubeconfig} | {path.controller-manager-kubeconfig}) setting server server: "$2" ;; *) false ;; esac || return 0
-  is_reachable "${server#https://}" || { echo "cannot-start $server ($2)"; return; }
-  # kubectl would run a credential plugin.
-  grep -qE '(exec|auth-provider).?:' "$2" || case $(kubectl --cache-dir=/dev/null --kubeconfig "$2" --request-timeout=3s get --raw '/api/v1/services?limit=1' 2>&1 >/dev/null) in
-    *'cannot list'*) echo "cannot-start $2 (Forbidden)" ;;
-    *'must be logged in'*) echo "cannot-start $2 (Unauthorized)" ;;
-    *x509:*) echo "cannot-start $2 (x509)" ;;
-  esac
+  is_reachable "${server#https://}" || echo "cannot-start $server ($2)"
 }
 if pids containerd; then for pid in $PIDS; do
   changed containerd "$pid" 2 {path.runtime-config} /etc/containerd/conf.d/* /etc/systemd/system/containerd.service.d/*
