@@ -8,6 +8,10 @@
 #include "report/clustercheck.h"
 #include "report/jsonvalues.h"
 
+#include <QRegularExpression>
+
+#include <algorithm>
+
 namespace gordian {
 
 using namespace Qt::StringLiterals;
@@ -17,7 +21,7 @@ namespace {
 struct SavedCheck {
     ClusterSnapshot snapshot;
     QMap<QString, QString> failures; ///< by node name and check
-    QStringList passed; ///< the same keys
+    QHash<QString, Health> results; ///< the same keys
     bool hasGaps = false;
 };
 
@@ -31,14 +35,21 @@ SavedCheck savedCheckOf(const ReportInput &input, const Phrases &phrases)
                      hasRelevantGaps(diagnosis.coverage)};
     for (const Finding &each : diagnosis.findings) {
         const QString key = words.nodeName(each.node) + u'/' + each.id;
+        check.results.insert(key, each.health);
         if (each.health == Health::Failed || each.health == Health::Blocked) {
             check.failures.insert(
                 key, u"%1: %2"_s.arg(words.on(words.in(each.title), {each.node}), words.in(each.says)));
-        } else if (each.health == Health::Healthy) {
-            check.passed << key;
         }
     }
     return check;
+}
+
+/// A failure may involve another node, such as the target of a network test.
+bool namesAny(const QString &failure, const QStringList &nodes)
+{
+    static const QRegularExpression separator(uR"([^\w.-]+)"_s);
+    return std::ranges::any_of(failure.split(separator),
+                               [&](const QString &word) { return nodes.contains(word); });
 }
 
 } // namespace
@@ -51,17 +62,21 @@ CheckDifference differenceOf(const ReportInput &earlier, const ReportInput &late
     found.settings = compareChecks(before.snapshot, after.snapshot, later.knowledge);
     found.period =
         u"%1 → %2"_s.arg(phrases.timePoint(before.snapshot.time), phrases.timePoint(after.snapshot.time));
-    found.isComplete = found.settings.unmatchedNodes.isEmpty() && !before.hasGaps && !after.hasGaps;
     for (const auto &[key, text] : after.failures.asKeyValueRange()) {
         if (!before.failures.contains(key)) {
             found.appeared << text;
         }
     }
     for (const auto &[key, text] : before.failures.asKeyValueRange()) {
-        if (after.passed.contains(key)) {
+        const Health now = after.results.value(key, Health::Unknown);
+        if (now == Health::Healthy && !namesAny(text, found.settings.unmatchedNodes)) {
             found.resolved << text;
+        } else if (now == Health::Healthy || now == Health::Unknown) {
+            found.unverified << text;
         }
     }
+    found.isComplete = found.settings.unmatchedNodes.isEmpty() && found.unverified.isEmpty()
+        && !before.hasGaps && !after.hasGaps;
     return found;
 }
 
@@ -75,6 +90,7 @@ QJsonObject differenceAsJson(const CheckDifference &found)
     };
     return {{u"newFailures"_s, QJsonArray::fromStringList(found.appeared)},
             {u"resolvedFailures"_s, QJsonArray::fromStringList(found.resolved)},
+            {u"failuresNotChecked"_s, QJsonArray::fromStringList(found.unverified)},
             {u"changes"_s, array(found.settings.unexpected, change)},
             {u"expectedChanges"_s, array(found.settings.expected, change)},
             {u"nodesNotCompared"_s, QJsonArray::fromStringList(found.settings.unmatchedNodes)},
@@ -101,6 +117,10 @@ DocumentPart comparisonPart(const CheckDifference &found, const Phrases &phrases
     }
     addList(QT_TRANSLATE_NOOP("report", "New failures"), found.appeared);
     addList(QT_TRANSLATE_NOOP("report", "Resolved failures"), found.resolved);
+    if (!found.unverified.isEmpty()) {
+        addList(QT_TRANSLATE_NOOP("report", "Earlier failures that were not checked again"),
+                found.unverified);
+    }
     addList(QT_TRANSLATE_NOOP("report", "Changed settings"), changes);
     if (!found.settings.expected.isEmpty()) {
         part.blocks << TextBlock{

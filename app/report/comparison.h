@@ -15,6 +15,7 @@ struct CheckDifference {
     ClusterComparison settings;
     QStringList appeared; ///< failures
     QStringList resolved; ///< only failures whose check has now passed
+    QStringList unverified; ///< earlier failures that the later check did not test
     bool isComplete = false;
     QString period;
 };

@@ -6,11 +6,14 @@
 #include "casefile/casestore.h"
 #include "cli/arguments.h"
 #include "diagnose/diagnose.h"
+#include "guard/executables.h"
+#include "guard/referencedpaths.h"
 #include "overview/snapshot.h"
 #include "pluginhost/pluginhost.h"
 #include "report/brief.h"
 #include "report/calendar.h"
 #include "report/clustercheck.h"
+#include "report/comparison.h"
 #include "support/sourcetree.h"
 
 #include <QJsonDocument>
@@ -57,6 +60,19 @@ private slots:
                     partial.put(artifact);
                     QVERIFY2(exitCode(partial) == ExitCode::PartlyDiagnosed, qPrintable(artifact.probe));
                 }
+            }
+        }
+    }
+
+    /// The guard would skip such a probe for a "!" in sshd_config or nftables.conf.
+    void probesThatRunKubectlReadNoHostConfiguration()
+    {
+        for (const Probe &probe : m_plugins.knowledge().probes()) {
+            if (!probe.id.startsWith(u"preflight.") || !loadsKubeconfig(probe.run)) {
+                continue;
+            }
+            for (const QString &path : referencedPaths(probe.run).filter(u"conf"_s)) {
+                QVERIFY2(path.contains(u"kube"), qPrintable(probe.id + u' ' + path));
             }
         }
     }
@@ -192,6 +208,22 @@ private slots:
         const ReportInput earlier{older, before, m_plugins.knowledge()};
         const QByteArray html = renderHtml({newer, after, m_plugins.knowledge(), {}, &earlier}, {});
         QVERIFY(html.contains("--profiling") && html.contains("Expected changes of the upgrade: 2"));
+    }
+
+    void aFailureThatWasNotCheckedAgainMakesTheComparisonIncomplete()
+    {
+        const Case checked = saved("reboot");
+        const Diagnosis after = m_engine->diagnose(checked);
+        Diagnosis before = after;
+        Finding &lost = before.findings.emplace_back();
+        lost.id = u"connectivity.not-run-again"_s;
+        lost.health = Health::Failed;
+        const ReportInput later{checked, after, m_plugins.knowledge()};
+        const Phrases phrases(u"en"_s);
+        QVERIFY(differenceOf(later, later, phrases).isComplete);
+        const CheckDifference found = differenceOf({checked, before, m_plugins.knowledge()}, later, phrases);
+        QCOMPARE(found.unverified.size(), 1);
+        QVERIFY(found.resolved.isEmpty() && !found.isComplete);
     }
 
     void rejectsAmbiguousCommandLines()
