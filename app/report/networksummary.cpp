@@ -237,8 +237,11 @@ ReportedDrop NetworkNarrator::drop(const NetworkTest &test) const
             {number(counter->before), say(QT_TRANSLATE_NOOP("report", "Counter before"))},
             {number(counter->after), say(QT_TRANSLATE_NOOP("report", "Counter after"))},
             {u'+' + number(counter->after - counter->before), say(QT_TRANSLATE_NOOP("report", "Increase"))}};
-        made.idle = say(QT_TRANSLATE_NOOP("report", "Test packets: %1. Increase in an idle interval: %2."))
-                        .arg(number(test.resent), number(counter->idle));
+        made.idle =
+            say(QT_TRANSLATE_NOOP(
+                    "report",
+                    "All failed tests were repeated together, %1 times each. Increase while idle: %2."))
+                .arg(number(test.resent), number(counter->idle));
     }
     return made;
 }
@@ -263,7 +266,9 @@ ReportedTest NetworkNarrator::reported(const NetworkTest &test) const
     for (const NetworkHop &step : test.path) {
         made.hops << hop(step, made.health);
         if (step.state == NetworkHop::State::Dropped) {
-            made.pathDetail = say(QT_TRANSLATE_NOOP("report", "dropped at hop %1 of %2"))
+            made.pathDetail = say(test.drop && test.drop->reply
+                                      ? QT_TRANSLATE_NOOP("report", "reply dropped at hop %1 of %2")
+                                      : QT_TRANSLATE_NOOP("report", "dropped at hop %1 of %2"))
                                   .arg(made.hops.size())
                                   .arg(test.path.size());
         }

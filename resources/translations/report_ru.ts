@@ -116,6 +116,10 @@
         <translation>Устранённые сбои</translation>
     </message>
     <message>
+        <source>Earlier failures that were not checked again</source>
+        <translation>Прежние сбои, которые не проверены повторно</translation>
+    </message>
+    <message>
         <source>New failures</source>
         <translation>Новые сбои</translation>
     </message>
@@ -324,8 +328,8 @@
         <translation>Прирост</translation>
     </message>
     <message>
-        <source>Test packets: %1. Increase in an idle interval: %2.</source>
-        <translation>Тестовых пакетов: %1. Прирост за интервал без них: %2.</translation>
+        <source>All failed tests were repeated together, %1 times each. Increase while idle: %2.</source>
+        <translation>Все неудачные тесты повторены одновременно, по %1 раз. Прирост без них: %2.</translation>
     </message>
     <message>
         <source>the drop was not located</source>
@@ -334,6 +338,10 @@
     <message>
         <source>dropped at hop %1 of %2</source>
         <translation>потеря на участке %1 из %2</translation>
+    </message>
+    <message>
+        <source>reply dropped at hop %1 of %2</source>
+        <translation>потеря ответа на участке %1 из %2</translation>
     </message>
     <message>
         <source>%1/%2 fail</source>
