@@ -4344,8 +4344,8 @@ file:    %5, line %6</source>
         <translation>Доступно пошаговое восстановление</translation>
     </message>
     <message>
-        <source>These steps are read-only.</source>
-        <translation>Эти шаги ничего не изменяют.</translation>
+        <source>The manual steps have no recorded risk. Review each one before you run it.</source>
+        <translation>Для ручных шагов риски не указаны. Проверьте каждый шаг перед выполнением.</translation>
     </message>
     <message>
         <source>After these steps, collect data again: the cause should no longer be reported.</source>

@@ -52,7 +52,9 @@ void StepsSidebar::setCause(const CauseVerdict &cause, const QString &language, 
             risks.append(risk);
         }
     }
-    m_risk->setText(risks.isEmpty() ? tr("These steps are read-only.") : risks.join(QStringLiteral("\n")));
+    m_risk->setText(risks.isEmpty()
+                        ? tr("The manual steps have no recorded risk. Review each one before you run it.")
+                        : risks.join(QStringLiteral("\n")));
     m_verify->setText(
         cause.explains.isEmpty()
             ? tr("After these steps, collect data again: the cause should no longer be reported.")
