@@ -340,8 +340,8 @@
         <translation>Вывести скрипт для ручного запуска на узле; его вывод читает triage</translation>
     </message>
     <message>
-        <source>Save the case to this file</source>
-        <translation>Сохранить диагностику в этот файл</translation>
+        <source>Save the case to this file, replacing any case in it</source>
+        <translation>Сохранить диагностику в этот файл, заменив прежнюю</translation>
     </message>
     <message>
         <source>Write HTML; - is standard output</source>
