@@ -159,7 +159,7 @@ QString healthyAdvice(const CaseFormatter &words)
             ? QT_TRANSLATE_NOOP("report", "No action needed. Traffic between nodes was not tested.")
             : QT_TRANSLATE_NOOP("report",
                                 "No action needed. The tested pods reach each other and resolve names. "
-                                "Application Services were not tested."));
+                                "The tests do not cover application Services."));
 }
 
 QVector<Block> networkAppendixBlocks(const ReportContext &context)

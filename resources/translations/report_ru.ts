@@ -2509,7 +2509,7 @@
         <translation>Действия не требуются. Трафик подов не проверялся на %1.</translation>
     </message>
     <message>
-        <source>No action needed. The tested pods reach each other and resolve names. Application Services were not tested.</source>
+        <source>No action needed. The tested pods reach each other and resolve names. The tests do not cover application Services.</source>
         <translation>Действия не требуются. Проверенные поды доступны друг другу и разрешают имена. Service приложений не проверялись.</translation>
     </message>
     <message>
