@@ -63,6 +63,7 @@ placement=$(printf '%s\n' "$constraints" | awk -v profiles="$(grep -hs -e --conf
     }
     return 1
   }
+  function is_selected(owner, terms) { return index(owner, $2 "/") == 1 && satisfies($2 "/" $3, terms) }
   function tolerates(taint,    n, i, list, wanted, given) {
     split(taint, wanted, "=")
     for (n = split(tolerations[$2, $3], list, " "); n; n--) {
@@ -95,11 +96,11 @@ placement=$(printf '%s\n' "$constraints" | awk -v profiles="$(grep -hs -e --conf
   # The eviction API also rejects a pod that has two budgets.
   $1 == "running" && $5 !~ /^(DaemonSet|Node)$/ {
     matches = 0
-    for (name in budgets) if (index(name, $2 "/") == 1 && satisfies($2 "/" $3, budgets[name]) && (++matches > 1 || allowed[name] == 0)) print "note budget", $4, name
+    for (name in budgets) if (is_selected(name, budgets[name]) && (++matches > 1 || allowed[name] == 0)) print "note budget", $4, name
   }
   $1 == "running" && $5 !~ /^(DaemonSet|Node|ReplicaSet|StatefulSet|Job|ReplicationController)?$/ { report("controller of " $5, "unverified") }
   $1 == "node-local" { node_local[$2 "/" $3] = selector[$2, $3] }
-  $1 == "running" { for (name in node_local) if (index(name, $2 "/") == 1 && satisfies($2 "/" $3, node_local[name])) served[name, $4] }
+  $1 == "running" { for (name in node_local) if (is_selected(name, node_local[name])) served[name, $4] }
   $1 == "node-address" { holder[$4] = $3 }
   $1 == "local-address" && $4 in holder { exposed[$2, holder[$4], $3] }
   $1 == "allocatable" { free[$3, $4] = amount($5); if (amount($5) >= largest[$4] + 0) largest[$4] = amount($5) }
@@ -150,7 +151,7 @@ placement=$(printf '%s\n' "$constraints" | awk -v profiles="$(grep -hs -e --conf
   ($2, $3) in pinned { next }
   { movable = 0; for (node in taints) if (node != $4 && obstacle(node) == "") { movable = 1; break } }
   # The replacement of such a pod stays Pending during the drain, so its share of the budget does not return.
-  !movable { for (name in budgets) if (index(name, $2 "/") == 1 && satisfies($2 "/" $3, budgets[name]) && ++spent[name, $4] > allowed[name] + 0) print "note budget", $4, name }
+  !movable { for (name in budgets) if (is_selected(name, budgets[name]) && ++spent[name, $4] > allowed[name] + 0) print "note budget", $4, name }
   !movable { if (obstacle($4) != "") report(obstacle($4)); next }
   ($2, $3) in local { report("hostPath " local[$2, $3], "left-behind") }
   ($2, $3) in file { report(file[$2, $3], "unverified") }
