@@ -68,7 +68,7 @@ private slots:
     void probesThatRunKubectlReadNoHostConfiguration()
     {
         for (const Probe &probe : m_plugins.knowledge().probes()) {
-            if (!probe.id.startsWith(u"preflight.") || !loadsKubeconfig(probe.run)) {
+            if (!loadsKubeconfig(probe.run)) {
                 continue;
             }
             for (const QString &path : referencedPaths(probe.run).filter(u"conf"_s)) {
@@ -224,6 +224,27 @@ private slots:
         const CheckDifference found = differenceOf({checked, before, m_plugins.knowledge()}, later, phrases);
         QCOMPARE(found.unverified.size(), 1);
         QVERIFY(found.resolved.isEmpty() && !found.isComplete);
+    }
+
+    void aFailureIsNotResolvedByOmittingItsPeer()
+    {
+        const Case both = saved("reboot");
+        Case one = both;
+        const Node peer = one.nodes.takeLast().node;
+        one.artifacts.removeIf([&](const Artifact &each) { return each.node == peer.id; });
+        Diagnosis before = m_engine->diagnose(both);
+        Finding &lost = *std::ranges::find_if(before.findings, [&](const Finding &each) {
+            return each.id == u"host.swap" && each.node != peer.id;
+        });
+        lost.health = Health::Failed;
+        lost.says = {{{u"en"_s, u"No reply from %1"_s.arg(peer.name)}}, {}};
+        const auto resolvedIn = [&](const Case &later) {
+            return differenceOf({both, before, m_plugins.knowledge()},
+                                {later, m_engine->diagnose(later), m_plugins.knowledge()}, Phrases(u"en"_s))
+                .resolved.size();
+        };
+        QCOMPARE(resolvedIn(both), 1);
+        QCOMPARE(resolvedIn(one), 0);
     }
 
     void rejectsAmbiguousCommandLines()
