@@ -16,11 +16,6 @@ bool isGone(const NodeNetwork *node, const Pod &pod)
     return node && !node->value("gone", QString::number(pod.pid)).isEmpty();
 }
 
-bool hasPolicyEngine(const NodeNetwork *node, const char *kind)
-{
-    return node && !node->value("policy-engine", QLatin1String(kind)).isEmpty();
-}
-
 /// A host firewall may drop pings to the node's tunnel address after the overlay has delivered them.
 bool isFilteredByHost(const PlannedTest &test)
 {
@@ -76,6 +71,18 @@ void discountAbsentTargets(QVector<PlannedTest> &tests, const QVector<NodeNetwor
     }
 }
 
+void omitDependentFailures(QVector<PlannedTest> &tests)
+{
+    const auto hasFailed = [](const PlannedTest &test) {
+        return test.outcome == NetworkTest::Outcome::Failed;
+    };
+    const bool isPathBroken = std::ranges::any_of(tests, [&](const PlannedTest &test) {
+        return hasFailed(test) && !test.isForApplication() && !test.isToNode();
+    });
+    tests.removeIf(
+        [&](const PlannedTest &test) { return isPathBroken && hasFailed(test) && test.isForApplication(); });
+}
+
 void discountFiltered(QVector<PlannedTest> &tests)
 {
     // A tunnel test only stands in for pods that cannot be tested.
@@ -95,6 +102,14 @@ void discountFiltered(QVector<PlannedTest> &tests)
         // Only the API server needs the kubelet port, so a firewall may close it between workers.
         if (test.kind == NetworkTest::Kind::NodeToNode && test.sender->api.isEmpty()) {
             test.drop.reset();
+        }
+        if (test.isForApplication() && test.outcome == NetworkTest::Outcome::Failed && !test.drop) {
+            // A rollout can lose one connection, and charts declare ports on which nothing listens.
+            if (test.resent == 0) {
+                discount(test, NetworkTest::Reason::NotCollected);
+            } else if (test.reason == NetworkTest::Reason::Refused) {
+                discount(test, NetworkTest::Reason::NotRunning);
+            }
         }
         const bool isLocated =
             test.drop && test.drop->isProven && test.drop->kind != NetworkDrop::Kind::InTransit;

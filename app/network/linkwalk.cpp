@@ -145,6 +145,10 @@ void deliverToPod(Walk &walk, const Netns &pod, const QString &in, Packet packet
             walk.add(host, "bridge-port", u"%1, %2 (%3)"_s.arg(in, veth.name, veth.get("master")),
                      u"isolated on"_s);
         }
+        if (in == veth.name && veth.get("hairpin") == u"off"
+            && !host.devices.value(veth.get("master")).flags.contains(u"PROMISC")) {
+            walk.add(host, "bridge-port", veth.name, u"hairpin off"_s);
+        }
         checkUniqueMac(walk, pod, veth.get("master"));
         const QString entry = host.row("fdb", pod.podDevice().mac());
         if (entry.contains(u" master ")
@@ -156,6 +160,13 @@ void deliverToPod(Walk &walk, const Netns &pod, const QString &in, Packet packet
         runBridgeHook(walk, host, in.isEmpty() ? u"output" : u"forward", packet, in, veth.name);
         runBridgeHook(walk, host, u"postrouting", packet, {}, veth.name);
         passDevice(walk, host, veth, packet, false);
+    }
+    // A pod discards packets from its own address, so kube-proxy marks them to be masqueraded.
+    if (packet.local.isDnatted && packet.source == packet.target) {
+        if (packet.local.unmarkedBy) {
+            walk.obstacles.append(*packet.local.unmarkedBy);
+        }
+        return;
     }
     packet.local = {};
     receivePacket(walk, pod, pod.podDevice(), packet);

@@ -72,9 +72,9 @@ NetworkResults networkResults(const Case &investigated)
 
 QString networkCode(NetworkTest::Kind kind)
 {
-    static constexpr std::array kCodes{"node-to-node", "pod-to-node", "pod-to-pod", "full-size",
-                                       "api-server",   "api-service", "dns-pod",    "dns-service",
-                                       "dns-upstream", "tunnel",      "webhook"};
+    static constexpr std::array kCodes{
+        "node-to-node", "pod-to-node",  "pod-to-pod", "full-size", "api-server", "api-service", "dns-pod",
+        "dns-service",  "dns-upstream", "tunnel",     "webhook",   "service",    "service-name"};
     return QLatin1String(kCodes.at(static_cast<size_t>(kind)));
 }
 
@@ -88,8 +88,8 @@ QString networkCode(NetworkTest::Reason reason)
 {
     static constexpr std::array kCodes{"none",          "no-pod",          "no-address",     "missing-tool",
                                        "not-permitted", "not-collected",   "unverified",     "not-running",
-                                       "no-upstream",   "possible-policy", "lower-path-mtu", "timeout",
-                                       "unreachable",   "refused",         "bad-answer"};
+                                       "no-upstream",   "possible-policy", "lower-path-mtu", "restricted",
+                                       "timeout",       "unreachable",     "refused",        "bad-answer"};
     return QLatin1String(kCodes.at(static_cast<size_t>(reason)));
 }
 

@@ -71,6 +71,8 @@ struct NetworkTest {
         DnsUpstream, ///< from the node, at its configured resolver
         Tunnel, ///< between the tunnel addresses of two nodes, which no NetworkPolicy covers
         Webhook, ///< from an API server's node to the pod of a failing webhook
+        Service, ///< pod to the cluster IP of an application
+        ServiceName, ///< its name must resolve to that address
     };
     /// In ascending order of severity. Denied: by a NetworkPolicy, which is not a fault.
     enum class Outcome { NotChecked, Passed, Denied, Failed };
@@ -87,11 +89,12 @@ struct NetworkTest {
         NoUpstream, ///< nothing shows that external names resolve at this site
         PossiblePolicy, ///< lost where a NetworkPolicy leaves no counter to read
         LowerPathMtu, ///< the sender has learned one, and no link on the nodes is too small
+        Restricted, ///< not sent: an application may be closed to the tested pod by a NetworkPolicy
         // Failed, Denied:
         Timeout,
         Unreachable, ///< an ICMP error, or no route
         Refused,
-        BadAnswer, ///< `detail` has the DNS response code
+        BadAnswer, ///< `detail` has the DNS response code, or the wrong and the expected address
     };
 
     Kind kind = Kind::PodToPod;
@@ -104,7 +107,7 @@ struct NetworkTest {
     Outcome outcome = Outcome::NotChecked;
     Reason reason = Reason::None;
     QString detail; ///< if Denied: the policies
-    QString webhook;
+    QString name; ///< of the webhook, or NAMESPACE/NAME of the Service; may be empty
     std::optional<qint64> microseconds; ///< round trip
     int resent = 0; ///< packets sent between the counter readings; 0: not repeated
     QVector<NetworkHop> path; ///< PodToPod and FullSize only

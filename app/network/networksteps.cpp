@@ -48,13 +48,19 @@ QString argumentsFor(const NodeNetwork &node, const QVector<PlannedTest> &tests,
         .arg(isResend ? 1 : 2);
 }
 
-QString podArguments(const NodeNetwork &node)
+QString stateArguments(const NodeNetwork &node, const QVector<PlannedTest> &tests)
 {
+    QStringList services;
+    for (const PlannedTest &test : tests) {
+        if (test.sender == &node && test.kind == NetworkTest::Kind::Service) {
+            services.append(test.name);
+        }
+    }
     QStringList pids;
     for (const Pod &pod : node.pods) {
         pids.append(QString::number(pod.pid));
     }
-    return QStringLiteral("PODS='%1'\n").arg(pids.join(u' '));
+    return QStringLiteral("PODS='%1'\nSERVICES='%2'\n").arg(pids.join(u' '), services.join(u'|'));
 }
 
 QHash<QString, Probe> probesOfStep(const Case &investigated, const Probe &probe)
@@ -77,7 +83,7 @@ QHash<QString, Probe> probesOfStep(const Case &investigated, const Probe &probe)
         };
         if (std::ranges::any_of(tests, involvesNode)) {
             probes.insert(node.id, probe)
-                ->run.prepend(readsCounters ? podArguments(node)
+                ->run.prepend(readsCounters ? stateArguments(node, tests)
                                             : argumentsFor(node, tests, probe.id == ResendProbe));
         }
     }

@@ -16,7 +16,7 @@ QString describeTest(const Case &investigated, const NetworkTest &test)
         const NodeRecord *record = investigated.node(id);
         return record && !record->node.name.isEmpty() ? record->node.name : id;
     };
-    const QString target = (test.webhook + u' ' + test.target).trimmed() + u' ' + test.protocol
+    const QString target = (test.name + u' ' + test.target).trimmed() + u' ' + test.protocol
         + (test.port > 0 ? QStringLiteral("/%1").arg(test.port) : QString());
     return QStringLiteral("%1 → %2").arg(
         nameOf(test.from),

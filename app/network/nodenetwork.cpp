@@ -17,6 +17,7 @@ constexpr int kMaxPods = 12;
 constexpr int kMaxRoutedPods = 256;
 constexpr int kMaxPodRanges = 2000;
 constexpr int kMaxResolvers = 3;
+constexpr int kMaxServices = 100;
 constexpr int kMaxPort = 65535;
 
 /// A unicast literal. Anything else could be resolved as a name, or be interpreted by a shell.
@@ -66,6 +67,17 @@ Link linkFrom(const QStringList &row)
             wordAfter(vxlan, "dev")};
 }
 
+/// "service NAMESPACE/NAME ADDRESS PORT BACKEND..."
+void readService(NodeNetwork &node, const QStringList &row)
+{
+    static const QRegularExpression name(QStringLiteral(R"(\A[a-z0-9-]{1,63}/[a-z0-9-]{1,63}\z)"));
+    const ServicePort service{row.at(1), row.value(2), row.value(3).toUShort(), row.mid(4)};
+    if (service.name.contains(name) && isClusterAddress(service.address) && service.port > 0
+        && !service.backends.isEmpty() && node.services.size() < kMaxServices) {
+        node.services.insert(service.name, service);
+    }
+}
+
 void readEndpoint(NodeNetwork &node, const QStringList &row)
 {
     static const QRegularExpression domain(QStringLiteral(R"(\A[a-z0-9][a-z0-9.-]{0,200}\z)"));
@@ -74,6 +86,8 @@ void readEndpoint(NodeNetwork &node, const QStringList &row)
     const int number = row.value(2).toInt();
     if (kind == u"link") {
         node.links.append(linkFrom(row));
+    } else if (kind == u"service") {
+        readService(node, row);
     } else if (kind == u"missing") {
         node.unavailable = NetworkTest::Reason::MissingTool;
     } else if (kind == u"neighbor" || kind == u"fdb" || kind == u"no-forwarding") {
@@ -223,6 +237,11 @@ qint64 NodeNetwork::excess(const QString &counter) const
         std::clamp<qint64>(2 * (clock.after - clock.before) / std::max<qint64>(clock.idle, 1), 2, 1000);
     const NetworkDrop::Counter read = counters.value(counter);
     return read.after - read.before - factor * read.idle;
+}
+
+bool hasPolicyEngine(const NodeNetwork *node, const char *kind)
+{
+    return node && !node->value("policy-engine", QLatin1String(kind)).isEmpty();
 }
 
 QVector<NodeNetwork> readNodes(const Case &investigated)

@@ -35,6 +35,16 @@ struct Webhook {
     int port = 0;
 };
 
+/// An application's web port, as the rules of kube-proxy on one node have it.
+struct ServicePort {
+    QString name; ///< NAMESPACE/NAME
+    QString address;
+    int port = 0;
+    QStringList backends; ///< ADDRESS:PORT
+
+    bool operator==(const ServicePort &) const = default;
+};
+
 struct PodRange {
     QString cidr;
     QString gateway; ///< if set, a plain route: it leads to pods only if the gateway is their node
@@ -67,6 +77,7 @@ struct NodeNetwork {
     QString apiService;
     QString dnsService;
     QString dnsName;
+    QMap<QString, ServicePort> services; ///< by name
 
     QVector<Pod> tunnelEnds;
     QVector<Webhook> failingWebhooks;
@@ -90,6 +101,8 @@ struct NodeNetwork {
 
 /// Empty if the tests were not run.
 QVector<NodeNetwork> readNodes(const Case &investigated);
+/// `kind`: "netfilter", "opaque", "unreadable", or "active" if it has policies. False for null.
+bool hasPolicyEngine(const NodeNetwork *node, const char *kind);
 QString wordAfter(const QString &text, const char *word);
 inline bool isIpv6(const QString &address)
 {

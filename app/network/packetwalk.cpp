@@ -193,6 +193,21 @@ Obstacle &Walk::addDuplicate(const Netns &holder, const QString &address)
     return found;
 }
 
+bool Walk::isBackend(const QString &address, int port) const
+{
+    const Netns *owner = topology.owner(address);
+    switch (test.kind) {
+    case NetworkTest::Kind::Service:
+        return test.service.backends.contains(u"%1:%2"_s.arg(address).arg(port));
+    case NetworkTest::Kind::DnsService:
+        return owner && owner->pod.servesDns && port == test.port;
+    case NetworkTest::Kind::ApiService:
+        return owner && !owner->isPod() && port == owner->node->apiPort;
+    default:
+        return false;
+    }
+}
+
 qint64 Walk::threshold() const
 {
     const qint64 answered = test.sender->resendAnswers.value(test.key()).count(u"ok"_s);

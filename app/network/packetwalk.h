@@ -43,6 +43,7 @@ struct Packet : Flow {
         quint32 mark = 0;
         quint32 unknownMarkBits = 0;
         QMap<quint32, QString> markedBy; ///< rules, by the bits that they set
+        std::optional<Obstacle> unmarkedBy; ///< the first rule that cleared a bit
         bool isDnatted = false;
         std::optional<Obstacle> untrackedBy;
         std::optional<Obstacle> natSkippedBy;
@@ -91,6 +92,8 @@ struct Walk {
     Obstacle &add(const Netns &at, const char *code, const QString &location, const QString &evidence);
     /// `holder` has an address that belongs to another node, pod or Service.
     Obstacle &addDuplicate(const Netns &holder, const QString &address);
+    /// Whether the tested Service should lead there.
+    bool isBackend(const QString &address, int port) const;
     /// Enough to tell the lost packets from stray ones.
     qint64 threshold() const;
 };

@@ -169,7 +169,7 @@ private:
                 continue;
             }
             const bool isCertain = isReached && !mayHaveReturned && applies == Applies::Yes;
-            mark(rule, isCertain);
+            mark(chain, rule, isCertain);
             if (apply(chain, rule, isCertain, depth) && applies == Applies::Yes) {
                 return !mayHaveReturned;
             }
@@ -183,7 +183,7 @@ private:
         return false;
     }
 
-    void mark(const Rule &rule, bool isCertain)
+    void mark(const Chain &chain, const Rule &rule, bool isCertain)
     {
         Packet::Local &local = m_packet.local;
         const quint32 marked = (local.mark & rule.markAnd) ^ rule.markXor;
@@ -193,6 +193,9 @@ private:
         }
         if (const quint32 added = marked & ~local.mark; added != 0) {
             local.markedBy.insert(added, rule.text);
+        }
+        if ((local.mark & ~marked) != 0 && !local.unmarkedBy) {
+            local.unmarkedBy = m_walk.describe(m_at, "unmarked", chain.location(), rule.text);
         }
         local.mark = marked;
         local.unknownMarkBits &= rule.markAnd;
@@ -337,12 +340,7 @@ private:
             return;
         }
         const int port = to.captured(2).isEmpty() ? m_packet.targetPort : to.captured(2).toInt();
-        const Netns *owner = m_walk.topology.owner(address);
-        const bool isBackend = m_walk.test.isService() && owner
-            && (m_walk.test.kind == NetworkTest::Kind::DnsService
-                    ? owner->pod.servesDns && port == m_walk.test.port
-                    : !owner->isPod() && port == owner->node->apiPort);
-        if (!isBackend) {
+        if (!m_walk.isBackend(address, port)) {
             m_walk.add(m_at, isServiceChain(chain) ? "service-backend" : "nat", chain.location(), rule.text);
         }
         m_packet.target = address;

@@ -49,6 +49,16 @@ bool isPodAddress(const QString &address, const NodeNetwork &sender, const NodeN
     });
 }
 
+const NodeNetwork *nodeOfPod(const QString &address, const QVector<NodeNetwork> &nodes)
+{
+    const auto owner = std::ranges::find_if(nodes, [&](const NodeNetwork &node) {
+        return std::ranges::any_of(node.podRanges, [&](const PodRange &range) {
+            return range.isLocal && isInRange(address, range.cidr);
+        });
+    });
+    return owner == nodes.cend() ? nullptr : &*owner;
+}
+
 bool hasVerifiedTarget(const PlannedTest &test, const QVector<NodeNetwork> &nodes)
 {
     const NodeNetwork &sender = *test.sender;
@@ -58,6 +68,15 @@ bool hasVerifiedTarget(const PlannedTest &test, const QVector<NodeNetwork> &node
     if (test.kind == NetworkTest::Kind::ApiService) {
         return test.target == sender.apiService || isInServiceRange(test.target, sender.dnsService)
             || std::ranges::count(nodes, test.target, &NodeNetwork::apiService) > 1;
+    }
+    if (test.kind == NetworkTest::Kind::Service) {
+        // Handwritten endpoints can lead out of the cluster. The sender's own rules decide where packets go.
+        const ServicePort used = sender.services.value(test.name, test.service);
+        return std::ranges::all_of(used.backends, [&](const QString &backend) {
+            const QString address = backend.section(u':', 0, 0);
+            const NodeNetwork *owner = nodeOfPod(address, nodes);
+            return owner && isPodAddress(address, sender, *owner);
+        });
     }
     if (!test.receiver) {
         return test.target == sender.dnsService || sender.resolvers.contains(test.target);

@@ -16,4 +16,7 @@ bool isPodAddress(const QString &address, const NodeNetwork &sender, const NodeN
 /// False if only the node that reported the target vouches for it.
 bool hasVerifiedTarget(const PlannedTest &test, const QVector<NodeNetwork> &nodes);
 
+/// The node that claims this pod address, or null.
+const NodeNetwork *nodeOfPod(const QString &address, const QVector<NodeNetwork> &nodes);
+
 } // namespace gordian::network

@@ -23,6 +23,9 @@ qsizetype emptyAnswers(const PlannedTest &test, const QStringList &answers)
 
 qsizetype successes(const PlannedTest &test, const QStringList &answers)
 {
+    if (test.kind == NetworkTest::Kind::ServiceName) {
+        return answers.count(QStringLiteral("address=%1").arg(test.service.address));
+    }
     const bool expectsReset = test.isToNode() || test.kind == NetworkTest::Kind::PodToPod;
     return answers.count(QStringLiteral("ok")) - emptyAnswers(test, answers)
         + (expectsReset ? answers.count(QStringLiteral("refused")) : 0)
@@ -56,7 +59,10 @@ void readOutcome(PlannedTest &test)
     test.outcome = NetworkTest::Outcome::Failed;
     test.resent = again.contains(u"sent") ? ResendCount : 0;
     test.detail = code.isEmpty() ? code : codes.value(code.toInt(), code);
-    test.reason = !code.isEmpty()          ? BadAnswer
+    if (const QString address = answerValue(answers, "address"); !address.isEmpty()) {
+        test.detail = QStringLiteral("%1 ≠ %2").arg(address, test.service.address);
+    }
+    test.reason = !test.detail.isEmpty()   ? BadAnswer
         : answers.contains(u"refused")     ? Refused
         : answers.contains(u"unreachable") ? Unreachable
                                            : Timeout;

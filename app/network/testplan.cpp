@@ -4,6 +4,7 @@
 #include "network/testplan.h"
 
 #include "network/inconclusive.h"
+#include "network/servicesample.h"
 #include "network/targetvalidation.h"
 #include "network/testoutcome.h"
 
@@ -73,6 +74,7 @@ public:
     QVector<PlannedTest> plan()
     {
         const qsizetype size = m_nodes.size();
+        const QVector<ServicePort> services = agreedServices(m_nodes);
         for (qsizetype i = 0; i < size; ++i) {
             const NodeNetwork &node = m_nodes.at(i);
             add(PodToNode, node, &node, addressOf(node), kKubeletPort, "tcp");
@@ -84,6 +86,10 @@ public:
             addApi(i);
             addDns(i);
             addWebhooks(node);
+            for (const ServicePort &service : serviceSample(services, i)) {
+                add(Service, node, nullptr, service.address, service.port, "tcp", {}, {}, service);
+                add(ServiceName, node, nullptr, node.dnsService, kDnsPort, "udp", {}, {}, service);
+            }
         }
         // Nodes without pods must not break the ring.
         for (qsizetype i = 0; i < m_ring.size(); ++i) {
@@ -113,7 +119,8 @@ private:
     }
 
     void add(NetworkTest::Kind kind, const NodeNetwork &from, const NodeNetwork *to, const QString &target,
-             int port, const char *protocol, const Pod &targetPod = {}, const Pod &host = {})
+             int port, const char *protocol, const Pod &targetPod = {}, const Pod &host = {},
+             const ServicePort &service = {})
     {
         using enum NetworkTest::Reason;
         if (isOtherFamily(target)) {
@@ -128,6 +135,8 @@ private:
         test.to = to ? to->id : QString();
         test.sourcePod = isFromPod && host.pid == 0 ? podsOf(from).value(0) : host;
         test.targetPod = targetPod;
+        test.service = service;
+        test.name = service.name;
         test.source = test.sourcePod.address;
         test.target = target;
         test.port = port;
@@ -138,8 +147,12 @@ private:
             test.detail = test.reason == MissingTool ? QStringLiteral("nsenter") : QString();
         } else if ((isFromPod && test.source.isEmpty()) || (kind == PodToPod && target.isEmpty())) {
             test.reason = NoPod;
-        } else if (target.isEmpty() || ((kind == DnsPod || kind == DnsService) && from.dnsName.isEmpty())) {
+        } else if (target.isEmpty()
+                   || ((kind == DnsPod || kind == DnsService || kind == ServiceName)
+                       && from.dnsName.isEmpty())) {
             test.reason = NoAddress;
+        } else if (kind == Service && mayBeRestricted(service, from, m_nodes)) {
+            test.reason = Restricted;
         } else if (!from.answers.contains(test.key()) && !hasVerifiedTarget(test, m_nodes)) {
             // A test with an answer was verified when it ran. A saved case lacks the resolved SSH addresses.
             test.reason = Unverified;
@@ -213,18 +226,14 @@ private:
     {
         const Pod tunnel = tunnelEndOf(from);
         for (const auto &hook : from.failingWebhooks) {
-            const auto owner = std::ranges::find_if(m_nodes, [&](const NodeNetwork &node) {
-                return std::ranges::any_of(node.podRanges, [&](const PodRange &range) {
-                    return range.isLocal && isInRange(hook.address, range.cidr);
-                });
-            });
-            if (owner != m_nodes.cend() && !isOtherFamily(hook.address)) {
+            const NodeNetwork *owner = nodeOfPod(hook.address, m_nodes);
+            if (owner && !isOtherFamily(hook.address)) {
                 const auto known = std::ranges::find(owner->pods, hook.address, &Pod::address);
-                add(PodToPod, from, &*owner, hook.address, hook.port, "tcp",
+                add(PodToPod, from, owner, hook.address, hook.port, "tcp",
                     known == owner->pods.cend() ? Pod{hook.address} : *known,
                     tunnel.pid != 0 ? tunnel : Pod{addressOf(from), 1});
                 m_tests.last().reportedKind = NetworkTest::Kind::Webhook;
-                m_tests.last().webhook = hook.name;
+                m_tests.last().name = hook.name;
             }
         }
     }
@@ -324,6 +333,7 @@ QString PlannedTest::key() const
     const bool isDns = kind == Kind::DnsPod || kind == Kind::DnsService || kind == Kind::DnsUpstream;
     const QString method = isToNode() ? QStringLiteral("host")
         : kind == Kind::FullSize      ? QStringLiteral("full-size")
+        : kind == Kind::ServiceName   ? QStringLiteral("name/%1").arg(name)
         : isDns                       ? QStringLiteral("dns-%1").arg(protocol)
                                       : protocol;
     const int headers = isIpv6(target) ? 48 : 28;
@@ -339,6 +349,7 @@ QVector<PlannedTest> planTests(const QVector<NodeNetwork> &nodes)
     QVector<PlannedTest> tests = ipv4.hasPods() || !ipv6.hasPods() ? ipv4.plan() : QVector<PlannedTest>();
     tests += ipv6.hasPods() ? ipv6.plan() : QVector<PlannedTest>();
     discountAbsentTargets(tests, nodes);
+    omitDependentFailures(tests);
     return tests;
 }
 

@@ -17,16 +17,21 @@ struct PlannedTest : NetworkTest {
     const NodeNetwork *receiver = nullptr; ///< null for a Service or a resolver
     Pod sourcePod;
     Pod targetPod;
+    ServicePort service; ///< set if isForApplication()
     /// A Tunnel or Webhook test is sent and located like one between pods, with the node as a Pod of PID 1.
     std::optional<Kind> reportedKind;
     bool isRunnable = false;
     bool isForSuspect = false;
 
-    bool isService() const { return kind == Kind::ApiService || kind == Kind::DnsService; }
+    bool isService() const
+    {
+        return kind == Kind::ApiService || kind == Kind::DnsService || kind == Kind::Service;
+    }
+    bool isForApplication() const { return kind == Kind::Service || kind == Kind::ServiceName; }
     bool isToNode() const { return kind == Kind::NodeToNode || kind == Kind::PodToNode; }
     bool isBetweenPods() const { return !source.isEmpty() && !targetPod.address.isEmpty(); }
     /// A Service selects a backend for each connection.
-    int attempts() const { return isService() ? 3 : 1; }
+    int attempts() const { return !isService() ? 1 : service.backends.size() > 1 ? ResendCount : 3; }
     /// Of a full-size packet, in bytes with the IP header.
     int packetSize() const;
     /// Identifies it in the arguments and the output of the probe.

@@ -26,7 +26,7 @@ qt_add_resources(gordian_report report_names PREFIX /report FILES namepositions.
 target_link_libraries(gordian_report PRIVATE OpenSSL::Crypto)
 
 # The network tests.
-target_sources(gordian_report PRIVATE htmlnetwork.cpp jsonnetwork.cpp networkblocks.cpp networksummary.cpp)
+target_sources(gordian_report PRIVATE htmlnetwork.cpp jsonnetwork.cpp networkblocks.cpp networksummary.cpp networktexts.cpp)
 
 # Preflight checks.
 target_sources(gordian_report PRIVATE calendar.cpp comparison.cpp preflightsummary.cpp preflightreport.cpp)

@@ -154,9 +154,15 @@ QString healthyAdvice(const CaseFormatter &words)
         return words.say(QT_TRANSLATE_NOOP("report", "No action needed. Pod traffic was not tested on %1."))
             .arg(untested.join(u", "));
     }
+    if (results.nodes.size() == 1) {
+        return words.say(
+            QT_TRANSLATE_NOOP("report", "No action needed. Traffic between nodes was not tested."));
+    }
     return words.say(
-        results.nodes.size() == 1
-            ? QT_TRANSLATE_NOOP("report", "No action needed. Traffic between nodes was not tested.")
+        has(Service, Passed)
+            ? QT_TRANSLATE_NOOP("report",
+                                "No action needed. The tested pods reach each other, resolve names and "
+                                "connect to a sample of Services.")
             : QT_TRANSLATE_NOOP("report",
                                 "No action needed. The tested pods reach each other and resolve names. "
                                 "The tests do not cover application Services."));

@@ -1,5 +1,15 @@
 # First probes, by symptom.
 questions:
+  service-name-answer:
+    order: 8
+    if: connectivity.failed[service-name] exists
+    ask: 'kubectl -n kube-system get configmap coredns -o yaml; kubectl -n kube-system logs -l k8s-app=kube-dns --tail 30'
+    reason: 'whether the Corefile overrides the name, and whether CoreDNS still receives updates from the API server'
+  service-connections:
+    order: 9
+    if: connectivity.failed[service] exists
+    ask: 'kubectl get endpointslices -A; iptables-save -c; timeout 20 tcpdump -eni any -c 60 port TARGET_PORT'
+    reason: 'on which interface the packets stop while you repeat the failed request from the pod'
   lost-packets:
     order: 10
     if: connectivity.failed exists

@@ -216,6 +216,18 @@
         <translation>Туннель, с узла</translation>
     </message>
     <message>
+        <source>Application Services</source>
+        <translation>Service приложений</translation>
+    </message>
+    <message>
+        <source>Service names</source>
+        <translation>Имена Service</translation>
+    </message>
+    <message>
+        <source>Skipped where NetworkPolicies are enforced</source>
+        <translation>Не выполняется там, где действуют NetworkPolicy</translation>
+    </message>
+    <message>
         <source>Webhook, from node</source>
         <translation>Вебхук, с узла</translation>
     </message>
@@ -2515,6 +2527,10 @@
     <message>
         <source>%1 denies %2 of the network tests. No action is needed if that is intended.</source>
         <translation>%1 запрещает часть сетевых тестов (%2). Если так и задумано, действия не требуются.</translation>
+    </message>
+    <message>
+        <source>No action needed. The tested pods reach each other, resolve names and connect to a sample of Services.</source>
+        <translation>Действия не требуются. Проверенные поды доступны друг другу, разрешают имена и подключаются к выборке Service.</translation>
     </message>
     <message>
         <source>No action needed. Cluster DNS was not tested.</source>

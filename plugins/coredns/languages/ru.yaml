@@ -248,3 +248,7 @@ texts:
     ru: 'Внешние имена не разрешаются только через CoreDNS, а в его журнале есть тайм-ауты сервера, который узел не использует.'
   - en: 'Restart CoreDNS, so that its pods get the current resolv.conf.'
     ru: 'Перезапустите CoreDNS, чтобы его поды получили текущий resolv.conf.'
+  - en: 'A Corefile directive overrides the DNS name of a Service'
+    ru: 'Директива в Corefile переопределяет DNS-имя Service'
+  - en: 'CoreDNS does not resolve a Service to its cluster IP because the Corefile has "{coredns.override}"'
+    ru: 'CoreDNS не разрешает Service в его ClusterIP, потому что в Corefile есть "{coredns.override}"'

@@ -151,10 +151,11 @@ $1 ~ /[.:]/ && $1 !~ /^fe80/ && ++routes <= 1500 {
   else if (link ~ /^(cilium_host|weave|antrea-gw|ovn)/ || (/ onlink/ && index(tunnels, " " link " "))) print "pod-range", $1
   else if ($2 == "via") print "pod-range", $1, $3
 }'
+saved_rules=$(iptables-save 2>/dev/null)
 if setting range --service-cluster-ip-range= "$manifest"; then
   case ${range%%/*} in *.0) range=${range%%/*}; echo "api-service ${range%0}1" ;; *::) echo "api-service ${range%%/*}1" ;; esac
-elif [ -n "$seen" ] && have iptables-save; then
-  iptables-save 2>/dev/null | awk '/^-A KUBE-SERVICES -d .*"default.kubernetes:https cluster IP"/ { sub("/.*", "", $4); print "api-service", $4 }'
+elif [ -n "$seen" ]; then
+  printf '%s\n' "$saved_rules" | awk '/^-A KUBE-SERVICES -d .*"default.kubernetes:https cluster IP"/ { sub("/.*", "", $4); print "api-service", $4 }'
 fi
 dns_settings() {
   awk '{ gsub(/[]["\047,]/, " ") }
@@ -183,4 +184,5 @@ for task in /run/containerd/*.task/k8s.io/*; do set -- "$@" "${task##*/}/resolv.
   $1 == "search" && match($2, /^[a-z0-9-]+\.svc\./) && RLENGTH < 69 { space = substr($2, 1, RLENGTH - 5) }
   $1 == "nameserver" { if (space != "" && $2 ~ /^[0-9.]+$/ && !seen[$2]++ && n++ < 8) print "pod-resolver", substr($2, 1, 15), space; space = "" }'
 {use:connectivity-ports}
+{use:connectivity-services}
 :

@@ -1,11 +1,13 @@
-# Compares the TCP endpoints in the rules of kube-proxy with the sockets of this node's pods. No packet is sent.
+# Compares the TCP endpoints in the rules of kube-proxy with the sockets of this node's pods, and the results of the CNI plugin with
+# their addresses. No packet is sent.
 {
   for process in /proc/[0-9]*; do
     read -r name <"$process/comm" && [ "$name" = pause ] && ! host_network "$process" || continue
     # shellcheck disable=SC3013 # dash and BusyBox have -ef
-    for mounted in /run/netns/*; do [ "$process/ns/net" -ef "$mounted" ] && echo "sandbox $process/net/"; done
+    for mounted in /run/netns/*; do [ "$process/ns/net" -ef "$mounted" ] && echo "sandbox $process/net/ ${mounted##*/}"; done
   done
-  iptables-save
+  printf '%s\n' "$saved_rules"
+  grep -h . /var/lib/cni/results/*-eth0
 } 2>/dev/null | awk '
   function decimal(hex,    i, n) { for (i = 1; i <= 4; i++) n = 16 * n + index("123456789ABCDEF", substr(hex, i, 1)); return n }
   function sockets(pod, file,    line, word, end, port) {
@@ -26,9 +28,23 @@
     close(file)
     return found
   }
+  function field(text, key, form) { return match(text, key form) ? substr(text, RSTART + length(key), RLENGTH - length(key) - 1) : "" }
+  # The result comes after the annotations of the pod, which a tenant writes.
+  /^[{]"kind":"cniCacheV1"/ {
+    result = $0; sub(/.*"result":[{]/, "", result)
+    netns = field(result, "/netns/", "[-a-z0-9]+\""); assigned = field(result, "\"address\":\"", "[0-9.]+/")
+    if (netns in actual && assigned != "" && !((netns, assigned) in holds))
+      print "changed-address", field($0, "K8S_POD_NAMESPACE\",\"", "[-a-z0-9]+\"") "/" field($0, "K8S_POD_NAME\",\"", "[-.a-z0-9]+\""), assigned, actual[netns]
+    next
+  }
   $1 == "sandbox" {
     file = $2 "fib_trie"
-    while ((getline line < file) > 0) if (line ~ /host LOCAL/) owner[word[2]] = $2; else split(line, word, " ")
+    while ((getline line < file) > 0) {
+      if (line !~ /host LOCAL/) { split(line, word, " "); continue }
+      owner[word[2]] = $2; holds[$3, word[2]]
+      # KubeVirt gives the address to its virtual machine, and keeps a link-local one.
+      if (word[2] !~ /^(127|169\.254)\./) actual[$3] = word[2]
+    }
     close(file); sockets($2, $2 "tcp"); sockets($2, $2 "tcp6")
   }
   /^-A KUBE-SEP-.* -p (tcp|udp) .* -j DNAT / && !/kube-dns/ && split($NF, target, ":") && target[1] in owner && match($0, /"[-a-z0-9]+\/[-a-z0-9]+/) {

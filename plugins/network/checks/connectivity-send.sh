@@ -12,6 +12,7 @@ icmp() {
     /packets transmitted/ { print "sent" }
     /(invalid|unrecognized) option/ { print "missing=iputils-ping" }'
 }
+# PROTOCOL PORT [QUERY [records]]
 socket() {
   for tool in bash timeout dd od; do have "$tool" || { echo "missing=$tool"; return; }; done
   # dd joins the query into one datagram: bash flushes at each byte 10, which is the length of "kubernetes".
@@ -21,17 +22,19 @@ socket() {
       exec 3<>"/dev/$1/$2/$3" || return
       [ -n "$5" ] || { echo connected; return; }
       printf "$5" | dd ibs=512 obs=512 >&3 2>/dev/null
-      echo "$1" $(od -An -tu1 -N10 <&3)
+      if [ -n "$6" ]; then echo "$1" $(dd bs=512 count=1 <&3 | od -An -tu1 -v); else echo "$1" $(od -An -tu1 -N10 <&3); fi
     }
     started=
     while [ "${#started}" -lt "$4" ]; do started=x$started; attempt "$@" & done
     echo sent
-    wait' gordian "$1" "$target" "$2" "$count" "${3-}" 2>&1 | awk '
+    wait' gordian "$1" "$target" "$2" "$count" "${3-}" "${4-}" 2>&1 | awk '
     $0 == "sent" { print }
     $0 == "connected" { print "ok" }
-    /^(udp|tcp) / && NF == 11 { at = $1 == "udp" ? 5 : 7; code = $at % 16; print code ? "rcode=" code : $(at + 3) + $(at + 4) ? "ok" : "ok empty" }
-    /(connect|od): .*refused/ { print "refused" }
-    /(connect|od): .*(unreachable|No route|denied|not permitted|Invalid)/ { print "unreachable" }'
+    /^(udp|tcp) / && NF >= 11 { at = $1 == "udp" ? 5 : 7; code = $at % 16; print code ? "rcode=" code : $(at + 3) + $(at + 4) ? "ok" : "ok empty" }
+    # An A record: type, class, TTL, length and address.
+    match($0, / 0 1 0 1 [0-9]+ [0-9]+ [0-9]+ [0-9]+ 0 4 /) && split(substr($0, RSTART + RLENGTH), byte, " ") > 3 { print "address=" byte[1] "." byte[2] "." byte[3] "." byte[4] }
+    /(connect|od|dd): .*refused/ { print "refused" }
+    /(connect|od|dd): .*(unreachable|No route|denied|not permitted|Invalid)/ { print "unreachable" }'
 }
 # A DNS query (RFC 1035, section 4) as a printf format: A for a name, NS for the root.
 query() {
@@ -49,6 +52,7 @@ send() {
     (full-size) icmp -M 'do' -s "$4" ;;
     (tcp) socket tcp "$4" ;;
     (dns-*) socket "${1#*-}" "$4" "$(query "${1#*-}" "$7")" ;;
+    (name/*) name=${1#*/}; socket udp "$4" "$(query udp "${name#*/}.${name%/*}.${7#*.*.}")" records ;;
     # Hosts often filter either ICMP or the port.
     (host) first=$(limit=$PACE; icmp); case $first in (*ok*) echo "$first" ;; (*) limit=$PACE; socket tcp "$4" ;; esac ;;
   esac)

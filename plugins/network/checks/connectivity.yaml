@@ -16,6 +16,7 @@ components:
 
 commands:
   connectivity-ports: {run: !file connectivity-ports.sh}
+  connectivity-services: {run: !file connectivity-services.sh}
   connectivity-send: {run: !file connectivity-send.sh}
   connectivity-netns: {run: !file connectivity-netns.sh}
   connectivity-counters: {run: !file connectivity-counters.sh}
@@ -216,6 +217,8 @@ checks:
         failed: 'A pod cannot reach another pod: {connectivity.failed}'
       - if: connectivity.no-address exists
         failed: 'A running pod has no IP address'
+      - if: connectivity.assigned-address exists
+        failed: 'A pod no longer has its assigned IP address'
       - if: 'kubelet.client-name same as connectivity.duplicate-ip[*] of any node or host.host-name same as connectivity.duplicate-ip[*] of any node'
         failed: 'Two pods have the same IP address: {other.subject}'
       - if: 'connectivity.failed[tunnel] exists'
@@ -284,6 +287,30 @@ checks:
         healthy: 'A NetworkPolicy denies the test traffic, which is not a fault: {connectivity.denied}'
       - if: 'connectivity.passed[dns-pod] exists or connectivity.passed[dns-service] exists'
         healthy: 'Pods resolve cluster names'
+    otherwise: {unknown: 'No pod or address to test'}
+
+  connectivity.services:
+    component: connectivity
+    title: 'Connections to application Services'
+    state: true
+    observes: [connectivity, cni, kube-proxy, workloads]
+    outcomes:
+      - if: 'connectivity.failed[service] exists'
+        failed: 'A pod cannot connect to a Service: {connectivity.failed}'
+      - if: 'connectivity.passed[service] exists'
+        healthy: 'Pods connect to the tested Services'
+    otherwise: {unknown: 'No pod or address to test'}
+
+  connectivity.service-names:
+    component: connectivity
+    title: 'DNS names of application Services'
+    state: true
+    observes: [coredns, apiserver]
+    outcomes:
+      - if: 'connectivity.failed[service-name] exists'
+        failed: 'The name of a Service does not resolve to its cluster IP: {connectivity.failed}'
+      - if: 'connectivity.passed[service-name] exists'
+        healthy: 'The tested Service names resolve to their cluster IPs'
     otherwise: {unknown: 'No pod or address to test'}
 
   connectivity.webhooks:

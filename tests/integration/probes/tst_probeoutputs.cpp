@@ -36,6 +36,7 @@ private slots:
     void findsOtherPodsBehindTheDnsService();
     void findsCorefileBlocksThatHideClusterNames_data();
     void findsCorefileBlocksThatHideClusterNames();
+    void findsCorefileLinesThatOverrideServices();
 
 private:
     QByteArray answer(const test::FakeNode &node, const char *id, ShellSetup setup = plainShell()) const
@@ -298,6 +299,20 @@ void TestProbeOutputs::findsCorefileBlocksThatHideClusterNames()
     const QByteArray output = answer(node, "workloads.policies");
     QVERIFY2(output.contains("coredns lacks ready"), output.constData());
     QTEST(output.contains(" hides="), "hides");
+}
+
+void TestProbeOutputs::findsCorefileLinesThatOverrideServices()
+{
+    QByteArray corefile =
+        ".:53 {;rewrite name blog.example www.blog.svc.cluster.local;"
+        "hosts {;192.0.2.1 web.shop.svc.cluster.local;fallthrough;};kubernetes cluster.local;};";
+    test::FakeNode node;
+    QVERIFY(node.make("\n=== file /etc/kubernetes/admin.conf\nkind: Config\n=== program kubectl\nhas 53 dns\n"
+                      "corefile 2026-01-01T00:00:00Z \""
+                      + corefile.replace(';', "\\n") + "\"\n"));
+    const QByteArray output = answer(node, "workloads.policies");
+    QVERIFY2(output.contains("overrides=shop hosts entry 192.0.2.1 web.shop"), output.constData());
+    QCOMPARE(output.count("overrides="), 1);
 }
 
 QTEST_GUILESS_MAIN(TestProbeOutputs)

@@ -43,6 +43,14 @@ QString sentByFirst(const Case &cluster)
     return nextNetworkStep(cluster, {probe}).value(u"w1"_s).run.section(u'\n', 0, 0);
 }
 
+const char *const kWebService = "service shop/web 10.96.0.5 80 10.244.2.5:8080";
+
+Case withService(const QByteArray &first, const QByteArray &second)
+{
+    return twoNodes("dns-service 10.96.0.10; pod-range 10.244.0.0/16; " + first,
+                    "pod-range 10.244.2.0/24 local; " + second);
+}
+
 } // namespace
 
 class TestTestPlan : public QObject {
@@ -181,6 +189,67 @@ private slots:
         QVERIFY(test != results.tests.cend());
         QCOMPARE(networkCode(test->reason), reason);
         QCOMPARE(results.count(NetworkTest::Outcome::Failed), reason == u"timeout" ? 1 : 0);
+    }
+
+    void connectsOnlyToOpenServicesOfPods_data()
+    {
+        QTest::addColumn<QByteArray>("first");
+        QTest::addColumn<QByteArray>("second");
+        QTest::addColumn<bool>("isSent");
+        const QByteArray web = kWebService;
+        const QByteArray external = web + " 192.0.2.99:80";
+        const QByteArray hostile = QByteArray(web).replace("web", "'$(id)'");
+        const QByteArray restricted = web + "; policy-engine active yes";
+        QTest::newRow("both nodes have it") << web << web << true;
+        QTest::newRow("one node claims it") << QByteArray() << web << false;
+        QTest::newRow("a backend is not a pod") << external << external << false;
+        QTest::newRow("invalid name") << hostile << hostile << false;
+        QTest::newRow("policies at the sender") << restricted << web << false;
+        QTest::newRow("policies at the backend") << web << restricted << false;
+    }
+
+    void connectsOnlyToOpenServicesOfPods()
+    {
+        QFETCH(QByteArray, first);
+        QFETCH(QByteArray, second);
+        QTEST(sentByFirst(withService(first, second)).contains(u",10.96.0.5,80,"), "isSent");
+    }
+
+    void samplesThreeServices()
+    {
+        QByteArray services;
+        for (int i = 0; i < 50; ++i) {
+            services += QByteArray(kWebService).replace("web", QByteArray::number(i)) + "; ";
+        }
+        QCOMPARE(sentByFirst(withService(services, services)).count(u"name/shop/"), 3);
+    }
+
+    void applicationFailures_data()
+    {
+        QTest::addColumn<QByteArray>("answers");
+        QTest::addColumn<QString>("failed");
+        const QByteArray connection = "test tcp 10.244.1.5 10.96.0.5 80 sent";
+        const QByteArray query = "test name/shop/web 10.244.1.5 10.96.0.10 53 sent";
+        QTest::newRow("timeout") << connection << "service";
+        QTest::newRow("nothing listens") << QByteArray(connection + " refused") << "";
+        QTest::newRow("right address") << QByteArray(query + " ok address=10.96.0.5") << "";
+        QTest::newRow("wrong address") << QByteArray(query + " ok address=192.0.2.9") << "service-name";
+        QTest::newRow("NXDOMAIN") << QByteArray(query + " rcode=3") << "service-name";
+        QTest::newRow("DNS is down") << QByteArray(query + "; test dns-udp 10.244.1.5 10.96.0.10 53 sent")
+                                     << "dns-service";
+    }
+
+    void applicationFailures()
+    {
+        QFETCH(QByteArray, answers);
+        Case cluster = withService(kWebService, kWebService);
+        put(cluster, 1, "connectivity.tests", answers);
+        put(cluster, 1, "connectivity.resend", answers);
+        QString failed;
+        for (const NetworkTest &test : networkResults(cluster).tests) {
+            failed += test.outcome == NetworkTest::Outcome::Failed ? networkCode(test.kind) : QString();
+        }
+        QTEST(failed, "failed");
     }
 
     void aPodCannotDirectItsOwnNode()

@@ -13,7 +13,7 @@ proof:
     - connectivity.failed[*-service] exists and connectivity.failed[dns-pod] does not exist
 excludedBy: cni.agent-network is cilium or check runtime.running is failed or kube-proxy.pod-waiting exists on any node
 prior: 0.4
-explains: [kube-proxy, connectivity.api, connectivity.dns]
+explains: [kube-proxy, connectivity.api, connectivity.dns, connectivity.services]
 tell: [kube-proxy.health]
 steps:
   - text: 'Make the nodeSelector, affinity and tolerations of the DaemonSet include the node.'
