@@ -90,7 +90,7 @@ private:
     QString readField()
     {
         static const QStringList plain =
-            u"iifname oifname ibrname obrname l4proto nfproto mark length protocol pkttype skuid skgid"_s
+            u"iifname oifname iifgroup oifgroup ibrname obrname l4proto nfproto mark length protocol pkttype skuid skgid"_s
                 .split(u' ');
         QString word = next();
         if (word == u"ip" || word == u"ip6") {

@@ -64,10 +64,13 @@ Applies fieldMatches(const Netns &at, const Packet &packet, const QString &field
     if (field.startsWith(u"fib ")) {
         return known(value == (at.has(address) ? u"local"_s : u"unicast"_s));
     }
+    const QString &port = field.startsWith(u'i') ? packet.local.in : packet.local.out;
     if (field.endsWith(u"ifname") || field.endsWith(u"brname")) {
-        const QString &port = field.startsWith(u'i') ? packet.local.in : packet.local.out;
         const QString name = field.endsWith(u"brname") ? at.devices.value(port).get("master") : port;
         return known(value.endsWith(u'*') ? name.startsWith(value.chopped(1)) : name == value);
+    }
+    if (field.endsWith(u"ifgroup") && !value.contains(u'-') && mask == ~0U) {
+        return known(value == at.devices.value(port).get("group"));
     }
     if ((field == u"skuid" || field == u"skgid") && !packet.isReply && !packet.inner) {
         return known(value == u"0" || value.startsWith(u"0-") || value == u"root"); // who sends the tests
