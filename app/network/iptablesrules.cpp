@@ -104,6 +104,10 @@ void readTarget(Rule &rule, const QStringList &words)
     } else if (target == u"MARK") {
         rule.markAnd = ~maskOf(value);
         rule.markXor = value.section(u'/', 0, 0).toUInt(nullptr, 0);
+    } else if (target == u"CONNMARK" && option == u"--set-xmark") {
+        rule.connectionMark = value.section(u'/', 0, 0).toUInt(nullptr, 0);
+    } else if (option == u"--restore-mark") {
+        rule.restoredMarkBits = words.last().toUInt(nullptr, 0); // --ctmask
     }
     rule.obscuresMark = option == u"--restore-mark";
 }

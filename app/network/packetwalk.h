@@ -83,6 +83,7 @@ struct Walk {
     int hopsLeft = 32; ///< these end loops in routes and chains
     qsizetype rulesLeft = 50'000;
     QHash<const Netns *, Flow> untranslated = {}; ///< the request, where NAT has changed it
+    QHash<const Netns *, quint32> connectionMarks = {}; ///< the bits that are known to be set
     const Netns *arrivedAt = nullptr;
     Packet arrived = {};
 

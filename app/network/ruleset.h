@@ -31,6 +31,8 @@ struct Rule {
     quint32 markAnd = ~0U;
     quint32 markXor = 0;
     bool obscuresMark = false;
+    quint32 connectionMark = 0; ///< the bits that it sets
+    quint32 restoredMarkBits = 0; ///< that it copies from the connection to the packet
 };
 
 struct Chain {

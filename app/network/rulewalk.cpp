@@ -189,8 +189,12 @@ private:
     void mark(const Chain &chain, const Rule &rule, bool isCertain)
     {
         Packet::Local &local = m_packet.local;
-        const quint32 marked = (local.mark & rule.markAnd) ^ rule.markXor;
-        if (rule.obscuresMark || !isCertain) {
+        // The outer packet of a tunnel belongs to another connection.
+        const quint32 connection =
+            isCertain && !m_packet.inner ? m_walk.connectionMarks[&m_at] |= rule.connectionMark : 0;
+        const quint32 restored = connection & rule.restoredMarkBits;
+        const quint32 marked = ((local.mark & rule.markAnd) ^ rule.markXor) | restored;
+        if ((rule.obscuresMark && restored == 0) || !isCertain) {
             local.unknownMarkBits |= rule.obscuresMark ? ~0U : marked ^ local.mark;
             return;
         }
