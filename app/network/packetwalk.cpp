@@ -259,6 +259,8 @@ void receivePacket(Walk &walk, const Netns &at, const Device &device, Packet pac
         deliverLocally(walk, at, route, packet);
     } else if (!at.isPod() && walk.hopsLeft > 0) {
         forwardPacket(walk, at, route, packet);
+    } else if (at.isPod() && at.has(packet.target)) {
+        walk.add(at, "pod-route", device.name, u"ip route show table local %1: <none>"_s.arg(packet.target));
     }
 }
 
