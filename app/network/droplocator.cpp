@@ -167,11 +167,22 @@ private:
         return crossing.to->node->counters.contains(counter) && crossing.to->excess(counter) < sent;
     }
 
+    /// For an unknown reason, the pod at one end does not even reach its own node.
+    bool isLostWithinNode(const PlannedTest &test) const
+    {
+        return std::ranges::any_of(m_tests, [&](const PlannedTest &each) {
+            return each.kind == PodToNode && each.outcome == NetworkTest::Outcome::Failed
+                && (each.source == test.source || each.source == test.target)
+                && walkTest(m_topology, each, 0).obstacles.isEmpty();
+        });
+    }
+
     Drop transitDrop(const Walk &walk) const
     {
         const PlannedTest &test = walk.test;
         if (!walk.isComplete || walk.crossings.isEmpty() || test.isService()
-            || test.reason == NetworkTest::Reason::Refused || !isTargetAlive(test)) {
+            || test.reason == NetworkTest::Reason::Refused || !isTargetAlive(test)
+            || isLostWithinNode(test)) {
             return {};
         }
         const Crossing &lost = hasArrived(test) ? walk.crossings.last() : walk.crossings.first();
