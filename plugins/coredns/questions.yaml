@@ -1,4 +1,9 @@
 questions:
+  dns-pods-unready:
+    order: 7
+    if: connectivity.failed[dns-service] exists and coredns.unready-pod exists on any node
+    ask: 'kubectl -n kube-system describe deployment,pod -l k8s-app=kube-dns; kubectl -n kube-system logs -l k8s-app=kube-dns --tail 30'
+    reason: 'why the CoreDNS pods are not Ready'
   dns-path:
     order: 19
     if: seen coredns.text.dns-path

@@ -1,6 +1,6 @@
 facts:
   coredns.traffic-policy: {type: text, from: [workloads.policies], pattern: '^- Service kube-system/kube-dns internalTrafficPolicy=(?P<value>\w+)'}
-  coredns.unready-pod: {type: text, from: [workloads.objects], pattern: '^\S+ Pod (?P<value>kube-system/coredns-\S+) Running unready'}
+  coredns.unready-pod: {type: text, from: [workloads.objects], pattern: '^\S+ Pod (?P<value>kube-system/coredns-\S+) (?:Pending|Running) unready'}
   coredns.forward: {type: text, from: [workloads.policies], pattern: '^- ConfigMap kube-system/coredns forward=(?P<subject>(?P<value>\S+?))(?::53)?$'}
   coredns.restriction: {type: text, from: [workloads.policies], pattern: '^- ConfigMap kube-system/coredns hides=(?P<value>.+)'}
   coredns.bind: {type: text, from: [workloads.policies], pattern: '^- ConfigMap kube-system/coredns binds=(?P<value>.+)'}

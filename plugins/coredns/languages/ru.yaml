@@ -252,3 +252,5 @@ texts:
     ru: 'Директива в Corefile переопределяет DNS-имя Service'
   - en: 'CoreDNS does not resolve a Service to its cluster IP because the Corefile has "{coredns.override}"'
     ru: 'CoreDNS не разрешает Service в его ClusterIP, потому что в Corefile есть "{coredns.override}"'
+  - en: 'why the CoreDNS pods are not Ready'
+    ru: 'почему поды CoreDNS не в состоянии Ready'

@@ -16,6 +16,8 @@ excludedBy:
     - connectivity.system-api-policy exists on any node
     # CoreDNS reads Services through the API server, so that path comes first.
     - connectivity.failed[api-service] exists on any node
+    # It answers SERVFAIL until it has read them.
+    - coredns.unready-pod exists on any node and connectivity.failed[dns-pod] contains SERVFAIL
     - coredns.restriction exists on any node
     - coredns.corefile-mistake exists on any node or check workloads.cluster-domain is failed or apiserver.livez is 0 on any node
 prior: 0.3
