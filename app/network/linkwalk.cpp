@@ -303,7 +303,8 @@ void passDevice(Walk &walk, const Netns &at, const Device &device, Packet &packe
                      + (packet.inner ? u" + VXLAN %1"_s.arg(packet.size - inner) : QString()))
             .isInbound = isInbound;
     }
-    if (const QString master = device.get("master"); isInbound && device.isVxlan() && !master.isEmpty()) {
+    if (const QString master = device.get("master");
+        isInbound && (device.isVxlan() || at.isPod()) && !master.isEmpty()) {
         walk.add(at, "bridge-port", device.name, u"master "_s + master);
     }
     if (isInbound && device.text.contains(u" prog/xdp ")) {

@@ -80,6 +80,8 @@ struct TunnelWalk {
         const QStringList known = poll(recorded);
         if (!peer.has(route.gateway) && !theirs.address(packet.target).isEmpty()) {
             blameRoute(walk, at, packet, route);
+        } else if (ours.flags.contains(u"NOARP") && mac == ours.mac()) {
+            walk.add(at, "arp", ours.name, u"NOARP"_s); // the kernel made this entry itself
         } else if (!mac.isEmpty() && known.count(mac) > 1 && !known.contains(theirs.mac())) {
             walk.add(peer, "tunnel-mac", theirs.name, u"%1 (%2: %3)"_s.arg(theirs.mac(), at.node->name, mac));
         } else {
