@@ -20,7 +20,7 @@ proof:
     - all:
         - connectivity.failed[*-service] exists
         - given not kube-proxy.mode in [ipvs, nftables]
-        - every kube-proxy.cluster-ips is 0 or (kube-proxy.cluster-ips[iptables*] above 0 and kube-proxy.service-hook does not exist)
+        - every kube-proxy.cluster-ips is 0
 explains: [kube-proxy, connectivity.api, connectivity.dns, connectivity.services]
 supports:
   - strong: check kube-proxy.rules-written is failed
