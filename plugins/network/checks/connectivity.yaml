@@ -3,7 +3,11 @@ components:
   connectivity:
     name: 'Pod traffic'
     layer: 75
-    presentIf: connectivity.no-address exists or connectivity.passed exists or connectivity.failed exists or connectivity.denied exists
+    presentIf:
+      any:
+        - connectivity.passed exists or connectivity.failed exists or connectivity.denied exists
+        - connectivity.no-address exists or connectivity.assigned-address exists
+        - connectivity.gateway same as connectivity.pod-address[*]
     needs:
       - {component: cni, why: 'The CNI plugin sets up the routes and tunnels between pods.'}
     card:
@@ -219,6 +223,8 @@ checks:
         failed: 'A running pod has no IP address'
       - if: connectivity.assigned-address exists
         failed: 'A pod no longer has its assigned IP address'
+      - if: connectivity.gateway same as connectivity.pod-address[*]
+        failed: 'A pod has the IP address of its own gateway'
       - if: 'kubelet.client-name same as connectivity.duplicate-ip[*] of any node or host.host-name same as connectivity.duplicate-ip[*] of any node'
         failed: 'Two pods have the same IP address: {other.subject}'
       - if: 'connectivity.failed[tunnel] exists'
