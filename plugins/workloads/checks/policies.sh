@@ -51,14 +51,14 @@ printf '%s\n' "$objects" "$system" | awk '
     else if (!(role in roles) || roles[role]) print "- ClusterRole", role, "altered", user
   }
   # CoreDNS is Ready with any Corefile that it can parse.
-  function servers(   count, line, word, i, j, port, listens, ports, plugin, zones, zone, text, root, cluster, block, forwards, shadow, name, stubs, scoped, domains, rewrites) {
+  function servers(   count, line, word, i, j, port, listens, ports, plugin, zones, zone, text, root, cluster, block, forwards, shadow, name, stubs, scoped, domains, rewrites, header) {
     sub(/^[^"]*"/, "", corefile); gsub(/\\[tr]/, " ", corefile)
     count = split(corefile, line, /\\n/)
     for (i = 1; i <= count; i++) {
       sub(/#.*/, "", line[i]); split(line[i], word, " ")
       if (word[1] == "import" || line[i] ~ /[{][$%]/) return
       text = line[i]; gsub(/^ +|[ {]+$/, "", text)
-      if (!depth && 1 in word) { root = word[1] ~ /^(dns:..)?\.(:|$)/; cluster = root || word[1] ~ /cluster/ }
+      if (!depth && 1 in word) { header = text; root = word[1] ~ /^(dns:..)?\.(:|$)/; cluster = root || word[1] ~ /cluster/ }
       # The server block with the longest matching zone gets the query.
       if (!depth && 1 in word && !root) { name = word[1]; gsub(/^dns:..|\.?(:53)?$/, "", name); stubs[name] = text }
       if (word[1] == "kubernetes" && !root) scoped = 1
@@ -82,6 +82,8 @@ printf '%s\n' "$objects" "$system" | awk '
         if (name != "") rewrites[name] = (depth > 1 ? "rewrite " : "") text
       }
       if (word[1] == "kubernetes") for (j = plugin = 2; j in word; j++) if (word[j] !~ /arpa|[{\/]/) { zones++; zone = word[j]; sub(/\.$/, "", zone); domains = domains ".svc." zone " " }
+      if (word[1] == "kubernetes" && !cluster && match(zone, /[^.]+$/) && !index(header, substr(zone, RSTART)) && header !~ / \.(:| |$)/)
+        print "- ConfigMap kube-system/coredns hides=" header " (a server block that does not cover " zone ")"
       if (!depth) for (j = 1; j in word; j++) if (word[j] ~ /[.a-z]/) {
         port = match(word[j], /:[0-9]+/) ? substr(word[j], RSTART + 1, RLENGTH - 1) : target
         listens[port]; ports = ports " " word[j]

@@ -285,6 +285,9 @@ void TestProbeOutputs::findsCorefileBlocksThatHideClusterNames_data()
                                    << true;
     QTest::newRow("rewrite to cluster names")
         << root + "rewrite name suffix .example .default.svc.cluster.local;};" << false;
+    QTest::newRow("block for another zone")
+        << QByteArray("corp.test:53 {;kubernetes cluster.local;};") << true;
+    QTest::newRow("block for a custom domain") << QByteArray("k8s.test:53 {;kubernetes k8s.test;};") << false;
     QTest::newRow("own block for the cluster domain")
         << QByteArray("cluster.local:53 {;kubernetes;};local:53 {;forward . 192.0.2.1;};") << false;
 }
