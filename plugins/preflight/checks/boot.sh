@@ -141,6 +141,8 @@ stopped_row() {
 rows stopped_row "$(cd /etc/systemd/system/multi-user.target.wants && systemctl show -p Id,ActiveState,FragmentPath,UnitFileState,Restart,Type,ExecMainCode,ConditionResult,ConditionTimestampMonotonic -- *.service | awk -v RS= '
   /ActiveState=(inactive|failed)/ && /UnitFileState=enabled/ && /Restart=(always|on-failure)|Type=(notify|forking)|ExecMainCode=2/ && !/Type=oneshot/ && /ConditionResult=yes|Monotonic=0/ { sub(/.*Id=/, ""); print $1; next }
   /ActiveState=inactive/ && /UnitFileState=enabled/ && /FragmentPath=.etc/ && /Monotonic=0/ { sub(/.*Id=/, ""); print $1, "never-started" }')"
+(cd /etc/systemd/system/timers.target.wants && systemctl show -p Id,ActiveState,UnitFileState,ConditionResult,ConditionTimestampMonotonic -- *.timer) 2>/dev/null |
+  awk -v RS= '/ActiveState=inactive/ && /UnitFileState=enabled/ && /ConditionResult=yes|Monotonic=0/ { sub(/.*Id=/, ""); print "stopped-unit", $1 }'
 {use:runtime-inventory}
 {use:unsaved-state}
 ! have ctr || { ctr -n k8s.io images ls -q; ctr -n k8s.io tasks ls; ctr -n k8s.io containers ls; } 2>/dev/null | awk '

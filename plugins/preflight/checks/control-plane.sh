@@ -30,7 +30,7 @@ case $configuration in *'certificateValidityPeriod: 8760h'*) ;; *certificateVali
 printf '%s\n' "$configuration" | tr -d "\"'" | awk '$1 == "certificateValidityPeriod:" && $2 + 0 < 21 * 24 { print "short-validity", $2 }'
 # kubeadm replaces these objects. It keeps the number of replicas and the kube-proxy configuration.
 for addon in daemonset/kube-proxy configmap/kube-proxy deployment/coredns service/kube-dns; do
-  edits=$(get $addon --ignore-not-found --show-managed-fields -o go-template='{{ range .metadata.managedFields }}{{ if and (not (eq .manager "kubeadm" "kube-controller-manager")) (not .subresource) }}{{ println (index .fieldsV1 "f:spec") (index .fieldsV1 "f:data") }}{{ end }}{{ end }}') || exit
+  edits=$(get $addon --ignore-not-found --show-managed-fields -o go-template='{{ range .metadata.managedFields }}{{ if and (not (eq .manager "kubeadm" "kube-controller-manager")) (not .subresource) }}{{ println (index .fieldsV1 "f:spec") (index .fieldsV1 "f:data") }}{{ with index .fieldsV1 "f:metadata" }}{{ println (index . "f:labels") }}{{ end }}{{ end }}{{ end }}') || exit
   printf '%s\n' "$edits" | awk -v addon=$addon '
     # A field without subfields, or a list of such items.
     { while (match($0, /f:[A-Za-z0-9.\/-]+:map\[(\]|(\.:map\[\] )?[kv]:[^ []*:map\[\])/)) {

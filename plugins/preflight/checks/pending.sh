@@ -39,6 +39,7 @@ volume_row() { # PID DESTINATION SOURCE
   grep -qsE "^([^ ]+ ){4}$2 .* - (ext[34]|xfs|btrfs|zfs|tmpfs) " "/proc/$1/mountinfo" || return 0
   # shellcheck disable=SC3013 # dash and BusyBox have -ef
   if [ -d "/proc/$1/root$2" ] && [ ! "/proc/$1/root$2" -ef "$3" ]; then echo "moved-volume $3"; fi
+  if [ -f "/proc/$1/root$2" ] && [ ! -e "$3" ]; then echo "cannot-start $3 (hostPath)"; fi
   # It also keeps its open files after a chown or chmod, which changes only the ctime, has locked it out of the directory.
   stat -Lc '%u %g %A %Y %Z' "$3" 2>/dev/null | awk -v path="$3" '
     FILENAME != "-" { if ($1 == "Uid:") user = $3; if ($1 ~ /^(Gid|Groups):/) for (i = 2; i <= NF; i++) member[$i]; next }

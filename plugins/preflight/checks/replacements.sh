@@ -8,7 +8,7 @@ lines='{{ range .items }}{{ $name := print .metadata.namespace "/" .metadata.nam
 {{- else if eq .kind "StatefulSet" }}{{ if and (eq .spec.updateStrategy.type "OnDelete") .status.replicas (not .status.updatedReplicas) }}{{ println "pending-revision" $name }}{{ end }}
   {{- if eq .spec.podManagementPolicy "OrderedReady" }}{{ println "+" $name }}{{ end }}
 {{- else if eq .status.phase "Running" }}{{ range .spec.volumes }}{{ if .gitRepo }}{{ println "git-volume" $name }}{{ end }}{{ end }}
-  {{- range .metadata.ownerReferences }}{{ if eq .kind "ReplicaSet" "StatefulSet" }}{{ println "@" $name (urlquery .uid) }}{{ end }}{{ end }}
+  {{- range .metadata.ownerReferences }}{{ if or (eq .kind "ReplicaSet" "StatefulSet") (eq .name "kube-proxy") }}{{ println "@" $name (urlquery .uid) }}{{ end }}{{ end }}
 {{- end }}
 {{- $status := .status }}{{ range .metadata.ownerReferences }}{{ if eq .kind "StatefulSet" }}= {{ $name }} {{ range $status.conditions }}{{ if eq .type "Ready" }}{{ urlquery .status }}{{ end }}{{ end }}{{ println }}{{ end }}{{ end }}
 {{- end }}'
@@ -22,6 +22,7 @@ printf '%s\n' "$objects" | awk '
     if ($3 == "True") { if (ordinal > last[set] + 0) last[set] = ordinal } else if (!(set in unready) || ordinal < unready[set]) unready[set] = ordinal
   }
   END { for (set in unready) if (unready[set] < last[set] + 0) print "waits-for-pod", set "-" unready[set] }'
+# A drain leaves DaemonSets alone, but kubeadm replaces the pods of kube-proxy.
 # One pod of each controller, and after the first 50 one of each namespace.
 sample=$(printf '%s\n' "$objects" | awk -F'[ /]' '$1 == "@" && !owners[$4]++ && (!spaces[$2]++ || ++n < 50) {
   printf "{\"apiVersion\":\"v1\",\"kind\":\"Pod\",\"metadata\":{\"namespace\":\"%s\",\"name\":\"%s\"}}\n", $2, $3 }')

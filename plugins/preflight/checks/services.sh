@@ -3,7 +3,7 @@
 {use:api-reachable}
 {use:changed-files}
 requires kubelet
-units=$(systemctl show -p Id,Type,ActiveState,LoadState,UnitFileState,WantedBy,RequiredBy,TriggeredBy,Requires,ExecStart,ExecStartPre,EnvironmentFiles,FragmentPath,DropInPaths,MainPID,Restart,User,WorkingDirectory,LimitNOFILE \
+units=$(systemctl show -p Id,Type,ActiveState,LoadState,UnitFileState,WantedBy,RequiredBy,TriggeredBy,Requires,ExecStart,ExecStartPre,EnvironmentFiles,FragmentPath,DropInPaths,MainPID,Restart,User,Group,SupplementaryGroups,WorkingDirectory,LimitNOFILE \
   {unit.kubelet} {unit.runtime} crio cri-docker etcd haproxy keepalived ssh sshd \
   $(systemctl list-units --type service,timer,path --state active --plain --no-legend | awk '/^[a-z]/ && !/@|^(dbus|systemd-([fjlnpu]|rem)|netplan|cloud-|run-)/ { print $1 }')) || exit
 bridge_sockets=$(ip -o -4 address | awk '$2 ~ /^(cni0|cbr0|kube-bridge|flannel|cilium_|vxlan\.calico|tunl0)/ { sub(/\/.*/, "", $4); print $4 }' |
@@ -25,6 +25,17 @@ is_volatile() {
 }
 interpreter() { head -c 200 "$1" | sed -n '1s|^#! *\(/[A-Za-z0-9_./-]*\).*|\1|p'; }
 is_replaced() { case $(readlink "/proc/$2/exe") in *' (deleted)') echo "changed $1 (/proc/$2/exe)" ;; esac; }
+# A process keeps a deleted library. An update leaves another file with the same soname, or replaces the binary too.
+lost_libraries() { # UNIT PID
+  sed -n 's|^[^/]*\(/[A-Za-z0-9_./+-]*\.so\.[0-9][0-9]*\)[0-9.]* (deleted)$|\1|p' "/proc/$2/maps" | sort -u | while read -r library; do
+    [ -e "/proc/$2/root$library" ] || [ -e "$library" ] || [ -n "$(is_replaced "$@")" ] || ! grep -qF -e "${library##*/}" "/proc/$2/exe" || echo "cannot-start $library ($1)"
+  done
+}
+# It also keeps the groups that its user had at the start.
+lost_groups() { # UNIT PID USER
+  saved=$(id -G -- "$3") && awk -v saved=" $saved " -v unit="$1" -v user="$3" '
+    $1 == "Groups:" { for (i = 2; i <= NF; i++) if (!index(saved, " " $i " ")) print "lost-configuration /etc/group:", user, "GID", $i, "(" unit ")" }' "/proc/$2/status"
+}
 unit_row() {
   case $1 in
     binary) case $4 in /tmp/* | /dev/shm/*) echo "not-enabled $2 ($4)" ;; /*)
@@ -33,6 +44,8 @@ unit_row() {
     required) if is_volatile "$4"; then echo "not-enabled $2 ($4)"; else case $4 in /*) [ -e "$4" ] || echo "cannot-start $4 ($2)" ;; esac; fi ;;
     unit) [ "$(systemctl show -p LoadState --value -- "$4")" = loaded ] || echo "cannot-start $4 ($2)" ;;
     user) getent passwd "$4" >/dev/null || echo "cannot-start User=$4 ($2)" ;;
+    libraries) lost_libraries "$2" "$3" 2>/dev/null ;;
+    groups) lost_groups "$2" "$3" "$4" 2>/dev/null ;;
     # Other daemons may raise their own limit.
     limit) awk -v unit="$2" -v saved="$4" '/^Max open files/ && $5 > saved + 0 { print (unit ~ /^containerd/ ? "pending-setting" : "changed"), "LimitNOFILE=" saved, "(" unit ")" }' "/proc/$3/limits" ;;
     conditions) for path in $(shift 3; required_paths "$@"); do unit_row required "$2" "$3" "$path"; done ;;
@@ -75,6 +88,8 @@ rows unit_row "$(printf '%s\n\n' "$units" | awk -F= -v kubelet={unit.kubelet} -v
       each("loaded", p["FragmentPath"] " " p["DropInPaths"])
       each("required", p["inputs"])
       if (p["User"] != "") each("process", "-")
+      if (p["User"] ~ /^[a-z_]/ && (p["Group"] == "" || p["Group"] == p["User"]) && p["SupplementaryGroups"] == "" && p["User"] != "root") each("groups", p["User"])
+      each("libraries", "-")
       if (p["Restart"] == "no") each("sockets", "-")
       if (p["LimitNOFILE"] + 0) each("limit", p["LimitNOFILE"])
       each("file", p["FragmentPath"] " " p["DropInPaths"] p["files"])
@@ -97,6 +112,9 @@ if pids containerd; then for pid in $PIDS; do
   is_replaced containerd "$pid"
   data=$(sed -n 's/^root *= *.\(\/.*\).$/\1/p' {path.runtime-config} 2>/dev/null)
   [ -z "$data" ] || [ -d "$data/io.containerd.metadata.v1.bolt" ] || echo "cannot-start $data (containerd root, {path.runtime-config})"
+  # The CRI plugin reads these files when it loads.
+  sed -n 's/^ *base_runtime_spec *= *.\(\/[A-Za-z0-9_.\/-]*\).*/\1/p' {path.runtime-config} 2>/dev/null |
+    while read -r path; do [ -e "$path" ] || echo "cannot-start $path (containerd)"; done
 done; fi
 if pids kubelet; then for pid in $PIDS; do
   changed kubelet "$pid" 2 {path.kubelet-config} /etc/systemd/system/kubelet.service.d/*
