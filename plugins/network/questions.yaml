@@ -8,7 +8,7 @@ questions:
   service-connections:
     order: 9
     if: connectivity.failed[service] exists
-    ask: 'kubectl get endpointslices -A; iptables-save -c; timeout 20 tcpdump -eni any -c 60 port TARGET_PORT'
+    ask: 'kubectl get services,endpoints -A; iptables-save -c; timeout 20 tcpdump -eni any -c 60 port TARGET_PORT'
     reason: 'on which interface the packets stop while you repeat the failed request from the pod'
   lost-packets:
     order: 10
