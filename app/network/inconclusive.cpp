@@ -16,6 +16,17 @@ bool isGone(const NodeNetwork *node, const Pod &pod)
     return node && !node->value("gone", QString::number(pod.pid)).isEmpty();
 }
 
+/// The rules for the Service were updated on some node between the start and the end of the tests.
+bool hasServiceChanged(const PlannedTest &test, const QVector<NodeNetwork> &nodes)
+{
+    return test.isForApplication() && std::ranges::any_of(nodes, [&](const NodeNetwork &node) {
+               const ServicePort before = node.services.value(test.name);
+               const QStringList after = node.value("service", test.name).split(u' ');
+               return !node.value("services", QStringLiteral("listed")).isEmpty()
+                   && (before.address != after.first() || before.backends != after.mid(2));
+           });
+}
+
 /// A host firewall may drop pings to the node's tunnel address after the overlay has delivered them.
 bool isFilteredByHost(const PlannedTest &test)
 {
@@ -59,6 +70,8 @@ void discountAbsentTargets(QVector<PlannedTest> &tests, const QVector<NodeNetwor
         }
         if (isGone(test.sender, test.sourcePod) || isGone(test.receiver, test.targetPod)) {
             discount(test, NetworkTest::Reason::NoPod);
+        } else if (hasServiceChanged(test, nodes)) {
+            discount(test, NetworkTest::Reason::Changed);
         } else if ((test.kind == ApiServer && test.receiver->isApiDown)
                    || (test.kind == ApiService && isApiDown)) {
             discount(test, NetworkTest::Reason::NotRunning);

@@ -90,6 +90,7 @@ struct NetworkTest {
         PossiblePolicy, ///< lost where a NetworkPolicy leaves no counter to read
         LowerPathMtu, ///< the sender has learned one, and no link on the nodes is too small
         Restricted, ///< not sent: an application may be closed to the tested pod by a NetworkPolicy
+        Changed, ///< the Service or its endpoints, during the tests
         // Failed, Denied:
         Timeout,
         Unreachable, ///< an ICMP error, or no route

@@ -79,7 +79,8 @@ QHash<QString, Probe> probesOfStep(const Case &investigated, const Probe &probe)
     for (const NodeNetwork &node : nodes) {
         const auto involvesNode = [&](const PlannedTest &test) {
             return test.sender == &node || (readsCounters && test.receiver == &node)
-                || (readsAllNodes && node.unavailable == NetworkTest::Reason::None);
+                || ((readsAllNodes || (readsCounters && test.isForApplication()))
+                    && node.unavailable == NetworkTest::Reason::None);
         };
         if (std::ranges::any_of(tests, involvesNode)) {
             probes.insert(node.id, probe)

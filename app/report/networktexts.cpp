@@ -33,6 +33,8 @@ const char *testReasonText(NetworkTest::Reason reason)
         return QT_TRANSLATE_NOOP("report", "The pod has learned a lower path MTU");
     case Restricted:
         return QT_TRANSLATE_NOOP("report", "Skipped where NetworkPolicies are enforced");
+    case Changed:
+        return QT_TRANSLATE_NOOP("report", "The Service changed during the tests");
     case Timeout:
         return QT_TRANSLATE_NOOP("report", "Timeout");
     case Unreachable:

@@ -228,6 +228,10 @@
         <translation>Не выполняется там, где действуют NetworkPolicy</translation>
     </message>
     <message>
+        <source>The Service changed during the tests</source>
+        <translation>Service изменился во время тестов</translation>
+    </message>
+    <message>
         <source>Webhook, from node</source>
         <translation>Вебхук, с узла</translation>
     </message>

@@ -27,3 +27,8 @@ fi || echo 'policy-engine unreadable yes'
     for (chain in chains) if (policies(chain, 0) != "") print "policies", chain policies(chain, 0)
     for (chain in name) if (rules[chain] && rules[chain] == denials[chain] && rules[chain] == specific[chain]) print "denylist", name[chain], "yes"
   }'
+# A Service may have been deleted, scaled or rolled out during the tests.
+# shellcheck disable=SC2034 # the shared command reads it
+saved_rules=$(iptables-save 2>/dev/null) || exit 0
+{use:connectivity-services}
+echo 'services listed yes'

@@ -231,6 +231,11 @@ private slots:
         const QByteArray connection = "test tcp 10.244.1.5 10.96.0.5 80 sent";
         const QByteArray query = "test name/shop/web 10.244.1.5 10.96.0.10 53 sent";
         QTest::newRow("timeout") << connection << "service";
+        const QByteArray rechecked = connection + "; services listed yes; ";
+        QTest::newRow("unchanged") << QByteArray(rechecked + kWebService) << "service";
+        QTest::newRow("deleted meanwhile") << rechecked << "";
+        QTest::newRow("rolled out meanwhile")
+            << QByteArray(rechecked + kWebService + " 10.244.2.6:8080") << "";
         QTest::newRow("nothing listens") << QByteArray(connection + " refused") << "";
         QTest::newRow("right address") << QByteArray(query + " ok address=10.96.0.5") << "";
         QTest::newRow("wrong address") << QByteArray(query + " ok address=192.0.2.9") << "service-name";
