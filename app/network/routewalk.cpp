@@ -248,7 +248,12 @@ Obstacle &blameRoute(Walk &walk, const Netns &at, const Packet &packet, const Ro
             parts.append((bits & selected) != 0 ? rule : QString());
         }
         parts.removeAll(QString());
-        return walk.add(at, "routing-rule", packet.target, parts.join(u"; "));
+        // The rule sees the endpoint of a Service, whose port differs from the tested one.
+        const bool isEndpoint = walk.test.kind == NetworkTest::Kind::Service && packet.local.isDnatted;
+        return walk.add(at, "routing-rule",
+                        isEndpoint ? u"endpoint %1:%2"_s.arg(packet.target).arg(packet.targetPort)
+                                   : packet.target,
+                        parts.join(u"; "));
     }
     const QString lookup = u"ip route get %1: %2"_s.arg(
         packet.target, route.text.isEmpty() ? u"Network is unreachable"_s : route.text);
