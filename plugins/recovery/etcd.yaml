@@ -2,7 +2,7 @@ recoveries:
   etcd-snapshot:
     order: 10
     title: 'Take an etcd snapshot'
-    effect: 'Saves a snapshot on the node and verifies it with a test restore. Nothing is interrupted.'
+    effect: 'Saves a snapshot under /var/lib/gordian/fixes on the node and verifies it with a test restore. It contains every Secret. Nothing is interrupted.'
     scripts: [recovery-node, recovery-etcd]
     inspect: [inspect_node; inspect_etcd]
     options:
