@@ -3,7 +3,7 @@ overview:
   apiserver-certificates:
     shows: certificates
     title: API server, front proxy
-    renewal: 'Operator: kubeadm certs renew, or an upgrade'
+    renewal: 'Administrator: kubeadm certs renew, or an upgrade'
     fact: certificate.not-after
     subjects:
       - '{path.apiserver-cert}'
@@ -14,7 +14,7 @@ overview:
   etcd-certificates:
     shows: certificates
     title: etcd server, peer, client
-    renewal: 'Operator: kubeadm certs renew, or an upgrade'
+    renewal: 'Administrator: kubeadm certs renew, or an upgrade'
     fact: certificate.not-after
     subjects:
       - '{path.etcd-server-cert}'
@@ -27,7 +27,7 @@ overview:
   kubeconfig-certificates:
     shows: certificates
     title: Control plane kubeconfigs
-    renewal: 'Operator: kubeadm certs renew, or an upgrade'
+    renewal: 'Administrator: kubeadm certs renew, or an upgrade'
     fact: certificate.not-after
     subjects:
       - '{path.admin-kubeconfig} (client)'
@@ -47,7 +47,7 @@ overview:
   kubelet-serving-certificates:
     shows: certificates
     title: kubelet serving
-    renewal: 'Operator, or kubelet with serverTLSBootstrap'
+    renewal: 'Administrator, or kubelet with serverTLSBootstrap'
     fact: certificate.not-after
     # It is self-signed by default, and the API server does not verify it.
     optional: true
@@ -57,7 +57,7 @@ overview:
   ca-certificates:
     shows: certificates
     title: Certificate authorities
-    renewal: 'Operator: kubeadm never renews a CA'
+    renewal: 'Administrator: kubeadm never renews a CA'
     fact: certificate.not-after
     subjects:
       - '{path.ca-cert}'

@@ -1225,13 +1225,13 @@ texts:
     ru: Каталоги PKI, смонтированные в контейнеры control plane
   - en: The certificate of an image registry is outside its validity period
     ru: Срок действия сертификата реестра образов истёк или ещё не начался
-  - en: 'Operator: kubeadm certs renew, or an upgrade'
-    ru: 'Оператор: kubeadm certs renew или обновление'
+  - en: 'Administrator: kubeadm certs renew, or an upgrade'
+    ru: 'Администратор: kubeadm certs renew или обновление'
   - en: 'kubelet, if rotateCertificates is on'
     ru: 'kubelet, если включен rotateCertificates'
-  - en: 'Operator, or kubelet with serverTLSBootstrap'
-    ru: 'Оператор или kubelet с serverTLSBootstrap'
-  - en: 'Operator: kubeadm never renews a CA'
-    ru: 'Оператор: kubeadm не обновляет CA'
+  - en: 'Administrator, or kubelet with serverTLSBootstrap'
+    ru: 'Администратор или kubelet с serverTLSBootstrap'
+  - en: 'Administrator: kubeadm never renews a CA'
+    ru: 'Администратор: kubeadm не обновляет CA'
   - en: 'For a guided recovery instead, run gordianctl recover certificates on your workstation.'
     ru: 'Для пошагового восстановления выполните вместо этого gordianctl recover certificates на рабочей станции.'
