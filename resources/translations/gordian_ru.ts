@@ -4548,7 +4548,7 @@ file:    %5, line %6</source>
     </message>
     <message>
         <source>Save cluster</source>
-        <translation>Сохранить кластер</translation>
+        <translation>Сохранить</translation>
     </message>
 </context>
 <context>
