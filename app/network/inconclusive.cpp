@@ -121,7 +121,7 @@ void discountFiltered(QVector<PlannedTest> &tests)
             if (test.resent == 0) {
                 discount(test, NetworkTest::Reason::NotCollected);
             } else if (test.reason == NetworkTest::Reason::Refused) {
-                discount(test, NetworkTest::Reason::NotRunning);
+                discount(test, NetworkTest::Reason::Refused);
             }
         }
         const bool isLocated =

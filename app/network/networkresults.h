@@ -94,7 +94,7 @@ struct NetworkTest {
         // Failed, Denied:
         Timeout,
         Unreachable, ///< an ICMP error, or no route
-        Refused,
+        Refused, ///< NotChecked if an application refuses: that says nothing about the network
         BadAnswer, ///< `detail` has the DNS response code, or the wrong and the expected address
     };
 

@@ -144,6 +144,10 @@ facts:
     type: text
     from: [connectivity.results]
     pattern: '^denied (?P<subject>\S+) (?P<value>.+)'
+  connectivity.refusing-service:
+    type: text
+    from: [connectivity.results]
+    pattern: '^not-checked service .* → (?P<value>.+): refused$'
   connectivity.dns-policy:
     type: text
     from: [connectivity.results]
@@ -303,6 +307,8 @@ checks:
     outcomes:
       - if: 'connectivity.failed[service] exists'
         failed: 'A pod cannot connect to a Service: {connectivity.failed}'
+      - if: connectivity.refusing-service exists and not workloads.closed-port exists on any node
+        degraded: 'Service {connectivity.refusing-service} refuses connections. Compare its targetPort with the ports on which its pods listen'
       - if: 'connectivity.passed[service] exists'
         healthy: 'Pods connect to the tested Services'
     otherwise: {unknown: 'No pod or address to test'}

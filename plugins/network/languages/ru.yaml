@@ -2693,3 +2693,5 @@ texts:
     ru: 'На ARP-запросы этого адреса отвечают и под, и мост, поэтому соединения периодически не проходят.'
   - en: 'The same address is assigned to the bridge and to eth0 of a pod.'
     ru: 'Один и тот же адрес назначен мосту и eth0 пода.'
+  - en: 'Service {connectivity.refusing-service} refuses connections. Compare its targetPort with the ports on which its pods listen'
+    ru: 'Service {connectivity.refusing-service} отклоняет подключения. Сравните его targetPort с портами, которые слушают его поды'
