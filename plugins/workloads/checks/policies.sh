@@ -71,7 +71,7 @@ printf '%s\n' "$objects" "$system" | awk '
       if (text == "fallthrough" && block == "hosts") shadow = ""
       if (cluster && block == "acl" && word[1] ~ /^(block|drop)$/) print "- ConfigMap kube-system/coredns hides=acl " text
       if (root && text ~ /^bind (lo|127[0-9.]*)$/) print "- ConfigMap kube-system/coredns binds=" word[2]
-      # A line that names a namespace can change the answers for its Services. The last word of a rewrite is its result.
+      # A line that names a namespace can change the answers for its Services. The final argument of a rewrite is its result.
       name = text; gsub(/\\|\[|\]/, "", name); if (block == "rewrite") sub(/ [^ ]+$/, "", name)
       if (word[1] !~ /^(answer|log)$/ && match(name, /[-a-z0-9]+\.svc\./)) print "- ConfigMap kube-system/coredns overrides=" substr(name, RSTART, RLENGTH - 5), (depth > 1 ? block " entry " : "") text
       if (block == "kubernetes" && word[1] ~ /^(namespaces|(namespace_)?labels)$/) print "- ConfigMap kube-system/coredns overrides=ALL", text
