@@ -113,9 +113,15 @@ Candidate Grader::link(const Hypothesis &hypothesis) const
     Candidate made{hypothesis, {}};
     made.explained = explainedBy(made);
     const QString &node = made.verdict.node;
+    // A pod can print any component's error. Unlike its status, that must not confirm a cause in the cluster.
+    const auto isTenantClaim = [&](const Symptom *each) {
+        return !isWorkload(made) && each->error && each->error->errorPattern
+            && each->error->errorPattern->kind == ErrorPattern::Kind::Malfunction
+            && m_facts.isTenantText(each->error->line.source);
+    };
     // An unrecognized error in a text could have any cause.
     const auto links = [&](const Symptom *each) {
-        return each->isFailure() && (made.isObserved || !each->isUnrecognized());
+        return each->isFailure() && (made.isObserved || !each->isUnrecognized()) && !isTenantClaim(each);
     };
     const auto isError = [&](const QString &id) {
         return m_facts.knowledge().signature(id.section(u'/', -1))->health == Health::Failed;
