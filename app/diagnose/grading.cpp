@@ -34,6 +34,7 @@ private:
     auto sortKey(const Candidate &candidate) const;
     bool isOwnSymptom(const Candidate &candidate, const Symptom &symptom) const;
     QVector<const Symptom *> explainedBy(const Candidate &candidate) const;
+    bool isCredibleFailure(const Candidate &candidate, const Symptom &symptom) const;
     Candidate link(const Hypothesis &hypothesis) const;
     bool covers(const Candidate &better, const Candidate &other) const;
     void dismiss(const Candidate &candidate, DismissalReason why, const QString &by = {});
@@ -108,20 +109,23 @@ QVector<const Symptom *> Grader::explainedBy(const Candidate &candidate) const
     return explained;
 }
 
+/// A pod can print any component's error. Unlike its status, that says nothing about a cause in the cluster.
+bool Grader::isCredibleFailure(const Candidate &candidate, const Symptom &symptom) const
+{
+    const bool isTenantClaim = symptom.error && symptom.error->errorPattern
+        && symptom.error->errorPattern->kind == ErrorPattern::Kind::Malfunction
+        && m_facts.isTenantText(symptom.error->line.source);
+    return symptom.isFailure() && (isWorkload(candidate) || !isTenantClaim);
+}
+
 Candidate Grader::link(const Hypothesis &hypothesis) const
 {
     Candidate made{hypothesis, {}};
     made.explained = explainedBy(made);
     const QString &node = made.verdict.node;
-    // A pod can print any component's error. Unlike its status, that must not confirm a cause in the cluster.
-    const auto isTenantClaim = [&](const Symptom *each) {
-        return !isWorkload(made) && each->error && each->error->errorPattern
-            && each->error->errorPattern->kind == ErrorPattern::Kind::Malfunction
-            && m_facts.isTenantText(each->error->line.source);
-    };
     // An unrecognized error in a text could have any cause.
     const auto links = [&](const Symptom *each) {
-        return each->isFailure() && (made.isObserved || !each->isUnrecognized()) && !isTenantClaim(each);
+        return isCredibleFailure(made, *each) && (made.isObserved || !each->isUnrecognized());
     };
     const auto isError = [&](const QString &id) {
         return m_facts.knowledge().signature(id.section(u'/', -1))->health == Health::Failed;
@@ -166,7 +170,8 @@ bool Grader::covers(const Candidate &better, const Candidate &other) const
                 || (!isWorkload(other) && m_facts.isTenantText(each->finding.evidence.value(0).source));
         };
         const bool isReached = m_impact.of(better.broken).contains(other.vertex())
-            || std::ranges::any_of(other.explained, &Symptom::isFailure);
+            || std::ranges::any_of(other.explained,
+                                   [&](const Symptom *each) { return isCredibleFailure(other, *each); });
         // The pod of a component is also in the list of workloads.
         if (isWorkload(other) && !isWorkload(better)
             && std::ranges::any_of(better.explained, [&](const Symptom *each) {

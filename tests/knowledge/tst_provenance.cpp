@@ -154,6 +154,7 @@ private slots:
         QFETCH(const QString, format);
         QStringList files{inSources("tests/data/base/control-plane.case"),
                           inSources("tests/data/base/k3s.case"),
+                          inSources("plugins/apiserver/causes/webhook-serving-cert-expired/sick.case"),
                           inSources("plugins/kubeproxy/causes/ipvs-modules-missing/sick.case"),
                           inSources("plugins/kubelet/causes/join-address-has-no-apiserver/sick.case")};
         const QStringList sick = caseFiles(u"sick.case"_s);
