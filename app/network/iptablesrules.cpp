@@ -105,7 +105,12 @@ void readTarget(Rule &rule, const QStringList &words)
         rule.markAnd = ~maskOf(value);
         rule.markXor = value.section(u'/', 0, 0).toUInt(nullptr, 0);
     } else if (target == u"CONNMARK" && option == u"--set-xmark") {
-        rule.connectionMark = value.section(u'/', 0, 0).toUInt(nullptr, 0);
+        // It clears the bits of the mask, then toggles those of the value: iptables-extensions(8).
+        const quint32 toggled = value.section(u'/', 0, 0).toUInt(nullptr, 0);
+        rule.connectionMark = toggled & maskOf(value);
+        rule.clearedConnectionBits = toggled ^ maskOf(value);
+    } else if (option == u"--save-mark") {
+        rule.clearedConnectionBits = ~0U;
     } else if (option == u"--restore-mark") {
         rule.restoredMarkBits = words.last().toUInt(nullptr, 0); // --ctmask
     }

@@ -139,6 +139,7 @@ private:
             m_rule.obscuresMark = !isKnown;
             return;
         }
+        m_rule.clearedConnectionBits |= field == u"ct mark" ? ~0U : 0;
         m_rule.argument = next();
         const bool redirects =
             field.endsWith(u"addr") || field.endsWith(u"port") || field == u"checksum" || field == u"ct zone";

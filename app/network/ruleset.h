@@ -32,6 +32,7 @@ struct Rule {
     quint32 markXor = 0;
     bool obscuresMark = false;
     quint32 connectionMark = 0; ///< the bits that it sets
+    quint32 clearedConnectionBits = 0; ///< that it may clear
     quint32 restoredMarkBits = 0; ///< that it copies from the connection to the packet
 };
 

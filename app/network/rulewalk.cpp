@@ -189,6 +189,7 @@ private:
     void mark(const Chain &chain, const Rule &rule, bool isCertain)
     {
         Packet::Local &local = m_packet.local;
+        m_walk.connectionMarks[&m_at] &= ~rule.clearedConnectionBits;
         // The outer packet of a tunnel belongs to another connection.
         const quint32 connection =
             isCertain && !m_packet.inner ? m_walk.connectionMarks[&m_at] |= rule.connectionMark : 0;

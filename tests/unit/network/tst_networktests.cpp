@@ -139,6 +139,30 @@ private slots:
         }
     }
 
+    void aConnectionMarkCountsUntilItMayBeCleared_data()
+    {
+        QTest::addColumn<bool>("isProven");
+        QTest::newRow("-j LOG") << true;
+        QTest::newRow("-j CONNMARK --set-xmark 0x0/0x80") << true;
+        QTest::newRow("-j CONNMARK --set-xmark 0x0/0x7") << false;
+        QTest::newRow("-j CONNMARK --set-xmark 0x7/0x0") << false;
+        QTest::newRow("-m socket -j CONNMARK --set-xmark 0x0/0x7") << false;
+        QTest::newRow("-j CONNMARK --save-mark --nfmask 0x7 --ctmask 0x7") << false;
+    }
+
+    void aConnectionMarkCountsUntilItMayBeCleared()
+    {
+        Case cluster = recorded(u"routed-marked"_s);
+        const QByteArrayList rules{"-j CONNMARK --set-xmark 0x7/0x7", QTest::currentDataTag(),
+                                   "-j CONNMARK --restore-mark --nfmask 0x7 --ctmask 0x7"};
+        for (Artifact &artifact : cluster.artifacts) {
+            artifact.output.replace("-j MARK --set-xmark 0x7/0xffffffff",
+                                    rules.join("\n0 iptables -A PREROUTING -i cali+ "));
+        }
+        const auto drop = networkResults(cluster).between(u"w1"_s, u"w2"_s)->drop;
+        QTEST(drop && drop->isProven && drop->evidence.contains(u"fwmark"), "isProven");
+    }
+
     void sendsOnlyToValidAddresses()
     {
         for (const QString &bad :
