@@ -90,7 +90,8 @@ void omitDependentFailures(QVector<PlannedTest> &tests)
         return test.outcome == NetworkTest::Outcome::Failed;
     };
     const bool isPathBroken = std::ranges::any_of(tests, [&](const PlannedTest &test) {
-        return hasFailed(test) && !test.isForApplication() && !test.isToNode();
+        return hasFailed(test) && !test.isForApplication() && !test.isToNode()
+            && test.kind != NetworkTest::Kind::DnsUpstream;
     });
     tests.removeIf(
         [&](const PlannedTest &test) { return isPathBroken && hasFailed(test) && test.isForApplication(); });

@@ -13,7 +13,7 @@ void discount(PlannedTest &test, NetworkTest::Reason reason);
 /// Before the resend, which they would only delay: the other end is gone, or was never there.
 void discountAbsentTargets(QVector<PlannedTest> &tests, const QVector<NodeNetwork> &nodes);
 
-/// Applications depend on every other path, so their failures count only while those work.
+/// Applications depend on the paths inside the cluster, so their failures count only while those work.
 void omitDependentFailures(QVector<PlannedTest> &tests);
 
 /// After the drops are located: the packets may have been filtered on purpose.

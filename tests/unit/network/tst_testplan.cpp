@@ -257,6 +257,17 @@ private slots:
         QTEST(failed, "failed");
     }
 
+    void anUpstreamResolverDoesNotHideAFailedService()
+    {
+        const QByteArray endpoints = QByteArray(kWebService) + "; resolver 192.0.2.53";
+        const QByteArray lost = "test tcp 10.244.1.5 10.96.0.5 80 sent; test dns-udp node 192.0.2.53 53 sent";
+        Case cluster = withService(endpoints, endpoints);
+        put(cluster, 1, "connectivity.tests", lost);
+        put(cluster, 1, "connectivity.resend", lost);
+        put(cluster, 2, "connectivity.tests", "test dns-udp node 192.0.2.53 53 sent ok");
+        QCOMPARE(networkResults(cluster).count(NetworkTest::Outcome::Failed), 2);
+    }
+
     void aPodCannotDirectItsOwnNode()
     {
         const Case cluster = twoNodes("pod 10.9.9.9 71 5 1450 workload; pod-range 10.244.0.0/16", "");
