@@ -2,14 +2,17 @@
 [ -n "${PODS-}" ] || na no-tests
 set -f
 for pid in $PODS; do grep -qs eth0: "/proc/$pid/net/dev" || echo "gone $pid yes"; done
+listed=yes
+saved_rules=$(iptables-save 2>/dev/null) || listed=
+legacy_rules=$(grep -qs . /proc/net/ip_tables_names && iptables-legacy-save 2>/dev/null)
 # Rules that the node has no tool to list may belong to a NetworkPolicy.
 if grep -q '^ *cali' /proc/net/dev; then
-  { iptables-save; grep -qs . /proc/net/ip_tables_names && iptables-legacy-save; [ ! -d /sys/module/nf_tables ] || nft list tables; } 2>/dev/null | grep -q cali
+  { printf '%s\n' "$saved_rules" "$legacy_rules"; [ ! -d /sys/module/nf_tables ] || nft list tables; } 2>/dev/null | grep -q cali
 else
   have iptables-save
 fi || echo 'policy-engine unreadable yes'
 # Calico names a policy only in a comment in its chain, which an endpoint calls directly or through a group.
-{ iptables-save; grep -qs . /proc/net/ip_tables_names && iptables-legacy-save; } 2>/dev/null | awk '
+printf '%s\n' "$saved_rules" "$legacy_rules" | awk '
   function policies(chain, depth,    count, called, i, found) {
     if (chain in name) return " " name[chain]
     count = depth < 2 && chain in calls ? split(calls[chain], called, " ") : 0
@@ -28,7 +31,6 @@ fi || echo 'policy-engine unreadable yes'
     for (chain in name) if (rules[chain] && rules[chain] == denials[chain] && rules[chain] == specific[chain]) print "denylist", name[chain], "yes"
   }'
 # A Service may have been deleted, scaled or rolled out during the tests.
-# shellcheck disable=SC2034 # the shared command reads it
-saved_rules=$(iptables-save 2>/dev/null) || exit 0
+[ -n "$listed" ] || exit 0
 {use:connectivity-services}
 echo 'services listed yes'
