@@ -18,5 +18,5 @@ steps:
 sources: ['https://man7.org/linux/man-pages/man8/ip-address.8.html']
 
 facts:
-  connectivity.gateway: {type: text, from: [connectivity.endpoints], pattern: '^address (?P<value>[\d.]+\.1) (?:cni0|cbr0|kube-bridge)$'}
-  connectivity.pod-address: {type: text, from: [connectivity.endpoints], pattern: '^pod (?P<subject>(?P<value>[\d.]+\.1)) '}
+  connectivity.gateway: {type: text, from: [connectivity.endpoints], pattern: '^address (?P<value>[\d.]+) (?:cni0|cbr0|kube-bridge)$'}
+  connectivity.pod-address: {type: text, from: [connectivity.endpoints], pattern: '^pod (?P<subject>(?P<value>[\d.]+)) '}
