@@ -46,7 +46,7 @@ bool ruleSelects(const QString &rule, const Packet &packet)
 /// The longest prefix, and then the lowest metric.
 Route bestRoute(const Netns &at, const QString &rule, const QString &target)
 {
-    static const QStringList types = u"local blackhole unreachable prohibit throw"_s.split(u' ');
+    static const QStringList types = u"local broadcast blackhole unreachable prohibit throw"_s.split(u' ');
     const QString table = wordAfter(rule, "lookup");
     const QString suppressed = wordAfter(rule, "suppress_prefixlength");
     Route best;
@@ -67,7 +67,7 @@ Route bestRoute(const Netns &at, const QString &rule, const QString &target)
             bestRank = rank;
             best = {line,
                     {},
-                    types.contains(type) ? QString() : wordAfter(line, "dev"),
+                    types.contains(type) && type != u"broadcast" ? QString() : wordAfter(line, "dev"),
                     wordAfter(line, "via"),
                     type == u"local"};
         }
@@ -280,6 +280,8 @@ bool checkRoute(Walk &walk, const Netns &at, const Packet &packet, const Route &
     if (owner && owner->node != at.node && (owner->isPod() || owner->deviceWith(packet.target).isVxlan())) {
         return checkRemoteRoute(walk, at, packet, route, *walk.topology.host(owner->node));
     }
+    // A node sends to a broadcast address, but does not forward to one.
+    isWrong |= route.text.startsWith(u"broadcast") && !packet.local.in.isEmpty();
     if (owner && owner->isPod()) {
         const Device veth = walk.topology.veth(*owner);
         isWrong |= (route.device != veth.name && route.device != veth.get("master"))
