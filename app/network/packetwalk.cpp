@@ -220,6 +220,13 @@ void sendPacket(Walk &walk, const Netns &at, Packet packet)
         packet.ttl = at.sysctls.value(name).toUShort();
         packet.ttlSetBy = walk.describe(at, "ttl", u"sysctl"_s, u"%1 = %2"_s.arg(name).arg(packet.ttl));
     }
+    // A new connection gets its source address from a first lookup, which no rule with "from" can match.
+    Packet unbound = packet;
+    unbound.source.clear();
+    if (const Route first = lookUpRoute(at, unbound); at.isPod() && !packet.isReply && first.text.isEmpty()) {
+        blameRoute(walk, at, packet, first);
+        return;
+    }
     Route route = lookUpRoute(at, packet);
     if (packet.source.isEmpty()) {
         QStringList sources{wordAfter(route.text, "src"),
