@@ -57,11 +57,11 @@ struct TunnelWalk {
                                       tunnelSettings(isOurs ? theirs : ours)));
     }
 
-    void blameEntry(const QString &entry, const QString &actual, const QString &expected) const
+    Obstacle &blameEntry(const QString &entry, const QString &actual, const QString &expected) const
     {
-        walk.add(at, "tunnel-peer", ours.name,
-                 u"%1 %2 (%3: %4)"_s.arg(entry, actual.isEmpty() ? u"<none>"_s : actual, peer.node->name,
-                                         expected));
+        return walk.add(at, "tunnel-peer", ours.name,
+                        u"%1 %2 (%3: %4)"_s.arg(entry, actual.isEmpty() ? u"<none>"_s : actual,
+                                                peer.node->name, expected));
     }
 
     void checkNeighbor(const Route &route, const Packet &packet) const
@@ -118,9 +118,15 @@ struct TunnelWalk {
             walk.add(peer, "tunnel-mac-shared", theirs.name,
                      u"%1 (%2)"_s.arg(theirs.mac(), owners.join(u", ")));
         }
-        // Behind NAT, no node uses an address that the peer has itself.
-        if (entry.isEmpty() || isBehindTunnel(wordAfter(entry, "dst"))
-            || (!isPeers(entry) && std::ranges::any_of(poll(recorded), isPeers))) {
+        if (const QString grouped = at.row("fdb", u"%1 dev %2 nhid"_s.arg(theirs.mac(), ours.name));
+            !grouped.isEmpty()) {
+            // The members of a next hop group are not collected, and may be correct.
+            blameEntry(u"fdb %1 nhid"_s.arg(theirs.mac()), wordAfter(grouped, "nhid"),
+                       peer.node->nodeAddresses.value(0))
+                .isProven = false;
+        } else if (entry.isEmpty() || isBehindTunnel(wordAfter(entry, "dst"))
+                   // Behind NAT, no node uses an address that the peer has itself.
+                   || (!isPeers(entry) && std::ranges::any_of(poll(recorded), isPeers))) {
             blameEntry(name, wordAfter(entry, "dst"), peer.node->nodeAddresses.value(0));
         } else if (overrides("port", "dstport") || overrides("vni", "id") || entry.contains(u" via ")) {
             blameEntry(name, entry.section(u' ', 4), tunnelSettings(theirs));
