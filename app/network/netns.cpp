@@ -49,6 +49,23 @@ void readDevices(Netns &netns)
     }
 }
 
+/// iptables-save lists the rules of a dormant table, which the kernel skips. Only nft shows that flag.
+/// The probe omits the chains of iptables-nft there, so a table with chains is another one of the same name.
+void bypassDormantChains(Chains &chains, const QStringList &nftLines)
+{
+    for (Chain &chain : chains) {
+        const QString table = chain.family + u' ' + chain.table.section(u' ', 1);
+        const qsizetype start = nftLines.indexOf(u"table %1 {"_s.arg(table));
+        if (start >= 0 && nftLines.value(start + 1).startsWith(u"flags dormant")
+            && !nftLines.value(start + 2).startsWith(u"chain ")) {
+            Rule bypass;
+            bypass.text = u"nft table %1 { flags dormant }"_s.arg(table);
+            bypass.action = Rule::Action::Accept;
+            chain.rules.prepend(bypass);
+        }
+    }
+}
+
 Netns netnsFrom(const NodeNetwork &node, const Pod &pod, const QHash<QString, QStringList> &lines)
 {
     Netns netns{&node, pod, lines, {}, {}, {}, {}};
@@ -60,6 +77,7 @@ Netns netnsFrom(const NodeNetwork &node, const Pod &pod, const QHash<QString, QS
     for (const char *tool : {"iptables", "ip6tables", "iptables-legacy"}) {
         netns.chains.insert(readIptablesSave(QLatin1String(tool), netns.rows(tool), netns.rows("ipset")));
     }
+    bypassDormantChains(netns.chains, netns.rows("nftables"));
     QMap<std::pair<int, QString>, Chain> ordered;
     for (const Chain &chain : std::as_const(netns.chains)) {
         if (!chain.hook.isEmpty()) {
