@@ -135,7 +135,7 @@ QString HeadlineWriter::caveat() const
     return parts.join(QStringLiteral(" · "));
 }
 
-/// The best hypothesis for text input; else the unexplained error, or the ruled-out causes.
+/// The best hypothesis for text input; else the unexplained error, or the components whose checks passed.
 QString HeadlineWriter::lead() const
 {
     if (const ReportedCause guess = m_narrative.possibleCauses.value(0);
@@ -148,7 +148,7 @@ QString HeadlineWriter::lead() const
     }
     return m_narrative.cleared.isEmpty()
         ? QString()
-        : say(QT_TRANSLATE_NOOP("report", "ruled out: %1")).arg(m_words.list(m_narrative.cleared));
+        : say(QT_TRANSLATE_NOOP("report", "no fault found in %1")).arg(m_words.list(m_narrative.cleared));
 }
 
 NextStep HeadlineWriter::fixStepFor(const ReportedCause &cause) const

@@ -1973,8 +1973,8 @@
         <translation>и ещё %1</translation>
     </message>
     <message>
-        <source>ruled out: %1</source>
-        <translation>исключено: %1</translation>
+        <source>no fault found in %1</source>
+        <translation>проверки не выявили сбоев: %1</translation>
     </message>
     <message>
         <source>No failures</source>
