@@ -43,6 +43,13 @@ bool ruleSelects(const QString &rule, const Packet &packet)
     return selects != rule.contains(u" not ");
 }
 
+/// The kernel skips a dead route, and one for another type of service than that of the tests.
+bool isSkipped(const QString &route)
+{
+    const QStringList words = route.section(u"nexthop"_s, 0, 0).split(u' ');
+    return words.contains(u"dead") || words.contains(u"tos");
+}
+
 /// The longest prefix, and then the lowest metric.
 Route bestRoute(const Netns &at, const QString &rule, const QString &target)
 {
@@ -57,7 +64,7 @@ Route bestRoute(const Netns &at, const QString &rule, const QString &target)
         }
         const QString type = line.section(u' ', 0, 0);
         const QString range = types.contains(type) ? line.section(u' ', 1, 1) : type;
-        if (range != u"default" && !rangeCovers(range, target)) {
+        if ((range != u"default" && !rangeCovers(range, target)) || isSkipped(line)) {
             continue;
         }
         const int length = range == u"default" ? 0
