@@ -16,18 +16,20 @@ icmp() {
 socket() {
   for tool in bash timeout dd od; do have "$tool" || { echo "missing=$tool"; return; }; done
   # dd joins the query into one datagram: bash flushes at each byte 10, which is the length of "kubernetes".
+  # A lost SYN is sent again after 1 s, and a Service may then choose another endpoint, so a connection that late does not count (bash 5).
   # shellcheck disable=SC2016 # expanded by bash
   nsenter -t "$pid" -n timeout "$limit" bash -c '
     attempt() {
+      begun=${EPOCHREALTIME/[.,]/}
       exec 3<>"/dev/$1/$2/$3" || return
-      [ -n "$5" ] || { echo connected; return; }
+      [ -n "$5" ] || { (( ${EPOCHREALTIME/[.,]/} - begun > 900000 * $7 )) || echo connected; return; }
       printf "$5" | dd ibs=512 obs=512 >&3 2>/dev/null
       if [ -n "$6" ]; then echo "$1" $(dd bs=512 count=1 <&3 | od -An -tu1 -v); else echo "$1" $(od -An -tu1 -N10 <&3); fi
     }
     started=
     while [ "${#started}" -lt "$4" ]; do started=x$started; attempt "$@" & done
     echo sent
-    wait' gordian "$1" "$target" "$2" "$count" "${3-}" "${4-}" 2>&1 | awk '
+    wait' gordian "$1" "$target" "$2" "$count" "${3-}" "${4-}" "$PACE" 2>&1 | awk '
     $0 == "sent" { print }
     $0 == "connected" { print "ok" }
     /^(udp|tcp) / && NF >= 11 { at = $1 == "udp" ? 5 : 7; code = $at % 16; print code ? "rcode=" code : $(at + 3) + $(at + 4) ? "ok" : "ok empty" }
