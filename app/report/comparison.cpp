@@ -6,6 +6,7 @@
 #include "core/overallhealth.h"
 #include "report/caseformatter.h"
 #include "report/clustercheck.h"
+#include "report/failurechain.h"
 #include "report/jsonvalues.h"
 
 #include <QRegularExpression>
@@ -22,6 +23,7 @@ struct SavedCheck {
     ClusterSnapshot snapshot;
     QMap<QString, QString> failures; ///< by node name and check
     QHash<QString, Health> results; ///< the same keys
+    QMap<QString, QString> causes; ///< by node name and cause
     bool hasGaps = false;
 };
 
@@ -30,6 +32,7 @@ SavedCheck savedCheckOf(const ReportInput &input, const Phrases &phrases)
     const Diagnosis &diagnosis = input.diagnosis;
     const CaseFormatter words(input, phrases);
     SavedCheck check{snapshotOf(input.investigated, diagnosis, input.knowledge),
+                     {},
                      {},
                      {},
                      hasRelevantGaps(diagnosis.coverage)};
@@ -41,7 +44,23 @@ SavedCheck savedCheckOf(const ReportInput &input, const Phrases &phrases)
                 key, u"%1: %2"_s.arg(words.on(words.in(each.title), {each.node}), words.in(each.says)));
         }
     }
+    for (const CauseVerdict &each : diagnosis.causes) {
+        if (isStatedCause(each)) {
+            check.causes.insert(words.nodeName(each.node) + u'/' + each.id, words.in(each.sentence));
+        }
+    }
     return check;
+}
+
+QStringList addedIn(const QMap<QString, QString> &after, const QMap<QString, QString> &before)
+{
+    QStringList added;
+    for (const auto &[key, text] : after.asKeyValueRange()) {
+        if (!before.contains(key)) {
+            added << text;
+        }
+    }
+    return added;
 }
 
 /// A failure may involve another node, such as the target of a network test.
@@ -62,10 +81,9 @@ CheckDifference differenceOf(const ReportInput &earlier, const ReportInput &late
     found.settings = compareChecks(before.snapshot, after.snapshot, later.knowledge);
     found.period =
         u"%1 → %2"_s.arg(phrases.timePoint(before.snapshot.time), phrases.timePoint(after.snapshot.time));
-    for (const auto &[key, text] : after.failures.asKeyValueRange()) {
-        if (!before.failures.contains(key)) {
-            found.appeared << text;
-        }
+    found.appeared = addedIn(after.failures, before.failures);
+    if (found.appeared.isEmpty() && !after.failures.isEmpty()) {
+        found.appeared = addedIn(after.causes, before.causes); // the same checks fail for another reason
     }
     for (const auto &[key, text] : before.failures.asKeyValueRange()) {
         const Health now = after.results.value(key, Health::Unknown);

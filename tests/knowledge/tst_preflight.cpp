@@ -226,6 +226,19 @@ private slots:
         QVERIFY(found.resolved.isEmpty() && !found.isComplete);
     }
 
+    void aNewCauseOfAnEarlierFailureIsNew()
+    {
+        const Case checked = saved("reboot");
+        Diagnosis before = m_engine->diagnose(checked);
+        before.findings.first().health = Health::Failed;
+        Diagnosis after = before;
+        after.causes.emplace_back().confidence = Confidence::Confirmed;
+        const ReportInput later{checked, after, m_plugins.knowledge()};
+        const Phrases phrases(u"en"_s);
+        QCOMPARE(differenceOf({checked, before, m_plugins.knowledge()}, later, phrases).appeared.size(), 1);
+        QVERIFY(differenceOf(later, later, phrases).appeared.isEmpty());
+    }
+
     void aFailureIsNotResolvedByOmittingItsPeer()
     {
         const Case both = saved("reboot");
