@@ -51,22 +51,25 @@ QString worstSymptomOf(const ReportedCause &cause, const CaseFormatter &words)
     return cause.follows.isEmpty() ? words.on(cause.title, cause.nodes) : sentenceOf(cause.follows.first());
 }
 
-/// "Not working" alone says too little about a component that still runs, so its failed check is added.
+/// "Not working" alone says too little about a component that still runs, so its failed checks are added.
 QString outageOfCause(const VertexList &origins, const CaseFormatter &words)
 {
-    const QString outage = outageSummary(origins, words);
+    QStringList messages;
     for (const Finding &finding : words.input().diagnosis.findings) {
         const Check *check = words.input().knowledge.check(finding.id);
         if (origins.size() == 1 && finding.health == Health::Failed && check && check->state
             && vertexOf(finding) == origins.first()->id) {
-            constexpr qsizetype kMaxLength = 140; // longer details are left to the causal chain
-            const QString message = words.in(finding.says);
-            return QStringLiteral("%1 (%2).")
-                .arg(outage,
-                     message.size() > kMaxLength ? message.section(QLatin1String(": "), 0, 0) : message);
+            messages << words.in(finding.says);
         }
     }
-    return outage + u'.';
+    constexpr qsizetype kMaxLength = 140; // longer details are left to the causal chain
+    if (messages.join(u"; ").size() > kMaxLength) {
+        for (QString &message : messages) {
+            message = message.section(QLatin1String(": "), 0, 0);
+        }
+    }
+    const QString outage = outageSummary(origins, words);
+    return messages.isEmpty() ? outage + u'.' : QStringLiteral("%1 (%2).").arg(outage, messages.join(u"; "));
 }
 
 QString statesOf(const QSet<QString> &affected, const VertexList &outages, const CaseFormatter &words)
