@@ -2502,7 +2502,7 @@ texts:
   - en: 'Delete the other device if it is unused, or move it to another VNI.'
     ru: 'Удалите другое устройство, если оно не используется, или назначьте ему другой VNI.'
   - en: 'Allow the node and pod networks before the rule, in the tool that manages the firewall on {node}. Remove the rule only if nothing else needs it.'
-    ru: 'Разрешите сети узлов и подов перед этим правилом в средстве управления брандмауэром на {node}. Удаляйте правило, только если оно больше ни для чего не нужно.'
+    ru: 'Разрешите сети узлов и подов перед этим правилом в средстве управления файрволом на {node}. Удаляйте правило, только если оно больше ни для чего не нужно.'
   - en: 'Packets leave a node and are lost in the network between nodes: {connectivity.drop-evidence} ({connectivity.drop-location})'
     ru: 'Пакеты покидают узел и теряются в сети между узлами: {connectivity.drop-evidence} ({connectivity.drop-location})'
   - en: 'A NetworkPolicy cuts CoreDNS off from the API server'

@@ -9,7 +9,7 @@ texts:
   - en: 'Show the state, limits, files and latest log of a systemd unit'
     ru: 'Показать состояние, лимиты, файлы и журнал юнита systemd'
   - en: 'Show the listeners, connections and firewall rules of a port'
-    ru: 'Показать слушающие процессы, соединения и правила брандмауэра для порта'
+    ru: 'Показать слушающие процессы, соединения и правила файрвола для порта'
   - en: 'List API objects, or show one as YAML, through a control plane node; never Secrets'
     ru: 'Перечислить объекты API или показать один как YAML через узел control plane; кроме Secret'
   - en: 'Read the latest log of a pod from its node, by name or name prefix; works without the API server'
