@@ -294,7 +294,7 @@ QVector<OptionEntry> otherOptions()
         {QStringLiteral("--fix"), QStringLiteral("ID"),
          CliText::tr("The fix to use (default: the first one offered)")},
         {QStringLiteral("--yes"), QStringLiteral("HASH"),
-         CliText::tr("Apply the plan with this hash, as printed by fix plan")},
+         CliText::tr("Apply the plan with this hash, as printed by the preview")},
         {QStringLiteral("--cause"), QStringLiteral("ID"), CliText::tr("Explain only this cause")},
         {QStringLiteral("--script"),
          {},

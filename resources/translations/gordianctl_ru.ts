@@ -328,8 +328,8 @@
         <translation>ID исправления (по умолчанию первое из предложенных)</translation>
     </message>
     <message>
-        <source>Apply the plan with this hash, as printed by fix plan</source>
-        <translation>Применить план с этим хешем из вывода fix plan</translation>
+        <source>Apply the plan with this hash, as printed by the preview</source>
+        <translation>Применить план с этим хешем из предварительного просмотра</translation>
     </message>
     <message>
         <source>Explain only this cause</source>
