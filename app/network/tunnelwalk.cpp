@@ -124,7 +124,8 @@ struct TunnelWalk {
             blameEntry(u"fdb %1 nhid"_s.arg(theirs.mac()), wordAfter(grouped, "nhid"),
                        peer.node->nodeAddresses.value(0))
                 .isProven = false;
-        } else if (entry.isEmpty() || isBehindTunnel(wordAfter(entry, "dst"))
+        } else if (entry.isEmpty()
+                   || isBehindTunnel(wordAfter(entry, "dst"))
                    // Behind NAT, no node uses an address that the peer has itself.
                    || (!isPeers(entry) && std::ranges::any_of(poll(recorded), isPeers))) {
             blameEntry(name, wordAfter(entry, "dst"), peer.node->nodeAddresses.value(0));

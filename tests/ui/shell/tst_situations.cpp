@@ -45,7 +45,8 @@ void TestSituations::initialViewShowsVerdict_data()
         "^Root cause \\(confirmed\\): containerd on k8s uses cgroupfs", FixRun);
     row("derived", "^Down: kube-apiserver\\.",
         "^(Root cause \\(confirmed\\)|Most likely): .*Unsupported value: .metadata", Steps);
-    row("not-known", "^Not working: kube-apiserver on cp1$", "^Root cause not identified: no fault found in ", Ask);
+    row("not-known", "^Not working: kube-apiserver on cp1$", "^Root cause not identified: no fault found in ",
+        Ask);
     row("healthy", "^No issues found on cp1$", "Checks passed: \\d+", None);
     row("half-reached", "^6 of 8 nodes could not be diagnosed", "w2", TryAgain);
     row("stopped", "^Stopped at \\d+%: no result$", "stopped before all data", RunDiagnosis);
