@@ -84,7 +84,7 @@ void discountAbsentTargets(QVector<PlannedTest> &tests, const QVector<NodeNetwor
     }
 }
 
-void omitDependentFailures(QVector<PlannedTest> &tests)
+void discountDependentFailures(QVector<PlannedTest> &tests)
 {
     const auto hasFailed = [](const PlannedTest &test) {
         return test.outcome == NetworkTest::Outcome::Failed;
@@ -93,8 +93,12 @@ void omitDependentFailures(QVector<PlannedTest> &tests)
         return hasFailed(test) && !test.isForApplication() && !test.isToNode()
             && test.kind != NetworkTest::Kind::DnsUpstream;
     });
-    tests.removeIf(
-        [&](const PlannedTest &test) { return isPathBroken && hasFailed(test) && test.isForApplication(); });
+    for (PlannedTest &test : tests) {
+        if (isPathBroken && hasFailed(test) && test.isForApplication()) {
+            discount(test, NetworkTest::Reason::PathFailed);
+            test.isRunnable = false;
+        }
+    }
 }
 
 void discountFiltered(QVector<PlannedTest> &tests)

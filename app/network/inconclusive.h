@@ -14,7 +14,7 @@ void discount(PlannedTest &test, NetworkTest::Reason reason);
 void discountAbsentTargets(QVector<PlannedTest> &tests, const QVector<NodeNetwork> &nodes);
 
 /// Applications depend on the paths inside the cluster, so their failures count only while those work.
-void omitDependentFailures(QVector<PlannedTest> &tests);
+void discountDependentFailures(QVector<PlannedTest> &tests);
 
 /// After the drops are located: the packets may have been filtered on purpose.
 void discountFiltered(QVector<PlannedTest> &tests);

@@ -89,7 +89,7 @@ QString networkCode(NetworkTest::Reason reason)
     static constexpr std::array kCodes{
         "none",       "no-pod",      "no-address",  "missing-tool",    "not-permitted",  "not-collected",
         "unverified", "not-running", "no-upstream", "possible-policy", "lower-path-mtu", "restricted",
-        "changed",    "timeout",     "unreachable", "refused",         "bad-answer"};
+        "changed",    "path-failed", "timeout",     "unreachable",     "refused",        "bad-answer"};
     return QLatin1String(kCodes.at(static_cast<size_t>(reason)));
 }
 

@@ -91,6 +91,7 @@ struct NetworkTest {
         LowerPathMtu, ///< the sender has learned one, and no link on the nodes is too small
         Restricted, ///< not sent: an application may be closed to the tested pod by a NetworkPolicy
         Changed, ///< the Service or its endpoints, during the tests
+        PathFailed, ///< an application did not respond, but a path that it may depend on fails too
         // Failed, Denied:
         Timeout,
         Unreachable, ///< an ICMP error, or no route

@@ -349,7 +349,7 @@ QVector<PlannedTest> planTests(const QVector<NodeNetwork> &nodes)
     QVector<PlannedTest> tests = ipv4.hasPods() || !ipv6.hasPods() ? ipv4.plan() : QVector<PlannedTest>();
     tests += ipv6.hasPods() ? ipv6.plan() : QVector<PlannedTest>();
     discountAbsentTargets(tests, nodes);
-    omitDependentFailures(tests);
+    discountDependentFailures(tests);
     return tests;
 }
 

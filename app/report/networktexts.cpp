@@ -35,6 +35,8 @@ const char *testReasonText(NetworkTest::Reason reason)
         return QT_TRANSLATE_NOOP("report", "Skipped where NetworkPolicies are enforced");
     case Changed:
         return QT_TRANSLATE_NOOP("report", "The Service changed during the tests");
+    case PathFailed:
+        return QT_TRANSLATE_NOOP("report", "Inconclusive while other tests fail");
     case Timeout:
         return QT_TRANSLATE_NOOP("report", "Timeout");
     case Unreachable:

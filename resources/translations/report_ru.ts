@@ -228,6 +228,10 @@
         <translation>Не выполняется там, где действуют NetworkPolicy</translation>
     </message>
     <message>
+        <source>Inconclusive while other tests fail</source>
+        <translation>Не показателен, пока не проходят другие тесты</translation>
+    </message>
+    <message>
         <source>The Service changed during the tests</source>
         <translation>Service изменился во время тестов</translation>
     </message>

@@ -257,6 +257,18 @@ private slots:
         QTEST(failed, "failed");
     }
 
+    void aServiceBehindAFailedPathIsNotChecked()
+    {
+        const QByteArray lost =
+            "test tcp 10.244.1.5 10.96.0.5 80 sent; test dns-udp 10.244.1.5 10.96.0.10 53 sent";
+        Case cluster = withService(kWebService, kWebService);
+        put(cluster, 1, "connectivity.tests", lost);
+        put(cluster, 1, "connectivity.resend", lost);
+        QCOMPARE(std::ranges::count(networkResults(cluster).tests, NetworkTest::Reason::PathFailed,
+                                    &NetworkTest::reason),
+                 1);
+    }
+
     void anUpstreamResolverDoesNotHideAFailedService()
     {
         const QByteArray endpoints = QByteArray(kWebService) + "; resolver 192.0.2.53";
