@@ -57,7 +57,8 @@ const LayerMessages kLayers[] = {
     {QT_TRANSLATE_NOOP("report", "Unknown host key for %1"),
      QT_TRANSLATE_NOOP("report",
                        "Verify the fingerprint on the host's console (ssh-keygen -lf "
-                       "/etc/ssh/ssh_host_ed25519_key.pub), then accept the key.")},
+                       "/etc/ssh/ssh_host_ed25519_key.pub), then accept the key when prompted. "
+                       "Without a terminal, add it to known_hosts first.")},
     {QT_TRANSLATE_NOOP("report", "Host key for %1 has changed"),
      QT_TRANSLATE_NOOP(
          "report",

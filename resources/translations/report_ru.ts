@@ -616,8 +616,8 @@
         <translation>Неизвестный ключ хоста %1</translation>
     </message>
     <message>
-        <source>Verify the fingerprint on the host&apos;s console (ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub), then accept the key.</source>
-        <translation>Сверьте отпечаток в консоли хоста (ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub) и примите ключ.</translation>
+        <source>Verify the fingerprint on the host&apos;s console (ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub), then accept the key when prompted. Without a terminal, add it to known_hosts first.</source>
+        <translation>Сверьте отпечаток в консоли хоста (ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub) и примите ключ по запросу. Без терминала сначала добавьте его в known_hosts.</translation>
     </message>
     <message>
         <source>Host key for %1 has changed</source>
