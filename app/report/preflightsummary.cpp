@@ -105,10 +105,15 @@ std::pair<const char *, const char *> preflightVerdict(Health health)
 {
     switch (health) {
     case Health::Healthy:
-        return {QT_TRANSLATE_NOOP("report", "Go: %1"), QT_TRANSLATE_NOOP("report", "No action needed.")};
+        return {QT_TRANSLATE_NOOP("report", "Go: %1"),
+                QT_TRANSLATE_NOOP("report",
+                                  "No blocker was found. Only the listed checks ran: they do not cover how "
+                                  "your applications and scripts behave.")};
     case Health::Degraded:
         return {QT_TRANSLATE_NOOP("report", "Go with warnings: %1"),
-                QT_TRANSLATE_NOOP("report", "Review the warnings first.")};
+                QT_TRANSLATE_NOOP("report",
+                                  "Review the warnings first. Only the listed checks ran: they do not cover "
+                                  "how your applications and scripts behave.")};
     case Health::Failed:
         return {QT_TRANSLATE_NOOP("report", "No-go: %1"),
                 QT_TRANSLATE_NOOP("report", "Fix the blockers, then run this check again.")};

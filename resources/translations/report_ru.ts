@@ -2581,16 +2581,16 @@
         <translation>Можно: %1</translation>
     </message>
     <message>
-        <source>No action needed.</source>
-        <translation>Действий не требуется.</translation>
+        <source>No blocker was found. Only the listed checks ran: they do not cover how your applications and scripts behave.</source>
+        <translation>Препятствий не найдено. Выполнены только перечисленные проверки: поведение ваших приложений и скриптов они не охватывают.</translation>
     </message>
     <message>
         <source>Go with warnings: %1</source>
         <translation>Можно, с предупреждениями: %1</translation>
     </message>
     <message>
-        <source>Review the warnings first.</source>
-        <translation>Сначала просмотрите предупреждения.</translation>
+        <source>Review the warnings first. Only the listed checks ran: they do not cover how your applications and scripts behave.</source>
+        <translation>Сначала просмотрите предупреждения. Выполнены только перечисленные проверки: поведение ваших приложений и скриптов они не охватывают.</translation>
     </message>
     <message>
         <source>No-go: %1</source>
