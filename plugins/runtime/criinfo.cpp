@@ -196,9 +196,11 @@ void readCriRuntimeConfig(const Artifact &artifact, FactSink &sink)
             facts.add(QStringLiteral("runtime.answers-runtime-config"), false);
             continue;
         }
-        const QString driver = textAt(jsonOf(part), {"linux", "cgroupDriver"}).toLower();
+        // A table with one row, "cgroup driver:   SYSTEMD"; crictl has no other format for it.
+        const int line = lineWith(part, "cgroup driver:");
+        const QString driver =
+            QString::fromUtf8(linesOf(part).value(line - 1)).section(u':', 1).trimmed().toLower();
         if (driver == QLatin1String("systemd") || driver == QLatin1String("cgroupfs")) {
-            const int line = lineWith(part, "\"cgroupDriver\"");
             facts.add(QStringLiteral("runtime.answers-runtime-config"), true, line);
             facts.add(QStringLiteral("runtime.cgroup-driver"), driver, line);
         }

@@ -6,11 +6,10 @@ probes:
     component: runtime
     writer: root
     title: cgroup driver reported by the runtime (CRI)
-    ask: crictl info
+    ask: crictl runtime-config
     run: cri runtime-config
     anyOf: [crictl]
-    syntax: json
     rights: root
     seconds: 6
     kilobytes: 16
-    recognize: '^\s*"cgroupDriver":'
+    recognize: '^cgroup driver: +(SYSTEMD|CGROUPFS)\b'

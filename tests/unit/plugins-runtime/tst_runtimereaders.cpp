@@ -40,6 +40,7 @@ private slots:
     void detectsDriverOfEachRelease();
     void readsPastedRussianTable();
     void readsCrictlJson();
+    void readsTheDriverFromRuntimeConfig();
     void readsContainersWithAndWithoutNamespace();
     void readsWhyTheNetworkDidNotLoad();
     void seesThatTheCriPluginFailed();
@@ -100,6 +101,18 @@ void TestRuntimeReaders::readsPastedRussianTable()
     QCOMPARE(facts.line(QStringLiteral("sandbox.state"), QStringLiteral("kube-system/etcd-k8s")), 3);
     QCOMPARE(facts.value(QStringLiteral("runtime.churning-pod-count")), QStringLiteral("3"));
     QCOMPARE(facts.value(QStringLiteral("runtime.notready-sandboxes")), QStringLiteral("3"));
+}
+
+void TestRuntimeReaders::readsTheDriverFromRuntimeConfig()
+{
+    for (const QString &driver : {QStringLiteral("SYSTEMD"), QStringLiteral("CGROUPFS")}) {
+        Artifact artifact;
+        artifact.state = ArtifactState::Collected;
+        artifact.output = "cgroup driver:   " + driver.toLatin1() + '\n';
+        const FactCollector facts = read(readCriRuntimeConfig, artifact);
+        QCOMPARE(facts.value(QStringLiteral("runtime.cgroup-driver")), driver.toLower());
+        QCOMPARE(facts.value(QStringLiteral("runtime.answers-runtime-config")), QStringLiteral("true"));
+    }
 }
 
 void TestRuntimeReaders::readsCrictlJson()
