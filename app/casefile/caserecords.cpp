@@ -278,18 +278,28 @@ QJsonObject artifactToJson(const Artifact &artifact)
                                     {QStringLiteral("offset"), static_cast<qint64>(part.offset)},
                                     {QStringLiteral("length"), static_cast<qint64>(part.length)}});
     }
-    return {{QStringLiteral("node"), artifact.node},
-            {QStringLiteral("probe"), artifact.probe},
-            {QStringLiteral("command"), artifact.command},
-            {QStringLiteral("state"), codeName(artifact.state)},
-            {QStringLiteral("note"), artifact.note},
-            {QStringLiteral("exitCode"), artifact.exitCode},
-            {QStringLiteral("milliseconds"), artifact.milliseconds},
-            {QStringLiteral("collectedAt"), timestampText(artifact.collectedAt)},
-            {QStringLiteral("outputBytes"),
-             artifact.outputBytes < 0 ? -1 : std::max<qint64>(artifact.outputBytes, artifact.output.size())},
-            {QStringLiteral("truncated"), artifact.truncated},
-            {QStringLiteral("sections"), sections}};
+    QJsonObject json{
+        {QStringLiteral("node"), artifact.node},
+        {QStringLiteral("probe"), artifact.probe},
+        {QStringLiteral("command"), artifact.command},
+        {QStringLiteral("state"), codeName(artifact.state)},
+        {QStringLiteral("note"), artifact.note},
+        {QStringLiteral("exitCode"), artifact.exitCode},
+        {QStringLiteral("milliseconds"), artifact.milliseconds},
+        {QStringLiteral("collectedAt"), timestampText(artifact.collectedAt)},
+        {QStringLiteral("outputBytes"),
+         artifact.outputBytes < 0 ? -1 : std::max<qint64>(artifact.outputBytes, artifact.output.size())},
+        {QStringLiteral("truncated"), artifact.truncated},
+        {QStringLiteral("sections"), sections}};
+    QJsonArray omissions;
+    for (const Omission &omission : artifact.omissions) {
+        omissions.append(QJsonObject{{QStringLiteral("kind"), codeName(omission.kind)},
+                                     {QStringLiteral("what"), omission.what}});
+    }
+    if (!omissions.isEmpty()) {
+        json.insert(QStringLiteral("omissions"), omissions);
+    }
+    return json;
 }
 
 qint64 declaredBytes(const QJsonObject &artifact)
@@ -318,6 +328,10 @@ Result<Artifact> artifactFromJson(const QJsonObject &json, const QByteArray &out
         return failure(ErrorCode::Malformed, QStringLiteral("output over its declared size"));
     }
     artifact.truncated = json.value(QLatin1String("truncated")).toBool();
+    for (const auto &each : json.value(QLatin1String("omissions")).toArray()) {
+        const QJsonObject omission = each.toObject();
+        artifact.addOmission(code(omission, "kind", Omission::Kind::Failure), text(omission, "what"));
+    }
     auto sections = sectionsFromJson(json.value(QLatin1String("sections")).toArray(), output.size());
     if (!sections) {
         return tl::unexpected(sections.error());

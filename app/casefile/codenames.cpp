@@ -15,6 +15,7 @@ namespace {
 // Each table is in the order of its enumeration; the assertions below keep them of equal length.
 constexpr const char *kArtifactStates[] = {"collected",      "timed-out",     "command-missing",
                                            "not-applicable", "not-permitted", "not-collected"};
+constexpr const char *kOmissionKinds[] = {"limit", "failed"};
 constexpr const char *kConnectStates[] = {"idle",     "resolving",      "connecting", "key-exchange",
                                           "host-key", "authenticating", "opened",     "running",
                                           "closed",   "failed"};
@@ -47,6 +48,7 @@ constexpr const char *kNodeOrigins[] = {"typed",      "ssh-config", "ansible-inv
 constexpr const char *kViaNames[] = {"ssh", "local", "offline"};
 
 static_assert(std::size(kArtifactStates) == static_cast<size_t>(ArtifactState::NotCollected) + 1);
+static_assert(std::size(kOmissionKinds) == static_cast<size_t>(Omission::Kind::Failure) + 1);
 static_assert(std::size(kConnectStates) == static_cast<size_t>(ConnectState::Failed) + 1);
 static_assert(std::size(kConnectLayers) == static_cast<size_t>(ConnectLayer::Internal) + 1);
 static_assert(std::size(kPrivileges) == static_cast<size_t>(Privilege::None) + 1);
@@ -59,6 +61,10 @@ static_assert(std::size(kViaNames) == static_cast<size_t>(Via::Offline) + 1);
 QLatin1String codeName(ArtifactState state)
 {
     return QLatin1String(kArtifactStates[static_cast<int>(state)]);
+}
+QLatin1String codeName(Omission::Kind kind)
+{
+    return QLatin1String(kOmissionKinds[static_cast<int>(kind)]);
 }
 QLatin1String codeName(ConnectState state)
 {
@@ -88,6 +94,10 @@ QLatin1String codeName(Via via)
 template <> std::optional<ArtifactState> codeFromName(const QString &name)
 {
     return codeIn<ArtifactState>(kArtifactStates, name);
+}
+template <> std::optional<Omission::Kind> codeFromName(const QString &name)
+{
+    return codeIn<Omission::Kind>(kOmissionKinds, name);
 }
 template <> std::optional<ConnectState> codeFromName(const QString &name)
 {

@@ -14,6 +14,7 @@
 namespace gordian {
 
 QLatin1String codeName(ArtifactState state);
+QLatin1String codeName(Omission::Kind kind);
 QLatin1String codeName(ConnectState state);
 QLatin1String codeName(ConnectLayer layer);
 QLatin1String codeName(Privilege privilege);

@@ -20,7 +20,7 @@ QByteArray stripPartialMarkers(QByteArray body, const QByteArray &mark, bool tru
 {
     if (truncatedBefore) {
         for (qsizetype length = mark.size() - 1; length >= 4; --length) {
-            if (body.startsWith(mark.right(length)) && QByteArray("+!").contains(body.mid(length, 1))) {
+            if (body.startsWith(mark.right(length)) && QByteArray("+!?").contains(body.mid(length, 1))) {
                 body.remove(0, body.indexOf('\n') + 1);
                 break;
             }
@@ -70,6 +70,13 @@ QString noteOf(ArtifactState state, const Probe &probe)
     }
 }
 
+/// `arguments`: those of `incomplete`.
+Omission omissionOf(const QString &arguments)
+{
+    return {arguments.section(u' ', 0, 0) == u"limit" ? Omission::Kind::Limit : Omission::Kind::Failure,
+            arguments.section(u' ', 1)};
+}
+
 } // namespace
 
 Parts splitIntoParts(const QByteArray &raw, const QByteArray &mark, bool truncatedBefore, bool truncatedAfter)
@@ -97,6 +104,8 @@ Parts splitIntoParts(const QByteArray &raw, const QByteArray &mark, bool truncat
         } else if (line.startsWith('!')) {
             parts.notApplicable = true;
             parts.note = QString::fromUtf8(line.mid(1));
+        } else if (line.startsWith('?')) {
+            parts.omissions.append(omissionOf(QString::fromUtf8(line.mid(1))));
         }
     }
     closeSection();
@@ -134,6 +143,12 @@ Artifact answered(const QString &node, const RequestedProbe &question, const Fra
     Parts parts = splitIntoParts(kept, question.mark, made.truncated && !head, made.truncated && head);
     made.output = parts.output;
     made.sections = parts.sections;
+    for (const Omission &omission : std::as_const(parts.omissions)) {
+        made.addOmission(omission.kind, omission.what);
+    }
+    if (output.torn && !head) {
+        made.addOmission(Omission::Kind::Failure, {}); // unlike the cap, this loses the newest lines
+    }
     made.outputBytes = made.truncated ? -1 : made.output.size();
     if (parts.notApplicable && made.state == ArtifactState::Collected) {
         made.state = ArtifactState::NotApplicable;

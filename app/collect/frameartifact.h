@@ -23,6 +23,7 @@ struct Parts {
     QVector<Section> sections;
     bool notApplicable = false;
     QString note;
+    QVector<Omission> omissions;
 };
 
 Parts splitIntoParts(const QByteArray &raw, const QByteArray &mark, bool truncatedBefore,

@@ -7,6 +7,16 @@
 
 namespace gordian {
 
+void Artifact::addOmission(Omission::Kind kind, const QString &what)
+{
+    constexpr qsizetype kMaxOmissions = 16;
+    constexpr qsizetype kMaxLength = 60;
+    const Omission added{kind, what.left(kMaxLength)};
+    if (omissions.size() < kMaxOmissions && !omissions.contains(added)) {
+        omissions.append(added);
+    }
+}
+
 QByteArray Artifact::section(const QString &name) const
 {
     const auto found =

@@ -29,6 +29,17 @@ struct Section {
     friend bool operator==(const Section &, const Section &) = default;
 };
 
+/// Data that an output lacks although its probe ran to the end. The probe declares it with `incomplete`.
+struct Omission {
+    enum class Kind {
+        Limit, ///< only part of a list was read
+        Failure, ///< a command within the probe failed or timed out
+    };
+    Kind kind = Kind::Failure;
+    QString what; ///< the list or command, such as "pods"; may be empty
+    friend bool operator==(const Omission &, const Omission &) = default;
+};
+
 /// The `note` of an artifact that was not collected because another account can change a file root would have
 /// opened; `errors` holds the path.
 inline constexpr QLatin1String UntrustedPathNote("changeable");
@@ -47,7 +58,10 @@ struct Artifact {
     qint64 outputBytes = 0; ///< how much the command printed before the cap (-1: not known)
     bool truncated = false;
     QVector<Section> sections; ///< in the order of the output; empty means one unnamed part
+    QVector<Omission> omissions = {}; ///< see isWhole() in core/completeness.h
 
+    /// Adds an omission once. Their number and length are bounded; the first one is always kept.
+    void addOmission(Omission::Kind kind, const QString &what);
     bool answered() const { return state == ArtifactState::Collected || state == ArtifactState::TimedOut; }
     QByteArray section(const QString &name) const;
     /// The 1-based number in `output` of the line that holds byte `offset`.

@@ -3,7 +3,8 @@
 #pragma once
 
 // Whether an artifact holds its command's complete output. Only then can it show that a node lacks something:
-// truncated, timed-out or excerpted output can only show presence. Pure functions, any thread.
+// truncated, timed-out or excerpted output, or output with omissions, can only show presence. Pure functions,
+// any thread.
 
 #include "core/artifact.h"
 
@@ -16,7 +17,7 @@ inline constexpr QLatin1String CopiedNote("copied");
 
 inline bool isWhole(const Artifact &artifact)
 {
-    return !artifact.truncated && artifact.state != ArtifactState::TimedOut;
+    return !artifact.truncated && artifact.state != ArtifactState::TimedOut && artifact.omissions.isEmpty();
 }
 
 } // namespace gordian

@@ -84,6 +84,12 @@ private:
         if (word == QLatin1String("file")) {
             return file(rest);
         }
+        if (word == QLatin1String("incomplete") && m_artifact) {
+            m_artifact->addOmission(rest.startsWith(u"limit") ? Omission::Kind::Limit
+                                                              : Omission::Kind::Failure,
+                                    rest.section(u' ', 1));
+            return {};
+        }
         finishProbe();
         if (word == QLatin1String("base")) {
             return base(rest);

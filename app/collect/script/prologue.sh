@@ -66,6 +66,13 @@ na() {
     exit 0
 }
 
+# incomplete limit|failed WHAT: declares that the output lacks data. It bypasses $(...), pipes and redirections, and is false, so
+# that `PROGRAM || incomplete failed WHAT` still fails.
+incomplete() {
+    echo "$gn_s?$*" >&6
+    return 1
+}
+
 # Caches the owners and modes of many files, absolute or relative to /, and of their directories, with one `ls`.
 gn_learn() {
     [ "$gn_uid" = 0 ] || return 0
