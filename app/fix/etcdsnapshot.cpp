@@ -30,7 +30,7 @@ QString etcdctlCall(const Distribution &distribution)
         // Use the last file that matches a wildcard, as the probes do.
         return QStringLiteral(R"sh(for cert in {path.etcd-client-cert}; do :; done
 for key in {path.etcd-client-key}; do :; done
-ETCDCTL_API=3 timeout "$limit" etcdctl --endpoints https://127.0.0.1:2379 --cacert {path.etcd-ca-cert} \
+timeout "$limit" etcdctl --endpoints https://127.0.0.1:2379 --cacert {path.etcd-ca-cert} \
     --cert "$cert" --key "$key")sh");
     }
     // A distribution with its own containerd, whose etcd mounts different files than kubeadm's.

@@ -7,7 +7,7 @@ if [ -z "$e" ]; then
     in="ctr -n k8s.io tasks exec --exec-id gordian-$$ $e"
 fi
 # A service has no container; use the host etcdctl.
-[ -n "$e" ] || in='env ETCDCTL_API=3'
+[ -n "$e" ] || in='env'
 etcdctl() {
     $in etcdctl --endpoints "${endpoint:-https://127.0.0.1:2379}" --cacert {path.etcd-ca-cert} \
         --cert {path.etcd-server-cert} --key {path.etcd-server-key} "$@"

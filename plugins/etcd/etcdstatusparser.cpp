@@ -183,6 +183,7 @@ void EtcdStatusParser::parse(const Artifact &artifact, FactSink &sink) const
     QStringList alarms;
     Sum sum;
     bool asked = false;
+    bool hasFailed = false;
     SourceRef alarmAt;
     for (const ArtifactLine &line : linesOf(artifact)) {
         const SourceRef source = sourceAt(artifact, line, line);
@@ -201,9 +202,13 @@ void EtcdStatusParser::parse(const Artifact &artifact, FactSink &sink) const
                    match.hasMatch()) {
             alarms.append(match.captured(2));
             alarmAt = source;
+        } else if (line.text.startsWith("Error:")
+                   && (source.section == u"status" || source.section == u"alarms")) {
+            hasFailed = true;
+            sink.unparsable(source, QStringLiteral("the alarms were not listed"));
         }
     }
-    if (asked || !alarms.isEmpty()) {
+    if ((asked && !hasFailed) || !alarms.isEmpty()) {
         alarms.removeDuplicates();
         sink.add(factAt(alarmAt.isNull() ? SourceRef{artifact.node, artifact.probe, {}, 0, 0} : alarmAt,
                         QStringLiteral("etcd.alarms"), alarms));

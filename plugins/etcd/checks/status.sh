@@ -9,30 +9,37 @@ case "$l" in *127.0.0.1*|'') u=https://127.0.0.1:2379 ;; *) u=${l%%,*} ;; esac
 id=
 if ! have etcdctl; then
   have crictl || na no-etcdctl
-  id=$(cri ps --label io.kubernetes.pod.namespace=kube-system --state Running --name '^etcd$' -q 2>/dev/null); id=${id%%"$NL"*}
+  id=$(cri ps --label io.kubernetes.pod.namespace=kube-system --state Running --name '^etcd$' -q 2>/dev/null) || incomplete failed 'crictl ps'
+  id=${id%%"$NL"*}
   operand "$id" || na etcd-container-not-running
+elif ! etcdctl version >/dev/null 2>&1; then
+  # Before 3.4, etcdctl defaults to the v2 API, which lacks this command. Since 3.6, it warns about the variable.
+  export ETCDCTL_API=3
 fi
 ctl() {
   if [ -n "$id" ]; then cri exec --sync "$id" etcdctl --endpoints="$u" --cacert="$ca" --cert="$cert" --key="$kf" --command-timeout=2s --dial-timeout=2s "$@" 2>&1
-  else ETCDCTL_API=3 etcdctl --endpoints="$u" --cacert="$ROOT$ca" --cert="$ROOT$cert" --key="$ROOT$kf" --command-timeout=2s --dial-timeout=2s "$@" 2>&1; fi
+  else etcdctl --endpoints="$u" --cacert="$ROOT$ca" --cert="$ROOT$cert" --key="$ROOT$kf" --command-timeout=2s --dial-timeout=2s "$@" 2>&1; fi
 }
 section status
 # A member answers this without a quorum. If it does not, the other requests would only time out too.
-ctl endpoint status -w json || exit 0
+ctl endpoint status -w json || incomplete failed 'etcdctl endpoint status' || exit 0
 section health
 ctl endpoint health -w json
 section alarms
-ctl alarm list
+ctl alarm list || incomplete failed 'etcdctl alarm list'
 section members
 if ctl member list -w json; then
   section cluster
   ctl endpoint status --cluster -w json
 elif have curl; then
   # Since 3.5 etcdctl lists members only with a quorum. The API answers from the member's own state by default.
-  members=$(curl -qsf --max-time 2 --noproxy '*' --cacert "$ROOT$ca" --cert "$ROOT$cert" --key "$ROOT$kf" -d '{}' --url "$u/v3/cluster/member/list") || exit 0
+  members=$(curl -qsf --max-time 2 --noproxy '*' --cacert "$ROOT$ca" --cert "$ROOT$cert" --key "$ROOT$kf" -d '{}' --url "$u/v3/cluster/member/list") ||
+    incomplete failed 'etcdctl member list' || exit 0
   printf '%s\n' "$members"
   u=$(printf '%s\n' "$members" | grep -o '"clientURLs":\["[^"]*' | cut -d '"' -f 4 | tr '\n' ,); u=${u%,}
   section cluster
   ctl endpoint status -w json
+else
+  incomplete failed 'etcdctl member list'
 fi
 :

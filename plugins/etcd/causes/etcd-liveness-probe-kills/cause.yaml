@@ -16,7 +16,8 @@ proof:
     - seen etcd.log.probe-kill 2 times within 15 minutes
     - etcd.serializable-health is "true"
     - etcd.health-value is "false"
-    - not etcd.alarms contains NOSPACE
+    - not etcd.health-reason contains NOSPACE
+excludedBy: etcd.alarms contains NOSPACE
 supports:
   - moderate: seen etcd.log.any-probe-failed and seen etcd.log.described-etcd
   - moderate: seen etcd.log.probe-kill

@@ -10,7 +10,7 @@ why: >-
   Ready, but nothing can be created or updated, including leases.
 impact: API writes fail with "database space exceeded", including lease renewals. Nodes may still show Ready.
 diagnosis: etcdctl alarm list shows NOSPACE.
-proof: etcd.alarms contains NOSPACE
+proof: etcd.alarms contains NOSPACE or etcd.health-reason contains NOSPACE or etcd.errors matches NOSPACE
 supports:
   - strong: seen etcd.log.no-space-alarm within 10 minutes
   - strong: etcd.quota-used-percent at least 95
@@ -43,7 +43,9 @@ checks:
     title: etcd alarms
     showsHealth: true
     outcomes:
-      - if: etcd.alarms contains NOSPACE
+      - if: etcd.alarms contains NOSPACE or etcd.health-reason contains NOSPACE or etcd.errors matches NOSPACE
         failed: 'NOSPACE alarm: database quota reached, all writes are rejected'
-      - {if: etcd.alarms contains CORRUPT, failed: 'CORRUPT alarm: member data is inconsistent'}
+      - if: etcd.alarms contains CORRUPT or etcd.health-reason contains CORRUPT or etcd.errors matches CORRUPT
+        failed: 'CORRUPT alarm: member data is inconsistent'
+      - {if: etcd.alarms exists, healthy: 'No etcd alarms detected'}
     otherwise: {healthy: 'No etcd alarms detected'}
