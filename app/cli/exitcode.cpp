@@ -31,7 +31,8 @@ ExitCode exitCodeFor(const Diagnosis &diagnosis, FailOn failOn)
     case FailOn::AsFound:
         break;
     }
-    return ExitCode::Warnings;
+    // "Only warnings" would claim that nothing fails.
+    return hasIncompleteOutput(diagnosis.coverage) ? ExitCode::PartlyDiagnosed : ExitCode::Warnings;
 }
 
 } // namespace gordian

@@ -188,7 +188,7 @@ struct CoverageGap {
     QString probe;
     UnknownReason reason = UnknownReason::None;
     bool couldChangeVerdict = false;
-    QString place; ///< untrusted; for UntrustedPath: path on the node
+    QString place; ///< untrusted; for UntrustedPath: path on the node; else what the output omits, if known
 };
 
 struct Coverage {

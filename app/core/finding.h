@@ -25,7 +25,9 @@ enum class UnknownReason {
     NodeNotReached,
     UntrustedPath, ///< root would open a path writable by another account
     ParseTimedOut, ///< output was collected; parsing it timed out
-    OutputTooLarge ///< the output exceeds the per-node limit
+    OutputTooLarge, ///< the output exceeds the per-node limit
+    LimitReached, ///< the output was capped, or the probe read only part of a list
+    CommandFailed ///< a command within the probe failed or timed out
 };
 
 /// Human-readable evidence: its location and the exact lines.

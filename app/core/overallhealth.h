@@ -51,6 +51,13 @@ constexpr int urgencyOf(Health health)
     return 0;
 }
 
+/// The probe ran, but did not return everything that it was asked for.
+constexpr bool isCutShort(UnknownReason reason)
+{
+    return reason == UnknownReason::TimedOut || reason == UnknownReason::LimitReached
+        || reason == UnknownReason::CommandFailed;
+}
+
 inline bool isRelevantGap(const CoverageGap &gap)
 {
     // Output may be made unreadable to hide something.
@@ -62,6 +69,13 @@ inline bool isRelevantGap(const CoverageGap &gap)
 inline bool hasRelevantGaps(const Coverage &coverage)
 {
     return coverage.nodesDiagnosed < coverage.nodes || std::ranges::any_of(coverage.gaps, isRelevantGap);
+}
+
+/// A failure may be hidden in the part of an output that is missing.
+inline bool hasIncompleteOutput(const Coverage &coverage)
+{
+    return std::ranges::any_of(
+        coverage.gaps, [](const CoverageGap &gap) { return isRelevantGap(gap) && isCutShort(gap.reason); });
 }
 
 } // namespace gordian

@@ -31,12 +31,23 @@ QStringList expectedProbes(RuleEvaluator &eval, const QStringList &telling, cons
     return expected;
 }
 
-/// The path that root skipped because another account can modify it.
+/// The path that root skipped because another account can modify it, or what the output omits.
 QString placeOf(const FactStore &facts, const QString &node, const QString &probe, UnknownReason reason)
 {
     const ParsedArtifact *read = facts.reading(node, probe);
-    return read && reason == UnknownReason::UntrustedPath ? QString::fromUtf8(read->artifact.errors)
-                                                          : QString();
+    if (!read) {
+        return {};
+    }
+    if (reason == UnknownReason::UntrustedPath) {
+        return QString::fromUtf8(read->artifact.errors);
+    }
+    QStringList omitted;
+    for (const Omission &omission : read->artifact.omissions) {
+        if (!omission.what.isEmpty() && reasonOf(omission) == reason) {
+            omitted.append(omission.what);
+        }
+    }
+    return omitted.join(QLatin1String(", "));
 }
 
 /// Why a reachable node has no output at all, if one of the script's own tools is untrusted.
@@ -86,7 +97,9 @@ Coverage coverageOf(RuleEvaluator &eval, const Diagnosis &diagnosis, const Hypot
         for (const QString &probe : expectedProbes(eval, telling, node)) {
             const UnknownReason reason = eval.facts().probeReason(node, probe);
             if (reason != UnknownReason::None && reason != UnknownReason::NotApplicable) {
-                const bool open = decisive.contains(node, probe);
+                // Symptoms are also read from outputs that no check uses.
+                const bool open =
+                    decisive.contains(node, probe) || (isCutShort(reason) && eval.facts().isQueried(node));
                 made.gaps.append({node, probe, reason, open && !hypotheses.settled.contains(node),
                                   placeOf(eval.facts(), node, probe, reason)});
             }

@@ -4,6 +4,7 @@
 #include "diagnose/evaluator.h"
 
 #include "core/glob.h"
+#include "core/overallhealth.h"
 #include "diagnose/outputstatus.h"
 
 #include <algorithm>
@@ -26,6 +27,12 @@ int weight(Truth truth)
 Truth truthOf(std::optional<bool> holds)
 {
     return !holds ? Truth::Unknown : *holds ? Truth::True : Truth::False;
+}
+
+/// The result that a single fact can decide; the opposite one needs all facts.
+Truth decidedByOne(const Expression &condition)
+{
+    return condition.quantifier == Expression::Quantifier::Every ? Truth::False : Truth::True;
 }
 
 } // namespace
@@ -104,23 +111,30 @@ EvalResult Evaluator::all(const Expression &condition, const QString &node)
 {
     EvalResult truths{Truth::True, {}};
     EvalResult unknowns{Truth::Unknown, {}};
+    std::optional<EvalResult> provisional; // false, but a later operand may be false for certain
     bool unknown = false;
     for (const ExpressionPtr &child : condition.children) {
         EvalResult part = evaluate(child, node);
         if (part.truth == Truth::False) {
-            return part;
+            if (!part.evidenceSet.isProvisional) {
+                return part;
+            }
+            provisional = provisional.value_or(part);
+            continue;
         }
         unknown = unknown || part.truth == Truth::Unknown;
         (part.truth == Truth::True ? truths : unknowns).evidenceSet.add(part.evidenceSet);
     }
-    return unknown ? unknowns : truths;
+    return provisional.value_or(unknown ? unknowns : truths);
 }
 
 EvalResult Evaluator::any(const Expression &condition, const QString &node)
 {
     EvalResult best{Truth::False, {}};
+    bool mayBecomeTrue = false;
     for (const ExpressionPtr &child : condition.children) {
         const EvalResult part = evaluate(child, node);
+        mayBecomeTrue = mayBecomeTrue || part.evidenceSet.isProvisional;
         if (weight(part.truth) > weight(best.truth)) {
             best = {part.truth, {}};
         }
@@ -128,6 +142,7 @@ EvalResult Evaluator::any(const Expression &condition, const QString &node)
             best.evidenceSet.add(part.evidenceSet);
         }
     }
+    best.evidenceSet.isProvisional |= best.truth == Truth::Unknown && mayBecomeTrue;
     return best;
 }
 
@@ -179,13 +194,46 @@ EvalResult Evaluator::factOn(const Expression &asked, const QString &node)
         return found;
     }
     if (!condition.otherKey.isEmpty()) {
-        return compareFacts(condition, node, facts);
+        return allowingForMore(compareFacts(condition, node, facts), condition, node, facts);
     }
     QVector<Truth> truths;
     for (const Fact *each : facts) {
         truths.append(truthOf(m_comparison.holds(each->value, condition, m_facts.now(node))));
     }
-    return evaluateFacts(condition, facts, truths);
+    return allowingForMore(evaluateFacts(condition, facts, truths), condition, node, facts);
+}
+
+/// `result` holds for the `facts` that were read. An incomplete output may have had more of them.
+EvalResult Evaluator::allowingForMore(EvalResult result, const Expression &condition, const QString &node,
+                                      const QVector<const Fact *> &facts) const
+{
+    const QStringList probes = m_facts.incompleteAmong(node, m_facts.reader().probesOfFact(condition.id));
+    const FactDeclaration *declared = m_facts.knowledge().fact(condition.id);
+    if (probes.isEmpty() || !declared) {
+        return result;
+    }
+    const EvalResult unknown = unknownWithout(m_facts, node, probes);
+    if (declared->count) { // a lower bound
+        const bool isMinimum =
+            condition.test == Expression::Test::AtLeast || condition.test == Expression::Test::Above;
+        return isMinimum && result.truth == Truth::True ? result : unknown;
+    }
+    const bool isOneSubject = !condition.subject.isEmpty() && facts.first()->subject == condition.subject;
+    if (result.truth == decidedByOne(condition) || isOneSubject) {
+        return result;
+    }
+    const auto isListItem = [](const Fact *fact) {
+        return !fact->subject.isEmpty() && fact->subject != fact->source.section;
+    };
+    if (std::ranges::any_of(facts, isListItem)) {
+        return unknown;
+    }
+    // Usually the only value, so it stands. But a pattern may match again, and a list or more files may
+    // follow.
+    if (!declared->pattern.isEmpty() || declared->type == u"list" || !facts.first()->subject.isEmpty()) {
+        result.evidenceSet.add(unknown.evidenceSet);
+    }
+    return result;
 }
 
 EvalResult Evaluator::compareFacts(const Expression &condition, const QString &node,
@@ -212,7 +260,8 @@ EvalResult Evaluator::compareFacts(const Expression &condition, const QString &n
             addOnce(here ? result.evidenceSet.facts : result.evidenceSet.others, {other});
         }
     }
-    if (result.truth == Truth::Unknown) {
+    if (result.truth == Truth::Unknown
+        || (result.truth != decidedByOne(condition) && silence.evidenceSet.isProvisional)) {
         result.evidenceSet.add(silence.evidenceSet);
     }
     return result;
@@ -221,8 +270,7 @@ EvalResult Evaluator::compareFacts(const Expression &condition, const QString &n
 EvalResult Evaluator::evaluateFacts(const Expression &condition, const QVector<const Fact *> &facts,
                                     const QVector<Truth> &truths) const
 {
-    const bool every = condition.quantifier == Expression::Quantifier::Every;
-    const Truth decides = every ? Truth::False : Truth::True;
+    const Truth decides = decidedByOne(condition);
     EvalResult result{truths.contains(decides)              ? decides
                           : truths.contains(Truth::Unknown) ? Truth::Unknown
                                                             : negated(decides),
@@ -273,7 +321,30 @@ EvalResult Evaluator::seenOn(const Expression &condition, const QString &node)
                                            ? EvalResult{Truth::False, {}}
                                            : unknownWithout(m_facts, node, probes));
     }
-    return *known;
+    return known->truth == Truth::False ? unseen(*signature, node, probes) : *known;
+}
+
+/// One of the `probes` is complete and lacks the signature, but an incomplete one may have had it.
+EvalResult Evaluator::unseen(const Signature &signature, const QString &node, const QStringList &probes) const
+{
+    QStringList open = m_facts.incompleteAmong(node, probes);
+    open.removeIf([&](const QString &id) {
+        const Probe *probe = m_facts.knowledge().probe(id);
+        const bool isHidden =
+            probe && probe->writer == Provenance::Tenant && m_log.tenantText() == TenantText::Excluded;
+        // "*" is for pasted text. On a node, the line is in a log or in the output of its own component.
+        const bool isUnrelated = probe && signature.in.contains(QLatin1String("*")) && !m_facts.isLog(id)
+            && probe->component != signature.component;
+        return isHidden || isUnrelated;
+    });
+    if (open.isEmpty()) {
+        return {Truth::False, {}};
+    }
+    // Most signatures are searched for in every log. One slow log must not block every proof with `not seen`.
+    EvalResult result = unknownWithout(m_facts, node, open);
+    result.truth =
+        signature.in.isEmpty() || signature.in.contains(QLatin1String("*")) ? Truth::False : Truth::Unknown;
+    return result;
 }
 
 bool Evaluator::isClusterScoped(const Expression &finding) const
@@ -296,6 +367,7 @@ EvalResult Evaluator::findingOn(const Expression &condition, const QString &node
     if (found->health == Health::Unknown) {
         part.truth = Truth::Unknown;
         part.evidenceSet.reason = found->reason;
+        part.evidenceSet.isProvisional = isCutShort(found->reason);
     }
     part.evidenceSet.findings.append(found);
     return part;

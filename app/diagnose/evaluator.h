@@ -43,6 +43,9 @@ private:
                             const QVector<const Fact *> &facts);
     EvalResult evaluateFacts(const Expression &condition, const QVector<const Fact *> &facts,
                              const QVector<Truth> &truths) const;
+    EvalResult allowingForMore(EvalResult result, const Expression &condition, const QString &node,
+                               const QVector<const Fact *> &facts) const;
+    EvalResult unseen(const Signature &signature, const QString &node, const QStringList &probes) const;
     bool isClusterScoped(const Expression &finding) const;
 
     const FactStore &m_facts;

@@ -61,6 +61,7 @@ EvalResult unknownWithout(const FactStore &facts, const QString &node, const QSt
     EvalResult unknown;
     unknown.evidenceSet.reason = worst == UnknownReason::None ? UnknownReason::NotCollected : worst;
     unknown.evidenceSet.missing = MissingOutputs({node}, probes);
+    unknown.evidenceSet.isProvisional = !facts.incompleteAmong(node, probes).isEmpty();
     return unknown;
 }
 
@@ -72,6 +73,7 @@ void EvidenceSet::add(const EvidenceSet &other)
     appendCapped(findings, other.findings);
     reason = moreActionable(reason, other.reason);
     missing.add(other.missing);
+    isProvisional = isProvisional || other.isProvisional;
 }
 
 void EvidenceSet::excludeNode(const QString &node)
@@ -110,6 +112,8 @@ EvalResult NodeResults::without(const QString &node) const
             continue;
         }
         EvalResult joined{truth, side->evidenceSet};
+        joined.evidenceSet.isProvisional |=
+            truth == Truth::Unknown && m_sides.value(Truth::False).evidenceSet.isProvisional;
         if (isOwn) {
             joined.evidenceSet.excludeNode(node);
             joined.evidenceSet.reason = UnknownReason::None;

@@ -27,6 +27,8 @@ struct EvidenceSet {
     QMap<QString, QString> difference; ///< of a derived cause: see revertparameters.h
     UnknownReason reason = UnknownReason::None; ///< of an unknown result
     MissingOutputs missing; ///< needed to decide
+    /// The rest of an incomplete output could change the result, even one that is true or false.
+    bool isProvisional = false;
 
     void add(const EvidenceSet &other);
     /// Removes one node's evidence.

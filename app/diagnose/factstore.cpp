@@ -28,6 +28,14 @@ bool hasFailed(const NodeRecord &record)
     return record.state == ConnectState::Failed || record.failure;
 }
 
+bool isIncomplete(const ParsedArtifact &reading, const Probe *probe)
+{
+    const Artifact &artifact = reading.artifact;
+    return artifact.state == ArtifactState::TimedOut || artifact.state == ArtifactState::NotCollected
+        || isCapped(artifact, probe) || !artifact.omissions.isEmpty()
+        || reading.unread != UnknownReason::None;
+}
+
 /// A line without a year is dated near a line that has one, if possible; else within the last twelve months.
 qint64 newestOf(const QVector<RawTime> &lines, qint64 today, int zone)
 {
@@ -160,6 +168,9 @@ void FactStore::addNode(const QString &node, const QVector<std::shared_ptr<const
     }
     auto &facts = m_facts[node];
     for (const auto &reading : std::as_const(parsedArtifacts)) {
+        if (isQueried(node) && isIncomplete(*reading, m_knowledge.probe(reading->artifact.probe))) {
+            m_incomplete[node].append(reading->artifact.probe);
+        }
         for (const Fact &fact : reading->facts) {
             facts[fact.key].append(&fact);
         }
@@ -233,7 +244,15 @@ bool FactStore::isTenantText(const SourceRef &source) const
 
 bool FactStore::hasCompleteOutput(const QString &node, const QString &key) const
 {
-    return isConclusive(node, m_reader.probesOfFact(key), true);
+    const QStringList probes = m_reader.probesOfFact(key);
+    return isConclusive(node, probes, true) && incompleteAmong(node, probes).isEmpty();
+}
+
+QStringList FactStore::incompleteAmong(const QString &node, const QStringList &probes) const
+{
+    QStringList found = m_incomplete.value(node);
+    found.removeIf([&](const QString &probe) { return !probes.contains(probe); });
+    return found;
 }
 
 bool FactStore::isConclusive(const QString &node, const QStringList &probes, bool mustParse) const

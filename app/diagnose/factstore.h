@@ -60,10 +60,14 @@ public:
     QVector<const Fact *> factsWithTenantText(const QString &node, const QString &key) const;
     /// A tenant can write the line that it points to.
     bool isTenantText(const SourceRef &source) const;
-    /// An output that would contain it is complete, so anything missing is absent.
+    /// An output that would contain it is complete and none is incomplete, so anything missing is absent.
     bool hasCompleteOutput(const QString &node, const QString &key) const;
     /// One of these probes returned its full output, or none applies to the node.
     bool isConclusive(const QString &node, const QStringList &probes, bool mustParse = false) const;
+    /// Those of `probes` that were due on the node but did not deliver everything: timed out, capped, with
+    /// omissions, interrupted, or too much to parse. Empty for pasted text, which is never expected to be
+    /// whole.
+    QStringList incompleteAmong(const QString &node, const QStringList &probes) const;
     UnknownReason probeReason(const QString &node, const QString &probe) const;
     /// The node (empty: some node) lacks its full output.
     bool lacksOutput(const QString &node, const QString &probe) const;
@@ -101,6 +105,7 @@ private:
     QHash<QString, QString> m_representatives; ///< of silent nodes
     bool m_complete = true;
     QSet<QString> m_inspected;
+    QHash<QString, QStringList> m_incomplete; ///< probes, by node
     QHash<QString, QMap<QString, std::shared_ptr<const ParsedArtifact>>> m_parsedArtifacts;
     QHash<QString, QHash<QString, QVector<const Fact *>>> m_facts;
     QHash<QString, QSet<QString>> m_notNeeded;

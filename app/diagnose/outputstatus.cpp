@@ -30,29 +30,47 @@ bool isNone(const FactValue &some)
                       some);
 }
 
+bool failedWithoutOutput(const Artifact &artifact)
+{
+    return artifact.exitCode != 0 && artifact.output.isEmpty();
+}
+
 } // namespace
+
+bool isCapped(const Artifact &artifact, const Probe *probe)
+{
+    return artifact.truncated && (!probe || probe->keep == Keep::Head);
+}
 
 Answer outputStatusOf(const Artifact &artifact, const Probe *probe)
 {
     switch (artifact.state) {
     case ArtifactState::Collected:
-        if (reasonOf(artifact) != UnknownReason::None) {
+        if (failedWithoutOutput(artifact)) {
             return Answer::None;
         }
-        // A truncated log still has its newest lines, the ones that matter.
-        return isWhole(artifact) || (artifact.truncated && probe && probe->keep == Keep::Tail) ? Answer::Full
-                                                                                               : Answer::Part;
+        return isCapped(artifact, probe) || !artifact.omissions.isEmpty() ? Answer::Part : Answer::Full;
     case ArtifactState::TimedOut:
         return artifact.output.isEmpty() ? Answer::None : Answer::Part;
     case ArtifactState::NotApplicable:
-        return Answer::Full;
+        // The probe may have given up because of the command that failed.
+        return artifact.omissions.isEmpty() ? Answer::Full : Answer::None;
     default:
         return Answer::None;
     }
 }
 
+UnknownReason reasonOf(const Omission &omission)
+{
+    return omission.kind == Omission::Kind::Limit ? UnknownReason::LimitReached
+                                                  : UnknownReason::CommandFailed;
+}
+
 UnknownReason reasonOf(const Artifact &artifact)
 {
+    if (!artifact.omissions.isEmpty() && artifact.state != ArtifactState::TimedOut) {
+        return reasonOf(artifact.omissions.first());
+    }
     switch (artifact.state) {
     case ArtifactState::TimedOut:
         return UnknownReason::TimedOut;
@@ -68,9 +86,10 @@ UnknownReason reasonOf(const Artifact &artifact)
     case ArtifactState::Collected:
         break;
     }
-    // A command that failed without output is inconclusive.
-    if (artifact.exitCode == 0 || !artifact.output.isEmpty()) {
-        return UnknownReason::None;
+    if (!failedWithoutOutput(artifact)) {
+        // Pasted and copied text has a note, and is an excerpt by nature.
+        return artifact.truncated && artifact.note.isEmpty() ? UnknownReason::LimitReached
+                                                             : UnknownReason::None;
     }
     if (artifact.exitCode == kNotFound) {
         return UnknownReason::CommandMissing;
@@ -84,9 +103,9 @@ UnknownReason reasonOf(const Artifact &artifact)
 UnknownReason moreActionable(UnknownReason one, UnknownReason other)
 {
     using enum UnknownReason;
-    static constexpr UnknownReason kRising[] = {None,           NotApplicable, NotCollected,  Unparsable,
-                                                CommandMissing, TimedOut,      ParseTimedOut, OutputTooLarge,
-                                                NotPermitted,   UntrustedPath, NodeNotReached};
+    static constexpr UnknownReason kRising[] = {
+        None,     NotApplicable, NotCollected,   Unparsable,   CommandMissing, LimitReached,  CommandFailed,
+        TimedOut, ParseTimedOut, OutputTooLarge, NotPermitted, UntrustedPath,  NodeNotReached};
     return std::ranges::find(kRising, one) >= std::ranges::find(kRising, other) ? one : other;
 }
 
@@ -95,6 +114,9 @@ bool isInferredAbsence(const Fact &fact, const Artifact &artifact)
     const SourceRef &source = fact.source;
     if (!isNone(fact.value) || source.firstLine == 0) {
         return isNone(fact.value);
+    }
+    if (!artifact.truncated && artifact.state != ArtifactState::TimedOut) {
+        return source.lastLine > source.firstLine; // with an omission, each line that is there is whole
     }
     Section read{{}, 0, artifact.output.size()};
     for (const Section &section : artifact.sections) {

@@ -13,13 +13,17 @@ namespace gordian {
 
 enum class Answer {
     Full, ///< anything not listed does not exist
-    Part, ///< truncated: its content counts, anything missing is unknown
+    Part, ///< capped, timed out or with omissions: its content counts, anything missing is unknown
     None,
 };
 
+/// The end of the output was lost to the cap. A log that keeps its tail is bounded by design, and is not
+/// capped.
+bool isCapped(const Artifact &artifact, const Probe *probe);
 Answer outputStatusOf(const Artifact &artifact, const Probe *probe);
 /// Why there is no (full) output.
 UnknownReason reasonOf(const Artifact &artifact);
+UnknownReason reasonOf(const Omission &omission);
 /// Picks which of two reasons to report: the one the user can act on first.
 UnknownReason moreActionable(UnknownReason one, UnknownReason other);
 

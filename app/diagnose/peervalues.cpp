@@ -34,8 +34,10 @@ PeerValues::PeerValues(const FactStore &facts, const Expression &condition, cons
         const qsizetype place = m_places.size();
         m_places.insert(node, place);
         const auto &found = facts.facts(node, condition.otherKey);
-        if (found.isEmpty() && !facts.hasCompleteOutput(node, condition.otherKey)) {
-            m_silent.add(node, unknownWithout(facts, node, facts.reader().probesOfFact(condition.otherKey)));
+        const QStringList probes = facts.reader().probesOfFact(condition.otherKey);
+        if (found.isEmpty() ? !facts.hasCompleteOutput(node, condition.otherKey)
+                            : !facts.incompleteAmong(node, probes).isEmpty()) {
+            m_silent.add(node, unknownWithout(facts, node, probes));
         }
         QHash<QString, qsizetype> similar;
         for (const Fact *each : found) {

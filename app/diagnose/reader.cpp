@@ -63,7 +63,7 @@ bool sameContent(const Artifact &one, const Artifact &other)
     return one.output.constData() == other.output.constData() && one.output.size() == other.output.size()
         && one.state == other.state && one.exitCode == other.exitCode && one.truncated == other.truncated
         && one.collectedAt == other.collectedAt && one.note == other.note && one.errors == other.errors
-        && one.command == other.command && one.sections == other.sections;
+        && one.command == other.command && one.sections == other.sections && one.omissions == other.omissions;
 }
 
 /// Overlapping sections would amplify the input: nodes never send them, but a file might.

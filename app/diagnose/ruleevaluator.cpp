@@ -107,14 +107,16 @@ bool RuleEvaluator::copyEvaluated(const QString &node, const Check &check, Evalu
     return true;
 }
 
-/// Some of these outputs are partial. Pasted text always is.
+/// Some of these outputs end midway. Pasted text always does.
 bool RuleEvaluator::wasTruncated(const QString &node, const MissingOutputs &missing) const
 {
     const QStringList probes = missing.probes();
     return m_facts.isQueried(node) && std::any_of(probes.cbegin(), probes.cend(), [&](const QString &probe) {
                const ParsedArtifact *reading = m_facts.reading(node, probe);
-               return reading
-                   && outputStatusOf(reading->artifact, m_facts.knowledge().probe(probe)) == Answer::Part;
+               const Probe *declared = m_facts.knowledge().probe(probe);
+               return reading && outputStatusOf(reading->artifact, declared) == Answer::Part
+                   && (reading->artifact.state == ArtifactState::TimedOut
+                       || isCapped(reading->artifact, declared));
            });
 }
 
@@ -153,8 +155,18 @@ Finding RuleEvaluator::eval(const QString &node, const Check &check, MissingOutp
     bool isListing = false;
     bool unknown = false;
     bool mayBeHealthy = false; // truncated output may have shown it
+    bool mayBeFaulty = false; // incomplete output may have shown it
     for (const Outcome &outcome : check.outcomes) {
-        const EvalResult answer = evaluator(check.component).evaluate(outcome.condition, node);
+        EvalResult answer = evaluator(check.component).evaluate(outcome.condition, node);
+        // Incomplete output can show a fault, but cannot rule one out.
+        const bool isHealthy = outcome.health == Health::Healthy;
+        const bool isDoubtful = answer.evidenceSet.isProvisional
+            && (isHealthy ? answer.truth == Truth::True : answer.truth != Truth::True);
+        mayBeFaulty = mayBeFaulty || isDoubtful;
+        answer.truth = isDoubtful ? Truth::Unknown : answer.truth;
+        if (isHealthy && mayBeFaulty && answer.truth == Truth::True && !isListing) {
+            break;
+        }
         if (answer.truth == Truth::True && isFaulty(outcome.health) && m_log.hasStopped(answer.evidenceSet)) {
             continue;
         }

@@ -137,8 +137,9 @@ QString CaseFormatter::unavailableReason(const CoverageGap &gap) const
     if (asked && asked->state == ArtifactState::CommandMissing && probe && !probe->anyOf.isEmpty()) {
         return say(QT_TRANSLATE_NOOP("report", "%1 is not installed")).arg(probe->anyOf.first());
     }
-    if (asked && gap.reason == UnknownReason::Unparsable && asked->output.isEmpty()
-        && !asked->errors.isEmpty()) {
+    const bool hasFailed =
+        gap.reason == UnknownReason::Unparsable || gap.reason == UnknownReason::CommandFailed;
+    if (asked && hasFailed && asked->output.isEmpty() && !asked->errors.isEmpty()) {
         static const QRegularExpression logged(QStringLiteral(R"re(^time="[^"]*" level=\w+ msg="(.*)"$)re"));
         QString last = QString::fromUtf8(asked->errors).section(u'\n', -1, -1, QString::SectionSkipEmpty);
         return say(QT_TRANSLATE_NOOP("report", "command failed: %1"))

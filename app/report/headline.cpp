@@ -40,6 +40,10 @@ private:
     const FixRunRecord *lastFixRun(FixRunState state) const;
     bool isOlderThan(const FixRunRecord &fixRun) const;
 
+    QString notCompleted() const
+    {
+        return say(QT_TRANSLATE_NOOP("report", "Some checks were not completed"));
+    }
     QString notReached() const;
     QString unreachableReason() const;
     QString caveat() const;
@@ -120,6 +124,9 @@ QString HeadlineWriter::caveat() const
         parts << m_words.phrases().unfinished();
     } else if (situation == Situation::Cause && wasStopped(investigated())) {
         parts << say(QT_TRANSLATE_NOOP("report", "Stopped at %1%")).arg(percentCollected());
+    } else if ((situation == Situation::Cause || situation == Situation::CauseUnknown)
+               && hasIncompleteOutput(diagnosis().coverage)) {
+        parts << notCompleted();
     }
     if (const FixRunRecord *rolledBack = lastFixRun(FixRunState::RolledBack)) {
         parts << (hasFailed(*rolledBack)
@@ -254,7 +261,10 @@ Headline HeadlineWriter::forNoCause() const
     } else if (made.what.isEmpty()) {
         made.what = say(QT_TRANSLATE_NOOP("report", "Failure detected"));
     }
-    if (m_narrative.situation == Situation::Warnings) {
+    if (m_narrative.situation == Situation::Warnings && !m_narrative.undetermined.isEmpty()) {
+        made.confidenceText = notCompleted();
+        made.why = sentenceOf(m_narrative.undetermined.first());
+    } else if (m_narrative.situation == Situation::Warnings) {
         made.confidenceText = say(QT_TRANSLATE_NOOP("report", "No failures"));
         made.why = m_narrative.unexplained.size() > 1
             ? say(QT_TRANSLATE_NOOP("report", "other warnings: %1")).arg(m_narrative.unexplained.size() - 1)
@@ -272,7 +282,10 @@ Headline HeadlineWriter::forNothingFound() const
     if (!m_narrative.unreached.isEmpty()) {
         return {Health::Degraded,
                 {},
-                say(QT_TRANSLATE_NOOP("report", "%1; no failures on the other nodes")).arg(notReached()),
+                say(hasIncompleteOutput(diagnosis().coverage)
+                        ? QT_TRANSLATE_NOOP("report", "%1; some checks on the other nodes were not completed")
+                        : QT_TRANSLATE_NOOP("report", "%1; no failures on the other nodes"))
+                    .arg(notReached()),
                 {},
                 unreachableReason(),
                 tryAgain()};
@@ -368,24 +381,6 @@ Headline HeadlineWriter::write() const
 }
 
 } // namespace
-
-bool wasStopped(const Case &investigated)
-{
-    // A node that was stopped before its first probe has no canceled artifact.
-    QSet<QString> canceled;
-    for (const RunEntry &entry : investigated.runs) {
-        if (entry.what == u"cancel" && investigated.node(entry.node)) {
-            canceled.insert(entry.node);
-        } else if (entry.what == u"connect") {
-            canceled.remove(entry.node);
-        }
-    }
-    return investigated.unfinished || !canceled.isEmpty()
-        || std::ranges::any_of(investigated.artifacts, [](const Artifact &artifact) {
-               return artifact.state == ArtifactState::NotCollected
-                   && artifact.note == QLatin1String("cancelled");
-           });
-}
 
 Headline headlineOf(const Narrative &reportedInfo, const CaseFormatter &words, DiagnosisPhase diagnosisPhase)
 {

@@ -5,11 +5,9 @@
 // Derives a narrative's headline from its other fields. Pure; any thread. For narrative.cpp.
 
 #include "report/caseformatter.h"
+#include "report/stoppedcase.h"
 
 namespace gordian {
-
-/// Collection was canceled or crashed.
-bool wasStopped(const Case &investigated);
 
 /// `reportedInfo` lacks only its headline.
 Headline headlineOf(const Narrative &reportedInfo, const CaseFormatter &words, DiagnosisPhase diagnosisPhase);

@@ -57,7 +57,9 @@ const char *const kReasons[] = {
     QT_TRANSLATE_NOOP("report",
                       "skipped: a non-root user could tamper with files that would be read or run as root"),
     QT_TRANSLATE_NOOP("report", "not read: would take too long"),
-    QT_TRANSLATE_NOOP("report", "not read: too much data")};
+    QT_TRANSLATE_NOOP("report", "not read: too much data"),
+    QT_TRANSLATE_NOOP("report", "only partly read because of a size limit"),
+    QT_TRANSLATE_NOOP("report", "a request failed or timed out")};
 const char *const kConnectStates[] = {
     QT_TRANSLATE_NOOP("report", "not connected"),      QT_TRANSLATE_NOOP("report", "resolving hostname"),
     QT_TRANSLATE_NOOP("report", "connecting"),         QT_TRANSLATE_NOOP("report", "exchanging keys"),

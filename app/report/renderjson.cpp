@@ -38,9 +38,19 @@ const char *const kPrecedenceCodes[] = {
 const char *const kConfidenceCodes[] = {"confirmed", "likely", "possible"};
 const char *const kDismissalCodes[] = {"excluded", "disproved", "outweighed", "explains-nothing",
                                        "covered",  "settled",   "resolved"};
-const char *const kReasonCodes[] = {"",           "not-collected",  "not-permitted",  "command-missing",
-                                    "timed-out",  "not-applicable", "not-understood", "node-not-reached",
-                                    "changeable", "read-too-long",  "too-much"};
+const char *const kReasonCodes[] = {"",
+                                    "not-collected",
+                                    "not-permitted",
+                                    "command-missing",
+                                    "timed-out",
+                                    "not-applicable",
+                                    "not-understood",
+                                    "node-not-reached",
+                                    "changeable",
+                                    "read-too-long",
+                                    "too-much",
+                                    "limit-reached",
+                                    "command-failed"};
 const char *const kOverallCodes[] = {"nothing-examined", "nothing-wrong", "partly-examined-nothing-wrong",
                                      "warnings", "failures"};
 const char *const kKinds[] = {"started",        "stopped",         "restarted", "killed",   "first-error",

@@ -125,8 +125,7 @@ void NodeWatch::count(const NodeRecord &record)
             continue;
         }
         const QString id = finding.node + QLatin1Char('/') + finding.id;
-        const bool lacksOutput =
-            finding.reason == UnknownReason::TimedOut || finding.reason == UnknownReason::NotPermitted;
+        const bool lacksOutput = isCutShort(finding.reason) || finding.reason == UnknownReason::NotPermitted;
         if (isFaulty(finding.health) && m_goal.stays.contains(id)) {
             ++m_now.staying;
         } else if (isFaulty(finding.health) || (lacksOutput && m_goal.clears.contains(id))) {

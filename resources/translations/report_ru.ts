@@ -788,6 +788,14 @@
         <translation>не прочитано: слишком много данных</translation>
     </message>
     <message>
+        <source>only partly read because of a size limit</source>
+        <translation>прочитано частично из-за ограничения размера</translation>
+    </message>
+    <message>
+        <source>a request failed or timed out</source>
+        <translation>запрос завершился ошибкой или по таймауту</translation>
+    </message>
+    <message>
         <source>%1 is too slow or has stopped responding</source>
         <translation>%1 отвечает слишком медленно или перестал отвечать</translation>
     </message>
@@ -1869,6 +1877,10 @@
         <translation>%1; на остальных узлах сбоев нет</translation>
     </message>
     <message>
+        <source>%1; some checks on the other nodes were not completed</source>
+        <translation>%1; на остальных узлах выполнены не все проверки</translation>
+    </message>
+    <message>
         <source>No issues found</source>
         <translation>Проблем не найдено</translation>
     </message>
@@ -1983,6 +1995,10 @@
     <message>
         <source>No failures</source>
         <translation>Сбоев нет</translation>
+    </message>
+    <message>
+        <source>Some checks were not completed</source>
+        <translation>Выполнены не все проверки</translation>
     </message>
     <message>
         <source>Run this</source>

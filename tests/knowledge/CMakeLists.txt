@@ -17,6 +17,7 @@ gordian_add_test(knowledge tst_fixes LINK gordian_test_fixtures gordian_diagnose
 gordian_add_test(knowledge tst_otherdistributions LINK gordian_test_fixtures gordian_diagnose gordian_pluginhost gordian_plugins
     COST 900)
 gordian_add_test(knowledge tst_partialoutput LINK gordian_test_fixtures gordian_diagnose gordian_pluginhost gordian_plugins)
+gordian_add_test(knowledge tst_incomplete LINK gordian_test_fixtures gordian_cli gordian_plugins COST 900)
 gordian_add_test(knowledge tst_derived LINK gordian_test_fixtures gordian_casefile gordian_diagnose gordian_pluginhost gordian_plugins)
 gordian_add_test(knowledge tst_verdict LINK gordian_test_fixtures gordian_diagnose gordian_pluginhost gordian_plugins)
 gordian_add_test(knowledge tst_unverifieddistributions LINK gordian_test_fixtures gordian_session gordian_report gordian_plugins)
