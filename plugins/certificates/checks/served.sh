@@ -11,6 +11,7 @@ served() {
   set -- s_client -connect "$2" ${3:+-cert "$3" -key "$4"} -showcerts
   if have timeout; then set -- timeout $((2 * PACE)) openssl "$@"; else set -- openssl "$@"; fi
   said=$(SSL_CERT_FILE=/dev/null "$@" </dev/null 2>/dev/null); code=$?
+  [ "$code" != 124 ] || incomplete failed "openssl s_client ($name)"
   rows block "$said"
   [ -n "$o" ] && { section "served:$name"; printf %s "$o"; }
 }

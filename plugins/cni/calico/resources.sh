@@ -26,7 +26,11 @@ lines='{{ define "labels" }},{{ range $key, $value := . }}{{ $key }}={{ $value }
 # A list fails as a whole if one of its kinds is not served. Nothing is concluded from a list that failed.
 list() {
   what=$1; shift
-  kubectl --kubeconfig "$k" --cache-dir=/dev/null --request-timeout=4s get -o "go-template=$lines" "$@" 2> /dev/null && echo "listed $what"
+  if { error=$(kubectl --kubeconfig "$k" --cache-dir=/dev/null --request-timeout=4s get -o "go-template=$lines" "$@" 2>&1 >&5); } 5>&1; then
+    echo "listed $what"
+  else
+    case $error in *"doesn't have a resource type"*) ;; *) incomplete failed "$what" ;; esac
+  fi
 }
 {use:calico-relations}
 namespaces='kube-system calico-system'

@@ -10,4 +10,4 @@ kubectl --kubeconfig "$ROOT{path.admin-kubeconfig}" --cache-dir=/dev/null --requ
     {{- range $node.status.addresses }}{{ if eq .address $value }}{{ $state = "own" }}{{ end }}{{ end }}
     {{- println "overwrite" $name (urlquery $value) $state }}
   {{- end }}
-{{- end }}{{ end }}'
+{{- end }}{{ end }}' || incomplete failed nodes

@@ -8,7 +8,7 @@ for p in $PIDS; do
   d="$ROOT/proc/$p"
   { read -r n <"$d/comm"; } 2>/dev/null || continue
   if [ "$n" = containerd-shim ]; then
-    [ "$k" -lt 400 ] || continue
+    [ "$k" -lt 400 ] || incomplete limit containerd-shim || continue
     # The shell drops the separators between arguments.
     c=; { read -r c <"$d/cmdline"; } 2>/dev/null
     case $c in *-id?*) k=$((k + 1)) ;; *) continue ;; esac

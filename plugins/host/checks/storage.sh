@@ -8,7 +8,8 @@ k=0
 for d in "$ROOT"/sys/block/*; do
   n=${d##*/}
   case "$n" in loop*|ram*|sr*|zram*|nbd*|fd*) continue ;; esac
-  [ -r "$d/ro" ] && [ "$k" -lt 60 ] || continue
+  [ -r "$d/ro" ] || continue
+  [ "$k" -lt 60 ] || incomplete limit /sys/block || break
   k=$((k + 1)) r='' s=; { read -r r <"$d/ro"; read -r s <"$d/device/state"; } 2>/dev/null
   echo "block-device $n read-only $r state $s"
 done

@@ -2,6 +2,7 @@ section rules
 k=0
 rule() { k=$((k + 1)); [ "$k" -gt 60 ] || printf 'rule %s\n' "$ROW"; }
 have ip && rows rule "$(ip -4 rule show 2>/dev/null)"
+[ "$k" -le 60 ] || incomplete limit 'ip rule'
 section links
 v=0; u=0
 for d in "$ROOT"/sys/class/net/*; do

@@ -1,8 +1,11 @@
 # kube-proxy reads its kubeconfig only at startup, and CoreDNS keeps its old configuration if the new one is invalid.
-addon_data() { get -n kube-system configmap "$1" --ignore-not-found -o "jsonpath={.data.$2}"; }
+addon_data() { get -n kube-system configmap "$1" --ignore-not-found -o "jsonpath={.data.$2}" || incomplete failed "$1"; }
 is_edited_since_start() { # CONFIGMAP POD-LABEL
-  edited=$(get -n kube-system configmap "$1" --ignore-not-found --show-managed-fields -o 'jsonpath={.metadata.managedFields[?(@.manager!="kubeadm")].time}')
-  [ -n "$edited" ] && get -n kube-system pods -l "k8s-app=$2" -o 'jsonpath={.items[*].status.containerStatuses[0].state.running.startedAt}' |
+  edited=$(get -n kube-system configmap "$1" --ignore-not-found --show-managed-fields -o 'jsonpath={.metadata.managedFields[?(@.manager!="kubeadm")].time}') ||
+    incomplete failed "$1"
+  [ -n "$edited" ] || return
+  started=$(get -n kube-system pods -l "k8s-app=$2" -o 'jsonpath={.items[*].status.containerStatuses[0].state.running.startedAt}') || incomplete failed "$1"
+  printf '%s\n' "$started" |
     awk -v edited="$edited" '{ for (n = split(edited, time); n; n--) for (i = 1; i <= NF; i++) if (time[n] > $i) found = 1 } END { exit !found }'
 }
 if is_edited_since_start kube-proxy kube-proxy; then
@@ -26,8 +29,9 @@ for account in kube-proxy coredns; do
   printf '%s\n' "$objects" | grep -q "^needs kube-system .* serviceaccount/$account\$" || continue
   case $account in coredns) own=namespaces ;; *) own=nodes ;; esac
   for resource in api/v1/services apis/discovery.k8s.io/v1/endpointslices api/v1/$own; do
-    case $(get --raw "/$resource?limit=1" --as "system:serviceaccount:kube-system:$account" 2>&1 >/dev/null) in
+    error=$(get --raw "/$resource?limit=1" --as "system:serviceaccount:kube-system:$account" 2>&1 >/dev/null) || case $error in
       *'cannot list'*) echo "unauthorized serviceaccount/$account (RBAC: ${resource##*/})"; break ;;
+      *) incomplete failed "${resource##*/}" ;;
     esac
   done
 done

@@ -1,6 +1,7 @@
 [ -z "$ROOT" ] || na recorded-node
 [ -f "$ROOT{path.manifests}/kube-apiserver.yaml" ] || na no-control-plane
 get() { kubectl --cache-dir=/dev/null --kubeconfig "$ROOT{path.admin-kubeconfig}" --request-timeout=10s -n kube-system get "$@"; }
+data() { get configmap "$1" --ignore-not-found -o "jsonpath={.data.$2}" || incomplete failed "$1"; }
 configuration=$(get configmap kubeadm-config -o 'jsonpath={.data.ClusterConfiguration}') || exit
 printf '%s\n' "$configuration" | awk '/^[a-z]/ { key = $1 } /^apiVersion:/ || key == "featureGates:" { print "kubeadm", $0 }'
 # `kubeadm upgrade diff` omits etcd. The defaults are from cmd/kubeadm/app/phases/etcd/local.go.
@@ -42,13 +43,15 @@ done
 # shellcheck disable=SC2016
 edited='{{ range $it := .items }}{{ range .metadata.managedFields }}{{ if ne .manager "kubeadm" }}{{ range $field, $_ := .fieldsV1 }}
   {{- if eq $field "f:rules" "f:subjects" }}{{ printf "addon-edit %v/%v (%v)\n" $it.kind $it.metadata.name (slice $field 2) }}{{ end }}{{ end }}{{ end }}{{ end }}{{ end }}'
-{
+answers=$({
   get -n kube-public rolebinding/kubeadm:bootstrap-signer-clusterinfo clusterrolebinding/kubeadm:kubelet-bootstrap clusterrolebinding/kubeadm:get-nodes \
     clusterrolebinding/kubeadm:node-autoapprove-bootstrap clusterrolebinding/kubeadm:node-autoapprove-certificate-rotation --show-managed-fields -o go-template="$edited"
   get clusterrole/system:coredns clusterrolebinding/system:coredns clusterrolebinding/kubeadm:node-proxier role/kube-proxy rolebinding/kube-proxy role/kubeadm:kubelet-config \
     rolebinding/kubeadm:kubelet-config role/kubeadm:nodes-kubeadm-config rolebinding/kubeadm:nodes-kubeadm-config --ignore-not-found --show-managed-fields -o go-template="$edited"
-} 2>&1 | sed -n '/^addon-edit /p; s/.*NotFound.: \([a-z]*\)s\.[^"]*"\([^"]*\)".*/addon-edit \1\/\2 (deleted)/p'
-get configmap kube-proxy --ignore-not-found -o 'jsonpath={.data.config\.conf}' | awk '/^[a-z]/ { key = $1 } key == "featureGates:" { print "proxy-gate", $0 }'
+} 2>&1)
+! printf '%s\n' "$answers" | grep -qvE '^(addon-edit |Warning|$)|NotFound' || incomplete failed rolebindings
+printf '%s\n' "$answers" | sed -n '/^addon-edit /p; s/.*NotFound.: \([a-z]*\)s\.[^"]*"\([^"]*\)".*/addon-edit \1\/\2 (deleted)/p'
+data kube-proxy 'config\.conf' | awk '/^[a-z]/ { key = $1 } key == "featureGates:" { print "proxy-gate", $0 }'
 # The new add-on images come from the repositories in kubeadm-config.
 for addon in deployment/coredns daemonset/kube-proxy; do
   image=$(get $addon --ignore-not-found -o 'jsonpath={.spec.template.spec.containers[0].image}') || exit
@@ -64,7 +67,7 @@ for addon in deployment/coredns daemonset/kube-proxy; do
       if (image && (index(image, repository "/") != 1 || !index(image, ":" tag))) print "addon-edit", addon, "(image " image " -> " repository (tag ? ":" tag : "") ")" }'
 done
 # kubeadm stops if it cannot migrate a plugin: https://github.com/coredns/corefile-migration
-get configmap coredns --ignore-not-found -o 'jsonpath={.data.Corefile}' | awk '
+data coredns Corefile | awk '
   depth == 1 && $1 ~ /^[a-z]/ && $1 !~ /^(errors|log|health|ready|autopath|kubernetes|k8s_external|prometheus|forward|cache|loop|reload|loadbalance|hosts|rewrite|transfer)$/ { print "dns-plugin", $1 }
   { sub(/#.*/, ""); depth += gsub(/[{]/, "") - gsub(/[}]/, "") }'
 # A server-side dry run passes through admission, and stores nothing.

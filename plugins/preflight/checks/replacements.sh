@@ -23,8 +23,9 @@ printf '%s\n' "$objects" | awk '
   }
   END { for (set in unready) if (unready[set] < last[set] + 0) print "waits-for-pod", set "-" unready[set] }'
 # A drain leaves DaemonSets alone, but kubeadm replaces the pods of kube-proxy.
-# One pod of each controller, and after the first 50 one of each namespace.
-sample=$(printf '%s\n' "$objects" | awk -F'[ /]' '$1 == "@" && !owners[$4]++ && (!spaces[$2]++ || ++n < 50) {
+# One pod of each controller, and after the first 200 one of each namespace.
+[ "$(printf '%s\n' "$objects" | awk '$1 == "@" && !owners[$3]++ { n++ } END { print (n > 200) }')" = 0 ] || incomplete limit controllers
+sample=$(printf '%s\n' "$objects" | awk -F'[ /]' '$1 == "@" && !owners[$4]++ && (!spaces[$2]++ || ++n <= 200) {
   printf "{\"apiVersion\":\"v1\",\"kind\":\"Pod\",\"metadata\":{\"namespace\":\"%s\",\"name\":\"%s\"}}\n", $2, $3 }')
 # A server-side dry run passes through admission and stores nothing. An admitted pod gets AlreadyExists.
 # Some rejections apply only to the copy: a quota still counts the old pod, and a replacement lacks the fields that were set later.

@@ -1,7 +1,7 @@
 have_cri && na crictl-answers
-all=$(ctr --connect-timeout 2s -n k8s.io containers ls) || exit 1
+all=$(ctr --connect-timeout 2s -n k8s.io containers ls) || incomplete failed containers || exit 1
 section tasks
-ctr --connect-timeout 2s -n k8s.io tasks ls
+ctr --connect-timeout 2s -n k8s.io tasks ls || incomplete failed tasks
 section containers
 printf '%s\n' "$all"
 # ctr reports one container per run. The CRI plugin's records cover all: it names a container NAME_POD_NAMESPACE_UID_ATTEMPT, a
@@ -27,6 +27,7 @@ recorded() {
 n=0 ids=
 each() { n=$((n + 1)); [ "$1" = CONTAINER ] || [ $n -gt 151 ] || ! operand "$1" || recorded "$1" || ids="$ids $1"; }
 rows each "$all"
+[ $n -le 151 ] || incomplete limit containers
 [ -z "$ids" ] || for id in $ids; do
   section "$id"
   ctr --connect-timeout 2s -n k8s.io containers info "$id"

@@ -13,7 +13,8 @@ rows handler "$(sed -n 's/^ *BinaryName *= *["'"'"']\([^"'"'"']*\)["'"'"'].*/\1/
 section mirrors
 k=0
 for f in "$ROOT"/etc/containerd/certs.d/*/hosts.toml; do
-  [ -r "$f" ] && [ "$k" -lt 40 ] || continue
+  [ -r "$f" ] || continue
+  [ "$k" -lt 40 ] || incomplete limit hosts.toml || break
   k=$((k + 1))
   d=${f%/hosts.toml}
   awk -v n="${d##*/}" '/^ *server *=/ {s = 1; if ($0 !~ /["'"'"']https?:\/\//) bad = 1} /^ *\[ *host\./ {s = 1; if ($0 !~ /["'"'"']https?:\/\//) bad = 1}

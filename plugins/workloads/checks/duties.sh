@@ -13,7 +13,7 @@ lines='{{ $it := . }}{{ $name := print .kind " " (or .metadata.namespace "") "/"
   {{- range $it.status.conditions }}{{ if eq .status "True" }} {{ .message }}.{{ end }}{{ end }}{{ println }}{{ end }}
 {{- else if and .spec.renewTime (lt (print .spec.renewTime) "'$before'") }}{{ println .spec.renewTime $name "not renewed by" .spec.holderIdentity }}
 {{- end }}'
-said=$(each "go-template=$lines" '/api/v1/nodes?limit=4' '/api/v1/namespaces?limit=500' /apis/coordination.k8s.io/v1/namespaces/kube-system/leases 2>&1) ||
+said=$(each "go-template=$lines" '/api/v1/nodes?limit=4' /api/v1/namespaces /apis/coordination.k8s.io/v1/namespaces/kube-system/leases 2>&1) ||
   { echo "$before Client {path.admin-kubeconfig} $said"; exit 0; }
 judge() {
   first=$1 kind=$2 name=$3 rest=${ROW#* * * }

@@ -54,10 +54,9 @@ lines='{{ $it := . }}{{ $made := .metadata.creationTimestamp }}
 {{- else if and (eq .kind "CertificateSigningRequest") (not .status.certificate) }}
   {{- printf "%v %v signer=%v state=" $made $name .spec.signerName }}{{ range .status.conditions }}{{ .type }}{{ end }}{{ println }}
 {{- end }}'
-most='?limit=500'
-listed=$(each "go-template=$related$lines" "/api/v1/nodes$most" "/api/v1/pods$most" "/apis/apps/v1/deployments$most" \
+listed=$(each "go-template=$related$lines" /api/v1/nodes /api/v1/pods /apis/apps/v1/deployments \
   daemonsets.apps,statefulsets.apps,services,endpointslices.discovery.k8s.io,poddisruptionbudgets.policy,horizontalpodautoscalers.autoscaling,networkpolicies.networking.k8s.io \
-  "/apis/batch/v1/jobs$most" "/apis/certificates.k8s.io/v1/certificatesigningrequests$most") || exit 1
+  /apis/batch/v1/jobs /apis/certificates.k8s.io/v1/certificatesigningrequests) || exit 1
 # A container that does not restart is not in workloads.log, and only its output says what it waits for or why it failed.
 asked=0
 with_output() {

@@ -21,14 +21,7 @@ probes:
     wave: 2
     title: Pod status from the API
     ask: kubectl get pods -A -o wide; kubectl get pods -A --no-headers | grep -vE ' ([0-9]+)/\1 |Completed' | head -n 5 | while read -r ns pod _; do kubectl describe pod $pod -n $ns; done
-    run: |
-      [ -r "$ROOT{path.admin-kubeconfig}" ] || na no-admin-kubeconfig
-      k() { exec kubectl --kubeconfig "$ROOT{path.admin-kubeconfig}" --cache-dir=/dev/null --request-timeout=4s "$@"; }
-      all=$(k get pods -A -o wide | head -n 500)
-      printf '%s\n' "$all"
-      case $all in
-      *' Pending '*) k get pods -A --field-selector spec.nodeName= -o 'go-template={{ range .items }}{{ .metadata.namespace }}/{{ .metadata.name }} scheduler={{ urlquery .spec.schedulerName }} told={{ range .status.conditions }}{{ if eq .type "PodScheduled" }}{{ .reason }}{{ end }}{{ end }}{{ println }}{{ end }}' ;;
-      esac
+    run: !file pods.sh
     anyOf: [kubectl]
     rights: root
     seconds: 8

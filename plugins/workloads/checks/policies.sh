@@ -42,8 +42,9 @@ lines='{{ define "fields" }}{{ range $key, $below := . }}{{ if eq $key "f:env" }
   {{- print .time " " $name " edited=" }}{{ template "fields" .fieldsV1 }}{{ println }}{{ end }}{{ end }}{{ end }}
 {{- end }}'
 q() { exec kubectl --kubeconfig "$k" --cache-dir=/dev/null --request-timeout=4s get -o "go-template=$lines" "$@"; }
-objects=$(q -A clusterrolebindings,clusterroles,limitranges,namespaces,nodes,validatingwebhookconfigurations,mutatingwebhookconfigurations) || exit 1
-system=$(q -n kube-system services,deployments,daemonsets,configmaps,serviceaccounts) || exit 1
+objects=$(q -A clusterrolebindings,clusterroles,limitranges,namespaces,nodes,validatingwebhookconfigurations,mutatingwebhookconfigurations) ||
+  incomplete failed clusterrolebindings || exit 1
+system=$(q -n kube-system services,deployments,daemonsets,configmaps,serviceaccounts) || incomplete failed kube-system || exit 1
 # The default bindings: https://kubernetes.io/docs/reference/access-authn-authz/rbac/#core-component-roles
 printf '%s\n' "$objects" "$system" | awk '
   function expect(binding, role, subject, user) {

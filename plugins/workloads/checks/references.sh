@@ -16,8 +16,8 @@ references() {
     {{- range $image := .images }}{{ range .names }}{{ println "image" (js .) $image.sizeBytes }}{{ end }}{{ end }}
     {{- range .conditions }}{{ if and (eq .type "Ready") (eq .status "True") }}{{ println "is ready 1" }}{{ end }}{{ end }}{{ end }}'
   set --
-  for kind in nodes pods persistentvolumes persistentvolumeclaims serviceaccounts limitranges; do set -- "$@" "/api/v1/$kind?limit=500"; done
-  for kind in storage.k8s.io/v1/storageclasses node.k8s.io/v1/runtimeclasses rbac.authorization.k8s.io/v1/rolebindings; do set -- "$@" "/apis/$kind?limit=500"; done
+  for kind in nodes pods persistentvolumes persistentvolumeclaims serviceaccounts limitranges; do set -- "$@" "/api/v1/$kind"; done
+  for kind in storage.k8s.io/v1/storageclasses node.k8s.io/v1/runtimeclasses rbac.authorization.k8s.io/v1/rolebindings; do set -- "$@" "/apis/$kind"; done
   each "go-template=$tree" "$@" | awk '
     function get(o, path) { return (o, path) in value ? value[o, path] : "" }
     function has(o, path) { return (o, path) in exists }
@@ -47,7 +47,7 @@ references() {
     }
     function label(key, wanted, source,   list, i) {
       for (i = split(wanted, list, ","); i > 0; i--) if ((key, list[i]) in labeled) return
-      if (wanted != "" || !(key in labeled)) say("label", key (wanted == "" ? "" : "=" wanted) " " source)
+      if (!("nodes" in cut) && (wanted != "" || !(key in labeled))) say("label", key (wanted == "" ? "" : "=" wanted) " " source)
     }
     function affinity(o, terms, source,   i, rule, wanted) {
       for (i = 0; !has(o, terms ".1") && has(o, rule = terms ".0.matchExpressions." i); i++) {
@@ -56,6 +56,7 @@ references() {
       }
     }
     function room(resource, text,   o, most, top, need) {
+      if ("nodes" in cut) return
       need = requested(pod, resource) + quantity(get(pod, "overhead." resource))
       if (need < quantity(text)) need = quantity(text)
       for (o = 1; o <= last; o++) {
@@ -65,7 +66,7 @@ references() {
       text = resource " " text (has(pod, "overhead." resource) ? " + overhead " get(pod, "overhead." resource) " (RuntimeClass " get(pod, "runtimeClassName") ")" : "")
       if (get(pod, "defaulted") && space[pod] in limits) text = text " (LimitRange " limits[space[pod]] ")"
       if (need > quantity(most)) say("oversized", text " capacity=" (most == "" ? 0 : most))
-      else if (top) say("crowded", text " holder=" name[top] fields(top, "", "^priorityClassName|requests." resource))
+      else if (top && !("pods" in cut)) say("crowded", text " holder=" name[top] fields(top, "", "^priorityClassName|requests." resource))
     }
     function placement(   i, path, key, class, o, text, seen) {
       class = id["RuntimeClass", get(pod, "runtimeClassName")]
@@ -100,9 +101,12 @@ references() {
       wanted = get(claim, "volumeName"); class = id["StorageClass", get(claim, "storageClassName")]
       for (o = 1; o <= last; o++)
         if (kind[o] == "PersistentVolume" && (wanted == "" ? get(o, "phase") != "Bound" : name[o] == wanted) && (!best || length(mismatch(claim, o)) < length(mismatch(claim, best)))) best = o
+      # A volume that was not read may fit better, unless the claim names this one.
+      if ("persistentvolumes" in cut && !(best && wanted != "")) return
       if (best && mismatch(claim, best) != "") say("mismatch", name[claim] " " name[best] " " mismatch(claim, best))
-      else if (!best && !class) say("classless", name[claim] " storageClassName=" get(claim, "storageClassName") fields(claim, "", "^volumeName"))
-      else if (!best) say("unprovisioned", name[claim] " " name[class] fields(class, "", "^(provisioner|allowedTopologies)") fields(claim, "", "^(volumeName|dataSource\\.)"))
+      else if (!best && class) say("unprovisioned", name[claim] " " name[class] fields(class, "", "^(provisioner|allowedTopologies)") fields(claim, "", "^(volumeName|dataSource\\.)"))
+      else if (!best && !("storageclasses" in cut))
+        say("classless", name[claim] " storageClassName=" get(claim, "storageClassName") fields(claim, "", "^volumeName"))
       return best
     }
     function volumes(   i, at, claim, volume, o) {
@@ -149,6 +153,7 @@ references() {
       else if (get(pod, "serviceAccountName") == "default") say("defaultAccount", "default")
     }
     $1 == "@" { kind[++last] = $2; space[last] = $3; id[$2, name[last] = ($3 == "-" ? "" : $3 "/") $4] = last; if ($2 == "LimitRange") limits[$3] = $4 }
+    $1 == "@cut" { cut[$2] }
     $1 == "image" { size[last, $2] = $3 }
     $1 == "is" { value[last, $2] = $3 }
     $1 == "label" { value[last, "label." $2] = $3; if (kind[last] == "Node") labeled[$2] = labeled[$2, $3] = 1 }

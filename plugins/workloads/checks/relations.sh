@@ -45,7 +45,7 @@ relations() {
       if (certain || (troubled && ++hints[text ~ /^outside/] <= 60)) print certain ? $4 : "-", "Service", $2 "/" $3, $6, text
     }
     function pod(   p, i, port) {
-      p = $2 SUBSEP (++pods[$2]); total++
+      p = $2 SUBSEP (++pods[$2])
       current = $7 == "RunningTrue" ? $2 "/" $3 : ""; host = $6
       name[p] = $3; labels[p] = $5; node[p] = $6; ready[p] = $7 == "RunningTrue"
       if ($7 ~ /^(Running|Pending|Failed)False/) troubled = failing[$2] = 1
@@ -71,6 +71,7 @@ relations() {
         if (($2, list[i]) in stopped) say(0, "unusable " stopped[$2, list[i]] " replicas=0")
         return
       }
+      if ("deployments" in cut) return
       for (i = 1; i <= pods[$2]; i++) {
         p = $2 SUBSEP i
         if (ready[p] && !(p in selected) && (is_namesake(p) || (!meant && services[$2] == 1 && fits(p)))) meant = p
@@ -128,6 +129,7 @@ relations() {
       }
     }
     !/^@/ { print; next }
+    $1 == "@cut" { cut[$2]; next }
     $1 == "@Pod" { pod(); next }
     $1 == "@podIP" {
       if (current != "" && $3 == "false") { if ($2 in holder) print "- DuplicateIP", host, $2, "(" holder[$2] ", " current ")"; holder[$2] = current }
@@ -148,7 +150,7 @@ relations() {
       for (n = 1; n <= count; n++) {
         $0 = rows[n]
         if ($1 == "@attempt" && failed[$2, $3] && / brief=true /) { failed[$2, $3] = 0; sub(/^[^ ]+ [^ ]+ [^ ]+ /, ""); print }
-        else if (total >= 500) continue   # the list is incomplete
+        else if ("pods" in cut || "nodes" in cut) continue   # the rest concludes from what is not listed
         else if ($1 == "@Service" && $2 != "kube-system" && $3 != "kubernetes") service()
         else if ($1 ~ /^@(Deployment|StatefulSet)$/) workload()
         else if ($1 == "@EndpointSlice") slice()

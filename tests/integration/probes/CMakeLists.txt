@@ -2,3 +2,6 @@ gordian_add_test(integration tst_probeshells LINK gordian_pluginhost)
 gordian_add_test(integration tst_probeoutputs
     SOURCES tst_probeoutputs.cpp ../../support/fakenode.cpp
     LINK gordian_test_script_run gordian_pluginhost gordian_plugins)
+gordian_add_test(integration tst_omissions
+    SOURCES tst_omissions.cpp ../../support/fakenode.cpp
+    LINK gordian_test_script_run gordian_test_fixtures gordian_diagnose gordian_pluginhost gordian_plugins)
