@@ -73,15 +73,16 @@ void addDriverOption(const PartFacts &facts, const Node &option, const char *key
               lineOf(option));
 }
 
-/// The cgroup driver of the default runtime for pods. Only runc's options have this setting.
-void addCgroupDriver(const PartFacts &facts, const Node &cri, const char *key)
+/// The cgroup driver of the default runtime for pods. Only runc's options have this setting. `isCut`: the
+/// output ends early, so a missing setting may still be set.
+void addCgroupDriver(const PartFacts &facts, const Node &cri, const char *key, bool isCut)
 {
     const std::string name = cri["containerd"]["default_runtime_name"].value_or(std::string("runc"));
     const Node runtime = cri["containerd"]["runtimes"][name];
     const Node option = runtime["options"]["SystemdCgroup"];
     if (option.is_boolean()) {
         addDriverOption(facts, option, key);
-    } else if (runtime["runtime_type"].value_or(std::string()).find("runc") != std::string::npos) {
+    } else if (!isCut && runtime["runtime_type"].value_or(std::string()).find("runc") != std::string::npos) {
         facts.add(QLatin1String(key), QStringLiteral("cgroupfs"), lineOf(runtime)); // unset is false
     }
 }
@@ -100,7 +101,7 @@ void addNetworkDirectories(const PartFacts &facts, const Node &cni)
     }
 }
 
-void addContainerdFacts(const PartFacts &facts, const toml::table &root)
+void addContainerdFacts(const PartFacts &facts, const toml::table &root, bool isCut)
 {
     const Node view(root);
     const Node disabled(root.get("disabled_plugins"));
@@ -111,7 +112,7 @@ void addContainerdFacts(const PartFacts &facts, const toml::table &root)
     }
     const Node cri = criTable(root);
     if (!isCriDisabled(stringsOf(disabled))) {
-        addCgroupDriver(facts, cri, "runtime.cgroup-driver");
+        addCgroupDriver(facts, cri, "runtime.cgroup-driver", isCut);
     }
     addNetworkDirectories(facts, cri["cni"]);
     addText(facts, "runtime.sandbox-image", cri["sandbox_image"]);
@@ -173,7 +174,7 @@ void readContainerdConfig(const Artifact &artifact, FactSink &sink)
                 addFileIntent(facts, part);
                 facts.add(QStringLiteral("runtime.unversioned"), true, 1);
             } else if (root.contains("plugins") || root.contains("disabled_plugins")) {
-                addContainerdFacts(facts, root);
+                addContainerdFacts(facts, root, artifact.truncated && artifact.note.isEmpty());
             } else if (const Node alone(root.get("SystemdCgroup")); alone.is_boolean()) {
                 addDriverOption(facts, alone, "runtime.cgroup-driver"); // the only part left by grep
             } else {
