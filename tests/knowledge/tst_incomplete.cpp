@@ -95,6 +95,8 @@ private slots:
 
 private:
     QStringList hiddenFaults(const Case &sick);
+    QSet<QString> factSourcesOf(const ExpressionPtr &condition) const;
+    QSet<QString> factSourcesOf(const QString &check) const;
     QVector<Finding> faultsOf(const Case &investigated);
     Headline headlineOf(const Case &investigated, const Diagnosis &diagnosis) const
     {
@@ -131,15 +133,48 @@ QVector<Finding> TestIncomplete::faultsOf(const Case &investigated)
     return faults;
 }
 
-/// Damages each artifact in turn, and describes the faults that then pass.
+QSet<QString> TestIncomplete::factSourcesOf(const ExpressionPtr &condition) const
+{
+    if (condition->kind == Expression::Kind::Finding) {
+        return factSourcesOf(condition->id);
+    }
+    const QStringList own =
+        m_reader->probesOfFact(condition->id) + m_reader->probesOfFact(condition->otherKey);
+    QSet<QString> probes(own.cbegin(), own.cend());
+    for (const ExpressionPtr &child : condition->children) {
+        probes += factSourcesOf(child);
+    }
+    return probes;
+}
+
+QSet<QString> TestIncomplete::factSourcesOf(const QString &check) const
+{
+    QSet<QString> probes;
+    for (const Outcome &outcome : m_plugins.knowledge().check(check)->outcomes) {
+        probes += factSourcesOf(outcome.condition);
+    }
+    return probes;
+}
+
+/// Damages each artifact that a fault cites or takes facts from, and describes the faults that then pass.
 QStringList TestIncomplete::hiddenFaults(const Case &sick)
 {
     const QVector<Finding> all = faultsOf(sick);
+    QHash<QString, QSet<QString>> sources;
+    for (const Finding &fault : all) {
+        sources[fault.id] += factSourcesOf(fault.id);
+        for (const Evidence &each : fault.evidence) {
+            sources[fault.id].insert(each.source.probe);
+        }
+    }
     QStringList hidden;
     for (const Artifact &whole : sick.artifacts) {
         const Probe *probe = m_plugins.knowledge().probe(whole.probe);
         QVector<Finding> faults = all;
         faults.removeIf([&](const Finding &fault) {
+            if (!sources.value(fault.id).contains(whole.probe)) {
+                return true;
+            }
             const QString key = fault.id + u' ' + whole.probe + u' ' + QString::number(qHash(whole.output));
             const bool isKnown = m_tried.contains(key);
             m_tried.insert(key);
@@ -204,6 +239,7 @@ void TestIncomplete::noVerdictIsAnAllClear()
 {
     const Case healthy = fixture("tests/data/base/whole.case");
     QCOMPARE(m_engine->diagnose(healthy).overall, Overall::NoProblems);
+    QStringList wrong;
     for (const Artifact &whole : healthy.artifacts) {
         const Probe *probe = m_plugins.knowledge().probe(whole.probe);
         if (!probe || whole.state != ArtifactState::Collected) {
@@ -213,10 +249,14 @@ void TestIncomplete::noVerdictIsAnAllClear()
             Case damaged = healthy;
             damaged.put(damage.artifact);
             const Diagnosis diagnosis = m_engine->diagnose(damaged);
-            QVERIFY2(exitCodeFor(diagnosis, FailOn::AsFound) == ExitCode::PartlyDiagnosed,
-                     qPrintable(whole.probe + u", "_s + damage.name));
+            if (const ExitCode code = exitCodeFor(diagnosis, FailOn::AsFound);
+                code != ExitCode::PartlyDiagnosed) {
+                wrong.append(u"%1, %2: exit code %3 %4"_s.arg(
+                    whole.probe, damage.name, QString::number(int(code)), diagnosis.causes.value(0).id));
+            }
         }
     }
+    QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(u'\n')));
 }
 
 void TestIncomplete::warningsDoNotClaimThatNothingFails()
@@ -242,11 +282,13 @@ void TestIncomplete::whatWasReadStillCounts()
          {u"etcd-nospace-alarm"_s, u"etcd-quorum-lost"_s, u"etcd-liveness-probe-kills"_s}) {
         Case sick = readCaseFixture(causeDirectory(cause) + u"/sick.case"_s).value();
         const CauseVerdict expected = m_engine->diagnose(sick).causes.value(0);
-        for (Artifact &artifact : sick.artifacts) {
-            if (artifact.probe == u"etcd.status") {
-                artifact.addOmission(Omission::Kind::Failure, u"etcdctl member list"_s);
-            }
-        }
+        const Artifact *recorded = sick.artifact(u"cp1"_s, u"etcd.status"_s);
+        Artifact status = recorded ? *recorded : Artifact();
+        status.node = u"cp1"_s;
+        status.probe = u"etcd.status"_s;
+        status.state = ArtifactState::Collected;
+        status.addOmission(Omission::Kind::Failure, u"etcdctl member list"_s);
+        sick.put(status);
         const Diagnosis diagnosis = m_engine->diagnose(sick);
         QCOMPARE(diagnosis.causes.value(0).id, cause);
         QCOMPARE(diagnosis.causes.value(0).confidence, expected.confidence);

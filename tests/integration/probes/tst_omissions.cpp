@@ -22,10 +22,15 @@ const QByteArray kKubeconfig = "\n=== file /etc/kubernetes/admin.conf\nkind: Con
 /// A kubectl whose list of `longList` has a second page. The objects are given as the templates format them.
 QByteArray kubectlWith(const QByteArray &longList, const QByteArray &related, const QByteArray &trees = {})
 {
-    return "case $* in\n*--raw*/" + longList + R"sh(\?limit=500)
-  echo '{"kind":"List","metadata":{"resourceVersion":"9","continue":"eyJ2Ijoi","remainingItemCount":5},"items":[{"uid":1}]}' ;;
-*' get '*) echo '{"kind":"List","metadata":{"resourceVersion":"9"},"items":[{"uid":1,"labels":{"continue":"x"}}]}' ;;
-*'define "tree"'*) cat >/dev/null; echo ')sh"
+    return "case $* in\n*--raw*/" + longList
+        + "\\?limit=500)\n"
+          "  echo "
+          "'{\"kind\":\"List\",\"metadata\":{\"resourceVersion\":\"9\",\"continue\":\"eyJ2Ijoi\","
+          "\"remainingItemCount\":5},\"items\":[{\"uid\":1}]}' ;;\n"
+          "*' get '*) echo "
+          "'{\"kind\":\"List\",\"metadata\":{\"resourceVersion\":\"9\"},\"items\":[{\"uid\":1,\"labels\":{"
+          "\"continue\":\"x\"}}]}' ;;\n"
+          "*'define \"tree\"'*) cat >/dev/null; echo '"
         + trees + "' ;;\n*) cat >/dev/null; echo '" + related + "' ;;\nesac";
 }
 
@@ -211,11 +216,15 @@ void TestOmissions::anAlarmIsFoundWhenEtcdctlTimesOut()
     QFETCH(bool, hasAlarm);
     test::FakeNode node;
     QVERIFY(node.make("\n=== file /etc/kubernetes/manifests/etcd.yaml\nkind: Pod\n"));
+    QVERIFY(
+        node.putProgram(u"etcdctl"_s,
+                        "case $* in *'" + slow
+                            + "'*) echo 'Error: context deadline exceeded' >&2; exit 1 ;;\n"
+                              "*status*) echo "
+                              "'[{\"Endpoint\":\"https://"
+                              "127.0.0.1:2379\",\"Status\":{\"version\":\"3.6.4\",\"leader\":1}}]' ;; esac"));
     QVERIFY(node.putProgram(
-        u"etcdctl"_s, "case $* in *'" + slow + R"sh('*) echo 'Error: context deadline exceeded' >&2; exit 1 ;;
-*status*) echo '[{"Endpoint":"https://127.0.0.1:2379","Status":{"version":"3.6.4","leader":1}}]' ;; esac)sh"));
-    QVERIFY(node.putProgram(
-        u"curl"_s, hasAlarm ? R"sh(echo '{"health":"false","reason":"ALARM NOSPACE"}')sh" : "exit 28"));
+        u"curl"_s, hasAlarm ? "echo '{\"health\":\"false\",\"reason\":\"ALARM NOSPACE\"}'" : "exit 28"));
     Case investigated = test::readCaseFixture(inSources("tests/data/base/control-plane.case")).value();
     for (const QString &id : {u"etcd.status"_s, u"etcd.health"_s}) {
         Artifact artifact = answer(node, id);
