@@ -74,8 +74,8 @@ gn_probe() {
     GORDIAN_PROBE=$$.$gn_w.$gn_j.
     export GORDIAN_PROBE
     unset gn_n gn_e
-    # Descriptor 6 is for `incomplete`.
-    eval "$gn_run" 6>&1
+    # Descriptor 9 is for `incomplete`.
+    eval "$gn_run" 9>&1
 }
 
 # Probe $1: sets gn_id and the rest, and gn_why if it is not to be run.

@@ -69,7 +69,7 @@ na() {
 # incomplete limit|failed WHAT: declares that the output lacks data. It bypasses $(...), pipes and redirections, and is false, so
 # that `PROGRAM || incomplete failed WHAT` still fails.
 incomplete() {
-    echo "$gn_s?$*" >&6
+    echo "$gn_s?$*" >&9
     return 1
 }
 
