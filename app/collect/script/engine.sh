@@ -74,7 +74,7 @@ gn_probe() {
     GORDIAN_PROBE=$$.$gn_w.$gn_j.
     export GORDIAN_PROBE
     unset gn_n gn_e
-    # Descriptor 9 is for `incomplete`.
+    # Descriptor 9 is for `incomplete`; 6 is taken by guard/script/searchpath.sh.
     eval "$gn_run" 9>&1
 }
 
