@@ -24,6 +24,7 @@ struct Indicators {
 struct FaultEvidence {
     EvidenceSet evidenceSet;
     bool needsHistory = false; ///< it holds only with old lines that no longer recur
+    bool isUnobserved = false; ///< it holds only by inference and context
 };
 
 /// One cause on one node (empty: the cluster).
@@ -90,13 +91,15 @@ FaultEvidence CauseEvaluation::faultIn(const ExpressionPtr &proof) const
         const bool hasOnlyChecks =
             m_proof.evidenceSet.facts.isEmpty() && !m_proof.evidenceSet.findings.isEmpty();
         return {found,
-                m_eval.log().hasStopped(found) && (hasOnlyChecks || found.seen.last().lines.last().history)};
+                m_eval.log().hasStopped(found) && (hasOnlyChecks || found.seen.last().lines.last().history),
+                proof->kind == Given || proof->kind == Inferred};
     }
-    FaultEvidence fault{{}, proof->kind == Any};
+    FaultEvidence fault{{}, proof->kind == Any, true};
     for (const ExpressionPtr &child : proof->children) {
         if (evaluate(child).truth == Truth::True) {
             const FaultEvidence part = faultIn(child);
             fault.evidenceSet.add(part.evidenceSet);
+            fault.isUnobserved &= part.isUnobserved;
             fault.needsHistory = proof->kind == Any ? fault.needsHistory && part.needsHistory
                                                     : fault.needsHistory || part.needsHistory;
         }
@@ -239,7 +242,7 @@ Hypothesis CauseEvaluation::hypothesis(const Impact &impact) const
     made.source = hasProof() ? Hypothesis::Source::ProofOfCause : Hypothesis::Source::IndicatorsOfCause;
     made.broken = brokenVertices();
     made.isObserved = hasProof() && !log.isOnlyLogged(m_fault.evidenceSet) && !m_fault.needsHistory
-        && !hasConflictingProof();
+        && !m_fault.isUnobserved && !hasConflictingProof();
     made.isCircumstantial = !hasProof() && m_for.weight - m_against.weight < kMinIndicatorScore;
     EvidenceSet logged;
     logged.seen = m_proof.evidenceSet.seen;

@@ -142,7 +142,7 @@ void putKey(const Token &token, const char *key, const char *subject, nlohmann::
 }
 
 /// condition = part { "or" part }; part = unit { "and" unit }; unit = "not" unit, "given" unit,
-/// "(" condition ")" or a test.
+/// "inferred" unit, "(" condition ")" or a test.
 class DescentParser {
 public:
     explicit DescentParser(QVector<Token> tokens) : m_tokens(std::move(tokens)) { }
@@ -181,6 +181,9 @@ private:
         }
         if (take("given")) {
             return {{"given", unit(depth + 1)}};
+        }
+        if (take("inferred")) {
+            return {{"inferred", unit(depth + 1)}};
         }
         if (take("not")) {
             return {{"not", unit(depth + 1)}};

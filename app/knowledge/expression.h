@@ -19,7 +19,9 @@ struct Expression;
 using ExpressionPtr = std::shared_ptr<const Expression>;
 
 struct Expression {
-    enum class Kind { All, Any, Not, Fact, Seen, Finding, Always, Given /* true on healthy nodes too */ };
+    /// Given: true on healthy nodes too. Inferred: derived from a model, not observed. Neither confirms a
+    /// cause.
+    enum class Kind { All, Any, Not, Fact, Seen, Finding, Always, Given, Inferred };
     enum class Test {
         Exists,
         Is,
@@ -41,7 +43,7 @@ struct Expression {
     enum class Quantifier { Some, Every };
 
     Kind kind = Kind::Always;
-    QVector<ExpressionPtr> children; ///< All, Any, Not, Given
+    QVector<ExpressionPtr> children; ///< All, Any, Not, Given, Inferred
 
     QString id; ///< Fact: key; Seen: signature; Finding: check
     Test test = Test::Exists;

@@ -328,6 +328,9 @@ ExpressionPtr Reader::read(const Cursor &at, int depth) const
     if (at.has("not")) {
         return readUnary(at, "not", Expression::Kind::Not, depth);
     }
+    if (at.has("inferred")) {
+        return readUnary(at, "inferred", Expression::Kind::Inferred, depth);
+    }
     if (at.has("given")) {
         return readUnary(at, "given", Expression::Kind::Given, depth);
     }
@@ -340,8 +343,8 @@ ExpressionPtr Reader::read(const Cursor &at, int depth) const
     if (at.has("finding")) {
         return readFinding(at);
     }
-    at.error(
-        QStringLiteral("not a condition: needs all, any, not, given, fact, seen or finding, or is true"));
+    at.error(QStringLiteral(
+        "not a condition: needs all, any, not, given, inferred, fact, seen or finding, or is true"));
     return nullptr;
 }
 
