@@ -16,9 +16,12 @@ namespace {
 
 constexpr int kMaxBackendsWalked = 3;
 
+/// A loss between the nodes, which their counters show.
 Drop dropAt(NetworkDrop::Kind kind, const NodeNetwork &node, const QString &location, const QString &evidence)
 {
-    return NetworkDrop{kind, node.id, location, evidence, std::nullopt, false, networkCode(kind)};
+    NetworkDrop drop{kind, node.id, location, evidence, std::nullopt, false, networkCode(kind)};
+    drop.isProven = true;
+    return drop;
 }
 
 class Locator {
@@ -51,8 +54,9 @@ public:
             found += walkTest(m_topology, test, backend).obstacles;
         }
         found.removeIf([&](const Obstacle &each) { return !explains(each, test); });
-        if (const auto proven = std::ranges::find(found, true, &Obstacle::isProven); proven != found.end()) {
-            return *proven;
+        if (const auto certain = std::ranges::find_if_not(found, &Obstacle::isSuspect);
+            certain != found.end()) {
+            return *certain;
         }
         if (test.reason == NetworkTest::Reason::BadAnswer || hasLearnedMtu(test)) {
             return {};
@@ -100,7 +104,7 @@ private:
 
     bool explains(const Obstacle &obstacle, const PlannedTest &test) const
     {
-        if (!obstacle.isMeasured && m_harmless.contains(obstacle.key())) {
+        if (obstacle.isUnfounded || (!obstacle.isMeasured && m_harmless.contains(obstacle.key()))) {
             return false;
         }
         if (obstacle.code == u"no-masquerade") {
@@ -253,7 +257,7 @@ void locateDrops(QVector<PlannedTest> &tests, const QVector<NodeNetwork> &nodes)
         for (const PlannedTest *other : bySender.value(test->from)) {
             const Drop shared =
                 test->reason == NetworkTest::Reason::BadAnswer ? Drop() : sharedDrop(*test, *other);
-            if (shared && (!test->drop || (shared->isProven && !test->drop->isProven))) {
+            if (shared && (!test->drop || (!shared->isSuspect() && test->drop->isSuspect()))) {
                 test->drop = shared;
             }
         }

@@ -40,7 +40,8 @@ Drop ruleDrop(const PlannedTest &test, const NodeNetwork *node, QStringView rule
                                node->counters.value(name),
                                isReply,
                                networkCode(kind),
-                               NetworkHop::Kind::Firewall};
+                               NetworkHop::Kind::Firewall,
+                               kind == NetworkDrop::Kind::Policy};
         }
     }
     return {};
@@ -49,7 +50,7 @@ Drop ruleDrop(const PlannedTest &test, const NodeNetwork *node, QStringView rule
 Drop suspectAt(const Walk &walk, const Netns &at, const char *code, const QString &evidence)
 {
     NetworkDrop drop = walk.describe(at, code, QLatin1String(code), evidence);
-    drop.isProven = drop.reply = false;
+    drop.reply = false;
     return drop;
 }
 

@@ -58,7 +58,7 @@ Match optionMatch(const QString &option, const QStringList &arguments,
                                                         {u"--icmpv6-type", u"type"}};
     QString value = arguments.value(0);
     if (option == u"--match-set" && sets.contains(value)) {
-        return {{arguments.value(1) == u"src" ? u"saddr"_s : u"daddr"_s}, sets.value(value)};
+        return {{arguments.value(1).startsWith(u"src") ? u"saddr"_s : u"daddr"_s}, sets.value(value)};
     }
     if (option == u"--mark") {
         return {{u"mark"_s}, {value.section(u'/', 0, 0)}, false, maskOf(value)};
@@ -119,6 +119,10 @@ void readTarget(Rule &rule, const QStringList &words)
 
 Rule iptablesRule(const QString &line, const QHash<QString, QStringList> &sets)
 {
+    // Any other may need no option, or give a known option another meaning.
+    static const QStringList extensions =
+        u"addrtype comment conntrack icmp icmp6 iprange length mark multiport owner set state tcp udp"_s
+            .split(u' ');
     Rule rule;
     rule.text = line;
     rule.isCounted = true;
@@ -136,12 +140,12 @@ Rule iptablesRule(const QString &line, const QHash<QString, QStringList> &sets)
             extension = words.value(++at);
             rule.isIntermittent |= extension == u"statistic" || extension.endsWith(u"limit");
             rule.checksReversePath |= extension == u"rpfilter";
-            if (extension == u"rpfilter" || extension == u"socket") {
-                rule.matches.append(Match()); // these need no option
+            if (!extensions.contains(extension)) {
+                rule.matches.append(Match());
             }
         } else if (word.startsWith(u'-')) {
-            rule.matches.append(extension == u"connmark" ? Match()
-                                                         : optionMatch(word, words.mid(at + 1, 2), sets));
+            const bool isKnown = extension.isEmpty() || extensions.contains(extension);
+            rule.matches.append(isKnown ? optionMatch(word, words.mid(at + 1, 2), sets) : Match());
             rule.matches.last().isNegated = words.at(at - 1) == u"!";
         }
     }

@@ -59,7 +59,7 @@ void bypassDormantChains(Chains &chains, const QStringList &nftLines)
         if (start >= 0 && nftLines.value(start + 1).startsWith(u"flags dormant")
             && !nftLines.value(start + 2).startsWith(u"chain ")) {
             Rule bypass;
-            bypass.text = u"nft table %1 { flags dormant }"_s.arg(table);
+            bypass.text = u"table %1 { flags dormant }"_s.arg(table);
             bypass.action = Rule::Action::Accept;
             chain.rules.prepend(bypass);
         }

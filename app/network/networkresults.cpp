@@ -12,6 +12,30 @@
 
 namespace gordian {
 
+namespace {
+
+/// The locator both quotes rules and composes text. Only the output of the node can tell which it did.
+void markQuotations(NetworkResults &results, const Case &investigated)
+{
+    QHash<std::pair<QString, QString>, bool> known; // many tests share a drop, and the state can be megabytes
+    for (NetworkTest &test : results.tests) {
+        if (!test.drop) {
+            continue;
+        }
+        const std::pair key(test.drop->node, test.drop->evidence);
+        const auto printedIt = [&](QLatin1String probe) {
+            const Artifact *artifact = investigated.artifact(key.first, probe);
+            return artifact && artifact->output.contains(key.second.toUtf8());
+        };
+        if (!known.contains(key)) {
+            known.insert(key, printedIt(network::StateProbe) || printedIt(network::AfterProbe));
+        }
+        test.drop->isQuotation = known.value(key);
+    }
+}
+
+} // namespace
+
 const NetworkTest *NetworkResults::between(const QString &from, const QString &to) const
 {
     const NetworkTest *worst = nullptr;
@@ -57,6 +81,7 @@ NetworkResults networkResults(const Case &investigated)
             results.tests.last().path = network::pathOf(test);
         }
     }
+    markQuotations(results, investigated);
     QVector<QDateTime> times;
     for (const Artifact &artifact : investigated.artifacts) {
         if (isNetworkTestOutput(artifact) && artifact.collectedAt.isValid()) {

@@ -54,8 +54,14 @@ struct NetworkDrop {
     bool reply = false; ///< the request arrived, and the reply was lost
     QString code = {}; ///< "link-down", "ipsec"; for the other kinds, their networkCode()
     NetworkHop::Kind hop = NetworkHop::Kind::Underlay;
-    bool isProven = true; ///< false: it is on the path, but may not be the reason
+    bool isProven = false; ///< by the collected state or a counter; for a route, by the kernel's own lookup
     QString packet = {}; ///< that a firewall dropped: "TCP 6443", "VXLAN UDP 4789"; may be empty
+    bool isInferred = false; ///< the listed rules and routes imply it, but the kernel was not asked
+    QString verifiedBy = {}; ///< the kernel's lookup that proves a route: "TARGET", or "POD,TARGET" in a pod
+    bool isQuotation = false; ///< a node printed `evidence`; otherwise Gordian composed it
+
+    /// It is on the path, but may not be the reason.
+    bool isSuspect() const { return !isProven && !isInferred; }
 };
 
 struct NetworkTest {

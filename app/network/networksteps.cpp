@@ -41,6 +41,12 @@ QString argumentsFor(const NodeNetwork &node, const QVector<PlannedTest> &tests,
             const QString &local = test.sender == &node ? test.source : test.target;
             routes << local + u',' + test.source << local + u',' + test.target;
         }
+        // Only the kernel's own lookup can confirm that a route is at fault.
+        if (isResend && test.sender == &node) {
+            const QString ends = test.source + u',' + test.target;
+            routes << ends
+                   << (test.sourcePod.pid > 1 ? ends + u',' + QString::number(test.sourcePod.pid) : ends);
+        }
     }
     routes.removeDuplicates();
     return QStringLiteral("TESTS='%1'\nROUTES='%2'\nWAIT=%3\n")

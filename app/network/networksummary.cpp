@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "core/computedoutput.h"
 #include "network/fixparameters.h"
 #include "network/networksteps.h"
 #include "network/nodenetwork.h"
@@ -53,11 +54,12 @@ QVector<NetworkTest> dropExamples(const NetworkResults &results)
             continue;
         }
         NetworkDrop &drop = *test.drop;
-        drop.code = drop.isProven || drop.kind == Policy ? drop.code : QStringLiteral("suspect");
+        drop.code = !drop.isSuspect() || drop.kind == Policy ? drop.code : QStringLiteral("suspect");
         // The network between the nodes belongs to none of them.
         const bool isShared = drop.kind == InTransit || drop.kind == Mtu;
         NetworkTest &example = examples[{isShared ? QString() : drop.node, drop.code}];
-        if (!example.drop || (example.drop->reply && !drop.reply)) {
+        const auto rank = [](const NetworkDrop &each) { return std::pair(each.isProven, !each.reply); };
+        if (!example.drop || rank(drop) > rank(*example.drop)) {
             example = test;
         }
         if (QStringList &lost = directions[drop.code]; isShared) {
@@ -115,6 +117,10 @@ QVector<Artifact> networkSummaries(const Case &investigated)
         }
     }
     for (const NetworkTest &test : dropExamples(results)) {
+        if (test.drop->isProven && !test.drop->verifiedBy.isEmpty()) {
+            lines[test.drop->node].append(
+                QStringLiteral("verified %1 %2").arg(test.drop->code, test.drop->verifiedBy));
+        }
         lines[test.drop->node].prepend(
             describeDrop(*test.drop, describeTest(investigated, test)).simplified());
     }
@@ -124,8 +130,7 @@ QVector<Artifact> networkSummaries(const Case &investigated)
         if (const Artifact *endpoints = investigated.artifact(node, network::EndpointsProbe)) {
             Artifact summary;
             summary.node = node;
-            summary.probe = network::ResultsProbe;
-            summary.command = QStringLiteral("gordianctl network");
+            summary.probe = kNetworkResultsProbe;
             summary.state = summaryState(results, node);
             summary.collectedAt = endpoints->collectedAt;
             summary.output = (lines.value(node) + parameters.value(node)).join(u'\n').toUtf8() + '\n';

@@ -19,7 +19,6 @@ inline constexpr QLatin1String ResendProbe("connectivity.resend");
 inline constexpr QLatin1String AfterProbe("connectivity.counters-after");
 inline constexpr QLatin1String RecheckProbe("connectivity.recheck");
 inline constexpr QLatin1String StateProbe("connectivity.state");
-inline constexpr QLatin1String ResultsProbe("connectivity.results");
 
 struct Pod {
     QString address; ///< empty: no pod

@@ -16,6 +16,15 @@ namespace {
 constexpr int kEphemeralPort = 45000;
 constexpr int kSmallPacketSize = 84;
 
+NetworkDrop::Kind kindOf(const QString &code)
+{
+    int kind = 0;
+    while (kind < int(NetworkDrop::Kind::Setting) && networkCode(NetworkDrop::Kind(kind)) != code) {
+        ++kind;
+    }
+    return NetworkDrop::Kind(kind);
+}
+
 NetworkHop::Kind hopOf(const Netns &at, const QString &location, const QString &code)
 {
     using Hop = NetworkHop::Kind;
@@ -90,7 +99,7 @@ void forwardPacket(Walk &walk, const Netns &at, const Route &route, Packet packe
         u"net/%1/conf/%2/forwarding"_s.arg(isIpv6(packet.target) ? u"ipv6"_s : u"ipv4"_s, link);
     const bool isBridged = packet.local.isDnatted && route.device == packet.local.in;
     if (!isBridged && at.sysctls.value(name) == u"0") {
-        walk.add(at, "forwarding", link, name + u" = 0"_s);
+        walk.addProven(at, "forwarding", link, name + u" = 0"_s);
     }
     if (!isBridged && --packet.ttl <= 0 && packet.ttlSetBy) {
         walk.obstacles.append(*packet.ttlSetBy);
@@ -104,8 +113,8 @@ void forwardPacket(Walk &walk, const Netns &at, const Route &route, Packet packe
         }
         runHook(walk, at, u"ip", u"forward", packet);
         if (walk.hopsLeft > 0 && !at.baseChains.isEmpty()) {
-            walk.add(at, "service-untranslated", u"nat"_s,
-                     u"%1 %2/%3"_s.arg(packet.target, packet.protocol).arg(packet.targetPort));
+            walk.addProven(at, "service-untranslated", u"nat"_s,
+                           u"%1 %2/%3"_s.arg(packet.target, packet.protocol).arg(packet.targetPort));
         }
     } else if (checkRoute(walk, at, packet, route)) {
         checkIpsec(walk, at, packet, u"fwd");
@@ -134,7 +143,7 @@ void exchange(Walk &walk, const Netns &from, const QString &target)
     }
     if (const auto name = u"net/ipv4/icmp_echo_ignore_all"_s;
         packet.protocol == u"icmp" && server->isPod() && server->sysctls.value(name) == u"1") {
-        walk.add(*server, "sysctl", u"sysctl"_s, name + u" = 1"_s).isProven = false;
+        walk.add(*server, "sysctl", u"sysctl"_s, name + u" = 1"_s);
     }
     static_cast<Flow &>(packet) = {walk.arrived.target, walk.arrived.source, walk.arrived.targetPort,
                                    walk.arrived.sourcePort};
@@ -148,7 +157,7 @@ void exchange(Walk &walk, const Netns &from, const QString &target)
 QString Obstacle::key() const
 {
     return QStringList{
-        node, code, location, evidence, QString::number(int(isInbound)), QString::number(int(isProven))}
+        node, code, location, evidence, QString::number(int(isInbound)), QString::number(int(isSuspect()))}
         .join(u'|');
 }
 
@@ -159,11 +168,7 @@ Obstacle Walk::describe(const Netns &at, const char *code, const QString &locati
     constexpr qsizetype kMaxEvidence = 400;
     Obstacle obstacle;
     obstacle.code = QLatin1String(code);
-    obstacle.kind = NetworkDrop::Kind::Setting;
-    for (int kind = 0; kind < int(NetworkDrop::Kind::Setting); ++kind) {
-        obstacle.kind =
-            networkCode(NetworkDrop::Kind(kind)) == obstacle.code ? NetworkDrop::Kind(kind) : obstacle.kind;
-    }
+    obstacle.kind = kindOf(obstacle.code);
     obstacle.node = at.node->id;
     obstacle.hop = hopOf(at, location, obstacle.code);
     obstacle.location = location;
@@ -172,8 +177,6 @@ Obstacle Walk::describe(const Netns &at, const char *code, const QString &locati
     // A tenant may have set this, so it must not select a fix for the node or add prose to the verdict.
     if (at.isPod()) {
         obstacle.code = obstacle.kind == NetworkDrop::Kind::Firewall ? u"pod-firewall"_s : obstacle.code;
-        obstacle.isProven =
-            obstacle.kind == NetworkDrop::Kind::Firewall || obstacle.kind == NetworkDrop::Kind::Setting;
         obstacle.kind = NetworkDrop::Kind::Setting;
         obstacle.location = u"pod %1 %2"_s.arg(at.pod.address, location).remove(u'|').trimmed();
         obstacle.evidence.remove(quoted);
@@ -186,9 +189,18 @@ Obstacle &Walk::add(const Netns &at, const char *code, const QString &location, 
     return obstacles.emplace_back(describe(at, code, location, evidence));
 }
 
+Obstacle &Walk::addProven(const Netns &at, const char *code, const QString &location, const QString &evidence)
+{
+    Obstacle &found = add(at, code, location, evidence);
+    // The causes of the other kinds are about the node, and their fixes change it.
+    const NetworkDrop::Kind kind = kindOf(QLatin1String(code));
+    found.isProven = !at.isPod() || kind == NetworkDrop::Kind::Firewall || kind == NetworkDrop::Kind::Setting;
+    return found;
+}
+
 Obstacle &Walk::addDuplicate(const Netns &holder, const QString &address)
 {
-    Obstacle &found = add(holder, "duplicate-address", holder.deviceWith(address).name, address);
+    Obstacle &found = addProven(holder, "duplicate-address", holder.deviceWith(address).name, address);
     found.canBeBypassed = address == test.target; // the holder answers in place of the target
     return found;
 }
@@ -219,6 +231,7 @@ void sendPacket(Walk &walk, const Netns &at, Packet packet)
     if (const auto name = u"net/ipv4/ip_default_ttl"_s; at.sysctls.contains(name) && !isIpv6(packet.target)) {
         packet.ttl = at.sysctls.value(name).toUShort();
         packet.ttlSetBy = walk.describe(at, "ttl", u"sysctl"_s, u"%1 = %2"_s.arg(name).arg(packet.ttl));
+        packet.ttlSetBy->isProven = true;
     }
     // A new connection gets its source address from a first lookup, which no rule with "from" can match.
     Packet unbound = packet;
@@ -267,7 +280,8 @@ void receivePacket(Walk &walk, const Netns &at, const Device &device, Packet pac
     } else if (!at.isPod() && walk.hopsLeft > 0) {
         forwardPacket(walk, at, route, packet);
     } else if (at.isPod() && at.has(packet.target)) {
-        walk.add(at, "pod-route", device.name, u"ip route show table local %1: <none>"_s.arg(packet.target));
+        walk.add(at, "pod-route", device.name, u"%1 → <none> (table local)"_s.arg(packet.target)).isInferred =
+            route.isCertain();
     }
 }
 

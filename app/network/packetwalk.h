@@ -10,6 +10,19 @@
 
 namespace gordian::network {
 
+/// Whether a rule, or one of its conditions, selects a packet. Maybe: it cannot be evaluated.
+enum class Applies { No, Maybe, Yes };
+
+inline Applies appliesIf(bool matches)
+{
+    return matches ? Applies::Yes : Applies::No;
+}
+
+inline Applies negated(Applies applies)
+{
+    return applies == Applies::Maybe ? applies : appliesIf(applies == Applies::No);
+}
+
 struct Flow {
     QString source;
     QString target;
@@ -21,6 +34,7 @@ struct Obstacle : NetworkDrop {
     bool isMeasured = false; ///< a counter shows it, so it stands even if other packets pass
     bool isInbound = false;
     bool canBeBypassed = false; ///< this test can pass in spite of it, which then does not refute it
+    bool isUnfounded = false; ///< the packets may take a route that cannot be read, so it explains nothing
 
     /// Equal for the tests that meet the same obstacle.
     QString key() const;
@@ -56,7 +70,11 @@ struct Route {
     QString device; ///< empty: the packet is discarded
     QString gateway;
     bool isLocal = false;
+    QString verifiedBy; ///< see NetworkDrop; empty unless the kernel's answer holds for this packet
+    QStringList undecided; ///< rules and routes that may apply instead
+    bool isUnreadable = false; ///< one of those is a route with unknown syntax
 
+    bool isCertain() const { return undecided.isEmpty(); }
     bool isDefault() const { return text.startsWith(u"default"); }
 };
 
@@ -87,10 +105,12 @@ struct Walk {
     const Netns *arrivedAt = nullptr;
     Packet arrived = {};
 
-    /// `code` is the subject of the facts that the packs read.
+    /// `code` is the subject of the facts that the packs read. The obstacle is only a suspect.
     Obstacle describe(const Netns &at, const char *code, const QString &location,
                       const QString &evidence) const;
     Obstacle &add(const Netns &at, const char *code, const QString &location, const QString &evidence);
+    /// For a fault that the collected state shows, and that certainly stops the packets.
+    Obstacle &addProven(const Netns &at, const char *code, const QString &location, const QString &evidence);
     /// `holder` has an address that belongs to another node, pod or Service.
     Obstacle &addDuplicate(const Netns &holder, const QString &address);
     /// Whether the tested Service should lead there.
@@ -104,8 +124,16 @@ Walk walkTest(const Topology &topology, const PlannedTest &test, int backend);
 void sendPacket(Walk &walk, const Netns &at, Packet packet);
 void receivePacket(Walk &walk, const Netns &at, const Device &device, Packet packet);
 
-// routewalk.cpp
+// routelookup.cpp
+/// The kernel's own answer if it was collected and holds for this packet; else from the listed rules and
+/// routes.
 Route lookUpRoute(const Netns &at, const Packet &packet);
+/// For a packet from the namespace itself.
+Route routeTo(const Netns &at, const QString &target);
+/// `policy`: a line of `ip -o xfrm policy`.
+Applies policySelects(const QString &policy, const Packet &packet);
+
+// routewalk.cpp
 /// False if the packet cannot be followed further.
 bool checkRoute(Walk &walk, const Netns &at, const Packet &packet, const Route &route);
 Obstacle &blameRoute(Walk &walk, const Netns &at, const Packet &packet, const Route &route);
@@ -136,6 +164,14 @@ void encapsulate(Walk &walk, const Netns &at, const Route &route, const Packet &
 
 // rulewalk.cpp. `family`: "ip" for both versions, "bridge", "netdev" or "arp".
 void runHook(Walk &walk, const Netns &at, QStringView family, QStringView hook, Packet &packet);
-bool numberMatches(const QString &range, quint32 number);
+
+// rulematch.cpp
+Applies ruleApplies(const Netns &at, const Packet &packet, const Rule &rule);
+/// `range`: a number or FIRST-LAST. Maybe for any other syntax.
+Applies numberMatches(const QString &range, quint32 number);
+/// `range`: as for rangeCovers(). Maybe for any other syntax.
+Applies addressMatches(const QString &range, const QString &address);
+/// The names and the number of its transport protocol.
+QStringList protocolNames(const Packet &packet);
 
 } // namespace gordian::network

@@ -12,83 +12,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// The selectors that ip-rule(8) and ip-xfrm(8) share, under their respective names.
-bool selectsFlow(const QString &line, const Packet &packet, const char *from, const char *to,
-                 const char *protocol)
-{
-    const auto covers = [&](const char *word, const QString &address) {
-        const QString range = wordAfter(line, word);
-        return range.isEmpty() || range == u"all" || rangeCovers(range, address);
-    };
-    const auto hasPort = [&](const char *word, int port) {
-        const QString range = wordAfter(line, word);
-        return range.isEmpty() || numberMatches(range, quint32(port));
-    };
-    const QString name = wordAfter(line, protocol);
-    return covers(from, packet.source) && covers(to, packet.target) && hasPort("sport", packet.sourcePort)
-        && hasPort("dport", packet.targetPort) && (name.isEmpty() || name.endsWith(packet.protocol));
-}
-
-bool ruleSelects(const QString &rule, const Packet &packet)
-{
-    const QString mark = wordAfter(rule, "fwmark");
-    const quint32 mask = mark.contains(u'/') ? mark.section(u'/', 1).toUInt(nullptr, 0) : ~0U;
-    const QString in = wordAfter(rule, "iif");
-    const QString users = wordAfter(rule, "uidrange");
-    const bool selects = selectsFlow(rule, packet, "from", "to", "ipproto")
-        && (mark.isEmpty() || (packet.local.mark & mask) == mark.section(u'/', 0, 0).toUInt(nullptr, 0))
-        && (in.isEmpty() || in == (packet.local.in.isEmpty() ? u"lo"_s : packet.local.in))
-        && (users.isEmpty() || numberMatches(users, 0)) && !rule.contains(u" oif ")
-        && !rule.contains(u" tos ");
-    return selects != rule.contains(u" not ");
-}
-
-/// The kernel skips a dead route, and one for another type of service than that of the tests.
-bool isSkipped(const QString &route)
-{
-    const QStringList words = route.section(u"nexthop"_s, 0, 0).split(u' ');
-    return words.contains(u"dead") || words.contains(u"tos");
-}
-
-/// The longest prefix, and then the lowest metric.
-Route bestRoute(const Netns &at, const QString &rule, const QString &target)
-{
-    static const QStringList types = u"local broadcast blackhole unreachable prohibit throw"_s.split(u' ');
-    const QString table = wordAfter(rule, "lookup");
-    const QString suppressed = wordAfter(rule, "suppress_prefixlength");
-    Route best;
-    std::pair<int, qint64> bestRank(suppressed.isEmpty() ? -1 : suppressed.toInt(), 0);
-    for (const QString &line : at.rows(isIpv6(target) ? "route6" : "route")) {
-        if (line.contains(u" table ") ? wordAfter(line, "table") != table : table != u"main") {
-            continue;
-        }
-        const QString type = line.section(u' ', 0, 0);
-        const QString range = types.contains(type) ? line.section(u' ', 1, 1) : type;
-        if ((range != u"default" && !rangeCovers(range, target)) || isSkipped(line)) {
-            continue;
-        }
-        const int length = range == u"default" ? 0
-            : range.contains(u'/')             ? range.section(u'/', 1).toInt()
-                                               : 128;
-        if (const std::pair rank(length, -qint64(wordAfter(line, "metric").toUInt())); rank > bestRank) {
-            bestRank = rank;
-            best = {line,
-                    {},
-                    types.contains(type) && type != u"broadcast" ? QString() : wordAfter(line, "dev"),
-                    wordAfter(line, "via"),
-                    type == u"local"};
-        }
-    }
-    return best.text.startsWith(u"throw") ? Route() : best;
-}
-
-Route routeTo(const Netns &at, const QString &target)
-{
-    Packet packet;
-    packet.target = target;
-    return lookUpRoute(at, packet);
-}
-
 /// The route delivers to that node itself, without relying on the network to know the pod ranges.
 bool isDirect(const Netns &at, const Route &route, const Netns &peer)
 {
@@ -201,13 +124,36 @@ void checkNextHops(Walk &walk, const Netns &at, const Route &route)
     for (const QString &hop : route.text.split(u"nexthop"_s).mid(1)) {
         if (!hop.contains(u" dead")
             && isDeadNextHop(walk, at, wordAfter(hop, "via"), wordAfter(hop, "dev"))) {
-            Obstacle &found = walk.add(at, "no-route", wordAfter(hop, "dev"),
-                                       QString(route.text).remove(u'\\').simplified());
             // With fib_multipath_use_neigh, the kernel avoids such a hop.
-            found.isProven = false;
-            found.canBeBypassed = true;
+            walk.add(at, "no-route", wordAfter(hop, "dev"), QString(route.text).remove(u'\\').simplified())
+                .canBeBypassed = true;
         }
     }
+}
+
+Obstacle &addRoutingRule(Walk &walk, const Netns &at, const Packet &packet, const Route &route)
+{
+    QStringList parts{u"rule "_s + route.rule, route.text};
+    const quint32 selected = wordAfter(route.rule, "fwmark").section(u'/', 0, 0).toUInt(nullptr, 0);
+    for (const auto &[bits, rule] : packet.local.markedBy.asKeyValueRange()) {
+        parts.append((bits & selected) != 0 ? rule : QString());
+    }
+    parts.removeAll(QString());
+    // The rule sees the endpoint of a Service, whose port differs from the tested one.
+    const bool isEndpoint = walk.test.kind == NetworkTest::Kind::Service && packet.local.isDnatted;
+    return walk.add(at, "routing-rule",
+                    isEndpoint ? u"endpoint %1:%2"_s.arg(packet.target).arg(packet.targetPort)
+                               : packet.target,
+                    parts.join(u"; "));
+}
+
+Obstacle &addRoute(Walk &walk, const Netns &at, const Packet &packet, const Route &route)
+{
+    const QString lookup = u"%1 → %2"_s.arg(packet.target, route.text.isEmpty() ? u"<none>"_s : route.text);
+    const char *code = !at.isPod() ? "no-route" : route.text.isEmpty() ? "pod-default-route" : "pod-route";
+    const QString expected = at.isPod() ? QString() : expectedRoute(walk, at, packet.target);
+    return walk.add(at, code, route.device,
+                    expected.isEmpty() ? lookup : u"%1 (≠ %2)"_s.arg(lookup, expected));
 }
 
 } // namespace
@@ -219,56 +165,21 @@ bool isDeadNextHop(const Walk &walk, const Netns &at, const QString &gateway, co
         && (entry.contains(u"FAILED") || entry.contains(u"INCOMPLETE"));
 }
 
-Route lookUpRoute(const Netns &at, const Packet &packet)
-{
-    uint resumesAt = 0;
-    for (const QString &rule : at.rows(isIpv6(packet.target) ? "rule6" : "rule")) {
-        if (rule.section(u':', 0, 0).toUInt() < resumesAt || !ruleSelects(rule, packet)
-            || rule.contains(u" nop")) {
-            continue;
-        }
-        if (rule.contains(u" goto ")) {
-            resumesAt = wordAfter(rule, "goto").toUInt();
-            continue;
-        }
-        Route route = bestRoute(at, rule, packet.target);
-        const QString table = wordAfter(rule, "lookup");
-        if (table.isEmpty() || !route.text.isEmpty()) {
-            route.rule = table == u"main" || table == u"local" ? QString() : rule;
-            return route;
-        }
-    }
-    return {};
-}
-
 Obstacle &blameRoute(Walk &walk, const Netns &at, const Packet &packet, const Route &route)
 {
     const Netns *pod = walk.topology.owner(packet.target);
     if (const QString range = pod && !at.isPod() ? missedRange(walk, at, *pod) : QString();
         !range.isEmpty()) {
-        return walk.add(*walk.topology.host(pod->node), "pod-outside-range", packet.target, range);
+        Obstacle &found = walk.add(*walk.topology.host(pod->node), "pod-outside-range", packet.target, range);
+        found.isProven = route.isCertain();
+        return found;
     }
-    if (!route.rule.isEmpty()) {
-        QStringList parts{u"ip rule "_s + route.rule, route.text};
-        const quint32 selected = wordAfter(route.rule, "fwmark").section(u'/', 0, 0).toUInt(nullptr, 0);
-        for (const auto &[bits, rule] : packet.local.markedBy.asKeyValueRange()) {
-            parts.append((bits & selected) != 0 ? rule : QString());
-        }
-        parts.removeAll(QString());
-        // The rule sees the endpoint of a Service, whose port differs from the tested one.
-        const bool isEndpoint = walk.test.kind == NetworkTest::Kind::Service && packet.local.isDnatted;
-        return walk.add(at, "routing-rule",
-                        isEndpoint ? u"endpoint %1:%2"_s.arg(packet.target).arg(packet.targetPort)
-                                   : packet.target,
-                        parts.join(u"; "));
-    }
-    const QString lookup = u"ip route get %1: %2"_s.arg(
-        packet.target, route.text.isEmpty() ? u"Network is unreachable"_s : route.text);
-    const char *code = !at.isPod() ? "no-route" : route.text.isEmpty() ? "pod-default-route" : "pod-route";
-    const QString expected = at.isPod() ? QString() : expectedRoute(walk, at, packet.target);
     Obstacle &found =
-        walk.add(at, code, route.device, expected.isEmpty() ? lookup : u"%1 (≠ %2)"_s.arg(lookup, expected));
-    found.isProven = packet.local.unknownMarkBits == 0 || at.rows("rule").filter(u"fwmark").isEmpty();
+        route.rule.isEmpty() ? addRoute(walk, at, packet, route) : addRoutingRule(walk, at, packet, route);
+    found.verifiedBy = route.verifiedBy;
+    found.isProven = !route.verifiedBy.isEmpty();
+    found.isInferred = !found.isProven && route.isCertain();
+    found.isUnfounded = route.isUnreadable;
     return found;
 }
 
@@ -277,7 +188,8 @@ bool checkRoute(Walk &walk, const Netns &at, const Packet &packet, const Route &
     if (const QString mtu = wordAfter(QString(route.text).remove(u" lock"_s), "mtu");
         !walk.isReply && !mtu.isEmpty() && packet.size > mtu.toInt()) {
         walk.add(at, "link-mtu", u"route "_s + route.text.section(u' ', 0, 0),
-                 u"%1 < %2"_s.arg(route.text, QString::number(packet.size)));
+                 u"%1 < %2"_s.arg(route.text, QString::number(packet.size)))
+            .isProven = route.isCertain();
     }
     checkNextHops(walk, at, route);
     const Netns *owner = at.isPod() ? nullptr : walk.topology.owner(packet.target);
@@ -297,11 +209,12 @@ bool checkRoute(Walk &walk, const Netns &at, const Packet &packet, const Route &
         // A detour to a neighbor on the node's own network may work, so follow it.
         const Device uplink = at.deviceWith(at.node->nodeAddresses.value(0));
         if (uplink.isOnLink(packet.target) && (route.device != uplink.name || !route.gateway.isEmpty())) {
-            blameRoute(walk, at, packet, route).isProven = device.flags.contains(u"NO-CARRIER")
-                || !at.row("neighbor",
-                           u"%1 dev %2"_s.arg(route.gateway.isEmpty() ? packet.target : route.gateway,
-                                              route.device))
-                        .contains(u"lladdr");
+            const QString next = route.gateway.isEmpty() ? packet.target : route.gateway;
+            const bool isDead = device.flags.contains(u"NO-CARRIER")
+                || !at.row("neighbor", u"%1 dev %2"_s.arg(next, route.device)).contains(u"lladdr");
+            Obstacle &found = blameRoute(walk, at, packet, route);
+            found.isProven &= isDead;
+            found.isInferred &= isDead;
         }
     }
     if (isWrong) {
@@ -342,9 +255,10 @@ void checkReversePath(Walk &walk, const Netns &at, const Packet &packet)
         mode == 1 || (mode == 2 && at.devices.value(packet.local.in).address(packet.source).isEmpty());
     const bool usesMark = at.sysctls.value(u"net/ipv4/conf/all/src_valid_mark"_s) == u"1";
     if (const auto back = isStrict ? arrivesOffRoute(walk, at, packet, usesMark) : std::nullopt) {
-        walk.add(at, "reverse-path", packet.local.in,
-                 u"%1 = %2; %3"_s.arg(effective, QString::number(mode), back->text))
-            .counter = at.node->counters.value(at.counterName(counter));
+        Obstacle &found = walk.addProven(at, "reverse-path", packet.local.in,
+                                         u"%1 = %2; %3"_s.arg(effective, QString::number(mode), back->text));
+        found.isProven &= back->isCertain();
+        found.counter = at.node->counters.value(at.counterName(counter));
     }
 }
 
@@ -352,8 +266,7 @@ void checkIpsec(Walk &walk, const Netns &at, const Packet &packet, QStringView d
 {
     QMap<uint, QString> policies;
     for (const QString &line : at.rows("xfrm")) {
-        if (wordAfter(line, "dir") == direction
-            && selectsFlow(line.section(u'\\', 0, 0), packet, "src", "dst", "proto")) {
+        if (wordAfter(line, "dir") == direction && policySelects(line, packet) == Applies::Yes) {
             policies.insert(wordAfter(line, "priority").toUInt(), line);
         }
     }
@@ -362,7 +275,7 @@ void checkIpsec(Walk &walk, const Netns &at, const Packet &packet, QStringView d
         return;
     }
     const QString errors = direction == u"out" ? u"kernel XfrmOut"_s : u"kernel XfrmIn"_s;
-    walk.add(at, "ipsec", u"ip xfrm policy"_s, policy.remove(u'\\').simplified()).isProven =
+    walk.add(at, "ipsec", u"xfrm policy"_s, policy.remove(u'\\').simplified()).isProven =
         at.growth(errors) > 0;
 }
 

@@ -13,103 +13,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-enum class Applies { No, Maybe, Yes };
-
 constexpr int kConntrackPriority = -200;
 constexpr int kMaxChainDepth = 16;
 constexpr int kSetElementsPerRule = 4; // of similar cost
-
-/// The names that rules use for a property of the packet. Empty: unknown.
-QStringList protocolValues(const QString &field, const Packet &packet)
-{
-    const bool ipv6 = isIpv6(packet.target);
-    if (field == u"protocol" || field == u"nfproto") {
-        return (packet.protocol == u"arp" ? u"arp"_s : ipv6 ? u"ip6 ipv6"_s : u"ip ipv4"_s).split(u' ');
-    }
-    if (field == u"l4proto") {
-        return (packet.protocol == u"tcp"       ? u"tcp 6"_s
-                    : packet.protocol == u"udp" ? u"udp 17"_s
-                    : packet.protocol == u"arp" ? u"none"_s
-                    : ipv6                      ? u"icmpv6 ipv6-icmp 58"_s
-                                                : u"icmp 1"_s)
-            .split(u' ');
-    }
-    if (field == u"type") {
-        return (packet.isReply ? u"echo-reply 0 129"_s : u"echo-request 8 128"_s).split(u' ');
-    }
-    if (field == u"arp operation") {
-        return {packet.isReply ? u"reply"_s : u"request"_s};
-    }
-    if (field == u"pkttype") {
-        return (packet.protocol == u"arp" && !packet.isReply ? u"broadcast"_s : u"host unicast"_s)
-            .split(u' ');
-    }
-    if (field == u"ct state") {
-        return {packet.local.untrackedBy ? u"untracked"_s
-                    : packet.isReply     ? u"established"_s
-                                         : u"new"_s,
-                packet.local.isDnatted ? u"dnat"_s : QString()};
-    }
-    return {};
-}
-
-Applies fieldMatches(const Netns &at, const Packet &packet, const QString &field, const QString &value,
-                     quint32 mask)
-{
-    const auto known = [](bool matches) { return matches ? Applies::Yes : Applies::No; };
-    const QString &address = field.contains(u"saddr") ? packet.source : packet.target;
-    if (field == u"saddr" || field == u"daddr") {
-        return known(rangeCovers(value, address));
-    }
-    if (field.startsWith(u"fib ")) {
-        return known(value == (at.has(address) ? u"local"_s : u"unicast"_s));
-    }
-    const QString &port = field.startsWith(u'i') ? packet.local.in : packet.local.out;
-    if (field.endsWith(u"ifname") || field.endsWith(u"brname")) {
-        const QString name = field.endsWith(u"brname") ? at.devices.value(port).get("master") : port;
-        return known(value.endsWith(u'*') ? name.startsWith(value.chopped(1)) : name == value);
-    }
-    if (field.endsWith(u"ifgroup") && !value.contains(u'-') && mask == ~0U) {
-        return known(value == at.devices.value(port).get("group"));
-    }
-    if ((field == u"skuid" || field == u"skgid") && !packet.isReply && !packet.inner) {
-        return known(value == u"0" || value.startsWith(u"0-") || value == u"root"); // who sends the tests
-    }
-    const qint64 number = field == u"dport"                              ? packet.targetPort
-        : field == u"sport"                                              ? packet.sourcePort
-        : field == u"length"                                             ? packet.size
-        : field == u"ttl"                                                ? packet.ttl
-        : field == u"mark" && (packet.local.unknownMarkBits & mask) == 0 ? qint64(packet.local.mark)
-                                                                         : -1;
-    if (number >= 0 && !value.isEmpty() && value.front().isDigit()) {
-        return known(numberMatches(value, quint32(number) & mask));
-    }
-    const QStringList names = protocolValues(field, packet);
-    return names.isEmpty() ? Applies::Maybe : known(names.contains(value));
-}
-
-Applies ruleApplies(const Netns &at, const Packet &packet, const Rule &rule)
-{
-    using enum Applies;
-    Applies all = Yes;
-    for (const Match &match : rule.matches) {
-        Applies any = match.fields.isEmpty() ? Maybe : No;
-        for (const QString &value : match.fields.isEmpty() ? QStringList() : match.values) {
-            const QStringList parts = value.split(u" . "_s);
-            Applies tuple = Yes;
-            for (qsizetype i = 0; i < match.fields.size(); ++i) {
-                tuple =
-                    std::min(tuple, fieldMatches(at, packet, match.fields.at(i), parts.value(i), match.mask));
-            }
-            any = std::max(any, tuple);
-        }
-        all = std::min(all, !match.isNegated || any == Maybe ? any : any == Yes ? No : Yes);
-        if (all == No) {
-            break;
-        }
-    }
-    return all;
-}
 
 bool selectsByPort(const Netns &at, const Packet &packet, Rule rule)
 {
@@ -204,6 +110,7 @@ private:
         }
         if ((local.mark & ~marked) != 0 && !local.unmarkedBy) {
             local.unmarkedBy = m_walk.describe(m_at, "unmarked", chain.location(), rule.text);
+            local.unmarkedBy->isProven = true;
         }
         local.mark = marked;
         local.unknownMarkBits &= rule.markAnd;
@@ -289,7 +196,7 @@ private:
     {
         if (isServiceChain(chain)) {
             if (isCertain) {
-                m_walk.add(m_at, "service-rejected", chain.location(), rule.text);
+                m_walk.addProven(m_at, "service-rejected", chain.location(), rule.text);
             }
             return;
         }
@@ -343,13 +250,14 @@ private:
             if (m_at.has(address)) {
                 m_packet.source = address;
             } else {
-                m_walk.add(m_at, "nat", chain.location(), rule.text);
+                m_walk.addProven(m_at, "nat", chain.location(), rule.text);
             }
             return;
         }
         const int port = to.captured(2).isEmpty() ? m_packet.targetPort : to.captured(2).toInt();
         if (!m_walk.isBackend(address, port)) {
-            m_walk.add(m_at, isServiceChain(chain) ? "service-backend" : "nat", chain.location(), rule.text);
+            m_walk.addProven(m_at, isServiceChain(chain) ? "service-backend" : "nat", chain.location(),
+                             rule.text);
         }
         m_packet.target = address;
         m_packet.targetPort = port;
@@ -366,12 +274,6 @@ private:
 };
 
 } // namespace
-
-bool numberMatches(const QString &range, quint32 number)
-{
-    return range.section(u'-', 0, 0).toUInt(nullptr, 0) <= number
-        && number <= range.section(u'-', -1).toUInt(nullptr, 0);
-}
 
 void runHook(Walk &walk, const Netns &at, QStringView family, QStringView hook, Packet &packet)
 {

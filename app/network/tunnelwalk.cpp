@@ -42,7 +42,7 @@ struct TunnelWalk {
     void checkSettings() const
     {
         if (const QString local = ours.get("local"); !local.isEmpty() && !at.has(local)) {
-            walk.add(at, "tunnel-source", ours.name, u"local "_s + local);
+            walk.addProven(at, "tunnel-source", ours.name, u"local "_s + local);
         }
         if (tunnelSettings(ours) == tunnelSettings(theirs)) {
             return;
@@ -52,16 +52,16 @@ struct TunnelWalk {
         const bool isOurs = std::pair(used.count(tunnelSettings(ours)), peer.node->id)
             < std::pair(used.count(tunnelSettings(theirs)), at.node->id);
         const Device &odd = isOurs ? ours : theirs;
-        walk.add(isOurs ? at : peer, "tunnel-mismatch", odd.name,
-                 u"%1 (%2: %3)"_s.arg(tunnelSettings(odd), (isOurs ? peer : at).node->name,
-                                      tunnelSettings(isOurs ? theirs : ours)));
+        walk.addProven(isOurs ? at : peer, "tunnel-mismatch", odd.name,
+                       u"%1 (%2: %3)"_s.arg(tunnelSettings(odd), (isOurs ? peer : at).node->name,
+                                            tunnelSettings(isOurs ? theirs : ours)));
     }
 
     Obstacle &blameEntry(const QString &entry, const QString &actual, const QString &expected) const
     {
-        return walk.add(at, "tunnel-peer", ours.name,
-                        u"%1 %2 (%3: %4)"_s.arg(entry, actual.isEmpty() ? u"<none>"_s : actual,
-                                                peer.node->name, expected));
+        return walk.addProven(at, "tunnel-peer", ours.name,
+                              u"%1 %2 (%3: %4)"_s.arg(entry, actual.isEmpty() ? u"<none>"_s : actual,
+                                                      peer.node->name, expected));
     }
 
     void checkNeighbor(const Route &route, const Packet &packet) const
@@ -81,9 +81,10 @@ struct TunnelWalk {
         if (!peer.has(route.gateway) && !theirs.address(packet.target).isEmpty()) {
             blameRoute(walk, at, packet, route);
         } else if (ours.flags.contains(u"NOARP") && mac == ours.mac()) {
-            walk.add(at, "arp", ours.name, u"NOARP"_s); // the kernel made this entry itself
+            walk.addProven(at, "arp", ours.name, u"NOARP"_s); // the kernel made this entry itself
         } else if (!mac.isEmpty() && known.count(mac) > 1 && !known.contains(theirs.mac())) {
-            walk.add(peer, "tunnel-mac", theirs.name, u"%1 (%2: %3)"_s.arg(theirs.mac(), at.node->name, mac));
+            walk.addProven(peer, "tunnel-mac", theirs.name,
+                           u"%1 (%2: %3)"_s.arg(theirs.mac(), at.node->name, mac));
         } else {
             blameEntry(u"neighbor %1 lladdr"_s.arg(route.gateway), mac, theirs.mac());
         }
@@ -115,8 +116,8 @@ struct TunnelWalk {
         });
         owners.removeAll(QString());
         if (owners.size() > 1) {
-            walk.add(peer, "tunnel-mac-shared", theirs.name,
-                     u"%1 (%2)"_s.arg(theirs.mac(), owners.join(u", ")));
+            walk.addProven(peer, "tunnel-mac-shared", theirs.name,
+                           u"%1 (%2)"_s.arg(theirs.mac(), owners.join(u", ")));
         }
         if (const QString grouped = at.row("fdb", u"%1 dev %2 nhid"_s.arg(theirs.mac(), ours.name));
             !grouped.isEmpty()) {
@@ -184,11 +185,11 @@ void blameMissingTunnel(Walk &walk, const Netns &at, const Netns &peer, const Ro
     const QString settings = tunnelSettings(peer.devices.value(peerRoute.device));
     for (const Device &device : at.devices) {
         if (device.isVxlan() && tunnelSettings(device) == settings) {
-            walk.add(at, "tunnel-taken", peerRoute.device, u"%1 (%2)"_s.arg(device.name, settings));
+            walk.addProven(at, "tunnel-taken", peerRoute.device, u"%1 (%2)"_s.arg(device.name, settings));
             return;
         }
     }
-    walk.add(at, "tunnel-missing", peerRoute.device, u"%1: %2"_s.arg(peer.node->name, peerRoute.text));
+    walk.addProven(at, "tunnel-missing", peerRoute.device, u"%1: %2"_s.arg(peer.node->name, peerRoute.text));
 }
 
 void encapsulate(Walk &walk, const Netns &at, const Route &route, const Packet &packet)
@@ -233,8 +234,8 @@ void encapsulate(Walk &walk, const Netns &at, const Route &route, const Packet &
     const Device uplink = at.devices.value(lookUpRoute(at, outer).device);
     if (!parent.isEmpty() && parent != uplink.name && !at.devices.value(parent).isOnLink(outer.target)
         && uplink.isOnLink(outer.target)) {
-        walk.add(at, "tunnel-source", ours.name,
-                 u"dev %1 (%2: dev %3)"_s.arg(parent, outer.target, uplink.name));
+        walk.addProven(at, "tunnel-source", ours.name,
+                       u"dev %1 (%2: dev %3)"_s.arg(parent, outer.target, uplink.name));
     }
     sendPacket(walk, at, outer);
 }

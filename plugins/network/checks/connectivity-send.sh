@@ -1,4 +1,4 @@
-# Gordian sets TESTS (METHOD,SOURCE,TARGET,PORT or SIZE,PID,COUNT,NAME ...), ROUTES (SOURCE,TARGET ...) and WAIT (seconds).
+# Gordian sets TESTS (METHOD,SOURCE,TARGET,PORT or SIZE,PID,COUNT,NAME ...), ROUTES (SOURCE,TARGET[,PID] ...) and WAIT (seconds).
 [ -n "${TESTS-}" ] || na no-tests
 requires bash dd ip nsenter od ping timeout
 number WAIT PACE
@@ -61,7 +61,13 @@ send() {
   # shellcheck disable=SC2086 # one line
   echo test "$1" "$2" "$3" "$4" $answers
 }
+# SOURCE TARGET [PID]: the route that the kernel selects on the node, or in the pod of PID.
 lookup() {
+  if [ -n "${3-}" ]; then
+    route=$(nsenter -t "$3" -n ip -o route get fibmatch "$2" 2>&1)
+    printf 'pod-route %s,%s %s\n' "$1" "$2" "${route%%"$NL"*}"
+    return
+  fi
   route=$(ip -o route get fibmatch "$2" 2>&1)
   case $route in RTNETLINK*) route="$route; $(ip -o route show table all match "$2" | grep -E '^(blackhole|unreachable|prohibit)')" ;; esac
   printf 'route %s %s\n' "$2" "${route%%"$NL"*}"

@@ -32,6 +32,26 @@ void putOutput(Case &cluster, const QString &node, const QString &step, const QS
     cluster.put(artifact);
 }
 
+/// Inserts `lines` into the listed state of w1, before its main routing rule. The kernel's answers stay.
+Case withListedState(Case cluster, const QByteArray &lines)
+{
+    Artifact state = *cluster.artifact(u"w1"_s, u"connectivity.state"_s);
+    state.output.insert(state.output.indexOf("0 rule 32766:"), lines + '\n');
+    cluster.put(state);
+    return cluster;
+}
+
+QStringList statedCauses(const Diagnosis &diagnosis)
+{
+    QStringList stated;
+    for (const CauseVerdict &cause : diagnosis.causes) {
+        if (cause.confidence != Confidence::Possible) {
+            stated << (cause.confidence == Confidence::Confirmed ? u"confirmed "_s : u"likely "_s) + cause.id;
+        }
+    }
+    return stated;
+}
+
 Case clusterOf(int size)
 {
     Case cluster;
@@ -89,7 +109,15 @@ private slots:
                                           << "vxlan-peer-entry-stale";
         QTest::newRow("routed-zones") << "failed firewall w2" << firewall;
         QTest::newRow("routed-marked") << "failed setting w2"
-                                       << "routing-rule-diverts-pod-traffic";
+                                       << "";
+        QTest::newRow("bridge-unknown-selector") << "failed tunnel-peer w2"
+                                                 << "vxlan-peer-entry-stale";
+        QTest::newRow("bridge-unknown-selector-negated") << "failed no-route w2"
+                                                         << "pod-route-unusable";
+        QTest::newRow("bridge-routing-rule") << "failed setting w2"
+                                             << "routing-rule-diverts-pod-traffic";
+        QTest::newRow("bridge-pod-without-route") << "failed setting w2"
+                                                  << "pod-default-route-missing";
         QTest::newRow("routed-stale-rules") << "failed mtu w2"
                                             << "";
         QTest::newRow("routed-switch-mtu") << "failed mtu w2"
@@ -119,6 +147,112 @@ private slots:
         QTEST(causes, "confirmed");
     }
 
+    /// "0" is the node, and "13" its pod, for which this recording has no answer from the kernel.
+    void whatTheKernelSkipsHidesNoCause_data()
+    {
+        QTest::addColumn<QByteArray>("lines");
+        const auto row = [](const QByteArray &lines) { QTest::newRow(lines.constData()) << lines; };
+        for (const QByteArray &pid : {"0 "_ba, "13 "_ba}) {
+            row(pid + "rule 10: from all to 10.244.2.0/24 tun_id 5 blackhole");
+            row(pid + "rule 10: from all dscp 10 prohibit");
+            row(pid + "rule 10: not from all dport 0x0/0x0 unreachable");
+            row(pid + "rule 10: from all goto 40000 [unresolved]");
+            row(pid + "route 10.244.2.5 nhid 7");
+            row(pid + "route 10.244.2.5 from 198.51.100.0/24 dev lo");
+            row(pid
+                + "xfrm src 0.0.0.0/0 dst 0.0.0.0/0 \\ dir out action block priority 0 ptype main \\ if_id "
+                  "0x3\\");
+        }
+        row("0 rule 10: from all to 10.244.2.0/24 blackhole");
+        row("0 route blackhole 10.244.2.5");
+        row("0 route 10.244.2.5 via 192.0.2.1 dev eth0");
+    }
+
+    void whatTheKernelSkipsHidesNoCause()
+    {
+        QFETCH(QByteArray, lines);
+        const Case cluster = withListedState(recorded(u"bridge-stale-mac"_s), lines);
+        QCOMPARE(statedCauses(diagnose(cluster)), QStringList{u"confirmed vxlan-peer-entry-stale"_s});
+        QCOMPARE(networkResults(cluster).between(u"w1"_s, u"w2"_s)->drop.value().code, u"tunnel-peer"_s);
+    }
+
+    void aFirewallRuleWithUnknownSyntaxProvesNothing_data()
+    {
+        QTest::addColumn<QByteArray>("lines");
+        QTest::addColumn<bool>("isProven");
+        const auto nft = [](const char *rule, bool isProven) {
+            QTest::newRow(rule) << "0 nftables table ip t {\n0 nftables chain c {\n"
+                                   "0 nftables type filter hook forward priority 0;\n0 nftables "_ba
+                    + rule + "\n0 nftables }\n0 nftables }"
+                                << isProven;
+        };
+        nft("ip daddr 10.244.2.5 drop", true);
+        nft("ip daddr != peer.example.org drop", false);
+        nft("ct status != confirmed drop", false);
+        nft("meta length != 0x54/0xff drop", false);
+        // An iptables rule that drops has a counter, so these use NAT instead.
+        const auto iptables = [](const char *match, bool isProven) {
+            QTest::newRow(match)
+                << "0 iptables *nat\n0 iptables :PREROUTING ACCEPT [0:0]\n0 iptables -A PREROUTING "_ba
+                    + match + " -j DNAT --to-destination 198.51.100.1"
+                << isProven;
+        };
+        iptables("-i cni0", true);
+        iptables("-i cni0 -m unclean", false);
+        iptables("-i cni0 -d 0.0.0.77/0.0.0.255", false);
+    }
+
+    void aFirewallRuleWithUnknownSyntaxProvesNothing()
+    {
+        QFETCH(QByteArray, lines);
+        const auto drop = networkResults(withListedState(recorded(u"bridge-stale-mac"_s), lines))
+                              .between(u"w1"_s, u"w2"_s)
+                              ->drop;
+        QTEST(drop && drop->isProven && drop->node == u"w1", "isProven");
+    }
+
+    void onlyTheKernelConfirmsARoute_data()
+    {
+        QTest::addColumn<QString>("cause");
+        QTest::newRow("bridge-blackhole") << "pod-route-unusable";
+        QTest::newRow("bridge-routing-rule") << "routing-rule-diverts-pod-traffic";
+        QTest::newRow("bridge-pod-without-route") << "pod-default-route-missing";
+    }
+
+    void onlyTheKernelConfirmsARoute()
+    {
+        QFETCH(QString, cause);
+        Case cluster = recorded(QLatin1String(QTest::currentDataTag()));
+        const Diagnosis diagnosis = diagnose(cluster);
+        QCOMPARE(statedCauses(diagnosis), QStringList{u"confirmed "_s + cause});
+        QVERIFY(std::ranges::any_of(diagnosis.causes.first().proof, [](const Evidence &each) {
+            return each.source.probe != u"connectivity.results" && each.lines.value(0).contains(u"RTNETLINK");
+        }));
+        for (Artifact &artifact : cluster.artifacts) {
+            artifact.output.replace("RTNETLINK answers: ", "Error: ");
+        }
+        QCOMPARE(statedCauses(diagnose(cluster)), QStringList{u"likely "_s + cause});
+    }
+
+    /// The kernel was asked about a packet without a mark.
+    void aRuleForMarkedPacketsIsLikely()
+    {
+        QCOMPARE(statedCauses(diagnose(recorded(u"routed-marked"_s))),
+                 QStringList{u"likely routing-rule-diverts-pod-traffic"_s});
+    }
+
+    void theKernelIsAskedAboutFailedTests()
+    {
+        Case cluster = recorded(u"bridge-stale-mac"_s);
+        cluster.artifacts.removeIf([](const Artifact &each) {
+            return !each.probe.endsWith(u"endpoints") && !each.probe.endsWith(u"tests")
+                && !each.probe.endsWith(u"before");
+        });
+        const Probe resend = nextStep(cluster).value(u"w1"_s);
+        QCOMPARE(resend.id, u"connectivity.resend"_s);
+        QVERIFY(resend.run.contains(u"ROUTES='10.244.1.5,10.244.2.5 10.244.1.5,10.244.2.5,13'"));
+    }
+
     void aRuleThatAlsoCountsWhileIdleIsNotBlamed()
     {
         Case cluster = recorded(u"bridge-iptables"_s);
@@ -141,7 +275,7 @@ private slots:
 
     void aConnectionMarkCountsUntilItMayBeCleared_data()
     {
-        QTest::addColumn<bool>("isProven");
+        QTest::addColumn<bool>("isCertain");
         QTest::newRow("-j LOG") << true;
         QTest::newRow("-j CONNMARK --set-xmark 0x0/0x80") << true;
         QTest::newRow("-j CONNMARK --set-xmark 0x0/0x7") << false;
@@ -160,7 +294,7 @@ private slots:
                                     rules.join("\n0 iptables -A PREROUTING -i cali+ "));
         }
         const auto drop = networkResults(cluster).between(u"w1"_s, u"w2"_s)->drop;
-        QTEST(drop && drop->isProven && drop->evidence.contains(u"fwmark"), "isProven");
+        QTEST(drop && !drop->isSuspect() && drop->evidence.contains(u"fwmark"), "isCertain");
     }
 
     void sendsOnlyToValidAddresses()

@@ -8,9 +8,9 @@ why: >-
 impact: Pod connections that use the affected path fail.
 diagnosis: Test packets are lost, and the node's route lookup fails or selects the wrong interface.
 proof:
-  all:
-    - connectivity.drop[no-route] exists
-    - connectivity.drop-evidence[no-route] exists
+  any:
+    - inferred (connectivity.drop[no-route] exists and connectivity.drop-evidence[no-route] exists)
+    - connectivity.kernel-lookup same as connectivity.verified[no-route]
 # The CNI agent maintains this state. Calico settings that remove the routes have causes of their own.
 excludedBy:
   any:

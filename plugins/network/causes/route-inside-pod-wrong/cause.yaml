@@ -6,7 +6,10 @@ why: >-
   The route discards the packets, or sends them to a next hop other than the node.
 impact: The affected pod loses some or all network connectivity.
 diagnosis: Test packets are lost, and a route inside the pod discards or misdirects them.
-proof: connectivity.drop-location[pod-route] exists and connectivity.drop-evidence[pod-route] exists
+proof:
+  any:
+    - inferred (connectivity.drop-location[pod-route] exists and connectivity.drop-evidence[pod-route] exists)
+    - connectivity.kernel-lookup same as connectivity.verified[pod-route]
 prior: 0.3
 explains: [connectivity]
 tell: [connectivity.results]
