@@ -126,14 +126,16 @@ private:
             return {true, std::nullopt};
         }
         if (rule.verdict == Verdict::Block) {
-            return {true, PacketRules::Block{rule.text, rule.line}};
+            return rule.isUnknown ? PacketVerdict()
+                                  : PacketVerdict{true, PacketRules::Block{rule.text, rule.line}};
         }
         if (!follows(rule)) {
             return {};
         }
         const PacketVerdict there = m_known.value(rule.target);
         // A block in a conditionally entered chain does not apply to all packets.
-        const bool forAll = !there.blocked || !rule.conditional || rule.listsPort(m_port);
+        const bool forAll =
+            !there.blocked || !rule.conditional || (rule.listsPort(m_port) && !rule.isUnknown);
         return there.decided && forAll ? there : PacketVerdict();
     }
 
@@ -186,7 +188,8 @@ private:
     {
         if (option == QLatin1String("-p")) {
             const QString protocol = next();
-            m_rule.protocol = protocol == QLatin1String("all") ? QString() : protocol;
+            m_rule.protocol = protocol == QLatin1String("all") || m_negated ? QString() : protocol;
+            condition(m_negated, false);
         } else if (option == QLatin1String("--dport") || option == QLatin1String("--dports")) {
             m_negated ? void(m_rule.conditional = true) : addPorts(m_rule, next(), u':');
         } else if (option == QLatin1String("-j") || option == QLatin1String("-g")) {
@@ -200,14 +203,27 @@ private:
         } else if (option == QLatin1String("--comment")) {
             comment();
         } else if (option == QLatin1String("-m")) {
-            next();
+            static const QStringList extensions =
+                QStringLiteral("comment conntrack iprange multiport set state tcp udp").split(u' ');
+            condition(!extensions.contains(next()), false);
         } else if (option == QLatin1String("!")) {
             m_negated = true;
             return;
         } else if (option.startsWith(u'-') && m_rule.verdict == Verdict::None) {
-            m_rule.conditional = true;
+            static const QStringList known =
+                QStringLiteral("-s -d -o --src-range --dst-range --match-set --syn").split(u' ');
+            // iptables-save prints --syn in this form.
+            const bool isSyn = option == QLatin1String("--tcp-flags")
+                && m_words.value(m_at + 2) == QLatin1String("SYN") && !m_negated;
+            condition(true, known.contains(option) || isSyn);
         }
         m_negated = false;
+    }
+
+    void condition(bool isPresent, bool isKnown)
+    {
+        m_rule.conditional |= isPresent;
+        m_rule.isUnknown |= isPresent && !isKnown;
     }
 
     void target(const QString &name)
@@ -257,6 +273,11 @@ PacketRule nftRule(const QString &text)
     }
     static const QRegularExpression interface(QStringLiteral("^iifname (?:\\{[^}]*\\}|\\S+) "));
     rule.conditional = !plain.match(QString(text).remove(interface)).hasMatch();
+    static const QRegularExpression known(QStringLiteral(
+        R"re(\b(?:(?:tcp|udp|th) dport|ip [sd]addr|[io]if(?:name)?|ct state|meta l4proto|ip protocol|comment))re"
+        R"re( (?:!= )?(?:\{[^}]*\}|"[^"]*"|\S+)|\bcounter(?: packets \d+ bytes \d+)?|\blog(?: prefix "[^"]*")?)re"
+        R"re(|\b(?:accept|drop|return|reject.*|(?:jump|goto) \S+))re"));
+    rule.isUnknown = !QString(text).remove(known).trimmed().isEmpty();
     const bool isUdp = text.contains(QLatin1String("udp "));
     rule.protocol = isUdp                      ? QStringLiteral("udp")
         : text.contains(QLatin1String("tcp ")) ? QStringLiteral("tcp")

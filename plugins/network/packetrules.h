@@ -3,8 +3,8 @@
 #pragma once
 
 // A node's firewall rules, modeled enough to decide whether a new TCP connection to a port passes. Conditions
-// that cannot be evaluated here (sources, marks, sets) never count as blocking unless the rule names the
-// port. Borrows the lines; any thread.
+// on the peer (addresses, sets) never count as blocking unless the rule names the port, and unknown ones
+// never do. Borrows the lines; any thread.
 
 #include "sdk/lines.h"
 
@@ -22,6 +22,7 @@ struct PacketRule {
     QString text; ///< without counters
     QVector<QPair<int, int>> ports; ///< ranges of destination ports; empty: any
     bool conditional = false; ///< conditions besides the port
+    bool isUnknown = false; ///< one of them is not modeled, so the rule may apply to nobody
     bool never = false; ///< cannot match a new connection from outside (loopback, established)
     QString protocol; ///< "tcp", "udp"; empty: any
     Verdict verdict = Verdict::None;

@@ -174,6 +174,22 @@ void TestNetworkParsers::blockedPorts_data()
         << false;
     QTest::newRow("a cycle of chains ends") << iptables << head + "-A INPUT -j A\n-A A -j B\n-A B -j A\n"
                                             << false;
+    for (const char *unknown :
+         {"-m time --weekdays Sun", "-m unclean", "-m mark --mark 0x7", "--tcp-option 8"}) {
+        const QByteArray rule = head + "-A INPUT -p tcp -m tcp --dport 6443 " + unknown;
+        QTest::addRow("a drop with %s", unknown) << iptables << rule + " -j DROP\n" << false;
+        QTest::addRow("a jump with %s", unknown) << iptables << rule + " -j A\n-A A -j DROP\n" << false;
+    }
+    QTest::newRow("a drop of new connections from one network") << iptables
+                                                                << head
+            + "-A INPUT -s 10.0.0.0/8 -p tcp -m tcp --dport 6443 --tcp-flags FIN,SYN,RST,ACK SYN -j DROP\n"
+                                                                << true;
+    QTest::newRow("a drop of all but TCP") << iptables << head + "-A INPUT ! -p tcp -j DROP\n" << false;
+    QTest::newRow("nft: a drop with an unknown condition")
+        << "nft"
+        << QByteArray("table inet filter {\n\tchain input {\n\t\ttype filter hook input priority filter; "
+                      "policy accept;\n\t\ttcp dport 6443 meta day \"Sunday\" drop\n\t}\n}\n")
+        << false;
     QTest::newRow("nft: a drop of the port")
         << "nft"
         << QByteArray("table inet filter {\n\tchain input {\n\t\ttype filter hook input priority filter; "
