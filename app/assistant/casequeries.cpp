@@ -3,6 +3,7 @@
 
 #include "assistant/casequeries.h"
 
+#include "core/computedoutput.h"
 #include "core/overallhealth.h"
 #include "fix/transcript.h"
 #include "report/causepage.h"
@@ -142,7 +143,9 @@ Result<QString> searchEvidence(const Case &investigated, const QString &pattern,
             return tl::unexpected(found.error());
         }
         if (!found->isEmpty()) {
-            lines << u"== %1 on %2, matches: %3"_s.arg(each.probe, redacted(record->node.name),
+            const QString name =
+                each.probe + (isComputed(each.probe) ? u" (computed by Gordian)"_s : QString());
+            lines << u"== %1 on %2, matches: %3"_s.arg(name, redacted(record->node.name),
                                                        QString::number(found->size()))
                   << found->last(std::min(found->size(), maxLines));
         }

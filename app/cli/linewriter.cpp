@@ -5,6 +5,7 @@
 
 #include "cli/clitext.h"
 #include "cli/terminal.h"
+#include "report/computedtext.h"
 
 namespace gordian {
 
@@ -49,7 +50,7 @@ void LineWriter::addEvidence(const QVector<Evidence> &evidence, int indent)
         if (piece.source.firstLine > 0) {
             place += QLatin1Char(':') + QString::number(piece.source.firstLine);
         }
-        for (const QString &line : piece.lines.mid(0, kMaxLinesPerItem)) {
+        for (const QString &line : shownLines(piece, m_phrases).mid(0, kMaxLinesPerItem)) {
             if (shown++ == kMaxEvidenceLines) {
                 return;
             }

@@ -3,7 +3,7 @@ gordian_add_module(report
             htmlpieces.cpp htmltimeline.cpp htmlverdict.cpp fixrunphrases.cpp fixruntranscript.cpp phrases.cpp renderdocument.cpp renderhtml.cpp
             renderjson.cpp rendermarkdown.cpp renderpdf.cpp reportcontext.cpp timelinepicture.cpp visibletext.cpp
             writefile.cpp designtokens.cpp document.cpp documentappendix.cpp documentpage.cpp documentparts.cpp jsonfilter.cpp jsonheadline.cpp verticesdown.cpp
-            annotatedtext.cpp caseformatter.cpp headline.cpp leadingsymptom.cpp narrative.cpp selectedevidence.cpp distributionpage.cpp stoppedcase.cpp
+            annotatedtext.cpp caseformatter.cpp computedtext.cpp headline.cpp leadingsymptom.cpp narrative.cpp selectedevidence.cpp distributionpage.cpp stoppedcase.cpp
     LINK gordian_core gordian_knowledge gordian_layout gordian_casefile gordian_network gordian_overview
     PRIVATE_LINK Qt6::Gui)
 

@@ -4,6 +4,7 @@
 
 #include "core/completeness.h"
 #include "knowledge/syntaxes.h"
+#include "report/computedtext.h"
 
 #include <QRegularExpression>
 
@@ -125,9 +126,10 @@ QString CaseFormatter::componentName(const QString &component, const QString &no
 QString CaseFormatter::probeTitle(const QString &probe) const
 {
     const Probe *known = m_input.knowledge.probe(probe);
-    return known && !known->title.isEmpty() ? in(known->title)
-        : probe.startsWith(PastedNote)      ? say(QT_TRANSLATE_NOOP("report", "Pasted text"))
-                                            : probe;
+    const QString title = known && !known->title.isEmpty() ? in(known->title)
+        : probe.startsWith(PastedNote)                     ? say(QT_TRANSLATE_NOOP("report", "Pasted text"))
+                                                           : probe;
+    return isComputed(probe) ? say(QT_TRANSLATE_NOOP("report", "%1, computed by Gordian")).arg(title) : title;
 }
 
 QString CaseFormatter::unavailableReason(const CoverageGap &gap) const
@@ -197,14 +199,14 @@ Quote CaseFormatter::quote(const Evidence &evidence) const
     const bool isLogged = evidence.time.isValid() || (probe && isLogSyntax(probe->syntax));
     Quote made{factAt(source),
                placeOf(evidence),
-               messagesOf(evidence.lines.mid(0, kQuotedLines), isLogged),
+               messagesOf(shownLines(evidence, m_phrases).mid(0, kQuotedLines), isLogged),
                {},
                evidence};
     if (made.what.isEmpty()) {
         made.what = probeTitle(source.probe);
     }
     const NodeRecord *record = m_input.investigated.node(source.node);
-    if (probe && record) {
+    if (probe && record && !isComputed(source.probe)) {
         const Distribution &there = m_input.knowledge.distribution(record->distribution);
         made.asked = there.filled(there.typed(probe->ask));
     }

@@ -3,6 +3,7 @@
 #include "report/documentparts.h"
 
 #include "core/overallhealth.h"
+#include "report/computedtext.h"
 #include "report/networkblocks.h"
 #include "report/timelinepicture.h"
 
@@ -61,7 +62,7 @@ QuotesBlock AppendixComposer::quoted(const QVector<Evidence> &evidence) const
     QVector<Quote> quotes;
     for (const Evidence &piece : evidence) {
         quotes << m_context.words.quote(piece);
-        quotes.last().lines = piece.lines;
+        quotes.last().lines = shownLines(piece, m_context.phrases);
     }
     return quotesOf(quotes);
 }
@@ -259,7 +260,8 @@ QVector<Block> AppendixComposer::runs() const
                         {},
                         1};
     for (const Artifact &artifact : investigated.artifacts) {
-        if (!m_silent.contains(artifact.node) && !m_context.words.isPasted(artifact.node)) {
+        if (!m_silent.contains(artifact.node) && !m_context.words.isPasted(artifact.node)
+            && !isComputed(artifact.probe)) {
             commands.rows.append({m_context.nodeName(artifact.node),
                                   m_context.asked(artifact.probe, artifact.command), outcomeOf(artifact)});
         }

@@ -24,13 +24,16 @@ QJsonObject hopAsJson(const NetworkHop &hop)
     return json;
 }
 
-QJsonObject dropAsJson(const NetworkDrop &drop)
+QJsonObject dropAsJson(const NetworkDrop &drop, const Phrases &phrases)
 {
     QJsonObject json{{QStringLiteral("kind"), networkCode(drop.kind)},
                      {QStringLiteral("node"), drop.node},
                      {QStringLiteral("reply"), drop.reply}};
     insertIf(json, "location", drop.location);
-    insertIf(json, "evidence", drop.evidence);
+    insertIf(json, "evidence", shownEvidence(drop, phrases));
+    if (!drop.isQuotation) {
+        json.insert(u"computed", true);
+    }
     if (drop.counter) {
         json.insert(u"counter",
                     QJsonObject{{QStringLiteral("before"), drop.counter->before},
@@ -40,7 +43,7 @@ QJsonObject dropAsJson(const NetworkDrop &drop)
     return json;
 }
 
-QJsonObject networkTestAsJson(const NetworkTest &test)
+QJsonObject networkTestAsJson(const NetworkTest &test, const Phrases &phrases)
 {
     QJsonObject json{{QStringLiteral("kind"), networkCode(test.kind)},
                      {QStringLiteral("from"), test.from},
@@ -58,7 +61,7 @@ QJsonObject networkTestAsJson(const NetworkTest &test)
         json.insert(u"microseconds", *test.microseconds);
     }
     if (test.drop) {
-        json.insert(u"drop", dropAsJson(*test.drop));
+        json.insert(u"drop", dropAsJson(*test.drop, phrases));
         json.insert(u"path", array(test.path, hopAsJson));
     }
     return json;
@@ -72,10 +75,11 @@ QJsonObject networkAsJson(const ReportContext &context)
     if (results.tests.isEmpty()) {
         return {};
     }
+    const auto asJson = [&](const NetworkTest &test) { return networkTestAsJson(test, context.phrases); };
     return {{QStringLiteral("time"), timePoint(results.testedAt)},
             {QStringLiteral("milliseconds"), results.milliseconds},
             {QStringLiteral("summary"), summarizeNetwork(results, context.words).totals},
-            {QStringLiteral("tests"), array(results.tests, networkTestAsJson)}};
+            {QStringLiteral("tests"), array(results.tests, asJson)}};
 }
 
 } // namespace gordian

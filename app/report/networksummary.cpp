@@ -4,6 +4,7 @@
 #include "report/networksummary.h"
 
 #include "report/caseformatter.h"
+#include "report/computedtext.h"
 #include "report/networktexts.h"
 
 #include <QLocale>
@@ -143,7 +144,7 @@ ReportedDrop NetworkNarrator::drop(const NetworkTest &test) const
                               + u' ');
     }
     made.location = test.drop->location;
-    made.evidence = test.drop->evidence;
+    made.evidence = shownEvidence(*test.drop, m_words.phrases());
     if (const auto &counter = test.drop->counter) {
         made.counter = {
             {number(counter->before), say(QT_TRANSLATE_NOOP("report", "Counter before"))},
@@ -297,6 +298,11 @@ NetworkSummary NetworkNarrator::summary() const
 NetworkSummary summarizeNetwork(const NetworkResults &results, const CaseFormatter &words)
 {
     return results.tests.isEmpty() ? NetworkSummary() : NetworkNarrator(results, words).summary();
+}
+
+QString shownEvidence(const NetworkDrop &drop, const Phrases &phrases)
+{
+    return drop.isQuotation ? drop.evidence : markedAsComputed(drop.evidence, phrases);
 }
 
 int relevanceOf(const ReportedTest &test)

@@ -13,6 +13,7 @@
 namespace gordian {
 
 class CaseFormatter;
+class Phrases;
 
 struct ReportedHop {
     NetworkHop::Kind kind = NetworkHop::Kind::Pod;
@@ -61,6 +62,8 @@ struct NetworkSummary {
 };
 
 NetworkSummary summarizeNetwork(const NetworkResults &results, const CaseFormatter &words);
+/// The rule, route or setting; marked as computed unless the node printed it.
+QString shownEvidence(const NetworkDrop &drop, const Phrases &phrases);
 /// Higher for the test to show first: a failure, and among those one whose drop was located.
 int relevanceOf(const ReportedTest &test);
 

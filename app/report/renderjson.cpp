@@ -4,6 +4,7 @@
 
 #include "casefile/casestore.h"
 #include "casefile/codenames.h"
+#include "core/computedoutput.h"
 #include "core/productversion.h"
 #include "report/anonymize.h"
 #include "report/comparison.h"
@@ -70,6 +71,9 @@ QJsonObject evidence(const Evidence &piece)
                      {QStringLiteral("lastLine"), piece.source.lastLine},
                      {QStringLiteral("lines"), QJsonArray::fromStringList(piece.lines)},
                      {QStringLiteral("occurrences"), piece.occurrences}};
+    if (isComputed(piece.source.probe)) {
+        json.insert(u"computed", true);
+    }
     insertIf(json, "section", piece.source.section);
     insertIf(json, "time", piece.time.isValid() ? timePoint(piece.time) : QString());
     return json;
@@ -318,6 +322,10 @@ private:
                          {QStringLiteral("milliseconds"), artifact.milliseconds},
                          {QStringLiteral("bytes"), static_cast<qint64>(artifact.output.size())},
                          {QStringLiteral("truncated"), artifact.truncated}};
+        if (isComputed(artifact.probe)) {
+            json.insert(u"command", QString());
+            json.insert(u"computed", true);
+        }
         insertIf(json, "note", artifact.note);
         return json;
     }

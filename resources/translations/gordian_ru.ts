@@ -180,6 +180,14 @@
         <translation>Команда ничего не вывела.</translation>
     </message>
     <message>
+        <source>Gordian computed these lines. They are not the output of a command.</source>
+        <translation>Эти строки вычислил Gordian. Это не вывод команды.</translation>
+    </message>
+    <message>
+        <source>computed by Gordian</source>
+        <translation>вычислено Gordian</translation>
+    </message>
+    <message>
         <source>**%1**, `%2`, lines %3–%4:</source>
         <translation>**%1**, `%2`, строки %3–%4:</translation>
     </message>

@@ -1813,6 +1813,14 @@
         <translation>Вставленный текст</translation>
     </message>
     <message>
+        <source>%1, computed by Gordian</source>
+        <translation>%1, вычислено Gordian</translation>
+    </message>
+    <message>
+        <source>[computed] %1</source>
+        <translation>[вычислено] %1</translation>
+    </message>
+    <message>
         <source>%1 could not be diagnosed</source>
         <translation>Не удалось проверить %1</translation>
     </message>

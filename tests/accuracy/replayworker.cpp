@@ -5,6 +5,7 @@
 // gordianctl per case, it loads the packs and compiles their patterns only once.
 
 #include "casefile/casestore.h"
+#include "core/computedoutput.h"
 #include "diagnose/diagnose.h"
 #include "pluginhost/pluginhost.h"
 #include "report/report.h"
@@ -13,6 +14,27 @@
 #include <QCoreApplication>
 
 #include <iostream>
+
+namespace {
+
+/// A line that a cause quotes as output although the case does not have it; empty if there is none.
+QString inventedQuotation(const gordian::Case &input, const gordian::Diagnosis &diagnosis)
+{
+    for (const gordian::CauseVerdict &cause : diagnosis.causes) {
+        for (const gordian::Evidence &each : cause.proof + cause.supports + cause.contradicts) {
+            const gordian::Artifact *source = input.artifact(each.source.node, each.source.probe);
+            const QString output = source ? QString::fromUtf8(source->output) : QString();
+            for (const QString &line : gordian::isComputed(each.source.probe) ? QStringList() : each.lines) {
+                if (!output.contains(line)) {
+                    return line;
+                }
+            }
+        }
+    }
+    return {};
+}
+
+} // namespace
 
 int main(int argc, char **argv)
 {
@@ -33,6 +55,10 @@ int main(int argc, char **argv)
         }
         engine.diagnose({}); // drops what was parsed for the previous case
         const Diagnosis diagnosis = engine.diagnose(*input);
+        if (const QString invented = inventedQuotation(*input, diagnosis); !invented.isEmpty()) {
+            std::cout << "not in the case: " << invented.toStdString() << '\n' << std::flush;
+            continue;
+        }
         QByteArray report =
             renderJson({*input, diagnosis, plugins.knowledge()}, {.language = QStringLiteral("en")});
         std::cout << report.replace('\n', ' ').constData() << '\n' << std::flush;

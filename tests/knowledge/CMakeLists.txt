@@ -27,3 +27,5 @@ gordian_add_test(knowledge tst_suggestions LINK gordian_test_fixtures gordian_ca
 gordian_add_test(knowledge tst_runbooks LINK gordian_test_fixtures gordian_report gordian_pluginhost gordian_plugins)
 gordian_add_test(knowledge tst_preflight LINK gordian_cli gordian_plugins)
 gordian_add_test(knowledge tst_recoveries LINK gordian_fix gordian_pluginhost gordian_plugins)
+gordian_add_test(knowledge tst_quotations LINK gordian_test_fixtures gordian_assistant gordian_cli gordian_plugins
+    COST 900)

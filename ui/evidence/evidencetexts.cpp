@@ -3,6 +3,7 @@
 
 #include "evidence/evidencetexts.h"
 
+#include "core/computedoutput.h"
 #include "shared/exacttext.h"
 
 #include <QCoreApplication>
@@ -90,7 +91,7 @@ QString partTitle(const EvidencePart &part, const Phrases &phrases)
 QString evidenceStatus(const Artifact &artifact, const Phrases &phrases)
 {
     QStringList parts;
-    if (artifact.answered()) {
+    if (artifact.answered() && !isComputed(artifact.probe)) {
         parts << Texts::tr("exit code %1").arg(artifact.exitCode) << phrases.duration(artifact.milliseconds);
     }
     if (artifact.collectedAt.isValid()) {
@@ -105,6 +106,9 @@ QString evidenceStatus(const Artifact &artifact, const Phrases &phrases)
 
 QString evidenceNote(const Artifact &artifact, const Phrases &phrases)
 {
+    if (isComputed(artifact.probe)) {
+        return Texts::tr("Gordian computed these lines. They are not the output of a command.");
+    }
     QStringList notes;
     const QString reason = noOutputReason(artifact);
     if (!reason.isEmpty()) {
@@ -141,6 +145,7 @@ QString evidenceMarkdown(const Artifact &artifact, const QString &node, const Li
     const QString fence(longestFence + 1, u'`');
     QString command = exactText(artifact.command).simplified();
     command.replace(u'`', QStringLiteral("'"));
+    command = isComputed(artifact.probe) ? Texts::tr("computed by Gordian") : command;
     return Texts::tr("**%1**, `%2`, lines %3–%4:")
                .arg(exactText(node), command, QString::number(range.first), QString::number(last))
         + QStringLiteral("\n\n%1\n%2\n%1\n").arg(fence, body.join(u'\n'));
