@@ -190,7 +190,7 @@ QVector<CommandEntry> fixCommands()
          {QStringLiteral("fix plan admin@w1 --fix swap-off")}},
         {Command::Fix,
          QStringLiteral("fix apply"),
-         QStringLiteral("NODE..."),
+         QStringLiteral("NODE... --fix ID"),
          CliText::tr("Preview a fix, confirm, apply and verify it; roll back on failure"),
          {QStringLiteral("fix apply admin@w1 --fix swap-off"),
           QStringLiteral("fix apply admin@w1 --fix swap-off --yes HASH")}},
@@ -292,7 +292,8 @@ QVector<OptionEntry> otherOptions()
 {
     return {
         {QStringLiteral("--fix"), QStringLiteral("ID"),
-         CliText::tr("The fix to use (default: the first one offered)")},
+         CliText::tr(
+             "The fix to use. fix apply requires it; fix plan otherwise shows the first one offered")},
         {QStringLiteral("--yes"), QStringLiteral("HASH"),
          CliText::tr("Apply the plan with this hash, as printed by the preview")},
         {QStringLiteral("--cause"), QStringLiteral("ID"), CliText::tr("Explain only this cause")},

@@ -324,8 +324,8 @@
         <translation>Таймаут подключения в секундах (по умолчанию 8)</translation>
     </message>
     <message>
-        <source>The fix to use (default: the first one offered)</source>
-        <translation>ID исправления (по умолчанию первое из предложенных)</translation>
+        <source>The fix to use. fix apply requires it; fix plan otherwise shows the first one offered</source>
+        <translation>ID исправления. Для fix apply обязателен; fix plan без него показывает первое из предложенных</translation>
     </message>
     <message>
         <source>Apply the plan with this hash, as printed by the preview</source>

@@ -5,6 +5,7 @@
 #include "cli/helptext.h"
 
 #include <QProcess>
+#include <QRegularExpression>
 #include <QTest>
 
 using namespace gordian;
@@ -23,6 +24,7 @@ class TestHelpText : public QObject {
 
 private slots:
     void everyCommandHasHelpWithValidExamples();
+    void theUsageLineHasAllThatIsRequired();
     void completes_data();
     void completes();
     void anUnknownTopicIsAnError();
@@ -42,6 +44,20 @@ void TestHelpText::everyCommandHasHelpWithValidExamples()
         for (const QString &example : entry.examples) {
             const auto parsed = parseLine(example.section(u'>', 0, 0));
             QVERIFY2(parsed && parsed->command == entry.command, qPrintable(example));
+        }
+    }
+}
+
+void TestHelpText::theUsageLineHasAllThatIsRequired()
+{
+    static const QRegularExpression optional(QStringLiteral(R"(\[[^\]]*\]|\|\S+|\.\.\.)"));
+    for (const CommandEntry &entry : subcommandsOf({}) + subcommandsOf(QStringLiteral("fix"))
+             + subcommandsOf(QStringLiteral("clusters"))) {
+        const QString usage = entry.name + u' ' + QString(entry.operands).remove(optional).toLower();
+        const auto parsed = parseLine(usage);
+        QVERIFY2(parsed || !parsed.error().detail.contains(u"requires --"), qPrintable(usage));
+        for (const OptionEntry &option : optionsOfCommand(entry)) {
+            QVERIFY2(!usage.contains(option.name) || !option.summary.contains(u"default"), qPrintable(usage));
         }
     }
 }
