@@ -25,6 +25,14 @@ struct Candidate : Hypothesis {
 
 Confidence grade(const Candidate &candidate);
 
+struct TracedSetting {
+    QString text; ///< empty: none
+    QVector<Evidence> evidence;
+};
+
+/// What its sentence adds. A changed file may have other unusual lines, which a proven cause must not blame.
+TracedSetting settingToName(const Candidate &candidate);
+
 /// The component exits for its own reason, long after the last log line that supports the hypothesis.
 bool hasNewerReason(const Symptom &symptom, const Candidate &candidate);
 

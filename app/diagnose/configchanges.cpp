@@ -61,6 +61,35 @@ bool ConfigChange::isNarrow() const
     return !differences.isEmpty() && differences.size() <= kFewDifferences;
 }
 
+QString settingsOf(const ConfigChange &change)
+{
+    QStringList settings;
+    for (const ErrorMatch &each : change.differences) {
+        // A volume and its mount repeat the path of the flag that needs them.
+        const QString value = each.object().section(QStringLiteral(": "), 1);
+        const auto hasValue = [&](const QString &known) { return known.mid(known.indexOf(u'/')) == value; };
+        if (!value.startsWith(u'/') || std::ranges::none_of(settings, hasValue)) {
+            settings.append(each.object());
+        }
+    }
+    const QString &file = change.change->subject;
+    return change.isNarrow() ? QStringLiteral("%1 [%2]").arg(settings.join(u"; "), file) : file;
+}
+
+QVector<ErrorMatch> differencesBehind(const ConfigChange &change, const QVector<Evidence> &proof)
+{
+    static const QRegularExpression nameForm(QStringLiteral(R"([A-Za-z][\w.-]*)"));
+    QVector<ErrorMatch> shown = change.differences;
+    shown.removeIf([&](const ErrorMatch &each) {
+        const QString name = QRegularExpression::escape(nameForm.match(each.object()).captured());
+        const QRegularExpression word(QStringLiteral(R"((?<!\w)(?<!\w-)%1(?![\w-]))").arg(name));
+        return std::ranges::none_of(proof, [&](const Evidence &piece) {
+            return piece.source == each.line.source || piece.lines.join(u'\n').contains(word);
+        });
+    });
+    return shown.isEmpty() ? change.differences : shown;
+}
+
 qint64 ConfigChanges::ageOf(const Fact &change) const
 {
     return facts().now(change.source.node) - parseTimestamp(displayValue(change.value)).value_or(0);

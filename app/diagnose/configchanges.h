@@ -22,6 +22,13 @@ struct ConfigChange {
     bool isNarrow() const;
 };
 
+/// "SETTING; SETTING [FILE]", or only the file if too many settings differ.
+QString settingsOf(const ConfigChange &change);
+
+/// The differences that the proof of a cause shows. If it shows none, any of them may be the reason: then
+/// all.
+QVector<ErrorMatch> differencesBehind(const ConfigChange &change, const QVector<Evidence> &proof);
+
 class ConfigChanges {
 public:
     ConfigChanges(const ErrorCatalog &book, const Impact &impact) : m_book(book), m_impact(impact) { }

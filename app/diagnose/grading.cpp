@@ -239,6 +239,7 @@ void Grader::select(Candidate candidate)
         if (isAffected && each.setting.isEmpty() && isSameFault) {
             each.setting = candidate.setting;
             each.settingEvidence = candidate.settingEvidence;
+            each.change = candidate.change;
         }
     }
 }
@@ -287,12 +288,13 @@ CauseVerdict Grader::verdictOf(const Candidate &candidate) const
         verdict.chain = causalChain(candidate, symptoms, m_impact);
         verdict.chain.first().node = verdict.node;
     }
-    for (const Evidence &each : candidate.settingEvidence) {
+    const TracedSetting traced = settingToName(candidate);
+    for (const Evidence &each : traced.evidence) {
         if (!overlap(verdict.proof + verdict.supports, {each})) {
             (candidate.rule ? verdict.supports : verdict.proof).append(each);
         }
     }
-    const QString setting = shortenMessage(candidate.setting);
+    const QString setting = shortenMessage(traced.text);
     if (!verdict.sentence.in({}).contains(setting)) {
         verdict.sentence = TextRenderer::withSuffix(verdict.sentence, " ({settings})")
                                .with(QStringLiteral("settings"), setting);

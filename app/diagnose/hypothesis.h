@@ -6,7 +6,7 @@
 // confidence and order. Values that refer to the books; the RuleEvaluator's thread.
 
 #include "core/diagnosis.h"
-#include "diagnose/impact.h"
+#include "diagnose/configchanges.h"
 
 namespace gordian {
 
@@ -27,6 +27,7 @@ struct Hypothesis {
     QString object; ///< that its error names: two errors about one object are one fault
     QString setting; ///< the setting or object that it was traced to
     QVector<Evidence> settingEvidence;
+    std::optional<ConfigChange> change; ///< that `setting` lists, if it does
 };
 
 struct Hypotheses {

@@ -17,21 +17,6 @@ namespace gordian {
 
 namespace {
 
-QString settingsOf(const ConfigChange &change)
-{
-    QStringList settings;
-    for (const ErrorMatch &each : change.differences) {
-        // A volume and its mount repeat the path of the flag that needs them.
-        const QString value = each.object().section(QStringLiteral(": "), 1);
-        const auto hasValue = [&](const QString &known) { return known.mid(known.indexOf(u'/')) == value; };
-        if (!value.startsWith(u'/') || std::ranges::none_of(settings, hasValue)) {
-            settings.append(each.object());
-        }
-    }
-    const QString &file = change.change->subject;
-    return change.isNarrow() ? QStringLiteral("%1 [%2]").arg(settings.join(u"; "), file) : file;
-}
-
 /// A warning about a certificate's subject is the fault if that very user is rejected.
 bool namesSameIdentity(const Finding &warning, const Symptom &symptom)
 {
@@ -186,6 +171,7 @@ Hypothesis Tracer::fromError(const Symptom &symptom, const ErrorMatch &error,
     if (change && (change->matchesError || (change->isSpecific && change->isOwn))) {
         made.setting = change->isNarrow() || settings.isEmpty() ? settingsOf(*change) : made.setting;
         made.settingEvidence = evidenceOf(*change);
+        made.change = change;
         if (verdict.fixes.isEmpty() && !reliesOnTenantText(facts(), verdict)) {
             verdict.fixes = fromChange(symptom, *change).value_or(Hypothesis()).verdict.fixes;
         }
@@ -224,6 +210,7 @@ std::optional<Hypothesis> Tracer::fromChange(const Symptom &symptom, const Confi
         !change.matchesError && (!change.isSpecific || (m_impact.isSecondary(symptom) && !symptom.isDown()));
     if (!made.isCircumstantial && (change.matchesError || change.isOwn)) {
         made.setting = settingsOf(change);
+        made.change = change;
         made.settingEvidence = made.verdict.proof;
     }
     EvidenceSet evidenceSet;
@@ -289,6 +276,7 @@ std::optional<Hypothesis> Tracer::trace(const Symptom &symptom) const
     if (auto unmet = fromCheck(symptom, checks)) {
         if (isOwnSetting && change->isNarrow()) {
             unmet->setting = settingsOf(*change);
+            unmet->change = change;
             unmet->settingEvidence = evidenceOf(*change);
         }
         return unmet;

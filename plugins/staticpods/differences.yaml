@@ -297,6 +297,7 @@ errors:
       - 'version = [23]'
       - 'config_path = ./etc/containerd/certs.d.'
       - '(?:bin|conf)_dir = .(?:/opt/cni/bin|/usr/lib/cni|/etc/cni/net.d).'
+      - 'bin_dirs = \[.(?:/opt/cni/bin|/usr/lib/cni).\]'
     title: '{component} config was changed before the failure and differs from the defaults'
     why: >-
       The file changed in the last 24 hours and differs from the kubeadm and package defaults. It is used by the failing component or one of its

@@ -25,6 +25,7 @@ private slots:
     void anApiObjectBelongsToNoNode();
     void aChainConcernsOneFault();
     void faultsThatBlockEachOtherGetOneFix();
+    void aProvenCauseNamesOnlyItsOwnSetting();
     void aCauseRecommendsItsRecovery();
     void theEngineNamesNoComponentOrProbe();
     void effectsFollowFromTheGraph();
@@ -107,6 +108,22 @@ void TestVerdict::faultsThatBlockEachOtherGetOneFix()
     }
     QVERIFY(std::ranges::is_partitioned(both.actions,
                                         [](const Action &each) { return each.kind != Action::Kind::Unit; }));
+}
+
+void TestVerdict::aProvenCauseNamesOnlyItsOwnSetting()
+{
+    const auto cluster = readCaseFixture(causeDirectory(QStringLiteral("containerd-cri-disabled"))
+                                         + QLatin1String("/sick-edited.case"));
+    QVERIFY(cluster.has_value());
+    const CauseVerdict cause = m_diagnostician->diagnose(*cluster).causes.value(0);
+    QCOMPARE(cause.confidence, Confidence::Confirmed);
+    QStringList said{cause.sentence.in(QStringLiteral("en"))};
+    QVERIFY2(said.first().contains(u"disabled_plugins = [") && said.first().contains(u"config.toml"),
+             qPrintable(said.first()));
+    for (const Evidence &each : cause.proof + cause.supports) {
+        said += each.lines;
+    }
+    QCOMPARE(said.filter(QRegularExpression(QStringLiteral("bin_dirs|max_concurrent"))), QStringList());
 }
 
 void TestVerdict::aCauseRecommendsItsRecovery()
