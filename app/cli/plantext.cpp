@@ -138,7 +138,8 @@ void addFix(Sheet &sheet, const Plan &plan, const Diagnosis &diagnosis, const Ph
     sheet.add(Tone::Plain, 2, CliText::tr("%n symptom(s) should clear", nullptr, int(plan.clears.size())));
     addFindings(sheet, plan.clears, plan, diagnosis);
     if (!plan.stays.isEmpty()) {
-        sheet.add(Tone::Plain, 2, CliText::tr("%n will remain", nullptr, int(plan.stays.size())));
+        sheet.add(Tone::Plain, 2,
+                  CliText::tr("%n not linked to the cause may remain", nullptr, int(plan.stays.size())));
         addFindings(sheet, plan.stays, plan, diagnosis);
     }
 }

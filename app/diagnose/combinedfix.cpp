@@ -58,6 +58,21 @@ Fix combined(Fix fix, const Fix &other)
 
 } // namespace
 
+QStringList findingsClearedBy(const Fix &fix, const CauseVerdict &cause, const QVector<CauseVerdict> &causes)
+{
+    const auto isIncluded = [&](const Fix &part) {
+        return part.node == fix.node && !part.actions.isEmpty()
+            && std::ranges::all_of(part.actions,
+                                   [&](const Action &each) { return fix.actions.contains(each); });
+    };
+    QStringList cleared = cause.explains;
+    for (const CauseVerdict &other : causes) {
+        cleared += std::ranges::any_of(other.fixes, isIncluded) ? other.explains : QStringList();
+    }
+    cleared.removeDuplicates();
+    return cleared;
+}
+
 void offerCombinedFixes(QVector<CauseVerdict> &causes,
                         const std::function<bool(qsizetype, qsizetype)> &shareOutage)
 {

@@ -16,4 +16,8 @@ namespace gordian {
 void offerCombinedFixes(QVector<CauseVerdict> &causes,
                         const std::function<bool(qsizetype, qsizetype)> &shareOutage);
 
+/// The IDs ("node/check") of the findings that `fix`, offered for `cause`, should clear: also those of every
+/// other cause whose own fix it includes.
+QStringList findingsClearedBy(const Fix &fix, const CauseVerdict &cause, const QVector<CauseVerdict> &causes);
+
 } // namespace gordian

@@ -131,7 +131,8 @@ QVector<Block> transcriptBlocks(const ReportContext &context, const FixRunRecord
                              ? context.say(QT_TRANSLATE_NOOP("report", "Expected to clear"))
                              : context.say(QT_TRANSLATE_NOOP("report", "Expected to clear, still present")),
                          transcript.notCleared)
-           << titledList(context.say(QT_TRANSLATE_NOOP("report", "Expected to remain")), transcript.stays);
+           << titledList(context.say(QT_TRANSLATE_NOOP("report", "Not linked to the cause")),
+                         transcript.stays);
     for (const TranscriptStep &step : transcript.steps) {
         blocks << stepBlocks(context, step);
     }

@@ -7,6 +7,7 @@
 #include "core/overallhealth.h"
 #include "core/system.h"
 #include "demo/demonode.h"
+#include "diagnose/combinedfix.h"
 #include "fix/nodefixruns.h"
 #include "fix/planner.h"
 #include "fix/quorum.h"
@@ -43,13 +44,13 @@ QString operatorIdentity()
 /// Records the predictions and current findings.
 void predictOutcome(Plan &plan, const CauseVerdict &cause, const Diagnosis &diagnosis)
 {
-    plan.clears = cause.explains;
+    plan.clears = findingsClearedBy(plan.fix, cause, diagnosis.causes);
     for (const Finding &finding : diagnosis.findings) {
         const QString id = finding.node + QLatin1Char('/') + finding.id;
-        if (isFaulty(finding.health) && !cause.explains.contains(id)) {
+        if (isFaulty(finding.health) && !plan.clears.contains(id)) {
             plan.stays.append(id);
         }
-        if (isFaulty(finding.health) || cause.explains.contains(id)) {
+        if (isFaulty(finding.health) || plan.clears.contains(id)) {
             plan.says.insert(id, finding.says);
         }
     }

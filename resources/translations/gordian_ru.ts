@@ -2410,8 +2410,8 @@
         <translation>Должно быть устранено</translation>
     </message>
     <message>
-        <source>Will not resolve</source>
-        <translation>Не будет устранено</translation>
+        <source>Not linked to the cause; may remain</source>
+        <translation>Связь с причиной не установлена; может остаться</translation>
     </message>
     <message>
         <source>&amp;Stop after this step</source>

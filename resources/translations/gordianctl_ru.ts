@@ -664,11 +664,11 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n will remain</source>
+        <source>%n not linked to the cause may remain</source>
         <translation>
-            <numerusform>Останется %n</numerusform>
-            <numerusform>Останутся %n</numerusform>
-            <numerusform>Останутся %n</numerusform>
+            <numerusform>Может остаться %n (связь с причиной не установлена)</numerusform>
+            <numerusform>Могут остаться %n (связь с причиной не установлена)</numerusform>
+            <numerusform>Могут остаться %n (связь с причиной не установлена)</numerusform>
         </translation>
     </message>
     <message>

@@ -1524,8 +1524,8 @@
         <translation>Должны исчезнуть, но пока сохраняются</translation>
     </message>
     <message>
-        <source>Expected to remain</source>
-        <translation>Предположительно останутся</translation>
+        <source>Not linked to the cause</source>
+        <translation>Связь с причиной не установлена</translation>
     </message>
     <message>
         <source>Value</source>

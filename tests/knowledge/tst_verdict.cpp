@@ -3,6 +3,7 @@
 
 // The rules of "The verdict" in architecture.md, with the built-in packs.
 
+#include "diagnose/combinedfix.h"
 #include "diagnose/diagnose.h"
 #include "pluginhost/pluginhost.h"
 #include "support/casefixture.h"
@@ -106,6 +107,12 @@ void TestVerdict::faultsThatBlockEachOtherGetOneFix()
         QVERIFY(std::ranges::all_of(single.actions,
                                     [&](const Action &each) { return both.actions.count(each) == 1; }));
     }
+    const QStringList cleared = findingsClearedBy(both, causes.at(0), causes);
+    QVERIFY(!causes.at(1).explains.isEmpty() && causes.at(1).explains != causes.at(0).explains);
+    for (const QString &finding : causes.at(0).explains + causes.at(1).explains) {
+        QVERIFY2(cleared.contains(finding), qPrintable(finding));
+    }
+    QCOMPARE(findingsClearedBy(causes.at(0).fixes.at(1), causes.at(0), causes), causes.at(0).explains);
     QVERIFY(std::ranges::is_partitioned(both.actions,
                                         [](const Action &each) { return each.kind != Action::Kind::Unit; }));
 }

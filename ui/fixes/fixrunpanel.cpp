@@ -321,7 +321,7 @@ void FixRunPanel::addVerification(const FixRunPreview &sheet)
         addText(point + sheet.clears.join(QLatin1Char('\n') + point), false);
     }
     if (!sheet.stays.isEmpty()) {
-        addText(tr("Will not resolve"), true);
+        addText(tr("Not linked to the cause; may remain"), true);
         addText(point + sheet.stays.join(QLatin1Char('\n') + point), false);
     }
 }

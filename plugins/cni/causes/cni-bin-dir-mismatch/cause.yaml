@@ -28,7 +28,7 @@ supports:
   - hint: seen cni.log.network-program-not-in-foreign-dir and seen cni.text.bin-dir-setting
   - hint: seen cni.text.bin-dir-setting
 prior: 0.25
-explains: [cni]
+explains: [cni, cni.loopback]
 tell: [cni.binaries, runtime.config]
 steps:
   - text: Compare the runtime's CNI search path with the location of the binaries.

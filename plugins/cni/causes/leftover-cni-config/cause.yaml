@@ -128,6 +128,7 @@ supports:
         - seen cni.log.weave-program-fails
   - hint: seen cni.text.other-file
 prior: 0.2
+explains: [cni, cni.rivals]
 tell: [cni.config, cni.state]
 steps:
   - text: List the CNI config files in order of precedence.
