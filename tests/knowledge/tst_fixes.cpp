@@ -4,6 +4,7 @@
 // Tests pack fixes on the fixtures of their causes: each is offered at least once, with no unfilled
 // placeholders, and its commands are valid shell syntax.
 
+#include "diagnose/combinedfix.h"
 #include "diagnose/diagnose.h"
 #include "match/matcher.h"
 #include "pluginhost/pluginhost.h"
@@ -13,6 +14,7 @@
 #include <QDir>
 #include <QProcess>
 #include <QRegularExpression>
+#include <QTemporaryFile>
 #include <QTest>
 
 #include <algorithm>
@@ -62,6 +64,9 @@ private slots:
     void isOffered();
     void isOfferedForVariant_data();
     void isOfferedForVariant();
+    void clearsWhatItsProofShows();
+    void noStepOverwritesAFile();
+    void theStepForTheCriPluginKeepsOtherSettings();
 
 private:
     void offersOf(const QString &cause, const QString &form, const QString &fix, QVector<Fix> *offers) const;
@@ -138,6 +143,76 @@ void TestFixes::isOffered()
             QVERIFY2(!isFileAction || action.file.startsWith(QLatin1Char('/')), qPrintable(action.file));
         }
     }
+}
+
+/// In a fixture with one fault, a warning from the file or output that proves the cause is part of that
+/// fault.
+void TestFixes::clearsWhatItsProofShows()
+{
+    QStringList left;
+    for (const QString &file : caseFiles(QStringLiteral("sick*.case"))) {
+        if (!QFileInfo(file).dir().exists(QStringLiteral("fix.yaml"))) {
+            continue;
+        }
+        const Diagnosis diagnosis = m_diagnostician->diagnose(readCaseFixture(file).value());
+        const CauseVerdict cause = diagnosis.causes.value(0);
+        const QStringList cleared = findingsClearedBy(cause.fixes.value(0), cause, diagnosis.causes);
+        for (const Finding &finding : cause.fixes.isEmpty() ? QVector<Finding>() : diagnosis.findings) {
+            const SourceRef source = finding.evidence.value(0).source;
+            const SourceRef fault = cause.proof.value(0).source;
+            const bool isSameOutput = !fault.isNull() && fault.node == source.node
+                && fault.probe == source.probe && fault.section == source.section;
+            if (finding.health == Health::Degraded && isSameOutput
+                && !cleared.contains(finding.node + u'/' + finding.id)) {
+                left << cause.id + u' ' + finding.id;
+            }
+        }
+    }
+    // This fix changes the CA in kubelet.conf, not its client certificate.
+    left.removeAll(QStringLiteral("kubelet-stale-ca-after-rotation kubelet.embedded-certificate"));
+    QVERIFY2(left.isEmpty(), qPrintable(left.join(u'\n')));
+}
+
+/// The file may hold settings that have nothing to do with the fault. A step edits it, appends to it, or
+/// first tests that there is nothing to lose. Its own files are in /root or the working directory.
+void TestFixes::noStepOverwritesAFile()
+{
+    static const QRegularExpression overwrite(
+        QStringLiteral("(?:(?<![>\\d-])>|\\btee) *[\"']?(?!/root/|/dev/)[/{$]"));
+    static const QRegularExpression guard(QStringLiteral(R"(set -C;|\[ -[es] \S+ \] \|\|)"));
+    QVector<FixStep> steps;
+    for (const CauseRule &cause : m_plugins.knowledge().causes()) {
+        steps += cause.steps;
+    }
+    for (const ErrorPattern &pattern : m_plugins.knowledge().errorPatterns()) {
+        steps += pattern.steps;
+    }
+    QStringList overwriting;
+    for (const FixStep &step : std::as_const(steps)) {
+        if (step.command.contains(overwrite) && !step.command.contains(guard)) {
+            overwriting << step.command;
+        }
+    }
+    QVERIFY2(overwriting.isEmpty(), qPrintable(overwriting.join(u'\n')));
+}
+
+void TestFixes::theStepForTheCriPluginKeepsOtherSettings()
+{
+    const QByteArray rest =
+        "[plugins.'io.containerd.cri.v1.images'.registry]\n  config_path = '/etc/containerd/cri'\n";
+    QTemporaryFile file;
+    QVERIFY(file.open());
+    file.write(
+        "disabled_plugins = [\"cri\", 'io.containerd.cri.v1.runtime', 'io.containerd.grpc.v1.cri', 'zfs']\n"
+        + rest);
+    file.close();
+    QString command =
+        m_plugins.knowledge().cause(QStringLiteral("containerd-cri-disabled"))->steps.at(1).command;
+    command.replace(QLatin1String("{path.runtime-settings}"), file.fileName());
+    QCOMPARE(QProcess::execute(QStringLiteral("sh"), {QStringLiteral("-c"), command}), 0);
+    QFile edited(file.fileName());
+    QVERIFY(edited.open(QIODevice::ReadOnly));
+    QCOMPARE(edited.readAll(), "disabled_plugins = ['zfs']\n" + rest);
 }
 
 void TestFixes::isOfferedForVariant_data()

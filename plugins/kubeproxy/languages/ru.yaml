@@ -203,8 +203,12 @@ texts:
       IP-адрес Service; повторяются ошибки соединения, которых нет у kubelet.
   - en: Check the "server:" field in the kube-proxy ConfigMap.
     ru: Проверьте поле "server:" в ConfigMap kube-proxy.
-  - en: Redeploy kube-proxy.
-    ru: Переустановите kube-proxy.
+  - en: 'If the address is wrong, correct the "server:" field and keep the other settings.'
+    ru: 'Если адрес неверен, исправьте поле "server:", остальные настройки не меняйте.'
+  - en: Takes effect when kube-proxy restarts.
+    ru: Вступит в силу после перезапуска kube-proxy.
+  - en: Only if the ConfigMap or its kubeconfig is missing, redeploy kube-proxy.
+    ru: Переустановите kube-proxy, только если нет ConfigMap или kubeconfig в нём.
   - en: Replaces the ConfigMap and DaemonSet; back up custom settings first
     ru: ConfigMap и DaemonSet будут заменены; сначала сохраните свои настройки
   - en: Restart the kube-proxy DaemonSet.

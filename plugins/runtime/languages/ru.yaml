@@ -94,10 +94,10 @@ texts:
       в config.toml и не загружен.
   - en: Back up the containerd configuration.
     ru: Создайте резервную копию конфигурации containerd.
-  - en: Generate a full config.toml, and set SystemdCgroup = true if the kubelet uses systemd.
-    ru: Сгенерируйте полный config.toml и задайте SystemdCgroup = true, если kubelet использует systemd.
-  - en: 'Overwrites config.toml. To roll back, restore the backup.'
-    ru: Файл config.toml будет перезаписан. Для отката восстановите резервную копию.
+  - en: Remove "cri" from disabled_plugins in config.toml. If the list spans several lines, edit it by hand.
+    ru: Удалите "cri" из disabled_plugins в config.toml. Если список занимает несколько строк, исправьте его вручную.
+  - en: If the kubelet uses the systemd cgroup driver, set SystemdCgroup = true in the runc options.
+    ru: Если kubelet использует cgroup-драйвер systemd, задайте SystemdCgroup = true в параметрах runc.
   - en: Restart containerd and the kubelet.
     ru: Перезапустите containerd и kubelet.
   - en: Remove cri from containerd's disabled_plugins
@@ -393,10 +393,12 @@ texts:
       cgroupfs.
   - en: Compare config.toml with the effective configuration.
     ru: Сравните config.toml с действующей конфигурацией.
-  - en: 'Generate a new config.toml for the installed containerd version and set SystemdCgroup = true in it. Keep the old file.'
-    ru: 'Сгенерируйте новый config.toml для установленной версии containerd и задайте в нём SystemdCgroup = true. Старый файл сохраните.'
-  - en: 'Replace config.toml with the new file, then restart containerd and the kubelet.'
-    ru: Замените config.toml новым и перезапустите containerd и kubelet.
+  - en: >-
+      Move SystemdCgroup = true to the runc options table that the effective configuration shows, and keep the other
+      settings. If config.toml has no version line, add version = 2 at the top.
+    ru: >-
+      Перенесите SystemdCgroup = true в таблицу параметров runc из действующей конфигурации, остальные настройки не меняйте.
+      Если в config.toml нет строки version, добавьте в начало version = 2.
   - en: Set the containerd configuration version
     ru: Указать версию конфигурации containerd
   - en: 'Set version = 2 in config.toml: without it, containerd ignores sections with fully qualified plugin names.'

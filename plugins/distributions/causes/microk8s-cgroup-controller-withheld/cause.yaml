@@ -22,7 +22,7 @@ steps:
   - text: If cpuset is not delegated, set Delegate=yes for the kubelite service.
     command: >-
       d=/etc/systemd/system/snap.microk8s.daemon-kubelite.service.d; mkdir -p $d && printf '[Service]\nDelegate=yes\n'
-      > $d/delegate.conf && systemctl daemon-reload && snap restart microk8s
+      >> $d/delegate.conf && systemctl daemon-reload && snap restart microk8s
     risk: 'MicroK8s restarts. To roll back: remove delegate.conf.'
   - text: >-
       If the cpu cgroup controller is missing, stop the service that runs real-time threads (often rtkit-daemon) and

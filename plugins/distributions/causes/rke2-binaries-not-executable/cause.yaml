@@ -27,7 +27,7 @@ steps:
       systemctl is-active fapolicyd; findmnt -T /var/lib/rancher -o TARGET,OPTIONS; ausearch -m avc,fanotify -ts recent
   - text: If fapolicyd blocks the binaries, allow execution from the RKE2 or k3s directories.
     command: >-
-      printf 'allow perm=any all : dir=%s\n' /var/lib/rancher/ /opt/cni/ /run/k3s/ /var/lib/kubelet/ >
+      printf 'allow perm=any all : dir=%s\n' /var/lib/rancher/ /opt/cni/ /run/k3s/ /var/lib/kubelet/ >>
       /etc/fapolicyd/rules.d/80-rke2.rules && fagenrules --load && systemctl restart fapolicyd
     risk: Any binary in these directories can run.
   - text: >-

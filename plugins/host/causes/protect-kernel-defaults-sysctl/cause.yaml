@@ -29,7 +29,7 @@ prior: 0.2
 tell: [host.kernel-settings, kubelet.config, kubelet.journal]
 steps:
   - text: Write the required sysctls to a file in /etc/sysctl.d and apply them.
-    command: printf 'vm.overcommit_memory = 1\nvm.panic_on_oom = 0\nkernel.panic = 10\nkernel.panic_on_oops = 1\nkernel.keys.root_maxkeys = 1000000\nkernel.keys.root_maxbytes = 25000000\n' > /etc/sysctl.d/90-kubelet.conf && sysctl --system
+    command: printf 'vm.overcommit_memory = 1\nvm.panic_on_oom = 0\nkernel.panic = 10\nkernel.panic_on_oops = 1\nkernel.keys.root_maxkeys = 1000000\nkernel.keys.root_maxbytes = 25000000\n' >> /etc/sysctl.d/90-kubelet.conf && sysctl --system
     risk: The node reboots 10 seconds after a kernel panic
   - text: Restart the kubelet service.
     command: systemctl restart {unit.kubelet}

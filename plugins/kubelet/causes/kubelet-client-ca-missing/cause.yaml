@@ -35,7 +35,7 @@ steps:
   - text: Check which files are missing from the PKI directory.
     command: ls -l {path.pki}/
   - text: Copy ca.crt (never the key) from another node, or extract it from kubelet.conf on any node.
-    command: 'sed -n ''s/.*certificate-authority-data: //p'' {path.kubelet-kubeconfig} | base64 -d > {path.ca-cert}'
+    command: '[ -s {path.ca-cert} ] || sed -n ''s/.*certificate-authority-data: //p'' {path.kubelet-kubeconfig} | base64 -d > {path.ca-cert}'
     risk: 'Recreates ca.crt; compare it with the copy on another node.'
   - text: Restart the kubelet and verify that /healthz returns ok.
     command: systemctl restart {unit.kubelet}; sleep 5; curl -s http://127.0.0.1:10248/healthz

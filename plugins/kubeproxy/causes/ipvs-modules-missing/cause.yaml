@@ -30,7 +30,7 @@ steps:
   - text: Check that the ip_vs and nf_conntrack modules and the ipset tool are available.
     command: lsmod | grep -E 'ip_vs|nf_conntrack'; ipset --version
   - text: Add the IPVS and nf_conntrack modules to /etc/modules-load.d/ipvs.conf and load them.
-    command: printf 'ip_vs\nip_vs_rr\nip_vs_wrr\nip_vs_sh\nnf_conntrack\n' > /etc/modules-load.d/ipvs.conf && systemctl restart systemd-modules-load
+    command: printf 'ip_vs\nip_vs_rr\nip_vs_wrr\nip_vs_sh\nnf_conntrack\n' >> /etc/modules-load.d/ipvs.conf && systemctl restart systemd-modules-load
     risk: Loads kernel modules; nothing restarts.
   - text: Restart the kube-proxy pods.
     command: kubectl -n kube-system delete pod -l k8s-app=kube-proxy

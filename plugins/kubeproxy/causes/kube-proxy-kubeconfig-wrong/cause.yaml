@@ -33,7 +33,10 @@ tell: [kube-proxy.log, kube-proxy.health]
 steps:
   - text: Check the "server:" field in the kube-proxy ConfigMap.
     command: kubectl -n kube-system get configmap kube-proxy -o yaml | grep -E 'server:|kubeconfig:'
-  - text: Redeploy kube-proxy.
+  - text: 'If the address is wrong, correct the "server:" field and keep the other settings.'
+    command: kubectl -n kube-system edit configmap kube-proxy
+    risk: Takes effect when kube-proxy restarts.
+  - text: Only if the ConfigMap or its kubeconfig is missing, redeploy kube-proxy.
     command: kubeadm init phase addon kube-proxy --kubeconfig {path.admin-kubeconfig}
     risk: Replaces the ConfigMap and DaemonSet; back up custom settings first
   - text: Restart the kube-proxy DaemonSet.

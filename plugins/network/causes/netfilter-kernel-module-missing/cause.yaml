@@ -28,7 +28,7 @@ steps:
   - text: Try loading the netfilter modules for the running kernel.
     command: uname -r; ls /lib/modules; modprobe -a ip_tables iptable_nat xt_comment nf_conntrack nft_fib_inet
   - text: If nf_conntrack is available but not loaded, as with MicroK8s, load it now and at boot.
-    command: modprobe nf_conntrack && echo nf_conntrack > /etc/modules-load.d/nf_conntrack.conf
+    command: modprobe nf_conntrack && echo nf_conntrack >> /etc/modules-load.d/nf_conntrack.conf
     risk: Loads kernel modules; nothing restarts.
   - text: If an upgrade removed the running kernel's directory from /lib/modules, drain and reboot the node.
     command: kubectl drain {node} --ignore-daemonsets --delete-emptydir-data; systemctl reboot

@@ -21,7 +21,7 @@ steps:
   - text: >-
       Narrow the [Match] section of the .network file (by interface name or driver), and set ManageForeignRoutes=no and
       ManageForeignRoutingPolicyRules=no for networkd.
-    command: mkdir -p /etc/systemd/networkd.conf.d && printf '[Network]\nManageForeignRoutes=no\nManageForeignRoutingPolicyRules=no\n' > /etc/systemd/networkd.conf.d/kubernetes.conf && systemctl restart systemd-networkd
+    command: mkdir -p /etc/systemd/networkd.conf.d && printf '[Network]\nManageForeignRoutes=no\nManageForeignRoutingPolicyRules=no\n' >> /etc/systemd/networkd.conf.d/kubernetes.conf && systemctl restart systemd-networkd
     risk: Restarting networkd may briefly interrupt node networking
 sources:
   - https://github.com/projectcalico/calico/issues/2471

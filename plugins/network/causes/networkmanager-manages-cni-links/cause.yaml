@@ -24,7 +24,7 @@ steps:
   - text: Check the state of the CNI interfaces in NetworkManager.
     command: nmcli device
   - text: Add the CNI interfaces to unmanaged-devices in NetworkManager.
-    command: printf '[keyfile]\nunmanaged-devices=interface-name:cali*;interface-name:tunl*;interface-name:vxlan.calico;interface-name:flannel*;interface-name:cni*;interface-name:cilium*;interface-name:lxc*\n' > /etc/NetworkManager/conf.d/kubernetes.conf && systemctl reload NetworkManager
+    command: printf '[keyfile]\nunmanaged-devices=interface-name:cali*;interface-name:tunl*;interface-name:vxlan.calico;interface-name:flannel*;interface-name:cni*;interface-name:cilium*;interface-name:lxc*\n' >> /etc/NetworkManager/conf.d/kubernetes.conf && systemctl reload NetworkManager
     risk: Takes effect when the component reloads its configuration.
   - text: On cloud nodes, also disable nm-cloud-setup.
     command: systemctl disable --now nm-cloud-setup.service nm-cloud-setup.timer

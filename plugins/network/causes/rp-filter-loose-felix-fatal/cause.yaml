@@ -17,7 +17,7 @@ explains: [felix, cni, kube-proxy]
 tell: [network.addresses, cni.agent-log]
 steps:
   - text: Set rp_filter to 1 in /etc/sysctl.d/99-calico.conf and apply it.
-    command: printf 'net.ipv4.conf.all.rp_filter = 1\nnet.ipv4.conf.default.rp_filter = 1\n' > /etc/sysctl.d/99-calico.conf && sysctl --system
+    command: printf 'net.ipv4.conf.all.rp_filter = 1\nnet.ipv4.conf.default.rp_filter = 1\n' >> /etc/sysctl.d/99-calico.conf && sysctl --system
     risk: May break asymmetric routing on the node
   - text: Or upgrade Calico (3.20 and later do not require changing rp_filter).
 sources: [https://docs.tigera.io/calico/latest/reference/felix/configuration]

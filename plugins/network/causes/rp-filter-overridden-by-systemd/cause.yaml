@@ -21,7 +21,7 @@ steps:
   - text: Compare the rp_filter value for "all" with the values on the lxc and cilium interfaces.
     command: sysctl -a 2>/dev/null | grep -E 'rp_filter' | grep -E 'all|lxc|cilium'
   - text: Set rp_filter to 0 for lxc interfaces in /etc/sysctl.d/90-override.conf and restart systemd-sysctl.
-    command: echo 'net.ipv4.conf.lxc*.rp_filter = 0' > /etc/sysctl.d/90-override.conf && systemctl restart systemd-sysctl
+    command: echo 'net.ipv4.conf.lxc*.rp_filter = 0' >> /etc/sysctl.d/90-override.conf && systemctl restart systemd-sysctl
     risk: The kernel no longer checks pod interfaces for IP spoofing; Cilium does this itself
 sources:
   - https://docs.cilium.io/en/stable/operations/system_requirements/

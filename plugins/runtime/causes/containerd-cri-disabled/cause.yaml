@@ -31,9 +31,11 @@ tell: [runtime.config-file, runtime.plugins]
 steps:
   - text: Back up the containerd configuration.
     command: cp -a {path.runtime-settings} /root/config.toml.before
-  - text: Generate a full config.toml, and set SystemdCgroup = true if the kubelet uses systemd.
-    command: containerd config default > {path.runtime-settings}
-    risk: 'Overwrites config.toml. To roll back, restore the backup.'
+  - text: Remove "cri" from disabled_plugins in config.toml. If the list spans several lines, edit it by hand.
+    command: |-
+      sed -i -E "/^ *disabled_plugins/ s/[\"'](io.containerd.(grpc.v1.)?)?cri(.v1.[a-z]+)?[\"'] *,? *//g" {path.runtime-settings}
+    risk: 'The command changes only one setting; diff config.toml against the backup to verify.'
+  - text: If the kubelet uses the systemd cgroup driver, set SystemdCgroup = true in the runc options.
   - text: Restart containerd and the kubelet.
     command: systemctl restart containerd {unit.kubelet}
     risk: Containers keep running; pods whose settings changed are recreated. Do one node at a time.

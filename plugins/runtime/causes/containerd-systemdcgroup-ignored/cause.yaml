@@ -28,10 +28,13 @@ tell: [runtime.config, runtime.config-file]
 steps:
   - text: Compare config.toml with the effective configuration.
     command: containerd config dump | grep -n -B6 SystemdCgroup
-  - text: 'Generate a new config.toml for the installed containerd version and set SystemdCgroup = true in it. Keep the old file.'
-    command: containerd config default > /root/config.toml.new
+  - text: Back up the containerd config.toml.
+    command: cp -a {path.runtime-settings} /root/config.toml.before
+  - text: >-
+      Move SystemdCgroup = true to the runc options table that the effective configuration shows, and keep the other
+      settings. If config.toml has no version line, add version = 2 at the top.
     risk: Takes effect when the component reloads its configuration.
-  - text: 'Replace config.toml with the new file, then restart containerd and the kubelet.'
+  - text: Restart containerd and the kubelet.
     command: systemctl restart containerd {unit.kubelet}
     risk: Containers keep running; pods whose settings changed are recreated. Do one node at a time.
 sources:

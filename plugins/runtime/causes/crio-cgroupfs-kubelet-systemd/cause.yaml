@@ -25,7 +25,7 @@ steps:
   - text: Compare the kubelet and runtime cgroup drivers.
     command: crio config 2>/dev/null | grep cgroup_manager; grep cgroupDriver {path.kubelet-config}
   - text: Drain the node and set cgroup_manager = "systemd" in a CRI-O drop-in file.
-    command: printf '[crio.runtime]\ncgroup_manager = "systemd"\nconmon_cgroup = "pod"\n' > /etc/crio/crio.conf.d/02-cgroup-manager.conf
+    command: (set -C; printf '[crio.runtime]\ncgroup_manager = "systemd"\nconmon_cgroup = "pod"\n' > /etc/crio/crio.conf.d/02-cgroup-manager.conf)
     risk: 'Creates a drop-in file. To roll back, delete it.'
   - text: Restart CRI-O, then the kubelet.
     command: systemctl restart crio {unit.kubelet}
