@@ -12,6 +12,7 @@ namespace gordian {
 namespace {
 
 constexpr int kBrokenPipe = 141; // 128 + SIGPIPE
+constexpr int kUntrustedProgram = 122; // guard/script/executables.sh
 constexpr qsizetype kErrorCap = 4096;
 
 // Truncation may split a mark; its remains at either end are not output.
@@ -132,6 +133,13 @@ Artifact answered(const QString &node, const RequestedProbe &question, const Fra
     made.errors = status.body.left(kErrorCap);
     while (made.errors.endsWith('\n')) {
         made.errors.chop(1);
+    }
+    // Output that was produced without one of its programs would mislead. The last error line is the path.
+    if (made.state == ArtifactState::Collected && made.exitCode == kUntrustedProgram) {
+        made.state = ArtifactState::NotCollected;
+        made.note = UntrustedPathNote;
+        made.errors = status.body.trimmed().split('\n').last().left(kErrorCap);
+        return withoutSecrets(made);
     }
 
     const bool head = question.probe.keep == Keep::Head;

@@ -133,14 +133,11 @@ QByteArray pathCheckScript(const QVector<Probe> &probes)
         + words.join(' ') + "'\n";
 }
 
-/// Files checked before the wave: may root execute them, or pass them to a client as kubeconfig?
+/// Files that PATH does not protect: may root execute them, or pass them to a client as kubeconfig?
 QByteArray executablesOf(const Probe &probe)
 {
-    const QStringList kubeconfigs = loadsKubeconfig(probe.run)
-        ? referencedPaths(probe.run).filter(QStringLiteral("conf"))
-        : QStringList();
-    return "gn_execs=" + withPathVariables(quoted((executablesIn(probe.run) + probe.anyOf).join(u' ')))
-        + " gn_configs=" + withPathVariables(quoted(kubeconfigs.join(u' '))) + '\n';
+    return "gn_paths=" + withPathVariables(quoted(literalPathsIn(probe.run).join(u' ')))
+        + " gn_configs=" + withPathVariables(quoted(kubeconfigsOf(probe.run).join(u' '))) + '\n';
 }
 
 } // namespace
@@ -212,8 +209,8 @@ QByteArray scriptPrologue(const QByteArray &nonce, const QVector<Distribution> &
 {
     static const QByteArray filter = quoted(QString::fromUtf8(filterProgram()));
     static const QByteArray engine =
-        minifyScript(trustShell() + guardText("number.sh") + scriptText(QStringLiteral("prologue.sh"))
-                     + scriptText(QStringLiteral("engine.sh")))
+        minifyScript(trustShell() + guardText("searchpath.sh") + guardText("number.sh")
+                     + scriptText(QStringLiteral("prologue.sh")) + scriptText(QStringLiteral("engine.sh")))
             .replace("@SECRETS@", secretPathsCase());
     return "gn_n=" + nonce + "\ngn_filter=" + filter + '\n'
         + QByteArray(engine).replace("@PLACES@\n", distributionPathsShell(distributions));

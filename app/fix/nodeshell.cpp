@@ -6,7 +6,6 @@
 #include "collect/script.h"
 #include "core/legacynames.h"
 #include "fix/log.h"
-#include "guard/executables.h"
 #include "guard/guardscript.h"
 #include "guard/secretpaths.h"
 #include "guard/secretwords.h"
@@ -38,11 +37,9 @@ QByteArray scriptText(const char *name)
 QByteArray agentText()
 {
     const QByteArray common = trustShell() + guardText("number.sh") + scriptText("digests.sh");
-    QByteArray agent = scriptText("ownership.sh") + scriptText("contents.sh") + scriptText("agent.sh");
-    QStringList tools = executablesIn(QString::fromUtf8(common + agent));
-    // Exclude its own functions and path patterns.
-    tools.removeIf([](const QString &name) { return name.contains(u'/') || name.contains(u'_'); });
-    agent.replace("@TOOLS@", tools.join(u' ').toUtf8()).replace("@FORBIDDEN@", secretPathsCase());
+    QByteArray agent = guardText("searchpath.sh") + scriptText("ownership.sh") + scriptText("contents.sh")
+        + scriptText("agent.sh");
+    agent.replace("@FORBIDDEN@", secretPathsCase());
     return "gr_common=" + shellWord(common) + "\ngr_filter=" + shellWord(filterProgram()) + "\ngr_patch="
         + shellWord(scriptText("patch.awk")) + "\ngr_legacy=" + shellWord(kStoredFixDirectory) + '\n' + agent;
 }

@@ -32,11 +32,15 @@ QStringList pathsInCommand(const QString &shell)
 QByteArray neededBy(const QString &shell)
 {
     QStringList needed;
+    const QChar kind = loadsKubeconfig(shell) ? u'k' : u'r';
     for (const QString &path : pathsInCommand(shell)) {
-        needed.append((loadsKubeconfig(shell) ? u'k' : u'r') + path);
+        needed.append(kind + path);
     }
-    for (const QString &executable : executablesIn(shell)) {
-        needed.append(u'x' + executable);
+    for (const QString &name : namesIn(shell)) {
+        needed.append(u'x' + name);
+    }
+    for (const QString &path : literalPathsIn(shell)) {
+        needed.append(u'p' + path);
     }
     needed.removeDuplicates();
     needed.sort();

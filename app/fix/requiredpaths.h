@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// Extracts the paths a fix command opens and runs from its text, so root can check their permissions first
+// Extracts the paths and programs that a fix command mentions, so that it is refused before its first change
 // (script/ownership.sh). Pure functions, any thread.
 
 #include <QByteArray>
@@ -11,7 +11,8 @@
 namespace gordian {
 
 /// Space-separated words, each with a prefix: `r` a path that is read, with its wildcards; `k` the same, but
-/// possibly a client kubeconfig; `x` an executable. Entries that do not exist on the node are harmless.
+/// possibly a client kubeconfig; `x` a word that may name a program; `p` a path that may be one. Entries that
+/// do not exist on the node are harmless.
 QByteArray neededBy(const QString &shell);
 
 } // namespace gordian

@@ -6,4 +6,4 @@ gordian_add_module(guard
 qt_add_resources(gordian_guard guard_script PREFIX /gordian/guard BASE script
                  FILES script/allowedlists.awk script/allowlist.awk script/allowlist.txt script/secretblobs.awk
                        script/filter.awk script/number.sh script/secretlines.awk script/secretmanifest.awk script/secretnames.awk script/secretobjects.awk script/secretoutput.awk script/secretrules.awk script/secretrules.txt
-                       script/secretshapes.awk script/secretvalue.awk script/secretwords.txt script/trust.sh script/executables.sh)
+                       script/secretshapes.awk script/secretvalue.awk script/secretwords.txt script/trust.sh script/executables.sh script/searchpath.sh)

@@ -3,88 +3,80 @@
 
 #include "guard/executables.h"
 
+#include "guard/referencedpaths.h"
+
 #include <QRegularExpression>
 
 namespace gordian {
 
 namespace {
 
-/// Removes text that only mentions a binary or a path: comments, patterns and redirections.
-QString withoutMentions(QString shell)
+/// The first group of each match outside comment lines, sorted and unique.
+QStringList captured(const QRegularExpression &pattern, QString shell)
 {
     static const QRegularExpression comment(QStringLiteral(R"re((?m)^[ \t]*#.*$)re"));
-    static const QRegularExpression casePattern(QStringLiteral(R"re((;;|\bcase [^\n;]*? in)\s[^();`]*\))re"));
-    static const QRegularExpression filterScript(
-        QStringLiteral(R"re((?<=\bgrep|\bawk|\bsed) (?:[^'"\n|;&()`]|"[^'"\n(`]*")*'[^']*')re"));
-    static const QRegularExpression redirection(QStringLiteral(R"re(\d?[<>]+ *[\w/.-]+)re"));
-    return shell.remove(comment)
-        .remove(filterScript)
-        .remove(redirection)
-        .replace(QLatin1String("\\\n"), QLatin1String(" "))
-        .replace(casePattern, QStringLiteral("\\1;"));
-}
-
-/// A quoted list of names in a variable is data, unless the variable is used as a command: in="crictl exec".
-QString withoutQuotedValues(const QString &shell)
-{
-    static const QRegularExpression assignment(QStringLiteral(R"re(\b(\w+)=(["'])([^"'\n(`]*)\2)re"));
-    QString text = QString(shell).replace(assignment, QStringLiteral("\\1="));
-    for (const QRegularExpressionMatch &stored : assignment.globalMatch(shell)) {
-        const QRegularExpression call(QStringLiteral(R"re(\$%1 (?:[a-z-]|"\$))re").arg(stored.captured(1)));
-        if (text.contains(call)) {
-            text += u'\n' + stored.captured(3);
-        }
+    QStringList found;
+    for (const QRegularExpressionMatch &match : pattern.globalMatch(shell.remove(comment))) {
+        found.append(match.captured(1));
     }
-    return text;
-}
-
-/// The words of one simple command that may be executed. A leading variable may be empty or a wrapper.
-QStringList commandWords(const QString &command)
-{
-    static const QRegularExpression prefix(QStringLiteral(
-        R"re(^(?:then|do|else|if|elif|while|until|exec|!|\{|\w+=.*|\$\{?[A-Za-z_]\w*\}?|\d?[<>].*)$)re"));
-    static const QRegularExpression wrapper(QStringLiteral(
-        R"re((?:^|/)(?:chroot|command|env|flock|gr_said|ionice|nice|nohup|nsenter|recall|requires|runuser|set|setpriv)re"
-        R"re(|setsid|(?:ba|da)?sh|stdbuf|sudo|theirs|time|timeout|unshare|xargs|\.)$)re"));
-    QStringList words = command.simplified().split(u' ', Qt::SkipEmptyParts);
-    while (!words.isEmpty() && words.first().contains(prefix)) {
-        words.removeFirst();
-    }
-    if (words.value(0).contains(wrapper)) {
-        return words;
-    }
-    const qsizetype exec = words.indexOf(QLatin1String("-exec"));
-    return words.mid(0, 1) + (exec < 0 ? QStringList() : words.mid(exec + 1, 1));
+    found.removeDuplicates();
+    found.sort();
+    return found;
 }
 
 } // namespace
 
-QStringList executablesIn(const QString &shell)
+QStringList namesIn(const QString &shell)
 {
-    static const QRegularExpression quoting(QStringLiteral(R"re(["'\\])re"));
-    static const QRegularExpression arithmetic(QStringLiteral(R"re(\$\(\([^()]*\)\))re"));
-    static const QRegularExpression separator(QStringLiteral(R"re([\n;|&()`])re"));
-    static const QRegularExpression executable(
-        QStringLiteral(R"re(^(?:[A-Za-z][\w.+-]*|(?:\{path\.[a-z-]+\})?(?:/[\w.+*-]+)+)$)re"));
-    QString text = withoutQuotedValues(withoutMentions(shell).replace(arithmetic, QStringLiteral("0")));
-    QStringList words;
-    const QStringList commands = text.remove(quoting).split(separator, Qt::SkipEmptyParts);
-    for (const QString &command : commands) {
-        words += commandWords(command).filter(executable);
-    }
+    // Not part of a path, a flag or a variable, but possibly the default of one: ${tool:-kubeadm}.
+    static const QRegularExpression word(
+        QStringLiteral(R"re((?:(?<![\w$/.+-])|(?<=:-))([A-Za-z][\w.+-]*+)(?![=/]))re"));
+    const QStringList names = captured(word, shell);
     // Any phase of kubeadm may look these up in PATH, for a version or to detect the runtime.
-    if (words.contains(QLatin1String("kubeadm"))) {
-        words += QStringLiteral("crictl docker kubelet systemctl").split(u' ');
-    }
-    words.removeDuplicates();
-    words.sort();
-    return words;
+    return names.contains(QLatin1String("kubeadm"))
+        ? captured(word, shell + QLatin1String("\ncrictl docker kubelet systemctl"))
+        : names;
+}
+
+QStringList literalPathsIn(const QString &shell)
+{
+    static const QRegularExpression path(
+        QStringLiteral(R"re((?<![\w/.*?\])}\\:-])(?!/(?:etc|proc|sys|dev(?!/shm))/))re"
+                       R"re(((?:\{path\.[a-z-]+\}|/[\w.+@-]++(?=/))(?:/[\w.+@-]++)*+)(?![/*?\[]|\$\w))re"));
+    return captured(path, expandDirectories(shell));
 }
 
 bool loadsKubeconfig(const QString &shell)
 {
-    static const QRegularExpression client(QStringLiteral(R"re(\b(?:kubectl|kubeadm) +[a-z"$-])re"));
-    return withoutQuotedValues(withoutMentions(shell)).contains(client);
+    static const QRegularExpression client(QStringLiteral(
+        R"re(\b(kubectl +(?:[a-z]+\b(?!-)|["$-])|kubeadm +(?:["$-]|alpha|certs|config|init|join|reset|token|upgrade)))re"));
+    return !captured(client, shell).isEmpty();
+}
+
+QStringList kubeconfigsOf(const QString &shell)
+{
+    static const QRegularExpression byName(
+        QStringLiteral(R"re(kubeconfig|/\.kube/|kubernetes\}?/[^/]+\.conf$)re"));
+    static const QRegularExpression argument(QStringLiteral(R"re((?:--kubeconfig[= ]+|KUBECONFIG=)(\S+))re"));
+    static const QRegularExpression variable(QStringLiteral(R"re(^"?\$\{?([a-z]\w*))re"));
+    static const QRegularExpression implicit(QStringLiteral(R"re(\b(kubeadm|k0s) )re"));
+    if (!loadsKubeconfig(shell)) {
+        return {};
+    }
+    QStringList files = referencedPaths(shell).filter(byName);
+    for (const QString &value : captured(argument, shell)) {
+        const QString name = variable.match(value).captured(1);
+        const QRegularExpression assignment(QStringLiteral(R"re(\b%1=(\S+))re").arg(name));
+        files += referencedPaths(name.isEmpty() ? value : captured(assignment, shell).join(u' '));
+    }
+    if (!captured(implicit, shell).isEmpty()) {
+        files.append(QStringLiteral("{path.admin-kubeconfig}"));
+    }
+    if (captured(argument, shell).isEmpty()) {
+        files.append(QStringLiteral("/root/.kube/config"));
+    }
+    files.removeDuplicates();
+    return files;
 }
 
 } // namespace gordian

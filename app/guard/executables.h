@@ -2,19 +2,25 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// Statically finds the executables a shell snippet may run. The node checks them before root runs the snippet
-// (script/executables.sh). Pure functions, any thread.
+// What a shell snippet mentions. The node decides what may run when it resolves a command
+// (script/searchpath.sh); these lists cover what does not go through PATH, and let a fix be refused before it
+// starts. None of them tells commands from arguments. Pure functions, any thread.
 
 #include <QStringList>
 
 namespace gordian {
 
-/// Names and absolute paths (with wildcards and placeholders such as "{path.programs}") in command position,
-/// and the arguments of wrappers such as `timeout`. Sorted. Errs toward too many: a name that is not an
-/// executable is not found on the node. A name built at run time needs `requires NAME`.
-QStringList executablesIn(const QString &shell);
+/// Every word outside comments that could be a program's name, and the programs that kubeadm starts. Sorted.
+QStringList namesIn(const QString &shell);
+
+/// Absolute paths outside comments, /etc and the kernel's file systems, without those that contain wildcards
+/// or variables. They may start with a placeholder, such as "{path.programs}". Sorted.
+QStringList literalPathsIn(const QString &shell);
 
 /// Whether it may start a Kubernetes client, which runs the credential plugins of its kubeconfig.
 bool loadsKubeconfig(const QString &shell);
+
+/// The kubeconfig files of such a client, in the form of referencedPaths(); empty if there is no client.
+QStringList kubeconfigsOf(const QString &shell);
 
 } // namespace gordian

@@ -11,7 +11,7 @@ namespace gordian {
 
 /// A file in script/, verbatim.
 QByteArray guardText(const char *name);
-/// script/trust.sh: path ownership and mode checks.
+/// script/trust.sh and script/executables.sh: ownership and mode checks of paths and programs.
 QByteArray trustShell();
 
 } // namespace gordian

@@ -6,8 +6,6 @@
 #include "casefile/casestore.h"
 #include "cli/arguments.h"
 #include "diagnose/diagnose.h"
-#include "guard/executables.h"
-#include "guard/referencedpaths.h"
 #include "overview/snapshot.h"
 #include "pluginhost/pluginhost.h"
 #include "report/brief.h"
@@ -60,19 +58,6 @@ private slots:
                     partial.put(artifact);
                     QVERIFY2(exitCode(partial) == ExitCode::PartlyDiagnosed, qPrintable(artifact.probe));
                 }
-            }
-        }
-    }
-
-    /// The guard would skip such a probe for a "!" in sshd_config or nftables.conf.
-    void probesThatRunKubectlReadNoHostConfiguration()
-    {
-        for (const Probe &probe : m_plugins.knowledge().probes()) {
-            if (!loadsKubeconfig(probe.run)) {
-                continue;
-            }
-            for (const QString &path : referencedPaths(probe.run).filter(u"conf"_s)) {
-                QVERIFY2(path.contains(u"kube"), qPrintable(probe.id + u' ' + path));
             }
         }
     }

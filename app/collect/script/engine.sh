@@ -78,6 +78,11 @@ gn_probe() {
     eval "$gn_run" 9>&1
 }
 
+# A probe that has called a withheld program ends like one that `requires` stops, even if it ignored the failure.
+gn_denied() {
+    ! gx_denied "$$.$gn_w.$gn_j." || { printf '\n%s\n' "$gt_why" >&2; gn_x=122; }
+}
+
 # Probe $1: sets gn_id and the rest, and gn_why if it is not to be run.
 gn_read() {
     gn_i=$1
@@ -118,6 +123,7 @@ gn_ask() {
                 gn_probe
             )
             gn_x=$?
+            gn_denied
             gn_now
             echo >&2
             echo "$gn_x $gn_t" >&2
@@ -218,6 +224,7 @@ gn_among() {
 
 # Closes the frames of the probe that exited with gn_x. False stops the lane.
 gn_ended() {
+    gn_denied
     gn_now
     gn_state=ran
     if [ "$gn_x" -ge 128 ] && { [ "$gn_t" -ge $((gn_t0 + gn_sec * 100)) ] || [ "$gn_t" -ge "$gn_stop" ]; }; then
@@ -502,14 +509,14 @@ gn_main() {
     fi
 }
 
-# Skips probes that would execute a file that another account can change. System accounts may own files that root reads, but not
-# files it executes, so these checks have their own cache.
+# Skips probes that declare an untrusted program, name one by its path, or load a kubeconfig that could run one. PATH protects all other
+# calls. System accounts may own files that root reads, but not files it executes, so these checks have their own cache.
 gn_executables() {
     gt_daemons= gt_good=$gn_strict gt_open=$gt_nl gn_z= gn_i=0
-    while [ $((gn_i += 1)) -le "$gn_probes" ]; do "gn_q$gn_i"; gn_z="$gn_z $gn_execs $gn_configs"; done
+    while [ $((gn_i += 1)) -le "$gn_probes" ]; do "gn_q$gn_i"; gn_z="$gn_z $gn_paths"; done
     # Usually all of them pass, and together they take a few calls of `ls`. A recording has its own binaries.
     # shellcheck disable=SC2086 # names and patterns
-    if [ -n "$ROOT" ] || gx_check $gn_z; then gn_z=; fi
+    if [ -n "$ROOT" ] || gx_named $gn_z; then gn_z=; fi
     while [ $((gn_i -= 1)) -gt 0 ]; do
         "gn_q$gn_i"
         gn_allowed || gn_off="$gn_off,$gn_i, ${gt_why%%"$gn_nl"*}$gn_nl"
@@ -519,7 +526,8 @@ gn_executables() {
 
 gn_allowed() {
     # shellcheck disable=SC2086 # names and patterns
-    [ -z "$gn_z" ] || gx_check $gn_execs || return 1
+    [ -z "$gn_z" ] || gx_named $gn_paths || return 1
+    for gn_f in $gn_any; do [ ! -e "$gx_box/withheld/$gn_f" ] || gx_check "$gn_f" || return 1; done
     for gn_f in $gn_configs; do gx_kubeconfig "$gn_f" || return 1; done
 }
 
@@ -626,7 +634,7 @@ if [ "$gn_uid" = 0 ] && [ -z "$ROOT" ]; then
     export HOME=/root
     gx_bundled=$gp_path_programs
     gx_init awk cat date grep gzip head ionice ls readlink renice sed setpriv sleep tail wc || gn_unsafe=$gt_why
-    gx_check crictl || gn_unusable=crictl
+    [ ! -e "$gx_box/withheld/crictl" ] || gn_unusable=crictl
 fi
 gn_strict=$gt_good gt_root=$ROOT gt_daemons=1
 gn_pace

@@ -10,7 +10,7 @@
 
 set +e +u +x
 unset CONTAINERD_ADDRESS ENV BASH_ENV CDPATH GREP_OPTIONS LANGUAGE SYSTEMD_PAGER PAGER KUBECONFIG KUBERC CURL_HOME DOCKER_CONFIG XDG_CONFIG_HOME
-unset IFS
+unset IFS GORDIAN_PATH
 LC_ALL=C LANG=C SYSTEMD_COLORS=0 SYSTEMD_PAGER= TZ=${TZ-}
 export LC_ALL LANG SYSTEMD_COLORS SYSTEMD_PAGER
 [ -n "$TZ" ] || unset TZ
@@ -32,12 +32,8 @@ NL='
 gn_kind= gp_above= gp_path_data= gp_path_config= gp_path_programs= gp_path_runtime_socket= gp_path_runtime_config=
 @PLACES@
 
-# A binary in an untrusted directory is still installed: it must not be diagnosed as missing.
-have() {
-    command -v "$1" >/dev/null 2>&1 && return
-    case $1 in */*) return 1 ;; esac
-    [ -n "$gx_dropped" ] && gx_find "$1" && [ -n "$gx_files" ]
-}
+# Also true for a withheld program (searchpath.sh): it must not be diagnosed as missing.
+have() { command -v "$1" >/dev/null 2>&1; }
 
 have_cri() { [ -z "$gn_unusable" ] && have crictl; }
 
@@ -230,6 +226,8 @@ recall() {
         gn_k=${#gn_asked}
         gn_x=$("$@" 2>/dev/null)
         eval "gn_code$gn_k=$? gn_text$gn_k=\$gn_x"
+        # Each probe that calls a withheld program must be reported.
+        [ ! -e "$gx_box/withheld/$1" ] || { eval "$gn_v="; return 126; }
         gn_asked="$gn_asked<$*>$gn_k "
         ;;
     esac
@@ -319,6 +317,7 @@ theirs() (
     gn_owner() { gn_a=${gn_a:-$3}; }
     gn_a=; rows gn_owner "$(ls -ldn "$ROOT$gt_why")"
     [ "${gn_a:-0}" != 0 ] || gn_a=65534
+    [ ! -e "$gx_box/withheld/$1" ] || exec "$@"
     # Root's group may read more than the owner.
     have setpriv && exec setpriv --reuid "$gn_a" --regid 65534 --clear-groups "$@"
 )

@@ -5,13 +5,14 @@
 # runs on its own: the workstation calls one function at a time and reads its output.
 #
 # Defined above this script: gr_n (a nonce that marks replies), gr_top (backup and journal directory), gr_legacy (its
-# name before 0.7.0), and gr_common (guard/script/trust.sh and digests.sh); also ownership.sh (path ownership) and contents.sh (file contents).
+# name before 0.7.0), and gr_common (guard/script/trust.sh and digests.sh); also guard/script/searchpath.sh,
+# ownership.sh (path ownership) and contents.sh (file contents).
 #
 # Exit codes: 3 path not in the expected state, 4 no space to write, 6 another fix is in progress, 7 not readable, 8 bad backup,
 # 122 writable by an unprivileged account, 124 timed out, 125 interrupted.
 
 set +e +u +x
-unset ENV BASH_ENV CDPATH GREP_OPTIONS LANGUAGE IFS KUBECONFIG KUBERC TMPDIR
+unset ENV BASH_ENV CDPATH GREP_OPTIONS LANGUAGE IFS KUBECONFIG KUBERC TMPDIR GORDIAN_PATH
 LC_ALL=C LANG=C SYSTEMD_COLORS=0 SYSTEMD_PAGER=
 export LC_ALL LANG SYSTEMD_COLORS SYSTEMD_PAGER
 umask 077
@@ -24,7 +25,9 @@ eval "$gr_common"
 # A recording has its own binaries.
 gt_me=$([ -n "${GORDIAN_ROOT-}" ] || PATH=/usr/bin:/bin:$PATH; id -u) gr_unsafe=
 if [ "$gt_me" = 0 ]; then
-    [ -n "${GORDIAN_ROOT-}" ] || gx_init @TOOLS@ || gr_unsafe=$gt_why
+    # These are checked in advance, so that no call stops halfway.
+    [ -n "${GORDIAN_ROOT-}" ] || gx_init awk base64 cat cp cut date dd df du find head id ls mv pgrep readlink restorecon rm rmdir sed setsid sh \
+        sha256sum sort stat sync systemctl tail timeout tr wc || gr_unsafe=$gt_why
     # sudo may keep the HOME of another user, and tools read settings there.
     HOME=/root
     export HOME
@@ -52,6 +55,7 @@ gr_do() {
     echo "$gr_n A $gr_i"
     # Earlier checks may be stale, except for our directory, which only root can create or move.
     gt_good=$gt_nl gt_open=$gt_nl gx_safe=' '
+    export GORDIAN_PROBE="$$.$gr_i"
     if [ -n "$gr_unsafe" ] && [ "$1" != gr_tools ]; then
         echo "$gr_unsafe"
         gr_e=122
@@ -360,6 +364,7 @@ gr_run() {
             echo 125 >"$r.new" && gr_me $$ >"$r.pid" || exit
             timeout -k 5 "$t" sh -c "$x" </dev/null >>"$r.out" 2>&1
             e=$?
+            ! gx_denied "$GORDIAN_PROBE" || { printf "\n%s\n" "$gt_why" >>"$r.out"; e=122; }
             while [ $# -gt 1 ]; do
                 gr_digest "$2" >"$KEEP/$1.after"
                 shift 2

@@ -17,6 +17,7 @@ gr_clean() {
 gr_said() {
     gr_x=$("$@" 2>&1)
     gr_e=$?
+    ! gx_denied "$GORDIAN_PROBE" || { gr_exposed "$gt_why"; return; }
     [ -z "$gr_x" ] || printf '%s\n' "$gr_x" | gr_clean
     return "$gr_e"
 }

@@ -69,17 +69,17 @@ gr_here() {
 
 # May root run a command that needs the paths in $1 (fix/requiredpaths.h)?
 gr_fit() {
-    gr_x='' gr_d=''
+    gr_x='' gr_d='' gr_p=''
     set -f
     for gr_w in $1; do
-        case $gr_w in x*) gr_x="$gr_x ${gr_w#?}" ;; *) gr_d="$gr_d ${gr_w#?}" ;; esac
+        case $gr_w in x*) gr_x="$gr_x ${gr_w#?}" ;; p*) gr_p="$gr_p ${gr_w#?}" ;; *) gr_d="$gr_d ${gr_w#?}" ;; esac
     done
     # shellcheck disable=SC2086 # one word each
-    { set -- $1; gt_prefetch $gr_d; set +f; gx_check $gr_x; } || { gr_exposed "$gt_why"; return; }
+    { set -- $1; gt_prefetch $gr_d; set +f; gx_named $gr_p && gr_programs $gr_x; } || { gr_exposed "$gt_why"; return; }
     for gr_w; do
         gr_d=${gr_w%%/*} gr_w=${gr_w#?}
         gr_f=${gr_w%%[*?[]*}
-        case $gr_d in x*) continue ;; esac
+        case $gr_d in [px]*) continue ;; esac
         # Write access there controls how the wildcards expand.
         if [ "$gr_f" != "$gr_w" ]; then
             gr_readable "${gr_f%/*}/" || { gr_exposed "$gt_why"; return; }
@@ -90,6 +90,14 @@ gr_fit() {
             [ "$gr_d" = k ] && [ -f "$gr_p" ] && grep -qI 'contexts"* *:' "$gr_p" || continue
             gx_kubeconfig "$gr_p" || { echo "$gt_why"; return 122; }
         done
+    done
+}
+
+# False if one of these words names a program that root may not run. `at` is also an English word.
+gr_programs() {
+    ! gx_check "$@" || return 0
+    for gr_w; do
+        gx_check "$gr_w" || gx_daemons "$gt_why" || return 1
     done
 }
 

@@ -1,6 +1,5 @@
 [ -z "$ROOT" ] || na recorded-node
 [ -d /var/log/pods ] || na no-kubelet
-requires ip bridge nsenter
 have nsenter || { echo 'missing nsenter'; exit 0; }
 pod_row() {
   case $ROW in

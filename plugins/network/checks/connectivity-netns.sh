@@ -1,6 +1,5 @@
 # Gordian sets PODS (PID ...).
 [ -z "$ROOT" ] || na recorded-node
-requires bridge grep ip ip6tables-save ipset iptables-legacy-save iptables-save nft nsenter tc
 # Runs a command in the network namespace of $pid; 0 is the node's.
 inside() { if [ "$pid" = 0 ]; then "$@"; else nsenter -t "$pid" -n "$@"; fi; }
 # Listing rules or policies would load their kernel module.

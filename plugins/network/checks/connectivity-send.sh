@@ -1,6 +1,5 @@
 # Gordian sets TESTS (METHOD,SOURCE,TARGET,PORT or SIZE,PID,COUNT,NAME ...), ROUTES (SOURCE,TARGET[,PID] ...) and WAIT (seconds).
 [ -n "${TESTS-}" ] || na no-tests
-requires bash dd ip nsenter od ping timeout
 number WAIT PACE
 limit=$((WAIT * PACE))
 # Each of these prints "sent", and one word for each answer.

@@ -1,4 +1,3 @@
-requires iptables-save ip6tables ip6tables-save
 # Service rules can number in the tens of thousands, so only a summary of them leaves the node.
 rules() {
   exec awk -v flows="$ROOT/proc/net/nf_conntrack" '

@@ -50,6 +50,7 @@ grep -lsE '^(ExecStart=.*(swapon|swapfile|zramswap)|\[Swap\])' /etc/systemd/syst
 # systemd-sysctl applies the files by name, and the last value wins.
 for binary in /usr/lib/systemd/systemd-sysctl /lib/systemd/systemd-sysctl; do [ ! -x $binary ] || break; done
 protected=$(grep -hsE '^(protectKernelDefaults: *true|[^#]*--protect-kernel-defaults(=true|[ "]|$))' {path.kubelet-config} {path.kubelet-flags} /etc/default/kubelet /etc/sysconfig/kubelet)
+requires $binary
 saved=$($binary --cat-config) && printf '%s\n' "$saved" | awk -F= -v protected="${protected:+1}" -v edited="$(edited_since_boot /etc/sysctl.d /etc/sysctl.conf | tr '\n' ' ')" '
   function running(key,    path, value) { path = key; gsub(/\./, "/", path); if ((getline value <("/proc/sys/" path)) > 0) return value; return "" }
   /^# \// { file = substr($0, 3) }

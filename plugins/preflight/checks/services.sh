@@ -2,7 +2,6 @@
 {use:kubelet-flags}
 {use:api-reachable}
 {use:changed-files}
-requires kubelet
 units=$(systemctl show -p Id,Type,ActiveState,LoadState,UnitFileState,WantedBy,RequiredBy,TriggeredBy,Requires,ExecStart,ExecStartPre,EnvironmentFiles,FragmentPath,DropInPaths,MainPID,Restart,User,Group,SupplementaryGroups,WorkingDirectory,LimitNOFILE \
   {unit.kubelet} {unit.runtime} crio cri-docker etcd haproxy keepalived ssh sshd \
   $(systemctl list-units --type service,timer,path --state active --plain --no-legend | awk '/^[a-z]/ && !/@|^(dbus|systemd-([fjlnpu]|rem)|netplan|cloud-|run-)/ { print $1 }')) || exit

@@ -26,7 +26,7 @@ probes:
     writer: root
     title: Effective CRI-O configuration
     ask: crio status config
-    run: requires conmon crun runc; crio status config 2>/dev/null || crio config 2>/dev/null
+    run: crio status config 2>/dev/null || crio config 2>/dev/null
     anyOf: [crio]
     paths: ['*/etc/crio/crio.conf', '*/etc/crio/crio.conf.d/*']
     syntax: toml

@@ -11,10 +11,18 @@
 
 namespace gordian {
 
+/// Without the developer's own directories in PATH: root would check every script in them at each start.
+inline QProcessEnvironment nodeEnvironment()
+{
+    QProcessEnvironment made = QProcessEnvironment::systemEnvironment();
+    made.insert(QStringLiteral("PATH"), QStringLiteral("/usr/sbin:/usr/bin:/sbin:/bin"));
+    return made;
+}
+
 struct ShellSetup {
     QString program = QStringLiteral("/bin/dash");
     QStringList arguments{QStringLiteral("-s")};
-    QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();
+    QProcessEnvironment environment = nodeEnvironment();
     QString directory = QStringLiteral("/");
 };
 

@@ -50,6 +50,15 @@ Action command(const QString &text)
     return made;
 }
 
+/// A program in PATH that records its calls in the file `ran`.
+void plant(const FixSandbox &scene, const char *name, uid_t owner, mode_t mode = 0755)
+{
+    scene.put(QLatin1String(name),
+              "#!/bin/sh\necho x >>" + scene.path(QStringLiteral("ran")).toUtf8() + '\n');
+    give(scene, name, owner);
+    QCOMPARE(::chmod(scene.path(QLatin1String(name)).toUtf8().constData(), mode), 0);
+}
+
 Fix of(const Action &action, const QString &verification = QStringLiteral("true"))
 {
     Fix made;
@@ -102,6 +111,9 @@ private slots:
     void applySkipsNewlyUntrustedPath_data();
     void applySkipsNewlyUntrustedPath();
     void rollbackSkipsNewlyUntrustedPath();
+    void aComputedCommandIsStoppedWhenItResolves_data();
+    void aComputedCommandIsStoppedWhenItResolves();
+    void unusedUntrustedProgramsDoNotBlockAFix();
     void backupsAreWritableOnlyByRoot();
     void resistsSymlinkRace();
     void namesAndValuesAreNeverRun_data();
@@ -170,6 +182,10 @@ void TestFixRunHostile::planRejectsUntrustedPaths_data()
     row("a binary that a command runs", "bin/kubectl", commandToken("kubectl version"));
     row("a binary in a pipeline", "bin/kubectl", commandToken("echo x | kubectl version"));
     row("a binary run by path", "bin/kubectl", commandToken("timeout 5 @/bin/kubectl version"));
+    row("a binary behind a function", "bin/kubectl",
+        commandToken("quietly() { \"$@\" >/dev/null; }; quietly kubectl version"));
+    row("a binary behind awk", "bin/kubectl", commandToken("awk 'BEGIN { system(\"kubectl version\") }'"));
+    row("a binary in a default value", "bin/kubectl", commandToken("\"${client:-kubectl}\" version"));
     row("the rollback command", "home", [](const FixSandbox &scene) {
         Action action = command(QStringLiteral("true"));
         action.undo = QStringLiteral("cp %1 /dev/null").arg(scene.path(QStringLiteral("home/config.toml")));
@@ -193,9 +209,7 @@ void TestFixRunHostile::planRejectsUntrustedPaths()
     FixSandbox scene;
     grantAccess(scene);
     const QString ran = scene.path(QStringLiteral("ran"));
-    scene.put(QStringLiteral("bin/kubectl"), "#!/bin/sh\necho x >>" + ran.toUtf8() + '\n');
-    QFile::setPermissions(scene.path(QStringLiteral("bin/kubectl")), QFile::Permissions(0x7755));
-    give(scene, "bin/kubectl");
+    plant(scene, "bin/kubectl", ExternalBox);
     scene.put(QStringLiteral("etc/given"), "x\n");
     give(scene, "etc/given");
     scene.put(QStringLiteral("etc/mixed/part/x"), "x\n");
@@ -281,6 +295,58 @@ void TestFixRunHostile::rollbackSkipsNewlyUntrustedPath()
     QCOMPARE(scene.proceed(plan.id, Way::Undo).end->state, FixRunState::RolledBack);
     QVERIFY(isUntouched(scene));
     QCOMPARE(scene.changedSince(before), QByteArray());
+}
+
+void TestFixRunHostile::aComputedCommandIsStoppedWhenItResolves_data()
+{
+    QTest::addColumn<QString>("place");
+    for (const char *place : {"check", "command", "verification", "rollback"}) {
+        QTest::newRow(place) << QString::fromLatin1(place);
+    }
+}
+
+/// No text names the program, and the caller ignores its failure.
+void TestFixRunHostile::aComputedCommandIsStoppedWhenItResolves()
+{
+    QFETCH(QString, place);
+    FixSandbox scene;
+    plant(scene, "bin/kubeadm", ExternalBox);
+    const auto in = [&](const char *where) {
+        return QLatin1String(place == QLatin1String(where) ? "a=kube; timeout 9 ${a}adm 2>/dev/null; true"
+                                                           : "true");
+    };
+    Action action = command(in("command"));
+    action.check = in("check");
+    action.undo = in("rollback");
+    const Plan plan = scene.plan(of(action, in("verification")));
+    QString reported;
+    if (place == u"check") {
+        QCOMPARE(plan.refusals.size(), 1);
+        QCOMPARE(plan.refusals.first().refusalReason, RefusalReason::Exposed);
+        reported = plan.refusals.first().detail;
+    } else {
+        const auto applied = scene.begin(plan).end;
+        QVERIFY(applied);
+        const auto error =
+            place == u"rollback" ? scene.proceed(plan.id, Way::Undo).end->trouble : applied->trouble;
+        QVERIFY(error);
+        QCOMPARE(error->trouble, FixErrorCode::Exposed);
+        reported = error->detail;
+    }
+    QVERIFY(!QFile::exists(scene.path(QStringLiteral("ran"))));
+    QVERIFY2(reported.contains(scene.path(QStringLiteral("bin/kubeadm"))), qPrintable(reported));
+}
+
+void TestFixRunHostile::unusedUntrustedProgramsDoNotBlockAFix()
+{
+    FixSandbox scene;
+    plant(scene, "bin/helm", ExternalBox);
+    plant(scene, "bin/at", 1, 06755); // as Debian installs it
+    plant(scene, "bin/kubeadm", 0);
+    const Plan plan = scene.plan(of(command(QStringLiteral("# helm\necho look at this; timeout 9 kubeadm"))));
+    QVERIFY(plan.isAllowed());
+    QCOMPARE(scene.begin(plan).end->state, FixRunState::Applied);
+    QCOMPARE(scene.text(QStringLiteral("ran")), QByteArray("x\n"));
 }
 
 void TestFixRunHostile::backupsAreWritableOnlyByRoot()
