@@ -98,6 +98,8 @@ checks:
         failed: 'A control plane configuration file uses a removed API version: {subject}'
       - if: 'check kubelet.swap is degraded'
         failed: 'Swap is on, so the kubelet cannot start again'
+      - if: 'preflight.not-validated exists'
+        unknown: 'This configuration can load code, so it is not validated as root, and validation without root was not possible: {preflight.not-validated}'
       - if: 'preflight.services-read exists'
         healthy: 'Nothing that a service needs is missing or invalid'
     otherwise: {unknown: 'The data for this check could not be read'}

@@ -1,23 +1,43 @@
 # Compares what is running with what the next start would get.
 # Each of these programs can validate its configuration without applying it.
+is_used() { [ -f "$2" ] && have "$3" && systemctl -q is-enabled "$1" 2>/dev/null; }
+
+# Only for a program whose configuration cannot name code to load or run.
 validate() { # UNIT FILE COMMAND...
-  unit=$1 file=$2; shift 2
-  [ -f "$file" ] && have "$1" && systemctl -q is-enabled "$unit" 2>/dev/null || return 0
+  is_used "$@" || return 0
+  file=$2; shift 2
   "$@" "$file" >/dev/null 2>&1 || echo "cannot-start $file ($*)"
 }
-requires nft iptables-restore ip6tables-restore haproxy chronyd
+
+# A failure counts only if it does not come from a file that root could have read.
+validate_unprivileged() { # UNIT FILE COMMAND...
+  is_used "$@" || return 0
+  file=$2; shift 2
+  error=$(unprivileged "$@" "$file" 2>&1) && return
+  if ! unprivileged test -r "$file" 2>/dev/null || is_about_access "$error"; then echo "not-validated $file ($*)"; else echo "cannot-start $file ($*)"; fi
+}
+
+is_about_access() {
+  case $1 in *'Permission denied'* | *'not permitted'*) return 0 ;; esac
+  for path in $(printf '%s\n' "$1" | grep -oE '/[A-Za-z0-9_.@+/-]*[A-Za-z0-9_]' | sort -u | head -n 50); do
+    [ ! -e "$path" ] || unprivileged test -r "$path" || return 0
+  done
+  return 1
+}
+
 validate nftables /etc/nftables.conf nft -c -f
 validate nftables /etc/sysconfig/nftables.conf nft -c -f
 validate iptables /etc/sysconfig/iptables iptables-restore -w --test
 validate netfilter-persistent /etc/iptables/rules.v4 iptables-restore -w --test
 validate netfilter-persistent /etc/iptables/rules.v6 ip6tables-restore -w --test
 # HAProxy may get variables and further files from its unit.
-grep -qsF '$' /etc/haproxy/haproxy.cfg || [ -d /etc/haproxy/conf.d ] || validate haproxy /etc/haproxy/haproxy.cfg haproxy -c -f
+grep -qsF '$' /etc/haproxy/haproxy.cfg || [ -d /etc/haproxy/conf.d ] || validate_unprivileged haproxy /etc/haproxy/haproxy.cfg haproxy -c -f
 # -p needs chrony 4.
 if have chronyd && chronyd --version | grep -qE 'version ([4-9]|[1-9][0-9])'; then
   validate chrony /etc/chrony/chrony.conf chronyd -p -f
   validate chronyd /etc/chrony.conf chronyd -p -f
 fi
+# sshd -t runs and loads nothing that its configuration names, and only root can check the host keys.
 if have sshd && error=$(! sshd -t 2>&1); then case $error in *sshd_config* | *hostkeys*) echo 'cannot-start /etc/ssh/sshd_config (sshd -t)' ;; esac; fi
 
 # A reload rewrites the PID file of sshd, and replaces the worker of HAProxy.

@@ -56,7 +56,6 @@ probes:
     rights: root
     seconds: 30
 
-  # Not part of preflight.services: the guard vets every configuration file of a probe that runs kubectl as a kubeconfig.
   preflight.credentials:
     component: host
     writer: root
@@ -205,6 +204,7 @@ facts:
   preflight.pull-always: {type: text, from: [preflight.cluster], pattern: '^pull-always (?P<value>\S+) (?P<subject>.+)'}
   preflight.database: {type: text, from: [preflight.services], pattern: '^database (?P<value>.+)'}
   preflight.not-enabled: {type: text, from: [preflight.services], pattern: '^not-enabled (?P<value>.+)'}
+  preflight.not-validated: {type: text, from: [preflight.services], pattern: '^not-validated (?P<value>.+)'}
   preflight.cannot-start: {type: text, from: [preflight.services, preflight.credentials], pattern: '^cannot-start (?P<value>.+)'}
   preflight.other-binary: {type: text, from: [preflight.services], pattern: '^other-binary (?P<value>.+)'}
   preflight.changed: {type: text, from: [preflight.services], pattern: '^changed (?P<value>.+)'}

@@ -56,6 +56,8 @@ texts:
     ru: 'Компонент control plane не запустится снова без {static-pods.absent-file}'
   - en: 'A service cannot start again, because this is missing or invalid: {preflight.cannot-start}'
     ru: 'Служба не запустится снова, так как отсутствует или неверно: {preflight.cannot-start}'
+  - en: 'This configuration can load code, so it is not validated as root, and validation without root was not possible: {preflight.not-validated}'
+    ru: 'Эта конфигурация может загружать код, поэтому не проверяется от root, а проверить ее без root не удалось: {preflight.not-validated}'
   - en: 'Swap is on, so the kubelet cannot start again'
     ru: 'Swap включен, поэтому kubelet не запустится снова'
   - en: 'The next start uses a configuration or binary that has not run yet: {preflight.changed}'

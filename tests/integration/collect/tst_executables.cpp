@@ -4,11 +4,11 @@
 // Root executes nothing that another account can change: the collection script in real shells, with real file
 // ownership.
 
-#include "guard/executables.h"
 #include "pluginhost/pluginhost.h"
 #include "scriptrun.h"
 
 #include <QFile>
+#include <QFileInfo>
 #include <QStandardPaths>
 #include <QTemporaryDir>
 #include <QTest>
@@ -37,6 +37,20 @@ plant() { printf '#!/bin/sh\necho "$0" >>"$RAN"\n' >"$1"; chmod 755 "$1"; }
         setup.environment.insert(u"PATH"_s, path(u"bin"_s) + u":/usr/bin:/bin"_s);
         setup.environment.insert(u"RAN"_s, path(u"ran"_s));
         return setup;
+    }
+
+    /// A node on which the test's own directory, such as etc, lies over the system's.
+    ShellSetup withOwn(const QString &directory) const
+    {
+        ShellSetup node = withPath({});
+        node.program = u"/usr/bin/unshare"_s;
+        node.arguments = {u"-m"_s,
+                          u"sh"_s,
+                          u"-c"_s,
+                          u"mount -t overlay -o lowerdir=$0/$1:/$1 own /$1 && exec dash -s"_s,
+                          m_directory->path(),
+                          directory};
+        return node;
     }
 
     QString path(const QString &name) const { return m_directory->filePath(name); }
@@ -82,6 +96,12 @@ private slots:
                                        << "home";
         QTest::newRow("dangling symlink") << "ln -sf $PWD/home/later bin/tool"
                                           << "home";
+        QTest::newRow("symlink through a directory of another account")
+            << "mv bin/tool real; ln -s ../real home/link; ln -s home/link a; ln -s ../a bin/tool"
+            << "home";
+        QTest::newRow("symlink to a sibling")
+            << "mv bin/tool bin/real; chown 4711 bin/real; ln -s real bin/tool"
+            << "bin/real";
         QTest::newRow("interpreter") << "cp /bin/sh home; sed -i \"1c#!$PWD/home/sh\" bin/tool"
                                      << "home";
         QTest::newRow("wrapper, by path") << "plant home/x; echo exec $PWD/home/x >>bin/tool"
@@ -125,11 +145,91 @@ private slots:
         }
     }
 
-    void aTrustedBinaryBesideAnUntrustedOneRuns()
+    void aCommandIsCheckedHoweverItIsCalled_data() { addShells(); }
+    /// Each call runs the trusted program, and neither runs nor conceals the untrusted one beside it.
+    void aCommandIsCheckedHoweverItIsCalled()
     {
-        QVERIFY(prepare(u"plant bin/tool; plant bin/helm; chown 4711 bin/helm"_s));
-        collect(withPath(plainShell()), {{probe(u"uses"_s, u"tool"_s)}}, {});
-        QCOMPARE(ran().trimmed(), path(u"bin/tool"_s).toUtf8());
+        QVERIFY(prepare(u"plant bin/good; plant bin/evil; chown 4711 bin/evil"_s));
+        const QStringList calls{u"quietly() { \"$@\" >/dev/null 2>&1 || :; }; quietly %1%2"_s,
+                                u"a=%1; ${a}%2"_s,
+                                u"a=%1; exec ${a}%2"_s,
+                                u"a=%1; timeout 9 env A=1 nice ${a}%2 2>/dev/null; echo healthy"_s,
+                                u"echo %1%2 | xargs -I @ env @"_s,
+                                u"a=%1; find / -maxdepth 0 -exec ${a}%2 ';'"_s,
+                                u"echo %1%2 | sh"_s,
+                                u"awk 'BEGIN { system(\"%1\" \"%2\") }'"_s,
+                                u"awk 'BEGIN { (\"%1\" \"%2\") | getline }'"_s,
+                                u"a=%1; recall v ${a}%2; :"_s,
+                                u"a=%1; recall v ${a}%2; true"_s,
+                                u"a=%1; requires %3/${a}%2; %3/${a}%2"_s,
+                                u"%3/%1%2"_s};
+        const auto run = [&](const QString &head, const QString &tail) {
+            QVector<Probe> probes;
+            for (QString call : calls) {
+                call.replace(u"%1"_s, head).replace(u"%2"_s, tail).replace(u"%3"_s, path(u"bin"_s));
+                probes.append(probe(u"p%1"_s.arg(probes.size()), call));
+            }
+            probes.append(probe(u"last"_s, u"echo evil"_s));
+            return collect(withPath(shellOfRow()), {probes});
+        };
+        Run refused = run(u"ev"_s, u"il"_s);
+        QCOMPARE(ran(), QByteArray());
+        QCOMPARE(refused.artifacts.take(u"last"_s).output, QByteArray("evil\n"));
+        QCOMPARE(refused.artifacts.size(), calls.size());
+        for (const Artifact &each : std::as_const(refused.artifacts)) {
+            QVERIFY2(each.note == UntrustedPathNote && each.output.isEmpty(), qPrintable(each.command));
+            QCOMPARE(each.errors, path(u"bin/evil"_s).toUtf8());
+        }
+        for (const Artifact &each : run(u"go"_s, u"od"_s).artifacts) {
+            QVERIFY2(each.state == ArtifactState::Collected && each.exitCode == 0, qPrintable(each.command));
+        }
+        // In a shared shell, `recall` runs it once.
+        QVERIFY(ran().count("/good\n") >= calls.size() - 1);
+    }
+
+    void aChildWithoutOurDescriptorsFindsNoUntrustedProgram()
+    {
+        QVERIFY(prepare(u"plant bin/evil; chown 4711 bin/evil"_s));
+        const Run run =
+            collect(withPath(plainShell()), {{probe(u"a"_s, u"sh -c 'exec 6<&-; evil; expr 1 + 1'"_s)}}, {});
+        QCOMPARE(ran(), QByteArray());
+        QCOMPARE(run["a"].output, QByteArray("2\n"));
+    }
+
+    void theSystemsDirectoriesAreCheckedToo_data()
+    {
+        QTest::addColumn<QString>("setup");
+        QTest::addColumn<QString>("reported");
+        QTest::newRow("owner") << "chown 4711 tool"
+                               << "/usr/sbin/tool";
+        QTest::newRow("wrapper") << "echo exec $0/home/x >>tool"
+                                 << "/home";
+        QTest::newRow("interpreter") << "cp /bin/sh own-sh; chown 4711 own-sh; yes '#' | head -9999 >>tool; "
+                                        "sed -i '1c#!/usr/sbin/own-sh' tool"
+                                     << "/usr/sbin/own-sh";
+    }
+    void theSystemsDirectoriesAreCheckedToo()
+    {
+        QFETCH(const QString, setup);
+        QFETCH(const QString, reported);
+        QVERIFY(prepare(u"mkdir -p usr/sbin; cd usr/sbin; plant tool; "_s + setup));
+        const Run run = collect(
+            withOwn(u"usr/sbin"_s),
+            {{probe(u"a"_s, u"echo tool | sh"_s), probe(u"b"_s, u"timeout 9 chroot / echo b"_s)}}, {});
+        QCOMPARE(ran(), QByteArray());
+        QVERIFY2(run["a"].errors.endsWith(reported.toUtf8()), run["a"].errors.constData());
+        QCOMPARE(run["b"].output, QByteArray("b\n"));
+    }
+
+    void withoutMountNamespacesNothingRuns()
+    {
+        QVERIFY(prepare(u"plant bin/evil; chown 4711 bin/evil"_s));
+        ShellSetup node = withPath({});
+        node.program = u"/usr/bin/setpriv"_s;
+        node.arguments = {u"--bounding-set=-sys_admin"_s, u"dash"_s, u"-s"_s};
+        const Run run = collect(node, {{probe(u"a"_s, u"echo evil | sh"_s)}}, {});
+        QCOMPARE(ran(), QByteArray());
+        QCOMPARE(run["a"].errors, path(u"bin/evil"_s).toUtf8());
     }
 
     void theScriptsOwnToolsCannotBeShadowed()
@@ -196,20 +296,75 @@ private slots:
         QCOMPARE(collect(plainShell(), {{probe(u"a"_s, read)}}, {})["a"].output, QByteArray("own\n"));
     }
 
-    void executablesAreFoundInCommandPosition()
+    void otherConfigurationIsNotTakenForAKubeconfig()
     {
-        QVERIFY(executablesIn(u"kubeadm certs renew all"_s).contains(u"kubelet"_s));
-        for (const char *shell :
-             {"a | tool", "x=$(A=1 tool)", "f() { exec tool; }", "timeout $((3 * PACE)) tool",
-              "recall v tool -V", "set -- tool; \"$@\"", "find . -exec tool {} +",
-              "case $1 in a) tool ;; esac", "in=\"tool exec\"; $in ls", "if ! 'tool'; then :; fi",
-              "requires a \\\n tool", "$sudo tool"}) {
-            QVERIFY2(executablesIn(QLatin1String(shell)).contains(u"tool"_s), shell);
+        QVERIFY(prepare(u"plant bin/kubectl; mkdir etc; echo 'tcp flags != syn' >etc/nftables.conf; "
+                        "echo '    exec:' >etc/access"_s));
+        ShellSetup node = withPath(plainShell());
+        node.environment.insert(u"GORDIAN_ROOT"_s, m_directory->path());
+        const Run run = collect(
+            node,
+            {{probe(u"a"_s, u"kubectl --kubeconfig $ROOT/etc/admin.conf; cat $ROOT/etc/nftables.conf"_s),
+              probe(u"b"_s, u"k=$ROOT/etc/access\nkubectl --kubeconfig \"$k\""_s)}},
+            {});
+        QCOMPARE(run["a"].output, QByteArray("tcp flags != syn\n"));
+        QCOMPARE(run["b"].errors, QByteArray("/etc/access (users[].user.exec)"));
+    }
+
+    void containerdDoesNotLoadAnotherAccountsPlugins()
+    {
+        QVERIFY(prepare(u"plant bin/containerd; mkdir -p etc/containerd; "
+                        "echo \"plugin_dir = '$PWD/home'\" >etc/containerd/config.toml"_s));
+        const Run run = collect(withOwn(u"etc"_s), {{probe(u"a"_s, u"containerd config dump"_s)}}, {});
+        QCOMPARE(ran(), QByteArray());
+        QCOMPARE(run["a"].errors, path(u"home"_s).toUtf8());
+    }
+
+    void haproxyIsValidatedWithoutRoot_data()
+    {
+        QTest::addColumn<QString>("setup");
+        QTest::addColumn<QString>("result");
+        QTest::newRow("valid") << ":" << QString();
+        QTest::newRow("invalid") << "echo mistyped >>$c"
+                                 << "cannot-start";
+        QTest::newRow("missing file") << "echo bind :8443 ssl crt $PWD/none.pem >>$c"
+                                      << "cannot-start";
+        QTest::newRow("private configuration") << "chmod 600 $c"
+                                               << "not-validated";
+        QTest::newRow("private and invalid") << "echo mistyped >>$c; chmod 600 $c"
+                                             << "not-validated";
+        QTest::newRow("private list") << "install -m 600 /dev/null list; echo acl a src -f $PWD/list >>$c"
+                                      << "not-validated";
+        const QString key =
+            u"mkdir tls; openssl req -x509 -newkey ed25519 -nodes -subj /CN=a -keyout tls/a.pem.key "
+            "-out tls/a.pem 2>/dev/null; echo bind :8443 ssl crt $PWD/tls/a.pem >>$c; "_s;
+        QTest::newRow("private key") << key << "not-validated";
+        QTest::newRow("private directory") << key + u"chmod 700 tls"_s << "not-validated";
+    }
+    void haproxyIsValidatedWithoutRoot()
+    {
+        QFETCH(const QString, setup);
+        QFETCH(const QString, result);
+        if (!QFile::exists(u"/usr/sbin/haproxy"_s)) {
+            QSKIP("haproxy is not installed");
         }
-        for (const char *shell : {"journalctl -u tool", "case $1 in a | tool) ;; tool) ;; esac", "# a; tool",
-                                  "awk '/a|tool|b/'", "env a 2> tool"}) {
-            QVERIFY2(!executablesIn(QLatin1String(shell)).contains(u"tool"_s), shell);
-        }
+        QVERIFY(prepare(
+            uR"sh(printf '#!/bin/sh\n[ "$1" != -q ] || [ "$3" = haproxy ]\n' >bin/systemctl; chmod 755 bin/systemctl
+mkdir -p etc/haproxy; mkdir -m 777 open; c=etc/haproxy/haproxy.cfg
+echo "io.open('$PWD/open/ran', 'w'):close()" >home/a.lua; chown 4711 home/a.lua
+printf '%s\n' global "lua-load $PWD/home/a.lua" 'frontend a' 'timeout client 5s' 'bind :8080' >$c
+)sh"_s + setup));
+        PluginHost plugins;
+        QVERIFY(plugins.load({}, {}));
+        const QVector<Probe> probes = plugins.knowledge().probes();
+        const Probe services = *std::ranges::find(probes, u"preflight.services"_s, &Probe::id);
+        const Run run = collect(withOwn(u"etc"_s), {{services}}, {}, plugins.knowledge().distributions());
+        const QString output = QString::fromUtf8(run["preflight.services"].output);
+        QVERIFY2(output.endsWith(u"done\n"), run["preflight.services"].errors.constData());
+        QCOMPARE(output.split(u'\n').filter(u"(haproxy -c"_s).join(u' ').section(u' ', 0, 0), result);
+        const QFileInfo marker(path(u"open/ran"_s));
+        QVERIFY(marker.exists() || !result.isEmpty());
+        QVERIFY(marker.ownerId() != 0);
     }
 };
 
