@@ -284,7 +284,7 @@ QVector<OptionEntry> connectionOptions()
          {},
          CliText::tr("Do not send test packets from existing pods")},
         {QStringLiteral("--connect-timeout"), QStringLiteral("N"),
-         CliText::tr("Connection timeout in seconds (default: 8)")},
+         CliText::tr("Connection timeout in seconds (default: 8); raise it for a slow node")},
     };
 }
 

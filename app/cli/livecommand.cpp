@@ -9,6 +9,7 @@
 #include "guard/secretfilter.h"
 #include "inventory/sshcommand.h"
 #include "report/document.h"
+#include "report/leadingsymptom.h"
 #include "transport/sshline.h"
 
 #include <QDir>
@@ -22,6 +23,9 @@ namespace gordian {
 namespace {
 
 constexpr int kWaitMilliseconds = 15'000; // then the other nodes' results are printed
+constexpr std::chrono::seconds kQuietOnTerminal(3);
+constexpr std::chrono::seconds kQuietInLog(30);
+constexpr qsizetype kMaxEarlyLines = 20;
 
 bool hasEnded(const NodeRecord &record)
 {
@@ -39,6 +43,12 @@ LiveCommand::LiveCommand(const Arguments &arguments, Investigation &investigatio
     connect(&m_investigation, &Investigation::artifactArrived, this, &LiveCommand::showProgress);
     connect(&m_investigation, &Investigation::collectingChanged, this, &LiveCommand::finishIfDone);
     connect(&m_investigation, &Investigation::diagnosisChanged, this, &LiveCommand::finishIfDone);
+    connect(&m_investigation, &Investigation::nodeChanged, this, &LiveCommand::reportSlowNode);
+    connect(&m_investigation, &Investigation::diagnosisChanged, this, &LiveCommand::reportSymptoms);
+    connect(&m_quietStart, &QTimer::timeout, this, [this] {
+        m_quietStart.stop();
+        reportSymptoms();
+    });
     m_sinceLastEnd.setSingleShot(true);
     m_sinceLastEnd.setInterval(kWaitMilliseconds);
     connect(&m_sinceLastEnd, &QTimer::timeout, this, &LiveCommand::printPartialResults);
@@ -49,6 +59,41 @@ LiveCommand::LiveCommand(const Arguments &arguments, Investigation &investigatio
 }
 
 LiveCommand::~LiveCommand() = default;
+
+void LiveCommand::reportSlowNode(const QString &node)
+{
+    const NodeRecord *record = m_investigation.currentCase().node(node);
+    if (m_arguments.quiet || !record || !m_investigation.progress(node).isSlow
+        || m_slowNodes.contains(node)) {
+        return;
+    }
+    m_slowNodes << node;
+    m_terminal.say(
+        CliText::tr("%1 is slow or overloaded. Still waiting; press Ctrl+C to stop.").arg(record->node.name));
+    m_quietStart.stop();
+    reportSymptoms();
+}
+
+void LiveCommand::reportSymptoms()
+{
+    if (m_arguments.quiet || m_quietStart.isActive() || !m_investigation.isCollecting()
+        || m_reported.size() >= kMaxEarlyLines) {
+        return;
+    }
+    const Narrative soFar = narrate(reportInput(), m_phrases, DiagnosisPhase::InProgress);
+    const auto sayOnce = [this](const QString &key, const QString &line) {
+        if (m_reported.size() < kMaxEarlyLines && !m_reported.contains(key)) {
+            m_reported << key;
+            m_terminal.say(line);
+        }
+    };
+    for (const ReportedCause &cause : soFar.causes) {
+        sayOnce(cause.id, CliText::tr("Preliminary result: %1").arg(cause.sentence));
+    }
+    for (const Remark &symptom : soFar.unexplained + soFar.causes.value(0).follows) {
+        sayOnce(symptom.component + symptom.says, CliText::tr("Symptom: %1").arg(sentenceOf(symptom)));
+    }
+}
 
 void LiveCommand::countEnded()
 {
@@ -80,6 +125,7 @@ void LiveCommand::printPartialResults()
 
 void LiveCommand::start(const QVector<Node> &nodes)
 {
+    m_quietStart.start(m_terminal.showsProgress() ? kQuietOnTerminal : kQuietInLog);
     m_investigation.addNodes(nodes);
     m_investigation.collect(m_questions.collectOptions());
     if (m_interrupted) {

@@ -12,6 +12,7 @@
 #include "session/investigation.h"
 
 #include <QObject>
+#include <QSet>
 #include <QTimer>
 
 namespace gordian {
@@ -32,6 +33,8 @@ public:
 
 private:
     void showProgress();
+    void reportSlowNode(const QString &node);
+    void reportSymptoms();
     void countEnded();
     void printPartialResults();
     void finishIfDone();
@@ -41,6 +44,9 @@ private:
     ExitCode printDiscovered();
 
     QTimer m_sinceLastEnd; ///< of a node, while others are still pending
+    QTimer m_quietStart; ///< a run that ends sooner prints only its verdict
+    QSet<QString> m_slowNodes;
+    QSet<QString> m_reported; ///< symptoms and causes
     qsizetype m_ended = 0;
     bool m_interrupted = false;
     bool m_savingFailed = false;

@@ -33,6 +33,7 @@ struct NodeProgress {
     /// node can impersonate another.
     QString system;
     bool waitsForUser = false; ///< at a host key or secret prompt
+    bool isSlow = false; ///< it takes unusually long to start the script or to finish a wave
     bool waitsForNodes = false; ///< until all are ready for the next step
 };
 

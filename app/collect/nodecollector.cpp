@@ -6,6 +6,7 @@
 #include "collect/hello.h"
 #include "collect/log.h"
 #include "collect/outputbudget.h"
+#include "transport/shelllauncher.h"
 
 #include <QRegularExpression>
 
@@ -19,7 +20,9 @@ namespace {
 
 // Wave 1 triages, wave 2 goes deeper; this bounds a planner that never finishes.
 constexpr int kMaxWaves = 8;
-constexpr int kHelloSeconds = 15;
+// A healthy node starts the script within a second, and an idle one finishes a wave within a few.
+constexpr std::chrono::seconds kSlowStart(10);
+constexpr std::chrono::seconds kSlowWave(30);
 // Grace period on the node after its timeout: TERM, KILL, giving up.
 constexpr int kNodeGraceSeconds = 10;
 
@@ -50,6 +53,8 @@ NodeCollector::NodeCollector(Node node, std::unique_ptr<Transport> transport, Co
         && QStringList{QString(), m_record.node.id, m_record.node.name, m_record.node.endpoint.host}.contains(
             options.changeTarget);
     connect(&m_timeout, &NodeTimeout::over, this, &NodeCollector::onNodeTimeout);
+    m_slow.setSingleShot(true);
+    connect(&m_slow, &QTimer::timeout, this, &NodeCollector::markSlow);
     connectTransport();
 }
 
@@ -62,6 +67,7 @@ void NodeCollector::connectTransport()
     transport->setAsker(this);
     connect(transport, &Transport::opened, this, &NodeCollector::onOpened);
     connect(transport, &Transport::inputTransferred, &m_timeout, &NodeTimeout::extendDeadline);
+    connect(transport, &Transport::shellStarted, &m_timeout, &NodeTimeout::extendDeadline);
     connect(transport, &Transport::output, this, &NodeCollector::onOutput);
     connect(transport, &Transport::shellEnded, this, &NodeCollector::onShellEnded);
     connect(transport, &Transport::failed, this, &NodeCollector::onFailed);
@@ -95,7 +101,7 @@ void NodeCollector::questionAnswered()
 {
     m_progress.waitsForUser = false;
     if (m_opened && !m_helloReceived) {
-        waitFor(kHelloSeconds);
+        waitForAnswer(0);
     }
     emit progressChanged();
 }
@@ -130,6 +136,7 @@ void NodeCollector::ask(const SecretQuestion &question)
     m_progress.waitsForUser = true;
     // No timeout while the user types.
     m_timeout.stop();
+    m_slow.stop();
     emit progressChanged();
     const auto answer = [self = QPointer(this), question](const SecretAnswer &secrets) {
         if (self && !self->m_finished) {
@@ -151,6 +158,7 @@ void NodeCollector::onOpened(const ConnectionInfo &info)
     audit(m_startedAt, QStringLiteral("connect"), QStringLiteral("ok"));
     emit changed();
     emit loggedIn();
+    m_timeout.setShellTimeout(m_transport->shellTimeoutSeconds());
     m_shellStarted.start();
     m_transport->startShell(m_options.rights);
     m_transport->write(scriptPrologue(m_nonce, m_options.distributions));
@@ -159,7 +167,7 @@ void NodeCollector::onOpened(const ConnectionInfo &info)
         nextWave();
     }
     if (!m_finished && !m_helloReceived && !m_progress.waitsForUser) {
-        waitFor(kHelloSeconds);
+        waitForAnswer(0);
     }
 }
 
@@ -173,6 +181,7 @@ void NodeCollector::nextWave()
     if (probes.isEmpty() && m_options.takesSteps && m_options.takesSteps(m_record.node.id)) {
         m_progress.waitsForNodes = true;
         m_timeout.stop();
+        m_slow.stop();
         emit becameIdle();
     } else {
         runWave(probes);
@@ -204,12 +213,31 @@ void NodeCollector::sendProbes(const QVector<Probe> &probes, const ScriptLimits 
     qCInfo(collectLog, "%s: wave %d, round %d: %lld probes, %d s", qUtf8Printable(m_record.node.name),
            m_progress.wave, m_round, qint64(probes.size()), limits.totalSeconds);
     m_transport->write(scriptWave(m_nonce, probes, limits));
-    waitFor(m_pace * (limits.totalSeconds + kNodeGraceSeconds));
+    waitForAnswer(limits.totalSeconds);
 }
 
-void NodeCollector::waitFor(int seconds)
+/// `waveSeconds`: the node's own limit, which starts to count only after the hello.
+void NodeCollector::waitForAnswer(int waveSeconds)
 {
+    const int shellTimeout = m_transport->shellTimeoutSeconds();
+    // The grace period lets the transport report first why a shell did not start.
+    const int seconds = m_helloReceived
+        ? m_pace * (waveSeconds + kNodeGraceSeconds) + std::max(0, shellTimeout - kDefaultShellTimeoutSeconds)
+        : shellTimeout + kNodeGraceSeconds;
     m_timeout.begin(seconds, m_record.connection.roundTripMilliseconds);
+    if (!m_helloReceived || m_pace > 1) {
+        m_slow.start(m_helloReceived ? kSlowWave : kSlowStart);
+    } else {
+        m_slow.stop();
+    }
+}
+
+void NodeCollector::markSlow()
+{
+    if (!std::exchange(m_progress.isSlow, true)) {
+        qCInfo(collectLog, "%s: slow, still waiting", qUtf8Printable(m_record.node.name));
+        emit progressChanged();
+    }
 }
 
 void NodeCollector::onOutput(const QByteArray &bytes)
@@ -229,6 +257,7 @@ void NodeCollector::onOutput(const QByteArray &bytes)
         if (m_finished) {
             return;
         }
+        m_timeout.onProgress();
         if (frame.kind == Frame::Kind::Hello) {
             onHello(frame);
         } else if (frame.kind == Frame::Kind::WaveDone) {
@@ -272,7 +301,7 @@ void NodeCollector::onHello(const Frame &frame)
         m_record.node.name = hello.host;
     }
     if (m_wave) {
-        waitFor(m_pace * (m_options.limits.totalSeconds + kNodeGraceSeconds));
+        waitForAnswer(m_options.limits.totalSeconds);
     }
     emit changed();
     if (m_options.connectOnly) {
@@ -325,9 +354,11 @@ void NodeCollector::onNodeTimeout()
     qCInfo(collectLog, "%s: %d s timeout, %lld ms since the last byte; shell %s",
            qUtf8Printable(m_record.node.name), m_timeout.seconds(), m_timeout.silence(),
            m_helloReceived ? "responded before" : "never responded");
-    if (!m_helloReceived) {
-        failWith(ConnectLayer::Shell, QString::fromUtf8(m_reader.foreign()).trimmed());
-    } else if (!m_timeout.extendWait(kNodeGraceSeconds)) {
+    if (m_timeout.extendWait(kNodeGraceSeconds)) {
+        markSlow();
+    } else if (!m_helloReceived) {
+        failWith(ConnectLayer::NoResponse, QString::fromUtf8(m_reader.foreign()).trimmed());
+    } else {
         cutOff(ConnectLayer::NoResponse, QStringLiteral("no-answer"));
     }
 }
@@ -343,7 +374,8 @@ void NodeCollector::onShellEnded(const ShellEnd &end)
     }
     const QByteArray words = end.errorOutput + m_reader.foreign();
     if (!m_helloReceived) {
-        failWith(words.contains("No space left") ? ConnectLayer::DiskFull : ConnectLayer::Shell,
+        // The OOM killer sends KILL.
+        failWith(end.signal == u"KILL" ? ConnectLayer::NoResponse : layerOfEarlyExit(words),
                  QString::fromUtf8(words).trimmed());
         return;
     }
@@ -404,6 +436,7 @@ void NodeCollector::finish(ConnectState state)
     }
     m_finished = true;
     m_timeout.stop();
+    m_slow.stop();
     m_record.state = state;
     m_progress.state = state;
     m_progress.waitsForUser = false;

@@ -68,7 +68,8 @@ private:
     void failWith(ConnectLayer layer, const QString &detail);
     void finish(ConnectState state);
     void audit(const QDateTime &at, const QString &what, const QString &outcome);
-    void waitFor(int seconds);
+    void waitForAnswer(int waveSeconds);
+    void markSlow();
     void keep(Artifact artifact);
 
     std::unique_ptr<Transport> m_transport;
@@ -85,6 +86,7 @@ private:
     QElapsedTimer m_started;
     QElapsedTimer m_shellStarted;
     NodeTimeout m_timeout;
+    QTimer m_slow; ///< until the node counts as slow
     int m_pace = 1; ///< timeout multiplier for a busy node
     int m_round = 0; ///< script round: number of scriptWave() sends
     bool m_opened = false;

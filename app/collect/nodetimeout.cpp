@@ -7,7 +7,8 @@ namespace gordian {
 
 namespace {
 
-constexpr int kSlowLinkMilliseconds = 300 * 1000; // for the whole node
+// For the whole node: 5 minutes by default.
+constexpr qint64 kMaxExtraMsPerShellTimeoutSecond = 2500;
 constexpr qint64 kMinBytesPerSecond = 100;
 constexpr int kMaxIdleMs = 5000;
 // After a workstation suspend or a process stop, the timeout expires before the data received meanwhile is
@@ -56,7 +57,7 @@ qint64 NodeTimeout::waited() const
 bool NodeTimeout::canExtendWait()
 {
     m_extra += waited();
-    return m_extra < kSlowLinkMilliseconds;
+    return m_extra < kMaxExtraMsPerShellTimeoutSecond * m_shellTimeoutSeconds;
 }
 
 void NodeTimeout::extendDeadline()
@@ -71,10 +72,12 @@ bool NodeTimeout::extendWait(int seconds)
     const bool hears =
         m_lastReceived.isValid() && m_lastReceived.elapsed() < qMin(500 * m_seconds, kMaxIdleMs);
     const bool answers = hears && m_bytes > kMinBytesPerSecond * waited() / 1000;
-    if (!answers || !canExtendWait()) {
+    const bool works =
+        m_lastProgress.isValid() && m_lastProgress.elapsed() < 1000 * qMin(m_seconds, m_shellTimeoutSeconds);
+    if (!(answers || works) || !canExtendWait()) {
         return false;
     }
-    begin(seconds, m_roundTrip);
+    begin(works ? m_seconds : seconds, m_roundTrip);
     return true;
 }
 

@@ -22,9 +22,14 @@ public:
     void begin(int seconds, int roundTripMilliseconds);
     void stop() { m_deadline.stop(); }
     void onReceived(qint64 bytes);
+    /// The script reported a result or a heartbeat.
+    void onProgress() { m_lastProgress.start(); }
+    /// See Transport::shellTimeoutSeconds(). It scales the limit on all extensions.
+    void setShellTimeout(int seconds) { m_shellTimeoutSeconds = seconds; }
     /// The script is still being sent, so the node's time has not started.
     void extendDeadline();
-    /// After over(): extends by `seconds` if output is still arriving. False: give up.
+    /// After over(): extends by `seconds` if output is still arriving, or the script still makes progress.
+    /// False: give up.
     bool extendWait(int seconds);
 
     int seconds() const { return m_seconds; }
@@ -42,6 +47,8 @@ private:
     QTimer m_deadline;
     QElapsedTimer m_begun;
     QElapsedTimer m_lastReceived;
+    QElapsedTimer m_lastProgress;
+    int m_shellTimeoutSeconds = 0;
     int m_seconds = 0;
     int m_roundTrip = 0;
     qint64 m_bytes = 0; ///< since start

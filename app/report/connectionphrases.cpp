@@ -94,10 +94,10 @@ const LayerMessages kLayers[] = {
      QT_TRANSLATE_NOOP("report",
                        "Partial data was kept. Diagnose the node again; if the connection keeps dropping, "
                        "check for high load, network issues and reboots.")},
-    {QT_TRANSLATE_NOOP("report", "%1 is too slow or has stopped responding"),
+    {QT_TRANSLATE_NOOP("report", "%1 is slow or overloaded and stopped responding"),
      QT_TRANSLATE_NOOP("report",
-                       "Only partial data was collected. Check the node's load and disks from its console, "
-                       "then diagnose again.")},
+                       "Any data collected so far was kept. Check the node's CPU, memory and disks from its "
+                       "console, then diagnose again.")},
     {QT_TRANSLATE_NOOP("report", "Output from %1 exceeded the size limit"),
      QT_TRANSLATE_NOOP("report",
                        "Only partial data was collected. Diagnose this node separately, check what is "
@@ -224,6 +224,14 @@ Phrases::Explanation Phrases::failure(const ConnectFailure &failure) const
     explanation.advice = advice.contains(QLatin1String("%1"))
         ? advice.arg(wordOr(knownHostsName(failure.hop), "HOST"), wordOr(file, "FILE"))
         : advice;
+    // An overloaded node can run into each of these timeouts.
+    if (QList{ConnectLayer::Banner, ConnectLayer::LinkLost, ConnectLayer::NoResponse}.contains(
+            failure.layer)) {
+        explanation.advice += u' '
+            + say(QT_TRANSLATE_NOOP("report",
+                                    "To wait longer for a slow node, use gordianctl --connect-timeout 60, or "
+                                    "ConnectTimeout 60 in the SSH config."));
+    }
     return explanation;
 }
 

@@ -16,6 +16,11 @@ class LinkKeepAlive {
 public:
     LinkKeepAlive(SshLink &link, int intervalSeconds, int roundTripMilliseconds);
 
+    /// For an overloaded node, whose sshd answers late. A factor below 1 is ignored.
+    void scaleReplyTimeout(double factor)
+    {
+        m_replyTimeout = qint64(double(m_replyTimeout) * qMax(1.0, factor));
+    }
     /// Checks for data since the last call; sends a keepalive when due. False: the peer is gone.
     bool beat();
     /// Sends a keepalive now.

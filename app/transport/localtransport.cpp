@@ -41,11 +41,11 @@ LocalTransport::LocalTransport(Node node, QObject *parent) : Transport(parent), 
 {
     qRegisterMetaType<ConnectState>();
     m_readyTimer.setSingleShot(true);
-    m_readyTimer.setInterval(kReadyMilliseconds);
+    m_readyTimer.setInterval(1000 * shellTimeoutSeconds());
     connect(&m_readyTimer, &QTimer::timeout, this, [this] {
         readOutput(); // the marker may be unread because this process was suspended
         if (m_process != nullptr && !m_launcher->isReady()) {
-            fail(m_launcher->failureLayer(), m_launcher->failureDetail());
+            fail(ConnectLayer::NoResponse, m_launcher->failureDetail());
         }
     });
 }

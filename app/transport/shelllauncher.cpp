@@ -24,6 +24,20 @@ QByteArray newMarker()
 
 } // namespace
 
+ConnectLayer layerOfEarlyExit(const QByteArray &words)
+{
+    if (words.contains("No space left")) {
+        return ConnectLayer::DiskFull;
+    }
+    // dash, bash and BusyBox word a failed fork differently.
+    for (const char *exhausted : {"Cannot fork", "fork: ", "can't fork", "Cannot allocate memory"}) {
+        if (words.contains(exhausted)) {
+            return ConnectLayer::NoResponse;
+        }
+    }
+    return ConnectLayer::Shell;
+}
+
 ShellLauncher::ShellLauncher(ShellPrivileges rights) : m_mark(newMarker()), m_rights(rights)
 {
 }
@@ -104,10 +118,8 @@ bool ShellLauncher::exceedsOutputLimit() const
 
 ConnectLayer ShellLauncher::failureLayer() const
 {
-    if (m_errors.contains("No space left on device") || m_output.contains("No space left on device")) {
-        return ConnectLayer::DiskFull;
-    }
-    return m_timesAsked > 0 ? ConnectLayer::Sudo : ConnectLayer::Shell;
+    const ConnectLayer layer = layerOfEarlyExit(m_errors + m_output);
+    return layer == ConnectLayer::Shell && m_timesAsked > 0 ? ConnectLayer::Sudo : layer;
 }
 
 QString ShellLauncher::failureDetail() const

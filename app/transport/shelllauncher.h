@@ -14,8 +14,10 @@ namespace gordian {
 
 /// Bytes of a shell's stderr that are kept to explain why it exited.
 inline constexpr qsizetype kMaxKeptStderrBytes = 4096;
-/// Startup files, a slow directory server behind sudo and a loaded node all delay the first byte.
-inline constexpr int kReadyMilliseconds = 30 * 1000;
+
+/// Why a shell that printed `words` exited before it ran the script: DiskFull, NoResponse if the node is out
+/// of processes or memory, or else Shell.
+ConnectLayer layerOfEarlyExit(const QByteArray &words);
 
 class ShellLauncher {
 public:
@@ -34,7 +36,7 @@ public:
 
     bool isReady() const { return m_ready; }
     Privilege privilege() const { return m_privilege; }
-    /// After an exit or timeout with no shell: the failed layer and the node's message.
+    /// After an exit with no shell: the failed layer and the node's message.
     ConnectLayer failureLayer() const;
     QString failureDetail() const;
     bool exceedsOutputLimit() const;

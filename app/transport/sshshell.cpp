@@ -30,13 +30,15 @@ struct SshShell::Exit {
     }
 };
 
-SshShell::SshShell(SshLink &link, LinkKeepAlive &linkKeepAlive, ShellPrivileges rights, Events events)
+SshShell::SshShell(SshLink &link, LinkKeepAlive &linkKeepAlive, ShellPrivileges rights,
+                   int shellTimeoutSeconds, Events events)
     : m_link(link),
       m_keepAlive(linkKeepAlive),
       m_launcher(rights),
       m_events(std::move(events)),
       m_exit(std::make_unique<Exit>()),
-      m_readyTimer(link.control().stalls(), QDeadlineTimer(kReadyMilliseconds))
+      m_startTimeout(shellTimeoutSeconds),
+      m_readyTimer(link.control().stalls(), QDeadlineTimer(m_startTimeout))
 {
     m_exit->callbacks.userdata = m_exit.get();
     m_exit->callbacks.channel_exit_status_function = &Exit::onStatus;
@@ -82,18 +84,48 @@ std::optional<ConnectFailure> SshShell::start()
     const auto opened = m_link.finish(SSH_AGAIN, m_readyTimer.current(),
                                       [this] { return ssh_channel_open_session(m_channel); });
     if (opened != SSH_OK) {
-        return m_link.isConnected() && opened ? failureOf(ConnectLayer::Shell, m_link.errorText())
-                                              : brokenLink();
+        return startFailure(opened.has_value());
     }
     m_isOpen = true;
     const QByteArray command = m_launcher.command();
     const auto ran = m_link.finish(SSH_AGAIN, m_readyTimer.current(),
                                    [&] { return ssh_channel_request_exec(m_channel, command.constData()); });
     if (ran != SSH_OK) {
-        return m_link.isConnected() && ran ? failureOf(ConnectLayer::Shell, m_link.errorText())
-                                           : brokenLink();
+        return startFailure(ran.has_value());
     }
     return std::nullopt;
+}
+
+ConnectFailure SshShell::startFailure(bool wasRefused) const
+{
+    if (!m_link.isConnected() || m_link.control().isCancelled()) {
+        return brokenLink();
+    }
+    return wasRefused ? failureOf(ConnectLayer::Shell, m_link.errorText())
+                      : failureOf(ConnectLayer::NoResponse, {});
+}
+
+// A menu that waits for a key looks just like a slow node, until its input ends: then only the menu exits.
+ConnectFailure SshShell::giveUpOnStart()
+{
+    constexpr std::chrono::seconds kExitTime(3);
+    const ConnectFailure slow = failureOf(ConnectLayer::NoResponse, m_launcher.failureDetail());
+    ssh_channel_send_eof(m_channel);
+    m_events.started = [](Privilege) {}; // too late: it could not read the script
+    for (const QDeadlineTimer limit(kExitTime); m_passwordAttempts == 0 && !limit.hasExpired();) {
+        m_link.process();
+        const bool moved = readOutput() || readStderr();
+        if (m_launcher.isReady() || m_passwordWanted || !m_link.isConnected()) {
+            break;
+        }
+        if (isOver() || m_launcher.exceedsOutputLimit()) {
+            return failureOf(m_launcher.failureLayer(), slow.detail);
+        }
+        if (!moved && m_link.wait(limit) == SshLink::Wake::Cancelled) {
+            return brokenLink();
+        }
+    }
+    return slow;
 }
 
 // One iteration: do all ready I/O, then wait for more.
@@ -119,8 +151,11 @@ std::optional<ConnectFailure> SshShell::pump()
     if (!m_link.isConnected()) {
         return brokenLink();
     }
-    if (!m_launcher.isReady() && (m_readyTimer.current().hasExpired() || m_launcher.exceedsOutputLimit())) {
+    if (!m_launcher.isReady() && m_launcher.exceedsOutputLimit()) {
         return failureOf(m_launcher.failureLayer(), m_launcher.failureDetail());
+    }
+    if (!m_launcher.isReady() && m_readyTimer.current().hasExpired()) {
+        return giveUpOnStart();
     }
     if (!mayRead) {
         m_keepAlive.pause();
@@ -212,7 +247,7 @@ std::optional<ConnectFailure> SshShell::sendSudoPassword()
     Secret line(password->reveal() + '\n');
     const QByteArray &bytes = line.reveal();
     const int sent = ssh_channel_write(m_channel, bytes.constData(), static_cast<uint32_t>(bytes.size()));
-    m_readyTimer = {m_link.control().stalls(), QDeadlineTimer(kReadyMilliseconds)};
+    m_readyTimer = {m_link.control().stalls(), QDeadlineTimer(m_startTimeout)};
     m_keepAlive.pause();
     return sent == bytes.size() ? std::nullopt : std::optional(brokenLink());
 }

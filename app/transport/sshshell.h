@@ -11,6 +11,7 @@
 
 #include <tl/expected.hpp>
 
+#include <chrono>
 #include <functional>
 
 struct ssh_channel_struct;
@@ -27,7 +28,9 @@ public:
         std::function<std::optional<Secret>(int)> askSudoPassword;
     };
 
-    SshShell(SshLink &link, LinkKeepAlive &linkKeepAlive, ShellPrivileges rights, Events events);
+    /// `shellTimeoutSeconds`: how long the shell may take to start.
+    SshShell(SshLink &link, LinkKeepAlive &linkKeepAlive, ShellPrivileges rights, int shellTimeoutSeconds,
+             Events events);
     ~SshShell();
     SshShell(const SshShell &) = delete;
     SshShell &operator=(const SshShell &) = delete;
@@ -42,6 +45,8 @@ private:
 
     std::optional<ConnectFailure> start();
     std::optional<ConnectFailure> pump();
+    ConnectFailure startFailure(bool wasRefused) const;
+    ConnectFailure giveUpOnStart();
     bool readOutput();
     bool readStderr();
     bool writeInput();
@@ -56,6 +61,7 @@ private:
     Events m_events;
     ssh_channel_struct *m_channel = nullptr;
     std::unique_ptr<Exit> m_exit;
+    std::chrono::seconds m_startTimeout;
     LinkDeadline m_readyTimer;
     QByteArray m_input;
     QByteArray m_errors;

@@ -73,6 +73,7 @@ void SshTransport::connectWorker()
     forward(&SshWorker::stateChanged, &Transport::stateChanged);
     forward(&SshWorker::hostKeyUnknown, &SshTransport::askHostKey);
     forward(&SshWorker::secretNeeded, &SshTransport::askSecret);
+    forward(&SshWorker::shellTimeoutChosen, &Transport::setShellTimeoutSeconds);
     forward(&SshWorker::opened, &Transport::opened);
     forward(&SshWorker::shellStarted, &Transport::shellStarted);
     forward(&SshWorker::shellEnded, &Transport::shellEnded);

@@ -99,6 +99,7 @@ SshWorker::Problem SshWorker::connectAll()
     m_info.connectMilliseconds = static_cast<int>(m_clock.elapsed());
     logSshLibrary(SshLogLevel::Session);
     emit stateChanged(ConnectState::Opened, m_hop.endpoint);
+    emit shellTimeoutChosen(shellTimeoutFor(m_hop.connectSeconds));
     emit opened(m_info);
     return std::nullopt;
 }
@@ -293,6 +294,7 @@ tl::expected<SshWorker::Attempt, ConnectFailure> SshWorker::logIn(SshLink &link,
     const bool vanished = outcome.kind == Kind::Disconnected && outcome.methods.isEmpty()
         && !outcome.detail.contains(QLatin1String("SSH_MSG_DISCONNECT"));
     failure.layer = outcome.kind == Kind::Cancelled ? ConnectLayer::Cancelled
+        : outcome.kind == Kind::TimedOut            ? ConnectLayer::NoResponse
         : vanished                                  ? ConnectLayer::LinkLost
                                                     : ConnectLayer::Authentication;
     failure.methods = outcome.methods;
@@ -368,10 +370,12 @@ SshWorker::Problem SshWorker::runShell(ShellPrivileges rights)
         return answer && !answer->isEmpty() ? std::optional(answer->first()) : std::nullopt;
     };
     LinkKeepAlive linkKeepAlive(*lastLink(), m_hop.keepAliveSeconds, m_info.roundTripMilliseconds);
+    const int shellTimeout = shellTimeoutFor(m_hop.connectSeconds);
+    linkKeepAlive.scaleReplyTimeout(double(shellTimeout) / kDefaultShellTimeoutSeconds);
     for (;;) {
         qCInfo(transportLog, "starting a shell %s",
                rights == ShellPrivileges::Account ? "as the login user" : "as root, with sudo if needed");
-        SshShell shell(*lastLink(), linkKeepAlive, rights, events);
+        SshShell shell(*lastLink(), linkKeepAlive, rights, shellTimeout, events);
         const auto ended = shell.run();
         if (!ended) {
             if (ended.error().layer == ConnectLayer::LinkLost) {

@@ -32,6 +32,7 @@ signals:
     void stateChanged(gordian::ConnectState state, const gordian::Endpoint &hop);
     void hostKeyUnknown(const gordian::HostKeyOffer &offer);
     void secretNeeded(const gordian::SecretRequest &request);
+    void shellTimeoutChosen(int seconds);
     void opened(const gordian::ConnectionInfo &info);
     void shellStarted(gordian::Privilege rights);
     void output(const QByteArray &bytes);

@@ -27,6 +27,16 @@ struct ShellEnd {
     QByteArray errorOutput; ///< the first 4 KiB of it
 };
 
+/// How long a node that accepted the login may stay silent, for a connection timeout of `connectSeconds`.
+/// Startup files, a directory server behind sudo and a node that is starved of CPU all delay the first byte.
+constexpr int shellTimeoutFor(int connectSeconds)
+{
+    constexpr int kFactor = 15;
+    constexpr int kMaxConnectSeconds = 3600;
+    return kFactor * qMin(connectSeconds, kMaxConnectSeconds);
+}
+inline constexpr int kDefaultShellTimeoutSeconds = shellTimeoutFor(8);
+
 /// No signal follows failed() or closed(); open() may be called again.
 class Transport : public QObject {
     Q_OBJECT
@@ -37,6 +47,10 @@ public:
     /// For unknown host keys and secrets; it outlives the transport. Without one they are refused.
     void setAsker(AuthPrompter *authPrompter) { m_asker = authPrompter; }
     AuthPrompter *authPrompter() const { return m_asker; }
+
+    /// See shellTimeoutFor(). Final once opened() is emitted.
+    int shellTimeoutSeconds() const { return m_shellTimeoutSeconds; }
+    void setShellTimeoutSeconds(int seconds) { m_shellTimeoutSeconds = seconds; }
 
     /// Connects, verifies each hop's host key and logs in. Emits opened() or failed().
     virtual void open() = 0;
@@ -68,6 +82,7 @@ signals:
 
 private:
     AuthPrompter *m_asker = nullptr;
+    int m_shellTimeoutSeconds = kDefaultShellTimeoutSeconds;
 };
 
 } // namespace gordian

@@ -668,6 +668,14 @@
         <translation>shell недоступен</translation>
     </message>
     <message>
+        <source>slow, still waiting</source>
+        <translation>медленный, ожидание</translation>
+    </message>
+    <message>
+        <source>too slow</source>
+        <translation>слишком медленный</translation>
+    </message>
+    <message>
         <source>sudo denied</source>
         <translation>отказ sudo</translation>
     </message>
@@ -3094,6 +3102,10 @@ ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub
     <message>
         <source>Retry all nodes that could not be diagnosed</source>
         <translation>Повторить для всех узлов, где диагностика не удалась</translation>
+    </message>
+    <message>
+        <source>Symptoms so far: %1</source>
+        <translation>Уже найдено симптомов: %1</translation>
     </message>
     <message>
         <source>Re&amp;try all</source>

@@ -320,8 +320,8 @@
         <translation>Не использовать sudo</translation>
     </message>
     <message>
-        <source>Connection timeout in seconds (default: 8)</source>
-        <translation>Таймаут подключения в секундах (по умолчанию 8)</translation>
+        <source>Connection timeout in seconds (default: 8); raise it for a slow node</source>
+        <translation>Таймаут подключения в секундах (по умолчанию 8); увеличьте для медленного узла</translation>
     </message>
     <message>
         <source>The fix to use. fix apply requires it; fix plan otherwise shows the first one offered</source>
@@ -534,6 +534,18 @@
     <message>
         <source>Still waiting for %1; press Ctrl+C to skip. So far: %2</source>
         <translation>Ожидание %1; Ctrl+C — пропустить. На данный момент: %2</translation>
+    </message>
+    <message>
+        <source>Symptom: %1</source>
+        <translation>Симптом: %1</translation>
+    </message>
+    <message>
+        <source>Preliminary result: %1</source>
+        <translation>Предварительный результат: %1</translation>
+    </message>
+    <message>
+        <source>%1 is slow or overloaded. Still waiting; press Ctrl+C to stop.</source>
+        <translation>Узел %1 работает медленно или перегружен. Ожидание продолжается; Ctrl+C — остановить.</translation>
     </message>
     <message>
         <source>Authentication failed. Try again.</source>

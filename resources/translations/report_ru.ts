@@ -796,12 +796,16 @@
         <translation>запрос завершился ошибкой или по таймауту</translation>
     </message>
     <message>
-        <source>%1 is too slow or has stopped responding</source>
-        <translation>%1 отвечает слишком медленно или перестал отвечать</translation>
+        <source>%1 is slow or overloaded and stopped responding</source>
+        <translation>Узел %1 работает медленно или перегружен и перестал отвечать</translation>
     </message>
     <message>
-        <source>Only partial data was collected. Check the node&apos;s load and disks from its console, then diagnose again.</source>
-        <translation>Собрана только часть данных. Проверьте нагрузку и диски в консоли узла и повторите диагностику.</translation>
+        <source>Any data collected so far was kept. Check the node&apos;s CPU, memory and disks from its console, then diagnose again.</source>
+        <translation>Уже собранные данные сохранены. Проверьте процессор, память и диски в консоли узла и повторите диагностику.</translation>
+    </message>
+    <message>
+        <source>To wait longer for a slow node, use gordianctl --connect-timeout 60, or ConnectTimeout 60 in the SSH config.</source>
+        <translation>Чтобы ждать медленный узел дольше, укажите gordianctl --connect-timeout 60 или ConnectTimeout 60 в конфигурации SSH.</translation>
     </message>
     <message>
         <source>Output from %1 exceeded the size limit</source>

@@ -34,12 +34,12 @@ QHash<QString, QMap<ComponentState, ComponentTally>> talliesByNode(const Investi
     return tallies;
 }
 
-QString collectStatus(const NodeRow &node)
+QString collectStatus(const NodeRow &node, bool isSlow)
 {
     if (node.mayRetry) {
         return node.detail;
     }
-    if (node.connection == ConnectState::Running && !node.waitsForUser) {
+    if (node.connection == ConnectState::Running && !node.waitsForUser && !isSlow) {
         return QCoreApplication::translate("CollectRows", "collecting");
     }
     return node.state.isEmpty() ? QCoreApplication::translate("CollectRows", "imported") : node.state;
@@ -86,14 +86,14 @@ QVector<CollectRow> collectRows(const Investigation &investigation, const Langua
         row.health = node.health;
         row.waitsForUser = node.waitsForUser;
         row.isUnreachable = node.mayRetry;
-        row.status = collectStatus(node);
+        row.status = collectStatus(node, investigation.progress(node.id).isSlow);
         row.advice = row.isUnreachable ? phrases.failure(*record.failure).advice : QString();
         row.percent =
             investigation.isCollecting() && isNodeBusy(record) ? collectPercent(node.done, node.total) : -1;
         row.components = tallies.value(node.id).values();
         qint64 bytes = 0;
         for (const Artifact *artifact : commands[node.id]) {
-            ++row.commands;
+            row.commands += artifact->state != ArtifactState::NotCollected ? 1 : 0;
             bytes += artifact->output.size();
         }
         row.bytes = bytes > 0 ? phrases.bytes(bytes) : QStringLiteral("—");

@@ -9,6 +9,8 @@
 #include "shared/language.h"
 #include "shared/metrics.h"
 
+#include "report/leadingsymptom.h"
+#include "report/visibletext.h"
 #include "session/investigation.h"
 
 #include <QAccessible>
@@ -18,6 +20,25 @@
 
 namespace gordian::ui {
 
+namespace {
+
+/// The worst ones, until there is a verdict.
+QString symptomsSoFar(const Narrative &narrative)
+{
+    constexpr qsizetype kMaxSymptoms = 4;
+    constexpr qsizetype kMaxLength = 200;
+    if (narrative.situation != Situation::Collecting || narrative.unexplained.isEmpty()) {
+        return {};
+    }
+    QStringList lines{InterimVerdict::tr("Symptoms so far: %1").arg(narrative.unexplained.size())};
+    for (const Remark &symptom : narrative.unexplained.mid(0, kMaxSymptoms)) {
+        lines << QStringLiteral("• ") + visibleLine(sentenceOf(symptom), kMaxLength);
+    }
+    return lines.join(u'\n');
+}
+
+} // namespace
+
 InterimVerdict::InterimVerdict(const Investigation &investigation, Language &language, QWidget *parent)
     : QFrame(parent),
       m_investigation(investigation),
@@ -26,6 +47,7 @@ InterimVerdict::InterimVerdict(const Investigation &investigation, Language &lan
       m_caveat(new TextLabel(FontRole::Strong, this)),
       m_what(new TextLabel(FontRole::Title, this)),
       m_why(new TextLabel(FontRole::Body, this)),
+      m_symptoms(new TextLabel(FontRole::Body, this)),
       m_findings(new QPushButton(this)),
       m_retry(new QPushButton(this))
 {
@@ -36,9 +58,11 @@ InterimVerdict::InterimVerdict(const Investigation &investigation, Language &lan
     m_findings->setProperty("firstFocus", true); // not "Stop": the Enter used to log in may repeat
     m_caveat->setHealthTone(Health::Degraded);
     m_why->setMuted(true);
+    m_symptoms->setObjectName(QStringLiteral("symptomsSoFar"));
+    m_symptoms->setMinimumWidth(1); // a long path must not widen the window
     auto *texts = new QVBoxLayout;
     texts->setSpacing(2);
-    for (TextLabel *label : {m_caveat, m_what, m_why}) {
+    for (TextLabel *label : {m_caveat, m_what, m_why, m_symptoms}) {
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
         texts->addWidget(label);
     }
@@ -74,6 +98,7 @@ void InterimVerdict::refresh()
     fill(m_what, headline.title());
     fill(m_why,
          ((whyIsCoverage ? headline.confidenceText : headline.subtitle()) + u'\n' + headline.also).trimmed());
+    fill(m_symptoms, symptomsSoFar(reportedInfo));
     announce(safeText(QStringList{headline.caveat, m_what->text(), m_why->text()}.join(u'\n').trimmed()));
     m_unreachable.clear();
     for (const UnreachableNode &node : reportedInfo.unreached) {

@@ -41,6 +41,7 @@ private:
     TextLabel *m_caveat;
     TextLabel *m_what;
     TextLabel *m_why;
+    TextLabel *m_symptoms;
     QPushButton *m_findings;
     QPushButton *m_retry;
 };

@@ -39,8 +39,9 @@ QString failureLabel(ConnectLayer layer)
     case ConnectLayer::TcpUnreachable:
         return QCoreApplication::translate("NodeRows", "no route");
     case ConnectLayer::TcpTimedOut:
-    case ConnectLayer::NoResponse:
         return QCoreApplication::translate("NodeRows", "no response");
+    case ConnectLayer::NoResponse:
+        return QCoreApplication::translate("NodeRows", "too slow");
     case ConnectLayer::Banner:
         return QCoreApplication::translate("NodeRows", "no SSH server");
     case ConnectLayer::KeyExchange:
@@ -90,6 +91,9 @@ QString stateText(const NodeRecord &record, const NodeProgress &progress, const 
     }
     if (!record.node.blockedBy.isEmpty()) {
         return QCoreApplication::translate("NodeRows", "skipped");
+    }
+    if (record.state == ConnectState::Running && progress.isSlow) {
+        return QCoreApplication::translate("NodeRows", "slow, still waiting");
     }
     if (record.state == ConnectState::Running && progress.probesDone > 0) {
         return QCoreApplication::translate("NodeRows", "%n command(s) run", nullptr, progress.probesDone);

@@ -626,6 +626,10 @@ gn_hello() {
     echo "$gn_n E $gn_w hello"
 }
 
+# Heartbeats: on a starved node, each step up to the hello can take many seconds.
+echo "$gn_n B"
+gn_began=0 gn_t=0
+IFS=. read -r gn_began gn_b 2>/dev/null </proc/uptime
 gn_nl=$NL
 gn_uid=$([ -n "$ROOT" ] || PATH=/usr/bin:/bin:$PATH; exec id -u 2>/dev/null)
 gt_me=$gn_uid gn_unsafe= gn_unusable=
@@ -637,7 +641,12 @@ if [ "$gn_uid" = 0 ] && [ -z "$ROOT" ]; then
     [ ! -e "$gx_box/withheld/crictl" ] || gn_unusable=crictl
 fi
 gn_strict=$gt_good gt_root=$ROOT gt_daemons=1
+echo "$gn_n B"
 gn_pace
+# A CPU quota or a low priority does not show in the load, but in the time that this script has taken so far.
+IFS=. read -r gn_t gn_b 2>/dev/null </proc/uptime
+gn_a=$((1 + (gn_t - gn_began) / 4))
+gn_busy=$((gn_a <= gn_busy ? gn_busy : gn_a < 4 ? gn_a : 4))
 # Under CPU contention, nice 10 leaves a process 1% of a CPU: its own timeouts would cause false positives.
 [ -z "$gn_unsafe" ] && have renice && renice -n $((gn_busy > 1 ? 5 : 10)) -p $$ >/dev/null 2>&1
 # The lowest best-effort priority: the idle class would starve on a node with disk problems.

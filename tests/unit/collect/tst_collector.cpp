@@ -435,6 +435,42 @@ private slots:
         m_collector->cancel();
     }
 
+    // Heartbeats are far below the rate that counts as a slow link.
+    void waitsWhileTheScriptMakesProgress()
+    {
+        CollectOptions options;
+        options.limits.totalSeconds = -8;
+        m_collector->start({node(m_id)}, options);
+        FakeTransport *transport = (*m_factory)[m_id];
+        emit transport->opened({});
+        emit transport->output(hello(transport->nonce()));
+        QTimer heart;
+        connect(&heart, &QTimer::timeout, transport,
+                [&] { emit transport->output(transport->nonce() + " B\n"); });
+        heart.start(1200);
+        QTRY_VERIFY_WITH_TIMEOUT(m_collector->progress(m_id).isSlow || m_finished > 0, 30000);
+        QCOMPARE(m_finished, 0);
+        m_collector->cancel();
+        QCOMPARE(m_finished, 1);
+    }
+
+    void progressDoesNotExtendForever()
+    {
+        CollectOptions options;
+        options.limits.totalSeconds = -9;
+        m_collector->start({node(m_id)}, options);
+        FakeTransport *transport = (*m_factory)[m_id];
+        transport->setShellTimeoutSeconds(1);
+        emit transport->opened({});
+        emit transport->output(hello(transport->nonce()));
+        QTimer heart;
+        connect(&heart, &QTimer::timeout, transport,
+                [&] { emit transport->output(transport->nonce() + " B\n"); });
+        heart.start(200);
+        QTRY_COMPARE_WITH_TIMEOUT(m_finished, 1, 30000);
+        QCOMPARE(m_records[m_id].failure->layer, ConnectLayer::NoResponse);
+    }
+
     // Neither silent nor slow: this trickle would never finish.
     void tricklingOutputTimesOut()
     {
