@@ -4,6 +4,8 @@
 
 #include "report/visibletext.h"
 
+#include <limits>
+
 namespace gordian {
 
 namespace {
@@ -37,6 +39,11 @@ Html Html::text(const QString &untrustedInput)
 Html Html::lines(const QString &untrustedInput)
 {
     return Html(escaped(visibleText(untrustedInput)));
+}
+
+Html Html::wholeLines(const QString &untrustedInput)
+{
+    return Html(escaped(visibleText(untrustedInput, std::numeric_limits<int>::max())));
 }
 
 Html Html::verbatim(const char *name, std::initializer_list<HtmlAttribute> attributes,

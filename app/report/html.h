@@ -24,6 +24,8 @@ public:
     static Html text(const QString &untrustedInput);
     /// Multi-line variant; preserves line feeds.
     static Html lines(const QString &untrustedInput);
+    /// As lines(), but no line is shortened: for a command that the reader may copy.
+    static Html wholeLines(const QString &untrustedInput);
     /// Trusted markup: a string literal, never a runtime value.
     template <qsizetype N> static Html markup(const char (&literal)[N])
     {

@@ -47,7 +47,7 @@ Html healthIcon(Health health)
 
 Html commandBox(const QString &command)
 {
-    return command.isEmpty() ? Html() : withClass("pre", "command", Html::lines(command));
+    return command.isEmpty() ? Html() : withClass("pre", "command", Html::wholeLines(command));
 }
 
 Html folded(const QString &summary, const Html &contents, Fold fold)

@@ -4,13 +4,12 @@
 #include "evidence/evidenceheader.h"
 
 #include "evidence/evidencetexts.h"
+#include "shared/commandtext.h"
 #include "shared/exacttext.h"
 #include "shared/labels.h"
 #include "shared/metrics.h"
 
-#include <QClipboard>
 #include <QEvent>
-#include <QGuiApplication>
 #include <QHBoxLayout>
 #include <QPlainTextEdit>
 #include <QToolButton>
@@ -22,7 +21,7 @@ EvidenceHeader::EvidenceHeader(QWidget *parent)
       m_titleRow(new QHBoxLayout),
       m_title(new ElidedLabel(this)),
       m_close(new QToolButton(this)),
-      m_command(new ElidedLabel(this)),
+      m_command(new CommandText(this)),
       m_copy(new QToolButton(this)),
       m_how(new QToolButton(this)),
       m_script(new QPlainTextEdit(this)),
@@ -40,7 +39,6 @@ EvidenceHeader::EvidenceHeader(QWidget *parent)
     for (QToolButton *button : {m_close, m_copy, m_how}) {
         makeFlat(button);
     }
-    useFont(m_command, FontRole::Mono);
     useFont(m_script, FontRole::Mono);
     m_how->setCheckable(true);
     m_script->setReadOnly(true);
@@ -55,11 +53,11 @@ EvidenceHeader::EvidenceHeader(QWidget *parent)
     m_status->setForegroundRole(QPalette::PlaceholderText);
     m_note->setHealthTone(Health::Degraded);
     m_note->hide();
+    m_command->hide();
     layOut();
     connect(m_close, &QToolButton::clicked, this, &EvidenceHeader::closeRequested);
     connect(m_how, &QToolButton::toggled, m_script, &QWidget::setVisible);
-    connect(m_copy, &QToolButton::clicked, this,
-            [this] { QGuiApplication::clipboard()->setText(m_commandText); });
+    connect(m_copy, &QToolButton::clicked, m_command, &CommandText::copyAll);
     retranslate();
 }
 
@@ -77,7 +75,8 @@ void EvidenceHeader::layOut()
     m_commandCaption->setWordWrap(false);
     m_commandCaption->hide();
     command->addWidget(m_commandCaption);
-    command->addWidget(m_command, 1);
+    command->addWidget(m_command, 1, Qt::AlignVCenter);
+    command->addStretch();
     command->addWidget(m_copy);
     command->addWidget(m_how);
     auto *details = new QVBoxLayout;
@@ -123,8 +122,8 @@ void EvidenceHeader::setArtifact(const Artifact &artifact, const Phrases &phrase
 
 void EvidenceHeader::setCommand(const QString &command)
 {
-    m_commandText = visibleLines(command);
-    m_command->setText(m_commandText.simplified());
+    m_command->setCommand(command);
+    m_command->setVisible(!command.isEmpty());
     m_commandCaption->setVisible(!command.isEmpty());
     m_copy->setVisible(!command.isEmpty());
 }

@@ -16,6 +16,7 @@ class QToolButton;
 
 namespace gordian::ui {
 
+class CommandText;
 class ElidedLabel;
 class TextLabel;
 
@@ -43,12 +44,11 @@ private:
     void layOut();
     void retranslate();
 
-    QString m_commandText;
     QHBoxLayout *m_titleRow;
     ElidedLabel *m_title;
     QToolButton *m_close;
     TextLabel *m_commandCaption = nullptr;
-    ElidedLabel *m_command;
+    CommandText *m_command;
     QToolButton *m_copy;
     QToolButton *m_how;
     QPlainTextEdit *m_script;

@@ -4,13 +4,11 @@
 #include "findings/commandcard.h"
 
 #include "findings/paintedbutton.h"
-#include "shared/flowtext.h"
+#include "shared/commandtext.h"
 #include "shared/labels.h"
 #include "shared/metrics.h"
 
 #include <QBoxLayout>
-#include <QClipboard>
-#include <QGuiApplication>
 #include <QPushButton>
 #include <QStyle>
 
@@ -19,14 +17,13 @@ namespace gordian::ui {
 CommandCard::CommandCard(Emphasis emphasis, QWidget *parent)
     : QFrame(parent),
       m_emphasis(emphasis),
-      m_text(new FlowText(FontRole::Mono, this)),
+      m_text(new CommandText(this)),
       m_copy(namedButton(QStringLiteral("copyCommand"), this)),
       m_run(namedButton(QStringLiteral("runCommand"), this)),
       m_separator(makeSeparator(this)),
       m_meaning(new TextLabel(FontRole::Small, this))
 {
     makeSunken(this);
-    m_text->setFocusPolicy(Qt::ClickFocus);
     m_run->setProperty("primary", emphasis == Emphasis::Primary);
     useIcon(m_run, QStringLiteral("terminal"));
     m_meaning->setContentsMargins(kSpaceMd, kSpaceSm, kSpaceMd, kSpaceSm);
@@ -44,7 +41,7 @@ CommandCard::CommandCard(Emphasis emphasis, QWidget *parent)
     column->addWidget(m_meaning);
     connect(m_run, &QPushButton::clicked, this, [this] { emit activated(m_command.run); });
     connect(m_copy, &QPushButton::clicked, this, [this] {
-        QGuiApplication::clipboard()->setText(m_command.text);
+        m_text->copyAll();
         m_copy->setText(tr("Copied"));
     });
     setCommand({});
@@ -53,12 +50,7 @@ CommandCard::CommandCard(Emphasis emphasis, QWidget *parent)
 void CommandCard::setCommand(const SuggestedCommand &command)
 {
     m_command = command;
-    // Without quotes or comments, a line break after a semicolon does not change the command.
-    const bool isPlainList =
-        std::ranges::none_of(command.text, [](QChar each) { return QStringView(u"'\"\\#").contains(each); });
-    m_text->setPlainText(
-        safeText(isPlainList ? QString(command.text).replace(QStringLiteral("; "), QStringLiteral(";\n"))
-                             : command.text));
+    m_text->setCommand(command.text);
     m_meaning->setText(safeText(command.meaning));
     m_meaning->setVisible(!command.meaning.isEmpty());
     m_separator->setVisible(!command.meaning.isEmpty());

@@ -13,7 +13,7 @@ class QPushButton;
 
 namespace gordian::ui {
 
-class FlowText;
+class CommandText;
 class TextLabel;
 
 class CommandCard : public QFrame {
@@ -32,7 +32,7 @@ signals:
 private:
     Emphasis m_emphasis;
     SuggestedCommand m_command;
-    FlowText *m_text;
+    CommandText *m_text;
     QPushButton *m_copy;
     QPushButton *m_run;
     QFrame *m_separator;

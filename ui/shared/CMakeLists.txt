@@ -3,7 +3,7 @@ gordian_add_screen(shared
             language.cpp messagebar.cpp nodedelegate.cpp nodemodel.cpp noderows.cpp recent.cpp stylesheet.cpp
             currentnarrative.cpp layouts.cpp rowtable.cpp
             summary.cpp syntaxcolors.cpp theme.cpp exacttext.cpp
-            commandbox.cpp panel.cpp pill.cpp segmentedcontrol.cpp verdictstatus.cpp
+            commandbox.cpp commandtext.cpp panel.cpp pill.cpp segmentedcontrol.cpp verdictstatus.cpp
     LINK gordian_core gordian_report gordian_session Qt6::Concurrent
     PRIVATE_LINK gordian_highlighting gordian_syntax)
 

@@ -3,12 +3,10 @@
 
 #include "shared/commandbox.h"
 
-#include "shared/flowtext.h"
+#include "shared/commandtext.h"
 #include "shared/labels.h"
 #include "shared/metrics.h"
 
-#include <QClipboard>
-#include <QGuiApplication>
 #include <QHBoxLayout>
 #include <QPushButton>
 
@@ -16,12 +14,10 @@ namespace gordian::ui {
 
 CommandBox::CommandBox(QWidget *parent)
     : QFrame(parent),
-      m_text(new FlowText(FontRole::Mono, this)),
+      m_text(new CommandText(this)),
       m_copy(new QPushButton(this))
 {
     setProperty("command", true);
-    m_text->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
-    m_text->setFocusPolicy(Qt::ClickFocus); // keyboard focus should go to the button
     makeFlat(m_copy);
     m_copy->setObjectName(QStringLiteral("copyCommand"));
     auto *row = new QHBoxLayout(this);
@@ -34,8 +30,7 @@ CommandBox::CommandBox(QWidget *parent)
 
 void CommandBox::setCommand(const QString &command)
 {
-    m_command = command;
-    m_text->setPlainText(safeText(command));
+    m_text->setCommand(command);
     m_text->setAccessibleName(tr("Command: %1").arg(m_text->text()));
     m_copy->setText(tr("Copy"));
     m_copy->setAccessibleName(tr("Copy command %1").arg(m_text->text()));
@@ -43,7 +38,7 @@ void CommandBox::setCommand(const QString &command)
 
 void CommandBox::copy()
 {
-    QGuiApplication::clipboard()->setText(m_command);
+    m_text->copyAll();
     m_copy->setText(tr("Copied"));
 }
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// Shows a command, with a button that copies it verbatim. Owned by its parent; GUI thread.
+// Shows a command, with a button that copies what is shown. Owned by its parent; GUI thread.
 
 #include <QFrame>
 
@@ -10,7 +10,7 @@ class QPushButton;
 
 namespace gordian::ui {
 
-class FlowText;
+class CommandText;
 
 class CommandBox : public QFrame {
     Q_OBJECT
@@ -18,15 +18,13 @@ class CommandBox : public QFrame {
 public:
     explicit CommandBox(QWidget *parent = nullptr);
 
-    QString command() const { return m_command; }
     void setCommand(const QString &command);
 
 public slots:
     void copy();
 
 private:
-    QString m_command;
-    FlowText *m_text;
+    CommandText *m_text;
     QPushButton *m_copy;
 };
 

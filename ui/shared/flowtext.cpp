@@ -31,6 +31,8 @@ FlowText::FlowText(FontRole role, QWidget *parent) : QTextEdit(parent)
     useFont(this, role);
     // It has no label, so its text is its accessible name.
     connect(this, &QTextEdit::textChanged, this, [this] { setAccessibleName(toPlainText()); });
+    // Layouts cache the height of the previous text.
+    connect(document(), &QTextDocument::contentsChanged, this, &QWidget::updateGeometry);
 }
 
 int FlowText::heightForWidth(int width) const

@@ -85,14 +85,16 @@ private slots:
         QVERIFY(index.line(count + 1).isEmpty());
     }
 
-    void aCommandOfSeveralLinesIsShownAsOne()
+    void aCommandOfSeveralLinesIsShownAsCopied()
     {
         EvidenceRequest asked = request("a\n");
         EvidenceView view;
         view.open(asked, m_english);
         view.setLiveActions({QStringLiteral("hide() {\n\tsed s/a/b/\n}\ncat x\u202e | hide")});
-        const auto *command = view.findChild<ElidedLabel *>(QStringLiteral("evidenceCommand"));
-        QCOMPARE(command->text(), QStringLiteral("hide() { sed s/a/b/ } cat x⟦U+202E⟧ | hide"));
+        const auto *command = view.findChild<QTextEdit *>(QStringLiteral("evidenceCommand"));
+        QCOMPARE(command->toPlainText(), QStringLiteral("hide() {\n\tsed s/a/b/\n}\ncat x⟦U+202E⟧ | hide"));
+        view.findChild<QAbstractButton *>(QStringLiteral("evidenceCopyCommand"))->click();
+        QCOMPARE(QGuiApplication::clipboard()->text(), command->toPlainText());
     }
 
     void logLineShowsOneTimestamp_data()
