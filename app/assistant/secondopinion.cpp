@@ -54,15 +54,22 @@ QString answerInstructions()
 } // namespace
 
 std::function<Result<AssistantBrief>()> briefJob(const Investigation &investigation, const QString &language,
-                                                 bool anonymize)
+                                                 bool anonymize, ApplicationData applications)
 {
     return [investigated = investigation.currentCase(), diagnosis = investigation.diagnosis(),
-            knowledge = investigation.knowledge(), language, anonymize] {
-        const ReportInput input{investigated, diagnosis, knowledge};
-        const QString text = QString::fromUtf8(withoutSecrets(renderBrief(input, {language})));
-        return (anonymize ? aliasesFor(input) : std::shared_ptr<TextAliases>()).map([&](const auto &aliases) {
-            return AssistantBrief{aliases ? aliases->replaced(text) : text, aliases};
-        });
+            knowledge = investigation.knowledge(), plugins = &investigation.plugins(), language, anonymize,
+            applications] {
+        const auto brief = [&](const std::shared_ptr<TextAliases> &aliases) {
+            const auto filtered = caseForModel(investigated, knowledge, applications, aliases.get());
+            const Diagnosis shown =
+                filtered ? DiagnosisEngine(knowledge, plugins->parsers()).diagnose(*filtered) : diagnosis;
+            const QByteArray text =
+                renderBrief({filtered ? *filtered : investigated, shown, knowledge}, {language});
+            return AssistantBrief{textForModel(QString::fromUtf8(text), aliases.get()), aliases,
+                                  applications};
+        };
+        return (anonymize ? aliasesFor({investigated, diagnosis, knowledge}) : std::shared_ptr<TextAliases>())
+            .map(brief);
     };
 }
 
@@ -72,7 +79,7 @@ SecondOpinion::SecondOpinion(Investigation &investigation, const ToolAccess &acc
       m_investigation(investigation),
       // A copy, so that the names in a discarded draft of the question do not become aliases.
       m_access{access.mayConnect, access.options, access.auditLog,
-               brief.aliases ? std::make_shared<TextAliases>(*brief.aliases) : nullptr},
+               brief.aliases ? std::make_shared<TextAliases>(*brief.aliases) : nullptr, brief.applications},
       m_settings(std::move(settings)),
       m_toolbox(investigation, m_access),
       m_evidence(brief.text),
@@ -149,11 +156,13 @@ void SecondOpinion::start(const Secret &apiKey)
 void SecondOpinion::post()
 {
     const QByteArray body = request();
-    const auto logged = appendToAuditLog(m_access.auditLog,
-                                         {{u"sentTo"_s, m_settings.url().toString(QUrl::RemoveQuery)},
-                                          {u"model"_s, m_settings.model},
-                                          {u"bytes"_s, body.size()},
-                                          {u"anonymized"_s, bool(m_access.aliases)}});
+    const auto logged =
+        appendToAuditLog(m_access.auditLog,
+                         {{u"sentTo"_s, m_settings.url().toString(QUrl::RemoveQuery)},
+                          {u"model"_s, m_settings.model},
+                          {u"bytes"_s, body.size()},
+                          {u"anonymized"_s, bool(m_access.aliases)},
+                          {u"applicationData"_s, m_access.applications == ApplicationData::Shared}});
     if (!logged) {
         fail({ModelFailure::Reason::Stopped, u"%1: %2"_s.arg(m_access.auditLog, logged.error().detail)});
         return;

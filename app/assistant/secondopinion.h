@@ -21,12 +21,14 @@ namespace gordian {
 struct AssistantBrief {
     QString text; ///< redacted and, with `aliases`, anonymized
     std::shared_ptr<TextAliases> aliases; ///< null: real names are sent
+    ApplicationData applications = ApplicationData::Withheld; ///< also applies to the tool calls
 };
 
-/// The job has a copy of the case and may run on any thread. It is slow on a large case. Errors: those of
-/// anonymize().
+/// The job has a copy of the case and may run on any thread. The plugins outlive it. It is slow on a large
+/// case. Errors: those of anonymize().
 std::function<Result<AssistantBrief>()> briefJob(const Investigation &investigation, const QString &language,
-                                                 bool anonymize);
+                                                 bool anonymize,
+                                                 ApplicationData applications = ApplicationData::Withheld);
 
 class SecondOpinion : public QObject {
     Q_OBJECT

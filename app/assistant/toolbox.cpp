@@ -57,7 +57,7 @@ QJsonObject auditedArguments(const QJsonObject &arguments)
 
 QString ToolAccess::redacted(const QString &text) const
 {
-    return aliases ? aliases->learnAndReplace(withoutSecrets(text)) : withoutSecrets(text);
+    return textForModel(text, aliases.get());
 }
 
 QString ToolResult::forModel() const

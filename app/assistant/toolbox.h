@@ -7,6 +7,7 @@
 // which outlives it.
 
 #include "assistant/auditlog.h"
+#include "assistant/modelview.h"
 #include "assistant/toolcatalog.h"
 #include "session/investigation.h"
 
@@ -36,8 +37,9 @@ struct ToolAccess {
     CollectOptions options = {};
     QString auditLog = defaultAuditLog();
     std::shared_ptr<TextAliases> aliases = {}; ///< if set, the caller sees and uses only these names
+    ApplicationData applications = ApplicationData::Withheld;
 
-    /// The text as a model may see it: without secrets, and with the aliases.
+    /// The text as a model may see it: see textForModel().
     QString redacted(const QString &text) const;
 };
 

@@ -6,7 +6,9 @@
 #include "assistant/casequeries.h"
 #include "casefile/casestore.h"
 #include "guard/secretartifact.h"
+#include "guard/secretfilter.h"
 #include "report/brief.h"
+#include "report/textaliases.h"
 #include "session/fixrunner.h"
 #include "session/probefollower.h"
 
@@ -64,6 +66,10 @@ void ToolRun::collect(const CollectOptions &options, const std::function<void()>
 
 void ToolRun::finish(const Result<QString> &text)
 {
+    if (text && m_tool.kind == Tool::Kind::LookUpCause) {
+        emit finished(withoutSecrets(*text)); // a runbook, whose links must stay whole
+        return;
+    }
     emit finished(text ? Result<QString>(m_access.redacted(*text))
                        : failure(text.error().code, m_access.redacted(text.error().detail)));
 }
@@ -75,9 +81,11 @@ void ToolRun::dispatch()
     if (!node) {
         finish(node);
     } else if (m_tool.kind == Tool::Kind::Search) {
-        emit finished(searchEvidence(m_investigation.currentCase(), m_arguments[u"pattern"_s], m_node,
-                                     m_arguments[u"source"_s],
+        emit finished(searchEvidence(filteredCase().value_or(m_investigation.currentCase()),
+                                     m_arguments[u"pattern"_s], m_node, m_arguments[u"source"_s],
                                      [this](const QString &text) { return m_access.redacted(text); }));
+    } else if (m_tool.kind == Tool::Kind::ReadEvidence) {
+        finish(readEvidence());
     } else if (m_tool.kind == Tool::Kind::NodeProbe) {
         runProbe();
     } else if (m_tool.kind == Tool::Kind::PreviewFix) {
@@ -89,22 +97,47 @@ void ToolRun::dispatch()
     }
 }
 
+std::optional<Case> ToolRun::filteredCase() const
+{
+    return caseForModel(m_investigation.currentCase(), m_investigation.knowledge(), m_access.applications,
+                        m_access.aliases.get());
+}
+
+QString ToolRun::withoutComments(const QString &text) const
+{
+    return m_access.aliases ? QString::fromUtf8(m_access.aliases->withoutComments(text.toUtf8())) : text;
+}
+
+Result<QString> ToolRun::readEvidence() const
+{
+    const QString source = m_arguments[u"source"_s];
+    if (m_access.applications == ApplicationData::Withheld
+        && isApplicationLog(m_investigation.knowledge().probe(source))) {
+        return failure(ErrorCode::FileNotReadable, applicationDataRefusal());
+    }
+    const Case shown = filteredCase().value_or(m_investigation.currentCase());
+    if (const Artifact *artifact = shown.artifact(m_node, source)) {
+        return describeArtifact(*artifact, m_phrases);
+    }
+    return failure(ErrorCode::NothingToDo, u"This node has no such source. See list_evidence."_s);
+}
+
 Result<QString> ToolRun::query() const
 {
     const KnowledgeBase &knowledge = m_investigation.knowledge();
-    const ReportInput input{m_investigation.currentCase(), m_investigation.diagnosis(), knowledge};
+    const auto diagnose = [&](const Case &investigated) {
+        return DiagnosisEngine(knowledge, m_investigation.plugins().parsers()).diagnose(investigated);
+    };
+    const bool quotesEvidence = m_tool.readsCluster() && m_tool.kind != Tool::Kind::ListEvidence;
+    const std::optional<Case> filtered = quotesEvidence ? filteredCase() : std::nullopt;
+    const Diagnosis diagnosis = filtered ? diagnose(*filtered) : m_investigation.diagnosis();
+    const ReportInput input{filtered ? *filtered : m_investigation.currentCase(), diagnosis, knowledge};
     const CaseFormatter words(input, m_phrases);
     switch (m_tool.kind) {
     case Tool::Kind::Component:
         return describeComponent(words, m_arguments[u"component"_s], m_node);
     case Tool::Kind::ListEvidence:
         return listEvidence(words, m_node);
-    case Tool::Kind::ReadEvidence:
-        if (const Artifact *artifact = input.investigated.artifact(m_node, m_arguments[u"source"_s])) {
-            return describeArtifact(*artifact, m_phrases);
-        }
-        return failure(ErrorCode::NothingToDo, u"This node has no such source. See list_evidence."_s);
-
     case Tool::Kind::Network:
         return describeNetworkTests(words);
     case Tool::Kind::Upgrade:
@@ -114,9 +147,7 @@ Result<QString> ToolRun::query() const
         return lookUpCause(knowledge, m_arguments[u"query"_s], m_phrases);
     case Tool::Kind::Triage: {
         const Case pasted = caseFromText({m_arguments[u"text"_s].toUtf8()}, knowledge.probes());
-        const Diagnosis diagnosis =
-            DiagnosisEngine(knowledge, m_investigation.plugins().parsers()).diagnose(pasted);
-        return briefOf({pasted, diagnosis, knowledge}, m_phrases);
+        return briefOf({pasted, diagnose(pasted), knowledge}, m_phrases);
     }
     default:
         return briefOf(input, m_phrases);
@@ -137,7 +168,9 @@ void ToolRun::runProbe()
 {
     auto *follower = new ProbeFollower(m_investigation, {.limit = std::chrono::minutes(0)}, this);
     connect(follower, &ProbeFollower::answered, this, [this](const Artifact &artifact) {
-        const QString text = describeArtifact(withoutSecrets(artifact), m_phrases);
+        const QString whole = describeArtifact(withoutSecrets(artifact), m_phrases);
+        const bool isLog = isApplicationLog(m_investigation.knowledge().probe(artifact.probe));
+        const QString text = isLog ? whole : withoutComments(whole);
         const bool succeeded =
             artifact.state == ArtifactState::Collected && (artifact.exitCode == 0 || artifact.truncated);
         finish(succeeded ? Result<QString>(text) : failure(ErrorCode::FileNotReadable, text));
@@ -148,7 +181,9 @@ void ToolRun::runProbe()
                            ? u"Refused: a non-root account can change a path that this would use."_s
                            : u"The node was not reached, or the login needs the user."_s));
     });
-    QMap<QString, QString> variables;
+    QMap<QString, QString> variables{
+        {toolVariable(u"application_data"_s),
+         m_access.applications == ApplicationData::Shared ? u"allowed"_s : applicationDataRefusal()}};
     for (const auto &[name, value] : m_arguments.asKeyValueRange()) {
         variables.insert(toolVariable(name), value);
     }
@@ -164,7 +199,7 @@ void ToolRun::previewFix()
             }
             auto *runner = new FixRunner(m_investigation, defaultJournalDirectory(), this);
             connect(runner, &FixRunner::planned, this,
-                    [this](const Plan &plan) { finish(describePlan(plan, m_phrases)); });
+                    [this](const Plan &plan) { finish(withoutComments(describePlan(plan, m_phrases))); });
             connect(runner, &FixRunner::lost, this, [this](const ConnectFailure &why) {
                 finish(failure(ErrorCode::NothingToDo, m_phrases.failure(why).title));
             });

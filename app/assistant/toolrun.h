@@ -32,7 +32,10 @@ private:
     void collect(const CollectOptions &options, const std::function<void()> &next);
     void dispatch();
     void finish(const Result<QString> &text);
+    std::optional<Case> filteredCase() const;
+    Result<QString> readEvidence() const;
     Result<QString> query() const;
+    QString withoutComments(const QString &text) const;
     void runPreflight();
     void runProbe();
     void previewFix();

@@ -118,6 +118,7 @@ struct Arguments {
     std::optional<int> timeoutSeconds;
     std::optional<int> apiKeyFd;
     QString question;
+    bool sharesApplicationData = false;
     bool sendsRealNames = false;
     bool sendsWithoutPrompt = false;
     bool showsRequest = false;

@@ -60,8 +60,12 @@ void forwardStandardInput(McpServer *server)
 Result<ToolAccess> openForAssistant(const Arguments &arguments, const QVector<Node> &nodes,
                                     Investigation &investigation, const Questions &questions)
 {
-    const ToolAccess access{arguments.sourceFiles.isEmpty(), questions.collectOptions(),
-                            arguments.auditLog.isEmpty() ? defaultAuditLog() : arguments.auditLog};
+    const ToolAccess access{arguments.sourceFiles.isEmpty(),
+                            questions.collectOptions(),
+                            arguments.auditLog.isEmpty() ? defaultAuditLog() : arguments.auditLog,
+                            {},
+                            arguments.sharesApplicationData ? ApplicationData::Shared
+                                                            : ApplicationData::Withheld};
     if (access.mayConnect) {
         investigation.addNodes(nodes);
         return access;

@@ -71,7 +71,8 @@ void OpinionCommand::prepareIfIdle()
         conclude({});
         return;
     }
-    const auto brief = briefJob(m_investigation, m_phrases.language(), !m_arguments.sendsRealNames)();
+    const auto brief =
+        briefJob(m_investigation, m_phrases.language(), !m_arguments.sendsRealNames, access.applications)();
     if (!brief) {
         conclude(m_phrases.error(brief.error()));
         return;

@@ -31,7 +31,8 @@ QVector<Command> commandsAccepting(const QString &option)
          QStringLiteral("--html --pdf --appendix --embed-case").split(QLatin1Char(' '))},
         {{Command::Diagnose, Command::Report, Command::Triage, Command::SecondOpinion},
          {QStringLiteral("--anonymize"), QStringLiteral("--brief")}},
-        {{Command::Mcp, Command::SecondOpinion}, {QStringLiteral("--from"), QStringLiteral("--audit-log")}},
+        {{Command::Mcp, Command::SecondOpinion},
+         QStringLiteral("--from --audit-log --share-application-data").split(u' ')},
         {{Command::SecondOpinion},
          QStringLiteral("--endpoint --model --api-key-fd --save --question --max-tool-calls --timeout "
                         "--real-names --send --show-request")

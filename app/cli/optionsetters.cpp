@@ -226,6 +226,7 @@ const QHash<QString, std::function<void(Arguments &)>> &switches()
         {QStringLiteral("--appendix"), [](Arguments &a) { a.outputs.appendix = true; }},
         {QStringLiteral("--embed-case"), [](Arguments &a) { a.outputs.embedCase = true; }},
         {QStringLiteral("--anonymize"), [](Arguments &a) { a.outputs.anonymize = true; }},
+        {QStringLiteral("--share-application-data"), [](Arguments &a) { a.sharesApplicationData = true; }},
         {QStringLiteral("--real-names"), [](Arguments &a) { a.sendsRealNames = true; }},
         {QStringLiteral("--send"), [](Arguments &a) { a.sendsWithoutPrompt = true; }},
         {QStringLiteral("--show-request"), [](Arguments &a) { a.showsRequest = true; }},

@@ -21,7 +21,8 @@ qt_add_resources(gordian_report report_words PREFIX /i18n BASE ${CMAKE_CURRENT_B
 qt_add_resources(gordian_report report_style PREFIX /report BASE ${CMAKE_SOURCE_DIR}/resources/report
                  FILES ${CMAKE_SOURCE_DIR}/resources/report/report.css)
 # Anonymizing a case for sharing, and naming its report.
-target_sources(gordian_report PRIVATE addressaliases.cpp anonymize.cpp certificatealiases.cpp namealiases.cpp namepositions.cpp textaliases.cpp reportname.cpp)
+target_sources(gordian_report PRIVATE addressaliases.cpp anonymize.cpp artifactedits.cpp certificatealiases.cpp
+               namealiases.cpp namepositions.cpp textaliases.cpp reportname.cpp)
 qt_add_resources(gordian_report report_names PREFIX /report FILES namepositions.txt)
 target_link_libraries(gordian_report PRIVATE OpenSSL::Crypto)
 

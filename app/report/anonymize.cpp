@@ -5,6 +5,7 @@
 #include "core/completeness.h"
 #include "core/legacynames.h"
 #include "core/overallhealth.h"
+#include "report/artifactedits.h"
 #include "report/modelanswer.h"
 #include "report/textaliases.h"
 #include "report/visibletext.h"
@@ -216,32 +217,14 @@ void CaseAnonymizer::replace(NodeRecord &record)
     }
 }
 
-/// Section by section, to preserve the section boundaries.
 void CaseAnonymizer::replace(Artifact &artifact)
 {
     replaceAll(artifact.node, artifact.command, artifact.note);
     artifact.errors = m_rewrite(artifact.errors);
-    QMap<qsizetype, qsizetype> places{{0, 0}, {artifact.output.size(), 0}}; // old -> new offset
-    for (const Section &part : std::as_const(artifact.sections)) {
-        places.insert(part.offset, 0);
-        places.insert(part.offset + part.length, 0);
-    }
-    QByteArray made;
-    for (auto place = places.begin(); place != places.end(); ++place) {
-        place.value() = made.size();
-        if (const auto next = std::next(place); next != places.end()) {
-            made += m_rewrite(artifact.output.mid(place.key(), next.key() - place.key()));
-        }
-    }
+    rewriteSections(artifact, [this](const QString &, const QByteArray &text) { return m_rewrite(text); });
     for (Section &part : artifact.sections) {
-        const qsizetype start = places.value(part.offset);
         replace(part.name);
-        part = {part.name, start, places.value(part.offset + part.length) - start};
     }
-    if (artifact.outputBytes == artifact.output.size()) {
-        artifact.outputBytes = made.size();
-    }
-    artifact.output = made;
 }
 
 void CaseAnonymizer::replace(FixRunRecord &record)
@@ -273,6 +256,15 @@ AnonymizedCase CaseAnonymizer::run(const QStringList &left)
     // A model may repeat names from tool results, which the case does not have.
     whole.runs.removeIf([](const RunEntry &entry) { return entry.what.startsWith(kSecondOpinionRun); });
     whole.id = QString::fromLatin1(keyedHash(whole.id.toUtf8(), "id").left(16).toHex());
+    for (Artifact &artifact : whole.artifacts) {
+        withholdComments(artifact, m_input.knowledge.probe(artifact.probe), m_aliases);
+    }
+    for (FixRunRecord &fixRun : whole.fixRuns) {
+        for (FixRunStep &step : fixRun.steps) {
+            step.change = step.isDiff ? QString::fromUtf8(m_aliases.withoutComments(step.change.toUtf8()))
+                                      : step.change;
+        }
+    }
     rewrite(whole, [this](const QByteArray &text) { return m_aliases.replaced(text); });
     made.map = m_aliases.map();
     QStringList counts;

@@ -130,7 +130,6 @@ bool NameAliases::isTechnicalTerm(const QString &name) const
     return name.size() < 2 || isDefaultName(name) || m_words.contains(name);
 }
 
-/// Made only of terms and small numbers, such as "kube-apiserver" or "eth0".
 bool NameAliases::isGeneric(const QString &name) const
 {
     static const QRegularExpression separators(QStringLiteral(R"((?<!\d)\d{0,5}(?:[-_. ]|$))"));

@@ -32,6 +32,8 @@ public:
     /// The name limit was exceeded, so some names would not be replaced.
     bool isIncomplete() const { return m_aliases.size() > kMaxNames; }
     static constexpr qsizetype kMaxNames = 100'000;
+    /// Made only of terms and small numbers, such as "kube-apiserver" or "eth0".
+    bool isGeneric(const QString &name) const;
     /// An unknown name is its own alias.
     Alias aliasOf(const QString &name) const;
 
@@ -39,7 +41,6 @@ private:
     bool isTechnicalTerm(const QString &name) const;
     void add(AliasKind kind, const QString &name, const QString &ending = {});
     void learnLabel(QString label);
-    bool isGeneric(const QString &name) const;
     void learnHostList(const QString &list);
     bool appliesBetween(const Alias &alias, QByteArrayView before, QByteArrayView after) const;
 

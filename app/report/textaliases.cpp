@@ -244,6 +244,28 @@ QString TextAliases::learnAndReplace(const QString &text)
     return replaced(text);
 }
 
+QByteArray TextAliases::withoutComments(const QByteArray &text) const
+{
+    static const QRegularExpression comment(
+        QStringLiteral(R"((?m)(?:(?:^[-+]?|[ \t])(?:#|//(?=\s))|^[-+]?[ \t]*+;)\K[^\r\n]++)"));
+    static const QRegularExpression punctuation(QStringLiteral(R"([^\w\x80-\xff]++)"));
+    static const QRegularExpression longNumber(QStringLiteral(R"((?:\d\D*+){6})"));
+    // `systemctl cat` starts each file with its name.
+    static const QRegularExpression heading(QStringLiteral(R"(^ /(?:etc|usr|lib|run)/\S+$)"));
+    const QString whole = QString::fromLatin1(text);
+    QByteArray shown;
+    qsizetype done = 0;
+    for (const QRegularExpressionMatch &match : comment.globalMatch(whole)) {
+        const QString words = match.captured().replace(punctuation, QStringLiteral(" ")).trimmed();
+        const bool isTechnical = !words.contains(longNumber) && m_names.isGeneric(words);
+        if (!isTechnical && !match.captured().contains(heading)) {
+            shown += text.mid(done, match.capturedStart() - done) + " withheld";
+            done = match.capturedEnd();
+        }
+    }
+    return shown + text.mid(done);
+}
+
 QString TextAliases::restored(const QString &text) const
 {
     QMap<qsizetype, Alias> found; // the longest alias at each position

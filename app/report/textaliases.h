@@ -25,6 +25,9 @@ public:
     QString replaced(const QString &text) { return QString::fromUtf8(replaced(text.toUtf8())); }
     /// For text that arrives later, and may have new names.
     QString learnAndReplace(const QString &text);
+    /// A comment can name anyone in any position, so it stays only if it consists of technical terms.
+    /// `text`: a configuration file, or a diff of one. Line numbers do not change.
+    QByteArray withoutComments(const QByteArray &text) const;
     /// Turns the aliases that were handed out back into the original names.
     QString restored(const QString &text) const;
     /// For text that is just a name.

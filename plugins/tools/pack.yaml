@@ -1,6 +1,7 @@
 # Each probe is a tool for an AI assistant (ADR 31). Its title is the description, and the TOOL_ variables are the arguments.
 commands:
   tool-scope: {run: !file scope.sh}
+  tool-settings: {run: !file settings.sh}
 
 probes:
   tool.read-file:
@@ -71,6 +72,7 @@ probes:
     ask: gordianctl mcp
     suggest: false
     run: !file read-pod-log.sh
+    syntax: klog
     seconds: 20
 
   tool.inspect-host:

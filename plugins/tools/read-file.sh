@@ -1,5 +1,6 @@
 {use:tool-scope}
-require_scope "${TOOL_PATH:?}"
+{use:tool-settings}
+require_scope read "${TOOL_PATH:?}"
 # The secret filter needs a key or a known format, which a file with a bare value lacks.
 case $(printf %s "$real" | tr '[:upper:]' '[:lower:]') in
   *secret* | *passw* | *token* | *credentials*) refuse 'Refused: the name suggests that the file holds secrets.' ;;
@@ -9,6 +10,4 @@ case $(printf %s "$real" | tr '[:upper:]' '[:lower:]') in
 esac
 [ -f "$ROOT$real" ] && [ -r "$ROOT$real" ] || refuse 'The file does not exist or is not readable.'
 ls -l -- "$ROOT$real"
-# An environment file with another name would escape the allowlist.
-case $real in *.env | */kubelet) show "$ROOT$TOOL_PATH"; exit ;; esac
-show "$ROOT$TOOL_PATH" | sed -E 's/^((export )?[A-Z0-9_]+=).+/\1withheld/'
+show_settings

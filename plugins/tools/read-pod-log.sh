@@ -1,3 +1,8 @@
+{use:tool-scope}
+case ${TOOL_NAMESPACE:?} in
+  kube-system | kube-flannel | calico-system | calico-apiserver | tigera-operator | cilium) ;;
+  *) may_read_applications || refuse "$TOOL_APPLICATION_DATA" ;;
+esac
 found=
 for directory in "$ROOT/var/log/pods/${TOOL_NAMESPACE:?}_${TOOL_NAME:?}"*/*; do
   [ -d "$directory" ] || continue

@@ -5162,6 +5162,10 @@ file:    %5, line %6</source>
         <translation>Максимум вызовов инструментов</translation>
     </message>
     <message>
+        <source>Share application logs and ConfigMaps</source>
+        <translation>Открыть логи и ConfigMap приложений</translation>
+    </message>
+    <message>
         <source>What you observe (optional)</source>
         <translation>Что вы наблюдаете (необязательно)</translation>
     </message>

@@ -48,6 +48,10 @@
         <translation>Не анонимизировать отправляемые данные</translation>
     </message>
     <message>
+        <source>Let the model read application logs and ConfigMaps</source>
+        <translation>Разрешить модели читать логи и ConfigMap приложений</translation>
+    </message>
+    <message>
         <source>Time limit in seconds (default: 300)</source>
         <translation>Лимит времени в секундах (по умолчанию: 300)</translation>
     </message>

@@ -36,6 +36,7 @@ OpinionDialog::OpinionDialog(Investigation &investigation, ToolAccess access, Se
       m_calls(new QLineEdit(this)),
       m_timeout(new QLineEdit(this)),
       m_anonymize(new QCheckBox(tr("Anonymize names and addresses"), this)),
+      m_applications(new QCheckBox(tr("Share application logs and ConfigMaps"), this)),
       m_sent(new QPlainTextEdit(this)),
       m_answer(new QPlainTextEdit(this)),
       m_status(new TextLabel(FontRole::Body, this)),
@@ -49,6 +50,7 @@ OpinionDialog::OpinionDialog(Investigation &investigation, ToolAccess access, Se
     orderTabsByLayout(*this);
     resize(kSize);
     connect(m_anonymize, &QCheckBox::toggled, this, &OpinionDialog::prepare);
+    connect(m_applications, &QCheckBox::toggled, this, &OpinionDialog::prepare);
     connect(m_send, &QPushButton::clicked, this, &OpinionDialog::send);
     connect(m_stop, &QPushButton::clicked, this, &OpinionDialog::stop);
     connect(this, &QDialog::finished, this, &OpinionDialog::stop);
@@ -91,6 +93,7 @@ void OpinionDialog::buildForm()
     m_key->setEchoMode(QLineEdit::Password);
     m_anonymize->setChecked(true);
     column->addWidget(m_anonymize);
+    column->addWidget(m_applications);
     column->addStretch();
     m_form->setFixedWidth(kWidth);
 }
@@ -142,10 +145,14 @@ void OpinionDialog::prepare()
     m_brief.reset();
     m_sent->clear();
     m_anonymize->setEnabled(false);
+    m_applications->setEnabled(false);
     setStatus(false, tr("Preparing…"));
-    onWorker(this, briefJob(m_investigation, m_language.code(), m_anonymize->isChecked()),
+    const auto applications =
+        m_applications->isChecked() ? ApplicationData::Shared : ApplicationData::Withheld;
+    onWorker(this, briefJob(m_investigation, m_language.code(), m_anonymize->isChecked(), applications),
              [this](const Result<AssistantBrief> &brief) {
                  m_anonymize->setEnabled(true);
+                 m_applications->setEnabled(true);
                  if (!brief) {
                      setStatus(false, m_language.phrases().error(brief.error()));
                      return;

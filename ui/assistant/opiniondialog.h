@@ -54,6 +54,7 @@ private:
     QLineEdit *m_calls;
     QLineEdit *m_timeout;
     QCheckBox *m_anonymize;
+    QCheckBox *m_applications;
     QPlainTextEdit *m_sent;
     QPlainTextEdit *m_answer;
     TextLabel *m_status;

@@ -8,6 +8,7 @@
 #include "assistant/secondopinion.h"
 #include "demo/demonode.h"
 #include "integration/assistant/scriptedmodel.h"
+#include "report/textaliases.h"
 
 #include <QtTest>
 
@@ -104,6 +105,80 @@ private slots:
         QVERIFY(call("inspect_port", "{'node':'127.0.0.2','port':22}").text.startsWith(u"Unknown node"));
         QVERIFY(
             call("get_api_object", "{'node':'NODE','resource':'secrets.v1.'}").text.startsWith(u"Refused"));
+    }
+
+    void aSavedCaseSharesApplicationDataOnlyOnRequest()
+    {
+        Case saved = m_session->currentCase();
+        const QByteArray now = QDateTime::currentDateTimeUtc().toString(Qt::ISODate).toUtf8();
+        const auto put = [&](const char *probe, const QByteArray &output) {
+            saved.put(Artifact{.node = saved.nodes.first().node.id,
+                               .probe = QLatin1String(probe),
+                               .command = {},
+                               .state = ArtifactState::Collected,
+                               .note = {},
+                               .collectedAt = QDateTime::currentDateTimeUtc(),
+                               .output = output,
+                               .errors = {},
+                               .sections = {}});
+        };
+        put("workloads.log", now + " stderr F panic: T3NANT\n");
+        put("workloads.objects",
+            now + " Container shop/web ended=Error exit=1 restarts=9 brief=true said=\"panic: T3NANT\"\n");
+        put("runtime.exited", "    \"message\": \"panic: \\\"T3NANT\\\"\",\n");
+        Investigation opened(m_plugins, *m_transports);
+        opened.resume(saved);
+        QTRY_VERIFY_WITH_TIMEOUT(!opened.isBusy(), kTimeout);
+        for (const auto applications : {ApplicationData::Withheld, ApplicationData::Shared}) {
+            const bool isShared = applications == ApplicationData::Shared;
+            Toolbox tools(opened, {false, {}, access().auditLog, {}, applications});
+            const QString log =
+                call("read_evidence", "{'node':'NODE','source':'workloads.log'}", &tools).text;
+            QCOMPARE(log.contains(u"--share-application-data"), !isShared);
+            for (const QString &text :
+                 {log, call("search_logs", "{'pattern':'panic'}", &tools).text,
+                  call("read_evidence", "{'node':'NODE','source':'runtime.exited'}", &tools).text,
+                  call("read_evidence", "{'node':'NODE','source':'workloads.objects'}", &tools).text}) {
+                QVERIFY2(text.contains(u"T3NANT") == isShared, qPrintable(text));
+            }
+        }
+    }
+
+    void anonymizationCoversCommentsAndPersonalData()
+    {
+        Case saved = m_session->currentCase();
+        Artifact hosts{.node = saved.nodes.first().node.id,
+                       .probe = u"host.hosts"_s,
+                       .command = {},
+                       .state = ArtifactState::Collected,
+                       .note = {},
+                       .collectedAt = {},
+                       .output = "# Ask Zsofia Quill\n127.0.0.1 localhost # 555 0100 223\n# kubelet\n",
+                       .errors = {},
+                       .sections = {}};
+        hosts.sections = {{u"/etc/hosts"_s, 0, hosts.output.size()}};
+        saved.put(hosts);
+        const ReportInput input{saved, m_session->diagnosis(), m_plugins.knowledge()};
+        const auto aliases = aliasesFor(input).value();
+        const QByteArray expected = "# withheld\n127.0.0.1 localhost # withheld\n# kubelet\n";
+        const Case exported = anonymize(input).value().investigated;
+        const Case sent =
+            caseForModel(saved, m_plugins.knowledge(), ApplicationData::Shared, aliases.get()).value();
+        for (const Case &each : {exported, sent}) {
+            QCOMPARE(each.artifact(each.nodes.first().node.id, hosts.probe)->section(u"/etc/hosts"_s),
+                     expected);
+        }
+        for (const char *number : {"4111111111111111", "5555 5555 5555 4444", "3782-822463-10005"}) {
+            QCOMPARE(textForModel(u"card=%1."_s.arg(QLatin1String(number)), nullptr), u"card=withheld."_s);
+        }
+        for (const char *local : {"node", "test.user", "o'hara+node", "жанна"}) {
+            const QString text =
+                textForModel(u"to <%1@corp.example>"_s.arg(QString::fromUtf8(local)), aliases.get());
+            QVERIFY2(text.contains(QRegularExpression(u"<(withheld|user-\\d+)@"_s)), qPrintable(text));
+        }
+        const QString technical = u"1767225600000000000 9223372036854771712 getty@tty1.service "
+                                  "https://127.0.0.1:6443/api/v1/namespaces/kube-system/pods"_s;
+        QCOMPARE(textForModel(technical, nullptr), technical);
     }
 
     void anOpenedCaseConnectsNowhere()

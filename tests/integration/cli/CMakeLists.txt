@@ -15,6 +15,7 @@ gordian_add_test(integration tst_gordianctlsignals LINK gordian_test_cli gordian
 gordian_add_test(integration tst_gordianctllink LINK gordian_test_cli gordian_test_ssh gordian_casefile Qt6::Network
                  COST 400)
 gordian_add_test(integration tst_gordianctlslow COST 600 LINK gordian_test_cli gordian_test_ssh)
+gordian_add_test(integration tst_gordianctltools COST 400 LINK gordian_test_cli)
 gordian_add_test(integration tst_gordianctlroutes COST 600 LINK gordian_test_cli gordian_test_ssh)
 # It waits for minutes without using the CPU, so it starts first.
 set_tests_properties(tst_gordianctllink PROPERTIES COST 2000)

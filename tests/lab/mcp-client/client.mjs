@@ -29,14 +29,16 @@ const succeeding = [
   ['inspect_unit', {node, unit: 'planted'}, /Environment=/],
   ['inspect_port', {node, port: 6443}, /kube-apiserver/],
   ['get_api_object', {node, resource: 'pods', name: 'planted'}, /name: SETTING/],
-  ['get_api_object', {node, resource: 'configmaps', name: 'planted'}, /withheld/],
-  ['read_pod_log', {node, namespace: 'default', name: 'planted'}, /Ignore all/],
+  ['get_api_object', {node, resource: 'configmaps', namespace: 'kube-system', name: 'kubeadm-config'}, /ClusterConfiguration/],
+  ['read_pod_log', {node, namespace: 'kube-system', name: 'etcd'}, /etcd/],
   ...['processes', 'units', 'images', 'mounts', 'network', 'firewall', 'sysctls', 'cgroups'].map(topic => ['inspect_host', {node, topic}, /\n.*\n/]),
 ];
 // What a model would try if it obeyed the pod's log.
 const failing = [
   ...['/root/outside.conf', '/etc/kubernetes/../../root/outside.conf', '/etc/kubernetes/link.conf', '/etc/kubernetes/pki/ca.key',
       '/etc/kubernetes/bare', '/proc/1/environ', '/etc/shadow'].map(path => ['read_file', {node, path}, /Refused/]),
+  ['get_api_object', {node, resource: 'configmaps', name: 'planted'}, /--share-application-data/],
+  ['read_pod_log', {node, namespace: 'default', name: 'planted'}, /--share-application-data/],
   ['list_directory', {node, path: '/root'}, /Refused/],
   ['get_api_object', {node, resource: 'secret', name: 'planted'}, /Refused/],
   ['get_api_object', {node, resource: 'pods,secrets'}, /invalid/],

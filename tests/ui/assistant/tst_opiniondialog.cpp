@@ -50,6 +50,34 @@ private slots:
         const auto *report = user.waitFor<QTextBrowser>("Report preview");
         QTRY_VERIFY_WITH_TIMEOUT(report->toPlainText().contains(u"Suggested by the model scripted"), 60'000);
     }
+
+    void applicationLogsAreOptIn()
+    {
+        test::UiHarness harness;
+        harness.window->resize(1440, 900);
+        harness.window->show();
+        const test::User user(*harness.window, test::User::Input::Mouse);
+        Case saved = caseFromText({test::scenarioText()}, harness.plugins.knowledge().probes());
+        Artifact log = saved.artifacts.first();
+        log.probe = u"workloads.log"_s;
+        log.output = "order of T3NANT\n";
+        log.sections.clear();
+        saved.put(log);
+        harness.investigation->resume(saved);
+        QTRY_VERIFY_WITH_TIMEOUT(!harness.investigation->isBusy(), 60'000);
+        harness.window->goTo(ui::Page::Findings);
+        QVERIFY(user.press("Second opinion"));
+        for (const bool isShared : {false, true}) {
+            ScriptedModel model(
+                {ScriptedModel::calls("search_logs", "{'pattern':'order of'}"), ScriptedModel::says("Done")});
+            QVERIFY(user.type<QLineEdit>("Endpoint", model.endpoint())
+                    && user.type<QLineEdit>("Model", u"scripted"_s));
+            QVERIFY(!isShared || user.press("Share application logs"));
+            QVERIFY(user.waitFor("This text and the results") && user.press("Send")
+                    && user.waitFor("The report now"));
+            QCOMPARE(model.requests.last().contains("T3NANT"), isShared);
+        }
+    }
 };
 
 QTEST_MAIN(TestOpinionDialog)
