@@ -50,7 +50,7 @@ enum class FixRunState {
     Applied, ///< and verified
     RollingBack,
     RolledBack,
-    Stuck, ///< a path to restore was modified externally: the user must decide
+    Stuck, ///< a path to restore was modified externally, or a service did not return: the user must decide
     Left, ///< as is, by the user's decision
 };
 
@@ -89,6 +89,7 @@ enum class FixErrorCode {
     CommandKilled, ///< a command was killed externally, e.g. by a node reboot
     Exposed, ///< an ordinary account can change `detail` now, which root would read, run or write
     DownloadFailed, ///< `detail`: the reason
+    NotRunningAgain, ///< the services in `detail` were up before the fix, and are not after its rollback
 };
 
 struct FixRunError {
@@ -96,6 +97,7 @@ struct FixRunError {
     int action = -1;
     int exitCode = 0;
     QString detail; ///< hostile
+    LocalizedText text = {}; ///< the explanation from a pack, shown instead of the standard one
 };
 
 /// The outcome.

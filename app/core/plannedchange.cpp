@@ -14,8 +14,34 @@ namespace gordian {
 bool PlannedChange::isValid() const
 {
     static const QRegularExpression release(QStringLiteral(R"(\A1\.[1-9][0-9]{1,2}(\.[0-9]{1,3})?\z)"));
+    if (isFixRun()) {
+        return !disruptions.isEmpty();
+    }
     return kind == kUpgrade ? version.contains(release)
                             : (kind == kReboot || kind == kExpiry) && version.isEmpty();
+}
+
+bool PlannedChange::selects(const QStringList &before) const
+{
+    return std::ranges::any_of(kind == kPlanning ? disruptions : QStringList{kind},
+                               [&](const QString &each) { return before.contains(each); });
+}
+
+static QByteArray planOutput(const NodeRecord &record)
+{
+    const PlannedChange &change = record.change;
+    QString text = QStringLiteral("change %1 %2\ndistribution %3\n")
+                       .arg(change.kind, change.version, record.distribution);
+    const std::pair<const char *, QStringList> details[] = {{"disruption", change.disruptions},
+                                                            {"fix", {change.fix}},
+                                                            {"recovery", {change.recovery}},
+                                                            {"path", change.paths}};
+    for (const auto &[name, values] : details) {
+        for (const QString &value : values) {
+            text += value.isEmpty() ? QString() : QStringLiteral("%1 %2\n").arg(QLatin1String(name), value);
+        }
+    }
+    return text.toUtf8();
 }
 
 void addPlannedChanges(Case &investigated)
@@ -34,9 +60,7 @@ void addPlannedChanges(Case &investigated)
         plan.probe = kPlanProbe;
         plan.state = ArtifactState::Collected;
         plan.collectedAt = other->collectedAt;
-        plan.output = QStringLiteral("change %1 %2\ndistribution %3\n")
-                          .arg(record.change.kind, record.change.version, record.distribution)
-                          .toUtf8();
+        plan.output = planOutput(record);
         investigated.put(plan);
     }
 }

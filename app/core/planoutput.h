@@ -9,6 +9,8 @@
 namespace gordian {
 
 inline constexpr QLatin1String kPlanProbe("preflight.plan");
+/// Lists the services that are up. Its script also runs outside a collection, to verify a rollback.
+inline constexpr QLatin1String kServicesProbe("preflight.running");
 
 /// Adds each node's planned change as output, so that conditions can refer to it.
 void addPlannedChanges(Case &investigated);

@@ -45,6 +45,7 @@ struct RecoveryRule {
     int order = 0;
     LocalizedText title;
     LocalizedText effect;
+    bool isLossless = false; ///< it needs no decision about data, so a diagnosis offers it as the next step
     LocalizedText pointOfNoReturn; ///< why a rollback is impossible from there on; empty: there is none
     QString script; ///< shell functions that all its commands can call
     QStringList inspections; ///< read-only commands; each can use the labels of the earlier ones
@@ -57,6 +58,11 @@ struct RecoveryRule {
 
 /// The option that names a workstation file for the primary's $KEEP/download.
 inline constexpr QLatin1String kDownloadOption("download");
+
+/// A label with hosts that the node cannot reach, after its own. The workstation tries them too, and lists
+/// those that answer in kAnsweredLabel.
+inline constexpr QLatin1String kDialLabel("dial");
+inline constexpr QLatin1String kAnsweredLabel("answered");
 
 template <>
 inline constexpr auto kFields<RecoveryOption> = recordfields::all(&RecoveryOption::id, &RecoveryOption::title,
@@ -77,9 +83,10 @@ inline constexpr auto
                                               &RecoveryStep::receivesFrom, &RecoveryStep::isPastRollback);
 
 template <>
-inline constexpr auto kFields<RecoveryRule> = recordfields::all(
-    &RecoveryRule::id, &RecoveryRule::order, &RecoveryRule::title, &RecoveryRule::effect,
-    &RecoveryRule::pointOfNoReturn, &RecoveryRule::script, &RecoveryRule::inspections, &RecoveryRule::options,
-    &RecoveryRule::roles, &RecoveryRule::checks, &RecoveryRule::steps, &RecoveryRule::verification);
+inline constexpr auto kFields<RecoveryRule> =
+    recordfields::all(&RecoveryRule::id, &RecoveryRule::order, &RecoveryRule::title, &RecoveryRule::effect,
+                      &RecoveryRule::isLossless, &RecoveryRule::pointOfNoReturn, &RecoveryRule::script,
+                      &RecoveryRule::inspections, &RecoveryRule::options, &RecoveryRule::roles,
+                      &RecoveryRule::checks, &RecoveryRule::steps, &RecoveryRule::verification);
 
 } // namespace gordian

@@ -190,6 +190,9 @@ DiagnosisEngine::Interim DiagnosisEngine::diagnosePartial(const Case &investigat
 
 QVector<Probe> DiagnosisEngine::plan(const NodeRecord &node, int wave, const QVector<Artifact> &soFar) const
 {
+    if (node.change.isFixRun()) {
+        return wave == 1 ? probesForPreconditions(d->knowledge, node.change) : QVector<Probe>();
+    }
     // Called on the GUI thread after every wave; after the last, with all logs in, nothing is left to plan.
     const auto &probes = d->knowledge.probes();
     if (wave >= kActiveTestWave

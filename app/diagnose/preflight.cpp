@@ -3,7 +3,9 @@
 
 #include "diagnose/preflight.h"
 
+#include "core/glob.h"
 #include "core/overallhealth.h"
+#include "knowledge/expressions.h"
 
 #include <algorithm>
 
@@ -29,13 +31,17 @@ QStringList dependentsOn(RuleEvaluator &eval, const QString &node, const QString
 
 void addPredictions(RuleEvaluator &eval, const QString &node, Preflight &preflight)
 {
+    const PlannedChange &change = eval.facts().record(node)->change;
     for (const Check &check : eval.facts().knowledge().checks()) {
-        const Finding *finding =
-            check.before.contains(preflight.change.kind) ? eval.finding(node, check.id) : nullptr;
+        const Finding *finding = change.selects(check.before) ? eval.finding(node, check.id) : nullptr;
         if (!finding) {
             continue;
         }
         PreflightItem item{*finding, {}, {}, check.sources};
+        if (change.isFixRun() && finding->says.isEmpty()) {
+            // A refusal must say what could not be checked.
+            item.finding.says = eval.textRenderer().fill(check.otherwise.says, node, check.component, {});
+        }
         if (finding->health != Health::Healthy && !finding->says.isEmpty()) {
             for (const FixStep &step : check.steps) {
                 item.steps.append(eval.textRenderer().fillStep(step, node, check.component, {}));
@@ -102,7 +108,38 @@ void addCoverageGaps(const KnowledgeBase &knowledge, const Coverage &coverage, P
     }
 }
 
+void addProbesOf(const KnowledgeBase &knowledge, const Check &check, QStringList &globs)
+{
+    for (const Outcome &outcome : check.outcomes) {
+        forEachLeaf(outcome.condition, [&](const Expression &leaf) {
+            if (leaf.kind == Expression::Kind::Finding) {
+                addProbesOf(knowledge, *knowledge.check(leaf.id), globs);
+                return;
+            }
+            for (const QString &key : {leaf.id, leaf.otherKey}) {
+                if (const FactDeclaration *fact = knowledge.fact(key)) {
+                    globs += fact->from;
+                }
+            }
+        });
+    }
+}
+
 } // namespace
+
+QVector<Probe> probesForPreconditions(const KnowledgeBase &knowledge, const PlannedChange &change)
+{
+    QStringList needed{kServicesProbe};
+    for (const Check &check : knowledge.checks()) {
+        if (change.selects(check.before)) {
+            addProbesOf(knowledge, check, needed);
+        }
+    }
+    QVector<Probe> probes = knowledge.probes();
+    probes.removeIf(
+        [&](const Probe &probe) { return !anyGlobMatches(needed, probe.id) || probe.id == kPlanProbe; });
+    return probes;
+}
 
 std::optional<Preflight> preflightOf(RuleEvaluator &eval, const Diagnosis &diagnosis)
 {
@@ -113,7 +150,8 @@ std::optional<Preflight> preflightOf(RuleEvaluator &eval, const Diagnosis &diagn
             continue;
         }
         // Once a node is diagnosed again by itself, the result no longer covers the cluster.
-        if (!record.change.isValid() || (preflight.change.isValid() && record.change != preflight.change)) {
+        const bool differs = preflight.change.isValid() && record.change != preflight.change;
+        if (!record.change.isValid() || (differs && !record.change.isFixRun())) {
             return std::nullopt;
         }
         preflight.change = record.change;
@@ -132,15 +170,19 @@ std::optional<Preflight> preflightOf(RuleEvaluator &eval, const Diagnosis &diagn
     if (preflight.nodes.isEmpty()) {
         return preflight;
     }
-    if (preflight.change.kind != kExpiry) {
+    // A fix is for a cluster that has problems, and collects only what its preconditions read.
+    if (preflight.change.kind != kExpiry && !preflight.change.isFixRun()) {
         addCurrentProblems(facts.knowledge(), diagnosis, preflight);
     }
     for (const QString &node : std::as_const(preflight.nodes)) {
-        if (facts.inspected(node) && !facts.isUnreachable(node)) {
+        // Without output, the preconditions of a fix are unknown rather than absent.
+        if (preflight.change.isFixRun() || (facts.inspected(node) && !facts.isUnreachable(node))) {
             addPredictions(eval, node, preflight);
         }
     }
-    addCoverageGaps(facts.knowledge(), diagnosis.coverage, preflight);
+    if (!preflight.change.isFixRun()) {
+        addCoverageGaps(facts.knowledge(), diagnosis.coverage, preflight);
+    }
     for (PreflightItem &item : preflight.items) {
         item.finding.evidence.removeIf([](const Evidence &each) { return each.source.probe == kPlanProbe; });
     }

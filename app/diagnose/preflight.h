@@ -13,4 +13,7 @@ namespace gordian {
 /// No value if no change is planned. `diagnosis` is otherwise complete.
 std::optional<Preflight> preflightOf(RuleEvaluator &eval, const Diagnosis &diagnosis);
 
+/// The probes whose output the preconditions of a fix read, and no others: they run before every fix.
+QVector<Probe> probesForPreconditions(const KnowledgeBase &knowledge, const PlannedChange &change);
+
 } // namespace gordian

@@ -196,6 +196,10 @@ AgentCall callFor(const Instruction &instruction, const FixRun &fixRun, const QB
                 {fixRun.plan.id.toLatin1(), "backup/inbox." + QByteArray::number(instruction.place), outbox},
                 kFileSeconds};
     }
+    if (instruction.kind == Do::VerifyRollback) {
+        const QString command = fixRun.plan.impactOn(instruction.node).servicesCommand;
+        return queryCall(command, command);
+    }
     if (instruction.place >= 0) {
         return callForPath(instruction, fixRun);
     }

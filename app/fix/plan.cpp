@@ -34,6 +34,11 @@ inline constexpr auto kFields<Participant> = recordfields::all(fieldOf("name", &
                                                                fieldOf("role", &Participant::role));
 
 template <>
+inline constexpr auto kFields<NodeImpact> = recordfields::all(
+    fieldOf("node", &NodeImpact::node), fieldOf("disruptions", &NodeImpact::disruptions),
+    fieldOf("servicesCommand", &NodeImpact::servicesCommand), fieldOf("services", &NodeImpact::services));
+
+template <>
 inline constexpr auto kFields<RecoveryTerms> = recordfields::all(
     fieldOf("script", &RecoveryTerms::script), fieldOf("warnings", &RecoveryTerms::warnings),
     fieldOf("pointOfNoReturn", &RecoveryTerms::pointOfNoReturn),
@@ -51,7 +56,8 @@ inline constexpr auto kFields<Plan> = recordfields::all(
     fieldOf("clears", &Plan::clears), fieldOf("stays", &Plan::stays), fieldOf("says", &Plan::says),
     fieldOf<FieldForm::Omitted>("peers", &Plan::peers),
     fieldOf<FieldForm::IfSet>("participants", &Plan::participants),
-    fieldOf<FieldForm::IfSet>("recovery", &Plan::recovery));
+    fieldOf<FieldForm::IfSet>("recovery", &Plan::recovery),
+    fieldOf<FieldForm::IfSet>("impacts", &Plan::impacts));
 
 namespace {
 
@@ -80,6 +86,12 @@ QJsonObject planObject(const Plan &plan)
 
 } // namespace
 
+NodeImpact Plan::impactOn(int index) const
+{
+    const auto found = std::ranges::find(impacts, index, &NodeImpact::node);
+    return found == impacts.cend() ? NodeImpact{index, {}} : *found;
+}
+
 QString hashOf(const Plan &plan)
 {
     Plan steady = plan;
@@ -91,12 +103,26 @@ QString hashOf(const Plan &plan)
     for (PlannedAction &planned : steady.actions) {
         planned.unitState = steadyState(planned.unitState);
     }
+    for (NodeImpact &impact : steady.impacts) {
+        impact.services.clear(); // a failing service comes and goes
+    }
     QJsonObject changes = planObject(steady);
     for (const char *key : kUnhashedKeys) {
         changes.remove(QLatin1String(key));
     }
     const QByteArray json = compactJson(changes);
     return QString::fromLatin1(QCryptographicHash::hash(json, QCryptographicHash::Sha256).toHex());
+}
+
+QStringList servicesIn(const QByteArray &output)
+{
+    QStringList services;
+    for (const QByteArray &line : output.split('\n')) {
+        if (line.startsWith("up ")) {
+            services.append(QString::fromUtf8(line.mid(3)));
+        }
+    }
+    return services;
 }
 
 QString digestAfter(const PlannedAction &planned)

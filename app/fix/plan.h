@@ -45,6 +45,15 @@ struct Participant {
     friend bool operator==(const Participant &, const Participant &) = default;
 };
 
+/// What a plan disrupts on one node, and what must be up there again after a rollback.
+struct NodeImpact {
+    int node = 0; ///< index in Plan::nodes()
+    QStringList disruptions; ///< core/plannedchange.h
+    QString servicesCommand = {}; ///< prints "up SERVICE" for each service that is up
+    QStringList services = {}; ///< those that were up at plan time
+    friend bool operator==(const NodeImpact &, const NodeImpact &) = default;
+};
+
 /// What a recovery adds to a plan (core/recovery.h).
 struct RecoveryTerms {
     QString script; ///< precedes every command
@@ -74,14 +83,19 @@ struct Plan {
     QVector<Node> peers; ///< the other nodes that a recovery changes
     QVector<Participant> participants; ///< also nodes that it leaves unchanged
     RecoveryTerms recovery;
+    QVector<NodeImpact> impacts; ///< only of the nodes on which it disrupts something
 
     QVector<Node> nodes() const { return QVector{node} + peers; }
     bool isRecovery() const { return !recovery.confirmation.isEmpty(); }
+    NodeImpact impactOn(int index) const; ///< empty if it disrupts nothing on that node
     bool isAllowed() const { return refusals.isEmpty(); }
 };
 
 /// Hex SHA-256 of all fields that determine the actions and target; excludes plan id and time.
 QString hashOf(const Plan &plan);
+
+/// The services that the output of NodeImpact::servicesCommand names.
+QStringList servicesIn(const QByteArray &output);
 
 /// The expected digest after a file action; empty for other kinds.
 QString digestAfter(const PlannedAction &planned);

@@ -122,9 +122,15 @@ QString validationError(const Plan &plan)
         || verification.command.size() > kMaxCommandLength) {
         return QStringLiteral("fix value out of range");
     }
+    const auto isNode = [&](int node) { return isBetween(node, 0, int(plan.peers.size())); };
+    const auto isValid = [&](const NodeImpact &impact) {
+        return isNode(impact.node) && impact.servicesCommand.size() <= kMaxCommandLength;
+    };
+    if (plan.impacts.size() > plan.peers.size() + 1 || !std::ranges::all_of(plan.impacts, isValid)) {
+        return QStringLiteral("impact out of range");
+    }
     for (qsizetype i = 0; i < plan.actions.size(); ++i) {
         const PlannedAction &planned = plan.actions.at(i);
-        const auto isNode = [&](int node) { return isBetween(node, 0, int(plan.peers.size())); };
         QString mistake = isNode(planned.node) && std::ranges::all_of(planned.senders, isNode)
             ? validateKinds(planned.action)
             : QStringLiteral("unknown node");

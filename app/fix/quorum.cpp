@@ -3,7 +3,7 @@
 
 #include "fix/quorum.h"
 
-#include "core/confinement.h"
+#include "fix/disruptions.h"
 
 #include <QSet>
 
@@ -30,28 +30,21 @@ bool isUp(const GraphVertex &vertex)
     return vertex.health == Health::Healthy || vertex.health == Health::Degraded;
 }
 
+/// A fact without a subject of its own has the name of its section, so an empty `subject` matches any.
 bool reports(const Diagnosis &diagnosis, const QString &node, QStringView key, const FactValue &value,
              QStringView subject = {})
 {
     return std::ranges::any_of(diagnosis.facts, [&](const Fact &fact) {
-        return fact.key == key && fact.source.node == node && fact.value == value && fact.subject == subject;
+        return fact.key == key && fact.source.node == node && fact.value == value
+            && (subject.isEmpty() || fact.subject == subject);
     });
 }
 
-/// Also checks the actions: one service may be kubelet, API server and etcd at once, and the kubelet restarts
-/// a static pod whose manifest changes.
-bool stopsComponent(const Fix &fix, const QString &component, const QString &program)
+/// Starting a service interrupts nothing.
+bool interrupts(Fix fix, const QString &restart)
 {
-    const QString service = fix.distribution.places.value(QStringLiteral("runs.") + program);
-    const QString manifest = fix.distribution.filled(QStringLiteral("{path.manifests}/%1.yaml").arg(program));
-    const auto interrupts = [&](const Action &action) {
-        const bool isComponentUnit = action.unit == service
-            || action.unit + QLatin1String(".service") == service
-            || action.unit == QLatin1String("static-pod:") + program;
-        return (isComponentUnit && (action.verb == u"restart" || action.verb == u"stop"))
-            || pathsNamedBy(action).contains(manifest);
-    };
-    return fix.interrupts.contains(component) || std::ranges::any_of(fix.actions, interrupts);
+    fix.actions.removeIf([](const Action &action) { return action.verb == u"start"; });
+    return disruptionsOf(fix).contains(restart);
 }
 
 /// Needs positive evidence, not a failed check: a member with an alarm or an expired serving certificate
@@ -111,7 +104,7 @@ Votes votesWithout(const QString &node, const Diagnosis &diagnosis)
 
 std::optional<Refusal> quorumRefusal(const Fix &fix, const Diagnosis &diagnosis)
 {
-    if (!stopsComponent(fix, QStringLiteral("etcd"), QStringLiteral("etcd")) || isNonVoting(fix, diagnosis)) {
+    if (!interrupts(fix, disruption::kEtcdRestart) || isNonVoting(fix, diagnosis)) {
         return std::nullopt;
     }
     const Votes votes = votesWithout(fix.node, diagnosis);
@@ -127,7 +120,7 @@ std::optional<Refusal> quorumRefusal(const Fix &fix, const Diagnosis &diagnosis)
 
 std::optional<Refusal> lastControlPlaneRefusal(const Fix &fix, const Diagnosis &diagnosis)
 {
-    if (!stopsComponent(fix, QStringLiteral("apiserver"), QStringLiteral("kube-apiserver"))) {
+    if (!interrupts(fix, disruption::kApiServerRestart)) {
         return std::nullopt;
     }
     QSet<QString> all;

@@ -120,6 +120,21 @@ Recipe toRestoreUnits(const FixRun &fixRun)
     return made;
 }
 
+Recipe toVerifyRollback(const FixRun &fixRun)
+{
+    Recipe made;
+    for (const NodeImpact &impact : fixRun.plan.impacts) {
+        const bool wasChanged = std::ranges::any_of(fixRun.entries, [&](const JournalEntry &entry) {
+            return entry.what == JournalEvent::Begin
+                && fixRun.plan.actions.value(entry.action).node == impact.node;
+        });
+        if (wasChanged && !impact.services.isEmpty()) {
+            made += onNode({{Do::BeginVerifyingRollback}, {Do::VerifyRollback}}, impact.node);
+        }
+    }
+    return made;
+}
+
 } // namespace
 
 Recipe recipeToApply(const FixRun &fixRun)
@@ -158,7 +173,7 @@ Recipe recipeToRollBack(const FixRun &fixRun)
         isIrreversible = isIrreversible
             || (fixRun.plan.actions.at(i).action.isIrreversible && fixRun.has(JournalEvent::BackedUp, i));
     }
-    return made + toRestoreUnits(fixRun)
+    return made + toRestoreUnits(fixRun) + toVerifyRollback(fixRun)
         + onEveryNode(
                fixRun,
                {isIrreversible || fixRun.plan.isRecovery() ? Do::EndKeepBackups : Do::EndDeleteBackups});

@@ -51,6 +51,8 @@ public:
         WriteBack, ///< from the plan, if Restore finds the backup missing or altered
         RecordRolledBack,
         RestoreUnit,
+        BeginVerifyingRollback,
+        VerifyRollback, ///< repeated until the services of `node` have been up again for long enough
         EndKeepBackups, ///< keeps backups: unrestored paths may still need them
         EndDeleteBackups,
         GiveUp, ///< replaces the rest if nothing was changed yet
@@ -67,7 +69,7 @@ using Recipe = QVector<Instruction>;
 
 /// From the beginning, or from where the journal ends.
 Recipe recipeToApply(const FixRun &fixRun);
-/// Rolls back started actions in reverse order, units last.
+/// Rolls back started actions in reverse order, units last, and verifies that the services are up again.
 Recipe recipeToRollBack(const FixRun &fixRun);
 
 /// Releases all nodes, if nothing was changed yet.

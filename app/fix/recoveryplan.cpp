@@ -3,6 +3,7 @@
 
 #include "fix/recoveryplan.h"
 
+#include "fix/disruptions.h"
 #include "fix/nodeshell.h"
 #include "fix/plancheck.h"
 
@@ -16,6 +17,18 @@ namespace {
 
 const auto kRoleLabel = QStringLiteral("role");
 const auto kNodeLabel = QStringLiteral("node");
+const auto kUsable = QStringLiteral(",role,!unreachable");
+
+/// The index of `node` in Plan::nodes(), to which it is added if necessary.
+int enlist(Plan &plan, const Node &node)
+{
+    const QVector<Node> nodes = plan.nodes();
+    const auto found = std::ranges::find(nodes, node.id, &Node::id);
+    if (found == nodes.cend()) {
+        plan.peers.append(node);
+    }
+    return int(found - nodes.cbegin());
+}
 
 const QRegularExpression &labelPlaceholder()
 {
@@ -23,7 +36,40 @@ const QRegularExpression &labelPlaceholder()
     return form;
 }
 
+bool isAnswer(const ConnectFailure &failure)
+{
+    using enum ConnectLayer;
+    switch (failure.layer) {
+    case Config:
+    case Name:
+    case TcpUnreachable:
+    case TcpTimedOut:
+    case Cancelled:
+    case Internal:
+        return false;
+    case Jump:
+    case Command: // the other end only passes on the text of strerror(3)
+        return failure.detail.contains(u"Connection refused");
+    default:
+        return true;
+    }
+}
+
 } // namespace
+
+LabeledNode unreachableNode(const Node &node, const Distribution &distribution,
+                            const std::optional<ConnectFailure> &failure)
+{
+    LabeledNode made{node, distribution, false};
+    const auto failedAt = [&](const Endpoint &jump) {
+        return failure->layer != ConnectLayer::Jump && jump.host == failure->hop.host
+            && (jump.port == 0 || jump.port == failure->hop.port);
+    };
+    if (failure && isAnswer(*failure) && std::ranges::none_of(node.jumps, failedAt)) {
+        made.labels.insert(QStringLiteral("answers"), QStringLiteral("yes"));
+    }
+    return made;
+}
 
 std::optional<Labels> parseLabels(const QByteArray &output)
 {
@@ -176,17 +222,9 @@ void RecoveryCluster::evaluateChecks(Plan &plan) const
 
 void RecoveryCluster::addSteps(Plan &plan) const
 {
-    QVector<int> used{m_primary};
-    const auto indexOf = [&](int node) {
-        if (!used.contains(node)) {
-            used.append(node);
-            plan.peers.append(m_nodes.at(node).node);
-        }
-        return int(used.indexOf(node));
-    };
-    const auto usable = QStringLiteral(",role,!unreachable");
+    const auto indexOf = [&](int node) { return enlist(plan, m_nodes.at(node).node); };
     for (const RecoveryStep &step : m_rule.steps) {
-        for (const int node : select(step.selector + usable)) {
+        for (const int node : select(step.selector + kUsable)) {
             if (step.isPastRollback && plan.recovery.pointOfNoReturn < 0) {
                 plan.recovery.pointOfNoReturn = int(plan.actions.size());
                 plan.recovery.consequence = filled(m_rule.pointOfNoReturn, m_primary);
@@ -197,8 +235,27 @@ void RecoveryCluster::addSteps(Plan &plan) const
             planned.action.text = filled(step.action.text, node);
             planned.action.command = command(step.action.command, node);
             planned.action.undo = command(step.action.undo, node);
-            std::ranges::transform(select(step.receivesFrom + usable), std::back_inserter(planned.senders),
+            std::ranges::transform(select(step.receivesFrom + kUsable), std::back_inserter(planned.senders),
                                    indexOf);
+        }
+    }
+}
+
+void RecoveryCluster::addImpacts(Plan &plan) const
+{
+    for (const LabeledNode &each : m_nodes) {
+        QString commands;
+        for (const RecoveryStep &step : m_rule.steps) {
+            if (matchesSelector(step.selector + kUsable, each.labels)) {
+                commands += step.action.command + u'\n' + step.action.undo + u'\n';
+            }
+        }
+        QStringList disruptions = disruptionsOf(commands, m_rule.script, each.distribution);
+        if (!plan.isAllowed()) {
+            disruptions = disruptions.filter(disruption::kEtcdWrite);
+        }
+        if (!disruptions.isEmpty()) {
+            plan.impacts.append({enlist(plan, each.node), disruptions});
         }
     }
 }
@@ -210,6 +267,7 @@ Plan RecoveryCluster::complete(Plan plan) const
         plan.refusals.append({RefusalReason::CheckFailed, -1, m_rule.roles.first().selector});
     }
     if (!plan.isAllowed()) {
+        addImpacts(plan);
         return plan;
     }
     for (const int node : select(kRoleLabel)) {
@@ -224,6 +282,7 @@ Plan RecoveryCluster::complete(Plan plan) const
     plan.fix.verification.command = command(m_rule.verification.command, m_primary);
     plan.recovery.script = primary.distribution.filled(m_rule.script);
     addSteps(plan);
+    addImpacts(plan);
     // A plan that cannot be read back could not be resumed.
     if (const QString error = validationError(plan); !error.isEmpty()) {
         plan.refusals.append({RefusalReason::CheckFailed, -1, error});

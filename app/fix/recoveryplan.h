@@ -4,6 +4,7 @@
 
 // Turns a recovery and the labels of the inspected nodes into a plan. A plain value, any thread.
 
+#include "core/connection.h"
 #include "core/recovery.h"
 #include "fix/plan.h"
 
@@ -17,6 +18,11 @@ struct LabeledNode {
     bool isReachable = true;
     Labels labels = {}; ///< from its inspection
 };
+
+/// A node that cannot be inspected. It gets the label "answers" if `failure` shows that its machine is up, as
+/// a refused login or a TCP reset does.
+LabeledNode unreachableNode(const Node &node, const Distribution &distribution,
+                            const std::optional<ConnectFailure> &failure);
 
 /// Parses lines of the form "name=value". No value if a line has another form or a value is not a plain word:
 /// a missing label could make a check pass.
@@ -33,7 +39,8 @@ public:
 
     /// Replaces each {label} in `shell` with one quoted word. `node` is an index into the nodes.
     QString command(const QString &shell, int node) const;
-    /// Adds the roles and either the first refusal, or the warnings and steps.
+    /// Adds the roles and either the first refusal, or the warnings and steps. A refused plan keeps its
+    /// impact on etcd's data, because a disk that is not mounted misleads the checks of a recovery.
     Plan complete(Plan plan) const;
 
 private:
@@ -43,6 +50,7 @@ private:
     LocalizedText filled(LocalizedText text, int node) const;
     void evaluateChecks(Plan &plan) const;
     void addSteps(Plan &plan) const;
+    void addImpacts(Plan &plan) const;
 
     RecoveryRule m_rule;
     QVector<LabeledNode> m_nodes;

@@ -4,6 +4,7 @@
 #include "fix/recoveryplanner.h"
 
 #include "fix/requiredpaths.h"
+#include "fix/sshportcheck.h"
 
 #include <QFileInfo>
 
@@ -11,7 +12,8 @@ namespace gordian {
 
 namespace {
 constexpr int kInspectionSeconds = 90;
-}
+constexpr quint16 kSshPort = 22;
+} // namespace
 
 RecoveryPlanner::RecoveryPlanner(QVector<NodeShell *> shells, RecoveryRequest request, Plan draft)
     : m_shells(std::move(shells)),
@@ -79,8 +81,12 @@ void RecoveryPlanner::inspect()
 {
     const RecoveryRule &rule = m_request.rule;
     const RecoveryCluster cluster(rule, m_request.options, m_request.nodes);
-    if (!m_plan.isAllowed() || m_round == rule.inspections.size()) {
-        emit planned(m_plan.isAllowed() ? cluster.complete(m_plan) : m_plan);
+    if (!m_plan.isAllowed()) {
+        emit planned(m_plan);
+        return;
+    }
+    if (m_round == rule.inspections.size()) {
+        dialAndComplete();
         return;
     }
     const QString &inspection = rule.inspections.at(m_round++);
@@ -96,6 +102,25 @@ void RecoveryPlanner::inspect()
                 }
             });
     }
+}
+
+/// In a partition, the workstation may reach what the nodes cannot.
+void RecoveryPlanner::dialAndComplete()
+{
+    const auto complete = [this] {
+        emit planned(RecoveryCluster(m_request.rule, m_request.options, m_request.nodes).complete(m_plan));
+    };
+    for (LabeledNode &each : m_request.nodes) {
+        if (const QStringList hosts = each.labels.value(kDialLabel).split(u','); hosts.size() > 1) {
+            const auto take = [&each, complete](const QStringList &answered) {
+                each.labels.insert(kAnsweredLabel, answered.join(u','));
+                complete();
+            };
+            new SshPortCheck(hosts.first(), hosts.mid(1), kSshPort, take, this);
+            return;
+        }
+    }
+    complete();
 }
 
 void RecoveryPlanner::refuse(int node, RefusalReason reason, const QString &detail)

@@ -34,6 +34,7 @@ private:
     void ask(int node, const QByteArray &function, const QByteArrayList &arguments,
              const std::function<void(const QString &)> &take);
     void inspect();
+    void dialAndComplete();
     void refuse(int node, RefusalReason reason, const QString &detail);
 
     QVector<NodeShell *> m_shells;

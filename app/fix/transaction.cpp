@@ -71,10 +71,22 @@ bool completesPrevious(Do kind)
         || kind == Do::ResetRollback || kind == Do::RunRollback || kind == Do::WriteBack;
 }
 
+bool isVerification(Do kind)
+{
+    return kind == Do::Verify || kind == Do::VerifyRollback;
+}
+
 void skipTo(Recipe &recipe, Do kind)
 {
     while (!recipe.isEmpty() && recipe.first().kind != kind) {
         recipe.removeFirst();
+    }
+}
+
+void keepBackups(Recipe &recipe)
+{
+    if (!recipe.isEmpty()) {
+        recipe.last().kind = Do::EndKeepBackups;
     }
 }
 
@@ -155,8 +167,8 @@ void Transaction::perform(const Instruction &instruction)
     m_shells.at(instruction.node)
         ->ask(this, call.function, call.arguments, call.seconds,
               [this, instruction](const AgentReply &reply) {
-                  if (instruction.kind == Do::Verify && reply.exitCode != AgentExit::kInsecurePath) {
-                      handleVerification(reply);
+                  if (isVerification(instruction.kind) && reply.exitCode != AgentExit::kInsecurePath) {
+                      handleVerification(instruction, reply);
                   } else if (const auto trouble = eval(instruction, reply)) {
                       fail(*trouble);
                   } else {
@@ -194,9 +206,10 @@ bool Transaction::prepare(const Instruction &instruction)
     case Do::RecordDone:
         return note(JournalEvent::Done, ActionState::Done);
     case Do::BeginVerifying:
-        m_healthyFor.invalidate();
-        m_verifyUntil = QDeadlineTimer(std::chrono::seconds(fixRun().plan.fix.verification.withinSeconds));
-        return enter(FixRunState::Verifying);
+    case Do::BeginVerifyingRollback:
+        m_window = {fixRun().plan.fix.verification.stableSeconds,
+                    fixRun().plan.fix.verification.withinSeconds};
+        return m_isRollingBack || enter(FixRunState::Verifying);
     case Do::EndApplied:
         return enter(FixRunState::Applied);
     case Do::RecordRollingBack:
@@ -287,7 +300,7 @@ std::optional<FixRunError> Transaction::evaluateRollback(const Instruction &inst
     case Do::EndDeleteBackups:
         // Only after cleanup on the node: a fix marked finished here is never revisited.
         if (m_recipe.isEmpty()) {
-            enter(m_notRestored.isEmpty() ? FixRunState::RolledBack : FixRunState::Stuck);
+            enter(m_notRestored.isEmpty() && !m_rollbackError ? FixRunState::RolledBack : FixRunState::Stuck);
         }
         return {};
     default:
@@ -310,34 +323,36 @@ std::optional<FixRunError> Transaction::evaluateRestore(const Instruction &instr
     } else if (reply.exitCode != AgentExit::kConcurrentChange) {
         return errorInReply(reply, instruction.action);
     }
-    m_recipe.last().kind = Do::EndKeepBackups;
+    keepBackups(m_recipe);
     m_notRestored.append(planned.kept.at(instruction.place).path);
     show(instruction.action, ActionState::NotRestored);
     write(JournalEvent::NotRestored, instruction.action, m_notRestored.last());
     return {};
 }
 
-/// Uses the monotonic clock: the wall clock may be changed.
-void Transaction::handleVerification(const AgentReply &reply)
+/// A rollback brings the fault back, so it is held to the services that were up before the fix.
+void Transaction::handleVerification(const Instruction &instruction, const AgentReply &reply)
 {
-    if (reply.exitCode != 0) {
-        m_healthyFor.invalidate();
-        if (m_verifyUntil.hasExpired()) {
-            fail({FixErrorCode::VerificationFailed, -1, reply.exitCode, replyTail(reply)});
-            return;
-        }
-    } else if (!m_healthyFor.isValid()) {
-        m_healthyFor.start();
-    }
-    const int wanted = fixRun().plan.fix.verification.stableSeconds;
-    const int okStatus = m_healthyFor.isValid() ? int(m_healthyFor.elapsed() / 1000) : 0;
-    emit verified(okStatus, wanted);
-    if (m_healthyFor.isValid() && okStatus >= wanted) {
+    QStringList down = m_isRollingBack ? fixRun().plan.impactOn(instruction.node).services : QStringList();
+    down.removeIf([up = servicesIn(reply.output)](const QString &service) { return up.contains(service); });
+    const auto state = m_window.add(m_isRollingBack ? down.isEmpty() : reply.exitCode == 0);
+    emit verified(m_window.seconds(), m_window.wantedSeconds());
+    if (state == StabilityWindow::State::Waiting) {
+        m_recipe.prepend(instruction);
+        m_pause.start(std::chrono::seconds(1));
+    } else if (state == StabilityWindow::State::Stable) {
         next();
-        return;
+    } else if (m_isRollingBack) {
+        const QString node = fixRun().plan.nodes().at(instruction.node).name;
+        m_rollbackError = {FixErrorCode::NotRunningAgain, -1, 0,
+                           QStringLiteral("%1 (%2)").arg(down.join(QLatin1String(", ")), node)};
+        write(JournalEvent::Failed, -1, m_rollbackError->detail);
+        m_recipe.removeIf([](const Instruction &each) { return isVerification(each.kind); });
+        keepBackups(m_recipe);
+        next();
+    } else {
+        fail({FixErrorCode::VerificationFailed, -1, reply.exitCode, replyTail(reply)});
     }
-    m_recipe.prepend({Do::Verify});
-    m_pause.start(std::chrono::seconds(1));
 }
 
 /// Rolls back immediately if an action started; otherwise no rollback is needed.

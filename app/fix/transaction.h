@@ -9,9 +9,8 @@
 
 #include "fix/nodeshell.h"
 #include "fix/recipe.h"
+#include "fix/stabilitywindow.h"
 
-#include <QDeadlineTimer>
-#include <QElapsedTimer>
 #include <QObject>
 #include <QTimer>
 
@@ -50,7 +49,7 @@ private:
     std::optional<FixRunError> evaluateRollback(const Instruction &instruction, const AgentReply &reply);
     std::optional<FixRunError> evaluateRestore(const Instruction &instruction, const AgentReply &reply);
     void download();
-    void handleVerification(const AgentReply &reply);
+    void handleVerification(const Instruction &instruction, const AgentReply &reply);
     void fail(const FixRunError &trouble);
     void runRollback();
     bool enter(FixRunState state);
@@ -68,8 +67,7 @@ private:
     Recipe m_recipe; ///< remaining steps
     QVector<ActionState> m_states;
     QTimer m_pause;
-    QElapsedTimer m_healthyFor; ///< invalid: not healthy
-    QDeadlineTimer m_verifyUntil;
+    StabilityWindow m_window;
     std::optional<FixRunError> m_applyError;
     std::optional<FixRunError> m_rollbackError;
     QStringList m_notRestored;

@@ -364,13 +364,15 @@ void PackLoader::readCheck(const Cursor &at)
         made.otherwise = readOutcome(at.child("otherwise"), nullptr);
     }
     made.before = at.texts("before");
-    if (std::ranges::any_of(made.before, [](const QString &kind) {
-            return kind != kUpgrade && kind != kReboot && kind != kExpiry;
-        })) {
-        at.child("before").error(QStringLiteral("takes upgrade, reboot and certificates"));
-    }
-    if (!made.before.isEmpty()) {
-        at.require("steps");
+    const QStringList maintenance{kUpgrade, kReboot, kExpiry};
+    const QStringList kinds = maintenance + QStringList{kResume}
+        + QStringList(std::cbegin(disruption::kAll), std::cend(disruption::kAll));
+    for (const QString &kind : std::as_const(made.before)) {
+        if (!kinds.contains(kind)) {
+            at.child("before").error(QStringLiteral("takes %1").arg(kinds.join(QLatin1String(", "))));
+        } else if (maintenance.contains(kind)) {
+            at.require("steps");
+        }
     }
     made.stopsComponent = at.flag("stops", false);
     made.steps = readSteps(at, {});

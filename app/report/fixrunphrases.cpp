@@ -54,7 +54,8 @@ const char *const kFixErrorTexts[] = {
     QT_TRANSLATE_NOOP("report", "Command timed out and was terminated: %1"),
     QT_TRANSLATE_NOOP("report", "Command interrupted externally, for example by a node reboot: %1"),
     QT_TRANSLATE_NOOP("report", "Skipped a path that a non-root user can now modify: %1"),
-    QT_TRANSLATE_NOOP("report", "Download failed: %1")};
+    QT_TRANSLATE_NOOP("report", "Download failed: %1"),
+    QT_TRANSLATE_NOOP("report", "The changes were undone, but these services have not come back: %1")};
 const char *const kStates[] = {QT_TRANSLATE_NOOP("report", "not started"),
                                QT_TRANSLATE_NOOP("report", "started; no changes yet"),
                                QT_TRANSLATE_NOOP("report", "applying"),
@@ -99,6 +100,9 @@ QString Phrases::refusal(const Refusal &refusal) const
 
 QString Phrases::trouble(const FixRunError &trouble) const
 {
+    if (!trouble.text.isEmpty()) {
+        return trouble.text.in(language());
+    }
     return with(translate(wordsOf(kFixErrorTexts, trouble.trouble)), trouble.detail);
 }
 

@@ -8,12 +8,14 @@
 #include "core/system.h"
 #include "demo/demonode.h"
 #include "diagnose/combinedfix.h"
+#include "fix/disruptions.h"
 #include "fix/nodefixruns.h"
 #include "fix/planner.h"
 #include "fix/quorum.h"
 #include "fix/recoveryplanner.h"
 #include "fix/transcript.h"
 #include "report/incident.h"
+#include "session/preconditioncheck.h"
 #include "session/sametarget.h"
 
 #include <QRandomGenerator>
@@ -74,6 +76,13 @@ Plan draftOf(const CauseVerdict &cause, const Fix &fix, const NodeRecord &record
         }
     }
     return made;
+}
+
+QStringList nodeIdsOf(const Plan &plan)
+{
+    QStringList ids{plan.fix.node};
+    std::ranges::transform(plan.peers, std::back_inserter(ids), &Node::id);
+    return ids;
 }
 
 /// The direction needed to resume or roll back the fix; nullopt if it is finished.
@@ -153,17 +162,36 @@ void FixRunner::open(const QStringList &nodes)
     m_node = nodes.first();
     for (const QString &node : nodes) {
         m_shells.append(new NodeShell(m_investigation.transportTo(node), m_nodeDirectory, this));
-        connect(m_shells.last(), &NodeShell::lost, this, [this, node](ConnectFailure failure) {
-            const NodeRecord *record = m_investigation.currentCase().node(node);
-            if (record && failure.hop.host.isEmpty()) {
-                failure.hop = record->node.endpoint;
-            }
-            note(QStringLiteral("fix"), QStringLiteral("link-lost"));
-            keepTranscript();
-            end();
-            emit lost(failure);
-        });
+        connect(m_shells.last(), &NodeShell::lost, this,
+                [this, node](const ConnectFailure &failure) { handleLoss(node, failure); });
     }
+}
+
+void FixRunner::handleLoss(const QString &node, ConnectFailure failure)
+{
+    const NodeRecord *record = m_investigation.currentCase().node(node);
+    if (record && failure.hop.host.isEmpty()) {
+        failure.hop = record->node.endpoint;
+    }
+    note(QStringLiteral("fix"), QStringLiteral("link-lost"));
+    keepTranscript();
+    end();
+    emit lost(failure);
+}
+
+void FixRunner::checkPreconditions(const Plan &plan, const QString &kind, const QStringList &nodes,
+                                   const std::function<void(const Plan &)> &then)
+{
+    if (plan.impacts.isEmpty()) {
+        then(plan);
+        return;
+    }
+    auto *check = new PreconditionCheck(m_investigation, plan, kind, nodes);
+    m_preconditions.reset(check);
+    connect(check, &PreconditionCheck::checked, this, then);
+    connect(check, &PreconditionCheck::lost, this,
+            [this](const ConnectFailure &failure) { handleLoss(m_node, failure); });
+    check->start();
 }
 
 /// Connects one node after another, so that prompts do not overlap.
@@ -214,7 +242,7 @@ Result<void> FixRunner::planRecovery(const RecoveryRule &rule, const Labels &opt
         fix.title = rule.title;
         fix.distribution = m_investigation.knowledge().distribution(record.distribution);
         if (record.failure || record.distribution.isEmpty() || isDemo(record.node)) {
-            request.nodes.append({record.node, fix.distribution, false});
+            request.nodes.append(unreachableNode(record.node, fix.distribution, record.failure));
             continue;
         }
         if (auto fresh = m_investigation.checkEvidenceIsFresh(record.node.id); !fresh) {
@@ -258,9 +286,17 @@ bool FixRunner::refuseUnapproved(Plan draft)
 
 void FixRunner::finishPlanning(const Plan &plan)
 {
-    note(QStringLiteral("fix %1: plan").arg(plan.fix.id), QStringLiteral("ok"));
-    end();
-    emit planned(plan);
+    Plan draft = plan;
+    // The demo node is a recording.
+    if (const QStringList disruptions = disruptionsOf(plan.fix);
+        plan.isAllowed() && !disruptions.isEmpty() && !isDemo(plan.node)) {
+        draft.impacts = {{0, disruptions}};
+    }
+    checkPreconditions(draft, kPlanning, nodeIdsOf(plan), [this](const Plan &checked) {
+        note(QStringLiteral("fix %1: plan").arg(checked.fix.id), QStringLiteral("ok"));
+        end();
+        emit planned(checked);
+    });
 }
 
 /// One node at a time: while one is half fixed, the risk to another is unknown.
@@ -304,10 +340,9 @@ Result<void> FixRunner::apply(const Plan &plan, const QString &hash)
     if (!journal) {
         return tl::unexpected<Error>(journal.error());
     }
-    QStringList nodes{plan.fix.node};
-    std::ranges::transform(plan.peers, std::back_inserter(nodes), &Node::id);
-    open(nodes);
-    run(*std::move(journal), Way::Proceed);
+    open(nodeIdsOf(plan));
+    prepareRun(*std::move(journal));
+    run(Way::Proceed);
     return {};
 }
 
@@ -334,7 +369,19 @@ Result<void> FixRunner::resume(const QString &id, Way way, const QString &confir
         }
     }
     open(nodes);
-    run(*std::move(journal), *direction, confirmation);
+    prepareRun(*std::move(journal));
+    // Much may have happened since the plan was made, such as a reboot.
+    checkPreconditions(m_journal->fixRun().plan, kResume, nodes, [=, this](const Plan &checked) {
+        if (checked.isAllowed()) {
+            run(*direction, confirmation);
+            return;
+        }
+        const Refusal &first = checked.refusals.first();
+        const FixRunState state = m_journal->fixRun().state;
+        end();
+        emit finished(
+            {state, FixRunError{FixErrorCode::CheckFailed, -1, 0, first.detail, first.text}, {}, {}});
+    });
     return {};
 }
 
@@ -365,7 +412,7 @@ QString FixRunner::placeOf(const Node &node)
     return m_investigation.addNodes({node}).value(0);
 }
 
-void FixRunner::run(Journal journal, Way way, const QString &confirmation)
+void FixRunner::prepareRun(Journal journal)
 {
     m_journal = std::make_unique<Journal>(std::move(journal));
     m_transaction = std::make_unique<Transaction>(m_shells, *m_journal);
@@ -386,7 +433,11 @@ void FixRunner::run(Journal journal, Way way, const QString &confirmation)
         end();
         emit finished(how);
     });
-    whenConnected(transaction, [transaction, way, confirmation] {
+}
+
+void FixRunner::run(Way way, const QString &confirmation)
+{
+    whenConnected(m_transaction.get(), [transaction = m_transaction.get(), way, confirmation] {
         way == Way::Proceed ? transaction->apply(confirmation) : transaction->undo();
     });
 }
@@ -424,9 +475,11 @@ void FixRunner::storeRun(const FixRun &fixRun, const QString &node)
 void FixRunner::end()
 {
     const QVector<NodeShell *> shells = std::exchange(m_shells, {});
-    if (m_planner) {
-        m_planner->disconnect(this);
-        m_planner.release()->deleteLater();
+    for (std::unique_ptr<QObject> *helper : {&m_planner, &m_preconditions}) {
+        if (*helper) {
+            (*helper)->disconnect(this);
+            helper->release()->deleteLater();
+        }
     }
     if (m_transaction) {
         m_transaction->disconnect(this);

@@ -89,9 +89,14 @@ private:
     void storeRun(const FixRun &fixRun, const QString &node);
     void open(const QStringList &nodes);
     void whenConnected(QObject *context, const std::function<void()> &start);
+    void handleLoss(const QString &node, ConnectFailure failure);
+    /// Calls `then` with the checked plan, unless a connection is lost.
+    void checkPreconditions(const Plan &plan, const QString &kind, const QStringList &nodes,
+                            const std::function<void(const Plan &)> &then);
     void finishPlanning(const Plan &plan);
     bool refuseUnapproved(Plan draft);
-    void run(Journal journal, Way way, const QString &confirmation = {});
+    void prepareRun(Journal journal);
+    void run(Way way, const QString &confirmation = {});
     void fetchFixRuns(const Node &place);
     QVector<FixRun> keepUnknown(const QVector<FixRun> &held);
     void note(const QString &what, const QString &outcome);
@@ -103,6 +108,7 @@ private:
     QString m_nodeDirectory = QStringLiteral("/var/lib/gordian/fixes");
     QVector<NodeShell *> m_shells; ///< children, in the order of Plan::nodes()
     std::unique_ptr<QObject> m_planner;
+    std::unique_ptr<QObject> m_preconditions;
     std::unique_ptr<Journal> m_journal;
     std::unique_ptr<Transaction> m_transaction;
     QString m_node;

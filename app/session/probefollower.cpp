@@ -2,25 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "session/probefollower.h"
+#include "session/casetransportfactory.h"
 #include "transport/sshline.h"
 
 namespace gordian {
-
-namespace {
-
-class CaseTransportFactory : public TransportFactory {
-public:
-    explicit CaseTransportFactory(Investigation &investigation) : m_investigation(investigation) { }
-    std::unique_ptr<Transport> create(const Node &node) override
-    {
-        return m_investigation.transportTo(node.id);
-    }
-
-private:
-    Investigation &m_investigation;
-};
-
-} // namespace
 
 ProbeFollower::ProbeFollower(Investigation &investigation, FollowTiming pace, QObject *parent)
     : QObject(parent),

@@ -246,6 +246,10 @@
         <translation>Возможно, есть ещё одна проблема. Проверьте результаты после повторного сбора данных.</translation>
     </message>
     <message>
+        <source>Diagnose the node. When they run again, roll back once more to finish.</source>
+        <translation>Выполните диагностику узла. Когда службы заработают, повторите откат, чтобы завершить его.</translation>
+    </message>
+    <message>
         <source>Free up disk space on this computer, then resume or roll back.</source>
         <translation>Освободите место на этом компьютере, затем продолжите или выполните откат.</translation>
     </message>
@@ -2609,6 +2613,10 @@
     <message>
         <source>Partially rolled back: files to be restored were modified externally.</source>
         <translation>Откат выполнен частично: в файлах, которые нужно восстановить, есть сторонние изменения.</translation>
+    </message>
+    <message>
+        <source>The rollback on %1 could not be verified.</source>
+        <translation>Откат на %1 не прошёл проверку.</translation>
     </message>
     <message>
         <source>Nothing was changed on %1.</source>

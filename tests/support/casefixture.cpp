@@ -35,6 +35,22 @@ Artifact filtered(Artifact artifact)
 constexpr int kMaxBaseDepth = 8;
 const auto kDefaultTime = QStringLiteral("2024-03-16T12:00:00Z");
 
+/// "upgrade 1.35", or "planning fix=ID etcd-restart /a/changed/path".
+PlannedChange plannedChangeOf(QStringList words)
+{
+    PlannedChange change{words.takeFirst(), {}};
+    for (const QString &word : std::as_const(words)) {
+        if (!change.isFixRun()) {
+            change.version = word;
+        } else if (word.contains(u'=')) {
+            (word.startsWith(u"fix=") ? change.fix : change.recovery) = word.section(u'=', 1);
+        } else {
+            (word.startsWith(u'/') ? change.paths : change.disruptions).append(word);
+        }
+    }
+    return change;
+}
+
 class FixtureReader {
 public:
     explicit FixtureReader(QString path, int depth) : m_path(std::move(path)), m_depth(depth) { }
@@ -115,7 +131,7 @@ private:
             return {};
         }
         if (word == QLatin1String("before")) {
-            node().change = {rest.section(u' ', 0, 0), rest.section(u' ', 1)};
+            node().change = plannedChangeOf(rest.split(u' '));
             node().isChangeTarget = true;
             return {};
         }

@@ -90,6 +90,8 @@ QString adviceFor(const FixRunError &trouble)
                           "manual steps for this cause.");
     case FixErrorCode::VerificationFailed:
         return Advice::tr("There may be another problem. Review the findings after data is collected again.");
+    case FixErrorCode::NotRunningAgain:
+        return Advice::tr("Diagnose the node. When they run again, roll back once more to finish.");
     case FixErrorCode::JournalFailed:
     case FixErrorCode::DownloadFailed:
         return Advice::tr("Free up disk space on this computer, then resume or roll back.");

@@ -80,7 +80,9 @@ QString FixRunTexts::endText() const
         return m_now.end.trouble ? tr("The fix was rolled back: %1 is in its previous state.").arg(nodeName())
                                  : tr("Rolled back: %1 is in its previous state.").arg(nodeName());
     case FixRunState::Stuck:
-        return tr("Partially rolled back: files to be restored were modified externally.");
+        return m_now.end.notRestored.isEmpty() && m_now.end.rollbackError
+            ? tr("The rollback on %1 could not be verified.").arg(nodeName())
+            : tr("Partially rolled back: files to be restored were modified externally.");
     case FixRunState::Planned:
         return tr("Nothing was changed on %1.").arg(nodeName());
     case FixRunState::RollingBack:

@@ -23,12 +23,8 @@ fstab_row() {
   esac || echo "pending-mount $2 ($1)"
 }
 rows fstab_row "$(awk 'NF > 2' /etc/fstab 2>/dev/null)"
-# A mount that is missing after the boot exposes an empty directory. One that appears hides the data.
+{use:compare-mounts}
 {
-  awk '!/^[ \t]*#/ && NF > 2 && $4 !~ /noauto/ { print "saved", $2, $3 }' /etc/fstab
-  sed -n 's/^Where=/saved /p' /etc/systemd/system/*.wants/*.mount /etc/systemd/system/*.requires/*.mount
-  # The kubelet binds its directory onto itself. ZFS mounts its own datasets.
-  awk '{ for (i = 7; $i != "-"; i++); if ($4 != $5 && $(i + 1) != "zfs") print "mounted", $5, $(i + 1); else print "implicit", $5 }' /proc/1/mountinfo
   for path in {path.pki} {path.manifests} {path.etcd-data} {path.kubelet-pki} {path.runtime-data} {path.cni-programs} {path.cni-config}/* \
     {path.kubelet-config} {path.kubelet-kubeconfig} {path.runtime-config} "$(command -v kubelet)"; do
     [ ! -e "$path" ] || echo "needed $(readlink -f "$path")"
@@ -37,14 +33,7 @@ rows fstab_row "$(awk 'NF > 2' /etc/fstab 2>/dev/null)"
   cat /proc/[0-9]*/mountinfo | awk '
     FILENAME != "-" { own[$3, $4, $5]; if ($5 "/" !~ /^\/(proc|sys|dev|run|tmp|usr|etc|boot|snap|sysroot|var\/(snap|tmp|lib\/(docker|container[sd]|rancher|lxcfs|nfs|calico)))\/|^\/(var)?\/$|\/(pods|plugins|sandboxes|rootfs)\//) root[$5] = $3 ($4 == "/" ? "" : $4) "/"; next }
     !(($3, $4, $5) in own) && !seen[$3, $4, $5]++ { for (point in root) if (index($3 $4 "/", root[point]) == 1 && $5 !~ /^\/(host|rootfs)/) print "needed", point }' /proc/1/mountinfo -
-} 2>/dev/null | awk '
-  { sub(/\/$/, "", $2) }
-  $1 != "needed" { if ($2 != "") { points[$2]; state[$1, $2] = $3 } next }
-  $2 ~ /^\/(tmp|run)\// { print "unsaved-mount", $2; next }
-  { for (point in points) if (index($2 "/", point "/") == 1 && !(("implicit", point) in state) && !said[point]++) {
-      if (!(("mounted", point) in state)) print "pending-mount", point
-      else if (!(("saved", point) in state) || state["mounted", point] ~ /^(tmp|ram)fs$/) print "unsaved-mount", point
-  } }'
+} 2>/dev/null | compare_mounts /proc/1/mountinfo
 grep -lsE '^(ExecStart=.*(swapon|swapfile|zramswap)|\[Swap\])' /etc/systemd/system/*.wants/* | sed 's|.*/|swap-unit |'
 
 # systemd-sysctl applies the files by name, and the last value wins.

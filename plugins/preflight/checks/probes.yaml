@@ -2,6 +2,7 @@
 commands:
   addon-restart: {run: !file addons.sh}
   changed-files: {run: !file changed.sh}
+  compare-mounts: {run: !file mounts.sh}
   pending-changes: {run: !file pending.sh}
   api-reachable:
     run: |

@@ -87,6 +87,7 @@ private slots:
     void backupPreservesMetadata();
     void lostLabelFailsBackup();
     void rollbackRemovesCreatedDirectory();
+    void rollbackIsVerified();
     void clockJumpDoesNotPassVerification();
     void backsUpEtcdFirst_data();
     void backsUpEtcdFirst();
@@ -234,6 +235,25 @@ void TestFixRunSafety::rollbackRemovesCreatedDirectory()
     QVERIFY(QFileInfo(scene.path(QStringLiteral("etc/systemd"))).permission(QFile::ReadOther));
     QCOMPARE(scene.proceed(plan.id, Way::Undo).end->state, FixRunState::RolledBack);
     QCOMPARE(scene.changedSince(before), QByteArray());
+}
+
+void TestFixRunSafety::rollbackIsVerified()
+{
+    FixSandbox scene;
+    Plan plan = scene.plan(scene.shortFix());
+    plan.fix.verification.withinSeconds = 1;
+    const QString services = QStringLiteral("services");
+    plan.impacts = {{0, {}, QStringLiteral("cat ") + scene.path(services), {QStringLiteral("etcd")}}};
+    QCOMPARE(scene.begin(plan).end.value().state, FixRunState::Applied);
+
+    scene.put(services, "up kubelet\n");
+    const FixRunResult unverified = scene.proceed(plan.id, Way::Undo).end.value();
+    QCOMPARE(unverified.state, FixRunState::Stuck);
+    QCOMPARE(unverified.rollbackError.value().trouble, FixErrorCode::NotRunningAgain);
+    QVERIFY(QFile::exists(scene.nodeDirectory() + u'/' + plan.id + QStringLiteral("/backup")));
+
+    scene.put(services, "up kubelet\nup etcd\n");
+    QCOMPARE(scene.proceed(plan.id, Way::Undo).end.value().state, FixRunState::RolledBack);
 }
 
 void TestFixRunSafety::clockJumpDoesNotPassVerification()

@@ -1,0 +1,34 @@
+[ -z "$ROOT" ] || na recorded-node
+{use:compare-mounts}
+# Wherever the next start of etcd can take its settings from. A recovery keeps a stopped manifest in gordian-stopped.
+set --
+for file in {path.manifests}/* {path.kubernetes}/gordian-stopped/*; do
+  ! grep -qsE "(component|name)\"?: *[\"']?etcd([\"', ]|\$)" "$file" || set -- "$@" "$file"
+done
+for file in {path.etcd-settings} /etc/etcd/etcd.conf /etc/default/etcd /etc/systemd/system/etcd.service /etc/systemd/system/etcd.service.d/*.conf; do
+  [ ! -f "$file" ] || set -- "$@" "$file"
+done
+# shellcheck disable=SC2013 # paths without blanks
+for file in $(sed -n 's|^[^#]*config.file[= ]["]*\(/[A-Za-z0-9_./-]*\).*|\1|Ip' /dev/null "$@"); do
+  [ ! -f "$file" ] || set -- "$@" "$file"
+done
+settings=$(awk '
+  { sub(/(^|[ \t])#.*/, ""); gsub(/["\047]/, ""); line = tolower($0) }
+  # The value of a variable in a manifest is on the next line.
+  variable && line !~ /value: *(false|0)/ { print "forced", FILENAME }
+  { variable = line ~ /name: etcd_force_new_cluster/ }
+  !variable && line ~ /force.new.cluster/ && line !~ /cluster[=:] *((false|0)([], ]|$)|$)/ { print "forced", FILENAME }
+  match(line, /(data.dir|wal.dir)[=: ]+\//) || match(line, /^ +path: \//) {
+    path = substr($0, RSTART + RLENGTH - 1); sub(/[^A-Za-z0-9_.\/-].*/, "", path); print "directory", path
+  }' /dev/null "$@") || exit
+directories=$(printf '%s\n' "$settings" | sed -n 's/^directory //p')
+directories=${directories:-{path.etcd-data}}
+printf '%s\n' "$settings" | grep '^forced ' | sort -u
+for directory in $directories; do [ ! -d "$directory/member/wal" ] || echo "data $directory"; done
+{
+  # An encrypted disk is often mounted by hand or on demand.
+  awk '!/^[ \t]*#/ && $4 ~ /noauto/ { print "saved", $2, $3 }' /etc/fstab
+  sed -n 's/^Where=/saved /p' /etc/systemd/system/*.mount
+  for directory in $directories; do echo "needed $(readlink -m "$directory/member")"; done
+} 2>/dev/null | compare_mounts /proc/self/mountinfo
+echo 'done'

@@ -1,0 +1,24 @@
+# It also verifies a rollback, where the helpers of probes are not defined.
+ask() { curl -qsfgk --noproxy '*' --max-time 4 "$@" 2>/dev/null; }
+value() { sed -n "s/^[ \"'-]*$1=//p" "$2" 2>/dev/null | tr -d "\"'" | cut -d , -f 1 | tail -n 1; }
+for unit in containerd crio docker haproxy keepalived; do ! systemctl -q is-active "$unit" 2>/dev/null || echo "up $unit"; done
+! ask http://127.0.0.1:10248/healthz >/dev/null || echo 'up kubelet'
+
+# Any process can use the name, so require the cgroup of a static pod or of the service.
+for pid in $(pgrep -x etcd); do ! grep -qsE 'pod[0-9a-f]{32}|/etcd\.service' "/proc/$pid/cgroup" || { echo 'up etcd'; break; }; done
+url=$(value listen-metrics-urls {path.manifests}/etcd.yaml)
+for cert in {path.etcd-client-cert}; do :; done
+for key in {path.etcd-client-key}; do :; done
+{ ask "${url:-http://127.0.0.1:2381}/metrics" || ask --cert "$cert" --key "$key" https://127.0.0.1:2379/metrics; } |
+  sed -n 's/^etcd_server_has_leader 1$/up etcd quorum/p'
+
+address=$(value bind-address {path.manifests}/kube-apiserver.yaml) port=$(value secure-port {path.manifests}/kube-apiserver.yaml)
+case $address in '' | 0.0.0.0 | ::) address=127.0.0.1 ;; *:*) address="[$address]" ;; esac
+url=https://$address:${port:-{port.api}}/readyz
+# Without an API server, the other two do not get through a restart.
+if ask "$url" >/dev/null || ask --cert {path.apiserver-kubelet-client-cert} --key {path.apiserver-kubelet-client-key} "$url" >/dev/null; then
+  echo 'up kube-apiserver'
+  ! ask https://127.0.0.1:10257/healthz >/dev/null || echo 'up kube-controller-manager'
+  ! ask https://127.0.0.1:10259/healthz >/dev/null || echo 'up kube-scheduler'
+fi
+echo 'done'
