@@ -8,6 +8,20 @@ issued_by() { openssl verify -no_check_time -no-CApath -partial_chain -CAfile "$
 extension() { openssl x509 -in "$1" -noout -text | sed -n "/X509v3 $2:/ { n; s/^ *//; p; }"; }
 alternative_names() { extension "$1" 'Subject Alternative Name' | sed 's/IP Address:/IP:/g'; }
 subject_of() { openssl x509 -in "$1" -noout -subject -nameopt compat | sed 's/^subject= *//'; }
+# What `kubeadm certs renew` calls each of its certificates, and the file. Other files in these directories are not kubeadm's.
+renewable() {
+    for each in apiserver apiserver-kubelet-client apiserver-etcd-client front-proxy-client; do echo "$each={path.pki}/$each.crt"; done
+    for each in server peer healthcheck-client; do echo "etcd-$each={path.pki}/etcd/$each.crt"; done
+    for each in admin super-admin controller-manager scheduler; do echo "$each.conf={path.kubernetes}/$each.conf"; done
+}
+
+# ends_within SECONDS FILE: false if there is no certificate.
+ends_within() {
+    [ -f "$2" ] || return 1
+    case $2 in *.conf) embedded client-certificate "$2" | base64 -d ;; *) cat "$2" ;; esac |
+        openssl x509 -noout -checkend "$1" 2>/dev/null | grep -q 'will expire'
+}
+
 embedded() { sed -n "s/^ *$1-data: //p" "$2" | head -n 1; }
 
 # reissue CERTIFICATE CA NAMES: writes $KEEP/issued.crt. The request only carries the subject.
@@ -42,10 +56,8 @@ inspect_certificates() {
     if [ -e {path.kubelet-kubeconfig} ]; then
         [ -e {path.kubelet-client-cert} ] && [ -z "$(embedded client-certificate {path.kubelet-kubeconfig})" ] || echo unrotated=yes
     fi
-    for file in {path.pki}/*.crt {path.etcd-pki}/*.crt {path.kubelet-client-cert}; do label expiring expiring "$file"; done
-    for file in $(grep -ls client-certificate-data {path.kubernetes}/*.conf); do
-        embedded client-certificate "$file" | base64 -d | openssl x509 -noout -checkend 2592000 >/dev/null 2>&1 || echo expiring=yes
-    done
+    for file in $authorities {path.kubelet-client-cert}; do label expiring expiring "$file"; done
+    for entry in $(renewable); do label expiring ends_within 2592000 "${entry#*=}"; done
 }
 
 back_up_certificates() {
@@ -94,18 +106,34 @@ install_certificates() {
 with_current_ca() { sed "s|\(certificate-authority-data: \)[A-Za-z0-9+/=]*|\1$(base64 -w 0 {path.ca-cert})|"; }
 
 # Without a kubeconfig, kubeadm does not wait for the API server. It keeps the names of each certificate.
+# The new ones last a year, so one that lasts longer is left as is.
 renew_control_plane() {
-    quietly kubeadm certs renew all --cert-dir {path.pki} --kubeconfig "$KEEP/none"
+    for entry in $(renewable); do
+        ends_within 31449600 "${entry#*=}" || continue
+        quietly kubeadm certs renew "${entry%%=*}" --cert-dir {path.pki} --kubeconfig "$KEEP/none"
+        echo "renewed ${entry#*=}"
+    done
     quietly openssl verify -CAfile {path.ca-cert} {path.apiserver-cert}
     ! cmp -s /root/.kube/config "$KEEP/files"{path.admin-kubeconfig} || replace /root/.kube/config {path.admin-kubeconfig}
 }
 
 # The kubelet creates its self-signed serving certificate only if there is none.
-start_with_new_certificates() {
+discard_serving_certificate() {
     if expiring {path.kubelet-pki}/kubelet.crt && subject_of {path.kubelet-pki}/kubelet.crt | grep -q '@[0-9]*$'; then
         mv {path.kubelet-pki}/kubelet.crt {path.kubelet-pki}/kubelet.key "$KEEP/"
     fi
+}
+
+# restart_control_plane HAD-LEADER: while etcd has a quorum, this node serves again before the next one stops. That cannot
+# happen while the other members still have an expired CA in memory.
+restart_control_plane() {
+    discard_serving_certificate
+    stop_control_plane
     start_control_plane
+    [ -z "$name" ] || [ -n "$1" ] || return 0
+    for ca in $authorities; do [ ! -e "$KEEP/files$ca" ] || valid_for 0 "$KEEP/files$ca" || return 0; done
+    [ -z "$name" ] || retry 300 etcd_healthy "$endpoint"
+    await_control_plane
 }
 
 kubelet_authenticates() {

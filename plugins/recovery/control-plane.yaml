@@ -3,10 +3,12 @@ recoveries:
     order: 50
     title: 'Replace a control plane node'
     effect: 'Removes a dead node from etcd and Kubernetes, and joins a prepared machine in its place. The other nodes keep serving.'
-    scripts: [recovery-node, recovery-etcd, recovery-members, recovery-join]
+    scripts: [recovery-node, recovery-membership, recovery-etcd, recovery-members, recovery-join]
     inspect:
       - inspect_node; inspect_etcd; inspect_replacement {option.member} {option.replacement}
-      - label majority has_majority {primary.peers} {all.voter}; inspect_absent {primary.peers} {all.voter}
+      - label majority has_majority {primary.peers} {all.voter}; echo "silent=$(silent_members {primary.members} {all.voter})"
+      - inspect_vacated {primary.dead}; test -z {replacement} || inspect_copies {primary.files} {primary.pods}
+      - inspect_absent {primary.dead} {all.vacated} {option.member}
     options:
       - id: member
         required: true
@@ -30,24 +32,29 @@ recoveries:
       - majority
       - some: role=primary,!api
         refuse: '{node} cannot reach the API through {path.admin-kubeconfig}. Fix that first.'
-      - some: role=primary,!dead,absent
-        refuse: 'The missing etcd member is {absent}, not {option.member}.'
+      - some: role=primary,!dead,silent
+        refuse: 'The missing etcd member is {silent}, not {option.member}.'
       - some: role=primary,!dead,!registered,!option.replacement
         refuse: '{option.member} is neither an etcd member nor a control plane node that is NotReady.'
       - some: alive
         refuse: '{option.member} is still running. Power it off, or fix it with etcd-member.'
+      - absent
       - some: option.replacement,!all.replacement
         refuse: 'No reachable node has the hostname {option.replacement}. Add the new machine to the nodes.'
       - several: replacement
         refuse: 'Several nodes claim the hostname {option.replacement}.'
       - some: replacement,!blank
-        refuse: '{node} already has manifests, certificates or etcd data. Use a clean machine.'
+        refuse: '{node} has already joined a cluster, or has etcd data. Use a clean machine.'
+      - some: replacement,uncopied
+        refuse: 'The control plane needs files that kubeadm does not copy. Copy them from {primary.node} to {node} first: {uncopied}'
       - some: replacement,!minor
         refuse: 'Install kubeadm {primary.minor} on {node}.'
       - differs: minor
         refuse: 'The nodes have different Kubernetes versions: {all.minor}.'
       - some: replacement,!primary.shared-endpoint
         refuse: 'kubeadm needs a controlPlaneEndpoint to join a control plane node.'
+      - some: replacement,other-pods
+        warn: '{node} will not run these static pods of {primary.node} unless you add them: {other-pods}'
       - some: role=primary
         warn: 'By continuing, you confirm that {option.member} is powered off. Its pods will be deleted. Update your load balancer afterward.'
     steps:
@@ -58,7 +65,7 @@ recoveries:
       - pointOfNoReturn: 'A removed member cannot return with its old data.'
       - nodes: role=primary
         text: 'Remove {option.member} from etcd and Kubernetes.'
-        run: need_tools; require_fenced {dead}; retry 60 remove_member {option.member}; retry 60 kube delete node --ignore-not-found -- {option.member}
+        run: need_tools; require_fenced {absent}; retry 60 remove_member {option.member}; retry 60 kube delete node --ignore-not-found -- {option.member}
       - nodes: role=primary,option.replacement
         receive: role=new
         text: 'Create join credentials on {node}, encrypted for the new machine.'
@@ -82,16 +89,19 @@ recoveries:
     order: 60
     title: 'Recover from an IP address change'
     effect: 'Updates manifests, certificates, kubeconfigs, etcd and ConfigMaps. If etcd has lost its quorum, it is rebuilt. If you can, restore the old address instead.'
-    scripts: [recovery-node, recovery-etcd, recovery-members, recovery-certificates, recovery-address]
+    scripts: [recovery-node, recovery-membership, recovery-etcd, recovery-members, recovery-certificates, recovery-address]
     inspect:
       - inspect_node; inspect_addresses {option.addresses}; inspect_source {option.source}
-      - has_majority {primary.peers} {all.voter} || { echo rebuild=yes; echo rank={index}; inspect_absent {all.peers} {all.peer}; }
+      - has_majority {primary.peers} {all.voter} || { echo rebuild=yes; echo rank={index}; }; inspect_vacated {all.members},{all.initial}
+      - inspect_kinship {peer},{members},{initial} {primary.peer},{primary.members},{primary.initial}
+      - test -z {rebuild} || inspect_rebuild {all.members} {all.initial} {all.peer},{all.vacated} {option.fenced}
       - test -n {malformed} || inspect_unassigned {option.addresses} {all.address}
     options:
       - id: addresses
         required: true
         title: 'IPv4 addresses as OLD=NEW, separated by commas'
       - survivor
+      - rebuild
     roles:
       - id: primary
         nodes: data,eligible,!learner
@@ -125,6 +135,7 @@ recoveries:
       - some: role=primary,!rebuild,!votes
         refuse: 'etcd has a quorum without {node}. Remove the option source.'
       - survivor
+      - absent
       - rebuild
       - some: role=primary
         warn: 'Update these yourself: load balancers (also nginx-proxy), DNS, CNI settings, your inventory, copies of the kubeconfig, and nodes that are not listed.'
@@ -157,15 +168,19 @@ recoveries:
         run: update_config_maps {option.addresses}
     verify:
       says: 'etcd and the API server are healthy'
-      command: verify_cluster {all.client}
+      command: verify_cluster {all.client} {all.peer}; require_fenced {absent}
       stable: 10
 
   certificates:
     order: 70
     title: 'Renew expired certificates'
-    effect: 'Renews the control plane and kubelet certificates on all nodes, and re-signs an expired CA with its key. The whole control plane restarts at once.'
-    scripts: [recovery-node, recovery-etcd, recovery-certificates]
-    inspect: [inspect_node; inspect_etcd; inspect_certificates]
+    effect: 'Renews the control plane and kubelet certificates on all nodes, and re-signs an expired CA with its key. The control plane restarts, one node at a time.'
+    lossless: true
+    scripts: [recovery-node, recovery-membership, recovery-etcd, recovery-certificates]
+    inspect:
+      - inspect_node; inspect_etcd; inspect_certificates
+      - inspect_vacated {all.members}
+      - test -z {etcd-expired} || inspect_absent {all.members} {all.peer},{all.vacated} ''
     roles:
       - id: primary
         nodes: control-plane
@@ -190,6 +205,8 @@ recoveries:
         refuse: '{node} has no key for {external}. Issue the certificates with your external CA.'
       - some: chained
         refuse: '{chained} on {node} is a bundle or an intermediate CA. Renew it with its issuer.'
+      - some: running
+        refuse: 'The etcd member {running} is running, and its certificates must be renewed together with those of {node}. Specify all control plane nodes.'
       - some: control-plane,!kubeadm
         refuse: 'Install kubeadm on {node}.'
       - some: unrotated
@@ -216,16 +233,17 @@ recoveries:
         text: 'Run kubeadm certs renew on {node}.'
         run: renew_control_plane
       - pointOfNoReturn: 'From here on, the cluster runs with the new certificates and distributes them.'
-      - nodes: control-plane
-        text: 'Stop etcd and the control plane on {node}.'
-        run: stop_control_plane
-      - nodes: control-plane
-        text: 'Start the control plane on {node}.'
-        run: start_with_new_certificates
+      # Members without a vote come first, so that they can count toward the quorum when the others restart.
+      - nodes: control-plane,!leader
+        text: 'Restart etcd and the control plane on {node}.'
+        run: restart_control_plane ''
+      - nodes: control-plane,leader
+        text: 'Restart etcd and the control plane on {node}, and wait until it serves again.'
+        run: restart_control_plane yes
       - ready
       - nodes: '!control-plane'
         text: 'Restart the kubelet on {node}.'
-        run: start_with_new_certificates
+        run: discard_serving_certificate; restart_kubelet
       - nodes: joined
         text: 'Check that the kubelet on {node} can authenticate.'
         run: retry 120 kubelet_authenticates
@@ -234,5 +252,5 @@ recoveries:
         run: publish_ca
     verify:
       says: 'etcd and the API server are healthy'
-      command: verify_cluster {all.client}
+      command: verify_cluster {all.client} {all.peer}
       stable: 10

@@ -10,27 +10,34 @@ client=$(etcd_flag advertise-client-urls | cut -d , -f 1)
 endpoint=$(etcd_flag listen-client-urls | tr , '\n' | grep -m 1 '//127\.' || echo "$client")
 
 # The peer port negotiates HTTP/2, but does not serve it.
-http() { curl -qfsS --http1.1 -m 4 --noproxy '*' --cacert "$(etcd_flag trusted-ca-file)" --cert "$(etcd_flag peer-cert-file)" --key "$(etcd_flag peer-key-file)" "$@"; }
+http() { curl -qgfsS --http1.1 -m 4 --noproxy '*' --cacert "$(etcd_flag trusted-ca-file)" --cert "$(etcd_flag peer-cert-file)" --key "$(etcd_flag peer-key-file)" "$@"; }
 metric() { printf '%s\n' "$metrics" | awk -v name="etcd_server_$1" '$1 == name { printf "%.0f", $2 }'; }
-peer_urls() { grep -ao '"peerURLs":\["[][a-zA-Z0-9:/.-]*' | cut -d '"' -f 4 | sort -u | paste -sd , -; }
 etcd_healthy() { http "$1/health" | grep -q '"health":"true"'; }
+
+# The metrics port needs no certificate, so it also answers after they have expired.
+has_leader() {
+    { http "$endpoint/metrics" || http "$(etcd_flag listen-metrics-urls | cut -d , -f 1)/metrics"; } 2>/dev/null | grep -qx 'etcd_server_has_leader 1'
+}
+
+cluster_id() { http -i "$1/members" 2>/dev/null | tr -d '\r' | sed -n 's/^x-etcd-cluster-id: //Ip'; }
 
 # Unlike `member list`, the peer port answers without a quorum.
 inspect_etcd() {
     [ -n "$name" ] || return 0
     printf '%s\n' etcd=yes "name=$name" "peer=$peer" "client=$client"
     label custom has_custom_layout
-    label forced forces_new_cluster
     trusted "$data/member"
     label tools has_tools
+    has_image || ! has_host_tools || label mismatch host_tools_differ
     label space has_space
     valid_for 0 "$(etcd_flag peer-cert-file)" && valid_for 0 "$(etcd_flag cert-file)" || echo etcd-expired=yes
     label data test -s "$data/member/snap/db" -a -d "$data/member/wal"
     [ -d "$data/member" ] || label moved-aside ls -d "$data"/member.before-*
-    members=$(http -i "$peer/members" 2>/dev/null | tr -d '\r')
-    cluster=$(echo "$members" | sed -n 's/^x-etcd-cluster-id: //Ip')
-    # The database may also list former members, which errs on the safe side.
-    echo "peers=$(if [ -n "$members" ]; then echo "$members"; else cat "$data/member/snap/db" 2>/dev/null; fi | peer_urls)"
+    cluster=$(cluster_id "$peer")
+    members=$(http "$peer/members" 2>/dev/null | member_entries)
+    members=${members:-$(recorded_members "$data/member/snap/db")}
+    printf '%s\n' "members=$members" "peers=$(urls_of "$members")" "initial=$(etcd_flag initial-cluster)"
+    label leader has_leader
     if metrics=$(http "$endpoint/metrics" 2>/dev/null); then
         printf '%s\n' responds=1 "index=$(metric proposals_committed_total)"
         case $(metric is_learner):$(metric has_leader) in
@@ -48,14 +55,18 @@ has_custom_layout() {
     ! etcd_is_service && ! manifest_values etcd | grep -qx " *path: $data"
 }
 
-# A rollback restarts etcd, which would then drop the other members.
-forces_new_cluster() {
-    if etcd_is_service; then [ "$(etcd_flag force-new-cluster)" = true ]; else grep -q force-new-cluster "$(manifest etcd)"; fi
-}
-
 has_host_tools() { have etcd && have etcdctl && have etcdutl; }
 has_image() { ! etcd_is_service && ctr -n k8s.io images ls -q 2>/dev/null | grep -qxF "$(image etcd)"; }
 has_tools() { has_image || has_host_tools; }
+
+minor_version() { grep -oE '[0-9]+\.[0-9]+' | head -n 1; }
+
+# Another minor version of etcd may rewrite the data into a form that the member cannot read.
+host_tools_differ() {
+    if etcd_is_service; then wanted=$(etcd --version | minor_version); else wanted=$(image_tag etcd | minor_version); fi
+    [ -n "$wanted" ] || return 1
+    [ "$(etcd --version | minor_version) $(etcdctl version | minor_version) $(etcdutl version | minor_version)" != "$wanted $wanted $wanted" ]
+}
 
 # For two snapshots, a working copy, the restored data and the binaries.
 has_space() {
@@ -92,23 +103,6 @@ wal_index() {
 
 is_named() { [ -n "$1" ] && { [ "$1" = "$name" ] || [ "$1" = "$(uname -n)" ]; }; }
 not_a_voter() { printf '%s\n' quorum= voter= votes=; }
-
-# A TLS error also shows that something listens.
-port_open() { [ "$(curl -qs -m 2 --noproxy '*' -o /dev/null -w '%{time_connect}' "http${1#https}" | tr -d 0.,)" != '' ]; }
-
-# A crash-looping member does not listen, but its kubelet or API server does.
-node_up() { port_open "$1" & port_open "${1%:*}:10250" || port_open "${1%:*}:{port.api}" || wait $!; }
-
-# inspect_absent MEMBERS INSPECTED: the peer URLs that this recovery cannot stop.
-inspect_absent() {
-    absent=
-    for url in $(words "$1"); do
-        ! listed "$url" "$2" || continue
-        absent=$absent,$url
-        case $url in https:*) ! node_up "$url" || echo "unfenced=$url" ;; esac
-    done
-    echo "absent=${absent#,}"
-}
 
 # has_majority MEMBERS VOTERS
 has_majority() {
@@ -153,7 +147,14 @@ take_snapshot() {
     echo "verified $KEEP/snapshot.db: revision $(revision_of "$KEEP/snapshot.db"), $(du -k "$KEEP/snapshot.db" | cut -f 1) KiB"
 }
 
+# verify_cluster CLIENT-URLS [PEER-URLS]. Each half of a split cluster is healthy, too, but has its own leader.
 verify_cluster() {
-    for url in $(words "$1"); do etcd_healthy "$url" || fail "etcd at $url is not healthy"; done
+    leaders=0
+    for url in $(words "$1"); do
+        etcd_healthy "$url" || fail "etcd at $url is not healthy"
+        ! http "$url/metrics" | grep -qx 'etcd_server_is_leader 1' || leaders=$((leaders + 1))
+    done
+    [ "$leaders" -le 1 ] || fail "etcd has $leaders leaders: its members form separate clusters"
+    [ "$(for url in $(words "${2-}"); do cluster_id "$url"; done | sort -u | wc -l)" -le 1 ] || fail 'the etcd members have different cluster IDs'
     [ ! -e "$(manifest kube-apiserver)" ] || local_api_ready >/dev/null
 }

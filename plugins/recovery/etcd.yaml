@@ -3,7 +3,7 @@ recoveries:
     order: 10
     title: 'Take an etcd snapshot'
     effect: 'Saves a snapshot under /var/lib/gordian/fixes on the node and verifies it with a test restore. It contains every Secret. Nothing is interrupted.'
-    scripts: [recovery-node, recovery-etcd]
+    scripts: [recovery-node, recovery-membership, recovery-etcd]
     inspect: [inspect_node; inspect_etcd]
     options:
       - id: download
@@ -37,11 +37,12 @@ recoveries:
     order: 20
     title: 'Recover etcd quorum'
     effect: 'Rebuilds etcd from a surviving member. Use it only if the other members cannot be started again. Workloads keep running.'
-    scripts: [recovery-node, recovery-etcd, recovery-members]
+    scripts: [recovery-node, recovery-membership, recovery-etcd, recovery-members]
     inspect:
       - inspect_node; inspect_etcd; inspect_source {option.source}; echo rebuild=yes
-      - inspect_absent {all.peers} {all.peer}
-    options: [survivor]
+      - inspect_vacated {all.members},{all.initial}; inspect_kinship {peer},{members},{initial} {primary.peer},{primary.members},{primary.initial}
+      - inspect_rebuild {all.members} {all.initial} {all.peer},{all.vacated} {option.fenced}
+    options: [survivor, rebuild]
     roles:
       - id: primary
         nodes: data,eligible,!learner
@@ -63,6 +64,7 @@ recoveries:
       - some: quorum
         warn: 'etcd on {node} has a quorum. It will be stopped, and its data replaced.'
       - survivor
+      - absent
       - rebuild
     steps:
       - snapshot
@@ -76,21 +78,24 @@ recoveries:
       - ready
     verify:
       says: 'etcd and the API server are healthy'
-      command: verify_cluster {all.client}
+      command: verify_cluster {all.client} {all.peer}; require_fenced {absent}
       stable: 10
 
   etcd-restore:
     order: 30
     title: 'Restore etcd from a snapshot'
     effect: 'Returns all Kubernetes objects to their state in the snapshot. The current data is moved aside. The API is down meanwhile, and newer pods are then stopped.'
-    scripts: [recovery-node, recovery-etcd, recovery-members]
+    scripts: [recovery-node, recovery-membership, recovery-etcd, recovery-members]
     inspect:
-      - inspect_node; inspect_etcd; inspect_snapshot {option.snapshot}; echo rebuild=yes
-      - inspect_absent {all.peers} {all.peer}
+      - inspect_node; inspect_etcd; inspect_snapshot {option.snapshot}; inspect_encryption; echo rebuild=yes
+      - inspect_vacated {all.members},{all.initial},{all.saved}; inspect_kinship {peer},{members},{initial} {primary.peer},{primary.members},{primary.initial},{primary.saved}
+      - inspect_rebuild {all.members},"$(former_members {all.saved} {all.name})" {all.initial} {all.peer},{all.vacated} {option.fenced}
+      - test -z {snapshot} || label other-cipher needs_other_cipher {option.snapshot} {all.ciphers}
     options:
       - id: snapshot
         required: true
         title: 'Absolute path of the snapshot on one of the etcd nodes'
+      - rebuild
     roles:
       - id: primary
         nodes: etcd,snapshot
@@ -116,6 +121,9 @@ recoveries:
         warn: 'The CA of this cluster was not found in the snapshot. Make sure that it is not from another cluster.'
       - some: role=primary
         warn: 'All writes after the snapshot will be lost. Its file is dated {modified}. Encrypted resources need the encryption keys of that time.'
+      - some: role=primary,other-cipher,all.control-plane
+        warn: 'The snapshot has resources that are encrypted with a key that no API server here has. They will be unreadable until you add that key to the encryption configuration.'
+      - absent
       - rebuild
     steps:
       - rebuild
@@ -127,18 +135,18 @@ recoveries:
       - ready
     verify:
       says: 'etcd and the API server are healthy'
-      command: verify_cluster {all.client}
+      command: verify_cluster {all.client} {all.peer}; require_fenced {absent}
       stable: 10
 
   etcd-member:
     order: 40
     title: 'Replace an etcd member'
     effect: 'Removes a member with lost, damaged or outdated data, and adds it again on the same node. The other members keep serving.'
-    scripts: [recovery-node, recovery-etcd, recovery-members]
+    scripts: [recovery-node, recovery-membership, recovery-etcd, recovery-members]
     inspect:
       - inspect_node; inspect_etcd
-      - if is_named {option.member}; then echo target=yes; label serving test -n {quorum}; not_a_voter; fi
-      - label majority has_majority {primary.peers} {all.voter}; label listed listed {peer} {primary.peers}
+      - if is_named {option.member}; then echo target={client}; label serving test -n {quorum}; not_a_voter; fi
+      - label majority has_majority {primary.peers} {all.voter}; test -z {target} || echo target-peer={peer}
     options:
       - id: member
         required: true
@@ -161,21 +169,27 @@ recoveries:
     steps:
       - snapshot
       - nodes: role=member
+        text: 'Check that the etcd tools run on {node}.'
+        run: need_tools
+      - nodes: role=member
         text: 'Stop etcd and the control plane on {node}.'
         run: stop_control_plane
         undo: start_control_plane
-      - nodes: role=member,data,!listed
+      - nodes: role=member,data
         text: 'Check that {node} has no data that is newer than the cluster.'
         run: require_not_ahead {primary.client}
       - pointOfNoReturn: 'A removed member cannot return with its old data.'
+      - nodes: role=primary
+        text: 'Remove {option.member} from etcd.'
+        run: need_tools; retry 60 remove_member {all.target-peer}
       - nodes: role=member
-        text: 'Remove {node} from etcd, and move its data aside.'
-        run: need_tools; endpoint={primary.client}; retry 60 remove_member {peer}; move_data_aside
+        text: 'Move the old etcd data aside on {node}.'
+        run: move_data_aside
       - nodes: role=member
         text: 'Add {node} as a learner, promote it, and start its control plane.'
         run: join_cluster {primary.client}; retry 60 etcd_healthy {client}
       - ready
     verify:
       says: 'etcd and the API server are healthy'
-      command: verify_cluster {client}
+      command: verify_cluster {client},{all.target} {peer},{all.target-peer}
       stable: 10

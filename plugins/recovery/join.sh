@@ -4,23 +4,56 @@ is_unready_control_plane() {
     kube get nodes -l node-role.kubernetes.io/control-plane --no-headers | awk '$2 ~ /NotReady/ { print $1 }' | grep -qxF -e "$1"
 }
 
+is_blank() {
+    for file in "$manifests/etcd.yaml" "$manifests/kube-apiserver.yaml" {path.kubelet-kubeconfig} {path.apiserver-cert} {path.etcd-data}/member; do
+        [ ! -e "$file" ] || return 1
+    done
+}
+
+digest() { sha256sum <"$1" | cut -c 1-16; }
+
+# The files that the control plane reads and that kubeadm join does not copy. An encryption configuration must be
+# identical, and so is followed by "@" and its digest.
+extra_files() {
+    for pod in $components; do
+        manifest_values "$pod" | sed -n '/kubeconfig=/d; s/^ *- --\([a-z-]*\(config\|config-file\|policy-file\|auth-file\|oidc-ca-file\)\)=\//\1 \//p' |
+            while read -r option path; do
+                path=$(host_path "$pod" "$path")
+                if [ "$option" = encryption-provider-config ] && [ -f "$path" ]; then echo "$path@$(digest "$path")"; else echo "$path"; fi
+            done
+    done | paste -sd , -
+}
+
 # inspect_replacement MEMBER HOST
 inspect_replacement() {
     if is_named "$2"; then
         echo replacement=yes
-        label blank test -z "$(ls -A {path.manifests}/* {path.etcd-data} {path.pki}/* 2>/dev/null | grep -v 'lost+found')"
+        label blank is_blank
         ! have kubeadm || echo "minor=$(kubeadm version -o short | cut -d . -f 1,2)"
     elif [ -n "$name" ]; then
-        echo "minor=$(image kube-apiserver | sed 's/@.*//; s/.*://' | cut -d . -f 1,2)"
-        dead=$(http "$peer/members" 2>/dev/null | tr '{' '\n' | grep -F "\"name\":\"$1\"" | peer_urls)
-        [ -z "$dead" ] || label alive node_up "$dead"
-        echo "dead=$dead"
+        echo "minor=$(image_tag kube-apiserver | cut -d . -f 1,2)"
+        echo "dead=$(words "$members" | tr ' ' '\n' | awk -F = -v name="$1" '$1 == name { print; exit }')"
         label registered is_unready_control_plane "$1"
         label api kube get --raw /readyz
         label alive is_named "$1"
         echo "shared-endpoint=$(cluster_configuration 2>/dev/null | tr -d "\"'" | sed -n 's/^controlPlaneEndpoint: //p')"
+        printf '%s\n' "files=$(extra_files)" "pods=$(ls "$manifests" | grep -xE '[A-Za-z0-9][A-Za-z0-9._-]*' | paste -sd , -)"
     fi
 }
+
+# inspect_copies FILES MANIFESTS: what a new machine still lacks of them.
+inspect_copies() {
+    echo "uncopied=$(for entry in $(words "$1"); do
+        file=${entry%@*}
+        [ -f "$file" ] && { [ "$file" = "$entry" ] || [ "$(digest "$file")" = "${entry##*@}" ]; } || echo "$file"
+    done | paste -sd , -)"
+    echo "other-pods=$(for file in $(words "$2"); do
+        listed "${file%.yaml}" "etcd,$(echo "$components" | tr ' ' ,)" || [ -e "$manifests/$file" ] || echo "$file"
+    done | paste -sd , -)"
+}
+
+# silent_members MEMBERS VOTERS
+silent_members() { for entry in $(words "$1"); do listed "${entry#*=}" "$2" || echo "${entry%%=*}"; done | paste -sd , -; }
 
 request_join() {
     quietly openssl req -x509 -newkey rsa:3072 -nodes -subj /CN=join -keyout "$KEEP/join.pem" -out "$KEEP/join.crt"
@@ -29,6 +62,7 @@ request_join() {
 
 # The credentials are encrypted for the new node, so the workstation cannot read them.
 grant_join() {
+    : disrupts manifest-rewrite  # the new node gets what kubeadm-config has, not what this one runs
     received recipient | tail -n 1 | base64 -d >"$KEEP/recipient.crt"
     cluster_configuration >"$KEEP/cluster.yaml"
     upload=$(kubeadm init phase upload-certs --upload-certs --config "$KEEP/cluster.yaml")
@@ -45,7 +79,7 @@ grant_join() {
 # join_node PEER-URL IGNORED-PREFLIGHT-ERRORS
 join_node() {
     received grant | tail -n 1 | base64 -d | openssl smime -decrypt -binary -inkey "$KEEP/join.pem" -out "$KEEP/join.yaml"
-    other=$(echo "${1%:*}" | sed 's|.*//||' | tr -d '[]')
+    other=$(host_of "$1")
     printf '%s\n' '  localAPIEndpoint:' "    advertiseAddress: \"$(ip route get "$other" | sed -n 's/.* src \([^ ]*\).*/\1/p')\"" >>"$KEEP/join.yaml"
     [ ! -e {path.kubelet-kubeconfig} ] || fail 'an earlier attempt has partly joined this node: run kubeadm reset here, then resume'
     kubeadm join --config "$KEEP/join.yaml" --ignore-preflight-errors="$2"

@@ -11,17 +11,31 @@ inspect_snapshot() {
     label intact test "$(head -c -32 "$1" | sha256sum | cut -c 1-64)" = "$(tail -c 32 "$1" | od -An -v -tx1 | tr -d ' \n')"
     label kubernetes grep -qaF /registry/namespaces/ "$1"
     [ ! -e {path.ca-cert} ] || label same-ca grep -qaF -e "$(sed -n 6p {path.ca-cert})" "$1"
+    echo "saved=$(recorded_members "$1")"
 }
 
-require_no_quorum() { ! http "$endpoint/metrics" 2>/dev/null | grep -qx 'etcd_server_has_leader 1' || fail 'etcd has a quorum again: roll back this recovery'; }
+# The names of the API server's encryption keys.
+inspect_encryption() {
+    file=$(flag kube-apiserver encryption-provider-config)
+    [ -n "$file" ] && file=$(host_path kube-apiserver "$file") && [ -f "$file" ] || return 0
+    trusted "$file"
+    echo "ciphers=$(tr -d "\"'" <"$file" | grep -oE 'name: *[A-Za-z0-9][A-Za-z0-9_.-]*' | sed 's/name: *//' | sort -u | paste -sd , -)"
+}
+
+# needs_other_cipher SNAPSHOT NAMES. A tenant can write the same prefix, so it only warns, and no name leaves the node.
+# https://kubernetes.io/docs/tasks/administer-cluster/encrypt-data/#verifying-that-data-is-encrypted
+needs_other_cipher() {
+    grep -aoE 'k8s:enc:(aescbc|aesgcm|secretbox|kms):v[12]:[A-Za-z0-9_.-]+:' "$1" | awk -F : -v names=",$2," '
+        !index(names, "," $5 ",") { found = 1; exit } END { exit !found }'
+}
+
+require_no_quorum() { ! has_leader || fail 'etcd has a quorum again: roll back this recovery'; }
 
 require_rebuild_possible() {
     need_tools
     snapshot_tool restore --help 2>&1 | grep -q bump-revision || fail 'this etcd cannot bump the revision: 3.4.27, 3.5.10 or later is required'
     require_fenced "$1"
 }
-
-require_fenced() { for url in $(words "$1"); do ! node_up "$url" || fail "$url is running: power off that node"; done; }
 
 revision_field() { sed -n 's/^"Revision" : //p'; }
 
@@ -71,7 +85,7 @@ require_most_recent() {
         fail "${newest#* } has more recent data: roll back, and start again with the option source=${newest#* }"
 }
 
-# A first node that loses its data forms an empty cluster, which has a quorum by itself.
+# Members that lose their data can form an empty cluster, which has a quorum and may even list this member.
 require_not_ahead() {
     report_revision
     endpoint=$1
@@ -107,6 +121,7 @@ require_data_unchanged() {
 
 # Within the data directory, which may be a mount point.
 move_data_aside() {
+    : disrupts etcd-write
     trusted "$data/member"
     [ ! -e "$data/member.before-$run" ] || return 0
     stop etcd
@@ -117,6 +132,7 @@ move_data_aside() {
 }
 
 start_new_cluster() {
+    : disrupts etcd-write
     if [ ! -e "$KEEP/installed" ]; then
         stop etcd
         [ ! -e "$data/member" ] || mv "$data/member" "$data/member.partial-$(date +%s)"
@@ -148,12 +164,16 @@ member() {
     list=$(ctl member list) || return
     echo "$list" | awk -F ', ' -v column="$1" -v wanted="$2" '$3 == wanted || $4 == wanted { print $column }'
 }
-remove_member() { id=$(member 1 "$1") && { [ -z "$id" ] || ctl member remove "$id"; }; }
+remove_member() {
+    : disrupts etcd-membership
+    id=$(member 1 "$1") && { [ -z "$id" ] || ctl member remove "$id"; }
+}
 add_learner() { id=$(member 1 "$peer") && { [ -n "$id" ] || ctl member add "$name" --learner --peer-urls "$peer" >/dev/null; }; }
 promote() { [ "$(member 6 "$peer")" = false ] || ctl member promote "$(member 1 "$peer")"; }
 
 # join_cluster CLIENT-URL. A learner does not count toward the quorum until it has caught up.
 join_cluster() {
+    : disrupts etcd-write
     case $1 in https:*) ;; *) fail "$1 cannot be authenticated" ;; esac
     need_tools
     endpoint=$1

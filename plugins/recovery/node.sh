@@ -1,4 +1,5 @@
 # Functions of all recoveries. $KEEP is the backup directory of this run. Every step can be repeated.
+# A step inherits the preconditions for each ": disrupts" in the functions that it calls (ADR 32).
 set -e
 # shellcheck disable=SC2034 # used by the other scripts and by gt_trusted
 gt_daemons=1 components='kube-apiserver kube-controller-manager kube-scheduler'
@@ -13,6 +14,7 @@ words() { echo "$*" | tr , ' '; }
 listed() { case ",$2," in *",$1,"*) ;; *) return 1 ;; esac; }
 trusted() { gt_trusted "$1" || fail "a non-root user can modify $gt_why"; }
 kube() { kubectl --kubeconfig {path.admin-kubeconfig} --cache-dir= --request-timeout=10s "$@"; }
+api_serves() { kube --request-timeout=5s get --raw /api/v1/namespaces/kube-system; }
 valid_for() { openssl x509 -in "$2" -noout -checkend "$1" >/dev/null 2>&1; }
 public_id() { openssl x509 -in "$1" -noout -pubkey | sha256sum | cut -c 1-16; }
 
@@ -39,7 +41,21 @@ retry() {
 manifest() { if [ -e "$stopped/$1.yaml" ] && [ ! -e "$manifests/$1.yaml" ]; then echo "$stopped/$1.yaml"; else echo "$manifests/$1.yaml"; fi; }
 manifest_values() { tr -d "\"'" 2>/dev/null <"$(manifest "$1")" || :; }
 flag() { manifest_values "$1" | sed -n "s/^ *- --$2=//p" | tail -n 1; }
+image_tag() { image "$1" | sed 's/@.*//; s/.*://'; }
 image() { manifest_values "$1" | sed -n 's/^[ -]*image: *//p' | head -n 1; }
+
+# host_path POD PATH: where a path in its container is on the node. kubeadm writes each name after its path.
+host_path() {
+    manifest_values "$1" | awk -v path="$2" '
+        /mountPath:/ { inside = $NF; outside = "" } /^ *path:/ { outside = $NF; inside = "" }
+        /name:/ { if (inside) mounts[$NF] = inside; else if (outside) volumes[$NF] = outside; inside = outside = "" }
+        END {
+            for (name in mounts) if (name in volumes && index(path "/", mounts[name] "/") == 1 && length(mounts[name]) > best) {
+                best = length(mounts[name]); found = volumes[name] substr(path, best + 1)
+            }
+            print best ? found : path
+        }'
+}
 
 inspect_node() {
     for tool in curl openssl pgrep; do have "$tool" || { echo "lacks=$tool"; exit; }; done
@@ -93,8 +109,34 @@ pod_processes() {
 
 etcd_is_service() { [ ! -e "$(manifest etcd)" ] && [ -e /etc/etcd.env ]; }
 
+restart_kubelet() {
+    systemctl reset-failed kubelet || :
+    systemctl restart kubelet
+}
+
+kubelet_pid() { systemctl -q is-active kubelet && systemctl show -p MainPID kubelet; }
+kubelet_stays_up() { before=$(kubelet_pid) && sleep 5 && [ "$(kubelet_pid)" = "$before" ]; }
+
+# Only the kubelet can start a static pod again, and `start` restarts it. If that fails here, the pods are still running.
+require_kubelet() {
+    [ ! -e "$KEEP/kubelet-restarted" ] || return 0
+    restart_kubelet
+    (retry 30 kubelet_stays_up) 2>/dev/null || fail 'the kubelet does not stay up, so no running pod was stopped on this node: fix the kubelet, then resume'
+    touch "$KEEP/kubelet-restarted"
+}
+
+set_aside() {
+    [ -e "$manifests/$1.yaml" ] || return 0
+    mkdir -p "$stopped"
+    mv "$manifests/$1.yaml" "$stopped/"
+}
+
 stop() {
+    : disrupts etcd-restart apiserver-restart
     trusted "$stopped"
+    # Those that are down go first, or the kubelet would start them.
+    for pod; do is_running "$pod" || set_aside "$pod"; done
+    for pod; do [ ! -e "$(manifest "$pod")" ] || require_kubelet; done
     for pod; do
         if [ "$pod" = etcd ] && etcd_is_service; then
             # Also across a reboot, after which members without data would form an empty cluster.
@@ -103,9 +145,8 @@ stop() {
             sync "$hold"
             systemctl daemon-reload
             systemctl stop etcd
-        elif [ -e "$manifests/$pod.yaml" ]; then
-            mkdir -p "$stopped"
-            mv "$manifests/$pod.yaml" "$stopped/"
+        else
+            set_aside "$pod"
         fi
     done
     sync "$manifests" 2>/dev/null || :
@@ -125,6 +166,7 @@ stop() {
 }
 
 start() {
+    : disrupts etcd-restart apiserver-restart
     for pod; do
         if [ "$pod" = etcd ] && etcd_is_service; then
             rm -f "$hold"
@@ -137,10 +179,7 @@ start() {
     done
     rmdir "$stopped" 2>/dev/null || :
     # Resets the restart backoff, and the watches of the kubelet.
-    if [ -e {path.kubelet-kubeconfig} ]; then
-        systemctl reset-failed kubelet || :
-        systemctl restart kubelet
-    fi
+    [ ! -e {path.kubelet-kubeconfig} ] || restart_kubelet
 }
 
 stop_control_plane() { stop $components etcd; }

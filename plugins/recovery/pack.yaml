@@ -4,6 +4,8 @@ commands:
     run: !file node.sh
   recovery-etcd:
     run: !file etcd.sh
+  recovery-membership:
+    run: !file membership.sh
   recovery-members:
     run: !file members.sh
   recovery-join:
@@ -30,9 +32,9 @@ recoveryParts:
         refuse: '{node} has a different cluster CA. Specify the nodes of one cluster only.'
       - some: duplicate
         refuse: '{node} has several manifests for {duplicate}. Move the copies out of {path.manifests}.'
-      - some: etcd,role,!tools
+      - some: role=primary,responds,!tools
         refuse: '{node} needs either ctr and the etcd image, or etcd, etcdctl and etcdutl in PATH.'
-      - some: etcd,role,!space
+      - some: role=primary,responds,!space
         refuse: 'Free up disk space on {node}: five times the size of the etcd data plus 400 MB is required.'
 
   etcd:
@@ -41,8 +43,12 @@ recoveryParts:
         refuse: 'None of these nodes is an etcd member. Specify the control plane and etcd nodes.'
       - some: role,custom
         refuse: 'etcd on {node} has a separate WAL directory, a remapped data directory or a nonstandard peer URL. Recover it manually.'
-      - some: role,forced
-        refuse: 'etcd on {node} still has --force-new-cluster, and would drop the other members at its next start. Remove that flag, then try again.'
+      - some: etcd,role,!tools
+        refuse: '{node} needs either ctr and the etcd image, or etcd, etcdctl and etcdutl in PATH.'
+      - some: role,mismatch
+        refuse: 'etcd, etcdctl and etcdutl in PATH on {node} must have the same minor version as its etcd member.'
+      - some: etcd,role,!space
+        refuse: 'Free up disk space on {node}: five times the size of the etcd data plus 400 MB is required.'
       - some: etcd-expired
         refuse: 'An etcd certificate on {node} has expired or is unreadable. Run the recovery "certificates" first.'
 
@@ -63,7 +69,20 @@ recoveryParts:
       - none: majority
         refuse: 'The other members are not a healthy majority. Specify all etcd nodes; if the quorum is lost, use etcd-quorum.'
 
+  # A member that was not inspected is up if its machine answers anyone in any way.
+  absent:
+    checks:
+      - some: running
+        refuse: 'The machine of the etcd member {running} is running, but could not be inspected. Add it to the nodes, or power it off.'
+      - some: answered
+        refuse: 'The etcd member at {answered} answers this computer, but not {node}: the network between them is broken. Fix it, or power that machine off.'
+      - some: answers,all.absent
+        refuse: '{node} answers, but could not be inspected, and may be the etcd member {all.absent-names}. Fix the login or power it off, then connect again.'
+
   rebuild:
+    options:
+      - id: fenced
+        title: 'Missing members that you have powered off or disconnected for good, separated by commas'
     roles:
       - id: member
         nodes: rebuild,etcd
@@ -72,16 +91,25 @@ recoveryParts:
         nodes: rebuild,control-plane
         title: 'Its control plane is restarted'
     checks:
-      - some: rebuild,unfenced
-        refuse: 'The node of the member {unfenced} is running, but is not among the reachable nodes. Add it, or power it off.'
+      - some: rebuild,role,stranger
+        refuse: 'etcd on {node} belongs to a different cluster than on {primary.node}. Specify the nodes of one etcd cluster only.'
+      - some: rebuild,api,!all.leader
+        refuse: 'The API serves data, so etcd has a quorum on nodes that could not be inspected. Add them, and use etcd-member for a single member.'
+      - some: rebuild,role=primary,unknown
+        refuse: 'The etcd member {unknown} does not answer. It may be cut off by a network fault and still accept writes, which would leave you with two clusters. Once you have made sure that it is powered off, set the option fenced={absent-names}.'
       - some: rebuild,role=primary,absent
-        warn: 'By continuing, you confirm that these members are powered off: {absent}. Writes that only they hold will be lost. Bring them back one at a time with etcd-member: together they could form a second cluster.'
+        warn: 'You have declared these members fenced: {absent-names}. Writes that only they hold will be lost. Bring them back one at a time with etcd-member: together they could form a second cluster.'
+      - some: rebuild,role=primary,unrecorded
+        warn: 'No node has a readable record of the etcd members. Make sure that every member is listed or powered off.'
       - some: unreachable
         warn: '{node} is unreachable and will not be changed.'
     steps:
       - nodes: rebuild,role=primary
         text: 'On {node}, check the etcd version and that the missing members are down.'
         run: require_rebuild_possible {absent}
+      - nodes: rebuild,role=member
+        text: 'Check that the etcd tools run on {node}.'
+        run: need_tools
 
   stop:
     steps:
@@ -89,6 +117,9 @@ recoveryParts:
         text: 'Stop etcd and the control plane on {node}.'
         run: stop_control_plane
         undo: start_control_plane
+      - nodes: rebuild,control-plane
+        text: 'Check on {node} that no other etcd serves the API.'
+        run: require_api_down
 
   survivor:
     options:

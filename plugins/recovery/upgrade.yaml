@@ -26,7 +26,7 @@ recoveries:
     order: 80
     title: 'Finish an interrupted upgrade'
     effect: 'Runs kubeadm upgrade on one control plane node at a time, up to the newest version in their manifests.'
-    scripts: [recovery-node, recovery-etcd, recovery-upgrade]
+    scripts: [recovery-node, recovery-membership, recovery-etcd, recovery-upgrade]
     inspect:
       - inspect_node; inspect_etcd; inspect_upgrade
       - label incomplete test "$(words {all.inspected} | wc -w)" -lt {registered}
@@ -52,7 +52,7 @@ recoveries:
       - some: control-plane,!kubeadm-ready
         refuse: 'Install kubeadm {target} on {node}.'
       - some: role=primary
-        warn: 'kubeadm overwrites manual edits to the manifests. Upgrade the kubelets yourself afterward.'
+        warn: 'kubeadm overwrites manual edits to the manifests and to the kubelet configuration. Upgrade the kubelets yourself afterward.'
     steps:
       - snapshot
       - upgrade
@@ -74,7 +74,7 @@ recoveries:
     order: 90
     title: 'Roll back an interrupted upgrade'
     effect: 'Restores the control plane manifests that kubeadm saved. etcd keeps its version and its data.'
-    scripts: [recovery-node, recovery-etcd, recovery-upgrade]
+    scripts: [recovery-node, recovery-membership, recovery-etcd, recovery-upgrade]
     inspect:
       - inspect_node; inspect_etcd; inspect_upgrade
       - label incomplete test "$(words {all.inspected} | wc -w)" -lt {registered}

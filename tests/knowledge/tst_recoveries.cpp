@@ -1,10 +1,15 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Which plan or refusal the built-in recoveries give for the labels of three control plane nodes.
+// Which plan or refusal the built-in recoveries give for the labels of three control plane nodes, and which
+// preconditions they and the fixes inherit.
 
+#include "diagnose/diagnose.h"
+#include "fix/disruptions.h"
+#include "fix/quorum.h"
 #include "fix/recoveryplan.h"
 #include "pluginhost/pluginhost.h"
+#include "support/casefixture.h"
 
 #include <QTest>
 
@@ -15,7 +20,8 @@ class TestRecoveries : public QObject {
 
 private:
     /// `labels`: those of each node, separated by semicolons.
-    Plan plan(const QString &id, const QByteArray &labels, const QString &distribution = {}) const
+    Plan plan(const QString &id, const QByteArray &labels, const QString &distribution = {},
+              const QVector<LabeledNode> &unreachable = {}) const
     {
         const KnowledgeBase &knowledge = m_plugins.knowledge();
         QVector<LabeledNode> nodes;
@@ -28,7 +34,8 @@ private:
             nodes.append({node, knowledge.distribution(distribution), true,
                           parseLabels(all.replace(' ', '\n')).value()});
         }
-        return RecoveryCluster(*std::ranges::find(knowledge.recoveries(), id, &RecoveryRule::id), {}, nodes)
+        return RecoveryCluster(*std::ranges::find(knowledge.recoveries(), id, &RecoveryRule::id), {},
+                               nodes + unreachable)
             .complete({});
     }
     static QString refusalOf(const Plan &made)
@@ -49,10 +56,14 @@ private slots:
             QTest::newRow(reason) << QString::fromLatin1(id) << QByteArray(labels);
         };
         row("etcd-quorum", ";quorum=1;quorum=1", "cp2 has a quorum");
-        row("etcd-quorum", ";forced=yes;", "cp2 still has --force-new-cluster");
         row("etcd-quorum", ";quorum=1 eligible=;quorum=1 eligible=", "Several members have a quorum");
         row("etcd-quorum", ";;ca=b", "cp3 has a different cluster CA");
-        row("etcd-quorum", "unfenced=https://cp3:2380;", "is running");
+        row("etcd-quorum", "running=cp3;", "cp3 is running");
+        row("etcd-quorum", "answered=10.0.0.3;", "answers this computer");
+        row("etcd-quorum", "api=yes", "The API serves data");
+        row("etcd-quorum", "unknown=cp3 absent-names=cp2,cp3", "fenced=cp2,cp3");
+        row("etcd-restore", "snapshot=1 intact=yes kubernetes=yes;stranger=yes", "a different cluster than");
+        row("etcd-restore", ";mismatch=yes", "same minor version");
         row("etcd-quorum", "learner=yes;data=;data=", "No matching member");
         row("etcd-quorum", "data= moved-aside=yes;;", "unfinished recovery");
         row("etcd-quorum", ";space=;", "disk space on cp2");
@@ -61,6 +72,9 @@ private slots:
         row("etcd-member", "quorum=1;quorum=2;target=yes", "separate etcd clusters");
         row("control-plane-node", "quorum=1 majority=yes api=yes dead=x;replacement=yes;replacement=yes",
             "Several nodes");
+        row("control-plane-node",
+            "quorum=1 majority=yes api=yes dead=x;replacement=yes blank=yes uncopied=/e",
+            "Copy them from cp1 to cp2");
         row("certificates", "expiring=yes external=/ca.crt;;", "external CA");
         row("upgrade-finish", ";busy=yes;", "still running on cp2");
     }
@@ -83,6 +97,107 @@ private slots:
         QCOMPARE(made.peers.size(), 2);
         QCOMPARE(hashOf(made), hashOf(plan(QStringLiteral("etcd-quorum"), "index=19;index=20;learner=yes")));
         QVERIFY(hashOf(made) != hashOf(plan(QStringLiteral("etcd-quorum"), "index=21;index=20;learner=yes")));
+    }
+
+    void aMachineThatAnswersIsUp_data()
+    {
+        QTest::addColumn<ConnectFailure>("failure");
+        QTest::addColumn<bool>("isUp");
+        using enum ConnectLayer;
+        QTest::newRow("a refused login") << failureOf(Authentication, {}) << true;
+        QTest::newRow("a reset") << failureOf(TcpRefused, {}) << true;
+        QTest::newRow("another host key") << failureOf(HostKeyChanged, {}) << true;
+        QTest::newRow("a reset behind a jump host")
+            << failureOf(Jump, QStringLiteral("connect failed: Connection refused")) << true;
+        QTest::newRow("silence behind a jump host")
+            << failureOf(Jump, QStringLiteral("connect failed: No route to host")) << false;
+        QTest::newRow("silence") << failureOf(TcpTimedOut, {}) << false;
+    }
+
+    void aMachineThatAnswersIsUp()
+    {
+        QFETCH(const ConnectFailure, failure);
+        QFETCH(const bool, isUp);
+        Node node;
+        node.id = node.name = QStringLiteral("cp2");
+        const Plan made = plan(QStringLiteral("etcd-quorum"), "absent=https://cp2:2380 absent-names=cp2", {},
+                               {unreachableNode(node, {}, failure)});
+        QVERIFY2(refusalOf(made).startsWith(u"cp2 answers") == isUp, qPrintable(refusalOf(made)));
+        QCOMPARE(made.isAllowed(), !isUp);
+    }
+
+    void inheritsPreconditions_data()
+    {
+        QTest::addColumn<QString>("id");
+        QTest::addColumn<QByteArray>("labels");
+        QTest::addColumn<QString>("disruptions"); // of each node
+        const auto row = [](const char *id, const char *labels, const char *disruptions) {
+            QTest::addRow("%s %s", id, labels)
+                << QString::fromLatin1(id) << QByteArray(labels) << QString::fromLatin1(disruptions);
+        };
+        row("etcd-snapshot", "responds=1", "");
+        row("certificates", "expiring=yes kubeadm=yes", "apiserver-restart etcd-restart kubelet-restart");
+        row("etcd-restore", "snapshot=1 intact=yes kubernetes=yes",
+            "apiserver-restart etcd-restart etcd-write kubelet-restart");
+        row("etcd-member", "quorum=1 majority=yes;target=yes",
+            "etcd-membership;apiserver-restart etcd-restart etcd-write kubelet-restart");
+        row("upgrade-finish", "configured=v1 unapplied=yes kubeadm-ready=yes",
+            "apiserver-restart etcd-restart manifest-rewrite");
+        // Refused, perhaps only because a disk is not mounted.
+        row("etcd-quorum", "data=", "etcd-write");
+    }
+
+    void inheritsPreconditions()
+    {
+        QFETCH(const QString, id);
+        QFETCH(const QByteArray, labels);
+        QStringList found;
+        for (const NodeImpact &impact : plan(id, labels).impacts) {
+            found.append(impact.disruptions.join(u' '));
+        }
+        QTEST(found.join(u';'), "disruptions");
+    }
+
+    void aFixInheritsPreconditionsWithoutDeclaringThem()
+    {
+        Fix fix;
+        fix.distribution = m_plugins.knowledge().distribution({});
+        fix.actions.emplace_back().command =
+            QStringLiteral("set -e; systemctl -q try-restart kubelet.service");
+        fix.actions.emplace_back().touches = QStringList{QStringLiteral("/var/lib/etcd/member")};
+        fix.actions.emplace_back().file = QStringLiteral("/etc/kubernetes/manifests/kube-apiserver.yaml");
+        QCOMPARE(disruptionsOf(fix).join(u' '), u"apiserver-restart etcd-write kubelet-restart");
+    }
+
+    /// With expired certificates, etcd is known only from its metrics.
+    void theOnlyMemberMayRestart()
+    {
+        auto expired = test::readCaseFixture(test::causeDirectory(QStringLiteral("etcd-cert-expired"))
+                                             + QStringLiteral("/sick.case"));
+        QVERIFY(expired.has_value());
+        expired->artifacts.removeIf([](const Artifact &each) { return each.probe == u"etcd.status"; });
+        const Diagnosis diagnosis =
+            DiagnosisEngine(m_plugins.knowledge(), m_plugins.parsers()).diagnose(*expired);
+        Fix fix;
+        fix.node = expired->nodes.first().node.id;
+        fix.distribution = m_plugins.knowledge().distribution({});
+        fix.interrupts = {QStringLiteral("etcd")};
+        QVERIFY(!quorumRefusal(fix, diagnosis));
+    }
+
+    void restartsOneMemberAtATime()
+    {
+        const Plan made = plan(
+            QStringLiteral("certificates"),
+            "expiring=yes kubeadm=yes leader=yes;kubeadm=yes joined=yes leader=yes;kubeadm=yes joined=yes");
+        QStringList restarts;
+        for (const PlannedAction &planned : made.actions) {
+            if (disruptionsOf(planned.action.command, made.recovery.script, {}).contains(u"etcd-restart")) {
+                restarts << made.nodes().at(planned.node).name + u' ' + planned.action.command;
+            }
+        }
+        QCOMPARE(restarts.join(u';'),
+                 u"cp3 restart_control_plane '';cp1 restart_control_plane yes;cp2 restart_control_plane yes");
     }
 
     void showsTheProcedureOfOtherDistributions()

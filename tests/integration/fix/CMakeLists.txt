@@ -12,6 +12,8 @@ gordian_add_test(integration tst_fixlimits
     LINK gordian_test_fix gordian_test_fixtures gordian_diagnose gordian_pluginhost gordian_plugins COST 600)
 gordian_add_test(integration tst_etcdfixes
     LINK gordian_test_fix gordian_test_fixtures gordian_diagnose gordian_pluginhost gordian_plugins COST 600)
+gordian_add_test(integration tst_recoveryscripts
+    LINK gordian_test_fix gordian_pluginhost gordian_plugins Qt6::Network)
 
 # With a real sshd and the real gordianctl.
 add_library(gordian_test_loopback_node STATIC loopbacknode.cpp loopbacknode.h)

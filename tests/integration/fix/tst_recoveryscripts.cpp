@@ -1,0 +1,165 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+// What recoveries and preconditions find out on a node: against a real etcd, in private network and mount
+// namespaces.
+
+#include "fix/sshportcheck.h"
+#include "pluginhost/pluginhost.h"
+#include "support/sourcetree.h"
+
+#include <QTcpServer>
+#include <QTcpSocket>
+#include <QtTest>
+
+#include <sched.h>
+
+using namespace gordian;
+using namespace Qt::StringLiterals;
+
+class TestRecoveryScripts : public QObject {
+    Q_OBJECT
+
+private:
+    /// Its output, one space between words.
+    QByteArray shell(const QString &script) const
+    {
+        Distribution here = m_plugins.knowledge().distribution({});
+        here.places.insert(u"path.kubernetes"_s, m_directory.path());
+        here.places.insert(u"path.manifests"_s, m_directory.filePath(u"manifests"_s));
+        QProcess process;
+        process.setWorkingDirectory(m_directory.path());
+        process.setProcessChannelMode(QProcess::MergedChannels);
+        process.start(u"sh"_s, {u"-c"_s, here.filled(script)});
+        process.waitForFinished(-1);
+        return process.readAll().simplified();
+    }
+
+    QByteArray inRecovery(const char *command) const
+    {
+        const auto &all = m_plugins.knowledge().recoveries();
+        return shell(u". %1\n"_s.arg(inSources("app/guard/script/number.sh"))
+                     + std::ranges::find(all, u"etcd-restore"_s, &RecoveryRule::id)->script
+                     + QLatin1String(command));
+    }
+
+    PluginHost m_plugins;
+    QTemporaryDir m_directory;
+
+private slots:
+    void initTestCase()
+    {
+        if (QStandardPaths::findExecutable(u"etcd"_s).isEmpty() || unshare(CLONE_NEWNET | CLONE_NEWNS) != 0) {
+            QSKIP("needs etcd and namespaces");
+        }
+        QVERIFY(m_plugins.load({}, {}).has_value());
+        QCOMPARE(shell(u"ip link set lo up; mount --make-rprivate /; mkdir manifests; : >fstab; "
+                       "[ ! -e /etc/fstab ] || mount --bind fstab /etc/fstab"_s),
+                 "");
+    }
+
+    void readsMembersOnlyFromTheirBucket_data()
+    {
+        QTest::addColumn<int>("padding");
+        QTest::newRow("a bucket within its parent") << 0;
+        QTest::newRow("a bucket with its own page") << 60;
+    }
+
+    void readsMembersOnlyFromTheirBucket()
+    {
+        QFETCH(const int, padding);
+        // Further peer URLs make the record large.
+        QString setup = u"export ETCDCTL_API=3\n"
+                        "rm -rf data; etcd --name cp1 --data-dir data 2>/dev/null &\n"
+                        "until etcdctl put /registry/configmaps/a "
+                        "'{\"id\":2,\"peerURLs\":[\"https://127.0.0.1:8123\"],\"name\":\"x\"}'; do\n"
+                        "kill -0 $! || exit; sleep 0.2\n"
+                        "done\n"
+                        "etcdctl member add new --learner --peer-urls \"https://10.0.0.2:2380$(seq -f "
+                        ",https://node%g:2380 %1 | tr -d '\\n')\"\n"
+                        "etcdctl snapshot save snapshot.db; kill $!; wait\n"_s;
+        const QByteArray log = shell(setup.replace(u"%1"_s, QString::number(padding)));
+        QVERIFY2(shell(u"grep -ac 8123 snapshot.db"_s).toInt() > 0, log);
+        const QByteArray members = "10.0.0.2=https://10.0.0.2:2380,cp1=http://localhost:2380";
+        QCOMPARE(inRecovery("recorded_members data/member/snap/db"), members);
+        QCOMPARE(inRecovery("recorded_members snapshot.db"), members);
+        QCOMPARE(
+            inRecovery("head -c 5000 snapshot.db >cut.db; recorded_members cut.db; recorded_members none"),
+            "");
+    }
+
+    void neverUsesAMalformedUrl()
+    {
+        QCOMPARE(inRecovery(
+                     "echo '{\"peerURLs\":[\"https://127.0.0.1:1/[1-3]\"],\"name\":\"a\"}' | member_entries"),
+                 "a=malformed");
+        QVERIFY(inRecovery("inspect_absent a=malformed '' ''").contains("running= unknown=a"));
+    }
+
+    /// Nothing listens on loopback, which therefore answers with resets. No other address has a route.
+    void aMemberIsUpDownOrUnknown()
+    {
+        QCOMPARE(
+            inRecovery(
+                "inspect_absent a=https://127.0.0.9:2380,b=https://10.0.0.2:2380,c=https://10.0.0.3:2380,"
+                "d=https://10.0.0.4:2380 https://10.0.0.4:2380 a,b | tail -n 2"),
+            "running=a unknown=c");
+        QCOMPARE(inRecovery("inspect_vacated a=https://127.0.0.1:2380,b=https://10.0.0.2:2380"),
+                 "vacated=https://127.0.0.1:2380");
+    }
+
+    void theWorkstationAsksOnlyWithinTheNetworkOfTheNodes()
+    {
+        QTcpServer sshd;
+        QVERIFY(sshd.listen(QHostAddress(u"127.0.0.2"_s)));
+        connect(&sshd, &QTcpServer::newConnection, this,
+                [&] { sshd.nextPendingConnection()->write("SSH-2.0-x\r\n"); });
+        for (const auto &[reference, expected] :
+             {std::pair(u"127.0.0.2"_s, u"127.0.0.3"_s), {u"127.0.0.4"_s, {}}}) {
+            std::optional<QStringList> answered;
+            new SshPortCheck(
+                reference, {u"127.0.0.3"_s, u"10.0.0.2"_s}, sshd.serverPort(),
+                [&](const QStringList &hosts) { answered = hosts; }, this);
+            QTRY_VERIFY(answered);
+            QCOMPARE(answered->join(u' '), expected);
+        }
+    }
+
+    void findsWhatTheNextStartOfEtcdWouldDo_data()
+    {
+        QTest::addColumn<QString>("manifest");
+        QTest::addColumn<QString>("fstab");
+        QTest::addColumn<QString>("found");
+        const auto row = [](const char *name, const char *manifest, const char *fstab, const char *found) {
+            QTest::newRow(name) << QString::fromLatin1(manifest) << QString::fromLatin1(fstab)
+                                << QString::fromLatin1(found);
+        };
+        row("the flag", "    - --force-new-cluster", "", "forced");
+        row("the flag with a value", "    - \"--force-new-cluster=true\"", "", "forced");
+        row("the variable", "    - name: ETCD_FORCE_NEW_CLUSTER\n      value: \"true\"", "", "forced");
+        row("the flag turned off", "    - --force-new-cluster=false", "", "done");
+        row("the flag in a comment", "    # - --force-new-cluster", "", "done");
+        row("an unmounted disk", "    - --data-dir=/srv/x/etcd", "/dev/sdz /srv/x/etcd ext4 nofail",
+            "pending-mount");
+        row("an unmounted parent", "      path: /srv/x/etcd", "/dev/sdz /srv/x/ ext4 noauto",
+            "pending-mount");
+        row("another disk", "    - --data-dir=/srv/x/etcd", "/dev/sdz /srv/y ext4 nofail", "done");
+    }
+
+    void findsWhatTheNextStartOfEtcdWouldDo()
+    {
+        QFETCH(const QString, manifest);
+        QFETCH(const QString, fstab);
+        if (!fstab.isEmpty() && !QFile::exists(u"/etc/fstab"_s)) {
+            QSKIP("needs /etc/fstab as a mount point");
+        }
+        shell(
+            u"echo '    component: etcd\n%1' >manifests/etcd.yaml; echo '%2' >fstab"_s.arg(manifest, fstab));
+        const QByteArray output = shell(m_plugins.knowledge().probe(u"preflight.etcd-start"_s)->run);
+        QVERIFY2(output.endsWith("done"), output);
+        QTEST(QString::fromLatin1(output.split(' ').first()), "found");
+    }
+};
+
+QTEST_GUILESS_MAIN(TestRecoveryScripts)
+#include "tst_recoveryscripts.moc"
