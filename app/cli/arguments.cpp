@@ -209,11 +209,16 @@ bool isForConnecting(const QString &word)
 
 } // namespace
 
+QString recoverCommandLine(const Arguments &arguments, const QString &id)
+{
+    return shellLine(QStringList{QStringLiteral("gordianctl"), QStringLiteral("recover"), id}
+                     + arguments.connectionWords);
+}
+
 QString fixCommandLine(const Arguments &arguments, const QString &verb, const QString &id)
 {
     if (arguments.isRecovery) {
-        return shellLine(QStringList{QStringLiteral("gordianctl"), QStringLiteral("recover"), id}
-                         + arguments.connectionWords);
+        return recoverCommandLine(arguments, id);
     }
     return shellLine(QStringList{QStringLiteral("gordianctl"), QStringLiteral("fix"), verb}
                      + arguments.connectionWords + QStringList{QStringLiteral("--fix"), id});

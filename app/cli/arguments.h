@@ -137,5 +137,7 @@ Result<Arguments> parseArguments(const QStringList &given);
 SshSettings sshSettings(const Arguments &arguments);
 /// The shell command `gordianctl fix VERB` for this fix, with the same nodes and connection options.
 QString fixCommandLine(const Arguments &arguments, const QString &verb, const QString &id);
+/// The same for the recovery `id`.
+QString recoverCommandLine(const Arguments &arguments, const QString &id);
 
 } // namespace gordian

@@ -170,9 +170,11 @@ ExitCode LiveCommand::conclude()
 {
     const ReportInput input = reportInput();
     if (!m_arguments.outputs.printsReport()) {
-        const QString offered = input.diagnosis.causes.value(0).fixes.value(0).id;
-        m_terminal.print(
-            verdictLines(input, m_phrases, fixCommandLine(m_arguments, QStringLiteral("apply"), offered)));
+        const CauseVerdict cause = input.diagnosis.causes.value(0);
+        const QString command = cause.fixes.isEmpty()
+            ? recoverCommandLine(m_arguments, cause.recovery)
+            : fixCommandLine(m_arguments, QStringLiteral("apply"), cause.fixes.first().id);
+        m_terminal.print(verdictLines(input, m_phrases, command));
         suggestOtherNodes();
         offerSecondOpinion(input, m_terminal, m_phrases);
     }

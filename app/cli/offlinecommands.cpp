@@ -65,9 +65,11 @@ ExitCode eval(const Case &investigated, const Arguments &arguments, const Plugin
     }
     const ReportInput input{investigated, diagnosis, plugins.knowledge()};
     if (!arguments.outputs.printsReport()) {
-        terminal.print(verdictLines(input, phrases,
-                                    QLatin1String("gordianctl fix apply NODE --fix ")
-                                        + diagnosis.causes.value(0).fixes.value(0).id));
+        const CauseVerdict cause = diagnosis.causes.value(0);
+        const QString command = cause.fixes.isEmpty()
+            ? QStringLiteral("gordianctl recover %1 NODE...").arg(cause.recovery)
+            : QLatin1String("gordianctl fix apply NODE --fix ") + cause.fixes.first().id;
+        terminal.print(verdictLines(input, phrases, command));
         offerSecondOpinion(input, terminal, phrases);
     }
     ExitCode code = exitCodeFor(diagnosis, arguments.failOn);

@@ -168,6 +168,11 @@ NextStep HeadlineWriter::fixStepFor(const ReportedCause &cause) const
                 say(QT_TRANSLATE_NOOP("report", "Automated fix available: %1")).arg(cause.fixes.first()),
                 {}};
     }
+    if (!cause.recovery.isEmpty() && !m_words.isPasted(cause.nodes.first())) {
+        return {NextStep::Kind::FixRun,
+                say(QT_TRANSLATE_NOOP("report", "Guided recovery available: %1")).arg(cause.recovery),
+                {}};
+    }
     const auto &questions = m_words.input().knowledge.questions();
     const auto confirmsCause = [&](const Question &each) { return each.confirms.contains(cause.id); };
     if (cause.steps.isEmpty()
@@ -233,14 +238,15 @@ Headline HeadlineWriter::forCause() const
     made.why = cause.sentence;
     made.next = fixStepFor(cause);
     const bool fixesBoth =
-        !other.fixes.isEmpty() && made.next.text.contains(other.fixes.first()) && other.nodes == cause.nodes;
+        (!other.fixes.isEmpty() && made.next.text.contains(other.fixes.first()) && other.nodes == cause.nodes)
+        || (!cause.recovery.isEmpty() && cause.recovery == other.recovery);
     if (!other.id.isEmpty() && !fixesBoth && made.next.command.isEmpty()
         && made.next.kind != NextStep::Kind::RunDiagnosis) {
         const QString first = made.next.text.endsWith(u'.') ? made.next.text : made.next.text + u'.';
         const NextStep then = fixStepFor(other);
         made.next.text = then.kind == NextStep::Kind::FixRun
             ? say(QT_TRANSLATE_NOOP("report", "%1 Then apply the automated fix for the other cause: %2"))
-                  .arg(first, other.fixes.first())
+                  .arg(first, other.fixes.value(0, other.recovery))
             : say(QT_TRANSLATE_NOOP("report", "%1 For the other cause: %2")).arg(first, then.text);
     }
     return made;

@@ -146,6 +146,11 @@ ReportedCause Narrator::causeOf(const QVector<const CauseVerdict *> &similar)
     for (const Fix &fix : first.fixes) {
         cause.fixes << m_words.in(fix.title);
     }
+    for (const RecoveryRule &rule : m_words.input().knowledge.recoveries()) {
+        if (rule.id == first.recovery && rule.isLossless) {
+            cause.recovery = m_words.in(rule.title);
+        }
+    }
     if (first.confidence != Confidence::Possible && !first.isOtherIssue) {
         m_explained += explained;
     }

@@ -73,12 +73,13 @@ struct ReportedCause {
     QVector<ReportedStep> steps;
     QStringList fixes; ///< titles of the automated fixes
     QStringList sources; ///< URLs
+    QString recovery = {}; ///< title of the guided recovery that loses no data; empty: none
 };
 
 struct NextStep {
     enum class Kind {
         None,
-        FixRun, ///< Gordian has a fix for the cause
+        FixRun, ///< Gordian has a fix or a guided recovery for the cause
         Steps, ///< a manual fix
         Ask, ///< `command`: the most useful read-only one
         TryAgain, ///< unreachable nodes

@@ -39,6 +39,8 @@ fixes:
               - certificate.validity[{path.etcd-pki}/node-*.pem] in [expired, not-yet-valid]
               - certificate.validity[{path.etcd-server-cert}] in [expired, not-yet-valid]
               - certificate.validity[{path.etcd-peer-cert}] in [expired, not-yet-valid]
+              # The recovery also renews this one.
+              - certificate.validity[{path.kubelet-client-cert}] is expired
     title: Renew the expired certificates
     effect: >-
       The API server on this node restarts. With a single control plane node, the API is unavailable during the restart.
@@ -98,16 +100,18 @@ commands:
 
 actions:
   renew-admin-conf:
-    text: Renew the client certificate in admin.conf.
+    text: Renew the client certificate in admin.conf, and in root's copy of it.
     if:
       fact: certificate.validity
       subject: '{path.admin-kubeconfig} (client)'
       in: [expired, not-yet-valid]
     run: |
       {use:kubeadm-renew}
-      renew admin.conf
+      copy=$(! cmp -s {path.admin-kubeconfig} /root/.kube/config || echo yes)
+      renew admin.conf || exit
+      [ -z "$copy" ] || cmp -s {path.admin-kubeconfig} /root/.kube/config || install -m 600 {path.admin-kubeconfig} /root/.kube/config
     check: '[ -s {path.ca-key} ] && command -v kubeadm >/dev/null'
-    touches: ['{path.admin-kubeconfig}']
+    touches: ['{path.admin-kubeconfig}', /root/.kube/config]
     seconds: 120
 
   renew-apiserver:

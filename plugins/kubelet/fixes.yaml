@@ -4,6 +4,8 @@ fixes:
     if:
       all:
         - certificate.validity[{path.ca-cert}] is valid
+        # Without an API server, a new certificate does not help. The recovery renews both.
+        - not certificate.validity[{path.apiserver-cert}] is expired
         - kubelet.own-name exists
         - apiserver.flag-advertise-address exists
         - apiserver.image-version exists

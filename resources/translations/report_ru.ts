@@ -136,6 +136,10 @@
         <translation>Не удалось скачать файл: %1</translation>
     </message>
     <message>
+        <source>The changes were undone, but these services have not come back: %1</source>
+        <translation>Изменения отменены, но эти службы не заработали снова: %1</translation>
+    </message>
+    <message>
         <source>Passed</source>
         <translation>Пройден</translation>
     </message>
@@ -1863,6 +1867,10 @@
     <message>
         <source>Automated fix available: %1</source>
         <translation>Есть автоматическое исправление: %1</translation>
+    </message>
+    <message>
+        <source>Guided recovery available: %1</source>
+        <translation>Доступно пошаговое восстановление: %1</translation>
     </message>
     <message>
         <source>Add the node and run a diagnosis.</source>

@@ -70,8 +70,9 @@ StepState fixStep(const Case &shown, const QVector<ReportedCause> &causes)
     if (causes.isEmpty()) {
         return {doneIf(!shown.fixRuns.isEmpty() && shown.fixRuns.last().state == FixRunState::Applied), {}};
     }
-    const bool canFix =
-        std::ranges::any_of(causes, [](const ReportedCause &cause) { return !cause.fixes.isEmpty(); });
+    const bool canFix = std::ranges::any_of(causes, [](const ReportedCause &cause) {
+        return !cause.fixes.isEmpty() || !cause.recovery.isEmpty();
+    });
     return {StepState::Progress::Pending,
             canFix ? QCoreApplication::translate("FrameState", "available") : QString()};
 }

@@ -1131,8 +1131,8 @@ texts:
     ru: Переподписать истёкшие сертификаты etcd с помощью CA etcd
   - en: Re-sign this node's expired etcd certificates with a 10-year validity, keeping their keys and SANs.
     ru: Переподпишите истёкшие сертификаты etcd этого узла на 10 лет с сохранением ключей и SAN.
-  - en: Renew the client certificate in admin.conf.
-    ru: Обновите клиентский сертификат в admin.conf.
+  - en: Renew the client certificate in admin.conf, and in root's copy of it.
+    ru: Обновите клиентский сертификат в admin.conf и в его копии у root.
   - en: Renew the API server certificate, keeping its SANs.
     ru: Обновите сертификат API-сервера с сохранением SAN.
   - en: Renew the API server client certificate for etcd.

@@ -37,6 +37,7 @@ steps:
       then move it back.
     command: mv {path.manifests}/kube-apiserver.yaml /root/ && sleep 20 && mv /root/kube-apiserver.yaml {path.manifests}/
     risk: The API is unavailable for a few seconds
+recovery: certificates
 sources: [https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/]
 
 signatures:

@@ -7,6 +7,9 @@ fixes:
         - not certificate.validity[{path.etcd-ca-cert}] in [expired, not-yet-valid]
         # kubeadm renews only certificates it issued.
         - not certificate.validity[{path.etcd-pki}/ca.pem] exists
+        # These need the recovery: a renewed member could not join the others, and the kubelet could not authenticate.
+        - not certificate.validity[{path.etcd-peer-cert}] is expired on another node
+        - not certificate.validity[{path.kubelet-client-cert}] is expired
         - any:
             - certificate.validity[{path.etcd-server-cert}] in [expired, not-yet-valid]
             - certificate.validity[{path.etcd-peer-cert}] in [expired, not-yet-valid]

@@ -43,6 +43,7 @@ steps:
   - text: Install the new kubelet.conf and restart the kubelet; it then obtains its own certificate.
     command: cp /root/kubelet.conf {path.kubelet-kubeconfig} && systemctl restart {unit.kubelet}
     risk: The kubelet restarts; running pods are not affected.
+recovery: certificates
 sources:
   - https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/
   - https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/troubleshooting-kubeadm/
