@@ -41,15 +41,26 @@ sed -i "s|certificate-authority-data: .*|certificate-authority-data: $(base64 -w
 """
 
 
+class Refusal(typing.NamedTuple):
+    recovery: str
+    options: dict
+    reason: str = ""  # part of the message
+    nodes: tuple = ()  # the nodes to specify; by default, all
+
+
+FIRST_STEP = "the first step that diagnose offers"
+
+
 @dataclasses.dataclass
 class Disaster:
-    recovery: str
+    recovery: str  # or FIRST_STEP
     options: dict = dataclasses.field(default_factory=dict)
     may_lose: typing.Callable = lambda key: False
     check: typing.Callable = lambda: None
     keeps_topology: bool = True  # the lab's own health check applies, and the next scenario can follow
     after_recovery: typing.Callable = lambda: None  # runs while the writer is still active
-    refused: typing.Iterable = ()  # the names and options of the recoveries that must be refused first
+    refused: typing.Iterable = ()  # the fields of each Refusal that must come first
+    before_recovery: typing.Callable = lambda recovery: None  # gets the Recovery, after the refusals
 
 
 def kubectl(lab, arguments):
@@ -89,13 +100,21 @@ def quorum(lab, writer):
     return Disaster("etcd-quorum", may_lose=written_to_old_cluster(writer, writer.held_by("cp2", serializable=True)))
 
 
-def restore(lab, writer):
+def snapshot_to_restore(lab, writer):
+    """A tenant's ConfigMap in it looks like a member record."""
+    forged = '{"id":1,"peerURLs":["https://127.0.0.1:8123"],"name":"forged"}'
+    kubectl(lab, f"create configmap members --from-literal 'members={forged}'")
     kept = set(writer.acknowledged)
     certificate, key = writer.credentials()
     lab.inside("cp1", f"etcdctl --endpoints https://127.0.0.1:2379 --insecure-skip-tls-verify --cert /{certificate} --key /{key} snapshot save /root/etcd.db")
+    return Disaster("etcd-restore", {"snapshot": "/root/etcd.db"}, written_to_old_cluster(writer, kept))
+
+
+def restore(lab, writer):
+    disaster = snapshot_to_restore(lab, writer)
     kubectl(lab, "delete namespace site --wait=false")
     writer.await_writes()
-    return Disaster("etcd-restore", {"snapshot": "/root/etcd.db"}, written_to_old_cluster(writer, kept))
+    return disaster
 
 
 def certificates(lab, writer, authorities=""):
@@ -105,7 +124,27 @@ def certificates(lab, writer, authorities=""):
         lab.inside(name, f"AUTHORITIES='{authorities}'\n{EXPIRE}\nset +e\n{KILL_CONTROL_PLANE}")
     time.sleep(15)
     assert not kubectl(lab, "get nodes")
-    return Disaster("certificates")
+    return Disaster("certificates" if authorities else FIRST_STEP)
+
+
+def shorten_certificates(lab, node, period):
+    lab.inside(node, f"""set -e
+        kubectl --kubeconfig /etc/kubernetes/admin.conf -n kube-system get configmap kubeadm-config -o 'jsonpath={{.data.ClusterConfiguration}}' |
+            sed 's/^certificateValidityPeriod:.*/certificateValidityPeriod: {period}/' > /root/short.yaml
+        kubeadm certs renew all --config /root/short.yaml
+        cp /etc/kubernetes/admin.conf /root/.kube/config""")
+
+
+def yearly_expiry(lab, writer):
+    """kubeadm's certificates expire while the control plane runs. The kubelets have rotated theirs."""
+    for name in writer.members:
+        shorten_certificates(lab, name, "100s")
+    expiry = time.monotonic() + 100
+    for name in writer.members:
+        lab.inside(name, KILL_CONTROL_PLANE)
+    time.sleep(expiry - time.monotonic() + 30)
+    assert not kubectl(lab, "get nodes")
+    return Disaster(FIRST_STEP, check=lambda: lab.inside("cp1", "kubectl get nodes"))
 
 
 def node(lab, writer):
@@ -130,7 +169,8 @@ def address(lab, writer, names):
     for name, (old, new) in zip(names, moves.items()):
         lab.inside(name, f"""routes=$(ip -4 route | grep via); ip address del {old}/24 dev eth0; ip address add {new}/24 dev eth0
             echo "$routes" | xargs -rL 1 ip route replace; {KILL_CONTROL_PLANE}""")
-        lab.inside("lb", f"sed -i s/{old}:/{new}:/ /etc/haproxy/haproxy.cfg; systemctl restart haproxy")
+        if "lb" in lab.node:
+            lab.inside("lb", f"sed -i s/{old}:/{new}:/ /etc/haproxy/haproxy.cfg; systemctl restart haproxy")
         lab.node[name]["host"] = new
     lab.trust_host_keys()
     time.sleep(15)
@@ -142,20 +182,40 @@ def address(lab, writer, names):
     return Disaster("address-change", {"addresses": ",".join(map("=".join, moves.items()))}, check=check, keeps_topology=False)
 
 
-def upgrade(lab, recovery, options, minor):
+def edited_manifest(lab, node, options):
+    """kubeadm would drop the encryption configuration, and every Secret with it."""
+    manifest = "/etc/kubernetes/manifests/kube-apiserver.yaml"
+    lab.inside(node, rf"""set -e
+        echo '{{apiVersion: apiserver.config.k8s.io/v1, kind: EncryptionConfiguration, resources: [{{resources: [secrets], providers: [identity: {{}}]}}]}}' \
+            > /etc/kubernetes/pki/encryption.yaml
+        cp {manifest} /root/unedited.yaml
+        sed 's|^\( *- \)--allow-privileged.*|&\n\1--encryption-provider-config=/etc/kubernetes/pki/encryption.yaml|' /root/unedited.yaml > {manifest}""")
+    await_api(lab, node, "grep -qa encryption /proc/$(pgrep -x kube-apiserver)/cmdline")
+    yield "upgrade-finish", options, "--encryption-provider-config"
+    lab.inside(node, f"cat /root/unedited.yaml > {manifest}")
+    await_api(lab, node, "! grep -qa encryption /proc/$(pgrep -x kube-apiserver)/cmdline")
+
+
+def await_api(lab, node, condition="true"):
+    command = f"{condition} && curl -skf https://127.0.0.1:6443/readyz"
+    wait_for(lambda: lab.inside(node, command, check=False), 240, f"the API server on {node}")
+
+
+def upgrade(lab, writer, recovery, options, minor):
     """Kills kubeadm once it has replaced the first manifest."""
     lab.script("images", "1.34")
     install = """. "$0"/lib; version=$(pinned_version 1.34)
-        for node in cp1 cp2 cp3 w1; do load_images $node; install "$LAB_CACHE/$version/bin/kubeadm" "$NODES/$node/root/usr/bin/"; done"""
-    subprocess.run(["bash", "-ec", install, HERE], env=lab.environment, check=True)
+        for node; do load_images $node; install "$LAB_CACHE/$version/bin/kubeadm" "$NODES/$node/root/usr/bin/"; done"""
+    subprocess.run(["bash", "-ec", install, HERE, *lab.members()], env=lab.environment, check=True)
     lab.inside("cp1", """kubeadm upgrade apply $(kubeadm version -o short) --yes --etcd-upgrade=false --ignore-preflight-errors=all >/root/upgrade.log 2>&1 </dev/null &
         until grep -qs 'image:.*v1.34' /etc/kubernetes/manifests/kube-apiserver.yaml; do kill -0 $! || exit; sleep 0.5; done; kill -KILL $!; sleep 45""", timeout=400)
 
     def check():
         query = "-n kube-system get pods -l tier=control-plane -o 'jsonpath={.items[*].spec..image}'"
-        wait_for(lambda: kubectl(lab, query).count(f":v{minor}.") == 9, 120, f"nine pods with {minor}")
+        wait_for(lambda: kubectl(lab, query).count(f":v{minor}.") == 3 * len(writer.members), 120, f"all pods with {minor}")
         assert f"kubernetesVersion: v{minor}." in kubectl(lab, "-n kube-system get configmap kubeadm-config -o yaml")
-    return Disaster(recovery, options, check=check, keeps_topology=recovery == "upgrade-rollback")
+    refused = edited_manifest(lab, writer.members[-1], options) if recovery == "upgrade-finish" else ()
+    return Disaster(recovery, options, check=check, keeps_topology=recovery == "upgrade-rollback", refused=refused)
 
 
 SCENARIOS = {
@@ -164,10 +224,11 @@ SCENARIOS = {
     "quorum": quorum,
     "restore": restore,
     "certificates": certificates,
+    "yearly-expiry": yearly_expiry,
     "ca": lambda lab, writer: certificates(lab, writer, "ca front-proxy-ca etcd/ca"),
     "address": lambda lab, writer: address(lab, writer, ["cp3"]),
-    "all-addresses": lambda lab, writer: address(lab, writer, ["cp1", "cp2", "cp3"]),
+    "all-addresses": lambda lab, writer: address(lab, writer, writer.members),
     "node": node,
-    "upgrade-rollback": lambda lab, writer: upgrade(lab, "upgrade-rollback", {}, "1.33"),
-    "upgrade-finish": lambda lab, writer: upgrade(lab, "upgrade-finish", {"etcd-upgrade": "false", "ignore-preflight-errors": "all"}, "1.34"),
+    "upgrade-rollback": lambda lab, writer: upgrade(lab, writer, "upgrade-rollback", {}, "1.33"),
+    "upgrade-finish": lambda lab, writer: upgrade(lab, writer, "upgrade-finish", {"etcd-upgrade": "false", "ignore-preflight-errors": "all"}, "1.34"),
 }

@@ -3,6 +3,7 @@
 """Writes numbered keys to the etcd members of a lab, five per second, and records which were acknowledged."""
 import base64
 import http.client
+import itertools
 import json
 import ssl
 import threading
@@ -26,7 +27,7 @@ class KeyWriter(threading.Thread):
     def __init__(self, lab):
         super().__init__(daemon=True)
         self.lab = lab
-        self.members = ["cp1", "cp2", "cp3"]
+        self.members = [name for name in lab.node if name.startswith("cp")]
         self.prefix = f"/lab/{time.time_ns()}/"
         self.acknowledged = {}  # the response header of each key
         self.done = threading.Event()
@@ -60,8 +61,9 @@ class KeyWriter(threading.Thread):
         for key in range(MAX_KEYS):
             if self.done.wait(0.2):
                 return
+            members = self.members
             try:
-                self.acknowledged[key] = self.request(self.members[key % 3], "kv/put", 1, key=encoded(f"{self.prefix}{key}"))["header"]
+                self.acknowledged[key] = self.request(members[key % len(members)], "kv/put", 1, key=encoded(f"{self.prefix}{key}"))["header"]
             except (OSError, http.client.HTTPException):
                 pass  # not acknowledged
 
@@ -75,7 +77,9 @@ class KeyWriter(threading.Thread):
 
     def lost(self):
         members = self.request("cp1", "cluster/member/list")["members"]
-        assert len(members) == 3 and not any(each.get("isLearner") for each in members), members
+        assert len(members) == len(self.members) and not any(each.get("isLearner") for each in members), members
         revisions = [int(header["revision"]) for header in self.acknowledged.values()]
+        clusters = [cluster for cluster, _ in itertools.groupby(header["cluster_id"] for header in self.acknowledged.values())]
+        assert len(clusters) == len(set(clusters)), "two clusters accepted writes at the same time"
         assert revisions == sorted(revisions), "the revision went backward"
         return set(self.acknowledged) - set.intersection(*map(self.held_by, self.members))

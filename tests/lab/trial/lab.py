@@ -21,6 +21,7 @@ PROGRAM = HERE.parents[1] / "build/dev/app/cli/gordianctl"
 # The arguments of `up`, and the default LAB_NAME and LAB_NET.
 TOPOLOGIES = {
     "workers": (["--workers", "1"], "lab", "10.77.77"),
+    "one-control-plane": (["--workers", "1"], "lab1", "10.77.70"),
     "control-planes": (["--control-planes", "3"], "lab3", "10.77.73"),
     "kubespray": (["--kubespray"], "labk", "10.77.74"),
     "kubespray-ha": (["--kubespray", "--control-planes", "3", "--workers", "0"], "labk3", "10.77.75"),

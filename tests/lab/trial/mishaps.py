@@ -54,14 +54,14 @@ def first_member_wiped(lab, writer):
 def phantom_voter(lab, writer):
     """A fourth voter is added but never started, and the data of cp3 is deleted. Two of three nodes respond, without a quorum.
 
-    Expected: etcd-quorum succeeds without options. Exactly three voters remain, and each has every key.
+    Expected: etcd-quorum succeeds once the phantom is declared fenced. Exactly three voters remain, and each has every key.
     """
     release = write_only_to(writer, "cp2")
     add_voter(writer, "cp2", f"{lab.health.network}.99")
     writer.await_writes()
     lab.inside("cp3", DELETE_DATA)
     await_quorum_loss(writer)
-    return Disaster("etcd-quorum", after_recovery=release)
+    return Disaster("etcd-quorum", {"fenced": f"{lab.health.network}.99"}, after_recovery=release, refused=[("etcd-quorum", {}, "does not answer")])
 
 
 def manual_attempt(lab, writer):
@@ -89,7 +89,7 @@ def manual_attempt(lab, writer):
             assert "--force-new-cluster=true" not in lab.inside(name, f"cat {MANIFEST}"), f"{name} will split off at its next restart"
 
     def requests():
-        yield "etcd-quorum", {}
+        yield "etcd-quorum", {}, "--force-new-cluster"
         lab.inside("cp2", f"sed /force-new-cluster/d {MANIFEST} > /root/etcd.yaml && {START_ETCD}")
         time.sleep(30)  # the plan depends on which members respond
     return Disaster("etcd-quorum", check=check, after_recovery=release, refused=requests())
