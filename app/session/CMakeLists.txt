@@ -8,7 +8,7 @@ gordian_add_module(session
                  LibArchive::LibArchive nlohmann_json::nlohmann_json OpenSSL::Crypto PkgConfig::RE2 Qt6::Sql ZLIB::ZLIB
                  ${CMAKE_DL_LIBS})
 target_sources(gordian_session PRIVATE exportedcase.cpp clusterchecker.cpp clusterstore.cpp clustertracker.cpp collectionplan.cpp
-               preconditioncheck.cpp preconditioncheck.h)
+               plandraft.cpp preconditioncheck.cpp preconditioncheck.h)
 # These report no runtime version.
 set_source_files_properties(libraries.cpp PROPERTIES COMPILE_DEFINITIONS
     "GORDIAN_YAMLCPP_VERSION=\"${yaml-cpp_VERSION}\";GORDIAN_TOMLPLUSPLUS_VERSION=\"${TOMLPLUSPLUS_VERSION}\";GORDIAN_KEYCHAIN_VERSION=\"${Qt6Keychain_VERSION}\"")
