@@ -50,6 +50,18 @@ QString placeOf(const FactStore &facts, const QString &node, const QString &prob
     return omitted.join(QLatin1String(", "));
 }
 
+/// A request must fail while something that its component needs is down, and that outage is reported itself.
+bool needsWhatIsDown(const KnowledgeBase &knowledge, const Diagnosis &diagnosis, const QString &node,
+                     const QString &probe)
+{
+    const Component *component = knowledge.component(knowledge.probe(probe)->component);
+    return component && std::ranges::any_of(diagnosis.vertices, [&](const GraphVertex &vertex) {
+               return vertex.node == node
+                   && (vertex.health == Health::Failed || vertex.health == Health::Blocked)
+                   && std::ranges::count(component->needs, vertex.component, &Need::component) > 0;
+           });
+}
+
 /// Why a reachable node has no output at all, if one of the script's own tools is untrusted.
 QVector<CoverageGap> skippedAsUntrusted(const FactStore &facts, const QString &node)
 {
@@ -100,8 +112,11 @@ Coverage coverageOf(RuleEvaluator &eval, const Diagnosis &diagnosis, const Hypot
                 // Symptoms are also read from outputs that no check uses.
                 const bool open =
                     decisive.contains(node, probe) || (isCutShort(reason) && eval.facts().isQueried(node));
-                made.gaps.append({node, probe, reason, open && !hypotheses.settled.contains(node),
-                                  placeOf(eval.facts(), node, probe, reason)});
+                const bool isExplained = hypotheses.settled.contains(node)
+                    || (reason == UnknownReason::CommandFailed
+                        && needsWhatIsDown(eval.facts().knowledge(), diagnosis, node, probe));
+                made.gaps.append(
+                    {node, probe, reason, open && !isExplained, placeOf(eval.facts(), node, probe, reason)});
             }
         }
     }
