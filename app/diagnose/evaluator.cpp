@@ -219,6 +219,11 @@ EvalResult Evaluator::allowingForMore(EvalResult result, const Expression &condi
             condition.test == Expression::Test::AtLeast || condition.test == Expression::Test::Above;
         return isMinimum && result.truth == Truth::True ? result : unknown;
     }
+    // A parser computes some numbers from all lines: a total, a percentile.
+    if (declared->pattern.isEmpty() && (declared->type == u"int" || declared->type == u"real")
+        && probes.contains(facts.first()->source.probe)) {
+        result.evidenceSet.add(unknown.evidenceSet);
+    }
     const bool isOneSubject = !condition.subject.isEmpty() && facts.first()->subject == condition.subject;
     if (result.truth == decidedByOne(condition) || isOneSubject) {
         return result;
@@ -229,11 +234,8 @@ EvalResult Evaluator::allowingForMore(EvalResult result, const Expression &condi
     if (std::ranges::any_of(facts, isListItem)) {
         return unknown;
     }
-    // Usually the only value, so it stands. But a pattern may match again, and a list or more files may
-    // follow.
-    if (!declared->pattern.isEmpty() || declared->type == u"list" || !facts.first()->subject.isEmpty()) {
-        result.evidenceSet.add(unknown.evidenceSet);
-    }
+    // Usually the only value, so it stands. But another one may follow.
+    result.evidenceSet.add(unknown.evidenceSet);
     return result;
 }
 
@@ -294,6 +296,7 @@ EvalResult Evaluator::seenOn(const Expression &condition, const QString &node)
         return {};
     }
     LogEvidence ground{signature, {}};
+    QStringList doubts;
     for (const LogLine &line : m_log.lines(node, condition.id)) {
         if (!condition.in.isEmpty() && !condition.in.contains(line.reading->artifact.probe)) {
             continue;
@@ -304,12 +307,17 @@ EvalResult Evaluator::seenOn(const Expression &condition, const QString &node)
             : condition.history || !line.history;
         if (counts) {
             ground.lines.append(line);
+        } else if (doubts.isEmpty()) {
+            doubts = m_log.doubtsAbout(node, line);
         }
     }
     if (ground.lines.size() >= condition.atLeast) {
         EvalResult found{Truth::True, {}};
         found.evidenceSet.seen.append(ground);
         return found;
+    }
+    if (!doubts.isEmpty()) {
+        return {Truth::False, unknownWithout(m_facts, node, doubts).evidenceSet};
     }
     const QStringList probes =
         condition.in.isEmpty() ? m_facts.reader().probesOfSignature(condition.id) : condition.in;

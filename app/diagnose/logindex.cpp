@@ -6,6 +6,7 @@
 #include "diagnose/evidenceset.h"
 #include "diagnose/logtail.h"
 #include "diagnose/outputstatus.h"
+#include "knowledge/expressions.h"
 #include "match/matcher.h"
 
 #include <re2/re2.h>
@@ -114,6 +115,10 @@ const LogIndex::Writer &LogIndex::writer(const QString &node, const QString &com
             }
         }
         made.looping = m_holds(declared->looping, node);
+        QStringList probes = m_facts.reader().probesOfFact(declared->startedFact);
+        forEachLeaf(declared->looping,
+                    [&](const Expression &leaf) { probes += m_facts.reader().probesOfFact(leaf.id); });
+        made.incomplete = m_facts.incompleteAmong(node, probes);
     }
     made.repeatsErrors = declared && declared->runningIf;
     made.isRunning = declared && m_holds(declared->runningIf, node) && !made.looping;
@@ -121,6 +126,12 @@ const LogIndex::Writer &LogIndex::writer(const QString &node, const QString &com
         made.previousStart = previousStart(node, declared->startedSeen);
     }
     return *m_writers.insert(key, made);
+}
+
+QStringList LogIndex::doubtsAbout(const QString &node, const LogLine &line) const
+{
+    const Probe *asked = m_facts.knowledge().probe(line.reading->artifact.probe);
+    return line.history && asked ? writer(node, asked->component).incomplete : QStringList();
 }
 
 std::optional<qint64> LogIndex::previousStart(const QString &node, const QString &signature) const

@@ -47,6 +47,9 @@ public:
     bool isOnlyLogged(const EvidenceSet &evidenceSet) const;
     /// It is only logged, and none of its errors is ongoing.
     bool hasStopped(const EvidenceSet &evidenceSet) const;
+    /// The incomplete outputs among those that tell whether the writer of `line` has restarted since, or is
+    /// in a restart loop. With the rest of them, a line that is history may be current.
+    QStringList doubtsAbout(const QString &node, const LogLine &line) const;
     SourceRef source(const LogLine &line) const;
     QMap<QString, QString> captures(const QString &signature, const LogLine &line) const;
 
@@ -58,6 +61,7 @@ private:
         bool looping = false;
         bool isRunning = false; ///< and stable
         bool repeatsErrors = false; ///< while they persist, unlike the kernel
+        QStringList incomplete; ///< see doubtsAbout()
     };
     const Writer &writer(const QString &node, const QString &component) const;
     bool isHistory(const QString &node, const Writer &writer, const QString &section,

@@ -183,6 +183,8 @@ Finding RuleEvaluator::eval(const QString &node, const Check &check, MissingOutp
                 return made;
             }
         }
+        // A fault that was held back for mayBeHealthy must not give way to a later healthy outcome.
+        mayBeFaulty = mayBeFaulty || (answer.truth == Truth::True && isFaulty(outcome.health));
         unknown = unknown || answer.truth != Truth::False;
         mayBeHealthy = mayBeHealthy
             || (outcome.health == Health::Healthy && answer.truth == Truth::Unknown
