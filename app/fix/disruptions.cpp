@@ -19,6 +19,7 @@ struct Service {
     QString restart;
 };
 
+/// The two static pods come first.
 QVector<Service> services()
 {
     return {{u"etcd"_s, u"etcd"_s, disruption::kEtcdRestart},
@@ -43,12 +44,12 @@ QStringList ofUnit(QString unit, const Distribution &distribution)
     return found;
 }
 
-/// The kubelet restarts a static pod whose manifest changes.
+/// The kubelet restarts a static pod whose manifest changes. It also reads a copy, such as etcd.yaml.bak.
 QStringList ofPath(const QString &path, const Distribution &distribution)
 {
     QStringList found;
-    for (const Service &each : services()) {
-        if (path == distribution.filled(u"{path.manifests}/%1.yaml"_s.arg(each.program))) {
+    for (const Service &each : services().first(2)) {
+        if (path.startsWith(distribution.filled(u"{path.manifests}/"_s) + each.program)) {
             found.append(each.restart);
         }
     }

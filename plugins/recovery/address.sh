@@ -28,14 +28,25 @@ inspect_addresses() {
 # inspect_unassigned LIST ADDRESSES-OF-ALL-NODES
 inspect_unassigned() { for pair in $(words "$1"); do listed "${pair#*=}" "$2" || echo "unknown-address=${pair#*=}"; done; }
 
-# The manifest of a running etcd is left as is: a restart could break the quorum.
-change_addresses() {
-    for file in {path.kubernetes}/*.conf {path.kubernetes}/kubeadm-config.yaml "$stopped"/*.yaml "$manifests/kube-apiserver.yaml" {path.kubelet-flags} \
-        {path.kubelet-config} /etc/default/kubelet /etc/sysconfig/kubelet /etc/etcd.env /etc/hosts /root/.kube/config; do
-        [ -f "$file" ] && mentions_old_address "$1" <"$file" || continue
-        with_new_addresses "$1" <"$file" >"$KEEP/edited"
+# change_files LIST FILE...
+change_files() {
+    addresses=$1
+    shift
+    for file; do
+        [ -f "$file" ] && mentions_old_address "$addresses" <"$file" || continue
+        with_new_addresses "$addresses" <"$file" >"$KEEP/edited"
         replace "$file" "$KEEP/edited"
     done
+}
+
+# A kubelet that listens on the old address cannot start, and must run before its pods are stopped.
+change_kubelet_address() { change_files "$1" {path.kubelet-flags} {path.kubelet-config} /etc/default/kubelet /etc/sysconfig/kubelet; }
+
+# The manifest of a running etcd is left as is: a restart could break the quorum.
+change_addresses() {
+    change_kubelet_address "$1"
+    change_files "$1" {path.kubernetes}/*.conf {path.kubernetes}/kubeadm-config.yaml "$stopped"/*.yaml "$manifests/kube-apiserver.yaml" \
+        /etc/etcd.env /etc/hosts /root/.kube/config
     # `kubeadm certs renew` would keep the old address.
     for file in {path.apiserver-cert} $(etcd_flag cert-file) $(etcd_flag peer-cert-file); do
         [ -f "$file" ] && alternative_names "$file" | mentions_old_address "$1" || continue

@@ -142,6 +142,10 @@ recoveries:
     steps:
       - snapshot
       - rebuild
+      - nodes: moved
+        text: 'Back up and update the kubelet configuration on {node}.'
+        run: change_kubelet_address {option.addresses}
+        undo: restore_files
       - stop
       - nodes: role=moved
         text: 'Stop etcd and the control plane on {node}.'
@@ -179,8 +183,9 @@ recoveries:
     scripts: [recovery-node, recovery-membership, recovery-etcd, recovery-certificates]
     inspect:
       - inspect_node; inspect_etcd; inspect_certificates
-      - inspect_vacated {all.members}
+      - inspect_vacated {all.members}; test -z {leader} || echo serving={peer}
       - test -z {etcd-expired} || inspect_absent {all.members} {all.peer},{all.vacated} ''
+      - test {peers} = "$(echo {peers} | tr -d ,)" || echo "silent=$(silent_members {members} {all.serving})"
     roles:
       - id: primary
         nodes: control-plane
@@ -213,6 +218,8 @@ recoveries:
         refuse: 'The kubelet on {node} does not use {path.kubelet-client-cert}. Correct {path.kubelet-kubeconfig} first.'
       - some: role=primary
         warn: 'Make sure that the clocks of the nodes are correct. Nodes that are not listed, and copies of the kubeconfig, keep their old certificates.'
+      - some: role=primary,all.leader,all.silent
+        warn: 'These etcd members are down or not listed: {all.silent}. Without them, etcd may lose its quorum, and the API is down, while each node restarts.'
       - some: expiring-ca
         warn: 'The CA is re-signed for 10 years, and the pods in kube-system are restarted. Restart other pods that use the API yourself.'
     steps:

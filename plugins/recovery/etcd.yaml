@@ -121,7 +121,7 @@ recoveries:
         warn: 'The CA of this cluster was not found in the snapshot. Make sure that it is not from another cluster.'
       - some: role=primary
         warn: 'All writes after the snapshot will be lost. Its file is dated {modified}. Encrypted resources need the encryption keys of that time.'
-      - some: role=primary,other-cipher,all.control-plane
+      - some: role=primary,other-cipher,all.control-plane,!all.ciphers-unread
         warn: 'The snapshot has resources that are encrypted with a key that no API server here has. They will be unreadable until you add that key to the encryption configuration.'
       - absent
       - rebuild

@@ -52,9 +52,6 @@ inspect_copies() {
     done | paste -sd , -)"
 }
 
-# silent_members MEMBERS VOTERS
-silent_members() { for entry in $(words "$1"); do listed "${entry#*=}" "$2" || echo "${entry%%=*}"; done | paste -sd , -; }
-
 request_join() {
     quietly openssl req -x509 -newkey rsa:3072 -nodes -subj /CN=join -keyout "$KEEP/join.pem" -out "$KEEP/join.crt"
     send recipient "$KEEP/join.crt"

@@ -18,7 +18,7 @@ inspect_snapshot() {
 inspect_encryption() {
     file=$(flag kube-apiserver encryption-provider-config)
     [ -n "$file" ] && file=$(host_path kube-apiserver "$file") && [ -f "$file" ] || return 0
-    trusted "$file"
+    gt_trusted "$file" || { echo ciphers-unread=yes; return; }
     echo "ciphers=$(tr -d "\"'" <"$file" | grep -oE 'name: *[A-Za-z0-9][A-Za-z0-9_.-]*' | sed 's/name: *//' | sort -u | paste -sd , -)"
 }
 
@@ -89,8 +89,10 @@ require_most_recent() {
 require_not_ahead() {
     report_revision
     endpoint=$1
-    [ "${revision:-0}" -le "$(ctl get health -w fields | revision_field)" ] ||
-        fail "$name has more recent data than the cluster: roll back, and use etcd-quorum with the option source=$name"
+    current=$(retry 60 ctl get health -w fields | revision_field)
+    number current || fail 'the other members did not report their revision: check that they are healthy, then resume'
+    [ "${revision:-0}" -le "$current" ] ||
+        fail "$name has more recent data than the cluster. Roll back. To keep that data, use etcd-quorum with source=$name; to discard it, move $data/member away"
 }
 
 # prepare_cluster SNAPSHOT PEER-URL. The new cluster ID locks out old members. The revision bump makes every

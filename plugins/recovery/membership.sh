@@ -81,9 +81,10 @@ is_local() {
     return 1
 }
 
-# inspect_vacated MEMBERS: those that are known to be down, because this node has their address and no etcd.
+# inspect_vacated MEMBERS: those that cannot be running elsewhere, because this node has their address. Either it has no etcd,
+# or that is inspected: a restore by hand leaves a record with the URL http://localhost:2380.
 inspect_vacated() {
-    [ -z "$name" ] && [ -z "$(pod_processes etcd)" ] && ! systemctl -q is-active etcd 2>/dev/null || return 0
+    [ -n "$name" ] || { [ -z "$(pod_processes etcd)" ] && ! systemctl -q is-active etcd 2>/dev/null; } || return 0
     echo "vacated=$(for url in $(words "$(urls_of "$1")"); do ! is_local "$(host_of "$url")" || echo "$url"; done | paste -sd , -)"
 }
 
@@ -93,6 +94,9 @@ inspect_kinship() {
     for url in $(words "$(urls_of "$1")"); do ! listed "$url" "$(urls_of "$2")" || return 0; done
     echo stranger=yes
 }
+
+# silent_members MEMBERS VOTERS
+silent_members() { for entry in $(words "$1"); do listed "${entry#*=}" "$2" || echo "${entry%%=*}"; done | paste -sd , -; }
 
 # former_members SAVED NAMES: the members in a snapshot that no inspected member has succeeded.
 former_members() { for entry in $(words "$1"); do listed "${entry%%=*}" "$2" || echo "$entry"; done | paste -sd , -; }

@@ -77,7 +77,10 @@ recoveryParts:
       - some: answered
         refuse: 'The etcd member at {answered} answers this computer, but not {node}: the network between them is broken. Fix it, or power that machine off.'
       - some: answers,all.absent
-        refuse: '{node} answers, but could not be inspected, and may be the etcd member {all.absent-names}. Fix the login or power it off, then connect again.'
+        refuse: '{node} answers, but could not be inspected, and may be an etcd member. Fix the login or power it off, then connect again.'
+      # A member that has lost its data no longer knows the others.
+      - some: answers,all.rebuild
+        refuse: '{node} answers, but could not be inspected, and may be an etcd member. Fix the login or power it off, then connect again.'
 
   rebuild:
     options:

@@ -120,8 +120,7 @@ private slots:
         QFETCH(const bool, isUp);
         Node node;
         node.id = node.name = QStringLiteral("cp2");
-        const Plan made = plan(QStringLiteral("etcd-quorum"), "absent=https://cp2:2380 absent-names=cp2", {},
-                               {unreachableNode(node, {}, failure)});
+        const Plan made = plan(QStringLiteral("etcd-quorum"), "", {}, {unreachableNode(node, {}, failure)});
         QVERIFY2(refusalOf(made).startsWith(u"cp2 answers") == isUp, qPrintable(refusalOf(made)));
         QCOMPARE(made.isAllowed(), !isUp);
     }
@@ -165,7 +164,7 @@ private slots:
         fix.actions.emplace_back().command =
             QStringLiteral("set -e; systemctl -q try-restart kubelet.service");
         fix.actions.emplace_back().touches = QStringList{QStringLiteral("/var/lib/etcd/member")};
-        fix.actions.emplace_back().file = QStringLiteral("/etc/kubernetes/manifests/kube-apiserver.yaml");
+        fix.actions.emplace_back().file = QStringLiteral("/etc/kubernetes/manifests/kube-apiserver.yaml.bak");
         QCOMPARE(disruptionsOf(fix).join(u' '), u"apiserver-restart etcd-write kubelet-restart");
     }
 

@@ -29,6 +29,12 @@ for directory in $directories; do [ ! -d "$directory/member/wal" ] || echo "data
   # An encrypted disk is often mounted by hand or on demand.
   awk '!/^[ \t]*#/ && $4 ~ /noauto/ { print "saved", $2, $3 }' /etc/fstab
   sed -n 's/^Where=/saved /p' /etc/systemd/system/*.mount
-  for directory in $directories; do echo "needed $(readlink -m "$directory/member")"; done
+  for point in $(awk '$2 ~ /^\// && !/^[ \t]*#/ { print $2 }' /etc/fstab); do [ ! -h "$point" ] || echo "saved $(readlink -m "$point")"; done
+  for directory in $directories; do
+    directory=$(readlink -m "$directory/member")
+    echo "needed $directory"
+    # The source of a bind mount may itself be an empty mount point.
+    awk -v path="$directory" '!/^[ \t]*#/ && $4 ~ /bind/ { sub(/\/$/, "", $2); if (index(path, $2 "/") == 1) print "needed", $1 }' /etc/fstab
+  done
 } 2>/dev/null | compare_mounts /proc/self/mountinfo
 echo 'done'

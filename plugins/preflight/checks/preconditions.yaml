@@ -71,8 +71,8 @@ checks:
         healthy: 'The kubelet is running, or the fix restarts it'
       - if: 'kubelet.config-error exists'
         failed: 'The kubelet on {node} cannot start the control plane. Correct its configuration first: {kubelet.config-error}'
-      - if: 'preflight.recovery is certificates and kubelet.client-certificate-expired is true'
-        healthy: 'The kubelet gets a new certificate first'
+      - if: 'preflight.recovery is address-change or (preflight.recovery is certificates and kubelet.client-certificate-expired is true)'
+        healthy: 'The recovery corrects the kubelet before it stops a pod'
       - if:
           all:
             - kubelet.unit-load is loaded

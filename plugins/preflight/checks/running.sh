@@ -2,7 +2,13 @@
 ask() { curl -qsfgk --noproxy '*' --max-time 4 "$@" 2>/dev/null; }
 value() { sed -n "s/^[ \"'-]*$1=//p" "$2" 2>/dev/null | tr -d "\"'" | cut -d , -f 1 | tail -n 1; }
 for unit in containerd crio docker haproxy keepalived; do ! systemctl -q is-active "$unit" 2>/dev/null || echo "up $unit"; done
-! ask http://127.0.0.1:10248/healthz >/dev/null || echo 'up kubelet'
+# A kubelet in a restart loop is active for a few seconds at a time.
+is_settled() {
+  systemctl show -p ActiveState,ActiveEnterTimestampMonotonic {unit.kubelet} 2>/dev/null | awk -F '[= ]' '
+    NR == FNR { uptime = $1 } $1 == "ActiveState" { state = $2 } $1 ~ /Monotonic/ { since = $2 / 1000000 }
+    END { exit !(state == "active" && uptime - since > 30) }' /proc/uptime -
+}
+if ask http://127.0.0.1:10248/healthz >/dev/null || is_settled; then echo 'up kubelet'; fi
 
 # Any process can use the name, so require the cgroup of a static pod or of the service.
 for pid in $(pgrep -x etcd); do ! grep -qsE 'pod[0-9a-f]{32}|/etcd\.service' "/proc/$pid/cgroup" || { echo 'up etcd'; break; }; done

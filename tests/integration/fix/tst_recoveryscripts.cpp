@@ -108,6 +108,12 @@ private slots:
                  "vacated=https://127.0.0.1:2380");
     }
 
+    void aMemberRestoredByHandIsNotItsOwnRival()
+    {
+        QCOMPARE(inRecovery("name=cp1; inspect_vacated default=http://localhost:2380"),
+                 "vacated=http://localhost:2380");
+    }
+
     void theWorkstationAsksOnlyWithinTheNetworkOfTheNodes()
     {
         QTcpServer sshd;
@@ -143,6 +149,8 @@ private slots:
             "pending-mount");
         row("an unmounted parent", "      path: /srv/x/etcd", "/dev/sdz /srv/x/ ext4 noauto",
             "pending-mount");
+        row("a bind mount from an unmounted disk", "    - --data-dir=/proc/etcd",
+            "/dev/sdz /srv/x ext4 nofail\n/srv/x/etcd /proc none bind", "pending-mount");
         row("another disk", "    - --data-dir=/srv/x/etcd", "/dev/sdz /srv/y ext4 nofail", "done");
     }
 
