@@ -26,8 +26,8 @@ namespace {
 
 QStringList nodeIdsOf(const Plan &plan)
 {
-    QStringList ids{plan.fix.node};
-    std::ranges::transform(plan.peers, std::back_inserter(ids), &Node::id);
+    QStringList ids;
+    std::ranges::transform(plan.nodes(), std::back_inserter(ids), &Node::id);
     return ids;
 }
 

@@ -17,7 +17,7 @@ recoveries:
       - {some: broken, refuse: 'Replace {broken} first.'}
       - {some: role=other, warn: 'State {index} will be lost.'}
     steps:
-      - {nodes: role, text: Stop., run: echo stop >>log, undo: echo start >>log}
+      - {nodes: role, text: Stop., run: ': disrupts etcd-write; echo stop >>log', undo: echo start >>log}
       - {nodes: role=primary, text: Export., run: 'echo {index} >"$KEEP/outbox"; seq 400000 >"$KEEP/download"'}
       - pointOfNoReturn: The state is replaced.
       - {nodes: role=other, receive: role=primary, text: Import., run: 'test ! -e obstacle; cat "$KEEP"/inbox.* >>log'}
