@@ -32,12 +32,13 @@ def partition(lab, writer):
         yield "etcd-quorum", fenced, "answers this computer", ("cp1",)
         for name in majority:
             lab.inside(name, "iptables -I INPUT -p tcp --dport 22 -j DROP")
-        yield "etcd-quorum", fenced, "The API serves data"
+        yield "etcd-quorum", fenced, "cp2,cp3 is running"  # the worker still reaches them
+        yield "etcd-quorum", fenced, "The API serves data", ("cp1",)
         drop(lab, "lb", lab.node["cp1"]["host"])
-        yield "etcd-quorum", {}, "fenced=cp2,cp3"
-        yield "etcd-quorum", {"fenced": "cp2"}, "cp3 does not answer"
+        yield "etcd-quorum", {}, "fenced=cp2,cp3", ("cp1",)
+        yield "etcd-quorum", {"fenced": "cp2"}, "cp3 does not answer", ("cp1",)
         lab.inside("cp2", "iptables -D INPUT -p tcp --dport 22 -j DROP")
-        yield "etcd-quorum", fenced, "answers"
+        yield "etcd-quorum", fenced, "answers", ("cp1", *majority)
         writer.await_writes()
         for name in majority:
             lab.script("down", "--force", name)
