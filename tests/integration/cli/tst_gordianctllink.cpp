@@ -24,6 +24,8 @@ private slots:
     void init();
     void restrictiveServer_data();
     void restrictiveServer();
+    void silentForcedCommand_data();
+    void silentForcedCommand();
     void serverAtCapacity();
     void linkFailsMidRun_data();
     void linkFailsMidRun();
@@ -34,7 +36,7 @@ private slots:
 private:
     bool start(const QStringList &lines);
     void trust(quint16 port);
-    RunResult diagnose(quint16 port, int seconds = 60) const;
+    RunResult diagnose(quint16 port, int seconds = 60, const QStringList &options = {}) const;
 
     std::unique_ptr<Gordianctl> m_home;
     std::unique_ptr<SshdFixture> m_server;
@@ -60,14 +62,16 @@ void TestGordianctlLink::trust(quint16 port)
     m_home->write(QStringLiteral("known_hosts"), "[127.0.0.1]:" + QByteArray::number(port) + ' ' + key);
 }
 
-RunResult TestGordianctlLink::diagnose(quint16 port, int seconds) const
+RunResult TestGordianctlLink::diagnose(quint16 port, int seconds, const QStringList &options) const
 {
-    return m_home->run({QStringLiteral("diagnose"),
-                        QStringLiteral("%1@127.0.0.1:%2").arg(SshdFixture::account()).arg(port),
-                        QStringLiteral("--ssh-config=none"), QStringLiteral("--known-hosts=known_hosts"),
-                        QStringLiteral("--identity=") + m_server->path(QStringLiteral("key")),
-                        QStringLiteral("--no-sudo"), QStringLiteral("--case=c.gordian")},
-                       {}, seconds);
+    const QStringList arguments = {QStringLiteral("diagnose"),
+                                   QStringLiteral("%1@127.0.0.1:%2").arg(SshdFixture::account()).arg(port),
+                                   QStringLiteral("--ssh-config=none"),
+                                   QStringLiteral("--known-hosts=known_hosts"),
+                                   QStringLiteral("--identity=") + m_server->path(QStringLiteral("key")),
+                                   QStringLiteral("--no-sudo"),
+                                   QStringLiteral("--case=c.gordian")};
+    return m_home->run(arguments + options, {}, seconds);
 }
 
 void TestGordianctlLink::restrictiveServer_data()
@@ -86,9 +90,6 @@ void TestGordianctlLink::restrictiveServer_data()
         << QStringLiteral("Banner BANNER:1000000") << QByteArray(" lost") << 10;
     QTest::newRow("a forced command that prints a notice")
         << force + QStringLiteral("echo backups only; exit 1") << QByteArray("backups only") << 10;
-    QTest::newRow("a forced command that echoes its input") << force + QStringLiteral("cat") << noShell << 25;
-    QTest::newRow("a forced command with no output")
-        << force + QStringLiteral("exec sleep 60") << noShell << 25;
     QTest::newRow("a forced command with endless output") << force + QStringLiteral("yes") << noShell << 10;
     QTest::newRow("a login shell that prints noise")
         << force
@@ -118,6 +119,26 @@ void TestGordianctlLink::restrictiveServer()
         QVERIFY2(run.out.contains(said), run.all());
         QVERIFY2(!run.out.contains("Authentication failed"), run.all());
     }
+}
+
+void TestGordianctlLink::silentForcedCommand_data()
+{
+    QTest::addColumn<QString>("command");
+    QTest::addColumn<QByteArray>("said");
+    QTest::newRow("it waits for input") << QStringLiteral("cat") << QByteArray("does not run commands");
+    QTest::newRow("it never ends") << QStringLiteral("exec sleep 60") << QByteArray("stopped responding");
+}
+
+// Until the shell timeout, which is 15 times the connection timeout, these look just like a slow node.
+void TestGordianctlLink::silentForcedCommand()
+{
+    QFETCH(QString, command);
+    QFETCH(QByteArray, said);
+    QVERIFY(start({QStringLiteral("ForceCommand ") + command}));
+    const RunResult run = diagnose(m_server->port(), 45, {QStringLiteral("--connect-timeout=2")});
+    QVERIFY2(run.code == 2, run.all());
+    QVERIFY2(run.out.contains(said), run.all());
+    QVERIFY2(!run.out.contains("Authentication failed"), run.all());
 }
 
 // Other unauthenticated connections use all the slots (MaxStartups).
