@@ -198,12 +198,13 @@ private slots:
     void forgery_data() { addShells(); }
     void forgery()
     {
-        // The process list includes the awk programs of parallel tests, which are slow to filter.
+        // The variables and the process list include long awk programs, which are slow to filter.
         const Run run = collect(
             shellOfRow(),
             {{
-                probe(QStringLiteral("env"),
-                      QStringLiteral("env; set; ps axww -o args 2>/dev/null | grep -o 'gn_[n]=.*'")),
+                probe(
+                    QStringLiteral("env"),
+                    QStringLiteral("{ env; set; ps axww -o args; } | grep -oE 'GORDIAN_PROB[E]|gn_[n]=.*'")),
                 probe(
                     QStringLiteral("guess"),
                     QStringLiteral("echo \"$gn_n S 1 victim ran 0 0\"; echo \"$gn_n E 1 guess\"; echo rest")),
@@ -215,6 +216,7 @@ private slots:
         QVERIFY(run["guess"].output.endsWith("rest\n"));
         QCOMPARE(run["victim"].output, QByteArray("true\n"));
         QVERIFY(run["script"].output.contains("gn_main"));
+        QCOMPARE(run["env"].state, ArtifactState::Collected);
         QVERIFY(run["env"].output.contains("GORDIAN_PROBE"));
         QVERIFY(!run["env"].output.contains("gn_n="));
     }
