@@ -325,14 +325,12 @@ ExpressionPtr Reader::read(const Cursor &at, int depth) const
     if (at.has("any")) {
         return readGroup(at, "any", Expression::Kind::Any, depth);
     }
-    if (at.has("not")) {
-        return readUnary(at, "not", Expression::Kind::Not, depth);
-    }
-    if (at.has("inferred")) {
-        return readUnary(at, "inferred", Expression::Kind::Inferred, depth);
-    }
-    if (at.has("given")) {
-        return readUnary(at, "given", Expression::Kind::Given, depth);
+    for (const auto &[key, kind] :
+         {std::pair("not", Expression::Kind::Not), std::pair("inferred", Expression::Kind::Inferred),
+          std::pair("given", Expression::Kind::Given)}) {
+        if (at.has(key)) {
+            return readUnary(at, key, kind, depth);
+        }
     }
     if (at.has("fact")) {
         return readFact(at);
