@@ -90,8 +90,9 @@ void PreconditionCheck::conclude(const Diagnosis &diagnosis)
         const Artifact *services = m_collected.artifact(record.node.id, kServicesProbe);
         const KnowledgeBase &knowledge = m_investigation.knowledge();
         impact.services = servicesIn(services ? services->output : QByteArray());
-        impact.servicesCommand =
-            knowledge.distribution(record.distribution).filled(knowledge.probe(kServicesProbe)->run);
+        if (const Probe *probe = knowledge.probe(kServicesProbe)) {
+            impact.servicesCommand = knowledge.distribution(record.distribution).filled(probe->run);
+        }
     }
     emit checked(m_plan);
 }
