@@ -7,6 +7,7 @@ probes:
     writer: root
     title: cgroup driver reported by the runtime (CRI)
     ask: crictl runtime-config
+    suggest: false
     run: cri runtime-config
     anyOf: [crictl]
     rights: root
