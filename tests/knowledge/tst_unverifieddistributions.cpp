@@ -109,8 +109,9 @@ void TestUnverifiedDistributions::areDetectedByFiles()
     environment.insert(QStringLiteral("GORDIAN_ROOT"), root.path());
     QProcess shell;
     shell.setProcessEnvironment(environment);
-    shell.start(QStringLiteral("sh"),
-                {QStringLiteral("-c"), QString::fromUtf8(transcriptScript({probe}, all))});
+    const QString script = root.filePath(QStringLiteral("collect.sh"));
+    QVERIFY(append(script, transcriptScript({probe}, all)));
+    shell.start(QStringLiteral("sh"), {script});
     shell.closeWriteChannel();
     QVERIFY(shell.waitForFinished(60000));
     const auto node = readTranscript(shell.readAllStandardOutput(), {probe}, all);
