@@ -354,7 +354,11 @@ void TestEvaluator::comparesWithOtherNodes()
     const auto &tested = knowledge.check(QStringLiteral("under.test"))->outcomes.first().condition;
     const EvalResult answer = eval.evaluator().evaluate(tested, QStringLiteral("cp1"));
     QCOMPARE(name(answer.truth), expected);
-    QCOMPARE(answer.evidenceSet.reason != UnknownReason::None, answer.truth == Truth::Unknown);
+    // The node that timed out might have made it true.
+    const bool isProvisional = answer.truth == Truth::False && releases.contains(u"?");
+    QVERIFY(!isProvisional || answer.evidenceSet.isProvisional);
+    QCOMPARE(answer.evidenceSet.reason != UnknownReason::None,
+             answer.truth == Truth::Unknown || isProvisional);
 }
 
 void TestEvaluator::namesWhatItComparedWith()
