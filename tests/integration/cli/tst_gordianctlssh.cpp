@@ -388,7 +388,7 @@ void TestGordianctlSsh::logShowsWhereLoginHangs()
     for (const char *step :
          {"libssh ", "resolving 127.0.0.1", "connecting to 127.0.0.1", "exchanging keys", "SSH-2.0-OpenSSH",
           "Negotiated ", "host key of [127.0.0.1]", "trusted by", "logging in: key ",
-          "timed out waiting for the server", "layer authentication"}) {
+          "timed out waiting for the server", "layer no-answer"}) {
         at = log.indexOf(step, at);
         QVERIFY2(at >= 0, QByteArray(step) + " is missing in\n" + log);
     }
