@@ -151,10 +151,10 @@ void TestGordianctlFiles::theScriptWritesNothing()
                 options + QStringList{QStringLiteral("sh"), m_home.path(QStringLiteral("collect.sh"))});
     QVERIFY(shell.waitForFinished(300000));
     QVERIFY(shell.readAllStandardOutput().contains("uptime"));
-    static const QRegularExpression writing(QStringLiteral(
-        "O_CREAT|O_WRONLY|O_RDWR|mkdir|mknod|unlink|rename|symlink|link\\(|chmod|chown|utimensat"));
+    static const QRegularExpression writing(
+        QStringLiteral("O_CREAT|O_WRONLY|O_RDWR|^[^(]*(mkdir|mknod|link|rename|chmod|chown|utimensat)"));
     static const QRegularExpression harmless(
-        QStringLiteral("\"/dev/(null|tty)\"|\"/proc/self/fd/|readlink| newfstatat\\(| statx\\(|= -1 E"));
+        QStringLiteral("\"/dev/(null|tty)\"|\"/proc/self/fd/|readlink|= -1 E"));
     const QList<QByteArray> lines = m_home.contents(QStringLiteral("trace")).split('\n');
     QVERIFY(lines.size() > 1000);
     for (const QByteArray &line : lines) {

@@ -385,10 +385,9 @@ void TestGordianctlSsh::logShowsWhereLoginHangs()
     QVERIFY2(run.err.isEmpty(), run.all());
     const QByteArray log = m_home->contents(QStringLiteral("it.log"));
     qsizetype at = 0;
-    for (const char *step :
-         {"libssh ", "resolving 127.0.0.1", "connecting to 127.0.0.1", "exchanging keys", "SSH-2.0-OpenSSH",
-          "Negotiated ", "host key of [127.0.0.1]", "trusted by", "logging in: key ",
-          "timed out waiting for the server", "layer no-answer"}) {
+    for (const char *step : {"libssh ", "resolving 127.0.0.1", "connecting to 127.0.0.1", "exchanging keys",
+                             "SSH-2.0-OpenSSH", "Negotiated ", "host key of [127.0.0.1]", "trusted by",
+                             "logging in: key ", "timed out waiting for the server", "layer no-answer"}) {
         at = log.indexOf(step, at);
         QVERIFY2(at >= 0, QByteArray(step) + " is missing in\n" + log);
     }

@@ -373,12 +373,10 @@ private slots:
             if (line.contains("\"/dev/null\"") || line.contains("\"/proc/self/fd/0\"")) {
                 continue;
             }
-            // Vetting the search path looks at programs with names such as mkdir.
-            if (line.contains(" newfstatat(") || line.contains(" statx(")) {
-                continue;
-            }
-            const bool writes = line.contains("O_CREAT") || line.contains("mkdir") || line.contains("mknod")
-                || line.contains("unlink") || line.contains("rename") || line.contains("symlink")
+            // Not in the arguments: vetting the search path looks at programs with the same names.
+            const QByteArray call = line.left(line.indexOf('('));
+            const bool writes = line.contains("O_CREAT") || call.contains("mkdir") || call.contains("mknod")
+                || call.contains("unlink") || call.contains("rename") || call.contains("symlink")
                 || ((line.contains("O_WRONLY") || line.contains("O_RDWR")) && !line.contains("/dev/tty"));
             QVERIFY2(!writes || line.contains("ENOENT") || line.contains("ENXIO"), line.constData());
         }
