@@ -6,9 +6,9 @@
 #include "core/computedoutput.h"
 #include "core/overallhealth.h"
 #include "fix/transcript.h"
-#include "report/causepage.h"
-#include "report/networksummary.h"
-#include "report/preflightsummary.h"
+#include "report/document/causepage.h"
+#include "report/summary/networksummary.h"
+#include "report/summary/preflightsummary.h"
 
 #include <re2/re2.h>
 

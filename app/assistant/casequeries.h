@@ -7,7 +7,7 @@
 
 #include "assistant/toolcatalog.h"
 #include "fix/plan.h"
-#include "report/caseformatter.h"
+#include "report/summary/caseformatter.h"
 
 namespace gordian {
 

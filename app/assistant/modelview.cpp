@@ -3,9 +3,9 @@
 
 #include "assistant/modelview.h"
 
+#include "anonymize/artifactedits.h"
+#include "anonymize/textaliases.h"
 #include "guard/secretfilter.h"
-#include "report/artifactedits.h"
-#include "report/textaliases.h"
 
 namespace gordian {
 

@@ -3,10 +3,10 @@
 
 #include "assistant/secondopinion.h"
 
+#include "anonymize/textaliases.h"
 #include "assistant/quotations.h"
 #include "guard/secretfilter.h"
-#include "report/brief.h"
-#include "report/textaliases.h"
+#include "report/formats/brief.h"
 
 #include <QFile>
 #include <QJsonDocument>

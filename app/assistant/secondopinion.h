@@ -5,11 +5,11 @@
 // One conversation with the user's language model, which may call the tools. Nothing is sent before start().
 // Owned by its dialog or command; on the thread of the investigation, which outlives it.
 
+#include "anonymize/anonymize.h"
 #include "assistant/chatresponse.h"
 #include "assistant/modelsettings.h"
 #include "assistant/toolbox.h"
 #include "core/secret.h"
-#include "report/anonymize.h"
 
 #include <QJsonArray>
 

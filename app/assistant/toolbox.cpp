@@ -3,14 +3,14 @@
 
 #include "assistant/toolbox.h"
 
+#include "anonymize/textaliases.h"
 #include "assistant/casequeries.h"
 #include "assistant/toolrun.h"
 #include "core/freshness.h"
 #include "guard/secretfilter.h"
-#include "report/brief.h"
-#include "report/headline.h"
+#include "report/formats/brief.h"
 #include "report/reportcontext.h"
-#include "report/textaliases.h"
+#include "report/summary/headline.h"
 #include "report/visibletext.h"
 
 #include <QJsonArray>

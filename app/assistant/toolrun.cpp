@@ -3,13 +3,13 @@
 
 #include "assistant/toolrun.h"
 
+#include "anonymize/textaliases.h"
 #include "assistant/casequeries.h"
 #include "casefile/casestore.h"
 #include "guard/secretartifact.h"
 #include "guard/secretfilter.h"
-#include "report/brief.h"
-#include "report/textaliases.h"
-#include "session/fixrunner.h"
+#include "report/formats/brief.h"
+#include "session/fixing/fixrunner.h"
 #include "session/probefollower.h"
 
 namespace gordian {

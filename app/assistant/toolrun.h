@@ -6,7 +6,7 @@
 // investigation's thread.
 
 #include "assistant/toolbox.h"
-#include "report/caseformatter.h"
+#include "report/summary/caseformatter.h"
 #include "session/investigation.h"
 
 namespace gordian {

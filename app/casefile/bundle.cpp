@@ -5,7 +5,7 @@
 
 #include "casefile/offlinenodes.h"
 #include "casefile/plaintext.h"
-#include "core/glob.h"
+#include "core/text/glob.h"
 
 #include <QFileInfo>
 #include <QRegularExpression>

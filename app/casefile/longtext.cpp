@@ -3,7 +3,7 @@
 
 #include "casefile/longtext.h"
 
-#include "core/lineshape.h"
+#include "core/text/lineshape.h"
 
 #include <QHashFunctions>
 

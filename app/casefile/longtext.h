@@ -3,8 +3,8 @@
 #pragma once
 
 // Reads text of any length in blocks and keeps a bounded amount. Short text is kept whole. For long text, the
-// head and tail are kept verbatim, and in between the first few lines of each shape (core/lineshape.h), since
-// long logs are repetitive. Used by one thread.
+// head and tail are kept verbatim, and in between the first few lines of each shape (core/text/lineshape.h),
+// since long logs are repetitive. Used by one thread.
 
 #include <QByteArray>
 #include <QByteArrayView>

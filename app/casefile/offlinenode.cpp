@@ -5,7 +5,7 @@
 
 #include "casefile/casestore.h"
 #include "core/completeness.h"
-#include "core/linetime.h"
+#include "core/text/linetime.h"
 #include "core/utc.h"
 #include "guard/secretfilter.h"
 

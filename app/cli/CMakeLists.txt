@@ -1,8 +1,11 @@
 gordian_add_module(cli
-    SOURCES argumentchecks.cpp arguments.cpp commandreference.cpp exitcode.cpp explaintext.cpp helptext.cpp suppliedsecrets.cpp optionscope.cpp optionsetters.cpp interrupts.h linewriter.cpp livecommand.cpp
-            livecommand.h offlinecommands.cpp outputs.cpp planjson.cpp plantext.cpp questions.cpp questions.h fixcommand.cpp fixcommand.h
-            terminal.cpp textlayout.cpp verdicttext.cpp targetnodes.cpp packreview.cpp clusterscommand.cpp comparecommand.cpp recoverycatalog.cpp
-            mcpcommand.cpp nodecommand.h opinioncommand.cpp
+    SOURCES exitcode.cpp explaintext.cpp interrupts.h linewriter.cpp outputs.cpp planjson.cpp plantext.cpp questions.cpp
+            suppliedsecrets.cpp targetnodes.cpp terminal.cpp textlayout.cpp verdicttext.cpp
+            commands/clusterscommand.cpp commands/comparecommand.cpp commands/fixcommand.cpp commands/livecommand.cpp
+            commands/mcpcommand.cpp commands/nodecommand.h commands/offlinecommands.cpp commands/opinioncommand.cpp
+            commands/packreview.cpp commands/recoverycatalog.cpp
+            options/argumentchecks.cpp options/arguments.cpp options/commandreference.cpp options/helptext.cpp
+            options/optionscope.cpp options/optionsetters.cpp
     OF_SYSTEM console.cpp interrupts.cpp
     LINK gordian_assistant gordian_session gordian_report gordian_demo)
 

@@ -4,7 +4,7 @@
 #include "cli/exitcode.h"
 
 #include "core/overallhealth.h"
-#include "report/preflightsummary.h"
+#include "report/summary/preflightsummary.h"
 
 namespace gordian {
 

@@ -5,8 +5,8 @@
 
 #include "casefile/casestore.h"
 #include "cli/clitext.h"
-#include "report/brief.h"
-#include "report/calendar.h"
+#include "report/formats/brief.h"
+#include "report/formats/calendar.h"
 
 #include <QFileInfo>
 

@@ -4,7 +4,7 @@
 
 // Writes the reports that a command was asked for.
 
-#include "cli/arguments.h"
+#include "cli/options/arguments.h"
 #include "cli/terminal.h"
 #include "session/exportedcase.h"
 

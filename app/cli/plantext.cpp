@@ -7,7 +7,7 @@
 #include "cli/terminal.h"
 #include "core/overallhealth.h"
 #include "fix/transcript.h"
-#include "report/fixruntranscript.h"
+#include "report/summary/fixruntranscript.h"
 
 #include <algorithm>
 

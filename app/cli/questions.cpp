@@ -4,7 +4,7 @@
 #include "cli/questions.h"
 
 #include "cli/clitext.h"
-#include "transport/hopplan.h"
+#include "transport/config/hopplan.h"
 
 namespace gordian {
 

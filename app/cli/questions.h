@@ -5,7 +5,7 @@
 // Handles connection prompts through the terminal or with input from file descriptors. Owned by a command
 // that connects to nodes; lives on the main thread.
 
-#include "cli/arguments.h"
+#include "cli/options/arguments.h"
 #include "cli/suppliedsecrets.h"
 #include "cli/terminal.h"
 #include "session/investigation.h"

@@ -5,7 +5,7 @@
 // Passwords from --password-fd, --jump-password-fd and --sudo-password-fd. Each is for one host and one kind
 // of prompt; all other prompts go to the user. Owned by Questions; one thread.
 
-#include "cli/arguments.h"
+#include "cli/options/arguments.h"
 #include "core/connection.h"
 
 #include <QVector>

@@ -9,7 +9,7 @@
 #include "fix/journal.h"
 #include "guard/secretfilter.h"
 #include "inventory/inventory.h"
-#include "transport/route.h"
+#include "transport/config/route.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>

@@ -5,7 +5,7 @@
 // Resolves the nodes on the command line before connecting: `gordianctl nodes`, and the first step of
 // commands that connect. Main thread.
 
-#include "cli/arguments.h"
+#include "cli/options/arguments.h"
 #include "cli/terminal.h"
 #include "report/phrases.h"
 

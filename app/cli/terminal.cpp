@@ -3,7 +3,7 @@
 
 #include "cli/terminal.h"
 
-#include "core/characters.h"
+#include "core/text/characters.h"
 
 #include <unistd.h>
 

@@ -4,7 +4,7 @@
 #include "cli/verdicttext.h"
 
 #include "cli/linewriter.h"
-#include "report/document.h"
+#include "report/document/document.h"
 #include "report/reportcontext.h"
 
 #include <algorithm>

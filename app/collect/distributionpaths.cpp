@@ -3,7 +3,7 @@
 
 #include "collect/distributionpaths.h"
 
-#include "core/placeholderregex.h"
+#include "core/text/placeholderregex.h"
 #include "guard/referencedpaths.h"
 
 #include <QRegularExpression>

@@ -1,6 +1,7 @@
 gordian_add_module(core
-    SOURCES plannedchange.cpp artifact.cpp case.cpp distribution.cpp fact.cpp untrustedfile.cpp glob.cpp legacynames.cpp lineshape.cpp linetime.cpp localizedtext.cpp node.cpp privatefile.cpp
-            productversion.cpp secret.cpp confinement.cpp yamltree.cpp
+    SOURCES artifact.cpp case.cpp confinement.cpp distribution.cpp fact.cpp legacynames.cpp node.cpp plannedchange.cpp
+            privatefile.cpp productversion.cpp secret.cpp untrustedfile.cpp
+            text/glob.cpp text/lineshape.cpp text/linetime.cpp text/localizedtext.cpp text/yamltree.cpp
     OF_SYSTEM untrustedfile.cpp privatefile.cpp system.cpp workdirectory.cpp
     LINK tl::expected
     PRIVATE_LINK yaml-cpp)

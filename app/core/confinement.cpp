@@ -3,7 +3,7 @@
 
 #include "core/confinement.h"
 
-#include "core/glob.h"
+#include "core/text/glob.h"
 
 #include <QDir>
 

@@ -5,7 +5,7 @@
 // The result of evaluating facts: healthy, unhealthy or unknown. A plain value, any thread.
 
 #include "core/fact.h"
-#include "core/localizedtext.h"
+#include "core/text/localizedtext.h"
 
 #include <QVector>
 

@@ -6,7 +6,7 @@
 // a pack, filled in from the evidence; app/fix turns it into a plan. Plain values, any thread.
 
 #include "core/distribution.h"
-#include "core/localizedtext.h"
+#include "core/text/localizedtext.h"
 
 #include <QByteArray>
 #include <QStringList>

@@ -4,7 +4,7 @@
 
 // The blockers, states and outcomes of a fix. Plain values, any thread. Messages are in report/phrases.h.
 
-#include "core/localizedtext.h"
+#include "core/text/localizedtext.h"
 
 #include <QString>
 #include <QStringList>

@@ -6,7 +6,7 @@
 // after, the prediction and the outcome. Plain values, any thread; text from a node is untrusted.
 
 #include "core/fixrun.h"
-#include "core/localizedtext.h"
+#include "core/text/localizedtext.h"
 
 #include <QDateTime>
 #include <QVector>

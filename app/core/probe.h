@@ -5,7 +5,7 @@
 // One read-only query of a node. Probes are data from the knowledge packs (resources/docs/knowledge.md);
 // collect/ combines them into one script. A plain value, any thread.
 
-#include "core/localizedtext.h"
+#include "core/text/localizedtext.h"
 
 #include <QString>
 #include <QStringList>

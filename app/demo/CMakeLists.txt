@@ -10,6 +10,12 @@ else()
     target_compile_definitions(gordian_demo PRIVATE GORDIAN_DEMO_CASE="$<$<PLATFORM_ID:Darwin>:../Resources/>demo.html")
 endif()
 
+# It runs a POSIX shell on this machine.
+if(UNIX)
+    target_sources(gordian_demo PRIVATE sshserver.cpp sshserverauth.cpp sshserverchannel.cpp sshserverconnection.cpp)
+    target_link_libraries(gordian_demo PRIVATE PkgConfig::LIBSSH)
+endif()
+
 file(GLOB healthy CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/resources/demo/healthy/*)
 qt_add_resources(gordian_demo demo_recordings PREFIX /gordian/demo BASE ${CMAKE_SOURCE_DIR}/resources/demo
                  FILES ${recordings} ${healthy})

@@ -5,7 +5,7 @@
 
 #include "core/workdirectory.h"
 #include "demo/recording.h"
-#include "transport/sshserver.h"
+#include "demo/sshserver.h"
 
 #include <QFile>
 

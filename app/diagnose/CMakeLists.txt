@@ -1,10 +1,16 @@
 # SPDX-FileCopyrightText: 2026 The Gordian authors
 # SPDX-License-Identifier: Apache-2.0
 gordian_add_module(diagnose
-    SOURCES outputstatus.cpp changes.cpp combinedfix.cpp comparison.cpp errorcatalog.cpp configchanges.cpp coverage.cpp cycles.cpp dependencies.cpp
-            diagnose.cpp evaluator.cpp factstore.cpp grading.cpp graph.cpp evidenceset.cpp impact.cpp instance.cpp ruleevaluator.cpp
-            knowncauses.cpp errormatches.cpp logindex.cpp logtail.cpp meanings.cpp missingoutputs.cpp nextprobes.cpp
-            parserwatchdog.cpp patternfacts.cpp peervalues.cpp podstates.cpp preflight.cpp provenance.cpp reader.cpp rejectedsetting.cpp
-            fixes.cpp symptoms.cpp revertparameters.cpp timeline.cpp candidate.cpp causalchain.cpp tracing.cpp workloadcauses.cpp version.cpp vertices.cpp textrenderer.cpp
+    SOURCES changes.cpp combinedfix.cpp coverage.cpp cycles.cpp diagnose.cpp fixes.cpp graph.cpp missingoutputs.cpp
+            nextprobes.cpp preflight.cpp rejectedsetting.cpp revertparameters.cpp textrenderer.cpp timeline.cpp
+            vertices.cpp
+            facts/comparison.cpp facts/evaluator.cpp facts/evidenceset.cpp facts/factstore.cpp facts/outputstatus.cpp
+            facts/parserwatchdog.cpp facts/patternfacts.cpp facts/peervalues.cpp facts/podstates.cpp
+            facts/provenance.cpp facts/reader.cpp facts/ruleevaluator.cpp facts/version.cpp
+            grading/candidate.cpp grading/causalchain.cpp grading/grading.cpp grading/impact.cpp
+            hypotheses/configchanges.cpp hypotheses/dependencies.cpp hypotheses/knowncauses.cpp hypotheses/symptoms.cpp
+            hypotheses/tracing.cpp hypotheses/workloadcauses.cpp
+            logs/errorcatalog.cpp logs/errormatches.cpp logs/instance.cpp logs/logindex.cpp logs/logtail.cpp
+            logs/meanings.cpp
     LINK gordian_core gordian_sdk gordian_knowledge gordian_match gordian_network
     PRIVATE_LINK PkgConfig::RE2 Qt6::Concurrent)

@@ -4,7 +4,7 @@
 #include "diagnose/coverage.h"
 
 #include "core/overallhealth.h"
-#include "diagnose/outputstatus.h"
+#include "diagnose/facts/outputstatus.h"
 
 #include <algorithm>
 

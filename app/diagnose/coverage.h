@@ -6,8 +6,8 @@
 // an evaluated case; one thread.
 
 #include "core/diagnosis.h"
-#include "diagnose/grading.h"
-#include "diagnose/ruleevaluator.h"
+#include "diagnose/facts/ruleevaluator.h"
+#include "diagnose/grading/grading.h"
 
 namespace gordian {
 

@@ -5,9 +5,9 @@
 
 #include "core/toolprobe.h"
 #include "diagnose/coverage.h"
-#include "diagnose/grading.h"
+#include "diagnose/grading/grading.h"
 #include "diagnose/log.h"
-#include "diagnose/meanings.h"
+#include "diagnose/logs/meanings.h"
 #include "diagnose/nextprobes.h"
 #include "diagnose/preflight.h"
 #include "diagnose/timeline.h"

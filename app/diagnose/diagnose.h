@@ -7,7 +7,7 @@
 
 #include "core/case.h"
 #include "core/diagnosis.h"
-#include "diagnose/parserwatchdog.h"
+#include "diagnose/facts/parserwatchdog.h"
 #include "knowledge/knowledgebase.h"
 #include "sdk/parser.h"
 

@@ -4,7 +4,7 @@
 #include "diagnose/fixes.h"
 
 #include "core/confinement.h"
-#include "core/glob.h"
+#include "core/text/glob.h"
 #include "diagnose/rejectedsetting.h"
 
 #include <QRegularExpression>

@@ -7,7 +7,7 @@
 // one thread.
 
 #include "core/diagnosis.h"
-#include "diagnose/ruleevaluator.h"
+#include "diagnose/facts/ruleevaluator.h"
 
 namespace gordian {
 

@@ -3,8 +3,8 @@
 
 #include "diagnose/graph.h"
 
-#include "diagnose/outputstatus.h"
-#include "diagnose/version.h"
+#include "diagnose/facts/outputstatus.h"
+#include "diagnose/facts/version.h"
 
 #include <algorithm>
 

@@ -6,7 +6,7 @@
 // functions over an evaluated case; one thread.
 
 #include "core/diagnosis.h"
-#include "diagnose/ruleevaluator.h"
+#include "diagnose/facts/ruleevaluator.h"
 #include "diagnose/vertices.h"
 
 namespace gordian {

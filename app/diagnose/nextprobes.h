@@ -5,7 +5,7 @@
 // The next probes to suggest when the case lacks deciding evidence. A pure function of an evaluated case; one
 // thread.
 
-#include "diagnose/ruleevaluator.h"
+#include "diagnose/facts/ruleevaluator.h"
 
 namespace gordian {
 

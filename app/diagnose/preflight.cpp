@@ -3,8 +3,8 @@
 
 #include "diagnose/preflight.h"
 
-#include "core/glob.h"
 #include "core/overallhealth.h"
+#include "core/text/glob.h"
 #include "knowledge/expressions.h"
 
 #include <algorithm>

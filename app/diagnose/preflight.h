@@ -6,7 +6,7 @@
 // Pure functions; the thread of the evaluator.
 
 #include "core/planoutput.h"
-#include "diagnose/ruleevaluator.h"
+#include "diagnose/facts/ruleevaluator.h"
 
 namespace gordian {
 

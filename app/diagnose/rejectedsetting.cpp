@@ -3,7 +3,7 @@
 
 #include "diagnose/rejectedsetting.h"
 
-#include "core/glob.h"
+#include "core/text/glob.h"
 
 #include <algorithm>
 #include <numeric>

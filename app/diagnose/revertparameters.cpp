@@ -3,7 +3,7 @@
 
 #include "diagnose/revertparameters.h"
 
-#include "core/glob.h"
+#include "core/text/glob.h"
 
 #include <QRegularExpression>
 

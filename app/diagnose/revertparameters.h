@@ -4,7 +4,7 @@
 
 // The data a fix needs to roll back a config difference. Pure function; any thread.
 
-#include "diagnose/configchanges.h"
+#include "diagnose/hypotheses/configchanges.h"
 
 namespace gordian {
 

@@ -5,7 +5,7 @@
 // Fills the packs' text templates with findings and turns grounds into evidence. Plain functions over the
 // books; any thread that may read them.
 
-#include "diagnose/evaluator.h"
+#include "diagnose/facts/evaluator.h"
 
 #include <optional>
 

@@ -5,7 +5,7 @@
 // Merges events from all sources and nodes onto one clock. Plain function over an evaluated case; one thread.
 
 #include "core/diagnosis.h"
-#include "diagnose/ruleevaluator.h"
+#include "diagnose/facts/ruleevaluator.h"
 
 namespace gordian {
 

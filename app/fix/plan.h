@@ -28,7 +28,7 @@ struct PlannedAction {
     QVector<BackedUpPath> kept; ///< Edit, Place, MoveToBackup: the file; Command: affected paths
     QByteArray before; ///< Edit: current contents, secrets redacted
     QByteArray after; ///< Edit, Place: new contents
-    QByteArray patch; ///< Edit of a file with secrets: patch applied on the node (fix/linepatch.h)
+    QByteArray patch; ///< Edit of a file with secrets: patch applied on the node (fix/edit/linepatch.h)
     QString patched; ///< patched digest
     QByteArray diff; ///< Edit, Place
     QString was; ///< Command: output of `was`

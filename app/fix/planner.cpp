@@ -4,12 +4,12 @@
 #include "fix/planner.h"
 
 #include "core/confinement.h"
-#include "core/glob.h"
+#include "core/text/glob.h"
+#include "fix/edit/linepatch.h"
+#include "fix/edit/textedit.h"
 #include "fix/etcdsnapshot.h"
-#include "fix/linepatch.h"
 #include "fix/protectedsettings.h"
 #include "fix/requiredpaths.h"
-#include "fix/textedit.h"
 
 #include <QCryptographicHash>
 

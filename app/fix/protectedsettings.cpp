@@ -3,7 +3,7 @@
 
 #include "fix/protectedsettings.h"
 
-#include "core/yamltree.h"
+#include "core/text/yamltree.h"
 
 #include <QRegularExpression>
 

@@ -4,7 +4,7 @@
 #include "fix/rollbackplan.h"
 
 #include "fix/agentcall.h"
-#include "fix/textedit.h"
+#include "fix/edit/textedit.h"
 #include "fix/transcript.h"
 
 namespace gordian {

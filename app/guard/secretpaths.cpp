@@ -3,7 +3,7 @@
 
 #include "guard/secretpaths.h"
 
-#include "core/glob.h"
+#include "core/text/glob.h"
 
 #include <QByteArrayList>
 

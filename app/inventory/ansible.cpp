@@ -1,13 +1,13 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "core/yamltree.h"
+#include "core/text/yamltree.h"
 #include "inventory/ansiblefiles.h"
 #include "inventory/ansiblehosts.h"
 #include "inventory/hostlist.h"
 #include "inventory/hostranges.h"
 #include "inventory/inventory.h"
-#include "transport/sshline.h"
+#include "transport/config/sshline.h"
 
 #include <QHash>
 #include <QRegularExpression>

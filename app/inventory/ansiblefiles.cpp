@@ -4,9 +4,9 @@
 #include "inventory/ansiblefiles.h"
 
 #include "core/privatefile.h"
+#include "core/text/yamltree.h"
 #include "core/untrustedfile.h"
-#include "core/yamltree.h"
-#include "transport/untrustedsettings.h"
+#include "transport/config/untrustedsettings.h"
 
 #include <QRegularExpression>
 

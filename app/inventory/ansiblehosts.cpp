@@ -5,7 +5,7 @@
 
 #include "core/privatefile.h"
 #include "inventory/ansibletemplates.h"
-#include "transport/sshline.h"
+#include "transport/config/sshline.h"
 
 #include <QRegularExpression>
 

@@ -3,7 +3,7 @@
 
 #include "inventory/ansibletemplates.h"
 
-#include "transport/untrustedsettings.h"
+#include "transport/config/untrustedsettings.h"
 
 #include <QRegularExpression>
 

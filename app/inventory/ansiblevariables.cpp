@@ -5,8 +5,8 @@
 
 #include "inventory/ansibletemplates.h"
 #include "inventory/hostlist.h"
-#include "transport/sshconfig.h"
-#include "transport/sshline.h"
+#include "transport/config/sshconfig.h"
+#include "transport/config/sshline.h"
 
 #include <QFileInfo>
 #include <QRegularExpression>

@@ -4,7 +4,7 @@
 #include "inventory/inventory.h"
 
 #include "inventory/hostlist.h"
-#include "transport/hopplan.h"
+#include "transport/config/hopplan.h"
 
 #include <QHostAddress>
 #include <QRegularExpression>

@@ -5,8 +5,8 @@
 
 #include "core/privatefile.h"
 #include "inventory/inventory.h"
-#include "transport/knownhosts.h"
-#include "transport/sshconfig.h"
+#include "transport/auth/knownhosts.h"
+#include "transport/config/sshconfig.h"
 
 #include <QDir>
 #include <QFile>

@@ -7,7 +7,7 @@
 #include "core/untrustedfile.h"
 #include "inventory/hostlist.h"
 #include "inventory/log.h"
-#include "transport/sshconfig.h"
+#include "transport/config/sshconfig.h"
 
 #include <QDir>
 #include <QFile>

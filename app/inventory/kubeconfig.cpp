@@ -3,7 +3,7 @@
 
 // https://kubernetes.io/docs/reference/config-api/kubeconfig.v1/. The users section is never read.
 
-#include "core/yamltree.h"
+#include "core/text/yamltree.h"
 #include "inventory/hostlist.h"
 #include "inventory/inventory.h"
 

@@ -4,7 +4,7 @@
 // Typed hosts are intentional. Files list extra ones: an ssh config has every host ever used.
 
 #include "inventory/inventory.h"
-#include "transport/route.h"
+#include "transport/config/route.h"
 
 #include <QHash>
 #include <QRegularExpression>

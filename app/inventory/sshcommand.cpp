@@ -4,8 +4,8 @@
 #include "inventory/sshcommand.h"
 
 #include "inventory/hostlist.h"
-#include "transport/sshconfig.h"
-#include "transport/sshline.h"
+#include "transport/config/sshconfig.h"
+#include "transport/config/sshline.h"
 
 #include <QRegularExpression>
 

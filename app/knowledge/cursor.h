@@ -5,7 +5,7 @@
 // A position in a pack's JSON that tracks its pointer and reports errors there. Borrowed by the loader while
 // it reads; points into a document that outlives it. One thread.
 
-#include "core/localizedtext.h"
+#include "core/text/localizedtext.h"
 #include "knowledge/knowledgebase.h"
 
 #include <nlohmann/json.hpp>

@@ -3,8 +3,8 @@
 
 #include "knowledge/expressionreader.h"
 
-#include "core/glob.h"
 #include "core/legacynames.h"
+#include "core/text/glob.h"
 #include "knowledge/conditiontext.h"
 #include "knowledge/pattern.h"
 

@@ -5,7 +5,7 @@
 // What a pack contributes to the cluster overview ("Overview" in resources/docs/knowledge.md). Owned by
 // KnowledgeBase, immutable after loading; any thread.
 
-#include "core/localizedtext.h"
+#include "core/text/localizedtext.h"
 
 #include <QStringList>
 

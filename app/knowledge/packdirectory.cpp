@@ -3,7 +3,7 @@
 
 #include "knowledge/packdirectory.h"
 
-#include "core/yamltree.h"
+#include "core/text/yamltree.h"
 #include "knowledge/conditiontext.h"
 
 #include <QDir>

@@ -3,7 +3,7 @@
 
 #include "knowledge/packlint.h"
 
-#include "core/glob.h"
+#include "core/text/glob.h"
 #include "knowledge/expressions.h"
 #include "knowledge/forbidden.h"
 #include "knowledge/pattern.h"

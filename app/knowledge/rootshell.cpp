@@ -3,7 +3,7 @@
 
 #include "knowledge/rootshell.h"
 
-#include "core/glob.h"
+#include "core/text/glob.h"
 #include "guard/referencedpaths.h"
 #include "guard/secretpaths.h"
 #include "knowledge/expressions.h"

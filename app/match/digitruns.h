@@ -7,7 +7,7 @@
 // accept one (\d, \w, .), so they treat lines of the same shape as identical. Plain functions and values, any
 // thread.
 
-#include "core/lineshape.h"
+#include "core/text/lineshape.h"
 #include "match/patterntokens.h"
 
 #include <QByteArray>

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// Caches match results per line shape (core/lineshape.h): lines that differ only in digits and identifiers.
-// Logs of failing nodes are repetitive, so this avoids matching them again. Bounded; used by one thread, for
-// one text.
+// Caches match results per line shape (core/text/lineshape.h): lines that differ only in digits and
+// identifiers. Logs of failing nodes are repetitive, so this avoids matching them again. Bounded; used by one
+// thread, for one text.
 
 #include <QByteArray>
 #include <QByteArrayView>

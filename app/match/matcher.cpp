@@ -3,7 +3,7 @@
 
 #include "match/matcher.h"
 
-#include "core/glob.h"
+#include "core/text/glob.h"
 #include "knowledge/syntaxes.h"
 #include "match/lineshapes.h"
 #include "match/signaturepatterns.h"

@@ -3,7 +3,7 @@
 #pragma once
 
 // The strings a line must contain for a pattern to match, and a test for them that is very cheap once the
-// line's shape (core/lineshape.h) is read. Case-insensitive. Plain values; const use from any thread.
+// line's shape (core/text/lineshape.h) is read. Case-insensitive. Plain values; const use from any thread.
 
 #include "match/patterntokens.h"
 

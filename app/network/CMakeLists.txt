@@ -1,5 +1,9 @@
 gordian_add_module(network
-    SOURCES droplocator.cpp fixparameters.cpp networkpath.cpp networkresults.cpp networksteps.cpp networksummary.cpp nodenetwork.cpp testplan.cpp
-            inconclusive.cpp indirectevidence.cpp servicesample.cpp targetvalidation.cpp testoutcome.cpp
-            attachment.cpp iptablesrules.cpp linkwalk.cpp netns.cpp nftrules.cpp packetwalk.cpp routelookup.cpp routewalk.cpp rulematch.cpp rulewalk.cpp tunnelwalk.cpp
+    SOURCES networkpath.cpp networkresults.cpp networksteps.cpp networksummary.cpp
+            infer/attachment.cpp infer/droplocator.cpp infer/fixparameters.cpp infer/indirectevidence.cpp
+            infer/linkwalk.cpp infer/packetwalk.cpp infer/routelookup.cpp infer/routewalk.cpp infer/rulematch.cpp
+            infer/rulewalk.cpp infer/tunnelwalk.cpp
+            observe/inconclusive.cpp observe/iptablesrules.cpp observe/netns.cpp observe/nftrules.cpp
+            observe/nodenetwork.cpp observe/testoutcome.cpp
+            plan/servicesample.cpp plan/targetvalidation.cpp plan/testplan.cpp
     LINK gordian_core)

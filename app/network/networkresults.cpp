@@ -3,9 +3,9 @@
 
 #include "network/networkresults.h"
 
-#include "network/droplocator.h"
-#include "network/inconclusive.h"
+#include "network/infer/droplocator.h"
 #include "network/networksteps.h"
+#include "network/observe/inconclusive.h"
 
 #include <algorithm>
 #include <array>

@@ -3,7 +3,7 @@
 
 #include "network/networksteps.h"
 
-#include "network/testplan.h"
+#include "network/plan/testplan.h"
 
 #include <algorithm>
 

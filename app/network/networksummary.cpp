@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "core/computedoutput.h"
-#include "network/fixparameters.h"
+#include "network/infer/fixparameters.h"
 #include "network/networksteps.h"
-#include "network/nodenetwork.h"
+#include "network/observe/nodenetwork.h"
 
 namespace gordian {
 

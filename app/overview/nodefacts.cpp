@@ -4,7 +4,7 @@
 #include "overview/nodefacts.h"
 
 #include "core/completeness.h"
-#include "core/glob.h"
+#include "core/text/glob.h"
 
 namespace gordian {
 

@@ -3,7 +3,7 @@
 
 #include "overview/snapshot.h"
 
-#include "core/glob.h"
+#include "core/text/glob.h"
 #include "knowledge/knowledgebase.h"
 #include "overview/overview.h"
 

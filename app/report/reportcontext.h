@@ -5,7 +5,7 @@
 // Context shared by all report formats: options, strings, picture labels. Lives while one report is written
 // and references its input. One thread.
 
-#include "report/caseformatter.h"
+#include "report/summary/caseformatter.h"
 
 #include <QStringList>
 

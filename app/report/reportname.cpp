@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "report/report.h"
 
-#include "report/postmortem.h"
 #include "report/reportcontext.h"
+#include "report/summary/postmortem.h"
 
 #include <QRegularExpression>
 

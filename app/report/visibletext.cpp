@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "report/visibletext.h"
 
-#include "core/characters.h"
+#include "core/text/characters.h"
 
 #include <QStringList>
 

@@ -5,8 +5,8 @@
 // The case behind a report: unchanged, or anonymized and re-evaluated. Takes as long as a diagnosis. Plain
 // values; any thread.
 
+#include "anonymize/anonymize.h"
 #include "pluginhost/pluginhost.h"
-#include "report/anonymize.h"
 
 namespace gordian {
 

@@ -11,7 +11,7 @@
 #include "core/privatefile.h"
 #include "diagnose/diagnose.h"
 #include "inventory/inventory.h"
-#include "report/narrative.h"
+#include "report/summary/narrative.h"
 #include "session/fleet.h"
 #include "session/textsource.h"
 

@@ -6,10 +6,10 @@
 #include "casefile/casestore.h"
 #include "casefile/codenames.h"
 #include "core/freshness.h"
-#include "report/modelanswer.h"
+#include "report/summary/modelanswer.h"
+#include "session/fixing/sametarget.h"
 #include "session/investigation_p.h"
 #include "session/log.h"
-#include "session/sametarget.h"
 
 #include <algorithm>
 

@@ -3,7 +3,7 @@
 
 #include "session/probefollower.h"
 #include "session/casetransportfactory.h"
-#include "transport/sshline.h"
+#include "transport/config/sshline.h"
 
 namespace gordian {
 

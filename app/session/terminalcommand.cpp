@@ -3,7 +3,7 @@
 
 #include "session/terminalcommand.h"
 
-#include "transport/untrustedsettings.h"
+#include "transport/config/untrustedsettings.h"
 
 #include <QFileInfo>
 #include <QRegularExpression>

@@ -1,16 +1,17 @@
 gordian_add_module(transport
-    SOURCES agentbridge.cpp untrustedsettings.cpp forwardpump.cpp hopplan.cpp hostkeycheck.cpp hostpattern.cpp
-            jumploginqueue.cpp keyfile.cpp knownhosts.cpp linkkeepalive.cpp sharedjump.cpp shelllauncher.cpp userauth.cpp
-            authrequest.cpp sshconfig.cpp sshconfigreader.cpp sshcontrol.cpp sshlibrary.cpp sshline.cpp sshlink.cpp sshshell.cpp
-            sshtransport.cpp sshtransport.h sshwire.cpp sshoptions.cpp sshignoredoptions.cpp sshrules.cpp certificateoffer.cpp
-            hostcertificate.cpp hosttrust.cpp proxycommand.cpp revokedkeys.cpp sshalgorithms.cpp sshkeygen.cpp
-            sshworker.cpp sshworker.h tcpconnector.cpp transport.h transportfactory.cpp route.cpp
+    SOURCES forwardpump.cpp linkkeepalive.cpp sharedjump.cpp shelllauncher.cpp sshcontrol.cpp sshlibrary.cpp sshlink.cpp
+            sshshell.cpp sshtransport.cpp sshwire.cpp sshworker.cpp tcpconnector.cpp transport.h transportfactory.cpp
+            auth/agentbridge.cpp auth/authrequest.cpp auth/certificateoffer.cpp auth/hostcertificate.cpp
+            auth/hostkeycheck.cpp auth/hosttrust.cpp auth/jumploginqueue.cpp auth/keyfile.cpp auth/knownhosts.cpp
+            auth/revokedkeys.cpp auth/sshkeygen.cpp auth/userauth.cpp
+            config/hopplan.cpp config/hostpattern.cpp config/proxycommand.cpp config/route.cpp config/sshalgorithms.cpp
+            config/sshconfig.cpp config/sshconfigreader.cpp config/sshignoredoptions.cpp config/sshline.cpp
+            config/sshoptions.cpp config/sshrules.cpp config/untrustedsettings.cpp
     OF_SYSTEM childprocess.cpp configfiles.cpp sockets.cpp
     LINK gordian_core
     PRIVATE_LINK PkgConfig::LIBSSH OpenSSL::Crypto)
 
-# Both run a POSIX shell on this machine.
+# It runs a POSIX shell on this machine.
 if(UNIX)
-    target_sources(gordian_transport PRIVATE localtransport.cpp localtransport.h sshserver.cpp sshserver.h sshserverauth.cpp
-                   sshserverchannel.cpp sshserverconnection.cpp sshserverconnection.h)
+    target_sources(gordian_transport PRIVATE localtransport.cpp)
 endif()

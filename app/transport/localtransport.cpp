@@ -3,9 +3,9 @@
 
 #include "transport/localtransport.h"
 
+#include "transport/config/sshconfig.h"
 #include "transport/log.h"
 #include "transport/posix/pipe.h"
-#include "transport/sshconfig.h"
 
 #include <QCoreApplication>
 #include <QPointer>

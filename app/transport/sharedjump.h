@@ -6,7 +6,7 @@
 // connection. Only its dedicated thread touches the links. Shared by the workers that connect through it; all
 // functions are thread-safe.
 
-#include "transport/proxycommand.h"
+#include "transport/config/proxycommand.h"
 #include "transport/sshlink.h"
 
 #include <QThread>

@@ -3,9 +3,9 @@
 
 #include "transport/sshworker.h"
 
-#include "transport/authrequest.h"
-#include "transport/certificateoffer.h"
-#include "transport/hostkeycheck.h"
+#include "transport/auth/authrequest.h"
+#include "transport/auth/certificateoffer.h"
+#include "transport/auth/hostkeycheck.h"
 #include "transport/linkkeepalive.h"
 #include "transport/log.h"
 #include "transport/sshlibrary.h"

@@ -6,11 +6,11 @@
 // link drops. Owns all the connection's libssh objects, except a jump host handed to a SharedJump. Its
 // signals are for queued connections.
 
-#include "transport/hopplan.h"
-#include "transport/hosttrust.h"
-#include "transport/jumploginqueue.h"
+#include "transport/auth/hosttrust.h"
+#include "transport/auth/jumploginqueue.h"
+#include "transport/auth/userauth.h"
+#include "transport/config/hopplan.h"
 #include "transport/sshcontrol.h"
-#include "transport/userauth.h"
 
 #include <QElapsedTimer>
 #include <QThread>

@@ -3,8 +3,8 @@
 
 #include "transport/transportfactory.h"
 
-#include "transport/hopplan.h"
-#include "transport/jumploginqueue.h"
+#include "transport/auth/jumploginqueue.h"
+#include "transport/config/hopplan.h"
 #include "transport/localtransport.h"
 #include "transport/sshtransport.h"
 

@@ -3,7 +3,7 @@
 
 #include "certificates/certificateset.h"
 
-#include "core/glob.h"
+#include "core/text/glob.h"
 #include "sdk/lines.h"
 
 #include <QCryptographicHash>

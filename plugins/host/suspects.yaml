@@ -1,4 +1,4 @@
-# Suspects when no error gives a cause: app/diagnose/tracing.cpp decides which of these lines relate to a failure.
+# Suspects when no error gives a cause: app/diagnose/hypotheses/tracing.cpp decides which of these lines relate to a failure.
 errors:
   changed-before:
     order: 85

@@ -3,7 +3,7 @@
 
 #include "runtime/runtimereaders.h"
 
-#include "core/toml.h"
+#include "core/text/toml.h"
 #include "sdk/parts.h"
 
 #include <array>

@@ -44,18 +44,20 @@ const DependencyMap &appDependencies()
         {QStringLiteral("fix"), moduleSet("core guard transport collect casefile")},
         {QStringLiteral("inventory"), moduleSet("core transport")},
         {QStringLiteral("casefile"), moduleSet("core guard")},
-        {QStringLiteral("layout"), moduleSet("core")},
-        {QStringLiteral("report"), moduleSet("core knowledge layout casefile network overview")},
+        {QStringLiteral("drawing"), moduleSet("core")},
+        {QStringLiteral("report"), moduleSet("core knowledge drawing casefile network overview")},
+        {QStringLiteral("anonymize"), moduleSet("core report")},
         {QStringLiteral("pluginhost"), moduleSet("core sdk knowledge")},
         {QStringLiteral("demo"), moduleSet("core transport casefile")},
         {QStringLiteral("session"),
-         moduleSet("core sdk guard transport collect knowledge diagnose fix inventory casefile layout report "
-                   "pluginhost demo overview network")},
+         moduleSet(
+             "core sdk guard transport collect knowledge diagnose fix inventory casefile drawing report "
+             "anonymize pluginhost demo overview network")},
         {QStringLiteral("assistant"),
-         moduleSet("core guard knowledge diagnose fix casefile report session network")},
+         moduleSet("core guard knowledge diagnose fix casefile report anonymize session network")},
         {QStringLiteral("cli"),
-         moduleSet("core sdk guard transport collect knowledge diagnose fix inventory casefile layout "
-                   "report pluginhost demo overview session network assistant")},
+         moduleSet("core sdk guard transport collect knowledge diagnose fix inventory casefile drawing "
+                   "report anonymize pluginhost demo overview session network assistant")},
     };
     return arrows;
 }
@@ -115,17 +117,17 @@ QString component(const QString &path, int part)
 QString refusalReason(const Include &include)
 {
     const QString top = component(include.file, 0);
-    const QString room = component(include.file, 1);
+    const QString module = component(include.file, 1);
     const QString target = component(include.path, 0);
     const bool toApp = include.quoted && appDependencies().contains(target)
         && QFile::exists(sourceDir + QStringLiteral("/app/") + include.path);
     const bool toUi = include.quoted && QFile::exists(sourceDir + QStringLiteral("/ui/") + include.path);
     if (top == QLatin1String("app")) {
-        if (!appDependencies().contains(room)) {
-            return QStringLiteral("app/%1 is no room of the architecture").arg(room);
+        if (!appDependencies().contains(module)) {
+            return QStringLiteral("app/%1 is no module of the architecture").arg(module);
         }
-        if (toApp && target != room && !appDependencies()[room].contains(target)) {
-            return QStringLiteral("%1 must not know %2").arg(room, target);
+        if (toApp && target != module && !appDependencies()[module].contains(target)) {
+            return QStringLiteral("%1 must not know %2").arg(module, target);
         }
         if (toUi && !toApp) {
             return QStringLiteral("nothing in app may know ui");
@@ -135,8 +137,9 @@ QString refusalReason(const Include &include)
         && target != QLatin1String("sdk")) {
         return QStringLiteral("plugins see core and sdk only");
     }
-    if (top == QLatin1String("ui") && toUi && target != room && !toApp && !screensOf(room).contains(target)) {
-        return QStringLiteral("ui/%1 must not know ui/%2").arg(room, target);
+    if (top == QLatin1String("ui") && toUi && target != module && !toApp
+        && !screensOf(module).contains(target)) {
+        return QStringLiteral("ui/%1 must not know ui/%2").arg(module, target);
     }
     return {};
 }
@@ -176,10 +179,11 @@ private slots:
     void includesFollowDependencies();
     void detectsForbiddenInclude();
     void everySecurityPromiseNamesAnExistingTest();
-    void libsshHeadersStayInTransportSources();
+    void libsshHeadersStayInSshSources();
     void widgetsStayInUi();
     void topLevelMatchesAllowlist();
     void filesStayWithinSizeLimit();
+    void directoriesStayWithinSizeLimit();
     void classesStayWithinSizeLimit();
     void noTwoClassesShareAName();
     void kubernetesDirectoriesAreNamed();
@@ -214,13 +218,14 @@ void TestArchitecture::detectsForbiddenInclude()
                 .isEmpty());
 }
 
-void TestArchitecture::libsshHeadersStayInTransportSources()
+void TestArchitecture::libsshHeadersStayInSshSources()
 {
     for (const char *top : {"app", "ui", "plugins"}) {
         const auto includes = includesBelow(sourceDir + QLatin1Char('/') + QLatin1String(top));
         for (const Include &include : includes) {
             if (include.path.startsWith(QLatin1String("libssh/"))) {
-                QVERIFY2(include.file.startsWith(QLatin1String("app/transport/"))
+                QVERIFY2((include.file.startsWith(QLatin1String("app/transport/"))
+                          || include.file.startsWith(QLatin1String("app/demo/sshserver")))
                              && include.file.endsWith(QLatin1String(".cpp")),
                          qPrintable(place(include)));
             }
@@ -296,6 +301,17 @@ void TestArchitecture::filesStayWithinSizeLimit()
                      qPrintable(QStringLiteral("%1 has %2 lines").arg(file.fileName()).arg(lines)));
         }
     }
+}
+
+void TestArchitecture::directoriesStayWithinSizeLimit()
+{
+    constexpr int kMaxFiles = 50;
+    QHash<QString, int> counts;
+    for (const QString &file : grepSources("\\A()", "*.cpp") + grepSources("\\A()", "*.h")) {
+        const QString directory = QFileInfo(file).path();
+        QVERIFY2(++counts[directory] <= kMaxFiles, qPrintable(directory));
+    }
+    QVERIFY(!counts.isEmpty());
 }
 
 /// A file limit alone only splits a class across files.

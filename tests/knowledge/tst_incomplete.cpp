@@ -8,9 +8,9 @@
 #include "core/overallhealth.h"
 #include "core/planoutput.h"
 #include "diagnose/diagnose.h"
-#include "diagnose/ruleevaluator.h"
+#include "diagnose/facts/ruleevaluator.h"
 #include "pluginhost/pluginhost.h"
-#include "report/narrative.h"
+#include "report/summary/narrative.h"
 #include "support/casefixture.h"
 #include "support/sourcetree.h"
 

@@ -5,7 +5,7 @@
 // distinguished from lookalikes.
 
 #include "diagnose/diagnose.h"
-#include "diagnose/ruleevaluator.h"
+#include "diagnose/facts/ruleevaluator.h"
 #include "knowledge/packdirectory.h"
 #include "knowledge/packedknowledge.h"
 #include "match/matcher.h"

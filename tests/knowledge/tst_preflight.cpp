@@ -4,14 +4,14 @@
 // Preflight results for clean lab clusters, and for the same cases with evidence removed.
 
 #include "casefile/casestore.h"
-#include "cli/arguments.h"
+#include "cli/options/arguments.h"
 #include "diagnose/diagnose.h"
 #include "overview/snapshot.h"
 #include "pluginhost/pluginhost.h"
-#include "report/brief.h"
-#include "report/calendar.h"
-#include "report/clustercheck.h"
-#include "report/comparison.h"
+#include "report/formats/brief.h"
+#include "report/formats/calendar.h"
+#include "report/summary/clustercheck.h"
+#include "report/summary/comparison.h"
 #include "support/sourcetree.h"
 
 #include <QJsonDocument>

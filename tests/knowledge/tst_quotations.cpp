@@ -10,8 +10,8 @@
 #include "diagnose/diagnose.h"
 #include "network/networksteps.h"
 #include "pluginhost/pluginhost.h"
-#include "report/caseformatter.h"
-#include "report/networksummary.h"
+#include "report/summary/caseformatter.h"
+#include "report/summary/networksummary.h"
 #include "support/casefixture.h"
 #include "support/sourcetree.h"
 

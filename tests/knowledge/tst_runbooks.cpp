@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "pluginhost/pluginhost.h"
-#include "report/causepage.h"
+#include "report/document/causepage.h"
 #include "support/sourcetree.h"
 
 #include <QFile>

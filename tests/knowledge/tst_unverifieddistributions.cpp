@@ -7,7 +7,7 @@
 #include "collect/transcript.h"
 #include "diagnose/diagnose.h"
 #include "pluginhost/pluginhost.h"
-#include "report/narrative.h"
+#include "report/summary/narrative.h"
 #include "session/filereading.h"
 #include "support/casefixture.h"
 #include "support/diagnosistext.h"

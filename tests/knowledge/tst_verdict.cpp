@@ -10,6 +10,7 @@
 #include "support/sourcetree.h"
 
 #include <QDir>
+#include <QDirIterator>
 #include <QRegularExpression>
 #include <QTest>
 
@@ -145,9 +146,10 @@ void TestVerdict::theEngineNamesNoComponentOrProbe()
 {
     static const QRegularExpression literal(QStringLiteral(R"re("([\w.-]+)")re"));
     static const QRegularExpression comment(QStringLiteral("// .*|///<.*"));
-    const QFileInfoList files = QDir(inSources("app/diagnose")).entryInfoList(QDir::Files);
-    QVERIFY(!files.isEmpty());
-    for (const QFileInfo &info : files) {
+    QDirIterator files(inSources("app/diagnose"), QDir::Files, QDirIterator::Subdirectories);
+    QVERIFY(files.hasNext());
+    while (files.hasNext()) {
+        const QFileInfo info = files.nextFileInfo();
         QFile file(info.filePath());
         QVERIFY(file.open(QIODevice::ReadOnly));
         const QString code = QString::fromUtf8(file.readAll()).remove(comment);

@@ -6,7 +6,7 @@
 
 #include "session/investigation.h"
 #include "shared/language.h"
-#include "shared/theme.h"
+#include "shared/style/theme.h"
 #include "support/democluster.h"
 
 #include <QApplication>

@@ -7,8 +7,8 @@
 #include "shared/labels.h"
 #include "shared/language.h"
 #include "shared/layouts.h"
-#include "shared/metrics.h"
 #include "shared/onworker.h"
+#include "shared/style/metrics.h"
 
 #include <QBoxLayout>
 #include <QCheckBox>

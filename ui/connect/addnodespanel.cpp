@@ -6,16 +6,16 @@
 #include "connect/hostfield.h"
 #include "connect/loginoptions.h"
 #include "shared/filedialogs.h"
-#include "shared/icons.h"
 #include "shared/labels.h"
 #include "shared/language.h"
-#include "shared/metrics.h"
 #include "shared/onworker.h"
+#include "shared/style/icons.h"
+#include "shared/style/metrics.h"
 
 #include "inventory/inventory.h"
 #include "inventory/sshcommand.h"
-#include "transport/sshconfig.h"
-#include "transport/sshline.h"
+#include "transport/config/sshconfig.h"
+#include "transport/config/sshline.h"
 
 #include <QAccessible>
 #include <QEvent>

@@ -3,10 +3,10 @@
 
 #include "connect/choicecard.h"
 
-#include "shared/colors.h"
-#include "shared/icons.h"
-#include "shared/metrics.h"
-#include "shared/theme.h"
+#include "shared/style/colors.h"
+#include "shared/style/icons.h"
+#include "shared/style/metrics.h"
+#include "shared/style/theme.h"
 
 #include <QPainter>
 #include <QStyle>

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "connect/clusterdialogs.h"
 
-#include "shared/healthstyle.h"
 #include "shared/labels.h"
 #include "shared/language.h"
-#include "shared/metrics.h"
+#include "shared/style/healthstyle.h"
+#include "shared/style/metrics.h"
 
 #include <QDialog>
 #include <QDialogButtonBox>

@@ -5,7 +5,7 @@
 // The dialogs that save, rename and remove a cluster and show its history. None blocks the event loop. Owned
 // by the Connect page; GUI thread; its arguments outlive it.
 
-#include "session/clustertracker.h"
+#include "session/clusters/clustertracker.h"
 
 class QDialog;
 class QWidget;

@@ -4,7 +4,7 @@
 
 // The texts of the saved clusters table, in the window's language. Pure functions; GUI thread.
 
-#include "session/clusterstore.h"
+#include "session/clusters/clusterstore.h"
 
 #include <QCoreApplication>
 

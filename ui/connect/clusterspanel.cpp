@@ -6,8 +6,8 @@
 #include "connect/clustertable.h"
 #include "shared/labels.h"
 #include "shared/language.h"
-#include "shared/metrics.h"
 #include "shared/preferences.h"
+#include "shared/style/metrics.h"
 
 #include <QAction>
 #include <QEvent>

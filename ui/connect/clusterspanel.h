@@ -5,7 +5,7 @@
 // Saved clusters on Home: the table, Check all, and what to do while there are none. Owned by the Connect
 // page; GUI thread; its arguments outlive it.
 
-#include "session/clusterchecker.h"
+#include "session/clusters/clusterchecker.h"
 #include "shared/livetext.h"
 
 #include <QWidget>

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "connect/clustertable.h"
 
-#include "shared/colors.h"
-#include "shared/healthstyle.h"
 #include "shared/labels.h"
-#include "shared/metrics.h"
+#include "shared/style/colors.h"
+#include "shared/style/healthstyle.h"
+#include "shared/style/metrics.h"
 
 #include <QEvent>
 #include <QHBoxLayout>

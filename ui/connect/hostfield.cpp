@@ -3,11 +3,11 @@
 #include "connect/hostfield.h"
 
 #include "connect/textbox.h"
-#include "shared/colors.h"
-#include "shared/icons.h"
 #include "shared/labels.h"
-#include "shared/metrics.h"
 #include "shared/pill.h"
+#include "shared/style/colors.h"
+#include "shared/style/icons.h"
+#include "shared/style/metrics.h"
 
 #include <QHBoxLayout>
 #include <QKeyEvent>

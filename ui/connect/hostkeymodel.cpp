@@ -4,7 +4,7 @@
 #include "connect/hostkeymodel.h"
 
 #include "shared/labels.h"
-#include "shared/theme.h"
+#include "shared/style/theme.h"
 
 namespace gordian::ui {
 

@@ -5,7 +5,7 @@
 
 #include "connect/hostkeymodel.h"
 #include "shared/labels.h"
-#include "shared/metrics.h"
+#include "shared/style/metrics.h"
 
 #include "session/investigation.h"
 

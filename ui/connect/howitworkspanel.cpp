@@ -4,8 +4,8 @@
 #include "connect/howitworkspanel.h"
 
 #include "shared/labels.h"
-#include "shared/metrics.h"
 #include "shared/pill.h"
+#include "shared/style/metrics.h"
 
 #include <QEvent>
 #include <QHBoxLayout>

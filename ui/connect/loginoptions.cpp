@@ -4,9 +4,9 @@
 #include "connect/loginoptions.h"
 
 #include "shared/filedialogs.h"
-#include "shared/metrics.h"
 #include "shared/preferences.h"
-#include "shared/theme.h"
+#include "shared/style/metrics.h"
+#include "shared/style/theme.h"
 
 #include <QCheckBox>
 #include <QComboBox>

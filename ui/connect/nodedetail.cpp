@@ -5,11 +5,11 @@
 
 #include "shared/labels.h"
 #include "shared/language.h"
-#include "shared/metrics.h"
+#include "shared/style/metrics.h"
 #include "shared/summary.h"
 
 #include "session/investigation.h"
-#include "transport/route.h"
+#include "transport/config/route.h"
 
 #include <QClipboard>
 #include <QEvent>

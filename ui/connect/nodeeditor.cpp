@@ -4,7 +4,7 @@
 #include "connect/nodeeditor.h"
 
 #include "shared/labels.h"
-#include "shared/metrics.h"
+#include "shared/style/metrics.h"
 
 #include "inventory/hostlist.h"
 

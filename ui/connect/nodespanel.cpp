@@ -7,9 +7,9 @@
 #include "connect/nodeeditor.h"
 #include "shared/labels.h"
 #include "shared/language.h"
-#include "shared/metrics.h"
 #include "shared/nodedelegate.h"
 #include "shared/noderows.h"
+#include "shared/style/metrics.h"
 
 #include "session/investigation.h"
 

@@ -3,8 +3,8 @@
 #include "connect/othersourcespanel.h"
 
 #include "connect/choicecard.h"
-#include "shared/healthstyle.h"
-#include "shared/metrics.h"
+#include "shared/style/healthstyle.h"
+#include "shared/style/metrics.h"
 
 #include <QEvent>
 #include <QHBoxLayout>

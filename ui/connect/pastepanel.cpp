@@ -5,7 +5,7 @@
 
 #include "connect/textbox.h"
 #include "shared/labels.h"
-#include "shared/metrics.h"
+#include "shared/style/metrics.h"
 
 #include <QEvent>
 #include <QHBoxLayout>

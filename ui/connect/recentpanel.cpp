@@ -5,8 +5,8 @@
 
 #include "connect/choicecard.h"
 #include "shared/labels.h"
-#include "shared/metrics.h"
 #include "shared/recent.h"
+#include "shared/style/metrics.h"
 
 #include "session/investigation.h"
 

@@ -4,7 +4,7 @@
 #include "connect/secretpanel.h"
 
 #include "shared/labels.h"
-#include "shared/metrics.h"
+#include "shared/style/metrics.h"
 
 #include "session/investigation.h"
 

@@ -3,8 +3,8 @@
 
 #include "evidence/evidenceeditor.h"
 
-#include "shared/colors.h"
-#include "shared/theme.h"
+#include "shared/style/colors.h"
+#include "shared/style/theme.h"
 
 #include <QPaintEvent>
 #include <QPainter>

@@ -7,7 +7,7 @@
 #include "shared/commandtext.h"
 #include "shared/exacttext.h"
 #include "shared/labels.h"
-#include "shared/metrics.h"
+#include "shared/style/metrics.h"
 
 #include <QEvent>
 #include <QHBoxLayout>

@@ -8,8 +8,8 @@
 #include "evidence/evidencemenu.h"
 #include "evidence/viewoptionsbar.h"
 #include "shared/exacttext.h"
-#include "shared/metrics.h"
-#include "shared/theme.h"
+#include "shared/style/metrics.h"
+#include "shared/style/theme.h"
 
 #include <QAction>
 #include <QClipboard>

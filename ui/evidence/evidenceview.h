@@ -10,7 +10,7 @@
 #include "evidence/evidencepage.h"
 #include "evidence/evidencesearch.h"
 #include "evidence/evidencetexts.h"
-#include "shared/syntaxcolors.h"
+#include "shared/style/syntaxcolors.h"
 
 #include <QFutureWatcher>
 #include <QWidget>

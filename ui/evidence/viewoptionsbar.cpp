@@ -4,8 +4,8 @@
 #include "evidence/viewoptionsbar.h"
 
 #include "knowledge/syntaxes.h"
-#include "shared/metrics.h"
-#include "shared/theme.h"
+#include "shared/style/metrics.h"
+#include "shared/style/theme.h"
 
 #include <QAction>
 #include <QComboBox>

@@ -4,11 +4,11 @@
 #include "findings/annotatedlines.h"
 
 #include "findings/paintedbutton.h"
-#include "report/annotatedtext.h"
-#include "shared/colors.h"
+#include "report/summary/annotatedtext.h"
 #include "shared/layouts.h"
-#include "shared/metrics.h"
 #include "shared/pill.h"
+#include "shared/style/colors.h"
+#include "shared/style/metrics.h"
 
 #include <QBoxLayout>
 #include <QPainter>

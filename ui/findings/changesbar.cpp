@@ -5,8 +5,8 @@
 
 #include "shared/exacttext.h"
 #include "shared/labels.h"
-#include "shared/metrics.h"
-#include "shared/theme.h"
+#include "shared/style/metrics.h"
+#include "shared/style/theme.h"
 
 #include <QAccessible>
 #include <QEvent>

@@ -6,7 +6,7 @@
 #include "findings/paintedbutton.h"
 #include "shared/commandtext.h"
 #include "shared/labels.h"
-#include "shared/metrics.h"
+#include "shared/style/metrics.h"
 
 #include <QBoxLayout>
 #include <QPushButton>

@@ -4,7 +4,7 @@
 #include "findings/componentmenu.h"
 
 #include "knowledge/syntaxes.h"
-#include "session/restart.h"
+#include "session/fixing/restart.h"
 #include "shared/exacttext.h"
 
 #include <QClipboard>

@@ -5,11 +5,11 @@
 
 #include "findings/commandcard.h"
 #include "findings/paintedbutton.h"
-#include "shared/colors.h"
-#include "shared/healthstyle.h"
 #include "shared/labels.h"
 #include "shared/layouts.h"
-#include "shared/metrics.h"
+#include "shared/style/colors.h"
+#include "shared/style/healthstyle.h"
+#include "shared/style/metrics.h"
 
 #include <QApplication>
 #include <QBoxLayout>

@@ -3,8 +3,8 @@
 
 #include "findings/diagnosiscontext.h"
 
-#include "report/headline.h"
-#include "report/impactsummary.h"
+#include "report/summary/headline.h"
+#include "report/summary/impactsummary.h"
 
 #include <QRegularExpression>
 

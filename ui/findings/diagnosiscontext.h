@@ -7,8 +7,8 @@
 
 #include "findings/detailrow.h"
 #include "findings/findingscontent.h"
-#include "report/caseformatter.h"
-#include "report/componentstate.h"
+#include "report/summary/caseformatter.h"
+#include "report/summary/componentstate.h"
 
 namespace gordian::ui {
 

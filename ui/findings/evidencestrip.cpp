@@ -4,10 +4,10 @@
 #include "findings/evidencestrip.h"
 
 #include "findings/paintedbutton.h"
-#include "shared/colors.h"
 #include "shared/labels.h"
 #include "shared/layouts.h"
-#include "shared/metrics.h"
+#include "shared/style/colors.h"
+#include "shared/style/metrics.h"
 
 #include <QBoxLayout>
 #include <QPainter>

@@ -6,7 +6,7 @@
 
 #include "diagnose/changes.h"
 #include "findings/findingsnames.h"
-#include "report/narrative.h"
+#include "report/summary/narrative.h"
 
 #include <QSet>
 

@@ -6,7 +6,7 @@
 // one, so that selection and scroll position hold. Owned by the page; GUI thread.
 
 #include "findings/findingsnames.h"
-#include "shared/healthicons.h"
+#include "shared/style/healthicons.h"
 
 #include <QAbstractTableModel>
 

@@ -3,7 +3,7 @@
 
 #include "findings/findingspanel.h"
 
-#include "shared/metrics.h"
+#include "shared/style/metrics.h"
 
 #include <QCheckBox>
 #include <QEvent>

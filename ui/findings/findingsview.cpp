@@ -15,11 +15,11 @@
 #include "findings/verdictbanner.h"
 #include "graph/graphpanel.h"
 #include "graph/graphview.h"
-#include "report/annotatedtext.h"
+#include "report/summary/annotatedtext.h"
 #include "shared/labels.h"
 #include "shared/layouts.h"
-#include "shared/metrics.h"
 #include "shared/panel.h"
+#include "shared/style/metrics.h"
 
 #include <QApplication>
 #include <QClipboard>

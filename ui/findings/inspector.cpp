@@ -5,13 +5,13 @@
 
 #include "findings/detaillist.h"
 #include "findings/paintedbutton.h"
-#include "shared/colors.h"
 #include "shared/healthbadge.h"
-#include "shared/icons.h"
 #include "shared/labels.h"
 #include "shared/layouts.h"
-#include "shared/metrics.h"
 #include "shared/panel.h"
+#include "shared/style/colors.h"
+#include "shared/style/icons.h"
+#include "shared/style/metrics.h"
 
 #include <QEvent>
 #include <QPainter>

@@ -7,7 +7,7 @@
 #include "findings/causedetails.h"
 #include "findings/componentmenu.h"
 #include "overview/overview.h"
-#include "session/restart.h"
+#include "session/fixing/restart.h"
 #include "shared/summary.h"
 
 namespace gordian::ui {

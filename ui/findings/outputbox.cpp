@@ -3,7 +3,7 @@
 
 #include "findings/outputbox.h"
 
-#include "shared/theme.h"
+#include "shared/style/theme.h"
 
 #include <QMimeData>
 

@@ -3,9 +3,9 @@
 
 #include "findings/paintedbutton.h"
 
-#include "shared/colors.h"
 #include "shared/exacttext.h"
-#include "shared/icons.h"
+#include "shared/style/colors.h"
+#include "shared/style/icons.h"
 
 #include <QClipboard>
 #include <QContextMenuEvent>

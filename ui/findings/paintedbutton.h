@@ -6,7 +6,7 @@
 // cheaper than labels in a layout. Owned by its parent; GUI thread.
 
 #include "findings/detailrow.h"
-#include "shared/theme.h"
+#include "shared/style/theme.h"
 
 #include <QAbstractButton>
 

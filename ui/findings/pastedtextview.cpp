@@ -14,9 +14,9 @@
 #include "graph/componentstrip.h"
 #include "shared/labels.h"
 #include "shared/layouts.h"
-#include "shared/metrics.h"
 #include "shared/panel.h"
 #include "shared/segmentedcontrol.h"
+#include "shared/style/metrics.h"
 
 #include <QAccessible>
 #include <QPushButton>

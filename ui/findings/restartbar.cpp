@@ -4,8 +4,8 @@
 #include "findings/restartbar.h"
 
 #include "core/utc.h"
-#include "shared/colors.h"
-#include "shared/theme.h"
+#include "shared/style/colors.h"
+#include "shared/style/theme.h"
 
 #include <QPainter>
 

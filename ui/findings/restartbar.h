@@ -4,7 +4,7 @@
 
 // The runs and exits of one component over time. Owned by the inspector; GUI thread.
 
-#include "report/timelinepicture.h"
+#include "drawing/timelinepicture.h"
 
 #include <QWidget>
 

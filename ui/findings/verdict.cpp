@@ -4,8 +4,8 @@
 #include "findings/verdict.h"
 
 #include "findings/causedetails.h"
-#include "report/brief.h"
-#include "report/leadingsymptom.h"
+#include "report/formats/brief.h"
+#include "report/summary/leadingsymptom.h"
 
 namespace gordian::ui {
 

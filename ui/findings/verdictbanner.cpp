@@ -9,7 +9,7 @@
 #include "findings/paintedbutton.h"
 #include "shared/exacttext.h"
 #include "shared/labels.h"
-#include "shared/metrics.h"
+#include "shared/style/metrics.h"
 
 #include <QAccessible>
 #include <QBoxLayout>

@@ -1,6 +1,8 @@
 gordian_add_screen(fixes
-    SOURCES causedelegate.cpp causelistmodel.cpp causeitems.cpp diffparts.cpp diffview.cpp fixespage.cpp fixrunadvice.cpp fixrunsidebar.cpp
-            fixruncard.cpp fixrunpanel.cpp fixrunpresenter.cpp fixrunpreview.cpp fixruntexts.cpp outputtext.cpp
-            planmarkdown.cpp fixcard.cpp stepcard.cpp stepssidebar.cpp unfinishedbar.cpp
-            fixlayout.cpp fixrunlog.cpp recoverydialog.cpp recoverywidgets.cpp rollbackbar.cpp steprow.cpp transcriptpanel.cpp
+    SOURCES causedelegate.cpp causeitems.cpp causelistmodel.cpp fixcard.cpp fixespage.cpp fixlayout.cpp planmarkdown.cpp
+            recoverydialog.cpp recoverywidgets.cpp rollbackbar.cpp stepcard.cpp steprow.cpp stepssidebar.cpp
+            unfinishedbar.cpp
+            run/diffparts.cpp run/diffview.cpp run/fixrunadvice.cpp run/fixruncard.cpp run/fixrunlog.cpp
+            run/fixrunpanel.cpp run/fixrunpresenter.cpp run/fixrunpreview.cpp run/fixrunsidebar.cpp run/fixruntexts.cpp
+            run/outputtext.cpp run/transcriptpanel.cpp
     LINK gordian_ui_shared gordian_report gordian_session)

@@ -4,9 +4,9 @@
 #include "fixes/causedelegate.h"
 
 #include "fixes/causelistmodel.h"
-#include "shared/colors.h"
-#include "shared/metrics.h"
-#include "shared/theme.h"
+#include "shared/style/colors.h"
+#include "shared/style/metrics.h"
+#include "shared/style/theme.h"
 
 #include <QPainter>
 #include <QTextLayout>

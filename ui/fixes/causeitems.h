@@ -5,7 +5,7 @@
 // Entries of the Fix page, from the narrator: each cause once regardless of node count, with known facts and
 // next probes ahead of guesses. Pure function; any thread.
 
-#include "report/narrative.h"
+#include "report/summary/narrative.h"
 
 namespace gordian::ui {
 

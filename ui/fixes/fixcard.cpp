@@ -3,10 +3,10 @@
 
 #include "fixes/fixcard.h"
 
-#include "fixes/fixrunpreview.h"
+#include "fixes/run/fixrunpreview.h"
 #include "shared/labels.h"
-#include "shared/metrics.h"
 #include "shared/pill.h"
+#include "shared/style/metrics.h"
 
 #include <QPushButton>
 #include <QVBoxLayout>

@@ -7,7 +7,7 @@
 // outlive it.
 
 #include "fixes/causeitems.h"
-#include "session/nodewatch.h"
+#include "session/fixing/nodewatch.h"
 
 #include <QWidget>
 

@@ -5,7 +5,7 @@
 
 #include "shared/labels.h"
 #include "shared/layouts.h"
-#include "shared/metrics.h"
+#include "shared/style/metrics.h"
 
 #include <QGridLayout>
 #include <QHBoxLayout>

@@ -4,7 +4,7 @@
 
 // What a recovery adds to the fix panel. Owned by the panel; GUI thread.
 
-#include "fixes/fixrunpresenter.h"
+#include "fixes/run/fixrunpresenter.h"
 
 #include <QWidget>
 

@@ -3,8 +3,8 @@
 
 #include "fixes/rollbackbar.h"
 
-#include "fixes/fixrunpresenter.h"
-#include "shared/metrics.h"
+#include "fixes/run/fixrunpresenter.h"
+#include "shared/style/metrics.h"
 
 #include <QEvent>
 #include <QHBoxLayout>

@@ -3,11 +3,11 @@
 
 #include "fixes/steprow.h"
 
-#include "shared/colors.h"
-#include "shared/healthstyle.h"
-#include "shared/icons.h"
-#include "shared/metrics.h"
-#include "shared/theme.h"
+#include "shared/style/colors.h"
+#include "shared/style/healthstyle.h"
+#include "shared/style/icons.h"
+#include "shared/style/metrics.h"
+#include "shared/style/theme.h"
 
 #include <QPainter>
 

@@ -4,7 +4,7 @@
 #include "fixes/stepssidebar.h"
 
 #include "shared/labels.h"
-#include "shared/metrics.h"
+#include "shared/style/metrics.h"
 
 #include <QPushButton>
 #include <QStyle>

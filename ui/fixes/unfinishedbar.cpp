@@ -3,11 +3,11 @@
 
 #include "fixes/unfinishedbar.h"
 
-#include "fixes/fixrunpresenter.h"
+#include "fixes/run/fixrunpresenter.h"
 #include "shared/healthbadge.h"
 #include "shared/labels.h"
 #include "shared/layouts.h"
-#include "shared/metrics.h"
+#include "shared/style/metrics.h"
 
 #include <QHBoxLayout>
 #include <QPushButton>

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "graph/componentstrip.h"
 
-#include "report/graphpainter.h"
-#include "shared/colors.h"
+#include "drawing/graphpainter.h"
 #include "shared/labels.h"
+#include "shared/style/colors.h"
 
 #include <QAbstractButton>
 #include <QEvent>

@@ -5,7 +5,7 @@
 // A row of component cards joined by arrows, which wraps if it does not fit. Each card is a button. Owned by
 // its parent; GUI thread.
 
-#include "report/componentstate.h"
+#include "report/summary/componentstate.h"
 
 #include <QWidget>
 

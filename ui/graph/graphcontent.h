@@ -5,7 +5,7 @@
 // GUI additions to the graph content shared with the reports. Plain values; any thread.
 
 #include "core/overallhealth.h"
-#include "report/graphcontent.h"
+#include "drawing/graphcontent.h"
 
 namespace gordian::ui {
 

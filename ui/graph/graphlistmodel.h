@@ -6,7 +6,7 @@
 // its panel; GUI thread.
 
 #include "graph/graphcontent.h"
-#include "shared/healthicons.h"
+#include "shared/style/healthicons.h"
 
 #include <QAbstractTableModel>
 

@@ -5,10 +5,11 @@
 
 #include "graph/graphlistmodel.h"
 #include "graph/graphview.h"
+#include "report/summary/graphsummary.h"
 #include "shared/labels.h"
-#include "shared/metrics.h"
 #include "shared/segmentedcontrol.h"
-#include "shared/theme.h"
+#include "shared/style/metrics.h"
+#include "shared/style/theme.h"
 
 #include <QEvent>
 #include <QHBoxLayout>

@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "graph/graphview.h"
 
+#include "drawing/graphpainter.h"
 #include "graph/graphaccessible.h"
-#include "report/graphpainter.h"
-#include "shared/colors.h"
-#include "shared/metrics.h"
+#include "shared/style/colors.h"
+#include "shared/style/metrics.h"
 
 #include <QContextMenuEvent>
 #include <QGestureEvent>

@@ -5,10 +5,10 @@
 // The dependency graph, identical to the one in reports, with a fixed legend. It shows the cluster or one
 // node. Until the user zooms or pans, it is laid out again on each resize. Owned by its panel; GUI thread.
 
+#include "drawing/graphfigures.h"
 #include "graph/graphcamera.h"
 #include "graph/graphcontent.h"
 #include "graph/graphnavigation.h"
-#include "report/graphfigures.h"
 
 #include <QWidget>
 

@@ -5,7 +5,7 @@
 // Everything that was collected, as a list of logs, files and command outputs. Each collected byte is in
 // exactly one source. Pure functions and plain values that share the case's bytes; any thread.
 
-#include "report/caseformatter.h"
+#include "report/summary/caseformatter.h"
 
 namespace gordian::ui {
 

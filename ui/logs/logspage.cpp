@@ -9,7 +9,7 @@
 #include "session/investigation.h"
 #include "shared/emptystate.h"
 #include "shared/language.h"
-#include "shared/metrics.h"
+#include "shared/style/metrics.h"
 
 #include <QKeyEvent>
 #include <QLineEdit>

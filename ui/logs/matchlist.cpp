@@ -3,10 +3,10 @@
 
 #include "logs/matchlist.h"
 
-#include "shared/colors.h"
 #include "shared/labels.h"
-#include "shared/metrics.h"
 #include "shared/rowtable.h"
+#include "shared/style/colors.h"
+#include "shared/style/metrics.h"
 
 #include <QHeaderView>
 #include <QPainter>

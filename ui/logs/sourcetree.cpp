@@ -3,12 +3,12 @@
 
 #include "logs/sourcetree.h"
 
-#include "shared/colors.h"
-#include "shared/icons.h"
 #include "shared/language.h"
-#include "shared/metrics.h"
 #include "shared/pill.h"
-#include "shared/theme.h"
+#include "shared/style/colors.h"
+#include "shared/style/icons.h"
+#include "shared/style/metrics.h"
+#include "shared/style/theme.h"
 
 #include <QPainter>
 #include <QScopedValueRollback>

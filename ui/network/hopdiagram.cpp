@@ -3,13 +3,13 @@
 
 #include "network/hopdiagram.h"
 
-#include "report/hopicon.h"
-#include "shared/colors.h"
-#include "shared/healthstyle.h"
-#include "shared/icons.h"
+#include "report/summary/hopicon.h"
 #include "shared/labels.h"
-#include "shared/metrics.h"
 #include "shared/pill.h"
+#include "shared/style/colors.h"
+#include "shared/style/healthstyle.h"
+#include "shared/style/icons.h"
+#include "shared/style/metrics.h"
 
 #include <QPainter>
 

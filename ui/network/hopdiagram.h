@@ -5,7 +5,7 @@
 // The hops of one path, grouped by node. If they do not fit one row, each node gets its own. Owned by its
 // parent; GUI thread.
 
-#include "report/networksummary.h"
+#include "report/summary/networksummary.h"
 
 #include <QWidget>
 

@@ -5,8 +5,8 @@
 
 #include "network/pathpanel.h"
 #include "network/testgridview.h"
-#include "shared/metrics.h"
 #include "shared/segmentedcontrol.h"
+#include "shared/style/metrics.h"
 
 namespace gordian::ui {
 

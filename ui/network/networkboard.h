@@ -5,7 +5,7 @@
 // The two matrices above the details of the selected cell. The matrices become tabs if they do not fit side
 // by side. Owned by its parent; GUI thread.
 
-#include "report/networksummary.h"
+#include "report/summary/networksummary.h"
 
 #include <QWidget>
 

@@ -6,15 +6,15 @@
 #include "demo/demonode.h"
 #include "demo/healthydemo.h"
 #include "network/networkboard.h"
-#include "report/caseformatter.h"
+#include "report/summary/caseformatter.h"
 #include "session/investigation.h"
 #include "shared/emptystate.h"
 #include "shared/labels.h"
 #include "shared/language.h"
-#include "shared/metrics.h"
 #include "shared/onworker.h"
 #include "shared/panel.h"
 #include "shared/preferences.h"
+#include "shared/style/metrics.h"
 #include "shared/verdictstatus.h"
 
 #include <QPushButton>

@@ -6,7 +6,7 @@
 // would send. It is computed on a worker, and only while it is visible. Owned by the main window; GUI thread;
 // the investigation and the language outlive it.
 
-#include "report/networksummary.h"
+#include "report/summary/networksummary.h"
 
 #include <QScrollArea>
 

@@ -5,9 +5,9 @@
 
 #include "network/hopdiagram.h"
 #include "report/visibletext.h"
-#include "shared/colors.h"
 #include "shared/labels.h"
-#include "shared/metrics.h"
+#include "shared/style/colors.h"
+#include "shared/style/metrics.h"
 
 #include <QGridLayout>
 #include <QPainter>

@@ -5,7 +5,7 @@
 // One cell in detail: its hops, the rule or setting that drops the packets, and its tests. Owned by its
 // parent; GUI thread.
 
-#include "report/networksummary.h"
+#include "report/summary/networksummary.h"
 #include "shared/panel.h"
 
 class QPushButton;

@@ -3,10 +3,10 @@
 
 #include "network/testgridview.h"
 
-#include "shared/colors.h"
-#include "shared/healthstyle.h"
 #include "shared/labels.h"
-#include "shared/metrics.h"
+#include "shared/style/colors.h"
+#include "shared/style/healthstyle.h"
+#include "shared/style/metrics.h"
 
 #include <QEvent>
 #include <QHeaderView>

@@ -4,7 +4,7 @@
 
 // A matrix of test results. Only the visible cells are painted. Owned by its parent; GUI thread.
 
-#include "report/networksummary.h"
+#include "report/summary/networksummary.h"
 
 #include <QTableView>
 

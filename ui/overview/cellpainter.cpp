@@ -4,10 +4,10 @@
 #include "overview/cellpainter.h"
 
 #include "report/visibletext.h"
-#include "shared/healthstyle.h"
-#include "shared/metrics.h"
 #include "shared/pill.h"
-#include "shared/theme.h"
+#include "shared/style/healthstyle.h"
+#include "shared/style/metrics.h"
+#include "shared/style/theme.h"
 
 #include <QPainter>
 

@@ -6,7 +6,7 @@
 // changes. GUI thread.
 
 #include "overview/tablecontent.h"
-#include "shared/colors.h"
+#include "shared/style/colors.h"
 
 #include <QFont>
 

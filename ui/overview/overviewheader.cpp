@@ -6,8 +6,8 @@
 #include "graph/componentstrip.h"
 #include "shared/healthbadge.h"
 #include "shared/labels.h"
-#include "shared/metrics.h"
 #include "shared/pill.h"
+#include "shared/style/metrics.h"
 
 #include <QMenu>
 #include <QPushButton>

@@ -5,8 +5,8 @@
 // The top of the Overview page: the verdict and the main components. Owned by the page; GUI thread.
 
 #include "overview/overview.h"
-#include "report/componentstate.h"
-#include "report/narrative.h"
+#include "report/summary/componentstate.h"
+#include "report/summary/narrative.h"
 #include "shared/panel.h"
 
 class QPushButton;

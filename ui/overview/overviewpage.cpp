@@ -9,14 +9,14 @@
 #include "overview/overviewheader.h"
 #include "overview/preflightpanel.h"
 #include "overview/tablepanel.h"
-#include "report/calendar.h"
+#include "report/formats/calendar.h"
 #include "session/investigation.h"
 #include "shared/filedialogs.h"
 #include "shared/labels.h"
 #include "shared/language.h"
-#include "shared/metrics.h"
 #include "shared/onworker.h"
 #include "shared/segmentedcontrol.h"
+#include "shared/style/metrics.h"
 
 #include <QGridLayout>
 #include <QProgressBar>

@@ -4,7 +4,7 @@
 #include "overview/overviewtable.h"
 
 #include "shared/labels.h"
-#include "shared/metrics.h"
+#include "shared/style/metrics.h"
 
 #include <QHeaderView>
 #include <QKeyEvent>

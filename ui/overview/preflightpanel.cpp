@@ -5,7 +5,7 @@
 #include "shared/commandbox.h"
 #include "shared/healthbadge.h"
 #include "shared/labels.h"
-#include "shared/metrics.h"
+#include "shared/style/metrics.h"
 
 #include <QPushButton>
 

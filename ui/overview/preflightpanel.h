@@ -4,7 +4,7 @@
 
 // The result of a preflight check, on the Overview page. Owned by the page; GUI thread.
 
-#include "report/preflightsummary.h"
+#include "report/summary/preflightsummary.h"
 #include "shared/panel.h"
 
 namespace gordian::ui {

@@ -4,7 +4,7 @@
 #include "overview/tablepanel.h"
 
 #include "shared/labels.h"
-#include "shared/metrics.h"
+#include "shared/style/metrics.h"
 
 namespace gordian::ui {
 

@@ -11,10 +11,10 @@
 #include "shared/emptystate.h"
 #include "shared/labels.h"
 #include "shared/language.h"
-#include "shared/metrics.h"
+#include "shared/style/metrics.h"
 #include "shared/summary.h"
 
-#include "report/headline.h"
+#include "report/summary/headline.h"
 #include "session/investigation.h"
 
 #include <QEvent>

@@ -8,7 +8,7 @@
 #include "shared/noderows.h"
 #include "shared/summary.h"
 
-#include "report/componentstate.h"
+#include "report/summary/componentstate.h"
 #include "session/investigation.h"
 
 #include <QCoreApplication>

@@ -4,7 +4,7 @@
 
 // The commands that ran on one node, as they complete. Owned by the Collect page; GUI thread.
 
-#include "report/caseformatter.h"
+#include "report/summary/caseformatter.h"
 #include "shared/panel.h"
 
 class QStandardItemModel;

@@ -8,7 +8,7 @@
 #include "shared/rowtable.h"
 #include "shared/summary.h"
 
-#include "report/caseformatter.h"
+#include "report/summary/caseformatter.h"
 #include "session/investigation.h"
 
 #include <QHeaderView>

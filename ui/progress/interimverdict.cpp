@@ -7,9 +7,9 @@
 #include "shared/healthbadge.h"
 #include "shared/labels.h"
 #include "shared/language.h"
-#include "shared/metrics.h"
+#include "shared/style/metrics.h"
 
-#include "report/leadingsymptom.h"
+#include "report/summary/leadingsymptom.h"
 #include "report/visibletext.h"
 #include "session/investigation.h"
 

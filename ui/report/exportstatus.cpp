@@ -3,7 +3,7 @@
 #include "report/exportstatus.h"
 
 #include "shared/labels.h"
-#include "shared/metrics.h"
+#include "shared/style/metrics.h"
 
 #include <QBoxLayout>
 #include <QDesktopServices>

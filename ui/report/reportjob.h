@@ -6,7 +6,7 @@
 // data), without blocking the UI. The plugins outlive every job.
 
 #include "core/result.h"
-#include "report/documentpieces.h"
+#include "report/document/documentpieces.h"
 #include "session/exportedcase.h"
 
 #include <QFuture>

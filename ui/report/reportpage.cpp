@@ -9,11 +9,11 @@
 #include "shared/filedialogs.h"
 #include "shared/labels.h"
 #include "shared/language.h"
-#include "shared/metrics.h"
+#include "shared/style/metrics.h"
 
 #include "session/investigation.h"
-#include "shared/colors.h"
 #include "shared/panel.h"
+#include "shared/style/colors.h"
 
 #include <QCheckBox>
 #include <QClipboard>

@@ -3,7 +3,7 @@
 
 #include "report/reportpreview.h"
 
-#include "shared/metrics.h"
+#include "shared/style/metrics.h"
 
 #include <QElapsedTimer>
 #include <QScrollBar>

@@ -5,7 +5,7 @@
 // The report preview. Qt lays out a whole document at once, which takes a second for ten nodes, so pieces are
 // appended a few at a time to keep the UI responsive. Owned by the report page; GUI thread.
 
-#include "report/documentpieces.h"
+#include "report/document/documentpieces.h"
 
 #include <QTextBrowser>
 #include <QTimer>

@@ -1,9 +1,10 @@
 gordian_add_screen(shared
-    SOURCES basestyle.cpp colors.cpp emptystate.cpp filedialogs.cpp flowtext.cpp healthbadge.cpp healthstyle.cpp icons.cpp labels.cpp
-            language.cpp messagebar.cpp nodedelegate.cpp nodemodel.cpp noderows.cpp recent.cpp stylesheet.cpp
-            currentnarrative.cpp layouts.cpp rowtable.cpp
-            summary.cpp syntaxcolors.cpp theme.cpp exacttext.cpp
-            commandbox.cpp commandtext.cpp panel.cpp pill.cpp segmentedcontrol.cpp verdictstatus.cpp
+    SOURCES commandbox.cpp commandtext.cpp currentnarrative.cpp emptystate.cpp exacttext.cpp filedialogs.cpp
+            flowtext.cpp healthbadge.cpp labels.cpp language.cpp layouts.cpp messagebar.cpp nodedelegate.cpp
+            nodemodel.cpp noderows.cpp panel.cpp pill.cpp recent.cpp rowtable.cpp segmentedcontrol.cpp summary.cpp
+            verdictstatus.cpp
+            style/basestyle.cpp style/colors.cpp style/healthstyle.cpp style/icons.cpp style/stylesheet.cpp
+            style/syntaxcolors.cpp style/theme.cpp
     LINK gordian_core gordian_report gordian_session Qt6::Concurrent
     PRIVATE_LINK gordian_highlighting gordian_syntax)
 

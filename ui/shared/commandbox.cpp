@@ -5,7 +5,7 @@
 
 #include "shared/commandtext.h"
 #include "shared/labels.h"
-#include "shared/metrics.h"
+#include "shared/style/metrics.h"
 
 #include <QHBoxLayout>
 #include <QPushButton>

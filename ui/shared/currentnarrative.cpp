@@ -5,8 +5,8 @@
 
 #include "shared/language.h"
 
-#include "report/componentstate.h"
-#include "report/headline.h"
+#include "report/summary/componentstate.h"
+#include "report/summary/headline.h"
 #include "session/investigation.h"
 
 namespace gordian::ui {

@@ -4,7 +4,7 @@
 
 // The narrator's current account of an investigation, in the UI language. GUI thread.
 
-#include "report/narrative.h"
+#include "report/summary/narrative.h"
 
 namespace gordian {
 class Investigation;

@@ -3,10 +3,10 @@
 
 #include "shared/emptystate.h"
 
-#include "shared/colors.h"
-#include "shared/icons.h"
 #include "shared/labels.h"
-#include "shared/metrics.h"
+#include "shared/style/colors.h"
+#include "shared/style/icons.h"
+#include "shared/style/metrics.h"
 
 #include <QEvent>
 #include <QHBoxLayout>

@@ -3,7 +3,7 @@
 
 #include "shared/exacttext.h"
 
-#include "core/characters.h"
+#include "core/text/characters.h"
 
 #include <QStringList>
 

@@ -5,7 +5,7 @@
 // Copyable text that wraps inside long words when needed: paths and commands have few spaces, and a label
 // would be clipped or widen the page. Copying yields the original text.
 
-#include "shared/theme.h"
+#include "shared/style/theme.h"
 
 #include <QTextEdit>
 

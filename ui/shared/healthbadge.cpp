@@ -3,7 +3,7 @@
 
 #include "shared/healthbadge.h"
 
-#include "shared/healthstyle.h"
+#include "shared/style/healthstyle.h"
 
 #include <QPainter>
 

@@ -3,9 +3,9 @@
 
 #include "shared/labels.h"
 
-#include "core/characters.h"
-#include "shared/colors.h"
-#include "shared/healthstyle.h"
+#include "core/text/characters.h"
+#include "shared/style/colors.h"
+#include "shared/style/healthstyle.h"
 
 #include <QEvent>
 #include <QPainter>

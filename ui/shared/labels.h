@@ -6,7 +6,7 @@
 // parent; GUI thread.
 
 #include "core/finding.h"
-#include "shared/theme.h"
+#include "shared/style/theme.h"
 
 #include <QLabel>
 

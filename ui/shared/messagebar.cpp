@@ -3,11 +3,11 @@
 
 #include "shared/messagebar.h"
 
-#include "shared/colors.h"
 #include "shared/flowtext.h"
 #include "shared/healthbadge.h"
 #include "shared/labels.h"
-#include "shared/metrics.h"
+#include "shared/style/colors.h"
+#include "shared/style/metrics.h"
 
 #include <QAccessible>
 #include <QEvent>

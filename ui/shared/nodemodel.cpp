@@ -3,8 +3,8 @@
 
 #include "shared/nodemodel.h"
 
-#include "shared/healthstyle.h"
 #include "shared/labels.h"
+#include "shared/style/healthstyle.h"
 
 #include <algorithm>
 

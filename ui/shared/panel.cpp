@@ -3,7 +3,7 @@
 #include "shared/panel.h"
 
 #include "shared/labels.h"
-#include "shared/metrics.h"
+#include "shared/style/metrics.h"
 
 namespace gordian::ui {
 

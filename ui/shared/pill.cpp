@@ -2,10 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "shared/pill.h"
 
-#include "shared/colors.h"
-#include "shared/icons.h"
 #include "shared/labels.h"
-#include "shared/metrics.h"
+#include "shared/style/colors.h"
+#include "shared/style/icons.h"
+#include "shared/style/metrics.h"
 
 #include <QPainter>
 

@@ -3,8 +3,8 @@
 
 #include "shared/rowtable.h"
 
-#include "shared/colors.h"
-#include "shared/metrics.h"
+#include "shared/style/colors.h"
+#include "shared/style/metrics.h"
 
 #include <QEvent>
 #include <QHeaderView>

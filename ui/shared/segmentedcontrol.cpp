@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "shared/segmentedcontrol.h"
 
-#include "shared/theme.h"
+#include "shared/style/theme.h"
 
 #include <QHBoxLayout>
 #include <QToolButton>

@@ -4,7 +4,7 @@
 
 // What the pills and the headline of a verdict say, in every view that has one. GUI thread.
 
-#include "report/narrative.h"
+#include "report/summary/narrative.h"
 #include "shared/pill.h"
 
 #include <QCoreApplication>

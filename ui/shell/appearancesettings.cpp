@@ -3,7 +3,7 @@
 
 #include "shell/appearancesettings.h"
 
-#include "shared/theme.h"
+#include "shared/style/theme.h"
 
 #include <QSettings>
 

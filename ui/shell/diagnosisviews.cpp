@@ -8,9 +8,9 @@
 #include "network/networkpage.h"
 #include "overview/overviewpage.h"
 #include "shared/emptystate.h"
-#include "shared/metrics.h"
+#include "shared/style/metrics.h"
 #include "shared/summary.h"
-#include "shell/discoveredbar.h"
+#include "shell/frame/discoveredbar.h"
 #include "shell/pagestack.h"
 #include "timeline/timelinepage.h"
 

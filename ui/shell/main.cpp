@@ -3,13 +3,13 @@
 
 // Wires up the desktop app: plugins, transports, the investigation, the window.
 
-#include "shared/icons.h"
 #include "shared/language.h"
 #include "shared/messagebar.h"
-#include "shared/theme.h"
+#include "shared/style/icons.h"
+#include "shared/style/theme.h"
 #include "shell/appearancesettings.h"
 #include "shell/demotransports.h"
-#include "shell/knowledgepanel.h"
+#include "shell/help/knowledgepanel.h"
 #include "shell/mainwindow.h"
 #include "shell/screenshottour.h"
 
@@ -17,9 +17,9 @@
 #include "core/system.h"
 #include "core/workdirectory.h"
 #include "demo/healthydemo.h"
-#include "diagnose/parserwatchdog.h"
+#include "diagnose/facts/parserwatchdog.h"
 #include "pluginhost/pluginhost.h"
-#include "session/clusterchecker.h"
+#include "session/clusters/clusterchecker.h"
 #include "session/investigation.h"
 #include "session/privatememory.h"
 #include "session/secretstore.h"

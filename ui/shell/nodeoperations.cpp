@@ -8,14 +8,14 @@
 #include "findings/findingspage.h"
 #include "findings/findingsview.h"
 #include "fixes/fixespage.h"
-#include "fixes/fixrunpreview.h"
-#include "session/fixrunner.h"
-#include "session/restart.h"
+#include "fixes/run/fixrunpreview.h"
+#include "session/fixing/fixrunner.h"
+#include "session/fixing/restart.h"
 #include "session/terminalcommand.h"
 #include "shared/labels.h"
 #include "shared/language.h"
 #include "shared/summary.h"
-#include "shell/watchbar.h"
+#include "shell/frame/watchbar.h"
 
 #include <QApplication>
 #include <QClipboard>

@@ -6,7 +6,7 @@
 // Connects the pages to the use cases in app/session and reports their results. Owned by the main window; GUI
 // thread; its arguments outlive it.
 
-#include "session/nodewatch.h"
+#include "session/fixing/nodewatch.h"
 #include "session/probefollower.h"
 #include "shared/messagebar.h"
 

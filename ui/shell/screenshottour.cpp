@@ -5,7 +5,7 @@
 
 #include "session/investigation.h"
 #include "shared/language.h"
-#include "shared/theme.h"
+#include "shared/style/theme.h"
 #include "shell/mainwindow.h"
 
 #include <QDir>

@@ -4,7 +4,7 @@
 #include "shell/windowappearance.h"
 
 #include "shared/language.h"
-#include "shared/theme.h"
+#include "shared/style/theme.h"
 #include "shell/appearancesettings.h"
 #include "shell/windowactions.h"
 

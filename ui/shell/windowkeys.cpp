@@ -3,8 +3,8 @@
 
 #include "shell/windowkeys.h"
 
-#include "shared/basestyle.h"
-#include "shared/colors.h"
+#include "shared/style/basestyle.h"
+#include "shared/style/colors.h"
 #include "shell/mnemonics.h"
 
 #include <QAbstractButton>

@@ -3,8 +3,9 @@
 
 #include "timeline/timelinelegend.h"
 
-#include "shared/colors.h"
-#include "shared/metrics.h"
+#include "report/timelinetexts.h"
+#include "shared/style/colors.h"
+#include "shared/style/metrics.h"
 
 #include <QPainter>
 

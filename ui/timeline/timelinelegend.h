@@ -4,7 +4,8 @@
 
 // The meaning of the symbols in the timeline chart; wraps if narrow. Owned by the page; GUI thread.
 
-#include "report/timelinepicture.h"
+#include "drawing/timelinepicture.h"
+#include "report/phrases.h"
 
 #include <QWidget>
 

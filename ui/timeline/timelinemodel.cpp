@@ -4,9 +4,9 @@
 #include "timeline/timelinemodel.h"
 
 #include "knowledge/knowledgebase.h"
-#include "shared/colors.h"
 #include "shared/exacttext.h"
 #include "shared/labels.h"
+#include "shared/style/colors.h"
 
 #include <algorithm>
 

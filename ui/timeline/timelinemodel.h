@@ -5,9 +5,9 @@
 // The timeline of one node or all: its events as a table, and the rows of its chart. Owned by the page; GUI
 // thread.
 
-#include "report/caseformatter.h"
-#include "report/componentstate.h"
-#include "report/timelinepicture.h"
+#include "drawing/timelinepicture.h"
+#include "report/summary/caseformatter.h"
+#include "report/summary/componentstate.h"
 
 #include <QAbstractTableModel>
 

@@ -3,7 +3,7 @@
 
 #include "transport/configfiles.h"
 
-#include "transport/untrustedsettings.h"
+#include "transport/config/untrustedsettings.h"
 
 #include <QDir>
 #include <QFileInfo>

@@ -5,9 +5,9 @@
 // from ten nodes blocks the UI thread at a time.
 
 #include "casefile/casestore.h"
+#include "demo/sshserver.h"
 #include "session/investigation.h"
 #include "support/democluster.h"
-#include "transport/sshserver.h"
 
 #include <QElapsedTimer>
 #include <QFile>

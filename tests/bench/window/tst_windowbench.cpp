@@ -7,11 +7,11 @@
 #include "stallmonitor.h"
 
 #include "casefile/casestore.h"
+#include "demo/sshserver.h"
 #include "evidence/evidenceview.h"
 #include "graph/graphview.h"
 #include "support/democluster.h"
 #include "timeline/timelineview.h"
-#include "transport/sshserver.h"
 #include "ui/shell/uiharness.h"
 
 #include <QAbstractItemView>

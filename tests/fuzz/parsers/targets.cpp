@@ -8,11 +8,11 @@
 #include "collect/framereader.h"
 #include "collect/hello.h"
 #include "collect/transcript.h"
-#include "core/linetime.h"
+#include "core/text/linetime.h"
 #include "diagnose/diagnose.h"
+#include "fix/edit/textedit.h"
 #include "fix/nodefixruns.h"
 #include "fix/plan.h"
-#include "fix/textedit.h"
 #include "guard/secretfilter.h"
 #include "inventory/inventory.h"
 #include "match/logrecord.h"
@@ -20,9 +20,9 @@
 #include "sdk/lines.h"
 #include "support/casefixture.h"
 #include "support/kubeadm.h"
-#include "transport/hostcertificate.h"
-#include "transport/knownhosts.h"
-#include "transport/sshconfig.h"
+#include "transport/auth/hostcertificate.h"
+#include "transport/auth/knownhosts.h"
+#include "transport/config/sshconfig.h"
 
 #include <QDir>
 #include <QHash>

@@ -3,12 +3,12 @@
 
 // The tools, the MCP server and the second opinion, over SSH to the demo node. See also tests/lab/mcp.
 
+#include "anonymize/textaliases.h"
 #include "assistant/mcpserver.h"
 #include "assistant/quotations.h"
 #include "assistant/secondopinion.h"
 #include "demo/demonode.h"
 #include "integration/assistant/scriptedmodel.h"
-#include "report/textaliases.h"
 
 #include <QtTest>
 

@@ -9,9 +9,9 @@ gordian_add_test(integration tst_gordianctlfiles LINK gordian_test_cli COST 400)
 gordian_add_test(integration tst_gordianctlpacks COST 400
     LINK gordian_test_cli gordian_test_fixtures gordian_diagnose gordian_pluginhost gordian_plugins)
 gordian_add_test(integration tst_gordianctlpaths LINK gordian_test_cli)
-gordian_add_test(integration tst_gordianctlssh COST 240 LINK gordian_test_cli gordian_test_ssh)
+gordian_add_test(integration tst_gordianctlssh COST 240 LINK gordian_test_cli gordian_test_ssh gordian_demo)
 gordian_add_test(integration tst_gordianctlclusters COST 240 LINK gordian_test_cli gordian_test_ssh)
-gordian_add_test(integration tst_gordianctlsignals LINK gordian_test_cli gordian_casefile gordian_transport)
+gordian_add_test(integration tst_gordianctlsignals LINK gordian_test_cli gordian_casefile gordian_demo)
 gordian_add_test(integration tst_gordianctllink LINK gordian_test_cli gordian_test_ssh gordian_casefile Qt6::Network
                  COST 400)
 gordian_add_test(integration tst_gordianctlslow COST 600 LINK gordian_test_cli gordian_test_ssh)

@@ -4,8 +4,8 @@
 // Interrupts gordianctl mid-run: Ctrl+C, a service manager's TERM, kill -9. Collected data must be kept.
 
 #include "casefile/casestore.h"
+#include "demo/sshserver.h"
 #include "gordianctlrun.h"
-#include "transport/sshserver.h"
 
 #include <QFile>
 #include <QJsonArray>

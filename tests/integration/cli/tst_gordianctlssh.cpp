@@ -3,9 +3,9 @@
 
 // gordianctl against real SSH servers: unresponsive nodes, host keys, passwords.
 
+#include "demo/sshserver.h"
 #include "gordianctlrun.h"
 #include "support/sshdfixture.h"
-#include "transport/sshserver.h"
 
 #include <QDirIterator>
 #include <QFile>

@@ -9,7 +9,7 @@
 #include "integration/collect/shelltransport.h"
 #include "knowledge/packedknowledge.h"
 #include "pluginhost/pluginhost.h"
-#include "report/componentstate.h"
+#include "report/summary/componentstate.h"
 
 #include <QSignalSpy>
 #include <QTest>

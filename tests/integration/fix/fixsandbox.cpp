@@ -4,8 +4,8 @@
 #include "fixsandbox.h"
 
 #include "core/confinement.h"
+#include "fix/edit/textedit.h"
 #include "fix/nodefixruns.h"
-#include "fix/textedit.h"
 #include "support/kubeadm.h"
 
 #include <QDirIterator>

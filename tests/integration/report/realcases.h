@@ -5,7 +5,7 @@
 // Realistically sized cases, for tests of report length and redaction. Test thread only.
 
 #include "pluginhost/pluginhost.h"
-#include "session/fixrunner.h"
+#include "session/fixing/fixrunner.h"
 #include "session/investigation.h"
 #include "support/casefixture.h"
 #include "support/democluster.h"

@@ -6,7 +6,7 @@
 #include "casefile/casestore.h"
 #include "casefile/fixrunrecords.h"
 #include "integration/report/realcases.h"
-#include "report/incident.h"
+#include "report/summary/incident.h"
 #include "session/exportedcase.h"
 
 #include <QJsonDocument>

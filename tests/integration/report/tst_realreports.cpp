@@ -4,11 +4,11 @@
 // Tests reports of real cases with the real packs: length, consistency across formats, and the data left
 // after anonymization.
 
+#include "anonymize/addressaliases.h"
+#include "anonymize/textaliases.h"
 #include "casefile/casestore.h"
 #include "integration/report/realcases.h"
-#include "report/addressaliases.h"
-#include "report/document.h"
-#include "report/textaliases.h"
+#include "report/document/document.h"
 #include "session/exportedcase.h"
 #include "support/sourcetree.h"
 

@@ -7,7 +7,7 @@ target_link_libraries(gordian_test_ssh PUBLIC Qt6::Test gordian_transport)
 
 gordian_add_test(integration tst_userauth LINK gordian_test_ssh)
 gordian_add_test(integration tst_hostkeys LINK gordian_test_ssh)
-gordian_add_test(integration tst_sshserver LINK gordian_test_ssh)
+gordian_add_test(integration tst_sshserver LINK gordian_test_ssh gordian_demo)
 gordian_add_test(integration tst_connectfailures LINK gordian_test_ssh Qt6::Network)
 gordian_add_test(integration tst_localtransport LINK gordian_test_ssh)
 gordian_add_test(integration tst_shell LINK gordian_test_ssh Qt6::Network)

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "demo/sshserver.h"
 #include "support/transportprobe.h"
-#include "transport/sshserver.h"
 #include "transport/transportfactory.h"
 
 #include <QDir>

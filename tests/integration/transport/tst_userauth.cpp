@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "sshtestenv.h"
-#include "transport/authrequest.h"
+#include "transport/auth/authrequest.h"
 
 #include <QTest>
 

@@ -10,7 +10,7 @@
 #include "diagnose/diagnose.h"
 #include "findings/verdict.h"
 #include "pluginhost/pluginhost.h"
-#include "report/document.h"
+#include "report/document/document.h"
 #include "report/reportcontext.h"
 #include "support/casefixture.h"
 #include "support/sourcetree.h"

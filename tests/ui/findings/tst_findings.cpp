@@ -10,7 +10,7 @@
 #include "graph/graphpanel.h"
 #include "graph/graphview.h"
 #include "shared/language.h"
-#include "shared/theme.h"
+#include "shared/style/theme.h"
 #include "ui/findings/sample.h"
 #include "ui/findings/sampleparts.h"
 #include "ui/findings/visiblerows.h"

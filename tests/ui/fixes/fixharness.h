@@ -4,8 +4,8 @@
 
 // The fix UI on a directory-backed node. Lives on the test thread; the node fixture outlives it.
 
-#include "fixes/fixrunpanel.h"
-#include "fixes/fixrunpresenter.h"
+#include "fixes/run/fixrunpanel.h"
+#include "fixes/run/fixrunpresenter.h"
 #include "fixes/unfinishedbar.h"
 #include "fixsandbox.h"
 #include "shared/language.h"

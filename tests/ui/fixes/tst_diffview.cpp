@@ -3,11 +3,11 @@
 
 // Tests the diff view: highlighted ranges, their colors, and that no content is hidden.
 
-#include "fixes/diffparts.h"
-#include "fixes/diffview.h"
-#include "fixes/fixrunpreview.h"
-#include "shared/colors.h"
-#include "shared/theme.h"
+#include "fixes/run/diffparts.h"
+#include "fixes/run/diffview.h"
+#include "fixes/run/fixrunpreview.h"
+#include "shared/style/colors.h"
+#include "shared/style/theme.h"
 
 #include <QTest>
 #include <QTextBlock>

@@ -4,8 +4,8 @@
 // Tests the fix panel on a directory-backed node: preview, apply, rollback, rejection, disconnect, and
 // recovery at the next start.
 
-#include "fixes/fixruncard.h"
-#include "fixes/fixrunsidebar.h"
+#include "fixes/run/fixruncard.h"
+#include "fixes/run/fixrunsidebar.h"
 #include "fixharness.h"
 #include "shared/flowtext.h"
 

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 #include "diagnose/diagnose.h"
+#include "drawing/iconoutline.h"
 #include "pluginhost/pluginhost.h"
-#include "report/componentstate.h"
-#include "report/iconoutline.h"
+#include "report/summary/componentstate.h"
 #include "support/casefixture.h"
 #include "support/sourcetree.h"
 #include "ui/graph/graphsample.h"

@@ -12,7 +12,7 @@
 #include "shared/currentnarrative.h"
 #include "shared/healthbadge.h"
 #include "shared/language.h"
-#include "shared/theme.h"
+#include "shared/style/theme.h"
 #include "support/sourcetree.h"
 #include "transport/transportfactory.h"
 

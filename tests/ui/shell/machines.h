@@ -4,7 +4,7 @@
 
 // Hosts to log in to: real SSH servers on 127.0.0.1, each with its own host key. Lives on the test thread.
 
-#include "transport/sshserver.h"
+#include "demo/sshserver.h"
 
 #include <memory>
 #include <vector>

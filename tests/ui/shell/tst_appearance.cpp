@@ -3,11 +3,11 @@
 
 // Colors, shapes and strings shared by the whole UI.
 
-#include "shared/basestyle.h"
-#include "shared/colors.h"
-#include "shared/healthstyle.h"
 #include "shared/labels.h"
-#include "shared/theme.h"
+#include "shared/style/basestyle.h"
+#include "shared/style/colors.h"
+#include "shared/style/healthstyle.h"
+#include "shared/style/theme.h"
 #include "support/sourcetree.h"
 
 #include <QApplication>

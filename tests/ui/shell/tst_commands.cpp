@@ -6,10 +6,10 @@
 
 #include "findings/findingsview.h"
 #include "findings/verdictbanner.h"
-#include "report/htmlsections.h"
+#include "report/formats/htmlsections.h"
 #include "shared/commandbox.h"
 #include "shared/language.h"
-#include "shared/theme.h"
+#include "shared/style/theme.h"
 #include "ui/shell/uiharness.h"
 
 #include <QAbstractButton>

@@ -12,7 +12,7 @@
 #include "shared/nodedelegate.h"
 #include "shared/nodemodel.h"
 #include "shared/recent.h"
-#include "shell/framebuttons.h"
+#include "shell/frame/framebuttons.h"
 #include "shell/windowactions.h"
 #include "ui/shell/layoutchecks.h"
 #include "ui/shell/machines.h"

@@ -4,7 +4,7 @@
 // Tests cause help pages in the real window.
 
 #include "shared/messagebar.h"
-#include "shell/knowledgepanel.h"
+#include "shell/help/knowledgepanel.h"
 #include "ui/shell/uiharness.h"
 
 #include <QDialog>

@@ -6,7 +6,7 @@
 #include "connect/clustertable.h"
 #include "connect/connectpage.h"
 #include "overview/snapshot.h"
-#include "session/clustertracker.h"
+#include "session/clusters/clustertracker.h"
 #include "shared/messagebar.h"
 #include "shared/pill.h"
 #include "shared/recent.h"

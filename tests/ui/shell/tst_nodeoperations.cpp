@@ -9,7 +9,7 @@
 #include "findings/findingsview.h"
 #include "fix/journal.h"
 #include "fixes/fixespage.h"
-#include "session/restart.h"
+#include "session/fixing/restart.h"
 #include "session/terminalcommand.h"
 #include "shell/nodeoperations.h"
 #include "ui/shell/uiharness.h"

@@ -6,10 +6,10 @@
 // directory.
 
 #include "pluginhost/pluginhost.h"
-#include "session/clusterchecker.h"
+#include "session/clusters/clusterchecker.h"
 #include "session/investigation.h"
 #include "shared/language.h"
-#include "shared/theme.h"
+#include "shared/style/theme.h"
 #include "shell/demotransports.h"
 #include "shell/mainwindow.h"
 

@@ -5,7 +5,7 @@
 // the demo node, or against the lab node that tests/lab/window names in GORDIAN_LAB_*.
 // GORDIAN_SCREENSHOTS=DIRECTORY saves each stage.
 
-#include "shared/colors.h"
+#include "shared/style/colors.h"
 #include "ui/shell/layoutchecks.h"
 #include "ui/shell/uiharness.h"
 #include "ui/workflow/user.h"

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "cli/arguments.h"
+#include "cli/options/arguments.h"
 #include "cli/terminal.h"
 
 #include <QtTest>

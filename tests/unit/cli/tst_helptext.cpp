@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "cli/commandreference.h"
-#include "cli/helptext.h"
+#include "cli/options/commandreference.h"
+#include "cli/options/helptext.h"
 
 #include <QProcess>
 #include <QRegularExpression>

@@ -3,7 +3,7 @@
 
 // Tests the common shape of repeated log lines, and the positions where they may still differ.
 
-#include "core/lineshape.h"
+#include "core/text/lineshape.h"
 
 #include <QRandomGenerator>
 #include <QTest>

@@ -3,9 +3,9 @@
 
 #include "core/artifact.h"
 #include "core/case.h"
-#include "core/localizedtext.h"
 #include "core/node.h"
 #include "core/secret.h"
+#include "core/text/localizedtext.h"
 
 #include <QtTest>
 

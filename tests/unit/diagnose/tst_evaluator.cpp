@@ -3,7 +3,7 @@
 
 // Three-valued conditions on small cases.
 
-#include "diagnose/ruleevaluator.h"
+#include "diagnose/facts/ruleevaluator.h"
 #include "support/packbuilder.h"
 
 #include <QTest>

@@ -5,7 +5,7 @@
 
 #include "chaincase.h"
 #include "diagnose/diagnose.h"
-#include "diagnose/ruleevaluator.h"
+#include "diagnose/facts/ruleevaluator.h"
 #include "support/diagnosistext.h"
 
 #include <QTest>

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "fix/textedit.h"
+#include "fix/edit/textedit.h"
 
 #include <QtTest>
 

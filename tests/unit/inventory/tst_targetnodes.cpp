@@ -4,7 +4,7 @@
 // From user files to the resulting SSH route, as `gordianctl nodes` shows it.
 
 #include "inventory/inventory.h"
-#include "transport/route.h"
+#include "transport/config/route.h"
 
 #include <QTemporaryDir>
 #include <QtTest>

@@ -3,7 +3,7 @@
 
 // Input that the loader and linter reject, each with a location and an actionable message.
 
-#include "core/glob.h"
+#include "core/text/glob.h"
 #include "knowledge/forbidden.h"
 #include "knowledge/knowledgebase.h"
 #include "support/packbuilder.h"

@@ -6,8 +6,8 @@
 #include "casefile/casedatabase.h"
 #include "casefile/casestore.h"
 #include "core/legacynames.h"
-#include "report/fixruntranscript.h"
 #include "report/report.h"
+#include "report/summary/fixruntranscript.h"
 #include "support/samplecase.h"
 
 #include <QJsonArray>

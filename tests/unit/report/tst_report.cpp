@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 #include "casefile/casestore.h"
-#include "report/documentpieces.h"
-#include "report/graphfigures.h"
+#include "drawing/graphfigures.h"
+#include "report/document/documentpieces.h"
 #include "report/phrases.h"
 #include "report/report.h"
 #include "report/reportcontext.h"

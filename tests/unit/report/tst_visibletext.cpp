@@ -1,6 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
-#include "report/html.h"
+#include "report/formats/html.h"
 #include "report/visibletext.h"
 #include "support/samplecase.h"
 

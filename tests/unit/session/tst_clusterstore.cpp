@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
-#include "session/clusterstore.h"
-#include "transport/untrustedsettings.h"
+#include "session/clusters/clusterstore.h"
+#include "transport/config/untrustedsettings.h"
 
 #include <QTemporaryDir>
 #include <QTest>

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "transport/hopplan.h"
-#include "transport/sshoptions.h"
+#include "transport/config/hopplan.h"
+#include "transport/config/sshoptions.h"
 
 #include <QFile>
 #include <QProcess>
@@ -161,7 +161,7 @@ void TestHopPlan::usesCorrectKnownHostsName()
 }
 
 // Keywords of OpenSSH 10.5's ssh_config(5), their older names, and any others the local ssh supports: a new
-// one needs a row in app/transport/sshoptions.cpp.
+// one needs a row in app/transport/config/sshoptions.cpp.
 void TestHopPlan::everyKeywordIsClassified_data()
 {
     QTest::addColumn<QString>("keyword");

@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "transport/hostcertificate.h"
-#include "transport/knownhosts.h"
+#include "transport/auth/hostcertificate.h"
+#include "transport/auth/knownhosts.h"
 
 #include <QFile>
 #include <QFileInfo>

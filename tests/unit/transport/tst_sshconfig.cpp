@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "transport/sshconfig.h"
-#include "transport/sshconfigreader.h"
+#include "transport/config/sshconfig.h"
+#include "transport/config/sshconfigreader.h"
 
 #include <QDir>
 #include <QFile>

@@ -1,0 +1,340 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+#include "anonymize/anonymize.h"
+
+#include "anonymize/artifactedits.h"
+#include "anonymize/textaliases.h"
+#include "core/completeness.h"
+#include "core/legacynames.h"
+#include "core/overallhealth.h"
+#include "report/summary/anonymizationnote.h"
+#include "report/summary/modelanswer.h"
+#include "report/visibletext.h"
+
+#include <QDir>
+#include <QFileInfo>
+#include <QJsonArray>
+#include <QJsonDocument>
+#include <QJsonObject>
+
+#include <algorithm>
+
+namespace gordian {
+
+namespace {
+
+class CaseAnonymizer {
+public:
+    CaseAnonymizer(const ReportInput &input, TextAliases &aliases) : m_input(input), m_aliases(aliases) { }
+
+    /// Returns the node names that stay.
+    Result<QStringList> learnCase();
+    AnonymizedCase run(const QStringList &left);
+
+private:
+    void learn(const Endpoint &endpoint);
+    QStringList learnNodes();
+    void learnFacts();
+    void learnTexts();
+
+    using Rewrite = std::function<QByteArray(const QByteArray &)>;
+    void rewrite(Case &whole, Rewrite how);
+    void replace(QString &text) { text = QString::fromUtf8(m_rewrite(text.toUtf8())); }
+    void replace(Prediction &predicted) { replaceAll(predicted.finding, predicted.says); }
+    void replace(ChangedPath &place) { replaceAll(place.path, place.before, place.after); }
+    void replace(FixRunEvent &event) { replace(event.detail); }
+    void replace(FixRunStep &step)
+    {
+        replaceAll(step.text, step.change, step.undo, step.places, step.trouble);
+    }
+    void replace(IncidentEvidence &evidence)
+    {
+        replaceAll(evidence.title, evidence.location, evidence.lines);
+    }
+    void replace(Incident &incident)
+    {
+        replaceAll(incident.impact, incident.explanation, incident.evidence, incident.chain);
+    }
+    void replace(RunEntry &entry) { replaceAll(entry.node, entry.what, entry.outcome); }
+    void replace(LocalizedText &text);
+    void replace(Endpoint &endpoint);
+    void replace(NodeRecord &record);
+    void replace(Artifact &artifact);
+    void replace(FixRunRecord &record);
+    template <typename Value> void replace(QVector<Value> &values)
+    {
+        for (Value &value : values) {
+            replace(value);
+        }
+    }
+    void replaceAll(auto &...values) { (replace(values), ...); }
+
+    const ReportInput &m_input;
+    TextAliases &m_aliases;
+    Rewrite m_rewrite;
+};
+
+void CaseAnonymizer::learn(const Endpoint &endpoint)
+{
+    m_aliases.names().learnHost(endpoint.host);
+    m_aliases.names().learnAccount(endpoint.user);
+}
+
+/// First, so that the first node is host-1. Returns the names that stay.
+QStringList CaseAnonymizer::learnNodes()
+{
+    QStringList left;
+    for (const NodeRecord &record : m_input.investigated.nodes) {
+        if (!m_aliases.names().learnHost(record.node.name) && record.node.name != PastedNote) {
+            left << record.node.name;
+        }
+    }
+    for (const NodeRecord &record : m_input.investigated.nodes) {
+        for (const Endpoint &hop : record.node.jumps + QVector{record.node.endpoint}) {
+            learn(hop);
+        }
+        learn(record.failure ? record.failure->hop : Endpoint());
+        m_aliases.names().learnAccount(record.account);
+    }
+    for (const FixRunRecord &fixRun : m_input.investigated.fixRuns) {
+        learn(parseEndpoint(fixRun.address));
+        learn({fixRun.by.section(u'@', 0, 0), fixRun.by.section(u'@', 1)});
+        learn({fixRun.account, fixRun.nodeName});
+    }
+    return left;
+}
+
+void CaseAnonymizer::learnFacts()
+{
+    static const QRegularExpression hosts(QStringLiteral(
+        R"(^certificate\.names$|^etcd\.flag-name$|[.-](?:host-name|hostname-override|node-name|member-names|server-name)$)"
+        R"(|^preflight\.(?:node|next-hostname)$)"));
+    static const QRegularExpression between(QStringLiteral(R"([,\s]+(?:\*\.)?|^\*\.)"));
+    for (const Fact &fact : m_input.diagnosis.facts) {
+        const auto each = [&] {
+            return std::holds_alternative<bool>(fact.value)
+                ? QStringList()
+                : displayValue(fact.value).split(between, Qt::SkipEmptyParts);
+        };
+        if (hosts.match(fact.key).hasMatch()) {
+            std::ranges::for_each(each(), [&](const QString &name) { m_aliases.names().learnHost(name); });
+        } else if (fact.key.endsWith(QLatin1String("search-domains"))) {
+            std::ranges::for_each(each(), [&](const QString &name) { m_aliases.names().learnDomain(name); });
+        } else if (fact.key.endsWith(QLatin1String("service-cluster-ip-range"))) {
+            std::ranges::for_each(each(),
+                                  [&](const QString &range) { m_aliases.addresses().preservePrefix(range); });
+        }
+    }
+}
+
+/// Uses the traversal that replaces, so that every field that is exported is also searched for names.
+void CaseAnonymizer::learnTexts()
+{
+    QVector<QByteArray> texts;
+    QSet<QByteArray> seen;
+    for (const Artifact &artifact : m_input.investigated.artifacts) {
+        if (artifact.command.contains(u'\n')) {
+            seen.insert(artifact.command.toUtf8()); // a probe's script, whose variables look like settings
+        }
+    }
+    Case copy = m_input.investigated;
+    rewrite(copy, [&](const QByteArray &text) {
+        if (!seen.contains(text)) {
+            seen.insert(text);
+            texts.append(text);
+        }
+        return text;
+    });
+    for (const Artifact &artifact : m_input.investigated.artifacts) {
+        m_aliases.names().learnHostsFile(QString::fromUtf8(artifact.section(QStringLiteral("/etc/hosts"))));
+    }
+    for (const QByteArray &bytes : std::as_const(texts)) {
+        const QString text = QString::fromLatin1(bytes);
+        m_aliases.names().learnNamesIn(text);
+        m_aliases.learnCertificatesIn(text);
+    }
+    for (const QByteArray &bytes : std::as_const(texts)) {
+        m_aliases.names().learnDomainsIn(QString::fromLatin1(bytes));
+    }
+}
+
+void CaseAnonymizer::rewrite(Case &whole, Rewrite how)
+{
+    m_rewrite = std::move(how);
+    replaceAll(whole.title, whole.nodes, whole.artifacts, whole.runs, whole.fixRuns);
+    m_rewrite = nullptr;
+}
+
+void CaseAnonymizer::replace(LocalizedText &text)
+{
+    for (auto *strings : {&text.byLanguage, &text.values}) {
+        for (QString &string : *strings) {
+            replace(string);
+        }
+    }
+}
+
+void CaseAnonymizer::replace(Endpoint &endpoint)
+{
+    endpoint.user = m_aliases.name(endpoint.user);
+    replace(endpoint.host);
+}
+
+void CaseAnonymizer::replace(NodeRecord &record)
+{
+    Node &node = record.node;
+    replaceAll(node.id, node.name, node.endpoint, node.jumps, node.blockedBy, record.connection.serverBanner,
+               record.connection.hostKeySha256);
+    node.identityFile.clear();
+    node.sshOptions.clear();
+    node.sshConfigFile.clear();
+    if (record.failure
+        && (record.failure->layer == ConnectLayer::Command
+            || record.failure->detail.contains(kUnapprovedCommand, Qt::CaseInsensitive))) {
+        record.failure->detail =
+            QString(kUnapprovedCommand).trimmed(); // it contains names in unknown formats
+    }
+    record.account = m_aliases.name(record.account);
+    if (record.failure) {
+        ConnectFailure &failure = *record.failure;
+        replaceAll(failure.hop, failure.detail, failure.tried, failure.knownHostsFile, failure.offered.sha256,
+                   failure.known.sha256);
+        failure.offered.blob.clear();
+        failure.known.blob.clear();
+    }
+}
+
+void CaseAnonymizer::replace(Artifact &artifact)
+{
+    replaceAll(artifact.node, artifact.command, artifact.note);
+    artifact.errors = m_rewrite(artifact.errors);
+    rewriteSections(artifact, [this](const QString &, const QByteArray &text) { return m_rewrite(text); });
+    for (Section &part : artifact.sections) {
+        replace(part.name);
+    }
+}
+
+void CaseAnonymizer::replace(FixRunRecord &record)
+{
+    replaceAll(record.id, record.node, record.nodeName, record.address, record.causeSentence, record.title,
+               record.effect, record.steps, record.verification, record.verificationCommand, record.clears,
+               record.stays, record.events, record.incident);
+    record.account = m_aliases.name(record.account);
+    // Even for names like "vm" or "laptop", which are kept in free text.
+    record.by = m_aliases.name(record.by.section(u'@', 0, 0)) + QLatin1String("@workstation");
+}
+
+Result<QStringList> CaseAnonymizer::learnCase()
+{
+    const QStringList left = learnNodes();
+    learnFacts();
+    learnTexts();
+    if (m_aliases.names().isIncomplete()) {
+        return tl::unexpected(
+            tooLarge(m_input.investigated.title, QStringLiteral("nodes"), NameAliases::kMaxNames));
+    }
+    return left;
+}
+
+AnonymizedCase CaseAnonymizer::run(const QStringList &left)
+{
+    AnonymizedCase made{m_input.investigated, {}, left};
+    Case &whole = made.investigated;
+    // A model may repeat names from tool results, which the case does not have.
+    whole.runs.removeIf([](const RunEntry &entry) { return entry.what.startsWith(kSecondOpinionRun); });
+    whole.id = QString::fromLatin1(keyedHash(whole.id.toUtf8(), "id").left(16).toHex());
+    for (Artifact &artifact : whole.artifacts) {
+        withholdComments(artifact, m_input.knowledge.probe(artifact.probe), m_aliases);
+    }
+    for (FixRunRecord &fixRun : whole.fixRuns) {
+        for (FixRunStep &step : fixRun.steps) {
+            step.change = step.isDiff ? QString::fromUtf8(m_aliases.withoutComments(step.change.toUtf8()))
+                                      : step.change;
+        }
+    }
+    rewrite(whole, [this](const QByteArray &text) { return m_aliases.replaced(text); });
+    made.map = m_aliases.map();
+    QStringList counts;
+    for (const auto &kind : kAliasKinds) {
+        counts << QStringLiteral("%1=%2")
+                      .arg(QLatin1String(kind.code))
+                      .arg(std::ranges::count(made.map, AliasKind(counts.size()), &Alias::kind));
+    }
+    whole.runs.append({whole.runs.isEmpty() ? whole.createdAt : whole.runs.last().at,
+                       {},
+                       kAnonymizedRun,
+                       counts.join(u' ')});
+    return made;
+}
+
+QStringList causesAndSymptomsOf(const Diagnosis &diagnosis)
+{
+    QStringList named;
+    for (const CauseVerdict &cause : diagnosis.causes) {
+        if (cause.confidence != Confidence::Possible) {
+            named << cause.id + QString::number(int(cause.confidence));
+        }
+    }
+    for (const Finding &finding : diagnosis.findings) {
+        if (isFaulty(finding.health)) {
+            named << finding.id;
+        }
+    }
+    return named;
+}
+
+} // namespace
+
+Result<AnonymizedCase> anonymize(const ReportInput &input)
+{
+    // The case id is random and is not exported, so it serves as the secret.
+    TextAliases aliases(input.knowledge, input.investigated.id.toUtf8());
+    CaseAnonymizer anonymizer(input, aliases);
+    return anonymizer.learnCase().map([&](const QStringList &left) { return anonymizer.run(left); });
+}
+
+Result<std::shared_ptr<TextAliases>> aliasesFor(const ReportInput &input)
+{
+    const auto aliases = std::make_shared<TextAliases>(input.knowledge, input.investigated.id.toUtf8());
+    return CaseAnonymizer(input, *aliases).learnCase().map([&](const QStringList &) { return aliases; });
+}
+
+QStringList warningsOf(const AnonymizedCase &made, const Diagnosis &before, const Diagnosis &after,
+                       const Phrases &phrases)
+{
+    QStringList warnings;
+    if (!made.left.isEmpty()) {
+        warnings << phrases
+                        .say(QT_TRANSLATE_NOOP("report",
+                                               "These names are common words and were not replaced: %1."))
+                        .arg(made.left.join(QStringLiteral(", ")));
+    }
+    if (before.overall != after.overall || causesAndSymptomsOf(before) != causesAndSymptomsOf(after)) {
+        warnings << phrases.say(QT_TRANSLATE_NOOP(
+            "report", "Anonymization changed the diagnosis. Review the report before sharing it."));
+    }
+    return warnings;
+}
+
+QString aliasMapPath(const QString &report)
+{
+    const QFileInfo file(report);
+    return QDir::cleanPath(
+        file.dir().filePath(QStringLiteral("private-names-of-%1.json").arg(file.completeBaseName())));
+}
+
+QByteArray renderAliasMap(const QVector<Alias> &map)
+{
+    QJsonArray entries;
+    for (const Alias &alias : map) {
+        entries.append(QJsonObject{{QStringLiteral("kind"), QLatin1String(kAliasKinds[int(alias.kind)].code)},
+                                   {QStringLiteral("original"), alias.original},
+                                   {QStringLiteral("standIn"), alias.representative}});
+    }
+    return escapeInvisible(
+        QJsonDocument(QJsonObject{{QStringLiteral("schema"), QStringLiteral("gordian.names/1")},
+                                  {QStringLiteral("names"), entries}})
+            .toJson());
+}
+
+} // namespace gordian

@@ -1,0 +1,539 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "cli/commands/fixcommand.h"
+
+#include "cli/clitext.h"
+#include "cli/outputs.h"
+#include "cli/planjson.h"
+#include "cli/plantext.h"
+#include "fix/transcript.h"
+
+#include <QTimer>
+
+#include <algorithm>
+#include <utility>
+
+namespace gordian {
+
+namespace {
+
+/// Longer than systemd's kubelet restart delay, and than an API server's wait for etcd.
+constexpr int kCauseWaitSeconds = 45;
+
+} // namespace
+
+FixCommand::FixCommand(const Arguments &arguments, Investigation &investigation, Terminal &terminal,
+                       const Phrases &phrases)
+    : NodeCommand(arguments, investigation, terminal, phrases),
+      m_fixRunner(investigation, defaultJournalDirectory())
+{
+    connect(&m_investigation, &Investigation::collectingChanged, this, &FixCommand::judged);
+    connect(&m_investigation, &Investigation::diagnosisChanged, this, &FixCommand::judged);
+    connectFixRunner();
+}
+
+FixCommand::~FixCommand() = default;
+
+void FixCommand::connectFixRunner()
+{
+    connect(&m_fixRunner, &FixRunner::planned, this, &FixCommand::onPlanReady);
+    connect(&m_fixRunner, &FixRunner::finished, this, &FixCommand::onFixRunFinished);
+    connect(&m_fixRunner, &FixRunner::adopted, this, &FixCommand::onAdopted);
+    connect(&m_fixRunner, &FixRunner::adoptionFailed, this,
+            [this](const Error &why) { m_terminal.say(Terminal::harmless(m_phrases.error(why))); });
+    connect(&m_fixRunner, &FixRunner::actionChanged, this, &FixCommand::showAction);
+    connect(&m_fixRunner, &FixRunner::stateChanged, this,
+            [this](FixRunState state) { m_terminal.say(m_phrases.fixRunState(state)); });
+    connect(&m_fixRunner, &FixRunner::printed, this, &FixCommand::takeOutput);
+    connect(&m_fixRunner, &FixRunner::verified, this, [this](int seconds, int wanted) {
+        if (!m_arguments.quiet && m_terminal.showsProgress()) {
+            m_terminal.progress(CliText::tr("stable for %1 of %2 s").arg(seconds).arg(wanted));
+        }
+    });
+    connect(&m_fixRunner, &FixRunner::lost, this, [this](const ConnectFailure &failure) {
+        m_terminal.say(m_phrases.failure(failure).title);
+        if (!m_plan.id.isEmpty() && !printIfPastRollback()) {
+            m_terminal.say(
+                CliText::tr("Progress is saved. Check the state of the fix, then resume or roll back:\n"
+                            "  gordianctl fix resume %1\n"
+                            "  gordianctl fix rollback %1")
+                    .arg(m_plan.id));
+        }
+        end(ExitCode::NothingDiagnosed);
+    });
+}
+
+void FixCommand::start(const QVector<Node> &nodes)
+{
+    switch (m_arguments.fixVerb) {
+    case FixVerb::Status:
+        printStatus();
+        return;
+    case FixVerb::Resume:
+        resume(FixRunner::Way::Proceed);
+        return;
+    case FixVerb::Rollback:
+        resume(FixRunner::Way::Undo);
+        return;
+    case FixVerb::Abandon:
+        abandon();
+        return;
+    case FixVerb::Adopt:
+        m_toAdopt = m_investigation.addNodes(nodes);
+        adoptNext();
+        return;
+    default:
+        m_investigation.addNodes(nodes);
+        m_investigation.collect(m_questions.collectOptions());
+    }
+}
+
+void FixCommand::interrupt()
+{
+    if (m_fixRunner.isBusy()) {
+        m_terminal.say(CliText::tr("Stopping after the current step. Press Ctrl+C again to exit now."));
+        m_fixRunner.stop();
+    } else {
+        m_investigation.cancel();
+        end(ExitCode::UsageOrInternal);
+    }
+}
+
+void FixCommand::judged()
+{
+    if (m_done || m_fixRunner.isBusy() || m_investigation.isBusy()) {
+        return;
+    }
+    if (m_symptomsDeadline) {
+        compare();
+    } else if (m_arguments.isRecovery) {
+        planRecovery();
+    } else if (m_investigation.diagnosis().overall == Overall::NothingDiagnosed) {
+        m_terminal.say(CliText::tr("No nodes could be diagnosed."));
+        end(ExitCode::NothingDiagnosed);
+    } else if (m_arguments.fixVerb == FixVerb::List) {
+        printOffers();
+    } else {
+        makePlan();
+    }
+}
+
+QVector<FixCommand::Offer> FixCommand::offers() const
+{
+    QVector<Offer> found;
+    for (const CauseVerdict &cause : m_investigation.diagnosis().causes) {
+        for (const Fix &fix : cause.fixes) {
+            found.append({&cause, &fix});
+        }
+    }
+    return found;
+}
+
+void FixCommand::printOffers()
+{
+    const QVector<Offer> all = offers();
+    if (m_arguments.hasJson()) {
+        printJson(offersJson(m_investigation.diagnosis(), m_phrases));
+        end(ExitCode::NoProblems);
+        return;
+    }
+    for (const Offer &offer : all) {
+        m_terminal.print(offerLines(*offer.cause, *offer.fix, m_phrases,
+                                    fixCommandLine(m_arguments, QStringLiteral("apply"), offer.fix->id)));
+    }
+    if (all.isEmpty()) {
+        m_terminal.say(CliText::tr(
+            "No automated fixes are available. Run `gordianctl diagnose` for findings and manual steps."));
+    }
+    end(ExitCode::NoProblems);
+}
+
+void FixCommand::makePlan()
+{
+    const QVector<Offer> all = offers();
+    const auto wanted = std::find_if(all.cbegin(), all.cend(), [this](const Offer &offer) {
+        return m_arguments.fix.isEmpty() || offer.fix->id == m_arguments.fix;
+    });
+    if (wanted != all.cend()) {
+        if (const auto begun = m_fixRunner.plan(*wanted->cause, *wanted->fix); !begun) {
+            m_terminal.say(m_phrases.error(begun.error()));
+            end(ExitCode::Failures);
+        }
+    } else if (causeMayStillAppear()) {
+        diagnoseAgain();
+    } else {
+        m_terminal.say(CliText::tr(
+            "No such fix for the current findings. Run `gordianctl fix list` to see available fixes."));
+        m_terminal.print(rankedCauseLines(m_investigation.diagnosis(), m_phrases));
+        end(ExitCode::UsageOrInternal);
+    }
+}
+
+void FixCommand::planRecovery()
+{
+    bool isConnected = false;
+    for (const NodeRecord &record : m_investigation.currentCase().nodes) {
+        isConnected |= !record.failure;
+        if (record.failure) {
+            const auto why = m_phrases.failure(*record.failure);
+            m_terminal.say(why.title + u'\n' + why.advice);
+        }
+    }
+    if (!isConnected) {
+        end(ExitCode::NothingDiagnosed);
+        return;
+    }
+    const auto rule =
+        std::ranges::find(m_investigation.knowledge().recoveries(), m_arguments.fix, &RecoveryRule::id);
+    if (const auto begun = m_fixRunner.planRecovery(*rule, m_arguments.recoveryOptions); !begun) {
+        m_terminal.say(m_phrases.error(begun.error()));
+        end(ExitCode::Failures);
+    }
+}
+
+void FixCommand::askToPassPointOfNoReturn()
+{
+    const RecoveryTerms &terms = m_plan.recovery;
+    for (const LocalizedText &warning : terms.warnings) {
+        m_terminal.say(warning.in(m_phrases.language()));
+    }
+    m_terminal.say(CliText::tr("Point of no return: %1").arg(terms.consequence.in(m_phrases.language())));
+    const QString typed = m_arguments.confirmation.isEmpty()
+        ? m_terminal.ask(CliText::tr("Type %1 to continue:").arg(terms.confirmation))
+        : m_arguments.confirmation;
+    if (typed != terms.confirmation || !m_fixRunner.resume(m_plan.id, FixRunner::Way::Proceed, typed)) {
+        m_terminal.say(CliText::tr("The recovery is paused. Continue or roll back:\n  gordianctl fix resume "
+                                   "%1 --confirm %2\n  gordianctl fix rollback %1")
+                           .arg(m_plan.id, terms.confirmation));
+        end(withReports(ExitCode::Warnings));
+    }
+}
+
+bool FixCommand::printIfPastRollback()
+{
+    const auto known = m_fixRunner.knownRun(m_plan.id);
+    if (!known || !known->isPastRollback()) {
+        return false;
+    }
+    m_terminal.say(CliText::tr("The recovery is past its point of no return and cannot be rolled back."));
+    if (known->isUnfinished()) {
+        m_terminal.say(CliText::tr("To continue: gordianctl fix resume %1").arg(m_plan.id));
+    }
+    return true;
+}
+
+/// The cause for a known fix may still appear: the node may have looked healthy only briefly.
+bool FixCommand::causeMayStillAppear()
+{
+    const QVector<FixRule> &known = m_investigation.knowledge().fixes();
+    const bool isKnown = std::any_of(known.cbegin(), known.cend(),
+                                     [this](const FixRule &rule) { return rule.fix.id == m_arguments.fix; });
+    if (isKnown && !m_causeDeadline) {
+        m_causeDeadline = QDeadlineTimer(1000LL * kCauseWaitSeconds);
+        m_terminal.say(CliText::tr("The issue that %1 fixes is not currently detected. A crash-looping "
+                                   "component can briefly appear healthy; rechecking for up to %2 s.")
+                           .arg(Terminal::harmless(m_arguments.fix))
+                           .arg(kCauseWaitSeconds));
+    }
+    return isKnown && !m_causeDeadline->hasExpired();
+}
+
+void FixCommand::onPlanReady(const Plan &plan)
+{
+    const bool isApplyVerb = m_arguments.fixVerb == FixVerb::Apply;
+    const QString hash = hashOf(plan);
+    if (!isApplyVerb && m_arguments.hasJson()) {
+        printJson(planJson(plan, m_phrases));
+    } else if (!isApplyVerb || !plan.isAllowed() || m_arguments.yes != hash) {
+        m_terminal.print(m_arguments.showScript ? plan.recovery.script : QString());
+        m_terminal.print(planLines(plan, m_investigation.diagnosis(), m_phrases,
+                                   fixCommandLine(m_arguments, QStringLiteral("apply"), plan.fix.id)));
+        printLockOwner(plan);
+    }
+    if (!isApplyVerb || !plan.isAllowed()) {
+        end(plan.isAllowed() ? ExitCode::NoProblems : ExitCode::Failures);
+        return;
+    }
+    if (m_arguments.yes.isEmpty()) {
+        if (!m_terminal.confirm(CliText::tr("Apply this plan now? (yes/no)"))) {
+            m_terminal.say(CliText::tr("The plan was not confirmed. No changes were made."));
+            end(ExitCode::UsageOrInternal);
+            return;
+        }
+    } else if (m_arguments.yes != hash) {
+        m_terminal.say(CliText::tr("The plan does not match the --yes hash. No changes were made. Review the "
+                                   "plan and pass its hash."));
+        end(ExitCode::Failures);
+        return;
+    }
+    m_plan = plan;
+    if (auto begun = m_fixRunner.apply(plan, hash); !begun) {
+        m_terminal.say(m_phrases.error(begun.error()));
+        end(ExitCode::UsageOrInternal);
+    }
+}
+
+/// If another workstation holds the node.
+void FixCommand::printLockOwner(const Plan &plan)
+{
+    if (m_fixRunner.belongsToOther(plan)) {
+        m_terminal.say(CliText::tr("If the computer that started the fix is no longer available, take over "
+                                   "the fix with: gordianctl fix adopt %1")
+                           .arg(Terminal::harmless(plan.node.endpoint.display())));
+    }
+}
+
+void FixCommand::resume(FixRunner::Way way)
+{
+    const auto known = named();
+    if (!known) {
+        printUnknown();
+        return;
+    }
+    m_plan = known->plan;
+    if (way == FixRunner::Way::Undo && printIfPastRollback()) {
+        end(ExitCode::UsageOrInternal);
+    } else if (auto begun = m_fixRunner.resume(m_plan.id, way); !begun) {
+        m_terminal.say(m_phrases.error(begun.error()));
+        end(ExitCode::UsageOrInternal);
+    }
+}
+
+/// Output arrives in arbitrary chunks; print whole lines.
+void FixCommand::takeOutput(const QByteArray &bytes)
+{
+    m_output += bytes;
+    const qsizetype whole = m_output.lastIndexOf('\n') + 1;
+    showOutput(m_output.left(whole));
+    m_output.remove(0, whole);
+}
+
+void FixCommand::showOutput(const QByteArray &lines)
+{
+    const QStringList all = QString::fromUtf8(lines).split(QLatin1Char('\n'), Qt::SkipEmptyParts);
+    for (const QString &line : m_arguments.quiet ? QStringList() : all) {
+        m_terminal.say(QStringLiteral("  ") + Terminal::harmless(line));
+    }
+}
+
+void FixCommand::showAction(int action, ActionState state)
+{
+    showOutput(std::exchange(m_output, {}));
+    if (state != ActionState::Running && action < m_plan.actions.size()) {
+        m_terminal.say(
+            QStringLiteral("%1. %2 [%3]")
+                .arg(action + 1)
+                .arg(actionText(m_plan.actions.at(action), m_phrases), m_phrases.actionState(state)));
+    }
+}
+
+void FixCommand::onFixRunFinished(const FixRunResult &how)
+{
+    if (how.awaitsConfirmation) {
+        askToPassPointOfNoReturn();
+        return;
+    }
+    for (const auto &trouble : {how.trouble, how.rollbackError}) {
+        if (trouble) {
+            m_terminal.say(Terminal::harmless(m_phrases.trouble(*trouble)));
+        }
+    }
+    for (const QString &path : how.notRestored) {
+        m_terminal.say(CliText::tr("Skipped %1: modified outside this fix.").arg(Terminal::harmless(path)));
+    }
+    const bool isOver = how.state == FixRunState::Applied || how.state == FixRunState::RolledBack;
+    if (!isOver && how.state != FixRunState::Planned && !printIfPastRollback()) {
+        m_terminal.say(CliText::tr("The fix is incomplete. Resume or roll back:\n"
+                                   "  gordianctl fix resume %1\n"
+                                   "  gordianctl fix rollback %1")
+                           .arg(m_plan.id));
+    }
+    if (isOver && m_plan.isRecovery()) {
+        m_terminal.say(CliText::tr("Backups on each node: %1").arg(m_fixRunner.backupDirectory(m_plan.id)));
+        if (how.state == FixRunState::Applied && !m_plan.recovery.download.isEmpty()) {
+            m_terminal.say(CliText::tr("Downloaded to %1").arg(m_plan.recovery.download));
+        }
+        if (how.state == FixRunState::Applied && m_arguments.outputs.hasReport()) {
+            m_symptomsDeadline = QDeadlineTimer(0); // the report shows the cluster as it is now
+            m_investigation.collect(m_questions.collectOptions());
+            return;
+        }
+    } else if (how.state == FixRunState::Applied && m_arguments.fixVerb == FixVerb::Apply) {
+        if (!m_arguments.demo) { // the demo ends on exit
+            m_terminal.say(CliText::tr("To roll back: gordianctl fix rollback %1").arg(m_plan.id));
+        }
+        constexpr int kMaxBackOffSeconds = 300; // symptoms that outlast it need further action
+        m_symptomsDeadline =
+            QDeadlineTimer(1000LL * std::min(m_plan.fix.verification.withinSeconds, kMaxBackOffSeconds));
+        m_investigation.collect(m_questions.collectOptions());
+        return;
+    }
+    const bool endedAsRequested = isOver && !how.trouble;
+    end(withReports(endedAsRequested ? ExitCode::NoProblems : ExitCode::Failures));
+}
+
+/// The effects of a component becoming healthy again take time to appear.
+void FixCommand::compare()
+{
+    const QVector<CauseVerdict> &causes = m_investigation.diagnosis().causes;
+    const bool isGone = std::none_of(causes.cbegin(), causes.cend(), [this](const CauseVerdict &cause) {
+        // The same cause on another node needs its own fix.
+        return cause.id == m_plan.cause
+            && (cause.node == m_plan.fix.node || !m_investigation.currentCase().node(cause.node));
+    });
+    if (!isGone && !m_symptomsDeadline->hasExpired()) {
+        if (!std::exchange(m_recheckAnnounced, true)) {
+            m_terminal.say(
+                CliText::tr("The component is healthy, but some symptoms remain. Rechecking for up to %1 s.")
+                    .arg((m_symptomsDeadline->remainingTime() + 999) / 1000));
+        }
+        diagnoseAgain();
+        return;
+    }
+    const QVector<TextLine> lines = comparisonLines(m_plan, m_investigation.diagnosis(), m_phrases);
+    if (!printsJson() && !m_plan.isRecovery()) {
+        m_terminal.print(lines);
+    }
+    const bool remains = std::ranges::count(causes, m_plan.cause, &CauseVerdict::id) > 0;
+    end(withReports(!remains ? ExitCode::NoProblems : ExitCode::Failures));
+}
+
+/// Delayed.
+void FixCommand::diagnoseAgain()
+{
+    constexpr int kRecheckIntervalMs = 5000;
+    QTimer::singleShot(kRecheckIntervalMs, this, [this] {
+        if (!m_done) {
+            m_investigation.collect(m_questions.collectOptions());
+        }
+    });
+}
+
+/// To the --json target.
+void FixCommand::printJson(const QByteArray &json)
+{
+    const QString &file = m_arguments.outputs.json;
+    if (file.isEmpty()) {
+        m_terminal.print(QString::fromUtf8(json));
+    } else if (auto written = writeFile(file, json); !written) {
+        m_terminal.say(m_phrases.error(written.error()));
+        end(ExitCode::UsageOrInternal);
+    }
+}
+
+ExitCode FixCommand::withReports(ExitCode code)
+{
+    const ReportInput input = reportInput();
+    const auto errors =
+        writeOutputs(m_arguments.outputs, input, m_investigation.plugins(), m_terminal, m_phrases);
+    for (const Error &error : errors) {
+        m_terminal.say(m_phrases.error(error));
+    }
+    return errors.isEmpty() ? code : ExitCode::UsageOrInternal;
+}
+
+void FixCommand::end(ExitCode code)
+{
+    if (!m_done) {
+        m_done = true;
+        emit finished(code);
+    }
+}
+
+std::optional<FixRun> FixCommand::named() const
+{
+    return m_fixRunner.knownRun(m_arguments.targets.value(0));
+}
+
+void FixCommand::printUnknown()
+{
+    if (const auto why = m_fixRunner.unreadable(m_arguments.targets.value(0))) {
+        m_terminal.say(Terminal::harmless(m_phrases.error(*why)));
+        end(ExitCode::UsageOrInternal);
+        return;
+    }
+    m_terminal.say(CliText::tr("Fix run %1 not found; see gordianctl fix status")
+                       .arg(Terminal::harmless(m_arguments.targets.value(0))));
+    end(ExitCode::UsageOrInternal);
+}
+
+void FixCommand::adoptNext()
+{
+    if (m_toAdopt.isEmpty()) {
+        printFixRuns(m_adopted);
+        return;
+    }
+    m_fixRunner.adopt(m_toAdopt.first());
+}
+
+void FixCommand::onAdopted(const QVector<FixRun> &fixRuns)
+{
+    const NodeRecord *record = m_investigation.currentCase().node(m_toAdopt.takeFirst());
+    if (fixRuns.isEmpty() && record != nullptr) {
+        m_terminal.say(
+            CliText::tr("No fixes to take over on %1: none are missing from this computer's fix history.")
+                .arg(Terminal::harmless(record->node.endpoint.display())));
+    }
+    m_adopted += fixRuns;
+    adoptNext();
+}
+
+void FixCommand::abandon()
+{
+    if (!named()) {
+        printUnknown();
+        return;
+    }
+    const auto left = m_fixRunner.leave(m_arguments.targets.value(0));
+    if (!left) {
+        m_terminal.say(m_phrases.error(left.error()));
+    }
+    end(left ? ExitCode::NoProblems : ExitCode::UsageOrInternal);
+}
+
+void FixCommand::printStatus()
+{
+    if (!m_arguments.targets.isEmpty()) {
+        printTranscript();
+        return;
+    }
+    printFixRuns(m_fixRunner.knownRuns());
+}
+
+void FixCommand::printFixRuns(const QVector<FixRun> &all)
+{
+    if (m_arguments.hasJson()) {
+        printJson(fixRunsJson(all, m_phrases));
+    }
+    for (const FixRun &fixRun : all) {
+        if (!m_arguments.hasJson()) {
+            const Node &node = fixRun.plan.node;
+            m_terminal.print(
+                QStringLiteral("%1\t%2\t%3\t%4\n")
+                    .arg(fixRun.plan.id,
+                         Terminal::harmless(node.name.isEmpty() ? node.endpoint.host : node.name),
+                         fixRun.plan.fix.id, m_phrases.fixRunState(fixRun.state)));
+        }
+    }
+    const bool isWaiting =
+        std::any_of(all.cbegin(), all.cend(), [](const FixRun &each) { return each.isUnfinished(); });
+    end(isWaiting ? ExitCode::Failures : ExitCode::NoProblems);
+}
+
+void FixCommand::printTranscript()
+{
+    const auto known = named();
+    if (!known) {
+        printUnknown();
+        return;
+    }
+    const FixRunRecord record = transcriptOf(*known, {});
+    m_investigation.put(record);
+    if (!printsJson()) {
+        m_terminal.print(transcriptLines(record, m_investigation.diagnosis(), m_phrases));
+    }
+    end(withReports(known->isUnfinished() ? ExitCode::Failures : ExitCode::NoProblems));
+}
+
+} // namespace gordian

@@ -1,0 +1,275 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "cli/commands/offlinecommands.h"
+
+#include "casefile/casebudget.h"
+#include "casefile/casestore.h"
+#include "casefile/filetexts.h"
+#include "cli/clitext.h"
+#include "cli/explaintext.h"
+#include "cli/outputs.h"
+#include "cli/verdicttext.h"
+#include "collect/script.h"
+#include "collect/transcript.h"
+#include "core/productversion.h"
+#include "core/toolprobe.h"
+#include "diagnose/diagnose.h"
+#include "report/document/causepage.h"
+#include "report/document/distributionpage.h"
+#include "session/filereading.h"
+
+#include <QDir>
+#include <QFile>
+#include <QFileInfo>
+
+#include <algorithm>
+
+namespace gordian {
+
+namespace {
+
+ExitCode reportProblem(const Error &error, Terminal &terminal, const Phrases &phrases)
+{
+    terminal.say(phrases.error(error));
+    return ExitCode::UsageOrInternal;
+}
+
+Result<void> persistCase(const QString &path, const Case &whole)
+{
+    const auto made = CaseStore::create(path, whole);
+    return made ? Result<void>() : tl::unexpected(made.error());
+}
+
+bool hasSameConclusions(const Diagnosis &one, const Diagnosis &other)
+{
+    const auto ofFinding = [](const Finding &each) {
+        return std::tie(each.node, each.id, each.health, each.says);
+    };
+    const auto ofCause = [](const CauseVerdict &each) {
+        return std::tie(each.node, each.id, each.confidence);
+    };
+    return std::ranges::equal(one.findings, other.findings, {}, ofFinding, ofFinding)
+        && std::ranges::equal(one.causes, other.causes, {}, ofCause, ofCause);
+}
+
+/// `earlier`: the diagnosis before text was added to the case.
+ExitCode eval(const Case &investigated, const Arguments &arguments, const PluginHost &plugins,
+              Terminal &terminal, const Phrases &phrases, const std::optional<Diagnosis> &earlier = {})
+{
+    const DiagnosisEngine diagnostician(plugins.knowledge(), plugins.parsers());
+    const Diagnosis diagnosis = diagnostician.diagnose(investigated);
+    if (earlier && hasSameConclusions(*earlier, diagnosis)) {
+        terminal.say(QStringLiteral("gordianctl: ")
+                     + CliText::tr("The added text did not change the diagnosis."));
+    }
+    const ReportInput input{investigated, diagnosis, plugins.knowledge()};
+    if (!arguments.outputs.printsReport()) {
+        const CauseVerdict cause = diagnosis.causes.value(0);
+        const QString command = cause.fixes.isEmpty()
+            ? QStringLiteral("gordianctl recover %1 NODE...").arg(cause.recovery)
+            : QLatin1String("gordianctl fix apply NODE --fix ") + cause.fixes.first().id;
+        terminal.print(verdictLines(input, phrases, command));
+        offerSecondOpinion(input, terminal, phrases);
+    }
+    ExitCode code = exitCodeFor(diagnosis, arguments.failOn);
+    const QString &caseFile = arguments.outputs.caseFile;
+    if (auto kept = caseFile.isEmpty() ? Result<void>() : persistCase(caseFile, investigated); !kept) {
+        code = reportProblem(kept.error(), terminal, phrases);
+    } else {
+        printCaseFileNotice(caseFile, investigated, terminal);
+    }
+    const auto errors = writeOutputs(arguments.outputs, input, plugins, terminal, phrases);
+    for (const Error &error : errors) {
+        code = reportProblem(error, terminal, phrases);
+    }
+    return code;
+}
+
+/// Unread input is never skipped silently.
+void warnIfTruncated(const Case &investigated, Terminal &terminal)
+{
+    const auto &runs = investigated.runs;
+    if (std::any_of(runs.cbegin(), runs.cend(),
+                    [](const RunEntry &run) { return run.what == QLatin1String(kTruncatedTextNote); })) {
+        terminal.say(
+            QStringLiteral("gordianctl: ")
+            + CliText::tr(
+                "The input was truncated to fit the size limit. Its beginning and end were kept. From the "
+                "middle, the first occurrences of similar lines were kept, up to the limit."));
+    }
+}
+
+Result<void> writePage(const QString &path, const QString &page)
+{
+    const QByteArray bytes = page.toUtf8();
+    QFile file(path);
+    if (file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size() && file.flush()) {
+        return {};
+    }
+    return failure(ErrorCode::FileNotWritable, file.errorString(), {{QStringLiteral("path"), path}});
+}
+
+/// Creates the directory and writes ID.md per cause, README.md as the index, and distributions.md.
+Result<void> writePages(const KnowledgeBase &knowledge, const QString &directory, const Phrases &phrases)
+{
+    QDir().mkpath(directory);
+    Result<void> written =
+        writePage(directory + QStringLiteral("/distributions.md"), distributionPage(knowledge, phrases));
+    for (const CauseRule &cause : knowledge.causes()) {
+        const QString name = cause.id + QStringLiteral(".md");
+        written = written.and_then([&] {
+            return writePage(directory + QLatin1Char('/') + name, causePage(knowledge, cause, phrases));
+        });
+    }
+    return written.and_then(
+        [&] { return writePage(directory + QStringLiteral("/README.md"), causeIndex(knowledge, phrases)); });
+}
+
+} // namespace
+
+ExitCode runReport(const Arguments &arguments, const PluginHost &plugins, Terminal &terminal,
+                   const Phrases &phrases)
+{
+    const auto saved = CaseStore::read(arguments.targets.first());
+    return saved ? eval(*saved, arguments, plugins, terminal, phrases)
+                 : reportProblem(saved.error(), terminal, phrases);
+}
+
+ExitCode runTriage(const Arguments &arguments, const PluginHost &plugins, Terminal &terminal,
+                   const Phrases &phrases)
+{
+    const QStringList files =
+        arguments.targets.isEmpty() ? QStringList{QStringLiteral("-")} : arguments.targets;
+    auto saved = files.size() > 1 && QFileInfo(files.first()).isFile() ? CaseStore::read(files.first())
+                                                                       : failure(ErrorCode::NothingToDo);
+    auto pasted = caseFromFiles(files.mid(saved ? 1 : 0), plugins.knowledge());
+    std::optional<Diagnosis> earlier;
+    if (saved && pasted) {
+        earlier = DiagnosisEngine(plugins.knowledge(), plugins.parsers()).diagnose(*saved);
+        markAnswered(*saved, *earlier);
+        addFollowUp(*saved, *pasted, plugins.knowledge().probes());
+        pasted = CaseBudget::checked(*saved);
+    }
+    if (!pasted) {
+        return reportProblem(pasted.error(), terminal, phrases);
+    }
+    warnIfTruncated(*pasted, terminal);
+    return eval(*pasted, arguments, plugins, terminal, phrases, earlier);
+}
+
+ExitCode runExplain(const Arguments &arguments, const PluginHost &plugins, Terminal &terminal,
+                    const Phrases &phrases)
+{
+    const KnowledgeBase &knowledge = plugins.knowledge();
+    if (!arguments.cause.isEmpty() && !knowledge.cause(arguments.cause)
+        && !arguments.cause.startsWith(QLatin1String("derived."))) {
+        terminal.say(QStringLiteral("gordianctl: ")
+                     + CliText::tr("cause \"%1\" not found in any knowledge pack").arg(arguments.cause));
+        return ExitCode::UsageOrInternal;
+    }
+    const auto investigated = caseFromFiles(arguments.targets, knowledge);
+    if (!investigated) {
+        return reportProblem(investigated.error(), terminal, phrases);
+    }
+    warnIfTruncated(*investigated, terminal);
+    const Diagnosis diagnosis = DiagnosisEngine(knowledge, plugins.parsers()).diagnose(*investigated);
+    const ReportInput input{*investigated, diagnosis, knowledge};
+    const CauseRule *named = knowledge.cause(arguments.cause);
+    terminal.print(explanationLines(input, phrases, named ? named->id : arguments.cause));
+    return exitCodeFor(diagnosis, arguments.failOn);
+}
+
+void printLoadFailures(const PluginHost &plugins, Terminal &terminal, const Phrases &phrases)
+{
+    for (const PluginFailure &failed : plugins.failures()) {
+        if (failed.problems.isEmpty()) {
+            const QString words = phrases.error(failed.error);
+            terminal.say(words.contains(failed.file) ? words : failed.file + QStringLiteral(": ") + words);
+        }
+        for (const QString &problem : failed.problems) {
+            terminal.say(problem);
+        }
+    }
+}
+
+ExitCode runPacks(const PluginHost &plugins, Terminal &terminal, const Phrases &phrases)
+{
+    const QVector<LoadedPack> packs = plugins.packs();
+    for (const LoadedPack &pack : packs) {
+        const QString place =
+            pack.directory.isEmpty() ? CliText::tr("built-in, %1").arg(productVersion()) : pack.directory;
+        terminal.print(QStringLiteral("%1  %2  (%3)\n")
+                           .arg(pack.id, -14)
+                           .arg(CliText::tr("causes: %1, checks: %2, signatures: %3")
+                                    .arg(pack.causes)
+                                    .arg(pack.checks)
+                                    .arg(pack.signatures),
+                                place));
+    }
+    terminal.print(CliText::tr("Custom pack directory: %1").arg(PluginHost::userPackDirectory())
+                   + QLatin1Char('\n'));
+    printLoadFailures(plugins, terminal, phrases);
+    return plugins.failures().isEmpty() ? ExitCode::NoProblems : ExitCode::UsageOrInternal;
+}
+
+ExitCode runCauses(const Arguments &arguments, const PluginHost &plugins, Terminal &terminal,
+                   const Phrases &phrases)
+{
+    const KnowledgeBase &knowledge = plugins.knowledge();
+    const QString id = arguments.targets.join(u' ');
+    const QVector<const CauseRule *> found = causesFoundBy(id, knowledge, phrases);
+    if (found.isEmpty()) {
+        terminal.say(QStringLiteral("gordianctl: ")
+                     + CliText::tr("cause \"%1\" not found in any knowledge pack").arg(id));
+        return ExitCode::UsageOrInternal;
+    }
+    if (arguments.outputs.printsReport()) {
+        for (const CauseRule *cause : knowledge.cause(id) ? QVector{knowledge.cause(id)} : found) {
+            terminal.print(causePage(knowledge, *cause, phrases) + u'\n');
+        }
+        return ExitCode::NoProblems;
+    }
+    if (!arguments.outputs.markdown.isEmpty()) {
+        const auto written = writePages(knowledge, arguments.outputs.markdown, phrases);
+        return written ? ExitCode::NoProblems : reportProblem(written.error(), terminal, phrases);
+    }
+    if (knowledge.cause(id)) {
+        terminal.print(causePage(knowledge, *knowledge.cause(id), phrases));
+        return ExitCode::NoProblems;
+    }
+    for (const CauseRule *cause : found) {
+        terminal.print(
+            QStringLiteral("%1  %2\n").arg(cause->id, -46).arg(cause->title.in(phrases.language())));
+    }
+    return ExitCode::NoProblems;
+}
+
+ExitCode runProbes(const Arguments &arguments, const PluginHost &plugins, Terminal &terminal)
+{
+    const QVector<Probe> probes = plugins.approvals().runnable(plugins.knowledge().probes());
+    const QVector<Distribution> distributions =
+        plugins.approvals().runnable(plugins.knowledge().distributions());
+    if (arguments.asScript) {
+        terminal.print(QString::fromUtf8(transcriptScript(probes, distributions)));
+        return ExitCode::NoProblems;
+    }
+    const QByteArray nonce = generateNonce();
+    QByteArray script = scriptPrologue(nonce, distributions);
+    for (const QVector<Probe> &wave : wavesOf(probes)) {
+        script += scriptWave(nonce, wave, ScriptLimits{});
+    }
+    // As comments, because their arguments depend on the other nodes.
+    for (const Probe &probe : probes) {
+        if (probe.wave > 2) {
+            script += QByteArray(probe.wave == kPreflightWave  ? "# Only for preflight: "
+                                     : probe.wave == kToolWave ? "# Only for an AI assistant: "
+                                                               : "# Unless --no-network-tests: ")
+                + (probe.id + u'\n' + probe.run).toUtf8().replace("\n", "\n#   ") + '\n';
+        }
+    }
+    terminal.print(QString::fromUtf8(script + scriptEpilogue()));
+    return ExitCode::NoProblems;
+}
+
+} // namespace gordian

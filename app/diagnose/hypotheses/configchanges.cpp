@@ -1,0 +1,254 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+#include "diagnose/hypotheses/configchanges.h"
+
+#include "core/text/glob.h"
+#include "core/text/linetime.h"
+#include "diagnose/logs/instance.h"
+#include "diagnose/vertices.h"
+
+#include <QRegularExpression>
+#include <algorithm>
+
+namespace gordian {
+
+namespace {
+
+constexpr qint64 kHourMs = 3'600'000;
+constexpr qint64 kDayMs = 24 * kHourMs;
+constexpr qsizetype kFewDifferences = 4;
+constexpr qsizetype kMaxPeers = 12; // sample size in a large cluster
+const auto kFileChanged = QStringLiteral("host.file.changed");
+
+/// The message has a word that could be the setting's name or value.
+bool mentions(const QString &message, const QString &setting)
+{
+    static const QRegularExpression word(
+        QStringLiteral("[a-z]{5,}|\\d{4,}|\\d+(?:\\.\\d+){3}|(?<=\")[a-z]{3,4}(?=\"$|\": \\d)"));
+    static const QRegularExpression common(
+        QStringLiteral("^(?:kube|https|container|config|client|server|cluster|service|enable|false|system)"));
+    static const QRegularExpression camelCase(QStringLiteral(R"(([a-z]{6,})(?=[A-Z]))"));
+    const QString words = QString(setting).replace(camelCase, QStringLiteral("\\1 ")) + u' ' + setting;
+    for (const QRegularExpressionMatch &match : word.globalMatch(words.toLower())) {
+        if (!match.captured().contains(common) && message.contains(match.captured(), Qt::CaseInsensitive)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/// JSON can have many settings on one line.
+LogTail settingsIn(const FactStore &facts, const ParsedArtifact &reading)
+{
+    static const QRegularExpression member(QStringLiteral(R"re("\w+": *(?:"[^"]*"|[\w.-]+))re"));
+    const bool isJson = facts.knowledge().probe(reading.artifact.probe)->syntax == u"json";
+    LogTail settings;
+    for (const TailLine &line : plainLinesOf(facts, reading)) {
+        settings += isJson ? LogTail() : LogTail{line};
+        for (const QRegularExpressionMatch &each :
+             member.globalMatch(isJson ? line.record.message : QString())) {
+            settings.append(line);
+            settings.last().record.message = each.captured();
+        }
+    }
+    return settings;
+}
+
+} // namespace
+
+bool ConfigChange::isNarrow() const
+{
+    return !differences.isEmpty() && differences.size() <= kFewDifferences;
+}
+
+QString settingsOf(const ConfigChange &change)
+{
+    QStringList settings;
+    for (const ErrorMatch &each : change.differences) {
+        // A volume and its mount repeat the path of the flag that needs them.
+        const QString value = each.object().section(QStringLiteral(": "), 1);
+        const auto hasValue = [&](const QString &known) { return known.mid(known.indexOf(u'/')) == value; };
+        if (!value.startsWith(u'/') || std::ranges::none_of(settings, hasValue)) {
+            settings.append(each.object());
+        }
+    }
+    const QString &file = change.change->subject;
+    return change.isNarrow() ? QStringLiteral("%1 [%2]").arg(settings.join(u"; "), file) : file;
+}
+
+QVector<ErrorMatch> differencesBehind(const ConfigChange &change, const QVector<Evidence> &proof)
+{
+    static const QRegularExpression nameForm(QStringLiteral(R"([A-Za-z][\w.-]*)"));
+    QVector<ErrorMatch> shown = change.differences;
+    shown.removeIf([&](const ErrorMatch &each) {
+        const QString name = QRegularExpression::escape(nameForm.match(each.object()).captured());
+        const QRegularExpression word(QStringLiteral(R"((?<!\w)(?<!\w-)%1(?![\w-]))").arg(name));
+        return std::ranges::none_of(proof, [&](const Evidence &piece) {
+            return piece.source == each.line.source || piece.lines.join(u'\n').contains(word);
+        });
+    });
+    return shown.isEmpty() ? change.differences : shown;
+}
+
+qint64 ConfigChanges::ageOf(const Fact &change) const
+{
+    return facts().now(change.source.node) - parseTimestamp(displayValue(change.value)).value_or(0);
+}
+
+/// A node whose copy of the file is unchanged has the same line, so the line is not new.
+bool ConfigChanges::isOnPeers(const QString &node, const QString &file, QByteArrayView line) const
+{
+    const auto hasIt = [&](const ParsedArtifact *reading) {
+        return std::ranges::any_of(reading->artifact.sections, [&](const Section &section) {
+            return section.name == file
+                && reading->artifact.output.mid(section.offset, section.length)
+                       .contains(line.toByteArray() + '\n');
+        });
+    };
+    const auto isNew = [&](const Fact *change) { return change->subject == file && ageOf(*change) < kDayMs; };
+    return std::ranges::any_of(facts().nodes().mid(0, kMaxPeers), [&](const QString &other) {
+        return other != node && std::ranges::none_of(facts().facts(other, kFileChanged), isNew)
+            && std::ranges::any_of(facts().parsedArtifacts(other), hasIt);
+    });
+}
+
+QVector<ErrorMatch> ConfigChanges::differencesIn(const QString &node, const QString &file) const
+{
+    const QByteArray heading = "# " + file.toUtf8();
+    QVector<ErrorMatch> found;
+    for (const ParsedArtifact *reading : m_book.artifactsFor(node, ErrorPattern::Kind::Difference)) {
+        if (std::ranges::count(reading->artifact.sections, file, &Section::name) == 0
+            && !reading->artifact.output.contains(heading)) {
+            continue;
+        }
+        bool isUnderHeading = false; // systemctl cat prints all of a unit's files as one
+        for (const TailLine &line : settingsIn(facts(), *reading)) {
+            if (line.source.section.isEmpty() && line.text.startsWith("# /")) {
+                isUnderHeading = line.text == QByteArrayView(heading);
+            }
+            const auto setting = isUnderHeading || line.source.section == file
+                ? m_book.classifyLine(line, ErrorPattern::Kind::Difference)
+                : std::nullopt;
+            const auto isTimestamp = [&](const Fact *change) { return change->source == line.source; };
+            if (setting && std::ranges::none_of(facts().facts(node, kFileChanged), isTimestamp)
+                && std::ranges::count(found, setting->object(), &ErrorMatch::object) == 0
+                && !isOnPeers(node, file, line.text)) {
+                found.append(*setting);
+            }
+        }
+    }
+    return found;
+}
+
+QVector<const Component *> ConfigChanges::readersOf(const QString &node, const QString &file) const
+{
+    QVector<const Component *> showing;
+    QVector<const Component *> referring;
+    for (const Component &component : facts().knowledge().components()) {
+        const Instance instance(m_book, node, component);
+        if (component.ownsFiles && instance.shows(file)) {
+            showing.append(&component);
+        } else if (component.ownsFiles && instance.refersTo(file)) {
+            referring.append(&component);
+        }
+    }
+    return showing.isEmpty() ? referring : showing;
+}
+
+const QVector<ConfigChange> &ConfigChanges::all() const
+{
+    if (m_all) {
+        return *m_all;
+    }
+    m_all.emplace();
+    for (const QString &node : facts().nodes()) {
+        for (const Fact *change : facts().facts(node, kFileChanged)) {
+            for (const Component *reader :
+                 ageOf(*change) < kDayMs ? readersOf(node, change->subject) : QVector<const Component *>()) {
+                m_all->append({node, reader, change, differencesIn(node, change->subject), false});
+            }
+        }
+    }
+    std::ranges::stable_sort(*m_all, {}, [&](const ConfigChange &each) { return ageOf(*each.change); });
+    return *m_all;
+}
+
+/// Nothing on its node changed later, apart from what belongs to the same edit.
+bool ConfigChanges::isLatest(const ConfigChange &change) const
+{
+    constexpr qint64 kSameEditMs = 15'000;
+    const qint64 age = ageOf(*change.change);
+    return age < kHourMs
+        && std::ranges::all_of(facts().facts(change.node, kFileChanged),
+                               [&](const Fact *other) { return age <= ageOf(*other) + kSameEditMs; });
+}
+
+void ConfigChanges::matchError(ConfigChange &change, const ErrorMatch &error) const
+{
+    const QString &message = error.line.record.message;
+    const auto inner = m_book.innerError(error);
+    const auto isAbout = [&](const QString &text) {
+        return m_book.matches(error.proofPattern(), text)
+            || (inner && m_book.matches(inner->proofPattern(), text));
+    };
+    QVector<ErrorMatch> matching = change.differences;
+    matching.removeIf([&](const ErrorMatch &each) {
+        const QString &setting = each.line.record.message;
+        return !mentions(message, setting) && !isAbout(setting);
+    });
+    const QString &file = change.change->subject;
+    const QString binary = QStringLiteral(R"([ "]\Q%1\E[ "\\])").arg(file.section(u'/', -1));
+    change.matchesError = !matching.isEmpty() || message.contains(file)
+        || ((isAbout(file) || m_book.matches(binary, message)) && isLatest(change));
+    if (!change.differences.isEmpty()
+        && (change.differences.first().errorPattern->suspected
+            || (!matching.isEmpty() && !change.isNarrow()))) {
+        change.differences = matching;
+    }
+}
+
+std::optional<ConfigChange> ConfigChanges::behind(const Symptom &symptom) const
+{
+    const auto rank = [&](const ConfigChange &each) {
+        return std::tuple(each.matchesError && isLatest(each), each.isNarrow(), each.matchesError,
+                          each.isOwn);
+    };
+    std::optional<ConfigChange> best;
+    for (ConfigChange change : all()) {
+        const QString vertex = vertexId(change.node, change.component->id);
+        change.isOwn = vertex == symptom.vertex();
+        if (!symptom.isClusterWide && !m_impact.of({vertex}).contains(symptom.vertex())) {
+            continue;
+        }
+        if (symptom.error) {
+            matchError(change, *symptom.error);
+        }
+        change.differences.removeIf(
+            [&](const ErrorMatch &each) { return each.errorPattern->suspected && !change.matchesError; });
+        // A new flag often comes with a volume for its file.
+        const auto isFlag = [](const ErrorMatch &each) { return each.object().startsWith(u"--"); };
+        if (!change.isNarrow() && std::ranges::any_of(change.differences, isFlag)) {
+            change.differences.removeIf(std::not_fn(isFlag));
+        }
+        const bool hasOwnError = symptom.error && !symptom.error->isSymptom()
+            && symptom.error->errorPattern->ends
+            && !Instance(m_book, change.node, *change.component).shows(change.change->subject);
+        change.isSpecific = change.isNarrow()
+            || (change.isOwn && isLatest(change)
+                && (hasOwnError
+                    || (symptom.isDown() && !change.differences.isEmpty()
+                        && !m_impact.isSecondary(symptom))));
+        // A workload has reasons of its own, unless its pattern names the configuration that is responsible.
+        const bool isRelated = symptom.finding.health == Health::Failed
+            || (symptom.error && change.isNarrow()
+                && anyGlobMatches(symptom.error->errorPattern->proof.in,
+                                  change.differences.first().line.source.probe));
+        const bool isRecent = ageOf(*change.change) < kHourMs || (change.isOwn && change.isNarrow());
+        if ((change.matchesError || (isRelated && isRecent)) && (!best || rank(change) > rank(*best))) {
+            best = change;
+        }
+    }
+    return best;
+}
+
+} // namespace gordian

@@ -1,0 +1,51 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+// A candidate for the root cause. Known causes and symptoms propose them; only grading.h decides their
+// confidence and order. Values that refer to the books; the RuleEvaluator's thread.
+
+#include "core/diagnosis.h"
+#include "diagnose/hypotheses/configchanges.h"
+
+namespace gordian {
+
+struct Hypothesis {
+    /// From the most specific to the least.
+    enum class Source { ProofOfCause, Dependency, IndicatorsOfCause, Symptom };
+
+    CauseVerdict verdict; ///< without confidence, chain and what it explains
+    Source source = Source::Symptom;
+    QStringList broken; ///< vertices that the fault breaks directly
+    const Symptom *symptom = nullptr; ///< that it was derived from
+    const CauseRule *rule = nullptr;
+    bool isObserved = false; ///< the current state shows the fault, not only a log
+    bool isCircumstantial = false; ///< only weak signs support it
+    bool isStale = false; ///< the log lines in its proof have stopped; only facts remain
+    bool hasOwnError = false; ///< its evidence includes a current error, which is a symptom by itself
+    bool isApiObject = false; ///< `verdict.node` only reported the fault, or runs a pod that it affects
+    QString object; ///< that its error names: two errors about one object are one fault
+    QString setting; ///< the setting or object that it was traced to
+    QVector<Evidence> settingEvidence;
+    std::optional<ConfigChange> change; ///< that `setting` lists, if it does
+};
+
+struct Hypotheses {
+    QVector<Hypothesis> candidates;
+    QVector<DismissedCause> dismissed;
+    PendingOutputs undecided; ///< missing outputs that could confirm or exclude a cause
+    QHash<QString, QString> settled; ///< by node, the cause that fully explains its state
+};
+
+/// Evaluates every cause of the packs on every node.
+Hypotheses proposeKnownCauses(RuleEvaluator &eval, const Impact &impact);
+
+/// Follows each failure to an unmet dependency, a changed setting or an error that names what to change.
+QVector<Hypothesis> proposeFromSymptoms(RuleEvaluator &eval, const ErrorCatalog &book, const Impact &impact,
+                                        const QVector<Symptom> &symptoms);
+
+/// Leaves one hypothesis for each failing workload. On a live cluster a known cause only gives the kind of
+/// failure ("unschedulable"); the object, the node and the confidence come from tracing the symptom.
+void mergeByWorkload(const FactStore &facts, const QVector<Symptom> &symptoms, QVector<Hypothesis> &all);
+
+} // namespace gordian

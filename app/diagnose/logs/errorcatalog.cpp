@@ -1,0 +1,113 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "diagnose/logs/errorcatalog.h"
+
+#include "core/text/glob.h"
+#include "match/signaturepatterns.h"
+
+#include <re2/re2.h>
+
+#include <algorithm>
+
+namespace gordian {
+
+QString ErrorMatch::object() const
+{
+    static const QStringList side{QStringLiteral("detail"), QStringLiteral("reason"), QStringLiteral("port"),
+                                  QStringLiteral("step"),   QStringLiteral("value"),  QStringLiteral("given"),
+                                  QStringLiteral("kind"),   QStringLiteral("setting")};
+    if (const QString named = groups.value(QStringLiteral("object")); !named.isEmpty()) {
+        return named;
+    }
+    for (auto group = groups.cbegin(); group != groups.cend(); ++group) {
+        if (!side.contains(group.key())) {
+            return *group;
+        }
+    }
+    return groups.value(QStringLiteral("detail"));
+}
+
+bool ErrorMatch::isClassified() const
+{
+    constexpr int kGenericOrder = 90;
+    return errorPattern->order < kGenericOrder;
+}
+
+QString ErrorMatch::filled(const QString &pattern) const
+{
+    QMap<QString, QString> quoted = groups;
+    for (QString &value : quoted) {
+        value = QString::fromStdString(RE2::QuoteMeta(value.toStdString()));
+    }
+    return LocalizedText{{{QString(), pattern}}, quoted}.in({});
+}
+
+const RE2 &ErrorCatalog::compiled(const QString &pattern) const
+{
+    auto &kept = m_patterns[pattern];
+    if (!kept) {
+        kept = std::make_shared<RE2>(pattern.toStdString(), lineOptions());
+    }
+    return *kept;
+}
+
+bool ErrorCatalog::matches(const QString &pattern, const QString &text) const
+{
+    return !pattern.isEmpty() && compiled(pattern).ok()
+        && RE2::PartialMatch(text.toStdString(), compiled(pattern));
+}
+
+QVector<const ParsedArtifact *> ErrorCatalog::artifactsFor(const QString &node, ErrorPattern::Kind kind) const
+{
+    QStringList globs;
+    for (const ErrorPattern &errorPattern : m_facts.knowledge().errorPatterns()) {
+        globs += errorPattern.kind == kind ? errorPattern.in : QStringList();
+    }
+    globs.removeDuplicates();
+    QVector<const ParsedArtifact *> found = m_facts.parsedArtifacts(node);
+    found.removeIf([&](const ParsedArtifact *each) { return !anyGlobMatches(globs, each->artifact.probe); });
+    return found;
+}
+
+std::optional<ErrorMatch> ErrorCatalog::innerError(const ErrorMatch &outerError) const
+{
+    TailLine line = outerError.line;
+    line.record.isEvent = true; // every pattern applies to an event, whatever its probe
+    const auto inner = classifyLine(line, ErrorPattern::Kind::Reason);
+    return inner && inner->isClassified() ? inner : std::nullopt;
+}
+
+std::optional<ErrorMatch> ErrorCatalog::classifyLine(const TailLine &line, ErrorPattern::Kind kind) const
+{
+    using enum ErrorPattern::Kind;
+    const bool isLogged = line.record.isEvent || m_facts.isLog(line.source.probe);
+    const std::string text = line.record.message.toStdString();
+    for (const ErrorPattern &errorPattern : m_facts.knowledge().errorPatterns()) {
+        if ((errorPattern.kind == Symptom ? Reason : errorPattern.kind) != kind
+            || !(isLogged || anyGlobMatches(errorPattern.in, line.source.probe))) {
+            continue;
+        }
+        const RE2 &pattern = compiled(errorPattern.line);
+        std::vector<re2::StringPiece> groups(std::size_t(pattern.NumberOfCapturingGroups()) + 1);
+        if (!pattern.Match(text, 0, text.size(), RE2::UNANCHORED, groups.data(), int(groups.size()))
+            || matches(errorPattern.unless, line.record.message)) {
+            continue;
+        }
+        ErrorMatch word{&errorPattern, line, line.record.repeats, {}};
+        for (const auto &[number, name] : pattern.CapturingGroupNames()) {
+            if (const re2::StringPiece group = groups[std::size_t(number)]; !group.empty()) {
+                word.groups.insert(QString::fromStdString(name),
+                                   QString::fromUtf8(group.data(), qsizetype(group.size())).trimmed());
+            }
+        }
+        const QStringList &spared = m_facts.distribution(line.source.node).exemptions;
+        if (kind == Difference && anyGlobMatches(spared, QLatin1String("setting:") + word.object())) {
+            continue; // set by the installer
+        }
+        return word;
+    }
+    return std::nullopt;
+}
+
+} // namespace gordian

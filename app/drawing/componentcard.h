@@ -1,0 +1,35 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+// A component as every view and report shows it. Plain values; any thread.
+
+#include "core/finding.h"
+
+namespace gordian {
+
+/// Most urgent first. Only a confirmed cause of a current failure is a RootCause.
+enum class ComponentState { RootCause, Suspected, Down, Degraded, Blocked, NotChecked, Healthy };
+
+struct ComponentCard {
+    QString id; ///< of the vertex
+    QString node; ///< empty: the cluster, or several nodes
+    QString component;
+    QString name;
+    QString icon; ///< a name in resources/icons
+    QString version; ///< may be empty
+    ComponentState state = ComponentState::NotChecked;
+    QString status; ///< "CrashLoopBackOff · 7 restarts", or else the name of the state
+    int step = 0; ///< its number in the chain; 0: not in the chain
+    friend bool operator==(const ComponentCard &, const ComponentCard &) = default;
+};
+
+/// For colors and shapes; a cause is Failed.
+inline Health healthOf(ComponentState state)
+{
+    static constexpr Health kHealths[] = {Health::Failed,  Health::Failed,  Health::Failed, Health::Degraded,
+                                          Health::Blocked, Health::Unknown, Health::Healthy};
+    return kHealths[int(state)];
+}
+
+} // namespace gordian

@@ -1,0 +1,174 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "fix/edit/textedit.h"
+#include "fix/edit/textposition.h"
+
+#include <nlohmann/json.hpp>
+
+#include <optional>
+
+namespace gordian {
+
+namespace {
+
+using Json = nlohmann::json;
+
+struct Span {
+    qsizetype from = 0;
+    qsizetype to = 0;
+};
+
+/// Finds offsets in text known to be valid JSON; the library's parser does not keep them.
+class JsonText {
+public:
+    explicit JsonText(const QByteArray &text) : m_text(text) { }
+
+    /// Span of the value at `from`, skipping leading whitespace.
+    Span valueFrom(qsizetype from) const
+    {
+        const qsizetype start = skipped(from);
+        qsizetype at = start;
+        int depth = 0;
+        do {
+            at = skipped(at);
+            const char c = m_text.at(at);
+            if (c == '"') {
+                at = stringEnd(at);
+            } else {
+                depth += c == '{' || c == '[' ? 1 : 0;
+                depth -= c == '}' || c == ']' ? 1 : 0;
+                ++at;
+                while (isBareTokenChar(c) && at < m_text.size() && isBareTokenChar(m_text.at(at))) {
+                    ++at;
+                }
+            }
+        } while (depth > 0 && at < m_text.size());
+        return {start, at};
+    }
+
+    /// Span of the value for `key` in the object at `in`, or of the item at that index if it is a list.
+    std::optional<Span> childOf(Span in, const QString &key) const
+    {
+        const bool isList = m_text.at(in.from) == '[';
+        qsizetype at = skipped(in.from + 1);
+        for (int i = 0; at < in.to - 1; ++i) {
+            bool isTargetItem = isList && QString::number(i) == key;
+            if (!isList) {
+                const Span name = valueFrom(at);
+                const Json word = Json::parse(m_text.mid(name.from, name.to - name.from).toStdString());
+                isTargetItem = word.get<std::string>() == key.toStdString();
+                at = skipped(name.to) + 1; // the colon
+            }
+            const Span value = valueFrom(at);
+            if (isTargetItem) {
+                return value;
+            }
+            at = skipped(value.to);
+            at = at < in.to - 1 ? skipped(at + 1) : at; // the comma
+        }
+        return std::nullopt;
+    }
+
+    qsizetype skipped(qsizetype at) const
+    {
+        while (at < m_text.size() && QByteArrayView(" \t\r\n").contains(m_text.at(at))) {
+            ++at;
+        }
+        return at;
+    }
+
+private:
+    static bool isBareTokenChar(char c) { return !QByteArrayView(" \t\r\n,:{}[]\"").contains(c); }
+
+    qsizetype stringEnd(qsizetype at) const
+    {
+        for (++at; at < m_text.size() && m_text.at(at) != '"'; ++at) {
+            at += m_text.at(at) == '\\' ? 1 : 0;
+        }
+        return at + 1;
+    }
+
+    const QByteArray &m_text;
+};
+
+/// Inserts a key at the start of the object at `in`, formatted like its first key.
+QByteArray withKey(const QByteArray &text, Span in, const QString &key, const QByteArray &value)
+{
+    const JsonText json(text);
+    const qsizetype first = json.skipped(in.from + 1);
+    const QByteArray blanks = text.mid(in.from + 1, first - in.from - 1);
+    const bool isEmpty = text.at(first) == '}';
+    const QByteArray name = QByteArray::fromStdString(Json(key.toStdString()).dump());
+    QByteArray made = text;
+    return isEmpty ? made.insert(in.from + 1, name + ": " + value)
+                   : made.insert(in.from + 1, blanks + name + ": " + value + ',');
+}
+
+Result<QByteArray> withValue(const QByteArray &text, const TextChange &change, const QByteArray &value)
+{
+    const JsonText json(text);
+    Span place = json.valueFrom(0);
+    for (qsizetype i = 0; i < change.path.size(); ++i) {
+        const auto child = json.childOf(place, change.path.at(i));
+        if (!child && i + 1 == change.path.size() && text.at(place.from) == '{') {
+            return withKey(text, place, change.path.last(), value);
+        }
+        if (!child) {
+            return tl::unexpected<Error>(cannotEdit(QStringLiteral("the parent key is missing")));
+        }
+        place = *child;
+        const bool isInner = QByteArrayView("{[").contains(text.at(place.from));
+        if (!isInner && i + 1 < change.path.size()) {
+            return tl::unexpected<Error>(cannotEdit(QStringLiteral("the parent is a scalar")));
+        }
+    }
+    if (change.onlyIfMissing) {
+        return failure(ErrorCode::NothingToDo);
+    }
+    QByteArray made = text;
+    return made.replace(place.from, place.to - place.from, value);
+}
+
+/// Builds the expected tree; false if the path is invalid.
+bool setIn(Json &root, const QStringList &path, const Json &value)
+{
+    Json *place = &root;
+    for (const QString &key : path) {
+        if (place->is_object()) {
+            place = &(*place)[key.toStdString()];
+        } else if (place->is_array() && std::size_t(key.toUInt()) < place->size()) {
+            place = &(*place)[std::size_t(key.toUInt())];
+        } else {
+            return false;
+        }
+    }
+    *place = value;
+    return true;
+}
+
+} // namespace
+
+Result<QByteArray> editedJson(const QByteArray &before, const TextChange &change)
+{
+    Json tree = Json::parse(before.toStdString(), nullptr, false);
+    const Json value = Json::parse(change.to.toStdString(), nullptr, false);
+    if (tree.is_discarded() || !(tree.is_object() || tree.is_array())) {
+        return failure(ErrorCode::Malformed, QStringLiteral("not valid JSON"));
+    }
+    if (change.kind != TextChange::Kind::Set || change.path.isEmpty() || value.is_discarded()) {
+        return tl::unexpected<Error>(cannotEdit(QStringLiteral("unsupported JSON edit")));
+    }
+    auto text = withValue(before, change, QByteArray::fromStdString(value.dump()));
+    if (!text) {
+        return text;
+    }
+    const bool isTargeted = setIn(tree, change.path, value);
+    const Json after = Json::parse(text->toStdString(), nullptr, false);
+    if (!isTargeted || after != tree) {
+        return tl::unexpected<Error>(cannotEdit(QStringLiteral("other values would also change")));
+    }
+    return *text == before ? Result<QByteArray>(failure(ErrorCode::NothingToDo)) : text;
+}
+
+} // namespace gordian

@@ -1,1 +1,0 @@
-gordian_add_module(layout SOURCES edgerouter.cpp LINK gordian_core)

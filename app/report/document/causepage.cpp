@@ -1,0 +1,290 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "report/document/causepage.h"
+
+#include "knowledge/expressions.h"
+
+#include <QRegularExpression>
+#include <QSet>
+
+#include <algorithm>
+#include <map>
+
+namespace gordian {
+
+namespace {
+
+QSet<QString> indicatorsOf(const CauseRule &cause)
+{
+    QSet<QString> signs;
+    const auto add = [&signs](const Expression &leaf) {
+        if (!leaf.id.isEmpty()) {
+            signs.insert(leaf.id);
+        }
+    };
+    forEachLeaf(cause.proof, add);
+    for (const WeightedCondition &support : cause.supports) {
+        forEachLeaf(support.condition, add);
+    }
+    return signs;
+}
+
+/// Causes that share evidence, most similar first. Evidence shared by more causes has less weight.
+QVector<const CauseRule *> similarCauses(const CauseRule &cause, const KnowledgeBase &knowledge)
+{
+    const QSet<QString> own = indicatorsOf(cause);
+    QMap<QString, QVector<const CauseRule *>> byIndicator;
+    for (const CauseRule &other : knowledge.causes()) {
+        const QSet<QString> shared = other.id == cause.id ? QSet<QString>() : indicatorsOf(other) & own;
+        for (const QString &sign : shared) {
+            byIndicator[sign].append(&other);
+        }
+    }
+    QMap<const CauseRule *, double> likeness;
+    for (const auto &others : std::as_const(byIndicator)) {
+        for (const CauseRule *other : others) {
+            likeness[other] += 1.0 / double(others.size());
+        }
+    }
+    constexpr double kMinSimilarity = 0.2; // one item shared with 5 others
+    constexpr int kMaxSimilar = 4;
+    QVector<const CauseRule *> found = likeness.keys();
+    found.removeIf([&](const CauseRule *other) { return likeness[other] < kMinSimilarity; });
+    std::stable_sort(found.begin(), found.end(),
+                     [&](auto *one, auto *other) { return likeness[one] > likeness[other]; });
+    return found.mid(0, kMaxSimilar);
+}
+
+QString searchTextOf(const KnowledgeBase &knowledge, const CauseRule &cause, const Phrases &phrases)
+{
+    QStringList parts{cause.id,
+                      cause.aliases.join(u' '),
+                      cause.title.in(phrases.language()),
+                      cause.why.in(phrases.language()),
+                      cause.impact.in(phrases.language()),
+                      cause.messages.join(u'\n')};
+    for (const QString &sign : indicatorsOf(cause)) {
+        if (const Signature *signature = knowledge.signature(sign)) {
+            parts.append(QString(signature->pattern).remove(QLatin1Char('\\')));
+        }
+    }
+    return parts.join(QLatin1Char('\n'));
+}
+
+/// The share of the shorter text's words that the other has too; 0 if that could be chance.
+double similarityOf(const QString &one, const QString &other)
+{
+    static const QRegularExpression separator(QStringLiteral("\\W+"));
+    constexpr double kMinShare = 0.7;
+    const auto wordsOf = [](const QString &text) {
+        const QStringList words = text.toLower().split(separator, Qt::SkipEmptyParts);
+        return QSet(words.cbegin(), words.cend());
+    };
+    const QSet<QString> first = wordsOf(one);
+    const QSet<QString> second = wordsOf(other);
+    const double share = double((first & second).size())
+        / double(std::max<qsizetype>(2, std::min(first.size(), second.size())));
+    return share < kMinShare ? 0 : share;
+}
+
+/// A search runs on every keystroke, over hundreds of patterns.
+bool matchesSignature(const QString &line, const Signature &signature)
+{
+    thread_local std::map<QString, QRegularExpression> compiled;
+    return line.contains(compiled.try_emplace(signature.pattern, signature.pattern).first->second);
+}
+
+/// How strongly a log line points to the cause, by its patterns and messages; 0 if not at all.
+double relevanceToCause(const QString &line, const CauseRule &cause, const KnowledgeBase &knowledge)
+{
+    constexpr double kProofWeight = 2; // that of a strong sign
+    double best = 0;
+    for (const WeightedCondition &each :
+         cause.supports + QVector<WeightedCondition>{{.condition = cause.proof, .weight = kProofWeight}}) {
+        double leaves = 0;
+        double matching = 0;
+        forEachLeaf(each.condition, [&](const Expression &leaf) {
+            const Signature *signature = knowledge.signature(leaf.id);
+            matching += signature && matchesSignature(line, *signature) ? 1 : 0;
+            ++leaves;
+        });
+        // A pattern among several required ones may also be a negated one.
+        const bool needsMore =
+            each.condition && each.condition->kind == Expression::Kind::All && matching < leaves;
+        best = std::max(best, matching > 0 && !needsMore ? each.weight : 0);
+    }
+    double similarity = 0;
+    for (const QString &message : cause.messages) {
+        similarity = std::max(similarity, similarityOf(line, knowledge.distribution().filled(message)));
+    }
+    best += kProofWeight * similarity;
+    return best > 0 ? best + cause.prior : 0;
+}
+
+class Page {
+public:
+    Page(const KnowledgeBase &knowledge, const CauseRule &cause, const Phrases &phrases)
+        : m_knowledge(knowledge),
+          m_cause(cause),
+          m_phrases(phrases)
+    {
+    }
+
+    QString text() const
+    {
+        return QStringLiteral("# %1\n\n`%2`\n\n").arg(said(m_cause.title), m_cause.id)
+            + section(QT_TRANSLATE_NOOP("report", "Error messages"), messages())
+            + section(QT_TRANSLATE_NOOP("report", "Meaning"), said(m_cause.why))
+            + section(QT_TRANSLATE_NOOP("report", "Impact"), said(m_cause.impact))
+            + section(QT_TRANSLATE_NOOP("report", "Diagnosis"), said(m_cause.diagnosis) + commands())
+            + steps() + fixes() + similarSection() + sources();
+    }
+
+private:
+    /// A page is about no particular node, so {cni.winner} becomes WINNER.
+    QString said(const LocalizedText &text) const
+    {
+        static const QRegularExpression value(QStringLiteral(R"(\{(?:[a-z-]+\.)?([a-z-]+)\})"));
+        QString shown = m_knowledge.distribution().filled(text.in(m_phrases.language()));
+        for (auto found = value.match(shown); found.hasMatch(); found = value.match(shown)) {
+            shown.replace(found.captured(), found.captured(1).toUpper());
+        }
+        return shown;
+    }
+    QString heading(const char *words) const { return QStringLiteral("## %1\n\n").arg(m_phrases.say(words)); }
+
+    QString section(const char *title, const QString &body) const
+    {
+        return body.isEmpty() ? body : heading(title) + body + QLatin1String("\n\n");
+    }
+
+    QString messages() const
+    {
+        return m_cause.messages.isEmpty() ? QString()
+                                          : QLatin1String("    ") + m_cause.messages.join(u"\n    ");
+    }
+
+    QString commands() const
+    {
+        QStringList lines;
+        for (const QString &id : m_cause.tell) {
+            if (const Probe *probe = m_knowledge.probe(id); probe && !probe->ask.isEmpty()) {
+                lines.append(QLatin1String("\n    ") + probe->ask);
+            }
+        }
+        lines.removeDuplicates();
+        return lines.isEmpty() ? QString() : u'\n' + lines.join(QString());
+    }
+
+    QString similarSection() const
+    {
+        QString lines;
+        for (const CauseRule *other : similarCauses(m_cause, m_knowledge)) {
+            lines += QStringLiteral("- [%1](%2.md)\n").arg(said(other->title), other->id);
+        }
+        return lines.isEmpty()
+            ? lines
+            : heading(QT_TRANSLATE_NOOP("report", "Similar causes")) + lines + QLatin1Char('\n');
+    }
+
+    QString steps() const
+    {
+        QString text = heading(QT_TRANSLATE_NOOP("report", "Manual fix"));
+        int number = 0;
+        for (const FixStep &step : m_cause.steps) {
+            text += QStringLiteral("%1. %2").arg(++number).arg(said(step.text));
+            text +=
+                step.risk.isEmpty() ? QStringLiteral("\n") : QStringLiteral(" *%1*\n").arg(said(step.risk));
+            if (!step.command.isEmpty()) {
+                QString command = step.command;
+                text += QStringLiteral("\n       %1\n\n")
+                            .arg(command.replace(QLatin1Char('\n'), QLatin1String("\n       ")));
+            }
+        }
+        return text + QLatin1Char('\n');
+    }
+
+    QString fixes() const
+    {
+        QString lines;
+        for (const FixRule &rule : m_knowledge.fixes()) {
+            if (rule.causes.contains(m_cause.id)) {
+                lines += QStringLiteral("- %2. %3 *%4*\n\n      gordianctl fix plan NODE --fix %1\n\n")
+                             .arg(rule.fix.id, said(rule.fix.title), said(rule.fix.effect),
+                                  m_phrases.risk(rule.fix.risk));
+            }
+        }
+        return lines.isEmpty()
+            ? lines
+            : heading(QT_TRANSLATE_NOOP("report", "Automated fix")) + lines + QLatin1Char('\n');
+    }
+
+    QString sources() const
+    {
+        QString lines;
+        for (const QString &source : m_cause.sources) {
+            lines += QStringLiteral("- <%1>\n").arg(source);
+        }
+        return heading(QT_TRANSLATE_NOOP("report", "References")) + lines;
+    }
+
+    const KnowledgeBase &m_knowledge;
+    const CauseRule &m_cause;
+    const Phrases &m_phrases;
+};
+
+} // namespace
+
+QVector<const CauseRule *> causesFoundBy(const QString &search, const KnowledgeBase &knowledge,
+                                         const Phrases &phrases)
+{
+    const QString phrase = search.simplified();
+    const QStringList words = phrase.split(QLatin1Char(' '));
+    QVector<const CauseRule *> exactly;
+    QVector<const CauseRule *> loosely;
+    QMultiMap<double, const CauseRule *> byMessage;
+    for (const CauseRule &cause : knowledge.causes()) {
+        const QString text = searchTextOf(knowledge, cause, phrases);
+        const auto isThere = [&text](const QString &word) {
+            return text.contains(word, Qt::CaseInsensitive);
+        };
+        if (const double relevance = words.size() > 1 ? relevanceToCause(phrase, cause, knowledge) : 0;
+            relevance > 0) {
+            byMessage.insert(-relevance, &cause);
+        } else if (isThere(phrase)) {
+            exactly.insert(cause.id == phrase ? 0 : exactly.size(), &cause);
+        } else if (std::all_of(words.cbegin(), words.cend(), isThere)) {
+            loosely.append(&cause);
+        }
+    }
+    return byMessage.values() + exactly + loosely;
+}
+
+QString causeIndex(const KnowledgeBase &knowledge, const Phrases &phrases)
+{
+    QString index =
+        QStringLiteral("# %1\n").arg(phrases.say(QT_TRANSLATE_NOOP("report", "Runbooks by component")));
+    QVector<Component> components = knowledge.components();
+    std::ranges::stable_sort(components, {}, &Component::layer);
+    for (const Component &component : std::as_const(components)) {
+        QStringList links;
+        for (const CauseRule &cause : knowledge.causes()) {
+            if (cause.component == component.id) {
+                links += QStringLiteral("- [%1](%2.md)").arg(cause.title.in(phrases.language()), cause.id);
+            }
+        }
+        links.sort(Qt::CaseInsensitive);
+        index += links.isEmpty()
+            ? QString()
+            : QStringLiteral("\n## %1\n\n%2\n").arg(component.name.in(phrases.language()), links.join(u'\n'));
+    }
+    return index;
+}
+
+QString causePage(const KnowledgeBase &knowledge, const CauseRule &cause, const Phrases &phrases)
+{
+    return knowledge.distribution().filled(Page(knowledge, cause, phrases).text());
+}
+
+} // namespace gordian

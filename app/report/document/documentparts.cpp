@@ -1,0 +1,146 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+#include "report/document/documentparts.h"
+
+#include "report/summary/fixruntranscript.h"
+
+#include <algorithm>
+
+namespace gordian {
+
+namespace {
+
+constexpr qsizetype kMaxQuotedLength = 400;
+
+qsizetype indentOf(const QString &line)
+{
+    return std::ranges::find_if_not(line, [](QChar letter) { return letter.isSpace(); }) - line.cbegin();
+}
+
+/// A log line has its source first and the reason last.
+QString elideMiddle(const QString &line)
+{
+    return line.size() <= kMaxQuotedLength
+        ? line
+        : line.left(kMaxQuotedLength / 2) + QStringLiteral(" […] ") + line.right(kMaxQuotedLength / 2);
+}
+
+TableBlock pairsTable(const QStringList &heads, const QVector<std::pair<QString, QString>> &pairs)
+{
+    TableBlock table{heads, {}};
+    for (const auto &[name, value] : pairs) {
+        table.rows.append({name, value});
+    }
+    return table;
+}
+
+QVector<Block> titledList(const QString &title, const QStringList &items)
+{
+    ListBlock list;
+    for (const QString &item : items) {
+        list.entries.append({{}, item});
+    }
+    return items.isEmpty() ? QVector<Block>() : QVector<Block>{TextBlock{title, TextEmphasis::Strong}, list};
+}
+
+QVector<Block> stepBlocks(const ReportContext &context, const TranscriptStep &step)
+{
+    QVector<Block> blocks{TextBlock{step.title, TextEmphasis::Strong}};
+    if (!step.when.isEmpty()) {
+        blocks << TextBlock{step.when, TextEmphasis::Quiet};
+    }
+    if (!step.change.isEmpty()) {
+        blocks << (step.isDiff ? Block(DiffBlock{step.change}) : Block(CommandBlock{step.change}));
+    }
+    if (!step.undo.isEmpty()) {
+        blocks << TextBlock{context.say(QT_TRANSLATE_NOOP("report", "To roll back: %1")).arg(step.undo),
+                            TextEmphasis::Quiet};
+    }
+    for (const QString &note : step.notes) {
+        blocks << TextBlock{note, TextEmphasis::Quiet};
+    }
+    TableBlock places{{context.say(QT_TRANSLATE_NOOP("report", "Path")),
+                       context.say(QT_TRANSLATE_NOOP("report", "Before")),
+                       context.say(QT_TRANSLATE_NOOP("report", "After"))},
+                      {},
+                      0};
+    for (const ChangedPath &place : step.places) {
+        places.rows.append(
+            {place.path, place.before, place.after.isEmpty() ? QStringLiteral("?") : place.after});
+    }
+    if (!places.rows.isEmpty()) {
+        blocks << places;
+    }
+    return blocks;
+}
+
+} // namespace
+
+QuotesBlock quotesOf(QVector<Quote> quotes)
+{
+    for (Quote &quote : quotes) {
+        // If the lines yielded no fact, both name the probe.
+        quote.place.remove(quote.what + QLatin1String(", "));
+        qsizetype shared = kMaxQuotedLength;
+        for (const QString &line : std::as_const(quote.lines)) {
+            shared = std::min(shared, indentOf(line));
+        }
+        for (QString &line : quote.lines) {
+            line = elideMiddle(line.mid(shared));
+        }
+    }
+    return {quotes};
+}
+
+ListBlock listOf(const QVector<Remark> &remarks)
+{
+    ListBlock list;
+    for (const Remark &remark : remarks) {
+        list.entries.append({remark.place, remark.says, remark.health});
+    }
+    return list;
+}
+
+QVector<Block> causeBlocks(const ReportedCause &cause)
+{
+    return {CauseBlock{cause.sentence, cause}, quotesOf(cause.proof), TextBlock{cause.why},
+            listOf(cause.chain), StepsBlock{cause.steps}};
+}
+
+QVector<const CycleExplanation *> distinctCycles(const Diagnosis &diagnosis)
+{
+    QVector<const CycleExplanation *> distinct;
+    for (const CycleExplanation &cycle : diagnosis.cycles) {
+        if (std::ranges::find(distinct, cycle.id, &CycleExplanation::id) == distinct.end()) {
+            distinct << &cycle;
+        }
+    }
+    return distinct;
+}
+
+QVector<Block> transcriptBlocks(const ReportContext &context, const FixRunRecord &record)
+{
+    const Transcript transcript = transcriptText(record, context.diagnosis(), context.phrases);
+    const QString what = context.say(QT_TRANSLATE_NOOP("report", "Item"));
+    QVector<Block> blocks{
+        HeadingBlock{transcript.title},
+        pairsTable({what, context.say(QT_TRANSLATE_NOOP("report", "Value"))}, transcript.facts),
+        TextBlock{transcript.outcome}};
+    blocks << titledList(context.say(QT_TRANSLATE_NOOP("report", "Cleared as expected")), transcript.cleared)
+           << titledList(transcript.outcome.isEmpty()
+                             ? context.say(QT_TRANSLATE_NOOP("report", "Expected to clear"))
+                             : context.say(QT_TRANSLATE_NOOP("report", "Expected to clear, still present")),
+                         transcript.notCleared)
+           << titledList(context.say(QT_TRANSLATE_NOOP("report", "Not linked to the cause")),
+                         transcript.stays);
+    for (const TranscriptStep &step : transcript.steps) {
+        blocks << stepBlocks(context, step);
+    }
+    return blocks << TextBlock{transcript.verification, TextEmphasis::Plain,
+                               context.say(QT_TRANSLATE_NOOP("report", "Verification"))}
+                  << CommandBlock{transcript.verificationCommand}
+                  << TextBlock{context.say(QT_TRANSLATE_NOOP("report", "Event log")), TextEmphasis::Strong}
+                  << pairsTable({context.say(QT_TRANSLATE_NOOP("report", "Time")), what}, transcript.events);
+}
+
+} // namespace gordian

@@ -1,0 +1,118 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "report/document/preflightreport.h"
+#include "overview/overview.h"
+#include "report/document/documentparts.h"
+#include "report/formats/jsonvalues.h"
+#include "report/summary/preflightsummary.h"
+
+using namespace Qt::StringLiterals;
+
+namespace gordian {
+
+namespace {
+
+QVector<CertificateExpiry> listedCertificates(const Preflight &preflight, const ReportContext &context)
+{
+    return preflight.change.kind == kExpiry
+        ? overviewOf(context.investigated(), context.diagnosis(), context.input.knowledge).allCertificates
+        : QVector<CertificateExpiry>();
+}
+
+QVector<Block> certificateBlocks(const QVector<CertificateExpiry> &certificates, const ReportContext &context)
+{
+    QVector<Block> blocks;
+    QHash<QString, qsizetype> lists;
+    for (const CertificateExpiry &each : certificates) {
+        if (!lists.contains(each.groupId)) {
+            blocks << TextBlock{context.in(each.group), TextEmphasis::Strong}
+                   << TextBlock{context.in(each.renewal), TextEmphasis::Plain,
+                                context.say(QT_TRANSLATE_NOOP("report", "Renewed by"))}
+                   << ListBlock();
+            lists.insert(each.groupId, blocks.size() - 1);
+        }
+        std::get<ListBlock>(blocks[lists.value(each.groupId)])
+            .entries.append({each.time.date().toString(Qt::ISODate),
+                             u"%1 · %2"_s.arg(each.nodeName, each.name), each.health});
+    }
+    return blocks;
+}
+
+QJsonObject preflightEntryAsJson(const PreflightEntry &entry)
+{
+    static const QMap<Health, QString> results{
+        {Health::Healthy, u"passed"_s}, {Health::Degraded, u"warning"_s}, {Health::Failed, u"blocker"_s}};
+    const auto quote = [](const Quote &each) {
+        return QJsonObject{{u"source"_s, each.place}, {u"lines"_s, QJsonArray::fromStringList(each.lines)}};
+    };
+    const auto step = [](const ReportedStep &each) {
+        return QJsonObject{{u"text"_s, each.text}, {u"command"_s, each.command}, {u"risk"_s, each.risk}};
+    };
+    return {{u"id"_s, entry.id},
+            {u"result"_s, results.value(entry.health, u"not-checked"_s)},
+            {u"nodes"_s, QJsonArray::fromStringList(entry.nodes)},
+            {u"title"_s, entry.title},
+            {u"message"_s, entry.message},
+            {u"evidence"_s, array(quotesOf(entry.quotes).quotes, quote)},
+            {u"steps"_s, array(entry.steps, step)}};
+}
+
+} // namespace
+
+void showPreflight(ReportDocument &document, const Preflight &preflight, const ReportContext &context,
+                   DetailLevel extent)
+{
+    const PreflightSummary summary = summarizePreflight(preflight, context.words);
+    const Headline &headline = document.headline = summary.headline;
+    document.lead = {
+        {},
+        {},
+        headline.what,
+        {TextBlock{headline.why}, TextBlock{headline.next.text, TextEmphasis::Plain, document.nextLabel}}};
+    document.alsoLabel.clear();
+    document.figures.clear();
+    document.nodes.clear();
+    document.page.clear();
+    for (const Health health : {Health::Failed, Health::Unknown, Health::Degraded, Health::Healthy}) {
+        DocumentPart part{u"preflight-%1"_s.arg(int(health)), preflightGroupTitle(health, context.phrases)};
+        ListBlock list;
+        for (const PreflightEntry &entry : summary.entries) {
+            if (entry.health != health || (health == Health::Healthy && extent == DetailLevel::Ticket)) {
+                continue;
+            }
+            list.entries.append({entry.title, entry.message, health});
+            if (health != Health::Healthy && extent != DetailLevel::Ticket) {
+                part.blocks << std::exchange(list, {}) << TextBlock{entry.impact, TextEmphasis::Quiet}
+                            << quotesOf(entry.quotes) << StepsBlock{entry.steps} << LinksBlock{entry.sources};
+            }
+        }
+        part.blocks << list;
+        document.page << part;
+    }
+    document.page.append({u"certificates"_s, context.say(QT_TRANSLATE_NOOP("report", "Certificate expiry")),
+                          certificateBlocks(listedCertificates(preflight, context), context)});
+}
+
+QJsonObject preflightAsJson(const Preflight &preflight, const PreflightSummary &summary,
+                            const ReportContext &context)
+{
+    const auto certificate = [&](const CertificateExpiry &each) {
+        return QJsonObject{{u"node"_s, each.nodeName},
+                           {u"name"_s, each.name},
+                           {u"expires"_s, timePoint(each.time)},
+                           {u"daysLeft"_s, each.daysLeft},
+                           {u"renewedBy"_s, context.in(each.renewal)}};
+    };
+    return {{u"change"_s, preflight.change.kind},
+            {u"version"_s, preflight.change.version},
+            {u"nodes"_s, QJsonArray::fromStringList(preflight.nodes)},
+            {u"verdict"_s,
+             preflight.verdict == Health::Failed        ? u"no-go"_s
+                 : preflight.verdict == Health::Unknown ? u"could-not-check"_s
+                                                        : u"go"_s},
+            {u"items"_s, array(summary.entries, preflightEntryAsJson)},
+            {u"certificates"_s, array(listedCertificates(preflight, context), certificate)}};
+}
+
+} // namespace gordian

@@ -1,0 +1,152 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+#include "report/formats/jsonfilter.h"
+
+#include "report/visibletext.h"
+
+#include <QJsonArray>
+#include <QSet>
+
+namespace gordian {
+
+namespace {
+
+/// Members that every report shows, that hold no text from a node, or that are the result which scripts ask
+/// for: the causes in one sentence each, and the commands to run next. `parent` is empty at the top level.
+bool isAlwaysExported(const QString &parent, const QString &key)
+{
+    static const QStringList names =
+        QStringLiteral(
+            ".schema .gordian .language .title .createdAt .overall .verdict .headline .anonymized "
+            ".unexplained "
+            ".components .edges id node component probe kind state health time nodes.name nodes.role "
+            "nodes.privilege failure.layer causes.confidence causes.explains causes.silences causes.tell "
+            "causes.aliases "
+            "causes.sources causes.outrankedBy dismissed.why dismissed.by findings.reason gaps.reason "
+            "cycles.components cause fix planHash plannedAt finding began ended undone events.at "
+            "events.what causes.title causes.sentence next.command next.reason "
+            "tests.from tests.to tests.outcome tests.reason tests.protocol")
+            .split(u' ');
+    static const QSet<QString> members(names.cbegin(), names.cend());
+    return members.contains(key)
+        || members.contains((parent == u"otherIssues" ? QStringLiteral("causes") : parent) + u'.' + key);
+}
+
+QString evidenceKey(const QString &node, const QString &probe, int firstLine)
+{
+    return node + u'\n' + probe + u'\n' + QString::number(firstLine);
+}
+
+class JsonFilter {
+public:
+    explicit JsonFilter(const ReportDocument &document)
+    {
+        allow({document.headline.why, document.headline.next.text, document.headline.next.command});
+        for (const DocumentPart &part : document.page + document.appendix) {
+            allow({part.title});
+            for (const Block &block : part.blocks) {
+                std::visit(*this, block);
+            }
+        }
+    }
+
+    void operator()(const TextBlock &block) { allow({block.text}); }
+    void operator()(const HeadingBlock &block) { allow({block.text}); }
+    void operator()(const CommandBlock &block) { allow(block.text.split(u'\n') << block.text); }
+    void operator()(const DiffBlock &block) { allow({block.text}); }
+    void operator()(const CauseBlock &block) { allow({block.cause.title, block.cause.sentence}); }
+    void operator()(const ListBlock &block)
+    {
+        for (const ListEntry &entry : block.entries) {
+            allow({entry.label, entry.text});
+        }
+    }
+    void operator()(const StepsBlock &block)
+    {
+        for (const ReportedStep &step : block.steps) {
+            allow({step.text, step.command, step.risk});
+        }
+    }
+    void operator()(const TableBlock &block)
+    {
+        for (const QStringList &row : block.rows) {
+            allow(row);
+        }
+    }
+    void operator()(const QuotesBlock &block)
+    {
+        for (const Quote &quote : block.quotes) {
+            const SourceRef &source = quote.evidence.source;
+            m_quotes.insert(evidenceKey(source.node, source.probe, source.firstLine), quote.lines);
+            allow(quote.lines);
+            if (quote.place.contains(source.section)) {
+                allow({source.section});
+            }
+        }
+    }
+    void operator()(const auto &) { }
+
+    /// Undefined: omit it from its list.
+    QJsonValue filtered(const QString &key, const QJsonValue &value) const
+    {
+        if (value.isString()) {
+            return m_shown.contains(value.toString()) ? value : QJsonValue(QString());
+        }
+        if (!value.isArray()) {
+            return value.isObject() ? filteredObject(key, value.toObject()) : value;
+        }
+        QJsonArray kept;
+        for (const auto item : value.toArray()) {
+            if (const QJsonValue made = filtered(key, item); !made.isUndefined()) {
+                kept.append(made);
+            }
+        }
+        return kept;
+    }
+
+private:
+    void allow(const QStringList &texts)
+    {
+        for (const QString &text : texts) {
+            if (text.size() <= kMaxShownLineLength) { // the preview cuts longer ones
+                m_shown.insert(text);
+            }
+        }
+    }
+
+    QJsonValue filteredObject(const QString &parent, QJsonObject object) const
+    {
+        if (object.contains(u"lines")) {
+            const auto quote = m_quotes.constFind(evidenceKey(object.value(u"node").toString(),
+                                                              object.value(u"probe").toString(),
+                                                              object.value(u"firstLine").toInt()));
+            if (quote == m_quotes.cend()) {
+                return QJsonValue::Undefined;
+            }
+            object.insert(u"lines", QJsonArray::fromStringList(*quote));
+        }
+        for (const QString &key : object.keys()) {
+            if (!isAlwaysExported(parent, key)) {
+                object.insert(key, filtered(key, object.value(key)));
+            }
+        }
+        return object;
+    }
+
+    QSet<QString> m_shown;
+    QHash<QString, QStringList> m_quotes; ///< by evidenceKey()
+};
+
+} // namespace
+
+QJsonObject limitedToDocument(QJsonObject report, const ReportDocument &document)
+{
+    if (document.appendix.isEmpty()) {
+        for (const char *list : {"dismissed", "timeline", "runs"}) {
+            report.insert(QLatin1String(list), QJsonArray());
+        }
+    }
+    return JsonFilter(document).filtered({}, report).toObject();
+}
+
+} // namespace gordian

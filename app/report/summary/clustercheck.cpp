@@ -1,0 +1,187 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+#include "report/summary/clustercheck.h"
+
+#include "core/freshness.h"
+#include "core/overallhealth.h"
+#include "report/summary/narrative.h"
+#include "report/summary/preflightsummary.h"
+#include "report/visibletext.h"
+
+#include <algorithm>
+
+namespace gordian {
+
+namespace {
+
+template <typename Visit> void forEachCheckLanguage(Visit visit)
+{
+    visit(Phrases(QStringLiteral("en")));
+    visit(Phrases(QStringLiteral("ru")));
+}
+
+void setCheckText(LocalizedText &text, const Phrases &phrases, const QString &value)
+{
+    constexpr qsizetype kMaxLength = 300;
+    text.byLanguage.insert(phrases.language(), visibleLine(value, kMaxLength));
+}
+
+bool failedAtPrompt(const NodeRecord &record)
+{
+    const ConnectFailure why = record.failure.value_or(ConnectFailure());
+    return why.layer == ConnectLayer::HostKeyUnknown || why.layer == ConnectLayer::Authentication
+        || why.layer == ConnectLayer::Sudo || !commandToApprove(why).isEmpty();
+}
+
+bool failedToConnect(const NodeRecord &record)
+{
+    using enum ConnectLayer;
+    return record.failure
+        && QList{Name, TcpRefused, TcpUnreachable, TcpTimedOut, Banner, Jump}.contains(record.failure->layer);
+}
+
+/// The summary and the detail. `unchecked`: node names.
+std::pair<QString, QString> checkTexts(const ClusterCheck &check, const Narrative &narrative,
+                                       const QStringList &unchecked, const Phrases &phrases)
+{
+    const QString gap = unchecked.isEmpty() ? QString()
+                                            : phrases.say(QT_TRANSLATE_NOOP("report", "Not checked: %1"))
+                                                  .arg(unchecked.join(QStringLiteral(", ")));
+    if (check.health == Health::Healthy) {
+        return {phrases.say(QT_TRANSLATE_NOOP("report", "Healthy")), narrative.okStatus};
+    }
+    if (check.health == Health::Unknown) {
+        return {check.needsLogin          ? phrases.say(QT_TRANSLATE_NOOP("report", "Login required"))
+                    : check.hasData       ? phrases.say(QT_TRANSLATE_NOOP("report", "Partly checked"))
+                    : check.isUnreachable ? phrases.say(QT_TRANSLATE_NOOP("report", "Unreachable"))
+                                          : phrases.say(QT_TRANSLATE_NOOP("report", "Not checked")),
+                !narrative.unreached.isEmpty() ? narrative.unreached.first().why.title
+                    : gap.isEmpty()            ? narrative.coverage
+                                               : gap};
+    }
+    const ReportedCause cause = narrative.causes.value(0);
+    QStringList details{
+        check.needsLogin ? phrases.say(QT_TRANSLATE_NOOP("report", "Login required")) : QString(), gap,
+        narrative.headline.confidenceText,
+        cause.fixes.isEmpty() ? QString() : phrases.say(QT_TRANSLATE_NOOP("report", "fix available"))};
+    details.removeAll(QString());
+    return {cause.title.isEmpty() ? narrative.headline.what : cause.title,
+            details.join(QStringLiteral(" · "))};
+}
+
+} // namespace
+
+ClusterCheck clusterCheckOf(const ReportInput &input, const ClusterSnapshot &snapshot,
+                            const QVector<Node> &skipped)
+{
+    ClusterCheck check;
+    check.snapshot = snapshot;
+    QStringList unchecked;
+    // Rechecking one node says nothing about the others in a case that has been open for hours.
+    QHash<QString, QDateTime> collectedAt;
+    for (const Artifact &artifact : input.investigated.artifacts) {
+        QDateTime &latest = collectedAt[artifact.node];
+        latest = std::max(latest, artifact.collectedAt);
+    }
+    for (NodeSnapshot &node : check.snapshot.nodes) {
+        if (freshnessOf(input.investigated.node(node.id)) != Freshness::Current
+            || isOutputExpired(collectedAt.value(node.id), snapshot.time)) {
+            node = {node.id, node.name, Health::Unknown, {}};
+            unchecked << node.name;
+        }
+    }
+    check.hasData =
+        unchecked.size() < snapshot.nodes.size() && input.diagnosis.overall != Overall::NothingDiagnosed;
+    for (const Node &node : skipped) {
+        unchecked << node.name;
+        if (!input.investigated.node(node.id)) {
+            check.snapshot.nodes.append({node.id, node.name, Health::Unknown, {}});
+        }
+    }
+    const Health found = healthOf(input.diagnosis.overall);
+    check.isComplete =
+        unchecked.isEmpty() && found != Health::Unknown && !hasRelevantGaps(input.diagnosis.coverage);
+    check.health = check.hasData && (check.isComplete || isFaulty(found)) ? found : Health::Unknown;
+    check.needsLogin = std::ranges::any_of(input.investigated.nodes, failedAtPrompt);
+    check.isUnreachable =
+        !input.investigated.nodes.isEmpty() && std::ranges::all_of(input.investigated.nodes, failedToConnect);
+    forEachCheckLanguage([&](const Phrases &phrases) {
+        auto [summary, detail] = checkTexts(check, narrate(input, phrases), unchecked, phrases);
+        if (const auto &preflight = input.diagnosis.preflight) {
+            const QString verdict =
+                summarizePreflight(*preflight, CaseFormatter(input, phrases)).headline.what;
+            detail = detail.isEmpty() ? verdict : verdict + QStringLiteral(" · ") + detail;
+        }
+        setCheckText(check.summary, phrases, summary);
+        setCheckText(check.detail, phrases, detail);
+    });
+    return check;
+}
+
+QVector<ClusterChange> healthChanges(const ClusterCheck &before, const ClusterCheck &after)
+{
+    QVector<ClusterChange> changes;
+    const QVector<NodeSnapshot> &earlier = before.snapshot.nodes;
+    for (const NodeSnapshot &node : after.snapshot.nodes) {
+        const auto old = std::ranges::find(earlier, node.id, &NodeSnapshot::id);
+        if (old != earlier.cend() && old->health != node.health) {
+            ClusterChange &change = changes.emplace_back();
+            forEachCheckLanguage([&](const Phrases &phrases) {
+                setCheckText(change.subject, phrases,
+                             phrases.say(QT_TRANSLATE_NOOP("report", "Health of %1")).arg(node.name));
+                setCheckText(
+                    change.detail, phrases,
+                    QStringLiteral("%1 → %2").arg(phrases.health(old->health), phrases.health(node.health)));
+            });
+        }
+    }
+    if (changes.isEmpty() && before.summary != after.summary) {
+        ClusterChange &change = changes.emplace_back();
+        forEachCheckLanguage([&](const Phrases &phrases) {
+            setCheckText(change.subject, phrases,
+                         phrases.say(QT_TRANSLATE_NOOP("report", "Diagnosis changed")));
+            setCheckText(change.detail, phrases,
+                         phrases.say(QT_TRANSLATE_NOOP("report", "was “%1”"))
+                             .arg(before.summary.in(phrases.language())));
+        });
+    }
+    return changes;
+}
+
+ClusterChange describeSettingChange(const QString &setting, const QStringList &nodes, const QString &before,
+                                    const QString &after)
+{
+    ClusterChange change;
+    forEachCheckLanguage([&](const Phrases &phrases) {
+        const auto shown = [&](const QString &value) {
+            return value.isEmpty() ? phrases.say(QT_TRANSLATE_NOOP("report", "not set")) : value;
+        };
+        setCheckText(change.subject, phrases,
+                     phrases.say(QT_TRANSLATE_NOOP("report", "%1 on %2"))
+                         .arg(setting, nodes.join(QStringLiteral(", "))));
+        setCheckText(change.detail, phrases, QStringLiteral("%1 → %2").arg(shown(before), shown(after)));
+    });
+    return change;
+}
+
+QStringList changeLines(const ClusterCheck &check, const Phrases &phrases)
+{
+    if (check.changes.isEmpty()) {
+        return {!check.hasData         ? phrases.say(QT_TRANSLATE_NOOP("report", "Changes unknown"))
+                    : check.isFirst    ? phrases.say(QT_TRANSLATE_NOOP("report", "First check"))
+                    : check.isComplete ? phrases.say(QT_TRANSLATE_NOOP("report", "No changes"))
+                                       : phrases.say(QT_TRANSLATE_NOOP("report", "None in checked data"))};
+    }
+    QStringList lines;
+    for (const ClusterChange &change : check.changes) {
+        lines << QStringLiteral("%1: %2").arg(change.subject.in(phrases.language()),
+                                              change.detail.in(phrases.language()));
+    }
+    if (check.changeCount > lines.size()) {
+        lines
+            << phrases.say(QT_TRANSLATE_NOOP("report", "and %1 more")).arg(check.changeCount - lines.size());
+    }
+    return lines;
+}
+
+} // namespace gordian

@@ -1,0 +1,224 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "report/summary/fixruntranscript.h"
+
+#include "casefile/fixrunrecords.h"
+#include "core/overallhealth.h"
+
+#include <algorithm>
+
+namespace gordian {
+
+namespace {
+
+const Finding *findingOf(const QString &id, const Diagnosis &diagnosis)
+{
+    const auto found =
+        std::find_if(diagnosis.findings.cbegin(), diagnosis.findings.cend(), [&](const Finding &finding) {
+            return finding.node + QLatin1Char('/') + finding.id == id;
+        });
+    return found == diagnosis.findings.cend() ? nullptr : &*found;
+}
+
+class Writer {
+public:
+    Writer(const FixRunRecord &record, const Diagnosis &now, const Phrases &phrases)
+        : m_record(record),
+          m_now(now),
+          m_phrases(phrases)
+    {
+    }
+
+    Transcript write()
+    {
+        Transcript made;
+        made.title = QStringLiteral("%1: %2: %3").arg(nodeName(), in(m_record.title), stateLabel());
+        made.facts = facts();
+        for (int i = 0; i < m_record.steps.size(); ++i) {
+            made.steps.append(step(i));
+        }
+        made.verification = in(m_record.verification);
+        made.verificationCommand = m_record.verificationCommand;
+        compare(made);
+        for (const FixRunEvent &event : m_record.events) {
+            if (const QString what = logEntry(event); !what.isEmpty()) {
+                made.events.append({m_phrases.timePoint(event.at), what});
+            }
+        }
+        return made;
+    }
+
+private:
+    QString say(const char *source) const { return m_phrases.translate(source); }
+    QString in(const LocalizedText &text) const { return text.in(m_phrases.language()); }
+    QString stateLabel() const { return m_phrases.fixRunState(m_record.state); }
+    QString nodeName() const { return m_record.nodeName.isEmpty() ? m_record.address : m_record.nodeName; }
+
+    /// A rollback runs in reverse and its preview has its own numbering, so its steps are named.
+    QString logEntry(const FixRunEvent &event) const
+    {
+        const QString name = in(m_record.steps.value(event.step).text);
+        if (event.what == JournalEvent::RollingBack) {
+            return say(QT_TRANSLATE_NOOP("report", "Rolling back: %1")).arg(name);
+        }
+        return event.what == JournalEvent::RolledBack
+            ? say(QT_TRANSLATE_NOOP("report", "Rolled back: %1")).arg(name)
+            : eventText(event, m_phrases);
+    }
+
+    QVector<std::pair<QString, QString>> facts() const
+    {
+        const QString begun =
+            m_record.events.isEmpty() ? QString() : m_phrases.timePoint(m_record.events.first().at);
+        const QString ended =
+            m_record.events.isEmpty() ? QString() : m_phrases.timePoint(m_record.events.last().at);
+        const QString account = m_record.account.isEmpty() ? QString() : m_record.account;
+        QVector<std::pair<QString, QString>> made{
+            {say(QT_TRANSLATE_NOOP("report", "Status")), stateLabel()},
+            {say(QT_TRANSLATE_NOOP("report", "Cause")), in(m_record.causeSentence)},
+            {say(QT_TRANSLATE_NOOP("report", "Impact")), in(m_record.effect)},
+            {say(QT_TRANSLATE_NOOP("report", "Node")),
+             nodeName() == m_record.address ? nodeName()
+                                            : QStringLiteral("%1 (%2)").arg(nodeName(), m_record.address)},
+            {say(QT_TRANSLATE_NOOP("report", "Applied by")), m_record.by},
+            {say(QT_TRANSLATE_NOOP("report", "Node user")), account},
+            {say(QT_TRANSLATE_NOOP("report", "Planned")), m_phrases.timePoint(m_record.plannedAt)},
+            {say(QT_TRANSLATE_NOOP("report", "Started")), begun},
+            {say(QT_TRANSLATE_NOOP("report", "Last step")), ended},
+            {say(QT_TRANSLATE_NOOP("report", "Run ID")), m_record.id},
+            {say(QT_TRANSLATE_NOOP("report", "Fix ID")), m_record.fix},
+            {say(QT_TRANSLATE_NOOP("report", "Plan SHA-256")), m_record.planHash}};
+        made.erase(
+            std::remove_if(made.begin(), made.end(), [](const auto &fact) { return fact.second.isEmpty(); }),
+            made.end());
+        return made;
+    }
+
+    TranscriptStep step(int index) const
+    {
+        const FixRunStep &step = m_record.steps.at(index);
+        TranscriptStep made;
+        made.title =
+            QStringLiteral("%1. %2: %3").arg(index + 1).arg(in(step.text), m_phrases.actionState(step.state));
+        if (step.began.isValid()) {
+            made.when = step.ended.isValid() ? QStringLiteral("%1 – %2").arg(m_phrases.timePoint(step.began),
+                                                                             m_phrases.timePoint(step.ended))
+                                             : m_phrases.timePoint(step.began);
+        }
+        made.change = step.change;
+        made.isDiff = step.isDiff;
+        made.undo = step.undo;
+        if (step.isIrreversible) {
+            made.notes << say(QT_TRANSLATE_NOOP("report", "This step cannot be rolled back"));
+        }
+        if (!step.trouble.isEmpty()) {
+            made.notes << say(QT_TRANSLATE_NOOP("report", "Output: %1")).arg(step.trouble);
+        }
+        if (step.rolledBack.isValid()) {
+            made.notes << say(QT_TRANSLATE_NOOP("report", "Rolled back %1"))
+                              .arg(m_phrases.timePoint(step.rolledBack));
+        }
+        made.places = step.places;
+        return made;
+    }
+
+    QString predictionText(const Prediction &predicted) const
+    {
+        const Finding *finding = findingOf(predicted.finding, m_now);
+        const QString said = in(predicted.says);
+        return !said.isEmpty() ? said : finding != nullptr ? in(finding->says) : predicted.finding;
+    }
+
+    QStringList texts(const QVector<Prediction> &all) const
+    {
+        QStringList made;
+        for (const Prediction &each : all) {
+            made << predictionText(each);
+        }
+        made.removeDuplicates();
+        return made;
+    }
+
+    void compare(Transcript &made) const
+    {
+        made.stays = texts(m_record.stays);
+        if (m_record.state != FixRunState::Applied || m_record.clears.isEmpty()) {
+            made.notCleared = texts(m_record.clears);
+            return;
+        }
+        const PredictionResults clearing = checkPredictions(m_record.clears, m_now);
+        made.cleared = texts(clearing.cleared);
+        made.notCleared = texts(clearing.left);
+        made.outcome = say(QT_TRANSLATE_NOOP("report", "%1 of %2 targeted symptoms cleared"))
+                           .arg(clearing.cleared.size())
+                           .arg(m_record.clears.size());
+    }
+
+    const FixRunRecord &m_record;
+    const Diagnosis &m_now;
+    const Phrases &m_phrases;
+};
+
+} // namespace
+
+QString eventText(const FixRunEvent &event, const Phrases &phrases)
+{
+    static const QVector<std::pair<JournalEvent, const char *>> words{
+        {JournalEvent::Confirmed, QT_TRANSLATE_NOOP("report", "Point of no return confirmed")},
+        {JournalEvent::Opening, QT_TRANSLATE_NOOP("report", "Locking the node")},
+        {JournalEvent::Begin, QT_TRANSLATE_NOOP("report", "Step %1 started")},
+        {JournalEvent::BackedUp, QT_TRANSLATE_NOOP("report", "Step %1: backup created")},
+        {JournalEvent::Done, QT_TRANSLATE_NOOP("report", "Step %1 completed")},
+        {JournalEvent::NotRestored,
+         QT_TRANSLATE_NOOP("report", "Step %1: %2 was modified externally; left as is")}};
+    if (event.what == JournalEvent::State) {
+        const auto state = fixRunStateFromName(event.detail);
+        return state ? phrases.fixRunState(*state) : event.detail;
+    }
+    if (event.what == JournalEvent::Failed) {
+        const QString text = event.step < 0
+            ? phrases.say(QT_TRANSLATE_NOOP("report", "Fix failed"))
+            : phrases.say(QT_TRANSLATE_NOOP("report", "Step %1 failed")).arg(event.step + 1);
+        return event.detail.isEmpty() ? text : text + QStringLiteral(": ") + event.detail;
+    }
+    const auto found = std::find_if(words.cbegin(), words.cend(),
+                                    [&](const auto &each) { return each.first == event.what; });
+    if (found == words.cend()) {
+        return {};
+    }
+    QString text = phrases.say(found->second).replace(QLatin1String("%1"), QString::number(event.step + 1));
+    return text.replace(QLatin1String("%2"), event.detail);
+}
+
+bool hasFailed(const FixRunRecord &record)
+{
+    for (const FixRunEvent &event : record.events) {
+        if (event.what == JournalEvent::State && event.detail == nameOf(FixRunState::Applied)) {
+            return false;
+        }
+    }
+    return std::ranges::count(record.events, JournalEvent::Failed, &FixRunEvent::what) > 0;
+}
+
+PredictionResults checkPredictions(const QVector<Prediction> &predicted, const Diagnosis &now)
+{
+    PredictionResults made;
+    for (const Prediction &each : predicted) {
+        const Finding *finding = findingOf(each.finding, now);
+        if (!finding || finding->health == Health::Healthy
+            || finding->reason == UnknownReason::NotApplicable) {
+            made.cleared.append(each);
+        } else {
+            (isFaulty(finding->health) ? made.left : made.unchecked).append(each);
+        }
+    }
+    return made;
+}
+
+Transcript transcriptText(const FixRunRecord &record, const Diagnosis &now, const Phrases &phrases)
+{
+    return Writer(record, now, phrases).write();
+}
+
+} // namespace gordian

@@ -1,0 +1,301 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+#include "session/clusters/clusterstore.h"
+
+#include "casefile/caserecords.h"
+#include "casefile/recordjson.h"
+#include "core/overallhealth.h"
+#include "core/system.h"
+#include "core/untrustedfile.h"
+#include "inventory/inventory.h"
+#include "overview/snapshot.h"
+
+#include <QDeadlineTimer>
+#include <QDir>
+#include <QRegularExpression>
+#include <QStandardPaths>
+#include <QThread>
+#include <QUuid>
+
+#include <algorithm>
+
+namespace gordian {
+
+namespace {
+
+constexpr int kClusterFormat = 1;
+constexpr qint64 kMaxClusterFileBytes = 64 * 1024 * 1024;
+
+tl::unexpected<Error> clusterError(ErrorCode code, const char *bound, const QString &name = {})
+{
+    return failure(code, name, {{QStringLiteral("bound"), QLatin1String(bound)}});
+}
+
+QMap<ShellPrivileges, QString> storedPrivileges()
+{
+    return {{ShellPrivileges::Account, QStringLiteral("no-sudo")},
+            {ShellPrivileges::SudoIfPasswordless, QStringLiteral("sudo")},
+            {ShellPrivileges::SudoPassword, QStringLiteral("ask-sudo")}};
+}
+
+/// The cluster will be opened from other working directories. SSH expands ~, % and $ itself.
+QString anchoredSshPath(const QString &path)
+{
+    return path.isEmpty() || path == u"none" || QStringView(u"~%$").contains(path.front())
+        ? path
+        : QDir::current().absoluteFilePath(path);
+}
+
+QJsonObject clusterToJson(const SavedCluster &cluster)
+{
+    QJsonArray nodes;
+    for (const Node &node : cluster.nodes) {
+        NodeRecord record;
+        record.node = node;
+        record.node.identityFile = anchoredSshPath(node.identityFile);
+        record.node.sshConfigFile = anchoredSshPath(node.sshConfigFile);
+        nodes.append(nodeToJson(record)); // as in a case: without secrets and approvals
+    }
+    return {{QStringLiteral("format"), kClusterFormat},
+            {QStringLiteral("name"), cluster.name},
+            {QStringLiteral("nodes"), nodes},
+            {QStringLiteral("privileges"), storedPrivileges().value(cluster.privileges)},
+            {QStringLiteral("baseline"), JsonOf<ClusterSnapshot>::write(cluster.baseline)},
+            {QStringLiteral("history"), JsonOf<QVector<ClusterCheck>>::write(cluster.history)}};
+}
+
+bool isValidClusterCheck(const ClusterCheck &check)
+{
+    const auto isHealth = [](Health health) {
+        return health >= Health::Healthy && health <= Health::Unknown;
+    };
+    return check.snapshot.time.isValid() && isHealth(check.health)
+        && std::ranges::all_of(check.snapshot.nodes, isHealth, &NodeSnapshot::health);
+}
+
+Result<SavedCluster> clusterFromJson(const QJsonObject &json)
+{
+    if (json[u"format"].toInt() > kClusterFormat) {
+        return failure(ErrorCode::NewerFormat);
+    }
+    SavedCluster cluster;
+    cluster.name = json[u"name"].toString();
+    cluster.privileges = storedPrivileges().key(json[u"privileges"].toString(), ShellPrivileges::Account);
+    cluster.baseline = JsonOf<ClusterSnapshot>::read(json[u"baseline"]);
+    cluster.history = JsonOf<QVector<ClusterCheck>>::read(json[u"history"]);
+    const QJsonArray nodes = json[u"nodes"].toArray();
+    for (const auto node : nodes) {
+        cluster.nodes.append(nodeFromJson(node.toObject()).value_or(NodeRecord()).node);
+    }
+    if (cluster.name.isEmpty() || !ClusterStore::canSave(cluster.nodes)) {
+        return failure(ErrorCode::Malformed, QStringLiteral("name, nodes"));
+    }
+    // The reader replaces a mistyped value with a default, and the default of a health is "healthy".
+    if (!std::ranges::all_of(cluster.history, isValidClusterCheck)
+        || JsonOf<QVector<ClusterCheck>>::write(cluster.history) != json[u"history"]) {
+        return failure(ErrorCode::Malformed, QStringLiteral("history"));
+    }
+    return cluster;
+}
+
+/// A change is reported even if the node was unreachable during the checks in between.
+ClusterSnapshot withLastKnownSettings(ClusterSnapshot current, const ClusterSnapshot &earlier)
+{
+    for (NodeSnapshot &node : current.nodes) {
+        if (const auto old = std::ranges::find(earlier.nodes, node.id, &NodeSnapshot::id);
+            old != earlier.nodes.cend()) {
+            for (auto known = old->settings.cbegin(); known != old->settings.cend(); ++known) {
+                if (!node.setting(known.key())) {
+                    node.settings.insert(known.key(), known.value());
+                }
+            }
+            node.completeGroups += old->completeGroups;
+            node.completeGroups.removeDuplicates();
+        }
+    }
+    return current;
+}
+
+} // namespace
+
+void SavedCluster::addCheck(ClusterCheck check)
+{
+    constexpr qsizetype kMaxChanges = 30;
+    if (check.hasData) {
+        check.isFirst = !baseline.time.isValid();
+        if (const auto last = std::ranges::find(history, true, &ClusterCheck::hasData);
+            last != history.end()) {
+            check.changes = healthChanges(*last, check);
+        }
+        const QVector<SettingChange> settings = changesBetween(baseline, check.snapshot);
+        check.changeCount = int(check.changes.size() + settings.size());
+        for (const SettingChange &change : settings.mid(0, kMaxChanges)) {
+            check.changes << describeSettingChange(change.setting, change.nodes, change.before, change.after);
+        }
+        check.changes = check.changes.mid(0, kMaxChanges);
+        // The certificate that expires first may be on a node that was not reached.
+        if (QDateTime &expiry = check.snapshot.certificateExpiry; !check.isComplete
+            && baseline.certificateExpiry.isValid()
+            && (!expiry.isValid() || baseline.certificateExpiry < expiry)
+            && std::ranges::count(check.snapshot.nodes, Health::Unknown, &NodeSnapshot::health) > 0) {
+            expiry = baseline.certificateExpiry;
+            check.snapshot.certificateName = baseline.certificateName;
+        }
+        baseline = withLastKnownSettings(check.snapshot, baseline);
+    }
+    for (NodeSnapshot &node : check.snapshot.nodes) {
+        node = {node.id, node.name, node.health, {}};
+    }
+    history.prepend(check);
+    history = history.mid(0, kMaxClusterHistory);
+}
+
+QString ClusterStore::defaultDirectory()
+{
+    return QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation)
+        + QStringLiteral("/gordian/gordian/clusters");
+}
+
+bool ClusterStore::canSave(const QVector<Node> &nodes)
+{
+    return !nodes.isEmpty() && std::ranges::all_of(nodes, [](const Node &node) {
+        return node.via == Via::Ssh && node.origin != NodeOrigin::Recorded && !node.endpoint.host.isEmpty();
+    });
+}
+
+ClusterStore::ClusterStore(QString directory, QObject *parent)
+    : QObject(parent),
+      m_directory(std::move(directory))
+{
+}
+
+QString ClusterStore::pathOf(const QString &id) const
+{
+    return QStringLiteral("%1/%2.json").arg(m_directory, id);
+}
+
+ClusterList ClusterStore::list() const
+{
+    ClusterList all;
+    const QFileInfoList files = QDir(m_directory).entryInfoList({QStringLiteral("*.json")}, QDir::Files);
+    for (const QFileInfo &file : files) {
+        if (const auto cluster = read(file.completeBaseName())) {
+            all.clusters << *cluster;
+        } else {
+            all.unreadable << cluster.error();
+        }
+    }
+    std::ranges::sort(all.clusters, [](const SavedCluster &one, const SavedCluster &other) {
+        const int order = urgencyOf(one.history.value(0).health) - urgencyOf(other.history.value(0).health);
+        return order != 0 ? order > 0 : one.name < other.name;
+    });
+    return all;
+}
+
+Result<SavedCluster> ClusterStore::read(const QString &id) const
+{
+    QFile file(pathOf(id));
+    auto cluster = openForReading(file)
+                       .and_then([&] { return readAtMost(file, kMaxClusterFileBytes); })
+                       .and_then(parseJsonObject)
+                       .and_then(clusterFromJson);
+    if (cluster) {
+        cluster->id = id;
+    } else {
+        cluster.error().context.insert(QStringLiteral("path"), pathOf(id));
+    }
+    return cluster;
+}
+
+Result<SavedCluster> ClusterStore::find(const QString &name) const
+{
+    const ClusterList all = list();
+    if (const auto found = std::ranges::find(all.clusters, name, &SavedCluster::name);
+        found != all.clusters.cend()) {
+        return *found;
+    }
+    // It may be the one that cannot be read.
+    return all.unreadable.isEmpty() ? clusterError(ErrorCode::FileNotFound, "cluster-missing", name)
+                                    : tl::unexpected(all.unreadable.first());
+}
+
+Result<void> ClusterStore::checkNewName(const QString &name) const
+{
+    static const QRegularExpression valid(QStringLiteral(R"(\A[\p{L}\d][\p{L}\d._-]{0,62}\z)"));
+    if (!name.contains(valid)) {
+        return clusterError(ErrorCode::Malformed, "cluster-name");
+    }
+    return find(name) ? clusterError(ErrorCode::InUse, "cluster-exists", name) : Result<void>();
+}
+
+Result<SavedCluster> ClusterStore::add(const QString &name, const QVector<Node> &nodes,
+                                       ShellPrivileges privileges)
+{
+    SavedCluster cluster{QUuid::createUuid().toString(QUuid::Id128), name, nodes, privileges, {}, {}};
+    assignIds(cluster.nodes, {});
+    return whileLocked([&] { return checkNewName(name).and_then([&] { return write(cluster); }); }).map([&] {
+        return cluster;
+    });
+}
+
+Result<SavedCluster> ClusterStore::update(const QString &id,
+                                          const std::function<void(SavedCluster &)> &change)
+{
+    SavedCluster cluster;
+    const auto rewrite = [&](const SavedCluster &stored) {
+        cluster = stored;
+        change(cluster);
+        return (cluster.name == stored.name ? Result<void>() : checkNewName(cluster.name)).and_then([&] {
+            return write(cluster);
+        });
+    };
+    return whileLocked([&] { return read(id).and_then(rewrite); }).map([&] { return cluster; });
+}
+
+Result<void> ClusterStore::remove(const QString &id)
+{
+    return whileLocked([&] {
+        QFile file(pathOf(id));
+        return !file.exists() || file.remove()
+            ? Result<void>()
+            : failure(ErrorCode::FileNotWritable, file.errorString(), {{QStringLiteral("path"), pathOf(id)}});
+    });
+}
+
+Result<void> ClusterStore::whileLocked(const std::function<Result<void>()> &work)
+{
+    constexpr int kLockTimeoutMs = 5000;
+    constexpr int kLockRetryMs = 5;
+    QDir().mkpath(m_directory);
+    QFile::setPermissions(m_directory, kOwnerOnly | QFileDevice::ExeOwner);
+    QFile lock(m_directory + QStringLiteral("/lock"));
+    if (!lock.open(QIODevice::ReadWrite, kOwnerOnly)) {
+        return failure(ErrorCode::FileNotWritable, lock.errorString(),
+                       {{QStringLiteral("path"), m_directory}});
+    }
+    for (const QDeadlineTimer deadline(kLockTimeoutMs); !lockExclusive(lock); QThread::msleep(kLockRetryMs)) {
+        if (deadline.hasExpired()) {
+            return failure(ErrorCode::InUse, m_directory);
+        }
+    }
+    auto done = work();
+    lock.close();
+    if (done) {
+        emit changed();
+    }
+    return done;
+}
+
+Result<void> ClusterStore::write(const SavedCluster &cluster) const
+{
+    if (!canSave(cluster.nodes)) {
+        return clusterError(ErrorCode::NothingToDo, "cluster-nodes");
+    }
+    const QByteArray bytes = compactJson(clusterToJson(cluster));
+    if (bytes.size() > kMaxClusterFileBytes) { // it could not be read again
+        return tl::unexpected(tooLarge(pathOf(cluster.id), QStringLiteral("bytes"), kMaxClusterFileBytes));
+    }
+    return writeFile(pathOf(cluster.id), bytes, OverwritePolicy::Anything);
+}
+
+} // namespace gordian

@@ -1,0 +1,66 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+// Saved clusters, shared by the GUI and the CLI: one private file each, without secrets (ADR 27). Nothing is
+// cached, so other processes may use the directory too. Owned by main(); lives on its thread.
+
+#include "report/summary/clustercheck.h"
+#include "transport/transport.h"
+
+#include <QObject>
+
+#include <functional>
+
+namespace gordian {
+
+inline constexpr qsizetype kMaxClusterHistory = 50;
+
+struct SavedCluster {
+    QString id; ///< its file name; survives renaming
+    QString name;
+    QVector<Node> nodes;
+    ShellPrivileges privileges = ShellPrivileges::SudoIfPasswordless;
+    ClusterSnapshot baseline; ///< the last known value of every setting; no time until a node was diagnosed
+    QVector<ClusterCheck> history; ///< newest first, without settings
+
+    /// Compares `check` with the baseline, adds it to the history and advances the baseline.
+    void addCheck(ClusterCheck check);
+};
+
+struct ClusterList {
+    QVector<SavedCluster> clusters; ///< worst first, then by name
+    QVector<Error> unreadable; ///< these files are left untouched
+};
+
+class ClusterStore : public QObject {
+    Q_OBJECT
+
+public:
+    static QString defaultDirectory();
+    /// Not pasted text, the demo or the workstation itself.
+    static bool canSave(const QVector<Node> &nodes);
+
+    explicit ClusterStore(QString directory = defaultDirectory(), QObject *parent = nullptr);
+
+    ClusterList list() const;
+    Result<SavedCluster> read(const QString &id) const;
+    Result<SavedCluster> find(const QString &name) const;
+    Result<SavedCluster> add(const QString &name, const QVector<Node> &nodes, ShellPrivileges privileges);
+    /// Rereads, changes and writes it under the lock, so that no other process's change is lost.
+    Result<SavedCluster> update(const QString &id, const std::function<void(SavedCluster &)> &change);
+    Result<void> remove(const QString &id);
+
+signals:
+    void changed(); ///< through this object
+
+private:
+    QString pathOf(const QString &id) const;
+    Result<void> whileLocked(const std::function<Result<void>()> &work);
+    Result<void> checkNewName(const QString &name) const;
+    Result<void> write(const SavedCluster &cluster) const;
+
+    QString m_directory;
+};
+
+} // namespace gordian

@@ -1,0 +1,510 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "session/fixing/fixrunner.h"
+
+#include "casefile/fixrunrecords.h"
+#include "demo/demonode.h"
+#include "fix/disruptions.h"
+#include "fix/nodefixruns.h"
+#include "fix/planner.h"
+#include "fix/recoveryplanner.h"
+#include "fix/transcript.h"
+#include "report/summary/incident.h"
+#include "session/fixing/plandraft.h"
+#include "session/fixing/preconditioncheck.h"
+#include "session/fixing/sametarget.h"
+
+#include <QRegularExpression>
+
+#include <algorithm>
+#include <iterator>
+
+namespace gordian {
+
+namespace {
+
+QStringList nodeIdsOf(const Plan &plan)
+{
+    QStringList ids;
+    std::ranges::transform(plan.nodes(), std::back_inserter(ids), &Node::id);
+    return ids;
+}
+
+/// The direction needed to resume or roll back the fix; nullopt if it is finished.
+std::optional<FixRunner::Way> directionOf(const FixRun &fixRun, FixRunner::Way wanted)
+{
+    const bool isRollbackOnly =
+        fixRun.state == FixRunState::RollingBack || fixRun.state == FixRunState::Stuck;
+    if (wanted == FixRunner::Way::Proceed && !isRollbackOnly) {
+        return fixRun.isUnfinished() ? std::optional(wanted) : std::nullopt;
+    }
+    const bool isNotApplied = fixRun.state == FixRunState::RolledBack || fixRun.state == FixRunState::Planned;
+    return isNotApplied || fixRun.isPastRollback() ? std::nullopt : std::optional(FixRunner::Way::Undo);
+}
+
+} // namespace
+
+FixRunner::FixRunner(Investigation &investigation, QString journals, QObject *parent)
+    : QObject(parent),
+      m_investigation(investigation),
+      m_journals(std::move(journals))
+{
+    connect(&investigation, &Investigation::caseReplaced, this, [this] {
+        m_demoJournals.reset();
+        m_incidents.clear();
+    });
+}
+
+FixRunner::~FixRunner() = default;
+
+QVector<FixRun> FixRunner::knownRuns() const
+{
+    return (m_demoJournals ? fixRunsIn(m_demoJournals->path()) : QVector<FixRun>()) + fixRunsIn(m_journals);
+}
+
+QString FixRunner::journalsFor(const Node &node)
+{
+    if (!isDemo(node)) {
+        return m_journals;
+    }
+    if (!m_demoJournals) {
+        m_demoJournals = std::make_unique<WorkDirectory>();
+    }
+    return m_demoJournals->path();
+}
+
+QString FixRunner::backupDirectory(const QString &id) const
+{
+    const bool isLegacy = hasLegacyJournal(m_journals, id);
+    return (isLegacy ? legacyFixDirectory(m_nodeDirectory) : m_nodeDirectory) + QLatin1Char('/') + id;
+}
+
+QString FixRunner::journalsWith(const QString &id) const
+{
+    return m_demoJournals && fixRunOf(m_demoJournals->path(), id) ? m_demoJournals->path() : m_journals;
+}
+
+std::optional<FixRun> FixRunner::knownRun(const QString &id) const
+{
+    const QVector<FixRun> all = knownRuns();
+    const auto known =
+        std::find_if(all.cbegin(), all.cend(), [&](const FixRun &fixRun) { return fixRun.plan.id == id; });
+    return known == all.cend() ? std::nullopt : std::optional(*known);
+}
+
+std::optional<Error> FixRunner::unreadable(const QString &id) const
+{
+    static const QRegularExpression name(QStringLiteral("\\A[0-9A-Za-z-]+\\z"));
+    if (!name.match(id).hasMatch()) {
+        return std::nullopt;
+    }
+    const auto known = fixRunOf(m_journals, id);
+    return known || known.error().code != ErrorCode::Malformed ? std::nullopt : std::optional(known.error());
+}
+
+void FixRunner::open(const QStringList &nodes)
+{
+    m_node = nodes.first();
+    for (const QString &node : nodes) {
+        m_shells.append(new NodeShell(m_investigation.transportTo(node), m_nodeDirectory, this));
+        connect(m_shells.last(), &NodeShell::lost, this,
+                [this, node](const ConnectFailure &failure) { handleLoss(node, failure); });
+    }
+}
+
+void FixRunner::handleLoss(const QString &node, ConnectFailure failure)
+{
+    const NodeRecord *record = m_investigation.currentCase().node(node);
+    if (record && failure.hop.host.isEmpty()) {
+        failure.hop = record->node.endpoint;
+    }
+    note(QStringLiteral("fix"), QStringLiteral("link-lost"));
+    keepTranscript();
+    end();
+    emit lost(failure);
+}
+
+void FixRunner::checkPreconditions(const Plan &plan, const QString &kind, const QStringList &nodes,
+                                   const std::function<void(const Plan &)> &then)
+{
+    if (plan.impacts.isEmpty()) {
+        then(plan);
+        return;
+    }
+    auto *check = new PreconditionCheck(m_investigation, plan, kind, nodes);
+    m_preconditions.reset(check);
+    connect(check, &PreconditionCheck::checked, this, then);
+    connect(check, &PreconditionCheck::lost, this,
+            [this](const ConnectFailure &failure) { handleLoss(m_node, failure); });
+    check->start();
+}
+
+/// Connects one node after another, so that prompts do not overlap.
+void FixRunner::whenConnected(QObject *context, const std::function<void()> &start)
+{
+    for (qsizetype i = 1; i < m_shells.size(); ++i) {
+        connect(m_shells.at(i - 1), &NodeShell::ready, m_shells.at(i), &NodeShell::open);
+    }
+    connect(m_shells.last(), &NodeShell::ready, context, start);
+    m_shells.first()->open();
+}
+
+Result<void> FixRunner::plan(const CauseVerdict &cause, const Fix &fix)
+{
+    const NodeRecord *record = m_investigation.currentCase().node(fix.node);
+    if (isBusy() || record == nullptr) {
+        return failure(ErrorCode::NothingToDo, fix.id);
+    }
+    if (auto fresh = m_investigation.checkEvidenceIsFresh(fix.node); !fresh) {
+        return fresh;
+    }
+    Plan draft = draftOf(cause, fix, *record, m_investigation.diagnosis());
+    m_incidents.insert(
+        draft.id,
+        incidentOf({m_investigation.currentCase(), m_investigation.diagnosis(), m_investigation.knowledge()},
+                   cause));
+    if (const auto refusal = otherNodeRefusal(record->node)) {
+        draft.refusals.append(*refusal);
+    }
+    if (!refuseUnapproved(draft)) {
+        open({fix.node});
+        auto *planner = new Planner(*m_shells.first(), draft);
+        m_planner.reset(planner);
+        connect(planner, &Planner::planned, this, &FixRunner::finishPlanning);
+        whenConnected(planner, [planner] { planner->start(); });
+    }
+    return {};
+}
+
+Result<void> FixRunner::planRecovery(const RecoveryRule &rule, const Labels &options)
+{
+    RecoveryRequest request{rule, options, {}, {}};
+    QStringList reachable;
+    Plan draft;
+    for (const NodeRecord &record : m_investigation.currentCase().nodes) {
+        Fix fix;
+        fix.id = rule.id;
+        fix.title = rule.title;
+        fix.distribution = m_investigation.knowledge().distribution(record.distribution);
+        if (record.failure || record.distribution.isEmpty() || isDemo(record.node)) {
+            request.nodes.append(unreachableNode(record.node, fix.distribution, record.failure));
+            continue;
+        }
+        if (auto fresh = m_investigation.checkEvidenceIsFresh(record.node.id); !fresh) {
+            return fresh;
+        }
+        draft = draftOf({}, fix, record, {});
+        draft.recovery.confirmation = rule.id;
+        if (refuseUnapproved(draft)) {
+            return {};
+        }
+        request.nodes.insert(reachable.size(), {record.node, fix.distribution});
+        reachable.append(record.node.id);
+    }
+    if (isBusy() || reachable.isEmpty()) {
+        return failure(ErrorCode::NothingToDo, rule.id);
+    }
+    for (const FixRun &known : knownRuns()) {
+        if (known.state == FixRunState::Left) {
+            request.abandoned.append(known.plan.id);
+        }
+    }
+    open(reachable);
+    auto *planner = new RecoveryPlanner(m_shells, request, draft);
+    m_planner.reset(planner);
+    connect(planner, &RecoveryPlanner::planned, this, &FixRunner::finishPlanning);
+    whenConnected(planner, [planner] { planner->start(); });
+    return {};
+}
+
+/// True if the commands come from a pack that the user has not approved; planned() then reports that.
+bool FixRunner::refuseUnapproved(Plan draft)
+{
+    if (m_investigation.plugins().approvals().mayPlan(draft.fix)) {
+        return false;
+    }
+    draft.refusals.append({RefusalReason::CheckFailed, -1, PackApprovals::kNotApproved});
+    QMetaObject::invokeMethod(
+        this, [this, draft] { emit planned(draft); }, Qt::QueuedConnection);
+    return true;
+}
+
+void FixRunner::finishPlanning(const Plan &plan)
+{
+    Plan draft = plan;
+    // The demo node is a recording.
+    if (const QStringList disruptions = disruptionsOf(plan.fix);
+        plan.isAllowed() && !disruptions.isEmpty() && !isDemo(plan.node)) {
+        draft.impacts = {{0, disruptions}};
+    }
+    checkPreconditions(draft, kPlanning, nodeIdsOf(plan), [this](const Plan &checked) {
+        note(QStringLiteral("fix %1: plan").arg(checked.fix.id), QStringLiteral("ok"));
+        end();
+        emit planned(checked);
+    });
+}
+
+/// One node at a time: while one is half fixed, the risk to another is unknown.
+std::optional<Refusal> FixRunner::otherNodeRefusal(const Node &node) const
+{
+    const QVector<FixRun> all = knownRuns();
+    const auto waiting = std::find_if(all.cbegin(), all.cend(), [&node](const FixRun &fixRun) {
+        return fixRun.isUnfinished() && !isSameTarget(fixRun.plan.node, node) && !isDemo(node)
+            && !isDemo(fixRun.plan.node);
+    });
+    if (waiting == all.cend()) {
+        return std::nullopt;
+    }
+    const Node &other = waiting->plan.node;
+    return Refusal{RefusalReason::OtherNode, -1,
+                   QStringLiteral("%1 (%2)").arg(waiting->plan.id,
+                                                 other.name.isEmpty() ? other.endpoint.host : other.name)};
+}
+
+void FixRunner::cancelPreview()
+{
+    if (!isChanging()) {
+        end();
+    }
+}
+
+Result<void> FixRunner::apply(const Plan &plan, const QString &hash)
+{
+    if (isBusy() || !plan.isAllowed() || hashOf(plan) != hash) {
+        return failure(ErrorCode::NothingToDo, hashOf(plan));
+    }
+    if (const auto refusal = otherNodeRefusal(plan.node)) {
+        return failure(
+            ErrorCode::NothingToDo, {},
+            {{QStringLiteral("path"), refusal->detail}, {QStringLiteral("inUse"), QStringLiteral("yes")}});
+    }
+    if (auto fresh = m_investigation.checkEvidenceIsFresh(plan.fix.node); !fresh) {
+        return fresh;
+    }
+    auto journal = Journal::begin(journalsFor(plan.node), plan);
+    if (!journal) {
+        return tl::unexpected<Error>(journal.error());
+    }
+    open(nodeIdsOf(plan));
+    prepareRun(*std::move(journal));
+    run(Way::Proceed);
+    return {};
+}
+
+Result<void> FixRunner::resume(const QString &id, Way way, const QString &confirmation)
+{
+    auto journal = Journal::resume(journalsWith(id), id);
+    if (!journal) {
+        return tl::unexpected<Error>(journal.error());
+    }
+    const auto direction = directionOf(journal->fixRun(), way);
+    if (isBusy() || !direction) {
+        return failure(ErrorCode::NothingToDo, id);
+    }
+    QStringList nodes;
+    for (const Node &journaled : journal->fixRun().plan.nodes()) {
+        const QString node = nodes.emplace_back(placeOf(journaled));
+        // An opened case must not redirect our own fix through its jump hosts or SSH options.
+        const NodeRecord *record = m_investigation.currentCase().node(node);
+        if (record
+            && (record->node.jumps != journaled.jumps || record->node.sshOptions != journaled.sshOptions)) {
+            if (auto fresh = m_investigation.checkEvidenceIsFresh(node); !fresh) {
+                return fresh;
+            }
+        }
+    }
+    open(nodes);
+    prepareRun(*std::move(journal));
+    // Much may have happened since the plan was made, such as a reboot.
+    checkPreconditions(m_journal->fixRun().plan, kResume, nodes, [=, this](const Plan &checked) {
+        if (checked.isAllowed()) {
+            run(*direction, confirmation);
+            return;
+        }
+        const Refusal &first = checked.refusals.first();
+        const FixRunState state = m_journal->fixRun().state;
+        end();
+        emit finished(
+            {state, FixRunError{FixErrorCode::CheckFailed, -1, 0, first.detail, first.text}, {}, {}});
+    });
+    return {};
+}
+
+Result<void> FixRunner::leave(const QString &id)
+{
+    auto journal = Journal::resume(journalsWith(id), id);
+    if (!journal) {
+        return tl::unexpected<Error>(journal.error());
+    }
+    if (isBusy() || !journal->fixRun().isUnfinished()) {
+        return failure(ErrorCode::NothingToDo, id);
+    }
+    auto left = journal->setState(FixRunState::Left);
+    if (left) {
+        storeRun(journal->fixRun(), placeOf(journal->fixRun().plan.node));
+    }
+    return left;
+}
+
+// A different case may be open now, where the ID belongs to another machine or this machine has another ID.
+QString FixRunner::placeOf(const Node &node)
+{
+    for (const NodeRecord &record : m_investigation.currentCase().nodes) {
+        if (isSameTarget(record.node, node)) {
+            return record.node.id;
+        }
+    }
+    return m_investigation.addNodes({node}).value(0);
+}
+
+void FixRunner::prepareRun(Journal journal)
+{
+    m_journal = std::make_unique<Journal>(std::move(journal));
+    m_transaction = std::make_unique<Transaction>(m_shells, *m_journal);
+    Transaction *transaction = m_transaction.get();
+    for (NodeShell *shell : std::as_const(m_shells)) {
+        connect(shell, &NodeShell::printed, this, &FixRunner::printed);
+    }
+    connect(transaction, &Transaction::stateChanged, this, [this](FixRunState state) {
+        note(QStringLiteral("fix %1 (%2)").arg(m_journal->fixRun().plan.fix.id, m_journal->fixRun().plan.id),
+             nameOf(state));
+        keepTranscript();
+        emit stateChanged(state);
+    });
+    connect(transaction, &Transaction::actionChanged, this, &FixRunner::actionChanged);
+    connect(transaction, &Transaction::verified, this, &FixRunner::verified);
+    connect(transaction, &Transaction::finished, this, [this](const FixRunResult &how) {
+        keepTranscript();
+        end();
+        emit finished(how);
+    });
+}
+
+void FixRunner::run(Way way, const QString &confirmation)
+{
+    whenConnected(m_transaction.get(), [transaction = m_transaction.get(), way, confirmation] {
+        way == Way::Proceed ? transaction->apply(confirmation) : transaction->undo();
+    });
+}
+
+void FixRunner::stop()
+{
+    if (m_transaction) {
+        m_transaction->stop();
+    }
+}
+
+void FixRunner::note(const QString &what, const QString &outcome)
+{
+    m_investigation.note({QDateTime::currentDateTimeUtc(), m_node, what, outcome});
+}
+
+void FixRunner::keepTranscript()
+{
+    if (m_transaction) {
+        storeRun(m_journal->fixRun(), m_node);
+    }
+}
+
+/// The journal has no incident, so a fix that continues in a reopened case keeps the stored one.
+void FixRunner::storeRun(const FixRun &fixRun, const QString &node)
+{
+    FixRunRecord record = transcriptOf(fixRun, node);
+    const auto &stored = m_investigation.currentCase().fixRuns;
+    const auto earlier = std::ranges::find(stored, record.id, &FixRunRecord::id);
+    record.incident = earlier == stored.cend() ? m_incidents.value(record.id) : earlier->incident;
+    m_investigation.put(record);
+}
+
+/// Any of them may be emitting a signal.
+void FixRunner::end()
+{
+    const QVector<NodeShell *> shells = std::exchange(m_shells, {});
+    for (std::unique_ptr<QObject> *helper : {&m_planner, &m_preconditions}) {
+        if (*helper) {
+            (*helper)->disconnect(this);
+            helper->release()->deleteLater();
+        }
+    }
+    if (m_transaction) {
+        m_transaction->disconnect(this);
+        m_transaction.release()->deleteLater();
+        m_journal->close();
+    }
+    for (NodeShell *shell : shells) {
+        shell->disconnect();
+        shell->close();
+        shell->deleteLater();
+    }
+}
+
+namespace {
+constexpr int kAdoptTimeoutSeconds = 60;
+}
+
+bool FixRunner::belongsToOther(const Plan &plan) const
+{
+    return !plan.isRecovery()
+        && std::any_of(plan.refusals.cbegin(), plan.refusals.cend(), [this](const Refusal &refusal) {
+               return refusal.refusalReason == RefusalReason::Busy && !knownRun(refusal.detail);
+           });
+}
+
+void FixRunner::adopt(const QString &node)
+{
+    const NodeRecord *record = m_investigation.currentCase().node(node);
+    if (isBusy() || record == nullptr) {
+        return;
+    }
+    open({node});
+    whenConnected(this, [this, place = record->node] {
+        m_shells.first()->ask(
+            this, "gr_tools", {}, kAdoptTimeoutSeconds, [this, place](const AgentReply &reply) {
+                if (reply.output.trimmed().endsWith("root")) {
+                    end();
+                    emit finished(
+                        {FixRunState::Planned, FixRunError{FixErrorCode::NotRoot, -1, 0, {}}, {}, {}, false});
+                } else {
+                    fetchFixRuns(place);
+                }
+            });
+    });
+}
+
+void FixRunner::fetchFixRuns(const Node &place)
+{
+    m_shells.first()->ask(this, "gr_hand_over", {}, kAdoptTimeoutSeconds,
+                          [this, place](const AgentReply &reply) {
+                              if (reply.exitCode == AgentExit::kInsecurePath) {
+                                  end();
+                                  emit finished({FixRunState::Planned,
+                                                 FixRunError{FixErrorCode::Exposed, -1, reply.exitCode,
+                                                             QString::fromUtf8(reply.output).trimmed()},
+                                                 {},
+                                                 {},
+                                                 false});
+                                  return;
+                              }
+                              for (Error &why : invalidFixRunsOnNode(reply.output)) {
+                                  why.context.insert(QStringLiteral("path"), place.endpoint.display());
+                                  emit adoptionFailed(why);
+                              }
+                              const QVector<FixRun> taken = keepUnknown(fixRunsOnNode(reply.output, place));
+                              note(QStringLiteral("fix adopt"), QStringLiteral("ok"));
+                              end();
+                              emit adopted(taken);
+                          });
+}
+
+/// The local journal of a fix has more detail than the node's copy.
+QVector<FixRun> FixRunner::keepUnknown(const QVector<FixRun> &held)
+{
+    QVector<FixRun> kept;
+    std::copy_if(held.cbegin(), held.cend(), std::back_inserter(kept), [this](const FixRun &fixRun) {
+        return Journal::adopt(journalsFor(fixRun.plan.node), fixRun).has_value();
+    });
+    return kept;
+}
+
+} // namespace gordian

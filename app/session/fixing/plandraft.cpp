@@ -1,0 +1,69 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "session/fixing/plandraft.h"
+
+#include "core/overallhealth.h"
+#include "core/system.h"
+#include "diagnose/combinedfix.h"
+#include "fix/quorum.h"
+
+#include <QRandomGenerator>
+#include <QSysInfo>
+
+namespace gordian {
+
+namespace {
+
+/// Sorts by time and is unique across workstations.
+QString freshId()
+{
+    const QString chance =
+        QString::number(QRandomGenerator::system()->generate(), 16).rightJustified(8, u'0');
+    return QDateTime::currentDateTimeUtc().toString(QStringLiteral("yyyyMMdd-HHmmss-")) + chance;
+}
+
+/// Local user: "anna@desk-7".
+QString operatorIdentity()
+{
+    return localAccount() + QLatin1Char('@') + QSysInfo::machineHostName();
+}
+
+/// Records the predictions and current findings.
+void predictOutcome(Plan &plan, const CauseVerdict &cause, const Diagnosis &diagnosis)
+{
+    plan.clears = findingsClearedBy(plan.fix, cause, diagnosis.causes);
+    for (const Finding &finding : diagnosis.findings) {
+        const QString id = finding.node + QLatin1Char('/') + finding.id;
+        if (isFaulty(finding.health) && !plan.clears.contains(id)) {
+            plan.stays.append(id);
+        }
+        if (isFaulty(finding.health) || plan.clears.contains(id)) {
+            plan.says.insert(id, finding.says);
+        }
+    }
+}
+
+} // namespace
+
+Plan draftOf(const CauseVerdict &cause, const Fix &fix, const NodeRecord &record, const Diagnosis &diagnosis)
+{
+    Plan made;
+    made.id = freshId();
+    made.cause = cause.id;
+    made.causeSentence = cause.sentence;
+    made.by = operatorIdentity();
+    made.account = record.account;
+    made.fix = fix;
+    made.node = record.node;
+    made.at = QDateTime::currentDateTimeUtc();
+    predictOutcome(made, cause, diagnosis);
+    for (const auto &refusal : {quorumRefusal(fix, diagnosis), lastControlPlaneRefusal(fix, diagnosis)}) {
+        if (refusal) {
+            made.refusals.append(*refusal);
+        }
+    }
+    return made;
+}
+
+} // namespace gordian

@@ -1,1 +1,0 @@
-gordian_add_test(unit tst_edgerouter LINK gordian_layout)

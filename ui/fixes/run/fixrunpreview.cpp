@@ -1,0 +1,203 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "fixes/run/fixrunpreview.h"
+
+#include "demo/demonode.h"
+#include "fix/transcript.h"
+#include "report/summary/fixruntranscript.h"
+#include "shared/exacttext.h"
+#include "shared/labels.h"
+
+#include <QCoreApplication>
+#include <QFile>
+
+#include <algorithm>
+
+namespace gordian::ui {
+
+namespace {
+
+struct Texts {
+    Q_DECLARE_TR_FUNCTIONS(FixRunPreview)
+};
+
+const Finding *findingOf(const QString &id, const Diagnosis &diagnosis)
+{
+    const auto found =
+        std::find_if(diagnosis.findings.cbegin(), diagnosis.findings.cend(), [&](const Finding &finding) {
+            return finding.node + QLatin1Char('/') + finding.id == id;
+        });
+    return found == diagnosis.findings.cend() ? nullptr : &*found;
+}
+
+/// The finding text at prediction time; a fix from an earlier version only has the ids.
+QStringList says(const QStringList &ids, const Plan &plan, const Diagnosis &diagnosis,
+                 const QString &language)
+{
+    QStringList said;
+    for (const QString &id : ids) {
+        const Finding *finding = findingOf(id, diagnosis);
+        const QString then = plan.says.value(id).in(language);
+        const QString now = finding != nullptr ? finding->says.in(language) : id;
+        said.append(safeText(then.isEmpty() ? now : then));
+    }
+    said.removeDuplicates();
+    return said;
+}
+
+QString shownChange(const PlannedAction &planned)
+{
+    return planned.action.kind == Action::Kind::MoveToBackup
+        ? QStringLiteral("mv %1  →  %2").arg(planned.action.file, Texts::tr("backup"))
+        : changeOf(planned);
+}
+
+/// Keeps trailing whitespace on the last line.
+QString shownDiff(const QString &diff)
+{
+    return visibleLines(diff.endsWith(u'\n') ? diff.chopped(1) : diff);
+}
+
+FixRunAction actionOf(const PlannedAction &planned, const QString &language)
+{
+    FixRunAction made;
+    made.text = safeText(planned.action.text.in(language));
+    made.isDone = planned.isDone;
+    made.risk = safeText(planned.action.risk.in(language));
+    made.isIrreversible = planned.action.isIrreversible;
+    if (planned.isDone) {
+        return made;
+    }
+    made.isDiff = planned.action.kind == Action::Kind::Edit || planned.action.kind == Action::Kind::Place;
+    made.change = made.isDiff ? shownDiff(changeOf(planned)) : safeText(shownChange(planned)).trimmed();
+    made.undo = safeText(rollbackTextOf(planned));
+    for (const BackedUpPath &kept : planned.kept) {
+        made.kept.append(safeText(kept.path));
+    }
+    return made;
+}
+
+QString rollbackStepText(const RollbackStep &step, const QString &original)
+{
+    switch (step.kind) {
+    case RollbackStep::Kind::RestorePath:
+        return Texts::tr("Restore %1 from the backup.").arg(step.target);
+    case RollbackStep::Kind::RemovePath:
+        return Texts::tr("Remove %1, which did not exist before the fix.").arg(step.target);
+    case RollbackStep::Kind::Unit:
+        return Texts::tr("Return %1 to its previous state.").arg(step.target);
+    case RollbackStep::Kind::Irreversible:
+        return Texts::tr("Stays in effect: %1").arg(original);
+    case RollbackStep::Kind::Command:
+        break;
+    }
+    return Texts::tr("Revert: %1").arg(original);
+}
+
+} // namespace
+
+QString nodeNamesOf(const Plan &plan)
+{
+    constexpr int kMaxNames = 3;
+    QStringList names;
+    for (const Node &node : plan.nodes().mid(0, kMaxNames)) {
+        names.append(safeText(node.name.isEmpty() ? node.endpoint.host : node.name));
+    }
+    const qsizetype more = plan.nodes().size() - names.size();
+    return names.join(u", ") + (more > 0 ? QStringLiteral(" +%1").arg(more) : QString());
+}
+
+QString fixFacts(const Fix &fix, const Phrases &phrases)
+{
+    QStringList facts{Texts::tr("Risk: %1").arg(phrases.risk(fix.risk))};
+    if (fix.downtimeSeconds > 0) {
+        constexpr qint64 kSecond = 1000;
+        facts.append(Texts::tr("Expected downtime: %1").arg(phrases.duration(fix.downtimeSeconds * kSecond)));
+    }
+    if (!fix.interrupts.isEmpty()) {
+        facts.append(Texts::tr("Will be interrupted: %1").arg(safeText(fix.interrupts.join(u", "))));
+    }
+    return facts.join(QLatin1Char('\n'));
+}
+
+FixRunPreview sheetOf(const Plan &plan, const Diagnosis &diagnosis, const Phrases &phrases)
+{
+    const QString language = phrases.language();
+    FixRunPreview made;
+    made.title = safeText(plan.fix.title.in(language));
+    made.effect = safeText(plan.fix.effect.in(language));
+    made.node = nodeNamesOf(plan);
+    for (const Participant &each : plan.participants) {
+        made.roles.append({safeText(each.name), safeText(each.role.in(language))});
+    }
+    for (const LocalizedText &warning : plan.recovery.warnings) {
+        made.warnings.append(safeText(warning.in(language)));
+    }
+    made.pointOfNoReturn = plan.recovery.pointOfNoReturn;
+    made.consequence = safeText(plan.recovery.consequence.in(language));
+    made.script = safeText(plan.recovery.script).trimmed();
+    for (const Refusal &refusal : plan.refusals) {
+        const QString where = refusal.action < 0 ? QString() : Texts::tr("Step %1: ").arg(refusal.action + 1);
+        made.refusals.append(where + safeText(phrases.refusal(refusal)));
+    }
+    for (const PlannedAction &planned : plan.actions) {
+        made.actions.append(actionOf(planned, language));
+        made.toDo += planned.isDone ? 0 : 1;
+    }
+    made.verification = Texts::tr("Verification (must keep passing for %1 s): %2")
+                            .arg(plan.fix.verification.stableSeconds)
+                            .arg(safeText(plan.fix.verification.says.in(language)));
+    made.verificationCommand = safeText(plan.fix.verification.command);
+    made.clears = says(plan.clears, plan, diagnosis, language);
+    made.stays = says(plan.stays, plan, diagnosis, language);
+    return made;
+}
+
+FixRunPreview rollbackSheetOf(const Plan &plan, const QVector<RollbackStep> &steps, const Phrases &phrases)
+{
+    using Kind = RollbackStep::Kind;
+    const QString language = phrases.language();
+    FixRunPreview made;
+    made.title = Texts::tr("Roll back: %1").arg(safeText(plan.fix.title.in(language)));
+    made.node = nodeNamesOf(plan);
+    if (steps.isEmpty()) {
+        made.effect =
+            Texts::tr("No step has changed the node. The rollback only releases the lock on the node.");
+    }
+    for (const RollbackStep &step : steps) {
+        FixRunAction &action = made.actions.emplace_back();
+        action.text = safeText(rollbackStepText(step, plan.actions.at(step.action).action.text.in(language)));
+        action.isIrreversible = step.kind == Kind::Irreversible;
+        action.isDiff = step.kind == Kind::RestorePath || step.kind == Kind::RemovePath;
+        action.change = action.isDiff ? shownDiff(step.change) : safeText(step.change).trimmed();
+    }
+    return made;
+}
+
+QString comparisonText(const Plan &plan, const Diagnosis &after)
+{
+    QVector<Prediction> expected;
+    for (const QString &finding : plan.clears) {
+        expected.append({finding, {}});
+    }
+    return Texts::tr("Symptoms resolved: %1 of %2 expected.")
+        .arg(checkPredictions(expected, after).cleared.size())
+        .arg(expected.size());
+}
+
+QString unfixableReason(const Node &node)
+{
+    if (isDemo(node)) {
+        // Exit deletes its key.
+        return QFile::exists(node.identityFile)
+            ? QString()
+            : Texts::tr("The demo has ended. Restart it on the Connect page to try the fix.");
+    }
+    if (node.via == Via::Offline || node.origin == NodeOrigin::Recorded) {
+        return Texts::tr("This node was imported from a file or text. Connect to it to apply the fix.");
+    }
+    return {};
+}
+
+} // namespace gordian::ui

@@ -1,0 +1,68 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "fixes/run/fixrunsidebar.h"
+
+#include "fixes/run/fixrunpresenter.h"
+#include "shared/labels.h"
+#include "shared/style/metrics.h"
+
+#include <QEvent>
+#include <QVBoxLayout>
+
+namespace gordian::ui {
+
+FixRunSidebar::FixRunSidebar(FixRunPresenter &presenter, QWidget *parent)
+    : QFrame(parent),
+      m_presenter(presenter)
+{
+    setObjectName(QStringLiteral("fixRunAside"));
+    auto *column = new QVBoxLayout(this);
+    column->setContentsMargins(kSpaceLg, kSpaceLg, kSpaceLg, kSpaceLg);
+    column->setSpacing(kSpaceXs);
+    m_risk = add(*column, "fixRunRisk");
+    m_backup = add(*column, "fixRunBackup");
+    m_rollback = add(*column, "fixRunUndo");
+    m_proof = add(*column, "fixRunProof");
+    column->addStretch();
+    connect(&presenter, &FixRunPresenter::changed, this, &FixRunSidebar::refresh);
+    refresh();
+}
+
+FixRunSidebar::Paragraph FixRunSidebar::add(QVBoxLayout &column, const char *name)
+{
+    Paragraph made{new TextLabel(FontRole::Strong, this), new TextLabel(FontRole::Small, this)};
+    made.text->setObjectName(QLatin1String(name));
+    made.text->setMuted(true);
+    made.text->setContentsMargins(0, 0, 0, kSpaceMd);
+    made.text->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    column.addWidget(made.title);
+    column.addWidget(made.text);
+    return made;
+}
+
+void FixRunSidebar::put(const Paragraph &paragraph, const QString &title, const QString &text)
+{
+    paragraph.title->setText(title);
+    paragraph.text->setText(text);
+    paragraph.title->setVisible(!text.isEmpty());
+    paragraph.text->setVisible(!text.isEmpty());
+}
+
+void FixRunSidebar::refresh()
+{
+    put(m_risk, tr("Risks"), m_presenter.words().risks());
+    put(m_backup, tr("Backup location"), m_presenter.words().backupText());
+    put(m_rollback, tr("Rollback"), m_presenter.words().rollbackText());
+    put(m_proof, tr("Checking the result"), m_presenter.words().checkText());
+}
+
+void FixRunSidebar::changeEvent(QEvent *event)
+{
+    QFrame::changeEvent(event);
+    if (event->type() == QEvent::LanguageChange) {
+        refresh();
+    }
+}
+
+} // namespace gordian::ui
