@@ -6,7 +6,7 @@ gordian_add_module(cli
             commands/packreview.cpp commands/recoverycatalog.cpp
             options/argumentchecks.cpp options/arguments.cpp options/commandreference.cpp options/helptext.cpp
             options/optionscope.cpp options/optionsetters.cpp
-    OF_SYSTEM console.cpp interrupts.cpp
+    PLATFORM_SOURCES console.cpp interrupts.cpp
     LINK gordian_assistant gordian_session gordian_report gordian_demo)
 
 qt_add_lrelease(gordian_cli

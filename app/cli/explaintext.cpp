@@ -98,8 +98,9 @@ void ExplanationWriter::addRankedCause(const CauseVerdict &cause, qsizetype plac
     addPart(CliText::tr("Confirming evidence:"), cause.proof);
     addPart(CliText::tr("Supporting evidence:"), cause.supports);
     addPart(CliText::tr("Conflicting evidence:"), cause.contradicts);
-    if (!cause.tell.isEmpty()) {
-        m_sheet.add(Tone::Plain, kPartIndent, CliText::tr("Missing evidence: %1").arg(probes(cause.tell)));
+    if (!cause.decidedBy.isEmpty()) {
+        m_sheet.add(Tone::Plain, kPartIndent,
+                    CliText::tr("Missing evidence: %1").arg(probes(cause.decidedBy)));
     }
     addConsequences(cause);
     if (!cause.why.isEmpty()) {
@@ -142,7 +143,7 @@ void ExplanationWriter::addUnmatchedCause(const QString &causeId)
     m_sheet.add(Tone::Plain, kPartIndent, CliText::tr("Not reported as a cause: no supporting evidence."));
     QStringList open;
     for (const CoverageGap &gap : diagnosis().coverage.gaps) {
-        if (rule->tell.contains(gap.probe) && !open.contains(gap.probe)) {
+        if (rule->decidedBy.contains(gap.probe) && !open.contains(gap.probe)) {
             open += gap.probe;
         }
     }

@@ -54,9 +54,9 @@ CollectOptions Questions::collectOptions() const
     options.connectOnly |= m_arguments.isRecovery && m_arguments.fixVerb == FixVerb::Plan;
     options.networkTests = m_arguments.networkTests;
     if (m_arguments.sudo == SudoMode::Never) {
-        options.rights = ShellPrivileges::Account;
+        options.privileges = ShellPrivileges::Account;
     } else if (m_given.hasSudoPassword() || m_arguments.sudo == SudoMode::Ask) {
-        options.rights = ShellPrivileges::SudoPassword;
+        options.privileges = ShellPrivileges::SudoPassword;
     }
     return options;
 }

@@ -38,7 +38,7 @@ struct NodeProgress {
 };
 
 struct CollectOptions {
-    ShellPrivileges rights = ShellPrivileges::SudoIfPasswordless;
+    ShellPrivileges privileges = ShellPrivileges::SudoIfPasswordless;
     AuthPrompter *authPrompter =
         nullptr; ///< outlives the collector; none: unknown keys and secrets are refused
     ScriptLimits limits;

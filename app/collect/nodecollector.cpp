@@ -160,7 +160,7 @@ void NodeCollector::onOpened(const ConnectionInfo &info)
     emit loggedIn();
     m_timeout.setShellTimeout(m_transport->shellTimeoutSeconds());
     m_shellStarted.start();
-    m_transport->startShell(m_options.rights);
+    m_transport->startShell(m_options.privileges);
     m_transport->write(scriptPrologue(m_nonce, m_options.distributions));
     // Sent immediately: waiting for the hello would cost a round trip.
     if (!m_options.connectOnly) {

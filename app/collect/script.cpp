@@ -227,7 +227,7 @@ QByteArray scriptWave(const QByteArray &nonce, const QVector<Probe> &probes, con
             // One byte more than the cap tells "exactly as much" from "more".
             + " gn_cap=" + QByteArray::number(caps[i] + 1)
             + (probe.keep == Keep::Tail ? " gn_end=tail" : " gn_end=head")
-            + (probe.rights == RequiredPrivilege::Root ? " gn_root=1" : " gn_root=0") + " gn_s="
+            + (probe.privilege == RequiredPrivilege::Root ? " gn_root=1" : " gn_root=0") + " gn_s="
             + sectionMark(nonce, probe.id) + '\n' + "gn_any=" + quoted(probe.anyOf.join(QLatin1Char(' ')))
             + " gn_tidy=" + quoted(cleanupCommandFor(probe.run).value_or(QString())) + '\n'
             + executablesOf(probe) + "gn_run=" + withPathVariables(quoted(withEarlyReturns(probe.run)))

@@ -2,7 +2,7 @@ gordian_add_module(core
     SOURCES artifact.cpp case.cpp confinement.cpp distribution.cpp fact.cpp legacynames.cpp node.cpp plannedchange.cpp
             privatefile.cpp productversion.cpp secret.cpp untrustedfile.cpp
             text/glob.cpp text/lineshape.cpp text/linetime.cpp text/localizedtext.cpp text/yamltree.cpp
-    OF_SYSTEM untrustedfile.cpp privatefile.cpp system.cpp workdirectory.cpp
+    PLATFORM_SOURCES untrustedfile.cpp privatefile.cpp system.cpp workdirectory.cpp
     LINK tl::expected
     PRIVATE_LINK yaml-cpp)
 target_compile_definitions(gordian_core PRIVATE GORDIAN_VERSION="${PROJECT_VERSION}")

@@ -60,7 +60,7 @@ struct CauseVerdict {
     QStringList silences; ///< ids ("node/signature") of the log lines that follow from it: they stop with it
     QVector<FixStep> steps;
     QVector<Fix> fixes; ///< fixes that Gordian can apply itself, filled in from the evidence
-    QStringList tell; ///< if unconfirmed: probes that would decide it, best first
+    QStringList decidedBy; ///< if unconfirmed: probes that would decide it, best first
     QStringList sources; ///< URLs
     Precedence outrankedBy = Precedence::None; ///< why the cause before it comes first
     QVector<ChainLink> chain = {}; ///< the fault first; empty for possible causes and other issues
@@ -88,7 +88,7 @@ struct DismissedCause {
     LocalizedText title;
     QVector<Evidence> supports;
     QVector<Evidence> against;
-    QStringList tell; ///< probes that would settle it, best first
+    QStringList decidedBy; ///< probes that would settle it, best first
 };
 
 /// The next thing to check when the case is inconclusive.

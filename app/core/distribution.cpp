@@ -82,7 +82,7 @@ Distribution Distribution::movedTo(const QString &directory) const
     return made;
 }
 
-QString Distribution::typed(const QString &command) const
+QString Distribution::adaptedCommand(const QString &command) const
 {
     QString made = command;
     for (const CommandOverride &each : commands) {

@@ -45,7 +45,7 @@ struct Distribution {
     Distribution movedTo(const QString &directory) const;
 
     /// Adapts a user command to this distribution; placeholders stay unexpanded.
-    QString typed(const QString &command) const;
+    QString adaptedCommand(const QString &command) const;
 
     /// The kubelet has no service of its own: it runs in or under the distribution's.
     bool runsAsSingleService() const;

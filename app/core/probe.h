@@ -26,7 +26,7 @@ struct Probe {
     int seconds = 5; ///< time limit on the node
     qint64 bytes = 256 * 1024; ///< cap applied on the node
     Keep keep = Keep::Head;
-    RequiredPrivilege rights = RequiredPrivilege::Any;
+    RequiredPrivilege privilege = RequiredPrivilege::Any;
     QStringList anyOf; ///< runs if any of these binaries exists; otherwise CommandMissing
     QString syntax; ///< for the evidence viewer: "journal", "klog", "yaml", "toml", "json", "ini", "crictl"
     LocalizedText title;

@@ -91,7 +91,7 @@ Coverage coverageOf(RuleEvaluator &eval, const Diagnosis &diagnosis, const Hypot
     }
     QStringList telling;
     for (const CauseVerdict &cause : diagnosis.causes) {
-        telling += cause.tell;
+        telling += cause.decidedBy;
     }
     telling.removeDuplicates();
     for (const QString &node : eval.facts().nodes()) {

@@ -29,11 +29,11 @@ constexpr std::chrono::milliseconds kPlanningTimeout{2000};
 Hypotheses addCauses(RuleEvaluator &eval, Diagnosis &diagnosis)
 {
     const FactStore &facts = eval.facts();
-    const ErrorCatalog book(facts);
-    const QVector<Symptom> symptoms = findSymptoms(eval, book);
+    const ErrorCatalog catalog(facts);
+    const QVector<Symptom> symptoms = findSymptoms(eval, catalog);
     const Impact impact(eval, symptoms);
     Hypotheses hypotheses = proposeKnownCauses(eval, impact);
-    hypotheses.candidates += proposeFromSymptoms(eval, book, impact, symptoms);
+    hypotheses.candidates += proposeFromSymptoms(eval, catalog, impact, symptoms);
     mergeByWorkload(facts, symptoms, hypotheses.candidates);
     for (const Finding &finding : gradeHypotheses(facts, impact, hypotheses, diagnosis)) {
         eval.add(finding);

@@ -112,7 +112,7 @@ void Suggester::suggestForCause(const CauseVerdict &cause)
     if (own != questions.cend()) {
         addQuestion(cause.node, *own);
     } else {
-        QStringList open = cause.tell;
+        QStringList open = cause.decidedBy;
         open.removeIf([&](const QString &id) {
             const Probe *probe = facts().knowledge().probe(id);
             return !probe || !probe->suggest;

@@ -49,15 +49,15 @@ bool isOneSetting(const QVector<ErrorMatch> &differences)
 }
 
 /// Patterns for the values the installer assigns to that name.
-QStringList usualValues(const ErrorCatalog &book, const ConfigChange &changed, const QString &name)
+QStringList usualValues(const ErrorCatalog &catalog, const ConfigChange &changed, const QString &name)
 {
     // A row without a letter in its name stands for empty values of any key.
     static const QRegularExpression parts(QStringLiteral(R"(^(?!\\w\+)(.+?)(?:=| = |: |:$)(.*)$)"));
     QStringList values;
-    for (const ErrorPattern *table : tablesOf(book.facts().knowledge(), changed)) {
+    for (const ErrorPattern *table : tablesOf(catalog.facts().knowledge(), changed)) {
         for (const QString &row : table->usual) {
-            const auto part = parts.match(book.facts().distribution(changed.node).filled(row));
-            if (part.hasMatch() && book.matches(QStringLiteral("^(?:%1)$").arg(part.captured(1)), name)) {
+            const auto part = parts.match(catalog.facts().distribution(changed.node).filled(row));
+            if (part.hasMatch() && catalog.matches(QStringLiteral("^(?:%1)$").arg(part.captured(1)), name)) {
                 values.append(part.captured(2));
             }
         }
@@ -83,14 +83,14 @@ bool isTuning(const KnowledgeBase &knowledge, const QString &name)
 
 } // namespace
 
-QMap<QString, QString> revertParameters(const ErrorCatalog &book, const ConfigChange &changed)
+QMap<QString, QString> revertParameters(const ErrorCatalog &catalog, const ConfigChange &changed)
 {
     if (!changed.isNarrow()) {
         return {};
     }
-    for (const ErrorPattern *table : tablesOf(book.facts().knowledge(), changed)) {
+    for (const ErrorPattern *table : tablesOf(catalog.facts().knowledge(), changed)) {
         const auto isKept = [&](const ErrorMatch &each) {
-            return book.matches(table->keep, changed.change->subject + u' ' + each.object());
+            return catalog.matches(table->keep, changed.change->subject + u' ' + each.object());
         };
         if (std::ranges::any_of(changed.differences, isKept)) {
             return {};
@@ -105,9 +105,10 @@ QMap<QString, QString> revertParameters(const ErrorCatalog &book, const ConfigCh
         return ways;
     }
     const QString kind = name.startsWith(u'-') ? QStringLiteral("flag") : QStringLiteral("key");
-    const QStringList values = usualValues(book, changed, name);
+    const QStringList values = usualValues(catalog, changed, name);
     const bool isMissing = first.object().startsWith(QLatin1String("without "));
-    if (values.isEmpty() && !isMissing && !isNestedKey(first) && isTuning(book.facts().knowledge(), name)) {
+    if (values.isEmpty() && !isMissing && !isNestedKey(first)
+        && isTuning(catalog.facts().knowledge(), name)) {
         ways.insert(QLatin1String("added-") + kind, name);
     } else if (const QString usual = onlyValueOf(values.value(0));
                values.size() == 1 && !usual.isEmpty() && (!isMissing || name.startsWith(u'-'))) {

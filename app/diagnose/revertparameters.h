@@ -12,6 +12,6 @@ namespace gordian {
 /// certain values are set: "file" if there are few differences; for a single setting, "added-flag" or
 /// "added-key" for tuning the installer omits, "changed-flag" or "changed-key" with "usual" if it always
 /// writes the same value. Empty if a pack says to keep such a line.
-QMap<QString, QString> revertParameters(const ErrorCatalog &book, const ConfigChange &changed);
+QMap<QString, QString> revertParameters(const ErrorCatalog &catalog, const ConfigChange &changed);
 
 } // namespace gordian

@@ -290,8 +290,8 @@ QString TextRenderer::missingPrerequisite(const QString &command, const QString 
 QString TextRenderer::commandForNode(const QString &command, const QString &node) const
 {
     const Distribution &there = m_facts.distribution(node);
-    const QString typed = there.typed(command);
-    return missingPrerequisite(typed, node).isEmpty() ? there.filled(typed) : QString();
+    const QString adapted = there.adaptedCommand(command);
+    return missingPrerequisite(adapted, node).isEmpty() ? there.filled(adapted) : QString();
 }
 
 QVector<FixStep> TextRenderer::fillSteps(const CauseRule &cause, const QString &node,
@@ -316,9 +316,9 @@ FixStep TextRenderer::fillStep(const FixStep &step, const QString &node, const Q
         fill(step.text, node, component, evidenceSet), {}, fill(step.risk, node, component, evidenceSet)};
     const Distribution &there = m_facts.distribution(node);
     const QString service = serviceForCommand(step.command, there);
-    const QString missing = missingPrerequisite(there.typed(step.command), node);
+    const QString missing = missingPrerequisite(there.adaptedCommand(step.command), node);
     if (missing.isEmpty()) {
-        made.command = fillCommand(there.typed(step.command), node, component, evidenceSet);
+        made.command = fillCommand(there.adaptedCommand(step.command), node, component, evidenceSet);
         return made;
     }
     static const QMap<QString, QString> reasons{

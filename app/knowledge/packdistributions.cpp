@@ -41,13 +41,13 @@ QMap<QString, QString> readLocations(const Cursor &at)
 QVector<CommandOverride> readOwnCommands(const Cursor &distribution)
 {
     QVector<CommandOverride> commands;
-    for (const Cursor &at : distribution.items("typed")) {
-        if (!at.object({"usual", "here"})) {
+    for (const Cursor &at : distribution.items("commands")) {
+        if (!at.object({"match", "replacement"})) {
             continue;
         }
-        commands.append({at.text("usual", Presence::Required), at.text("here", Presence::Required)});
+        commands.append({at.text("match", Presence::Required), at.text("replacement", Presence::Required)});
         if (const QRegularExpression usual(commands.last().usual); !usual.isValid()) {
-            at.child("usual").error(usual.errorString());
+            at.child("match").error(usual.errorString());
         }
     }
     return commands;
@@ -66,8 +66,8 @@ Distribution::Tried readTestedLevel(const Cursor &at)
 
 void PackLoader::readDistribution(const Cursor &at)
 {
-    if (!at.object(
-            {"id", "name", "like", "marks", "words", "without", "spares", "places", "typed", "tried"})) {
+    if (!at.object({"id", "name", "like", "marks", "words", "without", "exemptions", "places", "commands",
+                    "tried"})) {
         return;
     }
     Distribution made;
@@ -76,7 +76,7 @@ void PackLoader::readDistribution(const Cursor &at)
     made.marks = at.texts("marks");
     made.words = at.texts("words");
     made.without = at.texts("without");
-    made.exemptions = readIdGlobs(at, "spares");
+    made.exemptions = readIdGlobs(at, "exemptions");
     made.commands = readOwnCommands(at);
     made.tried = readTestedLevel(at);
     if (at.require("places")) {

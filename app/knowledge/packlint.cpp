@@ -367,10 +367,11 @@ void lintCauses(const KnowledgeBase &knowledge, const PackLintInfo &notes, Probl
             problems.question(place.at(QStringLiteral("sources")),
                               QStringLiteral("no sources: add at least one reference"));
         }
-        if (!cause.supports.isEmpty() && cause.tell.isEmpty()) {
-            problems.question(place,
-                              QStringLiteral("can be likely without being confirmed: \"tell\" must name the "
-                                             "probes that would confirm it"));
+        if (!cause.supports.isEmpty() && cause.decidedBy.isEmpty()) {
+            problems.question(
+                place,
+                QStringLiteral("can be likely without being confirmed: \"decidedBy\" must name the "
+                               "probes that would confirm it"));
         }
     }
 }

@@ -220,7 +220,7 @@ ExpressionPtr PackLoader::expression(const Cursor &at, const char *key)
 void PackLoader::readProbe(const Cursor &at)
 {
     if (!at.object({"id", "component", "wave", "title", "ask", "suggest", "run", "seconds", "kilobytes",
-                    "keep", "rights", "anyOf", "syntax", "paths", "recognize", "when", "writer"})) {
+                    "keep", "privilege", "anyOf", "syntax", "paths", "recognize", "when", "writer"})) {
         return;
     }
     Probe made;
@@ -240,7 +240,8 @@ void PackLoader::readProbe(const Cursor &at)
             == QLatin1String("tail")
         ? Keep::Tail
         : Keep::Head;
-    made.rights = at.oneOf("rights", {QStringLiteral("any"), QStringLiteral("root")}, QStringLiteral("any"))
+    made.privilege =
+        at.oneOf("privilege", {QStringLiteral("any"), QStringLiteral("root")}, QStringLiteral("any"))
             == QLatin1String("root")
         ? RequiredPrivilege::Root
         : RequiredPrivilege::Any;

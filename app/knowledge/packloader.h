@@ -70,9 +70,9 @@ QVector<RecoveryRule> readRecoveries(const QVector<Cursor> &packs, const Knowled
 
 /// The valid keys of a cause.
 inline constexpr std::initializer_list<const char *> kCauseKeys = {
-    "id",        "component", "scope",    "title", "sentence", "why",         "impact",
-    "diagnosis", "aliases",   "messages", "proof", "supports", "contradicts", "excludedBy",
-    "settles",   "prior",     "explains", "tell",  "steps",    "recovery",    "sources"};
+    "id",        "component", "scope",    "title",     "sentence", "why",         "impact",
+    "diagnosis", "aliases",   "messages", "proof",     "supports", "contradicts", "excludedBy",
+    "settles",   "prior",     "explains", "decidedBy", "steps",    "recovery",    "sources"};
 
 class PackLoader {
 public:

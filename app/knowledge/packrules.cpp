@@ -133,7 +133,7 @@ void PackLoader::readCause(const Cursor &at)
     }
 
     made.explains = references(at, "explains", Reference::Kind::Explained);
-    made.tell = references(at, "tell", Reference::Kind::Probe);
+    made.decidedBy = references(at, "decidedBy", Reference::Kind::Probe);
     at.require("steps");
     readCauseTexts(at, made);
     made.recovery =

@@ -45,7 +45,7 @@ inline constexpr auto kFields<Component> = recordfields::all(
 template <>
 inline constexpr auto
     kFields<Probe> = recordfields::all(&Probe::id, &Probe::component, &Probe::wave, &Probe::run,
-                                       &Probe::seconds, &Probe::bytes, &Probe::keep, &Probe::rights,
+                                       &Probe::seconds, &Probe::bytes, &Probe::keep, &Probe::privilege,
                                        &Probe::anyOf, &Probe::syntax, &Probe::title, &Probe::ask,
                                        &Probe::suggest, &Probe::paths, &Probe::recognize, &Probe::writer);
 
@@ -98,7 +98,7 @@ inline constexpr auto kFields<CauseRule> = recordfields::all(
     &CauseRule::id, &CauseRule::component, &CauseRule::scope, &CauseRule::title, &CauseRule::sentence,
     &CauseRule::why, &CauseRule::impact, &CauseRule::diagnosis, &CauseRule::aliases, &CauseRule::messages,
     &CauseRule::proof, &CauseRule::supports, &CauseRule::contradicts, &CauseRule::excludedBy,
-    &CauseRule::settles, &CauseRule::prior, &CauseRule::explains, &CauseRule::tell, &CauseRule::steps,
+    &CauseRule::settles, &CauseRule::prior, &CauseRule::explains, &CauseRule::decidedBy, &CauseRule::steps,
     &CauseRule::recovery, &CauseRule::sources);
 
 template <>

@@ -129,7 +129,7 @@ struct CauseRule {
     bool settles = false; ///< if confirmed, no other cause or missing output is reported for that node
     double prior = 0; ///< tie-breaker for ranking
     QStringList explains; ///< components or checks (globs) that it breaks directly; empty: its own component
-    QStringList tell; ///< probes that would decide it
+    QStringList decidedBy; ///< probes that would decide it
     QVector<FixStep> steps;
     QString recovery; ///< ID of the guided recovery to recommend; may be empty
     QStringList sources;

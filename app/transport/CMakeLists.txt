@@ -7,7 +7,7 @@ gordian_add_module(transport
             config/hopplan.cpp config/hostpattern.cpp config/proxycommand.cpp config/route.cpp config/sshalgorithms.cpp
             config/sshconfig.cpp config/sshconfigreader.cpp config/sshignoredoptions.cpp config/sshline.cpp
             config/sshoptions.cpp config/sshrules.cpp config/untrustedsettings.cpp
-    OF_SYSTEM childprocess.cpp configfiles.cpp sockets.cpp
+    PLATFORM_SOURCES childprocess.cpp configfiles.cpp sockets.cpp
     LINK gordian_core
     PRIVATE_LINK PkgConfig::LIBSSH OpenSSL::Crypto)
 

@@ -67,24 +67,24 @@ void LocalTransport::open()
         Qt::QueuedConnection);
 }
 
-void LocalTransport::startShell(ShellPrivileges rights)
+void LocalTransport::startShell(ShellPrivileges privileges)
 {
     if (m_opened && m_process == nullptr) {
         m_attempts = 0;
-        launch(rights);
+        launch(privileges);
     }
 }
 
-void LocalTransport::launch(ShellPrivileges rights)
+void LocalTransport::launch(ShellPrivileges privileges)
 {
     qCInfo(transportLog, "starting a shell on this machine %s",
-           rights == ShellPrivileges::Account ? "as the login user" : "as root, with sudo if needed");
+           privileges == ShellPrivileges::Account ? "as the login user" : "as root, with sudo if needed");
     Pipe pipe;
     if (!pipe.open()) {
         fail(ConnectLayer::Internal, QString::fromLocal8Bit(std::strerror(errno)));
         return;
     }
-    m_launcher = std::make_unique<ShellLauncher>(rights);
+    m_launcher = std::make_unique<ShellLauncher>(privileges);
     m_exited = false;
     m_errors.clear();
     m_output = pipe.take(0);

@@ -25,14 +25,14 @@ public:
     ~LocalTransport() override;
 
     void open() override;
-    void startShell(ShellPrivileges rights) override;
+    void startShell(ShellPrivileges privileges) override;
     void write(const QByteArray &bytes) override;
     void closeInput() override;
     void close() override;
     void setReadingPaused(bool paused) override;
 
 private:
-    void launch(ShellPrivileges rights);
+    void launch(ShellPrivileges privileges);
     void readOutput();
     void readStderr();
     void flushInput();

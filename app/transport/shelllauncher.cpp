@@ -38,7 +38,7 @@ ConnectLayer layerOfEarlyExit(const QByteArray &words)
     return ConnectLayer::Shell;
 }
 
-ShellLauncher::ShellLauncher(ShellPrivileges rights) : m_mark(newMarker()), m_rights(rights)
+ShellLauncher::ShellLauncher(ShellPrivileges privileges) : m_mark(newMarker()), m_privileges(privileges)
 {
 }
 
@@ -51,13 +51,13 @@ QByteArray ShellLauncher::script() const
     // PATH has not been checked yet, so root runs binaries from /bin. A recording supplies its own binaries.
     const QByteArray start = "exec ${b}sh -s";
     QByteArray script = "LC_ALL=C; export LC_ALL; b=/bin/; [ -z \"$GORDIAN_ROOT\" ] || b=; ";
-    if (m_rights != ShellPrivileges::Account) {
+    if (m_privileges != ShellPrivileges::Account) {
         script += "if [ \"$(PATH=${b:+/usr/bin:/bin:}$PATH; id -u)\" = 0 ]; then echo " + m_mark + " root; "
             + start + "; fi; ";
         script += "if sudo -k -n /bin/sh -s </dev/null >/dev/null 2>&1; then echo " + m_mark
             + " sudo; exec sudo -k -n /bin/sh -s; fi; ";
     }
-    if (m_rights == ShellPrivileges::SudoPassword) {
+    if (m_privileges == ShellPrivileges::SudoPassword) {
         script += "if command -v sudo >/dev/null; then exec sudo -k -S -p " + m_mark
             + "-password /bin/sh -c \"echo " + m_mark + " password; " + start + "\"; fi; ";
     }
@@ -94,7 +94,7 @@ ShellLauncher::Event ShellLauncher::takeOutput(QByteArray &bytes)
 // prompt. Otherwise a compromised node could prompt a user who should never be prompted.
 ShellLauncher::Event ShellLauncher::consumeStderr(const QByteArray &bytes)
 {
-    if (m_rights != ShellPrivileges::SudoPassword || m_timesAsked >= kMaxPasswords) {
+    if (m_privileges != ShellPrivileges::SudoPassword || m_timesAsked >= kMaxPasswords) {
         m_errors += bytes.left(kMaxKeptStderrBytes - m_errors.size());
         return Event::Nothing;
     }

@@ -23,7 +23,7 @@ class ShellLauncher {
 public:
     enum class Event { Nothing, Ready, PasswordWanted };
 
-    explicit ShellLauncher(ShellPrivileges rights);
+    explicit ShellLauncher(ShellPrivileges privileges);
 
     /// One line that any login shell passes on to sh: POSIX shells, csh, fish.
     QByteArray command() const;
@@ -43,12 +43,12 @@ public:
     /// sudo exited without its password prompt, mostly due to requiretty. The user still has a shell.
     bool sudoNeverAsked() const
     {
-        return m_rights == ShellPrivileges::SudoPassword && m_timesAsked == 0 && !m_ready;
+        return m_privileges == ShellPrivileges::SudoPassword && m_timesAsked == 0 && !m_ready;
     }
 
 private:
     QByteArray m_mark;
-    ShellPrivileges m_rights;
+    ShellPrivileges m_privileges;
     QByteArray m_output;
     QByteArray m_errors;
     QByteArray m_promptTail;

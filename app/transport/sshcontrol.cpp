@@ -29,11 +29,11 @@ void SshControl::cancel()
     wake();
 }
 
-void SshControl::startShell(ShellPrivileges rights)
+void SshControl::startShell(ShellPrivileges privileges)
 {
     {
         const std::scoped_lock lock(m_mutex);
-        m_shell = rights;
+        m_shell = privileges;
     }
     wake();
 }

@@ -28,7 +28,7 @@ public:
 
     // The owner's side.
     void cancel();
-    void startShell(ShellPrivileges rights);
+    void startShell(ShellPrivileges privileges);
     void write(const QByteArray &bytes);
     void closeInput();
     void answerHostKey(bool accepted);

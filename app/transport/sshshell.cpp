@@ -30,11 +30,11 @@ struct SshShell::Exit {
     }
 };
 
-SshShell::SshShell(SshLink &link, LinkKeepAlive &linkKeepAlive, ShellPrivileges rights,
+SshShell::SshShell(SshLink &link, LinkKeepAlive &linkKeepAlive, ShellPrivileges privileges,
                    int shellTimeoutSeconds, Events events)
     : m_link(link),
       m_keepAlive(linkKeepAlive),
-      m_launcher(rights),
+      m_launcher(privileges),
       m_events(std::move(events)),
       m_exit(std::make_unique<Exit>()),
       m_startTimeout(shellTimeoutSeconds),

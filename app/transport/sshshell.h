@@ -29,7 +29,7 @@ public:
     };
 
     /// `shellTimeoutSeconds`: how long the shell may take to start.
-    SshShell(SshLink &link, LinkKeepAlive &linkKeepAlive, ShellPrivileges rights, int shellTimeoutSeconds,
+    SshShell(SshLink &link, LinkKeepAlive &linkKeepAlive, ShellPrivileges privileges, int shellTimeoutSeconds,
              Events events);
     ~SshShell();
     SshShell(const SshShell &) = delete;

@@ -134,10 +134,10 @@ void SshTransport::close()
     emit closed();
 }
 
-void SshTransport::startShell(ShellPrivileges rights)
+void SshTransport::startShell(ShellPrivileges privileges)
 {
     if (m_control) {
-        m_control->startShell(rights);
+        m_control->startShell(privileges);
     }
 }
 

@@ -23,7 +23,7 @@ public:
     ~SshTransport() override;
 
     void open() override;
-    void startShell(ShellPrivileges rights) override;
+    void startShell(ShellPrivileges privileges) override;
     void write(const QByteArray &bytes) override;
     void closeInput() override;
     void close() override;

@@ -333,8 +333,8 @@ SshWorker::Problem SshWorker::serve()
 {
     LinkKeepAlive linkKeepAlive(*lastLink(), m_hop.keepAliveSeconds, m_info.roundTripMilliseconds);
     for (;;) {
-        if (const auto rights = m_control->takeShell()) {
-            if (Problem problem = runShell(*rights)) {
+        if (const auto privileges = m_control->takeShell()) {
+            if (Problem problem = runShell(*privileges)) {
                 return problem;
             }
             linkKeepAlive.pause();
@@ -350,7 +350,7 @@ SshWorker::Problem SshWorker::serve()
     }
 }
 
-SshWorker::Problem SshWorker::runShell(ShellPrivileges rights)
+SshWorker::Problem SshWorker::runShell(ShellPrivileges privileges)
 {
     SshShell::Events events;
     events.started = [this](Privilege privilege) {
@@ -374,8 +374,8 @@ SshWorker::Problem SshWorker::runShell(ShellPrivileges rights)
     linkKeepAlive.scaleReplyTimeout(double(shellTimeout) / kDefaultShellTimeoutSeconds);
     for (;;) {
         qCInfo(transportLog, "starting a shell %s",
-               rights == ShellPrivileges::Account ? "as the login user" : "as root, with sudo if needed");
-        SshShell shell(*lastLink(), linkKeepAlive, rights, shellTimeout, events);
+               privileges == ShellPrivileges::Account ? "as the login user" : "as root, with sudo if needed");
+        SshShell shell(*lastLink(), linkKeepAlive, privileges, shellTimeout, events);
         const auto ended = shell.run();
         if (!ended) {
             if (ended.error().layer == ConnectLayer::LinkLost) {
@@ -391,7 +391,7 @@ SshWorker::Problem SshWorker::runShell(ShellPrivileges rights)
             emit shellEnded(*ended);
             return std::nullopt;
         }
-        rights = ShellPrivileges::Account;
+        privileges = ShellPrivileges::Account;
     }
 }
 

@@ -34,7 +34,7 @@ signals:
     void secretNeeded(const gordian::SecretRequest &request);
     void shellTimeoutChosen(int seconds);
     void opened(const gordian::ConnectionInfo &info);
-    void shellStarted(gordian::Privilege rights);
+    void shellStarted(gordian::Privilege privileges);
     void output(const QByteArray &bytes);
     void inputTransferred();
     void shellEnded(const gordian::ShellEnd &end);
@@ -65,7 +65,7 @@ private:
     tl::expected<Attempt, ConnectFailure> logIn(SshLink &link, const HopPlan &plan, AuthHistory &memory);
     std::optional<QVector<Secret>> ask(SshLink &link, const HopPlan &plan, SecretRequest request);
     Problem serve();
-    Problem runShell(ShellPrivileges rights);
+    Problem runShell(ShellPrivileges privileges);
     SshLink *lastLink() const { return m_way.lastLink(); }
 
     Node m_node;

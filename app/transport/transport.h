@@ -57,7 +57,7 @@ public:
     /// Starts `sh -s` with the requested privileges; only between opened() and closed(), one at a time. Emits
     /// shellEnded(), or failed() if no shell started or the link dropped (then preceded by shellEnded() with
     /// linkLost).
-    virtual void startShell(ShellPrivileges rights) = 0;
+    virtual void startShell(ShellPrivileges privileges) = 0;
     /// Bytes for the shell's standard input; queued, flow-controlled.
     virtual void write(const QByteArray &bytes) = 0;
     virtual void closeInput() = 0;
@@ -71,7 +71,7 @@ signals:
     void stateChanged(gordian::ConnectState state, const gordian::Endpoint &hop);
     void opened(const gordian::ConnectionInfo &info);
     /// Started with these privileges; precedes any output().
-    void shellStarted(gordian::Privilege rights);
+    void shellStarted(gordian::Privilege privileges);
     void output(const QByteArray &bytes);
     /// Some input was delivered and more is in flight: the link is slow but alive. At most once per second,
     /// and never when nothing is pending.

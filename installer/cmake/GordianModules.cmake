@@ -36,18 +36,18 @@ function(gordian_use_headers target kind)
     endif()
 endfunction()
 
-# gordian_add_module(NAME SOURCES ... OF_SYSTEM ... LINK ...): app/NAME as gordian_NAME, included as "NAME/header.h". OF_SYSTEM:
+# gordian_add_module(NAME SOURCES ... PLATFORM_SOURCES ... LINK ...): app/NAME as gordian_NAME, included as "NAME/header.h". PLATFORM_SOURCES:
 # per-platform files in its posix and windows directories.
 function(gordian_add_module name)
-    cmake_parse_arguments(ARG "" "" "SOURCES;OF_SYSTEM;LINK;PRIVATE_LINK" ${ARGN})
+    cmake_parse_arguments(ARG "" "" "SOURCES;PLATFORM_SOURCES;LINK;PRIVATE_LINK" ${ARGN})
     if(WIN32)
-        list(TRANSFORM ARG_OF_SYSTEM PREPEND windows/)
+        list(TRANSFORM ARG_PLATFORM_SOURCES PREPEND windows/)
         # A per-file definition makes the file compile separately, so windows.h macros do not leak.
-        set_source_files_properties(${ARG_OF_SYSTEM} PROPERTIES COMPILE_DEFINITIONS STRICT)
+        set_source_files_properties(${ARG_PLATFORM_SOURCES} PROPERTIES COMPILE_DEFINITIONS STRICT)
     else()
-        list(TRANSFORM ARG_OF_SYSTEM PREPEND posix/)
+        list(TRANSFORM ARG_PLATFORM_SOURCES PREPEND posix/)
     endif()
-    add_library(gordian_${name} STATIC ${ARG_SOURCES} ${ARG_OF_SYSTEM})
+    add_library(gordian_${name} STATIC ${ARG_SOURCES} ${ARG_PLATFORM_SOURCES})
     target_include_directories(gordian_${name} PUBLIC ${CMAKE_SOURCE_DIR}/app)
     target_link_libraries(gordian_${name} PUBLIC Qt6::Core ${ARG_LINK} PRIVATE ${ARG_PRIVATE_LINK})
     if(name IN_LIST GORDIAN_OPTIMIZED)

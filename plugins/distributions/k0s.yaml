@@ -6,7 +6,7 @@ distributions:
     marks: [/var/lib/k0s/pki/admin.conf /var/lib/k0s/kubelet]
     words: [/var/lib/k0s/etcd, k0scontroller, k0s controller, k0s server, ' component=etcd', ' component=kube-apiserver']
     without: [kubeadm, crictl]
-    spares:
+    exemptions:
       - static-pods.*
       - static-pod-*
       - certificates.served-is-current
@@ -25,17 +25,17 @@ distributions:
       # Its kubelet is configured to allow swap.
       - host.swap
       - swap-enabled
-    typed:
-      - usual: 'crictl logs --tail \d+ \$\(crictl ps -a --name ''?\^?(?:etcd|kube-apiserver|kube-controller-manager|kube-scheduler|\$c)\b[^)]*\)'
-        here: 'journalctl -u {unit.kubelet} -n 100 --no-pager'
-      - usual: '(systemctl [a-z-]+) (?:\{unit\.kubelet\} )?containerd(?: \{unit\.kubelet\})?(?: docker)?(?: crio)?'
-        here: '\1 {unit.kubelet}'
-      - usual: 'journalctl -u containerd[^;|]*--no-pager'
-        here: 'journalctl -u {unit.kubelet} --no-pager | grep component=containerd | tail -n 100'
-      - usual: 'containerd config dump'
-        here: 'cat {path.runtime-config}'
-      - usual: '(^|[;&|(] ?|\b(?:time|do|sudo) |timeout \d+ )(kubectl|ctr) '
-        here: '\1k0s \2 '
+    commands:
+      - match: 'crictl logs --tail \d+ \$\(crictl ps -a --name ''?\^?(?:etcd|kube-apiserver|kube-controller-manager|kube-scheduler|\$c)\b[^)]*\)'
+        replacement: 'journalctl -u {unit.kubelet} -n 100 --no-pager'
+      - match: '(systemctl [a-z-]+) (?:\{unit\.kubelet\} )?containerd(?: \{unit\.kubelet\})?(?: docker)?(?: crio)?'
+        replacement: '\1 {unit.kubelet}'
+      - match: 'journalctl -u containerd[^;|]*--no-pager'
+        replacement: 'journalctl -u {unit.kubelet} --no-pager | grep component=containerd | tail -n 100'
+      - match: 'containerd config dump'
+        replacement: 'cat {path.runtime-config}'
+      - match: '(^|[;&|(] ?|\b(?:time|do|sudo) |timeout \d+ )(kubectl|ctr) '
+        replacement: '\1k0s \2 '
     places:
       path.kubernetes: /etc/k0s
       path.pki: /var/lib/k0s/pki
@@ -69,7 +69,7 @@ distributions:
     like: k0s
     marks: [/var/lib/k0s/pki/admin.conf]
     without: [kubeadm, crictl]
-    spares:
+    exemptions:
       - cni.*
       - cni-*
       - runtime.*

@@ -7,7 +7,7 @@ distributions:
     marks: [/var/lib/rancher/k3s/server, /etc/systemd/system/multi-user.target.wants/k3s.service, /etc/systemd/system/k3s.service]
     words: [/var/lib/rancher/k3s/server, k3s.service, Starting k3s v, 'Run: k3s kubectl']
     without: [kubeadm]
-    spares:
+    exemptions:
       - steps:apiserver-san-missing
       - steps:etcd-quorum-lost
       - steps:etcd-stale-member
@@ -34,27 +34,27 @@ distributions:
       - bootstrap-token-expired
       - second-kubelet-started-by-hand
     tried: live
-    typed:
-      - usual: 'journalctl -u containerd --no-pager \|'
-        here: 'cat {path.runtime-log} |'
-      - usual: 'grep -rn node-labels '
-        here: 'grep -rn node-label '
-      - usual: '(grep -rs?n [^;|]*?)(?:\{path\.(?:manifests|kubelet-config)\} )*\{path\.kubelet-flags\}[^;|]*'
-        here: '\1{path.kubelet-settings} /etc/systemd/system/{unit.kubelet}.service'
-      - usual: 'cp -a \{path\.kubelet-flags\} .*'
-        here: 'cp -a {path.kubelet-settings} /root/'
-      - usual: 'crictl ps(?: -a)? --name ''\^etcd\$''; '
-        here: 'systemctl status {unit.kubelet}; '
-      - usual: 'crictl logs --tail \d+ \$\(crictl ps -a --name ''?\^?(?:etcd|kube-apiserver|kube-controller-manager|kube-scheduler|\$c)\b[^)]*\)|kubectl logs -n kube-system -l k8s-app=kube-proxy --tail \d+'
-        here: 'journalctl -u {unit.kubelet} -n 100 --no-pager'
-      - usual: '(systemctl [a-z-]+) (?:\{unit\.kubelet\} )?containerd(?: \{unit\.kubelet\})?(?: docker)?(?: crio)?'
-        here: '\1 {unit.kubelet}'
-      - usual: 'journalctl -u containerd[^;|]*--no-pager'
-        here: 'tail -n 100 {path.runtime-log}'
-      - usual: 'containerd config dump'
-        here: 'cat {path.runtime-config}'
-      - usual: '(^|[;&|(] ?|\b(?:time|do|sudo) |timeout \d+ )(crictl|ctr) '
-        here: '\1k3s \2 '
+    commands:
+      - match: 'journalctl -u containerd --no-pager \|'
+        replacement: 'cat {path.runtime-log} |'
+      - match: 'grep -rn node-labels '
+        replacement: 'grep -rn node-label '
+      - match: '(grep -rs?n [^;|]*?)(?:\{path\.(?:manifests|kubelet-config)\} )*\{path\.kubelet-flags\}[^;|]*'
+        replacement: '\1{path.kubelet-settings} /etc/systemd/system/{unit.kubelet}.service'
+      - match: 'cp -a \{path\.kubelet-flags\} .*'
+        replacement: 'cp -a {path.kubelet-settings} /root/'
+      - match: 'crictl ps(?: -a)? --name ''\^etcd\$''; '
+        replacement: 'systemctl status {unit.kubelet}; '
+      - match: 'crictl logs --tail \d+ \$\(crictl ps -a --name ''?\^?(?:etcd|kube-apiserver|kube-controller-manager|kube-scheduler|\$c)\b[^)]*\)|kubectl logs -n kube-system -l k8s-app=kube-proxy --tail \d+'
+        replacement: 'journalctl -u {unit.kubelet} -n 100 --no-pager'
+      - match: '(systemctl [a-z-]+) (?:\{unit\.kubelet\} )?containerd(?: \{unit\.kubelet\})?(?: docker)?(?: crio)?'
+        replacement: '\1 {unit.kubelet}'
+      - match: 'journalctl -u containerd[^;|]*--no-pager'
+        replacement: 'tail -n 100 {path.runtime-log}'
+      - match: 'containerd config dump'
+        replacement: 'cat {path.runtime-config}'
+      - match: '(^|[;&|(] ?|\b(?:time|do|sudo) |timeout \d+ )(crictl|ctr) '
+        replacement: '\1k3s \2 '
     places:
       path.data: /var/lib/rancher/k3s
       path.config: /etc/rancher/k3s/config.yaml

@@ -9,7 +9,7 @@ distributions:
     marks: [/etc/kubernetes/ssl/ca.crt]
     words: [/etc/kubernetes/ssl/ca.crt, /etc/kubernetes/ssl/apiserver, /etc/ssl/etcd/ssl/]
     # Defaults written by the Kubespray roles.
-    spares:
+    exemptions:
       - 'setting:--etcd-servers=https://*:2379'
       - 'setting:--etcd-compaction-interval=5m0s'
       - 'setting:--default-*-toleration-seconds=300'
@@ -50,9 +50,9 @@ distributions:
       - 'setting:shutdownGracePeriod: 60s'
       - 'setting:shutdownGracePeriodCriticalPods: 20s'
     tried: live
-    typed:
-      - usual: 'crictl logs --tail \d+ \$\(crictl ps -a --name ''?\^?(?:etcd)\b[^)]*\)'
-        here: 'journalctl -u etcd -n 100 --no-pager'
+    commands:
+      - match: 'crictl logs --tail \d+ \$\(crictl ps -a --name ''?\^?(?:etcd)\b[^)]*\)'
+        replacement: 'journalctl -u etcd -n 100 --no-pager'
     places:
       path.pki: /etc/kubernetes/ssl
       path.kubelet-program: /usr/local/bin/kubelet

@@ -6,7 +6,7 @@ distributions:
     marks: [/var/snap/microk8s]
     words: [/var/snap/microk8s, /snap/microk8s, microk8s is not running, snap.microk8s., microk8s.daemon-]
     without: [kubeadm, crictl]
-    spares:
+    exemptions:
       - static-pods.*
       - static-pod-*
       - certificates.served-is-current
@@ -25,19 +25,19 @@ distributions:
       # Its kubelet is configured to allow swap.
       - host.swap
       - swap-enabled
-    typed:
-      - usual: '(grep -rs?n [^;|]*?)(?:\{path\.(?:manifests|kubelet-config)\} )*\{path\.kubelet-flags\}[^;|]*'
-        here: '\1{path.kubelet-settings}'
-      - usual: 'cp -a \{path\.kubelet-flags\} .*'
-        here: 'cp -a {path.kubelet-settings} /root/'
-      - usual: 'crictl logs --tail \d+ \$\(crictl ps -a --name ''?\^?(?:etcd|kube-apiserver|kube-controller-manager|kube-scheduler|\$c)\b[^)]*\)|kubectl logs -n kube-system -l k8s-app=kube-proxy --tail \d+'
-        here: 'journalctl -u {unit.kubelet} -n 100 --no-pager'
-      - usual: '(systemctl [a-z-]+(?: \{unit\.kubelet\})?|journalctl -u) containerd'
-        here: '\1 {unit.runtime}'
-      - usual: 'containerd config dump'
-        here: 'cat {path.runtime-config}'
-      - usual: '(^|[;&|(] ?|\b(?:time|do|sudo) |timeout \d+ )(kubectl|ctr) '
-        here: '\1microk8s \2 '
+    commands:
+      - match: '(grep -rs?n [^;|]*?)(?:\{path\.(?:manifests|kubelet-config)\} )*\{path\.kubelet-flags\}[^;|]*'
+        replacement: '\1{path.kubelet-settings}'
+      - match: 'cp -a \{path\.kubelet-flags\} .*'
+        replacement: 'cp -a {path.kubelet-settings} /root/'
+      - match: 'crictl logs --tail \d+ \$\(crictl ps -a --name ''?\^?(?:etcd|kube-apiserver|kube-controller-manager|kube-scheduler|\$c)\b[^)]*\)|kubectl logs -n kube-system -l k8s-app=kube-proxy --tail \d+'
+        replacement: 'journalctl -u {unit.kubelet} -n 100 --no-pager'
+      - match: '(systemctl [a-z-]+(?: \{unit\.kubelet\})?|journalctl -u) containerd'
+        replacement: '\1 {unit.runtime}'
+      - match: 'containerd config dump'
+        replacement: 'cat {path.runtime-config}'
+      - match: '(^|[;&|(] ?|\b(?:time|do|sudo) |timeout \d+ )(kubectl|ctr) '
+        replacement: '\1microk8s \2 '
     places:
       path.pki: /var/snap/microk8s/current/certs
       path.kubelet: /var/snap/microk8s/common/var/lib/kubelet

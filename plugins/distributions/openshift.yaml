@@ -15,7 +15,7 @@ distributions:
       - openshift-release-dev
       - Red Hat Enterprise Linux CoreOS
     without: [kubeadm, containerd, ctr, apt-get]
-    spares:
+    exemptions:
       - 'fix:*'
       - static-pods.*
       - static-pod-*

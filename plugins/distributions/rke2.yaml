@@ -8,7 +8,7 @@ distributions:
     marks: [/var/lib/rancher/rke2/server, /etc/systemd/system/multi-user.target.wants/rke2-server.service]
     words: [/var/lib/rancher/rke2/server, rke2-server, Starting rke2 v, 'waiting for probes: ']
     without: [kubeadm]
-    spares:
+    exemptions:
       - steps:apiserver-san-missing
       - steps:control-plane-images-unreachable
       - steps:etcd-quorum-lost
@@ -39,29 +39,29 @@ distributions:
       # It rewrites the containerd config at each start.
       - fix:sandbox-image-here
     tried: live
-    typed:
-      - usual: 'journalctl -u containerd --no-pager \|'
-        here: 'cat {path.runtime-log} |'
-      - usual: 'grep -rn node-labels '
-        here: 'grep -rn node-label '
-      - usual: '(grep -rs?n [^;|]*?)(?:\{path\.(?:manifests|kubelet-config)\} )*\{path\.kubelet-flags\}[^;|]*'
-        here: '\1{path.kubelet-settings} /etc/systemd/system/{unit.kubelet}.service'
-      - usual: 'cp -a \{path\.kubelet-flags\} .*'
-        here: 'cp -a {path.kubelet-settings} /root/'
-      - usual: '(systemctl [a-z-]+) (?:\{unit\.kubelet\} )?containerd(?: \{unit\.kubelet\})?(?: docker)?(?: crio)?'
-        here: '\1 {unit.kubelet}'
-      - usual: 'journalctl -u containerd[^;|]*--no-pager'
-        here: 'tail -n 100 {path.runtime-log}'
-      - usual: 'containerd config dump'
-        here: 'cat {path.runtime-config}'
-      - usual: '(^|[;&|(] ?|\b(?:time|do|sudo) |timeout \d+ )crictl '
-        here: '\1{path.programs}/crictl -r unix://{path.runtime-socket} -i unix://{path.runtime-socket} '
-      - usual: '(^|[;&|(] ?|\b(?:time|do|sudo) |timeout \d+ )ctr '
-        here: '\1{path.programs}/ctr -a {path.runtime-socket} '
-      - usual: '(^|[;&|(] ?|\b(?:time|do|sudo) |timeout \d+ )kubectl(?! --kubeconfig) '
-        here: '\1{path.programs}/kubectl --kubeconfig {path.admin-kubeconfig} '
-      - usual: '\bk3s server --cluster-reset'
-        here: 'rke2 server --cluster-reset'
+    commands:
+      - match: 'journalctl -u containerd --no-pager \|'
+        replacement: 'cat {path.runtime-log} |'
+      - match: 'grep -rn node-labels '
+        replacement: 'grep -rn node-label '
+      - match: '(grep -rs?n [^;|]*?)(?:\{path\.(?:manifests|kubelet-config)\} )*\{path\.kubelet-flags\}[^;|]*'
+        replacement: '\1{path.kubelet-settings} /etc/systemd/system/{unit.kubelet}.service'
+      - match: 'cp -a \{path\.kubelet-flags\} .*'
+        replacement: 'cp -a {path.kubelet-settings} /root/'
+      - match: '(systemctl [a-z-]+) (?:\{unit\.kubelet\} )?containerd(?: \{unit\.kubelet\})?(?: docker)?(?: crio)?'
+        replacement: '\1 {unit.kubelet}'
+      - match: 'journalctl -u containerd[^;|]*--no-pager'
+        replacement: 'tail -n 100 {path.runtime-log}'
+      - match: 'containerd config dump'
+        replacement: 'cat {path.runtime-config}'
+      - match: '(^|[;&|(] ?|\b(?:time|do|sudo) |timeout \d+ )crictl '
+        replacement: '\1{path.programs}/crictl -r unix://{path.runtime-socket} -i unix://{path.runtime-socket} '
+      - match: '(^|[;&|(] ?|\b(?:time|do|sudo) |timeout \d+ )ctr '
+        replacement: '\1{path.programs}/ctr -a {path.runtime-socket} '
+      - match: '(^|[;&|(] ?|\b(?:time|do|sudo) |timeout \d+ )kubectl(?! --kubeconfig) '
+        replacement: '\1{path.programs}/kubectl --kubeconfig {path.admin-kubeconfig} '
+      - match: '\bk3s server --cluster-reset'
+        replacement: 'rke2 server --cluster-reset'
     places:
       path.data: /var/lib/rancher/rke2
       path.config: /etc/rancher/rke2/config.yaml

@@ -195,7 +195,7 @@ void TestOtherDistributions::commandsMatchDistribution()
     std::ranges::transform(knowledge.probes(), std::back_inserter(commands), &Probe::ask);
     QVERIFY(!commands.filter(packagePattern).isEmpty());
     for (QString &command : commands) {
-        command = there.filled(there.typed(command));
+        command = there.filled(there.adaptedCommand(command));
     }
     QCOMPARE(commands.filter(packagePattern).join(u'\n'), QString());
 }

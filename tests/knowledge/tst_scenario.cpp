@@ -85,8 +85,8 @@ void TestScenario::theBestGuessComesFirst()
 {
     QCOMPARE(m_found.causes.first().id, QStringLiteral("containerd-systemdcgroup-false"));
     QVERIFY(!m_found.causes.first().supports.isEmpty());
-    QVERIFY2(m_found.causes.first().tell.contains(QLatin1String("runtime.config")),
-             qPrintable(m_found.causes.first().tell.join(QLatin1Char(' '))));
+    QVERIFY2(m_found.causes.first().decidedBy.contains(QLatin1String("runtime.config")),
+             qPrintable(m_found.causes.first().decidedBy.join(QLatin1Char(' '))));
 }
 
 void TestScenario::severalCausesArePossible()
@@ -95,7 +95,7 @@ void TestScenario::severalCausesArePossible()
     for (const CauseVerdict &cause : m_found.causes) {
         QCOMPARE(cause.confidence,
                  cause.id == m_found.causes.first().id ? Confidence::Likely : Confidence::Possible);
-        QVERIFY2(!cause.tell.isEmpty(), qPrintable(cause.id));
+        QVERIFY2(!cause.decidedBy.isEmpty(), qPrintable(cause.id));
     }
 }
 

@@ -47,8 +47,8 @@ void writeCauses(QTextStream &out, const Diagnosis &diagnosis)
         write(out, "proof", cause.proof);
         write(out, "supports", cause.supports);
         write(out, "contradicts", cause.contradicts);
-        out << "    explains " << cause.explains.join(QLatin1Char(' ')) << "\n    tell "
-            << cause.tell.join(QLatin1Char(' ')) << '\n';
+        out << "    explains " << cause.explains.join(QLatin1Char(' ')) << "\n    decided by "
+            << cause.decidedBy.join(QLatin1Char(' ')) << '\n';
         for (const FixStep &step : cause.steps) {
             out << "    step " << words(step.text) << " $ " << step.command << '\n';
         }

@@ -19,12 +19,12 @@ const char *const plainTools[] = {
     "paste", "kill", "env",  "ps",       "setpriv", "sha256sum", "base64", "mawk",     "openssl",
 };
 
-bool put(const QString &path, const QByteArray &bytes, QFile::Permissions rights)
+bool put(const QString &path, const QByteArray &bytes, QFile::Permissions permissions)
 {
     QDir().mkpath(QFileInfo(path).path());
     QFile file(path);
     return file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size()
-        && file.setPermissions(rights);
+        && file.setPermissions(permissions);
 }
 
 constexpr QFile::Permissions kRead =

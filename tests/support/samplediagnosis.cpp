@@ -125,7 +125,7 @@ CauseVerdict possibleCause()
     cause.supports = {
         evidence(W1, "time.sync", "timedatectl show", 1, {QStringLiteral("NTPSynchronized=no")})};
     cause.explains = QStringList{QStringLiteral("k8s-w1/time.synchronized")};
-    cause.tell = QStringList{QStringLiteral("time.sources")};
+    cause.decidedBy = QStringList{QStringLiteral("time.sources")};
     return cause;
 }
 

@@ -15,7 +15,7 @@ TransportProbe::TransportProbe(std::unique_ptr<Transport> transport) : m_transpo
     connect(watched, &Transport::opened, this, [this](const ConnectionInfo &info) { opened = info; });
     connect(watched, &Transport::failed, this, [this](const ConnectFailure &problem) { failure = problem; });
     connect(watched, &Transport::shellEnded, this, [this](const ShellEnd &end) { ended = end; });
-    connect(watched, &Transport::shellStarted, this, [this](Privilege privilege) { rights = privilege; });
+    connect(watched, &Transport::shellStarted, this, [this](Privilege privilege) { privileges = privilege; });
     connect(watched, &Transport::output, this, [this](const QByteArray &bytes) { output += bytes; });
     connect(watched, &Transport::stateChanged, this, [this](ConnectState state) { states.append(state); });
     connect(watched, &Transport::closed, this, [this] { ++closedCount; });

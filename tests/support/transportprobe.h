@@ -22,7 +22,7 @@ public:
     bool openAndWait(int milliseconds = 20000);
     /// Starts a shell, runs `script` and waits for it to exit.
     bool runScript(const QByteArray &script,
-                   gordian::ShellPrivileges rights = gordian::ShellPrivileges::Account,
+                   gordian::ShellPrivileges privileges = gordian::ShellPrivileges::Account,
                    int milliseconds = 20000);
 
     /// Declines the secret prompts left pending by ignorePrompts, and all later ones.
@@ -39,7 +39,7 @@ public:
     std::optional<gordian::ConnectionInfo> opened;
     std::optional<gordian::ConnectFailure> failure;
     std::optional<gordian::ShellEnd> ended;
-    std::optional<gordian::Privilege> rights;
+    std::optional<gordian::Privilege> privileges;
     QVector<gordian::SecretRequest> questions;
     QVector<gordian::HostKeyQuestion> offers;
     QVector<gordian::ConnectState> states;

@@ -147,14 +147,14 @@ void AddNodesPanel::changeEvent(QEvent *event)
     }
 }
 
-ShellPrivileges AddNodesPanel::rights() const
+ShellPrivileges AddNodesPanel::privileges() const
 {
-    return m_options->rights();
+    return m_options->privileges();
 }
 
-void AddNodesPanel::setPrivileges(ShellPrivileges rights)
+void AddNodesPanel::setPrivileges(ShellPrivileges privileges)
 {
-    m_options->setPrivileges(rights);
+    m_options->setPrivileges(privileges);
 }
 
 void AddNodesPanel::setText(const QString &text)

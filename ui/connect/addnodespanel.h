@@ -29,8 +29,8 @@ class AddNodesPanel : public QWidget {
 public:
     AddNodesPanel(Language &language, QWidget *parent = nullptr);
 
-    ShellPrivileges rights() const;
-    void setPrivileges(ShellPrivileges rights);
+    ShellPrivileges privileges() const;
+    void setPrivileges(ShellPrivileges privileges);
     void setText(const QString &text);
     void focusText();
     void addInventory(const QString &path);

@@ -88,7 +88,7 @@ ConnectPage::ConnectPage(Investigation &investigation, ClusterChecker &checker, 
       m_found(new DiscoveredHosts(investigation, this)),
       m_tracker(new ClusterTracker(investigation, checker.store(), this)),
       m_dialogs(new ClusterDialogs(
-          checker.store(), *m_tracker, language, [this] { return options().rights; }, this)),
+          checker.store(), *m_tracker, language, [this] { return options().privileges; }, this)),
       m_scroll(new QScrollArea(this)),
       m_headline(new TextLabel(FontRole::Display, this)),
       m_tagline(new TextLabel(FontRole::Body, this)),
@@ -338,7 +338,7 @@ void ConnectPage::refresh()
 CollectOptions ConnectPage::options() const
 {
     CollectOptions options;
-    options.rights = m_add->rights();
+    options.privileges = m_add->privileges();
     options.networkTests = networkTestsEnabled();
     return options;
 }

@@ -26,7 +26,7 @@ LoginOptions::LoginOptions(QWidget *parent)
       m_jumpsLabel(new QLabel(this)),
       m_jumps(new QLineEdit(this)),
       m_privilegesLabel(new QLabel(this)),
-      m_rights(new QComboBox(this)),
+      m_privileges(new QComboBox(this)),
       m_networkTests(new QCheckBox(this)),
       m_script(new QPushButton(this))
 {
@@ -49,12 +49,12 @@ void LoginOptions::buildUi()
     m_script->setObjectName(QStringLiteral("saveScript"));
     m_identityLabel->setBuddy(m_identity);
     m_jumpsLabel->setBuddy(m_jumps);
-    m_privilegesLabel->setBuddy(m_rights);
-    m_rights->addItem(QString(), int(ShellPrivileges::SudoIfPasswordless));
-    m_rights->addItem(QString(), int(ShellPrivileges::SudoPassword));
-    m_rights->addItem(QString(), int(ShellPrivileges::Account));
-    m_rights->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-    m_rights->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Preferred);
+    m_privilegesLabel->setBuddy(m_privileges);
+    m_privileges->addItem(QString(), int(ShellPrivileges::SudoIfPasswordless));
+    m_privileges->addItem(QString(), int(ShellPrivileges::SudoPassword));
+    m_privileges->addItem(QString(), int(ShellPrivileges::Account));
+    m_privileges->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+    m_privileges->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Preferred);
     auto *grid = new QGridLayout(this);
     grid->setContentsMargins(kSpaceLg, kSpaceMd, kSpaceLg, kSpaceSm);
     grid->setSpacing(kSpaceSm);
@@ -64,7 +64,7 @@ void LoginOptions::buildUi()
     grid->addWidget(m_jumpsLabel, 0, 2);
     grid->addWidget(m_jumps, 1, 2);
     grid->addWidget(m_privilegesLabel, 0, 3);
-    grid->addWidget(m_rights, 1, 3);
+    grid->addWidget(m_privileges, 1, 3);
     grid->addWidget(m_networkTests, 2, 0, 1, 4, Qt::AlignLeft);
     grid->addWidget(m_script, 3, 0, 1, 4, Qt::AlignLeft);
 }
@@ -84,10 +84,10 @@ void LoginOptions::retranslate()
     m_jumps->setAccessibleName(tr("Jump hosts, in connection order"));
     m_jumps->setPlaceholderText(tr("ops@bastion, ops@inner:2222"));
     m_privilegesLabel->setText(tr("P&rivileges"));
-    m_rights->setAccessibleName(tr("Privileges on the node"));
-    m_rights->setItemText(0, tr("Passwordless sudo"));
-    m_rights->setItemText(1, tr("sudo with password prompt"));
-    m_rights->setItemText(2, tr("No sudo"));
+    m_privileges->setAccessibleName(tr("Privileges on the node"));
+    m_privileges->setItemText(0, tr("Passwordless sudo"));
+    m_privileges->setItemText(1, tr("sudo with password prompt"));
+    m_privileges->setItemText(2, tr("No sudo"));
 }
 
 void LoginOptions::changeEvent(QEvent *event)
@@ -116,14 +116,14 @@ QVector<Endpoint> LoginOptions::jumps() const
     return hops;
 }
 
-ShellPrivileges LoginOptions::rights() const
+ShellPrivileges LoginOptions::privileges() const
 {
-    return ShellPrivileges(m_rights->currentData().toInt());
+    return ShellPrivileges(m_privileges->currentData().toInt());
 }
 
-void LoginOptions::setPrivileges(ShellPrivileges rights)
+void LoginOptions::setPrivileges(ShellPrivileges privileges)
 {
-    m_rights->setCurrentIndex(m_rights->findData(int(rights)));
+    m_privileges->setCurrentIndex(m_privileges->findData(int(privileges)));
 }
 
 } // namespace gordian::ui

@@ -26,8 +26,8 @@ public:
 
     QString identityFile() const;
     QVector<Endpoint> jumps() const; ///< as `ssh -J` takes them: hop, hop
-    ShellPrivileges rights() const;
-    void setPrivileges(ShellPrivileges rights);
+    ShellPrivileges privileges() const;
+    void setPrivileges(ShellPrivileges privileges);
 
 signals:
     void scriptRequested();
@@ -45,7 +45,7 @@ private:
     QLabel *m_jumpsLabel;
     QLineEdit *m_jumps;
     QLabel *m_privilegesLabel;
-    QComboBox *m_rights;
+    QComboBox *m_privileges;
     QCheckBox *m_networkTests;
     QPushButton *m_script;
 };

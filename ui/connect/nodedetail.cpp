@@ -193,9 +193,9 @@ QString NodeDetail::accountText(const NodeRecord &record) const
         return tr("Last login as %1").arg(record.account);
     }
     const QString account = record.privilege == Privilege::None ? record.account : record.node.endpoint.user;
-    const QString rights = m_language.phrases().privilege(record.privilege);
-    return account.isEmpty() ? tr("Last login: %1").arg(rights)
-                             : tr("Last login as %1, %2").arg(account, rights);
+    const QString privileges = m_language.phrases().privilege(record.privilege);
+    return account.isEmpty() ? tr("Last login: %1").arg(privileges)
+                             : tr("Last login as %1, %2").arg(account, privileges);
 }
 
 void NodeDetail::showSession(const NodeRecord &record)

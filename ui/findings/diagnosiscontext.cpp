@@ -45,7 +45,7 @@ SuggestedCommand DiagnosisContext::command(const QString &node, const QString &t
     const QString unfiltered = QString(text).remove(filter);
     const Distribution &distribution = content.knowledge.distribution(record->distribution);
     for (const Probe &probe : content.knowledge.probes()) {
-        const QString manual = distribution.filled(distribution.typed(probe.ask));
+        const QString manual = distribution.filled(distribution.adaptedCommand(probe.ask));
         if (!manual.isEmpty() && (manual == text || manual == unfiltered)) {
             return {text, {DetailLink::Kind::Run, probe.id, node}};
         }

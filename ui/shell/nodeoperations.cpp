@@ -105,8 +105,8 @@ void NodeOperations::attachEvidenceView(EvidenceView &view)
         const NodeRecord *record = m_investigation.currentCase().node(shown.node);
         if (probe != nullptr && record != nullptr) {
             const Distribution &there = knowledge.distribution(record->distribution);
-            view.setLiveActions(
-                {there.filled(there.typed(probe->ask)), m_follower->canFollow(shown.node, shown.probe)});
+            view.setLiveActions({there.filled(there.adaptedCommand(probe->ask)),
+                                 m_follower->canFollow(shown.node, shown.probe)});
         }
     });
     connect(&view, &EvidenceView::followingChanged, this, [this, &view](bool isFollowing) {

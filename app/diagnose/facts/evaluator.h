@@ -3,7 +3,7 @@
 #pragma once
 
 // Three-valued conditions, and the evidence for each result: the facts and lines behind it. Built for one
-// diagnosis; one thread; refers to the books.
+// diagnosis; one thread; refers to the FactStore and the LogIndex.
 
 #include "diagnose/facts/comparison.h"
 #include "diagnose/facts/evidenceset.h"

@@ -3,7 +3,7 @@
 #pragma once
 
 // A condition's result with its supporting facts and lines, and the combined result of all nodes. Values that
-// point into the books of one diagnosis; one thread.
+// point into the FactStore and the LogIndex of one diagnosis; one thread.
 
 #include "diagnose/logs/logindex.h"
 #include "diagnose/missingoutputs.h"
@@ -18,7 +18,7 @@ struct LogEvidence {
     QVector<LogLine> lines; ///< those that counted, oldest first
 };
 
-/// The evidence for a result. Points into the books.
+/// The evidence for a result. Points into the FactStore and the LogIndex.
 struct EvidenceSet {
     QVector<const Fact *> facts;
     QVector<const Fact *> others; ///< other nodes' facts used in the comparison

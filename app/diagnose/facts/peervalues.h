@@ -3,7 +3,7 @@
 #pragma once
 
 // The values a fact is compared with: from the same node, other nodes, or the majority. Built once per
-// condition for all nodes: most have the same values, and equal ones are compared once. Refers to the book
+// condition for all nodes: most have the same values, and equal ones are compared once. Refers to the catalog
 // and the condition; one thread.
 
 #include "diagnose/facts/evidenceset.h"

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// Runs the packs' checks over the books. Each is evaluated once, on demand, since checks may use others'
-// findings. Built for one diagnosis; one thread. Owns the log book and the evaluator.
+// Runs the packs' checks over the FactStore and the LogIndex. Each is evaluated once, on demand, since checks
+// may use others' findings. Built for one diagnosis; one thread. Owns the LogIndex and the evaluator.
 
 #include "core/diagnosis.h"
 #include "diagnose/facts/evaluator.h"

@@ -198,7 +198,8 @@ void Grader::dismiss(const Candidate &candidate, DismissalReason why, const QStr
 {
     if (const CauseVerdict &verdict = candidate.verdict; candidate.rule) {
         m_diagnosis.dismissed.append({verdict.id, verdict.node, verdict.component, why, by, verdict.title,
-                                      verdict.proof + verdict.supports, verdict.contradicts, verdict.tell});
+                                      verdict.proof + verdict.supports, verdict.contradicts,
+                                      verdict.decidedBy});
     }
 }
 

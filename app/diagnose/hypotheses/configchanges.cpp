@@ -116,7 +116,7 @@ QVector<ErrorMatch> ConfigChanges::differencesIn(const QString &node, const QStr
 {
     const QByteArray heading = "# " + file.toUtf8();
     QVector<ErrorMatch> found;
-    for (const ParsedArtifact *reading : m_book.artifactsFor(node, ErrorPattern::Kind::Difference)) {
+    for (const ParsedArtifact *reading : m_catalog.artifactsFor(node, ErrorPattern::Kind::Difference)) {
         if (std::ranges::count(reading->artifact.sections, file, &Section::name) == 0
             && !reading->artifact.output.contains(heading)) {
             continue;
@@ -127,7 +127,7 @@ QVector<ErrorMatch> ConfigChanges::differencesIn(const QString &node, const QStr
                 isUnderHeading = line.text == QByteArrayView(heading);
             }
             const auto setting = isUnderHeading || line.source.section == file
-                ? m_book.classifyLine(line, ErrorPattern::Kind::Difference)
+                ? m_catalog.classifyLine(line, ErrorPattern::Kind::Difference)
                 : std::nullopt;
             const auto isTimestamp = [&](const Fact *change) { return change->source == line.source; };
             if (setting && std::ranges::none_of(facts().facts(node, kFileChanged), isTimestamp)
@@ -145,7 +145,7 @@ QVector<const Component *> ConfigChanges::readersOf(const QString &node, const Q
     QVector<const Component *> showing;
     QVector<const Component *> referring;
     for (const Component &component : facts().knowledge().components()) {
-        const Instance instance(m_book, node, component);
+        const Instance instance(m_catalog, node, component);
         if (component.ownsFiles && instance.shows(file)) {
             showing.append(&component);
         } else if (component.ownsFiles && instance.refersTo(file)) {
@@ -186,10 +186,10 @@ bool ConfigChanges::isLatest(const ConfigChange &change) const
 void ConfigChanges::matchError(ConfigChange &change, const ErrorMatch &error) const
 {
     const QString &message = error.line.record.message;
-    const auto inner = m_book.innerError(error);
+    const auto inner = m_catalog.innerError(error);
     const auto isAbout = [&](const QString &text) {
-        return m_book.matches(error.proofPattern(), text)
-            || (inner && m_book.matches(inner->proofPattern(), text));
+        return m_catalog.matches(error.proofPattern(), text)
+            || (inner && m_catalog.matches(inner->proofPattern(), text));
     };
     QVector<ErrorMatch> matching = change.differences;
     matching.removeIf([&](const ErrorMatch &each) {
@@ -199,7 +199,7 @@ void ConfigChanges::matchError(ConfigChange &change, const ErrorMatch &error) co
     const QString &file = change.change->subject;
     const QString binary = QStringLiteral(R"([ "]\Q%1\E[ "\\])").arg(file.section(u'/', -1));
     change.matchesError = !matching.isEmpty() || message.contains(file)
-        || ((isAbout(file) || m_book.matches(binary, message)) && isLatest(change));
+        || ((isAbout(file) || m_catalog.matches(binary, message)) && isLatest(change));
     if (!change.differences.isEmpty()
         && (change.differences.first().errorPattern->suspected
             || (!matching.isEmpty() && !change.isNarrow()))) {
@@ -232,7 +232,7 @@ std::optional<ConfigChange> ConfigChanges::behind(const Symptom &symptom) const
         }
         const bool hasOwnError = symptom.error && !symptom.error->isSymptom()
             && symptom.error->errorPattern->ends
-            && !Instance(m_book, change.node, *change.component).shows(change.change->subject);
+            && !Instance(m_catalog, change.node, *change.component).shows(change.change->subject);
         change.isSpecific = change.isNarrow()
             || (change.isOwn && isLatest(change)
                 && (hasOwnError

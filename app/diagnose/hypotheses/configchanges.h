@@ -3,7 +3,7 @@
 #pragma once
 
 // Configuration files that changed within the last day, and their settings that differ from the defaults and
-// from other nodes. Made for one diagnosis; the book and the Impact must outlive it; one thread.
+// from other nodes. Made for one diagnosis; the catalog and the Impact must outlive it; one thread.
 
 #include "diagnose/grading/impact.h"
 
@@ -31,13 +31,15 @@ QVector<ErrorMatch> differencesBehind(const ConfigChange &change, const QVector<
 
 class ConfigChanges {
 public:
-    ConfigChanges(const ErrorCatalog &book, const Impact &impact) : m_book(book), m_impact(impact) { }
+    ConfigChanges(const ErrorCatalog &catalog, const Impact &impact)
+        : m_catalog(catalog),
+          m_impact(impact) { }
 
     /// The change that fits best, among those of the failing component and of what it depends on.
     std::optional<ConfigChange> behind(const Symptom &symptom) const;
 
 private:
-    const FactStore &facts() const { return m_book.facts(); }
+    const FactStore &facts() const { return m_catalog.facts(); }
     qint64 ageOf(const Fact &change) const;
     bool isLatest(const ConfigChange &change) const;
     const QVector<ConfigChange> &all() const;
@@ -46,7 +48,7 @@ private:
     bool isOnPeers(const QString &node, const QString &file, QByteArrayView line) const;
     void matchError(ConfigChange &change, const ErrorMatch &error) const;
 
-    const ErrorCatalog &m_book;
+    const ErrorCatalog &m_catalog;
     const Impact &m_impact;
     mutable std::optional<QVector<ConfigChange>> m_all; ///< the newest first
 };

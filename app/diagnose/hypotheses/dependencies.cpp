@@ -54,11 +54,11 @@ const QVector<ErrorMatch> &Dependencies::linesOn(const QString &node, ErrorPatte
     constexpr qsizetype kMaxLines = 300; // each compiles a pattern
     const auto [entry, isNew] = m_lines.try_emplace({node, kind});
     for (const ParsedArtifact *reading :
-         isNew ? m_book.artifactsFor(node, kind) : QVector<const ParsedArtifact *>()) {
+         isNew ? m_catalog.artifactsFor(node, kind) : QVector<const ParsedArtifact *>()) {
         QVector<ErrorMatch> found;
         for (const TailLine &line : plainLinesOf(facts(), *reading, TenantText::Included)) {
             if (const auto dependency =
-                    found.size() < kMaxLines ? m_book.classifyLine(line, kind) : std::nullopt) {
+                    found.size() < kMaxLines ? m_catalog.classifyLine(line, kind) : std::nullopt) {
                 found.append(*dependency);
                 found.last().groups.insert(QStringLiteral("workload"), workloadIn(line.text));
             }
@@ -100,7 +100,7 @@ std::optional<ErrorMatch> Dependencies::unmetBy(const Symptom &symptom) const
             if (isTrusted && std::ranges::none_of(m_impact.symptomsOn(node), leadsToIt)
                 && (!best || each.errorPattern->order < best->errorPattern->order)
                 && m_impact.of({vertexId(symptom.finding.node, owner)}).contains(symptom.vertex())
-                && m_book.matches(each.filled(each.errorPattern->error), text)) {
+                && m_catalog.matches(each.filled(each.errorPattern->error), text)) {
                 best = each;
             }
         }
@@ -149,7 +149,7 @@ std::optional<ErrorMatch> Dependencies::blockingEndpoint(const Symptom &symptom)
     QStringList endpoints;
     if (const auto &error = symptom.error) {
         // A response means that the connection works.
-        if (const auto inner = m_book.innerError(*error);
+        if (const auto inner = m_catalog.innerError(*error);
             facts().isTenantText(error->line.source) || (inner && !inner->isSymptom())) {
             return std::nullopt;
         }

@@ -3,8 +3,8 @@
 #pragma once
 
 // Checks the dependency that a symptom is about against the current state. What can be unmet is data in the
-// packs ("Dependencies" in resources/docs/knowledge.md). Made for one diagnosis; the book and the Impact must
-// outlive it; one thread.
+// packs ("Dependencies" in resources/docs/knowledge.md). Made for one diagnosis; the catalog and the Impact
+// must outlive it; one thread.
 
 #include "diagnose/grading/impact.h"
 
@@ -12,7 +12,7 @@ namespace gordian {
 
 class Dependencies {
 public:
-    Dependencies(const ErrorCatalog &book, const Impact &impact) : m_book(book), m_impact(impact) { }
+    Dependencies(const ErrorCatalog &catalog, const Impact &impact) : m_catalog(catalog), m_impact(impact) { }
 
     /// The file, limit or API object whose `error` pattern, filled with that object's names, matches the
     /// symptom.
@@ -24,12 +24,12 @@ public:
     QString ownerOf(const ErrorMatch &dependency, const Symptom &symptom) const;
 
 private:
-    const FactStore &facts() const { return m_book.facts(); }
+    const FactStore &facts() const { return m_catalog.facts(); }
     const QVector<ErrorMatch> &linesOn(const QString &node, ErrorPattern::Kind kind) const;
     std::optional<ErrorMatch> blocking(const Symptom &symptom, const QString &endpoint) const;
     QStringList addressesOf(const QString &node) const;
 
-    const ErrorCatalog &m_book;
+    const ErrorCatalog &m_catalog;
     const Impact &m_impact;
     mutable std::map<std::pair<QString, ErrorPattern::Kind>, QVector<ErrorMatch>> m_lines;
 };

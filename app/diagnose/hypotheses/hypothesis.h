@@ -3,7 +3,7 @@
 #pragma once
 
 // A candidate for the root cause. Known causes and symptoms propose them; only grading.h decides their
-// confidence and order. Values that refer to the books; the RuleEvaluator's thread.
+// confidence and order. Values that refer to the FactStore and the LogIndex; the RuleEvaluator's thread.
 
 #include "core/diagnosis.h"
 #include "diagnose/hypotheses/configchanges.h"
@@ -41,8 +41,8 @@ struct Hypotheses {
 Hypotheses proposeKnownCauses(RuleEvaluator &eval, const Impact &impact);
 
 /// Follows each failure to an unmet dependency, a changed setting or an error that names what to change.
-QVector<Hypothesis> proposeFromSymptoms(RuleEvaluator &eval, const ErrorCatalog &book, const Impact &impact,
-                                        const QVector<Symptom> &symptoms);
+QVector<Hypothesis> proposeFromSymptoms(RuleEvaluator &eval, const ErrorCatalog &catalog,
+                                        const Impact &impact, const QVector<Symptom> &symptoms);
 
 /// Leaves one hypothesis for each failing workload. On a live cluster a known cause only gives the kind of
 /// failure ("unschedulable"); the object, the node and the confidence come from tracing the symptom.

@@ -137,7 +137,7 @@ bool CauseEvaluation::isCurrentError(const LogEvidence &seen) const
 QStringList CauseEvaluation::openProbes() const
 {
     QStringList probes;
-    for (const QString &glob : m_rule.tell) {
+    for (const QString &glob : m_rule.decidedBy) {
         for (const Probe &probe : facts().knowledge().probes()) {
             probes += globMatches(glob, probe.id) ? QStringList{probe.id} : QStringList();
         }
@@ -269,7 +269,7 @@ Hypothesis CauseEvaluation::hypothesis(const Impact &impact) const
         m_rule, m_node, reliesOnTenantText(facts(), verdict) ? EvidenceSet() : m_evidenceSet);
     verdict.fixes = made.isCircumstantial ? QVector<Fix>() : fixesFor(m_eval, verdict, m_evidenceSet);
     verdict.recovery = m_rule.recovery;
-    verdict.tell = made.isObserved ? QStringList() : openProbes();
+    verdict.decidedBy = made.isObserved ? QStringList() : openProbes();
     verdict.sources = m_rule.sources;
     return made;
 }

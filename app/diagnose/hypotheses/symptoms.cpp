@@ -14,7 +14,7 @@ namespace {
 
 class SymptomFinder {
 public:
-    SymptomFinder(RuleEvaluator &eval, const ErrorCatalog &book) : m_eval(eval), m_book(book) { }
+    SymptomFinder(RuleEvaluator &eval, const ErrorCatalog &catalog) : m_eval(eval), m_catalog(catalog) { }
     QVector<Symptom> run();
 
 private:
@@ -27,7 +27,7 @@ private:
     void addErrorsInText(const QString &node);
 
     RuleEvaluator &m_eval;
-    const ErrorCatalog &m_book;
+    const ErrorCatalog &m_catalog;
     QVector<Symptom> m_symptoms;
     QHash<QString, std::optional<qint64>> m_down; ///< Symptom::exitedAt by vertex
     QSet<QString> m_reported;
@@ -65,7 +65,7 @@ void SymptomFinder::addCheck(const Finding &finding)
     Symptom symptom{finding, facts().knowledge().check(finding.id), {}, finding.node.isEmpty()};
     if (symptom.isDown() && symptom.check->observes.isEmpty() && !m_down.contains(symptom.vertex())) {
         const Component &component = *facts().knowledge().component(finding.component);
-        const Instance instance(m_book, finding.node, component);
+        const Instance instance(m_catalog, finding.node, component);
         symptom.error = instance.exitError(livenessOf(finding.node, component, Liveness::Down));
         if (!symptom.error || symptom.error->isSymptom()) {
             keepMoreSpecific(symptom.error,
@@ -104,7 +104,7 @@ void SymptomFinder::addError(const QString &reporter, const Component &component
 
 void SymptomFinder::addErrors(const QString &node, const Component &component)
 {
-    const Instance instance(m_book, node, component);
+    const Instance instance(m_catalog, node, component);
     const QVector<ErrorMatch> objects = instance.failingObjects();
     if (!m_down.contains(vertexId(node, component.id)) && m_eval.isPresent(node, component) != Truth::False) {
         const bool isRunning =
@@ -142,10 +142,10 @@ void SymptomFinder::addErrorsInText(const QString &node)
     std::optional<ErrorMatch> best;
     for (const ParsedArtifact *reading : facts().parsedArtifacts(node)) {
         for (TailLine line :
-             sinceLastSuccess(m_book, plainLinesOf(facts(), *reading, TenantText::Included))) {
+             sinceLastSuccess(m_catalog, plainLinesOf(facts(), *reading, TenantText::Included))) {
             auto error = isNoise(facts(), *reading, line.source.firstLine) || !isStatement(line.text)
                 ? std::nullopt
-                : m_book.classifyLine(line, ErrorPattern::Kind::Failure);
+                : m_catalog.classifyLine(line, ErrorPattern::Kind::Failure);
             if (const QString message = error ? logRecord(line.text).message : QString();
                 !message.isEmpty()) {
                 error->line.record.message = message;
@@ -227,9 +227,9 @@ QString Symptom::vertex() const
     return vertexId(finding.node, finding.component);
 }
 
-QVector<Symptom> findSymptoms(RuleEvaluator &eval, const ErrorCatalog &book)
+QVector<Symptom> findSymptoms(RuleEvaluator &eval, const ErrorCatalog &catalog)
 {
-    return SymptomFinder(eval, book).run();
+    return SymptomFinder(eval, catalog).run();
 }
 
 LocalizedText describe(const RuleEvaluator &eval, const LocalizedText &text, const QString &node,

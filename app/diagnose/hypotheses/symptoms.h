@@ -3,7 +3,8 @@
 #pragma once
 
 // Current failures: failed checks, repeating errors and failing API objects. First step of a diagnosis ("The
-// verdict" in resources/docs/architecture.md). Values that refer to the books; the RuleEvaluator's thread.
+// verdict" in resources/docs/architecture.md). Values that refer to the FactStore and the LogIndex; the
+// RuleEvaluator's thread.
 
 #include "core/overallhealth.h"
 #include "diagnose/facts/ruleevaluator.h"
@@ -47,7 +48,7 @@ private:
 };
 
 /// Includes the warnings. In the order of nodes and layers, those of checks first.
-QVector<Symptom> findSymptoms(RuleEvaluator &eval, const ErrorCatalog &book);
+QVector<Symptom> findSymptoms(RuleEvaluator &eval, const ErrorCatalog &catalog);
 
 /// A text of the line's pattern, filled with its groups, {component} and {node}.
 LocalizedText describe(const RuleEvaluator &eval, const LocalizedText &text, const QString &node,

@@ -47,12 +47,12 @@ bool namesApiObject(const ErrorMatch &line)
 
 class Tracer {
 public:
-    Tracer(RuleEvaluator &eval, const ErrorCatalog &book, const Impact &impact)
+    Tracer(RuleEvaluator &eval, const ErrorCatalog &catalog, const Impact &impact)
         : m_eval(eval),
-          m_book(book),
+          m_catalog(catalog),
           m_impact(impact),
-          m_dependencies(book, impact),
-          m_changes(book, impact)
+          m_dependencies(catalog, impact),
+          m_changes(catalog, impact)
     {
     }
 
@@ -71,7 +71,7 @@ private:
     std::optional<Hypothesis> fromCheck(const Symptom &symptom, const QStringList &checks) const;
 
     RuleEvaluator &m_eval;
-    const ErrorCatalog &m_book;
+    const ErrorCatalog &m_catalog;
     const Impact &m_impact;
     Dependencies m_dependencies;
     ConfigChanges m_changes;
@@ -80,7 +80,7 @@ private:
 LogTail Tracer::relatedState(const Symptom &symptom, const ErrorMatch &error) const
 {
     const Component &component = *facts().knowledge().component(symptom.finding.component);
-    return Instance(m_book, symptom.finding.node, component).relatedState(error);
+    return Instance(m_catalog, symptom.finding.node, component).relatedState(error);
 }
 
 QVector<Evidence> Tracer::evidenceOf(const ConfigChange &change) const
@@ -157,7 +157,7 @@ Hypothesis Tracer::fromError(const Symptom &symptom, const ErrorMatch &error,
     for (const TailLine &line : relatedState(symptom, error)) {
         verdict.proof.append(m_eval.textRenderer().evidence(line.source));
         if (const auto syntax = facts().knowledge().probe(line.source.probe)->syntax; syntax == u"yaml"
-            || syntax == u"toml" || m_book.classifyLine(line, ErrorPattern::Kind::Difference)) {
+            || syntax == u"toml" || m_catalog.classifyLine(line, ErrorPattern::Kind::Difference)) {
             settings.append(line.record.message.mid(line.record.message.startsWith(u"- ") ? 2 : 0));
             made.settingEvidence.append(verdict.proof.last());
         }
@@ -194,7 +194,7 @@ std::optional<Hypothesis> Tracer::fromChange(const Symptom &symptom, const Confi
     TailLine timestamp{change.change->source, {}, {}, {}};
     timestamp.record.message = m_eval.textRenderer().evidence(*change.change).lines.value(0);
     auto line = change.isNarrow() ? change.differences.first()
-                                  : m_book.classifyLine(timestamp, ErrorPattern::Kind::Difference);
+                                  : m_catalog.classifyLine(timestamp, ErrorPattern::Kind::Difference);
     if (!line) {
         return std::nullopt;
     }
@@ -214,7 +214,7 @@ std::optional<Hypothesis> Tracer::fromChange(const Symptom &symptom, const Confi
         made.settingEvidence = made.verdict.proof;
     }
     EvidenceSet evidenceSet;
-    evidenceSet.difference = revertParameters(m_book, change);
+    evidenceSet.difference = revertParameters(m_catalog, change);
     made.verdict.fixes = fixesFor(m_eval, made.verdict, evidenceSet);
     return made;
 }
@@ -256,7 +256,8 @@ std::optional<Hypothesis> Tracer::trace(const Symptom &symptom) const
     }
     std::optional<ErrorMatch> error = symptom.error;
     QStringList checks = error ? error->errorPattern->checks : QStringList{symptom.finding.id};
-    if (const auto inner = error && error->errorPattern->quotes ? m_book.innerError(*error) : std::nullopt) {
+    if (const auto inner =
+            error && error->errorPattern->quotes ? m_catalog.innerError(*error) : std::nullopt) {
         checks += inner->errorPattern->checks;
         error = inner->namesCause() ? inner : error;
     }
@@ -300,10 +301,10 @@ std::optional<Hypothesis> Tracer::trace(const Symptom &symptom) const
 
 } // namespace
 
-QVector<Hypothesis> proposeFromSymptoms(RuleEvaluator &eval, const ErrorCatalog &book, const Impact &impact,
-                                        const QVector<Symptom> &symptoms)
+QVector<Hypothesis> proposeFromSymptoms(RuleEvaluator &eval, const ErrorCatalog &catalog,
+                                        const Impact &impact, const QVector<Symptom> &symptoms)
 {
-    const Tracer tracer(eval, book, impact);
+    const Tracer tracer(eval, catalog, impact);
     QVector<Hypothesis> hypotheses;
     QSet<QString> traced; // several health checks of one component are one failure
     for (const Symptom &symptom : symptoms) {

@@ -43,20 +43,20 @@ bool isWithin(const TailLine &line, const TailLine &later, qint64 milliseconds)
     return !line.time || !later.time || *later.time - *line.time <= milliseconds;
 }
 
-bool endsRun(const ErrorCatalog &book, const TailLine &line)
+bool endsRun(const ErrorCatalog &catalog, const TailLine &line)
 {
     static const auto failure =
         QStringLiteral("(?i)process exited|failed with result|Failed at step|unmet condition|failed "
                        "condition|Dependency failed|Watchdog timeout|Refusing");
-    return isFromSystemd(line) ? book.matches(failure, line.record.message)
+    return isFromSystemd(line) ? catalog.matches(failure, line.record.message)
                                : isFromProgram(line) && line.record.severity == Level::Fatal;
 }
 
 /// The last run that exited, up to its exit; empty if there is none or it is stale.
-LogTail lastRun(const ErrorCatalog &book, const LogTail &tail, Liveness liveness)
+LogTail lastRun(const ErrorCatalog &catalog, const LogTail &tail, Liveness liveness)
 {
-    const auto end =
-        std::find_if(tail.crbegin(), tail.crend(), [&](const TailLine &each) { return endsRun(book, each); });
+    const auto end = std::find_if(tail.crbegin(), tail.crend(),
+                                  [&](const TailLine &each) { return endsRun(catalog, each); });
     if (end == tail.crend()) {
         const bool endsUnstructured = liveness == Liveness::Down && !tail.isEmpty()
             && tail.last().record.program.isEmpty() && tail.last().record.severity == Level::Bare;
@@ -71,7 +71,7 @@ LogTail lastRun(const ErrorCatalog &book, const LogTail &tail, Liveness liveness
 }
 
 /// Its last fatal line; failing that, the most severe of its final lines.
-std::optional<ErrorMatch> ownErrorMatch(const ErrorCatalog &book, const LogTail &run)
+std::optional<ErrorMatch> ownErrorMatch(const ErrorCatalog &catalog, const LogTail &run)
 {
     const TailLine *last = nullptr;
     bool isInFinalBurst = true;
@@ -81,7 +81,7 @@ std::optional<ErrorMatch> ownErrorMatch(const ErrorCatalog &book, const LogTail 
         }
         const Level level = line->record.severity;
         if (level == Level::Fatal) {
-            return book.classifyLine(*line, ErrorPattern::Kind::Reason);
+            return catalog.classifyLine(*line, ErrorPattern::Kind::Reason);
         }
         isInFinalBurst =
             isInFinalBurst && level != Level::Info && isWithin(*line, run.last(), kRightBeforeMs);
@@ -90,7 +90,7 @@ std::optional<ErrorMatch> ownErrorMatch(const ErrorCatalog &book, const LogTail 
             last = &*line;
         }
     }
-    return last ? book.classifyLine(*last, ErrorPattern::Kind::Reason) : std::nullopt;
+    return last ? catalog.classifyLine(*last, ErrorPattern::Kind::Reason) : std::nullopt;
 }
 
 struct Series {
@@ -128,16 +128,16 @@ void keepMoreSpecific(std::optional<ErrorMatch> &best, std::optional<ErrorMatch>
     }
 }
 
-std::optional<ErrorMatch> findExitError(const ErrorCatalog &book, const LogTail &tail, Liveness liveness)
+std::optional<ErrorMatch> findExitError(const ErrorCatalog &catalog, const LogTail &tail, Liveness liveness)
 {
-    const LogTail run = lastRun(book, tail, liveness);
-    std::optional<ErrorMatch> best = ownErrorMatch(book, run);
+    const LogTail run = lastRun(catalog, tail, liveness);
+    std::optional<ErrorMatch> best = ownErrorMatch(catalog, run);
     // "context deadline exceeded": earlier lines name the target.
     const bool isVague = best && best->isSymptom();
     for (const TailLine &line : run) {
         const bool mayExplain = isFromSystemd(line) || (isVague && line.record.severity != Level::Info);
         auto word = mayExplain && isWithin(line, run.last(), kSameExitMs)
-            ? book.classifyLine(line, ErrorPattern::Kind::Reason)
+            ? catalog.classifyLine(line, ErrorPattern::Kind::Reason)
             : std::nullopt;
         if (word && word->isClassified() && (!isFromSystemd(line) || word->errorPattern->ends)) {
             keepMoreSpecific(best, std::move(word));
@@ -146,7 +146,7 @@ std::optional<ErrorMatch> findExitError(const ErrorCatalog &book, const LogTail 
     return best;
 }
 
-LogTail sinceLastSuccess(const ErrorCatalog &book, const LogTail &log)
+LogTail sinceLastSuccess(const ErrorCatalog &catalog, const LogTail &log)
 {
     const auto name = QStringLiteral("name");
     LogTail since;
@@ -154,7 +154,7 @@ LogTail sinceLastSuccess(const ErrorCatalog &book, const LogTail &log)
     for (TailLine line : log) {
         since.append(line);
         line.record.message = QString::fromUtf8(line.text);
-        if (const auto success = book.classifyLine(line, ErrorPattern::Kind::Success)) {
+        if (const auto success = catalog.classifyLine(line, ErrorPattern::Kind::Success)) {
             if (success->groups.contains(name)) {
                 working.insert(success->groups.value(name));
             } else {
@@ -164,13 +164,13 @@ LogTail sinceLastSuccess(const ErrorCatalog &book, const LogTail &log)
     }
     since.removeIf([&](const TailLine &line) {
         const auto error =
-            working.isEmpty() ? std::nullopt : book.classifyLine(line, ErrorPattern::Kind::Failure);
+            working.isEmpty() ? std::nullopt : catalog.classifyLine(line, ErrorPattern::Kind::Failure);
         return error && working.contains(error->groups.value(name));
     });
     return since;
 }
 
-std::optional<ErrorMatch> findRepeatedError(const ErrorCatalog &book, const LogTail &tail,
+std::optional<ErrorMatch> findRepeatedError(const ErrorCatalog &catalog, const LogTail &tail,
                                             ErrorPattern::Kind kind, qint64 now, int times)
 {
     constexpr qint64 kRetryPauseMs = 500;
@@ -179,12 +179,13 @@ std::optional<ErrorMatch> findRepeatedError(const ErrorCatalog &book, const LogT
         if (beginsRun(line)) {
             all.clear();
         }
-        auto word = isFromProgram(line) && line.record.severity != Level::Info ? book.classifyLine(line, kind)
-                                                                               : std::nullopt;
+        auto word = isFromProgram(line) && line.record.severity != Level::Info
+            ? catalog.classifyLine(line, kind)
+            : std::nullopt;
         if (!word || word->errorPattern->ends || !word->isClassified()) {
             continue;
         }
-        const auto reason = book.classifyLine(line, ErrorPattern::Kind::Reason);
+        const auto reason = catalog.classifyLine(line, ErrorPattern::Kind::Reason);
         if (reason && reason->isSymptom() && !word->groups.contains(QStringLiteral("object"))) {
             word = reason;
         }

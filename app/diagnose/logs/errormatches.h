@@ -15,17 +15,17 @@ enum class Liveness {
     Exited ///< its container exited: an ordinary error in the last line counts too
 };
 
-std::optional<ErrorMatch> findExitError(const ErrorCatalog &book, const LogTail &tail, Liveness liveness);
+std::optional<ErrorMatch> findExitError(const ErrorCatalog &catalog, const LogTail &tail, Liveness liveness);
 
 /// The line of `kind` logged at least `times` and still repeating at `now` (UTC ms). For Malfunction, returns
 /// the reason in the same line if that is only a symptom; else the Malfunction match.
-std::optional<ErrorMatch> findRepeatedError(const ErrorCatalog &book, const LogTail &tail,
+std::optional<ErrorMatch> findRepeatedError(const ErrorCatalog &catalog, const LogTail &tail,
                                             ErrorPattern::Kind kind, qint64 now, int times);
 
 /// Keeps the more informative one; `next` wins a tie.
 void keepMoreSpecific(std::optional<ErrorMatch> &best, std::optional<ErrorMatch> next);
 
 /// The lines after the last one that reports a success. One with a `name` clears only failures of that name.
-LogTail sinceLastSuccess(const ErrorCatalog &book, const LogTail &log);
+LogTail sinceLastSuccess(const ErrorCatalog &catalog, const LogTail &log);
 
 } // namespace gordian

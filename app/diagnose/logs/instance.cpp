@@ -20,8 +20,8 @@ constexpr qint64 kFirstAttemptsMs = 15'000;
 
 } // namespace
 
-Instance::Instance(const ErrorCatalog &book, QString node, const Component &component)
-    : m_book(book),
+Instance::Instance(const ErrorCatalog &catalog, QString node, const Component &component)
+    : m_catalog(catalog),
       m_node(std::move(node)),
       m_component(component)
 {
@@ -39,7 +39,7 @@ bool Instance::isAbout(const TailLine &line) const
     // A table has the namespace and the name in separate columns.
     const QString text =
         QString::fromUtf8(line.text) + u' ' + facts().pods().objectIn(line.text).replace(u' ', u'/');
-    const auto claims = [&](const Component &each) { return m_book.matches(each.namedBy, text); };
+    const auto claims = [&](const Component &each) { return m_catalog.matches(each.namedBy, text); };
     return m_component.tenant
         ? facts().isTenantText(line.source) || std::ranges::none_of(facts().knowledge().components(), claims)
         : line.text.startsWith(m_component.id.toUtf8() + ": ") || claims(m_component);
@@ -67,7 +67,7 @@ QVector<LogTail> Instance::logs() const
 LogTail Instance::events() const
 {
     LogTail found;
-    for (const ParsedArtifact *reading : m_book.artifactsFor(m_node, ErrorPattern::Kind::Malfunction)
+    for (const ParsedArtifact *reading : m_catalog.artifactsFor(m_node, ErrorPattern::Kind::Malfunction)
              + QVector{facts().reading(m_node, unsortedText())}) {
         found += reading ? tailsOf(facts(), *reading, tenantText()).value(0) : LogTail();
     }
@@ -81,7 +81,7 @@ std::optional<ErrorMatch> Instance::exitError(Liveness known) const
     const bool isDown = known != Liveness::Unknown;
     for (const LogTail &run : logs()) {
         const bool isOld = newestIn(run) && facts().now(m_node) - *newestIn(run) > kRecentExitMs;
-        best = isOld && !isDown ? std::nullopt : findExitError(m_book, run, known);
+        best = isOld && !isDown ? std::nullopt : findExitError(m_catalog, run, known);
         // Command-line clients log in the same format. Without a journal prefix the writer is unknown.
         if (best && facts().isPasted(m_node) && best->line.text.startsWith("time=")
             && !m_component.mainService) {
@@ -92,10 +92,10 @@ std::optional<ErrorMatch> Instance::exitError(Liveness known) const
         }
         known = Liveness::Down;
     }
-    for (const ParsedArtifact *reading : m_book.artifactsFor(m_node, ErrorPattern::Kind::Reason)) {
+    for (const ParsedArtifact *reading : m_catalog.artifactsFor(m_node, ErrorPattern::Kind::Reason)) {
         for (const TailLine &line : isDown ? plainLinesOf(facts(), *reading, tenantText()) : LogTail()) {
             if (owns(*reading) || (isAbout(line) && !facts().isPasted(m_node))) {
-                keepMoreSpecific(best, m_book.classifyLine(line, ErrorPattern::Kind::Reason));
+                keepMoreSpecific(best, m_catalog.classifyLine(line, ErrorPattern::Kind::Reason));
             }
         }
     }
@@ -117,8 +117,8 @@ std::optional<ErrorMatch> Instance::repeatedError(ErrorPattern::Kind kind, Liven
         const qint64 readAt = facts().readAt(m_node, log.last().source.probe);
         const bool hasGivenUp = known == Liveness::Down && !log.last().record.isEvent;
         keepMoreSpecific(best,
-                         findRepeatedError(m_book, isExcerpt ? sinceLastSuccess(m_book, log) : log, kind,
-                                           hasGivenUp ? newestIn(log).value_or(readAt) : readAt,
+                         findRepeatedError(m_catalog, isExcerpt ? sinceLastSuccess(m_catalog, log) : log,
+                                           kind, hasGivenUp ? newestIn(log).value_or(readAt) : readAt,
                                            isExcerpt ? 1 : repeats));
     }
     if (isDuty && !best && facts().isQueried(m_node)) {
@@ -129,7 +129,7 @@ std::optional<ErrorMatch> Instance::repeatedError(ErrorPattern::Kind kind, Liven
         stuck.removeIf([&](const TailLine &line) {
             return readAt - line.time.value_or(readAt) < kStartupMs || !facts().pods().isUnready(line.text);
         });
-        best = findRepeatedError(m_book, stuck, kind, readAt, 1);
+        best = findRepeatedError(m_catalog, stuck, kind, readAt, 1);
     }
     return best;
 }
@@ -158,10 +158,11 @@ QVector<ErrorMatch> Instance::failingObjects() const
     const auto detail = QStringLiteral("detail");
     QVector<ErrorMatch> found;
     int searches = 0;
-    for (const ParsedArtifact *reading : m_book.artifactsFor(m_node, ErrorPattern::Kind::Stuck)) {
+    for (const ParsedArtifact *reading : m_catalog.artifactsFor(m_node, ErrorPattern::Kind::Stuck)) {
         for (const TailLine &line : plainLinesOf(facts(), *reading, tenantText())) {
             const qint64 age = line.time ? facts().readAt(m_node, line.source.probe) - *line.time : 0;
-            auto object = isAbout(line) ? m_book.classifyLine(line, ErrorPattern::Kind::Stuck) : std::nullopt;
+            auto object =
+                isAbout(line) ? m_catalog.classifyLine(line, ErrorPattern::Kind::Stuck) : std::nullopt;
             const auto isSame = [&](const ErrorMatch &each) {
                 return each.errorPattern == object->errorPattern
                     && workloadIn(each.line.text) == workloadIn(line.text);
@@ -195,7 +196,7 @@ LogTail Instance::search(const ErrorMatch &error, const QString &pattern) const
 {
     const QStringList &in = error.errorPattern->proof.in;
     // Outputs that errors are read from would only repeat the error.
-    const auto carriers = m_book.artifactsFor(m_node, ErrorPattern::Kind::Reason);
+    const auto carriers = m_catalog.artifactsFor(m_node, ErrorPattern::Kind::Reason);
     LogTail found;
     for (const ParsedArtifact *reading : facts().parsedArtifacts(m_node)) {
         const QString &probe = reading->artifact.probe;
@@ -205,7 +206,7 @@ LogTail Instance::search(const ErrorMatch &error, const QString &pattern) const
             found += plainLinesOf(facts(), *reading, tenantText());
         }
     }
-    found.removeIf([&](const TailLine &line) { return !m_book.matches(pattern, line.record.message); });
+    found.removeIf([&](const TailLine &line) { return !m_catalog.matches(pattern, line.record.message); });
     return found;
 }
 
@@ -229,7 +230,7 @@ LogTail Instance::relatedState(const ErrorMatch &error) const
         // A flag with its default value shows nothing.
         lines.removeIf([&](const TailLine &line) {
             return line.record.message.startsWith(u"- --")
-                && !m_book.classifyLine(line, ErrorPattern::Kind::Difference);
+                && !m_catalog.classifyLine(line, ErrorPattern::Kind::Difference);
         });
     }
     return lines.last(std::min(lines.size(), kMaxStateLines));

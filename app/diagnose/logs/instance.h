@@ -12,7 +12,7 @@ namespace gordian {
 
 class Instance {
 public:
-    Instance(const ErrorCatalog &book, QString node, const Component &component);
+    Instance(const ErrorCatalog &catalog, QString node, const Component &component);
 
     /// Why it exited, given what the checks know about it.
     std::optional<ErrorMatch> exitError(Liveness known) const;
@@ -30,7 +30,7 @@ public:
     bool refersTo(const QString &file) const;
 
 private:
-    const FactStore &facts() const { return m_book.facts(); }
+    const FactStore &facts() const { return m_catalog.facts(); }
     TenantText tenantText() const { return facts().tenantTextFor(m_component.id); }
     bool owns(const ParsedArtifact &reading) const;
     bool isAbout(const TailLine &line) const;
@@ -39,7 +39,7 @@ private:
     QString lastOutputOf(QByteArrayView pod) const;
     LogTail search(const ErrorMatch &error, const QString &pattern) const;
 
-    const ErrorCatalog &m_book;
+    const ErrorCatalog &m_catalog;
     QString m_node;
     const Component &m_component;
 };

@@ -168,7 +168,7 @@ private:
     QString commands() const
     {
         QStringList lines;
-        for (const QString &id : m_cause.tell) {
+        for (const QString &id : m_cause.decidedBy) {
             if (const Probe *probe = m_knowledge.probe(id); probe && !probe->ask.isEmpty()) {
                 lines.append(QLatin1String("\n    ") + probe->ask);
             }

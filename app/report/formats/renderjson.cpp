@@ -169,7 +169,7 @@ private:
                          {QStringLiteral("explains"), QJsonArray::fromStringList(cause.explains)},
                          {QStringLiteral("chain"), chainAsJson(cause, m_context.words)},
                          {QStringLiteral("silences"), QJsonArray::fromStringList(cause.silences)},
-                         {QStringLiteral("tell"), QJsonArray::fromStringList(cause.tell)},
+                         {QStringLiteral("decidedBy"), QJsonArray::fromStringList(cause.decidedBy)},
                          {QStringLiteral("steps"), array(cause.steps, step)},
                          {QStringLiteral("sources"), QJsonArray::fromStringList(cause.sources)}};
         const CauseRule *rule = m_context.words.input().knowledge.cause(cause.id);

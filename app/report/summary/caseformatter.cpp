@@ -208,7 +208,7 @@ Quote CaseFormatter::quote(const Evidence &evidence) const
     const NodeRecord *record = m_input.investigated.node(source.node);
     if (probe && record && !isComputed(source.probe)) {
         const Distribution &there = m_input.knowledge.distribution(record->distribution);
-        made.asked = there.filled(there.typed(probe->ask));
+        made.asked = there.filled(there.adaptedCommand(probe->ask));
     }
     return made;
 }

@@ -86,7 +86,7 @@ void ClusterChecker::start(const SavedCluster &cluster)
         }
     });
     CollectOptions options;
-    options.rights = cluster.privileges;
+    options.privileges = cluster.privileges;
     options.networkTests = m_testsNetwork;
     investigation->addNodes(cluster.nodes);
     investigation->collect(options);

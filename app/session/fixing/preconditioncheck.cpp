@@ -39,7 +39,7 @@ void PreconditionCheck::start()
         m_collected.nodes.emplace_back().node = nodes.last();
     }
     CollectOptions options;
-    options.rights = ShellPrivileges::SudoPassword;
+    options.privileges = ShellPrivileges::SudoPassword;
     options.authPrompter = &m_investigation.questions();
     options.distributions =
         m_investigation.plugins().approvals().runnable(m_investigation.knowledge().distributions());

@@ -16,5 +16,5 @@ probes:
     seconds: 6
     kilobytes: 128
     keep: tail
-    rights: root
+    privilege: root
     syntax: klog

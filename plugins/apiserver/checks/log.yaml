@@ -12,7 +12,7 @@ probes:
     seconds: 6
     kilobytes: 768
     keep: tail
-    rights: root
+    privilege: root
     paths:
       - '*/var/log/pods/kube-system_kube-apiserver-*/kube-apiserver/*.log'
       - /kube-system/kube-apiserver-*/logs.txt

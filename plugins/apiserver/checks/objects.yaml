@@ -43,7 +43,7 @@ probes:
     run: !file objects.sh
     seconds: 12
     kilobytes: 64
-    rights: root
+    privilege: root
     anyOf: [kubectl]
     when: not apiserver.livez is 0 and not apiserver.livez-failing[etcd] exists and not apiserver.readyz-failing[etcd*] exists
     recognize: ^v\d\w*\.[a-z][\w.-]+ +(Local|[a-z][\w-]*/[\w-]+) +(True|False)\b

@@ -638,7 +638,7 @@ probes:
     run: !file files.sh
     seconds: 8
     kilobytes: 512
-    rights: root
+    privilege: root
     recognize: ^-----BEGIN CERTIFICATE-----$
 
 commands:

@@ -10,6 +10,6 @@ probes:
     ask: 'kubeadm certs check-expiration; grep server: {path.kubernetes}/*.conf'
     run: !file kubeconfigs.sh
     kilobytes: 512
-    rights: root
+    privilege: root
     syntax: yaml
     recognize: '^ *(certificate-authority-data|client-certificate-data):'

@@ -10,7 +10,7 @@ probes:
     title: 'Felix, Typha, and BIRD status'
     ask: 'curl -s localhost:9099/readiness; calicoctl node status'
     run: !file node.sh
-    rights: root
+    privilege: root
     seconds: 9
 
   calico.resources:
@@ -21,7 +21,7 @@ probes:
     title: 'Calico resources'
     ask: 'kubectl get ippools.crd.projectcalico.org -o yaml'
     run: !file resources.sh
-    rights: root
+    privilege: root
     anyOf: [kubectl]
     seconds: 15
     suggest: false
@@ -34,7 +34,7 @@ probes:
     title: 'API access of the Calico CNI plugin'
     ask: 'kubectl --kubeconfig {path.cni-config}/calico-kubeconfig get clusterinformations'
     run: !file access.sh
-    rights: root
+    privilege: root
     anyOf: [kubectl]
     seconds: 9
     suggest: false
@@ -47,7 +47,7 @@ probes:
     title: 'calico-node log'
     ask: 'for ns in calico-system kube-system; do kubectl logs -n $ns -l k8s-app=calico-node --all-containers --ignore-errors --tail 50; done'
     run: !file node-log.sh
-    rights: root
+    privilege: root
     syntax: klog
     kilobytes: 512
 
@@ -59,7 +59,7 @@ probes:
     title: 'Felix warnings and errors'
     ask: 'grep -h felix/ /var/log/pods/*_calico-node-*/calico-node/*.log | grep -vF [INFO] | tail -n 30'
     run: !file felix-log.sh
-    rights: root
+    privilege: root
     syntax: klog
 
   calico.typha-log:
@@ -70,7 +70,7 @@ probes:
     title: 'Typha log'
     ask: 'for ns in calico-system kube-system; do kubectl logs -n $ns -l k8s-app=calico-typha --tail 30; done'
     run: podlog calico-system 'calico-typha-*' calico-typha 100 || podlog kube-system 'calico-typha-*' calico-typha 100 || na no-typha
-    rights: root
+    privilege: root
     syntax: klog
 
   calico.operator-log:
@@ -81,7 +81,7 @@ probes:
     title: 'Tigera operator log'
     ask: 'kubectl logs -n tigera-operator deployment/tigera-operator --tail 30'
     run: podlog tigera-operator 'tigera-operator-*' tigera-operator 150 || na no-operator
-    rights: root
+    privilege: root
     syntax: klog
 
 facts:

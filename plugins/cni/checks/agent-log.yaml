@@ -6,7 +6,7 @@ probes:
     title: CNI agent logs
     ask: kubectl logs -n kube-system --tail 50 -l k8s-app=calico-node --all-containers
     run: !file agent-log.sh
-    rights: root
+    privilege: root
     paths:
       - '*/var/log/pods/*_calico-node-*/calico-node/*.log'
       - '*/var/log/pods/*_tigera-operator-*/*/*.log'

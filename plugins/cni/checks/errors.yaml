@@ -42,6 +42,6 @@ probes:
     ask: journalctl -u {unit.kubelet} -n 50 --no-pager | grep -i cni
     run: !file errors.sh
     anyOf: [journalctl]
-    rights: root
+    privilege: root
     kilobytes: 16
     syntax: text

@@ -93,5 +93,5 @@ probes:
     title: CNI state on the node
     ask: ls -l /var/lib/cni /run/flannel /var/lib/calico
     run: !file state.sh
-    rights: root
+    privilege: root
     kilobytes: 16

@@ -27,6 +27,6 @@ probes:
     title: Calico CNI token age
     ask: ls -l --time-style=full-iso {path.cni-config}/calico-kubeconfig
     run: !file token.sh
-    rights: root
+    privilege: root
     seconds: 3
     kilobytes: 8

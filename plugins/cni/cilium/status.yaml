@@ -9,7 +9,7 @@ probes:
     ask: kubectl -n kube-system exec ds/cilium -- cilium-dbg status --all-health
     run: !file status.sh
     anyOf: [curl]
-    rights: root
+    privilege: root
     seconds: 8
     when: cni.agent-network is cilium or cni.network is cilium
     recognize: '^\s*(?:Cilium: +(?:Ok|Warning|Failure) |Cluster health: +\d+/\d+ reachable)'

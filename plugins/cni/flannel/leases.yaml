@@ -8,7 +8,7 @@ probes:
     ask: kubectl describe nodes | grep -E '^Name:|flannel'
     run: !file leases.sh
     anyOf: [kubectl]
-    rights: root
+    privilege: root
     seconds: 8
     when: cni.flannel-address exists and not apiserver.livez is 0
 

@@ -12,7 +12,7 @@ probes:
     seconds: 6
     kilobytes: 384
     keep: tail
-    rights: root
+    privilege: root
     paths:
       - '*/var/log/pods/kube-system_kube-controller-manager-*/kube-controller-manager/*.log'
       - /kube-system/kube-controller-manager-*/logs.txt
@@ -34,7 +34,7 @@ probes:
     seconds: 6
     kilobytes: 384
     keep: tail
-    rights: root
+    privilege: root
     paths:
       - '*/var/log/pods/kube-system_kube-scheduler-*/kube-scheduler/*.log'
       - /kube-system/kube-scheduler-*/logs.txt

@@ -6,7 +6,7 @@ probes:
     title: CoreDNS log
     ask: kubectl get pods,networkpolicies -n kube-system -o wide; kubectl logs -n kube-system -l k8s-app=kube-dns --tail 50
     run: !file log.sh
-    rights: root
+    privilege: root
     paths:
       - '*/var/log/pods/kube-system_coredns-*/coredns/*.log'
       - /kube-system/coredns-*/logs.txt

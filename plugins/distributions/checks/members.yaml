@@ -10,7 +10,7 @@ probes:
     anyOf: [curl]
     wave: 2
     when: kubelet.other-distribution contains microk8s
-    rights: root
+    privilege: root
     seconds: 12
     kilobytes: 8
 
@@ -23,7 +23,7 @@ probes:
     anyOf: [k0s]
     wave: 2
     when: kubelet.other-distribution contains k0s
-    rights: root
+    privilege: root
     seconds: 12
     kilobytes: 16
 

@@ -9,7 +9,7 @@ probes:
     run: !file settings.sh
     wave: 2
     when: kubelet.other-distribution exists
-    rights: root
+    privilege: root
     kilobytes: 32
 
   distribution.datastore:
@@ -21,7 +21,7 @@ probes:
     run: !file datastore.sh
     wave: 2
     when: kubelet.other-distribution exists
-    rights: root
+    privilege: root
     seconds: 9
     kilobytes: 8
 
@@ -34,7 +34,7 @@ probes:
     anyOf: [curl]
     wave: 2
     when: kubelet.other-distribution exists
-    rights: root
+    privilege: root
     seconds: 9
     kilobytes: 8
 
@@ -47,7 +47,7 @@ probes:
     run: !file peers.sh
     wave: 2
     when: kubelet.other-distribution exists
-    rights: root
+    privilege: root
     kilobytes: 64
 
 facts:

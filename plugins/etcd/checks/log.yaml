@@ -15,7 +15,7 @@ probes:
     seconds: 6
     kilobytes: 512
     keep: tail
-    rights: root
+    privilege: root
     paths:
       - '*/var/log/pods/kube-system_etcd-*/etcd/*.log'
       - /kube-system/etcd-*/logs.txt

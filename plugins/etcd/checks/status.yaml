@@ -113,7 +113,7 @@ probes:
     run: !file status.sh
     seconds: 20
     kilobytes: 128
-    rights: root
+    privilege: root
     anyOf: [etcdctl, crictl]
     # etcdctl retries a refused connection until its timeout, five times over.
     when: network.port-listening[2379] exists or not etcd.health-error exists

@@ -13,5 +13,5 @@ probes:
     title: Config files changed in the last week
     ask: find {path.kubernetes} /etc/containerd /etc/systemd/system -type f -mtime -7 -ls
     run: !file changes.sh
-    rights: root
+    privilege: root
     kilobytes: 16

@@ -25,7 +25,7 @@ probes:
     title: Status of files named in errors
     ask: namei -l PATH
     run: !file places.sh
-    rights: root
+    privilege: root
     seconds: 8
     kilobytes: 16
     when: seen host.log.names-a-place within 6 minutes

@@ -27,4 +27,4 @@ probes:
     run: !file identity.sh
     kilobytes: 64
     anyOf: [sha256sum]
-    rights: root
+    privilege: root

@@ -10,6 +10,6 @@ probes:
     kilobytes: 128
     keep: tail
     anyOf: [journalctl, dmesg]
-    rights: root
+    privilege: root
     syntax: journal
     recognize: '^\[ *\d+\.\d+\] |\bkernel: '

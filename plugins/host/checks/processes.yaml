@@ -67,4 +67,4 @@ probes:
     ask: ps -eo pid,ppid,etime,args | grep -E 'kube|containerd|etcd'
     run: !file processes.sh
     kilobytes: 16
-    rights: root
+    privilege: root

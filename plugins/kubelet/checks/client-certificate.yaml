@@ -34,5 +34,5 @@ probes:
     title: kubelet client certificate
     ask: openssl x509 -in {path.kubelet-client-cert} -noout -subject -issuer -dates
     run: !file client-certificate.sh
-    rights: root
+    privilege: root
     kilobytes: 16

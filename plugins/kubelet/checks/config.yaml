@@ -106,6 +106,6 @@ probes:
     run: !file config.sh
     paths: ['*{path.kubelet-config}']
     syntax: yaml
-    rights: root
+    privilege: root
     kilobytes: 128
     recognize: '^(kind: KubeletConfiguration|cgroupDriver:|staticPodPath:|containerRuntimeEndpoint:|failSwapOn:|resolvConf:|clusterDNS:)'

@@ -27,7 +27,7 @@ probes:
     run: !file flags.sh
     paths: ['*{path.kubelet-flags}', '*/etc/default/kubelet', '*/etc/sysconfig/kubelet']
     syntax: ini
-    rights: root
+    privilege: root
     seconds: 3
     kilobytes: 32
     # Its process list row shows the same flags.

@@ -6,7 +6,7 @@ probes:
     title: kubelet log errors
     ask: journalctl -u {unit.kubelet} -n 100 --no-pager
     run: !file journal-errors.sh
-    rights: root
+    privilege: root
     syntax: journal
     seconds: 12
     kilobytes: 1024

@@ -8,7 +8,7 @@ probes:
     title: kubelet log
     ask: journalctl -u {unit.kubelet} -n 100 --no-pager
     run: !file journal.sh
-    rights: root
+    privilege: root
     paths: ['/journald/k3s*', '/journald/rke2-*', /rke2/agent-logs/kubelet.log, '/*.daemon-kubelite/journal.log', '/*.daemon-k8s-dqlite/journal.log']
     syntax: journal
     seconds: 8

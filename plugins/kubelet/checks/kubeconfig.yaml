@@ -10,6 +10,6 @@ probes:
     ask: 'grep server: {path.kubelet-kubeconfig}'
     run: !file kubeconfig.sh
     syntax: yaml
-    rights: root
+    privilege: root
     seconds: 3
     kilobytes: 16

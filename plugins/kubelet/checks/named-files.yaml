@@ -42,6 +42,6 @@ probes:
     title: Files referenced by the kubelet configuration
     ask: ls -l {path.ca-cert} {path.kubelet-kubeconfig} {path.kubelet-config}
     run: !file named-files.sh
-    rights: root
+    privilege: root
     seconds: 4
     kilobytes: 8

@@ -8,7 +8,7 @@ probes:
     ask: kubectl -n kube-system get configmap kube-proxy -o yaml
     run: !file config.sh
     anyOf: [kubectl]
-    rights: root
+    privilege: root
     seconds: 8
     kilobytes: 32
     when: kube-proxy.pod is present and not kube-proxy.healthz is 200

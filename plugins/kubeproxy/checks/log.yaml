@@ -11,7 +11,7 @@ probes:
       *) podlog kube-system 'kube-proxy-*' kube-proxy 400 ;; esac
     seconds: 6
     keep: tail
-    rights: root
+    privilege: root
     paths:
       - '*/var/log/pods/kube-system_kube-proxy-*/kube-proxy/*.log'
       - /kube-system/kube-proxy-*/logs.txt

@@ -105,4 +105,4 @@ probes:
     ask: systemctl status haproxy keepalived --no-pager; cat /etc/haproxy/haproxy.cfg
     run: !file balancer.sh
     kilobytes: 16
-    rights: root
+    privilege: root

@@ -34,7 +34,7 @@ probes:
     ask: lsns -t net; ip -d link; ip neigh; bridge fdb
     suggest: false
     run: !file connectivity-endpoints.sh
-    rights: root
+    privilege: root
     seconds: 20
 
   connectivity.tests:
@@ -45,7 +45,7 @@ probes:
     ask: nsenter -t PID -n ping -c 1 POD_IP
     suggest: false
     run: '{use:connectivity-send}'
-    rights: root
+    privilege: root
     seconds: 20
 
   connectivity.suspects:
@@ -56,7 +56,7 @@ probes:
     ask: nsenter -t PID -n ping -c 1 POD_IP
     suggest: false
     run: '{use:connectivity-send}'
-    rights: root
+    privilege: root
     seconds: 20
 
   connectivity.counters-before:
@@ -70,7 +70,7 @@ probes:
       {use:connectivity-netns}
       {use:connectivity-counters}
       counters idle; sleep 1; counters before
-    rights: root
+    privilege: root
     seconds: 20
 
   connectivity.resend:
@@ -81,7 +81,7 @@ probes:
     ask: nsenter -t PID -n ping -c 8 POD_IP
     suggest: false
     run: '{use:connectivity-send}'
-    rights: root
+    privilege: root
     seconds: 20
 
   connectivity.counters-after:
@@ -95,7 +95,7 @@ probes:
       {use:connectivity-netns}
       {use:connectivity-counters}
       counters after
-    rights: root
+    privilege: root
     seconds: 20
 
   connectivity.recheck:
@@ -106,7 +106,7 @@ probes:
     ask: lsns -t net
     suggest: false
     run: !file connectivity-recheck.sh
-    rights: root
+    privilege: root
 
   connectivity.state:
     component: connectivity
@@ -116,7 +116,7 @@ probes:
     ask: ip -d link; ip rule; ip route show table all; nft list ruleset
     suggest: false
     run: !file connectivity-state.sh
-    rights: root
+    privilege: root
     seconds: 20
     kilobytes: 2048
 
@@ -128,7 +128,7 @@ probes:
     ask: gordianctl network NODE...
     suggest: false
     run: na computed-on-the-workstation
-    rights: root
+    privilege: root
     seconds: 20
 
 facts:

@@ -143,5 +143,5 @@ probes:
       elif have netstat; then netstat -lntup 2>/dev/null
       else show "$ROOT/proc/net/tcp" "$ROOT/proc/net/tcp6"; fi
     kilobytes: 128
-    rights: root
+    privilege: root
     recognize: ^(tcp|udp) +(LISTEN|UNCONN) |^LISTEN +\d+ +\d+ |^tcp6? +\d+ +\d+ \S+:\d+ +\S+ +LISTEN

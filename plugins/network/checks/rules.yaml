@@ -35,6 +35,6 @@ probes:
     run: !file rules.sh
     seconds: 10
     kilobytes: 1024
-    rights: root
+    privilege: root
     anyOf: [iptables-save, nft, iptables-nft-save, iptables-legacy-save]
     recognize: ^(\[\d+:\d+\] )?-A [A-Za-z0-9_-]+ .*-j |^:[A-Z]+ (ACCEPT|DROP) \[|^\*(filter|nat|mangle|raw)$

@@ -27,5 +27,5 @@ probes:
     run: !file services.sh
     seconds: 8
     kilobytes: 64
-    rights: root
+    privilege: root
     recognize: '^Status: (active|inactive)|^  (ports|services|target): '

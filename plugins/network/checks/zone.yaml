@@ -36,6 +36,6 @@ probes:
     title: firewalld zone configuration
     ask: firewall-cmd --list-all
     run: !file zone.sh
-    rights: root
+    privilege: root
     seconds: 10
     kilobytes: 8

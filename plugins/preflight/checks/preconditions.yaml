@@ -158,7 +158,7 @@ probes:
     ask: systemctl is-active {unit.kubelet}; crictl ps
     suggest: false
     run: !file running.sh
-    rights: root
+    privilege: root
     seconds: 30
 
   preflight.etcd-start:
@@ -170,7 +170,7 @@ probes:
     ask: grep -e force-new-cluster -e data-dir {path.manifests}/etcd.yaml; findmnt --verify
     suggest: false
     run: !file etcd-start.sh
-    rights: root
+    privilege: root
     seconds: 30
 
 facts:

@@ -30,7 +30,7 @@ probes:
     ask: kubectl get nodes,pdb,pods -A -o wide
     suggest: false
     run: !file cluster.sh
-    rights: root
+    privilege: root
     seconds: 30
 
   preflight.identity:
@@ -42,7 +42,7 @@ probes:
     ask: hostnamectl; ip address
     suggest: false
     run: !file identity.sh
-    rights: root
+    privilege: root
     seconds: 30
 
   preflight.services:
@@ -54,7 +54,7 @@ probes:
     ask: systemctl cat {unit.kubelet}
     suggest: false
     run: !file services.sh
-    rights: root
+    privilege: root
     seconds: 30
 
   preflight.credentials:
@@ -66,7 +66,7 @@ probes:
     ask: kubectl --kubeconfig {path.kubelet-kubeconfig} get services
     suggest: false
     run: !file credentials.sh
-    rights: root
+    privilege: root
     seconds: 15
 
   preflight.boot:
@@ -78,7 +78,7 @@ probes:
     ask: findmnt --verify; systemd-analyze cat-config sysctl.d
     suggest: false
     run: !file boot.sh
-    rights: root
+    privilege: root
     seconds: 30
 
   preflight.configz:
@@ -90,7 +90,7 @@ probes:
     ask: kubectl get --raw /api/v1/nodes/NODE/proxy/configz
     suggest: false
     run: !file configz.sh
-    rights: root
+    privilege: root
     seconds: 30
 
   preflight.manifests:
@@ -102,7 +102,7 @@ probes:
     ask: kubeadm upgrade diff
     suggest: false
     run: !file generated.sh
-    rights: root
+    privilege: root
     seconds: 30
 
   preflight.kubelet:
@@ -114,7 +114,7 @@ probes:
     ask: kubectl -n kube-system get configmap kubelet-config -o yaml
     suggest: false
     run: !file kubelet.sh
-    rights: root
+    privilege: root
     seconds: 30
 
   preflight.control-plane:
@@ -126,7 +126,7 @@ probes:
     ask: kubectl -n kube-system get configmap kubeadm-config -o yaml
     suggest: false
     run: !file control-plane.sh
-    rights: root
+    privilege: root
     seconds: 30
 
   preflight.prerequisites:
@@ -138,7 +138,7 @@ probes:
     ask: df -h; crictl images
     suggest: false
     run: !file prerequisites.sh
-    rights: root
+    privilege: root
     seconds: 30
 
 facts:

@@ -8,7 +8,7 @@ probes:
     ask: kubectl get jobs,statefulsets -A
     suggest: false
     run: !file replacements.sh
-    rights: root
+    privilege: root
     seconds: 30
 
 facts:

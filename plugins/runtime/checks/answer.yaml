@@ -13,7 +13,7 @@ probes:
     ask: ctr version; crictl version
     run: !file answer.sh
     anyOf: [ctr]
-    rights: root
+    privilege: root
     seconds: 8
     kilobytes: 8
     syntax: text

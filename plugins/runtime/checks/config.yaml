@@ -99,6 +99,6 @@ probes:
     run: containerd config dump
     anyOf: [containerd]
     syntax: toml
-    rights: root
+    privilege: root
     seconds: 6
     recognize: ^\s*(SystemdCgroup|systemd_cgroup|sandbox_image|disabled_plugins|default_runtime_name)\s*=|^\s*\[plugins\.|^\[plugins\]

@@ -15,7 +15,7 @@ probes:
     run: cri ps -a -o json
     anyOf: [crictl]
     syntax: json
-    rights: root
+    privilege: root
     seconds: 8
     kilobytes: 1024
     recognize: ^CONTAINER( ID)?\s+IMAGE\s+|^[0-9a-f]{13}\s.*\s(Running|Exited|Created|Unknown)\s+\S+\s+\d+\s+[0-9a-f]{13}

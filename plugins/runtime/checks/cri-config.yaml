@@ -10,7 +10,7 @@ probes:
     suggest: false
     run: cri runtime-config
     anyOf: [crictl]
-    rights: root
+    privilege: root
     seconds: 6
     kilobytes: 16
     recognize: '^cgroup driver: +(SYSTEMD|CGROUPFS)\b'

@@ -12,6 +12,6 @@ probes:
     run: cri info
     anyOf: [crictl]
     syntax: json
-    rights: root
+    privilege: root
     seconds: 6
     recognize: ^\s*"lastCNILoadStatus

@@ -30,7 +30,7 @@ probes:
     anyOf: [crio]
     paths: ['*/etc/crio/crio.conf', '*/etc/crio/crio.conf.d/*']
     syntax: toml
-    rights: root
+    privilege: root
     seconds: 6
     kilobytes: 128
     recognize: ^\s*cgroup_manager\s*=

@@ -8,6 +8,6 @@ probes:
     run: !file ctr.sh
     anyOf: [ctr]
     syntax: crictl
-    rights: root
+    privilege: root
     seconds: 15
     recognize: ^TASK\s+PID\s+STATUS|^[0-9a-f]{64}\s+\d+\s+(RUNNING|STOPPED|PAUSED|UNKNOWN)

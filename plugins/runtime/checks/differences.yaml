@@ -8,7 +8,7 @@ probes:
     ask: containerd config default | diff - {path.runtime-settings}
     run: !file differences.sh
     anyOf: [containerd]
-    rights: root
+    privilege: root
     seconds: 8
     kilobytes: 32
     when: runtime.name is containerd

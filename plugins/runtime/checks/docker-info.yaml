@@ -28,7 +28,7 @@ probes:
     run: !file docker-info.sh
     anyOf: [docker]
     syntax: ini
-    rights: root
+    privilege: root
     seconds: 6
     kilobytes: 16
     recognize: '^\s*Cgroup Driver: '

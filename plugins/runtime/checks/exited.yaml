@@ -8,5 +8,5 @@ probes:
     run: !file exited.sh
     anyOf: [crictl]
     syntax: json
-    rights: root
+    privilege: root
     seconds: 15

@@ -27,6 +27,6 @@ probes:
     run: if have crictl; then section crictl; cri images; else section ctr; ctr --connect-timeout 2s -n k8s.io images ls -q; fi
     anyOf: [crictl, ctr]
     syntax: crictl
-    rights: root
+    privilege: root
     seconds: 8
     kilobytes: 128

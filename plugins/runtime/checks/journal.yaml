@@ -5,7 +5,7 @@ probes:
     title: Runtime log
     ask: journalctl -u containerd -n 100 --no-pager
     run: !file journal.sh
-    rights: root
+    privilege: root
     paths: [/rke2/containerd.log, '/*.daemon-containerd/journal.log']
     syntax: journal
     seconds: 8

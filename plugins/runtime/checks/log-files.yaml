@@ -9,6 +9,6 @@ probes:
     title: Container log files
     ask: ls -ltr /var/log/containers | tail
     run: !file log-files.sh
-    rights: root
+    privilege: root
     seconds: 6
     kilobytes: 128

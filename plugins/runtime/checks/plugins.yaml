@@ -39,7 +39,7 @@ probes:
     run: ctr --connect-timeout 2s plugins ls
     anyOf: [ctr]
     syntax: crictl
-    rights: root
+    privilege: root
     seconds: 6
     kilobytes: 32
     recognize: ^io\.containerd\.\S+\s+\S+\s+\S+\s+(ok|error|skip)\s*$

@@ -41,7 +41,7 @@ probes:
     run: 'cri pods -o json | sed ''s/\("kubectl.kubernetes.io\/last-applied-configuration": \)".*"\(,\{0,1\}\)$/\1""\2/'' '
     anyOf: [crictl]
     syntax: json
-    rights: root
+    privilege: root
     seconds: 8
     kilobytes: 1024
     recognize: ^POD ID\s+|^[0-9a-f]{13}\s.*\s(Ready|NotReady)\s+\S+\s+\S+\s+\d+(\s+\S+)?\s*$

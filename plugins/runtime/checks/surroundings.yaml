@@ -60,4 +60,4 @@ probes:
     ask: ctr deprecations list
     run: !file surroundings.sh
     kilobytes: 16
-    rights: root
+    privilege: root

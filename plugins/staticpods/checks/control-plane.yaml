@@ -11,5 +11,5 @@ probes:
     title: Control plane role detection
     ask: ls -l {path.manifests}
     run: !file control-plane.sh
-    rights: root
+    privilege: root
     kilobytes: 16

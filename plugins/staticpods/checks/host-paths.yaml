@@ -23,6 +23,6 @@ probes:
     title: hostPath mounts in the manifests
     ask: 'grep -A1 hostPath: {path.manifests}/*.yaml'
     run: !file host-paths.sh
-    rights: root
+    privilege: root
     seconds: 4
     kilobytes: 16

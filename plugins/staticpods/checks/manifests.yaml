@@ -98,5 +98,5 @@ probes:
     run: !file manifests.sh
     paths: ['*{path.manifests}/*.yaml', '*{path.manifests}/*.yml']
     syntax: yaml
-    rights: root
+    privilege: root
     recognize: '^(apiVersion: v1|kind: Pod|  hostNetwork: true| +- --(listen-peer-urls|advertise-address)=\S+|  name: (etcd|kube-(apiserver|scheduler|controller-manager)))\s*$'

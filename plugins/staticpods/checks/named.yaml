@@ -13,6 +13,6 @@ probes:
     title: Files, images and etcd address in the manifests
     ask: grep -- '--.*file=' {path.manifests}/*.yaml
     run: !file named.sh
-    rights: root
+    privilege: root
     kilobytes: 32
     syntax: text

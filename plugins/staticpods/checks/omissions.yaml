@@ -7,5 +7,5 @@ probes:
     title: kubeadm default settings missing from the configuration
     ask: kubeadm upgrade diff
     run: !file omissions.sh
-    rights: root
+    privilege: root
     kilobytes: 16

@@ -7,7 +7,7 @@ probes:
     ask: kubectl -n kube-system get leases -o yaml; kubectl get namespaces; kubectl get --raw /api/v1/nodes/NODE/proxy/healthz
     run: !file duties.sh
     anyOf: [kubectl]
-    rights: root
+    privilege: root
     seconds: 20
     kilobytes: 32
     syntax: text

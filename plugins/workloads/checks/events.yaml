@@ -7,7 +7,7 @@ probes:
     ask: kubectl get events -A --sort-by=.lastTimestamp
     run: !file events.sh
     anyOf: [kubectl]
-    rights: root
+    privilege: root
     seconds: 8
     kilobytes: 192
     keep: tail

@@ -13,7 +13,7 @@ probes:
     ask: kubectl get nodes,deployments,daemonsets,csr -A
     run: !file objects.sh
     anyOf: [kubectl]
-    rights: root
+    privilege: root
     seconds: 15
     kilobytes: 128
     paths: ['*/nodes.json', '*/pods.json', '*/cluster-resources/pods/*.json']

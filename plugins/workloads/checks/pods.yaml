@@ -23,7 +23,7 @@ probes:
     ask: kubectl get pods -A -o wide; kubectl get pods -A --no-headers | grep -vE ' ([0-9]+)/\1 |Completed' | head -n 5 | while read -r ns pod _; do kubectl describe pod $pod -n $ns; done
     run: !file pods.sh
     anyOf: [kubectl]
-    rights: root
+    privilege: root
     seconds: 8
     kilobytes: 128
     paths: [/k3s/kubectl/pods, /rke2/kubectl/pods]

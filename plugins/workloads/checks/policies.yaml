@@ -8,7 +8,7 @@ probes:
     ask: kubectl get clusterrolebindings,limitranges,validatingwebhookconfigurations -A
     run: !file policies.sh
     anyOf: [kubectl]
-    rights: root
+    privilege: root
     seconds: 10
     kilobytes: 128
     syntax: text

@@ -163,11 +163,11 @@ private slots:
         QCOMPARE(run.record.state, ConnectState::Closed);
     }
 
-    void rights_data() { addShells(); }
-    void rights()
+    void privileges_data() { addShells(); }
+    void privileges()
     {
         Probe root = probe(QStringLiteral("root"), QStringLiteral("echo secret"));
-        root.rights = RequiredPrivilege::Root;
+        root.privilege = RequiredPrivilege::Root;
         QTemporaryDir directory;
         // Simulate a non-root user.
         QFile id(directory.filePath(QStringLiteral("id")));

@@ -70,7 +70,7 @@ private:
         ShellSetup setup = plainShell();
         setup.environment = node.environment();
         Probe asked = *m_plugins.knowledge().probe(id);
-        asked.rights = RequiredPrivilege::Any;
+        asked.privilege = RequiredPrivilege::Any;
         asked.seconds = 60;
         return collect(setup, {{asked}}, ScriptLimits(), m_plugins.knowledge().distributions())
             .artifacts.value(id);

@@ -110,7 +110,7 @@ void TestLocalTransport::runsTwoShellsOneAfterTheOther()
     QVERIFY2(probe->runScript("echo two\n", ShellPrivileges::SudoIfPasswordless), probe->why());
     QCOMPARE(probe->output, QByteArray("two\n"));
     if (::getuid() == 0) {
-        QCOMPARE(probe->rights, std::optional(Privilege::Root));
+        QCOMPARE(probe->privileges, std::optional(Privilege::Root));
     }
 }
 
@@ -125,7 +125,7 @@ void TestLocalTransport::stopsReadingWhilePaused()
 {
     const auto probe = opened();
     probe->transport().startShell(ShellPrivileges::Account);
-    QTRY_VERIFY(probe->rights.has_value());
+    QTRY_VERIFY(probe->privileges.has_value());
     probe->transport().setReadingPaused(true);
     const QByteArray mark = m_directory.filePath(QStringLiteral("mark")).toUtf8();
     probe->transport().write("head -c 5000000 /dev/zero; echo done >" + mark + "\n");
@@ -185,7 +185,7 @@ void TestLocalTransport::usesAvailablePrivileges()
     probe->answers = {{"pw"}};
     QVERIFY2(probe->runScript("echo it runs\n", wanted), probe->why());
     QCOMPARE(probe->output, QByteArray("it runs\n"));
-    QTEST(*probe->rights, "expected");
+    QTEST(*probe->privileges, "expected");
     QCOMPARE(probe->questions.size(), questions);
 }
 
@@ -218,7 +218,7 @@ void TestLocalTransport::continuesWithoutSudoWhenDeclined()
     const auto probe = opened();
     QVERIFY2(probe->runScript("echo it runs\n", ShellPrivileges::SudoPassword), probe->why());
     QCOMPARE(probe->output, QByteArray("it runs\n"));
-    QCOMPARE(probe->rights, std::optional(Privilege::None));
+    QCOMPARE(probe->privileges, std::optional(Privilege::None));
     QCOMPARE(probe->questions.size(), 1);
 }
 

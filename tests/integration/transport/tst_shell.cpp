@@ -62,7 +62,7 @@ void TestShell::reportsPrivileges()
     const auto probe = opened();
     QVERIFY2(probe->runScript("id -u\n", ShellPrivileges::SudoIfPasswordless), probe->why());
     if (::getuid() == 0) {
-        QCOMPARE(probe->rights, std::optional(Privilege::Root));
+        QCOMPARE(probe->privileges, std::optional(Privilege::Root));
         QCOMPARE(probe->output, QByteArray("0\n"));
     }
     QVERIFY(probe->questions.isEmpty());
@@ -170,7 +170,7 @@ void TestShell::stopsReadingWhilePaused()
     m_scene->settings.keepAliveSeconds = 1;
     const auto probe = opened();
     probe->transport().startShell(ShellPrivileges::Account);
-    QTRY_VERIFY(probe->rights.has_value());
+    QTRY_VERIFY(probe->privileges.has_value());
     probe->transport().setReadingPaused(true);
     const QByteArray mark = m_scene->server.path(QStringLiteral("mark")).toUtf8();
     probe->transport().write("head -c 50000000 /dev/zero; echo done >" + mark + "\n");
@@ -188,7 +188,7 @@ void TestShell::boundsBufferForSlowReader()
 {
     const auto probe = opened();
     probe->transport().startShell(ShellPrivileges::Account);
-    QTRY_VERIFY(probe->rights.has_value());
+    QTRY_VERIFY(probe->privileges.has_value());
     probe->transport().write("head -c 200000000 /dev/zero\n");
     // If the owner blocks its event loop for a while, the data queued for it must stay bounded.
     const auto resident = [] {

@@ -136,7 +136,7 @@ void TestSudo::usesAvailablePrivileges()
     const auto probe = opened();
     probe->answers = {{Password}};
     QVERIFY2(probe->runScript("id -u\n", wanted), probe->why());
-    QTEST(*probe->rights, "expected");
+    QTEST(*probe->privileges, "expected");
     QCOMPARE(probe->output.trimmed() == "0", !uid.isEmpty());
 }
 
@@ -156,7 +156,7 @@ void TestSudo::continuesUnprivilegedWhenDeclined()
     const auto probe = opened();
     QVERIFY2(probe->runScript("id -un\n", ShellPrivileges::SudoPassword), probe->why());
     QCOMPARE(probe->output.trimmed(), Account.toUtf8());
-    QCOMPARE(probe->rights, std::optional(Privilege::None));
+    QCOMPARE(probe->privileges, std::optional(Privilege::None));
 }
 
 void TestSudo::continuesWithoutSudo_data()
@@ -187,7 +187,7 @@ void TestSudo::continuesWithoutSudo()
     probe->answers = {{Password}};
     QVERIFY2(probe->openAndWait(), probe->why());
     QVERIFY2(probe->runScript("id -un\n", wanted), probe->why());
-    QCOMPARE(probe->rights, std::optional(Privilege::None));
+    QCOMPARE(probe->privileges, std::optional(Privilege::None));
     QCOMPARE(probe->output.trimmed(), Account.toUtf8());
     QVERIFY(probe->questions.isEmpty());
 }

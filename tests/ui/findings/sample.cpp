@@ -116,7 +116,7 @@ CauseVerdict scenarioCause()
         {text("Restart containerd", "Перезапустите containerd"),
          QStringLiteral("systemctl restart containerd"),
          {}}};
-    cause.tell = {QStringLiteral("runtime.config")};
+    cause.decidedBy = {QStringLiteral("runtime.config")};
     return cause;
 }
 

@@ -419,7 +419,7 @@ void TestPrompts::elevatesPrivilegesInOneClick()
     m_harness->investigation->resume(inspected);
     QTRY_VERIFY_WITH_TIMEOUT(!m_harness->investigation->diagnosis().coverage.gaps.isEmpty(), NodeTimeout);
     auto *page = m_harness->window->findChild<ui::ConnectPage *>();
-    QCOMPARE(page->options().rights, ShellPrivileges::SudoIfPasswordless);
+    QCOMPARE(page->options().privileges, ShellPrivileges::SudoIfPasswordless);
     QTRY_VERIFY(m_harness->find<QPushButton>("sudoForNode")->isVisible());
     picture(QStringLiteral("no-root"));
 
@@ -428,7 +428,7 @@ void TestPrompts::elevatesPrivilegesInOneClick()
     QTRY_VERIFY(button->isVisible());
     picture(QStringLiteral("privileges"));
     button->click();
-    QCOMPARE(page->options().rights, ShellPrivileges::SudoPassword);
+    QCOMPARE(page->options().privileges, ShellPrivileges::SudoPassword);
     QVERIFY(page->isVisible()); // shows the password prompts
     QTRY_VERIFY_WITH_TIMEOUT(m_harness->investigation->questions().secrets.front(), NodeTimeout);
 }

@@ -16,7 +16,7 @@ class FakeTransport : public Transport {
 
 public:
     void open() override { opened_ = true; }
-    void startShell(ShellPrivileges rights) override { requestedPrivileges = rights; }
+    void startShell(ShellPrivileges privileges) override { requestedPrivileges = privileges; }
     void write(const QByteArray &bytes) override { written += bytes; }
     void closeInput() override { inputClosed = true; }
     void close() override { wasClosed = true; }

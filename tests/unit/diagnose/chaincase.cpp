@@ -47,12 +47,12 @@ PackBuilder chain()
                QStringLiteral(R"("proof": {"fact": "kubelet.driver", "differsFrom": "runtime.driver"},
                        "supports": [{"if": {"seen": "kubelet.log.refused"}, "weight": 2}],
                        "excludedBy": {"fact": "kubelet.driver", "sameAs": "runtime.driver"},
-                       "explains": ["kubelet", "apiserver"], "tell": ["runtime.unit", "kubelet.unit"])"))
+                       "explains": ["kubelet", "apiserver"], "decidedBy": ["runtime.unit", "kubelet.unit"])"))
         .cause(
             QStringLiteral("port-taken"), QStringLiteral("apiserver"),
             QStringLiteral(
                 R"("supports": [{"if": {"finding": "apiserver.up", "is": "failed"}, "weight": 1}], "prior": 0.5,
-                       "explains": ["apiserver.up"], "tell": ["apiserver.unit"])"));
+                       "explains": ["apiserver.up"], "decidedBy": ["apiserver.unit"])"));
     return made;
 }
 

@@ -176,7 +176,7 @@ void TestDiagnose::unconfirmedCauseListsNextChecks()
     QCOMPARE(found.causes.size(), 1);
     QCOMPARE(found.causes.first().id, QStringLiteral("driver-mismatch"));
     QCOMPARE(found.causes.first().confidence, Confidence::Likely);
-    QCOMPARE(found.causes.first().tell,
+    QCOMPARE(found.causes.first().decidedBy,
              (QStringList{QStringLiteral("runtime.unit"), QStringLiteral("kubelet.unit")}));
     QVERIFY(found.causes.first().supports.first().lines.first().contains(QLatin1String("192.168.124.8")));
     QVERIFY(std::any_of(found.coverage.gaps.cbegin(), found.coverage.gaps.cend(), [](const CoverageGap &gap) {
@@ -191,7 +191,7 @@ void TestDiagnose::ruledOutCausesHaveReason_data()
     QTest::addColumn<DismissalReason>("why");
     QTest::addColumn<bool>("hasLines");
     const auto seen = QStringLiteral(R"("supports": [{"if": {"seen": "kubelet.log.refused"}, "weight": 2}], )"
-                                     R"("tell": ["kubelet.unit"], "explains": ["kubelet"])");
+                                     R"("decidedBy": ["kubelet.unit"], "explains": ["kubelet"])");
     const auto with = [&](const char *more) { return seen + QLatin1String(", ") + QLatin1String(more); };
     QTest::newRow("what is known excludes it")
         << unit("dead") << with(R"("excludedBy": {"fact": "kubelet.state", "is": "dead"})")
@@ -211,7 +211,7 @@ void TestDiagnose::ruledOutCausesHaveReason_data()
     QTest::newRow("none of its symptoms is present")
         << unit("active")
         << QStringLiteral(R"("supports": [{"if": {"fact": "kubelet.state", "is": "active"}, "weight": 1}], )"
-                          R"("tell": ["kubelet.unit"], "explains": ["kubelet.up"])")
+                          R"("decidedBy": ["kubelet.unit"], "explains": ["kubelet.up"])")
         << DismissalReason::ExplainsNothing << false;
 }
 

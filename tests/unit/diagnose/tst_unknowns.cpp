@@ -106,7 +106,7 @@ void TestUnknowns::onlyOwnLogOverridesIndirectEvidence()
                    QStringLiteral("signed by unknown authority"));
     pack.cause(QStringLiteral("untrusted"), QStringLiteral("apiserver"),
                QStringLiteral(R"("supports": [{"if": {"seen": "api.log.untrusted"}, "weight": 2}],
-                                 "tell": ["kubelet.journal"], "explains": ["api.log.untrusted"])"));
+                                 "decidedBy": ["kubelet.journal"], "explains": ["api.log.untrusted"])"));
     const KnowledgeBase knowledge = pack.load();
     CaseBuilder made;
     made.made().nodes.first().node.origin = NodeOrigin::Pasted;

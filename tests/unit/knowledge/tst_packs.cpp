@@ -193,7 +193,8 @@ void TestPacks::refuses_data()
     row("a cause that nothing names", "causes", cause(QStringLiteral("\"prior\": 0.5")),
         "it can never be reported");
     row("a cause that explains nothing", "causes",
-        cause(QStringLiteral(R"("proof": {"seen": "kubelet.log.x"}, "tell": ["a.b"])")), "no probe \"a.b\"");
+        cause(QStringLiteral(R"("proof": {"seen": "kubelet.log.x"}, "decidedBy": ["a.b"])")),
+        "no probe \"a.b\"");
     row("a cause that recommends no known recovery", "causes",
         cause(QStringLiteral(R"("proof": {"seen": "kubelet.log.x"}, "recovery": "none")")),
         "no recovery \"none\"");
@@ -204,7 +205,8 @@ void TestPacks::refuses_data()
     row("a cause that settles without proof", "causes",
         cause(QStringLiteral("\"supports\": [], \"settles\": true")), "needs a \"proof\"");
     row("a likely cause that nothing would settle", "causes",
-        cause(QStringLiteral(R"("supports": [{"if": {"seen": "kubelet.log.x"}}])")), "\"tell\" must name");
+        cause(QStringLiteral(R"("supports": [{"if": {"seen": "kubelet.log.x"}}])")),
+        "\"decidedBy\" must name");
 }
 
 void TestPacks::refuses()

@@ -74,7 +74,7 @@ void TestShellLauncher::launchesInEveryLoginShell()
 
 void TestShellLauncher::commandIsOnePortableLine_data()
 {
-    QTest::addColumn<ShellPrivileges>("rights");
+    QTest::addColumn<ShellPrivileges>("privileges");
     QTest::newRow("as the account") << ShellPrivileges::Account;
     QTest::newRow("with passwordless sudo") << ShellPrivileges::SudoIfPasswordless;
     QTest::newRow("with sudo's password") << ShellPrivileges::SudoPassword;
@@ -82,8 +82,8 @@ void TestShellLauncher::commandIsOnePortableLine_data()
 
 void TestShellLauncher::commandIsOnePortableLine()
 {
-    QFETCH(ShellPrivileges, rights);
-    const QByteArray script = ShellLauncher(rights).script();
+    QFETCH(ShellPrivileges, privileges);
+    const QByteArray script = ShellLauncher(privileges).script();
     for (const char c : {'\'', '\\', '!', '\n', '\r', '`'}) {
         QVERIFY2(!script.contains(c), script.constData());
     }
@@ -133,7 +133,7 @@ void TestShellLauncher::detectsSplitSudoPrompt()
 
 void TestShellLauncher::ignoresUnexpectedSudoPrompt_data()
 {
-    QTest::addColumn<ShellPrivileges>("rights");
+    QTest::addColumn<ShellPrivileges>("privileges");
     QTest::newRow("as the account") << ShellPrivileges::Account;
     QTest::newRow("with passwordless sudo") << ShellPrivileges::SudoIfPasswordless;
 }
@@ -141,8 +141,8 @@ void TestShellLauncher::ignoresUnexpectedSudoPrompt_data()
 // The node can see the marker in the command.
 void TestShellLauncher::ignoresUnexpectedSudoPrompt()
 {
-    QFETCH(ShellPrivileges, rights);
-    ShellLauncher launcher(rights);
+    QFETCH(ShellPrivileges, privileges);
+    ShellLauncher launcher(privileges);
     const QByteArray prompt = markOf(launcher) + "-password";
     QCOMPARE(launcher.consumeStderr(prompt), Event::Nothing);
     QCOMPARE(launcher.failureLayer(), ConnectLayer::Shell);

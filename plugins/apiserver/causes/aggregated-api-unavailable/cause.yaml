@@ -31,7 +31,7 @@ contradicts:
   - {if: seen apiserver.log.refused 2 times within 5 minutes, weight: 1.5}
 prior: 0.2
 explains: [apiserver.aggregation, derived.workloads.not-deleted]
-tell: [apiserver.objects, apiserver.log]
+decidedBy: [apiserver.objects, apiserver.log]
 steps:
   - text: Find the unavailable APIService and check its status.
     command: kubectl get apiservices | grep False

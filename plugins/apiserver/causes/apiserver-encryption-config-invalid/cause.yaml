@@ -18,7 +18,7 @@ supports:
 contradicts:
   - strong: seen apiserver.log.encryption-file-missing
 prior: 0.1
-tell: [apiserver.log]
+decidedBy: [apiserver.log]
 steps:
   - text: Find the file specified in --encryption-provider-config, then look for the error in the kube-apiserver log.
     command: grep encryption-provider-config {path.manifests}/kube-apiserver.yaml; crictl logs --tail 5 $(crictl ps -a --name '^kube-apiserver$' -q | head -n 1)

@@ -24,7 +24,7 @@ supports:
 contradicts:
   - hint: apiserver.unmounted-file does not exist
 prior: 0.15
-tell: [apiserver.manifest, apiserver.log]
+decidedBy: [apiserver.manifest, apiserver.log]
 steps:
   - text: Back up kube-apiserver.yaml outside the manifests directory.
     command: cp -a {path.manifests}/kube-apiserver.yaml /root/

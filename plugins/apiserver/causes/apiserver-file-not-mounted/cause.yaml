@@ -22,7 +22,7 @@ excludedBy: apiserver.livez is 200 or apiserver.named-file is absent
 supports:
   - strong: seen apiserver.log.named-file-missing and seen apiserver.log.named-file-listed
 prior: 0.15
-tell: [apiserver.manifest, apiserver.log]
+decidedBy: [apiserver.manifest, apiserver.log]
 steps:
   - text: >-
       In kube-apiserver.yaml, add a hostPath volume for the file's directory and a volumeMount with the same path. Do

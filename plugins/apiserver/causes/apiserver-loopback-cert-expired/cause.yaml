@@ -25,7 +25,7 @@ contradicts:
     weight: 4
   - strong: seen certificates.log.bootstrap-expired
 prior: 0.15
-tell: [runtime.containers, apiserver.log, certificates.served]
+decidedBy: [runtime.containers, apiserver.log, certificates.served]
 steps:
   - text: Check the kube-apiserver uptime and verify that the certificate files are valid.
     command: crictl ps --name kube-apiserver; kubeadm certs check-expiration

@@ -14,7 +14,7 @@ diagnosis: The probe port in the kube-apiserver manifest differs from --secure-p
 proof: apiserver.probe-port differs from apiserver.flag-secure-port
 supports:
   - strong: apiserver.probe-port differs from apiserver.flag-secure-port
-tell: [apiserver.manifest]
+decidedBy: [apiserver.manifest]
 steps:
   - text: Compare the probe ports with --secure-port.
     command: grep -E 'port:|--secure-port' {path.manifests}/kube-apiserver.yaml

@@ -18,7 +18,7 @@ proof:
 supports:
   - hint: seen apiserver.log.probe-forbidden within 3 minutes
 prior: 0.05
-tell: [apiserver.health, workloads.events]
+decidedBy: [apiserver.health, workloads.events]
 steps:
   - text: Check the subjects of the system:public-info-viewer ClusterRoleBinding.
     command: kubectl get clusterrolebinding system:public-info-viewer -o yaml

@@ -14,7 +14,7 @@ diagnosis: The kube-apiserver in-flight request limit is very low (between 1 and
 proof: apiserver.requests-limit at most 20 and apiserver.requests-limit at least 1
 supports:
   - strong: seen apiserver.log.too-many-requests 2 times within 10 minutes
-tell: [apiserver.manifest]
+decidedBy: [apiserver.manifest]
 steps:
   - text: Check the in-flight request limit flags in kube-apiserver.yaml.
     command: grep inflight {path.manifests}/kube-apiserver.yaml

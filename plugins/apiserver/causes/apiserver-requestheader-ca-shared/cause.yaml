@@ -22,7 +22,7 @@ proof:
 supports:
   - strong: seen apiserver.log.requestheader-shared
 prior: 0.35
-tell: [apiserver.manifest, apiserver.log]
+decidedBy: [apiserver.manifest, apiserver.log]
 steps:
   - text: Check the client-ca-file and allowed-names flags of kube-apiserver.
     command: grep -nE 'client-ca-file|allowed-names' {path.manifests}/kube-apiserver.yaml /etc/systemd/system/kube-apiserver.service 2>/dev/null

@@ -12,7 +12,7 @@ proof: seen apiserver.log.sa-issuer within 60 minutes and seen apiserver.log.sa-
 supports:
   - strong: seen apiserver.log.sa-issuer within 10 minutes
 prior: 0.1
-tell: [apiserver.log, apiserver.manifest]
+decidedBy: [apiserver.log, apiserver.manifest]
 steps:
   - text: Back up kube-apiserver.yaml outside the manifests directory.
     command: cp -a {path.manifests}/kube-apiserver.yaml /root/

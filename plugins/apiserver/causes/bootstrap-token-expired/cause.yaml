@@ -27,7 +27,7 @@ contradicts:
   - strong: seen controller-manager.signer-off
   - hint: seen apiserver.log.refused
 prior: 0.3
-tell: [apiserver.objects, controller-manager.manifest]
+decidedBy: [apiserver.objects, controller-manager.manifest]
 steps:
   - text: List the bootstrap tokens.
     command: kubeadm token list

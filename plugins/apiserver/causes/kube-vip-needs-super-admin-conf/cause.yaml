@@ -21,7 +21,7 @@ supports:
 contradicts:
   - strong: apiserver.kube-vip-kubeconfig matches super-admin
 prior: 0.1
-tell: [apiserver.kube-vip]
+decidedBy: [apiserver.kube-vip]
 steps:
   - text: On the node running kubeadm init, switch kube-vip.yaml to super-admin.conf.
     command: 'sed -i ''s#path: {path.admin-kubeconfig}#path: {path.super-admin-kubeconfig}#'' {path.manifests}/kube-vip.yaml'

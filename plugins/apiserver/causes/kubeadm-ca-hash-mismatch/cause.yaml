@@ -16,7 +16,7 @@ supports:
   - strong: seen apiserver.join.wrong-ca
 prior: 0.2
 explains: [workloads]
-tell: [certificates.files]
+decidedBy: [certificates.files]
 steps:
   - text: Compute the CA hash on a control plane node.
     command: openssl x509 -in {path.ca-cert} -noout -pubkey | openssl pkey -pubin -outform DER | sha256sum

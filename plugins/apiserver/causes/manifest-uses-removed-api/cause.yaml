@@ -18,7 +18,7 @@ diagnosis: A client reports "no matches for kind" for an API version that has be
 supports:
   - strong: seen apiserver.log.removed-version
 prior: 0.15
-tell: [apiserver.health]
+decidedBy: [apiserver.health]
 steps:
   - text: List the API versions the cluster serves.
     command: kubectl api-versions

@@ -24,7 +24,7 @@ supports:
 contradicts:
   - moderate: seen apiserver.log.leftovers
 prior: 0.2
-tell: [network.listeners, apiserver.log]
+decidedBy: [network.listeners, apiserver.log]
 steps:
   - text: Identify the process on port 6443 and its unit or container.
     command: ss -ltnp 'sport = :6443'; ps -o pid,unit,args -p $(ss -Hltnp 'sport = :6443' | sed -n 's/.*pid=\([0-9]*\).*/\1/p' | head -n 1)

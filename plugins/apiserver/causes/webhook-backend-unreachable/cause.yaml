@@ -43,7 +43,7 @@ contradicts:
   - hint: seen apiserver.log.refused
 prior: 0.2
 explains: [workloads]
-tell: [apiserver.log, apiserver.health]
+decidedBy: [apiserver.log, apiserver.health]
 steps:
   - text: Identify the webhook and back up its configuration.
     command: kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o yaml

@@ -42,7 +42,7 @@ contradicts:
   - moderate: seen apiserver.log.refused 2 times within 5 minutes
 prior: 0.2
 explains: [cni, kube-proxy, tigera-operator]
-tell: [apiserver.objects, apiserver.log]
+decidedBy: [apiserver.objects, apiserver.log]
 steps:
   - text: Back up all webhook configurations.
     command: kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o yaml > /root/webhooks.yaml

@@ -14,7 +14,7 @@ supports:
   - {if: seen apiserver.log.webhook-expired, weight: 4}
 prior: 0.4
 explains: [workloads]
-tell: [apiserver.objects, apiserver.log]
+decidedBy: [apiserver.objects, apiserver.log]
 steps:
   - text: Identify the add-on and Service behind the webhook.
     command: kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations

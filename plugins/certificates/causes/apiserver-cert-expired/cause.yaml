@@ -50,7 +50,7 @@ contradicts:
   - {if: seen kubelet.log.client-expired, weight: 1.5}
 prior: 0.5
 explains: [apiserver]
-tell: [certificates.served, certificates.files]
+decidedBy: [certificates.served, certificates.files]
 steps:
   - text: Back up {path.pki}.
     command: cp -a {path.pki} {path.pki}.bak-$(date +%Y%m%d%H%M%S)

@@ -28,7 +28,7 @@ supports:
   - moderate: seen time.log.not-yet-valid within 10 minutes and static-pods.running[kube-apiserver] is true
 prior: 0.2
 explains: [apiserver]
-tell: [certificates.served, time.sync]
+decidedBy: [certificates.served, time.sync]
 steps:
   - text: Verify that the time is correct on every node.
     command: chronyc tracking

@@ -23,7 +23,7 @@ contradicts:
   - strong: certificate.validity[{path.apiserver-etcd-client-cert}] is valid
 prior: 0.3
 explains: [apiserver]
-tell: [certificates.files]
+decidedBy: [certificates.files]
 steps:
   - text: Back up {path.pki}.
     command: cp -a {path.pki} {path.pki}.bak-$(date +%Y%m%d%H%M%S)

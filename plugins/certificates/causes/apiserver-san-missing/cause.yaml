@@ -46,7 +46,7 @@ contradicts:
   - moderate: seen certificates.log.other-wrong-name
 prior: 0.3
 explains: [apiserver]
-tell: [certificates.served]
+decidedBy: [certificates.served]
 steps:
   - text: Add the missing API server address to certSANs in the ClusterConfiguration.
     command: kubectl -n kube-system edit configmap kubeadm-config

@@ -48,7 +48,7 @@ contradicts:
   - moderate: seen certificates.log.etcd-unknown-authority
 prior: 0.2
 explains: [apiserver]
-tell: [certificates.kubeconfigs, certificates.files]
+decidedBy: [certificates.kubeconfigs, certificates.files]
 steps:
   - text: Compare the CA trusted by the kubelets and kubeconfigs with ca.crt on disk.
     command: 'openssl x509 -in {path.ca-cert} -noout -fingerprint -dates; for f in {path.kubernetes}/*.conf; do echo $f; sed -n ''s/ *certificate-authority-data: //p'' $f | base64 -d | openssl x509 -noout -fingerprint -dates; done'

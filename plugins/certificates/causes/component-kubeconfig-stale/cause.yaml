@@ -27,7 +27,7 @@ supports:
         - certificates.kubeconfig-ca[{path.controller-manager-kubeconfig}] is differs
 prior: 0.2
 explains: [controller-manager, scheduler, kube-proxy, coredns]
-tell: [certificates.kubeconfigs, scheduler.log, controller-manager.log]
+decidedBy: [certificates.kubeconfigs, scheduler.log, controller-manager.log]
 steps:
   - text: Find the kubeconfig whose CA differs from the cluster CA.
     command: 'for f in admin scheduler controller-manager; do echo $f; sed -n ''s/ *certificate-authority-data: //p'' {path.kubernetes}/$f.conf | base64 -d | openssl x509 -noout -fingerprint; done; openssl x509 -in {path.ca-cert} -noout -fingerprint'

@@ -37,7 +37,7 @@ contradicts:
   - moderate: seen certificates.log.client-expired
 prior: 0.3
 explains: [etcd]
-tell: [certificates.served, certificates.files]
+decidedBy: [certificates.served, certificates.files]
 steps:
   - text: >-
       Restart the etcd static pod: move its manifest out of the directory, wait for the process to exit, then move it

@@ -25,7 +25,7 @@ contradicts:
   - moderate: seen time.log.drift
 prior: 0.2
 explains: [etcd]
-tell: [certificates.served, certificates.files]
+decidedBy: [certificates.served, certificates.files]
 steps:
   - text: Back up {path.etcd-pki}.
     command: cp -a {path.etcd-pki} {path.etcd-pki}.bak-$(date +%Y%m%d%H%M%S)

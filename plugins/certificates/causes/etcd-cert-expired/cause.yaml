@@ -39,7 +39,7 @@ contradicts:
   - moderate: seen certificates.log.etcd-client-expired
 prior: 0.3
 explains: [etcd]
-tell: [certificates.served, certificates.files]
+decidedBy: [certificates.served, certificates.files]
 steps:
   - text: Back up {path.pki}.
     command: cp -a {path.pki} {path.pki}.bak-$(date +%Y%m%d%H%M%S)

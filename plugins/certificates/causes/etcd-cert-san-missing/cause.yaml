@@ -23,7 +23,7 @@ contradicts:
   - strong: certificate.names-complete[served:2379] is true
 prior: 0.15
 explains: [etcd]
-tell: [certificates.served]
+decidedBy: [certificates.served]
 steps:
   - text: Back up {path.etcd-pki}.
     command: cp -a {path.etcd-pki} {path.etcd-pki}.bak-$(date +%Y%m%d%H%M%S)

@@ -16,7 +16,7 @@ supports:
   - moderate: seen certificates.text.old-ignition
 prior: 0.35
 explains: [etcd]
-tell: [certificates.served, time.sync]
+decidedBy: [certificates.served, time.sync]
 steps:
   - text: Compare the certificate dates with the current time.
     command: date -u; openssl s_client -connect API_INT:22623 </dev/null 2>/dev/null | openssl x509 -noout -dates

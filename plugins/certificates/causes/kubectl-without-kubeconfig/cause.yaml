@@ -23,7 +23,7 @@ contradicts:
   - moderate: seen apiserver.text.no-control-plane
 prior: 0.05
 explains: [certificates.kubeconfigs]
-tell: [certificates.kubeconfigs, apiserver.health]
+decidedBy: [certificates.kubeconfigs, apiserver.health]
 steps:
   - text: Check which kubeconfig kubectl uses for this user.
     command: echo KUBECONFIG=$KUBECONFIG; ls -l ~/.kube/config {path.admin-kubeconfig} /etc/rancher/k3s/k3s.yaml

@@ -9,7 +9,7 @@ impact: 'metrics-server is not ready, so kubectl top and autoscaling fail.'
 diagnosis: The x509 error occurs when connecting to a kubelet (port 10250).
 supports:
   - strong: seen certificates.log.kubelet-no-ip-san within 10 minutes
-tell: [certificates.served]
+decidedBy: [certificates.served]
 steps:
   - text: 'Set serverTLSBootstrap: true in {path.kubelet-config} and in the kubelet-config ConfigMap, then restart the kubelet.'
   - text: 'Review and approve the node''s CSR. You must also approve a new CSR at each certificate renewal.'

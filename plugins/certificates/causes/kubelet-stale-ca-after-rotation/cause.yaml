@@ -23,7 +23,7 @@ contradicts:
   - strong: certificates.kubeconfig-ca[{path.kubelet-kubeconfig}] is same
 prior: 0.1
 explains: [kubelet]
-tell: [certificates.kubeconfigs]
+decidedBy: [certificates.kubeconfigs]
 steps:
   - text: Verify that the API server certificate is signed by the CA on disk.
     command: 'curl --cacert {path.ca-cert} $(sed -n ''s/^ *server: //p'' {path.kubelet-kubeconfig})/version'

@@ -42,7 +42,7 @@ contradicts:
   - strong: apiserver.readyz is 200
 prior: 0.1
 explains: [etcd]
-tell: [etcd.log, apiserver.log]
+decidedBy: [etcd.log, apiserver.log]
 steps:
   - text: >-
       Restart the etcd static pod: move its manifest out of the directory, wait for the process to exit, then move it
@@ -76,7 +76,7 @@ probes:
     title: PKI mounts of the control plane containers
     ask: grep //deleted /proc/[0-9]*/mountinfo
     run: !file mounts.sh
-    rights: root
+    privilege: root
     kilobytes: 16
 
 facts:

@@ -21,7 +21,7 @@ contradicts:
   - strong: certificates.service-account-pair is matches
 prior: 0.15
 explains: [apiserver]
-tell: [certificates.files]
+decidedBy: [certificates.files]
 steps:
   - text: Back up {path.pki}.
     command: cp -a {path.pki} {path.pki}.bak-$(date +%Y%m%d%H%M%S)

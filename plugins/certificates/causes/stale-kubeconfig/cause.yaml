@@ -44,7 +44,7 @@ contradicts:
   - strong: certificates.kubeconfig-ca[{path.kubernetes}/*] is differs
 prior: 0.25
 explains: [certificates.kubeconfigs]
-tell: [certificates.kubeconfigs, certificates.files]
+decidedBy: [certificates.kubeconfigs, certificates.files]
 steps:
   - text: Check that admin.conf works.
     command: kubectl --kubeconfig {path.admin-kubeconfig} get nodes

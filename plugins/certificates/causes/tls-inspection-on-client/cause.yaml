@@ -22,7 +22,7 @@ supports:
   - strong: seen certificates.client.not-trusted and seen certificates.text.inspector
 prior: 0.45
 explains: [runtime]
-tell: [certificates.served, network.proxies]
+decidedBy: [certificates.served, network.proxies]
 steps:
   - text: Check the issuer of the certificate the client receives.
     command: openssl s_client -connect API_SERVER:6443 </dev/null 2>/dev/null | openssl x509 -noout -issuer

@@ -9,7 +9,7 @@ impact: Routes are not updated, so new pods may be unreachable.
 diagnosis: The BIRD or confd process is stopped or suspended.
 proof: calico.process[bird] in [stopped, suspended] or calico.process[confd] in [stopped, suspended]
 prior: 0.3
-tell: [calico.node]
+decidedBy: [calico.node]
 steps:
   - text: 'Restart calico-node on this node.'
     command: 'kubectl delete pod -A -l k8s-app=calico-node --field-selector spec.nodeName={node}'

@@ -14,7 +14,7 @@ proof:
     - calico.remote-routes is 0
     - given connectivity.failed[pod-to-pod] exists
 prior: 0.3
-tell: [calico.resources]
+decidedBy: [calico.resources]
 steps:
   - text: 'Restore the label of the route reflectors, correct the BGPPeer, or enable the mesh in BGPConfiguration default.'
 sources:

@@ -7,7 +7,7 @@ impact: New pods on affected nodes get no network and cannot start.
 diagnosis: The CA in calico-kubeconfig does not validate the API server.
 proof: calico.access is untrusted and given calico.server exists and given calico.pod is calico-node
 prior: 0.3
-tell: [calico.access]
+decidedBy: [calico.access]
 steps:
   - text: 'Restart calico-node on this node.'
     command: 'kubectl delete pod -A -l k8s-app=calico-node --field-selector spec.nodeName={node}'

@@ -10,7 +10,7 @@ proof:
     - calico.access is unreachable and calico.server differs from calico.server of most nodes
     - calico.access is accepted on another node and given calico.pod is calico-node
 prior: 0.3
-tell: [calico.access]
+decidedBy: [calico.access]
 steps:
   - text: 'Restart calico-node on this node.'
     command: 'kubectl delete pod -A -l k8s-app=calico-node --field-selector spec.nodeName={node}'

@@ -25,7 +25,7 @@ supports:
 contradicts:
   - strong: seen cni.log.token-signature
 prior: 0.25
-tell: [cni.token, kubelet.journal, cni.agent-log]
+decidedBy: [cni.token, kubelet.journal, cni.agent-log]
 steps:
   - text: Check the modification time of calico-kubeconfig without printing its contents.
     command: ls -l --time-style=full-iso {path.cni-config}/calico-kubeconfig

@@ -13,7 +13,7 @@ supports:
   - strong: seen cni.calico.locked
 explains: [calico-ipam, typha]
 prior: 0.3
-tell: [calico.resources]
+decidedBy: [calico.resources]
 steps:
   - text: 'Finish the migration or IPAM cleanup, then run calicoctl datastore migrate unlock.'
 sources:

@@ -21,7 +21,7 @@ contradicts:
   - strong: seen cni.calico.pool-outside
 prior: 0.3
 explains: [tigera-operator, cni]
-tell: [cni.agent-log]
+decidedBy: [cni.agent-log]
 steps:
   - text: 'Read the message of the Degraded condition.'
     command: 'kubectl describe tigerastatus'

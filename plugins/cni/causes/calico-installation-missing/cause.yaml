@@ -10,7 +10,7 @@ proof: calico.listed is operator and not calico.installation is default and not 
 supports:
   - strong: seen cni.calico.no-installation
 prior: 0.3
-tell: [calico.operator-log]
+decidedBy: [calico.operator-log]
 steps:
   - text: 'Set the pod CIDR in custom-resources.yaml of your Calico release, and create its resources.'
 sources:

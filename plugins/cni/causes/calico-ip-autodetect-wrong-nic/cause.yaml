@@ -46,7 +46,7 @@ supports:
   - hint: seen cni.text.calico-autodetection
 prior: 0.3
 explains: [calico-node, cni]
-tell: [cni.agent-log]
+decidedBy: [cni.agent-log]
 steps:
   - text: Compare the address Calico advertises with the node IP address.
     command: kubectl get nodes -o custom-columns='NAME:.metadata.name,NODE:.status.addresses[0].address,CALICO:.metadata.annotations.projectcalico\.org/IPv4Address'

@@ -10,7 +10,7 @@ supports:
   - strong: connectivity.drop[in-transit] exists and check connectivity.pods is failed and calico.encapsulation is ipipMode=Always on any node
   - hint: connectivity.failed[pod-to-pod] exists and calico.encapsulation is ipipMode=Always on any node
 prior: 0.3
-tell: [calico.resources]
+decidedBy: [calico.resources]
 steps:
   - text: 'Capture on both nodes to see whether the packets arrive.'
     command: 'tcpdump -c 20 -ni any ip proto 4'

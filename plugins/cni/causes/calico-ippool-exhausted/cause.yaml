@@ -19,7 +19,7 @@ supports:
   - strong: seen cni.calico.pool-exhausted
 prior: 0.3
 explains: [calico-ipam, cni]
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: 'Check block usage and look for leaked addresses.'
     command: 'calicoctl ipam show --show-blocks; calicoctl ipam check'

@@ -19,7 +19,7 @@ supports:
   - strong: seen cni.calico.pool-outside
 prior: 0.3
 explains: [tigera-operator, cni]
-tell: [cni.agent-log]
+decidedBy: [cni.agent-log]
 steps:
   - text: Compare the network add-on's CIDR with the cluster pod CIDR.
     command: kubectl -n kube-system get cm kubeadm-config -o yaml | grep -i podSubnet; kubectl get installation default -o yaml | grep cidr; kubectl get tigerastatus

@@ -17,7 +17,7 @@ supports:
   - strong: seen cni.calico.no-pool
 prior: 0.3
 explains: [calico-ipam, cni]
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: 'Check disabled, allowedUses, and the selectors of each pool.'
     command: 'kubectl get ippools.crd.projectcalico.org -o yaml'

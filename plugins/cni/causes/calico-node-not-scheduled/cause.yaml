@@ -9,7 +9,7 @@ proof: calico.node-name same as calico.unselected of any node and given not cali
 explains: [calico-node]
 excludedBy: cni.network is not calico
 prior: 0.3
-tell: [calico.resources]
+decidedBy: [calico.resources]
 steps:
   - text: 'Compare the nodeSelector with the node labels.'
     command: 'kubectl get daemonsets -A -l k8s-app=calico-node; kubectl get node {node} --show-labels'

@@ -9,7 +9,7 @@ diagnosis: An address block belongs to no IP pool, and test packets have no rout
 scope: cluster
 proof: calico.orphan-block exists and given connectivity.drop[no-route] exists
 prior: 0.3
-tell: [calico.resources]
+decidedBy: [calico.resources]
 steps:
   - text: 'Restore the pool, or recreate these pods so that they get addresses from a current pool.'
 sources:

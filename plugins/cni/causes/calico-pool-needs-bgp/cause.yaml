@@ -12,7 +12,7 @@ proof:
     - given calico.process[felix] is running and not calico.process[bird] exists
     - given connectivity.failed[pod-to-pod] exists
 prior: 0.3
-tell: [calico.resources]
+decidedBy: [calico.resources]
 steps:
   - text: 'Review the IP pools.'
     command: 'kubectl get ippools.crd.projectcalico.org -o yaml'

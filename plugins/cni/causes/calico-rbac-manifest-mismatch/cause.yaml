@@ -24,7 +24,7 @@ contradicts:
   - strong: calico.access is accepted and seen cni.calico.plugin-forbidden
 prior: 0.25
 explains: [typha, cni]
-tell: [cni.agent-log, kubelet.journal]
+decidedBy: [cni.agent-log, kubelet.journal]
 steps:
   - text: Check the permissions of the calico-node service account.
     command: kubectl auth can-i get clusterinformations.crd.projectcalico.org --as=system:serviceaccount:kube-system:calico-node

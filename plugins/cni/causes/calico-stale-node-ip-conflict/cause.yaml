@@ -17,7 +17,7 @@ contradicts:
   - moderate: seen cni.calico.autodetected-wrong
 prior: 0.3
 explains: [calico-node, cni]
-tell: [cni.agent-log]
+decidedBy: [cni.agent-log]
 steps:
   - text: Look for another Calico node with the same IP address.
     command: calicoctl get nodes -o wide; kubectl get nodes -o wide

@@ -14,7 +14,7 @@ supports:
   - strong: seen cni.calico.typha-certificate
 prior: 0.3
 explains: [calico-node, cni]
-tell: [cni.agent-log]
+decidedBy: [cni.agent-log]
 steps:
   - text: 'Compare the issuers and validity periods, and check the node clocks.'
     command: 'for s in typha-certs node-certs; do kubectl -n calico-system get secret $s -o ''jsonpath={.data.tls\.crt}'' | base64 -d | openssl x509 -noout -subject -issuer -dates; done'

@@ -29,7 +29,7 @@ supports:
 contradicts:
   - moderate: seen cni.cilium.api-connected
 prior: 0.25
-tell: [cni.agent-log, kube-proxy.health]
+decidedBy: [cni.agent-log, kube-proxy.health]
 steps:
   - text: Check whether kube-proxy is running, and review the Cilium Helm values.
     command: kubectl -n kube-system get ds kube-proxy; helm -n kube-system get values cilium

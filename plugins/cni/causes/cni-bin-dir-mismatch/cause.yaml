@@ -29,7 +29,7 @@ supports:
   - hint: seen cni.text.bin-dir-setting
 prior: 0.25
 explains: [cni, cni.loopback]
-tell: [cni.binaries, runtime.config]
+decidedBy: [cni.binaries, runtime.config]
 steps:
   - text: Compare the runtime's CNI search path with the location of the binaries.
     command: containerd config dump | grep -E 'bin_dirs?'; grep -rhs -A3 plugin_dir /etc/crio; ls {path.cni-programs} /usr/lib/cni /usr/libexec/cni

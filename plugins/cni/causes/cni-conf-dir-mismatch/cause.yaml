@@ -39,7 +39,7 @@ supports:
 contradicts:
   - strong: seen cni.multus.no-file
 prior: 0.25
-tell: [cni.config, runtime.cri-info, runtime.config]
+decidedBy: [cni.config, runtime.cri-info, runtime.config]
 steps:
   - text: Compare the runtime's conf_dir with the location of the CNI configuration.
     command: containerd config dump | grep conf_dir; ls -la {path.cni-config} {cni.conf-dir}

@@ -18,7 +18,7 @@ supports:
   - strong: seen cni.log.parse or seen cni.log.config-refused
   - strong: runtime.last-cni-load matches "error parsing configuration"
 prior: 0.2
-tell: [cni.config, runtime.cri-info]
+decidedBy: [cni.config, runtime.cri-info]
 steps:
   - text: Back up the CNI configuration to a different directory.
     command: cp -a {path.cni-config} /root/net.d.before

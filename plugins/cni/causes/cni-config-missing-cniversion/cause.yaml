@@ -28,7 +28,7 @@ supports:
         - any: [seen cni.log.config-not-validated, seen cni.log.no-valid-network, runtime.network-ready is false]
   - moderate: cni.version is none
 prior: 0.2
-tell: [cni.config]
+decidedBy: [cni.config]
 steps:
   - text: Find the CNI configuration files without cniVersion.
     command: grep -L cniVersion {path.cni-config}/*

@@ -45,7 +45,7 @@ contradicts:
   - hint: seen kubelet.log.api-refused within 5 minutes
   - hint: seen cni.text.conf-in-default-dir
 prior: 0.2
-tell: [cni.config, cni.state, runtime.cri-info]
+decidedBy: [cni.config, cni.state, runtime.cri-info]
 steps:
   - text: List the CNI configuration directory and check whether a network add-on is installed.
     command: ls -la {path.cni-config}; kubectl get pods -A -o wide | grep -Ei 'calico|tigera|flannel|cilium|weave'

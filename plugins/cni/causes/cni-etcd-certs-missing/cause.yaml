@@ -14,7 +14,7 @@ supports:
   - strong: seen cni.log.etcd-certificate
 prior: 0.4
 explains: [calico-node, cni]
-tell: [cni.config, cni.agent-log]
+decidedBy: [cni.config, cni.agent-log]
 steps:
   - text: Check that the etcd certificate files in the CNI configuration exist on this node.
     command: 'grep -rhoE ''"etcd_[a-z_]*": *"[^"]*"'' {path.cni-config}; ls -l {path.cni-config}/calico-tls /calico-secrets 2>/dev/null'

@@ -16,7 +16,7 @@ supports:
   - {if: seen cni.log.agent-image or seen cni.log.agent-image-row, weight: 3}
 prior: 0.4
 explains: [calico-node, cni]
-tell: [workloads.pods, workloads.events, runtime.images]
+decidedBy: [workloads.pods, workloads.events, runtime.images]
 steps:
   - text: Check the pod events for the pull error.
     command: kubectl get pods -A -o wide | grep ImagePull; kubectl -n kube-system describe pod POD | tail -n 20

@@ -29,7 +29,7 @@ contradicts:
   - moderate: cni.missing-program-count is 0
   - moderate: seen cni.log.network-program-not-in-foreign-dir or seen cni.log.standard-plugin-missing
 prior: 0.2
-tell: [cni.binaries]
+decidedBy: [cni.binaries]
 steps:
   - text: List the installed CNI binaries.
     command: ls {path.cni-programs} /usr/lib/cni

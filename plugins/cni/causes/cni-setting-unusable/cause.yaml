@@ -7,7 +7,7 @@ impact: 'New pods on the node get no working network.'
 diagnosis: 'A type, number, address or route in the active CNI configuration is not valid for its plugin.'
 proof: cni.unusable-setting exists
 explains: [cni]
-tell: [cni.config]
+decidedBy: [cni.config]
 steps:
   - text: Fix the CNI configuration file, or restart the network agent to regenerate it.
     command: cat {cni.winner}

@@ -25,7 +25,7 @@ contradicts:
   - moderate: cni.missing-program-count is 0
   - hint: seen cni.log.plugin-not-in-foreign-dir
 prior: 0.2
-tell: [cni.binaries]
+decidedBy: [cni.binaries]
 steps:
   - text: List the installed CNI binaries.
     command: ls -l {path.cni-programs} /usr/lib/cni

@@ -25,7 +25,7 @@ supports:
 contradicts:
   - strong: seen cni.log.no-version
 prior: 0.3
-tell: [cni.config, kubelet.journal]
+decidedBy: [cni.config, kubelet.journal]
 steps:
   - text: Check which CNI versions each plugin supports.
     command: for p in {path.cni-programs}/*; do echo "$p"; CNI_COMMAND=VERSION "$p" </dev/null; done; grep -h cniVersion {path.cni-config}/*

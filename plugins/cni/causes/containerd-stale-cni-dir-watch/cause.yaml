@@ -54,7 +54,7 @@ contradicts:
   - moderate: seen cni.text.agent-writes-elsewhere
 prior: 0.25
 explains: [cni]
-tell: [cni.config, runtime.cri-info]
+decidedBy: [cni.config, runtime.cri-info]
 steps:
   - text: Compare the CNI config directory with lastCNILoadStatus in crictl info.
     command: ls -la {path.cni-config}; crictl info | grep lastCNILoadStatus

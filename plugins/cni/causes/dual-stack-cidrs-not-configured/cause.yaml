@@ -23,7 +23,7 @@ supports:
   - moderate: seen cni.dual.cidr-mismatch and seen cni.text.dual-stack
   - hint: seen cni.text.dual-stack
 prior: 0.2
-tell: [kubelet.journal, cni.agent-log]
+decidedBy: [kubelet.journal, cni.agent-log]
 steps:
   - text: Check the CIDRs in kubeadm-config and the manifests.
     command: kubectl -n kube-system get cm kubeadm-config -o yaml | grep -iE 'subnet'; grep -hE 'cluster-ip-range|cluster-cidr' {path.manifests}/*.yaml

@@ -25,7 +25,7 @@ excludedBy:
     - not connectivity.drop-evidence contains "VXLAN packets from non-"
 prior: 0.2
 explains: [cni]
-tell: [firewall.rules]
+decidedBy: [firewall.rules]
 steps:
   - text: Check whether the cali-INPUT drop counter is increasing and which sources are allowed.
     command: iptables -vnL cali-INPUT | grep VXLAN; ipset list cali40all-vxlan-net

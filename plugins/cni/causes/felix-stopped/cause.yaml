@@ -9,7 +9,7 @@ impact: Routes are not updated, so new pods may be unreachable.
 diagnosis: The Felix process is stopped or suspended.
 proof: calico.process[felix] in [stopped, suspended]
 prior: 0.3
-tell: [calico.node]
+decidedBy: [calico.node]
 steps:
   - text: 'Restart calico-node on this node.'
     command: 'kubectl delete pod -A -l k8s-app=calico-node --field-selector spec.nodeName={node}'

@@ -9,7 +9,7 @@ scope: cluster
 proof: calico.setting[vxlanEnabled] is false and calico.encapsulation matches ^vxlan
 supports:
   - strong: check cni.calico-vxlan is failed
-tell: [cni.agent-log]
+decidedBy: [cni.agent-log]
 steps:
   - text: Set vxlanEnabled to true in the FelixConfiguration, or remove the field.
     command: 'kubectl get felixconfiguration default -o yaml'

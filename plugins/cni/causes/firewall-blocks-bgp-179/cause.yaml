@@ -16,7 +16,7 @@ supports:
   - strong: seen cni.calico.bgp-down and (firewall.blocks[179] exists or seen cni.calico.bgp-filtered)
 explains: [bird]
 prior: 0.3
-tell: [firewall.rules]
+decidedBy: [firewall.rules]
 steps:
   - text: 'Open 179/tcp between the nodes, using the tool that manages the firewall rules.'
     command: 'firewall-cmd --permanent --add-port=179/tcp && firewall-cmd --reload'

@@ -39,7 +39,7 @@ contradicts:
   - strong: seen cni.calico.typha-connected
 prior: 0.3
 explains: [typha, cni]
-tell: [cni.agent-log, firewall.rules]
+decidedBy: [cni.agent-log, firewall.rules]
 steps:
   - text: Test port 5473 from this node.
     command: kubectl -n calico-system get pods -l k8s-app=calico-typha -o wide; nc -zv -w 3 TYPHA-NODE 5473

@@ -11,7 +11,7 @@ supports:
   - strong: seen cni.flannel.other-backend
 prior: 0.4
 explains: [cni, connectivity]
-tell: [cni.agent-log]
+decidedBy: [cni.agent-log]
 steps:
   - text: 'Check Backend.Type in net-conf.json, then restart Flannel on all nodes.'
     command: 'kubectl -n kube-flannel rollout restart daemonset kube-flannel-ds'

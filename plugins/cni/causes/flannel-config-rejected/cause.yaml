@@ -10,7 +10,7 @@ proof: seen cni.flannel.config-rejected within 10 minutes and every container.st
 supports:
   - strong: seen cni.flannel.config-rejected
 prior: 0.3
-tell: [cni.agent-log]
+decidedBy: [cni.agent-log]
 steps:
   - text: 'Correct net-conf.json, then delete the failing Flannel pods.'
     command: 'kubectl -n kube-flannel edit configmap kube-flannel-cfg'

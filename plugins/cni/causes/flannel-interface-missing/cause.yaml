@@ -10,7 +10,7 @@ proof: seen cni.flannel.interface-missing within 10 minutes and every container.
 supports:
   - strong: seen cni.flannel.interface-missing
 prior: 0.3
-tell: [cni.agent-log]
+decidedBy: [cni.agent-log]
 steps:
   - text: 'Repeat --iface for each interface name, or use --iface-can-reach.'
     command: 'kubectl -n kube-flannel edit daemonset kube-flannel-ds'

@@ -10,7 +10,7 @@ proof: seen cni.flannel.lacks-capability within 10 minutes and every container.s
 supports:
   - strong: seen cni.flannel.lacks-capability
 prior: 0.3
-tell: [cni.agent-log]
+decidedBy: [cni.agent-log]
 steps:
   - text: 'Restore NET_ADMIN and NET_RAW in the securityContext of the DaemonSet.'
     command: 'kubectl -n kube-flannel edit daemonset kube-flannel-ds'

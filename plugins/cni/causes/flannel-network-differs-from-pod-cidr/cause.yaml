@@ -27,7 +27,7 @@ supports:
   - strong: seen cni.log.flannel-range
   - strong: seen cni.text.flannel-default and seen cni.text.other-pod-range
 prior: 0.35
-tell: [cni.state, controller-manager.manifest]
+decidedBy: [cni.state, controller-manager.manifest]
 steps:
   - text: Compare the network add-on's CIDR with the cluster pod CIDR.
     command: kubectl -n kube-flannel get cm kube-flannel-cfg -o jsonpath='{{.data.net-conf\.json}}'; kubectl get nodes -o jsonpath='{{.items[*].spec.podCIDR}}'

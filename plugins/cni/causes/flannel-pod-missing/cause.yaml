@@ -13,7 +13,7 @@ proof:
     - check cni.flannel-subnet is failed or connectivity.drop[no-route] exists or connectivity.drop[tunnel-missing] exists
 excludedBy: kubelet.unit-active is not active or check runtime.running is failed or cni.flannel-pod-waiting exists on any node
 prior: 0.3
-tell: [cni.state]
+decidedBy: [cni.state]
 steps:
   - text: 'Make the nodeSelector, affinity and tolerations of the DaemonSet include the node.'
     command: 'kubectl -n kube-flannel edit daemonset kube-flannel-ds'

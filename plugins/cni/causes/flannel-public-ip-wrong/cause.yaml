@@ -11,7 +11,7 @@ supports:
   - strong: cni.flannel-public-ip exists and connectivity.drop[in-transit] exists
 prior: 0.4
 explains: [cni, connectivity]
-tell: [cni.flannel-leases]
+decidedBy: [cni.flannel-leases]
 steps:
   - text: 'Correct or remove the annotation, then delete the Flannel pod on that node.'
     command: 'kubectl annotate node {subject} flannel.alpha.coreos.com/public-ip-overwrite-'

@@ -10,7 +10,7 @@ proof: seen cni.flannel.rbac-denied within 10 minutes and every container.state[
 supports:
   - strong: seen cni.flannel.rbac-denied
 prior: 0.3
-tell: [cni.agent-log]
+decidedBy: [cni.agent-log]
 steps:
   - text: 'Restore the ClusterRole and ClusterRoleBinding from the manifest of the installed Flannel version.'
     command: 'kubectl apply -f kube-flannel.yml'

@@ -8,7 +8,7 @@ diagnosis: The subnet.env check fails although Flannel has started.
 proof: check cni.flannel-subnet is failed and cni.flannel-subnet-file exists
 excludedBy: check cni.agent is failed
 prior: 0.3
-tell: [cni.state]
+decidedBy: [cni.state]
 steps:
   - text: 'Make sure that the DaemonSet mounts /run/flannel from the node, then delete the Flannel pod.'
     command: 'kubectl -n kube-flannel delete pod --field-selector spec.nodeName={node}'

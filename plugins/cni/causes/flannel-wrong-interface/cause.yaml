@@ -33,7 +33,7 @@ excludedBy: seen cni.flannel.interface-missing
 contradicts:
   - strong: seen network.log.no-default-route
 prior: 0.3
-tell: [cni.state, cni.agent-log]
+decidedBy: [cni.state, cni.agent-log]
 steps:
   - text: Compare each node IP address with its Flannel annotation.
     command: kubectl get nodes -o custom-columns='NAME:.metadata.name,NODE:.status.addresses[0].address,FLANNEL:.metadata.annotations.flannel\.alpha\.coreos\.com/public-ip'

@@ -17,7 +17,7 @@ supports:
   - hint: seen cni.text.lease-directory
   - moderate: cni.leaked-leases at least 50
 prior: 0.25
-tell: [cni.state, runtime.sandboxes]
+decidedBy: [cni.state, runtime.sandboxes]
 steps:
   - text: Compare the file count in /var/lib/cni/networks with the pod count.
     command: ls /var/lib/cni/networks/* | wc -l; crictl pods -q | wc -l

@@ -10,7 +10,7 @@ supports:
   - moderate: seen cni.text.host-port and seen cni.text.firewall-reload
 prior: 0.3
 explains: [cni.host-ports]
-tell: [firewall.rules]
+decidedBy: [firewall.rules]
 steps:
   - text: 'Recreate the pods that use a hostPort, and stop the firewall from flushing the nat table.'
     command: 'kubectl -n NAMESPACE delete pod POD'

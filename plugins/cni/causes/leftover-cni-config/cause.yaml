@@ -129,7 +129,7 @@ supports:
   - hint: seen cni.text.other-file
 prior: 0.2
 explains: [cni, cni.rivals]
-tell: [cni.config, cni.state]
+decidedBy: [cni.config, cni.state]
 steps:
   - text: List the CNI config files in order of precedence.
     command: ls -la {path.cni-config}; kubectl get pods -A -o wide | grep -Ei 'calico|flannel|cilium|weave|antrea|kube-router'

@@ -19,7 +19,7 @@ supports:
   - strong: cni.multus-part is missing
   - strong: seen cni.multus.no-daemon
 prior: 0.2
-tell: [cni.multus, cni.config]
+decidedBy: [cni.multus, cni.config]
 steps:
   - text: Check that the files referenced by 00-multus.conf exist.
     command: ls -l {path.cni-config} /run/multus; grep -o '"clusterNetwork"[^,]*' {path.cni-config}/00-multus.conf
@@ -59,7 +59,7 @@ probes:
     title: Plugins that Multus delegates to
     ask: ls -l {path.cni-config} {path.cni-config}/multus.d
     run: !file multus.sh
-    rights: root
+    privilege: root
     seconds: 3
     kilobytes: 8
 

@@ -20,7 +20,7 @@ supports:
   - strong: seen cni.multus.no-definition
   - moderate: seen cni.multus.delegate
 prior: 0.3
-tell: [cni.config, kubelet.journal]
+decidedBy: [cni.config, kubelet.journal]
 steps:
   - text: List the NetworkAttachmentDefinitions and config files.
     command: kubectl get net-attach-def -A -o yaml; ls -la /etc/cni/multus/net.d {path.cni-config}

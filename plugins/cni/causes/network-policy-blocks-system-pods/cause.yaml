@@ -19,7 +19,7 @@ supports:
   - moderate: seen coredns.log.policy-drop
   - moderate: seen coredns.log.policy-of-system and seen coredns.log.api-away
 prior: 0.4
-tell: [workloads.pods, coredns.log, firewall.rules]
+decidedBy: [workloads.pods, coredns.log, firewall.rules]
 steps:
   - text: List the NetworkPolicies in kube-system.
     command: kubectl get networkpolicy -n kube-system -o yaml; kubectl get networkpolicy -A

@@ -42,7 +42,7 @@ supports:
 # Reported as pod-path-link-mtu, which names the interface.
 excludedBy: connectivity.drop[link-mtu] exists on any node
 prior: 0.2
-tell: [cni.state, network.addresses]
+decidedBy: [cni.state, network.addresses]
 steps:
   - text: Measure the path MTU between nodes.
     command: ip -d link show | grep -E 'mtu|vxlan'; ping -M do -c 2 -s 1422 OTHER-NODE

@@ -14,7 +14,7 @@ supports:
   - strong: certificates.service-account-key-sha256 differs from certificates.service-account-key-sha256 of another node and controller-manager.flag-cluster-cidr same as controller-manager.flag-cluster-cidr of another node and seen network.log.api-timeout
   - moderate: seen cni.log.clustermesh-overlap
 prior: 0.2
-tell: [network.addresses, network.managers]
+decidedBy: [network.addresses, network.managers]
 steps:
   - text: Check the route to a pod in this cluster.
     command: ip route get POD_ADDRESS; ip route | grep -E 'bird|flannel|via'

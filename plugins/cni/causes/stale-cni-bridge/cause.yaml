@@ -30,7 +30,7 @@ supports:
 # Running pods use the configured subnet, so the bridge was changed after they started.
 excludedBy: connectivity.drop[gateway-address] exists
 prior: 0.3
-tell: [network.addresses, cni.state]
+decidedBy: [network.addresses, cni.state]
 steps:
   - text: Compare the cni0 address with the node subnet.
     command: ip addr show cni0; cat /run/flannel/subnet.env; kubectl get node {node} -o yaml | grep -A2 podCIDR

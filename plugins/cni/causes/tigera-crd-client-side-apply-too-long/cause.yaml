@@ -18,7 +18,7 @@ supports:
   - strong: seen cni.tigera.kind-missing
   - moderate: seen cni.tigera.annotation-too-long
 prior: 0.3
-tell: [cni.agent-log]
+decidedBy: [cni.agent-log]
 steps:
   - text: Check whether the Installation CRD exists.
     command: kubectl get crd installations.operator.tigera.io

@@ -8,7 +8,7 @@ diagnosis: Calico is configured to use Typha, which has no replicas.
 scope: cluster
 proof: calico.typha-used exists and not calico.typha-replicas above 0
 prior: 0.3
-tell: [calico.resources]
+decidedBy: [calico.resources]
 steps:
   - text: 'Scale Deployment calico-typha to at least one replica, or apply its manifest again.'
 sources:

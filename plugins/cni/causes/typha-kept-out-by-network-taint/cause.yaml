@@ -10,7 +10,7 @@ diagnosis: calico-typha is Pending, and a node has the node.kubernetes.io/networ
 supports:
   - strong: seen cni.text.typha-pending and seen cni.text.network-taint
 explains: [typha, cni]
-tell: [workloads.pods]
+decidedBy: [workloads.pods]
 steps:
   - text: >-
       Add a toleration for node.kubernetes.io/network-unavailable to the Typha pods. If the operator manages Typha, add

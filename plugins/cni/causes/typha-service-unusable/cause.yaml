@@ -8,7 +8,7 @@ diagnosis: Typha has replicas, but its Service is missing or unusable.
 scope: cluster
 proof: calico.typha-service exists and given calico.typha-replicas above 0
 prior: 0.3
-tell: [calico.resources]
+decidedBy: [calico.resources]
 steps:
   - text: 'Restore Service calico-typha from the manifest of your Calico release.'
 sources:

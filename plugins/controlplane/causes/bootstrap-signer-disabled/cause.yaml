@@ -35,7 +35,7 @@ contradicts:
   - moderate: controller-manager.flag-controllers matches "(?:^|,)bootstrap-?signer"
   - strong: controller-manager.signed-tokens above 0
 prior: 0.1
-tell: [controller-manager.manifest, apiserver.objects]
+decidedBy: [controller-manager.manifest, apiserver.objects]
 steps:
   - text: Check cluster-info for a jws-kubeconfig signature.
     command: kubectl -n kube-public get configmap cluster-info -o yaml | grep jws-kubeconfig

@@ -8,7 +8,7 @@ diagnosis: 'The --controllers flag excludes the controller, or it has zero worke
 # No proof: another process may run the controller.
 supports:
   - strong: controller-manager.core-disabled exists
-tell: [controller-manager.manifest]
+decidedBy: [controller-manager.manifest]
 steps:
   - text: 'Enable the controller in the kube-controller-manager manifest.'
     command: grep -e --controllers -e --concurrent {path.manifests}/kube-controller-manager.yaml

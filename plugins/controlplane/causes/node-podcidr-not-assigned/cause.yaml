@@ -40,7 +40,7 @@ contradicts:
   - strong: every controller-manager.node-pod-cidr is not none
 prior: 0.2
 explains: [cni]
-tell: [apiserver.objects, controller-manager.manifest, controller-manager.log]
+decidedBy: [apiserver.objects, controller-manager.manifest, controller-manager.log]
 steps:
   - text: Check which nodes have no podCIDR and which CIDR the CNI config uses.
     command: kubectl get nodes -o custom-columns=NAME:.metadata.name,PODCIDR:.spec.podCIDR; kubectl get configmap -A -o yaml | grep -iE '"Network"|cidr' | head

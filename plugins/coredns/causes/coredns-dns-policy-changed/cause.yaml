@@ -12,7 +12,7 @@ supports:
         - coredns.dns-policy-removed exists on any node and coredns.forward is /etc/resolv.conf on any node
         - check connectivity.upstream is failed and not connectivity.drop exists
 explains: [connectivity.upstream, coredns.upstream]
-tell: [coredns.log]
+decidedBy: [coredns.log]
 steps:
   - text: 'Set dnsPolicy: Default in the pod template.'
     command: 'kubectl -n kube-system edit deployment coredns'

@@ -31,7 +31,7 @@ supports:
   - moderate: seen coredns.log.stub-resolver
   - moderate: seen coredns.log.looping and seen coredns.log.stub-resolver
 prior: 0.2
-tell: [coredns.log, network.names, kubelet.config]
+decidedBy: [coredns.log, network.names, kubelet.config]
 steps:
   - text: Check which resolv.conf the kubelet passes to pods.
     command: grep resolvConf {path.kubelet-config}; cat /etc/resolv.conf /run/systemd/resolve/resolv.conf

@@ -17,7 +17,7 @@ proof:
     - given not connectivity.drop exists
 prior: 0.4
 explains: [connectivity.upstream, coredns.upstream]
-tell: [coredns.log, network.names]
+decidedBy: [coredns.log, network.names]
 steps:
   - text: 'Restart CoreDNS, so that its pods get the current resolv.conf.'
     command: 'kubectl -n kube-system rollout restart deployment coredns'

@@ -12,7 +12,7 @@ proof:
     - connectivity.failed[dns-pod] contains refused
 prior: 0.4
 explains: [connectivity.dns, connectivity.upstream]
-tell: [coredns.log]
+decidedBy: [coredns.log]
 steps:
   - text: 'Remove the bind directive.'
     command: 'kubectl -n kube-system edit configmap coredns'

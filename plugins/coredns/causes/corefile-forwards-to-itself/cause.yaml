@@ -8,7 +8,7 @@ diagnosis: The Corefile forwards to a loopback address, and CoreDNS reports a lo
 scope: cluster
 proof: coredns.forward matches "^127\.[\d.]+$" and seen coredns.log.loop
 prior: 0.4
-tell: [coredns.log]
+decidedBy: [coredns.log]
 steps:
   - text: Forward to /etc/resolv.conf or to the upstream DNS servers.
     command: 'kubectl -n kube-system edit configmap coredns'

@@ -13,7 +13,7 @@ proof:
 excludedBy: kubelet.dns-domain differs from coredns.zone of any node or check coredns.api is failed
 prior: 0.4
 explains: [connectivity.dns, connectivity.upstream]
-tell: [coredns.log]
+decidedBy: [coredns.log]
 steps:
   - text: 'Remove the directive, or narrow its scope.'
     command: 'kubectl -n kube-system edit configmap coredns'

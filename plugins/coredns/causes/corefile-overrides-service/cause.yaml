@@ -14,7 +14,7 @@ supports:
 excludedBy: check coredns.api is failed
 prior: 0.4
 explains: [connectivity.service-names]
-tell: [coredns.log]
+decidedBy: [coredns.log]
 steps:
   - text: 'Remove the directive, or narrow its scope.'
     command: 'kubectl -n kube-system edit configmap coredns'

@@ -16,7 +16,7 @@ proof:
     - given not connectivity.drop exists
 prior: 0.4
 explains: [connectivity.upstream, coredns.upstream]
-tell: [coredns.log]
+decidedBy: [coredns.log]
 steps:
   - text: 'Set forward to a reachable server or to /etc/resolv.conf.'
     command: 'kubectl -n kube-system edit configmap coredns'

@@ -15,7 +15,7 @@ proof:
     - given not connectivity.drop exists
 prior: 0.4
 explains: [connectivity.upstream]
-tell: [coredns.log]
+decidedBy: [coredns.log]
 steps:
   - text: 'Add "forward . /etc/resolv.conf" to the root zone.'
     command: 'kubectl -n kube-system edit configmap coredns'

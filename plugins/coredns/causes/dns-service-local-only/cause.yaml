@@ -14,7 +14,7 @@ proof:
     - given not connectivity.failed[api-service] exists
 prior: 0.4
 explains: [connectivity.dns]
-tell: [coredns.log]
+decidedBy: [coredns.log]
 steps:
   - text: 'Set internalTrafficPolicy to Cluster.'
     command: 'kubectl -n kube-system edit service kube-dns'

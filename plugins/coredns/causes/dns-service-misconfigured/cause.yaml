@@ -9,7 +9,7 @@ scope: cluster
 proof: coredns.service-mistake exists and connectivity.failed[dns-service] exists
 prior: 0.4
 explains: [connectivity.dns]
-tell: [coredns.log]
+decidedBy: [coredns.log]
 steps:
   - text: 'Make the selector and ports of the Service match the CoreDNS pods.'
     command: 'kubectl -n kube-system edit service kube-dns'

@@ -16,7 +16,7 @@ excludedBy:
     - seen host.log.final-log and not seen host.log.ends-with-the-rest
     - kubelet.unit-load in [bad-setting, error]
 prior: 0.3
-tell: [kubelet.unit, kubelet.journal]
+decidedBy: [kubelet.unit, kubelet.journal]
 steps:
   - text: Find out why the service was stopped, then start and enable it.
     command: systemctl enable --now {unit.kubelet}

@@ -14,7 +14,7 @@ proof: seen etcd.log.data-must-go and seen etcd.log.data-must-go within 10 minut
 supports:
   - strong: seen etcd.log.data-must-go and seen etcd.log.data-must-go within 10 minutes
 prior: 0.4
-tell: [etcd.log]
+decidedBy: [etcd.log]
 steps:
   - text: On another server, verify that the remaining members have quorum.
     command: 'kubectl get --raw /readyz/etcd'

@@ -15,7 +15,7 @@ supports:
   - strong: seen firewall.log.no-iptables and seen firewall.log.no-iptables within 30 minutes
 prior: 0.4
 explains: [cni, kube-proxy]
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: Install iptables on every node.
     command: 'apt-get install iptables || dnf install iptables-nft'

@@ -16,7 +16,7 @@ proof: seen host.log.k0s-exec-denied and seen host.log.k0s-exec-denied within 10
 supports:
   - strong: seen host.log.k0s-exec-denied and seen host.log.k0s-exec-denied within 10 minutes
 prior: 0.4
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: Check whether the noexec mount option, fapolicyd, or SELinux blocks execution.
     command: 'findmnt -T {seen.program} -o TARGET,OPTIONS; systemctl is-active fapolicyd; getenforce'

@@ -14,7 +14,7 @@ supports:
   - {if: seen certificates.log.k0s-expired within 5 minutes, weight: 4}
 prior: 0.3
 explains: [etcd]
-tell: [certificates.files, kubelet.journal]
+decidedBy: [certificates.files, kubelet.journal]
 steps:
   - text: Verify the system time and back up /var/lib/k0s/pki.
     command: date -u; cp -a /var/lib/k0s/pki /root/k0s-pki-$(date +%Y%m%d%H%M%S)

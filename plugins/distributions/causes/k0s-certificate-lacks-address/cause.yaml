@@ -14,7 +14,7 @@ supports:
   - {if: seen certificates.log.k0s-other-address within 5 minutes, weight: 4}
 prior: 0.3
 explains: [apiserver]
-tell: [certificates.files, kubelet.journal]
+decidedBy: [certificates.files, kubelet.journal]
 steps:
   - text: 'On the controller, compare the certificate SANs with the node''s IP addresses.'
     command: openssl x509 -noout -ext subjectAltName -in {path.apiserver-cert}; ip -br address

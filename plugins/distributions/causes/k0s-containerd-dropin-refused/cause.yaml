@@ -18,7 +18,7 @@ supports:
   - strong: seen runtime.log.k0s-dropin within 10 minutes
   - strong: seen runtime.text.k0s-dropin within 10 minutes
 prior: 0.3
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: Back up the containerd drop-in outside its directory.
     command: cp -a {seen.file} /root/

@@ -18,7 +18,7 @@ supports:
   - {if: seen runtime.log.k0s-no-socket 3 times within 3 minutes, weight: 4}
   - hint: seen runtime.log.k0s-no-socket within 3 minutes
 prior: 0.3
-tell: [kubelet.journal, runtime.answer]
+decidedBy: [kubelet.journal, runtime.answer]
 steps:
   - text: Check the containerd log. If containerd is still cleaning up old shims, wait.
     command: journalctl -u {unit.kubelet} -b --no-pager | grep component=containerd | tail -n 30

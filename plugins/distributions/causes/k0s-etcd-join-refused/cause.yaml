@@ -15,7 +15,7 @@ proof: seen etcd.log.k0s-join-refused within 5 minutes
 supports:
   - strong: seen etcd.log.k0s-join-refused within 10 minutes
 prior: 0.3
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: >-
       On a healthy controller, take a backup and list the etcd members. A controller that lists only itself has

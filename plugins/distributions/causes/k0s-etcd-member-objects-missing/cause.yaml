@@ -10,7 +10,7 @@ impact: etcd keeps working, but controllers cannot be removed through their Etcd
 diagnosis: k0s etcd member-list shows members, but kubectl get etcdmembers returns none.
 proof: seen etcd.text.k0s-members and seen etcd.text.k0s-objects-asked and seen etcd.text.k0s-no-objects
 prior: 0.1
-tell: [distribution.k0s-members]
+decidedBy: [distribution.k0s-members]
 steps:
   - text: Restart the controllers one at a time; each recreates its EtcdMember.
     command: systemctl restart k0scontroller

@@ -10,7 +10,7 @@ diagnosis: The etcd member list contains an entry with a peer address but no nam
 proof: distribution.unstarted-peer exists
 prior: 0.2
 explains: [etcd.k0s-members]
-tell: [distribution.k0s-members]
+decidedBy: [distribution.k0s-members]
 steps:
   - text: 'Remove the unstarted etcd member, unless its controller is still joining. This requires quorum.'
     command: k0s etcd leave --peer-address {distribution.unstarted-peer}

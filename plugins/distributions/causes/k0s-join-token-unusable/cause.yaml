@@ -15,7 +15,7 @@ proof:
 supports:
   - strong: seen kubelet.log.k0s-token within 10 minutes
 prior: 0.3
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: Check the token file path in ExecStart; it must be absolute.
     command: systemctl cat {unit.kubelet} | grep ExecStart

@@ -24,7 +24,7 @@ contradicts:
   - moderate: kubelet.started at least now-3m
 prior: 0.3
 explains: [network, kubelet]
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: On a worker, check the konnectivity-agent log for the target address and error.
     command: tail -n 5 /var/log/pods/kube-system_konnectivity-agent-*/konnectivity-agent/*.log

@@ -15,7 +15,7 @@ proof:
 supports:
   - strong: seen kubelet.log.k0s-no-mount within 10 minutes
 prior: 0.3
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: >-
       Install util-linux if the mount command is missing. Otherwise, add its directory to Environment=PATH= in the k0s

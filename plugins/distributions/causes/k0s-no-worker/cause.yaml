@@ -12,7 +12,7 @@ diagnosis: k0s reports that the controller runs no workloads, the node list is e
 supports:
   - strong: seen kubelet.text.k0s-no-workloads and seen kubelet.text.no-nodes and seen workloads.log.row-pending
 prior: 0.4
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: 'Create a token and join a worker: k0s install worker --token-file FILE.'
     command: 'k0s token create --role worker --expiry 1h'

@@ -20,7 +20,7 @@ supports:
   - strong: seen kubelet.log.k0s-rejected within 10 minutes
   - strong: seen kubelet.text.k0s-rejected within 10 minutes
 prior: 0.3
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: List the failed preflight checks with k0s sysinfo.
     command: k0s sysinfo | grep -E 'rejected|error'

@@ -16,7 +16,7 @@ supports:
   - strong: seen kubelet.log.k0s-profile-fatal within 5 minutes
   - strong: seen kubelet.log.k0s-profile 3 times within 2 minutes
 prior: 0.3
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: 'On a controller, list the available worker profiles and their versions.'
     command: k0s kubectl -n kube-system get configmaps | grep -E '(worker|kubelet)-config'

@@ -14,7 +14,7 @@ proof: seen kubelet.log.k3s-balancer-port and seen kubelet.log.k3s-balancer-port
 supports:
   - strong: seen kubelet.log.k3s-balancer-port and seen kubelet.log.k3s-balancer-port within 10 minutes
 prior: 0.4
-tell: [network.listeners]
+decidedBy: [network.listeners]
 steps:
   - text: Find the process listening on port 6444.
     command: 'ss -ltnp ''sport = :6444'''

@@ -16,7 +16,7 @@ supports:
   - strong: 'certificate.validity[{path.data}/server/tls/*-ca.crt] is expired'
 prior: 0.4
 explains: [runtime]
-tell: [certificates.files]
+decidedBy: [certificates.files]
 steps:
   - text: Verify the system time and check the CA validity dates.
     command: 'date -u; openssl x509 -noout -dates -in {subject}'

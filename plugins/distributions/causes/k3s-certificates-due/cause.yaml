@@ -18,7 +18,7 @@ proof:
     - check certificates.not-expired is healthy
 prior: 0.1
 explains: [certificates.expire-soon]
-tell: [certificates.files]
+decidedBy: [certificates.files]
 steps:
   - text: 'Restart k3s or RKE2 on the servers one at a time, then on the agents.'
     command: systemctl restart {unit.kubelet}

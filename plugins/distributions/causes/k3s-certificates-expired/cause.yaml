@@ -28,7 +28,7 @@ supports:
   - moderate: seen certificates.log.k3s-client-expired 10 times within 5 minutes
 prior: 0.4
 explains: [runtime]
-tell: [kubelet.journal, certificates.files]
+decidedBy: [kubelet.journal, certificates.files]
 steps:
   - text: 'Verify the system time. Restart k3s or RKE2 on the servers one at a time, then on the agents.'
     command: date -u; systemctl restart {unit.kubelet}

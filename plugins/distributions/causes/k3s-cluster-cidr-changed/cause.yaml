@@ -14,7 +14,7 @@ proof: seen kubelet.log.k3s-cidr-outside and seen kubelet.log.k3s-cidr-outside w
 supports:
   - strong: seen kubelet.log.k3s-cidr-outside within 10 minutes
 prior: 0.4
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: Restore the previous cluster-cidr in config.yaml (default 10.42.0.0/16) and restart the service.
     command: vi /etc/rancher/*/config.yaml && systemctl restart {unit.kubelet}

@@ -15,7 +15,7 @@ proof: seen kubelet.log.k3s-reset-again and seen kubelet.log.k3s-reset-again wit
 supports:
   - strong: seen kubelet.log.k3s-reset-again within 2 minutes
 prior: 0.5
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: Find where cluster-reset is set.
     command: grep -rsnE -- 'cluster-reset|CLUSTER_RESET' /etc/rancher/*/config.yaml* /etc/systemd/system/k3s*

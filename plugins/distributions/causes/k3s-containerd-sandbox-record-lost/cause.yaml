@@ -14,7 +14,7 @@ proof: seen runtime.log.k3s-sandbox-record and seen runtime.log.k3s-sandbox-reco
 supports:
   - strong: seen runtime.log.k3s-sandbox-record within 10 minutes
 prior: 0.4
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: Find the containerd data directory on this node.
     command: ls -d /var/lib/containerd /var/lib/rancher/*/agent/containerd /var/lib/k0s/containerd

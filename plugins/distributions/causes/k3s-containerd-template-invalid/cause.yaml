@@ -13,7 +13,7 @@ proof: seen kubelet.log.k3s-template and seen kubelet.log.k3s-template within 5 
 supports:
   - strong: seen kubelet.log.k3s-template and seen kubelet.log.k3s-template within 5 minutes
 prior: 0.4
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: 'Fix the config.toml.tmpl line named in the error, or move the file to another directory to use the built-in template.'
     command: 'mv {path.data}/agent/etc/containerd/config*.tmpl /root/ && systemctl restart {unit.kubelet}'

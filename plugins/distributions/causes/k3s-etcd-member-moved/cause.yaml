@@ -14,7 +14,7 @@ diagnosis: >-
   The server logs that it is not a member of the etcd cluster, and its name and address do not match the member list.
 proof: seen etcd.log.k3s-not-a-member within 2 minutes and given distribution.datastore is etcd
 prior: 0.5
-tell: [kubelet.journal, distribution.datastore]
+decidedBy: [kubelet.journal, distribution.datastore]
 steps:
   - text: 'Safest option: restore the server''s old IP address, set it as node-ip in the config, and restart the service.'
     command: systemctl restart {unit.kubelet}

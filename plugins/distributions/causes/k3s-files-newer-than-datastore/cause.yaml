@@ -13,7 +13,7 @@ proof: seen kubelet.log.k3s-newer-files and seen kubelet.log.k3s-newer-files wit
 supports:
   - strong: seen kubelet.log.k3s-newer-files within 10 minutes
 prior: 0.4
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: Move every file listed in the error to a backup directory.
     command: mkdir -p -m 700 /root/newer && cp -a --parents FILE /root/newer/ && rm FILE

@@ -17,7 +17,7 @@ supports:
   - strong: seen network.log.k3s-flannel-iface within 10 minutes
 prior: 0.4
 explains: [network, kubelet]
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: Compare flannel-iface with the node's interfaces.
     command: grep -rsnE -- 'flannel-iface' /etc/rancher/*/config.yaml* /etc/systemd/system/k3s*; ip -br address

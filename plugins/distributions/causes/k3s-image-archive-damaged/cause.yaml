@@ -14,7 +14,7 @@ proof: seen runtime.log.k3s-archive and seen kubelet.log.sandbox-image within 10
 supports:
   - strong: seen runtime.log.k3s-archive and seen kubelet.log.sandbox-image
 prior: 0.6
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: Verify the archive against the release checksum.
     command: 'ls -l {seen.archive}; sha256sum {seen.archive}'

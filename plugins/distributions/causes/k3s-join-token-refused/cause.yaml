@@ -15,7 +15,7 @@ proof: seen kubelet.log.k3s-token-refused and seen kubelet.log.k3s-token-refused
 supports:
   - strong: seen kubelet.log.k3s-token-refused within 10 minutes
 prior: 0.4
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: On a healthy server, read the cluster token from server/token.
     command: cat /var/lib/rancher/*/server/token

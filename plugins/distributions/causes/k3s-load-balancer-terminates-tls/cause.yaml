@@ -16,7 +16,7 @@ diagnosis: >-
 supports:
   - {if: seen kubelet.log.k3s-foreign-front within 2 minutes, weight: 4}
 prior: 0.4
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: Check the issuer of the certificate at the server address (port 9345 for RKE2).
     command: 'openssl s_client -connect SERVER:6443 </dev/null | openssl x509 -noout -subject -issuer'

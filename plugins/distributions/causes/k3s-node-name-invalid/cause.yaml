@@ -14,7 +14,7 @@ proof: seen kubelet.log.k3s-node-password within 10 minutes and seen kubelet.log
 supports:
   - strong: seen kubelet.log.k3s-node-password and seen kubelet.log.k3s-name-invalid within 10 minutes on any node
 prior: 0.4
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: Rename the node using node-name in the config, K3S_NODE_NAME, or the hostname, then restart the service.
     command: 'systemctl restart {unit.kubelet}'

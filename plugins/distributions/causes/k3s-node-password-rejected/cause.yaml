@@ -20,7 +20,7 @@ proof: seen kubelet.log.k3s-node-password and seen kubelet.log.k3s-node-password
 supports:
   - strong: seen kubelet.log.k3s-node-password within 10 minutes
 prior: 0.4
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: >-
       On a server, check whether another node with this name is Ready. If so, set a unique node-name on this node.

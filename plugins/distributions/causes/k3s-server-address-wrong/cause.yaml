@@ -19,7 +19,7 @@ proof:
 supports:
   - strong: distribution.server is itself and distribution.server-in-hosts exists
 prior: 0.4
-tell: [distribution.server]
+decidedBy: [distribution.server]
 steps:
   - text: Check the configured server URL and how it resolves.
     command: 'grep -rshoE ''^ *server:.+|^[A-Z0-9]+_URL=\S+|--server[= ]\S+'' {path.config} /etc/systemd/system/{unit.kubelet}.service*; cat /etc/hosts'

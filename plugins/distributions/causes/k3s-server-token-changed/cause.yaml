@@ -13,7 +13,7 @@ proof: seen kubelet.log.k3s-token-changed and seen kubelet.log.k3s-token-changed
 supports:
   - strong: seen kubelet.log.k3s-token-changed within 10 minutes
 prior: 0.5
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: Find where the token is configured on this node.
     command: >-

@@ -25,7 +25,7 @@ supports:
   - {if: seen kubelet.log.k3s-server-barred within 10 minutes, weight: 2.7}
   - strong: seen kubelet.log.k3s-server-silent 3 times and seen kubelet.log.k3s-server-silent within 2 minutes
 prior: 0.1
-tell: [distribution.server, kubelet.journal]
+decidedBy: [distribution.server, kubelet.journal]
 steps:
   - text: Check the server URL and proxy settings.
     command: grep -rshoE '^ *server:.+|^[A-Z0-9]+_URL=\S+|--server[= ]\S+|^[A-Za-z]+_(PROXY|proxy)=' /etc/rancher/*/config.yaml* /etc/systemd/system/k3s*

@@ -14,7 +14,7 @@ proof: seen kubelet.log.k3s-critical-mismatch and seen kubelet.log.k3s-critical-
 supports:
   - strong: seen kubelet.log.k3s-critical-mismatch within 10 minutes
 prior: 0.4
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: 'Find the mismatched settings in the log; older releases log them only with debug: true.'
     command: journalctl -u {unit.kubelet} --no-pager | grep -iE 'configuration mismatched|CriticalControlArgs' | tail

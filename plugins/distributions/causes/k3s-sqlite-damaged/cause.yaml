@@ -15,7 +15,7 @@ proof: seen etcd.log.k3s-sqlite-damaged and seen etcd.log.k3s-sqlite-damaged wit
 supports:
   - strong: seen etcd.log.k3s-sqlite-damaged within 10 minutes
 prior: 0.5
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: Stop k3s, back up server/db, and check dmesg for disk errors.
     command: >-

@@ -13,7 +13,7 @@ diagnosis: k3s logs database lock or compaction errors at least 3 times in 20 mi
 supports:
   - strong: seen etcd.log.k3s-sqlite-busy 3 times within 20 minutes
 prior: 0.2
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: Check the file sizes in server/db and the disk I/O pressure.
     command: ls -lh /var/lib/rancher/k3s/server/db; cat /proc/pressure/io

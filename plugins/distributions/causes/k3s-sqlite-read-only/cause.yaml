@@ -14,7 +14,7 @@ excludedBy: check apiserver.ready is healthy
 supports:
   - strong: seen apiserver.log.sqlite-read-only and seen apiserver.log.sqlite-read-only within 5 minutes
 prior: 0.4
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: Check the mount options for server/db, and check the kernel log for disk errors.
     command: 'findmnt -T {path.data}/server/db; lsattr {path.data}/server/db; journalctl -k -p err -n 20 --no-pager'

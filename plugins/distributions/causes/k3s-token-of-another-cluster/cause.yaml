@@ -13,7 +13,7 @@ proof: seen kubelet.log.k3s-token-other-ca and seen kubelet.log.k3s-token-other-
 supports:
   - strong: seen kubelet.log.k3s-token-other-ca within 10 minutes
 prior: 0.4
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: Verify that the server URL points to the correct cluster.
     command: grep -rshoE '^ *server:.+|^[A-Z0-9]+_URL=\S+|--server[= ]\S+' /etc/rancher/*/config.yaml* /etc/systemd/system/k3s*

@@ -14,7 +14,7 @@ proof: seen host.log.k3s-no-tunnel and seen host.log.k3s-no-tunnel within 10 min
 supports:
   - strong: seen host.log.k3s-no-tunnel within 10 minutes
 prior: 0.4
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: Load the vxlan module. If /lib/modules has no directory for the running kernel, reboot.
     command: modprobe vxlan; uname -r; ls /lib/modules

@@ -15,7 +15,7 @@ diagnosis: Flannel logs that it cannot set up flannel.1 because the VXLAN port o
 supports:
   - strong: seen cni.log.k3s-vxlan-taken and seen cni.log.k3s-vxlan-taken within 3 minutes
 prior: 0.4
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: Find the conflicting VXLAN interface.
     command: 'ip -d link show type vxlan'

@@ -14,7 +14,7 @@ proof: seen host.log.playbook-assertion and seen host.log.playbook-assertion wit
 supports:
   - strong: seen host.log.playbook-assertion and seen host.log.playbook-assertion within 10 minutes
 prior: 0.4
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: >-
       Fix the issue reported by the failed Ansible assertion. The inventory variable "ip" must be a local address of the node; use access_ip for its

@@ -15,7 +15,7 @@ proof: seen host.log.snap-profile-missing and seen host.log.snap-profile-missing
 supports:
   - strong: seen host.log.snap-profile-missing and seen host.log.snap-profile-missing within 10 minutes
 prior: 0.4
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: Load the snap-confine and MicroK8s AppArmor profiles.
     command: 'apparmor_parser --replace /var/lib/snapd/apparmor/profiles/snap-confine.* /var/lib/snapd/apparmor/profiles/snap.microk8s.*; microk8s start'

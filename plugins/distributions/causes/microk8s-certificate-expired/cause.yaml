@@ -24,7 +24,7 @@ supports:
   - {if: seen certificates.table.microk8s-expired, weight: 4}
 prior: 0.3
 explains: [apiserver]
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: Verify the system time and check which certificate has expired.
     command: date -u; microk8s refresh-certs --check

@@ -15,7 +15,7 @@ excludedBy: host.cgroup-memory-enabled is 0 or host.cgroup-v1-enabled[pids] is 0
 supports:
   - strong: seen kubelet.log.kubelite-no-kubepods within 5 minutes
 prior: 0.3
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: Check which cgroup controllers are available and which are delegated.
     command: grep . /sys/fs/cgroup/cgroup.controllers /sys/fs/cgroup/cgroup.subtree_control

@@ -16,7 +16,7 @@ proof:
 supports:
   - strong: seen etcd.log.dqlite-address within 10 minutes
 prior: 0.3
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: 'Safest option: restore the node''s old IP address and persist it in DHCP or the network configuration.'
     command: ip address add {seen.address}/PREFIX dev INTERFACE && snap restart microk8s

@@ -17,7 +17,7 @@ proof:
 supports:
   - strong: seen etcd.log.dqlite-damaged within 10 minutes
 prior: 0.3
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: Stop MicroK8s on this node and back up the datastore.
     command: microk8s stop; cp -a /var/snap/microk8s/current/var/kubernetes/backend /root/dqlite-$(date +%Y%m%d%H%M%S)

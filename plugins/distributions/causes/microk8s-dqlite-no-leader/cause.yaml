@@ -24,7 +24,7 @@ supports:
   - strong: seen etcd.log.dqlite-no-leader 3 times within 3 minutes
   - strong: seen etcd.log.dqlite-leaderless within 3 minutes and seen etcd.log.dqlite-peer-gone within 3 minutes
 prior: 0.3
-tell: [kubelet.journal, distribution.dqlite]
+decidedBy: [kubelet.journal, distribution.dqlite]
 steps:
   - text: >-
       Find the voters (Role: 0) in cluster.yaml. Start any that are down, open port 19001 between them, and revert any

@@ -18,7 +18,7 @@ supports:
   - moderate: seen etcd.log.dqlite-busy within 5 minutes and seen kubelet.log.kubelite-lease-lost within 5 minutes
   - strong: seen etcd.log.dqlite-busy 5 times within 5 minutes
 prior: 0.3
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: 'On each node, check whether dqlite saturates a CPU core or waits on disk I/O.'
     command: top -b -n 1 | head -n 15; cat /proc/pressure/io; du -sh /var/snap/microk8s/current/var/kubernetes/backend

@@ -11,7 +11,7 @@ proof: seen kubelet.log.microk8s-join-token and seen kubelet.log.microk8s-join-t
 supports:
   - strong: seen kubelet.log.microk8s-join-token and seen kubelet.log.microk8s-join-token within 10 minutes
 prior: 0.4
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: Create a new token on a cluster node, then run the printed command on the joining node.
     command: 'microk8s add-node --token-ttl 3600'

@@ -15,7 +15,7 @@ supports:
   - strong: seen network.log.microk8s-join-name and seen network.log.microk8s-join-name within 10 minutes
 prior: 0.4
 explains: [network, kubelet]
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: 'Add the joining node''s hostname to /etc/hosts on every control plane node, or to DNS.'
     command: 'echo {seen.address} {seen.name} >> /etc/hosts'

@@ -12,7 +12,7 @@ diagnosis: The node still has the node.cloudprovider.kubernetes.io/uninitialized
 supports:
   - strong: seen workloads.text.uninitialized
 prior: 0.4
-tell: [workloads.pods]
+decidedBy: [workloads.pods]
 steps:
   - text: Check that a cloud controller pod is running and read its log.
     command: 'kubectl get pods -A | grep -i cloud'

@@ -27,7 +27,7 @@ proof:
             - seen static-pods.log.rke2-flag-refused in [controller-manager.log]
             - static-pods.running[kube-controller-manager] is false and static-pods.control-plane is true
 prior: 0.5
-tell: [kubelet.journal, distribution.settings]
+decidedBy: [kubelet.journal, distribution.settings]
 steps:
   - text: Find the invalid flag in the RKE2 config (search without the leading dashes).
     command: grep -rn -A8 -e '-arg:' {path.config}*

@@ -20,7 +20,7 @@ proof:
 supports:
   - strong: seen host.log.rke2-exec-denied within 10 minutes
 prior: 0.4
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: Check fapolicyd, mount options, and SELinux denials.
     command: >-

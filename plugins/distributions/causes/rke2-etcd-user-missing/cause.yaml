@@ -13,7 +13,7 @@ proof: seen kubelet.log.rke2-no-etcd-user and seen kubelet.log.rke2-no-etcd-user
 supports:
   - strong: seen kubelet.log.rke2-no-etcd-user within 10 minutes
 prior: 0.4
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: Create the etcd group and user, then restart rke2-server.
     command: groupadd -rf etcd; id etcd || useradd -r -M -g etcd -s /sbin/nologin etcd; systemctl restart rke2-server

@@ -13,7 +13,7 @@ diagnosis: The service log shows a 401 response to a /cacerts request in the las
 supports:
   - strong: seen kubelet.log.rke2-cacerts-refused and seen kubelet.log.rke2-cacerts-refused within 10 minutes
 prior: 0.4
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: >-
       Set "server: https://SERVER:9345" in config.yaml (for k3s, use port 6443 of a k3s server) and restart the service.

@@ -14,7 +14,7 @@ proof: seen runtime.log.rke2-shim-gone and seen runtime.log.rke2-shim-gone withi
 supports:
   - strong: seen runtime.log.rke2-shim-gone within 10 minutes
 prior: 0.4
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: Recreate all pods on the node, then upgrade to the latest patch release.
     command: rke2-killall.sh; systemctl start {unit.kubelet}

@@ -17,7 +17,7 @@ supports:
   - strong: seen certificates.text.rancher-probes and seen certificates.text.probe-expired
 prior: 0.4
 explains: [runtime]
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: Check when the controller manager and scheduler certificates expire.
     command: 'for c in {path.pki}/kube-*/kube-*.crt; do openssl x509 -noout -enddate -in $c; done'

@@ -14,7 +14,7 @@ diagnosis: The unit is not active, and its ExecStartPre check for nm-cloud-setup
 proof: distribution.service exists and seen kubelet.log.nm-cloud-check-failed and not kubelet.unit-active is active
 excludedBy: network.rule matches "lookup 30[0-9]{3}\b"
 prior: 0.5
-tell: [host.kubernetes-services]
+decidedBy: [host.kubernetes-services]
 steps:
   - text: Disable nm-cloud-setup and its timer. RKE2 or k3s tries to start again automatically.
     command: systemctl disable --now nm-cloud-setup.service; systemctl disable --now nm-cloud-setup.timer

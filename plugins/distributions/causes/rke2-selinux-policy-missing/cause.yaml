@@ -16,7 +16,7 @@ excludedBy: seen kubelet.log.rancher-is-up or host.selinux in [permissive, disab
 supports:
   - strong: seen host.log.selinux-policy-absent and seen etcd.log.store-untested within 2 minutes
 prior: 0.4
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: Check the SELinux mode and denials.
     command: 'getenforce; ausearch -m avc -ts recent | tail'

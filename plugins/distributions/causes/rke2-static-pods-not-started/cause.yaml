@@ -18,7 +18,7 @@ supports:
   - moderate: seen kubelet.log.rke2-pod-awaited 9 times and seen kubelet.log.rke2-pod-awaited within 1 minutes
   - moderate: seen kubelet.log.rke2-pod-awaited 9 times and kubelet.unit-active is activating and kubelet.started below now-10m
 prior: 0.05
-tell: [kubelet.journal, kubelet.unit]
+decidedBy: [kubelet.journal, kubelet.unit]
 steps:
   - text: Check the kubelet and containerd logs.
     command: tail -n 50 {path.kubelet-log} {path.runtime-log}

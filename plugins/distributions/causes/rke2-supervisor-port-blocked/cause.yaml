@@ -17,7 +17,7 @@ proof:
     - {fact: network.connection, subject: 'server *:9345', where: otherNode, in: [timed-out, refused, no-route, unreachable]}
 prior: 0.5
 explains: [firewall, kubelet]
-tell: [firewall.rules, network.connect]
+decidedBy: [firewall.rules, network.connect]
 steps:
   - text: Allow 9345/tcp from the other nodes in your firewall manager. The nodes reconnect automatically.
     command: firewall-cmd --permanent --add-port=9345/tcp && firewall-cmd --reload || ufw allow 9345/tcp || iptables -I INPUT -p tcp --dport 9345 -j ACCEPT

@@ -27,7 +27,7 @@ contradicts:
   - strong: seen host.log.cgroup-dirs-exhausted
   - strong: host.etcd-disk-used-percent below 90
 prior: 0.25
-tell: [host.disks, etcd.log]
+decidedBy: [host.disks, etcd.log]
 steps:
   - text: Find what is using the disk space.
     command: df -h {path.etcd-data}; df -i {path.etcd-data}; du -xh --max-depth=2 /var | sort -h | tail -20

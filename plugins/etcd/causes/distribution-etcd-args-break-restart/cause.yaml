@@ -17,7 +17,7 @@ supports:
   - strong: seen etcd.log.temporary-etcd
   - moderate: seen etcd.text.listen-argument
 prior: 0.45
-tell: [kubelet.installed, etcd.log]
+decidedBy: [kubelet.installed, etcd.log]
 steps:
   - text: Find the etcd-arg entries in the k3s or RKE2 configuration.
     command: grep -n -A8 'etcd-arg' /etc/rancher/*/config.yaml /etc/systemd/system/k3s.service

@@ -13,7 +13,7 @@ supports:
   - strong: seen etcd.log.cluster-id within 10 minutes
   - moderate: seen etcd.log.member-removed
 prior: 0.1
-tell: [etcd.log, etcd.status]
+decidedBy: [etcd.log, etcd.status]
 steps:
   - text: >-
       List the etcd members from the healthy nodes. Confirm that the failing member is the new one and does not hold the cluster's data.

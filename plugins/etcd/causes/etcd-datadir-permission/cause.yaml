@@ -26,7 +26,7 @@ supports:
 contradicts:
   - moderate: host.selinux is enforcing and host.selinux-denials above 0
 prior: 0.1
-tell: [etcd.log, etcd.manifest, host.security]
+decidedBy: [etcd.log, etcd.manifest, host.security]
 steps:
   - text: >-
       Check the owner and mode of the data directory, and which user etcd runs as (runAsUser in the manifest, otherwise

@@ -20,7 +20,7 @@ contradicts:
   - moderate: seen etcd.log.crc-release and seen etcd.log.crc
   - moderate: seen etcd.log.wal-no-space
 prior: 0.3
-tell: [etcd.log]
+decidedBy: [etcd.log]
 steps:
   - text: 'Stop etcd: move etcd.yaml out of the manifests directory and wait for the process to exit.'
     command: mv {path.manifests}/etcd.yaml /root/ && while pidof etcd; do sleep 1; done

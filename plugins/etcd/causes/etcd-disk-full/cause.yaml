@@ -12,7 +12,7 @@ supports:
   - strong: seen etcd.log.disk-full within 10 minutes
   - hint: seen host.log.no-space within 10 minutes
 prior: 0.25
-tell: [host.disks, etcd.log]
+decidedBy: [host.disks, etcd.log]
 steps:
   - text: Find what is using the disk space.
     command: df -h {path.etcd-data}; df -i {path.etcd-data}; du -xh --max-depth=2 /var | sort -h | tail -20

@@ -44,7 +44,7 @@ contradicts:
   - strong: seen kubelet.log.cgroup-path
   - hint: seen kubelet.log.sandbox-changed
 prior: 0.15
-tell: [etcd.health, kubelet.journal, etcd.manifest]
+decidedBy: [etcd.health, kubelet.journal, etcd.manifest]
 steps:
   - text: Verify that the etcd member on this node is healthy.
     command: curl -s 'http://127.0.0.1:2381/health?serializable=true'

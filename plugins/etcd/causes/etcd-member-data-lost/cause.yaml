@@ -21,7 +21,7 @@ supports:
 contradicts:
   - strong: etcd.health-value is "true"
 prior: 0.2
-tell: [etcd.log, etcd.status]
+decidedBy: [etcd.log, etcd.status]
 steps:
   - text: 'List the etcd members on a healthy node: they must have quorum without the failed member.'
     command: ETCDCTL_API=3 etcdctl --endpoints=https://127.0.0.1:2379 --cacert={path.etcd-ca-cert} --cert={path.etcd-server-cert} --key={path.etcd-server-key} member list -w table

@@ -31,7 +31,7 @@ contradicts:
   - hint: seen etcd.log.says-slow-disk
   - hint: seen etcd.log.corrupt
 prior: 0.2
-tell: [etcd.status, etcd.log]
+decidedBy: [etcd.status, etcd.log]
 steps:
   - text: Check the state of this member. This works without a quorum.
     command: crictl exec $(crictl ps --name '^etcd$' -q | head -n 1) etcdctl --endpoints https://127.0.0.1:2379 --cacert {path.etcd-ca-cert} --cert {path.etcd-server-cert} --key {path.etcd-server-key} endpoint status -w table

@@ -19,7 +19,7 @@ proof:
     - etcd.manifest-file is absent
     - not etcd.health-value exists
 prior: 0.2
-tell: [etcd.manifest]
+decidedBy: [etcd.manifest]
 steps:
   - text: 'Find out when and why etcd was stopped: a restore may be in progress.'
     command: journalctl -u etcd -n 30 --no-pager

@@ -19,7 +19,7 @@ excludedBy: etcd.unit-active in [active, inactive] or etcd.manifest-file is pres
 supports:
   - strong: seen etcd.log.bad-setting and seen etcd.log.unit-started
 prior: 0.2
-tell: [etcd.log, etcd.manifest]
+decidedBy: [etcd.log, etcd.manifest]
 steps:
   - text: >-
       Fix the reported variable in the etcd environment file. With Kubespray, also update the inventory, or the next run

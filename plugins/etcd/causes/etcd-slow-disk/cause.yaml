@@ -47,7 +47,7 @@ supports:
   - moderate: etcd.fsync-slow-count above 100
   - hint: seen etcd.log.says-slow-disk and (seen etcd.log.election or seen etcd.log.no-leader)
 prior: 0.25
-tell: [etcd.writes, etcd.health, etcd.log, host.memory]
+decidedBy: [etcd.writes, etcd.health, etcd.log, host.memory]
 steps:
   - text: Check for other I/O load on the disk.
     command: iostat -x 2 5; cat /proc/pressure/io

@@ -32,7 +32,7 @@ contradicts:
   - moderate: seen etcd.log.cluster-id
   - moderate: seen etcd.log.member-refused and seen certificates.log.expired
 prior: 0.2
-tell: [etcd.status]
+decidedBy: [etcd.status]
 steps:
   - text: For the next steps, define a shell function that runs etcdctl in the etcd container.
     command: etcdctl() { crictl exec $(crictl ps --name '^etcd$' -q | head -n 1) etcdctl --endpoints https://127.0.0.1:2379 --cacert {path.etcd-ca-cert} --cert {path.etcd-server-cert} --key {path.etcd-server-key} "$@"; }

@@ -45,7 +45,7 @@ supports:
             - etcd.version in [3.5.0, 3.5.1, 3.5.2]
         - seen etcd.log.inconsistent or etcd.alarms contains CORRUPT
 prior: 0.1
-tell: [etcd.manifest, etcd.log]
+decidedBy: [etcd.manifest, etcd.log]
 steps:
   - text: 'Stop etcd: move etcd.yaml out of the manifests directory and wait for the process to exit.'
     command: mv {path.manifests}/etcd.yaml /root/ && while pidof etcd; do sleep 1; done

@@ -26,7 +26,7 @@ excludedBy:
 supports:
   - strong: seen etcd.log.kine
 prior: 0.35
-tell: [network.connect, kubelet.installed]
+decidedBy: [network.connect, kubelet.installed]
 steps:
   - text: Find the database error in the k3s log.
     command: journalctl -u k3s --no-pager | grep -E 'level=(fatal|error)' | tail -n 5

@@ -21,7 +21,7 @@ supports:
   - {if: seen host.log.apparmor-attr, weight: 1.5}
   - {if: host.apparmor is enabled and host.apparmor-parser is missing, weight: 2}
 prior: 0.1
-tell: [host.security, runtime.journal]
+decidedBy: [host.security, runtime.journal]
 steps:
   - text: Install the AppArmor tools.
     command: apt-get install apparmor || zypper install apparmor-parser

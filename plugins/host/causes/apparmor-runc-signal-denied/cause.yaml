@@ -15,7 +15,7 @@ supports:
   - strong: seen host.log.apparmor-signal
   - strong: seen host.log.unable-to-signal
 prior: 0.1
-tell: [host.kernel-log, host.security, kubelet.journal]
+decidedBy: [host.kernel-log, host.security, kubelet.journal]
 steps:
   - text: Check the kernel log for signals denied by AppArmor.
     command: journalctl -k --grep 'apparmor.*DENIED.*signal' | tail

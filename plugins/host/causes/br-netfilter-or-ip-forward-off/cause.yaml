@@ -33,7 +33,7 @@ excludedBy:
     - host.sysctl[net.ipv4.ip_forward] is 1 and connectivity.drop[bridge-netfilter] does not exist
 prior: 0.15
 explains: [cni, kube-proxy]
-tell: [host.kernel-settings]
+decidedBy: [host.kernel-settings]
 steps:
   - text: Load br_netfilter and set ip_forward and bridge-nf-call-iptables to 1.
     command: modprobe br_netfilter && sysctl -w net.ipv4.ip_forward=1 net.bridge.bridge-nf-call-iptables=1

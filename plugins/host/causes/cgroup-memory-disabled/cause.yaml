@@ -18,7 +18,7 @@ supports:
   - strong: check host.cgroups is failed
   - strong: seen host.log.cgroup-memory within 10 minutes
 prior: 0.1
-tell: [host.cgroup]
+decidedBy: [host.cgroup]
 steps:
   - text: Check the kernel command line and confirm that the memory controller is missing.
     command: cat /proc/cmdline; cat /sys/fs/cgroup/cgroup.controllers 2>/dev/null || grep memory /proc/cgroups

@@ -19,7 +19,7 @@ supports:
   - strong: seen host.log.pids-missing
   - strong: host.kernel-option[CGROUP_PIDS] is missing
 prior: 0.3
-tell: [host.cgroup, host.kernel-options]
+decidedBy: [host.cgroup, host.kernel-options]
 steps:
   - text: Find pids in /proc/cgroups; the last column must be 1.
     command: grep pids /proc/cgroups; zgrep CGROUP_PIDS /proc/config.gz

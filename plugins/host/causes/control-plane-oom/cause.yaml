@@ -39,7 +39,7 @@ supports:
   - moderate: host.memory-total-kb below 1740800
   - hint: runtime.churning-pod-count at least 3
 prior: 0.3
-tell: [host.kernel-log, host.memory]
+decidedBy: [host.kernel-log, host.memory]
 steps:
   - text: Find the top memory consumers.
     command: ps -eo rss,comm --sort=-rss | head

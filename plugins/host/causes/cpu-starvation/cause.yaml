@@ -28,7 +28,7 @@ contradicts:
   - strong: host.pressure-io at least 40
 prior: 0.05
 explains: [etcd.disk]
-tell: [host.memory, host.storage]
+decidedBy: [host.memory, host.storage]
 steps:
   - text: Find the top CPU consumers.
     command: ps -eo pid,pcpu,comm --sort=-pcpu | head -n 15; cat /proc/pressure/cpu /proc/pressure/io

@@ -17,7 +17,7 @@ supports:
   - strong: seen host.log.cpu-level
 prior: 0.1
 explains: [calico-node, cni]
-tell: [host.system]
+decidedBy: [host.system]
 steps:
   - text: Check which x86-64 levels the CPU supports.
     command: /lib64/ld-linux-x86-64.so.2 --help | grep x86-64-v

@@ -30,7 +30,7 @@ supports:
   - hint: runtime.churning-pod-count at least 3
 prior: 0.3
 explains: [kubelet]
-tell: [host.disks]
+decidedBy: [host.disks]
 steps:
   - text: Find what is using the disk space.
     command: df -h; du -xh --max-depth=2 /var | sort -h | tail -20

@@ -21,7 +21,7 @@ supports:
 contradicts:
   - strong: seen host.log.card
 prior: 0.3
-tell: [host.kernel-log, host.storage, host.disks]
+decidedBy: [host.kernel-log, host.storage, host.disks]
 steps:
   - text: Check the kernel log for disk errors.
     command: journalctl -k --no-pager | grep -iE 'i/o error|medium error|unrecovered|ata[0-9].*failed|nvme' | tail -n 40

@@ -18,7 +18,7 @@ supports:
   - if: seen host.text.all-were-off and (seen host.text.of-k3s or seen host.text.of-rke2) and seen etcd.log.store-untested
     weight: 1.2
 prior: 0.3
-tell: [kubelet.installed, host.system]
+decidedBy: [kubelet.installed, host.system]
 steps:
   - text: Check the log to see which server this node is waiting for.
     command: journalctl -u k3s -u rke2-server --no-pager | grep -E 'level=(fatal|error)' | tail -n 20

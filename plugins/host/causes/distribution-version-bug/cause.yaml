@@ -17,7 +17,7 @@ supports:
 contradicts:
   - strong: seen etcd.log.corrupt
 prior: 0.2
-tell: [kubelet.installed, kubelet.version]
+decidedBy: [kubelet.installed, kubelet.version]
 steps:
   - text: Look up the installed version in the release notes and issue tracker.
     command: k3s --version || rke2 --version || snap list microk8s || k0s version

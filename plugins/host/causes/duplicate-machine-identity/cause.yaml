@@ -22,7 +22,7 @@ supports:
 excludedBy: host.instance same as host.instance of another node
 prior: 0.15
 explains: [kubelet]
-tell: [host.identity, network.addresses]
+decidedBy: [host.identity, network.addresses]
 steps:
   - text: Compare machine-id, product_uuid, MAC, and hostname across nodes.
     command: cat /etc/machine-id /sys/class/dmi/id/product_uuid; ip link; hostname

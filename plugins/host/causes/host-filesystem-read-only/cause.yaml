@@ -24,7 +24,7 @@ contradicts:
   - strong: host.read-only-mount does not exist
   - strong: seen kube-proxy.log.conntrack-refused
 prior: 0.2
-tell: [host.disks, host.kernel-log]
+decidedBy: [host.disks, host.kernel-log]
 steps:
   - text: List read-only mounts and check the kernel log for earlier errors.
     command: grep -E '[ ,](ro|emergency_ro|shutdown)[ ,]' /proc/mounts; journalctl -k --no-pager | grep -iE 'remount|i/o error|ext4-fs|xfs' | tail -n 20

@@ -16,7 +16,7 @@ supports:
   - strong: host.steal-percent at least 10
   - hint: seen host.log.stall-more
 prior: 0.25
-tell: [host.system, host.memory]
+decidedBy: [host.system, host.memory]
 steps:
   - text: Check CPU steal in the st column of vmstat.
     command: vmstat 1 10

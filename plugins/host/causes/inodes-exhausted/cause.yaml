@@ -19,7 +19,7 @@ proof: host.inodes-used-percent at least 95
 excludedBy: host.etcd-inodes-used-percent at least 99 and check etcd.answering is failed
 prior: 0.3
 explains: [kubelet]
-tell: [host.disks]
+decidedBy: [host.disks]
 steps:
   - text: Find the directories with the most files.
     command: du --inodes -x --max-depth=4 {subject} | sort -n | tail -20

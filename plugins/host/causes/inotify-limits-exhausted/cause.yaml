@@ -21,7 +21,7 @@ supports:
   - moderate: seen host.log.too-many-files within 60 minutes
   - strong: seen host.log.inotify within 10 minutes
 prior: 0.15
-tell: [host.kernel-settings, kubelet.journal]
+decidedBy: [host.kernel-settings, kubelet.journal]
 steps:
   - text: Raise the fs.inotify limits.
     command: sysctl -w fs.inotify.max_user_instances=8192 fs.inotify.max_user_watches=1048576

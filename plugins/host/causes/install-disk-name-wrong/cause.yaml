@@ -13,7 +13,7 @@ proof: seen host.log.install-disk
 supports:
   - strong: seen host.log.install-disk
 prior: 0.3
-tell: [host.storage]
+decidedBy: [host.storage]
 steps:
   - text: List the node's disks.
     command: talosctl get disks --insecure --nodes ADDRESS || lsblk -d -o NAME,SIZE,MODEL

@@ -15,7 +15,7 @@ proof: seen host.log.installer-host-key
 supports:
   - strong: seen host.log.installer-host-key
 prior: 0.4
-tell: [network.connect]
+decidedBy: [network.connect]
 steps:
   - text: Check the host key fingerprint from the node's console.
     command: 'ssh-keygen -l -f /etc/ssh/ssh_host_ed25519_key.pub'

@@ -23,7 +23,7 @@ supports:
 contradicts:
   - moderate: host.steal-percent at least 10
 prior: 0.3
-tell: [host.kernel-log, host.system]
+decidedBy: [host.kernel-log, host.system]
 steps:
   - text: Check the kernel log from the previous boot.
     command: journalctl -k -b -1 --no-pager | grep -iE 'stall|lockup|blocked for|panic|BUG' | tail -n 40

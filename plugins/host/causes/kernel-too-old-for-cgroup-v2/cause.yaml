@@ -22,7 +22,7 @@ supports:
   - moderate: seen host.log.kernel-refused
   - moderate: seen host.log.kernel-old and seen host.log.cgroup2-host
 prior: 0.15
-tell: [host.system, host.cgroup, runtime.journal]
+decidedBy: [host.system, host.cgroup, runtime.journal]
 steps:
   - text: Check the kernel and cgroup versions.
     command: uname -r; stat -fc %T /sys/fs/cgroup

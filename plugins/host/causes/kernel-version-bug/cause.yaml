@@ -19,7 +19,7 @@ supports:
   - moderate: seen host.log.unregister-netdevice
   - moderate: seen host.log.unregister-netdevice and seen host.log.kernel-310
 prior: 0.25
-tell: [host.system, host.kernel-log, kube-proxy.log]
+decidedBy: [host.system, host.kernel-log, kube-proxy.log]
 steps:
   - text: List the running and installed kernels.
     command: uname -r; ls /boot/vmlinuz-*

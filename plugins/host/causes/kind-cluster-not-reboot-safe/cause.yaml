@@ -15,7 +15,7 @@ supports:
   - strong: seen host.text.kind-node and seen host.text.restarted and (seen apiserver.log.client-refused or seen apiserver.log.refused or seen network.log.no-route or seen certificates.log.wrong-name)
   - hint: seen host.text.kind-node and seen host.text.restarted
 prior: 0.45
-tell: [network.addresses]
+decidedBy: [network.addresses]
 steps:
   - text: Check whether the node IP addresses changed.
     command: docker network inspect kind | grep -E '"(Name|IPv4Address)"'

@@ -18,7 +18,7 @@ supports:
   - strong: host.cgroup-count at least 60000
   - hint: seen host.log.kernel-310
 prior: 0.1
-tell: [host.cgroup, host.kernel-log]
+decidedBy: [host.cgroup, host.kernel-log]
 steps:
   - text: Check the memory cgroup count.
     command: grep memory /proc/cgroups

@@ -13,7 +13,7 @@ diagnosis: The systemd unit of a Kubernetes component is enabled but inactive.
 proof: host.kubernetes-service is inactive
 prior: 0.2
 explains: [etcd]
-tell: [host.kubernetes-services]
+decidedBy: [host.kubernetes-services]
 steps:
   - text: Check the journal for what stopped the service.
     command: journalctl -u {subject} -n 30 --no-pager

@@ -19,7 +19,7 @@ supports:
   - strong: host.runc-symbol-missing exists
   - hint: seen host.log.libseccomp-old-version
 prior: 0.1
-tell: [host.runtime-base, runtime.journal]
+decidedBy: [host.runtime-base, runtime.journal]
 steps:
   - text: Run runc manually to see the error.
     command: runc --version

@@ -18,7 +18,7 @@ supports:
   - moderate: seen host.log.host-unreachable and (seen workloads.text.node-not-ready or seen host.log.stopped-posting)
 prior: 0.2
 explains: [kubelet]
-tell: [network.connect]
+decidedBy: [network.connect]
 steps:
   - text: Ping the node from another host on the same network.
     command: ping -c 3 ADDRESS; ip neigh show ADDRESS

@@ -17,7 +17,7 @@ supports:
   - hint: seen host.text.small-machine and seen apiserver.log.refused
   - strong: seen host.text.small-machine and (seen host.text.starved or seen apiserver.log.etcd-timeout or seen apiserver.log.crawling)
 prior: 0.3
-tell: [host.system, host.memory]
+decidedBy: [host.system, host.memory]
 steps:
   - text: Check the CPU count and memory.
     command: nproc; free -m

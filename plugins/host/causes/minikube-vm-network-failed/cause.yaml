@@ -14,7 +14,7 @@ proof: seen host.log.minikube-network
 supports:
   - strong: seen host.log.minikube-network
 prior: 0.35
-tell: [firewall.services, network.addresses]
+decidedBy: [firewall.services, network.addresses]
 steps:
   - text: List the libvirt networks and start the one named in the error.
     command: virsh --connect qemu:///system net-list --all; virsh --connect qemu:///system net-start default

@@ -26,7 +26,7 @@ supports:
   - strong: host.xfs-ftype is 0
   - hint: seen host.log.unusual-file-system
 prior: 0.15
-tell: [host.runtime-base, host.kernel-log, runtime.plugins]
+decidedBy: [host.runtime-base, host.kernel-log, runtime.plugins]
 steps:
   - text: Check the file system that stores the images.
     command: df -T {path.runtime-data}; xfs_info {path.runtime-data} | grep ftype; dmesg | grep -i overlay

@@ -19,7 +19,7 @@ supports:
   - strong: seen host.log.proc-sys-read-only
   - moderate: seen host.text.in-lxc and seen host.log.proc-sys-read-only
 prior: 0.4
-tell: [host.kernel-settings, kubelet.journal]
+decidedBy: [host.kernel-settings, kubelet.journal]
 steps:
   - text: Check the /proc mount options and whether the node is a container.
     command: grep ' /proc' /proc/mounts; systemd-detect-virt -c

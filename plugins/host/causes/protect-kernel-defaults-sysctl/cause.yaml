@@ -26,7 +26,7 @@ supports:
   - strong: check host.kernel-defaults is failed
   - hint: seen host.log.protect-kernel-setting
 prior: 0.2
-tell: [host.kernel-settings, kubelet.config, kubelet.journal]
+decidedBy: [host.kernel-settings, kubelet.config, kubelet.journal]
 steps:
   - text: Write the required sysctls to a file in /etc/sysctl.d and apply them.
     command: printf 'vm.overcommit_memory = 1\nvm.panic_on_oom = 0\nkernel.panic = 10\nkernel.panic_on_oops = 1\nkernel.keys.root_maxkeys = 1000000\nkernel.keys.root_maxbytes = 25000000\n' >> /etc/sysctl.d/90-kubelet.conf && sysctl --system

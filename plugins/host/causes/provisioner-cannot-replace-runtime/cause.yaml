@@ -14,7 +14,7 @@ diagnosis: The package manager reports a conflict between runtime packages, such
 supports:
   - strong: seen host.log.runtime-conflict
 prior: 0.3
-tell: [host.packages, runtime.units]
+decidedBy: [host.packages, runtime.units]
 steps:
   - text: List the installed runtime packages.
     command: rpm -qa 2>/dev/null | grep -E 'podman|buildah|runc|containerd|docker'; dpkg -l | grep -E 'runc|containerd|docker'

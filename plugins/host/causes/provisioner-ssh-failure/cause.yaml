@@ -16,7 +16,7 @@ excludedBy: seen host.log.installer-got-in or seen host.log.installer-host-key
 supports:
   - strong: seen host.log.installer-ssh
 prior: 0.3
-tell: [network.connect]
+decidedBy: [network.connect]
 steps:
   - text: 'SSH to the node manually with the installer''s user and key.'
     command: ssh -v -i KEY USER@HOST true

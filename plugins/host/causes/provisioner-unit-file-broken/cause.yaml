@@ -14,7 +14,7 @@ diagnosis: systemd reports a unit error such as "bad unit file setting" or a mis
 supports:
   - strong: seen host.log.unit-broken
 prior: 0.3
-tell: [kubelet.unit-files, host.units]
+decidedBy: [kubelet.unit-files, host.units]
 steps:
   - text: Find the invalid line with systemd-analyze verify.
     command: systemd-analyze verify kubelet.service containerd.service

@@ -14,7 +14,7 @@ proof: host.run-used-percent at least 99
 supports:
   - strong: seen host.log.run-full
 prior: 0.1
-tell: [host.disks]
+decidedBy: [host.disks]
 steps:
   - text: Find and remove what is filling /run.
     command: du -xah /run | sort -h | tail

@@ -25,7 +25,7 @@ supports:
         - seen host.log.cni-install-denied
         - any: [seen host.log.selinux-enforcing, seen host.log.selinux-named, seen host.log.avc-container]
 prior: 0.15
-tell: [host.security, cni.agent-log]
+decidedBy: [host.security, cni.agent-log]
 steps:
   - text: Check the audit log for SELinux denials on CNI files.
     command: ausearch -m avc -ts recent | grep -E 'cni|net.d'

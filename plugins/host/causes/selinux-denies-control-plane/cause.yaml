@@ -30,7 +30,7 @@ supports:
 contradicts:
   - strong: seen host.log.avc-cni
 prior: 0.15
-tell: [host.security]
+decidedBy: [host.security]
 steps:
   - text: Check the AVC denials and directory labels.
     command: ausearch -m avc -ts recent; ls -ldZ {path.kubernetes} {path.etcd-data} {path.kubelet}

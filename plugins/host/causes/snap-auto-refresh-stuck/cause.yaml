@@ -13,7 +13,7 @@ supports:
   - strong: seen host.log.snap-change
   - strong: seen host.log.snap-disabled
 prior: 0.35
-tell: [host.units]
+decidedBy: [host.units]
 steps:
   - text: 'Find the stuck operation in "snap changes".'
     command: snap changes; snap tasks --last=auto-refresh

@@ -15,7 +15,7 @@ supports:
   - strong: seen host.text.card-replaced
   - hint: seen host.log.input-output
 prior: 0.35
-tell: [host.kernel-log, host.storage]
+decidedBy: [host.kernel-log, host.storage]
 steps:
   - text: Check the kernel log for MMC and USB errors.
     command: journalctl -k --no-pager | grep -iE 'mmc|usb.*reset|uas|i/o error' | tail -n 40

@@ -20,7 +20,7 @@ supports:
   - strong: seen kubelet.log.config-version
 prior: 0.35
 explains: [kubelet, scheduler, apiserver, controller-manager, kube-proxy]
-tell: [scheduler.log, apiserver.log, kube-proxy.log]
+decidedBy: [scheduler.log, apiserver.log, kube-proxy.log]
 steps:
   - text: Find the config file path in the component's flags.
     command: grep -nE 'config|policy-file' {path.manifests}/*.yaml

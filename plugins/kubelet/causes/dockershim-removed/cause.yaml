@@ -26,7 +26,7 @@ supports:
 contradicts:
   - strong: kubelet.version-minor below 24
 prior: 0.3
-tell: [kubelet.version, kubelet.flags, runtime.sockets]
+decidedBy: [kubelet.version, kubelet.flags, runtime.sockets]
 steps:
   - text: Check the kubelet version and its runtime socket.
     command: kubelet --version; cat {path.kubelet-flags}; grep -i endpoint {path.kubelet-config}

@@ -27,7 +27,7 @@ supports:
   - {if: seen kubelet.log.name-taken, weight: 4}
   - moderate: host.host-name same as host.host-name of another node
 prior: 0.3
-tell: [host.system, host.identity]
+decidedBy: [host.system, host.identity]
 steps:
   - text: Compare each hostname and machine-id with the cluster's node list.
     command: hostname; cat /etc/machine-id; kubectl get nodes -o wide

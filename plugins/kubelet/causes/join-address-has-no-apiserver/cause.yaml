@@ -18,7 +18,7 @@ supports:
   - moderate: seen kubelet.log.supervisor-503
   - moderate: seen kubelet.text.disable-apiserver
 prior: 0.25
-tell: [network.connect, kubelet.kubeconfig]
+decidedBy: [network.connect, kubelet.kubeconfig]
 steps:
   - text: Check the roles of the node that the agent's "server:" field points to.
     command: kubectl get nodes; grep -rn 'disable-apiserver' /etc/rancher/*/config.yaml

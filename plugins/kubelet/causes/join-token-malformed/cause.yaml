@@ -16,7 +16,7 @@ proof: seen kubelet.log.token-form
 supports:
   - strong: seen kubelet.log.token-form
 prior: 0.3
-tell: [kubelet.installed]
+decidedBy: [kubelet.installed]
 steps:
   - text: >-
       Compare the token length on this node and on the server: a kubeadm token has 23 characters; a k3s token starts with K10.

@@ -17,7 +17,7 @@ supports:
   - strong: seen kubelet.log.yaml-fatal and (seen host.text.of-k3s or seen host.text.of-rke2)
   - hint: seen kubelet.log.k3s-config and host.file.changed[{path.kubernetes}/*.yaml] at least now-1d
 prior: 0.35
-tell: [kubelet.installed]
+decidedBy: [kubelet.installed]
 steps:
   - text: Check the last fatal error in the service log.
     command: journalctl -u k3s -u rke2-server -u k3s-agent -u rke2-agent --no-pager | grep -E 'level=fatal|Usage|not defined' | tail -n 5

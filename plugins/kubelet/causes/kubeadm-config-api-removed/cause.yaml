@@ -17,7 +17,7 @@ supports:
   - strong: seen kubelet.log.kubeadm-old-config
   - strong: seen kubelet.log.kubeadm-unknown-config
 prior: 0.2
-tell: [kubelet.installed, kubelet.version]
+decidedBy: [kubelet.installed, kubelet.version]
 steps:
   - text: Check the kubeadm version.
     command: kubeadm version -o short

@@ -28,7 +28,7 @@ contradicts:
   - moderate: seen apiserver.log.loopback-refused and not seen kubelet.text.local-server
   - hint: static-pods.control-plane is true
 prior: 0.1
-tell: [kubelet.kubeconfig, network.listeners, network.balancer]
+decidedBy: [kubelet.kubeconfig, network.listeners, network.balancer]
 steps:
   - text: Find the port in the "server:" field of kubelet.conf and check whether anything is listening on it.
     command: 'grep server: {path.kubelet-kubeconfig}; ss -lntp | grep -E ''6443|8443'''

@@ -19,7 +19,7 @@ supports:
 contradicts:
   - strong: kubelet.healthz is ok
 prior: 0.25
-tell: [kubelet.unit, kubelet.journal]
+decidedBy: [kubelet.unit, kubelet.journal]
 steps:
   - text: Check the ExecStart path and the binary's permissions and type.
     command: systemctl cat {unit.kubelet} | grep ExecStart; ls -l /usr/bin/kubelet; file /usr/bin/kubelet

@@ -26,7 +26,7 @@ supports:
 contradicts:
   - strong: kubelet.healthz is ok
 prior: 0.2
-tell: [kubelet.journal, host.cgroup]
+decidedBy: [kubelet.journal, host.cgroup]
 steps:
   - text: 'Check the cgroup version: cgroup2fs means v2.'
     command: stat -fc %T /sys/fs/cgroup

@@ -37,7 +37,7 @@ contradicts:
   - strong: kubelet.version-minor at least 19
   - strong: kubelet.healthz is ok
 prior: 0.2
-tell: [kubelet.version, host.cgroup, kubelet.journal]
+decidedBy: [kubelet.version, host.cgroup, kubelet.journal]
 steps:
   - text: Check the cgroup version (cgroup2fs means v2) and the kubelet version.
     command: stat -fc %T /sys/fs/cgroup; kubelet --version

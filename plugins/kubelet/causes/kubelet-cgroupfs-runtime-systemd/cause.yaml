@@ -30,7 +30,7 @@ contradicts:
   - strong: runtime.cgroup-driver is cgroupfs
 prior: 0.3
 explains: [static-pods, cni, kube-proxy, tigera-operator]
-tell: [kubelet.config, runtime.config]
+decidedBy: [kubelet.config, runtime.config]
 steps:
   - text: Compare the kubelet and runtime cgroup drivers.
     command: grep cgroupDriver {path.kubelet-config}; containerd config dump | grep SystemdCgroup

@@ -30,7 +30,7 @@ supports:
 contradicts:
   - strong: kubelet.healthz is ok
 prior: 0.3
-tell: [kubelet.named-files, kubelet.journal]
+decidedBy: [kubelet.named-files, kubelet.journal]
 steps:
   - text: Check which files are missing from the PKI directory.
     command: ls -l {path.pki}/

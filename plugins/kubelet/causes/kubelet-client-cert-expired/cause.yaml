@@ -31,7 +31,7 @@ contradicts:
   - moderate: seen certificates.table.apiserver-expired
   - strong: kubelet.client-certificate-expired is false
 prior: 0.3
-tell: [kubelet.client-certificate]
+decidedBy: [kubelet.client-certificate]
 steps:
   - text: Check the client certificate's expiration date.
     command: openssl x509 -noout -subject -enddate -in {path.kubelet-client-cert}

@@ -18,7 +18,7 @@ supports:
 contradicts:
   - strong: seen kubelet.log.bootstrapped
 prior: 0.2
-tell: [kubelet.client-certificate]
+decidedBy: [kubelet.client-certificate]
 steps:
   - text: Generate a new kubelet.conf for this node on a control plane node.
     command: kubeadm kubeconfig user --org system:nodes --client-name system:node:{node} > /root/kubelet.conf

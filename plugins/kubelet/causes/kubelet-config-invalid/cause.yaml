@@ -38,7 +38,7 @@ contradicts:
   - moderate: seen kubelet.log.endpoint-empty
   - strong: kubelet.healthz is ok
 prior: 0.2
-tell: [kubelet.config, kubelet.journal]
+decidedBy: [kubelet.config, kubelet.journal]
 steps:
   - text: Find the invalid config line reported in the kubelet log.
     command: journalctl -u {unit.kubelet} -n 20 --no-pager | grep -i config

@@ -42,7 +42,7 @@ contradicts:
   - strong: kubelet.endpoint-socket exists
   - strong: runtime.unit-active in [inactive, failed]
 prior: 0.2
-tell: [kubelet.named-files, kubelet.flags, kubelet.config, runtime.sockets]
+decidedBy: [kubelet.named-files, kubelet.flags, kubelet.config, runtime.sockets]
 steps:
   - text: Compare the configured runtime endpoint with the existing sockets.
     command: grep -rn -i 'container-\?runtime-\?endpoint' {path.kubelet-flags} {path.kubelet-config} /etc/default/kubelet; ls -l /run/containerd/containerd.sock /run/crio/crio.sock /run/cri-dockerd.sock

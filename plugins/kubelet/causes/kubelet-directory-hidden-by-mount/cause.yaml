@@ -17,7 +17,7 @@ proof:
 supports:
   - strong: host.filesystem[{path.kubelet}] exists and kubelet.config-present is false
 prior: 0.3
-tell: [host.disks, kubelet.config]
+decidedBy: [host.disks, kubelet.config]
 steps:
   - text: Bind-mount the root filesystem (/) and list the files hidden under the mount point.
     command: mkdir -p /mnt/beneath && mount --bind / /mnt/beneath && ls -la /mnt/beneath{path.kubelet}

@@ -42,7 +42,7 @@ contradicts:
   - {if: seen kubelet.log.typed-by-hand, weight: 2}
   - {if: kubelet.healthz is ok, weight: 2}
 prior: 0.3
-tell: [runtime.docker-info, kubelet.config]
+decidedBy: [runtime.docker-info, kubelet.config]
 steps:
   - text: Compare the kubelet and runtime cgroup drivers.
     command: docker info 2>/dev/null | grep -i 'cgroup driver'; grep cgroupDriver {path.kubelet-config}

@@ -14,7 +14,7 @@ proof: seen kubelet.log.kmsg and seen kubelet.log.kmsg within 2 minutes
 supports:
   - strong: seen kubelet.log.kmsg and seen kubelet.log.kmsg within 2 minutes
 prior: 0.4
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: Check whether the node is a container or the kubelet unit's settings hide /dev/kmsg.
     command: 'systemd-detect-virt -c; ls -l /dev/kmsg; systemctl show {unit.kubelet} -p PrivateDevices,ProtectKernelLogs,InaccessiblePaths,DevicePolicy'

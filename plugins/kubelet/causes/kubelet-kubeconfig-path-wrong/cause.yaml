@@ -13,7 +13,7 @@ diagnosis: The kubelet logs that its kubeconfig is a directory or does not exist
 supports:
   - strong: seen kubelet.log.kubeconfig-directory
 prior: 0.35
-tell: [kubelet.unit-files, kubelet.flags, kubelet.kubeconfig]
+decidedBy: [kubelet.unit-files, kubelet.flags, kubelet.kubeconfig]
 steps:
   - text: Compare the kubeconfig flags in the unit with the files on disk.
     command: systemctl cat {unit.kubelet} | grep -n kubeconfig; ls -ld {path.kubernetes}/*.conf

@@ -24,7 +24,7 @@ supports:
   - moderate: seen kubelet.log.services-never-read
   - strong: seen kubelet.log.asks-ahead within 10 minutes
 prior: 0.2
-tell: [kubelet.version, apiserver.manifest]
+decidedBy: [kubelet.version, apiserver.manifest]
 steps:
   - text: Upgrade the control plane first, or downgrade the kubelet to the API server version and hold the package.
     command: kubelet --version; kubectl version; kubeadm upgrade plan

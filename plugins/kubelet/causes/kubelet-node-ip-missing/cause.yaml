@@ -18,7 +18,7 @@ contradicts:
   - hint: network.advertise-address is missing
 prior: 0.2
 explains: [cni]
-tell: [kubelet.node-ip, network.addresses]
+decidedBy: [kubelet.node-ip, network.addresses]
 steps:
   - text: Find where --node-ip is set, and list the node's IP addresses.
     command: grep -rn -- --node-ip {path.kubelet-flags} /etc/default/kubelet /etc/sysconfig/kubelet; ip -o addr show
@@ -60,6 +60,6 @@ probes:
     ask: systemctl cat {unit.kubelet}; ip -brief address
     run: !file node-ip.sh
     anyOf: [ip]
-    rights: root
+    privilege: root
     seconds: 4
     kilobytes: 8

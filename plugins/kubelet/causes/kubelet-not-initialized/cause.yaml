@@ -55,7 +55,7 @@ contradicts:
   - moderate: seen kubelet.log.network-not-ready
   - hint: runtime.churning-pod-count at least 0
 prior: 0.3
-tell: [kubelet.installed, kubelet.kubeconfig]
+decidedBy: [kubelet.installed, kubelet.kubeconfig]
 steps:
   - text: Run the kubeadm preflight checks.
     command: kubeadm init phase preflight

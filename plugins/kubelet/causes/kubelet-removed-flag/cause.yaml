@@ -31,7 +31,7 @@ contradicts:
   - strong: seen static-pods.log.server-flag
   - strong: kubelet.healthz is ok
 prior: 0.3
-tell: [kubelet.journal, kubelet.flags, kubelet.unit-files]
+decidedBy: [kubelet.journal, kubelet.flags, kubelet.unit-files]
 steps:
   - text: Find the file that sets the unknown kubelet flag.
     command: grep -rsn -- {seen.flag} {path.kubelet-flags} /etc/default/kubelet /etc/sysconfig/kubelet /etc/systemd/system/kubelet.service.d /usr/lib/systemd/system/kubelet.service.d

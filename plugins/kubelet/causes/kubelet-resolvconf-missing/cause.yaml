@@ -23,7 +23,7 @@ contradicts:
   - strong: kubelet.named-file[resolvConf] is present
 prior: 0.2
 explains: [static-pods, cni, kube-proxy, tigera-operator]
-tell: [kubelet.named-files, kubelet.config, kubelet.journal]
+decidedBy: [kubelet.named-files, kubelet.config, kubelet.journal]
 steps:
   - text: Check resolvConf and which resolv.conf files exist.
     command: grep -i resolvConf {path.kubelet-config}; ls -lL /run/systemd/resolve/resolv.conf /etc/resolv.conf

@@ -12,7 +12,7 @@ diagnosis: 'The kubelet is inactive, and the systemd log shows another unit star
 proof: kubelet.unit-active is inactive and host.kubelet-stopper exists
 supports:
   - strong: host.kubelet-stopper exists
-tell: [host.units-log]
+decidedBy: [host.units-log]
 steps:
   - text: Check the commands and triggers of the unit that stops the kubelet.
     command: systemctl cat {host.kubelet-stopper}; systemctl list-timers --all
@@ -36,7 +36,7 @@ probes:
     ask: journalctl -b --no-pager -o short-iso _PID=1 -n 100
     run: !file units-log.sh
     anyOf: [journalctl]
-    rights: root
+    privilege: root
     syntax: text
     kilobytes: 64
     keep: tail

@@ -24,7 +24,7 @@ supports:
   - hint: seen kubelet.log.node-silent
   - strong: kubelet.unit-active is inactive
 prior: 0.2
-tell: [kubelet.unit]
+decidedBy: [kubelet.unit]
 steps:
   - text: Start the kubelet and enable it at boot.
     command: systemctl unmask {unit.kubelet} && systemctl enable --now {unit.kubelet}

@@ -17,7 +17,7 @@ supports:
   - hint: seen host.text.older-is-well
   - strong: seen kubelet.log.panics
 prior: 0.2
-tell: [kubelet.version, kubelet.journal]
+decidedBy: [kubelet.version, kubelet.journal]
 steps:
   - text: Restart the kubelet as a temporary workaround.
     command: systemctl restart {unit.kubelet}

@@ -19,7 +19,7 @@ supports:
   - moderate: seen kubelet.log.crisocket-timeout and not seen kubelet.log.kubeadm-gave-up
   - moderate: seen kubelet.text.joined-before and seen kubelet.log.crisocket-timeout
 prior: 0.3
-tell: [kubelet.installed, kubelet.kubeconfig, kubelet.client-certificate]
+decidedBy: [kubelet.installed, kubelet.kubeconfig, kubelet.client-certificate]
 steps:
   - text: List the leftover files and their timestamps.
     command: ls -lR --time-style=long-iso {path.kubernetes} {path.kubelet-pki} {path.etcd-data}

@@ -14,7 +14,7 @@ proof: seen kubelet.log.label-refused and seen kubelet.log.label-refused within 
 supports:
   - strong: seen kubelet.log.label-refused
 prior: 0.35
-tell: [kubelet.flags, kubelet.journal]
+decidedBy: [kubelet.flags, kubelet.journal]
 steps:
   - text: Find where --node-labels is set.
     command: grep -rn node-labels {path.kubelet-flags} /etc/default/kubelet /etc/sysconfig/kubelet /etc/systemd/system/kubelet.service.d /etc/rancher 2>/dev/null

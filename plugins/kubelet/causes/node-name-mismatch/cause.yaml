@@ -27,7 +27,7 @@ supports:
   - strong: seen kubelet.log.node-object-gone
   - hint: kubelet.client-name differs from host.host-name and not kubelet.hostname-override exists
 prior: 0.2
-tell: [kubelet.client-certificate, kubelet.journal, kubelet.flags]
+decidedBy: [kubelet.client-certificate, kubelet.journal, kubelet.flags]
 steps:
   - text: Compare the hostname, --hostname-override and the certificate subject.
     command: hostname; grep -o 'hostname-override=[^ "]*' {path.kubelet-flags}; openssl x509 -noout -subject -in {path.kubelet-client-cert}; kubectl get nodes

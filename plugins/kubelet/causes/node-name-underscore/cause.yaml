@@ -14,7 +14,7 @@ proof: seen kubelet.log.name-underscore and seen kubelet.log.name-underscore wit
 supports:
   - strong: seen kubelet.log.name-underscore and seen kubelet.log.name-underscore within 2 minutes
 prior: 0.4
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: Set a hostname without underscores and restart the kubelet.
     command: 'hostnamectl set-hostname NAME && systemctl restart {unit.kubelet}'

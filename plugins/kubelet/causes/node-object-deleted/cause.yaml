@@ -11,7 +11,7 @@ impact: The node is missing from kubectl get nodes. Its pods are deleted, and no
 diagnosis: The kubelet's node status update failed with "not found" at least twice in the last 5 minutes.
 supports:
   - strong: seen kubelet.log.node-deleted 2 times within 5 minutes
-tell: [kubelet.journal]
+decidedBy: [kubelet.journal]
 steps:
   - text: Check whether the node is in the cluster's node list.
     command: kubectl get nodes -o wide

@@ -33,7 +33,7 @@ supports:
   - {if: seen kubelet.log.feature-gate-refused, weight: 4}
   - {if: seen kubelet.log.feature-gate-kubeadm, weight: 2.5}
 prior: 0.3
-tell: [kubelet.journal, apiserver.log, kubelet.config, static-pods.manifests]
+decidedBy: [kubelet.journal, apiserver.log, kubelet.config, static-pods.manifests]
 steps:
   - text: Find where the feature gate is set.
     command: grep -rn {seen.gate} {path.manifests} {path.kubelet-config} {path.kubelet-flags} /etc/default/kubelet

@@ -24,7 +24,7 @@ supports:
   - moderate: seen kubelet.log.typed-by-hand and seen kubelet.log.docker-cgroup-mismatch
   - strong: kubelet.process-count at least 2 and seen kubelet.log.port-taken
 prior: 0.1
-tell: [kubelet.process, kubelet.journal, kubelet.unit]
+decidedBy: [kubelet.process, kubelet.journal, kubelet.unit]
 steps:
   - text: Stop the second kubelet (Ctrl-C in its terminal) and check the service log.
     command: journalctl -u {unit.kubelet} -n 100 --no-pager

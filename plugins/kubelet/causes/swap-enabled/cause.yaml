@@ -33,7 +33,7 @@ supports:
 contradicts:
   - strong: kubelet.healthz is ok
 prior: 0.3
-tell: [kubelet.journal, host.memory]
+decidedBy: [kubelet.journal, host.memory]
 steps:
   - text: List the swap devices and check that the node has enough memory without them.
     command: cat /proc/swaps; free -m

@@ -25,7 +25,7 @@ supports:
   - hint: seen kube-proxy.log.ipvs-mode
   - moderate: check kube-proxy.ipvs-modules is degraded
 prior: 0.2
-tell: [kube-proxy.log, host.kernel-settings, kube-proxy.health]
+decidedBy: [kube-proxy.log, host.kernel-settings, kube-proxy.health]
 steps:
   - text: Check that the ip_vs and nf_conntrack modules and the ipset tool are available.
     command: lsmod | grep -E 'ip_vs|nf_conntrack'; ipset --version

@@ -9,7 +9,7 @@ proof: &captured kube-proxy.ipvs-address same as network.primary-address of anot
 supports:
   - moderate: seen kube-proxy.text.ipvs-addresses and seen kube-proxy.text.external-address
 prior: 0.3
-tell: [network.addresses]
+decidedBy: [network.addresses]
 steps:
   - text: 'Remove the address from externalIPs or the load balancer pool, then from kube-ipvs0.'
     command: 'ip address del {kube-proxy.ipvs-address}/32 dev kube-ipvs0'

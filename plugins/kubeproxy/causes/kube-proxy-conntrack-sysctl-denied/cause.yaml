@@ -16,7 +16,7 @@ supports:
   - strong: seen kube-proxy.log.conntrack-refused
   - hint: seen kube-proxy.log.conntrack
 prior: 0.2
-tell: [kube-proxy.log]
+decidedBy: [kube-proxy.log]
 steps:
   - text: 'In the conntrack section of the kube-proxy ConfigMap, set maxPerCore: 0 and min: 0 so that kube-proxy does not change the limits.'
     command: kubectl -n kube-system edit configmap kube-proxy

@@ -11,7 +11,7 @@ proof:
     - given not kube-proxy.mode in [ipvs, nftables]
     - kube-proxy.cluster-ips[iptables*] above 0 and kube-proxy.service-hook does not exist
 explains: [kube-proxy, connectivity.api, connectivity.dns]
-tell: [firewall.rules]
+decidedBy: [firewall.rules]
 steps:
   - text: 'Restart the kube-proxy pod on {node}, and correct the script or tool that removed the rule.'
     command: 'kubectl -n kube-system delete pod -l k8s-app=kube-proxy --field-selector spec.nodeName={node}'

@@ -29,7 +29,7 @@ supports:
 contradicts:
   - strong: kube-proxy.healthz is 200 and not check kube-proxy.server is failed
 prior: 0.2
-tell: [kube-proxy.log, kube-proxy.health]
+decidedBy: [kube-proxy.log, kube-proxy.health]
 steps:
   - text: Check the "server:" field in the kube-proxy ConfigMap.
     command: kubectl -n kube-system get configmap kube-proxy -o yaml | grep -E 'server:|kubeconfig:'

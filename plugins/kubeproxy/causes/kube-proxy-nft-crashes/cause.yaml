@@ -12,7 +12,7 @@ excludedBy: cni.program-count exists and not seen kube-proxy.log.nft-crash withi
 supports:
   - strong: seen kube-proxy.log.nft-crash
 prior: 0.3
-tell: [kube-proxy.log]
+decidedBy: [kube-proxy.log]
 steps:
   - text: 'Compare the nft versions on the node and in the image.'
     command: 'nft --version; kubectl -n kube-system exec ds/kube-proxy -- nft --version'

@@ -10,7 +10,7 @@ diagnosis: The running kube-proxy did not find its Node, and it fails its health
 proof: seen kube-proxy.log.node-not-found and kube-proxy.node-eligible is false
 prior: 0.1
 explains: [kube-proxy.healthy]
-tell: [kube-proxy.log, kube-proxy.health]
+decidedBy: [kube-proxy.log, kube-proxy.health]
 steps:
   - text: 'Set --hostname-override=$(NODE_NAME) in the kube-proxy DaemonSet, with NODE_NAME from spec.nodeName.'
     command: kubectl -n kube-system edit daemonset kube-proxy

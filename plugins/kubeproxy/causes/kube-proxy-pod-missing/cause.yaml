@@ -14,7 +14,7 @@ proof:
 excludedBy: cni.agent-network is cilium or check runtime.running is failed or kube-proxy.pod-waiting exists on any node
 prior: 0.4
 explains: [kube-proxy, connectivity.api, connectivity.dns, connectivity.services]
-tell: [kube-proxy.health]
+decidedBy: [kube-proxy.health]
 steps:
   - text: 'Make the nodeSelector, affinity and tolerations of the DaemonSet include the node.'
     command: 'kubectl -n kube-system edit daemonset kube-proxy'

@@ -24,7 +24,7 @@ proof:
 explains: [kube-proxy, connectivity.api, connectivity.dns, connectivity.services]
 supports:
   - strong: check kube-proxy.rules-written is failed
-tell: [firewall.rules]
+decidedBy: [firewall.rules]
 steps:
   - text: Configure the firewall (/etc/nftables.conf) to flush only its own tables, then restart kube-proxy.
     command: 'grep -n flush /etc/nftables.conf'

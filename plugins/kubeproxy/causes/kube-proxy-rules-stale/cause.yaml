@@ -14,7 +14,7 @@ proof:
 excludedBy: check kube-proxy.healthy is failed or seen kube-proxy.log.api within 2 minutes or coredns.traffic-policy is Local on any node
 prior: 0.3
 explains: [connectivity.dns]
-tell: [firewall.rules]
+decidedBy: [firewall.rules]
 steps:
   - text: 'Restart kube-proxy on the node so that it rewrites all rules.'
     command: 'kubectl -n kube-system delete pod -l k8s-app=kube-proxy --field-selector spec.nodeName={node}'

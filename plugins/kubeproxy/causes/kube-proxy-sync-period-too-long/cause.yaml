@@ -8,7 +8,7 @@ diagnosis: minSyncPeriod is a minute or more, and kube-proxy has pending changes
 proof: kube-proxy.slow-sync same as kube-proxy.mode and kube-proxy.pending-changes exists
 prior: 0.1
 explains: [kube-proxy.healthy, connectivity.api, connectivity.dns, connectivity.services]
-tell: [kube-proxy.health]
+decidedBy: [kube-proxy.health]
 steps:
   - text: 'Set minSyncPeriod to 1s and syncPeriod to 30s, then restart kube-proxy.'
     command: kubectl -n kube-system edit configmap kube-proxy && kubectl -n kube-system rollout restart daemonset kube-proxy

@@ -10,7 +10,7 @@ supports:
   - moderate: seen kube-proxy.text.udp-flows
 prior: 0.2
 explains: [kube-proxy.udp-flows]
-tell: [firewall.rules]
+decidedBy: [firewall.rules]
 steps:
   - text: 'Delete the UDP conntrack entries of the Service. If they return, upgrade kube-proxy.'
     command: 'conntrack -D -p udp --orig-dst {subject}'

@@ -17,7 +17,7 @@ proof:
     - seen kubelet.log.api-refused
 prior: 0.2
 explains: [network, kubelet]
-tell: [network.names]
+decidedBy: [network.names]
 steps:
   - text: In /etc/hosts, map the API server hostname to the IP address of the control plane node.
   - text: Check the address that the hostname resolves to.

@@ -9,7 +9,7 @@ diagnosis: Test packets are lost, and a setting on their path prevents ARP resol
 proof: connectivity.drop-location[arp] exists and connectivity.drop-evidence[arp] exists
 prior: 0.3
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'Revert this setting, also in /etc/sysctl.d or the network manager.'
 sources: ['https://docs.kernel.org/networking/ip-sysctl.html']

@@ -11,7 +11,7 @@ proof: connectivity.drop-location[bridge-netfilter] exists and connectivity.drop
 excludedBy: host.sysctl[net.bridge.bridge-nf-call-iptables] is 0 and cni.plugin-types matches "^(bridge|flannel)$"
 prior: 0.3
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'Load br_netfilter and set this sysctl to 1, also in /etc/modules-load.d and /etc/sysctl.d.'
 sources: ['https://docs.kernel.org/networking/ip-sysctl.html']

@@ -9,7 +9,7 @@ diagnosis: Test packets are lost, and the bridge lacks the pod gateway address.
 proof: connectivity.drop-location[gateway-address] exists and connectivity.drop-evidence[gateway-address] exists
 prior: 0.3
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'Add the address to the bridge, with the prefix length of the pod subnet.'
 sources: ['https://man7.org/linux/man-pages/man8/ip-address.8.html']

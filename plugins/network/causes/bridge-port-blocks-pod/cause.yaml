@@ -9,7 +9,7 @@ diagnosis: Test packets are lost, and a bridge port setting blocks their path.
 proof: connectivity.drop-location[bridge-port] exists and connectivity.drop-evidence[bridge-port] exists
 prior: 0.3
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'Compare the port with those of working pods.'
     command: 'bridge -d link; bridge vlan; bridge fdb'

@@ -8,7 +8,7 @@ diagnosis: 'Test packets are dropped at the end of a tier in the chain of a host
 proof: connectivity.host-chain same as connectivity.policy-chain[*] and connectivity.drop-location[firewall] exists
 prior: 0.4
 explains: [connectivity, firewall.overlay]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'Allow the node and pod networks in the policy. Felix restores any rule that is changed on the node.'
     command: kubectl get hostendpoints.crd.projectcalico.org,globalnetworkpolicies.crd.projectcalico.org -o yaml

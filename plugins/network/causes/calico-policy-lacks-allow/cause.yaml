@@ -9,7 +9,7 @@ diagnosis: 'The only policy on a denied path lists specific traffic to deny, and
 supports:
   - strong: connectivity.only-policy same as connectivity.denylist[*] of any node and not connectivity.failed exists
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'End the policy with a Pass or Allow rule, unless it is meant to isolate the pods.'
     command: kubectl get globalnetworkpolicies.crd.projectcalico.org,networkpolicies.crd.projectcalico.org -A -o yaml

@@ -16,7 +16,7 @@ supports:
   - strong: seen network.text.local-network-privacy
 prior: 0.4
 explains: [workloads]
-tell: [network.connect]
+decidedBy: [network.connect]
 steps:
   - text: Compare the output of /usr/bin/curl and kubectl.
     command: /usr/bin/curl -k https://API_SERVER:6443/version; kubectl version

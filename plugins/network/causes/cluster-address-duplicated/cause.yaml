@@ -10,7 +10,7 @@ proof: connectivity.drop-location[duplicate-address] exists and connectivity.dro
 excludedBy: connectivity.drop-location[duplicate-address] contains "pod " and connectivity.duplicate-ip exists on any node
 prior: 0.3
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'Remove the address from this interface and from the configuration that assigns it.'
 sources: ['https://man7.org/linux/man-pages/man8/ip-address.8.html']

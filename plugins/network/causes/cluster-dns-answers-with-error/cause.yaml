@@ -22,7 +22,7 @@ excludedBy:
     - coredns.corefile-mistake exists on any node or check workloads.cluster-domain is failed or apiserver.livez is 0 on any node
 prior: 0.3
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'Compare the zone of the kubernetes plugin in the Corefile with the kubelet clusterDomain.'
     command: 'kubectl -n kube-system get configmap coredns -o yaml'

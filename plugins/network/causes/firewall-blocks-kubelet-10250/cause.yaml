@@ -29,7 +29,7 @@ supports:
   - strong: firewall.blocks[10250] exists and not firewall.blocks[6443] exists
 prior: 0.3
 explains: [workloads]
-tell: [firewall.rules, apiserver.objects, network.connect]
+decidedBy: [firewall.rules, apiserver.objects, network.connect]
 steps:
   - text: Test port 10250 from a control plane node.
     command: curl -k --max-time 5 https://{node}:10250/healthz

@@ -90,7 +90,7 @@ contradicts:
   - strong: seen network.text.host-down
   - strong: check firewall.ports is healthy
 prior: 0.35
-tell: [firewall.rules, network.connect]
+decidedBy: [firewall.rules, network.connect]
 steps:
   - text: Check the blocking rule, its counters and the active firewall service.
     command: iptables -L INPUT -v -n --line-numbers; systemctl is-active firewalld ufw nftables

@@ -20,7 +20,7 @@ supports:
   - strong: firewall.catch-all exists and kubelet.healthz matches "Connection timed out after"
 prior: 0.4
 explains: [firewall, kubelet]
-tell: [firewall.rules, kubelet.healthz]
+decidedBy: [firewall.rules, kubelet.healthz]
 steps:
   - text: Check the DROP rule and its counter.
     command: 'iptables-save -c -t filter | grep -v KUBE-'

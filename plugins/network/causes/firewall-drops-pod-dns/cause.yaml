@@ -11,7 +11,7 @@ diagnosis: A rule in the forward chain drops traffic to port 53, and its packet 
 supports:
   - strong: check firewall.dns is failed
 explains: [coredns]
-tell: [firewall.rules]
+decidedBy: [firewall.rules]
 steps:
   - text: Before the drop rule, add a rule that allows traffic to the pod CIDR on port 53.
     command: 'nft -a list ruleset | grep ''dport 53'''

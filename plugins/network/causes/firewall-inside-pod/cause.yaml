@@ -9,7 +9,7 @@ diagnosis: Test packets are lost, and a firewall rule inside the pod matches the
 proof: connectivity.drop-location[pod-firewall] exists and connectivity.drop-evidence[pod-firewall] exists
 prior: 0.3
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'Recreate the pod, so that the CNI plugin sets up its network again.'
     command: 'kubectl -n NAMESPACE delete pod POD'

@@ -23,7 +23,7 @@ excludedBy:
         - firewall.forward-drops exists and host.sysctl[net.ipv4.ip_forward] is 1 and cni.plugin-types matches "^(bridge|ptp|flannel)$"
 prior: 0.3
 explains: [connectivity, firewall.overlay]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'Allow the node and pod networks before the rule, in the tool that manages the firewall on {node}. Remove the rule only if nothing else needs it.'
 sources: ['https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/']

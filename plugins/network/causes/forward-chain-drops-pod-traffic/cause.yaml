@@ -41,7 +41,7 @@ excludedBy:
     - not (connectivity.drop-evidence[firewall] is "-P FORWARD DROP" and connectivity.drop-location[firewall] contains "iptables filter FORWARD")
 prior: 0.25
 explains: [cni, kube-proxy]
-tell: [firewall.rules, host.kernel-settings]
+decidedBy: [firewall.rules, host.kernel-settings]
 steps:
   - text: Check the FORWARD policy, its counters and the pod CIDR.
     command: iptables -L FORWARD -v -n | head -20; grep -h cluster-cidr {path.manifests}/kube-controller-manager.yaml

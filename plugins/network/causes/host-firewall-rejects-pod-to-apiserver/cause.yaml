@@ -32,7 +32,7 @@ contradicts:
   - strong: seen network.log.no-default-route
 prior: 0.3
 explains: [cni, kube-proxy]
-tell: [firewall.rules, firewall.services, coredns.log]
+decidedBy: [firewall.rules, firewall.services, coredns.log]
 steps:
   - text: Check whether the REJECT rule counter is increasing.
     command: iptables -L INPUT -v -n --line-numbers | grep -i reject; firewall-cmd --list-all-zones 2>/dev/null | grep -B2 -A8 active

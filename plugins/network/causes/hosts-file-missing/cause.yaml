@@ -10,7 +10,7 @@ diagnosis: /etc/hosts does not exist on the node.
 proof: network.absent-file is /etc/hosts
 prior: 0.1
 explains: [network, kubelet]
-tell: [network.names]
+decidedBy: [network.names]
 steps:
   - text: Restore /etc/hosts from a backup if there is one, or recreate it.
     command: ls -l /etc/hosts*; [ -e /etc/hosts ] || printf '127.0.0.1 localhost\n::1 localhost\n' > /etc/hosts

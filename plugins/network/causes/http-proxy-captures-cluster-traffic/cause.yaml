@@ -44,7 +44,7 @@ supports:
   - hint: network.proxy exists
 prior: 0.2
 explains: [network, kubelet]
-tell: [network.proxies]
+decidedBy: [network.proxies]
 steps:
   - text: 'Find proxy variables in the systemd units, /etc/environment and the static pod manifests.'
     command: systemctl show {unit.kubelet} containerd docker crio -p Environment; grep -ri _proxy /etc/environment {path.manifests}

@@ -9,7 +9,7 @@ diagnosis: Test packets are lost, and an IPsec policy matches them while xfrm er
 proof: connectivity.drop-location[ipsec] exists and connectivity.drop-evidence[ipsec] exists
 prior: 0.3
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'Restore the IPsec connection, or delete the policy if it is no longer needed.'
 sources: ['https://man7.org/linux/man-pages/man8/ip-xfrm.8.html']

@@ -24,7 +24,7 @@ contradicts:
   - moderate: seen firewall.log.incompatible-table
 prior: 0.2
 explains: [cni, kube-proxy]
-tell: [firewall.rules]
+decidedBy: [firewall.rules]
 steps:
   - text: Compare the legacy and nf_tables rule sets.
     command: iptables-legacy-save | grep -c -E 'KUBE|cali'; iptables-nft-save | grep -c -E 'KUBE|cali'

@@ -13,7 +13,7 @@ diagnosis: >-
 proof: check network.local-balancer is failed
 prior: 0.2
 explains: [network, kubelet]
-tell: [network.local-balancer, apiserver.health]
+decidedBy: [network.local-balancer, apiserver.health]
 steps:
   - text: Set the control plane addresses in the "server" lines of the load balancer configuration.
     command: vi {network.local-balancer-file}
@@ -59,5 +59,5 @@ probes:
     run: !file local-balancer.sh
     seconds: 8
     kilobytes: 8
-    rights: root
+    privilege: root
     anyOf: [curl]

@@ -15,7 +15,7 @@ supports:
   - strong: check network.localhost is failed
 prior: 0.1
 explains: [network, kubelet]
-tell: [network.names]
+decidedBy: [network.names]
 steps:
   - text: Check what localhost resolves to, and review /etc/hosts and /etc/nsswitch.conf.
     command: getent ahosts localhost; grep -n localhost /etc/hosts; grep '^hosts' /etc/nsswitch.conf

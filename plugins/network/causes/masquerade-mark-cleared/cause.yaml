@@ -8,7 +8,7 @@ diagnosis: A test packet loses its mark and returns to its pod without source NA
 proof: connectivity.drop-location[unmarked] exists and connectivity.drop-evidence[unmarked] exists
 prior: 0.3
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'Give the rule a mask that leaves out the bit of kube-proxy, as in --set-xmark 0x10/0xff.'
 sources: ['https://kubernetes.io/docs/reference/config-api/kube-proxy-config.v1alpha1/']

@@ -9,7 +9,7 @@ diagnosis: Test packets are lost, and a NAT rule that kube-proxy does not own ma
 proof: connectivity.drop-location[nat] exists and connectivity.drop-evidence[nat] exists
 prior: 0.3
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'Remove the rule or exempt cluster traffic from it, also in the script or tool that adds it.'
 sources: ['https://man7.org/linux/man-pages/man8/iptables-extensions.8.html']

@@ -9,7 +9,7 @@ diagnosis: Test packets are lost, and a rule ends NAT processing before the kube
 proof: connectivity.drop-location[nat-skipped] exists and connectivity.drop-evidence[nat-skipped] exists
 prior: 0.3
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'Remove the rule or exempt cluster traffic from it, also in the script or tool that adds it.'
 sources: ['https://man7.org/linux/man-pages/man8/iptables-extensions.8.html']

@@ -17,7 +17,7 @@ supports:
   - strong: firewall.incompatible-table exists
 prior: 0.2
 explains: [felix, cni, kube-proxy]
-tell: [firewall.rules, cni.agent-log]
+decidedBy: [firewall.rules, cni.agent-log]
 steps:
   - text: Find the nft rules that iptables cannot read, and note their handles.
     command: nft -a list table ip filter; nft -a list table ip nat

@@ -9,7 +9,7 @@ diagnosis: Test packets are lost, and the neighbor entry for the next hop has th
 proof: connectivity.drop-location[neighbor] exists and connectivity.drop-evidence[neighbor] exists
 prior: 0.3
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'Delete the entry with ip neighbor del, and remove it from the configuration that adds it.'
 sources: ['https://man7.org/linux/man-pages/man8/ip-neighbour.8.html']

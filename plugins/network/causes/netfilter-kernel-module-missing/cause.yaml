@@ -23,7 +23,7 @@ contradicts:
   - moderate: seen firewall.log.legacy-tables
 prior: 0.2
 explains: [felix, cni, kube-proxy]
-tell: [host.kernel-settings, kube-proxy.log]
+decidedBy: [host.kernel-settings, kube-proxy.log]
 steps:
   - text: Try loading the netfilter modules for the running kernel.
     command: uname -r; ls /lib/modules; modprobe -a ip_tables iptable_nat xt_comment nf_conntrack nft_fib_inet

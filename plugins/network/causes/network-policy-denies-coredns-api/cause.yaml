@@ -9,7 +9,7 @@ diagnosis: CoreDNS answers with errors, and a policy in kube-system denies the A
 supports:
   - strong: connectivity.system-api-policy exists and connectivity.failed[dns-pod] contains bad-answer
 explains: [connectivity, coredns]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: Allow egress to the addresses and port of the API servers.
     command: kubectl -n kube-system get networkpolicy -o yaml

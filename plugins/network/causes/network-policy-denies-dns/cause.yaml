@@ -10,7 +10,7 @@ diagnosis: A policy allows other traffic but not DNS over UDP, or a policy in ku
 supports:
   - strong: connectivity.dns-policy exists and check connectivity.dns is failed and not connectivity.failed[dns-*] exists
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: Allow port 53 over both UDP and TCP in the policy.
     command: kubectl get networkpolicy -A -o yaml

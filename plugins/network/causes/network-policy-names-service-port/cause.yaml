@@ -10,7 +10,7 @@ diagnosis: 'Policies are enforced, and those that select the pods allow the port
 supports:
   - strong: connectivity.denying-policy same as connectivity.policy-port[*] of any node and not connectivity.failed exists
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'Allow the targetPort in the policy.'
     command: kubectl get networkpolicy -A -o yaml

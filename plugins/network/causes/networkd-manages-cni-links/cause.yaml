@@ -14,7 +14,7 @@ supports:
   - strong: network.networkd-setup in [configured, configuring, failed, pending]
 prior: 0.15
 explains: [cni, kube-proxy]
-tell: [network.managers]
+decidedBy: [network.managers]
 steps:
   - text: Find the .network file that matches the pod interfaces.
     command: networkctl; networkctl status 'cali*' 'lxc*' 'flannel.1' 2>/dev/null | grep -E 'Network File|State'

@@ -19,7 +19,7 @@ contradicts:
   - strong: network.rule[30350] contains "lookup main suppress_prefixlength 0"
 prior: 0.15
 explains: [cni, kube-proxy]
-tell: [network.managers]
+decidedBy: [network.managers]
 steps:
   - text: Check the state of the CNI interfaces in NetworkManager.
     command: nmcli device

@@ -19,7 +19,7 @@ contradicts:
   - strong: seen host.log.no-cloud-helper
 prior: 0.35
 explains: [network, kubelet]
-tell: [network.paths, network.managers]
+decidedBy: [network.paths, network.managers]
 steps:
   - text: Review the "ip rule" output and check whether nm-cloud-setup is enabled.
     command: ip rule; systemctl is-enabled nm-cloud-setup.service nm-cloud-setup.timer

@@ -21,7 +21,7 @@ supports:
   - strong: seen network.log.ends-without-route within 10 minutes
 prior: 0.1
 explains: [network, kubelet]
-tell: [network.addresses]
+decidedBy: [network.addresses]
 steps:
   - text: 'List the interfaces and routes; find the gateway address in your network documentation or the DHCP lease.'
     command: ip -br address; ip route; cat /run/systemd/netif/leases/* 2>/dev/null | grep ROUTER

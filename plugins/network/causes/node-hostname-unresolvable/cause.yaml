@@ -19,7 +19,7 @@ contradicts:
   - strong: seen network.log.localhost-lookup
 prior: 0.35
 explains: [network, kubelet]
-tell: [network.names]
+decidedBy: [network.names]
 steps:
   - text: Look up the hostname on the host that logged the error.
     command: getent hosts NODE

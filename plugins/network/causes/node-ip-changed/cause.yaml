@@ -44,7 +44,7 @@ contradicts:
   - strong: check etcd.answering is healthy
 prior: 0.25
 explains: [network, kubelet]
-tell: [network.addresses]
+decidedBy: [network.addresses]
 steps:
   - text: Compare the node's IP addresses with the one in the manifests and kubeconfigs.
     command: 'ip -br address; grep -rnoE -- ''--(advertise-address|listen-peer-urls|initial-cluster)=[^ ]*'' {path.manifests}; grep -n server: {path.kubernetes}/*.conf'

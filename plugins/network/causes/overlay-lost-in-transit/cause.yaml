@@ -15,7 +15,7 @@ supports:
 excludedBy: connectivity.unencapsulated-loss exists and connectivity.passed[node-to-node] exists and not connectivity.failed[node-to-node] exists
 prior: 0.3
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'Capture on both nodes while you repeat the tests. If the packets arrive, check nftables and tc on the receiver.'
     command: 'tcpdump -c 20 -ni any udp port 4789 or udp port 8472'

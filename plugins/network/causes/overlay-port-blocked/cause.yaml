@@ -23,7 +23,7 @@ supports:
 excludedBy: connectivity.located is not policy on any node
 prior: 0.2
 explains: [cni]
-tell: [firewall.rules, network.addresses]
+decidedBy: [firewall.rules, network.addresses]
 steps:
   - text: >-
       Allow the UDP port from other nodes at the top of the INPUT chain, and persist this in the tool that created the

@@ -13,7 +13,7 @@ proof:
     - network.overlay-port-holder[8472] exists and (network.link-up[flannel.*] is down or network.link-up[cilium_vxlan] is down)
 prior: 0.4
 explains: [network.overlay-links, connectivity, calico-node]
-tell: [network.listeners]
+decidedBy: [network.listeners]
 steps:
   - text: 'Find the process. If it is systemd, the port belongs to a socket unit.'
     command: ss -lunp 'sport = :4789 or sport = :8472'

@@ -8,7 +8,7 @@ diagnosis: Two Ready pods on the pod network report one address.
 proof: kubelet.client-name same as connectivity.duplicate-ip[*] of any node or host.host-name same as connectivity.duplicate-ip[*] of any node
 prior: 0.4
 explains: [connectivity]
-tell: [workloads.objects]
+decidedBy: [workloads.objects]
 steps:
   - text: 'Recreate both pods. If the IPAM reservations of the node were deleted, drain the node and recreate all its pods.'
     command: 'kubectl -n NAMESPACE delete pod POD'

@@ -9,7 +9,7 @@ diagnosis: The pod's network namespace lacks its IP address.
 proof: connectivity.no-address exists
 prior: 0.3
 explains: [connectivity]
-tell: [connectivity.endpoints]
+decidedBy: [connectivity.endpoints]
 steps:
   - text: 'Recreate the pod, so that the CNI plugin sets up its network again.'
     command: 'kubectl -n NAMESPACE delete pod POD'

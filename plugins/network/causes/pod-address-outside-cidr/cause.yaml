@@ -8,7 +8,7 @@ diagnosis: Test packets are lost, and the address of the pod is in no range that
 proof: connectivity.drop-location[pod-outside-range] exists and connectivity.drop-evidence[pod-outside-range] exists
 prior: 0.3
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: "Set the subnet in the CNI configuration to the node's podCIDR, or remove the unintended file. Then recreate the pods on the node."
     command: grep -r subnet {path.cni-config}

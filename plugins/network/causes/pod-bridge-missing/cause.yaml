@@ -8,7 +8,7 @@ diagnosis: Test packets are lost, and the node has neither the bridge nor the ga
 proof: connectivity.drop-location[bridge-missing] exists and connectivity.drop-evidence[bridge-missing] exists
 prior: 0.3
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'Recreate all pods on {node} that do not use the host network.'
     command: 'kubectl -n NAMESPACE delete pod POD'

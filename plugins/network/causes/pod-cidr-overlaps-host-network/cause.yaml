@@ -29,7 +29,7 @@ contradicts:
   - moderate: seen network.log.pod-range-in-service-range and seen network.log.service-range-given
 prior: 0.2
 explains: [network, kubelet]
-tell: [network.managers, network.addresses]
+decidedBy: [network.managers, network.addresses]
 steps:
   - text: Compare the node's routes with --cluster-cidr and --service-cluster-ip-range.
     command: ip route; grep -hoE -- '--(cluster-cidr|service-cluster-ip-range)=[^ ]*' {path.manifests}/*.yaml

@@ -10,7 +10,7 @@ diagnosis: Test packets are lost, and the pod's interface is not attached to the
 proof: connectivity.drop-location[bridge-detached] exists and connectivity.drop-evidence[bridge-detached] exists
 prior: 0.3
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'Recreate the pod, so that the CNI plugin sets up its network again.'
     command: 'kubectl -n NAMESPACE delete pod POD'

@@ -10,7 +10,7 @@ supports:
   - strong: connectivity.drop-location[no-masquerade] exists and connectivity.drop-evidence[no-masquerade] exists
 prior: 0.3
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'Enable outgoing NAT in the CNI plugin (natOutgoing, --ip-masq or ipMasq), and remove rules that bypass it.'
 sources: ['https://man7.org/linux/man-pages/man8/iptables-extensions.8.html']

@@ -9,7 +9,7 @@ proof: connectivity.gateway same as connectivity.pod-address[*]
 excludedBy: connectivity.drop[duplicate-address] exists
 prior: 0.3
 explains: [connectivity]
-tell: [connectivity.endpoints]
+decidedBy: [connectivity.endpoints]
 steps:
   - text: 'Recreate the pod, so that the CNI plugin sets up its network again.'
     command: 'kubectl -n NAMESPACE delete pod POD'

@@ -8,7 +8,7 @@ diagnosis: Test packets are lost, and the tested pods on one bridge have one MAC
 proof: connectivity.drop-location[pod-mac-shared] exists and connectivity.drop-evidence[pod-mac-shared] exists
 prior: 0.3
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'Remove the static MAC address from the pod annotations or the CNI configuration, then recreate the pods.'
 sources: ['https://www.cni.dev/plugins/current/main/bridge/']

@@ -9,7 +9,7 @@ diagnosis: Test packets are lost, and their TTL is too low for the path.
 proof: connectivity.drop-location[ttl] exists and connectivity.drop-evidence[ttl] exists
 prior: 0.3
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'Remove the rule, or restore the default TTL of 64.'
 sources: ['https://docs.kernel.org/networking/ip-sysctl.html']

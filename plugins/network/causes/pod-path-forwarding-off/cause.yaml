@@ -14,7 +14,7 @@ proof:
 excludedBy: host.sysctl[net.ipv4.ip_forward] is 0
 prior: 0.3
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'Set this sysctl to 1, and correct the file in /etc/sysctl.d or the network manager setting that turns it off.'
 sources: ['https://docs.kernel.org/networking/ip-sysctl.html']

@@ -11,7 +11,7 @@ proof: connectivity.drop-location[link-down] exists and connectivity.drop-eviden
 excludedBy: connectivity.drop-location[link-down] contains vxlan and seen calico.log.tunnel-stays-down within 1 minutes
 prior: 0.3
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'Set the interface up and restore its routes. Exclude CNI interfaces from the network manager.'
   - text: 'Restart the CNI agent pod on {node}, so that it recreates its routes and tunnel entries.'

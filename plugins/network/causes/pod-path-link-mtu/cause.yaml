@@ -10,7 +10,7 @@ diagnosis: Only large test packets are lost, and an MTU on their path is too sma
 proof: connectivity.drop-location[link-mtu] exists and connectivity.drop-evidence[link-mtu] exists
 prior: 0.3
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'Raise this MTU, or lower the CNI MTU and recreate the pods.'
 sources: ['https://man7.org/linux/man-pages/man8/ip-link.8.html']

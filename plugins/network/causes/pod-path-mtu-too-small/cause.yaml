@@ -13,7 +13,7 @@ supports:
         - connectivity.drop-location[mtu] exists
 prior: 0.3
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'Measure the path MTU to the other node.'
     command: 'tracepath -n OTHER_NODE'

@@ -10,7 +10,7 @@ supports:
   - strong: connectivity.drop-location[suspect] exists and connectivity.drop-evidence[suspect] exists
 prior: 0.3
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'Capture on {node} while you repeat the tests, to see the last interface that the packets reach.'
     command: 'tcpdump -c 40 -ni any host POD_IP'

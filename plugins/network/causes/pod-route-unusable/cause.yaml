@@ -24,7 +24,7 @@ excludedBy:
             - calico.encapsulation matches ^ipip on any node and not calico.process[bird] exists
 prior: 0.3
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'Look for an interface that is down, and for routes or rules that override those of the CNI plugin.'
     command: 'ip -br link; ip rule; ip route show table all'

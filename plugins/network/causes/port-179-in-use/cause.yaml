@@ -33,7 +33,7 @@ supports:
         - cni.agent-network is calico
 prior: 0.25
 explains: [bird, cni]
-tell: [network.listeners, cni.agent-log]
+decidedBy: [network.listeners, cni.agent-log]
 steps:
   - text: Find the process listening on port 179.
     command: ss -ltnp 'sport = :179'

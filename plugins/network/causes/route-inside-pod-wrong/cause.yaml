@@ -12,7 +12,7 @@ proof:
     - connectivity.kernel-lookup same as connectivity.verified[pod-route]
 prior: 0.3
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'Recreate the pod, so that the CNI plugin sets up its network again.'
     command: 'kubectl -n NAMESPACE delete pod POD'

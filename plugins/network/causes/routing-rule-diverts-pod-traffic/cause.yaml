@@ -12,7 +12,7 @@ proof:
     - connectivity.kernel-lookup same as connectivity.verified[routing-rule]
 prior: 0.3
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'Remove the rule or exempt cluster traffic from it, also in the script or tool that adds it.'
 sources: ['https://man7.org/linux/man-pages/man8/ip-rule.8.html']

@@ -14,7 +14,7 @@ proof:
     - connectivity.drop-location[reverse-path] exists
 prior: 0.3
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'Correct the routes so that both directions use the same interface.'
 sources: ['https://docs.kernel.org/networking/ip-sysctl.html']

@@ -16,7 +16,7 @@ contradicts:
   - strong: seen network.log.rpf-loose
 prior: 0.15
 explains: [cni, kube-proxy]
-tell: [network.managers]
+decidedBy: [network.managers]
 steps:
   - text: Compare the rp_filter value for "all" with the values on the lxc and cilium interfaces.
     command: sysctl -a 2>/dev/null | grep -E 'rp_filter' | grep -E 'all|lxc|cilium'

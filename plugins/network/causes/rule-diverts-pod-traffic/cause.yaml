@@ -10,7 +10,7 @@ diagnosis: Test packets are lost, and a rule changes or diverts them.
 proof: connectivity.drop-location[diverted] exists and connectivity.drop-evidence[diverted] exists
 prior: 0.3
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'Remove the rule or exempt cluster traffic from it, also in the script or tool that adds it.'
 sources: ['https://man7.org/linux/man-pages/man8/iptables-extensions.8.html']

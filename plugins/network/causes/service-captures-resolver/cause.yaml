@@ -10,7 +10,7 @@ diagnosis: 'A Service has UDP port 53 on a nameserver address of the node, and u
 supports:
   - strong: network.nameserver same as connectivity.captured-resolver[*] of any node and check connectivity.upstream is failed and not connectivity.passed[dns-upstream] exists
 explains: [connectivity.upstream, coredns.upstream]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'Remove the address from externalIPs. If the Service is meant to be the resolver, check its pods.'
     command: kubectl get services -A

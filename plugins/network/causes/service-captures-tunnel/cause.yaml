@@ -9,7 +9,7 @@ diagnosis: Test packets are lost, and their VXLAN packets match the rule of a Se
 proof: connectivity.drop-location[tunnel-captured] exists and connectivity.drop-evidence[tunnel-captured] exists
 prior: 0.3
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'Change the port of the Service that the rule names, or remove the node address from its externalIPs or load balancer pool.'
 sources: ['https://kubernetes.io/docs/concepts/services-networking/service/#external-ips']

@@ -12,7 +12,7 @@ supports:
 excludedBy: check workloads.cluster-dns is failed or check kube-proxy.healthy is failed
 prior: 0.3
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'Compare the failed address with the Services and their endpoints.'
     command: 'kubectl get services,endpointslices -A'

@@ -20,7 +20,7 @@ excludedBy:
         - check apiserver.live is failed on any node or check apiserver.ready is failed on any node
 prior: 0.3
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'Compare the failed address with the Services and their endpoints.'
     command: 'kubectl get services,endpointslices -A'

@@ -25,7 +25,7 @@ supports:
     weight: 1.3
 prior: 0.35
 explains: [network, kubelet]
-tell: [network.names, network.connect]
+decidedBy: [network.names, network.connect]
 steps:
   - text: Check whether the API server hostname resolves to the same address locally and in DNS.
     command: getent hosts API_NAME; nslookup API_NAME; grep -n API_NAME /etc/hosts

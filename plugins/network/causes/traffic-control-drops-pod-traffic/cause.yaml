@@ -9,7 +9,7 @@ diagnosis: Test packets are lost, and a tc counter of dropped, queued, or redire
 proof: connectivity.drop-location[traffic-control] exists and connectivity.drop-evidence[traffic-control] exists
 prior: 0.3
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'Delete the qdisc or filter with tc, or raise its limit. Check for bandwidth annotations and unfinished chaos experiments.'
 sources: ['https://man7.org/linux/man-pages/man8/tc.8.html']

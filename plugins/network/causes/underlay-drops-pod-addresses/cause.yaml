@@ -16,7 +16,7 @@ supports:
   - hint: connectivity.drop[in-transit] exists and calico.direct-routes above 0 and calico.direct-routes same as calico.remote-routes
 prior: 0.35
 explains: [connectivity]
-tell: [connectivity.results, calico.resources]
+decidedBy: [connectivity.results, calico.resources]
 steps:
   - text: 'Capture on both nodes while you repeat the tests. If the packets arrive, check nftables and tc on the receiver.'
     command: 'tcpdump -c 20 -ni any icmp'

@@ -22,7 +22,7 @@ contradicts:
   - moderate: seen network.log.nat-address-table
 prior: 0.25
 explains: [network, kubelet]
-tell: [network.addresses, network.connect]
+decidedBy: [network.addresses, network.connect]
 steps:
   - text: Compare the registered node IP with the interface addresses and the public IP.
     command: kubectl get nodes -o wide; ip -4 -br addr; curl -s https://ifconfig.me

@@ -11,7 +11,7 @@ proof: connectivity.drop-location[tunnel-missing] exists and connectivity.drop-e
 excludedBy: check cni.agent is failed or check calico.running is failed or check calico.felix is failed
 prior: 0.3
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'Restart the CNI agent pod on {node}, so that it recreates its routes and tunnel entries.'
     command: 'kubectl -n NAMESPACE delete pod CNI_AGENT_POD'

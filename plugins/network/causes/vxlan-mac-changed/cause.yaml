@@ -9,7 +9,7 @@ diagnosis: Test packets are lost, and the VXLAN device's MAC address differs fro
 proof: connectivity.drop-location[tunnel-mac] exists and connectivity.drop-evidence[tunnel-mac] exists
 prior: 0.3
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'Restore the recorded address, and set MACAddressPolicy=none for the device in a systemd .link file.'
   - text: 'Restart the CNI agent pod on {node}, so that it recreates its routes and tunnel entries.'

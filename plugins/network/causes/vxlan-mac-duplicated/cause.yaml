@@ -8,7 +8,7 @@ diagnosis: Test packets are lost, and the VXLAN devices of several nodes have on
 proof: connectivity.drop-location[tunnel-mac-shared] exists and connectivity.drop-evidence[tunnel-mac-shared] exists
 prior: 0.3
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'Give each cloned node its own /etc/machine-id, and recreate its VXLAN device with a unique MAC address.'
 sources: ['https://www.freedesktop.org/software/systemd/man/latest/systemd.link.html']

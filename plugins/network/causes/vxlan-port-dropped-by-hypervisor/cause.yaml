@@ -27,7 +27,7 @@ contradicts:
 excludedBy: connectivity.passed[node-to-node] exists and connectivity.passed[pod-to-pod] exists and not connectivity.failed exists on any node
 prior: 0.15
 explains: [cni, kube-proxy]
-tell: [network.addresses]
+decidedBy: [network.addresses]
 steps:
   - text: Capture VXLAN traffic on both nodes.
     command: tcpdump -n -i any udp port 8472 or udp port 4789

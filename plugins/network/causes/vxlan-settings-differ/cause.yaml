@@ -13,7 +13,7 @@ proof:
     - connectivity.drop-location[tunnel-mismatch] exists
 prior: 0.3
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'Configure the same VXLAN port and VNI for the CNI plugin on all nodes.'
   - text: 'Restart the CNI agent pod on {node}, so that it recreates its routes and tunnel entries.'

@@ -9,7 +9,7 @@ diagnosis: Test packets are lost, and the VXLAN device has the wrong source addr
 proof: connectivity.drop-location[tunnel-source] exists and connectivity.drop-evidence[tunnel-source] exists
 prior: 0.3
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: 'Correct the node address or interface in the CNI configuration.'
   - text: 'Restart the CNI agent pod on {node}, so that it recreates its routes and tunnel entries.'

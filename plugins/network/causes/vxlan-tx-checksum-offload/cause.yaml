@@ -23,7 +23,7 @@ supports:
   - hint: seen cni.text.cross-node
 prior: 0.2
 explains: [cni, kube-proxy]
-tell: [network.addresses]
+decidedBy: [network.addresses]
 steps:
   - text: Check for bad checksums on the receiving node.
     command: tcpdump -vv -n -i any udp port 8472 or udp port 4789 -c 20 | grep -i cksum

@@ -8,7 +8,7 @@ diagnosis: The tunnel device of the other nodes is missing, and a different devi
 proof: connectivity.drop-location[tunnel-taken] exists and connectivity.drop-evidence[tunnel-taken] exists
 prior: 0.3
 explains: [connectivity]
-tell: [connectivity.results]
+decidedBy: [connectivity.results]
 steps:
   - text: Delete the other device if it is unused, or move it to another VNI.
 sources: ['https://docs.kernel.org/networking/vxlan.html']

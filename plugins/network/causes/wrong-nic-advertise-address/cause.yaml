@@ -42,7 +42,7 @@ contradicts:
   - strong: network.advertise-address is here
 prior: 0.2
 explains: [network, kubelet]
-tell: [network.addresses]
+decidedBy: [network.addresses]
 steps:
   - text: Back up kube-apiserver.yaml outside the manifests directory.
     command: cp -a {path.manifests}/kube-apiserver.yaml /root/

@@ -19,7 +19,7 @@ supports:
 contradicts:
   - strong: runtime.unit-active is active
 prior: 0.2
-tell: [runtime.journal, runtime.config-file]
+decidedBy: [runtime.journal, runtime.config-file]
 steps:
   - text: Check the containerd log for the invalid configuration line.
     command: journalctl -u containerd -n 20 --no-pager

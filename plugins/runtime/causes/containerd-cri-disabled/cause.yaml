@@ -27,7 +27,7 @@ contradicts:
   - strong: seen runtime.log.other-endpoint
   - strong: seen runtime.log.cri-plugin-failed
 prior: 0.3
-tell: [runtime.config-file, runtime.plugins]
+decidedBy: [runtime.config-file, runtime.plugins]
 steps:
   - text: Back up the containerd configuration.
     command: cp -a {path.runtime-settings} /root/config.toml.before

@@ -23,7 +23,7 @@ supports:
 contradicts:
   - strong: runtime.cri-plugin is ok
 prior: 0.2
-tell: [runtime.plugins, runtime.journal]
+decidedBy: [runtime.plugins, runtime.journal]
 steps:
   - text: Find the rejected setting in the containerd log.
     command: journalctl -u containerd --no-pager | grep 'failed to load plugin' | tail -n 3

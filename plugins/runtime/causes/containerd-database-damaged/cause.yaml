@@ -18,7 +18,7 @@ proof: seen runtime.log.database-invalid and runtime.cri-plugin is not ok
 supports:
   - strong: seen runtime.log.database-invalid
 prior: 0.1
-tell: [runtime.journal, runtime.plugins]
+decidedBy: [runtime.journal, runtime.plugins]
 steps:
   - text: Rename the containerd data directory and reboot the node.
     command: systemctl stop {unit.kubelet} containerd && mv {path.runtime-data} {path.runtime-data}.damaged && reboot

@@ -12,7 +12,7 @@ diagnosis: The containerd unit is stuck in activating and logs "waiting for resp
 proof: seen runtime.log.database-locked and runtime.unit-active is activating
 supports:
   - strong: seen runtime.log.database-locked
-tell: [runtime.units]
+decidedBy: [runtime.units]
 steps:
   - text: Find and stop the process that holds the lock on meta.db.
     command: 'lslocks | grep meta.db'

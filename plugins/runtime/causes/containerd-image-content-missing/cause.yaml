@@ -16,7 +16,7 @@ supports:
   - strong: seen runtime.log.content-missing
 prior: 0.3
 explains: [static-pods, cni, kube-proxy, tigera-operator]
-tell: [runtime.journal, runtime.images]
+decidedBy: [runtime.journal, runtime.images]
 steps:
   - text: List incomplete images in containerd.
     command: ctr -n k8s.io images check | grep -v ' complete'

@@ -31,7 +31,7 @@ contradicts:
   - strong: runtime.cri-plugin is ok
   - moderate: runtime.version-major at least 2
 prior: 0.3
-tell: [runtime.plugin-errors, runtime.journal, runtime.config-file]
+decidedBy: [runtime.plugin-errors, runtime.journal, runtime.config-file]
 steps:
   - text: Check the status of the containerd CRI plugin.
     command: ctr plugins ls -d id==cri
@@ -60,7 +60,7 @@ probes:
     run: !file plugin-errors.sh
     anyOf: [ctr]
     syntax: crictl
-    rights: root
+    privilege: root
     seconds: 8
     kilobytes: 32
     when: runtime.cri-plugin is not ok

@@ -14,7 +14,7 @@ diagnosis: >-
 supports:
   - strong: seen runtime.log.shim-version
 prior: 0.2
-tell: [runtime.version, host.packages, runtime.journal]
+decidedBy: [runtime.version, host.packages, runtime.journal]
 steps:
   - text: Compare the containerd and shim versions, and check which binaries come first in PATH.
     command: containerd --version; containerd-shim-runc-v2 -v; ctr version; type -a containerd containerd-shim-runc-v2 runc

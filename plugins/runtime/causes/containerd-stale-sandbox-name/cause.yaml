@@ -23,7 +23,7 @@ supports:
   - moderate: seen runtime.log.container-name-reserved
 prior: 0.3
 explains: [static-pods, cni, kube-proxy, tigera-operator]
-tell: [runtime.sandboxes, runtime.journal]
+decidedBy: [runtime.sandboxes, runtime.journal]
 steps:
   - text: 'Find the stale sandbox: its ID follows "reserved for" in the error.'
     command: crictl pods; ctr -n k8s.io containers ls | grep {seen.holder}

@@ -58,7 +58,7 @@ contradicts:
   - {if: kubelet.cgroup-driver is cgroupfs, weight: 2}
 prior: 0.6
 explains: [static-pods, cni, kube-proxy, tigera-operator]
-tell: [runtime.config, runtime.cri-config, kubelet.config]
+decidedBy: [runtime.config, runtime.cri-config, kubelet.config]
 steps:
   - text: Check the effective SystemdCgroup value.
     command: containerd config dump | grep SystemdCgroup

@@ -24,7 +24,7 @@ contradicts:
   - strong: runtime.cgroup-driver is systemd and not runtime.unversioned is true
 prior: 0.2
 explains: [static-pods, cni, kube-proxy, tigera-operator]
-tell: [runtime.config, runtime.config-file]
+decidedBy: [runtime.config, runtime.config-file]
 steps:
   - text: Compare config.toml with the effective configuration.
     command: containerd config dump | grep -n -B6 SystemdCgroup

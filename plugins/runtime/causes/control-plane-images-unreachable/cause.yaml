@@ -25,7 +25,7 @@ contradicts:
   - strong: seen runtime.log.content-missing
 prior: 0.3
 explains: [static-pods, kube-proxy]
-tell: [runtime.images, static-pods.named, runtime.journal]
+decidedBy: [runtime.images, static-pods.named, runtime.journal]
 steps:
   - text: Compare the required images with those on the node.
     command: kubeadm config images list; crictl images

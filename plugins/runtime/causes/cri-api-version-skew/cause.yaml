@@ -49,7 +49,7 @@ contradicts:
   - strong: runtime.cri-disabled is true
   - strong: seen runtime.log.cri-plugin-failed
 prior: 0.2
-tell: [runtime.version, kubelet.version, runtime.plugins]
+decidedBy: [runtime.version, kubelet.version, runtime.plugins]
 steps:
   - text: Compare the containerd, kubelet and crictl versions.
     command: containerd --version; kubelet --version; crictl version

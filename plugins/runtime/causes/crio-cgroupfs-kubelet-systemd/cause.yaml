@@ -20,7 +20,7 @@ contradicts:
   - strong: kubelet.cgroup-driver is cgroupfs
 prior: 0.2
 explains: [static-pods, cni, kube-proxy, tigera-operator]
-tell: [runtime.crio-config, kubelet.config]
+decidedBy: [runtime.crio-config, kubelet.config]
 steps:
   - text: Compare the kubelet and runtime cgroup drivers.
     command: crio config 2>/dev/null | grep cgroup_manager; grep cgroupDriver {path.kubelet-config}

@@ -13,7 +13,7 @@ proof: check runtime.crun-known-bad is failed
 supports:
   - strong: seen runtime.log.crun-version
 prior: 0.3
-tell: [runtime.version, runtime.journal]
+decidedBy: [runtime.version, runtime.journal]
 steps:
   - text: Check the crun version.
     command: crun --version

@@ -21,7 +21,7 @@ contradicts:
   - strong: seen workloads.log.program-of-node
 prior: 0.35
 explains: [static-pods, cni, kube-proxy, tigera-operator]
-tell: [host.system, runtime.images, workloads.log]
+decidedBy: [host.system, runtime.images, workloads.log]
 steps:
   - text: Compare the image and node architectures.
     command: uname -m; crictl inspecti IMAGE | grep -i architecture

@@ -13,7 +13,7 @@ supports:
   - strong: seen runtime.log.multiple-endpoints
 prior: 0.2
 explains: [kubelet]
-tell: [runtime.sockets]
+decidedBy: [runtime.sockets]
 steps:
   - text: List the CRI sockets.
     command: ls -l /run/containerd/containerd.sock /run/crio/crio.sock /run/cri-dockerd.sock

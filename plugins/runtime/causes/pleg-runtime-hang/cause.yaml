@@ -27,7 +27,7 @@ supports:
 contradicts:
   - hint: runtime.cgroup-driver exists
 prior: 0.1
-tell: [runtime.cri-info, runtime.journal, kubelet.journal]
+decidedBy: [runtime.cri-info, runtime.journal, kubelet.journal]
 steps:
   - text: Check the runtime response time.
     command: time timeout 10 crictl ps > /dev/null

@@ -16,7 +16,7 @@ proof: check runtime.runc-known-old is failed
 supports:
   - strong: seen runtime.log.runc-old-kernel
 prior: 0.3
-tell: [runtime.version, host.system, host.cgroup]
+decidedBy: [runtime.version, host.system, host.cgroup]
 steps:
   - text: Check the runc, kernel and cgroup versions.
     command: runc --version; uname -r; stat -fc %T /sys/fs/cgroup

@@ -21,7 +21,7 @@ supports:
   - moderate: seen runtime.log.runc-named
   - hint: seen host.text.older-is-well
 prior: 0.25
-tell: [runtime.version, runtime.journal]
+decidedBy: [runtime.version, runtime.journal]
 steps:
   - text: Check the runc version and look up its known bugs in the runc changelog.
     command: runc --version; containerd --version

@@ -26,7 +26,7 @@ contradicts:
   - strong: runtime.tools is runc and not seen runtime.log.no-runc within 2 minutes
 prior: 0.2
 explains: [etcd]
-tell: [runtime.sockets, runtime.journal]
+decidedBy: [runtime.sockets, runtime.journal]
 steps:
   - text: Check which binary containerd uses to start containers and whether it exists.
     command: command -v runc; containerd config dump | grep -i BinaryName; journalctl -u containerd --no-pager | grep -i 'executable file not found' | tail -n 3

@@ -36,7 +36,7 @@ contradicts:
   - strong: runtime.unit-active is active
   - strong: seen kubelet.log.dockershim-socket
 prior: 0.25
-tell: [runtime.units, runtime.journal]
+decidedBy: [runtime.units, runtime.journal]
 steps:
   - text: Check the journal for what stopped the runtime and why.
     command: journalctl -u containerd -u crio -u docker -n 50 --no-pager

@@ -35,7 +35,7 @@ supports:
   - moderate: seen runtime.log.sandbox-offline and runtime.pause-image-count is 0
 prior: 0.2
 explains: [static-pods, cni, kube-proxy, tigera-operator]
-tell: [runtime.images, runtime.journal]
+decidedBy: [runtime.images, runtime.journal]
 steps:
   - text: Check whether the configured pause image is among the images on the node.
     command: ctr -n k8s.io images ls -q | grep pause

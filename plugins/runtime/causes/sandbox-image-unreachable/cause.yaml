@@ -33,7 +33,7 @@ contradicts:
   - {if: seen runtime.log.sandbox-offline and runtime.pause-image-count is 0, weight: 2}
 prior: 0.25
 explains: [static-pods, cni, kube-proxy, tigera-operator]
-tell: [runtime.images, runtime.config, runtime.journal]
+decidedBy: [runtime.images, runtime.config, runtime.journal]
 steps:
   - text: Check the configured sandbox image and try to pull it.
     command: containerd config dump | grep -E 'sandbox(_image)? ='; crictl pull {seen.image}

@@ -17,7 +17,7 @@ proof:
 supports:
   - strong: static-pods.other-etcd exists
 prior: 0.2
-tell: [static-pods.named, apiserver.log]
+decidedBy: [static-pods.named, apiserver.log]
 steps:
   - text: Compare --etcd-servers with --listen-client-urls.
     command: grep -H -e --etcd-servers -e --listen-client-urls {path.manifests}/*.yaml

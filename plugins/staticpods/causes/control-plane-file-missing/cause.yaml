@@ -27,7 +27,7 @@ contradicts:
   - moderate: static-pods.absent-file does not exist
   - moderate: seen apiserver.log.encryption-file-missing
 prior: 0.25
-tell: [static-pods.named, etcd.log, apiserver.log]
+decidedBy: [static-pods.named, etcd.log, apiserver.log]
 steps:
   - text: Find the missing file's path in the pod logs.
     command: grep -h 'no such file' /var/log/pods/kube-system_*/*/*.log | tail -n 5

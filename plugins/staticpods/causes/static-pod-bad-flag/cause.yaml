@@ -33,7 +33,7 @@ contradicts:
   - {if: seen kubelet.log.kubelet-flag, weight: 2}
   - {if: seen kubelet.log.feature-gate-refused, weight: 3}
 prior: 0.3
-tell: [apiserver.log, etcd.log, static-pods.manifests]
+decidedBy: [apiserver.log, etcd.log, static-pods.manifests]
 steps:
   - text: Find the rejected flag in the static pod manifests.
     command: grep -n -- {seen.flag} {path.manifests}/*.yaml

@@ -18,7 +18,7 @@ supports:
   - strong: static-pods.bad-host-path exists
   - strong: seen static-pods.log.host-path
 prior: 0.25
-tell: [static-pods.host-paths, kubelet.journal]
+decidedBy: [static-pods.host-paths, kubelet.journal]
 steps:
   - text: Find the failing hostPath.
     command: 'grep -n -A2 hostPath: {path.manifests}/*.yaml; journalctl -u {unit.kubelet} --since -10min | grep ''hostPath type check failed'''

@@ -31,7 +31,7 @@ contradicts:
   - strong: static-pods.absent-image does not exist
   - moderate: seen kubelet.log.sandbox-image within 5 minutes
 prior: 0.25
-tell: [static-pods.named, kubelet.journal]
+decidedBy: [static-pods.named, kubelet.journal]
 steps:
   - text: Compare the images on the node with those in the manifests.
     command: 'ctr -n k8s.io images ls -q; grep -H image: {path.manifests}/*.yaml'

@@ -18,7 +18,7 @@ supports:
   - moderate: static-pods.listed-copy exists and seen static-pods.log.hash-unchanged
   - hint: seen static-pods.log.hash-unchanged
 prior: 0.35
-tell: [static-pods.manifests]
+decidedBy: [static-pods.manifests]
 steps:
   - text: List the manifests directory, including hidden files.
     command: ls -la {path.manifests}

@@ -16,7 +16,7 @@ supports:
   - moderate: {all: [seen static-pods.log.manifest-event, seen kubelet.log.api-refused or seen apiserver.log.refused]}
   - strong: seen static-pods.log.manifest-invalid
 prior: 0.3
-tell: [static-pods.manifests]
+decidedBy: [static-pods.manifests]
 steps:
   - text: Find the parse error in the kubelet log.
     command: journalctl -u {unit.kubelet} --no-pager | grep 'manifest file' | tail -n 3

@@ -79,7 +79,7 @@ contradicts:
         - static-pods.listed is kube-scheduler
     weight: 3
 prior: 0.3
-tell: [static-pods.manifests, static-pods.control-plane]
+decidedBy: [static-pods.manifests, static-pods.control-plane]
 steps:
   - text: 'Search for the manifest: kubeadm keeps backups in {path.kubernetes}/tmp.'
     command: find {path.kubernetes} /root {path.kubelet} -name '*.yaml' -newermt '-400 days'

@@ -18,7 +18,7 @@ excludedBy: check static-pods.started is healthy
 supports:
   - strong: seen static-pods.log.refused-at-admission
 prior: 0.2
-tell: [kubelet.journal, static-pods.control-plane]
+decidedBy: [kubelet.journal, static-pods.control-plane]
 steps:
   - text: Check the kubelet log to see why the pod was rejected.
     command: journalctl -u {unit.kubelet} --no-pager | grep -i -E 'admit|admission|preempt' | tail -n 5

@@ -33,7 +33,7 @@ contradicts:
   - strong: every certificate.validity is valid
 prior: 0.3
 explains: [kubelet]
-tell: [time.sync, certificates.served]
+decidedBy: [time.sync, certificates.served]
 steps:
   - text: Check the time and NTP status, and compare with another node.
     command: date -u; timedatectl; chronyc tracking

@@ -9,7 +9,7 @@ diagnosis: 'The kubelet configuration differs from the DNS objects in kube-syste
 supports:
   - strong: &differs kubelet.dns-address differs from coredns.address of any node and not kubelet.dns-address same as coredns.address of any node and network.dns-listeners is 0 and not kubelet.dns-flag exists
 explains: [workloads.cluster-dns, connectivity.dns]
-tell: [kubelet.config]
+decidedBy: [kubelet.config]
 steps:
   - text: 'Make the two values match. If you change the kubelet, restart it and recreate the pods on its node.'
     command: grep -A1 clusterDNS {path.kubelet-config}

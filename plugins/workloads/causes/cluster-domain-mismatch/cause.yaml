@@ -9,7 +9,7 @@ diagnosis: 'The kubelet configuration differs from the DNS objects in kube-syste
 supports:
   - strong: &differs kubelet.dns-domain differs from coredns.zone of any node and not kubelet.dns-domain same as coredns.zone of any node and not kubelet.dns-flag exists
 explains: [workloads.cluster-domain, connectivity.dns]
-tell: [kubelet.config]
+decidedBy: [kubelet.config]
 steps:
   - text: 'Make the two values match. If you change the kubelet, restart it and recreate the pods on its node.'
     command: grep -A1 clusterDomain {path.kubelet-config}

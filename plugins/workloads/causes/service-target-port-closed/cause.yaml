@@ -10,7 +10,7 @@ diagnosis: A ready pod refuses connections on its target ports and listens on an
 proof: workloads.closed-port exists and workloads.listening-ports exists
 prior: 0.3
 explains: [workloads.target-ports]
-tell: [connectivity.endpoints]
+decidedBy: [connectivity.endpoints]
 steps:
   - text: Set targetPort to the port of the application, or make the application listen on that port on all addresses.
     command: kubectl -n NAMESPACE describe service NAME

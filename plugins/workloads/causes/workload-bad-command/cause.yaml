@@ -33,7 +33,7 @@ contradicts:
         - seen kubelet.log.cgroup-slice-refused
   - strong: seen workloads.log.bad-helper
 prior: 0.15
-tell: [runtime.journal, workloads.pods, workloads.events, kubelet.journal]
+decidedBy: [runtime.journal, workloads.pods, workloads.events, kubelet.journal]
 steps:
   - text: Read the error in the pod status.
     command: kubectl get pods -A --no-headers | grep -vE ' ([0-9]+)/\1 |Completed' | head -n 5 | while read -r ns pod _; do kubectl describe pod $pod -n $ns; done | grep -A4 -E 'Message|StartError'

@@ -34,7 +34,7 @@ contradicts:
         - seen kubelet.log.cgroup-slice-refused
   - strong: seen workloads.log.config-system
 prior: 0.15
-tell: [workloads.pods, workloads.events, kubelet.journal]
+decidedBy: [workloads.pods, workloads.events, kubelet.journal]
 steps:
   - text: Check the pod events to see which ConfigMap or Secret is missing.
     command: kubectl get pods -A --no-headers | grep -vE ' ([0-9]+)/\1 |Completed' | head -n 5 | while read -r ns pod _; do kubectl describe pod $pod -n $ns; done | grep -E 'not found|find key'

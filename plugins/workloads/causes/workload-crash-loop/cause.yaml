@@ -52,7 +52,7 @@ contradicts:
   - moderate: seen workloads.log.config-missing
   - strong: runtime.churning-pod-count at least 3
 prior: 0.05
-tell: [workloads.log, workloads.pods, workloads.events, kubelet.journal]
+decidedBy: [workloads.log, workloads.pods, workloads.events, kubelet.journal]
 steps:
   - text: Read the last log lines of the exited container.
     command: kubectl get pods -A --no-headers | grep -vE ' ([0-9]+)/\1 |Completed' | head -n 5 | while read -r ns pod _; do kubectl logs $pod -n $ns --previous --tail=50; done
@@ -75,7 +75,7 @@ probes:
     title: Logs of restarting pods
     ask: kubectl get pods -A --no-headers | grep -vE ' ([0-9]+)/\1 |Completed' | head -n 5 | while read -r ns pod _; do kubectl logs --previous --tail 50 $pod -n $ns; done
     run: !file log.sh
-    rights: root
+    privilege: root
     syntax: klog
     seconds: 8
     kilobytes: 128

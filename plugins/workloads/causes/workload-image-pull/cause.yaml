@@ -57,7 +57,7 @@ contradicts:
   - strong: seen kubelet.log.sandbox-image
   - strong: seen runtime.log.control-plane-pull
 prior: 0.15
-tell: [workloads.pods, workloads.events, kubelet.journal]
+decidedBy: [workloads.pods, workloads.events, kubelet.journal]
 steps:
   - text: Find the pull error in the latest pod events.
     command: kubectl get pods -A --no-headers | grep -vE ' ([0-9]+)/\1 |Completed' | head -n 5 | while read -r ns pod _; do kubectl describe pod $pod -n $ns; done

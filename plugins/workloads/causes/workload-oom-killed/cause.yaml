@@ -44,7 +44,7 @@ contradicts:
   - moderate: seen workloads.log.oom-node
   - moderate: seen runtime.log.oom
 prior: 0.15
-tell: [host.kernel-log, runtime.exited, workloads.pods, workloads.events, kubelet.journal]
+decidedBy: [host.kernel-log, runtime.exited, workloads.pods, workloads.events, kubelet.journal]
 steps:
   - text: Check the container's memory limit and last state.
     command: kubectl describe pod POD -n NAMESPACE | grep -E -A8 'Last State|Limits'

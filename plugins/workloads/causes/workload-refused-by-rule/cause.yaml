@@ -19,7 +19,7 @@ supports:
   - strong: seen workloads.log.refused-by-rule within 30 minutes
 contradicts:
   - strong: seen workloads.log.account-came-late and seen workloads.log.pod-created
-tell: [workloads.events, controller-manager.log]
+decidedBy: [workloads.events, controller-manager.log]
 steps:
   - text: 'Check the FailedCreate events to see which rule rejects the pods, and in which namespace.'
     command: kubectl get events -A --field-selector reason=FailedCreate

@@ -10,7 +10,7 @@ diagnosis: A pod has a schedulerName other than default-scheduler, and no schedu
 proof: workloads.waits-for-scheduler exists and not workloads.waits-for-scheduler is default-scheduler
 supports:
   - strong: workloads.waits-for-scheduler exists and not workloads.waits-for-scheduler is default-scheduler
-tell: [workloads.pods]
+decidedBy: [workloads.pods]
 steps:
   - text: List each pod's schedulerName.
     command: kubectl get pods -A -o custom-columns=NS:.metadata.namespace,POD:.metadata.name,SCHEDULER:.spec.schedulerName,NODE:.spec.nodeName

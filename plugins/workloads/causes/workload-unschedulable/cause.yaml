@@ -43,7 +43,7 @@ contradicts:
   - hint: seen workloads.log.row-pending-system
   - strong: seen workloads.text.node-not-ready and seen workloads.log.node-conditions
 prior: 0.1
-tell: [workloads.events, scheduler.log, workloads.pods]
+decidedBy: [workloads.events, scheduler.log, workloads.pods]
 steps:
   - text: Read the pod's FailedScheduling event.
     command: kubectl get pods -A --no-headers | grep -vE ' ([0-9]+)/\1 |Completed' | head -n 5 | while read -r ns pod _; do kubectl describe pod $pod -n $ns; done | grep FailedScheduling
