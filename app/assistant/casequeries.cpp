@@ -33,7 +33,7 @@ QStringList dependencyLines(const CaseFormatter &words, const GraphVertex &verte
     const Diagnosis &diagnosis = words.input().diagnosis;
     QStringList lines;
     for (const GraphEdge &edge : diagnosis.edges) {
-        if (edge.kind == EdgeKind::Apparent || (edge.from != vertex.id && edge.to != vertex.id)) {
+        if (!isRequirement(edge.kind) || (edge.from != vertex.id && edge.to != vertex.id)) {
             continue;
         }
         const bool needs = edge.from == vertex.id;

@@ -134,13 +134,21 @@ enum class EdgeKind {
     Needs, ///< `from` needs `to`
     Apparent, ///< the symptom text suggests it, but it does not exist; drawn dashed, with `why`
     Circular, ///< real, and closes a cycle: the edge to break; drawn bold, with `why`
+    Reports, ///< `from` starts and runs without `to`, but gets its work from it; never blocks `from`
 };
+
+/// Whether `from` fails without `to`.
+inline bool isRequirement(EdgeKind kind)
+{
+    return kind == EdgeKind::Needs || kind == EdgeKind::Circular;
+}
 
 struct GraphEdge {
     QString from;
     QString to;
     EdgeKind kind = EdgeKind::Needs;
     LocalizedText why;
+    bool isPrimary = false; ///< part of the path that every drawing shows, even if other edges imply it
 };
 
 enum class CycleKind {

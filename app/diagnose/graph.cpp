@@ -217,8 +217,13 @@ void buildGraph(RuleEvaluator &eval, Diagnosis &diagnosis)
         for (const Need &need : component->needs) {
             for (const QString &target : targets(vertices, vertex.node, need)) {
                 if (!closesCycle(knowledge, *component, need, vertex.node, target)) {
-                    diagnosis.edges.append({vertex.id, target, EdgeKind::Needs, need.why});
+                    diagnosis.edges.append({vertex.id, target, EdgeKind::Needs, need.why, need.isPrimary});
                 }
+            }
+        }
+        for (const Need &server : component->reportsTo) {
+            for (const QString &target : targets(vertices, vertex.node, server)) {
+                diagnosis.edges.append({vertex.id, target, EdgeKind::Reports, server.why, server.isPrimary});
             }
         }
     }

@@ -28,6 +28,7 @@ struct GraphLine {
     QString to;
     EdgeKind kind = EdgeKind::Needs;
     QString why;
+    bool isPrimary = false;
     friend bool operator==(const GraphLine &, const GraphLine &) = default;
 };
 

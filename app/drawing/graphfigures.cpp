@@ -147,8 +147,9 @@ FigureStroke strokeOfArrow(const GraphArrow &arrow, const DesignTokens &colors)
         return arrow.kind == EdgeKind::Apparent ? FigureStroke{colors.accent, 1.5, true}
                                                 : FigureStroke{colors.amber, 2};
     }
-    return arrow.role == GraphArrow::Role::Path ? FigureStroke{colors.red, 2.5}
-                                                : FigureStroke{colors.stroke, 1.2};
+    return arrow.role == GraphArrow::Role::Path
+        ? FigureStroke{colors.red, 2.5}
+        : FigureStroke{colors.stroke, 1.2, arrow.kind == EdgeKind::Reports};
 }
 
 QColor tintOfCycle(const GraphArrow &arrow, const DesignTokens &colors)

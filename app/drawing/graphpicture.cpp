@@ -167,7 +167,8 @@ public:
         m_tracks = {right + 20, right + 42};
         m_picture.body = {0, 0, width, y};
         for (GraphArrow &arrow : m_picture.arrows) {
-            arrow.role = arrow.role == GraphArrow::Role::Major ? GraphArrow::Role::Minor : arrow.role;
+            arrow.role = arrow.role == GraphArrow::Role::Major && !arrow.isPrimary ? GraphArrow::Role::Minor
+                                                                                   : arrow.role;
         }
     }
 
@@ -183,8 +184,9 @@ public:
         for (GraphArrow &arrow : m_picture.arrows) {
             const bool isCycle = arrow.role == GraphArrow::Role::Cycle;
             // Only a few minor arrows are shown at a time, so they need not avoid each other.
-            const int bundle =
-                arrow.role == GraphArrow::Role::Minor ? -1 : int(arrow.source) * 3 + int(arrow.role);
+            const int bundle = arrow.role == GraphArrow::Role::Minor
+                ? -1
+                : (int(arrow.source) * 3 + int(arrow.role)) * 2 + int(arrow.kind == EdgeKind::Reports);
             arrow.points =
                 router.route(m_picture.cards.at(arrow.source).box, m_picture.cards.at(arrow.target).box,
                              bundle, isCycle ? EdgeRouter::Shape::Detour : EdgeRouter::Shape::Shortest);
@@ -287,7 +289,8 @@ private:
     bool crossesDependency(const QPointF &point) const
     {
         for (const GraphArrow &arrow : m_picture.arrows) {
-            const bool isShown = arrow.kind == EdgeKind::Needs && arrow.role != GraphArrow::Role::Minor;
+            const bool isShown =
+                arrow.role == GraphArrow::Role::Path || arrow.role == GraphArrow::Role::Major;
             for (qsizetype i = 1; isShown && i < arrow.points.size(); ++i) {
                 if (QRectF(arrow.points.at(i - 1), arrow.points.at(i))
                         .normalized()

@@ -115,7 +115,7 @@ void assignFreeLanes(QVector<GraphCard> &cards)
 bool isTrueOfCards(const GraphPlan &plan, const GraphLine &line, const GraphCard &source,
                    const GraphCard &target)
 {
-    return line.kind != EdgeKind::Needs
+    return line.kind != EdgeKind::Needs || line.isPrimary
         || (target.id == line.from
             && (target.state == ComponentState::Healthy || plan.content.box(line.to)->state == source.state));
 }
@@ -140,14 +140,15 @@ void addGraphArrows(GraphPlan &plan)
             || !isTrueOfCards(plan, line, plan.cards.at(source), plan.cards.at(target))) {
             continue;
         }
-        const bool isRemoteBlocker = !plan.node.isEmpty() && plan.cards.at(source).node != plan.node
-            && plan.cards.at(source).isOnPath && plan.cards.at(target).blockedBy == line.to;
+        const bool isRemoteBlocker = line.kind == EdgeKind::Needs && !plan.node.isEmpty()
+            && plan.cards.at(source).node != plan.node && plan.cards.at(source).isOnPath
+            && plan.cards.at(target).blockedBy == line.to;
+        const bool closesCycle = line.kind == EdgeKind::Apparent || line.kind == EdgeKind::Circular;
         GraphArrow &arrow = arrows[{source, target, line.kind}];
-        arrow = {source, target,
-                 line.kind != EdgeKind::Needs ? Role::Cycle
-                     : isRemoteBlocker        ? Role::Path
-                                              : arrow.role,
-                 line.kind, line.why};
+        arrow = {
+            source,        target,   closesCycle ? Role::Cycle : isRemoteBlocker ? Role::Path : arrow.role,
+            line.kind,     line.why, true,
+            line.isPrimary};
     }
     plan.arrows = arrows.values();
 }
@@ -180,13 +181,13 @@ void demoteMinorArrows(GraphPlan &plan)
             source.lane > 0 && std::ranges::any_of(plan.arrows, [&](const GraphArrow &other) {
                 return other.role == Role::Cycle && other.source == arrow.target;
             });
-        if (arrow.role == Role::Major && (target.lane == 0 || isLong) && !leadsIntoCycle
+        if (arrow.role == Role::Major && !arrow.isPrimary && (target.lane == 0 || isLong) && !leadsIntoCycle
             && target.blockedBy != source.id) {
             arrow.role = Role::Minor;
         }
     }
     for (GraphArrow &arrow : plan.arrows) {
-        if (arrow.role == Role::Major && isImpliedArrow(plan.arrows, arrow)) {
+        if (arrow.role == Role::Major && !arrow.isPrimary && isImpliedArrow(plan.arrows, arrow)) {
             arrow.role = Role::Minor;
         }
     }

@@ -32,6 +32,7 @@ struct GraphArrow {
     EdgeKind kind = EdgeKind::Needs;
     QString why = {};
     bool isDependency = true; ///< else the source affects the target in another way
+    bool isPrimary = false; ///< never Minor
     QVector<QPointF> points = {}; ///< this and `cut` are set by the layout
     QPointF cut = {}; ///< of a cycle: where the scissors are
 };

@@ -59,7 +59,7 @@ void PackLoader::readComponent(const Cursor &at)
                     "roles",       "needs",     "presentIf", "startedFact",   "startedSeen",
                     "looping",     "runningIf", "exitedIf",  "uses",          "log",
                     "client",      "listens",   "namedBy",   "objectPattern", "tenant",
-                    "mainService", "ownsFiles", "card"})) {
+                    "mainService", "ownsFiles", "card",      "reportsTo"})) {
         return;
     }
     Component made;
@@ -78,10 +78,13 @@ void PackLoader::readComponent(const Cursor &at)
             at.child("roles").error(QStringLiteral("\"%1\" is neither control-plane nor worker").arg(role));
         }
     }
-    for (const Cursor &need : at.items("needs")) {
-        if (need.object({"component", "otherNodes", "why"})) {
-            made.needs.append({component(need, "component"), need.flag("otherNodes", false),
-                               sentence(need, "why", Presence::Required, {})});
+    for (const auto &[key, needs] :
+         {std::pair("needs", &made.needs), std::pair("reportsTo", &made.reportsTo)}) {
+        for (const Cursor &need : at.items(key)) {
+            if (need.object({"component", "otherNodes", "why", "primary"})) {
+                needs->append({component(need, "component"), need.flag("otherNodes", false),
+                               sentence(need, "why", Presence::Required, {}), need.flag("primary", false)});
+            }
         }
     }
     made.presentIf = expression(at, "presentIf");

@@ -23,7 +23,8 @@ inline constexpr auto
                                               &Distribution::commands, &Distribution::tried);
 
 template <>
-inline constexpr auto kFields<Need> = recordfields::all(&Need::component, &Need::otherNodes, &Need::why);
+inline constexpr auto kFields<Need> = recordfields::all(&Need::component, &Need::otherNodes, &Need::why,
+                                                        &Need::isPrimary);
 
 template <>
 inline constexpr auto kFields<Outcome> = recordfields::all(&Outcome::condition, &Outcome::health,
@@ -35,12 +36,13 @@ inline constexpr auto kFields<CardRule> = recordfields::all(&CardRule::icon, &Ca
                                                             &CardRule::statuses);
 
 template <>
-inline constexpr auto kFields<Component> = recordfields::all(
-    &Component::id, &Component::scope, &Component::name, &Component::layer, &Component::roles,
-    &Component::needs, &Component::presentIf, &Component::startedFact, &Component::startedSeen,
-    &Component::looping, &Component::runningIf, &Component::exitedIf, &Component::uses, &Component::log,
-    &Component::client, &Component::listens, &Component::namedBy, &Component::objectPattern,
-    &Component::tenant, &Component::mainService, &Component::ownsFiles, &Component::card);
+inline constexpr auto kFields<Component> =
+    recordfields::all(&Component::id, &Component::scope, &Component::name, &Component::layer,
+                      &Component::roles, &Component::needs, &Component::reportsTo, &Component::presentIf,
+                      &Component::startedFact, &Component::startedSeen, &Component::looping,
+                      &Component::runningIf, &Component::exitedIf, &Component::uses, &Component::log,
+                      &Component::client, &Component::listens, &Component::namedBy, &Component::objectPattern,
+                      &Component::tenant, &Component::mainService, &Component::ownsFiles, &Component::card);
 
 template <>
 inline constexpr auto

@@ -20,6 +20,7 @@ struct Need {
     QString component;
     bool otherNodes = false; ///< of any node, not only its own (kubelet -> apiserver)
     LocalizedText why;
+    bool isPrimary = false; ///< see GraphEdge
 };
 
 struct Outcome {
@@ -45,6 +46,7 @@ struct Component {
     int layer = 0; ///< order in lists: from the host upwards
     QStringList roles; ///< "control-plane", "worker"; empty: every node
     QVector<Need> needs;
+    QVector<Need> reportsTo; ///< only drawn: see EdgeKind::Reports
     ExpressionPtr presentIf; ///< null: always
     QString startedFact; ///< start time of its current run: older log lines are history
     QString startedSeen; ///< signature of the lines that begin its runs

@@ -9,7 +9,7 @@ components:
     exitedIf: 'container.state[*/kube-apiserver-*/kube-apiserver] is exited and not container.state[*/kube-apiserver-*/kube-apiserver] is running'
     runningIf: apiserver.livez in [200, 401, 403]
     needs:
-      - {component: etcd, why: the API server stores all data in etcd, otherNodes: true}
+      - {component: etcd, why: the API server stores all data in etcd, otherNodes: true, primary: true}
       - {component: static-pods, why: the kubelet runs the API server as a static pod}
       - {component: certificates, why: every client verifies the API server certificate}
       - {component: firewall, why: 'clients connect on port 6443'}

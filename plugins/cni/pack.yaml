@@ -8,7 +8,7 @@ components:
     uses: [kube-proxy, firewall, network]
     needs:
       - {component: runtime, why: 'The runtime reads the CNI config and invokes the plugins.'}
-      - {component: kubelet, why: 'The CNI agent is a pod started by the kubelet.'}
+      - {component: kubelet, why: 'The CNI agent is a pod started by the kubelet.', primary: true}
       - component: apiserver
         why: CNI agents are installed through the API and query it for IP addresses.
         otherNodes: true

@@ -18,6 +18,11 @@ components:
       - {component: runtime, why: The kubelet starts every pod through the container runtime.}
       - {component: host, why: 'The kubelet depends on the node''s disk, memory and kernel settings.'}
       - {component: certificates, why: 'The kubelet authenticates to the API server with its client certificate.'}
+    reportsTo:
+      - component: apiserver
+        otherNodes: true
+        primary: true
+        why: The kubelet registers its node with the API server. It starts and runs static pods without it.
     card:
       icon: kubelet
       lane: runtime

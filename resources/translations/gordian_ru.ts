@@ -2888,6 +2888,10 @@
         <translation>%1 (цикл)</translation>
     </message>
     <message>
+        <source>%1 (not needed to start)</source>
+        <translation>%1 (не нужен для запуска)</translation>
+    </message>
+    <message>
         <source>Version</source>
         <translation>Версия</translation>
     </message>
@@ -2952,6 +2956,10 @@
     <message>
         <source>%1 depends on %2, creating a cycle</source>
         <translation>%1 зависит от %2: возникает цикл</translation>
+    </message>
+    <message>
+        <source>%1 gets its pods from %2</source>
+        <translation>%1 получает поды от %2</translation>
     </message>
     <message>
         <source>%1 is affected by %2</source>

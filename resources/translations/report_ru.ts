@@ -2369,6 +2369,10 @@
         <translation>Место разрыва цикла</translation>
     </message>
     <message>
+        <source>Assigns pods to</source>
+        <translation>Назначает поды</translation>
+    </message>
+    <message>
         <source>Failure path</source>
         <translation>Путь сбоя</translation>
     </message>

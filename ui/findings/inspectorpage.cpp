@@ -201,7 +201,8 @@ void InspectorPage::addDependencies(const DiagnosisContext &context, const Compo
     DetailGroup group{QStringLiteral("dependencies"), tr("Depends on")};
     for (const GraphEdge &edge : context.diagnosis.edges) {
         const ComponentCard *needed = edge.from == card.id ? context.card(edge.to) : nullptr;
-        if (!needed) {
+        // "Unmet" would suggest that the kubelet waits for the API server.
+        if (!needed || edge.kind == EdgeKind::Reports) {
             continue;
         }
         DetailRow row{

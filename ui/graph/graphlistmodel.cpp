@@ -50,6 +50,7 @@ QString GraphListModel::dependsOnText(const GraphBox &box) const
         if (other) {
             needs << (line.kind == EdgeKind::Apparent       ? tr("%1 (apparent dependency)").arg(other->name)
                           : line.kind == EdgeKind::Circular ? tr("%1 (circular)").arg(other->name)
+                          : line.kind == EdgeKind::Reports  ? tr("%1 (not needed to start)").arg(other->name)
                                                             : other->name);
         }
     }

@@ -42,6 +42,7 @@ QString sentenceOf(const GraphArrow &arrow, const GraphPicture &picture)
     const QString sentence = arrow.kind == EdgeKind::Apparent
         ? GraphView::tr("%1 only appears to depend on %2")
         : arrow.kind == EdgeKind::Circular ? GraphView::tr("%1 depends on %2, creating a cycle")
+        : arrow.kind == EdgeKind::Reports  ? GraphView::tr("%1 gets its pods from %2")
         : arrow.isDependency               ? GraphView::tr("%1 depends on %2")
                                            : GraphView::tr("%1 is affected by %2");
     // Packs give either a clause or a sentence, and a name such as etcd cannot be capitalized.

@@ -156,7 +156,7 @@ Html asTable(const ReportContext &context, const GraphContent &content)
     }
     QHash<QString, QStringList> needs;
     for (const GraphLine &line : content.lines) {
-        if (line.kind != EdgeKind::Apparent && !needs.value(line.from).contains(names.value(line.to))) {
+        if (isRequirement(line.kind) && !needs.value(line.from).contains(names.value(line.to))) {
             needs[line.from].append(names.value(line.to));
         }
     }

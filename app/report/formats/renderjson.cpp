@@ -32,7 +32,7 @@ namespace {
 
 // Scripts read these names: list every change in the changelog. In enum order.
 const char *const kHealthCodes[] = {"healthy", "degraded", "failed", "blocked", "unknown"};
-const char *const kEdgeKinds[] = {"needs", "apparent", "circular"};
+const char *const kEdgeKinds[] = {"needs", "apparent", "circular", "reports"};
 const char *const kCycleKinds[] = {"apparent", "real"};
 const char *const kPrecedenceCodes[] = {
     "", "surer", "not-a-consequence", "explains-more", "more-evidence", "deeper", "order"};

@@ -27,7 +27,8 @@ GraphLabels graphLabels(const Phrases &phrases)
                               phrases.say(QT_TRANSLATE_NOOP("report", "NETWORKING"))};
     words.edges = QStringList{phrases.say(QT_TRANSLATE_NOOP("report", "Required by")),
                               phrases.say(QT_TRANSLATE_NOOP("report", "Not a dependency")),
-                              phrases.say(QT_TRANSLATE_NOOP("report", "Break the cycle here"))};
+                              phrases.say(QT_TRANSLATE_NOOP("report", "Break the cycle here")),
+                              phrases.say(QT_TRANSLATE_NOOP("report", "Assigns pods to"))};
     words.failurePath = phrases.say(QT_TRANSLATE_NOOP("report", "Failure path"));
     words.notDeadlock = phrases.say(QT_TRANSLATE_NOOP("report", "This is not a deadlock"));
     words.deadlock = phrases.say(QT_TRANSLATE_NOOP("report", "This is a deadlock"));
@@ -166,8 +167,8 @@ GraphContent graphContent(const Diagnosis &diagnosis, const QHash<QString, QStri
         const GraphBox *to = content.box(edge.to);
         if (from && to && from != to && from->isReached && to->isReached) {
             const QString why = edge.why.in(phrases.language());
-            content.lines.append(
-                {edge.from, edge.to, edge.kind, edge.why.values.isEmpty() ? why : visibleLine(why)});
+            content.lines.append({edge.from, edge.to, edge.kind,
+                                  edge.why.values.isEmpty() ? why : visibleLine(why), edge.isPrimary});
         }
     }
     for (const ChainLink &link : failureChain(diagnosis).links) {

@@ -1693,6 +1693,8 @@ texts:
     ru: kubelet зависит от диска, памяти и параметров ядра узла.
   - en: The kubelet authenticates to the API server with its client certificate.
     ru: kubelet аутентифицируется на API-сервере по клиентскому сертификату.
+  - en: The kubelet registers its node with the API server. It starts and runs static pods without it.
+    ru: kubelet регистрирует узел на API-сервере. Сам kubelet и статические поды запускаются и без него.
   - en: 'The kubelet needs the API to renew its certificate, but needs a valid certificate to access the API'
     ru: 'Для обновления сертификата kubelet нужен API, а для доступа к API — действующий сертификат'
   - en: >-
