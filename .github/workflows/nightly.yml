@@ -24,5 +24,5 @@ jobs:
           name: ${{ matrix.part }}
           path: |
             build/nightly
-            resources/docs/scoreboard.md
+            resources/docs/reference/fix-results.md
             tests/accuracy/first-attempts.tsv

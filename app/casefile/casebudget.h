@@ -18,7 +18,8 @@ namespace gordian {
 class CaseBudget {
 public:
     static constexpr qint64 kMaxRecordBytes = qint64(32) * 1024 * 1024; ///< of JSON
-    /// The largest fleet that can be diagnosed in about 2 GB (resources/docs/fleets.md), with some headroom.
+    /// The largest fleet that can be diagnosed in about 2 GB (resources/docs/guide/fleets.md), with some
+    /// headroom.
     static constexpr qsizetype kMaxCaseNodes = 1'200;
 
     /// `stored`: the size of the file that is read. It may still grow a little.

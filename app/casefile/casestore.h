@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// A case on disk: one SQLite file (resources/docs/case-format.md). Each artifact is committed on arrival, so
-// a killed process loses no stored data. One process at a time writes the file, and only its owner can read
-// it. Owned by the session; use from the creating thread.
+// A case on disk: one SQLite file (resources/docs/reference/case-format.md). Each artifact is committed on
+// arrival, so a killed process loses no stored data. One process at a time writes the file, and only its
+// owner can read it. Owned by the session; use from the creating thread.
 
 #include "casefile/longtext.h"
 #include "core/case.h"

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// One read-only query of a node. Probes are data from the knowledge packs (resources/docs/knowledge.md);
-// collect/ combines them into one script. A plain value, any thread.
+// One read-only query of a node. Probes are data from the knowledge packs
+// (resources/docs/reference/packs.md); collect/ combines them into one script. A plain value, any thread.
 
 #include "core/text/localizedtext.h"
 
@@ -22,7 +22,7 @@ struct Probe {
     QString id; ///< "kubelet.journal"; [a-z0-9.-]
     QString component; ///< the graph vertex that it probes
     int wave = 1; ///< 1 triage, 2 depth
-    QString run; ///< POSIX sh; see "What a probe may call" in resources/docs/knowledge.md
+    QString run; ///< POSIX sh; see "What a probe may call" in resources/docs/reference/packs.md
     int seconds = 5; ///< time limit on the node
     qint64 bytes = 256 * 1024; ///< cap applied on the node
     Keep keep = Keep::Head;

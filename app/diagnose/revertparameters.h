@@ -8,7 +8,7 @@
 
 namespace gordian {
 
-/// Values of the `{difference.NAME}` placeholders, by NAME (resources/docs/knowledge.md, "Fixes"). Only
+/// Values of the `{difference.NAME}` placeholders, by NAME (resources/docs/reference/packs.md, "Fixes"). Only
 /// certain values are set: "file" if there are few differences; for a single setting, "added-flag" or
 /// "added-key" for tuning the installer omits, "changed-flag" or "changed-key" with "usual" if it always
 /// writes the same value. Empty if a pack says to keep such a line.

@@ -3,7 +3,7 @@
 #pragma once
 
 // Parses one-line pack conditions: "kubelet.cgroup-driver is systemd and not seen runtime.log.oom 3 times".
-// See resources/docs/knowledge.md for the syntax. Pure; any thread.
+// See resources/docs/reference/packs.md for the syntax. Pure; any thread.
 
 #include "core/result.h"
 

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// A pack condition on facts, log signatures and findings (resources/docs/knowledge.md). Parsed once,
+// A pack condition on facts, log signatures and findings (resources/docs/reference/packs.md). Parsed once,
 // evaluated in diagnose/ with three-valued logic. Immutable; any thread.
 
 #include "core/fact.h"

@@ -4,7 +4,7 @@
 
 // All packs, loaded, validated and indexed. Immutable after loading; shared by const reference from any
 // thread. Packs are data (plugins/*/pack.yaml and the files below, or a user directory);
-// resources/docs/knowledge.md describes them.
+// resources/docs/reference/packs.md describes them.
 
 #include "core/distribution.h"
 #include "core/recovery.h"

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// What a pack contributes to the cluster overview ("Overview" in resources/docs/knowledge.md). Owned by
+// What a pack contributes to the cluster overview ("Overview" in resources/docs/reference/packs.md). Owned by
 // KnowledgeBase, immutable after loading; any thread.
 
 #include "core/text/localizedtext.h"

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// Reads from a pack who can write a probe's output ("Provenance" in resources/docs/knowledge.md). Errors are
-// reported through the cursor. Plain functions, on the loader's thread.
+// Reads from a pack who can write a probe's output ("Provenance" in resources/docs/reference/packs.md).
+// Errors are reported through the cursor. Plain functions, on the loader's thread.
 
 #include "knowledge/cursor.h"
 #include "knowledge/rules.h"

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// Pack declarations as plain values (documented in resources/docs/knowledge.md). Owned by KnowledgeBase,
-// immutable after loading; any thread.
+// Pack declarations as plain values (documented in resources/docs/reference/packs.md). Owned by
+// KnowledgeBase, immutable after loading; any thread.
 
 #include "core/diagnosis.h"
 #include "core/fix.h"

@@ -42,7 +42,7 @@ bool isGordianFile(QFile &file)
     return read.contains(kind->mark);
 }
 
-/// resources/docs/case-format.md: an SQLite file with our application ID.
+/// resources/docs/reference/case-format.md: an SQLite file with our application ID.
 bool isCaseFile(const QString &path)
 {
     QFile file(path);

@@ -22,8 +22,8 @@ public:
     /// The artifact, or the part at `source`, has an unexpected format: its facts stay unknown
     /// (Unparsable). `detail` is for logging.
     virtual void unparsable(const SourceRef &source, const QString &detail) = 0;
-    /// Resolves e.g. "path.pki" for the node's distribution (resources/docs/knowledge.md, "Distributions");
-    /// empty if undefined.
+    /// Resolves e.g. "path.pki" for the node's distribution (resources/docs/reference/packs.md,
+    /// "Distributions"); empty if undefined.
     virtual QString place(const char *name) const = 0;
 
 protected:

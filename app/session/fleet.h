@@ -3,7 +3,7 @@
 #pragma once
 
 // Builds one case from many transcripts collected from a fleet by Ansible or another tool
-// (resources/docs/fleets.md). Any thread; files are read in parallel.
+// (resources/docs/guide/fleets.md). Any thread; files are read in parallel.
 
 #include "collect/transcript.h"
 #include "knowledge/knowledgebase.h"

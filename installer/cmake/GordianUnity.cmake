@@ -1,4 +1,4 @@
-# Unity builds: compiles a target's sources as a few units (resources/docs/adr/0014-sources-together.md).
+# Unity builds: compiles a target's sources as a few units (resources/docs/development/adr/0014-sources-together.md).
 #
 # CMake's UNITY_BUILD is similar, with two drawbacks. Its units include sources by absolute path (until CMake 4.0), so ccache
 # misses in other clones. And it compiles moc output as a separate unit.

@@ -1,4 +1,4 @@
-# Gordian.app. Not yet built on a Mac: see resources/docs/laptops.md.
+# Gordian.app. Not yet built on a Mac: see resources/docs/guide/install.md.
 find_program(GORDIAN_RSVG rsvg-convert REQUIRED)
 set(icons ${CMAKE_CURRENT_BINARY_DIR}/gordian.iconset)
 file(MAKE_DIRECTORY ${icons})

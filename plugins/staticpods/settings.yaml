@@ -1,4 +1,4 @@
-# What fixes may do to settings (resources/docs/knowledge.md, "Limits of a fix").
+# What fixes may do to settings (resources/docs/reference/packs.md, "Limits of a fix").
 # https://kubernetes.io/docs/reference/command-line-tools-reference/
 # https://etcd.io/docs/v3.5/op-guide/configuration/
 settings:

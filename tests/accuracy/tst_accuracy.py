@@ -101,7 +101,7 @@ class Records(unittest.TestCase):
 
     def test_the_readme_leaves_the_scores_to_the_benchmark(self):
         readme = (store.HERE.parents[1] / "README.md").read_text()
-        self.assertIn("(resources/docs/accuracy.md)", readme)
+        self.assertIn("(resources/docs/reference/accuracy.md)", readme)
         self.assertNotIn("<!-- accuracy:", readme)
 
     def test_every_fault_has_a_usable_ground_truth(self):

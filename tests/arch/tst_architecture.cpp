@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Enforces the module dependencies in resources/docs/architecture.md. Scans every #include, because a shared
-// include path hides violations from the linker.
+// Enforces the module dependencies in resources/docs/development/architecture.md. Scans every #include,
+// because a shared include path hides violations from the linker.
 
 #include "support/sourcetree.h"
 
@@ -344,7 +344,7 @@ void TestArchitecture::noTwoClassesShareAName()
     }
 }
 
-/// Kubernetes paths must come from the distribution: "{path.pki}" (resources/docs/knowledge.md).
+/// Kubernetes paths must come from the distribution: "{path.pki}" (resources/docs/reference/packs.md).
 void TestArchitecture::kubernetesDirectoriesAreNamed()
 {
     static const QStringList exempt{

@@ -225,10 +225,10 @@ void TestChecks::passesNothingWithoutData()
     QVERIFY2(cleared.isEmpty(), qPrintable(cleared.join(QLatin1Char('\n'))));
 }
 
-/// resources/docs/inventory.md maps each item of other tools to our ids, written in backticks.
+/// resources/docs/development/inventory.md maps each item of other tools to our ids, written in backticks.
 void TestChecks::inventoryListsExistingChecks()
 {
-    QFile file(inSources("resources/docs/inventory.md"));
+    QFile file(inSources("resources/docs/development/inventory.md"));
     QVERIFY(file.open(QIODevice::ReadOnly));
     const KnowledgeBase &knowledge = m_plugins.knowledge();
     static const QRegularExpression quoted(QStringLiteral("`([^`]+)`"));

@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// Finds and reads the cases stored next to causes and checks in plugins/ (resources/docs/knowledge.md,
+// Finds and reads the cases stored next to causes and checks in plugins/ (resources/docs/reference/packs.md,
 // "Fixtures"). Free functions.
 
 #include "core/case.h"

@@ -3,8 +3,8 @@
 #pragma once
 
 // Which lines of a probe's output a tenant can write. Such text supports only findings about workloads, and
-// never fills a command or a fix ("Provenance" in resources/docs/knowledge.md). Owned by the Reader; refers
-// to the knowledge; thread-safe.
+// never fills a command or a fix ("Provenance" in resources/docs/reference/packs.md). Owned by the Reader;
+// refers to the knowledge; thread-safe.
 
 #include "core/artifact.h"
 #include "knowledge/knowledgebase.h"

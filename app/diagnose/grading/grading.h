@@ -3,7 +3,7 @@
 #pragma once
 
 // Links hypotheses to symptoms, grades them and sorts them. Nothing else sets a confidence or an order ("The
-// verdict" in resources/docs/architecture.md). A pure function; the RuleEvaluator's thread.
+// verdict" in resources/docs/development/architecture.md). A pure function; the RuleEvaluator's thread.
 
 #include "diagnose/hypotheses/hypothesis.h"
 

@@ -3,8 +3,8 @@
 #pragma once
 
 // Checks the dependency that a symptom is about against the current state. What can be unmet is data in the
-// packs ("Dependencies" in resources/docs/knowledge.md). Made for one diagnosis; the catalog and the Impact
-// must outlive it; one thread.
+// packs ("Dependencies" in resources/docs/reference/packs.md). Made for one diagnosis; the catalog and the
+// Impact must outlive it; one thread.
 
 #include "diagnose/grading/impact.h"
 

@@ -3,8 +3,8 @@
 #pragma once
 
 // Current failures: failed checks, repeating errors and failing API objects. First step of a diagnosis ("The
-// verdict" in resources/docs/architecture.md). Values that refer to the FactStore and the LogIndex; the
-// RuleEvaluator's thread.
+// verdict" in resources/docs/development/architecture.md). Values that refer to the FactStore and the
+// LogIndex; the RuleEvaluator's thread.
 
 #include "core/overallhealth.h"
 #include "diagnose/facts/ruleevaluator.h"

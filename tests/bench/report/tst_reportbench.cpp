@@ -3,7 +3,7 @@
 
 // Prints, without asserting, the time to open a case, evaluate it and write its reports for the demo node,
 // ten such nodes, and ten nodes with long logs; and how evaluation scales with node count. Targets:
-// resources/docs/performance.md.
+// resources/docs/reference/performance.md.
 
 #include "casefile/casestore.h"
 #include "report/report.h"
