@@ -73,9 +73,9 @@ recoveryParts:
   absent:
     checks:
       - some: running
-        refuse: 'The machine of the etcd member {running} is running, but could not be inspected. Add it to the nodes, or power it off.'
+        refuse: 'The machines of these etcd members are running, but could not be inspected: {running}. Add them to the nodes, or power them off.'
       - some: answered
-        refuse: 'The etcd member at {answered} answers this computer, but not {node}: the network between them is broken. Fix it, or power that machine off.'
+        refuse: 'These etcd members answer this computer, but not {node}: {answered}. Fix the network between them, or power those machines off.'
       - some: answers,all.absent
         refuse: '{node} answers, but could not be inspected, and may be an etcd member. Fix the login or power it off, then connect again.'
       # A member that has lost its data no longer knows the others.
@@ -99,7 +99,7 @@ recoveryParts:
       - some: rebuild,api,!all.leader
         refuse: 'The API serves data, so etcd has a quorum on nodes that could not be inspected. Add them, and use etcd-member for a single member.'
       - some: rebuild,role=primary,unknown
-        refuse: 'The etcd member {unknown} does not answer. It may be cut off by a network fault and still accept writes, which would leave you with two clusters. Once you have made sure that it is powered off, set the option fenced={absent-names}.'
+        refuse: 'These etcd members do not answer: {unknown}. They may be cut off by a network fault and still accept writes, which would leave you with two clusters. Once you have made sure that they are powered off, set the option fenced={absent-names}.'
       - some: rebuild,role=primary,absent
         warn: 'You have declared these members fenced: {absent-names}. Writes that only they hold will be lost. Bring them back one at a time with etcd-member: together they could form a second cluster.'
       - some: rebuild,role=primary,unrecorded

@@ -58,8 +58,8 @@ private slots:
         row("etcd-quorum", ";quorum=1;quorum=1", "cp2 has a quorum");
         row("etcd-quorum", ";quorum=1 eligible=;quorum=1 eligible=", "Several members have a quorum");
         row("etcd-quorum", ";;ca=b", "cp3 has a different cluster CA");
-        row("etcd-quorum", "running=cp3;", "cp3 is running");
-        row("etcd-quorum", "answered=10.0.0.3;", "answers this computer");
+        row("etcd-quorum", "running=cp3;", "running, but could not be inspected: cp3");
+        row("etcd-quorum", "answered=10.0.0.3;", "answer this computer");
         row("etcd-quorum", "api=yes", "The API serves data");
         row("etcd-quorum", "unknown=cp3 absent-names=cp2,cp3", "fenced=cp2,cp3");
         row("etcd-restore", "snapshot=1 intact=yes kubernetes=yes;stranger=yes", "a different cluster than");

@@ -29,16 +29,16 @@ def partition(lab, writer):
     may_lose = written_to_old_cluster(writer, writer.held_by("cp1", serializable=True))
 
     def requests():
-        yield "etcd-quorum", fenced, "answers this computer", ("cp1",)
+        yield "etcd-quorum", fenced, "answer this computer", ("cp1",)
         for name in majority:
             lab.inside(name, "iptables -I INPUT -p tcp --dport 22 -j DROP")
-        yield "etcd-quorum", fenced, "cp2,cp3 is running"  # the worker still reaches them
+        yield "etcd-quorum", fenced, "inspected: cp2,cp3"  # the worker still reaches them
         yield "etcd-quorum", fenced, "The API serves data", ("cp1",)
         drop(lab, "lb", lab.node["cp1"]["host"])
         yield "etcd-quorum", {}, "fenced=cp2,cp3", ("cp1",)
-        yield "etcd-quorum", {"fenced": "cp2"}, "cp3 does not answer", ("cp1",)
+        yield "etcd-quorum", {"fenced": "cp2"}, "do not answer: cp3.", ("cp1",)
         lab.inside("cp2", "iptables -D INPUT -p tcp --dport 22 -j DROP")
-        yield "etcd-quorum", fenced, "answers", ("cp1", *majority)
+        yield "etcd-quorum", fenced, "answer this computer", ("cp1", *majority)
         writer.await_writes()
         for name in majority:
             lab.script("down", "--force", name)

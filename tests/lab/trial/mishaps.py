@@ -61,7 +61,7 @@ def phantom_voter(lab, writer):
     writer.await_writes()
     lab.inside("cp3", DELETE_DATA)
     await_quorum_loss(writer)
-    return Disaster("etcd-quorum", {"fenced": f"{lab.health.network}.99"}, after_recovery=release, refused=[("etcd-quorum", {}, "does not answer")])
+    return Disaster("etcd-quorum", {"fenced": f"{lab.health.network}.99"}, after_recovery=release, refused=[("etcd-quorum", {}, "do not answer")])
 
 
 def manual_attempt(lab, writer):
