@@ -152,7 +152,7 @@ verify_cluster() {
     leaders=0
     for url in $(words "$1"); do
         etcd_healthy "$url" || fail "etcd at $url is not healthy"
-        ! http "$url/metrics" | grep -qx 'etcd_server_is_leader 1' || leaders=$((leaders + 1))
+        ! http "$url/metrics" | grep -x 'etcd_server_is_leader 1' >/dev/null || leaders=$((leaders + 1))
     done
     [ "$leaders" -le 1 ] || fail "etcd has $leaders leaders: its members form separate clusters"
     [ "$(for url in $(words "${2-}"); do cluster_id "$url"; done | sort -u | wc -l)" -le 1 ] || fail 'the etcd members have different cluster IDs'
