@@ -64,8 +64,8 @@ class KeyWriter(threading.Thread):
             members = self.members
             try:
                 self.acknowledged[key] = self.request(members[key % len(members)], "kv/put", 1, key=encoded(f"{self.prefix}{key}"))["header"]
-            except (OSError, http.client.HTTPException):
-                pass  # not acknowledged
+            except (OSError, http.client.HTTPException, KeyError):
+                pass  # not acknowledged, or the scenario has just deleted that node
 
     def await_writes(self):
         wanted = len(self.acknowledged) + 10
