@@ -186,8 +186,8 @@ def edited_manifest(lab, node, options):
     """kubeadm would drop the encryption configuration, and every Secret with it."""
     manifest = "/etc/kubernetes/manifests/kube-apiserver.yaml"
     lab.inside(node, rf"""set -e
-        echo '{{apiVersion: apiserver.config.k8s.io/v1, kind: EncryptionConfiguration, resources: [{{resources: [secrets], providers: [identity: {{}}]}}]}}' \
-            > /etc/kubernetes/pki/encryption.yaml
+        printf '%s\n' 'apiVersion: apiserver.config.k8s.io/v1' 'kind: EncryptionConfiguration' \
+            'resources: [{{resources: [secrets], providers: [identity: {{}}]}}]' > /etc/kubernetes/pki/encryption.yaml
         cp {manifest} /root/unedited.yaml
         sed 's|^\( *- \)--allow-privileged.*|&\n\1--encryption-provider-config=/etc/kubernetes/pki/encryption.yaml|' /root/unedited.yaml > {manifest}""")
     await_api(lab, node, "grep -qa encryption /proc/$(pgrep -x kube-apiserver)/cmdline")
