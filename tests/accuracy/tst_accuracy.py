@@ -109,7 +109,18 @@ class Records(unittest.TestCase):
             with self.subTest(fault.name):
                 self.assertIsNone(re.search(fault.header.get("Names", "^$"), "kubelet on w1 exits with an error"))
                 self.assertTrue("Names" in fault.header or CAUSE_IDS & set(fault.causes))
-                self.assertRegex((DIRECTORY / fault.name).read_text(), r"(?ms)^inject\(\).*^undo\(\)")
+                self.assertRegex((DIRECTORY / fault.component / fault.name).read_text(), r"(?ms)^inject\(\).*^undo\(\)")
+
+    def test_a_name_identifies_one_fault(self):
+        names = [each.name for each in all_faults()]
+        self.assertCountEqual(names, set(names))
+
+    def test_every_fault_is_in_a_component(self):
+        self.assertEqual([each.name for each in DIRECTORY.iterdir() if each.is_file() and not each.suffix], ["lib"])
+
+    def test_the_lists_of_the_topologies_name_existing_faults(self):
+        for path in DIRECTORY.glob("on-*.txt"):
+            self.assertLessEqual(set(re.sub("#.*", "", path.read_text()).split()), set(faults_of(path.stem.removeprefix("on-"))))
 
 
 unittest.main()

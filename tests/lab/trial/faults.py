@@ -9,6 +9,7 @@ import sys
 from accuracy.scoring import SYMPTOMS, Truth, score
 
 DIRECTORY = pathlib.Path(__file__).resolve().parent.parent / "faults"
+COMPONENTS = sorted(each.name for each in DIRECTORY.iterdir() if each.is_dir())
 CAUSE_IDS = {each.name for each in DIRECTORY.parents[2].glob("plugins/*/causes/*")}
 
 
@@ -16,11 +17,12 @@ CAUSE_IDS = {each.name for each in DIRECTORY.parents[2].glob("plugins/*/causes/*
 class Fault:
     """faults/README.md explains the header."""
     name: str
+    component: str
     header: dict
 
     @staticmethod
     def of(path):
-        fault = Fault(path.name, dict(re.findall(r"^# ([A-Z][a-z]+): *(.*)$", path.read_text(), re.M)))
+        fault = Fault(path.name, path.parent.name, dict(re.findall(r"^# ([A-Z][a-z]+): *(.*)$", path.read_text(), re.M)))
         if len(fault.words("Object")) < 2 or not (fault.causes or "Names" in fault.header):
             sys.exit(f"{path}: the ground truth needs 'Object: KIND WHERE' and 'Names' or 'Causes': see {DIRECTORY}/README.md")
         if unknown := set(fault.words("Symptoms")) - set(SYMPTOMS) - CAUSE_IDS:
@@ -88,7 +90,7 @@ class Trial:
 
 
 def all_faults():
-    return [Fault.of(path) for path in sorted(DIRECTORY.iterdir()) if not path.suffix and path.name != "lib"]
+    return [Fault.of(path) for path in sorted(DIRECTORY.glob("*/*"), key=lambda each: each.name) if not path.suffix]
 
 
 def faults_of(topology):
@@ -96,6 +98,14 @@ def faults_of(topology):
     listed = DIRECTORY / f"on-{topology}.txt"
     also = re.sub("#.*", "", listed.read_text()).split() if listed.exists() else []
     return {each.name: each for each in all_faults() if each.topology == topology or each.name in also}
+
+
+def names_in(components, known):
+    """The names of the `known` faults of these components. Exits if there are none."""
+    names = [name for name, fault in known.items() if fault.component in components]
+    if not names:
+        sys.exit(f"no fault of {', '.join(components)} can run here: try another --topology")
+    return names
 
 
 def trials_of(names, known):
