@@ -44,6 +44,11 @@ class Fault:
     def topology(self):
         return self.header.get("Topology", "workers")
 
+    @property
+    def is_blind(self):
+        """Whether its first result counts as a first attempt."""
+        return self.header.get("Blind") != "no"
+
     def truth(self, addresses):
         """`addresses`: IP addresses by node name. A fault may rename its node."""
         kind, where = self.words("Object")[:2]

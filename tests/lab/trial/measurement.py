@@ -15,6 +15,8 @@ from .health import RESTARTING
 
 # An operator starts Gordian half a minute after an alert. A node becomes NotReady after 50 s.
 AFTER_ALERT, WITHOUT_ALERT = 30, 60
+# For the second column of first-attempts.tsv, which groups the faults that were written as one series.
+NO_SERIES = "-"
 
 
 class Results:
@@ -47,8 +49,8 @@ class Results:
             self.report(status, f"{name}: {score.outcome}: {score.stated()} [{observed}; diagnosis took {diagnosis.took:.0f} s]")
             self.save(lab, group, name, diagnosis.case, trial.truths(diagnosis), observed)
             for fault in trial.faults:
-                if "Round" in fault.header:
-                    store.record_first_attempt([fault.name, fault.header["Round"], str(datetime.date.today()), diagnosis.report["gordian"],
+                if fault.is_blind:
+                    store.record_first_attempt([fault.name, NO_SERIES, str(datetime.date.today()), diagnosis.report["gordian"],
                                                 group, score.outcome, score.stated()])
 
     def save(self, lab, group, name, source, truths, observed):
