@@ -2,6 +2,7 @@
 # SPDX-FileCopyrightText: 2026 The Gordian authors
 # SPDX-License-Identifier: Apache-2.0
 """The scoring rules, the record of first attempts, and the parts of the lab that need no nodes."""
+import itertools
 import os
 import pathlib
 import random
@@ -14,6 +15,7 @@ import unittest
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / "lab"))
 from trial.faults import CAUSE_IDS, DIRECTORY, Trial, all_faults, faults_of  # noqa: E402
 from trial.history import schedule  # noqa: E402
+from trial.traps import NO_DAMAGE, NOT_PREDICTED, all_batches, status_of  # noqa: E402
 
 from accuracy import store  # noqa: E402
 from accuracy.scoring import Truth, score  # noqa: E402
@@ -121,6 +123,30 @@ class Records(unittest.TestCase):
     def test_the_lists_of_the_topologies_name_existing_faults(self):
         for path in DIRECTORY.glob("on-*.txt"):
             self.assertLessEqual(set(re.sub("#.*", "", path.read_text()).split()), set(faults_of(path.stem.removeprefix("on-"))))
+
+
+class Traps(unittest.TestCase):
+    def test_every_trap_is_complete_and_has_its_own_name(self):
+        traps = [trap for batch in all_batches() for trap in batch.traps]
+        self.assertCountEqual([each.name for each in traps], {each.name for each in traps})
+        self.assertEqual({each.change for each in all_batches()}, {"reboot", "upgrade"})
+        required = {"why", "node", "inject", "broken"}
+        for trap in traps:
+            with self.subTest(trap.name):
+                self.assertEqual(set(trap) - {"names", "alone", "known", "targets"}, required)
+                self.assertRegex(trap.get("known", f"{NO_DAMAGE}: a reason"), f"^({NOT_PREDICTED}|{NO_DAMAGE}): .")
+
+    def test_no_trap_is_named_by_what_another_of_its_batch_plants(self):
+        for batch in all_batches():
+            for trap, other in itertools.permutations(batch.traps, 2):
+                with self.subTest(trap=trap.name, other=other.name):
+                    self.assertFalse([line for line in other["inject"].splitlines() if re.search(trap["names"], line)])
+
+    def test_a_known_miss_excuses_nothing_else(self):
+        known = {"known": f"{NOT_PREDICTED}: it gets only a warning"}
+        rows = [(known, [], "PASS"), (known, [NOT_PREDICTED], "KNOWN"), (known, [NOT_PREDICTED, NO_DAMAGE], "FAIL"),
+                (known, ["could not be planted"], "FAIL"), ({}, [NOT_PREDICTED], "FAIL")]
+        self.assertEqual([status_of(trap, problems) for trap, problems, _ in rows], [status for _, _, status in rows])
 
 
 unittest.main()

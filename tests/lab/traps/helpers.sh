@@ -2,7 +2,7 @@
 # SPDX-FileCopyrightText: 2026 The Gordian authors
 # SPDX-License-Identifier: Apache-2.0
 #
-# Functions for the scripts in *.ini, which run on the node.
+# Functions for the scripts in */*.ini and ../assistant-faults.ini, which run on the node.
 export KUBECONFIG=/etc/kubernetes/admin.conf
 has_flag() { pgrep -f -- "$1" > /dev/null; }
 await_flag() {
