@@ -1,1 +1,0 @@
-gordian_add_plugin(apiserver CLASS ApiserverPlugin SOURCES apiserverplugin.h)

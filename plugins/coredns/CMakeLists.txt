@@ -1,1 +1,0 @@
-gordian_add_plugin(coredns CLASS CorednsPlugin SOURCES corednsplugin.h)

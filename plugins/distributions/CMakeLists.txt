@@ -1,1 +1,0 @@
-gordian_add_plugin(distributions CLASS DistributionsPlugin SOURCES distributionsplugin.h)

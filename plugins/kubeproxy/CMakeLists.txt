@@ -1,1 +1,0 @@
-gordian_add_plugin(kubeproxy CLASS KubeProxyPlugin SOURCES kubeproxyplugin.h)

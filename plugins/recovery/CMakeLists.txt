@@ -1,1 +1,0 @@
-gordian_add_plugin(recovery CLASS RecoveryPlugin SOURCES recoveryplugin.h)

@@ -1,1 +1,0 @@
-gordian_add_plugin(time CLASS TimePlugin SOURCES timeplugin.h)

@@ -1,1 +1,0 @@
-gordian_add_plugin(tools CLASS ToolsPlugin SOURCES toolsplugin.h)
