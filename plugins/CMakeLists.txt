@@ -1,4 +1,4 @@
-# Subdirectories register themselves with gordian_add_plugin().
+# A pack is data, and needs no CMakeLists.txt. One that has parsers registers them with gordian_add_plugin().
 file(GLOB lists CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} */CMakeLists.txt)
 foreach(list IN LISTS lists)
     get_filename_component(directory ${list} DIRECTORY)

@@ -68,21 +68,28 @@ QStringList problemsOf(const QVector<PackSource> &known, const QVector<PackSourc
 }
 
 /// The pack sources embedded in the binary at build time.
-QVector<PackSource> builtInSources(const QStringList &plugins)
+QVector<PackSource> builtInSources()
 {
     QFile texts(QStringLiteral(":/gordian/packs.json"));
-    QVector<PackSource> found =
-        texts.open(QIODevice::ReadOnly) ? unpackedSources(texts.readAll()) : QVector<PackSource>();
-    found.removeIf([&](const PackSource &source) { return !plugins.contains(source.pack); });
-    return found;
+    return texts.open(QIODevice::ReadOnly) ? unpackedSources(texts.readAll()) : QVector<PackSource>();
 }
 
-/// The knowledge precompiled at build time, if it was built from exactly these plugins' packs.
-std::optional<KnowledgeBase> prebuiltKnowledge(QStringList plugins)
+/// Every pack below plugins/, with or without a plugin for its parsers. Precompiled, unless the build machine
+/// had another byte order.
+Result<UnpackedKnowledge> builtInKnowledge()
 {
-    auto ready = embeddedKnowledge();
-    plugins.sort();
-    return ready && ready->packs == plugins ? std::optional(std::move(ready->knowledge)) : std::nullopt;
+    if (auto ready = embeddedKnowledge()) {
+        return std::move(*ready);
+    }
+    const QVector<PackSource> sources = builtInSources();
+    QStringList packs;
+    for (const PackSource &source : sources) {
+        packs.append(source.pack);
+    }
+    packs.removeDuplicates();
+    return KnowledgeBase::load(sources).map([&](const KnowledgeBase &read) {
+        return UnpackedKnowledge{read, packs};
+    });
 }
 
 const auto kUserPacks = QStringLiteral("/gordian/gordian/packs");
@@ -108,10 +115,9 @@ QString PluginHost::userPackDirectory()
 
 struct PluginHost::Loading {
     std::vector<std::unique_ptr<QPluginLoader>> loaders; ///< kept: unloading would unmap the parsers' code
-    QStringList builtIn; ///< plugins whose packs are read on demand
     QVector<PackSource> packs; ///< other plugins' and users'
 
-    QVector<PackSource> all() const { return builtInSources(builtIn) + packs; }
+    QVector<PackSource> all() const { return builtInSources() + packs; }
 };
 
 PluginHost::PluginHost() : m_loading(std::make_unique<Loading>())
@@ -125,19 +131,16 @@ PluginHost::~PluginHost()
 
 Result<void> PluginHost::load(const QStringList &directories, const QStringList &packDirectories)
 {
-    const QObjectList builtIn = QPluginLoader::staticInstances();
-    for (QObject *instance : builtIn) {
+    Result<UnpackedKnowledge> builtIn = builtInKnowledge();
+    if (!builtIn) {
+        return tl::unexpected(builtIn.error());
+    }
+    m_knowledge = std::move(builtIn->knowledge);
+    m_plugins = builtIn->packs;
+    for (QObject *instance : QPluginLoader::staticInstances()) {
         if (auto *plugin = qobject_cast<Plugin *>(instance)) {
             adopt(*plugin);
         }
-    }
-    m_loading->builtIn = m_plugins;
-    if (auto ready = prebuiltKnowledge(m_plugins)) {
-        m_knowledge = std::move(*ready);
-    } else if (auto read = KnowledgeBase::load(m_loading->all())) {
-        m_knowledge = std::move(*read);
-    } else {
-        return tl::unexpected(read.error());
     }
     for (const QString &directory : directories) {
         loadDirectory(directory);
@@ -179,7 +182,6 @@ void PluginHost::loadPacks(const QString &directory)
 
 void PluginHost::adopt(const Plugin &plugin)
 {
-    m_plugins.append(plugin.id());
     for (auto &parser : plugin.createParsers()) {
         m_parsers.push_back(std::move(parser));
     }
@@ -215,9 +217,7 @@ void PluginHost::loadDirectory(const QString &directory)
             packIn(QStringLiteral(":/gordian/packs/") + plugin->id(), plugin->id());
         if (addPacks(packs, path)) {
             m_plugins.append(plugin->id());
-            for (auto &parser : plugin->createParsers()) {
-                m_parsers.push_back(std::move(parser));
-            }
+            adopt(*plugin);
             m_loading->loaders.push_back(std::move(loader));
         }
     }
@@ -226,7 +226,7 @@ void PluginHost::loadDirectory(const QString &directory)
 QVector<LoadedPack> PluginHost::packs() const
 {
     QMap<QString, QVector<PackSource>> builtIn;
-    const QVector<PackSource> sources = builtInSources(m_loading->builtIn);
+    const QVector<PackSource> sources = builtInSources();
     for (const PackSource &source : sources) {
         builtIn[source.pack].append(source);
     }
