@@ -127,12 +127,12 @@ Result<ToolArguments> Tool::validated(const QJsonObject &arguments) const
     return values;
 }
 
-QVector<Tool> toolCatalog(const QVector<Probe> &probes)
+static QVector<Tool> builtInTools()
 {
     using enum Tool::Kind;
     const QString node = u"node"_s;
     const QString match = u"match"_s;
-    QVector<Tool> tools{
+    return {
         {Diagnose,
          u"diagnose"_s,
          u"Start here: the nodes, symptoms, causes and evidence of the cluster"_s,
@@ -181,6 +181,11 @@ QVector<Tool> toolCatalog(const QVector<Probe> &probes)
          {u"query"_s}},
         {NextPage, u"next_page"_s, u"Continue a long result"_s, {u"cursor"_s}},
     };
+}
+
+QVector<Tool> toolCatalog(const QVector<Probe> &probes)
+{
+    QVector<Tool> tools = builtInTools();
     for (const Probe &probe : probes) {
         if (probe.wave != kToolWave) {
             continue;

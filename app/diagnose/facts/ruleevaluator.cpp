@@ -137,6 +137,18 @@ static void addOutcome(Finding *made, const LocalizedText &added, const QVector<
     made->evidence += evidence;
 }
 
+/// Incomplete output can show a fault, but cannot rule one out. Returns whether the answer became unknown for
+/// that reason.
+static bool withdrawIfIncomplete(EvalResult *answer, bool isForHealthyOutcome)
+{
+    const bool rulesOutFault = (answer->truth == Truth::True) == isForHealthyOutcome;
+    if (!answer->evidenceSet.isProvisional || !rulesOutFault) {
+        return false;
+    }
+    answer->truth = Truth::Unknown;
+    return true;
+}
+
 Finding RuleEvaluator::eval(const QString &node, const Check &check, MissingOutputs *missing)
 {
     Finding made;
@@ -159,12 +171,8 @@ Finding RuleEvaluator::eval(const QString &node, const Check &check, MissingOutp
     bool mayBeFaulty = false; // incomplete output may have shown it
     for (const Outcome &outcome : check.outcomes) {
         EvalResult answer = evaluator(check.component).evaluate(outcome.condition, node);
-        // Incomplete output can show a fault, but cannot rule one out.
         const bool isHealthy = outcome.health == Health::Healthy;
-        const bool isDoubtful = answer.evidenceSet.isProvisional
-            && (isHealthy ? answer.truth == Truth::True : answer.truth != Truth::True);
-        mayBeFaulty = mayBeFaulty || isDoubtful;
-        answer.truth = isDoubtful ? Truth::Unknown : answer.truth;
+        mayBeFaulty = withdrawIfIncomplete(&answer, isHealthy) || mayBeFaulty;
         if (isHealthy && mayBeFaulty && answer.truth == Truth::True && !isListing) {
             break;
         }
@@ -188,7 +196,7 @@ Finding RuleEvaluator::eval(const QString &node, const Check &check, MissingOutp
         mayBeFaulty = mayBeFaulty || (answer.truth == Truth::True && isFaulty(outcome.health));
         unknown = unknown || answer.truth != Truth::False;
         mayBeHealthy = mayBeHealthy
-            || (outcome.health == Health::Healthy && answer.truth == Truth::Unknown
+            || (isHealthy && answer.truth == Truth::Unknown
                 && wasTruncated(node, answer.evidenceSet.missing));
         (answer.truth == Truth::Unknown ? unknowns : against).add(answer.evidenceSet);
     }

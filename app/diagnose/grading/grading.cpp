@@ -37,6 +37,7 @@ private:
     bool isCredibleFailure(const Candidate &candidate, const Symptom &symptom) const;
     Candidate link(const Hypothesis &hypothesis) const;
     bool covers(const Candidate &better, const Candidate &other) const;
+    bool coversKnownCause(const Candidate &better, const Candidate &other) const;
     void dismiss(const Candidate &candidate, DismissalReason why, const QString &by = {});
     void select(Candidate candidate);
     QVector<const Symptom *> attributedTo(const Candidate &candidate) const;
@@ -145,6 +146,32 @@ Candidate Grader::link(const Hypothesis &hypothesis) const
     return made;
 }
 
+bool Grader::coversKnownCause(const Candidate &better, const Candidate &other) const
+{
+    // Text that a tenant can write must not demote a cause about the cluster.
+    if (!isWorkload(other) && reliesOnTenantText(m_facts, better.verdict)) {
+        return false;
+    }
+    const auto isExplained = [&](const Symptom *each) {
+        // A tenant must not be able to add a cause about the cluster by breaking a pod.
+        return !each->isFailure() || better.explained.contains(each)
+            || (!isWorkload(other) && m_facts.isTenantText(each->finding.evidence.value(0).source));
+    };
+    const bool isReached = m_impact.of(better.broken).contains(other.vertex())
+        || std::ranges::any_of(other.explained,
+                               [&](const Symptom *each) { return isCredibleFailure(other, *each); });
+    // The pod of a component is also in the list of workloads.
+    if (isWorkload(other) && !isWorkload(better)
+        && std::ranges::any_of(better.explained, [&](const Symptom *each) {
+               return each->finding.component != other.verdict.component
+                   && (isOwnSymptom(other, *each) || citesWorkload(other.verdict.proof, each->workload));
+           })) {
+        return true;
+    }
+    return !other.isObserved && better.verdict.id != other.verdict.id && isReached
+        && std::ranges::all_of(other.explained, isExplained);
+}
+
 /// One fault never gives two causes, and a second fault must be observed to count as one.
 bool Grader::covers(const Candidate &better, const Candidate &other) const
 {
@@ -160,28 +187,7 @@ bool Grader::covers(const Candidate &better, const Candidate &other) const
             || (!other.object.isEmpty() && better.object == other.object);
     }
     if (other.rule) {
-        // Text that a tenant can write must not demote a cause about the cluster.
-        if (!isWorkload(other) && reliesOnTenantText(m_facts, better.verdict)) {
-            return false;
-        }
-        const auto isExplained = [&](const Symptom *each) {
-            // A tenant must not be able to add a cause about the cluster by breaking a pod.
-            return !each->isFailure() || better.explained.contains(each)
-                || (!isWorkload(other) && m_facts.isTenantText(each->finding.evidence.value(0).source));
-        };
-        const bool isReached = m_impact.of(better.broken).contains(other.vertex())
-            || std::ranges::any_of(other.explained,
-                                   [&](const Symptom *each) { return isCredibleFailure(other, *each); });
-        // The pod of a component is also in the list of workloads.
-        if (isWorkload(other) && !isWorkload(better)
-            && std::ranges::any_of(better.explained, [&](const Symptom *each) {
-                   return each->finding.component != other.verdict.component
-                       && (isOwnSymptom(other, *each) || citesWorkload(other.verdict.proof, each->workload));
-               })) {
-            return true;
-        }
-        return !other.isObserved && !isSameId && isReached
-            && std::ranges::all_of(other.explained, isExplained);
+        return coversKnownCause(better, other);
     }
     if (overlap(better.evidence(), other.verdict.proof + other.settingEvidence)
         || (!(isSameId && other.explainsOutage) && (!isWorkload(better) || isWorkload(other))

@@ -45,6 +45,11 @@ bool namesApiObject(const ErrorMatch &line)
     return line.errorPattern->scope == Scope::Cluster && line.errorPattern->component.isEmpty();
 }
 
+bool namesSetting(const std::optional<ConfigChange> &change)
+{
+    return change && (change->isSpecific || change->matchesError);
+}
+
 class Tracer {
 public:
     Tracer(RuleEvaluator &eval, const ErrorCatalog &catalog, const Impact &impact)
@@ -69,6 +74,8 @@ private:
                          const std::optional<ErrorMatch> &dependency) const;
     std::optional<Hypothesis> fromChange(const Symptom &symptom, const ConfigChange &change) const;
     std::optional<Hypothesis> fromCheck(const Symptom &symptom, const QStringList &checks) const;
+    bool isErrorTheCause(const Symptom &symptom, const ErrorMatch &error,
+                         const std::optional<ConfigChange> &change) const;
 
     RuleEvaluator &m_eval;
     const ErrorCatalog &m_catalog;
@@ -245,6 +252,21 @@ std::optional<Hypothesis> Tracer::fromCheck(const Symptom &symptom, const QStrin
     return std::nullopt;
 }
 
+/// An error that names what to change is, unless it only follows from a change to another component. The
+/// reason for an exit is, if a setting of the component itself has changed.
+bool Tracer::isErrorTheCause(const Symptom &symptom, const ErrorMatch &error,
+                             const std::optional<ConfigChange> &change) const
+{
+    const bool hasSetting = namesSetting(change);
+    if (error.namesCause() || (!error.errorPattern->quotes && !relatedState(symptom, error).isEmpty())) {
+        const bool isPropagated = hasSetting && !change->isOwn && (change->matchesError || !symptom.isDown());
+        return !isPropagated || error.errorPattern->ends;
+    }
+    const bool isExitError = error.errorPattern->kind == ErrorPattern::Kind::Reason
+        && symptom.error->errorPattern == error.errorPattern;
+    return isExitError && hasSetting && change->isOwn;
+}
+
 /// The first step that applies decides. Their order is the table in "The verdict" (architecture.md).
 std::optional<Hypothesis> Tracer::trace(const Symptom &symptom) const
 {
@@ -262,7 +284,7 @@ std::optional<Hypothesis> Tracer::trace(const Symptom &symptom) const
         error = inner->namesCause() ? inner : error;
     }
     const auto change = m_changes.behind(symptom);
-    const bool hasSetting = change && (change->isSpecific || change->matchesError);
+    const bool hasSetting = namesSetting(change);
     if (dependency && (isNodelessWorkload(symptom) || !m_impact.isSecondary(symptom))
         && !(error && error->namesCause() && (symptom.workload.isEmpty() || !dependency->isClassified()))
         && !(change && change->matchesError)) {
@@ -273,22 +295,15 @@ std::optional<Hypothesis> Tracer::trace(const Symptom &symptom) const
             ? std::optional(fromError(symptom, *error, change, dependency))
             : std::nullopt;
     }
-    const bool isOwnSetting = hasSetting && change->isOwn;
     if (auto unmet = fromCheck(symptom, checks)) {
-        if (isOwnSetting && change->isNarrow()) {
+        if (hasSetting && change->isOwn && change->isNarrow()) {
             unmet->setting = settingsOf(*change);
             unmet->change = change;
             unmet->settingEvidence = evidenceOf(*change);
         }
         return unmet;
     }
-    const bool isPropagated = hasSetting && !isOwnSetting && (change->matchesError || !symptom.isDown());
-    const bool isExitError = error && error->errorPattern->kind == ErrorPattern::Kind::Reason
-        && symptom.error->errorPattern == error->errorPattern;
-    const bool namesCause = error
-        && (error->namesCause()
-            || (!error->errorPattern->quotes && !relatedState(symptom, *error).isEmpty()));
-    if (error && (namesCause ? !isPropagated || error->errorPattern->ends : isExitError && isOwnSetting)) {
+    if (error && isErrorTheCause(symptom, *error, change)) {
         return fromError(symptom, *error, change, dependency);
     }
     if (auto unmet = symptom.isDown() && !hasSetting && facts().isQueried(symptom.finding.node)
