@@ -170,6 +170,25 @@ QMultiMap<QString, QString> methodDefinitions()
     return grepSources("^(?=\\w)[^(=\\n]*?\\b([A-Z]\\w+)::~?\\w+\\(", "*.cpp");
 }
 
+/// Why a function's body is too large; empty if it is not. A table, which has no branch, may have any length.
+/// The full lint also limits cognitive complexity, but is too slow for every change.
+QString exceededLimit(const QString &body)
+{
+    constexpr int kMaxLines = 60;
+    constexpr int kMaxComplexity = 35; // McCabe's, with a switch as one branch
+    // Literals and comments. Not a raw string: moc would stop at its quotation marks.
+    static const QRegularExpression text(
+        QStringLiteral("R\"(\\w*)\\((?s:.*?)\\)\\1\"|\"(?:[^\"\\\\\\n]|\\\\.)*\"|'(?:[^'\\\\]|\\\\.)'|//.*"));
+    static const QRegularExpression branch(
+        QStringLiteral(R"(\b(?:if|for|while|switch|catch) \(|\s(?:&&|\|\||\?)(?=\s))"));
+    const qsizetype complexity = 1 + QString(body).remove(text).count(branch);
+    const qsizetype lines = body.count(u'\n');
+    if (complexity > kMaxComplexity) {
+        return QStringLiteral("complexity %1").arg(complexity);
+    }
+    return complexity > 1 && lines > kMaxLines ? QStringLiteral("%1 lines").arg(lines) : QString();
+}
+
 } // namespace
 
 class TestArchitecture : public QObject {
@@ -182,7 +201,8 @@ private slots:
     void libsshHeadersStayInSshSources();
     void widgetsStayInUi();
     void topLevelMatchesAllowlist();
-    void filesStayWithinSizeLimit();
+    void functionsStayWithinLimits();
+    void detectsOversizedFunction();
     void directoriesStayWithinSizeLimit();
     void classesStayWithinSizeLimit();
     void noTwoClassesShareAName();
@@ -277,30 +297,28 @@ void TestArchitecture::everySecurityPromiseNamesAnExistingTest()
     }
 }
 
-void TestArchitecture::filesStayWithinSizeLimit()
+void TestArchitecture::functionsStayWithinLimits()
 {
-    // A class stays in one file. Its size is limited by its number of methods.
-    constexpr int kMaxFileLines = 400;
-    constexpr int kMaxClassFileLines = 560;
-    QSet<QString> classFiles;
-    const auto methods = methodDefinitions();
-    for (auto method = methods.cbegin(); method != methods.cend(); ++method) {
-        if (QFileInfo(*method).baseName() == method.key().toLower()) {
-            classFiles.insert(*method);
+    // clang-format puts the braces of a function, and nothing else, on lines of their own.
+    const auto bodies = grepSources(R"(^((?<indent> *)\{\n(?s:.*?)^\k<indent>\})$)", "*.cpp")
+        + grepSources(R"(^((?<indent> *)\{\n(?s:.*?)^\k<indent>\})$)", "*.h");
+    QVERIFY(bodies.size() > 1000);
+    QStringList wrong;
+    for (auto body = bodies.cbegin(); body != bodies.cend(); ++body) {
+        if (const QString why = exceededLimit(body.key()); !why.isEmpty()) {
+            wrong.append(QStringLiteral("%1: %2:\n%3").arg(body.value(), why, body.key().left(200)));
         }
     }
-    for (const char *top : {"app", "ui", "plugins"}) {
-        QDirIterator files(sourceDir + QLatin1Char('/') + QLatin1String(top),
-                           {QStringLiteral("*.h"), QStringLiteral("*.cpp")}, QDir::Files,
-                           QDirIterator::Subdirectories);
-        while (files.hasNext()) {
-            QFile file(files.next());
-            QVERIFY(file.open(QIODevice::ReadOnly));
-            const auto lines = file.readAll().count('\n');
-            QVERIFY2(lines <= (classFiles.contains(file.fileName()) ? kMaxClassFileLines : kMaxFileLines),
-                     qPrintable(QStringLiteral("%1 has %2 lines").arg(file.fileName()).arg(lines)));
-        }
-    }
+    QVERIFY2(wrong.isEmpty(), qPrintable(wrong.join(QLatin1Char('\n'))));
+}
+
+void TestArchitecture::detectsOversizedFunction()
+{
+    const QString branch = QStringLiteral("    if (a) {\n    }\n");
+    QVERIFY(exceededLimit(branch.repeated(30)).isEmpty());
+    QVERIFY(exceededLimit(branch.repeated(31)).contains(u"lines"));
+    QVERIFY(exceededLimit(QStringLiteral(" a && b ||").repeated(18)).contains(u"complexity"));
+    QVERIFY(exceededLimit(QStringLiteral("    {\"a && b\", 1},\n").repeated(100)).isEmpty());
 }
 
 void TestArchitecture::directoriesStayWithinSizeLimit()
@@ -314,7 +332,6 @@ void TestArchitecture::directoriesStayWithinSizeLimit()
     QVERIFY(!counts.isEmpty());
 }
 
-/// A file limit alone only splits a class across files.
 void TestArchitecture::classesStayWithinSizeLimit()
 {
     constexpr int kMaxMethods = 35;
