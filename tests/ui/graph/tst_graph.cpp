@@ -407,7 +407,7 @@ private slots:
         QVERIFY(panel && !diagnosis.cycles.isEmpty());
         const GraphPicture &picture = panel->view()->picture();
         for (const GraphEdge &edge : diagnosis.edges) {
-            QVERIFY(edge.kind == EdgeKind::Needs
+            QVERIFY(edge.kind == EdgeKind::Needs || edge.kind == EdgeKind::Reports
                     || textsOf(picture).join(u' ').contains(edge.why.in(latin("en"))));
         }
         QVERIFY(panel->view()->zoomPercent() >= 100);
@@ -420,6 +420,39 @@ private slots:
             panel->startFresh();
             QVERIFY(
                 panel->grab().save(latin("%1/graph-%2.png").arg(directory, latin(QTest::currentDataTag()))));
+        }
+    }
+
+    void thePrimaryPathIsAlwaysDrawn_data()
+    {
+        QTest::addColumn<QString>("path");
+        QTest::newRow("healthy") << inSources("tests/data/base/whole.case");
+        for (const char *cause :
+             {"containerd-systemdcgroup-false", "etcd-db-corrupt", "cni-config-missing"}) {
+            QTest::newRow(cause) << test::causeDirectory(latin(cause)) + latin("/sick.case");
+        }
+    }
+
+    void thePrimaryPathIsAlwaysDrawn()
+    {
+        QFETCH(QString, path);
+        const Diagnosis diagnosis = DiagnosisEngine(m_plugins.knowledge(), m_plugins.parsers())
+                                        .diagnose(test::readCaseFixture(path).value());
+        for (const auto density : {GraphDensity::Regular, GraphDensity::Compact, GraphDensity::Stacked}) {
+            const GraphPicture picture =
+                layOutGraph(planGraph(contentOf(diagnosis)), kLargeViewport, density, widthIn({}));
+            QMap<QString, EdgeKind> shown;
+            for (const GraphArrow &arrow : picture.arrows) {
+                if (GraphEmphasis().shows(picture, arrow)) {
+                    shown.insert(picture.cards.at(arrow.source).component + u' '
+                                     + picture.cards.at(arrow.target).component,
+                                 arrow.kind);
+                }
+            }
+            QCOMPARE(shown.value(latin("etcd apiserver"), EdgeKind::Apparent), EdgeKind::Needs);
+            QCOMPARE(shown.value(latin("apiserver kubelet")), EdgeKind::Reports);
+            QCOMPARE(shown.value(latin("kubelet cni"), EdgeKind::Apparent), EdgeKind::Needs);
+            QVERIFY(arrowsAvoidCards(picture));
         }
     }
 
