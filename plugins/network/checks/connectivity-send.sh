@@ -45,18 +45,22 @@ query() {
     if (transport == "tcp") printf "\\x00\\x%02x", size
     printf "GD\\x01\\x00\\x00\\x01\\x00\\x00\\x00\\x00\\x00\\x00%s\\x00\\x00\\x0%d\\x00\\x01", text, text == "" ? 2 : 1 }'
 }
+# Not inline in send: without a parenthesis before each pattern, old versions of bash can misread a case inside $(...).
+answers_to() {
+  case $1 in
+    icmp) icmp ;;
+    full-size) icmp -M 'do' -s "$4" ;;
+    tcp) socket tcp "$4" ;;
+    dns-*) socket "${1#*-}" "$4" "$(query "${1#*-}" "$7")" ;;
+    name/*) name=${1#*/}; socket udp "$4" "$(query udp "${name#*/}.${name%/*}.${7#*.*.}")" records ;;
+    # Hosts often filter either ICMP or the port.
+    host) first=$(limit=$PACE; icmp); case $first in *ok*) echo "$first" ;; *) limit=$PACE; socket tcp "$4" ;; esac ;;
+  esac
+}
 send() {
   target=$3 pid=$5 count=$6
   [ "$2" != node ] || pid=$$
-  answers=$(case $1 in
-    (icmp) icmp ;;
-    (full-size) icmp -M 'do' -s "$4" ;;
-    (tcp) socket tcp "$4" ;;
-    (dns-*) socket "${1#*-}" "$4" "$(query "${1#*-}" "$7")" ;;
-    (name/*) name=${1#*/}; socket udp "$4" "$(query udp "${name#*/}.${name%/*}.${7#*.*.}")" records ;;
-    # Hosts often filter either ICMP or the port.
-    (host) first=$(limit=$PACE; icmp); case $first in (*ok*) echo "$first" ;; (*) limit=$PACE; socket tcp "$4" ;; esac ;;
-  esac)
+  answers=$(answers_to "$@")
   # shellcheck disable=SC2086 # one line
   echo test "$1" "$2" "$3" "$4" $answers
 }
