@@ -15,9 +15,12 @@ apt_for() (
     if [ ! -e "$lists/complete" ]; then
         mirror=$(apt-get indextargets --format '$(RELEASE)|$(REPO_URI)' 'Created-By: Packages' 2>/dev/null |
             awk -F'|' '$1 !~ /security|updates|backports/ { print $2; exit }')
-        [ -n "$mirror" ] || { echo "no package mirror is configured" >&2; exit 1; }
+        [ -n "$mirror" ] || {
+            echo "no package mirror is configured" >&2
+            exit 1
+        }
         mkdir -p "$lists/lists/partial" "$lists/parts"
-        echo "deb-src [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $mirror $release main" > "$lists/sources.list"
+        echo "deb-src [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $mirror $release main" >"$lists/sources.list"
         apt update && touch "$lists/complete" || exit 1
     fi
     apt "$@"

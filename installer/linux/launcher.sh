@@ -26,8 +26,8 @@ fi
 }
 program=gordian
 case ${0##*/}:${1:-} in
-    gordianctl*) program=gordianctl ;;
-    *:ctl) program=gordianctl && shift ;;
+gordianctl*) program=gordianctl ;;
+*:ctl) program=gordianctl && shift ;;
 esac
 [ -e /etc/fonts/fonts.conf ] || export FONTCONFIG_FILE="$home/fonts/fonts.conf"
 # No Wayland, theme or OpenGL plugins are bundled, and the system's plugins belong to a different Qt build.

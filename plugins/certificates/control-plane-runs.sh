@@ -1,5 +1,11 @@
 # Any process can use this name, so require the static pod's cgroup.
-runs() { for p in $(pgrep -f "^([^ ]*/)?$1 "); do ! grep -qs 'pod[0-9a-f]\{32\}' "/proc/$p/cgroup" || return 0; done; return 1; }
+runs() {
+  for p in $(pgrep -f "^([^ ]*/)?$1 "); do ! grep -qs 'pod[0-9a-f]\{32\}' "/proc/$p/cgroup" || return 0; done
+  return 1
+}
 for each in etcd kube-apiserver kube-controller-manager kube-scheduler; do
-    [ ! -e "{path.manifests}/$each.yaml" ] || runs "$each" || { echo "$each: not running"; exit 1; }
+  [ ! -e "{path.manifests}/$each.yaml" ] || runs "$each" || {
+    echo "$each: not running"
+    exit 1
+  }
 done

@@ -16,7 +16,10 @@ inspect_addresses() {
     inspect_authorities
     for pair in $(words "$1"); do
         configured=$(echo "$peer $(flag kube-apiserver advertise-address)" | label moved mentions_old_address "$pair")
-        [ -z "$configured" ] || { echo "$configured"; not_a_voter; }
+        [ -z "$configured" ] || {
+            echo "$configured"
+            not_a_voter
+        }
         if ip -o -4 address | grep -qF " ${pair#*=}/"; then
             echo "address=${pair#*=}"
         elif [ -n "$configured" ]; then

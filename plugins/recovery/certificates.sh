@@ -3,7 +3,7 @@
 authorities='{path.ca-cert} {path.front-proxy-ca-cert} {path.etcd-ca-cert}'
 
 expiring() { [ -f "$1" ] && ! valid_for 2592000 "$1"; }
-signer_of() { case $1 in *.pem) echo "${1%.pem}-key.pem" ;; *) echo "${1%.crt}.key" ;; esac; }
+signer_of() { case $1 in *.pem) echo "${1%.pem}-key.pem" ;; *) echo "${1%.crt}.key" ;; esac }
 issued_by() { openssl verify -no_check_time -no-CApath -partial_chain -CAfile "$2" "$1" >/dev/null 2>&1; }
 extension() { openssl x509 -in "$1" -noout -text | sed -n "/X509v3 $2:/ { n; s/^ *//; p; }"; }
 alternative_names() { extension "$1" 'Subject Alternative Name' | sed 's/IP Address:/IP:/g'; }
@@ -52,7 +52,7 @@ inspect_certificates() {
     inspect_authorities
     label kubeadm have kubeadm
     label etcd-service etcd_is_service
-    label expiring test -d "$stopped"  # an abandoned recovery must be completed
+    label expiring test -d "$stopped" # an abandoned recovery must be completed
     if [ -e {path.kubelet-kubeconfig} ]; then
         [ -e {path.kubelet-client-cert} ] && [ -z "$(embedded client-certificate {path.kubelet-kubeconfig})" ] || echo unrotated=yes
     fi
@@ -91,7 +91,10 @@ install_certificates() {
     for message in $(received issued); do
         echo "$message" | base64 -d | openssl x509 -out "$KEEP/new.crt"
         for file in $(echo "$wanted" | sed -n "s/^$(public_id "$KEEP/new.crt") //p"); do
-            { cat "$KEEP/new.crt"; sed '/BEGIN CERTIFICATE/,/END CERTIFICATE/d' "$file"; } >"$KEEP/edited"
+            {
+                cat "$KEEP/new.crt"
+                sed '/BEGIN CERTIFICATE/,/END CERTIFICATE/d' "$file"
+            } >"$KEEP/edited"
             replace "$file" "$KEEP/edited"
         done
     done

@@ -59,7 +59,7 @@ request_join() {
 
 # The credentials are encrypted for the new node, so the workstation cannot read them.
 grant_join() {
-    : disrupts manifest-rewrite  # the new node gets what kubeadm-config has, not what this one runs
+    : disrupts manifest-rewrite # the new node gets what kubeadm-config has, not what this one runs
     received recipient | tail -n 1 | base64 -d >"$KEEP/recipient.crt"
     cluster_configuration >"$KEEP/cluster.yaml"
     upload=$(kubeadm init phase upload-certs --upload-certs --config "$KEEP/cluster.yaml")

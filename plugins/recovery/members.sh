@@ -18,7 +18,10 @@ inspect_snapshot() {
 inspect_encryption() {
     file=$(flag kube-apiserver encryption-provider-config)
     [ -n "$file" ] && file=$(host_path kube-apiserver "$file") && [ -f "$file" ] || return 0
-    gt_trusted "$file" || { echo ciphers-unread=yes; return; }
+    gt_trusted "$file" || {
+        echo ciphers-unread=yes
+        return
+    }
     echo "ciphers=$(tr -d "\"'" <"$file" | grep -oE 'name: *[A-Za-z0-9][A-Za-z0-9_.-]*' | sed 's/name: *//' | sort -u | paste -sd , -)"
 }
 
@@ -146,13 +149,16 @@ start_new_cluster() {
     fi
     start_control_plane
     need_tools
-    retry 240 ctl alarm disarm  # a snapshot includes the alarms of the old members
+    retry 240 ctl alarm disarm # a snapshot includes the alarms of the old members
     retry 60 etcd_healthy "$endpoint"
 }
 
 set_etcd_flag() {
     if etcd_is_service; then
-        { grep -v "^$(variable_of "$1")=" /etc/etcd.env; echo "$(variable_of "$1")=$2"; } >"$KEEP/edited"
+        {
+            grep -v "^$(variable_of "$1")=" /etc/etcd.env
+            echo "$(variable_of "$1")=$2"
+        } >"$KEEP/edited"
         replace /etc/etcd.env "$KEEP/edited"
     else
         awk -v flag="--$1=" -v value="$2" 'index($0, flag) { next } { print } /^ *- .?--name=/ { sub(/- .*/, "- "); print $0 flag value }' \

@@ -43,7 +43,10 @@ recorded_members() (
     page=$(integer 24 4)
     number page || exit 0
     # Of the two meta pages, the one with the later transaction has the current root.
-    root=$(for meta in 0 "$page"; do number meta; integers $((meta + 32)) 8 40 | xargs; done | sort -n -k 5 | tail -n 1 | cut -d ' ' -f 1)
+    root=$(for meta in 0 "$page"; do
+        number meta
+        integers $((meta + 32)) 8 40 | xargs
+    done | sort -n -k 5 | tail -n 1 | cut -d ' ' -f 1)
     number root || exit 0
     bolt_entries $((root * page)) 0 | while read -r key size _; do
         number key size && [ "$size" = 7 ] && [ "$(bytes "$key" 7)" = members ] || continue

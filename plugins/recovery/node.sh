@@ -8,10 +8,13 @@ manifests={path.manifests}
 stopped={path.kubernetes}/gordian-stopped
 hold=/etc/systemd/system/etcd.service.d/gordian-stopped.conf
 
-fail() { echo "$*" >&2; exit 1; }
+fail() {
+    echo "$*" >&2
+    exit 1
+}
 have() { command -v "$1" >/dev/null; }
 words() { echo "$*" | tr , ' '; }
-listed() { case ",$2," in *",$1,"*) ;; *) return 1 ;; esac; }
+listed() { case ",$2," in *",$1,"*) ;; *) return 1 ;; esac }
 trusted() { gt_trusted "$1" || fail "a non-root user can modify $gt_why"; }
 kube() { kubectl --kubeconfig {path.admin-kubeconfig} --cache-dir= --request-timeout=10s "$@"; }
 api_serves() { kube --request-timeout=5s get --raw /api/v1/namespaces/kube-system; }
@@ -58,7 +61,10 @@ host_path() {
 }
 
 inspect_node() {
-    for tool in curl openssl pgrep; do have "$tool" || { echo "lacks=$tool"; exit; }; done
+    for tool in curl openssl pgrep; do have "$tool" || {
+        echo "lacks=$tool"
+        exit
+    }; done
     echo "host=$(uname -n)"
     label control-plane test -e "$(manifest kube-apiserver)"
     label joined test -e {path.kubelet-kubeconfig}

@@ -14,7 +14,10 @@ saved_manifest() {
     done | tail -n 1
 }
 
-kubeadm_runs() { for pid in $(pgrep -u 0 -x kubeadm); do grep -qs kubepods "/proc/$pid/cgroup" || return 0; done; return 1; }
+kubeadm_runs() {
+    for pid in $(pgrep -u 0 -x kubeadm); do grep -qs kubepods "/proc/$pid/cgroup" || return 0; done
+    return 1
+}
 
 inspect_upgrade() {
     ! have kubelet || echo "kubelet=$(kubelet --version | grep -o 'v[0-9][0-9.]*')"

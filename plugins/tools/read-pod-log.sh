@@ -1,7 +1,7 @@
 {use:tool-scope}
 case ${TOOL_NAMESPACE:?} in
-  kube-system | kube-flannel | calico-system | calico-apiserver | tigera-operator | cilium) ;;
-  *) may_read_applications || refuse "$TOOL_APPLICATION_DATA" ;;
+kube-system | kube-flannel | calico-system | calico-apiserver | tigera-operator | cilium) ;;
+*) may_read_applications || refuse "$TOOL_APPLICATION_DATA" ;;
 esac
 found=
 for directory in "$ROOT/var/log/pods/${TOOL_NAMESPACE:?}_${TOOL_NAME:?}"*/*; do
@@ -12,4 +12,7 @@ for directory in "$ROOT/var/log/pods/${TOOL_NAMESPACE:?}_${TOOL_NAME:?}"*/*; do
   found="$found $pod/$container "
   podlog "$TOOL_NAMESPACE" "$pod" "$container" 40 "$pod/$container "
 done
-[ -n "$found" ] || { echo 'This node has no log of such a pod.' >&2; exit 64; }
+[ -n "$found" ] || {
+  echo 'This node has no log of such a pod.' >&2
+  exit 64
+}

@@ -1,4 +1,7 @@
-refuse() { echo "$1" >&2; exit 64; }
+refuse() {
+  echo "$1" >&2
+  exit 64
+}
 # Gordian sets this variable to "allowed", or to the refusal. It is not an argument, so a model cannot set it.
 may_read_applications() { [ "${TOOL_APPLICATION_DATA-}" = allowed ]; }
 
@@ -17,8 +20,8 @@ locate() {
   done
   location={path.kubelet}
   case $1:${real#"$location"/} in
-    read:config.yaml | read:instance-config.yaml | read:kubeadm-flags.env | read:cpu_manager_state | read:memory_manager_state) return ;;
-    list:"$location" | list:pki | list:device-plugins | list:plugins_registry | certificate:pki/*) return ;;
+  read:config.yaml | read:instance-config.yaml | read:kubeadm-flags.env | read:cpu_manager_state | read:memory_manager_state) return ;;
+  list:"$location" | list:pki | list:device-plugins | list:plugins_registry | certificate:pki/*) return ;;
   esac
   for location in {path.pki} {path.etcd-pki}; do
     case $1:$real/ in list:"$location"/* | certificate:"$location"/*) return ;; esac

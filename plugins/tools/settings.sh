@@ -2,11 +2,11 @@
 # The secret filter runs later. It needs a key or a known format, which comments, variables and arguments lack.
 show_settings() {
   case $real in
-    */haproxy/* | */keepalived/* | */haproxy*.cfg | */keepalived*.conf) format=directives ;;
-    *.env | */default/kubelet | */sysconfig/kubelet) format=environment ;; # the secret filter has an allowlist for these
-    */systemd/*) format=unit ;;
-    *.toml | */crio/*.conf | */containers/*.conf) format=toml ;;
-    *) format=other ;;
+  */haproxy/* | */keepalived/* | */haproxy*.cfg | */keepalived*.conf) format=directives ;;
+  *.env | */default/kubelet | */sysconfig/kubelet) format=environment ;; # the secret filter has an allowlist for these
+  */systemd/*) format=unit ;;
+  *.toml | */crio/*.conf | */containers/*.conf) format=toml ;;
+  *) format=other ;;
   esac
   show "$ROOT$real" | awk -v format="$format" '
     function one_of(word, list) { return index(" " list " ", " " word " ") }

@@ -45,7 +45,11 @@ demo_at() {
         shift
         demo_left=$((demo_left - 1))
         if [ "$demo_left" = 0 ]; then
-            case $demo_word/ in */../* | [!/]*) demo_refuse; return ;; esac
+            case $demo_word/ in */../* | [!/]*)
+                demo_refuse
+                return
+                ;;
+            esac
             demo_word=$GORDIAN_ROOT$demo_word
         fi
         set -- "$@" "$demo_word"

@@ -22,4 +22,7 @@ gr_n=*) rest=confine ;;
 esac
 exec 3<&0
 # In the background: the session ends with its shell, not with its input.
-{ { printf '%s\n' "$first"; $rest; } <&3 2>/dev/null & } | /bin/sh -s 3<&-
+{ {
+    printf '%s\n' "$first"
+    $rest
+} <&3 2>/dev/null & } | /bin/sh -s 3<&-

@@ -80,7 +80,10 @@ gn_probe() {
 
 # A probe that has called a withheld program ends like one that `requires` stops, even if it ignored the failure.
 gn_denied() {
-    ! gx_denied "$$.$gn_w.$gn_j." || { printf '\n%s\n' "$gt_why" >&2; gn_x=122; }
+    ! gx_denied "$$.$gn_w.$gn_j." || {
+        printf '\n%s\n' "$gt_why" >&2
+        gn_x=122
+    }
 }
 
 # Probe $1: sets gn_id and the rest, and gn_why if it is not to be run.
@@ -143,7 +146,10 @@ gn_ask() {
     esac
     gn_lock
     echo "$gn_n S $gn_w $gn_id $gn_state $gn_x $(((gn_t - gn_t0) * 10))" >&9
-    [ -z "$gn_e" ] || { echo "$gn_n 0"; printf '%s\n' "$gn_e"; } | gn_clean >&9 7>&- 8>&-
+    [ -z "$gn_e" ] || {
+        echo "$gn_n 0"
+        printf '%s\n' "$gn_e"
+    } | gn_clean >&9 7>&- 8>&-
     echo "$gn_n E $gn_w $gn_id" >&9
     gn_free
     echo "s $gn_j" >&8
@@ -281,7 +287,10 @@ gn_start() {
         # Space for its marks and its standard error.
         gn_k=$((gn_k + gn_cap + 5120))
     done
-    [ -z "$gn_quick" ] || { gn_read "$1"; gn_cap=$gn_k gn_end=head; }
+    [ -z "$gn_quick" ] || {
+        gn_read "$1"
+        gn_cap=$gn_k gn_end=head
+    }
     eval "gn_left$gn_j=2 gn_due$gn_j=$((gn_t + gn_sec * 100)) gn_step$gn_j=0 gn_pid$gn_j= gn_keep$gn_j= gn_ask$gn_j= gn_held$gn_j= gn_seen$gn_j="
     eval "gn_cur$gn_j=\$gn_i gn_rest$gn_j=\${gn_quick#\$gn_i} gn_split$gn_j=$((gn_t + gn_hold))"
     gn_live="$gn_live $gn_j" gn_count=$((gn_count + 1))
@@ -397,8 +406,14 @@ gn_late() {
         gn_requeue "$1"
         gn_j=$1
         eval "gn_read \$gn_cur$1"
-        [ -z "$gn_r" ] || { gn_tree "$gn_r"; gn_kill KILL "$gn_l"; }
-        [ -z "$gn_q" ] || { gn_below "$gn_q"; gn_kill KILL "$gn_l"; }
+        [ -z "$gn_r" ] || {
+            gn_tree "$gn_r"
+            gn_kill KILL "$gn_l"
+        }
+        [ -z "$gn_q" ] || {
+            gn_below "$gn_q"
+            gn_kill KILL "$gn_l"
+        }
         (
             gn_lock
             echo "$gn_n S $gn_w $gn_id late - $((gn_sec * 1000 + 2000))" >&9
@@ -446,7 +461,11 @@ gn_watch() {
     if [ -z "$gn_beat" ] && [ "$gn_ticks" -ge 3 ]; then
         gn_ticks=0
         gn_beat=1
-        ( gn_lock; if echo "$gn_n B" >&9; then echo b >&8; else echo x >&8; fi; gn_free ) &
+        (
+            gn_lock
+            if echo "$gn_n B" >&9; then echo b >&8; else echo x >&8; fi
+            gn_free
+        ) &
     fi
 }
 
@@ -488,11 +507,19 @@ gn_main() {
         [ "$gn_count" -gt 0 ] || break
         read -r gn_ev gn_o gn_x gn_y <&8
         case $gn_ev in
-        p) eval "gn_pid$gn_o=$gn_x"; gn_begun "$gn_o" "$gn_y" ;;
+        p)
+            eval "gn_pid$gn_o=$gn_x"
+            gn_begun "$gn_o" "$gn_y"
+            ;;
         n) gn_begun "$gn_o" "$gn_y" ;;
         a) eval "gn_ask$gn_o=$gn_x" ;;
         c) eval "gn_keep$gn_o=$gn_x" ;;
-        r) gn_now; [ "$gn_t" -lt $((gn_split$gn_o)) ] || gn_requeue "$gn_o"; gn_relay "$gn_o"; eval "gn_step$gn_o=ended gn_due$gn_o=$((gn_t + PACE * 50))" ;;
+        r)
+            gn_now
+            [ "$gn_t" -lt $((gn_split$gn_o)) ] || gn_requeue "$gn_o"
+            gn_relay "$gn_o"
+            eval "gn_step$gn_o=ended gn_due$gn_o=$((gn_t + PACE * 50))"
+            ;;
         s | d) gn_finished "$gn_o" ;;
         t) gn_watch ;;
         b) gn_beat= ;;
@@ -513,7 +540,10 @@ gn_main() {
 # calls. System accounts may own files that root reads, but not files it executes, so these checks have their own cache.
 gn_executables() {
     gt_daemons= gt_good=$gn_strict gt_open=$gt_nl gn_z= gn_i=0
-    while [ $((gn_i += 1)) -le "$gn_probes" ]; do "gn_q$gn_i"; gn_z="$gn_z $gn_paths"; done
+    while [ $((gn_i += 1)) -le "$gn_probes" ]; do
+        "gn_q$gn_i"
+        gn_z="$gn_z $gn_paths"
+    done
     # Usually all of them pass, and together they take a few calls of `ls`. A recording has its own binaries.
     # shellcheck disable=SC2086 # names and patterns
     if [ -n "$ROOT" ] || gx_named $gn_z; then gn_z=; fi
@@ -560,7 +590,10 @@ gn_gate() {
     for gn_x; do
         for gn_f in ${gn_x%:*}; do
             [ -f "$gn_f" ] || continue
-            gt_trusted "/$gn_f" || { gn_off="$gn_off${gn_x##*:} $gt_why$gn_nl"; break; }
+            gt_trusted "/$gn_f" || {
+                gn_off="$gn_off${gn_x##*:} $gt_why$gn_nl"
+                break
+            }
         done
     done
     cd /
@@ -571,7 +604,10 @@ gn_wave() {
     # At least three: two hung jobs must not block the rest.
     gn_w=$((gn_w + 1)) gn_par=$(($1 <= 3 ? $1 : $1 / PACE > 3 ? $1 / PACE : 3)) gn_total=$(($2 * PACE))
     shift 2
-    [ -z "$gn_unsafe" ] || { gn_refuse; return; }
+    [ -z "$gn_unsafe" ] || {
+        gn_refuse
+        return
+    }
     gn_gate
     : | {
         exec 7<>/proc/self/fd/0
@@ -631,7 +667,10 @@ echo "$gn_n B"
 gn_began=0 gn_t=0
 IFS=. read -r gn_began gn_b 2>/dev/null </proc/uptime
 gn_nl=$NL
-gn_uid=$([ -n "$ROOT" ] || PATH=/usr/bin:/bin:$PATH; exec id -u 2>/dev/null)
+gn_uid=$(
+    [ -n "$ROOT" ] || PATH=/usr/bin:/bin:$PATH
+    exec id -u 2>/dev/null
+)
 gt_me=$gn_uid gn_unsafe= gn_unusable=
 if [ "$gn_uid" = 0 ] && [ -z "$ROOT" ]; then
     # sudo may keep the caller's home directory, from which curl, docker and kubectl load settings and plugins.

@@ -227,7 +227,10 @@ recall() {
         gn_x=$("$@" 2>/dev/null)
         eval "gn_code$gn_k=$? gn_text$gn_k=\$gn_x"
         # Each probe that calls a withheld program must be reported.
-        [ ! -e "$gx_box/withheld/$1" ] || { eval "$gn_v="; return 126; }
+        [ ! -e "$gx_box/withheld/$1" ] || {
+            eval "$gn_v="
+            return 126
+        }
         gn_asked="$gn_asked<$*>$gn_k "
         ;;
     esac
@@ -277,7 +280,10 @@ case $gp_path_programs in
     export CONTAINERD_ADDRESS="$gp_path_runtime_socket"
     # Its binary is all of Kubernetes, and slow to start. It recreates its config each time.
     containerd() {
-        [ "$1" = config ] || { command containerd "$@"; return; }
+        [ "$1" = config ] || {
+            command containerd "$@"
+            return
+        }
         [ "$gn_uid" != 0 ] || gt_trusted "$gp_path_runtime_config" || return 1
         cat "$ROOT$gp_path_runtime_config"
     }
@@ -315,7 +321,8 @@ theirs() (
     shift
     [ -n "$gt_why" ] || exec "$@"
     gn_owner() { gn_a=${gn_a:-$3}; }
-    gn_a=; rows gn_owner "$(ls -ldn "$ROOT$gt_why")"
+    gn_a=
+    rows gn_owner "$(ls -ldn "$ROOT$gt_why")"
     [ "${gn_a:-0}" != 0 ] || gn_a=65534
     [ ! -e "$gx_box/withheld/$1" ] || exec "$@"
     # Root's group may read more than the owner.
@@ -331,7 +338,10 @@ gn_lines() {
     # A freshly rotated log has no useful content, so prepend the previous one.
     if [ -r "$gn_f" ]; then
         set -- "$3" "$gn_f".*
-        [ -e "$2" ] || { gn_log "$gn_f" gn_ending "$1"; return; }
+        [ -e "$2" ] || {
+            gn_log "$gn_f" gn_ending "$1"
+            return
+        }
         gn_k=$(ls -t "$gn_f".* 2>/dev/null)
         set -- "$1" "${gn_k%%"$NL"*}"
         gn_k=$(gn_log "$gn_f" tail -n "$1" | wc -l)
@@ -353,7 +363,8 @@ gn_ending() {
     case $gn_x in
     *'goroutine '[0-9]*' ['*']:'*)
         tail -n 40000 /dev/stdin | awk '/goroutine [0-9]+ \[/ { idle = !/\[running/ } / [IWEF][0-9][0-9][0-9][0-9] / { idle = 0 } !idle' |
-            tail -n "$1" | grep -a '' && return ;;
+            tail -n "$1" | grep -a '' && return
+        ;;
     esac
     [ -z "$gn_x" ] || printf '%s\n' "$gn_x"
 }
@@ -406,7 +417,10 @@ gn_system() {
     [ ! -u "$1/exe" ] || return 1
     gn_x=0
     while read -r gn_k gn_y gn_z; do
-        [ "$gn_k" != Uid: ] || { gn_x=$gn_y; break; }
+        [ "$gn_k" != Uid: ] || {
+            gn_x=$gn_y
+            break
+        }
     done <"$1/status"
     [ "$gn_x" = 0 ] || return 1
     read -r gn_x <"$1/cmdline"

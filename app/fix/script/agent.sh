@@ -23,7 +23,10 @@ gr_tab='	'
 eval "$gr_common"
 
 # A recording has its own binaries.
-gt_me=$([ -n "${GORDIAN_ROOT-}" ] || PATH=/usr/bin:/bin:$PATH; id -u) gr_unsafe=
+gt_me=$(
+    [ -n "${GORDIAN_ROOT-}" ] || PATH=/usr/bin:/bin:$PATH
+    id -u
+) gr_unsafe=
 if [ "$gt_me" = 0 ]; then
     # These are checked in advance, so that no call stops halfway.
     [ -n "${GORDIAN_ROOT-}" ] || gx_init awk base64 cat cp cut date dd df du find head id ls mv pgrep readlink restorecon rm rmdir sed setsid sh \
@@ -67,7 +70,7 @@ gr_do() {
             gr_me $$ 2>/dev/null >"$gr_c"
             ;;
         esac
-        ( "$@" ) 2>&1 </dev/null
+        ("$@") 2>&1 </dev/null
         gr_e=$?
         [ -z "$gr_c" ] || rm -f "$gr_c"
     else
@@ -87,7 +90,7 @@ gr_tools() {
 # The SELinux label, or "?" if none. For a directory, covers all its contents.
 gr_label() {
     if [ -d "$1" ]; then
-        ( cd "$1" && find . -exec stat -c '%C %n' {} + | sort | sha256sum )
+        (cd "$1" && find . -exec stat -c '%C %n' {} + | sort | sha256sum)
     else
         stat -c %C "$1" 2>/dev/null || echo '?'
     fi
@@ -140,23 +143,35 @@ gr_open() {
     ! gr_first "$gr_top/$1/superseded" || return 6
     for gr_o in ${2-}; do
         for gr_f in "$gr_top/$gr_o"/run.*.pid; do
-            ! gr_lives "$gr_f" || { echo "$gr_o"; return 6; }
+            ! gr_lives "$gr_f" || {
+                echo "$gr_o"
+                return 6
+            }
         done
         [ ! -d "$gr_top/$gr_o" ] || echo "$1" >"$gr_top/$gr_o/superseded"
         gr_close "$gr_o"
     done
     if [ "$(gr_owner)" != "$1" ]; then
         rm -rf "$gr_top/lock.$1"
-        mkdir "$gr_top/lock.$1" && echo "$1" >"$gr_top/lock.$1/owner" || { gr_forget "$1"; return 4; }
+        mkdir "$gr_top/lock.$1" && echo "$1" >"$gr_top/lock.$1/owner" || {
+            gr_forget "$1"
+            return 4
+        }
         if ! mv -T "$gr_top/lock.$1" "$gr_top/lock" 2>/dev/null; then
             rm -rf "$gr_top/lock.$1"
             gr_owner
             return 6
         fi
     fi
-    gr_wait || { gr_owner; return 6; }
+    gr_wait || {
+        gr_owner
+        return 6
+    }
     if [ ! -d "$gr_top/$1/backup" ]; then
-        mkdir -p "$gr_top/$1/backup" || { gr_forget "$1"; return 4; }
+        mkdir -p "$gr_top/$1/backup" || {
+            gr_forget "$1"
+            return 4
+        }
     fi
 }
 
@@ -245,7 +260,11 @@ gr_keep() {
     [ "$gr_d" = "$4" ] || return 3
     if [ "$gr_d" != absent ]; then
         gr_need=$(($(du -sk "$3" | cut -f 1) + 1024))
-        gr_free=$(df -Pk "$gr_top" | { read -r gr_x; read -r gr_x gr_x gr_x gr_x gr_y; echo "$gr_x"; })
+        gr_free=$(df -Pk "$gr_top" | {
+            read -r gr_x
+            read -r gr_x gr_x gr_x gr_x gr_y
+            echo "$gr_x"
+        })
         [ "$gr_free" -gt "$gr_need" ] || return 4
         rm -rf "$gr_b"
         # shellcheck disable=SC2046 # names of Kubernetes' own files; with blanks in them all is synchronized
@@ -292,7 +311,10 @@ gr_directory() {
         echo "$gr_p" >>"$2" || return 4
         gr_p=${gr_p%/*}
     done
-    ( umask 022; mkdir -p "$1" )
+    (
+        umask 022
+        mkdir -p "$1"
+    )
 }
 
 gr_aside() {
@@ -354,7 +376,10 @@ gr_run() {
         gr_same "$@" || return
     fi
     if mkdir "$gr_r.begun" 2>/dev/null; then
-        : >"$gr_r.out" || { rmdir "$gr_r.begun"; return 4; }
+        : >"$gr_r.out" || {
+            rmdir "$gr_r.begun"
+            return 4
+        }
         gr_t=$3 gr_x=$gr_common$gt_nl$4
         shift 6
         # Preallocate the exit code file: the command may fill the disk.

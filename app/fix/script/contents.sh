@@ -8,7 +8,11 @@
 # shellcheck disable=SC2120 # agent.sh passes it
 gr_clean() {
     if command -v awk >/dev/null; then
-        { echo "$gr_n 0 ${1-}"; cat; echo; } | awk "$gr_filter"
+        {
+            echo "$gr_n 0 ${1-}"
+            cat
+            echo
+        } | awk "$gr_filter"
     else
         sed "/$gt_suspect/s/.*/withheld/"
     fi
@@ -17,7 +21,10 @@ gr_clean() {
 gr_said() {
     gr_x=$("$@" 2>&1)
     gr_e=$?
-    ! gx_denied "$GORDIAN_PROBE" || { gr_exposed "$gt_why"; return; }
+    ! gx_denied "$GORDIAN_PROBE" || {
+        gr_exposed "$gt_why"
+        return
+    }
     [ -z "$gr_x" ] || printf '%s\n' "$gr_x" | gr_clean
     return "$gr_e"
 }
@@ -26,7 +33,10 @@ gr_said() {
 gr_patched() {
     gr_f=$1
     shift
-    [ "$({ cat "$gr_f"; echo; } | awk '{ printf "%s%s", sep, $0; sep = "\n" }' | sha256sum)" = "$(sha256sum <"$gr_f")" ] || return 7
+    [ "$({
+        cat "$gr_f"
+        echo
+    } | awk '{ printf "%s%s", sep, $0; sep = "\n" }' | sha256sum)" = "$(sha256sum <"$gr_f")" ] || return 7
     gr_apply "$@" <"$gr_f"
 }
 
@@ -42,5 +52,11 @@ gr_apply() {
 
 gr_once() {
     # Not an argument: any user can read those.
-    { echo "$gr_n"; printf %s "$1" | base64 -d; echo "$gr_n"; cat; echo; } | awk "$gr_patch"
+    {
+        echo "$gr_n"
+        printf %s "$1" | base64 -d
+        echo "$gr_n"
+        cat
+        echo
+    } | awk "$gr_patch"
 }

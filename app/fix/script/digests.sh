@@ -5,7 +5,10 @@
 
 # The hash of stdin, and the first line of a file, using as few processes as possible.
 gr_hash() {
-    sha256sum | { read -r gr_x gr_y; echo "$gr_x"; }
+    sha256sum | {
+        read -r gr_x gr_y
+        echo "$gr_x"
+    }
 }
 
 gr_first() {

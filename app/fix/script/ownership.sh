@@ -34,7 +34,10 @@ gr_may() {
     if ! gt_trusted "$1"; then
         if [ -f "$gt_why" ] && [ ! -h "$gt_why" ]; then
             gt_daemons=1
-            gt_entry "$gt_why" || { gr_exposed "$gt_why"; return; }
+            gt_entry "$gt_why" || {
+                gr_exposed "$gt_why"
+                return
+            }
             gt_daemons='' gt_real=$gt_why
         elif [ ! -e "$gt_why" ] && [ ! -h "$gt_why" ] && gr_closed "$gt_why"; then
             gt_real=$gt_why${gt_left:+/$gt_left}
@@ -56,9 +59,15 @@ gr_ours() {
         # A name may contain a newline.
         case $gr_a in [a-z-][r-][w-][a-zA-Z-]*) ;; *) continue ;; esac
         case $gr_a in -*) gt_daemons=1 ;; *) gt_daemons='' ;; esac
-        gt_line "$gr_a" "$gr_b" "$gr_u" "$gr_g" && [ -z "$gt_sticky" ] || { echo "/${gr_p#*/} ($gr_a $gr_u:$gr_g)"; break; }
+        gt_line "$gr_a" "$gr_b" "$gr_u" "$gr_g" && [ -z "$gt_sticky" ] || {
+            echo "/${gr_p#*/} ($gr_a $gr_u:$gr_g)"
+            break
+        }
     done)
-    [ -z "$gr_x" ] || { echo "$gr_x"; return 122; }
+    [ -z "$gr_x" ] || {
+        echo "$gr_x"
+        return 122
+    }
 }
 
 # ... and is it still the planned path, not a symlink created since?
@@ -75,20 +84,40 @@ gr_fit() {
         case $gr_w in x*) gr_x="$gr_x ${gr_w#?}" ;; p*) gr_p="$gr_p ${gr_w#?}" ;; *) gr_d="$gr_d ${gr_w#?}" ;; esac
     done
     # shellcheck disable=SC2086 # one word each
-    { set -- $1; gt_prefetch $gr_d; set +f; gx_named $gr_p && gr_programs $gr_x; } || { gr_exposed "$gt_why"; return; }
+    {
+        set -- $1
+        gt_prefetch $gr_d
+        set +f
+        gx_named $gr_p && gr_programs $gr_x
+    } || {
+        gr_exposed "$gt_why"
+        return
+    }
     for gr_w; do
         gr_d=${gr_w%%/*} gr_w=${gr_w#?}
         gr_f=${gr_w%%[*?[]*}
         case $gr_d in [px]*) continue ;; esac
         # Write access there controls how the wildcards expand.
         if [ "$gr_f" != "$gr_w" ]; then
-            gr_readable "${gr_f%/*}/" || { gr_exposed "$gt_why"; return; }
-            [ -z "$gt_sticky" ] || { gr_exposed "$gt_real"; return; }
+            gr_readable "${gr_f%/*}/" || {
+                gr_exposed "$gt_why"
+                return
+            }
+            [ -z "$gt_sticky" ] || {
+                gr_exposed "$gt_real"
+                return
+            }
         fi
         for gr_p in $gr_w; do
-            gr_readable "$gr_p" || { gr_exposed "$gt_why"; return; }
+            gr_readable "$gr_p" || {
+                gr_exposed "$gt_why"
+                return
+            }
             [ "$gr_d" = k ] && [ -f "$gr_p" ] && grep -qI 'contexts"* *:' "$gr_p" || continue
-            gx_kubeconfig "$gr_p" || { echo "$gt_why"; return 122; }
+            gx_kubeconfig "$gr_p" || {
+                echo "$gt_why"
+                return 122
+            }
         done
     done
 }

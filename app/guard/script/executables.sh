@@ -17,14 +17,20 @@ requires() {
     (
         set +e
         gt_daemons='' gt_good=$gt_nl gt_open=$gt_nl gx_safe=' ' gt_system=/usr/bin:/bin:
-        gx_check "$@" || { printf '\n%s\n' "${gt_why%%"$gt_nl"*}" >&2; exit 1; }
+        gx_check "$@" || {
+            printf '\n%s\n' "${gt_why%%"$gt_nl"*}" >&2
+            exit 1
+        }
     ) || exit 122
 }
 
 # unprivileged COMMAND...: runs it as user nobody, for programs whose configuration can load code. Fails without util-linux's setpriv.
 unprivileged() {
     # Only root can record the call of a withheld program.
-    [ ! -e "$gx_box/withheld/$1" ] || { "$1"; return; }
+    [ ! -e "$gx_box/withheld/$1" ] || {
+        "$1"
+        return
+    }
     setpriv --reuid 65534 --regid 65534 --clear-groups --no-new-privs "$@" </dev/null
 }
 
@@ -56,7 +62,11 @@ gx_named() {
 gx_find() {
     gx_files=
     for gx_name; do
-        case $gx_name in /*) gx_files=$gx_files:$gx_name; continue ;; esac
+        case $gx_name in /*)
+            gx_files=$gx_files:$gx_name
+            continue
+            ;;
+        esac
         [ ! -f "$gx_bundled/$gx_name" ] || gx_files=$gx_files:$gx_bundled/$gx_name
         gx_path=${GORDIAN_PATH:-$PATH}:
         while [ -n "$gx_path" ]; do
@@ -76,7 +86,10 @@ gx_check() {
         set -f
         IFS=:
         # shellcheck disable=SC2086 # one word a name
-        { gx_find ${gx_next#:}; set -- ${gx_files#:}; }
+        {
+            gx_find ${gx_next#:}
+            set -- ${gx_files#:}
+        }
         unset IFS
         set +f
         # A sourced file needs no execute bit.
@@ -118,7 +131,10 @@ gx_loads() {
             root) set -- "$gx_line"/plugins/* ;;
             plugin_dir) set -- "$gx_line"/* ;;
             .runtime_path | .monitor_path | .conmon) set -- "$gx_line" ;;
-            \[*) gx_table=.; continue ;;
+            \[*)
+                gx_table=.
+                continue
+                ;;
             *) continue ;;
             esac
             case $1 in / | //*) continue ;; esac
@@ -129,7 +145,10 @@ gx_loads() {
 
 # Is $1 a daemon's set-user-ID program, such as Debian's `at`? It is withheld like any other, but nothing that Gordian runs needs it.
 gx_daemons() {
-    [ -u "$1" ] && (gt_daemons=1; gt_trusted "$1")
+    [ -u "$1" ] && (
+        gt_daemons=1
+        gt_trusted "$1"
+    )
 }
 
 gx_queue() {
@@ -157,8 +176,14 @@ gx_script() {
     done
     unset IFS
     set +f
-    [ -z "$gx_split" ] || { gt_why="$gx_split (ambiguous name)"; return 1; }
-    [ "$gx_count" -le 1000 ] || { gt_why="$gx_file (> 1000 lines)"; return 1; }
+    [ -z "$gx_split" ] || {
+        gt_why="$gx_split (ambiguous name)"
+        return 1
+    }
+    [ "$gx_count" -le 1000 ] || {
+        gt_why="$gx_file (> 1000 lines)"
+        return 1
+    }
 }
 
 gx_long() {
@@ -210,8 +235,14 @@ gx_kubeconfig() {
     while read -r gx_line || [ -n "$gx_line" ]; do
         case " $gx_line " in
         ' #'*) ;;
-        *[!A-Za-z0-9/+._-]exec[!A-Za-z0-9/+._-]* | *cmd-path*) gt_why="$1 (users[].user.exec)"; return 1 ;;
-        *\\* | *!*) gt_why="$1 (YAML escape or tag)"; return 1 ;;
+        *[!A-Za-z0-9/+._-]exec[!A-Za-z0-9/+._-]* | *cmd-path*)
+            gt_why="$1 (users[].user.exec)"
+            return 1
+            ;;
+        *\\* | *!*)
+            gt_why="$1 (YAML escape or tag)"
+            return 1
+            ;;
         esac
     done <"$gt_root$1"
 }

@@ -9,11 +9,17 @@ number() {
     for gt_v; do
         eval "gt_x=\$$gt_v"
         # 08 would be parsed as invalid octal.
-        while case $gt_x in 0[0-9]*) ;; *) false ;; esac; do gt_x=${gt_x#0}; done
+        while case $gt_x in 0[0-9]*) ;; *) false ;; esac do gt_x=${gt_x#0}; done
         case $gt_x in
-        0x*[!0-9a-fA-F]* | 0x) eval "$gt_v=0"; gt_bad=1 ;;
+        0x*[!0-9a-fA-F]* | 0x)
+            eval "$gt_v=0"
+            gt_bad=1
+            ;;
         0x*) ;;
-        '' | *[!0-9]*) eval "$gt_v=0"; gt_bad=1 ;;
+        '' | *[!0-9]*)
+            eval "$gt_v=0"
+            gt_bad=1
+            ;;
         *) eval "$gt_v=\$gt_x" ;;
         esac
     done

@@ -14,11 +14,20 @@ gx_init() {
     gt_system=/usr/bin:/bin: gx_tools="$* /bin/sh chmod grep ln mkdir mount sleep unshare"
     gx_directories "$PATH"
     # shellcheck disable=SC2086 # one word a tool
-    gx_check $gx_tools || { gx_directories "$gt_system$GORDIAN_PATH"; gx_check $gx_tools; } || return 1
-    gx_survey || { gt_why=$PATH; return 1; }
+    gx_check $gx_tools || {
+        gx_directories "$gt_system$GORDIAN_PATH"
+        gx_check $gx_tools
+    } || return 1
+    gx_survey || {
+        gt_why=$PATH
+        return 1
+    }
     gx_judge
     ! gx_callers || gx_judge
-    [ -z "$gx_first" ] || gx_withhold || { gt_why=$gx_first; return 1; }
+    [ -z "$gx_first" ] || gx_withhold || {
+        gt_why=$gx_first
+        return 1
+    }
 }
 
 # Splits search path $1 into gx_kept and gx_dropped, one word a directory.
@@ -26,7 +35,11 @@ gx_directories() {
     gx_kept='' gx_dropped='' gx_safe=' '
     IFS=:
     # shellcheck disable=SC2086 # one word a directory
-    { set -f; set -- $1; set +f; }
+    {
+        set -f
+        set -- $1
+        set +f
+    }
     unset IFS
     gt_prefetch "$@"
     for gx_dir; do
@@ -40,7 +53,11 @@ gx_directories() {
         fi
     done
     # shellcheck disable=SC2086
-    { gx_join $gx_kept $gx_dropped; export GORDIAN_PATH="$gx_path"; gx_join $gx_kept; }
+    {
+        gx_join $gx_kept $gx_dropped
+        export GORDIAN_PATH="$gx_path"
+        gx_join $gx_kept
+    }
     # An empty PATH would be the working directory.
     PATH=${gx_path:-/nowhere}
 }
@@ -76,12 +93,19 @@ gx_survey() {
         done
         unset IFS
         # shellcheck disable=SC2086
-        { set -- $gx_targets; set +f; }
+        {
+            set -- $gx_targets
+            set +f
+        }
     done
     gx_doubts="$gx_doubts$* "
     # A short script that points outside the system's directories may be a handwritten wrapper.
     # shellcheck disable=SC2086 # one word a file
-    { set -f; gx_doubt -E '(^|[^A-Za-z0-9_}.])/((data|home|mnt|opt|root|srv|tmp)/|usr/local/([^s]|s[^h]))' $gx_short; set +f; }
+    {
+        set -f
+        gx_doubt -E '(^|[^A-Za-z0-9_}.])/((data|home|mnt|opt|root|srv|tmp)/|usr/local/([^s]|s[^h]))' $gx_short
+        set +f
+    }
     # shellcheck disable=SC2086 # one word a directory
     gt_prefetch $gx_parents
     for gx_dir in $gx_parents; do gt_trusted "$gx_dir" && [ -z "$gt_sticky" ] || gx_doubts="$gx_doubts$gx_dir "; done
@@ -96,13 +120,20 @@ gx_doubt() {
 # Takes the fields of a symlink's line. Adds LINK:TARGET to gx_links, and the target and its directory to what must be checked.
 gx_link() {
     gx_dir=${9%/*} gx_name=${11-}
-    case $#$9$gx_name in *[!A-Za-z0-9._/+@-]* | [!1]* | 1[!1]*) gx_doubts="$gx_doubts$9 "; return ;; esac
+    case $#$9$gx_name in *[!A-Za-z0-9._/+@-]* | [!1]* | 1[!1]*)
+        gx_doubts="$gx_doubts$9 "
+        return
+        ;;
+    esac
     # The directories of PATH are real paths, and have been listed.
     case $gx_level$gx_name in
     1/* | 1./*) ;;
     1../*) gx_dir=${gx_dir%/*} gx_name=${gx_name#../} ;;
     1*/* | 1.*) ;;
-    1*) gx_links="$9:$gx_dir/$gx_name $gx_links"; return ;;
+    1*)
+        gx_links="$9:$gx_dir/$gx_name $gx_links"
+        return
+        ;;
     esac
     case $gx_name in /*) ;; *) gx_name=$gx_dir/$gx_name ;; esac
     gx_links="$9:$gx_name $gx_links" gx_targets="$gx_targets $gx_name"
@@ -146,13 +177,19 @@ gx_judge() {
     done
     # shellcheck disable=SC2086 # one word a name
     if ! gx_check "$@" $gx_wrapped; then
-        for gx_each; do gx_check "$gx_each" || { gx_bad="$gx_bad$gx_each " gx_first=${gx_first:-$gt_why}; gx_refuse "${gx_each##*/}"; }; done
+        for gx_each; do gx_check "$gx_each" || {
+            gx_bad="$gx_bad$gx_each " gx_first=${gx_first:-$gt_why}
+            gx_refuse "${gx_each##*/}"
+        }; done
         for gx_each in $gx_wrapped; do gx_refuse "$gx_each"; done
     fi
     # Its programs are installed: they must be reported as skipped, not as missing.
     for gx_place in $gx_dropped; do
         gx_room=1000
-        for gx_each in "$gx_place"/*; do [ $((gx_room -= 1)) -gt 0 ] || break; gx_refuse "${gx_each##*/}"; done
+        for gx_each in "$gx_place"/*; do
+            [ $((gx_room -= 1)) -gt 0 ] || break
+            gx_refuse "${gx_each##*/}"
+        done
     done
 }
 

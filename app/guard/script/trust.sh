@@ -55,17 +55,36 @@ gt_line() {
 # Checks the path itself, not its parents. A missing path can still be created in a world-writable directory.
 gt_entry() {
     # Kernel files: pressure/cpu is world-writable for polling, but writes do not change its content.
-    case $1 in /proc/[!0-9]*) gt_sticky=; return 0 ;; esac
-    case $gt_good in *"$gt_nl$1$gt_nl"*) gt_sticky=; return 0 ;; esac
-    case $gt_open in *"$gt_nl$1$gt_nl"*) gt_sticky=1; return 0 ;; esac
+    case $1 in /proc/[!0-9]*)
+        gt_sticky=
+        return 0
+        ;;
+    esac
+    case $gt_good in *"$gt_nl$1$gt_nl"*)
+        gt_sticky=
+        return 0
+        ;;
+    esac
+    case $gt_open in *"$gt_nl$1$gt_nl"*)
+        gt_sticky=1
+        return 0
+        ;;
+    esac
     gt_a=
-    [ ! -e "$gt_root$1" ] && [ ! -h "$gt_root$1" ] || gt_a=$(PATH=$gt_system$PATH; exec ls -ldn "$gt_root$1" 2>/dev/null)
+    [ ! -e "$gt_root$1" ] && [ ! -h "$gt_root$1" ] || gt_a=$(
+        PATH=$gt_system$PATH
+        exec ls -ldn "$gt_root$1" 2>/dev/null
+    )
     if [ -z "$gt_a" ]; then
         [ -z "$gt_sticky" ]
         return
     fi
     # shellcheck disable=SC2086 # the fields; what is behind them may be a file's name, and no pattern in it is looked up
-    { set -f; set -- "$1" $gt_a; set +f; }
+    {
+        set -f
+        set -- "$1" $gt_a
+        set +f
+    }
     gt_line "$2" "$3" "$4" "$5" || return 1
     [ -n "$gt_sticky" ] || gt_good=$gt_good$1$gt_nl
 }
@@ -73,14 +92,25 @@ gt_entry() {
 # Caches many paths, relative to /, with one call of `ls`, so that the walks below start no process. With -q, no file name or
 # symlink target can forge a line. gt_small gets the small files with their sizes, gt_targets the targets of the symlinks.
 gt_learn() {
-    gt_all=$(PATH=$gt_system$PATH; cd "$gt_root/" && exec ls -ldnq -- "$@" 2>/dev/null) gt_targets=
+    gt_all=$(
+        PATH=$gt_system$PATH
+        cd "$gt_root/" && exec ls -ldnq -- "$@" 2>/dev/null
+    ) gt_targets=
     IFS=$gt_nl
     # shellcheck disable=SC2086 # one word a line
-    { set -f; set -- $gt_all; set +f; }
+    {
+        set -f
+        set -- $gt_all
+        set +f
+    }
     unset IFS
     for gt_e; do
         # shellcheck disable=SC2086
-        { set -f; set -- $gt_e; set +f; }
+        {
+            set -f
+            set -- $gt_e
+            set +f
+        }
         case $#$1$9${11-} in *[?]*) continue ;; 9[-d]* | 11l*) ;; *) continue ;; esac
         gt_line "$@" || continue
         gt_e=/$9
@@ -110,20 +140,29 @@ gt_prefetch() {
     done
     [ "$gt_all" != ' ' ] || return 0
     # shellcheck disable=SC2086 # one word a path
-    { gt_learn . $gt_all; gt_prefetch $gt_targets; }
+    {
+        gt_learn . $gt_all
+        gt_prefetch $gt_targets
+    }
 }
 
 # gt_trusted PATH: true if no unprivileged account can change its target. Checks each component and symlink in turn. If false,
 # gt_why is the unsafe path. gt_real is the resolved path: open that, not PATH.
 gt_trusted() {
     gt_left=$1 gt_real= gt_why= gt_links=0 gt_sticky=
-    gt_entry / || { gt_why=/; return 1; }
+    gt_entry / || {
+        gt_why=/
+        return 1
+    }
     while [ -n "$gt_left" ]; do
         gt_name=${gt_left%%/*}
         case $gt_left in */*) gt_left=${gt_left#*/} ;; *) gt_left= ;; esac
         case $gt_name in
         '' | .) continue ;;
-        ..) gt_real=${gt_real%/*}; continue ;;
+        ..)
+            gt_real=${gt_real%/*}
+            continue
+            ;;
         esac
         gt_why=$gt_real/$gt_name
         gt_entry "$gt_why" || return 1
@@ -132,7 +171,10 @@ gt_trusted() {
             [ "$gt_links" -lt 40 ] || return 1
             case $gt_good in
             *"$gt_nl>$gt_why "*) gt_a=${gt_good#*"$gt_nl>$gt_why "} gt_a=${gt_a%%"$gt_nl"*} ;;
-            *) gt_a=$(PATH=$gt_system$PATH; exec readlink "$gt_root$gt_why") || return 1 ;;
+            *) gt_a=$(
+                PATH=$gt_system$PATH
+                exec readlink "$gt_root$gt_why"
+            ) || return 1 ;;
             esac
             case $gt_a in /*) gt_real= ;; esac
             gt_left=$gt_a/$gt_left

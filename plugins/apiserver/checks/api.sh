@@ -8,13 +8,18 @@ each() {
   shift
   objects=
   for path; do
-    resource=${path##*/}; resource=${resource%%[.,?]*}
+    resource=${path##*/}
+    resource=${resource%%[.,?]*}
     case $path in *,*) set -- -A -o json "$path" ;; *limit=*) set -- --raw "$path" ;; *) set -- --raw "$path?limit=500" ;; esac
     page=$(q get "$@") || incomplete failed "$resource" || return
     objects=$objects$page$NL
     case $path in *,* | *limit=*) continue ;; esac
     # The metadata of the list precedes its items, whose labels can have any key.
-    case ${page%%\"items\"*} in *'"continue"'*) incomplete limit "$resource"; echo "@cut $resource" ;; esac
+    case ${page%%\"items\"*} in *'"continue"'*)
+      incomplete limit "$resource"
+      echo "@cut $resource"
+      ;;
+    esac
   done
   # Skip formatting an empty list: the client takes 0.1 s to start.
   case $objects in *'"uid"'*) ;; *) return 0 ;; esac

@@ -1,7 +1,12 @@
 section context
-clock; echo "now $TODAY"
+clock
+echo "now $TODAY"
 seen=$NL
-once() { case $seen in *"$NL$ROW$NL"*) ;; *) seen=$seen$ROW$NL; printf '%s\n' "$ROW" ;; esac; }
+once() { case $seen in *"$NL$ROW$NL"*) ;; *)
+  seen=$seen$ROW$NL
+  printf '%s\n' "$ROW"
+  ;;
+esac }
 set -- "$ROOT{path.manifests}/kube-apiserver.yaml" "$ROOT{path.kubelet-kubeconfig}" "$ROOT{path.admin-kubeconfig}" "$ROOT{path.super-admin-kubeconfig}"
 set -- "$@" "$ROOT{path.controller-manager-kubeconfig}" "$ROOT{path.scheduler-kubeconfig}" "$ROOT{path.manifests}/etcd.yaml"
 recall hosts sed -n -e 's/^ *- --advertise-address=/api-host /p' \

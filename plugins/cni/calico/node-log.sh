@@ -5,5 +5,6 @@ for f in "$ROOT"/var/log/pods/kube-system_calico-node-*/*/*.log "$ROOT"/var/log/
   if [ -e "$f" ] && { [ -z "$last" ] || [ "$f" -nt "$last" ]; }; then last=$f; fi
 done
 [ -n "$last" ] || na no-calico-node
-last=${last%/*}; pod=${last##*/pods/}
+last=${last%/*}
+pod=${last##*/pods/}
 podlog "${pod%%_*}" 'calico-node-*' "${last##*/}" 300

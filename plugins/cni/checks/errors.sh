@@ -2,8 +2,13 @@ have journalctl || na no-journal
 lately=$(journalctl -q -u {unit.kubelet} --since=-40s -o cat --no-pager) || exit 1
 # A tenant's text can follow within a write, so only its first line counts, and only in messages about the network.
 last() {
-  case $lately in *[Pp]lugin* | *'cni config'*) ;; *) echo "$1 0"; return ;; esac
-  printf '%s ' "$1"; journalctl -q -u {unit.kubelet} --since="-$2s" -o short-iso-precise --no-pager 2>/dev/null |
+  case $lately in *[Pp]lugin* | *'cni config'*) ;; *)
+    echo "$1 0"
+    return
+    ;;
+  esac
+  printf '%s ' "$1"
+  journalctl -q -u {unit.kubelet} --since="-$2s" -o short-iso-precise --no-pager 2>/dev/null |
     awk -v error="$3" '!seen[$1]++ && $0 ~ error &&
       /^[^]]*\]: [EW][^]]*\] "?(Container runtime network not ready|RunPodSandbox|Error (validating|adding))/ { n++ } END { print n + 0 }'
 }
@@ -11,11 +16,15 @@ last not-ready 20 'NetworkPluginNotReady|cni plugin not initialized|cni config u
 last program-missing 40 'failed to find plugin'
 setting dir 'conf_dir =' "$ROOT{path.runtime-config}"
 [ -n "$dir" ] || dir={path.cni-config}
-dir=$ROOT$dir; newest=0; clock; now=$NOW
+dir=$ROOT$dir
+newest=0
+clock
+now=$NOW
 set --
 for f in "$dir"/*.conf "$dir"/*.conflist "$dir"/*.json; do [ -f "$f" ] && set -- "$@" "$f"; done
 for t in $(stat -c %Z -- "$@" 2>/dev/null); do [ "$t" -le "$newest" ] || newest=$t; done
-number now newest; [ "$newest" -gt 0 ] || exit 0
+number now newest
+[ "$newest" -gt 0 ] || exit 0
 echo "config-age $((now - newest))"
 # proc_pid_stat(5): field 22 is the start time, in hundredths of a second since boot.
 pids containerd && read -r fields <"$ROOT/proc/${PIDS%%"$NL"*}/stat" && IFS=. read -r up _ <"$ROOT/proc/uptime" || exit 0

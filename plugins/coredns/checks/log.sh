@@ -1,5 +1,9 @@
 found=
 for d in "$ROOT"/var/log/pods/kube-system_coredns-*/; do
-  [ -d "$d" ] && { found=1; podlog kube-system 'coredns-*' coredns 150; break; }
+  [ -d "$d" ] && {
+    found=1
+    podlog kube-system 'coredns-*' coredns 150
+    break
+  }
 done
 [ -n "$found" ] || na no-coredns-here

@@ -2,9 +2,11 @@ data={path.data}
 [ "$data" != /nowhere ] || na joins-nobody
 # Do not match every variable ending in _URL: the file may also hold cloud URLs.
 option v server NONE -s || setting v K3S_URL= "$ROOT/etc/systemd/system/{unit.kubelet}.service.env" ||
-    setting v K3S_URL= "$ROOT/etc/default/{unit.kubelet}" || setting v RKE2_URL= "$ROOT/etc/default/{unit.kubelet}" ||
-    setting v RKE2_URL= "$ROOT/etc/sysconfig/{unit.kubelet}" || na joins-nobody
-v=${v#*://}; v=${v##*@}; v=${v%%/*}
+  setting v K3S_URL= "$ROOT/etc/default/{unit.kubelet}" || setting v RKE2_URL= "$ROOT/etc/default/{unit.kubelet}" ||
+  setting v RKE2_URL= "$ROOT/etc/sysconfig/{unit.kubelet}" || na joins-nobody
+v=${v#*://}
+v=${v##*@}
+v=${v%%/*}
 case $v in '' | *[!]A-Za-z0-9.:[-]*) na no-plain-address ;; *:*[!0-9]* | *:*) ;; *) v=$v:443 ;; esac
 {use:knock}
 knock "$v"

@@ -9,5 +9,8 @@ d=${d:-{path.etcd-data}}
 if [ -e "$ROOT$d/member" ]; then echo "present $d/member"; elif [ -x "$ROOT$d" ] || privileged; then echo "absent $d/member"; fi
 bare() { printf '%s\n' "${ROW%%"$ROOT"/*}/${ROW#*"$ROOT"/}"; }
 rows bare "$(ls -ldn -- "$ROOT$d" "$ROOT$d/member/snap/db" "$ROOT$d/member/wal" 2>/dev/null)"
-if have systemctl; then section unit; systemctl show etcd.service -p LoadState,ActiveState,SubState,NRestarts,ExecMainStatus,ActiveEnterTimestamp,ExecMainStartTimestamp,UnitFileState 2>/dev/null; fi
+if have systemctl; then
+  section unit
+  systemctl show etcd.service -p LoadState,ActiveState,SubState,NRestarts,ExecMainStatus,ActiveEnterTimestamp,ExecMainStartTimestamp,UnitFileState 2>/dev/null
+fi
 show "$ROOT{path.manifests}/etcd.yaml" "$ROOT{path.etcd-settings}"

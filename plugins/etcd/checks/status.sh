@@ -1,11 +1,16 @@
 {use:embedded-etcd}
 
 m="$ROOT{path.manifests}/etcd.yaml"
-setting ca --trusted-ca-file= "$m"; setting cert --cert-file= "$m"; setting kf --key-file= "$m"; setting l --listen-client-urls= "$m"
+setting ca --trusted-ca-file= "$m"
+setting cert --cert-file= "$m"
+setting kf --key-file= "$m"
+setting l --listen-client-urls= "$m"
 [ -n "$l" ] || setting l ETCD_LISTEN_CLIENT_URLS= "$ROOT{path.etcd-settings}"
-ca=${ca:-{path.etcd-ca-cert}}; cert=${cert:-{path.etcd-server-cert}}; kf=${kf:-{path.etcd-server-key}}
+ca=${ca:-{path.etcd-ca-cert}}
+cert=${cert:-{path.etcd-server-cert}}
+kf=${kf:-{path.etcd-server-key}}
 [ -e "$m" ] || [ -e "$ROOT$cert" ] || na no-etcd
-case "$l" in *127.0.0.1*|'') u=https://127.0.0.1:2379 ;; *) u=${l%%,*} ;; esac
+case "$l" in *127.0.0.1* | '') u=https://127.0.0.1:2379 ;; *) u=${l%%,*} ;; esac
 id=
 if ! have etcdctl; then
   have crictl || na no-etcdctl
@@ -17,7 +22,8 @@ elif ! etcdctl version >/dev/null 2>&1; then
   export ETCDCTL_API=3
 fi
 ctl() {
-  if [ -n "$id" ]; then cri exec --sync "$id" etcdctl --endpoints="$u" --cacert="$ca" --cert="$cert" --key="$kf" --command-timeout=2s --dial-timeout=2s "$@" 2>&1
+  if [ -n "$id" ]; then
+    cri exec --sync "$id" etcdctl --endpoints="$u" --cacert="$ca" --cert="$cert" --key="$kf" --command-timeout=2s --dial-timeout=2s "$@" 2>&1
   else etcdctl --endpoints="$u" --cacert="$ROOT$ca" --cert="$ROOT$cert" --key="$ROOT$kf" --command-timeout=2s --dial-timeout=2s "$@" 2>&1; fi
 }
 section status
@@ -36,7 +42,8 @@ elif have curl; then
   members=$(curl -qsf --max-time 2 --noproxy '*' --cacert "$ROOT$ca" --cert "$ROOT$cert" --key "$ROOT$kf" -d '{}' --url "$u/v3/cluster/member/list") ||
     incomplete failed 'etcdctl member list' || exit 0
   printf '%s\n' "$members"
-  u=$(printf '%s\n' "$members" | grep -o '"clientURLs":\["[^"]*' | cut -d '"' -f 4 | tr '\n' ,); u=${u%,}
+  u=$(printf '%s\n' "$members" | grep -o '"clientURLs":\["[^"]*' | cut -d '"' -f 4 | tr '\n' ,)
+  u=${u%,}
   section cluster
   ctl endpoint status -w json
 else

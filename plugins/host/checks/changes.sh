@@ -11,7 +11,7 @@ set -- "$@" "$ROOT${config%/*}"/*.tmpl "$ROOT{path.kubelet-settings}" "$ROOT/etc
 for directory in /usr/bin /usr/sbin /usr/lib/systemd/system; do
   set -- "$@" "$ROOT$directory"/kubelet* "$ROOT$directory"/containerd* "$ROOT$directory"/crio* "$ROOT$directory"/runc "$ROOT$directory"/crun
 done
-TZ=UTC0 find "$@" -maxdepth 3 -type f ! -name k3s.yaml ! -name rke2.yaml ! -name calico-kubeconfig -ctime -7 -cnewer "$since" -printf '%CY-%Cm-%CdT%CH:%CM:%.2CSZ changed %p\n' 2> /dev/null |
+TZ=UTC0 find "$@" -maxdepth 3 -type f ! -name k3s.yaml ! -name rke2.yaml ! -name calico-kubeconfig -ctime -7 -cnewer "$since" -printf '%CY-%Cm-%CdT%CH:%CM:%.2CSZ changed %p\n' 2>/dev/null |
   sort -u | tail -n 20
 # A deleted file has no timestamp: its directory gives the latest deletion time.
 [ ! -e "$ROOT{path.kubelet-config}" ] || [ -e "$ROOT{path.kubelet-flags}" ] ||

@@ -1,11 +1,15 @@
 read -r r 2>/dev/null <"$ROOT/proc/sys/kernel/osrelease" || recall r uname -r
 section modules
 for d in "/lib/modules/$r" "/usr/lib/modules/$r"; do
-  [ -r "$ROOT$d/modules.dep" ] && { m=$d; break; }
+  [ -r "$ROOT$d/modules.dep" ] && {
+    m=$d
+    break
+  }
 done
 if [ -n "$m" ]; then
   echo "modules-directory $m present"
-  f=$ROOT$m; cat "$f/modules.dep" "$f/modules.builtin" 2>/dev/null | awk '
+  f=$ROOT$m
+  cat "$f/modules.dep" "$f/modules.builtin" 2>/dev/null | awk '
     { i = index($1, ":"); n = i ? substr($1, 1, i - 1) : $1; sub(/.*\//, "", n); sub(/\.ko.*/, "", n); gsub(/-/, "_", n); has[n] = 1 }
     END { n = split("overlay br_netfilter veth bridge vxlan ipip nf_conntrack xt_comment ip_vs ip_set nft_compat wireguard", w, " ")
       for (i = 1; i <= n; i++) print "module-file", w[i], (w[i] in has) ? "present" : "missing" }'
@@ -14,11 +18,15 @@ else
 fi
 section options
 for f in "/boot/config-$r" "/usr/lib/modules/$r/config" "/lib/modules/$r/config" /proc/config.gz; do
-  [ -r "$ROOT$f" ] && { c=$f; break; }
+  [ -r "$ROOT$f" ] && {
+    c=$f
+    break
+  }
 done
 [ -n "$c" ] || exit 0
 echo "kernel-configuration $c"
-f=$ROOT$c; case "$c" in *.gz) set -- zcat ;; *) set -- cat ;; esac
+f=$ROOT$c
+case "$c" in *.gz) set -- zcat ;; *) set -- cat ;; esac
 "$@" "$f" | awk -F= '
   /^CONFIG_/ { v[substr($1, 8)] = $2 }
   END { if ("IP_NF_TARGET_REDIRECT" in v) v["NETFILTER_XT_TARGET_REDIRECT"] = "y"

@@ -1,6 +1,8 @@
 tell() {
   value=${ROW#*:} name=
-  IFS=/; for part in ${ROW%%:*}; do name=$name${name:+.}$part; done; unset IFS
+  IFS=/
+  for part in ${ROW%%:*}; do name=$name${name:+.}$part; done
+  unset IFS
   printf '%s = %s\n' "$name" "$value"
   case $name in
   fs.inotify.max_user_instances) instances=$value ;;
@@ -22,21 +24,30 @@ for m in overlay br_netfilter nf_conntrack nf_nat ip_tables nf_tables xt_conntra
 done
 [ -e "$ROOT/proc/sys/net/bridge" ] && echo 'bridge-netfilter available' || echo 'bridge-netfilter missing'
 overlay=missing
-while read -r m; do case $m in *overlay*) overlay=available ;; esac; done <"$ROOT/proc/filesystems"
+while read -r m; do case $m in *overlay*) overlay=available ;; esac done <"$ROOT/proc/filesystems"
 echo "overlay-filesystem $overlay"
 section in-use
 n=0 roots=0
-count() { n=$((n + 1)); [ "$1" != 0 ] || roots=$((roots + 1)); }
+count() {
+  n=$((n + 1))
+  [ "$1" != 0 ] || roots=$((roots + 1))
+}
 rows count "$(find "$ROOT"/proc/[0-9]*/fd -lname 'anon_inode:*inotify' -printf '%U\n' 2>/dev/null)"
 echo "inotify-instances $n"
 # A 19-digit limit means unlimited and overflows shell arithmetic.
 [ ${#most_files} -lt 19 ] || most_files=999999999999999999
-read -r _ _ _ t _ <"$ROOT/proc/loadavg"; t=${t#*/}
-number instances; number t; number tasks; number files; number most_files
+read -r _ _ _ t _ <"$ROOT/proc/loadavg"
+t=${t#*/}
+number instances
+number t
+number tasks
+number files
+number most_files
 privileged && [ "$roots" -gt 0 ] && [ "$instances" -gt 0 ] && echo "inotify-percent $((roots * 100 / instances))"
 [ "$t" -gt 0 ] && [ "$tasks" -gt 0 ] && echo "tasks-percent $((t * 100 / tasks))"
 [ "$most_files" -gt 0 ] && echo "open-files-percent $((files * 100 / most_files))"
-set -- "$ROOT"/proc/[0-9]*; [ -e "$1" ] || shift
+set -- "$ROOT"/proc/[0-9]*
+[ -e "$1" ] || shift
 echo "processes $#"
 section sysctl-files
 bare() { printf '%s\n' "${ROW#"$ROOT"}"; }

@@ -5,7 +5,8 @@ if [ -r "$ROOT/var/lib/dpkg/status" ]; then
   awk -v w=" $w " '/^Package: / {n = $2; s = ""} /^Status: / {s = $2 " " $3 " " $4} /^Version: / && index(w, " " n " ") && s != "" {print "package", n, $2, s}' "$ROOT/var/lib/dpkg/status"
 elif have rpm; then
   echo 'packages rpm'
-  q=rpm; have setpriv && privileged && q='unprivileged rpm'
+  q=rpm
+  have setpriv && privileged && q='unprivileged rpm'
   $q -q --qf 'package %{NAME} %{VERSION}-%{RELEASE} install ok installed\n' $w 2>/dev/null | grep '^package [a-z.-]* [0-9]'
   awk '/^exclude *=/ {print "package-excluded", FILENAME}' "$ROOT"/etc/yum.repos.d/kube*.repo 2>/dev/null
 else

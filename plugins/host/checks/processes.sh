@@ -1,8 +1,12 @@
 section programs
-k=0; l=0
+k=0
+l=0
 tasks=
 for t in "$ROOT"{path.runtime-state}/io.containerd.runtime.v2.task/*/*; do [ -e "$t" ] && operand "${t##*/}" && tasks=$tasks${t##*/}$NL; done
-has_task() { for t in $tasks; do case $1 in *"-id$t-"*) return 0 ;; esac; done; return 1; }
+has_task() {
+  for t in $tasks; do case $1 in *"-id$t-"*) return 0 ;; esac done
+  return 1
+}
 pids kubelet containerd dockerd crio containerd-shim
 for p in $PIDS; do
   d="$ROOT/proc/$p"
@@ -10,15 +14,20 @@ for p in $PIDS; do
   if [ "$n" = containerd-shim ]; then
     [ "$k" -lt 400 ] || incomplete limit containerd-shim || continue
     # The shell drops the separators between arguments.
-    c=; { read -r c <"$d/cmdline"; } 2>/dev/null
+    c=
+    { read -r c <"$d/cmdline"; } 2>/dev/null
     case $c in *-id?*) k=$((k + 1)) ;; *) continue ;; esac
     has_task "$c-" || l=$((l + 1))
     continue
   fi
   case "$(readlink "$d/exe" 2>/dev/null)" in '') ;; *deleted*) echo "program $n replaced" ;; *) echo "program $n same" ;; esac
-  setting m 'Max open files' "$d/limits"; m=${m%% *}
-  set -- "$d"/fd/*; f=$#; [ "$1" != "$d/fd/*" ] || f=0
-  number f m; case "$m" in 0) ;; *) [ "$f" -gt 0 ] && echo "descriptors $n $((f * 100 / m))" ;; esac
+  setting m 'Max open files' "$d/limits"
+  m=${m%% *}
+  set -- "$d"/fd/*
+  f=$#
+  [ "$1" != "$d/fd/*" ] || f=0
+  number f m
+  case "$m" in 0) ;; *) [ "$f" -gt 0 ] && echo "descriptors $n $((f * 100 / m))" ;; esac
 done
 section shims
 [ -d "$ROOT{path.runtime-state}/io.containerd.runtime.v2.task" ] && echo "shims $k left-over $l"

@@ -7,10 +7,14 @@ section block-devices
 k=0
 for d in "$ROOT"/sys/block/*; do
   n=${d##*/}
-  case "$n" in loop*|ram*|sr*|zram*|nbd*|fd*) continue ;; esac
+  case "$n" in loop* | ram* | sr* | zram* | nbd* | fd*) continue ;; esac
   [ -r "$d/ro" ] || continue
   [ "$k" -lt 60 ] || incomplete limit /sys/block || break
-  k=$((k + 1)) r='' s=; { read -r r <"$d/ro"; read -r s <"$d/device/state"; } 2>/dev/null
+  k=$((k + 1)) r='' s=
+  {
+    read -r r <"$d/ro"
+    read -r s <"$d/device/state"
+  } 2>/dev/null
   echo "block-device $n read-only $r state $s"
 done
 section raid
@@ -18,7 +22,11 @@ section raid
 section memory-controllers
 for d in "$ROOT"/sys/devices/system/edac/mc/mc[0-9]*; do
   [ -r "$d/ue_count" ] || continue
-  r='' s=; { read -r r <"$d/ue_count"; read -r s <"$d/ce_count"; } 2>/dev/null
+  r='' s=
+  {
+    read -r r <"$d/ue_count"
+    read -r s <"$d/ce_count"
+  } 2>/dev/null
   echo "memory-controller ${d##*/} uncorrected $r corrected $s"
 done
 section swap-later

@@ -1,8 +1,12 @@
 for f in $(grep -ls '^State:.[Tt]' "$ROOT"/proc/[0-9]*/status); do
   name='' state='' owner='' number=''
   while read -r key value rest; do
-    case $key in Name:) name=$value ;; State:) state="$value $rest" ;; Pid:) number=$value ;; Uid:) owner=$value; break ;; esac
-  done < "$f"
+    case $key in Name:) name=$value ;; State:) state="$value $rest" ;; Pid:) number=$value ;; Uid:)
+      owner=$value
+      break
+      ;;
+    esac
+  done <"$f"
   # Any user can name a process "kubelet".
   [ "$owner" = 0 ] && host_network "${f%/status}" || continue
   case $name in
@@ -14,7 +18,7 @@ for f in $(grep -ls '^State:.[Tt]' "$ROOT"/proc/[0-9]*/status); do
   *) continue ;;
   esac
   echo "$of: process $number ($name) is in state $state"
-done 2> /dev/null
-on_etcd_data() { case $ROW in *" {path.etcd-data}/"*) printf 'lock %s\n' "$ROW" ;; esac; }
+done 2>/dev/null
+on_etcd_data() { case $ROW in *" {path.etcd-data}/"*) printf 'lock %s\n' "$ROW" ;; esac }
 [ -n "$ROOT" ] || ! have lslocks || rows on_etcd_data "$(lslocks -rnu -o PID,COMMAND,PATH)"
 true

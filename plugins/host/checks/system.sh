@@ -1,6 +1,7 @@
 show "$ROOT/etc/os-release"
 section kernel
-read -r release 2>/dev/null <"$ROOT/proc/sys/kernel/osrelease" || release=$(uname -r); printf 'kernel %s\n' "$release"
+read -r release 2>/dev/null <"$ROOT/proc/sys/kernel/osrelease" || release=$(uname -r)
+printf 'kernel %s\n' "$release"
 read -r machine 2>/dev/null <"$ROOT/proc/sys/kernel/arch" || machine=$(uname -m)
 printf 'machine %s\n' "$machine"
 section cpus
@@ -11,9 +12,19 @@ rows tell "$(awk '/^processor/ { n++ } /^flags/ && flags == "" { flags = $0 } /^
     if (flags ~ /sse4_2/ && flags ~ /popcnt/) print "cpu-level 2"; else if (flags ~ / sse2 /) print "cpu-level 1"
     if (all > 0) printf "steal-percent %d\n", stolen * 100 / all }' "$ROOT/proc/cpuinfo" "$ROOT/proc/stat")"
 section age
-read -r up _ <"$ROOT/proc/uptime"; printf 'uptime %s\n' "$up"
-[ -z "$b" ] || { stamp b "$b"; echo "booted $b"; }
-z=$(date +%z); s=${z%????}; h=${z#?}; h=${h%??}; m=${z#???}; number h m
+read -r up _ <"$ROOT/proc/uptime"
+printf 'uptime %s\n' "$up"
+[ -z "$b" ] || {
+  stamp b "$b"
+  echo "booted $b"
+}
+z=$(date +%z)
+s=${z%????}
+h=${z#?}
+h=${h%??}
+m=${z#???}
+number h m
 printf 'utc-offset %s%s\n' "${s#+}" "$((h * 3600 + m * 60))"
 section name
-read -r name <"$ROOT/proc/sys/kernel/hostname"; printf 'host-name %s\n' "$name"
+read -r name <"$ROOT/proc/sys/kernel/hostname"
+printf 'host-name %s\n' "$name"

@@ -8,8 +8,14 @@ for p in $PIDS; do
   flag config-dir && drop=$v
   flag cgroup-driver && driver=${driver:-$v}
 done
-[ -e "$ROOT$config" ] || { section absent; echo "$config"; }
+[ -e "$ROOT$config" ] || {
+  section absent
+  echo "$config"
+}
 section flags
-for f in "$ROOT{path.kubelet-flags}" "$ROOT/etc/default/kubelet"; do words "$f"; flag cgroup-driver && driver=${driver:-$v}; done
+for f in "$ROOT{path.kubelet-flags}" "$ROOT/etc/default/kubelet"; do
+  words "$f"
+  flag cgroup-driver && driver=${driver:-$v}
+done
 [ -z "$driver" ] || printf '%s\n' "--cgroup-driver=$driver"
 show "$ROOT$config" "$ROOT"{path.kubelet}/instance-config.yaml "$ROOT$drop"/*.conf

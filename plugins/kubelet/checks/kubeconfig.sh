@@ -6,4 +6,7 @@ for f in kubelet.conf bootstrap-kubelet.conf; do
   section "${f#"$ROOT"}"
   grep -E '^[ -]*(server|client-certificate|client-key|certificate-authority|current-context|name|cluster|user|tokenFile|tls-server-name|proxy-url|command|as):' "$f"
 done
-[ -n "$found" ] || { section absent; echo {path.kubelet-kubeconfig}; }
+[ -n "$found" ] || {
+  section absent
+  echo {path.kubelet-kubeconfig}
+}

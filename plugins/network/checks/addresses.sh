@@ -1,8 +1,9 @@
-no_pod() { case $2 in cali* | veth* | lxc*) ;; *) printf '%s\n' "$ROW" ;; esac; }
-to_no_pod() { case $ROW in *' dev cali'* | *' dev veth'* | *' dev lxc'*) ;; *) printf '%s\n' "$ROW" ;; esac; }
+no_pod() { case $2 in cali* | veth* | lxc*) ;; *) printf '%s\n' "$ROW" ;; esac }
+to_no_pod() { case $ROW in *' dev cali'* | *' dev veth'* | *' dev lxc'*) ;; *) printf '%s\n' "$ROW" ;; esac }
 if have ip; then
   section addresses
-  recall own ip -o addr show; rows no_pod "$own"
+  recall own ip -o addr show
+  rows no_pod "$own"
   section links
   rows no_pod "$(ip -o link show 2>/dev/null)"
   section routes
@@ -16,16 +17,25 @@ fi
 section kernel
 c='' x=
 tell() {
-  f=${ROW%:*} v=${ROW##*:}; n=${f%/*}; n=${n##*/}
+  f=${ROW%:*} v=${ROW##*:}
+  n=${f%/*}
+  n=${n##*/}
   case $n:${f##*/} in
   cali* | veth* | lxc*) ;;
   *:rp_filter) printf 'net.ipv4.conf.%s.rp_filter = %s\n' "$n" "$v" ;;
-  *_count) c=$v; printf 'net.netfilter.nf_conntrack_count = %s\n' "$v" ;;
-  *_max) x=$v; printf 'net.netfilter.nf_conntrack_max = %s\n' "$v" ;;
+  *_count)
+    c=$v
+    printf 'net.netfilter.nf_conntrack_count = %s\n' "$v"
+    ;;
+  *_max)
+    x=$v
+    printf 'net.netfilter.nf_conntrack_max = %s\n' "$v"
+    ;;
   esac
 }
 rows tell "$(grep -s -H . "$ROOT"/proc/sys/net/ipv4/conf/*/rp_filter "$ROOT/proc/sys/net/netfilter/nf_conntrack_count" "$ROOT/proc/sys/net/netfilter/nf_conntrack_max")"
-number c x; [ "$x" -gt 0 ] && printf 'conntrack-percent %s\n' "$((c * 100 / x))"
+number c x
+[ "$x" -gt 0 ] && printf 'conntrack-percent %s\n' "$((c * 100 / x))"
 section advertised
 setting a --advertise-address= "$ROOT{path.manifests}/kube-apiserver.yaml"
 if [ -n "$a" ] && have ip; then

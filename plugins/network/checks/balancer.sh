@@ -1,14 +1,18 @@
-m="$ROOT{path.manifests}"; h="$ROOT/etc/haproxy/haproxy.cfg"; v="$ROOT/etc/keepalived/keepalived.conf"
+m="$ROOT{path.manifests}"
+h="$ROOT/etc/haproxy/haproxy.cfg"
+v="$ROOT/etc/keepalived/keepalived.conf"
 found=
 for f in "$m"/kube-vip*.yaml "$m"/haproxy*.yaml "$m"/keepalived*.yaml "$h" "$v"; do [ -r "$f" ] && found=1; done
 [ -n "$found" ] || na no-balancer
-a=; have ip && recall a ip -o addr show
-here() { case "$a" in '') where=unknown ;; *" $1/"*) where=here ;; *) where=elsewhere ;; esac; }
+a=
+have ip && recall a ip -o addr show
+here() { case "$a" in '') where=unknown ;; *" $1/"*) where=here ;; *) where=elsewhere ;; esac }
 section units
-property() { case $1 in ActiveState=*) active=${1#*=} ;; UnitFileState=*) enabled=${1#*=} ;; esac; }
+property() { case $1 in ActiveState=*) active=${1#*=} ;; UnitFileState=*) enabled=${1#*=} ;; esac }
 for u in haproxy keepalived; do
   [ -d "$ROOT/etc/$u" ] && have systemctl || continue
-  active='' enabled=; rows property "$(systemctl show "$u.service" -p ActiveState,UnitFileState 2>/dev/null)"
+  active='' enabled=
+  rows property "$(systemctl show "$u.service" -p ActiveState,UnitFileState 2>/dev/null)"
   echo "balancer-unit $u $active $enabled"
 done
 section haproxy
@@ -20,7 +24,12 @@ for f in "$h" "$ROOT"/etc/haproxy/conf.d/*.cfg; do
     server | server-template) n=$((n + 1)) ;;
     bind)
       echo "balancer-bind $x"
-      case $x in [1-9]*.*:*) here "${x%:*}"; echo "balancer-bind-address ${x%:*} $where" ;; esac ;;
+      case $x in [1-9]*.*:*)
+        here "${x%:*}"
+        echo "balancer-bind-address ${x%:*} $where"
+        ;;
+      esac
+      ;;
     esac
   done <"$f"
 done
@@ -28,7 +37,10 @@ echo "balancer-servers $n"
 section addresses
 tell() {
   case $1 in
-  vip) here "$2"; echo "vip $2 $where" ;;
+  vip)
+    here "$2"
+    echo "vip $2 $where"
+    ;;
   vip-interface) [ -e "$ROOT/sys/class/net/$2" ] && echo "vip-interface $2 present" || echo "vip-interface $2 missing" ;;
   esac
 }
@@ -37,5 +49,6 @@ tell() {
 set -- "$m"/kube-vip*.yaml
 [ ! -r "$1" ] || rows tell "$(awk '/name: *(vip_interface|address)[ \t]*$/ {n = ($NF == "address") ? "vip" : "vip-interface"; getline; gsub(/"/, ""); if ($1 == "value:") print n, $2}' "$@")"
 section settings
-x=; read -r x 2>/dev/null <"$ROOT/proc/sys/net/ipv4/ip_nonlocal_bind"
+x=
+read -r x 2>/dev/null <"$ROOT/proc/sys/net/ipv4/ip_nonlocal_bind"
 echo "nonlocal-bind $x"

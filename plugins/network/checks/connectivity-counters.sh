@@ -36,10 +36,10 @@ queue_counters() {
     $1 == "backlog" && dropped + $3 > 0 { print dropped + $3, "tc", link, text }'
   printf '%s\n' "$queues" | awk '$2 ~ /^(ingress|clsact)$/ { print $5, "ingress" } $2 == "clsact" { print $5, "egress" } $2 ~ /^(htb|prio)$/ { print $5, "root" }' |
     head -n 24 | while read -r link side; do
-      inside tc -s filter show dev "$link" "$side" | awk -v link="$link" -v side="$side" '
+    inside tc -s filter show dev "$link" "$side" | awk -v link="$link" -v side="$side" '
         $1 == "action" { text = match($0, /mirred \(.* Redirect [^)]*\)/) && !/device (ifb|bwp|tap)/ ? substr($0, RSTART, RLENGTH) : "" }
         $1 == "Sent" && text != "" { print $4, "tc", link, "filter dev", link, side, text; text = "" }'
-    done
+  done
 }
 kernel_counters() {
   inside grep -hs . /proc/net/dev /proc/net/snmp /proc/net/snmp6 /proc/net/netstat /proc/net/xfrm_stat | awk '
@@ -57,7 +57,11 @@ counters() {
   for pid in ${PODS-} 0; do
     case "$counted " in *" $pid "*) continue ;; esac
     counted="$counted $pid"
-    { rule_counters; queue_counters; kernel_counters; } 2>/dev/null |
+    {
+      rule_counters
+      queue_counters
+      kernel_counters
+    } 2>/dev/null |
       awk -v reading="$1" -v pid="$pid" '{ $1 = $1 (pid ? " pod " pid : ""); print reading, $0 }'
   done
   read -r uptime _ </proc/uptime

@@ -1,16 +1,28 @@
 [ -z "$ROOT" ] || na recorded-node
 [ -d /var/log/pods ] || na no-kubelet
-have nsenter || { echo 'missing nsenter'; exit 0; }
+have nsenter || {
+  echo 'missing nsenter'
+  exit 0
+}
 pod_row() {
   case $ROW in
-    *' link/ether '*) case $2 in eth0@if*) peer=${2#*@if}; peer=${peer%:}; mtu=$5 ;; esac ;;
-    default*' mtu '[0-9]*) mtu=${ROW##* mtu }; mtu=${mtu%% *} ;;
-    *' eth0 '*' scope global'*)
-      # A pod with NET_ADMIN can add lines to this output through an interface alias.
-      case $peer$mtu$4 in *[!0-9a-f.:/]*) return ;; esac
-      [ -n "$peer" ] || return
-      echo "pod ${4%/*} ${process##*/} $peer $mtu $role"
-      [ "$role" = dns ] || found=$found.$process ;;
+  *' link/ether '*) case $2 in eth0@if*)
+    peer=${2#*@if}
+    peer=${peer%:}
+    mtu=$5
+    ;;
+  esac ;;
+  default*' mtu '[0-9]*)
+    mtu=${ROW##* mtu }
+    mtu=${mtu%% *}
+    ;;
+  *' eth0 '*' scope global'*)
+    # A pod with NET_ADMIN can add lines to this output through an interface alias.
+    case $peer$mtu$4 in *[!0-9a-f.:/]*) return ;; esac
+    [ -n "$peer" ] || return
+    echo "pod ${4%/*} ${process##*/} $peer $mtu $role"
+    [ "$role" = dns ] || found=$found.$process
+    ;;
   esac
 }
 # A pod that has just started may not have its routes and policies yet.
@@ -45,12 +57,15 @@ pod() {
   for other in $seen; do [ ! "$process/ns/net" -ef "$other/ns/net" ] || return; done
   seen="$seen $process" peer='' role=$1 previous=$found
   is_sandbox && is_settled || return
-  if [ "$role" != dns ] && is_intercepted; then skipped=x$skipped; return; fi
+  if [ "$role" != dns ] && is_intercepted; then
+    skipped=x$skipped
+    return
+  fi
   rows pod_row "$(printf 'link\nroute\naddress\n' | nsenter -t "${process##*/}" -n ip -o -batch -)"
   [ "$found" = "$previous" ] || pods=x$pods
 }
 in_cgroup() {
-  while read -r line; do case $line in *kubepods*"$1"*) return 0 ;; esac; done <"$process/cgroup"
+  while read -r line; do case $line in *kubepods*"$1"*) return 0 ;; esac done <"$process/cgroup"
   return 1
 }
 seen='' pods='' found='' skipped=''
@@ -60,7 +75,11 @@ for process in /proc/[0-9]*; do
   for logs in /var/log/pods/kube-system_*coredns*; do in_cgroup "${logs##*[-_]}" && pod dns; done
 done 2>/dev/null
 # Few pods are tested, so those whose veth or default route looks broken, or that a routing rule singles out, come first.
-detached=$({ ip rule; ip route show table all; ip -d -o link show type veth; } | awk '
+detached=$({
+  ip rule
+  ip route show table all
+  ip -d -o link show type veth
+} | awk '
   $2 == "from" || $2 == "not" { for (i = 3; i <= NF; i++) diverted[$i]; next }
   $1 !~ /:$/ { if ($2 == "dev" && $1 !~ /^fe80/ && !($1 in diverted)) routed[$3] = 1; next }
   { split($2, name, "@") }
@@ -68,7 +87,7 @@ detached=$({ ip rule; ip route show table all; ip -d -o link show type veth; } |
 looks_broken() {
   if [ -n "$detached" ]; then
     link=$(nsenter -t "${process##*/}" -n ip -o link show eth0)
-    for each in $detached; do case $link in *" $each "*) return 0 ;; esac; done
+    for each in $detached; do case $link in *" $each "*) return 0 ;; esac done
   fi
   while read -r _ destination _; do [ "$destination" != 00000000 ] || return 1; done <"$process/net/route"
 }
@@ -82,7 +101,10 @@ done 2>/dev/null
 # A sandbox that is being removed can outlive its network for a moment.
 process=$unaddressed
 if [ -n "$process" ] && is_settled && ! is_intercepted && sleep 1 && has_no_address; then
-  for logs in /var/log/pods/*; do name=${logs##*/}; in_cgroup "${logs##*[-_]}" && echo "no-address ${name%_*}" | tr _ /; done
+  for logs in /var/log/pods/*; do
+    name=${logs##*/}
+    in_cgroup "${logs##*[-_]}" && echo "no-address ${name%_*}" | tr _ /
+  done
 fi 2>/dev/null
 # The tests enter a pod through one process, which must outlive them. CRI-O may run no pause process.
 for wanted in pause ''; do for process in /proc/[0-9]*; do
@@ -92,7 +114,11 @@ done; done 2>/dev/null
 
 link_row() {
   printf 'link %s\n' "${ROW%% addrgenmode *}"
-  case $ROW in *' vxlan id '*) name=${2%:}; tunnels="$tunnels ${name%@*}" ;; esac
+  case $ROW in *' vxlan id '*)
+    name=${2%:}
+    tunnels="$tunnels ${name%@*}"
+    ;;
+  esac
 }
 tunnels=''
 rows link_row "$(ip -d -o link)"
@@ -114,11 +140,18 @@ if setting api --advertise-address= "$manifest"; then
 fi
 # The node's address is the one that it uses for the API server, or else for its default route. No packet is sent.
 setting server server: "$ROOT{path.kubelet-kubeconfig}"
-server=${server#*//}; port=${server##*:}; server=${server%:*}; server=${server#\[}
+server=${server#*//}
+port=${server##*:}
+server=${server%:*}
+server=${server#\[}
 echo "kubelet-server ${server%\]} $port"
 for address in "$api" "${server%\]}" 192.0.2.1 2001:db8::1; do
   [ -n "$address" ] && operand "$address" && route=$(ip route get "$address" 2>/dev/null) || continue
-  case $route in *' src '*) route=${route#* src }; echo "node ${route%% *}" ;; esac
+  case $route in *' src '*)
+    route=${route#* src }
+    echo "node ${route%% *}"
+    ;;
+  esac
 done
 tunnel_end() {
   case "$tunnels tunl0 " in *" $2 "*) ;; *) return ;; esac
@@ -130,8 +163,8 @@ read -r ignores_ping </proc/sys/net/ipv4/icmp_echo_ignore_all
 # eBPF and Open vSwitch enforce NetworkPolicies without a counter in netfilter.
 while read -r name _; do
   case $name in
-    cilium_host:* | bpfin.cali:* | antrea-gw0:* | ovn*) echo "policy-engine opaque ${name%%:*}" ;;
-    cali* | kube-bridge:* | weave:*) echo "policy-engine netfilter ${name%%:*}" ;;
+  cilium_host:* | bpfin.cali:* | antrea-gw0:* | ovn*) echo "policy-engine opaque ${name%%:*}" ;;
+  cali* | kube-bridge:* | weave:*) echo "policy-engine netfilter ${name%%:*}" ;;
   esac
 done </proc/net/dev
 # This node sends only to pods in ranges that it knows itself.
@@ -152,7 +185,11 @@ $1 ~ /[.:]/ && $1 !~ /^fe80/ && ++routes <= 1500 {
 }'
 saved_rules=$(iptables-save 2>/dev/null)
 if setting range --service-cluster-ip-range= "$manifest"; then
-  case ${range%%/*} in *.0) range=${range%%/*}; echo "api-service ${range%0}1" ;; *::) echo "api-service ${range%%/*}1" ;; esac
+  case ${range%%/*} in *.0)
+    range=${range%%/*}
+    echo "api-service ${range%0}1"
+    ;;
+  *::) echo "api-service ${range%%/*}1" ;; esac
 elif [ -n "$seen" ]; then
   printf '%s\n' "$saved_rules" | awk '/^-A KUBE-SERVICES -d .*"default.kubernetes:https cluster IP"/ { sub("/.*", "", $4); print "api-service", $4 }'
 fi
@@ -169,9 +206,21 @@ dns_settings() {
   for process in /proc/[0-9]*; do
     read -r name <"$process/comm" && [ "$name" = kubelet ] && host_network "$process" && ! in_cgroup '' || continue
     flags=$(tr '\0=' '  ' <"$process/cmdline")
-    case $flags in *' --config-dir '*) value=${flags##* --config-dir }; for file in "${value%% *}"/*.conf; do dns_settings "$file"; done ;; esac
-    case $flags in *' --cluster-dns '*) value=${flags##* --cluster-dns }; echo "dns-service ${value%%[ ,]*}" ;; esac
-    case $flags in *' --cluster-domain '*) value=${flags##* --cluster-domain }; echo "dns-name kubernetes.default.svc.${value%% *}" ;; esac
+    case $flags in *' --config-dir '*)
+      value=${flags##* --config-dir }
+      for file in "${value%% *}"/*.conf; do dns_settings "$file"; done
+      ;;
+    esac
+    case $flags in *' --cluster-dns '*)
+      value=${flags##* --cluster-dns }
+      echo "dns-service ${value%%[ ,]*}"
+      ;;
+    esac
+    case $flags in *' --cluster-domain '*)
+      value=${flags##* --cluster-domain }
+      echo "dns-name kubernetes.default.svc.${value%% *}"
+      ;;
+    esac
   done
 } 2>/dev/null
 awk '$1 == "nameserver" { print "resolver", $2 }' "$ROOT/etc/resolv.conf" 2>/dev/null

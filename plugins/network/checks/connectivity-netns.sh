@@ -11,10 +11,18 @@ is_loaded() {
 backend=$(iptables-save -V 2>/dev/null)
 rulesets() {
   {
-    echo 'tool iptables'; inside iptables-save "$@"
-    echo 'tool ip6tables'; inside ip6tables-save "$@"
-    if inside grep -q . /proc/net/ip_tables_names; then echo 'tool iptables-legacy'; inside iptables-legacy-save "$@"; fi
-    if is_loaded netfilter nf_tables; then echo 'tool nftables'; inside nft list ruleset; fi
+    echo 'tool iptables'
+    inside iptables-save "$@"
+    echo 'tool ip6tables'
+    inside ip6tables-save "$@"
+    if inside grep -q . /proc/net/ip_tables_names; then
+      echo 'tool iptables-legacy'
+      inside iptables-legacy-save "$@"
+    fi
+    if is_loaded netfilter nf_tables; then
+      echo 'tool nftables'
+      inside nft list ruleset
+    fi
   } | awk -v backend="$backend" '
     /^tool / { family = $2 == "ip6tables" ? "ip6" : "ip"; hidden = $2 == "iptables-legacy" && legacy }
     /^tool / { legacy = $2 == "iptables-legacy" || backend !~ /nf_tables/ }

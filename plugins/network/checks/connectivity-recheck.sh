@@ -7,7 +7,10 @@ saved_rules=$(iptables-save 2>/dev/null) || listed=
 legacy_rules=$(grep -qs . /proc/net/ip_tables_names && iptables-legacy-save 2>/dev/null)
 # Rules that the node has no tool to list may belong to a NetworkPolicy.
 if grep -q '^ *cali' /proc/net/dev; then
-  { printf '%s\n' "$saved_rules" "$legacy_rules"; [ ! -d /sys/module/nf_tables ] || nft list tables; } 2>/dev/null | grep -q cali
+  {
+    printf '%s\n' "$saved_rules" "$legacy_rules"
+    [ ! -d /sys/module/nf_tables ] || nft list tables
+  } 2>/dev/null | grep -q cali
 else
   have iptables-save
 fi || echo 'policy-engine unreadable yes'

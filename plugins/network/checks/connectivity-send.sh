@@ -4,7 +4,10 @@ number WAIT PACE
 limit=$((WAIT * PACE))
 # Each of these prints "sent", and one word for each answer.
 icmp() {
-  have ping || { echo missing=ping; return; }
+  have ping || {
+    echo missing=ping
+    return
+  }
   nsenter -t "$pid" -n ping -n -c "$count" -i 0.02 -W "$limit" "$@" "$target" 2>&1 | awk '
     / bytes from .*time=/ && !/DUP/ { sub(/.*time=/, ""); print "ok ms=" $1 }
     /[Uu]nreachable|Prohibited|filtered|exceeded|Frag needed|too (long|big)/ { print "sent unreachable" }
@@ -13,7 +16,10 @@ icmp() {
 }
 # PROTOCOL PORT [QUERY [records]]
 socket() {
-  for tool in bash timeout dd od; do have "$tool" || { echo "missing=$tool"; return; }; done
+  for tool in bash timeout dd od; do have "$tool" || {
+    echo "missing=$tool"
+    return
+  }; done
   # dd joins the query into one datagram: bash flushes at each byte 10, which is the length of "kubernetes".
   # A lost SYN is sent again after 1 s, and a Service may then choose another endpoint, so a connection that late does not count (bash 5).
   # shellcheck disable=SC2016 # expanded by bash
@@ -48,13 +54,26 @@ query() {
 # Not inline in send: without a parenthesis before each pattern, old versions of bash can misread a case inside $(...).
 answers_to() {
   case $1 in
-    icmp) icmp ;;
-    full-size) icmp -M 'do' -s "$4" ;;
-    tcp) socket tcp "$4" ;;
-    dns-*) socket "${1#*-}" "$4" "$(query "${1#*-}" "$7")" ;;
-    name/*) name=${1#*/}; socket udp "$4" "$(query udp "${name#*/}.${name%/*}.${7#*.*.}")" records ;;
-    # Hosts often filter either ICMP or the port.
-    host) first=$(limit=$PACE; icmp); case $first in *ok*) echo "$first" ;; *) limit=$PACE; socket tcp "$4" ;; esac ;;
+  icmp) icmp ;;
+  full-size) icmp -M 'do' -s "$4" ;;
+  tcp) socket tcp "$4" ;;
+  dns-*) socket "${1#*-}" "$4" "$(query "${1#*-}" "$7")" ;;
+  name/*)
+    name=${1#*/}
+    socket udp "$4" "$(query udp "${name#*/}.${name%/*}.${7#*.*.}")" records
+    ;;
+  # Hosts often filter either ICMP or the port.
+  host)
+    first=$(
+      limit=$PACE
+      icmp
+    )
+    case $first in *ok*) echo "$first" ;; *)
+      limit=$PACE
+      socket tcp "$4"
+      ;;
+    esac
+    ;;
   esac
 }
 send() {
@@ -77,7 +96,17 @@ lookup() {
 }
 set -f
 # shellcheck disable=SC2086 # the fields
-for each in ${ROUTES-}; do IFS=,; set -- $each; unset IFS; lookup "$@"; done
+for each in ${ROUTES-}; do
+  IFS=,
+  set -- $each
+  unset IFS
+  lookup "$@"
+done
 # shellcheck disable=SC2086
-for each in $TESTS; do IFS=,; set -- $each; unset IFS; send "$@" & done
+for each in $TESTS; do
+  IFS=,
+  set -- $each
+  unset IFS
+  send "$@" &
+done
 wait

@@ -2,7 +2,8 @@
 # Prints "PID KIND LINE" for the node and for each tested pod.
 label() { awk -v start="$pid $1" '{ print start, $0 }'; }
 required() {
-  kind=$1; shift
+  kind=$1
+  shift
   listing=$(inside "$@") && printf '%s\n' "$listing" | label "$kind"
 }
 namespace_state() {

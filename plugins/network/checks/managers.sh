@@ -7,7 +7,9 @@ section pod-links
 n=0
 for f in "$ROOT"/proc/sys/net/ipv4/conf/lxc*/rp_filter "$ROOT"/proc/sys/net/ipv4/conf/cilium_*/rp_filter; do
   [ -r "$f" ] && [ "$n" -lt 4 ] || continue
-  n=$((n + 1)); d=${f%/rp_filter}; printf 'pod-link %s rp-filter %s\n' "${d##*/}" "$(cat "$f")"
+  n=$((n + 1))
+  d=${f%/rp_filter}
+  printf 'pod-link %s rp-filter %s\n' "${d##*/}" "$(cat "$f")"
 done
 section ranges
 setting r --cluster-cidr= "$ROOT{path.manifests}/kube-controller-manager.yaml" && echo "pod-range $r"

@@ -1,8 +1,10 @@
 # Sets $e to the proxy variables in one unit's Environment, one per line.
 proxies() {
-  e=; set -f
+  e=
+  set -f
   for w in $1; do
-    w=${w#Environment=}; name=${w#\"}
+    w=${w#Environment=}
+    name=${w#\"}
     case $name in [Hh][Tt][Tt][Pp]_* | [Hh][Tt][Tt][Pp][Ss]_* | [Nn][Oo]_* | [Aa][Ll][Ll]_*) ;; *) continue ;; esac
     case ${name#*_} in [Pp][Rr][Oo][Xx][Yy]=*) e=$e$w$NL ;; esac
   done
@@ -14,7 +16,8 @@ if have systemctl; then
   all=$(systemctl show kubelet.service containerd.service crio.service docker.service cri-docker.service -p Id,Environment 2>/dev/null)$NL$NL
   for u in kubelet containerd crio docker cri-docker; do
     section "unit $u"
-    proxies "${all%%"$NL$NL"*}"; all=${all#*"$NL$NL"}
+    proxies "${all%%"$NL$NL"*}"
+    all=${all#*"$NL$NL"}
     printf %s "$e"
     [ "$u" != kubelet ] || kubelets=$e
   done
@@ -22,9 +25,12 @@ if have systemctl; then
   if [ "$u" != kubelet ]; then
     # The k3s and RKE2 installers put them in an environment file.
     section "unit $u"
-    proxies "$(systemctl show "$u.service" -p Environment 2>/dev/null
-      grep -shi '^[a-z]*_proxy=[^ ]*$' "$ROOT/etc/systemd/system/$u.service.env" "$ROOT/etc/default/$u" "$ROOT/etc/sysconfig/$u" | tr -d "\"'")"
-    printf %s "$e"; kubelets=$e
+    proxies "$(
+      systemctl show "$u.service" -p Environment 2>/dev/null
+      grep -shi '^[a-z]*_proxy=[^ ]*$' "$ROOT/etc/systemd/system/$u.service.env" "$ROOT/etc/default/$u" "$ROOT/etc/sysconfig/$u" | tr -d "\"'"
+    )"
+    printf %s "$e"
+    kubelets=$e
   fi
 fi
 section files
@@ -66,9 +72,11 @@ covers() {
         print "proxy-exception", name, range, where, ok ? "covered" : "uncovered"
       } }'
 }
-v=; [ $none != 0 ] || v=$(sed -n '/name: *"\{0,1\}[Nn][Oo]_[Pp][Rr][Oo][Xx][Yy]/{n;s/^ *value: *//p;}' "$ROOT{path.manifests}/kube-apiserver.yaml" 2>/dev/null | head -n 1)
+v=
+[ $none != 0 ] || v=$(sed -n '/name: *"\{0,1\}[Nn][Oo]_[Pp][Rr][Oo][Xx][Yy]/{n;s/^ *value: *//p;}' "$ROOT{path.manifests}/kube-apiserver.yaml" 2>/dev/null | head -n 1)
 [ -n "$v" ] && grep -qi 'name: *"\{0,1\}https\{0,1\}_proxy' "$ROOT{path.manifests}/kube-apiserver.yaml" && covers manifests "$v" "$(ranges service-range kube-apiserver service-cluster-ip-range)$(ranges pod-range kube-controller-manager cluster-cidr)$(ranges node kube-apiserver advertise-address)"
 e=$kubelets
-v=; [ -z "$e" ] || v=$(echo "$e" | sed -n 's/^"\{0,1\}[Nn][Oo]_[Pp][Rr][Oo][Xx][Yy]=//p' | head -n 1)
+v=
+[ -z "$e" ] || v=$(echo "$e" | sed -n 's/^"\{0,1\}[Nn][Oo]_[Pp][Rr][Oo][Xx][Yy]=//p' | head -n 1)
 [ -n "$v" ] && echo "$e" | grep -qi '^"\{0,1\}https\{0,1\}_proxy=' && covers kubelet "$v" "node=$(sed -n 's#^ *server: *"\{0,1\}https://\[\{0,1\}\([0-9a-fA-F.:]*[0-9a-fA-F.]\)\]\{0,1\}:[0-9]*.*#\1#p' "$ROOT{path.kubelet-kubeconfig}" 2>/dev/null | head -n 1)"
 :

@@ -9,12 +9,18 @@ echo "zone $z target $t"
 set -f
 p=$(firewall-cmd --zone="$z" --list-ports 2>/dev/null)
 for s in $(firewall-cmd --zone="$z" --list-services 2>/dev/null); do p="$p $(firewall-cmd --info-service="$s" 2>/dev/null | sed -n 's/^  ports: *//p')"; done
-r=$(firewall-cmd --zone="$z" --list-rich-rules 2>/dev/null; firewall-cmd --zone="$z" --list-sources 2>/dev/null)
+r=$(
+  firewall-cmd --zone="$z" --list-rich-rules 2>/dev/null
+  firewall-cmd --zone="$z" --list-sources 2>/dev/null
+)
 for w in 6443 10250 2379 2380; do
-  o=closed; [ "$t" = ACCEPT ] && o=open
+  o=closed
+  [ "$t" = ACCEPT ] && o=open
   for e in $p; do
     case $e in */tcp) ;; *) continue ;; esac
-    a=${e%/tcp}; b=${a#*-}; a=${a%-*}
+    a=${e%/tcp}
+    b=${a#*-}
+    a=${a%-*}
     [ "$a" -le "$w" ] && [ "$w" -le "$b" ] && o=open
   done
   [ "$o" = closed ] && [ -n "$r" ] && o=perhaps

@@ -3,23 +3,27 @@ booted=$(systemctl show multi-user.target -p ActiveEnterTimestamp --value)
 edited_since_boot() { find -L "$@" -maxdepth 1 -type f -newermt "$booted + 1 second" 2>/dev/null; }
 exists() {
   case $1 in
-    /dev/*) [ -e "$1" ] ;;
-    *UUID=* | *LABEL=*) ! have findfs || BLKID_FILE=/dev/null findfs "$1" >/dev/null 2>&1 ;;
-    /*) [ -e "$1" ] ;;
+  /dev/*) [ -e "$1" ] ;;
+  *UUID=* | *LABEL=*) ! have findfs || BLKID_FILE=/dev/null findfs "$1" >/dev/null 2>&1 ;;
+  /*) [ -e "$1" ] ;;
   esac
 }
 fstab_row() {
   case "$1 $2 $3 ,${4-}," in '#'* | *' / '* | *' swap '* | *,noauto,* | *,x-systemd.automount,* | //*) return ;; esac
-  case ,${4-}, in *,nofail,*) ;; *) exists "$1" || { echo "missing-device $1 ($2)"; return; } ;; esac
+  case ,${4-}, in *,nofail,*) ;; *) exists "$1" || {
+    echo "missing-device $1 ($2)"
+    return
+  } ;; esac
   grep -qF " $2 " /proc/1/mountinfo || return
   # The file system is mounted, so the kernel or a mount helper knows its real type.
   case "$3 ${4-}" in auto* | *,*' '* | *' '*bind*) ;; *)
-    grep -qwF -e "${3%%.*}" /proc/filesystems || [ -e "/sbin/mount.$3" ] || echo "unsaved-state mount $2 (/etc/fstab: type $3)" ;;
+    grep -qwF -e "${3%%.*}" /proc/filesystems || [ -e "/sbin/mount.$3" ] || echo "unsaved-state mount $2 (/etc/fstab: type $3)"
+    ;;
   esac
   # shellcheck disable=SC3013 # dash and BusyBox have -ef
   case "$1 ${4-}" in
-    *' '*bind*) [ "$1" -ef "$2" ] ;;
-    /dev/* | *UUID=* | *LABEL=*) BLKID_FILE=/dev/null findmnt --source "$1" --mountpoint "$2" >/dev/null ;;
+  *' '*bind*) [ "$1" -ef "$2" ] ;;
+  /dev/* | *UUID=* | *LABEL=*) BLKID_FILE=/dev/null findmnt --source "$1" --mountpoint "$2" >/dev/null ;;
   esac || echo "pending-mount $2 ($1)"
 }
 rows fstab_row "$(awk 'NF > 2' /etc/fstab 2>/dev/null)"
@@ -108,13 +112,16 @@ done
 
 setting resolver resolvConf: {path.kubelet-config}
 case $resolver in
-  /run/systemd/resolve/*) is_enabled systemd-resolved ;;
-  /run/NetworkManager/*) is_enabled NetworkManager ;;
-  /tmp/*) false ;;
+/run/systemd/resolve/*) is_enabled systemd-resolved ;;
+/run/NetworkManager/*) is_enabled NetworkManager ;;
+/tmp/*) false ;;
 esac || echo "volatile-file $resolver"
 [ "$service" != kubelet ] || ! grep -qsx coredns /proc/[0-9]*/comm || awk '$1 == "nameserver" && $2 ~ /^(127\.|::1$)/ { print "loopback-resolver", $2, "(" FILENAME ")" }' "${resolver:-/etc/resolv.conf}"
 # /run is empty after the boot. A unit or tmpfiles.d entry that recreates a path mentions its name.
-{ grep -RhsI '^[^#]' /etc/tmpfiles.d /usr/lib/tmpfiles.d /etc/systemd/system /usr/lib/systemd/system /etc/rc.local /etc/fstab; printf '@ %s\n' /run/*; } | awk '
+{
+  grep -RhsI '^[^#]' /etc/tmpfiles.d /usr/lib/tmpfiles.d /etc/systemd/system /usr/lib/systemd/system /etc/rc.local /etc/fstab
+  printf '@ %s\n' /run/*
+} | awk '
   $1 != "@" { for (n = split(tolower($0), word, /[^a-z0-9]+/); n; n--) mentioned[word[n]]; next }
   { split(tolower(substr($2, 6)), word, /[^a-z0-9]+/); if (!(word[1] in mentioned) && word[1] !~ /^(netns|xtables|flannel|calico|cilium)$/) print "manual-path", $2 }'
 stopped_row() {
@@ -135,7 +142,11 @@ rows stopped_row "$(cd /etc/systemd/system/multi-user.target.wants && systemctl 
   awk -v RS= '/ActiveState=inactive/ && /UnitFileState=enabled/ && /ConditionResult=yes|Monotonic=0/ { sub(/.*Id=/, ""); print "stopped-unit", $1 }'
 {use:runtime-inventory}
 {use:unsaved-state}
-! have ctr || { ctr -n k8s.io images ls -q; ctr -n k8s.io tasks ls; ctr -n k8s.io containers ls; } 2>/dev/null | awk '
+! have ctr || {
+  ctr -n k8s.io images ls -q
+  ctr -n k8s.io tasks ls
+  ctr -n k8s.io containers ls
+} 2>/dev/null | awk '
   NF == 1 || $3 == "RUNNING" { present[$1]; next }
   $1 in present && $2 != "-" && !($2 in present) && !said[$2]++ { print "absent-image", $2 }'
 # The content store links a tag to its manifests, their configuration and its layers. A container's snapshot names the layers that it runs.

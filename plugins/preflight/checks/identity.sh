@@ -14,9 +14,9 @@ address_row() {
   address=${4%/*}
   grep -qswF "$address" {path.manifests}/* {path.kubelet-kubeconfig} {path.kubelet-flags} /etc/default/kubelet /etc/sysconfig/kubelet /etc/hosts || return 0
   case $ROW in
-    *' dynamic '*) echo "dhcp-address $address ($2)" ;;
-    *' secondary '*) is_saved "$address" || runs kube-vip || runs pacemakerd || echo "unsaved-address $address ($2)" ;;
-    *) is_saved "$address" || echo "unlisted-address $address ($2)" ;;
+  *' dynamic '*) echo "dhcp-address $address ($2)" ;;
+  *' secondary '*) is_saved "$address" || runs kube-vip || runs pacemakerd || echo "unsaved-address $address ($2)" ;;
+  *) is_saved "$address" || echo "unlisted-address $address ($2)" ;;
   esac
 }
 addresses=$(ip -o address show scope global) || exit

@@ -38,7 +38,10 @@ for file in /run/systemd/system/*.service.d/*.conf /run/systemd/system.control/*
 done
 find /etc /opt /usr/local {path.kubelet} {path.runtime-data} /var/log -xdev -maxdepth 4 -user root -type l ! -xtype l -printf 'unsaved-mount %p -> %l\n' 2>/dev/null | grep -E '^unsaved-mount .* -> /(tmp|dev/shm)/'
 # tmpfiles.d rules of these types delete at boot. That matters if a container has mounted the directory.
-rules=$(grep -sHE '^[DR]!?[[:space:]]' /etc/tmpfiles.d/*.conf) && { printf '%s\n' "$rules"; cat /proc/[0-9]*/mountinfo 2>/dev/null; } | awk '
+rules=$(grep -sHE '^[DR]!?[[:space:]]' /etc/tmpfiles.d/*.conf) && {
+  printf '%s\n' "$rules"
+  cat /proc/[0-9]*/mountinfo 2>/dev/null
+} | awk '
   sub(/:[DR]!?$/, "", $1) { sub(/[\/*]+$/, "", $2); if ($2 !~ /^(\/var)?\/(run|tmp|cache)/) rule[$2] = $1; next }
   { for (path in rule) if (index($4 "/", path "/") == 1 && !said[path]++) print "unsaved-mount", path, "(" rule[path] ")" }'
 # The boot runs these for the first time.

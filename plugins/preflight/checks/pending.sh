@@ -5,14 +5,16 @@ is_used() { [ -f "$2" ] && have "$3" && systemctl -q is-enabled "$1" 2>/dev/null
 # Only for a program whose configuration cannot name code to load or run.
 validate() { # UNIT FILE COMMAND...
   is_used "$@" || return 0
-  file=$2; shift 2
+  file=$2
+  shift 2
   "$@" "$file" >/dev/null 2>&1 || echo "cannot-start $file ($*)"
 }
 
 # A failure counts only if it does not come from a file that root could have read.
 validate_unprivileged() { # UNIT FILE COMMAND...
   is_used "$@" || return 0
-  file=$2; shift 2
+  file=$2
+  shift 2
   error=$(unprivileged "$@" "$file" 2>&1) && return
   if ! unprivileged test -r "$file" 2>/dev/null || is_about_access "$error"; then echo "not-validated $file ($*)"; else echo "cannot-start $file ($*)"; fi
 }
@@ -38,7 +40,7 @@ if have chronyd && chronyd --version | grep -qE 'version ([4-9]|[1-9][0-9])'; th
   validate chronyd /etc/chrony.conf chronyd -p -f
 fi
 # sshd -t runs and loads nothing that its configuration names, and only root can check the host keys.
-if have sshd && error=$(! sshd -t 2>&1); then case $error in *sshd_config* | *hostkeys*) echo 'cannot-start /etc/ssh/sshd_config (sshd -t)' ;; esac; fi
+if have sshd && error=$(! sshd -t 2>&1); then case $error in *sshd_config* | *hostkeys*) echo 'cannot-start /etc/ssh/sshd_config (sshd -t)' ;; esac fi
 
 # A reload rewrites the PID file of sshd, and replaces the worker of HAProxy.
 port_row() { [ -n "$(ss -Hltn "sport = :$1")" ] || echo "pending-setting port $1 ($2)"; }

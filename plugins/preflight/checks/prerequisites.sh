@@ -3,7 +3,10 @@ grep -rhsE '^[^#]*core:/stable:/v1\.' /etc/apt/sources.list /etc/apt/sources.lis
 grep -lsE '^[^#]*(serviceAccountName|secretName|(secret|configMap)(Key)?Ref|configMap|persistentVolumeClaim):' "$ROOT{path.manifests}"/* | sed 's/^/api-reference /'
 # kubeadm replaces these files, and cannot if they are immutable.
 lsattr -d "$ROOT{path.manifests}" "$ROOT{path.manifests}"/* "$ROOT{path.kubelet-config}" "$ROOT{path.kubelet-flags}" 2>/dev/null | awk '$1 ~ /[ia]/ { print "immutable", $2 }'
-{ cri images | awk '{ print $1 ":" $2 }'; ! have ctr || ctr -n k8s.io images ls -q; } 2>/dev/null | sed -n 's|.*/\(kube-[a-z-]*\):v\(1\.[0-9.]*\)$|image \1 \2|p'
+{
+  cri images | awk '{ print $1 ":" $2 }'
+  ! have ctr || ctr -n k8s.io images ls -q
+} 2>/dev/null | sed -n 's|.*/\(kube-[a-z-]*\):v\(1\.[0-9.]*\)$|image \1 \2|p'
 # kubeadm copies the etcd data to its tmp directory. The new images take about 1 GiB.
 size=$(du -sk "$ROOT{path.etcd-data}" 2>/dev/null | awk '{ print $1 }')
 for need in "{path.kubernetes} ${size:-0}" "{path.runtime-data} 1048576"; do

@@ -11,10 +11,16 @@ is_settled() {
 if ask http://127.0.0.1:10248/healthz >/dev/null || is_settled; then echo 'up kubelet'; fi
 
 # Any process can use the name, so require the cgroup of a static pod or of the service.
-for pid in $(pgrep -x etcd); do ! grep -qsE 'pod[0-9a-f]{32}|/etcd\.service' "/proc/$pid/cgroup" || { echo 'up etcd'; break; }; done
+for pid in $(pgrep -x etcd); do ! grep -qsE 'pod[0-9a-f]{32}|/etcd\.service' "/proc/$pid/cgroup" || {
+  echo 'up etcd'
+  break
+}; done
 url=$(value listen-metrics-urls {path.manifests}/etcd.yaml)
 # shellcheck disable=SC2043 # these paths can be globs
-{ for cert in {path.etcd-client-cert}; do :; done; for key in {path.etcd-client-key}; do :; done; }
+{
+  for cert in {path.etcd-client-cert}; do :; done
+  for key in {path.etcd-client-key}; do :; done
+}
 { ask "${url:-http://127.0.0.1:2381}/metrics" || ask --cert "$cert" --key "$key" https://127.0.0.1:2379/metrics; } |
   sed -n 's/^etcd_server_has_leader 1$/up etcd quorum/p'
 

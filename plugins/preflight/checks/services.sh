@@ -23,7 +23,7 @@ is_volatile() {
   ! grep -rhsIF -e "$1" /etc/tmpfiles.d /usr/lib/tmpfiles.d /etc/systemd/system /usr/lib/systemd/system /etc/rc.local /usr/local/bin /usr/local/sbin | grep -qvE '^(Condition|Assert|EnvironmentFile)'
 }
 interpreter() { head -c 200 "$1" | sed -n '1s|^#! *\(/[A-Za-z0-9_./-]*\).*|\1|p'; }
-is_replaced() { case $(readlink "/proc/$2/exe") in *' (deleted)') echo "changed $1 (/proc/$2/exe)" ;; esac; }
+is_replaced() { case $(readlink "/proc/$2/exe") in *' (deleted)') echo "changed $1 (/proc/$2/exe)" ;; esac }
 # A process keeps a deleted library. An update leaves another file with the same soname, or replaces the binary too.
 lost_libraries() { # UNIT PID
   sed -n 's|^[^/]*\(/[A-Za-z0-9_./+-]*\.so\.[0-9][0-9]*\)[0-9.]* (deleted)$|\1|p' "/proc/$2/maps" | sort -u | while read -r library; do
@@ -37,29 +37,33 @@ lost_groups() { # UNIT PID USER
 }
 unit_row() {
   case $1 in
-    binary) case $4 in /tmp/* | /dev/shm/*) echo "not-enabled $2 ($4)" ;; /*)
-      for path in "$4" $(interpreter "$4" 2>/dev/null); do [ -x "$path" ] || echo "cannot-start $path ($2)"; done ;;
-    esac ;;
-    required) if is_volatile "$4"; then echo "not-enabled $2 ($4)"; else case $4 in /*) [ -e "$4" ] || echo "cannot-start $4 ($2)" ;; esac; fi ;;
-    unit) [ "$(systemctl show -p LoadState --value -- "$4")" = loaded ] || echo "cannot-start $4 ($2)" ;;
-    user) getent passwd "$4" >/dev/null || echo "cannot-start User=$4 ($2)" ;;
-    libraries) lost_libraries "$2" "$3" 2>/dev/null ;;
-    groups) lost_groups "$2" "$3" "$4" 2>/dev/null ;;
-    # Other daemons may raise their own limit.
-    limit) awk -v unit="$2" -v saved="$4" '/^Max open files/ && $5 > saved + 0 { print (unit ~ /^containerd/ ? "pending-setting" : "changed"), "LimitNOFILE=" saved, "(" unit ")" }' "/proc/$3/limits" ;;
-    conditions) for path in $(shift 3; required_paths "$@"); do unit_row required "$2" "$3" "$path"; done ;;
-    drop-ins) for file in "/etc/systemd/system/$2.d"/*.conf; do
-      case "$ROW " in *" $file "*) ;; *) ! grep -qs '^[A-Z].*=' "$file" || echo "pending-setting $file (drop-in)" ;; esac
-    done ;;
-    # A package update is routine. A binary that was replaced by hand loses its file capabilities, which a service without root may need.
-    process) case $(readlink "/proc/$3/exe") in /opt/* | /usr/local/*) is_replaced "$2" "$3" ;; esac ;;
-    # The first pod creates the pod bridge, long after the service has tried to bind its address.
-    sockets) printf '%s\n' "$bridge_sockets" | awk -v unit="$2" -v owner="pid=$3," 'index($0, owner) { print "not-enabled", unit, "(cannot bind " $5 ")"; exit }' ;;
-    loaded) [ -e "$4" ] || echo "lost-configuration $4 ($2)" ;;
-    # A generator, such as the one for rc.local, enables its units at every boot.
-    not-enabled) ls /run/systemd/generator*/*.wants/"$2" >/dev/null 2>&1 || echo "$ROW" ;;
-    file) case $4 in /run/systemd/system/*) echo "changed $4 ($2)" ;; *) changed "$2" "$3" 2 "$4" ;; esac ;;
-    *) echo "$ROW" ;;
+  binary) case $4 in /tmp/* | /dev/shm/*) echo "not-enabled $2 ($4)" ;; /*)
+    for path in "$4" $(interpreter "$4" 2>/dev/null); do [ -x "$path" ] || echo "cannot-start $path ($2)"; done
+    ;;
+  esac ;;
+  required) if is_volatile "$4"; then echo "not-enabled $2 ($4)"; else case $4 in /*) [ -e "$4" ] || echo "cannot-start $4 ($2)" ;; esac fi ;;
+  unit) [ "$(systemctl show -p LoadState --value -- "$4")" = loaded ] || echo "cannot-start $4 ($2)" ;;
+  user) getent passwd "$4" >/dev/null || echo "cannot-start User=$4 ($2)" ;;
+  libraries) lost_libraries "$2" "$3" 2>/dev/null ;;
+  groups) lost_groups "$2" "$3" "$4" 2>/dev/null ;;
+  # Other daemons may raise their own limit.
+  limit) awk -v unit="$2" -v saved="$4" '/^Max open files/ && $5 > saved + 0 { print (unit ~ /^containerd/ ? "pending-setting" : "changed"), "LimitNOFILE=" saved, "(" unit ")" }' "/proc/$3/limits" ;;
+  conditions) for path in $(
+    shift 3
+    required_paths "$@"
+  ); do unit_row required "$2" "$3" "$path"; done ;;
+  drop-ins) for file in "/etc/systemd/system/$2.d"/*.conf; do
+    case "$ROW " in *" $file "*) ;; *) ! grep -qs '^[A-Z].*=' "$file" || echo "pending-setting $file (drop-in)" ;; esac
+  done ;;
+  # A package update is routine. A binary that was replaced by hand loses its file capabilities, which a service without root may need.
+  process) case $(readlink "/proc/$3/exe") in /opt/* | /usr/local/*) is_replaced "$2" "$3" ;; esac ;;
+  # The first pod creates the pod bridge, long after the service has tried to bind its address.
+  sockets) printf '%s\n' "$bridge_sockets" | awk -v unit="$2" -v owner="pid=$3," 'index($0, owner) { print "not-enabled", unit, "(cannot bind " $5 ")"; exit }' ;;
+  loaded) [ -e "$4" ] || echo "lost-configuration $4 ($2)" ;;
+  # A generator, such as the one for rc.local, enables its units at every boot.
+  not-enabled) ls /run/systemd/generator*/*.wants/"$2" >/dev/null 2>&1 || echo "$ROW" ;;
+  file) case $4 in /run/systemd/system/*) echo "changed $4 ($2)" ;; *) changed "$2" "$3" 2 "$4" ;; esac ;;
+  *) echo "$ROW" ;;
   esac
 }
 rows unit_row "$(printf '%s\n\n' "$units" | awk -F= -v kubelet={unit.kubelet} -v runtime={unit.runtime} '
@@ -154,7 +158,7 @@ if pids kubelet; then for pid in $PIDS; do
     case $running in *"$NL$name"[="$NL"]*) continue ;; esac
     case $(timeout 5 kubelet "$name=1" --version 2>&1) in *'unknown flag'*) echo "cannot-start $name (kubelet)" ;; esac
   done
-done; fi
+done fi
 # Control plane components read most files only at startup. Certificates are reloaded, and have their own checks.
 for process in /proc/[0-9]*; do
   read -r name <"$process/comm" || continue

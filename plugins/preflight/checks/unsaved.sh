@@ -46,7 +46,11 @@ manual_link_settings() {
 manual_sysctls() {
   # A new network namespace has the defaults. Skipped: values that the kernel derives, or that kube-proxy and CNI plugins set.
   set -- /proc/sys/net/ipv4/* /proc/sys/net/ipv6/* /proc/sys/net/core/* /proc/sys/net/netfilter/*
-  { unshare -n grep -sH '' "$@"; echo current; grep -sH '' "$@"; } | awk -F: '
+  {
+    unshare -n grep -sH '' "$@"
+    echo current
+    grep -sH '' "$@"
+  } | awk -F: '
     $0 == "current" { current = 1 }
     /ip_forward:|reserved_ports:8472$|_key:|_entries:|buckets:|syn_backlog:|bpf_|fib_|conntrack_(count|max|acct|tcp_timeout_(established|close_wait)):/ { next }
     !current { defaults[$1] = $2; next }
@@ -60,7 +64,10 @@ manual_environment() {
 }
 manual_rules() {
   # Software that manages rules uses its own chains, marks, or comments with its name.
-  is_enabled firewalld || { iptables-save; ip6tables-save; } | awk -v managed="$managed" '
+  is_enabled firewalld || {
+    iptables-save
+    ip6tables-save
+  } | awk -v managed="$managed" '
     /^-A (INPUT|OUTPUT|FORWARD|PREROUTING|POSTROUTING) .*-j (ACCEPT|DROP|REJECT|MASQUERADE|[SD]NAT|REDIRECT|TCPMSS|NOTRACK|CT)/ && tolower($0) !~ "[^a-z](" managed "|aws|ip-masq)|mark|br-|169[.]254[.]|port 53 " {
       sub(/^-A /, ""); key = match($0, /[0-9a-f]+:[0-9a-f]+:[0-9a-f]+|[0-9][0-9.]+/) ? substr($0, RSTART, RLENGTH) : $1; print key, "iptables -A", $0 }'
   for file in /etc/nftables.conf /etc/sysconfig/nftables.conf; do
@@ -79,4 +86,14 @@ device_row() { # CHAR-OR-BLOCK MAJOR MINOR NAME
   grep -qsx "DEVNAME=$4" "/sys/dev/$1/$(printf %d:%d "0x$2" "0x$3")/uevent" || is_configured "$4" || echo "manual-path /dev/$4"
 }
 rows device_row "$(find /dev -maxdepth 1 \( -type c -o -type b \) ! -name 'nvidia*' -exec stat -c '%A %t %T %n' {} + 2>/dev/null | sed 's/^c[^ ]*/char/; s/^b[^ ]*/block/; s| /dev/| |')"
-rows unsaved_row "$({ manual_routes; manual_link_settings; manual_sysctls; manual_environment; manual_rules; manual_links; manual_tables; manual_mounts; manual_modes; } 2>/dev/null)"
+rows unsaved_row "$({
+  manual_routes
+  manual_link_settings
+  manual_sysctls
+  manual_environment
+  manual_rules
+  manual_links
+  manual_tables
+  manual_mounts
+  manual_modes
+} 2>/dev/null)"

@@ -11,10 +11,18 @@ kept=$ROOT{path.runtime-data}/io.containerd.grpc.v1.cri
 names=$(grep -a -o '"ID":"[0-9a-f]*","Name":"[A-Za-z0-9._-]*"' "$ROOT{path.runtime-data}/io.containerd.metadata.v1.bolt/meta.db" 2>/dev/null)
 made=$(stat -c '%n %Y000000000' "$kept"/sandboxes/*/hostname 2>/dev/null)
 recorded() {
-  case $names in *"\"$1\",\"Name\":\""*) name=${names#*"\"$1\",\"Name\":\""}; name=${name%%\"*} ;; *) return 1 ;; esac
+  case $names in *"\"$1\",\"Name\":\""*)
+    name=${names#*"\"$1\",\"Name\":\""}
+    name=${name%%\"*}
+    ;;
+  *) return 1 ;; esac
   case $made in
   *"/$1/hostname "*) kind=sandbox pod=$name created=${made#*"/$1/hostname "} ;;
-  *) kind=container pod=${name#*_} created=; read -r created 2>/dev/null <"$kept/containers/$1/status"; created=${created#*CreatedAt\":} ;;
+  *)
+    kind=container pod=${name#*_} created=
+    read -r created 2>/dev/null <"$kept/containers/$1/status"
+    created=${created#*CreatedAt\":}
+    ;;
   esac
   created=${created%%[!0-9]*} space=${pod#*_}
   [ -n "$created" ] || return 1
@@ -25,7 +33,10 @@ recorded() {
   [ "$kind" = sandbox ] || printf '    "%s": "%s",\n' io.kubernetes.container.name "${name%%_*}"
 }
 n=0 ids=
-each() { n=$((n + 1)); [ "$1" = CONTAINER ] || [ $n -gt 151 ] || ! operand "$1" || recorded "$1" || ids="$ids $1"; }
+each() {
+  n=$((n + 1))
+  [ "$1" = CONTAINER ] || [ $n -gt 151 ] || ! operand "$1" || recorded "$1" || ids="$ids $1"
+}
 rows each "$all"
 [ $n -le 151 ] || incomplete limit containers
 [ -z "$ids" ] || for id in $ids; do

@@ -2,7 +2,8 @@ n=0
 set -f
 for id in $(cri ps -a -q --state Exited); do
   operand "$id" || continue
-  n=$((n + 1)); [ $n -le 40 ] || break
+  n=$((n + 1))
+  [ $n -le 40 ] || break
   section "$id"
   cri inspect -o json "$id" | sed '/^  "info": /,$d' | grep -E '^ *"(id|state|attempt|startedAt|finishedAt|exitCode|reason|message|io\.kubernetes\.(container\.name|pod\.name|pod\.namespace))": '
 done

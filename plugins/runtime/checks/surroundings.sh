@@ -1,5 +1,5 @@
 section deprecations
-deprecated() { case $1 in io.containerd*) echo "deprecation $1" ;; esac; }
+deprecated() { case $1 in io.containerd*) echo "deprecation $1" ;; esac }
 have ctr && rows deprecated "$(ctr --connect-timeout 2s deprecations list 2>/dev/null)"
 section handlers
 seen=$NL

@@ -6,7 +6,10 @@ for d in {path.kubernetes} {path.manifests}.bak {path.kubernetes}/manifests-back
   for f in "$ROOT$d"/*.yaml "$ROOT$d"/*.yml "$ROOT$d"/*.bak; do [ -f "$f" ] && echo "stray ${f#"$ROOT"}"; done
 done
 for c in etcd kube-apiserver kube-controller-manager kube-scheduler; do
-  for d in "$ROOT"/var/log/pods/kube-system_$c-*/; do [ -d "$d" ] && { echo "ran $c"; break; }; done
+  for d in "$ROOT"/var/log/pods/kube-system_$c-*/; do [ -d "$d" ] && {
+    echo "ran $c"
+    break
+  }; done
   runs $c && echo "runs $c"
 done
 true

@@ -1,7 +1,11 @@
 m=$ROOT{path.manifests}
 [ -d "$m" ] || na no-directory
 look() {
-  s=other; [ -f "$ROOT$1" ] && s=file; [ -d "$ROOT$1" ] && s=directory; [ -S "$ROOT$1" ] && s=socket; [ -e "$ROOT$1" ] || s=absent
+  s=other
+  [ -f "$ROOT$1" ] && s=file
+  [ -d "$ROOT$1" ] && s=directory
+  [ -S "$ROOT$1" ] && s=socket
+  [ -e "$ROOT$1" ] || s=absent
   echo "host-path ${ROW#* * } $1 $2 $s"
 }
 set --

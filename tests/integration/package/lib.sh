@@ -11,19 +11,22 @@ trap 'kill "${started[@]}" 2>/dev/null; wait; rm -rf --one-file-system "$work"' 
 check() {
     local what=$1
     shift
-    if "$@" > "$work/output" 2>&1; then
+    if "$@" >"$work/output" 2>&1; then
         passed=$((passed + 1)) && echo "ok     $what"
     else
         failed=$((failed + 1)) && echo "FAILED $what" && tail -n 15 "$work/output"
     fi
 }
-summary() { echo "$passed passed, $failed failed"; [ "$failed" = 0 ]; }
+summary() {
+    echo "$passed passed, $failed failed"
+    [ "$failed" = 0 ]
+}
 
 # output_contains WORDS COMMAND...
 output_contains() {
     local words=$1 printed
     shift
-    printed=$("$@" 2>&1 < /dev/null)
+    printed=$("$@" 2>&1 </dev/null)
     echo "$printed"
     [[ $printed == *"$words"* ]]
 }
@@ -31,7 +34,7 @@ output_contains() {
 at_most_60_mb() { [ "$(stat -c %s "$1")" -le 60000000 ]; }
 
 start_display() {
-    Xvfb -displayfd 3 -screen 0 1400x900x24 3> "$work/display" 2> /dev/null &
+    Xvfb -displayfd 3 -screen 0 1400x900x24 3>"$work/display" 2>/dev/null &
     started+=($!)
     until [ -s "$work/display" ]; do sleep 0.1; done
     DISPLAY=:$(cat "$work/display")
@@ -42,10 +45,10 @@ start_display() {
 start_sshd() {
     ssh-keygen -q -t ed25519 -N '' -f "$work/key" && ssh-keygen -q -t ed25519 -N '' -f "$work/host"
     port=$(python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1])')
-    echo "[127.0.0.1]:$port,[localhost]:$port $(cat "$work/host.pub")" > "$work/known_hosts"
+    echo "[127.0.0.1]:$port,[localhost]:$port $(cat "$work/host.pub")" >"$work/known_hosts"
     mkdir -p /run/sshd
     /usr/sbin/sshd -D -e -f /dev/null -h "$work/host" -o "ListenAddress=127.0.0.1:$port" -o PidFile=none -o StrictModes=no \
-        -o "AuthorizedKeysFile=$work/key.pub" 2> "$work/sshd.log" &
+        -o "AuthorizedKeysFile=$work/key.pub" 2>"$work/sshd.log" &
     started+=($!)
     until grep -qs listening "$work/sshd.log"; do sleep 0.1; done
 }
@@ -62,9 +65,9 @@ within() {
 paints() {
     local begin=${EPOCHREALTIME/./} shown=1 program
     rm -f "$work/ms"
-    "$@" > /dev/null &
+    "$@" >/dev/null &
     program=$!
-    while kill -0 $program 2> /dev/null && ((${EPOCHREALTIME/./} - begin < 60000000)); do
+    while kill -0 $program 2>/dev/null && ((${EPOCHREALTIME/./} - begin < 60000000)); do
         if window=$(xdotool search --onlyvisible --class gordian | head -n 1) && [ -n "$window" ]; then
             ms=$(((${EPOCHREALTIME/./} - begin) / 1000))
             [ "$(import -silent -window "$window" -crop 300x300+0+0 -format %k info:)" -gt 8 ] && shown=0 && break
@@ -74,5 +77,5 @@ paints() {
     pkill -P $program
     kill $program
     wait $program
-    [ $shown = 0 ] && echo "$ms" > "$work/ms"
+    [ $shown = 0 ] && echo "$ms" >"$work/ms"
 }

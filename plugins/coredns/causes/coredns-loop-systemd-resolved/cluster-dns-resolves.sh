@@ -7,4 +7,7 @@ domain=$(sed -n 's/^clusterDomain: *//p' {path.kubelet-config} | tr -d "\"'")
 # shellcheck disable=SC2016 # expanded by the inner shell
 unshare -m --propagation private sh -c 'mount -t tmpfs tmpfs /mnt && echo "nameserver $1" >/mnt/resolv.conf &&
     mount --bind /mnt/resolv.conf /etc/resolv.conf && getent -s dns hosts "$2"' sh "$dns" "kubernetes.default.svc.${domain:-cluster.local}." ||
-    { echo "$dns does not resolve cluster names"; exit 1; }
+  {
+    echo "$dns does not resolve cluster names"
+    exit 1
+  }

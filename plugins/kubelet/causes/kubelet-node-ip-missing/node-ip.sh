@@ -1,12 +1,17 @@
 {use:kubelet-flags}
 
 words "$ROOT"{path.kubelet-flags} "$ROOT"/etc/default/kubelet "$ROOT"/etc/sysconfig/kubelet
-flag node-ip; flags=$v
+flag node-ip
+flags=$v
 pids kubelet
-for p in $PIDS; do arguments "$p"; flag node-ip && flags=$v; done
+for p in $PIDS; do
+  arguments "$p"
+  flag node-ip && flags=$v
+done
 [ -n "$flags" ] || na no-node-ip
 recall own ip -o addr show || exit 0
-set -f; IFS=,
+set -f
+IFS=,
 for a in $flags; do
   case $a in 0.0.0.0 | ::) continue ;; esac
   case $own in *" $a/"*) echo "node-ip $a here" ;; *) case $a in *:*) ;; *) echo "node-ip $a missing" ;; esac ;; esac

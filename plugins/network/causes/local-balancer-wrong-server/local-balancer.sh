@@ -12,6 +12,8 @@ servers() {
   done
   wait
 }
-if [ -e "$ROOT{path.manifests}/nginx-proxy.yml" ]; then servers /etc/nginx/nginx.conf <"$ROOT/etc/nginx/nginx.conf"
-elif [ -e "$ROOT{path.manifests}/haproxy.yml" ]; then servers /etc/haproxy/haproxy.cfg <"$ROOT/etc/haproxy/haproxy.cfg"
+if [ -e "$ROOT{path.manifests}/nginx-proxy.yml" ]; then
+  servers /etc/nginx/nginx.conf <"$ROOT/etc/nginx/nginx.conf"
+elif [ -e "$ROOT{path.manifests}/haproxy.yml" ]; then
+  servers /etc/haproxy/haproxy.cfg <"$ROOT/etc/haproxy/haproxy.cfg"
 else na no-local-balancer; fi
