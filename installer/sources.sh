@@ -20,7 +20,8 @@ apt_for() (
             exit 1
         }
         mkdir -p "$lists/lists/partial" "$lists/parts"
-        echo "deb-src [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $mirror $release main" >"$lists/sources.list"
+        echo "deb-src [signed-by=/usr/share/keyrings/debian-archive-keyring.gpg] $mirror $release main" \
+            >"$lists/sources.list"
         apt update && touch "$lists/complete" || exit 1
     fi
     apt "$@"

@@ -1,5 +1,7 @@
 systemctl is-active --quiet {unit.kubelet} || exit 1
-! journalctl -q --no-pager --since -20s -u {unit.kubelet} -u containerd -u crio | grep -q -E 'failed to (setup|set up|create pod) network|cni plugin not initialized|cni config uninitialized|no network config found|NetworkPluginNotReady|NetworkReady=false' || exit 1
+! journalctl -q --no-pager --since -20s -u {unit.kubelet} -u containerd -u crio |
+  grep -q -E 'failed to (setup|set up|create pod) network|cni plugin not initialized|cni config uninitialized|no network config found|NetworkPluginNotReady|NetworkReady=false' ||
+  exit 1
 # A quiet log confirms nothing. Not every node has a CRI client, so ask for the status with an empty gRPC message.
 # In the response, the bytes 16 and 1 after a condition's name mean "status: true".
 network_ready() {

@@ -7,4 +7,5 @@ if [ "$(systemctl is-active {unit.kubelet})" = activating ]; then
 fi
 systemctl is-active --quiet {unit.kubelet} || exit 1
 command -v openssl >/dev/null || exit 0
-timeout 5 openssl s_client -connect 127.0.0.1:{port.api} </dev/null 2>/dev/null | openssl x509 -noout -checkend 1814400 >/dev/null
+timeout 5 openssl s_client -connect 127.0.0.1:{port.api} </dev/null 2>/dev/null |
+  openssl x509 -noout -checkend 1814400 >/dev/null

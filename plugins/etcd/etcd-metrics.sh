@@ -1,5 +1,5 @@
-# metrics PATH OPTION...: queries the metrics port. A service has one only if configured; otherwise use the client port, as a
-# client.
+# metrics PATH OPTION...: queries the metrics port. A service has one only if configured; otherwise use the client port,
+# as a client.
 m="$ROOT{path.manifests}/etcd.yaml" e="$ROOT{path.etcd-settings}" cert=
 setting u --listen-metrics-urls= "$m" || setting u ETCD_LISTEN_METRICS_URLS= "$e"
 if [ -z "$u" ] && [ -e "$e" ] && [ ! -e "$m" ]; then

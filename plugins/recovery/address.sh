@@ -29,7 +29,9 @@ inspect_addresses() {
 }
 
 # inspect_unassigned LIST ADDRESSES-OF-ALL-NODES
-inspect_unassigned() { for pair in $(words "$1"); do listed "${pair#*=}" "$2" || echo "unknown-address=${pair#*=}"; done; }
+inspect_unassigned() {
+    for pair in $(words "$1"); do listed "${pair#*=}" "$2" || echo "unknown-address=${pair#*=}"; done
+}
 
 # change_files LIST FILE...
 change_files() {
@@ -43,12 +45,15 @@ change_files() {
 }
 
 # A kubelet that listens on the old address cannot start, and must run before its pods are stopped.
-change_kubelet_address() { change_files "$1" {path.kubelet-flags} {path.kubelet-config} /etc/default/kubelet /etc/sysconfig/kubelet; }
+change_kubelet_address() {
+    change_files "$1" {path.kubelet-flags} {path.kubelet-config} /etc/default/kubelet /etc/sysconfig/kubelet
+}
 
 # The manifest of a running etcd is left as is: a restart could break the quorum.
 change_addresses() {
     change_kubelet_address "$1"
-    change_files "$1" {path.kubernetes}/*.conf {path.kubernetes}/kubeadm-config.yaml "$stopped"/*.yaml "$manifests/kube-apiserver.yaml" \
+    change_files "$1" {path.kubernetes}/*.conf \
+        {path.kubernetes}/kubeadm-config.yaml "$stopped"/*.yaml "$manifests/kube-apiserver.yaml" \
         /etc/etcd.env /etc/hosts /root/.kube/config
     # `kubeadm certs renew` would keep the old address.
     for file in {path.apiserver-cert} $(etcd_flag cert-file) $(etcd_flag peer-cert-file); do

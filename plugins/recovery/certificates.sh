@@ -8,9 +8,12 @@ issued_by() { openssl verify -no_check_time -no-CApath -partial_chain -CAfile "$
 extension() { openssl x509 -in "$1" -noout -text | sed -n "/X509v3 $2:/ { n; s/^ *//; p; }"; }
 alternative_names() { extension "$1" 'Subject Alternative Name' | sed 's/IP Address:/IP:/g'; }
 subject_of() { openssl x509 -in "$1" -noout -subject -nameopt compat | sed 's/^subject= *//'; }
-# What `kubeadm certs renew` calls each of its certificates, and the file. Other files in these directories are not kubeadm's.
+# What `kubeadm certs renew` calls each of its certificates, and the file.
+# Other files in these directories are not kubeadm's.
 renewable() {
-    for each in apiserver apiserver-kubelet-client apiserver-etcd-client front-proxy-client; do echo "$each={path.pki}/$each.crt"; done
+    for each in apiserver apiserver-kubelet-client apiserver-etcd-client front-proxy-client; do
+        echo "$each={path.pki}/$each.crt"
+    done
     for each in server peer healthcheck-client; do echo "etcd-$each={path.pki}/etcd/$each.crt"; done
     for each in admin super-admin controller-manager scheduler; do echo "$each.conf={path.kubernetes}/$each.conf"; done
 }
@@ -27,15 +30,16 @@ embedded() { sed -n "s/^ *$1-data: //p" "$2" | head -n 1; }
 # reissue CERTIFICATE CA NAMES: writes $KEEP/issued.crt. The request only carries the subject.
 reissue() {
     issued_by "$1" "$2" || fail "$1 was not issued by $2"
-    usage=$(extension "$1" 'Extended Key Usage' | sed 's/TLS Web Server Authentication/serverAuth/; s/TLS Web Client Authentication/clientAuth/')
-    printf '%s\n' basicConstraints=critical,CA:FALSE keyUsage=critical,digitalSignature,keyEncipherment authorityKeyIdentifier=keyid \
-        "${usage:+extendedKeyUsage=$usage}" "${3:+subjectAltName=$3}" >"$KEEP/extensions"
+    usage=$(extension "$1" 'Extended Key Usage' |
+        sed 's/TLS Web Server Authentication/serverAuth/; s/TLS Web Client Authentication/clientAuth/')
+    printf '%s\n' basicConstraints=critical,CA:FALSE keyUsage=critical,digitalSignature,keyEncipherment \
+        authorityKeyIdentifier=keyid "${usage:+extendedKeyUsage=$usage}" "${3:+subjectAltName=$3}" >"$KEEP/extensions"
     openssl x509 -in "$1" -noout -pubkey >"$KEEP/public"
     quietly openssl req -new -key "$(signer_of "$2")" -subj "$(subject_of "$1")" -out "$KEEP/request"
     # Kubespray issues etcd certificates for a century, and nothing renews them.
     if valid_for 63072000 "$1"; then days=36500; else days=365; fi
-    quietly openssl x509 -req -in "$KEEP/request" -force_pubkey "$KEEP/public" -CA "$2" -CAkey "$(signer_of "$2")" -days "$days" \
-        -set_serial "0x$(openssl rand -hex 15)" -extfile "$KEEP/extensions" -out "$KEEP/issued.crt"
+    quietly openssl x509 -req -in "$KEEP/request" -force_pubkey "$KEEP/public" -CA "$2" -CAkey "$(signer_of "$2")" \
+        -days "$days" -set_serial "0x$(openssl rand -hex 15)" -extfile "$KEEP/extensions" -out "$KEEP/issued.crt"
 }
 
 inspect_authorities() {
@@ -44,7 +48,8 @@ inspect_authorities() {
         [ -f "$(signer_of "$ca")" ] || echo "external=$ca"
         expiring "$ca" || continue
         echo "expiring-ca=$ca"
-        [ "$(grep -c BEGIN "$ca")" = 1 ] && [ "$(openssl x509 -in "$ca" -noout -subject_hash -issuer_hash | uniq | wc -l)" = 1 ] || echo "chained=$ca"
+        [ "$(grep -c BEGIN "$ca")" = 1 ] &&
+            [ "$(openssl x509 -in "$ca" -noout -subject_hash -issuer_hash | uniq | wc -l)" = 1 ] || echo "chained=$ca"
     done
 }
 
@@ -54,7 +59,8 @@ inspect_certificates() {
     label etcd-service etcd_is_service
     label expiring test -d "$stopped" # an abandoned recovery must be completed
     if [ -e {path.kubelet-kubeconfig} ]; then
-        [ -e {path.kubelet-client-cert} ] && [ -z "$(embedded client-certificate {path.kubelet-kubeconfig})" ] || echo unrotated=yes
+        [ -e {path.kubelet-client-cert} ] &&
+            [ -z "$(embedded client-certificate {path.kubelet-kubeconfig})" ] || echo unrotated=yes
     fi
     for file in $authorities {path.kubelet-client-cert}; do label expiring expiring "$file"; done
     for entry in $(renewable); do label expiring ends_within 2592000 "${entry#*=}"; done
@@ -80,14 +86,17 @@ sign_certificates() {
     done
     for message in $(received kubelet); do
         echo "$message" | base64 -d >"$KEEP/old.crt"
-        subject_of "$KEEP/old.crt" | grep -qx '.O=system:nodes.CN=system:node:[a-z0-9.-]*' || fail 'a node sent a certificate that is not that of a kubelet'
+        subject_of "$KEEP/old.crt" | grep -qx '.O=system:nodes.CN=system:node:[a-z0-9.-]*' ||
+            fail 'a node sent a certificate that is not that of a kubelet'
         reissue "$KEEP/old.crt" {path.ca-cert} ''
         send issued "$KEEP/issued.crt"
     done
 }
 
 install_certificates() {
-    wanted=$(for file in $authorities {path.kubelet-client-cert}; do ! expiring "$file" || echo "$(public_id "$file") $file"; done)
+    wanted=$(for file in $authorities {path.kubelet-client-cert}; do
+        ! expiring "$file" || echo "$(public_id "$file") $file"
+    done)
     for message in $(received issued); do
         echo "$message" | base64 -d | openssl x509 -out "$KEEP/new.crt"
         for file in $(echo "$wanted" | sed -n "s/^$(public_id "$KEEP/new.crt") //p"); do
@@ -117,7 +126,8 @@ renew_control_plane() {
         echo "renewed ${entry#*=}"
     done
     quietly openssl verify -CAfile {path.ca-cert} {path.apiserver-cert}
-    ! cmp -s /root/.kube/config "$KEEP/files"{path.admin-kubeconfig} || replace /root/.kube/config {path.admin-kubeconfig}
+    ! cmp -s /root/.kube/config "$KEEP/files"{path.admin-kubeconfig} ||
+        replace /root/.kube/config {path.admin-kubeconfig}
 }
 
 # The kubelet creates its self-signed serving certificate only if there is none.
@@ -127,8 +137,8 @@ discard_serving_certificate() {
     fi
 }
 
-# restart_control_plane HAD-LEADER: while etcd has a quorum, this node serves again before the next one stops. That cannot
-# happen while the other members still have an expired CA in memory.
+# restart_control_plane HAD-LEADER: while etcd has a quorum, this node serves again before the next one stops.
+# That cannot happen while the other members still have an expired CA in memory.
 restart_control_plane() {
     discard_serving_certificate
     stop_control_plane
@@ -140,10 +150,14 @@ restart_control_plane() {
 }
 
 kubelet_authenticates() {
-    systemctl is-active -q kubelet && kubectl --kubeconfig {path.kubelet-kubeconfig} --cache-dir= --request-timeout=10s get service kubernetes >/dev/null
+    systemctl is-active -q kubelet &&
+        kubectl --kubeconfig {path.kubelet-kubeconfig} --cache-dir= --request-timeout=10s \
+            get service kubernetes >/dev/null
 }
 
-ca_published() { [ "$(kube -n kube-system get configmap kube-root-ca.crt -o 'jsonpath={.data.ca\.crt}')" = "$(cat {path.ca-cert})" ]; }
+ca_published() {
+    [ "$(kube -n kube-system get configmap kube-root-ca.crt -o 'jsonpath={.data.ca\.crt}')" = "$(cat {path.ca-cert})" ]
+}
 
 publish_ca() {
     kube -n kube-public get configmap cluster-info -o yaml >"$KEEP/cluster-info.yaml"

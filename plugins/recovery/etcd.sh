@@ -2,7 +2,11 @@
 
 variable_of() { echo "ETCD_$1" | tr a-z- A-Z_; }
 etcd_flag() {
-    if etcd_is_service; then sed -n "s/^$(variable_of "$1")=//p" /etc/etcd.env | tr -d "\"'" | tail -n 1; else flag etcd "$1"; fi
+    if etcd_is_service; then
+        sed -n "s/^$(variable_of "$1")=//p" /etc/etcd.env | tr -d "\"'" | tail -n 1
+    else
+        flag etcd "$1"
+    fi
 }
 
 name=$(etcd_flag name) data=$(etcd_flag data-dir) peer=$(etcd_flag initial-advertise-peer-urls)
@@ -10,13 +14,17 @@ client=$(etcd_flag advertise-client-urls | cut -d , -f 1)
 endpoint=$(etcd_flag listen-client-urls | tr , '\n' | grep -m 1 '//127\.' || echo "$client")
 
 # The peer port negotiates HTTP/2, but does not serve it.
-http() { curl -qgfsS --http1.1 -m 4 --noproxy '*' --cacert "$(etcd_flag trusted-ca-file)" --cert "$(etcd_flag peer-cert-file)" --key "$(etcd_flag peer-key-file)" "$@"; }
+http() {
+    curl -qgfsS --http1.1 -m 4 --noproxy '*' --cacert "$(etcd_flag trusted-ca-file)" \
+        --cert "$(etcd_flag peer-cert-file)" --key "$(etcd_flag peer-key-file)" "$@"
+}
 metric() { printf '%s\n' "$metrics" | awk -v name="etcd_server_$1" '$1 == name { printf "%.0f", $2 }'; }
 etcd_healthy() { http "$1/health" | grep -q '"health":"true"'; }
 
 # The metrics port needs no certificate, so it also answers after they have expired.
 has_leader() {
-    { http "$endpoint/metrics" || http "$(etcd_flag listen-metrics-urls | cut -d , -f 1)/metrics"; } 2>/dev/null | grep -qx 'etcd_server_has_leader 1'
+    { http "$endpoint/metrics" || http "$(etcd_flag listen-metrics-urls | cut -d , -f 1)/metrics"; } 2>/dev/null |
+        grep -qx 'etcd_server_has_leader 1'
 }
 
 cluster_id() { http -i "$1/members" 2>/dev/null | tr -d '\r' | sed -n 's/^x-etcd-cluster-id: //Ip'; }
@@ -65,7 +73,8 @@ minor_version() { grep -oE '[0-9]+\.[0-9]+' | head -n 1; }
 host_tools_differ() {
     if etcd_is_service; then wanted=$(etcd --version | minor_version); else wanted=$(image_tag etcd | minor_version); fi
     [ -n "$wanted" ] || return 1
-    [ "$(etcd --version | minor_version) $(etcdctl version | minor_version) $(etcdutl version | minor_version)" != "$wanted $wanted $wanted" ]
+    [ "$(etcd --version | minor_version) $(etcdctl version | minor_version) $(etcdutl version | minor_version)" \
+        != "$wanted $wanted $wanted" ]
 }
 
 # For two snapshots, a working copy, the restored data and the binaries.
@@ -73,11 +82,13 @@ has_space() {
     size=$(du -sk "$data/member" | cut -f 1)
     number size || :
     for directory in "$KEEP" "$data"; do
-        [ ! -d "$directory" ] || [ "$(df -Pk "$directory" | awk 'END { print $4 }')" -gt $((size * 5 + 400000)) ] || return 1
+        [ ! -d "$directory" ] ||
+            [ "$(df -Pk "$directory" | awk 'END { print $4 }')" -gt $((size * 5 + 400000)) ] || return 1
     done
 }
 
-# The commit index of the last HardState record (type 3) in the WAL; the database lags behind it. It only ranks the members:
+# The commit index of the last HardState record (type 3) in the WAL; the database lags behind it.
+# It only ranks the members:
 # require_most_recent decides. https://github.com/etcd-io/etcd/blob/main/server/storage/wal/walpb/record.proto
 wal_index() {
     for wal in "$data"/member/wal/*.wal; do :; done
@@ -121,7 +132,9 @@ need_tools() {
         mkdir -p "$KEEP/image" "$KEEP/bin.new"
         ctr -n k8s.io images unmount --rm "$KEEP/image" >/dev/null 2>&1 || :
         ctr -n k8s.io images mount "$(image etcd)" "$KEEP/image" >/dev/null
-        for binary in etcd etcdctl etcdutl; do cp "$KEEP/image/usr/local/bin/$binary" "$KEEP/bin.new/" 2>/dev/null || :; done
+        for binary in etcd etcdctl etcdutl; do
+            cp "$KEEP/image/usr/local/bin/$binary" "$KEEP/bin.new/" 2>/dev/null || :
+        done
         ctr -n k8s.io images unmount --rm "$KEEP/image" >/dev/null
         sync -f "$KEEP"
         mv "$KEEP/bin.new" "$KEEP/bin"
@@ -131,8 +144,13 @@ need_tools() {
 }
 
 # Some images of etcd 3.5 have no etcdutl, and the etcdctl of 3.6 cannot restore.
-snapshot_tool() { if [ -d "$KEEP/bin" ] && [ ! -e "$KEEP/bin/etcdutl" ]; then etcdctl snapshot "$@"; else etcdutl snapshot "$@"; fi; }
-ctl() { etcdctl --endpoints "$endpoint" --cacert "$(etcd_flag trusted-ca-file)" --cert "$(etcd_flag peer-cert-file)" --key "$(etcd_flag peer-key-file)" "$@"; }
+snapshot_tool() {
+    if [ -d "$KEEP/bin" ] && [ ! -e "$KEEP/bin/etcdutl" ]; then etcdctl snapshot "$@"; else etcdutl snapshot "$@"; fi
+}
+ctl() {
+    etcdctl --endpoints "$endpoint" --cacert "$(etcd_flag trusted-ca-file)" --cert "$(etcd_flag peer-cert-file)" \
+        --key "$(etcd_flag peer-key-file)" "$@"
+}
 quietly() { "$@" >"$KEEP/last.log" 2>&1 || fail "$(tail -n 5 "$KEEP/last.log")"; }
 revision_of() { snapshot_tool status "$1" 2>/dev/null | cut -d , -f 2 | tr -d ' '; }
 
@@ -144,7 +162,8 @@ take_snapshot() {
     quietly snapshot_tool restore "$KEEP/snapshot.db" --data-dir "$KEEP/test-restore"
     rm -rf "$KEEP/test-restore"
     ln -sf snapshot.db "$KEEP/download"
-    echo "verified $KEEP/snapshot.db: revision $(revision_of "$KEEP/snapshot.db"), $(du -k "$KEEP/snapshot.db" | cut -f 1) KiB"
+    echo "verified $KEEP/snapshot.db: revision $(revision_of "$KEEP/snapshot.db")," \
+        "$(du -k "$KEEP/snapshot.db" | cut -f 1) KiB"
 }
 
 # verify_cluster CLIENT-URLS [PEER-URLS]. Each half of a split cluster is healthy, too, but has its own leader.
@@ -155,6 +174,7 @@ verify_cluster() {
         ! http "$url/metrics" | grep -x 'etcd_server_is_leader 1' >/dev/null || leaders=$((leaders + 1))
     done
     [ "$leaders" -le 1 ] || fail "etcd has $leaders leaders: its members form separate clusters"
-    [ "$(for url in $(words "${2-}"); do cluster_id "$url"; done | sort -u | wc -l)" -le 1 ] || fail 'the etcd members have different cluster IDs'
+    [ "$(for url in $(words "${2-}"); do cluster_id "$url"; done | sort -u | wc -l)" -le 1 ] ||
+        fail 'the etcd members have different cluster IDs'
     [ ! -e "$(manifest kube-apiserver)" ] || local_api_ready >/dev/null
 }

@@ -1,11 +1,14 @@
-# Replaces a control plane node. https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/high-availability/
+# Replaces a control plane node.
+# https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/high-availability/
 
 is_unready_control_plane() {
-    kube get nodes -l node-role.kubernetes.io/control-plane --no-headers | awk '$2 ~ /NotReady/ { print $1 }' | grep -qxF -e "$1"
+    kube get nodes -l node-role.kubernetes.io/control-plane --no-headers |
+        awk '$2 ~ /NotReady/ { print $1 }' | grep -qxF -e "$1"
 }
 
 is_blank() {
-    for file in "$manifests/etcd.yaml" "$manifests/kube-apiserver.yaml" {path.kubelet-kubeconfig} {path.apiserver-cert} {path.etcd-data}/member; do
+    for file in "$manifests/etcd.yaml" "$manifests/kube-apiserver.yaml" {path.kubelet-kubeconfig} \
+        {path.apiserver-cert} {path.etcd-data}/member; do
         [ ! -e "$file" ] || return 1
     done
 }
@@ -16,10 +19,15 @@ digest() { sha256sum <"$1" | cut -c 1-16; }
 # identical, and so is followed by "@" and its digest.
 extra_files() {
     for pod in $components; do
-        manifest_values "$pod" | sed -n '/kubeconfig=/d; s/^ *- --\([a-z-]*\(config\|config-file\|policy-file\|auth-file\|oidc-ca-file\)\)=\//\1 \//p' |
+        manifest_values "$pod" |
+            sed -n '/kubeconfig=/d; s/^ *- --\([a-z-]*\(config\|config-file\|policy-file\|auth-file\|oidc-ca-file\)\)=\//\1 \//p' |
             while read -r option path; do
                 path=$(host_path "$pod" "$path")
-                if [ "$option" = encryption-provider-config ] && [ -f "$path" ]; then echo "$path@$(digest "$path")"; else echo "$path"; fi
+                if [ "$option" = encryption-provider-config ] && [ -f "$path" ]; then
+                    echo "$path@$(digest "$path")"
+                else
+                    echo "$path"
+                fi
             done
     done | paste -sd , -
 }
@@ -36,8 +44,10 @@ inspect_replacement() {
         label registered is_unready_control_plane "$1"
         label api kube get --raw /readyz
         label alive is_named "$1"
-        echo "shared-endpoint=$(cluster_configuration 2>/dev/null | tr -d "\"'" | sed -n 's/^controlPlaneEndpoint: //p')"
-        printf '%s\n' "files=$(extra_files)" "pods=$(ls "$manifests" | grep -xE '[A-Za-z0-9][A-Za-z0-9._-]*' | paste -sd , -)"
+        echo "shared-endpoint=$(cluster_configuration 2>/dev/null | tr -d "\"'" |
+            sed -n 's/^controlPlaneEndpoint: //p')"
+        printf '%s\n' "files=$(extra_files)" \
+            "pods=$(ls "$manifests" | grep -xE '[A-Za-z0-9][A-Za-z0-9._-]*' | paste -sd , -)"
     fi
 }
 
@@ -66,21 +76,26 @@ grant_join() {
     bootstrap=$(kubeadm token create --ttl 2h --description "gordian $run" --kubeconfig {path.admin-kubeconfig})
     echo "${bootstrap%.*}" >>"$KEEP/granted"
     pin=$(openssl x509 -in {path.ca-cert} -noout -pubkey | openssl pkey -pubin -outform der | sha256sum | cut -c 1-64)
-    printf '%s\n' "$(grep '^apiVersion:' "$KEEP/cluster.yaml")" 'kind: JoinConfiguration' 'discovery:' '  bootstrapToken:' \
-        "    apiServerEndpoint: \"$1\"" "    token: $bootstrap" "    caCertHashes: [\"sha256:$pin\"]" \
-        'controlPlane:' "  certificateKey: \"$(echo "$upload" | tail -n 1)\"" |
+    printf '%s\n' "$(grep '^apiVersion:' "$KEEP/cluster.yaml")" 'kind: JoinConfiguration' 'discovery:' \
+        '  bootstrapToken:' "    apiServerEndpoint: \"$1\"" "    token: $bootstrap" \
+        "    caCertHashes: [\"sha256:$pin\"]" 'controlPlane:' "  certificateKey: \"$(echo "$upload" | tail -n 1)\"" |
         openssl smime -encrypt -binary -aes256 -out "$KEEP/grant" "$KEEP/recipient.crt"
     send grant "$KEEP/grant"
 }
 
 # join_node PEER-URL IGNORED-PREFLIGHT-ERRORS
 join_node() {
-    received grant | tail -n 1 | base64 -d | openssl smime -decrypt -binary -inkey "$KEEP/join.pem" -out "$KEEP/join.yaml"
+    received grant | tail -n 1 | base64 -d |
+        openssl smime -decrypt -binary -inkey "$KEEP/join.pem" -out "$KEEP/join.yaml"
     other=$(host_of "$1")
-    printf '%s\n' '  localAPIEndpoint:' "    advertiseAddress: \"$(ip route get "$other" | sed -n 's/.* src \([^ ]*\).*/\1/p')\"" >>"$KEEP/join.yaml"
-    [ ! -e {path.kubelet-kubeconfig} ] || fail 'an earlier attempt has partly joined this node: run kubeadm reset here, then resume'
+    printf '%s\n' '  localAPIEndpoint:' \
+        "    advertiseAddress: \"$(ip route get "$other" | sed -n 's/.* src \([^ ]*\).*/\1/p')\"" >>"$KEEP/join.yaml"
+    [ ! -e {path.kubelet-kubeconfig} ] ||
+        fail 'an earlier attempt has partly joined this node: run kubeadm reset here, then resume'
     kubeadm join --config "$KEEP/join.yaml" --ignore-preflight-errors="$2"
     rm -f "$KEEP/join.yaml" "$KEEP/join.pem"
 }
 
-revoke_join() { kube -n kube-system delete secret --ignore-not-found kubeadm-certs $(sed 's/^/bootstrap-token-/' "$KEEP/granted"); }
+revoke_join() {
+    kube -n kube-system delete secret --ignore-not-found kubeadm-certs $(sed 's/^/bootstrap-token-/' "$KEEP/granted")
+}

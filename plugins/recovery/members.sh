@@ -8,7 +8,8 @@ inspect_snapshot() {
     [ "${1#/}" != "$1" ] && [ -f "$1" ] || return 0
     trusted "$1"
     printf '%s\n' "snapshot=$(sha256sum <"$1" | cut -c 1-16)" "modified=$(date -u -r "$1" +%Y-%m-%dT%H:%M:%SZ)"
-    label intact test "$(head -c -32 "$1" | sha256sum | cut -c 1-64)" = "$(tail -c 32 "$1" | od -An -v -tx1 | tr -d ' \n')"
+    label intact test "$(head -c -32 "$1" | sha256sum | cut -c 1-64)" \
+        = "$(tail -c 32 "$1" | od -An -v -tx1 | tr -d ' \n')"
     label kubernetes grep -qaF /registry/namespaces/ "$1"
     [ ! -e {path.ca-cert} ] || label same-ca grep -qaF -e "$(sed -n 6p {path.ca-cert})" "$1"
     echo "saved=$(recorded_members "$1")"
@@ -22,7 +23,8 @@ inspect_encryption() {
         echo ciphers-unread=yes
         return
     }
-    echo "ciphers=$(tr -d "\"'" <"$file" | grep -oE 'name: *[A-Za-z0-9][A-Za-z0-9_.-]*' | sed 's/name: *//' | sort -u | paste -sd , -)"
+    echo "ciphers=$(tr -d "\"'" <"$file" | grep -oE 'name: *[A-Za-z0-9][A-Za-z0-9_.-]*' | sed 's/name: *//' |
+        sort -u | paste -sd , -)"
 }
 
 # needs_other_cipher SNAPSHOT NAMES. A tenant can write the same prefix, so it only warns, and no name leaves the node.
@@ -36,7 +38,8 @@ require_no_quorum() { ! has_leader || fail 'etcd has a quorum again: roll back t
 
 require_rebuild_possible() {
     need_tools
-    snapshot_tool restore --help 2>&1 | grep -q bump-revision || fail 'this etcd cannot bump the revision: 3.4.27, 3.5.10 or later is required'
+    snapshot_tool restore --help 2>&1 | grep -q bump-revision ||
+        fail 'this etcd cannot bump the revision: 3.4.27, 3.5.10 or later is required'
     require_fenced "$1"
 }
 
@@ -57,7 +60,8 @@ open_copy() {
     trap 'kill -KILL $server 2>/dev/null || :' EXIT
     while [ -z "$revision" ] && kill -0 "$server" 2>/dev/null; do
         sleep 1
-        revision=$(etcdctl --endpoints unix://client:1 --command-timeout 2s get health -w fields 2>>"$KEEP/copy.log" | revision_field)
+        revision=$(etcdctl --endpoints unix://client:1 --command-timeout 2s get health -w fields 2>>"$KEEP/copy.log" |
+            revision_field)
         ! grep -q 'etcdserver: corrupt cluster' "$KEEP/copy.log" || break
     done
     [ -z "$revision" ] || quietly etcdctl --endpoints unix://client:1 snapshot save "$KEEP/latest.db"
@@ -72,8 +76,10 @@ report_revision() {
     if [ -n "$revision" ]; then
         echo "$name has revision $revision"
     else
-        ! grep -qi 'no space left\|out of memory' "$KEEP/copy.log" || fail "not enough disk space or memory: see $KEEP/copy.log"
-        reason=$(grep -a -m 1 '"fatal"\|panic\|^fatal\|fault address\|corrupt cluster' "$KEEP/copy.log") || fail "etcd exited unexpectedly: see $KEEP/copy.log"
+        ! grep -qi 'no space left\|out of memory' "$KEEP/copy.log" ||
+            fail "not enough disk space or memory: see $KEEP/copy.log"
+        reason=$(grep -a -m 1 '"fatal"\|panic\|^fatal\|fault address\|corrupt cluster' "$KEEP/copy.log") ||
+            fail "etcd exited unexpectedly: see $KEEP/copy.log"
         reason=${reason#*\"msg\":}
         echo "the data of $name is damaged and will not be used: ${reason%%,\"stacktrace*}" | cut -c 1-400
     fi
@@ -99,7 +105,8 @@ require_not_ahead() {
 }
 
 # prepare_cluster SNAPSHOT PEER-URL. The new cluster ID locks out old members. The revision bump makes every
-# client list again instead of trusting its cache. It follows the clock, so that it also exceeds the bump of any earlier recovery.
+# client list again instead of trusting its cache.
+# It follows the clock, so that it also exceeds the bump of any earlier recovery.
 prepare_cluster() {
     need_tools
     saved=$(revision_of "$1") now=$(date +%s)
@@ -161,7 +168,10 @@ set_etcd_flag() {
         } >"$KEEP/edited"
         replace /etc/etcd.env "$KEEP/edited"
     else
-        awk -v flag="--$1=" -v value="$2" 'index($0, flag) { next } { print } /^ *- .?--name=/ { sub(/- .*/, "- "); print $0 flag value }' \
+        awk -v flag="--$1=" -v value="$2" '
+            index($0, flag) { next }
+            { print }
+            /^ *- .?--name=/ { sub(/- .*/, "- "); print $0 flag value }' \
             "$(manifest etcd)" >"$KEEP/edited"
         replace "$(manifest etcd)" "$KEEP/edited"
     fi
@@ -176,7 +186,9 @@ remove_member() {
     : disrupts etcd-membership
     id=$(member 1 "$1") && { [ -z "$id" ] || ctl member remove "$id"; }
 }
-add_learner() { id=$(member 1 "$peer") && { [ -n "$id" ] || ctl member add "$name" --learner --peer-urls "$peer" >/dev/null; }; }
+add_learner() {
+    id=$(member 1 "$peer") && { [ -n "$id" ] || ctl member add "$name" --learner --peer-urls "$peer" >/dev/null; }
+}
 promote() { [ "$(member 6 "$peer")" = false ] || ctl member promote "$(member 1 "$peer")"; }
 
 # join_cluster CLIENT-URL. A learner does not count toward the quorum until it has caught up.
@@ -190,7 +202,8 @@ join_cluster() {
         [ ! -e "$data/member" ] || mv "$data/member" "$data/member.partial-$(date +%s)"
         retry 90 add_learner
         list=$(ctl member list)
-        initial=$(echo "$list" | awk -F ', ' -v name="$name" -v peer="$peer" '{ print ($4 == peer ? name : $3) "=" $4 }' | paste -sd , -)
+        initial=$(echo "$list" |
+            awk -F ', ' -v name="$name" -v peer="$peer" '{ print ($4 == peer ? name : $3) "=" $4 }' | paste -sd , -)
         case $initial in *[!][a-zA-Z0-9:/.,=_-]*) fail "unexpected member list: $initial" ;; esac
         set_etcd_flag initial-cluster "$initial"
         set_etcd_flag initial-cluster-state existing

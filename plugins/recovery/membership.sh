@@ -4,10 +4,14 @@
 urls_of() { for entry in $(words "$1"); do echo "${entry#*=}"; done | sort -u | paste -sd , -; }
 host_of() { echo "${1%:*}" | sed 's|.*//||' | tr -d '[]'; }
 
-# Reads etcd's JSON for members. One that never started is named after its host. A malformed URL still counts, but is never used.
+# Reads etcd's JSON for members. One that never started is named after its host.
+# A malformed URL still counts, but is never used.
 member_entries() {
     tr '{' '\n' | awk -F '"' '
-        { url = name = ""; for (i = 2; i < NF; i++) if ($i == "peerURLs") url = $(i + 2); else if ($i == "name") name = $(i + 2) }
+        {
+            url = name = ""
+            for (i = 2; i < NF; i++) if ($i == "peerURLs") url = $(i + 2); else if ($i == "name") name = $(i + 2)
+        }
         !/"peerURLs"/ { next }
         url !~ /^https?:\/\/([A-Za-z0-9][A-Za-z0-9.-]*|\[[0-9A-Fa-f:]+\]):[0-9]+$/ { url = "malformed" }
         name !~ /^[A-Za-z0-9][A-Za-z0-9._-]*$/ { name = url; gsub(/^.*\/\/\[?|\]?:[0-9]+$/, "", name) }
@@ -20,7 +24,8 @@ integers() { od -An -v -j "$1" -tu"$2" -N "$3" "$database"; }
 integer() { integers "$1" "$2" "$2" | tr -d ' '; }
 bytes() { dd if="$database" bs=1 skip="$1" count="$2"; }
 
-# bolt_entries PAGE-OFFSET DEPTH: the offset and size of each key below a page, and the size of the value that follows it.
+# bolt_entries PAGE-OFFSET DEPTH: the offset and size of each key below a page, and the size of the value
+# that follows it.
 bolt_entries() (
     at=$1 depth=$2
     number at depth
@@ -61,20 +66,25 @@ recorded_members() (
 
 # A completed handshake and a reset both come from a running machine.
 port_answers() {
-    curl -qgsv -m 2 --noproxy '*' -o /dev/null -w 'connected %{time_connect}\n' "http://$1/" 2>&1 | grep -qE '^connected .*[1-9]|Connection refused'
+    curl -qgsv -m 2 --noproxy '*' -o /dev/null -w 'connected %{time_connect}\n' "http://$1/" 2>&1 |
+        grep -qE '^connected .*[1-9]|Connection refused'
 }
 
 # machine_answers PEER-URL. etcd may be stopped or filtered on a machine that is running.
 machine_answers() {
     case $1 in http*) address=${1##*/} ;; *) return 1 ;; esac
     [ -n "$(
-        for port in "${address##*:}" 22 2379 {port.api} 10250; do port_answers "${address%:*}:$port" && echo "$port" & done
+        for port in "${address##*:}" 22 2379 {port.api} 10250; do
+            port_answers "${address%:*}:$port" && echo "$port" &
+        done
         ping -n -c 1 -W 2 "$(host_of "$1")" >/dev/null 2>&1 && echo ping
         wait
     )" ]
 }
 
-require_fenced() { for url in $(words "$1"); do ! machine_answers "$url" || fail "the machine of $url is running: power it off"; done; }
+require_fenced() {
+    for url in $(words "$1"); do ! machine_answers "$url" || fail "the machine of $url is running: power it off"; done
+}
 
 # kube-proxy puts the external IPs of Services on kube-ipvs0 of every node.
 is_local() {
@@ -84,14 +94,16 @@ is_local() {
     return 1
 }
 
-# inspect_vacated MEMBERS: those that cannot be running elsewhere, because this node has their address. Either it has no etcd,
-# or that is inspected: a restore by hand leaves a record with the URL http://localhost:2380.
+# inspect_vacated MEMBERS: those that cannot be running elsewhere, because this node has their address. Either it has no
+# etcd, or that is inspected: a restore by hand leaves a record with the URL http://localhost:2380.
 inspect_vacated() {
     [ -n "$name" ] || { [ -z "$(pod_processes etcd)" ] && ! systemctl -q is-active etcd 2>/dev/null; } || return 0
-    echo "vacated=$(for url in $(words "$(urls_of "$1")"); do ! is_local "$(host_of "$url")" || echo "$url"; done | paste -sd , -)"
+    echo "vacated=$(for url in $(words "$(urls_of "$1")"); do ! is_local "$(host_of "$url")" || echo "$url"; done |
+        paste -sd , -)"
 }
 
-# inspect_kinship OWN PRIMARY: the members that each of two nodes knows of. An empty cluster can have the ID of the old one.
+# inspect_kinship OWN PRIMARY: the members that each of two nodes knows of.
+# An empty cluster can have the ID of the old one.
 inspect_kinship() {
     [ -n "$name" ] && [ -n "$(urls_of "$2")" ] || return 0
     for url in $(words "$(urls_of "$1")"); do ! listed "$url" "$(urls_of "$2")" || return 0; done
@@ -99,13 +111,15 @@ inspect_kinship() {
 }
 
 # silent_members MEMBERS VOTERS
-silent_members() { for entry in $(words "$1"); do listed "${entry#*=}" "$2" || echo "${entry%%=*}"; done | paste -sd , -; }
+silent_members() {
+    for entry in $(words "$1"); do listed "${entry#*=}" "$2" || echo "${entry%%=*}"; done | paste -sd , -
+}
 
 # former_members SAVED NAMES: the members in a snapshot that no inspected member has succeeded.
 former_members() { for entry in $(words "$1"); do listed "${entry%%=*}" "$2" || echo "$entry"; done | paste -sd , -; }
 
-# inspect_absent MEMBERS ACCOUNTED-URLS FENCED. Each of the other members is up ("running"), or else unknown. Silence may be
-# a partition, so only the operator can vouch for an unknown one.
+# inspect_absent MEMBERS ACCOUNTED-URLS FENCED. Each of the other members is up ("running"), or else unknown.
+# Silence may be a partition, so only the operator can vouch for an unknown one.
 inspect_absent() {
     absent='' names='' running='' unknown='' hosts=''
     for entry in $(words "$1"); do
@@ -123,11 +137,15 @@ inspect_absent() {
     [ -z "$hosts" ] || [ -z "$peer" ] || echo "dial=$(host_of "$peer")$hosts"
 }
 
-# inspect_rebuild RECORDED CONFIGURED ACCOUNTED-URLS FENCED. --initial-cluster may be years old, so it only stands in for lost records.
+# inspect_rebuild RECORDED CONFIGURED ACCOUNTED-URLS FENCED.
+# --initial-cluster may be years old, so it only stands in for lost records.
 inspect_rebuild() {
     label unrecorded test -z "$(urls_of "$1")"
     if [ -n "$(urls_of "$1")" ]; then inspect_absent "$1" "$3" "$4"; else inspect_absent "$2" "$3" "$4"; fi
     label api api_serves
 }
 
-require_api_down() { ! api_serves >/dev/null 2>&1 || fail 'the API still serves data, so etcd runs on nodes that are not listed: roll back, and add them'; }
+require_api_down() {
+    ! api_serves >/dev/null 2>&1 ||
+        fail 'the API still serves data, so etcd runs on nodes that are not listed: roll back, and add them'
+}

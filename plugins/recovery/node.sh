@@ -41,7 +41,13 @@ retry() {
     [ -z "$said" ] || echo "$said"
 }
 
-manifest() { if [ -e "$stopped/$1.yaml" ] && [ ! -e "$manifests/$1.yaml" ]; then echo "$stopped/$1.yaml"; else echo "$manifests/$1.yaml"; fi; }
+manifest() {
+    if [ -e "$stopped/$1.yaml" ] && [ ! -e "$manifests/$1.yaml" ]; then
+        echo "$stopped/$1.yaml"
+    else
+        echo "$manifests/$1.yaml"
+    fi
+}
 manifest_values() { tr -d "\"'" 2>/dev/null <"$(manifest "$1")" || :; }
 flag() { manifest_values "$1" | sed -n "s/^ *- --$2=//p" | tail -n 1; }
 image_tag() { image "$1" | sed 's/@.*//; s/.*://'; }
@@ -53,7 +59,8 @@ host_path() {
         /mountPath:/ { inside = $NF; outside = "" } /^ *path:/ { outside = $NF; inside = "" }
         /name:/ { if (inside) mounts[$NF] = inside; else if (outside) volumes[$NF] = outside; inside = outside = "" }
         END {
-            for (name in mounts) if (name in volumes && index(path "/", mounts[name] "/") == 1 && length(mounts[name]) > best) {
+            for (name in mounts)
+                if (name in volumes && index(path "/", mounts[name] "/") == 1 && length(mounts[name]) > best) {
                 best = length(mounts[name]); found = volumes[name] substr(path, best + 1)
             }
             print best ? found : path
@@ -61,10 +68,12 @@ host_path() {
 }
 
 inspect_node() {
-    for tool in curl openssl pgrep; do have "$tool" || {
-        echo "lacks=$tool"
-        exit
-    }; done
+    for tool in curl openssl pgrep; do
+        have "$tool" || {
+            echo "lacks=$tool"
+            exit
+        }
+    done
     echo "host=$(uname -n)"
     label control-plane test -e "$(manifest kube-apiserver)"
     label joined test -e {path.kubelet-kubeconfig}
@@ -123,11 +132,13 @@ restart_kubelet() {
 kubelet_pid() { systemctl -q is-active kubelet && systemctl show -p MainPID kubelet; }
 kubelet_stays_up() { before=$(kubelet_pid) && sleep 5 && [ "$(kubelet_pid)" = "$before" ]; }
 
-# Only the kubelet can start a static pod again, and `start` restarts it. If that fails here, the pods are still running.
+# Only the kubelet can start a static pod again, and `start` restarts it.
+# If that fails here, the pods are still running.
 require_kubelet() {
     [ ! -e "$KEEP/kubelet-restarted" ] || return 0
     restart_kubelet
-    (retry 30 kubelet_stays_up) 2>/dev/null || fail 'the kubelet does not stay up, so no running pod was stopped on this node: fix the kubelet, then resume'
+    (retry 30 kubelet_stays_up) 2>/dev/null ||
+        fail 'the kubelet does not stay up, so no running pod was stopped on this node: fix the kubelet, then resume'
     touch "$KEEP/kubelet-restarted"
 }
 

@@ -2,7 +2,9 @@
 # https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-upgrade/#recovering-from-a-failure-state
 
 version_in() { sed -n 's/^[ -]*image: [^@]*:\(v[0-9][0-9.]*\).*/\1/p' "$1" | head -n 1; }
-versions() { for pod in $components; do version_in "$manifests/$pod.yaml" 2>/dev/null; done | sort -uV | paste -sd , -; }
+versions() {
+    for pod in $components; do version_in "$manifests/$pod.yaml" 2>/dev/null; done | sort -uV | paste -sd , -
+}
 newest() { echo "$1" | tr , '\n' | sort -V | tail -n 1; }
 configured_version() { cluster_configuration 2>/dev/null | sed -n 's/^kubernetesVersion: //p'; }
 

@@ -1,5 +1,6 @@
 {use:tool-scope}
-case ${TOOL_RESOURCE:?} in *secret* | *token* | *credential* | *password*)
+case ${TOOL_RESOURCE:?} in
+*secret* | *token* | *credential* | *password*)
   echo 'Refused: Secrets are never read.' >&2
   exit 64
   ;;
@@ -22,16 +23,21 @@ if [ -n "${TOOL_NAME-}" ]; then
     exit 64
   }
   case ${TOOL_NAMESPACE-}/$TOOL_NAME in
-  kube-system/kubeadm-config | kube-system/kubelet-config | kube-system/kube-proxy | kube-system/kube-dns | kube-public/cluster-info) ;;
-  kube-system/coredns | kube-system/node-local-dns | kube-system/nodelocaldns | kube-system/calico-config | kube-system/canal-config) ;;
-  kube-system/cilium-config | cilium/cilium-config | kube-system/kube-flannel-cfg | kube-flannel/kube-flannel-cfg | calico-system/cni-config) ;;
-  *) may_read_applications || case $object in *"${NL}kind: ConfigMap$NL"*)
+  kube-system/kubeadm-config | kube-system/kubelet-config | kube-system/kube-proxy | kube-system/kube-dns | \
+    kube-public/cluster-info) ;;
+  kube-system/coredns | kube-system/node-local-dns | kube-system/nodelocaldns | kube-system/calico-config | \
+    kube-system/canal-config) ;;
+  kube-system/cilium-config | cilium/cilium-config | kube-system/kube-flannel-cfg | kube-flannel/kube-flannel-cfg | \
+    calico-system/cni-config) ;;
+  *) may_read_applications || case $object in
+  *"${NL}kind: ConfigMap$NL"*)
     printf '%s\n' "$object" | sed -nE '/^kind:/q; s/^(  [^ ]+:).*/\1 withheld/p'
     refuse "$TOOL_APPLICATION_DATA"
     ;;
   esac ;;
   esac
-  # The annotation repeats the object, environment variables included, on one line. A termination message can be the end of a log.
+  # The annotation repeats the object, environment variables included, on one line.
+  # A termination message can be the end of a log.
   if may_read_applications; then messages=1; else messages=0; fi
   printf '%s\n' "$object" | awk -v messages="$messages" '
     { match($0, /^ */); depth = RLENGTH }
@@ -39,7 +45,10 @@ if [ -n "${TOOL_NAME-}" ]; then
     { skipped = 0; if (depth <= terminated) terminated = 0 }
     /^ +terminated:$/ { terminated = depth }
     /^    kubectl.kubernetes.io\/last-applied/ { skipped = depth; next }
-    terminated && !messages && $1 == "message:" && !/^ +message: .?failed to (create|start) containerd task/ { skipped = depth; sub(/:.*/, ": withheld") }
+    terminated && !messages && $1 == "message:" && !/^ +message: .?failed to (create|start) containerd task/ {
+      skipped = depth
+      sub(/:.*/, ": withheld")
+    }
     { print }'
 elif [ -n "${TOOL_NAMESPACE-}" ]; then
   api get "$TOOL_RESOURCE" -n "$TOOL_NAMESPACE" -o wide

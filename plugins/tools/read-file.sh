@@ -4,7 +4,8 @@ require_scope read "${TOOL_PATH:?}"
 # The secret filter needs a key or a known format, which a file with a bare value lacks.
 case $(printf %s "$real" | tr '[:upper:]' '[:lower:]') in
 *secret* | *passw* | *token* | *credentials*) refuse 'Refused: the name suggests that the file holds secrets.' ;;
-*.yaml | *.yml | *.json | *.toml | *.conf | *.conflist | *.cfg | *.env | *.service | *.socket | *.timer | *.mount | *.slice | *.network) ;;
+*.yaml | *.yml | *.json | *.toml | *.conf | *.conflist | *.cfg | *.env | *.service | *.socket | *.timer | \
+  *.mount | *.slice | *.network) ;;
 */kubelet | */hosts | */hostname | */fstab | *_manager_state) ;;
 *) refuse 'Refused: not a configuration file.' ;;
 esac

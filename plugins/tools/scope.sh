@@ -6,34 +6,41 @@ refuse() {
 may_read_applications() { [ "${TOOL_APPLICATION_DATA-}" = allowed ]; }
 
 # locate USE: sets $location to the outermost location that allows this use of $real: read, list or certificate.
-# Configuration directories are open. State directories also hold the data of applications, so their entries are listed one by one.
+# Configuration directories are open.
+# State directories also hold the data of applications, so their entries are listed one by one.
 locate() {
-  for location in containerd crio containers docker cni calico rancher k0s etcd.env crictl.yaml haproxy keepalived systemd sysctl.conf sysctl.d \
-    modules-load.d modprobe.d tmpfiles.d default/kubelet sysconfig/kubelet hosts hostname resolv.conf nsswitch.conf fstab nftables.conf \
-    chrony chrony.conf security/limits.conf; do
+  for location in containerd crio containers docker cni calico rancher k0s etcd.env crictl.yaml haproxy keepalived \
+    systemd sysctl.conf sysctl.d modules-load.d modprobe.d tmpfiles.d default/kubelet sysconfig/kubelet hosts hostname \
+    resolv.conf nsswitch.conf fstab nftables.conf chrony chrony.conf security/limits.conf; do
     location=/etc/$location
     case $real/ in "$location"/*) return ;; esac
   done
-  for location in {path.kubernetes} {path.manifests} {path.cni-config} {path.runtime-config} /usr/lib/systemd/system /lib/systemd/system \
-    /run/systemd/system /run/systemd/system.control; do
+  for location in {path.kubernetes} {path.manifests} {path.cni-config} {path.runtime-config} /usr/lib/systemd/system \
+    /lib/systemd/system /run/systemd/system /run/systemd/system.control; do
     case $real/ in "$location"/*) return ;; esac
   done
   location={path.kubelet}
   case $1:${real#"$location"/} in
-  read:config.yaml | read:instance-config.yaml | read:kubeadm-flags.env | read:cpu_manager_state | read:memory_manager_state) return ;;
+  read:config.yaml | read:instance-config.yaml | read:kubeadm-flags.env | read:cpu_manager_state | \
+    read:memory_manager_state) return ;;
   list:"$location" | list:pki | list:device-plugins | list:plugins_registry | certificate:pki/*) return ;;
   esac
   for location in {path.pki} {path.etcd-pki}; do
     case $1:$real/ in list:"$location"/* | certificate:"$location"/*) return ;; esac
   done
   location=${real%/*}
-  case $1:${real#/} in read:run/flannel/subnet.env | read:run/systemd/resolve/resolv.conf | read:run/systemd/resolve/stub-resolv.conf) return ;; esac
+  case $1:${real#/} in
+  read:run/flannel/subnet.env | read:run/systemd/resolve/resolv.conf | read:run/systemd/resolve/stub-resolv.conf)
+    return
+    ;;
+  esac
   location=$real
   case $1:$real in list:{path.cni-programs} | list:/run/flannel | list:/run/systemd/resolve) return ;; esac
   return 1
 }
 
-# Fails if $real is on a mount below $location, or in a directory that is also mounted as a pod's volume, as a local volume is.
+# Fails if $real is on a mount below $location, or in a directory that is also mounted as a pod's volume, as a
+# local volume is.
 # A bind mount keeps its device number, so only the mount table shows it. Fields: proc_pid_mountinfo(5).
 is_outside_volumes() {
   printf '%s\n' "$ROOT$real" "$ROOT$location" | awk '

@@ -26,27 +26,32 @@ show_settings() {
       return line
     }
     function is_shown_variable(name, value) {
-      if (format == "unit") return name ~ /^([A-Z][A-Za-z0-9]*[a-z][A-Za-z0-9]*|DNS|DNSSEC|DHCP|NTP)$/ && name != "Description"
+      if (format == "unit")
+        return name ~ /^([A-Z][A-Za-z0-9]*[a-z][A-Za-z0-9]*|DNS|DNSSEC|DHCP|NTP)$/ && name != "Description"
       if (value ~ /^[ \t]*(true|false)?[ \t]*$/) return 1
       return format == "toml" && name ~ /[a-z]/ && $0 ~ /^[ \t]*[A-Za-z0-9_-]+ +=/ && table !~ /header|auth|env/
     }
     BEGIN {
       assignment = "^[ \t]*(- )?((export|declare|typeset|readonly|local|set|env)( +-[a-z]+)* +)?[A-Za-z_][A-Za-z0-9_-]*[ \t]*="
-      named = "frontend backend listen server default_backend use_backend resolvers vrrp_instance vrrp_script interface user group"
+      named = "frontend backend listen server default_backend use_backend resolvers vrrp_instance vrrp_script " \
+        "interface user group"
       scripts = "script notify notify_master notify_backup notify_fault notify_stop misc_path"
-      plain = "global defaults daemon mode bind balance option timeout retries maxconn nbthread default-server http-check tcp-check log " \
-        "global_defs state priority virtual_router_id advert_int interval weight fall rise nopreempt preempt_delay unicast_src_ip " \
-        "unicast_peer virtual_ipaddress track_script authentication auth_type enable_script_security virtual_server real_server"
+      plain = "global defaults daemon mode bind balance option timeout retries maxconn nbthread default-server " \
+        "http-check tcp-check log global_defs state priority virtual_router_id advert_int interval weight fall rise " \
+        "nopreempt preempt_delay unicast_src_ip unicast_peer virtual_ipaddress track_script authentication auth_type " \
+        "enable_script_security virtual_server real_server"
       opaque = "acl http-request http-response tcp-request stats userlist setenv cookie auth_pass router_id include"
-      words = "tcp http roundrobin leastconn source first check check-ssl ssl verify none required backup disabled inter downinter fall rise " \
-        "weight maxconn port send-proxy send-proxy-v2 connect client server queue tunnel httpchk tcplog httplog tcp-check ssl-hello-chk " \
-        "redispatch dontlognull expect status send meth uri GET /healthz /livez /readyz global MASTER BACKUP PASS AH dev"
+      words = "tcp http roundrobin leastconn source first check check-ssl ssl verify none required backup disabled " \
+        "inter downinter fall rise weight maxconn port send-proxy send-proxy-v2 connect client server queue tunnel " \
+        "httpchk tcplog httplog tcp-check ssl-hello-chk redispatch dontlognull expect status send meth uri GET " \
+        "/healthz /livez /readyz global MASTER BACKUP PASS AH dev"
     }
     NR == 1 || /^\[not read: / || !NF { print; next }
     quote != "" { if (index($0, quote)) quote = ""; print "withheld"; next }
     {
       continues = /\\$/
-      if (match($0, /(^|[ \t])(#|\/\/)|^[ \t]*[;!]/)) $0 = substr($0, 1, RSTART + RLENGTH - 1) " withheld" (continues ? " \\" : "")
+      if (match($0, /(^|[ \t])(#|\/\/)|^[ \t]*[;!]/))
+        $0 = substr($0, 1, RSTART + RLENGTH - 1) " withheld" (continues ? " \\" : "")
       if (/^[ \t]*\[/) table = tolower($0)
       if (is_hidden) print "withheld"
       else if (/^[ \t]*(#|\/\/|[;!])/) print

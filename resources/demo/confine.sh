@@ -45,7 +45,8 @@ demo_at() {
         shift
         demo_left=$((demo_left - 1))
         if [ "$demo_left" = 0 ]; then
-            case $demo_word/ in */../* | [!/]*)
+            case $demo_word/ in
+            */../* | [!/]*)
                 demo_refuse
                 return
                 ;;
@@ -65,7 +66,8 @@ demo_do() {
     gr_read | gr_write | gr_aside) gr_do "$demo_number" demo_at 1 "$demo_call" "$@" ;;
     gr_keep | gr_restore) gr_do "$demo_number" demo_at 3 "$demo_call" "$@" ;;
     gr_ask) gr_do "$demo_number" demo_ask "$@" ;;
-    gr_tools | gr_owner | gr_open | gr_close | gr_forget | gr_store | gr_note | gr_hand_over | gr_after | gr_ran | gr_unit | gr_service)
+    gr_tools | gr_owner | gr_open | gr_close | gr_forget | gr_store | gr_note | gr_hand_over | gr_after | \
+        gr_ran | gr_unit | gr_service)
         gr_do "$demo_number" "$demo_call" "$@"
         ;;
     *) gr_do "$demo_number" demo_refuse ;;

@@ -7,7 +7,8 @@
 #   NN          print NN.out, and NN.err to standard error
 #   -           print nothing
 #   root:PATH   print this file of the recording
-#   start:PATH  print nothing, and save the current content of this file: a service reads its configuration when it starts
+#   start:PATH  print nothing, and save the current content of this file: a service reads its configuration
+#               when it starts
 #   real        run the real binary (only if it reads nothing but its arguments and files)
 # While the node is fixed, output recorded for that state takes precedence.
 name=${0##*/}

@@ -3,7 +3,8 @@
 #
 # Runs one wave: many probes in parallel, each with its limits, their output serialized on standard output.
 #
-# Anonymous pipes: in `: | { exec 7<>/proc/self/fd/0; ...; }` all descendants can read and write descriptor 7. Two are enough:
+# Anonymous pipes: in `: | { exec 7<>/proc/self/fd/0; ...; }` all descendants can read and write descriptor 7.
+# Two are enough:
 #   7  the lock on standard output. It holds one line feed; the process that reads it may write, then puts it back.
 #   8  events for gn_main, J being a job: "p J PID I" its probe I runs as PID; "n J - I" probe I need not run; "a J PID"
 #      its supervisor; "c J PID" its output buffer; "r J" it has exited; "s J" its status was sent; "d J" its output
@@ -16,10 +17,10 @@
 #              so a lane shares one
 #   gn_keep    buffers the output until the job exits or the cap is reached, then takes the lock
 #   gn_send    sends the output and releases the lock
-# A probe cannot block the wave: gn_main kills it at its timeout, and if even KILL fails (uninterruptible sleep), reports that
-# and continues. A lane starts no probe after three seconds, so that its output gets sent: the remaining probes form a new
-# lane, or four if a probe stalls it. If a lane loses output (cap reached, or killed), the workstation reruns those probes
-# individually.
+# A probe cannot block the wave: gn_main kills it at its timeout, and if even KILL fails (uninterruptible sleep),
+# reports that and continues. A lane starts no probe after three seconds, so that its output gets sent: the remaining
+# probes form a new lane, or four if a probe stalls it. If a lane loses output (cap reached, or killed), the workstation
+# reruns those probes individually.
 #
 # On a busy node all these times are multiplied by PACE, and fewer jobs run at once (gn_pace).
 
@@ -41,9 +42,9 @@ gn_me() {
 gn_lock() { read -r gn_a <&7; }
 gn_free() { echo >&7; }
 
-# Filters all data that leaves the node, redacting secrets by pattern. The first line gives the frame mark and the byte limit, and
-# one newline is added after the last (see guard/script/filter.awk). Without awk, each line that might hold a secret is withheld
-# entirely.
+# Filters all data that leaves the node, redacting secrets by pattern. The first line gives the frame mark and the byte
+# limit, and one newline is added after the last (see guard/script/filter.awk). Without awk, each line that might hold a
+# secret is withheld entirely.
 gn_clean() {
     trap - PIPE
     if have awk; then
@@ -57,11 +58,16 @@ gn_clean() {
     sed -e "/^$gn_a M /d" -e "/^$gn_a /b" -e "/$gt_suspect/s/.*/withheld/" -e '${/^$/d' -e '}' | head -c "$gn_b"
 } 2>/dev/null
 
-# The last $1 bytes of input, in whole lines: a partial line could expose a secret whose name is cut off. Replaces the calling
-# shell, so use it last in a pipeline.
+# The last $1 bytes of input, in whole lines: a partial line could expose a secret whose name is cut off.
+# Replaces the calling shell, so use it last in a pipeline.
 gn_last() {
     if have awk; then
-        exec awk -v most="$1" '{ line[NR] = $0; size += length($0) + 1; while (size > most) { size -= length(line[++gone]) + 1; delete line[gone] } }
+        exec awk -v most="$1" '
+            {
+                line[NR] = $0
+                size += length($0) + 1
+                while (size > most) { size -= length(line[++gone]) + 1; delete line[gone] }
+            }
             END { while (gone < NR) print line[++gone] }'
     else
         tail -c "$1"
@@ -91,7 +97,8 @@ gn_read() {
     gn_i=$1
     gn_cap=0 gn_any= gn_root=0 gn_end=head gn_sec=5 gn_why= gn_place= gn_tidy=
     "gn_q$gn_i"
-    # After gn_hold it is stalling its lane: a fifth of its timeout, from 1 s to just under the usual 2 s connect timeout.
+    # After gn_hold it is stalling its lane: a fifth of its timeout, from 1 s to just under the usual 2 s
+    # connect timeout.
     gn_hold=$((PACE * (gn_sec < 5 ? 100 : gn_sec > 9 ? 190 : gn_sec * 20)))
     gn_sec=$((PACE * gn_sec))
     case $gn_off in
@@ -155,8 +162,8 @@ gn_ask() {
     echo "s $gn_j" >&8
 }
 
-# Lane frames: D output, S status (seventh word: standard error comes later), F standard error, L end of lane, written by gn_send:
-# any frame still open then was truncated.
+# Lane frames: D output, S status (seventh word: standard error comes later), F standard error, L end of lane,
+# written by gn_send: any frame still open then was truncated.
 gn_lane() {
     gn_me a
     exec 4>&1
@@ -166,8 +173,8 @@ gn_lane() {
     echo "s $gn_j" >&8
 }
 
-# Probes share a shell until one terminates it (exit, na, a signal). The shell reports the start time, running probe and remaining
-# probes on descriptor 3, then a lone period when done.
+# Probes share a shell until one terminates it (exit, na, a signal). The shell reports the start time, running probe and
+# remaining probes on descriptor 3, then a lone period when done.
 gn_each() {
     gn_s0=$gn_t
     while [ $# -gt 0 ]; do
@@ -291,7 +298,8 @@ gn_start() {
         gn_read "$1"
         gn_cap=$gn_k gn_end=head
     }
-    eval "gn_left$gn_j=2 gn_due$gn_j=$((gn_t + gn_sec * 100)) gn_step$gn_j=0 gn_pid$gn_j= gn_keep$gn_j= gn_ask$gn_j= gn_held$gn_j= gn_seen$gn_j="
+    eval "gn_left$gn_j=2 gn_due$gn_j=$((gn_t + gn_sec * 100)) gn_step$gn_j=0" \
+        "gn_pid$gn_j= gn_keep$gn_j= gn_ask$gn_j= gn_held$gn_j= gn_seen$gn_j="
     eval "gn_cur$gn_j=\$gn_i gn_rest$gn_j=\${gn_quick#\$gn_i} gn_split$gn_j=$((gn_t + gn_hold))"
     gn_live="$gn_live $gn_j" gn_count=$((gn_count + 1))
     if [ -n "$gn_quick" ]; then
@@ -536,8 +544,9 @@ gn_main() {
     fi
 }
 
-# Skips probes that declare an untrusted program, name one by its path, or load a kubeconfig that could run one. PATH protects all other
-# calls. System accounts may own files that root reads, but not files it executes, so these checks have their own cache.
+# Skips probes that declare an untrusted program, name one by its path, or load a kubeconfig that could run one.
+# PATH protects all other calls.
+# System accounts may own files that root reads, but not files it executes, so these checks have their own cache.
 gn_executables() {
     gt_daemons= gt_good=$gn_strict gt_open=$gt_nl gn_z= gn_i=0
     while [ $((gn_i += 1)) -le "$gn_probes" ]; do
@@ -571,8 +580,8 @@ gn_refuse() {
     echo "$gn_n W $gn_w"
 }
 
-# Skips probes of this wave that use a path that an unprivileged account can change. gn_places has words "PATTERN:,I,J," with the
-# probe numbers, gn_directories their ancestor directories, both relative to /.
+# Skips probes of this wave that use a path that an unprivileged account can change. gn_places has words "PATTERN:,I,J,"
+# with the probe numbers, gn_directories their ancestor directories, both relative to /.
 gn_gate() {
     gn_off=$gn_nl
     [ "$gn_uid" = 0 ] && cd "$ROOT/" || return
@@ -619,8 +628,8 @@ gn_wave() {
     echo "$gn_n W $gn_w"
 }
 
-# Measures load before any probe runs. gn_busy is 1 below two tasks per CPU, 2 below four, 3 below eight, else 4. The load average
-# includes tasks in disk wait, which use no CPU, so the currently runnable tasks must confirm it.
+# Measures load before any probe runs. gn_busy is 1 below two tasks per CPU, 2 below four, 3 below eight, else 4.
+# The load average includes tasks in disk wait, which use no CPU, so the currently runnable tasks must confirm it.
 gn_pace() {
     gn_busy=1 gn_a= gn_c=
     set -- "$ROOT"/sys/devices/system/cpu/cpu[0-9]*

@@ -1,15 +1,16 @@
 # SPDX-FileCopyrightText: 2026 The Gordian authors
 # SPDX-License-Identifier: Apache-2.0
 #
-# The first script Gordian sends to a node. It runs in any POSIX shell (dash, busybox ash, bash), needs only standard utilities,
-# and writes nothing: no file, named pipe or here-document (some shells keep those in /tmp). gn_secret below controls which files
-# may be read, and gn_clean in engine.sh which data may leave the node.
+# The first script Gordian sends to a node. It runs in any POSIX shell (dash, busybox ash, bash), needs only standard
+# utilities, and writes nothing: no file, named pipe or here-document (some shells keep those in /tmp). gn_secret below
+# controls which files may be read, and gn_clean in engine.sh which data may leave the node.
 #
 # gn_n (the nonce) is set by the line above this text. It lives in shell variables only, never in an argument or in the
 # environment, and marks are printed with `echo`, which is built into every shell: no process list shows it.
 
 set +e +u +x
-unset CONTAINERD_ADDRESS ENV BASH_ENV CDPATH GREP_OPTIONS LANGUAGE SYSTEMD_PAGER PAGER KUBECONFIG KUBERC CURL_HOME DOCKER_CONFIG XDG_CONFIG_HOME
+unset CONTAINERD_ADDRESS ENV BASH_ENV CDPATH GREP_OPTIONS LANGUAGE SYSTEMD_PAGER PAGER KUBECONFIG KUBERC CURL_HOME \
+    DOCKER_CONFIG XDG_CONFIG_HOME
 unset IFS GORDIAN_PATH
 LC_ALL=C LANG=C SYSTEMD_COLORS=0 SYSTEMD_PAGER= TZ=${TZ-}
 export LC_ALL LANG SYSTEMD_COLORS SYSTEMD_PAGER
@@ -62,8 +63,8 @@ na() {
     exit 0
 }
 
-# incomplete limit|failed WHAT: declares that the output lacks data. It bypasses $(...), pipes and redirections, and is false, so
-# that `PROGRAM || incomplete failed WHAT` still fails.
+# incomplete limit|failed WHAT: declares that the output lacks data. It bypasses $(...), pipes and redirections, and is
+# false, so that `PROGRAM || incomplete failed WHAT` still fails.
 incomplete() {
     echo "$gn_s?$*" >&9
     return 1
@@ -82,8 +83,8 @@ gn_learn() {
     gt_prefetch $gn_y
 }
 
-# Checks that file $1 may be read and sets gn_f to its real path. Root reads only regular files that no unprivileged account can
-# replace. On refusal, prints the reason.
+# Checks that file $1 may be read and sets gn_f to its real path. Root reads only regular files that no unprivileged
+# account can replace. On refusal, prints the reason.
 gn_may() {
     [ -f "$1" ] && [ -r "$1" ] || return 1
     gn_f=$1
@@ -169,8 +170,8 @@ gn_blocks() {
 
 # These helpers start no process; `$(sed ... | head -n 1)` starts three.
 
-# setting NAME KEY FILE: sets NAME to the unquoted text after KEY in the first line that starts with it. A flag (--port=) is a
-# list item.
+# setting NAME KEY FILE: sets NAME to the unquoted text after KEY in the first line that starts with it.
+# A flag (--port=) is a list item.
 setting() {
     eval "$1="
     [ -f "$3" ] && [ -r "$3" ] || return 1
@@ -198,7 +199,8 @@ clock() {
     stamp TODAY "$NOW"
 }
 
-# stamp NAME SECONDS: sets NAME to that time, formatted as 2024-03-16T01:48:44Z. Years begin in March here, and repeat after 400.
+# stamp NAME SECONDS: sets NAME to that time, formatted as 2024-03-16T01:48:44Z.
+# Years begin in March here, and repeat after 400.
 # https://howardhinnant.github.io/date_algorithms.html#civil_from_days
 stamp() {
     gn_x=$2
@@ -237,13 +239,14 @@ recall() {
     eval "$gn_v=\$gn_text$gn_k; return \$gn_code$gn_k"
 }
 
-# option NAME KEY VARIABLE [LETTER]: sets NAME to an option of the distribution's service. The last one wins: config file, its
-# drop-ins, environment (names ending in _VARIABLE), a flag in the unit.
+# option NAME KEY VARIABLE [LETTER]: sets NAME to an option of the distribution's service. The last one wins: config
+# file, its drop-ins, environment (names ending in _VARIABLE), a flag in the unit.
 option() {
     gn_v='' gn_k=$gp_unit_kubelet.service
     for gn_f in "$ROOT$gp_path_config" "$ROOT$gp_path_config".d/*.yaml "$ROOT$gp_path_config".d/*.yml \
         "$ROOT/etc/default/$gp_unit_kubelet" "$ROOT/etc/sysconfig/$gp_unit_kubelet" \
-        "$ROOT/etc/systemd/system/$gn_k.env" "$ROOT/etc/systemd/system/$gn_k" "$ROOT/etc/systemd/system/$gn_k.d"/*.conf; do
+        "$ROOT/etc/systemd/system/$gn_k.env" "$ROOT/etc/systemd/system/$gn_k" \
+        "$ROOT/etc/systemd/system/$gn_k.d"/*.conf; do
         [ -f "$gn_f" ] && [ -r "$gn_f" ] || continue
         gn_a='' gn_b=''
         while read -r gn_x || [ -n "$gn_x" ]; do
@@ -256,7 +259,9 @@ option() {
                 set -f
                 for gn_c in ${gn_x%\\}; do
                     gn_c=${gn_c#[\"\']} gn_c=${gn_c%[\"\']}
-                    case $gn_a$gn_c in "--$2="* | "${4:---$2}="*) gn_v=${gn_c#"--$2="} gn_v=${gn_v#"${4:---$2}="} ;; esac
+                    case $gn_a$gn_c in
+                    "--$2="* | "${4:---$2}="*) gn_v=${gn_c#"--$2="} gn_v=${gn_v#"${4:---$2}="} ;;
+                    esac
                     case $gn_c in "--$2" | "${4:---$2}") gn_a=--$2= ;; *) gn_a= ;; esac
                 done
                 set +f
@@ -311,8 +316,8 @@ gn_row() {
 
 privileged() { [ "$gn_uid" = 0 ]; }
 
-# theirs DIRECTORY PROGRAM...: runs the command as the first account that can change a path among its arguments, or as user nobody
-# if anyone can. A symlink in a home directory then cannot expose root-only files.
+# theirs DIRECTORY PROGRAM...: runs the command as the first account that can change a path among its arguments, or as
+# user nobody if anyone can. A symlink in a home directory then cannot expose root-only files.
 theirs() (
     gt_daemons= gt_good=$gn_strict gt_why=
     for gn_v; do
@@ -356,21 +361,24 @@ gn_lines() {
     fi
 }
 
-# gn_ending N: the last lines. A Go process that exits with a fatal error then dumps all goroutine stacks, thousands of lines;
-# idle goroutines are omitted.
+# gn_ending N: the last lines. A Go process that exits with a fatal error then dumps all goroutine stacks, thousands of
+# lines; idle goroutines are omitted.
 gn_ending() {
     gn_x=$(tail -n "$1")
     case $gn_x in
     *'goroutine '[0-9]*' ['*']:'*)
-        tail -n 40000 /dev/stdin | awk '/goroutine [0-9]+ \[/ { idle = !/\[running/ } / [IWEF][0-9][0-9][0-9][0-9] / { idle = 0 } !idle' |
+        tail -n 40000 /dev/stdin | awk '
+            /goroutine [0-9]+ \[/ { idle = !/\[running/ }
+            / [IWEF][0-9][0-9][0-9][0-9] / { idle = 0 }
+            !idle' |
             tail -n "$1" | grep -a '' && return
         ;;
     esac
     [ -z "$gn_x" ] || printf '%s\n' "$gn_x"
 }
 
-# gn_log FILE PROGRAM...: runs the command on the file if it is a log. A log collector in a container may write to that directory
-# and plant a link to any file, so check the opened file, not the earlier target of the path.
+# gn_log FILE PROGRAM...: runs the command on the file if it is a log. A log collector in a container may write to that
+# directory and plant a link to any file, so check the opened file, not the earlier target of the path.
 gn_log() {
     gn_v=$1
     shift
@@ -386,7 +394,8 @@ gn_opened() {
     esac
 }
 
-# Was the log $1 written after $2, which comes before it by name? Some shells see whole seconds: then 10.log follows 9.log.
+# Was the log $1 written after $2, which comes before it by name? Some shells see whole seconds: then 10.log
+# follows 9.log.
 # shellcheck disable=SC3013 # in POSIX since 2024, and in every shell long before
 gn_later() {
     [ -z "$2" ] || [ "$1" -nt "$2" ] || { [ ! "$2" -nt "$1" ] && [ "${#1}" -ge "${#2}" ]; }
@@ -411,8 +420,9 @@ podlog() {
     return 0
 }
 
-# Is /proc/N a system process? Any user can name a binary "kubelet", so it counts only if root started it, and not from a login or
-# through a setuid binary: a link to sudo can have any name. The `kubelet --version` of another probe is excluded too.
+# Is /proc/N a system process? Any user can name a binary "kubelet", so it counts only if root started it, and not from
+# a login or through a setuid binary: a link to sudo can have any name.
+# The `kubelet --version` of another probe is excluded too.
 gn_system() {
     [ ! -u "$1/exe" ] || return 1
     gn_x=0
@@ -431,8 +441,8 @@ gn_system() {
     return 0
 } 2>/dev/null
 
-# Sets PIDS to the processes with one of these names, except those in containers: a laptop that runs kind lists the kubelets of
-# its nodes. Processes that cannot be compared for lack of privileges are included.
+# Sets PIDS to the processes with one of these names, except those in containers: a laptop that runs kind lists the
+# kubelets of its nodes. Processes that cannot be compared for lack of privileges are included.
 # shellcheck disable=SC3013 # -ef: as -nt above
 pids() {
     PIDS=
@@ -455,8 +465,8 @@ processes() {
     ! pids "$@" || echo "$PIDS"
 }
 
-# host_network /proc/N: false for a process in a pod's own network namespace. Any pod can name a binary "etcd"; control plane pods
-# use the host network.
+# host_network /proc/N: false for a process in a pod's own network namespace. Any pod can name a binary "etcd"; control
+# plane pods use the host network.
 # shellcheck disable=SC3013 # -ef: as -nt above
 host_network() { [ ! -e "$1/ns/net" ] || [ "$1/ns/net" -ef "$ROOT/proc/1/ns/net" ]; }
 
@@ -476,8 +486,8 @@ runs() {
     return 1
 }
 
-# Sockets in kubeadm search order. Connecting to the socket of a stopped cri-dockerd would make systemd start it, so that is
-# avoided.
+# Sockets in kubeadm search order. Connecting to the socket of a stopped cri-dockerd would make systemd start it, so
+# that is avoided.
 cri() {
     have_cri || return 1
     for gn_v in ${CONTAINERD_ADDRESS-} /run/containerd/containerd.sock /run/crio/crio.sock /run/cri-dockerd.sock \

@@ -1,15 +1,15 @@
 # SPDX-FileCopyrightText: 2026 The Gordian authors
 # SPDX-License-Identifier: Apache-2.0
 #
-# The agent Gordian sends to a node to apply a fix: one function per allowed operation. Needs a POSIX shell and coreutils. Nothing
-# runs on its own: the workstation calls one function at a time and reads its output.
+# The agent Gordian sends to a node to apply a fix: one function per allowed operation. Needs a POSIX shell and
+# coreutils. Nothing runs on its own: the workstation calls one function at a time and reads its output.
 #
 # Defined above this script: gr_n (a nonce that marks replies), gr_top (backup and journal directory), gr_legacy (its
 # name before 0.7.0), and gr_common (guard/script/trust.sh and digests.sh); also guard/script/searchpath.sh,
 # ownership.sh (path ownership) and contents.sh (file contents).
 #
-# Exit codes: 3 path not in the expected state, 4 no space to write, 6 another fix is in progress, 7 not readable, 8 bad backup,
-# 122 writable by an unprivileged account, 124 timed out, 125 interrupted.
+# Exit codes: 3 path not in the expected state, 4 no space to write, 6 another fix is in progress, 7 not readable, 8 bad
+# backup, 122 writable by an unprivileged account, 124 timed out, 125 interrupted.
 
 set +e +u +x
 unset ENV BASH_ENV CDPATH GREP_OPTIONS LANGUAGE IFS KUBECONFIG KUBERC TMPDIR GORDIAN_PATH
@@ -29,8 +29,9 @@ gt_me=$(
 ) gr_unsafe=
 if [ "$gt_me" = 0 ]; then
     # These are checked in advance, so that no call stops halfway.
-    [ -n "${GORDIAN_ROOT-}" ] || gx_init awk base64 cat cp cut date dd df du find head id ls mv pgrep readlink restorecon rm rmdir sed setsid sh \
-        sha256sum sort stat sync systemctl tail timeout tr wc || gr_unsafe=$gt_why
+    [ -n "${GORDIAN_ROOT-}" ] ||
+        gx_init awk base64 cat cp cut date dd df du find head id ls mv pgrep readlink restorecon rm rmdir sed setsid \
+            sh sha256sum sort stat sync systemctl tail timeout tr wc || gr_unsafe=$gt_why
     # sudo may keep the HOME of another user, and tools read settings there.
     HOME=/root
     export HOME
@@ -131,8 +132,8 @@ gr_owner() {
     gr_first "$gr_top/lock/owner"
 }
 
-# One fix at a time per node. The lock, with its owner file, is renamed onto an empty or missing directory, so a crash leaves no
-# ownerless lock. $2 lists abandoned runs, whose lock is released once their commands have exited.
+# One fix at a time per node. The lock, with its owner file, is renamed onto an empty or missing directory, so a crash
+# leaves no ownerless lock. $2 lists abandoned runs, whose lock is released once their commands have exited.
 gr_open() {
     mkdir -p "$gr_top" || return 4
     # An older version may have created its directory since this shell started.
@@ -225,8 +226,8 @@ gr_note() {
     echo "$(date -u +%Y-%m-%dT%H:%M:%SZ) $*" >>"$gr_top/$gr_t/journal" && gr_sync "$gr_top/$gr_t/journal" || return 4
 }
 
-# Prints the fixes recorded here for a workstation that lacks them: one line each, plan and journal. Releases the lock of a fix
-# that never started or has finished, unless a call is running.
+# Prints the fixes recorded here for a workstation that lacks them: one line each, plan and journal. Releases the lock
+# of a fix that never started or has finished, unless a call is running.
 gr_hand_over() {
     gr_link
     gr_o=$(gr_owner)
@@ -238,7 +239,8 @@ gr_hand_over() {
         fi
     fi
     for gr_f in "$gr_top"/*/plan.json; do
-        [ ! -e "$gr_f" ] || echo "$(base64 "$gr_f" | tr -d '\n') $(base64 "${gr_f%/*}/journal" 2>/dev/null | tr -d '\n')"
+        [ ! -e "$gr_f" ] ||
+            echo "$(base64 "$gr_f" | tr -d '\n') $(base64 "${gr_f%/*}/journal" 2>/dev/null | tr -d '\n')"
     done
 }
 
@@ -275,8 +277,8 @@ gr_keep() {
     echo "$gr_d"
 }
 
-# If $1 still matches $2, replaces it with $3 (base64, with hash $4); with $7, applies $3 as a patch instead. Uses a hidden temp
-# file next to it: the kubelet ignores dotfiles.
+# If $1 still matches $2, replaces it with $3 (base64, with hash $4); with $7, applies $3 as a patch instead.
+# Uses a hidden temp file next to it: the kubelet ignores dotfiles.
 # https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/config/file_linux.go
 gr_write() {
     gr_here "$1" || return
@@ -323,9 +325,10 @@ gr_aside() {
     rm -f "$1" && gr_sync "${1%/*}/" || return 4
 }
 
-# Restores $3 from backup $2 (digest $5) unless it changed after the fix: it must match $4, or its state when the command exited.
-# If neither is known, the command was interrupted and the current state counts as ours. A path with no backup was never changed,
-# unless $6 says it had one.
+# Restores $3 from backup $2 (digest $5) unless it changed after the fix: it must match $4, or its state when the
+# command exited.
+# If neither is known, the command was interrupted and the current state counts as ours. A path with no backup was never
+# changed, unless $6 says it had one.
 gr_restore() {
     gr_here "$3" || return
     gr_b=$gr_top/$1/backup/$2
@@ -359,14 +362,15 @@ gr_restore() {
 gr_refill() {
     (
         # shellcheck disable=SC2016 # the inner shell's: names may have line ends in them
-        cd "$2" && find . -mindepth 1 -depth -exec sh -c 'for p; do [ -e "$0/$p" ] || [ -h "$0/$p" ] || rm -rf "$p"; done' "$1" {} +
+        cd "$2" && find . -mindepth 1 -depth \
+            -exec sh -c 'for p; do [ -e "$0/$p" ] || [ -h "$0/$p" ] || rm -rf "$p"; done' "$1" {} +
     )
     cp -a "$1/." "$2/"
 }
 
-# Runs a command that survives a disconnect. Saves its output, exit code and the final state of the paths after argument 6 ($7
-# backup, $8 path, ...). At the start they must match their backups, and paths in $6 must be root-only. A repeat call resumes
-# reading.
+# Runs a command that survives a disconnect. Saves its output, exit code and the final state of the paths after argument
+# 6 ($7 backup, $8 path, ...). At the start they must match their backups, and paths in $6 must be root-only.
+# A repeat call resumes reading.
 gr_run() {
     gr_r=$gr_top/$1/run.$2
     KEEP=$gr_top/$1/backup WAS=$5
@@ -468,7 +472,8 @@ gr_again() {
     gr_follow "$gr_r" >/dev/null || rm -rf "$gr_r".*
 }
 
-# Runs read-only command $2, which needs the paths in $3. $KEEP is the future backup directory or its nearest existing parent.
+# Runs read-only command $2, which needs the paths in $3.
+# $KEEP is the future backup directory or its nearest existing parent.
 gr_ask() {
     gr_fit "${3-}" || return
     KEEP=$gr_top
@@ -480,17 +485,17 @@ gr_ask() {
     gr_said timeout -k 2 "$1" sh -c "$gr_common$gt_nl$2"
 }
 
-# The processes of static pod $1; any user can spoof the name. The kubelet derives the pod UID from the manifest (32 digits, no
-# dashes), and the cgroup is named after it. https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/config/common.go
-# (applyDefaults)
+# The processes of static pod $1; any user can spoof the name. The kubelet derives the pod UID from the manifest (32
+# digits, no dashes), and the cgroup is named after it.
+# https://github.com/kubernetes/kubernetes/blob/master/pkg/kubelet/config/common.go (applyDefaults)
 gr_pod() {
     for gr_p in $(pgrep -f "^$1 "); do
         ! grep -q 'pod[0-9a-f]\{32\}' "/proc/$gr_p/cgroup" 2>/dev/null || echo "$gr_p"
     done
 }
 
-# Stops only the container; the kubelet starts a new one. After repeated exits the kubelet backs off for up to five minutes;
-# restarting the kubelet resets the backoff.
+# Stops only the container; the kubelet starts a new one. After repeated exits the kubelet backs off for up to five
+# minutes; restarting the kubelet resets the backoff.
 gr_static_pod() {
     gr_old=$(gr_pod "$1")
     gr_s=0

@@ -1,8 +1,8 @@
 # SPDX-FileCopyrightText: 2026 The Gordian authors
 # SPDX-License-Identifier: Apache-2.0
 #
-# Root reads, runs and writes only paths that no unprivileged account can modify. Each agent.sh call rechecks every path component
-# just before its change: if only root can create or rename entries, none can be swapped in between.
+# Root reads, runs and writes only paths that no unprivileged account can modify. Each agent.sh call rechecks every path
+# component just before its change: if only root can create or rename entries, none can be swapped in between.
 
 # Prints the path others can modify and its permissions.
 gr_exposed() {
@@ -27,8 +27,8 @@ gr_closed() {
     done)" ]
 }
 
-# Can only root modify the target of $1 and create entries next to it? Sets gr_real to its path. A daemon may own a file in a
-# root-owned directory.
+# Can only root modify the target of $1 and create entries next to it? Sets gr_real to its path. A daemon may own a file
+# in a root-owned directory.
 gr_may() {
     gt_prefetch "$1"
     if ! gt_trusted "$1"; then

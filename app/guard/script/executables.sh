@@ -1,17 +1,19 @@
 # SPDX-FileCopyrightText: 2026 The Gordian authors
 # SPDX-License-Identifier: Apache-2.0
 #
-# Root executes nothing that another account can change. This file checks single programs; searchpath.sh applies the check to all
-# of PATH. Needs trust.sh, with gt_daemons unset. The check itself relies on /bin/sh and on id, ls and readlink in /usr/bin or /bin.
+# Root executes nothing that another account can change. This file checks single programs; searchpath.sh applies the
+# check to all of PATH. Needs trust.sh, with gt_daemons unset.
+# The check itself relies on /bin/sh and on id, ls and readlink in /usr/bin or /bin.
 #
 # GORDIAN_PATH is the node's own PATH, including untrusted directories. It is set only for root on a live node.
 
 gx_bundled='' gx_doubts='' gx_safe=' ' gx_box=/proc/self/fd/6
-# Administrators replace these with wrappers even in /usr/bin. Other scripts there are read only if they are in gx_doubts.
+# Administrators replace these with wrappers even in /usr/bin.
+# Other scripts there are read only if they are in gx_doubts.
 gx_wrapped=' conmon containerd crictl crio crun ctr docker etcd etcdctl etcdutl k0s k3s kubeadm kubectl kubelet rke2 runc systemctl '
 
-# requires PATH|NAME...: ends the script with status 122 unless root may execute all of these. Call it, outside of any subshell,
-# before running a path that is computed on the node.
+# requires PATH|NAME...: ends the script with status 122 unless root may execute all of these. Call it, outside of any
+# subshell, before running a path that is computed on the node.
 requires() {
     [ -n "${GORDIAN_PATH-}" ] || return 0
     (
@@ -24,7 +26,8 @@ requires() {
     ) || exit 122
 }
 
-# unprivileged COMMAND...: runs it as user nobody, for programs whose configuration can load code. Fails without util-linux's setpriv.
+# unprivileged COMMAND...: runs it as user nobody, for programs whose configuration can load code.
+# Fails without util-linux's setpriv.
 unprivileged() {
     # Only root can record the call of a withheld program.
     [ ! -e "$gx_box/withheld/$1" ] || {
@@ -34,12 +37,14 @@ unprivileged() {
     setpriv --reuid 65534 --regid 65534 --clear-groups --no-new-privs "$@" </dev/null
 }
 
-# gx_denied KEY: true, once, if a process with GORDIAN_PROBE=KEY has called a withheld program. gt_why is then the path at fault.
+# gx_denied KEY: true, once, if a process with GORDIAN_PROBE=KEY has called a withheld program.
+# gt_why is then the path at fault.
 gx_denied() {
     [ -s "$gx_box/denied.$1" ] && read -r gt_why <"$gx_box/denied.$1" && : >"$gx_box/denied.$1"
 }
 
-# gx_named PATH...: checks the programs among the paths that a script names. It may only read the others, as it does /etc/rc.local.
+# gx_named PATH...: checks the programs among the paths that a script names.
+# It may only read the others, as it does /etc/rc.local.
 gx_named() {
     for gx_name; do
         shift
@@ -57,12 +62,14 @@ gx_named() {
     gx_check "$@"
 }
 
-# gx_find NAME|PATH...: sets gx_files to every file that the shell could pick. The owner of a dangling symlink's target, or of a
-# file without the execute bit, can make it executable at any time. k3s runs its copy in gx_bundled, whichever one is started.
+# gx_find NAME|PATH...: sets gx_files to every file that the shell could pick. The owner of a dangling symlink's target,
+# or of a file without the execute bit, can make it executable at any time.
+# k3s runs its copy in gx_bundled, whichever one is started.
 gx_find() {
     gx_files=
     for gx_name; do
-        case $gx_name in /*)
+        case $gx_name in
+        /*)
             gx_files=$gx_files:$gx_name
             continue
             ;;
@@ -109,13 +116,18 @@ gx_check() {
 # Is gx_file, which resolves to gt_real, a program of the operating system or of the Kubernetes distribution?
 gx_packaged() {
     case ${gx_file#/usr} in /bin/* | /sbin/* | /snap/* | "${gx_bundled:-/bin}"/*) ;; *) return 1 ;; esac
-    case $gt_real in /usr/local/*) return 1 ;; /usr/* | /bin/* | /sbin/* | /lib/* | /snap/* | "${gx_bundled:-/bin}"/*) ;; *) return 1 ;; esac
+    case $gt_real in
+    /usr/local/*) return 1 ;;
+    /usr/* | /bin/* | /sbin/* | /lib/* | /snap/* | "${gx_bundled:-/bin}"/*) ;;
+    *) return 1 ;;
+    esac
     case $gx_doubts in *" $gx_file "*) return 1 ;; esac
     # A shell reads byte by byte, and a large file is not a wrapper.
     case $gx_wrapped in *" ${gx_file##*/} "*) case $gt_large in *" $gt_real "*) ;; *) return 1 ;; esac ;; esac
 }
 
-# Queues the code that gx_file loads just to print its configuration: Go plugins before containerd 2.1, and the runtimes of CRI-O.
+# Queues the code that gx_file loads just to print its configuration: Go plugins before containerd 2.1, and the
+# runtimes of CRI-O.
 gx_loads() {
     case ${gx_file##*/} in
     containerd) set -- /etc/containerd/config.toml /etc/containerd/conf.d/*.toml ;;
@@ -143,7 +155,8 @@ gx_loads() {
     done
 }
 
-# Is $1 a daemon's set-user-ID program, such as Debian's `at`? It is withheld like any other, but nothing that Gordian runs needs it.
+# Is $1 a daemon's set-user-ID program, such as Debian's `at`? It is withheld like any other, but nothing that Gordian
+# runs needs it.
 gx_daemons() {
     [ -u "$1" ] && (
         gt_daemons=1
@@ -155,8 +168,9 @@ gx_queue() {
     case $gx_seen in *" $1 "*) ;; *) gx_seen="$gx_seen$1 " gx_next=$gx_next:$1 ;; esac
 }
 
-# A script is only as safe as its interpreter and what it starts by path, or by name once it has changed PATH or its directory. Other
-# names resolve through the checked PATH; the first gx_names lines are searched for them, to refuse a fix in advance.
+# A script is only as safe as its interpreter and what it starts by path, or by name once it has changed PATH or its
+# directory. Other names resolve through the checked PATH; the first gx_names lines are searched for them, to refuse a
+# fix in advance.
 # False if it cannot be checked.
 gx_script() {
     read -r gx_line
@@ -170,7 +184,12 @@ gx_script() {
     set -f
     IFS=" 	\"'\`;:|&()=<>"
     while [ $((gx_count += 1)) -le 1000 ]; do
-        case $gx_line in \#*) gx_line= ;; *PATH=* | *cd\ *) gx_names=1000 ;; */* | *\$0* | *\$?0*) ;; *) [ "$gx_count" -le "$gx_names" ] || gx_line= ;; esac
+        case $gx_line in
+        \#*) gx_line= ;;
+        *PATH=* | *cd\ *) gx_names=1000 ;;
+        */* | *\$0* | *\$?0*) ;;
+        *) [ "$gx_count" -le "$gx_names" ] || gx_line= ;;
+        esac
         for gx_name in $gx_line; do gx_word; done
         [ -z "$gx_last" ] && { read -r gx_line || [ -n "$gx_line" ]; } || break
     done
@@ -188,7 +207,10 @@ gx_script() {
 
 gx_long() {
     case $gt_large in *" $gt_real "*) return 0 ;; esac
-    case $gt_small in *"$gt_real "[4-9][0-9][0-9][0-9]"$gt_nl"* | *"$gt_real "1[0-9][0-9][0-9][0-9]"$gt_nl"*) ;; *) return 1 ;; esac
+    case $gt_small in
+    *"$gt_real "[4-9][0-9][0-9][0-9]"$gt_nl"* | *"$gt_real "1[0-9][0-9][0-9][0-9]"$gt_nl"*) ;;
+    *) return 1 ;;
+    esac
 }
 
 # Queues whatever the word gx_name of a script may refer to.
@@ -226,8 +248,8 @@ gx_word() {
     esac
 }
 
-# gx_kubeconfig FILE: false if a client that loads it could start a credential plugin. Even a plugin that root owns takes
-# arbitrary arguments and environment variables, so none is run. Escapes and YAML tags could hide the key.
+# gx_kubeconfig FILE: false if a client that loads it could start a credential plugin. Even a plugin that root owns
+# takes arbitrary arguments and environment variables, so none is run. Escapes and YAML tags could hide the key.
 # https://kubernetes.io/docs/reference/access-authn-authz/authentication/#client-go-credential-plugins
 gx_kubeconfig() {
     gt_trusted "$1" || return 1

@@ -1,14 +1,17 @@
 # SPDX-FileCopyrightText: 2026 The Gordian authors
 # SPDX-License-Identifier: Apache-2.0
 #
-# Gives root a PATH in which only checked programs resolve, whoever searches it: the shell, timeout, xargs, awk or kubeadm.
+# Gives root a PATH in which only checked programs resolve, whoever searches it: the shell, timeout, xargs,
+# awk or kubeadm.
 # Needs trust.sh and executables.sh.
 #
-# Usually every program passes, and PATH only loses its untrusted directories. Otherwise it starts with a directory of stand-ins,
-# which record the call and fail, and a directory with a withheld program is replaced by links to its other programs. All of that is
-# in a tmpfs that is mounted nowhere: it exists only as descriptor 6 (gx_box) of this shell and its children.
+# Usually every program passes, and PATH only loses its untrusted directories. Otherwise it starts with a directory of
+# stand-ins, which record the call and fail, and a directory with a withheld program is replaced by links to its other
+# programs. All of that is in a tmpfs that is mounted nowhere: it exists only as descriptor 6 (gx_box) of this shell and
+# its children.
 
-# gx_init TOOL...: sets PATH. TOOL are the programs of the calling script. False if nothing may run; gt_why is then the path at fault.
+# gx_init TOOL...: sets PATH. TOOL are the programs of the calling script.
+# False if nothing may run; gt_why is then the path at fault.
 gx_init() {
     unset TIME_STYLE QUOTING_STYLE
     gt_system=/usr/bin:/bin: gx_tools="$* /bin/sh chmod grep ln mkdir mount sleep unshare"
@@ -68,14 +71,15 @@ gx_join() {
     unset IFS
 }
 
-# Sets gx_doubts to the files in PATH, and the targets of its links, that are not plainly root's. Checking thousands of programs one by
-# one would take seconds; this takes one listing for each level of links.
+# Sets gx_doubts to the files in PATH, and the targets of its links, that are not plainly root's. Checking thousands of
+# programs one by one would take seconds; this takes one listing for each level of links.
 gx_survey() {
     gx_doubts=' ' gx_links='' gx_parents=' ' gx_level=0 gx_short=''
     for gx_dir in $gx_kept; do set -- "$@" "$gx_dir"/*; done
     while [ $# -gt 0 ] && [ $((gx_level += 1)) -le 8 ]; do
         # Without the files of 2,000 bytes or more that only root can write. The line of / shows that this has worked.
-        gx_list=$(PATH=$gt_system$PATH ls -ldnq -- / "$@" 2>/dev/null | grep -vE '^-....-..-[^ ]* +[0-9]+ +0 +[0-9]+ +([2-9]|1[0-9])[0-9]{3,} ')
+        gx_list=$(PATH=$gt_system$PATH ls -ldnq -- / "$@" 2>/dev/null |
+            grep -vE '^-....-..-[^ ]* +[0-9]+ +0 +[0-9]+ +([2-9]|1[0-9])[0-9]{3,} ')
         gx_targets=''
         [ -n "$gx_list" ] || return 1
         set -f
@@ -117,10 +121,12 @@ gx_doubt() {
     for gx_name in $(grep -lIs "$@" /dev/null); do gx_doubts="$gx_doubts$gx_name "; done
 }
 
-# Takes the fields of a symlink's line. Adds LINK:TARGET to gx_links, and the target and its directory to what must be checked.
+# Takes the fields of a symlink's line.
+# Adds LINK:TARGET to gx_links, and the target and its directory to what must be checked.
 gx_link() {
     gx_dir=${9%/*} gx_name=${11-}
-    case $#$9$gx_name in *[!A-Za-z0-9._/+@-]* | [!1]* | 1[!1]*)
+    case $#$9$gx_name in
+    *[!A-Za-z0-9._/+@-]* | [!1]* | 1[!1]*)
         gx_doubts="$gx_doubts$9 "
         return
         ;;
@@ -157,8 +163,9 @@ gx_spread() {
     done
 }
 
-# Checks the doubtful programs and all scripts outside the system's directories. Sets gx_bad to the files that fail, gx_withheld to
-# lines "NAME PATH-AT-FAULT" for the names that would resolve to such a file, and gx_first to one path at fault.
+# Checks the doubtful programs and all scripts outside the system's directories. Sets gx_bad to the files that fail,
+# gx_withheld to lines "NAME PATH-AT-FAULT" for the names that would resolve to such a file, and gx_first to one
+# path at fault.
 gx_judge() {
     gx_bad=' ' gx_withheld='' gx_first='' gx_safe=' '
     set -f
@@ -177,10 +184,12 @@ gx_judge() {
     done
     # shellcheck disable=SC2086 # one word a name
     if ! gx_check "$@" $gx_wrapped; then
-        for gx_each; do gx_check "$gx_each" || {
-            gx_bad="$gx_bad$gx_each " gx_first=${gx_first:-$gt_why}
-            gx_refuse "${gx_each##*/}"
-        }; done
+        for gx_each; do
+            gx_check "$gx_each" || {
+                gx_bad="$gx_bad$gx_each " gx_first=${gx_first:-$gt_why}
+                gx_refuse "${gx_each##*/}"
+            }
+        done
         for gx_each in $gx_wrapped; do gx_refuse "$gx_each"; done
     fi
     # Its programs are installed: they must be reported as skipped, not as missing.
@@ -193,11 +202,14 @@ gx_judge() {
     done
 }
 
-# The system's scripts name their interpreter, and often other programs, by path. Doubts those that name one that failed there, if any.
+# The system's scripts name their interpreter, and often other programs, by path.
+# Doubts those that name one that failed there, if any.
 gx_callers() {
     gx_list=
     for gx_file in $gx_bad; do
-        case ${gx_file#/usr} in /bin/* | /sbin/*) gx_daemons "$gx_file" || gx_list="$gx_list${gx_list:+$gt_nl}${gx_file#/usr/}" ;; esac
+        case ${gx_file#/usr} in
+        /bin/* | /sbin/*) gx_daemons "$gx_file" || gx_list="$gx_list${gx_list:+$gt_nl}${gx_file#/usr/}" ;;
+        esac
     done
     [ -n "$gx_list" ] || return 1
     for gx_dir in $gx_kept; do
@@ -218,7 +230,8 @@ gx_refuse() {
 # Opens an empty tmpfs as descriptor 6. Its mount namespace ends with the helper process.
 gx_open() {
     # shellcheck disable=SC2016 # the inner shell's
-    gx_name=$(unshare -m --propagation private /bin/sh -c 'mount -n -i -t tmpfs -o mode=755,size=32m gordian /proc/fs && cd /proc/fs &&
+    gx_name=$(unshare -m --propagation private \
+        /bin/sh -c 'mount -n -i -t tmpfs -o mode=755,size=32m gordian /proc/fs && cd /proc/fs &&
         read -r pid rest </proc/self/stat && echo "$pid $$" && exec sleep 300 >&-' </dev/null 2>/dev/null &)
     [ -n "$gx_name" ] || return 1
     command exec 6<"/proc/${gx_name% *}/cwd"
@@ -233,8 +246,9 @@ gx_withhold() {
     IFS=$gt_nl
     for gx_line in "gordian-test test" $gx_withheld; do
         # shellcheck disable=SC2016 # the stand-in's
-        printf '#!/bin/sh\nwhy="%s"\necho "${0##*/}: not run: another account can change $why" >&2\n%s\nexit 126\n' "${gx_line#* }" \
-            "echo \"\$why\" 2>/dev/null >>\"$gx_box/denied.\$GORDIAN_PROBE\"" >"$gx_box/withheld/${gx_line%% *}" || gx_line=
+        printf '#!/bin/sh\nwhy="%s"\necho "${0##*/}: not run: another account can change $why" >&2\n%s\nexit 126\n' \
+            "${gx_line#* }" "echo \"\$why\" 2>/dev/null >>\"$gx_box/denied.\$GORDIAN_PROBE\"" \
+            >"$gx_box/withheld/${gx_line%% *}" || gx_line=
         [ -n "$gx_line" ] || break
     done
     unset IFS
@@ -242,7 +256,8 @@ gx_withhold() {
     [ -n "$gx_line" ] && chmod 755 "$gx_box"/withheld/* || return 1
     set -- "$gx_box/withheld"
     for gx_dir in $gx_kept; do
-        # A child that closes descriptor 6 must still find the system's programs, so there the stand-ins only come first.
+        # A child that closes descriptor 6 must still find the system's programs, so there the stand-ins
+        # only come first.
         case ${gx_dir#/usr} in /bin | /sbin) ;; *) gx_mirror "$gx_box/$#" || return 1 ;; esac
         set -- "$@" "$gx_dir"
     done

@@ -1,18 +1,19 @@
 # SPDX-FileCopyrightText: 2026 The Gordian authors
 # SPDX-License-Identifier: Apache-2.0
 #
-# Checks which accounts can change the target of a path. Root may read, write and run only files that no unprivileged account can
-# swap. Shared by the collection and fix scripts. Needs a POSIX shell, `ls` and `readlink`.
+# Checks which accounts can change the target of a path. Root may read, write and run only files that no unprivileged
+# account can swap. Shared by the collection and fix scripts. Needs a POSIX shell, `ls` and `readlink`.
 #
-# gt_root, if set, is the directory used as `/`: it is trusted, and paths below it are checked. gt_daemons, if set, lets daemon
-# accounts own files that are read: systemd-timesyncd has a directory in /run. gt_me, if set, is the output of `id -u`.
+# gt_root, if set, is the directory used as `/`: it is trusted, and paths below it are checked. gt_daemons, if set, lets
+# daemon accounts own files that are read: systemd-timesyncd has a directory in /run.
+# gt_me, if set, is the output of `id -u`.
 
 gt_nl='
 '
 gt_good=$gt_nl gt_open=$gt_nl gt_small=$gt_nl gt_large='' gt_own='' gt_me='' gt_root='' gt_daemons='' gt_system=''
 
-# Accounts treated as root: root, the session user, and the owners Kubespray sets on Kubernetes directories. Write access to
-# static pods or etcd data already equals root.
+# Accounts treated as root: root, the session user, and the owners Kubespray sets on Kubernetes directories.
+# Write access to static pods or etcd data already equals root.
 # https://github.com/kubernetes-sigs/kubespray/blob/master/roles/kubespray_defaults/defaults/main/main.yml (kube_owner)
 gt_owners() {
     gt_own=" 0 ${gt_me:-$(id -u)} "
@@ -21,8 +22,9 @@ gt_owners() {
     done 2>/dev/null <"$gt_root/etc/passwd"
 }
 
-# Does the group $1 have a member that does not count as root? Debian's /usr/local is writable by "staff", which is empty. System
-# accounts are accepted for reading (Ubuntu's /var/log belongs to "syslog"), and in root's group (RHEL's sync and operator).
+# Does the group $1 have a member that does not count as root? Debian's /usr/local is writable by "staff", which is
+# empty. System accounts are accepted for reading (Ubuntu's /var/log belongs to "syslog"), and in root's group (RHEL's
+# sync and operator).
 gt_people() {
     [ "$1" -lt 1000 ] || return 0
     while IFS=: read -r gt_a gt_b gt_c gt_d gt_b; do
@@ -55,17 +57,20 @@ gt_line() {
 # Checks the path itself, not its parents. A missing path can still be created in a world-writable directory.
 gt_entry() {
     # Kernel files: pressure/cpu is world-writable for polling, but writes do not change its content.
-    case $1 in /proc/[!0-9]*)
+    case $1 in
+    /proc/[!0-9]*)
         gt_sticky=
         return 0
         ;;
     esac
-    case $gt_good in *"$gt_nl$1$gt_nl"*)
+    case $gt_good in
+    *"$gt_nl$1$gt_nl"*)
         gt_sticky=
         return 0
         ;;
     esac
-    case $gt_open in *"$gt_nl$1$gt_nl"*)
+    case $gt_open in
+    *"$gt_nl$1$gt_nl"*)
         gt_sticky=1
         return 0
         ;;
@@ -79,7 +84,7 @@ gt_entry() {
         [ -z "$gt_sticky" ]
         return
     fi
-    # shellcheck disable=SC2086 # the fields; what is behind them may be a file's name, and no pattern in it is looked up
+    # shellcheck disable=SC2086 # the fields; a file's name may follow them, and no pattern in it is looked up
     {
         set -f
         set -- "$1" $gt_a
@@ -89,8 +94,9 @@ gt_entry() {
     [ -n "$gt_sticky" ] || gt_good=$gt_good$1$gt_nl
 }
 
-# Caches many paths, relative to /, with one call of `ls`, so that the walks below start no process. With -q, no file name or
-# symlink target can forge a line. gt_small gets the small files with their sizes, gt_targets the targets of the symlinks.
+# Caches many paths, relative to /, with one call of `ls`, so that the walks below start no process. With -q, no file
+# name or symlink target can forge a line.
+# gt_small gets the small files with their sizes, gt_targets the targets of the symlinks.
 gt_learn() {
     gt_all=$(
         PATH=$gt_system$PATH
@@ -146,8 +152,8 @@ gt_prefetch() {
     }
 }
 
-# gt_trusted PATH: true if no unprivileged account can change its target. Checks each component and symlink in turn. If false,
-# gt_why is the unsafe path. gt_real is the resolved path: open that, not PATH.
+# gt_trusted PATH: true if no unprivileged account can change its target. Checks each component and symlink in turn.
+# If false, gt_why is the unsafe path. gt_real is the resolved path: open that, not PATH.
 gt_trusted() {
     gt_left=$1 gt_real= gt_why= gt_links=0 gt_sticky=
     gt_entry / || {

@@ -1,8 +1,8 @@
-# each FORMAT PATH...: prints the first 500 objects at each of these API paths in that format, after a line "@cut RESOURCE" for each
-# list that has more. A path with its own limit is a sample. Without a cache, getting a kind by name first runs API discovery, about
-# 40 requests; --raw makes one, and --local formats without a server. Kinds with few objects can be given as one comma-separated
-# list instead of a path, and are read in full. The caller defines q: the client with its options, which replaces the calling
-# subshell.
+# each FORMAT PATH...: prints the first 500 objects at each of these API paths in that format, after a line
+# "@cut RESOURCE" for each list that has more. A path with its own limit is a sample. Without a cache, getting a kind by
+# name first runs API discovery, about 40 requests; --raw makes one, and --local formats without a server.
+# Kinds with few objects can be given as one comma-separated list instead of a path, and are read in full.
+# The caller defines q: the client with its options, which replaces the calling subshell.
 each() {
   format=$1
   shift
@@ -10,12 +10,17 @@ each() {
   for path; do
     resource=${path##*/}
     resource=${resource%%[.,?]*}
-    case $path in *,*) set -- -A -o json "$path" ;; *limit=*) set -- --raw "$path" ;; *) set -- --raw "$path?limit=500" ;; esac
+    case $path in
+    *,*) set -- -A -o json "$path" ;;
+    *limit=*) set -- --raw "$path" ;;
+    *) set -- --raw "$path?limit=500" ;;
+    esac
     page=$(q get "$@") || incomplete failed "$resource" || return
     objects=$objects$page$NL
     case $path in *,* | *limit=*) continue ;; esac
     # The metadata of the list precedes its items, whose labels can have any key.
-    case ${page%%\"items\"*} in *'"continue"'*)
+    case ${page%%\"items\"*} in
+    *'"continue"'*)
       incomplete limit "$resource"
       echo "@cut $resource"
       ;;

@@ -8,7 +8,8 @@ case "$r" in
 *.*.*.*/*) echo "wanted-name {path.apiserver-cert} service-address ${b%.*}.$((l + 1))" ;;
 *::/*) echo "wanted-name {path.apiserver-cert} service-address ${b}1" ;;
 esac
-setting r --initial-advertise-peer-urls= "$ROOT{path.manifests}/etcd.yaml" || setting r ETCD_INITIAL_ADVERTISE_PEER_URLS= "$ROOT{path.etcd-settings}"
+setting r --initial-advertise-peer-urls= "$ROOT{path.manifests}/etcd.yaml" ||
+  setting r ETCD_INITIAL_ADVERTISE_PEER_URLS= "$ROOT{path.etcd-settings}"
 r=${r#*://}
 r=${r%%:*}
 case $r in '' | *[!0-9.]*) ;; *) echo "wanted-name {path.etcd-peer-cert} etcd-peer-address $r" ;; esac
@@ -27,21 +28,28 @@ certs "$@" "$ROOT"{path.etcd-pki}/*.crt "$ROOT"{path.etcd-pki}/*.pem \
   "$ROOT"{path.kubelet-pki}/*.crt "$ROOT"{path.kubelet-client-cert} "$ROOT"{path.kubelet-pki}/kubelet-server-current.pem
 if have openssl; then
   section public-keys
-  public() { h=$(openssl pkey "$@" -in "$f" -pubout 2>/dev/null </dev/null) && [ -n "$h" ] && printf 'public %s follows\n%s\n' "${f#"$ROOT"}" "$h"; }
+  public() {
+    h=$(openssl pkey "$@" -in "$f" -pubout 2>/dev/null </dev/null) && [ -n "$h" ] &&
+      printf 'public %s follows\n%s\n' "${f#"$ROOT"}" "$h"
+  }
   # Assume a key written with its certificate matches while all components run: none starts with a mismatched pair.
   times=
   runs kube-apiserver && runs kube-controller-manager && runs etcd && pids kubelet &&
-    times=$NL$(stat -c '%n %Z' "$ROOT"{path.pki}/*.* "$ROOT"{path.etcd-pki}/*.* "$ROOT"{path.kubelet-pki}/kubelet.* 2>/dev/null)
+    times=$NL$(stat -c '%n %Z' "$ROOT"{path.pki}/*.* "$ROOT"{path.etcd-pki}/*.* \
+      "$ROOT"{path.kubelet-pki}/kubelet.* 2>/dev/null)
   written() {
-    case $times in *"$NL$1 "*)
+    case $times in
+    *"$NL$1 "*)
       t=${times#*"$NL$1 "}
       t=${t%%"$NL"*}
       ;;
-    *) t= ;; esac
+    *) t= ;;
+    esac
     number t
   }
   paired() { written "$f" && k=$t && number k && written "${f%.key}.crt" && [ $(((k - t) * (k - t))) -le 1 ]; }
-  for f in "$ROOT"{path.pki}/*.key "$ROOT"{path.etcd-pki}/*.key "$ROOT"{path.etcd-pki}/*-key.pem "$ROOT"{path.kubelet-pki}/kubelet.key "$ROOT"{path.kubelet-client-cert}; do
+  for f in "$ROOT"{path.pki}/*.key "$ROOT"{path.etcd-pki}/*.key "$ROOT"{path.etcd-pki}/*-key.pem \
+    "$ROOT"{path.kubelet-pki}/kubelet.key "$ROOT"{path.kubelet-client-cert}; do
     [ -r "$f" ] || continue
     if paired; then echo "paired ${f#"$ROOT"} written with its certificate"; else public; fi
   done

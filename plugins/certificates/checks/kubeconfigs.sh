@@ -1,7 +1,10 @@
 {use:certificate-context}
 
 certs "$ROOT{path.ca-cert}"
-fields() { exec grep -E '^ *(- )?(server|certificate-authority|certificate-authority-data|client-certificate|client-certificate-data|tls-server-name|proxy-url|command|as|current-context|user|name):' "$@"; }
+fields() {
+  exec grep -E \
+    '^ *(- )?(server|certificate-authority|certificate-authority-data|client-certificate|client-certificate-data|tls-server-name|proxy-url|command|as|current-context|user|name):' "$@"
+}
 own() { case $ROW in "$f":*) printf '%s\n' "${ROW#"$f":}" ;; esac }
 set -- "$ROOT"{path.kubernetes}/*.conf "$ROOT"/root/.kube/config
 all=$(fields -s -H "$@")

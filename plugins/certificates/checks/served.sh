@@ -4,7 +4,11 @@ certs "$ROOT{path.ca-cert}" "$ROOT{path.etcd-ca-cert}"
 # Nothing is verified here, and loading the trusted CAs of the node costs five times as much as the rest.
 number PACE
 block() {
-  case $ROW in *'BEGIN CERTIFICATE'*) o=$o$ROW$NL inside=1 ;; *'END CERTIFICATE'*) o=$o$ROW$NL inside= ;; *) o=$o${inside:+$ROW$NL} ;; esac
+  case $ROW in
+  *'BEGIN CERTIFICATE'*) o=$o$ROW$NL inside=1 ;;
+  *'END CERTIFICATE'*) o=$o$ROW$NL inside= ;;
+  *) o=$o${inside:+$ROW$NL} ;;
+  esac
 }
 served() {
   name=$1 o='' inside=
@@ -19,7 +23,8 @@ served() {
     printf %s "$o"
   }
 }
-setting e --listen-peer-urls= "$ROOT{path.manifests}/etcd.yaml" || setting e ETCD_LISTEN_PEER_URLS= "$ROOT{path.etcd-settings}"
+setting e --listen-peer-urls= "$ROOT{path.manifests}/etcd.yaml" ||
+  setting e ETCD_LISTEN_PEER_URLS= "$ROOT{path.etcd-settings}"
 e=${e%%,*}
 e=${e#*://}
 served 6443 127.0.0.1:6443

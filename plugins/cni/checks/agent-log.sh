@@ -1,10 +1,12 @@
 found=
 agent() {
-  for d in "$ROOT"/var/log/pods/"$1"_$2_*/; do [ -d "$d" ] && {
-    found=1
-    podlog "$1" "$2" "$3" 150
-    break
-  }; done
+  for d in "$ROOT"/var/log/pods/"$1"_$2_*/; do
+    [ -d "$d" ] && {
+      found=1
+      podlog "$1" "$2" "$3" 150
+      break
+    }
+  done
 }
 agent kube-flannel 'kube-flannel-ds-*' kube-flannel
 agent kube-system 'kube-flannel-ds-*' kube-flannel

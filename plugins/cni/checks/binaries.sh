@@ -7,7 +7,9 @@ named() {
   unset IFS
 }
 have containerd && recall dump containerd config dump && rows named "$dump"
-[ -n "$dirs" ] || [ ! -d "$ROOT/etc/crio" ] || dirs=$(cat "$ROOT"/etc/crio/crio.conf "$ROOT"/etc/crio/crio.conf.d/*.conf 2>/dev/null | sed -n '/^[[:space:]]*plugin_dirs *=/,/\]/p' | sed 's/.*=//; s/#.*//' | tr -d '[]",' | tr '\n' ' ')
+[ -n "$dirs" ] || [ ! -d "$ROOT/etc/crio" ] ||
+  dirs=$(cat "$ROOT"/etc/crio/crio.conf "$ROOT"/etc/crio/crio.conf.d/*.conf 2>/dev/null |
+    sed -n '/^[[:space:]]*plugin_dirs *=/,/\]/p' | sed 's/.*=//; s/#.*//' | tr -d '[]",' | tr '\n' ' ')
 own={path.cni-programs}
 [ -n "$dirs" ] || [ "$own" = /opt/cni/bin ] || [ ! -d "$ROOT$own" ] || dirs=$own
 seen=' '
@@ -30,11 +32,14 @@ for d in $dirs /opt/cni/bin /usr/lib/cni /usr/libexec/cni; do
 done
 first=
 set +f
-for f in "$ROOT"{path.cni-config}/*; do case $f in *.conf | *.conflist | *.json)
-  first=${f##*/}
-  break
-  ;;
-esac done
+for f in "$ROOT"{path.cni-config}/*; do
+  case $f in
+  *.conf | *.conflist | *.json)
+    first=${f##*/}
+    break
+    ;;
+  esac
+done
 [ -n "$first" ] || exit 0
 set -f
 types=$(awk '{ text = text $0 }
@@ -54,7 +59,9 @@ for t in $types; do
   elif [ -n "$dirs" ] && [ -z "$asked" ]; then
     echo "outside $where/$t"
     echo "found $t $where"
-  else echo "found $t $where"; fi
+  else
+    echo "found $t $where"
+  fi
 done
 there=false
 for d in ${dirs:-$seen}; do [ -f "$ROOT${d%/}/loopback" ] && there=true; done

@@ -2,7 +2,9 @@ have journalctl || na no-journal
 lately=$(journalctl -q -u {unit.kubelet} --since=-40s -o cat --no-pager) || exit 1
 # A tenant's text can follow within a write, so only its first line counts, and only in messages about the network.
 last() {
-  case $lately in *[Pp]lugin* | *'cni config'*) ;; *)
+  case $lately in
+  *[Pp]lugin* | *'cni config'*) ;;
+  *)
     echo "$1 0"
     return
     ;;
@@ -10,7 +12,8 @@ last() {
   printf '%s ' "$1"
   journalctl -q -u {unit.kubelet} --since="-$2s" -o short-iso-precise --no-pager 2>/dev/null |
     awk -v error="$3" '!seen[$1]++ && $0 ~ error &&
-      /^[^]]*\]: [EW][^]]*\] "?(Container runtime network not ready|RunPodSandbox|Error (validating|adding))/ { n++ } END { print n + 0 }'
+      /^[^]]*\]: [EW][^]]*\] "?(Container runtime network not ready|RunPodSandbox|Error (validating|adding))/ { n++ }
+      END { print n + 0 }'
 }
 last not-ready 20 'NetworkPluginNotReady|cni plugin not initialized|cni config uninitialized'
 last program-missing 40 'failed to find plugin'
@@ -27,8 +30,13 @@ number now newest
 [ "$newest" -gt 0 ] || exit 0
 echo "config-age $((now - newest))"
 # proc_pid_stat(5): field 22 is the start time, in hundredths of a second since boot.
-pids containerd && read -r fields <"$ROOT/proc/${PIDS%%"$NL"*}/stat" && IFS=. read -r up _ <"$ROOT/proc/uptime" || exit 0
+pids containerd && read -r fields <"$ROOT/proc/${PIDS%%"$NL"*}/stat" &&
+  IFS=. read -r up _ <"$ROOT/proc/uptime" || exit 0
 began() { start=${20}; }
 rows began "${fields##*) }"
 number start up || exit 0
-if [ $((up - start / 100)) -gt $((now - newest)) ]; then echo 'watched-since before'; else echo 'watched-since after'; fi
+if [ $((up - start / 100)) -gt $((now - newest)) ]; then
+  echo 'watched-since before'
+else
+  echo 'watched-since after'
+fi

@@ -1,6 +1,7 @@
 show "$ROOT"/run/flannel/subnet.env "$ROOT"/var/lib/calico/nodename
 section present
-for f in /run/flannel/subnet.env /var/lib/calico/nodename /var/run/calico /run/cilium/cilium.sock /var/run/cilium {path.cni-config}/calico-kubeconfig /etc/cni/multus /run/xtables.lock; do
+for f in /run/flannel/subnet.env /var/lib/calico/nodename /var/run/calico /run/cilium/cilium.sock /var/run/cilium \
+  {path.cni-config}/calico-kubeconfig /etc/cni/multus /run/xtables.lock; do
   [ -e "$ROOT$f" ] && echo "present $f"
 done
 n=0 tasks=$ROOT{path.runtime-state}/io.containerd.runtime.v2.task/k8s.io
@@ -21,11 +22,15 @@ for d in "$ROOT"/var/lib/cni/networks/*/; do
     id=${id%%[[:cntrl:]]*}
     [ -n "$id" ] && [ ! -d "$tasks/$id" ] && gone=$((gone + 1))
   done
-  if [ -d "$tasks" ]; then echo "leaked $gone ${d#"$ROOT"}"; else [ "$ns" -gt 0 ] && {
-    number n
-    [ "$n" -gt "$ns" ] && n=$((n - ns)) || n=0
-    echo "leaked $n ${d#"$ROOT"}"
-  }; fi
+  if [ -d "$tasks" ]; then
+    echo "leaked $gone ${d#"$ROOT"}"
+  else
+    [ "$ns" -gt 0 ] && {
+      number n
+      [ "$n" -gt "$ns" ] && n=$((n - ns)) || n=0
+      echo "leaked $n ${d#"$ROOT"}"
+    }
+  fi
 done
 # The runtime caches the arguments of each CNI call. Only sandboxes that still run count.
 for f in "$ROOT"/var/lib/cni/results/*-eth0; do
@@ -33,36 +38,48 @@ for f in "$ROOT"/var/lib/cni/results/*-eth0; do
   [ -d "$tasks/${id##*-}" ] || continue
   call=
   { read -r call <"$f"; } 2>/dev/null
-  case $call in *'"portMappings":[{"HostPort":'*)
+  case $call in
+  *'"portMappings":[{"HostPort":'*)
     call=${call#*'"portMappings":[{"HostPort":'}
     echo "host-port ${call%%[!0-9]*}"
     ;;
   esac
 done
-for p in tigera-operator_ calico-system_calico-node- calico-system_calico-typha- kube-system_calico-node- kube-flannel_kube-flannel- kube-system_kube-flannel- kube-system_cilium- kube-system_weave-net- kube-system_kube-router- kube-system_antrea-; do
-  for f in "$ROOT"/var/log/pods/$p*/; do [ -d "$f" ] && {
-    echo "agent $p"
-    break
-  }; done
+for p in tigera-operator_ calico-system_calico-node- calico-system_calico-typha- kube-system_calico-node- \
+  kube-flannel_kube-flannel- kube-system_kube-flannel- kube-system_cilium- kube-system_weave-net- \
+  kube-system_kube-router- kube-system_antrea-; do
+  for f in "$ROOT"/var/log/pods/$p*/; do
+    [ -d "$f" ] && {
+      echo "agent $p"
+      break
+    }
+  done
 done
-for i in cni0 flannel.1 cali0 vxlan.calico tunl0 cilium_host cilium_vxlan weave kube-bridge antrea-gw0; do [ -e "$ROOT/sys/class/net/$i" ] && echo "link $i"; done
-way() { [ "$1" = default ] && [ -z "$u" ] && case $ROW in *' dev '*)
-  u=${ROW##* dev }
-  u=${u%% *}
-  ;;
-esac }
+for i in cni0 flannel.1 cali0 vxlan.calico tunl0 cilium_host cilium_vxlan weave kube-bridge antrea-gw0; do
+  [ -e "$ROOT/sys/class/net/$i" ] && echo "link $i"
+done
+way() {
+  [ "$1" = default ] && [ -z "$u" ] && case $ROW in
+  *' dev '*)
+    u=${ROW##* dev }
+    u=${u%% *}
+    ;;
+  esac
+}
 for l in flannel.1 vxlan.calico tunl0; do
   { read -r m <"$ROOT/sys/class/net/$l/mtu"; } 2>/dev/null || continue
   i=$(ip -d -o link show dev "$l" 2>/dev/null)
   o=50
   u=
-  case $i in *' vxlan '*' dev '*)
+  case $i in
+  *' vxlan '*' dev '*)
     u=${i##* dev }
     u=${u%% *}
     ;;
   esac
   a=
-  case $i in *' vxlan '*' local '*)
+  case $i in
+  *' vxlan '*' local '*)
     a=${i##* local }
     a=${a%% *}
     ;;
@@ -86,11 +103,14 @@ a=${v%%,*}
 [ -n "$a" ] || setting a --advertise-address= "$ROOT{path.manifests}/kube-apiserver.yaml"
 [ -n "$a" ] && echo "node-address $a"
 c=
-for f in "$ROOT"{path.cni-config}/*.conf*; do case $f in *.conf | *.conflist)
-  c=$f
-  break
-  ;;
-esac done
+for f in "$ROOT"{path.cni-config}/*.conf*; do
+  case $f in
+  *.conf | *.conflist)
+    c=$f
+    break
+    ;;
+  esac
+done
 field() {
   v=${ROW#*:}
   v=${v##*[\"[:space:]]}
@@ -100,7 +120,8 @@ address() { [ "$2 $3" = "$b inet" ] && has="$has${4%%/*} "; }
 if [ -n "$c" ] && have ip; then
   b='' s='' m='' g=
   rows field "$(grep -o -E '"(bridge|subnet|mtu|gateway)"[[:space:]]*:[[:space:]]*"?[^",}[:space:]]*' "$c" 2>/dev/null)"
-  case "$b:$s" in ?*:*.*.*.*/*) if [ -z "$g" ]; then
+  case "$b:$s" in
+  ?*:*.*.*.*/*) if [ -z "$g" ]; then
     n=${s%/*} l=${n##*.}
     number l
     want=${n%.*}.$((l + 1))
@@ -108,7 +129,8 @@ if [ -n "$c" ] && have ip; then
     recall own ip -o addr show
     rows address "$own"
     case " $has" in *" $want "*) echo "bridge-address $b right" ;; *[0-9]*) echo "bridge-address $b other $has" ;; esac
-  fi ;; esac
+  fi ;;
+  esac
   u='' x=
   [ -z "$m" ] || rows way "$(ip -4 route show 2>/dev/null)"
   { read -r x <"$ROOT/sys/class/net/$u/mtu"; } 2>/dev/null

@@ -6,7 +6,10 @@ size() {
 }
 # Print and use only the endpoint host and port: credentials precede them and may also follow them.
 reach() {
-  case $v in mysql://*) kind=MySQL port=3306 ;; postgres*://*) kind=PostgreSQL port=5432 ;; http*) kind=etcd port=2379 ;;
+  case $v in
+  mysql://*) kind=MySQL port=3306 ;;
+  postgres*://*) kind=PostgreSQL port=5432 ;;
+  http*) kind=etcd port=2379 ;;
   *)
     echo 'datastore other elsewhere'
     return

@@ -1,5 +1,5 @@
-# part SERVICE NAME FILES: log of component NAME for the current run of its service. k0s tags each line with the name; k3s and
-# kubelite do not, so their lines are matched by source file.
+# part SERVICE NAME FILES: log of component NAME for the current run of its service. k0s tags each line with the name;
+# k3s and kubelite do not, so their lines are matched by source file.
 part() {
   have journalctl || na no-journal
   recall run systemctl show "$1" -p InvocationID --value && [ -n "$run" ] || na no-such-unit

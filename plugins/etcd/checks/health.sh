@@ -12,7 +12,9 @@ number PACE
 section metrics
 all=$(metrics metrics --max-time $((2 * PACE)) 2>/dev/null)
 code=$?
-printf '%s\n' "$all" | grep -E '^(etcd_server_(has_leader|is_leader|is_learner|quota_backend_bytes|leader_changes_seen_total|slow_apply_total|slow_read_indexes_total|proposals_(pending|failed_total)|version|health_failures|heartbeat_send_failures_total)|etcd_mvcc_db_total_size|etcd_disk_(wal_fsync|backend_commit)_duration_seconds|etcd_network_peer_round_trip_time_seconds_bucket|process_start_time_seconds|process_(open|max)_fds|process_resident_memory_bytes)' && limit=5 || limit=1
+printf '%s\n' "$all" |
+  grep -E '^(etcd_server_(has_leader|is_leader|is_learner|quota_backend_bytes|leader_changes_seen_total|slow_apply_total|slow_read_indexes_total|proposals_(pending|failed_total)|version|health_failures|heartbeat_send_failures_total)|etcd_mvcc_db_total_size|etcd_disk_(wal_fsync|backend_commit)_duration_seconds|etcd_network_peer_round_trip_time_seconds_bucket|process_start_time_seconds|process_(open|max)_fds|process_resident_memory_bytes)' &&
+  limit=5 || limit=1
 section health
 ask() {
   said=$(metrics "$1" --max-time "$limit" -w '\n# http %{http_code}\n' 2>&1)
@@ -22,7 +24,9 @@ ask health
 # If the member does not respond at all, that is the result.
 case $code:$said in 0:*) ;; *'"health"'*) incomplete failed /metrics ;; esac
 # The other two show which part is failing.
-case $limit$said in *'"health":"true"'* | 1*'# http 000'*) ;; *)
+case $limit$said in
+*'"health":"true"'* | 1*'# http 000'*) ;;
+*)
   section readyz
   ask 'readyz?verbose'
   section serializable

@@ -6,11 +6,16 @@ section data
 setting d --data-dir= "$ROOT{path.manifests}/etcd.yaml" || setting d ETCD_DATA_DIR= "$ROOT{path.etcd-settings}"
 d=${d:-{path.etcd-data}}
 # Only root can look into the data directory.
-if [ -e "$ROOT$d/member" ]; then echo "present $d/member"; elif [ -x "$ROOT$d" ] || privileged; then echo "absent $d/member"; fi
+if [ -e "$ROOT$d/member" ]; then
+  echo "present $d/member"
+elif [ -x "$ROOT$d" ] || privileged; then
+  echo "absent $d/member"
+fi
 bare() { printf '%s\n' "${ROW%%"$ROOT"/*}/${ROW#*"$ROOT"/}"; }
 rows bare "$(ls -ldn -- "$ROOT$d" "$ROOT$d/member/snap/db" "$ROOT$d/member/wal" 2>/dev/null)"
 if have systemctl; then
   section unit
-  systemctl show etcd.service -p LoadState,ActiveState,SubState,NRestarts,ExecMainStatus,ActiveEnterTimestamp,ExecMainStartTimestamp,UnitFileState 2>/dev/null
+  systemctl show etcd.service \
+    -p LoadState,ActiveState,SubState,NRestarts,ExecMainStatus,ActiveEnterTimestamp,ExecMainStartTimestamp,UnitFileState 2>/dev/null
 fi
 show "$ROOT{path.manifests}/etcd.yaml" "$ROOT{path.etcd-settings}"

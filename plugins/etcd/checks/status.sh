@@ -14,7 +14,8 @@ case "$l" in *127.0.0.1* | '') u=https://127.0.0.1:2379 ;; *) u=${l%%,*} ;; esac
 id=
 if ! have etcdctl; then
   have crictl || na no-etcdctl
-  id=$(cri ps --label io.kubernetes.pod.namespace=kube-system --state Running --name '^etcd$' -q 2>/dev/null) || incomplete failed 'crictl ps'
+  id=$(cri ps --label io.kubernetes.pod.namespace=kube-system --state Running --name '^etcd$' -q 2>/dev/null) ||
+    incomplete failed 'crictl ps'
   id=${id%%"$NL"*}
   operand "$id" || na etcd-container-not-running
 elif ! etcdctl version >/dev/null 2>&1; then
@@ -23,8 +24,12 @@ elif ! etcdctl version >/dev/null 2>&1; then
 fi
 ctl() {
   if [ -n "$id" ]; then
-    cri exec --sync "$id" etcdctl --endpoints="$u" --cacert="$ca" --cert="$cert" --key="$kf" --command-timeout=2s --dial-timeout=2s "$@" 2>&1
-  else etcdctl --endpoints="$u" --cacert="$ROOT$ca" --cert="$ROOT$cert" --key="$ROOT$kf" --command-timeout=2s --dial-timeout=2s "$@" 2>&1; fi
+    cri exec --sync "$id" etcdctl --endpoints="$u" --cacert="$ca" --cert="$cert" --key="$kf" \
+      --command-timeout=2s --dial-timeout=2s "$@" 2>&1
+  else
+    etcdctl --endpoints="$u" --cacert="$ROOT$ca" --cert="$ROOT$cert" --key="$ROOT$kf" \
+      --command-timeout=2s --dial-timeout=2s "$@" 2>&1
+  fi
 }
 section status
 # A member answers this without a quorum. If it does not, the other requests would only time out too.
@@ -39,7 +44,8 @@ if ctl member list -w json; then
   ctl endpoint status --cluster -w json
 elif have curl; then
   # Since 3.5 etcdctl lists members only with a quorum. The API answers from the member's own state by default.
-  members=$(curl -qsf --max-time 2 --noproxy '*' --cacert "$ROOT$ca" --cert "$ROOT$cert" --key "$ROOT$kf" -d '{}' --url "$u/v3/cluster/member/list") ||
+  members=$(curl -qsf --max-time 2 --noproxy '*' --cacert "$ROOT$ca" --cert "$ROOT$cert" --key "$ROOT$kf" -d '{}' \
+    --url "$u/v3/cluster/member/list") ||
     incomplete failed 'etcdctl member list' || exit 0
   printf '%s\n' "$members"
   u=$(printf '%s\n' "$members" | grep -o '"clientURLs":\["[^"]*' | cut -d '"' -f 4 | tr '\n' ,)

@@ -22,6 +22,10 @@ usage '' -k '/ {path.kubernetes} {path.etcd-data} {path.kubelet} {path.runtime-d
 section inodes
 usage 'inodes ' -i '/ {path.etcd-data} {path.kubelet} {path.runtime-data} /var/lib/containers /var/lib/docker /var/log /var/log/pods /run'
 section mounts
-mounted() { case ${2#/var/lib/} in / | /etc | /var | /var/lib | /var/log | etcd | kubelet | containerd | containers | docker) printf '%s\n' "$ROW" ;; esac }
+mounted() {
+  case ${2#/var/lib/} in
+  / | /etc | /var | /var/lib | /var/log | etcd | kubelet | containerd | containers | docker) printf '%s\n' "$ROW" ;;
+  esac
+}
 recall mounts cat "$ROOT/proc/mounts"
 rows mounted "$mounts"

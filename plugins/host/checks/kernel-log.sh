@@ -3,13 +3,15 @@ if have journalctl; then
   journalctl -k -b --no-pager -q -o short-iso -n 3000 2>/dev/null
   echo '-- ring'
   exec dmesg --time-format iso 2>/dev/null
-else exec dmesg; fi | awk '
+else
+  exec dmesg
+fi | awk '
   BEGIN {
-    words = split("oom|out of memory|hung|blocked for more|i/o error|ext4-fs|xfs|remount|read-only|nf_conntrack|apparmor|" \
-      "avc: |d_type|overlay|thermal|mce:|lockup|segfault|traps:|nfs: server|link is|bpf|seccomp|" \
-      "unregister_netdevice|bug|oops|divide error|protection fault|unable to handle|hardware error|edac|" \
-      "ce memory|jbd2|btrfs|forced readonly|medium error|target error|read error|sense key|emask|failed command|" \
-      "nvme|stall|page allocation|unable to allocate|fork rejected|throttled|temperature|table overflow", word, "|")
+    words = split("oom|out of memory|hung|blocked for more|i/o error|ext4-fs|xfs|remount|read-only|nf_conntrack|" \
+      "apparmor|avc: |d_type|overlay|thermal|mce:|lockup|segfault|traps:|nfs: server|link is|bpf|seccomp|" \
+      "unregister_netdevice|bug|oops|divide error|protection fault|unable to handle|hardware error|edac|ce memory|" \
+      "jbd2|btrfs|forced readonly|medium error|target error|read error|sense key|emask|failed command|nvme|stall|" \
+      "page allocation|unable to allocate|fork rejected|throttled|temperature|table overflow", word, "|")
   }
   function consider(line,  lower, w) {
     lower = tolower(line)

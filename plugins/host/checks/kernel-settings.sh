@@ -12,15 +12,23 @@ tell() {
 }
 instances='' files='' most_files='' tasks=
 section sysctl
-rows tell "$(cd "$ROOT/proc/sys" && grep -s -H . net/ipv4/ip_forward net/ipv6/conf/all/forwarding net/bridge/bridge-nf-call-iptables net/bridge/bridge-nf-call-ip6tables \
-  fs/inotify/max_user_instances fs/inotify/max_user_watches fs/file-max fs/file-nr kernel/pid_max kernel/threads-max \
-  vm/overcommit_memory vm/panic_on_oom kernel/panic kernel/panic_on_oops vm/max_map_count user/max_user_namespaces)"
-privileged && [ -e "$ROOT/proc/sys/kernel/panic" ] && { if [ -w "$ROOT/proc/sys/kernel/panic" ]; then echo 'sysctl-writable yes'; else echo 'sysctl-writable no'; fi; }
+rows tell "$(cd "$ROOT/proc/sys" &&
+  grep -s -H . net/ipv4/ip_forward net/ipv6/conf/all/forwarding net/bridge/bridge-nf-call-iptables \
+    net/bridge/bridge-nf-call-ip6tables fs/inotify/max_user_instances fs/inotify/max_user_watches fs/file-max \
+    fs/file-nr kernel/pid_max kernel/threads-max vm/overcommit_memory vm/panic_on_oom kernel/panic \
+    kernel/panic_on_oops vm/max_map_count user/max_user_namespaces)"
+privileged && [ -e "$ROOT/proc/sys/kernel/panic" ] &&
+  { if [ -w "$ROOT/proc/sys/kernel/panic" ]; then echo 'sysctl-writable yes'; else echo 'sysctl-writable no'; fi; }
 section modules
 loaded=' '
 while read -r m _; do loaded="$loaded$m "; done 2>/dev/null <"$ROOT/proc/modules"
-for m in overlay br_netfilter nf_conntrack nf_nat ip_tables nf_tables xt_conntrack vxlan ipip wireguard ip_vs ip_vs_rr ip_vs_wrr ip_vs_sh; do
-  if [ -d "$ROOT/sys/module/$m" ] || [ "${loaded#* "$m" }" != "$loaded" ]; then echo "module $m loaded"; else echo "module $m not-loaded"; fi
+for m in overlay br_netfilter nf_conntrack nf_nat ip_tables nf_tables xt_conntrack vxlan ipip wireguard ip_vs \
+  ip_vs_rr ip_vs_wrr ip_vs_sh; do
+  if [ -d "$ROOT/sys/module/$m" ] || [ "${loaded#* "$m" }" != "$loaded" ]; then
+    echo "module $m loaded"
+  else
+    echo "module $m not-loaded"
+  fi
 done
 [ -e "$ROOT/proc/sys/net/bridge" ] && echo 'bridge-netfilter available' || echo 'bridge-netfilter missing'
 overlay=missing
@@ -51,5 +59,6 @@ set -- "$ROOT"/proc/[0-9]*
 echo "processes $#"
 section sysctl-files
 bare() { printf '%s\n' "${ROW#"$ROOT"}"; }
-rows bare "$(grep -H -E '^ *-?net[./](ipv4[./]ip_forward|bridge[./]bridge-nf-call-iptables) *=' "$ROOT/etc/sysctl.conf" "$ROOT"/etc/sysctl.d/*.conf "$ROOT"/usr/lib/sysctl.d/*.conf 2>/dev/null)"
+rows bare "$(grep -H -E '^ *-?net[./](ipv4[./]ip_forward|bridge[./]bridge-nf-call-iptables) *=' \
+  "$ROOT/etc/sysctl.conf" "$ROOT"/etc/sysctl.d/*.conf "$ROOT"/usr/lib/sysctl.d/*.conf 2>/dev/null)"
 :

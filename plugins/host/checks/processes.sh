@@ -2,7 +2,9 @@ section programs
 k=0
 l=0
 tasks=
-for t in "$ROOT"{path.runtime-state}/io.containerd.runtime.v2.task/*/*; do [ -e "$t" ] && operand "${t##*/}" && tasks=$tasks${t##*/}$NL; done
+for t in "$ROOT"{path.runtime-state}/io.containerd.runtime.v2.task/*/*; do
+  [ -e "$t" ] && operand "${t##*/}" && tasks=$tasks${t##*/}$NL
+done
 has_task() {
   for t in $tasks; do case $1 in *"-id$t-"*) return 0 ;; esac done
   return 1
@@ -20,7 +22,11 @@ for p in $PIDS; do
     has_task "$c-" || l=$((l + 1))
     continue
   fi
-  case "$(readlink "$d/exe" 2>/dev/null)" in '') ;; *deleted*) echo "program $n replaced" ;; *) echo "program $n same" ;; esac
+  case "$(readlink "$d/exe" 2>/dev/null)" in
+  '') ;;
+  *deleted*) echo "program $n replaced" ;;
+  *) echo "program $n same" ;;
+  esac
   setting m 'Max open files' "$d/limits"
   m=${m%% *}
   set -- "$d"/fd/*
@@ -32,4 +38,6 @@ done
 section shims
 [ -d "$ROOT{path.runtime-state}/io.containerd.runtime.v2.task" ] && echo "shims $k left-over $l"
 section states
-cat "$ROOT"/proc/[0-9]*/stat 2>/dev/null | awk '{ sub(/^.*\) /, ""); s[substr($0, 1, 1)]++ } END { if (NR > 0) { print "zombies", s["Z"] + 0; print "stuck", s["D"] + 0 } }'
+cat "$ROOT"/proc/[0-9]*/stat 2>/dev/null | awk '
+  { sub(/^.*\) /, ""); s[substr($0, 1, 1)]++ }
+  END { if (NR > 0) { print "zombies", s["Z"] + 0; print "stuck", s["D"] + 0 } }'

@@ -1,7 +1,11 @@
 for f in $(grep -ls '^State:.[Tt]' "$ROOT"/proc/[0-9]*/status); do
   name='' state='' owner='' number=''
   while read -r key value rest; do
-    case $key in Name:) name=$value ;; State:) state="$value $rest" ;; Pid:) number=$value ;; Uid:)
+    case $key in
+    Name:) name=$value ;;
+    State:) state="$value $rest" ;;
+    Pid:) number=$value ;;
+    Uid:)
       owner=$value
       break
       ;;

@@ -4,7 +4,9 @@ look() {
     echo "present $1 $2"
   elif [ -d "$ROOT${2%/*}" ] && [ ! -x "$ROOT${2%/*}" ]; then
     echo "hidden $1 $2"
-  else echo "missing $1 $2"; fi
+  else
+    echo "missing $1 $2"
+  fi
 }
 for p in kubelet kubeadm; do
   f=
@@ -12,7 +14,8 @@ for p in kubelet kubeadm; do
   tell "program $p" "$f"
 done
 f=
-for d in /etc/systemd/system /run/systemd/system /usr/local/lib/systemd/system /usr/lib/systemd/system /lib/systemd/system; do
+for d in /etc/systemd/system /run/systemd/system /usr/local/lib/systemd/system \
+  /usr/lib/systemd/system /lib/systemd/system; do
   [ -e "$ROOT$d/kubelet.service" ] && f=1
 done
 [ -e "$ROOT/etc/init.d/kubelet" ] && f=1
@@ -25,7 +28,9 @@ for p in $PIDS; do
   { read -r name <"$ROOT/proc/$p/comm"; } 2>/dev/null && echo "other $name"
 done
 for d in {path.kubernetes} {path.kubelet} {path.etcd-data}; do look directory $d; done
-for f in {path.kubelet-config} {path.kubelet-kubeconfig} {path.bootstrap-kubeconfig} {path.admin-kubeconfig}; do look file $f; done
+for f in {path.kubelet-config} {path.kubelet-kubeconfig} {path.bootstrap-kubeconfig} {path.admin-kubeconfig}; do
+  look file $f
+done
 d=$ROOT{path.manifests} f=
 for m in "$d"/*; do [ -e "$m" ] && f=1; done
 if [ -d "$d" ] && [ ! -r "$d" ]; then echo 'hidden static pods'; else tell 'static pods' "$f"; fi

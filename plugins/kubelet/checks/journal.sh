@@ -10,5 +10,7 @@ log "$@" -n 5000 | collapse 2500
 if [ -f "$ROOT{path.kubelet-log}" ]; then
   section {path.kubelet-log}
   # Up to 1.22 its fatal error is followed by thousands of lines of stacks for all threads.
-  tail -n 15000 "$ROOT{path.kubelet-log}" | grep -a -v -E '^(goroutine [0-9]|created by |$)|^[[:space:]]+[^ ]+\.(go|s):[0-9]|^[a-z][^ ]*\(.*\)$' | tail -n 2000 | collapse 600
+  tail -n 15000 "$ROOT{path.kubelet-log}" |
+    grep -a -v -E '^(goroutine [0-9]|created by |$)|^[[:space:]]+[^ ]+\.(go|s):[0-9]|^[a-z][^ ]*\(.*\)$' |
+    tail -n 2000 | collapse 600
 fi

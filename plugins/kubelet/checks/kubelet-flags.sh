@@ -1,5 +1,6 @@
-# words FILE...: splits kubelet environment files into $all, one word per line. arguments PID: same for a process. flag NAME: sets
-# $v to the last value of that flag in $all.
+# words FILE...: splits kubelet environment files into $all, one word per line.
+# arguments PID: same for a process.
+# flag NAME: sets $v to the last value of that flag in $all.
 words() {
   all=$NL
   for file; do
@@ -21,11 +22,13 @@ arguments() {
 }
 flag() {
   edge="[$NL=]"
-  case $all in *$edge--"$1"$edge*)
+  case $all in
+  *$edge--"$1"$edge*)
     v=${all##*$edge--"$1"$edge}
     v=${v%%"$NL"*}
     ;;
-  *) v= ;; esac
+  *) v= ;;
+  esac
   case $v in -*) v= ;; esac
   [ -n "$v" ]
 }

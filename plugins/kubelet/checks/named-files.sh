@@ -6,9 +6,15 @@ words "$ROOT"{path.kubelet-flags} "$ROOT"/etc/default/kubelet "$ROOT"/etc/syscon
 look() {
   p=${2#unix://}
   case $p in /*) ;; *) return ;; esac
-  if [ -S "$ROOT$p" ]; then echo "$1 socket $p"; elif [ -e "$ROOT$p" ]; then
+  if [ -S "$ROOT$p" ]; then
+    echo "$1 socket $p"
+  elif [ -e "$ROOT$p" ]; then
     echo "$1 present $p"
-  elif [ -d "$ROOT${p%/*}" ] && [ ! -x "$ROOT${p%/*}" ]; then echo "$1 hidden $p"; else echo "$1 missing $p"; fi
+  elif [ -d "$ROOT${p%/*}" ] && [ ! -x "$ROOT${p%/*}" ]; then
+    echo "$1 hidden $p"
+  else
+    echo "$1 missing $p"
+  fi
 }
 flag resolv-conf || setting v resolvConf: "$c"
 look resolvConf "$v"

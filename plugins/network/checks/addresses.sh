@@ -33,7 +33,8 @@ tell() {
     ;;
   esac
 }
-rows tell "$(grep -s -H . "$ROOT"/proc/sys/net/ipv4/conf/*/rp_filter "$ROOT/proc/sys/net/netfilter/nf_conntrack_count" "$ROOT/proc/sys/net/netfilter/nf_conntrack_max")"
+rows tell "$(grep -s -H . "$ROOT"/proc/sys/net/ipv4/conf/*/rp_filter "$ROOT/proc/sys/net/netfilter/nf_conntrack_count" \
+  "$ROOT/proc/sys/net/netfilter/nf_conntrack_max")"
 number c x
 [ "$x" -gt 0 ] && printf 'conntrack-percent %s\n' "$((c * 100 / x))"
 section advertised

@@ -24,7 +24,8 @@ for f in "$h" "$ROOT"/etc/haproxy/conf.d/*.cfg; do
     server | server-template) n=$((n + 1)) ;;
     bind)
       echo "balancer-bind $x"
-      case $x in [1-9]*.*:*)
+      case $x in
+      [1-9]*.*:*)
         here "${x%:*}"
         echo "balancer-bind-address ${x%:*} $where"
         ;;
@@ -41,13 +42,24 @@ tell() {
     here "$2"
     echo "vip $2 $where"
     ;;
-  vip-interface) [ -e "$ROOT/sys/class/net/$2" ] && echo "vip-interface $2 present" || echo "vip-interface $2 missing" ;;
+  vip-interface)
+    [ -e "$ROOT/sys/class/net/$2" ] && echo "vip-interface $2 present" || echo "vip-interface $2 missing"
+    ;;
   esac
 }
-[ ! -r "$v" ] || rows tell "$(awk '$1 == "interface" && !told[$2]++ {print "vip-interface", $2} /virtual_ipaddress[ \t]*\{/ {on = 1; next} /\}/ {on = 0}
+[ ! -r "$v" ] || rows tell "$(awk '
+  $1 == "interface" && !told[$2]++ {print "vip-interface", $2}
+  /virtual_ipaddress[ \t]*\{/ {on = 1; next}
+  /\}/ {on = 0}
   on && $1 ~ /^[0-9]/ {split($1, p, "/"); if (!told[p[1]]++) print "vip", p[1]}' "$v")"
 set -- "$m"/kube-vip*.yaml
-[ ! -r "$1" ] || rows tell "$(awk '/name: *(vip_interface|address)[ \t]*$/ {n = ($NF == "address") ? "vip" : "vip-interface"; getline; gsub(/"/, ""); if ($1 == "value:") print n, $2}' "$@")"
+[ ! -r "$1" ] || rows tell "$(awk '
+  /name: *(vip_interface|address)[ \t]*$/ {
+    n = ($NF == "address") ? "vip" : "vip-interface"
+    getline
+    gsub(/"/, "")
+    if ($1 == "value:") print n, $2
+  }' "$@")"
 section settings
 x=
 read -r x 2>/dev/null <"$ROOT/proc/sys/net/ipv4/ip_nonlocal_bind"

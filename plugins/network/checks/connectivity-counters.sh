@@ -1,6 +1,8 @@
 # The policy chains of a controller that is no longer installed are leftover firewall rules.
 controller=''
-for path in /var/log/pods/*_kube-router* /var/log/pods/*_weave-net* /var/lib/rancher/k3s; do [ -e "$path" ] && controller=yes; done
+for path in /var/log/pods/*_kube-router* /var/log/pods/*_weave-net* /var/lib/rancher/k3s; do
+  [ -e "$path" ] && controller=yes
+done
 runs kube-router && controller=yes
 # Every rule that has dropped a packet.
 rule_counters() {
@@ -27,28 +29,45 @@ rule_counters() {
       split(substr($0, RSTART), word, " "); sub(/ packets [0-9]+ bytes [0-9]+/, ""); $1 = $1; rule(word[2], $0)
     }'
 }
-# Packets that a qdisc drops or holds back, and those that a filter sends elsewhere. Shapers and sandboxes redirect on purpose.
+# Packets that a qdisc drops or holds back, and those that a filter sends elsewhere.
+# Shapers and sandboxes redirect on purpose.
 queue_counters() {
   queues=$(inside tc -s qdisc)
   printf '%s\n' "$queues" | awk '
-    $1 == "qdisc" { $1 = $1; link = $5; sub(/ (refcnt [0-9]+|--+)/, ""); sub(/ direct_packets_stat [0-9]+/, ""); text = $0 }
+    $1 == "qdisc" {
+      $1 = $1
+      link = $5
+      sub(/ (refcnt [0-9]+|--+)/, "")
+      sub(/ direct_packets_stat [0-9]+/, "")
+      text = $0
+    }
     $1 == "Sent" { dropped = $7 + 0 }
     $1 == "backlog" && dropped + $3 > 0 { print dropped + $3, "tc", link, text }'
-  printf '%s\n' "$queues" | awk '$2 ~ /^(ingress|clsact)$/ { print $5, "ingress" } $2 == "clsact" { print $5, "egress" } $2 ~ /^(htb|prio)$/ { print $5, "root" }' |
+  printf '%s\n' "$queues" | awk '
+    $2 ~ /^(ingress|clsact)$/ { print $5, "ingress" }
+    $2 == "clsact" { print $5, "egress" }
+    $2 ~ /^(htb|prio)$/ { print $5, "root" }' |
     head -n 24 | while read -r link side; do
     inside tc -s filter show dev "$link" "$side" | awk -v link="$link" -v side="$side" '
-        $1 == "action" { text = match($0, /mirred \(.* Redirect [^)]*\)/) && !/device (ifb|bwp|tap)/ ? substr($0, RSTART, RLENGTH) : "" }
+        $1 == "action" {
+          text = match($0, /mirred \(.* Redirect [^)]*\)/) && !/device (ifb|bwp|tap)/ ? substr($0, RSTART, RLENGTH) : ""
+        }
         $1 == "Sent" && text != "" { print $4, "tc", link, "filter dev", link, side, text; text = "" }'
   done
 }
 kernel_counters() {
   inside grep -hs . /proc/net/dev /proc/net/snmp /proc/net/snmp6 /proc/net/netstat /proc/net/xfrm_stat | awk '
     function kernel(name, value) {
-      if (value > 0 && name ~ /InEchos|ReversePath|CsumErrors|InHdrErrors|(Frag|Reasm)Fails|RcvbufErrors|ListenDrops/) print value, "kernel", name
+      if (value > 0 && name ~ /InEchos|ReversePath|CsumErrors|InHdrErrors|(Frag|Reasm)Fails|RcvbufErrors|ListenDrops/)
+        print value, "kernel", name
     }
     match($1, /^Xfrm(In|Out)/) { if ($2 > 0) print $2, "kernel", substr($1, 1, RLENGTH); next }
     NF == 2 { kernel($1, $2); next }
-    /^[A-Z][A-Za-z]*: / { sub(/:/, ""); for (i = 2; i <= NF; i++) if ($i ~ /^[A-Z]/) names[i] = $1 $i; else kernel(names[i], $i); next }
+    /^[A-Z][A-Za-z]*: / {
+      sub(/:/, "")
+      for (i = 2; i <= NF; i++) if ($i ~ /^[A-Z]/) names[i] = $1 $i; else kernel(names[i], $i)
+      next
+    }
     sub(/:/, " ") { print $3, "rx", $1; print $11, "tx", $1 }'
 }
 # counters READING: prints "READING VALUE [pod PID] NAME".

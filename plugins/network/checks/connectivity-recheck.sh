@@ -27,11 +27,18 @@ printf '%s\n' "$saved_rules" "$legacy_rules" | awk '
   # Each rule of a policy sets a mark, which is followed by a DROP if the rule denies.
   / -j MARK / { rules[$2]++; specific[$2] += / (-[psd]|--match-set) / }
   $NF == "DROP" { denials[$2]++ }
-  match($0, /"Policy [^ ]+ (in|e)gress"/) { split(substr($0, RSTART), word, " "); sub(/knp\.default\./, "", word[2]); sub(/^default\./, "", word[2]); name[$2] = word[2] }
+  match($0, /"Policy [^ ]+ (in|e)gress"/) {
+    split(substr($0, RSTART), word, " ")
+    sub(/knp\.default\./, "", word[2])
+    sub(/^default\./, "", word[2])
+    name[$2] = word[2]
+  }
   $NF ~ /^cali-[pg][io]-/ { calls[$2] = calls[$2] " " $NF }
   END {
     for (chain in chains) if (policies(chain, 0) != "") print "policies", chain policies(chain, 0)
-    for (chain in name) if (rules[chain] && rules[chain] == denials[chain] && rules[chain] == specific[chain]) print "denylist", name[chain], "yes"
+    for (chain in name)
+      if (rules[chain] && rules[chain] == denials[chain] && rules[chain] == specific[chain])
+        print "denylist", name[chain], "yes"
   }'
 # A Service may have been deleted, scaled or rolled out during the tests.
 [ -n "$listed" ] || exit 0

@@ -1,4 +1,5 @@
-# Gordian sets TESTS (METHOD,SOURCE,TARGET,PORT or SIZE,PID,COUNT,NAME ...), ROUTES (SOURCE,TARGET[,PID] ...) and WAIT (seconds).
+# Gordian sets TESTS (METHOD,SOURCE,TARGET,PORT or SIZE,PID,COUNT,NAME ...), ROUTES (SOURCE,TARGET[,PID] ...) and
+# WAIT (seconds).
 [ -n "${TESTS-}" ] || na no-tests
 number WAIT PACE
 limit=$((WAIT * PACE))
@@ -16,12 +17,15 @@ icmp() {
 }
 # PROTOCOL PORT [QUERY [records]]
 socket() {
-  for tool in bash timeout dd od; do have "$tool" || {
-    echo "missing=$tool"
-    return
-  }; done
+  for tool in bash timeout dd od; do
+    have "$tool" || {
+      echo "missing=$tool"
+      return
+    }
+  done
   # dd joins the query into one datagram: bash flushes at each byte 10, which is the length of "kubernetes".
-  # A lost SYN is sent again after 1 s, and a Service may then choose another endpoint, so a connection that late does not count (bash 5).
+  # A lost SYN is sent again after 1 s, and a Service may then choose another endpoint, so a connection that late does
+  # not count (bash 5).
   # shellcheck disable=SC2016 # expanded by bash
   nsenter -t "$pid" -n timeout "$limit" bash -c '
     attempt() {
@@ -29,27 +33,39 @@ socket() {
       exec 3<>"/dev/$1/$2/$3" || return
       [ -n "$5" ] || { (( ${EPOCHREALTIME/[.,]/} - begun > 900000 * $7 )) || echo connected; return; }
       printf "$5" | dd ibs=512 obs=512 >&3 2>/dev/null
-      if [ -n "$6" ]; then echo "$1" $(dd bs=512 count=1 <&3 | od -An -tu1 -v); else echo "$1" $(od -An -tu1 -N10 <&3); fi
+      if [ -n "$6" ]; then
+        echo "$1" $(dd bs=512 count=1 <&3 | od -An -tu1 -v)
+      else
+        echo "$1" $(od -An -tu1 -N10 <&3)
+      fi
     }
     started=
     while [ "${#started}" -lt "$4" ]; do started=x$started; attempt "$@" & done
     echo sent
     wait' gordian "$1" "$target" "$2" "$count" "${3-}" "${4-}" "$PACE" 2>&1 | awk '
-    $0 == "sent" { print }
-    $0 == "connected" { print "ok" }
-    /^(udp|tcp) / && NF >= 11 { at = $1 == "udp" ? 5 : 7; code = $at % 16; print code ? "rcode=" code : $(at + 3) + $(at + 4) ? "ok" : "ok empty" }
-    # An A record: type, class, TTL, length and address.
-    match($0, / 0 1 0 1 [0-9]+ [0-9]+ [0-9]+ [0-9]+ 0 4 /) && split(substr($0, RSTART + RLENGTH), byte, " ") > 3 { print "address=" byte[1] "." byte[2] "." byte[3] "." byte[4] }
-    /(connect|od|dd): .*refused/ { print "refused" }
-    /(connect|od|dd): .*(unreachable|No route|denied|not permitted|Invalid)/ { print "unreachable" }'
+      $0 == "sent" { print }
+      $0 == "connected" { print "ok" }
+      /^(udp|tcp) / && NF >= 11 {
+        at = $1 == "udp" ? 5 : 7
+        code = $at % 16
+        print code ? "rcode=" code : $(at + 3) + $(at + 4) ? "ok" : "ok empty"
+      }
+      # An A record: type, class, TTL, length and address.
+      match($0, / 0 1 0 1 [0-9]+ [0-9]+ [0-9]+ [0-9]+ 0 4 /) && split(substr($0, RSTART + RLENGTH), byte, " ") > 3 {
+        print "address=" byte[1] "." byte[2] "." byte[3] "." byte[4]
+      }
+      /(connect|od|dd): .*refused/ { print "refused" }
+      /(connect|od|dd): .*(unreachable|No route|denied|not permitted|Invalid)/ { print "unreachable" }'
 }
 # A DNS query (RFC 1035, section 4) as a printf format: A for a name, NS for the root.
 query() {
   awk -v transport="$1" -v name="$2" 'BEGIN {
     labels = split(name, label, "."); size = 17
-    for (i = 1; i <= labels; i++) if (label[i] != "") { text = text sprintf("\\x%02x%s", length(label[i]), label[i]); size += length(label[i]) + 1 }
+    for (i = 1; i <= labels; i++)
+      if (label[i] != "") { text = text sprintf("\\x%02x%s", length(label[i]), label[i]); size += length(label[i]) + 1 }
     if (transport == "tcp") printf "\\x00\\x%02x", size
-    printf "GD\\x01\\x00\\x00\\x01\\x00\\x00\\x00\\x00\\x00\\x00%s\\x00\\x00\\x0%d\\x00\\x01", text, text == "" ? 2 : 1 }'
+    printf "GD\\x01\\x00\\x00\\x01\\x00\\x00\\x00\\x00\\x00\\x00%s\\x00\\x00\\x0%d\\x00\\x01", text,
+      text == "" ? 2 : 1 }'
 }
 # Not inline in send: without a parenthesis before each pattern, old versions of bash can misread a case inside $(...).
 answers_to() {
@@ -68,7 +84,9 @@ answers_to() {
       limit=$PACE
       icmp
     )
-    case $first in *ok*) echo "$first" ;; *)
+    case $first in
+    *ok*) echo "$first" ;;
+    *)
       limit=$PACE
       socket tcp "$4"
       ;;
@@ -91,7 +109,9 @@ lookup() {
     return
   fi
   route=$(ip -o route get fibmatch "$2" 2>&1)
-  case $route in RTNETLINK*) route="$route; $(ip -o route show table all match "$2" | grep -E '^(blackhole|unreachable|prohibit)')" ;; esac
+  case $route in
+  RTNETLINK*) route="$route; $(ip -o route show table all match "$2" | grep -E '^(blackhole|unreachable|prohibit)')" ;;
+  esac
   printf 'route %s %s\n' "$2" "${route%%"$NL"*}"
 }
 set -f

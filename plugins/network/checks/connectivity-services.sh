@@ -1,10 +1,15 @@
-# Lists the application Services that may be tested: "service NAMESPACE/NAME ADDRESS PORT BACKEND...". Only web ports qualify, where an
-# empty connection is as harmless as a tcpSocket probe. MySQL, for one, blocks a client after too many.
+# Lists the application Services that may be tested: "service NAMESPACE/NAME ADDRESS PORT BACKEND...".
+# Only web ports qualify, where an empty connection is as harmless as a tcpSocket probe.
+# MySQL, for one, blocks a client after too many.
 printf '%s\n' "$saved_rules" | awk '
   function after(word,    i) { for (i = 3; i < NF; i++) if ($i == word) return $(i + 1) }
   /^:(cali-p[io]-|KUBE-POD-FW-|WEAVE-NPC)/ && !policies++ { print "policy-engine active yes" }
-  /^-A KUBE-SERVICES -d .* -p tcp .* cluster IP" .* -j KUBE-SVC-/ && !/"default\/kubernetes:|metric/ && split(after("--comment"), name, /[":]/) {
-    if (after("--dport") ~ /^(80|443|8080|8443)$/ || name[3] ~ /^(http|web|grpc)/) { sub("/.*", "", $4); services[$NF] = name[2] " " $4 " " after("--dport") }
+  /^-A KUBE-SERVICES -d .* -p tcp .* cluster IP" .* -j KUBE-SVC-/ && !/"default\/kubernetes:|metric/ &&
+      split(after("--comment"), name, /[":]/) {
+    if (after("--dport") ~ /^(80|443|8080|8443)$/ || name[3] ~ /^(http|web|grpc)/) {
+      sub("/.*", "", $4)
+      services[$NF] = name[2] " " $4 " " after("--dport")
+    }
   }
   /^-A KUBE-SVC-.* -j KUBE-SEP-/ { chains[$2] = chains[$2] " " $NF }
   /^-A KUBE-SEP-.* -j DNAT / { backend[$2] = after("--to-destination") }

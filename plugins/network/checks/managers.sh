@@ -1,8 +1,12 @@
 links='(cali|flannel|vxlan[.]calico|cilium_|lxc|cni0|tunl0|kube-ipvs0)'
 section networkd
-have networkctl && [ "$(systemctl is-active systemd-networkd.service 2>/dev/null)" = active ] && networkctl list --no-legend --no-pager 2>/dev/null | awk '{print "networkd", $2, $NF}' | grep -E "^networkd $links" | head -n 12
+have networkctl && [ "$(systemctl is-active systemd-networkd.service 2>/dev/null)" = active ] &&
+  networkctl list --no-legend --no-pager 2>/dev/null | awk '{print "networkd", $2, $NF}' |
+  grep -E "^networkd $links" | head -n 12
 section network-manager
-have nmcli && [ "$(systemctl is-active NetworkManager.service 2>/dev/null)" = active ] && nmcli -t -f DEVICE,STATE device 2>/dev/null | tr ':' ' ' | grep -E "^$links" | sed 's/^/network-manager /' | head -n 12
+have nmcli && [ "$(systemctl is-active NetworkManager.service 2>/dev/null)" = active ] &&
+  nmcli -t -f DEVICE,STATE device 2>/dev/null | tr ':' ' ' | grep -E "^$links" |
+  sed 's/^/network-manager /' | head -n 12
 section pod-links
 n=0
 for f in "$ROOT"/proc/sys/net/ipv4/conf/lxc*/rp_filter "$ROOT"/proc/sys/net/ipv4/conf/cilium_*/rp_filter; do
@@ -15,7 +19,10 @@ section ranges
 setting r --cluster-cidr= "$ROOT{path.manifests}/kube-controller-manager.yaml" && echo "pod-range $r"
 setting r --service-cluster-ip-range= "$ROOT{path.manifests}/kube-apiserver.yaml" && echo "service-range $r"
 hosts_own() {
-  case $2 in cali* | flannel* | vxlan* | cilium* | lxc* | cni* | cbr* | tunl* | wireguard.cali* | antrea* | ovn* | kube-* | dummy* | docker* | br-* | veth* | weave* | nodelocaldns* | podman* | virbr*) return ;; esac
+  case $2 in
+  cali* | flannel* | vxlan* | cilium* | lxc* | cni* | cbr* | tunl* | wireguard.cali* | antrea* | ovn* | kube-* | \
+    dummy* | docker* | br-* | veth* | weave* | nodelocaldns* | podman* | virbr*) return ;;
+  esac
   case "$3 $ROW" in 'inet '*' scope global'*) echo "host-address $4 $2" ;; esac
 }
 have ip && recall own ip -o addr show && rows hosts_own "$own"

@@ -1,11 +1,13 @@
 server() {
   setting v server: "$1"
-  case $v in https://*)
+  case $v in
+  https://*)
     v=${v#*//}
     v=${v%%/*}
     v=${v##*@}
     ;;
-  *) v= ;; esac
+  *) v= ;;
+  esac
 }
 show "$ROOT/etc/hosts" "$ROOT/etc/resolv.conf" "$ROOT/run/systemd/resolve/resolv.conf" "$ROOT/etc/nsswitch.conf"
 section lookups
@@ -36,7 +38,8 @@ if [ -n "$a" ] && have ip; then
   recall own ip -o addr show
   case "$a $own" in 127.* | *" $a/"*) echo "own-name $a here" ;; *) echo "own-name $a elsewhere" ;; esac
 fi
-case "$s" in *[a-zA-Z]*)
+case "$s" in
+*[a-zA-Z]*)
   lookup "$s"
   echo "server-name $s"
   ;;

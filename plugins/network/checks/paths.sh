@@ -32,7 +32,9 @@ for d in "$ROOT"/sys/class/net/*; do
   [ "$r" -gt 100000 ] && echo "receive-errors $n $((e * 1000000 / r))"
 done
 echo "unbridged $u of $v"
-[ -d "$ROOT/proc/net/bonding" ] && cat "$ROOT"/proc/net/bonding/* 2>/dev/null | awk '/^Slave Interface:/ {s = $3} /^MII Status:/ && s != "" {print "bond-member", s, $3; s = ""}'
+[ -d "$ROOT/proc/net/bonding" ] &&
+  cat "$ROOT"/proc/net/bonding/* 2>/dev/null |
+  awk '/^Slave Interface:/ {s = $3} /^MII Status:/ && s != "" {print "bond-member", s, $3; s = ""}'
 x='' off=0 settings=
 note() {
   value=${ROW##*:}
@@ -42,13 +44,15 @@ note() {
   */gc_thresh3:*) x=$value ;;
   */ip_local_port_range:*) settings="${settings}local-ports ${value%%[[:blank:]]*}$NL" ;;
   */ip_local_reserved_ports:*) settings="${settings}reserved-ports $value$NL" ;;
-  cni0/*:0 | cbr0/*:0 | kube-bridge/*:0 | flannel.*:0 | vxlan.calico/*:0 | tunl0/*:0 | cilium_*:0 | cali*:0 | lxc*:0 | weave/*:0)
+  cni0/*:0 | cbr0/*:0 | kube-bridge/*:0 | flannel.*:0 | vxlan.calico/*:0 | tunl0/*:0 | cilium_*:0 | \
+    cali*:0 | lxc*:0 | weave/*:0)
     off=$((off + 1))
     [ "$off" -gt 20 ] || settings="${settings}forwarding-off $n 0$NL"
     ;;
   esac
 }
-rows note "$(cd "$ROOT/proc/sys/net/ipv4" 2>/dev/null && grep -s -H . neigh/default/gc_thresh3 conf/*/forwarding ./ip_local_port_range ./ip_local_reserved_ports)"
+rows note "$(cd "$ROOT/proc/sys/net/ipv4" 2>/dev/null &&
+  grep -s -H . neigh/default/gc_thresh3 conf/*/forwarding ./ip_local_port_range ./ip_local_reserved_ports)"
 section neighbors
 if have ip; then
   count() { n=$((n + 1)); }
@@ -60,15 +64,21 @@ if have ip; then
   for d in flannel.1 vxlan.calico; do
     [ -e "$ROOT/sys/class/net/$d" ] || continue
     [ "$(ip -4 route show dev "$d" 2>/dev/null | grep -c ' via ')" -gt 0 ] || continue
-    [ "$(ip -4 neigh show dev "$d" 2>/dev/null | grep -c PERMANENT)" -gt 0 ] && echo "overlay-neighbors $d some" || echo "overlay-neighbors $d none"
+    [ "$(ip -4 neigh show dev "$d" 2>/dev/null | grep -c PERMANENT)" -gt 0 ] && echo "overlay-neighbors $d some" ||
+      echo "overlay-neighbors $d none"
     have bridge || continue
-    [ "$(bridge fdb show dev "$d" 2>/dev/null | grep -c ' dst ')" -gt 0 ] && echo "overlay-forwarding $d some" || echo "overlay-forwarding $d none"
+    [ "$(bridge fdb show dev "$d" 2>/dev/null | grep -c ' dst ')" -gt 0 ] && echo "overlay-forwarding $d some" ||
+      echo "overlay-forwarding $d none"
   done
 fi
 section settings
 printf %s "$settings"
 section ipvs
-if [ -r "$ROOT/proc/net/ip_vs" ]; then echo "ipvs-services $(grep -c -E '^(TCP|UDP|SCTP|FWM)' "$ROOT/proc/net/ip_vs")"; else echo 'ipvs-services 0'; fi
+if [ -r "$ROOT/proc/net/ip_vs" ]; then
+  echo "ipvs-services $(grep -c -E '^(TCP|UDP|SCTP|FWM)' "$ROOT/proc/net/ip_vs")"
+else
+  echo 'ipvs-services 0'
+fi
 [ -e "$ROOT/sys/class/net/kube-ipvs0" ] && echo 'ipvs-link present' || echo 'ipvs-link absent'
 # Settings persisted since the kubelet's first start.
 for f in "$ROOT"/etc/sysctl.d/*.conf; do

@@ -1,7 +1,10 @@
 # Service rules can number in the tens of thousands, so only a summary of them leaves the node.
 rules() {
   exec awk -v flows="$ROOT/proc/net/nf_conntrack" '
-    /-A KUBE-SERVICES .* cluster IP/ { portals++; if (/ -d [0-9.]+\/32 -p udp /) { udp["dst=" substr($5, 1, length($5) - 3), "dport=" $(NF - 2)]; tracked = 1 } }
+    /-A KUBE-SERVICES .* cluster IP/ {
+      portals++
+      if (/ -d [0-9.]+\/32 -p udp /) { udp["dst=" substr($5, 1, length($5) - 3), "dport=" $(NF - 2)]; tracked = 1 }
+    }
     /-A KUBE-SEP-.* --to-destination / { backend[$NF]; if (/"kube-system\/kube-dns:dns"/) dns = dns " " $NF }
     /-A KUBE-(SVC|SEP|FW|EXT|XLB|SERVICES|NODEPORTS)[- ]/ { n++; next }
     /^#/ && !/incompatible/ { next }
@@ -13,7 +16,10 @@ rules() {
       # An unanswered flow expires after 30 s, so one with 25 s left is still in use.
       while (tracked && ++seen < 20000 && (getline < flows) > 0) {
         gsub(/ (packets|bytes)=[0-9]+/, ""); to = substr($11, 5) ":" substr($13, 7)
-        if ($3 == "udp" && $5 >= 25 && $10 == "[UNREPLIED]" && ($7, $9) in udp && !(to in backend)) { print "# stale-flow", substr($7, 5), to; break }
+        if ($3 == "udp" && $5 >= 25 && $10 == "[UNREPLIED]" && ($7, $9) in udp && !(to in backend)) {
+          print "# stale-flow", substr($7, 5), to
+          break
+        }
       }
     }'
 }

@@ -12,7 +12,12 @@ have firewall-cmd && [ "$(systemctl is-active firewalld.service 2>/dev/null)" = 
 }
 if [ -r "$ROOT/etc/ufw/ufw.conf" ]; then
   section ufw
-  if iptables-save -t filter 2>/dev/null | grep -q '^:ufw-user-input '; then echo 'Status: active'; else echo 'Status: inactive'; fi
-  grep -E '^(ENABLED|DEFAULT_[A-Z]+_POLICY)=' "$ROOT/etc/ufw/ufw.conf" "$ROOT/etc/default/ufw" 2>/dev/null | sed 's/^[^:]*://'
+  if iptables-save -t filter 2>/dev/null | grep -q '^:ufw-user-input '; then
+    echo 'Status: active'
+  else
+    echo 'Status: inactive'
+  fi
+  grep -E '^(ENABLED|DEFAULT_[A-Z]+_POLICY)=' "$ROOT/etc/ufw/ufw.conf" "$ROOT/etc/default/ufw" 2>/dev/null |
+    sed 's/^[^:]*://'
 fi
 :

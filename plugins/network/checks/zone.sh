@@ -8,7 +8,9 @@ t=$(firewall-cmd --info-zone="$z" 2>/dev/null | sed -n 's/^  target: *//p')
 echo "zone $z target $t"
 set -f
 p=$(firewall-cmd --zone="$z" --list-ports 2>/dev/null)
-for s in $(firewall-cmd --zone="$z" --list-services 2>/dev/null); do p="$p $(firewall-cmd --info-service="$s" 2>/dev/null | sed -n 's/^  ports: *//p')"; done
+for s in $(firewall-cmd --zone="$z" --list-services 2>/dev/null); do
+  p="$p $(firewall-cmd --info-service="$s" 2>/dev/null | sed -n 's/^  ports: *//p')"
+done
 r=$(
   firewall-cmd --zone="$z" --list-rich-rules 2>/dev/null
   firewall-cmd --zone="$z" --list-sources 2>/dev/null

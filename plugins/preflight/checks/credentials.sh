@@ -2,7 +2,8 @@
 {use:changed-files}
 # An edited kubeconfig must name a user that the API server accepts. All three components list Services.
 kubeconfig_row() {
-  error=$(kubectl --cache-dir=/dev/null --kubeconfig "$2" --request-timeout=3s get --raw '/api/v1/services?limit=1' 2>&1 >/dev/null) || case $error in
+  error=$(kubectl --cache-dir=/dev/null --kubeconfig "$2" --request-timeout=3s \
+    get --raw '/api/v1/services?limit=1' 2>&1 >/dev/null) || case $error in
   *'cannot list'*) echo "cannot-start $2 (Forbidden)" ;;
   *'must be logged in'*) echo "cannot-start $2 (Unauthorized)" ;;
   *x509:*) echo "cannot-start $2 (x509)" ;;

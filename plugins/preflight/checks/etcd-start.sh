@@ -4,7 +4,8 @@ set --
 for file in "$ROOT"{path.manifests}/* "$ROOT"{path.kubernetes}/gordian-stopped/*; do
   ! grep -qsE "(component|name)\"?: *[\"']?etcd([\"', ]|\$)" "$file" || set -- "$@" "$file"
 done
-for file in {path.etcd-settings} /etc/etcd/etcd.conf /etc/default/etcd /etc/systemd/system/etcd.service /etc/systemd/system/etcd.service.d/*.conf; do
+for file in {path.etcd-settings} /etc/etcd/etcd.conf /etc/default/etcd /etc/systemd/system/etcd.service \
+  /etc/systemd/system/etcd.service.d/*.conf; do
   [ ! -f "$ROOT$file" ] || set -- "$@" "$ROOT$file"
 done
 # shellcheck disable=SC2013 # paths without blanks
@@ -28,12 +29,18 @@ for directory in $directories; do [ ! -d "$ROOT$directory/member/wal" ] || echo 
   # An encrypted disk is often mounted by hand or on demand.
   awk '!/^[ \t]*#/ && $4 ~ /noauto/ { print "saved", $2, $3 }' "$ROOT/etc/fstab"
   sed -n 's/^Where=/saved /p' "$ROOT"/etc/systemd/system/*.mount
-  for point in $(awk '$2 ~ /^\// && !/^[ \t]*#/ { print $2 }' "$ROOT/etc/fstab"); do [ ! -h "$point" ] || echo "saved $(readlink -m "$point")"; done
+  for point in $(awk '$2 ~ /^\// && !/^[ \t]*#/ { print $2 }' "$ROOT/etc/fstab"); do
+    [ ! -h "$point" ] || echo "saved $(readlink -m "$point")"
+  done
   for directory in $directories; do
     directory=$(readlink -m "$directory/member")
     echo "needed $directory"
     # The source of a bind mount may itself be an empty mount point.
-    awk -v path="$directory" '!/^[ \t]*#/ && $4 ~ /bind/ { sub(/\/$/, "", $2); if (index(path, $2 "/") == 1) print "needed", $1 }' "$ROOT/etc/fstab"
+    awk -v path="$directory" '
+      !/^[ \t]*#/ && $4 ~ /bind/ {
+        sub(/\/$/, "", $2)
+        if (index(path, $2 "/") == 1) print "needed", $1
+      }' "$ROOT/etc/fstab"
   done
 } 2>/dev/null | compare_mounts "$ROOT/proc/self/mountinfo"
 echo 'done'

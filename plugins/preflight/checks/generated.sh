@@ -9,7 +9,10 @@ for name in kube-apiserver kube-controller-manager kube-scheduler; do
   case $changes in *"--- "/*"/$name.yaml"*) ;; *) continue ;; esac
   show "$ROOT{path.manifests}/$name.yaml"
   section generated
-  printf '%s\n' "$changes" | awk -v name="$name.yaml" '$1 == "---" { wanted = index($0, name) } wanted && /^[ +]/ && !/^\+\+\+/ { print substr($0, 2) }'
+  printf '%s\n' "$changes" |
+    awk -v name="$name.yaml" '
+      $1 == "---" { wanted = index($0, name) }
+      wanted && /^[ +]/ && !/^\+\+\+/ { print substr($0, 2) }'
 done
 section status
 echo 'done'

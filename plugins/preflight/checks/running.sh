@@ -1,7 +1,9 @@
 # It also verifies a rollback, where the helpers of probes are not defined.
 ask() { curl -qsfgk --noproxy '*' --max-time 4 "$@" 2>/dev/null; }
 value() { sed -n "s/^[ \"'-]*$1=//p" "$2" 2>/dev/null | tr -d "\"'" | cut -d , -f 1 | tail -n 1; }
-for unit in containerd crio docker haproxy keepalived; do ! systemctl -q is-active "$unit" 2>/dev/null || echo "up $unit"; done
+for unit in containerd crio docker haproxy keepalived; do
+  ! systemctl -q is-active "$unit" 2>/dev/null || echo "up $unit"
+done
 # A kubelet in a restart loop is active for a few seconds at a time.
 is_settled() {
   systemctl show -p ActiveState,ActiveEnterTimestampMonotonic {unit.kubelet} 2>/dev/null | awk -F '[= ]' '
@@ -11,10 +13,12 @@ is_settled() {
 if ask http://127.0.0.1:10248/healthz >/dev/null || is_settled; then echo 'up kubelet'; fi
 
 # Any process can use the name, so require the cgroup of a static pod or of the service.
-for pid in $(pgrep -x etcd); do ! grep -qsE 'pod[0-9a-f]{32}|/etcd\.service' "/proc/$pid/cgroup" || {
-  echo 'up etcd'
-  break
-}; done
+for pid in $(pgrep -x etcd); do
+  ! grep -qsE 'pod[0-9a-f]{32}|/etcd\.service' "/proc/$pid/cgroup" || {
+    echo 'up etcd'
+    break
+  }
+done
 url=$(value listen-metrics-urls {path.manifests}/etcd.yaml)
 # shellcheck disable=SC2043 # these paths can be globs
 {
@@ -24,11 +28,13 @@ url=$(value listen-metrics-urls {path.manifests}/etcd.yaml)
 { ask "${url:-http://127.0.0.1:2381}/metrics" || ask --cert "$cert" --key "$key" https://127.0.0.1:2379/metrics; } |
   sed -n 's/^etcd_server_has_leader 1$/up etcd quorum/p'
 
-address=$(value bind-address {path.manifests}/kube-apiserver.yaml) port=$(value secure-port {path.manifests}/kube-apiserver.yaml)
+address=$(value bind-address {path.manifests}/kube-apiserver.yaml) \
+port=$(value secure-port {path.manifests}/kube-apiserver.yaml)
 case $address in '' | 0.0.0.0 | ::) address=127.0.0.1 ;; *:*) address="[$address]" ;; esac
 url=https://$address:${port:-{port.api}}/readyz
 # Without an API server, the other two do not get through a restart.
-if ask "$url" >/dev/null || ask --cert {path.apiserver-kubelet-client-cert} --key {path.apiserver-kubelet-client-key} "$url" >/dev/null; then
+if ask "$url" >/dev/null ||
+  ask --cert {path.apiserver-kubelet-client-cert} --key {path.apiserver-kubelet-client-key} "$url" >/dev/null; then
   echo 'up kube-apiserver'
   ! ask https://127.0.0.1:10257/healthz >/dev/null || echo 'up kube-controller-manager'
   ! ask https://127.0.0.1:10259/healthz >/dev/null || echo 'up kube-scheduler'

@@ -5,7 +5,9 @@ if [ -d "$ROOT{path.programs}" ] && [ -f "$ROOT{path.runtime-config}" ]; then
   exit 0
 fi
 found=
-for f in "$ROOT"/etc/containerd/config.toml "$ROOT"/etc/containerd/conf.d/*.toml "$ROOT"/etc/crio/crio.conf "$ROOT"/etc/crio/crio.conf.d/* "$ROOT"/etc/docker/daemon.json "$ROOT"/etc/crictl.yaml "$ROOT"/etc/systemd/system/containerd.service.d/*.conf; do
+for f in "$ROOT"/etc/containerd/config.toml "$ROOT"/etc/containerd/conf.d/*.toml "$ROOT"/etc/crio/crio.conf \
+  "$ROOT"/etc/crio/crio.conf.d/* "$ROOT"/etc/docker/daemon.json "$ROOT"/etc/crictl.yaml \
+  "$ROOT"/etc/systemd/system/containerd.service.d/*.conf; do
   [ -f "$f" ] && [ -r "$f" ] || continue
   found=1
   show "$f"

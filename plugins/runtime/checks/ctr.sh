@@ -4,18 +4,22 @@ section tasks
 ctr --connect-timeout 2s -n k8s.io tasks ls || incomplete failed tasks
 section containers
 printf '%s\n' "$all"
-# ctr reports one container per run. The CRI plugin's records cover all: it names a container NAME_POD_NAMESPACE_UID_ATTEMPT, a
-# sandbox the same without NAME, and writes a sandbox's hostname on creation. Fall back to ctr for anything not found there.
+# ctr reports one container per run. The CRI plugin's records cover all: it names a container
+# NAME_POD_NAMESPACE_UID_ATTEMPT, a sandbox the same without NAME, and writes a sandbox's hostname on creation.
+# Fall back to ctr for anything not found there.
 # https://github.com/containerd/containerd/blob/main/internal/cri/server/helpers.go (makeContainerName, makeSandboxName)
 kept=$ROOT{path.runtime-data}/io.containerd.grpc.v1.cri
-names=$(grep -a -o '"ID":"[0-9a-f]*","Name":"[A-Za-z0-9._-]*"' "$ROOT{path.runtime-data}/io.containerd.metadata.v1.bolt/meta.db" 2>/dev/null)
+names=$(grep -a -o '"ID":"[0-9a-f]*","Name":"[A-Za-z0-9._-]*"' \
+  "$ROOT{path.runtime-data}/io.containerd.metadata.v1.bolt/meta.db" 2>/dev/null)
 made=$(stat -c '%n %Y000000000' "$kept"/sandboxes/*/hostname 2>/dev/null)
 recorded() {
-  case $names in *"\"$1\",\"Name\":\""*)
+  case $names in
+  *"\"$1\",\"Name\":\""*)
     name=${names#*"\"$1\",\"Name\":\""}
     name=${name%%\"*}
     ;;
-  *) return 1 ;; esac
+  *) return 1 ;;
+  esac
   case $made in
   *"/$1/hostname "*) kind=sandbox pod=$name created=${made#*"/$1/hostname "} ;;
   *)
@@ -28,8 +32,8 @@ recorded() {
   [ -n "$created" ] || return 1
   section "$1"
   stamp created "${created%?????????}"
-  printf '    "%s": "%s",\n' io.cri-containerd.kind "$kind" io.kubernetes.pod.name "${pod%%_*}" io.kubernetes.pod.namespace "${space%%_*}" \
-    CreatedAt "$created" metadata-name "$name"
+  printf '    "%s": "%s",\n' io.cri-containerd.kind "$kind" io.kubernetes.pod.name "${pod%%_*}" \
+    io.kubernetes.pod.namespace "${space%%_*}" CreatedAt "$created" metadata-name "$name"
   [ "$kind" = sandbox ] || printf '    "%s": "%s",\n' io.kubernetes.container.name "${name%%_*}"
 }
 n=0 ids=
@@ -59,7 +63,9 @@ done | awk '
   /^[^ {}]/ { print; over = 0; next }
   /"Spec": / { over = 1 }
   over { next }
-  /"(io.cri-containerd.kind|io.kubernetes.(container.name|pod.name|pod.namespace|cri.sandbox-image-name)|CreatedAt|UpdatedAt)"/ { print }
+  /"(io.cri-containerd.kind|io.kubernetes.(container.name|pod.name|pod.namespace|cri.sandbox-image-name)|CreatedAt|UpdatedAt)"/ {
+    print
+  }
   /"value": "ey/ && match(text = decoded(substr($2, 2)), /"Name":"[A-Za-z0-9._-]*"/) {
     print "    \"metadata-name\": " substr(text, RSTART + 7, RLENGTH - 7)
   }'

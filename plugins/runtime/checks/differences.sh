@@ -2,7 +2,13 @@
 usual=$(containerd config default) || exit 1
 section {path.runtime-settings}
 while read -r line; do
-  case $line in '#'* | '['*) ;; *' = '*) case "$usual
-" in *"$line
-"*) ;; *) printf '%s\n' "$line" ;; esac ;; esac
+  case $line in
+  '#'* | '['*) ;;
+  *' = '*) case "$usual
+" in
+    *"$line
+"*) ;;
+    *) printf '%s\n' "$line" ;;
+    esac ;;
+  esac
 done <"$ROOT{path.runtime-settings}"

@@ -5,5 +5,6 @@ for id in $(cri ps -a -q --state Exited); do
   n=$((n + 1))
   [ $n -le 40 ] || break
   section "$id"
-  cri inspect -o json "$id" | sed '/^  "info": /,$d' | grep -E '^ *"(id|state|attempt|startedAt|finishedAt|exitCode|reason|message|io\.kubernetes\.(container\.name|pod\.name|pod\.namespace))": '
+  cri inspect -o json "$id" | sed '/^  "info": /,$d' |
+    grep -E '^ *"(id|state|attempt|startedAt|finishedAt|exitCode|reason|message|io\.kubernetes\.(container\.name|pod\.name|pod\.namespace))": '
 done

@@ -6,10 +6,14 @@ seen=$NL
 handler() {
   case $seen in *"$NL$ROW$NL"*) return ;; esac
   seen=$seen$ROW$NL
-  case $ROW in /*) [ -x "$ROOT$ROW" ] && s=present || s=missing ;; *) operand "$ROW" && have "$ROW" && s=present || s=missing ;; esac
+  case $ROW in
+  /*) [ -x "$ROOT$ROW" ] && s=present || s=missing ;;
+  *) operand "$ROW" && have "$ROW" && s=present || s=missing ;;
+  esac
   echo "handler-program $ROW $s"
 }
-rows handler "$(sed -n 's/^ *BinaryName *= *["'"'"']\([^"'"'"']*\)["'"'"'].*/\1/p' "$ROOT{path.runtime-config}" 2>/dev/null)"
+rows handler \
+  "$(sed -n 's/^ *BinaryName *= *["'"'"']\([^"'"'"']*\)["'"'"'].*/\1/p' "$ROOT{path.runtime-config}" 2>/dev/null)"
 section mirrors
 k=0
 for f in "$ROOT"/etc/containerd/certs.d/*/hosts.toml; do
@@ -17,7 +21,9 @@ for f in "$ROOT"/etc/containerd/certs.d/*/hosts.toml; do
   [ "$k" -lt 40 ] || incomplete limit hosts.toml || break
   k=$((k + 1))
   d=${f%/hosts.toml}
-  awk -v n="${d##*/}" '/^ *server *=/ {s = 1; if ($0 !~ /["'"'"']https?:\/\//) bad = 1} /^ *\[ *host\./ {s = 1; if ($0 !~ /["'"'"']https?:\/\//) bad = 1}
+  awk -v n="${d##*/}" '
+    /^ *server *=/ {s = 1; if ($0 !~ /["'"'"']https?:\/\//) bad = 1}
+    /^ *\[ *host\./ {s = 1; if ($0 !~ /["'"'"']https?:\/\//) bad = 1}
     END {print "mirror-file", n, bad ? "without-scheme" : s ? "usable" : "empty"}' "$f"
 done
 section left-overs

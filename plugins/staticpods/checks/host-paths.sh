@@ -10,7 +10,8 @@ look() {
 }
 set --
 for f in "$m"/*.yaml; do [ -f "$f" ] && [ -r "$f" ] && set -- "$@" "$f"; done
-rows look "$(awk 'function tell() { if (in_it && p != "" && !told[p, t, c]++) print p, (t == "" ? "-" : t), c; in_it = 0 }
+rows look "$(awk '
+  function tell() { if (in_it && p != "" && !told[p, t, c]++) print p, (t == "" ? "-" : t), c; in_it = 0 }
   FNR == 1 { tell(); c = FILENAME; sub(/.*\//, "", c); sub(/[.]yaml$/, "", c) }
   { gsub(/["\047\r]/, "") }
   /^ *(- )?hostPath: *$/ { tell(); in_it = 1; p = t = ""; next }

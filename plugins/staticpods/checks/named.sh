@@ -11,10 +11,15 @@ look() {
   fi
 }
 set --
-for c in etcd kube-apiserver kube-controller-manager kube-scheduler; do [ -f "$m/$c.yaml" ] && [ -r "$m/$c.yaml" ] && set -- "$@" "$m/$c.yaml"; done
+for c in etcd kube-apiserver kube-controller-manager kube-scheduler; do
+  [ -f "$m/$c.yaml" ] && [ -r "$m/$c.yaml" ] && set -- "$@" "$m/$c.yaml"
+done
 rows look "$(awk 'FNR == 1 { c = FILENAME; sub(/.*\//, "", c); sub(/[.]yaml$/, "", c) }
   sub(/^ *- ["\047]?--[a-z-]*=/, "") && /^\/etc\// { sub(/[,"\047].*/, ""); if (!told[c, $0]++) print "file", c, $0 }
-  sub(/^ *(- )?image: *["\047]?/, "") && !told[c]++ { sub(/["\047 ].*/, ""); if ($0 != "") print "image", c, $0 }' "$@")"
+  sub(/^ *(- )?image: *["\047]?/, "") && !told[c]++ {
+    sub(/["\047 ].*/, "")
+    if ($0 != "") print "image", c, $0
+  }' "$@")"
 host() {
   h=${1#*://}
   case ${h##*:} in *[!0-9]*) ;; *) h=${h%:*} ;; esac
@@ -35,6 +40,9 @@ done
 for u in $servers; do
   host "$u"
   [ "$h" = localhost ] && h=127.0.0.1
-  case ",$listen," in *",$u,"*) echo "etcd-server listed $u" ;; *) case $own in *"$h"*) [ "$u" = "https://localhost:2379" ] || echo "etcd-server other $u" ;; esac ;; esac
+  case ",$listen," in
+  *",$u,"*) echo "etcd-server listed $u" ;;
+  *) case $own in *"$h"*) [ "$u" = "https://localhost:2379" ] || echo "etcd-server other $u" ;; esac ;;
+  esac
 done
 true

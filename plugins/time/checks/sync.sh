@@ -10,8 +10,9 @@ section services
 running=
 # An empty line separates units. Aliases have the Id of their target unit.
 all=
-have systemctl && all=$(systemctl show chronyd.service chrony.service systemd-timesyncd.service ntpd.service ntp.service ntpsec.service \
-  openntpd.service -p Id,LoadState,ActiveState 2>/dev/null)$NL$NL
+have systemctl &&
+  all=$(systemctl show chronyd.service chrony.service systemd-timesyncd.service ntpd.service ntp.service \
+    ntpsec.service openntpd.service -p Id,LoadState,ActiveState 2>/dev/null)$NL$NL
 property() { case $1 in Id=*) id=${1#*=} ;; LoadState=*) load=${1#*=} ;; ActiveState=*) s=${1#*=} ;; esac }
 for u in chronyd chrony systemd-timesyncd ntpd ntp ntpsec openntpd; do
   id='' load='' s=
@@ -25,7 +26,11 @@ n=
 have ntpq && n=$(ntpq -pn 2>&1)
 section kept
 if have systemctl; then
-  if [ -e "$ROOT/etc/adjtime" ] && grep -q -x LOCAL "$ROOT/etc/adjtime" 2>/dev/null; then echo LocalRTC=yes; else echo LocalRTC=no; fi
+  if [ -e "$ROOT/etc/adjtime" ] && grep -q -x LOCAL "$ROOT/etc/adjtime" 2>/dev/null; then
+    echo LocalRTC=yes
+  else
+    echo LocalRTC=no
+  fi
   t="$ROOT/run/systemd/timesync" s=
   case "$running:$n" in
   *timesyncd*) [ ! -d "$t" ] || { [ -e "$t/synchronized" ] && s=yes || s=no; } ;;

@@ -47,8 +47,8 @@ start_sshd() {
     port=$(python3 -c 'import socket; s = socket.socket(); s.bind(("127.0.0.1", 0)); print(s.getsockname()[1])')
     echo "[127.0.0.1]:$port,[localhost]:$port $(cat "$work/host.pub")" >"$work/known_hosts"
     mkdir -p /run/sshd
-    /usr/sbin/sshd -D -e -f /dev/null -h "$work/host" -o "ListenAddress=127.0.0.1:$port" -o PidFile=none -o StrictModes=no \
-        -o "AuthorizedKeysFile=$work/key.pub" 2>"$work/sshd.log" &
+    /usr/sbin/sshd -D -e -f /dev/null -h "$work/host" -o "ListenAddress=127.0.0.1:$port" -o PidFile=none \
+        -o StrictModes=no -o "AuthorizedKeysFile=$work/key.pub" 2>"$work/sshd.log" &
     started+=($!)
     until grep -qs listening "$work/sshd.log"; do sleep 0.1; done
 }
@@ -58,7 +58,8 @@ within() {
     # shellcheck disable=SC2016
     exec unshare -m sh -c 'root=$1 work=$2; shift 2; mkdir -p "$root/proc" "$root/dev" "$root/tmp" "$root/home"
         mount -t proc proc "$root/proc" && mount --rbind /dev "$root/dev" && mount --bind "$work" "$root/home" &&
-        exec env -i HOME=/home PATH=/usr/sbin:/usr/bin:/sbin:/bin DISPLAY="$DISPLAY" chroot "$root" "$@"' sh "$1" "$work" "${@:2}"
+        exec env -i HOME=/home PATH=/usr/sbin:/usr/bin:/sbin:/bin DISPLAY="$DISPLAY" chroot "$root" "$@"' sh "$1" \
+        "$work" "${@:2}"
 }
 
 # paints COMMAND...: waits until the window has content. Writes the milliseconds, including polling, to $work/ms.

@@ -1,5 +1,7 @@
 f=
-for x in "$ROOT"/etc/cni/net.d/*multus*.conf "$ROOT"/etc/cni/net.d/*multus*.conflist; do [ -z "$f" ] && [ -r "$x" ] && f=$x; done
+for x in "$ROOT"/etc/cni/net.d/*multus*.conf "$ROOT"/etc/cni/net.d/*multus*.conflist; do
+  [ -z "$f" ] && [ -r "$x" ] && f=$x
+done
 [ -n "$f" ] || na no-multus
 t=$(tr -d '\n' <"$f")
 value() { echo "$t" | sed -n "s/.*\"$1\" *: *\"\([^\"]*\)\".*/\1/p"; }
@@ -12,7 +14,8 @@ look kubeconfig "$(value kubeconfig)"
 n=$(value clusterNetwork)
 look network "$n"
 case $t in *'"delegates"'*) ;; *) [ -n "$n" ] || echo "multus-part delegates ${f#"$ROOT"} missing" ;; esac
-case $t in *'"multus-shim"'*)
+case $t in
+*'"multus-shim"'*)
   s=$(value socketDir)
   look socket "${s:-/run/multus}/multus.sock"
   ;;

@@ -1,6 +1,10 @@
 # Any response counts, even an API rejection.
 try() {
-  if curl -s -g -k --noproxy '*' --connect-timeout 2 --max-time 4 -o /dev/null "https://$1/livez"; then echo "upstream $1 answers"; else echo "upstream $1 silent"; fi
+  if curl -s -g -k --noproxy '*' --connect-timeout 2 --max-time 4 -o /dev/null "https://$1/livez"; then
+    echo "upstream $1 answers"
+  else
+    echo "upstream $1 silent"
+  fi
 }
 # nginx: server ADDRESS; haproxy: server NAME ADDRESS
 servers() {
@@ -16,4 +20,6 @@ if [ -e "$ROOT{path.manifests}/nginx-proxy.yml" ]; then
   servers /etc/nginx/nginx.conf <"$ROOT/etc/nginx/nginx.conf"
 elif [ -e "$ROOT{path.manifests}/haproxy.yml" ]; then
   servers /etc/haproxy/haproxy.cfg <"$ROOT/etc/haproxy/haproxy.cfg"
-else na no-local-balancer; fi
+else
+  na no-local-balancer
+fi

@@ -9,4 +9,6 @@ for each in etcd kube-apiserver kube-controller-manager kube-scheduler; do
     exit 1
   }
 done
-[ ! -e {path.manifests}/kube-apiserver.yaml ] || ! command -v curl >/dev/null || curl -sf --max-time 5 --noproxy '*' --resolve kubernetes:6443:127.0.0.1 --cacert {path.ca-cert} https://kubernetes:6443/livez >/dev/null || exit 1
+[ ! -e {path.manifests}/kube-apiserver.yaml ] || ! command -v curl >/dev/null ||
+  curl -sf --max-time 5 --noproxy '*' --resolve kubernetes:6443:127.0.0.1 --cacert {path.ca-cert} \
+    https://kubernetes:6443/livez >/dev/null || exit 1

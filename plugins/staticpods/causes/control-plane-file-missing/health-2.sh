@@ -1,5 +1,6 @@
 written="$ROOT{path.written-manifests}/kube-scheduler.yaml" url=https://127.0.0.1:10259
-[ -e "$written" ] || [ -e "$ROOT{path.manifests}/kube-scheduler.yaml" ] || [ -e "$ROOT{path.scheduler-kubeconfig}" ] || na no-kube-scheduler
+[ -e "$written" ] || [ -e "$ROOT{path.manifests}/kube-scheduler.yaml" ] ||
+  [ -e "$ROOT{path.scheduler-kubeconfig}" ] || na no-kube-scheduler
 # RKE2 up to 1.21 disables the secure port.
 setting port --secure-port= "$written" && [ "$port" = 0 ] && url=http://127.0.0.1:10251
 section healthz
