@@ -5,7 +5,6 @@
 #include "anonymize/artifactedits.h"
 #include "anonymize/textaliases.h"
 #include "core/completeness.h"
-#include "core/legacynames.h"
 #include "core/overallhealth.h"
 #include "report/summary/anonymizationnote.h"
 #include "report/summary/modelanswer.h"

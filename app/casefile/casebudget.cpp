@@ -5,6 +5,7 @@
 
 #include "casefile/caserecords.h"
 #include "casefile/deflate.h"
+#include "casefile/migration.h"
 #include "core/privatefile.h"
 
 #include <QJsonArray>
@@ -111,7 +112,10 @@ Result<QJsonObject> CaseBudget::record(const QByteArray &json)
         return tl::unexpected(tooLarge({}, QStringLiteral("bytes"), kMaxRecordBytes));
     }
     auto parsed = parseJsonObject(json);
-    m_entries += parsed ? listEntriesIn(*parsed) : 0;
+    if (parsed) {
+        m_entries += listEntriesIn(*parsed);
+        migrateRecord(*parsed, m_format);
+    }
     if (m_entries > kMaxListEntries) {
         return tl::unexpected(tooLarge({}, QStringLiteral("records"), kMaxListEntries));
     }

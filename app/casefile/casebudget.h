@@ -23,7 +23,9 @@ public:
     static constexpr qsizetype kMaxCaseNodes = 1'200;
 
     /// `stored`: the size of the file that is read. It may still grow a little.
-    explicit CaseBudget(qint64 stored) : m_stored(2 * stored + qint64(16) * 1024 * 1024) { }
+    CaseBudget(qint64 stored, int format) : m_stored(2 * stored + qint64(16) * 1024 * 1024), m_format(format)
+    {
+    }
 
     /// If row sizes add up to more than the file size, some data is being read repeatedly.
     Result<void> chargeStored(qint64 bytes);
@@ -34,11 +36,13 @@ public:
     static Result<void> checkCounts(const Case &whole);
     /// For every complete case, whatever it was read from: counts and name lengths. Errors: TooLarge.
     static Result<Case> checked(Case whole);
-    /// parseJsonObject() with a limit on the record size. Counts the record's list entries.
+    /// parseJsonObject() with a limit on the record size. Counts the record's list entries, and converts it
+    /// to the current format.
     Result<QJsonObject> record(const QByteArray &json);
 
 private:
     qint64 m_stored;
+    int m_format;
     qsizetype m_entries = 0; ///< in the lists of all records so far
     qint64 m_unpacked = qint64(256) * 1024 * 1024; ///< remaining; grows with the stored size
 };

@@ -2,7 +2,6 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "casefile/casedatabase.h"
 
-#include "core/legacynames.h"
 #include "core/privatefile.h"
 
 #include <QFile>
@@ -22,7 +21,6 @@ namespace gordian {
 namespace {
 
 constexpr int kApplicationId = 0x474F5244; // "GORD"; https://www.sqlite.org/pragma.html#pragma_application_id
-constexpr int kSchemaVersion = 1;
 
 const char *const kSchema[] = {
     "CREATE TABLE head (json BLOB NOT NULL)",
@@ -32,12 +30,6 @@ const char *const kSchema[] = {
     "PRIMARY KEY (node, probe))",
     "CREATE TABLE run (id INTEGER PRIMARY KEY, json BLOB NOT NULL)",
 };
-
-/// Missing from early cases of this version; added when they are reopened for writing.
-QByteArray fixTableSchema()
-{
-    return QByteArray("CREATE TABLE ") + kStoredFixTable + " (id TEXT PRIMARY KEY, json BLOB NOT NULL)";
-}
 
 /// A limit on SQLite: a case needs almost none of its features.
 struct Limit {
@@ -122,6 +114,12 @@ bool CaseDatabase::hasCaseHeader(const QByteArray &start)
     constexpr qsizetype kAppIdOffset = 68;
     return start.size() >= kDbHeaderBytes && start.startsWith(QByteArray("SQLite format 3", 16))
         && qFromBigEndian<quint32>(start.constData() + kAppIdOffset) == kApplicationId;
+}
+
+QString CaseDatabase::fixTableSchema(int format)
+{
+    return QStringLiteral("CREATE TABLE %1 (id TEXT PRIMARY KEY, json BLOB NOT NULL)")
+        .arg(QLatin1String(fixTableOf(format)));
 }
 
 Result<std::unique_ptr<CaseDatabase>> CaseDatabase::open(const QString &path, Mode mode)
@@ -217,24 +215,8 @@ Result<void> CaseDatabase::prepare()
         pragmas << QStringLiteral("PRAGMA journal_mode=WAL") << QStringLiteral("PRAGMA synchronous=NORMAL")
                 << QStringLiteral("PRAGMA wal_autocheckpoint=0");
     }
-    for (const QString &pragma : std::as_const(pragmas)) {
-        if (const auto done = run(pragma); !done) {
-            return tl::unexpected(done.error());
-        }
-    }
-    if (m_mode == Mode::ReadOnly) {
-        return {};
-    }
-    return m_mode == Mode::Create ? createSchema() : addMissingTables();
-}
-
-Result<void> CaseDatabase::addMissingTables()
-{
-    auto there = run(
-        QStringLiteral("SELECT 1 FROM sqlite_master WHERE name = '%1'").arg(QLatin1String(kStoredFixTable)));
-    const bool isMissing = there && !there->next();
-    there = isMissing ? run(QString::fromLatin1(fixTableSchema())) : std::move(there);
-    return there ? Result<void>() : tl::unexpected(there.error());
+    return runAll(pragmas).and_then(
+        [this] { return m_mode == Mode::Create ? createSchema() : Result<void>(); });
 }
 
 Result<void> CaseDatabase::createSchema()
@@ -243,10 +225,15 @@ Result<void> CaseDatabase::createSchema()
     for (const char *statement : kSchema) {
         statements << QString::fromLatin1(statement);
     }
-    statements << QString::fromLatin1(fixTableSchema())
+    statements << fixTableSchema(kCaseFormat)
                << QStringLiteral("PRAGMA application_id=%1").arg(kApplicationId)
-               << QStringLiteral("PRAGMA user_version=%1").arg(kSchemaVersion);
-    for (const QString &statement : std::as_const(statements)) {
+               << QStringLiteral("PRAGMA user_version=%1").arg(kCaseFormat);
+    return runAll(statements);
+}
+
+Result<void> CaseDatabase::runAll(const QStringList &statements)
+{
+    for (const QString &statement : statements) {
         if (const auto done = run(statement); !done) {
             return tl::unexpected(done.error());
         }
@@ -268,11 +255,12 @@ Result<void> CaseDatabase::checkFormat()
         return tl::unexpected(version.error());
     }
     const int found = version->next() ? version->value(0).toInt() : 0;
-    if (found > kSchemaVersion) {
+    if (found > kCaseFormat) {
         return failure(
             ErrorCode::NewerFormat, m_path,
             {{QStringLiteral("version"), QString::number(found)}, {QStringLiteral("path"), m_path}});
     }
+    m_format = found;
     return {};
 }
 
@@ -284,6 +272,7 @@ Result<void> CaseDatabase::checkSchema()
     if (!entries) {
         return tl::unexpected(entries.error());
     }
+    const QByteArray fixTable = fixTableSchema(m_format).toLatin1();
     int tables = 0;
     while (entries->next()) {
         const QString type = entries->value(0).toString();
@@ -292,7 +281,7 @@ Result<void> CaseDatabase::checkSchema()
         const bool isIndex = type == QLatin1String("index") && sql.isEmpty()
             && name == QStringLiteral("sqlite_autoindex_%1_1").arg(entries->value(2).toString());
         const bool isTable = type == QLatin1String("table")
-            && (sql == fixTableSchema()
+            && (sql == fixTable
                 || std::any_of(std::begin(kSchema), std::end(kSchema),
                                [&](const char *known) { return sql == known; }))
             && sql.startsWith("CREATE TABLE " + name.toUtf8() + " (");
@@ -300,9 +289,9 @@ Result<void> CaseDatabase::checkSchema()
             return failure(ErrorCode::Malformed, QStringLiteral("%1 %2").arg(type, name.left(100)),
                            {{QStringLiteral("path"), m_path}});
         }
-        tables += isTable && sql != fixTableSchema() ? 1 : 0;
+        tables += isTable && (sql != fixTable || m_format == kCaseFormat) ? 1 : 0;
     }
-    return tables == int(std::size(kSchema))
+    return tables == int(std::size(kSchema)) + (m_format == kCaseFormat ? 1 : 0)
         ? Result<void>()
         : failure(ErrorCode::Malformed, QStringLiteral("sqlite_master"), {{QStringLiteral("path"), m_path}});
 }

@@ -5,6 +5,7 @@
 // One SQLite connection to a case file: opens untrusted files safely, knows the schema, and maps SQLite error
 // codes to ours. Owned by a CaseStore or a reader; use from the creating thread.
 
+#include "casefile/migration.h"
 #include "core/result.h"
 
 #include <QSqlDatabase>
@@ -27,6 +28,8 @@ public:
     static bool hasCaseHeader(const QByteArray &start);
     static constexpr qsizetype kDbHeaderBytes = 72;
 
+    static QString fixTableSchema(int format);
+
     /// A path for open() with Mode::Create: no file, gone with the connection.
     static QString inMemory() { return QStringLiteral(":memory:"); }
     static Result<std::unique_ptr<CaseDatabase>> open(const QString &path, Mode mode);
@@ -35,11 +38,16 @@ public:
     Q_DISABLE_COPY_MOVE(CaseDatabase)
 
     QString path() const { return m_path; }
+    int format() const { return m_format; }
+    /// Reads format() from the file. Errors: NotAGordianFile, NewerFormat.
+    Result<void> checkFormat();
     /// Size of the file plus its WAL: an upper bound on the contents.
     qint64 storedBytes() const;
     Error errorOf(const QSqlError &error) const;
     /// Runs one statement, binding `values` to its placeholders.
     Result<QSqlQuery> run(const QString &sql, const QVariantList &values = {});
+    /// Stops at the first failure.
+    Result<void> runAll(const QStringList &statements);
     /// Copies all committed data to `path`, an empty file. Page by page, so a WAL left next to the original
     /// also matches the copy.
     Result<void> copyTo(const QString &path);
@@ -59,13 +67,12 @@ private:
     Result<void> distrust();
     Result<void> prepare();
     Result<void> createSchema();
-    Result<void> addMissingTables();
-    Result<void> checkFormat();
     Result<void> checkSchema();
 
     QString m_path;
     QString m_connection;
     Mode m_mode;
+    int m_format = kCaseFormat;
     int m_steps = 0; ///< of the running statement, in thousands
     QThread *m_thread = QThread::currentThread();
 };

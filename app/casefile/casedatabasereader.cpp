@@ -5,7 +5,6 @@
 #include "casefile/casebudget.h"
 #include "casefile/caserecords.h"
 #include "casefile/fixrunrecords.h"
-#include "core/legacynames.h"
 #include "core/privatefile.h"
 
 #include <QSqlError>
@@ -116,16 +115,16 @@ Result<void> readHead(CaseDatabase &database, CaseBudget &budget, Case &into)
                       });
 }
 
-/// Older cases have no such table.
 Result<void> readFixRuns(CaseDatabase &database, CaseBudget &budget, Case &into)
 {
-    auto table = database.run(
-        QStringLiteral("SELECT 1 FROM sqlite_master WHERE name = '%1'").arg(QLatin1String(kStoredFixTable)));
+    const char *name = fixTableOf(database.format());
+    auto table =
+        database.run(QStringLiteral("SELECT 1 FROM sqlite_master WHERE name = ?"), {QLatin1String(name)});
     if (!table || !table->next()) {
         return table ? Result<void>() : tl::unexpected(table.error());
     }
-    const QByteArray sql = QByteArray("SELECT json FROM ") + kStoredFixTable + " ORDER BY rowid";
-    return forEachRow(database, budget, kStoredFixTable, sql.constData(),
+    const QByteArray sql = QByteArray("SELECT json FROM ") + name + " ORDER BY rowid";
+    return forEachRow(database, budget, name, sql.constData(),
                       [&](const QSqlQuery &row) { return readFixRun(row, into, budget); });
 }
 
@@ -134,7 +133,7 @@ Result<void> readFixRuns(CaseDatabase &database, CaseBudget &budget, Case &into)
 Result<Case> readHead(CaseDatabase &database)
 {
     Case head;
-    CaseBudget budget(database.storedBytes());
+    CaseBudget budget(database.storedBytes(), database.format());
     const auto read = readHead(database, budget, head);
     return read ? Result<Case>(head) : tl::unexpected(read.error());
 }
@@ -142,7 +141,7 @@ Result<Case> readHead(CaseDatabase &database)
 Result<Case> readCase(CaseDatabase &database)
 {
     Case whole;
-    CaseBudget budget(database.storedBytes());
+    CaseBudget budget(database.storedBytes(), database.format());
     const auto read =
         readHead(database, budget, whole)
             .and_then([&] {

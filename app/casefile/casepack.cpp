@@ -7,7 +7,7 @@
 #include "casefile/caserecords.h"
 #include "casefile/deflate.h"
 #include "casefile/fixrunrecords.h"
-#include "core/legacynames.h"
+#include "casefile/migration.h"
 #include "core/privatefile.h"
 
 #include <QCryptographicHash>
@@ -24,7 +24,6 @@ constexpr qsizetype kVersionOffset = 8;
 constexpr qsizetype kLengthOffset = 12;
 constexpr qsizetype kHashOffset = 20;
 constexpr qsizetype kStreamOffset = 52;
-constexpr quint32 kPackVersion = 1;
 constexpr qint64 kMaxContentBytes = qint64(512) * 1024 * 1024;
 constexpr qint64 kMaxRecordBytes = qint64(128) * 1024 * 1024;
 constexpr qsizetype kMaxRecords = 1'000'000;
@@ -36,7 +35,7 @@ template <typename Integer> void appendBigEndian(QByteArray &to, Integer value)
     to.append(reinterpret_cast<const char *>(&swapped), sizeof swapped);
 }
 
-void appendRecord(QByteArray &to, const char (&tag)[5], const QByteArray &bytes)
+void appendRecord(QByteArray &to, const char *tag, const QByteArray &bytes)
 {
     to.append(tag, 4);
     appendBigEndian<quint64>(to, static_cast<quint64>(bytes.size()));
@@ -60,6 +59,8 @@ void appendArtifact(QByteArray &to, Artifact artifact)
 /// Splits a chunked stream into records and builds the case from them.
 class RecordReader {
 public:
+    explicit RecordReader(int format) : m_fixTag(fixTagOf(format)), m_budget(kMaxContentBytes, format) { }
+
     Result<void> take(const char *bytes, qsizetype size)
     {
         m_hash.addData(QByteArrayView(bytes, size));
@@ -101,7 +102,7 @@ private:
             m_errors = bytes;
             return {};
         }
-        if (tag != "HEAD" && tag != "NODE" && tag != "RUNE" && tag != kStoredFixTag && tag != "ARTI") {
+        if (tag != "HEAD" && tag != "NODE" && tag != "RUNE" && tag != m_fixTag && tag != "ARTI") {
             return {}; // from a later minor version: skip it and read the known records
         }
         const auto json = m_budget.record(bytes);
@@ -116,7 +117,7 @@ private:
             m_hasCaseHeader = true;
         } else if (tag == "RUNE") {
             m_case.runs.append(runFromJson(json));
-        } else if (tag == kStoredFixTag) {
+        } else if (tag == m_fixTag) {
             auto fixRun = fixRunFromJson(json);
             if (!fixRun) {
                 return tl::unexpected(fixRun.error());
@@ -139,7 +140,8 @@ private:
     }
 
     QCryptographicHash m_hash{QCryptographicHash::Sha256};
-    CaseBudget m_budget{kMaxContentBytes};
+    QByteArray m_fixTag;
+    CaseBudget m_budget;
     QByteArray m_buffer;
     QByteArray m_output;
     QByteArray m_errors;
@@ -167,13 +169,13 @@ QByteArray packCase(const Case &whole)
         appendRecord(contents, "RUNE", compactJson(runToJson(entry)));
     }
     for (const FixRunRecord &record : whole.fixRuns) {
-        appendRecord(contents, kStoredFixTag, compactJson(fixRunToJson(record)));
+        appendRecord(contents, fixTagOf(kCaseFormat), compactJson(fixRunToJson(record)));
     }
     for (const Artifact &artifact : whole.artifacts) {
         appendArtifact(contents, artifact);
     }
     QByteArray packed(kPackMagic);
-    appendBigEndian<quint32>(packed, kPackVersion);
+    appendBigEndian<quint32>(packed, kCaseFormat);
     appendBigEndian<quint64>(packed, static_cast<quint64>(contents.size()));
     packed += QCryptographicHash::hash(contents, QCryptographicHash::Sha256);
     // Level 9 takes twice as long for 2 % less.
@@ -186,14 +188,14 @@ Result<Case> unpackCase(const QByteArray &bytes)
         return failure(ErrorCode::NotAGordianFile);
     }
     const auto version = qFromBigEndian<quint32>(bytes.constData() + kVersionOffset);
-    if (version > kPackVersion) {
+    if (version > quint32(kCaseFormat)) {
         return failure(ErrorCode::NewerFormat, {}, {{QStringLiteral("version"), QString::number(version)}});
     }
     const auto length = qFromBigEndian<quint64>(bytes.constData() + kLengthOffset);
     if (length > quint64(kMaxContentBytes)) {
         return tl::unexpected(tooLarge({}, QStringLiteral("unpacked"), kMaxContentBytes));
     }
-    RecordReader reader;
+    RecordReader reader(static_cast<int>(version));
     const auto done =
         inflateInChunks(bytes.mid(kStreamOffset), static_cast<qint64>(length),
                         [&](const char *piece, qsizetype size) { return reader.take(piece, size); });

@@ -111,9 +111,8 @@ bool isTruncatedReport(QFile &file, const QByteArray &start)
 {
     constexpr qint64 kTailLength = 64;
     const bool isPage = isHtmlReport(start);
-    const bool isJson = start.startsWith("{\n    \"appliedFixes\": [")
-        || start.startsWith("{\n    \"anonymized\": ")
-        || start.startsWith("{\n    \"alibis\": ["); // the first key, before 0.5.0
+    const bool isJson =
+        start.startsWith("{\n    \"appliedFixes\": [") || start.startsWith("{\n    \"anonymized\": ");
     return (isPage || isJson) && file.seek(std::max(qint64(0), file.size() - kTailLength))
         && !file.readAll().trimmed().endsWith(isPage ? "</html>" : "\n}");
 }

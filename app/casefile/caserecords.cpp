@@ -3,7 +3,6 @@
 #include "casefile/caserecords.h"
 
 #include "casefile/codenames.h"
-#include "core/legacynames.h"
 #include "core/privatefile.h"
 #include "guard/secretartifact.h"
 #include "guard/secretfilter.h"
@@ -311,7 +310,7 @@ Result<Artifact> artifactFromJson(const QJsonObject &json, const QByteArray &out
 {
     Artifact artifact;
     artifact.node = text(json, "node");
-    artifact.probe = currentId(text(json, "probe"));
+    artifact.probe = text(json, "probe");
     if (artifact.node.isEmpty() || artifact.probe.isEmpty()) {
         return failure(ErrorCode::Malformed, QStringLiteral("artifact without node or probe"));
     }
@@ -337,7 +336,7 @@ Result<Artifact> artifactFromJson(const QJsonObject &json, const QByteArray &out
         return tl::unexpected(sections.error());
     }
     artifact.sections = *std::move(sections);
-    return withoutSecrets(artifact); // for older versions and unknown writers
+    return withoutSecrets(artifact); // the writer is unknown
 }
 
 Result<Artifact> artifactWithoutOutput(QJsonObject json)

@@ -9,7 +9,7 @@
 #include "casefile/deflate.h"
 #include "casefile/fixrunrecords.h"
 #include "casefile/log.h"
-#include "core/legacynames.h"
+#include "casefile/migration.h"
 
 #include <QCoreApplication>
 #include <QFile>
@@ -55,9 +55,8 @@ Result<void> insertRun(CaseDatabase &database, const RunEntry &entry)
 
 Result<void> insertFixRun(CaseDatabase &database, const FixRunRecord &record)
 {
-    return done(database.run(QStringLiteral("INSERT INTO %1 (id, json) VALUES (?, ?) "
-                                            "ON CONFLICT (id) DO UPDATE SET json = excluded.json")
-                                 .arg(QLatin1String(kStoredFixTable)),
+    return done(database.run(QStringLiteral("INSERT INTO fix (id, json) VALUES (?, ?) "
+                                            "ON CONFLICT (id) DO UPDATE SET json = excluded.json"),
                              {record.id, compactJson(fixRunToJson(record))}));
 }
 
@@ -201,7 +200,7 @@ struct CaseStore::Private {
 
 Result<void> CaseStore::Private::connect()
 {
-    QFile::setPermissions(path, kOwnerOnly); // older versions left it to the umask
+    QFile::setPermissions(path, kOwnerOnly); // a copy has the permissions of the umask
     removeJournal(path);
     auto opened = CaseDatabase::open(path, CaseDatabase::Mode::ReadWrite);
     if (!opened) {
@@ -215,7 +214,9 @@ Result<void> CaseStore::Private::write(const std::function<Result<void>(CaseData
 {
     const auto connected = database ? Result<void>() : connect();
     needsCheckpoint = true;
-    return connected ? work(*database) : connected;
+    return connected.and_then([&] { return migrateFile(*database); }).and_then([&] {
+        return work(*database);
+    });
 }
 
 Result<void> CaseStore::Private::writeEvidence(const std::function<Result<void>(CaseDatabase &)> &work)

@@ -5,7 +5,6 @@
 
 #include "casefile/codetable.h"
 #include "core/fixfields.h"
-#include "core/legacynames.h"
 #include "guard/secretfilter.h"
 
 #include <iterator>
@@ -73,7 +72,7 @@ inline constexpr auto kFields<FixRunRecord> = recordfields::all(
     fieldOf("nodeName", &FixRunRecord::nodeName), fieldOf("address", &FixRunRecord::address),
     fieldOf("by", &FixRunRecord::by), fieldOf("account", &FixRunRecord::account),
     fieldOf("cause", &FixRunRecord::cause), fieldOf("causeSentence", &FixRunRecord::causeSentence),
-    fieldOf(kStoredFixField, &FixRunRecord::fix), fieldOf("title", &FixRunRecord::title),
+    fieldOf("fix", &FixRunRecord::fix), fieldOf("title", &FixRunRecord::title),
     fieldOf("effect", &FixRunRecord::effect), fieldOf("planHash", &FixRunRecord::planHash),
     fieldOf("state", &FixRunRecord::state), fieldOf("plannedAt", &FixRunRecord::plannedAt),
     fieldOf("steps", &FixRunRecord::steps), fieldOf("verification", &FixRunRecord::verification),

@@ -7,7 +7,6 @@
 #include "collect/hello.h"
 #include "collect/script.h"
 #include "collect/waverun.h"
-#include "core/legacynames.h"
 #include "core/productversion.h"
 #include "core/utc.h"
 
@@ -187,8 +186,7 @@ Result<TranscribedNode> Transcript::read(const QByteArray &frames)
     reader.setBodyLimit(limits().totalBytes);
     // In blocks, so that a file of millions of empty frames is never held as frames.
     for (qsizetype at = 0; at < frames.size(); at += kSniffedBytes) {
-        for (Frame frame : reader.feed(frames.mid(at, kSniffedBytes))) {
-            frame.probe = currentId(frame.probe);
+        for (const Frame &frame : reader.feed(frames.mid(at, kSniffedBytes))) {
             take(frame);
         }
     }

@@ -5,7 +5,6 @@
 
 #include "casefile/caserecords.h"
 #include "casefile/fixrunrecords.h"
-#include "core/legacynames.h"
 #include "core/system.h"
 
 #include <QDir>
@@ -27,8 +26,7 @@ namespace {
 
 QString pathOf(const QString &directory, const QString &id)
 {
-    const QString name = QLatin1Char('/') + id + QStringLiteral(".journal");
-    return (hasLegacyJournal(directory, id) ? legacyFixDirectory(directory) : directory) + name;
+    return directory + QLatin1Char('/') + id + QStringLiteral(".journal");
 }
 
 void take(FixRun &fixRun, const JournalEntry &entry)
@@ -204,11 +202,7 @@ QVector<FixRun> fixRunsIn(const QString &directory)
 {
     QVector<FixRun> found;
     const QStringList filter{QStringLiteral("*.journal")};
-    QStringList files = QDir(directory).entryList(filter, QDir::Files);
-    files += QDir(legacyFixDirectory(directory)).entryList(filter, QDir::Files);
-    files.sort();
-    files.removeDuplicates();
-    for (const QString &file : std::as_const(files)) {
+    for (const QString &file : QDir(directory).entryList(filter, QDir::Files, QDir::Name)) {
         if (const auto fixRun = fixRunOf(directory, QFileInfo(file).completeBaseName())) {
             found.prepend(*fixRun);
         }
@@ -220,22 +214,6 @@ QString defaultJournalDirectory()
 {
     return QStandardPaths::writableLocation(QStandardPaths::GenericDataLocation)
         + QStringLiteral("/gordian/gordian/fixes");
-}
-
-QString legacyFixDirectory(const QString &directory)
-{
-    // Other directories were never renamed, and their parent may be shared, as /tmp is.
-    if (!directory.endsWith(QLatin1String("/gordian/fixes"))) {
-        return directory;
-    }
-    return directory.left(directory.lastIndexOf(QLatin1Char('/')) + 1) + QLatin1String(kStoredFixDirectory);
-}
-
-bool hasLegacyJournal(const QString &directory, const QString &id)
-{
-    const QString legacy = legacyFixDirectory(directory);
-    const QString path = legacy + QLatin1Char('/') + id + QStringLiteral(".journal");
-    return legacy != directory && QFile::exists(path);
 }
 
 } // namespace gordian

@@ -66,8 +66,5 @@ Result<FixRun> fixRunOf(const QString &directory, const QString &id);
 QVector<FixRun> fixRunsIn(const QString &directory);
 /// Below ~/.local/share/gordian/gordian
 QString defaultJournalDirectory();
-/// The path of a journal or backup directory before 0.7.0. Journals there are read and continued in place.
-QString legacyFixDirectory(const QString &directory);
-bool hasLegacyJournal(const QString &directory, const QString &id);
 
 } // namespace gordian

@@ -4,7 +4,6 @@
 #include "fix/nodeshell.h"
 
 #include "collect/script.h"
-#include "core/legacynames.h"
 #include "fix/log.h"
 #include "guard/guardscript.h"
 #include "guard/secretpaths.h"
@@ -40,8 +39,8 @@ QByteArray agentText()
     QByteArray agent = guardText("searchpath.sh") + scriptText("ownership.sh") + scriptText("contents.sh")
         + scriptText("agent.sh");
     agent.replace("@FORBIDDEN@", secretPathsCase());
-    return "gr_common=" + shellWord(common) + "\ngr_filter=" + shellWord(filterProgram()) + "\ngr_patch="
-        + shellWord(scriptText("patch.awk")) + "\ngr_legacy=" + shellWord(kStoredFixDirectory) + '\n' + agent;
+    return "gr_common=" + shellWord(common) + "\ngr_filter=" + shellWord(filterProgram())
+        + "\ngr_patch=" + shellWord(scriptText("patch.awk")) + '\n' + agent;
 }
 
 /// Number of trailing bytes of `buffer` that may be a prefix of `mark`. Earlier bytes are node output, shown

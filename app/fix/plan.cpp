@@ -6,7 +6,6 @@
 #include "casefile/caserecords.h"
 #include "casefile/fixrunrecords.h"
 #include "core/fixfields.h"
-#include "core/legacynames.h"
 #include "fix/plancheck.h"
 
 #include <QCryptographicHash>
@@ -50,7 +49,7 @@ inline constexpr auto kFields<RecoveryTerms> = recordfields::all(
 template <>
 inline constexpr auto kFields<Plan> = recordfields::all(
     fieldOf("id", &Plan::id), fieldOf("cause", &Plan::cause), fieldOf("causeSentence", &Plan::causeSentence),
-    fieldOf("by", &Plan::by), fieldOf("account", &Plan::account), fieldOf(kStoredFixField, &Plan::fix),
+    fieldOf("by", &Plan::by), fieldOf("account", &Plan::account), fieldOf("fix", &Plan::fix),
     fieldOf<FieldForm::Omitted>("node", &Plan::node), fieldOf("at", &Plan::at),
     fieldOf("actions", &Plan::actions), fieldOf<FieldForm::Omitted>("refusals", &Plan::refusals),
     fieldOf("clears", &Plan::clears), fieldOf("stays", &Plan::stays), fieldOf("says", &Plan::says),
@@ -188,7 +187,9 @@ Result<Plan> planFromJson(const QByteArray &json)
         made.peers.append(nodeFromJson(peer.toObject()).value_or(NodeRecord()).node);
     }
     if (made.id.isEmpty() || hashOf(made) != object->value(QStringLiteral("hash")).toString()) {
-        return failure(ErrorCode::Malformed, QStringLiteral("the plan does not match its hash"));
+        return failure(
+            ErrorCode::Malformed,
+            QStringLiteral("the plan does not match its hash: it is damaged or from another version"));
     }
     if (const QString mistake = validationError(made); !mistake.isEmpty()) {
         return failure(ErrorCode::Malformed, mistake);

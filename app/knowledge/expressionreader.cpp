@@ -3,8 +3,6 @@
 
 #include "knowledge/expressionreader.h"
 
-#include "core/legacynames.h"
-#include "core/text/glob.h"
 #include "knowledge/conditiontext.h"
 #include "knowledge/pattern.h"
 
@@ -154,7 +152,7 @@ void Reader::readOther(const Cursor &at, const char *word, Expression &fact) con
     const Cursor operand = at.child(word);
     const QString other = at.text(word, Presence::Required);
     if (!isVersionTest(fact.test) || other.isEmpty() || !other.front().isDigit()) {
-        fact.otherKey = currentId(other);
+        fact.otherKey = other;
         m_references.append({Reference::Kind::Fact, fact.otherKey, operand.place()});
         return;
     }
@@ -346,24 +344,12 @@ ExpressionPtr Reader::read(const Cursor &at, int depth) const
     return nullptr;
 }
 
-/// The current IDs that the glob matches only by their former ID.
-QStringList renamedOutOf(const QString &glob)
-{
-    QStringList ids;
-    for (auto each = renamedIds().cbegin(); each != renamedIds().cend(); ++each) {
-        if (globMatches(glob, each.key()) && !globMatches(glob, each.value())) {
-            ids.append(each.value());
-        }
-    }
-    return ids;
-}
-
 } // namespace
 
 QString readReference(const Cursor &at, const char *key, Reference::Kind kind, QVector<Reference> &references,
                       Presence presence)
 {
-    QString id = currentId(at.text(key, presence));
+    QString id = at.text(key, presence);
     if (!id.isEmpty()) {
         references.append({kind, id, at.child(key).place()});
     }
@@ -373,23 +359,11 @@ QString readReference(const Cursor &at, const char *key, Reference::Kind kind, Q
 QStringList readReferences(const Cursor &at, const char *key, Reference::Kind kind,
                            QVector<Reference> &references)
 {
-    const QStringList written = at.texts(key);
-    QStringList ids;
-    for (qsizetype i = 0; i < written.size(); ++i) {
-        const QString id = currentId(written.at(i));
-        const QStringList renamed = renamedOutOf(id);
-        if (renamed.isEmpty()) {
-            references.append({kind, id, at.child(key).place().at(i)});
-        }
-        ids << id << renamed;
+    QStringList ids = at.texts(key);
+    for (qsizetype i = 0; i < ids.size(); ++i) {
+        references.append({kind, ids.at(i), at.child(key).place().at(i)});
     }
     return ids;
-}
-
-QStringList readIdGlobs(const Cursor &at, const char *key)
-{
-    QVector<Reference> unchecked;
-    return readReferences(at, key, Reference::Kind::Explained, unchecked);
 }
 
 ExpressionPtr readExpression(const Cursor &at, QVector<Reference> &references)

@@ -11,13 +11,11 @@ namespace gordian {
 /// Null if it cannot be read; `problems` of the cursor then says why.
 ExpressionPtr readExpression(const Cursor &at, QVector<Reference> &references);
 
-/// Reads an ID and records it for the linter. The former ID of a built-in record gives its current one.
+/// Reads an ID and records it for the linter.
 QString readReference(const Cursor &at, const char *key, Reference::Kind kind, QVector<Reference> &references,
                       Presence presence = Presence::Required);
-/// The same for a list. A glob still selects the records that it matched before they were renamed.
+/// The same for a list.
 QStringList readReferences(const Cursor &at, const char *key, Reference::Kind kind,
                            QVector<Reference> &references);
-/// The same for globs that need not match anything.
-QStringList readIdGlobs(const Cursor &at, const char *key);
 
 } // namespace gordian

@@ -54,12 +54,10 @@ void PackLoader::readCard(const Cursor &at, CardRule &card)
 
 void PackLoader::readComponent(const Cursor &at)
 {
-    // Packs written for 0.1.0 have a "letter", which nothing shows any more.
-    if (!at.object({"id",          "scope",     "letter",    "layer",         "name",
-                    "roles",       "needs",     "presentIf", "startedFact",   "startedSeen",
-                    "looping",     "runningIf", "exitedIf",  "uses",          "log",
-                    "client",      "listens",   "namedBy",   "objectPattern", "tenant",
-                    "mainService", "ownsFiles", "card",      "reportsTo"})) {
+    if (!at.object({"id",        "scope",       "layer",       "name",    "roles",     "needs",
+                    "presentIf", "startedFact", "startedSeen", "looping", "runningIf", "exitedIf",
+                    "uses",      "log",         "client",      "listens", "namedBy",   "objectPattern",
+                    "tenant",    "mainService", "ownsFiles",   "card",    "reportsTo"})) {
         return;
     }
     Component made;

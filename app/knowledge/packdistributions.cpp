@@ -76,7 +76,7 @@ void PackLoader::readDistribution(const Cursor &at)
     made.marks = at.texts("marks");
     made.words = at.texts("words");
     made.without = at.texts("without");
-    made.exemptions = readIdGlobs(at, "exemptions");
+    made.exemptions = at.texts("exemptions");
     made.commands = readOwnCommands(at);
     made.tried = readTestedLevel(at);
     if (at.require("places")) {

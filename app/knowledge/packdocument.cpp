@@ -3,10 +3,7 @@
 
 #include "knowledge/packdocument.h"
 
-#include "core/legacynames.h"
-
 #include <QMap>
-#include <QRegularExpression>
 #include <QSet>
 
 namespace gordian {
@@ -43,39 +40,6 @@ private:
     QVector<QSet<QString>> m_keys;
 };
 
-QString withCurrentPlaceholders(const QString &text)
-{
-    static const QRegularExpression placeholder(QStringLiteral(R"((\{(?:other\.)?)([a-z.-]+)\})"));
-    QString current = text;
-    for (const QRegularExpressionMatch &match : placeholder.globalMatch(text)) {
-        current.replace(match.captured(), match.captured(1) + currentId(match.captured(2)) + u'}');
-    }
-    return current;
-}
-
-/// Only keys and placeholders. Any other text may be a path or a command; see readReference().
-nlohmann::json withCurrentNames(nlohmann::json value)
-{
-    if (value.is_string()) {
-        return withCurrentPlaceholders(QString::fromStdString(value.get<std::string>())).toStdString();
-    }
-    if (value.is_array()) {
-        for (nlohmann::json &item : value) {
-            item = withCurrentNames(std::move(item));
-        }
-    }
-    if (!value.is_object()) {
-        return value;
-    }
-    nlohmann::json current = nlohmann::json::object();
-    for (const auto &[key, item] : value.items()) {
-        // If both spellings are present, the old one stays and is reported as unknown.
-        const std::string renamed = currentPackKey(QString::fromStdString(key)).toStdString();
-        current[value.contains(renamed) ? key : renamed] = withCurrentNames(std::move(item));
-    }
-    return current;
-}
-
 } // namespace
 
 std::optional<nlohmann::json> parsePackDocument(const QByteArray &bytes, const Place &place,
@@ -95,7 +59,7 @@ std::optional<nlohmann::json> parsePackDocument(const QByteArray &bytes, const P
             problems.error(place, QStringLiteral("nested deeper than %1").arg(kMaxNestingDepth));
             return std::nullopt;
         }
-        return withCurrentNames(std::move(document));
+        return document;
     } catch (const nlohmann::json::exception &mistake) {
         problems.error(place, QStringLiteral("not JSON: %1").arg(QString::fromUtf8(mistake.what())));
         return std::nullopt;

@@ -63,7 +63,7 @@ void PackLoader::readErrorPattern(const Cursor &at)
         return;
     }
     readKind(at, made);
-    made.checks = readIdGlobs(at, "checks");
+    made.checks = at.texts("checks");
     made.component = at.has("component") || made.kind == ErrorPattern::Kind::Failure
         ? component(at, "component")
         : QString();

@@ -3,7 +3,6 @@
 
 #include "knowledge/packloader.h"
 
-#include "core/legacynames.h"
 #include "core/toolprobe.h"
 #include "knowledge/expressionreader.h"
 #include "knowledge/packdocument.h"
@@ -180,8 +179,7 @@ void PackLoader::readPack(const Cursor &pack)
 
 QString PackLoader::id(const Cursor &at, const char *key, const QString &kind, const QString &form)
 {
-    QString value =
-        currentId(at.name().isEmpty() || at.has(key) ? at.text(key, Presence::Required) : at.name());
+    QString value = at.name().isEmpty() || at.has(key) ? at.text(key, Presence::Required) : at.name();
     m_record = value;
     if (value.isEmpty()) {
         return value;

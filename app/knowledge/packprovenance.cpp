@@ -31,7 +31,7 @@ QVector<ProvenanceRule> readProvenanceRules(const Cursor &pack)
         if (const QString mistake = linePatternError(line); !mistake.isEmpty()) {
             at.error(mistake);
         } else {
-            rules.append({readIdGlobs(at, "in"), line, readWriter(at)});
+            rules.append({at.texts("in"), line, readWriter(at)});
         }
     }
     return rules;

@@ -20,7 +20,6 @@ private slots:
     void anErrorMessageFindsItsPage_data();
     void anErrorMessageFindsItsPage();
     void aFormerIdFindsItsCause();
-    void aPackWithFormerNamesLoads();
 
 private:
     PluginHost m_plugins;
@@ -65,25 +64,6 @@ void TestRunbooks::aFormerIdFindsItsCause()
     const CauseRule *cause = m_plugins.knowledge().cause(QStringLiteral("k3s-authority-expired"));
     QVERIFY(cause);
     QCOMPARE(cause->id, QStringLiteral("k3s-ca-expired"));
-}
-
-void TestRunbooks::aPackWithFormerNamesLoads()
-{
-    PluginHost plugins;
-    QVERIFY(plugins.load({}, {inSources("tests/data/pack-0.4")}));
-    QVERIFY2(plugins.failures().isEmpty(), qPrintable(plugins.failures().value(0).problems.join(u'\n')));
-    const KnowledgeBase &knowledge = plugins.knowledge();
-    QVERIFY(knowledge.check(QStringLiteral("host.site-size")));
-    QVERIFY(knowledge.signature(QStringLiteral("host.log.site"))->in.contains(u"cni.errors"));
-    const Probe *own = knowledge.probe(QStringLiteral("host.site-folder")); // stored name
-    QVERIFY(own);
-    QCOMPARE(own->ask, QStringLiteral("cat /etc/host.folder.conf host.processors")); // stored names
-    const auto rule = std::ranges::find_if(
-        knowledge.fixes(), [](const FixRule &each) { return each.fix.id == u"site-workers"; });
-    QVERIFY(rule != knowledge.fixes().cend());
-    QCOMPARE(rule->causes, QStringList{QStringLiteral("cpu-starvation")});
-    QCOMPARE(rule->fix.actions.first().command, QStringLiteral("sitectl {host.cpus}"));
-    QCOMPARE(rule->fix.actions.first().undo, QStringLiteral("sitectl /etc/host.folder.conf")); // stored name
 }
 
 QTEST_GUILESS_MAIN(TestRunbooks)

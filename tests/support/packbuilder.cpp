@@ -58,8 +58,7 @@ PackBuilder &PackBuilder::component(const QString &id, int layer, const QStringL
                                 both(QStringLiteral("because"))));
     }
     return raw(QStringLiteral("components"),
-               joined(QStringLiteral(
-                          "\"id\": \"%1\", \"letter\": \"X\", \"layer\": %2, \"name\": %3, \"needs\": [%4]")
+               joined(QStringLiteral("\"id\": \"%1\", \"layer\": %2, \"name\": %3, \"needs\": [%4]")
                           .arg(id, QString::number(layer), both(id), objects.join(QStringLiteral(", "))),
                       more));
 }

@@ -8,7 +8,6 @@
 #include "cli/options/commandreference.h"
 #include "cli/options/optionscope.h"
 #include "cli/options/optionsetters.h"
-#include "core/legacynames.h"
 #include "transport/config/sshline.h"
 
 #include <QFileInfo>
@@ -54,7 +53,7 @@ std::optional<Command> commandNamed(const QString &word)
         {QStringLiteral("mcp"), Command::Mcp},
         {QStringLiteral("second-opinion"), Command::SecondOpinion},
     };
-    const auto found = commands.constFind(currentCliWord(word));
+    const auto found = commands.constFind(word);
     return found == commands.cend() ? std::nullopt : std::optional(*found);
 }
 
@@ -82,7 +81,7 @@ Result<void> takeVerb(Arguments &arguments, QStringList &words)
         {QStringLiteral("resume"), FixVerb::Resume},   {QStringLiteral("rollback"), FixVerb::Rollback},
         {QStringLiteral("abandon"), FixVerb::Abandon}, {QStringLiteral("status"), FixVerb::Status},
     };
-    const auto found = verbs.constFind(currentCliWord(words.value(0)));
+    const auto found = verbs.constFind(words.value(0));
     if (found == verbs.cend()) {
         return wrong(CliText::tr("fix takes list, plan, apply, status, resume, rollback, abandon or adopt"));
     }
@@ -167,7 +166,6 @@ std::optional<QStringList> helpTopic(Command command, const QStringList &given)
     topic.erase(
         std::find_if(topic.cbegin(), topic.cend(), [](const QString &word) { return word.startsWith(u'-'); }),
         topic.cend());
-    std::ranges::transform(topic, topic.begin(), currentCliWord);
     return topic.mid(0, subcommandsOf(topic.value(0)).isEmpty() ? 1 : 2);
 }
 
@@ -252,9 +250,7 @@ Result<Arguments> parseArguments(const QStringList &given)
     bool onlyTargets = false;
     while (!words.isEmpty()) {
         const qsizetype start = given.size() - words.size();
-        const QString word = !onlyTargets && words.first().startsWith(u'-')
-            ? currentCliWord(words.takeFirst())
-            : words.takeFirst();
+        const QString word = words.takeFirst();
         if (!onlyTargets && word == QLatin1String("--")) {
             onlyTargets = true;
         } else if (!onlyTargets && word.startsWith(QLatin1Char('-')) && word != QLatin1String("-")) {
@@ -277,7 +273,6 @@ Result<Arguments> parseArguments(const QStringList &given)
         arguments.connectionWords +=
             given.mid(start, isForConnecting(word) ? given.size() - words.size() - start : 0);
     }
-    arguments.fix = currentId(arguments.fix);
     return checkTargets(arguments)
         .and_then([&] { return checkVariantOptions(given.first(), options); })
         .and_then([&] { return checkOptionConflicts(arguments, options); })

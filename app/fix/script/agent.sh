@@ -4,8 +4,8 @@
 # The agent Gordian sends to a node to apply a fix: one function per allowed operation. Needs a POSIX shell and
 # coreutils. Nothing runs on its own: the workstation calls one function at a time and reads its output.
 #
-# Defined above this script: gr_n (a nonce that marks replies), gr_top (backup and journal directory), gr_legacy (its
-# name before 0.7.0), and gr_common (guard/script/trust.sh and digests.sh); also guard/script/searchpath.sh,
+# Defined above this script: gr_n (a nonce that marks replies), gr_top (backup and journal directory),
+# and gr_common (guard/script/trust.sh and digests.sh); also guard/script/searchpath.sh,
 # ownership.sh (path ownership) and contents.sh (file contents).
 #
 # Exit codes: 3 path not in the expected state, 4 no space to write, 6 another fix is in progress, 7 not readable, 8 bad
@@ -36,20 +36,6 @@ if [ "$gt_me" = 0 ]; then
     HOME=/root
     export HOME
 fi
-
-# An existing legacy directory stays in place, because a command may be running in it. gr_do checks whichever is used.
-gr_alias=${gr_top%/*}/$gr_legacy
-gr_x=
-[ -n "$gr_unsafe" ] || [ ! -h "$gr_top" ] || gr_x=$(readlink "$gr_top")
-if [ "$gr_x" = "$gr_legacy" ] || { [ -d "$gr_alias" ] && [ ! -e "$gr_top" ]; }; then
-    gr_alias=$gr_top
-    gr_top=${gr_top%/*}/$gr_legacy
-fi
-
-# Both names lead to one directory, so that all versions share the lock and the backups.
-gr_link() {
-    [ -h "$gr_alias" ] || [ ! -d "$gr_top" ] || ln -sT "${gr_top##*/}" "$gr_alias" 2>/dev/null
-}
 
 gr_safe=
 # One call, one reply. A call that makes changes records its process, since it may outlive the connection.
@@ -136,11 +122,6 @@ gr_owner() {
 # leaves no ownerless lock. $2 lists abandoned runs, whose lock is released once their commands have exited.
 gr_open() {
     mkdir -p "$gr_top" || return 4
-    # An older version may have created its directory since this shell started.
-    if ! gr_link && gr_first "$gr_alias/lock/owner"; then
-        rmdir "$gr_top" 2>/dev/null
-        return 6
-    fi
     ! gr_first "$gr_top/$1/superseded" || return 6
     for gr_o in ${2-}; do
         for gr_f in "$gr_top/$gr_o"/run.*.pid; do
@@ -196,7 +177,7 @@ gr_close() {
 gr_forget() {
     gr_close "$1"
     rm -rf "${gr_top:?}/$1" "${gr_top:?}/lock.$1"
-    rmdir "$gr_top" 2>/dev/null && rm -f "$gr_alias" 2>/dev/null && rmdir "${gr_top%/*}" 2>/dev/null
+    rmdir "$gr_top" 2>/dev/null && rmdir "${gr_top%/*}" 2>/dev/null
     return 0
 }
 
@@ -229,7 +210,6 @@ gr_note() {
 # Prints the fixes recorded here for a workstation that lacks them: one line each, plan and journal. Releases the lock
 # of a fix that never started or has finished, unless a call is running.
 gr_hand_over() {
-    gr_link
     gr_o=$(gr_owner)
     if [ -n "$gr_o" ] && gr_wait; then
         if [ ! -e "$gr_top/$gr_o/plan.json" ]; then

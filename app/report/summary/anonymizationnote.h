@@ -5,13 +5,12 @@
 // How an anonymized case records what was replaced, and how a report states it. Pure; any thread.
 
 #include "core/case.h"
-#include "core/legacynames.h"
 #include "report/phrases.h"
 
 namespace gordian {
 
 /// The RunEntry::what value; the outcome is "host=2 domain=0 ...".
-inline constexpr QLatin1String kAnonymizedRun(kStoredAnonymizedRun);
+inline constexpr QLatin1String kAnonymizedRun("anonymized");
 
 struct AliasKindText {
     const char *code;

@@ -76,8 +76,7 @@ QString FixRunner::journalsFor(const Node &node)
 
 QString FixRunner::backupDirectory(const QString &id) const
 {
-    const bool isLegacy = hasLegacyJournal(m_journals, id);
-    return (isLegacy ? legacyFixDirectory(m_nodeDirectory) : m_nodeDirectory) + QLatin1Char('/') + id;
+    return m_nodeDirectory + QLatin1Char('/') + id;
 }
 
 QString FixRunner::journalsWith(const QString &id) const

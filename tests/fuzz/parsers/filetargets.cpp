@@ -88,7 +88,7 @@ QByteArray archive(const char *option)
 }
 
 const char kPack[] = R"(components:
-  own: {name: Own, letter: O, layer: 1}
+  own: {name: Own, layer: 1}
 probes:
   own.count: {component: own, title: Count, run: 'sed "s/^/count /" "$ROOT/proc/count"', recognize: '^count [0-9]'}
 facts:

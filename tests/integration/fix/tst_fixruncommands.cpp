@@ -38,8 +38,6 @@ private slots:
     void rollsBackCommandKilledByReboot();
     void retriesFailedRollback();
     void noRollbackWhileCommandRuns();
-    void continuesFixInLegacyDirectory();
-    void continuesLegacyJournal();
     void incompleteLockHasNoOwner();
     void secondProcessCannotResumeSameFix();
     void rechecksPreconditionBeforeApply();
@@ -133,45 +131,6 @@ void TestFixRunCommands::noRollbackWhileCommandRuns()
     QVERIFY2(rolledBack.end && rolledBack.end->state == FixRunState::RolledBack,
              FixSandbox::reportedInfo(rolledBack).constData());
     QCOMPARE(scene.changedSince(before), QByteArray());
-}
-
-void TestFixRunCommands::continuesFixInLegacyDirectory()
-{
-    FixSandbox scene;
-    const QByteArray before = scene.everything();
-    const Plan plan = scene.plan(scene.shortFix());
-    const int run = int(Asked().applying.indexOf("gr_run")) + 1;
-    QVERIFY(!scene.begin(plan, {Cut::FaultTiming::BeforeTheCall, run}).end);
-    const QString legacy = legacyFixDirectory(scene.nodeDirectory());
-    QVERIFY2(QFile::exists(legacy + QStringLiteral("/lock/owner")), "older versions must see the lock");
-
-    // The layout of 0.6.0.
-    QVERIFY(QFile::remove(legacy));
-    QVERIFY(QDir().rename(scene.nodeDirectory(), legacy));
-    const Plan second = scene.plan(scene.shortFix());
-    QVERIFY(!second.isAllowed());
-    QVERIFY(second.refusals.first().refusalReason == RefusalReason::Busy);
-    QVERIFY(!QFile::exists(scene.nodeDirectory()));
-
-    QCOMPARE(scene.held().size(), 1);
-    QVERIFY(QFile::exists(scene.nodeDirectory() + QLatin1Char('/') + plan.id));
-    const auto resumed = scene.proceed(plan.id, Way::Apply);
-    QVERIFY(resumed.end && resumed.end->state == FixRunState::Applied);
-    const auto rolledBack = scene.proceed(plan.id, Way::Undo);
-    QVERIFY(rolledBack.end && rolledBack.end->state == FixRunState::RolledBack);
-    QCOMPARE(scene.changedSince(before), QByteArray());
-}
-
-void TestFixRunCommands::continuesLegacyJournal()
-{
-    FixSandbox scene;
-    const Plan plan = scene.plan(scene.shortFix());
-    const QString directory = scene.journalDirectory() + QStringLiteral("/gordian/fixes");
-    QVERIFY(Journal::begin(legacyFixDirectory(directory), plan));
-    QVERIFY(hasLegacyJournal(directory, plan.id));
-    QVERIFY(!Journal::begin(directory, plan));
-    QCOMPARE(fixRunsIn(directory).size(), 1);
-    QVERIFY(Journal::resume(directory, plan.id));
 }
 
 void TestFixRunCommands::incompleteLockHasNoOwner()

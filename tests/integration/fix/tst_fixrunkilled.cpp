@@ -281,7 +281,7 @@ void TestFixRunKilled::abandonedFixDoesNotBlock()
     const QByteArray before = scene.everything();
     Workstation workstation(scene, *m_node);
     run(workstation, QStringLiteral("resume"), FaultType::LinkBreaks, FaultTiming::BeforeTheCall, 9);
-    QCOMPARE(workstation.fix(QStringLiteral("leave")).code, 0);
+    QCOMPARE(workstation.fix(QStringLiteral("abandon")).code, 0);
     QCOMPARE(workstation.state(), FixRunState::Left);
     QCOMPARE(workstation.home.run({QStringLiteral("fix"), QStringLiteral("status")}).code, 0);
     // It can still be rolled back.

@@ -174,7 +174,7 @@ void TestDiffView::nothingIsHidden()
     planned.action.kind = Action::Kind::Edit;
     planned.diff = "-a\r\n+a\xe2\x80\xae\n+\x1b[31mb  \n";
     plan.actions.append(planned);
-    const FixRunPreview sheet = sheetOf(plan, {}, Phrases(QStringLiteral("en")));
+    const FixRunPreview sheet = sheetOf(plan, Phrases(QStringLiteral("en")));
     QCOMPARE(sheet.actions.first().change, QStringLiteral("-a␍\n+a⟦U+202E⟧\n+␛[31mb  "));
 }
 

@@ -3,7 +3,6 @@
 #include "casefile/caserecords.h"
 #include "casefile/casestore.h"
 #include "casefile/deflate.h"
-#include "core/legacynames.h"
 #include "support/samplecase.h"
 
 #include <QProcess>
@@ -75,6 +74,19 @@ void alter(const QString &path, const QStringList &statements)
         }
     }
     QSqlDatabase::removeDatabase(QStringLiteral("test"));
+}
+
+const QByteArray kOldArtifact = R"({"node":"n","probe":"cni.complaints"})"; // stored name
+const QByteArray kOldRun = R"({"what":"anonymised"})"; // stored name
+const QByteArray kOldFixRun = R"({"id":"f","remedy":"swap-off"})"; // stored name
+
+void verifyMigrated(const Result<Case> &read)
+{
+    QVERIFY2(read, read ? "" : qPrintable(read.error().detail));
+    QCOMPARE(read->artifacts.size(), 1);
+    QCOMPARE(read->artifacts.first().probe, u"cni.errors");
+    QCOMPARE(read->runs.value(0).what, u"anonymized");
+    QCOMPARE(read->fixRuns.value(0).fix, u"swap-off");
 }
 
 constexpr int kWave = 10; // artifacts
@@ -331,7 +343,7 @@ private slots:
         const QString endless = QStringLiteral(" AS WITH RECURSIVE c(x) AS (SELECT 1 UNION ALL SELECT x+1 "
                                                "FROM c) SELECT x AS id, '{\"id\":\"a\"}' AS "
                                                "json FROM c");
-        for (const char *table : {"head", "node", "run", kStoredFixTable}) {
+        for (const char *table : {"head", "node", "run", "fix"}) {
             const QString name = QString::fromLatin1(table);
             QTest::newRow(table) << QStringList{QStringLiteral("DROP TABLE ") + name,
                                                 QStringLiteral("CREATE VIEW ") + name + endless};
@@ -349,6 +361,7 @@ private slots:
             << QStringList{QStringLiteral("CREATE INDEX i ON run (length(json))")};
         QTest::newRow("a foreign table") << QStringList{QStringLiteral("CREATE TABLE more (a)")};
         QTest::newRow("a table is missing") << QStringList{QStringLiteral("DROP TABLE run")};
+        QTest::newRow("the fixes are missing") << QStringList{QStringLiteral("DROP TABLE fix")};
     }
 
     void rejectsUnexpectedSchema()
@@ -438,7 +451,7 @@ private slots:
         QTest::newRow("a page in the middle of its case")
             << page + "<script type=\"application/vnd.gordian.case\">" + data.left(data.size() / 2);
         QTest::newRow("an export without its case")
-            << QByteArray("{\n    \"alibis\": [\n    ],\n    \"case\": {\"data\": \"") + data;
+            << QByteArray("{\n    \"appliedFixes\": [],\n    \"case\": {\"data\": \"") + data;
         QTest::newRow("an export in the middle")
             << QByteArray("{\"schema\": \"gordian.report/1\", \"case\": {\"data\": \"") + data;
         QVERIFY(CaseStore::create(path("whole.gordian"), test::sampleCase(), OverwritePolicy::Anything));
@@ -529,6 +542,54 @@ private slots:
         QCOMPARE(later.error().context.value(QStringLiteral("version")), QStringLiteral("9"));
         alter(path("later.gordian"), {QStringLiteral("PRAGMA application_id=1")});
         QCOMPARE(int(CaseStore::open(path("later.gordian")).error().code), int(ErrorCode::NotAGordianFile));
+    }
+
+    void migratesFormat1FileOnlyWhenWriting()
+    {
+        const QString name = path("old.gordian");
+        Case whole = newCase({});
+        whole.artifacts = {numbered(1)};
+        QVERIFY(CaseStore::create(name, whole));
+        const QString table = QStringLiteral("mending"); // stored name
+        const QString probe = QStringLiteral("cni.complaints"); // stored name
+        alter(name,
+              {QStringLiteral("PRAGMA user_version=1"), QStringLiteral("DROP TABLE fix"),
+               QStringLiteral("CREATE TABLE %1 (id TEXT PRIMARY KEY, json BLOB NOT NULL)").arg(table),
+               QStringLiteral("INSERT INTO %1 VALUES ('f', '%2')").arg(table, QLatin1String(kOldFixRun)),
+               QStringLiteral("INSERT INTO run (json) VALUES ('%1')").arg(QLatin1String(kOldRun)),
+               QStringLiteral("UPDATE artifact SET probe = '%1', json = '%2'")
+                   .arg(probe, QLatin1String(kOldArtifact))});
+        const auto bytes = [&] {
+            QFile file(name);
+            return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+        };
+        const QByteArray before = bytes();
+        verifyMigrated(CaseStore::read(name));
+        verifyMigrated(CaseStore::open(name).value()->load());
+        QVERIFY(bytes() == before);
+
+        QVERIFY(CaseStore::open(name).value()->setTitle(QStringLiteral("later")));
+        verifyMigrated(CaseStore::read(name));
+        Artifact again = numbered(2);
+        again.probe = QStringLiteral("cni.errors");
+        QVERIFY(CaseStore::open(name).value()->putArtifact(again));
+        verifyMigrated(CaseStore::read(name));
+        QCOMPARE(CaseStore::read(name)->artifacts.first().output, again.output);
+    }
+
+    void migratesFormat1PackedCase()
+    {
+        const auto length = [](const QByteArray &bytes) {
+            return QByteArray::fromHex(QByteArray::number(bytes.size(), 16).rightJustified(16, '0'));
+        };
+        const auto record = [&](const char *tag, const QByteArray &json) {
+            return tag + length(json) + json;
+        };
+        QByteArray contents = record("HEAD", "{}") + record("ARTI", kOldArtifact) + record("RUNE", kOldRun);
+        contents += record("MEND", kOldFixRun); // stored name
+        verifyMigrated(unpackCase("GORDCAS\n" + QByteArray::fromHex("00000001") + length(contents)
+                                  + QCryptographicHash::hash(contents, QCryptographicHash::Sha256)
+                                  + deflated(contents, 1)));
     }
 
     void reportsWriteErrors()

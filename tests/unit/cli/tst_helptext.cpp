@@ -30,7 +30,6 @@ private slots:
     void anUnknownTopicIsAnError();
     void listsOnlyOptionsWithAnEffect();
     void theFixCommandKeepsTheConnectionOptions();
-    void formerSpellingsStillWork();
 };
 
 void TestHelpText::everyCommandHasHelpWithValidExamples()
@@ -103,15 +102,6 @@ void TestHelpText::theFixCommandKeepsTheConnectionOptions()
     QVERIFY(parsed);
     QCOMPARE(fixCommandLine(*parsed, QStringLiteral("plan"), QStringLiteral("swap-off")),
              QStringLiteral("gordianctl fix plan u@a --identity 'my key' --jump=b --fix swap-off"));
-}
-
-void TestHelpText::formerSpellingsStillWork()
-{
-    const auto plan = parseLine(QStringLiteral("remedy plan a --remedy=hosts-file-anew")); // stored names
-    QCOMPARE(plan.value().fix, QStringLiteral("hosts-file-recreate"));
-    QCOMPARE(parseLine(QStringLiteral("fix undo 1")).value().fixVerb,
-             parseLine(QStringLiteral("fix rollback 1")).value().fixVerb);
-    QVERIFY(parseLine(QStringLiteral("report a --json - --anonymise"))->outputs.anonymize); // stored name
 }
 
 void TestHelpText::listsOnlyOptionsWithAnEffect()

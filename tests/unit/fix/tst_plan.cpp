@@ -4,10 +4,11 @@
 // Plan hash: equal for identical changes, different otherwise.
 
 #include "core/fixfields.h"
-#include "fix/plan.h"
+#include "fix/journal.h"
 #include "support/sourcetree.h"
 
 #include <QFile>
+#include <QTemporaryDir>
 #include <QTest>
 
 #include <functional>
@@ -53,7 +54,8 @@ private slots:
     void hashCoversUnitState_data();
     void hashCoversUnitState();
     void planRoundTripsThroughJson();
-    void version1PlanSerializesUnchanged();
+    void storedPlanSerializesUnchanged();
+    void journalOfAnotherVersionIsLeftIntact();
     void hashCoversEveryActionField();
     void schemaMatchesRecords();
     void rejectsInvalidPlan_data();
@@ -86,15 +88,30 @@ void TestPlan::planRoundTripsThroughJson()
     QCOMPARE(back->actions.first().unitState, QStringLiteral("failed enabled"));
 }
 
-// A fix left unfinished by 0.1.0 must still roll back: its hash covers these exact bytes.
-void TestPlan::version1PlanSerializesUnchanged()
+// A fix left unfinished must still roll back after an update: its hash covers these exact bytes.
+void TestPlan::storedPlanSerializesUnchanged()
 {
-    QFile file(inSources("tests/data/plans/0.1.0.json"));
+    QFile file(inSources("tests/data/fix/plan.json"));
     QVERIFY(file.open(QIODevice::ReadOnly));
     const QByteArray json = file.readAll().trimmed();
     const auto plan = planFromJson(json);
     QVERIFY2(plan, plan ? "" : qPrintable(plan.error().detail));
     QCOMPARE(planToJson(*plan), json);
+}
+
+void TestPlan::journalOfAnotherVersionIsLeftIntact()
+{
+    Plan plan = restartOf({});
+    plan.fix.id = QStringLiteral("restart");
+    // Its last line is incomplete, which resuming would truncate.
+    const QByteArray text = planToJson(plan).replace("\"fix\":", "\"other\":") + "\n{\"at\":";
+    const QTemporaryDir directory;
+    QFile file(directory.filePath(QStringLiteral("p.journal")));
+    QVERIFY(file.open(QIODevice::ReadWrite | QIODevice::Unbuffered) && file.write(text) == text.size());
+    QVERIFY(fixRunsIn(directory.path()).isEmpty());
+    QCOMPARE(Journal::resume(directory.path(), plan.id).error().code, ErrorCode::Malformed);
+    QVERIFY(file.seek(0));
+    QCOMPARE(file.readAll(), text);
 }
 
 void TestPlan::hashCoversEveryActionField()

@@ -13,7 +13,7 @@ using namespace gordian;
 namespace {
 
 const QByteArray kPack = R"(components:
-  host: {name: The node, letter: H, layer: 1}
+  host: {name: The node, layer: 1}
 probes:
   host.one:
     component: host

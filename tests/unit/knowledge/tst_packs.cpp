@@ -82,8 +82,7 @@ void TestPacks::refuses_data()
     };
     const QString words = both(QStringLiteral("x"));
     const auto component = [&](const QString &more) {
-        return QStringLiteral(R"({"id": "time", "letter": "T", "layer": 1, "name": %1, %2})")
-            .arg(words, more);
+        return QStringLiteral(R"({"id": "time", "layer": 1, "name": %1, %2})").arg(words, more);
     };
     const auto probe = [&](const QString &more) {
         return QStringLiteral(R"({"id": "host.x", "component": "host", "title": %1, %2})").arg(words, more);
@@ -104,14 +103,11 @@ void TestPacks::refuses_data()
     row("a word where a number belongs", "components", component(QStringLiteral("\"needs\": 3")),
         "must be an array");
     row("an id of another form", "components",
-        QStringLiteral(R"({"id": "Time!", "letter": "T", "layer": 1, "name": %1})").arg(words),
-        "not of the form");
+        QStringLiteral(R"({"id": "Time!", "layer": 1, "name": %1})").arg(words), "not of the form");
     row("an id declared twice", "components",
-        QStringLiteral(R"({"id": "host", "letter": "T", "layer": 1, "name": %1})").arg(words),
-        "already declared");
+        QStringLiteral(R"({"id": "host", "layer": 1, "name": %1})").arg(words), "already declared");
     row("a missing translation", "components",
-        QStringLiteral(R"({"id": "time", "letter": "T", "layer": 1, "name": {"en": "x"}})"),
-        "\"ru\" is missing");
+        QStringLiteral(R"({"id": "time", "layer": 1, "name": {"en": "x"}})"), "\"ru\" is missing");
     row("a dependency cycle", "components",
         component(QStringLiteral(R"("needs": [{"component": "time", "why": %1}])").arg(words)),
         "has a cycle: time -> time");
@@ -376,7 +372,7 @@ void TestPacks::theSchemaAgrees()
                     otherwise(QStringLiteral("healthy"), QStringLiteral("x")));
     PackBuilder noRussian = validPack();
     noRussian.raw(QStringLiteral("components"),
-                  QStringLiteral(R"({"id": "time", "letter": "T", "layer": 1, "name": {"en": "x"}})"));
+                  QStringLiteral(R"({"id": "time", "layer": 1, "name": {"en": "x"}})"));
     PackBuilder neverNamed = validPack();
     neverNamed.cause(QStringLiteral("x-broken"), QStringLiteral("host"),
                      QStringLiteral("\"explains\": [\"kubelet\"]"));

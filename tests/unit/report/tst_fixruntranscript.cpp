@@ -5,7 +5,6 @@
 
 #include "casefile/casedatabase.h"
 #include "casefile/casestore.h"
-#include "core/legacynames.h"
 #include "report/report.h"
 #include "report/summary/fixruntranscript.h"
 #include "support/samplecase.h"
@@ -225,7 +224,8 @@ void TestFixRunTranscript::continuesEarlierCase()
     {
         auto database = CaseDatabase::open(path, CaseDatabase::Mode::ReadWrite);
         QVERIFY(database
-                && (*database)->run(QStringLiteral("DROP TABLE %1").arg(QLatin1String(kStoredFixTable))));
+                && (*database)->runAll(
+                    {QStringLiteral("DROP TABLE fix"), QStringLiteral("PRAGMA user_version=1")}));
     }
     const auto older = CaseStore::read(path);
     QVERIFY(older && older->fixRuns.isEmpty());

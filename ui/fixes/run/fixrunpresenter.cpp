@@ -396,7 +396,7 @@ FixRunPreview FixRunPresenter::sheet() const
 {
     return m_now.phase == Phase::RollbackPreview
         ? rollbackSheetOf(m_now.plan, m_now.rollback, m_language.phrases())
-        : sheetOf(m_now.plan, m_investigation.diagnosis(), m_language.phrases());
+        : sheetOf(m_now.plan, m_language.phrases());
 }
 
 bool FixRunPresenter::isQueried() const

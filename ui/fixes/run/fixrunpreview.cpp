@@ -22,25 +22,13 @@ struct Texts {
     Q_DECLARE_TR_FUNCTIONS(FixRunPreview)
 };
 
-const Finding *findingOf(const QString &id, const Diagnosis &diagnosis)
-{
-    const auto found =
-        std::find_if(diagnosis.findings.cbegin(), diagnosis.findings.cend(), [&](const Finding &finding) {
-            return finding.node + QLatin1Char('/') + finding.id == id;
-        });
-    return found == diagnosis.findings.cend() ? nullptr : &*found;
-}
-
-/// The finding text at prediction time; a fix from an earlier version only has the ids.
-QStringList says(const QStringList &ids, const Plan &plan, const Diagnosis &diagnosis,
-                 const QString &language)
+/// The finding texts at prediction time.
+QStringList says(const QStringList &ids, const Plan &plan, const QString &language)
 {
     QStringList said;
     for (const QString &id : ids) {
-        const Finding *finding = findingOf(id, diagnosis);
         const QString then = plan.says.value(id).in(language);
-        const QString now = finding != nullptr ? finding->says.in(language) : id;
-        said.append(safeText(then.isEmpty() ? now : then));
+        said.append(safeText(then.isEmpty() ? id : then));
     }
     said.removeDuplicates();
     return said;
@@ -121,7 +109,7 @@ QString fixFacts(const Fix &fix, const Phrases &phrases)
     return facts.join(QLatin1Char('\n'));
 }
 
-FixRunPreview sheetOf(const Plan &plan, const Diagnosis &diagnosis, const Phrases &phrases)
+FixRunPreview sheetOf(const Plan &plan, const Phrases &phrases)
 {
     const QString language = phrases.language();
     FixRunPreview made;
@@ -149,8 +137,8 @@ FixRunPreview sheetOf(const Plan &plan, const Diagnosis &diagnosis, const Phrase
                             .arg(plan.fix.verification.stableSeconds)
                             .arg(safeText(plan.fix.verification.says.in(language)));
     made.verificationCommand = safeText(plan.fix.verification.command);
-    made.clears = says(plan.clears, plan, diagnosis, language);
-    made.stays = says(plan.stays, plan, diagnosis, language);
+    made.clears = says(plan.clears, plan, language);
+    made.stays = says(plan.stays, plan, language);
     return made;
 }
 

@@ -40,7 +40,7 @@ struct FixRunPreview {
     QStringList stays;
 };
 
-FixRunPreview sheetOf(const Plan &plan, const Diagnosis &diagnosis, const Phrases &phrases);
+FixRunPreview sheetOf(const Plan &plan, const Phrases &phrases);
 FixRunPreview rollbackSheetOf(const Plan &plan, const QVector<RollbackStep> &steps, const Phrases &phrases);
 /// The nodes that the plan changes; a long list is shortened.
 QString nodeNamesOf(const Plan &plan);

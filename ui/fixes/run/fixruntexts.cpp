@@ -232,7 +232,7 @@ QString FixRunTexts::endDetail() const
     }
     const auto &last = m_now.end.rollbackError ? m_now.end.rollbackError : m_now.end.trouble;
     if (m_now.end.awaitsConfirmation) {
-        const FixRunPreview sheet = sheetOf(m_now.plan, {}, m_language.phrases());
+        const FixRunPreview sheet = sheetOf(m_now.plan, m_language.phrases());
         lines << sheet.consequence << sheet.warnings;
     }
     if (last && !m_now.plan.isRecovery()) {

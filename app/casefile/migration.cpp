@@ -1,0 +1,96 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+#include "casefile/migration.h"
+
+#include "casefile/casebudget.h"
+#include "casefile/casedatabase.h"
+#include "casefile/caserecords.h"
+
+namespace gordian {
+
+namespace {
+
+/// A value that format 2 renamed.
+struct RenamedValue {
+    const char *key;
+    const char *former;
+    const char *current;
+};
+constexpr RenamedValue kRenamedValues[] = {{"probe", "cni.complaints", "cni.errors"},
+                                           {"probe", "static-pods.folder", "static-pods.directory"},
+                                           {"what", "anonymised", "anonymized"}};
+
+Result<void> migrateRows(CaseDatabase &database, const QString &table)
+{
+    auto rows = database.run(QStringLiteral("SELECT rowid, json FROM %1 WHERE length(json) <= ?").arg(table),
+                             {CaseBudget::kMaxRecordBytes});
+    while (rows && rows->next()) {
+        auto record = parseJsonObject(rows->value(1).toByteArray());
+        if (!record || !migrateRecord(*record, database.format())) {
+            continue;
+        }
+        QVariantList values{compactJson(*record), rows->value(0)};
+        QString columns = QStringLiteral("json = ?");
+        if (table == u"artifact") {
+            values.prepend(record->value(u"probe").toString());
+            columns.prepend(u"probe = ?, ");
+        }
+        // IGNORE: the probe may have run again under its current ID.
+        const auto updated = database.run(
+            QStringLiteral("UPDATE OR IGNORE %1 SET %2 WHERE rowid = ?").arg(table, columns), values);
+        if (!updated) {
+            return tl::unexpected(updated.error());
+        }
+    }
+    return rows ? Result<void>() : tl::unexpected(rows.error());
+}
+
+} // namespace
+
+const char *fixTableOf(int format)
+{
+    return format < kCaseFormat ? "mending" : "fix";
+}
+
+const char *fixTagOf(int format)
+{
+    return format < kCaseFormat ? "MEND" : "FIXR";
+}
+
+bool migrateRecord(QJsonObject &record, int format)
+{
+    if (format >= kCaseFormat) {
+        return false;
+    }
+    for (const auto &[key, former, current] : kRenamedValues) {
+        if (record.value(QLatin1String(key)) == QLatin1String(former)) {
+            record.insert(QLatin1String(key), QLatin1String(current));
+            return true;
+        }
+    }
+    const bool isFixRun = record.contains(u"remedy");
+    if (isFixRun) {
+        record.insert(u"fix", record.take(u"remedy"));
+    }
+    return isFixRun;
+}
+
+Result<void> migrateFile(CaseDatabase &database)
+{
+    if (database.format() == kCaseFormat) {
+        return {};
+    }
+    database.begin();
+    auto done = database.runAll(
+        {CaseDatabase::fixTableSchema(kCaseFormat),
+         QStringLiteral("CREATE TABLE IF NOT EXISTS mending (id, json)"),
+         QStringLiteral("INSERT INTO fix SELECT id, json FROM mending ORDER BY rowid"),
+         QStringLiteral("DROP TABLE mending"), QStringLiteral("PRAGMA user_version=%1").arg(kCaseFormat)});
+    for (const char *table : {"artifact", "run", "fix"}) {
+        done = done.and_then([&] { return migrateRows(database, QLatin1String(table)); });
+    }
+    return done ? database.commit().and_then([&] { return database.checkFormat(); })
+                : database.rollBack(done.error());
+}
+
+} // namespace gordian
