@@ -5,6 +5,7 @@
 #include "anonymize/artifactedits.h"
 #include "anonymize/textaliases.h"
 #include "core/completeness.h"
+#include "core/json.h"
 #include "core/overallhealth.h"
 #include "report/summary/anonymizationnote.h"
 #include "report/summary/modelanswer.h"
@@ -12,9 +13,6 @@
 
 #include <QDir>
 #include <QFileInfo>
-#include <QJsonArray>
-#include <QJsonDocument>
-#include <QJsonObject>
 
 #include <algorithm>
 
@@ -324,16 +322,12 @@ QString aliasMapPath(const QString &report)
 
 QByteArray renderAliasMap(const QVector<Alias> &map)
 {
-    QJsonArray entries;
-    for (const Alias &alias : map) {
-        entries.append(QJsonObject{{QStringLiteral("kind"), QLatin1String(kAliasKinds[int(alias.kind)].code)},
-                                   {QStringLiteral("original"), alias.original},
-                                   {QStringLiteral("standIn"), alias.representative}});
-    }
-    return escapeInvisible(
-        QJsonDocument(QJsonObject{{QStringLiteral("schema"), QStringLiteral("gordian.names/1")},
-                                  {QStringLiteral("names"), entries}})
-            .toJson());
+    const auto entry = [](const Alias &alias) {
+        return Json{{"kind", kAliasKinds[int(alias.kind)].code},
+                    {"original", alias.original},
+                    {"standIn", alias.representative}};
+    };
+    return escapeInvisible(indentedJson({{"schema", "gordian.names/1"}, {"names", jsonArray(map, entry)}}));
 }
 
 } // namespace gordian

@@ -3,13 +3,13 @@
 
 #include "assistant/auditlog.h"
 
+#include "core/json.h"
 #include "core/privatefile.h"
 #include "report/visibletext.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
 #include <QDir>
-#include <QJsonDocument>
 #include <QStandardPaths>
 
 namespace gordian {
@@ -22,11 +22,11 @@ QString defaultAuditLog()
         + u"/gordian/gordian/assistant-audit.jsonl"_s;
 }
 
-Result<void> appendToAuditLog(const QString &path, QJsonObject entry)
+Result<void> appendToAuditLog(const QString &path, Json entry)
 {
-    entry.insert(u"time"_s, QDateTime::currentDateTimeUtc().toString(Qt::ISODateWithMs));
-    entry.insert(u"pid"_s, QCoreApplication::applicationPid());
-    const QByteArray line = escapeInvisible(QJsonDocument(entry).toJson(QJsonDocument::Compact)) + '\n';
+    entry["time"] = QDateTime::currentDateTimeUtc().toString(Qt::ISODateWithMs);
+    entry["pid"] = QCoreApplication::applicationPid();
+    const QByteArray line = escapeInvisible(compactJson(entry)) + '\n';
     QDir().mkpath(QFileInfo(path).absolutePath());
     QFile file(path);
     if (isOwnedByOtherUser(path) || !file.open(QIODevice::WriteOnly | QIODevice::Append, kOwnerOnly)

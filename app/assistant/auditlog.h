@@ -7,12 +7,12 @@
 
 #include "core/result.h"
 
-#include <QJsonObject>
+#include <nlohmann/json_fwd.hpp>
 
 namespace gordian {
 
 QString defaultAuditLog();
 /// Adds the time and process ID. Errors: FileNotWritable.
-Result<void> appendToAuditLog(const QString &path, QJsonObject entry);
+Result<void> appendToAuditLog(const QString &path, nlohmann::json entry);
 
 } // namespace gordian

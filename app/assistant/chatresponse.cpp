@@ -3,8 +3,7 @@
 
 #include "assistant/chatresponse.h"
 
-#include <QJsonArray>
-#include <QJsonDocument>
+#include "core/json.h"
 
 namespace gordian {
 
@@ -31,16 +30,16 @@ QByteArrayList chunksOf(const QByteArray &body)
 }
 
 /// A stream sends each call in pieces with the same index.
-void mergeCalls(QMap<int, ChatToolCall> &calls, const QJsonArray &pieces)
+void mergeCalls(QMap<int, ChatToolCall> &calls, const Json::array_t &pieces)
 {
-    for (const QJsonValue piece : pieces) {
-        ChatToolCall &call = calls[piece[u"index"].toInt(int(calls.size()))];
-        const QJsonValue arguments = piece[u"function"][u"arguments"];
-        call.id = call.id.isEmpty() ? piece[u"id"].toString() : call.id;
-        call.name += piece[u"function"][u"name"].toString();
-        call.arguments += arguments.isObject()
-            ? QString::fromUtf8(QJsonDocument(arguments.toObject()).toJson())
-            : arguments.toString();
+    for (const Json &piece : pieces) {
+        ChatToolCall &call = calls[integerAt(piece, "index", int(calls.size()))];
+        const Json &function = valueAt(piece, "function");
+        const Json &arguments = valueAt(function, "arguments");
+        call.id = call.id.isEmpty() ? textAt(piece, "id") : call.id;
+        call.name += textAt(function, "name");
+        call.arguments +=
+            arguments.is_object() ? QString::fromUtf8(indentedJson(arguments)) : jsonText(arguments);
         for (QString *field : {&call.id, &call.name, &call.arguments}) {
             field->truncate(kMaxFieldLength);
         }
@@ -48,22 +47,6 @@ void mergeCalls(QMap<int, ChatToolCall> &calls, const QJsonArray &pieces)
 }
 
 } // namespace
-
-QJsonObject ChatResponse::toMessage() const
-{
-    QJsonArray listed;
-    for (const ChatToolCall &call : calls) {
-        // Servers reject a history with invalid JSON.
-        const QByteArray arguments = QJsonDocument(QJsonDocument::fromJson(call.arguments.toUtf8()).object())
-                                         .toJson(QJsonDocument::Compact);
-        listed << QJsonObject{
-            {u"id"_s, call.id},
-            {u"type"_s, u"function"_s},
-            {u"function"_s,
-             QJsonObject{{u"name"_s, call.name}, {u"arguments"_s, QString::fromUtf8(arguments)}}}};
-    }
-    return {{u"role"_s, u"assistant"_s}, {u"content"_s, text}, {u"tool_calls"_s, listed}};
-}
 
 tl::expected<ChatResponse, ModelFailure> parseChatResponse(const QByteArray &body)
 {
@@ -74,19 +57,25 @@ tl::expected<ChatResponse, ModelFailure> parseChatResponse(const QByteArray &bod
     QMap<int, ChatToolCall> calls;
     const QByteArrayList chunks = chunksOf(body);
     for (const QByteArray &bytes : chunks) {
-        const QJsonObject chunk = QJsonDocument::fromJson(bytes).object();
-        if (const QJsonValue error = chunk[u"error"]; error.isObject() || error.isString()) {
-            return tl::unexpected(ModelFailure{Rejected, error[u"message"].toString(error.toString())});
+        const Json chunk = parseJson(bytes).value_or(Json());
+        if (const Json &error = valueAt(chunk, "error"); error.is_object() || error.is_string()) {
+            return tl::unexpected(
+                ModelFailure{Rejected, error.is_object() ? textAt(error, "message") : jsonText(error)});
         }
-        if (!chunk[u"choices"].isArray() || calls.size() > kMaxCallsPerResponse) {
+        const Json &choices = valueAt(chunk, "choices");
+        if (!choices.is_array() || calls.size() > kMaxCallsPerResponse) {
             return tl::unexpected(ModelFailure{Malformed});
         }
-        const QJsonValue choice = chunk[u"choices"][0];
-        const QJsonValue message = choice[u"delta"].isObject() ? choice[u"delta"] : choice[u"message"];
-        text += message[u"content"].toString();
-        refusal += message[u"refusal"].toString();
-        finishReason = choice[u"finish_reason"].toString(finishReason);
-        mergeCalls(calls, message[u"tool_calls"].toArray());
+        if (choices.empty()) {
+            continue;
+        }
+        const Json &choice = choices.front();
+        const Json &message = valueAt(choice, valueAt(choice, "delta").is_object() ? "delta" : "message");
+        const Json &reason = valueAt(choice, "finish_reason");
+        text += textAt(message, "content");
+        refusal += textAt(message, "refusal");
+        finishReason = reason.is_string() ? jsonText(reason) : finishReason;
+        mergeCalls(calls, itemsAt(message, "tool_calls"));
     }
     if (!refusal.isEmpty() || finishReason == u"content_filter") {
         return tl::unexpected(ModelFailure{Refused, refusal});

@@ -18,8 +18,6 @@ struct ChatToolCall {
 struct ChatResponse {
     QString text;
     QVector<ChatToolCall> calls;
-
-    QJsonObject toMessage() const;
 };
 
 /// A response without a finish reason is incomplete, and an error.

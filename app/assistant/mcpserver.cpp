@@ -3,11 +3,9 @@
 
 #include "assistant/mcpserver.h"
 
+#include "core/json.h"
 #include "core/productversion.h"
 #include "report/visibletext.h"
-
-#include <QJsonArray>
-#include <QJsonDocument>
 
 namespace gordian {
 
@@ -15,10 +13,10 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-const QString kCurrentRevision = u"2026-07-28"_s;
-const QString kHandshakeRevision = u"2025-11-25"_s;
-const QString kVersionKey = u"io.modelcontextprotocol/protocolVersion"_s;
-const QString kCapabilitiesKey = u"io.modelcontextprotocol/clientCapabilities"_s;
+constexpr char kCurrentRevision[] = "2026-07-28";
+constexpr char kHandshakeRevision[] = "2025-11-25";
+constexpr char kVersionKey[] = "io.modelcontextprotocol/protocolVersion";
+constexpr char kCapabilitiesKey[] = "io.modelcontextprotocol/clientCapabilities";
 constexpr qsizetype kMaxMessageBytes = qsizetype(2) * 1024 * 1024;
 constexpr qsizetype kMaxPendingCalls = 32;
 constexpr int kProbesPerProgress = 20;
@@ -31,47 +29,57 @@ enum RpcError {
     kUnsupportedVersion = -32022
 };
 
-bool isRpcId(const QJsonValue &value)
+bool isRpcId(const Json &value)
 {
-    return value.isString() || (value.isDouble() && value == value.toInteger());
+    return value.is_string() || jsonInteger(value);
 }
 
-QJsonObject serverInfo()
+Json rpcError(const Json &id, int code, const QString &message)
 {
-    return {{u"name"_s, u"gordian"_s}, {u"version"_s, productVersion()}};
-}
-
-QJsonArray listedTools(const QVector<Tool> &tools)
-{
-    QJsonArray listed;
-    for (const Tool &tool : tools) {
-        listed << QJsonObject{
-            {u"name"_s, tool.name},
-            {u"description"_s, tool.description},
-            {u"inputSchema"_s, tool.inputSchema()},
-            {u"outputSchema"_s, ToolResult::schema()},
-            {u"annotations"_s, QJsonObject{{u"readOnlyHint"_s, true}, {u"openWorldHint"_s, false}}}};
+    Json response{{"error", {{"code", code}, {"message", message}}}};
+    if (isRpcId(id)) {
+        response["id"] = id;
     }
-    return listed;
+    return response;
+}
+
+Json supportedRevisions()
+{
+    return Json::array({kCurrentRevision, kHandshakeRevision});
+}
+
+Json serverInfo()
+{
+    return {{"name", "gordian"}, {"version", productVersion()}};
+}
+
+Json listedTool(const Tool &tool)
+{
+    return {{"name", tool.name},
+            {"description", tool.description},
+            {"inputSchema", tool.inputSchema()},
+            {"outputSchema", ToolResult::schema()},
+            {"annotations", {{"readOnlyHint", true}, {"openWorldHint", false}}}};
 }
 
 } // namespace
 
-QJsonValue McpServer::Request::meta(const QString &key) const
-{
-    return params.value(u"_meta")[key];
-}
+struct McpServer::Request {
+    Json id;
+    Json params;
 
-bool McpServer::Request::isStateless() const
-{
-    return !meta(kVersionKey).isUndefined();
-}
+    const Json &meta(const char *key) const { return valueAt(valueAt(params, "_meta"), key); }
+    /// Of the current revision, which has no handshake.
+    bool isStateless() const { return valueAt(params, "_meta").contains(kVersionKey); }
+};
 
 McpServer::McpServer(Toolbox &toolbox, QObject *parent) : QObject(parent), m_toolbox(toolbox)
 {
     connect(&toolbox, &Toolbox::finished, this, &McpServer::finishCall);
     connect(&toolbox, &Toolbox::progressed, this, &McpServer::sendProgress);
 }
+
+McpServer::~McpServer() = default;
 
 void McpServer::receive(const QByteArray &bytes)
 {
@@ -97,36 +105,39 @@ void McpServer::handleLine(const QByteArray &line)
     if (line.trimmed().isEmpty()) {
         return;
     }
-    QJsonParseError error;
-    const QJsonObject message = QJsonDocument::fromJson(line, &error).object();
-    const Request request{message[u"id"], message[u"params"].toObject()};
-    const QString method = message[u"method"].toString();
-    if (error.error != QJsonParseError::NoError) {
-        reject({}, kParseError, u"Invalid JSON: "_s + error.errorString());
-    } else if (message[u"jsonrpc"] != u"2.0"_s || method.isEmpty()
-               || !(request.id.isUndefined() || isRpcId(request.id))) {
+    const auto message = parseJson(line);
+    if (!message) {
+        reject({}, kParseError, u"Invalid JSON: "_s + message.error().detail);
+        return;
+    }
+    const Request request{valueAt(*message, "id"), valueAt(*message, "params")};
+    const QString method = textAt(*message, "method");
+    const bool hasId = message->contains("id");
+    if (textAt(*message, "jsonrpc") != u"2.0" || method.isEmpty() || (hasId && !isRpcId(request.id))) {
         reject(request, kInvalidRequest, u"Expected one JSON-RPC 2.0 request with a string or integer ID."_s);
-    } else if (!request.id.isUndefined()) {
+    } else if (hasId) {
         handleRequest(method, request);
     } else if (method == u"notifications/cancelled") {
-        cancelCall(request.params[u"requestId"]);
+        cancelCall(valueAt(request.params, "requestId"));
     }
 }
 
 bool McpServer::checkVersion(const Request &request)
 {
-    const QJsonValue version = request.meta(kVersionKey);
-    if (version.isString() && version != kCurrentRevision) {
-        reject(request, kUnsupportedVersion,
-               u"Unsupported protocol version. %1 needs initialize."_s.arg(kHandshakeRevision),
-               QJsonObject{{u"requested"_s, version},
-                           {u"supported"_s, QJsonArray{kCurrentRevision, kHandshakeRevision}}});
+    const Json &version = request.meta(kVersionKey);
+    if (version.is_string() && version != kCurrentRevision) {
+        Json response = rpcError(
+            request.id, kUnsupportedVersion,
+            u"Unsupported protocol version. %1 needs initialize."_s.arg(QLatin1String(kHandshakeRevision)));
+        response["error"]["data"] = {{"requested", version}, {"supported", supportedRevisions()}};
+        send(std::move(response));
         return false;
     }
-    if (request.isStateless() ? !version.isString() || !request.meta(kCapabilitiesKey).isObject()
+    if (request.isStateless() ? !version.is_string() || !request.meta(kCapabilitiesKey).is_object()
                               : !m_isInitialized) {
         reject(request, kInvalidParams,
-               u"Set %1 and %2 in _meta, or send initialize first."_s.arg(kVersionKey, kCapabilitiesKey));
+               u"Set %1 and %2 in _meta, or send initialize first."_s.arg(QLatin1String(kVersionKey),
+                                                                          QLatin1String(kCapabilitiesKey)));
         return false;
     }
     return true;
@@ -134,32 +145,32 @@ bool McpServer::checkVersion(const Request &request)
 
 void McpServer::handleRequest(const QString &method, const Request &request)
 {
-    const QJsonObject capabilities{{u"tools"_s, QJsonObject()}};
-    const auto replyUncached = [&](QJsonObject result) {
+    const Json capabilities{{"tools", Json::object()}};
+    const auto replyUncached = [&](Json result) {
         // The tools depend on the command line.
         if (request.isStateless()) {
-            result.insert(u"ttlMs"_s, 0);
-            result.insert(u"cacheScope"_s, u"private"_s);
+            result["ttlMs"] = 0;
+            result["cacheScope"] = "private";
         }
         reply(request, result);
     };
     if (method == u"initialize" && !request.isStateless()) {
         m_isInitialized = true;
         reply(request,
-              {{u"protocolVersion"_s, kHandshakeRevision},
-               {u"capabilities"_s, capabilities},
-               {u"serverInfo"_s, serverInfo()},
-               {u"instructions"_s, toolInstructions()}});
+              {{"protocolVersion", kHandshakeRevision},
+               {"capabilities", capabilities},
+               {"serverInfo", serverInfo()},
+               {"instructions", toolInstructions()}});
     } else if (method == u"ping" && !request.isStateless()) {
-        reply(request, {});
+        reply(request, Json::object());
     } else if (!checkVersion(request)) {
         return;
     } else if (method == u"server/discover" && request.isStateless()) {
-        replyUncached({{u"supportedVersions"_s, QJsonArray{kCurrentRevision, kHandshakeRevision}},
-                       {u"capabilities"_s, capabilities},
-                       {u"instructions"_s, toolInstructions()}});
+        replyUncached({{"supportedVersions", supportedRevisions()},
+                       {"capabilities", capabilities},
+                       {"instructions", toolInstructions()}});
     } else if (method == u"tools/list") {
-        replyUncached({{u"tools"_s, listedTools(m_toolbox.tools())}});
+        replyUncached({{"tools", jsonArray(m_toolbox.tools(), listedTool)}});
     } else if (method == u"tools/call") {
         enqueue(request);
     } else {
@@ -169,8 +180,7 @@ void McpServer::handleRequest(const QString &method, const Request &request)
 
 void McpServer::enqueue(const Request &request)
 {
-    const QJsonValue arguments = request.params[u"arguments"];
-    if (!arguments.isObject() && !arguments.isUndefined()) {
+    if (request.params.contains("arguments") && !valueAt(request.params, "arguments").is_object()) {
         reject(request, kInvalidParams, u"The arguments must be an object."_s);
     } else if (m_calls.size() >= kMaxPendingCalls
                || std::ranges::count(m_calls, request.id, &Request::id) > 0) {
@@ -184,7 +194,7 @@ void McpServer::enqueue(const Request &request)
     }
 }
 
-void McpServer::cancelCall(const QJsonValue &id)
+void McpServer::cancelCall(const Json &id)
 {
     const bool isRunning = !m_calls.isEmpty() && m_calls.first().id == id;
     m_calls.removeIf([&](const Request &each) { return each.id == id; });
@@ -198,8 +208,8 @@ void McpServer::startNext()
 {
     m_progress = 0;
     if (!m_calls.isEmpty()) {
-        const QJsonObject params = m_calls.first().params;
-        m_toolbox.call(params[u"name"].toString(), params[u"arguments"].toObject());
+        const Json params = m_calls.first().params;
+        m_toolbox.call(textAt(params, "name"), valueAt(params, "arguments"));
     } else if (m_isAtEnd) {
         emit closed();
     }
@@ -207,13 +217,14 @@ void McpServer::startNext()
 
 void McpServer::sendProgress()
 {
-    const QJsonValue token = m_calls.value(0).meta(u"progressToken"_s);
+    if (m_calls.isEmpty()) {
+        return;
+    }
+    const Json &token = m_calls.first().meta("progressToken");
     if (isRpcId(token) && m_progress++ % kProbesPerProgress == 0) {
-        send({{u"method"_s, u"notifications/progress"_s},
-              {u"params"_s,
-               QJsonObject{{u"progressToken"_s, token},
-                           {u"progress"_s, m_progress},
-                           {u"message"_s, u"Collecting evidence"_s}}}});
+        send({{"method", "notifications/progress"},
+              {"params",
+               {{"progressToken", token}, {"progress", m_progress}, {"message", "Collecting evidence"}}}});
     }
 }
 
@@ -221,37 +232,35 @@ void McpServer::finishCall(const ToolResult &result)
 {
     const Request request = m_calls.takeFirst();
     // Checked only now, so that the audit log has the attempt.
-    if (std::ranges::count(m_toolbox.tools(), request.params[u"name"].toString(), &Tool::name) == 0) {
+    if (std::ranges::count(m_toolbox.tools(), textAt(request.params, "name"), &Tool::name) == 0) {
         reject(request, kInvalidParams, u"Unknown tool. See tools/list."_s);
     } else {
-        reply(
-            request,
-            {{u"content"_s, QJsonArray{QJsonObject{{u"type"_s, u"text"_s}, {u"text"_s, result.forModel()}}}},
-             {u"structuredContent"_s, result.toJson()},
-             {u"isError"_s, result.isError}});
+        reply(request,
+              {{"content", Json::array({Json{{"type", "text"}, {"text", result.forModel()}}})},
+               {"structuredContent", result.toJson()},
+               {"isError", result.isError}});
     }
     startNext();
 }
 
-void McpServer::reply(const Request &request, QJsonObject result)
+void McpServer::reply(const Request &request, Json result)
 {
     if (request.isStateless()) {
-        result.insert(u"resultType"_s, u"complete"_s);
-        result.insert(u"_meta"_s, QJsonObject{{u"io.modelcontextprotocol/serverInfo"_s, serverInfo()}});
+        result["resultType"] = "complete";
+        result["_meta"] = Json{{"io.modelcontextprotocol/serverInfo", serverInfo()}};
     }
-    send({{u"id"_s, request.id}, {u"result"_s, result}});
+    send({{"id", request.id}, {"result", result}});
 }
 
-void McpServer::reject(const Request &request, int code, const QString &message, const QJsonValue &data)
+void McpServer::reject(const Request &request, int code, const QString &message)
 {
-    send({{u"id"_s, isRpcId(request.id) ? request.id : QJsonValue(QJsonValue::Undefined)},
-          {u"error"_s, QJsonObject{{u"code"_s, code}, {u"message"_s, message}, {u"data"_s, data}}}});
+    send(rpcError(request.id, code, message));
 }
 
-void McpServer::send(QJsonObject message)
+void McpServer::send(Json message)
 {
-    message.insert(u"jsonrpc"_s, u"2.0"_s);
-    emit sent(escapeInvisible(QJsonDocument(message).toJson(QJsonDocument::Compact)) + '\n');
+    message["jsonrpc"] = "2.0";
+    emit sent(escapeInvisible(compactJson(message)) + '\n');
 }
 
 } // namespace gordian

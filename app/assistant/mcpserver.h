@@ -15,6 +15,7 @@ class McpServer : public QObject {
 
 public:
     explicit McpServer(Toolbox &toolbox, QObject *parent = nullptr);
+    ~McpServer() override;
 
     /// Any part of the input. Empty: its end, after which the pending calls are still answered.
     void receive(const QByteArray &bytes);
@@ -24,25 +25,19 @@ signals:
     void closed();
 
 private:
-    struct Request {
-        QJsonValue id = QJsonValue::Undefined;
-        QJsonObject params = {};
-        QJsonValue meta(const QString &key) const;
-        bool isStateless() const; ///< of the current revision, which has no handshake
-    };
+    struct Request;
 
     void handleLine(const QByteArray &line);
     bool checkVersion(const Request &request);
     void handleRequest(const QString &method, const Request &request);
     void enqueue(const Request &request);
-    void cancelCall(const QJsonValue &id);
+    void cancelCall(const nlohmann::json &id);
     void startNext();
     void sendProgress();
     void finishCall(const ToolResult &result);
-    void reply(const Request &request, QJsonObject result);
-    void reject(const Request &request, int code, const QString &message,
-                const QJsonValue &data = QJsonValue::Undefined);
-    void send(QJsonObject message);
+    void reply(const Request &request, nlohmann::json result);
+    void reject(const Request &request, int code, const QString &message);
+    void send(nlohmann::json message);
 
     Toolbox &m_toolbox;
     QByteArray m_line;

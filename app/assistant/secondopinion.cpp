@@ -5,11 +5,11 @@
 
 #include "anonymize/textaliases.h"
 #include "assistant/quotations.h"
+#include "core/json.h"
 #include "guard/secretfilter.h"
 #include "report/formats/brief.h"
 
 #include <QFile>
-#include <QJsonDocument>
 #include <QNetworkAccessManager>
 #include <QNetworkProxy>
 #include <QNetworkReply>
@@ -25,9 +25,30 @@ constexpr qint64 kMaxResponseBytes = qint64(16) * 1024 * 1024;
 constexpr qsizetype kMaxAnswerLength = 12'000;
 constexpr int kHttpOk = 200;
 
-QJsonObject chatMessage(const QString &role, const QString &content)
+Json chatMessage(const char *role, const QString &content)
 {
-    return {{u"role"_s, role}, {u"content"_s, content}};
+    return {{"role", role}, {"content", content}};
+}
+
+/// Empty if they are invalid.
+Json chatArguments(const ChatToolCall &call)
+{
+    return parseJsonObject(call.arguments.toUtf8()).value_or(Json::object());
+}
+
+Json chatCall(const ChatToolCall &call)
+{
+    // Servers reject a history with invalid JSON.
+    const QString arguments = QString::fromUtf8(compactJson(chatArguments(call)));
+    return {
+        {"id", call.id}, {"type", "function"}, {"function", {{"name", call.name}, {"arguments", arguments}}}};
+}
+
+Json chatTool(const Tool &tool)
+{
+    return {{"type", "function"},
+            {"function",
+             {{"name", tool.name}, {"description", tool.description}, {"parameters", tool.inputSchema()}}}};
 }
 
 /// Qt ignores the variable with which curl and OpenSSL take a private CA.
@@ -82,15 +103,19 @@ SecondOpinion::SecondOpinion(Investigation &investigation, const ToolAccess &acc
                brief.aliases ? std::make_shared<TextAliases>(*brief.aliases) : nullptr, brief.applications},
       m_settings(std::move(settings)),
       m_toolbox(investigation, m_access),
+      m_messages(std::make_unique<Json>()),
       m_evidence(brief.text),
       m_callsLeft(m_settings.maxToolCalls)
 {
-    m_messages << chatMessage(u"system"_s, toolInstructions() + answerInstructions())
-               << chatMessage(u"user"_s, QString(brief.text + u'\n' + m_access.redacted(question)).trimmed());
+    m_messages->push_back(chatMessage("system", toolInstructions() + answerInstructions()));
+    m_messages->push_back(
+        chatMessage("user", QString(brief.text + u'\n' + m_access.redacted(question)).trimmed()));
     connect(&m_toolbox, &Toolbox::finished, this, &SecondOpinion::addToolResult);
     connect(&m_deadline, &QTimer::timeout, this, [this] { fail({ModelFailure::Reason::Timeout}); });
     connect(&investigation, &Investigation::caseReplaced, this, &SecondOpinion::stop);
 }
+
+SecondOpinion::~SecondOpinion() = default;
 
 QString SecondOpinion::incoming(const QString &text) const
 {
@@ -99,20 +124,12 @@ QString SecondOpinion::incoming(const QString &text) const
 
 QByteArray SecondOpinion::request() const
 {
-    QJsonObject body{{u"model"_s, m_settings.model}, {u"messages"_s, m_messages}, {u"stream"_s, true}};
+    Json body{{"model", m_settings.model}, {"messages", *m_messages}, {"stream", true}};
     if (m_settings.maxToolCalls > 0) {
-        QJsonArray tools;
-        for (const Tool &tool : m_toolbox.tools()) {
-            tools << QJsonObject{{u"type"_s, u"function"_s},
-                                 {u"function"_s,
-                                  QJsonObject{{u"name"_s, tool.name},
-                                              {u"description"_s, tool.description},
-                                              {u"parameters"_s, tool.inputSchema()}}}};
-        }
-        body.insert(u"tools"_s, tools);
-        body.insert(u"tool_choice"_s, m_callsLeft > 0 ? u"auto"_s : u"none"_s);
+        body["tools"] = jsonArray(m_toolbox.tools(), chatTool);
+        body["tool_choice"] = m_callsLeft > 0 ? "auto" : "none";
     }
-    return QJsonDocument(body).toJson(QJsonDocument::Compact);
+    return compactJson(body);
 }
 
 QString SecondOpinion::transcript() const
@@ -122,11 +139,11 @@ QString SecondOpinion::transcript() const
         names << tool.name;
     }
     QString text = m_settings.maxToolCalls > 0 ? u"[tools]\n%1\n\n"_s.arg(names.join(u", ")) : QString();
-    for (const QJsonValue message : m_messages) {
-        text += u"[%1]\n%2\n"_s.arg(message[u"role"].toString(), message[u"content"].toString());
-        for (const QJsonValue call : message[u"tool_calls"].toArray()) {
-            text += u"%1 %2\n"_s.arg(call[u"function"][u"name"].toString(),
-                                     call[u"function"][u"arguments"].toString());
+    for (const Json &message : *m_messages) {
+        text += u"[%1]\n%2\n"_s.arg(textAt(message, "role"), textAt(message, "content"));
+        for (const Json &call : itemsAt(message, "tool_calls")) {
+            const Json &function = valueAt(call, "function");
+            text += u"%1 %2\n"_s.arg(textAt(function, "name"), textAt(function, "arguments"));
         }
         text += u'\n';
     }
@@ -158,11 +175,11 @@ void SecondOpinion::post()
     const QByteArray body = request();
     const auto logged =
         appendToAuditLog(m_access.auditLog,
-                         {{u"sentTo"_s, m_settings.url().toString(QUrl::RemoveQuery)},
-                          {u"model"_s, m_settings.model},
-                          {u"bytes"_s, body.size()},
-                          {u"anonymized"_s, bool(m_access.aliases)},
-                          {u"applicationData"_s, m_access.applications == ApplicationData::Shared}});
+                         {{"sentTo", m_settings.url().toString(QUrl::RemoveQuery)},
+                          {"model", m_settings.model},
+                          {"bytes", body.size()},
+                          {"anonymized", bool(m_access.aliases)},
+                          {"applicationData", m_access.applications == ApplicationData::Shared}});
     if (!logged) {
         fail({ModelFailure::Reason::Stopped, u"%1: %2"_s.arg(m_access.auditLog, logged.error().detail)});
         return;
@@ -207,7 +224,8 @@ void SecondOpinion::handleReply(QNetworkReply &reply)
     } else if (m_callsLeft <= 0) {
         fail({ModelFailure::Reason::CallLimit});
     } else {
-        m_messages << response->toMessage();
+        m_messages->push_back(chatMessage("assistant", response->text));
+        m_messages->back()["tool_calls"] = jsonArray(response->calls, chatCall);
         m_pending = response->calls;
         callNextTool();
     }
@@ -222,7 +240,7 @@ void SecondOpinion::callNextTool()
     } else {
         const ChatToolCall call = m_pending.first();
 
-        m_toolbox.call(call.name, QJsonDocument::fromJson(call.arguments.toUtf8()).object());
+        m_toolbox.call(call.name, chatArguments(call));
         emit toolCalled(call.name + u' ' + incoming(call.arguments).simplified());
     }
 }
@@ -233,9 +251,9 @@ void SecondOpinion::addToolResult(const ToolResult &result)
     if (result.isEvidence) {
         m_evidence += u'\n' + result.text;
     }
-    QJsonObject message = chatMessage(u"tool"_s, result.forModel());
-    message.insert(u"tool_call_id"_s, m_pending.takeFirst().id);
-    m_messages << message;
+    Json message = chatMessage("tool", result.forModel());
+    message["tool_call_id"] = m_pending.takeFirst().id;
+    m_messages->push_back(std::move(message));
     callNextTool();
 }
 

@@ -11,7 +11,7 @@
 #include "assistant/toolbox.h"
 #include "core/secret.h"
 
-#include <QJsonArray>
+#include <nlohmann/json_fwd.hpp>
 
 class QNetworkAccessManager;
 class QNetworkReply;
@@ -37,6 +37,7 @@ public:
     /// `question`: what the user observes; may be empty.
     SecondOpinion(Investigation &investigation, const ToolAccess &access, ModelSettings settings,
                   const AssistantBrief &brief, const QString &question, QObject *parent = nullptr);
+    ~SecondOpinion() override;
 
     /// The body of the next request.
     QByteArray request() const;
@@ -67,7 +68,7 @@ private:
     Toolbox m_toolbox;
     Secret m_apiKey;
     QNetworkAccessManager *m_network = nullptr; ///< a child
-    QJsonArray m_messages;
+    std::unique_ptr<nlohmann::json> m_messages;
     QVector<ChatToolCall> m_pending;
     QString m_evidence;
     QTimer m_deadline; ///< active during the conversation

@@ -27,8 +27,8 @@ struct ToolResult {
 
     /// The text marked as untrusted, and how to get the rest.
     QString forModel() const;
-    QJsonObject toJson() const;
-    static QJsonObject schema();
+    nlohmann::json toJson() const;
+    static nlohmann::json schema();
 };
 
 struct ToolAccess {
@@ -52,7 +52,7 @@ public:
     /// Only those that can work with this case and access.
     const QVector<Tool> &tools() const { return m_tools; }
     /// Emits finished() later, also for an invalid call. Nothing runs unless the audit log has the call.
-    void call(const QString &name, const QJsonObject &arguments);
+    void call(const QString &name, const nlohmann::json &arguments);
     /// finished() is not emitted.
     void cancel();
 
@@ -61,7 +61,7 @@ signals:
     void finished(const gordian::ToolResult &result);
 
 private:
-    Result<void> start(const QString &name, const QJsonObject &arguments);
+    Result<void> start(const QString &name, const nlohmann::json &arguments);
     ToolResult firstPageOf(ToolResult whole);
     void finish(const Result<QString> &text, bool isEvidence = false, const QString &match = {});
     void endRun(const QString &outcome);

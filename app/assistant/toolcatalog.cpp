@@ -3,9 +3,9 @@
 
 #include "assistant/toolcatalog.h"
 
+#include "core/json.h"
 #include "core/toolprobe.h"
 
-#include <QJsonArray>
 #include <QRegularExpression>
 
 namespace gordian {
@@ -49,24 +49,25 @@ const QMap<QString, ArgumentType> &argumentTypes()
     return types;
 }
 
-QJsonObject schemaOf(const ArgumentType &type)
+Json schemaOf(const ArgumentType &type)
 {
-    QJsonObject schema{{u"type"_s, type.type}, {u"description"_s, type.description}};
+    Json schema{{"type", type.type}, {"description", type.description}};
     if (type.type == u"integer") {
-        schema.insert(u"minimum"_s, 1);
-        schema.insert(u"maximum"_s, type.limit);
+        schema["minimum"] = 1;
+        schema["maximum"] = type.limit;
     } else if (!type.pattern.isEmpty()) {
-        schema.insert(u"pattern"_s, type.pattern);
+        schema["pattern"] = type.pattern;
     }
     return schema;
 }
 
-bool isOfType(const QJsonValue &value, const ArgumentType &type)
+bool isOfType(const Json &value, const ArgumentType &type)
 {
     if (type.type != u"string") {
-        return type.type == u"boolean" ? value.isBool() : value.toInt() >= 1 && value.toInt() <= type.limit;
+        return type.type == u"boolean" ? value.is_boolean()
+                                       : integerOr(value) >= 1 && integerOr(value) <= type.limit;
     }
-    const QString text = value.toString();
+    const QString text = jsonText(value);
     return !text.isEmpty() && text.size() <= type.limit
         && (type.pattern.isEmpty()
             || text.contains(QRegularExpression(QRegularExpression::anchoredPattern(type.pattern))));
@@ -91,29 +92,33 @@ Tool toolOf(const Probe &probe)
 
 } // namespace
 
-QJsonObject Tool::inputSchema() const
+Json Tool::inputSchema() const
 {
-    QJsonObject properties;
+    Json properties = Json::object();
     for (const QString &argument : required + optional) {
-        properties.insert(argument, schemaOf(argumentTypes().value(argument)));
+        properties[argument.toStdString()] = schemaOf(argumentTypes().value(argument));
     }
-    return {{u"type"_s, u"object"_s},
-            {u"properties"_s, properties},
-            {u"required"_s, QJsonArray::fromStringList(required)},
-            {u"additionalProperties"_s, false}};
+    return {{"type", "object"},
+            {"properties", properties},
+            {"required", required},
+            {"additionalProperties", false}};
 }
 
-Result<ToolArguments> Tool::validated(const QJsonObject &arguments) const
+Result<ToolArguments> Tool::validated(const Json &arguments) const
 {
     ToolArguments values;
-    for (const QString &key : arguments.keys() + required) {
+    QStringList given;
+    for (const auto &member : jsonMembers(arguments)) {
+        given << QString::fromStdString(member.first);
+    }
+    for (const QString &key : given + required) {
         if (!required.contains(key) && !optional.contains(key)) {
             return failure(ErrorCode::Malformed,
                            u"Unknown argument. %1 takes: %2."_s.arg(name, (required + optional).join(u", ")));
         }
-        const QJsonValue value = arguments.value(key);
+        const Json &value = valueAt(arguments, key.toStdString());
         // Models often send every optional argument.
-        if (optional.contains(key) && (value.isNull() || value == QString())) {
+        if (optional.contains(key) && (value.is_null() || value == "")) {
             continue;
         }
         const ArgumentType type = argumentTypes().value(key);
@@ -122,7 +127,7 @@ Result<ToolArguments> Tool::validated(const QJsonObject &arguments) const
                            u"Missing or invalid argument %1. Expected: %2 %3 (limit %4). %5."_s.arg(
                                key, type.type, type.pattern, QString::number(type.limit), type.description));
         }
-        values.insert(key, value.isDouble() ? QString::number(value.toInt()) : value.toVariant().toString());
+        values.insert(key, value.is_number() ? QString::number(integerOr(value)) : toolArgumentText(value));
     }
     return values;
 }
@@ -195,6 +200,11 @@ QVector<Tool> toolCatalog(const QVector<Probe> &probes)
         }
     }
     return tools;
+}
+
+QString toolArgumentText(const Json &value)
+{
+    return value.is_number() || value.is_boolean() ? QString::fromUtf8(compactJson(value)) : jsonText(value);
 }
 
 QString toolVariable(const QString &argument)

@@ -8,7 +8,7 @@
 #include "core/probe.h"
 #include "core/result.h"
 
-#include <QJsonObject>
+#include <nlohmann/json_fwd.hpp>
 
 namespace gordian {
 
@@ -41,13 +41,15 @@ struct Tool {
     /// Its result comes from the cluster, not from the caller or the documentation.
     bool readsCluster() const { return kind <= Kind::NodeProbe; }
     bool needsConnection() const { return kind >= Kind::Network && readsCluster(); }
-    QJsonObject inputSchema() const;
+    nlohmann::json inputSchema() const;
     /// Errors: Malformed, with a message for the caller.
-    Result<ToolArguments> validated(const QJsonObject &arguments) const;
+    Result<ToolArguments> validated(const nlohmann::json &arguments) const;
 };
 
 /// The built-in tools, and one for each of `probes` in kToolWave.
 QVector<Tool> toolCatalog(const QVector<Probe> &probes);
+/// A string, number or boolean as text; empty for anything else.
+QString toolArgumentText(const nlohmann::json &value);
 /// The shell variable that holds an argument.
 QString toolVariable(const QString &argument);
 /// How to use the tools.

@@ -3,12 +3,11 @@
 
 #include "casefile/casebudget.h"
 
-#include "casefile/caserecords.h"
 #include "casefile/deflate.h"
 #include "casefile/migration.h"
+#include "core/json.h"
 #include "core/privatefile.h"
 
-#include <QJsonArray>
 #include <QSet>
 
 #include <algorithm>
@@ -27,16 +26,14 @@ constexpr qsizetype kMaxArtifacts = 500'000;
 constexpr qsizetype kMaxRuns = 500'000;
 constexpr qsizetype kMaxFixRuns = 10'000;
 
-qsizetype listEntriesIn(const QJsonValue &value)
+qsizetype listEntriesIn(const Json &value)
 {
-    const QJsonArray list = value.toArray();
-    const QJsonObject members = value.toObject();
-    qsizetype count = list.size();
-    for (qsizetype i = 0; i < list.size() && count <= kMaxListEntries; ++i) {
-        count += listEntriesIn(list.at(i));
+    qsizetype count = std::ssize(jsonItems(value));
+    for (const Json &item : jsonItems(value)) {
+        count += listEntriesIn(item);
     }
-    for (const auto member : members) {
-        count += member.isArray() || member.isObject() ? listEntriesIn(member) : 0;
+    for (const auto &[key, member] : jsonMembers(value)) {
+        count += listEntriesIn(member);
     }
     return count;
 }
@@ -106,7 +103,7 @@ Result<Case> CaseBudget::checked(Case whole)
     return checkCounts(whole).map([&] { return std::move(whole); });
 }
 
-Result<QJsonObject> CaseBudget::record(const QByteArray &json)
+Result<Json> CaseBudget::record(const QByteArray &json)
 {
     if (json.size() > kMaxRecordBytes) {
         return tl::unexpected(tooLarge({}, QStringLiteral("bytes"), kMaxRecordBytes));

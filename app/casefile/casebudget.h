@@ -9,7 +9,8 @@
 #include "core/result.h"
 
 #include <QByteArray>
-#include <QJsonObject>
+
+#include <nlohmann/json_fwd.hpp>
 
 #include <optional>
 
@@ -36,9 +37,9 @@ public:
     static Result<void> checkCounts(const Case &whole);
     /// For every complete case, whatever it was read from: counts and name lengths. Errors: TooLarge.
     static Result<Case> checked(Case whole);
-    /// parseJsonObject() with a limit on the record size. Counts the record's list entries, and converts it
+    /// Parses an object, with a limit on the record size. Counts the record's list entries, and converts it
     /// to the current format.
-    Result<QJsonObject> record(const QByteArray &json);
+    Result<nlohmann::json> record(const QByteArray &json);
 
 private:
     qint64 m_stored;

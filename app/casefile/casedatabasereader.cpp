@@ -5,6 +5,7 @@
 #include "casefile/casebudget.h"
 #include "casefile/caserecords.h"
 #include "casefile/fixrunrecords.h"
+#include "core/json.h"
 #include "core/privatefile.h"
 
 #include <QSqlError>

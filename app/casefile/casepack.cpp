@@ -8,6 +8,7 @@
 #include "casefile/deflate.h"
 #include "casefile/fixrunrecords.h"
 #include "casefile/migration.h"
+#include "core/json.h"
 #include "core/privatefile.h"
 
 #include <QCryptographicHash>
@@ -110,7 +111,7 @@ private:
                     : tl::unexpected(json.error());
     }
 
-    Result<void> described(const QByteArray &tag, const QJsonObject &json)
+    Result<void> described(const QByteArray &tag, const Json &json)
     {
         if (tag == "HEAD") {
             headerFromJson(json, m_case);

@@ -3,12 +3,10 @@
 #include "casefile/caserecords.h"
 
 #include "casefile/codenames.h"
+#include "core/json.h"
 #include "core/privatefile.h"
 #include "guard/secretartifact.h"
 #include "guard/secretfilter.h"
-
-#include <QJsonArray>
-#include <QJsonDocument>
 
 #include <algorithm>
 
@@ -16,134 +14,106 @@ namespace gordian {
 
 namespace {
 
-QString text(const QJsonObject &json, const char *key)
-{
-    return json.value(QLatin1String(key)).toString();
-}
-
-QStringList texts(const QJsonObject &json, const char *key)
-{
-    QStringList list;
-    const QJsonArray array = json.value(QLatin1String(key)).toArray();
-    for (const auto value : array) {
-        list.append(value.toString());
-    }
-    return list;
-}
-
 QString timestampText(const QDateTime &timePoint)
 {
     return timePoint.isValid() ? timePoint.toUTC().toString(Qt::ISODateWithMs) : QString();
 }
 
-QDateTime timePoint(const QJsonObject &json, const char *key)
+QDateTime timePoint(const Json &json, const char *key)
 {
-    return QDateTime::fromString(text(json, key), Qt::ISODateWithMs).toUTC();
+    return QDateTime::fromString(textAt(json, key), Qt::ISODateWithMs).toUTC();
 }
 
 /// A code from a later version reads as `fallback`, so the case still loads.
-template <typename Code> Code code(const QJsonObject &json, const char *key, Code fallback)
+template <typename Code> Code code(const Json &json, const char *key, Code fallback)
 {
-    return codeFromName<Code>(text(json, key)).value_or(fallback);
+    return codeFromName<Code>(textAt(json, key)).value_or(fallback);
 }
 
-qint64 whole(const QJsonObject &json, const char *key, qint64 fallback = 0)
+Json endpointToJson(const Endpoint &endpoint)
 {
-    return json.value(QLatin1String(key)).toInteger(fallback);
+    return {{"user", endpoint.user}, {"host", endpoint.host}, {"port", endpoint.port}};
 }
 
-QJsonObject endpointToJson(const Endpoint &endpoint)
+Endpoint endpointFromJson(const Json &json)
 {
-    return {{QStringLiteral("user"), endpoint.user},
-            {QStringLiteral("host"), endpoint.host},
-            {QStringLiteral("port"), endpoint.port}};
+    return {textAt(json, "user"), textAt(json, "host"), integerAt<quint16>(json, "port")};
 }
 
-Endpoint endpointFromJson(const QJsonObject &json)
+Json keyToJson(const HostKey &key)
 {
-    return {text(json, "user"), text(json, "host"), static_cast<quint16>(whole(json, "port"))};
+    return {{"type", key.type}, {"sha256", key.sha256}, {"blob", QString::fromLatin1(key.blob.toBase64())}};
 }
 
-QJsonObject keyToJson(const HostKey &key)
+HostKey keyFromJson(const Json &json)
 {
-    return {{QStringLiteral("type"), key.type},
-            {QStringLiteral("sha256"), key.sha256},
-            {QStringLiteral("blob"), QString::fromLatin1(key.blob.toBase64())}};
+    return {textAt(json, "type"), textAt(json, "sha256"),
+            QByteArray::fromBase64(textAt(json, "blob").toLatin1())};
 }
 
-HostKey keyFromJson(const QJsonObject &json)
+Json failureToJson(const ConnectFailure &f)
 {
-    return {text(json, "type"), text(json, "sha256"), QByteArray::fromBase64(text(json, "blob").toLatin1())};
+    return {{"layer", codeName(f.layer)},
+            {"hop", endpointToJson(f.hop)},
+            {"detail", storedDetail(f)},
+            {"ours", f.ours},
+            {"theirs", f.theirs},
+            {"methods", f.methods},
+            {"tried", f.tried},
+            {"offered", keyToJson(f.offered)},
+            {"known", keyToJson(f.known)},
+            {"knownHostsFile", f.knownHostsFile},
+            {"knownHostsLine", f.knownHostsLine},
+            {"milliseconds", f.milliseconds}};
 }
 
-QJsonObject failureToJson(const ConnectFailure &f)
-{
-    return {{QStringLiteral("layer"), codeName(f.layer)},
-            {QStringLiteral("hop"), endpointToJson(f.hop)},
-            {QStringLiteral("detail"), storedDetail(f)},
-            {QStringLiteral("ours"), QJsonArray::fromStringList(f.ours)},
-            {QStringLiteral("theirs"), QJsonArray::fromStringList(f.theirs)},
-            {QStringLiteral("methods"), QJsonArray::fromStringList(f.methods)},
-            {QStringLiteral("tried"), QJsonArray::fromStringList(f.tried)},
-            {QStringLiteral("offered"), keyToJson(f.offered)},
-            {QStringLiteral("known"), keyToJson(f.known)},
-            {QStringLiteral("knownHostsFile"), f.knownHostsFile},
-            {QStringLiteral("knownHostsLine"), f.knownHostsLine},
-            {QStringLiteral("milliseconds"), f.milliseconds}};
-}
-
-ConnectFailure failureFromJson(const QJsonObject &json)
+ConnectFailure failureFromJson(const Json &json)
 {
     ConnectFailure f;
     f.layer = code(json, "layer", ConnectLayer::Internal);
-    f.hop = endpointFromJson(json.value(QLatin1String("hop")).toObject());
-    f.detail = text(json, "detail");
-    f.ours = texts(json, "ours");
-    f.theirs = texts(json, "theirs");
-    f.methods = texts(json, "methods");
-    f.tried = texts(json, "tried");
-    f.offered = keyFromJson(json.value(QLatin1String("offered")).toObject());
-    f.known = keyFromJson(json.value(QLatin1String("known")).toObject());
-    f.knownHostsFile = text(json, "knownHostsFile");
-    f.knownHostsLine = static_cast<int>(whole(json, "knownHostsLine"));
-    f.milliseconds = static_cast<int>(whole(json, "milliseconds"));
+    f.hop = endpointFromJson(valueAt(json, "hop"));
+    f.detail = textAt(json, "detail");
+    f.ours = textsAt(json, "ours");
+    f.theirs = textsAt(json, "theirs");
+    f.methods = textsAt(json, "methods");
+    f.tried = textsAt(json, "tried");
+    f.offered = keyFromJson(valueAt(json, "offered"));
+    f.known = keyFromJson(valueAt(json, "known"));
+    f.knownHostsFile = textAt(json, "knownHostsFile");
+    f.knownHostsLine = integerAt(json, "knownHostsLine");
+    f.milliseconds = integerAt(json, "milliseconds");
     return f;
 }
 
-QJsonObject connectionToJson(const ConnectionInfo &c)
+Json connectionToJson(const ConnectionInfo &c)
 {
-    return {{QStringLiteral("serverBanner"), c.serverBanner},
-            {QStringLiteral("cipher"), c.cipher},
-            {QStringLiteral("hostKeySha256"), c.hostKeySha256},
-            {QStringLiteral("authMethod"), c.authMethod},
-            {QStringLiteral("connectMilliseconds"), c.connectMilliseconds},
-            {QStringLiteral("roundTripMilliseconds"), c.roundTripMilliseconds}};
+    return {{"serverBanner", c.serverBanner},
+            {"cipher", c.cipher},
+            {"hostKeySha256", c.hostKeySha256},
+            {"authMethod", c.authMethod},
+            {"connectMilliseconds", c.connectMilliseconds},
+            {"roundTripMilliseconds", c.roundTripMilliseconds}};
 }
 
-ConnectionInfo connectionFromJson(const QJsonObject &json)
+ConnectionInfo connectionFromJson(const Json &json)
 {
-    return {text(json, "serverBanner"),
-            text(json, "cipher"),
-            text(json, "hostKeySha256"),
-            text(json, "authMethod"),
-            static_cast<int>(whole(json, "connectMilliseconds")),
-            static_cast<int>(whole(json, "roundTripMilliseconds"))};
+    return {textAt(json, "serverBanner"),           textAt(json, "cipher"),
+            textAt(json, "hostKeySha256"),          textAt(json, "authMethod"),
+            integerAt(json, "connectMilliseconds"), integerAt(json, "roundTripMilliseconds")};
 }
 
-Result<QVector<Section>> sectionsFromJson(const QJsonArray &array, qsizetype size)
+Result<QVector<Section>> sectionsFromJson(const Json::array_t &array, qsizetype size)
 {
     constexpr qsizetype kMaxSections = 100'000;
-    if (array.size() > kMaxSections) {
+    if (std::ssize(array) > kMaxSections) {
         return tl::unexpected(tooLarge({}, QStringLiteral("records"), kMaxSections));
     }
     constexpr qsizetype kMaxSectionNameLength = 4096; // PATH_MAX
     QVector<Section> sections;
     qsizetype covered = 0;
-    for (const auto value : array) {
-        const QJsonObject json = value.toObject();
-        const Section part{text(json, "name").left(kMaxSectionNameLength),
-                           static_cast<qsizetype>(whole(json, "offset")),
-                           static_cast<qsizetype>(whole(json, "length"))};
+    for (const Json &json : array) {
+        const Section part{textAt(json, "name").left(kMaxSectionNameLength),
+                           integerAt<qsizetype>(json, "offset"), integerAt<qsizetype>(json, "length")};
         if (part.offset < 0 || part.length < 0 || part.offset > size || part.length > size - part.offset) {
             return failure(ErrorCode::Malformed, QStringLiteral("section outside its output"));
         }
@@ -165,160 +135,147 @@ QString storedDetail(const ConnectFailure &failure)
     return isProxyCommandError ? withoutSecrets(failure.detail) : failure.detail;
 }
 
-QJsonObject headerToJson(const Case &head)
+Json headerToJson(const Case &head)
 {
-    QJsonObject json{{QStringLiteral("id"), head.id},
-                     {QStringLiteral("title"), head.title},
-                     {QStringLiteral("createdAt"), timestampText(head.createdAt)},
-                     {QStringLiteral("gordianVersion"), head.gordianVersion}};
+    Json json{{"id", head.id},
+              {"title", head.title},
+              {"createdAt", timestampText(head.createdAt)},
+              {"gordianVersion", head.gordianVersion}};
     if (head.unfinished) {
-        json.insert(QStringLiteral("unfinished"), true);
+        json["unfinished"] = true;
     }
     return json;
 }
 
-void headerFromJson(const QJsonObject &json, Case &head)
+void headerFromJson(const Json &json, Case &head)
 {
-    head.id = text(json, "id");
-    head.title = text(json, "title");
+    head.id = textAt(json, "id");
+    head.title = textAt(json, "title");
     head.createdAt = timePoint(json, "createdAt");
-    head.gordianVersion = text(json, "gordianVersion");
-    head.unfinished = json.value(QLatin1String("unfinished")).toBool();
+    head.gordianVersion = textAt(json, "gordianVersion");
+    head.unfinished = isTrueAt(json, "unfinished");
 }
 
-QJsonObject nodeToJson(const NodeRecord &record)
+Json nodeToJson(const NodeRecord &record)
 {
-    QJsonArray jumps;
-    for (const Endpoint &hop : record.node.jumps) {
-        jumps.append(endpointToJson(hop));
-    }
-    QJsonObject json{{QStringLiteral("id"), record.node.id},
-                     {QStringLiteral("name"), record.node.name},
-                     {QStringLiteral("via"), codeName(record.node.via)},
-                     {QStringLiteral("endpoint"), endpointToJson(record.node.endpoint)},
-                     {QStringLiteral("jumps"), jumps},
-                     {QStringLiteral("identityFile"), record.node.identityFile},
-                     {QStringLiteral("role"), codeName(record.node.role)},
-                     {QStringLiteral("origin"), codeName(record.node.origin)},
-                     {QStringLiteral("state"), codeName(record.state)},
-                     {QStringLiteral("connection"), connectionToJson(record.connection)},
-                     {QStringLiteral("privilege"), codeName(record.privilege)},
-                     {QStringLiteral("account"), record.account}};
+    Json json{{"id", record.node.id},
+              {"name", record.node.name},
+              {"via", codeName(record.node.via)},
+              {"endpoint", endpointToJson(record.node.endpoint)},
+              {"jumps", jsonArray(record.node.jumps, endpointToJson)},
+              {"identityFile", record.node.identityFile},
+              {"role", codeName(record.node.role)},
+              {"origin", codeName(record.node.origin)},
+              {"state", codeName(record.state)},
+              {"connection", connectionToJson(record.connection)},
+              {"privilege", codeName(record.privilege)},
+              {"account", record.account}};
     if (!record.distribution.isEmpty()) {
-        json.insert(QStringLiteral("distribution"), record.distribution);
+        json["distribution"] = record.distribution;
     }
     if (!record.node.blockedBy.isEmpty()) {
-        json.insert(QStringLiteral("blockedBy"), record.node.blockedBy);
+        json["blockedBy"] = record.node.blockedBy;
     }
     if (!record.node.sshOptions.isEmpty()) {
         const QString lines = withoutSecrets(record.node.sshOptions.join(u'\n'));
-        json.insert(QStringLiteral("sshOptions"), QJsonArray::fromStringList(lines.split(u'\n')));
+        json["sshOptions"] = lines.split(u'\n');
     }
     if (!record.node.sshConfigFile.isEmpty()) {
-        json.insert(QStringLiteral("sshConfigFile"), record.node.sshConfigFile);
+        json["sshConfigFile"] = record.node.sshConfigFile;
     }
     if (record.failure) {
-        json.insert(QStringLiteral("failure"), failureToJson(*record.failure));
+        json["failure"] = failureToJson(*record.failure);
     }
     if (record.change.isValid()) {
-        json.insert(QStringLiteral("change"), record.change.kind);
-        json.insert(QStringLiteral("changeVersion"), record.change.version);
-        json.insert(QStringLiteral("isChangeTarget"), record.isChangeTarget);
+        json["change"] = record.change.kind;
+        json["changeVersion"] = record.change.version;
+        json["isChangeTarget"] = record.isChangeTarget;
     }
     if (record.clockOffsetMs) {
-        json.insert(QStringLiteral("clockOffsetMs"), *record.clockOffsetMs);
-        json.insert(QStringLiteral("clockUncertaintyMs"), record.clockUncertaintyMs);
+        json["clockOffsetMs"] = *record.clockOffsetMs;
+        json["clockUncertaintyMs"] = record.clockUncertaintyMs;
     }
     return json;
 }
 
-Result<NodeRecord> nodeFromJson(const QJsonObject &json)
+Result<NodeRecord> nodeFromJson(const Json &json)
 {
     NodeRecord record;
-    record.node.id = text(json, "id");
+    record.node.id = textAt(json, "id");
     if (record.node.id.isEmpty()) {
         return failure(ErrorCode::Malformed, QStringLiteral("node without an id"));
     }
-    record.node.name = text(json, "name");
+    record.node.name = textAt(json, "name");
     record.node.via = code(json, "via", Via::Offline);
-    record.node.endpoint = endpointFromJson(json.value(QLatin1String("endpoint")).toObject());
-    const QJsonArray jumps = json.value(QLatin1String("jumps")).toArray();
-    for (const auto hop : jumps) {
-        record.node.jumps.append(endpointFromJson(hop.toObject()));
+    record.node.endpoint = endpointFromJson(valueAt(json, "endpoint"));
+    for (const Json &hop : itemsAt(json, "jumps")) {
+        record.node.jumps.append(endpointFromJson(hop));
     }
-    record.node.identityFile = text(json, "identityFile");
-    record.node.sshOptions = texts(json, "sshOptions");
-    record.node.sshConfigFile = text(json, "sshConfigFile");
-    record.node.blockedBy = text(json, "blockedBy");
+    record.node.identityFile = textAt(json, "identityFile");
+    record.node.sshOptions = textsAt(json, "sshOptions");
+    record.node.sshConfigFile = textAt(json, "sshConfigFile");
+    record.node.blockedBy = textAt(json, "blockedBy");
     record.node.role = code(json, "role", NodeRole::Unknown);
     record.node.origin = code(json, "origin", NodeOrigin::Recorded);
     record.state = code(json, "state", ConnectState::Closed);
-    record.connection = connectionFromJson(json.value(QLatin1String("connection")).toObject());
+    record.connection = connectionFromJson(valueAt(json, "connection"));
     record.privilege = code(json, "privilege", Privilege::None);
-    record.account = text(json, "account");
-    record.distribution = text(json, "distribution");
-    record.change = {text(json, "change"), text(json, "changeVersion")};
-    record.isChangeTarget = json.value(QLatin1String("isChangeTarget")).toBool();
-    if (json.contains(QLatin1String("failure"))) {
-        record.failure = failureFromJson(json.value(QLatin1String("failure")).toObject());
+    record.account = textAt(json, "account");
+    record.distribution = textAt(json, "distribution");
+    record.change = {textAt(json, "change"), textAt(json, "changeVersion")};
+    record.isChangeTarget = isTrueAt(json, "isChangeTarget");
+    if (json.contains("failure")) {
+        record.failure = failureFromJson(valueAt(json, "failure"));
     }
-    if (json.contains(QLatin1String("clockOffsetMs"))) {
-        record.clockOffsetMs = whole(json, "clockOffsetMs");
-        record.clockUncertaintyMs = static_cast<int>(whole(json, "clockUncertaintyMs"));
+    if (json.contains("clockOffsetMs")) {
+        record.clockOffsetMs = integerAt<qint64>(json, "clockOffsetMs");
+        record.clockUncertaintyMs = integerAt(json, "clockUncertaintyMs");
     }
     return record;
 }
 
-QJsonObject artifactToJson(const Artifact &artifact)
+Json artifactToJson(const Artifact &artifact)
 {
-    QJsonArray sections;
-    for (const Section &part : artifact.sections) {
-        sections.append(QJsonObject{{QStringLiteral("name"), part.name},
-                                    {QStringLiteral("offset"), static_cast<qint64>(part.offset)},
-                                    {QStringLiteral("length"), static_cast<qint64>(part.length)}});
-    }
-    QJsonObject json{
-        {QStringLiteral("node"), artifact.node},
-        {QStringLiteral("probe"), artifact.probe},
-        {QStringLiteral("command"), artifact.command},
-        {QStringLiteral("state"), codeName(artifact.state)},
-        {QStringLiteral("note"), artifact.note},
-        {QStringLiteral("exitCode"), artifact.exitCode},
-        {QStringLiteral("milliseconds"), artifact.milliseconds},
-        {QStringLiteral("collectedAt"), timestampText(artifact.collectedAt)},
-        {QStringLiteral("outputBytes"),
+    const auto section = [](const Section &part) {
+        return Json{{"name", part.name}, {"offset", part.offset}, {"length", part.length}};
+    };
+    Json json{
+        {"node", artifact.node},
+        {"probe", artifact.probe},
+        {"command", artifact.command},
+        {"state", codeName(artifact.state)},
+        {"note", artifact.note},
+        {"exitCode", artifact.exitCode},
+        {"milliseconds", artifact.milliseconds},
+        {"collectedAt", timestampText(artifact.collectedAt)},
+        {"outputBytes",
          artifact.outputBytes < 0 ? -1 : std::max<qint64>(artifact.outputBytes, artifact.output.size())},
-        {QStringLiteral("truncated"), artifact.truncated},
-        {QStringLiteral("sections"), sections}};
-    QJsonArray omissions;
+        {"truncated", artifact.truncated},
+        {"sections", jsonArray(artifact.sections, section)}};
     for (const Omission &omission : artifact.omissions) {
-        omissions.append(QJsonObject{{QStringLiteral("kind"), codeName(omission.kind)},
-                                     {QStringLiteral("what"), omission.what}});
-    }
-    if (!omissions.isEmpty()) {
-        json.insert(QStringLiteral("omissions"), omissions);
+        json["omissions"].push_back({{"kind", codeName(omission.kind)}, {"what", omission.what}});
     }
     return json;
 }
 
-qint64 declaredBytes(const QJsonObject &artifact)
+qint64 declaredBytes(const Json &artifact)
 {
-    return whole(artifact, "outputBytes", -1);
+    return integerAt<qint64>(artifact, "outputBytes", -1);
 }
 
-Result<Artifact> artifactFromJson(const QJsonObject &json, const QByteArray &output, const QByteArray &errors)
+Result<Artifact> artifactFromJson(const Json &json, const QByteArray &output, const QByteArray &errors)
 {
     Artifact artifact;
-    artifact.node = text(json, "node");
-    artifact.probe = text(json, "probe");
+    artifact.node = textAt(json, "node");
+    artifact.probe = textAt(json, "probe");
     if (artifact.node.isEmpty() || artifact.probe.isEmpty()) {
         return failure(ErrorCode::Malformed, QStringLiteral("artifact without node or probe"));
     }
-    artifact.command = text(json, "command");
+    artifact.command = textAt(json, "command");
     artifact.state = code(json, "state", ArtifactState::NotCollected);
-    artifact.note = text(json, "note");
-    artifact.exitCode = static_cast<int>(whole(json, "exitCode"));
-    artifact.milliseconds = whole(json, "milliseconds");
+    artifact.note = textAt(json, "note");
+    artifact.exitCode = integerAt(json, "exitCode");
+    artifact.milliseconds = integerAt<qint64>(json, "milliseconds");
     artifact.collectedAt = timePoint(json, "collectedAt");
     artifact.output = output;
     artifact.errors = errors;
@@ -326,12 +283,11 @@ Result<Artifact> artifactFromJson(const QJsonObject &json, const QByteArray &out
     if (artifact.outputBytes >= 0 && artifact.outputBytes < output.size()) {
         return failure(ErrorCode::Malformed, QStringLiteral("output over its declared size"));
     }
-    artifact.truncated = json.value(QLatin1String("truncated")).toBool();
-    for (const auto &each : json.value(QLatin1String("omissions")).toArray()) {
-        const QJsonObject omission = each.toObject();
-        artifact.addOmission(code(omission, "kind", Omission::Kind::Failure), text(omission, "what"));
+    artifact.truncated = isTrueAt(json, "truncated");
+    for (const Json &omission : itemsAt(json, "omissions")) {
+        artifact.addOmission(code(omission, "kind", Omission::Kind::Failure), textAt(omission, "what"));
     }
-    auto sections = sectionsFromJson(json.value(QLatin1String("sections")).toArray(), output.size());
+    auto sections = sectionsFromJson(itemsAt(json, "sections"), output.size());
     if (!sections) {
         return tl::unexpected(sections.error());
     }
@@ -339,40 +295,25 @@ Result<Artifact> artifactFromJson(const QJsonObject &json, const QByteArray &out
     return withoutSecrets(artifact); // the writer is unknown
 }
 
-Result<Artifact> artifactWithoutOutput(QJsonObject json)
+Result<Artifact> artifactWithoutOutput(Json json)
 {
-    json.remove(QStringLiteral("sections"));
-    json.insert(QStringLiteral("state"), codeName(ArtifactState::NotCollected));
-    json.insert(QStringLiteral("note"), QStringLiteral("too-large-to-read"));
+    json.erase("sections");
+    json["state"] = codeName(ArtifactState::NotCollected);
+    json["note"] = "too-large-to-read";
     return artifactFromJson(json, {}, {});
 }
 
-QJsonObject runToJson(const RunEntry &entry)
+Json runToJson(const RunEntry &entry)
 {
-    return {{QStringLiteral("at"), timestampText(entry.at)},
-            {QStringLiteral("node"), entry.node},
-            {QStringLiteral("what"), entry.what},
-            {QStringLiteral("outcome"), entry.outcome}};
+    return {{"at", timestampText(entry.at)},
+            {"node", entry.node},
+            {"what", entry.what},
+            {"outcome", entry.outcome}};
 }
 
-RunEntry runFromJson(const QJsonObject &json)
+RunEntry runFromJson(const Json &json)
 {
-    return {timePoint(json, "at"), text(json, "node"), text(json, "what"), text(json, "outcome")};
-}
-
-QByteArray compactJson(const QJsonObject &json)
-{
-    return QJsonDocument(json).toJson(QJsonDocument::Compact);
-}
-
-Result<QJsonObject> parseJsonObject(const QByteArray &bytes)
-{
-    QJsonParseError problem;
-    const QJsonDocument document = QJsonDocument::fromJson(bytes, &problem);
-    if (!document.isObject()) {
-        return failure(ErrorCode::Malformed, problem.errorString());
-    }
-    return document.object();
+    return {timePoint(json, "at"), textAt(json, "node"), textAt(json, "what"), textAt(json, "outcome")};
 }
 
 } // namespace gordian

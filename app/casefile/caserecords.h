@@ -8,30 +8,27 @@
 #include "core/case.h"
 #include "core/result.h"
 
-#include <QJsonObject>
+#include <nlohmann/json_fwd.hpp>
 
 namespace gordian {
 
 /// Failure detail safe for a file or report: a ProxyCommand may contain or print a password.
 QString storedDetail(const ConnectFailure &failure);
 
-QJsonObject headerToJson(const Case &head); ///< id, title, time, version; no nodes, no artifacts
-QJsonObject nodeToJson(const NodeRecord &record);
-QJsonObject artifactToJson(const Artifact &artifact); ///< all but `output` and `errors`
-QJsonObject runToJson(const RunEntry &entry);
+nlohmann::json headerToJson(const Case &head); ///< id, title, time, version; no nodes, no artifacts
+nlohmann::json nodeToJson(const NodeRecord &record);
+nlohmann::json artifactToJson(const Artifact &artifact); ///< all but `output` and `errors`
+nlohmann::json runToJson(const RunEntry &entry);
 
-void headerFromJson(const QJsonObject &json, Case &head);
-Result<NodeRecord> nodeFromJson(const QJsonObject &json);
+void headerFromJson(const nlohmann::json &json, Case &head);
+Result<NodeRecord> nodeFromJson(const nlohmann::json &json);
 /// Declared output length of an artifact; -1: not declared.
-qint64 declaredBytes(const QJsonObject &artifact);
+qint64 declaredBytes(const nlohmann::json &artifact);
 /// `output` must already be loaded: its declared length and sections are checked against it.
-Result<Artifact> artifactFromJson(const QJsonObject &json, const QByteArray &output,
+Result<Artifact> artifactFromJson(const nlohmann::json &json, const QByteArray &output,
                                   const QByteArray &errors);
 /// Same, for an artifact whose output is too large to unpack: treated as not collected.
-Result<Artifact> artifactWithoutOutput(QJsonObject json);
-RunEntry runFromJson(const QJsonObject &json);
-
-QByteArray compactJson(const QJsonObject &json);
-Result<QJsonObject> parseJsonObject(const QByteArray &bytes);
+Result<Artifact> artifactWithoutOutput(nlohmann::json json);
+RunEntry runFromJson(const nlohmann::json &json);
 
 } // namespace gordian

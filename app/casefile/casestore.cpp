@@ -10,6 +10,7 @@
 #include "casefile/fixrunrecords.h"
 #include "casefile/log.h"
 #include "casefile/migration.h"
+#include "core/json.h"
 
 #include <QCoreApplication>
 #include <QFile>

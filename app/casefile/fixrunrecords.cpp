@@ -4,6 +4,7 @@
 #include "casefile/fixrunrecords.h"
 
 #include "casefile/codetable.h"
+#include "casefile/recordjson.h"
 #include "core/fixfields.h"
 #include "guard/secretfilter.h"
 
@@ -80,12 +81,12 @@ inline constexpr auto kFields<FixRunRecord> = recordfields::all(
     fieldOf("clears", &FixRunRecord::clears), fieldOf("stays", &FixRunRecord::stays),
     fieldOf("events", &FixRunRecord::events), fieldOf<FieldForm::IfSet>("incident", &FixRunRecord::incident));
 
-QJsonObject fixRunToJson(const FixRunRecord &record)
+Json fixRunToJson(const FixRunRecord &record)
 {
     return JsonOf<FixRunRecord>::write(record);
 }
 
-Result<FixRunRecord> fixRunFromJson(const QJsonObject &json)
+Result<FixRunRecord> fixRunFromJson(const Json &json)
 {
     FixRunRecord made = JsonOf<FixRunRecord>::read(json);
     if (made.id.isEmpty()) {

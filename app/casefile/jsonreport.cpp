@@ -3,7 +3,7 @@
 
 #include "casefile/jsonreport.h"
 
-#include <nlohmann/json.hpp>
+#include "core/json.h"
 
 #include <vector>
 
@@ -11,7 +11,7 @@ namespace gordian {
 
 namespace {
 
-class CaseFinder : public nlohmann::json_sax<nlohmann::json> {
+class CaseFinder : public nlohmann::json_sax<Json> {
 public:
     bool null() override { return true; }
     bool boolean(bool) override { return true; }
@@ -37,7 +37,7 @@ public:
     bool end_object() override { return close(); }
     bool start_array(std::size_t) override { return open(); }
     bool end_array() override { return close(); }
-    bool parse_error(std::size_t at, const std::string &, const nlohmann::json::exception &problem) override
+    bool parse_error(std::size_t at, const std::string &, const Json::exception &problem) override
     {
         stoppedAt = at;
         trouble = QString::fromUtf8(problem.what());
@@ -73,7 +73,7 @@ private:
 Result<QByteArray> packedCaseIn(const QByteArray &jsonReport)
 {
     CaseFinder finder;
-    if (!nlohmann::json::sax_parse(jsonReport.cbegin(), jsonReport.cend(), &finder)) {
+    if (!Json::sax_parse(jsonReport.cbegin(), jsonReport.cend(), &finder)) {
         const bool isCut = finder.stoppedAt > std::size_t(jsonReport.size());
         return failure(ErrorCode::Malformed, finder.trouble,
                        isCut ? QMap<QString, QString>{{QStringLiteral("bound"), QStringLiteral("cut")}}

@@ -4,7 +4,7 @@
 
 #include "casefile/casebudget.h"
 #include "casefile/casedatabase.h"
-#include "casefile/caserecords.h"
+#include "core/json.h"
 
 namespace gordian {
 
@@ -32,7 +32,7 @@ Result<void> migrateRows(CaseDatabase &database, const QString &table)
         QVariantList values{compactJson(*record), rows->value(0)};
         QString columns = QStringLiteral("json = ?");
         if (table == u"artifact") {
-            values.prepend(record->value(u"probe").toString());
+            values.prepend(textAt(*record, "probe"));
             columns.prepend(u"probe = ?, ");
         }
         // IGNORE: the probe may have run again under its current ID.
@@ -57,20 +57,21 @@ const char *fixTagOf(int format)
     return format < kCaseFormat ? "MEND" : "FIXR";
 }
 
-bool migrateRecord(QJsonObject &record, int format)
+bool migrateRecord(Json &record, int format)
 {
     if (format >= kCaseFormat) {
         return false;
     }
     for (const auto &[key, former, current] : kRenamedValues) {
-        if (record.value(QLatin1String(key)) == QLatin1String(former)) {
-            record.insert(QLatin1String(key), QLatin1String(current));
+        if (textAt(record, key) == QLatin1String(former)) {
+            record[key] = current;
             return true;
         }
     }
-    const bool isFixRun = record.contains(u"remedy");
+    const bool isFixRun = record.contains("remedy");
     if (isFixRun) {
-        record.insert(u"fix", record.take(u"remedy"));
+        record["fix"] = textAt(record, "remedy");
+        record.erase("remedy");
     }
     return isFixRun;
 }

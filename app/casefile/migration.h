@@ -8,7 +8,7 @@
 
 #include "core/result.h"
 
-#include <QJsonObject>
+#include <nlohmann/json_fwd.hpp>
 
 namespace gordian {
 
@@ -23,7 +23,7 @@ const char *fixTableOf(int format);
 const char *fixTagOf(int format);
 
 /// Converts a record of any kind from `format` to the current one. Returns whether it changed.
-bool migrateRecord(QJsonObject &record, int format);
+bool migrateRecord(nlohmann::json &record, int format);
 /// Converts a writable file in one transaction. Does nothing if it has the current format.
 Result<void> migrateFile(CaseDatabase &database);
 

@@ -5,11 +5,11 @@
 // JSON writer, reader and schema for any described record (core/record.h). Reading never fails: missing or
 // mistyped fields get the default, and the caller validates the result. Pure functions, any thread.
 
+#include "casefile/fixrunrecords.h"
+#include "core/json.h"
 #include "core/record.h"
 
 #include <QDateTime>
-#include <QJsonArray>
-#include <QJsonObject>
 #include <QMap>
 #include <QVector>
 
@@ -18,103 +18,100 @@ namespace gordian {
 /// write(), read() and schema() of one type.
 template <typename T> struct JsonOf;
 
-inline QJsonObject schemaOfType(const char *type, QJsonObject more = {})
-{
-    more.insert(QLatin1String("type"), QLatin1String(type));
-    return more;
-}
-
 struct JsonString {
-    static QJsonObject schema() { return schemaOfType("string"); }
+    static Json schema() { return {{"type", "string"}}; }
 };
 
 template <> struct JsonOf<QString> : JsonString {
-    static QJsonValue write(const QString &text) { return text; }
-    static QString read(const QJsonValue &json) { return json.toString(); }
+    static Json write(const QString &text) { return text; }
+    static QString read(const Json &json) { return jsonText(json); }
 };
 
 template <> struct JsonOf<QByteArray> : JsonString {
-    static QJsonValue write(const QByteArray &bytes) { return QString::fromLatin1(bytes.toBase64()); }
-    static QByteArray read(const QJsonValue &json)
-    {
-        return QByteArray::fromBase64(json.toString().toLatin1());
-    }
+    static Json write(const QByteArray &bytes) { return QString::fromLatin1(bytes.toBase64()); }
+    static QByteArray read(const Json &json) { return QByteArray::fromBase64(jsonText(json).toLatin1()); }
 };
 
 struct JsonOfUtf8 : JsonString {
-    static QJsonValue write(const QByteArray &bytes) { return QString::fromUtf8(bytes); }
-    static QByteArray read(const QJsonValue &json) { return json.toString().toUtf8(); }
+    static Json write(const QByteArray &bytes) { return QString::fromUtf8(bytes); }
+    static QByteArray read(const Json &json) { return jsonText(json).toUtf8(); }
 };
 
 template <> struct JsonOf<QDateTime> : JsonString {
-    static QJsonValue write(const QDateTime &at) { return at.toUTC().toString(Qt::ISODateWithMs); }
-    static QDateTime read(const QJsonValue &json)
+    static Json write(const QDateTime &at) { return at.toUTC().toString(Qt::ISODateWithMs); }
+    static QDateTime read(const Json &json)
     {
-        return QDateTime::fromString(json.toString(), Qt::ISODateWithMs).toUTC();
+        return QDateTime::fromString(jsonText(json), Qt::ISODateWithMs).toUTC();
     }
 };
 
 template <> struct JsonOf<bool> {
-    static QJsonValue write(bool value) { return value; }
-    static bool read(const QJsonValue &json) { return json.toBool(); }
-    static QJsonObject schema() { return schemaOfType("boolean"); }
+    static Json write(bool value) { return value; }
+    static bool read(const Json &json) { return json.is_boolean() && json.get<bool>(); }
+    static Json schema() { return {{"type", "boolean"}}; }
 };
 
 template <typename T>
 concept IntOrEnum = std::is_same_v<T, int> || std::is_enum_v<T>;
 
 template <IntOrEnum T> struct JsonOf<T> {
-    static QJsonValue write(T value) { return int(value); }
-    static T read(const QJsonValue &json) { return T(json.toInt()); }
-    static QJsonObject schema() { return schemaOfType("integer"); }
+    static Json write(T value) { return int(value); }
+    static T read(const Json &json) { return T(integerOr(json)); }
+    static Json schema() { return {{"type", "integer"}}; }
+};
+
+template <> struct JsonOf<FixRunState> : JsonString {
+    static Json write(FixRunState code) { return nameOf(code); }
+    static FixRunState read(const Json &json)
+    {
+        return fixRunStateFromName(jsonText(json)).value_or(FixRunState::Planned);
+    }
+};
+
+template <> struct JsonOf<ActionState> : JsonString {
+    static Json write(ActionState code) { return nameOf(code); }
+    static ActionState read(const Json &json)
+    {
+        return actionStateFromName(jsonText(json)).value_or(ActionState::Waiting);
+    }
+};
+
+template <> struct JsonOf<JournalEvent> : JsonString {
+    static Json write(JournalEvent code) { return nameOf(code); }
+    static JournalEvent read(const Json &json) { return journalEventFromName(jsonText(json)); }
 };
 
 template <typename T> struct JsonOf<QVector<T>> {
-    static QJsonValue write(const QVector<T> &values)
-    {
-        QJsonArray array;
-        for (const T &value : values) {
-            array.append(JsonOf<T>::write(value));
-        }
-        return array;
-    }
-    static QVector<T> read(const QJsonValue &json)
+    static Json write(const QVector<T> &values) { return jsonArray(values, JsonOf<T>::write); }
+    static QVector<T> read(const Json &json)
     {
         QVector<T> values;
-        const QJsonArray array = json.toArray();
-        for (const auto item : array) {
+        for (const Json &item : jsonItems(json)) {
             values.append(JsonOf<T>::read(item));
         }
         return values;
     }
-    static QJsonObject schema()
-    {
-        return schemaOfType("array", {{QStringLiteral("items"), JsonOf<T>::schema()}});
-    }
+    static Json schema() { return {{"type", "array"}, {"items", JsonOf<T>::schema()}}; }
 };
 
 template <typename T> struct JsonOf<QMap<QString, T>> {
-    static QJsonValue write(const QMap<QString, T> &map)
+    static Json write(const QMap<QString, T> &map)
     {
-        QJsonObject object;
+        Json object = Json::object();
         for (auto item = map.cbegin(); item != map.cend(); ++item) {
-            object.insert(item.key(), JsonOf<T>::write(item.value()));
+            object[item.key().toStdString()] = JsonOf<T>::write(item.value());
         }
         return object;
     }
-    static QMap<QString, T> read(const QJsonValue &json)
+    static QMap<QString, T> read(const Json &json)
     {
         QMap<QString, T> map;
-        const QJsonObject object = json.toObject();
-        for (auto item = object.begin(); item != object.end(); ++item) {
-            map.insert(item.key(), JsonOf<T>::read(item.value()));
+        for (const auto &[key, value] : jsonMembers(json)) {
+            map.insert(QString::fromStdString(key), JsonOf<T>::read(value));
         }
         return map;
     }
-    static QJsonObject schema()
-    {
-        return schemaOfType("object", {{QStringLiteral("additionalProperties"), JsonOf<T>::schema()}});
-    }
+    static Json schema() { return {{"type", "object"}, {"additionalProperties", JsonOf<T>::schema()}}; }
 };
 
 /// Calls `visit(field, member)` for each key that the record has in JSON.
@@ -134,34 +131,34 @@ using JsonOfField =
     std::conditional_t<Field::kForm == FieldForm::Text, JsonOfUtf8, JsonOf<typename Field::Type>>;
 
 template <Described T> struct JsonOf<T> {
-    static QJsonObject write(const T &record)
+    static Json write(const T &record)
     {
-        QJsonObject object;
+        Json object = Json::object();
         forEachKey(record, [&]<typename Field>(Field field, const auto &member) {
             if (Field::kForm != FieldForm::IfSet || member != typename Field::Type()) {
-                object.insert(QLatin1String(field.name), JsonOfField<Field>::write(member));
+                object[field.name] = JsonOfField<Field>::write(member);
             }
         });
         return object;
     }
-    static T read(const QJsonValue &json)
+    static T read(const Json &json)
     {
         T record;
         forEachKey(record, [&]<typename Field>(Field field, auto &member) {
-            if (const QJsonValue value = json[QLatin1String(field.name)]; !value.isUndefined()) {
+            if (const Json &value = valueAt(json, field.name); !value.is_null()) {
                 member = JsonOfField<Field>::read(value);
             }
         });
         return record;
     }
-    static QJsonObject schema()
+    static Json schema()
     {
-        QJsonObject properties;
+        Json properties;
         T record;
         forEachKey(record, [&]<typename Field>(Field field, const auto & /*member*/) {
-            properties.insert(QLatin1String(field.name), JsonOfField<Field>::schema());
+            properties[field.name] = JsonOfField<Field>::schema();
         });
-        return schemaOfType("object", {{QStringLiteral("properties"), properties}});
+        return {{"type", "object"}, {"properties", properties}};
     }
 };
 

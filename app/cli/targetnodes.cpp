@@ -6,14 +6,11 @@
 #include "casefile/caserecords.h"
 #include "casefile/codenames.h"
 #include "cli/clitext.h"
+#include "core/json.h"
 #include "fix/journal.h"
 #include "guard/secretfilter.h"
 #include "inventory/inventory.h"
 #include "transport/config/route.h"
-
-#include <QJsonArray>
-#include <QJsonDocument>
-#include <QJsonObject>
 
 namespace gordian {
 
@@ -68,41 +65,32 @@ NodeRoute displayRoute(const Node &node, HopPlanner &planner)
     return way;
 }
 
-QJsonObject nodeJson(const Node &node, const NodeRoute &way)
+Json nodeJson(const Node &node, const NodeRoute &way)
 {
-    QJsonObject json{{QStringLiteral("name"), node.name}, {QStringLiteral("role"), codeName(node.role)}};
+    Json json{{"name", node.name}, {"role", codeName(node.role)}};
     if (way.refusal) {
-        json.insert(QStringLiteral("refused"), storedDetail(*way.refusal));
+        json["refused"] = storedDetail(*way.refusal);
         return json;
     }
-    QJsonArray jumps;
-    for (const Endpoint &hop : way.hops.first(way.hops.size() - 1)) {
-        jumps.append(hop.display());
-    }
-    json.insert(QStringLiteral("user"), way.hops.last().user);
-    json.insert(QStringLiteral("host"), way.hops.last().host);
-    json.insert(QStringLiteral("port"), way.hops.last().port);
-    json.insert(QStringLiteral("jumps"), jumps);
-    json.insert(QStringLiteral("keys"), QJsonArray::fromStringList(way.keys));
+    json["user"] = way.hops.last().user;
+    json["host"] = way.hops.last().host;
+    json["port"] = way.hops.last().port;
+    json["jumps"] = jsonArray(way.hops.first(way.hops.size() - 1), std::mem_fn(&Endpoint::display));
+    json["keys"] = way.keys;
     if (!way.command.isEmpty()) {
-        json.insert(QStringLiteral("command"), way.command);
+        json["command"] = way.command;
     }
     return json;
 }
 
 QString listJson(const NodeList &list, HopPlanner &planner, const Phrases &phrases)
 {
-    QJsonArray nodes;
-    for (const Node &node : list.nodes) {
-        nodes.append(nodeJson(node, displayRoute(node, planner)));
-    }
-    QJsonArray leftOut;
-    for (const SkippedHost &left : list.leftOut) {
-        leftOut.append(
-            QJsonObject{{QStringLiteral("name"), left.name}, {QStringLiteral("why"), phrases.leftOut(left)}});
-    }
-    return QString::fromUtf8(
-        QJsonDocument({{QStringLiteral("nodes"), nodes}, {QStringLiteral("leftOut"), leftOut}}).toJson());
+    const auto node = [&](const Node &each) { return nodeJson(each, displayRoute(each, planner)); };
+    const auto skipped = [&](const SkippedHost &each) {
+        return Json{{"name", each.name}, {"why", phrases.leftOut(each)}};
+    };
+    return QString::fromUtf8(indentedJson(
+        {{"nodes", jsonArray(list.nodes, node)}, {"leftOut", jsonArray(list.leftOut, skipped)}}));
 }
 
 QVector<TextLine> listLines(const NodeList &list, HopPlanner &planner, const Phrases &phrases)

@@ -6,7 +6,6 @@
 #include "casefile/recordjson.h"
 
 #include <QFile>
-#include <QJsonDocument>
 
 namespace gordian {
 
@@ -24,7 +23,7 @@ ClusterSnapshot healthyDemoBaseline()
 {
     QFile file(QStringLiteral(":/gordian/demo/healthy/baseline.json"));
     const QByteArray json = file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
-    return JsonOf<ClusterSnapshot>::read(QJsonDocument::fromJson(json).object());
+    return JsonOf<ClusterSnapshot>::read(parseJson(json).value_or(Json()));
 }
 
 } // namespace gordian

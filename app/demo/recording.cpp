@@ -3,14 +3,13 @@
 
 #include "demo/recording.h"
 
+#include "core/json.h"
 #include "demo/demopki.h"
 #include "demo/timeshift.h"
 
 #include <QDir>
 #include <QDirIterator>
 #include <QFile>
-#include <QJsonArray>
-#include <QJsonDocument>
 #include <QRegularExpression>
 #include <QStandardPaths>
 
@@ -66,16 +65,6 @@ bool put(const QString &path, const QByteArray &bytes)
     return file.open(QIODevice::WriteOnly) && file.write(bytes) == bytes.size();
 }
 
-QStringList names(const QJsonObject &about, const QString &key)
-{
-    QStringList list;
-    const QJsonArray array = about.value(key).toArray();
-    for (const auto value : array) {
-        list.append(value.toString());
-    }
-    return list;
-}
-
 } // namespace
 
 QString Recording::builtIn()
@@ -105,27 +94,31 @@ Result<void> Recording::fill(const QString &source, const QDateTime &now)
         return failure(ErrorCode::FileNotFound, source);
     }
     m_source = source;
-    m_metadata = QJsonDocument::fromJson(json).object();
-    if (m_metadata.value(QStringLiteral("format")).toInt() != 1) {
+    const Json metadata = parseJson(json).value_or(Json());
+    if (integerAt(metadata, "format") != 1) {
         return failure(ErrorCode::Malformed, source + QStringLiteral("/recording.json"));
     }
-    m_host = m_metadata.value(QStringLiteral("host")).toString();
-    m_recordedAt =
-        QDateTime::fromString(m_metadata.value(QStringLiteral("recordedAt")).toString(), Qt::ISODate);
+    m_host = textAt(metadata, "host");
+    m_fixedBy = textAt(metadata, "fixedBy");
+    m_goneWhenFixed = textsAt(metadata, "goneWhenFixed");
+    m_directories = textsAt(metadata, "directories");
+    m_programs = textsAt(metadata, "programs");
+    m_sockets = textsAt(metadata, "sockets");
+    m_recordedAt = QDateTime::fromString(textAt(metadata, "recordedAt"), Qt::ISODate);
     return lay(now)
         .and_then([&] { return makeSockets(); })
         .and_then([&]() -> Result<void> {
-            if (m_metadata.value(QStringLiteral("certificates")).toString() != QStringLiteral("kubeadm")) {
+            if (textAt(metadata, "certificates") != QStringLiteral("kubeadm")) {
                 return {};
             }
-            return makeKubeadmCertificates(root(), m_host,
-                                           m_metadata.value(QStringLiteral("address")).toString())
-                .and_then([&] { return embedCertificates(); });
+            return makeKubeadmCertificates(root(), m_host, textAt(metadata, "address")).and_then([&] {
+                return embedCertificates();
+            });
         })
         .and_then([&] { return linkPrograms(); })
         .map([&] {
             // Probes report files whose ctime, which cannot be backdated, is after the mtime of this one.
-            QFile marker(root() + u'/' + m_metadata.value(QStringLiteral("installedLast")).toString());
+            QFile marker(root() + u'/' + textAt(metadata, "installedLast"));
             if (marker.open(QIODevice::ReadWrite | QIODevice::ExistingOnly)) {
                 marker.setFileTime(QDateTime::currentDateTimeUtc().addMSecs(1),
                                    QFileDevice::FileModificationTime);
@@ -142,15 +135,14 @@ Result<void> Recording::bringUpToDate(const QDateTime &now)
 
 bool Recording::isFixApplied() const
 {
-    const QByteArray words = m_metadata.value(QStringLiteral("fixedBy")).toString().toUtf8();
+    const QByteArray words = m_fixedBy.toUtf8();
     return !words.isEmpty() && contents(m_directory.filePath(QStringLiteral("started"))).contains(words);
 }
 
 QHash<QString, QString> Recording::scene() const
 {
     const QString fixed = QStringLiteral("fixed/");
-    const QStringList gone =
-        m_showsFixed ? names(m_metadata, QStringLiteral("goneWhenFixed")) : QStringList{fixed};
+    const QStringList gone = m_showsFixed ? m_goneWhenFixed : QStringList{fixed};
     QHash<QString, QString> sources;
     QDirIterator walk(m_source, QDir::Files | QDir::Hidden, QDirIterator::Subdirectories);
     while (walk.hasNext()) {
@@ -217,11 +209,11 @@ Result<void> Recording::installFile(const QString &place, const QString &source)
 void Recording::makeDirectories()
 {
     const QDir files(root());
-    for (const QString &directory : names(m_metadata, QStringLiteral("directories"))) {
+    for (const QString &directory : std::as_const(m_directories)) {
         files.mkpath(directory);
         QFile::setPermissions(files.filePath(directory), kOwnerRwx);
     }
-    for (const QString &directory : names(m_metadata, QStringLiteral("programs"))) {
+    for (const QString &directory : std::as_const(m_programs)) {
         QDirIterator walk(files.filePath(directory), QDir::Files);
         while (walk.hasNext()) {
             QFile::setPermissions(walk.next(), kOwnerRwx);
@@ -232,7 +224,7 @@ void Recording::makeDirectories()
 Result<void> Recording::makeSockets()
 {
     const QDir files(root());
-    for (const QString &socket : names(m_metadata, QStringLiteral("sockets"))) {
+    for (const QString &socket : std::as_const(m_sockets)) {
         files.mkpath(QFileInfo(socket).path());
         // A socket with no listener: probes only check that it exists.
         if (mknod(QFile::encodeName(files.filePath(socket)).constData(), S_IFSOCK | S_IRUSR | S_IWUSR, 0)

@@ -11,7 +11,6 @@
 
 #include <QDateTime>
 #include <QHash>
-#include <QJsonObject>
 #include <QMutex>
 #include <QProcessEnvironment>
 #include <QStringList>
@@ -55,7 +54,11 @@ private:
 
     WorkDirectory m_directory;
     QString m_source;
-    QJsonObject m_metadata;
+    QString m_fixedBy;
+    QStringList m_goneWhenFixed;
+    QStringList m_directories;
+    QStringList m_programs;
+    QStringList m_sockets;
     QString m_host;
     QDateTime m_recordedAt;
     QMutex m_installMutex; ///< guards what follows

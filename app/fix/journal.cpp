@@ -3,8 +3,7 @@
 
 #include "fix/journal.h"
 
-#include "casefile/caserecords.h"
-#include "casefile/fixrunrecords.h"
+#include "casefile/recordjson.h"
 #include "core/system.h"
 
 #include <QDir>

@@ -4,13 +4,11 @@
 #include "fix/plan.h"
 
 #include "casefile/caserecords.h"
-#include "casefile/fixrunrecords.h"
+#include "casefile/recordjson.h"
 #include "core/fixfields.h"
 #include "fix/plancheck.h"
 
 #include <QCryptographicHash>
-#include <QJsonDocument>
-#include <QJsonObject>
 
 namespace gordian {
 
@@ -73,12 +71,12 @@ QString steadyState(const QString &unitState)
     return isStarted ? QStringLiteral("active ") + unitState.section(QLatin1Char(' '), 1) : unitState;
 }
 
-QJsonObject planObject(const Plan &plan)
+Json planObject(const Plan &plan)
 {
-    QJsonObject json = JsonOf<Plan>::write(plan);
-    json.insert(QStringLiteral("host"), plan.node.endpoint.display());
+    Json json = JsonOf<Plan>::write(plan);
+    json["host"] = plan.node.endpoint.display();
     for (qsizetype i = 0; i < plan.peers.size(); ++i) {
-        json.insert(QStringLiteral("host%1").arg(i + 1), plan.peers.at(i).endpoint.display());
+        json["host" + std::to_string(i + 1)] = plan.peers.at(i).endpoint.display();
     }
     return json;
 }
@@ -105,9 +103,9 @@ QString hashOf(const Plan &plan)
     for (NodeImpact &impact : steady.impacts) {
         impact.services.clear(); // a failing service comes and goes
     }
-    QJsonObject changes = planObject(steady);
+    Json changes = planObject(steady);
     for (const char *key : kUnhashedKeys) {
-        changes.remove(QLatin1String(key));
+        changes.erase(key);
     }
     const QByteArray json = compactJson(changes);
     return QString::fromLatin1(QCryptographicHash::hash(json, QCryptographicHash::Sha256).toHex());
@@ -147,27 +145,23 @@ QString digestAfter(const PlannedAction &planned)
 
 QByteArray planToJson(const Plan &plan)
 {
-    QJsonObject json = planObject(plan);
+    Json json = planObject(plan);
     NodeRecord record;
     record.node = plan.node;
-    json.insert(QStringLiteral("node"), nodeToJson(record));
-    QJsonArray peers;
+    json["node"] = nodeToJson(record);
     for (const Node &peer : plan.peers) {
         record.node = peer;
-        peers.append(nodeToJson(record));
+        json["peers"].push_back(nodeToJson(record));
     }
-    if (!peers.isEmpty()) {
-        json.insert(QStringLiteral("peers"), peers);
-    }
-    json.insert(QStringLiteral("hash"), hashOf(plan));
+    json["hash"] = hashOf(plan);
     return compactJson(json);
 }
 
 QByteArray planSchema()
 {
-    QJsonObject schema = JsonOf<Plan>::schema();
-    schema.insert(QStringLiteral("$schema"), QStringLiteral("https://json-schema.org/draft/2020-12/schema"));
-    return QJsonDocument(schema).toJson();
+    Json schema = JsonOf<Plan>::schema();
+    schema["$schema"] = "https://json-schema.org/draft/2020-12/schema";
+    return indentedJson(schema);
 }
 
 Result<Plan> planFromJson(const QByteArray &json)
@@ -176,17 +170,16 @@ Result<Plan> planFromJson(const QByteArray &json)
     if (!object) {
         return tl::unexpected<Error>(object.error());
     }
-    const auto record = nodeFromJson(object->value(QStringLiteral("node")).toObject());
+    const auto record = nodeFromJson(valueAt(*object, "node"));
     if (!record) {
         return tl::unexpected<Error>(record.error());
     }
     Plan made = JsonOf<Plan>::read(*object);
     made.node = record->node;
-    const QJsonArray peers = object->value(QStringLiteral("peers")).toArray();
-    for (const auto peer : peers) {
-        made.peers.append(nodeFromJson(peer.toObject()).value_or(NodeRecord()).node);
+    for (const Json &peer : itemsAt(*object, "peers")) {
+        made.peers.append(nodeFromJson(peer).value_or(NodeRecord()).node);
     }
-    if (made.id.isEmpty() || hashOf(made) != object->value(QStringLiteral("hash")).toString()) {
+    if (made.id.isEmpty() || hashOf(made) != textAt(*object, "hash")) {
         return failure(
             ErrorCode::Malformed,
             QStringLiteral("the plan does not match its hash: it is damaged or from another version"));

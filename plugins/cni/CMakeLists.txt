@@ -1,1 +1,1 @@
-gordian_add_plugin(cni CLASS CniPlugin SOURCES cniconfig.cpp cniplugin.cpp pluginsettings.cpp LINK nlohmann_json::nlohmann_json)
+gordian_add_plugin(cni CLASS CniPlugin SOURCES cniconfig.cpp cniplugin.cpp pluginsettings.cpp)

@@ -4,9 +4,8 @@
 #include "cni/cnireaders.h"
 
 #include "cni/pluginsettings.h"
+#include "core/json.h"
 #include "sdk/parts.h"
-
-#include <nlohmann/json.hpp>
 
 #include <QRegularExpression>
 
@@ -16,20 +15,9 @@ namespace gordian {
 
 namespace {
 
-using Json = nlohmann::json;
-
-QString textAt(const Json &from, const char *key)
-{
-    return from.is_object() && from.contains(key) && from[key].is_string()
-        ? QString::fromStdString(from[key].get<std::string>())
-        : QString();
-}
-
 void addType(QStringList &types, const Json &plugin)
 {
-    for (const QString &type :
-         {textAt(plugin, "type"),
-          plugin.is_object() && plugin.contains("ipam") ? textAt(plugin["ipam"], "type") : QString()}) {
+    for (const QString &type : {textAt(plugin, "type"), textAt(valueAt(plugin, "ipam"), "type")}) {
         if (!type.isEmpty() && !types.contains(type)) {
             types.append(type);
         }
@@ -50,13 +38,6 @@ QString networkOf(const QStringList &types)
     return types.isEmpty() ? QString() : types.first();
 }
 
-int lineAt(const Part &part, qsizetype offset)
-{
-    return 1
-        + static_cast<int>(std::count(
-            part.text.cbegin(), part.text.cbegin() + qBound<qsizetype>(0, offset, part.text.size()), '\n'));
-}
-
 /// libcni requirements:
 /// https://github.com/containernetworking/cni/blob/main/SPEC.md#section-1-network-configuration-format
 QString problemOf(const Json &config, bool isList)
@@ -67,8 +48,7 @@ QString problemOf(const Json &config, bool isList)
     if (textAt(config, "name").isEmpty()) {
         return QStringLiteral("\"name\" is missing");
     }
-    if (isList
-        && (!config.contains("plugins") || !config["plugins"].is_array() || config["plugins"].empty())) {
+    if (isList && itemsAt(config, "plugins").empty()) {
         return QStringLiteral("\"plugins\" is missing or empty");
     }
     if (!isList && textAt(config, "type").isEmpty()) {
@@ -81,8 +61,8 @@ QString problemOf(const Json &config, bool isList)
 void addConfigFacts(const PartFacts &facts, const Json &config)
 {
     QStringList types;
-    if (config.contains("plugins") && config["plugins"].is_array()) {
-        for (const Json &plugin : config["plugins"]) {
+    if (valueAt(config, "plugins").is_array()) {
+        for (const Json &plugin : itemsAt(config, "plugins")) {
             addType(types, plugin);
         }
     } else {
@@ -102,23 +82,22 @@ void readActiveConfig(const Artifact &artifact, const Part &part, FactSink &sink
         facts.unparsable(QStringLiteral("truncated"));
         return;
     }
-    try {
-        const Json config = Json::parse(part.text.constData(), part.text.constData() + part.text.size());
-        const QString problem = problemOf(config, part.name.endsWith(QLatin1String(".conflist")));
-        facts.add(QStringLiteral("cni.valid"), problem.isEmpty());
-        if (problem.isEmpty()) {
-            addConfigFacts(facts, config);
-            if (const QString setting = unusableCniSetting(part.text); !setting.isEmpty()) {
-                facts.add(QStringLiteral("cni.unusable-setting"), setting);
-            }
-        } else {
-            facts.add(QStringLiteral("cni.error"), problem);
-        }
-    } catch (const Json::parse_error &error) {
-        const int line = lineAt(part, static_cast<qsizetype>(error.byte) - 1);
+    const auto config = parseJson(part.text);
+    if (!config) {
+        const int line = config.error().context.value(QStringLiteral("line"), QStringLiteral("1")).toInt();
         facts.add(QStringLiteral("cni.valid"), false, qMax(1, line - 1), {}, line);
-        facts.add(QStringLiteral("cni.error"), QStringLiteral("line %1: not JSON").arg(line),
-                  qMax(1, line - 1), {}, line);
+        facts.add(QStringLiteral("cni.error"), config.error().detail, qMax(1, line - 1), {}, line);
+        return;
+    }
+    const QString problem = problemOf(*config, part.name.endsWith(QLatin1String(".conflist")));
+    facts.add(QStringLiteral("cni.valid"), problem.isEmpty());
+    if (!problem.isEmpty()) {
+        facts.add(QStringLiteral("cni.error"), problem);
+        return;
+    }
+    addConfigFacts(facts, *config);
+    if (const QString setting = unusableCniSetting(*config); !setting.isEmpty()) {
+        facts.add(QStringLiteral("cni.unusable-setting"), setting);
     }
 }
 
@@ -158,8 +137,7 @@ void readPasted(const Artifact &artifact, const Part &part, FactSink &sink)
         if (end < 0) {
             return;
         }
-        const Json config =
-            Json::parse(text.constData() + at, text.constData() + end, nullptr, /*allow_exceptions=*/false);
+        const Json config = parseJson(part.text.mid(at, end - at)).value_or(Json());
         if (isNetwork(config)) {
             const PartFacts facts(artifact, part, sink);
             facts.add(QStringLiteral("cni.valid"), problemOf(config, config.contains("plugins")).isEmpty());

@@ -4,10 +4,12 @@
 
 #include <QString>
 
+#include <nlohmann/json_fwd.hpp>
+
 namespace gordian {
 
-/// The first setting in a network configuration (JSON) with which the reference plugins cannot connect a pod,
+/// The first setting in a network configuration with which the reference plugins cannot connect a pod,
 /// and why. Empty if there is none. Other plugins are not judged. Thread-safe.
-QString unusableCniSetting(const QByteArray &config);
+QString unusableCniSetting(const nlohmann::json &config);
 
 } // namespace gordian

@@ -4,5 +4,4 @@ gordian_add_plugin(etcd CLASS EtcdPlugin
             etcdstatusparser.cpp
             etcdstatusparser.h
             etcdmetricsparser.cpp
-            etcdmetricsparser.h
-    LINK nlohmann_json::nlohmann_json)
+            etcdmetricsparser.h)

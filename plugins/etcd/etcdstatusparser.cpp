@@ -3,9 +3,8 @@
 
 #include "etcd/etcdstatusparser.h"
 
+#include "core/json.h"
 #include "sdk/lines.h"
-
-#include <nlohmann/json.hpp>
 
 #include <QRegularExpression>
 #include <QSet>
@@ -16,34 +15,19 @@
 namespace gordian {
 namespace {
 
-using Json = nlohmann::json;
-
-QString text(const Json &object, const char *key)
+/// Member IDs use all 64 bits.
+bool hasLeader(const Json &status)
 {
-    const auto found = object.is_object() ? object.find(key) : object.end();
-    return found != object.end() && found->is_string() ? QString::fromStdString(found->get<std::string>())
-                                                       : QString();
+    const Json &leader = valueAt(status, "leader");
+    return leader.is_number() && leader != 0;
 }
 
-qint64 number(const Json &object, const char *key)
-{
-    const auto found = object.is_object() ? object.find(key) : object.end();
-    return found != object.end() && found->is_number() ? static_cast<qint64>(found->get<double>()) : 0;
-}
-
-const Json &inner(const Json &object, const char *key)
-{
-    static const Json none;
-    const auto found = object.is_object() ? object.find(key) : object.end();
-    return found != object.end() ? *found : none;
-}
-
-QStringList texts(const Json &list)
+QStringList trimmedTextsAt(const Json &object, const char *key)
 {
     QStringList all;
-    for (const Json &entry : list.is_array() ? list : Json::array()) {
+    for (const Json &entry : itemsAt(object, key)) {
         if (entry.is_string()) {
-            all.append(QString::fromStdString(entry.get<std::string>()).trimmed());
+            all.append(jsonText(entry).trimmed());
         }
     }
     return all;
@@ -66,17 +50,17 @@ struct Sum {
 
 void compareMember(const Json &answer, Sum &sum)
 {
-    const Json &status = inner(answer, "Status");
-    sum.votes += inner(status, "isLearner") == Json(true) ? 0 : 1;
-    const QString version = text(status, "version");
+    const Json &status = valueAt(answer, "Status");
+    sum.votes += isTrueAt(status, "isLearner") ? 0 : 1;
+    const QString version = textAt(status, "version");
     if (!version.isEmpty() && !sum.versions.contains(version)) {
         sum.versions.append(version);
     }
-    const Json &leader = inner(status, "leader");
+    const Json &leader = valueAt(status, "leader");
     if (leader.is_number_unsigned()) {
         sum.leaders.insert(static_cast<qint64>(leader.get<std::uint64_t>()));
     }
-    const qint64 index = number(status, "raftIndex");
+    const qint64 index = integerAt<qint64>(status, "raftIndex");
     sum.newest = qMax(sum.newest, index);
     sum.oldest = sum.oldest < 0 ? index : qMin(sum.oldest, index);
 }
@@ -95,25 +79,25 @@ void addComparison(const Sum &sum, FactSink &sink)
 
 void addStatus(const Json &answer, const SourceRef &source, FactSink &sink)
 {
-    const Json &status = inner(answer, "Status");
+    const Json &status = valueAt(answer, "Status");
     const auto put = [&](const char *key, FactValue value) {
         sink.add(factAt(source, QLatin1String(key), std::move(value)));
     };
-    put("etcd.version", text(status, "version"));
-    put("etcd.db-size", number(status, "dbSize"));
-    put("etcd.db-size-in-use", number(status, "dbSizeInUse"));
-    put("etcd.has-leader", number(status, "leader") != 0);
-    put("etcd.errors", texts(inner(status, "errors")));
+    put("etcd.version", textAt(status, "version"));
+    put("etcd.db-size", integerAt<qint64>(status, "dbSize"));
+    put("etcd.db-size-in-use", integerAt<qint64>(status, "dbSizeInUse"));
+    put("etcd.has-leader", hasLeader(status));
+    put("etcd.errors", trimmedTextsAt(status, "errors"));
 }
 
 void addHealth(const Json &answer, const SourceRef &source, FactSink &sink)
 {
-    const Json &health = inner(answer, "health");
+    const Json &health = valueAt(answer, "health");
     if (!health.is_boolean()) {
         return;
     }
     sink.add(factAt(source, QStringLiteral("etcd.endpoint-healthy"), health.get<bool>()));
-    const QString error = text(answer, "error");
+    const QString error = textAt(answer, "error");
     if (!error.isEmpty()) {
         sink.add(factAt(source, QStringLiteral("etcd.endpoint-error"), error.trimmed()));
     }
@@ -123,16 +107,16 @@ void addMembers(const Json &answer, const SourceRef &source, FactSink &sink, Sum
 {
     QStringList names;
     QStringList peers;
-    for (const Json &member : inner(answer, "members")) {
-        const QString name = text(member, "name");
+    for (const Json &member : valueAt(answer, "members")) {
+        const QString name = textAt(member, "name");
         ++sum.members;
-        const bool learner = inner(member, "isLearner") == Json(true);
+        const bool learner = isTrueAt(member, "isLearner");
         sum.voters += learner ? 0 : 1;
         if (learner) {
             sum.learners.append(name);
         }
         names.append(name.isEmpty() ? QStringLiteral("(unstarted)") : name);
-        peers.append(texts(inner(member, "peerURLs")));
+        peers.append(trimmedTextsAt(member, "peerURLs"));
     }
     sum.membersAt = source;
     sink.add(factAt(source, QStringLiteral("etcd.members"), static_cast<qint64>(sum.members)));
@@ -143,7 +127,7 @@ void addMembers(const Json &answer, const SourceRef &source, FactSink &sink, Sum
 
 void addEntry(const Json &entry, const SourceRef &source, bool cluster, FactSink &sink, Sum &sum)
 {
-    if (inner(entry, "Status").is_object()) {
+    if (valueAt(entry, "Status").is_object()) {
         sum.alive += cluster ? 1 : 0;
         sum.clusterAt = cluster ? source : sum.clusterAt;
         if (cluster) {
@@ -163,9 +147,9 @@ void addJson(const Json &answer, const SourceRef &source, FactSink &sink, Sum &s
         for (const Json &entry : answer) {
             addEntry(entry, source, cluster, sink, sum);
         }
-    } else if (inner(answer, "members").is_array()) {
+    } else if (valueAt(answer, "members").is_array()) {
         addMembers(answer, source, sink, sum);
-    } else if (!inner(answer, "health").is_null()) {
+    } else if (!valueAt(answer, "health").is_null()) {
         addHealth(answer, source, sink);
     }
 }
@@ -190,12 +174,12 @@ void EtcdStatusParser::parse(const Artifact &artifact, FactSink &sink) const
         const bool json = line.text.startsWith('[') || line.text.startsWith('{');
         // etcdctl's own errors are JSON lines too, with a level.
         if (json && !line.text.startsWith("{\"level\"")) {
-            const Json answer = Json::parse(line.text.begin(), line.text.end(), nullptr, false);
-            if (answer.is_discarded()) {
+            const auto answer = parseJson(line.text.toByteArray());
+            if (!answer) {
                 sink.unparsable(source, QStringLiteral("not JSON"));
             } else {
-                addJson(answer, source, sink, sum);
-                asked = asked || answer.is_object() || !answer.empty();
+                addJson(*answer, source, sink, sum);
+                asked = asked || answer->is_object() || !answer->empty();
             }
         } else if (const auto match = alarm.match(
                        QString::fromLatin1(line.text.first(qMin<qsizetype>(line.text.size(), 200))));

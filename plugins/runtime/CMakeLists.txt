@@ -1,3 +1,3 @@
 gordian_add_plugin(runtime CLASS RuntimePlugin
     SOURCES criinfo.cpp crictlreaders.cpp ctrreaders.cpp podtable.cpp runtimeplugin.cpp tomlconfig.cpp
-    LINK PkgConfig::TOMLPLUSPLUS nlohmann_json::nlohmann_json)
+    LINK PkgConfig::TOMLPLUSPLUS)

@@ -3,9 +3,8 @@
 
 #include "runtime/podreaders.h"
 
+#include "core/json.h"
 #include "runtime/podtable.h"
-
-#include <nlohmann/json.hpp>
 
 #include <QDateTime>
 #include <QRegularExpression>
@@ -16,22 +15,11 @@ namespace gordian {
 
 namespace {
 
-using Json = nlohmann::json;
-
-QString textAt(const Json &from, const char *key)
+/// crictl prints some numbers as strings.
+QString scalarAt(const Json &from, const char *key)
 {
-    if (!from.is_object() || !from.contains(key)) {
-        return {};
-    }
-    const Json &value = from[key];
-    return value.is_string() ? QString::fromStdString(value.get<std::string>())
-        : value.is_number()  ? QString::number(value.get<qint64>())
-                             : QString();
-}
-
-Json objectAt(const Json &from, const char *key)
-{
-    return from.is_object() && from.contains(key) && from[key].is_object() ? from[key] : Json::object();
+    const auto number = jsonInteger(valueAt(from, key));
+    return number ? QString::number(*number) : textAt(from, key);
 }
 
 /// Line of an element's id: parsed JSON rows have no line numbers.
@@ -51,15 +39,15 @@ QVector<SandboxRow> sandboxesOf(const Part &part, const Json &items)
     qint64 newest = 0;
     QVector<qint64> createdAt;
     for (const Json &item : items) {
-        const Json metadata = objectAt(item, "metadata");
+        const Json &metadata = valueAt(item, "metadata");
         SandboxRow row;
         row.pod = textAt(metadata, "namespace") + QLatin1Char('/') + textAt(metadata, "name");
-        row.ready = textAt(item, "state") == QLatin1String("SANDBOX_READY");
-        row.attempt = textAt(metadata, "attempt").toInt();
-        row.created = toTimestamp(textAt(item, "createdAt"));
-        row.firstLine = lineOfId(part, textAt(item, "id"));
+        row.ready = scalarAt(item, "state") == QLatin1String("SANDBOX_READY");
+        row.attempt = scalarAt(metadata, "attempt").toInt();
+        row.created = toTimestamp(scalarAt(item, "createdAt"));
+        row.firstLine = lineOfId(part, scalarAt(item, "id"));
         row.lastLine = row.firstLine == 0 ? 0 : row.firstLine + kShownLines;
-        createdAt.append(textAt(item, "createdAt").toLongLong() / 1'000'000'000);
+        createdAt.append(scalarAt(item, "createdAt").toLongLong() / 1'000'000'000);
         newest = qMax(newest, createdAt.last());
         rows.append(row);
     }
@@ -75,16 +63,16 @@ QVector<ContainerRow> containersOf(const Part &part, const Json &items)
 {
     QVector<ContainerRow> rows;
     for (const Json &item : items) {
-        const Json metadata = objectAt(item, "metadata");
-        const Json labels = objectAt(item, "labels");
+        const Json &metadata = valueAt(item, "metadata");
+        const Json &labels = valueAt(item, "labels");
         ContainerRow row;
         row.pod = textAt(labels, "io.kubernetes.pod.namespace") + QLatin1Char('/')
             + textAt(labels, "io.kubernetes.pod.name");
         row.name = textAt(metadata, "name");
-        row.state = textAt(item, "state").remove(QStringLiteral("CONTAINER_")).toLower();
-        row.attempt = textAt(metadata, "attempt").toInt();
-        row.created = toTimestamp(textAt(item, "createdAt"));
-        row.firstLine = lineOfId(part, textAt(item, "id"));
+        row.state = scalarAt(item, "state").remove(QStringLiteral("CONTAINER_")).toLower();
+        row.attempt = scalarAt(metadata, "attempt").toInt();
+        row.created = toTimestamp(scalarAt(item, "createdAt"));
+        row.firstLine = lineOfId(part, scalarAt(item, "id"));
         row.lastLine = row.firstLine == 0 ? 0 : row.firstLine + kShownLines;
         rows.append(row);
     }
@@ -154,9 +142,8 @@ Json itemsOf(const Part &part, const char *key)
     if (start < 0) {
         return nullptr;
     }
-    const Json all =
-        Json::parse(part.text.constData() + start, part.text.constData() + part.text.size(), nullptr, false);
-    return all.is_object() && all.contains(key) && all[key].is_array() ? all[key] : Json();
+    Json all = parseJson(part.text.mid(start)).value_or(Json());
+    return valueAt(all, key).is_array() ? std::move(all[key]) : Json();
 }
 
 bool hasErrorMessage(const Part &part)

@@ -4,11 +4,10 @@
 #include "runtime/runtimereaders.h"
 
 #include "core/completeness.h"
+#include "core/json.h"
 #include "sdk/parts.h"
 #include "sdk/units.h"
 #include "sdk/unitstatus.h"
-
-#include <nlohmann/json.hpp>
 
 #include <algorithm>
 #include <functional>
@@ -17,33 +16,11 @@ namespace gordian {
 
 namespace {
 
-using Json = nlohmann::json;
-
 Json jsonOf(const Part &part)
 {
     // crictl warnings may precede the object.
     const qsizetype start = qMax<qsizetype>(part.text.indexOf('{'), 0);
-    return Json::parse(part.text.constData() + start, part.text.constData() + part.text.size(), nullptr,
-                       false);
-}
-
-const Json *at(const Json &from, std::initializer_list<const char *> path)
-{
-    const Json *here = &from;
-    for (const char *step : path) {
-        if (!here->is_object() || !here->contains(step)) {
-            return nullptr;
-        }
-        here = &(*here)[step];
-    }
-    return here;
-}
-
-QString textAt(const Json &from, std::initializer_list<const char *> path)
-{
-    const Json *found = at(from, path);
-    return found != nullptr && found->is_string() ? QString::fromStdString(found->get<std::string>())
-                                                  : QString();
+    return parseJson(part.text.mid(start)).value_or(Json());
 }
 
 /// The first line that holds `word`, for evidence; JSON libraries do not keep it.
@@ -56,36 +33,30 @@ int lineWith(const Part &part, const char *word)
 
 void addConditions(const PartFacts &facts, const Part &part, const Json &info)
 {
-    const Json *conditions = at(info, {"status", "conditions"});
-    if (conditions == nullptr || !conditions->is_array()) {
-        return;
-    }
-    for (const Json &condition : *conditions) {
-        const Json *status = at(condition, {"status"});
-        if (status == nullptr || !status->is_boolean()) {
+    for (const Json &condition : itemsAt(valueAt(info, "status"), "conditions")) {
+        const Json &status = valueAt(condition, "status");
+        if (!status.is_boolean()) {
             continue;
         }
-        const QString type = textAt(condition, {"type"});
+        const QString type = textAt(condition, "type");
         const int line = lineWith(part, type.toUtf8().constData());
         if (type == QLatin1String("NetworkReady")) {
-            facts.add(QStringLiteral("runtime.network-ready"), status->get<bool>(), line, {}, line + 3);
+            facts.add(QStringLiteral("runtime.network-ready"), status.get<bool>(), line, {}, line + 3);
         } else if (type == QLatin1String("RuntimeReady")) {
-            facts.add(QStringLiteral("runtime.ready"), status->get<bool>(), line, {}, line + 3);
+            facts.add(QStringLiteral("runtime.ready"), status.get<bool>(), line, {}, line + 3);
         }
     }
 }
 
 void addLiveDriver(const PartFacts &facts, const Part &part, const Json &info)
 {
-    const Json *runtimes = at(info, {"config", "containerd", "runtimes"});
-    if (runtimes == nullptr) {
-        return;
-    }
-    const std::string name = textAt(info, {"config", "containerd", "defaultRuntimeName"}).toStdString();
-    const Json *options = at(*runtimes, {name.empty() ? "runc" : name.c_str(), "options"});
-    const Json *systemd = options == nullptr ? nullptr : at(*options, {"SystemdCgroup"});
-    if (options != nullptr && (systemd == nullptr || systemd->is_boolean())) {
-        const bool isSystemd = systemd != nullptr && systemd->get<bool>();
+    const Json &containerd = valueAt(valueAt(info, "config"), "containerd");
+    const std::string name = textAt(containerd, "defaultRuntimeName").toStdString();
+    const Json &runtime = valueAt(valueAt(containerd, "runtimes"), name.empty() ? "runc" : name.c_str());
+    const Json &options = valueAt(runtime, "options");
+    if (runtime.contains("options")
+        && (!options.contains("SystemdCgroup") || valueAt(options, "SystemdCgroup").is_boolean())) {
+        const bool isSystemd = isTrueAt(options, "SystemdCgroup");
         facts.add(QStringLiteral("runtime.cgroup-driver"),
                   isSystemd ? QStringLiteral("systemd") : QStringLiteral("cgroupfs"),
                   lineWith(part, "\"SystemdCgroup\""));
@@ -177,11 +148,11 @@ void readCriInfo(const Artifact &artifact, FactSink &sink)
         }
         addConditions(facts, part, info);
         addLiveDriver(facts, part, info);
-        const QString load = textAt(info, {"lastCNILoadStatus"});
+        const QString load = textAt(info, "lastCNILoadStatus");
         if (!load.isEmpty()) {
             facts.add(QStringLiteral("runtime.last-cni-load"), load, lineWith(part, "\"lastCNILoadStatus\""));
         }
-        const QString image = textAt(info, {"config", "sandboxImage"});
+        const QString image = textAt(valueAt(info, "config"), "sandboxImage");
         if (!image.isEmpty()) {
             facts.add(QStringLiteral("runtime.sandbox-image"), image, lineWith(part, "\"sandboxImage\""));
         }

@@ -5,55 +5,53 @@
 
 #include "workloads/workloadsplugin.h"
 
+#include "core/json.h"
 #include "sdk/parts.h"
-
-#include <QJsonArray>
-#include <QJsonDocument>
-#include <QJsonObject>
 
 namespace gordian {
 
 namespace {
 
-QJsonValue readyCondition(const QJsonValue &status)
+QString readyStatus(const Json &status)
 {
-    for (const QJsonValue condition : status[u"conditions"].toArray()) {
-        if (condition[u"type"].toString() == u"Ready") {
-            return condition;
+    for (const Json &condition : itemsAt(status, "conditions")) {
+        if (textAt(condition, "type") == u"Ready") {
+            return textAt(condition, "status");
         }
     }
     return {};
 }
 
 /// Like the STATUS column of kubectl. Messages are left out: a tenant chooses them.
-QString podStatus(const QJsonValue &status)
+QString podStatus(const Json &status)
 {
-    for (const auto *list : {u"initContainerStatuses", u"containerStatuses"}) {
-        for (const QJsonValue container : status[QStringView(list)].toArray()) {
-            const QJsonValue state = container[u"state"];
+    for (const char *list : {"initContainerStatuses", "containerStatuses"}) {
+        for (const Json &container : itemsAt(status, list)) {
+            const Json &state = valueAt(container, "state");
+            const Json &waiting = valueAt(valueAt(state, "waiting"), "reason");
             const QString reason =
-                state[u"waiting"][u"reason"].toString(state[u"terminated"][u"reason"].toString());
+                waiting.is_string() ? jsonText(waiting) : textAt(valueAt(state, "terminated"), "reason");
             if (!reason.isEmpty() && reason != u"Completed") {
                 return reason;
             }
         }
     }
-    return status[u"phase"].toString();
+    return textAt(status, "phase");
 }
 
-void addObject(const PartFacts &facts, const QJsonValue &object, int line)
+void addObject(const PartFacts &facts, const Json &object, int line)
 {
-    const QJsonValue status = object[u"status"];
-    const QJsonValue ready = readyCondition(status);
-    const bool isReady = ready[u"status"].toString() == u"True";
-    const QString name = object[u"metadata"][u"name"].toString();
-    const QString space = object[u"metadata"][u"namespace"].toString();
-    const QString phase = status[u"phase"].toString();
-    if (status[u"nodeInfo"].isObject()) {
-        facts.add(QStringLiteral("node.ready"), ready[u"status"].toString(), line, name);
-    } else if (isReady) {
+    const Json &status = valueAt(object, "status");
+    const QString ready = readyStatus(status);
+    const QString name = textAt(valueAt(object, "metadata"), "name");
+    const QString space = textAt(valueAt(object, "metadata"), "namespace");
+    const QString phase = textAt(status, "phase");
+    if (valueAt(status, "nodeInfo").is_object()) {
+        facts.add(QStringLiteral("node.ready"), ready, line, name);
+    } else if (ready == u"True") {
         facts.add(QStringLiteral("pod.ready"), phase, line, space + u' ' + name);
-    } else if (object[u"spec"][u"containers"].isArray() && (phase == u"Pending" || phase == u"Running")) {
+    } else if (valueAt(valueAt(object, "spec"), "containers").is_array()
+               && (phase == u"Pending" || phase == u"Running")) {
         facts.add(QStringLiteral("pod.not-ready"), podStatus(status), line, space + u'/' + name);
     }
 }
@@ -62,13 +60,13 @@ void readObjects(const Artifact &artifact, FactSink &sink)
 {
     for (const Part &part : partsOf(artifact)) {
         const PartFacts facts(artifact, part, sink);
-        const QJsonDocument list = QJsonDocument::fromJson(part.text);
+        const Json list = parseJson(part.text).value_or(Json());
         qsizetype offset = 0;
         int line = 1;
-        for (const QJsonValue object : list.isArray() ? list.array() : list[u"items"].toArray()) {
+        for (const Json &object : list.is_array() ? jsonItems(list) : itemsAt(list, "items")) {
             // Objects are in text order, so each search resumes from the last match.
             const qsizetype found =
-                part.text.indexOf('"' + object[u"metadata"][u"name"].toString().toUtf8() + '"', offset);
+                part.text.indexOf('"' + textAt(valueAt(object, "metadata"), "name").toUtf8() + '"', offset);
             line += found < 0 ? 0 : int(QByteArrayView(part.text).sliced(offset, found - offset).count('\n'));
             offset = found < 0 ? part.text.size() : found;
             addObject(facts, object, line);

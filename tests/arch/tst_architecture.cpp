@@ -200,6 +200,7 @@ private slots:
     void everySecurityPromiseNamesAnExistingTest();
     void libsshHeadersStayInSshSources();
     void widgetsStayInUi();
+    void productUsesOneJsonLibrary();
     void topLevelMatchesAllowlist();
     void functionsStayWithinLimits();
     void detectsOversizedFunction();
@@ -263,6 +264,22 @@ void TestArchitecture::widgetsStayInUi()
             QVERIFY2(!widgets.match(include.path).hasMatch(), qPrintable(place(include)));
         }
     }
+}
+
+void TestArchitecture::productUsesOneJsonLibrary()
+{
+    const char *const qtJson = "\\b(QJson\\w+)";
+    for (const QString &file : grepSources(qtJson, "*.cpp") + grepSources(qtJson, "*.h")) {
+        // QPluginLoader::metaData() returns Qt's type.
+        QVERIFY2(file.startsWith(sourceDir + QLatin1String("/app/pluginhost/")), qPrintable(file));
+    }
+    // The full header costs every file that includes it seconds.
+    const auto headers = grepSources(R"(^#include ["<]((?:core|nlohmann)/json\.h))", "*.h");
+    const auto allowed = moduleSet("json recordjson jsonvalues cursor conditiontext");
+    for (const QString &file : headers) {
+        QVERIFY2(allowed.contains(QFileInfo(file).baseName()), qPrintable(file));
+    }
+    QVERIFY(!headers.isEmpty());
 }
 
 void TestArchitecture::topLevelMatchesAllowlist()

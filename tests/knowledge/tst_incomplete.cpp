@@ -5,6 +5,7 @@
 
 #include "casefile/caserecords.h"
 #include "cli/exitcode.h"
+#include "core/json.h"
 #include "core/overallhealth.h"
 #include "core/planoutput.h"
 #include "diagnose/diagnose.h"

@@ -4,10 +4,9 @@
 #include "cli/commands/comparecommand.h"
 
 #include "cli/outputs.h"
+#include "core/json.h"
 #include "report/reportcontext.h"
 #include "report/summary/comparison.h"
-
-#include <QJsonDocument>
 
 namespace gordian {
 
@@ -46,7 +45,7 @@ ExitCode runCompare(const Arguments &arguments, const PluginHost &plugins, Termi
     const ReportInput earlier{before->investigated, before->diagnosis, plugins.knowledge()};
     const ReportInput later{after->investigated, after->diagnosis, plugins.knowledge(), {}, &earlier};
     const CheckDifference found = differenceOf(earlier, later, phrases);
-    const QByteArray json = QJsonDocument(differenceAsJson(found)).toJson();
+    const QByteArray json = indentedJson(differenceAsJson(found));
     Outputs reports = arguments.outputs;
     if (std::exchange(reports.jsonToStandardOutput, false)) {
         terminal.print(QString::fromUtf8(json));

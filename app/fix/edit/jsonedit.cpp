@@ -1,18 +1,15 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "core/json.h"
 #include "fix/edit/textedit.h"
 #include "fix/edit/textposition.h"
-
-#include <nlohmann/json.hpp>
 
 #include <optional>
 
 namespace gordian {
 
 namespace {
-
-using Json = nlohmann::json;
 
 struct Span {
     qsizetype from = 0;
@@ -56,8 +53,7 @@ public:
             bool isTargetItem = isList && QString::number(i) == key;
             if (!isList) {
                 const Span name = valueFrom(at);
-                const Json word = Json::parse(m_text.mid(name.from, name.to - name.from).toStdString());
-                isTargetItem = word.get<std::string>() == key.toStdString();
+                isTargetItem = parseJson(m_text.mid(name.from, name.to - name.from)).map(jsonText) == key;
                 at = skipped(name.to) + 1; // the colon
             }
             const Span value = valueFrom(at);
@@ -99,7 +95,7 @@ QByteArray withKey(const QByteArray &text, Span in, const QString &key, const QB
     const qsizetype first = json.skipped(in.from + 1);
     const QByteArray blanks = text.mid(in.from + 1, first - in.from - 1);
     const bool isEmpty = text.at(first) == '}';
-    const QByteArray name = QByteArray::fromStdString(Json(key.toStdString()).dump());
+    const QByteArray name = compactJson(key);
     QByteArray made = text;
     return isEmpty ? made.insert(in.from + 1, name + ": " + value)
                    : made.insert(in.from + 1, blanks + name + ": " + value + ',');
@@ -151,21 +147,21 @@ bool setIn(Json &root, const QStringList &path, const Json &value)
 
 Result<QByteArray> editedJson(const QByteArray &before, const TextChange &change)
 {
-    Json tree = Json::parse(before.toStdString(), nullptr, false);
-    const Json value = Json::parse(change.to.toStdString(), nullptr, false);
-    if (tree.is_discarded() || !(tree.is_object() || tree.is_array())) {
+    auto tree = parseJson(before);
+    const auto value = parseJson(change.to);
+    if (!tree || !tree->is_structured()) {
         return failure(ErrorCode::Malformed, QStringLiteral("not valid JSON"));
     }
-    if (change.kind != TextChange::Kind::Set || change.path.isEmpty() || value.is_discarded()) {
+    if (change.kind != TextChange::Kind::Set || change.path.isEmpty() || !value) {
         return tl::unexpected<Error>(cannotEdit(QStringLiteral("unsupported JSON edit")));
     }
-    auto text = withValue(before, change, QByteArray::fromStdString(value.dump()));
+    auto text = withValue(before, change, compactJson(*value));
     if (!text) {
         return text;
     }
-    const bool isTargeted = setIn(tree, change.path, value);
-    const Json after = Json::parse(text->toStdString(), nullptr, false);
-    if (!isTargeted || after != tree) {
+    const bool isTargeted = setIn(*tree, change.path, *value);
+    const auto after = parseJson(*text);
+    if (!isTargeted || !after || *after != *tree) {
         return tl::unexpected<Error>(cannotEdit(QStringLiteral("other values would also change")));
     }
     return *text == before ? Result<QByteArray>(failure(ErrorCode::NothingToDo)) : text;

@@ -1,11 +1,10 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "core/json.h"
 #include "core/text/toml.h"
 #include "fix/edit/textedit.h"
 #include "fix/edit/textposition.h"
-
-#include <nlohmann/json.hpp>
 
 #include <algorithm>
 #include <memory>
@@ -16,7 +15,6 @@ namespace gordian {
 namespace {
 
 using Kind = TextChange::Kind;
-using Json = nlohmann::json;
 
 std::unique_ptr<toml::node> nodeFrom(const Json &json)
 {
@@ -40,17 +38,12 @@ std::unique_ptr<toml::node> nodeFrom(const Json &json)
 }
 
 /// JSON strings, numbers, booleans and lists are valid TOML as is.
-QByteArray textOf(const Json &json)
-{
-    return QByteArray::fromStdString(json.dump());
-}
-
 QByteArray keyText(const QString &key)
 {
     const bool isBare = !key.isEmpty() && std::all_of(key.cbegin(), key.cend(), [](QChar c) {
         return c.unicode() < 128 && (c.isLetterOrNumber() || c == u'_' || c == u'-');
     });
-    return isBare ? key.toUtf8() : textOf(Json(key.toStdString()));
+    return isBare ? key.toUtf8() : compactJson(key);
 }
 
 /// A file as text and as a tree.
@@ -156,7 +149,7 @@ Result<QByteArray> withValue(Document &document, const TextChange &change, const
 {
     toml::node *present = nodeAt(document.root(), change.path);
     if (!present) {
-        const QByteArray entry = keyText(change.path.last()) + " = " + textOf(value) + '\n';
+        const QByteArray entry = keyText(change.path.last()) + " = " + compactJson(value) + '\n';
         return withKey(document, nodeAt(document.root(), change.path.mid(0, change.path.size() - 1)),
                        change.path, entry);
     }
@@ -168,7 +161,7 @@ Result<QByteArray> withValue(Document &document, const TextChange &change, const
     }
     QByteArray text = document.text();
     const qsizetype from = document.begin(*present);
-    return text.replace(from, document.end(*present) - from, textOf(value));
+    return text.replace(from, document.end(*present) - from, compactJson(value));
 }
 
 Result<QByteArray> withoutKey(Document &document, const TextChange &change)
@@ -210,7 +203,7 @@ Result<QByteArray> withoutItem(Document &document, const TextChange &change, con
 /// Makes the change in the text, and in the tree of `document`.
 Result<QByteArray> changed(Document &document, const TextChange &change)
 {
-    const Json value = Json::parse(change.to.toStdString(), nullptr, false);
+    const Json value = parseJson(change.to).value_or(Json::value_t::discarded);
     switch (change.kind) {
     case Kind::Set: {
         auto text = withValue(document, change, value);

@@ -1,18 +1,16 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "core/json.h"
 #include "fix/edit/textedit.h"
 #include "fix/edit/textposition.h"
 #include "fix/edit/yamltext.h"
-
-#include <nlohmann/json.hpp>
 
 namespace gordian {
 
 namespace {
 
 using Kind = TextChange::Kind;
-using Json = nlohmann::json;
 
 YAML::Node yamlFrom(const Json &json)
 {
@@ -313,7 +311,7 @@ Result<QByteArray> editedYaml(const QByteArray &before, const TextChange &change
     if (auto parsed = yaml.parse(); !parsed) {
         return tl::unexpected<Error>(parsed.error());
     }
-    const Json value = Json::parse(change.to.toStdString(), nullptr, false);
+    const Json value = parseJson(change.to).value_or(Json::value_t::discarded);
     try {
         if (change.kind == Kind::RemoveFromFlag) {
             const auto whole = withoutPartOf(yaml, change);

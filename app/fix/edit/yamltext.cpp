@@ -3,7 +3,7 @@
 
 #include "fix/edit/yamltext.h"
 
-#include <nlohmann/json.hpp>
+#include "core/json.h"
 
 #include <algorithm>
 
@@ -202,7 +202,7 @@ QByteArray scalarText(const QByteArray &text)
     if (!parsesAsNonString(text) && !isIndicator && std::all_of(text.cbegin(), text.cend(), isPlain)) {
         return text;
     }
-    return QByteArray::fromStdString(nlohmann::json(text.toStdString()).dump());
+    return compactJson(text.toStdString());
 }
 
 } // namespace gordian

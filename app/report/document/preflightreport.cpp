@@ -39,23 +39,21 @@ QVector<Block> certificateBlocks(const QVector<CertificateExpiry> &certificates,
     return blocks;
 }
 
-QJsonObject preflightEntryAsJson(const PreflightEntry &entry)
+Json preflightEntryAsJson(const PreflightEntry &entry)
 {
     static const QMap<Health, QString> results{
         {Health::Healthy, u"passed"_s}, {Health::Degraded, u"warning"_s}, {Health::Failed, u"blocker"_s}};
-    const auto quote = [](const Quote &each) {
-        return QJsonObject{{u"source"_s, each.place}, {u"lines"_s, QJsonArray::fromStringList(each.lines)}};
-    };
+    const auto quote = [](const Quote &each) { return Json{{"source", each.place}, {"lines", each.lines}}; };
     const auto step = [](const ReportedStep &each) {
-        return QJsonObject{{u"text"_s, each.text}, {u"command"_s, each.command}, {u"risk"_s, each.risk}};
+        return Json{{"text", each.text}, {"command", each.command}, {"risk", each.risk}};
     };
-    return {{u"id"_s, entry.id},
-            {u"result"_s, results.value(entry.health, u"not-checked"_s)},
-            {u"nodes"_s, QJsonArray::fromStringList(entry.nodes)},
-            {u"title"_s, entry.title},
-            {u"message"_s, entry.message},
-            {u"evidence"_s, array(quotesOf(entry.quotes).quotes, quote)},
-            {u"steps"_s, array(entry.steps, step)}};
+    return {{"id", entry.id},
+            {"result", results.value(entry.health, u"not-checked"_s)},
+            {"nodes", entry.nodes},
+            {"title", entry.title},
+            {"message", entry.message},
+            {"evidence", jsonArray(quotesOf(entry.quotes).quotes, quote)},
+            {"steps", jsonArray(entry.steps, step)}};
 }
 
 } // namespace
@@ -94,25 +92,25 @@ void showPreflight(ReportDocument &document, const Preflight &preflight, const R
                           certificateBlocks(listedCertificates(preflight, context), context)});
 }
 
-QJsonObject preflightAsJson(const Preflight &preflight, const PreflightSummary &summary,
-                            const ReportContext &context)
+Json preflightAsJson(const Preflight &preflight, const PreflightSummary &summary,
+                     const ReportContext &context)
 {
     const auto certificate = [&](const CertificateExpiry &each) {
-        return QJsonObject{{u"node"_s, each.nodeName},
-                           {u"name"_s, each.name},
-                           {u"expires"_s, timePoint(each.time)},
-                           {u"daysLeft"_s, each.daysLeft},
-                           {u"renewedBy"_s, context.in(each.renewal)}};
+        return Json{{"node", each.nodeName},
+                    {"name", each.name},
+                    {"expires", timePoint(each.time)},
+                    {"daysLeft", each.daysLeft},
+                    {"renewedBy", context.in(each.renewal)}};
     };
-    return {{u"change"_s, preflight.change.kind},
-            {u"version"_s, preflight.change.version},
-            {u"nodes"_s, QJsonArray::fromStringList(preflight.nodes)},
-            {u"verdict"_s,
+    return {{"change", preflight.change.kind},
+            {"version", preflight.change.version},
+            {"nodes", preflight.nodes},
+            {"verdict",
              preflight.verdict == Health::Failed        ? u"no-go"_s
                  : preflight.verdict == Health::Unknown ? u"could-not-check"_s
                                                         : u"go"_s},
-            {u"items"_s, array(summary.entries, preflightEntryAsJson)},
-            {u"certificates"_s, array(listedCertificates(preflight, context), certificate)}};
+            {"items", jsonArray(summary.entries, preflightEntryAsJson)},
+            {"certificates", jsonArray(listedCertificates(preflight, context), certificate)}};
 }
 
 } // namespace gordian

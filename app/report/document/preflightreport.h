@@ -7,7 +7,7 @@
 #include "report/document/document.h"
 #include "report/summary/preflightsummary.h"
 
-#include <QJsonObject>
+#include <nlohmann/json_fwd.hpp>
 
 namespace gordian {
 
@@ -16,7 +16,7 @@ void showPreflight(ReportDocument &document, const Preflight &preflight, const R
                    DetailLevel extent);
 
 /// Has no text from a node that the document lacks.
-QJsonObject preflightAsJson(const Preflight &preflight, const PreflightSummary &summary,
-                            const ReportContext &context);
+nlohmann::json preflightAsJson(const Preflight &preflight, const PreflightSummary &summary,
+                               const ReportContext &context);
 
 } // namespace gordian

@@ -31,7 +31,7 @@ double xForPosition(double position)
         + std::clamp(position, 0.0, 1.0) * (kWidth - kLabelWidth - 2 * kAxisPadding);
 }
 
-Html textAt(double x, double y, const char *classes, const QString &text, const char *anchor = "start")
+Html placedText(double x, double y, const char *classes, const QString &text, const char *anchor = "start")
 {
     return element("text",
                    {{"class", QLatin1String(classes)},
@@ -114,7 +114,8 @@ Html axisDrawing(const TimeAxis &axis, double bottom)
     Html drawn;
     for (const TimeAxis::Tick &tick : axis.ticks(kTicks)) {
         const double x = xForPosition(axis.position(tick.time));
-        drawn << line(x, kAxisHeight - 6, x, bottom, "grid") << textAt(x, 16, "tick", tick.label, "middle");
+        drawn << line(x, kAxisHeight - 6, x, bottom, "grid")
+              << placedText(x, 16, "tick", tick.label, "middle");
     }
     return drawn;
 }
@@ -128,8 +129,8 @@ Html lanesDrawing(const ReportContext &context, const TimelinePicture &picture)
         const QString title =
             lane.component.isEmpty() ? lane.pod.section(u'/', -1) : context.componentName(lane.component);
         drawn << line(xForPosition(0), y, xForPosition(1), y, "lane")
-              << textAt(0, y, "lane-title", shortened(visibleLine(title)))
-              << textAt(0, y + 13, "lane-node", context.nodeName(lane.node));
+              << placedText(0, y, "lane-title", shortened(visibleLine(title)))
+              << placedText(0, y + 13, "lane-node", context.nodeName(lane.node));
         for (const TimelineRun &run : lane.runs) {
             drawn << symbolPolygon(run.symbol, QRectF(xOf(run.from), y - 4, xOf(run.to) - xOf(run.from), 8));
         }

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "report/formats/jsonfilter.h"
 
+#include "core/json.h"
 #include "report/visibletext.h"
 
-#include <QJsonArray>
 #include <QSet>
 
 namespace gordian {
@@ -87,22 +87,21 @@ public:
     }
     void operator()(const auto &) { }
 
-    /// Undefined: omit it from its list.
-    QJsonValue filtered(const QString &key, const QJsonValue &value) const
+    /// False: omit it from its list.
+    bool filter(const QString &key, Json &value) const
     {
-        if (value.isString()) {
-            return m_shown.contains(value.toString()) ? value : QJsonValue(QString());
-        }
-        if (!value.isArray()) {
-            return value.isObject() ? filteredObject(key, value.toObject()) : value;
-        }
-        QJsonArray kept;
-        for (const auto item : value.toArray()) {
-            if (const QJsonValue made = filtered(key, item); !made.isUndefined()) {
-                kept.append(made);
+        if (value.is_string() && !m_shown.contains(jsonText(value))) {
+            value = "";
+        } else if (value.is_array()) {
+            Json kept = Json::array();
+            for (Json &item : value) {
+                if (filter(key, item)) {
+                    kept.push_back(std::move(item));
+                }
             }
+            value = std::move(kept);
         }
-        return kept;
+        return !value.is_object() || filterObject(key, value);
     }
 
 private:
@@ -115,23 +114,23 @@ private:
         }
     }
 
-    QJsonValue filteredObject(const QString &parent, QJsonObject object) const
+    bool filterObject(const QString &parent, Json &object) const
     {
-        if (object.contains(u"lines")) {
-            const auto quote = m_quotes.constFind(evidenceKey(object.value(u"node").toString(),
-                                                              object.value(u"probe").toString(),
-                                                              object.value(u"firstLine").toInt()));
+        if (!valueAt(object, "lines").is_null()) {
+            const auto quote = m_quotes.constFind(
+                evidenceKey(textAt(object, "node"), textAt(object, "probe"), integerAt(object, "firstLine")));
             if (quote == m_quotes.cend()) {
-                return QJsonValue::Undefined;
+                return false;
             }
-            object.insert(u"lines", QJsonArray::fromStringList(*quote));
+            object["lines"] = *quote;
         }
-        for (const QString &key : object.keys()) {
-            if (!isAlwaysExported(parent, key)) {
-                object.insert(key, filtered(key, object.value(key)));
-            }
+        auto &members = object.get_ref<Json::object_t &>();
+        for (auto member = members.begin(); member != members.end();) {
+            const QString key = QString::fromStdString(member->first);
+            const bool isKept = isAlwaysExported(parent, key) || filter(key, member->second);
+            member = isKept ? std::next(member) : members.erase(member);
         }
-        return object;
+        return true;
     }
 
     QSet<QString> m_shown;
@@ -140,14 +139,15 @@ private:
 
 } // namespace
 
-QJsonObject limitedToDocument(QJsonObject report, const ReportDocument &document)
+Json limitedToDocument(Json report, const ReportDocument &document)
 {
     if (document.appendix.isEmpty()) {
         for (const char *list : {"dismissed", "timeline", "runs"}) {
-            report.insert(QLatin1String(list), QJsonArray());
+            report[list] = Json::array();
         }
     }
-    return JsonFilter(document).filtered({}, report).toObject();
+    JsonFilter(document).filter({}, report);
+    return report;
 }
 
 } // namespace gordian

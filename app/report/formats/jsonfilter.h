@@ -6,12 +6,12 @@
 
 #include "report/document/document.h"
 
-#include <QJsonObject>
+#include <nlohmann/json_fwd.hpp>
 
 namespace gordian {
 
 /// Keeps codes, numbers, times and node names. Any other string is emptied unless `document` shows it, so a
 /// member that is added later is withheld by default. Evidence is kept only as `document` quotes it.
-QJsonObject limitedToDocument(QJsonObject report, const ReportDocument &document);
+nlohmann::json limitedToDocument(nlohmann::json report, const ReportDocument &document);
 
 } // namespace gordian

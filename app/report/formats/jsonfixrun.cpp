@@ -11,16 +11,14 @@ namespace gordian {
 
 namespace {
 
-QJsonObject fixRunStep(const FixRunStep &step, const ReportContext &context)
+Json fixRunStep(const FixRunStep &step, const ReportContext &context)
 {
     const auto place = [](const ChangedPath &p) {
-        return QJsonObject{{QStringLiteral("path"), p.path},
-                           {QStringLiteral("before"), p.before},
-                           {QStringLiteral("after"), p.after}};
+        return Json{{"path", p.path}, {"before", p.before}, {"after", p.after}};
     };
-    QJsonObject json{{QStringLiteral("text"), context.in(step.text)},
-                     {QStringLiteral("state"), nameOf(step.state)},
-                     {QStringLiteral("places"), array(step.places, place)}};
+    Json json{{"text", context.in(step.text)},
+              {"state", nameOf(step.state)},
+              {"places", jsonArray(step.places, place)}};
     insertIf(json, step.isDiff ? "diff" : "command", step.change);
     insertIf(json, "undo", step.undo);
     insertIf(json, "began", timePoint(step.began));
@@ -30,46 +28,43 @@ QJsonObject fixRunStep(const FixRunStep &step, const ReportContext &context)
     return json;
 }
 
-QJsonObject fixRunEvent(const FixRunEvent &event)
+Json fixRunEvent(const FixRunEvent &event)
 {
-    QJsonObject json{{QStringLiteral("at"), timePoint(event.at)},
-                     {QStringLiteral("what"), nameOf(event.what)}};
+    Json json{{"at", timePoint(event.at)}, {"what", nameOf(event.what)}};
     insertIf(json, "detail", event.detail);
     if (event.step >= 0) {
-        json.insert(QStringLiteral("step"), event.step + 1);
+        json["step"] = event.step + 1;
     }
     return json;
 }
 
 } // namespace
 
-QJsonObject fixRunAsJson(const FixRunRecord &record, const ReportContext &context)
+Json fixRunAsJson(const FixRunRecord &record, const ReportContext &context)
 {
     const auto predicted = [&](const Prediction &f) {
-        return QJsonObject{{QStringLiteral("finding"), f.finding},
-                           {QStringLiteral("says"), context.in(f.says)}};
+        return Json{{"finding", f.finding}, {"says", context.in(f.says)}};
     };
-    QJsonObject json{{QStringLiteral("id"), record.id},
-                     {QStringLiteral("node"), record.node},
-                     {QStringLiteral("address"), record.address},
-                     {QStringLiteral("by"), record.by},
-                     {QStringLiteral("account"), record.account},
-                     {QStringLiteral("cause"), record.cause},
-                     {QStringLiteral("fix"), record.fix},
-                     {QStringLiteral("title"), context.in(record.title)},
-                     {QStringLiteral("planHash"), record.planHash},
-                     {QStringLiteral("state"), nameOf(record.state)},
-                     {QStringLiteral("plannedAt"), timePoint(record.plannedAt)},
-                     {QStringLiteral("steps"),
-                      array(record.steps, [&](const FixRunStep &s) { return fixRunStep(s, context); })},
-                     {QStringLiteral("verification"), record.verificationCommand},
-                     {QStringLiteral("clears"), array(record.clears, predicted)},
-                     {QStringLiteral("stays"), array(record.stays, predicted)},
-                     {QStringLiteral("events"), array(record.events, fixRunEvent)}};
+    Json json{{"id", record.id},
+              {"node", record.node},
+              {"address", record.address},
+              {"by", record.by},
+              {"account", record.account},
+              {"cause", record.cause},
+              {"fix", record.fix},
+              {"title", context.in(record.title)},
+              {"planHash", record.planHash},
+              {"state", nameOf(record.state)},
+              {"plannedAt", timePoint(record.plannedAt)},
+              {"steps", jsonArray(record.steps, [&](const FixRunStep &s) { return fixRunStep(s, context); })},
+              {"verification", record.verificationCommand},
+              {"clears", jsonArray(record.clears, predicted)},
+              {"stays", jsonArray(record.stays, predicted)},
+              {"events", jsonArray(record.events, fixRunEvent)}};
     if (record.state == FixRunState::Applied) {
         const PredictionResults clearing = checkPredictions(record.clears, context.diagnosis());
-        json.insert(QStringLiteral("cleared"), array(clearing.cleared, predicted));
-        json.insert(QStringLiteral("notCleared"), array(clearing.left + clearing.unchecked, predicted));
+        json["cleared"] = jsonArray(clearing.cleared, predicted);
+        json["notCleared"] = jsonArray(clearing.left + clearing.unchecked, predicted);
     }
     return json;
 }

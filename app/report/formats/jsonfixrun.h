@@ -6,10 +6,10 @@
 
 #include "report/reportcontext.h"
 
-#include <QJsonObject>
+#include <nlohmann/json_fwd.hpp>
 
 namespace gordian {
 
-QJsonObject fixRunAsJson(const FixRunRecord &record, const ReportContext &context);
+nlohmann::json fixRunAsJson(const FixRunRecord &record, const ReportContext &context);
 
 } // namespace gordian

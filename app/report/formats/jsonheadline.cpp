@@ -2,11 +2,12 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "report/formats/jsonheadline.h"
 
+#include "core/json.h"
 #include "report/summary/componentstate.h"
 
 namespace gordian {
 
-QJsonObject headlineAsJson(const Narrative &reportedInfo)
+Json headlineAsJson(const Narrative &reportedInfo)
 {
     // Names never change: scripts read them. In enum order.
     static const char *const situations[] = {
@@ -17,35 +18,32 @@ QJsonObject headlineAsJson(const Narrative &reportedInfo)
     static_assert(std::size(steps) == size_t(NextStep::Kind::RunDiagnosis) + 1);
 
     const Headline &said = reportedInfo.headline;
-    return {{QStringLiteral("situation"), QLatin1String(situations[int(reportedInfo.situation)])},
-            {QStringLiteral("caveat"), said.caveat},
-            {QStringLiteral("what"), said.what},
-            {QStringLiteral("why"), said.reason()},
-            {QStringLiteral("also"), said.also},
-            {QStringLiteral("next"),
-             QJsonObject{{QStringLiteral("kind"), QLatin1String(steps[int(said.next.kind)])},
-                         {QStringLiteral("text"), said.next.text},
-                         {QStringLiteral("command"), said.next.command}}}};
+    return {{"situation", situations[int(reportedInfo.situation)]},
+            {"caveat", said.caveat},
+            {"what", said.what},
+            {"why", said.reason()},
+            {"also", said.also},
+            {"next",
+             Json{{"kind", steps[int(said.next.kind)]},
+                  {"text", said.next.text},
+                  {"command", said.next.command}}}};
 }
 
-QJsonObject questionAsJson(const NextProbe &question, const CaseFormatter &words)
+Json questionAsJson(const NextProbe &question, const CaseFormatter &words)
 {
-    return {{QStringLiteral("node"), question.node},
-            {QStringLiteral("command"), question.command},
-            {QStringLiteral("reason"), words.phrases().reason(question)}};
+    return {
+        {"node", question.node}, {"command", question.command}, {"reason", words.phrases().reason(question)}};
 }
 
-QJsonArray chainAsJson(const CauseVerdict &cause, const CaseFormatter &words)
+Json chainAsJson(const CauseVerdict &cause, const CaseFormatter &words)
 {
-    QJsonArray links;
-    for (const ChainLink &link : chainLinks(words.input().diagnosis, cause)) {
-        links.append(QJsonObject{{QStringLiteral("node"), link.node},
-                                 {QStringLiteral("component"), link.component},
-                                 {QStringLiteral("says"), words.in(link.says)},
-                                 {QStringLiteral("probe"), link.source.probe},
-                                 {QStringLiteral("line"), link.source.firstLine}});
-    }
-    return links;
+    return jsonArray(chainLinks(words.input().diagnosis, cause), [&](const ChainLink &link) {
+        return Json{{"node", link.node},
+                    {"component", link.component},
+                    {"says", words.in(link.says)},
+                    {"probe", link.source.probe},
+                    {"line", link.source.firstLine}};
+    });
 }
 
 } // namespace gordian

@@ -7,16 +7,15 @@
 #include "report/summary/caseformatter.h"
 #include "report/summary/narrative.h"
 
-#include <QJsonArray>
-#include <QJsonObject>
+#include <nlohmann/json_fwd.hpp>
 
 namespace gordian {
 
-QJsonObject headlineAsJson(const Narrative &reportedInfo);
+nlohmann::json headlineAsJson(const Narrative &reportedInfo);
 
-QJsonObject questionAsJson(const NextProbe &question, const CaseFormatter &words);
+nlohmann::json questionAsJson(const NextProbe &question, const CaseFormatter &words);
 
 /// The causal chain, the root cause first.
-QJsonArray chainAsJson(const CauseVerdict &cause, const CaseFormatter &words);
+nlohmann::json chainAsJson(const CauseVerdict &cause, const CaseFormatter &words);
 
 } // namespace gordian

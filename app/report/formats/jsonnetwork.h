@@ -4,13 +4,13 @@
 
 // The "network" member of the JSON report. Pure; any thread.
 
-#include <QJsonObject>
+#include <nlohmann/json_fwd.hpp>
 
 namespace gordian {
 
 class ReportContext;
 
-/// Empty if the tests were not run.
-QJsonObject networkAsJson(const ReportContext &context);
+/// Null if the tests were not run.
+nlohmann::json networkAsJson(const ReportContext &context);
 
 } // namespace gordian

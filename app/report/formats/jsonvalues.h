@@ -4,9 +4,9 @@
 
 // Value conversions for the files that write the JSON report. Pure; any thread.
 
+#include "core/json.h"
+
 #include <QDateTime>
-#include <QJsonArray>
-#include <QJsonObject>
 
 namespace gordian {
 
@@ -15,21 +15,11 @@ inline QString timePoint(const QDateTime &time)
     return time.toUTC().toString(Qt::ISODateWithMs);
 }
 
-inline void insertIf(QJsonObject &json, const char *key, const QString &value)
+inline void insertIf(Json &json, const char *key, const QString &value)
 {
     if (!value.isEmpty()) {
-        json.insert(QLatin1String(key), value);
+        json[key] = value;
     }
-}
-
-template <typename Value, typename Convert>
-QJsonArray array(const QVector<Value> &values, const Convert &convert)
-{
-    QJsonArray all;
-    for (const Value &value : values) {
-        all.append(convert(value));
-    }
-    return all;
 }
 
 } // namespace gordian

@@ -22,10 +22,6 @@
 #include "report/summary/preflightsummary.h"
 #include "report/visibletext.h"
 
-#include <QJsonArray>
-#include <QJsonDocument>
-#include <QJsonObject>
-
 namespace gordian {
 
 namespace {
@@ -62,17 +58,14 @@ template <typename Code, size_t N> QString name(const char *const (&table)[N], C
     return QLatin1String(table[static_cast<size_t>(code)]);
 }
 
-QJsonObject evidence(const Evidence &piece)
+Json evidence(const Evidence &piece)
 {
-    QJsonObject json{{QStringLiteral("node"), piece.source.node},
-                     {QStringLiteral("probe"), piece.source.probe},
-                     {QStringLiteral("command"), piece.command},
-                     {QStringLiteral("firstLine"), piece.source.firstLine},
-                     {QStringLiteral("lastLine"), piece.source.lastLine},
-                     {QStringLiteral("lines"), QJsonArray::fromStringList(piece.lines)},
-                     {QStringLiteral("occurrences"), piece.occurrences}};
+    Json json{{"node", piece.source.node},         {"probe", piece.source.probe},
+              {"command", piece.command},          {"firstLine", piece.source.firstLine},
+              {"lastLine", piece.source.lastLine}, {"lines", piece.lines},
+              {"occurrences", piece.occurrences}};
     if (isComputed(piece.source.probe)) {
-        json.insert(u"computed", true);
+        json["computed"] = true;
     }
     insertIf(json, "section", piece.source.section);
     insertIf(json, "time", piece.time.isValid() ? timePoint(piece.time) : QString());
@@ -83,248 +76,238 @@ class JsonWriter {
 public:
     explicit JsonWriter(const ReportContext &context) : m_context(context) { }
 
-    QJsonObject report(const Narrative &reportedInfo) const
+    Json report(const Narrative &reportedInfo) const
     {
         const Case &investigated = m_context.investigated();
         const Diagnosis &diagnosis = m_context.diagnosis();
-        return {
-            {QStringLiteral("schema"), QStringLiteral("gordian.report/2")},
-            {QStringLiteral("gordian"), productVersion()},
-            {QStringLiteral("language"), m_context.phrases.language()},
-            {QStringLiteral("id"), investigated.id},
-            {QStringLiteral("title"), investigated.title},
-            {QStringLiteral("createdAt"), timePoint(investigated.createdAt)},
-            {QStringLiteral("unfinished"), investigated.unfinished},
-            {QStringLiteral("overall"), name(kOverallCodes, overallResult(diagnosis))},
-            {QStringLiteral("verdict"), inOneLine(reportedInfo.headline)},
-            {QStringLiteral("headline"), headlineAsJson(reportedInfo)},
-            {QStringLiteral("nodes"),
-             array(investigated.nodes, [&](const NodeRecord &r) { return node(r); })},
-            {QStringLiteral("causes"), causes(std::not_fn(&CauseVerdict::isOtherIssue))},
-            {QStringLiteral("otherIssues"), causes(&CauseVerdict::isOtherIssue)},
-            {QStringLiteral("dismissed"),
-             array(diagnosis.dismissed, [&](const DismissedCause &c) { return dismissed(c); })},
-            {QStringLiteral("next"),
-             array(diagnosis.next, [&](const NextProbe &q) { return questionAsJson(q, m_context.words); })},
-            {QStringLiteral("unexplained"), unexplained()},
-            {QStringLiteral("findings"),
-             array(diagnosis.findings, [&](const Finding &f) { return finding(f); })},
-            {QStringLiteral("components"), components()},
-            {QStringLiteral("edges"), array(diagnosis.edges, [&](const GraphEdge &e) { return edge(e); })},
-            {QStringLiteral("cycles"),
-             array(diagnosis.cycles, [&](const CycleExplanation &c) { return cycle(c); })},
-            {QStringLiteral("healthyChecks"),
-             array(diagnosis.healthyChecks, [&](const HealthyCheck &a) { return healthyCheck(a); })},
-            {QStringLiteral("timeline"),
-             array(diagnosis.timeline, [&](const TimelineEvent &e) { return event(e); })},
-            {QStringLiteral("coverage"), coverage(diagnosis.coverage)},
-            {QStringLiteral("appliedFixes"),
-             array(investigated.fixRuns, [&](const FixRunRecord &m) { return fixRunAsJson(m, m_context); })},
-            {QStringLiteral("runs"),
-             array(investigated.artifacts, [&](const Artifact &a) { return run(a); })}};
+        return {{"schema", "gordian.report/2"},
+                {"gordian", productVersion()},
+                {"language", m_context.phrases.language()},
+                {"id", investigated.id},
+                {"title", investigated.title},
+                {"createdAt", timePoint(investigated.createdAt)},
+                {"unfinished", investigated.unfinished},
+                {"overall", name(kOverallCodes, overallResult(diagnosis))},
+                {"verdict", inOneLine(reportedInfo.headline)},
+                {"headline", headlineAsJson(reportedInfo)},
+                {"nodes", jsonArray(investigated.nodes, [&](const NodeRecord &r) { return node(r); })},
+                {"causes", causes(std::not_fn(&CauseVerdict::isOtherIssue))},
+                {"otherIssues", causes(&CauseVerdict::isOtherIssue)},
+                {"dismissed",
+                 jsonArray(diagnosis.dismissed, [&](const DismissedCause &c) { return dismissed(c); })},
+                {"next",
+                 jsonArray(diagnosis.next,
+                           [&](const NextProbe &q) { return questionAsJson(q, m_context.words); })},
+                {"unexplained", unexplained()},
+                {"findings", jsonArray(diagnosis.findings, [&](const Finding &f) { return finding(f); })},
+                {"components", components()},
+                {"edges", jsonArray(diagnosis.edges, [&](const GraphEdge &e) { return edge(e); })},
+                {"cycles", jsonArray(diagnosis.cycles, [&](const CycleExplanation &c) { return cycle(c); })},
+                {"healthyChecks",
+                 jsonArray(diagnosis.healthyChecks, [&](const HealthyCheck &a) { return healthyCheck(a); })},
+                {"timeline", jsonArray(diagnosis.timeline, [&](const TimelineEvent &e) { return event(e); })},
+                {"coverage", coverage(diagnosis.coverage)},
+                {"appliedFixes",
+                 jsonArray(investigated.fixRuns,
+                           [&](const FixRunRecord &m) { return fixRunAsJson(m, m_context); })},
+                {"runs", jsonArray(investigated.artifacts, [&](const Artifact &a) { return run(a); })}};
     }
 
 private:
-    QJsonObject node(const NodeRecord &record) const
+    Json node(const NodeRecord &record) const
     {
-        QJsonObject json{{QStringLiteral("id"), record.node.id},
-                         {QStringLiteral("name"), record.node.name},
-                         {QStringLiteral("address"), record.node.endpoint.display()},
-                         {QStringLiteral("role"), codeName(record.node.role)},
-                         {QStringLiteral("state"), codeName(record.state)},
-                         {QStringLiteral("privilege"), codeName(record.privilege)},
-                         {QStringLiteral("account"), record.account}};
+        Json json{{"id", record.node.id},
+                  {"name", record.node.name},
+                  {"address", record.node.endpoint.display()},
+                  {"role", codeName(record.node.role)},
+                  {"state", codeName(record.state)},
+                  {"privilege", codeName(record.privilege)},
+                  {"account", record.account}};
         if (record.clockOffsetMs) {
-            json.insert(QStringLiteral("clockOffsetMs"), *record.clockOffsetMs);
+            json["clockOffsetMs"] = *record.clockOffsetMs;
         }
         if (record.failure) {
             const Phrases::Explanation why = m_context.phrases.failure(*record.failure);
-            json.insert(QStringLiteral("failure"),
-                        QJsonObject{{QStringLiteral("layer"), codeName(record.failure->layer)},
-                                    {QStringLiteral("title"), why.title},
-                                    {QStringLiteral("advice"), why.advice}});
+            json["failure"] = Json{
+                {"layer", codeName(record.failure->layer)}, {"title", why.title}, {"advice", why.advice}};
         }
         return json;
     }
 
-    QJsonObject cause(const CauseVerdict &cause) const
+    Json cause(const CauseVerdict &cause) const
     {
         const auto step = [&](const FixStep &s) {
-            QJsonObject json{{QStringLiteral("text"), m_context.in(s.text)}};
+            Json json{{"text", m_context.in(s.text)}};
             insertIf(json, "command", s.command);
             insertIf(json, "risk", m_context.in(s.risk));
             return json;
         };
-        QJsonObject json{{QStringLiteral("id"), cause.id},
-                         {QStringLiteral("node"), cause.node},
-                         {QStringLiteral("component"), cause.component},
-                         {QStringLiteral("confidence"), name(kConfidenceCodes, cause.confidence)},
-                         {QStringLiteral("weight"), cause.weight},
-                         {QStringLiteral("title"), m_context.in(cause.title)},
-                         {QStringLiteral("sentence"), m_context.in(cause.sentence)},
-                         {QStringLiteral("why"), m_context.in(cause.why)},
-                         {QStringLiteral("proof"), array(cause.proof, evidence)},
-                         {QStringLiteral("supports"), array(cause.supports, evidence)},
-                         {QStringLiteral("contradicts"), array(cause.contradicts, evidence)},
-                         {QStringLiteral("explains"), QJsonArray::fromStringList(cause.explains)},
-                         {QStringLiteral("chain"), chainAsJson(cause, m_context.words)},
-                         {QStringLiteral("silences"), QJsonArray::fromStringList(cause.silences)},
-                         {QStringLiteral("decidedBy"), QJsonArray::fromStringList(cause.decidedBy)},
-                         {QStringLiteral("steps"), array(cause.steps, step)},
-                         {QStringLiteral("sources"), QJsonArray::fromStringList(cause.sources)}};
+        Json json{{"id", cause.id},
+                  {"node", cause.node},
+                  {"component", cause.component},
+                  {"confidence", name(kConfidenceCodes, cause.confidence)},
+                  {"weight", cause.weight},
+                  {"title", m_context.in(cause.title)},
+                  {"sentence", m_context.in(cause.sentence)},
+                  {"why", m_context.in(cause.why)},
+                  {"proof", jsonArray(cause.proof, evidence)},
+                  {"supports", jsonArray(cause.supports, evidence)},
+                  {"contradicts", jsonArray(cause.contradicts, evidence)},
+                  {"explains", cause.explains},
+                  {"chain", chainAsJson(cause, m_context.words)},
+                  {"silences", cause.silences},
+                  {"decidedBy", cause.decidedBy},
+                  {"steps", jsonArray(cause.steps, step)},
+                  {"sources", cause.sources}};
         const CauseRule *rule = m_context.words.input().knowledge.cause(cause.id);
-        json.insert(u"aliases", QJsonArray::fromStringList(rule ? rule->aliases : QStringList()));
+        json["aliases"] = rule ? rule->aliases : QStringList();
         insertIf(json, "outrankedBy", name(kPrecedenceCodes, cause.outrankedBy));
         return json;
     }
 
-    QJsonArray causes(const std::function<bool(const CauseVerdict &)> &isWanted) const
+    Json causes(const std::function<bool(const CauseVerdict &)> &isWanted) const
     {
         QVector<CauseVerdict> wanted = m_context.diagnosis().causes;
         wanted.removeIf(std::not_fn(isWanted));
-        return array(wanted, [&](const CauseVerdict &each) { return cause(each); });
+        return jsonArray(wanted, [&](const CauseVerdict &each) { return cause(each); });
     }
 
-    QJsonArray unexplained() const
+    Json unexplained() const
     {
         QStringList left;
         const QVector<const Finding *> findings = m_context.unexplained();
         for (const Finding *finding : findings) {
             left += finding->node + QLatin1Char('/') + finding->id;
         }
-        return QJsonArray::fromStringList(left);
+        return left;
     }
 
-    QJsonObject dismissed(const DismissedCause &cause) const
+    Json dismissed(const DismissedCause &cause) const
     {
-        QJsonObject json{{QStringLiteral("id"), cause.id},
-                         {QStringLiteral("node"), cause.node},
-                         {QStringLiteral("component"), cause.component},
-                         {QStringLiteral("why"), name(kDismissalCodes, cause.why)},
-                         {QStringLiteral("title"), m_context.in(cause.title)},
-                         {QStringLiteral("supports"), array(cause.supports, evidence)},
-                         {QStringLiteral("against"), array(cause.against, evidence)}};
+        Json json{{"id", cause.id},
+                  {"node", cause.node},
+                  {"component", cause.component},
+                  {"why", name(kDismissalCodes, cause.why)},
+                  {"title", m_context.in(cause.title)},
+                  {"supports", jsonArray(cause.supports, evidence)},
+                  {"against", jsonArray(cause.against, evidence)}};
         insertIf(json, "by", cause.by);
         return json;
     }
 
-    QJsonObject finding(const Finding &finding) const
+    Json finding(const Finding &finding) const
     {
-        QJsonObject json{{QStringLiteral("id"), finding.id},
-                         {QStringLiteral("node"), finding.node},
-                         {QStringLiteral("component"), finding.component},
-                         {QStringLiteral("health"), name(kHealthCodes, finding.health)},
-                         {QStringLiteral("title"), m_context.in(finding.title)},
-                         {QStringLiteral("says"), m_context.in(finding.says)},
-                         {QStringLiteral("evidence"), array(finding.evidence, evidence)}};
+        Json json{{"id", finding.id},
+                  {"node", finding.node},
+                  {"component", finding.component},
+                  {"health", name(kHealthCodes, finding.health)},
+                  {"title", m_context.in(finding.title)},
+                  {"says", m_context.in(finding.says)},
+                  {"evidence", jsonArray(finding.evidence, evidence)}};
         insertIf(json, "reason", name(kReasonCodes, finding.reason));
         return json;
     }
 
-    QJsonArray components() const
+    Json components() const
     {
         static const char *const states[] = {"root-cause", "suspected",   "down",   "degraded",
                                              "blocked",    "not-checked", "healthy"};
         static_assert(std::size(states) == size_t(ComponentState::Healthy) + 1);
-        QJsonArray all;
+        Json all = Json::array();
         for (const ComponentCard &card : componentCards(m_context.diagnosis(), m_context.phrases)) {
-            QJsonObject json = vertex(m_context.diagnosis().vertices.at(all.size()));
-            json.insert(u"state", QLatin1String(states[int(card.state)]));
-            all.append(json);
+            Json json = vertex(m_context.diagnosis().vertices.at(std::ssize(all)));
+            json["state"] = states[int(card.state)];
+            all.push_back(std::move(json));
         }
         return all;
     }
 
-    QJsonObject vertex(const GraphVertex &vertex) const
+    Json vertex(const GraphVertex &vertex) const
     {
-        QJsonObject json{{QStringLiteral("id"), vertex.id},
-                         {QStringLiteral("node"), vertex.node},
-                         {QStringLiteral("component"), vertex.component},
-                         {QStringLiteral("name"), m_context.in(vertex.name)},
-                         {QStringLiteral("health"), name(kHealthCodes, vertex.health)},
-                         {QStringLiteral("causes"), QJsonArray::fromStringList(vertex.causes)}};
+        Json json{{"id", vertex.id},
+                  {"node", vertex.node},
+                  {"component", vertex.component},
+                  {"name", m_context.in(vertex.name)},
+                  {"health", name(kHealthCodes, vertex.health)},
+                  {"causes", vertex.causes}};
         insertIf(json, "reason", name(kReasonCodes, vertex.reason));
         insertIf(json, "blockedBy", vertex.blockedBy);
         return json;
     }
 
-    QJsonObject edge(const GraphEdge &edge) const
+    Json edge(const GraphEdge &edge) const
     {
-        return {{QStringLiteral("from"), edge.from},
-                {QStringLiteral("to"), edge.to},
-                {QStringLiteral("kind"), name(kEdgeKinds, edge.kind)},
-                {QStringLiteral("why"), m_context.in(edge.why)}};
+        return {{"from", edge.from},
+                {"to", edge.to},
+                {"kind", name(kEdgeKinds, edge.kind)},
+                {"why", m_context.in(edge.why)}};
     }
 
-    QJsonObject cycle(const CycleExplanation &cycle) const
+    Json cycle(const CycleExplanation &cycle) const
     {
-        QJsonObject json{{QStringLiteral("id"), cycle.id},
-                         {QStringLiteral("node"), cycle.node},
-                         {QStringLiteral("kind"), name(kCycleKinds, cycle.kind)},
-                         {QStringLiteral("components"), QJsonArray::fromStringList(cycle.vertices)},
-                         {QStringLiteral("title"), m_context.in(cycle.title)},
-                         {QStringLiteral("text"), m_context.in(cycle.text)},
-                         {QStringLiteral("evidence"), array(cycle.evidence, evidence)}};
+        Json json{{"id", cycle.id},
+                  {"node", cycle.node},
+                  {"kind", name(kCycleKinds, cycle.kind)},
+                  {"components", cycle.vertices},
+                  {"title", m_context.in(cycle.title)},
+                  {"text", m_context.in(cycle.text)},
+                  {"evidence", jsonArray(cycle.evidence, evidence)}};
         insertIf(json, "cut", m_context.in(cycle.cut));
         return json;
     }
 
-    QJsonObject healthyCheck(const HealthyCheck &healthyCheck) const
+    Json healthyCheck(const HealthyCheck &healthyCheck) const
     {
-        return {{QStringLiteral("node"), healthyCheck.node},
-                {QStringLiteral("component"), healthyCheck.component},
-                {QStringLiteral("text"), m_context.in(healthyCheck.text)},
-                {QStringLiteral("evidence"), array(healthyCheck.evidence, evidence)}};
+        return {{"node", healthyCheck.node},
+                {"component", healthyCheck.component},
+                {"text", m_context.in(healthyCheck.text)},
+                {"evidence", jsonArray(healthyCheck.evidence, evidence)}};
     }
 
-    QJsonObject event(const TimelineEvent &event) const
+    Json event(const TimelineEvent &event) const
     {
-        QJsonObject json{{QStringLiteral("time"), timePoint(event.time)},
-                         {QStringLiteral("node"), event.node},
-                         {QStringLiteral("component"), event.component},
-                         {QStringLiteral("kind"), name(kKinds, event.kind)}};
+        Json json{{"time", timePoint(event.time)},
+                  {"node", event.node},
+                  {"component", event.component},
+                  {"kind", name(kKinds, event.kind)}};
         insertIf(json, "subject", event.subject);
         insertIf(json, "line", event.line);
         if (event.attempt >= 0) {
-            json.insert(QStringLiteral("attempt"), event.attempt);
+            json["attempt"] = event.attempt;
         }
         return json;
     }
 
-    QJsonObject coverage(const Coverage &coverage) const
+    Json coverage(const Coverage &coverage) const
     {
         const auto gap = [](const CoverageGap &g) {
-            QJsonObject json{{QStringLiteral("node"), g.node},
-                             {QStringLiteral("probe"), g.probe},
-                             {QStringLiteral("reason"), name(kReasonCodes, g.reason)},
-                             {QStringLiteral("couldChangeVerdict"), g.couldChangeVerdict}};
+            Json json{{"node", g.node},
+                      {"probe", g.probe},
+                      {"reason", name(kReasonCodes, g.reason)},
+                      {"couldChangeVerdict", g.couldChangeVerdict}};
             insertIf(json, "place", g.place);
             return json;
         };
-        QJsonObject json{{QStringLiteral("nodes"), coverage.nodes},
-                         {QStringLiteral("nodesExamined"), coverage.nodesDiagnosed},
-                         {QStringLiteral("checks"), coverage.checks},
-                         {QStringLiteral("checksAnswered"), coverage.checksEvaluated},
-                         {QStringLiteral("gaps"), array(coverage.gaps, gap)}};
+        Json json{{"nodes", coverage.nodes},
+                  {"nodesExamined", coverage.nodesDiagnosed},
+                  {"checks", coverage.checks},
+                  {"checksAnswered", coverage.checksEvaluated},
+                  {"gaps", jsonArray(coverage.gaps, gap)}};
         if (const QStringList sudoers = m_context.requiredSudoers(); !sudoers.isEmpty()) {
-            json.insert(QStringLiteral("sudoers"), QJsonArray::fromStringList(sudoers));
+            json["sudoers"] = sudoers;
         }
         return json;
     }
 
-    QJsonObject run(const Artifact &artifact) const
+    Json run(const Artifact &artifact) const
     {
-        QJsonObject json{{QStringLiteral("node"), artifact.node},
-                         {QStringLiteral("probe"), artifact.probe},
-                         {QStringLiteral("command"), artifact.command},
-                         {QStringLiteral("state"), codeName(artifact.state)},
-                         {QStringLiteral("exitCode"), artifact.exitCode},
-                         {QStringLiteral("milliseconds"), artifact.milliseconds},
-                         {QStringLiteral("bytes"), static_cast<qint64>(artifact.output.size())},
-                         {QStringLiteral("truncated"), artifact.truncated}};
+        Json json{{"node", artifact.node},           {"probe", artifact.probe},
+                  {"command", artifact.command},     {"state", codeName(artifact.state)},
+                  {"exitCode", artifact.exitCode},   {"milliseconds", artifact.milliseconds},
+                  {"bytes", artifact.output.size()}, {"truncated", artifact.truncated}};
         if (isComputed(artifact.probe)) {
-            json.insert(u"command", QString());
-            json.insert(u"computed", true);
+            json["command"] = QString();
+            json["computed"] = true;
         }
         insertIf(json, "note", artifact.note);
         return json;
@@ -347,34 +330,31 @@ QByteArray renderJson(const ReportInput &input, const ReportOptions &options)
         narrative.headline = prediction.headline;
         narrative.situation = prediction.situation;
     }
-    QJsonObject report = JsonWriter(context).report(narrative);
+    Json report = JsonWriter(context).report(narrative);
     insertIf(report, "anonymized", anonymizationSummary(input.investigated, context.phrases));
-    if (const QJsonObject network = networkAsJson(context); !network.isEmpty()) {
-        report.insert(QStringLiteral("network"), network);
+    if (Json network = networkAsJson(context); !network.is_null()) {
+        report["network"] = std::move(network);
     }
     if (options.embedCase) {
-        report.insert(QStringLiteral("case"),
-                      QJsonObject{{QStringLiteral("encoding"),
-                                   QStringLiteral("%1;base64").arg(QLatin1String(kEmbeddedCaseType))},
-                                  {QStringLiteral("data"), QString::fromLatin1(context.embeddedCase())}});
+        report["case"] = Json{{"encoding", QStringLiteral("%1;base64").arg(QLatin1String(kEmbeddedCaseType))},
+                              {"data", QString::fromLatin1(context.embeddedCase())}};
     } else {
-        report = limitedToDocument(report, composeDocument(context, exportDetailLevel(options)));
+        report = limitedToDocument(std::move(report), composeDocument(context, exportDetailLevel(options)));
     }
-    report.insert(QStringLiteral("collectedAt"), timePoint(reportTime(input.investigated)));
+    report["collectedAt"] = timePoint(reportTime(input.investigated));
     if (preflight) {
-        report.insert(QStringLiteral("preflight"), preflightAsJson(*preflight, prediction, context));
+        report["preflight"] = preflightAsJson(*preflight, prediction, context);
     }
     if (const auto answer = latestModelAnswer(input.investigated)) {
-        report.insert(QStringLiteral("secondOpinion"), modelAnswerAsJson(*answer));
+        report["secondOpinion"] = modelAnswerAsJson(*answer);
     }
     if (input.earlier) {
-        report.insert(QStringLiteral("comparison"),
-                      differenceAsJson(differenceOf(*input.earlier, input, context.phrases)));
+        report["comparison"] = differenceAsJson(differenceOf(*input.earlier, input, context.phrases));
     }
     if (postmortem) {
-        report.insert(QStringLiteral("postmortem"), postmortemAsJson(*postmortem));
+        report["postmortem"] = postmortemAsJson(*postmortem);
     }
-    return escapeInvisible(QJsonDocument(report).toJson(QJsonDocument::Indented));
+    return escapeInvisible(indentedJson(report));
 }
 
 } // namespace gordian

@@ -98,21 +98,19 @@ CheckDifference differenceOf(const ReportInput &earlier, const ReportInput &late
     return found;
 }
 
-QJsonObject differenceAsJson(const CheckDifference &found)
+Json differenceAsJson(const CheckDifference &found)
 {
     const auto change = [](const SettingChange &each) {
-        return QJsonObject{{u"setting"_s, each.setting},
-                           {u"before"_s, each.before},
-                           {u"after"_s, each.after},
-                           {u"nodes"_s, QJsonArray::fromStringList(each.nodes)}};
+        return Json{
+            {"setting", each.setting}, {"before", each.before}, {"after", each.after}, {"nodes", each.nodes}};
     };
-    return {{u"newFailures"_s, QJsonArray::fromStringList(found.appeared)},
-            {u"resolvedFailures"_s, QJsonArray::fromStringList(found.resolved)},
-            {u"failuresNotChecked"_s, QJsonArray::fromStringList(found.unverified)},
-            {u"changes"_s, array(found.settings.unexpected, change)},
-            {u"expectedChanges"_s, array(found.settings.expected, change)},
-            {u"nodesNotCompared"_s, QJsonArray::fromStringList(found.settings.unmatchedNodes)},
-            {u"complete"_s, found.isComplete}};
+    return {{"newFailures", found.appeared},
+            {"resolvedFailures", found.resolved},
+            {"failuresNotChecked", found.unverified},
+            {"changes", jsonArray(found.settings.unexpected, change)},
+            {"expectedChanges", jsonArray(found.settings.expected, change)},
+            {"nodesNotCompared", found.settings.unmatchedNodes},
+            {"complete", found.isComplete}};
 }
 
 DocumentPart comparisonPart(const CheckDifference &found, const Phrases &phrases)

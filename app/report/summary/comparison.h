@@ -7,7 +7,7 @@
 #include "overview/snapshot.h"
 #include "report/document/document.h"
 
-#include <QJsonObject>
+#include <nlohmann/json_fwd.hpp>
 
 namespace gordian {
 
@@ -23,6 +23,6 @@ struct CheckDifference {
 CheckDifference differenceOf(const ReportInput &earlier, const ReportInput &later, const Phrases &phrases);
 /// A summary line, or a label and its list. The expected changes of an upgrade are only counted.
 DocumentPart comparisonPart(const CheckDifference &found, const Phrases &phrases);
-QJsonObject differenceAsJson(const CheckDifference &found);
+nlohmann::json differenceAsJson(const CheckDifference &found);
 
 } // namespace gordian

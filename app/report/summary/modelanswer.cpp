@@ -112,13 +112,13 @@ QString modelAnswerText(const ModelAnswer &answer, const Phrases &phrases)
     return lines.join(u'\n');
 }
 
-QJsonObject modelAnswerAsJson(const ModelAnswer &answer)
+Json modelAnswerAsJson(const ModelAnswer &answer)
 {
-    return {{u"model"_s, answer.model},
-            {u"time"_s, timePoint(answer.time)},
-            {u"suggestion"_s, answer.text},
-            {u"quotationsFound"_s, QJsonArray::fromStringList(answer.quotesFound)},
-            {u"quotationsNotFound"_s, QJsonArray::fromStringList(answer.quotesNotFound)}};
+    return {{"model", answer.model},
+            {"time", timePoint(answer.time)},
+            {"suggestion", answer.text},
+            {"quotationsFound", answer.quotesFound},
+            {"quotationsNotFound", answer.quotesNotFound}};
 }
 
 QString modelFailureText(const ModelFailure &failure, const Phrases &phrases)

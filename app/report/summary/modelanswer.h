@@ -7,7 +7,7 @@
 
 #include "report/document/document.h"
 
-#include <QJsonObject>
+#include <nlohmann/json_fwd.hpp>
 
 namespace gordian {
 
@@ -46,7 +46,7 @@ std::optional<ModelAnswer> latestModelAnswer(const Case &investigated);
 /// Only text blocks: a model's commands are never presented as steps.
 DocumentPart modelAnswerPart(const ModelAnswer &answer, const Phrases &phrases);
 QString modelAnswerText(const ModelAnswer &answer, const Phrases &phrases);
-QJsonObject modelAnswerAsJson(const ModelAnswer &answer);
+nlohmann::json modelAnswerAsJson(const ModelAnswer &answer);
 /// What happened and what to do.
 QString modelFailureText(const ModelFailure &failure, const Phrases &phrases);
 

@@ -5,6 +5,7 @@
 
 #include "casefile/fixrunrecords.h"
 #include "core/freshness.h"
+#include "core/json.h"
 #include "report/document/documentparts.h"
 #include "report/reportcontext.h"
 #include "report/summary/failurechain.h"
@@ -271,17 +272,13 @@ struct PostmortemLines {
     QStringList lines;
 };
 
-QJsonArray paragraphsAsJson(const QVector<Block> &blocks)
+Json paragraphsAsJson(const QVector<Block> &blocks)
 {
     PostmortemLines text;
     for (const Block &block : blocks) {
         std::visit(text, block);
     }
-    QJsonArray paragraphs;
-    for (const QString &line : std::as_const(text.lines)) {
-        paragraphs << visibleText(line);
-    }
-    return paragraphs;
+    return jsonArray(text.lines, [](const QString &line) { return visibleText(line); });
 }
 
 } // namespace
@@ -296,19 +293,16 @@ std::optional<Postmortem> postmortemOf(const ReportContext &context, const Headl
                                 : std::optional(PostmortemWriter(context, *last, current).write());
 }
 
-QJsonObject postmortemAsJson(const Postmortem &postmortem)
+Json postmortemAsJson(const Postmortem &postmortem)
 {
-    QJsonArray sections;
-    for (const DocumentPart &part : postmortem.parts) {
-        sections << QJsonObject{{QStringLiteral("id"), part.id},
-                                {QStringLiteral("title"), part.title},
-                                {QStringLiteral("paragraphs"), paragraphsAsJson(part.blocks)}};
-    }
-    return {{QStringLiteral("fixRun"), postmortem.fixRun},
-            {QStringLiteral("outcome"), QLatin1String(kFixOutcomes[int(postmortem.outcome)].code)},
-            {QStringLiteral("title"), postmortem.lead.taggedTitle()},
-            {QStringLiteral("summary"), paragraphsAsJson(postmortem.lead.blocks)},
-            {QStringLiteral("sections"), sections}};
+    const auto section = [](const DocumentPart &part) {
+        return Json{{"id", part.id}, {"title", part.title}, {"paragraphs", paragraphsAsJson(part.blocks)}};
+    };
+    return {{"fixRun", postmortem.fixRun},
+            {"outcome", kFixOutcomes[int(postmortem.outcome)].code},
+            {"title", postmortem.lead.taggedTitle()},
+            {"summary", paragraphsAsJson(postmortem.lead.blocks)},
+            {"sections", jsonArray(postmortem.parts, section)}};
 }
 
 } // namespace gordian

@@ -7,7 +7,7 @@
 
 #include "report/document/document.h"
 
-#include <QJsonObject>
+#include <nlohmann/json_fwd.hpp>
 
 namespace gordian {
 
@@ -31,6 +31,6 @@ struct Postmortem {
 std::optional<Postmortem> postmortemOf(const ReportContext &context, const Headline &current);
 
 /// "postmortem" of resources/schema/report.schema.json.
-QJsonObject postmortemAsJson(const Postmortem &postmortem);
+nlohmann::json postmortemAsJson(const Postmortem &postmortem);
 
 } // namespace gordian

@@ -46,22 +46,22 @@ QString anchoredSshPath(const QString &path)
         : QDir::current().absoluteFilePath(path);
 }
 
-QJsonObject clusterToJson(const SavedCluster &cluster)
+Json clusterToJson(const SavedCluster &cluster)
 {
-    QJsonArray nodes;
+    Json nodes = Json::array();
     for (const Node &node : cluster.nodes) {
         NodeRecord record;
         record.node = node;
         record.node.identityFile = anchoredSshPath(node.identityFile);
         record.node.sshConfigFile = anchoredSshPath(node.sshConfigFile);
-        nodes.append(nodeToJson(record)); // as in a case: without secrets and approvals
+        nodes.push_back(nodeToJson(record)); // as in a case: without secrets and approvals
     }
-    return {{QStringLiteral("format"), kClusterFormat},
-            {QStringLiteral("name"), cluster.name},
-            {QStringLiteral("nodes"), nodes},
-            {QStringLiteral("privileges"), storedPrivileges().value(cluster.privileges)},
-            {QStringLiteral("baseline"), JsonOf<ClusterSnapshot>::write(cluster.baseline)},
-            {QStringLiteral("history"), JsonOf<QVector<ClusterCheck>>::write(cluster.history)}};
+    return {{"format", kClusterFormat},
+            {"name", cluster.name},
+            {"nodes", nodes},
+            {"privileges", storedPrivileges().value(cluster.privileges)},
+            {"baseline", JsonOf<ClusterSnapshot>::write(cluster.baseline)},
+            {"history", JsonOf<QVector<ClusterCheck>>::write(cluster.history)}};
 }
 
 bool isValidClusterCheck(const ClusterCheck &check)
@@ -73,26 +73,25 @@ bool isValidClusterCheck(const ClusterCheck &check)
         && std::ranges::all_of(check.snapshot.nodes, isHealth, &NodeSnapshot::health);
 }
 
-Result<SavedCluster> clusterFromJson(const QJsonObject &json)
+Result<SavedCluster> clusterFromJson(const Json &json)
 {
-    if (json[u"format"].toInt() > kClusterFormat) {
+    if (integerAt(json, "format") > kClusterFormat) {
         return failure(ErrorCode::NewerFormat);
     }
     SavedCluster cluster;
-    cluster.name = json[u"name"].toString();
-    cluster.privileges = storedPrivileges().key(json[u"privileges"].toString(), ShellPrivileges::Account);
-    cluster.baseline = JsonOf<ClusterSnapshot>::read(json[u"baseline"]);
-    cluster.history = JsonOf<QVector<ClusterCheck>>::read(json[u"history"]);
-    const QJsonArray nodes = json[u"nodes"].toArray();
-    for (const auto node : nodes) {
-        cluster.nodes.append(nodeFromJson(node.toObject()).value_or(NodeRecord()).node);
+    cluster.name = textAt(json, "name");
+    cluster.privileges = storedPrivileges().key(textAt(json, "privileges"), ShellPrivileges::Account);
+    cluster.baseline = JsonOf<ClusterSnapshot>::read(valueAt(json, "baseline"));
+    cluster.history = JsonOf<QVector<ClusterCheck>>::read(valueAt(json, "history"));
+    for (const Json &node : itemsAt(json, "nodes")) {
+        cluster.nodes.push_back(nodeFromJson(node).value_or(NodeRecord()).node);
     }
     if (cluster.name.isEmpty() || !ClusterStore::canSave(cluster.nodes)) {
         return failure(ErrorCode::Malformed, QStringLiteral("name, nodes"));
     }
     // The reader replaces a mistyped value with a default, and the default of a health is "healthy".
     if (!std::ranges::all_of(cluster.history, isValidClusterCheck)
-        || JsonOf<QVector<ClusterCheck>>::write(cluster.history) != json[u"history"]) {
+        || JsonOf<QVector<ClusterCheck>>::write(cluster.history) != valueAt(json, "history")) {
         return failure(ErrorCode::Malformed, QStringLiteral("history"));
     }
     return cluster;

@@ -7,6 +7,7 @@
 #include "assistant/mcpserver.h"
 #include "assistant/quotations.h"
 #include "assistant/secondopinion.h"
+#include "core/json.h"
 #include "demo/demonode.h"
 #include "integration/assistant/scriptedmodel.h"
 
@@ -37,9 +38,9 @@ class TestAssistant : public QObject {
     {
         toolbox = toolbox ? toolbox : m_tools.get();
         QSignalSpy done(toolbox, &Toolbox::finished);
-        toolbox->call(
-            QLatin1String(tool),
-            QJsonDocument::fromJson(arguments.replace('\'', '"').replace("NODE", nodeName())).object());
+        toolbox->call(QLatin1String(tool),
+                      parseJsonObject(arguments.replace('\'', '"').replace("NODE", nodeName()))
+                          .value_or(Json::object()));
         return done.wait(kTimeout) ? done.first().first().value<ToolResult>() : ToolResult();
     }
 

@@ -5,6 +5,7 @@
 
 #include "casefile/casestore.h"
 #include "casefile/fixrunrecords.h"
+#include "core/json.h"
 #include "integration/report/realcases.h"
 #include "report/summary/incident.h"
 #include "session/exportedcase.h"
@@ -176,7 +177,7 @@ private slots:
                                        Phrases(QStringLiteral("en")));
         QVERIFY(hidden);
         QCOMPARE(outcome(*hidden), u"resolved");
-        const QByteArray stored = QJsonDocument(fixRunToJson(hidden->investigated.fixRuns.first())).toJson();
+        const QByteArray stored = indentedJson(fixRunToJson(hidden->investigated.fixRuns.first()));
         for (const QByteArray &page : firstPages(*hidden) + QByteArrayList{stored}) {
             QVERIFY(page.contains("not found at"));
             for (const char *secret :

@@ -3,6 +3,7 @@
 #include "casefile/caserecords.h"
 #include "casefile/casestore.h"
 #include "casefile/deflate.h"
+#include "core/json.h"
 #include "support/samplecase.h"
 
 #include <QProcess>
@@ -633,8 +634,9 @@ private slots:
     void keepsNoSecret()
     {
         const Case whole = test::sampleCase();
-        const QJsonObject json = nodeToJson(whole.nodes.constFirst());
-        for (const QString &key : json.keys()) {
+        const Json json = nodeToJson(whole.nodes.constFirst());
+        for (const auto &member : jsonMembers(json)) {
+            const QString key = QString::fromStdString(member.first);
             QVERIFY2(!key.contains(QLatin1String("password"), Qt::CaseInsensitive), qPrintable(key));
         }
     }

@@ -11,7 +11,6 @@
 #include "overview/snapshot.h"
 #include "pluginhost/pluginhost.h"
 
-#include <QJsonDocument>
 #include <QTest>
 
 using namespace gordian;
@@ -188,7 +187,7 @@ void TestOverview::snapshotHasNoSecrets()
 {
     append(W1, u"kubelet.config"_s,
            "password: swordfish\nstaticPodURL: https://user:swordfish@example.com\npodsPerCore: 7\n");
-    const QByteArray json = QJsonDocument(JsonOf<ClusterSnapshot>::write(overview().snapshot)).toJson();
+    const QByteArray json = indentedJson(JsonOf<ClusterSnapshot>::write(overview().snapshot));
     QVERIFY(json.contains("podsPerCore"));
     QVERIFY(!json.contains("swordfish"));
 }
