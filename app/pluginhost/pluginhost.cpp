@@ -3,6 +3,7 @@
 
 #include "pluginhost/pluginhost.h"
 
+#include "core/json.h"
 #include "knowledge/packdirectory.h"
 #include "knowledge/packedknowledge.h"
 #include "pluginhost/log.h"
@@ -10,8 +11,6 @@
 #include <QDir>
 #include <QDirIterator>
 #include <QFile>
-#include <QJsonArray>
-#include <QJsonDocument>
 #include <QJsonObject>
 #include <QPluginLoader>
 #include <QStandardPaths>
@@ -27,8 +26,7 @@ QVector<PackSource> ownPackIn(const QString &directory)
 {
     QVector<PackSource> sources = packIn(directory, QDir(directory).dirName());
     for (PackSource &source : sources) {
-        const QString name =
-            QJsonDocument::fromJson(source.json).object().value(QLatin1String("pack")).toString();
+        const QString name = textAt(parseJsonObject(source.json).value_or(Json()), "pack");
         source.pack = name.isEmpty() ? source.pack : name;
     }
     return sources;
@@ -39,13 +37,11 @@ LoadedPack summaryOf(const QVector<PackSource> &sources, const QString &director
     LoadedPack pack;
     pack.directory = directory;
     for (const PackSource &source : sources) {
-        const QJsonObject json = QJsonDocument::fromJson(source.json).object();
-        const auto count = [&](const char *list) {
-            const QJsonValue value = json.value(QLatin1String(list)); // keyed by name, or a list
-            return int(value.isObject() ? value.toObject().size() : value.toArray().size());
-        };
+        const Json json = parseJsonObject(source.json).value_or(Json());
+        // Keyed by name, or a list.
+        const auto count = [&](const char *list) { return int(valueAt(json, list).size()); };
         pack.id = source.pack;
-        pack.causes += count("causes") + int(json.contains(QLatin1String("cause")));
+        pack.causes += count("causes") + int(json.contains("cause"));
         pack.checks += count("checks");
         pack.signatures += count("signatures");
     }
