@@ -9,13 +9,13 @@ GORDIAN_BUILD_PACKAGES="
     libqt6sql6-sqlite
     libgl-dev libegl-dev libvulkan-dev libxkbcommon-dev qt6-qpa-plugins qt6-translations-l10n fonts-dejavu-core
     fontconfig fonts-inter fonts-jetbrains-mono
-    libssh-dev nlohmann-json3-dev libyaml-cpp-dev libtomlplusplus-dev libexpected-dev
+    libssh-dev nlohmann-json3-dev libyaml-cpp-dev libtomlplusplus-dev libexpected-dev libcli11-dev
     qtkeychain-qt6-dev libre2-dev libssl-dev zlib1g-dev libsqlite3-dev libarchive-dev libdtl-dev"
 GORDIAN_WINDOW_PACKAGES="xvfb xauth x11-utils"
 GORDIAN_TEST_PACKAGES="
     openssh-server openssh-client dash busybox sudo chromium nodejs npm poppler-utils procps iproute2 strace
     tcsh fish zsh pssh clustershell python3 xz-utils python3-jsonschema python3-yaml xdotool imagemagick dbus ripgrep
-    mold ansible-core netcat-openbsd openssl etcd-server etcd-client haproxy"
+    mold ansible-core netcat-openbsd openssl etcd-server etcd-client haproxy cmark-gfm optipng"
 GORDIAN_DEB_PACKAGES="dpkg-dev file"
 GORDIAN_WINDOWS_PACKAGES="
     g++-mingw-w64-x86-64-posix libz-mingw-w64-dev wine wine64 nsis zip icoutils librsvg2-bin osslsigncode tcl

@@ -8,6 +8,7 @@ class Gordian < Formula
   license "Apache-2.0"
   head "@CLONE@", using: :git, branch: "@BRANCH@"
 
+  depends_on "cli11" => :build
   depends_on "cmake" => :build
   depends_on "librsvg" => :build
   depends_on "ninja" => :build
