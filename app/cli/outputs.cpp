@@ -86,6 +86,17 @@ QVector<Error> writeOutputs(const Outputs &wanted, const ReportInput &input, con
     return errors;
 }
 
+bool printOrWrite(const QString &path, const QString &text, Terminal &terminal, const Phrases &phrases)
+{
+    if (path.isEmpty() || Outputs::isStandardOutput(path)) {
+        terminal.print(text);
+    } else if (const auto written = writeFile(path, text.toUtf8()); !written) {
+        terminal.say(phrases.error(written.error()));
+        return false;
+    }
+    return true;
+}
+
 Result<void> checkOutputsWritable(const Outputs &wanted)
 {
     Result<void> may;

@@ -15,6 +15,10 @@ namespace gordian {
 QVector<Error> writeOutputs(const Outputs &wanted, const ReportInput &input, const PluginHost &plugins,
                             Terminal &terminal, const Phrases &phrases);
 
+/// Prints `text` if `path` is empty or "-". Returns false after telling the user why the file was not
+/// written.
+bool printOrWrite(const QString &path, const QString &text, Terminal &terminal, const Phrases &phrases);
+
 /// Whether all outputs are writable. Checked before collection, which may be slow.
 Result<void> checkOutputsWritable(const Outputs &wanted);
 

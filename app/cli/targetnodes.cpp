@@ -6,6 +6,7 @@
 #include "casefile/caserecords.h"
 #include "casefile/codenames.h"
 #include "cli/clitext.h"
+#include "cli/outputs.h"
 #include "core/json.h"
 #include "fix/journal.h"
 #include "guard/secretfilter.h"
@@ -125,10 +126,10 @@ ExitCode runNodes(const Arguments &arguments, Terminal &terminal, const Phrases 
     }
     printIgnored(list->nodes, arguments, terminal);
     HopPlanner planner(sshSettings(arguments));
-    if (arguments.hasJson()) {
-        terminal.print(listJson(*list, planner, phrases));
-    } else {
+    if (!arguments.hasJson()) {
         terminal.print(listLines(*list, planner, phrases));
+    } else if (!printOrWrite(arguments.outputs.json, listJson(*list, planner, phrases), terminal, phrases)) {
+        return ExitCode::UsageOrInternal;
     }
     return list->nodes.isEmpty() ? ExitCode::NothingDiagnosed : ExitCode::NoProblems;
 }

@@ -352,12 +352,16 @@
         <translation>Записать HTML; - означает стандартный вывод</translation>
     </message>
     <message>
-        <source>Write JSON; - is standard output. triage, nodes and compare take no FILE</source>
-        <translation>Записать JSON; - означает стандартный вывод. Для triage, nodes и compare FILE не указывается</translation>
+        <source>Print JSON, or write it to FILE</source>
+        <translation>Вывести JSON или записать его в FILE</translation>
     </message>
     <message>
-        <source>Write Markdown; - is standard output. causes takes a directory</source>
-        <translation>Записать Markdown; - означает стандартный вывод. Для causes указывается каталог</translation>
+        <source>Write Markdown; - is standard output</source>
+        <translation>Записать Markdown; - означает стандартный вывод</translation>
+    </message>
+    <message>
+        <source>Write the runbook of every cause to this directory</source>
+        <translation>Записать в этот каталог runbook для каждой причины</translation>
     </message>
     <message>
         <source>Write PDF</source>
@@ -792,8 +796,8 @@
         <translation>Запуск исправления %1 не найден; см. gordianctl fix status</translation>
     </message>
     <message>
-        <source>this command does not support %1; see gordianctl --help</source>
-        <translation>эта команда не поддерживает %1; см. gordianctl --help</translation>
+        <source>this command does not support %1; see gordianctl %2 --help</source>
+        <translation>эта команда не поддерживает %1; см. gordianctl %2 --help</translation>
     </message>
     <message>
         <source>%1 is specified as an output file twice; use a separate file for each output</source>
@@ -974,8 +978,20 @@ Run it? (yes/no)</source>
         <translation>используйте gordianctl preflight с одним из параметров --upgrade VERSION, --reboot NODE или --certificates</translation>
     </message>
     <message>
-        <source>a preflight check needs real nodes, not the demo</source>
-        <translation>для предварительной проверки нужны настоящие узлы, а не демо</translation>
+        <source>%1 takes no value</source>
+        <translation>%1 не принимает значение</translation>
+    </message>
+    <message>
+        <source>invalid arguments; see gordianctl --help</source>
+        <translation>недопустимые аргументы; см. gordianctl --help</translation>
+    </message>
+    <message>
+        <source>%1 is an input; specify another file for the output</source>
+        <translation>%1 — входной файл; укажите для вывода другой</translation>
+    </message>
+    <message>
+        <source>the argument after --json could be an input or the output; use --json=FILE to write a file, or put --json last to print</source>
+        <translation>аргумент после --json может быть и входными данными, и файлом для вывода; для записи в файл укажите --json=FILE, для вывода на экран поставьте --json в конце</translation>
     </message>
     <message>
         <source>specify two case files, the earlier one first</source>

@@ -4,7 +4,7 @@
 // Preflight results for clean lab clusters, and for the same cases with evidence removed.
 
 #include "casefile/casestore.h"
-#include "cli/options/arguments.h"
+#include "cli/options/commandline.h"
 #include "diagnose/diagnose.h"
 #include "overview/snapshot.h"
 #include "pluginhost/pluginhost.h"

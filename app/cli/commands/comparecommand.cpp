@@ -3,6 +3,7 @@
 
 #include "cli/commands/comparecommand.h"
 
+#include "cli/clitext.h"
 #include "cli/outputs.h"
 #include "core/json.h"
 #include "report/reportcontext.h"

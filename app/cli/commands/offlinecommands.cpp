@@ -224,14 +224,16 @@ ExitCode runCauses(const Arguments &arguments, const PluginHost &plugins, Termin
                      + CliText::tr("cause \"%1\" not found in any knowledge pack").arg(id));
         return ExitCode::UsageOrInternal;
     }
-    if (arguments.outputs.printsReport()) {
+    if (const QString &file = arguments.outputs.markdown; !file.isEmpty()) {
+        QString pages;
         for (const CauseRule *cause : knowledge.cause(id) ? QVector{knowledge.cause(id)} : found) {
-            terminal.print(causePage(knowledge, *cause, phrases) + u'\n');
+            pages += causePage(knowledge, *cause, phrases) + u'\n';
         }
-        return ExitCode::NoProblems;
+        return printOrWrite(file, pages, terminal, phrases) ? ExitCode::NoProblems
+                                                            : ExitCode::UsageOrInternal;
     }
-    if (!arguments.outputs.markdown.isEmpty()) {
-        const auto written = writePages(knowledge, arguments.outputs.markdown, phrases);
+    if (!arguments.runbookDirectory.isEmpty()) {
+        const auto written = writePages(knowledge, arguments.runbookDirectory, phrases);
         return written ? ExitCode::NoProblems : reportProblem(written.error(), terminal, phrases);
     }
     if (knowledge.cause(id)) {

@@ -20,7 +20,7 @@ ExitCode runTriage(const Arguments &arguments, const PluginHost &plugins, Termin
                    const Phrases &phrases);
 /// Lists loaded packs and the errors of rejected ones; returns 1 on errors.
 ExitCode runPacks(const PluginHost &plugins, Terminal &terminal, const Phrases &phrases);
-/// Lists all causes or shows one; --markdown DIRECTORY writes a page per cause.
+/// Lists all causes or shows one; --runbooks DIRECTORY writes a page per cause.
 ExitCode runCauses(const Arguments &arguments, const PluginHost &plugins, Terminal &terminal,
                    const Phrases &phrases);
 /// Prints skipped items and reasons to stderr.

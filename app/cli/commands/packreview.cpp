@@ -4,7 +4,6 @@
 #include "cli/commands/packreview.h"
 
 #include "cli/clitext.h"
-#include "cli/options/optionscope.h"
 
 namespace gordian {
 
@@ -43,8 +42,8 @@ bool diagnosesNodes(const Arguments &arguments)
 bool reviewPacks(const Arguments &arguments, const PackApprovals &approvals, Terminal &terminal,
                  const Phrases &phrases)
 {
-    if (!commandsAccepting(QStringLiteral("--approve-pack")).contains(arguments.command)) {
-        return true;
+    if (arguments.readsFiles() || arguments.command == Command::Causes) {
+        return true; // no command of a pack is run or printed
     }
     for (const QString &hash : arguments.approvedPacks) {
         if (!recordApproval(hash, approvals, terminal, phrases)) {

@@ -9,12 +9,9 @@
 
 namespace gordian {
 
-namespace {
+using namespace Qt::StringLiterals;
 
-tl::unexpected<Error> contradiction(const QString &sentence)
-{
-    return failure(ErrorCode::Malformed, sentence);
-}
+namespace {
 
 /// Standard output takes one text only: two would run together, and a PDF or case is binary.
 Result<void> checkStdoutUse(const Arguments &arguments)
@@ -25,145 +22,86 @@ Result<void> checkStdoutUse(const Arguments &arguments)
         const char *option;
         const QString &path;
         bool allowsStdout;
-    } all[] = {{"--case", outputs.caseFile, false}, {"--pdf", outputs.pdf, false},
-               {"--ical", outputs.calendar, false}, {"--log", arguments.logFile, false},
-               {"--brief", outputs.brief, true},    {"--audit-log", arguments.auditLog, false},
-               {"--html", outputs.html, !speaks},   {"--markdown", outputs.markdown, !speaks}};
+    } all[] = {{"--case", outputs.caseFile, false},
+               {"--pdf", outputs.pdf, false},
+               {"--ical", outputs.calendar, false},
+               {"--log", arguments.logFile, false},
+               {"--brief", outputs.brief, true},
+               {"--audit-log", arguments.auditLog, false},
+               {"--runbooks", arguments.runbookDirectory, false},
+               {"--html", outputs.html, !speaks},
+               {"--markdown", outputs.markdown, !speaks}};
     int printed = outputs.jsonToStandardOutput ? 1 : 0;
     for (const auto &each : all) {
         const bool isPrinted = Outputs::isStandardOutput(each.path);
         if (isPrinted && !each.allowsStdout) {
-            return contradiction(CliText::tr("%1 requires a file name here; \"-\" is not accepted")
-                                     .arg(QLatin1String(each.option)));
+            return usageError(CliText::tr("%1 requires a file name here; \"-\" is not accepted")
+                                  .arg(QLatin1String(each.option)));
         }
         printed += isPrinted ? 1 : 0;
     }
-    return printed > 1 ? Result<void>(
-               contradiction(CliText::tr("only one report can go to stdout; specify files for the others")))
-                       : Result<void>();
-}
-
-Result<void> checkClusters(const Arguments &arguments)
-{
-    const qsizetype count = arguments.targets.size();
-    if (!arguments.cluster.isEmpty() && (count > 0 || arguments.fixVerb >= FixVerb::Resume)) {
-        return contradiction(CliText::tr("--cluster cannot be combined with node addresses or fix run IDs"));
-    }
-    if (arguments.command == Command::Clusters && count > 0) {
-        return contradiction(CliText::tr("gordianctl clusters list takes no arguments"));
-    }
-    if (arguments.command == Command::ClustersAdd
-        && (count < (arguments.inventoryFiles.isEmpty() ? 2 : 1) || arguments.identityFiles.size() > 1)) {
-        return contradiction(
-            CliText::tr("specify a cluster name, nodes or --inventory, and at most one --identity"));
-    }
-    if (arguments.command >= Command::ClustersRemove && count != 1) {
-        return contradiction(CliText::tr("specify one cluster; see gordianctl clusters list"));
-    }
-    return {};
-}
-
-bool namesNodes(const Arguments &arguments)
-{
-    return !arguments.targets.isEmpty() || arguments.local || arguments.demo
-        || !arguments.inventoryFiles.isEmpty() || !arguments.cluster.isEmpty();
-}
-
-Result<void> checkAssistant(const Arguments &arguments)
-{
-    const bool isValid = arguments.sourceFiles.isEmpty()
-        ? arguments.command != Command::SecondOpinion || namesNodes(arguments)
-        : !namesNodes(arguments);
-    return isValid ? Result<void>() : contradiction(CliText::tr("specify either nodes or --from FILE"));
+    return usageCheck(printed <= 1,
+                      CliText::tr("only one report can go to stdout; specify files for the others"));
 }
 
 Result<void> checkFix(const Arguments &arguments)
 {
-    if (arguments.isRecovery && arguments.fix.isEmpty()) {
-        return {};
+    const qsizetype count = arguments.targets.size();
+    if (arguments.fixVerb >= FixVerb::Resume) {
+        return usageCheck(count == 1 || (count == 0 && arguments.fixVerb == FixVerb::Status),
+                          CliText::tr("specify one fix run ID; see gordianctl fix status"));
     }
-    switch (arguments.fixVerb) {
-    case FixVerb::Status:
-        return arguments.targets.size() <= 1
-            ? Result<void>{}
-            : Result<void>(contradiction(CliText::tr("specify one fix run ID; see gordianctl fix status")));
-    case FixVerb::Resume:
-    case FixVerb::Rollback:
-    case FixVerb::Abandon:
-        return arguments.targets.size() == 1
-            ? Result<void>{}
-            : Result<void>(contradiction(CliText::tr("specify one fix run ID; see gordianctl fix status")));
-    case FixVerb::Apply:
-        if (arguments.fix.isEmpty()) {
-            return contradiction(
-                CliText::tr("gordianctl fix apply requires --fix ID; see gordianctl fix list"));
-        }
-        break;
-    default:
-        break;
+    if (arguments.fix.isEmpty() && (arguments.isRecovery || arguments.fixVerb == FixVerb::Apply)) {
+        return usageCheck(arguments.isRecovery,
+                          CliText::tr("gordianctl fix apply requires --fix ID; see gordianctl fix list"));
     }
-    return namesNodes(arguments)
-        ? Result<void>{}
-        : Result<void>(contradiction(CliText::tr("specify at least one node, or use --local")));
+    return usageCheck(arguments.namesNodes(), CliText::tr("specify at least one node, or use --local"));
 }
 
-} // namespace
-
-Result<void> checkTargets(const Arguments &arguments)
+Result<void> checkOperands(const Arguments &arguments)
 {
-    if (std::any_of(arguments.targets.cbegin(), arguments.targets.cend(),
-                    [](const QString &target) { return target.trimmed().isEmpty(); })) {
-        return contradiction(CliText::tr("name must not be empty; see gordianctl --help"));
-    }
-    if (auto checked = checkClusters(arguments).and_then([&] { return checkAssistant(arguments); });
-        !checked) {
-        return checked;
-    }
-    const bool none = arguments.targets.isEmpty() && arguments.cluster.isEmpty();
+    const qsizetype count = arguments.targets.size();
+    const QString first = arguments.targets.value(0);
+    const bool hasNodes = arguments.namesNodes();
     switch (arguments.command) {
     case Command::Diagnose:
-        if (!namesNodes(arguments)) {
-            return contradiction(
-                CliText::tr("specify at least one node, or use --local, --demo or --inventory FILE"));
-        }
-        return {};
+        return usageCheck(
+            hasNodes, CliText::tr("specify at least one node, or use --local, --demo or --inventory FILE"));
     case Command::Completion:
-        return arguments.targets.join(u' ') == u"bash" || arguments.targets.join(u' ') == u"zsh"
-            ? Result<void>{}
-            : Result<void>(contradiction(CliText::tr("completion takes bash or zsh")));
+        return usageCheck(count == 1 && (first == u"bash" || first == u"zsh"),
+                          CliText::tr("completion takes bash or zsh"));
     case Command::Nodes:
-        return none && arguments.inventoryFiles.isEmpty()
-            ? Result<void>(contradiction(CliText::tr("specify a node or an --inventory file")))
-            : Result<void>{};
+        return usageCheck(hasNodes, CliText::tr("specify a node or an --inventory file"));
     case Command::Discover:
-        return !namesNodes(arguments)
-            ? Result<void>(contradiction(CliText::tr("specify one control plane node")))
-            : Result<void>{};
+        return usageCheck(hasNodes, CliText::tr("specify one control plane node"));
     case Command::Report:
-        return arguments.targets.size() != 1
-            ? Result<void>(contradiction(CliText::tr("specify one case file or report")))
-            : Result<void>{};
+        return usageCheck(count == 1, CliText::tr("specify one case file or report"));
     case Command::Compare:
-        return arguments.targets.size() == 2
-            ? Result<void>{}
-            : contradiction(CliText::tr("specify two case files, the earlier one first"));
+        return usageCheck(count == 2, CliText::tr("specify two case files, the earlier one first"));
     case Command::Explain:
-        return none ? Result<void>(contradiction(CliText::tr("specify a case file, a report or text files")))
-                    : Result<void>{};
+        return usageCheck(count > 0, CliText::tr("specify a case file, a report or text files"));
     case Command::Probes:
-        return none
-            ? Result<void>{}
-            : Result<void>(contradiction(CliText::tr("unexpected argument \"%1\" for gordianctl probes")
-                                             .arg(arguments.targets.first())));
+        return usageCheck(count == 0,
+                          CliText::tr("unexpected argument \"%1\" for gordianctl probes").arg(first));
     case Command::Packs:
-        return none
-            ? Result<void>{}
-            : Result<void>(contradiction(CliText::tr("unexpected argument \"%1\" for gordianctl packs")
-                                             .arg(arguments.targets.first())));
+        return usageCheck(count == 0,
+                          CliText::tr("unexpected argument \"%1\" for gordianctl packs").arg(first));
     case Command::Causes:
-        return arguments.targets.size() <= 1
-            ? Result<void>{}
-            : Result<void>(contradiction(CliText::tr("specify one cause; see gordianctl causes")));
+        return usageCheck(count <= 1, CliText::tr("specify one cause; see gordianctl causes"));
+    case Command::Mcp:
+    case Command::SecondOpinion:
+        return usageCheck(arguments.sourceFiles.isEmpty() ? hasNodes || arguments.command == Command::Mcp
+                                                          : !hasNodes,
+                          CliText::tr("specify either nodes or --from FILE"));
+    case Command::Clusters:
+        return usageCheck(count == 0, CliText::tr("gordianctl clusters list takes no arguments"));
+    case Command::ClustersAdd:
+        return usageCheck(
+            count >= (arguments.inventoryFiles.isEmpty() ? 2 : 1) && arguments.identityFiles.size() <= 1,
+            CliText::tr("specify a cluster name, nodes or --inventory, and at most one --identity"));
+    case Command::ClustersRemove:
+    case Command::ClustersHistory:
+        return usageCheck(count == 1, CliText::tr("specify one cluster; see gordianctl clusters list"));
     case Command::Fix:
         return checkFix(arguments);
     default:
@@ -171,70 +109,94 @@ Result<void> checkTargets(const Arguments &arguments)
     }
 }
 
-Result<void> checkOptionConflicts(const Arguments &arguments, const QStringList &options)
+Result<void> checkTargets(const Arguments &arguments)
 {
-    static const QStringList connectionOptions =
-        QStringLiteral("--local --inventory --identity --jump --ssh-config --known-hosts --password-fd "
-                       "--jump-password-fd --sudo-password-fd")
-            .split(QLatin1Char(' '));
-    static const struct {
-        QString option;
-        QStringList others;
-    } rivals[] = {
-        {QStringLiteral("--cluster"),
-         QStringLiteral("--local --demo --demo-healthy --inventory").split(u' ')},
-        {QStringLiteral("--demo"), connectionOptions},
-        {QStringLiteral("--demo-healthy"), connectionOptions + QStringList{QStringLiteral("--demo")}},
-        // The last of --sudo, --ask-sudo and --no-sudo wins, so one set in a script can be overridden.
-        {QStringLiteral("--no-sudo"), {QStringLiteral("--sudo-password-fd")}},
-    };
-    for (const auto &each : rivals) {
-        for (const QString &other : each.others) {
-            if (options.contains(each.option) && options.contains(other)) {
-                return contradiction(CliText::tr("%1 and %2 are mutually exclusive").arg(each.option, other));
-            }
-        }
+    const QStringList &targets = arguments.targets;
+    if (std::ranges::any_of(targets, [](const QString &target) { return target.trimmed().isEmpty(); })) {
+        return usageError(CliText::tr("name must not be empty; see gordianctl --help"));
     }
-    const bool writesReport = std::ranges::any_of(
-        QStringList{QStringLiteral("--html"), QStringLiteral("--json"), QStringLiteral("--markdown"),
-                    QStringLiteral("--pdf"), QStringLiteral("--brief")},
-        [&](const QString &option) { return options.contains(option); });
-    if (arguments.outputs.embedCase && arguments.outputs.html.isEmpty() && !arguments.hasJson()) {
-        return contradiction(CliText::tr("--embed-case requires --html or --json"));
+    if (!arguments.cluster.isEmpty() && (!targets.isEmpty() || arguments.fixVerb >= FixVerb::Resume)) {
+        return usageError(CliText::tr("--cluster cannot be combined with node addresses or fix run IDs"));
     }
-    for (const QString &option : {QStringLiteral("--appendix"), QStringLiteral("--anonymize")}) {
-        if (options.contains(option) && !writesReport) {
-            return contradiction(CliText::tr("%1 requires --html, --pdf, --markdown or --json").arg(option));
-        }
+    if (arguments.demo && !targets.isEmpty()) {
+        return usageError(
+            CliText::tr("--demo diagnoses only the demo node; remove --demo or \"%1\"").arg(targets.first()));
     }
-    return arguments.demo && !arguments.targets.isEmpty() ? Result<void>(
-               contradiction(CliText::tr("--demo diagnoses only the demo node; remove --demo or \"%1\"")
-                                 .arg(arguments.targets.first())))
-                                                          : Result<void>();
+    return checkOperands(arguments);
+}
+
+Result<void> checkRequiredOptions(const Arguments &arguments, const QString &command,
+                                  const QStringList &options)
+{
+    const Outputs &outputs = arguments.outputs;
+    const auto changes =
+        options.count(u"--upgrade"_s) + options.count(u"--reboot"_s) + options.count(u"--certificates"_s);
+    if (command == u"preflight" && changes != 1) {
+        return usageError(CliText::tr(
+            "use gordianctl preflight with one of --upgrade VERSION, --reboot NODE or --certificates"));
+    }
+    if (outputs.embedCase && outputs.html.isEmpty() && !arguments.hasJson()) {
+        return usageError(CliText::tr("--embed-case requires --html or --json"));
+    }
+    return usageCheck(outputs.hasReport() || !outputs.brief.isEmpty()
+                          || (!outputs.appendix && !outputs.anonymize),
+                      CliText::tr("%1 requires --html, --pdf, --markdown or --json")
+                          .arg(outputs.appendix ? u"--appendix"_s : u"--anonymize"_s));
+}
+
+/// The same for every path to one regular file, even if it does not exist yet. Empty for anything else.
+QString fileIdentity(const QString &path)
+{
+    const QFileInfo there(path);
+    if (path.isEmpty() || Outputs::isStandardOutput(path) || (there.exists() && !there.isFile())) {
+        return {};
+    }
+    return there.exists() ? there.canonicalFilePath()
+                          : QFileInfo(there.absolutePath()).canonicalFilePath() + u'/' + there.fileName();
 }
 
 Result<void> checkOutputPaths(const Arguments &arguments)
 {
     const Outputs &outputs = arguments.outputs;
-    if (auto printed = checkStdoutUse(arguments); !printed) {
-        return printed;
-    }
-    QStringList places;
-    for (const QString &path : {outputs.caseFile, outputs.html, outputs.json, outputs.markdown, outputs.pdf,
-                                outputs.calendar, outputs.brief, arguments.auditLog, arguments.logFile}) {
-        const QFileInfo there(path);
-        const QString real = there.canonicalFilePath();
-        const QString directory = QFileInfo(there.absolutePath()).canonicalFilePath();
-        const QString place = real.isEmpty() ? directory + QLatin1Char('/') + there.fileName() : real;
-        const bool isFile = !path.isEmpty() && (!there.exists() || there.isFile());
-        if (isFile && places.contains(place)) {
-            return contradiction(
+    QStringList inputs = arguments.inventoryFiles + arguments.sourceFiles
+        + (arguments.readsFiles() ? arguments.targets : QStringList());
+    std::ranges::transform(inputs, inputs.begin(), fileIdentity);
+    // --case may name an input: that adds text to a saved case.
+    QStringList written{fileIdentity(outputs.caseFile)};
+    for (const QString &path : {outputs.html, outputs.json, outputs.markdown, outputs.pdf, outputs.calendar,
+                                outputs.brief, arguments.auditLog, arguments.logFile}) {
+        const QString file = fileIdentity(path);
+        if (!file.isEmpty() && written.contains(file)) {
+            return usageError(
                 CliText::tr("%1 is specified as an output file twice; use a separate file for each output")
                     .arg(path));
         }
-        places.append(isFile ? place : QString());
+        if (!file.isEmpty() && inputs.contains(file)) {
+            return usageError(CliText::tr("%1 is an input; specify another file for the output").arg(path));
+        }
+        written += file;
     }
     return {};
+}
+
+} // namespace
+
+tl::unexpected<Error> usageError(const QString &sentence)
+{
+    return failure(ErrorCode::Malformed, sentence);
+}
+
+Result<void> usageCheck(bool isValid, const QString &sentence)
+{
+    return isValid ? Result<void>() : usageError(sentence);
+}
+
+Result<void> checkArguments(const Arguments &arguments, const QString &command, const QStringList &options)
+{
+    return checkTargets(arguments)
+        .and_then([&] { return checkRequiredOptions(arguments, command, options); })
+        .and_then([&] { return checkStdoutUse(arguments); })
+        .and_then([&] { return checkOutputPaths(arguments); });
 }
 
 } // namespace gordian

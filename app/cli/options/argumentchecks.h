@@ -2,18 +2,18 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// Checks combinations of individually valid options. Pure, except for resolving paths.
+// Checks combinations of individually valid arguments. Pure, except for resolving paths; any thread.
 
 #include "cli/options/arguments.h"
 
 namespace gordian {
 
-/// `options`: the names given. Rejects conflicting options, since one would be silently ignored.
-Result<void> checkOptionConflicts(const Arguments &arguments, const QStringList &options);
-/// Two outputs with one path would overwrite each other.
-Result<void> checkOutputPaths(const Arguments &arguments);
+tl::unexpected<Error> usageError(const QString &sentence);
+/// A usage error unless `isValid`.
+Result<void> usageCheck(bool isValid, const QString &sentence);
 
-/// Checks for required targets.
-Result<void> checkTargets(const Arguments &arguments);
+/// Rejects missing operands, options that would be ignored, and outputs that would overwrite an input or each
+/// other. `command` is its name; `options` are the names given.
+Result<void> checkArguments(const Arguments &arguments, const QString &command, const QStringList &options);
 
 } // namespace gordian

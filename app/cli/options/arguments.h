@@ -2,8 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// The parsed command line: command and options, or a usage error. Pure; error messages use the wording of the
-// option's help.
+// The parsed command line: the command, its operands and its options. A value; any thread.
 
 #include "cli/exitcode.h"
 #include "core/node.h"
@@ -103,6 +102,7 @@ struct Arguments {
     QString language; ///< "en", "ru"; empty: the environment's
     bool asScript = false; ///< probes: a script to run manually on the node
     QString cause; ///< explain only this one; empty: all
+    QString runbookDirectory;
     FixVerb fixVerb = FixVerb::List;
     QString fix; ///< its id; empty: the first that is offered
     QString yes; ///< hash of the plan to apply
@@ -129,10 +129,18 @@ struct Arguments {
     bool quiet = false;
 
     bool hasJson() const { return outputs.jsonToStandardOutput || !outputs.json.isEmpty(); }
+    bool namesNodes() const
+    {
+        return !targets.isEmpty() || local || demo || !inventoryFiles.isEmpty() || !cluster.isEmpty();
+    }
+    /// The targets are files.
+    bool readsFiles() const
+    {
+        return command == Command::Report || command == Command::Triage || command == Command::Explain
+            || command == Command::Compare;
+    }
 };
 
-/// `words` excludes the binary name.
-Result<Arguments> parseArguments(const QStringList &given);
 /// SSH settings for the given nodes.
 SshSettings sshSettings(const Arguments &arguments);
 /// The shell command `gordianctl fix VERB` for this fix, with the same nodes and connection options.

@@ -1,397 +1,456 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
+
 #include "cli/options/commandreference.h"
 
+#include "assistant/modelsettings.h"
 #include "cli/clitext.h"
-#include "cli/options/optionscope.h"
+#include "cli/options/argumentchecks.h"
+
+#include <QRegularExpression>
 
 namespace gordian {
 
+using namespace Qt::StringLiterals;
+
 namespace {
 
-QVector<CommandEntry> maintenanceCommands()
+/// `usage`: the name, then two spaces and the operands. `examples`: one per line.
+CommandEntry command(Command kind, const QString &usage, const QString &summary, const QString &examples = {},
+                     FixVerb verb = FixVerb::List)
+{
+    return {kind,
+            usage.section(u"  "_s, 0, 0),
+            usage.section(u"  "_s, 1),
+            summary,
+            examples.split(u'\n', Qt::SkipEmptyParts),
+            verb};
+}
+
+QVector<CommandEntry> diagnosisCommands()
 {
     return {
-        {Command::Diagnose,
-         QStringLiteral("preflight"),
-         QStringLiteral("NODE..."),
-         CliText::tr("Check an upgrade, a reboot or certificate expiry in advance"),
-         {QStringLiteral("preflight --cluster prod --upgrade 1.35"),
-          QStringLiteral("preflight admin@cp1 admin@w1 --reboot w1"),
-          QStringLiteral("preflight --cluster prod --certificates --ical expiry.ics")}},
-        {Command::Fix,
-         QStringLiteral("recover"),
-         QStringLiteral("[NAME NODE...]"),
-         CliText::tr("Back up or recover etcd and the control plane"),
-         {QStringLiteral("recover"), QStringLiteral("recover etcd-quorum --cluster prod --dry-run"),
-          QStringLiteral("recover etcd-snapshot admin@cp1 --set download=etcd.db")}},
-        {Command::Compare,
-         QStringLiteral("compare"),
-         QStringLiteral("BEFORE AFTER"),
-         CliText::tr("Show what changed between two saved checks"),
-         {QStringLiteral("compare before.gordian after.gordian")}},
+        command(Command::Diagnose, u"diagnose  NODE..."_s,
+                CliText::tr("Connect to nodes, collect evidence and find the root cause"),
+                u"diagnose admin@cp1 admin@w1:2222\ndiagnose --cluster prod\n"
+                "diagnose ssh -p 2222 -J bastion admin@cp1\n"
+                "diagnose --inventory hosts.ini --html report.html\ndiagnose --demo"_s),
+        command(Command::Diagnose, u"network  NODE..."_s,
+                CliText::tr("Diagnose nodes and test pod traffic, Services and DNS"),
+                u"network --cluster prod"_s),
+        command(Command::Diagnose, u"preflight  NODE..."_s,
+                CliText::tr("Check an upgrade, a reboot or certificate expiry in advance"),
+                u"preflight --cluster prod --upgrade 1.35\npreflight admin@cp1 admin@w1 --reboot w1\n"
+                "preflight --cluster prod --certificates --ical expiry.ics"_s),
+        command(Command::Fix, u"recover  [NAME NODE...]"_s,
+                CliText::tr("Back up or recover etcd and the control plane"),
+                u"recover\nrecover etcd-quorum --cluster prod --dry-run\n"
+                "recover etcd-snapshot admin@cp1 --set download=etcd.db"_s,
+                FixVerb::Apply),
+        command(Command::Compare, u"compare  BEFORE AFTER"_s,
+                CliText::tr("Show what changed between two saved checks"),
+                u"compare before.gordian after.gordian"_s),
+        command(Command::Mcp, u"mcp  [NODE...]"_s,
+                CliText::tr("Serve read-only tools to an AI assistant over MCP"),
+                u"mcp --cluster prod\nmcp --from outage.gordian"_s),
+        command(Command::SecondOpinion, u"second-opinion  NODE..."_s,
+                CliText::tr("Ask your own language model about a diagnosis"),
+                u"second-opinion admin@cp1 --endpoint URL --model NAME --save"_s),
+        command(
+            Command::Triage, u"triage  [CASE] [FILE...]"_s,
+            CliText::tr("Diagnose logs, command output or support bundles; reads standard input by default"),
+            u"triage kubelet.log --case outage.gordian\n"
+            "triage outage.gordian output.txt --case outage.gordian\n"
+            "triage --json support-bundle.tar.gz\ntriage transcripts/"_s),
     };
 }
 
-QVector<OptionEntry> maintenanceOptions()
+QVector<CommandEntry> otherCommands()
 {
     return {
-        {QStringLiteral("--upgrade"), QStringLiteral("VERSION"),
-         CliText::tr("Check an upgrade to this Kubernetes version")},
-        {QStringLiteral("--reboot"), QStringLiteral("NODE"),
-         CliText::tr("Check a reboot of this node, or of all nodes in turn (all)")},
-        {QStringLiteral("--set"), QStringLiteral("NAME=VALUE"), CliText::tr("Set an option of the recovery")},
-        {QStringLiteral("--dry-run"), {}, CliText::tr("Show the plan and change nothing")},
-        {QStringLiteral("--show-script"),
-         {},
-         CliText::tr("Also show the shell functions that the steps call")},
-        {QStringLiteral("--confirm"), QStringLiteral("NAME"),
-         CliText::tr("Pass the point of no return of the recovery with this name")},
-        {QStringLiteral("--certificates"), {}, CliText::tr("List certificate expiry dates")},
-        {QStringLiteral("--ical"), QStringLiteral("FILE"),
-         CliText::tr("Write certificate expiry dates as iCalendar")},
+        command(Command::Fix, u"fix  COMMAND"_s, CliText::tr("Preview, apply and roll back fixes")),
+        command(Command::Clusters, u"clusters  COMMAND"_s, CliText::tr("Manage saved clusters")),
+        command(Command::Report, u"report  CASE"_s,
+                CliText::tr("Diagnose a saved case again and export a report"),
+                u"report outage.gordian --html report.html --anonymize"_s),
+        command(Command::Explain, u"explain  CASE|FILE..."_s,
+                CliText::tr("Show the evidence for and against each cause"),
+                u"explain outage.gordian --cause swap-enabled"_s),
+        command(Command::Causes, u"causes  [ID|TEXT]"_s,
+                CliText::tr("List the known causes, search them by error message, or show a runbook"),
+                u"causes \"cni plugin not initialized\"\ncauses swap-enabled\ncauses --runbooks runbooks/"_s),
+        command(Command::Discover, u"discover  NODE"_s, CliText::tr("List the other nodes of a cluster"),
+                u"discover admin@cp1"_s),
+        command(Command::Nodes, u"nodes  [NODE...]"_s,
+                CliText::tr("Show how an inventory is parsed, without connecting"),
+                u"nodes --inventory hosts.ini --json"_s),
+        command(Command::Probes, u"probes"_s,
+                CliText::tr("Print the commands that a diagnosis runs on a node"),
+                u"probes\nprobes --script > collect.sh"_s),
+        command(Command::Packs, u"packs"_s, CliText::tr("List and validate the knowledge packs"),
+                u"packs --pack ./my-pack"_s),
+        command(Command::Completion, u"completion  bash|zsh"_s,
+                CliText::tr("Print a shell completion script"),
+                u"completion bash >> ~/.bash_completion\ncompletion zsh > \"${fpath[1]}/_gordianctl\""_s),
+        command(Command::Version, u"version"_s,
+                CliText::tr("Print the versions of Gordian and its libraries"), u"version"_s),
     };
 }
 
-QVector<CommandEntry> assistantCommands()
-{
-    return {{Command::Mcp,
-             QStringLiteral("mcp"),
-             QStringLiteral("[NODE...]"),
-             CliText::tr("Serve read-only tools to an AI assistant over MCP"),
-             {QStringLiteral("mcp --cluster prod"), QStringLiteral("mcp --from outage.gordian")}},
-            {Command::SecondOpinion,
-             QStringLiteral("second-opinion"),
-             QStringLiteral("NODE..."),
-             CliText::tr("Ask your own language model about a diagnosis"),
-             {QStringLiteral("second-opinion admin@cp1 --endpoint URL --model NAME --save")}}};
-}
-
-QVector<OptionEntry> assistantOptions()
+QVector<CommandEntry> subcommands()
 {
     return {
-        {QStringLiteral("--from"), QStringLiteral("FILE"),
-         CliText::tr("Use a saved case or a log instead of nodes")},
-        {QStringLiteral("--endpoint"), QStringLiteral("URL"), CliText::tr("OpenAI-compatible base URL")},
-        {QStringLiteral("--model"), QStringLiteral("NAME"), CliText::tr("Model name")},
-        {QStringLiteral("--api-key-fd"), QStringLiteral("N"),
-         CliText::tr("Read the API key from this descriptor")},
-        {QStringLiteral("--save"), {}, CliText::tr("Save these settings, and the key in the keyring")},
-        {QStringLiteral("--question"), QStringLiteral("TEXT"),
-         CliText::tr("Tell the model what you observe")},
-        {QStringLiteral("--max-tool-calls"), QStringLiteral("N"),
-         CliText::tr("Limit the tool calls (default: 20)")},
-        {QStringLiteral("--timeout"), QStringLiteral("N"),
-         CliText::tr("Time limit in seconds (default: 300)")},
-        {QStringLiteral("--real-names"), {}, CliText::tr("Do not anonymize what is sent")},
-        {QStringLiteral("--share-application-data"),
-         {},
-         CliText::tr("Let the model read application logs and ConfigMaps")},
-        {QStringLiteral("--show-request"), {}, CliText::tr("Print the request and send nothing")},
-        {QStringLiteral("--send"), {}, CliText::tr("Send without confirmation")},
-        {QStringLiteral("--audit-log"), QStringLiteral("FILE"),
-         CliText::tr("Append tool calls to this file")},
-        {QStringLiteral("--brief"), QStringLiteral("FILE"), CliText::tr("Write a brief for an AI assistant")},
+        command(Command::Fix, u"fix list  NODE..."_s, CliText::tr("List the available fixes and their risks"),
+                u"fix list admin@w1"_s, FixVerb::List),
+        command(Command::Fix, u"fix plan  NODE..."_s,
+                CliText::tr("Show every command and diff of a fix, without changing anything"),
+                u"fix plan admin@w1 --fix swap-off"_s, FixVerb::Plan),
+        command(Command::Fix, u"fix apply  NODE... --fix ID"_s,
+                CliText::tr("Preview a fix, confirm, apply and verify it; roll back on failure"),
+                u"fix apply admin@w1 --fix swap-off\nfix apply admin@w1 --fix swap-off --yes HASH"_s,
+                FixVerb::Apply),
+        command(Command::Fix, u"fix status  [ID]"_s,
+                CliText::tr("List applied fixes, or show the log of one"), u"fix status --json"_s,
+                FixVerb::Status),
+        command(Command::Fix, u"fix resume  ID"_s, CliText::tr("Continue an interrupted fix"),
+                u"fix resume ID"_s, FixVerb::Resume),
+        command(Command::Fix, u"fix rollback  ID"_s, CliText::tr("Roll back a fix"), u"fix rollback ID"_s,
+                FixVerb::Rollback),
+        command(Command::Fix, u"fix abandon  ID"_s,
+                CliText::tr("Abandon an interrupted fix without rolling it back"), u"fix abandon ID"_s,
+                FixVerb::Abandon),
+        command(Command::Fix, u"fix adopt  NODE..."_s,
+                CliText::tr("Take over fixes that were started from another workstation"),
+                u"fix adopt admin@w1"_s, FixVerb::Adopt),
+        command(Command::Clusters, u"clusters list"_s,
+                CliText::tr("List saved clusters with their last result, worst first"), u"clusters list"_s),
+        command(Command::ClustersAdd, u"clusters add  NAME NODE..."_s,
+                CliText::tr("Save a cluster's nodes and SSH settings, without connecting"),
+                u"clusters add prod admin@cp1 admin@w1 --jump bastion\n"
+                "clusters add staging --inventory hosts.ini"_s),
+        command(Command::ClustersHistory, u"clusters history  NAME"_s,
+                CliText::tr("Show past checks and what changed, newest first"), u"clusters history prod"_s),
+        command(Command::ClustersRemove, u"clusters remove  NAME"_s,
+                CliText::tr("Remove a saved cluster and its history"), u"clusters remove prod"_s),
     };
 }
 
-QVector<CommandEntry> topLevelCommands()
+template <typename T> OptionSetter assign(T &target, T constant)
 {
+    return [&target, constant](const QString &) {
+        target = constant;
+        return Result<void>();
+    };
+}
+
+/// A switch sets a bool, a list collects every value, and a string keeps the last.
+template <typename T> OptionSetter into(T &target)
+{
+    return [&target](const QString &value) {
+        if constexpr (std::is_same_v<T, bool>) {
+            target = true;
+        } else if constexpr (std::is_same_v<T, QStringList>) {
+            target.append(value);
+        } else {
+            target = value;
+        }
+        return Result<void>();
+    };
+}
+
+/// `usage`: the name, then the value. `commands` and `excludes` are separated by commas.
+OptionEntry option(const QString &usage, const QString &commands, const OptionSetter &set,
+                   const QString &summary, const QString &excludes = {})
+{
+    return {usage.section(u' ', 0, 0),
+            usage.section(u' ', 1),
+            commands.split(u','),
+            set,
+            summary,
+            excludes.split(u',', Qt::SkipEmptyParts)};
+}
+
+OptionEntry descriptorOption(const QString &name, const QString &commands, std::optional<int> &target,
+                             const QString &summary)
+{
+    const auto set = [&target, name](const QString &value) {
+        bool isNumber = false;
+        target = value.toInt(&isNumber);
+        return usageCheck(
+            isNumber && target >= 0,
+            CliText::tr("%1 expects an open file descriptor number, got \"%2\"").arg(name, value));
+    };
+    return option(name + u" N"_s, commands, set, summary);
+}
+
+OptionSetter limit(std::optional<int> &target, int lowest)
+{
+    return [&target, lowest](const QString &value) {
+        constexpr int kHighest = ModelSettings::kHighestLimit;
+        bool isNumber = false;
+        target = value.toInt(&isNumber);
+        return usageCheck(
+            isNumber && target >= lowest && target <= kHighest,
+            CliText::tr("expected a number from %1 to %2, got %3").arg(lowest).arg(kHighest).arg(value));
+    };
+}
+
+QVector<OptionEntry> marked(bool OptionEntry::*mark, QVector<OptionEntry> options)
+{
+    for (OptionEntry &each : options) {
+        each.*mark = true;
+    }
+    return options;
+}
+
+/// The commands that options have in common.
+struct Scopes {
+    QString checks = u"diagnose,network,preflight"_s;
+    QString demo = u"diagnose,network,discover,mcp,second-opinion,fix list,fix plan,fix apply,fix adopt"_s;
+    QString nodes = demo + u",preflight,recover"_s;
+    QString login = nodes + u",fix resume,fix rollback"_s;
+    QString sudo = login + u",clusters add"_s;
+    QString route = sudo + u",nodes"_s;
+    QString fixes = u"recover,fix list,fix plan,fix apply,fix resume,fix rollback,fix adopt"_s;
+    QString diagnoses = checks + u",triage,report,second-opinion"_s;
+    QString reports = diagnoses + u",compare,recover,fix apply,fix status,fix resume,fix rollback"_s;
+    QString all = route + u","_s + reports
+        + u",explain,causes,probes,packs,fix abandon,clusters list,clusters history,clusters remove"_s;
+};
+
+QVector<OptionEntry> maintenanceOptions(Arguments &a)
+{
+    const auto upgrade = [&a](const QString &value) {
+        a.change = {kUpgrade, value.mid(value.startsWith(u'v') ? 1 : 0)};
+        return usageCheck(a.change.isValid(),
+                          CliText::tr("--upgrade expects a Kubernetes version such as 1.35 or 1.35.2"));
+    };
+    const auto reboot = [&a](const QString &value) {
+        const QString node = value.section(u'@', -1);
+        a.change = {kReboot, {}};
+        a.changeTarget = value == u"all" ? QString() : node;
+        return usageCheck(!node.isEmpty(), CliText::tr("--reboot expects the name of a node, or all"));
+    };
+    const auto set = [&a](const QString &value) {
+        a.recoveryOptions.insert(value.section(u'=', 0, 0), value.section(u'=', 1));
+        return usageCheck(value.indexOf(u'=') > 0,
+                          CliText::tr("--set expects NAME=VALUE; see gordianctl recover"));
+    };
+    return marked(&OptionEntry::isForConnecting,
+                  {option(u"--set NAME=VALUE"_s, u"recover"_s, set,
+                          CliText::tr("Set an option of the recovery"))})
+        + QVector{
+            option(u"--upgrade VERSION"_s, u"preflight"_s, upgrade,
+                   CliText::tr("Check an upgrade to this Kubernetes version")),
+            option(u"--reboot NODE"_s, u"preflight"_s, reboot,
+                   CliText::tr("Check a reboot of this node, or of all nodes in turn (all)")),
+            option(u"--certificates"_s, u"preflight"_s, assign(a.change, {kExpiry, {}}),
+                   CliText::tr("List certificate expiry dates")),
+            option(u"--dry-run"_s, u"recover"_s, assign(a.fixVerb, FixVerb::Plan),
+                   CliText::tr("Show the plan and change nothing")),
+            option(u"--show-script"_s, u"recover"_s, into(a.showScript),
+                   CliText::tr("Also show the shell functions that the steps call")),
+            option(u"--confirm NAME"_s, u"recover,fix resume"_s, into(a.confirmation),
+                   CliText::tr("Pass the point of no return of the recovery with this name")),
+            option(
+                u"--fix ID"_s, u"fix plan,fix apply"_s, into(a.fix),
+                CliText::tr(
+                    "The fix to use. fix apply requires it; fix plan otherwise shows the first one offered")),
+            option(u"--yes HASH"_s, u"recover,fix apply"_s, into(a.yes),
+                   CliText::tr("Apply the plan with this hash, as printed by the preview")),
+        };
+}
+
+QVector<OptionEntry> assistantOptions(Arguments &a)
+{
+    const QString opinion = u"second-opinion"_s;
+    const QString both = u"second-opinion,mcp"_s;
     return {
-        {Command::Diagnose,
-         QStringLiteral("diagnose"),
-         QStringLiteral("NODE..."),
-         CliText::tr("Connect to nodes, collect evidence and find the root cause"),
-         {QStringLiteral("diagnose admin@cp1 admin@w1:2222"), QStringLiteral("diagnose --cluster prod"),
-          QStringLiteral("diagnose ssh -p 2222 -J bastion admin@cp1"),
-          QStringLiteral("diagnose --inventory hosts.ini --html report.html"),
-          QStringLiteral("diagnose --demo")}},
-        {Command::Diagnose,
-         QStringLiteral("network"),
-         QStringLiteral("NODE..."),
-         CliText::tr("Diagnose nodes and test pod traffic, Services and DNS"),
-         {QStringLiteral("network --cluster prod")}},
-        {Command::Triage,
-         QStringLiteral("triage"),
-         QStringLiteral("[CASE] [FILE...]"),
-         CliText::tr("Diagnose logs, command output or support bundles; reads standard input by default"),
-         {QStringLiteral("triage kubelet.log --case outage.gordian"),
-          QStringLiteral("triage outage.gordian output.txt --case outage.gordian"),
-          QStringLiteral("triage --json support-bundle.tar.gz"), QStringLiteral("triage transcripts/")}},
-        {Command::Fix,
-         QStringLiteral("fix"),
-         QStringLiteral("COMMAND"),
-         CliText::tr("Preview, apply and roll back fixes"),
-         {}},
-        {Command::Clusters,
-         QStringLiteral("clusters"),
-         QStringLiteral("COMMAND"),
-         CliText::tr("Manage saved clusters"),
-         {}},
-        {Command::Report,
-         QStringLiteral("report"),
-         QStringLiteral("CASE"),
-         CliText::tr("Diagnose a saved case again and export a report"),
-         {QStringLiteral("report outage.gordian --html report.html --anonymize")}},
-        {Command::Explain,
-         QStringLiteral("explain"),
-         QStringLiteral("CASE|FILE..."),
-         CliText::tr("Show the evidence for and against each cause"),
-         {QStringLiteral("explain outage.gordian --cause swap-enabled")}},
-        {Command::Causes,
-         QStringLiteral("causes"),
-         QStringLiteral("[ID|TEXT]"),
-         CliText::tr("List the known causes, search them by error message, or show a runbook"),
-         {QStringLiteral("causes \"cni plugin not initialized\""), QStringLiteral("causes swap-enabled"),
-          QStringLiteral("causes --markdown runbooks/")}},
-        {Command::Discover,
-         QStringLiteral("discover"),
-         QStringLiteral("NODE"),
-         CliText::tr("List the other nodes of a cluster"),
-         {QStringLiteral("discover admin@cp1")}},
-        {Command::Nodes,
-         QStringLiteral("nodes"),
-         QStringLiteral("[NODE...]"),
-         CliText::tr("Show how an inventory is parsed, without connecting"),
-         {QStringLiteral("nodes --inventory hosts.ini --json")}},
-        {Command::Probes,
-         QStringLiteral("probes"),
-         {},
-         CliText::tr("Print the commands that a diagnosis runs on a node"),
-         {QStringLiteral("probes"), QStringLiteral("probes --script > collect.sh")}},
-        {Command::Packs,
-         QStringLiteral("packs"),
-         {},
-         CliText::tr("List and validate the knowledge packs"),
-         {QStringLiteral("packs --pack ./my-pack")}},
-        {Command::Completion,
-         QStringLiteral("completion"),
-         QStringLiteral("bash|zsh"),
-         CliText::tr("Print a shell completion script"),
-         {QStringLiteral("completion bash >> ~/.bash_completion"),
-          QStringLiteral("completion zsh > \"${fpath[1]}/_gordianctl\"")}},
-        {Command::Version,
-         QStringLiteral("version"),
-         {},
-         CliText::tr("Print the versions of Gordian and its libraries"),
-         {QStringLiteral("version")}},
+        option(u"--from FILE"_s, both, into(a.sourceFiles),
+               CliText::tr("Use a saved case or a log instead of nodes")),
+        option(u"--endpoint URL"_s, opinion, into(a.endpoint), CliText::tr("OpenAI-compatible base URL")),
+        option(u"--model NAME"_s, opinion, into(a.model), CliText::tr("Model name")),
+        descriptorOption(u"--api-key-fd"_s, opinion, a.apiKeyFd,
+                         CliText::tr("Read the API key from this descriptor")),
+        option(u"--save"_s, opinion, into(a.savesModel),
+               CliText::tr("Save these settings, and the key in the keyring")),
+        option(u"--question TEXT"_s, opinion, into(a.question),
+               CliText::tr("Tell the model what you observe")),
+        option(u"--max-tool-calls N"_s, opinion, limit(a.maxToolCalls, 0),
+               CliText::tr("Limit the tool calls (default: 20)")),
+        option(u"--timeout N"_s, opinion, limit(a.timeoutSeconds, 1),
+               CliText::tr("Time limit in seconds (default: 300)")),
+        option(u"--real-names"_s, opinion, into(a.sendsRealNames),
+               CliText::tr("Do not anonymize what is sent")),
+        option(u"--share-application-data"_s, both, into(a.sharesApplicationData),
+               CliText::tr("Let the model read application logs and ConfigMaps")),
+        option(u"--show-request"_s, opinion, into(a.showsRequest),
+               CliText::tr("Print the request and send nothing")),
+        option(u"--send"_s, opinion, into(a.sendsWithoutPrompt), CliText::tr("Send without confirmation")),
+        option(u"--audit-log FILE"_s, both, into(a.auditLog), CliText::tr("Append tool calls to this file")),
     };
 }
 
-QVector<CommandEntry> fixCommands()
+Result<void> addJumps(QVector<Endpoint> &jumps, const QString &hops)
 {
-    return {
-        {Command::Fix,
-         QStringLiteral("fix list"),
-         QStringLiteral("NODE..."),
-         CliText::tr("List the available fixes and their risks"),
-         {QStringLiteral("fix list admin@w1")}},
-        {Command::Fix,
-         QStringLiteral("fix plan"),
-         QStringLiteral("NODE..."),
-         CliText::tr("Show every command and diff of a fix, without changing anything"),
-         {QStringLiteral("fix plan admin@w1 --fix swap-off")}},
-        {Command::Fix,
-         QStringLiteral("fix apply"),
-         QStringLiteral("NODE... --fix ID"),
-         CliText::tr("Preview a fix, confirm, apply and verify it; roll back on failure"),
-         {QStringLiteral("fix apply admin@w1 --fix swap-off"),
-          QStringLiteral("fix apply admin@w1 --fix swap-off --yes HASH")}},
-        {Command::Fix,
-         QStringLiteral("fix status"),
-         QStringLiteral("[ID]"),
-         CliText::tr("List applied fixes, or show the log of one"),
-         {QStringLiteral("fix status --json -")}},
-        {Command::Fix,
-         QStringLiteral("fix resume"),
-         QStringLiteral("ID"),
-         CliText::tr("Continue an interrupted fix"),
-         {QStringLiteral("fix resume ID")}},
-        {Command::Fix,
-         QStringLiteral("fix rollback"),
-         QStringLiteral("ID"),
-         CliText::tr("Roll back a fix"),
-         {QStringLiteral("fix rollback ID")}},
-        {Command::Fix,
-         QStringLiteral("fix abandon"),
-         QStringLiteral("ID"),
-         CliText::tr("Abandon an interrupted fix without rolling it back"),
-         {QStringLiteral("fix abandon ID")}},
-        {Command::Fix,
-         QStringLiteral("fix adopt"),
-         QStringLiteral("NODE..."),
-         CliText::tr("Take over fixes that were started from another workstation"),
-         {QStringLiteral("fix adopt admin@w1")}},
-    };
-}
-
-QVector<CommandEntry> clustersCommands()
-{
-    return {
-        {Command::Clusters,
-         QStringLiteral("clusters list"),
-         {},
-         CliText::tr("List saved clusters with their last result, worst first"),
-         {QStringLiteral("clusters list")}},
-        {Command::ClustersAdd,
-         QStringLiteral("clusters add"),
-         QStringLiteral("NAME NODE..."),
-         CliText::tr("Save a cluster's nodes and SSH settings, without connecting"),
-         {QStringLiteral("clusters add prod admin@cp1 admin@w1 --jump bastion"),
-          QStringLiteral("clusters add staging --inventory hosts.ini")}},
-        {Command::ClustersHistory,
-         QStringLiteral("clusters history"),
-         QStringLiteral("NAME"),
-         CliText::tr("Show past checks and what changed, newest first"),
-         {QStringLiteral("clusters history prod")}},
-        {Command::ClustersRemove,
-         QStringLiteral("clusters remove"),
-         QStringLiteral("NAME"),
-         CliText::tr("Remove a saved cluster and its history"),
-         {QStringLiteral("clusters remove prod")}},
-    };
-}
-
-QVector<OptionEntry> connectionOptions()
-{
-    return {
-        {QStringLiteral("--cluster"), QStringLiteral("NAME"),
-         CliText::tr("Use the nodes of a saved cluster and record the check")},
-        {QStringLiteral("--inventory"), QStringLiteral("FILE"),
-         CliText::tr(
-             "Read nodes from an Ansible inventory, kubeconfig, SSH config or host list (repeatable)")},
-        {QStringLiteral("--local"), {}, CliText::tr("Use this machine as the node")},
-        {QStringLiteral("--demo"), {}, CliText::tr("Use the built-in demo node")},
-        {QStringLiteral("--demo-healthy"),
-         {},
-         CliText::tr("Use the built-in recording of a healthy cluster")},
-        {QStringLiteral("--identity"), QStringLiteral("FILE"),
-         CliText::tr("Private key to try first (repeatable)")},
-        {QStringLiteral("--jump"), QStringLiteral("HOST[,HOST]"), CliText::tr("Jump hosts, in order")},
-        {QStringLiteral("--ssh-config"), QStringLiteral("FILE"),
-         CliText::tr("SSH config, or none (default: ~/.ssh/config)")},
-        {QStringLiteral("--allow-command"), QStringLiteral("TEXT"),
-         CliText::tr("Run exactly this ProxyCommand without confirmation")},
-        {QStringLiteral("--known-hosts"), QStringLiteral("FILE"),
-         CliText::tr("Trusted host keys (default: ~/.ssh/known_hosts)")},
-        {QStringLiteral("--password-fd"), QStringLiteral("N"),
-         CliText::tr("Read the SSH password from this file descriptor")},
-        {QStringLiteral("--jump-password-fd"), QStringLiteral("N"),
-         CliText::tr("Read the jump host passwords, one per line")},
-        {QStringLiteral("--sudo"), {}, CliText::tr("Use passwordless sudo where available (default)")},
-        {QStringLiteral("--ask-sudo"), {}, CliText::tr("Prompt for the sudo password if needed")},
-        {QStringLiteral("--sudo-password-fd"), QStringLiteral("N"),
-         CliText::tr("Read the sudo password from this file descriptor")},
-        {QStringLiteral("--no-sudo"), {}, CliText::tr("Do not use sudo")},
-        {QStringLiteral("--no-network-tests"),
-         {},
-         CliText::tr("Do not send test packets from existing pods")},
-        {QStringLiteral("--connect-timeout"), QStringLiteral("N"),
-         CliText::tr("Connection timeout in seconds (default: 8); raise it for a slow node")},
-    };
-}
-
-QVector<OptionEntry> otherOptions()
-{
-    return {
-        {QStringLiteral("--fix"), QStringLiteral("ID"),
-         CliText::tr(
-             "The fix to use. fix apply requires it; fix plan otherwise shows the first one offered")},
-        {QStringLiteral("--yes"), QStringLiteral("HASH"),
-         CliText::tr("Apply the plan with this hash, as printed by the preview")},
-        {QStringLiteral("--cause"), QStringLiteral("ID"), CliText::tr("Explain only this cause")},
-        {QStringLiteral("--script"),
-         {},
-         CliText::tr("Print a script to run on a node manually; triage reads its output")},
-        {QStringLiteral("--case"), QStringLiteral("FILE"),
-         CliText::tr("Save the case to this file, replacing any case in it")},
-        {QStringLiteral("--html"), QStringLiteral("FILE"), CliText::tr("Write HTML; - is standard output")},
-        {QStringLiteral("--json"), QStringLiteral("FILE"),
-         CliText::tr("Write JSON; - is standard output. triage, nodes and compare take no FILE")},
-        {QStringLiteral("--markdown"), QStringLiteral("FILE"),
-         CliText::tr("Write Markdown; - is standard output. causes takes a directory")},
-        {QStringLiteral("--pdf"), QStringLiteral("FILE"), CliText::tr("Write PDF")},
-        {QStringLiteral("--appendix"),
-         {},
-         CliText::tr("Include all findings, the timeline and the commands run")},
-        {QStringLiteral("--embed-case"),
-         {},
-         CliText::tr("Include the raw data in HTML and JSON, so that Gordian can reopen them")},
-        {QStringLiteral("--anonymize"),
-         {},
-         CliText::tr("Replace names, IP addresses and accounts in reports")},
-        {QStringLiteral("--fail-on"), QStringLiteral("warn|fail"),
-         CliText::tr("Minimum severity that results in exit code 3")},
-        {QStringLiteral("--lang"), QStringLiteral("en|ru"), CliText::tr("Output language")},
-        {QStringLiteral("--pack"), QStringLiteral("DIRECTORY"),
-         CliText::tr("Load additional knowledge packs (repeatable)")},
-        {QStringLiteral("--approve-pack"), QStringLiteral("HASH"),
-         CliText::tr("Approve a knowledge pack's commands; gordianctl packs prints the hash")},
-        {QStringLiteral("--quiet"), {}, CliText::tr("Hide progress (also -q)")},
-        {QStringLiteral("--log"), QStringLiteral("FILE"), CliText::tr("Write a debug log")},
-    };
-}
-
-/// Scripts pass one set of options to several commands, so more are accepted than help lists.
-bool hasEffect(const QString &option, const CommandEntry &entry)
-{
-    static const struct {
-        QString options;
-        QString commands; ///< "plan" is `fix plan`
-    } limits[] = {
-        {QStringLiteral("--upgrade --reboot --certificates"), QStringLiteral("preflight")},
-        {QStringLiteral("--demo --demo-healthy"),
-         QStringLiteral("diagnose network mcp second-opinion discover fix list plan apply adopt")},
-        {QStringLiteral("--fail-on"), QStringLiteral("diagnose network preflight triage report explain")},
-        {QStringLiteral("--quiet"),
-         QStringLiteral("diagnose network preflight recover discover fix apply resume rollback")},
-        {QStringLiteral("--fix"), QStringLiteral("fix plan apply")},
-        {QStringLiteral("--yes"), QStringLiteral("fix apply recover")},
-        {QStringLiteral("--set --dry-run --show-script"), QStringLiteral("recover")},
-        {QStringLiteral("--confirm"), QStringLiteral("fix resume recover")},
-        {QStringLiteral("--inventory --cluster --local"),
-         QStringLiteral("diagnose network preflight recover discover mcp second-opinion nodes clusters add "
-                        "fix list plan apply adopt")},
-        {QStringLiteral("--html --markdown --pdf --appendix --embed-case"),
-         QStringLiteral("diagnose network preflight recover triage report compare second-opinion causes fix "
-                        "apply resume "
-                        "rollback status")},
-    };
-    const QString verb = entry.name.section(u' ', -1);
-    for (const auto &limit : limits) {
-        if (limit.options.split(u' ').contains(option)) {
-            return limit.commands.split(u' ').contains(verb);
+    for (const QString &hop : hops.split(u',', Qt::SkipEmptyParts)) {
+        jumps.append(parseEndpoint(hop));
+        if (jumps.last().host.isEmpty()) {
+            // The part before the @ may hold a password.
+            return usageError(
+                CliText::tr("--jump expects a comma-separated list of [user@]host[:port], got \"%1\"")
+                    .arg(hop.section(u'@', -1)));
         }
     }
-    // These two work on the local journal.
-    const QVector<Command> commands = commandsAccepting(option);
-    return commands.isEmpty()
-        || (verb == u"status" ? commands.contains(Command::Report) : verb != u"abandon");
+    return {};
+}
+
+QVector<OptionEntry> connectionOptions(Arguments &a, const Scopes &in)
+{
+    const auto timeout = [&a](const QString &value) {
+        a.connectSeconds = value.toInt();
+        return usageCheck(
+            a.connectSeconds > 0,
+            CliText::tr("--connect-timeout expects a number of seconds, got \"%1\"").arg(value));
+    };
+    return {
+        option(u"--inventory FILE"_s, in.nodes + u",nodes,clusters add"_s, into(a.inventoryFiles),
+               CliText::tr(
+                   "Read nodes from an Ansible inventory, kubeconfig, SSH config or host list (repeatable)")),
+        option(u"--local"_s, in.nodes, into(a.local), CliText::tr("Use this machine as the node")),
+        option(u"--cluster NAME"_s, in.nodes, into(a.cluster),
+               CliText::tr("Use the nodes of a saved cluster and record the check"),
+               u"--inventory,--local"_s),
+        option(u"--identity FILE"_s, in.route, into(a.identityFiles),
+               CliText::tr("Private key to try first (repeatable)")),
+        option(u"--jump HOST[,HOST]"_s, in.route, std::bind_front(addJumps, std::ref(a.jumps)),
+               CliText::tr("Jump hosts, in order")),
+        option(u"--ssh-config FILE"_s, in.route, into(a.sshConfigFile),
+               CliText::tr("SSH config, or none (default: ~/.ssh/config)")),
+        option(u"--allow-command TEXT"_s, in.login, into(a.allowedCommands),
+               CliText::tr("Run exactly this ProxyCommand without confirmation")),
+        option(u"--known-hosts FILE"_s, in.login, into(a.knownHostsFile),
+               CliText::tr("Trusted host keys (default: ~/.ssh/known_hosts)")),
+        descriptorOption(u"--password-fd"_s, in.login, a.passwordFd,
+                         CliText::tr("Read the SSH password from this file descriptor")),
+        descriptorOption(u"--jump-password-fd"_s, in.login, a.jumpPasswordFd,
+                         CliText::tr("Read the jump host passwords, one per line")),
+        // The last of --sudo, --ask-sudo and --no-sudo wins, so one set in a script can be overridden.
+        option(u"--sudo"_s, in.sudo, assign(a.sudo, SudoMode::IfPasswordless),
+               CliText::tr("Use passwordless sudo where available (default)")),
+        option(u"--ask-sudo"_s, in.sudo, assign(a.sudo, SudoMode::Ask),
+               CliText::tr("Prompt for the sudo password if needed")),
+        descriptorOption(u"--sudo-password-fd"_s, in.login, a.sudoPasswordFd,
+                         CliText::tr("Read the sudo password from this file descriptor")),
+        option(u"--no-sudo"_s, in.sudo, assign(a.sudo, SudoMode::Never), CliText::tr("Do not use sudo"),
+               u"--sudo-password-fd"_s),
+        option(u"--connect-timeout N"_s, in.login, timeout,
+               CliText::tr("Connection timeout in seconds (default: 8); raise it for a slow node")),
+    };
+}
+
+QVector<OptionEntry> collectionOptions(Arguments &a, const Scopes &in)
+{
+    const QString realNodes = u"--cluster,--local,--inventory,--identity,--jump,--ssh-config,--known-hosts,"
+                              "--password-fd,--jump-password-fd,--sudo-password-fd"_s;
+    const auto healthy = [&a](const QString &) {
+        a.demo = a.healthyDemo = true;
+        return Result<void>();
+    };
+    return marked(&OptionEntry::isForConnecting,
+                  {option(u"--demo"_s, in.demo, into(a.demo), CliText::tr("Use the built-in demo node"),
+                          realNodes)})
+        + QVector{
+            option(u"--demo-healthy"_s, u"diagnose,network"_s, healthy,
+                   CliText::tr("Use the built-in recording of a healthy cluster"), realNodes + u",--demo"_s),
+            option(u"--no-network-tests"_s, in.checks + u",mcp,second-opinion,"_s + in.fixes,
+                   assign(a.networkTests, false), CliText::tr("Do not send test packets from existing pods")),
+            option(u"--script"_s, u"probes"_s, into(a.asScript),
+                   CliText::tr("Print a script to run on a node manually; triage reads its output")),
+        };
+}
+
+QVector<OptionEntry> outputOptions(Arguments &a, const Scopes &in)
+{
+    Outputs &out = a.outputs;
+    const auto json = [&out](const QString &file) {
+        out.jsonToStandardOutput = Outputs::isStandardOutput(file);
+        out.json = out.jsonToStandardOutput ? QString() : file;
+        return Result<void>();
+    };
+    return {
+        option(u"--cause ID"_s, u"explain"_s, into(a.cause), CliText::tr("Explain only this cause")),
+        option(u"--runbooks DIRECTORY"_s, u"causes"_s, into(a.runbookDirectory),
+               CliText::tr("Write the runbook of every cause to this directory")),
+        option(u"--case FILE"_s, in.diagnoses + u",discover,fix status,"_s + in.fixes, into(out.caseFile),
+               CliText::tr("Save the case to this file, replacing any case in it")),
+        option(u"--html FILE"_s, in.reports, into(out.html), CliText::tr("Write HTML; - is standard output")),
+        option(u"--json [=FILE]"_s, in.reports + u",nodes,"_s + in.fixes, json,
+               CliText::tr("Print JSON, or write it to FILE")),
+        option(u"--markdown FILE"_s, in.reports + u",causes"_s, into(out.markdown),
+               CliText::tr("Write Markdown; - is standard output"), u"--runbooks"_s),
+        option(u"--pdf FILE"_s, in.reports, into(out.pdf), CliText::tr("Write PDF")),
+        option(u"--ical FILE"_s, in.checks + u",report"_s, into(out.calendar),
+               CliText::tr("Write certificate expiry dates as iCalendar")),
+        option(u"--brief FILE"_s, in.diagnoses, into(out.brief),
+               CliText::tr("Write a brief for an AI assistant")),
+        option(u"--appendix"_s, in.reports, into(out.appendix),
+               CliText::tr("Include all findings, the timeline and the commands run")),
+        option(u"--embed-case"_s, in.reports, into(out.embedCase),
+               CliText::tr("Include the raw data in HTML and JSON, so that Gordian can reopen them")),
+        option(u"--anonymize"_s, in.diagnoses, into(out.anonymize),
+               CliText::tr("Replace names, IP addresses and accounts in reports")),
+    };
+}
+
+QVector<OptionEntry> packOptions(Arguments &a, const Scopes &in)
+{
+    return marked(&OptionEntry::isCommon,
+                  {option(u"--pack DIRECTORY"_s, in.all, into(a.packDirectories),
+                          CliText::tr("Load additional knowledge packs (repeatable)"))})
+        << option(u"--approve-pack HASH"_s, in.login + u",packs,probes"_s, into(a.approvedPacks),
+                  CliText::tr("Approve a knowledge pack's commands; gordianctl packs prints the hash"));
+}
+
+QVector<OptionEntry> commonOptions(Arguments &a, const Scopes &in)
+{
+    const auto failOn = [&a](const QString &value) {
+        a.failOn = value == u"warn" ? FailOn::Warn : FailOn::Fail;
+        return usageCheck(value == u"warn" || value == u"fail",
+                          CliText::tr("--fail-on expects warn or fail, got \"%1\"").arg(value));
+    };
+    const auto language = [&a](const QString &value) {
+        static const QRegularExpression code(u"^[a-z]{2}$"_s);
+        a.language = value;
+        return usageCheck(
+            code.match(value).hasMatch(),
+            CliText::tr("--lang expects a two-letter language code such as en, got \"%1\"").arg(value));
+    };
+    return {
+        option(u"--fail-on warn|fail"_s, in.checks + u",triage,report,explain"_s, failOn,
+               CliText::tr("Minimum severity that results in exit code 3")),
+        option(u"--lang en|ru"_s, in.all, language, CliText::tr("Output language")),
+        option(u"-q,--quiet"_s, in.checks + u",recover,discover,fix apply,fix resume,fix rollback"_s,
+               into(a.quiet), CliText::tr("Hide progress (also -q)")),
+        option(u"--log FILE"_s, in.all, into(a.logFile), CliText::tr("Write a debug log")),
+    };
 }
 
 } // namespace
 
-QVector<CommandEntry> subcommandsOf(const QString &parent)
+QVector<CommandEntry> commandEntries()
 {
-    const QVector<CommandEntry> top = topLevelCommands();
-    return parent.isEmpty()     ? top.first(2) + maintenanceCommands() + assistantCommands() + top.mid(2)
-        : parent == u"fix"      ? fixCommands()
-        : parent == u"clusters" ? clustersCommands()
-                                : QVector<CommandEntry>();
+    return diagnosisCommands() + otherCommands() + subcommands();
 }
 
-QVector<OptionEntry> optionsOfCommand(const CommandEntry &entry)
+QVector<OptionEntry> optionEntries(Arguments &arguments)
 {
-    const Command command = entry.command;
-    QVector<OptionEntry> options =
-        maintenanceOptions() + assistantOptions() + connectionOptions() + otherOptions();
-    options.removeIf([&](const OptionEntry &option) {
-        const QVector<Command> commands = commandsAccepting(option.name);
-        return commands.isEmpty() ? command == Command::Version || command == Command::Completion
-                                  : !commands.contains(command);
-    });
-    options.removeIf([&](const OptionEntry &option) { return !hasEffect(option.name, entry); });
-    return options;
+    const Scopes in;
+    return maintenanceOptions(arguments) + assistantOptions(arguments)
+        + marked(&OptionEntry::isForConnecting, connectionOptions(arguments, in))
+        + collectionOptions(arguments, in) + outputOptions(arguments, in)
+        + marked(&OptionEntry::isForConnecting, packOptions(arguments, in))
+        + marked(&OptionEntry::isCommon, commonOptions(arguments, in));
 }
 
 } // namespace gordian

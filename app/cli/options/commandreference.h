@@ -2,9 +2,11 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// The documented commands and options of gordianctl, for --help and shell completion. Pure; any thread.
+// Declares each command and option of gordianctl once, for parsing, --help and completion. Pure; any thread.
 
 #include "cli/options/arguments.h"
+
+#include <functional>
 
 namespace gordian {
 
@@ -14,16 +16,25 @@ struct CommandEntry {
     QString operands;
     QString summary; ///< translated
     QStringList examples; ///< without "gordianctl"
+    FixVerb fixVerb;
 };
+
+using OptionSetter = std::function<Result<void>(const QString &value)>;
 
 struct OptionEntry {
-    QString name;
-    QString value; ///< "FILE", "en|ru"; empty for a switch
+    QString name; ///< "--case", "-q,--quiet"
+    QString value; ///< "FILE", "en|ru", "[=FILE]"; empty for a switch
+    QStringList commands; ///< those on which it has an effect
+    OptionSetter set;
     QString summary; ///< translated
+    QStringList excludes = {}; ///< options declared before it
+    bool isForConnecting = false; ///< belongs in Arguments::connectionWords
+    bool isCommon = false; ///< every command accepts it
 };
 
-/// The commands directly below `parent`; the top-level ones if it is empty.
-QVector<CommandEntry> subcommandsOf(const QString &parent);
-QVector<OptionEntry> optionsOfCommand(const CommandEntry &entry);
+/// In the order of the help. A command precedes its subcommands.
+QVector<CommandEntry> commandEntries();
+/// In the order of the help. The setters write to `arguments`, which must outlive them.
+QVector<OptionEntry> optionEntries(Arguments &arguments);
 
 } // namespace gordian

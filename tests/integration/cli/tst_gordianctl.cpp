@@ -60,6 +60,7 @@ private slots:
     void discoversFromTheDemo();
     void supportsRussian();
     void printsRunbooksToStandardOutput();
+    void runbooksAndNodesGoToFiles();
     void reportsHaveNoCaseByDefault();
     void anonymizesItsReports();
 
@@ -412,6 +413,16 @@ void TestGordianctl::printsRunbooksToStandardOutput()
     const RunResult run = m_home.run(QStringLiteral("causes swap-enabled --markdown -").split(u' '));
     QVERIFY2(run.code == 0 && run.out.count("## Meaning") == 1, run.all());
     QVERIFY(!QFile::exists(m_home.path(QStringLiteral("-"))));
+}
+
+void TestGordianctl::runbooksAndNodesGoToFiles()
+{
+    const auto run = [this](const char *line) { return m_home.run(QString::fromLatin1(line).split(u' ')); };
+    QCOMPARE(run("causes swap-enabled --markdown swap.md").out, QByteArray());
+    QCOMPARE(m_home.contents(QStringLiteral("swap.md")).count("## Meaning"), 1);
+    QCOMPARE(run("nodes root@cp1 --json=nodes.json").out, QByteArray());
+    QVERIFY(m_home.contents(QStringLiteral("nodes.json")).contains("cp1"));
+    QVERIFY(run("nodes root@cp1 --json=d.gordian").reportsError("d.gordian"));
 }
 
 void TestGordianctl::saysWhenAddedTextChangesNothing()

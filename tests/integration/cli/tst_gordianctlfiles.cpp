@@ -340,7 +340,7 @@ void TestGordianctlFiles::preservesOtherUsersFile()
     const QStringList command = option == QLatin1String("--case")
         ? QStringList{QStringLiteral("diagnose"), QStringLiteral("--demo")}
         : QStringList{QStringLiteral("report"), QStringLiteral("d.gordian")};
-    const RunResult run = m_home.run(command + QStringList{option, name});
+    const RunResult run = m_home.run(command + QStringList{option + u'=' + name});
     QVERIFY2(run.code == 1 && run.err.contains("notes.txt was not overwritten: it is not a Gordian file"),
              run.all());
     QCOMPARE(m_home.contents(name), QByteArray("mine\n"));

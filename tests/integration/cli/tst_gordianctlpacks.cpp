@@ -176,13 +176,13 @@ void TestGordianctlPacks::builtInPacksAreListed()
     QVERIFY2(line.match(QString::fromUtf8(listed.out)).hasMatch(), listed.all());
 }
 
-/// resources/docs/reference/runbooks is made by `gordianctl causes --markdown
+/// resources/docs/reference/runbooks is made by `gordianctl causes --runbooks
 /// resources/docs/reference/runbooks`.
 void TestGordianctlPacks::documentationMatchesPacks()
 {
     const Gordianctl home;
     const RunResult made = home.run({QStringLiteral("causes"), QStringLiteral("--lang"), QStringLiteral("en"),
-                                     QStringLiteral("--markdown"), home.path(QStringLiteral("causes"))});
+                                     QStringLiteral("--runbooks"), home.path(QStringLiteral("causes"))});
     QVERIFY2(made.code == 0, made.all());
     const QDir documented(inSources("resources/docs/reference/runbooks"));
     const QStringList pages = QDir(home.path(QStringLiteral("causes"))).entryList(QDir::Files);

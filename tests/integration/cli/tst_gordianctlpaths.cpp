@@ -208,7 +208,7 @@ void TestGordianctlPaths::checksPathsBeforeConnecting()
     QFETCH(QByteArray, says);
     m_home.write(QStringLiteral("notes.txt"), "mine\n");
     const RunResult run =
-        m_home.run({QStringLiteral("diagnose"), QStringLiteral("127.0.0.1:1"), option, path});
+        m_home.run({QStringLiteral("diagnose"), QStringLiteral("127.0.0.1:1"), option + u'=' + path});
     QVERIFY2(run.reportsError(says) && run.out.isEmpty(), run.all());
     QCOMPARE(m_home.contents(QStringLiteral("notes.txt")), QByteArray("mine\n"));
 }

@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "cli/options/arguments.h"
+#include "cli/options/commandline.h"
 #include "cli/terminal.h"
 
 #include <QtTest>
@@ -18,6 +18,12 @@ private slots:
     void reportsUsageErrors();
     void optionsAreUnderstood();
     void jsonStandsAloneForTriage();
+    void jsonMeansTheSameEverywhere_data();
+    void jsonMeansTheSameEverywhere();
+    void anInputIsNeverAnOutput();
+    void operandsAreTakenAsTyped_data();
+    void operandsAreTakenAsTyped();
+    void valuesAreTakenAsTyped();
     void exitCodes_data();
     void exitCodes();
     void textFromNodesIsHarmless_data();
@@ -61,12 +67,34 @@ void TestArguments::reportsUsageErrors_data()
                                            << "--pdf";
     QTest::newRow("two reports printed") << "diagnose a --json - --markdown -"
                                          << "only one report can go to stdout";
-    QTest::newRow("two results in one file") << "diagnose a --html ./o --json o"
+    QTest::newRow("two results in one file") << "diagnose a --html ./o --json=o"
                                              << "o is specified as an output file twice";
     QTest::newRow("a case where a report goes") << "diagnose a --html o --case=o"
                                                 << "o is specified as an output file twice";
     QTest::newRow("an empty name") << "diagnose -- "
                                    << "name must not be empty";
+    QTest::newRow("an abbreviated option") << "diagnose a --ident k"
+                                           << "unknown option --ident;";
+    QTest::newRow("an abbreviated command") << "diag a"
+                                            << "unknown command";
+    QTest::newRow("combined switches") << "diagnose a -qq"
+                                       << "unknown option -qq;";
+    QTest::newRow("a number as an option") << "diagnose a -5"
+                                           << "unknown option -5;";
+    QTest::newRow("a value for a switch") << "second-opinion a --send=false"
+                                          << "--send takes no value";
+    QTest::newRow("an option of another command") << "diagnose a --reboot a"
+                                                  << "gordianctl preflight --help";
+    QTest::newRow("an empty JSON file") << "diagnose --json= a"
+                                        << "--json requires a value";
+    QTest::newRow("--json between files") << "triage a.log --json b.log"
+                                          << "--json=FILE";
+    QTest::newRow("--json between nodes") << "fix list root@a --json root@b"
+                                          << "--json=FILE";
+    QTest::newRow("a JSON file where a node belongs") << "diagnose --json o.json a"
+                                                      << "--json=FILE";
+    QTest::newRow("a JSON file where an ID belongs") << "fix status --json o.json"
+                                                     << "--json=FILE";
 }
 
 void TestArguments::reportsUsageErrors()
@@ -107,6 +135,88 @@ void TestArguments::jsonStandsAloneForTriage()
                                           QStringLiteral("--json"), QStringLiteral("o.json")});
     QVERIFY(diagnose.has_value());
     QCOMPARE(diagnose->outputs.json, QStringLiteral("o.json"));
+}
+
+void TestArguments::jsonMeansTheSameEverywhere_data()
+{
+    QTest::addColumn<QString>("inputs");
+    for (const char *command : {"diagnose", "triage", "report", "nodes", "second-opinion", "fix list",
+                                "fix plan", "fix status", "recover etcd-quorum"}) {
+        QTest::newRow(command) << "a";
+    }
+    QTest::newRow("compare") << "a b";
+}
+
+void TestArguments::jsonMeansTheSameEverywhere()
+{
+    QFETCH(QString, inputs);
+    const std::pair<const char *, const char *> forms[] = {
+        {"--json %1", "-"},    {"%1 --json", "-"},
+        {"%1 --json -q", "-"}, {"--json - %1", "-"},
+        {"%1 --json -", "-"},  {"--json -- %1", "-"},
+        {"--json=- %1", "-"},  {"--json=o %1", "o"},
+        {"%1 --json=o", "o"},  {"%1 --json o.json", "o.json"}};
+    for (const auto &[form, output] : forms) {
+        const QString line = QLatin1String(QTest::currentDataTag()) + u' ' + QLatin1String(form).arg(inputs);
+        const auto arguments = parseArguments(line.split(u' '));
+        QVERIFY2(arguments, form);
+        QCOMPARE(arguments->targets, inputs.split(u' '));
+        QCOMPARE(arguments->outputs.json + QLatin1String(arguments->outputs.jsonToStandardOutput ? "-" : ""),
+                 QLatin1String(output));
+    }
+}
+
+void TestArguments::anInputIsNeverAnOutput()
+{
+    QTemporaryFile file(QDir::temp().filePath(QStringLiteral("XXXXXX.json")));
+    QVERIFY(file.open());
+    const auto parse = [&](const char *line) {
+        return parseArguments(
+            QString::fromUtf8(line).split(u' ').replaceInStrings(QStringLiteral("@"), file.fileName()));
+    };
+    QCOMPARE(parse("triage --json @").value().targets, QStringList{file.fileName()});
+    QCOMPARE(parse("triage --json @ b.log").value().targets.size(), 2);
+    QCOMPARE(parse("diagnose --cluster prod --json @").value().outputs.json, file.fileName());
+    QVERIFY(parse("triage @ - --case @ --markdown -"));
+    for (const char *line :
+         {"triage a.log --json @", "report @ --json @", "triage @ --json=@", "compare a @ --html @",
+          "nodes --inventory @ --json @", "mcp --from @ --log @"}) {
+        const auto arguments = parse(line);
+        QVERIFY2(!arguments && arguments.error().detail.contains(u"an input"), line);
+    }
+}
+
+void TestArguments::operandsAreTakenAsTyped_data()
+{
+    QTest::addColumn<QString>("targets");
+    QTest::newRow("diagnose [::1] [a,b] ++ узел") << "[::1]|[a,b]|++|узел";
+    QTest::newRow("diagnose fix network") << "fix|network";
+    QTest::newRow("fix list plan") << "plan";
+    QTest::newRow("diagnose --case= a") << "a";
+    QTest::newRow("diagnose --identity ssh a") << "a";
+    QTest::newRow("diagnose ssh -q -p 22 a ssh b --no-sudo c") << "ssh -q -p 22 a|ssh b|c";
+    QTest::newRow("triage ssh -q a") << "ssh|a";
+    QTest::newRow("triage a -- --help -- --json") << "a|--help|--|--json";
+}
+
+void TestArguments::operandsAreTakenAsTyped()
+{
+    const auto arguments = parseArguments(QString::fromUtf8(QTest::currentDataTag()).split(u' '));
+    QVERIFY(arguments);
+    QTEST(arguments->targets.join(u'|'), "targets");
+}
+
+void TestArguments::valuesAreTakenAsTyped()
+{
+    const auto arguments =
+        parseArguments(QStringLiteral("second-opinion a --identity [a,b] --identity=ключ= --question -- "
+                                      "--no-sudo --ask-sudo --model x --model {}")
+                           .split(u' '));
+    QVERIFY(arguments);
+    QCOMPARE(arguments->identityFiles.join(u'|'), QStringLiteral("[a,b]|ключ="));
+    QCOMPARE(arguments->question, QStringLiteral("--"));
+    QCOMPARE(arguments->sudo, SudoMode::Ask);
+    QCOMPARE(arguments->model, QStringLiteral("{}"));
 }
 
 void TestArguments::exitCodes_data()

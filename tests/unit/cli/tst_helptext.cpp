@@ -1,8 +1,8 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "cli/options/commandline.h"
 #include "cli/options/commandreference.h"
-#include "cli/options/helptext.h"
 
 #include <QProcess>
 #include <QRegularExpression>
@@ -30,12 +30,12 @@ private slots:
     void anUnknownTopicIsAnError();
     void listsOnlyOptionsWithAnEffect();
     void theFixCommandKeepsTheConnectionOptions();
+    void optionsReferToWhatIsDeclared();
 };
 
 void TestHelpText::everyCommandHasHelpWithValidExamples()
 {
-    for (const CommandEntry &entry : subcommandsOf({}) + subcommandsOf(QStringLiteral("fix"))
-             + subcommandsOf(QStringLiteral("clusters"))) {
+    for (const CommandEntry &entry : commandEntries()) {
         const auto help = parseLine(entry.name + QLatin1String(" --help"));
         QVERIFY(help && help->command == Command::Help);
         const QString text = laidOut(helpLines(help->targets.join(u' ')), {});
@@ -50,12 +50,12 @@ void TestHelpText::everyCommandHasHelpWithValidExamples()
 void TestHelpText::theUsageLineHasAllThatIsRequired()
 {
     static const QRegularExpression optional(QStringLiteral(R"(\[[^\]]*\]|\|\S+|\.\.\.)"));
-    for (const CommandEntry &entry : subcommandsOf({}) + subcommandsOf(QStringLiteral("fix"))
-             + subcommandsOf(QStringLiteral("clusters"))) {
+    Arguments unused;
+    for (const CommandEntry &entry : commandEntries()) {
         const QString usage = entry.name + u' ' + QString(entry.operands).remove(optional).toLower();
         const auto parsed = parseLine(usage);
         QVERIFY2(parsed || !parsed.error().detail.contains(u"requires --"), qPrintable(usage));
-        for (const OptionEntry &option : optionsOfCommand(entry)) {
+        for (const OptionEntry &option : optionEntries(unused)) {
             QVERIFY2(!usage.contains(option.name) || !option.summary.contains(u"default"), qPrintable(usage));
         }
     }
@@ -68,6 +68,9 @@ void TestHelpText::completes_data()
     QTest::newRow("clusters h") << QByteArray("history");
     QTest::newRow("clusters add a --inv") << QByteArray("--inventory");
     QTest::newRow("fix r") << QByteArray("resume rollback");
+    QTest::newRow("fix apply a --y") << QByteArray("--yes");
+    QTest::newRow("fix status --y") << QByteArray();
+    QTest::newRow("completion z") << QByteArray("zsh");
     QTest::newRow("report a --an") << QByteArray("--anonymize");
     QTest::newRow("explain a --an") << QByteArray();
     QTest::newRow("triage --lang r") << QByteArray("ru");
@@ -102,6 +105,23 @@ void TestHelpText::theFixCommandKeepsTheConnectionOptions()
     QVERIFY(parsed);
     QCOMPARE(fixCommandLine(*parsed, QStringLiteral("plan"), QStringLiteral("swap-off")),
              QStringLiteral("gordianctl fix plan u@a --identity 'my key' --jump=b --fix swap-off"));
+}
+
+void TestHelpText::optionsReferToWhatIsDeclared()
+{
+    const QVector<CommandEntry> commands = commandEntries();
+    Arguments unused;
+    QStringList declared;
+    for (const OptionEntry &option : optionEntries(unused)) {
+        for (const QString &name : option.commands) {
+            QVERIFY2(std::ranges::count(commands, name, &CommandEntry::name) == 1, qPrintable(name));
+        }
+        for (const QString &name : option.excludes) {
+            QVERIFY2(declared.contains(name), qPrintable(name));
+        }
+        QVERIFY2(!declared.contains(option.name), qPrintable(option.name));
+        declared += option.name;
+    }
 }
 
 void TestHelpText::listsOnlyOptionsWithAnEffect()
