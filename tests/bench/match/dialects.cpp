@@ -3,8 +3,7 @@
 
 #include "dialects.h"
 
-#include "match/patterntokens.h"
-
+#include <QByteArrayList>
 #include <QRegularExpression>
 
 namespace gordian::bench {
@@ -15,6 +14,18 @@ QString withoutNames(QString pattern)
 {
     static const QRegularExpression name(QStringLiteral(R"(\(\?P<\w+>)"));
     return pattern.replace(name, QStringLiteral("(?:"));
+}
+
+/// Splits a pattern into escapes, classes, group openings, repetitions and single bytes.
+QByteArrayList tokensOf(const QByteArray &pattern)
+{
+    static const QRegularExpression token(QStringLiteral(
+        R"(\\.|\[\^?\]?(?:\\.|[^\]])*\]|\(\?[a-zU-]*[:)]|(?:[*+?]|\{\d+(?:,\d*)?\})\??|(?s:.))"));
+    QByteArrayList made;
+    for (auto found = token.globalMatch(QString::fromLatin1(pattern)); found.hasNext();) {
+        made.append(found.next().captured().toLatin1());
+    }
+    return made;
 }
 
 /// "[...]" in POSIX syntax, where a backslash is literal; empty if there is no simple conversion.
@@ -62,13 +73,7 @@ QByteArray extendedByte(const QByteArray &text, bool anyCase)
 QByteArray asRust(const QString &pattern)
 {
     QByteArray made;
-    const QByteArray given = withoutNames(pattern).toUtf8();
-    const auto tokens = patternTokens(given);
-    if (!tokens) {
-        return given;
-    }
-    for (const PatternToken &token : *tokens) {
-        QByteArray text = QByteArray::fromStdString(token.text);
+    for (QByteArray text : tokensOf(withoutNames(pattern).toUtf8())) {
         const bool plain =
             text.size() == 2 && text.at(0) == '\\' && QByteArray("\"'/ :=<>,!@%;_`").contains(text.at(1));
         if (plain) {
@@ -92,25 +97,22 @@ QByteArray asExtended(const QString &pattern)
 {
     QByteArray made;
     const QByteArray given = withoutNames(pattern).toUtf8();
-    const auto tokens = patternTokens(given);
     const bool anyCase = given.startsWith("(?i)");
-    if (!tokens || given.indexOf("(?i", 1) > 0 || given.contains("\\z") || given.contains("\\A")) {
+    if (given.indexOf("(?i", 1) > 0 || given.contains("\\z") || given.contains("\\A")
+        || given.contains("\\x")) {
         return {};
     }
-    for (const PatternToken &token : *tokens) {
-        QByteArray text = QByteArray::fromStdString(token.text);
-        if (token.kind == PatternToken::Bytes) {
-            const QByteArray byte = extendedByte(text, anyCase);
-            if (byte.isEmpty()) {
-                return {};
-            }
-            made += byte;
-        } else if (token.kind == PatternToken::Open) {
+    for (const QByteArray &text : tokensOf(anyCase ? given.mid(4) : given)) {
+        if (text.startsWith('(')) {
             made += '(';
-        } else if (token.kind == PatternToken::MayBeAbsent || token.kind == PatternToken::Again) {
+        } else if (QByteArray("*+?").contains(text.front()) || (text.startsWith('{') && text.size() > 1)) {
             made += text.size() > 1 && text.endsWith('?') ? text.chopped(1) : text;
-        } else if (text != "(?i)") {
+        } else if (QByteArray(")|^$").contains(text.front()) || text == "\\b" || text == "\\B") {
             made += text;
+        } else if (const QByteArray byte = extendedByte(text, anyCase); !byte.isEmpty()) {
+            made += byte;
+        } else {
+            return {};
         }
     }
     return made;
