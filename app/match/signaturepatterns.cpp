@@ -6,23 +6,20 @@
 #include "knowledge/literals.h"
 #include "knowledge/packedknowledge.h"
 
+#include <re2/set.h>
+
 #include <QHash>
 
 #include <algorithm>
-#include <mutex>
-#include <optional>
+#include <atomic>
+#include <string>
+#include <string_view>
 
 namespace gordian {
 
 namespace {
 
 constexpr int64_t kMaxMemory = 64LL * 1024 * 1024;
-
-QByteArray shapeOf(QByteArray text)
-{
-    foldDigits(QByteArray(text), text.data());
-    return text;
-}
 
 QVector<QByteArray> literalsOf(const Signature &signature, const LiteralIndex &ready)
 {
@@ -44,143 +41,119 @@ RE2::Options lineOptions()
     return made;
 }
 
-struct SignaturePatterns::PatternEntry {
-    std::string pattern;
-    bool hasLiterals = false;
-    std::once_flag compiled;
-    std::unique_ptr<RE2> expression;
-    std::once_flag read;
-    PatternPrefilter needs;
-    std::optional<DigitSensitivity> sense; ///< unset: any digit may matter
-    std::once_flag relaxedOnce;
-    std::unique_ptr<RE2> relaxed;
+/// Selects signatures by the literals in a line.
+class SignaturePatterns::Prefilter {
+public:
+    explicit Prefilter(const QVector<Signature> &signatures)
+    {
+        const bool allKnown = std::all_of(signatures.cbegin(), signatures.cend(),
+                                          [](const Signature &each) { return each.literals.has_value(); });
+        const LiteralIndex ready = allKnown ? LiteralIndex() : embeddedLiterals(); // with users' packs
+        QHash<QByteArray, std::size_t> indexes;
+        for (int signature = 0; signature < signatures.size(); ++signature) {
+            const QVector<QByteArray> literals = literalsOf(signatures.at(signature), ready);
+            if (literals.isEmpty()) {
+                m_withoutLiterals.push_back(signature);
+            }
+            for (const QByteArray &literal : literals) {
+                const std::size_t index = indexes.value(literal, m_literals.size());
+                if (index == m_literals.size()) {
+                    indexes.insert(literal, index);
+                    m_literals.push_back({literal.toStdString(), {}});
+                }
+                m_literals[index].signatures.push_back(signature);
+            }
+        }
+    }
 
-    const RE2 &get()
+    std::vector<int> candidates(QByteArrayView line) const
     {
-        std::call_once(compiled, [this] { expression = std::make_unique<RE2>(pattern, lineOptions()); });
-        return *expression;
+        const QByteArray lower = line.toByteArray().toLower();
+        std::vector<int> found = m_withoutLiterals;
+        for (const int literal : literalsIn({lower.constData(), std::size_t(lower.size())})) {
+            const std::vector<int> &signatures = m_literals[std::size_t(literal)].signatures;
+            found.insert(found.end(), signatures.cbegin(), signatures.cend());
+        }
+        std::sort(found.begin(), found.end());
+        found.erase(std::unique(found.begin(), found.end()), found.end());
+        return found;
     }
-    const PatternEntry &known()
+
+private:
+    struct Literal {
+        std::string text;
+        std::vector<int> signatures;
+    };
+
+    std::vector<int> literalsIn(std::string_view line) const
     {
-        std::call_once(read, [this] {
-            if (const auto tokens =
-                    patternTokens(QByteArrayView(pattern.data(), qsizetype(pattern.size())))) {
-                needs = PatternPrefilter(*tokens);
-                sense = digitSensitivity(*tokens);
+        std::vector<int> found;
+        if (const RE2::Set *set = isSetWorthCompiling(line) ? compiledSet() : nullptr) {
+            RE2::Set::ErrorInfo error{RE2::Set::kNoError};
+            if (set->Match({line.data(), line.size()}, &found, &error) || error.kind == RE2::Set::kNoError) {
+                return found;
+            }
+        }
+        for (std::size_t i = 0; i < m_literals.size(); ++i) {
+            if (line.find(m_literals[i].text) != std::string_view::npos) {
+                found.push_back(int(i));
+            }
+        }
+        return found;
+    }
+
+    /// Compiling takes longer than searching a pasted message for one literal at a time.
+    bool isSetWorthCompiling(std::string_view line) const
+    {
+        constexpr std::size_t kSmallInput = 4096; // bytes
+        constexpr std::size_t kLeastPerLine = 32; // even an empty line costs a pass over the literals
+        return m_searched > kSmallInput || (m_searched += std::max(line.size(), kLeastPerLine)) > kSmallInput;
+    }
+
+    /// Null if the literals exceed RE2's memory limit.
+    const RE2::Set *compiledSet() const
+    {
+        std::call_once(m_once, [this] {
+            RE2::Options options = lineOptions();
+            options.set_literal(true);
+            auto set = std::make_unique<RE2::Set>(options, RE2::UNANCHORED);
+            const auto add = [&](const Literal &literal) { return set->Add(literal.text, nullptr) >= 0; };
+            if (std::all_of(m_literals.cbegin(), m_literals.cend(), add) && set->Compile()) {
+                m_set = std::move(set);
             }
         });
-        return *this;
+        return m_set.get();
     }
-    /// Unsupported patterns may match.
-    bool isPossible(re2::StringPiece shape)
-    {
-        std::call_once(relaxedOnce, [this] {
-            if (known().sense) {
-                relaxed = std::make_unique<RE2>(sense->relaxed, lineOptions());
-            }
-        });
-        return !relaxed || !relaxed->ok() || RE2::PartialMatch(shape, *relaxed);
-    }
+
+    std::vector<Literal> m_literals; ///< in the order of the set
+    std::vector<int> m_withoutLiterals;
+    mutable std::atomic<std::size_t> m_searched = 0; ///< bytes, counted until the set is used
+    mutable std::once_flag m_once;
+    mutable std::unique_ptr<RE2::Set> m_set;
 };
 
 SignaturePatterns::SignaturePatterns(const QVector<Signature> &signatures)
-    : m_scanner(indexSignatures(signatures))
+    : m_signatures(signatures),
+      m_prefilter(std::make_unique<Prefilter>(signatures)),
+      m_patterns(std::size_t(signatures.size()))
 {
 }
 
 SignaturePatterns::~SignaturePatterns() = default;
 
-QVector<QByteArray> SignaturePatterns::indexSignatures(const QVector<Signature> &signatures)
+std::vector<int> SignaturePatterns::candidates(QByteArrayView line) const
 {
-    const bool allKnown = std::all_of(signatures.cbegin(), signatures.cend(),
-                                      [](const Signature &each) { return each.literals.has_value(); });
-    const LiteralIndex ready = allKnown ? LiteralIndex() : embeddedLiterals(); // with users' packs
-    QVector<QByteArray> literals;
-    QHash<QByteArray, std::size_t> known;
-    for (const Signature &signature : signatures) {
-        const QVector<QByteArray> needed = literalsOf(signature, ready);
-        const int index = int(m_all.size());
-        m_all.push_back(std::make_unique<PatternEntry>());
-        m_all.back()->pattern = signature.pattern.toStdString();
-        m_all.back()->hasLiterals = !needed.isEmpty();
-        for (const QByteArray &whole : needed) {
-            const QByteArray each = outside(whole, index);
-            const QByteArray shape = shapeOf(each);
-            const auto found = known.constFind(shape);
-            const std::size_t entry = found == known.cend() ? m_owners.size() : *found;
-            if (found == known.cend()) {
-                known.insert(shape, entry);
-                literals.append(shape);
-                m_owners.emplace_back();
-            }
-            const bool hasDigits =
-                std::any_of(each.cbegin(), each.cend(), [](char c) { return c >= '0' && c <= '9'; });
-            m_owners[entry].push_back({index, hasDigits ? each : QByteArray()});
-        }
-    }
-    return literals;
-}
-
-/// The search key for shapes: no identifier can mask it.
-QByteArray SignaturePatterns::outside(const QByteArray &literal, int signature)
-{
-    constexpr std::size_t kMinUsefulLength = 5;
-    const std::vector<std::string> pieces = outsideIdentifiers(literal.toStdString());
-    const auto longest = std::max_element(
-        pieces.cbegin(), pieces.cend(),
-        [](const std::string &one, const std::string &other) { return one.size() < other.size(); });
-    if (longest != pieces.cend()
-        && longest->size() >= std::min(kMinUsefulLength, std::size_t(literal.size()))) {
-        return QByteArray::fromStdString(*longest);
-    }
-    if (m_inIdentifiers.empty() || m_inIdentifiers.back() != signature) {
-        m_inIdentifiers.push_back(signature);
-    }
-    return literal;
-}
-
-bool SignaturePatterns::hasLiterals(int signature) const
-{
-    return m_all[std::size_t(signature)]->hasLiterals;
-}
-
-bool SignaturePatterns::matches(int signature, re2::StringPiece line) const
-{
-    return RE2::PartialMatch(line, m_all[std::size_t(signature)]->get());
+    return m_prefilter->candidates(line);
 }
 
 const RE2 &SignaturePatterns::compiled(int signature) const
 {
-    return m_all[std::size_t(signature)]->get();
-}
-
-bool SignaturePatterns::isValueSensitive(int signature, bool hasIdentifiers) const
-{
-    const auto &sense = m_all[std::size_t(signature)]->known().sense;
-    return !sense || sense->dependsOnDigits || (hasIdentifiers && sense->dependsOnIdentifiers);
-}
-
-bool SignaturePatterns::mayMatchShape(int signature, const ShapeText &shape, bool hasIdentifiers) const
-{
-    return m_all[std::size_t(signature)]->known().needs.areMetBy(shape, hasIdentifiers);
-}
-
-bool SignaturePatterns::isPossible(int signature, QByteArrayView shape) const
-{
-    return m_all[std::size_t(signature)]->isPossible({shape.data(), std::size_t(shape.size())});
-}
-
-std::vector<int> SignaturePatterns::significantOffsets(int signature, const ShapeOffsets &places) const
-{
-    const auto &sense = m_all[std::size_t(signature)]->known().sense;
-    if (!sense) {
-        return places.all();
-    }
-    std::vector<int> found;
-    for (const DigitRun &run : sense->runs) {
-        findRun(run, places, found);
-    }
-    return found;
+    Pattern &pattern = m_patterns[std::size_t(signature)];
+    std::call_once(pattern.once, [&] {
+        pattern.compiled =
+            std::make_unique<RE2>(m_signatures.at(signature).pattern.toStdString(), lineOptions());
+    });
+    return *pattern.compiled;
 }
 
 } // namespace gordian

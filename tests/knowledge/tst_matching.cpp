@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-// Despite skipping and caching, the matcher must agree with plain RE2 running every pattern on every line.
+// Despite its prefilter, the matcher must agree with plain RE2 running every pattern on every line.
 // Tests built-in signatures on the recorded logs, and random patterns on random lines.
 
 #include "match/matcher.h"

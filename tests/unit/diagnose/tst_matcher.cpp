@@ -148,6 +148,8 @@ void TestMatcher::literalPrefilterKeepsResults_data()
         "code= refused\ncode=1 refused\ncode=1 refused.\n", {2});
     row("bytes that are no text", QStringLiteral("pod.*gone"), true,
         QByteArray("pod\0gone\n\xff\xfepod\xff gone\r\n", 23), {1, 2});
+    row("a literal that is not ASCII", QStringLiteral("Ошибка DNS"), true, "ошибка DNS\nОшибка DNS\n", {2});
+    row("a literal with pattern syntax", QStringLiteral("\\(a\\+b\\)\\["), true, "aab\n(a+b)[\n", {2});
     row("a match never reaches over the end of a line", QStringLiteral("refused\\s+again"), true,
         "refused\nagain\nrefused again\n", {3});
 }
@@ -162,17 +164,22 @@ void TestMatcher::literalPrefilterKeepsResults()
     PackBuilder with = pack();
     with.signature(QStringLiteral("log.extra"), QStringLiteral("kubelet"), pattern);
     const KnowledgeBase knowledge = with.load();
-    const auto found = Matcher(knowledge).match(journal(text));
-    QVector<int> hits;
-    for (const SignatureHits &each : found) {
-        for (const Hit &hit : each.hits) {
-            hits.append(hit.line);
-            const QByteArray line = text.mid(hit.offset, hit.length);
-            QVERIFY(!line.contains('\n'));
-            QCOMPARE(line, text.split('\n').at(hit.line - 1));
+    const Matcher matcher(knowledge);
+    // Literals are searched for one by one at first, and all at once after enough text.
+    for (const qsizetype earlierLines : {0, 1000}) {
+        QVERIFY(matcher.match(journal(QByteArray("nothing\n").repeated(earlierLines))).isEmpty());
+        const auto found = matcher.match(journal(text));
+        QVector<int> hits;
+        for (const SignatureHits &each : found) {
+            for (const Hit &hit : each.hits) {
+                hits.append(hit.line);
+                const QByteArray line = text.mid(hit.offset, hit.length);
+                QVERIFY(!line.contains('\n'));
+                QCOMPARE(line, text.split('\n').at(hit.line - 1));
+            }
         }
+        QCOMPARE(hits, lines);
     }
-    QCOMPARE(hits, lines);
 }
 
 QTEST_GUILESS_MAIN(TestMatcher)
