@@ -19,7 +19,7 @@ steps:
   - text: Identify the add-on and Service behind the webhook.
     command: kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations
   - text: Check the certificate dates in the webhook's Secret.
-    command: kubectl -n NAMESPACE get secret SECRET -o jsonpath='{{.data.tls\.crt}}' | base64 -d | openssl x509 -noout -dates
+    command: kubectl -n NAMESPACE get secret SECRET -o jsonpath='{.data.tls\.crt}' | base64 -d | openssl x509 -noout -dates
   - text: 'Delete the webhook''s TLS Secret and restart the add-on to regenerate the certificate.'
     command: kubectl -n NAMESPACE delete secret SECRET && kubectl -n NAMESPACE rollout restart deployment
     risk: The add-on is unavailable for a few seconds.

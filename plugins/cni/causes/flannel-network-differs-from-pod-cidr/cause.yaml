@@ -30,7 +30,7 @@ prior: 0.35
 decidedBy: [cni.state, controller-manager.manifest]
 steps:
   - text: Compare the network add-on's CIDR with the cluster pod CIDR.
-    command: kubectl -n kube-flannel get cm kube-flannel-cfg -o jsonpath='{{.data.net-conf\.json}}'; kubectl get nodes -o jsonpath='{{.items[*].spec.podCIDR}}'
+    command: kubectl -n kube-flannel get cm kube-flannel-cfg -o jsonpath='{.data.net-conf\.json}'; kubectl get nodes -o jsonpath='{.items[*].spec.podCIDR}'
   - text: Set the "Network" field in kube-flannel-cfg to the cluster pod CIDR and restart Flannel.
     command: kubectl -n kube-flannel edit cm kube-flannel-cfg && kubectl -n kube-flannel rollout restart ds/kube-flannel-ds
     risk: Pods lose connectivity for a few seconds.

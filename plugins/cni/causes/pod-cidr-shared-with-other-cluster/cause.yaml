@@ -19,7 +19,7 @@ steps:
   - text: Check the route to a pod in this cluster.
     command: ip route get POD_ADDRESS; ip route | grep -E 'bird|flannel|via'
   - text: Compare the pod CIDRs of both clusters.
-    command: kubectl get nodes -o jsonpath='{{.items[*].spec.podCIDR}}'
+    command: kubectl get nodes -o jsonpath='{.items[*].spec.podCIDR}'
   - text: >-
       Use a different pod CIDR for one cluster, or isolate routing between the clusters. The CIDR is hard to change in place, so recreate the smaller
       cluster.
