@@ -3,7 +3,9 @@
 
 #include "report/document/causepage.h"
 
+#include "core/text/placeholderregex.h"
 #include "knowledge/expressions.h"
+#include "report/document/distributionpage.h"
 
 #include <QRegularExpression>
 #include <QSet>
@@ -122,6 +124,46 @@ double relevanceToCause(const QString &line, const CauseRule &cause, const Knowl
     return best > 0 ? best + cause.prior : 0;
 }
 
+bool definesPathsIn(const QString &text, const Distribution &distribution, const KnowledgeBase &knowledge)
+{
+    for (const QRegularExpressionMatch &found : placeholderRegex().globalMatch(text)) {
+        if (knowledge.isLocation(found.captured(1)) && !distribution.places.contains(found.captured(1))) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/// Whose paths a text of the runbook shows. In order of preference: the distribution that the cause is named
+/// after, the default, and any other. One text never mixes the paths of two.
+const Distribution &distributionFor(const QString &text, const CauseRule &cause,
+                                    const KnowledgeBase &knowledge)
+{
+    QVector<const Distribution *> candidates;
+    for (const Distribution &each : knowledge.distributions()) {
+        candidates.append(&each);
+    }
+    candidates.prepend(&knowledge.distribution());
+    std::ranges::stable_partition(candidates,
+                                  [&](const Distribution *each) { return isNamedAfter(*each, cause.id); });
+    const auto found = std::ranges::find_if(
+        candidates, [&](const Distribution *each) { return definesPathsIn(text, *each, knowledge); });
+    return found == candidates.end() ? *candidates.first() : **found;
+}
+
+/// A runbook is about no particular node, so {cni.winner} becomes WINNER, like an unknown value in a
+/// diagnosis. Braces of the shell, awk and kubectl stay.
+QString withoutPlaceholders(const QString &text, const CauseRule &cause, const KnowledgeBase &knowledge)
+{
+    static const QRegularExpression value(
+        QStringLiteral(R"((?<!\$)\{(?|(node|component|subject|file)|(?:[a-z][\w-]*\.)+([\w-]+))\})"));
+    QString shown = distributionFor(text, cause, knowledge).filled(text);
+    for (auto found = value.match(shown); found.hasMatch(); found = value.match(shown)) {
+        shown.replace(found.capturedStart(), found.capturedLength(), found.captured(1).toUpper());
+    }
+    return shown;
+}
+
 class Page {
 public:
     Page(const KnowledgeBase &knowledge, const CauseRule &cause, const Phrases &phrases)
@@ -142,16 +184,8 @@ public:
     }
 
 private:
-    /// A page is about no particular node, so {cni.winner} becomes WINNER.
-    QString said(const LocalizedText &text) const
-    {
-        static const QRegularExpression value(QStringLiteral(R"(\{(?:[a-z-]+\.)?([a-z-]+)\})"));
-        QString shown = m_knowledge.distribution().filled(text.in(m_phrases.language()));
-        for (auto found = value.match(shown); found.hasMatch(); found = value.match(shown)) {
-            shown.replace(found.captured(), found.captured(1).toUpper());
-        }
-        return shown;
-    }
+    QString filled(const QString &text) const { return withoutPlaceholders(text, m_cause, m_knowledge); }
+    QString said(const LocalizedText &text) const { return filled(text.in(m_phrases.language())); }
     QString heading(const char *words) const { return QStringLiteral("## %1\n\n").arg(m_phrases.say(words)); }
 
     QString section(const char *title, const QString &body) const
@@ -162,7 +196,7 @@ private:
     QString messages() const
     {
         return m_cause.messages.isEmpty() ? QString()
-                                          : QLatin1String("    ") + m_cause.messages.join(u"\n    ");
+                                          : QLatin1String("    ") + filled(m_cause.messages.join(u"\n    "));
     }
 
     QString commands() const
@@ -170,7 +204,7 @@ private:
         QStringList lines;
         for (const QString &id : m_cause.decidedBy) {
             if (const Probe *probe = m_knowledge.probe(id); probe && !probe->ask.isEmpty()) {
-                lines.append(QLatin1String("\n    ") + probe->ask);
+                lines.append(QLatin1String("\n    ") + filled(probe->ask));
             }
         }
         lines.removeDuplicates();
@@ -197,7 +231,7 @@ private:
             text +=
                 step.risk.isEmpty() ? QStringLiteral("\n") : QStringLiteral(" *%1*\n").arg(said(step.risk));
             if (!step.command.isEmpty()) {
-                QString command = step.command;
+                QString command = filled(step.command);
                 text += QStringLiteral("\n       %1\n\n")
                             .arg(command.replace(QLatin1Char('\n'), QLatin1String("\n       ")));
             }
@@ -284,7 +318,7 @@ QString causeIndex(const KnowledgeBase &knowledge, const Phrases &phrases)
 
 QString causePage(const KnowledgeBase &knowledge, const CauseRule &cause, const Phrases &phrases)
 {
-    return knowledge.distribution().filled(Page(knowledge, cause, phrases).text());
+    return Page(knowledge, cause, phrases).text();
 }
 
 } // namespace gordian

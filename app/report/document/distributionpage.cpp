@@ -82,11 +82,6 @@ public:
     }
 
 private:
-    static bool isNamedAfter(const Distribution &distribution, const QString &id)
-    {
-        return id.startsWith(distribution.name.toLower() + u'-');
-    }
-
     bool hasPathsOf(const QString &text) const
     {
         for (auto each = placeholderRegex().globalMatch(text); each.hasNext();) {
@@ -175,6 +170,11 @@ QString sectionOf(const Distribution &there, const KnowledgeBase &knowledge, con
 }
 
 } // namespace
+
+bool isNamedAfter(const Distribution &distribution, const QString &id)
+{
+    return id.startsWith(distribution.name.toLower() + u'-');
+}
 
 QString distributionPage(const KnowledgeBase &knowledge, const Phrases &phrases)
 {

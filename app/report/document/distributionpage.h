@@ -10,6 +10,9 @@
 
 namespace gordian {
 
+/// Whether the cause with this ID is specific to the distribution: "k3s-ca-expired".
+bool isNamedAfter(const Distribution &distribution, const QString &id);
+
 /// Markdown: an overview table, then each distribution's own causes (links to "ID.md") and its gaps.
 QString distributionPage(const KnowledgeBase &knowledge, const Phrases &phrases);
 

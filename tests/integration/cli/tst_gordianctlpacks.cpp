@@ -188,10 +188,16 @@ void TestGordianctlPacks::documentationMatchesPacks()
     const QStringList pages = QDir(home.path(QStringLiteral("causes"))).entryList(QDir::Files);
     QVERIFY(pages.size() > 100);
     QCOMPARE(documented.entryList(QDir::Files), pages);
+    // {node} or {path.pki}, but not ${name}, {a,b} or a JSONPath.
+    const QRegularExpression placeholder(
+        QStringLiteral(R"((?<!\$)\{(node|component|subject|file|[a-z][\w-]*[.:][\w.-]+)\})"));
     for (const QString &page : pages) {
+        const QByteArray generated = home.contents(QStringLiteral("causes/") + page);
+        const QRegularExpressionMatch raw = placeholder.match(QString::fromUtf8(generated));
+        QVERIFY2(!raw.hasMatch(), qPrintable(page + u' ' + raw.captured()));
         QFile file(documented.filePath(page));
         QVERIFY(file.open(QIODevice::ReadOnly));
-        QVERIFY2(file.readAll() == home.contents(QStringLiteral("causes/") + page), qPrintable(page));
+        QVERIFY2(file.readAll() == generated, qPrintable(page));
     }
 }
 
