@@ -15,6 +15,7 @@ HERE = pathlib.Path(__file__).resolve().parent
 CORPUS = HERE / "corpus"
 KNOWN_MISSES = HERE / "known-misses.tsv"
 FIRST_ATTEMPTS = HERE / "first-attempts.tsv"
+PREFLIGHT_FIRST_ATTEMPTS = HERE / "preflight-first-attempts.tsv"
 
 
 def read_table(path):

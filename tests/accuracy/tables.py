@@ -2,8 +2,22 @@
 # SPDX-License-Identifier: Apache-2.0
 """The Markdown tables of the benchmark. `results` is a list of (corpus entry, Score)."""
 import collections
+import re
 
+from . import store
 from .scoring import HEALTHY_OUTCOMES, OUTCOMES
+
+BLOCK = re.compile(r"(<!-- accuracy: (\S+) -->\n).*?(<!-- end -->)", re.S)
+CHANGES = ("reboot", "upgrade")
+
+
+def table(heads, rows):
+    lines = [heads, ["---", *["---:"] * (len(heads) - 1)], *rows]
+    return "".join(f"| {' | '.join(map(str, line))} |\n" for line in lines) if rows else ""
+
+
+def share(good, total):
+    return f"{good} of {total} ({good / total:.0%})"
 
 
 def counted(title, columns, pairs):
@@ -11,11 +25,11 @@ def counted(title, columns, pairs):
     rows = collections.defaultdict(collections.Counter)
     for row, column in pairs:
         rows[row][column] += 1
-    lines = [[title, "Total", *map(str.capitalize, columns)], ["---", *["---:"] * (len(columns) + 1)]]
+    lines = []
     for name, counts in sorted(rows.items()):
         best = counts[columns[0]]
         lines.append([name, counts.total(), f"{best} ({best / counts.total():.0%})", *(counts[each] for each in columns[1:])])
-    return "".join(f"| {' | '.join(map(str, line))} |\n" for line in lines) if rows else ""
+    return table([title, "Total", *map(str.capitalize, columns)], lines)
 
 
 def summary(results):
@@ -29,5 +43,54 @@ def by_confidence(results):
                    [(f"{entry['group']}: {each.confidence}", each.grade) for entry, score in results for each in score.statements])
 
 
-def first_attempts(rows):
-    return counted("First attempts", OUTCOMES, [(f"{row['round']} ({row['group']})", row["outcome"]) for row in rows])
+def is_network(attempt):
+    return attempt["round"].startswith("network")
+
+
+def area_of(attempt):
+    if not is_network(attempt):
+        return "Control plane, nodes and workloads"
+    return "Pod network, Calico" if "Calico" in attempt["group"] else "Pod network, static overlay"
+
+
+def first_attempts(attempts):
+    return counted("Faults", OUTCOMES, [(area, each["outcome"]) for each in attempts for area in (area_of(each), "Total")])
+
+
+def found(attempts):
+    return share(sum(each["outcome"] == "root cause" for each in attempts), len(attempts))
+
+
+def blocked(sets, change):
+    return share(*(sum(int(each[f"{change} {column}"]) for each in sets) for column in ("blockers", "traps")))
+
+
+def preflight(sets):
+    groups = {"New problems": [each for each in sets if each["kind"] == "new"],
+              "Common causes of outages": [each for each in sets if each["kind"] == "common"], "Total": sets}
+    return table(["Blocked in advance", *map(str.capitalize, CHANGES)],
+                 [[name, *(blocked(group, change) for change in CHANGES)] for name, group in groups.items()])
+
+
+def overview(attempts, sets):
+    """The total beside the latest set, because later sets are harder. Both files are in the order of their runs."""
+    rows = []
+    for title, wanted in (("control plane, node or workload", False), ("pod network", True)):
+        part = [each for each in attempts if is_network(each) == wanted]
+        rows.append([f"Names the root cause of a {title} fault", found(part), found([each for each in part if each["round"] == part[-1]["round"]])])
+    rows += [[f"Blocks an unsafe {change}", blocked(sets, change), blocked(sets[-1:], change)] for change in CHANGES]
+    return table(["At the first attempt, Gordian", "All tests", "Latest set"], rows)
+
+
+def recorded_blocks():
+    """The tables that need no replay, by the name of their block."""
+    attempts, sets = store.read_table(store.FIRST_ATTEMPTS), store.read_table(store.PREFLIGHT_FIRST_ATTEMPTS)
+    return {"overview": overview(attempts, sets), "first-attempts": first_attempts(attempts), "preflight": preflight(sets)}
+
+
+def regenerated(document, blocks):
+    """The document's text with these tables between its markers. Raises ValueError if it has none."""
+    text, count = BLOCK.subn(lambda match: f"{match[1]}{blocks[match[2]]}{match[3]}", document.read_text())
+    if not count:
+        raise ValueError(f"{document} has no '<!-- accuracy: NAME -->' block")
+    return text

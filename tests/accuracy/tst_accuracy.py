@@ -17,7 +17,7 @@ from trial.faults import CAUSE_IDS, DIRECTORY, Trial, all_faults, faults_of  # n
 from trial.history import schedule  # noqa: E402
 from trial.traps import NO_DAMAGE, NOT_PREDICTED, all_batches, status_of  # noqa: E402
 
-from accuracy import store  # noqa: E402
+from accuracy import store, tables  # noqa: E402
 from accuracy.scoring import Truth, score  # noqa: E402
 
 LIMIT = Truth("unit kubelet TasksMax", ["w1"], ["derived.unit-differs"], "TasksMax", ["not-ready"], ["systemctl cat kubelet"])
@@ -101,10 +101,20 @@ class Records(unittest.TestCase):
                 store.record_first_attempt(row, path)
             self.assertEqual([row["outcome"] for row in store.read_table(path)], ["wrong", "unknown"])
 
-    def test_the_readme_leaves_the_scores_to_the_benchmark(self):
-        readme = (store.HERE.parents[1] / "README.md").read_text()
+    def test_the_readme_has_one_current_table_and_leaves_the_rest_to_the_benchmark(self):
+        path = store.HERE.parents[1] / "README.md"
+        readme = path.read_text()
         self.assertIn("(resources/docs/reference/accuracy.md)", readme)
-        self.assertNotIn("<!-- accuracy:", readme)
+        self.assertEqual([each[2] for each in tables.BLOCK.finditer(readme)], ["overview"])
+        self.assertEqual(readme, tables.regenerated(path, tables.recorded_blocks()))
+
+    def test_the_totals_count_every_first_attempt(self):
+        attempts = [{"round": name, "group": "Lab", "outcome": outcome} for name, outcome in [
+            ("engine-1", "wrong"), ("network-1", "root cause"), ("network-1", "root cause"), ("network-2", "unknown"), ("network-2", "root cause")]]
+        sets = [{"reboot traps": "10", "reboot blockers": blockers, "upgrade traps": "5", "upgrade blockers": "1"} for blockers in "90"]
+        self.assertEqual([line.split(" | ", 1)[1] for line in tables.overview(attempts, sets).splitlines()[2:]],
+                         ["0 of 1 (0%) | 0 of 1 (0%) |", "3 of 4 (75%) | 1 of 2 (50%) |", "9 of 20 (45%) | 0 of 10 (0%) |", "2 of 10 (20%) | 1 of 5 (20%) |"])
+        self.assertIn("| Total | 5 | 3 (60%) |", tables.first_attempts(attempts))
 
     def test_every_fault_has_a_usable_ground_truth(self):
         for fault in all_faults():
