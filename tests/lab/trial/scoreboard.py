@@ -4,10 +4,9 @@
 
 HEAD = """# Fixes on live nodes
 
-Written by `tests/lab/fix --scoreboard`. Each row is the last run of a fault; faults without a row have not been run since the
-lab left Kubernetes 1.20 ([earlier results](scoreboard-1.20.md)). *Healthy* is the lab's own check after the fix, which includes a
-ConfigMap written before the fault. *Reported healthy* is Gordian's verdict. *Rolled back* means that the nodes were byte for byte
-as before the fix.
+Written by `tests/lab/fix --scoreboard`. Each row is the last run of a fault. Other fixes have no current result, except the
+[network fixes](network-fixes.md). *Healthy* is the lab's own check after the fix, which includes a ConfigMap written before the
+fault. *Reported healthy* is Gordian's verdict. *Rolled back* means that the nodes were byte for byte as before the fix.
 
 | Fault | Topology | Kubernetes | Fix | Healthy | Reported healthy | Rolled back |
 | --- | --- | --- | --- | --- | --- | --- |
