@@ -16,7 +16,7 @@
 
 namespace {
 
-const auto kCheck = QStringLiteral("## Add a check in five minutes");
+const auto kCheck = QStringLiteral("## Add a check");
 const auto kFix = QStringLiteral("## Add a fix");
 const auto kFixtures = QStringLiteral("## Add fixtures");
 const auto kCause = QStringLiteral("## Add a cause");
@@ -99,18 +99,19 @@ void TestGordianctlPacks::theGuideWorksAsWritten()
     const QByteArray said = follow(home, block(kCheck, QStringLiteral("sh")));
     QVERIFY2(said.contains("vm.max_map_count is 65530; Elasticsearch wants 262144"), said);
 
-    home.write(QStringLiteral("my-packs/map-count.yaml"), block(kCause, QStringLiteral("yaml")));
+    home.write(QStringLiteral("my-packs/cause.yaml"), block(kCause, QStringLiteral("yaml")));
     const QByteArray named = follow(home, block(kCause, QStringLiteral("sh")));
-    QVERIFY2(named.contains("Root cause (confirmed): vm.max_map_count is 65530 [elastic-map-count-low]"),
+    QVERIFY2(named.contains(
+                 "Root cause (confirmed): user.max_user_namespaces is 0 on cp1 [user-namespaces-disabled]"),
              named);
 
     home.write(QStringLiteral("my-packs/fix.yaml"), block(kFix, QStringLiteral("yaml")));
     const QByteArray page = follow(home, block(kFix, QStringLiteral("sh")));
-    QVERIFY2(page.contains("elastic-map-count-up") && page.contains("Nothing restarts."), page);
+    QVERIFY2(page.contains("enable-user-namespaces") && page.contains("Nothing restarts."), page);
 
     home.write(QStringLiteral("my-packs/de.yaml"), block(kLanguage, QStringLiteral("yaml")));
     const QByteArray german = follow(home, block(kLanguage, QStringLiteral("sh")));
-    QVERIFY2(german.contains("vm.max_map_count auf (the node) ist 65530"), german);
+    QVERIFY2(german.contains("user.max_user_namespaces ist 0 auf cp1"), german);
 }
 
 void TestGordianctlPacks::guideFixturesPass()
@@ -131,9 +132,9 @@ void TestGordianctlPacks::guideFixturesPass()
             .causes.value(0);
     };
     const QByteArray sick = block(kFixtures, QStringLiteral("case"));
-    const QByteArray lookAlike = QByteArray(sick).replace("count 65530", "count 262144");
-    QCOMPARE(namedIn(sick).id, QStringLiteral("elastic-map-count-low"));
-    QCOMPARE(namedIn(sick).fixes.value(0).id, QStringLiteral("elastic-map-count-up"));
+    const QByteArray lookAlike = QByteArray(sick).replace(" = 0", " = 63000");
+    QCOMPARE(namedIn(sick).id, QStringLiteral("user-namespaces-disabled"));
+    QCOMPARE(namedIn(sick).fixes.value(0).id, QStringLiteral("enable-user-namespaces"));
     QCOMPARE(namedIn(lookAlike).id, QString());
     QCOMPARE(namedIn(lookAlike.left(lookAlike.lastIndexOf("=== "))).id, QString());
 }
@@ -233,7 +234,7 @@ void TestGordianctlPacks::theHashCoversWhatAFixWrites()
     QByteArray fix = block(kFix, QStringLiteral("yaml"));
     home.write(QStringLiteral("packs/fix.yaml"), fix);
     const QString hash = home.pendingHash(QStringLiteral("packs"));
-    home.write(QStringLiteral("packs/fix.yaml"), fix.replace("content: vm.", "content: kernel."));
+    home.write(QStringLiteral("packs/fix.yaml"), fix.replace("content: user.", "content: kernel."));
     const QString changed = home.pendingHash(QStringLiteral("packs"));
     QVERIFY(!hash.isEmpty() && !changed.isEmpty() && changed != hash);
 }
