@@ -1,5 +1,5 @@
 fixes:
-  webhook-lets-pass:
+  bypass-unavailable-webhooks:
     causes: [webhook-backend-unreachable, webhook-deadlock]
     if: apiserver.webhook-endpoints is "Fail none"
     title: Bypass admission webhooks that have no backend
@@ -7,7 +7,7 @@ fixes:
       Webhooks without a backend are bypassed until failurePolicy is set back to Fail. Roll back this change once their pods are running.
     risk: high
     actions:
-      - run: !file webhook-lets-pass.sh
+      - run: !file bypass-unavailable-webhooks.sh
         text: Change failurePolicy from Fail to Ignore for each webhook whose Service has no endpoints.
         check: |
           {use:webhooks-without-backend}

@@ -62,7 +62,7 @@ fixes:
       - restart-kube-scheduler
     verify: control-plane-answers
 
-  sign-etcd-certificates-again:
+  re-sign-etcd-certificates:
     causes: [etcd-cert-expired, apiserver-etcd-client-cert-expired]
     if: certificate.validity[{path.etcd-pki}/ca.pem] is valid
     title: Re-sign the expired etcd certificates with the etcd CA
@@ -74,7 +74,7 @@ fixes:
     interrupts: [etcd, apiserver]
     snapshotsEtcd: true
     actions:
-      - run: !file sign-etcd-certificates-again.sh
+      - run: !file re-sign-etcd-certificates.sh
         text: Re-sign this node's expired etcd certificates with a 10-year validity, keeping their keys and SANs.
         check: '[ -s {path.etcd-ca-key} ] && [ -s {path.etcd-server-cert} ] && command -v openssl >/dev/null'
         touches: ['{path.etcd-server-cert}', '{path.etcd-client-cert}', '{path.apiserver-etcd-client-cert}']

@@ -37,7 +37,7 @@ distributions:
       - kube-proxy.server
       - kube-proxy-kubeconfig-wrong
       # It rewrites the containerd config at each start.
-      - fix:sandbox-image-here
+      - fix:use-local-sandbox-image
     tried: live
     commands:
       - match: 'journalctl -u containerd --no-pager \|'

@@ -1,5 +1,5 @@
 fixes:
-  selinux-labels-restored:
+  restore-selinux-labels:
     causes: [selinux-denies-cni-install, selinux-denies-control-plane]
     if: host.selinux is enforcing
     title: Restore the default SELinux labels on Kubernetes directories

@@ -10,7 +10,7 @@ facts:
     pattern: '^# /etc/systemd/system/kubelet\.service\.d/(?P<value>[\w.-]+)\n(?:(?:[^#\n].*|#(?: [^/\n].*)?)?\n)*?(?:User|Group)='
 
 fixes:
-  kubelet-watchdog-out:
+  disable-kubelet-watchdog:
     causes: [derived.kubelet.unit-watchdog]
     if: kubelet.watchdog-drop-in exists
     title: Disable the watchdog in the kubelet unit
@@ -27,7 +27,7 @@ fixes:
       - restart-kubelet
     verify: kubelet-answers
 
-  kubelet-account-out:
+  run-kubelet-as-root:
     causes: [derived.kubelet.unit-account]
     if: kubelet.account-drop-in exists
     title: Run the kubelet as root

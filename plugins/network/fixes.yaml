@@ -1,5 +1,5 @@
 fixes:
-  firewalld-trusts-pods:
+  trust-pod-cidrs-in-firewalld:
     causes: [host-firewall-rejects-pod-to-apiserver, forward-chain-drops-pod-traffic]
     if:
       all:
@@ -24,7 +24,7 @@ fixes:
       stable: 10
       within: 30
 
-  ports-open-in-firewalld:
+  open-ports-in-firewalld:
     causes: [firewall-blocks-ports, firewall-blocks-kubelet-10250]
     if: firewall.unit[firewalld] is active
     title: Open the blocked cluster ports in firewalld
@@ -53,7 +53,7 @@ fixes:
         undo: '[ "$WAS" = yes ] || { firewall-cmd --permanent --remove-port=10250/tcp && firewall-cmd --remove-port=10250/tcp; }'
     verify: cluster-ports-open
 
-  ports-open-in-iptables:
+  open-ports-in-iptables:
     causes: [firewall-blocks-ports, firewall-blocks-kubelet-10250]
     if:
       all:
@@ -94,7 +94,7 @@ fixes:
         undo: '[ "$WAS" = there ] || ! iptables -C INPUT -p tcp --dport 10250 -j ACCEPT 2>/dev/null || iptables -D INPUT -p tcp --dport 10250 -j ACCEPT'
     verify: cluster-ports-open
 
-  ports-open-in-ufw:
+  open-ports-in-ufw:
     causes: [firewall-blocks-ports, firewall-blocks-kubelet-10250]
     if: firewall.ufw is active and not firewall.unit[firewalld] is active
     title: Open the blocked cluster ports in ufw

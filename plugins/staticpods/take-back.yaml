@@ -1,7 +1,7 @@
 # Fixes for derived causes: roll back the one setting that differs from the kubeadm or package default, in a file changed just
 # before the failure. Data and address settings are left to the user: `keep` in differences.yaml.
 fixes:
-  api-flag-out:
+  remove-added-apiserver-flag:
     causes: [derived.apiserver.apiserver-differs, derived.etcd.etcd-differs]
     title: Remove {difference.added-flag} from the {component} manifest
     effect: >-
@@ -14,7 +14,7 @@ fixes:
     actions: [added-flag-out]
     verify: control-plane-runs
 
-  api-flag-back:
+  reset-apiserver-flag:
     causes: [derived.apiserver.apiserver-differs, derived.apiserver.setting-omitted, derived.etcd.etcd-differs]
     title: Reset {difference.changed-flag} in {component} to the kubeadm default, {difference.usual}
     effect: >-
@@ -28,7 +28,7 @@ fixes:
     actions: [changed-flag-back]
     verify: control-plane-runs
 
-  controller-flag-out:
+  remove-added-controller-flag:
     causes: [derived.controller-manager.manager-differs, derived.scheduler.scheduler-differs]
     title: Remove {difference.added-flag} from the {component} manifest
     effect: The kubelet restarts {component}; workloads keep running.
@@ -39,7 +39,7 @@ fixes:
     actions: [added-flag-out]
     verify: control-plane-runs
 
-  controller-flag-back:
+  reset-controller-flag:
     causes: [derived.controller-manager.manager-differs, derived.scheduler.scheduler-differs]
     title: Reset {difference.changed-flag} in {component} to the kubeadm default, {difference.usual}
     effect: The kubelet restarts {component}; workloads keep running.
@@ -51,7 +51,7 @@ fixes:
     actions: [changed-flag-back]
     verify: control-plane-runs
 
-  kubelet-setting-out:
+  remove-added-kubelet-setting:
     causes: [derived.kubelet.kubelet-differs]
     title: Remove {difference.added-key} from the kubelet configuration
     effect: The kubelet restarts; containers keep running.
@@ -68,7 +68,7 @@ fixes:
       - restart-kubelet
     verify: kubelet-answers
 
-  kubelet-setting-back:
+  reset-kubelet-setting:
     causes: [derived.kubelet.kubelet-differs]
     title: Reset {difference.changed-key} in {component} to the kubeadm default, {difference.usual}
     effect: The kubelet restarts; containers keep running.
@@ -85,7 +85,7 @@ fixes:
       - restart-kubelet
     verify: kubelet-answers
 
-  kubelet-drop-in-aside:
+  disable-kubelet-drop-in:
     causes: [derived.kubelet.unit-differs]
     title: Disable the drop-in {difference.file}
     effect: The kubelet restarts; containers keep running.
@@ -96,7 +96,7 @@ fixes:
     actions: [drop-in-aside, restart-kubelet]
     verify: kubelet-answers
 
-  containerd-drop-in-aside:
+  disable-containerd-drop-in:
     causes: [derived.runtime.unit-differs]
     if: runtime.name is containerd
     title: Disable the drop-in {difference.file}

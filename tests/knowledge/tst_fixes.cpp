@@ -222,13 +222,13 @@ void TestFixes::isOfferedForVariant_data()
     QTest::addColumn<QString>("fix");
     QTest::newRow("a chain that drops all input") << "firewall-blocks-ports"
                                                   << "sick-policy.case"
-                                                  << "ports-open-in-iptables";
+                                                  << "open-ports-in-iptables";
     QTest::newRow("etcd's key") << "control-plane-file-missing"
                                 << "sick.case"
-                                << "component-certificate-again";
+                                << "reissue-component-certificate";
     QTest::newRow("a client's certificate") << "control-plane-file-missing"
                                             << "sick-client.case"
-                                            << "component-certificate-again";
+                                            << "reissue-component-certificate";
 }
 
 /// A failure has several variants; a fix that covers one may miss another.

@@ -148,7 +148,7 @@ checks:
     before: [reboot]
     title: 'Images needed at boot'
     outcomes:
-      - if: 'runtime.sandbox-image-here is absent'
+      - if: 'runtime.use-local-sandbox-image is absent'
         failed: 'No pod starts until the sandbox image {subject} is pulled'
       - if: 'static-pods.absent-image exists'
         failed: 'A static pod cannot start until {static-pods.absent-image} is pulled'
@@ -160,7 +160,7 @@ checks:
         failed: 'A running container cannot start again until its image is pulled: {other.subject}'
       - if: 'preflight.node-name same as preflight.pull-always[*] of any node'
         degraded: 'With imagePullPolicy Always, these start only if their registry responds, which was not tested: {other.subject}'
-      - if: 'runtime.sandbox-image-here is present or runtime.pause-image-count at least 1'
+      - if: 'runtime.use-local-sandbox-image is present or runtime.pause-image-count at least 1'
         healthy: 'No sandbox or static pod image is known to be missing'
     otherwise: {unknown: 'The data for this check could not be read'}
     steps:

@@ -261,9 +261,9 @@ void TestFixLimits::aRunningServiceVerifiesNothing_data()
     QTest::addColumn<QString>("id");
     QTest::addColumn<QString>("message");
     addRows({
-        {"cni-watch-again", "Ready"},
-        {"time-service-on", "not synchronized"},
-        {"coredns-real-resolvers", "does not resolve"},
+        {"restore-cni-config-watch", "Ready"},
+        {"enable-time-sync", "not synchronized"},
+        {"use-upstream-resolv-conf", "does not resolve"},
     });
 }
 

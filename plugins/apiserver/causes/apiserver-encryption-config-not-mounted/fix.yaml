@@ -1,5 +1,5 @@
 fixes:
-  mount-the-encryption-configuration:
+  mount-encryption-config:
     causes: [apiserver-encryption-config-not-mounted]
     if: apiserver.flag-encryption-provider-config exists
     title: Mount {apiserver.flag-encryption-provider-config} in the API server pod

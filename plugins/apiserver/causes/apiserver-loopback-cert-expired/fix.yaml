@@ -1,5 +1,5 @@
 fixes:
-  restart-apiserver-for-its-own-certificate:
+  regenerate-apiserver-loopback-certificate:
     causes: [apiserver-loopback-cert-expired]
     title: Restart the API server to regenerate its loopback certificate
     effect: >-

@@ -1,5 +1,5 @@
 fixes:
-  component-trusts-the-ca:
+  update-component-kubeconfig-ca:
     causes: [component-kubeconfig-stale]
     if: certificate.validity[{path.ca-cert}] is valid
     title: Set the cluster CA in the component's kubeconfig
@@ -49,7 +49,7 @@ fixes:
         do: restart
         text: Restart kube-controller-manager.
     verify:
-      command: !file component-trusts-the-ca.sh
+      command: !file update-component-kubeconfig-ca.sh
       says: the components are running, and API requests with their kubeconfigs succeed
       stable: 30
       within: 240

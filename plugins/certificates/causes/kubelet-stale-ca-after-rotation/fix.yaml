@@ -1,5 +1,5 @@
 fixes:
-  kubelet-trusts-the-ca:
+  update-kubelet-kubeconfig-ca:
     causes: [kubelet-stale-ca-after-rotation]
     title: Set the current CA in kubelet.conf
     effect: The kubelet restarts; containers keep running.

@@ -1,5 +1,5 @@
 fixes:
-  restart-over-replaced-files:
+  reload-replaced-certificates:
     causes: [pki-replaced-under-running-pods]
     title: Restart the control plane to pick up the current certificate files
     effect: >-

@@ -1,5 +1,5 @@
 fixes:
-  cni-bin-dir-back:
+  correct-cni-bin-dir:
     causes: [cni-bin-dir-mismatch]
     if: runtime.file-present is true and runtime.file-version in [2, 3]
     title: Point containerd to the CNI binaries in {cni.outside-directory}

@@ -1,5 +1,5 @@
 fixes:
-  cni-conf-dir-back:
+  correct-cni-conf-dir:
     causes: [cni-conf-dir-mismatch]
     if:
       all: [runtime.file-present is true, 'runtime.file-version in [2, 3]', cni.elsewhere matches ^/etc/cni/net\.d/]

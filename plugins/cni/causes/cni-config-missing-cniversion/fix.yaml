@@ -1,5 +1,5 @@
 fixes:
-  cni-version-named:
+  add-cni-version:
     causes: [cni-config-missing-cniversion]
     if: cni.agent does not exist
     title: Add cniVersion to the CNI configuration

@@ -1,5 +1,5 @@
 fixes:
-  cni-version-lower:
+  lower-cni-version:
     causes: [cni-version-unsupported-by-plugin]
     if: cni.agent does not exist
     title: Lower cniVersion in the CNI config to {cni.newest-supported}

@@ -1,5 +1,5 @@
 fixes:
-  cni-watch-again:
+  restore-cni-config-watch:
     causes: [containerd-stale-cni-dir-watch]
     if: runtime.name is containerd
     title: Restart containerd so that it watches the CNI config directory again

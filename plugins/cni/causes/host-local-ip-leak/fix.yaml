@@ -1,11 +1,11 @@
 fixes:
-  host-local-leases-back:
+  release-leaked-pod-ips:
     causes: [host-local-ip-leak]
     title: Release the IP addresses of deleted pods
     effect: Running workloads are not interrupted; pods waiting for the network start.
     risk: low
     actions:
-      - run: !file host-local-leases-back.sh
+      - run: !file release-leaked-pod-ips.sh
         undo: !file host-local-leases-back-undo.sh
         seconds: 300
         text: >-

@@ -1,5 +1,5 @@
 fixes:
-  cni-leftover-aside:
+  move-leftover-cni-config:
     causes: [leftover-cni-config]
     if: cni.config-count is 2
     title: 'Move {cni.winner} to the backup directory'

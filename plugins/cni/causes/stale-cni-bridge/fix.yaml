@@ -1,5 +1,5 @@
 fixes:
-  cni-bridge-address-out:
+  remove-stale-bridge-addresses:
     causes: [stale-cni-bridge]
     if: cni.bridge-address[cni0] exists or network.address[cni0] exists
     title: Remove stale IP addresses from the cni0 bridge

@@ -1,5 +1,5 @@
 fixes:
-  bootstrap-signer-on:
+  enable-bootstrap-controllers:
     causes: [bootstrap-signer-disabled]
     if: controller-manager.flag-controllers matches "^\*(?:,-bootstrap-?signer(?:-controller)?|,-?token-?cleaner(?:-controller)?)*$"
     title: Re-enable the bootstrap token controllers (kubeadm default)

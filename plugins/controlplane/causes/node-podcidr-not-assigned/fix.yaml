@@ -1,5 +1,5 @@
 fixes:
-  allocate-node-networks:
+  enable-pod-cidr-allocation:
     causes: [node-podcidr-not-assigned]
     if:
       all: [controller-manager.flag-cluster-cidr exists, not controller-manager.flag-allocate-node-cidrs is "true"]

@@ -1,5 +1,5 @@
 fixes:
-  coredns-real-resolvers:
+  use-upstream-resolv-conf:
     causes: [coredns-loop-systemd-resolved]
     title: Switch pods to the resolv.conf with the upstream DNS servers
     effect: >-

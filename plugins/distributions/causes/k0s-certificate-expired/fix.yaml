@@ -1,6 +1,6 @@
 # Based on the k0s source; never run on a live node.
 fixes:
-  k0s-restart-renews:
+  renew-k0s-certificates:
     causes: [k0s-certificate-expired]
     # Startup renews all but the CA.
     if: certificate.validity[{path.pki}/ca.crt] is valid and certificate.validity[{path.apiserver-cert}] is expired

@@ -3,7 +3,7 @@ facts:
   distribution.reset-key: {type: bool, from: [distribution.settings], pattern: '^cluster-reset: *"?(?P<value>true)\b'}
 
 fixes:
-  k3s-cluster-reset-off:
+  remove-k3s-cluster-reset:
     causes: [k3s-cluster-reset-left-on]
     if: distribution.reset-key[/etc/rancher/*] is true
     title: Remove cluster-reset from {subject}

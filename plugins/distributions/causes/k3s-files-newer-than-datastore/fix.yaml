@@ -1,6 +1,6 @@
 # Only for cred/passwd: keys and CAs may have been replaced on purpose.
 fixes:
-  k3s-passwd-aside:
+  move-k3s-passwd-file:
     causes: [k3s-files-newer-than-datastore]
     if: seen kubelet.log.k3s-newer-passwd within 10 minutes
     title: Move {seen.file} to the backup directory

@@ -1,5 +1,5 @@
 fixes:
-  etcd-data-back-to-root:
+  restore-etcd-data-owner:
     causes: [etcd-datadir-permission]
     if: etcd.data-owner exists and etcd.flag-data-dir is {path.etcd-data}
     title: Make root the data directory owner again (etcd runs as root)
@@ -9,7 +9,7 @@ fixes:
     interrupts: [etcd]
     snapshotsEtcd: true
     actions:
-      - run: !file etcd-data-back-to-root.sh
+      - run: !file restore-etcd-data-owner.sh
         text: Record the current file owners, then change the owner to root and the directory mode to 700.
         check: '[ -d {path.etcd-data} ] && ! grep -q -E ''runAsUser|runAsGroup'' {path.manifests}/etcd.yaml'
         undo: cd {path.etcd-data} && tac "$KEEP/owners" | while read -r owner mode path; do [ ! -e "$path" ] && [ ! -h "$path" ] || { chown -h "$owner" "$path" && { [ -h "$path" ] || chmod "$mode" "$path"; }; } || exit; done

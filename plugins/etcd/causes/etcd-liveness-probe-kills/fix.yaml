@@ -1,5 +1,5 @@
 fixes:
-  etcd-probe-asks-the-member:
+  make-etcd-probe-serializable:
     causes: [etcd-liveness-probe-kills]
     if: etcd.serializable-health is "true" and etcd.probe-path is /health
     title: Make the liveness probe check only the local etcd member

@@ -1,5 +1,5 @@
 fixes:
-  kernel-as-the-kubelet-insists:
+  set-kubelet-sysctls:
     causes: [protect-kernel-defaults-sysctl]
     title: Set and persist the sysctls that the kubelet requires
     effect: The kubelet restarts. From now on, the node reboots 10 seconds after a kernel panic.

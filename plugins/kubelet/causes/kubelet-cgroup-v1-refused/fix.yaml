@@ -1,5 +1,5 @@
 fixes:
-  kubelet-takes-cgroup-v1:
+  allow-cgroup-v1:
     causes: [kubelet-cgroup-v1-refused]
     title: Temporarily allow cgroup v1 in the kubelet
     effect: >-

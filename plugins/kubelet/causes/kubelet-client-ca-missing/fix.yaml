@@ -1,5 +1,5 @@
 fixes:
-  kubelet-client-ca-back:
+  restore-kubelet-client-ca:
     causes: [kubelet-client-ca-missing]
     title: Restore the CA certificate from kubelet.conf
     effect: The kubelet restarts; containers keep running.

@@ -1,5 +1,5 @@
 fixes:
-  kubelet-config-again:
+  regenerate-kubelet-config:
     causes: [kubelet-config-invalid]
     if: kubelet.config-present is false
     title: Regenerate the kubelet config from the cluster with kubeadm

@@ -1,5 +1,5 @@
 fixes:
-  kubelet-node-ip-out:
+  remove-kubelet-node-ip:
     causes: [kubelet-node-ip-missing]
     title: Remove --node-ip from the kubelet flags
     effect: The kubelet restarts and reports the node's only IP address to the API; containers keep running.

@@ -1,5 +1,5 @@
 fixes:
-  kubelet-flag-out:
+  remove-kubelet-flag:
     causes: [kubelet-removed-flag]
     if: seen kubelet.log.unknown-flag
     title: Remove {seen.flag} from the kubelet flags
@@ -42,7 +42,7 @@ fixes:
       - restart-kubelet
     verify: kubelet-answers
 
-  kubelet-flag-corrected:
+  correct-kubelet-flag:
     causes: [kubelet-removed-flag]
     if: seen kubelet.log.unknown-flag
     title: Correct --{difference.rejected} to --{difference.corrected}

@@ -1,5 +1,5 @@
 fixes:
-  host-name-back:
+  restore-hostname:
     causes: [node-name-mismatch]
     if: not kubelet.hostname-override exists
     title: 'Set the hostname to match the certificate: {kubelet.client-name}'

@@ -1,5 +1,5 @@
 fixes:
-  kubelet-gate-out:
+  remove-kubelet-feature-gate:
     causes: [removed-feature-gate]
     if:
       all:
@@ -45,7 +45,7 @@ fixes:
       - restart-kubelet
     verify: kubelet-answers
 
-  static-pod-gate-out:
+  remove-static-pod-feature-gate:
     causes: [removed-feature-gate]
     if:
       any:

@@ -1,5 +1,5 @@
 fixes:
-  forward-for-pods:
+  allow-pod-forwarding:
     causes: [forward-chain-drops-pod-traffic]
     if:
       all:

@@ -1,5 +1,5 @@
 fixes:
-  cluster-past-the-proxy:
+  bypass-proxy-for-cluster:
     causes: [http-proxy-captures-cluster-traffic]
     if:
       all:

@@ -1,5 +1,5 @@
 fixes:
-  local-balancer-to-the-api:
+  correct-local-load-balancer:
     causes: [local-balancer-wrong-server]
     if:
       all:

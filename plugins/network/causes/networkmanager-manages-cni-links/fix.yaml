@@ -1,5 +1,5 @@
 fixes:
-  networkmanager-leaves-pods-alone:
+  exclude-cni-from-networkmanager:
     causes: [networkmanager-manages-cni-links]
     if: network.nm-state[*] exists
     title: Exclude CNI interfaces from NetworkManager

@@ -1,5 +1,5 @@
 fixes:
-  reverse-path-filter-off-for-pods:
+  disable-pod-rp-filter:
     causes: [rp-filter-overridden-by-systemd]
     if: network.pod-rp-filter[*] at least 1
     title: Disable rp_filter on pod interfaces now and at boot

@@ -1,5 +1,5 @@
 fixes:
-  advertise-the-address-of-etcd:
+  correct-advertise-address:
     causes: [wrong-nic-advertise-address]
     if:
       all:

@@ -1,5 +1,5 @@
 fixes:
-  containerd-cri-on:
+  enable-containerd-cri:
     causes: [containerd-cri-disabled]
     if: runtime.file-present is true and runtime.file-cri-disabled is true
     title: Remove cri from containerd's disabled_plugins

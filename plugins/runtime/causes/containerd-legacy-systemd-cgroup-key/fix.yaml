@@ -1,5 +1,5 @@
 fixes:
-  containerd-legacy-key-off:
+  reset-containerd-legacy-cgroup-key:
     causes: [containerd-legacy-systemd-cgroup-key]
     if:
       all: [runtime.file-present is true, runtime.file-version is 2, runtime.file-legacy-systemd-cgroup is true]

@@ -1,5 +1,5 @@
 fixes:
-  containerd-config-new:
+  create-containerd-config:
     causes: [containerd-systemdcgroup-false]
     if: runtime.file-present is false
     title: Create a containerd configuration with the systemd cgroup driver

@@ -1,5 +1,5 @@
 fixes:
-  containerd-config-versioned:
+  set-containerd-config-version:
     causes: [containerd-systemdcgroup-ignored]
     if:
       all: [runtime.file-present is true, runtime.file-version is 1, runtime.file-systemd-cgroup is true]

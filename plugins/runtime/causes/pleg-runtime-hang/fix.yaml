@@ -1,5 +1,5 @@
 fixes:
-  containerd-continue:
+  resume-containerd:
     causes: [pleg-runtime-hang]
     if: runtime.name is containerd and runtime.process-state is T
     title: Resume the stopped containerd process

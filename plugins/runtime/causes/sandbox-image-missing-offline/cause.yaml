@@ -17,8 +17,8 @@ proof:
     - all:
         - seen kubelet.log.sandbox-image within 5 minutes
         - any:
-            - runtime.sandbox-image-here is absent and runtime.unit-active is active
-            - given: runtime.sandbox-image-here is absent and distribution.service exists
+            - runtime.use-local-sandbox-image is absent and runtime.unit-active is active
+            - given: runtime.use-local-sandbox-image is absent and distribution.service exists
     - all:
         - seen kubelet.log.sandbox-image within 30 minutes
         - runtime.pause-image-count is 0
@@ -50,7 +50,7 @@ sources: [https://kubernetes.io/docs/setup/production-environment/container-runt
 facts:
   runtime.pause-images: {type: list, from: [runtime.images]}
   runtime.sandbox-image: {type: text, from: [runtime.config, runtime.cri-info, runtime.crio-config]}
-  runtime.sandbox-image-here:
+  runtime.use-local-sandbox-image:
     type: text
     from: [runtime.answer]
     pattern: ^sandbox-image (?P<value>present|absent) (?P<subject>\S+)$

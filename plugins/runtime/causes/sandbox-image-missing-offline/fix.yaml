@@ -1,5 +1,5 @@
 fixes:
-  sandbox-image-here:
+  use-local-sandbox-image:
     causes: [sandbox-image-missing-offline]
     if:
       all:

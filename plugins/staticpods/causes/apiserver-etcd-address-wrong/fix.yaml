@@ -1,5 +1,5 @@
 fixes:
-  etcd-address-of-this-node:
+  use-local-etcd:
     causes: [apiserver-etcd-address-wrong]
     if: etcd.host-listens-client contains https://127.0.0.1:2379
     title: Point the API server to the local etcd

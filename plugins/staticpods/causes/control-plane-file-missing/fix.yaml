@@ -1,5 +1,5 @@
 fixes:
-  component-certificate-again:
+  reissue-component-certificate:
     causes: [control-plane-file-missing]
     if: every static-pods.absent-file matches "^{path.pki}/(apiserver-etcd-client|apiserver-kubelet-client|front-proxy-client|etcd/server|etcd/peer)\.(crt|key)$"
     title: Reissue the missing certificate and key
@@ -7,7 +7,7 @@ fixes:
     risk: high
     snapshotsEtcd: true
     actions:
-      - run: !file component-certificate-again.sh
+      - run: !file reissue-component-certificate.sh
         touches: ['{path.pki}']
         check: !file component-certificate-again-check.sh
         seconds: 120

@@ -1,5 +1,5 @@
 fixes:
-  static-pod-flag-out:
+  remove-static-pod-flag:
     causes: [static-pod-bad-flag]
     if: seen static-pods.log.bad-flag
     title: Remove {seen.flag} from the manifest
@@ -36,7 +36,7 @@ fixes:
     verify: control-plane-runs
     snapshotsEtcd: true
 
-  static-pod-flag-corrected:
+  correct-static-pod-flag:
     causes: [static-pod-bad-flag]
     if: seen static-pods.log.bad-flag
     title: Correct --{difference.rejected} to --{difference.corrected}

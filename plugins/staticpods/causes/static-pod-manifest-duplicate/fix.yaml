@@ -1,5 +1,5 @@
 fixes:
-  static-pod-copy-aside:
+  move-duplicate-manifest:
     causes: [static-pod-manifest-duplicate]
     title: Move the duplicate {static-pods.copy} out of the manifests directory
     effect: 'The kubelet restarts and uses the remaining manifest; the static pod may also restart.'

@@ -1,5 +1,5 @@
 fixes:
-  static-pod-manifest-again:
+  regenerate-static-pod-manifest:
     causes: [static-pod-manifest-missing]
     if:
       all:
@@ -36,7 +36,7 @@ fixes:
         risk: 'Manual edits to the lost manifest are not restored, including authentication, authorization and TLS settings.'
     verify: control-plane-runs
 
-  static-pod-path-back:
+  restore-static-pod-path:
     causes: [static-pod-manifest-missing]
     if:
       all: [kubelet.static-pod-path exists, 'not kubelet.static-pod-path matches ^{path.manifests}/?$']

@@ -1,5 +1,5 @@
 fixes:
-  static-pods-asked-again:
+  retry-static-pod-admission:
     causes: [static-pod-refused-at-admission]
     title: Restart the kubelet to retry static pod admission
     effect: The kubelet restarts; containers keep running.

@@ -1,5 +1,5 @@
 fixes:
-  time-service-on:
+  enable-time-sync:
     causes: [clock-skew]
     if:
       any:
