@@ -90,6 +90,7 @@ private slots:
     void noFailingCheckBecomesHealthy();
     void noVerdictIsAnAllClear();
     void warningsDoNotClaimThatNothingFails();
+    void anOmissionIsNotAFileWithWrongPermissions();
     void whatWasReadStillCounts();
     void aBoundedLogIsComplete();
     void omissionsAreSaved();
@@ -274,6 +275,15 @@ void TestIncomplete::warningsDoNotClaimThatNothingFails()
     QVERIFY2(headline.why.contains(u"size limit: pods"), qPrintable(headline.why));
     QCOMPARE(exitCodeFor(diagnosis, FailOn::AsFound), ExitCode::PartlyDiagnosed);
     QCOMPARE(exitCodeFor(diagnosis, FailOn::Fail), ExitCode::PartlyDiagnosed);
+}
+
+void TestIncomplete::anOmissionIsNotAFileWithWrongPermissions()
+{
+    const Case investigated = fixture("tests/data/incomplete/warning-and-500-pods.case");
+    const Diagnosis diagnosis = m_engine->diagnose(investigated);
+    const QByteArray report = renderMarkdown({investigated, diagnosis, m_plugins.knowledge()}, {u"en"_s});
+    QVERIFY(report.contains("size limit: pods"));
+    QVERIFY(!report.contains("chown root"));
 }
 
 /// An omission removes no line, so it takes no confirmed cause away unless its proof needs an absence.

@@ -295,7 +295,9 @@ QVector<Block> PageComposer::requiredPrivileges() const
 {
     QStringList places;
     for (const CoverageGap &gap : m_context.diagnosis().coverage.gaps) {
-        places << gap.place;
+        if (gap.reason == UnknownReason::UntrustedPath) {
+            places << gap.place;
+        }
     }
     places.removeDuplicates();
     places.removeAll(QString());
