@@ -201,6 +201,7 @@ Result<SavedCluster> ClusterStore::read(const QString &id) const
     if (cluster) {
         cluster->id = id;
     } else {
+        cluster.error().context.remove(QStringLiteral("line")); // the detail names it
         cluster.error().context.insert(QStringLiteral("path"), pathOf(id));
     }
     return cluster;
