@@ -3,8 +3,8 @@
 #pragma once
 
 // The values a fact is compared with: from the same node, other nodes, or the majority. Built once per
-// condition for all nodes: most have the same values, and equal ones are compared once. Refers to the catalog
-// and the condition; one thread.
+// condition for all nodes: most have the same values, and equal ones are compared once. Refers to the
+// FactStore and the condition; one thread.
 
 #include "diagnose/facts/evidenceset.h"
 #include "knowledge/expression.h"

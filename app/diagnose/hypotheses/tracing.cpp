@@ -252,8 +252,8 @@ std::optional<Hypothesis> Tracer::fromCheck(const Symptom &symptom, const QStrin
     return std::nullopt;
 }
 
-/// An error that names what to change is, unless it only follows from a change to another component. The
-/// reason for an exit is, if a setting of the component itself has changed.
+/// An error that names what to change is the cause, unless it only follows from a change to another
+/// component. The reason for an exit is the cause if a setting of the component itself has changed.
 bool Tracer::isErrorTheCause(const Symptom &symptom, const ErrorMatch &error,
                              const std::optional<ConfigChange> &change) const
 {
