@@ -27,7 +27,6 @@ struct NodeProgress {
     int wave = 0; ///< 0 before the first
     int probesDone = 0;
     int probesTotal = 0; ///< of all waves planned so far
-    QString lastProbe; ///< most recently completed
     qint64 bytes = 0; ///< received
     /// Equal for two addresses of one running system; empty: not known (yet). Includes the host key, so no
     /// node can impersonate another.

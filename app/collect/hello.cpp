@@ -57,7 +57,6 @@ Hello readHello(const QByteArray &body)
     hello.boot = QString::fromUtf8(values.value("boot"));
     hello.sudoer = QString::fromUtf8(values.value("sudoer"));
     hello.distribution = idOf(values.value("distribution"));
-    hello.hasSudo = values.value("sudo") == "present";
     return hello;
 }
 

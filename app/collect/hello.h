@@ -23,7 +23,6 @@ struct Hello {
     QString boot; ///< unique to the system and constant while it runs; untrusted, may be empty
     QString sudoer; ///< user that invoked sudo; empty: none
     QString distribution; ///< Kubernetes distro ID
-    bool hasSudo = false; ///< the binary exists; permission is not tested, because that would be logged
 };
 
 struct ClockReading {

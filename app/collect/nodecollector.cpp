@@ -269,7 +269,6 @@ void NodeCollector::onOutput(const QByteArray &bytes)
                 qCDebug(collectLog, "%s: output of %s", qUtf8Printable(m_record.node.name),
                         qUtf8Printable(artifact->probe));
                 ++m_progress.probesDone;
-                m_progress.lastProbe = artifact->probe;
                 moved = true;
                 keep(*artifact);
             }

@@ -63,7 +63,6 @@ public:
     const QVector<Distribution> &distributions() const { return m_distributions; }
     const QVector<Component> &components() const { return m_components; }
     const QVector<Probe> &probes() const { return m_probes; }
-    const QVector<ProbeCondition> &probeConditions() const { return m_probeConditions; }
     const QVector<FactDeclaration> &facts() const { return m_facts; }
     const QVector<Signature> &signatures() const { return m_signatures; }
     const QVector<Check> &checks() const { return m_checks; }

@@ -102,12 +102,6 @@ QByteArray SshControl::takeInput(qsizetype most)
     return taken;
 }
 
-bool SshControl::hasInput() const
-{
-    const std::scoped_lock lock(m_mutex);
-    return !m_input.isEmpty();
-}
-
 bool SshControl::isInputClosed() const
 {
     const std::scoped_lock lock(m_mutex);

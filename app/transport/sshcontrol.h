@@ -45,7 +45,6 @@ public:
     std::optional<ShellPrivileges> takeShell();
     /// At most `most` bytes of pending input.
     QByteArray takeInput(qsizetype most);
-    bool hasInput() const;
     bool isInputClosed() const;
     void clearInput();
     std::optional<bool> takeHostKeyAnswer();

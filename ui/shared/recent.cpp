@@ -107,9 +107,4 @@ void Recent::deleteCase(const QString &path)
     settings.remove(titleKey(path));
 }
 
-void Recent::clearHistory()
-{
-    QSettings().remove(QStringLiteral("recent"));
-}
-
 } // namespace gordian::ui

@@ -29,7 +29,6 @@ public:
     static bool isKept(const QString &path); ///< in caseDirectory()
     /// Removes it from the list; an autosaved case goes to the trash, or is deleted if there is none.
     static void deleteCase(const QString &path);
-    static void clearHistory();
 };
 
 } // namespace gordian::ui

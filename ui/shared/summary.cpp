@@ -3,8 +3,6 @@
 
 #include "shared/summary.h"
 
-#include "core/overallhealth.h"
-
 #include <algorithm>
 
 namespace gordian::ui {
@@ -12,20 +10,6 @@ namespace gordian::ui {
 Health nodeHealth(const Diagnosis &diagnosis, const QString &node)
 {
     return nodeHealths(diagnosis).value(node, Health::Unknown);
-}
-
-QHash<QString, Health> componentHealths(const Diagnosis &diagnosis)
-{
-    QHash<QString, Health> healths;
-    for (const GraphVertex &vertex : diagnosis.vertices) {
-        healths.insert(vertex.node + QLatin1Char('/') + vertex.component, vertex.health);
-    }
-    return healths;
-}
-
-Health overallHealth(const Diagnosis &diagnosis)
-{
-    return healthOf(diagnosis.overall);
 }
 
 QStringList nodesWithoutRoot(const Case &shown)

@@ -15,10 +15,6 @@ namespace gordian::ui {
 
 /// The worst known health of a node; unknown if not evaluated, or only partly evaluated and healthy so far.
 Health nodeHealth(const Diagnosis &diagnosis, const QString &node);
-/// By "node/component"; missing keys were not evaluated.
-QHash<QString, Health> componentHealths(const Diagnosis &diagnosis);
-/// The health of the overall verdict.
-Health overallHealth(const Diagnosis &diagnosis);
 
 /// Nodes diagnosed over SSH with a non-root account: sudo would allow reading more.
 QStringList nodesWithoutRoot(const Case &shown);

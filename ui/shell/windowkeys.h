@@ -7,7 +7,6 @@
 
 #include <QObject>
 
-class QKeyEvent;
 class QWidget;
 
 namespace gordian::ui {

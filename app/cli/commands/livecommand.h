@@ -17,8 +17,6 @@
 
 namespace gordian {
 
-class DemoNode;
-
 class LiveCommand : public NodeCommand {
     Q_OBJECT
 

@@ -108,9 +108,4 @@ QColor borderColor(const QPalette &palette)
                     1.6);
 }
 
-QColor tint(const QColor &color, const QPalette &palette)
-{
-    return mix(palette.color(QPalette::Base), color, isDark(palette) ? 0.16 : 0.08);
-}
-
 } // namespace gordian::ui

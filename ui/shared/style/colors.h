@@ -31,6 +31,5 @@ DesignTokens tokens(const QPalette &palette = {});
 QColor mutedText(const QPalette &palette); ///< secondary text, still kTextContrast
 QColor hairline(const QPalette &palette); ///< separator lines; decorative only
 QColor borderColor(const QPalette &palette); ///< border of inputs and buttons
-QColor tint(const QColor &color, const QPalette &palette); ///< background tinted with `color`
 
 } // namespace gordian::ui
