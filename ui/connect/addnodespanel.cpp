@@ -18,7 +18,6 @@
 #include "transport/config/sshline.h"
 
 #include <QAccessible>
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QMenu>
 #include <QPlainTextEdit>
@@ -72,6 +71,7 @@ AddNodesPanel::AddNodesPanel(Language &language, QWidget *parent)
         chooseFile(this, tr("Select an inventory"), tr("Inventory files (*)"),
                    [this](const QString &path) { addInventory(path); });
     });
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
 }
 
@@ -137,14 +137,6 @@ void AddNodesPanel::retranslate()
     m_inventory->setAccessibleName(tr("Add nodes from an inventory"));
     m_inventory->setToolTip(tr("Ansible inventory, kubeconfig or host list"));
     previewInput();
-}
-
-void AddNodesPanel::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
 }
 
 ShellPrivileges AddNodesPanel::privileges() const

@@ -53,9 +53,6 @@ signals:
     void scriptRequested();
     void noticePosted(const gordian::ui::LiveText &text);
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     void buildUi();
     void retranslate();

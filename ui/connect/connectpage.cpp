@@ -109,6 +109,7 @@ ConnectPage::ConnectPage(Investigation &investigation, ClusterChecker &checker, 
     connectPanels();
     connectSignals();
     connectClusters();
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
     refresh();
 }
@@ -170,14 +171,6 @@ void ConnectPage::resizeEvent(QResizeEvent *event)
     m_centered.first()->setContentsMargins(side, padding, side, padding);
     m_centered.last()->setContentsMargins(side, kSpaceLg, side, kSpaceLg);
     m_scroll->widget()->update(); // the logo moves with the margins
-}
-
-void ConnectPage::changeEvent(QEvent *event)
-{
-    Panel::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
 }
 
 void ConnectPage::retranslate()

@@ -83,7 +83,6 @@ signals:
     void noticePosted(const gordian::ui::LiveText &text);
 
 protected:
-    void changeEvent(QEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
 
 private:

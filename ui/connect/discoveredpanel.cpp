@@ -5,9 +5,9 @@
 
 #include "connect/discoveredhosts.h"
 #include "shared/labels.h"
+#include "shared/language.h"
 #include "shared/style/metrics.h"
 
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QPushButton>
 #include <QVBoxLayout>
@@ -40,6 +40,7 @@ DiscoveredPanel::DiscoveredPanel(DiscoveredHosts &found, QWidget *parent)
     connect(&found, &DiscoveredHosts::changed, this, &DiscoveredPanel::refresh);
     connect(m_all, &QPushButton::clicked, &found, [&found] { found.accept(found.offered()); });
     connect(m_dismiss, &QPushButton::clicked, &found, &DiscoveredHosts::dismiss);
+    onLanguageChange(this, [this] { refresh(); });
     refresh();
 }
 
@@ -63,14 +64,6 @@ void DiscoveredPanel::refresh()
     m_dismiss->setText(tr("Dismiss"));
     m_dismiss->setAccessibleName(tr("Do not suggest these nodes again"));
     setVisible(count > 0);
-}
-
-void DiscoveredPanel::changeEvent(QEvent *event)
-{
-    QFrame::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        refresh();
-    }
 }
 
 } // namespace gordian::ui

@@ -20,9 +20,6 @@ class DiscoveredPanel : public QFrame {
 public:
     explicit DiscoveredPanel(DiscoveredHosts &found, QWidget *parent = nullptr);
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     void refresh();
 

@@ -5,11 +5,11 @@
 
 #include "connect/hostkeymodel.h"
 #include "shared/labels.h"
+#include "shared/language.h"
 #include "shared/style/metrics.h"
 
 #include "session/investigation.h"
 
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QListView>
 #include <QPushButton>
@@ -31,6 +31,7 @@ HostKeysPanel::HostKeysPanel(Investigation &investigation, QWidget *parent)
     setObjectName(QStringLiteral("hostKeys"));
     buildUi();
     connectSignals();
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
     refresh();
 }
@@ -124,14 +125,6 @@ void HostKeysPanel::rejectAll()
         nodes.append(offer.node);
     }
     m_investigation.questions().hostKeys.reject(nodes);
-}
-
-void HostKeysPanel::changeEvent(QEvent *event)
-{
-    QFrame::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
 }
 
 } // namespace gordian::ui

@@ -25,9 +25,6 @@ class HostKeysPanel : public QFrame {
 public:
     HostKeysPanel(Investigation &investigation, QWidget *parent = nullptr);
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     void buildUi();
     void connectSignals();

@@ -4,10 +4,10 @@
 #include "connect/howitworkspanel.h"
 
 #include "shared/labels.h"
+#include "shared/language.h"
 #include "shared/pill.h"
 #include "shared/style/metrics.h"
 
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QVBoxLayout>
 
@@ -27,6 +27,7 @@ HowItWorksPanel::HowItWorksPanel(QWidget *parent)
     column->setSpacing(kSpaceMd);
     column->addWidget(m_title);
     column->addLayout(steps);
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
 }
 
@@ -48,14 +49,6 @@ QWidget *HowItWorksPanel::makeStep(int number)
     column->addLayout(heading);
     column->addWidget(m_bodies.last(), 1);
     return step;
-}
-
-void HowItWorksPanel::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
 }
 
 void HowItWorksPanel::retranslate()

@@ -18,9 +18,6 @@ class HowItWorksPanel : public QWidget {
 public:
     explicit HowItWorksPanel(QWidget *parent = nullptr);
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     QWidget *makeStep(int number);
     void retranslate();

@@ -4,13 +4,13 @@
 #include "connect/loginoptions.h"
 
 #include "shared/filedialogs.h"
+#include "shared/language.h"
 #include "shared/preferences.h"
 #include "shared/style/metrics.h"
 #include "shared/style/theme.h"
 
 #include <QCheckBox>
 #include <QComboBox>
-#include <QEvent>
 #include <QGridLayout>
 #include <QLabel>
 #include <QLineEdit>
@@ -38,6 +38,7 @@ LoginOptions::LoginOptions(QWidget *parent)
         chooseFile(this, tr("Select a private key"), tr("All files (*)"),
                    [this](const QString &path) { m_identity->setText(path); });
     });
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
 }
 
@@ -88,14 +89,6 @@ void LoginOptions::retranslate()
     m_privileges->setItemText(0, tr("Passwordless sudo"));
     m_privileges->setItemText(1, tr("sudo with password prompt"));
     m_privileges->setItemText(2, tr("No sudo"));
-}
-
-void LoginOptions::changeEvent(QEvent *event)
-{
-    QFrame::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
 }
 
 QString LoginOptions::identityFile() const

@@ -32,9 +32,6 @@ public:
 signals:
     void scriptRequested();
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     void buildUi();
     void retranslate();

@@ -12,7 +12,6 @@
 #include "transport/config/route.h"
 
 #include <QClipboard>
-#include <QEvent>
 #include <QGuiApplication>
 #include <QHBoxLayout>
 #include <QPushButton>
@@ -44,6 +43,10 @@ NodeDetail::NodeDetail(Investigation &investigation, Language &language, QWidget
     connect(m_remove, &QPushButton::clicked, this, &NodeDetail::removeRequested);
     connect(m_copy, &QPushButton::clicked, this, &NodeDetail::copy);
     connect(m_log, &QPushButton::clicked, this, &NodeDetail::logRequested);
+    onLanguageChange(this, [this] {
+        retranslate();
+        showNode(m_node);
+    });
     retranslate();
 }
 
@@ -240,15 +243,6 @@ void NodeDetail::retranslate()
     m_log->setAccessibleName(tr("Save the connection log"));
     m_copy->setText(tr("Copy"));
     m_copy->setAccessibleName(tr("Copy node details"));
-}
-
-void NodeDetail::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-        showNode(m_node);
-    }
 }
 
 } // namespace gordian::ui

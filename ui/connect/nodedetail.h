@@ -37,9 +37,6 @@ signals:
     void sudoRequested();
     void logRequested();
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     void buildUi();
     void retranslate();

@@ -4,6 +4,7 @@
 #include "connect/nodeeditor.h"
 
 #include "shared/labels.h"
+#include "shared/language.h"
 #include "shared/style/metrics.h"
 
 #include "inventory/hostlist.h"
@@ -42,6 +43,7 @@ NodeEditor::NodeEditor(QWidget *parent) : QWidget(parent)
     form->addRow(buttons);
     connect(m_accept, &QPushButton::clicked, this, &NodeEditor::accept);
     connect(m_cancel, &QPushButton::clicked, this, &NodeEditor::cancelled);
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
     hide();
 }
@@ -121,14 +123,6 @@ void NodeEditor::keyPressEvent(QKeyEvent *event)
         emit cancelled();
     } else {
         QWidget::keyPressEvent(event);
-    }
-}
-
-void NodeEditor::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
     }
 }
 

@@ -31,7 +31,6 @@ signals:
     void cancelled();
 
 protected:
-    void changeEvent(QEvent *event) override;
     void keyPressEvent(QKeyEvent *event) override;
 
 private:

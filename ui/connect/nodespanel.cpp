@@ -13,7 +13,6 @@
 
 #include "session/investigation.h"
 
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QListView>
 #include <QPushButton>
@@ -38,6 +37,7 @@ NodesPanel::NodesPanel(Investigation &investigation, Language &language, QWidget
     setObjectName(QStringLiteral("nodes"));
     buildUi();
     connectSignals();
+    onLanguageChange(this, [this] { refresh(); });
     refresh();
 }
 
@@ -224,14 +224,6 @@ void NodesPanel::updateButtons()
     m_connect->setAccessibleName(QString(m_connect->text()).remove(QLatin1Char('&')));
     m_connect->setVisible(count > 0 && m_editor->isHidden() && (!busy || anyIdle()));
     m_cancel->setVisible(busy);
-}
-
-void NodesPanel::changeEvent(QEvent *event)
-{
-    QFrame::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        refresh();
-    }
 }
 
 } // namespace gordian::ui

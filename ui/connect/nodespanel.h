@@ -44,9 +44,6 @@ signals:
     void sudoRequested(); ///< for every node whose account is not root
     void logRequested();
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     void buildUi();
     void connectSignals();

@@ -3,10 +3,10 @@
 #include "connect/othersourcespanel.h"
 
 #include "connect/choicecard.h"
+#include "shared/language.h"
 #include "shared/style/healthstyle.h"
 #include "shared/style/metrics.h"
 
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QMenu>
 
@@ -32,6 +32,7 @@ OtherSourcesPanel::OtherSourcesPanel(QWidget *parent)
     connect(m_open, &ChoiceCard::clicked, this, &OtherSourcesPanel::openRequested);
     connect(m_paste, &ChoiceCard::clicked, this, &OtherSourcesPanel::pasteRequested);
     connect(m_demo, &ChoiceCard::clicked, this, &OtherSourcesPanel::offerDemos);
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
 }
 
@@ -54,14 +55,6 @@ void OtherSourcesPanel::retranslate()
     m_paste->setTexts(tr("&Paste logs"), tr("crictl, journalctl, a ticket or a forum post"));
     m_open->setTexts(tr("Ope&n bundle"), tr("Saved case, sos report or support bundle"));
     m_demo->setTexts(tr("&Try the demo"), tr("A broken control plane or a healthy cluster"));
-}
-
-void OtherSourcesPanel::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
 }
 
 } // namespace gordian::ui

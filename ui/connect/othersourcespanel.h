@@ -23,9 +23,6 @@ signals:
     void demoRequested();
     void healthyDemoRequested();
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     void retranslate();
 

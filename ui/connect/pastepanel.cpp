@@ -5,9 +5,9 @@
 
 #include "connect/textbox.h"
 #include "shared/labels.h"
+#include "shared/language.h"
 #include "shared/style/metrics.h"
 
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QPlainTextEdit>
 #include <QPushButton>
@@ -48,6 +48,7 @@ PastePanel::PastePanel(QWidget *parent)
     connect(m_read, &QPushButton::clicked, this, [this] { emit pasted(m_text->toPlainText()); });
     connect(m_cancel, &QPushButton::clicked, this, &PastePanel::cancelled);
     m_read->setEnabled(false);
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
 }
 
@@ -71,14 +72,6 @@ void PastePanel::retranslate()
     m_read->setAccessibleName(tr("Analyze the pasted text"));
     m_cancel->setText(tr("Back"));
     m_cancel->setAccessibleName(tr("Back without analyzing"));
-}
-
-void PastePanel::changeEvent(QEvent *event)
-{
-    QFrame::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
 }
 
 } // namespace gordian::ui

@@ -25,9 +25,6 @@ signals:
     void pasted(const QString &text);
     void cancelled();
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     void retranslate();
 

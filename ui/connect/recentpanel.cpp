@@ -5,6 +5,7 @@
 
 #include "connect/choicecard.h"
 #include "shared/labels.h"
+#include "shared/language.h"
 #include "shared/recent.h"
 #include "shared/style/metrics.h"
 
@@ -12,7 +13,6 @@
 
 #include <QAction>
 #include <QClipboard>
-#include <QEvent>
 #include <QGridLayout>
 #include <QGuiApplication>
 #include <QPushButton>
@@ -51,6 +51,7 @@ RecentPanel::RecentPanel(const Investigation &investigation, QWidget *parent)
         m_showsAll = false;
         refresh();
     });
+    onLanguageChange(this, [this] { refresh(); });
     refresh();
 }
 
@@ -120,14 +121,6 @@ void RecentPanel::refresh()
     m_all->setAccessibleName(m_all->text());
     m_all->setVisible(!m_showsAll && files.size() > kCollapsedCount);
     setVisible(m_cards->count() > 0);
-}
-
-void RecentPanel::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        refresh();
-    }
 }
 
 } // namespace gordian::ui

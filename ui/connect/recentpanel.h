@@ -31,9 +31,6 @@ signals:
     void connectionSelected(const QString &lines);
     void fileChosen(const QString &path);
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     ChoiceCard *addCard(const QString &icon, const QString &title, const QString &explanation);
     void addCase(const QString &path);

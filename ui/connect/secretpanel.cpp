@@ -4,12 +4,12 @@
 #include "connect/secretpanel.h"
 
 #include "shared/labels.h"
+#include "shared/language.h"
 #include "shared/style/metrics.h"
 
 #include "session/investigation.h"
 
 #include <QCheckBox>
-#include <QEvent>
 #include <QFormLayout>
 #include <QHBoxLayout>
 #include <QLineEdit>
@@ -38,6 +38,7 @@ SecretPanel::SecretPanel(Investigation &investigation, QWidget *parent)
     connect(m_reusePassword, &QPushButton::clicked, &m_investigation.questions().secrets,
             &SecretQueue::answerAsBefore);
     connect(m_decline, &QPushButton::clicked, this, &SecretPanel::decline);
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
     refresh();
 }
@@ -199,14 +200,6 @@ void SecretPanel::retranslate()
             static_cast<QLabel *>(m_form->labelForField(m_fields.at(prompt)))->setText(text);
             m_fields.at(prompt)->setAccessibleName(m_title->text() + QStringLiteral(": ") + text);
         }
-    }
-}
-
-void SecretPanel::changeEvent(QEvent *event)
-{
-    QFrame::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
     }
 }
 

@@ -30,9 +30,6 @@ class SecretPanel : public QFrame {
 public:
     SecretPanel(Investigation &investigation, QWidget *parent = nullptr);
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     void buildUi();
     void refresh();

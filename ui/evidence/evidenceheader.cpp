@@ -7,9 +7,9 @@
 #include "shared/commandtext.h"
 #include "shared/exacttext.h"
 #include "shared/labels.h"
+#include "shared/language.h"
 #include "shared/style/metrics.h"
 
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QPlainTextEdit>
 #include <QToolButton>
@@ -58,6 +58,7 @@ EvidenceHeader::EvidenceHeader(QWidget *parent)
     connect(m_close, &QToolButton::clicked, this, &EvidenceHeader::closeRequested);
     connect(m_how, &QToolButton::toggled, m_script, &QWidget::setVisible);
     connect(m_copy, &QToolButton::clicked, m_command, &CommandText::copyAll);
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
 }
 
@@ -140,14 +141,6 @@ void EvidenceHeader::retranslate()
     name(m_copy, tr("Copy command"), tr("Copy a command to get this output on the node"));
     name(m_how, tr("Probe script"), tr("Show the script that Gordian ran"));
     m_script->setAccessibleName(tr("Probe script"));
-}
-
-void EvidenceHeader::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
 }
 
 } // namespace gordian::ui

@@ -37,9 +37,6 @@ public:
 signals:
     void closeRequested();
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     void layOut();
     void retranslate();

@@ -4,12 +4,12 @@
 #include "evidence/viewoptionsbar.h"
 
 #include "knowledge/syntaxes.h"
+#include "shared/language.h"
 #include "shared/style/metrics.h"
 #include "shared/style/theme.h"
 
 #include <QAction>
 #include <QComboBox>
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QLineEdit>
 #include <QToolButton>
@@ -51,6 +51,7 @@ ViewOptionsBar::ViewOptionsBar(QWidget *parent)
     connect(m_priority, &QComboBox::currentIndexChanged, this, &ViewOptionsBar::changed);
     connect(m_text, &QLineEdit::textChanged, this, &ViewOptionsBar::changed);
     connect(wholeLines, &QAction::toggled, this, &ViewOptionsBar::changed);
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
     resetOptions({});
 }
@@ -97,14 +98,6 @@ void ViewOptionsBar::retranslate()
     wholeLines->setToolTip(tr("Show lines as logged, with all timestamps and sources"));
     follow->setText(tr("Follow"));
     follow->setToolTip(tr("Refresh from the node every few seconds"));
-}
-
-void ViewOptionsBar::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
 }
 
 } // namespace gordian::ui

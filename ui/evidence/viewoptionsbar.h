@@ -35,9 +35,6 @@ signals:
     /// The line filter or format has changed.
     void changed();
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     void retranslate();
 

@@ -5,11 +5,11 @@
 
 #include "shared/exacttext.h"
 #include "shared/labels.h"
+#include "shared/language.h"
 #include "shared/style/metrics.h"
 #include "shared/style/theme.h"
 
 #include <QAccessible>
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QLocale>
 #include <QToolButton>
@@ -101,6 +101,7 @@ ChangesBar::ChangesBar(QWidget *parent)
         hide();
     });
     hide();
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
 }
 
@@ -135,14 +136,6 @@ void ChangesBar::retranslate()
 {
     m_close->setAccessibleName(tr("Close change summary"));
     m_close->setToolTip(tr("Close change summary"));
-}
-
-void ChangesBar::changeEvent(QEvent *event)
-{
-    QFrame::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
 }
 
 } // namespace gordian::ui

@@ -35,9 +35,6 @@ public:
     QString text() const;
     static ChangesText words(const Changes &changes, const FindingsNames &names, const Phrases &phrases);
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     void retranslate();
 

@@ -3,6 +3,7 @@
 
 #include "findings/findingspanel.h"
 
+#include "shared/language.h"
 #include "shared/style/metrics.h"
 
 #include <QCheckBox>
@@ -68,6 +69,7 @@ FindingsPanel::FindingsPanel(QWidget *parent)
     connect(m_list->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
             &FindingsPanel::currentChanged);
     connect(m_list, &QTreeView::activated, this, &FindingsPanel::activated);
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
 }
 
@@ -169,14 +171,6 @@ bool FindingsPanel::eventFilter(QObject *watched, QEvent *event)
         m_filter->setFrozen(event->type() == QEvent::Enter);
     }
     return QWidget::eventFilter(watched, event);
-}
-
-void FindingsPanel::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
 }
 
 void FindingsPanel::retranslate()

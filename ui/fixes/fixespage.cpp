@@ -77,6 +77,7 @@ FixesPage::FixesPage(Investigation &investigation, FixRunner &fixRunner, Languag
     buildUi();
     connectSignals();
     connectFixRun();
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
 }
 
@@ -390,14 +391,6 @@ void FixesPage::retranslate()
     m_copy->setText(tr("Copy all as &Markdown"));
     m_copy->setAccessibleName(tr("Copy all steps as Markdown"));
     refresh();
-}
-
-void FixesPage::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
 }
 
 void FixesPage::contextMenuEvent(QContextMenuEvent *event)

@@ -67,7 +67,6 @@ signals:
     void terminalRequested(const QString &node);
 
 protected:
-    void changeEvent(QEvent *event) override;
     void contextMenuEvent(QContextMenuEvent *event) override;
 
 private:

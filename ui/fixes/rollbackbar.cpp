@@ -4,9 +4,9 @@
 #include "fixes/rollbackbar.h"
 
 #include "fixes/run/fixrunpresenter.h"
+#include "shared/language.h"
 #include "shared/style/metrics.h"
 
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QMenu>
 #include <QPushButton>
@@ -29,6 +29,7 @@ RollbackBar::RollbackBar(FixRunPresenter &presenter, QWidget *parent)
     connect(m_recover, &QPushButton::clicked, this, &RollbackBar::recoveryRequested);
     connect(m_button, &QPushButton::clicked, this, &RollbackBar::showMenu);
     connect(&presenter, &FixRunPresenter::unfinishedChanged, this, &RollbackBar::refresh);
+    onLanguageChange(this, [this] { refresh(); });
     refresh();
 }
 
@@ -42,14 +43,6 @@ void RollbackBar::refresh()
     m_button->setVisible(isIdle && !m_presenter.appliedRuns().isEmpty());
     m_recover->setVisible(isIdle && m_presenter.canRecover());
     setVisible(!m_button->isHidden() || !m_recover->isHidden());
-}
-
-void RollbackBar::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        refresh();
-    }
 }
 
 void RollbackBar::showMenu()

@@ -25,9 +25,6 @@ public slots:
 signals:
     void recoveryRequested();
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     void showMenu();
 

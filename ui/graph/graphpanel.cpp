@@ -7,11 +7,11 @@
 #include "graph/graphview.h"
 #include "report/summary/graphsummary.h"
 #include "shared/labels.h"
+#include "shared/language.h"
 #include "shared/segmentedcontrol.h"
 #include "shared/style/metrics.h"
 #include "shared/style/theme.h"
 
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QHeaderView>
 #include <QSortFilterProxyModel>
@@ -42,6 +42,7 @@ GraphPanel::GraphPanel(QWidget *parent)
     column->addLayout(buildHeader());
     column->addWidget(m_stack, 1);
     connectSignals();
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
 }
 
@@ -189,14 +190,6 @@ void GraphPanel::updateHeader()
 {
     m_count->setText(tr("%n component(s)", nullptr, int(m_view->picture().cardOf.size())));
     m_zoom->setText(QStringLiteral("%1%").arg(m_view->zoomPercent()));
-}
-
-void GraphPanel::changeEvent(QEvent *event)
-{
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
-    QWidget::changeEvent(event);
 }
 
 void GraphPanel::retranslate()

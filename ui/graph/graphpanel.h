@@ -51,9 +51,6 @@ signals:
     void menuRequested(const QString &vertex, const QPoint &globalPosition);
     void cycleRequested(); ///< the deadlock callout was activated
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     QLayout *buildHeader();
     void buildList();

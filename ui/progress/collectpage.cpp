@@ -17,7 +17,6 @@
 #include "report/summary/headline.h"
 #include "session/investigation.h"
 
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QProgressBar>
 #include <QPushButton>
@@ -55,6 +54,7 @@ CollectPage::CollectPage(Investigation &investigation, Language &language, QWidg
     m_uptime.start();
     buildUi();
     connectSignals();
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
 }
 
@@ -294,14 +294,6 @@ void CollectPage::retranslate()
     m_table->setAccessibleName(tr("Nodes and components"));
     m_nodes->setTitle(tr("Nodes"));
     refresh();
-}
-
-void CollectPage::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
 }
 
 } // namespace gordian::ui

@@ -52,7 +52,6 @@ signals:
     void nodeSelected(const QString &node);
 
 protected:
-    void changeEvent(QEvent *event) override;
     void showEvent(QShowEvent *event) override;
 
 private:

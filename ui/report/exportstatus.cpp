@@ -3,11 +3,11 @@
 #include "report/exportstatus.h"
 
 #include "shared/labels.h"
+#include "shared/language.h"
 #include "shared/style/metrics.h"
 
 #include <QBoxLayout>
 #include <QDesktopServices>
-#include <QEvent>
 #include <QFileInfo>
 #include <QProgressBar>
 #include <QPushButton>
@@ -47,6 +47,7 @@ ExportStatus::ExportStatus(QWidget *parent)
     connect(m_openDirectory, &QPushButton::clicked, this,
             [this] { QDesktopServices::openUrl(QUrl::fromLocalFile(QFileInfo(m_path).absolutePath())); });
     clearStatus();
+    onLanguageChange(this, [this] { tell(m_state, m_path, m_map); });
 }
 
 void ExportStatus::showWriting(const QString &path)
@@ -98,14 +99,6 @@ void ExportStatus::tell(State state, const QString &path, const QString &map)
     m_openDirectory->setText(tr("&Directory"));
     m_openDirectory->setAccessibleName(tr("Open the report directory"));
     m_openDirectory->setVisible(state == State::Written);
-}
-
-void ExportStatus::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        tell(m_state, m_path, m_map);
-    }
 }
 
 } // namespace gordian::ui

@@ -29,9 +29,6 @@ public:
     /// The clipboard no longer matches the report.
     void clearCopied();
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     enum class State { Nothing, Writing, Written, Copied };
 

@@ -6,6 +6,7 @@
 #include "knowledge/knowledgebase.h"
 
 #include <QCoreApplication>
+#include <QEvent>
 #include <QFile>
 #include <QLibraryInfo>
 #include <QLocale>
@@ -30,7 +31,32 @@ QString known(const QString &code)
     return windowLanguage(QLocale::system().name().section(QLatin1Char('_'), 0, 0));
 }
 
+class LanguageChangeFilter : public QObject {
+public:
+    LanguageChangeFilter(QObject *widget, std::function<void()> handler)
+        : QObject(widget),
+          m_handler(std::move(handler))
+    {
+    }
+
+    bool eventFilter(QObject *, QEvent *received) override
+    {
+        if (received->type() == QEvent::LanguageChange) {
+            m_handler();
+        }
+        return false;
+    }
+
+private:
+    std::function<void()> m_handler;
+};
+
 } // namespace
+
+void onLanguageChange(QObject *widget, std::function<void()> handler)
+{
+    widget->installEventFilter(new LanguageChangeFilter(widget, std::move(handler)));
+}
 
 QStringList languagesOf(const KnowledgeBase &knowledge)
 {

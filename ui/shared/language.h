@@ -3,7 +3,7 @@
 #pragma once
 
 // The language of the window, switchable while it is open: installs the translators and owns the matching
-// Phrases. Widgets retranslate on QEvent::LanguageChange; models and painters that use phrases() listen to
+// Phrases. Widgets retranslate through onLanguageChange(); models and painters that use phrases() listen to
 // changed(). Owned by main(); GUI thread; needs a QCoreApplication.
 
 #include "report/phrases.h"
@@ -12,6 +12,7 @@
 #include <QObject>
 #include <QTranslator>
 
+#include <functional>
 #include <memory>
 
 namespace gordian {
@@ -22,6 +23,9 @@ namespace gordian::ui {
 
 /// Codes of the languages used by any cause.
 QStringList languagesOf(const KnowledgeBase &knowledge);
+
+/// Calls `handler` whenever `widget` gets QEvent::LanguageChange, which is before its children get it.
+void onLanguageChange(QObject *widget, std::function<void()> handler);
 
 struct CachedNarrative;
 

@@ -6,6 +6,7 @@
 #include "shared/flowtext.h"
 #include "shared/healthbadge.h"
 #include "shared/labels.h"
+#include "shared/language.h"
 #include "shared/style/colors.h"
 #include "shared/style/metrics.h"
 
@@ -67,6 +68,10 @@ MessageBar::MessageBar(QWidget &area)
         }
     });
     m_action->hide();
+    onLanguageChange(this, [this] {
+        retranslate();
+        place();
+    });
     retranslate();
     hide();
 }
@@ -153,15 +158,6 @@ bool MessageBar::eventFilter(QObject *watched, QEvent *event)
 QString MessageBar::text() const
 {
     return m_text->text();
-}
-
-void MessageBar::changeEvent(QEvent *event)
-{
-    QFrame::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-        place();
-    }
 }
 
 void MessageBar::retranslate()

@@ -40,7 +40,6 @@ public:
     void setVisible(bool isVisible) override;
 
 protected:
-    void changeEvent(QEvent *event) override;
     void paintEvent(QPaintEvent *event) override;
     bool eventFilter(QObject *watched, QEvent *event) override;
 

@@ -8,6 +8,7 @@
 #include "network/networkpage.h"
 #include "overview/overviewpage.h"
 #include "shared/emptystate.h"
+#include "shared/language.h"
 #include "shared/style/metrics.h"
 #include "shared/summary.h"
 #include "shell/frame/discoveredbar.h"
@@ -16,7 +17,6 @@
 
 #include "session/investigation.h"
 
-#include <QEvent>
 #include <QPushButton>
 #include <QVBoxLayout>
 
@@ -48,6 +48,7 @@ DiagnosisViews::DiagnosisViews(Investigation &investigation, Language &language,
     connect(m_discovered, &DiscoveredBar::accepted, this, &DiagnosisViews::diagnosisRequested);
     connect(&investigation, &Investigation::nodesChanged, this, &DiagnosisViews::refresh);
     connect(&investigation, &Investigation::nodeChanged, this, &DiagnosisViews::refresh);
+    onLanguageChange(this, [this] { retranslate(); });
     refresh();
     retranslate();
 }
@@ -180,14 +181,6 @@ void DiagnosisViews::retranslate()
     m_connect->setAccessibleName(tr("Go to Connect"));
     m_demo->setText(tr("&Try the demo node"));
     m_demo->setAccessibleName(tr("Try the demo node"));
-}
-
-void DiagnosisViews::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
 }
 
 } // namespace gordian::ui

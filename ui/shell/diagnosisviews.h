@@ -60,9 +60,6 @@ signals:
     void diagnosisRequested(const QStringList &nodes);
     void evidenceViewCreated(gordian::ui::EvidenceView *view);
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     QWidget *currentView();
     OverviewPage *overview();

@@ -73,6 +73,7 @@ MainWindow::MainWindow(Investigation &investigation, ClusterChecker &checker, La
     connectAppearance(*m_actions, theme, language);
     connectOpener();
     connectInvestigation();
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
     restoreWindowGeometry(*this);
     if (m_investigation.currentCase().title.isEmpty()) {
@@ -435,14 +436,6 @@ void MainWindow::dropEvent(QDropEvent *event)
 {
     m_opener->openDropped(*event->mimeData());
     event->acceptProposedAction();
-}
-
-void MainWindow::changeEvent(QEvent *event)
-{
-    QMainWindow::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
 }
 
 void MainWindow::retranslate()

@@ -10,11 +10,11 @@
 #include "fixes/run/transcriptpanel.h"
 #include "shared/healthbadge.h"
 #include "shared/labels.h"
+#include "shared/language.h"
 #include "shared/layouts.h"
 #include "shared/pill.h"
 #include "shared/style/metrics.h"
 
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QProgressBar>
 #include <QPushButton>
@@ -55,6 +55,7 @@ FixRunPanel::FixRunPanel(FixRunPresenter &presenter, QWidget *parent)
 {
     buildUi();
     connectSignals();
+    onLanguageChange(this, [this] { retranslate(); });
     retranslate();
 }
 
@@ -362,14 +363,6 @@ void FixRunPanel::retranslate()
     m_shown.clear();
     rebuild();
     refresh();
-}
-
-void FixRunPanel::changeEvent(QEvent *event)
-{
-    QWidget::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        retranslate();
-    }
 }
 
 } // namespace gordian::ui

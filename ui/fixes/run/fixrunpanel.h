@@ -37,7 +37,6 @@ signals:
     void graphRequested(const QString &node);
 
 protected:
-    void changeEvent(QEvent *event) override;
     void resizeEvent(QResizeEvent *event) override;
 
 private:

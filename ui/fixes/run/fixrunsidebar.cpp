@@ -5,9 +5,9 @@
 
 #include "fixes/run/fixrunpresenter.h"
 #include "shared/labels.h"
+#include "shared/language.h"
 #include "shared/style/metrics.h"
 
-#include <QEvent>
 #include <QVBoxLayout>
 
 namespace gordian::ui {
@@ -26,6 +26,7 @@ FixRunSidebar::FixRunSidebar(FixRunPresenter &presenter, QWidget *parent)
     m_proof = add(*column, "fixRunProof");
     column->addStretch();
     connect(&presenter, &FixRunPresenter::changed, this, &FixRunSidebar::refresh);
+    onLanguageChange(this, [this] { refresh(); });
     refresh();
 }
 
@@ -55,14 +56,6 @@ void FixRunSidebar::refresh()
     put(m_backup, tr("Backup location"), m_presenter.words().backupText());
     put(m_rollback, tr("Rollback"), m_presenter.words().rollbackText());
     put(m_proof, tr("Checking the result"), m_presenter.words().checkText());
-}
-
-void FixRunSidebar::changeEvent(QEvent *event)
-{
-    QFrame::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        refresh();
-    }
 }
 
 } // namespace gordian::ui

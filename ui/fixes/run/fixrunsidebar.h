@@ -20,9 +20,6 @@ class FixRunSidebar : public QFrame {
 public:
     explicit FixRunSidebar(FixRunPresenter &presenter, QWidget *parent = nullptr);
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     struct Paragraph {
         TextLabel *title = nullptr;

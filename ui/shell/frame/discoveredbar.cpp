@@ -5,9 +5,9 @@
 
 #include "connect/discoveredhosts.h"
 #include "shared/labels.h"
+#include "shared/language.h"
 #include "shared/style/metrics.h"
 
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QPushButton>
 
@@ -35,6 +35,7 @@ DiscoveredBar::DiscoveredBar(DiscoveredHosts &found, QWidget *parent)
     connect(m_diagnose, &QPushButton::clicked, this,
             [this, &found] { emit accepted(found.accept(reachable())); });
     connect(m_dismiss, &QPushButton::clicked, &found, &DiscoveredHosts::dismiss);
+    onLanguageChange(this, [this] { refresh(); });
     refresh();
 }
 
@@ -69,14 +70,6 @@ void DiscoveredBar::refresh()
     m_dismiss->setText(tr("Dismiss"));
     m_dismiss->setAccessibleName(tr("Do not suggest these nodes again"));
     setVisible(count > 0);
-}
-
-void DiscoveredBar::changeEvent(QEvent *event)
-{
-    QFrame::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        refresh();
-    }
 }
 
 } // namespace gordian::ui

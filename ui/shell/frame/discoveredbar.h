@@ -25,9 +25,6 @@ public:
 signals:
     void accepted(const QStringList &nodes); ///< added to the case and awaiting diagnosis
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     QVector<DiscoveredNode> reachable() const;
     void refresh();

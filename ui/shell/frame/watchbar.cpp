@@ -5,10 +5,10 @@
 
 #include "session/fixing/nodewatch.h"
 #include "shared/labels.h"
+#include "shared/language.h"
 #include "shared/style/metrics.h"
 #include "shared/summary.h"
 
-#include <QEvent>
 #include <QHBoxLayout>
 #include <QPushButton>
 
@@ -30,6 +30,7 @@ WatchBar::WatchBar(NodeWatch &watch, const Investigation &investigation, QWidget
     row->addWidget(m_stop);
     connect(&watch, &NodeWatch::changed, this, &WatchBar::refresh);
     connect(m_stop, &QPushButton::clicked, &watch, &NodeWatch::stop);
+    onLanguageChange(this, [this] { refresh(); });
     refresh();
 }
 
@@ -57,14 +58,6 @@ void WatchBar::refresh()
     m_stop->setAccessibleName(m_stop->text());
     setAccessibleName(m_text->text());
     setVisible(m_watch.isWatching());
-}
-
-void WatchBar::changeEvent(QEvent *event)
-{
-    QFrame::changeEvent(event);
-    if (event->type() == QEvent::LanguageChange) {
-        refresh();
-    }
 }
 
 } // namespace gordian::ui

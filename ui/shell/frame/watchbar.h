@@ -24,9 +24,6 @@ class WatchBar : public QFrame {
 public:
     WatchBar(NodeWatch &watch, const Investigation &investigation, QWidget *parent = nullptr);
 
-protected:
-    void changeEvent(QEvent *event) override;
-
 private:
     void refresh();
     QString watchStatusText() const;
