@@ -6,6 +6,7 @@
 #include "anonymize/textaliases.h"
 #include "assistant/quotations.h"
 #include "core/json.h"
+#include "core/lists.h"
 #include "guard/secretfilter.h"
 #include "report/formats/brief.h"
 
@@ -134,10 +135,7 @@ QByteArray SecondOpinion::request() const
 
 QString SecondOpinion::transcript() const
 {
-    QStringList names;
-    for (const Tool &tool : m_toolbox.tools()) {
-        names << tool.name;
-    }
+    const QStringList names = mapped(m_toolbox.tools(), &Tool::name);
     QString text = m_settings.maxToolCalls > 0 ? u"[tools]\n%1\n\n"_s.arg(names.join(u", ")) : QString();
     for (const Json &message : *m_messages) {
         text += u"[%1]\n%2\n"_s.arg(textAt(message, "role"), textAt(message, "content"));

@@ -5,6 +5,7 @@
 
 #include "casefile/offlinenodes.h"
 #include "casefile/plaintext.h"
+#include "core/lists.h"
 #include "core/text/glob.h"
 
 #include <QFileInfo>
@@ -39,12 +40,9 @@ QString hostIn(const QVector<BundleText> &texts, const QString &root)
 
 const Probe *probeOf(const QString &path, const QVector<Probe> &probes)
 {
-    for (const Probe &probe : probes) {
-        if (anyGlobMatches(probe.paths, path) && !anyGlobMatches(probe.paths, QString(u'!' + path))) {
-            return &probe;
-        }
-    }
-    return nullptr;
+    return findIf(probes, [&](const Probe &probe) {
+        return anyGlobMatches(probe.paths, path) && !anyGlobMatches(probe.paths, QString(u'!' + path));
+    });
 }
 
 /// Tools copy much of the host and log their own work. Binaries, their docs, kernel interfaces and other
@@ -88,10 +86,7 @@ Result<Case> caseFromBundle(const QString &path, const QVector<Probe> &probes)
             ErrorCode::NotAGordianFile, {},
             {{QStringLiteral("path"), path}, {QStringLiteral("bound"), QStringLiteral("textless")}});
     }
-    QStringList paths;
-    for (const BundleText &text : *texts) {
-        paths.append(text.path);
-    }
+    const QStringList paths = mapped(*texts, &BundleText::path);
     const QVector<HostLocation> places = hostLocations(paths);
     OfflineNodes nodes(kNoHost, probes);
     for (qsizetype i = 0; i < texts->size(); ++i) {

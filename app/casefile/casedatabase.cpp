@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "casefile/casedatabase.h"
 
+#include "core/lists.h"
 #include "core/privatefile.h"
 
 #include <QFile>
@@ -221,10 +222,8 @@ Result<void> CaseDatabase::prepare()
 
 Result<void> CaseDatabase::createSchema()
 {
-    QStringList statements;
-    for (const char *statement : kSchema) {
-        statements << QString::fromLatin1(statement);
-    }
+    QStringList statements =
+        mapped(kSchema, [](const char *statement) { return QString::fromLatin1(statement); });
     statements << fixTableSchema(kCaseFormat)
                << QStringLiteral("PRAGMA application_id=%1").arg(kApplicationId)
                << QStringLiteral("PRAGMA user_version=%1").arg(kCaseFormat);

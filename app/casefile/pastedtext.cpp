@@ -6,6 +6,7 @@
 #include "casefile/offlinenodes.h"
 #include "casefile/plaintext.h"
 #include "casefile/textsorter.h"
+#include "core/lists.h"
 
 namespace gordian {
 
@@ -77,10 +78,8 @@ void addFollowUp(Case &whole, const Case &followUp, const QVector<Probe> &probes
 
 Case caseFromText(const QVector<QByteArray> &texts, const QVector<Probe> &probes)
 {
-    QVector<BoundedText> kept;
-    for (const QByteArray &text : texts) {
-        kept.append(shortened(text, kMaxText / texts.size()));
-    }
+    const QVector<BoundedText> kept =
+        mapped(texts, [&](const QByteArray &text) { return shortened(text, kMaxText / texts.size()); });
     return caseFromBoundedText(kept, probes);
 }
 

@@ -5,11 +5,10 @@
 
 #include "cli/clitext.h"
 #include "cli/terminal.h"
+#include "core/lists.h"
 #include "core/overallhealth.h"
 #include "fix/transcript.h"
 #include "report/summary/fixruntranscript.h"
-
-#include <algorithm>
 
 namespace gordian {
 
@@ -71,19 +70,10 @@ void addChange(Sheet &sheet, const PlannedAction &planned)
     }
 }
 
-const Finding *findingOf(const QString &id, const Diagnosis &diagnosis)
-{
-    const auto found =
-        std::find_if(diagnosis.findings.cbegin(), diagnosis.findings.cend(), [&](const Finding &finding) {
-            return finding.node + QLatin1Char('/') + finding.id == id;
-        });
-    return found == diagnosis.findings.cend() ? nullptr : &*found;
-}
-
 void addFindings(Sheet &sheet, const QStringList &ids, const Plan &plan, const Diagnosis &diagnosis)
 {
     for (const QString &id : ids) {
-        const Finding *finding = findingOf(id, diagnosis);
+        const Finding *finding = findBy(diagnosis.findings, id, findingKey);
         const QString said = sheet.in(plan.says.value(id));
         sheet.add(Tone::Plain, 6, finding != nullptr ? sheet.in(finding->says) : said.isEmpty() ? id : said);
     }
@@ -250,13 +240,13 @@ QVector<TextLine> comparisonLines(const Plan &plan, const Diagnosis &after, cons
     QStringList cleared;
     QStringList left;
     for (const QString &id : plan.clears) {
-        const Finding *finding = findingOf(id, after);
+        const Finding *finding = findBy(after.findings, id, findingKey);
         (finding && isFaulty(finding->health) ? left : cleared).append(id);
     }
     sheet.add(Tone::Healthy, 0,
               CliText::tr("%1 of %2 targeted symptoms cleared").arg(cleared.size()).arg(plan.clears.size()));
     for (const QString &id : std::as_const(left)) {
-        const Finding *finding = findingOf(id, after);
+        const Finding *finding = findBy(after.findings, id, findingKey);
         sheet.add(Tone::Degraded, 2,
                   CliText::tr("still present: %1").arg(finding != nullptr ? sheet.in(finding->says) : id));
     }

@@ -5,6 +5,7 @@
 
 #include "collect/distributionpaths.h"
 #include "collect/sharedshell.h"
+#include "core/lists.h"
 #include "guard/executables.h"
 #include "guard/guardscript.h"
 #include "guard/referencedpaths.h"
@@ -108,11 +109,7 @@ QByteArray jobs(const QVector<Probe> &probes, const ScriptLimits &limits)
 
 QByteArray relative(const QStringList &places)
 {
-    QByteArrayList words;
-    for (const QString &place : places) {
-        words.append(relativePathExpr(place));
-    }
-    return words.join(' ');
+    return mapped(places, [](const QString &place) { return relativePathExpr(place); }).join(' ');
 }
 
 /// Paths checked before the wave: may root read them?
@@ -158,10 +155,8 @@ QByteArray sectionMark(const QByteArray &nonce, const QString &probe)
 
 QVector<qint64> fairCaps(const QVector<Probe> &probes, qint64 totalBytes)
 {
-    QVector<qint64> sizes;
-    for (const Probe &probe : probes) {
-        sizes.append(std::max<qint64>(probe.bytes, 1));
-    }
+    QVector<qint64> sizes =
+        mapped(probes, [](const Probe &probe) { return std::max<qint64>(probe.bytes, 1); });
     QVector<qint64> sorted = sizes;
     std::sort(sorted.begin(), sorted.end());
     qint64 left = totalBytes;

@@ -3,6 +3,7 @@
 
 #include "core/case.h"
 
+#include "core/lists.h"
 #include "core/productversion.h"
 
 #include <QRandomGenerator>
@@ -13,9 +14,7 @@ namespace gordian {
 
 const NodeRecord *Case::node(const QString &nodeId) const
 {
-    const auto found =
-        std::find_if(nodes.cbegin(), nodes.cend(), [&](const NodeRecord &r) { return r.node.id == nodeId; });
-    return found == nodes.cend() ? nullptr : &*found;
+    return findIf(nodes, [&](const NodeRecord &r) { return r.node.id == nodeId; });
 }
 
 NodeRecord *Case::node(const QString &nodeId)
@@ -27,9 +26,7 @@ NodeRecord *Case::node(const QString &nodeId)
 
 const Artifact *Case::artifact(const QString &nodeId, const QString &probe) const
 {
-    const auto found = std::find_if(artifacts.cbegin(), artifacts.cend(),
-                                    [&](const Artifact &a) { return a.node == nodeId && a.probe == probe; });
-    return found == artifacts.cend() ? nullptr : &*found;
+    return findIf(artifacts, [&](const Artifact &a) { return a.node == nodeId && a.probe == probe; });
 }
 
 void Case::put(const Artifact &artifact)

@@ -3,6 +3,8 @@
 
 #include "core/distribution.h"
 
+#include "core/lists.h"
+
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -121,11 +123,10 @@ QString expandedFor(const QString &id, const QString &text, const QVector<Distri
 
 const Distribution *distributionIn(QByteArrayView text, const QVector<Distribution> &all)
 {
-    const auto found = std::find_if(all.cbegin(), all.cend(), [text](const Distribution &each) {
+    return findIf(all, [text](const Distribution &each) {
         return std::any_of(each.words.cbegin(), each.words.cend(),
                            [text](const QString &word) { return text.contains(word.toUtf8()); });
     });
-    return found == all.cend() ? nullptr : &*found;
 }
 
 } // namespace gordian

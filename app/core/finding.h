@@ -52,4 +52,10 @@ struct Finding {
     friend bool operator==(const Finding &, const Finding &) = default;
 };
 
+/// "node/check": how causes refer to findings.
+inline QString findingKey(const Finding &finding)
+{
+    return finding.node + u'/' + finding.id;
+}
+
 } // namespace gordian

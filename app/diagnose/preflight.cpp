@@ -64,8 +64,7 @@ void addCurrentProblems(const KnowledgeBase &knowledge, const Diagnosis &diagnos
     QMap<QString, Finding> failures;
     for (const Finding &finding : diagnosis.findings) {
         if (finding.health == Health::Failed || finding.health == Health::Blocked) {
-            failures.insert(finding.node + u'/' + finding.id, finding)->health =
-                severityFor(finding.component);
+            failures.insert(findingKey(finding), finding)->health = severityFor(finding.component);
         }
     }
     for (const CauseVerdict &cause : diagnosis.causes) {

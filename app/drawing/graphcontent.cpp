@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "drawing/graphcontent.h"
 
+#include "core/lists.h"
+
 #include <algorithm>
 
 namespace gordian {
@@ -20,10 +22,7 @@ const GraphBox *GraphContent::box(const QString &id) const
 
 QStringList GraphContent::byWeight() const
 {
-    QStringList ids;
-    for (const GraphBox &each : boxes) {
-        ids.append(each.id);
-    }
+    QStringList ids = mapped(boxes, &GraphBox::id);
     std::ranges::stable_sort(ids, [this](const QString &one, const QString &other) {
         return hasHigherPriority(*box(one), *box(other));
     });
@@ -44,10 +43,8 @@ QString GraphContent::nodesLabel(const QStringList &nodes) const
 
 QString GraphContent::nodesList(const QStringList &nodes) const
 {
-    QStringList names;
-    for (const QString &node : nodes.mid(0, kMaxNodesInToolTip)) {
-        names.append(nodeNames.value(node));
-    }
+    QStringList names =
+        mapped(nodes.mid(0, kMaxNodesInToolTip), [&](const QString &node) { return nodeNames.value(node); });
     if (nodes.size() > names.size()) {
         names.append(words.more.arg(nodes.size() - names.size()));
     }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "drawing/graphpicture.h"
 
+#include "core/lists.h"
 #include "drawing/edgerouter.h"
 
 #include <algorithm>
@@ -318,16 +319,12 @@ private:
 
 const GraphCard *GraphPicture::cardAt(const QPointF &point) const
 {
-    const auto found =
-        std::ranges::find_if(cards, [&](const GraphCard &card) { return card.box.contains(point); });
-    return found == cards.cend() ? nullptr : &*found;
+    return findIf(cards, [&](const GraphCard &card) { return card.box.contains(point); });
 }
 
 const NodeChip *GraphPicture::chipAt(const QPointF &point) const
 {
-    const auto found =
-        std::ranges::find_if(chips, [&](const NodeChip &chip) { return chip.box.contains(point); });
-    return found == chips.cend() ? nullptr : &*found;
+    return findIf(chips, [&](const NodeChip &chip) { return chip.box.contains(point); });
 }
 
 QRectF GraphPicture::placeOf(const QString &vertex) const

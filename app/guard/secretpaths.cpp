@@ -3,11 +3,10 @@
 
 #include "guard/secretpaths.h"
 
+#include "core/lists.h"
 #include "core/text/glob.h"
 
 #include <QByteArrayList>
-
-#include <algorithm>
 
 namespace gordian {
 
@@ -100,9 +99,7 @@ const QVector<SecretPath> &secretPaths()
 const SecretPath *matchSecretPath(const QString &path)
 {
     const QVector<SecretPath> &places = secretPaths();
-    const auto found = std::find_if(places.cbegin(), places.cend(),
-                                    [&](const SecretPath &each) { return globMatches(each.glob, path); });
-    return found == places.cend() ? nullptr : &*found;
+    return findIf(places, [&](const SecretPath &each) { return globMatches(each.glob, path); });
 }
 
 QByteArray secretPathsCase()

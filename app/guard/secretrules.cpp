@@ -3,6 +3,7 @@
 
 #include "guard/secretrules.h"
 
+#include "core/lists.h"
 #include "guard/guardscript.h"
 #include "guard/secretnames.h"
 #include "guard/secretwords.h"
@@ -102,10 +103,8 @@ QByteArray awkCondition(const QByteArray &words)
     if (words.contains('[') || words.contains('(') || words.contains('.')) {
         return "L~/" + words + '/';
     }
-    QByteArrayList tests;
-    for (const QByteArray &word : words.split('|')) {
-        tests.append("H(" + inAwk(word) + ')');
-    }
+    const QByteArrayList tests =
+        mapped(words.split('|'), [](const QByteArray &word) { return "H(" + inAwk(word) + ')'; });
     return tests.join("||");
 }
 

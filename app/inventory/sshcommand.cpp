@@ -3,6 +3,7 @@
 
 #include "inventory/sshcommand.h"
 
+#include "core/lists.h"
 #include "inventory/hostlist.h"
 #include "transport/config/sshconfig.h"
 #include "transport/config/sshline.h"
@@ -49,10 +50,7 @@ Result<Node> nodeFromSshCommand(const QString &line)
 QString typedLineOf(const Node &node)
 {
     QStringList words;
-    QStringList hops;
-    for (const Endpoint &hop : node.jumps) {
-        hops << hop.display();
-    }
+    const QStringList hops = mapped(node.jumps, &Endpoint::display);
     const std::pair<const char *, QString> named[] = {
         {"-F", node.sshConfigFile}, {"-J", hops.join(u',')}, {"-i", node.identityFile}};
     for (const auto &[option, value] : named) {

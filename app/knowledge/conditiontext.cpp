@@ -3,6 +3,8 @@
 
 #include "knowledge/conditiontext.h"
 
+#include "core/lists.h"
+
 #include <QRegularExpression>
 #include <QStringList>
 #include <QVector>
@@ -333,10 +335,8 @@ private:
 
     static QString known()
     {
-        QStringList all;
-        for (const Phrase &phrase : phrases()) {
-            all.append(phrase.words.join(QLatin1Char(' ')));
-        }
+        const QStringList all =
+            mapped(phrases(), [](const Phrase &phrase) { return phrase.words.join(QLatin1Char(' ')); });
         return all.join(QStringLiteral(", "));
     }
 

@@ -3,6 +3,8 @@
 
 #include "knowledge/cursor.h"
 
+#include "core/lists.h"
+
 #include <algorithm>
 
 namespace gordian {
@@ -21,11 +23,7 @@ QString typeName(const nlohmann::json &value)
 
 QString joinedKeys(std::initializer_list<const char *> keys)
 {
-    QStringList names;
-    for (const char *key : keys) {
-        names.append(QString::fromLatin1(key));
-    }
-    return names.join(QStringLiteral(", "));
+    return mapped(keys, [](const char *key) { return QString::fromLatin1(key); }).join(QStringLiteral(", "));
 }
 
 } // namespace

@@ -3,14 +3,13 @@
 
 #include "knowledge/forbidden.h"
 
+#include "core/lists.h"
 #include "core/text/glob.h"
 #include "guard/referencedpaths.h"
 #include "guard/secretpaths.h"
 
 #include <QRegularExpression>
 #include <QVector>
-
-#include <algorithm>
 
 namespace gordian {
 
@@ -114,10 +113,9 @@ const SecretPath *secretWithin(const QString &path)
     }
     const QString directory = path.endsWith(QLatin1Char('/')) ? path : path + QLatin1Char('/');
     const QVector<SecretPath> &places = secretPaths();
-    const auto found = std::find_if(places.cbegin(), places.cend(), [&](const SecretPath &each) {
+    return findIf(places, [&](const SecretPath &each) {
         return globMatches(path, each.example) || each.example.startsWith(directory);
     });
-    return found == places.cend() ? nullptr : &*found;
 }
 
 QString violationOf(const Command &command)

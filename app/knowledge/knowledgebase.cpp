@@ -3,6 +3,7 @@
 
 #include "knowledge/knowledgebase.h"
 
+#include "core/lists.h"
 #include "knowledge/packlint.h"
 
 #include <algorithm>
@@ -126,8 +127,7 @@ bool KnowledgeBase::isLocation(const QString &name) const
 
 const Component *KnowledgeBase::mainService() const
 {
-    const auto found = std::ranges::find_if(m_components, &Component::mainService);
-    return found == m_components.cend() ? nullptr : &*found;
+    return findIf(m_components, &Component::mainService);
 }
 
 const Component *KnowledgeBase::component(const QString &id) const

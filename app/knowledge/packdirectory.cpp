@@ -3,6 +3,7 @@
 
 #include "knowledge/packdirectory.h"
 
+#include "core/lists.h"
 #include "core/text/yamltree.h"
 #include "knowledge/conditiontext.h"
 
@@ -200,11 +201,7 @@ QVector<PackSource> packIn(const QString &directory, const QString &pack)
         files.append(all.next());
     }
     std::sort(files.begin(), files.end());
-    QVector<PackSource> sources;
-    for (const QString &file : std::as_const(files)) {
-        sources.append(sourceOf(pack, file));
-    }
-    return sources;
+    return mapped(files, [&](const QString &file) { return sourceOf(pack, file); });
 }
 
 } // namespace gordian

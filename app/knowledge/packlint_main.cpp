@@ -7,6 +7,7 @@
 // (knowledge/packedknowledge.h), the second the source text, for runs that add a user pack
 // (knowledge/packdirectory.h). A build step.
 
+#include "core/lists.h"
 #include "knowledge/packdirectory.h"
 #include "knowledge/packedknowledge.h"
 
@@ -21,11 +22,7 @@ namespace {
 
 QStringList namesOf(const QVector<PackSource> &sources)
 {
-    QStringList names;
-    for (const PackSource &source : sources) {
-        names.append(source.pack);
-    }
-    return names;
+    return mapped(sources, &PackSource::pack);
 }
 
 bool write(const QString &path, const QByteArray &bytes, QTextStream &errors)

@@ -3,6 +3,7 @@
 
 #include "network/networksteps.h"
 
+#include "core/lists.h"
 #include "network/plan/testplan.h"
 
 #include <algorithm>
@@ -62,10 +63,7 @@ QString stateArguments(const NodeNetwork &node, const QVector<PlannedTest> &test
             services.append(test.name);
         }
     }
-    QStringList pids;
-    for (const Pod &pod : node.pods) {
-        pids.append(QString::number(pod.pid));
-    }
+    const QStringList pids = mapped(node.pods, [](const Pod &pod) { return QString::number(pod.pid); });
     return QStringLiteral("PODS='%1'\nSERVICES='%2'\n").arg(pids.join(u' '), services.join(u'|'));
 }
 

@@ -3,6 +3,7 @@
 #include "report/reportcontext.h"
 
 #include "casefile/casestore.h"
+#include "core/lists.h"
 #include "core/overallhealth.h"
 
 #include <QSet>
@@ -44,11 +45,7 @@ QString ReportContext::logTitle(const QString &reference) const
 
 const Finding *ReportContext::finding(const QString &reference) const
 {
-    const auto &findings = diagnosis().findings;
-    const auto found = std::find_if(findings.cbegin(), findings.cend(), [&](const Finding &f) {
-        return f.node + QLatin1Char('/') + f.id == reference;
-    });
-    return found == findings.cend() ? nullptr : &*found;
+    return findBy(diagnosis().findings, reference, findingKey);
 }
 
 QVector<const Finding *> ReportContext::unexplained() const
@@ -59,7 +56,7 @@ QVector<const Finding *> ReportContext::unexplained() const
     }
     QVector<const Finding *> left;
     for (const Finding &finding : diagnosis().findings) {
-        if (isFaulty(finding.health) && !references.contains(finding.node + QLatin1Char('/') + finding.id)) {
+        if (isFaulty(finding.health) && !references.contains(findingKey(finding))) {
             left.append(&finding);
         }
     }

@@ -5,6 +5,7 @@
 
 #include "connect/hostfield.h"
 #include "connect/loginoptions.h"
+#include "core/lists.h"
 #include "shared/filedialogs.h"
 #include "shared/labels.h"
 #include "shared/language.h"
@@ -198,10 +199,7 @@ void AddNodesPanel::submit(Intent intent)
         return;
     }
     offer(NodeList{typed.nodes, {}}, intent);
-    QStringList left;
-    for (const TypedNodes::Refusal &refusal : typed.refused) {
-        left << refusal.line;
-    }
+    const QStringList left = mapped(typed.refused, &TypedNodes::Refusal::line);
     m_text->setPlainText(left.join(u'\n'));
     if (!left.isEmpty()) {
         reportProblem(tr("%n line(s) not added. %1", nullptr, int(left.size()))

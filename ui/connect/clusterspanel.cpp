@@ -4,6 +4,7 @@
 
 #include "connect/clusterdialogs.h"
 #include "connect/clustertable.h"
+#include "core/lists.h"
 #include "shared/labels.h"
 #include "shared/language.h"
 #include "shared/preferences.h"
@@ -144,10 +145,8 @@ void ClustersPanel::refresh()
     for (qsizetype at = 0; at < commands.size(); ++at) {
         m_table->actions().at(at)->setText(commands.at(at));
     }
-    QStringList errors;
-    for (const Error &error : std::as_const(m_list.unreadable)) {
-        errors << m_language.phrases().error(error);
-    }
+    const QStringList errors =
+        mapped(m_list.unreadable, [&](const Error &error) { return m_language.phrases().error(error); });
     m_unreadable->setText(errors.join(u'\n'));
     m_unreadable->setVisible(!errors.isEmpty());
     m_title->setText(tr("Clusters"));

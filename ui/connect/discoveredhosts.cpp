@@ -3,12 +3,11 @@
 
 #include "connect/discoveredhosts.h"
 
+#include "core/lists.h"
 #include "shared/onworker.h"
 
 #include "demo/healthydemo.h"
 #include "session/investigation.h"
-
-#include <algorithm>
 
 namespace gordian::ui {
 
@@ -68,11 +67,7 @@ void DiscoveredHosts::offer(QVector<DiscoveredNode> finds)
 
 QStringList DiscoveredHosts::accept(const QVector<DiscoveredNode> &finds)
 {
-    QVector<Node> nodes;
-    for (const DiscoveredNode &find : finds) {
-        nodes.append(find.node);
-    }
-    return m_investigation.addNodes(nodes);
+    return m_investigation.addNodes(mapped(finds, &DiscoveredNode::node));
 }
 
 void DiscoveredHosts::dismiss()

@@ -3,6 +3,7 @@
 #include "connect/hostfield.h"
 
 #include "connect/textbox.h"
+#include "core/lists.h"
 #include "shared/labels.h"
 #include "shared/pill.h"
 #include "shared/style/colors.h"
@@ -65,10 +66,7 @@ void HostField::showParsed(const QVector<Node> &nodes)
         chip->setVisible(applies);
     };
     const Node first = nodes.value(0);
-    QStringList hops;
-    for (const Endpoint &hop : first.jumps) {
-        hops << hop.host;
-    }
+    const QStringList hops = mapped(first.jumps, &Endpoint::host);
     const bool shareUser = std::ranges::all_of(
         nodes, [&](const Node &node) { return node.endpoint.user == first.endpoint.user; });
     const bool shareJumps = std::ranges::count(nodes, first.jumps, &Node::jumps) == nodes.size();

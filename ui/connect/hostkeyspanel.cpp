@@ -4,6 +4,7 @@
 #include "connect/hostkeyspanel.h"
 
 #include "connect/hostkeymodel.h"
+#include "core/lists.h"
 #include "shared/labels.h"
 #include "shared/language.h"
 #include "shared/style/metrics.h"
@@ -120,10 +121,7 @@ void HostKeysPanel::acceptChecked()
 
 void HostKeysPanel::rejectAll()
 {
-    QStringList nodes;
-    for (const HostKeyOffer &offer : m_investigation.questions().hostKeys.pending()) {
-        nodes.append(offer.node);
-    }
+    const QStringList nodes = mapped(m_investigation.questions().hostKeys.pending(), &HostKeyOffer::node);
     m_investigation.questions().hostKeys.reject(nodes);
 }
 

@@ -3,6 +3,7 @@
 
 #include "connect/nodeeditor.h"
 
+#include "core/lists.h"
 #include "shared/labels.h"
 #include "shared/language.h"
 #include "shared/style/metrics.h"
@@ -51,10 +52,7 @@ NodeEditor::NodeEditor(QWidget *parent) : QWidget(parent)
 void NodeEditor::edit(const Node &node)
 {
     m_node = node;
-    QStringList hops;
-    for (const Endpoint &hop : node.jumps) {
-        hops << hop.display();
-    }
+    const QStringList hops = mapped(node.jumps, &Endpoint::display);
     m_fields[Account]->setText(node.endpoint.user);
     m_fields[Address]->setText(Endpoint{{}, node.endpoint.host, node.endpoint.port}.display());
     m_fields[Key]->setText(node.identityFile);

@@ -3,6 +3,7 @@
 
 #include "findings/changesbar.h"
 
+#include "core/lists.h"
 #include "shared/exacttext.h"
 #include "shared/labels.h"
 #include "shared/language.h"
@@ -33,10 +34,8 @@ QString joined(QStringList parts)
 void addCauseChanges(QStringList &lines, const QString &form, const QVector<CauseChange> &causes,
                      const QString &language)
 {
-    QStringList sentences;
-    for (const CauseChange &cause : causes) {
-        sentences.append(exactText(cause.sentence.in(language)));
-    }
+    const QStringList sentences =
+        mapped(causes, [&](const CauseChange &cause) { return exactText(cause.sentence.in(language)); });
     if (!sentences.isEmpty()) {
         lines.append(form.arg(joined(sentences)));
     }

@@ -3,6 +3,7 @@
 
 #include "findings/diagnosiscontext.h"
 
+#include "core/lists.h"
 #include "report/summary/headline.h"
 #include "report/summary/impactsummary.h"
 
@@ -25,8 +26,7 @@ DiagnosisContext::DiagnosisContext(const FindingsContent &source, std::shared_pt
 
 const ComponentCard *DiagnosisContext::card(const QString &vertex) const
 {
-    const auto found = std::ranges::find(cards, vertex, &ComponentCard::id);
-    return found == cards.cend() ? nullptr : &*found;
+    return findBy(cards, vertex, &ComponentCard::id);
 }
 
 QSet<QString> DiagnosisContext::affectedBy(const ReportedCause &cause) const

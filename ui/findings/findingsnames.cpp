@@ -3,11 +3,10 @@
 
 #include "findings/findingsnames.h"
 
+#include "core/lists.h"
 #include "shared/summary.h"
 
 #include <QCoreApplication>
-
-#include <algorithm>
 
 namespace gordian::ui {
 
@@ -50,16 +49,9 @@ QString FindingsNames::place(const QString &componentId, const QString &nodeId, 
         : QCoreApplication::translate("FindingsNames", "%1 on %2").arg(name, node(nodeId));
 }
 
-QString findingKey(const Finding &finding)
-{
-    return finding.node + u'/' + finding.id;
-}
-
 const GraphVertex *findVertex(const Diagnosis &diagnosis, const QString &id)
 {
-    const auto found = std::find_if(diagnosis.vertices.cbegin(), diagnosis.vertices.cend(),
-                                    [&id](const GraphVertex &vertex) { return vertex.id == id; });
-    return found == diagnosis.vertices.cend() ? nullptr : &*found;
+    return findBy(diagnosis.vertices, id, &GraphVertex::id);
 }
 
 QString vertexOf(const Diagnosis &diagnosis, const QString &node, const QString &component)

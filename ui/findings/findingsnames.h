@@ -28,8 +28,6 @@ struct FindingsNames {
     QString place(const QString &component, const QString &node, const QString &language) const;
 };
 
-/// "node/check": how causes refer to findings.
-QString findingKey(const Finding &finding);
 /// The vertex a finding belongs to; a node's finding about a cluster's component belongs to the cluster's
 /// vertex.
 QString vertexOf(const Diagnosis &diagnosis, const QString &node, const QString &component);

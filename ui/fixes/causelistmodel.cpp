@@ -3,6 +3,8 @@
 
 #include "fixes/causelistmodel.h"
 
+#include "core/lists.h"
+
 namespace gordian::ui {
 
 void CauseListModel::setRows(const QVector<CauseRow> &rows)
@@ -28,12 +30,7 @@ void CauseListModel::setRows(const QVector<CauseRow> &rows)
 
 int CauseListModel::rowOf(const QString &id, const QString &node) const
 {
-    for (int row = 0; row < m_rows.size(); ++row) {
-        if (m_rows.at(row).id == id && m_rows.at(row).node == node) {
-            return row;
-        }
-    }
-    return -1;
+    return indexWhere(m_rows, [&](const auto &row) { return row.id == id && row.node == node; });
 }
 
 int CauseListModel::rowCount(const QModelIndex &parent) const

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "graph/componentstrip.h"
 
+#include "core/lists.h"
 #include "drawing/graphpainter.h"
 #include "shared/labels.h"
 #include "shared/style/colors.h"
@@ -128,10 +129,8 @@ void ComponentStrip::setCards(const QVector<ComponentCard> &cards, int unlinked)
 
 void ComponentStrip::placeCards()
 {
-    QVector<int> widths;
-    for (const ComponentCard &card : std::as_const(m_cards)) {
-        widths.append(stripCardWidth(card, font()));
-    }
+    const QVector<int> widths =
+        mapped(m_cards, [&](const ComponentCard &card) { return stripCardWidth(card, font()); });
     const double cardHeight = heightOfCard(m_size == Size::Full ? CardSize::Full : CardSize::Small);
     const int lineHeight = qRound((cardHeight + 2 * kFocusMargin) * graphScaleFor(font()));
     // A hidden strip has no real width yet, and extra lines would raise the minimum height of the window.

@@ -3,6 +3,7 @@
 
 #include "network/testgridview.h"
 
+#include "core/lists.h"
 #include "shared/labels.h"
 #include "shared/style/colors.h"
 #include "shared/style/healthstyle.h"
@@ -202,10 +203,7 @@ void TestGridView::measure()
         }
         return std::min(most, 12 * metrics.height()) + kSpaceLg;
     };
-    QStringList statuses;
-    for (const ReportedTest &test : grid().cells) {
-        statuses << test.status;
-    }
+    QStringList statuses = mapped(grid().cells, &ReportedTest::status);
     statuses.removeDuplicates();
     m_cellWidth = std::max(widest(statuses) + metrics.ascent() + kSpaceXs, widest(grid().columns));
     const int labelWidth = widest(grid().rows + QStringList{grid().corner}) + kSpaceXs;

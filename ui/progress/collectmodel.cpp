@@ -3,6 +3,7 @@
 
 #include "progress/collectmodel.h"
 
+#include "core/lists.h"
 #include "shared/labels.h"
 #include "shared/style/healthstyle.h"
 
@@ -12,12 +13,7 @@ namespace gordian::ui {
 
 int CollectModel::rowOf(const QString &id) const
 {
-    for (int row = 0; row < m_rows.size(); ++row) {
-        if (m_rows.at(row).id == id) {
-            return row;
-        }
-    }
-    return -1;
+    return indexWhere(m_rows, [&](const auto &row) { return row.id == id; });
 }
 
 void CollectModel::setRows(const QVector<CollectRow> &rows)

@@ -3,6 +3,7 @@
 
 #include "progress/gapspanel.h"
 
+#include "core/lists.h"
 #include "shared/labels.h"
 #include "shared/language.h"
 #include "shared/rowtable.h"
@@ -68,10 +69,7 @@ void GapsPanel::refresh()
     const ReportInput input{m_investigation.currentCase(), m_investigation.diagnosis(),
                             m_investigation.knowledge()};
     const CaseFormatter words(input, m_language.phrases());
-    QVector<QStringList> rows;
-    for (const CoverageGap &gap : std::as_const(gaps)) {
-        rows.append(texts(gap, words));
-    }
+    QVector<QStringList> rows = mapped(gaps, [&](const CoverageGap &gap) { return texts(gap, words); });
     m_model->setHorizontalHeaderLabels({tr("Node"), tr("Command"), tr("Reason")});
     if (rows != m_shown) {
         m_shown = rows;

@@ -3,6 +3,7 @@
 
 #include "shared/nodemodel.h"
 
+#include "core/lists.h"
 #include "shared/labels.h"
 #include "shared/style/healthstyle.h"
 
@@ -61,12 +62,7 @@ void NodeModel::setRows(const QVector<NodeRow> &rows)
 
 int NodeModel::rowOf(const QString &id) const
 {
-    for (int row = 0; row < m_rows.size(); ++row) {
-        if (m_rows.at(row).id == id) {
-            return row;
-        }
-    }
-    return -1;
+    return indexWhere(m_rows, [&](const auto &row) { return row.id == id; });
 }
 
 int NodeModel::rowCount(const QModelIndex &parent) const

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "core/json.h"
+#include "core/lists.h"
 #include "core/text/toml.h"
 #include "fix/edit/textedit.h"
 #include "fix/edit/textposition.h"
@@ -118,10 +119,7 @@ bool setIn(toml::table &root, const QStringList &path, const Json &value)
 
 QByteArray headerOf(const QStringList &path)
 {
-    QByteArrayList keys;
-    for (const QString &key : path) {
-        keys.append(keyText(key));
-    }
+    const QByteArrayList keys = mapped(path, [](const QString &key) { return keyText(key); });
     return '[' + keys.join('.') + "]\n";
 }
 

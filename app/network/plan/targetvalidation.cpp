@@ -4,6 +4,7 @@
 #include "network/plan/targetvalidation.h"
 
 #include "core/inet.h"
+#include "core/lists.h"
 
 #include <algorithm>
 #include <array>
@@ -51,12 +52,11 @@ bool isPodAddress(const QString &address, const NodeNetwork &sender, const NodeN
 
 const NodeNetwork *nodeOfPod(const QString &address, const QVector<NodeNetwork> &nodes)
 {
-    const auto owner = std::ranges::find_if(nodes, [&](const NodeNetwork &node) {
+    return findIf(nodes, [&](const NodeNetwork &node) {
         return std::ranges::any_of(node.podRanges, [&](const PodRange &range) {
             return range.isLocal && isInRange(address, range.cidr);
         });
     });
-    return owner == nodes.cend() ? nullptr : &*owner;
 }
 
 bool hasVerifiedTarget(const PlannedTest &test, const QVector<NodeNetwork> &nodes)

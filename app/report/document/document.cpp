@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "report/document/document.h"
 
+#include "core/lists.h"
 #include "core/overallhealth.h"
 #include "report/document/documentparts.h"
 #include "report/document/preflightreport.h"
@@ -142,10 +143,7 @@ void startWithPostmortem(ReportDocument &document, const Postmortem &postmortem,
 
 QString DocumentLead::taggedTitle() const
 {
-    QStringList texts;
-    for (const DocumentTag &tag : tags) {
-        texts << tag.text;
-    }
+    const QStringList texts = mapped(tags, &DocumentTag::text);
     return texts.isEmpty() ? title : texts.join(QStringLiteral(" · ")) + QLatin1String(": ") + title;
 }
 

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "report/document/documentparts.h"
 
+#include "core/lists.h"
 #include "core/overallhealth.h"
 #include "drawing/timelinepicture.h"
 #include "report/computedtext.h"
@@ -88,10 +89,7 @@ QVector<AppendixComposer::FindingGroup> AppendixComposer::findingsWithHealth(Hea
 
 QString AppendixComposer::placeOf(const FindingGroup &similar) const
 {
-    QStringList nodes;
-    for (const Finding *finding : similar) {
-        nodes << finding->node;
-    }
+    const QStringList nodes = mapped(similar, &Finding::node);
     return m_context.words.on(m_context.words.componentName(similar.first()->component), nodes);
 }
 

@@ -177,7 +177,7 @@ private:
         QStringList left;
         const QVector<const Finding *> findings = m_context.unexplained();
         for (const Finding *finding : findings) {
-            left += finding->node + QLatin1Char('/') + finding->id;
+            left += findingKey(*finding);
         }
         return left;
     }

@@ -3,6 +3,7 @@
 #include "report/summary/caseformatter.h"
 
 #include "core/completeness.h"
+#include "core/lists.h"
 #include "knowledge/syntaxes.h"
 #include "report/computedtext.h"
 
@@ -231,10 +232,7 @@ QVector<Remark> CaseFormatter::remarks(const QVector<const Finding *> &findings)
     }
     QVector<Remark> made;
     for (const auto &group : std::as_const(groups)) {
-        QStringList nodes;
-        for (const Finding *finding : group) {
-            nodes << finding->node;
-        }
+        const QStringList nodes = mapped(group, &Finding::node);
         const Finding &first = *group.first();
         const LocalizedText says = first.says.isEmpty() ? first.title : first.says;
         made.append({first.health == Health::Failed && waiting.contains(first.node + u'/' + first.component)

@@ -54,7 +54,7 @@ QSet<QString> ownedByOtherCauses(const CauseVerdict &cause, const Diagnosis &dia
         }
     }
     for (const Finding &finding : diagnosis.findings) {
-        if (symptoms.contains(finding.node + u'/' + finding.id)) {
+        if (symptoms.contains(findingKey(finding))) {
             owned << vertexOf(finding);
         }
     }
@@ -67,7 +67,7 @@ QHash<QString, ChainLink> explainedFailures(const CauseVerdict &cause, const Dia
     const QSet<QString> explained(cause.explains.cbegin(), cause.explains.cend());
     QHash<QString, ChainLink> links;
     for (const Finding &finding : diagnosis.findings) {
-        if (finding.health == Health::Failed && explained.contains(finding.node + u'/' + finding.id)) {
+        if (finding.health == Health::Failed && explained.contains(findingKey(finding))) {
             links.insert(vertexOf(finding),
                          {finding.node, finding.component, finding.says, finding.evidence.value(0).source});
         }

@@ -4,6 +4,7 @@
 #include "report/summary/fixruntranscript.h"
 
 #include "casefile/fixrunrecords.h"
+#include "core/lists.h"
 #include "core/overallhealth.h"
 
 #include <algorithm>
@@ -11,15 +12,6 @@
 namespace gordian {
 
 namespace {
-
-const Finding *findingOf(const QString &id, const Diagnosis &diagnosis)
-{
-    const auto found =
-        std::find_if(diagnosis.findings.cbegin(), diagnosis.findings.cend(), [&](const Finding &finding) {
-            return finding.node + QLatin1Char('/') + finding.id == id;
-        });
-    return found == diagnosis.findings.cend() ? nullptr : &*found;
-}
 
 class Writer {
 public:
@@ -125,17 +117,14 @@ private:
 
     QString predictionText(const Prediction &predicted) const
     {
-        const Finding *finding = findingOf(predicted.finding, m_now);
+        const Finding *finding = findBy(m_now.findings, predicted.finding, findingKey);
         const QString said = in(predicted.says);
         return !said.isEmpty() ? said : finding != nullptr ? in(finding->says) : predicted.finding;
     }
 
     QStringList texts(const QVector<Prediction> &all) const
     {
-        QStringList made;
-        for (const Prediction &each : all) {
-            made << predictionText(each);
-        }
+        QStringList made = mapped(all, [&](const Prediction &each) { return predictionText(each); });
         made.removeDuplicates();
         return made;
     }
@@ -205,7 +194,7 @@ PredictionResults checkPredictions(const QVector<Prediction> &predicted, const D
 {
     PredictionResults made;
     for (const Prediction &each : predicted) {
-        const Finding *finding = findingOf(each.finding, now);
+        const Finding *finding = findBy(now.findings, each.finding, findingKey);
         if (!finding || finding->health == Health::Healthy
             || finding->reason == UnknownReason::NotApplicable) {
             made.cleared.append(each);

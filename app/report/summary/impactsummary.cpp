@@ -27,7 +27,7 @@ QVector<const Finding *> findingsExplainedBy(const ReportedCause &cause, const D
     }
     QVector<const Finding *> findings;
     for (const Finding &finding : diagnosis.findings) {
-        if (isFaulty(finding.health) && explained.contains(finding.node + u'/' + finding.id)) {
+        if (isFaulty(finding.health) && explained.contains(findingKey(finding))) {
             findings << &finding;
         }
     }

@@ -3,11 +3,10 @@
 
 #include "report/summary/incident.h"
 
+#include "core/lists.h"
 #include "report/document/documentparts.h"
 #include "report/summary/componentstate.h"
 #include "report/summary/failurechain.h"
-
-#include <algorithm>
 
 namespace gordian {
 
@@ -21,10 +20,7 @@ void describeIncident(Incident &incident, const ReportInput &input, const QStrin
     const Narrative narrative = narrate(input, phrases);
     const ReportedCause cause = narrative.causes.value(0);
     const CaseFormatter words(input, phrases);
-    QStringList affected;
-    for (const Remark &symptom : cause.follows) {
-        affected << symptom.place;
-    }
+    QStringList affected = mapped(cause.follows, &Remark::place);
     affected.removeDuplicates();
     incident.impact.byLanguage[language] = others.isEmpty() ? narrative.headline.what : words.list(affected);
 

@@ -17,11 +17,6 @@ namespace {
 
 constexpr qsizetype kMaxGapsNamed = 3;
 
-QString referenceTo(const Finding &finding)
-{
-    return finding.node + u'/' + finding.id;
-}
-
 class Narrator {
 public:
     Narrator(const ReportInput &input, const Phrases &phrases, DiagnosisPhase diagnosisPhase)
@@ -133,7 +128,7 @@ ReportedCause Narrator::causeOf(const QVector<const CauseVerdict *> &similar)
                             m_words.in(link.says), link.node, link.component});
     }
     QVector<const Finding *> follows = m_symptoms;
-    follows.removeIf([&](const Finding *finding) { return !explained.contains(referenceTo(*finding)); });
+    follows.removeIf([&](const Finding *finding) { return !explained.contains(findingKey(*finding)); });
     cause.follows = m_words.remarks(follows);
     if (!follows.isEmpty() && m_symptoms.size() > 1) {
         cause.explains = m_words.say(QT_TRANSLATE_NOOP("report", "explains %1 of %2 symptoms"))
@@ -176,7 +171,7 @@ void Narrator::addCauses()
             << causeOf(similar);
     }
     QVector<const Finding *> left = m_symptoms;
-    left.removeIf([&](const Finding *finding) { return m_explained.contains(referenceTo(*finding)); });
+    left.removeIf([&](const Finding *finding) { return m_explained.contains(findingKey(*finding)); });
     m_narrative.unexplained = m_words.remarks(left);
 }
 

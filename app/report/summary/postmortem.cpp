@@ -6,6 +6,7 @@
 #include "casefile/fixrunrecords.h"
 #include "core/freshness.h"
 #include "core/json.h"
+#include "core/lists.h"
 #include "report/document/documentparts.h"
 #include "report/reportcontext.h"
 #include "report/summary/failurechain.h"
@@ -183,10 +184,8 @@ ListBlock PostmortemWriter::verification() const
                              .arg(m_run.clears.size()),
                          m_symptoms.cleared == m_run.clears ? Health::Healthy : Health::Degraded});
     const auto add = [&](const QString &label, const QVector<Prediction> &symptoms, Health health) {
-        QStringList texts;
-        for (const Prediction &symptom : symptoms) {
-            texts << m_context.in(symptom.says);
-        }
+        const QStringList texts =
+            mapped(symptoms, [&](const Prediction &symptom) { return m_context.in(symptom.says); });
         if (!texts.isEmpty()) {
             list.entries.append({label, m_context.words.list(texts), health});
         }

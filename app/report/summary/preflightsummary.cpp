@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 
 #include "report/summary/preflightsummary.h"
+#include "core/lists.h"
 #include "report/reportcontext.h"
 
 #include <algorithm>
@@ -86,10 +87,8 @@ QString preflightSubject(const Preflight &preflight, const CaseFormatter &words)
         return words.say(QT_TRANSLATE_NOOP("report", "certificate expiry"));
     }
     if (preflight.nodes.isEmpty()) {
-        QStringList checked;
-        for (const NodeRecord &record : words.input().investigated.nodes) {
-            checked << record.node.id;
-        }
+        const QStringList checked =
+            mapped(words.input().investigated.nodes, [](const NodeRecord &record) { return record.node.id; });
         return words
             .say(QT_TRANSLATE_NOOP("report", "the node to reboot is not among the checked nodes (%1)"))
             .arg(words.nodeNames(checked));

@@ -124,7 +124,7 @@ void NodeWatch::count(const NodeRecord &record)
         if (finding.node != m_now.node) {
             continue;
         }
-        const QString id = finding.node + QLatin1Char('/') + finding.id;
+        const QString id = findingKey(finding);
         const bool lacksOutput = isCutShort(finding.reason) || finding.reason == UnknownReason::NotPermitted;
         if (isFaulty(finding.health) && m_goal.stays.contains(id)) {
             ++m_now.staying;

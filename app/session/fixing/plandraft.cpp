@@ -34,7 +34,7 @@ void predictOutcome(Plan &plan, const CauseVerdict &cause, const Diagnosis &diag
 {
     plan.clears = findingsClearedBy(plan.fix, cause, diagnosis.causes);
     for (const Finding &finding : diagnosis.findings) {
-        const QString id = finding.node + QLatin1Char('/') + finding.id;
+        const QString id = findingKey(finding);
         if (isFaulty(finding.health) && !plan.clears.contains(id)) {
             plan.stays.append(id);
         }

@@ -84,7 +84,7 @@ std::optional<Restart> restartOf(const NodeRecord &record, const QString &compon
     made.reason.component = component;
     for (const Finding &finding : diagnosis.findings) {
         if (finding.node == record.node.id && finding.component == component && isFaulty(finding.health)) {
-            made.reason.explains.append(finding.node + QLatin1Char('/') + finding.id);
+            made.reason.explains.append(findingKey(finding));
         }
     }
     return made;
