@@ -10,7 +10,6 @@
 #include "shared/onworker.h"
 #include "shared/style/metrics.h"
 
-#include <QBoxLayout>
 #include <QCheckBox>
 #include <QIntValidator>
 #include <QLineEdit>
@@ -64,9 +63,7 @@ OpinionDialog::OpinionDialog(Investigation &investigation, ToolAccess access, Se
 void OpinionDialog::buildForm()
 {
     constexpr int kWidth = 290;
-    auto *column = new QVBoxLayout(m_form);
-    column->setContentsMargins({});
-    column->setSpacing(kSpaceXs);
+    auto *column = columnLayout(m_form, kSpaceXs);
     const auto addField = [&](QLineEdit *field, const QString &title, const QString &value,
                               const QString &hint = {}) {
         auto *label = new TextLabel(FontRole::Medium, m_form);
@@ -108,13 +105,11 @@ void OpinionDialog::buildLayout()
     useFont(m_sent, FontRole::Mono);
     m_sent->setReadOnly(true);
     m_answer->setReadOnly(true);
-    auto *texts = new QVBoxLayout;
-    texts->setSpacing(kSpaceXs);
+    auto *texts = columnLayout(kSpaceXs);
     texts->addWidget(m_answer, 2);
     texts->addWidget(title);
     texts->addWidget(m_sent, 1);
-    auto *body = new QHBoxLayout;
-    body->setSpacing(kSpaceLg);
+    auto *body = rowLayout(kSpaceLg);
     body->addWidget(m_form);
     body->addLayout(texts, 1);
     auto *close = new QPushButton(tr("Close"), this);
@@ -127,9 +122,7 @@ void OpinionDialog::buildLayout()
         button->setAutoDefault(false); // Enter in a field must not send anything
         footer->addWidget(button);
     }
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(kSpaceXl, kSpaceLg, kSpaceXl, kSpaceLg);
-    column->setSpacing(kSpaceSm);
+    auto *column = columnLayout(this, kSpaceSm, {kSpaceXl, kSpaceLg, kSpaceXl, kSpaceLg});
     column->addLayout(body, 1);
     column->addLayout(footer);
 }

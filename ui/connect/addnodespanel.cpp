@@ -9,6 +9,7 @@
 #include "shared/filedialogs.h"
 #include "shared/labels.h"
 #include "shared/language.h"
+#include "shared/layouts.h"
 #include "shared/onworker.h"
 #include "shared/style/icons.h"
 #include "shared/style/metrics.h"
@@ -19,11 +20,9 @@
 #include "transport/config/sshline.h"
 
 #include <QAccessible>
-#include <QHBoxLayout>
 #include <QMenu>
 #include <QPlainTextEdit>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace gordian::ui {
 
@@ -90,8 +89,7 @@ void AddNodesPanel::buildUi()
     m_showOptions->setCheckable(true);
     m_options->hide();
 
-    auto *entry = new QHBoxLayout;
-    entry->setSpacing(kSpaceSm);
+    auto *entry = rowLayout(kSpaceSm);
     entry->addWidget(m_field, 1);
     for (QPushButton *button : {m_connect, m_analyze}) {
         makePrimary(button);
@@ -100,8 +98,7 @@ void AddNodesPanel::buildUi()
         button->setMinimumHeight(m_field->sizeHint().height());
         entry->addWidget(button, 0, Qt::AlignTop);
     }
-    auto *links = new QHBoxLayout;
-    links->setSpacing(0);
+    auto *links = rowLayout(0);
     links->addWidget(m_hint, 1);
     links->addWidget(m_problem, 1);
     for (QPushButton *link : {m_sshConfig, m_inventory, m_showOptions}) {
@@ -109,9 +106,7 @@ void AddNodesPanel::buildUi()
         useFont(link, FontRole::Small);
         links->addWidget(link, 0, Qt::AlignTop);
     }
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins({});
-    column->setSpacing(kSpaceXs);
+    auto *column = columnLayout(this, kSpaceXs);
     column->addLayout(entry);
     column->addLayout(links);
     column->addWidget(m_options);

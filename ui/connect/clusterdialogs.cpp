@@ -4,6 +4,7 @@
 
 #include "shared/labels.h"
 #include "shared/language.h"
+#include "shared/layouts.h"
 #include "shared/style/healthstyle.h"
 #include "shared/style/metrics.h"
 
@@ -12,7 +13,6 @@
 #include <QLineEdit>
 #include <QListWidget>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace gordian::ui {
 
@@ -65,9 +65,7 @@ QDialog *ClusterDialogs::makeDialog(const QString &title) const
     auto *heading = new TextLabel(FontRole::Title, dialog);
     heading->setText(dialog->windowTitle());
     heading->setMinimumWidth(400);
-    auto *column = new QVBoxLayout(dialog);
-    column->setContentsMargins(kSpaceXl, kSpaceLg, kSpaceXl, kSpaceLg);
-    column->setSpacing(kSpaceMd);
+    auto *column = columnLayout(dialog, kSpaceMd, {kSpaceXl, kSpaceLg, kSpaceXl, kSpaceLg});
     column->addWidget(heading);
     return dialog;
 }

@@ -7,6 +7,7 @@
 #include "core/lists.h"
 #include "shared/labels.h"
 #include "shared/language.h"
+#include "shared/layouts.h"
 #include "shared/preferences.h"
 #include "shared/style/metrics.h"
 
@@ -14,7 +15,6 @@
 #include <QEvent>
 #include <QPushButton>
 #include <QTimer>
-#include <QVBoxLayout>
 
 namespace gordian::ui {
 
@@ -82,9 +82,7 @@ void ClustersPanel::buildUi()
     header->addWidget(m_title);
     header->addWidget(m_tally, 1);
     header->addWidget(m_checkAll);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins({});
-    column->setSpacing(kSpaceMd);
+    auto *column = columnLayout(this, kSpaceMd);
     column->addLayout(header);
     column->addWidget(m_unreadable);
     column->addWidget(m_table);

@@ -3,12 +3,12 @@
 #include "connect/clustertable.h"
 
 #include "shared/labels.h"
+#include "shared/layouts.h"
 #include "shared/style/colors.h"
 #include "shared/style/healthstyle.h"
 #include "shared/style/metrics.h"
 
 #include <QEvent>
-#include <QHBoxLayout>
 #include <QHeaderView>
 #include <QMenu>
 #include <QPainter>
@@ -178,9 +178,7 @@ QWidget *ClusterTable::makeButtons(int row)
     useFont(open, FontRole::Small);
     makeFlat(more);
     useIcon(more, QStringLiteral("more"));
-    auto *buttons = new QHBoxLayout(cell);
-    buttons->setContentsMargins(kSpaceMd, 0, kSpaceXs, 0);
-    buttons->setSpacing(2);
+    auto *buttons = rowLayout(cell, 2, {kSpaceMd, 0, kSpaceXs, 0});
     buttons->addWidget(open, 1);
     buttons->addWidget(more);
     connect(open, &QPushButton::clicked, this, [this, row] {

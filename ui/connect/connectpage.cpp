@@ -17,6 +17,7 @@
 #include "connect/secretpanel.h"
 #include "shared/labels.h"
 #include "shared/language.h"
+#include "shared/layouts.h"
 #include "shared/preferences.h"
 #include "shared/recent.h"
 #include "shared/style/colors.h"
@@ -35,12 +36,10 @@
 #include <QClipboard>
 #include <QEvent>
 #include <QGuiApplication>
-#include <QHBoxLayout>
 #include <QPainter>
 #include <QScrollArea>
 #include <QScrollBar>
 #include <QShortcut>
-#include <QVBoxLayout>
 
 namespace gordian::ui {
 
@@ -116,9 +115,7 @@ ConnectPage::ConnectPage(Investigation &investigation, ClusterChecker &checker, 
 
 void ConnectPage::buildUi()
 {
-    auto *lists = new QVBoxLayout(m_lists);
-    lists->setContentsMargins({});
-    lists->setSpacing(kSpaceLg);
+    auto *lists = columnLayout(m_lists, kSpaceLg);
     for (QWidget *panel :
          QWidgetList{m_secret, m_hostKeys, m_discovered, m_nodes, m_clusters, m_recent, m_howItWorks}) {
         lists->addWidget(panel);
@@ -130,9 +127,7 @@ void ConnectPage::buildUi()
     lower->addWidget(m_paste);
 
     auto *content = new QWidget;
-    auto *column = new QVBoxLayout(content);
-    column->setContentsMargins({});
-    column->setSpacing(0);
+    auto *column = columnLayout(content, 0);
     QWidget *header = buildHeader();
     column->addWidget(header);
     column->addLayout(lower, 1);

@@ -6,11 +6,10 @@
 #include "connect/discoveredhosts.h"
 #include "shared/labels.h"
 #include "shared/language.h"
+#include "shared/layouts.h"
 #include "shared/style/metrics.h"
 
-#include <QHBoxLayout>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace gordian::ui {
 
@@ -26,14 +25,11 @@ DiscoveredPanel::DiscoveredPanel(DiscoveredHosts &found, QWidget *parent)
     makeCard(this);
     makeFlat(m_dismiss);
     m_list->setMinimumWidth(1); // a node-supplied name must not widen the page
-    auto *buttons = new QHBoxLayout;
-    buttons->setSpacing(kSpaceSm);
+    auto *buttons = rowLayout(kSpaceSm);
     buttons->addWidget(m_all);
     buttons->addWidget(m_dismiss);
     buttons->addStretch();
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(kSpaceLg, kSpaceMd, kSpaceLg, kSpaceMd);
-    column->setSpacing(kSpaceSm);
+    auto *column = columnLayout(this, kSpaceSm, {kSpaceLg, kSpaceMd, kSpaceLg, kSpaceMd});
     column->addWidget(m_title);
     column->addWidget(m_list);
     column->addLayout(buttons);

@@ -5,12 +5,12 @@
 #include "connect/textbox.h"
 #include "core/lists.h"
 #include "shared/labels.h"
+#include "shared/layouts.h"
 #include "shared/pill.h"
 #include "shared/style/colors.h"
 #include "shared/style/icons.h"
 #include "shared/style/metrics.h"
 
-#include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QPainter>
 
@@ -39,9 +39,7 @@ HostField::HostField(QWidget *parent)
     setFocusPolicy(Qt::ClickFocus);
     setFocusProxy(m_editor);
     setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
-    auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(kSpaceXl + kSpaceMd, kSpaceSm + 1, kSpaceMd, kSpaceSm - 1);
-    row->setSpacing(kSpaceSm);
+    auto *row = rowLayout(this, kSpaceSm, {kSpaceXl + kSpaceMd, kSpaceSm + 1, kSpaceMd, kSpaceSm - 1});
     row->addWidget(m_editor, 1);
     for (Pill *chip : {m_count, m_user, m_jump}) {
         row->addWidget(chip, 0, Qt::AlignVCenter);

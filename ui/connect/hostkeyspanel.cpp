@@ -7,14 +7,13 @@
 #include "core/lists.h"
 #include "shared/labels.h"
 #include "shared/language.h"
+#include "shared/layouts.h"
 #include "shared/style/metrics.h"
 
 #include "session/investigation.h"
 
-#include <QHBoxLayout>
 #include <QListView>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace gordian::ui {
 
@@ -53,15 +52,12 @@ void HostKeysPanel::buildUi()
     m_reject->setObjectName(QStringLiteral("rejectHostKeys"));
     makePrimary(m_accept);
     makeFlat(m_all);
-    auto *buttons = new QHBoxLayout;
-    buttons->setSpacing(kSpaceSm);
+    auto *buttons = rowLayout(kSpaceSm);
     buttons->addWidget(m_accept);
     buttons->addWidget(m_all);
     buttons->addStretch();
     buttons->addWidget(m_reject);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(kSpaceLg, kSpaceLg, kSpaceLg, kSpaceLg);
-    column->setSpacing(kSpaceSm);
+    auto *column = columnLayout(this, kSpaceSm, {kSpaceLg, kSpaceLg, kSpaceLg, kSpaceLg});
     column->addWidget(m_title);
     column->addWidget(m_hint);
     column->addWidget(m_view);

@@ -5,11 +5,9 @@
 
 #include "shared/labels.h"
 #include "shared/language.h"
+#include "shared/layouts.h"
 #include "shared/pill.h"
 #include "shared/style/metrics.h"
-
-#include <QHBoxLayout>
-#include <QVBoxLayout>
 
 namespace gordian::ui {
 
@@ -17,14 +15,11 @@ HowItWorksPanel::HowItWorksPanel(QWidget *parent)
     : QWidget(parent),
       m_title(new TextLabel(FontRole::Title, this))
 {
-    auto *steps = new QHBoxLayout;
-    steps->setSpacing(kSpaceXl);
+    auto *steps = rowLayout(kSpaceXl);
     for (int number = 1; number <= 4; ++number) {
         steps->addWidget(makeStep(number), 1);
     }
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, kSpaceSm, 0, 0);
-    column->setSpacing(kSpaceMd);
+    auto *column = columnLayout(this, kSpaceMd, {0, kSpaceSm, 0, 0});
     column->addWidget(m_title);
     column->addLayout(steps);
     onLanguageChange(this, [this] { retranslate(); });
@@ -43,9 +38,7 @@ QWidget *HowItWorksPanel::makeStep(int number)
     auto *heading = new QHBoxLayout;
     heading->addWidget(count);
     heading->addWidget(m_headings.last(), 1);
-    auto *column = new QVBoxLayout(step);
-    column->setContentsMargins({});
-    column->setSpacing(kSpaceSm);
+    auto *column = columnLayout(step, kSpaceSm);
     column->addLayout(heading);
     column->addWidget(m_bodies.last(), 1);
     return step;

@@ -5,6 +5,7 @@
 
 #include "shared/labels.h"
 #include "shared/language.h"
+#include "shared/layouts.h"
 #include "shared/style/metrics.h"
 #include "shared/summary.h"
 
@@ -13,9 +14,7 @@
 
 #include <QClipboard>
 #include <QGuiApplication>
-#include <QHBoxLayout>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace gordian::ui {
 
@@ -64,8 +63,7 @@ void NodeDetail::buildUi()
     makeFlush(m_remove);
     makeFlush(m_copy);
     makeFlush(m_log);
-    auto *buttons = new QHBoxLayout;
-    buttons->setSpacing(kSpaceXs);
+    auto *buttons = rowLayout(kSpaceXs);
     buttons->addWidget(m_approve);
     buttons->addWidget(m_retry);
     buttons->addWidget(m_sudo);
@@ -77,9 +75,7 @@ void NodeDetail::buildUi()
     links->addWidget(m_copy);
     links->addWidget(m_log);
     links->addStretch();
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, kSpaceXs, 0, kSpaceXs);
-    column->setSpacing(kSpaceXs);
+    auto *column = columnLayout(this, kSpaceXs, {0, kSpaceXs, 0, kSpaceXs});
     column->addWidget(m_title);
     column->addWidget(m_advice);
     column->addWidget(m_detail);

@@ -7,16 +7,15 @@
 #include "connect/nodeeditor.h"
 #include "shared/labels.h"
 #include "shared/language.h"
+#include "shared/layouts.h"
 #include "shared/nodedelegate.h"
 #include "shared/noderows.h"
 #include "shared/style/metrics.h"
 
 #include "session/investigation.h"
 
-#include <QHBoxLayout>
 #include <QListView>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -55,8 +54,7 @@ void NodesPanel::buildUi()
     m_view->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
     m_view->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
     m_view->viewport()->setAutoFillBackground(false);
-    auto *buttons = new QHBoxLayout;
-    buttons->setSpacing(kSpaceSm);
+    auto *buttons = rowLayout(kSpaceSm);
     buttons->addWidget(m_title, 1);
     buttons->addWidget(m_connect);
     buttons->addWidget(m_cancel);
@@ -64,14 +62,11 @@ void NodesPanel::buildUi()
     selected->addWidget(m_detail);
     selected->addWidget(m_editor);
     selected->addStretch();
-    auto *body = new QHBoxLayout;
-    body->setSpacing(kSpaceLg);
+    auto *body = rowLayout(kSpaceLg);
     body->addWidget(m_view, 2, Qt::AlignTop);
     body->addWidget(makeSeparator(this, Qt::Vertical));
     body->addLayout(selected, 3);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(kSpaceLg, kSpaceMd, kSpaceLg, kSpaceMd);
-    column->setSpacing(kSpaceSm);
+    auto *column = columnLayout(this, kSpaceSm, {kSpaceLg, kSpaceMd, kSpaceLg, kSpaceMd});
     column->addLayout(buttons);
     column->addLayout(body);
 }

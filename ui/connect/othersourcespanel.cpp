@@ -4,10 +4,10 @@
 
 #include "connect/choicecard.h"
 #include "shared/language.h"
+#include "shared/layouts.h"
 #include "shared/style/healthstyle.h"
 #include "shared/style/metrics.h"
 
-#include <QHBoxLayout>
 #include <QMenu>
 
 namespace gordian::ui {
@@ -23,9 +23,7 @@ OtherSourcesPanel::OtherSourcesPanel(QWidget *parent)
     m_demo->setObjectName(QStringLiteral("demoCard"));
     m_paste->setKeyHint(Qt::CTRL | Qt::Key_V);
     m_open->setKeyHint(Qt::CTRL | Qt::Key_O);
-    auto *row = new QHBoxLayout(this);
-    row->setContentsMargins({});
-    row->setSpacing(kSpaceMd);
+    auto *row = rowLayout(this, kSpaceMd);
     for (ChoiceCard *card : {m_paste, m_open, m_demo}) {
         row->addWidget(card, 1);
     }

@@ -6,12 +6,11 @@
 #include "connect/textbox.h"
 #include "shared/labels.h"
 #include "shared/language.h"
+#include "shared/layouts.h"
 #include "shared/style/metrics.h"
 
-#include <QHBoxLayout>
 #include <QPlainTextEdit>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace gordian::ui {
 
@@ -31,14 +30,11 @@ PastePanel::PastePanel(QWidget *parent)
     m_text->setLineWrapMode(QPlainTextEdit::NoWrap);
     m_text->setTabChangesFocus(true);
     useFont(m_text, FontRole::Mono);
-    auto *buttons = new QHBoxLayout;
-    buttons->setSpacing(kSpaceSm);
+    auto *buttons = rowLayout(kSpaceSm);
     buttons->addWidget(m_read);
     buttons->addWidget(m_cancel);
     buttons->addStretch();
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(kSpaceLg, kSpaceLg, kSpaceLg, kSpaceLg);
-    column->setSpacing(kSpaceSm);
+    auto *column = columnLayout(this, kSpaceSm, {kSpaceLg, kSpaceLg, kSpaceLg, kSpaceLg});
     column->addWidget(m_title);
     column->addWidget(m_hint);
     column->addWidget(m_text, 1);

@@ -6,6 +6,7 @@
 #include "connect/choicecard.h"
 #include "shared/labels.h"
 #include "shared/language.h"
+#include "shared/layouts.h"
 #include "shared/recent.h"
 #include "shared/style/metrics.h"
 
@@ -16,7 +17,6 @@
 #include <QGridLayout>
 #include <QGuiApplication>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace gordian::ui {
 
@@ -36,9 +36,7 @@ RecentPanel::RecentPanel(const Investigation &investigation, QWidget *parent)
     for (int at = 0; at < kRecentColumns; ++at) {
         m_cards->setColumnStretch(at, 1);
     }
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(kSpaceSm);
+    auto *column = columnLayout(this, kSpaceSm);
     column->addWidget(m_title);
     column->addLayout(m_cards);
     column->addWidget(m_all, 0, Qt::AlignLeft);

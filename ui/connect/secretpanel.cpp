@@ -5,16 +5,15 @@
 
 #include "shared/labels.h"
 #include "shared/language.h"
+#include "shared/layouts.h"
 #include "shared/style/metrics.h"
 
 #include "session/investigation.h"
 
 #include <QCheckBox>
 #include <QFormLayout>
-#include <QHBoxLayout>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace gordian::ui {
 
@@ -57,14 +56,11 @@ void SecretPanel::buildUi()
     makePrimary(m_submit);
     m_form->setSpacing(kSpaceSm);
     m_form->setFieldGrowthPolicy(QFormLayout::AllNonFixedFieldsGrow);
-    auto *buttons = new QHBoxLayout;
-    buttons->setSpacing(kSpaceSm);
+    auto *buttons = rowLayout(kSpaceSm);
     buttons->addWidget(m_submit);
     buttons->addWidget(m_decline);
     buttons->addStretch();
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(kSpaceLg, kSpaceLg, kSpaceLg, kSpaceLg);
-    column->setSpacing(kSpaceSm);
+    auto *column = columnLayout(this, kSpaceSm, {kSpaceLg, kSpaceLg, kSpaceLg, kSpaceLg});
     column->addWidget(m_title);
     column->addWidget(m_words);
     column->addWidget(m_refused);

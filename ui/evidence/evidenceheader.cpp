@@ -8,9 +8,9 @@
 #include "shared/exacttext.h"
 #include "shared/labels.h"
 #include "shared/language.h"
+#include "shared/layouts.h"
 #include "shared/style/metrics.h"
 
-#include <QHBoxLayout>
 #include <QPlainTextEdit>
 #include <QToolButton>
 
@@ -86,9 +86,7 @@ void EvidenceHeader::layOut()
     details->addLayout(command);
     details->addWidget(m_script);
     details->addWidget(m_note);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins({});
-    column->setSpacing(0);
+    auto *column = columnLayout(this, 0);
     column->addLayout(m_titleRow);
     column->addWidget(makeSeparator(this));
     column->addLayout(details);

@@ -8,6 +8,7 @@
 #include "evidence/evidencemenu.h"
 #include "evidence/viewoptionsbar.h"
 #include "shared/exacttext.h"
+#include "shared/layouts.h"
 #include "shared/style/metrics.h"
 #include "shared/style/theme.h"
 
@@ -16,7 +17,6 @@
 #include <QComboBox>
 #include <QEvent>
 #include <QGuiApplication>
-#include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
@@ -58,9 +58,7 @@ QToolButton *flatButton(const char *name, QWidget *parent)
 
 QHBoxLayout *rowIn(QWidget *widget)
 {
-    auto *row = new QHBoxLayout(widget);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(kSpaceXs);
+    auto *row = rowLayout(widget, kSpaceXs);
     return row;
 }
 
@@ -412,9 +410,7 @@ EvidenceView::EvidenceView(QWidget *parent)
     body->addWidget(m_editor, 1);
     body->addWidget(m_pager);
     body->addWidget(m_findBar);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins({});
-    column->setSpacing(kSpaceSm);
+    auto *column = columnLayout(this, kSpaceSm);
     column->addWidget(m_head);
     column->addLayout(body, 1);
     setFocusProxy(m_editor);

@@ -5,12 +5,12 @@
 
 #include "knowledge/syntaxes.h"
 #include "shared/language.h"
+#include "shared/layouts.h"
 #include "shared/style/metrics.h"
 #include "shared/style/theme.h"
 
 #include <QAction>
 #include <QComboBox>
-#include <QHBoxLayout>
 #include <QLineEdit>
 #include <QToolButton>
 
@@ -29,9 +29,7 @@ ViewOptionsBar::ViewOptionsBar(QWidget *parent)
     m_priority->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     m_text->setObjectName(QStringLiteral("evidenceFilter"));
     m_text->setClearButtonEnabled(true);
-    auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(kSpaceXs);
+    auto *row = rowLayout(this, kSpaceXs);
     row->addWidget(m_priority);
     row->addWidget(m_text, 1);
     for (const auto &[action, name] :

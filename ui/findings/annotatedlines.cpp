@@ -10,7 +10,6 @@
 #include "shared/style/colors.h"
 #include "shared/style/metrics.h"
 
-#include <QBoxLayout>
 #include <QPainter>
 
 namespace gordian::ui {
@@ -128,9 +127,7 @@ QVector<Passage> passagesOf(const AnnotatedPart &part)
 
 AnnotatedLines::AnnotatedLines(QWidget *parent) : QWidget(parent)
 {
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, kSpaceXs, 0, kSpaceSm);
-    column->setSpacing(0);
+    auto *column = columnLayout(this, 0, {0, kSpaceXs, 0, kSpaceSm});
 }
 
 void AnnotatedLines::setContext(const DiagnosisContext &context)

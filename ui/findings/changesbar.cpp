@@ -7,14 +7,13 @@
 #include "shared/exacttext.h"
 #include "shared/labels.h"
 #include "shared/language.h"
+#include "shared/layouts.h"
 #include "shared/style/metrics.h"
 #include "shared/style/theme.h"
 
 #include <QAccessible>
-#include <QHBoxLayout>
 #include <QLocale>
 #include <QToolButton>
-#include <QVBoxLayout>
 
 namespace gordian::ui {
 
@@ -87,8 +86,7 @@ ChangesBar::ChangesBar(QWidget *parent)
     m_close->setObjectName(QStringLiteral("closeChanges"));
     useIcon(m_close, QStringLiteral("close"));
     m_lines->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    auto *texts = new QVBoxLayout;
-    texts->setSpacing(2);
+    auto *texts = columnLayout(2);
     texts->addWidget(m_first);
     texts->addWidget(m_lines);
     auto *row = new QHBoxLayout(this);

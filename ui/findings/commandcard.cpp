@@ -6,9 +6,9 @@
 #include "findings/paintedbutton.h"
 #include "shared/commandtext.h"
 #include "shared/labels.h"
+#include "shared/layouts.h"
 #include "shared/style/metrics.h"
 
-#include <QBoxLayout>
 #include <QPushButton>
 #include <QStyle>
 
@@ -27,9 +27,7 @@ CommandCard::CommandCard(Emphasis emphasis, QWidget *parent)
     m_run->setProperty("primary", emphasis == Emphasis::Primary);
     useIcon(m_run, QStringLiteral("terminal"));
     m_meaning->setContentsMargins(kSpaceMd, kSpaceSm, kSpaceMd, kSpaceSm);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins({});
-    column->setSpacing(0);
+    auto *column = columnLayout(this, 0);
     auto *row = new QHBoxLayout;
     column->addLayout(row);
     row->setContentsMargins(kSpaceMd, kSpaceSm, kSpaceSm, kSpaceSm);

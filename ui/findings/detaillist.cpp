@@ -12,7 +12,6 @@
 #include "shared/style/metrics.h"
 
 #include <QApplication>
-#include <QBoxLayout>
 #include <QPainter>
 #include <QScrollArea>
 
@@ -160,9 +159,7 @@ private:
 
 QVBoxLayout *tightColumn(QWidget *owner)
 {
-    auto *column = new QVBoxLayout(owner);
-    column->setContentsMargins({});
-    column->setSpacing(0);
+    auto *column = columnLayout(owner, 0);
     return column;
 }
 

@@ -4,11 +4,11 @@
 #include "findings/findingspanel.h"
 
 #include "shared/language.h"
+#include "shared/layouts.h"
 #include "shared/style/metrics.h"
 
 #include <QCheckBox>
 #include <QEvent>
-#include <QHBoxLayout>
 #include <QHeaderView>
 #include <QLabel>
 #include <QLineEdit>
@@ -100,9 +100,7 @@ void FindingsPanel::build()
     row->addWidget(m_field, 1);
     row->addWidget(m_all);
     row->addWidget(m_count);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(0);
+    auto *column = columnLayout(this, 0);
     column->addLayout(row);
     column->addWidget(m_list, 1);
     setFocusProxy(m_list);

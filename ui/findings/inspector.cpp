@@ -49,9 +49,7 @@ Inspector::Inspector(QWidget *parent)
     m_panel->body()->addWidget(makeSeparator(m_panel));
     m_panel->body()->addWidget(m_scroller, 1);
     m_issuesPanel->body()->addWidget(m_issuesScroller);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(kSpaceSm, 0, 0, 0);
-    column->setSpacing(kSpaceSm);
+    auto *column = columnLayout(this, kSpaceSm, {kSpaceSm, 0, 0, 0});
     column->addWidget(m_panel, 1);
     column->addWidget(m_issuesPanel);
     connect(m_close, &QPushButton::clicked, this, &Inspector::closeRequested);
@@ -71,20 +69,17 @@ void Inspector::buildHeader()
     m_subtitle->setForegroundRole(QPalette::PlaceholderText);
     makeFlat(m_close);
     useIcon(m_close, QStringLiteral("close"));
-    auto *names = new QVBoxLayout;
-    names->setSpacing(0);
+    auto *names = columnLayout(0);
     names->addWidget(m_title);
     names->addWidget(m_subtitle);
     auto *top = new QHBoxLayout;
     top->addWidget(m_icon);
     top->addLayout(names, 1);
     top->addWidget(m_close);
-    auto *state = new QHBoxLayout;
-    state->setSpacing(kSpaceSm);
+    auto *state = rowLayout(kSpaceSm);
     state->addWidget(m_badge);
     state->addWidget(m_status, 1);
-    auto *actions = new QHBoxLayout;
-    actions->setSpacing(6);
+    auto *actions = rowLayout(6);
     for (const auto &[button, icon] :
          {std::pair{m_logs, "logs"}, {m_terminal, "terminal"}, {m_restart, "retry"}}) {
         useIcon(button, QLatin1String(icon));

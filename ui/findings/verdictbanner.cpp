@@ -9,10 +9,10 @@
 #include "findings/paintedbutton.h"
 #include "shared/exacttext.h"
 #include "shared/labels.h"
+#include "shared/layouts.h"
 #include "shared/style/metrics.h"
 
 #include <QAccessible>
-#include <QBoxLayout>
 #include <QPushButton>
 
 namespace gordian::ui {
@@ -72,9 +72,7 @@ void VerdictBanner::build()
         text->setTextInteractionFlags(Qt::TextSelectableByMouse);
         text->setMinimumWidth(1); // a long path must not widen the window
     }
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins({});
-    column->setSpacing(6);
+    auto *column = columnLayout(this, 6);
     column->addLayout(m_top);
     m_top->setSpacing(kSpaceSm);
     m_top->addStrut(32);

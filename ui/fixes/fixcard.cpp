@@ -5,11 +5,11 @@
 
 #include "fixes/run/fixrunpreview.h"
 #include "shared/labels.h"
+#include "shared/layouts.h"
 #include "shared/pill.h"
 #include "shared/style/metrics.h"
 
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace gordian::ui {
 
@@ -18,9 +18,7 @@ FixCard::FixCard(const Fix &fix, const QString &unavailableReason, const Phrases
 {
     makeCard(this);
     setObjectName(QStringLiteral("fixCard"));
-    auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(kSpaceLg, kSpaceMd, kSpaceLg, kSpaceMd);
-    row->setSpacing(kSpaceLg);
+    auto *row = rowLayout(this, kSpaceLg, {kSpaceLg, kSpaceMd, kSpaceLg, kSpaceMd});
     auto *column = new QVBoxLayout;
     row->addLayout(column, 1);
     column->setSpacing(kSpaceXs);

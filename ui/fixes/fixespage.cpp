@@ -36,7 +36,6 @@
 #include <QPushButton>
 #include <QScrollArea>
 #include <QStackedWidget>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -104,17 +103,13 @@ void FixesPage::buildUi()
     }
 
     auto *work = new QWidget(m_stack);
-    auto *page = new QHBoxLayout(work);
-    page->setContentsMargins({});
-    page->setSpacing(kSpaceSm);
+    auto *page = rowLayout(work, kSpaceSm);
     page->addWidget(buildPlan(), 1);
     page->addLayout(side);
     m_stack->addWidget(m_empty);
     m_stack->addWidget(work);
     m_stack->addWidget(m_fixRun);
-    auto *outer = new QVBoxLayout(this);
-    outer->setContentsMargins(0, 0, 0, 0);
-    outer->setSpacing(0);
+    auto *outer = columnLayout(this, 0);
     outer->addWidget(m_stack, 1);
     auto *rollback = new RollbackBar(*m_presenter, this);
     connect(&m_investigation, &Investigation::nodesChanged, rollback, &RollbackBar::refresh);
@@ -146,13 +141,9 @@ QWidget *FixesPage::buildPlan()
     m_nodes->setObjectName(QStringLiteral("fixNode"));
     m_nodes->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     m_steps = new QWidget(this);
-    m_stepRows = new QVBoxLayout(m_steps);
-    m_stepRows->setContentsMargins(0, 0, 0, 0);
-    m_stepRows->setSpacing(0);
+    m_stepRows = columnLayout(m_steps, 0);
     auto *content = new QWidget;
-    auto *column = new QVBoxLayout(content);
-    column->setContentsMargins(kSpaceXl, kSpaceLg, kSpaceXl, kSpaceLg);
-    column->setSpacing(kSpaceSm);
+    auto *column = columnLayout(content, kSpaceSm, {kSpaceXl, kSpaceLg, kSpaceXl, kSpaceLg});
     column->addWidget(m_confidence);
     column->addWidget(m_guess);
     column->addWidget(m_title);

@@ -11,7 +11,6 @@
 #include <QDialogButtonBox>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace gordian::ui {
 
@@ -34,9 +33,7 @@ RecoveryDialog::RecoveryDialog(QVector<RecoveryRule> rules, QString language, QW
     m_preview->setObjectName(QStringLiteral("previewRecovery"));
     makePrimary(m_preview);
     buttons->addButton(m_preview, QDialogButtonBox::AcceptRole);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(kSpaceXl, kSpaceLg, kSpaceXl, kSpaceLg);
-    column->setSpacing(kSpaceSm);
+    auto *column = columnLayout(this, kSpaceSm, {kSpaceXl, kSpaceLg, kSpaceXl, kSpaceLg});
     column->addWidget(m_choice);
     column->addLayout(m_fields);
     column->addStretch();

@@ -4,11 +4,11 @@
 #include "fixes/stepssidebar.h"
 
 #include "shared/labels.h"
+#include "shared/layouts.h"
 #include "shared/style/metrics.h"
 
 #include <QPushButton>
 #include <QStyle>
-#include <QVBoxLayout>
 
 namespace gordian::ui {
 
@@ -26,9 +26,7 @@ StepsSidebar::StepsSidebar(QWidget *parent)
     makeFlush(m_proof);
     m_proof->setObjectName(QStringLiteral("showCauseEvidence"));
     m_rerun->setObjectName(QStringLiteral("collectToVerify"));
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(kSpaceLg, kSpaceLg, kSpaceLg, kSpaceLg);
-    column->setSpacing(kSpaceXs);
+    auto *column = columnLayout(this, kSpaceXs, {kSpaceLg, kSpaceLg, kSpaceLg, kSpaceLg});
     for (const auto &[title, text] : {std::pair{m_noticeTitle, m_notice}, std::pair{m_riskTitle, m_risk},
                                       std::pair{m_verifyTitle, m_verify}}) {
         text->setMuted(true);

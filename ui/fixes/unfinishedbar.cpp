@@ -9,9 +9,7 @@
 #include "shared/layouts.h"
 #include "shared/style/metrics.h"
 
-#include <QHBoxLayout>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace gordian::ui {
 
@@ -41,9 +39,7 @@ void UnfinishedBar::addLine(const QString &id, const QString &text, bool isRollb
 {
     constexpr int kBadgeSize = 14;
     auto *line = new QWidget(this);
-    auto *row = new QHBoxLayout(line);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(kSpaceSm);
+    auto *row = rowLayout(line, kSpaceSm);
     auto *badge = new HealthBadge(kBadgeSize, line);
     badge->setHealth(Health::Degraded);
     auto *label = new TextLabel(FontRole::Body, line);

@@ -8,11 +8,11 @@
 #include "report/summary/graphsummary.h"
 #include "shared/labels.h"
 #include "shared/language.h"
+#include "shared/layouts.h"
 #include "shared/segmentedcontrol.h"
 #include "shared/style/metrics.h"
 #include "shared/style/theme.h"
 
-#include <QHBoxLayout>
 #include <QHeaderView>
 #include <QSortFilterProxyModel>
 #include <QStackedWidget>
@@ -36,9 +36,7 @@ GraphPanel::GraphPanel(QWidget *parent)
     buildList();
     m_stack->addWidget(m_view);
     m_stack->addWidget(m_list);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins({});
-    column->setSpacing(0);
+    auto *column = columnLayout(this, 0);
     column->addLayout(buildHeader());
     column->addWidget(m_stack, 1);
     connectSignals();

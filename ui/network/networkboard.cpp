@@ -5,6 +5,7 @@
 
 #include "network/pathpanel.h"
 #include "network/testgridview.h"
+#include "shared/layouts.h"
 #include "shared/segmentedcontrol.h"
 #include "shared/style/metrics.h"
 
@@ -54,9 +55,7 @@ NetworkBoard::NetworkBoard(QWidget *parent)
     };
     add(m_podsPanel, m_pods, 9);
     add(m_servicesPanel, m_services, 11);
-    auto *stack = new QVBoxLayout(this);
-    stack->setContentsMargins({});
-    stack->setSpacing(kSpaceSm);
+    auto *stack = columnLayout(this, kSpaceSm);
     stack->addWidget(m_tabs);
     stack->addLayout(matrices);
     stack->addWidget(m_path, 1);

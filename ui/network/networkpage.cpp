@@ -11,6 +11,7 @@
 #include "shared/emptystate.h"
 #include "shared/labels.h"
 #include "shared/language.h"
+#include "shared/layouts.h"
 #include "shared/onworker.h"
 #include "shared/panel.h"
 #include "shared/preferences.h"
@@ -66,9 +67,7 @@ NetworkPage::NetworkPage(Investigation &investigation, Language &language, QWidg
     m_empty->setObjectName(QStringLiteral("networkEmpty"));
     m_run->setObjectName(QStringLiteral("networkRun"));
     buildHeader();
-    auto *column = new QVBoxLayout(m_content);
-    column->setContentsMargins({});
-    column->setSpacing(kSpaceSm);
+    auto *column = columnLayout(m_content, kSpaceSm);
     column->addWidget(m_empty, 1);
     column->addWidget(m_header);
     column->addWidget(m_board, 1);
@@ -98,8 +97,7 @@ void NetworkPage::buildHeader()
     useIcon(m_fix, QStringLiteral("arrow-right"));
     m_fix->setLayoutDirection(Qt::RightToLeft); // the arrow follows the text
     m_totals->setMuted(true);
-    auto *row = new QHBoxLayout;
-    row->setSpacing(kSpaceSm);
+    auto *row = rowLayout(kSpaceSm);
     for (QWidget *part : QWidgetList{m_status, m_confirmed, m_totals, m_runAgain, m_fix}) {
         row->addWidget(part, part == m_totals ? 1 : 0);
     }

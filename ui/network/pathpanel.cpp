@@ -6,6 +6,7 @@
 #include "network/hopdiagram.h"
 #include "report/visibletext.h"
 #include "shared/labels.h"
+#include "shared/layouts.h"
 #include "shared/style/colors.h"
 #include "shared/style/metrics.h"
 
@@ -39,14 +40,11 @@ PathPanel::PathPanel(QWidget *parent)
     }
     addCounter();
     removeSeparator();
-    auto *texts = new QVBoxLayout;
-    texts->setSpacing(kSpaceXs);
+    auto *texts = columnLayout(kSpaceXs);
     for (TextLabel *label : {m_sentence, m_location, m_evidence}) {
         texts->addWidget(label);
     }
-    auto *row = new QHBoxLayout(m_drop);
-    row->setContentsMargins(kSpaceLg, kSpaceMd, kSpaceLg, kSpaceMd);
-    row->setSpacing(2 * kSpaceLg);
+    auto *row = rowLayout(m_drop, 2 * kSpaceLg, {kSpaceLg, kSpaceMd, kSpaceLg, kSpaceMd});
     row->addLayout(texts, 3);
     row->addWidget(m_counter, 2);
     body()->setContentsMargins(kSpaceLg, 0, kSpaceLg, kSpaceMd);

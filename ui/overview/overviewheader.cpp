@@ -6,6 +6,7 @@
 #include "graph/componentstrip.h"
 #include "shared/healthbadge.h"
 #include "shared/labels.h"
+#include "shared/layouts.h"
 #include "shared/pill.h"
 #include "shared/style/metrics.h"
 
@@ -36,12 +37,10 @@ OverviewHeader::OverviewHeader(QWidget *parent)
     m_export->setObjectName(QStringLiteral("overviewExport"));
     useIcon(m_export, QStringLiteral("export"));
 
-    auto *texts = new QVBoxLayout;
-    texts->setSpacing(2);
+    auto *texts = columnLayout(2);
     texts->addWidget(m_headline);
     texts->addWidget(m_summary);
-    auto *row = new QHBoxLayout;
-    row->setSpacing(kSpaceMd);
+    auto *row = rowLayout(kSpaceMd);
     row->addWidget(m_badge);
     row->addLayout(texts, 1);
     row->addWidget(m_demo, 0, Qt::AlignVCenter);

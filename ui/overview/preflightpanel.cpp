@@ -5,6 +5,7 @@
 #include "shared/commandbox.h"
 #include "shared/healthbadge.h"
 #include "shared/labels.h"
+#include "shared/layouts.h"
 #include "shared/style/metrics.h"
 
 #include <QPushButton>
@@ -37,8 +38,7 @@ QLayout *PreflightPanel::entryLayout(const PreflightEntry &entry)
 {
     auto *badge = new HealthBadge(18);
     badge->setHealth(entry.health);
-    auto *texts = new QVBoxLayout;
-    texts->setSpacing(kSpaceXs);
+    auto *texts = columnLayout(kSpaceXs);
     addPreflightText(texts, FontRole::Strong, entry.title);
     addPreflightText(texts, FontRole::Body, entry.message);
     if (!entry.impact.isEmpty()) {
@@ -89,9 +89,7 @@ void PreflightPanel::setContent(const PreflightSummary &summary, const Phrases &
         return;
     }
     m_list = new QWidget;
-    auto *column = new QVBoxLayout(m_list);
-    column->setContentsMargins(kSpaceXl, kSpaceLg, kSpaceXl, kSpaceLg);
-    column->setSpacing(kSpaceMd);
+    auto *column = columnLayout(m_list, kSpaceMd, {kSpaceXl, kSpaceLg, kSpaceXl, kSpaceLg});
     QStringList passed;
     Health group = Health::Healthy;
     int count = 0;

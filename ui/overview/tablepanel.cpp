@@ -4,6 +4,7 @@
 #include "overview/tablepanel.h"
 
 #include "shared/labels.h"
+#include "shared/layouts.h"
 #include "shared/style/metrics.h"
 
 namespace gordian::ui {
@@ -36,9 +37,7 @@ void TablePanel::setContent(const TableContent &content)
 QWidget *TablePanel::addFooter(QLayout *content)
 {
     auto *footer = new QWidget(this);
-    auto *column = new QVBoxLayout(footer);
-    column->setContentsMargins({});
-    column->setSpacing(kSpaceSm);
+    auto *column = columnLayout(footer, kSpaceSm);
     column->addWidget(makeSeparator(footer));
     column->addLayout(content);
     body()->addWidget(footer);

@@ -11,17 +11,16 @@
 #include "shared/emptystate.h"
 #include "shared/labels.h"
 #include "shared/language.h"
+#include "shared/layouts.h"
 #include "shared/style/metrics.h"
 #include "shared/summary.h"
 
 #include "report/summary/headline.h"
 #include "session/investigation.h"
 
-#include <QHBoxLayout>
 #include <QProgressBar>
 #include <QPushButton>
 #include <QStackedWidget>
-#include <QVBoxLayout>
 
 #include <algorithm>
 
@@ -66,9 +65,7 @@ void CollectPage::buildUi()
     summary->body()->addWidget(makeSeparator(summary));
     summary->body()->addWidget(m_banner);
     m_nodes->body()->addWidget(m_table);
-    auto *column = new QVBoxLayout(work);
-    column->setContentsMargins({});
-    column->setSpacing(kSpaceSm);
+    auto *column = columnLayout(work, kSpaceSm);
     column->addWidget(summary);
     column->addWidget(m_nodes);
     column->addWidget(m_gaps);
@@ -89,12 +86,10 @@ QLayout *CollectPage::buildHeader()
     m_bar->setFixedHeight(6);
     m_cancel->setObjectName(QStringLiteral("cancelCollecting"));
     m_rerun->setObjectName(QStringLiteral("collectAgain"));
-    auto *texts = new QVBoxLayout;
-    texts->setSpacing(2);
+    auto *texts = columnLayout(2);
     texts->addWidget(m_title);
     texts->addWidget(m_state);
-    auto *row = new QHBoxLayout;
-    row->setSpacing(kSpaceSm);
+    auto *row = rowLayout(kSpaceSm);
     row->addLayout(texts, 1);
     row->addWidget(m_cancel, 0, Qt::AlignTop);
     row->addWidget(m_rerun, 0, Qt::AlignTop);

@@ -7,6 +7,7 @@
 #include "shared/healthbadge.h"
 #include "shared/labels.h"
 #include "shared/language.h"
+#include "shared/layouts.h"
 #include "shared/style/metrics.h"
 
 #include "report/summary/leadingsymptom.h"
@@ -14,9 +15,7 @@
 #include "session/investigation.h"
 
 #include <QAccessible>
-#include <QHBoxLayout>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace gordian::ui {
 
@@ -60,22 +59,18 @@ InterimVerdict::InterimVerdict(const Investigation &investigation, Language &lan
     m_why->setMuted(true);
     m_symptoms->setObjectName(QStringLiteral("symptomsSoFar"));
     m_symptoms->setMinimumWidth(1); // a long path must not widen the window
-    auto *texts = new QVBoxLayout;
-    texts->setSpacing(2);
+    auto *texts = columnLayout(2);
     for (TextLabel *label : {m_caveat, m_what, m_why, m_symptoms}) {
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
         texts->addWidget(label);
     }
     texts->addStretch();
     // Top-aligned: the card grows with its text, and a button must stay under the pointer.
-    auto *buttons = new QVBoxLayout;
-    buttons->setSpacing(kSpaceSm);
+    auto *buttons = columnLayout(kSpaceSm);
     buttons->addWidget(m_findings);
     buttons->addWidget(m_retry);
     buttons->addStretch();
-    auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(kSpaceXl, kSpaceLg, kSpaceXl, kSpaceLg);
-    row->setSpacing(kSpaceMd);
+    auto *row = rowLayout(this, kSpaceMd, {kSpaceXl, kSpaceLg, kSpaceXl, kSpaceLg});
     row->addWidget(m_badge, 0, Qt::AlignTop);
     row->addLayout(texts, 1);
     row->addLayout(buttons);

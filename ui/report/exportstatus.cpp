@@ -4,9 +4,9 @@
 
 #include "shared/labels.h"
 #include "shared/language.h"
+#include "shared/layouts.h"
 #include "shared/style/metrics.h"
 
-#include <QBoxLayout>
 #include <QDesktopServices>
 #include <QFileInfo>
 #include <QProgressBar>
@@ -34,9 +34,7 @@ ExportStatus::ExportStatus(QWidget *parent)
     auto *ways = new QHBoxLayout;
     ways->addWidget(m_openReport);
     ways->addWidget(m_openDirectory);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(kSpaceXs);
+    auto *column = columnLayout(this, kSpaceXs);
     for (QWidget *widget : QWidgetList{m_words, m_place, m_busy}) {
         column->addWidget(widget);
     }

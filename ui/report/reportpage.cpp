@@ -9,6 +9,7 @@
 #include "shared/filedialogs.h"
 #include "shared/labels.h"
 #include "shared/language.h"
+#include "shared/layouts.h"
 #include "shared/style/metrics.h"
 
 #include "session/investigation.h"
@@ -21,11 +22,9 @@
 #include <QDir>
 #include <QEvent>
 #include <QGuiApplication>
-#include <QHBoxLayout>
 #include <QPushButton>
 #include <QStackedWidget>
 #include <QStandardPaths>
-#include <QVBoxLayout>
 
 namespace gordian::ui {
 
@@ -95,9 +94,7 @@ ReportPage::~ReportPage()
 void ReportPage::buildUi()
 {
     auto *work = new QWidget(m_stack);
-    auto *row = new QHBoxLayout(work);
-    row->setContentsMargins({});
-    row->setSpacing(kSpaceSm);
+    auto *row = rowLayout(work, kSpaceSm);
     m_previewPanel->body()->addWidget(m_browser);
     row->addWidget(m_previewPanel, 1);
     row->addWidget(buildSidebar());

@@ -4,14 +4,13 @@
 #include "shared/emptystate.h"
 
 #include "shared/labels.h"
+#include "shared/layouts.h"
 #include "shared/style/colors.h"
 #include "shared/style/icons.h"
 #include "shared/style/metrics.h"
 
 #include <QEvent>
-#include <QHBoxLayout>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace gordian::ui {
 
@@ -28,9 +27,7 @@ EmptyState::EmptyState(const QString &icon, QWidget *parent)
     m_sentence->setAlignment(Qt::AlignHCenter | Qt::AlignTop);
     m_title->setAlignment(Qt::AlignHCenter);
     m_buttons->setSpacing(kSpaceSm);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(kSpaceXl, kSpaceXl, kSpaceXl, kSpaceXl);
-    column->setSpacing(kSpaceSm);
+    auto *column = columnLayout(this, kSpaceSm, {kSpaceXl, kSpaceXl, kSpaceXl, kSpaceXl});
     column->addStretch(2);
     column->addWidget(m_icon, 0, Qt::AlignHCenter);
     column->addSpacing(kSpaceXs);

@@ -3,7 +3,6 @@
 
 #include "shared/layouts.h"
 
-#include <QLayout>
 #include <QScrollArea>
 
 #include <memory>
@@ -27,6 +26,36 @@ void collectTabStops(const QLayout *layout, QWidgetList &stops)
 }
 
 } // namespace
+
+QHBoxLayout *rowLayout(QWidget *parent, int spacing, const QMargins &margins)
+{
+    auto *layout = new QHBoxLayout(parent);
+    layout->setContentsMargins(margins);
+    layout->setSpacing(spacing);
+    return layout;
+}
+
+QHBoxLayout *rowLayout(int spacing)
+{
+    auto *layout = new QHBoxLayout;
+    layout->setSpacing(spacing);
+    return layout;
+}
+
+QVBoxLayout *columnLayout(QWidget *parent, int spacing, const QMargins &margins)
+{
+    auto *layout = new QVBoxLayout(parent);
+    layout->setContentsMargins(margins);
+    layout->setSpacing(spacing);
+    return layout;
+}
+
+QVBoxLayout *columnLayout(int spacing)
+{
+    auto *layout = new QVBoxLayout;
+    layout->setSpacing(spacing);
+    return layout;
+}
 
 void discardWidgets(QLayout &layout)
 {

@@ -2,12 +2,18 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// Helpers for layouts whose widgets are replaced at run time. GUI thread.
+// Helpers that create layouts, and that replace their widgets at run time. GUI thread.
 
-class QLayout;
-class QWidget;
+#include <QBoxLayout>
 
 namespace gordian::ui {
+
+/// The layout of `parent`, which owns it.
+QHBoxLayout *rowLayout(QWidget *parent, int spacing, const QMargins &margins = {});
+QVBoxLayout *columnLayout(QWidget *parent, int spacing, const QMargins &margins = {});
+/// To be added to another layout, which then owns it.
+QHBoxLayout *rowLayout(int spacing);
+QVBoxLayout *columnLayout(int spacing);
 
 /// Safe to call from a signal of one of the widgets.
 void discardWidgets(QLayout &layout);

@@ -7,12 +7,12 @@
 #include "shared/healthbadge.h"
 #include "shared/labels.h"
 #include "shared/language.h"
+#include "shared/layouts.h"
 #include "shared/style/colors.h"
 #include "shared/style/metrics.h"
 
 #include <QAccessible>
 #include <QEvent>
-#include <QHBoxLayout>
 #include <QPainter>
 #include <QPushButton>
 
@@ -54,9 +54,7 @@ MessageBar::MessageBar(QWidget &area)
     makeFlat(m_close);
     m_text->setFocusPolicy(Qt::ClickFocus);
     m_text->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored); // place() gives it its size
-    auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(kSpaceMd, 0, kSpaceXs, 0);
-    row->setSpacing(kSpaceSm);
+    auto *row = rowLayout(this, kSpaceSm, {kSpaceMd, 0, kSpaceXs, 0});
     row->addWidget(m_badge);
     row->addWidget(m_text, 1);
     row->addWidget(m_action);

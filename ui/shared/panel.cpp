@@ -3,6 +3,7 @@
 #include "shared/panel.h"
 
 #include "shared/labels.h"
+#include "shared/layouts.h"
 #include "shared/style/metrics.h"
 
 namespace gordian::ui {
@@ -19,17 +20,13 @@ Panel::Panel(QWidget *parent)
     m_title->setWordWrap(false);
     m_detail->setForegroundRole(QPalette::PlaceholderText);
     useFont(m_detail, FontRole::Small);
-    auto *header = new QHBoxLayout(m_header);
-    header->setContentsMargins(kSpaceLg, kSpaceXs, kSpaceLg, kSpaceXs);
-    header->setSpacing(kSpaceSm);
+    auto *header = rowLayout(m_header, kSpaceSm, {kSpaceLg, kSpaceXs, kSpaceLg, kSpaceXs});
     header->addStrut(36);
     header->addWidget(m_title);
     header->addWidget(m_detail, 1);
     m_header->hide();
     m_separator->hide();
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins({});
-    column->setSpacing(0);
+    auto *column = columnLayout(this, 0);
     column->addWidget(m_header);
     column->addWidget(m_separator);
     column->addLayout(m_body, 1);

@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "shared/segmentedcontrol.h"
 
+#include "shared/layouts.h"
 #include "shared/style/theme.h"
 
-#include <QHBoxLayout>
 #include <QToolButton>
 
 namespace gordian::ui {
@@ -13,9 +13,7 @@ SegmentedControl::SegmentedControl(const QStringList &objectNames, QWidget *pare
 {
     setProperty("segments", true);
     setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
-    auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(2, 2, 2, 2);
-    row->setSpacing(0);
+    auto *row = rowLayout(this, 0, {2, 2, 2, 2});
     for (const QString &name : objectNames) {
         auto *button = new QToolButton(this);
         button->setObjectName(name);

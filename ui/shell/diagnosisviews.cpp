@@ -9,6 +9,7 @@
 #include "overview/overviewpage.h"
 #include "shared/emptystate.h"
 #include "shared/language.h"
+#include "shared/layouts.h"
 #include "shared/style/metrics.h"
 #include "shared/summary.h"
 #include "shell/frame/discoveredbar.h"
@@ -18,7 +19,6 @@
 #include "session/investigation.h"
 
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace gordian::ui {
 
@@ -38,9 +38,7 @@ DiagnosisViews::DiagnosisViews(Investigation &investigation, Language &language,
     m_empty->hide();
     m_findings->setProperty("firstFocus", true);
     m_findings->hide();
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins({});
-    column->setSpacing(kSpaceSm);
+    auto *column = columnLayout(this, kSpaceSm);
     column->addWidget(m_discovered);
     column->addWidget(m_stack, 1);
     connect(m_connect, &QPushButton::clicked, this, [this] { emit pageRequested(Page::Connect); });

@@ -6,11 +6,10 @@
 #include "fixes/run/diffview.h"
 #include "shared/flowtext.h"
 #include "shared/labels.h"
+#include "shared/layouts.h"
 #include "shared/style/metrics.h"
 
-#include <QHBoxLayout>
 #include <QPushButton>
-#include <QVBoxLayout>
 
 namespace gordian::ui {
 
@@ -59,9 +58,7 @@ QWidget *makeChangeBox(const QString &change, bool isDiff, QWidget *parent)
     QObject::disconnect(text, &QTextEdit::textChanged, text, nullptr);
     text->setAccessibleName(
         (isDiff ? FixRunCard::tr("Change: %1") : FixRunCard::tr("Command: %1")).arg(change));
-    auto *column = new QVBoxLayout(box);
-    column->setContentsMargins(kSpaceSm, kSpaceXs, kSpaceSm, kSpaceXs);
-    column->setSpacing(kSpaceXs);
+    auto *column = columnLayout(box, kSpaceXs, {kSpaceSm, kSpaceXs, kSpaceSm, kSpaceXs});
     column->addWidget(text);
     if (text->text() != change) {
         column->addWidget(makeExpandButton(text, change, box), 0, Qt::AlignLeft);
@@ -81,8 +78,7 @@ FixRunCard::FixRunCard(int number, const FixRunAction &action, QWidget *parent)
     m_state->setMuted(true);
     m_state->setWordWrap(false);
     m_state->setObjectName(QStringLiteral("actionState"));
-    auto *top = new QHBoxLayout;
-    top->setSpacing(kSpaceXs);
+    auto *top = rowLayout(kSpaceXs);
     top->addWidget(what, 1);
     top->addWidget(m_state, 0, Qt::AlignTop);
     QVBoxLayout *column = body();

@@ -15,12 +15,10 @@
 #include "shared/pill.h"
 #include "shared/style/metrics.h"
 
-#include <QHBoxLayout>
 #include <QProgressBar>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QScrollBar>
-#include <QVBoxLayout>
 
 namespace gordian::ui {
 
@@ -62,9 +60,7 @@ FixRunPanel::FixRunPanel(FixRunPresenter &presenter, QWidget *parent)
 void FixRunPanel::buildUi()
 {
     m_sheet = new QWidget;
-    m_rows = new QVBoxLayout(m_sheet);
-    m_rows->setContentsMargins(kSpaceSm, kSpaceSm, kSpaceSm, kSpaceSm);
-    m_rows->setSpacing(0);
+    m_rows = columnLayout(m_sheet, 0, {kSpaceSm, kSpaceSm, kSpaceSm, kSpaceSm});
     m_scroll = makeScrollArea(m_sheet, m_steps);
     m_scroll->setObjectName(QStringLiteral("fixRunSteps"));
     m_scroll->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
@@ -84,9 +80,7 @@ void FixRunPanel::buildUi()
     middle->addLayout(m_split, 1);
     middle->addWidget(side);
 
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins({});
-    column->setSpacing(kSpaceSm);
+    auto *column = columnLayout(this, kSpaceSm);
     column->addWidget(buildHeader());
     column->addLayout(middle, 1);
     column->addWidget(buildButtons());
@@ -112,8 +106,7 @@ QWidget *FixRunPanel::buildHeader()
     m_busy->setTextVisible(false);
     m_busy->setFormat({});
     m_busy->setFixedSize(kBusySize);
-    auto *line = new QHBoxLayout;
-    line->setSpacing(kSpaceSm);
+    auto *line = rowLayout(kSpaceSm);
     line->addWidget(m_badge, 0, Qt::AlignTop);
     line->addWidget(m_headline, 1);
     QVBoxLayout *column = head->body();

@@ -6,9 +6,8 @@
 #include "fixes/run/fixrunpresenter.h"
 #include "shared/labels.h"
 #include "shared/language.h"
+#include "shared/layouts.h"
 #include "shared/style/metrics.h"
-
-#include <QVBoxLayout>
 
 namespace gordian::ui {
 
@@ -17,9 +16,7 @@ FixRunSidebar::FixRunSidebar(FixRunPresenter &presenter, QWidget *parent)
       m_presenter(presenter)
 {
     setObjectName(QStringLiteral("fixRunAside"));
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(kSpaceLg, kSpaceLg, kSpaceLg, kSpaceLg);
-    column->setSpacing(kSpaceXs);
+    auto *column = columnLayout(this, kSpaceXs, {kSpaceLg, kSpaceLg, kSpaceLg, kSpaceLg});
     m_risk = add(*column, "fixRunRisk");
     m_backup = add(*column, "fixRunBackup");
     m_rollback = add(*column, "fixRunUndo");

@@ -6,9 +6,9 @@
 #include "connect/discoveredhosts.h"
 #include "shared/labels.h"
 #include "shared/language.h"
+#include "shared/layouts.h"
 #include "shared/style/metrics.h"
 
-#include <QHBoxLayout>
 #include <QPushButton>
 
 namespace gordian::ui {
@@ -25,9 +25,7 @@ DiscoveredBar::DiscoveredBar(DiscoveredHosts &found, QWidget *parent)
     makeCard(this);
     makeFlat(m_dismiss);
     m_text->setMinimumWidth(1); // a node-supplied name must not widen the page
-    auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(kSpaceLg, kSpaceXs, kSpaceLg, kSpaceXs);
-    row->setSpacing(kSpaceSm);
+    auto *row = rowLayout(this, kSpaceSm, {kSpaceLg, kSpaceXs, kSpaceLg, kSpaceXs});
     row->addWidget(m_text, 1);
     row->addWidget(m_diagnose);
     row->addWidget(m_dismiss);

@@ -4,6 +4,7 @@
 #include "shell/frame/searchpopup.h"
 
 #include "shared/labels.h"
+#include "shared/layouts.h"
 #include "shared/style/colors.h"
 #include "shared/style/healthicons.h"
 #include "shared/style/icons.h"
@@ -13,7 +14,6 @@
 #include <QKeyEvent>
 #include <QLineEdit>
 #include <QTreeWidget>
-#include <QVBoxLayout>
 
 namespace gordian::ui {
 
@@ -41,9 +41,7 @@ SearchPopup::SearchPopup(SearchIndex index, QWidget *window)
     m_list->header()->setStretchLastSection(false);
     m_list->header()->setSectionResizeMode(0, QHeaderView::ResizeToContents);
     m_list->header()->setSectionResizeMode(1, QHeaderView::Stretch);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(kSpaceSm, kSpaceSm, kSpaceSm, kSpaceSm);
-    column->setSpacing(kSpaceSm);
+    auto *column = columnLayout(this, kSpaceSm, {kSpaceSm, kSpaceSm, kSpaceSm, kSpaceSm});
     column->addWidget(m_query);
     column->addWidget(m_list, 1);
     connect(m_query, &QLineEdit::textChanged, this, &SearchPopup::listResults);

@@ -4,12 +4,12 @@
 #include "shell/frame/statusbar.h"
 
 #include "shared/labels.h"
+#include "shared/layouts.h"
 #include "shared/style/colors.h"
 #include "shared/style/healthstyle.h"
 #include "shared/style/icons.h"
 #include "shared/style/metrics.h"
 
-#include <QHBoxLayout>
 #include <QPainter>
 #include <QPushButton>
 
@@ -38,9 +38,7 @@ StatusBar::StatusBar(QWidget *parent)
     details->setContentsMargins(kSpaceSm, 0, 0, 0);
     details->addWidget(m_addresses, 1);
     details->addWidget(m_collection);
-    auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(38, 0, kSpaceSm, 0);
-    row->setSpacing(kSpaceSm);
+    auto *row = rowLayout(this, kSpaceSm, {38, 0, kSpaceSm, 0});
     row->addStrut(28);
     row->addWidget(m_mode);
     row->addWidget(m_details, 1);

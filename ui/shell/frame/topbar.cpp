@@ -4,6 +4,7 @@
 #include "shell/frame/topbar.h"
 
 #include "shared/labels.h"
+#include "shared/layouts.h"
 #include "shared/pill.h"
 #include "shared/style/colors.h"
 #include "shared/style/icons.h"
@@ -11,7 +12,6 @@
 #include "shell/windowactions.h"
 
 #include <QEvent>
-#include <QHBoxLayout>
 #include <QMenu>
 #include <QPainter>
 
@@ -56,9 +56,7 @@ TopBar::TopBar(const WindowActions &actions, QWidget *parent)
     m_slash->setText(QStringLiteral("/"));
     m_slash->setWordWrap(false);
     m_slash->setMuted(true);
-    auto *row = new QHBoxLayout(this);
-    row->setContentsMargins(0, 10, kSpaceSm, 10);
-    row->setSpacing(0);
+    auto *row = rowLayout(this, 0, {0, 10, kSpaceSm, 10});
     auto *left = new QHBoxLayout;
     row->addLayout(left, 1);
     for (QWidget *part : QWidgetList{m_logo, m_product, m_clusters, m_slash, m_cluster}) {

@@ -3,20 +3,18 @@
 
 #include "shell/frame/viewrail.h"
 
+#include "shared/layouts.h"
 #include "shared/style/metrics.h"
 #include "shell/windowactions.h"
 
 #include <QMenu>
-#include <QVBoxLayout>
 
 namespace gordian::ui {
 
 ViewRail::ViewRail(const WindowActions &actions, QWidget *parent) : QWidget(parent), m_actions(actions)
 {
     setObjectName(QStringLiteral("viewRail"));
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(6, 0, 6, 0);
-    column->setSpacing(kSpaceXs);
+    auto *column = columnLayout(this, kSpaceXs, {6, 0, 6, 0});
     m_views = {{Page::Findings, addButton("view-graph", "graph")},
                {Page::Overview, addButton("view-overview", "overview")},
                {Page::Network, addButton("view-network", "network")},

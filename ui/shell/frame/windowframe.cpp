@@ -4,6 +4,7 @@
 #include "shell/frame/windowframe.h"
 
 #include "shared/labels.h"
+#include "shared/layouts.h"
 #include "shared/noderows.h"
 #include "shared/style/metrics.h"
 #include "shared/summary.h"
@@ -18,7 +19,6 @@
 
 #include <QEvent>
 #include <QMenu>
-#include <QVBoxLayout>
 
 namespace gordian::ui {
 
@@ -61,9 +61,7 @@ WindowFrame::WindowFrame(const Investigation &investigation, const FixRunner &fi
 
 void WindowFrame::buildLayout()
 {
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins({});
-    column->setSpacing(0);
+    auto *column = columnLayout(this, 0);
     auto *middle = new QHBoxLayout;
     column->addWidget(m_top);
     column->addLayout(middle, 1);

@@ -4,6 +4,7 @@
 #include "shell/help/aboutpanel.h"
 
 #include "shared/labels.h"
+#include "shared/layouts.h"
 #include "shared/style/metrics.h"
 
 #include "core/productversion.h"
@@ -11,12 +12,10 @@
 
 #include <QClipboard>
 #include <QGuiApplication>
-#include <QHBoxLayout>
 #include <QHeaderView>
 #include <QPushButton>
 #include <QSysInfo>
 #include <QTreeWidget>
-#include <QVBoxLayout>
 
 namespace gordian::ui {
 
@@ -56,9 +55,7 @@ AboutPanel::AboutPanel(QWidget *parent) : QDialog(parent)
         facts += library.name + QLatin1Char(' ') + library.version + QLatin1Char('\n');
     }
     list->header()->setSectionResizeMode(0, QHeaderView::ResizeToContents);
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(kSpaceXl, kSpaceLg, kSpaceXl, kSpaceLg);
-    column->setSpacing(kSpaceMd);
+    auto *column = columnLayout(this, kSpaceMd, {kSpaceXl, kSpaceLg, kSpaceXl, kSpaceLg});
     column->addWidget(title);
     column->addWidget(purpose);
     column->addWidget(list, 1);
@@ -76,8 +73,7 @@ QHBoxLayout *AboutPanel::makeButtons(const QString &facts)
     log->setToolTip(tr("A log of Gordian's actions, without passwords, keys or tokens. Attach it when "
                        "reporting a bug in Gordian."));
     connect(log, &QPushButton::clicked, this, &AboutPanel::logRequested);
-    auto *row = new QHBoxLayout;
-    row->setSpacing(kSpaceSm);
+    auto *row = rowLayout(kSpaceSm);
     row->addWidget(copy);
     row->addWidget(log);
     row->addStretch();

@@ -6,6 +6,7 @@
 #include "core/productversion.h"
 #include "shared/exacttext.h"
 #include "shared/labels.h"
+#include "shared/layouts.h"
 #include "shared/style/metrics.h"
 
 #include <QDesktopServices>
@@ -16,7 +17,6 @@
 #include <QTabWidget>
 #include <QTreeWidget>
 #include <QUrl>
-#include <QVBoxLayout>
 
 namespace gordian::ui {
 
@@ -60,9 +60,7 @@ KnowledgePanel::KnowledgePanel(const PluginHost &plugins, const Phrases &phrases
     setAttribute(Qt::WA_DeleteOnClose);
     setObjectName(QStringLiteral("knowledgePanel"));
     setWindowTitle(tr("Knowledge base"));
-    auto *column = new QVBoxLayout(this);
-    column->setContentsMargins(kSpaceXl, kSpaceLg, kSpaceXl, kSpaceLg);
-    column->setSpacing(kSpaceMd);
+    auto *column = columnLayout(this, kSpaceMd, {kSpaceXl, kSpaceLg, kSpaceXl, kSpaceLg});
     addPacks(column, plugins);
     addFailures(column, plugins, phrases);
     addReview(column, plugins.approvals(), phrases);
