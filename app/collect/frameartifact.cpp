@@ -5,8 +5,6 @@
 
 #include "guard/secretartifact.h"
 
-#include <algorithm>
-
 namespace gordian {
 
 namespace {

@@ -8,8 +8,6 @@
 #include "guard/secretrules.h"
 #include "guard/secretwords.h"
 
-#include <algorithm>
-
 namespace gordian {
 
 namespace {

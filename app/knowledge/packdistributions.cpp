@@ -4,7 +4,6 @@
 // The part of the loader for Kubernetes distributions, which are read first, and the lint for their paths.
 
 #include "core/text/placeholderregex.h"
-#include "knowledge/expressionreader.h"
 #include "knowledge/expressions.h"
 #include "knowledge/packlint.h"
 #include "knowledge/packloader.h"

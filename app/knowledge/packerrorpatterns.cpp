@@ -3,7 +3,6 @@
 
 // The part of the loader for error patterns: why a process exits or refuses.
 
-#include "knowledge/expressionreader.h"
 #include "knowledge/packloader.h"
 #include "knowledge/pattern.h"
 

@@ -2,13 +2,10 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "report/phrases.h"
 
-#include "report/visibletext.h"
-
 #include <QDateTime>
 #include <QLocale>
 #include <QTranslator>
 
-#include <algorithm>
 #include <iterator>
 
 namespace gordian {

@@ -5,8 +5,6 @@
 
 #include "session/log.h"
 
-#include <algorithm>
-
 namespace gordian {
 
 SecretQueue::SecretQueue(QObject *parent) : QObject(parent)

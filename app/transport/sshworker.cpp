@@ -3,7 +3,6 @@
 
 #include "transport/sshworker.h"
 
-#include "transport/auth/authrequest.h"
 #include "transport/auth/certificateoffer.h"
 #include "transport/auth/hostkeycheck.h"
 #include "transport/linkkeepalive.h"

@@ -6,7 +6,6 @@
 
 #include "assistant/toolbox.h"
 #include "cli/commands/nodecommand.h"
-#include "report/phrases.h"
 
 namespace gordian {
 

@@ -5,7 +5,6 @@
 
 #include "core/overallhealth.h"
 #include "core/text/glob.h"
-#include "diagnose/facts/outputstatus.h"
 
 #include <algorithm>
 

@@ -6,7 +6,6 @@
 #include "core/overallhealth.h"
 #include "core/text/glob.h"
 #include "diagnose/facts/outputstatus.h"
-#include "knowledge/expressions.h"
 
 #include <algorithm>
 

@@ -11,7 +11,6 @@
 #include "diagnose/vertices.h"
 
 #include <QRegularExpression>
-#include <algorithm>
 
 namespace gordian {
 

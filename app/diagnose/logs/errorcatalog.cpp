@@ -8,8 +8,6 @@
 
 #include <re2/re2.h>
 
-#include <algorithm>
-
 namespace gordian {
 
 QString ErrorMatch::object() const

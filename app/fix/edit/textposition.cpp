@@ -3,8 +3,6 @@
 
 #include "fix/edit/textposition.h"
 
-#include <algorithm>
-
 namespace gordian {
 
 qsizetype offsetOf(const QByteArray &text, int line, int column)

@@ -3,7 +3,6 @@
 #include "report/document/documentparts.h"
 
 #include "core/lists.h"
-#include "core/overallhealth.h"
 #include "drawing/timelinepicture.h"
 #include "report/computedtext.h"
 #include "report/document/networkblocks.h"

@@ -5,7 +5,6 @@
 #include "overview/overview.h"
 #include "report/document/documentparts.h"
 #include "report/formats/jsonvalues.h"
-#include "report/summary/preflightsummary.h"
 
 using namespace Qt::StringLiterals;
 

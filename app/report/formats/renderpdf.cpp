@@ -14,7 +14,6 @@
 #include <QTextCursor>
 #include <QTextDocument>
 
-#include <algorithm>
 #include <cmath>
 
 namespace gordian {

@@ -7,7 +7,6 @@
 #include "transport/auth/authrequest.h"
 #include "transport/auth/knownhosts.h"
 #include "transport/config/proxycommand.h"
-#include "transport/config/sshconfig.h"
 #include "transport/config/sshline.h"
 #include "transport/config/untrustedsettings.h"
 #include "transport/sockets.h"

@@ -12,7 +12,6 @@
 #include <QFileInfo>
 #include <QRegularExpression>
 
-#include <optional>
 #include <utility>
 
 namespace gordian {

@@ -12,8 +12,6 @@
 #include <QCoreApplication>
 #include <QFile>
 
-#include <algorithm>
-
 namespace gordian::ui {
 
 namespace {
