@@ -51,6 +51,12 @@ constexpr int urgencyOf(Health health)
     return 0;
 }
 
+/// Display priority of a health: failed 0, degraded 1, blocked 2, unknown 3, healthy 4.
+constexpr int healthRank(Health health)
+{
+    return urgencyOf(Health::Failed) - urgencyOf(health);
+}
+
 /// The probe ran, but did not return everything that it was asked for.
 constexpr bool isCutShort(UnknownReason reason)
 {

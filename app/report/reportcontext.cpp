@@ -12,11 +12,6 @@
 
 namespace gordian {
 
-int rankOf(Health health)
-{
-    return urgencyOf(Health::Failed) - urgencyOf(health);
-}
-
 QDateTime reportTime(const Case &investigated)
 {
     QDateTime latest = investigated.createdAt;

@@ -11,9 +11,6 @@
 
 namespace gordian {
 
-/// The worst first: 1 for failed.
-int rankOf(Health health);
-
 /// When the latest data was collected or imported.
 QDateTime reportTime(const Case &investigated);
 

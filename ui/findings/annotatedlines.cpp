@@ -3,6 +3,7 @@
 
 #include "findings/annotatedlines.h"
 
+#include "core/text/join.h"
 #include "findings/paintedbutton.h"
 #include "report/summary/annotatedtext.h"
 #include "shared/layouts.h"

@@ -3,6 +3,8 @@
 
 #include "findings/causedetails.h"
 
+#include "core/text/join.h"
+
 #include <QRegularExpression>
 
 namespace gordian::ui {

@@ -63,10 +63,4 @@ QString withCapital(const QString &text)
     return text.left(1).toUpper() + text.mid(1);
 }
 
-QString dotSeparated(QStringList parts)
-{
-    parts.removeAll(QString());
-    return parts.join(QStringLiteral(" · "));
-}
-
 } // namespace gordian::ui

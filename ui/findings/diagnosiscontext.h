@@ -36,7 +36,5 @@ public:
 /// The first `count` sentences.
 QString leadingSentences(const QString &text, int count);
 QString withCapital(const QString &text);
-/// Joins the parts that are not empty with a middle dot.
-QString dotSeparated(QStringList parts);
 
 } // namespace gordian::ui

@@ -3,6 +3,7 @@
 
 #include "findings/findingsview.h"
 
+#include "core/text/join.h"
 #include "evidence/evidenceview.h"
 #include "findings/causedetails.h"
 #include "findings/changesbar.h"

@@ -3,6 +3,7 @@
 
 #include "findings/inspector.h"
 
+#include "core/text/join.h"
 #include "findings/detaillist.h"
 #include "findings/paintedbutton.h"
 #include "shared/healthbadge.h"

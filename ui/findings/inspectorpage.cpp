@@ -4,6 +4,7 @@
 #include "findings/inspectorpage.h"
 
 #include "core/overallhealth.h"
+#include "core/text/join.h"
 #include "findings/causedetails.h"
 #include "findings/componentmenu.h"
 #include "overview/overview.h"

@@ -3,6 +3,7 @@
 
 #include "findings/verdict.h"
 
+#include "core/text/join.h"
 #include "findings/causedetails.h"
 #include "report/formats/brief.h"
 #include "report/summary/leadingsymptom.h"

@@ -3,6 +3,7 @@
 
 #include "findings/verdictbanner.h"
 
+#include "core/text/join.h"
 #include "findings/commandcard.h"
 #include "findings/detaillist.h"
 #include "findings/evidencestrip.h"

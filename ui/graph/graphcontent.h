@@ -14,10 +14,4 @@ struct GraphNames {
     QHash<QString, QString> nodes; ///< node id -> display name
 };
 
-/// Display priority of a health: failed 0, degraded 1, blocked 2, unknown 3, healthy 4.
-constexpr int healthRank(Health health)
-{
-    return urgencyOf(Health::Failed) - urgencyOf(health);
-}
-
 } // namespace gordian::ui

@@ -4,6 +4,7 @@
 #include "overview/overviewformatter.h"
 
 #include "core/overallhealth.h"
+#include "core/text/join.h"
 #include "overview/snapshot.h"
 
 #include <algorithm>
@@ -24,12 +25,6 @@ TableCell meterCell(std::optional<double> share)
     return share ? TableCell{TableSpan{QStringLiteral("%1%").arg(*share * 100, 0, 'f', 0), Style::Meter,
                                        Health::Healthy, *share}}
                  : TableCell();
-}
-
-QString joinDetails(QStringList parts)
-{
-    parts.removeAll(QString());
-    return parts.join(QStringLiteral(" · "));
 }
 
 /// Removes the columns without any value, and marks the values that the others lack.
@@ -94,9 +89,9 @@ TableContent OverviewFormatter::nodes() const
     const QString version = commonValue(m_overview.nodes, &NodeOverview::version);
     TableContent table;
     table.title = tr("Nodes");
-    table.detail = joinDetails({commonValue(m_overview.nodes, &NodeOverview::os),
-                                commonValue(m_overview.nodes, &NodeOverview::runtime),
-                                version.isEmpty() ? version : QStringLiteral("Kubernetes %1").arg(version)});
+    table.detail = dotSeparated({commonValue(m_overview.nodes, &NodeOverview::os),
+                                 commonValue(m_overview.nodes, &NodeOverview::runtime),
+                                 version.isEmpty() ? version : QStringLiteral("Kubernetes %1").arg(version)});
     table.placeholder = tr("No nodes have been checked.");
     table.columns = {{tr("Name")},
                      {tr("Status")},
@@ -111,7 +106,7 @@ TableContent OverviewFormatter::nodes() const
     for (const NodeOverview &node : m_overview.nodes) {
         TableRow &row = table.rows.emplace_back();
         row.node = node.id;
-        row.toolTip = joinDetails({node.name, node.address, node.os, node.runtime});
+        row.toolTip = dotSeparated({node.name, node.address, node.os, node.runtime});
         row.cells = {textCell(node.name, Style::Name),
                      {status(node)},
                      textCell(node.role == NodeRole::Unknown ? QString() : m_phrases.role(node.role)),
@@ -160,7 +155,7 @@ TableContent OverviewFormatter::datastore() const
     }
     TableContent table;
     table.title = store.name.in(m_phrases.language());
-    table.detail = joinDetails(details);
+    table.detail = dotSeparated(details);
     table.placeholder = tr("No members were found on the checked nodes.");
     table.columns = {{tr("Member")},
                      {tr("Role")},
@@ -172,7 +167,7 @@ TableContent OverviewFormatter::datastore() const
         TableRow &row = table.rows.emplace_back();
         row.node = member.node;
         row.component = store.component;
-        row.toolTip = joinDetails({member.name, health});
+        row.toolTip = dotSeparated({member.name, health});
         row.cells = {
             {TableSpan{health, Style::Shape, member.health}, TableSpan{member.name, Style::Name}},
             memberRole(member.role),
@@ -215,8 +210,8 @@ TableContent OverviewFormatter::certificates() const
         TableRow &row = table.rows.emplace_back();
         row.source = certificate.source;
         row.toolTip =
-            joinDetails({certificate.nodeName, certificate.name, m_phrases.timePoint(certificate.time),
-                         certificate.renewal.in(m_phrases.language())});
+            dotSeparated({certificate.nodeName, certificate.name, m_phrases.timePoint(certificate.time),
+                          certificate.renewal.in(m_phrases.language())});
         row.cells = {textCell(certificate.group.in(m_phrases.language())),
                      {TableSpan{date(certificate.time), Style::Bar, certificate.health,
                                 double(certificate.daysLeft) / kAxisDays}},

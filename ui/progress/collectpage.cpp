@@ -3,6 +3,7 @@
 
 #include "progress/collectpage.h"
 
+#include "core/text/join.h"
 #include "progress/collectrows.h"
 #include "progress/collecttable.h"
 #include "progress/commandspanel.h"
@@ -270,8 +271,7 @@ QString CollectPage::stateText() const
     } else if (m_commands > 0 && elapsed() >= 0) {
         parts << m_language.phrases().duration(elapsed());
     }
-    parts.removeAll(QString());
-    return parts.join(QStringLiteral(" · "));
+    return dotSeparated(parts);
 }
 
 void CollectPage::retranslate()

@@ -3,6 +3,7 @@
 
 #include "timeline/timelinemodel.h"
 
+#include "core/text/join.h"
 #include "knowledge/knowledgebase.h"
 #include "shared/exacttext.h"
 #include "shared/labels.h"
@@ -111,8 +112,7 @@ QString TimelineModel::sentence(int row) const
     for (int column = 0; column < ColumnCount; ++column) {
         parts << text(row, column);
     }
-    parts.removeAll(QString());
-    return parts.join(QStringLiteral(" · "));
+    return dotSeparated(parts);
 }
 
 int TimelineModel::rowCount(const QModelIndex &parent) const

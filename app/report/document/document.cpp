@@ -89,7 +89,7 @@ QVector<ListEntry> nodesOf(const ReportContext &context)
                       record.failure && known == Health::Healthy ? Health::Unknown : known});
     }
     if (const qsizetype more = nodes.size() - kMaxNodeChips; more > 0) {
-        std::ranges::stable_sort(nodes, {}, [](const ListEntry &node) { return rankOf(*node.health); });
+        std::ranges::stable_sort(nodes, {}, [](const ListEntry &node) { return healthRank(*node.health); });
         nodes.resize(kMaxNodeChips);
         nodes.append({{}, context.say(QT_TRANSLATE_NOOP("report", "and %1 more")).arg(more)});
     }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "report/report.h"
 
+#include "core/text/join.h"
 #include "report/document/document.h"
 #include "report/reportcontext.h"
 #include "report/visibletext.h"
@@ -103,10 +104,8 @@ public:
 
     QString operator()(const CauseBlock &block) const
     {
-        QStringList words{strong(block.heading), plain(block.cause.confidenceText),
-                          plain(block.cause.explains)};
-        words.removeAll(QString());
-        return words.join(QStringLiteral(" · "));
+        return dotSeparated(
+            {strong(block.heading), plain(block.cause.confidenceText), plain(block.cause.explains)});
     }
 
     QString operator()(const ChainBlock &block) const

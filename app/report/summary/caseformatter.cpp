@@ -4,6 +4,7 @@
 
 #include "core/completeness.h"
 #include "core/lists.h"
+#include "core/text/join.h"
 #include "knowledge/syntaxes.h"
 #include "report/computedtext.h"
 
@@ -18,7 +19,6 @@ namespace {
 constexpr qsizetype kMaxListed = 4;
 constexpr qsizetype kMaxValueLength = 80;
 const QString kNodePlaceholder = QStringLiteral("node");
-const QString kDot = QStringLiteral(" · ");
 
 /// Strips journal, runtime and klog prefixes: the time and source are shown next to the message.
 QStringList messagesOf(const QStringList &lines, bool isLogged)
@@ -189,8 +189,7 @@ QString CaseFormatter::placeOf(const Evidence &evidence) const
     if (evidence.occurrences > 1) {
         parts << say(QT_TRANSLATE_NOOP("report", "seen %1 times")).arg(evidence.occurrences);
     }
-    parts.removeAll(QString());
-    return parts.join(kDot);
+    return dotSeparated(parts);
 }
 
 Quote CaseFormatter::quote(const Evidence &evidence) const

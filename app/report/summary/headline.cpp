@@ -3,6 +3,7 @@
 #include "report/summary/headline.h"
 
 #include "core/overallhealth.h"
+#include "core/text/join.h"
 #include "report/document/distributionpage.h"
 #include "report/document/networkblocks.h"
 #include "report/summary/fixruntranscript.h"
@@ -138,8 +139,7 @@ QString HeadlineWriter::caveat() const
                      .arg(m_words.in(done->title));
     }
     parts << limitsIn(investigated(), m_words.input().knowledge, m_words.phrases());
-    parts.removeAll(QString());
-    return parts.join(QStringLiteral(" · "));
+    return dotSeparated(parts);
 }
 
 /// The best hypothesis for text input; else the unexplained error, or the components whose checks passed.

@@ -3,6 +3,7 @@
 
 #include "report/summary/networksummary.h"
 
+#include "core/text/join.h"
 #include "report/computedtext.h"
 #include "report/networktexts.h"
 #include "report/summary/caseformatter.h"
@@ -40,12 +41,6 @@ constexpr std::array kTestKinds{QT_TRANSLATE_NOOP("report", "Node to node"),
 bool isBetweenPods(const NetworkTest &test)
 {
     return test.kind == NetworkTest::Kind::PodToPod || test.kind == NetworkTest::Kind::FullSize;
-}
-
-QString joinedNonEmpty(QStringList parts, QStringView separator)
-{
-    parts.removeAll(QString());
-    return parts.join(separator);
 }
 
 class NetworkNarrator {

@@ -3,23 +3,19 @@
 
 #include "transport/config/sshrules.h"
 
+#include "core/text/glob.h"
 #include "transport/config/hostpattern.h"
 
 namespace gordian {
 
 namespace {
 
-bool isWildcard(const QString &name)
-{
-    return name.contains(QLatin1Char('*')) || name.contains(QLatin1Char('?'));
-}
-
 // Keep unknown names: a newer libssh may support them.
 QStringList namedBy(const QStringList &patterns, const QStringList &known)
 {
     QStringList names;
     for (const QString &pattern : patterns) {
-        if (!isWildcard(pattern)) {
+        if (!isGlob(pattern)) {
             names.append(pattern);
             continue;
         }
