@@ -46,7 +46,7 @@ AddNodesPanel::AddNodesPanel(Language &language, QWidget *parent)
       m_field(new HostField(this)),
       m_text(m_field->editor()),
       m_connect(new QPushButton(this)),
-      m_hint(new TextLabel(FontRole::Small, this)),
+      m_hint(makeMutedLabel(FontRole::Small, this)),
       m_problem(new TextLabel(FontRole::Body, this)),
       m_analyze(new QPushButton(this)),
       m_sshConfig(new QPushButton(this)),
@@ -77,7 +77,6 @@ AddNodesPanel::AddNodesPanel(Language &language, QWidget *parent)
 
 void AddNodesPanel::buildUi()
 {
-    m_hint->setMuted(true);
     m_problem->setHealthTone(Health::Failed);
     m_problem->setMinimumWidth(1); // a long word of input must not widen the page
     m_problem->setObjectName(QStringLiteral("hostError"));

@@ -25,13 +25,13 @@ ClustersPanel::ClustersPanel(ClusterChecker &checker, ClusterDialogs &dialogs, c
       m_dialogs(dialogs),
       m_language(language),
       m_title(new TextLabel(FontRole::Title, this)),
-      m_tally(new TextLabel(FontRole::Body, this)),
+      m_tally(makeMutedLabel(FontRole::Body, this)),
       m_checkAll(new QPushButton(this)),
       m_unreadable(new TextLabel(FontRole::Body, this)),
       m_table(new ClusterTable(this)),
       m_empty(new QFrame(this)),
       m_emptyTitle(new TextLabel(FontRole::Strong, m_empty)),
-      m_emptyHint(new TextLabel(FontRole::Body, m_empty))
+      m_emptyHint(makeMutedLabel(FontRole::Body, m_empty))
 {
     buildUi();
     addRowAction(Qt::Key_Return, [this](const SavedCluster &cluster) { emit openRequested(cluster); });
@@ -68,8 +68,6 @@ void ClustersPanel::buildUi()
     m_unreadable->setHealthTone(Health::Failed);
     m_unreadable->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_title->setWordWrap(false);
-    m_tally->setMuted(true);
-    m_emptyHint->setMuted(true);
     makeSunken(m_empty);
     auto *empty = new QVBoxLayout(m_empty);
     empty->setContentsMargins(kSpaceXl, kSpaceXl, kSpaceXl, kSpaceXl);
@@ -149,8 +147,7 @@ void ClustersPanel::refresh()
     m_unreadable->setVisible(!errors.isEmpty());
     m_title->setText(tr("Clusters"));
     m_tally->setText(ClusterRows::tally(m_list.clusters));
-    m_checkAll->setText(m_checker.isBusy() ? tr("Stop checking") : tr("Check all"));
-    m_checkAll->setAccessibleName(m_checkAll->text());
+    setTextAndName(m_checkAll, m_checker.isBusy() ? tr("Stop checking") : tr("Check all"));
     m_checkAll->setVisible(!isEmpty() || m_checker.isBusy());
     useIcon(m_checkAll, m_checker.isBusy() ? QStringLiteral("close") : QStringLiteral("retry"));
     m_empty->setVisible(isEmpty() && errors.isEmpty());

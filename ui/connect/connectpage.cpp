@@ -90,7 +90,7 @@ ConnectPage::ConnectPage(Investigation &investigation, ClusterChecker &checker, 
           checker.store(), *m_tracker, language, [this] { return options().privileges; }, this)),
       m_scroll(new QScrollArea(this)),
       m_headline(new TextLabel(FontRole::Display, this)),
-      m_tagline(new TextLabel(FontRole::Body, this)),
+      m_tagline(makeMutedLabel(FontRole::Body, this)),
       m_add(new AddNodesPanel(language, this)),
       m_other(new OtherSourcesPanel(this)),
       m_secret(new SecretPanel(investigation, this)),
@@ -143,7 +143,6 @@ void ConnectPage::buildUi()
 
 QWidget *ConnectPage::buildHeader()
 {
-    m_tagline->setMuted(true);
     auto *titles = new QVBoxLayout;
     titles->setContentsMargins(kHomeLogoSize + kSpaceLg, 2, 0, kSpaceMd);
     titles->setSpacing(kSpaceXs);

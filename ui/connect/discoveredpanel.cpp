@@ -55,8 +55,7 @@ void DiscoveredPanel::refresh()
     }
     m_list->setText(safeText(lines.join(u'\n')));
     m_title->setText(tr("Discovered %n more node(s)", nullptr, count));
-    m_all->setText(tr("Add %n node(s)", nullptr, count));
-    m_all->setAccessibleName(m_all->text());
+    setTextAndName(m_all, tr("Add %n node(s)", nullptr, count));
     m_dismiss->setText(tr("Dismiss"));
     m_dismiss->setAccessibleName(tr("Do not suggest these nodes again"));
     setVisible(count > 0);

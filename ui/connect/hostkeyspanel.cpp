@@ -22,7 +22,7 @@ HostKeysPanel::HostKeysPanel(Investigation &investigation, QWidget *parent)
       m_investigation(investigation),
       m_model(new HostKeyModel(this)),
       m_title(new TextLabel(FontRole::Title, this)),
-      m_hint(new TextLabel(FontRole::Body, this)),
+      m_hint(makeMutedLabel(FontRole::Body, this)),
       m_view(new QListView(this)),
       m_accept(new QPushButton(this)),
       m_all(new QPushButton(this)),
@@ -39,7 +39,6 @@ HostKeysPanel::HostKeysPanel(Investigation &investigation, QWidget *parent)
 void HostKeysPanel::buildUi()
 {
     makeCard(this);
-    m_hint->setMuted(true);
     m_hint->setTextInteractionFlags(Qt::TextSelectableByMouse);
     m_view->setModel(m_model);
     m_view->setObjectName(QStringLiteral("hostKeyList"));

@@ -4,6 +4,7 @@
 #include "connect/loginoptions.h"
 
 #include "shared/filedialogs.h"
+#include "shared/labels.h"
 #include "shared/language.h"
 #include "shared/preferences.h"
 #include "shared/style/metrics.h"
@@ -72,10 +73,9 @@ void LoginOptions::buildUi()
 
 void LoginOptions::retranslate()
 {
-    m_networkTests->setText(tr("Test the pod network: send a few packets between nodes and existing pods"));
-    m_networkTests->setAccessibleName(m_networkTests->text());
-    m_script->setText(tr("No SSH access? Save a script to run on the node, then open its output"));
-    m_script->setAccessibleName(m_script->text());
+    setTextAndName(m_networkTests,
+                   tr("Test the pod network: send a few packets between nodes and existing pods"));
+    setTextAndName(m_script, tr("No SSH access? Save a script to run on the node, then open its output"));
     m_identityLabel->setText(tr("&Key file"));
     m_identity->setAccessibleName(tr("Private key file"));
     m_identity->setPlaceholderText(tr("agent and ssh config"));

@@ -24,7 +24,7 @@ NodeDetail::NodeDetail(Investigation &investigation, Language &language, QWidget
       m_language(language),
       m_title(new TextLabel(FontRole::Strong, this)),
       m_advice(new TextLabel(FontRole::Body, this)),
-      m_detail(new TextLabel(FontRole::Mono, this)),
+      m_detail(makeMutedLabel(FontRole::Mono, this)),
       m_approve(new QPushButton(this)),
       m_retry(new QPushButton(this)),
       m_sudo(new QPushButton(this)),
@@ -55,7 +55,6 @@ void NodeDetail::buildUi()
         label->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
         label->setFocusPolicy(Qt::ClickFocus);
     }
-    m_detail->setMuted(true);
     m_approve->setObjectName(QStringLiteral("agreeToCommand"));
     m_retry->setObjectName(QStringLiteral("retryNode"));
     m_sudo->setObjectName(QStringLiteral("sudoForNode"));

@@ -17,14 +17,13 @@ namespace gordian::ui {
 PastePanel::PastePanel(QWidget *parent)
     : QFrame(parent),
       m_title(new TextLabel(FontRole::Title, this)),
-      m_hint(new TextLabel(FontRole::Body, this)),
+      m_hint(makeMutedLabel(FontRole::Body, this)),
       m_text(new TextBox(this)),
       m_read(new QPushButton(this)),
       m_cancel(new QPushButton(this))
 {
     makeCard(this);
     makePrimary(m_read);
-    m_hint->setMuted(true);
     m_text->setObjectName(QStringLiteral("pastedText"));
     m_read->setObjectName(QStringLiteral("readPasted"));
     m_text->setLineWrapMode(QPlainTextEdit::NoWrap);

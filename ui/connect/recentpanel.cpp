@@ -115,8 +115,7 @@ void RecentPanel::refresh()
         addConnection(lines);
     }
     m_title->setText(tr("Recent"));
-    m_all->setText(tr("Show all %n case(s)", nullptr, int(files.size())));
-    m_all->setAccessibleName(m_all->text());
+    setTextAndName(m_all, tr("Show all %n case(s)", nullptr, int(files.size())));
     m_all->setVisible(!m_showsAll && files.size() > kCollapsedCount);
     setVisible(m_cards->count() > 0);
 }

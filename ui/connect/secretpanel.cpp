@@ -21,7 +21,7 @@ SecretPanel::SecretPanel(Investigation &investigation, QWidget *parent)
     : QFrame(parent),
       m_investigation(investigation),
       m_title(new TextLabel(FontRole::Title, this)),
-      m_words(new TextLabel(FontRole::Body, this)),
+      m_words(makeMutedLabel(FontRole::Body, this)),
       m_refused(new TextLabel(FontRole::Body, this)),
       m_form(new QFormLayout),
       m_remember(new QCheckBox(this)),
@@ -45,7 +45,6 @@ SecretPanel::SecretPanel(Investigation &investigation, QWidget *parent)
 void SecretPanel::buildUi()
 {
     makeCard(this);
-    m_words->setMuted(true);
     m_refused->setObjectName(QStringLiteral("secretRefused"));
     m_refused->setHealthTone(Health::Failed);
     m_submit->setObjectName(QStringLiteral("answerSecret"));

@@ -71,8 +71,7 @@ void EvidenceHeader::layOut()
     m_titleRow->addWidget(m_status, 1);
     m_titleRow->addWidget(m_close);
     auto *command = new QHBoxLayout;
-    m_commandCaption = new TextLabel(FontRole::Small, this);
-    m_commandCaption->setMuted(true);
+    m_commandCaption = makeMutedLabel(FontRole::Small, this);
     m_commandCaption->setWordWrap(false);
     m_commandCaption->hide();
     command->addWidget(m_commandCaption);

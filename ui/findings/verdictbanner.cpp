@@ -29,7 +29,7 @@ VerdictBanner::VerdictBanner(const QString &name, QWidget *parent)
       m_action(namedButton(name + QStringLiteral("Step"), this)),
       m_caveat(new TextLabel(FontRole::Medium, this)),
       m_headline(new TextLabel(FontRole::Display, this)),
-      m_impact(new TextLabel(FontRole::Body, this)),
+      m_impact(makeMutedLabel(FontRole::Body, this)),
       m_evidence(new EvidenceStrip(this)),
       m_chain(new EvidenceStrip(this)),
       m_otherCauses(new DetailList(this)),
@@ -68,7 +68,6 @@ void VerdictBanner::build()
     m_scope->setForegroundRole(QPalette::PlaceholderText);
     m_scope->setMinimumWidth(1);
     m_caveat->setHealthTone(Health::Degraded);
-    m_impact->setMuted(true);
     for (TextLabel *text : {m_caveat, m_headline, m_impact, m_advice}) {
         text->setTextInteractionFlags(Qt::TextSelectableByMouse);
         text->setMinimumWidth(1); // a long path must not widen the window

@@ -66,7 +66,7 @@ FixesPage::FixesPage(Investigation &investigation, FixRunner &fixRunner, Languag
       m_list(new QListView(this)),
       m_confidence(new Pill(this)),
       m_title(new TextLabel(FontRole::Display, this)),
-      m_why(new TextLabel(FontRole::Body, this)),
+      m_why(makeMutedLabel(FontRole::Body, this)),
       m_copy(new QPushButton(this)),
       m_guess(new TextLabel(FontRole::Strong, this)),
       m_nodes(new QComboBox(this)),
@@ -131,7 +131,6 @@ void FixesPage::chooseRecovery()
 
 QWidget *FixesPage::buildPlan()
 {
-    m_why->setMuted(true);
     for (TextLabel *label : {m_title, m_why}) {
         label->setTextInteractionFlags(Qt::TextSelectableByMouse);
     }

@@ -4,6 +4,7 @@
 #include "fixes/rollbackbar.h"
 
 #include "fixes/run/fixrunpresenter.h"
+#include "shared/labels.h"
 #include "shared/language.h"
 #include "shared/style/metrics.h"
 
@@ -35,10 +36,8 @@ RollbackBar::RollbackBar(FixRunPresenter &presenter, QWidget *parent)
 
 void RollbackBar::refresh()
 {
-    m_button->setText(tr("Roll back a fix…"));
-    m_button->setAccessibleName(m_button->text());
-    m_recover->setText(tr("Back up or recover…"));
-    m_recover->setAccessibleName(m_recover->text());
+    setTextAndName(m_button, tr("Roll back a fix…"));
+    setTextAndName(m_recover, tr("Back up or recover…"));
     const bool isIdle = m_presenter.phase() == FixRunPresenter::Phase::None;
     m_button->setVisible(isIdle && !m_presenter.appliedRuns().isEmpty());
     m_recover->setVisible(isIdle && m_presenter.canRecover());

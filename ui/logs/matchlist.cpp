@@ -119,7 +119,7 @@ MatchList::MatchList(QWidget *parent)
     : Panel(parent),
       m_model(new MatchModel(this)),
       m_table(new RowTable(this)),
-      m_note(new TextLabel(FontRole::Small, this))
+      m_note(makeMutedLabel(FontRole::Small, this))
 {
     setObjectName(QStringLiteral("logResults"));
     m_table->setObjectName(QStringLiteral("logMatches"));
@@ -128,7 +128,6 @@ MatchList::MatchList(QWidget *parent)
     m_table->setColumnWidths({10, 24, 0});
     m_table->horizontalHeader()->hide();
     m_note->setObjectName(QStringLiteral("logResultsNote"));
-    m_note->setMuted(true);
     m_note->setContentsMargins(kSpaceLg, kSpaceSm, kSpaceLg, kSpaceSm);
     body()->addWidget(m_table, 1);
     body()->addWidget(m_note);

@@ -54,8 +54,8 @@ NetworkPage::NetworkPage(Investigation &investigation, Language &language, QWidg
       m_confirmed(new Pill(m_header)),
       m_headline(new TextLabel(FontRole::Display, m_header)),
       m_impact(new TextLabel(FontRole::Body, m_header)),
-      m_totals(new TextLabel(FontRole::Small, m_header)),
-      m_notChecked(new TextLabel(FontRole::Small, m_content)),
+      m_totals(makeMutedLabel(FontRole::Small, m_header)),
+      m_notChecked(makeMutedLabel(FontRole::Small, m_content)),
       m_runAgain(new QPushButton(m_header)),
       m_fix(new QPushButton(m_header)),
       m_board(new NetworkBoard(m_content))
@@ -72,7 +72,6 @@ NetworkPage::NetworkPage(Investigation &investigation, Language &language, QWidg
     column->addWidget(m_header);
     column->addWidget(m_board, 1);
     column->addWidget(m_notChecked);
-    m_notChecked->setMuted(true);
     m_notChecked->setContentsMargins(kSpaceLg, 0, kSpaceLg, kSpaceXs);
     setWidget(m_content);
     m_content->setAutoFillBackground(false);
@@ -96,7 +95,6 @@ void NetworkPage::buildHeader()
     makePrimary(m_fix);
     useIcon(m_fix, QStringLiteral("arrow-right"));
     m_fix->setLayoutDirection(Qt::RightToLeft); // the arrow follows the text
-    m_totals->setMuted(true);
     auto *row = rowLayout(kSpaceSm);
     for (QWidget *part : QWidgetList{m_status, m_confirmed, m_totals, m_runAgain, m_fix}) {
         row->addWidget(part, part == m_totals ? 1 : 0);

@@ -80,8 +80,7 @@ void PathPanel::setTest(const ReportedTest &test, bool canReverse)
         label->setVisible(!text.isEmpty());
     };
     setTitle(test.title.isEmpty() ? tr("Not tested") : test.title, test.pathDetail);
-    m_reverse->setText(tr("Reverse path"));
-    m_reverse->setAccessibleName(m_reverse->text());
+    setTextAndName(m_reverse, tr("Reverse path"));
     m_reverse->setVisible(canReverse);
     m_hops->setHops(test.hops);
     m_drop->setVisible(!test.drop.sentence.isEmpty());

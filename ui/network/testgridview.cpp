@@ -141,13 +141,12 @@ private:
 TestGridView::TestGridView(const QString &name, QWidget *parent)
     : QTableView(parent),
       m_model(new Model(this)),
-      m_corner(new TextLabel(FontRole::Small, this))
+      m_corner(makeMutedLabel(FontRole::Small, this))
 {
     setObjectName(name);
     setProperty("matrix", true);
     setHorizontalHeader(new TestGridHeader(Qt::Horizontal, this));
     setVerticalHeader(new TestGridHeader(Qt::Vertical, this));
-    m_corner->setMuted(true);
     m_corner->setWordWrap(false);
     setModel(m_model);
     setItemDelegate(new TestCellDelegate(this));

@@ -20,7 +20,7 @@ OverviewHeader::OverviewHeader(QWidget *parent)
     : Panel(parent),
       m_badge(new HealthBadge(30, this)),
       m_headline(new TextLabel(FontRole::Display, this)),
-      m_summary(new TextLabel(FontRole::Body, this)),
+      m_summary(makeMutedLabel(FontRole::Body, this)),
       m_demo(new Pill(this)),
       m_preflight(new QPushButton(this)),
       m_export(new QPushButton(this)),
@@ -29,7 +29,6 @@ OverviewHeader::OverviewHeader(QWidget *parent)
     m_badge->setObjectName(QStringLiteral("overviewHealth"));
     m_headline->setObjectName(QStringLiteral("overviewHeadline"));
     m_summary->setObjectName(QStringLiteral("overviewSummary"));
-    m_summary->setMuted(true);
     m_demo->setObjectName(QStringLiteral("overviewDemo"));
     m_preflight->setObjectName(QStringLiteral("overviewPreflight"));
     m_preflight->setMenu(new QMenu(m_preflight));
@@ -68,8 +67,7 @@ void OverviewHeader::setContent(const Narrative &narrative, const QVector<Compon
     m_summary->setText(safeText(summary.join(QStringLiteral(" · "))));
     m_demo->setContent(PillTone::Accent, tr("Demo recording"), QStringLiteral("demo"));
     m_demo->setVisible(isDemoCase);
-    m_export->setText(tr("Export report"));
-    m_export->setAccessibleName(m_export->text());
+    setTextAndName(m_export, tr("Export report"));
     m_export->setVisible(narrative.situation != Situation::NothingCollected);
     m_strip->setCards(cards, unlinkedCards);
     m_strip->setVisible(!cards.isEmpty());
@@ -77,8 +75,7 @@ void OverviewHeader::setContent(const Narrative &narrative, const QVector<Compon
 
 void OverviewHeader::setPreflightChoices(const ClusterOverview &overview, bool canCollect)
 {
-    m_preflight->setText(tr("Preflight check"));
-    m_preflight->setAccessibleName(m_preflight->text());
+    setTextAndName(m_preflight, tr("Preflight check"));
     m_preflight->setVisible(canCollect);
     QMenu *menu = m_preflight->menu();
     menu->setAccessibleName(m_preflight->text());

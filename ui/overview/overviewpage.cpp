@@ -330,8 +330,7 @@ void OverviewPage::showTables()
     m_nodes->setContent(formatter.nodes());
     m_datastore->setContent(formatter.datastore());
     m_certificates->setContent(formatter.certificates());
-    m_calendar->setText(tr("Export calendar"));
-    m_calendar->setAccessibleName(m_calendar->text());
+    setTextAndName(m_calendar, tr("Export calendar"));
     m_calendar->setVisible(!m_overview.certificates.isEmpty());
     const DatastoreMember fullest = m_overview.datastore.fullest.value_or(DatastoreMember());
     m_quotaFooter->setVisible(fullest.bytes && fullest.quota);
@@ -353,9 +352,9 @@ void OverviewPage::showDrift()
     m_driftMode->setTexts({tr("Between nodes"), tr("Since last check")});
     m_drift->setContent(isBetweenNodes ? formatter.drift(m_showsIdentical)
                                        : formatter.changes(baseline, m_investigation.knowledge()));
-    m_identical->setText(m_showsIdentical ? tr("Hide identical settings")
-                                          : tr("Show %n identical setting(s)", nullptr, identical));
-    m_identical->setAccessibleName(m_identical->text());
+    setTextAndName(m_identical,
+                   m_showsIdentical ? tr("Hide identical settings")
+                                    : tr("Show %n identical setting(s)", nullptr, identical));
     m_identical->setVisible(isBetweenNodes);
     m_baselineTime->setText(
         baseline ? tr("Compared with %1").arg(m_language.phrases().timePoint(baseline->time)) : QString());

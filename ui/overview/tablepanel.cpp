@@ -12,12 +12,11 @@ namespace gordian::ui {
 TablePanel::TablePanel(const QString &name, int visibleRows, QWidget *parent)
     : Panel(parent),
       m_table(new OverviewTable(visibleRows, this)),
-      m_placeholder(new TextLabel(FontRole::Body, this))
+      m_placeholder(makeMutedLabel(FontRole::Body, this))
 {
     setObjectName(name + QStringLiteral("Panel"));
     m_table->setObjectName(name);
     m_placeholder->setObjectName(name + QStringLiteral("Placeholder"));
-    m_placeholder->setMuted(true);
     m_placeholder->setAlignment(Qt::AlignCenter);
     m_placeholder->setMargin(kSpaceXl);
     body()->setContentsMargins(0, 0, 0, kSpaceSm); // rows would cover the rounded corners

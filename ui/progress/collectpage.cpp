@@ -40,7 +40,7 @@ CollectPage::CollectPage(Investigation &investigation, Language &language, QWidg
       m_empty(new EmptyState(QStringLiteral("collect"), this)),
       m_goConnect(m_empty->addButton()),
       m_title(new TextLabel(FontRole::Display, this)),
-      m_state(new TextLabel(FontRole::Body, this)),
+      m_state(makeMutedLabel(FontRole::Body, this)),
       m_bar(new QProgressBar(this)),
       m_cancel(new QPushButton(this)),
       m_rerun(new QPushButton(this)),
@@ -82,7 +82,6 @@ QLayout *CollectPage::buildHeader()
 {
     useIcon(m_rerun, QStringLiteral("retry"));
     m_state->setObjectName(QStringLiteral("collectState"));
-    m_state->setMuted(true);
     m_bar->setTextVisible(false);
     m_bar->setFixedHeight(6);
     m_cancel->setObjectName(QStringLiteral("cancelCollecting"));

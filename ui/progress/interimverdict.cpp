@@ -45,7 +45,7 @@ InterimVerdict::InterimVerdict(const Investigation &investigation, Language &lan
       m_badge(new HealthBadge(22, this)),
       m_caveat(new TextLabel(FontRole::Strong, this)),
       m_what(new TextLabel(FontRole::Title, this)),
-      m_why(new TextLabel(FontRole::Body, this)),
+      m_why(makeMutedLabel(FontRole::Body, this)),
       m_symptoms(new TextLabel(FontRole::Body, this)),
       m_findings(new QPushButton(this)),
       m_retry(new QPushButton(this))
@@ -56,7 +56,6 @@ InterimVerdict::InterimVerdict(const Investigation &investigation, Language &lan
     m_retry->setObjectName(QStringLiteral("retryAll"));
     m_findings->setProperty("firstFocus", true); // not "Stop": the Enter used to log in may repeat
     m_caveat->setHealthTone(Health::Degraded);
-    m_why->setMuted(true);
     m_symptoms->setObjectName(QStringLiteral("symptomsSoFar"));
     m_symptoms->setMinimumWidth(1); // a long path must not widen the window
     auto *texts = columnLayout(2);

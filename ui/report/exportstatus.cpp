@@ -19,7 +19,7 @@ ExportStatus::ExportStatus(QWidget *parent)
     : QWidget(parent),
       m_words(new TextLabel(FontRole::Strong, this)),
       m_place(new ElidedLabel(this)),
-      m_mapLabel(new TextLabel(FontRole::Small, this)),
+      m_mapLabel(makeMutedLabel(FontRole::Small, this)),
       m_busy(new QProgressBar(this)),
       m_openReport(new QPushButton(this)),
       m_openDirectory(new QPushButton(this))
@@ -29,7 +29,6 @@ ExportStatus::ExportStatus(QWidget *parent)
     m_busy->setObjectName(QStringLiteral("exportBusy"));
     m_busy->setRange(0, 0); // duration unknown
     m_busy->setTextVisible(false);
-    m_mapLabel->setMuted(true);
     makeFlat(m_openDirectory);
     auto *ways = new QHBoxLayout;
     ways->addWidget(m_openReport);

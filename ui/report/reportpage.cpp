@@ -60,7 +60,7 @@ ReportPage::ReportPage(Investigation &investigation, Language &language, QWidget
       m_browser(new ReportPreview(this)),
       m_previewPanel(new Panel(this)),
       m_exportPanel(new Panel(this)),
-      m_hint(new TextLabel(FontRole::Small, this)),
+      m_hint(makeMutedLabel(FontRole::Small, this)),
       m_languageLabel(new TextLabel(FontRole::Strong, this)),
       m_reportLanguage(new QComboBox(this)),
       m_embed(new QCheckBox(this)),
@@ -119,7 +119,6 @@ QWidget *ReportPage::buildSidebar()
     m_markdown->setObjectName(QStringLiteral("exportMarkdown"));
     m_json->setObjectName(QStringLiteral("exportJson"));
     m_copy->setObjectName(QStringLiteral("copyMarkdown"));
-    m_hint->setMuted(true);
     m_warnings->setHealthTone(Health::Degraded);
     m_warnings->hide();
     m_embed->setObjectName(QStringLiteral("embedCase"));
@@ -340,8 +339,7 @@ void ReportPage::retranslate()
     m_anonymize->setAccessibleName(tr("Anonymize names and addresses"));
     m_anonymize->setToolTip(tr("Replaces hostnames, domains, addresses and usernames, including in the raw "
                                "data. The anonymization map stays on this computer."));
-    m_compare->setText(tr("Compare with an earlier case"));
-    m_compare->setAccessibleName(m_compare->text());
+    setTextAndName(m_compare, tr("Compare with an earlier case"));
     m_browser->setAccessibleName(tr("Report preview"));
     retranslateButtons();
 }

@@ -19,10 +19,9 @@ EmptyState::EmptyState(const QString &icon, QWidget *parent)
       m_iconName(icon),
       m_icon(new QLabel(this)),
       m_title(new TextLabel(FontRole::Title, this)),
-      m_sentence(new TextLabel(FontRole::Body, this)),
+      m_sentence(makeMutedLabel(FontRole::Body, this)),
       m_buttons(new QHBoxLayout)
 {
-    m_sentence->setMuted(true);
     m_sentence->setMaximumWidth(520);
     m_sentence->setAlignment(Qt::AlignHCenter | Qt::AlignTop);
     m_title->setAlignment(Qt::AlignHCenter);

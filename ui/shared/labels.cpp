@@ -112,6 +112,13 @@ void ElidedLabel::paintEvent(QPaintEvent *)
                      fontMetrics().elidedText(inOneLine(), Qt::ElideMiddle, width()));
 }
 
+TextLabel *makeMutedLabel(FontRole role, QWidget *parent)
+{
+    auto *label = new TextLabel(role, parent);
+    label->setMuted(true);
+    return label;
+}
+
 QFrame *makeSeparator(QWidget *parent, Qt::Orientation orientation)
 {
     auto *rule = new QFrame(parent);

@@ -60,6 +60,16 @@ private:
     QString m_text;
 };
 
+/// A TextLabel for secondary text.
+TextLabel *makeMutedLabel(FontRole role, QWidget *parent);
+
+/// For a label or a button whose accessible name is its text.
+template <typename Widget> void setTextAndName(Widget *widget, const QString &text)
+{
+    widget->setText(text);
+    widget->setAccessibleName(widget->text());
+}
+
 /// A one-pixel line between areas.
 QFrame *makeSeparator(QWidget *parent, Qt::Orientation orientation = Qt::Horizontal);
 

@@ -164,8 +164,7 @@ void MessageBar::retranslate()
                                    : m_kind == Kind::Notice ? tr("Notice")
                                                             : tr("Error"));
     m_text->setPlainText(m_message ? safeText(m_message()) : QString());
-    m_action->setText(m_actionText ? m_actionText() : QString());
-    m_action->setAccessibleName(m_action->text());
+    setTextAndName(m_action, m_actionText ? m_actionText() : QString());
     setAccessibleName(text());
     m_text->setAccessibleName(text().isEmpty() ? tr("Notice") : text());
     m_close->setText(tr("Close"));

@@ -117,10 +117,8 @@ void TimelinePage::retranslate()
     m_view->setAccessibleName(tr("Timeline of runs, restarts and changes"));
     m_eventsPanel->setTitle(tr("Events"), m_language.phrases().number(m_model->rowCount()));
     m_table->setAccessibleName(tr("Events"));
-    m_showComponent->setText(tr("Show in graph"));
-    m_showComponent->setAccessibleName(m_showComponent->text());
-    m_open->setText(tr("Open in Logs"));
-    m_open->setAccessibleName(m_open->text());
+    setTextAndName(m_showComponent, tr("Show in graph"));
+    setTextAndName(m_open, tr("Open in Logs"));
 }
 
 void TimelinePage::listNodes()

@@ -31,7 +31,7 @@ FixRunPanel::FixRunPanel(FixRunPresenter &presenter, QWidget *parent)
     : QWidget(parent),
       m_presenter(presenter),
       m_title(new TextLabel(FontRole::Display, this)),
-      m_effect(new TextLabel(FontRole::Body, this)),
+      m_effect(makeMutedLabel(FontRole::Body, this)),
       m_progress(new Pill(this)),
       m_badge(new HealthBadge(kBadgeSize, this)),
       m_headline(new TextLabel(FontRole::Strong, this)),
@@ -96,7 +96,6 @@ void FixRunPanel::resizeEvent(QResizeEvent *event)
 QWidget *FixRunPanel::buildHeader()
 {
     auto *head = new Panel(this);
-    m_effect->setMuted(true);
     m_headline->setObjectName(QStringLiteral("fixRunHeadline"));
     m_detail->setObjectName(QStringLiteral("fixRunDetail"));
     for (TextLabel *label : {m_headline, m_detail}) {

@@ -20,7 +20,7 @@ NodePopup::NodePopup(QWidget *parent)
     : QFrame(parent, Qt::Popup),
       m_model(new NodeModel(this)),
       m_list(new QListView(this)),
-      m_hint(new TextLabel(FontRole::Small, this))
+      m_hint(makeMutedLabel(FontRole::Small, this))
 {
     setObjectName(QStringLiteral("nodePopup"));
     setProperty("popup", true);
@@ -33,7 +33,6 @@ NodePopup::NodePopup(QWidget *parent)
     m_list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     m_list->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
     m_list->viewport()->installEventFilter(this);
-    m_hint->setMuted(true);
     m_hint->setWordWrap(false);
     m_hint->setContentsMargins(kSpaceLg, 0, kSpaceLg, 0);
     auto *column = new QVBoxLayout(this);

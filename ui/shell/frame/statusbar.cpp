@@ -20,7 +20,7 @@ StatusBar::StatusBar(QWidget *parent)
       m_mode(new TextLabel(FontRole::Small, this)),
       m_details(new QWidget(this)),
       m_addresses(new ElidedLabel(m_details)),
-      m_collection(new TextLabel(FontRole::Small, m_details)),
+      m_collection(makeMutedLabel(FontRole::Small, m_details)),
       m_checkAgain(new QPushButton(this))
 {
     setObjectName(QStringLiteral("statusBar"));
@@ -28,7 +28,6 @@ StatusBar::StatusBar(QWidget *parent)
     m_mode->setWordWrap(false);
     m_collection->setObjectName(QStringLiteral("statusCollection"));
     m_collection->setWordWrap(false);
-    m_collection->setMuted(true);
     m_addresses->setForegroundRole(QPalette::PlaceholderText);
     useFont(m_addresses, FontRole::Small);
     m_checkAgain->setObjectName(QStringLiteral("statusCheckAgain"));
@@ -60,8 +59,7 @@ void StatusBar::setState(const FrameState &state, const QString &changingNode)
     m_mode->setHealthTone(m_isChanging ? Health::Degraded : Health::Unknown);
     m_addresses->setText(state.addresses);
     m_collection->setText(state.collection);
-    m_checkAgain->setText(tr("Check again"));
-    m_checkAgain->setAccessibleName(m_checkAgain->text());
+    setTextAndName(m_checkAgain, tr("Check again"));
     m_checkAgain->setVisible(state.canCheckAgain && !m_isChanging);
     update();
 }

@@ -46,7 +46,7 @@ TopBar::TopBar(const WindowActions &actions, QWidget *parent)
       m_logo(new QWidget(this)),
       m_product(new TextLabel(FontRole::Title, this)),
       m_clusters(new FrameButton("allClusters", "", this)),
-      m_slash(new TextLabel(FontRole::Body, this)),
+      m_slash(makeMutedLabel(FontRole::Body, this)),
       m_cluster(new ClusterButton(this)),
       m_actions(actions)
 {
@@ -55,7 +55,6 @@ TopBar::TopBar(const WindowActions &actions, QWidget *parent)
     m_product->setWordWrap(false);
     m_slash->setText(QStringLiteral("/"));
     m_slash->setWordWrap(false);
-    m_slash->setMuted(true);
     auto *row = rowLayout(this, 0, {0, 10, kSpaceSm, 10});
     auto *left = new QHBoxLayout;
     row->addLayout(left, 1);

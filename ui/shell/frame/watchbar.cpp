@@ -54,8 +54,7 @@ void WatchBar::refresh()
     m_text->setText(tr("Watching %1 until healthy, for up to %2 minutes.")
                         .arg(node, QString::number(m_watch.pace().limit.count()))
                     + u' ' + watchStatusText());
-    m_stop->setText(tr("Stop watching"));
-    m_stop->setAccessibleName(m_stop->text());
+    setTextAndName(m_stop, tr("Stop watching"));
     setAccessibleName(m_text->text());
     setVisible(m_watch.isWatching());
 }
