@@ -3,7 +3,7 @@
 
 #include "findings/findingsmodel.h"
 
-#include "graph/graphcontent.h"
+#include "core/overallhealth.h"
 #include "shared/exacttext.h"
 
 #include <QGuiApplication>
