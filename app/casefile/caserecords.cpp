@@ -69,10 +69,8 @@ Json failureToJson(const ConnectFailure &f)
 
 ConnectFailure failureFromJson(const Json &json)
 {
-    ConnectFailure f;
-    f.layer = code(json, "layer", ConnectLayer::Internal);
+    ConnectFailure f = failureOf(code(json, "layer", ConnectLayer::Internal), textAt(json, "detail"));
     f.hop = endpointFromJson(valueAt(json, "hop"));
-    f.detail = textAt(json, "detail");
     f.ours = textsAt(json, "ours");
     f.theirs = textsAt(json, "theirs");
     f.methods = textsAt(json, "methods");

@@ -415,10 +415,8 @@ void NodeCollector::cutOff(ConnectLayer layer, const QString &note)
 
 ConnectFailure NodeCollector::failureAt(ConnectLayer layer, const QString &detail) const
 {
-    ConnectFailure failure;
-    failure.layer = layer;
+    ConnectFailure failure = failureOf(layer, detail);
     failure.hop = m_record.node.endpoint;
-    failure.detail = detail;
     failure.milliseconds = static_cast<int>(m_started.elapsed());
     return failure;
 }

@@ -246,10 +246,8 @@ void LocalTransport::finishIfExited()
 
 void LocalTransport::fail(ConnectLayer layer, const QString &detail)
 {
-    ConnectFailure failure;
-    failure.layer = layer;
+    ConnectFailure failure = failureOf(layer, detail);
     failure.hop = m_node.endpoint;
-    failure.detail = detail;
     dropShell();
     m_opened = false;
     emit stateChanged(ConnectState::Failed, m_node.endpoint);

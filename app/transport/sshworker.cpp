@@ -26,10 +26,7 @@ constexpr int kMaxReconnects = 6;
 
 tl::unexpected<ConnectFailure> failedWith(ConnectLayer layer, const QString &detail = {})
 {
-    ConnectFailure failure;
-    failure.layer = layer;
-    failure.detail = detail;
-    return tl::unexpected(failure);
+    return tl::unexpected(failureOf(layer, detail));
 }
 
 quint64 nextNumber()

@@ -20,10 +20,7 @@ using Failed = tl::unexpected<ConnectFailure>;
 
 Failed failed(ConnectLayer layer, const QString &detail)
 {
-    ConnectFailure failure;
-    failure.layer = layer;
-    failure.detail = detail;
-    return Failed(failure);
+    return Failed(failureOf(layer, detail));
 }
 
 struct Address {

@@ -179,11 +179,9 @@ std::optional<ConnectFailure> validateHostKey(const SshLink &link, const HopPlan
 
 ConnectFailure unknownHostKey(const HopPlan &plan, const HostKey &offered, const QString &detail)
 {
-    ConnectFailure failure;
-    failure.layer = ConnectLayer::HostKeyUnknown;
+    ConnectFailure failure = failureOf(ConnectLayer::HostKeyUnknown, detail);
     failure.offered = offered;
     failure.knownHostsFile = plan.acceptedKeysFile;
-    failure.detail = detail;
     return failure;
 }
 

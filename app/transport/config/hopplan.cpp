@@ -22,10 +22,8 @@ constexpr qsizetype kMaxHops = 8;
 
 ConnectFailure configFailure(const Endpoint &hop, const QString &detail)
 {
-    ConnectFailure failure;
-    failure.layer = ConnectLayer::Config;
+    ConnectFailure failure = failureOf(ConnectLayer::Config, detail);
     failure.hop = hop;
-    failure.detail = detail;
     return failure;
 }
 
