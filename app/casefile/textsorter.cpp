@@ -3,6 +3,7 @@
 #include "casefile/textsorter.h"
 
 #include "casefile/currentstate.h"
+#include "core/lists.h"
 
 #include <algorithm>
 #include <utility>
@@ -102,10 +103,9 @@ TextSorter::TextSorter(const QVector<Probe> &probes)
 /// Single patterns are compiled on first use, which most texts avoid.
 void TextSorter::joinPatterns()
 {
-    QStringList patterns;
-    for (const Recognizer &each : std::as_const(m_recognizers)) {
-        patterns.append(QStringLiteral("(?:%1)").arg(withoutGroupNames(each.pattern.pattern())));
-    }
+    const QStringList patterns = mapped(m_recognizers, [&](const Recognizer &each) {
+        return QStringLiteral("(?:%1)").arg(withoutGroupNames(each.pattern.pattern()));
+    });
     m_any.setPattern(patterns.join(QLatin1Char('|')));
 }
 

@@ -148,8 +148,7 @@ QHash<QString, QString> Recording::scene() const
     while (walk.hasNext()) {
         const QString source = walk.next();
         const QString place = source.mid(m_source.size() + 1);
-        if (std::any_of(gone.cbegin(), gone.cend(),
-                        [&](const QString &start) { return place.startsWith(start); })) {
+        if (std::ranges::any_of(gone, [&](const QString &start) { return place.startsWith(start); })) {
             continue;
         }
         if (place.startsWith(fixed + QStringLiteral("files/"))) {

@@ -147,8 +147,8 @@ Overall overallOf(const RuleEvaluator &eval, const Diagnosis &diagnosis)
     }
     // Pasted text is only the user's selection: it cannot confirm health.
     const QStringList nodes = eval.facts().nodes();
-    const bool pasted = std::any_of(nodes.cbegin(), nodes.cend(),
-                                    [&](const QString &node) { return eval.facts().isPasted(node); });
+    const bool pasted =
+        std::ranges::any_of(nodes, [&](const QString &node) { return eval.facts().isPasted(node); });
     const bool open = hasRelevantGaps(coverage) || (pasted && coverage.checksEvaluated < coverage.checks);
     return open ? Overall::PartlyDiagnosedNoProblems : Overall::NoProblems;
 }

@@ -97,12 +97,8 @@ NodeRole roleFromGroups(const QStringList &groups)
             return NodeRole::ControlPlane;
         }
     }
-    for (const QString &group : groups) {
-        if (worker.match(group).hasMatch()) {
-            return NodeRole::Worker;
-        }
-    }
-    return NodeRole::Unknown;
+    const auto isWorkerGroup = [&](const QString &group) { return worker.match(group).hasMatch(); };
+    return std::ranges::any_of(groups, isWorkerGroup) ? NodeRole::Worker : NodeRole::Unknown;
 }
 
 /// Data a host inherits from its groups. Usually shared by many hosts.

@@ -3,6 +3,7 @@
 
 #include "inventory/inventory.h"
 
+#include "core/lists.h"
 #include "inventory/hostlist.h"
 #include "transport/config/hopplan.h"
 
@@ -237,10 +238,9 @@ void inherit(const SshHostConfig &sourceNode, const SshHostConfig &own, Node &no
 QVector<DiscoveredNode> discoverNodes(const Case &inspected)
 {
     DiscoveredNodes finds(inspected);
-    QVector<QString> texts;
-    for (const Artifact &artifact : inspected.artifacts) {
-        texts.append(QString::fromUtf8(artifact.output.left(kMaxBytesRead)));
-    }
+    const QVector<QString> texts = mapped(inspected.artifacts, [&](const Artifact &artifact) {
+        return QString::fromUtf8(artifact.output.left(kMaxBytesRead));
+    });
     // Loop over traces first, so the best source determines the node name.
     for (const Trace &trace : traces()) {
         for (qsizetype at = 0; at < texts.size(); ++at) {

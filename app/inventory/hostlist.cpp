@@ -138,8 +138,7 @@ bool mayBePlainWord(const Endpoint &endpoint)
 // frodo2). If any word fails, the list is rejected and no name in it is resolved.
 bool areClearlyHosts(const QVector<Node> &nodes)
 {
-    if (!std::all_of(nodes.cbegin(), nodes.cend(),
-                     [](const Node &node) { return isHostName(node.endpoint.host); })) {
+    if (!std::ranges::all_of(nodes, [](const Node &node) { return isHostName(node.endpoint.host); })) {
         return false;
     }
     QHash<QString, QSet<QString>> rows;
@@ -147,7 +146,7 @@ bool areClearlyHosts(const QVector<Node> &nodes)
         rows[stemOf(node.endpoint.host)].insert(node.endpoint.host);
     }
     LocallyKnownHosts acquaintances;
-    return std::all_of(nodes.cbegin(), nodes.cend(), [&](const Node &node) {
+    return std::ranges::all_of(nodes, [&](const Node &node) {
         const QString &host = node.endpoint.host;
         return isFullySpecified(node.endpoint) || node.role != NodeRole::Unknown || looksLikeHostName(host)
             || (host.at(0).isLetter() && rows.value(stemOf(host)).size() > 1) || acquaintances.include(host);

@@ -95,7 +95,7 @@ bool touchesEtcd(const Action &action, const QMap<QString, QString> &places)
     static const QRegularExpression commands(QStringLiteral(
         "kubeadm certs renew|etcdctl [^|;\n]*\\b(compact|defrag|disarm|del|remove|restore)\\b"));
     const QStringList paths = action.touches + QStringList{action.file};
-    return commands.match(action.command).hasMatch() || std::any_of(paths.cbegin(), paths.cend(), isEtcdPath);
+    return commands.match(action.command).hasMatch() || std::ranges::any_of(paths, isEtcdPath);
 }
 
 QStringList shellErrors(const QString &shell, const QString &manifests)

@@ -244,7 +244,7 @@ QStringList exposedCredentials(const QString &shell)
     for (const QString &piece : expandDirectories(shell).split(ends, Qt::SkipEmptyParts)) {
         const QString text = piece.trimmed();
         const QStringList paths = pathsOf(text);
-        if (std::none_of(paths.cbegin(), paths.cend(), isCredential)) {
+        if (std::ranges::none_of(paths, isCredential)) {
             continue;
         }
         const bool leaves =

@@ -4,6 +4,7 @@
 #include "overview/nodefacts.h"
 
 #include "core/completeness.h"
+#include "core/lists.h"
 #include "core/text/glob.h"
 
 namespace gordian {
@@ -54,10 +55,9 @@ QVector<const Fact *> NodeFacts::facts(const OverviewItem &item) const
 {
     QVector<const Fact *> found = m_byKey.value(item.fact);
     if (!found.isEmpty() && !item.subjects.isEmpty()) {
-        QStringList globs;
-        for (const QString &subject : item.subjects) {
-            globs.append(m_knowledge->distribution(m_record->distribution).filled(subject));
-        }
+        const QStringList globs = mapped(item.subjects, [&](const QString &subject) {
+            return m_knowledge->distribution(m_record->distribution).filled(subject);
+        });
         found.removeIf([&](const Fact *fact) { return !anyGlobMatches(globs, fact->subject); });
     }
     return found;

@@ -3,6 +3,7 @@
 
 #include "overview/overview.h"
 
+#include "core/lists.h"
 #include "core/nodehealth.h"
 #include "overview/drift.h"
 
@@ -126,12 +127,10 @@ LocalizedText leadingProblem(const QString &component, const Diagnosis &diagnosi
             return cause.title;
         }
     }
-    for (const Finding &finding : diagnosis.findings) {
-        if (finding.component == component && finding.health == Health::Failed) {
-            return finding.says;
-        }
-    }
-    return {};
+    const Finding *failed = findIf(diagnosis.findings, [&](const Finding &finding) {
+        return finding.component == component && finding.health == Health::Failed;
+    });
+    return failed ? failed->says : LocalizedText();
 }
 
 DatastoreOverview describeDatastore(const Component &component, const QVector<NodeFacts> &nodes,

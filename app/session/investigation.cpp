@@ -389,8 +389,8 @@ void Investigation::saveBaseline(const QVector<Node> &nodes)
 {
     QDateTime last;
     for (const Artifact &artifact : std::as_const(d->investigated.artifacts)) {
-        const bool again = std::any_of(nodes.cbegin(), nodes.cend(),
-                                       [&](const Node &node) { return node.id == artifact.node; });
+        const bool again =
+            std::ranges::any_of(nodes, [&](const Node &node) { return node.id == artifact.node; });
         if (again && (!last.isValid() || artifact.collectedAt > last)) {
             last = artifact.collectedAt;
         }

@@ -3,6 +3,7 @@
 
 #include "session/libraries.h"
 
+#include "core/lists.h"
 #include "transport/sshlibrary.h"
 
 #include <QFileInfo>
@@ -82,10 +83,9 @@ QVector<Library> librariesInUse()
 
 QString librariesSummary()
 {
-    QStringList all;
-    for (const Library &library : librariesInUse()) {
-        all.append(library.name + QLatin1Char(' ') + library.version);
-    }
+    const QStringList all = mapped(librariesInUse(), [](const Library &library) {
+        return library.name + QLatin1Char(' ') + library.version;
+    });
     return all.join(QStringLiteral(", "));
 }
 

@@ -258,10 +258,9 @@ void AddNodesPanel::printSkippedHosts(const QVector<SkippedHost> &all)
     }
     emit noticePosted([this, all] {
         constexpr qsizetype kMax = 6;
-        QStringList reasons;
-        for (const SkippedHost &left : all.mid(0, kMax)) {
-            reasons.append(safeText(m_language.phrases().leftOut(left)));
-        }
+        QStringList reasons = mapped(all.mid(0, kMax), [&](const SkippedHost &left) {
+            return safeText(m_language.phrases().leftOut(left));
+        });
         if (all.size() > kMax) {
             reasons.append(tr("and %1 more").arg(all.size() - kMax));
         }

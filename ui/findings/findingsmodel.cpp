@@ -3,6 +3,7 @@
 
 #include "findings/findingsmodel.h"
 
+#include "core/lists.h"
 #include "core/overallhealth.h"
 #include "shared/exacttext.h"
 
@@ -85,12 +86,8 @@ void FindingsModel::merge(const QVector<Row> &rows)
 
 QModelIndex FindingsModel::indexOf(const QString &key) const
 {
-    for (int row = 0; row < m_rows.size(); ++row) {
-        if (m_rows[row].key == key) {
-            return index(row, 0);
-        }
-    }
-    return {};
+    const int row = indexWhere(m_rows, [&](const Row &each) { return each.key == key; });
+    return row < 0 ? QModelIndex() : index(row, 0);
 }
 
 int FindingsModel::rowCount(const QModelIndex &parent) const

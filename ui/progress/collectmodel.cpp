@@ -20,7 +20,7 @@ void CollectModel::setRows(const QVector<CollectRow> &rows)
 {
     for (int row = int(m_rows.size()) - 1; row >= 0; --row) {
         const auto same = [&](const CollectRow &wanted) { return wanted.id == m_rows.at(row).id; };
-        if (std::none_of(rows.begin(), rows.end(), same)) {
+        if (std::ranges::none_of(rows, same)) {
             beginRemoveRows({}, row, row);
             m_rows.removeAt(row);
             endRemoveRows();
@@ -58,10 +58,9 @@ QString CollectModel::cellText(const CollectRow &row, int column)
     case StatusColumn:
         return row.status;
     case ComponentsColumn: {
-        QStringList counts;
-        for (const ComponentTally &tally : row.components) {
-            counts << tally.state + u' ' + QString::number(tally.names.size());
-        }
+        const QStringList counts = mapped(row.components, [](const ComponentTally &tally) {
+            return tally.state + u' ' + QString::number(tally.names.size());
+        });
         return counts.isEmpty() ? tr("Not checked") : counts.join(QStringLiteral(", "));
     }
     case CommandsColumn:

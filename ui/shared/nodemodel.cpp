@@ -28,7 +28,7 @@ void NodeModel::removeMissing(const QVector<NodeRow> &wanted)
 {
     for (int row = int(m_rows.size()) - 1; row >= 0; --row) {
         const auto same = [this, row](const NodeRow &other) { return other.id == m_rows.at(row).id; };
-        if (std::none_of(wanted.begin(), wanted.end(), same)) {
+        if (std::ranges::none_of(wanted, same)) {
             beginRemoveRows({}, row, row);
             m_rows.removeAt(row);
             endRemoveRows();

@@ -227,8 +227,8 @@ bool FixCommand::printIfPastRollback()
 bool FixCommand::causeMayStillAppear()
 {
     const QVector<FixRule> &known = m_investigation.knowledge().fixes();
-    const bool isKnown = std::any_of(known.cbegin(), known.cend(),
-                                     [this](const FixRule &rule) { return rule.fix.id == m_arguments.fix; });
+    const bool isKnown =
+        std::ranges::any_of(known, [this](const FixRule &rule) { return rule.fix.id == m_arguments.fix; });
     if (isKnown && !m_causeDeadline) {
         m_causeDeadline = QDeadlineTimer(1000LL * kCauseWaitSeconds);
         m_terminal.say(CliText::tr("The issue that %1 fixes is not currently detected. A crash-looping "
@@ -377,7 +377,7 @@ void FixCommand::onFixRunFinished(const FixRunResult &how)
 void FixCommand::compare()
 {
     const QVector<CauseVerdict> &causes = m_investigation.diagnosis().causes;
-    const bool isGone = std::none_of(causes.cbegin(), causes.cend(), [this](const CauseVerdict &cause) {
+    const bool isGone = std::ranges::none_of(causes, [this](const CauseVerdict &cause) {
         // The same cause on another node needs its own fix.
         return cause.id == m_plan.cause
             && (cause.node == m_plan.fix.node || !m_investigation.currentCase().node(cause.node));
@@ -516,8 +516,7 @@ void FixCommand::printFixRuns(const QVector<FixRun> &all)
                          fixRun.plan.fix.id, m_phrases.fixRunState(fixRun.state)));
         }
     }
-    const bool isWaiting =
-        std::any_of(all.cbegin(), all.cend(), [](const FixRun &each) { return each.isUnfinished(); });
+    const bool isWaiting = std::ranges::any_of(all, [](const FixRun &each) { return each.isUnfinished(); });
     end(isWaiting ? ExitCode::Failures : ExitCode::NoProblems);
 }
 

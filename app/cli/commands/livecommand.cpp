@@ -6,6 +6,7 @@
 #include "cli/clitext.h"
 #include "cli/outputs.h"
 #include "cli/verdicttext.h"
+#include "core/lists.h"
 #include "guard/secretfilter.h"
 #include "inventory/sshcommand.h"
 #include "report/document/document.h"
@@ -201,10 +202,9 @@ void LiveCommand::suggestOtherNodes()
     QVector<DiscoveredNode> finds = discoverNodes(m_investigation.currentCase());
     finds.removeIf([](const DiscoveredNode &find) { return find.already || find.sourceNode.isEmpty(); });
     inheritFromSshConfig(finds, m_investigation.currentCase(), m_arguments.sshConfigFile);
-    QStringList lines;
-    for (const DiscoveredNode &find : finds.mid(0, kMaxOffered)) {
-        lines.append(withoutSecrets(typedLineOf(find.node)));
-    }
+    const QStringList lines = mapped(finds.mid(0, kMaxOffered), [&](const DiscoveredNode &find) {
+        return withoutSecrets(typedLineOf(find.node));
+    });
     if (!lines.isEmpty()) {
         m_terminal.say(u'\n'
                        + CliText::tr("Other nodes were discovered. To diagnose them, add to the command:\n"

@@ -42,8 +42,7 @@ bool isGlob(QStringView text)
 
 bool anyGlobMatches(const QStringList &globs, QStringView text)
 {
-    return std::any_of(globs.cbegin(), globs.cend(),
-                       [&](const QString &glob) { return globMatches(glob, text); });
+    return std::ranges::any_of(globs, [&](const QString &glob) { return globMatches(glob, text); });
 }
 
 } // namespace gordian

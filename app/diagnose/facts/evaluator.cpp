@@ -3,6 +3,7 @@
 
 #include "diagnose/facts/evaluator.h"
 
+#include "core/lists.h"
 #include "core/overallhealth.h"
 #include "core/text/glob.h"
 
@@ -196,10 +197,9 @@ EvalResult Evaluator::factOn(const Expression &asked, const QString &node)
     if (!condition.otherKey.isEmpty()) {
         return allowingForMore(compareFacts(condition, node, facts), condition, node, facts);
     }
-    QVector<Truth> truths;
-    for (const Fact *each : facts) {
-        truths.append(truthOf(m_comparison.holds(each->value, condition, m_facts.now(node))));
-    }
+    const QVector<Truth> truths = mapped(facts, [&](const Fact *each) {
+        return truthOf(m_comparison.holds(each->value, condition, m_facts.now(node)));
+    });
     return allowingForMore(evaluateFacts(condition, facts, truths), condition, node, facts);
 }
 

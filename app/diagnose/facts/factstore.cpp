@@ -278,8 +278,8 @@ bool FactStore::isConclusive(const QString &node, const QStringList &probes, boo
 bool FactStore::lacksOutput(const QString &node, const QString &probe) const
 {
     const QStringList asked = node.isEmpty() ? m_nodes : QStringList{node};
-    return std::any_of(asked.cbegin(), asked.cend(),
-                       [&](const QString &each) { return probeReason(each, probe) != UnknownReason::None; });
+    return std::ranges::any_of(
+        asked, [&](const QString &each) { return probeReason(each, probe) != UnknownReason::None; });
 }
 
 bool FactStore::isUnreachable(const QString &node) const

@@ -111,7 +111,7 @@ bool RuleEvaluator::copyEvaluated(const QString &node, const Check &check, Evalu
 bool RuleEvaluator::wasTruncated(const QString &node, const MissingOutputs &missing) const
 {
     const QStringList probes = missing.probes();
-    return m_facts.isQueried(node) && std::any_of(probes.cbegin(), probes.cend(), [&](const QString &probe) {
+    return m_facts.isQueried(node) && std::ranges::any_of(probes, [&](const QString &probe) {
                const ParsedArtifact *reading = m_facts.reading(node, probe);
                const Probe *declared = m_facts.knowledge().probe(probe);
                return reading && outputStatusOf(reading->artifact, declared) == Answer::Part

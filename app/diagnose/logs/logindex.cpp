@@ -3,6 +3,7 @@
 
 #include "diagnose/logs/logindex.h"
 
+#include "core/lists.h"
 #include "diagnose/facts/evidenceset.h"
 #include "diagnose/facts/outputstatus.h"
 #include "diagnose/logs/logtail.h"
@@ -78,12 +79,10 @@ bool isOldEvent(QByteArrayView line)
 
 QString sectionAt(const Artifact &artifact, qsizetype offset)
 {
-    for (const Section &section : artifact.sections) {
-        if (offset >= section.offset && offset < section.offset + section.length) {
-            return section.name;
-        }
-    }
-    return {};
+    const Section *found = findIf(artifact.sections, [&](const Section &section) {
+        return offset >= section.offset && offset < section.offset + section.length;
+    });
+    return found ? found->name : QString();
 }
 
 LogIndex::LogIndex(const FactStore &facts, TenantText tenantText, Holds holds)
@@ -278,7 +277,7 @@ bool LogIndex::ownLogSearched(const QString &node, const Signature &signature) c
         return m_facts.isConclusive(node, probes);
     }
     // A signature searched for in every log has many sources: only its own component's log is conclusive.
-    return std::any_of(probes.cbegin(), probes.cend(), [&](const QString &id) {
+    return std::ranges::any_of(probes, [&](const QString &id) {
         const Probe *probe = m_facts.knowledge().probe(id);
         const ParsedArtifact *reading = m_facts.reading(node, id);
         return probe && probe->component == signature.component && reading

@@ -3,6 +3,8 @@
 
 #include "network/observe/netns.h"
 
+#include "core/lists.h"
+
 #include <algorithm>
 
 namespace gordian::network {
@@ -107,12 +109,10 @@ bool rangeCovers(const QString &range, const QString &address)
 
 QString Device::address(const QString &like) const
 {
-    for (const QString &each : addresses) {
-        if (isIpv6(each) == isIpv6(like) && !each.startsWith(u"fe80:")) {
-            return each.section(u'/', 0, 0);
-        }
-    }
-    return {};
+    const QString *found = findIf(addresses, [&](const QString &each) {
+        return isIpv6(each) == isIpv6(like) && !each.startsWith(u"fe80:");
+    });
+    return found ? found->section(u'/', 0, 0) : QString();
 }
 
 bool Device::isOnLink(const QString &target) const

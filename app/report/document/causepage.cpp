@@ -288,7 +288,7 @@ QVector<const CauseRule *> causesFoundBy(const QString &search, const KnowledgeB
             byMessage.insert(-relevance, &cause);
         } else if (isThere(phrase)) {
             exactly.insert(cause.id == phrase ? 0 : exactly.size(), &cause);
-        } else if (std::all_of(words.cbegin(), words.cend(), isThere)) {
+        } else if (std::ranges::all_of(words, isThere)) {
             loosely.append(&cause);
         }
     }

@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "report/document/documentpieces.h"
 
+#include "core/lists.h"
+
 #include <QTextCursor>
 #include <QTextDocument>
 #include <QTextTable>
@@ -43,10 +45,8 @@ QTextTableFormat formatOf(const DocumentTable &table)
     format.setHeaderRowCount(table.heads.isEmpty() ? 0 : 1);
     format.setWidth(QTextLength(QTextLength::PercentageLength, 100));
     format.setTopMargin(table.heads.isEmpty() ? 0 : 6);
-    QVector<QTextLength> widths;
-    for (const double share : table.shares) {
-        widths.append(QTextLength(QTextLength::PercentageLength, share));
-    }
+    const QVector<QTextLength> widths = mapped(
+        table.shares, [](const double share) { return QTextLength(QTextLength::PercentageLength, share); });
     format.setColumnWidthConstraints(widths);
     return format;
 }

@@ -3,6 +3,7 @@
 
 #include "report/document/networkblocks.h"
 
+#include "core/lists.h"
 #include "report/reportcontext.h"
 #include "report/summary/hopicon.h"
 #include "report/summary/networksummary.h"
@@ -55,10 +56,9 @@ QVector<Block> pathBlocks(const ReportContext &context, const ReportedTest &test
     if (!test.drop.evidence.isEmpty()) {
         proof.entries.append({test.drop.location, test.drop.evidence});
     }
-    QStringList figures;
-    for (const KeyFigure &figure : test.drop.counter) {
-        figures << QStringLiteral("%1: %2").arg(figure.label, figure.number);
-    }
+    const QStringList figures = mapped(test.drop.counter, [](const KeyFigure &figure) {
+        return QStringLiteral("%1: %2").arg(figure.label, figure.number);
+    });
     if (!figures.isEmpty()) {
         proof.entries.append({{}, QStringLiteral("%1. %2").arg(figures.join(u". "), test.drop.idle)});
     }

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "report/formats/htmlsections.h"
 
+#include "core/lists.h"
 #include "drawing/timelinepicture.h"
 #include "report/timelinetexts.h"
 #include "report/visibletext.h"
@@ -56,10 +57,8 @@ Html symbolPolygon(TimelineSymbol symbol, const QPolygonF &shape)
 {
     static const char *const classes[] = {"run",  "open-run", "open-run", "start", "restart",
                                           "exit", "change",   "expiry",   "error"};
-    QStringList points;
-    for (const QPointF &point : shape) {
-        points << coordinate(point.x()) + u',' + coordinate(point.y());
-    }
+    const QStringList points = mapped(
+        shape, [&](const QPointF &point) { return coordinate(point.x()) + u',' + coordinate(point.y()); });
     return element("polygon",
                    {{"class", QStringLiteral("event-") + QLatin1String(classes[int(symbol)])},
                     {"points", points.join(u' ')}});

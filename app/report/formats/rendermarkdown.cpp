@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "report/report.h"
 
+#include "core/lists.h"
 #include "core/text/join.h"
 #include "report/document/document.h"
 #include "report/reportcontext.h"
@@ -87,8 +88,7 @@ public:
         paragraphs << QStringLiteral("%1 · Gordian %2")
                           .arg(m_context.phrases.timePoint(reportTime(m_context.investigated())),
                                plain(m_context.investigated().gordianVersion));
-        paragraphs.removeAll(QString());
-        return paragraphs.join(QLatin1String("\n\n")) + u'\n';
+        return joinedNonEmpty(paragraphs, u"\n\n") + u'\n';
     }
 
     QString operator()(const TextBlock &block) const
@@ -120,10 +120,8 @@ public:
 
     QString operator()(const LinksBlock &block) const
     {
-        QStringList lines;
-        for (const QString &address : block.addresses) {
-            lines << QLatin1String("- ") + plain(address);
-        }
+        const QStringList lines = mapped(
+            block.addresses, [&](const QString &address) { return QLatin1String("- ") + plain(address); });
         return lines.join(u'\n');
     }
 

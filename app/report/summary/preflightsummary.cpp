@@ -33,10 +33,9 @@ PreflightEntry preflightEntryOf(const PreflightItem &item, const CaseFormatter &
     if (finding.health != Health::Unknown && (!check || check->before.isEmpty())) {
         entry.title = words.say(QT_TRANSLATE_NOOP("report", "Current issue: %1")).arg(entry.title);
     }
-    QStringList names;
-    for (const QString &component : item.dependents) {
-        names << words.componentName(component, finding.node);
-    }
+    const QStringList names = mapped(item.dependents, [&](const QString &component) {
+        return words.componentName(component, finding.node);
+    });
     if (!names.isEmpty()) {
         entry.impact = words.say(QT_TRANSLATE_NOOP("report", "Also affects: %1")).arg(words.list(names));
     }

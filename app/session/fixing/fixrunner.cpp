@@ -4,6 +4,7 @@
 #include "session/fixing/fixrunner.h"
 
 #include "casefile/fixrunrecords.h"
+#include "core/lists.h"
 #include "demo/demonode.h"
 #include "fix/disruptions.h"
 #include "fix/nodefixruns.h"
@@ -349,12 +350,10 @@ Result<void> FixRunner::leave(const QString &id)
 // A different case may be open now, where the ID belongs to another machine or this machine has another ID.
 QString FixRunner::placeOf(const Node &node)
 {
-    for (const NodeRecord &record : m_investigation.currentCase().nodes) {
-        if (isSameTarget(record.node, node)) {
-            return record.node.id;
-        }
-    }
-    return m_investigation.addNodes({node}).value(0);
+    const NodeRecord *found = findIf(m_investigation.currentCase().nodes, [&](const NodeRecord &record) {
+        return isSameTarget(record.node, node);
+    });
+    return found ? found->node.id : m_investigation.addNodes({node}).value(0);
 }
 
 void FixRunner::prepareRun(Journal journal)

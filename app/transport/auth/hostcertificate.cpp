@@ -116,8 +116,7 @@ QString validateCertificate(const HostCertificate &certificate, const QString &h
 {
     const QStringList &names = certificate.principals;
     const bool isNamed = names.isEmpty()
-        || std::any_of(names.cbegin(), names.cend(),
-                       [&](const QString &name) { return globMatches(name, host.toLower()); });
+        || std::ranges::any_of(names, [&](const QString &name) { return globMatches(name, host.toLower()); });
     if (certificate.role != kHostRole) {
         return QStringLiteral("Certificate invalid: not a host certificate");
     }

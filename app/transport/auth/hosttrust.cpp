@@ -43,9 +43,8 @@ QString HostTrust::problemOf(const HopPlan &plan, const SshControl &control,
         return QStringLiteral("No host certificate offered");
     }
     const QVector<KnownHostEntry> authorities = m_known.authorities(namesOf(plan));
-    const bool isKnown =
-        std::any_of(authorities.cbegin(), authorities.cend(),
-                    [&](const KnownHostEntry &entry) { return entry.key == certificate->authority; });
+    const bool isKnown = std::ranges::any_of(
+        authorities, [&](const KnownHostEntry &entry) { return entry.key == certificate->authority; });
     if (!isKnown) {
         return QStringLiteral("Certificate signed by another authority: ") + certificate->authority.sha256;
     }

@@ -197,8 +197,7 @@ QVector<KnownHostEntry> KnownHosts::authorities(const QStringList &hostIds) cons
     QVector<KnownHostEntry> found;
     for (const KnownHostEntry &entry : m_entries) {
         const bool vouches = entry.marker == KnownHostEntry::Marker::CertAuthority
-            && std::any_of(hostIds.cbegin(), hostIds.cend(),
-                           [&](const QString &id) { return entry.matches(id); });
+            && std::ranges::any_of(hostIds, [&](const QString &id) { return entry.matches(id); });
         if (vouches) {
             found.append(entry);
         }

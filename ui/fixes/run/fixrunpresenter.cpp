@@ -3,6 +3,7 @@
 
 #include "fixes/run/fixrunpresenter.h"
 
+#include "core/lists.h"
 #include "demo/demonode.h"
 #include "fix/transcript.h"
 #include "session/fixing/sametarget.h"
@@ -168,8 +169,8 @@ void FixRunPresenter::takeOver()
 
 void FixRunPresenter::onAdopted(const QVector<FixRun> &fixRuns)
 {
-    const bool isWaiting = std::any_of(fixRuns.cbegin(), fixRuns.cend(),
-                                       [](const FixRun &fixRun) { return fixRun.isUnfinished(); });
+    const bool isWaiting =
+        std::ranges::any_of(fixRuns, [](const FixRun &fixRun) { return fixRun.isUnfinished(); });
     enter(isWaiting && m_now.error.isEmpty() ? Phase::None : Phase::Ended);
 }
 
@@ -407,12 +408,10 @@ bool FixRunPresenter::isQueried() const
 // In a case that was opened since, the machine may have another id.
 QString FixRunPresenter::currentNodeId() const
 {
-    for (const NodeRecord &record : m_investigation.currentCase().nodes) {
-        if (record.node.via == m_now.plan.node.via && record.node.endpoint == m_now.plan.node.endpoint) {
-            return record.node.id;
-        }
-    }
-    return {};
+    const NodeRecord *found = findIf(m_investigation.currentCase().nodes, [&](const NodeRecord &record) {
+        return record.node.via == m_now.plan.node.via && record.node.endpoint == m_now.plan.node.endpoint;
+    });
+    return found ? found->node.id : QString();
 }
 
 QVector<FixRunPresenter::UnfinishedRun> FixRunPresenter::unfinished() const

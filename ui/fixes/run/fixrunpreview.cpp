@@ -3,6 +3,7 @@
 
 #include "fixes/run/fixrunpreview.h"
 
+#include "core/lists.h"
 #include "demo/demonode.h"
 #include "fix/transcript.h"
 #include "report/summary/fixruntranscript.h"
@@ -86,10 +87,9 @@ QString rollbackStepText(const RollbackStep &step, const QString &original)
 QString nodeNamesOf(const Plan &plan)
 {
     constexpr int kMaxNames = 3;
-    QStringList names;
-    for (const Node &node : plan.nodes().mid(0, kMaxNames)) {
-        names.append(safeText(node.name.isEmpty() ? node.endpoint.host : node.name));
-    }
+    const QStringList names = mapped(plan.nodes().mid(0, kMaxNames), [&](const Node &node) {
+        return safeText(node.name.isEmpty() ? node.endpoint.host : node.name);
+    });
     const qsizetype more = plan.nodes().size() - names.size();
     return names.join(u", ") + (more > 0 ? QStringLiteral(" +%1").arg(more) : QString());
 }
