@@ -3,6 +3,7 @@
 
 #include "fixes/steprow.h"
 
+#include "shared/layouts.h"
 #include "shared/style/colors.h"
 #include "shared/style/healthstyle.h"
 #include "shared/style/icons.h"
@@ -29,10 +30,8 @@ bool isFollowedByStep(const QWidget *row)
 StepRow::StepRow(int number, QWidget *parent)
     : QWidget(parent),
       m_number(number),
-      m_body(new QVBoxLayout(this))
+      m_body(columnLayout(this, kSpaceXs, {kStepMarker.right() + kSpaceMd, kSpaceSm, kSpaceSm, kSpaceSm}))
 {
-    m_body->setContentsMargins(kStepMarker.right() + kSpaceMd, kSpaceSm, kSpaceSm, kSpaceSm);
-    m_body->setSpacing(kSpaceXs);
 }
 
 void StepRow::setMarker(ActionState state)
