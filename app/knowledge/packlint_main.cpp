@@ -20,11 +20,6 @@ using namespace gordian;
 
 namespace {
 
-QStringList namesOf(const QVector<PackSource> &sources)
-{
-    return mapped(sources, &PackSource::pack);
-}
-
 bool write(const QString &path, const QByteArray &bytes, QTextStream &errors)
 {
     QFile file(path);
@@ -93,7 +88,7 @@ int main(int argc, char *argv[])
         return 1;
     }
     const auto knowledge = KnowledgeBase::load(sources);
-    return knowledge && write(packed, packedKnowledge(*knowledge, namesOf(sources)), errors)
+    return knowledge && write(packed, packedKnowledge(*knowledge, mapped(sources, &PackSource::pack)), errors)
             && write(texts, packedSources(sources), errors)
         ? 0
         : 2;

@@ -8,7 +8,6 @@
 #include "core/case.h"
 #include "core/nodehealth.h"
 
-#include <QHash>
 #include <QSet>
 
 namespace gordian::ui {
