@@ -10,6 +10,9 @@ namespace gordian {
 
 namespace {
 
+/// The first format with the current names of fix runs and probes.
+constexpr int kRenamingFormat = 2;
+
 /// A value that format 2 renamed.
 struct RenamedValue {
     const char *key;
@@ -49,17 +52,17 @@ Result<void> migrateRows(CaseDatabase &database, const QString &table)
 
 const char *fixTableOf(int format)
 {
-    return format < kCaseFormat ? "mending" : "fix";
+    return format < kRenamingFormat ? "mending" : "fix";
 }
 
 const char *fixTagOf(int format)
 {
-    return format < kCaseFormat ? "MEND" : "FIXR";
+    return format < kRenamingFormat ? "MEND" : "FIXR";
 }
 
 bool migrateRecord(Json &record, int format)
 {
-    if (format >= kCaseFormat) {
+    if (format >= kRenamingFormat) {
         return false;
     }
     for (const auto &[key, former, current] : kRenamedValues) {
@@ -81,12 +84,15 @@ Result<void> migrateFile(CaseDatabase &database)
     if (database.format() == kCaseFormat) {
         return {};
     }
+    static_assert(kCaseFormat == kRenamingFormat, "a new format needs its own step here");
+    const QLatin1String former(fixTableOf(database.format()));
     database.begin();
-    auto done = database.runAll(
-        {CaseDatabase::fixTableSchema(kCaseFormat),
-         QStringLiteral("CREATE TABLE IF NOT EXISTS mending (id, json)"),
-         QStringLiteral("INSERT INTO fix SELECT id, json FROM mending ORDER BY rowid"),
-         QStringLiteral("DROP TABLE mending"), QStringLiteral("PRAGMA user_version=%1").arg(kCaseFormat)});
+    auto done =
+        database.runAll({CaseDatabase::fixTableSchema(kCaseFormat),
+                         QStringLiteral("CREATE TABLE IF NOT EXISTS %1 (id, json)").arg(former),
+                         QStringLiteral("INSERT INTO fix SELECT id, json FROM %1 ORDER BY rowid").arg(former),
+                         QStringLiteral("DROP TABLE %1").arg(former),
+                         QStringLiteral("PRAGMA user_version=%1").arg(kCaseFormat)});
     for (const char *table : {"artifact", "run", "fix"}) {
         done = done.and_then([&] { return migrateRows(database, QLatin1String(table)); });
     }
