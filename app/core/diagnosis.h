@@ -143,6 +143,12 @@ inline bool isRequirement(EdgeKind kind)
     return kind == EdgeKind::Needs || kind == EdgeKind::Circular;
 }
 
+/// Whether the edge closes a cycle, real or apparent.
+inline bool closesCycle(EdgeKind kind)
+{
+    return kind == EdgeKind::Apparent || kind == EdgeKind::Circular;
+}
+
 struct GraphEdge {
     QString from;
     QString to;

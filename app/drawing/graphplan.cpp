@@ -143,12 +143,9 @@ void addGraphArrows(GraphPlan &plan)
         const bool isRemoteBlocker = line.kind == EdgeKind::Needs && !plan.node.isEmpty()
             && plan.cards.at(source).node != plan.node && plan.cards.at(source).isOnPath
             && plan.cards.at(target).blockedBy == line.to;
-        const bool closesCycle = line.kind == EdgeKind::Apparent || line.kind == EdgeKind::Circular;
         GraphArrow &arrow = arrows[{source, target, line.kind}];
-        arrow = {
-            source,        target,   closesCycle ? Role::Cycle : isRemoteBlocker ? Role::Path : arrow.role,
-            line.kind,     line.why, true,
-            line.isPrimary};
+        const Role role = closesCycle(line.kind) ? Role::Cycle : isRemoteBlocker ? Role::Path : arrow.role;
+        arrow = {source, target, role, line.kind, line.why, true, line.isPrimary};
     }
     plan.arrows = arrows.values();
 }
