@@ -58,6 +58,12 @@ QStringList MissingOutputs::probes() const
 
 void PendingOutputs::insert(const QString &node, const QStringList &probes)
 {
+    // Most conditions lack one of a few long lists.
+    const std::pair key(node, probes.constData());
+    if (m_inserted.contains(key)) {
+        return;
+    }
+    m_inserted.insert(key, probes);
     QSet<QString> &known = m_probes[node];
     for (const QString &probe : probes) {
         known.insert(probe);

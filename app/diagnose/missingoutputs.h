@@ -46,6 +46,7 @@ private:
     void insert(const QString &node, const QStringList &probes);
 
     QHash<QString, QSet<QString>> m_probes; ///< by node
+    QHash<std::pair<QString, const QString *>, QStringList> m_inserted; ///< by node and list address
     QHash<std::pair<const void *, const void *>, MissingOutputs::Block> m_shared; ///< by list addresses
 };
 

@@ -336,15 +336,18 @@ std::optional<UnpackedKnowledge> embeddedKnowledge()
 
 LiteralIndex embeddedLiterals()
 {
-    LiteralIndex made;
-    if (const auto ready = embeddedKnowledge()) {
-        for (const Signature &signature : ready->knowledge.signatures()) {
-            if (signature.literals) {
-                made.insert(signature.pattern, *signature.literals);
+    static const LiteralIndex literals = [] {
+        LiteralIndex made;
+        if (const auto ready = embeddedKnowledge()) {
+            for (const Signature &signature : ready->knowledge.signatures()) {
+                if (signature.literals) {
+                    made.insert(signature.pattern, *signature.literals);
+                }
             }
         }
-    }
-    return made;
+        return made;
+    }();
+    return literals;
 }
 
 } // namespace gordian

@@ -41,6 +41,12 @@ RE2::Options lineOptions()
     return made;
 }
 
+const RE2 &LazyPattern::compiled(const QString &pattern) const
+{
+    std::call_once(m_once, [&] { m_compiled = std::make_unique<RE2>(pattern.toStdString(), lineOptions()); });
+    return *m_compiled;
+}
+
 /// Selects signatures by the literals in a line.
 class SignaturePatterns::Prefilter {
 public:
@@ -148,12 +154,7 @@ std::vector<int> SignaturePatterns::candidates(QByteArrayView line) const
 
 const RE2 &SignaturePatterns::compiled(int signature) const
 {
-    Pattern &pattern = m_patterns[std::size_t(signature)];
-    std::call_once(pattern.once, [&] {
-        pattern.compiled =
-            std::make_unique<RE2>(m_signatures.at(signature).pattern.toStdString(), lineOptions());
-    });
-    return *pattern.compiled;
+    return m_patterns[std::size_t(signature)].compiled(m_signatures.at(signature).pattern);
 }
 
 } // namespace gordian

@@ -18,6 +18,17 @@ namespace gordian {
 /// For bytes: a log need not be valid UTF-8.
 RE2::Options lineOptions();
 
+/// A pattern that is compiled with lineOptions() on first use.
+class LazyPattern {
+public:
+    /// `pattern` must be the same in every call.
+    const RE2 &compiled(const QString &pattern) const;
+
+private:
+    mutable std::once_flag m_once;
+    mutable std::unique_ptr<RE2> m_compiled;
+};
+
 class SignaturePatterns {
     Q_DISABLE_COPY_MOVE(SignaturePatterns)
 
@@ -32,14 +43,10 @@ public:
 
 private:
     class Prefilter;
-    struct Pattern {
-        std::once_flag once;
-        std::unique_ptr<RE2> compiled;
-    };
 
     const QVector<Signature> m_signatures;
     const std::unique_ptr<const Prefilter> m_prefilter;
-    mutable std::vector<Pattern> m_patterns; ///< by signature
+    const std::vector<LazyPattern> m_patterns; ///< by signature
 };
 
 } // namespace gordian

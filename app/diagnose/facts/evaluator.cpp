@@ -321,7 +321,7 @@ EvalResult Evaluator::seenOn(const Expression &condition, const QString &node)
     const QStringList probes =
         condition.in.isEmpty() ? m_facts.reader().probesOfSignature(condition.id) : condition.in;
     // Most signatures share a few long probe lists.
-    const std::pair key(node, probes.join(u' '));
+    const std::pair key(node, probes.constData());
     auto known = m_unseenResults.find(key);
     if (known == m_unseenResults.end()) {
         known = m_unseenResults.insert(key,

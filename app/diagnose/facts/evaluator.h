@@ -55,7 +55,8 @@ private:
     qsizetype m_evalCount = 0;
     QHash<std::pair<const Expression *, QString>, EvalResult> m_silentResults; ///< by condition and stand-in
     QHash<const Expression *, NodeResults> m_nodeResults;
-    QHash<std::pair<QString, QString>, EvalResult> m_unseenResults; ///< by node and probe list
+    /// By node and the address of a probe list that the knowledge or the reader owns.
+    QHash<std::pair<QString, const QString *>, EvalResult> m_unseenResults;
     std::map<std::pair<const Expression *, const Distribution *>, Expression> m_resolvedConditions;
     std::map<const Expression *, PeerValues> m_peers; ///< of all nodes
 };

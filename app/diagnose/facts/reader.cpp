@@ -8,6 +8,7 @@
 #include "diagnose/facts/outputstatus.h"
 #include "diagnose/facts/patternfacts.h"
 #include "knowledge/syntaxes.h"
+#include "match/signaturepatterns.h"
 
 #include <QHash>
 #include <QMutex>
@@ -141,6 +142,7 @@ struct Reader::Private {
           matcher(k),
           patterns(k),
           provenance(k),
+          errorLines(std::size_t(k.errorPatterns().size())),
           watch(limits)
     {
     }
@@ -150,6 +152,7 @@ struct Reader::Private {
     Matcher matcher;
     PatternFacts patterns;
     ProvenanceClassifier provenance;
+    std::vector<LazyPattern> errorLines; ///< in the order of the knowledge
     QHash<QString, QStringList> factProbes;
     QHash<QString, QStringList> signatureProbes;
     mutable QMutex mutex;
@@ -188,6 +191,10 @@ Reader::Reader(const KnowledgeBase &knowledge, const std::vector<std::unique_ptr
         for (const qsizetype signature : d->matcher.signaturesFor(probe.id)) {
             d->signatureProbes[knowledge.signatures().at(signature).id].append(probe.id);
         }
+    }
+    QSet<QStringList> distinct;
+    for (QStringList &probes : d->signatureProbes) {
+        probes = *distinct.insert(probes);
     }
 }
 
@@ -337,6 +344,12 @@ void Reader::keepOnly(const QVector<Artifact> &artifacts) const
 const Matcher &Reader::matcher() const
 {
     return d->matcher;
+}
+
+const RE2 &Reader::lineOf(const ErrorPattern &errorPattern) const
+{
+    const auto index = std::size_t(&errorPattern - d->knowledge.errorPatterns().constData());
+    return d->errorLines.at(index).compiled(errorPattern.line);
 }
 
 QStringList Reader::probesOfFact(const QString &key) const

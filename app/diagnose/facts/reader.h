@@ -20,6 +20,10 @@
 #include <memory>
 #include <vector>
 
+namespace re2 {
+class RE2;
+}
+
 namespace gordian {
 
 /// One artifact's parsed content. Holds the artifact, sharing its bytes with the case.
@@ -56,9 +60,11 @@ public:
     void keepOnly(const QVector<Artifact> &artifacts) const;
 
     const Matcher &matcher() const;
+    /// The `line` of one of the knowledge's error patterns, compiled on first use.
+    const re2::RE2 &lineOf(const ErrorPattern &errorPattern) const;
     /// The probes whose artifacts may hold the fact.
     QStringList probesOfFact(const QString &key) const;
-    /// The probes whose artifacts are searched for the signature.
+    /// The probes whose artifacts are searched for the signature. Equal lists share their data.
     QStringList probesOfSignature(const QString &id) const;
 
 private:

@@ -86,7 +86,7 @@ std::optional<ErrorMatch> ErrorCatalog::classifyLine(const TailLine &line, Error
             || !(isLogged || anyGlobMatches(errorPattern.in, line.source.probe))) {
             continue;
         }
-        const RE2 &pattern = compiled(errorPattern.line);
+        const RE2 &pattern = m_facts.reader().lineOf(errorPattern);
         std::vector<re2::StringPiece> groups(std::size_t(pattern.NumberOfCapturingGroups()) + 1);
         if (!pattern.Match(text, 0, text.size(), RE2::UNANCHORED, groups.data(), int(groups.size()))
             || matches(errorPattern.unless, line.record.message)) {
