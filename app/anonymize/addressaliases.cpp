@@ -101,15 +101,15 @@ bool AddressAliases::isPinned(const QByteArray &address, int bit) const
 /// The first eligible bit always flips, so no address survives by chance.
 QByteArray AddressAliases::permuted(const QByteArray &address) const
 {
-    QByteArray made = address;
+    QByteArray result = address;
     for (int bit = 0; bit < bitsReplacedIn(address); ++bit) {
         if (!isPinned(address, bit)
-            && (made == address
+            && (result == address
                 || (keyedHash(m_secret, leadingBits(address, bit) + char(bit)).at(0) & 1) != 0)) {
-            made[bit / 8] = char(made.at(bit / 8) ^ (0x80 >> bit % 8));
+            result[bit / 8] = char(result.at(bit / 8) ^ (0x80 >> bit % 8));
         }
     }
-    return made;
+    return result;
 }
 
 QString AddressAliases::aliasFor(const QString &text) const
@@ -121,13 +121,13 @@ QString AddressAliases::aliasFor(const QString &text) const
     if (address.isEmpty() || isUnchanged) {
         return text;
     }
-    const QByteArray made = permuted(address);
+    const QByteArray result = permuted(address);
     const qsizetype slash = text.indexOf(u'/');
     if (slash < 0) {
-        return addressText(made);
+        return addressText(result);
     }
     const bool isNetwork = leadingBits(address, prefixLength(text)) == address;
-    return addressText(isNetwork ? leadingBits(made, prefixLength(text)) : made) + text.mid(slash);
+    return addressText(isNetwork ? leadingBits(result, prefixLength(text)) : result) + text.mid(slash);
 }
 
 } // namespace gordian

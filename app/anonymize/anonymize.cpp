@@ -87,7 +87,7 @@ QStringList CaseAnonymizer::learnNodes()
         }
     }
     for (const NodeRecord &record : m_input.investigated.nodes) {
-        for (const Endpoint &hop : record.node.jumps + QVector{record.node.endpoint}) {
+        for (const Endpoint &hop : record.node.jumps + QList{record.node.endpoint}) {
             learn(hop);
         }
         learn(record.failure ? record.failure->hop : Endpoint());
@@ -235,8 +235,8 @@ Result<QStringList> CaseAnonymizer::learnCase()
 
 AnonymizedCase CaseAnonymizer::run(const QStringList &left)
 {
-    AnonymizedCase made{m_input.investigated, {}, left};
-    Case &whole = made.investigated;
+    AnonymizedCase result{m_input.investigated, {}, left};
+    Case &whole = result.investigated;
     // A model may repeat names from tool results, which the case does not have.
     whole.runs.removeIf([](const RunEntry &entry) { return entry.what.startsWith(kSecondOpinionRun); });
     whole.id = QString::fromLatin1(keyedHash(whole.id.toUtf8(), "id").left(16).toHex());
@@ -250,18 +250,18 @@ AnonymizedCase CaseAnonymizer::run(const QStringList &left)
         }
     }
     rewrite(whole, [this](const QByteArray &text) { return m_aliases.replaced(text); });
-    made.map = m_aliases.map();
+    result.map = m_aliases.map();
     QStringList counts;
     for (const auto &kind : kAliasKinds) {
         counts << QStringLiteral("%1=%2")
                       .arg(QLatin1String(kind.code))
-                      .arg(std::ranges::count(made.map, AliasKind(counts.size()), &Alias::kind));
+                      .arg(std::ranges::count(result.map, AliasKind(counts.size()), &Alias::kind));
     }
     whole.runs.append({whole.runs.isEmpty() ? whole.createdAt : whole.runs.last().at,
                        {},
                        kAnonymizedRun,
                        counts.join(u' ')});
-    return made;
+    return result;
 }
 
 QStringList causesAndSymptomsOf(const Diagnosis &diagnosis)
@@ -296,15 +296,15 @@ Result<std::shared_ptr<TextAliases>> aliasesFor(const ReportInput &input)
     return CaseAnonymizer(input, *aliases).learnCase().map([&](const QStringList &) { return aliases; });
 }
 
-QStringList warningsOf(const AnonymizedCase &made, const Diagnosis &before, const Diagnosis &after,
+QStringList warningsOf(const AnonymizedCase &result, const Diagnosis &before, const Diagnosis &after,
                        const Phrases &phrases)
 {
     QStringList warnings;
-    if (!made.left.isEmpty()) {
+    if (!result.left.isEmpty()) {
         warnings << phrases
                         .say(QT_TRANSLATE_NOOP("report",
                                                "These names are common words and were not replaced: %1."))
-                        .arg(made.left.join(QStringLiteral(", ")));
+                        .arg(result.left.join(QStringLiteral(", ")));
     }
     if (before.overall != after.overall || causesAndSymptomsOf(before) != causesAndSymptomsOf(after)) {
         warnings << phrases.say(QT_TRANSLATE_NOOP(

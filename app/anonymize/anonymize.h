@@ -33,7 +33,7 @@ class TextAliases;
 Result<std::shared_ptr<TextAliases>> aliasesFor(const ReportInput &input);
 
 /// Warnings to read before sharing the case, one sentence each; usually none.
-QStringList warningsOf(const AnonymizedCase &made, const Diagnosis &before, const Diagnosis &after,
+QStringList warningsOf(const AnonymizedCase &result, const Diagnosis &before, const Diagnosis &after,
                        const Phrases &phrases);
 
 /// Next to `report`, named so that no glob for the report's files matches it.

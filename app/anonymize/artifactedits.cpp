@@ -19,11 +19,11 @@ void rewriteSections(Artifact &artifact,
             names.insert(part.offset, part.name);
         }
     }
-    QByteArray made;
+    QByteArray result;
     for (auto place = places.begin(); place != places.end(); ++place) {
-        place.value() = made.size();
+        place.value() = result.size();
         if (const auto next = std::next(place); next != places.end()) {
-            made +=
+            result +=
                 rewrite(names.value(place.key()), artifact.output.mid(place.key(), next.key() - place.key()));
         }
     }
@@ -32,9 +32,9 @@ void rewriteSections(Artifact &artifact,
         part = {part.name, start, places.value(part.offset + part.length) - start};
     }
     if (artifact.outputBytes == artifact.output.size()) {
-        artifact.outputBytes = made.size();
+        artifact.outputBytes = result.size();
     }
-    artifact.output = made;
+    artifact.output = result;
 }
 
 void withholdComments(Artifact &artifact, const Probe *probe, const TextAliases &aliases)

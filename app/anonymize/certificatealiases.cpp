@@ -55,7 +55,7 @@ OwnedKey replacementKey(const QByteArray &publicKey, const QByteArray &secret)
 
 OwnedName renamed(const X509_NAME *name, const CertificateAliases::Rename &rename)
 {
-    OwnedName made(X509_NAME_new());
+    OwnedName result(X509_NAME_new());
     for (int at = 0; at < X509_NAME_entry_count(name); ++at) {
         const X509_NAME_ENTRY *entry = X509_NAME_get_entry(name, at);
         const QByteArray value =
@@ -63,10 +63,10 @@ OwnedName renamed(const X509_NAME *name, const CertificateAliases::Rename &renam
                 return ASN1_STRING_to_UTF8(out, text);
             });
         const QByteArray other = rename(QString::fromUtf8(value)).toUtf8();
-        X509_NAME_add_entry_by_OBJ(made.get(), X509_NAME_ENTRY_get_object(entry), V_ASN1_UTF8STRING,
+        X509_NAME_add_entry_by_OBJ(result.get(), X509_NAME_ENTRY_get_object(entry), V_ASN1_UTF8STRING,
                                    unsignedData(other), int(other.size()), -1, 0);
     }
-    return made;
+    return result;
 }
 
 /// False for an unsupported name type.
@@ -165,20 +165,20 @@ QByteArray CertificateAliases::aliasFor(const QByteArray &der, const Rename &ren
         ERR_clear_error();
         return key ? derOf(replacementKey(der, m_secret).get(), i2d_PUBKEY) : QByteArray();
     }
-    const Owned<X509, X509_free> made(X509_new());
-    X509_set_version(made.get(), X509_get_version(original));
-    ASN1_INTEGER_set(X509_get_serialNumber(made.get()),
+    const Owned<X509, X509_free> result(X509_new());
+    X509_set_version(result.get(), X509_get_version(original));
+    ASN1_INTEGER_set(X509_get_serialNumber(result.get()),
                      keyedHash(m_secret, der).toHex().left(7).toLong(nullptr, 16));
-    X509_set1_notBefore(made.get(), X509_get0_notBefore(original));
-    X509_set1_notAfter(made.get(), X509_get0_notAfter(original));
-    X509_set_subject_name(made.get(), renamed(X509_get_subject_name(original), rename).get());
-    X509_set_issuer_name(made.get(), renamed(X509_get_issuer_name(original), rename).get());
-    X509_set_pubkey(made.get(), replacementKey(publicKeyOf(original), m_secret).get());
-    copyExtensions(original, made.get(), rename);
+    X509_set1_notBefore(result.get(), X509_get0_notBefore(original));
+    X509_set1_notAfter(result.get(), X509_get0_notAfter(original));
+    X509_set_subject_name(result.get(), renamed(X509_get_subject_name(original), rename).get());
+    X509_set_issuer_name(result.get(), renamed(X509_get_issuer_name(original), rename).get());
+    X509_set_pubkey(result.get(), replacementKey(publicKeyOf(original), m_secret).get());
+    copyExtensions(original, result.get(), rename);
     const bool isSigned =
-        X509_sign(made.get(), replacementKey(signerOf(original), m_secret).get(), nullptr) > 0;
+        X509_sign(result.get(), replacementKey(signerOf(original), m_secret).get(), nullptr) > 0;
     ERR_clear_error();
-    return isSigned ? derOf(made.get(), i2d_X509) : QByteArray();
+    return isSigned ? derOf(result.get(), i2d_X509) : QByteArray();
 }
 
 } // namespace gordian

@@ -101,10 +101,10 @@ QString TextAliases::certificate(const QRegularExpressionMatch &match)
         return QString::fromLatin1(QCryptographicHash::hash(der, QCryptographicHash::Sha256).toHex());
     };
     const QByteArray der = derIn(match.captured());
-    const QByteArray made =
+    const QByteArray result =
         m_certificates.aliasFor(der, [this](const QString &name) { return replaced(name); });
-    recordAlias(AliasKind::Key, fingerprint(der), fingerprint(made));
-    const QString body = made.isEmpty() ? QString(kPemLine, u'A') : QString::fromLatin1(made.toBase64());
+    recordAlias(AliasKind::Key, fingerprint(der), fingerprint(result));
+    const QString body = result.isEmpty() ? QString(kPemLine, u'A') : QString::fromLatin1(result.toBase64());
     const QString kind = match.captured().section(QLatin1String("-----"), 1, 1).section(u' ', 1);
     const QString end = QStringLiteral("-----END %1-----").arg(kind);
     QStringList lines{QStringLiteral("-----BEGIN %1-----").arg(kind)};
@@ -197,7 +197,7 @@ QByteArray TextAliases::replaced(const QByteArray &bytes)
     auto matches = shapes.globalMatch(text);
     QRegularExpressionMatch shape;
     qsizetype shapeAt = -1;
-    QByteArray made;
+    QByteArray result;
     qsizetype done = 0;
     for (qsizetype at = 0; at < bytes.size(); at = std::max(at + 1, done)) {
         while (shapeAt < at && matches.hasNext()) {
@@ -214,10 +214,10 @@ QByteArray TextAliases::replaced(const QByteArray &bytes)
             m_representatives.insert(
                 found, (length == shapeLength ? aliasFor(shape) : name(QString::fromUtf8(found))).toLatin1());
         }
-        made.append(bytes.constData() + done, at - done).append(m_representatives.value(found));
+        result.append(bytes.constData() + done, at - done).append(m_representatives.value(found));
         done = at + length;
     }
-    return done == 0 ? bytes : made.append(bytes.mid(done));
+    return done == 0 ? bytes : result.append(bytes.mid(done));
 }
 
 QString TextAliases::name(const QString &text)

@@ -125,26 +125,26 @@ QString CaseDatabase::fixTableSchema(int format)
 
 Result<std::unique_ptr<CaseDatabase>> CaseDatabase::open(const QString &path, Mode mode)
 {
-    std::unique_ptr<CaseDatabase> made(new CaseDatabase(path, mode));
+    std::unique_ptr<CaseDatabase> result(new CaseDatabase(path, mode));
     QString options = QStringLiteral("QSQLITE_BUSY_TIMEOUT=2000");
     if (mode == Mode::ReadOnly) {
         options += QStringLiteral(";QSQLITE_OPEN_READONLY");
     }
-    auto opened = made->connect(options);
+    auto opened = result->connect(options);
     if (opened) {
-        opened = made->prepare();
+        opened = result->prepare();
     }
     if (!opened && mode == Mode::ReadOnly && opened.error().code == ErrorCode::FileNotWritable) {
         // A case whose writer was killed needs a shared-memory file next to it, which read-only media do not
         // allow.
-        made->database().close();
-        opened = made->connect(options + QStringLiteral(";QSQLITE_OPEN_URI"));
-        opened = opened ? made->prepare() : opened;
+        result->database().close();
+        opened = result->connect(options + QStringLiteral(";QSQLITE_OPEN_URI"));
+        opened = opened ? result->prepare() : opened;
     }
     if (!opened) {
         return tl::unexpected(opened.error());
     }
-    return made;
+    return result;
 }
 
 Result<void> CaseDatabase::connect(const QString &options)

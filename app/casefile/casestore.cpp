@@ -120,15 +120,15 @@ Result<QString> createSiblingFile(const QString &path)
     const QString beside = path + QStringLiteral(".gordian-new");
     QFile::remove(beside);
     removeLogs(beside);
-    const auto made = makePrivateFile(beside);
-    return made ? Result<QString>(beside) : tl::unexpected(made.error());
+    const auto result = makePrivateFile(beside);
+    return result ? Result<QString>(beside) : tl::unexpected(result.error());
 }
 
 /// Replaces `path` once `write` has filled a file next to it.
 Result<void> replace(const QString &path, const std::function<Result<void>(const QString &)> &write)
 {
     const auto beside = createSiblingFile(path);
-    const auto done = beside.and_then([&](const QString &made) { return write(made); }).and_then([&] {
+    const auto done = beside.and_then([&](const QString &result) { return write(result); }).and_then([&] {
         return replaceAtomically(*beside, path);
     });
     if (done) {
@@ -283,13 +283,13 @@ Result<std::unique_ptr<CaseStore>> CaseStore::create(const QString &path, const 
         store->d->isMemoryOnly = true;
         return store;
     }
-    const auto made = replace(store->d->path, [&](const QString &beside) -> Result<void> {
+    const auto result = replace(store->d->path, [&](const QString &beside) -> Result<void> {
         // A WAL left by a killed process would be applied to the new file.
         const auto written = writeFull(beside, initial);
         removeLogs(written ? store->d->path : beside);
         return written ? Result<void>() : tl::unexpected(written.error());
     });
-    const auto opened = made.and_then([&] { return store->d->connect(); });
+    const auto opened = result.and_then([&] { return store->d->connect(); });
     return opened ? Result<std::unique_ptr<CaseStore>>(std::move(store)) : tl::unexpected(opened.error());
 }
 

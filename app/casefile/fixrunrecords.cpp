@@ -88,16 +88,16 @@ Json fixRunToJson(const FixRunRecord &record)
 
 Result<FixRunRecord> fixRunFromJson(const Json &json)
 {
-    FixRunRecord made = JsonOf<FixRunRecord>::read(json);
-    if (made.id.isEmpty()) {
+    FixRunRecord result = JsonOf<FixRunRecord>::read(json);
+    if (result.id.isEmpty()) {
         return failure(ErrorCode::Malformed, QStringLiteral("fix run without an id"));
     }
-    for (IncidentEvidence &evidence : made.incident.evidence) { // as for artifacts: the writer is unknown
+    for (IncidentEvidence &evidence : result.incident.evidence) { // as for artifacts: the writer is unknown
         if (!evidence.lines.isEmpty()) {
             evidence.lines = withoutSecrets(evidence.lines.join(u'\n')).split(u'\n');
         }
     }
-    return made;
+    return result;
 }
 
 QString nameOf(FixRunState state)

@@ -98,11 +98,11 @@ BoundedText shortened(const QByteArray &text, qsizetype most)
     if (text.size() <= 2 * most) {
         return {text, false};
     }
-    LongText made(most);
+    LongText result(most);
     for (qsizetype at = 0; at < text.size(); at += most) {
-        made.add(QByteArrayView(text).sliced(at, std::min(most, text.size() - at)));
+        result.add(QByteArrayView(text).sliced(at, std::min(most, text.size() - at)));
     }
-    return made.take();
+    return result.take();
 }
 
 } // namespace gordian

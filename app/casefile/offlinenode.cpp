@@ -94,10 +94,10 @@ void OfflineNode::addTo(Case &whole) const
 {
     whole.nodes.append(recordOf(m_id, name()));
     const QDateTime at = printedAt(m_texts, whole.createdAt);
-    QMap<QString, Artifact> made;
+    QMap<QString, Artifact> result;
     QStringList order;
     const auto artifactOf = [&](const QString &probe) -> Artifact & {
-        Artifact &artifact = made[probe];
+        Artifact &artifact = result[probe];
         if (artifact.probe.isEmpty()) {
             artifact.node = m_id;
             artifact.probe = probe;
@@ -136,7 +136,7 @@ void OfflineNode::addTo(Case &whole) const
         }
     }
     for (const QString &probe : std::as_const(order)) {
-        Artifact &artifact = made[probe];
+        Artifact &artifact = result[probe];
         const bool shortened =
             (m_sortedTruncated && sorted.contains(probe)) || m_truncatedParts.contains(probe);
         artifact.truncated = shortened || excerpts.contains(probe);

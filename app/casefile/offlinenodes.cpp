@@ -151,9 +151,9 @@ private:
         const QString name = m_names.value(host);
         // A single node keeps its default name.
         const bool isOnly = host.isEmpty() || (m_names.size() < 2 && !m_hasLocations);
-        OfflineNode made(isOnly ? m_given.m_id : name, m_given.m_probes, m_sorter);
-        made.setName(name);
-        return m_nodes.emplace(host, std::move(made)).first->second;
+        OfflineNode result(isOnly ? m_given.m_id : name, m_given.m_probes, m_sorter);
+        result.setName(name);
+        return m_nodes.emplace(host, std::move(result)).first->second;
     }
 
     void give(const QString &host, const Text &text, const QByteArray &bytes)

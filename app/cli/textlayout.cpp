@@ -42,7 +42,7 @@ QStringList wrapped(const TextLine &line, int columns)
     if (columns == 0 || line.tone == Tone::Command) {
         return {QString(line.indent, QLatin1Char(' ')) + line.text};
     }
-    QStringList made;
+    QStringList result;
     QString rest = line.text;
     int indent = line.indent;
     do {
@@ -52,40 +52,40 @@ QStringList wrapped(const TextLine &line, int columns)
             const qsizetype blank = rest.lastIndexOf(QLatin1Char(' '), room);
             end = blank > room / 2 ? blank : room;
         }
-        made.append(QString(indent, QLatin1Char(' ')) + rest.left(end));
+        result.append(QString(indent, QLatin1Char(' ')) + rest.left(end));
         rest = rest.mid(end);
         rest = rest.startsWith(QLatin1Char(' ')) ? rest.mid(1) : rest;
         indent = line.indent + line.hang;
     } while (!rest.isEmpty());
-    return made;
+    return result;
 }
 
 QStringList shown(const TextLine &line, const Screen &screen)
 {
-    QStringList made = wrapped(line, screen.columns);
+    QStringList result = wrapped(line, screen.columns);
     const char *color = screen.colored && !line.text.isEmpty() ? colorOf(line.tone) : nullptr;
-    for (QString &each : made) {
+    for (QString &each : result) {
         each = color ? QStringLiteral("\x1b[%1m%2\x1b[0m").arg(QLatin1String(color), each) : each;
     }
-    return made;
+    return result;
 }
 
 } // namespace
 
 QString laidOut(const QVector<TextLine> &lines, const Screen &screen)
 {
-    QStringList made;
+    QStringList result;
     for (const TextLine &line : lines) {
-        made += shown(line, screen);
+        result += shown(line, screen);
     }
-    if (screen.rows > 0 && made.size() >= screen.rows && !lines.isEmpty()) {
-        made += QString();
+    if (screen.rows > 0 && result.size() >= screen.rows && !lines.isEmpty()) {
+        result += QString();
         const qsizetype headline = std::ranges::find(lines, QString(), &TextLine::text) - lines.cbegin();
         for (const TextLine &line : lines.first(headline < lines.size() ? headline : 1)) {
-            made += shown(line, screen);
+            result += shown(line, screen);
         }
     }
-    return made.join(QLatin1Char('\n')) + QLatin1Char('\n');
+    return result.join(QLatin1Char('\n')) + QLatin1Char('\n');
 }
 
 } // namespace gordian

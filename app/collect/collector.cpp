@@ -118,9 +118,9 @@ void Collector::addNode(const Node &node)
 
 std::unique_ptr<NodeCollector> Collector::makeCollector(const Node &node, qsizetype index)
 {
-    auto made =
+    auto result =
         std::make_unique<NodeCollector>(node, d->transports.create(node), d->planner, d->options, d->answers);
-    NodeCollector *collector = made.get();
+    NodeCollector *collector = result.get();
     const QString id = node.id;
     connect(collector, &NodeCollector::progressChanged, this, [this, id] { emit progressChanged(id); });
     connect(collector, &NodeCollector::changed, this,
@@ -130,7 +130,7 @@ std::unique_ptr<NodeCollector> Collector::makeCollector(const Node &node, qsizet
     connect(collector, &NodeCollector::loggedIn, this, &Collector::startMore);
     connect(collector, &NodeCollector::becameIdle, this, &Collector::startMore);
     connect(collector, &NodeCollector::finished, this, [this, index] { endNode(index); });
-    return made;
+    return result;
 }
 
 void Collector::endNode(qsizetype index)

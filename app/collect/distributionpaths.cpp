@@ -20,8 +20,8 @@ const auto kNowhere = QStringLiteral("/nowhere");
 
 QByteArray variableOf(const QString &name)
 {
-    QByteArray made = "gp_" + name.toLatin1();
-    return made.replace('.', '_').replace('-', '_');
+    QByteArray result = "gp_" + name.toLatin1();
+    return result.replace('.', '_').replace('-', '_');
 }
 
 QByteArray assignment(const QString &name, const QString &place)
@@ -114,16 +114,16 @@ QByteArray withPathVariables(const QByteArray &quoted)
     if (!quoted.contains('{')) {
         return quoted;
     }
-    QByteArray made;
+    QByteArray result;
     qsizetype done = 0;
     const QString text = QString::fromLatin1(quoted); // one char per byte
     for (auto each = placeholderRegex().globalMatch(text); each.hasNext();) {
         const auto match = each.next();
-        made +=
+        result +=
             quoted.mid(done, match.capturedStart() - done) + "'\"$" + variableOf(match.captured(1)) + "\"'";
         done = match.capturedEnd();
     }
-    return made + quoted.mid(done);
+    return result + quoted.mid(done);
 }
 
 QByteArray relativePathExpr(const QString &place)

@@ -118,66 +118,66 @@ Parts splitIntoParts(const QByteArray &raw, const QByteArray &mark, bool truncat
 Artifact answered(const QString &node, const RequestedProbe &question, const Frame &status,
                   const Frame &output)
 {
-    Artifact made;
-    made.node = node;
-    made.probe = question.probe.id;
-    made.command = question.probe.run;
-    made.state = stateOf(status.state);
-    made.note =
-        status.state == "changeable" ? QString(UntrustedPathNote) : noteOf(made.state, question.probe);
-    made.exitCode = status.exitCode;
-    made.milliseconds = status.milliseconds;
-    made.collectedAt = QDateTime::currentDateTimeUtc();
-    made.errors = status.body.left(kErrorCap);
-    while (made.errors.endsWith('\n')) {
-        made.errors.chop(1);
+    Artifact result;
+    result.node = node;
+    result.probe = question.probe.id;
+    result.command = question.probe.run;
+    result.state = stateOf(status.state);
+    result.note =
+        status.state == "changeable" ? QString(UntrustedPathNote) : noteOf(result.state, question.probe);
+    result.exitCode = status.exitCode;
+    result.milliseconds = status.milliseconds;
+    result.collectedAt = QDateTime::currentDateTimeUtc();
+    result.errors = status.body.left(kErrorCap);
+    while (result.errors.endsWith('\n')) {
+        result.errors.chop(1);
     }
     // Output that was produced without one of its programs would mislead. The last error line is the path.
-    if (made.state == ArtifactState::Collected && made.exitCode == kUntrustedProgram) {
-        made.state = ArtifactState::NotCollected;
-        made.note = UntrustedPathNote;
-        made.errors = status.body.trimmed().split('\n').last().left(kErrorCap);
-        return withoutSecrets(made);
+    if (result.state == ArtifactState::Collected && result.exitCode == kUntrustedProgram) {
+        result.state = ArtifactState::NotCollected;
+        result.note = UntrustedPathNote;
+        result.errors = status.body.trimmed().split('\n').last().left(kErrorCap);
+        return withoutSecrets(result);
     }
 
     const bool head = question.probe.keep == Keep::Head;
     const bool over = output.body.size() > question.cap;
-    made.truncated = over || output.torn;
+    result.truncated = over || output.torn;
     const QByteArray kept = !over ? output.body
         : head                    ? output.body.left(question.cap)
                                   : output.body.right(question.cap);
-    Parts parts = splitIntoParts(kept, question.mark, made.truncated && !head, made.truncated && head);
-    made.output = parts.output;
-    made.sections = parts.sections;
+    Parts parts = splitIntoParts(kept, question.mark, result.truncated && !head, result.truncated && head);
+    result.output = parts.output;
+    result.sections = parts.sections;
     for (const Omission &omission : std::as_const(parts.omissions)) {
-        made.addOmission(omission.kind, omission.what);
+        result.addOmission(omission.kind, omission.what);
     }
     if (output.torn && !head) {
-        made.addOmission(Omission::Kind::Failure, {}); // unlike the cap, this loses the newest lines
+        result.addOmission(Omission::Kind::Failure, {}); // unlike the cap, this loses the newest lines
     }
-    made.outputBytes = made.truncated ? -1 : made.output.size();
-    if (parts.notApplicable && made.state == ArtifactState::Collected) {
-        made.state = ArtifactState::NotApplicable;
-        made.note = parts.note;
+    result.outputBytes = result.truncated ? -1 : result.output.size();
+    if (parts.notApplicable && result.state == ArtifactState::Collected) {
+        result.state = ArtifactState::NotApplicable;
+        result.note = parts.note;
     }
     // We closed the pipe at the cap, so this is not a command failure.
-    if (made.truncated && head && made.exitCode == kBrokenPipe) {
-        made.exitCode = 0;
+    if (result.truncated && head && result.exitCode == kBrokenPipe) {
+        result.exitCode = 0;
     }
-    return withoutSecrets(made); // node redaction is not trusted
+    return withoutSecrets(result); // node redaction is not trusted
 }
 
 Artifact notCollected(const QString &node, const Probe &probe, const QString &note)
 {
-    Artifact made;
-    made.node = node;
-    made.probe = probe.id;
-    made.command = probe.run;
-    made.state = ArtifactState::NotCollected;
-    made.note = note;
-    made.exitCode = -1;
-    made.collectedAt = QDateTime::currentDateTimeUtc();
-    return made;
+    Artifact result;
+    result.node = node;
+    result.probe = probe.id;
+    result.command = probe.run;
+    result.state = ArtifactState::NotCollected;
+    result.note = note;
+    result.exitCode = -1;
+    result.collectedAt = QDateTime::currentDateTimeUtc();
+    return result;
 }
 
 } // namespace gordian

@@ -175,8 +175,8 @@ void Transcript::take(const Frame &frame)
         end(m_wave->complete() ? QString() : QStringLiteral("no-answer"));
         return;
     }
-    if (auto made = m_wave->take(frame)) {
-        keep(std::move(*made));
+    if (auto result = m_wave->take(frame)) {
+        keep(std::move(*result));
     }
 }
 

@@ -57,9 +57,10 @@ std::optional<Artifact> WaveRun::take(const Frame &frame)
     if (ran && !found->output) {
         return {};
     }
-    const Artifact made = answered(m_node, found->question, *found->status, found->output.value_or(Frame()));
+    const Artifact result =
+        answered(m_node, found->question, *found->status, found->output.value_or(Frame()));
     m_questions.remove(frame.probe);
-    return made;
+    return result;
 }
 
 QVector<Probe> WaveRun::requestAgain(int round)

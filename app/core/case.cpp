@@ -56,12 +56,12 @@ Case newCase(const QString &title)
 {
     QByteArray id(16, Qt::Uninitialized);
     QRandomGenerator::system()->fillRange(reinterpret_cast<quint32 *>(id.data()), id.size() / 4);
-    Case made;
-    made.id = QString::fromLatin1(id.toHex());
-    made.title = title;
-    made.createdAt = QDateTime::currentDateTimeUtc();
-    made.gordianVersion = productVersion();
-    return made;
+    Case result;
+    result.id = QString::fromLatin1(id.toHex());
+    result.title = title;
+    result.createdAt = QDateTime::currentDateTimeUtc();
+    result.gordianVersion = productVersion();
+    return result;
 }
 
 } // namespace gordian

@@ -21,36 +21,36 @@ QString asLiteral(const QString &place)
 /// Escapes it as a literal pattern; wildcards in names are kept.
 QString asPattern(const QString &place)
 {
-    QString made;
+    QString result;
     for (const QChar letter : place) {
         if (letter == QLatin1Char('*')) {
-            made += QLatin1String("[^/ ]*");
+            result += QLatin1String("[^/ ]*");
             continue;
         }
         if (QStringLiteral("\\^$.|?+()[]{}").contains(letter)) {
-            made += QLatin1Char('\\');
+            result += QLatin1Char('\\');
         }
-        made += letter;
+        result += letter;
     }
-    return made;
+    return result;
 }
 
 QString replaced(const QString &text, const QMap<QString, QString> &places,
                  QString (*form)(const QString &place))
 {
-    QString made;
+    QString result;
     qsizetype done = 0;
     for (qsizetype open = text.indexOf(QLatin1Char('{')); open >= 0;
          open = text.indexOf(QLatin1Char('{'), open + 1)) {
         const qsizetype close = text.indexOf(QLatin1Char('}'), open);
         const auto place = close < 0 ? places.cend() : places.constFind(text.mid(open + 1, close - open - 1));
         if (place != places.cend()) {
-            made += QStringView(text).mid(done, open - done);
-            made += form(*place);
+            result += QStringView(text).mid(done, open - done);
+            result += form(*place);
             done = close + 1;
         }
     }
-    return done == 0 ? text : made + text.mid(done);
+    return done == 0 ? text : result + text.mid(done);
 }
 
 } // namespace
@@ -72,25 +72,25 @@ Distribution Distribution::movedTo(const QString &directory) const
     // It comes from a node, and paths go into commands unquoted.
     static const QRegularExpression plain(QStringLiteral("^(?:/[A-Za-z0-9_][A-Za-z0-9._-]*)+\\z"));
     const QString data = places.value(QStringLiteral("path.data"));
-    Distribution made = *this;
+    Distribution result = *this;
     if (data.isEmpty() || !plain.match(directory).hasMatch()) {
-        return made;
+        return result;
     }
-    for (QString &place : made.places) {
+    for (QString &place : result.places) {
         if ((place + u'/').startsWith(data + u'/')) {
             place = directory + place.mid(data.size());
         }
     }
-    return made;
+    return result;
 }
 
 QString Distribution::adaptedCommand(const QString &command) const
 {
-    QString made = command;
+    QString result = command;
     for (const CommandOverride &each : commands) {
-        made.replace(QRegularExpression(each.usual), each.here);
+        result.replace(QRegularExpression(each.usual), each.here);
     }
-    return made;
+    return result;
 }
 
 QString Distribution::filled(const QString &text) const

@@ -30,7 +30,7 @@ bool isOwnedByOtherUser(const QString &path);
 /// Creates an empty file readable only by its owner. Errors: FileNotWritable, also if it exists.
 Result<void> makePrivateFile(const QString &path);
 /// Atomically replaces `path` with the file `made`.
-Result<void> replaceAtomically(const QString &made, const QString &path);
+Result<void> replaceAtomically(const QString &result, const QString &path);
 
 /// Reads the rest of `source`; TooLarge beyond `most` bytes. Pipes and devices have no size to query.
 Result<QByteArray> readAtMost(QIODevice &source, qint64 most);

@@ -74,13 +74,13 @@ Result<Endpoint> DemoNode::start(const QString &source)
 
 Node DemoNode::node() const
 {
-    Node made;
-    made.id = QStringLiteral("demo");
-    made.name = d->recording ? d->recording->host() : QString();
-    made.endpoint = d->endpoint;
-    made.identityFile = d->identity;
-    made.origin = NodeOrigin::Recorded;
-    return made;
+    Node result;
+    result.id = QStringLiteral("demo");
+    result.name = d->recording ? d->recording->host() : QString();
+    result.endpoint = d->endpoint;
+    result.identityFile = d->identity;
+    result.origin = NodeOrigin::Recorded;
+    return result;
 }
 
 SshSettings DemoNode::settings() const

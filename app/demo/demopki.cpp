@@ -90,8 +90,8 @@ Pair make(const Order &order, const Pair *issuer, long serial)
 {
     constexpr long kNotBeforeOffset = -4500;
     constexpr long kYear = 365L * 86400;
-    Pair made{Key(EVP_EC_gen("P-256")), Certificate(X509_new())};
-    X509 *certificate = made.certificate.get();
+    Pair result{Key(EVP_EC_gen("P-256")), Certificate(X509_new())};
+    X509 *certificate = result.certificate.get();
     X509_set_version(certificate, X509_VERSION_3);
     ASN1_INTEGER_set(X509_get_serialNumber(certificate), serial);
     X509_gmtime_adj(X509_getm_notBefore(certificate), kNotBeforeOffset);
@@ -99,7 +99,7 @@ Pair make(const Order &order, const Pair *issuer, long serial)
     setName(X509_get_subject_name(certificate), order);
     X509 *signer = issuer ? issuer->certificate.get() : certificate;
     X509_set_issuer_name(certificate, X509_get_subject_name(signer));
-    X509_set_pubkey(certificate, made.key.get());
+    X509_set_pubkey(certificate, result.key.get());
     extend(certificate, signer, NID_key_usage,
            issuer ? "critical,digitalSignature,keyEncipherment"
                   : "critical,digitalSignature,keyEncipherment,keyCertSign");
@@ -112,8 +112,8 @@ Pair make(const Order &order, const Pair *issuer, long serial)
     if (!order.names.isEmpty()) {
         extend(certificate, signer, NID_subject_alt_name, order.names);
     }
-    X509_sign(certificate, issuer ? issuer->key.get() : made.key.get(), EVP_sha256());
-    return made;
+    X509_sign(certificate, issuer ? issuer->key.get() : result.key.get(), EVP_sha256());
+    return result;
 }
 
 bool put(const QString &path, const QByteArray &bytes, bool secret)

@@ -75,16 +75,16 @@ QString Recording::builtIn()
 Result<std::unique_ptr<Recording>> Recording::unpack(const QString &source, const QDateTime &now)
 {
     initRecordings();
-    std::unique_ptr<Recording> made(new Recording);
-    if (!made->m_directory.isValid()) {
-        return failure(ErrorCode::FileNotWritable, made->m_directory.errorString(),
+    std::unique_ptr<Recording> result(new Recording);
+    if (!result->m_directory.isValid()) {
+        return failure(ErrorCode::FileNotWritable, result->m_directory.errorString(),
                        {{QStringLiteral("path"), QDir::tempPath()}});
     }
-    const Result<void> filled = made->fill(source, now);
+    const Result<void> filled = result->fill(source, now);
     if (!filled) {
         return tl::unexpected(filled.error());
     }
-    return made;
+    return result;
 }
 
 Result<void> Recording::fill(const QString &source, const QDateTime &now)

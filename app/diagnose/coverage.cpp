@@ -79,14 +79,14 @@ QVector<CoverageGap> skippedAsUntrusted(const FactStore &facts, const QString &n
 
 Coverage coverageOf(RuleEvaluator &eval, const Diagnosis &diagnosis, const Hypotheses &hypotheses)
 {
-    Coverage made;
+    Coverage result;
     PendingOutputs decisive = hypotheses.undecided;
     for (const EvaluatedCheck *each : eval.all()) {
         if (each->finding.reason == UnknownReason::NotApplicable) {
             continue;
         }
-        ++made.checks;
-        made.checksEvaluated += each->finding.health != Health::Unknown ? 1 : 0;
+        ++result.checks;
+        result.checksEvaluated += each->finding.health != Health::Unknown ? 1 : 0;
         decisive.add(each->missing);
     }
     QStringList telling;
@@ -95,17 +95,17 @@ Coverage coverageOf(RuleEvaluator &eval, const Diagnosis &diagnosis, const Hypot
     }
     telling.removeDuplicates();
     for (const QString &node : eval.facts().nodes()) {
-        ++made.nodes;
+        ++result.nodes;
         if (!eval.facts().inspected(node)) {
-            made.gaps.append({node, QString(), eval.facts().probeReason(node, QString()), true, {}});
-            made.gaps += skippedAsUntrusted(eval.facts(), node);
+            result.gaps.append({node, QString(), eval.facts().probeReason(node, QString()), true, {}});
+            result.gaps += skippedAsUntrusted(eval.facts(), node);
             continue;
         }
         if (eval.facts().isUnreachable(node)) {
-            made.gaps.append({node, QString(), UnknownReason::NodeNotReached, true, {}});
+            result.gaps.append({node, QString(), UnknownReason::NodeNotReached, true, {}});
             continue;
         }
-        ++made.nodesDiagnosed;
+        ++result.nodesDiagnosed;
         for (const QString &probe : expectedProbes(eval, telling, node)) {
             const UnknownReason reason = eval.facts().probeReason(node, probe);
             if (reason != UnknownReason::None && reason != UnknownReason::NotApplicable) {
@@ -115,12 +115,12 @@ Coverage coverageOf(RuleEvaluator &eval, const Diagnosis &diagnosis, const Hypot
                 const bool isExplained = hypotheses.settled.contains(node)
                     || (reason == UnknownReason::CommandFailed
                         && needsWhatIsDown(eval.facts().knowledge(), diagnosis, node, probe));
-                made.gaps.append(
+                result.gaps.append(
                     {node, probe, reason, open && !isExplained, placeOf(eval.facts(), node, probe, reason)});
             }
         }
     }
-    return made;
+    return result;
 }
 
 Overall overallOf(const RuleEvaluator &eval, const Diagnosis &diagnosis)

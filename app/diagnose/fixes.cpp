@@ -65,21 +65,21 @@ public:
 
     Action action(const Action &from)
     {
-        Action made = from;
-        made.text = text(from.text);
-        made.risk = text(from.risk);
-        made.check = command(from.check);
-        made.file = plain(from.file);
-        made.replacedBy = plain(from.replacedBy);
+        Action result = from;
+        result.text = text(from.text);
+        result.risk = text(from.risk);
+        result.check = command(from.check);
+        result.file = plain(from.file);
+        result.replacedBy = plain(from.replacedBy);
         takeEvidence(from.unit);
-        made.unit = plain(from.unit);
-        made.command = command(from.command);
-        made.undo = command(from.undo);
-        made.was = command(from.was);
-        for (QString &touched : made.touches) {
+        result.unit = plain(from.unit);
+        result.command = command(from.command);
+        result.undo = command(from.undo);
+        result.was = command(from.was);
+        for (QString &touched : result.touches) {
             touched = plain(touched);
         }
-        for (TextChange &change : made.changes) {
+        for (TextChange &change : result.changes) {
             for (QString &key : change.path) {
                 key = plain(key);
             }
@@ -88,7 +88,7 @@ public:
             change.flag = plain(change.flag);
             change.pattern = plain(change.pattern, TextRenderer::Quoting::Pattern);
         }
-        return made;
+        return result;
     }
 
 private:
@@ -186,21 +186,21 @@ std::optional<Fix> filled(RuleEvaluator &eval, const FixRule &rule, const QStrin
                           const QString &component, const EvidenceSet &evidenceSet)
 {
     TemplateFiller filling = fillerFor(eval, rule, node, component, evidenceSet);
-    Fix made = rule.fix;
-    made.node = node;
-    made.distribution = eval.facts().distribution(node);
-    made.title = filling.text(made.title);
-    made.effect = filling.text(made.effect);
-    made.verification.command = filling.command(made.verification.command);
-    made.verification.says = filling.text(made.verification.says);
-    made.settings = eval.facts().knowledge().settings();
-    made.paths = declaredPaths(made, made.distribution);
-    made.pathValues = filling.pathValues();
-    for (QString &setting : made.affects) {
+    Fix result = rule.fix;
+    result.node = node;
+    result.distribution = eval.facts().distribution(node);
+    result.title = filling.text(result.title);
+    result.effect = filling.text(result.effect);
+    result.verification.command = filling.command(result.verification.command);
+    result.verification.says = filling.text(result.verification.says);
+    result.settings = eval.facts().knowledge().settings();
+    result.paths = declaredPaths(result, result.distribution);
+    result.pathValues = filling.pathValues();
+    for (QString &setting : result.affects) {
         setting = filling.plain(setting);
     }
     bool isWhole = filling.isWhole();
-    made.actions.clear();
+    result.actions.clear();
     for (qsizetype i = 0; i < rule.fix.actions.size(); ++i) {
         const EvalResult answered = answerTo(eval, rule.actionConditions.at(i), node);
         if (answered.truth == Truth::Unknown) {
@@ -209,14 +209,14 @@ std::optional<Fix> filled(RuleEvaluator &eval, const FixRule &rule, const QStrin
         if (answered.truth == Truth::True) {
             TemplateFiller own =
                 fillerFor(eval, rule, node, component, before(answered.evidenceSet, evidenceSet));
-            made.actions.append(own.action(rule.fix.actions.at(i)));
-            made.actions.last().unit = effectiveUnit(made.actions.last().unit, made.distribution);
-            made.pathValues += own.pathValues();
+            result.actions.append(own.action(rule.fix.actions.at(i)));
+            result.actions.last().unit = effectiveUnit(result.actions.last().unit, result.distribution);
+            result.pathValues += own.pathValues();
             isWhole = isWhole && own.isWhole();
         }
     }
-    return isWhole && !made.actions.isEmpty() && !undeclaredPath(made) ? std::optional<Fix>(made)
-                                                                       : std::nullopt;
+    return isWhole && !result.actions.isEmpty() && !undeclaredPath(result) ? std::optional<Fix>(result)
+                                                                           : std::nullopt;
 }
 
 } // namespace
@@ -236,9 +236,9 @@ QVector<Fix> fixesFor(RuleEvaluator &eval, const CauseVerdict &cause, const Evid
         }
         const EvalResult answered = answerTo(eval, fix.condition, where);
         if (answered.truth == Truth::True) {
-            if (const auto made =
+            if (const auto result =
                     filled(eval, fix, where, cause.component, before(answered.evidenceSet, evidenceSet))) {
-                found.append(*made);
+                found.append(*result);
             }
         }
     }

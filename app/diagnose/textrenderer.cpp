@@ -299,27 +299,27 @@ QVector<FixStep> TextRenderer::fillSteps(const CauseRule &cause, const QString &
 {
     const bool hasOwnProcedure =
         m_facts.distribution(node).exemptions.contains(QLatin1String("steps:") + cause.id);
-    QVector<FixStep> made;
+    QVector<FixStep> result;
     for (const FixStep &step : cause.steps) {
         const FixStep filled = fillStep(step, node, cause.component, evidenceSet);
         if (!hasOwnProcedure || !filled.command.isEmpty() || step.command.isEmpty()) {
-            made.append(filled);
+            result.append(filled);
         }
     }
-    return made;
+    return result;
 }
 
 FixStep TextRenderer::fillStep(const FixStep &step, const QString &node, const QString &component,
                                const EvidenceSet &evidenceSet) const
 {
-    FixStep made{
+    FixStep result{
         fill(step.text, node, component, evidenceSet), {}, fill(step.risk, node, component, evidenceSet)};
     const Distribution &there = m_facts.distribution(node);
     const QString service = serviceForCommand(step.command, there);
     const QString missing = missingPrerequisite(there.adaptedCommand(step.command), node);
     if (missing.isEmpty()) {
-        made.command = fillCommand(there.adaptedCommand(step.command), node, component, evidenceSet);
-        return made;
+        result.command = fillCommand(there.adaptedCommand(step.command), node, component, evidenceSet);
+        return result;
     }
     static const QMap<QString, QString> reasons{
         {QStringLiteral("en"), QStringLiteral(" (%1 has no %2: the procedure is different.)")},
@@ -327,57 +327,57 @@ FixStep TextRenderer::fillStep(const FixStep &step, const QString &node, const Q
     static const QMap<QString, QString> services{
         {QStringLiteral("en"), QStringLiteral(" (On %1 this is the %2 service, not a static pod.)")},
         {QStringLiteral("ru"), QStringLiteral(" (В %1 это не статический под, а служба %2.)")}};
-    for (auto text = made.text.byLanguage.begin(); text != made.text.byLanguage.end(); ++text) {
+    for (auto text = result.text.byLanguage.begin(); text != result.text.byLanguage.end(); ++text) {
         *text += service.isEmpty() ? reasons.value(text.key()).arg(there.name, missing)
                                    : services.value(text.key()).arg(there.name, service);
     }
     const bool isMoveAndRestore = step.command.startsWith(QLatin1String("mv {path.manifests}/"))
         && step.command.endsWith(QLatin1String("{path.manifests}/"));
     if (!service.isEmpty() && isMoveAndRestore) {
-        made.command = QStringLiteral("systemctl restart ") + service; // this restarts it
+        result.command = QStringLiteral("systemctl restart ") + service; // this restarts it
     } else {
-        made.risk = {}; // the command's risk would make this the next step
+        result.risk = {}; // the command's risk would make this the next step
     }
-    return made;
+    return result;
 }
 
 Evidence TextRenderer::evidence(const SourceRef &source) const
 {
-    Evidence made;
-    made.source = source;
+    Evidence result;
+    result.source = source;
     if (const ParsedArtifact *reading = m_facts.reading(source.node, source.probe)) {
-        made.command = reading->artifact.command;
+        result.command = reading->artifact.command;
         const int first = source.firstLine;
         const int last = std::clamp(source.lastLine, first, first + kMaxLines - 1);
         for (const QByteArray &line : first > 0 ? reading->artifact.lines(first, last) : QByteArrayList()) {
-            made.lines.append(QString::fromUtf8(line.left(4 * kMaxLineLength)).left(kMaxLineLength));
+            result.lines.append(QString::fromUtf8(line.left(4 * kMaxLineLength)).left(kMaxLineLength));
         }
     }
-    return made;
+    return result;
 }
 
 Evidence TextRenderer::evidence(const Fact &fact) const
 {
-    Evidence made = evidence(fact.source);
-    made.time = fact.time;
-    return made;
+    Evidence result = evidence(fact.source);
+    result.time = fact.time;
+    return result;
 }
 
 Evidence TextRenderer::evidence(const LogEvidence &seen) const
 {
     const LogLine &latest = seen.lines.last();
     const Artifact &artifact = latest.reading->artifact;
-    Evidence made;
-    made.source = m_log.source(latest);
-    made.command = artifact.command;
-    made.lines = {QString::fromUtf8(artifact.output.constData() + latest.hit.offset,
-                                    std::min(latest.hit.length, 4 * kMaxLineLength))
-                      .left(kMaxLineLength)};
-    made.occurrences = int(seen.lines.size());
+    Evidence result;
+    result.source = m_log.source(latest);
+    result.command = artifact.command;
+    result.lines = {QString::fromUtf8(artifact.output.constData() + latest.hit.offset,
+                                      std::min(latest.hit.length, 4 * kMaxLineLength))
+                        .left(kMaxLineLength)};
+    result.occurrences = int(seen.lines.size());
     if (latest.time) {
-        made.time = QDateTime::fromMSecsSinceEpoch(*latest.time, kUtc);
+        result.time = QDateTime::fromMSecsSinceEpoch(*latest.time, kUtc);
     }
-    return made;
+    return result;
 }
 
 QVector<Evidence> TextRenderer::evidence(const EvidenceSet &evidenceSet) const

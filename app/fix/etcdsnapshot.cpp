@@ -82,13 +82,13 @@ sync)sh";
 
 Action etcdSnapshot(const Distribution &distribution)
 {
-    Action made;
-    made.text.byLanguage = {
+    Action result;
+    result.text.byLanguage = {
         {QStringLiteral("en"),
          QStringLiteral("Back up etcd: take a snapshot if it responds, or copy its data directory.")},
         {QStringLiteral("ru"),
          QStringLiteral("Сохранить данные etcd: снимок, если он отвечает, иначе копию его каталога.")}};
-    made.check = findDataDirScript() + QStringLiteral(R"sh(
+    result.check = findDataDirScript() + QStringLiteral(R"sh(
 [ -d "$data/member" ] || exit 0
 need=$(($(du -sk "$data/member" | cut -f 1) * 2 + 10240))
 has_space() {
@@ -97,16 +97,16 @@ has_space() {
 }
 has_space "$KEEP" "$need"
 has_space "$data" $(($(du -sk "$data/member/snap" 2>/dev/null | cut -f 1) + 10240)))sh");
-    made.command = QStringLiteral("set -e\n") + findDataDirScript() + QStringLiteral("\nctl() {\n")
+    result.command = QStringLiteral("set -e\n") + findDataDirScript() + QStringLiteral("\nctl() {\n")
         + etcdctlCall(distribution) + QStringLiteral(" \"$@\"\n}\n") + QLatin1String(kSave);
     // Cleans etcd's directory after an interrupted snapshot.
-    made.undo =
+    result.undo =
         findDataDirScript() + QStringLiteral("\nrm -f \"$data/gordian.db\" \"$data/gordian.db.part\"");
-    made.seconds = 600;
-    for (QString *shell : {&made.check, &made.command, &made.undo}) {
+    result.seconds = 600;
+    for (QString *shell : {&result.check, &result.command, &result.undo}) {
         *shell = distribution.filled(*shell);
     }
-    return made;
+    return result;
 }
 
 bool needsEtcdSnapshot(const Fix &fix)

@@ -52,17 +52,17 @@ Result<FixRun> readFixRun(const QString &path)
         why.context.insert(QStringLiteral("path"), path);
         return tl::unexpected(why);
     }
-    FixRun made;
-    made.plan = *plan;
+    FixRun result;
+    result.plan = *plan;
     while (!file.atEnd()) {
         const QByteArray line = file.readLine();
         const auto json = parseJsonObject(line);
         if (!line.endsWith('\n') || !json) {
             break; // partially written line: that step did not run
         }
-        take(made, JsonOf<JournalEntry>::read(*json));
+        take(result, JsonOf<JournalEntry>::read(*json));
     }
-    return made;
+    return result;
 }
 
 } // namespace
@@ -94,37 +94,37 @@ Result<void> Journal::claim()
 Result<Journal> Journal::begin(const QString &directory, const Plan &plan)
 {
     const QString path = pathOf(directory, plan.id);
-    Journal made(path);
+    Journal result(path);
     if (!QDir().mkpath(directory)
-        || !made.m_file->open(QIODevice::WriteOnly | QIODevice::NewOnly | QIODevice::Unbuffered,
-                              QFileDevice::ReadOwner | QFileDevice::WriteOwner)) {
-        return failure(ErrorCode::FileNotWritable, made.m_file->errorString(),
+        || !result.m_file->open(QIODevice::WriteOnly | QIODevice::NewOnly | QIODevice::Unbuffered,
+                                QFileDevice::ReadOwner | QFileDevice::WriteOwner)) {
+        return failure(ErrorCode::FileNotWritable, result.m_file->errorString(),
                        {{QStringLiteral("path"), path}});
     }
-    made.m_fixRun.plan = plan;
-    auto written = made.claim().and_then([&] { return made.append(planToJson(plan)); });
+    result.m_fixRun.plan = plan;
+    auto written = result.claim().and_then([&] { return result.append(planToJson(plan)); });
     if (!written) {
-        made.m_file->remove(); // drop a partial plan
+        result.m_file->remove(); // drop a partial plan
         return tl::unexpected<Error>(written.error());
     }
     syncDirectory(directory);
-    return made;
+    return result;
 }
 
 Result<void> Journal::adopt(const QString &directory, const FixRun &fixRun)
 {
-    auto made = begin(directory, fixRun.plan);
-    if (!made) {
-        return tl::unexpected<Error>(made.error());
+    auto result = begin(directory, fixRun.plan);
+    if (!result) {
+        return tl::unexpected<Error>(result.error());
     }
     Result<void> written;
     for (const JournalEntry &entry : fixRun.entries) {
         written =
-            written.and_then([&] { return made->append(compactJson(JsonOf<JournalEntry>::write(entry))); });
+            written.and_then([&] { return result->append(compactJson(JsonOf<JournalEntry>::write(entry))); });
     }
-    written = written.and_then([&] { return made->write(JournalEvent::Adopted); });
+    written = written.and_then([&] { return result->write(JournalEvent::Adopted); });
     if (!written) {
-        made->m_file->remove(); // the node has a full copy
+        result->m_file->remove(); // the node has a full copy
     }
     return written;
 }
@@ -135,12 +135,12 @@ Result<Journal> Journal::resume(const QString &directory, const QString &id)
     if (!QFile::exists(path)) {
         return failure(ErrorCode::FileNotFound, {}, {{QStringLiteral("path"), path}});
     }
-    Journal made(path);
-    if (!made.m_file->open(QIODevice::ReadWrite | QIODevice::Unbuffered)) {
-        return failure(ErrorCode::FileNotWritable, made.m_file->errorString(),
+    Journal result(path);
+    if (!result.m_file->open(QIODevice::ReadWrite | QIODevice::Unbuffered)) {
+        return failure(ErrorCode::FileNotWritable, result.m_file->errorString(),
                        {{QStringLiteral("path"), path}});
     }
-    if (auto claimed = made.claim(); !claimed) {
+    if (auto claimed = result.claim(); !claimed) {
         return tl::unexpected<Error>(claimed.error());
     }
     // Read only now: the last lock holder may have written.
@@ -148,12 +148,12 @@ Result<Journal> Journal::resume(const QString &directory, const QString &id)
     if (!fixRun) {
         return tl::unexpected<Error>(fixRun.error());
     }
-    made.m_fixRun = *std::move(fixRun);
+    result.m_fixRun = *std::move(fixRun);
     // Truncate a partial line so the next one is intact.
-    const QByteArray text = made.m_file->readAll();
-    made.m_file->resize(text.lastIndexOf('\n') + 1);
-    made.m_file->seek(made.m_file->size());
-    return made;
+    const QByteArray text = result.m_file->readAll();
+    result.m_file->resize(text.lastIndexOf('\n') + 1);
+    result.m_file->seek(result.m_file->size());
+    return result;
 }
 
 Result<void> Journal::append(const QByteArray &line)

@@ -82,17 +82,17 @@ QVector<FixRun> fixRunsOnNode(const QByteArray &printed, const Node &node)
         if (!plan || plan->recovery != RecoveryTerms() || !plan->peers.isEmpty()) {
             continue;
         }
-        FixRun made;
-        made.plan = *plan;
-        made.plan.node = node;
-        made.state = FixRunState::Applying;
-        made.entries = {{plan->at, JournalEvent::Opening, -1, {}},
-                        {plan->at, JournalEvent::State, -1, nameOf(made.state)}};
+        FixRun result;
+        result.plan = *plan;
+        result.plan.node = node;
+        result.state = FixRunState::Applying;
+        result.entries = {{plan->at, JournalEvent::Opening, -1, {}},
+                          {plan->at, JournalEvent::State, -1, nameOf(result.state)}};
         const QString notes = QString::fromUtf8(QByteArray::fromBase64(fields.value(1)));
         for (const QString &note : notes.split(QLatin1Char('\n'), Qt::SkipEmptyParts)) {
-            applyNodeRecord(made, note);
+            applyNodeRecord(result, note);
         }
-        found.append(made);
+        found.append(result);
     }
     std::sort(found.begin(), found.end(),
               [](const FixRun &one, const FixRun &other) { return one.plan.id > other.plan.id; });

@@ -174,20 +174,20 @@ Result<Plan> planFromJson(const QByteArray &json)
     if (!record) {
         return tl::unexpected<Error>(record.error());
     }
-    Plan made = JsonOf<Plan>::read(*object);
-    made.node = record->node;
+    Plan result = JsonOf<Plan>::read(*object);
+    result.node = record->node;
     for (const Json &peer : itemsAt(*object, "peers")) {
-        made.peers.append(nodeFromJson(peer).value_or(NodeRecord()).node);
+        result.peers.append(nodeFromJson(peer).value_or(NodeRecord()).node);
     }
-    if (made.id.isEmpty() || hashOf(made) != textAt(*object, "hash")) {
+    if (result.id.isEmpty() || hashOf(result) != textAt(*object, "hash")) {
         return failure(
             ErrorCode::Malformed,
             QStringLiteral("the plan does not match its hash: it is damaged or from another version"));
     }
-    if (const QString mistake = validationError(made); !mistake.isEmpty()) {
+    if (const QString mistake = validationError(result); !mistake.isEmpty()) {
         return failure(ErrorCode::Malformed, mistake);
     }
-    return made;
+    return result;
 }
 
 } // namespace gordian

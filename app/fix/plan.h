@@ -85,7 +85,7 @@ struct Plan {
     RecoveryTerms recovery;
     QVector<NodeImpact> impacts; ///< only of the nodes on which it disrupts something
 
-    QVector<Node> nodes() const { return QVector{node} + peers; }
+    QVector<Node> nodes() const { return QList{node} + peers; }
     bool isRecovery() const { return !recovery.confirmation.isEmpty(); }
     NodeImpact impactOn(int index) const; ///< empty if it disrupts nothing on that node
     bool isAllowed() const { return refusals.isEmpty(); }

@@ -64,9 +64,9 @@ void Planner::start()
         m_plan.actions.append(snapshot);
     }
     for (const Action &action : std::as_const(m_plan.fix.actions)) {
-        PlannedAction made;
-        made.action = action;
-        m_plan.actions.append(made);
+        PlannedAction result;
+        result.action = action;
+        m_plan.actions.append(result);
     }
     if (const auto path = undeclaredPath(m_plan.fix)) {
         refuse(RefusalReason::UndeclaredPath, -1, *path);

@@ -110,14 +110,14 @@ LocalizedText withDisclosure(const LocalizedText &risk, const ProtectedChange &c
                                  {{QStringLiteral("name"), change.name},
                                   {QStringLiteral("before"), change.before.join(u',')},
                                   {QStringLiteral("after"), change.after.join(u',')}}};
-    LocalizedText made;
+    LocalizedText result;
     for (auto language = sentence.byLanguage.keyBegin(); language != sentence.byLanguage.keyEnd();
          ++language) {
         const QString added = sentence.with(QStringLiteral("area"), change.area.in(*language)).in(*language);
-        made.byLanguage.insert(*language,
-                               risk.isEmpty() ? added : QString(risk.in(*language) + u' ' + added));
+        result.byLanguage.insert(*language,
+                                 risk.isEmpty() ? added : QString(risk.in(*language) + u' ' + added));
     }
-    return made;
+    return result;
 }
 
 } // namespace gordian

@@ -14,22 +14,22 @@ using Do = Instruction::Kind;
 
 Recipe forEachPath(Do kind, const FixRun &fixRun, int action)
 {
-    Recipe made;
+    Recipe result;
     for (int place = 0; place < fixRun.plan.actions.at(action).kept.size(); ++place) {
-        made.append({kind, action, place});
+        result.append({kind, action, place});
     }
-    return made;
+    return result;
 }
 
 Recipe onEveryNode(const FixRun &fixRun, std::initializer_list<Do> kinds)
 {
-    Recipe made;
+    Recipe result;
     for (const Do kind : kinds) {
         for (int node = 0; node <= fixRun.plan.peers.size(); ++node) {
-            made.append({kind, -1, -1, node});
+            result.append({kind, -1, -1, node});
         }
     }
-    return made;
+    return result;
 }
 
 Recipe onNode(Recipe recipe, int node)
@@ -43,66 +43,67 @@ Recipe onNode(Recipe recipe, int node)
 Recipe toPrepare(const FixRun &fixRun, int action)
 {
     const PlannedAction &planned = fixRun.plan.actions.at(action);
-    Recipe made;
+    Recipe result;
     if (action == fixRun.plan.recovery.pointOfNoReturn && !fixRun.isPastRollback()) {
-        made.append({Do::Confirm, -1});
+        result.append({Do::Confirm, -1});
     }
     if (fixRun.plan.isRecovery() && fixRun.has(JournalEvent::Begin, action)) {
-        made.append({Do::ResetCommand, action, -1, planned.node});
+        result.append({Do::ResetCommand, action, -1, planned.node});
     }
     for (const int sender : planned.senders) {
-        made += Recipe{{Do::ReadOutbox, action, -1, sender}, {Do::WriteInbox, action, sender, planned.node}};
+        result +=
+            Recipe{{Do::ReadOutbox, action, -1, sender}, {Do::WriteInbox, action, sender, planned.node}};
     }
-    return made;
+    return result;
 }
 
 Recipe toApply(const FixRun &fixRun, int action)
 {
     const Action &what = fixRun.plan.actions.at(action).action;
-    Recipe made;
+    Recipe result;
     if (!what.check.isEmpty() && !fixRun.has(JournalEvent::Begin, action)) {
-        made.append({Do::Check, action});
+        result.append({Do::Check, action});
     }
-    made.append({Do::Begin, action});
-    made += forEachPath(Do::Keep, fixRun, action);
-    made.append({Do::RecordBackup, action});
+    result.append({Do::Begin, action});
+    result += forEachPath(Do::Keep, fixRun, action);
+    result.append({Do::RecordBackup, action});
     switch (what.kind) {
     case Action::Kind::Edit:
     case Action::Kind::Place:
     case Action::Kind::MoveToBackup:
-        made += Recipe{{Do::InspectFile, action, 0}, {Do::WriteFile, action, 0}};
+        result += Recipe{{Do::InspectFile, action, 0}, {Do::WriteFile, action, 0}};
         break;
     case Action::Kind::Unit:
-        made.append({Do::RunUnit, action});
+        result.append({Do::RunUnit, action});
         break;
     case Action::Kind::Command:
-        made.append({Do::RunCommand, action});
-        made += forEachPath(Do::ReadAfter, fixRun, action);
+        result.append({Do::RunCommand, action});
+        result += forEachPath(Do::ReadAfter, fixRun, action);
         break;
     }
-    made.append({Do::RecordDone, action});
-    return made;
+    result.append({Do::RecordDone, action});
+    return result;
 }
 
 Recipe toRollBack(const FixRun &fixRun, int action)
 {
     const Action &what = fixRun.plan.actions.at(action).action;
-    Recipe made{{Do::BeginRollback, action}};
+    Recipe result{{Do::BeginRollback, action}};
     if (what.kind == Action::Kind::Command) {
-        made.append({Do::CheckIfRan, action});
+        result.append({Do::CheckIfRan, action});
         if (!what.undo.isEmpty()) {
-            made += Recipe{{Do::ResetRollback, action}, {Do::RunRollback, action}};
+            result += Recipe{{Do::ResetRollback, action}, {Do::RunRollback, action}};
         }
     }
-    made += forEachPath(Do::Restore, fixRun, action);
-    made.append({Do::RecordRolledBack, action});
-    return made;
+    result += forEachPath(Do::Restore, fixRun, action);
+    result.append({Do::RecordRolledBack, action});
+    return result;
 }
 
 /// A unit that was stopped and started is restored once.
 Recipe toRestoreUnits(const FixRun &fixRun)
 {
-    Recipe made;
+    Recipe result;
     QSet<QString> seen;
     for (int i = 0; i < fixRun.plan.actions.size(); ++i) {
         const Action &what = fixRun.plan.actions.at(i).action;
@@ -115,47 +116,47 @@ Recipe toRestoreUnits(const FixRun &fixRun)
         if (changesRunState) {
             seen.insert(what.unit);
         }
-        made.append({Do::RestoreUnit, i});
+        result.append({Do::RestoreUnit, i});
     }
-    return made;
+    return result;
 }
 
 Recipe toVerifyRollback(const FixRun &fixRun)
 {
-    Recipe made;
+    Recipe result;
     for (const NodeImpact &impact : fixRun.plan.impacts) {
         const bool wasChanged = std::ranges::any_of(fixRun.entries, [&](const JournalEntry &entry) {
             return entry.what == JournalEvent::Begin
                 && fixRun.plan.actions.value(entry.action).node == impact.node;
         });
         if (wasChanged && !impact.services.isEmpty()) {
-            made += onNode({{Do::BeginVerifyingRollback}, {Do::VerifyRollback}}, impact.node);
+            result += onNode({{Do::BeginVerifyingRollback}, {Do::VerifyRollback}}, impact.node);
         }
     }
-    return made;
+    return result;
 }
 
 } // namespace
 
 Recipe recipeToApply(const FixRun &fixRun)
 {
-    Recipe made = onEveryNode(fixRun, {Do::CheckPrivileges});
+    Recipe result = onEveryNode(fixRun, {Do::CheckPrivileges});
     if (fixRun.state == FixRunState::Planned) {
-        made.append({Do::RecordStart, -1});
+        result.append({Do::RecordStart, -1});
     }
     if (fixRun.hasChangedNothing()) {
-        made += onEveryNode(fixRun, {Do::CheckPaths});
+        result += onEveryNode(fixRun, {Do::CheckPaths});
     }
-    made += onEveryNode(fixRun, {Do::Claim, Do::StorePlan});
+    result += onEveryNode(fixRun, {Do::Claim, Do::StorePlan});
     for (int i = 0; i < fixRun.plan.actions.size(); ++i) {
         if (!fixRun.plan.actions.at(i).isDone && !fixRun.has(JournalEvent::Done, i)) {
-            made += toPrepare(fixRun, i) + onNode(toApply(fixRun, i), fixRun.plan.actions.at(i).node);
+            result += toPrepare(fixRun, i) + onNode(toApply(fixRun, i), fixRun.plan.actions.at(i).node);
         }
     }
     if (!fixRun.plan.recovery.download.isEmpty()) {
-        made.append({Do::Download, -1});
+        result.append({Do::Download, -1});
     }
-    return made + Recipe{{Do::BeginVerifying}, {Do::Verify}}
+    return result + Recipe{{Do::BeginVerifying}, {Do::Verify}}
     + onEveryNode(fixRun, {Do::RecordApplied, Do::Release}) + Recipe{{Do::EndApplied}};
 }
 
@@ -164,16 +165,16 @@ Recipe recipeToRollBack(const FixRun &fixRun)
     if (fixRun.isPastRollback()) {
         return {};
     }
-    Recipe made = onEveryNode(fixRun, {Do::CheckPrivileges, Do::Reclaim, Do::RecordRollingBack});
+    Recipe result = onEveryNode(fixRun, {Do::CheckPrivileges, Do::Reclaim, Do::RecordRollingBack});
     bool isIrreversible = false;
     for (int i = int(fixRun.plan.actions.size()) - 1; i >= 0; --i) {
         if (fixRun.has(JournalEvent::Begin, i)) {
-            made += onNode(toRollBack(fixRun, i), fixRun.plan.actions.at(i).node);
+            result += onNode(toRollBack(fixRun, i), fixRun.plan.actions.at(i).node);
         }
         isIrreversible = isIrreversible
             || (fixRun.plan.actions.at(i).action.isIrreversible && fixRun.has(JournalEvent::BackedUp, i));
     }
-    return made + toRestoreUnits(fixRun) + toVerifyRollback(fixRun)
+    return result + toRestoreUnits(fixRun) + toVerifyRollback(fixRun)
         + onEveryNode(
                fixRun,
                {isIrreversible || fixRun.plan.isRecovery() ? Do::EndKeepBackups : Do::EndDeleteBackups});

@@ -60,15 +60,15 @@ bool isAnswer(const ConnectFailure &failure)
 LabeledNode unreachableNode(const Node &node, const Distribution &distribution,
                             const std::optional<ConnectFailure> &failure)
 {
-    LabeledNode made{node, distribution, false};
+    LabeledNode result{node, distribution, false};
     const auto failedAt = [&](const Endpoint &jump) {
         return failure->layer != ConnectLayer::Jump && jump.host == failure->hop.host
             && (jump.port == 0 || jump.port == failure->hop.port);
     };
     if (failure && isAnswer(*failure) && std::ranges::none_of(node.jumps, failedAt)) {
-        made.labels.insert(QStringLiteral("answers"), QStringLiteral("yes"));
+        result.labels.insert(QStringLiteral("answers"), QStringLiteral("yes"));
     }
-    return made;
+    return result;
 }
 
 std::optional<Labels> parseLabels(const QByteArray &output)
@@ -171,14 +171,14 @@ QVector<int> RecoveryCluster::select(const QString &selector) const
 QString RecoveryCluster::command(const QString &shell, int node) const
 {
     const QString text = m_nodes.at(node).distribution.filled(shell);
-    QString made;
+    QString result;
     qsizetype end = 0;
     for (const QRegularExpressionMatch &match : labelPlaceholder().globalMatch(text)) {
-        made += text.mid(end, match.capturedStart() - end)
+        result += text.mid(end, match.capturedStart() - end)
             + QString::fromUtf8(shellWord(m_nodes.at(node).labels.value(match.captured(1)).toUtf8()));
         end = match.capturedEnd();
     }
-    return made + text.mid(end);
+    return result + text.mid(end);
 }
 
 /// Stores only the values that the text uses: the others may change, and the plan's hash with them.
@@ -199,7 +199,7 @@ void RecoveryCluster::evaluateChecks(Plan &plan) const
     for (const RecoveryCheck &check : m_rule.checks) {
         QVector<int> nodes = select(check.selector);
         if (check.kind == RecoveryCheck::Kind::None) {
-            nodes = nodes.isEmpty() ? QVector{0} : QVector<int>();
+            nodes = nodes.isEmpty() ? QList{0} : QVector<int>();
         } else if (check.kind == RecoveryCheck::Kind::Several) {
             nodes = nodes.mid(1);
         } else if (check.kind == RecoveryCheck::Kind::Differs) {

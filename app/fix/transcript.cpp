@@ -39,29 +39,29 @@ void follow(FixRunStep &step, const JournalEntry &entry)
 
 FixRunStep stepOf(const PlannedAction &planned)
 {
-    FixRunStep made;
-    made.text = planned.action.text;
-    made.isIrreversible = planned.action.isIrreversible;
+    FixRunStep result;
+    result.text = planned.action.text;
+    result.isIrreversible = planned.action.isIrreversible;
     if (planned.isDone) {
-        made.state = ActionState::Skipped;
-        return made;
+        result.state = ActionState::Skipped;
+        return result;
     }
-    made.isDiff = !planned.diff.isEmpty();
-    made.change = changeOf(planned);
-    made.undo = rollbackTextOf(planned);
+    result.isDiff = !planned.diff.isEmpty();
+    result.change = changeOf(planned);
+    result.undo = rollbackTextOf(planned);
     for (const BackedUpPath &kept : planned.kept) {
-        made.places.append({kept.path, kept.digest, {}});
+        result.places.append({kept.path, kept.digest, {}});
     }
-    return made;
+    return result;
 }
 
 QVector<Prediction> predicted(const QStringList &findings, const Plan &plan)
 {
-    QVector<Prediction> made;
+    QVector<Prediction> result;
     for (const QString &finding : findings) {
-        made.append({finding, plan.says.value(finding)});
+        result.append({finding, plan.says.value(finding)});
     }
-    return made;
+    return result;
 }
 
 } // namespace
@@ -96,45 +96,45 @@ QString rollbackTextOf(const PlannedAction &planned)
 FixRunRecord transcriptOf(const FixRun &fixRun, const QString &node)
 {
     const Plan &plan = fixRun.plan;
-    FixRunRecord made;
-    made.id = plan.id;
-    made.node = node;
-    made.nodeName = plan.node.name;
-    made.address = plan.node.endpoint.display();
-    made.by = plan.by;
-    made.account = plan.account;
-    made.cause = plan.cause;
-    made.causeSentence = plan.causeSentence;
-    made.fix = plan.fix.id;
-    made.title = plan.fix.title;
-    made.effect = plan.fix.effect;
+    FixRunRecord result;
+    result.id = plan.id;
+    result.node = node;
+    result.nodeName = plan.node.name;
+    result.address = plan.node.endpoint.display();
+    result.by = plan.by;
+    result.account = plan.account;
+    result.cause = plan.cause;
+    result.causeSentence = plan.causeSentence;
+    result.fix = plan.fix.id;
+    result.title = plan.fix.title;
+    result.effect = plan.fix.effect;
     for (const LocalizedText &warning : plan.recovery.warnings) {
-        for (auto [language, text] : made.effect.byLanguage.asKeyValueRange()) {
+        for (auto [language, text] : result.effect.byLanguage.asKeyValueRange()) {
             text += u' ' + warning.in(language);
         }
     }
-    made.planHash = hashOf(plan);
-    made.state = fixRun.state;
-    made.plannedAt = plan.at;
-    made.verification = plan.fix.verification.says;
-    made.verificationCommand = plan.fix.verification.command;
-    made.clears = predicted(plan.clears, plan);
-    made.stays = predicted(plan.stays, plan);
+    result.planHash = hashOf(plan);
+    result.state = fixRun.state;
+    result.plannedAt = plan.at;
+    result.verification = plan.fix.verification.says;
+    result.verificationCommand = plan.fix.verification.command;
+    result.clears = predicted(plan.clears, plan);
+    result.stays = predicted(plan.stays, plan);
     for (const PlannedAction &planned : plan.actions) {
-        made.steps.append(stepOf(planned));
+        result.steps.append(stepOf(planned));
     }
     for (const JournalEntry &entry : fixRun.entries) {
-        made.events.append({entry.at, entry.what, entry.action, entry.detail});
-        if (entry.action >= 0 && entry.action < made.steps.size()) {
-            follow(made.steps[entry.action], entry);
+        result.events.append({entry.at, entry.what, entry.action, entry.detail});
+        if (entry.action >= 0 && entry.action < result.steps.size()) {
+            follow(result.steps[entry.action], entry);
             if (const QString after = digestAfter(plan.actions.at(entry.action));
                 entry.what == JournalEvent::Done && !after.isEmpty()
-                && !made.steps.at(entry.action).places.isEmpty()) {
-                made.steps[entry.action].places.first().after = after;
+                && !result.steps.at(entry.action).places.isEmpty()) {
+                result.steps[entry.action].places.first().after = after;
             }
         }
     }
-    return made;
+    return result;
 }
 
 } // namespace gordian

@@ -46,15 +46,15 @@ PlainLines::PlainLines(const QByteArray &text) : m_text(text)
     }
 }
 
-QByteArray PlainLines::restoreLineEnds(QByteArray made) const
+QByteArray PlainLines::restoreLineEnds(QByteArray result) const
 {
     qsizetype next = 0;
-    for (qsizetype i = 0; i < made.size() && next < m_ends.size(); ++i) {
-        if (made[i] == '\n') {
-            made[i] = m_ends[next++];
+    for (qsizetype i = 0; i < result.size() && next < m_ends.size(); ++i) {
+        if (result[i] == '\n') {
+            result[i] = m_ends[next++];
         }
     }
-    return made;
+    return result;
 }
 
 } // namespace gordian

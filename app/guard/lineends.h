@@ -19,7 +19,7 @@ public:
     explicit PlainLines(const QByteArray &text);
     const QByteArray &text() const { return m_text; }
     /// Restores line endings; `made` has as many lines as text().
-    QByteArray restoreLineEnds(QByteArray made) const;
+    QByteArray restoreLineEnds(QByteArray result) const;
 
 private:
     QByteArray m_text;

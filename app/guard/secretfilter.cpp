@@ -26,7 +26,7 @@ namespace {
 /// The rules of script/filter.awk, line by line; only open constructs are kept as state.
 class SecretFilter {
 public:
-    explicit SecretFilter(QByteArray &made) : m_made(made) { }
+    explicit SecretFilter(QByteArray &result) : m_made(result) { }
     void take(std::string_view line);
     void end();
 
@@ -369,9 +369,9 @@ QByteArray withoutSecrets(const QByteArray &text, const QString &path)
         const PlainLines lines(text);
         return lines.restoreLineEnds(withoutSecrets(lines.text(), path));
     }
-    QByteArray made;
-    made.reserve(text.size());
-    SecretFilter filter(made);
+    QByteArray result;
+    result.reserve(text.size());
+    SecretFilter filter(result);
     std::string_view left(text.constData(), size_t(text.size()));
     for (size_t end = left.find('\n'); end != std::string_view::npos; end = left.find('\n')) {
         filter.take(left.substr(0, end));
@@ -380,14 +380,14 @@ QByteArray withoutSecrets(const QByteArray &text, const QString &path)
     filter.take(left);
     filter.end();
     return QByteArray::fromStdString(
-        withAllowedValues({made.constData(), size_t(made.size())}, path.toStdString()));
+        withAllowedValues({result.constData(), size_t(result.size())}, path.toStdString()));
 }
 
 QString withoutSecrets(const QString &text)
 {
     const QByteArray bytes = text.toUtf8();
-    const QByteArray made = withoutSecrets(bytes);
-    return made == bytes ? text : QString::fromUtf8(made);
+    const QByteArray result = withoutSecrets(bytes);
+    return result == bytes ? text : QString::fromUtf8(result);
 }
 
 } // namespace gordian

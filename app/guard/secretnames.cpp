@@ -232,16 +232,16 @@ std::string withoutReversedVariable(std::string_view line, bool isLogged)
 
 std::string lowerCase(std::string_view text)
 {
-    std::string made(text);
-    std::transform(made.begin(), made.end(), made.begin(),
+    std::string result(text);
+    std::transform(result.begin(), result.end(), result.begin(),
                    [](char c) { return c >= 'A' && c <= 'Z' ? char(c - 'A' + 'a') : c; });
-    return made;
+    return result;
 }
 
 std::string withoutNamedSecrets(std::string_view line, CarryState &unfinished, std::string &lastLine)
 {
-    const std::string made = withoutReversedVariable(line, unfinished.isLogged);
-    return NamedSecrets(made, unfinished, lastLine).shown();
+    const std::string result = withoutReversedVariable(line, unfinished.isLogged);
+    return NamedSecrets(result, unfinished, lastLine).shown();
 }
 
 } // namespace gordian

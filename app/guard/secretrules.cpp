@@ -171,18 +171,18 @@ std::string withoutLoggedOutput(std::string_view line)
 
 QByteArray rulesInAwk()
 {
-    QByteArray made;
+    QByteArray result;
     for (const Abbreviation &each : kAbbreviations) {
-        made += QByteArray(each.variable) + '=' + inAwk(each.pattern) + '\n';
+        result += QByteArray(each.variable) + '=' + inAwk(each.pattern) + '\n';
     }
     for (const RuleText &rule : ruleTexts()) {
         // A literal pattern: gawk and busybox compile one from a string on every use.
-        made += "if(" + awkCondition(rule.word) + ")while(hide(match(R,/" + inProgram(rule.before) + "/),"
+        result += "if(" + awkCondition(rule.word) + ")while(hide(match(R,/" + inProgram(rule.before) + "/),"
             + abbreviated(rule.secret)
             + (rule.isEvaluated || !rule.after.isEmpty() ? ',' + abbreviated(rule.after) : QByteArray())
             + (rule.isEvaluated ? ",1));\n" : "));\n");
     }
-    return made;
+    return result;
 }
 
 QByteArray ruleWords()

@@ -153,16 +153,16 @@ public:
     const InheritedVars &of(const QString &host)
     {
         const QStringList direct = sorted(m_inventory.groups.value(host));
-        auto known = m_made.find(direct);
-        if (known == m_made.end()) {
-            known = m_made.insert(direct, made(direct));
+        auto known = m_inherited.find(direct);
+        if (known == m_inherited.end()) {
+            known = m_inherited.insert(direct, inherit(direct));
         }
         count(1 + known->variables.size()); // they are copied for each host
         return *known;
     }
 
 private:
-    InheritedVars made(const QStringList &direct)
+    InheritedVars inherit(const QStringList &direct)
     {
         const QStringList groups = withParents(m_inventory, m_depths, direct);
         count(groups.size());
@@ -200,7 +200,7 @@ private:
     QHash<QString, Variables> m_hostFiles;
     QHash<QString, Variables> m_groupFiles;
     QHash<QString, QStringList> m_members;
-    QHash<QStringList, InheritedVars> m_made; ///< by the groups that list the host
+    QHash<QStringList, InheritedVars> m_inherited; ///< by the groups that list the host
     qint64 m_steps = 0;
 };
 

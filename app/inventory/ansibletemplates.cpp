@@ -61,8 +61,8 @@ struct Grammar {
 
 const Grammar &grammar()
 {
-    static const Grammar made;
-    return made;
+    static const Grammar result;
+    return result;
 }
 
 std::optional<QString> Resolver::text(const QString &given, const Variables &variables)
@@ -71,7 +71,7 @@ std::optional<QString> Resolver::text(const QString &given, const Variables &var
         || given.startsWith(QLatin1String("$ANSIBLE_VAULT;"))) {
         return std::nullopt;
     }
-    QString made;
+    QString result;
     qsizetype done = 0;
     for (qsizetype open = 0; (open = given.indexOf(QLatin1String("{{"), done)) >= 0;) {
         const qsizetype close = given.indexOf(QLatin1String("}}"), open);
@@ -80,10 +80,10 @@ std::optional<QString> Resolver::text(const QString &given, const Variables &var
         if (!value) {
             return std::nullopt;
         }
-        made += given.mid(done, open - done) + *value;
+        result += given.mid(done, open - done) + *value;
         done = close + 2;
     }
-    return made + given.mid(done);
+    return result + given.mid(done);
 }
 
 Resolver::Value Resolver::expression(const QString &written, const Variables &variables)

@@ -70,14 +70,14 @@ public:
                 continue;
             }
             QStringList unread;
-            const auto made = resolved(*written, m_variables, m_templateContext, unread);
+            const auto result = resolved(*written, m_variables, m_templateContext, unread);
             for (const QString &variable : std::as_const(unread)) {
                 m_node.sshOptions.append(kIgnoredComment + QStringLiteral("$") + variable);
             }
-            if (!made) {
+            if (!result) {
                 block(QStringLiteral("template in %1: %2").arg(QLatin1String(name), expressionsIn(*written)));
             }
-            return made.value_or(QString());
+            return result.value_or(QString());
         }
         return {};
     }

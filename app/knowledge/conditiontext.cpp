@@ -68,9 +68,9 @@ private:
         if (end < 0) {
             throw SyntaxError{QStringLiteral("unclosed quote: %1").arg(m_text.mid(m_at))};
         }
-        const Token made{m_text.mid(m_at + 1, end - m_at - 1), true};
+        const Token result{m_text.mid(m_at + 1, end - m_at - 1), true};
         m_at = end + 1;
-        return made;
+        return result;
     }
 
     /// A subject in brackets belongs to the word before it: unit.state[kubelet*].
@@ -206,84 +206,84 @@ private:
 
     nlohmann::json seen()
     {
-        nlohmann::json made{{"seen", word("a signature").text.toStdString()}};
+        nlohmann::json result{{"seen", word("a signature").text.toStdString()}};
         for (bool more = true; more;) {
             if (take("in")) {
-                made["in"] = list();
+                result["in"] = list();
             } else if (take("within")) {
-                made["withinMinutes"] = number();
+                result["withinMinutes"] = number();
                 expect("minutes");
             } else if (take("ever")) {
-                made["history"] = true;
+                result["history"] = true;
             } else if (m_at + 1 < m_tokens.size() && m_tokens.at(m_at + 1).is("times")) {
-                made["atLeast"] = number();
+                result["atLeast"] = number();
                 expect("times");
             } else {
-                more = where(made);
+                more = where(result);
             }
         }
-        return made;
+        return result;
     }
 
     nlohmann::json finding()
     {
-        nlohmann::json made{{"finding", word("a check").text.toStdString()}};
+        nlohmann::json result{{"finding", word("a check").text.toStdString()}};
         if (take("in")) {
-            made["is"] = list();
+            result["is"] = list();
         } else {
             expect("is");
-            made["is"] = word("healthy, degraded or failed").text.toStdString();
+            result["is"] = word("healthy, degraded or failed").text.toStdString();
         }
-        where(made);
-        return made;
+        where(result);
+        return result;
     }
 
     nlohmann::json fact()
     {
-        nlohmann::json made = nlohmann::json::object();
+        nlohmann::json result = nlohmann::json::object();
         if (take("every")) {
-            made["every"] = true;
+            result["every"] = true;
         }
         const Token key = word("a fact");
-        putKey(key, "fact", "subject", made);
+        putKey(key, "fact", "subject", result);
         const Phrase *phrase = test();
         if (!phrase) {
             throw SyntaxError{QStringLiteral("missing test for \"%1\": use %2").arg(key.text, known())};
         }
         const QLatin1String name(phrase->test);
         if (name == QLatin1String("exists")) {
-            made["exists"] = phrase->words.size() == 1;
+            result["exists"] = phrase->words.size() == 1;
         } else if (name == QLatin1String("in") || name == QLatin1String("notIn")) {
-            made[phrase->test] = list();
+            result[phrase->test] = list();
         } else if (name.endsWith(QLatin1String("Than")) || name == QLatin1String("sameAs")
                    || name == QLatin1String("differsFrom")) {
-            putKey(word("a fact"), phrase->test, "ofSubject", made);
-            compared(made);
+            putKey(word("a fact"), phrase->test, "ofSubject", result);
+            compared(result);
         } else {
-            made[phrase->test] = valueOf(word("a value"));
+            result[phrase->test] = valueOf(word("a value"));
         }
-        where(made);
-        return made;
+        where(result);
+        return result;
     }
 
     /// The "of" and "by" clauses.
-    void compared(nlohmann::json &made)
+    void compared(nlohmann::json &result)
     {
         if (take("of")) {
-            made["of"] = take("most") ? (expect("nodes"), "mostNodes") : node();
+            result["of"] = take("most") ? (expect("nodes"), "mostNodes") : node();
         }
         if (take("by")) {
-            made["byMinors"] = number();
+            result["byMinors"] = number();
             expect("minors");
         }
     }
 
-    bool where(nlohmann::json &made)
+    bool where(nlohmann::json &result)
     {
         if (!take("on")) {
             return false;
         }
-        made["where"] = node();
+        result["where"] = node();
         return true;
     }
 
@@ -299,13 +299,13 @@ private:
 
     nlohmann::json list()
     {
-        nlohmann::json made = nlohmann::json::array();
+        nlohmann::json result = nlohmann::json::array();
         expect("[");
         do {
-            made.push_back(valueOf(word("a value")));
+            result.push_back(valueOf(word("a value")));
         } while (take(","));
         expect("]");
-        return made;
+        return result;
     }
 
     qint64 number()

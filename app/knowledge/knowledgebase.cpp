@@ -21,11 +21,11 @@ const T *itemAt(const QVector<T> &items, const QHash<QString, qsizetype> &index,
 
 template <typename T, typename Key> QHash<QString, qsizetype> indexOf(const QVector<T> &items, Key key)
 {
-    QHash<QString, qsizetype> made;
+    QHash<QString, qsizetype> result;
     for (qsizetype i = 0; i < items.size(); ++i) {
-        made.insert(key(items.at(i)), i);
+        result.insert(key(items.at(i)), i);
     }
-    return made;
+    return result;
 }
 
 void lintAll(PackLoader &loader)

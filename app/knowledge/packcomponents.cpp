@@ -11,22 +11,22 @@ namespace gordian {
 
 namespace {
 
-void readTraits(const Cursor &at, Component &made, PackLintInfo &notes)
+void readTraits(const Cursor &at, Component &result, PackLintInfo &notes)
 {
-    made.log = readReference(at, "log", Reference::Kind::Probe, notes.references, Presence::Optional);
-    made.client = at.text("client");
-    made.listens = at.texts("listens");
-    made.namedBy = at.text("namedBy");
-    made.objectPattern = at.text("objectPattern");
+    result.log = readReference(at, "log", Reference::Kind::Probe, notes.references, Presence::Optional);
+    result.client = at.text("client");
+    result.listens = at.texts("listens");
+    result.namedBy = at.text("namedBy");
+    result.objectPattern = at.text("objectPattern");
     for (const char *key : {"namedBy", "objectPattern"}) {
         if (const QString mistake = at.has(key) ? linePatternError(at.text(key)) : QString();
             !mistake.isEmpty()) {
             at.child(key).error(mistake);
         }
     }
-    made.tenant = at.flag("tenant", false);
-    made.mainService = at.flag("mainService", false);
-    made.ownsFiles = at.flag("ownsFiles", true);
+    result.tenant = at.flag("tenant", false);
+    result.mainService = at.flag("mainService", false);
+    result.ownsFiles = at.flag("ownsFiles", true);
 }
 
 } // namespace
@@ -60,24 +60,24 @@ void PackLoader::readComponent(const Cursor &at)
                     "tenant",    "mainService", "ownsFiles",   "card",    "reportsTo"})) {
         return;
     }
-    Component made;
-    made.id = id(at, "id", QStringLiteral("component"), kKebab);
-    made.scope =
+    Component result;
+    result.id = id(at, "id", QStringLiteral("component"), kKebab);
+    result.scope =
         at.oneOf("scope", {QStringLiteral("node"), QStringLiteral("cluster")}, QStringLiteral("node"))
             == QLatin1String("cluster")
         ? Scope::Cluster
         : Scope::Node;
     at.require("layer");
-    made.layer = at.integer("layer", 0, 0, 1'000);
-    made.name = sentence(at, "name", Presence::Required, {});
-    made.roles = at.texts("roles");
-    for (const QString &role : std::as_const(made.roles)) {
+    result.layer = at.integer("layer", 0, 0, 1'000);
+    result.name = sentence(at, "name", Presence::Required, {});
+    result.roles = at.texts("roles");
+    for (const QString &role : std::as_const(result.roles)) {
         if (role != QLatin1String("control-plane") && role != QLatin1String("worker")) {
             at.child("roles").error(QStringLiteral("\"%1\" is neither control-plane nor worker").arg(role));
         }
     }
     for (const auto &[key, needs] :
-         {std::pair("needs", &made.needs), std::pair("reportsTo", &made.reportsTo)}) {
+         {std::pair("needs", &result.needs), std::pair("reportsTo", &result.reportsTo)}) {
         for (const Cursor &need : at.items(key)) {
             if (need.object({"component", "otherNodes", "why", "primary"})) {
                 needs->append({component(need, "component"), need.flag("otherNodes", false),
@@ -85,20 +85,20 @@ void PackLoader::readComponent(const Cursor &at)
             }
         }
     }
-    made.presentIf = expression(at, "presentIf");
-    made.startedFact =
+    result.presentIf = expression(at, "presentIf");
+    result.startedFact =
         readReference(at, "startedFact", Reference::Kind::Fact, m_notes.references, Presence::Optional);
-    made.startedSeen =
+    result.startedSeen =
         readReference(at, "startedSeen", Reference::Kind::Signature, m_notes.references, Presence::Optional);
-    made.looping = expression(at, "looping");
-    made.runningIf = expression(at, "runningIf");
-    made.exitedIf = expression(at, "exitedIf");
-    made.uses = references(at, "uses", Reference::Kind::Component);
-    readTraits(at, made, m_notes);
+    result.looping = expression(at, "looping");
+    result.runningIf = expression(at, "runningIf");
+    result.exitedIf = expression(at, "exitedIf");
+    result.uses = references(at, "uses", Reference::Kind::Component);
+    readTraits(at, result, m_notes);
     if (at.has("card")) {
-        readCard(at.child("card"), made.card);
+        readCard(at.child("card"), result.card);
     }
-    m_knowledge.m_components.append(made);
+    m_knowledge.m_components.append(result);
 }
 
 } // namespace gordian

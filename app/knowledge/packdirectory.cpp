@@ -36,11 +36,11 @@ public:
             return object(node, pointer);
         }
         if (node.IsSequence()) {
-            nlohmann::json made = nlohmann::json::array();
+            nlohmann::json result = nlohmann::json::array();
             for (const YAML::Node &item : node) {
-                made.push_back(read(item, pointer + QLatin1Char('/') + QString::number(made.size())));
+                result.push_back(read(item, pointer + QLatin1Char('/') + QString::number(result.size())));
             }
-            return made;
+            return result;
         }
         return node.IsScalar() ? scalar(node, pointer) : nlohmann::json();
     }
@@ -48,11 +48,11 @@ public:
 private:
     nlohmann::json object(const YAML::Node &node, const QString &pointer)
     {
-        nlohmann::json made = nlohmann::json::object();
+        nlohmann::json result = nlohmann::json::object();
         for (const auto &item : node) {
             const std::string key =
                 item.first.IsScalar() ? checkedUtf8(item.first.Scalar(), pointer) : std::string();
-            if (key.empty() || made.contains(key)) {
+            if (key.empty() || result.contains(key)) {
                 mistake(pointer,
                         key.empty() ? QStringLiteral("keys must be strings")
                                     : QStringLiteral("duplicate key \"%1\" in the same object")
@@ -62,9 +62,9 @@ private:
             QString name = QString::fromStdString(key);
             name.replace(QLatin1Char('~'), QLatin1String("~0"))
                 .replace(QLatin1Char('/'), QLatin1String("~1"));
-            made[key] = read(item.second, pointer + QLatin1Char('/') + name);
+            result[key] = read(item.second, pointer + QLatin1Char('/') + name);
         }
-        return made;
+        return result;
     }
 
     nlohmann::json scalar(const YAML::Node &node, const QString &pointer)

@@ -69,22 +69,22 @@ void PackLoader::readDistribution(const Cursor &at)
                     "tried"})) {
         return;
     }
-    Distribution made;
-    made.id = id(at, "id", QStringLiteral("distribution"), kKebab);
-    made.name = at.text("name", Presence::Required);
-    made.marks = at.texts("marks");
-    made.words = at.texts("words");
-    made.without = at.texts("without");
-    made.exemptions = at.texts("exemptions");
-    made.commands = readOwnCommands(at);
-    made.tried = readTestedLevel(at);
+    Distribution result;
+    result.id = id(at, "id", QStringLiteral("distribution"), kKebab);
+    result.name = at.text("name", Presence::Required);
+    result.marks = at.texts("marks");
+    result.words = at.texts("words");
+    result.without = at.texts("without");
+    result.exemptions = at.texts("exemptions");
+    result.commands = readOwnCommands(at);
+    result.tried = readTestedLevel(at);
     if (at.require("places")) {
-        made.places = readLocations(at.child("places"));
+        result.places = readLocations(at.child("places"));
     }
     if (at.has("like")) {
-        m_baseDistros.insert(made.id, {at.text("like"), at.child("like").place()});
+        m_baseDistros.insert(result.id, {at.text("like"), at.child("like").place()});
     }
-    m_knowledge.m_distributions.append(made);
+    m_knowledge.m_distributions.append(result);
 }
 
 /// Unset fields are inherited from the base distribution.

@@ -138,15 +138,16 @@ public:
     {
         const Header header{Header::kMagic, Cell(m_words.size()), Cell(m_texts.size()),
                             Cell(m_characters.size()), Cell(m_bytes.size())};
-        QByteArray made;
-        made.append(reinterpret_cast<const char *>(&header), sizeof header);
-        made.append(reinterpret_cast<const char *>(m_words.data()), qsizetype(m_words.size() * sizeof(Cell)));
-        made.append(reinterpret_cast<const char *>(m_texts.data()),
-                    qsizetype(m_texts.size() * sizeof(StringSpan)));
-        made.append(reinterpret_cast<const char *>(m_characters.utf16()),
-                    m_characters.size() * qsizetype(sizeof(QChar)));
-        made.append(m_bytes);
-        return made;
+        QByteArray result;
+        result.append(reinterpret_cast<const char *>(&header), sizeof header);
+        result.append(reinterpret_cast<const char *>(m_words.data()),
+                      qsizetype(m_words.size() * sizeof(Cell)));
+        result.append(reinterpret_cast<const char *>(m_texts.data()),
+                      qsizetype(m_texts.size() * sizeof(StringSpan)));
+        result.append(reinterpret_cast<const char *>(m_characters.utf16()),
+                      m_characters.size() * qsizetype(sizeof(QChar)));
+        result.append(m_bytes);
+        return result;
     }
 
 private:
@@ -240,9 +241,9 @@ public:
     void get(ExpressionPtr &expression)
     {
         if (word() != 0) {
-            auto made = std::make_shared<Expression>();
-            get(*made);
-            expression = std::move(made);
+            auto result = std::make_shared<Expression>();
+            get(*result);
+            expression = std::move(result);
         }
     }
 
@@ -318,15 +319,15 @@ QByteArray packedKnowledge(KnowledgeBase knowledge, const QStringList &packs)
 
 std::optional<UnpackedKnowledge> unpackedKnowledge(QByteArrayView bytes)
 {
-    UnpackedKnowledge made;
+    UnpackedKnowledge result;
     Unpacker reader(bytes);
-    reader.get(made.packs);
-    std::apply([&](auto &...parts) { (reader.get(parts), ...); }, KnowledgeParts::of(made.knowledge));
+    reader.get(result.packs);
+    std::apply([&](auto &...parts) { (reader.get(parts), ...); }, KnowledgeParts::of(result.knowledge));
     if (!reader.isDone()) {
         return std::nullopt;
     }
-    KnowledgeParts::index(made.knowledge);
-    return made;
+    KnowledgeParts::index(result.knowledge);
+    return result;
 }
 
 std::optional<UnpackedKnowledge> embeddedKnowledge()
@@ -337,15 +338,15 @@ std::optional<UnpackedKnowledge> embeddedKnowledge()
 LiteralIndex embeddedLiterals()
 {
     static const LiteralIndex literals = [] {
-        LiteralIndex made;
+        LiteralIndex result;
         if (const auto ready = embeddedKnowledge()) {
             for (const Signature &signature : ready->knowledge.signatures()) {
                 if (signature.literals) {
-                    made.insert(signature.pattern, *signature.literals);
+                    result.insert(signature.pattern, *signature.literals);
                 }
             }
         }
-        return made;
+        return result;
     }();
     return literals;
 }

@@ -12,19 +12,19 @@ namespace gordian {
 
 namespace {
 
-void readKind(const Cursor &at, ErrorPattern &made)
+void readKind(const Cursor &at, ErrorPattern &result)
 {
     using enum ErrorPattern::Kind;
     const QStringList kinds =
         QStringLiteral("reason symptom duty stuck difference dependency endpoint failure success")
             .split(u' ');
-    made.kind = ErrorPattern::Kind(qMax(0, kinds.indexOf(at.oneOf("kind", kinds, kinds.first()))));
-    made.quotes = at.flag("quotes", made.kind != Reason);
-    made.error = at.text("error", made.kind == Dependency ? Presence::Required : Presence::Optional);
-    made.suspected = at.flag("suspected", made.kind == Endpoint);
-    made.afterSeconds = at.integer("afterSeconds", 20, 0, 86'400); // a new leader takes over after 15 s
+    result.kind = ErrorPattern::Kind(qMax(0, kinds.indexOf(at.oneOf("kind", kinds, kinds.first()))));
+    result.quotes = at.flag("quotes", result.kind != Reason);
+    result.error = at.text("error", result.kind == Dependency ? Presence::Required : Presence::Optional);
+    result.suspected = at.flag("suspected", result.kind == Endpoint);
+    result.afterSeconds = at.integer("afterSeconds", 20, 0, 86'400); // a new leader takes over after 15 s
     const QStringList scopes{QStringLiteral("node"), QStringLiteral("cluster")};
-    made.scope = at.oneOf("scope", scopes, scopes.first()) == scopes.last() ? Scope::Cluster : Scope::Node;
+    result.scope = at.oneOf("scope", scopes, scopes.first()) == scopes.last() ? Scope::Cluster : Scope::Node;
 }
 
 } // namespace
@@ -53,54 +53,54 @@ void PackLoader::readErrorPattern(const Cursor &at)
                     "checks", "error", "component", "scope", "suspected", "afterSeconds"})) {
         return;
     }
-    ErrorPattern made;
-    made.id = id(at, "id", QStringLiteral("error"), QStringLiteral("[a-z][a-z0-9]*(-[a-z0-9]+)*"));
-    made.order = at.integer("order", 50, 0, 1'000);
-    made.line = at.text("line", Presence::Required);
-    if (const QString mistake = linePatternError(made.line); !mistake.isEmpty()) {
+    ErrorPattern result;
+    result.id = id(at, "id", QStringLiteral("error"), QStringLiteral("[a-z][a-z0-9]*(-[a-z0-9]+)*"));
+    result.order = at.integer("order", 50, 0, 1'000);
+    result.line = at.text("line", Presence::Required);
+    if (const QString mistake = linePatternError(result.line); !mistake.isEmpty()) {
         at.child("line").error(mistake);
         return;
     }
-    readKind(at, made);
-    made.checks = at.texts("checks");
-    made.component = at.has("component") || made.kind == ErrorPattern::Kind::Failure
+    readKind(at, result);
+    result.checks = at.texts("checks");
+    result.component = at.has("component") || result.kind == ErrorPattern::Kind::Failure
         ? component(at, "component")
         : QString();
     // A table: each row is a whole line, with or without the dash of a list.
     if (at.has("unless") && at.child("unless").json().is_array()) {
-        made.usual = at.texts("unless");
-        made.unless = QStringLiteral("^(?:- )?(?:%1)$").arg(m_anyDistro.filled(made.usual.join(u'|')));
+        result.usual = at.texts("unless");
+        result.unless = QStringLiteral("^(?:- )?(?:%1)$").arg(m_anyDistro.filled(result.usual.join(u'|')));
     } else {
-        made.unless = at.text("unless");
+        result.unless = at.text("unless");
     }
-    made.keep = at.text("keep");
-    for (const auto &[key, pattern] :
-         {std::pair("unless", made.unless), std::pair("keep", made.keep), std::pair("error", made.error)}) {
+    result.keep = at.text("keep");
+    for (const auto &[key, pattern] : {std::pair("unless", result.unless), std::pair("keep", result.keep),
+                                       std::pair("error", result.error)}) {
         if (const QString mistake = at.has(key) ? linePatternError(pattern) : QString(); !mistake.isEmpty()) {
             at.child(key).error(mistake);
         }
     }
-    made.in = references(at, "in", Reference::Kind::Probe);
-    made.ends = at.flag("ends", false);
-    const QStringList groups = patternGroups(made.line)
+    result.in = references(at, "in", Reference::Kind::Probe);
+    result.ends = at.flag("ends", false);
+    const QStringList groups = patternGroups(result.line)
         + QStringList{QStringLiteral("component"), QStringLiteral("node")}
-        + (made.kind == ErrorPattern::Kind::Dependency ? QStringList{QStringLiteral("error")}
-                                                       : QStringList());
+        + (result.kind == ErrorPattern::Kind::Dependency ? QStringList{QStringLiteral("error")}
+                                                         : QStringList());
     if (at.has("proof") && at.child("proof").object({"in", "line"})) {
-        made.proof.in = references(at.child("proof"), "in", Reference::Kind::Probe);
-        made.proof.line = at.child("proof").text("line");
+        result.proof.in = references(at.child("proof"), "in", Reference::Kind::Probe);
+        result.proof.line = at.child("proof").text("line");
     }
     at.require("title");
-    made.title = errorPatternText(at, "title", groups);
-    made.why = errorPatternText(at, "why", groups);
+    result.title = errorPatternText(at, "title", groups);
+    result.why = errorPatternText(at, "why", groups);
     for (const Cursor &step : at.items("steps")) {
         if (step.object({"text", "command", "risk"})) {
-            made.steps.append({errorPatternText(step, "text", groups), step.text("command"),
-                               errorPatternText(step, "risk", groups)});
+            result.steps.append({errorPatternText(step, "text", groups), step.text("command"),
+                                 errorPatternText(step, "risk", groups)});
         }
     }
-    made.sources = at.texts("sources");
-    m_knowledge.m_errorPatterns.append(made);
+    result.sources = at.texts("sources");
+    m_knowledge.m_errorPatterns.append(result);
 }
 
 } // namespace gordian

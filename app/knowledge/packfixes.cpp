@@ -76,62 +76,62 @@ QString flagOf(const Cursor &at, const char *key)
 
 TextChange readLineChange(const Cursor &at)
 {
-    TextChange made;
+    TextChange result;
     if (at.has("replace")) {
         at.object({"replace", "with"});
-        made.kind = TextChange::Kind::Replace;
-        made.pattern = linePattern(at, "replace");
-        made.to = at.has("with") ? at.text("with").toUtf8() : QByteArray();
-        return made;
+        result.kind = TextChange::Kind::Replace;
+        result.pattern = linePattern(at, "replace");
+        result.to = at.has("with") ? at.text("with").toUtf8() : QByteArray();
+        return result;
     }
     at.object({"append", "unless"});
-    made.kind = TextChange::Kind::Append;
-    made.to = at.text("append", Presence::Required).toUtf8();
-    made.pattern = linePattern(at, "unless");
-    return made;
+    result.kind = TextChange::Kind::Append;
+    result.to = at.text("append", Presence::Required).toUtf8();
+    result.pattern = linePattern(at, "unless");
+    return result;
 }
 
 TextChange readTreeChange(const Cursor &at)
 {
-    TextChange made;
+    TextChange result;
     if (at.has("set")) {
         at.object({"set", "to", "ifMissing"});
-        made.path = pathOf(at, "set");
-        made.to = jsonOf(at, "to");
-        made.onlyIfMissing = at.flag("ifMissing", false);
+        result.path = pathOf(at, "set");
+        result.to = jsonOf(at, "to");
+        result.onlyIfMissing = at.flag("ifMissing", false);
     } else if (at.has("remove")) {
         at.object({"remove"});
-        made.kind = TextChange::Kind::Remove;
-        made.path = pathOf(at, "remove");
+        result.kind = TextChange::Kind::Remove;
+        result.path = pathOf(at, "remove");
     } else if (at.has("removeItem")) {
         at.object({"removeItem", "in"});
-        made.kind = TextChange::Kind::RemoveItem;
-        made.path = pathOf(at, "in");
-        made.to = jsonOf(at, "removeItem");
+        result.kind = TextChange::Kind::RemoveItem;
+        result.path = pathOf(at, "in");
+        result.to = jsonOf(at, "removeItem");
     } else if (at.has("addItem")) {
         at.object({"addItem", "in"});
-        made.kind = TextChange::Kind::AddItem;
-        made.path = pathOf(at, "in");
-        made.to = jsonOf(at, "addItem");
+        result.kind = TextChange::Kind::AddItem;
+        result.path = pathOf(at, "in");
+        result.to = jsonOf(at, "addItem");
     } else if (at.has("setFlag")) {
         at.object({"setFlag", "in", "to"});
-        made.kind = TextChange::Kind::SetFlag;
-        made.path = pathOf(at, "in");
-        made.flag = flagOf(at, "setFlag");
-        made.to = at.text("to", Presence::Required).toUtf8();
+        result.kind = TextChange::Kind::SetFlag;
+        result.path = pathOf(at, "in");
+        result.flag = flagOf(at, "setFlag");
+        result.to = at.text("to", Presence::Required).toUtf8();
     } else if (at.has("removeFromFlag")) {
         at.object({"removeFromFlag", "in", "item"});
-        made.kind = TextChange::Kind::RemoveFromFlag;
-        made.path = pathOf(at, "in");
-        made.flag = flagOf(at, "removeFromFlag");
-        made.to = at.text("item", Presence::Required).toUtf8();
+        result.kind = TextChange::Kind::RemoveFromFlag;
+        result.path = pathOf(at, "in");
+        result.flag = flagOf(at, "removeFromFlag");
+        result.to = at.text("item", Presence::Required).toUtf8();
     } else {
         at.object({"removeFlag", "in"});
-        made.kind = TextChange::Kind::RemoveFlag;
-        made.path = pathOf(at, "in");
-        made.flag = flagOf(at, "removeFlag");
+        result.kind = TextChange::Kind::RemoveFlag;
+        result.path = pathOf(at, "in");
+        result.flag = flagOf(at, "removeFlag");
     }
-    return made;
+    return result;
 }
 
 void readEdit(const Cursor &at, Action &action)
@@ -227,26 +227,26 @@ bool isAction(const Cursor &at)
 
 Action PackLoader::readAction(const Cursor &at, const QVector<ExpressionPtr> &conditions)
 {
-    Action made;
+    Action result;
     const QString kind = actionKind(at);
     if (kind == QLatin1String("edit")) {
-        readEdit(at, made);
+        readEdit(at, result);
     } else if (kind == QLatin1String("place")) {
-        readFileAction(at, made);
+        readFileAction(at, result);
     } else if (kind == QLatin1String("setAside")) {
-        made.kind = Action::Kind::MoveToBackup;
-        made.file = absolutePath(at, "setAside");
-        made.replacedBy = at.text("replacedBy");
+        result.kind = Action::Kind::MoveToBackup;
+        result.file = absolutePath(at, "setAside");
+        result.replacedBy = at.text("replacedBy");
     } else if (kind == QLatin1String("unit")) {
-        readUnit(at, made);
+        readUnit(at, result);
     } else if (kind == QLatin1String("run")) {
-        readCommand(at, made);
+        readCommand(at, result);
     }
-    made.text = sentence(at, "text", Presence::Required, conditions);
-    made.risk = sentence(at, "risk", Presence::Optional, conditions);
-    made.check = linesOf(at, "check");
-    made.seconds = at.integer("seconds", made.seconds, 1, kMaxActionSeconds);
-    return made;
+    result.text = sentence(at, "text", Presence::Required, conditions);
+    result.risk = sentence(at, "risk", Presence::Optional, conditions);
+    result.check = linesOf(at, "check");
+    result.seconds = at.integer("seconds", result.seconds, 1, kMaxActionSeconds);
+    return result;
 }
 
 void PackLoader::readSettings(const Cursor &at)
@@ -258,25 +258,25 @@ void PackLoader::readSettings(const Cursor &at)
     const auto words = [&at](const char *key) {
         return at.text(key).simplified().split(u' ', Qt::SkipEmptyParts);
     };
-    SettingTable made;
-    made.title = sentence(at, "title", at.has("protected") ? Presence::Required : Presence::Optional, {});
-    made.protectedNames = words("protected");
-    for (const QString &name : std::as_const(made.protectedNames)) {
+    SettingTable result;
+    result.title = sentence(at, "title", at.has("protected") ? Presence::Required : Presence::Optional, {});
+    result.protectedNames = words("protected");
+    for (const QString &name : std::as_const(result.protectedNames)) {
         if (!QRegularExpression(name).isValid()) {
             at.child("protected").error(QStringLiteral("\"%1\" is not a regular expression").arg(name));
         }
     }
-    made.in = references(at, "in", Reference::Kind::Probe);
-    made.known = words("known");
-    made.obsolete = words("obsolete");
-    made.tuning = words("tuning");
+    result.in = references(at, "in", Reference::Kind::Probe);
+    result.known = words("known");
+    result.obsolete = words("obsolete");
+    result.tuning = words("tuning");
     for (const QString &pair : words("renamed")) {
         if (pair.count(u'=') != 1) {
             at.child("renamed").error(QStringLiteral("\"%1\" must have the form OLD=NEW").arg(pair));
         }
-        made.renamed.insert(pair.section(u'=', 0, 0), pair.section(u'=', 1));
+        result.renamed.insert(pair.section(u'=', 0, 0), pair.section(u'=', 1));
     }
-    m_knowledge.m_settings.append(made);
+    m_knowledge.m_settings.append(result);
 }
 
 void PackLoader::readFix(const Cursor &at)
@@ -285,31 +285,31 @@ void PackLoader::readFix(const Cursor &at)
                     "snapshotsEtcd", "actions", "verify", "paths", "affects", "rejected"})) {
         return;
     }
-    FixRule made;
-    made.fix.id = id(at, "id", QStringLiteral("fix"), kKebab);
+    FixRule result;
+    result.fix.id = id(at, "id", QStringLiteral("fix"), kKebab);
     at.require("causes");
-    made.causes = references(at, "causes", Reference::Kind::Cause);
-    made.condition = expression(at, "if");
-    made.fix.title = sentence(at, "title", Presence::Required, {made.condition});
-    made.fix.effect = sentence(at, "effect", Presence::Required, {made.condition});
-    made.rejected = at.text("rejected");
-    readImpact(at, made.fix);
-    made.fix.interrupts = references(at, "interrupts", Reference::Kind::Component);
+    result.causes = references(at, "causes", Reference::Kind::Cause);
+    result.condition = expression(at, "if");
+    result.fix.title = sentence(at, "title", Presence::Required, {result.condition});
+    result.fix.effect = sentence(at, "effect", Presence::Required, {result.condition});
+    result.rejected = at.text("rejected");
+    readImpact(at, result.fix);
+    result.fix.interrupts = references(at, "interrupts", Reference::Kind::Component);
     at.require("actions");
     for (const Cursor &item : at.items("actions")) {
         if (item.json().is_string()) {
             const QString name = QString::fromStdString(item.json().get<std::string>());
             m_shared.actionUses.append(
-                {m_knowledge.m_fixes.size(), made.fix.actions.size(), name, item.place()});
-            made.fix.actions.append(Action());
-            made.actionConditions.append(nullptr);
+                {m_knowledge.m_fixes.size(), result.fix.actions.size(), name, item.place()});
+            result.fix.actions.append(Action());
+            result.actionConditions.append(nullptr);
         } else if (isAction(item)) {
             if (item.has("id")) {
                 item.child("id").error(QStringLiteral("only allowed in the pack's top-level \"actions\""));
             }
             const ExpressionPtr condition = expression(item, "if");
-            made.fix.actions.append(readAction(item, {made.condition, condition}));
-            made.actionConditions.append(condition);
+            result.fix.actions.append(readAction(item, {result.condition, condition}));
+            result.actionConditions.append(condition);
         }
     }
     if (at.require("verify")) {
@@ -318,10 +318,10 @@ void PackLoader::readFix(const Cursor &at)
             m_shared.verificationUses.append(
                 {m_knowledge.m_fixes.size(), 0, at.text("verify"), verify.place()});
         } else if (verify.object({"command", "says", "stable", "within"})) {
-            made.fix.verification = readVerification(verify, {made.condition});
+            result.fix.verification = readVerification(verify, {result.condition});
         }
     }
-    m_knowledge.m_fixes.append(made);
+    m_knowledge.m_fixes.append(result);
 }
 
 } // namespace gordian

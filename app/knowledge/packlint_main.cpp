@@ -32,7 +32,7 @@ bool write(const QString &path, const QByteArray &bytes, QTextStream &errors)
 }
 
 /// Texts without a translation are counted, not listed: English is shown instead.
-bool tell(const QVector<PackProblem> &problems, QTextStream &errors)
+bool printProblems(const QVector<PackProblem> &problems, QTextStream &errors)
 {
     QMap<QString, int> notes;
     bool allValid = true;
@@ -84,7 +84,7 @@ int main(int argc, char *argv[])
         }
         sources += packIn(directory, QDir(directory).dirName());
     }
-    if (!tell(KnowledgeBase::lint(sources), errors)) {
+    if (!printProblems(KnowledgeBase::lint(sources), errors)) {
         return 1;
     }
     const auto knowledge = KnowledgeBase::load(sources);

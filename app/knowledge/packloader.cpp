@@ -221,43 +221,43 @@ void PackLoader::readProbe(const Cursor &at)
                     "keep", "privilege", "anyOf", "syntax", "paths", "recognize", "when", "writer"})) {
         return;
     }
-    Probe made;
-    made.id = id(at, "id", QStringLiteral("probe"), kDottedIdPattern);
-    made.component = component(at, "component");
-    made.wave = at.integer("wave", 1, 1, kToolWave);
-    made.title = sentence(at, "title", Presence::Required, {});
-    made.ask = at.text("ask");
-    made.suggest = at.flag("suggest", true);
-    made.run = at.lines("run");
-    if (at.has("run") && at.child("run").json().is_array() && made.run.trimmed().isEmpty()) {
+    Probe result;
+    result.id = id(at, "id", QStringLiteral("probe"), kDottedIdPattern);
+    result.component = component(at, "component");
+    result.wave = at.integer("wave", 1, 1, kToolWave);
+    result.title = sentence(at, "title", Presence::Required, {});
+    result.ask = at.text("ask");
+    result.suggest = at.flag("suggest", true);
+    result.run = at.lines("run");
+    if (at.has("run") && at.child("run").json().is_array() && result.run.trimmed().isEmpty()) {
         at.child("run").error(QStringLiteral("nothing to run"));
     }
-    made.seconds = at.integer("seconds", 5, 1, 60);
-    made.bytes = qint64(at.integer("kilobytes", 256, 1, 16 * 1024)) * 1024;
-    made.keep = at.oneOf("keep", {QStringLiteral("head"), QStringLiteral("tail")}, QStringLiteral("head"))
+    result.seconds = at.integer("seconds", 5, 1, 60);
+    result.bytes = qint64(at.integer("kilobytes", 256, 1, 16 * 1024)) * 1024;
+    result.keep = at.oneOf("keep", {QStringLiteral("head"), QStringLiteral("tail")}, QStringLiteral("head"))
             == QLatin1String("tail")
         ? Keep::Tail
         : Keep::Head;
-    made.privilege =
+    result.privilege =
         at.oneOf("privilege", {QStringLiteral("any"), QStringLiteral("root")}, QStringLiteral("any"))
             == QLatin1String("root")
         ? RequiredPrivilege::Root
         : RequiredPrivilege::Any;
-    made.writer = readWriter(at);
-    made.anyOf = at.texts("anyOf");
-    made.syntax = at.oneOf("syntax", probeSyntaxes(), QString());
-    made.paths = paths(at, "paths");
-    made.recognize = pattern(at, "recognize");
-    if (const QString mistake = validationError(made.recognize); !mistake.isEmpty()) {
+    result.writer = readWriter(at);
+    result.anyOf = at.texts("anyOf");
+    result.syntax = at.oneOf("syntax", probeSyntaxes(), QString());
+    result.paths = paths(at, "paths");
+    result.recognize = pattern(at, "recognize");
+    if (const QString mistake = validationError(result.recognize); !mistake.isEmpty()) {
         at.child("recognize").error(mistake);
     }
     if (const auto when = expression(at, "when")) {
-        if (made.wave != 2 && made.wave != kPreflightWave) {
+        if (result.wave != 2 && result.wave != kPreflightWave) {
             at.child("when").error(QStringLiteral("only wave 2 probes can have a condition"));
         }
-        m_knowledge.m_probeConditions.append({made.id, when});
+        m_knowledge.m_probeConditions.append({result.id, when});
     }
-    m_knowledge.m_probes.append(made);
+    m_knowledge.m_probes.append(result);
 }
 
 void PackLoader::readFact(const Cursor &at)
@@ -265,33 +265,33 @@ void PackLoader::readFact(const Cursor &at)
     if (!at.object({"key", "type", "from", "title", "pattern", "section", "count", "timeline", "table"})) {
         return;
     }
-    FactDeclaration made;
-    made.key = id(at, "key", QStringLiteral("fact"), kDottedIdPattern);
+    FactDeclaration result;
+    result.key = id(at, "key", QStringLiteral("fact"), kDottedIdPattern);
     at.require("type");
-    made.type = at.oneOf("type",
-                         {QStringLiteral("bool"), QStringLiteral("int"), QStringLiteral("real"),
-                          QStringLiteral("text"), QStringLiteral("list"), QStringLiteral("moment")},
-                         QStringLiteral("text"));
+    result.type = at.oneOf("type",
+                           {QStringLiteral("bool"), QStringLiteral("int"), QStringLiteral("real"),
+                            QStringLiteral("text"), QStringLiteral("list"), QStringLiteral("moment")},
+                           QStringLiteral("text"));
     at.require("from");
-    made.from = references(at, "from", Reference::Kind::Probe);
-    made.title = sentence(at, "title", Presence::Optional, {});
-    made.pattern = pattern(at, "pattern");
-    made.section = at.text("section");
-    made.table = at.text("table");
-    made.count = at.flag("count", false);
-    if (!made.pattern.isEmpty()) {
-        const QString mistake = validationError(made.pattern);
+    result.from = references(at, "from", Reference::Kind::Probe);
+    result.title = sentence(at, "title", Presence::Optional, {});
+    result.pattern = pattern(at, "pattern");
+    result.section = at.text("section");
+    result.table = at.text("table");
+    result.count = at.flag("count", false);
+    if (!result.pattern.isEmpty()) {
+        const QString mistake = validationError(result.pattern);
         if (!mistake.isEmpty()) {
             at.child("pattern").error(mistake);
-        } else if (!made.count && !patternGroups(made.pattern).contains(QLatin1String("value"))) {
+        } else if (!result.count && !patternGroups(result.pattern).contains(QLatin1String("value"))) {
             at.child("pattern").error(QStringLiteral("needs a group (?P<value>...), or \"count\": true"));
         }
     }
-    if (made.count && (made.pattern.isEmpty() || made.type != QLatin1String("int"))) {
+    if (result.count && (result.pattern.isEmpty() || result.type != QLatin1String("int"))) {
         at.child("count").error(QStringLiteral("needs a \"pattern\" and the type \"int\""));
     }
-    made.timeline = timelineUse(at, made.key, made.type);
-    m_knowledge.m_facts.append(made);
+    result.timeline = timelineUse(at, result.key, result.type);
+    m_knowledge.m_facts.append(result);
 }
 
 void PackLoader::readSignature(const Cursor &at)
@@ -299,20 +299,20 @@ void PackLoader::readSignature(const Cursor &at)
     if (!at.object({"id", "component", "in", "health", "pattern", "title", "noise"})) {
         return;
     }
-    Signature made;
-    made.id = id(at, "id", QStringLiteral("signature"), kDottedIdPattern);
-    made.component = component(at, "component");
-    made.in = references(at, "in", Reference::Kind::Probe);
-    made.pattern = pattern(at, "pattern", Presence::Required);
-    if (const QString mistake = validationError(made.pattern); !mistake.isEmpty()) {
+    Signature result;
+    result.id = id(at, "id", QStringLiteral("signature"), kDottedIdPattern);
+    result.component = component(at, "component");
+    result.in = references(at, "in", Reference::Kind::Probe);
+    result.pattern = pattern(at, "pattern", Presence::Required);
+    if (const QString mistake = validationError(result.pattern); !mistake.isEmpty()) {
         at.child("pattern").error(mistake);
     }
-    made.noise = at.flag("noise", false);
-    made.health = healthOf(
+    result.noise = at.flag("noise", false);
+    result.health = healthOf(
         at.oneOf("health", {QStringLiteral("healthy"), QStringLiteral("degraded"), QStringLiteral("failed")},
-                 made.noise ? QStringLiteral("healthy") : QStringLiteral("failed")));
-    made.title = sentence(at, "title", Presence::Required, {});
-    m_knowledge.m_signatures.append(made);
+                 result.noise ? QStringLiteral("healthy") : QStringLiteral("failed")));
+    result.title = sentence(at, "title", Presence::Required, {});
+    m_knowledge.m_signatures.append(result);
 }
 
 /// {"health": "failed", "says": TEXT}, or in short {"failed": TEXT}.
@@ -343,13 +343,13 @@ void PackLoader::readCheck(const Cursor &at)
                     "before", "stops", "steps", "sources"})) {
         return;
     }
-    Check made;
-    made.id = id(at, "id", QStringLiteral("check"), kDottedIdPattern);
-    made.component = component(at, "component");
-    made.title = sentence(at, "title", Presence::Required, {});
-    made.healthyCheck = at.flag("showsHealth", false);
-    made.state = at.flag("state", false);
-    made.observes = references(at, "observes", Reference::Kind::Component);
+    Check result;
+    result.id = id(at, "id", QStringLiteral("check"), kDottedIdPattern);
+    result.component = component(at, "component");
+    result.title = sentence(at, "title", Presence::Required, {});
+    result.healthyCheck = at.flag("showsHealth", false);
+    result.state = at.flag("state", false);
+    result.observes = references(at, "observes", Reference::Kind::Component);
     if (at.require("outcomes") && at.items("outcomes").isEmpty()) {
         at.child("outcomes").error(QStringLiteral("needs at least one outcome"));
     }
@@ -357,26 +357,26 @@ void PackLoader::readCheck(const Cursor &at)
     for (const Cursor &item : at.items("outcomes")) {
         item.require("if");
         const ExpressionPtr condition = expression(item, "if");
-        made.outcomes.append(readOutcome(item, condition));
+        result.outcomes.append(readOutcome(item, condition));
     }
     if (at.has("otherwise")) {
-        made.otherwise = readOutcome(at.child("otherwise"), nullptr);
+        result.otherwise = readOutcome(at.child("otherwise"), nullptr);
     }
-    made.before = at.texts("before");
+    result.before = at.texts("before");
     const QStringList maintenance{kUpgrade, kReboot, kExpiry};
     const QStringList kinds = maintenance + QStringList{kResume}
         + QStringList(std::cbegin(disruption::kAll), std::cend(disruption::kAll));
-    for (const QString &kind : std::as_const(made.before)) {
+    for (const QString &kind : std::as_const(result.before)) {
         if (!kinds.contains(kind)) {
             at.child("before").error(QStringLiteral("takes %1").arg(kinds.join(QLatin1String(", "))));
         } else if (maintenance.contains(kind)) {
             at.require("steps");
         }
     }
-    made.stopsComponent = at.flag("stops", false);
-    made.steps = readSteps(at, {});
-    made.sources = at.texts("sources");
-    m_knowledge.m_checks.append(made);
+    result.stopsComponent = at.flag("stops", false);
+    result.steps = readSteps(at, {});
+    result.sources = at.texts("sources");
+    m_knowledge.m_checks.append(result);
 }
 
 } // namespace gordian

@@ -86,20 +86,20 @@ private:
 
     LocalizedText text(const Cursor &at, const char *key) const
     {
-        LocalizedText made = at.local(key, Presence::Required);
-        m_catalogs.translate(made, {}, at.child(key).place(), at.problems());
-        return made;
+        LocalizedText result = at.local(key, Presence::Required);
+        m_catalogs.translate(result, {}, at.child(key).place(), at.problems());
+        return result;
     }
 
     static QString selector(const Cursor &at, const char *key)
     {
         static const QRegularExpression form(
             QStringLiteral(R"(\A(![a-z.-]+|[a-z.-]+(!?=[\w.|-]+)?)(,(?1))*\z)"));
-        QString made = at.text(key, Presence::Required);
-        if (!made.contains(form)) {
-            at.error(QStringLiteral("\"%1\" is not a label selector").arg(made));
+        QString result = at.text(key, Presence::Required);
+        if (!result.contains(form)) {
+            at.error(QStringLiteral("\"%1\" is not a label selector").arg(result));
         }
-        return made;
+        return result;
     }
 
     RecoveryCheck check(const Cursor &at) const

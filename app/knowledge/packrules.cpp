@@ -53,11 +53,11 @@ QVector<WeightedCondition> PackLoader::readWeighted(const Cursor &at, const char
             continue;
         }
         item.require("if");
-        WeightedCondition made;
-        made.condition = expression(item, "if");
-        made.weight = item.number("weight", 1);
-        if (made.condition) {
-            found.append(made);
+        WeightedCondition result;
+        result.condition = expression(item, "if");
+        result.weight = item.number("weight", 1);
+        if (result.condition) {
+            found.append(result);
         }
     }
     return found;
@@ -103,45 +103,45 @@ void PackLoader::readCause(const Cursor &at)
     if (!at.object(kCauseKeys)) {
         return;
     }
-    CauseRule made;
-    made.id = id(at, "id", QStringLiteral("cause"), kKebab);
-    made.component = component(at, "component");
-    made.scope =
+    CauseRule result;
+    result.id = id(at, "id", QStringLiteral("cause"), kKebab);
+    result.component = component(at, "component");
+    result.scope =
         at.oneOf("scope", {QStringLiteral("node"), QStringLiteral("cluster")}, QStringLiteral("node"))
             == QLatin1String("cluster")
         ? Scope::Cluster
         : Scope::Node;
-    made.aliases = at.texts("aliases");
-    made.messages = at.texts("messages");
-    made.proof = expression(at, "proof");
-    made.supports = readWeighted(at, "supports");
-    made.contradicts = readWeighted(at, "contradicts");
-    made.excludedBy = expression(at, "excludedBy");
-    if (!made.proof && made.supports.isEmpty()) {
+    result.aliases = at.texts("aliases");
+    result.messages = at.texts("messages");
+    result.proof = expression(at, "proof");
+    result.supports = readWeighted(at, "supports");
+    result.contradicts = readWeighted(at, "contradicts");
+    result.excludedBy = expression(at, "excludedBy");
+    if (!result.proof && result.supports.isEmpty()) {
         at.error(QStringLiteral("needs \"proof\" or \"supports\": it can never be reported"));
     }
-    if (made.proof && made.proof->kind == Expression::Kind::Always) {
+    if (result.proof && result.proof->kind == Expression::Kind::Always) {
         at.child("proof").error(QStringLiteral("\"true\" is not a valid proof"));
     }
-    made.prior = at.number("prior", 0);
-    if (made.prior > 1) {
+    result.prior = at.number("prior", 0);
+    if (result.prior > 1) {
         at.child("prior").error(QStringLiteral("must be from 0 to 1"));
     }
-    made.settles = at.flag("settles", false);
-    if (made.settles && (!made.proof || made.scope == Scope::Cluster)) {
+    result.settles = at.flag("settles", false);
+    if (result.settles && (!result.proof || result.scope == Scope::Cluster)) {
         at.child("settles").error(QStringLiteral("needs a \"proof\" and the scope \"node\""));
     }
 
-    made.explains = references(at, "explains", Reference::Kind::Explained);
-    made.decidedBy = references(at, "decidedBy", Reference::Kind::Probe);
+    result.explains = references(at, "explains", Reference::Kind::Explained);
+    result.decidedBy = references(at, "decidedBy", Reference::Kind::Probe);
     at.require("steps");
-    readCauseTexts(at, made);
-    made.recovery =
+    readCauseTexts(at, result);
+    result.recovery =
         readReference(at, "recovery", Reference::Kind::Recovery, m_notes.references, Presence::Optional);
     at.require("sources");
-    made.sources = at.texts("sources");
-    checkSources(at, made.sources);
-    m_knowledge.m_causes.append(made);
+    result.sources = at.texts("sources");
+    checkSources(at, result.sources);
+    m_knowledge.m_causes.append(result);
 }
 
 void PackLoader::readCycle(const Cursor &at)
@@ -151,25 +151,26 @@ void PackLoader::readCycle(const Cursor &at)
     }
     const QString apparent = QStringLiteral("apparent");
     const QString real = QStringLiteral("real");
-    CycleRule made;
-    made.id = id(at, "id", QStringLiteral("cycle"), kKebab);
+    CycleRule result;
+    result.id = id(at, "id", QStringLiteral("cycle"), kKebab);
     at.require("kind");
-    made.kind = at.oneOf("kind", {apparent, real}, apparent) == real ? CycleKind::Real : CycleKind::Apparent;
-    made.from = component(at, "from");
-    made.to = component(at, "to");
-    made.through = references(at, "through", Reference::Kind::Component);
+    result.kind =
+        at.oneOf("kind", {apparent, real}, apparent) == real ? CycleKind::Real : CycleKind::Apparent;
+    result.from = component(at, "from");
+    result.to = component(at, "to");
+    result.through = references(at, "through", Reference::Kind::Component);
     at.require("if");
-    made.condition = expression(at, "if");
-    const QVector<ExpressionPtr> conditions{made.condition};
-    made.title = sentence(at, "title", Presence::Required, conditions);
-    made.text = sentence(at, "text", Presence::Required, conditions);
-    made.edgeWhy = sentence(at, "edgeWhy", Presence::Required, conditions);
-    const bool isReal = made.kind == CycleKind::Real;
-    made.cut = sentence(at, "cut", isReal ? Presence::Required : Presence::Optional, conditions);
+    result.condition = expression(at, "if");
+    const QVector<ExpressionPtr> conditions{result.condition};
+    result.title = sentence(at, "title", Presence::Required, conditions);
+    result.text = sentence(at, "text", Presence::Required, conditions);
+    result.edgeWhy = sentence(at, "edgeWhy", Presence::Required, conditions);
+    const bool isReal = result.kind == CycleKind::Real;
+    result.cut = sentence(at, "cut", isReal ? Presence::Required : Presence::Optional, conditions);
     if (!isReal && at.has("cut")) {
         at.child("cut").error(QStringLiteral("only allowed for a real circular dependency"));
     }
-    m_knowledge.m_cycles.append(made);
+    m_knowledge.m_cycles.append(result);
 }
 
 void PackLoader::readQuestion(const Cursor &at)
@@ -177,15 +178,15 @@ void PackLoader::readQuestion(const Cursor &at)
     if (!at.object({"id", "order", "if", "ask", "reason", "confirms"})) {
         return;
     }
-    Question made;
-    made.id = id(at, "id", QStringLiteral("question"), kKebab);
-    made.order = at.integer("order", 50, 0, 1'000);
+    Question result;
+    result.id = id(at, "id", QStringLiteral("question"), kKebab);
+    result.order = at.integer("order", 50, 0, 1'000);
     at.require("if");
-    made.condition = expression(at, "if");
-    made.ask = at.text("ask", Presence::Required);
-    made.reason = sentence(at, "reason", Presence::Required, {made.condition});
-    made.confirms = references(at, "confirms", Reference::Kind::Cause);
-    m_knowledge.m_questions.append(made);
+    result.condition = expression(at, "if");
+    result.ask = at.text("ask", Presence::Required);
+    result.reason = sentence(at, "reason", Presence::Required, {result.condition});
+    result.confirms = references(at, "confirms", Reference::Kind::Cause);
+    m_knowledge.m_questions.append(result);
 }
 
 LocalizedText PackLoader::sentence(const Cursor &at, const char *key, Presence presence,

@@ -41,14 +41,14 @@ void expandSharedCommands(const SharedParts &shared, const Place &user, Problems
 
 Verification PackLoader::readVerification(const Cursor &at, const QVector<ExpressionPtr> &conditions)
 {
-    Verification made;
+    Verification result;
     if (at.require("command")) {
-        made.command = at.lines("command");
+        result.command = at.lines("command");
     }
-    made.says = sentence(at, "says", Presence::Required, conditions);
-    made.stableSeconds = at.integer("stable", made.stableSeconds, 1, 600);
-    made.withinSeconds = at.integer("within", made.withinSeconds, 1, kWaitLimit);
-    return made;
+    result.says = sentence(at, "says", Presence::Required, conditions);
+    result.stableSeconds = at.integer("stable", result.stableSeconds, 1, 600);
+    result.withinSeconds = at.integer("within", result.withinSeconds, 1, kWaitLimit);
+    return result;
 }
 
 void PackLoader::readSharedCommand(const Cursor &at)
@@ -75,24 +75,24 @@ void PackLoader::readSharedAction(const Cursor &at)
     }
     const QString name = id(at, "id", QStringLiteral("action"), kKebab);
     const ExpressionPtr condition = expression(at, "if");
-    const Action made = readAction(at, {condition});
-    for (const QString &shell : {made.command, made.undo, made.was, made.check}) {
+    const Action result = readAction(at, {condition});
+    for (const QString &shell : {result.command, result.undo, result.was, result.check}) {
         for (const QString &mistake : errorsOnAnyDistro(m_knowledge, shell, rootShellErrors)) {
             at.error(mistake);
         }
     }
-    m_shared.actions.insert(name, {made, condition});
+    m_shared.actions.insert(name, {result, condition});
 }
 
 void PackLoader::readSharedVerification(const Cursor &at)
 {
     if (at.object({"id", "command", "says", "stable", "within"})) {
         const QString name = id(at, "id", QStringLiteral("verification"), kKebab);
-        const Verification made = readVerification(at, {});
-        for (const QString &mistake : errorsOnAnyDistro(m_knowledge, made.command, rootShellErrors)) {
+        const Verification result = readVerification(at, {});
+        for (const QString &mistake : errorsOnAnyDistro(m_knowledge, result.command, rootShellErrors)) {
             at.child("command").error(mistake);
         }
-        m_shared.verifications.insert(name, made);
+        m_shared.verifications.insert(name, result);
     }
 }
 

@@ -11,10 +11,10 @@ namespace {
 
 RE2::Options options()
 {
-    RE2::Options made;
-    made.set_log_errors(false);
-    made.set_encoding(RE2::Options::EncodingLatin1);
-    return made;
+    RE2::Options result;
+    result.set_log_errors(false);
+    result.set_encoding(RE2::Options::EncodingLatin1);
+    return result;
 }
 
 QString violationOf(const RE2 &compiled)

@@ -104,11 +104,11 @@ QStringList userKubeconfigs(const QString &shell)
 
 QVector<QRegularExpression> compileAll(const QStringList &patterns)
 {
-    QVector<QRegularExpression> made;
+    QVector<QRegularExpression> result;
     for (const QString &pattern : patterns) {
-        made.emplace_back(pattern);
+        result.emplace_back(pattern);
     }
-    return made;
+    return result;
 }
 
 QString firstOf(const QRegularExpression &pattern, const QString &shell)

@@ -132,22 +132,22 @@ QMap<QString, QString> Matcher::captures(qsizetype signature, QByteArrayView lin
 {
     constexpr qsizetype kMaxCaptureLength = 400;
     const RE2 &pattern = d->patterns.compiled(int(signature));
-    QMap<QString, QString> made;
+    QMap<QString, QString> result;
     std::vector<re2::StringPiece> groups(std::size_t(pattern.NumberOfCapturingGroups() + 1));
     const re2::StringPiece text(line.data(), std::size_t(std::min(line.size(), kMaxLineLength)));
     if (pattern.NamedCapturingGroups().empty()
         || !pattern.Match(text, 0, text.size(), RE2::UNANCHORED, groups.data(), int(groups.size()))) {
-        return made;
+        return result;
     }
     for (const auto &[name, index] : pattern.NamedCapturingGroups()) {
         const re2::StringPiece &value = groups.at(std::size_t(index));
         if (value.data()) {
-            made.insert(
+            result.insert(
                 QString::fromStdString(name),
                 QString::fromUtf8(value.data(), std::min(qsizetype(value.size()), kMaxCaptureLength)));
         }
     }
-    return made;
+    return result;
 }
 
 } // namespace gordian

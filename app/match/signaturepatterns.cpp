@@ -34,11 +34,11 @@ QVector<QByteArray> literalsOf(const Signature &signature, const LiteralIndex &r
 
 RE2::Options lineOptions()
 {
-    RE2::Options made;
-    made.set_log_errors(false);
-    made.set_encoding(RE2::Options::EncodingLatin1);
-    made.set_max_mem(kMaxMemory);
-    return made;
+    RE2::Options result;
+    result.set_log_errors(false);
+    result.set_encoding(RE2::Options::EncodingLatin1);
+    result.set_max_mem(kMaxMemory);
+    return result;
 }
 
 const RE2 &LazyPattern::compiled(const QString &pattern) const

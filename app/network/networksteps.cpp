@@ -101,7 +101,7 @@ QHash<QString, Probe> probesOfStep(const Case &investigated, const Probe &probe)
 QVector<Probe> firstNetworkStep(const QVector<Probe> &probes)
 {
     const auto found = std::ranges::find(probes, QString(network::EndpointsProbe), &Probe::id);
-    return found == probes.cend() ? QVector<Probe>() : QVector{*found};
+    return found == probes.cend() ? QVector<Probe>() : QList{*found};
 }
 
 bool takesNetworkSteps(const Case &investigated, const QString &node)

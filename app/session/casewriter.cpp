@@ -50,9 +50,9 @@ void CaseWriter::prepare(const QString &path, const std::function<bool()> &make)
         if (same) {
             m_stores->current.reset();
         }
-        const bool made = make();
-        m_preparedPath = made ? path : QString();
-        if (auto again = same && !made ? CaseStore::open(path) : failure(ErrorCode::NothingToDo); again) {
+        const bool result = make();
+        m_preparedPath = result ? path : QString();
+        if (auto again = same && !result ? CaseStore::open(path) : failure(ErrorCode::NothingToDo); again) {
             m_stores->current = std::move(*again);
         }
     };
@@ -63,11 +63,11 @@ Result<void> CaseWriter::prepareNew(const QString &path, const Case &initial)
 {
     Result<void> outcome;
     prepare(path, [&] {
-        auto made = CaseStore::create(path, initial);
-        if (made) {
-            m_stores->prepared = std::move(*made);
+        auto result = CaseStore::create(path, initial);
+        if (result) {
+            m_stores->prepared = std::move(*result);
         } else {
-            outcome = tl::unexpected(made.error());
+            outcome = tl::unexpected(result.error());
         }
         return outcome.has_value();
     });
@@ -132,13 +132,13 @@ void CaseWriter::copyTo(const QString &path, const Case &whole)
         if (same) {
             m_stores->current.reset(); // two connections would block each other's WAL checkpoints
         }
-        auto made = CaseStore::create(path, whole, OverwritePolicy::Anything);
-        const Result<void> outcome = made ? Result<void>() : Result<void>(tl::unexpected(made.error()));
-        if (!made && same) {
-            made = CaseStore::open(path);
+        auto result = CaseStore::create(path, whole, OverwritePolicy::Anything);
+        const Result<void> outcome = result ? Result<void>() : Result<void>(tl::unexpected(result.error()));
+        if (!result && same) {
+            result = CaseStore::open(path);
         }
-        if (made) {
-            m_stores->current = std::move(*made);
+        if (result) {
+            m_stores->current = std::move(*result);
         }
         QMetaObject::invokeMethod(this, [this, path, outcome, switches] {
             --m_copying;

@@ -11,11 +11,11 @@ Result<ExportedCase> anonymized(const ExportedCase &original, const PluginHost &
                                 const Phrases &phrases)
 {
     return anonymize({original.investigated, original.diagnosis, plugins.knowledge()})
-        .map([&](const AnonymizedCase &made) {
+        .map([&](const AnonymizedCase &result) {
             const Diagnosis judged =
-                DiagnosisEngine(plugins.knowledge(), plugins.parsers()).diagnose(made.investigated);
-            return ExportedCase{made.investigated, judged, made.map,
-                                warningsOf(made, original.diagnosis, judged, phrases)};
+                DiagnosisEngine(plugins.knowledge(), plugins.parsers()).diagnose(result.investigated);
+            return ExportedCase{result.investigated, judged, result.map,
+                                warningsOf(result, original.diagnosis, judged, phrases)};
         });
 }
 

@@ -274,12 +274,12 @@ Result<Case> withFollowUp(Case whole, const Result<Case> &followUp, const Knowle
     });
 }
 
-void storeBuiltCase(Result<Case> made, const KnowledgeBase &knowledge, OpenedFiles &found)
+void storeBuiltCase(Result<Case> result, const KnowledgeBase &knowledge, OpenedFiles &found)
 {
-    if (!made) {
-        found.problems.append(made.error());
-    } else if (mentionsKubernetes(*made, knowledge)) {
-        found.opened = std::move(*made);
+    if (!result) {
+        found.problems.append(result.error());
+    } else if (mentionsKubernetes(*result, knowledge)) {
+        found.opened = std::move(*result);
     } else {
         found.isUnrelatedText = true;
     }

@@ -20,17 +20,17 @@ namespace {
 TranscribedNode unreached(const QString &path, const QByteArray &text)
 {
     constexpr qsizetype kMaxReasonLength = 400;
-    TranscribedNode made;
-    Node &node = made.record.node;
+    TranscribedNode result;
+    Node &node = result.record.node;
     node.id = node.name = QFileInfo(path).completeBaseName();
     node.via = Via::Offline;
     node.origin = NodeOrigin::Recorded;
-    made.record.state = ConnectState::Failed;
-    made.record.failure = failureOf(
+    result.record.state = ConnectState::Failed;
+    result.record.failure = failureOf(
         ConnectLayer::TcpUnreachable,
         withoutSecrets(QString::fromUtf8(text.mid(text.indexOf('\n'), kMaxReasonLength))).simplified());
-    made.record.failure->hop.host = node.name;
-    return made;
+    result.record.failure->hop.host = node.name;
+    return result;
 }
 
 } // namespace

@@ -571,14 +571,14 @@ void Investigation::put(const FixRunRecord &record)
 std::unique_ptr<Transport> Investigation::transportTo(const QString &node)
 {
     const NodeRecord *record = d->investigated.node(node);
-    auto made = d->transports.create(record != nullptr ? record->node : Node());
-    Transport *transport = made.get();
+    auto result = d->transports.create(record != nullptr ? record->node : Node());
+    Transport *transport = result.get();
     transport->setAsker(&d->questions);
     connect(transport, &Transport::opened, &d->questions.secrets,
             [this, node] { d->questions.secrets.nodeOpened(node); });
     connect(transport, &QObject::destroyed, &d->questions.secrets,
             [this, node] { d->questions.forgetNode(node); });
-    return made;
+    return result;
 }
 
 void Investigation::cancel()

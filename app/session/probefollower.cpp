@@ -82,7 +82,7 @@ void ProbeFollower::ask()
         return;
     }
     QVector<Probe> probes =
-        m_investigation.plugins().approvals().runnable(QVector{*m_investigation.knowledge().probe(m_probe)});
+        m_investigation.plugins().approvals().runnable(QList{*m_investigation.knowledge().probe(m_probe)});
     for (Probe &probe : probes) {
         probe.run.prepend(m_assignments);
     }

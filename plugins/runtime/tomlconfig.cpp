@@ -12,19 +12,19 @@ namespace gordian {
 
 namespace {
 
-using Node = toml::node_view<const toml::node>;
+using TomlNode = toml::node_view<const toml::node>;
 
 QString textOf(const std::string &text)
 {
     return QString::fromUtf8(text.data(), static_cast<qsizetype>(text.size()));
 }
 
-int lineOf(const Node &node)
+int lineOf(const TomlNode &node)
 {
     return node ? static_cast<int>(node.node()->source().begin.line) : 0;
 }
 
-QStringList stringsOf(const Node &node)
+QStringList stringsOf(const TomlNode &node)
 {
     QStringList list;
     if (const toml::array *array = node.as_array()) {
@@ -37,7 +37,7 @@ QStringList stringsOf(const Node &node)
     return list;
 }
 
-void addText(const PartFacts &facts, const char *key, const Node &node)
+void addText(const PartFacts &facts, const char *key, const TomlNode &node)
 {
     if (const auto text = node.value<std::string>(); text && !text->empty()) {
         facts.add(QLatin1String(key), textOf(*text), lineOf(node));
@@ -46,9 +46,9 @@ void addText(const PartFacts &facts, const char *key, const Node &node)
 
 /// The CRI plugin's table. Version 3 files (containerd 2.x) split it in two and moved it; before, it was one,
 /// and in version 1 files "cri". https://github.com/containerd/containerd/blob/main/docs/cri/config.md
-Node criTable(const toml::table &root)
+TomlNode criTable(const toml::table &root)
 {
-    const Node plugins(root.get("plugins"));
+    const TomlNode plugins(root.get("plugins"));
     constexpr std::array kNames{"io.containerd.cri.v1.runtime", "io.containerd.grpc.v1.cri", "cri"};
     for (const char *name : kNames) {
         if (plugins[name]["containerd"]) {
@@ -66,7 +66,7 @@ bool isCriDisabled(const QStringList &disabled)
     });
 }
 
-void addDriverOption(const PartFacts &facts, const Node &option, const char *key)
+void addDriverOption(const PartFacts &facts, const TomlNode &option, const char *key)
 {
     facts.add(QLatin1String(key),
               option.value_or(false) ? QStringLiteral("systemd") : QStringLiteral("cgroupfs"),
@@ -75,11 +75,11 @@ void addDriverOption(const PartFacts &facts, const Node &option, const char *key
 
 /// The cgroup driver of the default runtime for pods. Only runc's options have this setting. `isCut`: the
 /// output ends early, so a missing setting may still be set.
-void addCgroupDriver(const PartFacts &facts, const Node &cri, const char *key, bool isCut)
+void addCgroupDriver(const PartFacts &facts, const TomlNode &cri, const char *key, bool isCut)
 {
     const std::string name = cri["containerd"]["default_runtime_name"].value_or(std::string("runc"));
-    const Node runtime = cri["containerd"]["runtimes"][name];
-    const Node option = runtime["options"]["SystemdCgroup"];
+    const TomlNode runtime = cri["containerd"]["runtimes"][name];
+    const TomlNode option = runtime["options"]["SystemdCgroup"];
     if (option.is_boolean()) {
         addDriverOption(facts, option, key);
     } else if (!isCut && runtime["runtime_type"].value_or(std::string()).find("runc") != std::string::npos) {
@@ -87,11 +87,11 @@ void addCgroupDriver(const PartFacts &facts, const Node &cri, const char *key, b
     }
 }
 
-void addNetworkDirectories(const PartFacts &facts, const Node &cni)
+void addNetworkDirectories(const PartFacts &facts, const TomlNode &cni)
 {
     addText(facts, "runtime.cni-conf-dir", cni["conf_dir"]);
     QStringList bins = stringsOf(cni["bin_dirs"]);
-    const Node one = cni["bin_dir"];
+    const TomlNode one = cni["bin_dir"];
     if (bins.isEmpty() && !one.value_or(std::string()).empty()) {
         bins.append(textOf(one.value_or(std::string())));
     }
@@ -103,14 +103,14 @@ void addNetworkDirectories(const PartFacts &facts, const Node &cni)
 
 void addContainerdFacts(const PartFacts &facts, const toml::table &root, bool isCut)
 {
-    const Node view(root);
-    const Node disabled(root.get("disabled_plugins"));
+    const TomlNode view(root);
+    const TomlNode disabled(root.get("disabled_plugins"));
     facts.add(QStringLiteral("runtime.disabled-plugins"), stringsOf(disabled), lineOf(disabled));
     facts.add(QStringLiteral("runtime.cri-disabled"), isCriDisabled(stringsOf(disabled)), lineOf(disabled));
     if (const auto version = view["version"].value<int64_t>()) {
         facts.add(QStringLiteral("runtime.config-version"), qint64(*version), lineOf(view["version"]));
     }
-    const Node cri = criTable(root);
+    const TomlNode cri = criTable(root);
     if (!isCriDisabled(stringsOf(disabled))) {
         addCgroupDriver(facts, cri, "runtime.cgroup-driver", isCut);
     }
@@ -141,13 +141,13 @@ void addFileFacts(const PartFacts &facts, const Part &part)
     addFileIntent(facts, part);
     const toml::table root =
         parseToml(std::string_view(part.text.constData(), static_cast<size_t>(part.text.size())));
-    const Node disabled(root.get("disabled_plugins"));
+    const TomlNode disabled(root.get("disabled_plugins"));
     if (disabled) {
         facts.add(QStringLiteral("runtime.file-disabled-plugins"), stringsOf(disabled), lineOf(disabled));
         facts.add(QStringLiteral("runtime.file-cri-disabled"), isCriDisabled(stringsOf(disabled)),
                   lineOf(disabled));
     }
-    const Node version(root.get("version"));
+    const TomlNode version(root.get("version"));
     facts.add(QStringLiteral("runtime.file-version"), qint64(version.value_or(int64_t{1})), lineOf(version));
 }
 
@@ -156,7 +156,7 @@ void addFileFacts(const PartFacts &facts, const Part &part)
 /// https://github.com/containerd/containerd/blob/main/docs/man/containerd-config.toml.5.md
 bool isFileWithoutVersion(const Artifact &artifact, const toml::table &root)
 {
-    const Node plugins(root.get("plugins"));
+    const TomlNode plugins(root.get("plugins"));
     return artifact.note == QLatin1String("pasted") && !root.contains("version")
         && (plugins["io.containerd.grpc.v1.cri"] || plugins["io.containerd.cri.v1.runtime"]);
 }
@@ -175,7 +175,7 @@ void readContainerdConfig(const Artifact &artifact, FactSink &sink)
                 facts.add(QStringLiteral("runtime.unversioned"), true, 1);
             } else if (root.contains("plugins") || root.contains("disabled_plugins")) {
                 addContainerdFacts(facts, root, artifact.truncated && artifact.note.isEmpty());
-            } else if (const Node alone(root.get("SystemdCgroup")); alone.is_boolean()) {
+            } else if (const TomlNode alone(root.get("SystemdCgroup")); alone.is_boolean()) {
                 addDriverOption(facts, alone, "runtime.cgroup-driver"); // the only part left by grep
             } else {
                 facts.unparsable(QStringLiteral("no plugins table"));

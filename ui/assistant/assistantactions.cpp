@@ -27,8 +27,8 @@ bool AssistantActions::checkDiagnosed()
 {
     const bool isReady = !m_investigation.isBusy() && !m_investigation.currentCase().artifacts.isEmpty();
     if (!isReady) {
-        m_messages.tell(MessageBar::Kind::Notice,
-                        [] { return tr("An assistant needs a finished diagnosis."); });
+        m_messages.showMessage(MessageBar::Kind::Notice,
+                               [] { return tr("An assistant needs a finished diagnosis."); });
     }
     return isReady;
 }
@@ -41,11 +41,11 @@ void AssistantActions::copyBrief()
     onWorker(this, briefJob(m_investigation, m_language.code(), true),
              [this](const Result<AssistantBrief> &brief) {
                  if (!brief) {
-                     m_messages.tell(MessageBar::Kind::Problem, m_language.errorText(brief.error()));
+                     m_messages.showMessage(MessageBar::Kind::Problem, m_language.errorText(brief.error()));
                      return;
                  }
                  QGuiApplication::clipboard()->setText(brief->text);
-                 m_messages.tell(MessageBar::Kind::Done, [] {
+                 m_messages.showMessage(MessageBar::Kind::Done, [] {
                      return tr("Copied, redacted and anonymized. Review it before you send it.");
                  });
              });

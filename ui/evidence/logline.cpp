@@ -68,26 +68,26 @@ const QVector<QRegularExpression> &prefixPatterns()
 
 LogLine unwrapped(const QString &line)
 {
-    LogLine made;
-    made.message = line;
+    LogLine result;
+    result.message = line;
     for (const QRegularExpression &wrapping : prefixPatterns()) {
-        const QRegularExpressionMatch match = wrapping.match(made.message);
+        const QRegularExpressionMatch match = wrapping.match(result.message);
         if (!match.hasMatch()) {
             continue;
         }
         // Lines are ordered by the outermost timestamp.
-        if (made.time.isEmpty() && match.capturedLength(u"clock") > 0) {
-            made.time = timeOf(match);
+        if (result.time.isEmpty() && match.capturedLength(u"clock") > 0) {
+            result.time = timeOf(match);
         }
         if (match.capturedLength(u"level") > 0) {
-            made.level = letterOf(match.captured(u"level"));
+            result.level = letterOf(match.captured(u"level"));
         }
         if (match.capturedLength(u"program") > 0) {
-            made.program = match.captured(u"program");
+            result.program = match.captured(u"program");
         }
-        made.message = made.message.mid(match.capturedEnd());
+        result.message = result.message.mid(match.capturedEnd());
     }
-    return made;
+    return result;
 }
 
 /// Lines without a level, like systemd and kernel journal entries, are classified by keyword: an error filter

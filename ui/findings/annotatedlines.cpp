@@ -128,7 +128,7 @@ QVector<Passage> passagesOf(const AnnotatedPart &part)
 
 AnnotatedLines::AnnotatedLines(QWidget *parent) : QWidget(parent)
 {
-    auto *column = columnLayout(this, 0, {0, kSpaceXs, 0, kSpaceSm});
+    columnLayout(this, 0, {0, kSpaceXs, 0, kSpaceSm});
 }
 
 void AnnotatedLines::setContext(const DiagnosisContext &context)

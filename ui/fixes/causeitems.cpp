@@ -17,21 +17,21 @@ struct CauseItemTexts {
 
 CauseItem makeCauseItem(const ReportedCause &reportedInfo, const ReportInput &input)
 {
-    CauseItem made{reportedInfo.id,         reportedInfo.title,
-                   reportedInfo.sentence,   reportedInfo.confidenceText,
-                   reportedInfo.confidence, {}};
+    CauseItem result{reportedInfo.id,         reportedInfo.title,
+                     reportedInfo.sentence,   reportedInfo.confidenceText,
+                     reportedInfo.confidence, {}};
     QStringList names;
     for (const CauseVerdict &cause : input.diagnosis.causes) {
         if (cause.id == reportedInfo.id && reportedInfo.nodes.contains(cause.node)) {
-            made.verdicts.append(cause);
+            result.verdicts.append(cause);
             names.append(nodeName(input.investigated, cause.node));
         }
     }
     names.removeAll(QString());
     if (!names.isEmpty()) {
-        made.where += QStringLiteral(" · ") + names.join(QStringLiteral(", "));
+        result.where += QStringLiteral(" · ") + names.join(QStringLiteral(", "));
     }
-    return made;
+    return result;
 }
 
 CauseItem summaryItem(const Narrative &narrative)
@@ -41,8 +41,7 @@ CauseItem summaryItem(const Narrative &narrative)
     CauseVerdict looking;
     looking.sentence = said(headline.what);
     looking.why = said(headline.reason());
-    for (const NextStep &step :
-         narrative.questions.isEmpty() ? QVector{headline.next} : narrative.questions) {
+    for (const NextStep &step : narrative.questions.isEmpty() ? QList{headline.next} : narrative.questions) {
         if (!step.text.isEmpty()) {
             looking.steps.append({said(step.text), step.command, {}});
         }

@@ -122,9 +122,9 @@ public:
         if (known != m_children.constEnd()) {
             return QAccessible::accessibleInterface(*known);
         }
-        auto *made = new VertexAccessible(m_view, vertex);
-        m_children.insert(vertex, QAccessible::registerAccessibleInterface(made));
-        return made;
+        auto *result = new VertexAccessible(m_view, vertex);
+        m_children.insert(vertex, QAccessible::registerAccessibleInterface(result));
+        return result;
     }
 
 private:

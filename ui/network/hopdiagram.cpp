@@ -173,19 +173,19 @@ QVector<QRect> HopDiagram::boxes(int available) const
         }
         rows.last() << widths.at(index);
     }
-    QVector<QRect> made;
+    QVector<QRect> result;
     int top = 0;
     for (const QVector<int> &row : std::as_const(rows)) {
         const int spare = (available - std::reduce(row.cbegin(), row.cend())) / int(row.size());
         int left = 0;
         for (const int needed : row) {
-            made << QRect(left, top, needed + spare, 8 * hopLine());
+            result << QRect(left, top, needed + spare, 8 * hopLine());
             left += needed + spare;
         }
-        made.last().setRight(available - 1);
+        result.last().setRight(available - 1);
         top += 8 * hopLine() + kSpaceSm;
     }
-    return made;
+    return result;
 }
 
 std::optional<int> HopDiagram::dropPosition() const

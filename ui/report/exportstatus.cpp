@@ -44,27 +44,27 @@ ExportStatus::ExportStatus(QWidget *parent)
     connect(m_openDirectory, &QPushButton::clicked, this,
             [this] { QDesktopServices::openUrl(QUrl::fromLocalFile(QFileInfo(m_path).absolutePath())); });
     clearStatus();
-    onLanguageChange(this, [this] { tell(m_state, m_path, m_map); });
+    onLanguageChange(this, [this] { setState(m_state, m_path, m_map); });
 }
 
 void ExportStatus::showWriting(const QString &path)
 {
-    tell(State::Writing, path);
+    setState(State::Writing, path);
 }
 
 void ExportStatus::showWritten(const QString &path, const QString &map)
 {
-    tell(State::Written, path, map);
+    setState(State::Written, path, map);
 }
 
 void ExportStatus::showCopied()
 {
-    tell(State::Copied);
+    setState(State::Copied);
 }
 
 void ExportStatus::clearStatus()
 {
-    tell(State::Nothing);
+    setState(State::Nothing);
 }
 
 void ExportStatus::clearCopied()
@@ -74,7 +74,7 @@ void ExportStatus::clearCopied()
     }
 }
 
-void ExportStatus::tell(State state, const QString &path, const QString &map)
+void ExportStatus::setState(State state, const QString &path, const QString &map)
 {
     m_state = state;
     m_path = path;

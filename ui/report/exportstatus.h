@@ -32,7 +32,7 @@ public:
 private:
     enum class State { Nothing, Writing, Written, Copied };
 
-    void tell(State state, const QString &path = {}, const QString &map = {});
+    void setState(State state, const QString &path = {}, const QString &map = {});
 
     State m_state = State::Nothing;
     QString m_path;

@@ -201,9 +201,9 @@ void ReportPage::chooseEarlierCase(bool compares)
 
 void ReportPage::onPreviewReady()
 {
-    const Result<ReportOutcome> made = m_preview.result();
-    const QString warnings = made ? made->warnings.join(u' ') : m_language.phrases().error(made.error());
-    m_browser->setPieces(made ? made->preview : QVector<DocumentPiece>());
+    const Result<ReportOutcome> built = m_preview.result();
+    const QString warnings = built ? built->warnings.join(u' ') : m_language.phrases().error(built.error());
+    m_browser->setPieces(built ? built->preview : QVector<DocumentPiece>());
     m_warnings->setText(safeText(warnings));
     m_warnings->setVisible(!warnings.isEmpty());
 }
@@ -284,11 +284,11 @@ void ReportPage::follow(const ReportJob &job, const std::function<void(const Rep
     auto *watcher = new QFutureWatcher<Result<ReportOutcome>>(this);
     connect(watcher, &QFutureWatcherBase::finished, this, [this, watcher, done] {
         watcher->deleteLater();
-        if (const Result<ReportOutcome> made = watcher->result()) {
-            done(*made);
+        if (const Result<ReportOutcome> built = watcher->result()) {
+            done(*built);
         } else {
             m_status->clearStatus();
-            emit problemFound(m_language.errorText(made.error()));
+            emit problemFound(m_language.errorText(built.error()));
         }
     });
     watcher->setFuture(job);
@@ -297,8 +297,8 @@ void ReportPage::follow(const ReportJob &job, const std::function<void(const Rep
 void ReportPage::writeTo(Form form, const QString &path)
 {
     m_status->showWriting(path);
-    follow(renderAndWrite(m_investigation, order(), form, path), [this, path](const ReportOutcome &made) {
-        m_status->showWritten(path, made.map);
+    follow(renderAndWrite(m_investigation, order(), form, path), [this, path](const ReportOutcome &result) {
+        m_status->showWritten(path, result.map);
         if (!isVisible()) {
             emit writtenWhileHidden(path);
         }
@@ -307,8 +307,8 @@ void ReportPage::writeTo(Form form, const QString &path)
 
 void ReportPage::copyAsMarkdown()
 {
-    follow(renderForTicket(m_investigation, order()), [this](const ReportOutcome &made) {
-        QGuiApplication::clipboard()->setText(made.ticket);
+    follow(renderForTicket(m_investigation, order()), [this](const ReportOutcome &result) {
+        QGuiApplication::clipboard()->setText(result.ticket);
         m_status->showCopied();
     });
 }

@@ -74,12 +74,13 @@ MessageBar::MessageBar(QWidget &area)
     hide();
 }
 
-void MessageBar::tell(Kind kind, const LiveText &text)
+void MessageBar::showMessage(Kind kind, const LiveText &text)
 {
-    tell(kind, text, {}, {});
+    showMessage(kind, text, {}, {});
 }
 
-void MessageBar::tell(Kind kind, const LiveText &text, const LiveText &action, std::function<void()> act)
+void MessageBar::showMessage(Kind kind, const LiveText &text, const LiveText &action,
+                             std::function<void()> act)
 {
     m_kind = kind;
     setProperty("transient", kind != Kind::Problem && !action);

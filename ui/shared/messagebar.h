@@ -29,9 +29,9 @@ public:
     /// A message takes the place of `area`, and grows upward if it needs more lines.
     explicit MessageBar(QWidget &area);
 
-    void tell(Kind kind, const LiveText &text);
+    void showMessage(Kind kind, const LiveText &text);
     /// With one action button.
-    void tell(Kind kind, const LiveText &text, const LiveText &action, std::function<void()> act);
+    void showMessage(Kind kind, const LiveText &text, const LiveText &action, std::function<void()> act);
     /// The error is fixed: hides it, unless another message has been shown since.
     void withdraw(const QString &text);
     /// Hides it if it only shows a success message.

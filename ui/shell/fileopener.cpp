@@ -83,7 +83,7 @@ void FileOpener::readInBackground(const QStringList &paths, std::function<Opened
     QTimer::singleShot(kBusyNoticeDelayMs, this, [this, number, reportedInfo, what] {
         if (number == m_reading) {
             *reportedInfo = true;
-            m_messages.tell(
+            m_messages.showMessage(
                 MessageBar::Kind::Notice, [what] { return tr("Reading %1…").arg(what()); },
                 [] { return tr("Cancel"); },
                 [this] {
@@ -125,7 +125,7 @@ QString FileOpener::unrecognized(const QStringList &paths) const
 void FileOpener::reportProblem(const LiveText &text)
 {
     m_lastProblem = text;
-    m_messages.tell(MessageBar::Kind::Problem, text);
+    m_messages.showMessage(MessageBar::Kind::Problem, text);
 }
 
 // Problems come last: a new case clears away the messages before it.

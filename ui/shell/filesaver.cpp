@@ -56,14 +56,14 @@ void FileSaver::showSaved(const QString &path)
     m_autosaveCase.clear();
     m_autosavePaths.removeOne(path);
     if (m_chosenPaths.removeOne(path)) {
-        m_messages.tell(MessageBar::Kind::Done, [path] { return tr("Case saved to %1.").arg(path); });
+        m_messages.showMessage(MessageBar::Kind::Done, [path] { return tr("Case saved to %1.").arg(path); });
     }
 }
 
 void FileSaver::showSaveError(const Error &error)
 {
     m_autosaveCase.clear();
-    m_messages.tell(
+    m_messages.showMessage(
         MessageBar::Kind::Problem,
         [this, error] {
             return tr("Could not save the case; it is still in memory. %1")
@@ -100,10 +100,10 @@ void FileSaver::saveScript(const QString &path)
         },
         [this, path](const Result<void> &written) {
             if (!written) {
-                m_messages.tell(MessageBar::Kind::Problem, m_language.errorText(written.error()));
+                m_messages.showMessage(MessageBar::Kind::Problem, m_language.errorText(written.error()));
                 return;
             }
-            m_messages.tell(MessageBar::Kind::Done, [path] {
+            m_messages.showMessage(MessageBar::Kind::Done, [path] {
                 return tr("Saved to %1. Run sudo sh %2 > node.txt on the node, then open node.txt here.")
                     .arg(path, QFileInfo(path).fileName());
             });
@@ -130,10 +130,10 @@ void FileSaver::saveLog(const QString &path)
         }, // user confirmed
         [this, path](const Result<void> &written) {
             if (!written) {
-                m_messages.tell(MessageBar::Kind::Problem, m_language.errorText(written.error()));
+                m_messages.showMessage(MessageBar::Kind::Problem, m_language.errorText(written.error()));
                 return;
             }
-            m_messages.tell(MessageBar::Kind::Done, [path] {
+            m_messages.showMessage(MessageBar::Kind::Done, [path] {
                 return tr("Log saved to %1. Passwords, keys and tokens are redacted; hostnames and "
                           "addresses are not.")
                     .arg(path);

@@ -99,7 +99,7 @@ void showPluginFailures(MainWindow &window, const PluginHost &plugins)
 {
     if (!plugins.failures().isEmpty()) {
         const PluginFailure &first = plugins.failures().first();
-        window.messages().tell(MessageBar::Kind::Notice, [first] {
+        window.messages().showMessage(MessageBar::Kind::Notice, [first] {
             return QCoreApplication::translate("main", "%1 was not loaded. See Help > Knowledge base.")
                 .arg(first.file);
         });
@@ -113,7 +113,7 @@ void startDemo(MainWindow &window, DemoTransports &transports, const Language &l
     } else if (const auto node = transports.startDemo()) {
         window.analyze(*node);
     } else {
-        window.messages().tell(MessageBar::Kind::Problem, language.errorText(node.error()));
+        window.messages().showMessage(MessageBar::Kind::Problem, language.errorText(node.error()));
     }
 }
 

@@ -139,7 +139,7 @@ void MainWindow::connectHome()
     connect(m_connect, &ConnectPage::healthyDemoRequested, this, [this] { openFiles({healthyDemoCase()}); });
     connect(m_connect, &ConnectPage::problemFound, this, &MainWindow::showProblem);
     connect(m_connect, &ConnectPage::noticePosted, this,
-            [this](const LiveText &text) { m_messages->tell(MessageBar::Kind::Notice, text); });
+            [this](const LiveText &text) { m_messages->showMessage(MessageBar::Kind::Notice, text); });
 }
 
 void MainWindow::connectPages()
@@ -176,7 +176,8 @@ void MainWindow::connectPages()
     connect(m_report, &ReportPage::connectRequested, this, [this] { goTo(Page::Connect); });
     connect(m_report, &ReportPage::problemFound, this, &MainWindow::showProblem);
     connect(m_report, &ReportPage::writtenWhileHidden, this, [this](const QString &path) {
-        m_messages->tell(MessageBar::Kind::Done, [path] { return tr("Report saved to %1.").arg(path); });
+        m_messages->showMessage(MessageBar::Kind::Done,
+                                [path] { return tr("Report saved to %1.").arg(path); });
     });
 }
 
@@ -340,7 +341,7 @@ void MainWindow::analyze(const Node &node)
 
 void MainWindow::showProblem(const LiveText &text)
 {
-    m_messages->tell(MessageBar::Kind::Problem, text);
+    m_messages->showMessage(MessageBar::Kind::Problem, text);
 }
 
 void MainWindow::copyAsMarkdown()
@@ -452,7 +453,7 @@ void MainWindow::closeEvent(QCloseEvent *event)
         m_fixRunner->stop();
         connect(m_fixRunner, &FixRunner::finished, this, &QWidget::close);
         connect(m_fixRunner, &FixRunner::lost, this, &QWidget::close);
-        m_messages->tell(MessageBar::Kind::Notice, [] {
+        m_messages->showMessage(MessageBar::Kind::Notice, [] {
             return tr("Gordian will exit after the current step. Close the window again to exit now.");
         });
         event->ignore();
@@ -502,7 +503,7 @@ void MainWindow::connectNodeLists()
     connect(m_views, &DiagnosisViews::networkTestsRequested, this, [collectFor] { collectFor({}, {}); });
     connect(m_views, &DiagnosisViews::preflightRequested, this, collectFor);
     connect(m_views, &DiagnosisViews::failed, this, [this](const Error &error) {
-        m_messages->tell(MessageBar::Kind::Problem, m_language.errorText(error));
+        m_messages->showMessage(MessageBar::Kind::Problem, m_language.errorText(error));
     });
     const auto updateBaseline = [this] { m_views->setBaseline(m_connect->cluster().baseline()); };
     connect(&m_connect->cluster(), &ClusterTracker::changed, m_views, updateBaseline);
@@ -515,7 +516,7 @@ void MainWindow::warnUnapprovedPacks()
 {
     const QVector<PackCommands> pending = m_investigation.plugins().approvals().pending();
     if (m_investigation.isCollecting() && !pending.isEmpty()) {
-        m_messages->tell(
+        m_messages->showMessage(
             MessageBar::Kind::Notice,
             [pending] {
                 return tr("The knowledge pack in %1 is not approved, so its commands do not run.")

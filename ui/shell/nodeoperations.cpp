@@ -71,7 +71,7 @@ void NodeOperations::serveRunButtons(FindingsPage &findings)
     const auto running = [] { return tr("Running the command…"); };
     connect(&findings, &FindingsPage::runRequested, this,
             [this, runner, running](const QString &node, const QString &probe) {
-                m_messages.tell(MessageBar::Kind::Notice, running);
+                m_messages.showMessage(MessageBar::Kind::Notice, running);
                 runner->start(node, probe, m_options());
             });
     connect(runner, &ProbeFollower::answered, &findings, [this, &findings, running](const Artifact &output) {
@@ -86,12 +86,12 @@ void NodeOperations::serveRunButtons(FindingsPage &findings)
     });
     connect(runner, &ProbeFollower::ended, this, [this, running](ProbeFollower::Reason reason) {
         if (reason == ProbeFollower::Reason::PromptsEachTime) {
-            m_messages.tell(MessageBar::Kind::Problem, [] {
+            m_messages.showMessage(MessageBar::Kind::Problem, [] {
                 return tr("The node requires interactive login. Run the command in a terminal.");
             });
         } else if (m_messages.isVisible() && m_messages.text() == running()) {
-            m_messages.tell(MessageBar::Kind::Problem,
-                            [] { return tr("Could not run the command: the node did not respond."); });
+            m_messages.showMessage(MessageBar::Kind::Problem,
+                                   [] { return tr("Could not run the command: the node did not respond."); });
         }
     });
 }
@@ -125,19 +125,19 @@ void NodeOperations::attachEvidenceView(EvidenceView &view)
 
 void NodeOperations::showFollowEnded(const QString &node, ProbeFollower::Reason reason)
 {
-    const auto tell = [&](const LiveText &text) {
-        m_messages.tell(MessageBar::Kind::Notice, [text, node] { return text().arg(node); });
+    const auto showMessage = [&](const LiveText &text) {
+        m_messages.showMessage(MessageBar::Kind::Notice, [text, node] { return text().arg(node); });
     };
     switch (reason) {
     case ProbeFollower::Reason::NotReached:
-        return tell([] { return tr("Stopped following the log: %1 is unreachable."); });
+        return showMessage([] { return tr("Stopped following the log: %1 is unreachable."); });
     case ProbeFollower::Reason::PromptsEachTime:
-        return tell([] {
+        return showMessage([] {
             return tr("Stopped following the log: %1 requires interactive login. Collect data again and "
                       "respond to the login prompt.");
         });
     case ProbeFollower::Reason::DeadlineExceeded:
-        return tell([] {
+        return showMessage([] {
             return tr("Gordian stopped following the log to limit load on %1. Click Follow to resume.");
         });
     }
@@ -168,7 +168,7 @@ void NodeOperations::openTerminal(const QString &node)
     }
     const auto unavailableReason = [this, target = record->node] { return noTerminalReason(target); };
     if (!unavailableReason().isEmpty()) {
-        m_messages.tell(MessageBar::Kind::Notice, unavailableReason);
+        m_messages.showMessage(MessageBar::Kind::Notice, unavailableReason);
         return;
     }
     const QStringList command =
@@ -179,12 +179,13 @@ void NodeOperations::openTerminal(const QString &node)
         return;
     }
     if (command.isEmpty()) {
-        m_messages.tell(MessageBar::Kind::Notice,
-                        [] { return tr("No terminal found. Set the TERMINAL environment variable."); });
+        m_messages.showMessage(MessageBar::Kind::Notice, [] {
+            return tr("No terminal found. Set the TERMINAL environment variable.");
+        });
         return;
     }
     QGuiApplication::clipboard()->setText(toShellCommand(command));
-    m_messages.tell(MessageBar::Kind::Notice, [command] {
+    m_messages.showMessage(MessageBar::Kind::Notice, [command] {
         return tr("Could not open a terminal with ssh. Command copied to the clipboard: %1")
             .arg(toShellCommand(command));
     });
@@ -198,26 +199,26 @@ void NodeOperations::restart(const QString &node, const QString &component)
         return;
     }
     const QString name = known->name.in(m_language.code());
-    auto made = restartOf(*record, component, m_investigation.diagnosis(), m_investigation.knowledge());
-    const auto unavailableReason = [this, isBusy = m_fixRunner.isBusy(), canRestart = bool(made),
+    auto result = restartOf(*record, component, m_investigation.diagnosis(), m_investigation.knowledge());
+    const auto unavailableReason = [this, isBusy = m_fixRunner.isBusy(), canRestart = bool(result),
                                     target = record->node, title = known->name] {
         return isBusy    ? tr("A fix is in progress. Wait for it to finish.")
             : canRestart ? unfixableReason(target)
                          : tr("Cannot restart %1: it is not a service or static pod on %2.")
                                .arg(title.in(m_language.code()), nameOf(target.id));
     };
-    if (!made || !unavailableReason().isEmpty()) {
-        m_messages.tell(MessageBar::Kind::Notice, unavailableReason);
+    if (!result || !unavailableReason().isEmpty()) {
+        m_messages.showMessage(MessageBar::Kind::Notice, unavailableReason);
         return;
     }
     const auto said = [](const QString &text) { return LocalizedText{{{QStringLiteral("en"), text}}, {}}; };
-    made->reason.sentence = said(tr("Restart of %1 requested").arg(name));
-    made->fix.title = said(tr("Restart %1 and watch").arg(name));
-    made->fix.effect = said(tr("No files are changed. If the component does not come up, it is restarted "
-                               "once more. The node is then watched until healthy."));
-    made->fix.actions.first().text = said(tr("Restart %1.").arg(name));
-    made->fix.verification.says = said(tr("%1 is running").arg(name));
-    emit fixPreviewRequested(made->reason, made->fix);
+    result->reason.sentence = said(tr("Restart of %1 requested").arg(name));
+    result->fix.title = said(tr("Restart %1 and watch").arg(name));
+    result->fix.effect = said(tr("No files are changed. If the component does not come up, it is restarted "
+                                 "once more. The node is then watched until healthy."));
+    result->fix.actions.first().text = said(tr("Restart %1.").arg(name));
+    result->fix.verification.says = said(tr("%1 is running").arg(name));
+    emit fixPreviewRequested(result->reason, result->fix);
 }
 
 void NodeOperations::rediagnose(const QString &node)
@@ -280,7 +281,7 @@ void NodeOperations::showWatchOutcome(NodeWatch::Outcome outcome)
 void NodeOperations::notify(MessageBar::Kind kind, const LiveText &text)
 {
     constexpr int kShownMilliseconds = 15'000;
-    m_messages.tell(kind, text);
+    m_messages.showMessage(kind, text);
     m_outcome = text;
     QApplication::alert(m_messages.window());
     if (!QSystemTrayIcon::isSystemTrayAvailable()) {

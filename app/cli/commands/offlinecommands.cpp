@@ -37,8 +37,8 @@ ExitCode reportProblem(const Error &error, Terminal &terminal, const Phrases &ph
 
 Result<void> persistCase(const QString &path, const Case &whole)
 {
-    const auto made = CaseStore::create(path, whole);
-    return made ? Result<void>() : tl::unexpected(made.error());
+    const auto result = CaseStore::create(path, whole);
+    return result ? Result<void>() : tl::unexpected(result.error());
 }
 
 bool hasSameConclusions(const Diagnosis &one, const Diagnosis &other)
@@ -226,7 +226,7 @@ ExitCode runCauses(const Arguments &arguments, const PluginHost &plugins, Termin
     }
     if (const QString &file = arguments.outputs.markdown; !file.isEmpty()) {
         QString pages;
-        for (const CauseRule *cause : knowledge.cause(id) ? QVector{knowledge.cause(id)} : found) {
+        for (const CauseRule *cause : knowledge.cause(id) ? QList{knowledge.cause(id)} : found) {
             pages += causePage(knowledge, *cause, phrases) + u'\n';
         }
         return printOrWrite(file, pages, terminal, phrases) ? ExitCode::NoProblems

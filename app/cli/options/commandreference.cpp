@@ -239,7 +239,7 @@ QVector<OptionEntry> maintenanceOptions(Arguments &a)
     return marked(&OptionEntry::isForConnecting,
                   {option(u"--set NAME=VALUE"_s, u"recover"_s, set,
                           CliText::tr("Set an option of the recovery"))})
-        + QVector{
+        + QList{
             option(u"--upgrade VERSION"_s, u"preflight"_s, upgrade,
                    CliText::tr("Check an upgrade to this Kubernetes version")),
             option(u"--reboot NODE"_s, u"preflight"_s, reboot,
@@ -360,7 +360,7 @@ QVector<OptionEntry> collectionOptions(Arguments &a, const Scopes &in)
     return marked(&OptionEntry::isForConnecting,
                   {option(u"--demo"_s, in.demo, into(a.demo), CliText::tr("Use the built-in demo node"),
                           realNodes)})
-        + QVector{
+        + QList{
             option(u"--demo-healthy"_s, u"diagnose,network"_s, healthy,
                    CliText::tr("Use the built-in recording of a healthy cluster"), realNodes + u",--demo"_s),
             option(u"--no-network-tests"_s, in.checks + u",mcp,second-opinion,"_s + in.fixes,

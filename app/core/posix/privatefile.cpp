@@ -61,10 +61,10 @@ Result<void> makePrivateFile(const QString &path)
     return {};
 }
 
-Result<void> replaceAtomically(const QString &made, const QString &path)
+Result<void> replaceAtomically(const QString &result, const QString &path)
 {
-    if (!synced(made)
-        || std::rename(QFile::encodeName(made).constData(), QFile::encodeName(path).constData()) != 0) {
+    if (!synced(result)
+        || std::rename(QFile::encodeName(result).constData(), QFile::encodeName(path).constData()) != 0) {
         return tl::unexpected(systemError(path));
     }
     // The file is already in place: a failed directory sync only risks losing the new name on power loss.

@@ -21,7 +21,7 @@ public:
 
     bool number(int digits, int *value)
     {
-        int made = 0;
+        int result = 0;
         if (m_text.size() - m_at < digits) {
             return false;
         }
@@ -30,10 +30,10 @@ public:
             if (c < '0' || c > '9') {
                 return false;
             }
-            made = made * 10 + (c - '0');
+            result = result * 10 + (c - '0');
         }
         m_at += digits;
-        *value = made;
+        *value = result;
         return true;
     }
     bool literal(char c)

@@ -24,10 +24,10 @@ Result<void> makePrivateFile(const QString &path)
         : failure(ErrorCode::FileNotWritable, file.errorString(), {{QStringLiteral("path"), path}});
 }
 
-Result<void> replaceAtomically(const QString &made, const QString &path)
+Result<void> replaceAtomically(const QString &result, const QString &path)
 {
     const auto native = [](const QString &name) { return QDir::toNativeSeparators(name).toStdWString(); };
-    if (::MoveFileExW(native(made).c_str(), native(path).c_str(),
+    if (::MoveFileExW(native(result).c_str(), native(path).c_str(),
                       MOVEFILE_REPLACE_EXISTING | MOVEFILE_WRITE_THROUGH)
         != 0) {
         return {};

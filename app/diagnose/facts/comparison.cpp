@@ -26,8 +26,8 @@ std::optional<double> numberOf(const FactValue &value)
     }
     if (const auto *text = std::get_if<QString>(&value)) {
         bool fits = false;
-        const double made = text->toDouble(&fits);
-        return fits ? std::optional(made) : std::nullopt;
+        const double result = text->toDouble(&fits);
+        return fits ? std::optional(result) : std::nullopt;
     }
     return std::nullopt;
 }

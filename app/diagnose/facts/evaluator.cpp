@@ -92,9 +92,9 @@ EvalResult Evaluator::onNodes(const Expression &condition, const QString &node, 
 {
     if (condition.where == Expression::Where::SameNode && !node.isEmpty()) {
         EvalResult own = (this->*part)(condition, node);
-        EvalResult made{own.truth, {}};
-        made.evidenceSet.add(own.evidenceSet);
-        return made;
+        EvalResult result{own.truth, {}};
+        result.evidenceSet.add(own.evidenceSet);
+        return result;
     }
     auto crowd = m_nodeResults.constFind(&condition);
     if (crowd == m_nodeResults.cend()) {
@@ -156,13 +156,13 @@ const Expression &Evaluator::placed(const Expression &condition, const QString &
     const Distribution &there = m_facts.distribution(node);
     const auto [found, isNew] = m_resolvedConditions.try_emplace({&condition, &there}, condition);
     if (isNew) {
-        Expression &made = found->second;
-        made.subject = there.filled(made.subject);
-        made.ofSubject = there.filled(made.ofSubject);
-        for (FactValue &value : made.values) {
+        Expression &result = found->second;
+        result.subject = there.filled(result.subject);
+        result.ofSubject = there.filled(result.ofSubject);
+        for (FactValue &value : result.values) {
             if (auto *text = std::get_if<QString>(&value)) {
-                *text = made.test == Expression::Test::Matches ? there.expandedPattern(*text)
-                                                               : there.filled(*text);
+                *text = result.test == Expression::Test::Matches ? there.expandedPattern(*text)
+                                                                 : there.filled(*text);
             }
         }
     }

@@ -198,7 +198,7 @@ void FactStore::setClock(const QString &node)
         : 0;
     QVector<RawTime> lastLines;
     for (const auto &reading : parsedArtifacts) {
-        lastLines += reading->newestLine ? QVector{*reading->newestLine} : QVector<RawTime>();
+        lastLines += reading->newestLine ? QList{*reading->newestLine} : QVector<RawTime>();
     }
     const qint64 newestLine = newestOf(lastLines, collected + clockOffset(node), m_zone[node]);
     // Text may be pasted long after it was printed: then its own last line is "now".

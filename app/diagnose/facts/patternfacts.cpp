@@ -210,14 +210,14 @@ PatternFacts::PatternFacts(const KnowledgeBase &knowledge) : d(std::make_unique<
         if (declaration.pattern.isEmpty()) {
             continue;
         }
-        auto made = std::make_unique<PatternFact>();
-        made->declaration = &declaration;
+        auto result = std::make_unique<PatternFact>();
+        result->declaration = &declaration;
         for (const Probe &probe : knowledge.probes()) {
             if (anyGlobMatches(declaration.from, probe.id)) {
-                d->byProbe[probe.id].append(made.get());
+                d->byProbe[probe.id].append(result.get());
             }
         }
-        d->all.push_back(std::move(made));
+        d->all.push_back(std::move(result));
     }
 }
 

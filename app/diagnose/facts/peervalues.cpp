@@ -180,11 +180,11 @@ PeerValues::Verdict PeerValues::compare(const Fact &fact, const QString &node)
     const QString key = keyOf(fact.value);
     auto known = row.known.find(key);
     if (known == row.known.end()) {
-        Verdicts made;
+        Verdicts result;
         Entry none;
-        made.best = bestFor(row, fact.value, Entry(), &made.by);
-        made.next = made.best.with ? bestFor(row, fact.value, made.by, &none) : Verdict();
-        known = row.known.insert(key, made);
+        result.best = bestFor(row, fact.value, Entry(), &result.by);
+        result.next = result.best.with ? bestFor(row, fact.value, result.by, &none) : Verdict();
+        known = row.known.insert(key, result);
     }
     return !known->best.with || counts(known->by, asking) ? known->best : known->next;
 }

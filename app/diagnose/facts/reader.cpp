@@ -256,21 +256,21 @@ std::shared_ptr<const ParsedArtifact> Reader::Private::whole(Entry &entry,
     }
     locker.relock();
     if (!entry.whole) { // there may be two waiters
-        auto made = std::make_shared<ParsedArtifact>(std::exchange(entry.found, {}));
+        auto result = std::make_shared<ParsedArtifact>(std::exchange(entry.found, {}));
         if (parsed) {
-            made->facts = parsed->facts + made->facts;
-            made->unread = parsed->unread;
-            made->unparsable = parsed->unparsable || parsed->unread != UnknownReason::None;
+            result->facts = parsed->facts + result->facts;
+            result->unread = parsed->unread;
+            result->unparsable = parsed->unparsable || parsed->unread != UnknownReason::None;
         }
         if (!isWhole(entry.artifact)) {
-            made->facts.removeIf(
+            result->facts.removeIf(
                 [&entry](const Fact &fact) { return isInferredAbsence(fact, entry.artifact); });
         }
         if (!entry.isSane) {
-            made->unread = UnknownReason::OutputTooLarge;
-            made->unparsable = true;
+            result->unread = UnknownReason::OutputTooLarge;
+            result->unparsable = true;
         }
-        entry.whole = made;
+        entry.whole = result;
         entry.parsers.reset();
     }
     return entry.whole;

@@ -22,6 +22,15 @@ bool hasRole(const Component &component, NodeRole role)
                                                                    : QStringLiteral("worker"));
 }
 
+Finding undecidedFinding(const Check &check, const QString &node)
+{
+    Finding finding;
+    finding.id = check.id;
+    finding.node = node;
+    finding.component = check.component;
+    return finding;
+}
+
 } // namespace
 
 bool reliesOnTenantText(const FactStore &facts, const CauseVerdict &cause)
@@ -85,25 +94,25 @@ const Finding *RuleEvaluator::finding(const QString &node, const QString &checkI
     }
     // Set first: a cycle in a user's own pack, though lint rejects it, must not hang the process.
     m_evaluated[key] = nullptr;
-    auto made = std::make_unique<EvaluatedCheck>();
-    made->healthyCheck = check->healthyCheck;
-    if (!copyEvaluated(node, *check, *made)) {
-        made->finding = eval(node, *check, &made->missing);
+    auto result = std::make_unique<EvaluatedCheck>();
+    result->healthyCheck = check->healthyCheck;
+    if (!copyEvaluated(node, *check, *result)) {
+        result->finding = eval(node, *check, &result->missing);
     }
-    return &(m_evaluated[key] = std::move(made))->finding;
+    return &(m_evaluated[key] = std::move(result))->finding;
 }
 
 /// An unknown finding on a silent node applies to all similar ones; only the name differs.
-bool RuleEvaluator::copyEvaluated(const QString &node, const Check &check, EvaluatedCheck &made)
+bool RuleEvaluator::copyEvaluated(const QString &node, const Check &check, EvaluatedCheck &result)
 {
     const QString representative = m_facts.representative(node);
     const Finding *same = representative == node ? nullptr : finding(representative, check.id);
     if (!same || same->health != Health::Unknown || !same->says.isEmpty()) {
         return false;
     }
-    made.finding = *same;
-    made.finding.node = node;
-    made.finding.title = m_textRenderer.fill(check.title, node, check.component, {});
+    result.finding = *same;
+    result.finding.node = node;
+    result.finding.title = m_textRenderer.fill(check.title, node, check.component, {});
     return true;
 }
 
@@ -121,19 +130,19 @@ bool RuleEvaluator::wasTruncated(const QString &node, const MissingOutputs &miss
 }
 
 /// A preflight check lists all of its blockers or warnings, so that fixing one does not reveal the next.
-static void addOutcome(Finding *made, const LocalizedText &added, const QVector<Evidence> &evidence)
+static void addOutcome(Finding *result, const LocalizedText &added, const QVector<Evidence> &evidence)
 {
     // Both texts may have the same placeholder.
-    const QString suffix = QString::number(made->says.values.size());
-    for (auto [language, text] : made->says.byLanguage.asKeyValueRange()) {
+    const QString suffix = QString::number(result->says.values.size());
+    for (auto [language, text] : result->says.byLanguage.asKeyValueRange()) {
         QString sentence = added.byLanguage.value(language, added.byLanguage.value(QStringLiteral("en")));
         for (const auto &[name, value] : added.values.asKeyValueRange()) {
             sentence.replace(u'{' + name + u'}', u'{' + name + suffix + u'}');
-            made->says.values.insert(name + suffix, value);
+            result->says.values.insert(name + suffix, value);
         }
         text += QLatin1String(". ") + sentence;
     }
-    made->evidence += evidence;
+    result->evidence += evidence;
 }
 
 /// Incomplete output can show a fault, but cannot rule one out. Returns whether the answer became unknown for
@@ -150,17 +159,14 @@ static bool withdrawIfIncomplete(EvalResult *answer, bool isForHealthyOutcome)
 
 Finding RuleEvaluator::eval(const QString &node, const Check &check, MissingOutputs *missing)
 {
-    Finding made;
-    made.id = check.id;
-    made.node = node;
-    made.component = check.component;
-    made.title = m_textRenderer.fill(check.title, node, check.component, {});
+    Finding result = undecidedFinding(check, node);
+    result.title = m_textRenderer.fill(check.title, node, check.component, {});
     const auto conclude = [&](const Outcome &outcome, const EvidenceSet &evidenceSet) {
-        made.health = outcome.health;
-        made.says = m_textRenderer.fill(outcome.says, node, check.component, evidenceSet);
-        made.evidence = m_textRenderer.evidence(evidenceSet);
-        made.reason = made.health == Health::Unknown ? UnknownReason::Unparsable : UnknownReason::None;
-        return made;
+        result.health = outcome.health;
+        result.says = m_textRenderer.fill(outcome.says, node, check.component, evidenceSet);
+        result.evidence = m_textRenderer.evidence(evidenceSet);
+        result.reason = result.health == Health::Unknown ? UnknownReason::Unparsable : UnknownReason::None;
+        return result;
     };
     EvidenceSet unknowns;
     EvidenceSet against;
@@ -179,8 +185,8 @@ Finding RuleEvaluator::eval(const QString &node, const Check &check, MissingOutp
             continue;
         }
         if (isListing) {
-            if (answer.truth == Truth::True && outcome.health == made.health) {
-                addOutcome(&made,
+            if (answer.truth == Truth::True && outcome.health == result.health) {
+                addOutcome(&result,
                            m_textRenderer.fill(outcome.says, node, check.component, answer.evidenceSet),
                            m_textRenderer.evidence(answer.evidenceSet));
             }
@@ -188,7 +194,7 @@ Finding RuleEvaluator::eval(const QString &node, const Check &check, MissingOutp
             conclude(outcome, answer.evidenceSet);
             isListing = !check.before.isEmpty() && isFaulty(outcome.health);
             if (!isListing) {
-                return made;
+                return result;
             }
         }
         // A fault that was held back for mayBeHealthy must not give way to a later healthy outcome.
@@ -200,13 +206,14 @@ Finding RuleEvaluator::eval(const QString &node, const Check &check, MissingOutp
         (answer.truth == Truth::Unknown ? unknowns : against).add(answer.evidenceSet);
     }
     if (isListing) {
-        return made;
+        return result;
     }
     if (unknown) {
-        made.health = Health::Unknown;
-        made.reason = unknowns.reason == UnknownReason::None ? UnknownReason::NotCollected : unknowns.reason;
+        result.health = Health::Unknown;
+        result.reason =
+            unknowns.reason == UnknownReason::None ? UnknownReason::NotCollected : unknowns.reason;
         *missing = unknowns.missing;
-        return made;
+        return result;
     }
     return conclude(check.otherwise, against);
 }

@@ -56,7 +56,7 @@ private:
     bool holds(const ExpressionPtr &condition, const QString &node);
     bool wasTruncated(const QString &node, const MissingOutputs &missing) const;
     Finding eval(const QString &node, const Check &check, MissingOutputs *missing);
-    bool copyEvaluated(const QString &node, const Check &check, EvaluatedCheck &made);
+    bool copyEvaluated(const QString &node, const Check &check, EvaluatedCheck &result);
     void evaluateComponent(const QString &node, const Component &component);
 
     const FactStore &m_facts;

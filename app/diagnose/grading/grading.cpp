@@ -121,29 +121,29 @@ bool Grader::isCredibleFailure(const Candidate &candidate, const Symptom &sympto
 
 Candidate Grader::link(const Hypothesis &hypothesis) const
 {
-    Candidate made{hypothesis, {}};
-    made.explained = explainedBy(made);
-    const QString &node = made.verdict.node;
+    Candidate result{hypothesis, {}};
+    result.explained = explainedBy(result);
+    const QString &node = result.verdict.node;
     // An unrecognized error in a text could have any cause.
     const auto links = [&](const Symptom *each) {
-        return isCredibleFailure(made, *each) && (made.isObserved || !each->isUnrecognized());
+        return isCredibleFailure(result, *each) && (result.isObserved || !each->isUnrecognized());
     };
     const auto isError = [&](const QString &id) {
         return m_facts.knowledge().signature(id.section(u'/', -1))->health == Health::Failed;
     };
-    made.isLinked = made.hasOwnError || std::ranges::any_of(made.explained, links)
-        || (m_facts.isExcerpt(node) && std::ranges::any_of(made.verdict.silences, isError));
-    made.isCircumstantial |=
-        std::ranges::any_of(made.explained, [&](const Symptom *each) { return hasNewerReason(*each, made); });
-    made.isCircumstantial |=
-        made.isStale && !made.hasOwnError && std::ranges::none_of(made.explained, &Symptom::check);
-    made.isConsequence = made.symptom && m_impact.isSecondary(*made.symptom);
-    made.explainsOutage = std::ranges::any_of(made.explained, [&](const Symptom *each) {
+    result.isLinked = result.hasOwnError || std::ranges::any_of(result.explained, links)
+        || (m_facts.isExcerpt(node) && std::ranges::any_of(result.verdict.silences, isError));
+    result.isCircumstantial |= std::ranges::any_of(
+        result.explained, [&](const Symptom *each) { return hasNewerReason(*each, result); });
+    result.isCircumstantial |=
+        result.isStale && !result.hasOwnError && std::ranges::none_of(result.explained, &Symptom::check);
+    result.isConsequence = result.symptom && m_impact.isSecondary(*result.symptom);
+    result.explainsOutage = std::ranges::any_of(result.explained, [&](const Symptom *each) {
         return each->isDown() && m_facts.isQueried(node.isEmpty() ? each->finding.node : node);
     });
-    made.isCircumstantial |=
-        !made.isLinked && made.source == Hypothesis::Source::IndicatorsOfCause && m_facts.isPasted(node);
-    return made;
+    result.isCircumstantial |=
+        !result.isLinked && result.source == Hypothesis::Source::IndicatorsOfCause && m_facts.isPasted(node);
+    return result;
 }
 
 bool Grader::coversKnownCause(const Candidate &better, const Candidate &other) const

@@ -237,19 +237,19 @@ const Component *CauseEvaluation::failingProgram(const QVector<Evidence> &proof)
 Hypothesis CauseEvaluation::hypothesis(const Impact &impact) const
 {
     const LogIndex &log = m_eval.log();
-    Hypothesis made;
-    made.rule = &m_rule;
-    made.source = hasProof() ? Hypothesis::Source::ProofOfCause : Hypothesis::Source::IndicatorsOfCause;
-    made.broken = brokenVertices();
-    made.isObserved = hasProof() && !log.isOnlyLogged(m_fault.evidenceSet) && !m_fault.needsHistory
+    Hypothesis result;
+    result.rule = &m_rule;
+    result.source = hasProof() ? Hypothesis::Source::ProofOfCause : Hypothesis::Source::IndicatorsOfCause;
+    result.broken = brokenVertices();
+    result.isObserved = hasProof() && !log.isOnlyLogged(m_fault.evidenceSet) && !m_fault.needsHistory
         && !m_fault.isUnobserved && !hasConflictingProof();
-    made.isCircumstantial = !hasProof() && m_for.weight - m_against.weight < kMinIndicatorScore;
+    result.isCircumstantial = !hasProof() && m_for.weight - m_against.weight < kMinIndicatorScore;
     EvidenceSet logged;
     logged.seen = m_proof.evidenceSet.seen;
-    made.isStale = hasProof() && log.hasStopped(logged);
-    made.hasOwnError = std::ranges::any_of(m_evidenceSet.seen,
-                                           [&](const LogEvidence &seen) { return isCurrentError(seen); });
-    CauseVerdict &verdict = made.verdict;
+    result.isStale = hasProof() && log.hasStopped(logged);
+    result.hasOwnError = std::ranges::any_of(m_evidenceSet.seen,
+                                             [&](const LogEvidence &seen) { return isCurrentError(seen); });
+    CauseVerdict &verdict = result.verdict;
     verdict.id = m_rule.id;
     verdict.node = m_node;
     verdict.component = m_rule.component;
@@ -257,21 +257,21 @@ Hypothesis CauseEvaluation::hypothesis(const Impact &impact) const
     verdict.proof = textRenderer().evidence(hasProof() ? m_proof.evidenceSet : EvidenceSet());
     if (const Component *writer = failingProgram(verdict.proof)) {
         verdict.component = writer->id;
-        made.broken = QStringList{vertexId(m_node, writer->id)};
+        result.broken = QStringList{vertexId(m_node, writer->id)};
     }
     verdict.supports = textRenderer().evidence(m_for.evidenceSet);
     verdict.contradicts = textRenderer().evidence(m_against.evidenceSet);
     verdict.title = fill(m_rule.title);
     verdict.sentence = sentence(verdict);
     verdict.why = fill(m_rule.why);
-    verdict.silences = errorsIn(impact.of(made.broken));
+    verdict.silences = errorsIn(impact.of(result.broken));
     verdict.steps = textRenderer().fillSteps(
         m_rule, m_node, reliesOnTenantText(facts(), verdict) ? EvidenceSet() : m_evidenceSet);
-    verdict.fixes = made.isCircumstantial ? QVector<Fix>() : fixesFor(m_eval, verdict, m_evidenceSet);
+    verdict.fixes = result.isCircumstantial ? QVector<Fix>() : fixesFor(m_eval, verdict, m_evidenceSet);
     verdict.recovery = m_rule.recovery;
-    verdict.decidedBy = made.isObserved ? QStringList() : openProbes();
+    verdict.decidedBy = result.isObserved ? QStringList() : openProbes();
     verdict.sources = m_rule.sources;
-    return made;
+    return result;
 }
 
 bool CauseEvaluation::addTo(Hypotheses &all, const Impact &impact) const

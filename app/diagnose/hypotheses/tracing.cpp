@@ -104,9 +104,9 @@ Hypothesis Tracer::fromLine(const QString &node, const QString &component, const
         return describe(m_eval, each, node, component, line);
     };
     const ErrorPattern &pattern = *line.errorPattern;
-    Hypothesis made;
-    made.isApiObject = namesApiObject(line) && !pattern.title.in({}).contains(u"{node}");
-    CauseVerdict &verdict = made.verdict;
+    Hypothesis result;
+    result.isApiObject = namesApiObject(line) && !pattern.title.in({}).contains(u"{node}");
+    CauseVerdict &verdict = result.verdict;
     verdict.id = QStringLiteral("derived.%1.%2").arg(component, pattern.id);
     verdict.node = node;
     verdict.component = component;
@@ -128,26 +128,26 @@ Hypothesis Tracer::fromLine(const QString &node, const QString &component, const
         }
     }
     verdict.fixes = fixesFor(m_eval, verdict, {});
-    return made;
+    return result;
 }
 
 Hypothesis Tracer::fromDependency(const Symptom &symptom, ErrorMatch line) const
 {
     line.groups.insert(QStringLiteral("error"),
                        symptom.error ? shortenMessage(symptom.error->line.record.message) : QString());
-    Hypothesis made = fromLine(namesApiObject(line) ? symptom.finding.node : line.line.source.node,
-                               m_dependencies.ownerOf(line, symptom), line);
-    made.isObserved = !line.errorPattern->suspected;
+    Hypothesis result = fromLine(namesApiObject(line) ? symptom.finding.node : line.line.source.node,
+                                 m_dependencies.ownerOf(line, symptom), line);
+    result.isObserved = !line.errorPattern->suspected;
     // The component that refused to admit or schedule a pod states why, whatever else is down.
-    made.source = made.isObserved || isNodelessWorkload(symptom) ? Hypothesis::Source::Dependency
-                                                                 : Hypothesis::Source::Symptom;
+    result.source = result.isObserved || isNodelessWorkload(symptom) ? Hypothesis::Source::Dependency
+                                                                     : Hypothesis::Source::Symptom;
     if (line.errorPattern->kind == ErrorPattern::Kind::Dependency) {
-        made.verdict.sentence = made.verdict.title;
-        made.object = line.groups.value(QStringLiteral("name"));
-        made.setting = line.object();
-        made.settingEvidence = made.verdict.proof;
+        result.verdict.sentence = result.verdict.title;
+        result.object = line.groups.value(QStringLiteral("name"));
+        result.setting = line.object();
+        result.settingEvidence = result.verdict.proof;
     }
-    return made;
+    return result;
 }
 
 Hypothesis Tracer::fromError(const Symptom &symptom, const ErrorMatch &error,
@@ -155,8 +155,8 @@ Hypothesis Tracer::fromError(const Symptom &symptom, const ErrorMatch &error,
                              const std::optional<ErrorMatch> &dependency) const
 {
     const Finding &failing = symptom.finding;
-    Hypothesis made = fromLine(failing.node, failing.component, error);
-    CauseVerdict &verdict = made.verdict;
+    Hypothesis result = fromLine(failing.node, failing.component, error);
+    CauseVerdict &verdict = result.verdict;
     verdict.sentence = TextRenderer::withMessage(
         verdict.title, error.groups.value(QStringLiteral("quote"), error.line.record.message));
     QStringList settings;
@@ -165,34 +165,34 @@ Hypothesis Tracer::fromError(const Symptom &symptom, const ErrorMatch &error,
         if (const auto syntax = facts().knowledge().probe(line.source.probe)->syntax; syntax == u"yaml"
             || syntax == u"toml" || m_catalog.classifyLine(line, ErrorPattern::Kind::Difference)) {
             settings.append(line.record.message.mid(line.record.message.startsWith(u"- ") ? 2 : 0));
-            made.settingEvidence.append(verdict.proof.last());
+            result.settingEvidence.append(verdict.proof.last());
         }
     }
     settings.removeDuplicates();
-    made.setting = settings.join(u"; ");
-    made.object = error.object();
-    made.isObserved = symptom.isDown() && error.isClassified() && error.errorPattern->ends
+    result.setting = settings.join(u"; ");
+    result.object = error.object();
+    result.isObserved = symptom.isDown() && error.isClassified() && error.errorPattern->ends
         && !error.errorPattern->quotes
         && (verdict.proof.size() > 1 || !facts().isLog(error.line.source.probe));
     if (change && (change->matchesError || (change->isSpecific && change->isOwn))) {
-        made.setting = change->isNarrow() || settings.isEmpty() ? settingsOf(*change) : made.setting;
-        made.settingEvidence = evidenceOf(*change);
-        made.change = change;
+        result.setting = change->isNarrow() || settings.isEmpty() ? settingsOf(*change) : result.setting;
+        result.settingEvidence = evidenceOf(*change);
+        result.change = change;
         if (verdict.fixes.isEmpty() && !reliesOnTenantText(facts(), verdict)) {
             verdict.fixes = fromChange(symptom, *change).value_or(Hypothesis()).verdict.fixes;
         }
     } else if (dependency) {
-        made.setting = dependency->object();
-        made.settingEvidence = {m_eval.textRenderer().evidence(dependency->line.source)};
+        result.setting = dependency->object();
+        result.settingEvidence = {m_eval.textRenderer().evidence(dependency->line.source)};
     } else if (change) {
         verdict.supports = evidenceOf(*change);
     }
-    made.isApiObject |= symptom.isClusterWide && !change && settings.isEmpty();
-    if (ErrorMatch traced = error; !error.isClassified() && !made.setting.isEmpty()) {
-        traced.groups.insert(QStringLiteral("object"), made.setting);
+    result.isApiObject |= symptom.isClusterWide && !change && settings.isEmpty();
+    if (ErrorMatch traced = error; !error.isClassified() && !result.setting.isEmpty()) {
+        traced.groups.insert(QStringLiteral("object"), result.setting);
         verdict.steps = fromLine(failing.node, failing.component, traced).verdict.steps;
     }
-    return made;
+    return result;
 }
 
 std::optional<Hypothesis> Tracer::fromChange(const Symptom &symptom, const ConfigChange &change) const
@@ -205,24 +205,24 @@ std::optional<Hypothesis> Tracer::fromChange(const Symptom &symptom, const Confi
         return std::nullopt;
     }
     line->groups.insert(QStringLiteral("object"), settingsOf(change));
-    Hypothesis made = fromLine(change.node, change.component->id, *line);
-    made.verdict.proof = evidenceOf(change);
+    Hypothesis result = fromLine(change.node, change.component->id, *line);
+    result.verdict.proof = evidenceOf(change);
     if (change.matchesError && !change.isNarrow()) {
-        made.verdict.sentence =
-            TextRenderer::withMessage(made.verdict.title, symptom.error->line.record.message);
+        result.verdict.sentence =
+            TextRenderer::withMessage(result.verdict.title, symptom.error->line.record.message);
     }
     // A timestamp alone is as likely to be that of a fix, so it only supports a guess.
-    made.isCircumstantial =
+    result.isCircumstantial =
         !change.matchesError && (!change.isSpecific || (m_impact.isSecondary(symptom) && !symptom.isDown()));
-    if (!made.isCircumstantial && (change.matchesError || change.isOwn)) {
-        made.setting = settingsOf(change);
-        made.change = change;
-        made.settingEvidence = made.verdict.proof;
+    if (!result.isCircumstantial && (change.matchesError || change.isOwn)) {
+        result.setting = settingsOf(change);
+        result.change = change;
+        result.settingEvidence = result.verdict.proof;
     }
     EvidenceSet evidenceSet;
     evidenceSet.difference = revertParameters(m_catalog, change);
-    made.verdict.fixes = fixesFor(m_eval, made.verdict, evidenceSet);
-    return made;
+    result.verdict.fixes = fixesFor(m_eval, result.verdict, evidenceSet);
+    return result;
 }
 
 /// The first of these checks (globs) that fails on the node. "*" means those of anything that the component
@@ -239,13 +239,13 @@ std::optional<Hypothesis> Tracer::fromCheck(const Symptom &symptom, const QStrin
                     && !m_impact.of({each->vertex()}).value(symptom.vertex(), {{}, false}).canStop)) {
                 continue;
             }
-            Hypothesis made;
-            made.verdict.id = QLatin1String("derived.") + unmet.id;
-            made.verdict.node = unmet.node;
-            made.verdict.component = unmet.component;
-            made.verdict.title = made.verdict.sentence = unmet.says;
-            made.verdict.proof = unmet.evidence;
-            return made;
+            Hypothesis result;
+            result.verdict.id = QLatin1String("derived.") + unmet.id;
+            result.verdict.node = unmet.node;
+            result.verdict.component = unmet.component;
+            result.verdict.title = result.verdict.sentence = unmet.says;
+            result.verdict.proof = unmet.evidence;
+            return result;
         }
     }
     return std::nullopt;
@@ -329,15 +329,15 @@ QVector<Hypothesis> proposeFromSymptoms(RuleEvaluator &eval, const ErrorCatalog 
         }
         traced.insert(symptom.isDown() ? symptom.vertex() : QString());
         // A guess about a consequence would only distract.
-        if (auto made = tracer.trace(symptom);
-            made && !(made->isCircumstantial && made->verdict.component != symptom.finding.component)) {
-            made->symptom = &symptom;
-            made->broken =
-                QStringList{symptom.vertex(), vertexId(made->verdict.node, made->verdict.component)};
-            if (symptom.error && symptom.error->line.source != made->verdict.proof.value(0).source) {
-                made->verdict.proof.append(eval.textRenderer().evidence(symptom.error->line.source));
+        if (auto result = tracer.trace(symptom);
+            result && !(result->isCircumstantial && result->verdict.component != symptom.finding.component)) {
+            result->symptom = &symptom;
+            result->broken =
+                QStringList{symptom.vertex(), vertexId(result->verdict.node, result->verdict.component)};
+            if (symptom.error && symptom.error->line.source != result->verdict.proof.value(0).source) {
+                result->verdict.proof.append(eval.textRenderer().evidence(symptom.error->line.source));
             }
-            hypotheses.append(*made);
+            hypotheses.append(*result);
         }
     }
     return hypotheses;

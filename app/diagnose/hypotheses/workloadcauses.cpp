@@ -29,12 +29,12 @@ Hypothesis refined(Hypothesis known, const Symptom &symptom, const Hypothesis *t
         known.setting = symptom.workload;
         return known;
     }
-    Hypothesis made = *traced;
-    made.isObserved |= known.isObserved && traced->setting.isEmpty();
-    made.verdict.id = known.verdict.id;
-    made.verdict.why = known.verdict.why;
-    made.verdict.steps += known.verdict.steps;
-    return made;
+    Hypothesis result = *traced;
+    result.isObserved |= known.isObserved && traced->setting.isEmpty();
+    result.verdict.id = known.verdict.id;
+    result.verdict.why = known.verdict.why;
+    result.verdict.steps += known.verdict.steps;
+    return result;
 }
 
 } // namespace

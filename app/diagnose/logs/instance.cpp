@@ -68,7 +68,7 @@ LogTail Instance::events() const
 {
     LogTail found;
     for (const ParsedArtifact *reading : m_catalog.artifactsFor(m_node, ErrorPattern::Kind::Malfunction)
-             + QVector{facts().reading(m_node, unsortedText())}) {
+             + QList{facts().reading(m_node, unsortedText())}) {
         found += reading ? tailsOf(facts(), *reading, tenantText()).value(0) : LogTail();
     }
     found.removeIf([&](const TailLine &line) { return !line.record.isEvent || !isAbout(line); });

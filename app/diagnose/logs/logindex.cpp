@@ -99,7 +99,7 @@ const LogIndex::Writer &LogIndex::writer(const QString &node, const QString &com
     if (known != m_writers.cend()) {
         return *known;
     }
-    Writer made;
+    Writer result;
     const Component *declared = m_facts.knowledge().component(component);
     // A component of a shared service starts and exits with it, and its log may span months.
     if (m_facts.runsInKubeletService(node, component)) {
@@ -108,23 +108,23 @@ const LogIndex::Writer &LogIndex::writer(const QString &node, const QString &com
     if (declared && !declared->startedFact.isEmpty()) {
         for (const Fact *fact : m_facts.facts(node, declared->startedFact)) {
             if (const auto timePoint = parseTimestamp(displayValue(fact->value))) {
-                qint64 &start = made.starts[fact->subject];
+                qint64 &start = result.starts[fact->subject];
                 start = std::max(start, *timePoint);
-                made.latest = std::max(made.latest.value_or(*timePoint), *timePoint);
+                result.latest = std::max(result.latest.value_or(*timePoint), *timePoint);
             }
         }
-        made.looping = m_holds(declared->looping, node);
+        result.looping = m_holds(declared->looping, node);
         QStringList probes = m_facts.reader().probesOfFact(declared->startedFact);
         forEachLeaf(declared->looping,
                     [&](const Expression &leaf) { probes += m_facts.reader().probesOfFact(leaf.id); });
-        made.incomplete = m_facts.incompleteAmong(node, probes);
+        result.incomplete = m_facts.incompleteAmong(node, probes);
     }
-    made.repeatsErrors = declared && declared->runningIf;
-    made.isRunning = declared && m_holds(declared->runningIf, node) && !made.looping;
+    result.repeatsErrors = declared && declared->runningIf;
+    result.isRunning = declared && m_holds(declared->runningIf, node) && !result.looping;
     if (declared && !declared->startedSeen.isEmpty()) {
-        made.previousStart = previousStart(node, declared->startedSeen);
+        result.previousStart = previousStart(node, declared->startedSeen);
     }
-    return *m_writers.insert(key, made);
+    return *m_writers.insert(key, result);
 }
 
 QStringList LogIndex::doubtsAbout(const QString &node, const LogLine &line) const

@@ -96,9 +96,9 @@ QByteArray withKey(const QByteArray &text, Span in, const QString &key, const QB
     const QByteArray blanks = text.mid(in.from + 1, first - in.from - 1);
     const bool isEmpty = text.at(first) == '}';
     const QByteArray name = compactJson(key);
-    QByteArray made = text;
-    return isEmpty ? made.insert(in.from + 1, name + ": " + value)
-                   : made.insert(in.from + 1, blanks + name + ": " + value + ',');
+    QByteArray result = text;
+    return isEmpty ? result.insert(in.from + 1, name + ": " + value)
+                   : result.insert(in.from + 1, blanks + name + ": " + value + ',');
 }
 
 Result<QByteArray> withValue(const QByteArray &text, const TextChange &change, const QByteArray &value)
@@ -122,8 +122,8 @@ Result<QByteArray> withValue(const QByteArray &text, const TextChange &change, c
     if (change.onlyIfMissing) {
         return failure(ErrorCode::NothingToDo);
     }
-    QByteArray made = text;
-    return made.replace(place.from, place.to - place.from, value);
+    QByteArray result = text;
+    return result.replace(place.from, place.to - place.from, value);
 }
 
 /// Builds the expected tree; false if the path is invalid.

@@ -38,27 +38,28 @@ struct RemovedLine {
 
 /// Consecutive lines and their replacements.
 struct Change {
-    QVector<RemovedLine> gone;
-    QByteArrayList made;
+    QVector<RemovedLine> removed;
+    QByteArrayList added;
 
     /// The steps for script/patch.awk; nullopt if a secret in an added line is in no removed line.
     std::optional<QByteArray> steps()
     {
         QByteArray all;
-        for (const QByteArray &line : std::as_const(made)) {
+        for (const QByteArray &line : std::as_const(added)) {
             const qsizetype secrets = line.count(kSecret);
             if (secrets == 0) {
                 all += '+' + line + '\n';
                 continue;
             }
-            const auto source = std::find_if(gone.cbegin(), gone.cend(), [secrets](const RemovedLine &each) {
-                return each.text.count(kSecret) == secrets;
-            });
-            if (source == gone.cend()) {
+            const auto source =
+                std::find_if(removed.cbegin(), removed.cend(), [secrets](const RemovedLine &each) {
+                    return each.text.count(kSecret) == secrets;
+                });
+            if (source == removed.cend()) {
                 return std::nullopt;
             }
             all += '~' + QByteArray::number(source->number) + '\n' + source->text + '\n' + line + '\n';
-            gone.erase(source);
+            removed.erase(source);
         }
         return all;
     }
@@ -94,13 +95,13 @@ Result<QByteArray> linePatch(const QByteArray &before, const QByteArray &after)
             ++line;
             continue;
         }
-        if (change.gone.isEmpty() && change.made.isEmpty()) {
+        if (change.removed.isEmpty() && change.added.isEmpty()) {
             patch += keptLines(first, line);
         }
         if (how.type == dtl::SES_DELETE) {
-            change.gone.append({++line, QByteArray::fromStdString(text)});
+            change.removed.append({++line, QByteArray::fromStdString(text)});
         } else {
-            change.made.append(QByteArray::fromStdString(text));
+            change.added.append(QByteArray::fromStdString(text));
         }
         first = line + 1;
     }

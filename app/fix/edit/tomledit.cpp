@@ -113,7 +113,7 @@ bool setIn(toml::table &root, const QStringList &path, const Json &value)
         }
     }
     nodeFrom(value)->visit(
-        [&](const auto &made) { table->insert_or_assign(path.last().toStdString(), made); });
+        [&](const auto &result) { table->insert_or_assign(path.last().toStdString(), result); });
     return true;
 }
 

@@ -192,10 +192,10 @@ Result<TextChange> withoutPartOf(const YamlText &yaml, const TextChange &change)
     if (kept == value) {
         return failure(ErrorCode::NothingToDo);
     }
-    TextChange made = change;
-    made.kind = kept.isEmpty() ? Kind::RemoveFlag : Kind::SetFlag;
-    made.to = kept.toUtf8();
-    return made;
+    TextChange result = change;
+    result.kind = kept.isEmpty() ? Kind::RemoveFlag : Kind::SetFlag;
+    result.to = kept.toUtf8();
+    return result;
 }
 
 /// The list must already exist, with at least one line per item.

@@ -122,12 +122,12 @@ public:
 
     Route route() const
     {
-        Route made;
-        made.text = m_text;
-        made.device = m_type.isEmpty() || m_type == u"broadcast" ? wordAfter(m_text, "dev") : QString();
-        made.gateway = wordAfter(m_text, "via");
-        made.isLocal = m_type == u"local";
-        return made;
+        Route result;
+        result.text = m_text;
+        result.device = m_type.isEmpty() || m_type == u"broadcast" ? wordAfter(m_text, "dev") : QString();
+        result.gateway = wordAfter(m_text, "via");
+        result.isLocal = m_type == u"local";
+        return result;
     }
 
 private:

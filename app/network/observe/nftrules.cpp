@@ -41,7 +41,7 @@ public:
                 readExpression();
             }
         }
-        return m_mapped.isEmpty() ? QVector{m_rule} : m_mapped;
+        return m_mapped.isEmpty() ? QList{m_rule} : m_mapped;
     }
 
 private:

@@ -276,7 +276,7 @@ private:
         const PlannedTest first = m_tests.last();
         // CNI plugins and their agents use the Service from the host network, which has other routes and
         // hooks. The other pods, among them CoreDNS, otherwise only receive packets.
-        for (const Pod &source : QVector{Pod{addressOf(from), 1}} + podsOf(from).mid(1, kMaxBackends)) {
+        for (const Pod &source : QList{Pod{addressOf(from), 1}} + podsOf(from).mid(1, kMaxBackends)) {
             if (!first.isRunnable) {
                 continue;
             }

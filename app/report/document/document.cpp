@@ -135,7 +135,7 @@ void startWithPostmortem(ReportDocument &document, const Postmortem &postmortem,
                         document.lead.blocks};
     latest.blocks.prepend(TextBlock{document.lead.taggedTitle(), TextEmphasis::Strong});
     latest.startsPage = true;
-    document.page = withoutEmpty(postmortem.parts + QVector{latest} + document.page);
+    document.page = withoutEmpty(postmortem.parts + QList{latest} + document.page);
     document.lead = postmortem.lead;
 }
 

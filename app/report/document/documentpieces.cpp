@@ -115,7 +115,7 @@ void append(QTextCursor &cursor, const DocumentTable &table)
     if (lines.isEmpty() || columns == 0) {
         return;
     }
-    const QTextTable *made = cursor.insertTable(int(lines.size()), columns, formatOf(table));
+    const QTextTable *result = cursor.insertTable(int(lines.size()), columns, formatOf(table));
     QTextCharFormat letters;
     letters.setFontPointSize(8.5);
     QTextTableCellFormat ruled;
@@ -126,8 +126,10 @@ void append(QTextCursor &cursor, const DocumentTable &table)
         const bool head = row == 0 && !table.heads.isEmpty();
         letters.setFontWeight(head ? QFont::DemiBold : QFont::Normal);
         for (int column = 0; column < columns; ++column) {
-            made->cellAt(row, column).setFormat(ruled);
-            made->cellAt(row, column).firstCursorPosition().insertText(lines.at(row).value(column), letters);
+            result->cellAt(row, column).setFormat(ruled);
+            result->cellAt(row, column)
+                .firstCursorPosition()
+                .insertText(lines.at(row).value(column), letters);
         }
     }
 }

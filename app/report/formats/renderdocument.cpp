@@ -24,10 +24,10 @@ constexpr double kListIndent = 16;
 
 DocumentText printedText(const QString &untrustedInput, const QColor &color, double points = kBodyPoints)
 {
-    DocumentText made{visibleLine(untrustedInput), {}, {}};
-    made.letters.setFontPointSize(points);
-    made.letters.setForeground(color);
-    return made;
+    DocumentText result{visibleLine(untrustedInput), {}, {}};
+    result.letters.setFontPointSize(points);
+    result.letters.setForeground(color);
+    return result;
 }
 
 std::pair<QString, QTextCharFormat> printedTag(const QString &text, const QColor &color,
@@ -63,11 +63,11 @@ public:
 
     void operator()(const TextBlock &block)
     {
-        DocumentText &made = paragraph(block.label, block.text);
-        made.letters.setFontWeight(block.textEmphasis == TextEmphasis::Strong ? QFont::DemiBold
-                                                                              : QFont::Normal);
-        made.letters.setForeground(block.textEmphasis == TextEmphasis::Quiet ? m_colors.secondaryText
-                                                                             : m_colors.text);
+        DocumentText &result = paragraph(block.label, block.text);
+        result.letters.setFontWeight(block.textEmphasis == TextEmphasis::Strong ? QFont::DemiBold
+                                                                                : QFont::Normal);
+        result.letters.setForeground(block.textEmphasis == TextEmphasis::Quiet ? m_colors.secondaryText
+                                                                               : m_colors.text);
     }
     void operator()(const HeadingBlock &block) { heading(block.text, 3); }
     void operator()(const CommandBlock &block) { code(block.text, 0); }
@@ -149,7 +149,7 @@ public:
             title.letters.setFontWeight(QFont::DemiBold);
             DocumentText place = printedText(quote.place, m_colors.mutedText, 8);
             place.block.setBottomMargin(3);
-            all << QVector{title, place} + codeLines(quote.lines.join(u'\n'));
+            all << QList{title, place} + codeLines(quote.lines.join(u'\n'));
         }
         for (qsizetype first = 0; first < all.size(); first += 2) {
             cards(all.mid(first, 2));
@@ -178,42 +178,42 @@ private:
     /// The reference is valid until a piece is added.
     DocumentText &paragraph(const QString &label, const QString &text, double points = kBodyPoints)
     {
-        DocumentText made = printedText(text, m_colors.text, points);
-        made.lead = visibleLine(label) + QLatin1String(label.isEmpty() || text.isEmpty() ? "" : ": ");
-        made.block.setTopMargin(3);
-        made.block.setBottomMargin(2);
-        return std::get<DocumentText>(m_pieces.emplace_back(made));
+        DocumentText result = printedText(text, m_colors.text, points);
+        result.lead = visibleLine(label) + QLatin1String(label.isEmpty() || text.isEmpty() ? "" : ": ");
+        result.block.setTopMargin(3);
+        result.block.setBottomMargin(2);
+        return std::get<DocumentText>(m_pieces.emplace_back(result));
     }
 
     DocumentText &heading(const QString &text, int level)
     {
         static const double sizes[] = {15, 11.5, 10};
-        DocumentText &made = paragraph({}, text, sizes[level - 1]);
-        made.letters.setFontWeight(QFont::DemiBold);
-        made.block.setTopMargin(level == 1 ? 6 : 12);
-        made.block.setHeadingLevel(level);
-        return made;
+        DocumentText &result = paragraph({}, text, sizes[level - 1]);
+        result.letters.setFontWeight(QFont::DemiBold);
+        result.block.setTopMargin(level == 1 ? 6 : 12);
+        result.block.setHeadingLevel(level);
+        return result;
     }
 
     void item(const QString &mark, const QString &label, const QString &text)
     {
-        DocumentText &made = paragraph(label, text);
-        made.lead.prepend(mark + u'\t');
-        made.block.setLeftMargin(kListIndent);
-        made.block.setTextIndent(-kListIndent);
-        made.block.setTabPositions({QTextOption::Tab(kListIndent, QTextOption::LeftTab)});
+        DocumentText &result = paragraph(label, text);
+        result.lead.prepend(mark + u'\t');
+        result.block.setLeftMargin(kListIndent);
+        result.block.setTextIndent(-kListIndent);
+        result.block.setTabPositions({QTextOption::Tab(kListIndent, QTextOption::LeftTab)});
     }
 
     QVector<DocumentText> codeLines(const QString &text) const
     {
-        DocumentText made = printedText({}, m_colors.text, 8);
-        made.letters.setFontFamilies(
+        DocumentText result = printedText({}, m_colors.text, 8);
+        result.letters.setFontFamilies(
             {QStringLiteral("JetBrains Mono"), QFontDatabase::systemFont(QFontDatabase::FixedFont).family()});
-        made.letters.setFontStyleHint(QFont::Monospace, QFont::PreferNoShaping); // no ligatures
+        result.letters.setFontStyleHint(QFont::Monospace, QFont::PreferNoShaping); // no ligatures
         QVector<DocumentText> lines;
         for (const QString &line : text.split(u'\n', Qt::SkipEmptyParts)) {
-            made.text = visibleText(line);
-            lines << made;
+            result.text = visibleText(line);
+            lines << result;
         }
         return lines;
     }
@@ -245,7 +245,7 @@ private:
         const DocumentTag health{m_context.phrases.health(document.headline.health),
                                  document.headline.health};
         DocumentText &line = paragraph({}, {});
-        for (const DocumentTag &tag : lead.tags.isEmpty() ? QVector{health} : lead.tags) {
+        for (const DocumentTag &tag : lead.tags.isEmpty() ? QList{health} : lead.tags) {
             const Health tone = tag.health.value_or(Health::Unknown);
             line.tags << (tag.isRootCause
                               ? printedTag(tag.text, Qt::white, m_colors.rootCause)

@@ -197,20 +197,20 @@ Quote CaseFormatter::quote(const Evidence &evidence) const
     const SourceRef &source = evidence.source;
     const Probe *probe = m_input.knowledge.probe(source.probe);
     const bool isLogged = evidence.time.isValid() || (probe && isLogSyntax(probe->syntax));
-    Quote made{factAt(source),
-               placeOf(evidence),
-               messagesOf(shownLines(evidence, m_phrases).mid(0, kQuotedLines), isLogged),
-               {},
-               evidence};
-    if (made.what.isEmpty()) {
-        made.what = probeTitle(source.probe);
+    Quote result{factAt(source),
+                 placeOf(evidence),
+                 messagesOf(shownLines(evidence, m_phrases).mid(0, kQuotedLines), isLogged),
+                 {},
+                 evidence};
+    if (result.what.isEmpty()) {
+        result.what = probeTitle(source.probe);
     }
     const NodeRecord *record = m_input.investigated.node(source.node);
     if (probe && record && !isComputed(source.probe)) {
         const Distribution &there = m_input.knowledge.distribution(record->distribution);
-        made.asked = there.filled(there.adaptedCommand(probe->ask));
+        result.asked = there.filled(there.adaptedCommand(probe->ask));
     }
-    return made;
+    return result;
 }
 
 QVector<Remark> CaseFormatter::remarks(const QVector<const Finding *> &findings) const
@@ -229,19 +229,19 @@ QVector<Remark> CaseFormatter::remarks(const QVector<const Finding *> &findings)
     for (const GraphVertex &vertex : m_input.diagnosis.vertices) {
         waiting << (vertex.health == Health::Blocked && !vertex.isDown ? vertex.id : QString());
     }
-    QVector<Remark> made;
+    QVector<Remark> result;
     for (const auto &group : std::as_const(groups)) {
         const QStringList nodes = mapped(group, &Finding::node);
         const Finding &first = *group.first();
         const LocalizedText says = first.says.isEmpty() ? first.title : first.says;
-        made.append({first.health == Health::Failed && waiting.contains(first.node + u'/' + first.component)
-                         ? Health::Blocked
-                         : first.health,
-                     on(componentName(first.component), nodes),
-                     in(nodes.size() > 1 ? says.with(kNodePlaceholder, nodeNames(nodes)) : says), first.node,
-                     first.component});
+        result.append({first.health == Health::Failed && waiting.contains(first.node + u'/' + first.component)
+                           ? Health::Blocked
+                           : first.health,
+                       on(componentName(first.component), nodes),
+                       in(nodes.size() > 1 ? says.with(kNodePlaceholder, nodeNames(nodes)) : says),
+                       first.node, first.component});
     }
-    return made;
+    return result;
 }
 
 } // namespace gordian

@@ -24,21 +24,21 @@ public:
 
     Transcript write()
     {
-        Transcript made;
-        made.title = QStringLiteral("%1: %2: %3").arg(nodeName(), in(m_record.title), stateLabel());
-        made.facts = facts();
+        Transcript result;
+        result.title = QStringLiteral("%1: %2: %3").arg(nodeName(), in(m_record.title), stateLabel());
+        result.facts = facts();
         for (int i = 0; i < m_record.steps.size(); ++i) {
-            made.steps.append(step(i));
+            result.steps.append(step(i));
         }
-        made.verification = in(m_record.verification);
-        made.verificationCommand = m_record.verificationCommand;
-        compare(made);
+        result.verification = in(m_record.verification);
+        result.verificationCommand = m_record.verificationCommand;
+        compare(result);
         for (const FixRunEvent &event : m_record.events) {
             if (const QString what = logEntry(event); !what.isEmpty()) {
-                made.events.append({m_phrases.timePoint(event.at), what});
+                result.events.append({m_phrases.timePoint(event.at), what});
             }
         }
-        return made;
+        return result;
     }
 
 private:
@@ -66,7 +66,7 @@ private:
         const QString ended =
             m_record.events.isEmpty() ? QString() : m_phrases.timePoint(m_record.events.last().at);
         const QString account = m_record.account.isEmpty() ? QString() : m_record.account;
-        QVector<std::pair<QString, QString>> made{
+        QVector<std::pair<QString, QString>> result{
             {say(QT_TRANSLATE_NOOP("report", "Status")), stateLabel()},
             {say(QT_TRANSLATE_NOOP("report", "Cause")), in(m_record.causeSentence)},
             {say(QT_TRANSLATE_NOOP("report", "Impact")), in(m_record.effect)},
@@ -81,38 +81,38 @@ private:
             {say(QT_TRANSLATE_NOOP("report", "Run ID")), m_record.id},
             {say(QT_TRANSLATE_NOOP("report", "Fix ID")), m_record.fix},
             {say(QT_TRANSLATE_NOOP("report", "Plan SHA-256")), m_record.planHash}};
-        made.erase(
-            std::remove_if(made.begin(), made.end(), [](const auto &fact) { return fact.second.isEmpty(); }),
-            made.end());
-        return made;
+        result.erase(std::remove_if(result.begin(), result.end(),
+                                    [](const auto &fact) { return fact.second.isEmpty(); }),
+                     result.end());
+        return result;
     }
 
     TranscriptStep step(int index) const
     {
         const FixRunStep &step = m_record.steps.at(index);
-        TranscriptStep made;
-        made.title =
+        TranscriptStep result;
+        result.title =
             QStringLiteral("%1. %2: %3").arg(index + 1).arg(in(step.text), m_phrases.actionState(step.state));
         if (step.began.isValid()) {
-            made.when = step.ended.isValid() ? QStringLiteral("%1 – %2").arg(m_phrases.timePoint(step.began),
-                                                                             m_phrases.timePoint(step.ended))
-                                             : m_phrases.timePoint(step.began);
+            result.when = step.ended.isValid() ? QStringLiteral("%1 – %2").arg(
+                              m_phrases.timePoint(step.began), m_phrases.timePoint(step.ended))
+                                               : m_phrases.timePoint(step.began);
         }
-        made.change = step.change;
-        made.isDiff = step.isDiff;
-        made.undo = step.undo;
+        result.change = step.change;
+        result.isDiff = step.isDiff;
+        result.undo = step.undo;
         if (step.isIrreversible) {
-            made.notes << say(QT_TRANSLATE_NOOP("report", "This step cannot be rolled back"));
+            result.notes << say(QT_TRANSLATE_NOOP("report", "This step cannot be rolled back"));
         }
         if (!step.trouble.isEmpty()) {
-            made.notes << say(QT_TRANSLATE_NOOP("report", "Output: %1")).arg(step.trouble);
+            result.notes << say(QT_TRANSLATE_NOOP("report", "Output: %1")).arg(step.trouble);
         }
         if (step.rolledBack.isValid()) {
-            made.notes << say(QT_TRANSLATE_NOOP("report", "Rolled back %1"))
-                              .arg(m_phrases.timePoint(step.rolledBack));
+            result.notes << say(QT_TRANSLATE_NOOP("report", "Rolled back %1"))
+                                .arg(m_phrases.timePoint(step.rolledBack));
         }
-        made.places = step.places;
-        return made;
+        result.places = step.places;
+        return result;
     }
 
     QString predictionText(const Prediction &predicted) const
@@ -124,24 +124,24 @@ private:
 
     QStringList texts(const QVector<Prediction> &all) const
     {
-        QStringList made = mapped(all, [&](const Prediction &each) { return predictionText(each); });
-        made.removeDuplicates();
-        return made;
+        QStringList result = mapped(all, [&](const Prediction &each) { return predictionText(each); });
+        result.removeDuplicates();
+        return result;
     }
 
-    void compare(Transcript &made) const
+    void compare(Transcript &result) const
     {
-        made.stays = texts(m_record.stays);
+        result.stays = texts(m_record.stays);
         if (m_record.state != FixRunState::Applied || m_record.clears.isEmpty()) {
-            made.notCleared = texts(m_record.clears);
+            result.notCleared = texts(m_record.clears);
             return;
         }
         const PredictionResults clearing = checkPredictions(m_record.clears, m_now);
-        made.cleared = texts(clearing.cleared);
-        made.notCleared = texts(clearing.left);
-        made.outcome = say(QT_TRANSLATE_NOOP("report", "%1 of %2 targeted symptoms cleared"))
-                           .arg(clearing.cleared.size())
-                           .arg(m_record.clears.size());
+        result.cleared = texts(clearing.cleared);
+        result.notCleared = texts(clearing.left);
+        result.outcome = say(QT_TRANSLATE_NOOP("report", "%1 of %2 targeted symptoms cleared"))
+                             .arg(clearing.cleared.size())
+                             .arg(m_record.clears.size());
     }
 
     const FixRunRecord &m_record;
@@ -192,17 +192,17 @@ bool hasFailed(const FixRunRecord &record)
 
 PredictionResults checkPredictions(const QVector<Prediction> &predicted, const Diagnosis &now)
 {
-    PredictionResults made;
+    PredictionResults result;
     for (const Prediction &each : predicted) {
         const Finding *finding = findBy(now.findings, each.finding, findingKey);
         if (!finding || finding->health == Health::Healthy
             || finding->reason == UnknownReason::NotApplicable) {
-            made.cleared.append(each);
+            result.cleared.append(each);
         } else {
-            (isFaulty(finding->health) ? made.left : made.unchecked).append(each);
+            (isFaulty(finding->health) ? result.left : result.unchecked).append(each);
         }
     }
-    return made;
+    return result;
 }
 
 Transcript transcriptText(const FixRunRecord &record, const Diagnosis &now, const Phrases &phrases)

@@ -219,68 +219,68 @@ NextStep HeadlineWriter::tryAgain() const
 Headline HeadlineWriter::forCause() const
 {
     const ReportedCause &cause = m_narrative.causes.first();
-    Headline made;
-    made.health = diagnosis().overall == Overall::Failures ? Health::Failed : Health::Degraded;
+    Headline result;
+    result.health = diagnosis().overall == Overall::Failures ? Health::Failed : Health::Degraded;
     const ImpactSummary impact = impactSummary(m_narrative.causes, m_words);
-    made.what = impact.overall;
-    made.impact = impact.ofCause;
-    made.causeId = cause.id;
-    made.confidenceText = cause.confidence == Confidence::Confirmed
+    result.what = impact.overall;
+    result.impact = impact.ofCause;
+    result.causeId = cause.id;
+    result.confidenceText = cause.confidence == Confidence::Confirmed
         ? say(QT_TRANSLATE_NOOP("report", "Root cause (confirmed)"))
         : say(QT_TRANSLATE_NOOP("report", "Most likely"));
     const ReportedCause other = m_narrative.causes.value(1);
     if (const qsizetype more = m_narrative.causes.size() - 2; more >= 0) {
         const QString second = QStringLiteral("%1 (%2)").arg(other.sentence, other.confidenceText);
-        made.also = more > 0
+        result.also = more > 0
             ? say(QT_TRANSLATE_NOOP("report", "%1 and %2 more")).arg(second, QString::number(more))
             : second;
     }
-    made.why = cause.sentence;
-    made.next = fixStepFor(cause);
-    const bool fixesBoth =
-        (!other.fixes.isEmpty() && made.next.text.contains(other.fixes.first()) && other.nodes == cause.nodes)
+    result.why = cause.sentence;
+    result.next = fixStepFor(cause);
+    const bool fixesBoth = (!other.fixes.isEmpty() && result.next.text.contains(other.fixes.first())
+                            && other.nodes == cause.nodes)
         || (!cause.recovery.isEmpty() && cause.recovery == other.recovery);
-    if (!other.id.isEmpty() && !fixesBoth && made.next.command.isEmpty()
-        && made.next.kind != NextStep::Kind::RunDiagnosis) {
-        const QString first = made.next.text.endsWith(u'.') ? made.next.text : made.next.text + u'.';
+    if (!other.id.isEmpty() && !fixesBoth && result.next.command.isEmpty()
+        && result.next.kind != NextStep::Kind::RunDiagnosis) {
+        const QString first = result.next.text.endsWith(u'.') ? result.next.text : result.next.text + u'.';
         const NextStep then = fixStepFor(other);
-        made.next.text = then.kind == NextStep::Kind::FixRun
+        result.next.text = then.kind == NextStep::Kind::FixRun
             ? say(QT_TRANSLATE_NOOP("report", "%1 Then apply the automated fix for the other cause: %2"))
                   .arg(first, other.fixes.value(0, other.recovery))
             : say(QT_TRANSLATE_NOOP("report", "%1 For the other cause: %2")).arg(first, then.text);
     }
-    return made;
+    return result;
 }
 
 Headline HeadlineWriter::forNoCause() const
 {
-    Headline made;
-    made.health = diagnosis().overall == Overall::Warnings ? Health::Degraded : Health::Failed;
-    made.what = leadingSymptom(m_narrative, m_words);
+    Headline result;
+    result.health = diagnosis().overall == Overall::Warnings ? Health::Degraded : Health::Failed;
+    result.what = leadingSymptom(m_narrative, m_words);
     const auto &meanings = diagnosis().meanings;
     const auto telling = std::ranges::find(meanings, Health::Failed, &LineMeaning::health);
-    if (made.what.isEmpty() && telling != meanings.cend()) {
-        made.what = m_words.in(telling->meaning);
-    } else if (made.what.isEmpty() && !m_narrative.otherIssues.isEmpty()) {
-        made.what =
+    if (result.what.isEmpty() && telling != meanings.cend()) {
+        result.what = m_words.in(telling->meaning);
+    } else if (result.what.isEmpty() && !m_narrative.otherIssues.isEmpty()) {
+        result.what =
             say(QT_TRANSLATE_NOOP("report", "Warning: %1")).arg(m_narrative.otherIssues.first().sentence);
-    } else if (made.what.isEmpty()) {
-        made.what = say(QT_TRANSLATE_NOOP("report", "Failure detected"));
+    } else if (result.what.isEmpty()) {
+        result.what = say(QT_TRANSLATE_NOOP("report", "Failure detected"));
     }
     if (m_narrative.situation == Situation::Warnings && !m_narrative.undetermined.isEmpty()) {
-        made.confidenceText = notCompleted();
-        made.why = sentenceOf(m_narrative.undetermined.first());
+        result.confidenceText = notCompleted();
+        result.why = sentenceOf(m_narrative.undetermined.first());
     } else if (m_narrative.situation == Situation::Warnings) {
-        made.confidenceText = say(QT_TRANSLATE_NOOP("report", "No failures"));
-        made.why = m_narrative.unexplained.size() > 1
+        result.confidenceText = say(QT_TRANSLATE_NOOP("report", "No failures"));
+        result.why = m_narrative.unexplained.size() > 1
             ? say(QT_TRANSLATE_NOOP("report", "other warnings: %1")).arg(m_narrative.unexplained.size() - 1)
             : m_narrative.okStatus;
     } else {
-        made.confidenceText = say(QT_TRANSLATE_NOOP("report", "Root cause not identified"));
-        made.why = lead();
+        result.confidenceText = say(QT_TRANSLATE_NOOP("report", "Root cause not identified"));
+        result.why = lead();
     }
-    made.next = ask();
-    return made;
+    result.next = ask();
+    return result;
 }
 
 Headline HeadlineWriter::forNothingFound() const
@@ -313,18 +313,18 @@ Headline HeadlineWriter::forHealthy() const
     for (const NodeRecord &record : investigated().nodes) {
         nodes << record.node.id;
     }
-    Headline made{Health::Healthy,
-                  {},
-                  m_words.on(say(QT_TRANSLATE_NOOP("report", "No issues found")), nodes),
-                  {},
-                  m_narrative.okStatus,
-                  {NextStep::Kind::None, healthyAdvice(m_words), {}}};
+    Headline result{Health::Healthy,
+                    {},
+                    m_words.on(say(QT_TRANSLATE_NOOP("report", "No issues found")), nodes),
+                    {},
+                    m_narrative.okStatus,
+                    {NextStep::Kind::None, healthyAdvice(m_words), {}}};
     if (const FixRunRecord *done = lastFixRun(FixRunState::Applied)) {
-        made.confidenceText = say(QT_TRANSLATE_NOOP("report", "Fixed and verified"));
-        made.why = say(QT_TRANSLATE_NOOP("report", "“%1” was applied on %2"))
-                       .arg(m_words.in(done->title), m_words.nodeName(done->node));
+        result.confidenceText = say(QT_TRANSLATE_NOOP("report", "Fixed and verified"));
+        result.why = say(QT_TRANSLATE_NOOP("report", "“%1” was applied on %2"))
+                         .arg(m_words.in(done->title), m_words.nodeName(done->node));
     }
-    return made;
+    return result;
 }
 
 Headline HeadlineWriter::forSituation() const
@@ -381,9 +381,9 @@ Headline HeadlineWriter::forSituation() const
 
 Headline HeadlineWriter::write() const
 {
-    Headline made = forSituation();
-    made.caveat = caveat();
-    return made;
+    Headline result = forSituation();
+    result.caveat = caveat();
+    return result;
 }
 
 } // namespace

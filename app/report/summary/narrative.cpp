@@ -26,7 +26,7 @@ public:
     {
     }
 
-    Narrative tell();
+    Narrative narrate();
 
 private:
     const Diagnosis &diagnosis() const { return m_words.input().diagnosis; }
@@ -349,7 +349,7 @@ Situation Narrator::situation() const
                                              : Situation::NothingFound;
 }
 
-Narrative Narrator::tell()
+Narrative Narrator::narrate()
 {
     m_narrative.acceptsText = std::ranges::any_of(
         investigated().nodes, [&](const NodeRecord &record) { return m_words.isPasted(record.node.id); });
@@ -378,7 +378,7 @@ QString Headline::reason() const
 
 Narrative narrate(const ReportInput &input, const Phrases &phrases, DiagnosisPhase diagnosisPhase)
 {
-    return Narrator(input, phrases, diagnosisPhase).tell();
+    return Narrator(input, phrases, diagnosisPhase).narrate();
 }
 
 } // namespace gordian

@@ -106,83 +106,83 @@ ReportedHop NetworkNarrator::hop(const NetworkHop &step, Health whenDropped) con
 {
     const bool isNamed = !step.name.isEmpty()
         && (step.kind == NetworkHop::Kind::Tunnel || step.kind == NetworkHop::Kind::Interface);
-    ReportedHop made;
-    made.kind = step.kind;
+    ReportedHop result;
+    result.kind = step.kind;
     if (step.state == NetworkHop::State::Passed) {
-        made.health = Health::Healthy;
+        result.health = Health::Healthy;
     } else if (step.state == NetworkHop::State::Dropped) {
-        made.health = whenDropped;
+        result.health = whenDropped;
     }
-    made.node = step.node.isEmpty() ? QString() : m_words.nodeName(step.node);
-    made.title = isNamed ? step.name : say(hopKindText(step.kind));
-    made.detail = isNamed ? step.detail : joinedNonEmpty({step.name, step.detail}, u" ");
-    made.status = say(kHopStatuses.at(size_t(step.state)));
+    result.node = step.node.isEmpty() ? QString() : m_words.nodeName(step.node);
+    result.title = isNamed ? step.name : say(hopKindText(step.kind));
+    result.detail = isNamed ? step.detail : joinedNonEmpty({step.name, step.detail}, u" ");
+    result.status = say(kHopStatuses.at(size_t(step.state)));
     // Where the test packets did not arrive, the counter shows only other traffic.
-    if (step.packets && made.health != Health::Unknown) {
-        made.status += QStringLiteral(" +") + number(*step.packets);
+    if (step.packets && result.health != Health::Unknown) {
+        result.status += QStringLiteral(" +") + number(*step.packets);
     }
-    return made;
+    return result;
 }
 
 ReportedDrop NetworkNarrator::drop(const NetworkTest &test) const
 {
-    ReportedDrop made;
+    ReportedDrop result;
     if (!test.drop) {
-        return made;
+        return result;
     }
-    made.sentence =
+    result.sentence =
         say(test.drop->isProven ? dropKindText(test.drop->kind)
                                 : QT_TRANSLATE_NOOP("report", "A setting on %1 may stop the packets."))
             .arg(m_words.nodeName(test.drop->node));
     if (test.drop->reply) {
-        made.sentence.prepend(say(QT_TRANSLATE_NOOP("report", "The request arrived, but the reply was lost."))
-                              + u' ');
+        result.sentence.prepend(
+            say(QT_TRANSLATE_NOOP("report", "The request arrived, but the reply was lost.")) + u' ');
     }
-    made.location = test.drop->location;
-    made.evidence = shownEvidence(*test.drop, m_words.phrases());
+    result.location = test.drop->location;
+    result.evidence = shownEvidence(*test.drop, m_words.phrases());
     if (const auto &counter = test.drop->counter) {
-        made.counter = {
+        result.counter = {
             {number(counter->before), say(QT_TRANSLATE_NOOP("report", "Counter before"))},
             {number(counter->after), say(QT_TRANSLATE_NOOP("report", "Counter after"))},
             {u'+' + number(counter->after - counter->before), say(QT_TRANSLATE_NOOP("report", "Increase"))}};
-        made.idle =
+        result.idle =
             say(QT_TRANSLATE_NOOP(
                     "report",
                     "All failed tests were repeated together, %1 times each. Increase while idle: %2."))
                 .arg(number(test.resent), number(counter->idle));
     }
-    return made;
+    return result;
 }
 
 ReportedTest NetworkNarrator::reported(const NetworkTest &test) const
 {
     const QString kind = say(kTestKinds.at(size_t(test.kind)));
     const QString port = test.port > 0 ? QString::number(test.port) : QString();
-    ReportedTest made;
-    made.health = kOutcomeHealths.at(size_t(test.outcome));
-    made.title = QStringLiteral("%1 → %2").arg(m_words.nodeName(test.from),
-                                               test.to.isEmpty() ? kind : m_words.nodeName(test.to));
-    made.status = status(test);
-    made.result =
+    ReportedTest built;
+    built.health = kOutcomeHealths.at(size_t(test.outcome));
+    built.title = QStringLiteral("%1 → %2").arg(m_words.nodeName(test.from),
+                                                test.to.isEmpty() ? kind : m_words.nodeName(test.to));
+    built.status = status(test);
+    built.result =
         joinedNonEmpty({kind, joinedNonEmpty({test.name, test.target, test.protocol.toUpper(), port}, u" "),
-                        made.health == Health::Failed ? QString() : made.status,
-                        made.health == Health::Healthy ? QString() : reason(test)},
+                        built.health == Health::Failed ? QString() : built.status,
+                        built.health == Health::Healthy ? QString() : reason(test)},
                        u" · ");
-    made.drop = drop(test);
-    if (made.health == Health::Failed && !test.drop && isBetweenPods(test)) {
-        made.pathDetail = say(QT_TRANSLATE_NOOP("report", "the drop was not located"));
+    built.drop = drop(test);
+    if (built.health == Health::Failed && !test.drop && isBetweenPods(test)) {
+        built.pathDetail = say(QT_TRANSLATE_NOOP("report", "the drop was not located"));
     }
     for (const NetworkHop &step : test.path) {
-        made.hops << hop(step, made.health);
+        built.hops << hop(step, built.health);
         if (step.state == NetworkHop::State::Dropped) {
-            made.pathDetail = say(test.drop && test.drop->reply
-                                      ? QT_TRANSLATE_NOOP("report", "reply dropped at hop %1 of %2")
-                                      : QT_TRANSLATE_NOOP("report", "dropped at hop %1 of %2"))
-                                  .arg(made.hops.size())
-                                  .arg(test.path.size());
+            built.pathDetail = say(test.drop && test.drop->reply
+                                       ? QT_TRANSLATE_NOOP("report", "reply dropped at hop %1 of %2")
+                                       : QT_TRANSLATE_NOOP("report", "dropped at hop %1 of %2"))
+                                   .arg(built.hops.size())
+                                   .arg(test.path.size());
         }
     }
-    return made;
+    return built;
 }
 
 ReportedTest NetworkNarrator::cell(QVector<ReportedTest> tests, bool countsFailures) const
@@ -207,11 +207,11 @@ ReportedTest NetworkNarrator::cell(QVector<ReportedTest> tests, bool countsFailu
 
 TestGrid NetworkNarrator::grid(const QVector<ReportedTest> &tests, bool isForPods) const
 {
-    TestGrid made;
+    TestGrid result;
     QHash<QString, int> positions;
     for (const QString &node : m_results.nodes) {
-        positions.insert(node, int(made.columns.size()));
-        made.columns << m_words.nodeName(node);
+        positions.insert(node, int(result.columns.size()));
+        result.columns << m_words.nodeName(node);
     }
     QMap<int, QMap<int, QVector<ReportedTest>>> groups; // by source and destination, or by kind and source
     for (qsizetype index = 0; index < tests.size(); ++index) {
@@ -222,28 +222,30 @@ TestGrid NetworkNarrator::grid(const QVector<ReportedTest> &tests, bool isForPod
             groups[isForPods ? from : int(test.kind)][isForPods ? to : from] << tests.at(index);
         }
     }
-    made.rows = isForPods ? made.columns : QStringList();
+    result.rows = isForPods ? result.columns : QStringList();
     for (auto row = groups.cbegin(); row != groups.cend(); ++row) {
         for (auto column = row->cbegin(); column != row->cend(); ++column) {
-            made.cells.insert({isForPods ? row.key() : int(made.rows.size()), column.key()},
-                              cell(*column, !isForPods));
+            result.cells.insert({isForPods ? row.key() : int(result.rows.size()), column.key()},
+                                cell(*column, !isForPods));
         }
         if (!isForPods) {
-            made.rows << say(kTestKinds.at(size_t(row.key())));
+            result.rows << say(kTestKinds.at(size_t(row.key())));
         }
     }
-    made.title = isForPods ? say(QT_TRANSLATE_NOOP("report", "Pod to pod"))
-                           : say(QT_TRANSLATE_NOOP("report", "Services and DNS"));
-    made.corner =
+    result.title = isForPods ? say(QT_TRANSLATE_NOOP("report", "Pod to pod"))
+                             : say(QT_TRANSLATE_NOOP("report", "Services and DNS"));
+    result.corner =
         isForPods ? say(QT_TRANSLATE_NOOP("report", "From / to")) : say(QT_TRANSLATE_NOOP("report", "From"));
-    made.detail = (isForPods ? say(QT_TRANSLATE_NOOP("report", "%1 of %2 paths OK"))
-                             : say(QT_TRANSLATE_NOOP("report", "%1 of %2 checks OK")))
-                      .arg(std::ranges::count(made.cells.values(), Health::Healthy, &ReportedTest::health))
-                      .arg(made.cells.size());
-    if (const auto count = std::ranges::count(made.cells.values(), Health::Unknown, &ReportedTest::health)) {
-        made.detail += QStringLiteral(" · ") + say("not checked: %1").arg(count);
+    result.detail =
+        (isForPods ? say(QT_TRANSLATE_NOOP("report", "%1 of %2 paths OK"))
+                   : say(QT_TRANSLATE_NOOP("report", "%1 of %2 checks OK")))
+            .arg(std::ranges::count(result.cells.values(), Health::Healthy, &ReportedTest::health))
+            .arg(result.cells.size());
+    if (const auto count =
+            std::ranges::count(result.cells.values(), Health::Unknown, &ReportedTest::health)) {
+        result.detail += QStringLiteral(" · ") + say("not checked: %1").arg(count);
     }
-    return made;
+    return result;
 }
 
 QString NetworkNarrator::totals() const
@@ -268,10 +270,10 @@ QString NetworkNarrator::totals() const
 
 NetworkSummary NetworkNarrator::summary() const
 {
-    NetworkSummary made;
+    NetworkSummary result;
     QMap<QString, QStringList> skipped;
     for (const NetworkTest &test : m_results.tests) {
-        made.tests << reported(test);
+        result.tests << reported(test);
         if (test.outcome == NetworkTest::Outcome::NotChecked) {
             skipped[reason(test)] << say(kTestKinds.at(size_t(test.kind)));
         }
@@ -279,13 +281,13 @@ NetworkSummary NetworkNarrator::summary() const
     for (auto kinds = skipped.begin(); kinds != skipped.end(); ++kinds) {
         const qsizetype count = kinds->size();
         kinds->removeDuplicates();
-        made.notChecked << say(QT_TRANSLATE_NOOP("report", "Not checked (%1): %2. %3."))
-                               .arg(number(count), kinds->join(u"; "), kinds.key());
+        result.notChecked << say(QT_TRANSLATE_NOOP("report", "Not checked (%1): %2. %3."))
+                                 .arg(number(count), kinds->join(u"; "), kinds.key());
     }
-    made.totals = totals();
-    made.pods = grid(made.tests, true);
-    made.services = grid(made.tests, false);
-    return made;
+    result.totals = totals();
+    result.pods = grid(result.tests, true);
+    result.services = grid(result.tests, false);
+    return result;
 }
 
 } // namespace

@@ -198,15 +198,15 @@ ListBlock PostmortemWriter::verification() const
 Postmortem PostmortemWriter::write() const
 {
     const Incident &incident = m_run.incident;
-    Postmortem made{m_run.id, outcome(), {}, {}};
-    const auto &result = kFixOutcomes[int(made.outcome)];
-    made.lead.tags = {{say(QT_TRANSLATE_NOOP("report", "Postmortem"))},
-                      {say(result.label), result.health},
-                      {incident.isConfirmed ? say(QT_TRANSLATE_NOOP("report", "Root cause (confirmed)"))
-                                            : say(QT_TRANSLATE_NOOP("report", "Most likely"))}};
-    made.lead.title = m_context.in(m_run.causeSentence);
-    made.lead.caveat = m_current.caveat;
-    made.lead.blocks = {
+    Postmortem built{m_run.id, outcome(), {}, {}};
+    const auto &result = kFixOutcomes[int(built.outcome)];
+    built.lead.tags = {{say(QT_TRANSLATE_NOOP("report", "Postmortem"))},
+                       {say(result.label), result.health},
+                       {incident.isConfirmed ? say(QT_TRANSLATE_NOOP("report", "Root cause (confirmed)"))
+                                             : say(QT_TRANSLATE_NOOP("report", "Most likely"))}};
+    built.lead.title = m_context.in(m_run.causeSentence);
+    built.lead.caveat = m_current.caveat;
+    built.lead.blocks = {
         TextBlock{m_context.in(incident.impact), TextEmphasis::Plain,
                   say(QT_TRANSLATE_NOOP("report", "Impact before the fix"))},
         TextBlock{m_recheckedAt.isValid()
@@ -223,7 +223,7 @@ Postmortem PostmortemWriter::write() const
     for (const LocalizedText &step : incident.chain) {
         chain.steps << m_context.in(step);
     }
-    made.parts = {
+    built.parts = {
         {QStringLiteral("incident"),
          say(QT_TRANSLATE_NOOP("report", "Evidence before the fix")),
          {quotesOf(evidence.quotes), chain,
@@ -236,7 +236,7 @@ Postmortem PostmortemWriter::write() const
          changes()},
         {QStringLiteral("fix-timeline"), say(QT_TRANSLATE_NOOP("report", "Timeline")), {timeline()}},
         {QStringLiteral("verification"), say(QT_TRANSLATE_NOOP("report", "Verification")), {verification()}}};
-    return made;
+    return built;
 }
 
 /// The paragraphs of a block, as plain text.

@@ -48,22 +48,22 @@ void predictOutcome(Plan &plan, const CauseVerdict &cause, const Diagnosis &diag
 
 Plan draftOf(const CauseVerdict &cause, const Fix &fix, const NodeRecord &record, const Diagnosis &diagnosis)
 {
-    Plan made;
-    made.id = freshId();
-    made.cause = cause.id;
-    made.causeSentence = cause.sentence;
-    made.by = operatorIdentity();
-    made.account = record.account;
-    made.fix = fix;
-    made.node = record.node;
-    made.at = QDateTime::currentDateTimeUtc();
-    predictOutcome(made, cause, diagnosis);
+    Plan result;
+    result.id = freshId();
+    result.cause = cause.id;
+    result.causeSentence = cause.sentence;
+    result.by = operatorIdentity();
+    result.account = record.account;
+    result.fix = fix;
+    result.node = record.node;
+    result.at = QDateTime::currentDateTimeUtc();
+    predictOutcome(result, cause, diagnosis);
     for (const auto &refusal : {quorumRefusal(fix, diagnosis), lastControlPlaneRefusal(fix, diagnosis)}) {
         if (refusal) {
-            made.refusals.append(*refusal);
+            result.refusals.append(*refusal);
         }
     }
-    return made;
+    return result;
 }
 
 } // namespace gordian

@@ -44,14 +44,14 @@ QString unitOf(const Component &component, const Distribution &distribution, con
 
 Verification unitActiveCheck(const QString &unit)
 {
-    Verification made;
-    made.command = unit.startsWith(kStaticPod)
+    Verification result;
+    result.command = unit.startsWith(kStaticPod)
         ? QStringLiteral("pgrep -f '^%1 ' >/dev/null").arg(unit.mid(kStaticPod.size()))
         : QStringLiteral("systemctl is-active --quiet ") + unit;
     // The watch checks its health afterward.
-    made.stableSeconds = 5;
-    made.withinSeconds = 120;
-    return made;
+    result.stableSeconds = 5;
+    result.withinSeconds = 120;
+    return result;
 }
 
 } // namespace
@@ -69,25 +69,25 @@ std::optional<Restart> restartOf(const NodeRecord &record, const QString &compon
     if (action.unit.isEmpty()) {
         return std::nullopt;
     }
-    Restart made;
-    made.fix.id = made.reason.id = QStringLiteral("restart-") + component;
-    made.fix.node = made.reason.node = record.node.id;
-    made.fix.actions = {action};
-    made.fix.verification = unitActiveCheck(action.unit);
-    made.fix.distribution = distribution;
+    Restart result;
+    result.fix.id = result.reason.id = QStringLiteral("restart-") + component;
+    result.fix.node = result.reason.node = record.node.id;
+    result.fix.actions = {action};
+    result.fix.verification = unitActiveCheck(action.unit);
+    result.fix.distribution = distribution;
     // One service may be etcd, API server and kubelet at once: the quorum is then at stake, too.
     for (const Component &each : knowledge.components()) {
         if (unitOf(each, distribution, runtime) == action.unit) {
-            made.fix.interrupts.append(each.id);
+            result.fix.interrupts.append(each.id);
         }
     }
-    made.reason.component = component;
+    result.reason.component = component;
     for (const Finding &finding : diagnosis.findings) {
         if (finding.node == record.node.id && finding.component == component && isFaulty(finding.health)) {
-            made.reason.explains.append(findingKey(finding));
+            result.reason.explains.append(findingKey(finding));
         }
     }
-    return made;
+    return result;
 }
 
 } // namespace gordian

@@ -320,7 +320,7 @@ Result<SshConfig> SshConfig::readUntrusted(const QString &file)
 
 SshConfig SshConfig::after(const QStringList &lines) const
 {
-    SshConfig made = *this;
+    SshConfig result = *this;
     for (auto text = lines.crbegin(); text != lines.crend(); ++text) {
         const ConfigLine line = splitConfigLine(*text);
         const QString keyword = line.words.value(0).toLower();
@@ -329,14 +329,14 @@ SshConfig SshConfig::after(const QStringList &lines) const
         if (text->startsWith(kIgnoredComment) || keyword == u"ignoreunknown") {
             continue;
         }
-        made.m_settings.prepend({keyword,
-                                 values,
-                                 {},
-                                 {{}, 0, line.words.value(0)},
-                                 line.isBroken || isBrokenSetting(keyword, values),
-                                 true});
+        result.m_settings.prepend({keyword,
+                                   values,
+                                   {},
+                                   {{}, 0, line.words.value(0)},
+                                   line.isBroken || isBrokenSetting(keyword, values),
+                                   true});
     }
-    return made;
+    return result;
 }
 
 SshHostConfig SshConfig::lookup(const QString &host, const QString &user, const QStringList &decided) const

@@ -91,10 +91,10 @@ Started spawn(const QString &commandLine, const std::array<SharedSocket, 3> &str
     start.hStdOutput = pipeOf(streams[1], false);
     start.hStdError = pipeOf(streams[2], false);
     std::wstring line = commandLine.toStdWString();
-    PROCESS_INFORMATION made = {};
+    PROCESS_INFORMATION result = {};
     const DWORD flags = CREATE_SUSPENDED | (::GetConsoleWindow() == nullptr ? CREATE_NO_WINDOW : 0);
-    const bool isStarted =
-        ::CreateProcessW(nullptr, line.data(), nullptr, nullptr, TRUE, flags, nullptr, nullptr, &start, &made)
+    const bool isStarted = ::CreateProcessW(nullptr, line.data(), nullptr, nullptr, TRUE, flags, nullptr,
+                                            nullptr, &start, &result)
         != 0;
     for (const HANDLE theirs : {start.hStdInput, start.hStdOutput, start.hStdError}) {
         ::CloseHandle(theirs);
@@ -106,10 +106,10 @@ Started spawn(const QString &commandLine, const std::array<SharedSocket, 3> &str
     JOBOBJECT_EXTENDED_LIMIT_INFORMATION limits = {};
     limits.BasicLimitInformation.LimitFlags = JOB_OBJECT_LIMIT_KILL_ON_JOB_CLOSE;
     ::SetInformationJobObject(job, JobObjectExtendedLimitInformation, &limits, sizeof limits);
-    ::AssignProcessToJobObject(job, made.hProcess);
-    ::ResumeThread(made.hThread);
-    ::CloseHandle(made.hThread);
-    return {made.hProcess, job};
+    ::AssignProcessToJobObject(job, result.hProcess);
+    ::ResumeThread(result.hThread);
+    ::CloseHandle(result.hThread);
+    return {result.hProcess, job};
 }
 
 /// A new pair: `ours` gets one end.

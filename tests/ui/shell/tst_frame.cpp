@@ -282,7 +282,7 @@ QStringList TestFrame::checkAllPages(const std::function<QStringList()> &look)
     walk(QStringLiteral("crowded"));
     click("signInOptions");
     click("editNode");
-    window().messages().tell(
+    window().messages().showMessage(
         MessageBar::Kind::Problem,
         m_harness->words->errorText({ErrorCode::DiskFull, QStringLiteral("/var/cases/cp1.gordian"), {}}));
     lookAt(QStringLiteral("unfolded"));
@@ -362,7 +362,7 @@ void TestFrame::navigationClearsNoticesAndDetails()
     actions->search->trigger();
     QVERIFY(m_harness->find<QWidget>("checksBack")->isVisible());
     for (const auto kind : {MessageBar::Kind::Notice, MessageBar::Kind::Problem}) {
-        window().messages().tell(kind, [] { return QStringLiteral("text"); });
+        window().messages().showMessage(kind, [] { return QStringLiteral("text"); });
         actions->pages.at(size_t(Page::Findings))->trigger();
         QCOMPARE(window().messages().isVisible(), kind == MessageBar::Kind::Problem);
     }
@@ -385,7 +385,7 @@ void TestFrame::aMessageMovesNothing()
     const QWidget *page = m_harness->find<QWidget>("connectPage");
     const auto place = [&] { return QRect(page->mapTo(&window(), QPoint()), page->size()); };
     const QRect before = place();
-    window().messages().tell(MessageBar::Kind::Problem,
+    window().messages().showMessage(MessageBar::Kind::Problem,
                              [] { return QStringLiteral("Cannot save the case."); });
     QCoreApplication::processEvents();
     QVERIFY(window().messages().isVisible());

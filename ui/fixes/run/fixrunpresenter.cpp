@@ -438,14 +438,16 @@ QVector<FixRunPresenter::AppliedRun> FixRunPresenter::appliedRuns() const
 {
     QVector<AppliedRun> found;
     for (const FixRun &fixRun : m_fixRunner.knownRuns()) {
-        const Plan &made = fixRun.plan;
-        const auto isTarget = [&](const NodeRecord &record) { return isSameTarget(record.node, made.node); };
-        if (fixRun.state == FixRunState::Applied && !made.isRecovery()
+        const Plan &result = fixRun.plan;
+        const auto isTarget = [&](const NodeRecord &record) {
+            return isSameTarget(record.node, result.node);
+        };
+        if (fixRun.state == FixRunState::Applied && !result.isRecovery()
             && std::ranges::any_of(m_investigation.currentCase().nodes, isTarget)) {
-            const QStringList parts{made.fix.title.in(m_language.code()),
-                                    made.node.name.isEmpty() ? made.node.endpoint.host : made.node.name,
-                                    made.at.toUTC().toString(QStringLiteral("yyyy-MM-dd HH:mm 'UTC'"))};
-            found.append({made.id, safeText(parts.join(QStringLiteral(" · ")))});
+            const QStringList parts{result.fix.title.in(m_language.code()),
+                                    result.node.name.isEmpty() ? result.node.endpoint.host : result.node.name,
+                                    result.at.toUTC().toString(QStringLiteral("yyyy-MM-dd HH:mm 'UTC'"))};
+            found.append({result.id, safeText(parts.join(QStringLiteral(" · ")))});
         }
     }
     return found;

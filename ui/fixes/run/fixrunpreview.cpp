@@ -48,21 +48,21 @@ QString shownDiff(const QString &diff)
 
 FixRunAction actionOf(const PlannedAction &planned, const QString &language)
 {
-    FixRunAction made;
-    made.text = safeText(planned.action.text.in(language));
-    made.isDone = planned.isDone;
-    made.risk = safeText(planned.action.risk.in(language));
-    made.isIrreversible = planned.action.isIrreversible;
+    FixRunAction result;
+    result.text = safeText(planned.action.text.in(language));
+    result.isDone = planned.isDone;
+    result.risk = safeText(planned.action.risk.in(language));
+    result.isIrreversible = planned.action.isIrreversible;
     if (planned.isDone) {
-        return made;
+        return result;
     }
-    made.isDiff = planned.action.kind == Action::Kind::Edit || planned.action.kind == Action::Kind::Place;
-    made.change = made.isDiff ? shownDiff(changeOf(planned)) : safeText(shownChange(planned)).trimmed();
-    made.undo = safeText(rollbackTextOf(planned));
+    result.isDiff = planned.action.kind == Action::Kind::Edit || planned.action.kind == Action::Kind::Place;
+    result.change = result.isDiff ? shownDiff(changeOf(planned)) : safeText(shownChange(planned)).trimmed();
+    result.undo = safeText(rollbackTextOf(planned));
     for (const BackedUpPath &kept : planned.kept) {
-        made.kept.append(safeText(kept.path));
+        result.kept.append(safeText(kept.path));
     }
-    return made;
+    return result;
 }
 
 QString rollbackStepText(const RollbackStep &step, const QString &original)
@@ -110,55 +110,55 @@ QString fixFacts(const Fix &fix, const Phrases &phrases)
 FixRunPreview sheetOf(const Plan &plan, const Phrases &phrases)
 {
     const QString language = phrases.language();
-    FixRunPreview made;
-    made.title = safeText(plan.fix.title.in(language));
-    made.effect = safeText(plan.fix.effect.in(language));
-    made.node = nodeNamesOf(plan);
+    FixRunPreview result;
+    result.title = safeText(plan.fix.title.in(language));
+    result.effect = safeText(plan.fix.effect.in(language));
+    result.node = nodeNamesOf(plan);
     for (const Participant &each : plan.participants) {
-        made.roles.append({safeText(each.name), safeText(each.role.in(language))});
+        result.roles.append({safeText(each.name), safeText(each.role.in(language))});
     }
     for (const LocalizedText &warning : plan.recovery.warnings) {
-        made.warnings.append(safeText(warning.in(language)));
+        result.warnings.append(safeText(warning.in(language)));
     }
-    made.pointOfNoReturn = plan.recovery.pointOfNoReturn;
-    made.consequence = safeText(plan.recovery.consequence.in(language));
-    made.script = safeText(plan.recovery.script).trimmed();
+    result.pointOfNoReturn = plan.recovery.pointOfNoReturn;
+    result.consequence = safeText(plan.recovery.consequence.in(language));
+    result.script = safeText(plan.recovery.script).trimmed();
     for (const Refusal &refusal : plan.refusals) {
         const QString where = refusal.action < 0 ? QString() : Texts::tr("Step %1: ").arg(refusal.action + 1);
-        made.refusals.append(where + safeText(phrases.refusal(refusal)));
+        result.refusals.append(where + safeText(phrases.refusal(refusal)));
     }
     for (const PlannedAction &planned : plan.actions) {
-        made.actions.append(actionOf(planned, language));
-        made.toDo += planned.isDone ? 0 : 1;
+        result.actions.append(actionOf(planned, language));
+        result.toDo += planned.isDone ? 0 : 1;
     }
-    made.verification = Texts::tr("Verification (must keep passing for %1 s): %2")
-                            .arg(plan.fix.verification.stableSeconds)
-                            .arg(safeText(plan.fix.verification.says.in(language)));
-    made.verificationCommand = safeText(plan.fix.verification.command);
-    made.clears = says(plan.clears, plan, language);
-    made.stays = says(plan.stays, plan, language);
-    return made;
+    result.verification = Texts::tr("Verification (must keep passing for %1 s): %2")
+                              .arg(plan.fix.verification.stableSeconds)
+                              .arg(safeText(plan.fix.verification.says.in(language)));
+    result.verificationCommand = safeText(plan.fix.verification.command);
+    result.clears = says(plan.clears, plan, language);
+    result.stays = says(plan.stays, plan, language);
+    return result;
 }
 
 FixRunPreview rollbackSheetOf(const Plan &plan, const QVector<RollbackStep> &steps, const Phrases &phrases)
 {
     using Kind = RollbackStep::Kind;
     const QString language = phrases.language();
-    FixRunPreview made;
-    made.title = Texts::tr("Roll back: %1").arg(safeText(plan.fix.title.in(language)));
-    made.node = nodeNamesOf(plan);
+    FixRunPreview result;
+    result.title = Texts::tr("Roll back: %1").arg(safeText(plan.fix.title.in(language)));
+    result.node = nodeNamesOf(plan);
     if (steps.isEmpty()) {
-        made.effect =
+        result.effect =
             Texts::tr("No step has changed the node. The rollback only releases the lock on the node.");
     }
     for (const RollbackStep &step : steps) {
-        FixRunAction &action = made.actions.emplace_back();
+        FixRunAction &action = result.actions.emplace_back();
         action.text = safeText(rollbackStepText(step, plan.actions.at(step.action).action.text.in(language)));
         action.isIrreversible = step.kind == Kind::Irreversible;
         action.isDiff = step.kind == Kind::RestorePath || step.kind == Kind::RemovePath;
         action.change = action.isDiff ? shownDiff(step.change) : safeText(step.change).trimmed();
     }
-    return made;
+    return result;
 }
 
 QString comparisonText(const Plan &plan, const Diagnosis &after)

@@ -29,14 +29,14 @@ FixRunSidebar::FixRunSidebar(FixRunPresenter &presenter, QWidget *parent)
 
 FixRunSidebar::Paragraph FixRunSidebar::add(QVBoxLayout &column, const char *name)
 {
-    Paragraph made{new TextLabel(FontRole::Strong, this), new TextLabel(FontRole::Small, this)};
-    made.text->setObjectName(QLatin1String(name));
-    made.text->setMuted(true);
-    made.text->setContentsMargins(0, 0, 0, kSpaceMd);
-    made.text->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    column.addWidget(made.title);
-    column.addWidget(made.text);
-    return made;
+    Paragraph result{new TextLabel(FontRole::Strong, this), new TextLabel(FontRole::Small, this)};
+    result.text->setObjectName(QLatin1String(name));
+    result.text->setMuted(true);
+    result.text->setContentsMargins(0, 0, 0, kSpaceMd);
+    result.text->setTextInteractionFlags(Qt::TextSelectableByMouse);
+    column.addWidget(result.title);
+    column.addWidget(result.text);
+    return result;
 }
 
 void FixRunSidebar::put(const Paragraph &paragraph, const QString &title, const QString &text)

@@ -102,23 +102,23 @@ public:
 private:
     QTextCharFormat fitted(const KSyntaxHighlighting::Format &format) const
     {
-        QTextCharFormat made;
+        QTextCharFormat result;
         const QColor level = levelColor(format.name(), palette);
         if (isMutedFormat(definition().name(), format.name())) {
-            made.setForeground(mutedText(palette));
-            return made;
+            result.setForeground(mutedText(palette));
+            return result;
         }
         if (level.isValid()) {
-            made.setForeground(level);
-            made.setFontWeight(QFont::DemiBold);
+            result.setForeground(level);
+            result.setFontWeight(QFont::DemiBold);
         } else if (format.hasTextColor(theme())) {
-            made.setForeground(readable(format.textColor(theme()), palette, kTextContrast));
+            result.setForeground(readable(format.textColor(theme()), palette, kTextContrast));
         }
         if (format.isBold(theme())) {
-            made.setFontWeight(QFont::DemiBold);
+            result.setFontWeight(QFont::DemiBold);
         }
-        made.setFontItalic(format.isItalic(theme()));
-        return made;
+        result.setFontItalic(format.isItalic(theme()));
+        return result;
     }
 
     QHash<int, QTextCharFormat> m_formats;
