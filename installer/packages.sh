@@ -4,7 +4,7 @@
 # The distribution's packages, sourced by installer/bootstrap. Where Debian 12 and 13 name one differently, both names
 # are listed, separated by |, and the first available one is used.
 GORDIAN_BUILD_PACKAGES="
-    build-essential cmake ninja-build ccache pkgconf git ca-certificates
+    build-essential cmake ninja-build ccache mold pkgconf git ca-certificates
     qt6-base-dev qt6-base-dev-tools qt6-tools-dev qt6-tools-dev-tools qt6-l10n-tools qt6-svg-dev|libqt6svg6-dev
     libqt6sql6-sqlite
     libgl-dev libegl-dev libvulkan-dev libxkbcommon-dev qt6-qpa-plugins qt6-translations-l10n fonts-dejavu-core
@@ -15,7 +15,7 @@ GORDIAN_WINDOW_PACKAGES="xvfb xauth x11-utils"
 GORDIAN_TEST_PACKAGES="
     openssh-server openssh-client dash busybox sudo chromium nodejs npm poppler-utils procps iproute2 strace
     tcsh fish zsh pssh clustershell python3 xz-utils python3-jsonschema python3-yaml xdotool imagemagick dbus ripgrep
-    mold ansible-core netcat-openbsd openssl etcd-server etcd-client haproxy cmark-gfm optipng"
+    ansible-core netcat-openbsd openssl etcd-server etcd-client haproxy cmark-gfm optipng"
 GORDIAN_DEB_PACKAGES="dpkg-dev file"
 GORDIAN_WINDOWS_PACKAGES="
     g++-mingw-w64-x86-64-posix libz-mingw-w64-dev wine wine64 nsis zip icoutils librsvg2-bin osslsigncode tcl

@@ -91,11 +91,9 @@ Result<Json> parseJson(const QByteArray &text)
     if (!usable) {
         return tl::unexpected(usable.error());
     }
-    // No other module parses this iterator type, so the linker cannot pick an unoptimized copy of the parser.
-    const auto *begin = reinterpret_cast<const unsigned char *>(usable->constData());
     // The library's messages quote the input, which may hold a secret.
     try {
-        return Json::parse(begin, begin + usable->size());
+        return Json::parse(usable->cbegin(), usable->cend());
     } catch (const Json::parse_error &error) {
         const QString line = QString::number(1 + text.left(qsizetype(error.byte) - 1).count('\n'));
         return failure(ErrorCode::Malformed, QStringLiteral("line %1: not JSON").arg(line),

@@ -10,6 +10,3 @@ gordian_add_module(knowledge
 add_executable(gordian-packlint packlint_main.cpp)
 gordian_use_headers(gordian-packlint core)
 target_link_libraries(gordian-packlint PRIVATE gordian_knowledge)
-
-# The linker keeps one copy of each template. With a separate namespace it cannot pick the JSON parser of an unoptimized module.
-target_compile_definitions(gordian_knowledge PRIVATE NLOHMANN_JSON_NAMESPACE_NO_VERSION=1)

@@ -17,6 +17,13 @@
 
 #include <algorithm>
 
+// Q_INIT_RESOURCE only works outside a namespace.
+static void linkBuiltInPacks()
+{
+    Q_INIT_RESOURCE(packed_knowledge);
+    Q_INIT_RESOURCE(pack_texts);
+}
+
 namespace gordian {
 
 namespace {
@@ -118,6 +125,7 @@ struct PluginHost::Loading {
 
 PluginHost::PluginHost() : m_loading(std::make_unique<Loading>())
 {
+    linkBuiltInPacks();
 }
 
 PluginHost::~PluginHost()

@@ -1,4 +1,4 @@
-# The project's target types. Each module is a static library that its tests link.
+# The project's target types. Each module is a static library.
 
 # gordian_generated: generated files that sources may include (moc output; resources and translations are compiled separately and
 # never included). Once it is built, any file can be analyzed without compiling others: moc reads only headers, so it depends on
@@ -7,34 +7,7 @@ set(CMAKE_GLOBAL_AUTOGEN_TARGET ON)
 set(CMAKE_GLOBAL_AUTOGEN_TARGET_NAME gordian_generated)
 set(CMAKE_AUTOGEN_ORIGIN_DEPENDS OFF)
 
-# Most compiler input is Qt and standard library headers. They are precompiled once each for targets without widgets (core), with
-# widgets (widgets), and optimized modules (optimized). Only GCC accepts them regardless of a target's other definitions.
-function(gordian_add_headers kind library)
-    file(CONFIGURE OUTPUT headers.cpp CONTENT "")
-    add_library(gordian_headers_${kind} OBJECT EXCLUDE_FROM_ALL ${CMAKE_CURRENT_BINARY_DIR}/headers.cpp)
-    set_target_properties(gordian_headers_${kind} PROPERTIES AUTOMOC OFF AUTORCC OFF)
-    target_link_libraries(gordian_headers_${kind} PRIVATE ${library})
-    list(TRANSFORM ARGN REPLACE "^.+$" "<\\0>" OUTPUT_VARIABLE headers)
-    target_precompile_headers(gordian_headers_${kind} PRIVATE ${headers})
-endfunction()
-
-if(GORDIAN_UNITY AND CMAKE_CXX_COMPILER_ID STREQUAL GNU)
-    set(common algorithm array functional memory optional vector QAbstractItemModel QCborMap QCborArray QCoreApplication
-               QDateTime QDebug QDir QJsonArray QJsonDocument QJsonObject QLoggingCategory QProcess QRegularExpression
-               QThread QTimer QUrl QVariant)
-    gordian_add_headers(core Qt6::Core ${common})
-    gordian_add_headers(optimized Qt6::Core ${common})
-    target_compile_options(gordian_headers_optimized PRIVATE -O1)
-    gordian_add_headers(widgets Qt6::Widgets ${common} QAbstractItemView QApplication QBoxLayout QFutureWatcher QKeyEvent
-                        QLabel QPainter QPushButton)
-endif()
-
-# gordian_use_headers(TARGET core|optimized|widgets)
-function(gordian_use_headers target kind)
-    if(TARGET gordian_headers_${kind})
-        target_precompile_headers(${target} REUSE_FROM gordian_headers_${kind})
-    endif()
-endfunction()
+include(GordianHeaders)
 
 # gordian_add_module(NAME SOURCES ... PLATFORM_SOURCES ... LINK ...): app/NAME as gordian_NAME, included as "NAME/header.h". PLATFORM_SOURCES:
 # per-platform files in its posix and windows directories.
@@ -51,8 +24,7 @@ function(gordian_add_module name)
     target_include_directories(gordian_${name} PUBLIC ${CMAKE_SOURCE_DIR}/app)
     target_link_libraries(gordian_${name} PUBLIC Qt6::Core ${ARG_LINK} PRIVATE ${ARG_PRIVATE_LINK})
     if(name IN_LIST GORDIAN_OPTIMIZED)
-        target_compile_options(gordian_${name} PRIVATE -O1)
-        gordian_use_headers(gordian_${name} optimized)
+        gordian_optimize(gordian_${name})
     else()
         gordian_use_headers(gordian_${name} core)
     endif()
@@ -83,7 +55,9 @@ endfunction()
 # Seconds. It only detects a hang: a test takes more than twice as long next to other CPU-bound tests.
 set(GORDIAN_TEST_TIMEOUT 1200)
 
-# gordian_add_test(KIND NAME SOURCES ... LINK ...): one QtTest binary, labeled by directory.
+# gordian_add_test(KIND NAME SOURCES ... LINK ... COST ...): a Qt Test suite, labeled KIND. Its source defines NAME::main().
+# All suites of a kind share the binary gordian_KIND_tests, which runs the one that it is called as. NAME is a link to it, and
+# a target that builds it.
 function(gordian_add_test kind name)
     cmake_parse_arguments(ARG "" "COST" "SOURCES;LINK" ${ARGN})
     if(NOT ARG_SOURCES)
@@ -92,15 +66,14 @@ function(gordian_add_test kind name)
     if(NOT ARG_COST)
         set(ARG_COST 120)
     endif()
-    add_executable(${name} ${ARG_SOURCES})
-    target_include_directories(${name} PRIVATE ${CMAKE_SOURCE_DIR}/tests ${CMAKE_SOURCE_DIR}/app ${CMAKE_SOURCE_DIR}/ui)
-    target_link_libraries(${name} PRIVATE Qt6::Test gordian_test_sources ${ARG_LINK})
-    if(ARG_LINK MATCHES "gordian_ui_|gordian_test_desk")
-        gordian_use_headers(${name} widgets)
-    else()
-        gordian_use_headers(${name} core)
-    endif()
-    add_test(NAME ${name} COMMAND ${name})
+    set(binary gordian_${kind}_tests)
+    target_sources(${binary} PRIVATE ${ARG_SOURCES})
+    target_link_libraries(${binary} PRIVATE ${ARG_LINK})
+    set_property(TARGET ${binary} APPEND PROPERTY GORDIAN_SUITES ${name})
+    file(CREATE_LINK ${CMAKE_BINARY_DIR}/tests/${binary} ${CMAKE_CURRENT_BINARY_DIR}/${name} SYMBOLIC)
+    add_custom_target(${name})
+    add_dependencies(${name} ${binary})
+    add_test(NAME ${name} COMMAND ${CMAKE_CURRENT_BINARY_DIR}/${name})
     # Use CTest's timeout: Qt's own, five minutes per function, kills long data-driven tests on busy machines.
     math(EXPR milliseconds "${GORDIAN_TEST_TIMEOUT} * 1000")
     # COST: start the longest tests first, so none is left running alone at the end.

@@ -38,8 +38,8 @@ if(NOT CMAKE_CXX_COMPILER_LAUNCHER)
     endif()
 endif()
 
-# Over a hundred test binaries are linked. Packages use the distribution's default linker.
-if(GORDIAN_TESTS)
+# Development builds link often. Packages use the distribution's default linker.
+if(GORDIAN_TESTS OR GORDIAN_OPTIMIZED)
     include(CheckLinkerFlag)
     check_linker_flag(CXX -fuse-ld=mold GORDIAN_HAS_MOLD)
     if(GORDIAN_HAS_MOLD)

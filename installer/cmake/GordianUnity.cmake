@@ -19,6 +19,7 @@ function(gordian_unity_sources target result)
             list(APPEND batchable ${source})
         endif()
     endforeach()
+    list(REMOVE_DUPLICATES batchable)
     set(${result} ${batchable} PARENT_SCOPE)
 endfunction()
 
@@ -44,7 +45,7 @@ function(gordian_enable_unity_build target)
     get_target_property(directory ${target} BINARY_DIR)
     set(moc_output ${directory}/${target}_autogen/mocs_compilation.cpp)
     if(count LESS 2)
-        # A single-file test or binary includes its own moc output, so this file is empty.
+        # A single-file target includes its own moc output, so this file is empty.
         set_source_files_properties(${moc_output} TARGET_DIRECTORY ${target} PROPERTIES SKIP_PRECOMPILE_HEADERS ON)
         return()
     endif()

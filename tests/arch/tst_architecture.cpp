@@ -15,6 +15,9 @@
 
 #include <algorithm>
 
+namespace tst_architecture {
+
+#ifndef Q_MOC_RUN // moc misreads raw strings
 namespace {
 
 const QString sourceDir = sourceDirectory();
@@ -190,6 +193,7 @@ QString exceededLimit(const QString &body)
 }
 
 } // namespace
+#endif
 
 class TestArchitecture : public QObject {
     Q_OBJECT
@@ -409,4 +413,7 @@ void TestArchitecture::kubernetesDirectoriesAreNamed()
 }
 
 QTEST_GUILESS_MAIN(TestArchitecture)
+
+} // namespace tst_architecture
+
 #include "tst_architecture.moc"

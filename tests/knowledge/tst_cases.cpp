@@ -20,6 +20,8 @@
 #include <functional>
 #include <optional>
 
+namespace tst_cases {
+
 using namespace gordian;
 
 namespace {
@@ -333,4 +335,7 @@ void TestCases::toleratesMangledText()
 }
 
 QTEST_GUILESS_MAIN(TestCases)
+
+} // namespace tst_cases
+
 #include "tst_cases.moc"

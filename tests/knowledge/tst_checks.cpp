@@ -19,6 +19,8 @@
 
 #include <algorithm>
 
+namespace tst_checks {
+
 using namespace gordian;
 using namespace gordian::test;
 
@@ -247,4 +249,7 @@ void TestChecks::inventoryListsExistingChecks()
 }
 
 QTEST_GUILESS_MAIN(TestChecks)
+
+} // namespace tst_checks
+
 #include "tst_checks.moc"

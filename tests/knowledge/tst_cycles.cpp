@@ -14,6 +14,8 @@
 
 #include <algorithm>
 
+namespace tst_cycles {
+
 using namespace gordian;
 using namespace gordian::test;
 
@@ -124,4 +126,7 @@ void TestCycles::realCycleIsDrawnOnceAndFirst()
 }
 
 QTEST_GUILESS_MAIN(TestCycles)
+
+} // namespace tst_cycles
+
 #include "tst_cycles.moc"

@@ -16,6 +16,8 @@
 
 #include <algorithm>
 
+namespace tst_derived {
+
 using namespace gordian;
 using namespace gordian::test;
 
@@ -258,4 +260,7 @@ void TestDerived::everyProbeCanBeRunManually()
 }
 
 QTEST_GUILESS_MAIN(TestDerived)
+
+} // namespace tst_derived
+
 #include "tst_derived.moc"

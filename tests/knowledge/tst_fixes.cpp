@@ -19,6 +19,8 @@
 
 #include <algorithm>
 
+namespace tst_fixes {
+
 using namespace gordian;
 using namespace gordian::test;
 
@@ -243,4 +245,7 @@ void TestFixes::isOfferedForVariant()
 }
 
 QTEST_GUILESS_MAIN(TestFixes)
+
+} // namespace tst_fixes
+
 #include "tst_fixes.moc"

@@ -17,6 +17,8 @@
 
 #include <algorithm>
 
+namespace tst_healthy {
+
 using namespace gordian;
 using namespace gordian::test;
 
@@ -198,4 +200,7 @@ void TestHealthy::rke2IsHealthy()
 }
 
 QTEST_GUILESS_MAIN(TestHealthy)
+
+} // namespace tst_healthy
+
 #include "tst_healthy.moc"

@@ -21,6 +21,8 @@
 
 #include <algorithm>
 
+namespace tst_incomplete {
+
 using namespace gordian;
 using namespace gordian::test;
 using namespace Qt::StringLiterals;
@@ -328,4 +330,7 @@ void TestIncomplete::omissionsAreSaved()
 }
 
 QTEST_GUILESS_MAIN(TestIncomplete)
+
+} // namespace tst_incomplete
+
 #include "tst_incomplete.moc"

@@ -19,6 +19,8 @@
 
 #include <algorithm>
 
+namespace tst_knowledge {
+
 using namespace gordian;
 using namespace gordian::test;
 
@@ -294,4 +296,7 @@ void TestKnowledge::ignoresLookalikes()
 }
 
 QTEST_GUILESS_MAIN(TestKnowledge)
+
+} // namespace tst_knowledge
+
 #include "tst_knowledge.moc"

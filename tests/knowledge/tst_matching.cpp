@@ -14,6 +14,8 @@
 #include <QRegularExpression>
 #include <QTest>
 
+namespace tst_matching {
+
 using namespace gordian;
 using namespace gordian::test;
 
@@ -80,7 +82,7 @@ QString firstDifference(const QStringList &found, const QStringList &expected)
 QByteArray withOtherDigits(const QByteArray &text, QRandomGenerator &random)
 {
     constexpr int kOneIn = 3;
-    QByteArray made;
+    QByteArray result;
     const QList<QByteArray> lines = text.split('\n');
     for (QByteArray line : lines) {
         QVector<qsizetype> digits;
@@ -91,17 +93,17 @@ QByteArray withOtherDigits(const QByteArray &text, QRandomGenerator &random)
         }
         if (!digits.isEmpty() && random.bounded(kOneIn) == 0) {
             line[digits.at(random.bounded(int(digits.size())))] = char('0' + random.bounded(10));
-            made += line + '\n';
+            result += line + '\n';
         }
     }
-    return made;
+    return result;
 }
 
 /// Repeats lines that have an ID, as for another container: IDs keep their length; some are all digits.
 QByteArray withOtherIdentifiers(const QByteArray &text, QRandomGenerator &random)
 {
     static const QRegularExpression identifier(QStringLiteral("(?<![0-9A-Za-z])[0-9a-f]{8,}(?![0-9A-Za-z])"));
-    QByteArray made;
+    QByteArray result;
     const QList<QByteArray> lines = text.split('\n');
     for (const QByteArray &line : lines) {
         QByteArray other = line;
@@ -113,9 +115,9 @@ QByteArray withOtherIdentifiers(const QByteArray &text, QRandomGenerator &random
                 other[at] = "0123456789abcdef"[random.bounded(most)];
             }
         }
-        made += other != line ? other + '\n' : QByteArray();
+        result += other != line ? other + '\n' : QByteArray();
     }
-    return made;
+    return result;
 }
 
 /// A pack-style pattern, short enough to match small-alphabet lines.
@@ -144,22 +146,22 @@ QString randomPattern(QRandomGenerator &random, int depth)
                                      QStringLiteral("{1,2}"),
                                      QStringLiteral("{0,1}"),
                                      QStringLiteral("+?")};
-    QString made;
+    QString result;
     const int parts = 1 + random.bounded(3);
     for (int i = 0; i < parts; ++i) {
         if (depth > 0 && random.bounded(3) == 0) {
             static const QStringList opens{QStringLiteral("("), QStringLiteral("(?:"), QStringLiteral("(?i:"),
                                            QStringLiteral("(?P<x>")};
-            made += opens.at(random.bounded(int(opens.size()))) + randomPattern(random, depth - 1)
+            result += opens.at(random.bounded(int(opens.size()))) + randomPattern(random, depth - 1)
                 + (random.bounded(2) == 0 ? QLatin1Char('|') + randomPattern(random, 0) : QString())
                 + QLatin1Char(')');
         } else {
-            made += pieces.at(random.bounded(int(pieces.size())));
+            result += pieces.at(random.bounded(int(pieces.size())));
         }
-        const bool repeatable = !made.endsWith(QLatin1String("\\b"));
-        made += repeatable ? repeats.at(random.bounded(int(repeats.size()))) : QString();
+        const bool repeatable = !result.endsWith(QLatin1String("\\b"));
+        result += repeatable ? repeats.at(random.bounded(int(repeats.size()))) : QString();
     }
-    return made;
+    return result;
 }
 
 QByteArray randomLines(QRandomGenerator &random, int count)
@@ -182,14 +184,14 @@ QByteArray randomLines(QRandomGenerator &random, int count)
                                         " 12121212 ",
                                         "1deadbee-1abc-",
                                         "aabad123"};
-    QByteArray made;
+    QByteArray result;
     for (int i = 0; i < count; ++i) {
         for (int piece = random.bounded(8); piece > 0; --piece) {
-            made += pieces[random.bounded(int(std::size(pieces)))];
+            result += pieces[random.bounded(int(std::size(pieces)))];
         }
-        made += '\n';
+        result += '\n';
     }
-    return made;
+    return result;
 }
 
 } // namespace
@@ -254,4 +256,7 @@ void TestMatching::randomPatterns()
 }
 
 QTEST_GUILESS_MAIN(TestMatching)
+
+} // namespace tst_matching
+
 #include "tst_matching.moc"

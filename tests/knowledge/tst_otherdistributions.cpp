@@ -18,6 +18,8 @@
 #include <algorithm>
 #include <utility>
 
+namespace tst_otherdistributions {
+
 using namespace gordian;
 using namespace gordian::test;
 
@@ -48,19 +50,19 @@ QVector<Move> movesTo(const Distribution &there, const Distribution &usual)
 
 QByteArray moved(const QByteArray &text, const QVector<Move> &moves)
 {
-    QByteArray made;
+    QByteArray result;
     qsizetype done = 0;
     for (qsizetype at = text.indexOf('/'); at >= 0; at = text.indexOf('/', at + 1)) {
         const auto move = std::find_if(moves.cbegin(), moves.cend(), [&](const Move &each) {
             return QByteArrayView(text).sliced(at).startsWith(each.from);
         });
         if (move != moves.cend()) {
-            made += text.mid(done, at - done) + move->to;
+            result += text.mid(done, at - done) + move->to;
             done = at + move->from.size();
             at = done - 1;
         }
     }
-    return made + text.mid(done);
+    return result + text.mid(done);
 }
 
 Artifact moved(Artifact artifact, const QVector<Move> &moves)
@@ -231,4 +233,7 @@ void TestOtherDistributions::anOwnProcedureReplacesUnavailableSteps()
 }
 
 QTEST_GUILESS_MAIN(TestOtherDistributions)
+
+} // namespace tst_otherdistributions
+
 #include "tst_otherdistributions.moc"

@@ -13,6 +13,8 @@
 
 #include <algorithm>
 
+namespace tst_partialoutput {
+
 using namespace gordian;
 using namespace gordian::test;
 
@@ -103,4 +105,7 @@ void TestPartialOutput::yieldsNoCause()
 }
 
 QTEST_GUILESS_MAIN(TestPartialOutput)
+
+} // namespace tst_partialoutput
+
 #include "tst_partialoutput.moc"

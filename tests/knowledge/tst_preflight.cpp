@@ -17,6 +17,8 @@
 #include <QJsonDocument>
 #include <QTest>
 
+namespace tst_preflight {
+
 using namespace gordian;
 using namespace Qt::StringLiterals;
 
@@ -259,4 +261,7 @@ private slots:
 };
 
 QTEST_GUILESS_MAIN(TestPreflight)
+
+} // namespace tst_preflight
+
 #include "tst_preflight.moc"

@@ -14,6 +14,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace tst_provenance {
+
 using namespace gordian;
 using namespace gordian::test;
 using namespace Qt::StringLiterals;
@@ -203,4 +205,7 @@ private slots:
 };
 
 QTEST_GUILESS_MAIN(TestProvenance)
+
+} // namespace tst_provenance
+
 #include "tst_provenance.moc"

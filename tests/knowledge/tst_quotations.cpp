@@ -22,6 +22,8 @@
 #include <QRegularExpression>
 #include <QTest>
 
+namespace tst_quotations {
+
 using namespace gordian;
 using namespace gordian::test;
 using namespace Qt::StringLiterals;
@@ -195,4 +197,7 @@ private slots:
 };
 
 QTEST_GUILESS_MAIN(TestQuotations)
+
+} // namespace tst_quotations
+
 #include "tst_quotations.moc"

@@ -13,6 +13,8 @@
 
 #include <QTest>
 
+namespace tst_recoveries {
+
 using namespace gordian;
 
 class TestRecoveries : public QObject {
@@ -38,9 +40,9 @@ private:
                                nodes + unreachable)
             .complete({});
     }
-    static QString refusalOf(const Plan &made)
+    static QString refusalOf(const Plan &result)
     {
-        return made.refusals.value(0).text.in(QStringLiteral("en"));
+        return result.refusals.value(0).text.in(QStringLiteral("en"));
     }
 
     PluginHost m_plugins;
@@ -83,20 +85,22 @@ private slots:
     {
         QFETCH(const QString, id);
         QFETCH(const QByteArray, labels);
-        const Plan made = plan(id, labels);
-        QVERIFY2(refusalOf(made).contains(QLatin1String(QTest::currentDataTag())),
-                 qPrintable(refusalOf(made)));
-        QVERIFY(made.actions.isEmpty());
+        const Plan result = plan(id, labels);
+        QVERIFY2(refusalOf(result).contains(QLatin1String(QTest::currentDataTag())),
+                 qPrintable(refusalOf(result)));
+        QVERIFY(result.actions.isEmpty());
     }
 
     void rebuildsFromTheMostRecentMember()
     {
-        const Plan made =
+        const Plan result =
             plan(QStringLiteral("etcd-quorum"), "role=primary index=9;index=10;index=11 learner=yes");
-        QCOMPARE(made.node.name, u"cp2");
-        QCOMPARE(made.peers.size(), 2);
-        QCOMPARE(hashOf(made), hashOf(plan(QStringLiteral("etcd-quorum"), "index=19;index=20;learner=yes")));
-        QVERIFY(hashOf(made) != hashOf(plan(QStringLiteral("etcd-quorum"), "index=21;index=20;learner=yes")));
+        QCOMPARE(result.node.name, u"cp2");
+        QCOMPARE(result.peers.size(), 2);
+        QCOMPARE(hashOf(result),
+                 hashOf(plan(QStringLiteral("etcd-quorum"), "index=19;index=20;learner=yes")));
+        QVERIFY(hashOf(result)
+                != hashOf(plan(QStringLiteral("etcd-quorum"), "index=21;index=20;learner=yes")));
     }
 
     void aMachineThatAnswersIsUp_data()
@@ -120,9 +124,9 @@ private slots:
         QFETCH(const bool, isUp);
         Node node;
         node.id = node.name = QStringLiteral("cp2");
-        const Plan made = plan(QStringLiteral("etcd-quorum"), "", {}, {unreachableNode(node, {}, failure)});
-        QVERIFY2(refusalOf(made).startsWith(u"cp2 answers") == isUp, qPrintable(refusalOf(made)));
-        QCOMPARE(made.isAllowed(), !isUp);
+        const Plan result = plan(QStringLiteral("etcd-quorum"), "", {}, {unreachableNode(node, {}, failure)});
+        QVERIFY2(refusalOf(result).startsWith(u"cp2 answers") == isUp, qPrintable(refusalOf(result)));
+        QCOMPARE(result.isAllowed(), !isUp);
     }
 
     void inheritsPreconditions_data()
@@ -186,13 +190,13 @@ private slots:
 
     void restartsOneMemberAtATime()
     {
-        const Plan made = plan(
+        const Plan result = plan(
             QStringLiteral("certificates"),
             "expiring=yes kubeadm=yes leader=yes;kubeadm=yes joined=yes leader=yes;kubeadm=yes joined=yes");
         QStringList restarts;
-        for (const PlannedAction &planned : made.actions) {
-            if (disruptionsOf(planned.action.command, made.recovery.script, {}).contains(u"etcd-restart")) {
-                restarts << made.nodes().at(planned.node).name + u' ' + planned.action.command;
+        for (const PlannedAction &planned : result.actions) {
+            if (disruptionsOf(planned.action.command, result.recovery.script, {}).contains(u"etcd-restart")) {
+                restarts << result.nodes().at(planned.node).name + u' ' + planned.action.command;
             }
         }
         QCOMPARE(restarts.join(u';'),
@@ -209,4 +213,7 @@ private slots:
 };
 
 QTEST_GUILESS_MAIN(TestRecoveries)
+
+} // namespace tst_recoveries
+
 #include "tst_recoveries.moc"

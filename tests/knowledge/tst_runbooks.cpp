@@ -9,6 +9,8 @@
 #include <QTest>
 #include <algorithm>
 
+namespace tst_runbooks {
+
 using namespace gordian;
 
 class TestRunbooks : public QObject {
@@ -67,4 +69,7 @@ void TestRunbooks::aFormerIdFindsItsCause()
 }
 
 QTEST_GUILESS_MAIN(TestRunbooks)
+
+} // namespace tst_runbooks
+
 #include "tst_runbooks.moc"

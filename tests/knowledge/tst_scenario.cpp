@@ -16,6 +16,8 @@
 
 #include <algorithm>
 
+namespace tst_scenario {
+
 using namespace gordian;
 using namespace gordian::test;
 
@@ -198,4 +200,7 @@ void TestScenario::restartsAreOnTheTimeline()
 }
 
 QTEST_GUILESS_MAIN(TestScenario)
+
+} // namespace tst_scenario
+
 #include "tst_scenario.moc"

@@ -13,6 +13,8 @@
 #include <QTest>
 #include <algorithm>
 
+namespace tst_suggestions {
+
 using namespace gordian;
 
 class TestSuggestions : public QObject {
@@ -78,4 +80,7 @@ void TestSuggestions::outputIsUnderstood()
 }
 
 QTEST_GUILESS_MAIN(TestSuggestions)
+
+} // namespace tst_suggestions
+
 #include "tst_suggestions.moc"

@@ -22,6 +22,8 @@
 
 #include <algorithm>
 
+namespace tst_unverifieddistributions {
+
 using namespace gordian;
 using namespace gordian::test;
 
@@ -253,4 +255,7 @@ void TestUnverifiedDistributions::offersNoFixOnOpenShift()
 }
 
 QTEST_GUILESS_MAIN(TestUnverifiedDistributions)
+
+} // namespace tst_unverifieddistributions
+
 #include "tst_unverifieddistributions.moc"

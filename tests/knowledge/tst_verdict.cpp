@@ -14,6 +14,8 @@
 #include <QRegularExpression>
 #include <QTest>
 
+namespace tst_verdict {
+
 using namespace gordian;
 using namespace gordian::test;
 
@@ -171,4 +173,7 @@ void TestVerdict::effectsFollowFromTheGraph()
 }
 
 QTEST_GUILESS_MAIN(TestVerdict)
+
+} // namespace tst_verdict
+
 #include "tst_verdict.moc"

@@ -215,25 +215,25 @@ private:
             {QStringLiteral("not-permitted"), ArtifactState::NotPermitted},
             {QStringLiteral("not-collected"), ArtifactState::NotCollected}};
         const QStringList words = rest.split(QLatin1Char(' '), Qt::SkipEmptyParts);
-        Artifact made;
-        made.node = node().node.id;
-        made.probe = words.value(0);
-        made.command = made.probe;
-        made.state = ArtifactState::Collected;
-        made.collectedAt = m_time;
+        Artifact result;
+        result.node = node().node.id;
+        result.probe = words.value(0);
+        result.command = result.probe;
+        result.state = ArtifactState::Collected;
+        result.collectedAt = m_time;
         for (qsizetype i = 1; i + 1 < words.size(); i += 2) {
             const QString &value = words.at(i + 1);
             if (words.at(i) == QLatin1String("exit")) {
-                made.exitCode = value.toInt();
+                result.exitCode = value.toInt();
             } else if (words.at(i) == QLatin1String("note")) {
-                made.note = value;
+                result.note = value;
             } else if (words.at(i) == QLatin1String("state") && states.contains(value)) {
-                made.state = states.value(value);
+                result.state = states.value(value);
             } else {
                 return QStringLiteral("not understood: %1 %2").arg(words.at(i), value);
             }
         }
-        m_artifact = made;
+        m_artifact = result;
         return words.isEmpty() ? QStringLiteral("missing probe ID") : QString();
     }
 

@@ -62,7 +62,7 @@ inline Artifact artifactOf(const QString &probe, const QVector<NamedText> &parts
 }
 
 /// Input every parser must survive: binary data, very long lines, empty input.
-inline QVector<QByteArray> hostileBytes()
+inline QVector<QByteArray> hostileInputs()
 {
     return {QByteArray(),
             QByteArray(1, '\0'),

@@ -45,7 +45,8 @@ private:
 };
 
 /// An artifact with one part, or a section per pair.
-inline Artifact artifactOf(const QByteArray &output, const QVector<QPair<QString, QByteArray>> &sections = {})
+inline Artifact artifactWith(const QByteArray &output,
+                             const QVector<QPair<QString, QByteArray>> &sections = {})
 {
     Artifact artifact;
     artifact.node = QStringLiteral("cp1");

@@ -109,10 +109,10 @@ bool FakeNode::putProcess(const QString &name, const QByteArray &arguments)
 
 QProcessEnvironment FakeNode::environment() const
 {
-    QProcessEnvironment made = QProcessEnvironment::systemEnvironment();
-    made.insert(QStringLiteral("GORDIAN_ROOT"), root());
-    made.insert(QStringLiteral("PATH"), programs());
-    return made;
+    QProcessEnvironment result = QProcessEnvironment::systemEnvironment();
+    result.insert(QStringLiteral("GORDIAN_ROOT"), root());
+    result.insert(QStringLiteral("PATH"), programs());
+    return result;
 }
 
 } // namespace gordian::test

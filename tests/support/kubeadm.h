@@ -14,7 +14,7 @@ namespace gordian::test {
 
 inline const Distribution &kubeadm()
 {
-    static const Distribution made = [] {
+    static const Distribution result = [] {
         static const QRegularExpression place(QStringLiteral("^ +([a-z]+\\.[a-z-]+): (\\S+)$"),
                                               QRegularExpression::MultilineOption);
         Distribution read;
@@ -29,7 +29,7 @@ inline const Distribution &kubeadm()
         }
         return read;
     }();
-    return made;
+    return result;
 }
 
 } // namespace gordian::test

@@ -11,9 +11,9 @@ namespace {
 
 QString quoted(const QString &text)
 {
-    QString made = text;
-    made.replace(QLatin1Char('\\'), QLatin1String("\\\\")).replace(QLatin1Char('"'), QLatin1String("\\\""));
-    return QLatin1Char('"') + made + QLatin1Char('"');
+    QString result = text;
+    result.replace(QLatin1Char('\\'), QLatin1String("\\\\")).replace(QLatin1Char('"'), QLatin1String("\\\""));
+    return QLatin1Char('"') + result + QLatin1Char('"');
 }
 
 QString joined(const QString &first, const QString &more)
@@ -119,11 +119,11 @@ PackBuilder &PackBuilder::cause(const QString &id, const QString &component, con
 
 QByteArray PackBuilder::json() const
 {
-    QString made = QStringLiteral("{\"schema\": 1, \"pack\": \"test\"");
+    QString result = QStringLiteral("{\"schema\": 1, \"pack\": \"test\"");
     for (auto list = m_lists.cbegin(); list != m_lists.cend(); ++list) {
-        made += QStringLiteral(", \"%1\": [%2]").arg(list.key(), list->join(QStringLiteral(",\n")));
+        result += QStringLiteral(", \"%1\": [%2]").arg(list.key(), list->join(QStringLiteral(",\n")));
     }
-    return (made + QLatin1Char('}')).toUtf8();
+    return (result + QLatin1Char('}')).toUtf8();
 }
 
 QVector<PackSource> PackBuilder::sources() const
@@ -166,37 +166,37 @@ CaseBuilder &CaseBuilder::node(const QString &id)
 
 CaseBuilder &CaseBuilder::answer(const QString &probe, const QByteArray &output)
 {
-    Artifact made;
-    made.node = m_node;
-    made.probe = probe;
-    made.command = QStringLiteral("run ") + probe;
-    made.state = ArtifactState::Collected;
-    made.collectedAt = collectionTime();
-    made.output = output;
-    made.outputBytes = output.size();
-    m_case.put(made);
+    Artifact result;
+    result.node = m_node;
+    result.probe = probe;
+    result.command = QStringLiteral("run ") + probe;
+    result.state = ArtifactState::Collected;
+    result.collectedAt = collectionTime();
+    result.output = output;
+    result.outputBytes = output.size();
+    m_case.put(result);
     return *this;
 }
 
 CaseBuilder &CaseBuilder::silence(const QString &probe, ArtifactState state)
 {
-    Artifact made;
-    made.node = m_node;
-    made.probe = probe;
-    made.state = state;
-    made.collectedAt = collectionTime();
-    m_case.put(made);
+    Artifact result;
+    result.node = m_node;
+    result.probe = probe;
+    result.state = state;
+    result.collectedAt = collectionTime();
+    m_case.put(result);
     return *this;
 }
 
 CaseBuilder &CaseBuilder::section(const QString &probe, const QString &name, const QByteArray &output)
 {
     const Artifact *known = m_case.artifact(m_node, probe);
-    Artifact made = known ? *known : Artifact();
-    const qsizetype start = made.output.size();
-    answer(probe, made.output + output);
+    Artifact result = known ? *known : Artifact();
+    const qsizetype start = result.output.size();
+    answer(probe, result.output + output);
     Artifact changed = *m_case.artifact(m_node, probe);
-    changed.sections = made.sections;
+    changed.sections = result.sections;
     changed.sections.append({name, start, output.size()});
     m_case.put(changed);
     return *this;

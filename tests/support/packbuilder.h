@@ -47,7 +47,7 @@ public:
     CaseBuilder &answer(const QString &probe, const QByteArray &output);
     CaseBuilder &silence(const QString &probe, ArtifactState state);
     CaseBuilder &section(const QString &probe, const QString &name, const QByteArray &output);
-    Case &made() { return m_case; }
+    Case &built() { return m_case; }
 
 private:
     Case m_case;

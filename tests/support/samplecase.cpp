@@ -32,25 +32,25 @@ NodeRecord node(const QString &id, const QString &address, NodeRole role, Privil
 Artifact artifact(const QString &nodeId, const char *probe, const char *command, const char *output,
                   qint64 ms)
 {
-    Artifact made;
-    made.node = nodeId;
-    made.probe = QString::fromLatin1(probe);
-    made.command = QString::fromUtf8(command);
-    made.state = ArtifactState::Collected;
-    made.output = output;
-    made.outputBytes = made.output.size();
-    made.milliseconds = ms;
-    made.collectedAt = at(1, 49, 12);
-    return made;
+    Artifact result;
+    result.node = nodeId;
+    result.probe = QString::fromLatin1(probe);
+    result.command = QString::fromUtf8(command);
+    result.state = ArtifactState::Collected;
+    result.output = output;
+    result.outputBytes = result.output.size();
+    result.milliseconds = ms;
+    result.collectedAt = at(1, 49, 12);
+    return result;
 }
 
 Artifact missing(const QString &nodeId, const char *probe, const char *command, ArtifactState state,
                  const char *note)
 {
-    Artifact made = artifact(nodeId, probe, command, "", 3);
-    made.state = state;
-    made.note = QString::fromLatin1(note);
-    return made;
+    Artifact result = artifact(nodeId, probe, command, "", 3);
+    result.state = state;
+    result.note = QString::fromLatin1(note);
+    return result;
 }
 
 const char *const Pods = "POD ID              CREATED             STATE               NAME                   "
@@ -163,45 +163,45 @@ QString hostileLine()
 
 Case sampleCase()
 {
-    Case made = newCase(QStringLiteral("k8s: CNI waits for the API, the API waits for CNI"));
-    made.createdAt = at(1, 48, 58);
-    made.nodes << node(QStringLiteral("k8s"), QStringLiteral("192.168.124.8"), NodeRole::ControlPlane,
-                       Privilege::Sudo)
-               << node(QStringLiteral("k8s-w1"), QStringLiteral("192.168.124.21"), NodeRole::Worker,
-                       Privilege::None);
-    made.nodes[0].clockOffsetMs = 4;
-    made.nodes[0].clockUncertaintyMs = 6;
-    made.nodes[1].clockOffsetMs = -2140;
-    made.nodes[1].clockUncertaintyMs = 7;
-    addControlPlane(made);
-    addWorker(made);
-    for (const NodeRecord &record : std::as_const(made.nodes)) {
-        made.runs << RunEntry{at(1, 49, 0), record.node.id, QStringLiteral("connect"), QStringLiteral("ok")}
-                  << RunEntry{at(1, 49, 1), record.node.id, QStringLiteral("script wave 1: 21 probes"),
-                              QStringLiteral("ok")}
-                  << RunEntry{at(1, 49, 9), record.node.id, QStringLiteral("script wave 2: 8 probes"),
-                              QStringLiteral("ok")};
+    Case result = newCase(QStringLiteral("k8s: CNI waits for the API, the API waits for CNI"));
+    result.createdAt = at(1, 48, 58);
+    result.nodes << node(QStringLiteral("k8s"), QStringLiteral("192.168.124.8"), NodeRole::ControlPlane,
+                         Privilege::Sudo)
+                 << node(QStringLiteral("k8s-w1"), QStringLiteral("192.168.124.21"), NodeRole::Worker,
+                         Privilege::None);
+    result.nodes[0].clockOffsetMs = 4;
+    result.nodes[0].clockUncertaintyMs = 6;
+    result.nodes[1].clockOffsetMs = -2140;
+    result.nodes[1].clockUncertaintyMs = 7;
+    addControlPlane(result);
+    addWorker(result);
+    for (const NodeRecord &record : std::as_const(result.nodes)) {
+        result.runs << RunEntry{at(1, 49, 0), record.node.id, QStringLiteral("connect"), QStringLiteral("ok")}
+                    << RunEntry{at(1, 49, 1), record.node.id, QStringLiteral("script wave 1: 21 probes"),
+                                QStringLiteral("ok")}
+                    << RunEntry{at(1, 49, 9), record.node.id, QStringLiteral("script wave 2: 8 probes"),
+                                QStringLiteral("ok")};
     }
-    return made;
+    return result;
 }
 
 Case unreachableCase()
 {
-    Case made = newCase(QStringLiteral("no node is reachable"));
-    made.createdAt = at(1, 48, 58);
-    made.nodes << node(QStringLiteral("k8s"), QStringLiteral("192.168.124.8"), NodeRole::ControlPlane,
-                       Privilege::None)
-               << node(QStringLiteral("k8s-w1"), QStringLiteral("192.168.124.21"), NodeRole::Worker,
-                       Privilege::None);
-    for (NodeRecord &record : made.nodes) {
+    Case result = newCase(QStringLiteral("no node is reachable"));
+    result.createdAt = at(1, 48, 58);
+    result.nodes << node(QStringLiteral("k8s"), QStringLiteral("192.168.124.8"), NodeRole::ControlPlane,
+                         Privilege::None)
+                 << node(QStringLiteral("k8s-w1"), QStringLiteral("192.168.124.21"), NodeRole::Worker,
+                         Privilege::None);
+    for (NodeRecord &record : result.nodes) {
         record.state = ConnectState::Failed;
         record.connection = {};
         record.failure = ConnectFailure{};
         record.failure->hop = record.node.endpoint;
     }
-    made.nodes[0].failure->layer = ConnectLayer::TcpRefused;
-    made.nodes[0].failure->detail = QStringLiteral("connect: Connection refused");
-    ConnectFailure &changed = *made.nodes[1].failure;
+    result.nodes[0].failure->layer = ConnectLayer::TcpRefused;
+    result.nodes[0].failure->detail = QStringLiteral("connect: Connection refused");
+    ConnectFailure &changed = *result.nodes[1].failure;
     changed.layer = ConnectLayer::HostKeyChanged;
     changed.offered = {QStringLiteral("ssh-ed25519"),
                        QStringLiteral("SHA256:newnewnewnewnewnewnewnewnewnewnewnewnewnewn"),
@@ -211,7 +211,7 @@ Case unreachableCase()
                      {}};
     changed.knownHostsFile = QStringLiteral("/home/anna/.ssh/known_hosts");
     changed.knownHostsLine = 17;
-    return made;
+    return result;
 }
 
 } // namespace gordian::test

@@ -15,12 +15,12 @@ using namespace sample;
 Evidence evidence(const QString &node, const char *probe, const char *command, int line,
                   const QStringList &lines, int times = 1)
 {
-    Evidence made;
-    made.source = {node, QString::fromLatin1(probe), {}, line, line + static_cast<int>(lines.size()) - 1};
-    made.command = QString::fromUtf8(command);
-    made.lines = lines;
-    made.occurrences = times;
-    return made;
+    Evidence result;
+    result.source = {node, QString::fromLatin1(probe), {}, line, line + static_cast<int>(lines.size()) - 1};
+    result.command = QString::fromUtf8(command);
+    result.lines = lines;
+    result.occurrences = times;
+    return result;
 }
 
 Evidence driverOfRuntime()
@@ -39,10 +39,10 @@ Evidence driverOfKubelet()
 
 Evidence journal(int line, const char *words, int times)
 {
-    Evidence made = evidence(K8s, "kubelet.journal", "journalctl -u kubelet -n 2000 --no-pager -o short",
-                             line, {QString::fromUtf8(words)}, times);
-    made.time = at(1, 48, 43 + line);
-    return made;
+    Evidence result = evidence(K8s, "kubelet.journal", "journalctl -u kubelet -n 2000 --no-pager -o short",
+                               line, {QString::fromUtf8(words)}, times);
+    result.time = at(1, 48, 43 + line);
+    return result;
 }
 
 Evidence cniNotReady()
@@ -290,41 +290,41 @@ void addRest(Diagnosis &into)
 
 Diagnosis sampleDiagnosis()
 {
-    Diagnosis made;
-    made.overall = Overall::Failures;
-    made.causes = {confirmedCause(), possibleCause()};
-    addVertices(made);
-    addEdges(made);
-    addFindings(made);
-    addTimeline(made);
-    addRest(made);
-    return made;
+    Diagnosis result;
+    result.overall = Overall::Failures;
+    result.causes = {confirmedCause(), possibleCause()};
+    addVertices(result);
+    addEdges(result);
+    addFindings(result);
+    addTimeline(result);
+    addRest(result);
+    return result;
 }
 
 Diagnosis healthyDiagnosis()
 {
-    Diagnosis made = sampleDiagnosis();
-    made.overall = Overall::NoProblems;
-    made.causes.clear();
-    made.cycles.clear();
-    made.coverage.gaps.clear();
-    made.coverage.checksEvaluated = made.coverage.checks;
-    made.edges.erase(std::remove_if(made.edges.begin(), made.edges.end(),
-                                    [](const GraphEdge &e) { return e.kind == EdgeKind::Apparent; }),
-                     made.edges.end());
-    for (GraphVertex &vertex : made.vertices) {
+    Diagnosis result = sampleDiagnosis();
+    result.overall = Overall::NoProblems;
+    result.causes.clear();
+    result.cycles.clear();
+    result.coverage.gaps.clear();
+    result.coverage.checksEvaluated = result.coverage.checks;
+    result.edges.erase(std::remove_if(result.edges.begin(), result.edges.end(),
+                                      [](const GraphEdge &e) { return e.kind == EdgeKind::Apparent; }),
+                       result.edges.end());
+    for (GraphVertex &vertex : result.vertices) {
         vertex.health = Health::Healthy;
         vertex.reason = UnknownReason::None;
         vertex.blockedBy.clear();
         vertex.causes.clear();
     }
-    for (Finding &found : made.findings) {
+    for (Finding &found : result.findings) {
         found.health = Health::Healthy;
         found.reason = UnknownReason::None;
         found.says = found.title;
         found.evidence.clear();
     }
-    return made;
+    return result;
 }
 
 } // namespace gordian::test

@@ -9,6 +9,8 @@
 
 #include <ctime>
 
+namespace tst_graphbench {
+
 using namespace gordian;
 
 class TestGraphBench : public QObject {
@@ -42,4 +44,7 @@ private slots:
 };
 
 QTEST_MAIN(TestGraphBench)
+
+} // namespace tst_graphbench
+
 #include "tst_graphbench.moc"

@@ -21,31 +21,31 @@ QByteArrayList tokensOf(const QByteArray &pattern)
 {
     static const QRegularExpression token(QStringLiteral(
         R"(\\.|\[\^?\]?(?:\\.|[^\]])*\]|\(\?[a-zU-]*[:)]|(?:[*+?]|\{\d+(?:,\d*)?\})\??|(?s:.))"));
-    QByteArrayList made;
+    QByteArrayList result;
     for (auto found = token.globalMatch(QString::fromLatin1(pattern)); found.hasNext();) {
-        made.append(found.next().captured().toLatin1());
+        result.append(found.next().captured().toLatin1());
     }
-    return made;
+    return result;
 }
 
 /// "[...]" in POSIX syntax, where a backslash is literal; empty if there is no simple conversion.
 QByteArray bracket(const QByteArray &text)
 {
     QByteArray inner = text.mid(1, text.size() - 2);
-    QByteArray made;
+    QByteArray result;
     for (qsizetype at = 0; at < inner.size(); ++at) {
         const char escaped = inner.at(at) == '\\' && at + 1 < inner.size() ? inner.at(++at) : '\0';
         if (escaped == '\0') {
-            made += inner.at(at);
+            result += inner.at(at);
         } else if (escaped == 'd' || escaped == 's' || escaped == 'w') {
-            made += escaped == 'd' ? "0-9" : escaped == 's' ? "[:space:]" : "[:alnum:]_";
+            result += escaped == 'd' ? "0-9" : escaped == 's' ? "[:space:]" : "[:alnum:]_";
         } else if (escaped != 'n' && QByteArray("]-^[SDW").contains(escaped)) {
             return {};
         } else if (escaped != 'n') {
-            made += escaped;
+            result += escaped;
         }
     }
-    return made == "^" ? QByteArray(".") : '[' + made + ']';
+    return result == "^" ? QByteArray(".") : '[' + result + ']';
 }
 
 /// One byte or class; empty if grep -E lacks it.
@@ -72,7 +72,7 @@ QByteArray extendedByte(const QByteArray &text, bool anyCase)
 
 QByteArray asRust(const QString &pattern)
 {
-    QByteArray made;
+    QByteArray result;
     for (QByteArray text : tokensOf(withoutNames(pattern).toUtf8())) {
         const bool plain =
             text.size() == 2 && text.at(0) == '\\' && QByteArray("\"'/ :=<>,!@%;_`").contains(text.at(1));
@@ -88,14 +88,14 @@ QByteArray asRust(const QString &pattern)
             inner.replace("\\[", "[").replace("[", "\\[").replace("&&", "\\&&").replace("~~", "\\~~");
             text = '[' + inner + ']';
         }
-        made += text;
+        result += text;
     }
-    return made;
+    return result;
 }
 
 QByteArray asExtended(const QString &pattern)
 {
-    QByteArray made;
+    QByteArray result;
     const QByteArray given = withoutNames(pattern).toUtf8();
     const bool anyCase = given.startsWith("(?i)");
     if (given.indexOf("(?i", 1) > 0 || given.contains("\\z") || given.contains("\\A")
@@ -104,18 +104,18 @@ QByteArray asExtended(const QString &pattern)
     }
     for (const QByteArray &text : tokensOf(anyCase ? given.mid(4) : given)) {
         if (text.startsWith('(')) {
-            made += '(';
+            result += '(';
         } else if (QByteArray("*+?").contains(text.front()) || (text.startsWith('{') && text.size() > 1)) {
-            made += text.size() > 1 && text.endsWith('?') ? text.chopped(1) : text;
+            result += text.size() > 1 && text.endsWith('?') ? text.chopped(1) : text;
         } else if (QByteArray(")|^$").contains(text.front()) || text == "\\b" || text == "\\B") {
-            made += text;
+            result += text;
         } else if (const QByteArray byte = extendedByte(text, anyCase); !byte.isEmpty()) {
-            made += byte;
+            result += byte;
         } else {
             return {};
         }
     }
-    return made;
+    return result;
 }
 
 } // namespace gordian::bench

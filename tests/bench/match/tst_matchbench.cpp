@@ -29,6 +29,8 @@
 #include <algorithm>
 #include <iterator>
 
+namespace tst_matchbench {
+
 using namespace gordian;
 using namespace gordian::bench;
 using namespace gordian::test;
@@ -42,60 +44,61 @@ constexpr qsizetype kSlowShare = 50; // one QRegularExpression at a time sees 1/
 /// Typical signature forms: literals, alternatives, a capture, a repetition in the middle.
 QStringList patterns()
 {
-    QStringList made;
+    QStringList builder;
     for (int i = 0; i < kSignatures; ++i) {
         const QString word = QStringLiteral("fault%1").arg(i);
         switch (i % 5) {
         case 0:
-            made.append(word + QStringLiteral(" plugin not initialized"));
+            builder.append(word + QStringLiteral(" plugin not initialized"));
             break;
         case 1:
-            made.append(word + QStringLiteral(" refused|") + word + QStringLiteral(" reset by peer"));
+            builder.append(word + QStringLiteral(" refused|") + word + QStringLiteral(" reset by peer"));
             break;
         case 2:
-            made.append(word + QStringLiteral(": dial tcp (?P<addr>[0-9.]+:\\d+): connect"));
+            builder.append(word + QStringLiteral(": dial tcp (?P<addr>[0-9.]+:\\d+): connect"));
             break;
         case 3:
-            made.append(QStringLiteral("\"") + word + QStringLiteral("\" err=\".*context deadline exceeded"));
+            builder.append(QStringLiteral("\"") + word
+                           + QStringLiteral("\" err=\".*context deadline exceeded"));
             break;
         default:
-            made.append(QStringLiteral("(?i)") + word + QStringLiteral("\\b.*(expired|not yet valid)"));
+            builder.append(QStringLiteral("(?i)") + word + QStringLiteral("\\b.*(expired|not yet valid)"));
             break;
         }
     }
-    return made;
+    return builder;
 }
 
 QByteArray kubeletLog(qsizetype size)
 {
-    QByteArray made;
-    made.reserve(size + 1000);
-    for (int i = 0; made.size() < size; ++i) {
-        made += "2024-03-16T01:48:4" + QByteArray::number(i % 10)
+    QByteArray builder;
+    builder.reserve(size + 1000);
+    for (int i = 0; builder.size() < size; ++i) {
+        builder += "2024-03-16T01:48:4" + QByteArray::number(i % 10)
             + "+0000 cp1 kubelet[1720]: E0316 01:48:44.801833    1720 pod_workers.go:"
             + QByteArray::number(i % 2000)
             + "] \"Error syncing pod, skipping\" err=\"failed to \\\"StartContainer\\\" for \\\"etcd\\\" "
               "with CrashLoopBackOff: back-off 5m0s restarting failed container=etcd\" "
               "pod=\"kube-system/etcd-cp1\"\n";
         if (i % 1000 == 0) {
-            made += "2024-03-16T01:48:45+0000 cp1 kubelet[1720]: fault2: dial tcp 10.0.0.1:6443: connect: "
-                    "connection refused\n";
+            builder += "2024-03-16T01:48:45+0000 cp1 kubelet[1720]: fault2: dial tcp 10.0.0.1:6443: connect: "
+                       "connection refused\n";
         }
     }
-    return made;
+    return builder;
 }
 
 PackBuilder pack()
 {
-    PackBuilder made;
-    made.component(QStringLiteral("kubelet"), 30)
+    PackBuilder builder;
+    builder.component(QStringLiteral("kubelet"), 30)
         .probe(QStringLiteral("kubelet.journal"), QStringLiteral("kubelet"),
                QStringLiteral("\"syntax\": \"journal\", \"keep\": \"tail\""));
     const QStringList all = patterns();
     for (int i = 0; i < kSignatures; ++i) {
-        made.signature(QStringLiteral("s.n%1").arg(i), QStringLiteral("kubelet"), all.at(i));
+        builder.signature(QStringLiteral("s.n%1").arg(i), QStringLiteral("kubelet"), all.at(i));
     }
-    return made;
+    return builder;
 }
 
 /// Healthy kubelet, containerd, etcd and systemd logs, with one matching line per thousand.
@@ -121,18 +124,18 @@ QByteArray journal(qsizetype size)
         "Nov 23 12:00:0# cp1 sshd[#]: Accepted publickey for lab from 10.0.0.# port 5# ssh2: ED25519 "
         "SHA256:#\n",
     };
-    QByteArray made;
-    made.reserve(size + 1000);
-    for (int i = 0; made.size() < size; ++i) {
-        made += QByteArray(shapes[i % std::size(shapes)]).replace('#', QByteArray::number(i % 9973));
+    QByteArray builder;
+    builder.reserve(size + 1000);
+    for (int i = 0; builder.size() < size; ++i) {
+        builder += QByteArray(shapes[i % std::size(shapes)]).replace('#', QByteArray::number(i % 9973));
         if (i % 1000 == 0) {
-            made +=
+            builder +=
                 "Nov 23 12:00:01 cp1 kubelet[811]: E1123 12:00:01.1 811 kubelet.go:2163] \"Container runtime "
                 "network not ready\" networkReady=\"NetworkReady=false reason:NetworkPluginNotReady message:"
                 "Network plugin returns error: cni plugin not initialized\"\n";
         }
     }
-    return made;
+    return builder;
 }
 
 double cpuSeconds(int who)
@@ -184,19 +187,19 @@ QByteArray failing()
 QByteArray again(const QByteArray &logs, qsizetype size)
 {
     constexpr qsizetype kTimes = 45;
-    QByteArray made;
+    QByteArray builder;
     const QList<QByteArray> lines = logs.split('\n');
-    for (int round = 0; made.size() < size; ++round) {
+    for (int round = 0; builder.size() < size; ++round) {
         for (QByteArray line : lines) {
             for (qsizetype at = 0; at < std::min(line.size(), kTimes); ++at) {
                 if (line.at(at) >= '0' && line.at(at) <= '9') {
                     line[at] = char('0' + (line.at(at) - '0' + round) % 10);
                 }
             }
-            made += line + '\n';
+            builder += line + '\n';
         }
     }
-    return made;
+    return builder;
 }
 
 struct BaselineTool {
@@ -395,20 +398,20 @@ void MatchBench::largeFleet()
     }
     const KnowledgeBase knowledge = wide.load();
     const DiagnosisEngine diagnostician(knowledge, {});
-    CaseBuilder made;
+    CaseBuilder builder;
     for (int node = 0; node < 10; ++node) {
-        made.node(QStringLiteral("n%1").arg(node))
+        builder.node(QStringLiteral("n%1").arg(node))
             .answer(QStringLiteral("kubelet.journal"), kubeletLog(100 * 1024));
         for (int i = 0; i < 149; ++i) {
-            made.answer(QStringLiteral("p.n%1").arg(i), kubeletLog(100 * 1024));
+            builder.answer(QStringLiteral("p.n%1").arg(i), kubeletLog(100 * 1024));
         }
     }
     QElapsedTimer timer;
     timer.start();
-    const Diagnosis first = diagnostician.diagnose(made.made());
+    const Diagnosis first = diagnostician.diagnose(builder.built());
     const double fresh = double(timer.nsecsElapsed()) / 1e9;
     timer.start();
-    const Diagnosis second = diagnostician.diagnose(made.made());
+    const Diagnosis second = diagnostician.diagnose(builder.built());
     const double again = double(timer.nsecsElapsed()) / 1e9;
     QCOMPARE(first.overall, second.overall);
     qInfo("10 nodes x 150 artifacts x 100 KB: first %.2f s, again %.3f s (%.0f times faster)", fresh, again,
@@ -416,4 +419,7 @@ void MatchBench::largeFleet()
 }
 
 QTEST_GUILESS_MAIN(MatchBench)
+
+} // namespace tst_matchbench
+
 #include "tst_matchbench.moc"

@@ -27,6 +27,8 @@
 #include <utility>
 #include <vector>
 
+namespace tst_memorybench {
+
 using namespace gordian;
 
 namespace {
@@ -240,4 +242,7 @@ void MemoryBench::maxSizeLog()
 }
 
 QTEST_MAIN(MemoryBench)
+
+} // namespace tst_memorybench
+
 #include "tst_memorybench.moc"

@@ -15,6 +15,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace tst_reportbench {
+
 using namespace gordian;
 
 namespace {
@@ -58,21 +60,21 @@ qint64 outputOf(const Case &whole)
 /// Repeats the log with different numbers each time, like a growing log.
 QByteArray grown(const QByteArray &log, qsizetype size, int seed)
 {
-    QByteArray made;
-    made.reserve(size + log.size());
-    for (int round = seed; made.size() < size; ++round) {
+    QByteArray result;
+    result.reserve(size + log.size());
+    for (int round = seed; result.size() < size; ++round) {
         QByteArray again = log;
         for (char &letter : again) {
             if (letter == '7' || letter == '3') {
                 letter = char('0' + (letter + round) % 10);
             }
         }
-        made += again;
-        if (!made.endsWith('\n')) {
-            made += '\n';
+        result += again;
+        if (!result.endsWith('\n')) {
+            result += '\n';
         }
     }
-    return made;
+    return result;
 }
 
 /// Replicates the node of `one` and grows the logs until the case is about `bytes` in size.
@@ -227,4 +229,7 @@ void ReportBench::diagnosisScalesWithNodes()
 }
 
 QTEST_MAIN(ReportBench)
+
+} // namespace tst_reportbench
+
 #include "tst_reportbench.moc"

@@ -26,7 +26,7 @@ public:
     qint64 longest() const { return m_longest; } ///< milliseconds
 
     /// One-line summary since the last call.
-    QString tell()
+    QString takeSummary()
     {
         const QString reportedInfo =
             QStringLiteral("longest gap %1 ms (own work in it %2 ms), gaps over 50 ms: %3, "

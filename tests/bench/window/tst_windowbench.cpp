@@ -29,6 +29,8 @@
 #include <csignal>
 #include <cstdlib>
 
+namespace tst_windowbench {
+
 using namespace gordian;
 using namespace gordian::ui;
 using gordian::test::UiHarness;
@@ -120,7 +122,7 @@ public:
                 .arg(name)
                 .arg(responded)
                 .arg(done)
-                .arg(stalls.tell()));
+                .arg(stalls.takeSummary()));
     }
 
     void clickAt(const QString &name, QWidget *widget, QPoint where = {})
@@ -256,11 +258,13 @@ void WindowBench::tenNodesAtOnce()
     investigation.collect();
     window.goTo(Page::Collect);
     QVERIFY(settle(investigation, window));
-    say(QStringLiteral("ten nodes, viewing Collect: %1 ms; %2").arg(clock.restart()).arg(heart.tell()));
+    say(QStringLiteral("ten nodes, viewing Collect: %1 ms; %2")
+            .arg(clock.restart())
+            .arg(heart.takeSummary()));
     investigation.collect();
     window.goTo(Page::Findings);
     QVERIFY(settle(investigation, window));
-    say(QStringLiteral("again, viewing Findings: %1 ms; %2").arg(clock.restart()).arg(heart.tell()));
+    say(QStringLiteral("again, viewing Findings: %1 ms; %2").arg(clock.restart()).arg(heart.takeSummary()));
     for (const Page page : {Page::Fixes, Page::Report, Page::Connect, Page::Collect, Page::Findings}) {
         window.goTo(page);
         QVERIFY(settle(investigation, window));
@@ -268,7 +272,7 @@ void WindowBench::tenNodesAtOnce()
         say(QStringLiteral("going to page %1: %2 ms; %3")
                 .arg(int(page) + 1)
                 .arg(clock.restart())
-                .arg(heart.tell()));
+                .arg(heart.takeSummary()));
     }
     QCOMPARE(investigation.diagnosis().coverage.nodesDiagnosed, 10);
 }
@@ -301,7 +305,7 @@ void WindowBench::aLargeCase()
             .arg(double(bytes) / 1e6, 0, 'f', 1)
             .arg(shown)
             .arg(clock.restart())
-            .arg(heart.tell()));
+            .arg(heart.takeSummary()));
     InputTimer timer(harness);
     for (int visit = 0; visit < 2; ++visit) { // the first one creates the page
         timer.click({"step-collect", "step-fix", "step-report", "step-connect", "step-diagnosis",
@@ -317,15 +321,15 @@ void WindowBench::aLargeCase()
     say(QStringLiteral("%1 inputs over the target of 100 ms: %2")
             .arg(timer.slowInputs().size())
             .arg(timer.slowInputs().join(QStringLiteral(", "))));
-    heart.tell();
+    heart.takeSummary();
     clock.restart();
     QTest::keyClick(harness.window.get(), Qt::Key_C, Qt::ControlModifier | Qt::ShiftModifier);
     QTest::qWait(50);
-    say(QStringLiteral("copying as Markdown: %1 ms; %2").arg(clock.restart()).arg(heart.tell()));
+    say(QStringLiteral("copying as Markdown: %1 ms; %2").arg(clock.restart()).arg(heart.takeSummary()));
     harness.investigation->saveLater(harness.directory.filePath(QStringLiteral("copy.gordian")));
     QTRY_COMPARE_WITH_TIMEOUT(harness.investigation->filePath(),
                               harness.directory.filePath(QStringLiteral("copy.gordian")), NodeTimeout);
-    say(QStringLiteral("saving it elsewhere: %1 ms; %2").arg(clock.restart()).arg(heart.tell()));
+    say(QStringLiteral("saving it elsewhere: %1 ms; %2").arg(clock.restart()).arg(heart.takeSummary()));
 }
 
 // The window runs in a separate process, so the kernel can report its peak memory (getrusage(2)).
@@ -355,7 +359,7 @@ void WindowBench::endlessLogs()
         return SshServer::Command{QStringLiteral("/bin/sh"), {QStringLiteral("-c"), command}, environment};
     };
     QVERIFY(server.listen(options).has_value());
-    const QByteArray program = QCoreApplication::applicationFilePath().toLocal8Bit();
+    const QByteArray program = QCoreApplication::arguments().first().toLocal8Bit();
     const QByteArray reportedInfo = QByteArray::number(server.port()) + '\n' + key.toLocal8Bit() + '\n'
         + server.knownHostsLine().trimmed();
     const pid_t child = ::fork();
@@ -410,9 +414,12 @@ void WindowBench::endlessLogsSeenFromInside()
     }
     say(QStringLiteral("in the child process: %1 MB stored; %2")
             .arg(double(bytes) / 1e6, 0, 'f', 1)
-            .arg(heart.tell()));
+            .arg(heart.takeSummary()));
     QVERIFY(bytes > 0);
 }
 
 QTEST_MAIN(WindowBench)
+
+} // namespace tst_windowbench
+
 #include "tst_windowbench.moc"

@@ -112,9 +112,9 @@ FuzzTarget target(const char *name, bool (*reads)(const QByteArray &), const QVe
             qFatal("a seed of %s is not read: %s", name, seed.left(40).toPercentEncoding().constData());
         }
     }
-    FuzzTarget made{name, reads, seeds};
-    made.form = form;
-    return made;
+    FuzzTarget result{name, reads, seeds};
+    result.form = form;
+    return result;
 }
 
 } // namespace

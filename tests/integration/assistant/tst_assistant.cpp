@@ -13,6 +13,8 @@
 
 #include <QtTest>
 
+namespace tst_assistant {
+
 using namespace gordian;
 using namespace Qt::StringLiterals;
 
@@ -283,4 +285,7 @@ private slots:
 };
 
 QTEST_GUILESS_MAIN(TestAssistant)
+
+} // namespace tst_assistant
+
 #include "tst_assistant.moc"

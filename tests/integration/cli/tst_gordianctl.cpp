@@ -15,6 +15,8 @@
 
 #include <unistd.h>
 
+namespace tst_gordianctl {
+
 using namespace gordian;
 
 namespace {
@@ -437,4 +439,7 @@ void TestGordianctl::saysWhenAddedTextChangesNothing()
 }
 
 QTEST_GUILESS_MAIN(TestGordianctl)
+
+} // namespace tst_gordianctl
+
 #include "tst_gordianctl.moc"

@@ -6,6 +6,8 @@
 #include <QJsonDocument>
 #include <QTest>
 
+namespace tst_gordianctlclusters {
+
 class TestGordianctlClusters : public QObject {
     Q_OBJECT
 
@@ -67,4 +69,7 @@ void TestGordianctlClusters::rejectsMisuse()
 }
 
 QTEST_GUILESS_MAIN(TestGordianctlClusters)
+
+} // namespace tst_gordianctlclusters
+
 #include "tst_gordianctlclusters.moc"

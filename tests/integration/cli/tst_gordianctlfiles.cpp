@@ -5,6 +5,7 @@
 // early.
 
 #include "gordianctlrun.h"
+#include "integration/collect/shelltransport.h"
 
 #include <QDir>
 #include <QFileInfo>
@@ -15,6 +16,8 @@
 #include <QTest>
 
 #include <sys/stat.h>
+
+namespace tst_gordianctlfiles {
 
 namespace {
 
@@ -123,6 +126,7 @@ void TestGordianctlFiles::aScriptRunByHandIsReadBack()
     QCOMPARE(script.code, 0);
     m_home.write(QStringLiteral("collect.sh"), script.out);
     QProcess shell;
+    shell.setProcessEnvironment(gordian::nodeEnvironment());
     shell.start(QStringLiteral("sh"), {m_home.path(QStringLiteral("collect.sh"))});
     QVERIFY(shell.waitForFinished(120000));
     m_home.write(QStringLiteral("node.txt"), shell.readAllStandardOutput());
@@ -147,6 +151,7 @@ void TestGordianctlFiles::theScriptWritesNothing()
     const RunResult script = m_home.run({QStringLiteral("probes"), QStringLiteral("--script")});
     m_home.write(QStringLiteral("collect.sh"), script.out);
     QProcess shell;
+    shell.setProcessEnvironment(gordian::nodeEnvironment());
     shell.start(strace,
                 options + QStringList{QStringLiteral("sh"), m_home.path(QStringLiteral("collect.sh"))});
     QVERIFY(shell.waitForFinished(300000));
@@ -421,4 +426,7 @@ void TestGordianctlFiles::namesCannotMoveTheCursor()
 }
 
 QTEST_GUILESS_MAIN(TestGordianctlFiles)
+
+} // namespace tst_gordianctlfiles
+
 #include "tst_gordianctlfiles.moc"

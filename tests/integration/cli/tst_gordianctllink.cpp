@@ -15,6 +15,8 @@
 
 #include <algorithm>
 
+namespace tst_gordianctllink {
+
 using namespace gordian;
 
 class TestGordianctlLink : public QObject {
@@ -232,4 +234,7 @@ void TestGordianctlLink::jumpHostWithLowLimits()
 }
 
 QTEST_GUILESS_MAIN(TestGordianctlLink)
+
+} // namespace tst_gordianctllink
+
 #include "tst_gordianctllink.moc"

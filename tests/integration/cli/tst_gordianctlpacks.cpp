@@ -14,6 +14,8 @@
 #include <QRegularExpression>
 #include <QTest>
 
+namespace tst_gordianctlpacks {
+
 namespace {
 
 const auto kCheck = QStringLiteral("## Add a check");
@@ -182,9 +184,10 @@ void TestGordianctlPacks::builtInPacksAreListed()
 void TestGordianctlPacks::documentationMatchesPacks()
 {
     const Gordianctl home;
-    const RunResult made = home.run({QStringLiteral("causes"), QStringLiteral("--lang"), QStringLiteral("en"),
-                                     QStringLiteral("--runbooks"), home.path(QStringLiteral("causes"))});
-    QVERIFY2(made.code == 0, made.all());
+    const RunResult result =
+        home.run({QStringLiteral("causes"), QStringLiteral("--lang"), QStringLiteral("en"),
+                  QStringLiteral("--runbooks"), home.path(QStringLiteral("causes"))});
+    QVERIFY2(result.code == 0, result.all());
     const QDir documented(inSources("resources/docs/reference/runbooks"));
     const QStringList pages = QDir(home.path(QStringLiteral("causes"))).entryList(QDir::Files);
     QVERIFY(pages.size() > 100);
@@ -273,4 +276,7 @@ void TestGordianctlPacks::aDistributionNeedsApproval()
 }
 
 QTEST_GUILESS_MAIN(TestGordianctlPacks)
+
+} // namespace tst_gordianctlpacks
+
 #include "tst_gordianctlpacks.moc"

@@ -11,6 +11,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+namespace tst_gordianctlpaths {
+
 class TestGordianctlPaths : public QObject {
     Q_OBJECT
 
@@ -245,4 +247,7 @@ void TestGordianctlPaths::errorsAreActionable()
 }
 
 QTEST_GUILESS_MAIN(TestGordianctlPaths)
+
+} // namespace tst_gordianctlpaths
+
 #include "tst_gordianctlpaths.moc"

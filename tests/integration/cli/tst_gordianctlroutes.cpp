@@ -12,6 +12,8 @@
 
 #include <unistd.h>
 
+namespace tst_gordianctlroutes {
+
 class TestGordianctlRoutes : public QObject {
     Q_OBJECT
 
@@ -356,4 +358,7 @@ void TestGordianctlRoutes::keepsDuplicateThatHasRole()
 }
 
 QTEST_GUILESS_MAIN(TestGordianctlRoutes)
+
+} // namespace tst_gordianctlroutes
+
 #include "tst_gordianctlroutes.moc"

@@ -21,6 +21,8 @@
 #include <algorithm>
 #include <csignal>
 
+namespace tst_gordianctlsignals {
+
 using namespace gordian;
 
 class TestGordianctlSignals : public QObject {
@@ -171,4 +173,7 @@ void TestGordianctlSignals::laterSignalExitsImmediately()
 }
 
 QTEST_GUILESS_MAIN(TestGordianctlSignals)
+
+} // namespace tst_gordianctlsignals
+
 #include "tst_gordianctlsignals.moc"

@@ -12,6 +12,8 @@
 
 #include <map>
 
+namespace tst_gordianctlslow {
+
 using namespace Qt::StringLiterals;
 
 namespace {
@@ -114,4 +116,7 @@ private slots:
 };
 
 QTEST_GUILESS_MAIN(TestGordianctlSlow)
+
+} // namespace tst_gordianctlslow
+
 #include "tst_gordianctlslow.moc"

@@ -18,6 +18,8 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+namespace tst_gordianctlssh {
+
 using namespace gordian;
 
 namespace {
@@ -420,4 +422,7 @@ void TestGordianctlSsh::logContainsNoNodeSecrets()
 }
 
 QTEST_GUILESS_MAIN(TestGordianctlSsh)
+
+} // namespace tst_gordianctlssh
+
 #include "tst_gordianctlssh.moc"

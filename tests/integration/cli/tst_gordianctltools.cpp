@@ -10,6 +10,8 @@
 #include <QJsonObject>
 #include <QTest>
 
+namespace tst_gordianctltools {
+
 using namespace Qt::StringLiterals;
 
 namespace {
@@ -225,4 +227,7 @@ private slots:
 };
 
 QTEST_GUILESS_MAIN(TestGordianctlTools)
+
+} // namespace tst_gordianctltools
+
 #include "tst_gordianctltools.moc"

@@ -25,11 +25,11 @@ void addShell(const QByteArray &name, const QString &program, const QStringList 
 
 Probe probe(const QString &id, const QString &run, int seconds)
 {
-    Probe made;
-    made.id = id;
-    made.run = run;
-    made.seconds = seconds;
-    return made;
+    Probe result;
+    result.id = id;
+    result.run = run;
+    result.seconds = seconds;
+    return result;
 }
 
 void addShells()

@@ -14,9 +14,9 @@ namespace gordian {
 /// Without the developer's own directories in PATH: root would check every script in them at each start.
 inline QProcessEnvironment nodeEnvironment()
 {
-    QProcessEnvironment made = QProcessEnvironment::systemEnvironment();
-    made.insert(QStringLiteral("PATH"), QStringLiteral("/usr/sbin:/usr/bin:/sbin:/bin"));
-    return made;
+    QProcessEnvironment result = QProcessEnvironment::systemEnvironment();
+    result.insert(QStringLiteral("PATH"), QStringLiteral("/usr/sbin:/usr/bin:/sbin:/bin"));
+    return result;
 }
 
 struct ShellSetup {

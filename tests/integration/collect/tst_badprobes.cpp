@@ -10,6 +10,8 @@
 
 #include <QTest>
 
+namespace tst_badprobes {
+
 using namespace gordian;
 
 class TestBadProbes : public QObject {
@@ -242,4 +244,7 @@ private slots:
 };
 
 QTEST_GUILESS_MAIN(TestBadProbes)
+
+} // namespace tst_badprobes
+
 #include "tst_badprobes.moc"

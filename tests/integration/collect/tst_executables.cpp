@@ -15,6 +15,8 @@
 
 #include <unistd.h>
 
+namespace tst_executables {
+
 using namespace gordian;
 using namespace Qt::StringLiterals;
 
@@ -369,4 +371,7 @@ printf '%s\n' global "lua-load $PWD/home/a.lua" 'frontend a' 'timeout client 5s'
 };
 
 QTEST_GUILESS_MAIN(TestExecutables)
+
+} // namespace tst_executables
+
 #include "tst_executables.moc"

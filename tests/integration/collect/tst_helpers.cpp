@@ -9,6 +9,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace tst_helpers {
+
 using namespace gordian;
 
 class TestHelpers : public QObject {
@@ -124,4 +126,7 @@ private slots:
 };
 
 QTEST_GUILESS_MAIN(TestHelpers)
+
+} // namespace tst_helpers
+
 #include "tst_helpers.moc"

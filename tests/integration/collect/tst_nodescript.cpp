@@ -15,6 +15,8 @@
 
 #include <algorithm>
 
+namespace tst_nodescript {
+
 using namespace gordian;
 
 namespace {
@@ -384,4 +386,7 @@ private slots:
 };
 
 QTEST_GUILESS_MAIN(TestNodeScript)
+
+} // namespace tst_nodescript
+
 #include "tst_nodescript.moc"

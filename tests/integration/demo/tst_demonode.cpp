@@ -13,16 +13,18 @@
 
 #include <atomic>
 
+namespace tst_demonode {
+
 using namespace gordian;
 
 namespace {
 
 Probe probe(const QString &id, const QString &run)
 {
-    Probe made;
-    made.id = id;
-    made.run = run;
-    return made;
+    Probe result;
+    result.id = id;
+    result.run = run;
+    return result;
 }
 
 /// Each call uses a new session.
@@ -119,4 +121,7 @@ private slots:
 };
 
 QTEST_GUILESS_MAIN(TestDemoNode)
+
+} // namespace tst_demonode
+
 #include "tst_demonode.moc"

@@ -14,6 +14,8 @@
 #include <QSignalSpy>
 #include <QTest>
 
+namespace tst_demoscenario {
+
 using namespace gordian;
 
 namespace {
@@ -161,4 +163,7 @@ private:
 };
 
 QTEST_GUILESS_MAIN(TestScenario)
+
+} // namespace tst_demoscenario
+
 #include "tst_demoscenario.moc"

@@ -189,37 +189,37 @@ Fix FixSandbox::fix() const
     unit.kind = Action::Kind::Unit;
     unit.unit = QStringLiteral("kubelet");
     unit.verb = QStringLiteral("restart");
-    Fix made;
-    made.id = QStringLiteral("all-kinds");
-    made.distribution = test::kubeadm();
-    made.title = words("All kinds of actions");
-    made.actions = {toml, flags, aside, place, forward, renew, unit};
-    made.verification = {QStringLiteral("grep -q true %1").arg(toml.file), words("It is on."), 0, 2};
-    return made;
+    Fix result;
+    result.id = QStringLiteral("all-kinds");
+    result.distribution = test::kubeadm();
+    result.title = words("All kinds of actions");
+    result.actions = {toml, flags, aside, place, forward, renew, unit};
+    result.verification = {QStringLiteral("grep -q true %1").arg(toml.file), words("It is on."), 0, 2};
+    return result;
 }
 
 Fix FixSandbox::shortFix() const
 {
-    Fix made = fix();
-    made.actions = {made.actions.at(0), made.actions.at(5), made.actions.at(6)};
-    return made;
+    Fix result = fix();
+    result.actions = {result.actions.at(0), result.actions.at(5), result.actions.at(6)};
+    return result;
 }
 
 Plan FixSandbox::draft(const Fix &fix) const
 {
-    Plan made;
-    made.id = QUuid::createUuid().toString(QUuid::WithoutBraces);
-    made.cause = QStringLiteral("a-cause");
-    made.fix = fix;
+    Plan result;
+    result.id = QUuid::createUuid().toString(QUuid::WithoutBraces);
+    result.cause = QStringLiteral("a-cause");
+    result.fix = fix;
     if (fix.paths.isEmpty()) {
         // As in a pack, a literal path is declared implicitly.
         for (const Action &action : fix.actions) {
-            made.fix.paths += pathsNamedBy(action);
+            result.fix.paths += pathsNamedBy(action);
         }
     }
-    made.node.id = QStringLiteral("n1");
-    made.at = QDateTime::currentDateTimeUtc();
-    return made;
+    result.node.id = QStringLiteral("n1");
+    result.at = QDateTime::currentDateTimeUtc();
+    return result;
 }
 
 std::unique_ptr<Transport> FixSandbox::transport(Cut cut) const
@@ -257,16 +257,16 @@ Plan FixSandbox::plan(const Fix &fix)
 {
     NodeShell shell(transport({}), m_state);
     Planner planner(shell, draft(fix));
-    Plan made;
+    Plan result;
     QSignalSpy done(&planner, &Planner::planned);
-    QObject::connect(&planner, &Planner::planned, &planner, [&made](const Plan &plan) { made = plan; });
+    QObject::connect(&planner, &Planner::planned, &planner, [&result](const Plan &plan) { result = plan; });
     QObject::connect(&shell, &NodeShell::ready, &planner, &Planner::start);
     shell.open();
     done.wait(60'000);
     const auto &sent = static_cast<FaultyTransport &>(shell.transport());
     m_plannedWith = sent.written();
     m_planRequests = sent.asked();
-    return made;
+    return result;
 }
 
 FixSandbox::Outcome FixSandbox::begin(const Plan &plan, Cut cut)
@@ -315,27 +315,27 @@ QByteArray FixSandbox::reportedInfo(const Outcome &outcome)
 
 FixSandbox::Outcome FixSandbox::run(Journal &journal, Way way, Cut cut)
 {
-    Outcome made;
+    Outcome result;
     NodeShell shell(transport(cut), m_state);
     Transaction transaction({&shell}, journal);
     m_inProgress = &transaction;
     QEventLoop waiting;
     QObject::connect(&transaction, &Transaction::finished, &waiting, [&](const FixRunResult &end) {
-        made.end = end;
+        result.end = end;
         waiting.quit();
     });
     QObject::connect(&shell, &NodeShell::lost, &waiting, &QEventLoop::quit);
     QObject::connect(&shell, &NodeShell::printed, &waiting,
-                     [&made](const QByteArray &bytes) { made.printed += bytes; });
+                     [&result](const QByteArray &bytes) { result.printed += bytes; });
     QObject::connect(&shell, &NodeShell::ready, &transaction,
                      [&] { way == Way::Apply ? transaction.apply() : transaction.undo(); });
     QTimer::singleShot(60'000, &waiting, &QEventLoop::quit);
     shell.open();
     waiting.exec();
-    made.asked = static_cast<FaultyTransport &>(shell.transport()).asked();
-    made.calls = int(made.asked.size());
+    result.asked = static_cast<FaultyTransport &>(shell.transport()).asked();
+    result.calls = int(result.asked.size());
     m_inProgress = nullptr;
-    return made;
+    return result;
 }
 
 } // namespace gordian

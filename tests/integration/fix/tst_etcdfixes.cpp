@@ -11,8 +11,11 @@
 #include <array>
 #include <sched.h>
 
+namespace tst_etcdfixes {
+
 using namespace gordian;
 
+#ifndef Q_MOC_RUN // moc misreads raw strings
 namespace {
 
 constexpr auto kPrelude = R"sh(export ETCDCTL_API=3
@@ -30,6 +33,7 @@ constexpr auto kMember = R"sh(exec etcd --name m%1 --data-dir data%1 --quota-bac
     --election-timeout 3000 --cert-file crt --key-file key 2>/dev/null)sh";
 
 } // namespace
+#endif
 
 class TestEtcdFixes : public QObject {
     Q_OBJECT
@@ -215,4 +219,7 @@ void TestEtcdFixes::rejectsACopyOfAChangingDatabase()
 }
 
 QTEST_GUILESS_MAIN(TestEtcdFixes)
+
+} // namespace tst_etcdfixes
+
 #include "tst_etcdfixes.moc"

@@ -11,6 +11,8 @@
 
 #include <QtTest>
 
+namespace tst_fixlimits {
+
 using namespace gordian;
 using namespace gordian::test;
 
@@ -287,4 +289,7 @@ void TestFixLimits::aRunningServiceVerifiesNothing()
 }
 
 QTEST_GUILESS_MAIN(TestFixLimits)
+
+} // namespace tst_fixlimits
+
 #include "tst_fixlimits.moc"

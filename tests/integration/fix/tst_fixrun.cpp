@@ -10,6 +10,8 @@
 
 #include <unistd.h>
 
+namespace tst_fixrun {
+
 using namespace gordian;
 using Way = FixSandbox::Way;
 
@@ -371,4 +373,7 @@ void TestFixRun::readsTruncatedJournal()
 }
 
 QTEST_GUILESS_MAIN(TestFixRun)
+
+} // namespace tst_fixrun
+
 #include "tst_fixrun.moc"

@@ -9,6 +9,8 @@
 
 #include <unistd.h>
 
+namespace tst_fixruncommands {
+
 using namespace gordian;
 using Way = FixSandbox::Way;
 
@@ -209,4 +211,7 @@ void TestFixRunCommands::lostPrivilegesLeaveStateUnchanged()
 }
 
 QTEST_GUILESS_MAIN(TestFixRunCommands)
+
+} // namespace tst_fixruncommands
+
 #include "tst_fixruncommands.moc"

@@ -12,6 +12,8 @@
 
 #include <unistd.h>
 
+namespace tst_fixrunfaults {
+
 using namespace gordian;
 using Way = FixSandbox::Way;
 
@@ -65,10 +67,10 @@ const Boundaries &boundaries()
     static const Boundaries measured = [] {
         FixSandbox scene;
         const Plan plan = scene.plan(scene.shortFix());
-        Boundaries made;
-        made.applying = scene.begin(plan).asked;
-        made.undoing = scene.proceed(plan.id, Way::Undo).asked;
-        return made;
+        Boundaries result;
+        result.applying = scene.begin(plan).asked;
+        result.undoing = scene.proceed(plan.id, Way::Undo).asked;
+        return result;
     }();
     return measured;
 }
@@ -300,4 +302,7 @@ void TestFixRunFaults::stoppedByUser()
 }
 
 QTEST_GUILESS_MAIN(TestFixRunFaults)
+
+} // namespace tst_fixrunfaults
+
 #include "tst_fixrunfaults.moc"

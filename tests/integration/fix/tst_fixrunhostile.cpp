@@ -14,6 +14,8 @@
 
 #include <functional>
 
+namespace tst_fixrunhostile {
+
 using namespace gordian;
 using Way = FixSandbox::Way;
 
@@ -45,9 +47,9 @@ bool isUntouched(const FixSandbox &scene)
 
 Action command(const QString &text)
 {
-    Action made;
-    made.command = text;
-    return made;
+    Action result;
+    result.command = text;
+    return result;
 }
 
 /// A program in PATH that records its calls in the file `ran`.
@@ -61,11 +63,11 @@ void plant(const FixSandbox &scene, const char *name, uid_t owner, mode_t mode =
 
 Fix of(const Action &action, const QString &verification = QStringLiteral("true"))
 {
-    Fix made;
-    made.id = QStringLiteral("one-step");
-    made.actions = {action};
-    made.verification = {verification, {}, 0, 2};
-    return made;
+    Fix result;
+    result.id = QStringLiteral("one-step");
+    result.actions = {action};
+    result.verification = {verification, {}, 0, 2};
+    return result;
 }
 
 /// Runs as the guest until destroyed.
@@ -468,11 +470,11 @@ void TestFixRunHostile::secretsStayOnTheNode_data()
     QTest::addColumn<Action>("edit");
     QTest::addColumn<QByteArray>("after");
     const auto edit = [](TextFormat format, const TextChange &change) {
-        Action made;
-        made.kind = Action::Kind::Edit;
-        made.format = format;
-        made.changes = {change};
-        return made;
+        Action result;
+        result.kind = Action::Kind::Edit;
+        result.format = format;
+        result.changes = {change};
+        return result;
     };
     QTest::newRow("on another line")
         << QByteArray("[runc]\npassword = \"S3CRET-one\"\nSystemdCgroup = false\n")
@@ -576,4 +578,7 @@ void TestFixRunHostile::aSecretIsNotMovedBlindly()
 }
 
 QTEST_GUILESS_MAIN(TestFixRunHostile)
+
+} // namespace tst_fixrunhostile
+
 #include "tst_fixrunhostile.moc"

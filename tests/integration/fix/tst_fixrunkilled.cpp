@@ -15,6 +15,8 @@
 #include <csignal>
 #include <unistd.h>
 
+namespace tst_fixrunkilled {
+
 using namespace gordian;
 using FaultType = LoopbackNode::FaultType;
 using FaultTiming = LoopbackNode::FaultTiming;
@@ -291,4 +293,7 @@ void TestFixRunKilled::abandonedFixDoesNotBlock()
 }
 
 QTEST_GUILESS_MAIN(TestFixRunKilled)
+
+} // namespace tst_fixrunkilled
+
 #include "tst_fixrunkilled.moc"

@@ -18,6 +18,8 @@
 #include <sys/xattr.h>
 #include <unistd.h>
 
+namespace tst_fixrunsafety {
+
 using namespace gordian;
 using Way = FixSandbox::Way;
 
@@ -394,4 +396,7 @@ void TestFixRunSafety::backsUpEtcdBeforeAnyEtcdStep()
 }
 
 QTEST_GUILESS_MAIN(TestFixRunSafety)
+
+} // namespace tst_fixrunsafety
+
 #include "tst_fixrunsafety.moc"

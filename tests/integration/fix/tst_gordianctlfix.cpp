@@ -15,6 +15,8 @@
 #include <QProcess>
 #include <QtTest>
 
+namespace tst_gordianctlfix {
+
 using namespace gordian;
 
 namespace {
@@ -210,4 +212,7 @@ void TestGordianctlFix::aFixIsNotPlannedBeforeApproval()
 }
 
 QTEST_GUILESS_MAIN(TestGordianctlFix)
+
+} // namespace tst_gordianctlfix
+
 #include "tst_gordianctlfix.moc"

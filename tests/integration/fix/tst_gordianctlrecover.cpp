@@ -13,6 +13,8 @@
 #include <QJsonObject>
 #include <QtTest>
 
+namespace tst_gordianctlrecover {
+
 using namespace gordian;
 
 class TestGordianctlRecover : public QObject {
@@ -135,4 +137,7 @@ private slots:
 };
 
 QTEST_GUILESS_MAIN(TestGordianctlRecover)
+
+} // namespace tst_gordianctlrecover
+
 #include "tst_gordianctlrecover.moc"

@@ -14,6 +14,8 @@
 
 #include <sched.h>
 
+namespace tst_recoveryscripts {
+
 using namespace gordian;
 using namespace Qt::StringLiterals;
 
@@ -170,4 +172,7 @@ private slots:
 };
 
 QTEST_GUILESS_MAIN(TestRecoveryScripts)
+
+} // namespace tst_recoveryscripts
+
 #include "tst_recoveryscripts.moc"

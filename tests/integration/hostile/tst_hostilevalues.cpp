@@ -16,6 +16,8 @@
 #include <QStandardPaths>
 #include <QTest>
 
+namespace tst_hostilevalues {
+
 using namespace gordian;
 
 namespace {
@@ -36,36 +38,37 @@ QByteArray withPayloads(const QByteArray &text, int &turn)
 {
     static const QRegularExpression number(QStringLiteral("[0-9]+"));
     static const QRegularExpression value(QStringLiteral("(?<=[=:] |[=:\"])[^\\s\",:=]+"));
-    QByteArray made;
+    QByteArray result;
     for (const QByteArray &line : text.split('\n')) {
         const QString old = QString::fromUtf8(line);
         const QRegularExpression &which = turn % 3 == 0 ? value : number;
         QString fresh;
         // Most probes use the first match, so start with the payload that bash executes.
         QString sum = old;
-        made += sum.replace(number, QString::fromLatin1(untrustedInput[0])).toUtf8() + '\n';
+        result += sum.replace(number, QString::fromLatin1(untrustedInput[0])).toUtf8() + '\n';
         qsizetype at = 0;
         for (auto found = which.globalMatch(old); found.hasNext();) {
             const auto match = found.next();
             fresh += old.mid(at, match.capturedStart() - at) + QString::fromUtf8(worst(turn));
             at = match.capturedEnd();
         }
-        made += line + '\n' + (fresh + old.mid(at)).toUtf8() + '\n';
+        result += line + '\n' + (fresh + old.mid(at)).toUtf8() + '\n';
     }
-    return made;
+    return result;
 }
 
 /// Fallback without a real sample file: values in every possible syntax.
 QByteArray anything(int &turn)
 {
-    QByteArray made;
+    QByteArray result;
     for (int line = 0; line < 40; ++line) {
         for (int word = 0; word < 12; ++word) {
-            made += worst(turn) + ' ';
+            result += worst(turn) + ' ';
         }
-        made += '\n' + worst(turn) + '=' + worst(turn) + "\nkey: " + worst(turn) + '\n' + worst(turn) + '\n';
+        result +=
+            '\n' + worst(turn) + '=' + worst(turn) + "\nkey: " + worst(turn) + '\n' + worst(turn) + '\n';
     }
-    return made;
+    return result;
 }
 
 } // namespace
@@ -276,4 +279,7 @@ void TestHostileValues::valuesAreNeitherOptionsNorPatterns()
 }
 
 QTEST_GUILESS_MAIN(TestHostileValues)
+
+} // namespace tst_hostilevalues
+
 #include "tst_hostilevalues.moc"

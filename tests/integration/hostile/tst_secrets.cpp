@@ -19,6 +19,8 @@
 
 #include <algorithm>
 
+namespace tst_secrets {
+
 using namespace gordian;
 
 class TestSecrets : public QObject {
@@ -50,7 +52,7 @@ void TestSecrets::initTestCase()
     }
     QFile file(inSources("tests/data/secrets/node.txt"));
     QVERIFY(file.open(QIODevice::ReadOnly));
-    QByteArray made;
+    QByteArray result;
     const QList<QByteArray> lines = file.readAll().split('\n');
     bool isNode = false;
     for (QByteArray line : lines) {
@@ -59,10 +61,10 @@ void TestSecrets::initTestCase()
             m_places.append(QString::fromUtf8(line));
             line.replace(at, 2, "S3cr3t" + QByteArray::number(m_places.size()) + "ZqXw7");
         }
-        made += line + '\n';
+        result += line + '\n';
     }
     QVERIFY(m_places.size() >= 120);
-    QVERIFY(m_node.make(made));
+    QVERIFY(m_node.make(result));
 
     // A symlinked log, which a container with write access to the log directory can create.
     QVERIFY(m_node.putFile(QStringLiteral("/etc/kubernetes/pki/ca.key"),
@@ -160,4 +162,7 @@ void TestSecrets::fifoInHomeDoesNotBlock()
 }
 
 QTEST_GUILESS_MAIN(TestSecrets)
+
+} // namespace tst_secrets
+
 #include "tst_secrets.moc"

@@ -12,6 +12,8 @@
 
 #include <QTest>
 
+namespace tst_omissions {
+
 using namespace gordian;
 using namespace Qt::StringLiterals;
 
@@ -255,4 +257,7 @@ void TestOmissions::onlyAnOldEtcdctlGetsTheApiVariable()
 }
 
 QTEST_GUILESS_MAIN(TestOmissions)
+
+} // namespace tst_omissions
+
 #include "tst_omissions.moc"

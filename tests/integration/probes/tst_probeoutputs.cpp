@@ -12,6 +12,8 @@
 
 #include <unistd.h>
 
+namespace tst_probeoutputs {
+
 using namespace gordian;
 
 class TestProbeOutputs : public QObject {
@@ -319,4 +321,7 @@ void TestProbeOutputs::findsCorefileLinesThatOverrideServices()
 }
 
 QTEST_GUILESS_MAIN(TestProbeOutputs)
+
+} // namespace tst_probeoutputs
+
 #include "tst_probeoutputs.moc"

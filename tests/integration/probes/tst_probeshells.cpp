@@ -9,6 +9,8 @@
 #include <QStandardPaths>
 #include <QTest>
 
+namespace tst_probeshells {
+
 using namespace gordian;
 
 class TestProbeShells : public QObject {
@@ -48,4 +50,7 @@ void TestProbeShells::parses()
 }
 
 QTEST_GUILESS_MAIN(TestProbeShells)
+
+} // namespace tst_probeshells
+
 #include "tst_probeshells.moc"

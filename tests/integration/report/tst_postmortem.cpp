@@ -13,6 +13,8 @@
 #include <QJsonDocument>
 #include <QTextDocument>
 
+namespace tst_postmortem {
+
 using namespace gordian;
 
 class TestPostmortem : public QObject {
@@ -189,4 +191,7 @@ private slots:
 };
 
 QTEST_MAIN(TestPostmortem)
+
+} // namespace tst_postmortem
+
 #include "tst_postmortem.moc"

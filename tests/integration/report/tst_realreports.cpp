@@ -19,6 +19,8 @@
 #include <QtNetwork/QHostAddress>
 #include <QtTest>
 
+namespace tst_realreports {
+
 using namespace gordian;
 
 namespace {
@@ -442,8 +444,8 @@ void TestRealReports::anAnonymizedCaseHasTheSameCause()
     QVERIFY(files.size() > 20);
     for (const QString &file : files) {
         const ExportedCase before = judged(test::readCaseFixture(file).value_or(Case()));
-        const auto made = anonymize(inputOf(before));
-        if (!made || causeOf(judged(made->investigated).diagnosis) != causeOf(before.diagnosis)) {
+        const auto result = anonymize(inputOf(before));
+        if (!result || causeOf(judged(result->investigated).diagnosis) != causeOf(before.diagnosis)) {
             changed << file.section(u'/', -2, -2);
         }
     }
@@ -451,4 +453,7 @@ void TestRealReports::anAnonymizedCaseHasTheSameCause()
 }
 
 QTEST_MAIN(TestRealReports)
+
+} // namespace tst_realreports
+
 #include "tst_realreports.moc"

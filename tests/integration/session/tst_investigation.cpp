@@ -17,6 +17,8 @@
 #include <algorithm>
 #include <csignal>
 
+namespace tst_investigation {
+
 using namespace gordian;
 
 namespace {
@@ -436,4 +438,7 @@ void TestInvestigation::aSavedFailureCannotExtendTheSuggestedCommand()
 }
 
 QTEST_GUILESS_MAIN(TestInvestigation)
+
+} // namespace tst_investigation
+
 #include "tst_investigation.moc"

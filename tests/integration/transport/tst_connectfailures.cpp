@@ -7,6 +7,8 @@
 #include <QElapsedTimer>
 #include <QTest>
 
+namespace tst_connectfailures {
+
 using namespace gordian;
 
 class TestConnectFailures : public QObject {
@@ -209,4 +211,7 @@ void TestConnectFailures::deadPeerTimesOutIndependently()
 }
 
 QTEST_GUILESS_MAIN(TestConnectFailures)
+
+} // namespace tst_connectfailures
+
 #include "tst_connectfailures.moc"

@@ -5,6 +5,8 @@
 
 #include <QTest>
 
+namespace tst_hostkeys {
+
 using namespace gordian;
 
 class TestHostKeys : public QObject {
@@ -371,4 +373,7 @@ void TestHostKeys::refusesABadCertificate()
 }
 
 QTEST_GUILESS_MAIN(TestHostKeys)
+
+} // namespace tst_hostkeys
+
 #include "tst_hostkeys.moc"

@@ -11,6 +11,8 @@
 
 #include <unistd.h>
 
+namespace tst_localtransport {
+
 using namespace gordian;
 
 namespace {
@@ -223,4 +225,7 @@ void TestLocalTransport::continuesWithoutSudoWhenDeclined()
 }
 
 QTEST_GUILESS_MAIN(TestLocalTransport)
+
+} // namespace tst_localtransport
+
 #include "tst_localtransport.moc"

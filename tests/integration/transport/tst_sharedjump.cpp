@@ -19,6 +19,8 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+namespace tst_sharedjump {
+
 using namespace gordian;
 
 class TestSharedJump : public QObject {
@@ -350,4 +352,7 @@ void TestSharedJump::aNodeClosedWithUnreadOutputReleasesItsForward()
 }
 
 QTEST_GUILESS_MAIN(TestSharedJump)
+
+} // namespace tst_sharedjump
+
 #include "tst_sharedjump.moc"

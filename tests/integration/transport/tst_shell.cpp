@@ -11,6 +11,8 @@
 
 #include <unistd.h>
 
+namespace tst_shell {
+
 using namespace gordian;
 
 class TestShell : public QObject {
@@ -313,4 +315,7 @@ void TestShell::noticesADisconnectAfterTheOutputHasEnded()
 }
 
 QTEST_GUILESS_MAIN(TestShell)
+
+} // namespace tst_shell
+
 #include "tst_shell.moc"

@@ -10,6 +10,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace tst_sshserver {
+
 using namespace gordian;
 
 class TestSshServer : public QObject {
@@ -258,4 +260,7 @@ void TestSshServer::neverShowsAPassword()
 }
 
 QTEST_GUILESS_MAIN(TestSshServer)
+
+} // namespace tst_sshserver
+
 #include "tst_sshserver.moc"

@@ -12,6 +12,8 @@
 
 #include <unistd.h>
 
+namespace tst_sudo {
+
 using namespace gordian;
 
 namespace {
@@ -268,4 +270,7 @@ void TestSudo::explainsAnAccountWithoutAShell()
 }
 
 QTEST_GUILESS_MAIN(TestSudo)
+
+} // namespace tst_sudo
+
 #include "tst_sudo.moc"

@@ -6,6 +6,8 @@
 
 #include <QTest>
 
+namespace tst_userauth {
+
 using namespace gordian;
 
 class TestUserAuth : public QObject {
@@ -283,4 +285,7 @@ void TestUserAuth::honorsNumberOfPasswordPrompts()
 }
 
 QTEST_GUILESS_MAIN(TestUserAuth)
+
+} // namespace tst_userauth
+
 #include "tst_userauth.moc"

@@ -21,6 +21,8 @@
 #include <QJsonObject>
 #include <QTest>
 
+namespace tst_agreement {
+
 using namespace gordian;
 using namespace gordian::ui;
 using namespace Qt::StringLiterals;
@@ -152,4 +154,7 @@ private slots:
 };
 
 QTEST_MAIN(TestAgreement)
+
+} // namespace tst_agreement
+
 #include "tst_agreement.moc"

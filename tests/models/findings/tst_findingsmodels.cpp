@@ -9,6 +9,8 @@
 #include <QSignalSpy>
 #include <QTest>
 
+namespace tst_findingsmodels {
+
 using namespace gordian;
 using namespace gordian::ui;
 
@@ -194,4 +196,7 @@ private slots:
 };
 
 QTEST_MAIN(TestFindingsModels)
+
+} // namespace tst_findingsmodels
+
 #include "tst_findingsmodels.moc"

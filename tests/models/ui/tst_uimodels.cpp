@@ -15,6 +15,8 @@
 #include <QSignalSpy>
 #include <QTest>
 
+namespace tst_uimodels {
+
 using namespace gordian;
 using namespace gordian::ui;
 
@@ -40,12 +42,12 @@ CollectRow collected(const QString &id, int arrived)
 
 HostKeyOffer offer(const QString &node, const QString &fingerprint)
 {
-    HostKeyOffer made;
-    made.node = node;
-    made.hop.host = node;
-    made.key.type = QStringLiteral("ssh-ed25519");
-    made.key.sha256 = fingerprint;
-    return made;
+    HostKeyOffer result;
+    result.node = node;
+    result.hop.host = node;
+    result.key.type = QStringLiteral("ssh-ed25519");
+    result.key.sha256 = fingerprint;
+    return result;
 }
 
 } // namespace
@@ -126,20 +128,20 @@ void TestUiModels::uncheckedIsNotHealthy_data()
     QTest::addColumn<QVector<GraphVertex>>("vertices");
     QTest::addColumn<Health>("health");
     const auto vertex = [](Health health, UnknownReason reason = UnknownReason::None) {
-        GraphVertex made;
-        made.node = QStringLiteral("cp1");
-        made.health = health;
-        made.reason = reason;
-        return made;
+        GraphVertex result;
+        result.node = QStringLiteral("cp1");
+        result.health = health;
+        result.reason = reason;
+        return result;
     };
     const GraphVertex okStatus = vertex(Health::Healthy);
     const GraphVertex unknown = vertex(Health::Unknown, UnknownReason::NotPermitted);
-    QTest::newRow("all is healthy") << QVector{okStatus, okStatus} << Health::Healthy;
-    QTest::newRow("unknown outranks healthy") << QVector{okStatus, unknown, okStatus} << Health::Unknown;
-    QTest::newRow("order does not matter") << QVector{unknown, okStatus} << Health::Unknown;
-    QTest::newRow("failed outranks unknown") << QVector{unknown, vertex(Health::Failed)} << Health::Failed;
+    QTest::newRow("all is healthy") << QList{okStatus, okStatus} << Health::Healthy;
+    QTest::newRow("unknown outranks healthy") << QList{okStatus, unknown, okStatus} << Health::Unknown;
+    QTest::newRow("order does not matter") << QList{unknown, okStatus} << Health::Unknown;
+    QTest::newRow("failed outranks unknown") << QList{unknown, vertex(Health::Failed)} << Health::Failed;
     QTest::newRow("absent components are ignored")
-        << QVector{okStatus, vertex(Health::Unknown, UnknownReason::NotApplicable)} << Health::Healthy;
+        << QList{okStatus, vertex(Health::Unknown, UnknownReason::NotApplicable)} << Health::Healthy;
 }
 
 void TestUiModels::uncheckedIsNotHealthy()
@@ -188,4 +190,7 @@ void TestUiModels::causesKeepTheirRows()
 }
 
 QTEST_MAIN(TestUiModels)
+
+} // namespace tst_uimodels
+
 #include "tst_uimodels.moc"

@@ -11,6 +11,8 @@
 #include <QPlainTextEdit>
 #include <QTextBrowser>
 
+namespace tst_opiniondialog {
+
 using namespace gordian;
 using namespace Qt::StringLiterals;
 
@@ -81,4 +83,7 @@ private slots:
 };
 
 QTEST_MAIN(TestOpinionDialog)
+
+} // namespace tst_opiniondialog
+
 #include "tst_opiniondialog.moc"

@@ -22,6 +22,8 @@
 #include <QTextLayout>
 #include <QToolButton>
 
+namespace tst_evidence {
+
 using namespace gordian;
 using namespace gordian::ui;
 
@@ -34,16 +36,16 @@ private:
     static EvidenceRequest request(const QByteArray &output, const QString &syntax = {}, int first = 0,
                                    int last = 0)
     {
-        EvidenceRequest made;
-        made.artifact.node = QStringLiteral("cp-1");
-        made.artifact.probe = QStringLiteral("kubelet.journal");
-        made.artifact.command = QStringLiteral("journalctl -u kubelet");
-        made.artifact.state = ArtifactState::Collected;
-        made.artifact.output = output;
-        made.syntax = syntax;
-        made.source = {QStringLiteral("cp-1"), QStringLiteral("kubelet.journal"), {}, first, last};
-        made.nodeName = QStringLiteral("cp-1");
-        return made;
+        EvidenceRequest result;
+        result.artifact.node = QStringLiteral("cp-1");
+        result.artifact.probe = QStringLiteral("kubelet.journal");
+        result.artifact.command = QStringLiteral("journalctl -u kubelet");
+        result.artifact.state = ArtifactState::Collected;
+        result.artifact.output = output;
+        result.syntax = syntax;
+        result.source = {QStringLiteral("cp-1"), QStringLiteral("kubelet.journal"), {}, first, last};
+        result.nodeName = QStringLiteral("cp-1");
+        return result;
     }
 
     static QByteArray numbered(int lines)
@@ -151,9 +153,9 @@ private slots:
         view.open(request(four.repeated(1500), QStringLiteral("klog")), m_english);
         auto *priority = view.findChild<QComboBox *>(QStringLiteral("evidencePriority"));
         QTest::keyClick(priority, Qt::Key_Down);
-        QTRY_COMPARE(view.editor()->page().numbers.mid(0, 4), (QVector{2, 3, 4, 6}));
+        QTRY_COMPARE(view.editor()->page().numbers.mid(0, 4), (QList{2, 3, 4, 6}));
         QTest::keyClick(priority, Qt::Key_Down);
-        QTRY_COMPARE(view.editor()->page().numbers.mid(0, 3), (QVector{3, 4, 7}));
+        QTRY_COMPARE(view.editor()->page().numbers.mid(0, 3), (QList{3, 4, 7}));
         view.showLater();
         QCOMPARE(view.editor()->page().numbers.size(), 1000);
         view.showEarlier();
@@ -177,7 +179,7 @@ private slots:
         QTest::mouseClick(
             menu, Qt::LeftButton, {},
             menu->actionGeometry(menu->findChild<QAction *>(QStringLiteral("filterByThis"))).center());
-        QCOMPARE(view.editor()->page().numbers, (QVector{100, 200}));
+        QCOMPARE(view.editor()->page().numbers, (QList{100, 200}));
         QVERIFY(!view.markdown().contains(u"line 101"));
     }
 
@@ -404,14 +406,14 @@ private slots:
 
     void sectionsAndErrorsAreParts()
     {
-        EvidenceRequest made = request("aaa\nbbb\nccc\n");
-        made.artifact.sections = {{QStringLiteral("/etc/one.yaml"), 0, 4},
-                                  {QStringLiteral("/etc/two"), 4, 8}};
-        made.artifact.errors = "no such file\n";
-        made.source.section = QStringLiteral("/etc/two");
-        made.source.firstLine = made.source.lastLine = 3;
+        EvidenceRequest result = request("aaa\nbbb\nccc\n");
+        result.artifact.sections = {{QStringLiteral("/etc/one.yaml"), 0, 4},
+                                    {QStringLiteral("/etc/two"), 4, 8}};
+        result.artifact.errors = "no such file\n";
+        result.source.section = QStringLiteral("/etc/two");
+        result.source.firstLine = result.source.lastLine = 3;
         EvidenceView view;
-        view.open(made, m_english);
+        view.open(result, m_english);
         auto *part = view.findChild<QComboBox *>(QStringLiteral("evidencePart"));
         QCOMPARE(part->count(), 4);
         QCOMPARE(part->currentText(), QStringLiteral("/etc/two"));
@@ -444,10 +446,10 @@ private slots:
     void reportsMissingOutput()
     {
         QFETCH(ArtifactState, state);
-        EvidenceRequest made = request({});
-        made.artifact.state = state;
+        EvidenceRequest result = request({});
+        result.artifact.state = state;
         EvidenceView view;
-        view.open(made, m_english);
+        view.open(result, m_english);
         QVERIFY(!view.findChild<QLabel *>(QStringLiteral("evidenceNote"))->text().isEmpty());
     }
 
@@ -466,4 +468,7 @@ private slots:
 };
 
 QTEST_MAIN(TestEvidence)
+
+} // namespace tst_evidence
+
 #include "tst_evidence.moc"

@@ -152,16 +152,16 @@ QVector<TimelineEvent> scenarioTimeline()
 
 Artifact artifact(const QString &probe, const QString &command, const QByteArray &output)
 {
-    Artifact made;
-    made.node = QStringLiteral("cp-1");
-    made.probe = probe;
-    made.command = command;
-    made.state = ArtifactState::Collected;
-    made.milliseconds = 23;
-    made.collectedAt = at("01:49:00");
-    made.output = output;
-    made.outputBytes = output.size();
-    return made;
+    Artifact result;
+    result.node = QStringLiteral("cp-1");
+    result.probe = probe;
+    result.command = command;
+    result.state = ArtifactState::Collected;
+    result.milliseconds = 23;
+    result.collectedAt = at("01:49:00");
+    result.output = output;
+    result.outputBytes = output.size();
+    return result;
 }
 
 Case scenarioCase()

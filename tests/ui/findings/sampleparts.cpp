@@ -35,11 +35,6 @@ std::span<const Part> parts()
     return Table;
 }
 
-QString latin(const char *words)
-{
-    return QString::fromLatin1(words);
-}
-
 void addNode(Diagnosis &diagnosis, const QString &node, bool controlPlane)
 {
     static const QStringList onWorkers =
@@ -62,12 +57,6 @@ void addNode(Diagnosis &diagnosis, const QString &node, bool controlPlane)
                                          text("Required to run", "Требуется для работы")};
         }
     }
-}
-
-GraphVertex &vertex(Diagnosis &diagnosis, const QString &id)
-{
-    return *std::find_if(diagnosis.vertices.begin(), diagnosis.vertices.end(),
-                         [&id](const GraphVertex &known) { return known.id == id; });
 }
 
 void block(Diagnosis &diagnosis, const QString &id, const QString &by)

@@ -5,6 +5,7 @@
 // The components used in every UI sample, and their dependencies. For sample.cpp.
 
 #include "core/diagnosis.h"
+#include "support/shorthands.h"
 
 #include <span>
 
@@ -18,11 +19,9 @@ struct Part {
 };
 
 std::span<const Part> parts();
-QString latin(const char *words);
 
 /// Adds all components of a node, healthy; workers depend on cp-1.
 void addNode(Diagnosis &diagnosis, const QString &node, bool controlPlane);
-GraphVertex &vertex(Diagnosis &diagnosis, const QString &id);
 void block(Diagnosis &diagnosis, const QString &id, const QString &by);
 
 } // namespace gordian::test

@@ -30,6 +30,8 @@
 #include <QTranslator>
 #include <QTreeView>
 
+namespace tst_findings {
+
 using namespace gordian;
 using namespace gordian::ui;
 using gordian::test::clickRow;
@@ -457,4 +459,7 @@ private slots:
 };
 
 QTEST_MAIN(TestFindings)
+
+} // namespace tst_findings
+
 #include "tst_findings.moc"

@@ -13,6 +13,8 @@
 #include <QTextBlock>
 #include <QTextLayout>
 
+namespace tst_diffview {
+
 using namespace gordian;
 using namespace gordian::ui;
 
@@ -179,4 +181,7 @@ void TestDiffView::nothingIsHidden()
 }
 
 QTEST_MAIN(TestDiffView)
+
+} // namespace tst_diffview
+
 #include "tst_diffview.moc"

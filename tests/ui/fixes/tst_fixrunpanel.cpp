@@ -19,6 +19,8 @@
 #include <QSignalSpy>
 #include <QTest>
 
+namespace tst_fixrunpanel {
+
 using namespace gordian;
 using namespace gordian::ui;
 using Phase = FixRunPresenter::Phase;
@@ -523,4 +525,7 @@ void TestFixRunPanel::reportsUnreachableNode()
 }
 
 QTEST_MAIN(TestFixRunPanel)
+
+} // namespace tst_fixrunpanel
+
 #include "tst_fixrunpanel.moc"

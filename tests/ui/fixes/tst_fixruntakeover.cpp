@@ -8,6 +8,8 @@
 
 #include <QLineEdit>
 
+namespace tst_fixruntakeover {
+
 using namespace gordian;
 using namespace gordian::ui;
 using Phase = FixRunPresenter::Phase;
@@ -119,4 +121,7 @@ void TestFixRunTakeover::resumedRecoveryNeedsTypedConfirmation()
 }
 
 QTEST_MAIN(TestFixRunTakeover)
+
+} // namespace tst_fixruntakeover
+
 #include "tst_fixruntakeover.moc"

@@ -15,16 +15,6 @@ LocalizedText text(const char *english, const char *russian)
 
 } // namespace
 
-QString latin(const char *text)
-{
-    return QString::fromLatin1(text);
-}
-
-GraphVertex &vertex(Diagnosis &diagnosis, const QString &id)
-{
-    return *std::ranges::find(diagnosis.vertices, id, &GraphVertex::id);
-}
-
 void failBecauseOf(Diagnosis &diagnosis, const QString &id, const QString &blocker)
 {
     GraphVertex &failing = vertex(diagnosis, id);
@@ -45,7 +35,7 @@ Diagnosis healthyCluster(const KnowledgeBase &knowledge, int nodes)
     });
     const QStringList controlPlaneIds =
         latin("static-pods etcd apiserver controller-manager scheduler").split(u' ');
-    Diagnosis made;
+    Diagnosis result;
     for (int number = 0; number < nodes; ++number) {
         const QString node = number == 0 ? latin("cp1") : latin("w%1").arg(number);
         for (const Component &component : std::as_const(components)) {
@@ -53,58 +43,58 @@ Diagnosis healthyCluster(const KnowledgeBase &knowledge, int nodes)
                 continue;
             }
             const QString id = node + u'/' + component.id;
-            made.vertices.append({id,
-                                  node,
-                                  component.id,
-                                  component.name,
-                                  Health::Healthy,
-                                  {},
-                                  {},
-                                  {},
-                                  latin(component.card.versionFacts.isEmpty() ? "" : "1.34.1"),
-                                  {},
-                                  component.card.icon,
-                                  component.card.lane,
-                                  component.card.row});
+            result.vertices.append({id,
+                                    node,
+                                    component.id,
+                                    component.name,
+                                    Health::Healthy,
+                                    {},
+                                    {},
+                                    {},
+                                    latin(component.card.versionFacts.isEmpty() ? "" : "1.34.1"),
+                                    {},
+                                    component.card.icon,
+                                    component.card.lane,
+                                    component.card.row});
             for (const Need &need : component.needs) {
                 const QString where = controlPlaneIds.contains(need.component) ? latin("cp1") : node;
-                made.edges.append({id, where + u'/' + need.component, EdgeKind::Needs, need.why});
+                result.edges.append({id, where + u'/' + need.component, EdgeKind::Needs, need.why});
             }
         }
     }
-    return made;
+    return result;
 }
 
 Diagnosis brokenCluster(const KnowledgeBase &knowledge, int nodes)
 {
-    Diagnosis made = healthyCluster(knowledge, nodes);
-    made.overall = Overall::Failures;
+    Diagnosis result = healthyCluster(knowledge, nodes);
+    result.overall = Overall::Failures;
     CauseVerdict cause;
     cause.id = latin("cgroup-driver");
     cause.component = latin("runtime");
     cause.confidence = Confidence::Confirmed;
     cause.node = latin("cp1");
-    made.causes = {cause};
-    vertex(made, latin("cp1/runtime")).health = Health::Failed;
-    vertex(made, latin("cp1/runtime")).causes = QStringList{cause.id};
-    failBecauseOf(made, latin("cp1/etcd"), latin("cp1/runtime"));
-    failBecauseOf(made, latin("cp1/apiserver"), latin("cp1/etcd"));
-    failBecauseOf(made, latin("cp1/cni"), latin("cp1/runtime"));
-    vertex(made, latin("cp1/runtime")).name = text("containerd", "containerd");
-    vertex(made, latin("cp1/runtime")).status =
+    result.causes = {cause};
+    vertex(result, latin("cp1/runtime")).health = Health::Failed;
+    vertex(result, latin("cp1/runtime")).causes = QStringList{cause.id};
+    failBecauseOf(result, latin("cp1/etcd"), latin("cp1/runtime"));
+    failBecauseOf(result, latin("cp1/apiserver"), latin("cp1/etcd"));
+    failBecauseOf(result, latin("cp1/cni"), latin("cp1/runtime"));
+    vertex(result, latin("cp1/runtime")).name = text("containerd", "containerd");
+    vertex(result, latin("cp1/runtime")).status =
         text("Running · driver: cgroupfs", "Работает · драйвер cgroupfs");
     for (const char *id : {"cp1/etcd", "cp1/apiserver"}) {
-        vertex(made, latin(id)).isDown = true;
-        vertex(made, latin(id)).status =
+        vertex(result, latin(id)).isDown = true;
+        vertex(result, latin(id)).status =
             text("CrashLoopBackOff · 7 restarts", "CrashLoopBackOff · рестартов: 7");
     }
     for (int worker = 1; worker < std::min(nodes, 3); ++worker) {
-        failBecauseOf(made, latin("w%1/cni").arg(worker), latin("cp1/apiserver"));
+        failBecauseOf(result, latin("w%1/cni").arg(worker), latin("cp1/apiserver"));
     }
-    made.edges.append({latin("cp1/apiserver"), latin("cp1/cni"), EdgeKind::Apparent,
-                       text("Not a dependency: the API server uses the host network and does not need CNI",
-                            "Зависимости нет: API-сервер работает в сети хоста, CNI ему не нужен")});
-    return made;
+    result.edges.append({latin("cp1/apiserver"), latin("cp1/cni"), EdgeKind::Apparent,
+                         text("Not a dependency: the API server uses the host network and does not need CNI",
+                              "Зависимости нет: API-сервер работает в сети хоста, CNI ему не нужен")});
+    return result;
 }
 
 void makeUnreachable(Diagnosis &diagnosis, const QString &node)

@@ -6,11 +6,10 @@
 
 #include "core/diagnosis.h"
 #include "knowledge/knowledgebase.h"
+#include "support/shorthands.h"
 
 namespace gordian::test {
 
-QString latin(const char *text);
-GraphVertex &vertex(Diagnosis &diagnosis, const QString &id);
 /// Adds a failed check that the first cause explains.
 void failBecauseOf(Diagnosis &diagnosis, const QString &id, const QString &blocker);
 

@@ -11,6 +11,8 @@
 #include <QDirIterator>
 #include <QTest>
 
+namespace tst_componentstate {
+
 using namespace gordian;
 using test::latin;
 
@@ -142,4 +144,7 @@ private slots:
 };
 
 QTEST_GUILESS_MAIN(TestComponentState)
+
+} // namespace tst_componentstate
+
 #include "tst_componentstate.moc"

@@ -28,6 +28,8 @@
 #include <QToolTip>
 #include <QTreeView>
 
+namespace tst_graph {
+
 using namespace gordian;
 using namespace gordian::ui;
 using test::latin;
@@ -123,13 +125,13 @@ private:
     /// Some nodes two thirds down the list fail independently, and the last is unreachable.
     Diagnosis withFaults(int nodes) const
     {
-        Diagnosis made = broken(nodes);
+        Diagnosis result = broken(nodes);
         if (nodes >= 10) {
-            test::vertex(made, latin("w6/kubelet")).health = Health::Failed;
-            test::vertex(made, latin("w7/time")).health = Health::Degraded;
-            test::makeUnreachable(made, latin("w%1").arg(nodes - 1));
+            test::vertex(result, latin("w6/kubelet")).health = Health::Failed;
+            test::vertex(result, latin("w7/time")).health = Health::Degraded;
+            test::makeUnreachable(result, latin("w%1").arg(nodes - 1));
         }
-        return made;
+        return result;
     }
 
     std::unique_ptr<GraphView> shownView(const Diagnosis &diagnosis)
@@ -840,4 +842,7 @@ private slots:
 };
 
 QTEST_MAIN(TestGraph)
+
+} // namespace tst_graph
+
 #include "tst_graph.moc"

@@ -13,6 +13,8 @@
 #include <QTableView>
 #include <QTextBlock>
 
+namespace tst_logs {
+
 using namespace gordian;
 using namespace gordian::ui;
 
@@ -86,10 +88,10 @@ private slots:
         QTest::addColumn<QByteArray>("output");
         QTest::addColumn<QString>("query");
         QTest::addColumn<QVector<int>>("lines");
-        QTest::newRow("once per line") << QByteArray("a a\nb\nA") << "a" << QVector{1, 3};
-        QTest::newRow("literal") << QByteArray("abc\na.c(\n") << "a.c(" << QVector{2};
-        QTest::newRow("Cyrillic case") << QByteArray("\nОШИБКА\n") << "ошибка" << QVector{2};
-        QTest::newRow("after invalid bytes") << QByteArray("\xff\0\xc3 x", 5) << "x" << QVector{1};
+        QTest::newRow("once per line") << QByteArray("a a\nb\nA") << "a" << QList{1, 3};
+        QTest::newRow("literal") << QByteArray("abc\na.c(\n") << "a.c(" << QList{2};
+        QTest::newRow("Cyrillic case") << QByteArray("\nОШИБКА\n") << "ошибка" << QList{2};
+        QTest::newRow("after invalid bytes") << QByteArray("\xff\0\xc3 x", 5) << "x" << QList{1};
     }
     void matchesLines()
     {
@@ -180,4 +182,7 @@ private slots:
 };
 
 QTEST_MAIN(TestLogs)
+
+} // namespace tst_logs
+
 #include "tst_logs.moc"

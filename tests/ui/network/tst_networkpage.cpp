@@ -29,6 +29,8 @@
 #include <QSignalSpy>
 #include <QTest>
 
+namespace tst_networkpage {
+
 using namespace gordian;
 using namespace gordian::ui;
 using namespace Qt::StringLiterals;
@@ -248,4 +250,7 @@ void TestNetworkPage::everyOutputShowsTheRecordedRule()
 }
 
 QTEST_MAIN(TestNetworkPage)
+
+} // namespace tst_networkpage
+
 #include "tst_networkpage.moc"

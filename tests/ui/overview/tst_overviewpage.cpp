@@ -24,6 +24,8 @@
 #include <QSignalSpy>
 #include <QTest>
 
+namespace tst_overviewpage {
+
 using namespace gordian;
 using namespace gordian::ui;
 using namespace Qt::StringLiterals;
@@ -269,4 +271,7 @@ void TestOverviewPage::hiddenPageDoesNoWork()
 }
 
 QTEST_MAIN(TestOverviewPage)
+
+} // namespace tst_overviewpage
+
 #include "tst_overviewpage.moc"

@@ -7,6 +7,8 @@
 #include <QTest>
 #include <QTextDocument>
 
+namespace tst_reportpreview {
+
 using namespace gordian;
 using namespace gordian::ui;
 
@@ -93,4 +95,7 @@ private slots:
 };
 
 QTEST_MAIN(TestReportPreview)
+
+} // namespace tst_reportpreview
+
 #include "tst_reportpreview.moc"

@@ -84,18 +84,18 @@ Case stoppedKubelet()
 
 Case nothingKnown()
 {
-    Case made = crashingApiServer();
-    Artifact silent = *made.artifact(QStringLiteral("cp1"), QStringLiteral("apiserver.log"));
+    Case result = crashingApiServer();
+    Artifact silent = *result.artifact(QStringLiteral("cp1"), QStringLiteral("apiserver.log"));
     silent.output.clear();
     silent.sections.clear();
-    made.put(silent);
-    return made;
+    result.put(silent);
+    return result;
 }
 
 Case partlyReachable()
 {
-    Case made = healthyNodeCase();
-    addWorker(made, 1);
+    Case result = healthyNodeCase();
+    addWorker(result, 1);
     for (int number = 2; number <= 7; ++number) {
         NodeRecord record;
         record.node.id = record.node.name = record.node.endpoint.host = QStringLiteral("w%1").arg(number);
@@ -104,52 +104,52 @@ Case partlyReachable()
         record.failure->layer = ConnectLayer::TcpTimedOut;
         record.failure->hop = {QStringLiteral("root"), record.node.name, 22};
         record.failure->milliseconds = 8000;
-        made.nodes << record;
+        result.nodes << record;
     }
-    return made;
+    return result;
 }
 
 Case stopped()
 {
-    Case made = healthyNodeCase();
-    for (qsizetype at = made.artifacts.size() * 2 / 5; at < made.artifacts.size(); ++at) {
+    Case result = healthyNodeCase();
+    for (qsizetype at = result.artifacts.size() * 2 / 5; at < result.artifacts.size(); ++at) {
         Artifact never;
-        never.node = made.artifacts[at].node;
-        never.probe = made.artifacts[at].probe;
+        never.node = result.artifacts[at].node;
+        never.probe = result.artifacts[at].probe;
         never.note = QStringLiteral("cancelled");
-        made.artifacts[at] = never;
+        result.artifacts[at] = never;
     }
-    return made;
+    return result;
 }
 
 Case tenNodes()
 {
-    Case made = healthyNodeCase();
+    Case result = healthyNodeCase();
     for (int number = 1; number <= 9; ++number) {
-        addWorker(made, number, number % 3 == 0 ? stoppedKubelet() : Case());
+        addWorker(result, number, number % 3 == 0 ? stoppedKubelet() : Case());
     }
-    return made;
+    return result;
 }
 
 Case twoCauses()
 {
-    Case made = crashingApiServer();
-    addWorker(made, 1, stoppedKubelet());
-    return made;
+    Case result = crashingApiServer();
+    addWorker(result, 1, stoppedKubelet());
+    return result;
 }
 
-Case afterFixRun(Case made, FixRunState state)
+Case afterFixRun(Case result, FixRunState state)
 {
     FixRunRecord fixRun;
     fixRun.id = QStringLiteral("1");
-    fixRun.node = fixRun.nodeName = made.nodes.value(0).node.id;
+    fixRun.node = fixRun.nodeName = result.nodes.value(0).node.id;
     fixRun.title = {{{QStringLiteral("en"), QStringLiteral("Enable and start the kubelet")},
                      {QStringLiteral("ru"), QStringLiteral("Включить и запустить kubelet")}},
                     {}};
     fixRun.state = state;
-    fixRun.plannedAt = made.artifacts.value(0).collectedAt.addSecs(-90);
-    made.put(fixRun);
-    return made;
+    fixRun.plannedAt = result.artifacts.value(0).collectedAt.addSecs(-90);
+    result.put(fixRun);
+    return result;
 }
 
 Case pasted(const UiHarness &harness, const QByteArray &text)
@@ -213,11 +213,11 @@ QStringList situationNames()
 bool enterSituation(UiHarness &harness, const QString &name)
 {
     if (const Maker make = makers().at(situationNames().indexOf(name)).second) {
-        const Case made = make(harness);
-        if (made.nodes.isEmpty()) {
+        const Case result = make(harness);
+        if (result.nodes.isEmpty()) {
             return false;
         }
-        harness.investigation->resume(made);
+        harness.investigation->resume(result);
     } else if (!harness.diagnoseDemo()) {
         return false;
     }

@@ -18,10 +18,10 @@
 #include <QRegularExpression>
 #include <QTest>
 
+namespace tst_appearance {
+
 using namespace gordian;
 using namespace gordian::ui;
-
-Q_DECLARE_METATYPE(gordian::Health)
 
 namespace {
 
@@ -185,4 +185,7 @@ void TestAppearance::translationsAreFinished()
 }
 
 QTEST_MAIN(TestAppearance)
+
+} // namespace tst_appearance
+
 #include "tst_appearance.moc"

@@ -18,6 +18,8 @@
 #include <QTextEdit>
 #include <QVBoxLayout>
 
+namespace tst_commands {
+
 using namespace gordian;
 using namespace gordian::ui;
 using namespace Qt::StringLiterals;
@@ -101,4 +103,7 @@ private slots:
 };
 
 QTEST_MAIN(TestCommands)
+
+} // namespace tst_commands
+
 #include "tst_commands.moc"

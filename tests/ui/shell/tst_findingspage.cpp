@@ -25,6 +25,8 @@
 #include <QTest>
 #include <QTreeView>
 
+namespace tst_findingspage {
+
 using namespace gordian;
 using namespace gordian::ui;
 using gordian::test::clickRow;
@@ -285,4 +287,7 @@ private:
 };
 
 QTEST_MAIN(TestFindingsPage)
+
+} // namespace tst_findingspage
+
 #include "tst_findingspage.moc"

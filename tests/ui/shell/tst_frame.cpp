@@ -34,6 +34,8 @@
 #include <QTest>
 #include <QThreadPool>
 
+namespace tst_frame {
+
 using namespace gordian;
 using namespace gordian::ui;
 using gordian::test::Machines;
@@ -386,7 +388,7 @@ void TestFrame::aMessageMovesNothing()
     const auto place = [&] { return QRect(page->mapTo(&window(), QPoint()), page->size()); };
     const QRect before = place();
     window().messages().showMessage(MessageBar::Kind::Problem,
-                             [] { return QStringLiteral("Cannot save the case."); });
+                                    [] { return QStringLiteral("Cannot save the case."); });
     QCoreApplication::processEvents();
     QVERIFY(window().messages().isVisible());
     QCOMPARE(place(), before);
@@ -529,7 +531,7 @@ void TestFrame::aWholeSshCommandIsUnderstood()
     QCOMPARE(node.endpoint.display(), QStringLiteral("lab@cp1:2222"));
     QCOMPARE(
         node.jumps,
-        (QVector{parseEndpoint(QStringLiteral("ops@bastion")), parseEndpoint(QStringLiteral("inner:22"))}));
+        (QList{parseEndpoint(QStringLiteral("ops@bastion")), parseEndpoint(QStringLiteral("inner:22"))}));
     QCOMPARE(node.identityFile, QStringLiteral("/my keys/lab"));
     paste("$ ssh -p 22 \\\n  root@cp2\n");
     QCOMPARE(shown().nodes.size(), 2);
@@ -1006,4 +1008,7 @@ void TestFrame::aScreenReaderFindsAllNamed()
 }
 
 QTEST_MAIN(TestFrame)
+
+} // namespace tst_frame
+
 #include "tst_frame.moc"

@@ -15,6 +15,8 @@
 #include <QTest>
 #include <QTextBrowser>
 
+namespace tst_help {
+
 class TestHelp : public QObject {
     Q_OBJECT
 
@@ -74,4 +76,7 @@ private slots:
 };
 
 QTEST_MAIN(TestHelp)
+
+} // namespace tst_help
+
 #include "tst_help.moc"

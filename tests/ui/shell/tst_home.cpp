@@ -26,10 +26,12 @@
 #include <QScreen>
 #include <QTest>
 
+namespace tst_home {
+
 using namespace gordian;
 using namespace gordian::ui;
 
-#define SOON(condition) QTRY_VERIFY_WITH_TIMEOUT(condition, 90000)
+#define EVENTUALLY(condition) QTRY_VERIFY_WITH_TIMEOUT(condition, 90000)
 
 class TestHome : public QObject {
     Q_OBJECT
@@ -145,7 +147,7 @@ void TestHome::pastedLogIsAnalyzedWithoutConnecting()
     picture(QStringLiteral("log"));
     QTest::keyClick(field(), Qt::Key_Return);
     QVERIFY(!m_harness->investigation->isCollecting());
-    SOON(window().page() == Page::Findings);
+    EVENTUALLY(window().page() == Page::Findings);
     QVERIFY(!m_harness->find<QAction>("saveClusterAction")->isEnabled());
 }
 
@@ -155,12 +157,12 @@ void TestHome::demoCardOffersTheHealthyCluster()
     auto *menu = m_harness->find<QMenu>("demoMenu");
     QTest::keyClick(menu, Qt::Key_Down);
     QTest::keyClick(menu, Qt::Key_Return);
-    SOON(window().page() == Page::Overview && m_harness->investigation->currentCase().nodes.size() > 1);
+    EVENTUALLY(window().page() == Page::Overview && m_harness->investigation->currentCase().nodes.size() > 1);
     QVERIFY(!m_harness->find<QAction>("saveClusterAction")->isEnabled());
     QVERIFY(Recent::files().isEmpty());
 
     window().goTo(Page::Fixes);
-    SOON(
+    EVENTUALLY(
         std::ranges::count(window().findChildren<QLabel *>(), QStringLiteral("Nothing to fix"), &QLabel::text)
         > 0);
 
@@ -195,7 +197,7 @@ void TestHome::savedClusterRecordsEveryDiagnosis()
     const ClusterTracker &tracker = window().findChild<ConnectPage *>()->cluster();
     field()->setPlainText(brokenHost());
     click("connectButton");
-    SOON(window().page() == Page::Findings && window().isSettled());
+    EVENTUALLY(window().page() == Page::Findings && window().isSettled());
     picture(QStringLiteral("unsaved"));
     QVERIFY(isShown("saveClusterButton"));
     click("saveClusterButton");
@@ -217,7 +219,7 @@ void TestHome::savedClusterRecordsEveryDiagnosis()
     const ClusterSnapshot first = store().find(QStringLiteral("lab")).value().baseline;
     pressInTable(Qt::Key_Return);
     QCOMPARE(m_harness->investigation->currentCase().title, QStringLiteral("lab"));
-    SOON(tracker.lastCheck() && window().page() == Page::Findings);
+    EVENTUALLY(tracker.lastCheck() && window().page() == Page::Findings);
     QVERIFY(tracker.baseline() == first);
     QCOMPARE(tracker.lastCheck()->changeCount, 0);
 
@@ -225,7 +227,7 @@ void TestHome::savedClusterRecordsEveryDiagnosis()
     for (const QString &added : {QString(), QStringLiteral("lab@127.0.0.1:3")}) {
         m_harness->investigation->addNodes(nodesFromLines(added).value_or(QVector<Node>()));
         m_harness->investigation->collect();
-        SOON(!m_harness->investigation->isCollecting() && window().isSettled());
+        EVENTUALLY(!m_harness->investigation->isCollecting() && window().isSettled());
         QCOMPARE(store().find(QStringLiteral("lab")).value().history.size(), 2);
     }
 
@@ -233,7 +235,7 @@ void TestHome::savedClusterRecordsEveryDiagnosis()
     window().goTo(Page::Connect);
     field()->setPlainText(QStringLiteral("lab@127.0.0.1:2"));
     click("connectButton");
-    SOON(!m_harness->investigation->isCollecting() && window().isSettled());
+    EVENTUALLY(!m_harness->investigation->isCollecting() && window().isSettled());
     QCOMPARE(m_harness->investigation->currentCase().nodes.size(), 1);
     window().goTo(Page::Connect);
     pressInTable(Qt::Key_H, Qt::ControlModifier);
@@ -256,7 +258,7 @@ void TestHome::checkAllNeverWaitsForTheUser()
     click("checkAll");
     QCOMPARE(table()->findItems(QStringLiteral("Checking…"), Qt::MatchExactly).size(),
              ClusterChecker::kMaxRunning);
-    SOON(!m_harness->checker->isBusy());
+    EVENTUALLY(!m_harness->checker->isBusy());
     picture(QStringLiteral("checked"));
 
     QCOMPARE(cell(0, ClusterRow::Name), QStringLiteral("prod"));
@@ -269,7 +271,7 @@ void TestHome::checkAllNeverWaitsForTheUser()
     QVERIFY(m_harness->investigation->currentCase().nodes.isEmpty());
 
     QTest::mouseClick(table()->cellWidget(1, ClusterRow::Action)->findChild<QPushButton *>(), Qt::LeftButton);
-    SOON(isShown("secret"));
+    EVENTUALLY(isShown("secret"));
     picture(QStringLiteral("login"));
 }
 
@@ -282,7 +284,7 @@ void TestHome::stoppedChecksAreNotRecorded()
     click("checkAll");
     QVERIFY(m_harness->checker->isBusy());
     click("checkAll");
-    SOON(!m_harness->checker->isBusy());
+    EVENTUALLY(!m_harness->checker->isBusy());
     QCOMPARE(table()->findItems(QStringLiteral("Not checked yet"), Qt::MatchExactly).size(), 3);
 }
 
@@ -360,7 +362,7 @@ void TestHome::layoutChangesLeaveNoStalePixels()
 void TestHome::openMessageFollowsTheLanguage()
 {
     window().openFiles({m_harness->directory.filePath(QStringLiteral("missing.gordian"))});
-    SOON(window().messages().text().contains(u"does not exist"));
+    EVENTUALLY(window().messages().text().contains(u"does not exist"));
     m_harness->words->setCode(QStringLiteral("ru"));
     QTRY_VERIFY(!window().messages().text().contains(u"does not exist"));
     QVERIFY(window().messages().isVisible() && window().messages().text().contains(u"missing.gordian"));
@@ -371,7 +373,7 @@ void TestHome::recentCaseFollowsTheLanguage()
     QApplication::clipboard()->setText(QString::fromUtf8(test::scenarioText()));
     QTest::keyClick(field(), Qt::Key_V, Qt::ControlModifier);
     QTest::keyClick(field(), Qt::Key_Return);
-    SOON(!m_harness->investigation->filePath().isEmpty() && !m_harness->investigation->isBusy());
+    EVENTUALLY(!m_harness->investigation->filePath().isEmpty() && !m_harness->investigation->isBusy());
     const QString path = m_harness->investigation->filePath();
     QVERIFY(m_harness->investigation->startNew({}));
     for (const QString &code : {QStringLiteral("ru"), QStringLiteral("en")}) {
@@ -392,4 +394,7 @@ void TestHome::networkTestsStayOffAfterARestart()
 }
 
 QTEST_MAIN(TestHome)
+
+} // namespace tst_home
+
 #include "tst_home.moc"

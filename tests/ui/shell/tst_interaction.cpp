@@ -24,11 +24,11 @@
 #include <QUrl>
 #include <QWheelEvent>
 
+namespace tst_interaction {
+
 using namespace gordian;
 using namespace gordian::ui;
 using gordian::test::UiHarness;
-
-Q_DECLARE_METATYPE(gordian::ui::Page)
 
 namespace {
 
@@ -410,4 +410,7 @@ void TestInteraction::reportsIgnoredSshSettings()
 }
 
 QTEST_MAIN(TestInteraction)
+
+} // namespace tst_interaction
+
 #include "tst_interaction.moc"

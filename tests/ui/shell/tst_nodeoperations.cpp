@@ -27,6 +27,8 @@
 #include <QTextEdit>
 #include <QToolButton>
 
+namespace tst_nodeoperations {
+
 using namespace gordian;
 using namespace gordian::ui;
 using namespace std::chrono_literals;
@@ -470,4 +472,7 @@ private slots:
 };
 
 QTEST_MAIN(TestNodeOperations)
+
+} // namespace tst_nodeoperations
+
 #include "tst_nodeoperations.moc"

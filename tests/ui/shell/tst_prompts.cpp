@@ -19,6 +19,8 @@
 #include <QPushButton>
 #include <QTest>
 
+namespace tst_prompts {
+
 using namespace gordian;
 using namespace gordian::ui;
 using gordian::test::Machines;
@@ -459,4 +461,7 @@ void TestPrompts::commandIsShownAndRunsOnApproval()
 }
 
 QTEST_MAIN(TestPrompts)
+
+} // namespace tst_prompts
+
 #include "tst_prompts.moc"

@@ -21,6 +21,8 @@
 #include <QRegularExpression>
 #include <QTest>
 
+namespace tst_screens {
+
 using namespace gordian;
 using namespace gordian::ui;
 using gordian::test::UiHarness;
@@ -264,4 +266,7 @@ void TestScreens::networkTests()
 }
 
 QTEST_MAIN(TestScreens)
+
+} // namespace tst_screens
+
 #include "tst_screens.moc"

@@ -17,6 +17,8 @@
 #include <QRegularExpression>
 #include <QTest>
 
+namespace tst_situations {
+
 using namespace gordian;
 using namespace gordian::ui;
 using gordian::test::UiHarness;
@@ -140,4 +142,7 @@ void TestSituations::checkDetails(const QString &situation, const FindingsView &
 }
 
 QTEST_MAIN(TestSituations)
+
+} // namespace tst_situations
+
 #include "tst_situations.moc"

@@ -35,6 +35,8 @@
 
 #include <algorithm>
 
+namespace tst_window {
+
 using namespace gordian;
 using namespace gordian::ui;
 using gordian::test::UiHarness;
@@ -322,4 +324,7 @@ void TestWindow::theLogIsSavedFromAbout()
 }
 
 QTEST_MAIN(TestWindow)
+
+} // namespace tst_window
+
 #include "tst_window.moc"

@@ -10,6 +10,8 @@
 #include <QSignalSpy>
 #include <QTableView>
 
+namespace tst_timeline {
+
 using namespace gordian;
 using namespace gordian::ui;
 
@@ -24,12 +26,12 @@ class TestTimeline : public QObject {
     QWidget *find(const char *name) const { return m_page->findChild<QWidget *>(QLatin1String(name)); }
     static TimelineEvent etcdEvent(qint64 time, TimelineKind kind)
     {
-        TimelineEvent made;
-        made.time = QDateTime::fromMSecsSinceEpoch(time);
-        made.node = QStringLiteral("cp");
-        made.component = QStringLiteral("etcd");
-        made.kind = kind;
-        return made;
+        TimelineEvent result;
+        result.time = QDateTime::fromMSecsSinceEpoch(time);
+        result.node = QStringLiteral("cp");
+        result.component = QStringLiteral("etcd");
+        result.kind = kind;
+        return result;
     }
 
 private slots:
@@ -170,4 +172,7 @@ private slots:
 };
 
 QTEST_MAIN(TestTimeline)
+
+} // namespace tst_timeline
+
 #include "tst_timeline.moc"

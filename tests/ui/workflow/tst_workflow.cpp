@@ -15,6 +15,8 @@
 #include <QTextBlock>
 #include <QTextBrowser>
 
+namespace tst_workflow {
+
 using namespace gordian;
 using test::User;
 
@@ -212,4 +214,7 @@ void TestWorkflow::exportReport(const User &user)
 }
 
 QTEST_MAIN(TestWorkflow)
+
+} // namespace tst_workflow
+
 #include "tst_workflow.moc"

@@ -10,6 +10,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace tst_bundle {
+
 using namespace gordian;
 
 namespace {
@@ -338,4 +340,7 @@ void TestBundle::plainTextIsNotABundle()
 }
 
 QTEST_GUILESS_MAIN(TestBundle)
+
+} // namespace tst_bundle
+
 #include "tst_bundle.moc"

@@ -18,6 +18,8 @@
 #include <csignal>
 #include <numeric>
 
+namespace tst_casestore {
+
 using namespace gordian;
 
 namespace {
@@ -161,7 +163,7 @@ private slots:
     void losesNothingWhenTheProgramIsKilled()
     {
         QProcess child;
-        child.start(QCoreApplication::applicationFilePath(),
+        child.start(QCoreApplication::arguments().first(),
                     {QStringLiteral("--write-until-killed"), path("k.gordian")});
         QVERIFY(child.waitForStarted());
         QByteArray said;
@@ -184,7 +186,7 @@ private slots:
     {
         for (int attempt = 0; attempt < 25; ++attempt) {
             QProcess child;
-            child.start(QCoreApplication::applicationFilePath(),
+            child.start(QCoreApplication::arguments().first(),
                         {QStringLiteral("--collect-until-killed"), path("w.gordian")});
             QVERIFY(child.waitForStarted());
             QByteArray said;
@@ -654,5 +656,7 @@ int main(int argc, char **argv)
     TestCaseStore test;
     return QTest::qExec(&test, argc, argv);
 }
+
+} // namespace tst_casestore
 
 #include "tst_casestore.moc"

@@ -6,6 +6,8 @@
 
 #include <QTest>
 
+namespace tst_hosttexts {
+
 using namespace gordian;
 
 namespace {
@@ -138,4 +140,7 @@ private slots:
 };
 
 QTEST_GUILESS_MAIN(TestHostTexts)
+
+} // namespace tst_hosttexts
+
 #include "tst_hosttexts.moc"

@@ -8,6 +8,8 @@
 
 #include <algorithm>
 
+namespace tst_longtext {
+
 using namespace gordian;
 
 namespace {
@@ -109,4 +111,7 @@ void TestLongText::caseReportsTruncation()
 }
 
 QTEST_GUILESS_MAIN(TestLongText)
+
+} // namespace tst_longtext
+
 #include "tst_longtext.moc"

@@ -6,17 +6,19 @@
 
 #include <QtTest>
 
+namespace tst_pastedtext {
+
 using namespace gordian;
 
 namespace {
 
 Probe probe(const char *id, const char *syntax, const char *recognize)
 {
-    Probe made;
-    made.id = QString::fromLatin1(id);
-    made.syntax = QString::fromLatin1(syntax);
-    made.recognize = QString::fromLatin1(recognize);
-    return made;
+    Probe result;
+    result.id = QString::fromLatin1(id);
+    result.syntax = QString::fromLatin1(syntax);
+    result.recognize = QString::fromLatin1(recognize);
+    return result;
 }
 
 QVector<Probe> probes()
@@ -193,4 +195,7 @@ private slots:
 };
 
 QTEST_GUILESS_MAIN(TestPastedText)
+
+} // namespace tst_pastedtext
+
 #include "tst_pastedtext.moc"

@@ -4,6 +4,8 @@
 
 #include <QtTest>
 
+namespace tst_plaintext {
+
 using namespace gordian;
 
 class TestPlainText : public QObject {
@@ -94,4 +96,7 @@ void TestPlainText::keepsCleanText()
 }
 
 QTEST_GUILESS_MAIN(TestPlainText)
+
+} // namespace tst_plaintext
+
 #include "tst_plaintext.moc"

@@ -8,6 +8,8 @@
 
 #include <unistd.h>
 
+namespace tst_arguments {
+
 using namespace gordian;
 
 class TestArguments : public QObject {
@@ -284,8 +286,8 @@ void TestArguments::aSecretComesFromADescriptor()
     QVERIFY(!readSecret(ends[0]).has_value());
 }
 
-Q_DECLARE_METATYPE(gordian::Overall)
-Q_DECLARE_METATYPE(gordian::FailOn)
-
 QTEST_GUILESS_MAIN(TestArguments)
+
+} // namespace tst_arguments
+
 #include "tst_arguments.moc"

@@ -8,6 +8,8 @@
 #include <QRegularExpression>
 #include <QTest>
 
+namespace tst_helptext {
+
 using namespace gordian;
 
 namespace {
@@ -145,4 +147,7 @@ void TestHelpText::anUnknownTopicIsAnError()
 }
 
 QTEST_GUILESS_MAIN(TestHelpText)
+
+} // namespace tst_helptext
+
 #include "tst_helptext.moc"

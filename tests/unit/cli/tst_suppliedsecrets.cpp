@@ -9,6 +9,8 @@
 
 #include <array>
 
+namespace tst_suppliedsecrets {
+
 using namespace gordian;
 
 namespace {
@@ -133,4 +135,7 @@ void TestSuppliedSecrets::unknownNodeGetsNoSecret()
 }
 
 QTEST_GUILESS_MAIN(TestSuppliedSecrets)
+
+} // namespace tst_suppliedsecrets
+
 #include "tst_suppliedsecrets.moc"

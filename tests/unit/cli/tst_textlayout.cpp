@@ -10,6 +10,8 @@
 
 #include <algorithm>
 
+namespace tst_textlayout {
+
 using namespace gordian;
 
 class TestTextLayout : public QObject {
@@ -80,4 +82,7 @@ void TestTextLayout::repeatsVerdictWhenScrolledOff()
 }
 
 QTEST_GUILESS_MAIN(TestTextLayout)
+
+} // namespace tst_textlayout
+
 #include "tst_textlayout.moc"

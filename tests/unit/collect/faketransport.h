@@ -36,9 +36,9 @@ class FakeFactory : public TransportFactory {
 public:
     std::unique_ptr<Transport> create(const Node &node) override
     {
-        auto made = std::make_unique<FakeTransport>();
-        transports.insert(node.id, made.get());
-        return made;
+        auto result = std::make_unique<FakeTransport>();
+        transports.insert(node.id, result.get());
+        return result;
     }
     Endpoint firstHop(const Node &node) const override
     {

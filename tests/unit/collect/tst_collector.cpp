@@ -10,16 +10,18 @@
 #include <QThread>
 #include <QTimer>
 
+namespace tst_collector {
+
 using namespace gordian;
 
 namespace {
 
 Node node(const QString &id, const QString &host = QStringLiteral("10.0.0.1"))
 {
-    Node made;
-    made.id = id;
-    made.endpoint.host = host;
-    return made;
+    Node result;
+    result.id = id;
+    result.endpoint.host = host;
+    return result;
 }
 
 QVector<Node> several(int count)
@@ -41,16 +43,16 @@ ConnectFailure hungUp()
 
 QVector<Probe> probes(int wave)
 {
-    QVector<Probe> made;
+    QVector<Probe> result;
     if (wave <= 2) {
         for (const QString &name : {QStringLiteral("a"), QStringLiteral("b")}) {
             Probe probe;
             probe.id = name + QString::number(wave);
             probe.run = QStringLiteral("true");
-            made.append(probe);
+            result.append(probe);
         }
     }
-    return made;
+    return result;
 }
 
 QByteArray hello(const QByteArray &nonce)
@@ -564,4 +566,7 @@ private:
 };
 
 QTEST_GUILESS_MAIN(TestCollector)
+
+} // namespace tst_collector
+
 #include "tst_collector.moc"

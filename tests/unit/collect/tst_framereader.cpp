@@ -6,6 +6,8 @@
 #include <QRandomGenerator>
 #include <QTest>
 
+namespace tst_framereader {
+
 using namespace gordian;
 
 namespace {
@@ -198,4 +200,7 @@ private slots:
 };
 
 QTEST_GUILESS_MAIN(TestFrameReader)
+
+} // namespace tst_framereader
+
 #include "tst_framereader.moc"

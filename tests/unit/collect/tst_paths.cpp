@@ -11,6 +11,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace tst_paths {
+
 using namespace gordian;
 
 namespace {
@@ -32,12 +34,12 @@ QVector<Distribution> distributions()
 
 Probe probe()
 {
-    Probe made;
-    made.id = QStringLiteral("host.places");
+    Probe result;
+    result.id = QStringLiteral("host.places");
     // In every quoting style that packs use.
-    made.run = QStringLiteral("echo {path.pki} '{path.pki}' \"$ROOT{path.manifests}/x\" \"{path.member}\"; "
-                              "cat \"$ROOT{path.pki}/a\"");
-    return made;
+    result.run = QStringLiteral("echo {path.pki} '{path.pki}' \"$ROOT{path.manifests}/x\" \"{path.member}\"; "
+                                "cat \"$ROOT{path.pki}/a\"");
+    return result;
 }
 
 } // namespace
@@ -97,4 +99,7 @@ void TestPaths::matchNodeDistribution()
 }
 
 QTEST_GUILESS_MAIN(TestPaths)
+
+} // namespace tst_paths
+
 #include "tst_paths.moc"

@@ -7,6 +7,8 @@
 
 #include <QTest>
 
+namespace tst_probeoutput {
+
 using namespace gordian;
 
 namespace {
@@ -15,30 +17,30 @@ const QByteArray mark = QByteArrayLiteral("feedfacefeedfacefeedfacefeedface");
 
 RequestedProbe question(qint64 cap, Keep keep = Keep::Head)
 {
-    RequestedProbe made;
-    made.probe.id = QStringLiteral("kubelet.config");
-    made.probe.keep = keep;
-    made.probe.anyOf = QStringList{QStringLiteral("crictl")};
-    made.mark = mark;
-    made.cap = cap;
-    return made;
+    RequestedProbe result;
+    result.probe.id = QStringLiteral("kubelet.config");
+    result.probe.keep = keep;
+    result.probe.anyOf = QStringList{QStringLiteral("crictl")};
+    result.mark = mark;
+    result.cap = cap;
+    return result;
 }
 
 Frame status(const QByteArray &state, int exitCode = 0)
 {
-    Frame made;
-    made.kind = Frame::Kind::Status;
-    made.state = state;
-    made.exitCode = exitCode;
-    return made;
+    Frame result;
+    result.kind = Frame::Kind::Status;
+    result.state = state;
+    result.exitCode = exitCode;
+    return result;
 }
 
 Frame output(const QByteArray &body)
 {
-    Frame made;
-    made.kind = Frame::Kind::Output;
-    made.body = body;
-    return made;
+    Frame result;
+    result.kind = Frame::Kind::Output;
+    result.body = body;
+    return result;
 }
 
 Artifact make(const RequestedProbe &asked, const QByteArray &body, int exitCode = 0)
@@ -220,4 +222,7 @@ private slots:
 };
 
 QTEST_GUILESS_MAIN(TestProbeOutput)
+
+} // namespace tst_probeoutput
+
 #include "tst_probeoutput.moc"

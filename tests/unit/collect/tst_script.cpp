@@ -7,17 +7,19 @@
 #include <QRegularExpression>
 #include <QTest>
 
+namespace tst_script {
+
 using namespace gordian;
 
 namespace {
 
 Probe probe(const QString &id, const QString &run, qint64 bytes = 1024)
 {
-    Probe made;
-    made.id = id;
-    made.run = run;
-    made.bytes = bytes;
-    return made;
+    Probe result;
+    result.id = id;
+    result.run = run;
+    result.bytes = bytes;
+    return result;
 }
 
 } // namespace
@@ -159,4 +161,7 @@ private slots:
 };
 
 QTEST_GUILESS_MAIN(TestScript)
+
+} // namespace tst_script
+
 #include "tst_script.moc"

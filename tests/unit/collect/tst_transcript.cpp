@@ -10,18 +10,20 @@
 #include <QStringEncoder>
 #include <QTest>
 
+namespace tst_transcript {
+
 using namespace gordian;
 
 namespace {
 
 Probe probe(const QString &id, int wave, const QString &run)
 {
-    Probe made;
-    made.id = id;
-    made.wave = wave;
-    made.run = run;
-    made.seconds = 5;
-    return made;
+    Probe result;
+    result.id = id;
+    result.wave = wave;
+    result.run = run;
+    result.seconds = 5;
+    return result;
 }
 
 QVector<Probe> probes()
@@ -153,4 +155,7 @@ void TestTranscript::rejectsTranscriptWithoutHandshake()
 }
 
 QTEST_GUILESS_MAIN(TestTranscript)
+
+} // namespace tst_transcript
+
 #include "tst_transcript.moc"

@@ -5,6 +5,8 @@
 
 #include <QtTest>
 
+namespace tst_characters {
+
 using namespace gordian;
 
 class TestCharacters : public QObject {
@@ -75,4 +77,7 @@ private slots:
 };
 
 QTEST_APPLESS_MAIN(TestCharacters)
+
+} // namespace tst_characters
+
 #include "tst_characters.moc"

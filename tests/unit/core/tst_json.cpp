@@ -8,6 +8,8 @@
 #include <QJsonDocument>
 #include <QTest>
 
+namespace tst_json {
+
 using namespace gordian;
 using namespace Qt::StringLiterals;
 
@@ -68,4 +70,7 @@ private slots:
 };
 
 QTEST_GUILESS_MAIN(TestJson)
+
+} // namespace tst_json
+
 #include "tst_json.moc"

@@ -7,6 +7,8 @@
 
 #include <QTest>
 
+namespace tst_lineshape {
+
 using namespace gordian;
 
 namespace {
@@ -52,4 +54,7 @@ void TestLineShape::foldsOnlyDigitsAtAnyPosition()
 }
 
 QTEST_APPLESS_MAIN(TestLineShape)
+
+} // namespace tst_lineshape
+
 #include "tst_lineshape.moc"

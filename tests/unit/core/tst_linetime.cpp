@@ -7,6 +7,8 @@
 
 #include <QTest>
 
+namespace tst_linetime {
+
 using namespace gordian;
 
 class TestLineTime : public QObject {
@@ -104,4 +106,7 @@ void TestLineTime::programTimestamps()
 }
 
 QTEST_GUILESS_MAIN(TestLineTime)
+
+} // namespace tst_linetime
+
 #include "tst_linetime.moc"

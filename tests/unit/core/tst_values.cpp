@@ -9,6 +9,8 @@
 
 #include <QtTest>
 
+namespace tst_values {
+
 using namespace gordian;
 
 class TestValues : public QObject {
@@ -134,4 +136,7 @@ void TestValues::aSecretIsNeverPrinted()
 }
 
 QTEST_GUILESS_MAIN(TestValues)
+
+} // namespace tst_values
+
 #include "tst_values.moc"

@@ -7,6 +7,8 @@
 
 #include <QTest>
 
+namespace tst_timeshift {
+
 using namespace gordian;
 
 class TestTimeShift : public QObject {
@@ -54,4 +56,7 @@ private slots:
 };
 
 QTEST_GUILESS_MAIN(TestTimeShift)
+
+} // namespace tst_timeshift
+
 #include "tst_timeshift.moc"

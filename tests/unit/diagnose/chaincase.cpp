@@ -14,14 +14,14 @@ QString state(const QString &key, const QString &value)
 
 PackBuilder chain()
 {
-    PackBuilder made;
-    made.component(QStringLiteral("runtime"), 20)
+    PackBuilder result;
+    result.component(QStringLiteral("runtime"), 20)
         .component(QStringLiteral("kubelet"), 30, {QStringLiteral("runtime"), QStringLiteral("*apiserver")})
         .component(QStringLiteral("apiserver"), 50, {QStringLiteral("kubelet")},
                    QStringLiteral(R"("presentIf": {"fact": "apiserver.state", "exists": true})"));
     for (const char *name : {"runtime", "kubelet", "apiserver"}) {
         const QString id = QString::fromLatin1(name);
-        made.probe(id + QStringLiteral(".unit"), id)
+        result.probe(id + QStringLiteral(".unit"), id)
             .fact(id + QStringLiteral(".state"), QStringLiteral("text"), id + QStringLiteral(".unit"))
             .fact(id + QStringLiteral(".driver"), QStringLiteral("text"), id + QStringLiteral(".unit"))
             .check(id + QStringLiteral(".up"), id,
@@ -33,7 +33,8 @@ PackBuilder chain()
                    otherwise(QStringLiteral("healthy"), id + QStringLiteral(" is {%1.state}").arg(id)),
                    QStringLiteral("\"showsHealth\": true"));
     }
-    made.probe(QStringLiteral("kubelet.journal"), QStringLiteral("kubelet"),
+    result
+        .probe(QStringLiteral("kubelet.journal"), QStringLiteral("kubelet"),
                QStringLiteral("\"syntax\": \"journal\", \"keep\": \"tail\""))
         .probe(QStringLiteral("kubelet.deep"), QStringLiteral("kubelet"),
                QStringLiteral(R"("wave": 2, "when": %1)")
@@ -53,7 +54,7 @@ PackBuilder chain()
             QStringLiteral(
                 R"("supports": [{"if": {"finding": "apiserver.up", "is": "failed"}, "weight": 1}], "prior": 0.5,
                        "explains": ["apiserver.up"], "decidedBy": ["apiserver.unit"])"));
-    return made;
+    return result;
 }
 
 QByteArray unit(const char *stateLabel, const char *driver)
@@ -63,12 +64,12 @@ QByteArray unit(const char *stateLabel, const char *driver)
 
 CaseBuilder controlPlane(const char *runtime, const char *kubelet, const char *apiserver)
 {
-    CaseBuilder made;
-    made.answer(QStringLiteral("runtime.unit"), unit(runtime))
+    CaseBuilder result;
+    result.answer(QStringLiteral("runtime.unit"), unit(runtime))
         .answer(QStringLiteral("kubelet.unit"), unit(kubelet))
         .answer(QStringLiteral("apiserver.unit"), unit(apiserver))
         .answer(QStringLiteral("kubelet.journal"), "Mar 16 11:59:00 cp1 systemd[1]: Started\n");
-    return made;
+    return result;
 }
 
 const GraphVertex *vertex(const Diagnosis &diagnosis, const char *id)

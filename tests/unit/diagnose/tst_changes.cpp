@@ -7,27 +7,29 @@
 
 #include <QTest>
 
+namespace tst_changes {
+
 using namespace gordian;
 
 namespace {
 
 GraphVertex vertex(const QString &component, Health health)
 {
-    GraphVertex made;
-    made.node = QStringLiteral("cp");
-    made.component = component;
-    made.id = made.node + QLatin1Char('/') + component;
-    made.health = health;
-    return made;
+    GraphVertex result;
+    result.node = QStringLiteral("cp");
+    result.component = component;
+    result.id = result.node + QLatin1Char('/') + component;
+    result.health = health;
+    return result;
 }
 
 CauseVerdict cause(const QString &id, const QString &component)
 {
-    CauseVerdict made;
-    made.id = id;
-    made.node = QStringLiteral("cp");
-    made.component = component;
-    return made;
+    CauseVerdict result;
+    result.id = id;
+    result.node = QStringLiteral("cp");
+    result.component = component;
+    return result;
 }
 
 QStringList ids(const QVector<CauseChange> &causes)
@@ -111,4 +113,7 @@ void TestChanges::sameDiagnosisHasNoChanges()
 }
 
 QTEST_GUILESS_MAIN(TestChanges)
+
+} // namespace tst_changes
+
 #include "tst_changes.moc"

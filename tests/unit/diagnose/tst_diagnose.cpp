@@ -12,6 +12,8 @@
 #include <algorithm>
 #include <random>
 
+namespace tst_diagnose {
+
 using namespace gordian;
 using namespace gordian::test;
 
@@ -50,8 +52,8 @@ private:
 
 void TestDiagnose::aHealthyNodeHasNoCause()
 {
-    CaseBuilder made = controlPlane("active", "active", "active");
-    const Diagnosis found = m_diagnostician->diagnose(made.made());
+    CaseBuilder builder = controlPlane("active", "active", "active");
+    const Diagnosis found = m_diagnostician->diagnose(builder.built());
     QVERIFY2(found.causes.isEmpty(), qPrintable(verdictText(found)));
     QCOMPARE(found.overall, Overall::NoProblems);
     QCOMPARE(found.healthyChecks.size(), 3);
@@ -62,8 +64,8 @@ void TestDiagnose::aHealthyNodeHasNoCause()
 
 void TestDiagnose::failedDependencyMeansBlocked()
 {
-    CaseBuilder made = controlPlane("dead", "dead", "dead");
-    const Diagnosis found = m_diagnostician->diagnose(made.made());
+    CaseBuilder builder = controlPlane("dead", "dead", "dead");
+    const Diagnosis found = m_diagnostician->diagnose(builder.built());
     QCOMPARE(found.overall, Overall::Failures);
     QCOMPARE(found.causes.first().id, QStringLiteral("runtime-stopped"));
     QCOMPARE(found.causes.first().confidence, Confidence::Confirmed);
@@ -83,20 +85,20 @@ void TestDiagnose::failedDependencyMeansBlocked()
 
 void TestDiagnose::aConfirmedCauseIsNotMerelyBlocked()
 {
-    CaseBuilder made = controlPlane("dead", "dead", "active");
-    made.answer(QStringLiteral("kubelet.unit"), unit("dead", "cgroupfs"));
-    const Diagnosis found = m_diagnostician->diagnose(made.made());
+    CaseBuilder builder = controlPlane("dead", "dead", "active");
+    builder.answer(QStringLiteral("kubelet.unit"), unit("dead", "cgroupfs"));
+    const Diagnosis found = m_diagnostician->diagnose(builder.built());
     QCOMPARE(vertex(found, "cp1/kubelet")->health, Health::Failed);
 }
 
 void TestDiagnose::aWorkersKubeletIsBlockedByTheApiServer()
 {
-    CaseBuilder made = controlPlane("active", "active", "dead");
-    made.node(QStringLiteral("w1"))
+    CaseBuilder builder = controlPlane("active", "active", "dead");
+    builder.node(QStringLiteral("w1"))
         .answer(QStringLiteral("runtime.unit"), unit("active"))
         .answer(QStringLiteral("kubelet.unit"), unit("dead"))
         .silence(QStringLiteral("apiserver.unit"), ArtifactState::NotApplicable);
-    const Diagnosis found = m_diagnostician->diagnose(made.made());
+    const Diagnosis found = m_diagnostician->diagnose(builder.built());
     QVERIFY(!vertex(found, "w1/apiserver"));
     QCOMPARE(vertex(found, "w1/kubelet")->blockedBy, QStringLiteral("cp1/apiserver"));
     QCOMPARE(vertex(found, "cp1/apiserver")->health, Health::Failed);
@@ -109,26 +111,26 @@ void TestDiagnose::aWorkersKubeletIsBlockedByTheApiServer()
 
 void TestDiagnose::oneHealthyApiServerIsEnough()
 {
-    CaseBuilder made = controlPlane("active", "active", "dead");
-    made.node(QStringLiteral("cp2"))
+    CaseBuilder builder = controlPlane("active", "active", "dead");
+    builder.node(QStringLiteral("cp2"))
         .answer(QStringLiteral("runtime.unit"), unit("active"))
         .answer(QStringLiteral("kubelet.unit"), unit("active"))
         .answer(QStringLiteral("apiserver.unit"), unit("active"));
-    made.node(QStringLiteral("w1"))
+    builder.node(QStringLiteral("w1"))
         .answer(QStringLiteral("runtime.unit"), unit("active"))
         .answer(QStringLiteral("kubelet.unit"), unit("dead"))
         .silence(QStringLiteral("apiserver.unit"), ArtifactState::NotApplicable);
-    const Diagnosis found = m_diagnostician->diagnose(made.made());
+    const Diagnosis found = m_diagnostician->diagnose(builder.built());
     QCOMPARE(vertex(found, "w1/kubelet")->health, Health::Failed);
 }
 
 void TestDiagnose::independentFaultsAreBothNamed()
 {
-    CaseBuilder made = controlPlane("dead", "dead", "dead");
-    made.node(QStringLiteral("w1"))
+    CaseBuilder builder = controlPlane("dead", "dead", "dead");
+    builder.node(QStringLiteral("w1"))
         .answer(QStringLiteral("runtime.unit"), unit("active", "cgroupfs"))
         .answer(QStringLiteral("kubelet.unit"), unit("dead"));
-    const Diagnosis found = m_diagnostician->diagnose(made.made());
+    const Diagnosis found = m_diagnostician->diagnose(builder.built());
     QStringList confirmed;
     for (const CauseVerdict &cause : found.causes) {
         if (cause.confidence == Confidence::Confirmed) {
@@ -147,12 +149,12 @@ void TestDiagnose::aSettledNodeHasNoOtherCause()
                    QStringLiteral(R"("proof": %1, "settles": true, "explains": ["kubelet"])")
                        .arg(state(QStringLiteral("kubelet.state"), QStringLiteral("none"))))
             .load();
-    CaseBuilder made;
-    made.answer(QStringLiteral("runtime.unit"), unit("dead"))
+    CaseBuilder builder;
+    builder.answer(QStringLiteral("runtime.unit"), unit("dead"))
         .answer(QStringLiteral("kubelet.unit"), unit("none", "cgroupfs"))
         .silence(QStringLiteral("apiserver.unit"), ArtifactState::TimedOut);
-    made.node(QStringLiteral("w1")).answer(QStringLiteral("runtime.unit"), unit("dead"));
-    const Diagnosis found = DiagnosisEngine(knowledge, m_noParsers).diagnose(made.made());
+    builder.node(QStringLiteral("w1")).answer(QStringLiteral("runtime.unit"), unit("dead"));
+    const Diagnosis found = DiagnosisEngine(knowledge, m_noParsers).diagnose(builder.built());
     QStringList named;
     for (const CauseVerdict &cause : found.causes) {
         named.append(cause.id + QLatin1Char('@') + cause.node);
@@ -167,12 +169,13 @@ void TestDiagnose::aSettledNodeHasNoOtherCause()
 
 void TestDiagnose::unconfirmedCauseListsNextChecks()
 {
-    CaseBuilder made;
-    made.made().nodes.first().node.origin = NodeOrigin::Pasted;
-    made.made().nodes.first().node.via = Via::Offline;
-    made.answer(QStringLiteral("kubelet.journal"),
-                "Mar 16 01:48:45 k8s kubelet[1]: dial tcp 192.168.124.8:6443: connect: connection refused\n");
-    const Diagnosis found = m_diagnostician->diagnose(made.made());
+    CaseBuilder builder;
+    builder.built().nodes.first().node.origin = NodeOrigin::Pasted;
+    builder.built().nodes.first().node.via = Via::Offline;
+    builder.answer(
+        QStringLiteral("kubelet.journal"),
+        "Mar 16 01:48:45 k8s kubelet[1]: dial tcp 192.168.124.8:6443: connect: connection refused\n");
+    const Diagnosis found = m_diagnostician->diagnose(builder.built());
     QCOMPARE(found.causes.size(), 1);
     QCOMPARE(found.causes.first().id, QStringLiteral("driver-mismatch"));
     QCOMPARE(found.causes.first().confidence, Confidence::Likely);
@@ -223,11 +226,11 @@ void TestDiagnose::ruledOutCausesHaveReason()
     QFETCH(bool, hasLines);
     const KnowledgeBase knowledge =
         chain().cause(QStringLiteral("under-test"), QStringLiteral("kubelet"), rule).load();
-    CaseBuilder made = controlPlane("active", "active", "active");
-    made.answer(QStringLiteral("kubelet.unit"), kubelet)
+    CaseBuilder builder = controlPlane("active", "active", "active");
+    builder.answer(QStringLiteral("kubelet.unit"), kubelet)
         .answer(QStringLiteral("kubelet.journal"),
                 "Mar 16 11:59:45 cp1 kubelet[1]: dial tcp 192.168.124.8:6443: connect: connection refused\n");
-    const Diagnosis found = DiagnosisEngine(knowledge, m_noParsers).diagnose(made.made());
+    const Diagnosis found = DiagnosisEngine(knowledge, m_noParsers).diagnose(builder.built());
     const auto cause =
         std::find_if(found.dismissed.cbegin(), found.dismissed.cend(),
                      [](const DismissedCause &each) { return each.id == QLatin1String("under-test"); });
@@ -240,11 +243,11 @@ void TestDiagnose::ruledOutCausesHaveReason()
 
 void TestDiagnose::runnerUpHasReason()
 {
-    CaseBuilder made = controlPlane("active", "active", "dead");
-    made.node(QStringLiteral("w1"))
+    CaseBuilder builder = controlPlane("active", "active", "dead");
+    builder.node(QStringLiteral("w1"))
         .answer(QStringLiteral("runtime.unit"), unit("dead"))
         .answer(QStringLiteral("kubelet.unit"), unit("dead"));
-    const Diagnosis found = m_diagnostician->diagnose(made.made());
+    const Diagnosis found = m_diagnostician->diagnose(builder.built());
     QVERIFY2(found.causes.size() > 1, qPrintable(verdictText(found)));
     QCOMPARE(found.causes.first().outrankedBy, Precedence::None);
     QCOMPARE(found.causes.at(1).id, QStringLiteral("port-taken"));
@@ -253,35 +256,35 @@ void TestDiagnose::runnerUpHasReason()
 
 void TestDiagnose::diagnosisIsDeterministic()
 {
-    CaseBuilder made = controlPlane("dead", "dead", "dead");
-    made.node(QStringLiteral("w1"))
+    CaseBuilder builder = controlPlane("dead", "dead", "dead");
+    builder.node(QStringLiteral("w1"))
         .answer(QStringLiteral("runtime.unit"), unit("active", "cgroupfs"))
         .answer(QStringLiteral("kubelet.unit"), unit("dead"))
         .answer(QStringLiteral("kubelet.journal"),
                 "E0316 11:00:00.000000 1 x.go:1] dial tcp 10.0.0.1:6443: connect\n");
-    const QString expected = diagnosisText(m_diagnostician->diagnose(made.made()));
+    const QString expected = diagnosisText(m_diagnostician->diagnose(builder.built()));
     std::mt19937 random(7);
     for (int round = 0; round < 20; ++round) {
-        std::shuffle(made.made().artifacts.begin(), made.made().artifacts.end(), random);
+        std::shuffle(builder.built().artifacts.begin(), builder.built().artifacts.end(), random);
         const DiagnosisEngine fresh(*m_knowledge, m_noParsers);
-        QCOMPARE(diagnosisText(fresh.diagnose(made.made())), expected);
+        QCOMPARE(diagnosisText(fresh.diagnose(builder.built())), expected);
     }
 }
 
 void TestDiagnose::growingCasesAreReadOnce()
 {
-    CaseBuilder made = controlPlane("active", "active", "active");
-    const QString before = diagnosisText(m_diagnostician->diagnose(made.made()));
-    made.answer(QStringLiteral("kubelet.unit"), unit("dead"));
-    const Diagnosis changed = m_diagnostician->diagnose(made.made());
+    CaseBuilder builder = controlPlane("active", "active", "active");
+    const QString before = diagnosisText(m_diagnostician->diagnose(builder.built()));
+    builder.answer(QStringLiteral("kubelet.unit"), unit("dead"));
+    const Diagnosis changed = m_diagnostician->diagnose(builder.built());
     QCOMPARE(vertex(changed, "cp1/kubelet")->health, Health::Failed);
-    made.answer(QStringLiteral("kubelet.unit"), unit("active"));
-    QCOMPARE(diagnosisText(m_diagnostician->diagnose(made.made())), before);
+    builder.answer(QStringLiteral("kubelet.unit"), unit("active"));
+    QCOMPARE(diagnosisText(m_diagnostician->diagnose(builder.built())), before);
 }
 
 void TestDiagnose::hostileOutputIsBounded()
 {
-    CaseBuilder made = controlPlane("active", "dead", "active");
+    CaseBuilder builder = controlPlane("active", "dead", "active");
     QByteArray nasty("\0\xff\xfe\x1b[31m\n", 9);
     nasty += QByteArray(30 * 1024 * 1024, 'x') + " dial tcp 10.0.0.1:6443: connect\n";
     nasty +=
@@ -289,8 +292,8 @@ void TestDiagnose::hostileOutputIsBounded()
     for (int i = 0; i < 50'000; ++i) {
         nasty += "dial tcp 10.0.0.1:6443: connect\n";
     }
-    made.answer(QStringLiteral("kubelet.journal"), nasty).answer(QStringLiteral("runtime.unit"), nasty);
-    const Diagnosis found = m_diagnostician->diagnose(made.made());
+    builder.answer(QStringLiteral("kubelet.journal"), nasty).answer(QStringLiteral("runtime.unit"), nasty);
+    const Diagnosis found = m_diagnostician->diagnose(builder.built());
     for (const CauseVerdict &cause : found.causes) {
         for (const Evidence &piece : cause.supports + cause.proof) {
             QVERIFY(piece.lines.size() <= 12);
@@ -304,9 +307,9 @@ void TestDiagnose::hostileOutputIsBounded()
 
 void TestDiagnose::placeholdersAreNotExpandedTwice()
 {
-    CaseBuilder made = controlPlane("active", "active", "active");
-    made.answer(QStringLiteral("runtime.unit"), "state={kubelet.state}\n");
-    const Diagnosis found = m_diagnostician->diagnose(made.made());
+    CaseBuilder builder = controlPlane("active", "active", "active");
+    builder.answer(QStringLiteral("runtime.unit"), "state={kubelet.state}\n");
+    const Diagnosis found = m_diagnostician->diagnose(builder.built());
     QCOMPARE(found.findings.first().says.in(QStringLiteral("en")),
              QStringLiteral("runtime is {kubelet.state}"));
 }
@@ -348,10 +351,10 @@ void TestDiagnose::nodeIsEvaluatedWithItsOwnPaths()
                     R"([{"text": "Look.", "command": "ls {path.pki}"}, )"
                     R"({"text": "Renew it.", "command": "renew {path.pki}/a"}]})"))
             .load();
-    CaseBuilder made = controlPlane("active", "active", "active");
-    made.answer(QStringLiteral("runtime.unit"), pki + "/a state=bad\n");
-    made.made().nodes.first().distribution = distribution;
-    const Diagnosis found = DiagnosisEngine(knowledge, m_noParsers).diagnose(made.made());
+    CaseBuilder builder = controlPlane("active", "active", "active");
+    builder.answer(QStringLiteral("runtime.unit"), pki + "/a state=bad\n");
+    builder.built().nodes.first().distribution = distribution;
+    const Diagnosis found = DiagnosisEngine(knowledge, m_noParsers).diagnose(builder.built());
     QVERIFY2(!found.causes.isEmpty(), qPrintable(verdictText(found)));
     const auto &steps = found.causes.first().steps;
     QCOMPARE((QStringList{steps.first().command, steps.last().command}), commands);
@@ -359,4 +362,7 @@ void TestDiagnose::nodeIsEvaluatedWithItsOwnPaths()
 }
 
 QTEST_GUILESS_MAIN(TestDiagnose)
+
+} // namespace tst_diagnose
+
 #include "tst_diagnose.moc"

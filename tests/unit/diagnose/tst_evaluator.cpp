@@ -8,6 +8,8 @@
 
 #include <QTest>
 
+namespace tst_evaluator {
+
 using namespace gordian;
 using namespace gordian::test;
 
@@ -15,8 +17,9 @@ namespace {
 
 PackBuilder pack(const QString &condition)
 {
-    PackBuilder made;
-    made.component(QStringLiteral("kubelet"), 30, {},
+    PackBuilder builder;
+    builder
+        .component(QStringLiteral("kubelet"), 30, {},
                    QStringLiteral(R"("startedFact": "unit.started", "startedSeen": "log.started", )"
                                   R"("looping": {"fact": "unit.restarts", "above": 3})"))
         .probe(QStringLiteral("kubelet.unit"), QStringLiteral("kubelet"))
@@ -41,7 +44,7 @@ PackBuilder pack(const QString &condition)
         .check(QStringLiteral("under.test"), QStringLiteral("kubelet"),
                outcome(condition, QStringLiteral("failed"), QStringLiteral("x")),
                otherwise(QStringLiteral("healthy"), QStringLiteral("x")));
-    return made;
+    return builder;
 }
 
 QString name(Truth truth)
@@ -54,8 +57,9 @@ QString name(Truth truth)
 /// unit: failed, 2 restarts, started 11:00; config: systemd; journal with lines of 10:30, 11:10 and 11:55.
 CaseBuilder known()
 {
-    CaseBuilder made;
-    made.answer(QStringLiteral("kubelet.unit"),
+    CaseBuilder builder;
+    builder
+        .answer(QStringLiteral("kubelet.unit"),
                 "state=failed\nrestarts=2\nstarted=Sat 2024-03-16 11:00:00 UTC\n")
         .answer(QStringLiteral("kubelet.config"),
                 "driver=systemd\nnames=a, b\nuntil=2024-04-01T00:00:00Z\nrelease=v1.28.5+k3s1\n")
@@ -63,7 +67,7 @@ CaseBuilder known()
                 "Mar 16 10:30:00 cp1 kubelet[1]: dial tcp 10.0.0.1:6443: connect: connection refused\n"
                 "Mar 16 11:10:00 cp1 kubelet[2]: dial tcp 10.0.0.2:6443: connect: connection refused\n"
                 "Mar 16 11:55:00 cp1 kubelet[2]: dial tcp 10.0.0.3:6443: connect: connection refused\n");
-    return made;
+    return builder;
 }
 
 } // namespace
@@ -146,8 +150,8 @@ void TestEvaluator::onAKnownCase()
     QFETCH(QString, expected);
     const KnowledgeBase knowledge = pack(condition).load();
     const Reader reader(knowledge, {});
-    CaseBuilder made = known();
-    const FactStore facts(made.made(), knowledge, reader);
+    CaseBuilder builder = known();
+    const FactStore facts(builder.built(), knowledge, reader);
     RuleEvaluator eval(facts);
     const auto &tested = knowledge.check(QStringLiteral("under.test"))->outcomes.first().condition;
     QCOMPARE(name(eval.evaluator().evaluate(tested, QStringLiteral("cp1")).truth), expected);
@@ -193,12 +197,12 @@ void TestEvaluator::onMissingOutputs()
     QFETCH(int, reason);
     const KnowledgeBase knowledge = pack(condition).load();
     const Reader reader(knowledge, {});
-    CaseBuilder made;
-    made.answer(QStringLiteral("kubelet.unit"), "state=active\n");
+    CaseBuilder builder;
+    builder.answer(QStringLiteral("kubelet.unit"), "state=active\n");
     for (const char *probe : {"kubelet.config", "kubelet.journal"}) {
-        made.silence(QString::fromLatin1(probe), ArtifactState(state));
+        builder.silence(QString::fromLatin1(probe), ArtifactState(state));
     }
-    const FactStore facts(made.made(), knowledge, reader);
+    const FactStore facts(builder.built(), knowledge, reader);
     RuleEvaluator eval(facts);
     const auto &tested = knowledge.check(QStringLiteral("under.test"))->outcomes.first().condition;
     const EvalResult answer = eval.evaluator().evaluate(tested, QStringLiteral("cp1"));
@@ -211,14 +215,15 @@ void TestEvaluator::earlierCrashLoopRunsCount()
 {
     const KnowledgeBase knowledge = pack(QStringLiteral(R"({"seen": "log.refused", "atLeast": 2})")).load();
     const Reader reader(knowledge, {});
-    CaseBuilder made = known();
-    made.answer(QStringLiteral("kubelet.unit"),
+    CaseBuilder builder = known();
+    builder
+        .answer(QStringLiteral("kubelet.unit"),
                 "state=activating\nrestarts=9\nstarted=Sat 2024-03-16 11:59:59 UTC\n")
         .answer(QStringLiteral("kubelet.journal"),
                 "Mar 16 11:20:00 cp1 kubelet[1]: dial tcp 10.0.0.1:6443: connect: connection refused\n"
                 "Mar 16 11:40:00 cp1 kubelet[2]: dial tcp 10.0.0.2:6443: connect: connection refused\n"
                 "Mar 16 11:55:00 cp1 kubelet[3]: dial tcp 10.0.0.3:6443: connect: connection refused\n");
-    const FactStore facts(made.made(), knowledge, reader);
+    const FactStore facts(builder.built(), knowledge, reader);
     RuleEvaluator eval(facts);
     QVERIFY(eval.finding(QStringLiteral("cp1"), QStringLiteral("under.test"))->health == Health::Failed);
     // The line from 40 minutes ago is still history.
@@ -240,18 +245,18 @@ void TestEvaluator::anEarlierSeriesOfRunsIsHistory()
     QFETCH(QByteArray, unit);
     const KnowledgeBase knowledge = pack(QStringLiteral(R"({"seen": "log.refused"})")).load();
     const Reader reader(knowledge, {});
-    CaseBuilder made;
+    CaseBuilder builder;
     if (!unit.isEmpty()) {
-        made.answer(QStringLiteral("kubelet.unit"), unit);
+        builder.answer(QStringLiteral("kubelet.unit"), unit);
     }
-    made.answer(QStringLiteral("kubelet.journal"),
-                "Mar 16 11:45:00 cp1 systemd[1]: Started kubelet\n"
-                "Mar 16 11:45:01 cp1 kubelet[1]: dial tcp 10.0.0.1:6443: connect: connection refused\n"
-                "Mar 16 11:59:30 cp1 systemd[1]: Started kubelet\n"
-                "Mar 16 11:59:31 cp1 kubelet[2]: dial tcp 10.0.0.2:6443: connect: connection refused\n"
-                "Mar 16 11:59:50 cp1 systemd[1]: Started kubelet\n"
-                "Mar 16 11:59:51 cp1 kubelet[3]: dial tcp 10.0.0.3:6443: connect: connection refused\n");
-    const FactStore facts(made.made(), knowledge, reader);
+    builder.answer(QStringLiteral("kubelet.journal"),
+                   "Mar 16 11:45:00 cp1 systemd[1]: Started kubelet\n"
+                   "Mar 16 11:45:01 cp1 kubelet[1]: dial tcp 10.0.0.1:6443: connect: connection refused\n"
+                   "Mar 16 11:59:30 cp1 systemd[1]: Started kubelet\n"
+                   "Mar 16 11:59:31 cp1 kubelet[2]: dial tcp 10.0.0.2:6443: connect: connection refused\n"
+                   "Mar 16 11:59:50 cp1 systemd[1]: Started kubelet\n"
+                   "Mar 16 11:59:51 cp1 kubelet[3]: dial tcp 10.0.0.3:6443: connect: connection refused\n");
+    const FactStore facts(builder.built(), knowledge, reader);
     RuleEvaluator eval(facts);
     const auto &lines = eval.log().lines(QStringLiteral("cp1"), QStringLiteral("log.refused"));
     QCOMPARE(lines.size(), 3);
@@ -262,11 +267,11 @@ void TestEvaluator::thePreviousContainerIsHistory()
 {
     const KnowledgeBase knowledge = pack(QStringLiteral(R"({"seen": "log.refused"})")).load();
     const Reader reader(knowledge, {});
-    CaseBuilder made;
-    made.section(QStringLiteral("kubelet.journal"), QStringLiteral("current"), "all is healthy\n")
+    CaseBuilder builder;
+    builder.section(QStringLiteral("kubelet.journal"), QStringLiteral("current"), "all is healthy\n")
         .section(QStringLiteral("kubelet.journal"), QStringLiteral("previous"),
                  "dial tcp 10.0.0.1:6443: connect: connection refused\n");
-    const FactStore facts(made.made(), knowledge, reader);
+    const FactStore facts(builder.built(), knowledge, reader);
     RuleEvaluator eval(facts);
     QCOMPARE(eval.finding(QStringLiteral("cp1"), QStringLiteral("under.test"))->health, Health::Healthy);
     QVERIFY(eval.log().lines(QStringLiteral("cp1"), QStringLiteral("log.refused")).first().history);
@@ -277,9 +282,9 @@ void TestEvaluator::otherNodes()
     const KnowledgeBase knowledge =
         pack(QStringLiteral(R"({"fact": "config.driver", "is": "cgroupfs", "where": "otherNode"})")).load();
     const Reader reader(knowledge, {});
-    CaseBuilder made = known();
-    made.node(QStringLiteral("w1")).answer(QStringLiteral("kubelet.config"), "driver=cgroupfs\n");
-    const FactStore facts(made.made(), knowledge, reader);
+    CaseBuilder builder = known();
+    builder.node(QStringLiteral("w1")).answer(QStringLiteral("kubelet.config"), "driver=cgroupfs\n");
+    const FactStore facts(builder.built(), knowledge, reader);
     RuleEvaluator eval(facts);
     QCOMPARE(eval.finding(QStringLiteral("cp1"), QStringLiteral("under.test"))->health, Health::Failed);
     QCOMPARE(eval.finding(QStringLiteral("w1"), QStringLiteral("under.test"))->health, Health::Healthy);
@@ -335,21 +340,22 @@ void TestEvaluator::comparesWithOtherNodes()
     QFETCH(QString, expected);
     const KnowledgeBase knowledge = pack(condition).load();
     const Reader reader(knowledge, {});
-    CaseBuilder made;
+    CaseBuilder builder;
     for (qsizetype i = 0; i < releases.size(); ++i) {
         if (i > 0) {
-            made.node(QStringLiteral("w%1").arg(i));
+            builder.node(QStringLiteral("w%1").arg(i));
         }
-        made.answer(QStringLiteral("kubelet.unit"), "state=active\n");
+        builder.answer(QStringLiteral("kubelet.unit"), "state=active\n");
         if (releases.at(i) == QLatin1String("?")) {
-            made.silence(QStringLiteral("kubelet.config"), ArtifactState::TimedOut);
+            builder.silence(QStringLiteral("kubelet.config"), ArtifactState::TimedOut);
         } else {
-            made.answer(QStringLiteral("kubelet.config"),
-                        releases.at(i) == QLatin1String("-") ? QByteArray("driver=systemd\n")
-                                                             : "release=" + releases.at(i).toLatin1() + '\n');
+            builder.answer(QStringLiteral("kubelet.config"),
+                           releases.at(i) == QLatin1String("-")
+                               ? QByteArray("driver=systemd\n")
+                               : "release=" + releases.at(i).toLatin1() + '\n');
         }
     }
-    const FactStore facts(made.made(), knowledge, reader);
+    const FactStore facts(builder.built(), knowledge, reader);
     RuleEvaluator eval(facts);
     const auto &tested = knowledge.check(QStringLiteral("under.test"))->outcomes.first().condition;
     const EvalResult answer = eval.evaluator().evaluate(tested, QStringLiteral("cp1"));
@@ -363,14 +369,14 @@ void TestEvaluator::comparesWithOtherNodes()
 
 void TestEvaluator::namesWhatItComparedWith()
 {
-    PackBuilder made = pack(QStringLiteral("true"));
-    made.check(QStringLiteral("same.release"), QStringLiteral("kubelet"),
-               outcome(QStringLiteral(R"({"fact": "config.release", "olderThan": "config.release", )"
-                                      R"("of": "otherNode", "byMinors": 2})"),
-                       QStringLiteral("degraded"),
-                       QStringLiteral("{config.release} here, {other.config.release} on {other.node}")),
-               otherwise(QStringLiteral("healthy"), QStringLiteral("x")));
-    const KnowledgeBase knowledge = made.load();
+    PackBuilder builder = pack(QStringLiteral("true"));
+    builder.check(QStringLiteral("same.release"), QStringLiteral("kubelet"),
+                  outcome(QStringLiteral(R"({"fact": "config.release", "olderThan": "config.release", )"
+                                         R"("of": "otherNode", "byMinors": 2})"),
+                          QStringLiteral("degraded"),
+                          QStringLiteral("{config.release} here, {other.config.release} on {other.node}")),
+                  otherwise(QStringLiteral("healthy"), QStringLiteral("x")));
+    const KnowledgeBase knowledge = builder.load();
     const Reader reader(knowledge, {});
     CaseBuilder nodes;
     nodes.answer(QStringLiteral("kubelet.config"), "release=v1.26.1\n")
@@ -378,7 +384,7 @@ void TestEvaluator::namesWhatItComparedWith()
         .answer(QStringLiteral("kubelet.config"), "release=v1.27.0\n")
         .node(QStringLiteral("w2"))
         .answer(QStringLiteral("kubelet.config"), "release=v1.28.5\n");
-    const FactStore facts(nodes.made(), knowledge, reader);
+    const FactStore facts(nodes.built(), knowledge, reader);
     RuleEvaluator eval(facts);
     const Finding *found = eval.finding(QStringLiteral("cp1"), QStringLiteral("same.release"));
     QCOMPARE(found->health, Health::Degraded);
@@ -392,10 +398,10 @@ void TestEvaluator::kleene()
 {
     const KnowledgeBase knowledge = pack(QStringLiteral("true")).load();
     const Reader reader(knowledge, {});
-    CaseBuilder made;
-    made.answer(QStringLiteral("kubelet.unit"), "state=failed\n")
+    CaseBuilder builder;
+    builder.answer(QStringLiteral("kubelet.unit"), "state=failed\n")
         .silence(QStringLiteral("kubelet.config"), ArtifactState::TimedOut);
-    const FactStore facts(made.made(), knowledge, reader);
+    const FactStore facts(builder.built(), knowledge, reader);
     RuleEvaluator eval(facts);
     const auto fact = [](const char *key, const char *value) {
         auto made_ = std::make_shared<Expression>();
@@ -425,4 +431,7 @@ void TestEvaluator::kleene()
 }
 
 QTEST_GUILESS_MAIN(TestEvaluator)
+
+} // namespace tst_evaluator
+
 #include "tst_evaluator.moc"

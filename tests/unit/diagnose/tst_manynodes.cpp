@@ -12,6 +12,8 @@
 
 #include <algorithm>
 
+namespace tst_manynodes {
+
 using namespace gordian;
 using namespace gordian::test;
 
@@ -22,10 +24,10 @@ const QString Release = QStringLiteral("kubelet.release");
 /// The chain, plus a kubelet release compared in every supported way.
 PackBuilder compared()
 {
-    PackBuilder made = chain();
-    made.fact(Release, QStringLiteral("text"), QStringLiteral("kubelet.unit"));
+    PackBuilder builder = chain();
+    builder.fact(Release, QStringLiteral("text"), QStringLiteral("kubelet.unit"));
     const auto check = [&](const char *id, const char *condition, const char *says) {
-        made.check(
+        builder.check(
             QString::fromLatin1(id), QStringLiteral("kubelet"),
             outcome(QString::fromLatin1(condition), QStringLiteral("degraded"), QString::fromLatin1(says)),
             otherwise(QStringLiteral("healthy"), QStringLiteral("as the others")));
@@ -39,7 +41,7 @@ PackBuilder compared()
           R"({"fact": "kubelet.release", "differsFrom": "kubelet.release", "of": "mostNodes"})",
           "most have {other.kubelet.release}");
     check("others.dead", R"({"fact": "kubelet.state", "is": "dead", "where": "otherNode"})", "one is dead");
-    return made;
+    return builder;
 }
 
 QString name(int node)
@@ -47,18 +49,18 @@ QString name(int node)
     return QStringLiteral("w%1").arg(node);
 }
 
-void addSilent(CaseBuilder &made, int count)
+void addSilent(CaseBuilder &builder, int count)
 {
     for (int i = 0; i < count; ++i) {
-        made.node(name(i));
-        made.made().nodes.last().state = ConnectState::Failed;
+        builder.node(name(i));
+        builder.built().nodes.last().state = ConnectState::Failed;
     }
 }
 
-void addResponsive(CaseBuilder &made, int count, const char *release)
+void addResponsive(CaseBuilder &builder, int count, const char *release)
 {
     for (int i = 0; i < count; ++i) {
-        made.node(name(i))
+        builder.node(name(i))
             .answer(QStringLiteral("runtime.unit"), unit("active"))
             .answer(QStringLiteral("kubelet.unit"), unit("active") + "release=" + release + '\n');
     }
@@ -98,15 +100,15 @@ void TestManyNodes::silentNodesAreEvaluatedOnce()
     CaseBuilder many;
     addSilent(few, 2);
     addSilent(many, 400);
-    QCOMPARE(workOf(many.made(), m_knowledge), workOf(few.made(), m_knowledge));
+    QCOMPARE(workOf(many.built(), m_knowledge), workOf(few.built(), m_knowledge));
 }
 
 void TestManyNodes::outputsAreEvaluatedOnce()
 {
     const auto workFor = [&](int count) {
-        CaseBuilder made;
-        addResponsive(made, count, "v1.28.5");
-        return workOf(made.made(), m_knowledge);
+        CaseBuilder builder;
+        addResponsive(builder, count, "v1.28.5");
+        return workOf(builder.built(), m_knowledge);
     };
     // Adding 20 nodes costs the same at 20 nodes as at 400.
     QCOMPARE(workFor(420) - workFor(400), workFor(40) - workFor(20));
@@ -117,9 +119,9 @@ void TestManyNodes::silentNodesChangeNoVerdict()
     const KnowledgeBase knowledge = chain().load();
     const DiagnosisEngine diagnostician(knowledge, m_noParsers);
     const auto diagnose = [&](int silent) {
-        CaseBuilder made = controlPlane("dead", "dead", "dead");
-        addSilent(made, silent);
-        return diagnostician.diagnose(made.made());
+        CaseBuilder builder = controlPlane("dead", "dead", "dead");
+        addSilent(builder, silent);
+        return diagnostician.diagnose(builder.built());
     };
     const Diagnosis few = diagnose(2);
     const Diagnosis many = diagnose(400);
@@ -136,11 +138,11 @@ void TestManyNodes::silentNodesChangeNoVerdict()
 
 void TestManyNodes::eachIsComparedWithAllOthers()
 {
-    CaseBuilder made(name(0));
-    addResponsive(made, 400, "v1.28.5");
-    made.node(name(7)).answer(QStringLiteral("kubelet.unit"), unit("dead") + "release=v1.29.0\n");
+    CaseBuilder builder(name(0));
+    addResponsive(builder, 400, "v1.28.5");
+    builder.node(name(7)).answer(QStringLiteral("kubelet.unit"), unit("dead") + "release=v1.29.0\n");
     const Reader reader(m_knowledge, {});
-    const FactStore facts(made.made(), m_knowledge, reader);
+    const FactStore facts(builder.built(), m_knowledge, reader);
     RuleEvaluator eval(facts);
     const auto said = [&](int node, const char *check) {
         return eval.finding(name(node), QString::fromLatin1(check))->says.in(QStringLiteral("en"));
@@ -158,13 +160,13 @@ void TestManyNodes::eachIsComparedWithAllOthers()
 
 void TestManyNodes::aCauseOnEachOfHundreds()
 {
-    CaseBuilder made;
+    CaseBuilder builder;
     for (int i = 0; i < 400; ++i) {
-        made.node(name(i))
+        builder.node(name(i))
             .answer(QStringLiteral("runtime.unit"), unit("dead"))
             .answer(QStringLiteral("kubelet.unit"), unit("dead"));
     }
-    const Diagnosis found = m_diagnostician.diagnose(made.made());
+    const Diagnosis found = m_diagnostician.diagnose(builder.built());
     QCOMPARE(found.causes.size(), 400);
     for (int i = 0; i < 400; ++i) {
         const CauseVerdict &cause = found.causes.at(i);
@@ -177,4 +179,7 @@ void TestManyNodes::aCauseOnEachOfHundreds()
 }
 
 QTEST_GUILESS_MAIN(TestManyNodes)
+
+} // namespace tst_manynodes
+
 #include "tst_manynodes.moc"

@@ -9,6 +9,8 @@
 
 #include <algorithm>
 
+namespace tst_matcher {
+
 using namespace gordian;
 using namespace gordian::test;
 
@@ -16,8 +18,8 @@ namespace {
 
 PackBuilder pack()
 {
-    PackBuilder made;
-    made.component(QStringLiteral("kubelet"), 30)
+    PackBuilder result;
+    result.component(QStringLiteral("kubelet"), 30)
         .probe(QStringLiteral("kubelet.journal"), QStringLiteral("kubelet"),
                QStringLiteral("\"syntax\": \"journal\""))
         .probe(QStringLiteral("kubelet.config"), QStringLiteral("kubelet"),
@@ -28,17 +30,17 @@ PackBuilder pack()
                    QStringLiteral("dial tcp (?P<addr>\\S+): connect: (?P<why>[a-z ]+)"))
         .signature(QStringLiteral("log.options"), QStringLiteral("kubelet"),
                    QStringLiteral("^cgroupDriver: "), QStringLiteral("\"in\": [\"kubelet.conf*\"]"));
-    return made;
+    return result;
 }
 
 Artifact journal(const QByteArray &output)
 {
-    Artifact made;
-    made.node = QStringLiteral("cp1");
-    made.probe = QStringLiteral("kubelet.journal");
-    made.state = ArtifactState::Collected;
-    made.output = output;
-    return made;
+    Artifact result;
+    result.node = QStringLiteral("cp1");
+    result.probe = QStringLiteral("kubelet.journal");
+    result.state = ArtifactState::Collected;
+    result.output = output;
+    return result;
 }
 
 } // namespace
@@ -183,4 +185,7 @@ void TestMatcher::literalPrefilterKeepsResults()
 }
 
 QTEST_GUILESS_MAIN(TestMatcher)
+
+} // namespace tst_matcher
+
 #include "tst_matcher.moc"

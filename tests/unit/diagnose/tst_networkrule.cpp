@@ -5,6 +5,8 @@
 
 #include <QTest>
 
+namespace tst_networkrule {
+
 using namespace gordian;
 
 class TestNetworkRule : public QObject {
@@ -47,4 +49,7 @@ void TestNetworkRule::anAllowlistBlocksWhatItOmits()
 }
 
 QTEST_GUILESS_MAIN(TestNetworkRule)
+
+} // namespace tst_networkrule
+
 #include "tst_networkrule.moc"

@@ -11,6 +11,8 @@
 #include <algorithm>
 #include <atomic>
 
+namespace tst_unknowns {
+
 using namespace gordian;
 using namespace gordian::test;
 
@@ -79,23 +81,23 @@ private:
 
 void TestUnknowns::irrelevantTextIsNotADiagnosis()
 {
-    CaseBuilder made;
-    made.made().nodes.first().node.origin = NodeOrigin::Pasted;
-    made.made().nodes.first().node.via = Via::Offline;
-    made.answer(QStringLiteral("pasted.text"), "So much depends\n");
-    QCOMPARE(m_diagnostician->diagnose(made.made()).overall, Overall::NothingDiagnosed);
+    CaseBuilder builder;
+    builder.built().nodes.first().node.origin = NodeOrigin::Pasted;
+    builder.built().nodes.first().node.via = Via::Offline;
+    builder.answer(QStringLiteral("pasted.text"), "So much depends\n");
+    QCOMPARE(m_diagnostician->diagnose(builder.built()).overall, Overall::NothingDiagnosed);
 }
 
 void TestUnknowns::unsortedTextCountsUntilTheLogIsThere()
 {
-    CaseBuilder made;
-    made.made().nodes.first().node.origin = NodeOrigin::Pasted;
-    made.made().nodes.first().node.via = Via::Offline;
-    made.answer(QStringLiteral("pasted.text"),
-                "4m  Warning  dial tcp 10.0.0.1:6443: connect: connection refused\n");
-    QCOMPARE(m_diagnostician->diagnose(made.made()).causes.size(), 1);
-    made.answer(QStringLiteral("kubelet.journal"), "Mar 16 01:48:45 k8s kubelet[1]: all is healthy\n");
-    QCOMPARE(m_diagnostician->diagnose(made.made()).causes.size(), 0);
+    CaseBuilder builder;
+    builder.built().nodes.first().node.origin = NodeOrigin::Pasted;
+    builder.built().nodes.first().node.via = Via::Offline;
+    builder.answer(QStringLiteral("pasted.text"),
+                   "4m  Warning  dial tcp 10.0.0.1:6443: connect: connection refused\n");
+    QCOMPARE(m_diagnostician->diagnose(builder.built()).causes.size(), 1);
+    builder.answer(QStringLiteral("kubelet.journal"), "Mar 16 01:48:45 k8s kubelet[1]: all is healthy\n");
+    QCOMPARE(m_diagnostician->diagnose(builder.built()).causes.size(), 0);
 }
 
 /// A signature for any log: kubectl output still counts when the kubelet journal has no matching line.
@@ -108,30 +110,30 @@ void TestUnknowns::onlyOwnLogOverridesIndirectEvidence()
                QStringLiteral(R"("supports": [{"if": {"seen": "api.log.untrusted"}, "weight": 2}],
                                  "decidedBy": ["kubelet.journal"], "explains": ["api.log.untrusted"])"));
     const KnowledgeBase knowledge = pack.load();
-    CaseBuilder made;
-    made.made().nodes.first().node.origin = NodeOrigin::Pasted;
-    made.made().nodes.first().node.via = Via::Offline;
-    made.answer(QStringLiteral("pasted.text"), "x509: certificate signed by unknown authority\n");
-    made.answer(QStringLiteral("kubelet.journal"), "Mar 16 01:48:45 k8s kubelet[1]: all is healthy\n");
-    QCOMPARE(DiagnosisEngine(knowledge, m_noParsers).diagnose(made.made()).causes.size(), 1);
+    CaseBuilder builder;
+    builder.built().nodes.first().node.origin = NodeOrigin::Pasted;
+    builder.built().nodes.first().node.via = Via::Offline;
+    builder.answer(QStringLiteral("pasted.text"), "x509: certificate signed by unknown authority\n");
+    builder.answer(QStringLiteral("kubelet.journal"), "Mar 16 01:48:45 k8s kubelet[1]: all is healthy\n");
+    QCOMPARE(DiagnosisEngine(knowledge, m_noParsers).diagnose(builder.built()).causes.size(), 1);
 }
 
 void TestUnknowns::pastedTextNeverConfirmsHealth()
 {
-    CaseBuilder made;
-    made.made().nodes.first().node.origin = NodeOrigin::Pasted;
-    made.made().nodes.first().node.via = Via::Offline;
-    made.answer(QStringLiteral("runtime.unit"), unit("active"));
-    const Diagnosis found = m_diagnostician->diagnose(made.made());
+    CaseBuilder builder;
+    builder.built().nodes.first().node.origin = NodeOrigin::Pasted;
+    builder.built().nodes.first().node.via = Via::Offline;
+    builder.answer(QStringLiteral("runtime.unit"), unit("active"));
+    const Diagnosis found = m_diagnostician->diagnose(builder.built());
     QVERIFY(found.coverage.checksEvaluated > 0);
     QCOMPARE(found.overall, Overall::PartlyDiagnosedNoProblems);
 }
 
 void TestUnknowns::unknownIsNotRed()
 {
-    CaseBuilder made = controlPlane("active", "active", "active");
-    made.silence(QStringLiteral("runtime.unit"), ArtifactState::NotPermitted);
-    const Diagnosis found = m_diagnostician->diagnose(made.made());
+    CaseBuilder builder = controlPlane("active", "active", "active");
+    builder.silence(QStringLiteral("runtime.unit"), ArtifactState::NotPermitted);
+    const Diagnosis found = m_diagnostician->diagnose(builder.built());
     QCOMPARE(vertex(found, "cp1/runtime")->health, Health::Unknown);
     QCOMPARE(vertex(found, "cp1/runtime")->reason, UnknownReason::NotPermitted);
     QCOMPARE(found.overall, Overall::PartlyDiagnosedNoProblems);
@@ -140,10 +142,10 @@ void TestUnknowns::unknownIsNotRed()
 
 void TestUnknowns::aNodeThatWasNotReached()
 {
-    CaseBuilder made = controlPlane("active", "active", "active");
-    made.node(QStringLiteral("w1"));
-    made.made().node(QStringLiteral("w1"))->state = ConnectState::Failed;
-    const Diagnosis found = m_diagnostician->diagnose(made.made());
+    CaseBuilder builder = controlPlane("active", "active", "active");
+    builder.node(QStringLiteral("w1"));
+    builder.built().node(QStringLiteral("w1"))->state = ConnectState::Failed;
+    const Diagnosis found = m_diagnostician->diagnose(builder.built());
     QCOMPARE(found.overall, Overall::PartlyDiagnosedNoProblems);
     QCOMPARE(vertex(found, "w1/runtime")->reason, UnknownReason::NodeNotReached);
     QCOMPARE(found.coverage.nodesDiagnosed, 1);
@@ -153,27 +155,27 @@ void TestUnknowns::aNodeThatWasNotReached()
 void TestUnknowns::nothingDiagnosed()
 {
     QCOMPARE(m_diagnostician->diagnose(Case()).overall, Overall::NothingDiagnosed);
-    CaseBuilder made;
-    QCOMPARE(m_diagnostician->diagnose(made.made()).overall, Overall::NothingDiagnosed);
+    CaseBuilder builder;
+    QCOMPARE(m_diagnostician->diagnose(builder.built()).overall, Overall::NothingDiagnosed);
 }
 
 void TestUnknowns::theSecondWaveFollowsTheFirst()
 {
     const auto ids = [](const QVector<Probe> &probes) {
-        QStringList made;
+        QStringList builder;
         for (const Probe &probe : probes) {
-            made.append(probe.id);
+            builder.append(probe.id);
         }
-        return made;
+        return builder;
     };
     CaseBuilder sick = controlPlane("active", "dead", "active");
     CaseBuilder okStatus = controlPlane("active", "active", "active");
-    const NodeRecord node = sick.made().nodes.first();
+    const NodeRecord node = sick.built().nodes.first();
     QVERIFY(!ids(m_diagnostician->plan(node, 1, {})).contains(QStringLiteral("kubelet.deep")));
     QCOMPARE(ids(m_diagnostician->plan(node, 1, {})).size(), 4);
-    QCOMPARE(ids(m_diagnostician->plan(node, 2, sick.made().artifacts)),
+    QCOMPARE(ids(m_diagnostician->plan(node, 2, sick.built().artifacts)),
              QStringList{QStringLiteral("kubelet.deep")});
-    QVERIFY(m_diagnostician->plan(node, 2, okStatus.made().artifacts).isEmpty());
+    QVERIFY(m_diagnostician->plan(node, 2, okStatus.built().artifacts).isEmpty());
     // Unknown counts as true: an extra probe is safer.
     QCOMPARE(ids(m_diagnostician->plan(node, 2, {})), QStringList{QStringLiteral("kubelet.deep")});
 }
@@ -183,23 +185,23 @@ void TestUnknowns::hungParserDoesNotBlockOthers()
     static std::atomic<bool> ended{false}; // its thread may outlive this function by a moment
     std::vector<std::unique_ptr<Parser>> parsers;
     parsers.push_back(std::make_unique<EndlessParser>(ended));
-    CaseBuilder made = controlPlane("active", "active", "active");
-    made.node(QStringLiteral("w1"));
-    made.answer(QStringLiteral("runtime.unit"), unit("dead"));
-    made.answer(QStringLiteral("kubelet.unit"), unit("active"));
+    CaseBuilder builder = controlPlane("active", "active", "active");
+    builder.node(QStringLiteral("w1"));
+    builder.answer(QStringLiteral("runtime.unit"), unit("dead"));
+    builder.answer(QStringLiteral("kubelet.unit"), unit("active"));
     {
         const DiagnosisEngine diagnostician(*m_knowledge, parsers, {300});
-        const auto early = diagnostician.diagnosePartial(made.made(), QDeadlineTimer(1));
+        const auto early = diagnostician.diagnosePartial(builder.built(), QDeadlineTimer(1));
         QCOMPARE(early.isComplete, false);
         QCOMPARE(vertex(early.diagnosis, "w1/runtime")->health, Health::Failed);
-        const Diagnosis found = diagnostician.diagnose(made.made());
+        const Diagnosis found = diagnostician.diagnose(builder.built());
         QCOMPARE(vertex(found, "w1/runtime")->health, Health::Failed);
         const Finding *unread = unreadOf(found);
         QVERIFY(unread);
         QCOMPARE(unread->node, QStringLiteral("cp1"));
         QCOMPARE(unread->health, Health::Unknown);
         QCOMPARE(unread->reason, UnknownReason::ParseTimedOut);
-        QVERIFY(diagnostician.diagnosePartial(made.made(), QDeadlineTimer(0)).isComplete);
+        QVERIFY(diagnostician.diagnosePartial(builder.built(), QDeadlineTimer(0)).isComplete);
     }
     ended = true;
 }
@@ -208,13 +210,16 @@ void TestUnknowns::outputWithTooManyFactsIsUnparsed()
 {
     std::vector<std::unique_ptr<Parser>> parsers;
     parsers.push_back(std::make_unique<FloodingParser>());
-    CaseBuilder made = controlPlane("active", "active", "active");
+    CaseBuilder builder = controlPlane("active", "active", "active");
     const DiagnosisEngine diagnostician(*m_knowledge, parsers, {60'000});
-    const Diagnosis found = diagnostician.diagnose(made.made());
+    const Diagnosis found = diagnostician.diagnose(builder.built());
     QVERIFY(unreadOf(found));
     QCOMPARE(unreadOf(found)->reason, UnknownReason::OutputTooLarge);
     QCOMPARE(found.overall, Overall::PartlyDiagnosedNoProblems);
 }
 
 QTEST_GUILESS_MAIN(TestUnknowns)
+
+} // namespace tst_unknowns
+
 #include "tst_unknowns.moc"

@@ -4,6 +4,8 @@
 
 #include <QTest>
 
+namespace tst_edgerouter {
+
 using namespace gordian;
 
 namespace {
@@ -70,4 +72,7 @@ private slots:
 };
 
 QTEST_APPLESS_MAIN(TestEdgeRouter)
+
+} // namespace tst_edgerouter
+
 #include "tst_edgerouter.moc"

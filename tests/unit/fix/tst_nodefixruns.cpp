@@ -7,6 +7,8 @@
 
 #include <QTest>
 
+namespace tst_nodefixruns {
+
 using namespace gordian;
 
 namespace {
@@ -123,4 +125,7 @@ void TestNodeFixRuns::sortsNewestFirst()
 }
 
 QTEST_APPLESS_MAIN(TestNodeFixRuns)
+
+} // namespace tst_nodefixruns
+
 #include "tst_nodefixruns.moc"

@@ -13,6 +13,8 @@
 
 #include <functional>
 
+namespace tst_plan {
+
 using namespace gordian;
 
 namespace {
@@ -193,4 +195,7 @@ void TestPlan::rejectsInvalidPlan()
 }
 
 QTEST_APPLESS_MAIN(TestPlan)
+
+} // namespace tst_plan
+
 #include "tst_plan.moc"

@@ -7,26 +7,28 @@
 
 #include <QtTest>
 
+namespace tst_quorum {
+
 using namespace gordian;
 
 namespace {
 
 GraphVertex vertex(const QString &node, const QString &component, Health health)
 {
-    GraphVertex made;
-    made.node = node;
-    made.component = component;
-    made.health = health;
-    return made;
+    GraphVertex result;
+    result.node = node;
+    result.component = component;
+    result.health = health;
+    return result;
 }
 
 Fact number(const QString &key, qint64 value, const QString &node = {})
 {
-    Fact made;
-    made.source.node = node;
-    made.key = key;
-    made.value = value;
-    return made;
+    Fact result;
+    result.source.node = node;
+    result.key = key;
+    result.value = value;
+    return result;
 }
 
 } // namespace
@@ -173,4 +175,7 @@ void TestQuorum::preservesLastApiServer()
 }
 
 QTEST_GUILESS_MAIN(TestQuorum)
+
+} // namespace tst_quorum
+
 #include "tst_quorum.moc"

@@ -7,6 +7,8 @@
 
 #include <QTest>
 
+namespace tst_recipe {
+
 using namespace gordian;
 
 namespace {
@@ -14,8 +16,8 @@ namespace {
 /// An edit with a precondition, a command with a rollback, and a unit that is stopped and started.
 FixRun fixRunAfter(const QVector<std::pair<JournalEvent, int>> &events)
 {
-    FixRun made;
-    auto &actions = made.plan.actions;
+    FixRun result;
+    auto &actions = result.plan.actions;
     actions.resize(4);
     actions[0].action.kind = Action::Kind::Edit;
     actions[0].action.check = actions[1].action.undo = QStringLiteral("true");
@@ -24,10 +26,10 @@ FixRun fixRunAfter(const QVector<std::pair<JournalEvent, int>> &events)
     actions[2].action.verb = QStringLiteral("stop");
     actions[3].action.verb = QStringLiteral("start");
     for (const auto &[what, action] : events) {
-        made.entries.append({{}, what, action, {}});
-        made.state = FixRunState::Applying;
+        result.entries.append({{}, what, action, {}});
+        result.state = FixRunState::Applying;
     }
-    return made;
+    return result;
 }
 
 QByteArray printed(const Recipe &recipe)
@@ -92,4 +94,7 @@ private slots:
 };
 
 QTEST_APPLESS_MAIN(TestRecipe)
+
+} // namespace tst_recipe
+
 #include "tst_recipe.moc"

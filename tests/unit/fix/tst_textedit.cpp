@@ -5,6 +5,8 @@
 
 #include <QtTest>
 
+namespace tst_textedit {
+
 using namespace gordian;
 using Kind = TextChange::Kind;
 
@@ -382,4 +384,7 @@ void TestTextEdit::diffMarksMissingNewline()
 }
 
 QTEST_GUILESS_MAIN(TestTextEdit)
+
+} // namespace tst_textedit
+
 #include "tst_textedit.moc"

@@ -19,6 +19,8 @@
 #include <QStandardPaths>
 #include <QTest>
 
+namespace tst_secretfilter {
+
 using namespace gordian;
 
 namespace {
@@ -109,13 +111,13 @@ QByteArray shuffled(quint32 seed)
     const QByteArray text =
         marked(nodeFiles()) + dataFile("harmless.txt") + marked(dataFile("placements.txt"));
     QRandomGenerator random(seed);
-    QByteArray made;
+    QByteArray result;
     for (int i = 0; i < 400; ++i) {
         const qsizetype at = random.bounded(int(text.size()));
         const qsizetype end = text.indexOf('\n', at + random.bounded(60));
-        made += text.mid(at, end < 0 ? 20 : end - at) + (random.bounded(4) == 0 ? " " : "\n");
+        result += text.mid(at, end < 0 ? 20 : end - at) + (random.bounded(4) == 0 ? " " : "\n");
     }
-    return made;
+    return result;
 }
 
 } // namespace
@@ -290,4 +292,7 @@ private slots:
 };
 
 QTEST_GUILESS_MAIN(TestSecretFilter)
+
+} // namespace tst_secretfilter
+
 #include "tst_secretfilter.moc"

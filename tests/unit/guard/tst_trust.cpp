@@ -16,6 +16,8 @@
 
 #include <unistd.h>
 
+namespace tst_trust {
+
 using namespace gordian;
 
 namespace {
@@ -131,4 +133,7 @@ void TestTrust::hasPathPlaceholders()
 }
 
 QTEST_GUILESS_MAIN(TestTrust)
+
+} // namespace tst_trust
+
 #include "tst_trust.moc"

@@ -9,6 +9,8 @@
 
 #include <sys/stat.h>
 
+namespace tst_inventory {
+
 using namespace gordian;
 
 namespace {
@@ -616,4 +618,7 @@ void TestInventory::aPastedNodeIsNotDiscoveredAgain()
 }
 
 QTEST_GUILESS_MAIN(TestInventory)
+
+} // namespace tst_inventory
+
 #include "tst_inventory.moc"

@@ -9,6 +9,8 @@
 #include <QTemporaryDir>
 #include <QtTest>
 
+namespace tst_targetnodes {
+
 using namespace gordian;
 
 namespace {
@@ -281,7 +283,7 @@ private slots:
         Node byFile = plain;
         byFile.sshConfigFile = written(directory, "untrusted", "Host a\n" + line.toUtf8());
         for (const Node &node : {byOption, byFile}) {
-            QVERIFY(planner.plan(node).value_or(QVector<HopPlan>()) == QVector{expected});
+            QVERIFY(planner.plan(node).value_or(QVector<HopPlan>()) == QList{expected});
             QCOMPARE(ignoredSettings({node}, planner), expected.ignored);
         }
     }
@@ -337,4 +339,7 @@ private slots:
 };
 
 QTEST_GUILESS_MAIN(TestTargetNodes)
+
+} // namespace tst_targetnodes
+
 #include "tst_targetnodes.moc"

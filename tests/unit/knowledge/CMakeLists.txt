@@ -2,6 +2,5 @@ gordian_add_test(unit tst_packs LINK gordian_test_fixtures gordian_knowledge)
 gordian_add_test(unit tst_packfixes LINK gordian_test_fixtures gordian_knowledge)
 gordian_add_test(unit tst_packedknowledge LINK gordian_test_fixtures gordian_knowledge)
 gordian_add_test(unit tst_conditiontext LINK gordian_knowledge nlohmann_json::nlohmann_json)
-target_compile_definitions(tst_conditiontext PRIVATE NLOHMANN_JSON_NAMESPACE_NO_VERSION=1) # as gordian_knowledge
 gordian_add_test(unit tst_packdirectory LINK gordian_knowledge)
 gordian_add_test(unit tst_distributions LINK gordian_test_fixtures gordian_knowledge)

@@ -5,6 +5,8 @@
 
 #include <QTest>
 
+namespace tst_conditiontext {
+
 using namespace gordian;
 
 class TestConditionText : public QObject {
@@ -94,4 +96,7 @@ void TestConditionText::reportsParseErrors()
 }
 
 QTEST_GUILESS_MAIN(TestConditionText)
+
+} // namespace tst_conditiontext
+
 #include "tst_conditiontext.moc"

@@ -8,6 +8,8 @@
 
 #include <QTest>
 
+namespace tst_distributions {
+
 using namespace gordian;
 using namespace gordian::test;
 
@@ -15,8 +17,9 @@ namespace {
 
 PackBuilder pack()
 {
-    PackBuilder made;
-    made.raw(
+    PackBuilder result;
+    result
+        .raw(
             QStringLiteral("distributions"),
             QStringLiteral(
                 R"({"id": "usual", "name": "Usual", "places": {"path.pki": "/a/pki", "path.data": "/a/b.c"}})"))
@@ -25,7 +28,7 @@ PackBuilder pack()
                  R"({"id": "other", "name": "Other", "like": "usual", "marks": ["/o"], "words": ["/o/"], )"
                  R"("places": {"path.pki": "/o/ssl"}})"))
         .component(QStringLiteral("host"), 0);
-    return made;
+    return result;
 }
 
 } // namespace
@@ -97,4 +100,7 @@ void TestDistributions::detectsFromText()
 }
 
 QTEST_GUILESS_MAIN(TestDistributions)
+
+} // namespace tst_distributions
+
 #include "tst_distributions.moc"

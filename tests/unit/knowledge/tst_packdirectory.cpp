@@ -8,6 +8,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace tst_packdirectory {
+
 using namespace gordian;
 
 namespace {
@@ -175,4 +177,7 @@ void TestPackDirectory::packedSourcesAreEquivalent()
 }
 
 QTEST_GUILESS_MAIN(TestPackDirectory)
+
+} // namespace tst_packdirectory
+
 #include "tst_packdirectory.moc"

@@ -10,6 +10,8 @@
 
 #include <algorithm>
 
+namespace tst_packedknowledge {
+
 using namespace gordian;
 using namespace gordian::test;
 
@@ -114,4 +116,7 @@ void TestPackedKnowledge::rejectsCorruptData()
 }
 
 QTEST_GUILESS_MAIN(TestPackedKnowledge)
+
+} // namespace tst_packedknowledge
+
 #include "tst_packedknowledge.moc"

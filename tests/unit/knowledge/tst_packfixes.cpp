@@ -8,6 +8,8 @@
 
 #include <QTest>
 
+namespace tst_packfixes {
+
 using namespace gordian;
 using namespace gordian::test;
 
@@ -233,4 +235,7 @@ void TestPackFixes::acceptsValidFixes()
 }
 
 QTEST_GUILESS_MAIN(TestPackFixes)
+
+} // namespace tst_packfixes
+
 #include "tst_packfixes.moc"

@@ -15,6 +15,8 @@
 #include <QProcess>
 #include <QTest>
 
+namespace tst_packs {
+
 using namespace gordian;
 using namespace gordian::test;
 
@@ -400,4 +402,7 @@ void TestPacks::theSchemaAgrees()
 }
 
 QTEST_GUILESS_MAIN(TestPacks)
+
+} // namespace tst_packs
+
 #include "tst_packs.moc"

@@ -5,6 +5,8 @@
 
 #include <QTest>
 
+namespace tst_fixparameters {
+
 using namespace gordian;
 using namespace gordian::network;
 using namespace Qt::StringLiterals;
@@ -104,4 +106,7 @@ private slots:
 };
 
 QTEST_GUILESS_MAIN(TestFixParameters)
+
+} // namespace tst_fixparameters
+
 #include "tst_fixparameters.moc"

@@ -12,6 +12,8 @@
 
 #include <QTest>
 
+namespace tst_networktests {
+
 using namespace gordian;
 using namespace Qt::StringLiterals;
 
@@ -331,4 +333,7 @@ private slots:
 };
 
 QTEST_GUILESS_MAIN(TestNetworkTests)
+
+} // namespace tst_networktests
+
 #include "tst_networktests.moc"

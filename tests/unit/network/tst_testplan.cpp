@@ -6,6 +6,8 @@
 
 #include <QTest>
 
+namespace tst_testplan {
+
 using namespace gordian;
 using namespace Qt::StringLiterals;
 
@@ -289,4 +291,7 @@ private slots:
 };
 
 QTEST_GUILESS_MAIN(TestTestPlan)
+
+} // namespace tst_testplan
+
 #include "tst_testplan.moc"

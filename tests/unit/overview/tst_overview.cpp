@@ -13,6 +13,8 @@
 
 #include <QTest>
 
+namespace tst_overview {
+
 using namespace gordian;
 using namespace Qt::StringLiterals;
 
@@ -203,4 +205,7 @@ void TestOverview::packErrorsAreReported()
 }
 
 QTEST_GUILESS_MAIN(TestOverview)
+
+} // namespace tst_overview
+
 #include "tst_overview.moc"

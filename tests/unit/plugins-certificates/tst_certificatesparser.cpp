@@ -10,6 +10,8 @@
 
 #include <algorithm>
 
+namespace tst_certificatesparser {
+
 using namespace gordian;
 using namespace gordian::test;
 
@@ -191,7 +193,7 @@ void TestCertificatesParser::hostileInputIsSurvived()
 {
     const QByteArray begin = "-----BEGIN CERTIFICATE-----\n";
     const QByteArray end = "\n-----END CERTIFICATE-----\n";
-    for (const QByteArray &bytes : hostileBytes()) {
+    for (const QByteArray &bytes : hostileInputs()) {
         QVERIFY(parsed("certificates.files", {{kLeaf, begin + bytes + end}}).all().isEmpty());
         QVERIFY(parsed("certificates.files", {{kLeaf, begin + bytes}}).all().isEmpty());
         QVERIFY(parsed("certificates.kubeconfigs", {{kLeaf, "client-certificate-data: " + bytes}})
@@ -205,4 +207,7 @@ void TestCertificatesParser::hostileInputIsSurvived()
 }
 
 QTEST_GUILESS_MAIN(TestCertificatesParser)
+
+} // namespace tst_certificatesparser
+
 #include "tst_certificatesparser.moc"

@@ -7,8 +7,10 @@
 
 #include <QTest>
 
+namespace tst_cnireaders {
+
 using namespace gordian;
-using gordian::test::artifactOf;
+using gordian::test::artifactWith;
 using gordian::test::FactCollector;
 
 namespace {
@@ -24,7 +26,7 @@ Artifact configs(const QByteArray &names, const QVector<QPair<QString, QByteArra
 {
     QVector<QPair<QString, QByteArray>> sections{
         {QStringLiteral("listing"), "directory /etc/cni/net.d\n" + names}};
-    return artifactOf({}, sections + files);
+    return artifactWith({}, sections + files);
 }
 
 const QString calico = QStringLiteral("/etc/cni/net.d/10-calico.conflist");
@@ -106,9 +108,10 @@ void TestCniReaders::validatesLikeLibcni()
 
 void TestCniReaders::reportsMissingBinaries()
 {
-    const FactCollector facts = read(readCniBinaries,
-                                     artifactOf("directory /opt/cni/bin\nprogram /opt/cni/bin/portmap\nfound "
-                                                "portmap /opt/cni/bin\nnowhere bridge\n"));
+    const FactCollector facts =
+        read(readCniBinaries,
+             artifactWith("directory /opt/cni/bin\nprogram /opt/cni/bin/portmap\nfound "
+                          "portmap /opt/cni/bin\nnowhere bridge\n"));
     QCOMPARE(facts.value(QStringLiteral("cni.missing-programs")), QStringLiteral("bridge"));
     QCOMPARE(facts.line(QStringLiteral("cni.missing-programs")), 4);
     QCOMPARE(facts.value(QStringLiteral("cni.program-count")), QStringLiteral("1"));
@@ -131,13 +134,14 @@ void TestCniReaders::distinguishesMainPluginFromHelpers_data()
 void TestCniReaders::distinguishesMainPluginFromHelpers()
 {
     QFETCH(QByteArray, output);
-    QTEST(read(readCniBinaries, artifactOf(output)).value(QStringLiteral("cni.main-missing")), "missing");
+    QTEST(read(readCniBinaries, artifactWith(output)).value(QStringLiteral("cni.main-missing")), "missing");
 }
 
 void TestCniReaders::reportsBinariesOutsideRuntimeDirectories()
 {
-    const FactCollector facts = read(
-        readCniBinaries, artifactOf("main bridge\noutside /opt/cni/bin/bridge\nfound bridge /opt/cni/bin\n"));
+    const FactCollector facts =
+        read(readCniBinaries,
+             artifactWith("main bridge\noutside /opt/cni/bin/bridge\nfound bridge /opt/cni/bin\n"));
     QCOMPARE(facts.value(QStringLiteral("cni.outside-programs")), QStringLiteral("/opt/cni/bin/bridge"));
     QCOMPARE(facts.value(QStringLiteral("cni.missing-program-count")), QStringLiteral("0"));
 }
@@ -165,7 +169,7 @@ void TestCniReaders::readsAPastedConfiguration_data()
 void TestCniReaders::readsAPastedConfiguration()
 {
     QFETCH(QByteArray, text);
-    QTEST(read(readCniConfig, artifactOf(text)).value(QStringLiteral("cni.version")), "version");
+    QTEST(read(readCniConfig, artifactWith(text)).value(QStringLiteral("cni.version")), "version");
 }
 
 void TestCniReaders::survivesHostileInput()
@@ -178,10 +182,13 @@ void TestCniReaders::survivesHostileInput()
     for (const QByteArray &bytes : inputs) {
         read(readCniConfig, configs("file 1 1 644 10-calico.conflist\n", {{calico, bytes}}));
         read(readCniConfig, configs(bytes, {}));
-        read(readCniBinaries, artifactOf(bytes));
-        read(readCniState, artifactOf(bytes));
+        read(readCniBinaries, artifactWith(bytes));
+        read(readCniState, artifactWith(bytes));
     }
 }
 
 QTEST_GUILESS_MAIN(TestCniReaders)
+
+} // namespace tst_cnireaders
+
 #include "tst_cnireaders.moc"

@@ -6,6 +6,8 @@
 
 #include <QTest>
 
+namespace tst_staticpodflagsparser {
+
 using namespace gordian;
 using namespace gordian::test;
 
@@ -77,7 +79,7 @@ void TestStaticPodFlagsParser::rejectsNonPodManifest()
 
 void TestStaticPodFlagsParser::hostileInputIsSurvived()
 {
-    for (const QByteArray &bytes : hostileBytes()) {
+    for (const QByteArray &bytes : hostileInputs()) {
         parsed({{kManifest, bytes}});
         parsed({{{}, bytes}});
         parsed({{kManifest, "spec:\n  containers:\n  - command:\n    - --bind-address=" + bytes}});
@@ -88,4 +90,7 @@ void TestStaticPodFlagsParser::hostileInputIsSurvived()
 }
 
 QTEST_GUILESS_MAIN(TestStaticPodFlagsParser)
+
+} // namespace tst_staticpodflagsparser
+
 #include "tst_staticpodflagsparser.moc"

@@ -7,6 +7,8 @@
 
 #include <QTest>
 
+namespace tst_etcdparsers {
+
 using namespace gordian;
 using namespace gordian::test;
 
@@ -137,7 +139,7 @@ void TestEtcdParsers::hostileInputIsSurvived()
                                         "[{\"Status\":7}]",
                                         "[{\"Status\":{\"errors\":{\"a\":1}}}]",
                                         "{\"health\":[]}"};
-    for (const QByteArray &bytes : hostileBytes() + twists) {
+    for (const QByteArray &bytes : hostileInputs() + twists) {
         status({{QStringLiteral("cluster"), bytes + '\n'}});
         status({{{}, bytes}});
         CollectedFacts facts;
@@ -152,4 +154,7 @@ void TestEtcdParsers::hostileInputIsSurvived()
 }
 
 QTEST_GUILESS_MAIN(TestEtcdParsers)
+
+} // namespace tst_etcdparsers
+
 #include "tst_etcdparsers.moc"

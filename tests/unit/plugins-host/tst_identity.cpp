@@ -6,6 +6,8 @@
 
 #include <QTest>
 
+namespace tst_identity {
+
 using namespace gordian;
 using namespace gordian::test;
 
@@ -59,7 +61,7 @@ void TestIdentity::sharedIdentities()
 
 void TestIdentity::hostileInputIsSurvived()
 {
-    for (const QByteArray &bytes : hostileBytes()) {
+    for (const QByteArray &bytes : hostileInputs()) {
         CollectedFacts facts;
         IdentityParser().parse(artifactOf(QStringLiteral("pasted.text"), {{{}, "Machine ID: " + bytes}}),
                                facts);
@@ -67,4 +69,7 @@ void TestIdentity::hostileInputIsSurvived()
 }
 
 QTEST_GUILESS_MAIN(TestIdentity)
+
+} // namespace tst_identity
+
 #include "tst_identity.moc"

@@ -9,8 +9,10 @@
 #include <QFile>
 #include <QTest>
 
+namespace tst_kubeletreaders {
+
 using namespace gordian;
-using gordian::test::artifactOf;
+using gordian::test::artifactWith;
 using gordian::test::FactCollector;
 
 namespace {
@@ -63,7 +65,7 @@ void TestKubeletReaders::knowsTheCgroupDriver()
     QFETCH(QByteArray, flags);
     QFETCH(QByteArray, config);
     const FactCollector facts =
-        read(readKubeletConfig, artifactOf({}, {{QStringLiteral("flags"), flags}, {configPath, config}}));
+        read(readKubeletConfig, artifactWith({}, {{QStringLiteral("flags"), flags}, {configPath, config}}));
     QTEST(facts.value(QStringLiteral("kubelet.cgroup-driver")), "driver");
 }
 
@@ -71,10 +73,10 @@ void TestKubeletReaders::reportsConfigErrorLine()
 {
     const QByteArray broken =
         "kind: KubeletConfiguration\ncgroupDriver: systemd\n  clusterDNS:\n- 10.96.0.10\n";
-    const FactCollector facts = read(readKubeletConfig, artifactOf({}, {{configPath, broken}}));
+    const FactCollector facts = read(readKubeletConfig, artifactWith({}, {{configPath, broken}}));
     QVERIFY(facts.value(QStringLiteral("kubelet.config-error")).contains(QLatin1String("line 3")));
     QCOMPARE(facts.line(QStringLiteral("kubelet.config-error")), 3);
-    Artifact cut = artifactOf({}, {{configPath, broken}});
+    Artifact cut = artifactWith({}, {{configPath, broken}});
     cut.truncated = true; // a bad file and truncation are now indistinguishable
     QVERIFY(read(readKubeletConfig, cut).value(QStringLiteral("kubelet.config-error")).isNull());
     QCOMPARE(read(readKubeletConfig, cut).notUnderstoodCount(), 1);
@@ -84,10 +86,10 @@ void TestKubeletReaders::aLaterFileWins()
 {
     const FactCollector facts =
         read(readKubeletConfig,
-             artifactOf({},
-                        {{configPath, "kind: KubeletConfiguration\ncontainerRuntimeEndpoint: \"\"\n"},
-                         {QStringLiteral("/var/lib/kubelet/instance-config.yaml"),
-                          "containerRuntimeEndpoint: unix:///run/containerd/containerd.sock\n"}}));
+             artifactWith({},
+                          {{configPath, "kind: KubeletConfiguration\ncontainerRuntimeEndpoint: \"\"\n"},
+                           {QStringLiteral("/var/lib/kubelet/instance-config.yaml"),
+                            "containerRuntimeEndpoint: unix:///run/containerd/containerd.sock\n"}}));
     QCOMPARE(facts.value(QStringLiteral("kubelet.runtime-endpoint")),
              QStringLiteral("unix:///run/containerd/containerd.sock"));
     QCOMPARE(facts.line(QStringLiteral("kubelet.runtime-endpoint")), 3);
@@ -98,10 +100,10 @@ void TestKubeletReaders::readsFlags()
     const QString file = QStringLiteral("/var/lib/kubelet/kubeadm-flags.env");
     const FactCollector facts =
         read(readKubeletFlags,
-             artifactOf({},
-                        {{file,
-                          "KUBELET_KUBEADM_ARGS=\"--container-runtime-endpoint=/run/containerd/"
-                          "containerd.sock --node-ip=10.0.0.1 --network-plugn=cni\"\n"}}));
+             artifactWith({},
+                          {{file,
+                            "KUBELET_KUBEADM_ARGS=\"--container-runtime-endpoint=/run/containerd/"
+                            "containerd.sock --node-ip=10.0.0.1 --network-plugn=cni\"\n"}}));
     QCOMPARE(facts.value(QStringLiteral("kubelet.runtime-endpoint")),
              QStringLiteral("/run/containerd/containerd.sock"));
     QVERIFY(
@@ -113,10 +115,10 @@ void TestKubeletReaders::readsCertificateExpiry()
     const QByteArray certificate = "subject=O = system:nodes\nnotAfter=Nov  3 14:12:57 2026 GMT\n";
     const FactCollector facts =
         read(readKubeletClientCertificate,
-             artifactOf({},
-                        {{QStringLiteral("files"), "present /etc/kubernetes/kubelet.conf\n"},
-                         {QStringLiteral("/var/lib/kubelet/pki/kubelet-client-current.pem"), certificate},
-                         {QStringLiteral("clock"), "2026-11-23T14:28:50Z\n"}}));
+             artifactWith({},
+                          {{QStringLiteral("files"), "present /etc/kubernetes/kubelet.conf\n"},
+                           {QStringLiteral("/var/lib/kubelet/pki/kubelet-client-current.pem"), certificate},
+                           {QStringLiteral("clock"), "2026-11-23T14:28:50Z\n"}}));
     QCOMPARE(facts.value(QStringLiteral("kubelet.client-certificate-end")),
              QStringLiteral("2026-11-03T14:12:57Z"));
     QCOMPARE(facts.value(QStringLiteral("kubelet.client-certificate-expired")), QStringLiteral("true"));
@@ -135,11 +137,14 @@ void TestKubeletReaders::survivesHostileInput()
     for (const QByteArray &bytes : inputs) {
         for (const ProbeReader::Read reader : {readKubeletConfig, readKubeletFlags, readKubeletProcesses,
                                                readKubeletUnit, readKubeletClientCertificate}) {
-            const FactCollector facts = read(reader, artifactOf({}, {{configPath, bytes}}));
+            const FactCollector facts = read(reader, artifactWith({}, {{configPath, bytes}}));
             QVERIFY(facts.facts().size() < 100);
         }
     }
 }
 
 QTEST_GUILESS_MAIN(TestKubeletReaders)
+
+} // namespace tst_kubeletreaders
+
 #include "tst_kubeletreaders.moc"

@@ -9,6 +9,8 @@
 
 #include <QTest>
 
+namespace tst_networkparsers {
+
 using namespace gordian;
 using namespace gordian::test;
 
@@ -386,7 +388,7 @@ void TestNetworkParsers::overlappingRanges()
 
 void TestNetworkParsers::hostileInputIsSurvived()
 {
-    for (const QByteArray &bytes : hostileBytes()) {
+    for (const QByteArray &bytes : hostileInputs()) {
         for (const QByteArray &output :
              {bytes, "connect own " + bytes, "-A INPUT " + bytes, "tcp LISTEN 0 0 " + bytes}) {
             CollectedFacts facts;
@@ -403,4 +405,7 @@ void TestNetworkParsers::hostileInputIsSurvived()
 }
 
 QTEST_GUILESS_MAIN(TestNetworkParsers)
+
+} // namespace tst_networkparsers
+
 #include "tst_networkparsers.moc"

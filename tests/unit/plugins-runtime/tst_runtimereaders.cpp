@@ -11,8 +11,10 @@
 #include <QFile>
 #include <QTest>
 
+namespace tst_runtimereaders {
+
 using namespace gordian;
-using gordian::test::artifactOf;
+using gordian::test::artifactWith;
 using gordian::test::FactCollector;
 
 namespace {
@@ -77,7 +79,7 @@ void TestRuntimeReaders::detectsDriverOfEachRelease_data()
 void TestRuntimeReaders::detectsDriverOfEachRelease()
 {
     QFETCH(QByteArray, dump);
-    const FactCollector facts = read(readContainerdConfig, artifactOf(dump));
+    const FactCollector facts = read(readContainerdConfig, artifactWith(dump));
     QTEST(facts.value(QStringLiteral("runtime.cgroup-driver")), "driver");
     QTEST(facts.value(QStringLiteral("runtime.sandbox-image")), "image");
     QCOMPARE(facts.notUnderstoodCount(), 0);
@@ -93,7 +95,7 @@ void TestRuntimeReaders::readsPastedRussianTable()
         "56646137a2a85 6 минут назад NotReady etcd-k8s kube-system 6 (default)\n"
         "1a50c48dcfee9 Около минуты назад Ready kube-scheduler-k8s kube-system 5 (default)\n"
         "0cb3cfd02fc22 6 минут назад NotReady kube-scheduler-k8s kube-system 4 (default)\n";
-    const FactCollector facts = read(readSandboxes, artifactOf(table));
+    const FactCollector facts = read(readSandboxes, artifactWith(table));
     QCOMPARE(facts.value(QStringLiteral("sandbox.attempt"), QStringLiteral("kube-system/etcd-k8s")),
              QStringLiteral("7"));
     QCOMPARE(facts.value(QStringLiteral("sandbox.state"), QStringLiteral("kube-system/etcd-k8s")),
@@ -117,7 +119,7 @@ void TestRuntimeReaders::readsTheDriverFromRuntimeConfig()
 
 void TestRuntimeReaders::readsCrictlJson()
 {
-    const FactCollector facts = read(readSandboxes, artifactOf(sample("crictl-pods.json")));
+    const FactCollector facts = read(readSandboxes, artifactWith(sample("crictl-pods.json")));
     const QString scheduler = QStringLiteral("kube-system/kube-scheduler-cp1");
     QCOMPARE(facts.value(QStringLiteral("sandbox.attempt"), scheduler), QStringLiteral("9"));
     QVERIFY(facts.line(QStringLiteral("sandbox.attempt"), scheduler) > 1);
@@ -129,22 +131,22 @@ void TestRuntimeReaders::readsCrictlJson()
 
 void TestRuntimeReaders::readsContainersWithAndWithoutNamespace()
 {
-    const FactCollector modern = read(readContainers, artifactOf(sample("crictl-ps.txt")));
+    const FactCollector modern = read(readContainers, artifactWith(sample("crictl-ps.txt")));
     QCOMPARE(modern.value(QStringLiteral("container.state"), QStringLiteral("kube-system/etcd-cp1/etcd")),
              QStringLiteral("running"));
     QCOMPARE(modern.value(QStringLiteral("container.attempt"), QStringLiteral("kube-system/etcd-cp1/etcd")),
              QStringLiteral("3"));
-    const FactCollector old =
-        read(readContainers,
-             artifactOf("CONTAINER IMAGE CREATED STATE NAME ATTEMPT POD ID POD\n"
-                        "0e8aea785572a f16053ccb21d9 16 seconds ago Exited etcd 4 057a70de6ae05 etcd-cp1\n"));
+    const FactCollector old = read(
+        readContainers,
+        artifactWith("CONTAINER IMAGE CREATED STATE NAME ATTEMPT POD ID POD\n"
+                     "0e8aea785572a f16053ccb21d9 16 seconds ago Exited etcd 4 057a70de6ae05 etcd-cp1\n"));
     QCOMPARE(old.value(QStringLiteral("container.state"), QStringLiteral("-/etcd-cp1/etcd")),
              QStringLiteral("exited"));
 }
 
 void TestRuntimeReaders::readsWhyTheNetworkDidNotLoad()
 {
-    const FactCollector facts = read(readCriInfo, artifactOf(sample("crictl-info.json")));
+    const FactCollector facts = read(readCriInfo, artifactWith(sample("crictl-info.json")));
     QCOMPARE(facts.value(QStringLiteral("runtime.network-ready")), QStringLiteral("false"));
     QVERIFY(facts.value(QStringLiteral("runtime.last-cni-load"))
                 .contains(QLatin1String("error parsing configuration list")));
@@ -153,7 +155,7 @@ void TestRuntimeReaders::readsWhyTheNetworkDidNotLoad()
 
 void TestRuntimeReaders::seesThatTheCriPluginFailed()
 {
-    const FactCollector facts = read(readContainerdPlugins, artifactOf(sample("ctr-plugins-error.txt")));
+    const FactCollector facts = read(readContainerdPlugins, artifactWith(sample("ctr-plugins-error.txt")));
     QCOMPARE(facts.value(QStringLiteral("runtime.cri-plugin")), QStringLiteral("error"));
 }
 
@@ -163,11 +165,11 @@ void TestRuntimeReaders::picksTheServiceThatIsUp()
                             "ExecMainStartTimestamp=Mon 2026-11-23 14:12:50 UTC\nNRestarts=2\n";
     const FactCollector facts =
         read(readRuntimeUnits,
-             artifactOf("Id=containerd.service\nLoadState=loaded\nActiveState=inactive\n" + crio));
+             artifactWith("Id=containerd.service\nLoadState=loaded\nActiveState=inactive\n" + crio));
     QCOMPARE(facts.value(QStringLiteral("runtime.name")), QStringLiteral("crio"));
     QCOMPARE(facts.value(QStringLiteral("runtime.restarts")), QStringLiteral("2"));
     QCOMPARE(facts.value(QStringLiteral("runtime.started")), QStringLiteral("2026-11-23T14:12:50Z"));
-    const FactCollector full = read(readRuntimeUnits, artifactOf(sample("systemctl-show.txt")));
+    const FactCollector full = read(readRuntimeUnits, artifactWith(sample("systemctl-show.txt")));
     QCOMPARE(full.value(QStringLiteral("runtime.unit-active")), QStringLiteral("active"));
 }
 
@@ -181,7 +183,7 @@ void TestRuntimeReaders::readsCtrAndItsAttempts()
                                "    \"metadata-name\": \"etcd-cp1_kube-system_85f7_3\"\n";
     const FactCollector facts =
         read(readCtrContainers,
-             artifactOf({}, {{QStringLiteral("tasks"), tasks}, {QStringLiteral("aaaa"), sandbox}}));
+             artifactWith({}, {{QStringLiteral("tasks"), tasks}, {QStringLiteral("aaaa"), sandbox}}));
     const QString etcd = QStringLiteral("kube-system/etcd-cp1");
     QCOMPARE(facts.value(QStringLiteral("sandbox.state"), etcd), QStringLiteral("ready"));
     QCOMPARE(facts.value(QStringLiteral("sandbox.attempt"), etcd), QStringLiteral("3"));
@@ -233,7 +235,7 @@ void TestRuntimeReaders::survivesHostileInput()
           readRuntimeUnits, readContainerdConfig, readRuntimeConfigFiles, readCrioConfig, readCriInfo,
           readCriRuntimeConfig, readContainerdPlugins, readImages}) {
         const FactCollector facts =
-            read(reader, artifactOf({}, {{QStringLiteral("/etc/containerd/config.toml"), bytes}}));
+            read(reader, artifactWith({}, {{QStringLiteral("/etc/containerd/config.toml"), bytes}}));
         for (const Fact &fact : facts.facts()) {
             QVERIFY2(fact.source.firstLine >= 0, qPrintable(fact.key));
         }
@@ -241,4 +243,7 @@ void TestRuntimeReaders::survivesHostileInput()
 }
 
 QTEST_GUILESS_MAIN(TestRuntimeReaders)
+
+} // namespace tst_runtimereaders
+
 #include "tst_runtimereaders.moc"

@@ -7,8 +7,10 @@
 
 #include <QTest>
 
+namespace tst_staticpodsreaders {
+
 using namespace gordian;
-using gordian::test::artifactOf;
+using gordian::test::artifactWith;
 using gordian::test::FactCollector;
 
 namespace {
@@ -42,7 +44,7 @@ private slots:
 void TestStaticPodsReaders::readsAManifest()
 {
     const FactCollector facts =
-        read(readManifests, artifactOf({}, {{QStringLiteral("listing"), listing}, {path, etcd}}));
+        read(readManifests, artifactWith({}, {{QStringLiteral("listing"), listing}, {path, etcd}}));
     QCOMPARE(facts.value(QStringLiteral("static-pods.host-network"), QStringLiteral("etcd")),
              QStringLiteral("true"));
     QCOMPARE(facts.line(QStringLiteral("static-pods.host-network"), QStringLiteral("etcd")), 10);
@@ -54,7 +56,7 @@ void TestStaticPodsReaders::readsAManifest()
 void TestStaticPodsReaders::reportsMissingManifests()
 {
     const FactCollector facts =
-        read(readManifests, artifactOf({}, {{QStringLiteral("listing"), listing}, {path, etcd}}));
+        read(readManifests, artifactWith({}, {{QStringLiteral("listing"), listing}, {path, etcd}}));
     QVERIFY(facts.value(QStringLiteral("static-pods.no-manifest"), QStringLiteral("etcd")).isNull());
     QCOMPARE(facts.value(QStringLiteral("static-pods.no-manifest"), QStringLiteral("kube-apiserver")),
              QStringLiteral("kube-apiserver"));
@@ -65,20 +67,20 @@ void TestStaticPodsReaders::brokenFileIsNotReportedMissing()
     QByteArray broken = etcd;
     broken.replace("  containers:", " containers:");
     const FactCollector facts = read(
-        readManifests, artifactOf({}, {{QStringLiteral("listing"), listing}, {path, broken + "  x: [\n"}}));
+        readManifests, artifactWith({}, {{QStringLiteral("listing"), listing}, {path, broken + "  x: [\n"}}));
     QVERIFY(!facts.value(QStringLiteral("static-pods.invalid"), path).isNull());
     QVERIFY(facts.value(QStringLiteral("static-pods.no-manifest"), QStringLiteral("etcd")).isNull());
 }
 
 void TestStaticPodsReaders::truncatedOutputReportsNoneMissing()
 {
-    Artifact cut = artifactOf({}, {{QStringLiteral("listing"), listing}});
+    Artifact cut = artifactWith({}, {{QStringLiteral("listing"), listing}});
     cut.truncated = true;
     QVERIFY(read(readManifests, cut)
                 .value(QStringLiteral("static-pods.no-manifest"), QStringLiteral("etcd"))
                 .isNull());
     // Without a directory listing (pasted lines), missing files cannot be detected either.
-    QVERIFY(read(readManifests, artifactOf(etcd))
+    QVERIFY(read(readManifests, artifactWith(etcd))
                 .value(QStringLiteral("static-pods.no-manifest"), QStringLiteral("kube-apiserver"))
                 .isNull());
 }
@@ -87,7 +89,7 @@ void TestStaticPodsReaders::detectsControlPlaneNode()
 {
     const FactCollector facts = read(
         readControlPlaneMarkers,
-        artifactOf("present /etc/kubernetes/scheduler.conf\nruns etcd\nstray /etc/kubernetes/etcd.yaml\n"));
+        artifactWith("present /etc/kubernetes/scheduler.conf\nruns etcd\nstray /etc/kubernetes/etcd.yaml\n"));
     QCOMPARE(facts.value(QStringLiteral("static-pods.control-plane")), QStringLiteral("true"));
     QCOMPARE(facts.value(QStringLiteral("static-pods.expected"), QStringLiteral("kube-scheduler")),
              QStringLiteral("true"));
@@ -96,7 +98,7 @@ void TestStaticPodsReaders::detectsControlPlaneNode()
     QCOMPARE(facts.value(QStringLiteral("static-pods.running"), QStringLiteral("kube-apiserver")),
              QStringLiteral("false"));
     const FactCollector worker =
-        read(readControlPlaneMarkers, artifactOf("present /etc/kubernetes/kubelet.conf\n"));
+        read(readControlPlaneMarkers, artifactWith("present /etc/kubernetes/kubelet.conf\n"));
     QCOMPARE(worker.value(QStringLiteral("static-pods.control-plane")), QStringLiteral("false"));
 }
 
@@ -110,10 +112,13 @@ void TestStaticPodsReaders::survivesHostileInput()
                                  "- - - -\n",
                                  "!!binary x\n"};
     for (const QByteArray &bytes : inputs) {
-        read(readManifests, artifactOf({}, {{QStringLiteral("listing"), bytes}, {path, bytes}}));
-        read(readControlPlaneMarkers, artifactOf(bytes));
+        read(readManifests, artifactWith({}, {{QStringLiteral("listing"), bytes}, {path, bytes}}));
+        read(readControlPlaneMarkers, artifactWith(bytes));
     }
 }
 
 QTEST_GUILESS_MAIN(TestStaticPodsReaders)
+
+} // namespace tst_staticpodsreaders
+
 #include "tst_staticpodsreaders.moc"

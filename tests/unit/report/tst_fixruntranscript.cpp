@@ -16,6 +16,8 @@
 #include <QTextDocument>
 #include <QtTest>
 
+namespace tst_fixruntranscript {
+
 using namespace gordian;
 
 namespace {
@@ -35,19 +37,19 @@ QDateTime second(int number)
 
 FixRunRecord sampleFixRun(const Diagnosis &diagnosis)
 {
-    FixRunRecord made;
-    made.id = QStringLiteral("20260316-015000-0badcafe");
-    made.node = QStringLiteral("cp1");
-    made.nodeName = QStringLiteral("cp-1");
-    made.address = QStringLiteral("ops@10.0.0.11");
-    made.by = QStringLiteral("anna@desk-7");
-    made.account = QStringLiteral("ops");
-    made.cause = QStringLiteral("a-cause");
-    made.fix = QStringLiteral("a-fix");
-    made.title = words("Enable the setting", "Включить");
-    made.planHash = QString(64, u'a');
-    made.state = FixRunState::Applied;
-    made.plannedAt = second(0);
+    FixRunRecord result;
+    result.id = QStringLiteral("20260316-015000-0badcafe");
+    result.node = QStringLiteral("cp1");
+    result.nodeName = QStringLiteral("cp-1");
+    result.address = QStringLiteral("ops@10.0.0.11");
+    result.by = QStringLiteral("anna@desk-7");
+    result.account = QStringLiteral("ops");
+    result.cause = QStringLiteral("a-cause");
+    result.fix = QStringLiteral("a-fix");
+    result.title = words("Enable the setting", "Включить");
+    result.planHash = QString(64, u'a');
+    result.state = FixRunState::Applied;
+    result.plannedAt = second(0);
     FixRunStep edit;
     edit.text = words("Change the file.", "Изменить файл.");
     edit.change = QStringLiteral("--- /etc/c\n+++ /etc/c\n-on = <script>\n+on = true\n");
@@ -61,22 +63,22 @@ FixRunRecord sampleFixRun(const Diagnosis &diagnosis)
     restart.text = words("Restart it.", "Перезапустить.");
     restart.change = QStringLiteral("systemctl restart containerd");
     restart.state = ActionState::Done;
-    made.steps = {edit, restart};
-    made.verification = words("The runtime responds.", "Runtime отвечает.");
-    made.verificationCommand = QStringLiteral("crictl info");
+    result.steps = {edit, restart};
+    result.verification = words("The runtime responds.", "Runtime отвечает.");
+    result.verificationCommand = QStringLiteral("crictl info");
     for (const Finding &finding : diagnosis.findings) {
         const Prediction predicted{finding.node + u'/' + finding.id, finding.says};
         const bool isFaulty = finding.health == Health::Failed || finding.health == Health::Degraded;
         // One finding that persists and one that cleared.
-        if ((isFaulty && made.clears.isEmpty()) || (!isFaulty && made.clears.size() == 1)) {
-            made.clears.append(predicted);
+        if ((isFaulty && result.clears.isEmpty()) || (!isFaulty && result.clears.size() == 1)) {
+            result.clears.append(predicted);
         }
     }
-    made.events = {{second(0), JournalEvent::Opening, -1, {}},
-                   {second(1), JournalEvent::Begin, 0, {}},
-                   {second(2), JournalEvent::Done, 0, {}},
-                   {second(3), JournalEvent::State, -1, QStringLiteral("applied")}};
-    return made;
+    result.events = {{second(0), JournalEvent::Opening, -1, {}},
+                     {second(1), JournalEvent::Begin, 0, {}},
+                     {second(2), JournalEvent::Done, 0, {}},
+                     {second(3), JournalEvent::State, -1, QStringLiteral("applied")}};
+    return result;
 }
 
 } // namespace
@@ -254,4 +256,7 @@ void TestFixRunTranscript::omittedWithoutFixRuns()
 }
 
 QTEST_MAIN(TestFixRunTranscript)
+
+} // namespace tst_fixruntranscript
+
 #include "tst_fixruntranscript.moc"

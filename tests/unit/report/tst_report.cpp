@@ -16,6 +16,8 @@
 #include <QXmlStreamReader>
 #include <QtTest>
 
+namespace tst_report {
+
 using namespace gordian;
 
 class TestReport : public QObject {
@@ -375,4 +377,7 @@ private slots:
 };
 
 QTEST_MAIN(TestReport)
+
+} // namespace tst_report
+
 #include "tst_report.moc"

@@ -6,6 +6,8 @@
 
 #include <QtTest>
 
+namespace tst_visibletext {
+
 using namespace gordian;
 
 class TestVisibleText : public QObject {
@@ -70,4 +72,7 @@ private slots:
 };
 
 QTEST_GUILESS_MAIN(TestVisibleText)
+
+} // namespace tst_visibletext
+
 #include "tst_visibletext.moc"

@@ -9,6 +9,8 @@
 #include <thread>
 #include <vector>
 
+namespace tst_clusterstore {
+
 using namespace gordian;
 
 namespace {
@@ -181,4 +183,7 @@ void TestClusterStore::changeIsFoundAcrossAnOutage()
 }
 
 QTEST_GUILESS_MAIN(TestClusterStore)
+
+} // namespace tst_clusterstore
+
 #include "tst_clusterstore.moc"

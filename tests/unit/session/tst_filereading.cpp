@@ -11,6 +11,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace tst_filereading {
+
 using namespace gordian;
 
 class TestFileReading : public QObject {
@@ -106,15 +108,15 @@ def transcripts(count, size):
 void TestFileReading::forgedCasesAreBounded()
 {
     const auto fleet = [](int nodes) {
-        Case made = newCase({});
+        Case result = newCase({});
         for (int i = 0; i < nodes; ++i) {
-            Artifact &artifact = made.artifacts.emplace_back();
-            artifact.node = made.nodes.emplace_back().node.id = QString::number(i);
+            Artifact &artifact = result.artifacts.emplace_back();
+            artifact.node = result.nodes.emplace_back().node.id = QString::number(i);
             artifact.probe = QStringLiteral("host.log");
             artifact.output = "text";
             artifact.outputBytes = 4;
         }
-        return made;
+        return result;
     };
     const auto opens = [](const Case &forged) { return unpackCase(packCase(forged)).has_value(); };
     QVERIFY(opens(fleet(1000)));
@@ -136,4 +138,7 @@ void TestFileReading::forgedCasesAreBounded()
 }
 
 QTEST_GUILESS_MAIN(TestFileReading)
+
+} // namespace tst_filereading
+
 #include "tst_filereading.moc"

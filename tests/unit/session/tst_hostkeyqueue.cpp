@@ -6,6 +6,8 @@
 #include <QSignalSpy>
 #include <QtTest>
 
+namespace tst_hostkeyqueue {
+
 using namespace gordian;
 
 namespace {
@@ -16,15 +18,15 @@ QStringList rejected;
 HostKeyQuestion offer(const QString &node, const QString &host,
                       const QString &key = QStringLiteral("SHA256:a"))
 {
-    HostKeyQuestion made;
-    made.answer = [node](KeyDecision decision) {
+    HostKeyQuestion result;
+    result.answer = [node](KeyDecision decision) {
         (decision == KeyDecision::Accept ? accepted : rejected).append(node);
     };
-    made.node = node;
-    made.hop.host = host;
-    made.key = {QStringLiteral("ssh-ed25519"), key, key.toLatin1()};
-    made.knownHostsFile = QStringLiteral("/known_hosts");
-    return made;
+    result.node = node;
+    result.hop.host = host;
+    result.key = {QStringLiteral("ssh-ed25519"), key, key.toLatin1()};
+    result.knownHostsFile = QStringLiteral("/known_hosts");
+    return result;
 }
 
 } // namespace
@@ -108,4 +110,7 @@ void TestHostKeyQueue::noPromptForRemovedNode()
 }
 
 QTEST_GUILESS_MAIN(TestHostKeyQueue)
+
+} // namespace tst_hostkeyqueue
+
 #include "tst_hostkeyqueue.moc"

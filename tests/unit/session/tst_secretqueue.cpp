@@ -9,6 +9,8 @@
 
 #include <sys/prctl.h>
 
+namespace tst_secretqueue {
+
 using namespace gordian;
 
 namespace {
@@ -43,17 +45,17 @@ QStringList answered; ///< nodes
 SecretQuestion request(const QString &node, quint64 number, const QString &identity, int attempt = 1,
                        SecretKind kind = SecretKind::Password)
 {
-    SecretQuestion made;
-    made.answer = [node](const SecretAnswer &secrets) {
+    SecretQuestion result;
+    result.answer = [node](const SecretAnswer &secrets) {
         answered += secrets ? QStringList{node} : QStringList();
     };
-    made.node = node;
-    made.number = number;
-    made.identity = identity;
-    made.kind = kind;
-    made.attempt = attempt;
-    made.prompts = {{QStringLiteral("Password:"), false}};
-    return made;
+    result.node = node;
+    result.number = number;
+    result.identity = identity;
+    result.kind = kind;
+    result.attempt = attempt;
+    result.prompts = {{QStringLiteral("Password:"), false}};
+    return result;
 }
 
 QVector<Secret> words(const char *word)
@@ -164,4 +166,7 @@ void TestSecretQueue::secretsStayOutOfCoreDumps()
 }
 
 QTEST_GUILESS_MAIN(TestSecretQueue)
+
+} // namespace tst_secretqueue
+
 #include "tst_secretqueue.moc"

@@ -15,6 +15,8 @@
 
 #include <thread>
 
+namespace tst_sessionlog {
+
 using namespace gordian;
 
 namespace {
@@ -184,4 +186,7 @@ void TestSessionLog::listsEveryLibrary()
 }
 
 QTEST_GUILESS_MAIN(TestSessionLog)
+
+} // namespace tst_sessionlog
+
 #include "tst_sessionlog.moc"

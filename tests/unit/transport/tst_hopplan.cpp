@@ -10,6 +10,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace tst_hopplan {
+
 using namespace gordian;
 
 class TestHopPlan : public QObject {
@@ -426,4 +428,7 @@ void TestHopPlan::passwordIsPerHost()
 }
 
 QTEST_GUILESS_MAIN(TestHopPlan)
+
+} // namespace tst_hopplan
+
 #include "tst_hopplan.moc"

@@ -5,6 +5,8 @@
 
 #include <QTest>
 
+namespace tst_hostpattern {
+
 using namespace gordian;
 
 namespace {
@@ -64,4 +66,7 @@ void TestHostPattern::maliciousPatternStaysFast()
 }
 
 QTEST_GUILESS_MAIN(TestHostPattern)
+
+} // namespace tst_hostpattern
+
 #include "tst_hostpattern.moc"

@@ -11,6 +11,8 @@
 #include <QTest>
 #include <QtEndian>
 
+namespace tst_knownhosts {
+
 using namespace gordian;
 using Kind = HostKeyVerdict::Kind;
 
@@ -240,4 +242,7 @@ void TestKnownHosts::doesNotReadPastCertificateEnd()
 }
 
 QTEST_GUILESS_MAIN(TestKnownHosts)
+
+} // namespace tst_knownhosts
+
 #include "tst_knownhosts.moc"

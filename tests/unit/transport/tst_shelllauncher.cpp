@@ -8,6 +8,8 @@
 #include <QStandardPaths>
 #include <QTest>
 
+namespace tst_shelllauncher {
+
 using namespace gordian;
 using Event = ShellLauncher::Event;
 
@@ -186,4 +188,7 @@ void TestShellLauncher::ignoresMarkerFromOtherRun()
 }
 
 QTEST_GUILESS_MAIN(TestShellLauncher)
+
+} // namespace tst_shelllauncher
+
 #include "tst_shelllauncher.moc"

@@ -9,6 +9,8 @@
 #include <QTemporaryDir>
 #include <QTest>
 
+namespace tst_sshconfig {
+
 using namespace gordian;
 
 class TestSshConfig : public QObject {
@@ -289,4 +291,7 @@ void TestSshConfig::parsesTimeValues()
 }
 
 QTEST_GUILESS_MAIN(TestSshConfig)
+
+} // namespace tst_sshconfig
+
 #include "tst_sshconfig.moc"
