@@ -137,7 +137,9 @@ Bare withoutLiterals(const QString &shell)
         const bool isQuoted = open.endsWith(QLatin1Char('"'));
         const bool isComment = c == QLatin1Char('#') && before.isSpace();
         if (c == QLatin1Char('\\')) {
-            add(shell.mid(i++, 2));
+            if (const QString escape = shell.mid(i++, 2); escape != u"\\\n") { // that only joins two lines
+                add(escape);
+            }
             continue;
         }
         if ((c == QLatin1Char('\'') || isComment) && !isQuoted) {

@@ -175,7 +175,8 @@ void TestPackFixes::refuses_data()
           "source /etc/x", "sh -c \\\"ls $x\\\"", "bash -c $x", "python3 -c \\\"print($x)\\\"",
           "awk \\\"/$x/\\\" /etc/x", "wc -l /etc/x | sh", "find /etc -exec sh -c 'ls {}' ';'",
           "sed 's/x/date/e' /etc/x", "trap $x EXIT", "rows $x y", "setting $x a: /etc/x", "let x=1",
-          "[[ $x -eq 1 ]]", "x=$(wc -l /etc/x); $x", "echo it\\\"'\\\"s; eval $x; echo \\\"'\\\""}) {
+          "[[ $x -eq 1 ]]", "x=$(wc -l /etc/x); $x", "x=$(wc -l /etc/x) && \\\\\\n$x",
+          "echo it\\\"'\\\"s; eval $x; echo \\\"'\\\""}) {
         QTest::addRow("text that is run: %s", shell)
             << QStringLiteral("fixes") << run(shell) << QStringLiteral("outside the pack");
     }
@@ -220,8 +221,8 @@ void TestPackFixes::acceptsValidFixes()
     for (const char *shell :
          {"for each in {a,b}; do ask ${each}; done", "awk '{ print $1 }' /etc/hosts",
           "kubectl --cache-dir=/dev/null get nodes", "cp /etc/kubernetes/manifests/a.yaml /root/a.yaml",
-          "cp -a /etc/kubernetes/pki/sa.key /root/", "ask {host.state}", "ask {node}",
-          "sed -n 's/a/b/p' /etc/x", "grep -c x{2} /etc/x", "docker info -f '{{.Driver}}'",
+          "cp -a /etc/kubernetes/pki/sa.key /root/", "x=$(wc -l /etc/x); ls \\\\\\n$x", "ask {host.state}",
+          "ask {node}", "sed -n 's/a/b/p' /etc/x", "grep -c x{2} /etc/x", "docker info -f '{{.Driver}}'",
           "in=\\\"crictl exec $e\\\"; $in etcdctl", "x=1; echo $((x + 1))", "awk '{ eval = $1 }' /etc/x",
           "f=/etc/kubernetes/admin.conf; kubectl --cache-dir=/dev/null --kubeconfig $f get nodes",
           "for p in $(pgrep etcd); do ls /proc/$p/cgroup; done", "find /etc -exec sh -c 'ls $1' sh {} ';'",
