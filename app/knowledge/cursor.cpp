@@ -32,12 +32,12 @@ Place Place::at(const QString &key) const
 {
     QString escaped = key;
     escaped.replace(QLatin1Char('~'), QLatin1String("~0")).replace(QLatin1Char('/'), QLatin1String("~1"));
-    return {pack, file, pointer + QLatin1Char('/') + escaped};
+    return {pack, file, pointer + QLatin1Char('/') + escaped, isLinted};
 }
 
 Place Place::at(qsizetype index) const
 {
-    return {pack, file, pointer + QLatin1Char('/') + QString::number(index)};
+    return {pack, file, pointer + QLatin1Char('/') + QString::number(index), isLinted};
 }
 
 void Problems::error(const Place &place, const QString &message)

@@ -22,6 +22,7 @@ struct Place {
     QString pack;
     QString file;
     QString pointer;
+    bool isLinted = false; ///< its commands and patterns passed when Gordian was built
     Place at(const QString &key) const;
     Place at(qsizetype index) const;
 };

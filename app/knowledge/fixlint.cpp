@@ -260,7 +260,7 @@ private:
                 say(place, mistake);
             }
         }
-        if (filled.kind == Filled::Kind::Shell && isWhole(m_knowledge, filled.text)) {
+        if (filled.kind == Filled::Kind::Shell && !place.isLinted && isWhole(m_knowledge, filled.text)) {
             const std::pair key{filled.text, m_manifests};
             if (!m_lintErrors.contains(key)) {
                 m_lintErrors.insert(key, shellErrors(filled.text, m_manifests));

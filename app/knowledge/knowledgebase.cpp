@@ -80,6 +80,11 @@ Result<KnowledgeBase> KnowledgeBase::load(const QVector<PackSource> &sources)
 {
     PackLoader loader;
     read(loader, sources);
+    return takeKnowledge(loader);
+}
+
+Result<KnowledgeBase> takeKnowledge(PackLoader &loader)
+{
     if (loader.problems().hasErrors()) {
         return tl::unexpected<Error>(errorOf(loader.problems().all()));
     }

@@ -159,9 +159,12 @@ bool isWhole(const KnowledgeBase &knowledge, const QString &text)
     return true;
 }
 
-QStringList errorsOnAnyDistro(const KnowledgeBase &knowledge, const QString &text,
+QStringList errorsOnAnyDistro(const KnowledgeBase &knowledge, const Place &place, const QString &text,
                               const std::function<QStringList(const QString &text)> &findErrors)
 {
+    if (place.isLinted) {
+        return {};
+    }
     QStringList spellings{knowledge.distribution().filled(text)};
     for (const Distribution &each : knowledge.distributions()) {
         const QString there = each.filled(text);

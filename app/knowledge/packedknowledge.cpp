@@ -3,6 +3,7 @@
 
 #include "knowledge/packedknowledge.h"
 
+#include "knowledge/packloader.h"
 #include "knowledge/recordfields.h"
 
 #include <QHash>
@@ -29,6 +30,7 @@ struct KnowledgeParts {
     }
     static QVector<Signature> &signatures(KnowledgeBase &knowledge) { return knowledge.m_signatures; }
     static void index(KnowledgeBase &knowledge) { knowledge.index(); }
+    static void read(PackLoader &loader, const QVector<PackSource> &all) { KnowledgeBase::read(loader, all); }
 };
 
 namespace {
@@ -328,6 +330,13 @@ std::optional<UnpackedKnowledge> unpackedKnowledge(QByteArrayView bytes)
     }
     KnowledgeParts::index(result.knowledge);
     return result;
+}
+
+Result<KnowledgeBase> loadWithBuiltIn(const QVector<PackSource> &builtIn, const QVector<PackSource> &added)
+{
+    PackLoader loader(builtIn.size());
+    KnowledgeParts::read(loader, builtIn + added);
+    return takeKnowledge(loader);
 }
 
 std::optional<UnpackedKnowledge> embeddedKnowledge()

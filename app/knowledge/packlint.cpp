@@ -340,7 +340,7 @@ void lintProbes(const KnowledgeBase &knowledge, const PackLintInfo &notes, Probl
 {
     for (const Probe &probe : knowledge.probes()) {
         const Place place = placeOf(notes, QStringLiteral("probe ") + probe.id).at(QStringLiteral("run"));
-        const QStringList lintErrors = errorsOnAnyDistro(knowledge, probe.run, [](const QString &run) {
+        const QStringList lintErrors = errorsOnAnyDistro(knowledge, place, probe.run, [](const QString &run) {
             return forbiddenReads(run) + uncheckedReads(run) + forbiddenWrites(run) + mutatingCommands(run)
                 + pseudoFileSizeTests(run) + uncheckedNumbers(run);
         });

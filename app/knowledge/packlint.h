@@ -20,8 +20,8 @@ void lintFixes(const KnowledgeBase &knowledge, const PackLintInfo &notes, Proble
 void lintPaths(const KnowledgeBase &knowledge, const PackLintInfo &notes, Problems &problems);
 /// True if no path placeholder is unresolved. Otherwise it is not run on that distribution.
 bool isWhole(const KnowledgeBase &knowledge, const QString &text);
-/// Unique errors in `text` as expanded for each distribution.
-QStringList errorsOnAnyDistro(const KnowledgeBase &knowledge, const QString &text,
+/// Unique errors in `text` as expanded for each distribution. None if `place` is already linted.
+QStringList errorsOnAnyDistro(const KnowledgeBase &knowledge, const Place &place, const QString &text,
                               const std::function<QStringList(const QString &text)> &findErrors);
 
 /// Empty if `{name}` is filled, in a text with these conditions.

@@ -49,9 +49,9 @@ nlohmann::json takeCause(nlohmann::json &document)
     return cause;
 }
 
-QString validationError(const QString &linePattern)
+QString validationError(const Cursor &at, const QString &linePattern)
 {
-    return linePattern.isEmpty() ? QString() : linePatternError(linePattern);
+    return linePattern.isEmpty() || at.place().isLinted ? QString() : linePatternError(linePattern);
 }
 
 void resolveAliases(QStringList &ids, const QVector<CauseRule> &causes)
@@ -74,14 +74,19 @@ void PackLoader::read(const QVector<PackSource> &sources)
     };
     std::vector<Document> documents;
     for (const PackSource &source : sources) {
-        const Place place{source.pack, source.file, {}};
+        const Place place{source.pack, source.file, {}, &source - sources.constData() < m_linted};
         m_problems.add(source.lintErrors);
         if (auto document = parsePackDocument(source.json, place, m_problems)) {
             nlohmann::json cause = takeCause(*document);
             documents.push_back({std::move(*document), std::move(cause), place});
         }
     }
-    for (const Document &document : documents) {
+    // Paths come from distributions, so a new one changes the commands of every pack.
+    const bool addsDistribution = std::ranges::any_of(documents, [](const Document &each) {
+        return !each.place.isLinted && each.json.contains("distributions");
+    });
+    for (Document &document : documents) {
+        document.place.isLinted = document.place.isLinted && !addsDistribution;
         const Cursor pack(document.json, document.place, m_problems);
         m_catalogs.read(pack);
         for (const Cursor &item : pack.records("distributions")) {
@@ -248,7 +253,7 @@ void PackLoader::readProbe(const Cursor &at)
     result.syntax = at.oneOf("syntax", probeSyntaxes(), QString());
     result.paths = paths(at, "paths");
     result.recognize = pattern(at, "recognize");
-    if (const QString mistake = validationError(result.recognize); !mistake.isEmpty()) {
+    if (const QString mistake = validationError(at, result.recognize); !mistake.isEmpty()) {
         at.child("recognize").error(mistake);
     }
     if (const auto when = expression(at, "when")) {
@@ -280,7 +285,7 @@ void PackLoader::readFact(const Cursor &at)
     result.table = at.text("table");
     result.count = at.flag("count", false);
     if (!result.pattern.isEmpty()) {
-        const QString mistake = validationError(result.pattern);
+        const QString mistake = validationError(at, result.pattern);
         if (!mistake.isEmpty()) {
             at.child("pattern").error(mistake);
         } else if (!result.count && !patternGroups(result.pattern).contains(QLatin1String("value"))) {
@@ -304,7 +309,7 @@ void PackLoader::readSignature(const Cursor &at)
     result.component = component(at, "component");
     result.in = references(at, "in", Reference::Kind::Probe);
     result.pattern = pattern(at, "pattern", Presence::Required);
-    if (const QString mistake = validationError(result.pattern); !mistake.isEmpty()) {
+    if (const QString mistake = validationError(at, result.pattern); !mistake.isEmpty()) {
         at.child("pattern").error(mistake);
     }
     result.noise = at.flag("noise", false);

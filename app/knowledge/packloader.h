@@ -76,6 +76,9 @@ inline constexpr std::initializer_list<const char *> kCauseKeys = {
 
 class PackLoader {
 public:
+    /// The first `linted` sources are known to be valid on their own.
+    explicit PackLoader(qsizetype linted = 0) : m_linted(linted) { }
+
     void read(const QVector<PackSource> &sources);
 
     KnowledgeBase &knowledge() { return m_knowledge; }
@@ -120,6 +123,7 @@ private:
     LocalizedText sentence(const Cursor &at, const char *key, Presence presence,
                            const QVector<ExpressionPtr> &conditions);
 
+    qsizetype m_linted;
     KnowledgeBase m_knowledge;
     PackLintInfo m_notes;
     SharedParts m_shared;
@@ -129,5 +133,8 @@ private:
     Catalogs m_catalogs;
     QString m_record; ///< the current record
 };
+
+/// Moves the knowledge out of `loader`. Errors: PackInvalid, with every error in the detail.
+Result<KnowledgeBase> takeKnowledge(PackLoader &loader);
 
 } // namespace gordian

@@ -58,7 +58,7 @@ public:
 private:
     QString lint(const Cursor &at, const QString &shell) const
     {
-        for (const QString &mistake : errorsOnAnyDistro(m_knowledge, shell, rootShellErrors)) {
+        for (const QString &mistake : errorsOnAnyDistro(m_knowledge, at.place(), shell, rootShellErrors)) {
             at.error(mistake);
         }
         return shell;

@@ -62,7 +62,7 @@ void PackLoader::readSharedCommand(const Cursor &at)
         at.child("run").error(QStringLiteral("a shared command may not use another"));
         run.clear();
     }
-    for (const QString &mistake : errorsOnAnyDistro(m_knowledge, run, rootShellErrors)) {
+    for (const QString &mistake : errorsOnAnyDistro(m_knowledge, at.place(), run, rootShellErrors)) {
         at.child("run").error(mistake);
     }
     m_shared.commands.insert(name, run);
@@ -77,7 +77,7 @@ void PackLoader::readSharedAction(const Cursor &at)
     const ExpressionPtr condition = expression(at, "if");
     const Action result = readAction(at, {condition});
     for (const QString &shell : {result.command, result.undo, result.was, result.check}) {
-        for (const QString &mistake : errorsOnAnyDistro(m_knowledge, shell, rootShellErrors)) {
+        for (const QString &mistake : errorsOnAnyDistro(m_knowledge, at.place(), shell, rootShellErrors)) {
             at.error(mistake);
         }
     }
@@ -89,7 +89,8 @@ void PackLoader::readSharedVerification(const Cursor &at)
     if (at.object({"id", "command", "says", "stable", "within"})) {
         const QString name = id(at, "id", QStringLiteral("verification"), kKebab);
         const Verification result = readVerification(at, {});
-        for (const QString &mistake : errorsOnAnyDistro(m_knowledge, result.command, rootShellErrors)) {
+        for (const QString &mistake :
+             errorsOnAnyDistro(m_knowledge, at.place(), result.command, rootShellErrors)) {
             at.child("command").error(mistake);
         }
         m_shared.verifications.insert(name, result);

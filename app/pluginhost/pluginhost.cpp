@@ -119,8 +119,6 @@ QString PluginHost::userPackDirectory()
 struct PluginHost::Loading {
     std::vector<std::unique_ptr<QPluginLoader>> loaders; ///< kept: unloading would unmap the parsers' code
     QVector<PackSource> packs; ///< other plugins' and users'
-
-    QVector<PackSource> all() const { return builtInSources() + packs; }
 };
 
 PluginHost::PluginHost() : m_loading(std::make_unique<Loading>())
@@ -243,10 +241,10 @@ QVector<LoadedPack> PluginHost::packs() const
 
 bool PluginHost::addPacks(const QVector<PackSource> &packs, const QString &from)
 {
-    const QVector<PackSource> known = m_loading->all();
-    auto together = KnowledgeBase::load(known + packs);
+    const QVector<PackSource> builtIn = builtInSources();
+    auto together = loadWithBuiltIn(builtIn, m_loading->packs + packs);
     if (!together) {
-        m_failures.append({from, together.error(), problemsOf(known, packs)});
+        m_failures.append({from, together.error(), problemsOf(builtIn + m_loading->packs, packs)});
         return false;
     }
     if (!packs.isEmpty()) {

@@ -48,6 +48,7 @@ private slots:
     void survivesRoundTrip();
     void keepsRequiredLiterals();
     void rejectsCorruptData();
+    void addedPacksAreAlwaysLinted();
 };
 
 void TestPackedKnowledge::survivesRoundTrip()
@@ -113,6 +114,24 @@ void TestPackedKnowledge::rejectsCorruptData()
         refused += unpackedKnowledge(damaged) ? 0 : 1;
     }
     QVERIFY(refused > 100);
+}
+
+void TestPackedKnowledge::addedPacksAreAlwaysLinted()
+{
+    const auto packWith = [](const char *name, const QByteArray &records) {
+        const QByteArray json = "{\"schema\": 1, \"pack\": \"more\", " + records + "}";
+        return QVector<PackSource>{{QStringLiteral("more"), QLatin1String(name), json}};
+    };
+    const auto unsafe =
+        packWith("unsafe.json", "\"commands\": {\"load\": {\"run\": \"cat /home/anna/file\"}}");
+    const auto distribution = packWith("distribution.json", "\"distributions\": {}");
+    const auto isRefused = [](const Result<KnowledgeBase> &loaded) {
+        return !loaded && loaded.error().detail.contains(u"unsafe for root");
+    };
+    const QVector<PackSource> valid = validPack().sources();
+    QVERIFY(isRefused(loadWithBuiltIn(valid, unsafe)));
+    QVERIFY(loadWithBuiltIn(valid + unsafe, {}).has_value());
+    QVERIFY(isRefused(loadWithBuiltIn(valid + unsafe, distribution)));
 }
 
 QTEST_GUILESS_MAIN(TestPackedKnowledge)
