@@ -189,7 +189,10 @@ Result<void> CommandLine::takeOption(const OptionEntry &entry, const CLI::Option
         return usageError(CliText::tr("%1 takes no value").arg(name));
     }
     if (name != u"--json") {
-        return entry.set(value);
+        // A forgotten value must not swallow the next option, which may be --anonymize.
+        const bool isOption =
+            !isInline && !entry.value.isEmpty() && value.startsWith(u"--") && value != u"--";
+        return isOption ? usageError(CliText::tr("%1 requires a value").arg(name)) : entry.set(value);
     }
     const QString file = m_typedOption.section(u'=', 1);
     return isInline ? usageCheck(!file.isEmpty(), CliText::tr("%1 requires a value").arg(name)).and_then([&] {

@@ -87,6 +87,8 @@ void TestArguments::reportsUsageErrors_data()
                                           << "--send takes no value";
     QTest::newRow("an option of another command") << "diagnose a --reboot a"
                                                   << "gordianctl preflight --help";
+    QTest::newRow("an option as a value") << "report a.gordian --markdown --anonymize --html b.html"
+                                          << "--markdown requires a value";
     QTest::newRow("an empty JSON file") << "diagnose --json= a"
                                         << "--json requires a value";
     QTest::newRow("--json between files") << "triage a.log --json b.log"
