@@ -232,7 +232,7 @@ gx_word() {
         gx_name=${gx_name%%[*?[\$]*}
         gx_queue "${gx_name%/*}/"
         set +f
-        for gx_dir in "$gx_name"*; do [ ! -e "$gx_dir" ] || gx_queue "$gx_dir"; done
+        for gx_dir in "$gx_name"*; do [ ! -e "$gx_dir" ] || gx_surveyed "$gx_dir" || gx_queue "$gx_dir"; done
         set -f
         ;;
     /?*)
@@ -246,6 +246,17 @@ gx_word() {
     *[!A-Za-z0-9._+-]*) ;;
     [A-Za-z]?*) [ "$gx_count" -gt "$gx_names" ] || gx_queue "$gx_name" ;;
     esac
+}
+
+# Has gx_survey passed the system's program $1? Checking all of /usr/bin one by one would take minutes.
+gx_surveyed() {
+    case ${1#/usr} in /bin/*/* | /sbin/*/*) return 1 ;; /bin/* | /sbin/*) ;; *) return 1 ;; esac
+    case $gx_doubts$gx_wrapped in "$gx_wrapped" | *[\ /]"${1##*/} "*) return 1 ;; esac
+    for gx_listed in $gx_kept; do
+        # shellcheck disable=SC3013 # dash, bash and BusyBox have it
+        [ ! "${1%/*}" -ef "$gx_listed" ] || return 0
+    done
+    return 1
 }
 
 # gx_kubeconfig FILE: false if a client that loads it could start a credential plugin. Even a plugin that root owns

@@ -223,6 +223,20 @@ private slots:
         QCOMPARE(run["b"].output, QByteArray("b\n"));
     }
 
+    void aWrapperMayNameAnyProgramOfTheSystem()
+    {
+        QVERIFY(prepare(
+            u"mkdir -p usr/sbin; plant bin/tool; echo ': /bin/$1 /usr/bin/$1 /sbin/$1' >>bin/tool"_s));
+        const auto run = [&] {
+            return collect(withOwn(u"usr/sbin"_s), {{probe(u"a"_s, u"tool"_s)}}, {})["a"];
+        };
+        QCOMPARE(run().state, ArtifactState::Collected);
+        QCOMPARE(ran().count('\n'), 1);
+        QVERIFY(prepare(u"plant usr/sbin/evil; chown 4711 usr/sbin/evil"_s));
+        QCOMPARE(run().errors, QByteArray("/usr/sbin/evil"));
+        QCOMPARE(ran().count('\n'), 1);
+    }
+
     void withoutMountNamespacesNothingRuns()
     {
         QVERIFY(prepare(u"plant bin/evil; chown 4711 bin/evil"_s));
