@@ -270,8 +270,8 @@ void drawGraph(Drawing &drawing, const GraphPicture &picture, const GraphEmphasi
 double drawLegend(Drawing &drawing, const GraphPlan &plan, double top, double width)
 {
     constexpr double kRow = 22;
-    constexpr double kGap = 16;
-    constexpr double kArrow = 32;
+    constexpr double kGap = 12;
+    constexpr double kArrow = 28;
     constexpr double kIndent = 12;
     const GraphLabels &words = plan.content.words;
     QPointF at(kIndent, top + kRow / 2);
@@ -300,6 +300,12 @@ double drawLegend(Drawing &drawing, const GraphPlan &plan, double top, double wi
             strokes.append(strokeOfArrow(arrow, drawing.colors));
             needed += kArrow + drawing.widthOf(name, {}) + kGap;
         }
+    }
+    // A second row would shrink the graph, and the plain arrow explains itself.
+    const qsizetype plain = names.indexOf(words.edges.value(int(EdgeKind::Needs)));
+    if (plain >= 0 && at.x() + needed - kIndent > width) {
+        needed -= kArrow + drawing.widthOf(names.takeAt(plain), {}) + kGap;
+        strokes.removeAt(plain);
     }
     at.setX(std::max(at.x(), width - needed));
     for (qsizetype i = 0; i < names.size(); ++i) {

@@ -56,9 +56,12 @@ Diagnosis healthyCluster(const KnowledgeBase &knowledge, int nodes)
                                     component.card.icon,
                                     component.card.lane,
                                     component.card.row});
-            for (const Need &need : component.needs) {
-                const QString where = controlPlaneIds.contains(need.component) ? latin("cp1") : node;
-                result.edges.append({id, where + u'/' + need.component, EdgeKind::Needs, need.why});
+            for (const auto &[kind, needs] : {std::pair(EdgeKind::Needs, component.needs),
+                                              std::pair(EdgeKind::Reports, component.reportsTo)}) {
+                for (const Need &need : needs) {
+                    const QString where = controlPlaneIds.contains(need.component) ? latin("cp1") : node;
+                    result.edges.append({id, where + u'/' + need.component, kind, need.why, need.isPrimary});
+                }
             }
         }
     }
