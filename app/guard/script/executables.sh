@@ -250,6 +250,8 @@ gx_word() {
 
 # Has gx_survey passed the system's program $1? Checking all of /usr/bin one by one would take minutes.
 gx_surveyed() {
+    # The survey skips directories, and cannot tell unusual names apart.
+    case $1 in *[!A-Za-z0-9._/+@-]*) return 1 ;; *) [ -f "$1" ] || return 1 ;; esac
     case ${1#/usr} in /bin/*/* | /sbin/*/*) return 1 ;; /bin/* | /sbin/*) ;; *) return 1 ;; esac
     case $gx_doubts$gx_wrapped in "$gx_wrapped" | *[\ /]"${1##*/} "*) return 1 ;; esac
     for gx_listed in $gx_kept; do

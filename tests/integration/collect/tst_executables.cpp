@@ -234,6 +234,8 @@ private slots:
         QCOMPARE(ran().count('\n'), 1);
         QVERIFY(prepare(u"plant usr/sbin/evil; chown 4711 usr/sbin/evil"_s));
         QCOMPARE(run().errors, QByteArray("/usr/sbin/evil"));
+        QVERIFY(prepare(u"rm usr/sbin/evil; mkdir usr/sbin/own; chown 4711 usr/sbin/own"_s));
+        QCOMPARE(run().errors, QByteArray("/usr/sbin/own"));
         QCOMPARE(ran().count('\n'), 1);
     }
 
