@@ -34,11 +34,13 @@ IGNORED_PATHS = {
     "/home/lab/.kube/cache": "kubectl's cache",
 }
 SYSCTLS = re.compile(r"^(net\.|fs\.inotify|fs\.file-max|vm\.|kernel\.(panic|pid_max|threads-max|hostname|keys)|user\.)")
-# Counters, and values that kube-proxy sets at startup.
-COUNTERS = re.compile(r"(nf_conntrack_count|conf\.all\.route_localnet|\.(veth[0-9a-f]+)\.|tcp_fastopen_key|vm\.stat_refresh|nr_hugepages_mempolicy|\.mc_forwarding)")
-# On a node with its own kernel: what the kubelet sets at startup, what follows the bridge's ports, and the modules that pods and rules load.
-SET_BY_KUBERNETES = re.compile(r"sysctl: (kernel\.panic|vm\.overcommit_memory|net\.ipv6\.conf\.cni0\.mtu)"
-                               r"|modules: (xt_|ip6?t_|nfnetlink_|nf_reject_|nf_conntrack_netlink|veth)")
+# Counters, values that kube-proxy sets at startup, and the bridge's IPv6 MTU, which the kernel derives from its ports.
+COUNTERS = re.compile(r"(nf_conntrack_count|conf\.all\.route_localnet|\.(veth[0-9a-f]+)\.|tcp_fastopen_key|vm\.stat_refresh|nr_hugepages_mempolicy|\.mc_forwarding"
+                      r"|ipv6\.conf\.cni0\.mtu)")
+# States that a kernel stays in once Kubernetes has run on it: the kubelet's sysctls (setupKernelTunables), and the modules that
+# pods and rules load. A change to any other value is a difference.
+SET_BY_KUBERNETES = re.compile(r"sysctl: (kernel\.panic = 10|kernel\.panic_on_oops = 1|vm\.overcommit_memory = 1)"
+                               r"|modules: ((xt|ip6?t|nfnetlink|nf_reject)_\w+|nf_conntrack_netlink|veth) = there")
 KUBERNETES_RULES = re.compile(r"(KUBE-|CNI-|kubernetes)")
 TRANSIENT_UNITS = re.compile(r"^(run-|session-|user@|user-|init\.scope|sys-|dev-|getty@|systemd-(hostnamed|timedated|localed))")
 POD_MOUNTS = re.compile(r"^/(run|proc|sys|dev|tmp|var/lib/(kubelet/pods|containerd))(/|$)")
@@ -89,7 +91,7 @@ class Fingerprints:
         """The node's state, keyed by path for files and by "kind: name" otherwise."""
         found = live(self.lab.inside(node, STATE_SCRIPT, check=False))
         if self.lab.health.is_virtual_machine(node):
-            return {name: value for name, value in found.items() if not SET_BY_KUBERNETES.match(name)} | self.configuration_files(node)
+            return found | self.configuration_files(node)
         self.walk(str(self.lab.disk(node)), "", found)
         return found
 
@@ -269,7 +271,7 @@ def differences(before, after):
     if not any(re.match(r"addresses: cni0 +inet ", name) for name in before):
         names = [name for name in names if not (made_by_cni(name) and name.startswith(("addresses: ", "routes: ")))]
     return [f"{name}: {before.get(name, 'not there')} -> {after.get(name, 'not there')}" for name in names
-            if before.get(name) != after.get(name)]
+            if before.get(name) != after.get(name) and not SET_BY_KUBERNETES.fullmatch(f"{name} = {after.get(name)}")]
 
 
 def changed(before, after):

@@ -1,6 +1,8 @@
 # SPDX-FileCopyrightText: 2026 The Gordian authors
 # SPDX-License-Identifier: Apache-2.0
 """The machines: disks, memory, the kernel and the clock."""
+import re
+
 from trial.node import wait_for
 
 from .. import objects
@@ -48,8 +50,11 @@ class NodeMemoryExhausted(Incident):
         wait_for(self.is_memory_low, 300, "w1 to run out of memory")
 
     def is_memory_low(self):
-        kibibytes = self.cluster.run("w1", "awk '/^MemAvailable:/ { print $2 }' /proc/meminfo", timeout=15, check=False)
-        return not kibibytes or int(kibibytes) < 150_000  # a node that thrashes does not answer
+        run = self.cluster.attempt("w1", "awk '/^MemAvailable:/ { print $2 }' /proc/meminfo", timeout=15)
+        if run.returncode == 0:
+            return int(run.stdout) < 150_000
+        # A node that thrashes is too slow for timeout(1), or for ssh.
+        return run.returncode in (124, 137) or bool(re.search("timed out|not responding", run.stderr))
 
 
 class SwapAfterReboot(Incident):
