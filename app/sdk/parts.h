@@ -53,6 +53,19 @@ inline QVector<QByteArray> linesOf(const Part &part)
     return lines;
 }
 
+/// The 1-based line of the part that holds the byte at `offset`. 0 for a negative offset, which is what a
+/// failed search returns.
+inline int lineAt(const Part &part, qsizetype offset)
+{
+    return offset < 0 ? 0 : 1 + static_cast<int>(QByteArrayView(part.text).first(offset).count('\n'));
+}
+
+/// The first line of the part that holds `text`, or 0. For evidence: parsed JSON has no line numbers.
+inline int lineWith(const Part &part, QByteArrayView text)
+{
+    return lineAt(part, part.text.indexOf(text));
+}
+
 /// Adds facts of one part. Lines are 1-based within the part; 0 is the whole part.
 class PartFacts {
 public:

@@ -9,8 +9,6 @@
 #include <QDateTime>
 #include <QRegularExpression>
 
-#include <algorithm>
-
 namespace gordian {
 
 namespace {
@@ -22,13 +20,9 @@ QString scalarAt(const Json &from, const char *key)
     return number ? QString::number(*number) : textAt(from, key);
 }
 
-/// Line of an element's id: parsed JSON rows have no line numbers.
 int lineOfId(const Part &part, const QString &id)
 {
-    const QByteArray key = '"' + id.toUtf8() + '"';
-    const qsizetype found = id.isEmpty() ? -1 : part.text.indexOf(key);
-    return found < 0 ? 0
-                     : 1 + static_cast<int>(std::count(part.text.cbegin(), part.text.cbegin() + found, '\n'));
+    return id.isEmpty() ? 0 : lineWith(part, QByteArray('"' + id.toUtf8() + '"'));
 }
 
 constexpr int kShownLines = 9; // id, metadata, state and createdAt of an element

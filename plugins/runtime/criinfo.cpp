@@ -25,18 +25,6 @@ Json jsonOf(const Part &part)
     return parseJson(part.text.mid(start)).value_or(Json());
 }
 
-/// 0 for a negative offset.
-int lineAt(const Part &part, qsizetype offset)
-{
-    return offset < 0 ? 0 : 1 + static_cast<int>(part.text.left(offset).count('\n'));
-}
-
-/// The first line that holds `word`, for evidence; JSON libraries do not keep it.
-int lineWith(const Part &part, const char *word)
-{
-    return lineAt(part, part.text.indexOf(word));
-}
-
 /// The first and last line of the flat object that holds `word`. The order of its keys depends on crictl's
 /// version.
 std::pair<int, int> objectWith(const Part &part, const QByteArray &word)
@@ -56,15 +44,12 @@ void addConditions(const PartFacts &facts, const Part &part, const Json &info)
 {
     for (const Json &condition : itemsAt(valueAt(info, "status"), "conditions")) {
         const Json &status = valueAt(condition, "status");
-        if (!status.is_boolean()) {
-            continue;
-        }
         const QString type = textAt(condition, "type");
-        const auto [first, last] = objectWith(part, '"' + type.toUtf8() + '"');
-        if (type == QLatin1String("NetworkReady")) {
-            facts.add(QStringLiteral("runtime.network-ready"), status.get<bool>(), first, {}, last);
-        } else if (type == QLatin1String("RuntimeReady")) {
-            facts.add(QStringLiteral("runtime.ready"), status.get<bool>(), first, {}, last);
+        const bool isNetwork = type == QLatin1String("NetworkReady");
+        if (status.is_boolean() && (isNetwork || type == QLatin1String("RuntimeReady"))) {
+            const auto [first, last] = objectWith(part, '"' + type.toUtf8() + '"');
+            facts.add(isNetwork ? QStringLiteral("runtime.network-ready") : QStringLiteral("runtime.ready"),
+                      status.get<bool>(), first, {}, last);
         }
     }
 }
