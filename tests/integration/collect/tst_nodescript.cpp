@@ -21,6 +21,9 @@ using namespace gordian;
 
 namespace {
 
+// With the PATH of whoever runs the test, root may or may not have to withhold a program.
+const QString kSystemPath = QStringLiteral("/usr/sbin:/usr/bin:/sbin:/bin");
+
 // A directory of symlinks: simulates a node with only these binaries.
 void linkPrograms(const QString &directory, const QStringList &programs)
 {
@@ -123,6 +126,36 @@ QByteArray snapshot(const QString &directory)
     }
     std::sort(lines.begin(), lines.end());
     return lines.join('\n');
+}
+
+void verifyNothingIsWritten(const QString &searchPath)
+{
+    QTemporaryDir home;
+    ShellSetup setup = shellOfRow();
+    setup.directory = home.path();
+    for (const char *name : {"HOME", "TMPDIR", "XDG_RUNTIME_DIR", "XDG_CACHE_HOME"}) {
+        setup.environment.insert(QLatin1String(name), home.path());
+    }
+    setup.environment.insert(QStringLiteral("PATH"), searchPath);
+    const QByteArray before = snapshot(home.path());
+    QTemporaryDir traces;
+    QFile file(traces.filePath(QStringLiteral("trace")));
+    const bool traced = trace(setup, QStringLiteral("file"), file.fileName());
+    Probe tail = probe(QStringLiteral("tail"), QStringLiteral("seq 1 200000"));
+    tail.keep = Keep::Tail;
+    const Run run = collect(setup,
+                            {{probe(QStringLiteral("a"),
+                                    QStringLiteral("show /etc/passwd; section x; seq 1 200000; ls /nowhere")),
+                              tail, probe(QStringLiteral("slow"), QStringLiteral("sleep 55"), 1)},
+                             {probe(QStringLiteral("b"), QStringLiteral("certs /etc/ssl/certs/*.pem"))}});
+    QVERIFY(run.ended);
+    QCOMPARE(run["slow"].state, ArtifactState::TimedOut);
+    QCOMPARE(snapshot(home.path()), before);
+    if (!traced) {
+        QSKIP("strace is not installed or not permitted: only the directories were compared");
+    }
+    QVERIFY(file.open(QIODevice::ReadOnly));
+    QCOMPARE(writesIn(file.readAll()), QByteArrayList());
 }
 
 } // namespace
@@ -367,41 +400,16 @@ private slots:
     }
 
     void nothingIsWritten_data() { addShells(); }
-    void nothingIsWritten()
+    void nothingIsWritten() { verifyNothingIsWritten(kSystemPath); }
+
+    void nothingIsWrittenToWithholdAProgram_data() { addShells(); }
+    void nothingIsWrittenToWithholdAProgram()
     {
-        QTemporaryDir home;
-        ShellSetup setup = shellOfRow();
-        setup.directory = home.path();
-        for (const char *name : {"HOME", "TMPDIR", "XDG_RUNTIME_DIR", "XDG_CACHE_HOME"}) {
-            setup.environment.insert(QLatin1String(name), home.path());
-        }
-        const QByteArray before = snapshot(home.path());
-        // Whether root must withhold a program would otherwise depend on the machine that runs the test.
         QTemporaryDir untrusted;
         writeFile(untrusted.filePath(QStringLiteral("planted")), "#!/bin/sh\n");
         QCOMPARE(::chmod(QFile::encodeName(untrusted.filePath(QStringLiteral("planted"))), 0777), 0);
         QCOMPARE(::chmod(QFile::encodeName(untrusted.path()), 0777), 0);
-        setup.environment.insert(QStringLiteral("PATH"),
-                                 setup.environment.value(QStringLiteral("PATH")) + u':' + untrusted.path());
-        QTemporaryDir traces;
-        QFile file(traces.filePath(QStringLiteral("trace")));
-        const bool traced = trace(setup, QStringLiteral("file"), file.fileName());
-        Probe tail = probe(QStringLiteral("tail"), QStringLiteral("seq 1 200000"));
-        tail.keep = Keep::Tail;
-        const Run run =
-            collect(setup,
-                    {{probe(QStringLiteral("a"),
-                            QStringLiteral("show /etc/passwd; section x; seq 1 200000; ls /nowhere")),
-                      tail, probe(QStringLiteral("slow"), QStringLiteral("sleep 55"), 1)},
-                     {probe(QStringLiteral("b"), QStringLiteral("certs /etc/ssl/certs/*.pem"))}});
-        QVERIFY(run.ended);
-        QCOMPARE(run["slow"].state, ArtifactState::TimedOut);
-        QCOMPARE(snapshot(home.path()), before);
-        if (!traced) {
-            QSKIP("strace is not installed or not permitted: only the directories were compared");
-        }
-        QVERIFY(file.open(QIODevice::ReadOnly));
-        QCOMPARE(writesIn(file.readAll()), QByteArrayList());
+        verifyNothingIsWritten(kSystemPath + u':' + untrusted.path());
     }
 };
 
