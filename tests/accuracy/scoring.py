@@ -14,6 +14,11 @@ ALL_CLEAR = ("healthy", "harmless", "nothing-found", "warnings")
 SYMPTOMS = dict(line.split("\t") for line in pathlib.Path(__file__).with_name("symptoms.tsv").read_text().splitlines()[1:])
 
 
+def rank(outcome):
+    """Higher is worse. 0 for the root cause, and for anything that is not the outcome of a fault."""
+    return OUTCOMES.index(outcome) if outcome in OUTCOMES else 0
+
+
 @dataclasses.dataclass
 class Truth:
     """One fault. tests/lab/faults/README.md explains the fields."""
@@ -94,7 +99,7 @@ def score(report, truths):
     if any(each.latent for each in truths):
         statements += [each for each in statements_of(report, [each for each in truths if each.latent], "otherIssues") if each.grade == "root cause"]
     if truths:
-        outcome = max((outcome_of(truth, statements[:len(truths)], report) for truth in truths), key=OUTCOMES.index)
+        outcome = max((outcome_of(truth, statements[:len(truths)], report) for truth in truths), key=rank)
     elif statements:
         outcome = "wrong"
     else:

@@ -6,7 +6,7 @@ import pathlib
 import statistics
 
 from accuracy import store, tables
-from accuracy.scoring import OUTCOMES
+from accuracy.scoring import rank
 
 from .incident import OUTSIDE
 
@@ -61,8 +61,7 @@ def write(path, results):
 
 
 def is_worse(result, before):
-    ranks = [OUTCOMES.index(each.cause) if each.cause in OUTCOMES else 0 for each in (result, before)]
-    return (ranks[0] > ranks[1] or int(result.wrong_confirmed) > int(before.wrong_confirmed) or (result.offer == NO and before.offer != NO)
+    return (rank(result.cause) > rank(before.cause) or int(result.wrong_confirmed) > int(before.wrong_confirmed) or (result.offer == NO and before.offer != NO)
             or any(before.meets(goal) and not result.meets(goal) for goal in GOALS))
 
 

@@ -10,7 +10,7 @@ import threading
 import time
 
 from accuracy import store
-from accuracy.scoring import OUTCOMES
+from accuracy.scoring import OUTCOMES, rank
 
 from .health import RESTARTING
 
@@ -24,13 +24,13 @@ def recorded_outcomes():
     """By fault: the worst outcome of its saved cases or, without one, that of its first attempt."""
     missed = {row["case"]: row["outcome"] for row in store.read_table(store.KNOWN_MISSES)}
     saved = sorted(((missed.get(each["name"], OUTCOMES[0]), each["trial"]) for each in store.entries() if "trial" in each and each["truth"]),
-                   key=lambda each: OUTCOMES.index(each[0]))
+                   key=lambda each: rank(each[0]))
     return {row["fault"]: row["outcome"] for row in store.read_table(store.FIRST_ATTEMPTS)} | {fault: outcome for outcome, fault in saved}
 
 
 def is_known_miss(outcome, recorded):
     """A fault without a record must get its root cause."""
-    return recorded in OUTCOMES[1:] and OUTCOMES.index(outcome) <= OUTCOMES.index(recorded)
+    return rank(recorded) > 0 and rank(outcome) <= rank(recorded)
 
 
 class Results:
