@@ -41,7 +41,6 @@ class Incident:
     flaps = False       # the cluster works at times while it lasts
     delay = 0           # the least seconds from happen() to the diagnosis
     timeout = 120       # seconds for the cluster to become healthy after a fix
-    completes_fix = False   # before_check() changes the nodes once the fix is applied, which a rollback need not undo
 
     def __init__(self, seed, cluster=None, acceptance=None):
         # By name, so that an incident varies in the same way whichever others run.
@@ -67,8 +66,8 @@ class Incident:
     def check(self):
         """Raises Unhealthy while the operator cannot do what this incident prevents, if the general check misses that."""
 
-    def before_check(self):
-        """Plays the part of software that the lab lacks."""
+    def pending_action(self):
+        """A function that does what software that the lab lacks would do now, or None. A rollback need not undo its changes."""
 
     def targets(self):
         """The nodes that the operator gives to Gordian."""
@@ -148,7 +147,6 @@ class Incident:
 class Joining(Incident):
     """The operator is adding the node `newcomer`. The cluster is healthy once that node works."""
     newcomer = "w2"
-    completes_fix = True
     # The nodes have no kernel modules to verify.
     JOIN = "--ignore-preflight-errors=SystemVerification"
 
@@ -174,7 +172,11 @@ class Joining(Incident):
         self.cluster.run(self.newcomer, f"""if log=$(timeout {seconds} {command} {self.JOIN} -v 2 2>&1); then exit 1; fi
             grep -qE '{error}' <<< "$log" || {{ echo "$log" >&2; exit 1; }}""")
 
-    def before_check(self):
+    def pending_action(self):
         is_connected = (self.cluster.health.nodes / self.newcomer / "cidr").exists()
         if self.newcomer in self.cluster.node and not is_connected and self.cluster.kubectl(f"get node {self.newcomer} -o name", check=False):
-            self.cluster.up("--connect", self.newcomer)
+            return self.admit_newcomer
+        return None
+
+    def admit_newcomer(self):
+        self.cluster.up("--connect", self.newcomer)

@@ -67,6 +67,8 @@ class Trial:
         self.result = Result(kind.name, str(seed), variation or NOT_APPLICABLE, date=str(datetime.date.today()))
         self.is_reversible = not kind.is_destructive
         self.is_undone = False
+        self.volatile = set()  # the names of the fingerprints that the lab changed after the fix, which a rollback cannot restore
+        self.paused = 0        # seconds of the lab's own work, which do not count as time to healthy
 
     def note(self, text):
         with self.gordian.log.open("a") as log:
@@ -99,7 +101,8 @@ class Trial:
         """What the operator cannot do, or an empty string."""
         try:
             if not self.is_undone:
-                self.incident.before_check()
+                if action := self.incident.pending_action():
+                    self.perform(action)
                 self.incident.check()
             self.acceptance.check()
         except Unhealthy as problem:
@@ -180,12 +183,12 @@ class Trial:
                 for name, value in self.site.prints.of(node).items()}
 
     def fix(self, offer, start):
-        broken, paused = {}, []
+        broken, self.volatile, self.paused = {}, set(), 0
 
         def record_broken_state():
             begin = time.monotonic()
             broken.update(self.fingerprints())
-            paused.append(time.monotonic() - begin)
+            self.paused += time.monotonic() - begin
 
         output, fix_runs = self.gordian.follow(offer, self.incident.answers, record_broken_state)
         if not fix_runs:
@@ -193,31 +196,29 @@ class Trial:
             return
         self.is_reversible = False
         is_applied = any(each.state == APPLIED for each in fix_runs)
-        begin = time.monotonic()
-        volatile = self.changes_of(self.incident.before_check) if self.incident.completes_fix else set()
-        paused.append(time.monotonic() - begin)
         # After a failed fix, a short wait still tells whether the cluster works.
         problem, end = self.await_fix(self.incident.timeout if is_applied else 20)
         if problem:
             self.result.detail = f"{'after the fix' if is_applied else 'the fix failed'}: {problem}"
             self.result.agrees = yes_if(not self.gordian.diagnose(self.incident.targets()).healthy())
         else:
-            self.result.healthy, self.result.seconds = YES, f"{end - start - sum(paused):.0f}"
+            self.result.healthy, self.result.seconds = YES, f"{end - start - self.paused:.0f}"
             self.result.agrees = yes_if(self.reports_healthy("-fixed"))
-        volatile |= set() if problem else self.changes_of(self.reboot)
+            self.perform(self.reboot)
         if IRREVERSIBLE in output or "Point of no return" in output:
             self.result.rollback = "irreversible"
         else:
             is_done = all(map(self.gordian.roll_back, fix_runs))
-            self.is_reversible = is_done and self.is_restored(broken, volatile) and not self.incident.is_destructive
+            self.is_reversible = is_done and self.is_restored(broken) and not self.incident.is_destructive
             if not is_done:
                 self.result.rollback, self.result.detail = NO, "the rollback failed"
 
-    def changes_of(self, action):
-        """The names of the fingerprints that the lab's own action changes, which a rollback cannot restore."""
-        before = self.fingerprints()
+    def perform(self, action):
+        """Runs an action of the lab, and keeps its time and its changes out of Gordian's result."""
+        begin, before = time.monotonic(), self.fingerprints()
         action()
-        return changed(before, self.fingerprints())
+        self.volatile |= changed(before, self.fingerprints())
+        self.paused += time.monotonic() - begin
 
     def reboot(self):
         self.cluster.restart(*[node for node in self.incident.targets() if self.cluster.is_running(node)])
@@ -225,9 +226,9 @@ class Trial:
             self.result.detail = f"after a reboot: {problem}"
         self.result.reboot = yes_if(not problem)
 
-    def is_restored(self, broken, volatile):
+    def is_restored(self, broken):
         deadline = time.monotonic() + ROLLBACK_SECONDS * self.cluster.slowdown
-        while (left := self.left_over(broken, volatile)) and time.monotonic() < deadline:
+        while (left := self.left_over(broken)) and time.monotonic() < deadline:
             time.sleep(3)
         self.note("\n".join(["differences after the rollback:", *left]) if left else "the rollback is exact")
         self.result.rollback = yes_if(not left)
@@ -235,11 +236,11 @@ class Trial:
             self.result.detail = f"left by the rollback: {left[0][:100]}"
         return not left
 
-    def left_over(self, broken, volatile):
+    def left_over(self, broken):
         now = self.fingerprints()
 
         def of(state, node):
-            return {name.partition(" ")[2]: value for name, value in state.items() if name.startswith(f"{node} ") and name not in volatile}
+            return {name.partition(" ")[2]: value for name, value in state.items() if name.startswith(f"{node} ") and name not in self.volatile}
         return [f"{node} {line}" for node in self.incident.targets() for line in differences(of(broken, node), of(now, node))]
 
     def clean_up(self):

@@ -108,7 +108,7 @@ class StaleMember(Joining):
             if f" {self.old}," in members or f" {self.newcomer}," not in members:
                 raise Unhealthy(f"{self.newcomer} has not replaced {self.old} in etcd")
 
-    def before_check(self):
+    def admit_newcomer(self):
         """The lab's control plane nodes take workloads and have a kubeconfig for the operator."""
-        super().before_check()
+        super().admit_newcomer()
         self.cluster.kubectl(f"taint node {self.newcomer} node-role.kubernetes.io/control-plane-", check=False)
