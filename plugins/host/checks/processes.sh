@@ -1,6 +1,6 @@
 section programs
 k=0
-l=0
+untracked=
 tasks=
 for t in "$ROOT"{path.runtime-state}/io.containerd.runtime.v2.task/*/*; do
   [ -e "$t" ] && operand "${t##*/}" && tasks=$tasks${t##*/}$NL
@@ -19,7 +19,7 @@ for p in $PIDS; do
     c=
     { read -r c <"$d/cmdline"; } 2>/dev/null
     case $c in *-id?*) k=$((k + 1)) ;; *) continue ;; esac
-    has_task "$c-" || l=$((l + 1))
+    has_task "$c-" || untracked="$untracked $p "
     continue
   fi
   case "$(readlink "$d/exe" 2>/dev/null)" in
@@ -36,6 +36,12 @@ for p in $PIDS; do
   case "$m" in 0) ;; *) [ "$f" -gt 0 ] && echo "descriptors $n $((f * 100 / m))" ;; esac
 done
 section shims
+l=0
+# containerd 2 at times leaves the shim of a deleted pod running. Without a container it holds nothing.
+[ -z "$untracked" ] || l=$(cat "$ROOT"/proc/[0-9]*/stat 2>/dev/null | awk -v shims="$untracked" '
+  { sub(/^.*\) /, "") }
+  $1 != "Z" && index(shims, " " $2 " ") && !seen[$2]++ { n++ }
+  END { print n + 0 }')
 [ -d "$ROOT{path.runtime-state}/io.containerd.runtime.v2.task" ] && echo "shims $k left-over $l"
 section states
 cat "$ROOT"/proc/[0-9]*/stat 2>/dev/null | awk '

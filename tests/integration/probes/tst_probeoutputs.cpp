@@ -27,6 +27,7 @@ private slots:
     void aFlagIsReadInEveryForm_data();
     void aFlagIsReadInEveryForm();
     void distinguishesDockerAndK3sContainerd();
+    void anUntrackedShimCountsOnlyWithAContainer();
     void asksTheRunningKubeletForItsHealth_data();
     void asksTheRunningKubeletForItsHealth();
     void crictlTellsWhyAContainerExited();
@@ -125,6 +126,23 @@ void TestProbeOutputs::distinguishesDockerAndK3sContainerd()
                       "=== file /var/lib/rancher/k3s/agent/etc/containerd/config.toml.tmpl\nversion = 2\n"));
     const QByteArray said = answer(node, "runtime.config-file");
     QVERIFY2(said.contains("version = 2") && !said.contains("disabled_plugins"), said.constData());
+}
+
+void TestProbeOutputs::anUntrackedShimCountsOnlyWithAContainer()
+{
+    QByteArray description =
+        "\n=== file /run/containerd/io.containerd.runtime.v2.task/k8s.io/aa/init.pid\n201\n";
+    for (const char *id : {"aa", "bb", "cc"}) { // processes 101 to 103
+        description +=
+            "=== process containerd-shim-runc-v2\n-id\n" + QByteArray(id) + "\n-address\n/run/c.sock\n";
+    }
+    test::FakeNode node;
+    QVERIFY(node.make(description
+                      + "=== file /proc/201/stat\n201 (pause) S 101 201\n"
+                        "=== file /proc/202/stat\n202 (pause) S 102 202\n"
+                        "=== file /proc/203/stat\n203 (a) b) S 102 203\n"));
+    const QByteArray said = answer(node, "host.processes");
+    QVERIFY2(said.contains("shims 3 left-over 1\n"), said.constData());
 }
 
 void TestProbeOutputs::asksTheRunningKubeletForItsHealth_data()
