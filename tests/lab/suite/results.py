@@ -61,7 +61,8 @@ def write(path, results):
 
 
 def is_worse(result, before):
-    return (rank(result.cause) > rank(before.cause) or int(result.wrong_confirmed) > int(before.wrong_confirmed) or (result.offer == NO and before.offer != NO)
+    has_lost_fix = before.meets("cause") and before.offer != NO and result.offer == NO
+    return (rank(result.cause) > rank(before.cause) or int(result.wrong_confirmed) > int(before.wrong_confirmed) or has_lost_fix
             or any(before.meets(goal) and not result.meets(goal) for goal in GOALS))
 
 
