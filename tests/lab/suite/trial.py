@@ -94,7 +94,7 @@ class Trial:
         self.acceptance.write_data()
         self.note(noise.disturb(self.cluster, self.incident.random, self.acceptance.members, noise.PASSIVE | noise.ACTIVE))
         self.incident.prepare()
-        if problem := self.await_health(self.incident.timeout):
+        if problem := self.await_health("before the incident", self.incident.timeout):
             raise LabError(f"not healthy before the incident: {problem}")
 
     def problem(self):
@@ -109,19 +109,19 @@ class Trial:
             return str(problem)
         return ""
 
-    def await_health(self, seconds):
+    def await_health(self, stage, seconds):
         """Returns the problem that remains after that time, if any."""
         deadline = time.monotonic() + seconds * self.cluster.slowdown
         while (problem := self.problem()) and time.monotonic() < deadline:
             time.sleep(2)
-        self.note(problem or "healthy")
+        self.note(f"{stage}: {problem or 'healthy'}")
         if problem:
             self.cluster.require_services()
         return problem
 
-    def await_fix(self, seconds):
+    def await_fix(self, stage, seconds):
         """Returns the remaining problem, if any, and the time at which the cluster became healthy."""
-        problem, since = self.await_health(seconds), time.monotonic()
+        problem, since = self.await_health(stage, seconds), time.monotonic()
         while not problem and self.incident.flaps and time.monotonic() < since + STEADY_SECONDS:
             time.sleep(5)
             if problem := self.problem():
@@ -138,7 +138,7 @@ class Trial:
             elif not self.incident.flaps:
                 noticed = None
             if noticed and now - noticed >= REACTION_SECONDS and now - start >= self.incident.delay:
-                self.note(f"symptom: {symptom}")
+                self.note(f"symptom, for {now - noticed:.0f} s: {symptom}")
                 return symptom
             if not noticed and now - start > SYMPTOM_SECONDS:
                 raise LabError("the incident has no symptom")
@@ -197,7 +197,7 @@ class Trial:
         self.is_reversible = False
         is_applied = any(each.state == APPLIED for each in fix_runs)
         # After a failed fix, a short wait still tells whether the cluster works.
-        problem, end = self.await_fix(self.incident.timeout if is_applied else 20)
+        problem, end = self.await_fix("after the fix", self.incident.timeout if is_applied else 20)
         if problem:
             self.result.detail = f"{'after the fix' if is_applied else 'the fix failed'}: {problem}"
             self.result.agrees = yes_if(not self.gordian.diagnose(self.incident.targets()).healthy())
@@ -222,7 +222,7 @@ class Trial:
 
     def reboot(self):
         self.cluster.restart(*[node for node in self.incident.targets() if self.cluster.is_running(node)])
-        if problem := self.await_fix(180)[0]:
+        if problem := self.await_fix("after a reboot", 180)[0]:
             self.result.detail = f"after a reboot: {problem}"
         self.result.reboot = yes_if(not problem)
 
@@ -247,17 +247,17 @@ class Trial:
         """Returns the cluster to health by undoing the incident, so that its traces stay in the logs, or else from the snapshot."""
         try:
             if not self.is_reversible:
-                raise LabError("the changes cannot be undone")
+                raise LabError("the incident is destructive, or no rollback was exact")
             self.incident.undo()
             self.is_undone = True
             self.acceptance.members = self.cluster.members()
             for node in self.cluster.members():
                 self.cluster.run(node, noise.UNDO)
-            if self.await_health(45):
+            if self.await_health("after the lab's undo", 45):
                 # A back-off lasts up to five minutes, but not beyond the kubelet's restart.
                 for node in self.cluster.members():
                     self.cluster.run(node, "systemctl restart kubelet")
-                if problem := self.await_health(90):
+                if problem := self.await_health("after restarting the kubelets", 90):
                     raise LabError(f"not healthy after the undo: {problem}")
         except subprocess.SubprocessError as error:
             self.note(f"restoring the snapshot: {error}")
