@@ -241,7 +241,8 @@ class Trial:
 
         def of(state, node):
             return {name.partition(" ")[2]: value for name, value in state.items() if name.startswith(f"{node} ") and name not in self.volatile}
-        return [f"{node} {line}" for node in self.incident.targets() for line in differences(of(broken, node), of(now, node))]
+        return [f"{node} {line}" for node in self.incident.targets()
+                for line in differences(of(broken, node), of(now, node), self.cluster.health.is_virtual_machine(node))]
 
     def clean_up(self):
         """Returns the cluster to health by undoing the incident, so that its traces stay in the logs, or else from the snapshot."""

@@ -34,12 +34,11 @@ IGNORED_PATHS = {
     "/home/lab/.kube/cache": "kubectl's cache",
 }
 SYSCTLS = re.compile(r"^(net\.|fs\.inotify|fs\.file-max|vm\.|kernel\.(panic|pid_max|threads-max|hostname|keys)|user\.)")
-# Counters, values that kube-proxy sets at startup, and the bridge's IPv6 MTU, which the kernel derives from its ports.
-COUNTERS = re.compile(r"(nf_conntrack_count|conf\.all\.route_localnet|\.(veth[0-9a-f]+)\.|tcp_fastopen_key|vm\.stat_refresh|nr_hugepages_mempolicy|\.mc_forwarding"
-                      r"|ipv6\.conf\.cni0\.mtu)")
-# States that a kernel stays in once Kubernetes has run on it: the kubelet's sysctls (setupKernelTunables), and the modules that
-# pods and rules load. A change to any other value is a difference.
-SET_BY_KUBERNETES = re.compile(r"sysctl: (kernel\.panic = 10|kernel\.panic_on_oops = 1|vm\.overcommit_memory = 1)"
+# Counters, and values that kube-proxy sets at startup.
+COUNTERS = re.compile(r"(nf_conntrack_count|conf\.all\.route_localnet|\.(veth[0-9a-f]+)\.|tcp_fastopen_key|vm\.stat_refresh|nr_hugepages_mempolicy|\.mc_forwarding)")
+# States that a node's own kernel stays in once Kubernetes has run on it: the kubelet's sysctls (setupKernelTunables), the MTU that
+# the bridge takes from its ports, and the modules that pods and rules load. A change to any other value is a difference.
+SET_BY_KUBERNETES = re.compile(r"sysctl: (kernel\.panic = 10|kernel\.panic_on_oops = 1|vm\.overcommit_memory = 1|net\.ipv6\.conf\.cni0\.mtu = \d+)"
                                r"|modules: ((xt|ip6?t|nfnetlink|nf_reject)_\w+|nf_conntrack_netlink|veth) = there")
 KUBERNETES_RULES = re.compile(r"(KUBE-|CNI-|kubernetes)")
 TRANSIENT_UNITS = re.compile(r"^(run-|session-|user@|user-|init\.scope|sys-|dev-|getty@|systemd-(hostnamed|timedated|localed))")
@@ -261,7 +260,7 @@ def made_by_cni(name):
     return re.match(r"(links|addresses|routes|sysctl): .*\bcni0\b", name)
 
 
-def differences(before, after):
+def differences(before, after, has_own_kernel=False):
     """One line per difference. Cluster objects are compared only if the API server responded both times."""
     both = "objects: " in before and "objects: " in after
     names = sorted(name for name in before.keys() | after.keys() if both or not name.startswith("objects: "))
@@ -270,8 +269,10 @@ def differences(before, after):
     # The plugin creates the bridge before it requests a pod IP, and assigns the bridge IP only afterward.
     if not any(re.match(r"addresses: cni0 +inet ", name) for name in before):
         names = [name for name in names if not (made_by_cni(name) and name.startswith(("addresses: ", "routes: ")))]
+    if has_own_kernel:
+        names = [name for name in names if not SET_BY_KUBERNETES.fullmatch(f"{name} = {after.get(name)}")]
     return [f"{name}: {before.get(name, 'not there')} -> {after.get(name, 'not there')}" for name in names
-            if before.get(name) != after.get(name) and not SET_BY_KUBERNETES.fullmatch(f"{name} = {after.get(name)}")]
+            if before.get(name) != after.get(name)]
 
 
 def changed(before, after):
