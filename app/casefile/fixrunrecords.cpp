@@ -5,7 +5,7 @@
 
 #include "casefile/codetable.h"
 #include "casefile/recordjson.h"
-#include "core/fixfields.h"
+#include "core/fixing/fixfields.h"
 #include "guard/secretfilter.h"
 
 #include <iterator>

@@ -5,7 +5,7 @@
 // Fix transcripts as JSON, and their state names. Names never change: journals and cases outlive the binary.
 // Pure; any thread.
 
-#include "core/fixrunrecord.h"
+#include "core/fixing/fixrunrecord.h"
 #include "core/result.h"
 
 #include <nlohmann/json_fwd.hpp>

@@ -6,7 +6,7 @@
 
 #include "cli/textlayout.h"
 #include "core/diagnosis.h"
-#include "core/fixrunrecord.h"
+#include "core/fixing/fixrunrecord.h"
 #include "fix/plan.h"
 #include "report/phrases.h"
 

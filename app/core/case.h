@@ -7,7 +7,7 @@
 
 #include "core/artifact.h"
 #include "core/connection.h"
-#include "core/fixrunrecord.h"
+#include "core/fixing/fixrunrecord.h"
 #include "core/node.h"
 #include "core/plannedchange.h"
 

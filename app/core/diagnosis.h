@@ -7,7 +7,7 @@
 // Diagnosis, byte for byte. Plain values, any thread.
 
 #include "core/finding.h"
-#include "core/fix.h"
+#include "core/fixing/fix.h"
 #include "core/plannedchange.h"
 
 #include <QDateTime>

@@ -3,7 +3,7 @@
 
 #include "diagnose/fixes.h"
 
-#include "core/confinement.h"
+#include "core/fixing/confinement.h"
 #include "core/text/glob.h"
 #include "diagnose/rejectedsetting.h"
 

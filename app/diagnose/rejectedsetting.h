@@ -4,7 +4,7 @@
 
 // Decides what a fix may do about a setting that a binary rejects. Pure function, any thread.
 
-#include "core/fix.h"
+#include "core/fixing/fix.h"
 
 namespace gordian {
 

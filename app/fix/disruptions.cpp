@@ -3,7 +3,7 @@
 
 #include "fix/disruptions.h"
 
-#include "core/confinement.h"
+#include "core/fixing/confinement.h"
 
 #include <QRegularExpression>
 

@@ -5,7 +5,7 @@
 // What the actions of a fix or a recovery do to the control plane of a node (core/plannedchange.h). Derived
 // from the actions, so that no fix or recovery can omit a precondition. Pure functions, any thread.
 
-#include "core/fix.h"
+#include "core/fixing/fix.h"
 #include "core/plannedchange.h"
 
 namespace gordian {

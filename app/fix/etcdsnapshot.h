@@ -4,7 +4,7 @@
 
 // The backup taken before any change to etcd's data or certificates. Pure function, any thread.
 
-#include "core/fix.h"
+#include "core/fixing/fix.h"
 
 namespace gordian {
 

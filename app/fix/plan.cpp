@@ -5,7 +5,7 @@
 
 #include "casefile/caserecords.h"
 #include "casefile/recordjson.h"
-#include "core/fixfields.h"
+#include "core/fixing/fixfields.h"
 #include "fix/plancheck.h"
 
 #include <QCryptographicHash>

@@ -6,8 +6,8 @@
 // after, and any reasons to refuse. The user reviews it before anything runs, and its hash identifies it. A
 // plain value, any thread.
 
-#include "core/fix.h"
-#include "core/fixrun.h"
+#include "core/fixing/fix.h"
+#include "core/fixing/fixrun.h"
 #include "core/node.h"
 #include "core/result.h"
 
@@ -54,7 +54,7 @@ struct NodeImpact {
     friend bool operator==(const NodeImpact &, const NodeImpact &) = default;
 };
 
-/// What a recovery adds to a plan (core/recovery.h).
+/// What a recovery adds to a plan (core/fixing/recovery.h).
 struct RecoveryTerms {
     QString script; ///< precedes every command
     QVector<LocalizedText> warnings; ///< possible data loss, and what the user vouches for

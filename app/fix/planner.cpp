@@ -3,7 +3,7 @@
 
 #include "fix/planner.h"
 
-#include "core/confinement.h"
+#include "core/fixing/confinement.h"
 #include "core/text/glob.h"
 #include "fix/edit/linepatch.h"
 #include "fix/edit/textedit.h"

@@ -5,7 +5,7 @@
 // Finds the protected settings that differ between two versions of a file. It compares the contents, so the
 // result does not depend on how a fix describes its edit. Pure functions, any thread.
 
-#include "core/fix.h"
+#include "core/fixing/fix.h"
 
 namespace gordian {
 

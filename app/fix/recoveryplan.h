@@ -5,7 +5,7 @@
 // Turns a recovery and the labels of the inspected nodes into a plan. A plain value, any thread.
 
 #include "core/connection.h"
-#include "core/recovery.h"
+#include "core/fixing/recovery.h"
 #include "fix/plan.h"
 
 #include <optional>

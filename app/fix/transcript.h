@@ -4,7 +4,7 @@
 
 // Converts a fix's journal into a case record. Pure functions, any thread.
 
-#include "core/fixrunrecord.h"
+#include "core/fixing/fixrunrecord.h"
 #include "fix/journal.h"
 
 namespace gordian {

@@ -3,7 +3,7 @@
 
 // Lints fixes from any pack for forbidden actions and for errors that keep a fix from being offered.
 
-#include "core/confinement.h"
+#include "core/fixing/confinement.h"
 #include "knowledge/expressions.h"
 #include "knowledge/forbidden.h"
 #include "knowledge/packlint.h"

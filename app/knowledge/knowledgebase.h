@@ -7,7 +7,7 @@
 // resources/docs/reference/packs.md describes them.
 
 #include "core/distribution.h"
-#include "core/recovery.h"
+#include "core/fixing/recovery.h"
 #include "core/result.h"
 #include "knowledge/overviewitem.h"
 #include "knowledge/rules.h"

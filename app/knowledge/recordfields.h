@@ -5,7 +5,7 @@
 // The fields of KnowledgeBase records, listed once for both serialization and deserialization
 // (knowledge/packedknowledge). Omitting a member is a compile error.
 
-#include "core/fixfields.h"
+#include "core/fixing/fixfields.h"
 #include "knowledge/overviewitem.h"
 #include "knowledge/rules.h"
 

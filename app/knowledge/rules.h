@@ -6,7 +6,7 @@
 // KnowledgeBase, immutable after loading; any thread.
 
 #include "core/diagnosis.h"
-#include "core/fix.h"
+#include "core/fixing/fix.h"
 #include "core/probe.h"
 #include "knowledge/expression.h"
 

@@ -9,7 +9,7 @@
 #include "core/connection.h"
 #include "core/diagnosis.h"
 #include "core/error.h"
-#include "core/fixrun.h"
+#include "core/fixing/fixrun.h"
 
 #include <QString>
 

@@ -4,7 +4,7 @@
 
 // An automated fix for a cause, with a button to preview it. Owned by the Fix page; GUI thread.
 
-#include "core/fix.h"
+#include "core/fixing/fix.h"
 #include "report/phrases.h"
 
 #include <QFrame>

@@ -4,7 +4,7 @@
 
 // Lets the user choose a guided recovery and its options. Changes nothing. Owned by its parent; GUI thread.
 
-#include "core/recovery.h"
+#include "core/fixing/recovery.h"
 
 #include <QDialog>
 

@@ -5,7 +5,7 @@
 // One step in a list: its number or result, joined to the next step by a line. Owned by its parent; GUI
 // thread.
 
-#include "core/fixrun.h"
+#include "core/fixing/fixrun.h"
 
 #include <QVBoxLayout>
 #include <QWidget>

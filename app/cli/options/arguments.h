@@ -5,8 +5,8 @@
 // The parsed command line: the command, its operands and its options. A value; any thread.
 
 #include "cli/exitcode.h"
+#include "core/fixing/recovery.h"
 #include "core/node.h"
-#include "core/recovery.h"
 #include "core/result.h"
 #include "transport/transportfactory.h"
 

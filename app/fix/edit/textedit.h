@@ -6,7 +6,7 @@
 // changes, preserving comments and order. The result is parsed again and compared with the expected tree.
 // Pure functions, any thread.
 
-#include "core/fix.h"
+#include "core/fixing/fix.h"
 #include "core/result.h"
 
 namespace gordian {

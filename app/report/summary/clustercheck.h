@@ -6,7 +6,7 @@
 // node output. Plain values and pure functions; any thread.
 
 #include "core/clustersnapshot.h"
-#include "core/fixfields.h"
+#include "core/fixing/fixfields.h"
 #include "report/phrases.h"
 #include "report/report.h"
 

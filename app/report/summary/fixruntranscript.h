@@ -6,7 +6,7 @@
 // state, prediction and outcome. Pure functions; any thread. Text from a node is untrusted.
 
 #include "core/diagnosis.h"
-#include "core/fixrunrecord.h"
+#include "core/fixing/fixrunrecord.h"
 #include "report/phrases.h"
 
 #include <utility>

@@ -6,7 +6,7 @@
 // investigation, over a dedicated connection. Owned by the window or the command; on its thread; the
 // investigation outlives it.
 
-#include "core/recovery.h"
+#include "core/fixing/recovery.h"
 #include "core/workdirectory.h"
 #include "fix/transaction.h"
 #include "session/investigation.h"

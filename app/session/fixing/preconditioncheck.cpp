@@ -3,7 +3,7 @@
 
 #include "session/fixing/preconditioncheck.h"
 
-#include "core/confinement.h"
+#include "core/fixing/confinement.h"
 #include "core/planoutput.h"
 
 namespace gordian {

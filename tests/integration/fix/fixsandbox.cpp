@@ -3,7 +3,7 @@
 
 #include "fixsandbox.h"
 
-#include "core/confinement.h"
+#include "core/fixing/confinement.h"
 #include "fix/edit/textedit.h"
 #include "fix/nodefixruns.h"
 #include "support/kubeadm.h"

@@ -3,7 +3,7 @@
 
 // Plan hash: equal for identical changes, different otherwise.
 
-#include "core/fixfields.h"
+#include "core/fixing/fixfields.h"
 #include "fix/journal.h"
 #include "support/sourcetree.h"
 

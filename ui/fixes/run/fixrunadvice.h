@@ -4,7 +4,7 @@
 
 // Next steps for the user when a fix is refused or fails. Pure functions; any thread.
 
-#include "core/fixrun.h"
+#include "core/fixing/fixrun.h"
 
 namespace gordian::ui {
 

@@ -5,7 +5,7 @@
 // One action of a plan: description, exact command or diff, backups, risks and status. Owned by the fix
 // panel; GUI thread.
 
-#include "core/fixrun.h"
+#include "core/fixing/fixrun.h"
 #include "fixes/run/fixrunpreview.h"
 #include "fixes/steprow.h"
 

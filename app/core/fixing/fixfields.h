@@ -2,9 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// Field lists for the records in core/fix.h (core/record.h).
+// Field lists for the records in core/fixing/fix.h (core/record.h).
 
-#include "core/fix.h"
+#include "core/fixing/fix.h"
 #include "core/record.h"
 
 namespace gordian {

@@ -114,7 +114,7 @@ struct Fix {
     QVector<Action> actions;
     Verification verification;
     Distribution distribution; ///< of the node
-    QStringList paths; ///< globs of all paths that it may work on (core/confinement.h)
+    QStringList paths; ///< globs of all paths that it may work on (core/fixing/confinement.h)
     QStringList pathValues; ///< paths from evidence that were filled into commands and settings
     QStringList affects; ///< globs of the protected settings that it may change
     QVector<SettingTable> settings; ///< of all packs

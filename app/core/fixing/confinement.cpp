@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "core/confinement.h"
+#include "core/fixing/confinement.h"
 
 #include "core/text/glob.h"
 

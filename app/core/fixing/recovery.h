@@ -6,7 +6,7 @@
 // and the steps (ADR 30). Nodes are selected by the labels that their inspection prints:
 // "etcd,!quorum,role=a|b". Plain values, any thread.
 
-#include "core/fixfields.h"
+#include "core/fixing/fixfields.h"
 
 namespace gordian {
 

@@ -5,7 +5,7 @@
 // The record of one fix, as stored in a case and shown in reports: who did what and when, hashes before and
 // after, the prediction and the outcome. Plain values, any thread; text from a node is untrusted.
 
-#include "core/fixrun.h"
+#include "core/fixing/fixrun.h"
 #include "core/text/localizedtext.h"
 
 #include <QDateTime>

@@ -4,7 +4,7 @@
 
 // Keeps a fix within the paths that it declares, whatever the evidence says. Pure functions, any thread.
 
-#include "core/fix.h"
+#include "core/fixing/fix.h"
 
 #include <optional>
 
