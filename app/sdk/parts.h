@@ -5,6 +5,7 @@
 // Splits an artifact into parts: the output for each file or container, its lines, and facts with line
 // references. Values and pure functions; any thread.
 
+#include "core/text/lineshape.h"
 #include "sdk/lines.h"
 
 #include <algorithm>
@@ -57,7 +58,7 @@ inline QVector<QByteArray> linesOf(const Part &part)
 /// failed search returns.
 inline int lineAt(const Part &part, qsizetype offset)
 {
-    return offset < 0 ? 0 : 1 + static_cast<int>(QByteArrayView(part.text).first(offset).count('\n'));
+    return offset < 0 ? 0 : lineNumberAt(part.text, offset);
 }
 
 /// The first line of the part that holds `text`, or 0. For evidence: parsed JSON has no line numbers.

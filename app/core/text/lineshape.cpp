@@ -48,4 +48,9 @@ void foldDigits(QByteArrayView text, char *shape)
     }
 }
 
+int lineNumberAt(QByteArrayView text, qsizetype offset)
+{
+    return 1 + int(text.first(qBound(qsizetype(0), offset, text.size())).count('\n'));
+}
+
 } // namespace gordian
