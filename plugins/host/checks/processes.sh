@@ -35,15 +35,13 @@ for p in $PIDS; do
   number f m
   case "$m" in 0) ;; *) [ "$f" -gt 0 ] && echo "descriptors $n $((f * 100 / m))" ;; esac
 done
-section shims
-l=0
 # containerd 2 at times leaves the shim of a deleted pod running. Without a container it holds nothing.
-[ -z "$untracked" ] || l=$(cat "$ROOT"/proc/[0-9]*/stat 2>/dev/null | awk -v shims="$untracked" '
-  { sub(/^.*\) /, "") }
-  $1 != "Z" && index(shims, " " $2 " ") && !seen[$2]++ { n++ }
-  END { print n + 0 }')
-[ -d "$ROOT{path.runtime-state}/io.containerd.runtime.v2.task" ] && echo "shims $k left-over $l"
+# shellcheck disable=SC2046 # three numbers
+set -- $(cat "$ROOT"/proc/[0-9]*/stat 2>/dev/null | awk -v shims="$untracked" '
+  { sub(/^.*\) /, ""); states[$1]++ }
+  $1 != "Z" && index(shims, " " $2 " ") && !seen[$2]++ { left++ }
+  END { if (NR > 0) print left + 0, states["Z"] + 0, states["D"] + 0 }')
+section shims
+[ -d "$ROOT{path.runtime-state}/io.containerd.runtime.v2.task" ] && echo "shims $k left-over ${1:-0}"
 section states
-cat "$ROOT"/proc/[0-9]*/stat 2>/dev/null | awk '
-  { sub(/^.*\) /, ""); s[substr($0, 1, 1)]++ }
-  END { if (NR > 0) { print "zombies", s["Z"] + 0; print "stuck", s["D"] + 0 } }'
+[ $# = 0 ] || printf 'zombies %s\nstuck %s\n' "$2" "$3"
