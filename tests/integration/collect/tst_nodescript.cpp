@@ -128,7 +128,7 @@ QByteArray snapshot(const QString &directory)
     return lines.join('\n');
 }
 
-void verifyNothingIsWritten(const QString &searchPath)
+void verifyNothingIsWritten(const QString &searchPath, bool withholdsProgram)
 {
     QTemporaryDir home;
     ShellSetup setup = shellOfRow();
@@ -155,7 +155,9 @@ void verifyNothingIsWritten(const QString &searchPath)
         QSKIP("strace is not installed or not permitted: only the directories were compared");
     }
     QVERIFY(file.open(QIODevice::ReadOnly));
-    QCOMPARE(writesIn(file.readAll()), QByteArrayList());
+    const QByteArray calls = file.readAll();
+    QCOMPARE(writesIn(calls), QByteArrayList());
+    QCOMPARE(calls.contains("/proc/self/fd/6/"), withholdsProgram);
 }
 
 } // namespace
@@ -400,7 +402,7 @@ private slots:
     }
 
     void nothingIsWritten_data() { addShells(); }
-    void nothingIsWritten() { verifyNothingIsWritten(kSystemPath); }
+    void nothingIsWritten() { verifyNothingIsWritten(kSystemPath, false); }
 
     void nothingIsWrittenToWithholdAProgram_data() { addShells(); }
     void nothingIsWrittenToWithholdAProgram()
@@ -409,7 +411,7 @@ private slots:
         writeFile(untrusted.filePath(QStringLiteral("planted")), "#!/bin/sh\n");
         QCOMPARE(::chmod(QFile::encodeName(untrusted.filePath(QStringLiteral("planted"))), 0777), 0);
         QCOMPARE(::chmod(QFile::encodeName(untrusted.path()), 0777), 0);
-        verifyNothingIsWritten(kSystemPath + u':' + untrusted.path());
+        verifyNothingIsWritten(kSystemPath + u':' + untrusted.path(), true);
     }
 };
 
