@@ -1,6 +1,7 @@
 # SPDX-FileCopyrightText: 2026 The Gordian authors
 # SPDX-License-Identifier: Apache-2.0
 """Follows one incident from a healthy cluster to Gordian's fix, and back."""
+import contextlib
 import dataclasses
 import datetime
 import subprocess
@@ -183,12 +184,11 @@ class Trial:
                 for name, value in self.site.prints.of(node).items()}
 
     def fix(self, offer, start):
-        broken, self.volatile, self.paused = {}, set(), 0
+        broken = {}
 
         def record_broken_state():
-            begin = time.monotonic()
-            broken.update(self.fingerprints())
-            self.paused += time.monotonic() - begin
+            with self.pause():
+                broken.update(self.fingerprints())
 
         output, fix_runs = self.gordian.follow(offer, self.incident.answers, record_broken_state)
         if not fix_runs:
@@ -213,12 +213,18 @@ class Trial:
             if not is_done:
                 self.result.rollback, self.result.detail = NO, "the rollback failed"
 
+    @contextlib.contextmanager
+    def pause(self):
+        begin = time.monotonic()
+        yield
+        self.paused += time.monotonic() - begin
+
     def perform(self, action):
         """Runs an action of the lab, and keeps its time and its changes out of Gordian's result."""
-        begin, before = time.monotonic(), self.fingerprints()
-        action()
-        self.volatile |= changed(before, self.fingerprints())
-        self.paused += time.monotonic() - begin
+        with self.pause():
+            before = self.fingerprints()
+            action()
+            self.volatile |= changed(before, self.fingerprints())
 
     def reboot(self):
         self.cluster.restart(*[node for node in self.incident.targets() if self.cluster.is_running(node)])
