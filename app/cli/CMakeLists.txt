@@ -1,5 +1,5 @@
 gordian_add_module(cli
-    SOURCES exitcode.cpp explaintext.cpp interrupts.h linewriter.cpp outputs.cpp planjson.cpp plantext.cpp questions.cpp
+    SOURCES answerprompt.cpp exitcode.cpp explaintext.cpp interrupts.h linewriter.cpp outputs.cpp planjson.cpp plantext.cpp questions.cpp
             suppliedsecrets.cpp targetnodes.cpp terminal.cpp textlayout.cpp verdicttext.cpp
             commands/clusterscommand.cpp commands/comparecommand.cpp commands/fixcommand.cpp commands/livecommand.cpp
             commands/mcpcommand.cpp commands/nodecommand.h commands/offlinecommands.cpp commands/opinioncommand.cpp

@@ -5,6 +5,8 @@
 
 #include "casefile/casestore.h"
 #include "cli/clitext.h"
+#include "cli/verdicttext.h"
+#include "core/lists.h"
 #include "report/formats/brief.h"
 #include "report/formats/calendar.h"
 
@@ -120,12 +122,28 @@ void printCaseFileNotice(const QString &caseFile, const Case &investigated, Term
     }
 }
 
-void offerSecondOpinion(const ReportInput &input, Terminal &terminal, const Phrases &phrases)
+void printVerdict(const ReportInput &input, const Arguments &arguments, const QString &fixCommand,
+                  QStringList hints, Terminal &terminal, const Phrases &phrases)
 {
     if (terminal.showsProgress() && !input.diagnosis.preflight
         && needsSecondOpinion(narrate(input, phrases))) {
-        terminal.say(
-            CliText::tr("To ask an AI assistant: gordianctl second-opinion, or add --brief - --anonymize"));
+        hints << CliText::tr(
+            "To ask an AI assistant: gordianctl second-opinion, or add --brief - --anonymize");
+    }
+    const Screen screen = terminal.screen();
+    const qsizetype hintRows = rowsOf(mapped(hints,
+                                             [](const QString &hint) {
+                                                 return TextLine{Tone::Plain, 0, hint};
+                                             }),
+                                      screen);
+    const qsizetype changeRows = arguments.cluster.isEmpty() ? 0 : 1;
+    // A preflight check is a list to work through.
+    terminal.print(
+        arguments.verbose || input.diagnosis.preflight
+            ? verdictLines(input, phrases, fixCommand)
+            : summaryLines(input, phrases, fixCommand, screen, kSummaryRows - hintRows - changeRows));
+    for (const QString &hint : std::as_const(hints)) {
+        terminal.say(hint);
     }
 }
 

@@ -26,7 +26,9 @@ Result<void> checkOutputsWritable(const Outputs &wanted);
 /// happened.
 void printCaseFileNotice(const QString &caseFile, const Case &investigated, Terminal &terminal);
 
-/// On a terminal, if the root cause is not confirmed.
-void offerSecondOpinion(const ReportInput &input, Terminal &terminal, const Phrases &phrases);
+/// Prints the summary, or with --verbose the whole diagnosis. `fixCommand` is shown if the next step is a
+/// fix. `hints` follow on standard error, one line each.
+void printVerdict(const ReportInput &input, const Arguments &arguments, const QString &fixCommand,
+                  QStringList hints, Terminal &terminal, const Phrases &phrases);
 
 } // namespace gordian

@@ -17,7 +17,11 @@ namespace {
 /// Collects the lines and sanitizes their text.
 class Sheet {
 public:
-    explicit Sheet(const Phrases &phrases) : m_phrases(phrases) { }
+    explicit Sheet(const Phrases &phrases, bool isVerbose = true) : m_phrases(phrases), m_isVerbose(isVerbose)
+    {
+    }
+
+    bool isVerbose() const { return m_isVerbose; }
 
     void add(Tone tone, int indent, const QString &text)
     {
@@ -31,13 +35,29 @@ public:
 
 private:
     const Phrases &m_phrases;
+    bool m_isVerbose;
     QVector<TextLine> m_lines;
 };
 
+/// Unless the sheet is verbose, the lines beyond `limit` are counted.
+QStringList limited(const Sheet &sheet, const QString &text, qsizetype limit)
+{
+    const QStringList lines = text.split(u'\n', Qt::SkipEmptyParts);
+    return sheet.isVerbose() || lines.size() <= limit + 1
+        ? lines
+        : lines.first(limit) << CliText::tr("(%1 more lines: see --verbose)").arg(lines.size() - limit);
+}
+
+QString shownCommand(const Sheet &sheet, const QString &shell)
+{
+    constexpr qsizetype kMaxLines = 6;
+    return sheet.isVerbose() ? shell : limited(sheet, splitFunctions(shell).commands, kMaxLines).join(u'\n');
+}
+
 void addDiff(Sheet &sheet, const QByteArray &diff)
 {
-    const QStringList lines = QString::fromUtf8(diff).split(QLatin1Char('\n'), Qt::SkipEmptyParts);
-    for (const QString &line : lines) {
+    constexpr qsizetype kMaxLines = 60;
+    for (const QString &line : limited(sheet, QString::fromUtf8(diff), kMaxLines)) {
         const Tone tone = line.startsWith(QLatin1Char('+')) ? Tone::Healthy
             : line.startsWith(QLatin1Char('-'))             ? Tone::Failed
                                                             : Tone::Evidence;
@@ -62,20 +82,32 @@ void addChange(Sheet &sheet, const PlannedAction &planned)
         sheet.add(Tone::Command, 6, changeOf(planned));
         break;
     case Action::Kind::Command:
-        sheet.add(Tone::Command, 6, action.command);
-        if (!action.undo.isEmpty()) {
-            sheet.add(Tone::Evidence, 6, CliText::tr("rollback: %1").arg(rollbackTextOf(planned)));
+        addDiff(sheet, planned.diff);
+        if (planned.diff.isEmpty() || sheet.isVerbose()) {
+            sheet.add(Tone::Command, 6, shownCommand(sheet, action.command));
         }
+        if (!action.undo.isEmpty() && (planned.diff.isEmpty() || sheet.isVerbose())) {
+            sheet.add(Tone::Evidence, 6,
+                      CliText::tr("rollback: %1").arg(shownCommand(sheet, rollbackTextOf(planned))));
+        }
+        break;
+    case Action::Kind::ApiEdit: // the object could not be read
         break;
     }
 }
 
 void addFindings(Sheet &sheet, const QStringList &ids, const Plan &plan, const Diagnosis &diagnosis)
 {
+    constexpr qsizetype kMaxLines = 4;
+    QStringList lines;
     for (const QString &id : ids) {
         const Finding *finding = findBy(diagnosis.findings, id, findingKey);
         const QString said = sheet.in(plan.says.value(id));
-        sheet.add(Tone::Plain, 6, finding != nullptr ? sheet.in(finding->says) : said.isEmpty() ? id : said);
+        lines << (finding != nullptr ? sheet.in(finding->says) : said.isEmpty() ? id : said);
+    }
+    lines.removeDuplicates();
+    for (const QString &line : limited(sheet, lines.join(u'\n'), kMaxLines)) {
+        sheet.add(Tone::Plain, 6, line);
     }
 }
 
@@ -110,7 +142,9 @@ void addActions(Sheet &sheet, const Plan &plan, const Phrases &phrases)
 void addFix(Sheet &sheet, const Plan &plan, const Diagnosis &diagnosis, const Phrases &phrases)
 {
     const Fix &fix = plan.fix;
-    sheet.add(Tone::Heading, 0, QStringLiteral("%1: %2").arg(plan.node.name, sheet.in(fix.title)));
+    sheet.add(
+        Tone::Heading, 0,
+        QStringLiteral("%1: %2").arg(mapped(plan.nodes(), &Node::name).join(u", "), sheet.in(fix.title)));
     sheet.add(Tone::Plain, 2, sheet.in(fix.effect));
     sheet.add(Tone::Plain, 2, CliText::tr("Risk: %1").arg(phrases.risk(fix.risk)));
     if (fix.downtimeSeconds > 0) {
@@ -123,7 +157,9 @@ void addFix(Sheet &sheet, const Plan &plan, const Diagnosis &diagnosis, const Ph
               CliText::tr("Verification (must keep passing for %1 s): %2")
                   .arg(fix.verification.stableSeconds)
                   .arg(sheet.in(fix.verification.says)));
-    sheet.add(Tone::Command, 6, fix.verification.command);
+    if (sheet.isVerbose()) {
+        sheet.add(Tone::Command, 6, fix.verification.command);
+    }
     sheet.add(Tone::Plain, 2, CliText::tr("If verification fails, the fix is rolled back."));
     sheet.add(Tone::Plain, 2, CliText::tr("%n symptom(s) should clear", nullptr, int(plan.clears.size())));
     addFindings(sheet, plan.clears, plan, diagnosis);
@@ -148,7 +184,7 @@ void addRecovery(Sheet &sheet, const Plan &plan, const Phrases &phrases)
     sheet.add(Tone::Plain, 2, CliText::tr("Verification: %1").arg(sheet.in(plan.fix.verification.says)));
     sheet.add(Tone::Command, 6, plan.fix.verification.command);
     sheet.add(Tone::Plain, 2,
-              CliText::tr("If a step fails, the recovery pauses. --show-script prints the shell functions."));
+              CliText::tr("If a step fails, the recovery pauses. --verbose prints the shell functions."));
     for (const LocalizedText &warning : plan.recovery.warnings) {
         sheet.add(Tone::Degraded, 0, CliText::tr("Warning: %1").arg(sheet.in(warning)));
     }
@@ -175,15 +211,15 @@ QVector<TextLine> offerLines(const CauseVerdict &cause, const Fix &fix, const Ph
 }
 
 QVector<TextLine> planLines(const Plan &plan, const Diagnosis &diagnosis, const Phrases &phrases,
-                            const QString &applyCommand)
+                            const QString &applyCommand, bool isVerbose)
 {
-    Sheet sheet(phrases);
+    Sheet sheet(phrases, isVerbose);
     plan.isRecovery() ? addRecovery(sheet, plan, phrases) : addFix(sheet, plan, diagnosis, phrases);
     for (const Refusal &refusal : plan.refusals) {
         const QString where = refusal.action < 0 ? QString() : QStringLiteral("%1. ").arg(refusal.action + 1);
         sheet.add(Tone::Failed, 2, where + phrases.refusal(refusal));
     }
-    if (plan.isAllowed()) {
+    if (plan.isAllowed() && !applyCommand.isEmpty()) {
         sheet.add(Tone::Plain, 0, CliText::tr("No changes were made. To apply this plan:"));
         sheet.add(Tone::Command, 2, applyCommand + QLatin1String(" --yes ") + hashOf(plan));
         if (plan.recovery.pointOfNoReturn >= 0) {
@@ -191,8 +227,23 @@ QVector<TextLine> planLines(const Plan &plan, const Diagnosis &diagnosis, const 
                       CliText::tr("It pauses at the point of no return. To run unattended, add --confirm %1")
                           .arg(Terminal::harmless(plan.recovery.confirmation)));
         }
-    } else {
+    } else if (!plan.isAllowed()) {
         sheet.add(Tone::Failed, 0, CliText::tr("This plan cannot be applied. No changes were made."));
+    }
+    return sheet.lines();
+}
+
+QVector<TextLine> questionLines(const FixOption &option, const Phrases &phrases)
+{
+    Sheet sheet(phrases);
+    sheet.add(Tone::Heading, 0, sheet.in(option.title));
+    int number = 0;
+    for (const QString &candidate : option.candidates) {
+        sheet.add(Tone::Plain, 2,
+                  QStringLiteral("%1. %2  %3")
+                      .arg(++number)
+                      .arg(candidate, option.notes.value(candidate))
+                      .trimmed());
     }
     return sheet.lines();
 }
@@ -256,9 +307,13 @@ QVector<TextLine> comparisonLines(const Plan &plan, const Diagnosis &after, cons
 QVector<TextLine> rankedCauseLines(const Diagnosis &diagnosis, const Phrases &phrases)
 {
     Sheet sheet(phrases);
+    QVector<CauseVerdict> stated = diagnosis.causes;
+    stated.removeIf([](const CauseVerdict &each) {
+        return each.confidence == Confidence::Possible || each.isOtherIssue;
+    });
     sheet.add(Tone::Plain, 0,
-              diagnosis.causes.isEmpty() ? phrases.overall(diagnosis) : CliText::tr("Current root causes:"));
-    for (const CauseVerdict &cause : diagnosis.causes) {
+              stated.isEmpty() ? phrases.overall(diagnosis) : CliText::tr("Current root causes:"));
+    for (const CauseVerdict &cause : std::as_const(stated)) {
         sheet.add(Tone::Plain, 2, sheet.in(cause.sentence));
     }
     return sheet.lines();

@@ -14,8 +14,11 @@ namespace gordian {
 
 QVector<TextLine> offerLines(const CauseVerdict &cause, const Fix &fix, const Phrases &phrases,
                              const QString &applyCommand);
+/// Diffs and commands. Only `isVerbose` adds shell functions, long scripts and the verification command.
 QVector<TextLine> planLines(const Plan &plan, const Diagnosis &diagnosis, const Phrases &phrases,
-                            const QString &applyCommand);
+                            const QString &applyCommand, bool isVerbose);
+/// The question of `option`, with its candidates numbered from 1.
+QVector<TextLine> questionLines(const FixOption &option, const Phrases &phrases);
 /// Compares the outcome with the prediction.
 QVector<TextLine> comparisonLines(const Plan &plan, const Diagnosis &after, const Phrases &phrases);
 /// The reported causes, or a note if there are none.

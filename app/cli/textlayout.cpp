@@ -72,6 +72,15 @@ QStringList shown(const TextLine &line, const Screen &screen)
 
 } // namespace
 
+qsizetype rowsOf(const QVector<TextLine> &lines, const Screen &screen)
+{
+    qsizetype rows = 0;
+    for (const TextLine &line : lines) {
+        rows += wrapped(line, screen.columns).size();
+    }
+    return rows;
+}
+
 QString laidOut(const QVector<TextLine> &lines, const Screen &screen)
 {
     QStringList result;

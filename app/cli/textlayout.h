@@ -29,4 +29,7 @@ struct Screen {
 /// screen.
 QString laidOut(const QVector<TextLine> &lines, const Screen &screen);
 
+/// How many rows of the screen the lines take.
+qsizetype rowsOf(const QVector<TextLine> &lines, const Screen &screen);
+
 } // namespace gordian

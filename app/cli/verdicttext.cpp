@@ -3,9 +3,13 @@
 
 #include "cli/verdicttext.h"
 
+#include "cli/clitext.h"
 #include "cli/linewriter.h"
+#include "core/lists.h"
 #include "report/document/document.h"
 #include "report/reportcontext.h"
+
+#include <QSet>
 
 #include <algorithm>
 
@@ -37,6 +41,51 @@ QString afterLabel(const QString &label, const QString &text)
     return label.isEmpty() ? text : QStringLiteral("%1: %2").arg(label, text);
 }
 
+/// Lines that are shown together or not at all.
+struct Excerpt {
+    qsizetype part = 0;
+    int rank = 0; ///< the lowest is chosen first
+    QVector<TextLine> title; ///< of the part
+    QVector<TextLine> lines;
+};
+
+constexpr int kNotInSummary = 100;
+
+int rankInSummary(const DocumentPart &part, const Block &block, const Headline &headline)
+{
+    static const QStringList order =
+        QStringLiteral("cycle proof unreached symptoms harmless steps next guesses causes "
+                       "appliedFixes unexplained other explanation coverage")
+            .split(u' ');
+    const bool hasCause = !headline.causeId.isEmpty();
+    QString name = part.id.section(u'-', 0, 0);
+    const auto *text = std::get_if<TextBlock>(&block);
+    const bool listsHealthy = name == u"coverage" && text && !text->label.isEmpty();
+    if ((name == u"steps" && headline.next.kind == NextStep::Kind::FixRun)
+        || (hasCause && (name == u"guesses" || listsHealthy))) {
+        return kNotInSummary;
+    }
+    if (text && name == u"cycle" && text->textEmphasis != TextEmphasis::Plain) {
+        return kNotInSummary; // its title and its explanation say it all
+    }
+    if (text && name == u"proof" && text->textEmphasis == TextEmphasis::Quiet) {
+        name = QStringLiteral("explanation");
+    }
+    return order.contains(name) ? int(order.indexOf(name)) : kNotInSummary;
+}
+
+/// A list can be cut anywhere. Half of the steps of a procedure would do harm.
+QVector<Block> piecesOf(const Block &block)
+{
+    if (const auto *list = std::get_if<ListBlock>(&block)) {
+        return mapped(list->entries, [](const ListEntry &entry) { return Block(ListBlock{{entry}}); });
+    }
+    if (const auto *quotes = std::get_if<QuotesBlock>(&block)) {
+        return mapped(quotes->quotes, [](const Quote &quote) { return Block(QuotesBlock{{quote}}); });
+    }
+    return {block};
+}
+
 class VerdictWriter {
 public:
     VerdictWriter(const ReportInput &input, const Phrases &phrases)
@@ -49,6 +98,7 @@ public:
 
     void addHeadline(const QString &fixCommand = {});
     void addParts();
+    QVector<TextLine> summary(const Screen &screen, qsizetype rows);
     const QVector<TextLine> &lines() const { return m_sheet.lines(); }
 
     void operator()(const TextBlock &block)
@@ -66,6 +116,10 @@ public:
 
 private:
     void addLines(Tone tone, int indent, const QString &text, const QString &mark = {});
+    /// Runs `add`, and returns the lines that it added.
+    QVector<TextLine> linesOf(const std::function<void()> &add);
+    void addTitle(const DocumentPart &part);
+    QVector<Excerpt> excerpts();
 
     const ReportOptions m_options;
     const ReportContext m_context;
@@ -164,13 +218,75 @@ void VerdictWriter::addHeadline(const QString &fixCommand)
     addLines(Tone::Plain, 0, afterLabel(m_document.alsoLabel, said.also));
 }
 
+void VerdictWriter::addTitle(const DocumentPart &part)
+{
+    m_sheet.addBlank();
+    if (part.kind != DocumentPart::Kind::Cause || part.isInLead) {
+        m_sheet.add(Tone::Heading, 0, part.title);
+    }
+}
+
+QVector<TextLine> VerdictWriter::linesOf(const std::function<void()> &add)
+{
+    const qsizetype before = lines().size();
+    add();
+    return lines().mid(before);
+}
+
+QVector<Excerpt> VerdictWriter::excerpts()
+{
+    QVector<Excerpt> all;
+    for (const DocumentPart &part : m_document.page) {
+        const QVector<TextLine> title = linesOf([&] { addTitle(part); });
+        for (const Block &block : part.blocks) {
+            // What follows a subheading, such as conflicting evidence, must not be shown without it.
+            if (const auto *text = std::get_if<TextBlock>(&block);
+                text && part.isInLead && text->textEmphasis == TextEmphasis::Strong) {
+                break;
+            }
+            for (const Block &piece : piecesOf(block)) {
+                all.append({&part - m_document.page.constData(),
+                            rankInSummary(part, piece, m_document.headline), title,
+                            linesOf([&] { std::visit(*this, piece); })});
+            }
+        }
+    }
+    all.removeIf([](const Excerpt &each) { return each.lines.isEmpty(); });
+    return all;
+}
+
+/// After addHeadline().
+QVector<TextLine> VerdictWriter::summary(const Screen &screen, qsizetype rows)
+{
+    QVector<TextLine> result = lines();
+    const TextLine hint{Tone::Evidence, 0, CliText::tr("Add --verbose for the whole diagnosis.")};
+    rows -= rowsOf(result + QList{hint}, screen);
+    const QVector<Excerpt> all = excerpts();
+    QVector<const Excerpt *> byRank = mapped(all, [](const Excerpt &each) { return &each; });
+    std::ranges::stable_sort(byRank, {}, &Excerpt::rank);
+    QSet<const Excerpt *> chosen;
+    QSet<qsizetype> titled;
+    for (const Excerpt *each : std::as_const(byRank)) {
+        const qsizetype needed =
+            rowsOf(each->lines, screen) + (titled.contains(each->part) ? 0 : rowsOf(each->title, screen));
+        if (each->rank != kNotInSummary && needed <= rows) {
+            rows -= needed;
+            chosen.insert(each);
+            titled.insert(each->part);
+        }
+    }
+    for (const Excerpt &each : all) {
+        if (chosen.contains(&each)) {
+            result += (titled.remove(each.part) ? each.title : QVector<TextLine>()) + each.lines;
+        }
+    }
+    return chosen.size() < all.size() ? result << hint : result;
+}
+
 void VerdictWriter::addParts()
 {
     for (const DocumentPart &part : m_document.page) {
-        m_sheet.addBlank();
-        if (part.kind != DocumentPart::Kind::Cause || part.isInLead) {
-            m_sheet.add(Tone::Heading, 0, part.title);
-        }
+        addTitle(part);
         for (const Block &block : part.blocks) {
             std::visit(*this, block);
         }
@@ -192,6 +308,14 @@ QVector<TextLine> verdictLines(const ReportInput &input, const Phrases &phrases,
     writer.addHeadline(fixCommand);
     writer.addParts();
     return writer.lines();
+}
+
+QVector<TextLine> summaryLines(const ReportInput &input, const Phrases &phrases, const QString &fixCommand,
+                               const Screen &screen, qsizetype rows)
+{
+    VerdictWriter writer(input, phrases);
+    writer.addHeadline(fixCommand);
+    return writer.summary(screen, rows);
 }
 
 } // namespace gordian

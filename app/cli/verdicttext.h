@@ -15,4 +15,10 @@ QVector<TextLine> headlineLines(const ReportInput &input, const Phrases &phrases
 /// `fixCommand` is printed if the next step is a fix.
 QVector<TextLine> verdictLines(const ReportInput &input, const Phrases &phrases, const QString &fixCommand);
 
+inline constexpr int kSummaryRows = 24;
+/// The headline, and the most important of the other lines that fit in `rows` rows of the screen. The last
+/// line says if anything was left out.
+QVector<TextLine> summaryLines(const ReportInput &input, const Phrases &phrases, const QString &fixCommand,
+                               const Screen &screen, qsizetype rows = kSummaryRows);
+
 } // namespace gordian

@@ -3,6 +3,8 @@
 
 #include "core/artifact.h"
 
+#include "core/text/lineshape.h"
+
 #include <algorithm>
 
 namespace gordian {
@@ -26,8 +28,7 @@ QByteArray Artifact::section(const QString &name) const
 
 int Artifact::lineAt(qsizetype offset) const
 {
-    const auto end = output.cbegin() + std::clamp<qsizetype>(offset, 0, output.size());
-    return 1 + static_cast<int>(std::count(output.cbegin(), end, '\n'));
+    return lineNumberAt(output, offset);
 }
 
 QVector<QByteArray> Artifact::lines(int first, int last) const

@@ -6,6 +6,7 @@
 // gaps. Produced by diagnose/ as a pure function of a Case and the knowledge: the same case gives the same
 // Diagnosis, byte for byte. Plain values, any thread.
 
+#include "core/fault.h"
 #include "core/finding.h"
 #include "core/fixing/fix.h"
 #include "core/plannedchange.h"
@@ -59,13 +60,26 @@ struct CauseVerdict {
     QStringList explains; ///< ids ("node/check") of the findings that follow from it: they clear with it
     QStringList silences; ///< ids ("node/signature") of the log lines that follow from it: they stop with it
     QVector<FixStep> steps;
-    QVector<Fix> fixes; ///< fixes that Gordian can apply itself, filled in from the evidence
+    QVector<Fix> fixes; ///< the first part of each fix that Gordian can apply, filled in from the evidence
     QStringList decidedBy; ///< if unconfirmed: probes that would decide it, best first
     QStringList sources; ///< URLs
     Precedence outrankedBy = Precedence::None; ///< why the cause before it comes first
     QVector<ChainLink> chain = {}; ///< the fault first; empty for possible causes and other issues
     bool isOtherIssue = false; ///< a real fault that explains no current failure: never the headline
     QString recovery = {}; ///< ID of the guided recovery to recommend; may be empty
+    bool isRecoveryNext = false; ///< the recovery applies to this cluster, and comes before any fix
+    QVector<FixOption> recoveryOptions = {}; ///< those that the diagnosis fills in or asks about
+    Fault fault = {};
+    QVector<Fix> laterParts = {}; ///< of `fixes`, which have the same IDs; in the order in which they run
+
+    /// `fix` and its later parts.
+    QVector<Fix> partsOf(const Fix &fix) const
+    {
+        QVector<Fix> parts = laterParts;
+        parts.removeIf([&](const Fix &part) { return part.id != fix.id; });
+        parts.prepend(fix);
+        return parts;
+    }
 };
 
 enum class DismissalReason {

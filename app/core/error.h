@@ -28,6 +28,7 @@ enum class ErrorCode {
     // Work
     NothingToDo,
     CannotEdit, ///< the file's formatting does not allow an edit without unrelated changes
+    InvalidAnswer, ///< to an option of a fix; context "path": the answer; detail: the option
     Cancelled,
     Internal,
 };

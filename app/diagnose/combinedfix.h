@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// Joins the fixes of faults that would fail each other's verification. A pure function; any thread.
+// Makes one fix for one incident: of faults that would fail each other's verification, and of the same fault
+// on several nodes. Pure functions; any thread.
 
 #include "core/diagnosis.h"
 
@@ -15,6 +16,11 @@ namespace gordian {
 /// are not combined. `shareOutage` takes two indexes of `causes`.
 void offerCombinedFixes(QVector<CauseVerdict> &causes,
                         const std::function<bool(qsizetype, qsizetype)> &shareOutage);
+
+/// Gives each cause the parts of its fixes for every node on which that cause, or another with the same
+/// object, has them: by stage, and control plane nodes first, since the others depend on them. Moves all but
+/// the first part of each fix to CauseVerdict::laterParts.
+void joinFixes(QVector<CauseVerdict> &causes, const std::function<bool(const QString &node)> &isControlPlane);
 
 /// The IDs ("node/check") of the findings that `fix`, offered for `cause`, should clear: also those of every
 /// other cause whose own fix it includes.

@@ -4,7 +4,9 @@
 #include "diagnose/diagnose.h"
 
 #include "core/toolprobe.h"
+#include "diagnose/combinedfix.h"
 #include "diagnose/coverage.h"
+#include "diagnose/fixes.h"
 #include "diagnose/grading/grading.h"
 #include "diagnose/log.h"
 #include "diagnose/logs/meanings.h"
@@ -38,6 +40,7 @@ Hypotheses addCauses(RuleEvaluator &eval, Diagnosis &diagnosis)
     for (const Finding &finding : gradeHypotheses(facts, impact, hypotheses, diagnosis)) {
         eval.add(finding);
     }
+    joinFixes(diagnosis.causes, [&](const QString &node) { return servesApi(eval, node); });
     for (const EvaluatedCheck *each : eval.all()) {
         diagnosis.findings.append(each->finding);
     }

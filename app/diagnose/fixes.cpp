@@ -4,6 +4,7 @@
 #include "diagnose/fixes.h"
 
 #include "core/fixing/confinement.h"
+#include "core/lists.h"
 #include "core/text/glob.h"
 #include "diagnose/rejectedsetting.h"
 
@@ -63,6 +64,13 @@ public:
             .value_or(QString());
     }
 
+    FixOption option(const FixOption &from)
+    {
+        const auto result = m_textRenderer.fillOption(from, m_node, m_component, m_evidenceSet);
+        m_whole = m_whole && result;
+        return result.value_or(from);
+    }
+
     Action action(const Action &from)
     {
         Action result = from;
@@ -73,6 +81,9 @@ public:
         result.replacedBy = plain(from.replacedBy);
         takeEvidence(from.unit);
         result.unit = plain(from.unit);
+        takeEvidence(from.apiObject);
+        result.apiObject = plain(from.apiObject);
+        result.content = plain(QString::fromUtf8(from.content)).toUtf8();
         result.command = command(from.command);
         result.undo = command(from.undo);
         result.was = command(from.was);
@@ -96,14 +107,12 @@ private:
     QStringList takeEvidence(const QString &pattern)
     {
         static const QRegularExpression placeholder(
-            QStringLiteral(R"(\{(?!path\.|difference\.usual)[\w.-]+\})"));
+            QStringLiteral(R"(\{(?!path\.|option\.|difference\.usual)[\w.-]+\})"));
         QStringList values;
         for (auto match = placeholder.globalMatch(pattern); match.hasNext();) {
-            values.append(plain(match.next().captured()));
-            if (couldBePath(values.last())) {
-                m_pathValues.append(values.last());
-            }
+            values += plain(match.next().captured()).split(u',');
         }
+        std::ranges::copy_if(values, std::back_inserter(m_pathValues), couldBePath);
         return values;
     }
 
@@ -135,16 +144,7 @@ EvalResult answerTo(RuleEvaluator &eval, const ExpressionPtr &condition, const Q
 /// Evidence from the fix's own condition overrides its cause's.
 EvidenceSet before(EvidenceSet own, const EvidenceSet &others)
 {
-    const QVector<const Fact *> facts = own.facts;
-    for (const Fact *fact : others.facts) {
-        if (std::ranges::count(facts, fact->key, &Fact::key) == 0) {
-            own.facts.append(fact);
-        }
-    }
-    own.others += others.others;
-    own.seen += others.seen;
-    own.difference = others.difference;
-    own.findings += others.findings;
+    own.addOtherKeys(others);
     return own;
 }
 
@@ -170,46 +170,107 @@ QStringList declaredPaths(const Fix &fix, const Distribution &there)
     return paths;
 }
 
+/// The name of an API object may be a list: node/{list.subject}
+QVector<Action> forEachApiObject(const Action &action)
+{
+    const QString kind = action.apiObject.left(action.apiObject.lastIndexOf(u'/') + 1);
+    QVector<Action> actions;
+    for (const QString &name : action.apiObject.mid(kind.size()).split(u',')) {
+        actions.emplace_back(action).apiObject = kind + name;
+    }
+    return actions;
+}
+
 TemplateFiller fillerFor(RuleEvaluator &eval, const FixRule &rule, const QString &node,
                          const QString &component, EvidenceSet evidenceSet)
 {
     if (!rule.rejected.isEmpty() && !evidenceSet.seen.isEmpty()) {
         const auto name = eval.textRenderer().fillPlain(rule.rejected, node, component, evidenceSet);
         const QString probe = evidenceSet.seen.first().lines.last().reading->artifact.probe;
-        evidenceSet.difference.insert(
+        evidenceSet.supply(
+            "difference",
             classifyRejected(eval.facts().knowledge().settings(), probe, name.value_or(QString())));
     }
     return {eval.textRenderer(), node, component, evidenceSet};
 }
 
-std::optional<Fix> filled(RuleEvaluator &eval, const FixRule &rule, const QString &node,
-                          const QString &component, const EvidenceSet &evidenceSet)
+bool selects(const Fault &selector, const Fault &fault, const Distribution &there)
 {
-    TemplateFiller filling = fillerFor(eval, rule, node, component, evidenceSet);
+    const auto matches = [&](const QString &globs, const QString &value) {
+        return globs.isEmpty()
+            || (!value.isEmpty() && anyGlobMatches(there.filled(globs).split(u' '), value));
+    };
+    // To remove an object is never meant by "any value".
+    return selector.object.kind == fault.object.kind && matches(selector.object.name, fault.object.name)
+        && matches(selector.object.in, fault.object.in) && matches(selector.actual, fault.actual)
+        && matches(selector.expected, fault.expected)
+        && (fault.expected == kMissing) == (selector.expected == kMissing);
+}
+
+/// Fills in the fixes of one cause.
+class FixFinder {
+public:
+    FixFinder(RuleEvaluator &eval, const CauseVerdict &cause, EvidenceSet evidenceSet)
+        : m_eval(eval),
+          m_cause(cause),
+          m_node(nodeOf(cause.node, evidenceSet)),
+          m_evidenceSet(std::move(evidenceSet))
+    {
+        const Fault &fault = cause.fault;
+        m_evidenceSet.supply("object",
+                             {{QStringLiteral("name"), fault.object.name},
+                              {QStringLiteral("in"), fault.object.in},
+                              {QStringLiteral("actual"), fault.actual},
+                              {QStringLiteral("expected"), fault.expected}});
+    }
+
+    QVector<Fix> find() const;
+
+private:
+    const FactStore &facts() const { return m_eval.facts(); }
+    std::optional<Fix> filled(const FixRule &rule, const QString &node, const EvidenceSet &evidenceSet) const;
+    QString controlPlaneFor(const QString &node) const;
+    QVector<Fix> split(const Fix &whole) const;
+    QVector<Fix> partsOn(const QString &node, const FixRule &rule, const EvidenceSet &evidenceSet) const;
+    QVector<Fix> partsOf(const FixRule &rule) const;
+
+    RuleEvaluator &m_eval;
+    const CauseVerdict &m_cause;
+    QString m_node;
+    EvidenceSet m_evidenceSet;
+};
+
+std::optional<Fix> FixFinder::filled(const FixRule &rule, const QString &node,
+                                     const EvidenceSet &evidenceSet) const
+{
+    TemplateFiller filling = fillerFor(m_eval, rule, node, m_cause.component, evidenceSet);
     Fix result = rule.fix;
     result.node = node;
-    result.distribution = eval.facts().distribution(node);
+    result.distribution = facts().distribution(node);
     result.title = filling.text(result.title);
     result.effect = filling.text(result.effect);
     result.verification.command = filling.command(result.verification.command);
     result.verification.says = filling.text(result.verification.says);
-    result.settings = eval.facts().knowledge().settings();
+    result.settings = facts().knowledge().settings();
     result.paths = declaredPaths(result, result.distribution);
     result.pathValues = filling.pathValues();
     for (QString &setting : result.affects) {
         setting = filling.plain(setting);
     }
+    for (FixOption &option : result.options) {
+        option = filling.option(option);
+    }
     bool isWhole = filling.isWhole();
     result.actions.clear();
     for (qsizetype i = 0; i < rule.fix.actions.size(); ++i) {
-        const EvalResult answered = answerTo(eval, rule.actionConditions.at(i), node);
+        const EvalResult answered = answerTo(m_eval, rule.actionConditions.at(i), node);
         if (answered.truth == Truth::Unknown) {
             return std::nullopt;
         }
         if (answered.truth == Truth::True) {
             TemplateFiller own =
-                fillerFor(eval, rule, node, component, before(answered.evidenceSet, evidenceSet));
-            result.actions.append(own.action(rule.fix.actions.at(i)));
+                fillerFor(m_eval, rule, node, m_cause.component, before(answered.evidenceSet, evidenceSet));
+            result.actions += forEachApiObject(own.action(rule.fix.actions.at(i)));
             result.actions.last().unit = effectiveUnit(result.actions.last().unit, result.distribution);
             result.pathValues += own.pathValues();
             isWhole = isWhole && own.isWhole();
@@ -219,30 +280,121 @@ std::optional<Fix> filled(RuleEvaluator &eval, const FixRule &rule, const QStrin
                                                                            : std::nullopt;
 }
 
-} // namespace
-
-QVector<Fix> fixesFor(RuleEvaluator &eval, const CauseVerdict &cause, const EvidenceSet &evidenceSet)
+/// The same one for every node, so that what runs there runs once. Empty if none was diagnosed.
+QString FixFinder::controlPlaneFor(const QString &node) const
 {
-    QVector<Fix> found;
-    const QString where = nodeOf(cause.node, evidenceSet);
-    if (where.isEmpty() || reliesOnTenantText(eval.facts(), cause)) {
-        return found;
-    }
-    for (const FixRule &fix : eval.facts().knowledge().fixes()) {
-        if (!fix.causes.contains(cause.id)
-            || anyGlobMatches(eval.facts().distribution(where).exemptions,
-                              QLatin1String("fix:") + fix.fix.id)) {
-            continue;
-        }
-        const EvalResult answered = answerTo(eval, fix.condition, where);
-        if (answered.truth == Truth::True) {
-            if (const auto result =
-                    filled(eval, fix, where, cause.component, before(answered.evidenceSet, evidenceSet))) {
-                found.append(*result);
+    const QString *found = findIf(facts().nodes(), [&](const QString &each) {
+        return facts().inspected(each) && facts().isPasted(each) == facts().isPasted(node)
+            && servesApi(m_eval, each);
+    });
+    return found ? *found : QString();
+}
+
+/// A new part begins wherever the place changes. The last one has the verification.
+QVector<Fix> FixFinder::split(const Fix &whole) const
+{
+    QVector<Fix> parts;
+    for (const Action &action : whole.actions) {
+        if (parts.isEmpty() || action.isOnControlPlane != parts.last().actions.last().isOnControlPlane) {
+            Fix &part = parts.emplace_back(whole);
+            part.stage = int(parts.size()) - 1;
+            part.actions.clear();
+            part.verification.command.clear();
+            if (action.isOnControlPlane) {
+                part.node = controlPlaneFor(whole.node);
+                part.distribution = facts().distribution(part.node);
+                part.interrupts.clear();
             }
+        }
+        parts.last().actions.append(action);
+    }
+    parts.last().verification = whole.verification;
+    return std::ranges::count(parts, QString(), &Fix::node) > 0 ? QVector<Fix>() : parts;
+}
+
+QVector<Fix> FixFinder::partsOn(const QString &node, const FixRule &rule,
+                                const EvidenceSet &evidenceSet) const
+{
+    if (anyGlobMatches(facts().distribution(node).exemptions, QLatin1String("fix:") + rule.fix.id)) {
+        return {};
+    }
+    const EvalResult answered = answerTo(m_eval, rule.condition, node);
+    const auto whole = answered.truth == Truth::True
+        ? filled(rule, node, before(answered.evidenceSet, evidenceSet))
+        : std::nullopt;
+    return whole ? split(*whole) : QVector<Fix>();
+}
+
+QVector<Fix> FixFinder::partsOf(const FixRule &rule) const
+{
+    QVector<Fix> parts = partsOn(m_node, rule, m_evidenceSet);
+    for (const QString &node : rule.alsoOn && !parts.isEmpty() ? facts().nodes() : QStringList()) {
+        if (EvalResult answered = answerTo(m_eval, rule.alsoOn, node);
+            node != m_node && answered.truth == Truth::True) {
+            answered.evidenceSet.supplied = m_evidenceSet.supplied;
+            parts += partsOn(node, rule, answered.evidenceSet);
+        }
+    }
+    return parts;
+}
+
+QVector<Fix> FixFinder::find() const
+{
+    if (m_node.isEmpty() || reliesOnTenantText(facts(), m_cause)) {
+        return {};
+    }
+    const QVector<FixRule> &rules = facts().knowledge().fixes();
+    const auto namesCause = [&](const FixRule &rule) { return rule.causes.contains(m_cause.id); };
+    const auto isForObject = [&](const Fault &each) {
+        return selects(each, m_cause.fault, facts().distribution(m_node));
+    };
+    const bool hasOwnFix = std::ranges::any_of(rules, namesCause);
+    QVector<Fix> found;
+    for (const FixRule &rule : rules) {
+        if (hasOwnFix ? namesCause(rule) : std::ranges::any_of(rule.objects, isForObject)) {
+            found += partsOf(rule);
         }
     }
     return found;
+}
+
+} // namespace
+
+bool servesApi(RuleEvaluator &eval, const QString &node)
+{
+    const Component *server = findBy(eval.facts().knowledge().components(), u"kubectl", &Component::client);
+    return server && eval.isPresent(node, *server) == Truth::True;
+}
+
+QVector<Fix> fixesFor(RuleEvaluator &eval, const CauseVerdict &cause, const EvidenceSet &evidenceSet)
+{
+    return FixFinder(eval, cause, evidenceSet).find();
+}
+
+void recommendRecovery(RuleEvaluator &eval, const CauseRule &rule, const EvidenceSet &evidenceSet,
+                       CauseVerdict &cause)
+{
+    for (const RecoveryChoice &choice : rule.recoveries) {
+        const EvalResult answered = answerTo(eval, choice.condition, cause.node);
+        if (answered.truth != Truth::True) {
+            continue;
+        }
+        cause.recovery = choice.id;
+        cause.isRecoveryNext = !anyGlobMatches(eval.facts().distribution(cause.node).exemptions,
+                                               QLatin1String("recovery:") + choice.id);
+        for (const FixOption &option : choice.options) {
+            const auto filled = eval.textRenderer().fillOption(option, cause.node, cause.component,
+                                                               before(answered.evidenceSet, evidenceSet));
+            cause.recoveryOptions += filled ? QList{*filled} : QVector<FixOption>();
+        }
+        for (const FixOption &option :
+             findBy(eval.facts().knowledge().recoveries(), choice.id, &RecoveryRule::id)->options) {
+            if (option.isRequired && !findBy(cause.recoveryOptions, option.id, &FixOption::id)) {
+                cause.recoveryOptions.append(option);
+            }
+        }
+        return;
+    }
 }
 
 } // namespace gordian

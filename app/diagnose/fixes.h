@@ -11,8 +11,16 @@
 
 namespace gordian {
 
-/// The fixes for `rule`, in pack order; `evidenceSet` of its proof and supports fill their placeholders. For
-/// a cluster-wide cause: on the first node in the evidence.
+/// All parts of the fixes that name `cause`, or else of those for its kind of object, in pack order.
+/// `evidenceSet` of its proof and supports fills their placeholders. For a cluster-wide cause: on the first
+/// node in the evidence. joinFixes() (combinedfix.h) puts them in the form that CauseVerdict documents.
 QVector<Fix> fixesFor(RuleEvaluator &eval, const CauseVerdict &cause, const EvidenceSet &evidenceSet);
+
+/// Sets the recovery of `cause`, if one applies, with the options that the evidence fills in.
+void recommendRecovery(RuleEvaluator &eval, const CauseRule &rule, const EvidenceSet &evidenceSet,
+                       CauseVerdict &cause);
+
+/// Whether the node has the component whose client is kubectl, running or not.
+bool servesApi(RuleEvaluator &eval, const QString &node);
 
 } // namespace gordian

@@ -3,6 +3,7 @@
 
 #include "diagnose/textrenderer.h"
 
+#include "core/lists.h"
 #include "core/utc.h"
 #include "match/logrecord.h"
 
@@ -17,7 +18,38 @@ namespace {
 constexpr qsizetype kMaxValues = 5;
 constexpr qsizetype kMaxShownValueLength = 300;
 const auto kOther = QStringLiteral("other.");
-const auto kDifference = QStringLiteral("difference.");
+
+/// {list.KEY} and {all.KEY} stand for every value of a fact, on one node or on all.
+bool isList(const QString &placeholder)
+{
+    return placeholder.startsWith(u"list.") || placeholder.startsWith(u"all.");
+}
+
+bool isSupplied(const QString &placeholder)
+{
+    return placeholder.startsWith(u"difference.") || placeholder.startsWith(u"object.")
+        || placeholder.startsWith(u"match.");
+}
+
+bool isPlainWord(const QString &value)
+{
+    static const QRegularExpression plain(QStringLiteral("^[A-Za-z0-9_@%+=:./-]+\\z"));
+    return plain.match(value).hasMatch();
+}
+
+/// A fact without a subject of its own has the name of its section.
+QStringList subjectsOf(const EvidenceSet &evidenceSet)
+{
+    QStringList subjects;
+    QString key; // subjects of other facts are other kinds of objects
+    for (const Fact *fact : evidenceSet.facts) {
+        if (!fact->subject.isEmpty() && (key.isEmpty() || fact->key == key)) {
+            key = fact->key;
+            subjects.append(fact->subject);
+        }
+    }
+    return subjects;
+}
 
 const QRegularExpression &placeholders()
 {
@@ -97,17 +129,12 @@ QString TextRenderer::otherValue(const QString &name, const EvidenceSet &evidenc
     return listed(values);
 }
 
-LocalizedText TextRenderer::withSuffix(LocalizedText text, const char *suffix)
+LocalizedText TextRenderer::withMessage(LocalizedText title, const QString &message)
 {
-    for (QString &sentence : text.byLanguage) {
-        sentence += QLatin1String(suffix);
+    for (QString &sentence : title.byLanguage) {
+        sentence += QLatin1String(": {words}");
     }
-    return text;
-}
-
-LocalizedText TextRenderer::withMessage(const LocalizedText &title, const QString &message)
-{
-    return withSuffix(title, ": {words}").with(QStringLiteral("words"), shortenMessage(message));
+    return title.with(QStringLiteral("words"), shortenMessage(message));
 }
 
 QString TextRenderer::nodeName(const QString &node) const
@@ -116,7 +143,8 @@ QString TextRenderer::nodeName(const QString &node) const
     return record && !record->node.name.isEmpty() ? record->node.name : node;
 }
 
-QString TextRenderer::factValue(const QString &key, const QString &node, const EvidenceSet &evidenceSet) const
+QStringList TextRenderer::factValues(const QString &key, const QString &node,
+                                     const EvidenceSet &evidenceSet) const
 {
     QStringList values;
     QStringList subjects;
@@ -128,7 +156,7 @@ QString TextRenderer::factValue(const QString &key, const QString &node, const E
         }
     }
     if (!values.isEmpty()) {
-        return listed(values);
+        return values;
     }
     const QStringList nodes = node.isEmpty() ? m_facts.nodes() : QStringList{node};
     QStringList ofSubject;
@@ -140,7 +168,18 @@ QString TextRenderer::factValue(const QString &key, const QString &node, const E
             }
         }
     }
-    return ofSubject.isEmpty() ? listed(values) : listed(ofSubject);
+    return ofSubject.isEmpty() ? values : ofSubject;
+}
+
+QStringList TextRenderer::listValues(const QString &placeholder, const QString &node,
+                                     const EvidenceSet &evidenceSet) const
+{
+    const QString key = placeholder.section(u'.', 1);
+    QStringList values = key == u"subject" ? subjectsOf(evidenceSet)
+        : placeholder.startsWith(u"all.")  ? factValues(key, {}, {})
+                                           : factValues(key, node, evidenceSet);
+    values.removeDuplicates();
+    return values;
 }
 
 QString TextRenderer::value(const QString &placeholder, const QString &node, const QString &component,
@@ -157,8 +196,11 @@ QString TextRenderer::value(const QString &placeholder, const QString &node, con
     if (placeholder.startsWith(kOther)) {
         return otherValue(placeholder.mid(kOther.size()), evidenceSet);
     }
-    if (placeholder.startsWith(kDifference)) {
-        return evidenceSet.difference.value(placeholder.mid(kDifference.size()));
+    if (isSupplied(placeholder)) {
+        return evidenceSet.supplied.value(placeholder);
+    }
+    if (isList(placeholder)) {
+        return listed(listValues(placeholder, node, evidenceSet));
     }
     if (placeholder == QLatin1String("component")) {
         const Component *declared = m_facts.knowledge().component(component);
@@ -168,15 +210,7 @@ QString TextRenderer::value(const QString &placeholder, const QString &node, con
         return evidenceSet.facts.isEmpty() ? QString() : evidenceSet.facts.first()->source.section;
     }
     if (placeholder == QLatin1String("subject")) {
-        QStringList subjects;
-        QString key; // subjects of other facts are other kinds of objects
-        for (const Fact *fact : evidenceSet.facts) {
-            if (!fact->subject.isEmpty() && (key.isEmpty() || fact->key == key)) {
-                key = fact->key;
-                subjects.append(fact->subject);
-            }
-        }
-        return listed(subjects);
+        return listed(subjectsOf(evidenceSet));
     }
     if (placeholder.startsWith(QLatin1String("seen."))) {
         for (const LogEvidence &seen : evidenceSet.seen) {
@@ -188,7 +222,7 @@ QString TextRenderer::value(const QString &placeholder, const QString &node, con
         }
         return {};
     }
-    return factValue(placeholder, node, evidenceSet);
+    return listed(factValues(placeholder, node, evidenceSet));
 }
 
 LocalizedText TextRenderer::fill(const LocalizedText &text, const QString &node, const QString &component,
@@ -201,7 +235,7 @@ LocalizedText TextRenderer::fill(const LocalizedText &text, const QString &node,
         }
         for (auto match = placeholders().globalMatch(sentence); match.hasNext();) {
             const QString name = match.next().captured(1);
-            if (!filled.values.contains(name)) {
+            if (!filled.values.contains(name) && !name.startsWith(u"option.")) {
                 const QString found = shortened(value(name, node, component, evidenceSet));
                 filled.values.insert(name, found.isEmpty() ? nothing() : found);
             }
@@ -220,7 +254,7 @@ bool TextRenderer::isPlaceholder(const QString &name) const
     return m_facts.knowledge().isLocation(name) || name == QLatin1String("node")
         || name == QLatin1String("component") || name == QLatin1String("subject")
         || name == QLatin1String("file") || name.startsWith(QLatin1String("seen.")) || name.startsWith(kOther)
-        || name.startsWith(kDifference) || m_facts.knowledge().fact(name);
+        || isSupplied(name) || isList(name) || m_facts.knowledge().fact(name);
 }
 
 QString TextRenderer::substitute(const QString &text,
@@ -242,15 +276,54 @@ std::optional<QString> TextRenderer::fillPlain(const QString &text, const QStrin
                                                const QString &component, const EvidenceSet &evidenceSet,
                                                Quoting quoting) const
 {
-    static const QRegularExpression plain(QStringLiteral("^[A-Za-z0-9_@%+=:./-]+$"));
     bool isPlain = true;
     const QString filled = substitute(text, [&](const QString &name) {
-        const QString inside = value(name, node, component, evidenceSet);
-        const bool isFromPack = name == kDifference + QLatin1String("usual") && !inside.isEmpty();
-        isPlain = isPlain && (isFromPack || plain.match(inside).hasMatch());
+        const QStringList words = isList(name) ? listValues(name, node, evidenceSet)
+                                               : QStringList{value(name, node, component, evidenceSet)};
+        const QString inside = words.join(u',');
+        const bool isFromPack = name == u"difference.usual";
+        isPlain = isPlain && !inside.isEmpty() && (isFromPack || std::ranges::all_of(words, isPlainWord));
         return quoting == Quoting::Pattern ? QRegularExpression::escape(inside) : inside;
     });
     return isPlain ? std::optional(filled) : std::nullopt;
+}
+
+QString TextRenderer::fillValue(const QString &text, const QString &node, const QString &component,
+                                const EvidenceSet &evidenceSet) const
+{
+    bool isWhole = true;
+    const QString filled = substitute(text, [&](const QString &name) {
+        QString inside = shortened(value(name, node, component, evidenceSet));
+        isWhole = isWhole && !inside.isEmpty();
+        return inside;
+    });
+    return isWhole ? filled : QString();
+}
+
+std::optional<FixOption> TextRenderer::fillOption(FixOption option, const QString &node,
+                                                  const QString &component,
+                                                  const EvidenceSet &evidenceSet) const
+{
+    constexpr qsizetype kMaxCandidates = 8;
+    option.title = fill(option.title, node, component, evidenceSet);
+    option.value = fillPlain(option.value, node, component, evidenceSet).value_or(QString());
+    for (const QString &each : std::exchange(option.candidates, {})) {
+        const QString name = each.mid(1, each.size() - 2);
+        option.candidates += isList(name) && !name.contains(u'}')
+            ? listValues(name, node, evidenceSet)
+            : QStringList{fillPlain(each, node, component, evidenceSet).value_or(QString())};
+    }
+    option.candidates.removeIf([](const QString &each) { return !isPlainWord(QString(each).remove(u',')); });
+    option.candidates.removeDuplicates();
+    option.candidates = option.candidates.mid(0, kMaxCandidates);
+    for (const Fact *note : m_facts.facts(node, option.notes.take(QString()))) {
+        if (option.candidates.contains(note->subject)) {
+            option.notes.insert(note->subject, shortened(displayValue(note->value)));
+        }
+    }
+    const bool canBeAsked = !option.title.isEmpty() && !hasGaps(option.title)
+        && (!option.candidates.isEmpty() || !option.pattern.isEmpty());
+    return !option.value.isEmpty() || canBeAsked ? std::optional(option) : std::nullopt;
 }
 
 QString TextRenderer::fillCommand(const QString &command, const QString &node, const QString &component,
@@ -258,8 +331,10 @@ QString TextRenderer::fillCommand(const QString &command, const QString &node, c
 {
     return substitute(command, [&](const QString &name) {
         // Unknown values appear in uppercase for the user to fill in.
-        const QString word = value(name, node, component, evidenceSet);
-        return word.isEmpty() ? name.section(u'.', -1).toUpper() : shellWord(word);
+        const QStringList words = isList(name) ? listValues(name, node, evidenceSet)
+                                               : QStringList{value(name, node, component, evidenceSet)};
+        return words.value(0).isEmpty() ? name.section(u'.', -1).toUpper()
+                                        : mapped(words, shellWord).join(u' ');
     });
 }
 

@@ -41,9 +41,15 @@ public:
     std::optional<QString> fillPlain(const QString &text, const QString &node, const QString &component,
                                      const EvidenceSet &evidenceSet, Quoting quoting = Quoting::None) const;
 
-    static LocalizedText withSuffix(LocalizedText text, const char *suffix); ///< in every language
+    /// The same for a value that is only displayed. Empty if a placeholder has no value.
+    QString fillValue(const QString &text, const QString &node, const QString &component,
+                      const EvidenceSet &evidenceSet) const;
+    /// With its value or its candidates. nullopt if it needs them and the evidence has none.
+    std::optional<FixOption> fillOption(FixOption option, const QString &node, const QString &component,
+                                        const EvidenceSet &evidenceSet) const;
+
     /// "Title: process message".
-    static LocalizedText withMessage(const LocalizedText &title, const QString &message);
+    static LocalizedText withMessage(LocalizedText title, const QString &message);
     /// Whether a placeholder was left without a value.
     static bool hasGaps(const LocalizedText &filled);
 
@@ -62,8 +68,10 @@ private:
     QString substitute(const QString &text, const std::function<QString(const QString &)> &valueOf) const;
     QString value(const QString &placeholder, const QString &node, const QString &component,
                   const EvidenceSet &evidenceSet) const;
+    QStringList listValues(const QString &placeholder, const QString &node,
+                           const EvidenceSet &evidenceSet) const;
     QString otherValue(const QString &name, const EvidenceSet &evidenceSet) const;
-    QString factValue(const QString &key, const QString &node, const EvidenceSet &evidenceSet) const;
+    QStringList factValues(const QString &key, const QString &node, const EvidenceSet &evidenceSet) const;
 
     const FactStore &m_facts;
     const LogIndex &m_log;

@@ -31,11 +31,11 @@ AgentCall queryCall(const QString &command, const QString &needs)
             kShortCallSeconds};
 }
 
-QString allRequiredPaths(const Plan &plan)
+QString allRequiredPaths(const Plan &plan, int node)
 {
-    QStringList needs{plan.recovery.script + plan.fix.verification.command};
+    QStringList needs{plan.recovery.script + plan.verificationOn(node)};
     for (const PlannedAction &planned : plan.actions) {
-        if (!planned.isDone) {
+        if (!planned.isDone && planned.node == node) {
             needs << planned.action.command << planned.action.undo;
             for (const BackedUpPath &kept : planned.kept) {
                 needs << QLatin1String(": ") + kept.path; // an argument, not a command
@@ -137,6 +137,13 @@ AgentCall callForAction(const Instruction &instruction, const Plan &plan)
         }
         return call;
     }
+    case Do::Arm:
+        return {"gr_arm",
+                {id, 'a' + number, QByteArray::number(action.seconds + kShortCallSeconds),
+                 action.undo.toUtf8(), planned.was.toUtf8(), neededBy(action.undo)},
+                kShortCallSeconds};
+    case Do::Disarm:
+        return {"gr_disarm", {id, 'a' + number}, kShortCallSeconds};
     case Do::RecordDone:
         return {"gr_note", {id, "done", number}, kShortCallSeconds};
     case Do::CheckIfRan:
@@ -162,16 +169,11 @@ AgentCall callForPlan(Do kind, const Plan &plan)
     switch (kind) {
     case Do::CheckPrivileges:
         return {"gr_tools", {}, kShortCallSeconds};
-    case Do::CheckPaths:
-        return queryCall(QStringLiteral(":"), allRequiredPaths(plan));
     case Do::Claim:
     case Do::Reclaim:
         return {"gr_open", {id, plan.recovery.abandoned.join(u' ').toUtf8()}, kFileSeconds};
     case Do::StorePlan:
         return {"gr_store", {id, "plan.json", planToJson(plan).toBase64()}, kShortCallSeconds};
-    case Do::Verify:
-        return queryCall(plan.recovery.script + plan.fix.verification.command,
-                         plan.recovery.script + plan.fix.verification.command);
     case Do::RecordApplied:
         return {"gr_note", {id, "applied"}, kShortCallSeconds};
     case Do::RecordRollingBack:
@@ -199,6 +201,13 @@ AgentCall callFor(const Instruction &instruction, const FixRun &fixRun, const QB
     if (instruction.kind == Do::VerifyRollback) {
         const QString command = fixRun.plan.impactOn(instruction.node).servicesCommand;
         return queryCall(command, command);
+    }
+    if (instruction.kind == Do::Verify || instruction.kind == Do::Await) {
+        const QString command = fixRun.plan.recovery.script + fixRun.plan.verificationOn(instruction.node);
+        return queryCall(command, command);
+    }
+    if (instruction.kind == Do::CheckPaths) {
+        return queryCall(QStringLiteral(":"), allRequiredPaths(fixRun.plan, instruction.node));
     }
     if (instruction.place >= 0) {
         return callForPath(instruction, fixRun);

@@ -36,6 +36,11 @@ inline constexpr auto kFields<NodeImpact> = recordfields::all(
     fieldOf("servicesCommand", &NodeImpact::servicesCommand), fieldOf("services", &NodeImpact::services));
 
 template <>
+inline constexpr auto kFields<NodeVerification> = recordfields::all(fieldOf("node", &NodeVerification::node),
+                                                                    fieldOf("command",
+                                                                            &NodeVerification::command));
+
+template <>
 inline constexpr auto kFields<RecoveryTerms> = recordfields::all(
     fieldOf("script", &RecoveryTerms::script), fieldOf("warnings", &RecoveryTerms::warnings),
     fieldOf("pointOfNoReturn", &RecoveryTerms::pointOfNoReturn),
@@ -54,7 +59,8 @@ inline constexpr auto kFields<Plan> = recordfields::all(
     fieldOf<FieldForm::Omitted>("peers", &Plan::peers),
     fieldOf<FieldForm::IfSet>("participants", &Plan::participants),
     fieldOf<FieldForm::IfSet>("recovery", &Plan::recovery),
-    fieldOf<FieldForm::IfSet>("impacts", &Plan::impacts));
+    fieldOf<FieldForm::IfSet>("impacts", &Plan::impacts),
+    fieldOf<FieldForm::IfSet>("verifications", &Plan::verifications));
 
 namespace {
 
@@ -87,6 +93,24 @@ NodeImpact Plan::impactOn(int index) const
 {
     const auto found = std::ranges::find(impacts, index, &NodeImpact::node);
     return found == impacts.cend() ? NodeImpact{index, {}} : *found;
+}
+
+int Plan::enlist(const Node &added)
+{
+    const QVector<Node> known = nodes();
+    const auto found = std::ranges::find(known, added.id, &Node::id);
+    if (found == known.cend()) {
+        peers.append(added);
+    }
+    return int(found - known.cbegin());
+}
+
+QString Plan::verificationOn(int index) const
+{
+    const auto found = std::ranges::find(verifications, index, &NodeVerification::node);
+    return found != verifications.cend()        ? found->command
+        : verifications.isEmpty() && index == 0 ? fix.verification.command
+                                                : QString();
 }
 
 QString hashOf(const Plan &plan)

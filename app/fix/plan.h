@@ -2,7 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// A fix prepared for one node, or a recovery for several: every command as it will run, every file before and
+// A fix or a recovery, prepared for its nodes: every command as it will run, every file before and
 // after, and any reasons to refuse. The user reviews it before anything runs, and its hash identifies it. A
 // plain value, any thread.
 
@@ -30,7 +30,7 @@ struct PlannedAction {
     QByteArray after; ///< Edit, Place: new contents
     QByteArray patch; ///< Edit of a file with secrets: patch applied on the node (fix/edit/linepatch.h)
     QString patched; ///< patched digest
-    QByteArray diff; ///< Edit, Place
+    QByteArray diff; ///< Edit, Place, and the Command that an ApiEdit became
     QString was; ///< Command: output of `was`
     QString unitState; ///< Unit: "active enabled"
     int node = 0; ///< index in Plan::nodes()
@@ -52,6 +52,13 @@ struct NodeImpact {
     QString servicesCommand = {}; ///< prints "up SERVICE" for each service that is up
     QStringList services = {}; ///< those that were up at plan time
     friend bool operator==(const NodeImpact &, const NodeImpact &) = default;
+};
+
+/// The verification of a fix, as it runs on one of several nodes.
+struct NodeVerification {
+    int node = 0; ///< index in Plan::nodes()
+    QString command;
+    friend bool operator==(const NodeVerification &, const NodeVerification &) = default;
 };
 
 /// What a recovery adds to a plan (core/fixing/recovery.h).
@@ -80,12 +87,15 @@ struct Plan {
     QStringList clears; ///< findings ("node/check") cleared with the cause
     QStringList stays; ///< unhealthy findings that the cause does not explain
     QMap<QString, LocalizedText> says; ///< their messages at plan time
-    QVector<Node> peers; ///< the other nodes that a recovery changes
+    QVector<Node> peers; ///< the other nodes that it changes
     QVector<Participant> participants; ///< also nodes that it leaves unchanged
     RecoveryTerms recovery;
     QVector<NodeImpact> impacts; ///< only of the nodes on which it disrupts something
+    QVector<NodeVerification> verifications; ///< empty: `fix.verification` runs on `node`
 
     QVector<Node> nodes() const { return QList{node} + peers; }
+    int enlist(const Node &added); ///< its index in nodes(), to which it is added if necessary
+    QString verificationOn(int index) const; ///< a command; empty if that node is not verified
     bool isRecovery() const { return !recovery.confirmation.isEmpty(); }
     NodeImpact impactOn(int index) const; ///< empty if it disrupts nothing on that node
     bool isAllowed() const { return refusals.isEmpty(); }

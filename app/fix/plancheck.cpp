@@ -129,6 +129,12 @@ QString validationError(const Plan &plan)
     if (plan.impacts.size() > plan.peers.size() + 1 || !std::ranges::all_of(plan.impacts, isValid)) {
         return QStringLiteral("impact out of range");
     }
+    const auto isRunnable = [&](const NodeVerification &each) {
+        return isNode(each.node) && each.command.size() <= kMaxCommandLength;
+    };
+    if (!std::ranges::all_of(plan.verifications, isRunnable)) {
+        return QStringLiteral("verification out of range");
+    }
     for (qsizetype i = 0; i < plan.actions.size(); ++i) {
         const PlannedAction &planned = plan.actions.at(i);
         QString mistake = isNode(planned.node) && std::ranges::all_of(planned.senders, isNode)

@@ -5,6 +5,7 @@
 
 #include "core/fixing/confinement.h"
 #include "core/text/glob.h"
+#include "fix/edit/apiedit.h"
 #include "fix/edit/linepatch.h"
 #include "fix/edit/textedit.h"
 #include "fix/etcdsnapshot.h"
@@ -155,7 +156,27 @@ void Planner::lookAt(int index)
         checkRequiredPaths(index, {action.command, action.undo},
                            [this, index] { inspectTouched(index, at(index).action.touches); });
         break;
+    case Action::Kind::ApiEdit:
+        inspectApiObject(index);
+        break;
     }
+}
+
+void Planner::inspectApiObject(int index)
+{
+    const QString query = apiQueryOf(at(index).action);
+    m_shell.ask(this, "gr_ask", {QByteArray::number(kInspectSeconds), query.toUtf8(), neededBy(query)},
+                kInspectSeconds, [this, index](const AgentReply &reply) {
+                    if (const auto planned = plannedApiEdit(at(index).action, reply.output)) {
+                        at(index) = *planned;
+                    } else if (!isExposed(reply, index)) {
+                        const QString reason =
+                            reply.exitCode == 0 ? planned.error().detail : wordOf(reply.output);
+                        refuse(RefusalReason::CannotEdit, index,
+                               at(index).action.apiObject + QStringLiteral(": ") + reason);
+                    }
+                    runPrecondition(index);
+                });
 }
 
 void Planner::inspectFile(int index)
@@ -394,6 +415,11 @@ void Planner::finish()
                                     });
     if (m_plan.isAllowed() && isIdle) {
         refuse(RefusalReason::NothingToDo, -1, {});
+    }
+    if (m_plan.isAllowed()) {
+        // A setting can be in one of several files, and the others would only lengthen the preview.
+        m_plan.actions.removeIf(
+            [](const PlannedAction &each) { return each.isDone && each.action.isOptional; });
     }
     emit planned(m_plan);
 }

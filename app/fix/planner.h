@@ -39,6 +39,7 @@ private:
     void guardSettings(int index, const QByteArray &before, const QByteArray &after);
     const PlannedAction *earlierEdit(int index, const QString &path) const;
     void inspectTouched(int index, QStringList left);
+    void inspectApiObject(int index);
     void queryPriorState(int index);
     void runPrecondition(int index);
     void checkRequiredPaths(int action, const QStringList &commands, const std::function<void()> &then);

@@ -86,6 +86,11 @@ QMap<QString, QString> sentenceFor(const ProtectedChange &change)
 QVector<ProtectedChange> protectedChanges(const QByteArray &before, const QByteArray &after,
                                           const QVector<SettingTable> &tables)
 {
+    // A file that only becomes valid by its spacing had all these settings before.
+    const auto unspaced = [](QByteArray text) { return text.replace(' ', "").replace('\t', ""); };
+    if (unspaced(before) == unspaced(after) && !yamlTree(before) && yamlTree(after)) {
+        return {};
+    }
     const ValuesByName old = valuesIn(before);
     const ValuesByName planned = valuesIn(after);
     QStringList names = old.keys() + planned.keys();

@@ -3,6 +3,8 @@
 
 #include "fix/recipe.h"
 
+#include "core/plannedchange.h"
+
 #include <QMetaEnum>
 #include <QSet>
 
@@ -40,10 +42,33 @@ Recipe onNode(Recipe recipe, int node)
     return recipe;
 }
 
+/// Whether the plan restarts a member of the control plane on that node, which is up if `mustBeUp`.
+bool disruptsControlPlane(const Plan &plan, int node, bool mustBeUp)
+{
+    const NodeImpact impact = plan.impactOn(node);
+    const auto disrupts = [&](const QString &restart, const char *service) {
+        return impact.disruptions.contains(restart)
+            && (!mustBeUp || impact.services.contains(QLatin1String(service)));
+    };
+    return disrupts(disruption::kEtcdRestart, "etcd quorum")
+        || disrupts(disruption::kApiServerRestart, "kube-apiserver");
+}
+
+/// A working member is restarted only once the previous one is back. Members that are all down can only
+/// recover together.
+Recipe toAwaitPrevious(const Plan &plan, int action)
+{
+    const int node = plan.actions.at(action).node;
+    const int previous = plan.actions.at(std::max(0, action - 1)).node;
+    const bool mustWait = !plan.isRecovery() && previous != node && !plan.verificationOn(previous).isEmpty()
+        && disruptsControlPlane(plan, previous, false) && disruptsControlPlane(plan, node, true);
+    return mustWait ? onNode({{Do::BeginAwaiting}, {Do::Await}}, previous) : Recipe();
+}
+
 Recipe toPrepare(const FixRun &fixRun, int action)
 {
     const PlannedAction &planned = fixRun.plan.actions.at(action);
-    Recipe result;
+    Recipe result = toAwaitPrevious(fixRun.plan, action);
     if (action == fixRun.plan.recovery.pointOfNoReturn && !fixRun.isPastRollback()) {
         result.append({Do::Confirm, -1});
     }
@@ -77,7 +102,9 @@ Recipe toApply(const FixRun &fixRun, int action)
         result.append({Do::RunUnit, action});
         break;
     case Action::Kind::Command:
-        result.append({Do::RunCommand, action});
+    case Action::Kind::ApiEdit:
+        result += what.isGuarded ? Recipe{{Do::Arm, action}, {Do::RunCommand, action}, {Do::Disarm, action}}
+                                 : Recipe{{Do::RunCommand, action}};
         result += forEachPath(Do::ReadAfter, fixRun, action);
         break;
     }
@@ -90,6 +117,7 @@ Recipe toRollBack(const FixRun &fixRun, int action)
     const Action &what = fixRun.plan.actions.at(action).action;
     Recipe result{{Do::BeginRollback, action}};
     if (what.kind == Action::Kind::Command) {
+        result += what.isGuarded ? Recipe{{Do::Disarm, action}} : Recipe();
         result.append({Do::CheckIfRan, action});
         if (!what.undo.isEmpty()) {
             result += Recipe{{Do::ResetRollback, action}, {Do::RunRollback, action}};
@@ -104,19 +132,20 @@ Recipe toRollBack(const FixRun &fixRun, int action)
 Recipe toRestoreUnits(const FixRun &fixRun)
 {
     Recipe result;
-    QSet<QString> seen;
+    QSet<std::pair<int, QString>> seen;
     for (int i = 0; i < fixRun.plan.actions.size(); ++i) {
         const Action &what = fixRun.plan.actions.at(i).action;
+        const int node = fixRun.plan.actions.at(i).node;
         const bool changesRunState =
             what.verb != QLatin1String("enable") && what.verb != QLatin1String("unmask");
         if (what.kind != Action::Kind::Unit || !fixRun.has(JournalEvent::Begin, i)
-            || (changesRunState && seen.contains(what.unit))) {
+            || (changesRunState && seen.contains({node, what.unit}))) {
             continue;
         }
         if (changesRunState) {
-            seen.insert(what.unit);
+            seen.insert({node, what.unit});
         }
-        result.append({Do::RestoreUnit, i});
+        result.append({Do::RestoreUnit, i, -1, node});
     }
     return result;
 }
@@ -156,8 +185,8 @@ Recipe recipeToApply(const FixRun &fixRun)
     if (!fixRun.plan.recovery.download.isEmpty()) {
         result.append({Do::Download, -1});
     }
-    return result + Recipe{{Do::BeginVerifying}, {Do::Verify}}
-    + onEveryNode(fixRun, {Do::RecordApplied, Do::Release}) + Recipe{{Do::EndApplied}};
+    return result + Recipe{{Do::BeginVerifying}} + recipeToVerify(fixRun.plan)
+        + onEveryNode(fixRun, {Do::RecordApplied, Do::Release}) + Recipe{{Do::EndApplied}};
 }
 
 Recipe recipeToRollBack(const FixRun &fixRun)
@@ -178,6 +207,15 @@ Recipe recipeToRollBack(const FixRun &fixRun)
         + onEveryNode(
                fixRun,
                {isIrreversible || fixRun.plan.isRecovery() ? Do::EndKeepBackups : Do::EndDeleteBackups});
+}
+
+Recipe recipeToVerify(const Plan &plan)
+{
+    Recipe result;
+    for (const NodeVerification &each : plan.verifications) {
+        result.append({Do::Verify, -1, -1, each.node});
+    }
+    return result.isEmpty() ? Recipe{{Do::Verify}} : result;
 }
 
 Recipe recipeToGiveUp(const FixRun &fixRun)

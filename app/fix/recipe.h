@@ -21,6 +21,8 @@ public:
         CheckPaths, ///< all up front: never start a fix that cannot finish
         Claim,
         StorePlan, ///< on the node, for another workstation
+        BeginAwaiting,
+        Await, ///< repeated until `node` is healthy again, before the next one is disrupted
         Check, ///< the action's precondition
         Begin,
         Keep, ///< one path
@@ -32,12 +34,14 @@ public:
         ReadOutbox, ///< of `node`
         WriteInbox, ///< with what ReadOutbox returned; `place`: the sender
         ResetCommand, ///< retries a failed step of a recovery
+        Arm, ///< the node undoes the command unless Disarm arrives
         RunCommand,
+        Disarm,
         ReadAfter, ///< for the transcript: one path's state after the command
         RecordDone,
         Download,
         BeginVerifying,
-        Verify, ///< repeated until healthy for long enough
+        Verify, ///< repeated until all nodes have been healthy for long enough
         RecordApplied,
         Release,
         EndApplied, ///< last: an applied fix is never revisited
@@ -71,6 +75,9 @@ using Recipe = QVector<Instruction>;
 Recipe recipeToApply(const FixRun &fixRun);
 /// Rolls back started actions in reverse order, units last, and verifies that the services are up again.
 Recipe recipeToRollBack(const FixRun &fixRun);
+
+/// Verifies each node once.
+Recipe recipeToVerify(const Plan &plan);
 
 /// Releases all nodes, if nothing was changed yet.
 Recipe recipeToGiveUp(const FixRun &fixRun);

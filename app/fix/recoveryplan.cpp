@@ -19,17 +19,6 @@ const auto kRoleLabel = QStringLiteral("role");
 const auto kNodeLabel = QStringLiteral("node");
 const auto kUsable = QStringLiteral(",role,!unreachable");
 
-/// The index of `node` in Plan::nodes(), to which it is added if necessary.
-int enlist(Plan &plan, const Node &node)
-{
-    const QVector<Node> nodes = plan.nodes();
-    const auto found = std::ranges::find(nodes, node.id, &Node::id);
-    if (found == nodes.cend()) {
-        plan.peers.append(node);
-    }
-    return int(found - nodes.cbegin());
-}
-
 const QRegularExpression &labelPlaceholder()
 {
     static const QRegularExpression form(QStringLiteral(R"((?<!\$)\{([a-z][a-z.-]*)\})"));
@@ -222,7 +211,7 @@ void RecoveryCluster::evaluateChecks(Plan &plan) const
 
 void RecoveryCluster::addSteps(Plan &plan) const
 {
-    const auto indexOf = [&](int node) { return enlist(plan, m_nodes.at(node).node); };
+    const auto indexOf = [&](int node) { return plan.enlist(m_nodes.at(node).node); };
     for (const RecoveryStep &step : m_rule.steps) {
         for (const int node : select(step.selector + kUsable)) {
             if (step.isPastRollback && plan.recovery.pointOfNoReturn < 0) {
@@ -255,7 +244,7 @@ void RecoveryCluster::addImpacts(Plan &plan) const
             disruptions = disruptions.filter(disruption::kEtcdWrite);
         }
         if (!disruptions.isEmpty()) {
-            plan.impacts.append({enlist(plan, each.node), disruptions});
+            plan.impacts.append({plan.enlist(each.node), disruptions});
         }
     }
 }

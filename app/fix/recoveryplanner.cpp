@@ -20,9 +20,6 @@ RecoveryPlanner::RecoveryPlanner(QVector<NodeShell *> shells, RecoveryRequest re
       m_request(std::move(request)),
       m_plan(std::move(draft))
 {
-    const RecoveryRule &rule = m_request.rule;
-    m_plan.fix.effect = rule.effect;
-    m_plan.fix.risk = rule.pointOfNoReturn.isEmpty() ? FixRisk::Low : FixRisk::High;
     if (const QString path = m_request.options.value(kDownloadOption); !path.isEmpty()) {
         const QFileInfo file(path);
         m_plan.recovery.download = file.absoluteFilePath();

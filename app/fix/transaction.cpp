@@ -68,12 +68,13 @@ std::optional<FixRunError> errorForMissing(const QString &missing)
 bool completesPrevious(Do kind)
 {
     return kind == Do::CheckPaths || kind == Do::Claim || kind == Do::StorePlan || kind == Do::WriteFile
-        || kind == Do::ResetRollback || kind == Do::RunRollback || kind == Do::WriteBack;
+        || kind == Do::Disarm || kind == Do::ResetRollback || kind == Do::RunRollback
+        || kind == Do::WriteBack;
 }
 
 bool isVerification(Do kind)
 {
-    return kind == Do::Verify || kind == Do::VerifyRollback;
+    return kind == Do::Verify || kind == Do::Await || kind == Do::VerifyRollback;
 }
 
 void skipTo(Recipe &recipe, Do kind)
@@ -85,8 +86,8 @@ void skipTo(Recipe &recipe, Do kind)
 
 void keepBackups(Recipe &recipe)
 {
-    if (!recipe.isEmpty()) {
-        recipe.last().kind = Do::EndKeepBackups;
+    for (Instruction &each : recipe) {
+        each.kind = each.kind == Do::EndDeleteBackups ? Do::EndKeepBackups : each.kind;
     }
 }
 
@@ -205,11 +206,12 @@ bool Transaction::prepare(const Instruction &instruction)
         return write(JournalEvent::BackedUp, instruction.action);
     case Do::RecordDone:
         return note(JournalEvent::Done, ActionState::Done);
+    case Do::BeginAwaiting:
     case Do::BeginVerifying:
     case Do::BeginVerifyingRollback:
         m_window = {fixRun().plan.fix.verification.stableSeconds,
                     fixRun().plan.fix.verification.withinSeconds};
-        return m_isRollingBack || enter(FixRunState::Verifying);
+        return instruction.kind != Do::BeginVerifying || enter(FixRunState::Verifying);
     case Do::EndApplied:
         return enter(FixRunState::Applied);
     case Do::RecordRollingBack:
@@ -276,6 +278,7 @@ std::optional<FixRunError> Transaction::evaluateRollback(const Instruction &inst
     const int action = instruction.action;
     switch (instruction.kind) {
     case Do::RecordRollingBack: // for another workstation; the rollback proceeds even if the disk is full
+    case Do::Disarm:
     case Do::ResetRollback:
         return {};
     case Do::CheckIfRan:
@@ -333,12 +336,21 @@ std::optional<FixRunError> Transaction::evaluateRestore(const Instruction &instr
 /// A rollback brings the fault back, so it is held to the services that were up before the fix.
 void Transaction::handleVerification(const Instruction &instruction, const AgentReply &reply)
 {
+    const auto continuesRound = [this] { return !m_recipe.isEmpty() && m_recipe.first().kind == Do::Verify; };
+    if (reply.exitCode == 0 && continuesRound()) {
+        next();
+        return;
+    }
+    while (continuesRound()) {
+        m_recipe.removeFirst();
+    }
     QStringList down = m_isRollingBack ? fixRun().plan.impactOn(instruction.node).services : QStringList();
     down.removeIf([up = servicesIn(reply.output)](const QString &service) { return up.contains(service); });
     const auto state = m_window.add(m_isRollingBack ? down.isEmpty() : reply.exitCode == 0);
     emit verified(m_window.seconds(), m_window.wantedSeconds());
     if (state == StabilityWindow::State::Waiting) {
-        m_recipe.prepend(instruction);
+        m_recipe =
+            (instruction.kind == Do::Verify ? recipeToVerify(fixRun().plan) : Recipe{instruction}) + m_recipe;
         m_pause.start(std::chrono::seconds(1));
     } else if (state == StabilityWindow::State::Stable) {
         next();
@@ -364,18 +376,15 @@ void Transaction::fail(const FixRunError &trouble)
         show(trouble.action, ActionState::Failed);
     }
     m_recipe.clear();
-    if (fixRun().plan.isRecovery()) {
-        // The user decides: a rollback would only bring the outage back.
-        m_recipe = fixRun().hasChangedNothing() ? recipeToGiveUp(fixRun()) : Recipe();
+    const bool isHeldByOther = trouble.trouble == FixErrorCode::Busy && trouble.detail != fixRun().plan.id;
+    const bool isRecovery = fixRun().plan.isRecovery();
+    const bool pauses = m_isRollingBack || skipsRollback(trouble.trouble);
+    if (fixRun().hasChangedNothing() && (isRecovery || isHeldByOther || !pauses)) {
+        m_recipe = recipeToGiveUp(fixRun());
+        m_stopRequested = false;
         next();
-    } else if (fixRun().hasChangedNothing() && trouble.trouble == FixErrorCode::Busy
-               && trouble.detail != fixRun().plan.id) {
-        write(JournalEvent::Abandoned, -1); // the node is untouched
-        end();
-    } else if (m_isRollingBack || skipsRollback(trouble.trouble)) {
-        end();
-    } else if (fixRun().hasChangedNothing()) {
-        perform({Do::GiveUp});
+    } else if (isRecovery || pauses) {
+        end(); // of a recovery, the user decides: a rollback would only bring the outage back
     } else {
         m_stopRequested = false;
         runRollback();

@@ -5,6 +5,8 @@
 
 #include "fix/nodeshell.h"
 
+#include <QRegularExpression>
+
 #include <utility>
 
 namespace gordian {
@@ -80,17 +82,32 @@ QString changeOf(const PlannedAction &planned)
             ? QStringLiteral("pkill -TERM -f '^%1 '").arg(action.unit.section(QLatin1Char(':'), 1))
             : QStringLiteral("systemctl %1 %2").arg(action.verb, action.unit);
     case Action::Kind::Command:
+    case Action::Kind::ApiEdit:
         break;
     }
-    return action.command;
+    return planned.diff.isEmpty() ? action.command : QString::fromUtf8(planned.diff);
+}
+
+ShellText splitFunctions(const QString &shell)
+{
+    static const QRegularExpression function(
+        QStringLiteral(R"(^(?:#.*\n)*\w+\(\) *(?:[{(].*[})] *$|[{(] *\n(?s:.*?)^[})] *$)\n?)"),
+        QRegularExpression::MultilineOption);
+    ShellText parts;
+    for (const QRegularExpressionMatch &match : function.globalMatch(shell)) {
+        parts.functions += match.captured();
+    }
+    parts.commands = QString(shell).remove(function).split(u'\n', Qt::SkipEmptyParts).join(u'\n');
+    return parts;
 }
 
 QString rollbackTextOf(const PlannedAction &planned)
 {
     const QString &undo = planned.action.undo;
-    return undo.isEmpty() || planned.was.isEmpty() ? undo
-                                                   : QStringLiteral("WAS=")
-            + QString::fromUtf8(shellWord(planned.was.toUtf8())) + QStringLiteral("; ") + undo;
+    return undo.isEmpty() || planned.was.isEmpty()
+        ? undo
+        : QStringLiteral("WAS=") + QString::fromUtf8(shellWord(planned.was.toUtf8()))
+            + QLatin1String(undo.contains(u'\n') ? ";\n" : "; ") + undo;
 }
 
 FixRunRecord transcriptOf(const FixRun &fixRun, const QString &node)

@@ -14,6 +14,14 @@ FixRunRecord transcriptOf(const FixRun &fixRun, const QString &node);
 
 /// The exact command of a planned action, or its unified diff.
 QString changeOf(const PlannedAction &planned);
+
+struct ShellText {
+    QString functions; ///< the definitions that begin in the first column
+    QString commands; ///< the rest
+};
+/// For a preview, in which shared functions would bury the commands.
+ShellText splitFunctions(const QString &shell);
+
 /// The rollback command with discovered values filled in; empty if none exists or is needed.
 QString rollbackTextOf(const PlannedAction &planned);
 

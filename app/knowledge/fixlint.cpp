@@ -4,6 +4,7 @@
 // Lints fixes from any pack for forbidden actions and for errors that keep a fix from being offered.
 
 #include "core/fixing/confinement.h"
+#include "core/fixing/templates.h"
 #include "knowledge/expressions.h"
 #include "knowledge/forbidden.h"
 #include "knowledge/packlint.h"
@@ -20,7 +21,7 @@ namespace {
 
 /// A fix template that is filled from the findings.
 struct Filled {
-    enum class Kind { Shell, Word, Pattern };
+    enum class Kind { Shell, Word, Pattern, Content };
     QString text;
     Kind kind = Kind::Shell;
 };
@@ -33,7 +34,9 @@ QVector<Filled> textsOf(const Action &action)
                           {action.was},
                           {action.file, Filled::Kind::Word},
                           {action.replacedBy, Filled::Kind::Word},
-                          {action.unit, Filled::Kind::Word}};
+                          {action.unit, Filled::Kind::Word},
+                          {action.apiObject, Filled::Kind::Word},
+                          {QString::fromUtf8(action.content), Filled::Kind::Content}};
     for (const QString &touched : action.touches) {
         texts.append({touched, Filled::Kind::Word});
     }
@@ -54,7 +57,8 @@ bool looksLikePlaceholder(const QString &name, Filled::Kind kind)
     static const QRegularExpression number(QStringLiteral("^[0-9.]+$"));
     static const QStringList words{QStringLiteral("node"), QStringLiteral("component"),
                                    QStringLiteral("subject"), QStringLiteral("file")};
-    const bool hasOwnBraces = kind == Filled::Kind::Shell || number.match(name).hasMatch();
+    const bool hasOwnBraces =
+        kind == Filled::Kind::Shell || kind == Filled::Kind::Content || number.match(name).hasMatch();
     return words.contains(name) || !hasOwnBraces || name.indexOf(QLatin1Char('.')) > 0;
 }
 
@@ -124,14 +128,6 @@ QStringList fileErrors(const Action &action, const QString &manifests)
     if (action.kind == Action::Kind::Edit && !secret.isEmpty()) {
         lintErrors.append(QStringLiteral("its diff would show %1").arg(secret));
     }
-    static const QRegularExpression placeholder(QStringLiteral("\\{[a-z][a-z0-9-]*\\.[a-z0-9.-]+\\}"));
-    if (action.kind == Action::Kind::Place) {
-        // Content is arbitrary, so its braces are literal.
-        const auto match = placeholder.match(QString::fromUtf8(action.content));
-        if (match.hasMatch()) {
-            lintErrors.append(QStringLiteral("unresolved %1 in the file content").arg(match.captured()));
-        }
-    }
     const bool isManifest = !manifests.isEmpty() && action.file.startsWith(manifests + QLatin1Char('/'));
     const QString name = action.file.section(QLatin1Char('/'), -1);
     if (action.kind == Action::Kind::Place && isManifest
@@ -140,6 +136,20 @@ QStringList fileErrors(const Action &action, const QString &manifests)
             QStringLiteral("any file in manifests runs as a pod: invalid name \"%1\"").arg(name));
     }
     return lintErrors;
+}
+
+QStringList undeclaredOptions(Action action, const QVector<FixOption> &options)
+{
+    static const QRegularExpression placeholder(QStringLiteral(R"(\{(option\.[^}]*)\})"));
+    QStringList names;
+    rewriteTemplates(action, [&](const QString &text) {
+        for (const QRegularExpressionMatch &match : placeholder.globalMatch(text)) {
+            if (std::ranges::count(options, match.captured(1), placeholderOf) == 0) {
+                names.append(match.captured(1));
+            }
+        }
+    });
+    return names;
 }
 
 /// Resolved for the distribution.
@@ -204,6 +214,9 @@ private:
             for (const QString &mistake : fileErrors(action, m_manifests)) {
                 say(at, mistake);
             }
+            for (const QString &name : undeclaredOptions(action, fix.options)) {
+                say(at, QStringLiteral("unresolved {%1}: \"ask\" has no such option").arg(name));
+            }
             if (touchesEtcd(action, distribution.places) && !fix.snapshotsEtcd) {
                 say(at,
                     QStringLiteral("it touches etcd's data or certificates: \"snapshotsEtcd\" is missing"));
@@ -235,7 +248,7 @@ private:
     /// Conditions that may hold when a fix is offered.
     QVector<ExpressionPtr> conditionsOf(const FixRule &rule, const ExpressionPtr &own) const
     {
-        QVector<ExpressionPtr> conditions{rule.condition, own};
+        QVector<ExpressionPtr> conditions{rule.condition, rule.alsoOn, own};
         for (const QString &id : rule.causes) {
             if (const CauseRule *cause = m_knowledge.cause(id)) {
                 conditions += gordian::conditionsOf(*cause);

@@ -48,9 +48,9 @@ LocalizedText PackLoader::errorPatternText(const Cursor &at, const char *key, co
 
 void PackLoader::readErrorPattern(const Cursor &at)
 {
-    if (!at.object({"id",     "order", "kind",      "line",  "unless",    "keep",        "in",
-                    "ends",   "proof", "title",     "why",   "steps",     "sources",     "quotes",
-                    "checks", "error", "component", "scope", "suspected", "afterSeconds"})) {
+    if (!at.object({"id",     "order", "kind",      "line",  "unless",    "keep",         "in",
+                    "ends",   "proof", "title",     "why",   "steps",     "sources",      "quotes",
+                    "checks", "error", "component", "scope", "suspected", "afterSeconds", "object"})) {
         return;
     }
     ErrorPattern result;
@@ -82,10 +82,8 @@ void PackLoader::readErrorPattern(const Cursor &at)
     }
     result.in = references(at, "in", Reference::Kind::Probe);
     result.ends = at.flag("ends", false);
-    const QStringList groups = patternGroups(result.line)
-        + QStringList{QStringLiteral("component"), QStringLiteral("node")}
-        + (result.kind == ErrorPattern::Kind::Dependency ? QStringList{QStringLiteral("error")}
-                                                         : QStringList());
+    const QStringList groups =
+        patternGroups(result.line) + QStringList{QStringLiteral("component"), QStringLiteral("node")};
     if (at.has("proof") && at.child("proof").object({"in", "line"})) {
         result.proof.in = references(at.child("proof"), "in", Reference::Kind::Probe);
         result.proof.line = at.child("proof").text("line");
@@ -100,6 +98,7 @@ void PackLoader::readErrorPattern(const Cursor &at)
         }
     }
     result.sources = at.texts("sources");
+    result.objects = readErrorObjects(at, groups);
     m_knowledge.m_errorPatterns.append(result);
 }
 

@@ -134,13 +134,10 @@ TextChange readTreeChange(const Cursor &at)
     return result;
 }
 
-void readEdit(const Cursor &at, Action &action)
+void readChanges(const Cursor &at, Action &action)
 {
     const QStringList formats{QStringLiteral("toml"), QStringLiteral("yaml"), QStringLiteral("lines"),
                               QStringLiteral("json")};
-    action.kind = Action::Kind::Edit;
-    action.file = absolutePath(at, "edit");
-    action.isOptional = at.flag("ifThere", false);
     at.require("format");
     action.format = TextFormat(formats.indexOf(at.oneOf("format", formats, formats.last())));
     for (const Cursor &item : at.items("changes")) {
@@ -155,11 +152,20 @@ void readEdit(const Cursor &at, Action &action)
     }
 }
 
+void readEdit(const Cursor &at, Action &action)
+{
+    action.kind = Action::Kind::Edit;
+    action.file = absolutePath(at, "edit");
+    action.isOptional = at.flag("ifThere", false);
+    readChanges(at, action);
+}
+
 void readFileAction(const Cursor &at, Action &action)
 {
     action.kind = Action::Kind::Place;
     action.file = absolutePath(at, "place");
     action.content = at.lines("content").toUtf8() + '\n';
+    action.isOnControlPlane = at.flag("onControlPlane", false);
     bool isOctal = true;
     action.mode = at.has("mode") ? at.text("mode").toInt(&isOctal, 8) : action.mode;
     if (!isOctal || action.mode > 0777) {
@@ -185,11 +191,36 @@ void readCommand(const Cursor &at, Action &action)
     action.was = linesOf(at, "was");
     action.touches = at.texts("touches");
     action.isIrreversible = at.flag("irreversible", false);
+    action.isGuarded = at.flag("guarded", false);
+    action.isOnControlPlane = at.flag("onControlPlane", false);
+    if (action.isGuarded && action.undo.isEmpty()) {
+        at.child("guarded").error(QStringLiteral("needs \"undo\""));
+    }
     if (action.undo.isEmpty() && action.touches.isEmpty() && !action.isIrreversible) {
         at.error(QStringLiteral("needs \"undo\", \"touches\" or \"irreversible\" to define rollback"));
     }
     if (action.undo.contains(QLatin1String("$WAS")) && action.was.isEmpty()) {
         at.child("undo").error(QStringLiteral("\"$WAS\" needs \"was\""));
+    }
+}
+
+/// Without `field`, the one change applies to the object itself.
+void readApiEdit(const Cursor &at, Action &action)
+{
+    action.kind = Action::Kind::ApiEdit;
+    action.apiObject = at.text("api", Presence::Required);
+    action.command = QStringLiteral("{use:kubectl}");
+    action.isOnControlPlane = true;
+    if (at.has("field")) {
+        action.field = pathOf(at, "field");
+        readChanges(at, action);
+        return;
+    }
+    for (const Cursor &item : at.items("changes")) {
+        action.changes.append(readTreeChange(item));
+    }
+    if (action.changes.size() != 1 || action.changes.first().kind > TextChange::Kind::AddItem) {
+        at.error(QStringLiteral("needs \"field\", or one change: set, remove, addItem or removeItem"));
     }
 }
 
@@ -206,12 +237,12 @@ void readImpact(const Cursor &at, Fix &fix)
 
 QString actionKind(const Cursor &at)
 {
-    for (const char *kind : {"edit", "place", "setAside", "unit", "run"}) {
+    for (const char *kind : {"edit", "place", "setAside", "unit", "run", "api"}) {
         if (at.has(kind)) {
             return QLatin1String(kind);
         }
     }
-    at.error(QStringLiteral("needs one of: edit, place, setAside, unit, run"));
+    at.error(QStringLiteral("needs one of: edit, place, setAside, unit, run, api"));
     return {};
 }
 
@@ -219,10 +250,10 @@ QString actionKind(const Cursor &at)
 
 bool isAction(const Cursor &at)
 {
-    return at.object({"id",       "text",         "risk",    "if",        "check",   "seconds",
-                      "edit",     "format",       "changes", "place",     "content", "mode",
-                      "setAside", "unit",         "do",      "run",       "undo",    "was",
-                      "touches",  "irreversible", "ifThere", "replacedBy"});
+    return at.object({"id",         "text",    "risk",  "if",      "check",         "seconds",      "edit",
+                      "format",     "changes", "place", "content", "mode",          "setAside",     "unit",
+                      "do",         "run",     "undo",  "was",     "touches",       "irreversible", "ifThere",
+                      "replacedBy", "api",     "field", "guarded", "onControlPlane"});
 }
 
 Action PackLoader::readAction(const Cursor &at, const QVector<ExpressionPtr> &conditions)
@@ -241,6 +272,8 @@ Action PackLoader::readAction(const Cursor &at, const QVector<ExpressionPtr> &co
         readUnit(at, result);
     } else if (kind == QLatin1String("run")) {
         readCommand(at, result);
+    } else if (kind == QLatin1String("api")) {
+        readApiEdit(at, result);
     }
     result.text = sentence(at, "text", Presence::Required, conditions);
     result.risk = sentence(at, "risk", Presence::Optional, conditions);
@@ -279,15 +312,49 @@ void PackLoader::readSettings(const Cursor &at)
     m_knowledge.m_settings.append(result);
 }
 
+/// A shared action leaves a gap, which is filled once all packs are read.
+void PackLoader::readFixActions(const Cursor &at, FixRule &rule)
+{
+    at.require("actions");
+    for (const Cursor &item : at.items("actions")) {
+        const bool isName = item.json().is_string();
+        if (!isName && !(item.has("use") ? item.object({"use", "with", "if"}) : isAction(item))) {
+            continue;
+        }
+        rule.actionConditions.append(expression(item, "if"));
+        if (isName || item.has("use")) {
+            SharedUse use{m_knowledge.m_fixes.size(), rule.fix.actions.size(),
+                          isName ? QString::fromStdString(item.json().get<std::string>()) : item.text("use"),
+                          item.place()};
+            for (const Cursor &argument : item.records("with")) {
+                use.arguments.insert(argument.name(),
+                                     item.child("with").text(qUtf8Printable(argument.name())));
+            }
+            m_shared.actionUses.append(use);
+            rule.fix.actions.append(Action());
+            continue;
+        }
+        if (item.has("id")) {
+            item.child("id").error(QStringLiteral("only allowed in the pack's top-level \"actions\""));
+        }
+        rule.fix.actions.append(readAction(item, {rule.condition, rule.actionConditions.last()}));
+    }
+}
+
 void PackLoader::readFix(const Cursor &at)
 {
     if (!at.object({"id", "causes", "if", "title", "effect", "risk", "downtime", "interrupts",
-                    "snapshotsEtcd", "actions", "verify", "paths", "affects", "rejected"})) {
+                    "snapshotsEtcd", "actions", "verify", "paths", "affects", "rejected", "objects", "alsoOn",
+                    "ask"})) {
         return;
     }
     FixRule result;
     result.fix.id = id(at, "id", QStringLiteral("fix"), kKebab);
-    at.require("causes");
+    result.objects = readObjectSelectors(at);
+    if (result.objects.isEmpty()) {
+        at.require("causes");
+    }
+    result.alsoOn = expression(at, "alsoOn");
     result.causes = references(at, "causes", Reference::Kind::Cause);
     result.condition = expression(at, "if");
     result.fix.title = sentence(at, "title", Presence::Required, {result.condition});
@@ -295,23 +362,8 @@ void PackLoader::readFix(const Cursor &at)
     result.rejected = at.text("rejected");
     readImpact(at, result.fix);
     result.fix.interrupts = references(at, "interrupts", Reference::Kind::Component);
-    at.require("actions");
-    for (const Cursor &item : at.items("actions")) {
-        if (item.json().is_string()) {
-            const QString name = QString::fromStdString(item.json().get<std::string>());
-            m_shared.actionUses.append(
-                {m_knowledge.m_fixes.size(), result.fix.actions.size(), name, item.place()});
-            result.fix.actions.append(Action());
-            result.actionConditions.append(nullptr);
-        } else if (isAction(item)) {
-            if (item.has("id")) {
-                item.child("id").error(QStringLiteral("only allowed in the pack's top-level \"actions\""));
-            }
-            const ExpressionPtr condition = expression(item, "if");
-            result.fix.actions.append(readAction(item, {result.condition, condition}));
-            result.actionConditions.append(condition);
-        }
-    }
+    result.fix.options = readOptions(at, {result.condition});
+    readFixActions(at, result);
     if (at.require("verify")) {
         const Cursor verify = at.child("verify");
         if (verify.json().is_string()) {

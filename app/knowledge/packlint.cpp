@@ -178,8 +178,13 @@ QString placeholderError(const KnowledgeBase &knowledge, const QString &name, co
     }
     static const QRegularExpression differenceRegex(QStringLiteral(
         "^difference\\.(?:file|usual|rejected|corrected|obsolete|(?:added|changed)-(?:flag|key))$"));
-    if (name.contains(differenceRegex)) {
+    static const QRegularExpression supplied(
+        QStringLiteral(R"(^(?:object\.(?:name|in|actual|expected)|(?:option|with|match)\.[a-z-]+)$)"));
+    if (name.contains(differenceRegex) || name.contains(supplied)) {
         return {};
+    }
+    if (name.startsWith(u"list.") || name.startsWith(u"all.")) {
+        return placeholderError(knowledge, name.section(u'.', 1), use);
     }
     if (name.startsWith(QLatin1String("other."))) {
         return otherNameError(name, use);

@@ -27,7 +27,7 @@ struct TextUse {
     QVector<ExpressionPtr> conditions;
 };
 
-/// An action shared by several fixes.
+/// An action that several fixes share, alone or in a sequence. Its texts can have parameters: {with.NAME}.
 struct SharedAction {
     Action action;
     ExpressionPtr condition;
@@ -39,12 +39,13 @@ struct SharedUse {
     qsizetype action = 0;
     QString id; ///< of the action
     Place place;
+    Labels arguments = {};
 };
 
 /// Parts shared by probes and fixes: defined once, in any pack, and inserted after all packs are read.
 struct SharedParts {
     QHash<QString, QString> commands;
-    QHash<QString, SharedAction> actions;
+    QHash<QString, QVector<SharedAction>> actions;
     QHash<QString, Verification> verifications;
     QVector<SharedUse> actionUses;
     QVector<SharedUse> verificationUses;
@@ -60,6 +61,9 @@ struct PackLintInfo {
 /// Whether it has the keys of an action; reports an error if not.
 bool isAction(const Cursor &at);
 
+/// The kinds of objects that a fix is written for, with globs for their names and values.
+QVector<Fault> readObjectSelectors(const Cursor &at);
+
 /// Once all packs are read.
 void expandSharedParts(const SharedParts &shared, const PackLintInfo &notes, QVector<Probe> &probes,
                        QVector<FixRule> &fixes, Problems &problems);
@@ -70,9 +74,9 @@ QVector<RecoveryRule> readRecoveries(const QVector<Cursor> &packs, const Knowled
 
 /// The valid keys of a cause.
 inline constexpr std::initializer_list<const char *> kCauseKeys = {
-    "id",        "component", "scope",    "title",     "sentence", "why",         "impact",
-    "diagnosis", "aliases",   "messages", "proof",     "supports", "contradicts", "excludedBy",
-    "settles",   "prior",     "explains", "decidedBy", "steps",    "recovery",    "sources"};
+    "id",       "component", "scope", "title",    "sentence",    "why",        "impact",  "diagnosis",
+    "aliases",  "messages",  "proof", "supports", "contradicts", "excludedBy", "settles", "prior",
+    "explains", "decidedBy", "steps", "recovery", "sources",     "object"};
 
 class PackLoader {
 public:
@@ -107,7 +111,13 @@ private:
     void readOverviewItem(const Cursor &at);
     void readErrorPattern(const Cursor &at);
     LocalizedText errorPatternText(const Cursor &at, const char *key, const QStringList &groups);
+    QVector<ObjectRule> readObjects(const Cursor &at, QVector<ExpressionPtr> conditions);
+    QVector<ObjectRule> readErrorObjects(const Cursor &at, const QStringList &groups);
+    QVector<FixOption> readOptions(const Cursor &at, const QVector<ExpressionPtr> &conditions);
+    QVector<RecoveryChoice> readRecoveryChoices(const Cursor &at, QVector<ExpressionPtr> conditions);
+    void notePlaceholders(const QString &text, const Cursor &at, const QVector<ExpressionPtr> &conditions);
     void readFix(const Cursor &at);
+    void readFixActions(const Cursor &at, FixRule &rule);
     void readSettings(const Cursor &at);
     Action readAction(const Cursor &at, const QVector<ExpressionPtr> &conditions);
     Verification readVerification(const Cursor &at, const QVector<ExpressionPtr> &conditions);

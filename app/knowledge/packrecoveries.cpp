@@ -26,7 +26,6 @@ public:
         rule.order = at.integer("order", 50, 0, 1'000);
         rule.title = text(at, "title");
         rule.effect = text(at, "effect");
-        rule.isLossless = at.flag("lossless", false);
         rule.inspections = at.texts("inspect");
         lint(at, rule.inspections.join(u'\n'));
         for (const Cursor &item : entries(at, "options")) {
@@ -164,8 +163,8 @@ QVector<RecoveryRule> readRecoveries(const QVector<Cursor> &packs, const Knowled
     const RecoveryReader reader(knowledge, catalogs, parts);
     QVector<RecoveryRule> rules;
     for (const Cursor &at : uniqueRecords(packs, "recoveries")) {
-        if (!at.object({"order", "title", "effect", "lossless", "scripts", "inspect", "options", "roles",
-                        "checks", "steps", "verify"})
+        if (!at.object({"order", "title", "effect", "scripts", "inspect", "options", "roles", "checks",
+                        "steps", "verify"})
             || !at.require("verify")) {
             continue;
         }

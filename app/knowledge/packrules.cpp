@@ -96,6 +96,8 @@ void PackLoader::readCauseTexts(const Cursor &at, CauseRule &cause)
     cause.impact = sentence(at, "impact", Presence::Optional, {});
     cause.diagnosis = sentence(at, "diagnosis", Presence::Optional, {});
     cause.steps = readSteps(at, conditions);
+    cause.objects = readObjects(at, conditions);
+    cause.recoveries = readRecoveryChoices(at, conditions);
 }
 
 void PackLoader::readCause(const Cursor &at)
@@ -136,8 +138,6 @@ void PackLoader::readCause(const Cursor &at)
     result.decidedBy = references(at, "decidedBy", Reference::Kind::Probe);
     at.require("steps");
     readCauseTexts(at, result);
-    result.recovery =
-        readReference(at, "recovery", Reference::Kind::Recovery, m_notes.references, Presence::Optional);
     at.require("sources");
     result.sources = at.texts("sources");
     checkSources(at, result.sources);

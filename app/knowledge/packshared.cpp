@@ -4,6 +4,7 @@
 // Loads the parts shared by probes and fixes. They are expanded while packs are read, so a plan shows its
 // actions in full and depends on no name.
 
+#include "core/fixing/templates.h"
 #include "knowledge/packlint.h"
 #include "knowledge/packloader.h"
 #include "knowledge/rootshell.h"
@@ -34,6 +35,42 @@ void expandSharedCommands(const SharedParts &shared, const Place &user, Problems
             }
             text->replace(match.captured(0), shared.commands.value(name));
         }
+    }
+}
+
+ExpressionPtr both(const ExpressionPtr &one, const ExpressionPtr &other)
+{
+    if (!one || !other) {
+        return one ? one : other;
+    }
+    auto all = std::make_shared<Expression>();
+    all->kind = Expression::Kind::All;
+    all->children = {one, other};
+    return all;
+}
+
+void insertSharedActions(QVector<SharedAction> sequence, const SharedUse &use, FixRule &rule,
+                         Problems &problems)
+{
+    static const QRegularExpression parameter(QStringLiteral(R"(\{with\.([a-z-]+)\})"));
+    const auto pass = [&](QString &text) {
+        for (const QRegularExpressionMatch &match : parameter.globalMatch(QString(text))) {
+            if (!use.arguments.contains(match.captured(1))) {
+                problems.error(use.place, QStringLiteral("\"with\" lacks \"%1\"").arg(match.captured(1)));
+            }
+            text.replace(match.captured(), use.arguments.value(match.captured(1)));
+        }
+    };
+    const ExpressionPtr condition = rule.actionConditions.takeAt(use.action);
+    rule.fix.actions.removeAt(use.action);
+    qsizetype at = use.action;
+    for (SharedAction &each : sequence) {
+        rewriteTemplates(each.action, pass);
+        for (LocalizedText *text : {&each.action.text, &each.action.risk}) {
+            std::ranges::for_each(text->byLanguage, pass);
+        }
+        rule.fix.actions.insert(at, each.action);
+        rule.actionConditions.insert(at++, both(condition, each.condition));
     }
 }
 
@@ -70,18 +107,25 @@ void PackLoader::readSharedCommand(const Cursor &at)
 
 void PackLoader::readSharedAction(const Cursor &at)
 {
-    if (!isAction(at)) {
+    const bool isSequence = at.has("actions");
+    if (isSequence ? !at.object({"id", "actions"}) : !isAction(at)) {
         return;
     }
-    const QString name = id(at, "id", QStringLiteral("action"), kKebab);
-    const ExpressionPtr condition = expression(at, "if");
-    const Action result = readAction(at, {condition});
-    for (const QString &shell : {result.command, result.undo, result.was, result.check}) {
-        for (const QString &mistake : errorsOnAnyDistro(m_knowledge, at.place(), shell, rootShellErrors)) {
-            at.error(mistake);
+    QVector<SharedAction> &sequence = m_shared.actions[id(at, "id", QStringLiteral("action"), kKebab)];
+    for (const Cursor &item : isSequence ? at.items("actions") : QList{at}) {
+        if (isSequence && !isAction(item)) {
+            continue;
         }
+        const ExpressionPtr condition = expression(item, "if");
+        const Action result = readAction(item, {condition});
+        for (const QString &shell : {result.command, result.undo, result.was, result.check}) {
+            for (const QString &mistake :
+                 errorsOnAnyDistro(m_knowledge, item.place(), shell, rootShellErrors)) {
+                item.error(mistake);
+            }
+        }
+        sequence.append({result, condition});
     }
-    m_shared.actions.insert(name, {result, condition});
 }
 
 void PackLoader::readSharedVerification(const Cursor &at)
@@ -100,15 +144,13 @@ void PackLoader::readSharedVerification(const Cursor &at)
 void expandSharedParts(const SharedParts &shared, const PackLintInfo &notes, QVector<Probe> &probes,
                        QVector<FixRule> &fixes, Problems &problems)
 {
-    for (const SharedUse &use : shared.actionUses) {
-        const auto found = shared.actions.constFind(use.id);
-        if (found == shared.actions.cend()) {
-            problems.error(use.place, QStringLiteral("no pack declares the action \"%1\"").arg(use.id));
-            continue;
+    // Backward, because a sequence moves the actions after it.
+    for (auto use = shared.actionUses.crbegin(); use != shared.actionUses.crend(); ++use) {
+        if (shared.actions.contains(use->id)) {
+            insertSharedActions(shared.actions.value(use->id), *use, fixes[use->fix], problems);
+        } else {
+            problems.error(use->place, QStringLiteral("no pack declares the action \"%1\"").arg(use->id));
         }
-        FixRule &rule = fixes[use.fix];
-        rule.fix.actions[use.action] = found->action;
-        rule.actionConditions[use.action] = found->condition;
     }
     for (const SharedUse &use : shared.verificationUses) {
         const auto found = shared.verifications.constFind(use.id);

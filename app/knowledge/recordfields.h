@@ -80,6 +80,24 @@ inline constexpr auto kFields<Check> = recordfields::all(
     &Check::state, &Check::observes, &Check::before, &Check::stopsComponent, &Check::steps, &Check::sources);
 
 template <>
+inline constexpr auto kFields<ObjectRef> = recordfields::all(&ObjectRef::kind, &ObjectRef::name,
+                                                             &ObjectRef::in);
+
+template <>
+inline constexpr auto kFields<Fault> = recordfields::all(&Fault::object, &Fault::actual, &Fault::expected,
+                                                         &Fault::expectedFrom, &Fault::error,
+                                                         &Fault::related);
+
+template <>
+inline constexpr auto kFields<ObjectRule> = recordfields::all(&ObjectRule::condition, &ObjectRule::fault,
+                                                              &ObjectRule::component, &ObjectRule::sentence);
+
+template <>
+inline constexpr auto kFields<RecoveryChoice> = recordfields::all(&RecoveryChoice::condition,
+                                                                  &RecoveryChoice::id,
+                                                                  &RecoveryChoice::options);
+
+template <>
 inline constexpr auto kFields<ErrorPatternProof> = recordfields::all(&ErrorPatternProof::in,
                                                                      &ErrorPatternProof::line);
 
@@ -89,7 +107,7 @@ inline constexpr auto kFields<ErrorPattern> = recordfields::all(
     &ErrorPattern::usual, &ErrorPattern::keep, &ErrorPattern::in, &ErrorPattern::ends, &ErrorPattern::proof,
     &ErrorPattern::title, &ErrorPattern::why, &ErrorPattern::steps, &ErrorPattern::sources,
     &ErrorPattern::quotes, &ErrorPattern::checks, &ErrorPattern::error, &ErrorPattern::component,
-    &ErrorPattern::scope, &ErrorPattern::suspected, &ErrorPattern::afterSeconds);
+    &ErrorPattern::scope, &ErrorPattern::suspected, &ErrorPattern::afterSeconds, &ErrorPattern::objects);
 
 template <>
 inline constexpr auto kFields<WeightedCondition> = recordfields::all(&WeightedCondition::condition,
@@ -101,7 +119,7 @@ inline constexpr auto kFields<CauseRule> = recordfields::all(
     &CauseRule::why, &CauseRule::impact, &CauseRule::diagnosis, &CauseRule::aliases, &CauseRule::messages,
     &CauseRule::proof, &CauseRule::supports, &CauseRule::contradicts, &CauseRule::excludedBy,
     &CauseRule::settles, &CauseRule::prior, &CauseRule::explains, &CauseRule::decidedBy, &CauseRule::steps,
-    &CauseRule::recovery, &CauseRule::sources);
+    &CauseRule::recoveries, &CauseRule::sources, &CauseRule::objects);
 
 template <>
 inline constexpr auto kFields<SettingTable> = recordfields::all(
@@ -111,7 +129,8 @@ inline constexpr auto kFields<SettingTable> = recordfields::all(
 template <>
 inline constexpr auto kFields<FixRule> = recordfields::all(&FixRule::fix, &FixRule::causes,
                                                            &FixRule::condition, &FixRule::actionConditions,
-                                                           &FixRule::rejected);
+                                                           &FixRule::rejected, &FixRule::objects,
+                                                           &FixRule::alsoOn);
 
 template <>
 inline constexpr auto

@@ -113,6 +113,21 @@ struct WeightedCondition {
     double weight = 1;
 };
 
+/// One of the objects that a cause can point to. The first that applies, and whose name is known, is used.
+struct ObjectRule {
+    ExpressionPtr condition; ///< null: always
+    Fault fault; ///< with placeholders
+    QString component; ///< that owns the object; empty: that of the cause
+    LocalizedText sentence; ///< replaces that of the cause; may be empty
+};
+
+/// One of the recoveries that a cause can lead to. The first that applies is used.
+struct RecoveryChoice {
+    ExpressionPtr condition; ///< null: always
+    QString id;
+    QVector<FixOption> options; ///< with placeholders
+};
+
 struct CauseRule {
     QString id;
     QString component;
@@ -133,8 +148,9 @@ struct CauseRule {
     QStringList explains; ///< components or checks (globs) that it breaks directly; empty: its own component
     QStringList decidedBy; ///< probes that would decide it
     QVector<FixStep> steps;
-    QString recovery; ///< ID of the guided recovery to recommend; may be empty
+    QVector<RecoveryChoice> recoveries;
     QStringList sources;
+    QVector<ObjectRule> objects;
 };
 
 /// Where to look up the object an error names.
@@ -177,6 +193,7 @@ struct ErrorPattern {
     Scope scope = Scope::Node; ///< of a Dependency: Cluster for API objects
     bool suspected = false; ///< a Dependency confirms nothing; a Difference counts only if an error names it
     int afterSeconds = 0; ///< of Stuck: a shorter wait is normal
+    QVector<ObjectRule> objects;
 };
 
 /// A fix template, before findings are filled in.
@@ -186,6 +203,9 @@ struct FixRule {
     ExpressionPtr condition; ///< null: always; unknown: it is not offered
     QVector<ExpressionPtr> actionConditions; ///< of `fix.actions`, in their order; null: always
     QString rejected; ///< placeholder for the name of a setting that a process rejects: "{seen.flag}"
+    QVector<Fault> objects; ///< globs; it fixes any cause with such an object that has no fix of its own
+    ExpressionPtr
+        alsoOn; ///< other nodes that have the fault, even if it does not show there yet; may be null
 };
 
 /// Components that wait for each other, or seem to.

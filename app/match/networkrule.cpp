@@ -76,8 +76,10 @@ bool ruleSelects(QString rule, const RuleTraffic &traffic)
 
 bool allowlistOmits(const QString &rule, const QString &ruleset, const RuleTraffic &traffic)
 {
-    static const QRegularExpression selective(QStringLiteral(
-        R"([ds]port|\d\.\d|FORWARD|forward|INVALID|[^!] -[io] |[io]if\w* [^!]|-p (?:udp|icmp))"));
+    // The traffic is IPv4, so a rule for IPv6 is selective too.
+    static const QRegularExpression selective(
+        QStringLiteral(R"([ds]port|\d\.\d|FORWARD|forward|INVALID|[^!] -[io] |[io]if\w* [^!]|-p (?:udp|icmp))"
+                       R"(|\b(?:ip|icmp)v?6\b|::)"));
     return !rule.contains(selective) && !isLoopback(traffic)
         && !ruleset.contains(
             QRegularExpression(QStringLiteral(R"(dports? [\d,:{ -]*\b%1\b)").arg(traffic.port)));

@@ -67,7 +67,8 @@ QString commandsOf(const Fix &fix)
         text += fieldText("file", {action.file}) + fieldText("touches", action.touches)
             + fieldText("unit", {action.unit}) + fieldText("check", {action.check})
             + fieldText("was", {action.was}) + fieldText("command", {action.command})
-            + fieldText("undo", {action.undo}) + fieldText("do", {action.verb});
+            + fieldText("undo", {action.undo}) + fieldText("do", {action.verb})
+            + fieldText("api", {action.apiObject}) + fieldText("field", action.field);
         if (action.kind == Action::Kind::Place) {
             text += fieldText("mode", {QString::number(action.mode, 8)})
                 + fieldText("content", {QString::fromUtf8(action.content)});

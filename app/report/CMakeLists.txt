@@ -10,7 +10,7 @@ gordian_add_module(report
             formats/renderdocument.cpp formats/renderhtml.cpp formats/renderjson.cpp formats/rendermarkdown.cpp
             formats/renderpdf.cpp
             summary/annotatedtext.cpp summary/anonymizationnote.cpp summary/caseformatter.cpp summary/clustercheck.cpp
-            summary/comparison.cpp summary/componentstate.cpp summary/failurechain.cpp summary/fixruntranscript.cpp
+            summary/comparison.cpp summary/componentstate.cpp summary/failurechain.cpp summary/faulttext.cpp summary/fixruntranscript.cpp
             summary/graphsummary.cpp summary/headline.cpp summary/impactsummary.cpp summary/incident.cpp
             summary/leadingsymptom.cpp summary/modelanswer.cpp summary/narrative.cpp summary/networksummary.cpp
             summary/postmortem.cpp summary/preflightsummary.cpp summary/selectedevidence.cpp summary/stoppedcase.cpp

@@ -43,6 +43,8 @@ const ErrorPhrase kErrors[] = {
     {ErrorCode::NothingToDo, QT_TRANSLATE_NOOP("report", "There is nothing to do.")},
     {ErrorCode::CannotEdit,
      QT_TRANSLATE_NOOP("report", "Cannot edit %1 without affecting other content: %2. Edit it manually.")},
+    {ErrorCode::InvalidAnswer,
+     QT_TRANSLATE_NOOP("report", "“%1” is not a valid answer for %2. No changes were made.")},
     {ErrorCode::Cancelled, QT_TRANSLATE_NOOP("report", "Canceled.")},
     {ErrorCode::Internal, QT_TRANSLATE_NOOP("report", "Internal Gordian error: %2. Please report it.")},
 };

@@ -9,6 +9,13 @@ signatures:
     title: kubectl does not trust the server certificate
     pattern: '(?:[Uu]nable to connect to the server|couldn.t get current server API group list: Get \\*"https://\S+|^error: [^\n]*|[Ff]ailed to list bootstrap tokens: Get \\*"?https://\S+|Kubernetes cluster unreachable: Get \\*"https://\S+|^Error: [^\n]*): [*`]*(?:tls: failed to verify certificate: )?x509: certificate signed by unknown authority'
 
+  certificates.files.expired:
+    component: certificates
+    health: degraded
+    title: A control plane certificate on disk has expired
+    in: ['*']
+    pattern: ^expired /\S+ notAfter=
+
   certificates.log.bad-token:
     component: certificates
     health: degraded

@@ -8,6 +8,7 @@ errors:
     quotes: false
     line: 'mask size of cluster CIDR must be less than|size of podSubnet with mask \d+ is smaller than'
     title: 'The pod CIDR is smaller than the subnet of a single node'
+    object: {flag: --cluster-cidr, in: kube-controller-manager}
     steps:
       - text: 'Use a larger pod CIDR, or raise --node-cidr-mask-size.'
     sources: ['https://kubernetes.io/docs/reference/command-line-tools-reference/kube-controller-manager/']

@@ -7,6 +7,7 @@ distributions:
     words: [/var/lib/k0s/etcd, k0scontroller, k0s controller, k0s server, ' component=etcd', ' component=kube-apiserver']
     without: [kubeadm, crictl]
     exemptions:
+      - 'recovery:*'
       - static-pods.*
       - static-pod-*
       - certificates.served-is-current
@@ -70,6 +71,7 @@ distributions:
     marks: [/var/lib/k0s/pki/admin.conf]
     without: [kubeadm, crictl]
     exemptions:
+      - 'recovery:*'
       - cni.*
       - cni-*
       - runtime.*

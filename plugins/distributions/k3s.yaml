@@ -8,6 +8,7 @@ distributions:
     words: [/var/lib/rancher/k3s/server, k3s.service, Starting k3s v, 'Run: k3s kubectl']
     without: [kubeadm]
     exemptions:
+      - 'recovery:*'
       - steps:apiserver-san-missing
       - steps:etcd-quorum-lost
       - steps:etcd-stale-member

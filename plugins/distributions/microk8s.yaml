@@ -7,6 +7,7 @@ distributions:
     words: [/var/snap/microk8s, /snap/microk8s, microk8s is not running, snap.microk8s., microk8s.daemon-]
     without: [kubeadm, crictl]
     exemptions:
+      - 'recovery:*'
       - static-pods.*
       - static-pod-*
       - certificates.served-is-current

@@ -16,6 +16,7 @@ distributions:
       - Red Hat Enterprise Linux CoreOS
     without: [kubeadm, containerd, ctr, apt-get]
     exemptions:
+      - 'recovery:*'
       - 'fix:*'
       - static-pods.*
       - static-pod-*

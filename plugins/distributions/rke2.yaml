@@ -9,6 +9,7 @@ distributions:
     words: [/var/lib/rancher/rke2/server, rke2-server, Starting rke2 v, 'waiting for probes: ']
     without: [kubeadm]
     exemptions:
+      - 'recovery:*'
       - steps:apiserver-san-missing
       - steps:control-plane-images-unreachable
       - steps:etcd-quorum-lost

@@ -6,7 +6,7 @@ distributions:
     marks: [/system/run/machined/machine.sock]
     words: ['[talos] ', 'talosctl ', Talos (v, siderolabs/kubelet, /system/secrets/kubernetes/]
     without: [kubeadm, systemctl, journalctl, crictl, ctr, apt-get, modprobe, sysctl, swapoff, cat, cp, mv, rm, sed, df, free]
-    exemptions: ['fix:*', kubeadm-*, kubelet-not-initialized, kubernetes-not-installed, leftover-kubeadm-state]
+    exemptions: ['fix:*', 'recovery:*', kubeadm-*, kubelet-not-initialized, kubernetes-not-installed, leftover-kubeadm-state]
     tried: text
     places:
       path.etcd-data: /var/lib/etcd

@@ -81,6 +81,7 @@ errors:
     line: 'no serving certificate available for the kubelet'
     proof: {line: 'serverTLSBootstrap'}
     title: '{component} has no serving certificate'
+    object: {certificate: '{path.kubelet-pki}/kubelet-server-current.pem', actual: missing}
     why: >-
       With serverTLSBootstrap, the kubelet submits a CSR, which is not auto-approved by default. Logs, exec and metrics fail for this node until the
       CSR is approved.
@@ -134,6 +135,7 @@ errors:
     line: '^Unhealthy: .*(?P<object>(?:Liveness|Startup|Readiness) probe) failed: .*(?:statuscode: 4\d\d|HTTP response to HTTPS|malformed HTTP|executable file not found)'
     proof: {line: '^(?:scheme|path|port): |anonymous-auth'}
     title: 'A pod''s probe is misconfigured: the application rejects it'
+    object: {apiField: '{object}', in: Pod}
     why: >-
       The application is running but rejects the request: the probe has the wrong path, scheme or permissions. The
       kubelet counts this as a failure.

@@ -6,6 +6,7 @@ errors:
     line: '^\S+: (?P<object>process \d+) \(\S+\) is in state [Tt] '
     ends: true
     title: '{component} is suspended by a signal or debugger'
+    object: {program: '{component}', actual: stopped}
     why: After SIGSTOP, a process keeps its ports and appears to be running, but does nothing until resumed.
     steps:
       - text: Resume the suspended process.
@@ -19,6 +20,7 @@ errors:
     ends: true
     proof: {line: '^ExecStart='}
     title: systemd rejects the {component} unit as invalid
+    object: {program: '{component}'}
     why: >-
       The unit is invalid once its drop-ins are applied, so it does not start. To override ExecStart, first clear it with an empty ExecStart= line.
     steps:
@@ -32,6 +34,7 @@ errors:
     ends: true
     proof: {line: '^RuntimeMaxSec='}
     title: 'systemd stops {component}: RuntimeMaxSec exceeded'
+    object: {setting: RuntimeMaxSec, in: '{component}'}
     why: systemd stops a service after RuntimeMaxSec, even if it is healthy.
     steps:
       - text: Review the unit and all its drop-ins.
@@ -44,6 +47,7 @@ errors:
     ends: true
     proof: {line: '--kubeconfig='}
     title: The {component} kubeconfig is empty or not specified
+    object: {setting: kubeconfig, in: '{component}'}
     why: >-
       The kubeconfig exists but defines no cluster. If a pod mounts it as FileOrCreate and the original was moved, the kubelet creates an empty file
       in its place.
@@ -57,6 +61,7 @@ errors:
     line: 'etcdserver: (?P<object>permission denied|user name is empty|user name not found|invalid auth token)'
     ends: true
     title: 'etcd rejects {component}: etcd authentication is enabled'
+    object: {setting: auth, in: etcd}
     why: >-
       etcd has its own users and roles, which Kubernetes does not use. When they are enabled, the name in the API server
       certificate must be an etcd user with full permissions.
@@ -84,6 +89,7 @@ errors:
     line: '^\S+ Container \S+ (?:ended=(?:StartError|ContainerCannotRun) .*?|waits=(?:CreateContainer\w*Error|RunContainerError|InvalidImageName|ErrImageNeverPull)) said=(?P<detail>.+)'
     ends: true
     title: The {component} container fails to start
+    object: {program: '{component}'}
     why: The kubelet or runtime rejects the pod's settings. The process never ran, so there is no log.
     steps:
       - text: 'Compare the error with the container''s image, command, env, volumeMounts and securityContext. If they are correct, check the runtime log.'
@@ -132,6 +138,7 @@ errors:
     line: 'unable to load bootstrap kubeconfig: stat \S+/bootstrap-kubelet\.conf: no such'
     title: >-
       {component} retries bootstrap: kubelet.conf or its client certificate is unusable (missing, invalid or expired)
+    object: {certificate: '{path.kubelet-kubeconfig}'}
     why: 'kubeadm deletes bootstrap-kubelet.conf after the join. The kubelet only looks for it when it cannot use kubelet.conf.'
     steps:
       - text: Check kubelet.conf and the certificate it references.
@@ -142,6 +149,7 @@ errors:
     order: 19
     line: '(?:parsing|open) resolv conf file'
     title: The resolv.conf file used by the kubelet is missing or invalid
+    object: {setting: resolvConf, in: '{path.kubelet-config}'}
     why: The kubelet reads resolv.conf for every new pod.
     steps:
       - text: 'Correct the file specified in the kubelet''s resolvConf setting (default: /etc/resolv.conf).'

@@ -6,6 +6,7 @@ errors:
     ends: true
     proof: {line: '^(?:Condition|Assert)\w+='}
     title: 'systemd skips {component}: a unit condition is not met'
+    object: {setting: '{object}', in: '{component}'}
     why: >-
       systemd skips a unit with an unmet condition, with no error and no retry. A user or a package added the condition;
       it must be met or removed.
@@ -21,6 +22,7 @@ errors:
     ends: true
     proof: {in: [host.units, '*.unit-files'], line: '^(?:Requires|BindsTo|Requisite)=|\bfailed\b'}
     title: '{component} does not start: a unit dependency failed'
+    object: {program: '{component}'}
     why: systemd starts a unit only after the units it requires. Fix the failed unit or remove the dependency.
     steps:
       - text: List the failed units and the service's dependencies.
@@ -35,6 +37,7 @@ errors:
     ends: true
     proof: {line: '^ExecSt\w+=.*'}
     title: '{component} does not start: a binary in its unit cannot be executed'
+    object: {file: '{object}'}
     why: >-
       systemd aborts startup if a binary in the unit is missing, not executable or built for another architecture
       (status 203/EXEC). The component itself never ran.
@@ -51,6 +54,7 @@ errors:
     ends: true
     proof: {line: '^(?:User|Group|SupplementaryGroups)='}
     title: '{component} does not start: the user or group in its unit does not exist'
+    object: {setting: User/Group, in: '{component}'}
     why: >-
       systemd switches to the unit's user and group before running the binary. If either is missing, the unit fails with
       status 217/USER or 216/GROUP.
@@ -67,6 +71,7 @@ errors:
     ends: true
     proof: {line: '^(?:WorkingDirectory|RootDirectory|ReadWritePaths|BindPaths|EnvironmentFile|StateDirectory|Limit\w+|Capability\w+|Private\w+|Protect\w+)='}
     title: '{component} does not start: systemd cannot set up its execution environment'
+    object: {program: '{component}'}
     why: >-
       Before starting a process, systemd sets up its directory, limits, mounts and privileges. The status shows which
       step failed.
@@ -81,6 +86,7 @@ errors:
     ends: true
     proof: {line: '^EnvironmentFile=/'}
     title: '{component} does not start: an EnvironmentFile is missing'
+    object: {setting: EnvironmentFile, in: '{component}', actual: missing}
     why: systemd reads every EnvironmentFile before starting the process. Only paths prefixed with "-" are optional.
     steps:
       - text: Review the unit and all its drop-ins.
@@ -95,6 +101,7 @@ errors:
     ends: true
     proof: {line: '^Memory(?:Max|High|Limit|SwapMax)='}
     title: '{component} is OOM-killed: memory limit exceeded'
+    object: {setting: MemoryMax, in: '{component}'}
     why: >-
       The process reaches the memory limit of its unit or the node. The kernel kills it, systemd restarts it, and the
       cycle repeats.
@@ -110,6 +117,7 @@ errors:
     ends: true
     proof: {line: '^WatchdogSec='}
     title: 'systemd kills {component}: watchdog timeout'
+    object: {setting: WatchdogSec, in: '{component}'}
     why: >-
       With WatchdogSec set, systemd expects a heartbeat at that interval. The process is hung, or its version does not
       support the watchdog. The kubelet has supported it since 1.32.
@@ -124,6 +132,7 @@ errors:
     ends: true
     proof: {line: '^(?:Type|Timeout\w*Sec|ExecStartP\w+)='}
     title: 'systemd kills {component}: startup timeout'
+    object: {setting: TimeoutStartSec, in: '{component}'}
     why: >-
       A pre-start command hangs, the process is slow, or the unit's Type expects a readiness signal that the process
       does not send.
@@ -138,6 +147,7 @@ errors:
     ends: true
     proof: {line: '^ExecStartP\w+=[^-]'}
     title: '{component} does not start: ExecStartPre or ExecStartPost fails'
+    object: {setting: ExecStartPre/ExecStartPost, in: '{component}'}
     why: A failed ExecStartPre or ExecStartPost aborts startup unless the command is prefixed with "-".
     steps:
       - text: Review the unit and all its drop-ins.
@@ -150,6 +160,11 @@ errors:
       does not take any arguments, got \[(?P<argument>.*)\]|unknown (?:shorthand )?flag: (?P<object>'?\S+)|flag provided but not defined: (?P<flag>-\S+)|unrecogni[sz]ed feature gate: (?P<gate>\S+)|unknown field "?(?P<field>[\w.\[\]]+)"?|unknown command "(?P<command>[^"]+)"|cannot set feature gate (?P<feature>\S+) to
     ends: true
     title: '{component} rejects an unknown flag, field or feature gate'
+    object:
+      - {setting: '{field}', in: '{component}'}
+      - {setting: 'featureGates.{gate}', in: '{component}'}
+      - {setting: 'featureGates.{feature}', in: '{component}'}
+      - {flag: '{object}', in: '{component}'}
     why: >-
       A flag, field or feature gate is misspelled, was removed in this version, or requires a newer one. The component
       exits instead of ignoring it.
@@ -163,6 +178,11 @@ errors:
       invalid argument "(?P<value>[^"]*)" for "(?:-\w, )?(?P<object>--[\w-]+)" flag|invalid value "(?P<given>[^"]*)" for flag (?P<flag>-[\w-]+)|\binvalid (?:configuration|value|argument)s?:? (?P<detail>.+)|quantities must match the regular expression|(?P<setting>[\w.]+): Invalid value: (?P<what>"[^"]*"|\S+)|unknown tls version "(?P<tls>[^"]*)"|parse error on (?P<place>.+)
     ends: true
     title: '{component} rejects an invalid value'
+    object:
+      - {flag: '{flag}', in: '{component}', actual: '{given}'}
+      - {flag: '{object}={value}', in: '{component}'}
+      - {setting: '{setting}', in: '{component}', actual: '{what}'}
+      - {program: '{component}'}
     why: >-
       The option exists, but its value has the wrong type or format, or is out of range. The component logs the option
       and exits.
@@ -176,6 +196,7 @@ errors:
       (?:error converting YAML to JSON: )?yaml: (?P<object>line \d+): |toml: (?P<toml>(?:line \d+|\(\d+, \d+\)).*)|cannot unmarshal (?P<kind>\S+) into Go (?:struct field|value of type) (?P<field>\S+)|invalid character (?P<character>'.+?') (?:looking for|after|in)|no kind "(?P<model>\w+)" is registered for (?:the internal )?version|failed to (?:load|parse|decode) .*config\w*(?: file)?:? (?P<detail>.+)|failed to find any PEM data in (?P<input>certificate|key) input|does not contain valid (?:PEM|certificates?)|failed to parse private key
     ends: true
     title: '{component} cannot parse a file'
+    object: {program: '{component}'}
     why: The file exists but is corrupt, empty or truncated, or has the wrong format or version.
     steps:
       - {text: 'Fix the part of the file that the error points to, or restore the file from a backup or another node.'}
@@ -186,6 +207,7 @@ errors:
     line: 'private key does not match public key|private key type does not match|key values mismatch'
     ends: true
     title: '{component} has a certificate and private key mismatch'
+    object: {program: '{component}'}
     why: A certificate works only with its own private key. One of the two files was replaced without the other.
     steps:
       - text: Compare the public key checksums of each certificate and key; they must match.
@@ -197,6 +219,7 @@ errors:
     line: '(?:delete|remove) (?:the )?[^"]*(?:file|folder|directory) "(?P<object>/[^"]+)"|could not restore state from checkpoint: (?P<detail>.*)'
     ends: true
     title: '{component} has on-disk state that conflicts with its new configuration'
+    object: {program: '{component}'}
     why: >-
       The component saves its state in a file and does not start if that state no longer matches its configuration. The
       error names the file to remove.
@@ -210,6 +233,7 @@ errors:
     ends: true
     proof: {in: [network.listeners], line: ':{port}\s'}
     title: '{component} cannot bind its port: address already in use'
+    object: {resource: '{object}'}
     why: Only one process can listen on a port. The port stays in use until the process that bound it first exits.
     steps:
       - text: Find the process listening on the port.
@@ -223,6 +247,7 @@ errors:
     ends: true
     proof: {in: [network.addresses], line: '\binet6? '}
     title: '{component} tries to bind an IP address not assigned to the node'
+    object: {resource: '{object}', actual: missing}
     why: The configured IP address belongs to another host or is this node's old address.
     steps:
       - text: List the node's IP addresses.
@@ -236,6 +261,9 @@ errors:
     unless: 'subnet\.env: no such|calico/nodename: no such' # written by a CNI agent, so its failure is the cause
     proof: {line: '^path: /'}
     title: '{component} exits: a required file is missing'
+    object:
+      - {program: '{program}', actual: missing}
+      - {file: '{object}', actual: missing}
     why: >-
       The file was moved, deleted or never created, or its path is misspelled. For a pod, it may exist on the node but
       not be mounted into the container.
@@ -253,6 +281,7 @@ errors:
       (?:open|stat|lstat|mkdir|chmod|chown|unlink|rename|fork/exec|exec|create|remove|write) "?(?P<object>/[^\s:"',]+)"?:? (?P<detail>permission denied|operation not permitted|read-only file system|is a directory|not a directory|exec format error|text file busy|input/output error|no such file or directory)|(?P<path>/[^\s:"',]+)"?: (?P<reason>permission denied|is a directory|not a directory|exec format error|read-only file system|input/output error)
     proof: {line: '^(?:Protect\w+|ReadOnlyPaths|InaccessiblePaths|User)=|^runAs\w+: '}
     title: '{component} cannot access a required file or directory'
+    object: {file: '{object}'}
     why: The path exists but has the wrong type or permissions, or its filesystem does not allow the operation.
     steps:
       - text: 'Check the path''s permissions, type and mount:'
@@ -264,6 +293,7 @@ errors:
     line: '(?P<object>no space left on device|too many open files|cannot allocate memory|disk quota exceeded|resource temporarily unavailable|file table overflow|failed to create new OS thread|pthread_create failed|newosproc|runtime: out of memory)'
     proof: {in: ['*.unit-files', host.disks, host.memory], line: '^(?:LimitNOFILE|LimitNPROC|TasksMax|MemoryMax)=|\s(?:9[5-9]|100)%\s'}
     title: '{component} hits a resource limit on the node'
+    object: {program: '{component}'}
     why: The kernel denies the request because a unit or node limit has been reached.
     steps:
       - text: Check disk space, inodes and unit limits.
@@ -321,6 +351,7 @@ errors:
     line: 'x509: (?P<object>[^"\n]{8,160})|tls: (?P<tls>[^"\n]{8,120})'
     proof: {line: '--\S*(?:ca|cert|key)-?file=|^/.*\.(?:crt|pem)$|^/\S*/[a-z-]+\.conf$'}
     title: '{component} does not trust the peer certificate'
+    object: {program: '{component}'}
     why: The peer certificate is signed by another CA, issued for another name, or outside its validity period.
     steps:
       - text: Find the CAs the component trusts and compare them with the peer certificate's issuer.
@@ -336,6 +367,7 @@ errors:
     # A lookup that fails at the cluster DNS Service says nothing about the resolver of the node.
     unless: ' on 10\.(?:96|43)\.0\.10:53: '
     title: '{component} cannot resolve a hostname'
+    object: {resource: '{object}'}
     why: The name is misspelled or was removed from DNS or /etc/hosts, or no DNS server responds.
     steps:
       - text: Check that the hostname resolves on the node.
@@ -375,6 +407,7 @@ errors:
     line: '^(?:panic|fatal error): (?P<object>.{4,200})|unexpected fault address (?P<address>\S+)|segmentation (?:fault|violation)'
     ends: true
     title: '{component} crashes: software bug or node fault'
+    object: {program: '{component}'}
     why: 'A panic indicates an unexpected internal state: a bug in this version, corrupt data or faulty memory.'
     steps:
       - {text: 'Search the project''s issues for the first line of the panic, and check whether your version has the fix.'}
@@ -396,6 +429,7 @@ errors:
     unless: '^(?:flannel exited: (?:<nil>|context canceled)|server stopped: http: Server closed)$'
     ends: true
     title: '{component} exits with an error'
+    object: {program: '{component}'}
     why: >-
       This is the last message logged before the exit. It matches no failure known to Gordian, but shows which operation
       failed.
@@ -410,6 +444,7 @@ errors:
     proof: {line: '(?:kube|system)(?:Reserved:|-reserved=)'}
     line: 'invalid Node Allocatable configuration'
     title: 'kubeReserved and systemReserved exceed the capacity of {node}'
+    object: {setting: kubeReserved/systemReserved, in: '{path.kubelet-config}'}
     steps:
       - text: Lower kubeReserved and systemReserved, and check their units of measurement.
     sources: ['https://kubernetes.io/docs/tasks/administer-cluster/reserve-compute-resources/']

@@ -9,6 +9,7 @@ errors:
     quotes: false
     line: '\[ERROR FileExisting-(?P<object>[\w.-]+)\]'
     title: '{object} is required by kubeadm but not installed'
+    object: {program: '{object}', actual: missing}
     why: kubeadm stops only on problems marked ERROR, not on those marked WARNING.
     steps:
       - text: 'Install the package that provides {object}, then run kubeadm again.'
@@ -24,6 +25,7 @@ errors:
     line: '\[ERROR (?P<object>[\w./-]+)\]: '
     unless: '\[ERROR (?:CRI|ImagePull|CreateJob|ControlPlaneNodesReady|APIServerHealth)\]'
     title: 'The kubeadm preflight check {object} fails'
+    object: {resource: '{object}'}
     why: kubeadm stops only on problems marked ERROR, not on those marked WARNING.
     steps:
       - text: Fix the preflight error, then run kubeadm again.

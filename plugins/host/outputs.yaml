@@ -115,6 +115,7 @@ errors:
     quotes: false
     line: '^(?P<object>[a-z][\w.-]+) +[A-Z][a-z]{2} \d\d, \d{4} \d\d:\d\d \w+ +<invalid>'
     title: 'The certificate {object} has expired'
+    object: {certificate: '{object}', actual: expired}
     steps:
       - text: 'Renew the certificates, then restart the control plane pods.'
         command: 'kubeadm certs renew all'

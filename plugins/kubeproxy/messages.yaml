@@ -7,6 +7,7 @@ errors:
     quotes: false
     line: 'parseIP Error ip=\['
     title: 'The kernel is too old for the IPVS mode of this kube-proxy version'
+    object: {program: kernel}
     steps:
       - text: 'Upgrade the kernel, or use iptables mode.'
     sources: ['https://kubernetes.io/docs/reference/networking/virtual-ips/']
@@ -19,6 +20,7 @@ errors:
     quotes: false
     line: 'nftables mode requires kernel|unable to create (?:ipv\d )?proxier.*nft.*not supported'
     title: 'The kernel does not support the nftables mode of kube-proxy'
+    object: {program: kernel}
     steps:
       - text: 'Upgrade the kernel, or use iptables mode.'
     sources: ['https://kubernetes.io/docs/reference/networking/virtual-ips/']
@@ -31,6 +33,7 @@ errors:
     quotes: false
     line: 'error looking for path of conntrack'
     title: 'kube-proxy cannot clear stale UDP flows because conntrack is not installed'
+    object: {program: conntrack, actual: missing}
     steps:
       - text: 'Install the conntrack package.'
     sources: ['https://kubernetes.io/docs/reference/networking/virtual-ips/']

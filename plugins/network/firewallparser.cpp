@@ -7,6 +7,7 @@
 #include "sdk/lines.h"
 
 #include <QMap>
+#include <QSet>
 
 namespace gordian {
 namespace {
@@ -34,6 +35,27 @@ QVector<Ruleset> rulesetsOf(const Artifact &artifact)
     return sets;
 }
 
+/// nft also lists IPv6 tables, and the chains of iptables-nft in an incomplete translation.
+QVector<ArtifactLine> nativeLines(const QVector<ArtifactLine> &lines, const QSet<QString> &iptablesChains)
+{
+    QVector<ArtifactLine> kept;
+    QString table;
+    QString chain;
+    for (const ArtifactLine &line : lines) {
+        const QString text = QString::fromUtf8(line.text.first(qMin(line.text.size(), 200))).trimmed();
+        if (text.startsWith(QLatin1String("table "))) {
+            table = text.section(u' ', 1, 2);
+        } else if (text.startsWith(QLatin1String("chain "))) {
+            chain = text.section(u' ', 1, 1);
+        }
+        const bool isTranslated = table == QLatin1String("ip filter") && iptablesChains.contains(chain);
+        if (!isTranslated && !table.startsWith(QLatin1String("ip6 "))) {
+            kept.append(line);
+        }
+    }
+    return kept;
+}
+
 class RuleEvaluator {
 public:
     RuleEvaluator(const Artifact &artifact, FactSink &sink) : m_artifact(artifact), m_sink(sink) { }
@@ -41,10 +63,14 @@ public:
     void eval(const Ruleset &set)
     {
         const bool six = set.name.startsWith(QLatin1String("ip6"));
-        const PacketRules rules =
-            set.name == QLatin1String("nft") ? readNft(set.lines) : readIptables(set.lines);
+        const PacketRules rules = set.name == QLatin1String("nft")
+            ? readNft(nativeLines(set.lines, m_iptablesChains))
+            : readIptables(set.lines);
         if (rules.chains.isEmpty() || six) {
             return; // the ports are watched on IPv4; IPv6 rules stay in the evidence
+        }
+        if (rules.policies.contains(QStringLiteral("INPUT"))) {
+            m_iptablesChains.unite({rules.chains.keyBegin(), rules.chains.keyEnd()});
         }
         for (const int port : kWatchedPorts) {
             report(rules, QStringLiteral("INPUT"), port, QStringLiteral("firewall.blocks"));
@@ -91,6 +117,7 @@ private:
 
     const Artifact &m_artifact;
     FactSink &m_sink;
+    QSet<QString> m_iptablesChains; ///< of the sections so far; that of nft comes last
 };
 
 } // namespace

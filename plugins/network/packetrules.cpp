@@ -200,11 +200,14 @@ private:
         } else if (option == QLatin1String("--ctstate") || option == QLatin1String("--state")) {
             const QString states = next();
             m_rule.never = m_rule.never || (states.contains(QLatin1String("NEW")) == m_negated);
+        } else if (option == QLatin1String("--dst-type")) {
+            // The packets in question are addressed to the node.
+            condition(next().split(u',').contains(QLatin1String("LOCAL")) == m_negated, false);
         } else if (option == QLatin1String("--comment")) {
             comment();
         } else if (option == QLatin1String("-m")) {
             static const QStringList extensions =
-                QStringLiteral("comment conntrack iprange multiport set state tcp udp").split(u' ');
+                QStringLiteral("addrtype comment conntrack iprange multiport set state tcp udp").split(u' ');
             condition(!extensions.contains(next()), false);
         } else if (option == QLatin1String("!")) {
             m_negated = true;
@@ -282,7 +285,9 @@ PacketRule nftRule(const QString &text)
     rule.protocol = isUdp                      ? QStringLiteral("udp")
         : text.contains(QLatin1String("tcp ")) ? QStringLiteral("tcp")
                                                : QString();
-    rule.never = text.contains(QLatin1String("iifname \"lo\"")) || text.contains(QLatin1String("icmp"))
+    // "reject with icmpx admin-prohibited" names the reply, not the packets that it applies to.
+    const bool isIcmp = text.section(QLatin1String("reject with "), 0, 0).contains(QLatin1String("icmp"));
+    rule.never = text.contains(QLatin1String("iifname \"lo\"")) || isIcmp
         || (text.contains(QLatin1String("ct state")) && !text.contains(QLatin1String("new")))
         || text.contains(QLatin1String("dport !="));
     const auto what = verdict.match(text);

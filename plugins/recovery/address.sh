@@ -64,6 +64,13 @@ change_addresses() {
     done
 }
 
+# Only the address changes, so other clusters and identities in the file stay.
+change_login_kubeconfig() {
+    choose "${SUDO_USER:-root}"
+    as_owner head -c 1048576 "$config" >"$KEEP/copy" 2>/dev/null && mentions_old_address "$1" <"$KEEP/copy" || return 0
+    with_new_addresses "$1" <"$KEEP/copy" >"$new" && install_copy
+}
+
 update_member() { id=$(member 1 "$name") && ctl member update "$id" --peer-urls "$peer"; }
 
 restart_clients() {

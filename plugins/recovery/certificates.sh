@@ -126,8 +126,6 @@ renew_control_plane() {
         echo "renewed ${entry#*=}"
     done
     quietly openssl verify -CAfile {path.ca-cert} {path.apiserver-cert}
-    ! cmp -s /root/.kube/config "$KEEP/files"{path.admin-kubeconfig} ||
-        replace /root/.kube/config {path.admin-kubeconfig}
 }
 
 # The kubelet creates its self-signed serving certificate only if there is none.

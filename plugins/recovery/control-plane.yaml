@@ -89,7 +89,7 @@ recoveries:
     order: 60
     title: 'Recover from an IP address change'
     effect: 'Updates manifests, certificates, kubeconfigs, etcd and ConfigMaps. If etcd has lost its quorum, it is rebuilt. If you can, restore the old address instead.'
-    scripts: [recovery-node, recovery-membership, recovery-etcd, recovery-members, recovery-certificates, recovery-address]
+    scripts: [recovery-node, recovery-membership, recovery-etcd, recovery-members, recovery-certificates, recovery-address, kubeconfig-copies]
     inspect:
       - inspect_node; inspect_addresses {option.addresses}; inspect_source {option.source}
       - has_majority {primary.peers} {all.voter} || { echo rebuild=yes; echo rank={index}; }; inspect_vacated {all.members},{all.initial}
@@ -138,7 +138,7 @@ recoveries:
       - absent
       - rebuild
       - some: role=primary
-        warn: 'Update these yourself: load balancers (also nginx-proxy), DNS, CNI settings, your inventory, copies of the kubeconfig, and nodes that are not listed.'
+        warn: 'Update these yourself: load balancers (also nginx-proxy), DNS, CNI settings, your inventory, other copies of the kubeconfig, and nodes that are not listed.'
     steps:
       - snapshot
       - rebuild
@@ -170,6 +170,9 @@ recoveries:
       - nodes: role=primary
         text: 'Update the ConfigMaps kubeadm-config, kube-proxy and cluster-info.'
         run: update_config_maps {option.addresses}
+      - nodes: role
+        text: 'On {node}, update the server in the kubeconfig of the login account.'
+        run: change_login_kubeconfig {option.addresses} || echo 'update ~/.kube/config yourself'
     verify:
       says: 'etcd and the API server are healthy'
       command: verify_cluster {all.client} {all.peer}; require_fenced {absent}
@@ -179,8 +182,7 @@ recoveries:
     order: 70
     title: 'Renew expired certificates'
     effect: 'Renews the control plane and kubelet certificates on all nodes, and re-signs an expired CA with its key. The control plane restarts, one node at a time.'
-    lossless: true
-    scripts: [recovery-node, recovery-membership, recovery-etcd, recovery-certificates]
+    scripts: [recovery-node, recovery-membership, recovery-etcd, recovery-certificates, kubeconfig-copies]
     inspect:
       - inspect_node; inspect_etcd; inspect_certificates
       - inspect_vacated {all.members}; test -z {leader} || echo serving={peer}
@@ -217,7 +219,7 @@ recoveries:
       - some: unrotated
         refuse: 'The kubelet on {node} does not use {path.kubelet-client-cert}. Correct {path.kubelet-kubeconfig} first.'
       - some: role=primary
-        warn: 'Make sure that the clocks of the nodes are correct. Nodes that are not listed, and copies of the kubeconfig, keep their old certificates.'
+        warn: 'Make sure that the clocks of the nodes are correct. Nodes that are not listed, and other copies of the kubeconfig, keep their old certificates.'
       - some: role=primary,all.leader,all.silent
         warn: 'These etcd members are down or not listed: {all.silent}. Without them, etcd may lose its quorum, and the API is down, while each node restarts.'
       - some: expiring-ca
@@ -254,6 +256,9 @@ recoveries:
       - nodes: joined
         text: 'Check that the kubelet on {node} can authenticate.'
         run: retry 120 kubelet_authenticates
+      - nodes: control-plane
+        text: 'On {node}, update the copies of admin.conf that root and the login account have.'
+        run: refresh_copies || echo 'update ~/.kube/config yourself'
       - nodes: role=primary,expiring-ca
         text: 'Publish the CA in cluster-info, and restart the pods in kube-system.'
         run: publish_ca

@@ -6,9 +6,9 @@ is_unready_control_plane() {
         awk '$2 ~ /NotReady/ { print $1 }' | grep -qxF -e "$1"
 }
 
+# A join that stopped at its check of etcd has left certificates, which kubeadm reuses, and three manifests.
 is_blank() {
-    for file in "$manifests/etcd.yaml" "$manifests/kube-apiserver.yaml" {path.kubelet-kubeconfig} \
-        {path.apiserver-cert} {path.etcd-data}/member; do
+    for file in "$manifests/etcd.yaml" {path.kubelet-kubeconfig} {path.etcd-data}/member; do
         [ ! -e "$file" ] || return 1
     done
 }
@@ -67,31 +67,44 @@ request_join() {
     send recipient "$KEEP/join.crt"
 }
 
-# The credentials are encrypted for the new node, so the workstation cannot read them.
-grant_join() {
-    : disrupts manifest-rewrite # the new node gets what kubeadm-config has, not what this one runs
+# send_grant ENDPOINT LIFETIME [LINE...]. The credentials are encrypted for the new node, so the workstation cannot
+# read them.
+send_grant() {
+    server=$1 lifetime=$2
+    shift 2
     received recipient | tail -n 1 | base64 -d >"$KEEP/recipient.crt"
-    cluster_configuration >"$KEEP/cluster.yaml"
-    upload=$(kubeadm init phase upload-certs --upload-certs --config "$KEEP/cluster.yaml")
-    bootstrap=$(kubeadm token create --ttl 2h --description "gordian $run" --kubeconfig {path.admin-kubeconfig})
+    bootstrap=$(kubeadm token create --ttl "$lifetime" --description "gordian $run" \
+        --kubeconfig {path.admin-kubeconfig})
     echo "${bootstrap%.*}" >>"$KEEP/granted"
     pin=$(openssl x509 -in {path.ca-cert} -noout -pubkey | openssl pkey -pubin -outform der | sha256sum | cut -c 1-64)
     printf '%s\n' "$(grep '^apiVersion:' "$KEEP/cluster.yaml")" 'kind: JoinConfiguration' 'discovery:' \
-        '  bootstrapToken:' "    apiServerEndpoint: \"$1\"" "    token: $bootstrap" \
-        "    caCertHashes: [\"sha256:$pin\"]" 'controlPlane:' "  certificateKey: \"$(echo "$upload" | tail -n 1)\"" |
+        '  bootstrapToken:' "    apiServerEndpoint: \"$server\"" "    token: $bootstrap" \
+        "    caCertHashes: [\"sha256:$pin\"]" "$@" |
         openssl smime -encrypt -binary -aes256 -out "$KEEP/grant" "$KEEP/recipient.crt"
     send grant "$KEEP/grant"
 }
 
-# join_node PEER-URL IGNORED-PREFLIGHT-ERRORS
-join_node() {
+open_grant() {
     received grant | tail -n 1 | base64 -d |
         openssl smime -decrypt -binary -inkey "$KEEP/join.pem" -out "$KEEP/join.yaml"
+}
+
+grant_join() {
+    : disrupts manifest-rewrite # the new node gets what kubeadm-config has, not what this one runs
+    cluster_configuration >"$KEEP/cluster.yaml"
+    upload=$(kubeadm init phase upload-certs --upload-certs --config "$KEEP/cluster.yaml")
+    send_grant "$1" 2h 'controlPlane:' "  certificateKey: \"$(echo "$upload" | tail -n 1)\""
+}
+
+# join_node PEER-URL IGNORED-PREFLIGHT-ERRORS
+join_node() {
+    open_grant
     other=$(host_of "$1")
     printf '%s\n' '  localAPIEndpoint:' \
         "    advertiseAddress: \"$(ip route get "$other" | sed -n 's/.* src \([^ ]*\).*/\1/p')\"" >>"$KEEP/join.yaml"
     [ ! -e {path.kubelet-kubeconfig} ] ||
         fail 'an earlier attempt has partly joined this node: run kubeadm reset here, then resume'
+    for pod in $components; do [ ! -e "$manifests/$pod.yaml" ] || mv "$manifests/$pod.yaml" "$KEEP/"; done
     kubeadm join --config "$KEEP/join.yaml" --ignore-preflight-errors="$2"
     rm -f "$KEEP/join.yaml" "$KEEP/join.pem"
 }

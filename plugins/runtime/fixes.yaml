@@ -58,5 +58,5 @@ verifications:
     command: |
       {use:containerd-is-up}
       {use:kubelet-is-up}
-    stable: 20
+    stable: 10
     within: 180

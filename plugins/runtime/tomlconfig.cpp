@@ -6,6 +6,9 @@
 #include "core/text/toml.h"
 #include "sdk/parts.h"
 
+#include <QRegularExpression>
+
+#include <algorithm>
 #include <array>
 
 namespace gordian {
@@ -151,6 +154,57 @@ void addFileFacts(const PartFacts &facts, const Part &part)
     facts.add(QStringLiteral("runtime.file-version"), qint64(version.value_or(int64_t{1})), lineOf(version));
 }
 
+/// Zero if the text is valid.
+int errorLineOf(const QByteArrayList &lines)
+{
+    const QByteArray text = lines.join('\n');
+    try {
+        parseToml(std::string_view(text.constData(), static_cast<size_t>(text.size())));
+        return 0;
+    } catch (const toml::parse_error &error) {
+        return std::clamp(int(error.source().begin.line), 1, int(lines.size()));
+    }
+}
+
+/// Finds the adjacent registry tables without which the file is valid, if they hold nothing else.
+void addInvalidTables(const PartFacts &facts, const Part &part)
+{
+    static const QRegularExpression header(QStringLiteral(R"(^\s*\[)"));
+    static const QRegularExpression table(QStringLiteral(R"(^\s*\[plugins\..*\.registry\b)"));
+    static const QRegularExpression entry(
+        QStringLiteral(R"(^\s*(?:$|[#\]]|["']?http|(?:endpoint|config_path|insecure_skip_verify)"
+                       R"(|(?:ca|cert|key)_file|username|password|auth|identitytoken)\b))"));
+    constexpr int kMaxTables = 10;
+    QByteArrayList lines = part.text.split('\n');
+    const auto is = [&](int line, const QRegularExpression &form) {
+        return QString::fromUtf8(lines.at(line - 1)).contains(form);
+    };
+    int from = 0;
+    int to = 0;
+    for (int tables = 0; int line = errorLineOf(lines); ++tables) {
+        while (line > 1 && !is(line, header)) {
+            --line;
+        }
+        const auto isBlank = [](const QByteArray &each) { return each.trimmed().isEmpty(); };
+        if (tables == kMaxTables || !is(line, table) || line <= to
+            || (to > 0 && !std::all_of(lines.cbegin() + to, lines.cbegin() + line - 1, isBlank))) {
+            return;
+        }
+        from = from > 0 ? from : line;
+        do {
+            to = isBlank(lines.at(line - 1)) ? to : line;
+            lines[line++ - 1].clear();
+        } while (line <= lines.size() && is(line, entry));
+        if (line <= lines.size() && !is(line, header)) {
+            return;
+        }
+    }
+    if (from > 0) {
+        facts.add(QStringLiteral("runtime.invalid-tables-from"), qint64(from), from, part.name);
+        facts.add(QStringLiteral("runtime.invalid-tables-to"), qint64(to), to, part.name);
+    }
+}
+
 /// `config dump` always prints its version. Pasted text without one may be an excerpt or the whole file, in
 /// which case containerd 1.x assumes version 1 and ignores all URI-named tables.
 /// https://github.com/containerd/containerd/blob/main/docs/man/containerd-config.toml.5.md
@@ -208,6 +262,8 @@ void readRuntimeConfigFiles(const Artifact &artifact, FactSink &sink)
                               .arg(line)
                               .arg(QString::fromUtf8(error.what())),
                           line);
+                facts.add(QStringLiteral("runtime.file-error-line"), qint64(line), line, part.name);
+                addInvalidTables(facts, part);
             }
         }
     }

@@ -18,5 +18,5 @@ verifications:
     command: |
       {use:control-plane-is-up}
       {use:cluster-data-is-served}
-    stable: 30
+    stable: 15
     within: 240

@@ -2,13 +2,13 @@ signatures:
   static-pods.log.bad-argument:
     component: static-pods
     title: Control plane component rejects a flag value
-    in: [apiserver.log, etcd.log, controller-manager.log, scheduler.log]
+    in: [apiserver.log*, etcd.log, controller-manager.log, scheduler.log]
     pattern: invalid argument \\*"(?P<value>[^"\\]*)\\*" for \\*"(?P<flag>--[A-Za-z0-9-]+)
 
   static-pods.log.flag-list:
     component: static-pods
     title: Control plane component reports an unknown flag
-    in: [apiserver.log, etcd.log, controller-manager.log, scheduler.log]
+    in: [apiserver.log*, etcd.log, controller-manager.log, scheduler.log]
     pattern: 'unknown flag: --(?:etcd-\S+|insecure-port|insecure-bind-address|address|port|service-account-\S+|enable-admission-plugins|admission-control\S*|authorization-\S+|client-ca-file|advertise-address|secure-port|feature-gat\S*|experimental-encryption\S*|kubelet-\S+|proxy-client\S*|requestheader-\S+|tls-\S+|runtime-config|cloud-provider|cloud-config|pod-eviction-timeout|enable-taint-manager|horizontal-pod-autoscaler-\S+|algorithm-provider|policy-\S+|deployment-controller-sync-period|delete-collection-workers|target-ram-mb|basic-auth-file|master-count|audit-\S+|leader-elect\S*|cluster-cidr|cluster-signing\S*|allocate-node-cidrs)|flag provided but not defined: -(?:experimental-\S+|initial-\S+|listen-\S+|advertise-\S+|enable-v2\S*|data-dir\S*|watch-progress\S*|feature-gates|peer-\S+|snapshot-\S+|auto-\S+|quota-\S+|cert-file|trusted-\S+)'
 
   static-pods.log.server-flag:

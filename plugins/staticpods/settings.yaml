@@ -56,7 +56,7 @@ settings:
       kubeReserved systemReserved evictionHard evictionSoft runtimeRequestTimeout
 
   feature-gates:
-    in: [kubelet.journal*, apiserver.log, controller-manager.log, scheduler.log]
+    in: [kubelet.journal*, apiserver.log*, controller-manager.log, scheduler.log]
     obsolete: >-
       APISelfSubjectReview AdvancedAuditing AllowInsecureBackendProxy AllowServiceLBStatusOnNonLB AppArmor
       AppArmorFields AttachVolumeLimit BalanceAttachedNodeVolumes BlockVolume BoundServiceAccountTokenVolume CPUManager
@@ -98,7 +98,7 @@ settings:
       ZeroLimitedNominalConcurrencyShares
 
   klog:
-    in: [kubelet.journal*, apiserver.log, controller-manager.log, scheduler.log]
+    in: [kubelet.journal*, apiserver.log*, controller-manager.log, scheduler.log]
     obsolete: >-
       add-dir-header alsologtostderr log-backtrace-at log-dir log-file log-file-max-size logtostderr one-output
       skip-headers skip-log-headers stderrthreshold
@@ -126,7 +126,7 @@ settings:
       log-output=log-outputs
 
   kube-apiserver:
-    in: [apiserver.log]
+    in: [apiserver.log*]
     known: >-
       admission-control admission-control-config-file advertise-address allow-privileged anonymous-auth api-audiences
       apiserver-count audit-log-batch-buffer-size audit-log-batch-max-size audit-log-batch-max-wait

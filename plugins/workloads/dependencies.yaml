@@ -8,6 +8,7 @@ errors:
     line: '^- (?P<object>\w*RoleBinding \S+) unbound (?P<user>\S+)'
     error: 'User \W*{user}\W* cannot'
     title: '{object} is missing or no longer includes {user}'
+    object: {apiObject: '{object}'}
     why: The API server authenticates the client, but RBAC grants it no permissions.
     steps:
       - text: >-
@@ -22,6 +23,7 @@ errors:
     line: '^- (?P<object>ClusterRole \S+) altered (?P<user>\S+)'
     error: 'User \W*{user}\W* cannot'
     title: '{object} was edited or deleted and no longer grants a permission that {user} needs'
+    object: {apiObject: '{object}'}
     steps:
       - text: >-
           Restore the ClusterRole rules. The API server does this at startup, unless the role has the annotation
@@ -36,6 +38,7 @@ errors:
     line: '^- (?P<object>LimitRange (?P<namespace>[\w-]+)/\S+) (?P<detail>.*)'
     error: ' {namespace}/.*(?:(?:m..imum \S+ usage|ratio) per (?:Container|Pod)|must be less than or equal to \S+ limit|(?:OOM|memory|exit=137).* limits=LimitRanger)'
     title: '{object} sets resource limits that prevent the pod from running: {detail}'
+    object: {apiObject: '{object}', actual: '{detail}'}
     why: LimitRange defaults are added at admission, so they are not in the pod template.
     steps:
       - text: Edit or delete the LimitRange, then recreate the pods.
@@ -50,6 +53,7 @@ errors:
     line: '^- (?P<object>\w+WebhookConfiguration \S+) webhook=(?P<name>\S+) Fail'
     error: 'failed calling webhook \W*{name}\W'
     title: '{object} blocks requests: calls to webhook {name} fail'
+    object: {apiObject: '{object}'}
     steps:
       - text: Restore the webhook backend, or delete the webhook configuration if it is stale.
     sources: ['https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/']
@@ -62,6 +66,7 @@ errors:
     line: '^- (?P<object>Namespace (?P<namespace>\S+) node-selector=.*)'
     error: ' {namespace}/.*(?:node affinity/selector|node label selector)'
     title: 'Namespace annotation restricts pods to unsuitable nodes: {object}'
+    object: {apiField: metadata.annotations.scheduler.alpha.kubernetes.io/node-selector, in: 'Namespace {namespace}'}
     steps:
       - text: Correct the scheduler.alpha.kubernetes.io/node-selector annotation on the namespace.
     sources: ['https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/']
@@ -75,6 +80,7 @@ errors:
     line: '^- (?P<object>Node \S+) cordoned'
     error: 'node\(s\) were unschedulable'
     title: '{object} is cordoned (spec.unschedulable), and the pod fits no other node'
+    object: {apiField: spec.unschedulable, in: '{object}', actual: 'true'}
     steps:
       - text: Run kubectl uncordon if maintenance is complete.
     sources: ['https://kubernetes.io/docs/concepts/architecture/nodes/']
@@ -89,6 +95,7 @@ errors:
     unless: 'taint=node(?:-role\.kubernetes\.io/|\.kubernetes\.io/(?:not-ready|unreachable|unschedulable|\w+-pressure))'
     error: 'taint .{key}:|untolerated taint\(s\)'
     title: 'Node taint prevents pod scheduling: {object}'
+    object: {apiField: spec.taints, in: Node, actual: '{object}'}
     steps:
       - text: 'Remove the taint, or add a toleration.'
     sources: ['https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/']
@@ -102,6 +109,7 @@ errors:
     line: '^\S+ (?P<object>\w+ (?P<name>\S+) edited=.*)'
     error: '[ "]{name}[ -]'
     title: 'An API object was edited before the failure: {object}'
+    object: {apiObject: '{object}'}
     steps:
       - text: Compare the object with its previous version and roll back the change.
     sources: ['https://kubernetes.io/docs/reference/using-api/server-side-apply/']
@@ -115,6 +123,7 @@ errors:
     line: '^(?P<object>(?:maxPods|podsPerCore): [1-9]\d?)$'
     error: 'Too many pods|OutOfpods'
     title: 'kubelet pod limit on {node} is too low: {object}'
+    object: {setting: '{object}', in: '{path.kubelet-config}'}
     steps:
       - text: Raise maxPods or podsPerCore and restart the kubelet.
     sources: ['https://kubernetes.io/docs/reference/config-api/kubelet-config.v1beta1/']
@@ -127,6 +136,7 @@ errors:
     line: '^- (?P<object>ConfigMap \S+) lacks (?P<plugin>\w+) (?P<port>\d+)'
     error: 'coredns.*:{port}: connect: connection refused'
     title: The Corefile in {object} has no {plugin} plugin on probe port {port}
+    object: {apiField: 'data.Corefile.{plugin}', in: '{object}', actual: missing}
     steps:
       - text: Add the missing plugin to the Corefile.
     sources: ['https://kubernetes.io/docs/tasks/administer-cluster/dns-custom-nameservers/']
@@ -140,7 +150,8 @@ errors:
     suspected: true
     line: '^- (?P<object>--config=\S+)'
     error: 'scheduler-enforced'
-    title: 'The scheduler profile in {object} rejects the pod: {error}'
+    title: 'The scheduler profile in {object} rejects the pod'
+    object: {flag: '{object}', in: kube-scheduler}
     steps:
       - text: Correct the profile in the file passed to kube-scheduler with --config, then restart the scheduler.
     sources: ['https://kubernetes.io/docs/reference/scheduling/config/']
@@ -154,6 +165,7 @@ errors:
     unless: '[=,]config\.conf,.*kubeconfig\.conf,'
     error: '/var/lib/kube-proxy/\S+ no such file'
     title: 'A key that the pod reads is missing from {object}'
+    object: {apiField: data, in: ConfigMap kube-system/kube-proxy}
     steps:
       - text: Restore the config.conf and kubeconfig.conf keys in the kube-proxy ConfigMap.
     sources: ['https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-init-phase/#cmd-phase-addon']

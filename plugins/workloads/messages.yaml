@@ -8,6 +8,7 @@ errors:
     quotes: false
     line: 'you might need a /sbin/mount\.|unknown filesystem type .(?:nfs|cifs|glusterfs)|iscsiadm\W+(?:No such file|command not found|executable file not found)'
     title: 'The storage client for this volume is not installed on the node'
+    object: {program: mount.*/iscsiadm, actual: missing}
     steps:
       - text: 'Install nfs-common or nfs-utils, cifs-utils, or open-iscsi on every node.'
     sources: ['https://kubernetes.io/docs/concepts/storage/persistent-volumes/']
@@ -20,6 +21,7 @@ errors:
     quotes: false
     line: 'mount\.nfs4?: access denied by server while mounting (?P<object>\S+)'
     title: 'The NFS server does not export {object} to this node'
+    object: {resource: '{object}'}
     steps:
       - text: 'Check the path, and allow the node IP addresses in the exports of the server.'
     sources: ['https://kubernetes.io/docs/concepts/storage/persistent-volumes/']
@@ -32,6 +34,7 @@ errors:
     quotes: false
     line: 'no persistent volumes available for this claim and no storage class is set'
     title: 'The claim has no StorageClass and no matching PersistentVolume'
+    object: {apiField: spec.storageClassName, in: PersistentVolumeClaim, actual: missing}
     steps:
       - text: 'Install a provisioner and set a default StorageClass, or create a PersistentVolume.'
     sources: ['https://kubernetes.io/docs/concepts/storage/persistent-volumes/']
@@ -44,6 +47,7 @@ errors:
     quotes: false
     line: 'driver name (?P<object>\S+) not found in the list of registered CSI|CSINode \S+ does not contain driver (?P<driver>[\w.-]+)'
     title: 'The CSI driver {object} is not registered on the node'
+    object: {program: '{object}', actual: missing}
     steps:
       - text: 'Verify that its node plugin runs there and uses the root directory of the kubelet.'
         command: 'kubectl describe csinodes'
@@ -57,6 +61,7 @@ errors:
     quotes: false
     line: '(?:evicting pods?\W+(?P<name>[\w.-]+).*)?Cannot evict pod as it would violate the pod.s disruption budget'
     title: 'A PodDisruptionBudget blocks the drain'
+    object: {apiObject: PodDisruptionBudget}
     steps:
       - text: 'Find the budget that allows no disruptions, then add or fix replicas on other nodes.'
         command: 'kubectl get pdb -A'
@@ -70,6 +75,7 @@ errors:
     quotes: false
     line: 'Some content in the namespace has finalizers remaining: (?P<object>\S+)'
     title: 'The finalizer {object} blocks deletion of the namespace'
+    object: {apiField: metadata.finalizers, actual: '{object}'}
     steps:
       - text: 'Restore the controller that owns the finalizer. Removing the finalizer skips its cleanup.'
     sources: ['https://kubernetes.io/docs/concepts/overview/working-with-objects/finalizers/']

@@ -7,6 +7,7 @@ errors:
     quotes: false
     line: '^\d\S+ Service (?P<object>\S+) \S+ unusable (?P<detail>.+)'
     title: 'Service {object} does not route to its pods'
+    object: {apiObject: 'Service {object}'}
     steps:
       - text: 'Compare the Service''s selector, ports and EndpointSlices with the labels, ports and addresses of its pods.'
     sources: ['https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/']
@@ -21,6 +22,7 @@ errors:
     line: '^\d\S+ Service (?P<object>(?P<namespace>[^/ ]+)/(?P<service>\S+)) (?P<address>\S+) unusable (?P<detail>.+)'
     error: ' Service {object} |[(/ ]{address}[:)]|\b{service}\.{namespace}\b| {namespace}/.*(?:(?://|address \W|lookup |resolve \W){service}[:/ \x27]|initContainer=|probe failed: +(?:$|\(x|wget|curl|nc:))'
     title: 'Service {object} does not route to its pods: {detail}'
+    object: {apiObject: 'Service {object}'}
     steps:
       - text: 'Compare the Service''s selector, ports and EndpointSlices with the labels, ports and addresses of its pods.'
     sources: ['https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/']
@@ -34,6 +36,7 @@ errors:
     line: '^- Service (?P<object>(?P<namespace>[^/ ]+)/(?P<service>\S+)) (?P<address>\S+) unusable (?P<detail>.+)'
     error: '[(/ ]{address}[:)]|\b{service}\.{namespace}\b| {namespace}/.*(?:(?://|address \W|lookup |resolve \W){service}[:/ \x27])'
     title: 'Service {object} does not route to its pods: {detail}'
+    object: {apiObject: 'Service {object}'}
     steps:
       - text: 'Compare the Service''s selector, ports and EndpointSlices with the labels, ports and addresses of its pods.'
     sources: ['https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/']
@@ -47,6 +50,7 @@ errors:
     line: '^- Service (?P<object>(?P<namespace>[^/ ]+)/(?P<service>\S+)) (?P<address>\S+) forwards (?P<detail>.+)'
     error: '[(/ ]{address}[:)].*[Cc]onnection refused'
     title: 'The pods of Service {object} are Ready but refuse connections: {detail}'
+    object: {apiField: spec.ports.targetPort, in: 'Service {object}'}
     steps:
       - text: 'Compare the Service''s selector, ports and EndpointSlices with the labels, ports and addresses of its pods.'
     sources: ['https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/']
@@ -60,6 +64,7 @@ errors:
     line: '^- Service (?P<object>[^/ ]+/(?P<service>\S+)) \S+ outside (?P<namespace>\S+)'
     error: ' {namespace}/.*(?:bad address|lookup|resolve(?: host:)?) \W?{service}(?:[: \x27]|\.{namespace}\b)'
     title: 'A pod looks up {service} in namespace {namespace}, but the Service is {object}'
+    object: {apiObject: 'Service {namespace}/{service}', actual: missing}
     steps:
       - text: 'Use the name SERVICE.NAMESPACE in the client.'
     sources: ['https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/']
@@ -73,6 +78,7 @@ errors:
     line: '^- StatefulSet (?P<object>(?P<namespace>[^/ ]+)/(?P<set>\S+)) (?P<detail>serviceName=\S+)'
     error: ' {namespace}/.*(?:bad address|lookup|find|resolve(?: host:)?) \W?{set}-\d+\.'
     title: 'Pods of StatefulSet {object} have no DNS names: {detail} is not a headless Service'
+    object: {apiField: spec.serviceName, in: 'StatefulSet {object}', actual: '{detail}'}
     steps:
       - text: 'Create the Service with clusterIP: None, or correct serviceName.'
     sources: ['https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/']
@@ -84,6 +90,7 @@ errors:
     quotes: false
     line: '^\d\S+ (?:Deployment|StatefulSet) (?P<object>\S+) (?P<detail>nodeName=\S+)'
     title: 'Pods of {object} are assigned to a node that does not exist'
+    object: {apiField: spec.template.spec.nodeName, in: '{object}', actual: '{detail}'}
     steps:
       - text: Correct nodeSelector or node affinity in the pod template.
     sources: ['https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/']
@@ -95,6 +102,7 @@ errors:
     quotes: false
     line: '^\S+ PodDisruptionBudget (?P<object>\S+) holds=(?P<host>\S+) (?P<detail>.+)'
     title: 'PodDisruptionBudget {object} allows no eviction, so cordoned node {host} cannot be drained'
+    object: {apiObject: 'PodDisruptionBudget {object}', actual: '{detail}'}
     steps:
       - text: 'Add replicas or relax the PodDisruptionBudget.'
     sources: ['https://kubernetes.io/docs/tasks/run-application/configure-pdb/']
@@ -106,6 +114,7 @@ errors:
     quotes: false
     line: '^\S+ Deployment (?P<object>\S+) (?P<detail>paused=true updatedReplicas=0)'
     title: 'Deployment {object} is paused, so its new pod template is not rolled out'
+    object: {apiField: spec.paused, in: 'Deployment {object}', actual: 'true'}
     steps:
       - text: 'Resume the Deployment rollout.'
     sources: ['https://kubernetes.io/docs/concepts/workloads/controllers/deployment/']
@@ -117,6 +126,7 @@ errors:
     quotes: false
     line: '^\S+ StatefulSet (?P<object>\S+) (?P<detail>partition=\d+ updatedReplicas=0)'
     title: 'The partition of StatefulSet {object} excludes all its pods from the rollout'
+    object: {apiField: spec.updateStrategy.rollingUpdate.partition, in: 'StatefulSet {object}', actual: '{detail}'}
     steps:
       - text: 'Lower spec.updateStrategy.rollingUpdate.partition.'
     sources: ['https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#partitions']
@@ -129,6 +139,7 @@ errors:
     afterSeconds: 1
     line: '^\S+ ExternalIP (?P<object>\S+) (?P<detail>.+)'
     title: 'The externalIPs of Service {object} capture a Kubernetes port of a node'
+    object: {apiField: spec.externalIPs, in: 'Service {object}', actual: '{detail}'}
     steps:
       - text: 'Remove the node''s address from spec.externalIPs, or use another port.'
     sources: ['https://kubernetes.io/docs/concepts/services-networking/service/#external-ips']
@@ -141,6 +152,7 @@ errors:
     unless: 'no metrics returned|did not receive metrics|no pods returned|currently unable'
     line: '^\S+ HorizontalPodAutoscaler (?P<object>\S+) (?P<detail>scaleTargetRef=.+)'
     title: 'HorizontalPodAutoscaler {object} cannot scale its target'
+    object: {apiObject: 'HorizontalPodAutoscaler {object}'}
     steps:
       - text: 'Check scaleTargetRef, the pods'' resource requests and the metrics API.'
     sources: ['https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/']
@@ -152,6 +164,7 @@ errors:
     quotes: false
     line: '^\S+ Job (?P<object>\S+) (?P<detail>activeDeadlineSeconds=\d+)'
     title: 'Job {object} was terminated at its deadline'
+    object: {apiField: spec.activeDeadlineSeconds, in: 'Job {object}', actual: '{detail}'}
     steps:
       - text: 'Raise activeDeadlineSeconds, or find out why the Job is slow.'
     sources: ['https://kubernetes.io/docs/concepts/workloads/controllers/job/']
@@ -176,6 +189,7 @@ errors:
     line: '^- Spec (?P<pod>\S+) (?P<object>restartPolicy=Always)'
     error: ' {workload} .*ended=Completed exit=0 restarts=(?:[2-9]|\d\d)'
     title: 'The command of pod {pod} completes with exit code 0, and {object} restarts it'
+    object: {apiField: spec.restartPolicy, in: 'Pod {pod}', actual: 'Always'}
     steps:
       - text: 'Keep the process in the foreground, or run it as a Job.'
     sources: ['https://kubernetes.io/docs/concepts/workloads/controllers/job/']
@@ -188,7 +202,8 @@ errors:
     suspected: true
     line: '^- Binding (?P<binding>\S+) (?P<name>\S+) (?P<object>paramRef=.+)'
     error: 'with binding \W{binding}\W denied'
-    title: 'ValidatingAdmissionPolicy {name} denies the request, with parameters from {object}: {error}'
+    title: 'ValidatingAdmissionPolicy {name} denies the request, with parameters from {object}'
+    object: {apiField: spec.paramRef, in: 'ValidatingAdmissionPolicyBinding {binding}', actual: '{object}'}
     steps:
       - text: 'Edit the object that the binding''s paramRef points to, or change the request to comply with the policy.'
     sources: ['https://kubernetes.io/docs/reference/access-authn-authz/validating-admission-policy/']
@@ -201,6 +216,7 @@ errors:
     ends: true
     line: '^\S+ ConfigMap (?P<object>kube-system/coredns) unusable (?P<detail>.+)'
     title: 'The Corefile in ConfigMap {object} does not serve cluster names'
+    object: {apiField: data.Corefile, in: 'ConfigMap {object}'}
     steps:
       - text: 'Correct the server block in the Corefile.'
     sources: ['https://kubernetes.io/docs/tasks/administer-cluster/dns-debugging-resolution/']
@@ -214,6 +230,7 @@ errors:
     line: '^- (?P<object>ServiceAccount \S+) missing (?P<user>\S+)'
     error: ' {user} .*(?:Unauthorized|provide credentials|failed to fetch token)'
     title: '{object} does not exist, so the API server rejects the token of {user}'
+    object: {apiObject: '{object}', actual: missing}
     steps:
       - text: 'Recreate the ServiceAccount, then restart its pods.'
     sources: ['https://kubernetes.io/docs/concepts/security/service-accounts/']
@@ -227,6 +244,7 @@ errors:
     line: '^- (?P<object>ClusterRoleBinding kubeadm:node-autoapprove-\S+) unbound (?P<user>\S+)'
     error: 'client-kubelet state= '
     title: '{object} is missing or no longer includes {user}'
+    object: {apiObject: '{object}'}
     steps:
       - text: 'Restore the bindings with kubeadm init phase bootstrap-token.'
     sources: ['https://kubernetes.io/docs/reference/access-authn-authz/kubelet-tls-bootstrapping/']
@@ -239,7 +257,8 @@ errors:
     suspected: true
     line: '^- (?:Deployment|StatefulSet) (?P<object>\S+ nodeName=\S+)'
     error: ' {workload} .*(?:OutOf\w+|NodeAffinity|NodePorts)'
-    title: '{object} bypasses the scheduler, and that kubelet rejects the pod: {error}'
+    title: '{object} bypasses the scheduler, and that kubelet rejects the pod'
+    object: {apiField: spec.template.spec.nodeName, actual: '{object}'}
     steps:
       - text: Correct nodeSelector or node affinity in the pod template.
     sources: ['https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/']
@@ -253,6 +272,7 @@ errors:
     line: '^- (?P<object>(?:DaemonSet|Deployment) (?P<name>kube-system/\S+) without (?P<detail>.+))'
     error: '[ "]{name}[ -]'
     title: 'A kubeadm default was removed from an add-on: {object}'
+    object: {apiField: '{detail}', in: '{name}', actual: missing}
     steps:
       - text: 'Compare the object with its previous version and roll back the change.'
     sources: ['https://kubernetes.io/docs/reference/setup-tools/kubeadm/kubeadm-init-phase/']
@@ -266,6 +286,7 @@ errors:
     line: '^\S+ (?P<owner>\S+) FailedCreate .*(?P<object>ValidatingAdmissionPolicy ''(?P<name>[^'']+)'' with binding ''[^'']+'') denied request: (?P<detail>.{1,200}?)(?: \(x\d+\))?$'
     error: ' {owner} .*lacks-pods'
     title: '{object} denies the pods of {owner}: {detail}'
+    object: {apiObject: 'ValidatingAdmissionPolicy {name}'}
     steps:
       - text: 'Narrow the policy or webhook match rules, or change the request so that it is allowed.'
     sources: ['https://kubernetes.io/docs/reference/access-authn-authz/validating-admission-policy/']
@@ -278,6 +299,7 @@ errors:
     line: '^\S+ Container (?P<pod>\S+) .*/volume-subpaths/(?P<volume>[\w-]+)/\S+ to rootfs at \W*?(?P<object>/[\w./-]+).*not a directory'
     error: ' {workload} .*/volume-subpaths/{volume}/'
     title: 'Pod {pod} cannot mount a subPath of volume {volume} at {object}: one is a directory and the other is a file'
+    object: {apiField: spec.containers.volumeMounts.subPath, in: 'Pod {pod}'}
     why: If the volume has no such key or file, the kubelet creates a directory with that name.
     steps:
       - text: Check that subPath names an existing key or file, and that mountPath includes the file name.

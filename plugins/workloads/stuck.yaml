@@ -23,6 +23,7 @@ errors:
     unless: 'non-calico|non-existing|disabled'
     ends: true
     title: DaemonSet {object} matches no nodes
+    object: {apiField: spec.template.spec.nodeSelector, in: 'DaemonSet {object}', actual: '{detail}'}
     why: >-
       The DaemonSet's node selector, affinity or tolerations match no node, so it removed its pods and reports a complete rollout.
     steps:
@@ -180,6 +181,7 @@ errors:
     in: [workloads.objects]
     line: '^\S+ Deployment (?P<object>\S+) (?P<detail>wanted=[1-9]\d* made=0 paused=true)'
     title: Deployment {object} is paused and has no pods
+    object: {apiField: spec.paused, in: 'Deployment {object}', actual: 'true'}
     why: A paused Deployment creates no new ReplicaSet, even if its spec changes.
     steps:
       - text: Resume the Deployment rollout.
@@ -236,6 +238,7 @@ errors:
     in: [workloads.objects, workloads.duties]
     line: '^\S+ (?:Pod|Namespace) /?(?P<object>\S+) undeleted (?P<detail>finalizers=\[.*|.*finalizers remaining.*|.*(?:[Ff]ail|unable).*)'
     title: '{object} is stuck in Terminating'
+    object: {apiField: metadata.finalizers, in: '{object}'}
     why: >-
       An object is not deleted until controllers remove all its finalizers; a namespace must also be empty. The responsible controller is missing or
       failing.
@@ -282,6 +285,7 @@ errors:
     quotes: false
     line: '^\S+ Pod (?P<object>\S+) (?:unplaced )?(?P<detail>(?:scheduling|readiness)Gates=.+|"Scheduling is blocked .* gates")'
     title: Pod {object} is blocked by a scheduling or readiness gate that no controller has cleared
+    object: {apiObject: 'Pod {object}'}
     steps:
       - text: 'Start the controller responsible for the scheduling or readiness gate, or remove the gate from the pod template.'
     sources: ['https://kubernetes.io/docs/concepts/scheduling-eviction/pod-scheduling-readiness/']
@@ -295,6 +299,7 @@ errors:
     line: '^\S+ Pod (?P<object>\S+) (?P<detail>initContainer=.+)'
     title: >-
       Pod {object} is stuck in Init: an init container without "restartPolicy: Always" never exits
+    object: {apiField: spec.initContainers, in: 'Pod {object}', actual: '{detail}'}
     steps:
       - text: 'Read the init container log. If it is a sidecar, set restartPolicy: Always.'
     sources: ['https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/']
@@ -309,6 +314,7 @@ errors:
     ends: true
     line: '^\S+ Service (?P<object>kube-system/kube-dns) unusable (?P<detail>.+)'
     title: Service {object} does not route to the DNS pods
+    object: {apiObject: 'Service {object}'}
     why: CoreDNS can be Ready and still receive no queries.
     steps:
       - text: Compare the Service's selector and ports with the labels and ports of the CoreDNS pods.
@@ -324,6 +330,7 @@ errors:
     ends: true
     line: '^\S+ Deployment (?P<object>\S+/(?:coredns|calico-kube-controllers)) (?P<detail>wanted=0) '
     title: 'Deployment {object} is scaled to 0 replicas'
+    object: {apiField: spec.replicas, in: 'Deployment {object}', actual: '0'}
     steps:
       - text: Scale the Deployment back up.
     sources: ['https://kubernetes.io/docs/tasks/administer-cluster/dns-debugging-resolution/']

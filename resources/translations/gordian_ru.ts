@@ -1216,6 +1216,17 @@
     </message>
 </context>
 <context>
+    <name>gordian::ui::AssistantActions</name>
+    <message>
+        <source>Copied, redacted and anonymized. Review it before you send it.</source>
+        <translation>Скопировано без секретов и с анонимизацией. Просмотрите текст перед отправкой.</translation>
+    </message>
+    <message>
+        <source>An assistant needs a finished diagnosis.</source>
+        <translation>Ассистенту нужна завершённая диагностика.</translation>
+    </message>
+</context>
+<context>
     <name>gordian::ui::CaseTitle</name>
     <message>
         <source>saved</source>
@@ -1803,6 +1814,17 @@
     <message>
         <source>Open log</source>
         <translation>Открыть лог</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::ConfirmationBar</name>
+    <message>
+        <source>Continue</source>
+        <translation>Продолжить</translation>
+    </message>
+    <message>
+        <source>Type %1 to pass the point of no return</source>
+        <translation>Введите %1, чтобы пройти точку невозврата</translation>
     </message>
 </context>
 <context>
@@ -2971,6 +2993,17 @@
     </message>
 </context>
 <context>
+    <name>gordian::ui::HopDiagram</name>
+    <message>
+        <source>Source</source>
+        <translation>Источник</translation>
+    </message>
+    <message>
+        <source>Destination</source>
+        <translation>Получатель</translation>
+    </message>
+</context>
+<context>
     <name>gordian::ui::HostField</name>
     <message numerus="yes">
         <source>%n node(s)</source>
@@ -3395,6 +3428,53 @@ ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub
     </message>
 </context>
 <context>
+    <name>gordian::ui::NetworkPage</name>
+    <message>
+        <source>Network</source>
+        <translation>Сеть</translation>
+    </message>
+    <message>
+        <source>How to fix</source>
+        <translation>Как исправить</translation>
+    </message>
+    <message>
+        <source>Review fix</source>
+        <translation>К исправлению</translation>
+    </message>
+    <message>
+        <source>Test again</source>
+        <translation>Повторить тесты</translation>
+    </message>
+    <message>
+        <source>To run them, connect to the nodes of a live cluster.</source>
+        <translation>Чтобы запустить их, подключитесь к узлам работающего кластера.</translation>
+    </message>
+    <message>
+        <source>Collecting…</source>
+        <translation>Идёт сбор…</translation>
+    </message>
+    <message>
+        <source>The pod network has not been tested</source>
+        <translation>Сеть подов не тестировалась</translation>
+    </message>
+    <message>
+        <source>Run network tests</source>
+        <translation>Запустить тесты сети</translation>
+    </message>
+    <message>
+        <source>Confirmed</source>
+        <translation>Подтверждена</translation>
+    </message>
+    <message>
+        <source>The tests send a few TCP, UDP and ICMP packets from the nodes and their existing pods to other nodes and pods, the API server, cluster DNS and the configured resolvers. Nothing is deployed or changed. They require root, and a security monitor may report the use of nsenter.</source>
+        <translation>Тесты отправляют несколько пакетов TCP, UDP и ICMP с узлов и из существующих подов к другим узлам и подам, API-серверу, DNS кластера и настроенным DNS-серверам. Ничего не развёртывается и не изменяется. Нужны права root; система мониторинга безопасности может сообщить о запуске nsenter.</translation>
+    </message>
+    <message>
+        <source>The tests are turned off under SSH options on the Connect page.</source>
+        <translation>Тесты отключены в параметрах SSH на странице подключения.</translation>
+    </message>
+</context>
+<context>
     <name>gordian::ui::NodeActions</name>
     <message>
         <source>Show &amp;findings</source>
@@ -3732,6 +3812,100 @@ file:    %5, line %6</source>
     </message>
 </context>
 <context>
+    <name>gordian::ui::OpinionDialog</name>
+    <message>
+        <source>The report now includes this suggestion.</source>
+        <translation>Это предположение добавлено в отчёт.</translation>
+    </message>
+    <message>
+        <source>The model calls %1</source>
+        <translation>Модель вызывает %1</translation>
+    </message>
+    <message>
+        <source>Waiting for the model…</source>
+        <translation>Ожидание ответа модели…</translation>
+    </message>
+    <message>
+        <source>This text and the results of the read-only tool calls will be sent to %1.</source>
+        <translation>Этот текст и результаты вызовов инструментов чтения будут отправлены на %1.</translation>
+    </message>
+    <message>
+        <source>Preparing…</source>
+        <translation>Подготовка…</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Закрыть</translation>
+    </message>
+    <message>
+        <source>Answer of the model</source>
+        <translation>Ответ модели</translation>
+    </message>
+    <message>
+        <source>Data sent to the model</source>
+        <translation>Данные, отправляемые модели</translation>
+    </message>
+    <message>
+        <source>Timeout in seconds</source>
+        <translation>Тайм-аут в секундах</translation>
+    </message>
+    <message>
+        <source>Maximum tool calls</source>
+        <translation>Максимум вызовов инструментов</translation>
+    </message>
+    <message>
+        <source>Share application logs and ConfigMaps</source>
+        <translation>Открыть логи и ConfigMap приложений</translation>
+    </message>
+    <message>
+        <source>What you observe (optional)</source>
+        <translation>Что вы наблюдаете (необязательно)</translation>
+    </message>
+    <message>
+        <source>Empty: the saved key, if any</source>
+        <translation>Пусто: сохранённый ключ, если есть</translation>
+    </message>
+    <message>
+        <source>API key (saved in the keyring)</source>
+        <translation>Ключ API (хранится в связке ключей)</translation>
+    </message>
+    <message>
+        <source>Model</source>
+        <translation>Модель</translation>
+    </message>
+    <message>
+        <source>Endpoint (OpenAI-compatible)</source>
+        <translation>Адрес (совместимый с OpenAI)</translation>
+    </message>
+    <message>
+        <source>Second opinion</source>
+        <translation>Второе мнение</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>Остановить</translation>
+    </message>
+    <message>
+        <source>Send</source>
+        <translation>Отправить</translation>
+    </message>
+    <message>
+        <source>Anonymize names and addresses</source>
+        <translation>Скрыть имена и адреса</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::OptionFields</name>
+    <message>
+        <source>%1 (optional)</source>
+        <translation>%1 (необязательно)</translation>
+    </message>
+    <message>
+        <source>&amp;Browse…</source>
+        <translation>&amp;Обзор…</translation>
+    </message>
+</context>
+<context>
     <name>gordian::ui::OtherSourcesPanel</name>
     <message>
         <source>&amp;Broken control plane</source>
@@ -3966,6 +4140,43 @@ file:    %5, line %6</source>
     </message>
 </context>
 <context>
+    <name>gordian::ui::PathPanel</name>
+    <message>
+        <source>Not tested</source>
+        <translation>Не тестировалось</translation>
+    </message>
+    <message>
+        <source>Reverse path</source>
+        <translation>Обратный путь</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::PreflightPanel</name>
+    <message>
+        <source>Show evidence</source>
+        <translation>Показать данные</translation>
+    </message>
+    <message>
+        <source>Show passed checks</source>
+        <translation>Показать пройденные проверки</translation>
+    </message>
+    <message>
+        <source>The report lists the remaining items.</source>
+        <translation>Остальные пункты перечислены в отчете.</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::QuestionDialog</name>
+    <message>
+        <source>Cancel</source>
+        <translation>Отмена</translation>
+    </message>
+    <message>
+        <source>Preview</source>
+        <translation>Предпросмотр</translation>
+    </message>
+</context>
+<context>
     <name>gordian::ui::RecentPanel</name>
     <message>
         <source>Reopen %1</source>
@@ -4002,6 +4213,13 @@ file:    %5, line %6</source>
     <message>
         <source>Recent connection</source>
         <translation>Недавнее подключение</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::RecoveryDialog</name>
+    <message>
+        <source>Back up or recover</source>
+        <translation>Резервное копирование и восстановление</translation>
     </message>
 </context>
 <context>
@@ -4372,14 +4590,6 @@ file:    %5, line %6</source>
 <context>
     <name>gordian::ui::StepsSidebar</name>
     <message>
-        <source>Preview it with the button at the bottom of this page, or run the steps yourself.</source>
-        <translation>Откройте его предпросмотр кнопкой внизу страницы или выполните шаги вручную.</translation>
-    </message>
-    <message>
-        <source>Guided recovery available</source>
-        <translation>Доступно пошаговое восстановление</translation>
-    </message>
-    <message>
         <source>The manual steps have no recorded risk. Review each one before you run it.</source>
         <translation>Для ручных шагов риски не указаны. Проверьте каждый шаг перед выполнением.</translation>
     </message>
@@ -4446,6 +4656,13 @@ file:    %5, line %6</source>
     <message>
         <source>Add a node to verify the fix</source>
         <translation>Добавить узел, чтобы проверить исправление</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::TestGridView</name>
+    <message>
+        <source>Not tested</source>
+        <translation>Не тестировалось</translation>
     </message>
 </context>
 <context>
@@ -5001,221 +5218,6 @@ file:    %5, line %6</source>
     <message>
         <source>--screenshots requires a file or --demo.</source>
         <translation>Для --screenshots нужен файл или --demo.</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::NetworkPage</name>
-    <message>
-        <source>Network</source>
-        <translation>Сеть</translation>
-    </message>
-    <message>
-        <source>How to fix</source>
-        <translation>Как исправить</translation>
-    </message>
-    <message>
-        <source>Review fix</source>
-        <translation>К исправлению</translation>
-    </message>
-    <message>
-        <source>Test again</source>
-        <translation>Повторить тесты</translation>
-    </message>
-    <message>
-        <source>To run them, connect to the nodes of a live cluster.</source>
-        <translation>Чтобы запустить их, подключитесь к узлам работающего кластера.</translation>
-    </message>
-    <message>
-        <source>Collecting…</source>
-        <translation>Идёт сбор…</translation>
-    </message>
-    <message>
-        <source>The pod network has not been tested</source>
-        <translation>Сеть подов не тестировалась</translation>
-    </message>
-    <message>
-        <source>Run network tests</source>
-        <translation>Запустить тесты сети</translation>
-    </message>
-    <message>
-        <source>Confirmed</source>
-        <translation>Подтверждена</translation>
-    </message>
-    <message>
-        <source>The tests send a few TCP, UDP and ICMP packets from the nodes and their existing pods to other nodes and pods, the API server, cluster DNS and the configured resolvers. Nothing is deployed or changed. They require root, and a security monitor may report the use of nsenter.</source>
-        <translation>Тесты отправляют несколько пакетов TCP, UDP и ICMP с узлов и из существующих подов к другим узлам и подам, API-серверу, DNS кластера и настроенным DNS-серверам. Ничего не развёртывается и не изменяется. Нужны права root; система мониторинга безопасности может сообщить о запуске nsenter.</translation>
-    </message>
-    <message>
-        <source>The tests are turned off under SSH options on the Connect page.</source>
-        <translation>Тесты отключены в параметрах SSH на странице подключения.</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::PathPanel</name>
-    <message>
-        <source>Not tested</source>
-        <translation>Не тестировалось</translation>
-    </message>
-    <message>
-        <source>Reverse path</source>
-        <translation>Обратный путь</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::TestGridView</name>
-    <message>
-        <source>Not tested</source>
-        <translation>Не тестировалось</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::HopDiagram</name>
-    <message>
-        <source>Source</source>
-        <translation>Источник</translation>
-    </message>
-    <message>
-        <source>Destination</source>
-        <translation>Получатель</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::PreflightPanel</name>
-    <message>
-        <source>Show evidence</source>
-        <translation>Показать данные</translation>
-    </message>
-    <message>
-        <source>Show passed checks</source>
-        <translation>Показать пройденные проверки</translation>
-    </message>
-    <message>
-        <source>The report lists the remaining items.</source>
-        <translation>Остальные пункты перечислены в отчете.</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::RecoveryDialog</name>
-    <message>
-        <source>Cancel</source>
-        <translation>Отмена</translation>
-    </message>
-    <message>
-        <source>%1 (optional)</source>
-        <translation>%1 (необязательно)</translation>
-    </message>
-    <message>
-        <source>Preview</source>
-        <translation>Предпросмотр</translation>
-    </message>
-    <message>
-        <source>Back up or recover</source>
-        <translation>Резервное копирование и восстановление</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::ConfirmationBar</name>
-    <message>
-        <source>Continue</source>
-        <translation>Продолжить</translation>
-    </message>
-    <message>
-        <source>Type %1 to pass the point of no return</source>
-        <translation>Введите %1, чтобы пройти точку невозврата</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::AssistantActions</name>
-    <message>
-        <source>Copied, redacted and anonymized. Review it before you send it.</source>
-        <translation>Скопировано без секретов и с анонимизацией. Просмотрите текст перед отправкой.</translation>
-    </message>
-    <message>
-        <source>An assistant needs a finished diagnosis.</source>
-        <translation>Ассистенту нужна завершённая диагностика.</translation>
-    </message>
-</context>
-<context>
-    <name>gordian::ui::OpinionDialog</name>
-    <message>
-        <source>The report now includes this suggestion.</source>
-        <translation>Это предположение добавлено в отчёт.</translation>
-    </message>
-    <message>
-        <source>The model calls %1</source>
-        <translation>Модель вызывает %1</translation>
-    </message>
-    <message>
-        <source>Waiting for the model…</source>
-        <translation>Ожидание ответа модели…</translation>
-    </message>
-    <message>
-        <source>This text and the results of the read-only tool calls will be sent to %1.</source>
-        <translation>Этот текст и результаты вызовов инструментов чтения будут отправлены на %1.</translation>
-    </message>
-    <message>
-        <source>Preparing…</source>
-        <translation>Подготовка…</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>Закрыть</translation>
-    </message>
-    <message>
-        <source>Answer of the model</source>
-        <translation>Ответ модели</translation>
-    </message>
-    <message>
-        <source>Data sent to the model</source>
-        <translation>Данные, отправляемые модели</translation>
-    </message>
-    <message>
-        <source>Timeout in seconds</source>
-        <translation>Тайм-аут в секундах</translation>
-    </message>
-    <message>
-        <source>Maximum tool calls</source>
-        <translation>Максимум вызовов инструментов</translation>
-    </message>
-    <message>
-        <source>Share application logs and ConfigMaps</source>
-        <translation>Открыть логи и ConfigMap приложений</translation>
-    </message>
-    <message>
-        <source>What you observe (optional)</source>
-        <translation>Что вы наблюдаете (необязательно)</translation>
-    </message>
-    <message>
-        <source>Empty: the saved key, if any</source>
-        <translation>Пусто: сохранённый ключ, если есть</translation>
-    </message>
-    <message>
-        <source>API key (saved in the keyring)</source>
-        <translation>Ключ API (хранится в связке ключей)</translation>
-    </message>
-    <message>
-        <source>Model</source>
-        <translation>Модель</translation>
-    </message>
-    <message>
-        <source>Endpoint (OpenAI-compatible)</source>
-        <translation>Адрес (совместимый с OpenAI)</translation>
-    </message>
-    <message>
-        <source>Second opinion</source>
-        <translation>Второе мнение</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <translation>Остановить</translation>
-    </message>
-    <message>
-        <source>Send</source>
-        <translation>Отправить</translation>
-    </message>
-    <message>
-        <source>Anonymize names and addresses</source>
-        <translation>Скрыть имена и адреса</translation>
     </message>
 </context>
 </TS>

@@ -104,10 +104,6 @@
         <translation>Предупреждение: %1</translation>
     </message>
     <message>
-        <source>If a step fails, the recovery pauses. --show-script prints the shell functions.</source>
-        <translation>При ошибке шага восстановление приостанавливается. --show-script выводит функции оболочки.</translation>
-    </message>
-    <message>
         <source>It pauses at the point of no return. To run unattended, add --confirm %1</source>
         <translation>В точке невозврата выполнение приостановится. Для запуска без участия оператора добавьте --confirm %1</translation>
     </message>
@@ -164,16 +160,8 @@
         <translation>Пройти точку невозврата восстановления с этим именем</translation>
     </message>
     <message>
-        <source>Also show the shell functions that the steps call</source>
-        <translation>Показать также функции оболочки, которые вызываются в шагах</translation>
-    </message>
-    <message>
         <source>Show the plan and change nothing</source>
         <translation>Показать план, ничего не меняя</translation>
-    </message>
-    <message>
-        <source>Set an option of the recovery</source>
-        <translation>Задать параметр восстановления</translation>
     </message>
     <message>
         <source>Back up or recover etcd and the control plane</source>
@@ -190,10 +178,6 @@
     <message>
         <source>Diagnose logs, command output or support bundles; reads standard input by default</source>
         <translation>Разобрать логи, вывод команд или support bundle; по умолчанию читает стандартный ввод</translation>
-    </message>
-    <message>
-        <source>Preview, apply and roll back fixes</source>
-        <translation>Просмотреть, применить или откатить исправление</translation>
     </message>
     <message>
         <source>Diagnose a saved case again and export a report</source>
@@ -326,10 +310,6 @@
     <message>
         <source>Connection timeout in seconds (default: 8); raise it for a slow node</source>
         <translation>Таймаут подключения в секундах (по умолчанию 8); увеличьте для медленного узла</translation>
-    </message>
-    <message>
-        <source>The fix to use. fix apply requires it; fix plan otherwise shows the first one offered</source>
-        <translation>ID исправления. Для fix apply обязателен; fix plan без него показывает первое из предложенных</translation>
     </message>
     <message>
         <source>Apply the plan with this hash, as printed by the preview</source>
@@ -946,10 +926,6 @@ Run it? (yes/no)</source>
         <translation>Демо: это запись, а не ваш кластер</translation>
     </message>
     <message>
-        <source>gordianctl fix apply requires --fix ID; see gordianctl fix list</source>
-        <translation>для gordianctl fix apply нужен --fix ID; см. gordianctl fix list</translation>
-    </message>
-    <message>
         <source>Preview a fix, confirm, apply and verify it; roll back on failure</source>
         <translation>Показать план, после подтверждения применить и проверить; при сбое откатить</translation>
     </message>
@@ -1020,6 +996,46 @@ Run it? (yes/no)</source>
     <message>
         <source>Write certificate expiry dates as iCalendar</source>
         <translation>Записать сроки действия сертификатов в формате iCalendar</translation>
+    </message>
+    <message>
+        <source>Add --verbose for the whole diagnosis.</source>
+        <translation>Полная диагностика: добавьте --verbose.</translation>
+    </message>
+    <message>
+        <source>(%1 more lines: see --verbose)</source>
+        <translation>(ещё строк: %1; см. --verbose)</translation>
+    </message>
+    <message>
+        <source>If a step fails, the recovery pauses. --verbose prints the shell functions.</source>
+        <translation>Если шаг завершится с ошибкой, восстановление приостановится. Функции оболочки выводит --verbose.</translation>
+    </message>
+    <message>
+        <source>No automated fix is available. No changes were made.</source>
+        <translation>Автоматического исправления нет. Ничего не изменено.</translation>
+    </message>
+    <message>
+        <source>No changes were made. To answer without a prompt, add --set %1=VALUE.</source>
+        <translation>Ничего не изменено. Чтобы ответить без запроса, добавьте --set %1=VALUE.</translation>
+    </message>
+    <message>
+        <source>Your answer for %1 (empty to cancel):</source>
+        <translation>Ваш ответ для %1 (пустой — отмена):</translation>
+    </message>
+    <message>
+        <source>Answer a question of the fix or recovery</source>
+        <translation>Ответить на вопрос исправления или восстановления</translation>
+    </message>
+    <message>
+        <source>The fix or recovery to use (default: the next step of the diagnosis)</source>
+        <translation>Исправление или восстановление (по умолчанию — следующий шаг из диагностики)</translation>
+    </message>
+    <message>
+        <source>Print the whole diagnosis, and every script of a plan</source>
+        <translation>Вывести диагностику целиком и все скрипты плана</translation>
+    </message>
+    <message>
+        <source>Diagnose, preview and apply a fix; or manage fixes</source>
+        <translation>Найти причину, показать и применить исправление; управлять исправлениями</translation>
     </message>
 </context>
 </TS>

@@ -2676,5 +2676,113 @@
         <source>Current issue: %1</source>
         <translation>Текущая проблема: %1</translation>
     </message>
+    <message>
+        <source>Setting</source>
+        <translation>Параметр</translation>
+    </message>
+    <message>
+        <source>Flag</source>
+        <translation>Флаг</translation>
+    </message>
+    <message>
+        <source>File</source>
+        <translation>Файл</translation>
+    </message>
+    <message>
+        <source>Unit</source>
+        <translation>Юнит</translation>
+    </message>
+    <message>
+        <source>Program</source>
+        <translation>Программа</translation>
+    </message>
+    <message>
+        <source>sysctl</source>
+        <translation>sysctl</translation>
+    </message>
+    <message>
+        <source>Kernel module</source>
+        <translation>Модуль ядра</translation>
+    </message>
+    <message>
+        <source>Mount</source>
+        <translation>Точка монтирования</translation>
+    </message>
+    <message>
+        <source>Certificate</source>
+        <translation>Сертификат</translation>
+    </message>
+    <message>
+        <source>Rule</source>
+        <translation>Правило</translation>
+    </message>
+    <message>
+        <source>Route</source>
+        <translation>Маршрут</translation>
+    </message>
+    <message>
+        <source>Image</source>
+        <translation>Образ</translation>
+    </message>
+    <message>
+        <source>API object</source>
+        <translation>Объект API</translation>
+    </message>
+    <message>
+        <source>Field</source>
+        <translation>Поле</translation>
+    </message>
+    <message>
+        <source>Resource</source>
+        <translation>Ресурс</translation>
+    </message>
+    <message>
+        <source>missing</source>
+        <translation>отсутствует</translation>
+    </message>
+    <message>
+        <source>present</source>
+        <translation>присутствует</translation>
+    </message>
+    <message>
+        <source>expired</source>
+        <translation>срок истёк</translation>
+    </message>
+    <message>
+        <source>valid</source>
+        <translation>действителен</translation>
+    </message>
+    <message>
+        <source>invalid</source>
+        <translation>недопустимое значение</translation>
+    </message>
+    <message>
+        <source>unreachable</source>
+        <translation>нет связи</translation>
+    </message>
+    <message>
+        <source>full</source>
+        <translation>нет места</translation>
+    </message>
+    <message>
+        <source>Actual</source>
+        <translation>Фактически</translation>
+    </message>
+    <message>
+        <source>Expected</source>
+        <translation>Ожидается</translation>
+    </message>
+    <message>
+        <source>Traced to</source>
+        <translation>Связано с</translation>
+    </message>
+    <message>
+        <source>Error</source>
+        <translation>Ошибка</translation>
+    </message>
+    <message>
+        <source>“%1” is not a valid answer for %2. No changes were made.</source>
+        <translation>«%1» — недопустимый ответ для %2. Ничего не изменено.</translation>
+    </message>
 </context>
 </TS>

@@ -21,8 +21,9 @@ class SchedulerCannotStart(unittest.TestCase):
             cls.report = subprocess.run([PROGRAM, "report", f"{work}/{case}", "--markdown", "-", "--lang", "en"],
                                         capture_output=True, text=True).stdout
 
-    def test_the_headline_names_the_path_once(self):
-        self.assertEqual(self.report.splitlines()[0].count("/etc/kubernetes/scheduler-config.yaml"), 1)
+    def test_the_path_is_named_once_and_not_appended_to_the_headline(self):
+        naming = [line for line in self.report.partition("Latest kube-scheduler log")[0].splitlines() if "scheduler-config.yaml" in line]
+        self.assertEqual([line.partition(":**")[0] for line in naming], ["- **Traced to"])
 
     def test_the_chain_starts_at_the_scheduler(self):
         self.assertIn("**kube-scheduler on cp1:** Component config file", self.report)

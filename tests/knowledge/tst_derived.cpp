@@ -8,6 +8,7 @@
 #include "diagnose/diagnose.h"
 #include "pluginhost/pluginhost.h"
 #include "support/casefixture.h"
+#include "support/diagnosistext.h"
 #include "support/sourcetree.h"
 
 #include <QDir>
@@ -133,7 +134,7 @@ void TestDerived::fromPastedText()
         return;
     }
     const CauseVerdict first = diagnosis.causes.value(0);
-    const QString sentence = first.sentence.in(QStringLiteral("en"));
+    const QString sentence = statementOf(first);
     if (head.startsWith(QLatin1String("none "))) {
         QVERIFY2(!first.id.startsWith(QLatin1String("derived.")), qPrintable(sentence));
         return;
@@ -181,7 +182,7 @@ void TestDerived::theSentenceNamesWhatDiffersAndNothingElse()
 {
     const auto sentenceOf = [&](const char *name) {
         const QString file = kDirectory + QStringLiteral("derived/%1.case").arg(QLatin1String(name));
-        return diagnose(file).causes.value(0).sentence.in(QStringLiteral("en"));
+        return statementOf(diagnose(file).causes.value(0));
     };
     const QString rule = sentenceOf("firewall.rule-in-the-way");
     QVERIFY2(rule.contains(QLatin1String(":8443")) && !rule.contains(QLatin1String("8080")),

@@ -4,6 +4,8 @@
 // Tests pack fixes on the fixtures of their causes: each is offered at least once, with no unfilled
 // placeholders, and its commands are valid shell syntax.
 
+#include "core/fixing/templates.h"
+#include "core/lists.h"
 #include "diagnose/combinedfix.h"
 #include "diagnose/diagnose.h"
 #include "match/matcher.h"
@@ -14,6 +16,7 @@
 #include <QDir>
 #include <QProcess>
 #include <QRegularExpression>
+#include <QTemporaryDir>
 #include <QTemporaryFile>
 #include <QTest>
 
@@ -45,6 +48,20 @@ QVector<LocalizedText> sentences(const Fix &fix)
     return texts;
 }
 
+Fix withAnyAnswers(Fix fix)
+{
+    for (const FixOption &option : std::as_const(fix.options)) {
+        const auto answer = [&](QString &text) {
+            text.replace(u'{' + placeholderOf(option) + u'}', QLatin1String("/answer"));
+        };
+        answer(fix.verification.command);
+        for (Action &action : fix.actions) {
+            rewriteTemplates(action, answer);
+        }
+    }
+    return fix;
+}
+
 /// Shell syntax errors, found without running the commands; empty if none.
 QByteArray shellSyntaxError(const QString &text)
 {
@@ -67,6 +84,10 @@ private slots:
     void isOfferedForVariant_data();
     void isOfferedForVariant();
     void clearsWhatItsProofShows();
+    void everyCauseHasAnObject();
+    void anObjectGetsTheFixForItsKind_data();
+    void anObjectGetsTheFixForItsKind();
+    void oneFixCoversEveryAffectedNode();
     void noStepOverwritesAFile();
     void theStepForTheCriPluginKeepsOtherSettings();
 
@@ -105,7 +126,7 @@ void TestFixes::offersOf(const QString &cause, const QString &form, const QStrin
         QVERIFY2(fixture.has_value(), fixture ? "" : qPrintable(fixture.error().detail));
         const Diagnosis diagnosis = m_diagnostician->diagnose(*fixture);
         for (const CauseVerdict &verdict : diagnosis.causes) {
-            for (const Fix &offered : verdict.fixes) {
+            for (const Fix &offered : verdict.fixes + verdict.laterParts) {
                 if (verdict.id == cause && offered.id == fix) {
                     offers->append(offered);
                 }
@@ -124,7 +145,8 @@ void TestFixes::isOffered()
         offersOf(cause, QStringLiteral("sick*.case"), rule.fix.id, &offers);
         QVERIFY2(offers.size() > before, qPrintable(cause + QStringLiteral(": in none of its fixtures")));
     }
-    for (const Fix &offered : std::as_const(offers)) {
+    for (const Fix &open : std::as_const(offers)) {
+        const Fix offered = withAnyAnswers(open);
         QVERIFY(!offered.node.isEmpty());
         for (const LocalizedText &sentence : sentences(offered)) {
             for (const char *language : {"en", "ru"}) {
@@ -132,10 +154,10 @@ void TestFixes::isOffered()
                 QVERIFY2(!text.contains(QLatin1Char('?')), qPrintable(text));
             }
         }
-        static const QRegularExpression open(
+        static const QRegularExpression unfilled(
             QStringLiteral("(?<!\\$)\\{[a-z][a-z0-9-]*\\.[a-z0-9.-]+\\}|\\{use:"));
         for (const QString &text : shellTexts(offered)) {
-            QVERIFY2(!open.match(text).hasMatch(), qPrintable(text));
+            QVERIFY2(!unfilled.match(text).hasMatch(), qPrintable(text));
             const QByteArray mistake = shellSyntaxError(text);
             QVERIFY2(mistake.isEmpty(), mistake.constData());
         }
@@ -144,6 +166,77 @@ void TestFixes::isOffered()
                 || action.kind == Action::Kind::MoveToBackup;
             QVERIFY2(!isFileAction || action.file.startsWith(QLatin1Char('/')), qPrintable(action.file));
         }
+    }
+}
+
+void TestFixes::everyCauseHasAnObject()
+{
+    for (const CauseRule &cause : m_plugins.knowledge().causes()) {
+        QVERIFY2(!cause.objects.isEmpty(), qPrintable(cause.id));
+    }
+}
+
+void TestFixes::anObjectGetsTheFixForItsKind_data()
+{
+    QTest::addColumn<QByteArray>("object");
+    QTest::addColumn<QString>("fix");
+    QTest::addColumn<QString>("lastTarget");
+    QTest::newRow("sysctl") << QByteArray("{sysctl: vm.max_map_count, expected: '262144'}") << "set-sysctl"
+                            << "/etc/sysctl.d/zz-gordian-vm.max_map_count.conf";
+    QTest::newRow("module") << QByteArray("{module: overlay, expected: present}") << "load-module"
+                            << "/etc/modules-load.d/gordian-overlay.conf";
+    QTest::newRow("unit") << QByteArray("{unit: iscsid, expected: running}") << "start-unit"
+                          << "iscsid";
+    QTest::newRow("no expected value") << QByteArray("{sysctl: vm.max_map_count, actual: '1'}") << ""
+                                       << "";
+    QTest::newRow("to be removed") << QByteArray("{sysctl: vm.max_map_count, expected: missing}") << ""
+                                   << "";
+    QTest::newRow("not a plain name") << QByteArray("{unit: 'a; reboot', expected: running}") << ""
+                                      << "";
+}
+
+void TestFixes::anObjectGetsTheFixForItsKind()
+{
+    QFETCH(const QByteArray, object);
+    const QTemporaryDir directory;
+    QFile pack(directory.filePath(QStringLiteral("site.yaml")));
+    QVERIFY(pack.open(QIODevice::WriteOnly));
+    pack.write("cause: site-fault\ncomponent: kubelet\ntitle: A\nsentence: B\nwhy: C\nproof: "
+               "kubelet.unit-active is active\n"
+               "steps: [{text: D}]\nsources: ['https://example.org']\nobject: "
+               + object);
+    pack.close();
+    PluginHost plugins;
+    QVERIFY(plugins.load({}, {directory.path()}) && plugins.failures().isEmpty());
+    const auto cluster = readCaseFixture(causeDirectory(QStringLiteral("kubelet-removed-flag"))
+                                         + QLatin1String("/healthy.case"));
+    const Diagnosis diagnosis =
+        DiagnosisEngine(plugins.knowledge(), plugins.parsers()).diagnose(cluster.value());
+    const CauseVerdict *cause = findBy(diagnosis.causes, u"site-fault", &CauseVerdict::id);
+    QVERIFY(cause);
+    const Fix fix = cause->fixes.value(0);
+    QTEST(fix.id, "fix");
+    QTEST(QString(fix.actions.value(1).file + fix.actions.value(1).unit), "lastTarget");
+}
+
+void TestFixes::oneFixCoversEveryAffectedNode()
+{
+    Case cluster =
+        readCaseFixture(causeDirectory(QStringLiteral("kubelet-removed-flag")) + QLatin1String("/sick.case"))
+            .value();
+    NodeRecord twin = cluster.nodes.first();
+    twin.node.id = twin.node.name = QStringLiteral("cp2");
+    cluster.nodes.append(twin);
+    for (Artifact artifact : QVector(cluster.artifacts)) {
+        artifact.node = twin.node.id;
+        cluster.put(artifact);
+    }
+    const QVector<CauseVerdict> causes = m_diagnostician->diagnose(cluster).causes;
+    for (const CauseVerdict &cause : {causes.value(0), causes.value(1)}) {
+        const Fix fix = cause.fixes.value(0);
+        QCOMPARE(mapped(cause.partsOf(fix), &Fix::node),
+                 (QStringList{cluster.nodes.first().node.id, twin.node.id}));
+        QVERIFY(findingsClearedBy(fix, cause, causes).size() > cause.explains.size());
     }
 }
 
@@ -224,7 +317,7 @@ void TestFixes::isOfferedForVariant_data()
     QTest::addColumn<QString>("fix");
     QTest::newRow("a chain that drops all input") << "firewall-blocks-ports"
                                                   << "sick-policy.case"
-                                                  << "open-ports-in-iptables";
+                                                  << "allow-cluster-traffic-until-reboot";
     QTest::newRow("etcd's key") << "control-plane-file-missing"
                                 << "sick.case"
                                 << "reissue-component-certificate";

@@ -7,6 +7,7 @@
 #include "diagnose/diagnose.h"
 #include "pluginhost/pluginhost.h"
 #include "support/casefixture.h"
+#include "support/diagnosistext.h"
 #include "support/sourcetree.h"
 
 #include <QDir>
@@ -127,9 +128,11 @@ void TestVerdict::aProvenCauseNamesOnlyItsOwnSetting()
     QVERIFY(cluster.has_value());
     const CauseVerdict cause = m_diagnostician->diagnose(*cluster).causes.value(0);
     QCOMPARE(cause.confidence, Confidence::Confirmed);
-    QStringList said{cause.sentence.in(QStringLiteral("en"))};
-    QVERIFY2(said.first().contains(u"disabled_plugins = [") && said.first().contains(u"config.toml"),
-             qPrintable(said.first()));
+    QStringList said{statementOf(cause)};
+    QVERIFY(cause.fault.object
+            == (ObjectRef{ObjectKind::Setting, QStringLiteral("disabled_plugins"),
+                          QStringLiteral("/etc/containerd/config.toml")}));
+    QCOMPARE(cause.fault.actual, u"cri");
     for (const Evidence &each : cause.proof + cause.supports) {
         said += each.lines;
     }

@@ -113,6 +113,14 @@ QString diagnosisText(const Diagnosis &diagnosis)
     return text;
 }
 
+QString statementOf(const CauseVerdict &cause)
+{
+    const Fault &fault = cause.fault;
+    QStringList values{fault.object.name, fault.object.in, fault.actual, fault.related, fault.error};
+    values.removeAll(QString());
+    return cause.sentence.in(QStringLiteral("en")) + QLatin1String(": ") + values.join(u' ');
+}
+
 QString verdictText(const Diagnosis &diagnosis)
 {
     QString text;

@@ -9,6 +9,8 @@
 namespace gordian::test {
 
 QString diagnosisText(const Diagnosis &diagnosis);
+/// What every output says before the evidence, in English: the sentence, then the object and its values.
+QString statementOf(const CauseVerdict &cause);
 /// Causes and problems, one per line.
 QString verdictText(const Diagnosis &diagnosis);
 

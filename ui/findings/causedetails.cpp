@@ -132,6 +132,9 @@ DetailPage CauseDetails::causePage(const DiagnosisContext &context, const Report
          .detail = dotSeparated({withCapital(cause.confidenceText),
                                  context.words.on(context.words.componentName(cause.component), cause.nodes),
                                  cause.explains})}};
+    for (const FaultRow &row : cause.faultRows) {
+        about << DetailRow{.title = row.label, .detail = row.value, .isTabular = true};
+    }
     if (!cause.why.isEmpty()) {
         about << DetailRow{.detail = cause.why};
     }

@@ -3,6 +3,7 @@
 
 #include "findings/verdict.h"
 
+#include "core/lists.h"
 #include "core/text/join.h"
 #include "findings/causedetails.h"
 #include "report/formats/brief.h"
@@ -91,6 +92,7 @@ Verdict Verdict::ofText(const DiagnosisContext &context)
     if (const QString explanation = context.narrative.causes.value(0).why; !explanation.isEmpty()) {
         verdict.impact = leadingSentences(explanation, 2);
     }
+    verdict.fault.clear(); // the text shows it
     if (verdict.isConfirmed) {
         verdict.ruledOut = 0; // the column is too narrow for three buttons
     } else {
@@ -115,6 +117,13 @@ void Verdict::setCause(const DiagnosisContext &context)
     evidence = excerptsOf(context, cause);
     isMismatch = isConfirmed && evidence.size() == 2
         && disagree(context.diagnosis.facts, evidence.first().source, evidence.last().source);
+    // Two values that disagree are shown side by side.
+    fault = isMismatch
+        ? QString()
+        : cutTo(dotSeparated(mapped(
+                    cause.faultRows,
+                    [](const FaultRow &row) { return QStringLiteral("%1: %2").arg(row.label, row.value); })),
+                kMaxImpactLength);
     chain = chainSteps(context.diagnosis, *context.phrases);
     why = {DetailLink::Kind::Cause, cause.id, cause.nodes.value(0)};
     if (causes.size() > 1) {

@@ -33,6 +33,7 @@ public:
     QString scope;
     QString caveat;
     QString impact;
+    QString fault; ///< the object, with its actual and expected value
     QVector<EvidenceExcerpt> evidence;
     bool isMismatch = false; ///< the two excerpts are different values of the same setting
     QVector<ChainStep> chain;

@@ -30,6 +30,7 @@ VerdictBanner::VerdictBanner(const QString &name, QWidget *parent)
       m_caveat(new TextLabel(FontRole::Medium, this)),
       m_headline(new TextLabel(FontRole::Display, this)),
       m_impact(makeMutedLabel(FontRole::Body, this)),
+      m_fault(makeMutedLabel(FontRole::Small, this)),
       m_evidence(new EvidenceStrip(this)),
       m_chain(new EvidenceStrip(this)),
       m_otherCauses(new DetailList(this)),
@@ -42,6 +43,7 @@ VerdictBanner::VerdictBanner(const QString &name, QWidget *parent)
     m_caveat->setObjectName(name + QStringLiteral("Caveat"));
     m_headline->setObjectName(name + QStringLiteral("Headline"));
     m_impact->setObjectName(name + QStringLiteral("Impact"));
+    m_fault->setObjectName(name + QStringLiteral("Fault"));
     build();
     connect(m_why, &QPushButton::clicked, this, [this] { emit activated(m_verdict.why); });
     connect(m_ruledOut, &QPushButton::clicked, this,
@@ -68,7 +70,7 @@ void VerdictBanner::build()
     m_scope->setForegroundRole(QPalette::PlaceholderText);
     m_scope->setMinimumWidth(1);
     m_caveat->setHealthTone(Health::Degraded);
-    for (TextLabel *text : {m_caveat, m_headline, m_impact, m_advice}) {
+    for (TextLabel *text : {m_caveat, m_headline, m_impact, m_fault, m_advice}) {
         text->setTextInteractionFlags(Qt::TextSelectableByMouse);
         text->setMinimumWidth(1); // a long path must not widen the window
     }
@@ -80,8 +82,8 @@ void VerdictBanner::build()
     for (QWidget *part : QWidgetList{m_label, m_confirmed, m_scope, m_why, m_ruledOut, m_action}) {
         m_top->addWidget(part, part == m_scope ? 1 : 0);
     }
-    for (QWidget *part : QWidgetList{m_caveat, m_headline, m_impact, m_evidence, m_chain, m_otherCauses,
-                                     m_advice, m_command}) {
+    for (QWidget *part : QWidgetList{m_caveat, m_headline, m_impact, m_fault, m_evidence, m_chain,
+                                     m_otherCauses, m_advice, m_command}) {
         column->addWidget(part);
     }
     auto *assistant = new QHBoxLayout;
@@ -134,6 +136,7 @@ void VerdictBanner::refresh()
     for (const auto &[label, text] : {std::pair{m_caveat, shown.caveat},
                                       {m_headline, shown.headline},
                                       {m_impact, shown.impact},
+                                      {m_fault, shown.fault},
                                       {m_advice, shown.advice}}) {
         label->setText(exactText(text));
         label->setVisible(!text.isEmpty());

@@ -50,6 +50,7 @@ private:
     TextLabel *m_caveat;
     TextLabel *m_headline;
     TextLabel *m_impact;
+    TextLabel *m_fault;
     EvidenceStrip *m_evidence;
     EvidenceStrip *m_chain;
     DetailList *m_otherCauses;

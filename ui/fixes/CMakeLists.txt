@@ -1,5 +1,5 @@
 gordian_add_screen(fixes
-    SOURCES causedelegate.cpp causeitems.cpp causelistmodel.cpp fixcard.cpp fixespage.cpp fixlayout.cpp planmarkdown.cpp
+    SOURCES causedelegate.cpp causeitems.cpp causelistmodel.cpp fixcard.cpp fixespage.cpp fixlayout.cpp optionfields.cpp planmarkdown.cpp questiondialog.cpp
             recoverydialog.cpp recoverywidgets.cpp rollbackbar.cpp stepcard.cpp steprow.cpp stepssidebar.cpp
             unfinishedbar.cpp
             run/diffparts.cpp run/diffview.cpp run/fixrunadvice.cpp run/fixruncard.cpp run/fixrunlog.cpp

@@ -3,6 +3,7 @@
 
 #include "fixes/fixespage.h"
 
+#include "core/lists.h"
 #include "fixes/causedelegate.h"
 #include "fixes/causelistmodel.h"
 #include "fixes/fixcard.h"
@@ -121,11 +122,11 @@ void FixesPage::chooseRecovery()
 {
     auto *dialog = new RecoveryDialog(m_investigation.knowledge().recoveries(), m_language.code(), this);
     if (const CauseVerdict *cause = chosen()) {
-        dialog->select(cause->recovery);
+        dialog->select(cause->recovery, cause->recoveryOptions);
     }
     dialog->setAttribute(Qt::WA_DeleteOnClose);
     connect(dialog, &QDialog::accepted, this,
-            [this, dialog] { m_presenter->previewRecovery(dialog->rule(), dialog->options()); });
+            [this, dialog] { m_presenter->previewRecovery(dialog->rule(), dialog->answers()); });
     dialog->open();
 }
 
@@ -217,12 +218,22 @@ void FixesPage::showFixRun()
 void FixesPage::preview(const QString &fix)
 {
     const CauseVerdict *cause = chosen();
-    for (int each = 0; cause != nullptr && each < cause->fixes.size(); ++each) {
-        if (cause->fixes.at(each).id == fix) {
-            m_presenter->look(*cause, cause->fixes.at(each));
-            return;
-        }
+    const Fix *found = cause ? findBy(cause->fixes, fix, &Fix::id) : nullptr;
+    if (!found) {
+        return;
     }
+    if (found->options.isEmpty()) {
+        m_presenter->look(*cause, *found);
+        return;
+    }
+    const QString language = m_language.code();
+    auto *dialog = new QuestionDialog(safeText(found->title.in(language)), language, this);
+    dialog->setQuestions(safeText(found->effect.in(language)), found->options);
+    dialog->setAttribute(Qt::WA_DeleteOnClose);
+    connect(dialog, &QDialog::accepted, this, [this, dialog, cause = *cause, fix = *found] {
+        m_presenter->look(cause, fix, dialog->answers());
+    });
+    dialog->open();
 }
 
 void FixesPage::previewFixRun(const CauseVerdict &cause, const Fix &fix)
@@ -345,15 +356,25 @@ void FixesPage::showSteps(const CauseVerdict &cause)
 
 void FixesPage::showFixes(const CauseVerdict &cause)
 {
-    for (const Fix &fix : cause.fixes) {
+    const auto addCard = [this](const Fix &fix) {
         const NodeRecord *record = m_investigation.currentCase().node(fix.node);
         auto *card = new FixCard(fix, record != nullptr ? unfixableReason(record->node) : QString(),
                                  m_language.phrases(), m_steps);
-        connect(card, &FixCard::previewRequested, this, [this, id = fix.id] { preview(id); });
         m_stepRows->addWidget(card);
         m_stepRows->addSpacing(kSpaceSm);
+        return card;
+    };
+    if (const RecoveryRule *rule =
+            findBy(m_investigation.knowledge().recoveries(), cause.recovery, &RecoveryRule::id);
+        rule && cause.isRecoveryNext) {
+        Fix summary = summaryOf(*rule);
+        summary.node = cause.node;
+        connect(addCard(summary), &FixCard::previewRequested, this, &FixesPage::chooseRecovery);
     }
-    if (!cause.fixes.isEmpty() && !cause.steps.isEmpty()) {
+    for (const Fix &fix : cause.fixes) {
+        connect(addCard(fix), &FixCard::previewRequested, this, [this, id = fix.id] { preview(id); });
+    }
+    if ((cause.isRecoveryNext || !cause.fixes.isEmpty()) && !cause.steps.isEmpty()) {
         auto *byHand = new TextLabel(FontRole::Title, m_steps);
         byHand->setContentsMargins(0, kSpaceMd, 0, kSpaceSm);
         byHand->setText(tr("Or fix it manually, step by step"));

@@ -5,36 +5,29 @@
 // Lets the user choose a guided recovery and its options. Changes nothing. Owned by its parent; GUI thread.
 
 #include "core/fixing/recovery.h"
-
-#include <QDialog>
+#include "fixes/questiondialog.h"
 
 class QComboBox;
-class QVBoxLayout;
 
 namespace gordian::ui {
 
-class RecoveryDialog : public QDialog {
+class RecoveryDialog : public QuestionDialog {
     Q_OBJECT
 
 public:
     /// `rules` is not empty.
-    RecoveryDialog(QVector<RecoveryRule> rules, QString language, QWidget *parent);
+    RecoveryDialog(QVector<RecoveryRule> rules, const QString &language, QWidget *parent);
 
-    /// An unknown ID selects the first recovery.
-    void select(const QString &id);
+    /// An unknown ID selects the first recovery. `known` has what a diagnosis found out about its options.
+    void select(const QString &id, const QVector<FixOption> &known = {});
     const RecoveryRule &rule() const;
-    const Labels &options() const { return m_options; }
 
 private:
     void showOptions();
-    void validate();
 
     QVector<RecoveryRule> m_rules;
     QString m_language;
-    Labels m_options;
     QComboBox *m_choice;
-    QVBoxLayout *m_fields;
-    QPushButton *m_preview = nullptr;
 };
 
 } // namespace gordian::ui

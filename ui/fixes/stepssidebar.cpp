@@ -71,24 +71,18 @@ void StepsSidebar::setCause(const CauseVerdict &cause, const QString &language, 
     m_proof->setAccessibleName(tr("Show evidence for this cause"));
     m_verifyTitle->setVisible(!cause.id.isEmpty());
     m_verify->setVisible(!cause.id.isEmpty());
-    showNotice(cause, canCollect);
+    showNotice(cause);
 }
 
-void StepsSidebar::showNotice(const CauseVerdict &cause, bool canCollect)
+void StepsSidebar::showNotice(const CauseVerdict &cause)
 {
+    const bool isManual = cause.fixes.isEmpty() && !cause.isRecoveryNext;
     // Only one primary action: the preview, if there is one.
-    m_rerun->setProperty("primary", cause.fixes.isEmpty());
+    m_rerun->setProperty("primary", isManual);
     m_rerun->style()->unpolish(m_rerun);
     m_rerun->style()->polish(m_rerun);
-    if (canCollect && cause.fixes.isEmpty() && !cause.recovery.isEmpty()) {
-        m_noticeTitle->setText(tr("Guided recovery available"));
-        m_notice->setText(
-            tr("Preview it with the button at the bottom of this page, or run the steps yourself."));
-        return;
-    }
-    m_noticeTitle->setText(cause.fixes.isEmpty() ? tr("Manual steps only")
-                                                 : tr("Changes require your confirmation"));
-    m_notice->setText(cause.fixes.isEmpty()
+    m_noticeTitle->setText(isManual ? tr("Manual steps only") : tr("Changes require your confirmation"));
+    m_notice->setText(isManual
                           ? tr("Gordian only shows these steps. Run them on the node yourself, in order.")
                           : tr("The preview is read-only and shows every command and change. A backup is "
                                "taken first so that changes can be rolled back."));

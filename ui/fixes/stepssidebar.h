@@ -28,7 +28,7 @@ signals:
     void showEvidenceRequested();
 
 private:
-    void showNotice(const CauseVerdict &cause, bool canCollect);
+    void showNotice(const CauseVerdict &cause);
 
     TextLabel *m_noticeTitle;
     TextLabel *m_notice;

@@ -141,9 +141,14 @@ Arguments withClusterDefaults(Arguments arguments, const SavedCluster &cluster)
 void printClusterChanges(const ClusterCheck &check, const Arguments &arguments, Terminal &terminal,
                          const Phrases &phrases)
 {
-    const QString text = QStringLiteral("\n%1\n  %2")
-                             .arg(CliText::tr("Changed since the last check:"),
-                                  changeLines(check, phrases).join(QStringLiteral("\n  ")));
+    const QString title = CliText::tr("Changed since the last check:");
+    const QStringList changes = changeLines(check, phrases);
+    QString text = arguments.verbose ? QStringLiteral("\n%1\n  %2").arg(title, changes.join(u"\n  "))
+                                     : QStringLiteral("%1 %2").arg(title, changes.join(u"; "));
+    if (const int columns = terminal.screen().columns;
+        !arguments.verbose && columns > 0 && text.size() > columns) {
+        text = text.left(columns - 1) + u'…';
+    }
     if (arguments.command == Command::Diagnose && !arguments.outputs.printsReport()) {
         terminal.print(text + u'\n');
     } else if (!arguments.quiet) {

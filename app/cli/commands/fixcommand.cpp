@@ -3,11 +3,14 @@
 
 #include "cli/commands/fixcommand.h"
 
+#include "cli/answerprompt.h"
 #include "cli/clitext.h"
 #include "cli/outputs.h"
 #include "cli/planjson.h"
 #include "cli/plantext.h"
+#include "core/lists.h"
 #include "fix/transcript.h"
+#include "report/summary/narrative.h"
 
 #include <QTimer>
 
@@ -108,7 +111,7 @@ void FixCommand::judged()
     if (m_symptomsDeadline) {
         compare();
     } else if (m_arguments.isRecovery) {
-        planRecovery();
+        planRecovery(m_arguments.fix, m_arguments.answers);
     } else if (m_investigation.diagnosis().overall == Overall::NothingDiagnosed) {
         m_terminal.say(CliText::tr("No nodes could be diagnosed."));
         end(ExitCode::NothingDiagnosed);
@@ -151,15 +154,30 @@ void FixCommand::printOffers()
 
 void FixCommand::makePlan()
 {
-    const QVector<Offer> all = offers();
-    const auto wanted = std::find_if(all.cbegin(), all.cend(), [this](const Offer &offer) {
-        return m_arguments.fix.isEmpty() || offer.fix->id == m_arguments.fix;
-    });
-    if (wanted != all.cend()) {
-        if (const auto begun = m_fixRunner.plan(*wanted->cause, *wanted->fix); !begun) {
-            m_terminal.say(m_phrases.error(begun.error()));
-            end(ExitCode::Failures);
+    for (const CauseVerdict &cause : m_investigation.diagnosis().causes) {
+        const QString wanted = m_arguments.fix.isEmpty() ? firstOfferOf(cause) : m_arguments.fix;
+        const Fix *fix = findBy(cause.fixes, wanted, &Fix::id);
+        if (!fix && !(cause.isRecoveryNext && cause.recovery == wanted)) {
+            continue;
         }
+        printCause(cause);
+        const auto answers = askForAnswers(fix ? fix->options : cause.recoveryOptions, m_arguments.answers,
+                                           m_terminal, m_phrases);
+        m_typedAnswers = answers ? answers->typed : QString();
+        if (!answers) {
+            end(ExitCode::UsageOrInternal);
+        } else if (fix) {
+            reportPlanning(m_fixRunner.plan(cause, *fix, answers->all));
+        } else {
+            planRecovery(wanted, answers->all);
+        }
+        return;
+    }
+    if (m_arguments.fix.isEmpty() && m_arguments.fixVerb == FixVerb::Apply) {
+        printVerdict(reportInput(), m_arguments, {},
+                     {CliText::tr("No automated fix is available. No changes were made.")}, m_terminal,
+                     m_phrases);
+        end(withReports(exitCodeFor(m_investigation.diagnosis(), m_arguments.failOn)));
     } else if (causeMayStillAppear()) {
         diagnoseAgain();
     } else {
@@ -170,7 +188,28 @@ void FixCommand::makePlan()
     }
 }
 
-void FixCommand::planRecovery()
+/// With a hash, the user has seen it already.
+void FixCommand::printCause(const CauseVerdict &cause)
+{
+    const Narrative narrative = narrate(reportInput(), m_phrases);
+    const QVector<ReportedCause> stated = narrative.causes + narrative.otherIssues;
+    if (const ReportedCause *reported = findBy(stated, cause.id, &ReportedCause::id);
+        reported && !printsJson() && m_arguments.yes.isEmpty()) {
+        const QString text =
+            cause.id == narrative.headline.causeId ? narrative.headline.title() : reported->sentence;
+        m_terminal.print({{Tone::Failed, 0, text}, {}});
+    }
+}
+
+void FixCommand::reportPlanning(const Result<void> &begun)
+{
+    if (!begun) {
+        m_terminal.say(m_phrases.error(begun.error()));
+        end(ExitCode::Failures);
+    }
+}
+
+void FixCommand::planRecovery(const QString &id, const Labels &answers)
 {
     bool isConnected = false;
     for (const NodeRecord &record : m_investigation.currentCase().nodes) {
@@ -184,12 +223,8 @@ void FixCommand::planRecovery()
         end(ExitCode::NothingDiagnosed);
         return;
     }
-    const auto rule =
-        std::ranges::find(m_investigation.knowledge().recoveries(), m_arguments.fix, &RecoveryRule::id);
-    if (const auto begun = m_fixRunner.planRecovery(*rule, m_arguments.recoveryOptions); !begun) {
-        m_terminal.say(m_phrases.error(begun.error()));
-        end(ExitCode::Failures);
-    }
+    reportPlanning(m_fixRunner.planRecovery(
+        *findBy(m_investigation.knowledge().recoveries(), id, &RecoveryRule::id), answers));
 }
 
 void FixCommand::askToPassPointOfNoReturn()
@@ -246,9 +281,11 @@ void FixCommand::onPlanReady(const Plan &plan)
     if (!isApplyVerb && m_arguments.hasJson()) {
         printJson(planJson(plan, m_phrases));
     } else if (!isApplyVerb || !plan.isAllowed() || m_arguments.yes != hash) {
-        m_terminal.print(m_arguments.showScript ? plan.recovery.script : QString());
-        m_terminal.print(planLines(plan, m_investigation.diagnosis(), m_phrases,
-                                   fixCommandLine(m_arguments, QStringLiteral("apply"), plan.fix.id)));
+        m_terminal.print(m_arguments.verbose ? plan.recovery.script : QString());
+        m_terminal.print(
+            planLines(plan, m_investigation.diagnosis(), m_phrases,
+                      fixCommandLine(m_arguments, QStringLiteral("apply"), plan.fix.id) + m_typedAnswers,
+                      m_arguments.verbose));
         printLockOwner(plan);
     }
     if (!isApplyVerb || !plan.isAllowed()) {
@@ -378,9 +415,10 @@ void FixCommand::compare()
 {
     const QVector<CauseVerdict> &causes = m_investigation.diagnosis().causes;
     const bool isGone = std::ranges::none_of(causes, [this](const CauseVerdict &cause) {
-        // The same cause on another node needs its own fix.
+        // The same cause on a node that the plan left out needs its own fix.
         return cause.id == m_plan.cause
-            && (cause.node == m_plan.fix.node || !m_investigation.currentCase().node(cause.node));
+            && (std::ranges::count(m_plan.nodes(), cause.node, &Node::id) > 0
+                || !m_investigation.currentCase().node(cause.node));
     });
     if (!isGone && !m_symptomsDeadline->hasExpired()) {
         if (!std::exchange(m_recheckAnnounced, true)) {

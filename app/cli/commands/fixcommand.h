@@ -41,7 +41,9 @@ private:
     QVector<Offer> offers() const;
     void printOffers();
     void makePlan();
-    void planRecovery();
+    void printCause(const CauseVerdict &cause);
+    void planRecovery(const QString &id, const Labels &answers);
+    void reportPlanning(const Result<void> &begun);
     void askToPassPointOfNoReturn();
     bool printIfPastRollback();
     bool causeMayStillAppear();
@@ -71,6 +73,7 @@ private:
     QStringList m_toAdopt; ///< nodes not yet queried
     QVector<FixRun> m_adopted;
     Plan m_plan;
+    QString m_typedAnswers; ///< as options, for the command that repeats the plan
     QByteArray m_output; ///< current step's output, from the last line start; untrusted
     std::optional<QDeadlineTimer> m_symptomsDeadline; ///< to clear
     std::optional<QDeadlineTimer> m_causeDeadline; ///< to show

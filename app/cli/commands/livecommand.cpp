@@ -171,13 +171,9 @@ ExitCode LiveCommand::conclude()
 {
     const ReportInput input = reportInput();
     if (!m_arguments.outputs.printsReport()) {
-        const CauseVerdict cause = input.diagnosis.causes.value(0);
-        const QString command = cause.fixes.isEmpty()
-            ? recoverCommandLine(m_arguments, cause.recovery)
-            : fixCommandLine(m_arguments, QStringLiteral("apply"), cause.fixes.first().id);
-        m_terminal.print(verdictLines(input, m_phrases, command));
-        suggestOtherNodes();
-        offerSecondOpinion(input, m_terminal, m_phrases);
+        const QString command = fixCommandLine(m_arguments, QStringLiteral("apply"),
+                                               firstOfferOf(input.diagnosis.causes.value(0)));
+        printVerdict(input, m_arguments, command, otherNodesHint(), m_terminal, m_phrases);
     }
     const auto errors =
         writeOutputs(m_arguments.outputs, input, m_investigation.plugins(), m_terminal, m_phrases);
@@ -193,11 +189,11 @@ ExitCode LiveCommand::conclude()
 
 /// Printed with the verdict, ready to append to the command: with the user, key and route of the reporting
 /// node.
-void LiveCommand::suggestOtherNodes()
+QStringList LiveCommand::otherNodesHint() const
 {
     constexpr qsizetype kMaxOffered = 8;
     if (m_arguments.quiet || m_arguments.demo || !m_arguments.cluster.isEmpty()) {
-        return;
+        return {};
     }
     QVector<DiscoveredNode> finds = discoverNodes(m_investigation.currentCase());
     finds.removeIf([](const DiscoveredNode &find) { return find.already || find.sourceNode.isEmpty(); });
@@ -205,12 +201,10 @@ void LiveCommand::suggestOtherNodes()
     const QStringList lines = mapped(finds.mid(0, kMaxOffered), [&](const DiscoveredNode &find) {
         return withoutSecrets(typedLineOf(find.node));
     });
-    if (!lines.isEmpty()) {
-        m_terminal.say(u'\n'
-                       + CliText::tr("Other nodes were discovered. To diagnose them, add to the command:\n"
+    const QString hint = CliText::tr("Other nodes were discovered. To diagnose them, add to the command:\n"
                                      "  %1")
-                             .arg(Terminal::harmless(shellLine(lines))));
-    }
+                             .arg(Terminal::harmless(shellLine(lines)));
+    return lines.isEmpty() ? QStringList() : hint.split(u'\n');
 }
 
 /// Collection may have been slow and the cluster may have changed since, so keep the data even if a report

@@ -37,7 +37,7 @@ private:
     void printPartialResults();
     void finishIfDone();
     ExitCode conclude();
-    void suggestOtherNodes();
+    QStringList otherNodesHint() const;
     void persistCase();
     ExitCode printDiscovered();
 

@@ -65,12 +65,9 @@ ExitCode eval(const Case &investigated, const Arguments &arguments, const Plugin
     }
     const ReportInput input{investigated, diagnosis, plugins.knowledge()};
     if (!arguments.outputs.printsReport()) {
-        const CauseVerdict cause = diagnosis.causes.value(0);
-        const QString command = cause.fixes.isEmpty()
-            ? QStringLiteral("gordianctl recover %1 NODE...").arg(cause.recovery)
-            : QLatin1String("gordianctl fix apply NODE --fix ") + cause.fixes.first().id;
-        terminal.print(verdictLines(input, phrases, command));
-        offerSecondOpinion(input, terminal, phrases);
+        const QString command =
+            QLatin1String("gordianctl fix apply NODE --fix ") + firstOfferOf(diagnosis.causes.value(0));
+        printVerdict(input, arguments, command, {}, terminal, phrases);
     }
     ExitCode code = exitCodeFor(diagnosis, arguments.failOn);
     const QString &caseFile = arguments.outputs.caseFile;

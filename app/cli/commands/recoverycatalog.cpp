@@ -14,7 +14,7 @@ QVector<TextLine> catalogLines(const RecoveryRule &rule, const QString &language
     QVector<TextLine> lines{
         {Tone::Heading, 0, QStringLiteral("%1: %2").arg(rule.id, rule.title.in(language))},
         {Tone::Plain, 2, rule.effect.in(language)}};
-    for (const RecoveryOption &option : rule.options) {
+    for (const FixOption &option : rule.options) {
         const QString form =
             option.isRequired ? QStringLiteral("--set %1=...  %2") : QStringLiteral("[--set %1=...]  %2");
         lines.append({Tone::Evidence, 4, form.arg(option.id, option.title.in(language))});
@@ -24,7 +24,7 @@ QVector<TextLine> catalogLines(const RecoveryRule &rule, const QString &language
 
 QString optionError(const RecoveryRule &rule, Labels given)
 {
-    for (const RecoveryOption &option : rule.options) {
+    for (const FixOption &option : rule.options) {
         if (given.take(option.id).isEmpty() && option.isRequired) {
             return CliText::tr("%1 requires --set %2=VALUE").arg(rule.id, option.id);
         }
@@ -46,7 +46,7 @@ std::optional<ExitCode> checkRecoveryRequest(const Arguments &arguments, const Q
     }
     const auto rule = std::ranges::find(rules, arguments.fix, &RecoveryRule::id);
     const QString error = rule == rules.cend() ? CliText::tr("Unknown recovery %1").arg(arguments.fix)
-                                               : optionError(*rule, arguments.recoveryOptions);
+                                               : optionError(*rule, arguments.answers);
     if (error.isEmpty()) {
         return std::nullopt;
     }

@@ -51,9 +51,8 @@ Result<void> checkFix(const Arguments &arguments)
         return usageCheck(count == 1 || (count == 0 && arguments.fixVerb == FixVerb::Status),
                           CliText::tr("specify one fix run ID; see gordianctl fix status"));
     }
-    if (arguments.fix.isEmpty() && (arguments.isRecovery || arguments.fixVerb == FixVerb::Apply)) {
-        return usageCheck(arguments.isRecovery,
-                          CliText::tr("gordianctl fix apply requires --fix ID; see gordianctl fix list"));
+    if (arguments.fix.isEmpty() && arguments.isRecovery) {
+        return {};
     }
     return usageCheck(arguments.namesNodes(), CliText::tr("specify at least one node, or use --local"));
 }

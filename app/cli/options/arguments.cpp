@@ -7,16 +7,16 @@
 
 namespace gordian {
 
-QString recoverCommandLine(const Arguments &arguments, const QString &id)
+QString firstOfferOf(const CauseVerdict &cause)
 {
-    return shellLine(QStringList{QStringLiteral("gordianctl"), QStringLiteral("recover"), id}
-                     + arguments.connectionWords);
+    return cause.isRecoveryNext ? cause.recovery : cause.fixes.value(0).id;
 }
 
 QString fixCommandLine(const Arguments &arguments, const QString &verb, const QString &id)
 {
     if (arguments.isRecovery) {
-        return recoverCommandLine(arguments, id);
+        return shellLine(QStringList{QStringLiteral("gordianctl"), QStringLiteral("recover"), id}
+                         + arguments.connectionWords);
     }
     return shellLine(QStringList{QStringLiteral("gordianctl"), QStringLiteral("fix"), verb}
                      + arguments.connectionWords + QStringList{QStringLiteral("--fix"), id});

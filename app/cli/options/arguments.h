@@ -5,6 +5,7 @@
 // The parsed command line: the command, its operands and its options. A value; any thread.
 
 #include "cli/exitcode.h"
+#include "core/diagnosis.h"
 #include "core/fixing/recovery.h"
 #include "core/node.h"
 #include "core/result.h"
@@ -104,12 +105,11 @@ struct Arguments {
     QString cause; ///< explain only this one; empty: all
     QString runbookDirectory;
     FixVerb fixVerb = FixVerb::List;
-    QString fix; ///< its id; empty: the first that is offered
+    QString fix; ///< its id, or that of a recovery; empty: the next step of the diagnosis
     QString yes; ///< hash of the plan to apply
     bool isRecovery = false; ///< `fix` names a recovery; if empty, they are listed
-    Labels recoveryOptions;
+    Labels answers; ///< to the options of the fix or recovery
     QString confirmation; ///< passes the point of no return
-    bool showScript = false;
     QStringList sourceFiles; ///< a case or text files for an assistant, instead of nodes
     QString auditLog; ///< empty: the default
     QString endpoint; ///< this and the next three override the saved settings
@@ -127,6 +127,7 @@ struct Arguments {
     QStringList approvedPacks; ///< hashes
     QString logFile; ///< Gordian's own log
     bool quiet = false;
+    bool verbose = false;
 
     bool hasJson() const { return outputs.jsonToStandardOutput || !outputs.json.isEmpty(); }
     bool namesNodes() const
@@ -145,7 +146,7 @@ struct Arguments {
 SshSettings sshSettings(const Arguments &arguments);
 /// The shell command `gordianctl fix VERB` for this fix, with the same nodes and connection options.
 QString fixCommandLine(const Arguments &arguments, const QString &verb, const QString &id);
-/// The same for the recovery `id`.
-QString recoverCommandLine(const Arguments &arguments, const QString &id);
+/// The ID of the fix or recovery that is the next step for `cause`; empty if there is none.
+QString firstOfferOf(const CauseVerdict &cause);
 
 } // namespace gordian

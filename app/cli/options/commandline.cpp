@@ -10,6 +10,8 @@
 
 #include <QFileInfo>
 
+#include <QRegularExpression>
+
 #include <CLI/CLI.hpp>
 
 #include <algorithm>
@@ -256,6 +258,7 @@ Result<Arguments> CommandLine::parse(CLI::App *command, const QStringList &given
     m_arguments.fixVerb = entry.fixVerb;
     m_arguments.isRecovery = entry.name == u"recover";
     m_arguments.networkTests = entry.command != Command::Discover && !m_arguments.isRecovery;
+    m_arguments.verbose = entry.name == u"network"; // its tables are what was asked for
     listedOptions(command);
     command->preparse_callback([this, command](std::size_t) {
         m_arguments.fix = m_arguments.isRecovery && hasOperand() ? takeWord() : QString();
@@ -346,6 +349,11 @@ Result<Arguments> parseArguments(const QStringList &given)
     const QString next = words.value(help.targets.size());
     if (wantsHelp && (next.isEmpty() || next.startsWith(u'-') || next == u"help")) {
         return help;
+    }
+    // A bare word is more likely a mistyped subcommand than a node.
+    if (words.first() == u"fix" && next.contains(QRegularExpression(u"^-|[@.:]"_s))) {
+        words.insert(1, u"apply"_s);
+        return line.parse(line.find(words), words);
     }
     if (help.targets.isEmpty()) {
         return usageError(CliText::tr("unknown command \"%1\"; see gordianctl --help").arg(next));

@@ -68,7 +68,8 @@ QVector<CommandEntry> diagnosisCommands()
 QVector<CommandEntry> otherCommands()
 {
     return {
-        command(Command::Fix, u"fix  COMMAND"_s, CliText::tr("Preview, apply and roll back fixes")),
+        command(Command::Fix, u"fix  [COMMAND] NODE..."_s,
+                CliText::tr("Diagnose, preview and apply a fix; or manage fixes"), u"fix --cluster prod"_s),
         command(Command::Clusters, u"clusters  COMMAND"_s, CliText::tr("Manage saved clusters")),
         command(Command::Report, u"report  CASE"_s,
                 CliText::tr("Diagnose a saved case again and export a report"),
@@ -105,7 +106,7 @@ QVector<CommandEntry> subcommands()
         command(Command::Fix, u"fix plan  NODE..."_s,
                 CliText::tr("Show every command and diff of a fix, without changing anything"),
                 u"fix plan admin@w1 --fix swap-off"_s, FixVerb::Plan),
-        command(Command::Fix, u"fix apply  NODE... --fix ID"_s,
+        command(Command::Fix, u"fix apply  NODE..."_s,
                 CliText::tr("Preview a fix, confirm, apply and verify it; roll back on failure"),
                 u"fix apply admin@w1 --fix swap-off\nfix apply admin@w1 --fix swap-off --yes HASH"_s,
                 FixVerb::Apply),
@@ -232,13 +233,13 @@ QVector<OptionEntry> maintenanceOptions(Arguments &a)
         return usageCheck(!node.isEmpty(), CliText::tr("--reboot expects the name of a node, or all"));
     };
     const auto set = [&a](const QString &value) {
-        a.recoveryOptions.insert(value.section(u'=', 0, 0), value.section(u'=', 1));
+        a.answers.insert(value.section(u'=', 0, 0), value.section(u'=', 1));
         return usageCheck(value.indexOf(u'=') > 0,
                           CliText::tr("--set expects NAME=VALUE; see gordianctl recover"));
     };
     return marked(&OptionEntry::isForConnecting,
-                  {option(u"--set NAME=VALUE"_s, u"recover"_s, set,
-                          CliText::tr("Set an option of the recovery"))})
+                  {option(u"--set NAME=VALUE"_s, u"recover,fix plan,fix apply"_s, set,
+                          CliText::tr("Answer a question of the fix or recovery"))})
         + QList{
             option(u"--upgrade VERSION"_s, u"preflight"_s, upgrade,
                    CliText::tr("Check an upgrade to this Kubernetes version")),
@@ -248,14 +249,10 @@ QVector<OptionEntry> maintenanceOptions(Arguments &a)
                    CliText::tr("List certificate expiry dates")),
             option(u"--dry-run"_s, u"recover"_s, assign(a.fixVerb, FixVerb::Plan),
                    CliText::tr("Show the plan and change nothing")),
-            option(u"--show-script"_s, u"recover"_s, into(a.showScript),
-                   CliText::tr("Also show the shell functions that the steps call")),
             option(u"--confirm NAME"_s, u"recover,fix resume"_s, into(a.confirmation),
                    CliText::tr("Pass the point of no return of the recovery with this name")),
-            option(
-                u"--fix ID"_s, u"fix plan,fix apply"_s, into(a.fix),
-                CliText::tr(
-                    "The fix to use. fix apply requires it; fix plan otherwise shows the first one offered")),
+            option(u"--fix ID"_s, u"fix plan,fix apply"_s, into(a.fix),
+                   CliText::tr("The fix or recovery to use (default: the next step of the diagnosis)")),
             option(u"--yes HASH"_s, u"recover,fix apply"_s, into(a.yes),
                    CliText::tr("Apply the plan with this hash, as printed by the preview")),
         };
@@ -432,6 +429,8 @@ QVector<OptionEntry> commonOptions(Arguments &a, const Scopes &in)
         option(u"--lang en|ru"_s, in.all, language, CliText::tr("Output language")),
         option(u"-q,--quiet"_s, in.checks + u",recover,discover,fix apply,fix resume,fix rollback"_s,
                into(a.quiet), CliText::tr("Hide progress (also -q)")),
+        option(u"--verbose"_s, in.checks + u",triage,report,recover,fix plan,fix apply"_s, into(a.verbose),
+               CliText::tr("Print the whole diagnosis, and every script of a plan")),
         option(u"--log FILE"_s, in.all, into(a.logFile), CliText::tr("Write a debug log")),
     };
 }

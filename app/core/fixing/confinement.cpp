@@ -39,7 +39,8 @@ std::optional<QString> undeclaredPath(const Fix &fix)
         used += pathsNamedBy(action);
     }
     for (const QString &path : std::as_const(used)) {
-        if (!declaresPath(fix, path)) {
+        // An answer is checked once it is given.
+        if (!declaresPath(fix, path) && !(!fix.options.isEmpty() && path.contains(u"{option."))) {
             return path;
         }
     }

@@ -6,7 +6,7 @@
 // a pack, filled in from the evidence; app/fix turns it into a plan. Plain values, any thread.
 
 #include "core/distribution.h"
-#include "core/text/localizedtext.h"
+#include "core/fixing/options.h"
 
 #include <QByteArray>
 #include <QStringList>
@@ -46,6 +46,7 @@ struct Action {
         MoveToBackup, ///< moves `file` to backup
         Unit, ///< `verb` for `unit`
         Command, ///< `command`; rollback: `undo`
+        ApiEdit, ///< `changes` in `apiObject`, with the kubectl in `command`; planned as a Command
     };
     Kind kind = Kind::Command;
     LocalizedText text; ///< one-sentence description
@@ -69,6 +70,11 @@ struct Action {
     QStringList touches; ///< files/directories `command` changes: backed up, restored on rollback
     bool isIrreversible = false; ///< cannot be rolled back; the user is warned first
     int seconds = 60; ///< timeout
+    bool isGuarded = false; ///< it could cut off SSH, so the node runs `undo` unless the workstation stays
+
+    QString apiObject; ///< "KIND/NAME" or "NAMESPACE/KIND/NAME"
+    QStringList field; ///< a text in `format` to apply `changes` to; empty: the one change names the field
+    bool isOnControlPlane = false; ///< it runs once, on a control plane node, wherever the fault is
 
     friend bool operator==(const Action &, const Action &) = default;
 };
@@ -102,6 +108,7 @@ struct SettingTable {
     friend bool operator==(const SettingTable &, const SettingTable &) = default;
 };
 
+/// The part of a fix that runs on one node. Most fixes have no other.
 struct Fix {
     QString id;
     QString node;
@@ -118,6 +125,8 @@ struct Fix {
     QStringList pathValues; ///< paths from evidence that were filled into commands and settings
     QStringList affects; ///< globs of the protected settings that it may change
     QVector<SettingTable> settings; ///< of all packs
+    QVector<FixOption> options; ///< their placeholders are still unfilled
+    int stage = 0; ///< a part runs after all those of earlier stages
 
     friend bool operator==(const Fix &, const Fix &) = default;
 };

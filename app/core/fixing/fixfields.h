@@ -29,7 +29,17 @@ inline constexpr auto kFields<Action> = recordfields::all(
     fieldOf("content", &Action::content), fieldOf("mode", &Action::mode), fieldOf("unit", &Action::unit),
     fieldOf("verb", &Action::verb), fieldOf("command", &Action::command), fieldOf("undo", &Action::undo),
     fieldOf("was", &Action::was), fieldOf("touches", &Action::touches),
-    fieldOf("isIrreversible", &Action::isIrreversible), fieldOf("seconds", &Action::seconds));
+    fieldOf("isIrreversible", &Action::isIrreversible), fieldOf("seconds", &Action::seconds),
+    fieldOf<FieldForm::IfSet>("isGuarded", &Action::isGuarded),
+    fieldOf<FieldForm::IfSet>("apiObject", &Action::apiObject),
+    fieldOf<FieldForm::IfSet>("field", &Action::field),
+    fieldOf<FieldForm::IfSet>("isOnControlPlane", &Action::isOnControlPlane));
+
+template <>
+inline constexpr auto kFields<FixOption> = recordfields::all(&FixOption::id, &FixOption::title,
+                                                             &FixOption::isRequired, &FixOption::candidates,
+                                                             &FixOption::notes, &FixOption::pattern,
+                                                             &FixOption::isFile, &FixOption::value);
 
 template <>
 inline constexpr auto kFields<Verification> = recordfields::all(
@@ -48,6 +58,7 @@ inline constexpr auto kFields<Fix> = recordfields::all(
     fieldOf<FieldForm::Omitted>("paths", &Fix::paths),
     fieldOf<FieldForm::Omitted>("pathValues", &Fix::pathValues),
     fieldOf<FieldForm::Omitted>("affects", &Fix::affects),
-    fieldOf<FieldForm::Omitted>("settings", &Fix::settings));
+    fieldOf<FieldForm::Omitted>("settings", &Fix::settings),
+    fieldOf<FieldForm::Omitted>("options", &Fix::options), fieldOf<FieldForm::Omitted>("stage", &Fix::stage));
 
 } // namespace gordian

@@ -10,14 +10,6 @@
 
 namespace gordian {
 
-using Labels = QMap<QString, QString>;
-
-struct RecoveryOption {
-    QString id;
-    LocalizedText title;
-    bool isRequired = false;
-};
-
 struct RecoveryRole {
     QString id;
     QString selector;
@@ -45,16 +37,26 @@ struct RecoveryRule {
     int order = 0;
     LocalizedText title;
     LocalizedText effect;
-    bool isLossless = false; ///< it needs no decision about data, so a diagnosis offers it as the next step
     LocalizedText pointOfNoReturn; ///< why a rollback is impossible from there on; empty: there is none
     QString script; ///< shell functions that all its commands can call
     QStringList inspections; ///< read-only commands; each can use the labels of the earlier ones
-    QVector<RecoveryOption> options;
+    QVector<FixOption> options;
     QVector<RecoveryRole> roles; ///< the first goes to one node, the primary
     QVector<RecoveryCheck> checks;
     QVector<RecoveryStep> steps;
     Verification verification; ///< runs on the primary
 };
+
+/// Its title, effect and risk, without actions.
+inline Fix summaryOf(const RecoveryRule &rule)
+{
+    Fix fix;
+    fix.id = rule.id;
+    fix.title = rule.title;
+    fix.effect = rule.effect;
+    fix.risk = rule.pointOfNoReturn.isEmpty() ? FixRisk::Low : FixRisk::High;
+    return fix;
+}
 
 /// The option that names a workstation file for the primary's $KEEP/download.
 inline constexpr QLatin1String kDownloadOption("download");
@@ -63,10 +65,6 @@ inline constexpr QLatin1String kDownloadOption("download");
 /// those that answer in kAnsweredLabel.
 inline constexpr QLatin1String kDialLabel("dial");
 inline constexpr QLatin1String kAnsweredLabel("answered");
-
-template <>
-inline constexpr auto kFields<RecoveryOption> = recordfields::all(&RecoveryOption::id, &RecoveryOption::title,
-                                                                  &RecoveryOption::isRequired);
 
 template <>
 inline constexpr auto kFields<RecoveryRole> = recordfields::all(&RecoveryRole::id, &RecoveryRole::selector,
@@ -83,10 +81,9 @@ inline constexpr auto
                                               &RecoveryStep::receivesFrom, &RecoveryStep::isPastRollback);
 
 template <>
-inline constexpr auto kFields<RecoveryRule> =
-    recordfields::all(&RecoveryRule::id, &RecoveryRule::order, &RecoveryRule::title, &RecoveryRule::effect,
-                      &RecoveryRule::isLossless, &RecoveryRule::pointOfNoReturn, &RecoveryRule::script,
-                      &RecoveryRule::inspections, &RecoveryRule::options, &RecoveryRule::roles,
-                      &RecoveryRule::checks, &RecoveryRule::steps, &RecoveryRule::verification);
+inline constexpr auto kFields<RecoveryRule> = recordfields::all(
+    &RecoveryRule::id, &RecoveryRule::order, &RecoveryRule::title, &RecoveryRule::effect,
+    &RecoveryRule::pointOfNoReturn, &RecoveryRule::script, &RecoveryRule::inspections, &RecoveryRule::options,
+    &RecoveryRule::roles, &RecoveryRule::checks, &RecoveryRule::steps, &RecoveryRule::verification);
 
 } // namespace gordian

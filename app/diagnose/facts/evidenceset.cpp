@@ -21,6 +21,25 @@ template <typename T> void appendCapped(QVector<T> &list, const QVector<T> &more
 
 } // namespace
 
+void EvidenceSet::addOtherKeys(const EvidenceSet &other)
+{
+    const QVector<const Fact *> own = facts;
+    std::ranges::copy_if(other.facts, std::back_inserter(facts), [&](const Fact *fact) {
+        return std::ranges::count(own, fact->key, &Fact::key) == 0;
+    });
+    others += other.others;
+    seen += other.seen;
+    findings += other.findings;
+    supplied.insert(other.supplied);
+}
+
+void EvidenceSet::supply(const char *prefix, const QMap<QString, QString> &values)
+{
+    for (const auto &[name, value] : values.asKeyValueRange()) {
+        supplied.insert(QLatin1String(prefix) + u'.' + name, value);
+    }
+}
+
 bool overlap(const QVector<Evidence> &some, const QVector<Evidence> &others)
 {
     const auto same = [](const Evidence &one, const Evidence &other) { return one.source == other.source; };

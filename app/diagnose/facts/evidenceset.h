@@ -24,13 +24,17 @@ struct EvidenceSet {
     QVector<const Fact *> others; ///< other nodes' facts used in the comparison
     QVector<LogEvidence> seen;
     QVector<const Finding *> findings;
-    QMap<QString, QString> difference; ///< of a derived cause: see revertparameters.h
+    QMap<QString, QString> supplied; ///< placeholders that are not facts: "object.name", "difference.file"
     UnknownReason reason = UnknownReason::None; ///< of an unknown result
     MissingOutputs missing; ///< needed to decide
     /// The rest of an incomplete output could change the result, even one that is true or false.
     bool isProvisional = false;
 
     void add(const EvidenceSet &other);
+    /// Like add(), but the facts that are already here hide those of `other` with the same key.
+    void addOtherKeys(const EvidenceSet &other);
+    /// Makes each of `values` the placeholder {PREFIX.NAME}.
+    void supply(const char *prefix, const QMap<QString, QString> &values);
     /// Removes one node's evidence.
     void excludeNode(const QString &node);
 };

@@ -18,7 +18,9 @@ Confidence grade(const Candidate &candidate)
 TracedSetting settingToName(const Candidate &candidate)
 {
     if (!candidate.rule || !candidate.isObserved || !candidate.change || !candidate.change->isNarrow()) {
-        return {candidate.setting, candidate.settingEvidence};
+        const bool isChange = candidate.change && candidate.setting == settingsOf(*candidate.change);
+        return {candidate.setting, candidate.settingEvidence,
+                isChange ? std::optional(faultOf(*candidate.change)) : std::nullopt};
     }
     ConfigChange related = *candidate.change;
     related.differences = differencesBehind(related, candidate.verdict.proof);
@@ -27,7 +29,7 @@ TracedSetting settingToName(const Candidate &candidate)
         const auto isCited = [&](const ErrorMatch &each) { return each.line.source == piece.source; };
         return piece.source != related.change->source && std::ranges::none_of(related.differences, isCited);
     });
-    return {settingsOf(related), evidence};
+    return {settingsOf(related), evidence, faultOf(related)};
 }
 
 bool hasNewerReason(const Symptom &symptom, const Candidate &candidate)

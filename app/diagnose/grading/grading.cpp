@@ -16,6 +16,29 @@ namespace gordian {
 
 namespace {
 
+/// A changed setting is a better object than the program that fails with it.
+void addTracedSetting(CauseVerdict &verdict, const TracedSetting &traced, bool isKnownCause)
+{
+    Fault &fault = verdict.fault;
+    const QString setting = shortenMessage(traced.text);
+    if (traced.fault
+        && (fault.object.name.isEmpty() || (!isKnownCause && fault.object.kind == ObjectKind::Program))) {
+        fault.object = traced.fault->object;
+        fault.actual = traced.fault->actual;
+    } else if (!verdict.sentence.in({}).contains(setting) && !fault.mentions(setting)
+               && !(traced.fault && traced.fault->object == fault.object && !fault.actual.isEmpty())) {
+        fault.related = setting;
+    }
+}
+
+/// Two causes that point to the same object on one node are one fault.
+bool haveSameObject(const CauseVerdict &one, const CauseVerdict &other)
+{
+    const ObjectRef &object = one.fault.object;
+    return one.node == other.node && !object.name.isEmpty() && object == other.fault.object
+        && !one.fault.actual.isEmpty() && one.fault.actual == other.fault.actual;
+}
+
 class Grader {
 public:
     Grader(const FactStore &facts, const Impact &impact, Diagnosis &diagnosis)
@@ -179,6 +202,9 @@ bool Grader::covers(const Candidate &better, const Candidate &other) const
     if (better.isPossible() || !better.isLinked) {
         return isSameId && better.verdict.node == other.verdict.node;
     }
+    if (haveSameObject(better.verdict, other.verdict) && !isWorkload(better)) {
+        return true;
+    }
     if (isWorkload(better) && better.symptom && other.symptom && !other.symptom->workload.isEmpty()
         && !better.symptom->workload.isEmpty()) {
         return better.symptom->workload == other.symptom->workload
@@ -220,6 +246,12 @@ void Grader::select(Candidate candidate)
         return;
     }
     dismiss(candidate, DismissalReason::Covered, better->verdict.id);
+    if (haveSameObject(better->verdict, candidate.verdict)) {
+        better->broken += candidate.broken;
+        std::ranges::copy_if(
+            candidate.explained, std::back_inserter(better->explained),
+            [known = better->explained](const Symptom *each) { return !known.contains(each); });
+    }
     if (!candidate.symptom || candidate.isPossible()
         || (isWorkload(*better) != isWorkload(candidate)
             && (isWorkload(*better) || !mentions(better->evidence(), candidate.object)
@@ -289,6 +321,7 @@ CauseVerdict Grader::verdictOf(const Candidate &candidate) const
         verdict.sentence = candidate.rule ? verdict.title : verdict.sentence;
         verdict.supports = std::exchange(verdict.proof, {}) + verdict.supports;
         verdict.fixes.clear();
+        verdict.isRecoveryNext = false;
         return verdict;
     }
     if (candidate.isLinked) {
@@ -301,10 +334,12 @@ CauseVerdict Grader::verdictOf(const Candidate &candidate) const
             (candidate.rule ? verdict.supports : verdict.proof).append(each);
         }
     }
-    const QString setting = shortenMessage(traced.text);
-    if (!verdict.sentence.in({}).contains(setting)) {
-        verdict.sentence = TextRenderer::withSuffix(verdict.sentence, " ({settings})")
-                               .with(QStringLiteral("settings"), setting);
+    addTracedSetting(verdict, traced, candidate.rule != nullptr);
+    if (!candidate.objectComponent.isEmpty()) {
+        verdict.component = candidate.objectComponent;
+        if (!verdict.chain.isEmpty()) {
+            verdict.chain.first().component = verdict.component;
+        }
     }
     return verdict;
 }

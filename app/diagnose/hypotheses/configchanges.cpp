@@ -54,14 +54,7 @@ LogTail settingsIn(const FactStore &facts, const ParsedArtifact &reading)
     return settings;
 }
 
-} // namespace
-
-bool ConfigChange::isNarrow() const
-{
-    return !differences.isEmpty() && differences.size() <= kFewDifferences;
-}
-
-QString settingsOf(const ConfigChange &change)
+QString differingLines(const ConfigChange &change)
 {
     QStringList settings;
     for (const ErrorMatch &each : change.differences) {
@@ -72,8 +65,40 @@ QString settingsOf(const ConfigChange &change)
             settings.append(each.object());
         }
     }
+    return settings.join(u"; ");
+}
+
+} // namespace
+
+bool ConfigChange::isNarrow() const
+{
+    return !differences.isEmpty() && differences.size() <= kFewDifferences;
+}
+
+QString settingsOf(const ConfigChange &change)
+{
     const QString &file = change.change->subject;
-    return change.isNarrow() ? QStringLiteral("%1 [%2]").arg(settings.join(u"; "), file) : file;
+    return change.isNarrow() ? QStringLiteral("%1 [%2]").arg(differingLines(change), file) : file;
+}
+
+Fault faultOf(const ConfigChange &change)
+{
+    static const QRegularExpression setting(
+        QStringLiteral(R"(^(without )?["']?(--[\w-]+|[A-Za-z][\w.-]*)(?:["']? ?[=:]|$))"));
+    const QString &file = change.change->subject;
+    Fault fault;
+    fault.object = {ObjectKind::File, file, {}};
+    if (!change.isNarrow()) {
+        return fault;
+    }
+    fault.actual = differingLines(change);
+    if (const auto match = setting.match(change.differences.first().object()); match.hasMatch()) {
+        const QString name = match.captured(2);
+        fault.object = {name.startsWith(u'-') ? ObjectKind::Flag : ObjectKind::Setting, name, file};
+        fault.actual =
+            match.hasCaptured(1) && change.differences.size() == 1 ? QString(kMissing) : fault.actual;
+    }
+    return fault;
 }
 
 QVector<ErrorMatch> differencesBehind(const ConfigChange &change, const QVector<Evidence> &proof)

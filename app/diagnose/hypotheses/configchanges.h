@@ -5,6 +5,7 @@
 // Configuration files that changed within the last day, and their settings that differ from the defaults and
 // from other nodes. Made for one diagnosis; the catalog and the Impact must outlive it; one thread.
 
+#include "core/fault.h"
 #include "diagnose/grading/impact.h"
 
 namespace gordian {
@@ -24,6 +25,8 @@ struct ConfigChange {
 
 /// "SETTING; SETTING [FILE]", or only the file if too many settings differ.
 QString settingsOf(const ConfigChange &change);
+/// The first setting that differs, with all differing lines as its value; or else the file.
+Fault faultOf(const ConfigChange &change);
 
 /// The differences that the proof of a cause shows. If it shows none, any of them may be the reason: then
 /// all.

@@ -25,6 +25,7 @@ struct Hypothesis {
     bool hasOwnError = false; ///< its evidence includes a current error, which is a symptom by itself
     bool isApiObject = false; ///< `verdict.node` only reported the fault, or runs a pod that it affects
     QString object; ///< that its error names: two errors about one object are one fault
+    QString objectComponent; ///< that owns `verdict.fault.object`, if not the one whose failure it explains
     QString setting; ///< the setting or object that it was traced to
     QVector<Evidence> settingEvidence;
     std::optional<ConfigChange> change; ///< that `setting` lists, if it does

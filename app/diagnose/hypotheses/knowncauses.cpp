@@ -65,7 +65,8 @@ private:
     QStringList openProbes() const;
     QStringList brokenVertices() const;
     QStringList errorsIn(const Impact::Reach &reach) const;
-    LocalizedText sentence(const CauseVerdict &verdict) const;
+    void state(CauseVerdict &verdict) const;
+    void pointToObject(Hypothesis &hypothesis) const;
     bool hasConflictingProof() const;
     const Component *failingProgram(const QVector<Evidence> &proof) const;
     Hypothesis hypothesis(const Impact &impact) const;
@@ -185,25 +186,54 @@ QStringList CauseEvaluation::errorsIn(const Impact::Reach &reach) const
     return errors;
 }
 
-/// The cause's sentence states a fact. Without proof it is the title, with the error that has the details.
-LocalizedText CauseEvaluation::sentence(const CauseVerdict &verdict) const
+/// The cause's sentence states a fact. Without proof it is the title, and the error has the details.
+void CauseEvaluation::state(CauseVerdict &verdict) const
 {
     // A measurement or a setting is a fact, even if it is only likely to be the reason.
     const bool isMeasured = !m_rule.proof && !verdict.supports.isEmpty() && m_for.evidenceSet.seen.isEmpty();
-    if (LocalizedText stated = fill(m_rule.sentence);
-        (hasProof() || isMeasured) && !TextRenderer::hasGaps(stated)) {
-        return stated;
-    }
+    const LocalizedText stated = fill(m_rule.sentence);
+    const bool isStated = (hasProof() || isMeasured) && !TextRenderer::hasGaps(stated);
+    verdict.sentence = isStated ? stated : verdict.title;
     QSet<QString> messages;
-    for (const Evidence &each : verdict.supports) {
+    // State that proves the cause needs no error.
+    for (const Evidence &each : !isStated          ? verdict.supports
+             : m_proof.evidenceSet.facts.isEmpty() ? verdict.proof
+                                                   : QVector<Evidence>()) {
         const LogRecord line = logRecord(each.lines.value(0).toUtf8());
         if (!line.message.isEmpty()
             && (line.severity != LogRecord::Severity::Bare || !line.program.isEmpty())) {
             messages.insert(line.message);
         }
     }
-    return messages.size() == 1 ? TextRenderer::withMessage(verdict.title, *messages.cbegin())
-                                : verdict.title;
+    verdict.fault.error = messages.size() == 1 ? shortenMessage(*messages.cbegin()) : QString();
+}
+
+void CauseEvaluation::pointToObject(Hypothesis &hypothesis) const
+{
+    CauseVerdict &verdict = hypothesis.verdict;
+    for (const ObjectRule &rule : m_rule.objects) {
+        EvalResult answer = rule.condition ? evaluate(rule.condition) : EvalResult{Truth::True, {}};
+        answer.evidenceSet.addOtherKeys(m_evidenceSet);
+        Fault fault = filledFault(rule.fault, [&](const QString &text) {
+            return textRenderer().fillValue(text, m_node, verdict.component, answer.evidenceSet);
+        });
+        if (answer.truth != Truth::True || fault.object.name.isEmpty()) {
+            continue;
+        }
+        fault.error = verdict.fault.error;
+        // Without proof, a value that the pack spells out is only what the cause would imply.
+        if (!hasProof() && fault.actual == rule.fault.actual) {
+            fault.actual.clear();
+        }
+        verdict.fault = fault;
+        hypothesis.objectComponent = rule.component;
+        const LocalizedText stated =
+            textRenderer().fill(rule.sentence, m_node, verdict.component, answer.evidenceSet);
+        if (hasProof() && !stated.isEmpty() && !TextRenderer::hasGaps(stated)) {
+            verdict.sentence = stated;
+        }
+        return;
+    }
 }
 
 /// Pasted text may show a setting before and after a change, so neither value is known to be current.
@@ -262,13 +292,14 @@ Hypothesis CauseEvaluation::hypothesis(const Impact &impact) const
     verdict.supports = textRenderer().evidence(m_for.evidenceSet);
     verdict.contradicts = textRenderer().evidence(m_against.evidenceSet);
     verdict.title = fill(m_rule.title);
-    verdict.sentence = sentence(verdict);
+    state(verdict);
+    pointToObject(result);
     verdict.why = fill(m_rule.why);
     verdict.silences = errorsIn(impact.of(result.broken));
     verdict.steps = textRenderer().fillSteps(
         m_rule, m_node, reliesOnTenantText(facts(), verdict) ? EvidenceSet() : m_evidenceSet);
     verdict.fixes = result.isCircumstantial ? QVector<Fix>() : fixesFor(m_eval, verdict, m_evidenceSet);
-    verdict.recovery = m_rule.recovery;
+    recommendRecovery(m_eval, m_rule, m_evidenceSet, verdict);
     verdict.decidedBy = result.isObserved ? QStringList() : openProbes();
     verdict.sources = m_rule.sources;
     return result;

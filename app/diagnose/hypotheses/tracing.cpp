@@ -50,6 +50,15 @@ const ConfigChange *namedSetting(const std::optional<ConfigChange> &change)
     return change && (change->isSpecific || change->matchesError) ? &*change : nullptr;
 }
 
+/// The file that a check read, or else its component.
+ObjectRef objectOf(const FactStore &facts, const Finding &finding)
+{
+    const QString section = finding.evidence.value(0).source.section;
+    return section.startsWith(u'/')
+        ? ObjectRef{ObjectKind::File, section, {}}
+        : ObjectRef{ObjectKind::Resource, facts.knowledge().component(finding.component)->name.in({}), {}};
+}
+
 class Tracer {
 public:
     Tracer(RuleEvaluator &eval, const ErrorCatalog &catalog, const Impact &impact)
@@ -67,8 +76,9 @@ private:
     const FactStore &facts() const { return m_eval.facts(); }
     LogTail relatedState(const Symptom &symptom, const ErrorMatch &error) const;
     QVector<Evidence> evidenceOf(const ConfigChange &change) const;
+    void pointToObject(Hypothesis &hypothesis, const ErrorMatch &line) const;
     Hypothesis fromLine(const QString &node, const QString &component, const ErrorMatch &line) const;
-    Hypothesis fromDependency(const Symptom &symptom, ErrorMatch line) const;
+    Hypothesis fromDependency(const Symptom &symptom, const ErrorMatch &line) const;
     Hypothesis fromError(const Symptom &symptom, const ErrorMatch &error,
                          const std::optional<ConfigChange> &change,
                          const std::optional<ErrorMatch> &dependency) const;
@@ -98,6 +108,31 @@ QVector<Evidence> Tracer::evidenceOf(const ConfigChange &change) const
     return evidence << m_eval.textRenderer().evidence(*change.change);
 }
 
+/// An error that names nothing points to the program that logged it.
+void Tracer::pointToObject(Hypothesis &hypothesis, const ErrorMatch &line) const
+{
+    static const QRegularExpression unfilled(QStringLiteral(R"(\{([\w.-]+)\})"));
+    CauseVerdict &verdict = hypothesis.verdict;
+    const auto fill = [&](const QString &text) {
+        const LocalizedText filled =
+            describe(m_eval, {{{QStringLiteral("en"), text}}, {}}, verdict.node, verdict.component, line);
+        for (const QRegularExpressionMatch &match : unfilled.globalMatch(filled.byLanguage.first())) {
+            if (filled.values.value(match.captured(1)).isEmpty()) {
+                return QString();
+            }
+        }
+        return shortenMessage(filled.in({}));
+    };
+    verdict.fault.object = {ObjectKind::Program, fill(QStringLiteral("{component}")), {}};
+    for (const ObjectRule &rule : line.errorPattern->objects) {
+        if (const Fault fault = filledFault(rule.fault, fill); !fault.object.name.isEmpty()) {
+            verdict.fault = fault;
+            hypothesis.objectComponent = rule.component;
+            break;
+        }
+    }
+}
+
 Hypothesis Tracer::fromLine(const QString &node, const QString &component, const ErrorMatch &line) const
 {
     const auto text = [&](const LocalizedText &each) {
@@ -111,7 +146,12 @@ Hypothesis Tracer::fromLine(const QString &node, const QString &component, const
     verdict.node = node;
     verdict.component = component;
     verdict.title = text(pattern.title);
-    verdict.sentence = TextRenderer::withMessage(verdict.title, line.object());
+    verdict.sentence = verdict.title;
+    pointToObject(result, line);
+    if (const QString named = shortenMessage(line.object());
+        !verdict.fault.mentions(named) && !verdict.title.in({}).contains(named)) {
+        verdict.fault.related = named;
+    }
     verdict.why = text(pattern.why);
     verdict.proof = {m_eval.textRenderer().evidence(line.line.source)};
     verdict.proof.first().occurrences = line.occurrences;
@@ -127,14 +167,14 @@ Hypothesis Tracer::fromLine(const QString &node, const QString &component, const
                                   text(step.risk)});
         }
     }
-    verdict.fixes = fixesFor(m_eval, verdict, {});
+    EvidenceSet groups;
+    groups.supply("match", line.groups);
+    verdict.fixes = fixesFor(m_eval, verdict, groups);
     return result;
 }
 
-Hypothesis Tracer::fromDependency(const Symptom &symptom, ErrorMatch line) const
+Hypothesis Tracer::fromDependency(const Symptom &symptom, const ErrorMatch &line) const
 {
-    line.groups.insert(QStringLiteral("error"),
-                       symptom.error ? shortenMessage(symptom.error->line.record.message) : QString());
     Hypothesis result = fromLine(namesApiObject(line) ? symptom.finding.node : line.line.source.node,
                                  m_dependencies.ownerOf(line, symptom), line);
     result.isObserved = !line.errorPattern->suspected;
@@ -142,7 +182,9 @@ Hypothesis Tracer::fromDependency(const Symptom &symptom, ErrorMatch line) const
     result.source = result.isObserved || isNodelessWorkload(symptom) ? Hypothesis::Source::Dependency
                                                                      : Hypothesis::Source::Symptom;
     if (line.errorPattern->kind == ErrorPattern::Kind::Dependency) {
-        result.verdict.sentence = result.verdict.title;
+        result.verdict.fault.related.clear();
+        result.verdict.fault.error =
+            symptom.error ? shortenMessage(symptom.error->line.record.message) : QString();
         result.object = line.groups.value(QStringLiteral("name"));
         result.setting = line.object();
         result.settingEvidence = result.verdict.proof;
@@ -157,8 +199,9 @@ Hypothesis Tracer::fromError(const Symptom &symptom, const ErrorMatch &error,
     const Finding &failing = symptom.finding;
     Hypothesis result = fromLine(failing.node, failing.component, error);
     CauseVerdict &verdict = result.verdict;
-    verdict.sentence = TextRenderer::withMessage(
-        verdict.title, error.groups.value(QStringLiteral("quote"), error.line.record.message));
+    verdict.fault.related.clear();
+    verdict.fault.error =
+        shortenMessage(error.groups.value(QStringLiteral("quote"), error.line.record.message));
     QStringList settings;
     for (const TailLine &line : relatedState(symptom, error)) {
         verdict.proof.append(m_eval.textRenderer().evidence(line.source));
@@ -207,9 +250,9 @@ std::optional<Hypothesis> Tracer::fromChange(const Symptom &symptom, const Confi
     line->groups.insert(QStringLiteral("object"), settingsOf(change));
     Hypothesis result = fromLine(change.node, change.component->id, *line);
     result.verdict.proof = evidenceOf(change);
+    result.verdict.fault = faultOf(change);
     if (change.matchesError && !change.isNarrow()) {
-        result.verdict.sentence =
-            TextRenderer::withMessage(result.verdict.title, symptom.error->line.record.message);
+        result.verdict.fault.error = shortenMessage(symptom.error->line.record.message);
     }
     // A timestamp alone is as likely to be that of a fix, so it only supports a guess.
     result.isCircumstantial =
@@ -220,8 +263,11 @@ std::optional<Hypothesis> Tracer::fromChange(const Symptom &symptom, const Confi
         result.settingEvidence = result.verdict.proof;
     }
     EvidenceSet evidenceSet;
-    evidenceSet.difference = revertParameters(m_catalog, change);
+    const QMap<QString, QString> parameters = revertParameters(m_catalog, change);
+    evidenceSet.supply("difference", parameters);
     result.verdict.fixes = fixesFor(m_eval, result.verdict, evidenceSet);
+    // Only now: a default is no reason for the fix of any setting to restore it.
+    result.verdict.fault.expected = parameters.value(QStringLiteral("usual"));
     return result;
 }
 
@@ -245,6 +291,7 @@ std::optional<Hypothesis> Tracer::fromCheck(const Symptom &symptom, const QStrin
             result.verdict.component = unmet.component;
             result.verdict.title = result.verdict.sentence = unmet.says;
             result.verdict.proof = unmet.evidence;
+            result.verdict.fault.object = objectOf(facts(), unmet);
             return result;
         }
     }

@@ -24,8 +24,8 @@ Hypothesis refined(Hypothesis known, const Symptom &symptom, const Hypothesis *t
         known.isObserved = false;
         known.isApiObject = symptom.isClusterWide;
         known.verdict.node = symptom.finding.node;
-        known.verdict.sentence =
-            TextRenderer::withMessage(known.verdict.title, symptom.error->line.record.message);
+        known.verdict.sentence = known.verdict.title;
+        known.verdict.fault.error = shortenMessage(symptom.error->line.record.message);
         known.setting = symptom.workload;
         return known;
     }

@@ -384,6 +384,28 @@ gr_run() {
     gr_follow "$gr_r"
 }
 
+# Runs the undo $4 of command $2 unless gr_disarm is called within $3 seconds: the command may cut off the workstation.
+# The command then counts as interrupted. The other arguments are those of gr_run.
+gr_arm() {
+    gr_r=$gr_top/$1/run.$2
+    gr_fit "$6" || return
+    : >"$gr_r.armed" || return 4
+    # shellcheck disable=SC2016 # the inner shell's
+    KEEP=$gr_top/$1/backup WAS=$5 setsid sh -c '
+        left=$2
+        while [ -e "$1.armed" ] && [ "$left" -gt 0 ]; do
+            sleep 1
+            left=$((left - 1))
+        done
+        rm "$1.armed" && [ -d "$1.begun" ] || exit
+        echo 125 >"$1.exit"
+        timeout -k 5 "$2" sh -c "$3" >>"$1.out" 2>&1' sh "$gr_r" "$3" "$gr_common$gt_nl$4" >/dev/null 2>&1 </dev/null &
+}
+
+gr_disarm() {
+    rm "$gr_top/$1/run.$2.armed" 2>/dev/null || return 125
+}
+
 gr_same() {
     shift 6
     while [ $# -gt 1 ]; do

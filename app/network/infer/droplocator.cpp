@@ -38,8 +38,12 @@ public:
                 continue;
             }
             const Walk walk = walkTest(m_topology, test, 0);
+            // The rules of a Service that works are not collected. Its packets were translated all the same,
+            // and a firewall may accept them for that reason alone.
+            const bool lacksRules = std::ranges::any_of(
+                walk.obstacles, [](const Obstacle &each) { return each.code == u"service-untranslated"; });
             for (const Obstacle &obstacle : walk.isRandom ? QVector<Obstacle>() : walk.obstacles) {
-                if (!obstacle.canBeBypassed) {
+                if (!obstacle.canBeBypassed && !(lacksRules && obstacle.code == u"firewall")) {
                     m_harmless.insert(obstacle.key());
                 }
             }

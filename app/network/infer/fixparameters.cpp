@@ -15,9 +15,8 @@ namespace {
 using Nodes = QVector<NodeNetwork>;
 using Parameters = QMap<QString, QStringList>;
 
-/// These keep each list within the length of a placeholder value. The next fix run takes the next paths.
+/// This keeps each list within the length of a placeholder value. The next fix run takes the next paths.
 constexpr qsizetype kMaxPaths = 4;
-constexpr qsizetype kMaxPeers = 18;
 
 /// Between a pod on the node that drops the packets and a pod on another node.
 struct Path {
@@ -151,17 +150,10 @@ QHash<QString, QStringList> fixParameters(const Nodes &nodes, const NetworkResul
     }
     const QSet<QString> faulty(dropped.keyBegin(), dropped.keyEnd());
     const QString mtu = fittingMtu(nodes);
-    // With a partial list, the port would look open while one node stays locked out.
-    const bool canListPeers =
-        nodes.size() <= kMaxPeers + 1 && std::ranges::count(nodes, QString(), ipv4Of) == 0;
     QHash<QString, QStringList> lines;
     for (const NodeNetwork &node : nodes) {
         Parameters parameters = pathParameters(node, nodes, dropped.value(node.id), faulty);
         parameters[QStringLiteral("fitting-mtu")] += mtu;
-        for (qsizetype i = 0; canListPeers && i < nodes.size(); ++i) {
-            parameters[QStringLiteral("peers")] +=
-                nodes.at(i).id == node.id ? QString() : ipv4Of(nodes.at(i));
-        }
         for (auto each = parameters.begin(); each != parameters.end(); ++each) {
             each->removeAll(QString());
             each->removeDuplicates();

@@ -3,6 +3,7 @@
 #include "report/document/documentparts.h"
 
 #include "core/overallhealth.h"
+#include "core/text/join.h"
 #include "report/document/networkblocks.h"
 #include "report/summary/anonymizationnote.h"
 #include "report/summary/componentstate.h"
@@ -136,7 +137,13 @@ void PageComposer::addKeyEvidence()
             chain.steps << step.text;
         }
     }
-    QVector<Block> blocks{quotesOf(cause.proof), chain, TextBlock{cause.why, TextEmphasis::Quiet}};
+    // A ticket has no lines to spare for a list.
+    QStringList why;
+    for (const FaultRow &row : isTicket() ? cause.faultRows : QVector<FaultRow>()) {
+        why << row.label + QLatin1String(": ") + row.value;
+    }
+    QVector<Block> blocks{isTicket() ? ListBlock() : listOf(cause.faultRows), quotesOf(cause.proof), chain,
+                          TextBlock{dotSeparated(why << cause.why), TextEmphasis::Quiet}};
     if (!isTicket() && m_detailLevel != DetailLevel::Terminal) {
         blocks.prepend(CauseBlock{cause.title, cause});
     }

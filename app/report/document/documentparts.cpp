@@ -101,10 +101,23 @@ ListBlock listOf(const QVector<Remark> &remarks)
     return list;
 }
 
+ListBlock listOf(const QVector<FaultRow> &rows)
+{
+    ListBlock list;
+    for (const FaultRow &row : rows) {
+        list.entries.append({row.label, row.value});
+    }
+    return list;
+}
+
 QVector<Block> causeBlocks(const ReportedCause &cause)
 {
-    return {CauseBlock{cause.sentence, cause}, quotesOf(cause.proof), TextBlock{cause.why},
-            listOf(cause.chain), StepsBlock{cause.steps}};
+    return {CauseBlock{cause.sentence, cause},
+            listOf(cause.faultRows),
+            quotesOf(cause.proof),
+            TextBlock{cause.why},
+            listOf(cause.chain),
+            StepsBlock{cause.steps}};
 }
 
 QVector<const CycleExplanation *> distinctCycles(const Diagnosis &diagnosis)

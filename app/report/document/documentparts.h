@@ -12,6 +12,7 @@ namespace gordian {
 /// Strips the common indent; keeps only both ends of a very long line.
 QuotesBlock quotesOf(QVector<Quote> quotes);
 ListBlock listOf(const QVector<Remark> &remarks);
+ListBlock listOf(const QVector<FaultRow> &rows);
 /// Its sentence, proof, reasons and steps.
 QVector<Block> causeBlocks(const ReportedCause &cause);
 /// One of each kind, however many nodes have it.

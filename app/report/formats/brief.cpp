@@ -95,7 +95,11 @@ QString briefOf(const ReportInput &input, const Phrases &phrases)
     const ReportedCause first = narrative.causes.value(0);
     const auto remark = [](const Remark &each) { return u"%1: %2"_s.arg(each.place, each.says); };
     const auto cause = [](const ReportedCause &each) {
-        return u"%1 [%2]: %3"_s.arg(each.confidenceText, each.id, each.sentence);
+        QString text = u"%1 [%2]: %3"_s.arg(each.confidenceText, each.id, each.sentence);
+        for (const FaultRow &row : each.faultRows) {
+            text += u"; %1: %2"_s.arg(row.label, row.value);
+        }
+        return text;
     };
     QVector<Quote> quotes = first.proof;
     for (const Finding &each : input.diagnosis.findings) {

@@ -12,7 +12,7 @@ namespace gordian {
 namespace {
 
 /// Members that every report shows, that hold no text from a node, or that are the result which scripts ask
-/// for: the causes in one sentence each, and the commands to run next. `parent` is empty at the top level.
+/// for: each cause with its object, and the commands to run next. `parent` is empty at the top level.
 bool isAlwaysExported(const QString &parent, const QString &key)
 {
     static const QStringList names =
@@ -22,7 +22,8 @@ bool isAlwaysExported(const QString &parent, const QString &key)
             ".components .edges id node component probe kind state health time nodes.name nodes.role "
             "nodes.privilege failure.layer causes.confidence causes.explains causes.silences "
             "causes.decidedBy "
-            "causes.aliases "
+            "causes.aliases fix.nodes causes.object causes.actual causes.expected causes.expectedFrom "
+            "causes.error causes.related "
             "causes.sources causes.outrankedBy dismissed.why dismissed.by findings.reason gaps.reason "
             "cycles.components cause fix planHash plannedAt finding began ended undone events.at "
             "events.what causes.title causes.sentence next.command next.reason "

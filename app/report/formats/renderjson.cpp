@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
+#include "core/lists.h"
 #include "report/report.h"
 
 #include "casefile/casestore.h"
@@ -162,7 +163,28 @@ private:
         const CauseRule *rule = m_context.words.input().knowledge.cause(cause.id);
         json["aliases"] = rule ? rule->aliases : QStringList();
         insertIf(json, "outrankedBy", name(kPrecedenceCodes, cause.outrankedBy));
+        addFault(json, cause.fault);
+        if (cause.isRecoveryNext) {
+            json["fix"] = {{"kind", "recovery"}, {"id", cause.recovery}};
+        } else if (!cause.fixes.isEmpty()) {
+            QStringList nodes = mapped(cause.partsOf(cause.fixes.first()), &Fix::node);
+            nodes.removeDuplicates();
+            json["fix"] = {{"kind", "fix"}, {"id", cause.fixes.first().id}, {"nodes", nodes}};
+        }
         return json;
+    }
+
+    static void addFault(Json &cause, const Fault &fault)
+    {
+        if (!fault.object.name.isEmpty()) {
+            cause["object"] = {{"kind", nameOf(fault.object.kind)}, {"name", fault.object.name}};
+            insertIf(cause["object"], "in", fault.object.in);
+        }
+        insertIf(cause, "actual", fault.actual);
+        insertIf(cause, "expected", fault.expected);
+        insertIf(cause, "expectedFrom", fault.expectedFrom);
+        insertIf(cause, "error", fault.error);
+        insertIf(cause, "related", fault.related);
     }
 
     Json causes(const std::function<bool(const CauseVerdict &)> &isWanted) const

@@ -163,7 +163,7 @@ NextStep HeadlineWriter::fixStepFor(const ReportedCause &cause) const
     if (const FixRunRecord *done = lastFixRun(FixRunState::Applied); done && isOlderThan(*done)) {
         return analyze();
     }
-    if (!cause.fixes.isEmpty() && !m_words.isPasted(cause.nodes.first())) {
+    if (!cause.fixes.isEmpty() && cause.recovery.isEmpty() && !m_words.isPasted(cause.nodes.first())) {
         return {NextStep::Kind::FixRun,
                 say(QT_TRANSLATE_NOOP("report", "Automated fix available: %1")).arg(cause.fixes.first()),
                 {}};
@@ -237,8 +237,7 @@ Headline HeadlineWriter::forCause() const
     }
     result.why = cause.sentence;
     result.next = fixStepFor(cause);
-    const bool fixesBoth = (!other.fixes.isEmpty() && result.next.text.contains(other.fixes.first())
-                            && other.nodes == cause.nodes)
+    const bool fixesBoth = (!other.fixes.isEmpty() && result.next.text.contains(other.fixes.first()))
         || (!cause.recovery.isEmpty() && cause.recovery == other.recovery);
     if (!other.id.isEmpty() && !fixesBoth && result.next.command.isEmpty()
         && result.next.kind != NextStep::Kind::RunDiagnosis) {
@@ -246,7 +245,7 @@ Headline HeadlineWriter::forCause() const
         const NextStep then = fixStepFor(other);
         result.next.text = then.kind == NextStep::Kind::FixRun
             ? say(QT_TRANSLATE_NOOP("report", "%1 Then apply the automated fix for the other cause: %2"))
-                  .arg(first, other.fixes.value(0, other.recovery))
+                  .arg(first, other.recovery.isEmpty() ? other.fixes.first() : other.recovery)
             : say(QT_TRANSLATE_NOOP("report", "%1 For the other cause: %2")).arg(first, then.text);
     }
     return result;

@@ -78,13 +78,15 @@ QString statesOf(const QSet<QString> &affected, const VertexList &outages, const
     const QVector<ComponentCard> cards = componentCards(diagnosis, words.phrases());
     QMap<ComponentState, VertexList> byState;
     QMap<ComponentState, QStringList> names;
-    VertexList running; // the card of a cause does not show a state
+    VertexList running; // the card of a cause does not show a state, and "Blocked" alone says too little
+    const bool isAnyDown = std::ranges::any_of(outages, &GraphVertex::isDown);
     for (qsizetype i = 0; i < cards.size(); ++i) {
         const GraphVertex &vertex = diagnosis.vertices.at(i);
         const ComponentState state = vertex.isDown ? ComponentState::Down : cards.at(i).state;
         const bool isOnlyMisconfigured =
             vertex.health == Health::Failed && !vertex.isDown && !outages.contains(&vertex);
-        if (state < ComponentState::Down && outages.contains(&vertex)) {
+        if (outages.contains(&vertex)
+            && (state < ComponentState::Down || (state != ComponentState::Down && !isAnyDown))) {
             running << &vertex;
         } else if (affected.contains(vertex.id) && !isOnlyMisconfigured) {
             byState[state] << &vertex;

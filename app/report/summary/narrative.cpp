@@ -72,21 +72,25 @@ void Narrator::findSymptoms()
 /// The sentence contains one node's values: use it for all nodes only if it is identical on all.
 QString Narrator::sentenceOf(const QVector<const CauseVerdict *> &similar, const QStringList &nodes) const
 {
-    if (similar.size() == 1) {
-        const QString sentence = m_words.in(similar.first()->sentence);
-        const bool hasRelevantGaps =
-            investigated().nodes.size() > 1 && !sentence.contains(m_words.nodeNames(nodes));
-        return hasRelevantGaps ? QStringLiteral("%1: %2").arg(m_words.nodeNames(nodes), sentence) : sentence;
-    }
-    const auto forAllNodes = [&, names = m_words.nodeNames(nodes)](const CauseVerdict *cause) {
-        return m_words.in(cause->sentence.with(QStringLiteral("node"), names));
+    const QString names = m_words.nodeNames(nodes);
+    const auto forAllNodes = [&](const LocalizedText &text) {
+        return text.with(QStringLiteral("node"), names);
     };
-    const QString first = forAllNodes(similar.first());
-    const bool isSame =
-        std::ranges::all_of(similar, [&](const CauseVerdict *c) { return forAllNodes(c) == first; });
-    return isSame && first.contains(m_words.nodeNames(nodes))
-        ? first
-        : m_words.on(m_words.in(similar.first()->title), nodes);
+    const CauseVerdict &first = *similar.first();
+    const bool isSame = std::ranges::all_of(similar, [&](const CauseVerdict *each) {
+        return m_words.in(forAllNodes(each->sentence)) == m_words.in(forAllNodes(first.sentence));
+    });
+    QString whole;
+    for (const LocalizedText &text :
+         {forAllNodes(isSame ? first.sentence : first.title), forAllNodes(first.title)}) {
+        const bool lacksNodes = investigated().nodes.size() > 1 && !m_words.in(text).contains(names);
+        const QString prefix = lacksNodes ? QString(names + QLatin1String(": ")) : QString();
+        if (const auto rest = fitted(text, kHeadlineLimit - prefix.size(), m_words.phrases().language())) {
+            return prefix + *rest;
+        }
+        whole = prefix + m_words.in(text);
+    }
+    return whole.left(kHeadlineLimit - 1) + u'…';
 }
 
 void Narrator::addKeyEvidence(const CauseVerdict &verdict, ReportedCause &cause) const
@@ -120,6 +124,8 @@ ReportedCause Narrator::causeOf(const QVector<const CauseVerdict *> &similar)
     cause.confidenceText = m_words.phrases().confidence(first.confidence);
     cause.why = m_words.in(first.why);
     cause.sources = first.sources;
+    cause.fault = first.fault;
+    cause.faultRows = faultRows(first.fault, m_words.phrases());
     addKeyEvidence(first, cause);
     const QVector<ChainLink> links = chainLinks(m_displayed, first);
     for (const ChainLink &link : links.size() > 1 ? links : QVector<ChainLink>()) {
@@ -142,7 +148,7 @@ ReportedCause Narrator::causeOf(const QVector<const CauseVerdict *> &similar)
         cause.fixes << m_words.in(fix.title);
     }
     for (const RecoveryRule &rule : m_words.input().knowledge.recoveries()) {
-        if (rule.id == first.recovery && rule.isLossless) {
+        if (rule.id == first.recovery && first.isRecoveryNext) {
             cause.recovery = m_words.in(rule.title);
         }
     }

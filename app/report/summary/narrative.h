@@ -8,6 +8,7 @@
 
 #include "report/phrases.h"
 #include "report/report.h"
+#include "report/summary/faulttext.h"
 
 namespace gordian {
 
@@ -61,7 +62,7 @@ struct ReportedCause {
     QString component;
     Confidence confidence = Confidence::Possible;
     QString title;
-    QString sentence; ///< with the names of all its nodes
+    QString sentence; ///< with the names of all its nodes; at most kHeadlineLimit characters
     QString confidenceText; ///< confidence label
     QString explains; ///< "explains 5 of 6 symptoms"; may be empty
     QString why; ///< how it leads to the symptoms
@@ -73,7 +74,9 @@ struct ReportedCause {
     QVector<ReportedStep> steps;
     QStringList fixes; ///< titles of the automated fixes
     QStringList sources; ///< URLs
-    QString recovery = {}; ///< title of the guided recovery that loses no data; empty: none
+    QString recovery = {}; ///< title of the guided recovery that comes before any fix; empty: none
+    Fault fault = {};
+    QVector<FaultRow> faultRows = {};
 };
 
 struct NextStep {

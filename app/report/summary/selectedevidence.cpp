@@ -14,13 +14,13 @@ constexpr qsizetype kMaxEvidenceShown = 2;
 constexpr qsizetype kMaxIndicatorsShown = 3;
 
 /// Keeps those of a unit's twelve properties whose values the cause mentions.
-Evidence narrowed(Evidence piece, const LocalizedText &sentence)
+Evidence narrowed(Evidence piece, const CauseVerdict &cause)
 {
     if (piece.lines.size() <= kQuotedLines) {
         return piece;
     }
-    QStringList values = sentence.values.values();
-    values.removeAll(sentence.values.value(QStringLiteral("node")));
+    QStringList values = cause.sentence.values.values() << cause.fault.actual;
+    values.removeAll(cause.sentence.values.value(QStringLiteral("node")));
     const auto isNamed = [&](const QString &line) {
         return std::ranges::any_of(
             values, [&](const QString &value) { return value.size() > 1 && line.endsWith(value); });
@@ -57,7 +57,7 @@ SelectedEvidence selectEvidence(const CauseVerdict &cause, const QVector<Fact> &
     SelectedEvidence chosen;
     // Packs list key evidence first.
     for (const Evidence &whole : hasProof ? cause.proof : cause.supports) {
-        const Evidence piece = narrowed(whole, cause.sentence);
+        const Evidence piece = narrowed(whole, cause);
         const bool tells = chosen.deciding.size() < most && !piece.lines.isEmpty()
             && (piece.lines.size() <= kQuotedLines || (!hasProof && chosen.deciding.isEmpty()))
             && (chosen.deciding.isEmpty() || !onlyShowsPresence(piece, facts));

@@ -6,8 +6,11 @@
 #include "casefile/fixrunrecords.h"
 #include "core/lists.h"
 #include "demo/demonode.h"
+#include "diagnose/combinedfix.h"
+#include "fix/answers.h"
 #include "fix/disruptions.h"
 #include "fix/nodefixruns.h"
+#include "fix/planjoin.h"
 #include "fix/planner.h"
 #include "fix/recoveryplanner.h"
 #include "fix/transcript.h"
@@ -29,6 +32,14 @@ QStringList nodeIdsOf(const Plan &plan)
 {
     QStringList ids;
     std::ranges::transform(plan.nodes(), std::back_inserter(ids), &Node::id);
+    return ids;
+}
+
+/// In the order in which they first occur.
+QStringList nodeIdsOf(const QVector<Plan> &parts)
+{
+    QStringList ids = mapped(parts, [](const Plan &part) { return part.node.id; });
+    ids.removeDuplicates();
     return ids;
 }
 
@@ -150,31 +161,61 @@ void FixRunner::whenConnected(QObject *context, const std::function<void()> &sta
     m_shells.first()->open();
 }
 
-Result<void> FixRunner::plan(const CauseVerdict &cause, const Fix &fix)
+Result<void> FixRunner::plan(const CauseVerdict &cause, const Fix &fix, const Labels &answers)
 {
-    const NodeRecord *record = m_investigation.currentCase().node(fix.node);
-    if (isBusy() || record == nullptr) {
-        return failure(ErrorCode::NothingToDo, fix.id);
+    QVector<Plan> parts;
+    for (const Fix &part : cause.partsOf(fix)) {
+        const NodeRecord *record = m_investigation.currentCase().node(part.node);
+        if (isBusy() || record == nullptr) {
+            return failure(ErrorCode::NothingToDo, fix.id);
+        }
+        const auto complete =
+            m_investigation.checkEvidenceIsFresh(part.node).and_then([&] { return answered(part, answers); });
+        if (!complete) {
+            return tl::unexpected<Error>(complete.error());
+        }
+        parts.append(draftOf(cause, *complete, *record, m_investigation.diagnosis()));
     }
-    if (auto fresh = m_investigation.checkEvidenceIsFresh(fix.node); !fresh) {
-        return fresh;
-    }
-    Plan draft = draftOf(cause, fix, *record, m_investigation.diagnosis());
+    Plan &first = parts.first();
+    predictOutcome(first, findingsClearedBy(fix, cause, m_investigation.diagnosis().causes),
+                   m_investigation.diagnosis());
     m_incidents.insert(
-        draft.id,
+        first.id,
         incidentOf({m_investigation.currentCase(), m_investigation.diagnosis(), m_investigation.knowledge()},
                    cause));
-    if (const auto refusal = otherNodeRefusal(record->node)) {
-        draft.refusals.append(*refusal);
+    if (const auto refusal = otherNodeRefusal(mapped(parts, &Plan::node))) {
+        first.refusals.append(*refusal);
     }
-    if (!refuseUnapproved(draft)) {
-        open({fix.node});
-        auto *planner = new Planner(*m_shells.first(), draft);
-        m_planner.reset(planner);
-        connect(planner, &Planner::planned, this, &FixRunner::finishPlanning);
-        whenConnected(planner, [planner] { planner->start(); });
+    if (std::ranges::none_of(parts, [this](const Plan &part) { return refuseUnapproved(part); })) {
+        open(nodeIdsOf(parts));
+        m_planner = std::make_unique<QObject>();
+        whenConnected(m_planner.get(), [this, parts] { planPart(parts, 0); });
     }
     return {};
+}
+
+void FixRunner::planPart(QVector<Plan> parts, qsizetype index)
+{
+    if (index == parts.size()) {
+        finishPlanning(joinedPlan(parts));
+        return;
+    }
+    NodeShell &shell = *m_shells.at(nodeIdsOf(parts).indexOf(parts.at(index).node.id));
+    auto *planner = new Planner(shell, parts.at(index), m_planner.get());
+    connect(planner, &Planner::planned, this,
+            [this, parts, index, owner = m_planner.get()](const Plan &planned) mutable {
+                if (owner != m_planner.get()) {
+                    return; // canceled
+                }
+                parts[index] = planned;
+                // The demo node is a recording.
+                if (const QStringList disruptions = disruptionsOf(planned.fix);
+                    planned.isAllowed() && !disruptions.isEmpty() && !isDemo(planned.node)) {
+                    parts[index].impacts = {{0, disruptions}};
+                }
+                planPart(parts, index + 1);
+            });
+    planner->start();
 }
 
 Result<void> FixRunner::planRecovery(const RecoveryRule &rule, const Labels &options)
@@ -183,9 +224,7 @@ Result<void> FixRunner::planRecovery(const RecoveryRule &rule, const Labels &opt
     QStringList reachable;
     Plan draft;
     for (const NodeRecord &record : m_investigation.currentCase().nodes) {
-        Fix fix;
-        fix.id = rule.id;
-        fix.title = rule.title;
+        Fix fix = summaryOf(rule);
         fix.distribution = m_investigation.knowledge().distribution(record.distribution);
         if (record.failure || record.distribution.isEmpty() || isDemo(record.node)) {
             request.nodes.append(unreachableNode(record.node, fix.distribution, record.failure));
@@ -232,25 +271,20 @@ bool FixRunner::refuseUnapproved(Plan draft)
 
 void FixRunner::finishPlanning(const Plan &plan)
 {
-    Plan draft = plan;
-    // The demo node is a recording.
-    if (const QStringList disruptions = disruptionsOf(plan.fix);
-        plan.isAllowed() && !disruptions.isEmpty() && !isDemo(plan.node)) {
-        draft.impacts = {{0, disruptions}};
-    }
-    checkPreconditions(draft, kPlanning, nodeIdsOf(plan), [this](const Plan &checked) {
+    checkPreconditions(plan, kPlanning, nodeIdsOf(plan), [this](const Plan &checked) {
         note(QStringLiteral("fix %1: plan").arg(checked.fix.id), QStringLiteral("ok"));
         end();
         emit planned(checked);
     });
 }
 
-/// One node at a time: while one is half fixed, the risk to another is unknown.
-std::optional<Refusal> FixRunner::otherNodeRefusal(const Node &node) const
+/// While one node is half fixed, the risk to another is unknown. A node that is itself held says so.
+std::optional<Refusal> FixRunner::otherNodeRefusal(const QVector<Node> &nodes) const
 {
     const QVector<FixRun> all = knownRuns();
-    const auto waiting = std::find_if(all.cbegin(), all.cend(), [&node](const FixRun &fixRun) {
-        return fixRun.isUnfinished() && !isSameTarget(fixRun.plan.node, node) && !isDemo(node)
+    const auto waiting = std::find_if(all.cbegin(), all.cend(), [&nodes](const FixRun &fixRun) {
+        const auto isHeld = [&](const Node &node) { return isSameTarget(fixRun.plan.node, node); };
+        return fixRun.isUnfinished() && std::ranges::none_of(nodes, isHeld) && !isDemo(nodes.first())
             && !isDemo(fixRun.plan.node);
     });
     if (waiting == all.cend()) {
@@ -274,7 +308,7 @@ Result<void> FixRunner::apply(const Plan &plan, const QString &hash)
     if (isBusy() || !plan.isAllowed() || hashOf(plan) != hash) {
         return failure(ErrorCode::NothingToDo, hashOf(plan));
     }
-    if (const auto refusal = otherNodeRefusal(plan.node)) {
+    if (const auto refusal = otherNodeRefusal(plan.nodes())) {
         return failure(
             ErrorCode::NothingToDo, {},
             {{QStringLiteral("path"), refusal->detail}, {QStringLiteral("inUse"), QStringLiteral("yes")}});

@@ -2,8 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// Runs one fix at a time, from preview to completion: plans, applies, resumes and rolls back on a node of an
-// investigation, over a dedicated connection. Owned by the window or the command; on its thread; the
+// Runs one fix at a time, from preview to completion: plans, applies, resumes and rolls back on the nodes of
+// an investigation, over dedicated connections. Owned by the window or the command; on its thread; the
 // investigation outlives it.
 
 #include "core/fixing/recovery.h"
@@ -41,9 +41,10 @@ public:
     /// Where the node keeps the backups of this fix.
     QString backupDirectory(const QString &id) const;
 
-    /// Inspects the node; changes nothing. Emits planned() or lost(). Errors: NothingToDo (busy, no such
-    /// node, or see Investigation::checkEvidenceIsFresh()); the caller must then discard `fix`.
-    Result<void> plan(const CauseVerdict &cause, const Fix &fix);
+    /// Inspects the nodes of `fix` and of its later parts; changes nothing. Emits planned() or lost().
+    /// Errors: NothingToDo (busy, no such node, or see Investigation::checkEvidenceIsFresh()), after which
+    /// the caller must discard `fix`; those of answered().
+    Result<void> plan(const CauseVerdict &cause, const Fix &fix, const Labels &answers = {});
     /// Like plan(), with all nodes of the case. Those that could not be diagnosed count as unreachable.
     Result<void> planRecovery(const RecoveryRule &rule, const Labels &options);
     /// Cancels plan() or adopt(); planned() and adopted() are not emitted.
@@ -84,7 +85,7 @@ private:
     QString journalsFor(const Node &node);
     QString journalsWith(const QString &id) const;
     QString placeOf(const Node &node);
-    std::optional<Refusal> otherNodeRefusal(const Node &node) const;
+    std::optional<Refusal> otherNodeRefusal(const QVector<Node> &nodes) const;
     void keepTranscript();
     void storeRun(const FixRun &fixRun, const QString &node);
     void open(const QStringList &nodes);
@@ -93,6 +94,7 @@ private:
     /// Calls `then` with the checked plan, unless a connection is lost.
     void checkPreconditions(const Plan &plan, const QString &kind, const QStringList &nodes,
                             const std::function<void(const Plan &)> &then);
+    void planPart(QVector<Plan> parts, qsizetype index);
     void finishPlanning(const Plan &plan);
     bool refuseUnapproved(Plan draft);
     void prepareRun(Journal journal);

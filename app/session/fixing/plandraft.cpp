@@ -5,7 +5,6 @@
 
 #include "core/overallhealth.h"
 #include "core/system.h"
-#include "diagnose/combinedfix.h"
 #include "fix/quorum.h"
 
 #include <QRandomGenerator>
@@ -29,10 +28,11 @@ QString operatorIdentity()
     return localAccount() + QLatin1Char('@') + QSysInfo::machineHostName();
 }
 
-/// Records the predictions and current findings.
-void predictOutcome(Plan &plan, const CauseVerdict &cause, const Diagnosis &diagnosis)
+} // namespace
+
+void predictOutcome(Plan &plan, const QStringList &cleared, const Diagnosis &diagnosis)
 {
-    plan.clears = findingsClearedBy(plan.fix, cause, diagnosis.causes);
+    plan.clears = cleared;
     for (const Finding &finding : diagnosis.findings) {
         const QString id = findingKey(finding);
         if (isFaulty(finding.health) && !plan.clears.contains(id)) {
@@ -43,8 +43,6 @@ void predictOutcome(Plan &plan, const CauseVerdict &cause, const Diagnosis &diag
         }
     }
 }
-
-} // namespace
 
 Plan draftOf(const CauseVerdict &cause, const Fix &fix, const NodeRecord &record, const Diagnosis &diagnosis)
 {
@@ -57,7 +55,6 @@ Plan draftOf(const CauseVerdict &cause, const Fix &fix, const NodeRecord &record
     result.fix = fix;
     result.node = record.node;
     result.at = QDateTime::currentDateTimeUtc();
-    predictOutcome(result, cause, diagnosis);
     for (const auto &refusal : {quorumRefusal(fix, diagnosis), lastControlPlaneRefusal(fix, diagnosis)}) {
         if (refusal) {
             result.refusals.append(*refusal);

@@ -14,4 +14,7 @@ namespace gordian {
 /// the last API server. `record` is the node of `fix`.
 Plan draftOf(const CauseVerdict &cause, const Fix &fix, const NodeRecord &record, const Diagnosis &diagnosis);
 
+/// Records which findings ("node/check") should clear, which may stay, and what they say now.
+void predictOutcome(Plan &plan, const QStringList &cleared, const Diagnosis &diagnosis);
+
 } // namespace gordian

@@ -51,7 +51,9 @@ PlannedChange PreconditionCheck::changeOn(const QString &node) const
     PlannedChange change{m_kind, {}, m_plan.impactOn(int(m_nodes.indexOf(node))).disruptions};
     (m_plan.isRecovery() ? change.recovery : change.fix) = m_plan.fix.id;
     for (const PlannedAction &planned : m_plan.actions) {
-        change.paths += pathsNamedBy(planned.action);
+        if (planned.node == m_nodes.indexOf(node)) {
+            change.paths += pathsNamedBy(planned.action);
+        }
     }
     return change;
 }

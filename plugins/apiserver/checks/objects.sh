@@ -26,12 +26,28 @@ else
 fi
 section kubelets
 i=0
+# A refusal is an answer: the machine is up.
+silent() {
+  said=$(curl -v -g --noproxy '*' --connect-timeout 2 --max-time 3 -o /dev/null \
+    -w 'connected=%{time_connect}.' "http://$a:$1/" 2>&1)
+  case $?:$said in 7:*'No route to host'* | 28:*connected=0.000000. | 28:*connected=0.000.) ;; *) return 1 ;; esac
+}
+knock() {
+  silent 22 && silent "$port" || return
+  a=${a#\[} a=${a%\]} tried=ssh,kubelet
+  if have ping; then
+    ! ping -c 1 -W 1 "$a" >/dev/null || return
+    tried=$tried,ping
+  fi
+  printf 'node %s %s gives no answer to %s\n' "$name" "$a" "$tried"
+}
 reach() {
   i=$((i + 1)) name=$1 a=$3 port=$4
   [ $# -ge 5 ] || return
   [ "$i" -le 50 ] || incomplete limit kubelets || return
   shift 4; ready=$*
   case $a in *:*) a=[$a] ;; esac
+  if [ "$ready" = Unknown ] && [ "${a#-}" = "$a" ]; then knock & fi
   { curl -sS -g -k --noproxy '*' --connect-timeout 2 --max-time 4 -o /dev/null "https://$a:$port/healthz" >/dev/null 2>&1; printf 'kubelet %s %s:%s ready %s curl %s\n' "$name" "$a" "$port" "$ready" "$?"; } &
 }
 rows reach "$nodes"

@@ -150,9 +150,8 @@ texts:
     ru: Добавьте том для файла конфигурации шифрования и смонтируйте его по тому же пути только для чтения.
   - en: File referenced by a kube-apiserver flag is not mounted in the pod
     ru: Файл, указанный во флаге kube-apiserver, не смонтирован в под
-  - en: >-
-      kube-apiserver on {node} cannot open {seen.file}: the file exists on the host, but no volume mounts it in the pod
-    ru: 'kube-apiserver на {node} не может открыть {seen.file}: файл есть на хосте, но том с ним не смонтирован в под'
+  - en: 'kube-apiserver on {node} cannot open {seen.file}: the file is not mounted in its pod'
+    ru: 'kube-apiserver на {node} не может открыть {seen.file}: файл не смонтирован в его под'
   - en: >-
       The container can access only the host paths that the manifest mounts. A new flag that references a file also
       needs a hostPath volume and a volumeMount; otherwise kube-apiserver exits immediately with "no such file".
@@ -254,10 +253,8 @@ texts:
     ru: Укажите в kube-apiserver.yaml для проб liveness, readiness и startup порт из --secure-port.
   - en: RBAC denies API server health probes (403 Forbidden)
     ru: RBAC запрещает пробы API-сервера (403 Forbidden)
-  - en: >-
-      RBAC denies the kubelet's probes to the API server on {node}: the system:public-info-viewer binding does not allow anonymous access
-    ru: >-
-      RBAC запрещает пробы kubelet к API-серверу на {node}: привязка system:public-info-viewer не разрешает анонимный доступ
+  - en: 'RBAC denies the kubelet''s probes to the API server on {node}: anonymous access is not allowed'
+    ru: 'RBAC запрещает пробы kubelet к API-серверу на {node}: анонимный доступ не разрешён'
   - en: >-
       The kubelet probes /livez and /readyz without credentials. The system:public-info-viewer binding grants this
       minimal access to the system:unauthenticated group. Without it, the probes fail and the kubelet kills a healthy
@@ -309,9 +306,8 @@ texts:
     ru: API-сервер ограничивает запросы (429)
   - en: kube-apiserver uses the same CA for clients and the front proxy
     ru: kube-apiserver использует один CA для клиентов и front proxy
-  - en: 'kube-apiserver on {node} refuses to start: its CA settings would let anyone with a client certificate impersonate any user'
-    ru: >-
-      kube-apiserver на {node} не запускается: с такими настройками CA владелец клиентского сертификата мог бы выдать себя за любого пользователя
+  - en: 'kube-apiserver on {node} refuses to start: its CA settings would let any client certificate impersonate any user'
+    ru: 'kube-apiserver на {node} не запускается: настройки CA позволяют клиентам выдавать себя за любого пользователя'
   - en: >-
       --client-ca-file and --requestheader-client-ca-file contain the same certificate, and
       --requestheader-allowed-names is empty. Since 1.35, the API server rejects this configuration; in earlier versions
@@ -404,12 +400,8 @@ texts:
     ru: API-сервер отклоняет bootstrap-токен kubelet
   - en: kube-vip lacks permissions during kubeadm init and needs super-admin.conf
     ru: 'У kube-vip нет прав во время kubeadm init: нужен super-admin.conf'
-  - en: >-
-      kube-vip on {node} authenticates with admin.conf, which has no permissions until kubeadm creates a role binding
-      for its group; the VIP never comes up
-    ru: >-
-      kube-vip на {node} использует admin.conf, у которого нет прав, пока kubeadm не создаст привязку роли для его
-      группы; VIP не поднимается
+  - en: kube-vip on {node} uses admin.conf, which has no permissions yet, so the VIP never comes up
+    ru: kube-vip на {node} использует admin.conf, у которого ещё нет прав, поэтому VIP не поднимается
   - en: >-
       Since 1.29, the admin.conf user is a regular member of kubeadm:cluster-admins, a group that gets its role binding
       only near the end of kubeadm init. kube-vip cannot acquire its lease, so the VIP stays down while kubeadm waits
@@ -543,12 +535,8 @@ texts:
     ru: Вместо admission-вебхука отвечает прокси
   - en: Admission webhook without endpoints blocks pods (possible deadlock)
     ru: Admission-вебхук без эндпоинтов блокирует поды (возможна взаимная блокировка)
-  - en: >-
-      Pods cannot be created in the cluster that {node} belongs to: a webhook with failurePolicy Fail has no endpoints
-      and may be blocking its own pods
-    ru: >-
-      В кластере узла {node} не создаются поды: у вебхука с failurePolicy Fail нет эндпоинтов, и он, возможно, блокирует
-      собственные поды
+  - en: 'Pods cannot be created: a webhook with failurePolicy Fail has no endpoints and may be blocking its own pods'
+    ru: 'Поды не создаются: у вебхука с failurePolicy Fail нет эндпоинтов, и он, возможно, блокирует собственные поды'
   - en: >-
       kube-apiserver calls the webhook before creating a pod. The webhook's Service has no running pods, and new ones
       cannot be created until the webhook admits them. After all nodes restart, the cluster cannot recover from this on
@@ -1017,3 +1005,21 @@ texts:
     ru: '{subject} не поддерживается после Kubernetes {apiserver.flag-until}'
   - en: 'Feature gate {subject} is not supported after Kubernetes {apiserver.gate-until}'
     ru: 'Feature gate {subject} не поддерживается после Kubernetes {apiserver.gate-until}'
+  - en: 'Save and delete {with.object}.'
+    ru: 'Сохраните и удалите {with.object}.'
+  - en: 'Delete the pods with the label {with.selector}, so that their controller creates new ones.'
+    ru: 'Удалите поды с меткой {with.selector}, чтобы их контроллер создал новые.'
+  - en: 'The Service {apiserver.apiservice-missing-backend} behind APIService {subject} does not exist'
+    ru: 'Service {apiserver.apiservice-missing-backend} для APIService {subject} не существует'
+  - en: 'Delete the APIService {list.subject}, which has no backend'
+    ru: 'Удалить APIService {list.subject}, у которого нет бэкенда'
+  - en: 'API discovery works again. Namespaces in Terminating are then deleted, and a rollback does not bring them back.'
+    ru: 'Обнаружение API снова заработает. Пространства имен в состоянии Terminating будут удалены, и откат их не вернет.'
+  - en: 'Nothing runs behind {list.apiserver.apiservice-empty-backend}. Answer retired if that add-on is gone for good; otherwise, restore it.'
+    ru: 'За {list.apiserver.apiservice-empty-backend} ничего не работает. Ответьте retired, если это дополнение удалено навсегда; иначе восстановите его.'
+  - en: 'the APIService does not return, and API discovery responds'
+    ru: 'APIService не появляется снова, и обнаружение API отвечает'
+  - en: 'Copy the manifest to {with.file}.'
+    ru: 'Скопировать манифест в {with.file}.'
+  - en: 'Check that none of its objects exists, and create them after a server-side dry run.'
+    ru: 'Проверить, что ни одного из его объектов еще нет, и создать их после пробного запуска на сервере.'

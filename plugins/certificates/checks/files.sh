@@ -55,5 +55,14 @@ if have openssl; then
   done
   f="$ROOT{path.service-account-public}"
   [ -r "$f" ] && public -pubin
+  # Readable evidence, which a PEM block is not. One process is enough on a healthy node.
+  expired() { [ -r "$1" ] && ! end=$(openssl x509 -in "$1" -noout -enddate -checkend 0 2>/dev/null) && [ -n "$end" ]; }
+  if [ -z "$times" ] || expired "$ROOT{path.apiserver-cert}"; then
+    section expired
+    for f in "$ROOT{path.apiserver-cert}" "$ROOT{path.apiserver-etcd-client-cert}" "$ROOT"{path.etcd-server-cert} \
+      "$ROOT"{path.etcd-peer-cert}; do
+      ! expired "$f" || echo "expired ${f#"$ROOT"} ${end%%"$NL"*}"
+    done
+  fi
 fi
 :

@@ -619,6 +619,7 @@ facts:
   certificate.subject: {type: text, from: [certificates.files, certificates.kubeconfigs, certificates.served]}
   certificate.usage: {type: list, from: [certificates.files, certificates.kubeconfigs, certificates.served]}
   certificate.validity: {type: text, from: [certificates.files, certificates.kubeconfigs, certificates.served]}
+  certificates.expired-file: {type: text, from: [certificates.files], pattern: '^expired (?P<subject>/\S+) notAfter=(?P<value>.+)', section: expired}
   certificates.key-file:
     type: text
     from: [certificates.files]
@@ -626,7 +627,7 @@ facts:
     section: public-keys
   certificates.service-account-key-sha256: {type: text, from: [certificates.files]}
   certificates.service-account-pair: {type: text, from: [certificates.files]}
-  certificates.wanted-name: {type: text, from: [certificates.files]}
+  certificates.wanted-name: {type: text, from: [certificates.files, certificates.kubeconfigs]}
 
 probes:
   certificates.files:

@@ -59,10 +59,8 @@ texts:
     ru: Клиенты сообщают об истёкшем сертификате API-сервера
   - en: API server certificate is not yet valid
     ru: Сертификат API-сервера ещё не действует
-  - en: >-
-      The kube-apiserver certificate on {node} is not yet valid, although the clock is synchronized: the clock was ahead
-      when it was issued
-    ru: 'Сертификат kube-apiserver на {node} ещё не действует, хотя время синхронизировано: при его выпуске часы спешили'
+  - en: 'The kube-apiserver certificate on {node} is not yet valid: the clock was ahead when it was issued'
+    ru: 'Сертификат kube-apiserver на {node} ещё не действует: при его выпуске часы спешили'
   - en: >-
       All clients reject the certificate until its start date. The node clock is synchronized with a time server, so the
       certificate dates are wrong.
@@ -145,8 +143,8 @@ texts:
     ru: API-сервер отвечает по всем адресам из файлов kubeconfig
   - en: Cluster CA was replaced
     ru: CA кластера заменён
-  - en: '{path.ca-cert} on {node} does not match the CA in the kubeconfigs and did not sign their client certificates'
-    ru: '{path.ca-cert} на {node} не совпадает с CA, который указан в файлах kubeconfig и которым подписаны их сертификаты'
+  - en: ca.crt on {node} does not match the CA in the kubeconfigs and did not sign their client certificates
+    ru: ca.crt на {node} не совпадает с CA, который указан в файлах kubeconfig и которым подписаны их сертификаты
   - en: >-
       After a CA change, servers and clients no longer trust each other. Anything still using the old CA fails with
       "certificate signed by unknown authority".
@@ -219,12 +217,8 @@ texts:
     ru: Убедитесь, что API-сервер отвечает, а узлы в состоянии Ready.
   - en: Stale CA in a control plane component's kubeconfig
     ru: Устаревший CA в kubeconfig компонента control plane
-  - en: >-
-      The CA in the scheduler or controller manager kubeconfig on {node} does not match the cluster CA, while admin.conf
-      is correct
-    ru: >-
-      CA в kubeconfig планировщика или controller manager на {node} не совпадает с CA кластера, а в admin.conf указан
-      верный CA
+  - en: The CA in the scheduler or controller manager kubeconfig on {node} does not match the cluster CA
+    ru: CA в kubeconfig планировщика или controller manager на {node} не совпадает с CA кластера
   - en: >-
       Each component verifies the API server against the CA in its own kubeconfig. With the wrong CA, every request
       fails but the component keeps running: its health endpoint returns ok while nothing is scheduled or reconciled.
@@ -368,14 +362,6 @@ texts:
     ru: 'kubeadm: сертификат etcd истёк'
   - en: etcd rejects connections
     ru: etcd отклоняет соединения
-  - en: Renew the expired certificates, including etcd certificates
-    ru: Обновить истёкшие сертификаты, включая сертификаты etcd
-  - en: Renew the etcd health check client certificate.
-    ru: Обновите клиентский сертификат для проверки состояния etcd.
-  - en: Renew the etcd peer certificate.
-    ru: Обновите peer-сертификат etcd.
-  - en: Renew the etcd serving certificate, keeping its SANs.
-    ru: Обновите серверный сертификат etcd с сохранением SAN.
   - en: etcd address is missing from the certificate SANs
     ru: Адреса etcd нет в SAN сертификата
   - en: The etcd serving certificate on {node} has no SAN for the address that clients connect to
@@ -430,8 +416,6 @@ texts:
       адрес не слушает. Кластер при этом может быть исправен.
   - en: kubectl commands fail for this user. The cluster itself is not affected.
     ru: У этого пользователя не работают команды kubectl. На сам кластер это не влияет.
-  - en: kubectl reports a refused connection to localhost:8080 or "permission denied" for the kubeconfig.
-    ru: kubectl сообщает об отказе в соединении с localhost:8080 или выдаёт "permission denied" при чтении kubeconfig.
   - en: Check which kubeconfig kubectl uses for this user.
     ru: 'Проверьте, какой kubeconfig использует kubectl у этого пользователя.'
   - en: Run kubectl with the admin kubeconfig.
@@ -478,11 +462,8 @@ texts:
     ru: kubelet работает, и запросы к API с его kubeconfig проходят
   - en: PKI directory was replaced while pods were running
     ru: Каталог PKI заменён во время работы подов
-  - en: >-
-      A control plane process on {node} cannot open {seen.file}, although the file exists: its container still mounts
-      the deleted directory
-    ru: >-
-      Процесс control plane на {node} не может открыть {seen.file}, хотя файл существует: в контейнер смонтирован старый, уже удалённый каталог
+  - en: 'A control plane container on {node} cannot open its certificates: it still mounts the deleted directory'
+    ru: 'Контейнер control plane на {node} не может открыть сертификаты: в него смонтирован уже удалённый каталог'
   - en: 'If a mounted directory is deleted, the container keeps seeing the deleted directory, even after a copy is created at the same path.'
     ru: >-
       Если смонтированный каталог удалить и создать заново по тому же пути, работающий контейнер не увидит новый каталог.
@@ -578,14 +559,8 @@ texts:
     ru: kubectl не находит kubeconfig
   - en: kubectl authentication failed
     ru: Ошибка аутентификации kubectl
-  - en: Replace root's kubeconfig with admin.conf
-    ru: Заменить kubeconfig пользователя root на admin.conf
   - en: Running workloads and services are not interrupted.
     ru: Рабочие нагрузки и службы не останавливаются.
-  - en: Replace /root/.kube/config with a copy of admin.conf that only root can read. The current file defines only one cluster.
-    ru: 'Замените /root/.kube/config копией admin.conf, доступной только root. В текущем файле описан лишь один кластер.'
-  - en: 'API requests with root''s kubeconfig succeed'
-    ru: запросы к API с kubeconfig пользователя root проходят
   - en: TLS inspection replaces the cluster certificate
     ru: TLS-инспекция подменяет сертификат кластера
   - en: >-
@@ -1125,28 +1100,10 @@ texts:
       manifest, then install it.
     ru: >-
       Создайте сертификат через kubeadm в отдельном каталоге, взяв имя и адреса из манифеста etcd, затем установите его.
-  - en: Renew the expired certificates
-    ru: Обновить истёкшие сертификаты
   - en: Re-sign the expired etcd certificates with the etcd CA
     ru: Переподписать истёкшие сертификаты etcd с помощью CA etcd
   - en: Re-sign this node's expired etcd certificates with a 10-year validity, keeping their keys and SANs.
     ru: Переподпишите истёкшие сертификаты etcd этого узла на 10 лет с сохранением ключей и SAN.
-  - en: Renew the client certificate in admin.conf, and in root's copy of it.
-    ru: Обновите клиентский сертификат в admin.conf и в его копии у root.
-  - en: Renew the API server certificate, keeping its SANs.
-    ru: Обновите сертификат API-сервера с сохранением SAN.
-  - en: Renew the API server client certificate for etcd.
-    ru: Обновите клиентский сертификат API-сервера для etcd.
-  - en: Renew the API server client certificate for kubelets.
-    ru: Обновите клиентский сертификат API-сервера для kubelet.
-  - en: Renew the client certificate in controller-manager.conf.
-    ru: Обновите клиентский сертификат в controller-manager.conf.
-  - en: Renew the front proxy client certificate.
-    ru: Обновите клиентский сертификат front proxy.
-  - en: Renew the client certificate in scheduler.conf.
-    ru: Обновите клиентский сертификат в scheduler.conf.
-  - en: Renew the client certificate in super-admin.conf.
-    ru: Обновите клиентский сертификат в super-admin.conf.
   - en: Restart etcd.
     ru: Перезапустите etcd.
   - en: Stop the API server container so the kubelet restarts it.
@@ -1235,3 +1192,55 @@ texts:
     ru: 'Администратор: kubeadm не обновляет CA'
   - en: 'For a guided recovery instead, run gordianctl recover certificates on your workstation.'
     ru: 'Для пошагового восстановления выполните вместо этого gordianctl recover certificates на рабочей станции.'
+  - en: 'The control plane certificates on {node} expired on {certificate.not-after}'
+    ru: 'Сертификаты control plane на {node} истекли {certificate.not-after}'
+  - en: 'A control plane certificate on disk has expired'
+    ru: 'Истёк сертификат control plane на диске'
+  - en: 'Renew the certificates with the current date'
+    ru: 'Перевыпустить сертификаты с текущей датой'
+  - en: 'Renew all certificates that kubeadm manages, keeping their SANs.'
+    ru: 'Перевыпустить все сертификаты, которыми управляет kubeadm, сохранив их SAN.'
+  - en: 'Kubeconfig of the login account'
+    ru: 'Kubeconfig учётной записи для входа'
+  - en: 'kubectl has no kubeconfig: {certificates.operator-file} was removed after kubectl last worked'
+    ru: 'У kubectl нет kubeconfig: {certificates.operator-file} удалён после последнего успешного запуска kubectl'
+  - en: 'kubectl has no kubeconfig: only root can read {certificates.operator-file}'
+    ru: 'У kubectl нет kubeconfig: {certificates.operator-file} может читать только root'
+  - en: 'kubectl does not trust the API server: the kubeconfig of the login account has another CA'
+    ru: 'kubectl не доверяет API-серверу: в kubeconfig учётной записи для входа другой CA'
+  - en: 'kubectl rejects the API server: its certificate is not valid for {certificates.operator-host}'
+    ru: 'kubectl отклоняет API-сервер: его сертификат недействителен для {certificates.operator-host}'
+  - en: 'This cluster is new, and admin.conf has not been copied for kubectl yet'
+    ru: 'Кластер новый, и admin.conf ещё не скопирован для kubectl'
+  - en: 'kubectl is not set up on this node: {certificates.operator-file} does not exist'
+    ru: 'kubectl на этом узле не настроен: файла {certificates.operator-file} нет'
+  - en: 'The login account has a kubeconfig'
+    ru: 'У учётной записи для входа есть kubeconfig'
+  - en: 'This node has no admin.conf to copy'
+    ru: 'На этом узле нет admin.conf для копирования'
+  - en: 'As the account itself, write ~/.kube/config from admin.conf. An existing file is kept next to it.'
+    ru: 'От имени самой учётной записи записать ~/.kube/config из admin.conf. Прежний файл сохраняется рядом.'
+  - en: 'kubectl works for {list.certificates.operator}'
+    ru: 'kubectl работает у {list.certificates.operator}'
+  - en: 'Update the kubeconfig of {list.certificates.operator} from admin.conf'
+    ru: 'Обновить kubeconfig у {list.certificates.operator} из admin.conf'
+  - en: 'Copy admin.conf to ~/.kube/config for {list.certificates.operator}'
+    ru: 'Скопировать admin.conf в ~/.kube/config для {list.certificates.operator}'
+  - en: '{certificates.operator-file} is missing on {node}, so kubectl falls back to localhost:8080'
+    ru: 'На {node} нет {certificates.operator-file}, поэтому kubectl обращается к localhost:8080'
+  - en: 'Only root can read {certificates.operator-file} on {node}, so kubectl fails for {certificates.operator}'
+    ru: '{certificates.operator-file} на {node} может читать только root, поэтому kubectl не работает у {certificates.operator}'
+  - en: 'The kubeconfig of the login account was removed after kubectl last worked, only root can read it, or it was never copied in a new cluster. Or kubectl reports a refused connection to localhost:8080.'
+    ru: 'Kubeconfig учётной записи для входа удалён после последнего успешного запуска kubectl, доступен только root или не был скопирован в новом кластере. Либо kubectl сообщает об отказе в соединении с localhost:8080.'
+  - en: '{certificates.operator-file} on {node} has the CA of an earlier cluster; admin.conf is up to date'
+    ru: 'В {certificates.operator-file} на {node} CA прежнего кластера; admin.conf актуален'
+  - en: '{certificates.operator-file} on {node} has an outdated client certificate; admin.conf is up to date'
+    ru: 'В {certificates.operator-file} на {node} устаревший клиентский сертификат; admin.conf актуален'
+  - en: 'A copy of admin.conf has another client certificate'
+    ru: 'В копии admin.conf другой клиентский сертификат'
+  - en: 'The API server certificate on {node} has no SAN for {certificates.operator-host}, which kubectl connects to'
+    ru: 'В сертификате API-сервера на {node} нет SAN для {certificates.operator-host}, к которому подключается kubectl'
+  - en: 'Add {object.expected} to the API server certificate'
+    ru: 'Добавить {object.expected} в сертификат API-сервера'
+  - en: 'the API server is ready, and its certificate is valid for {object.expected}'
+    ru: 'API-сервер готов, и его сертификат действителен для {object.expected}'

@@ -15,17 +15,8 @@ fixes:
           {use:admin-kubectl}
           {use:calico-addresses}
           {use:internal-ips-are-usable}
-        was: |
-          {use:admin-kubectl}
-          k get installation.operator.tigera.io default -o 'jsonpath={.spec.calicoNetwork.nodeAddressAutodetectionV4}'
-        run: |
-          {use:admin-kubectl}
-          {use:set-calico-network}
-          set_network nodeAddressAutodetectionV4 '{"kubernetes": "NodeInternalIP"}'
-        undo: |
-          {use:admin-kubectl}
-          {use:set-calico-network}
-          set_network nodeAddressAutodetectionV4 "${WAS:-null}"
+        api: installation.operator.tigera.io/default
+        changes: [{set: [spec, calicoNetwork, nodeAddressAutodetectionV4], to: {kubernetes: NodeInternalIP}}]
       - if: container.state[kube-system/calico-node-*] exists and not container.state[calico-system/calico-node-*] exists
         text: Set IP_AUTODETECTION_METHOD in the calico-node DaemonSet to kubernetes-internal-ip.
         check: |
@@ -108,7 +99,6 @@ fixes:
 commands:
   admin-kubectl:
     run: k() { kubectl --kubeconfig {path.admin-kubeconfig} --cache-dir=/dev/null --request-timeout 10s "$@"; }
-  # A merge patch would keep the previous autodetection method, and the operator accepts only one.
   set-calico-network:
     run: |
       set_network() {

@@ -7,6 +7,7 @@ errors:
     quotes: false
     line: 'Existing Calico installation can not be managed by Tigera Operator'
     title: 'The Tigera operator cannot take over the existing manifest-based Calico installation'
+    object: {apiObject: DaemonSet kube-system/calico-node}
     steps:
       - text: 'Revert the customization that the error names, or keep using the manifest.'
     sources: ['https://docs.tigera.io/calico/latest/operations/operator-migration']
@@ -19,6 +20,7 @@ errors:
     quotes: false
     line: 'Cannot update an IP pool not owned by the operator'
     title: 'The Installation resource lists an IP pool that the operator does not manage'
+    object: {apiField: spec.calicoNetwork.ipPools, in: Installation default}
     steps:
       - text: 'Make the entry in the Installation resource match the existing pool.'
         command: 'kubectl get ippools.crd.projectcalico.org -o yaml'
@@ -32,6 +34,7 @@ errors:
     quotes: false
     line: 'Unable to create token for CNI kubeconfig.*Unauthorized'
     title: 'The API server rejects the service account token of the calico-node pod'
+    object: {apiObject: ServiceAccount calico-node}
     steps:
       - text: 'Check the clocks of the control plane nodes, then delete the pod to get a new token.'
     sources: ['https://github.com/projectcalico/calico/issues/8368']
@@ -44,6 +47,7 @@ errors:
     quotes: false
     line: '(?:Error|Received): Bad peer AS'
     title: 'BGP peers disagree on an AS number'
+    object: {apiField: spec.asNumber, in: BGPPeer}
     steps:
       - text: 'Make asNumber in BGPPeer and BGPConfiguration match the configuration of the peer.'
     sources: ['https://docs.tigera.io/calico/latest/reference/resources/bgppeer']
@@ -103,6 +107,7 @@ errors:
     quotes: false
     line: 'Health endpoint failed.*listen tcp \S*:(?P<object>\d+): bind: address already in use'
     title: 'Another process uses the Calico health port {object}'
+    object: {resource: ':{object}'}
     steps:
       - text: 'Stop that process, which may be a leftover calico-node, or change healthPort.'
         command: 'ss -lntp'
@@ -116,6 +121,7 @@ errors:
     quotes: false
     line: 'BPF data ?plane mode enabled but not supported by the kernel'
     title: 'The kernel does not support the Calico eBPF data plane'
+    object: {apiField: spec.bpfEnabled, in: FelixConfiguration default, actual: 'true'}
     steps:
       - text: 'Upgrade the kernel, or use the iptables data plane with kube-proxy.'
         command: 'uname -r'
@@ -129,6 +135,7 @@ errors:
     quotes: false
     line: 'bird6?: \S+ Socket error: bind: (?:Address not available|Cannot assign)'
     title: 'The BGP address of the Calico node is not assigned to any interface'
+    object: {setting: IP_AUTODETECTION_METHOD, in: DaemonSet calico-node}
     steps:
       - text: 'Restore the address, or correct IP autodetection and restart calico-node.'
         command: 'ip -br address'
@@ -142,6 +149,7 @@ errors:
     quotes: false
     line: '(?:Error|Received): Bad BGP identifier'
     title: 'Two BGP peers have the same router ID'
+    object: {setting: CALICO_ROUTER_ID, in: DaemonSet calico-node}
     steps:
       - text: 'Give each node its own IPv4 address or CALICO_ROUTER_ID.'
     sources: ['https://docs.tigera.io/calico/latest/reference/configure-calico-node']
@@ -154,6 +162,7 @@ errors:
     quotes: false
     line: 'no matches for kind \W+\w+\W+ in version \W+projectcalico\.org/v3|Unable to \w+ IP pools while Calico API server is unavailable'
     title: 'The projectcalico.org/v3 API is not served: the Calico API server is missing or unavailable'
+    object: {apiObject: APIService v3.projectcalico.org}
     steps:
       - text: 'Install or fix the Calico API server, or apply the resource with calicoctl.'
         command: 'kubectl get apiservice v3.projectcalico.org'
@@ -167,6 +176,7 @@ errors:
     quotes: false
     line: 'ImageSets exist but none with the expected name|Error validating ImageSet'
     title: 'No valid ImageSet matches the Calico version of the Tigera operator'
+    object: {apiObject: ImageSet}
     steps:
       - text: 'Create or correct the ImageSet that the error names.'
         command: 'kubectl get imagesets'
@@ -180,6 +190,7 @@ errors:
     quotes: false
     line: '--allow-version-mismatch to override|Failed to \w+ resources?: [Vv]ersion mismatch'
     title: 'The calicoctl version differs from the Calico version of the cluster'
+    object: {program: calicoctl}
     steps:
       - text: 'Install the calicoctl of the cluster version.'
     sources: ['https://docs.tigera.io/calico/latest/operations/calicoctl/install']

@@ -1,19 +1,11 @@
 language: ru
 texts:
-  - en: 'Allow Typha (TCP 5473) from the other nodes'
-    ru: 'Разрешить Typha (TCP 5473) с других узлов'
-  - en: 'Only the nodes in this diagnosis are allowed. No workloads are interrupted.'
-    ru: 'Доступ получают только узлы из этой диагностики. Работа приложений не прерывается.'
-  - en: 'Allow BGP (TCP 179) from the other nodes'
-    ru: 'Разрешить BGP (TCP 179) с других узлов'
   - en: 'All nodes use the {cni.flannel-backend} backend'
     ru: 'Все узлы используют бэкенд {cni.flannel-backend}'
   - en: 'Flannel backends differ, so the routes between these nodes will not survive a reboot: {cni.flannel-backends}'
     ru: 'Бэкенды Flannel различаются, поэтому маршруты между этими узлами пропадут после перезагрузки: {cni.flannel-backends}'
   - en: 'Flannel backend'
     ru: 'Бэкенд Flannel'
-  - en: 'another node stays connected to port {network.peer-port}'
-    ru: 'другой узел остаётся подключённым к порту {network.peer-port}'
   - en: 'Make Calico use the InternalIP of each Node'
     ru: 'Настроить Calico на InternalIP каждого Node'
   - en: 'calico-node restarts on all nodes, and pod traffic moves to the InternalIP network. Make the same change in your manifest or Helm values.'
@@ -138,8 +130,8 @@ texts:
     ru: 'Исправьте или удалите аннотацию и удалите под Flannel на этом узле.'
   - en: 'Other nodes use this address as the tunnel endpoint. It works only if NAT forwards the tunnel port to the node.'
     ru: 'Другие узлы используют этот адрес как конец туннеля. Он работает, только если NAT перенаправляет порт туннеля на узел.'
-  - en: 'The annotation flannel.alpha.coreos.com/public-ip-overwrite sends tunnel traffic for {subject} to {cni.flannel-public-ip}, which is not an address of that node'
-    ru: 'Аннотация flannel.alpha.coreos.com/public-ip-overwrite направляет трафик туннеля для {subject} на {cni.flannel-public-ip}, но у узла нет такого адреса'
+  - en: 'Flannel public-ip-overwrite sends traffic for {subject} to {cni.flannel-public-ip}, which is not an address of that node'
+    ru: 'Аннотация public-ip-overwrite направляет трафик Flannel для {subject} на {cni.flannel-public-ip}, но это не адрес узла'
   - en: 'Flannel public-ip-overwrite is not an address of the node'
     ru: 'Flannel public-ip-overwrite не является адресом узла'
   - en: 'Flannel ignores a node with another backend'
@@ -148,8 +140,8 @@ texts:
     ru: 'Проверьте Backend.Type в net-conf.json и перезапустите Flannel на всех узлах.'
   - en: 'Flannel ignores nodes with another backend. After a ConfigMap change, only restarted pods use the new one.'
     ru: 'Flannel игнорирует узлы с другим бэкендом. После изменения ConfigMap новый бэкенд используют только перезапущенные поды.'
-  - en: 'Nodes run different Flannel backends (Backend.Type in net-conf.json): {cni.flannel-backends}'
-    ru: 'Узлы используют разные бэкенды Flannel (Backend.Type в net-conf.json): {cni.flannel-backends}'
+  - en: 'Nodes run different Flannel backends (Backend.Type in net-conf.json)'
+    ru: 'Узлы используют разные бэкенды Flannel (Backend.Type в net-conf.json)'
   - en: 'Nodes run different Flannel backends'
     ru: 'Узлы используют разные бэкенды Flannel'
   - en: 'Flannel annotations of the nodes'
@@ -182,8 +174,8 @@ texts:
     ru: 'Восстановите ClusterRole и ClusterRoleBinding из манифеста установленной версии Flannel.'
   - en: 'Flannel reads its own pod and all nodes. Its manifest moved from kube-system to kube-flannel, so the binding may name the other namespace.'
     ru: 'Flannel читает свой под и все узлы. Его манифест перенесён из kube-system в kube-flannel, поэтому в привязке может быть другое пространство имён.'
-  - en: 'Flannel on {node} exits because no ClusterRole and ClusterRoleBinding allow {seen.user} to {seen.verb} {seen.resource}'
-    ru: 'Flannel на {node} завершается: ClusterRole и ClusterRoleBinding не разрешают {seen.user} выполнять {seen.verb} {seen.resource}'
+  - en: 'Flannel on {node} exits: RBAC does not allow {seen.user} to {seen.verb} {seen.resource}'
+    ru: 'Flannel на {node} завершается: у {seen.user} нет права {seen.verb} на {seen.resource}'
   - en: 'RBAC denies Flannel access to pods or nodes'
     ru: 'RBAC запрещает Flannel доступ к подам или узлам'
   - en: 'Restore NET_ADMIN and NET_RAW in the securityContext of the DaemonSet.'
@@ -200,8 +192,8 @@ texts:
     ru: 'Исправьте net-conf.json и удалите сбойные поды Flannel.'
   - en: 'Flannel reads the file only at startup, so a mistake can surface long after the edit.'
     ru: 'Flannel читает файл только при запуске, поэтому ошибка может проявиться намного позже правки.'
-  - en: 'Flannel on {node} rejects net-conf.json in ConfigMap kube-flannel-cfg: {seen.reason}'
-    ru: 'Flannel на {node} не принимает net-conf.json из ConfigMap kube-flannel-cfg: {seen.reason}'
+  - en: 'Flannel on {node} rejects net-conf.json in ConfigMap kube-flannel-cfg'
+    ru: 'Flannel на {node} не принимает net-conf.json из ConfigMap kube-flannel-cfg'
   - en: 'Flannel rejects net-conf.json'
     ru: 'Flannel не принимает net-conf.json'
   - en: 'Cilium cannot write to {path.cni-programs}, usually because root is not its owner'
@@ -364,8 +356,8 @@ texts:
     ru: 'Задайте Deployment calico-typha хотя бы одну реплику или примените его манифест заново.'
   - en: 'Service calico-typha does not lead to the Typha pods'
     ru: 'Service calico-typha не ведет к подам Typha'
-  - en: 'calico-node cannot discover Typha: Service calico-typha {calico.typha-service}'
-    ru: 'calico-node не находит Typha: Service calico-typha {calico.typha-service}'
+  - en: 'calico-node cannot discover Typha: Service calico-typha is missing or misconfigured'
+    ru: 'calico-node не находит Typha: Service calico-typha отсутствует или настроен неверно'
   - en: 'Felix looks up the endpoints of this Service whenever it starts or reconnects.'
     ru: 'Felix ищет endpoints этого Service при каждом запуске и переподключении.'
   - en: 'Restore Service calico-typha from the manifest of your Calico release.'
@@ -394,16 +386,16 @@ texts:
     ru: 'Добавьте узлу метку или исправьте nodeSelector, affinity или tolerations.'
   - en: 'BGP port 179 is blocked'
     ru: 'Порт BGP 179 заблокирован'
-  - en: 'A firewall rule on {node} blocks BGP on TCP port 179: {firewall.blocks}'
-    ru: 'Правило файрвола на {node} блокирует BGP на TCP-порту 179: {firewall.blocks}'
+  - en: 'A firewall rule on {node} blocks BGP on TCP port 179'
+    ru: 'Правило файрвола на {node} блокирует BGP на TCP-порту 179'
   - en: 'BIRD exchanges pod routes over TCP 179. Without a session, calico-node is not Ready, and pools without VXLAN have no routes between nodes.'
     ru: 'BIRD обменивается маршрутами подов по TCP 179. Без сессии calico-node не готов, а у пулов без VXLAN нет маршрутов между узлами.'
   - en: 'Open 179/tcp between the nodes, using the tool that manages the firewall rules.'
     ru: 'Откройте 179/tcp между узлами в том инструменте, который управляет правилами файрвола.'
   - en: 'The Calico BGP mesh is disabled, and no BGPPeer applies'
     ru: 'BGP mesh в Calico выключен, и ни один BGPPeer не применяется'
-  - en: 'Nodes learn no pod routes: nodeToNodeMeshEnabled is false, and {calico.no-peers}'
-    ru: 'Узлы не получают маршруты подов: nodeToNodeMeshEnabled равен false; {calico.no-peers}'
+  - en: 'Nodes learn no pod routes: nodeToNodeMeshEnabled is false, and no BGPPeer applies'
+    ru: 'Узлы не получают маршруты подов: nodeToNodeMeshEnabled равен false, а подходящего BGPPeer нет'
   - en: 'Without the mesh, nodes need a route reflector or router as a peer. calico-node stays Ready when it has no peers.'
     ru: 'Без mesh узлам нужен пир: route reflector или маршрутизатор. Без пиров calico-node остается Ready.'
   - en: 'Restore the label of the route reflectors, correct the BGPPeer, or enable the mesh in BGPConfiguration default.'
@@ -438,14 +430,14 @@ texts:
     ru: 'CA из calico-kubeconfig на {node} не подписывал сертификат {calico.server}'
   - en: 'calico-kubeconfig keeps the old CA after kubeadm reset or a CA rotation, until calico-node rewrites it.'
     ru: 'После kubeadm reset или замены CA в calico-kubeconfig остается старый CA, пока calico-node не перезапишет файл.'
-  - en: 'Calico has no IP pool for pods on {node}: {calico.no-pool}'
-    ru: 'У Calico нет IP-пула для подов на {node}: {calico.no-pool}'
+  - en: 'Calico has no IP pool for pods on {node}'
+    ru: 'У Calico нет IP-пула для подов на {node}'
   - en: 'IPPool {calico.full-pool} is exhausted: pods on {node} get no address'
     ru: 'IPPool {calico.full-pool} исчерпан: поды на {node} не получают адрес'
-  - en: 'Calico IP autodetection on {node} selected {calico.address}, which is not the node IP address or on the network of the other nodes'
-    ru: 'Автоопределение IP в Calico на {node} выбрало {calico.address}: это не IP узла и не сеть остальных узлов'
-  - en: 'A firewall rule on {node} blocks Typha on TCP port 5473: {firewall.blocks}'
-    ru: 'Правило файрвола на {node} блокирует Typha на TCP-порту 5473: {firewall.blocks}'
+  - en: 'Calico IP autodetection on {node} selected {calico.address}, which is not on the network of the other nodes'
+    ru: 'Автоопределение IP в Calico на {node} выбрало {calico.address}: этот адрес не из сети остальных узлов'
+  - en: 'A firewall rule on {node} blocks Typha on TCP port 5473'
+    ru: 'Правило файрвола на {node} блокирует Typha на TCP-порту 5473'
   - en: 'An IPPool uses VXLAN, but vxlanEnabled is false in FelixConfiguration default'
     ru: 'IPPool использует VXLAN, но в FelixConfiguration default задано vxlanEnabled: false'
   - en: 'Another process uses the Calico health port {object}'
@@ -664,12 +656,8 @@ texts:
     ru: При удалении действующего узла его поды потеряют сеть
   - en: Cilium kube-proxy replacement has no API server address (k8sServiceHost)
     ru: Cilium заменяет kube-proxy, но адрес API-сервера (k8sServiceHost) не задан
-  - en: >-
-      Cilium on {node} connects to the API server through its Service IP address, but without kube-proxy that address
-      works only after Cilium has started
-    ru: >-
-      Cilium на {node} подключается к API-серверу по IP-адресу Service, но без kube-proxy этот адрес работает только
-      после запуска самого Cilium
+  - en: 'Cilium on {node} connects to the API server through its Service IP, which works only after Cilium has started'
+    ru: 'Cilium на {node} обращается к API-серверу по IP-адресу Service, который работает только после запуска Cilium'
   - en: >-
       The API's Service IP address requires address translation. Without kube-proxy, Cilium provides it, but Cilium
       cannot start until it reaches the API, so it needs the direct address.
@@ -700,8 +688,8 @@ texts:
     ru: Cilium заменяет kube-proxy
   - en: CNI binary directory mismatch (bin_dir)
     ru: Не совпадает каталог CNI-плагинов (bin_dir)
-  - en: 'These CNI binaries on {node} are outside the runtime''s search path: {cni.outside-programs}'
-    ru: 'Эти CNI-плагины на {node} лежат не там, где их ищет runtime: {cni.outside-programs}'
+  - en: 'CNI binaries on {node} are outside the runtime''s search path'
+    ru: 'CNI-плагины на {node} лежат не там, где их ищет runtime'
   - en: >-
       Network add-ons install their binaries in /opt/cni/bin. A distribution-packaged runtime may search only
       /usr/lib/cni or /usr/libexec/cni and not find them.
@@ -736,8 +724,8 @@ texts:
     ru: Задайте bin_dirs в конфигурации containerd.
   - en: CNI configuration directory mismatch (conf_dir)
     ru: Не совпадает каталог конфигурации CNI (conf_dir)
-  - en: 'The runtime on {node} reads {cni.conf-dir}, but the CNI configuration is elsewhere: {cni.elsewhere}'
-    ru: 'runtime на {node} читает {cni.conf-dir}, а конфигурация CNI находится в другом месте: {cni.elsewhere}'
+  - en: 'The runtime on {node} reads {cni.conf-dir}, but the CNI configuration is elsewhere'
+    ru: 'runtime на {node} читает {cni.conf-dir}, а конфигурация CNI находится в другом месте'
   - en: >-
       The network agent writes its configuration to the directory its DaemonSet mounts, while the runtime reads the
       directory in its own settings. If they differ, the runtime finds no CNI configuration.
@@ -766,8 +754,8 @@ texts:
     ru: Задайте conf_dir = "/etc/cni/net.d".
   - en: Invalid CNI configuration
     ru: Некорректная конфигурация CNI
-  - en: '{cni.winner} on {node} is invalid: {cni.error}'
-    ru: 'Файл {cni.winner} на {node} некорректен: {cni.error}'
+  - en: '{cni.winner} on {node} is invalid'
+    ru: 'Файл {cni.winner} на {node} некорректен'
   - en: >-
       The runtime loads the first CNI config file in alphabetical order and does not try the others if parsing fails. The node condition looks the
       same as for a missing file.
@@ -981,8 +969,8 @@ texts:
     ru: Укажите в cniVersion последнюю версию, которую поддерживает плагин.
   - en: containerd no longer detects changes in the CNI config directory
     ru: containerd перестал отслеживать каталог конфигурации CNI
-  - en: '{cni.winner} on {node} exists and is valid, but containerd still reports: {runtime.last-cni-load}'
-    ru: 'Файл {cni.winner} на {node} существует и корректен, но containerd по-прежнему сообщает: {runtime.last-cni-load}'
+  - en: '{cni.winner} on {node} exists and is valid, but containerd has not loaded it'
+    ru: 'Файл {cni.winner} на {node} существует и корректен, но containerd его не загрузил'
   - en: >-
       containerd watches the CNI config directory for changes. If the directory is deleted and recreated, containerd
       keeps watching the deleted one and does not load the new config until it restarts.
@@ -1995,6 +1983,8 @@ texts:
     ru: Вставленный текст относится к Calico
   - en: 'CNI config {cni.winner} on {node} has an unusable setting: {cni.unusable-setting}'
     ru: 'В конфигурации CNI {cni.winner} на {node} недопустимая настройка: {cni.unusable-setting}'
+  - en: 'CNI config {cni.winner} on {node} has an unusable setting'
+    ru: 'В конфигурации CNI {cni.winner} на {node} недопустимая настройка'
   - en: 'CNI configuration has a setting that its plugin cannot apply'
     ru: 'В конфигурации CNI есть настройка, которую плагин не может применить'
   - en: 'The runtime loads the file, so the node stays Ready. A plugin reads its settings only when a pod is created.'
@@ -2239,3 +2229,23 @@ texts:
     ru: 'Сервер из calico-kubeconfig недоступен, а большинство узлов используют другой.'
   - en: 'Set vxlanMode to Always and ipipMode to Never in the IPPool. With the operator, set encapsulation to VXLAN in the Installation.'
     ru: 'Задайте в IPPool vxlanMode: Always и ipipMode: Never. При установке оператором задайте encapsulation: VXLAN в Installation.'
+  - en: 'No pod network add-on is installed, so {node} has no CNI configuration in {path.cni-config}'
+    ru: 'Сетевое дополнение не установлено, поэтому на {node} нет конфигурации CNI в {path.cni-config}'
+  - en: 'Install the pod network add-on of your choice'
+    ru: 'Установить выбранное вами сетевое дополнение'
+  - en: 'The add-on starts on all nodes, usually with full privileges. Its pod range must match the pod subnet of the cluster.'
+    ru: 'Дополнение запустится на всех узлах, обычно с полными привилегиями. Его диапазон адресов должен совпадать с подсетью подов кластера.'
+  - en: 'Which file on this computer has the manifest of your pod network, such as Calico or Flannel?'
+    ru: 'В каком файле на этом компьютере находится манифест вашей сети подов, например Calico или Flannel?'
+  - en: 'a DNS pod is ready on the pod network'
+    ru: 'под DNS готов и работает в сети подов'
+  - en: 'Check that {path.cni-config} has no configuration. A rollback moves what the add-on writes there into the backups.'
+    ru: 'Проверить, что в {path.cni-config} нет конфигурации. При откате то, что запишет туда дополнение, переносится в резервные копии.'
+  - en: 'Set the Flannel network to the cluster pod CIDR'
+    ru: 'Указать в качестве сети Flannel CIDR подов кластера'
+  - en: 'The Flannel pods are recreated. Other pods may lose connectivity for a few seconds.'
+    ru: 'Поды Flannel будут пересозданы. Другие поды могут на несколько секунд потерять связь.'
+  - en: 'Set Network to {controller-manager.flag-cluster-cidr} in net-conf.json.'
+    ru: 'Задайте Network равным {controller-manager.flag-cluster-cidr} в net-conf.json.'
+  - en: 'Flannel keeps running on every node'
+    ru: 'Flannel работает на всех узлах'

@@ -19,9 +19,7 @@ texts:
   - en: >-
       The controller manager on {node} runs without bootstrapsigner: valid tokens get no signature, and nodes cannot
       join
-    ru: >-
-      Controller manager на {node} работает без bootstrapsigner: для действующих токенов нет подписи, и узлы не могут
-      присоединиться
+    ru: 'Controller manager на {node} работает без bootstrapsigner: токены не подписываются, и узлы не могут присоединиться'
   - en: Restarting
     ru: Перезапускается
   - en: >-
@@ -249,6 +247,8 @@ texts:
     ru: компонент аутентифицируется по сертификату из своего kubeconfig
   - en: kube-scheduler
     ru: kube-scheduler
+  - en: kube-controller-manager on {node} does not run a core controller
+    ru: kube-controller-manager на {node} не запускает один из основных контроллеров
   - en: 'kube-controller-manager on {node} does not run a core controller: {controller-manager.core-disabled}'
     ru: 'kube-controller-manager на {node} не запускает один из основных контроллеров: {controller-manager.core-disabled}'
   - en: 'A core controller is disabled in kube-controller-manager'

@@ -10,8 +10,8 @@ texts:
     ru: 'Приведите селектор и порты Service в соответствие с подами CoreDNS.'
   - en: 'CoreDNS stays Ready, but receives no queries.'
     ru: 'CoreDNS остаётся Ready, но не получает запросов.'
-  - en: 'Service kube-system/kube-dns does not route to the DNS pods: {coredns.service-mistake}'
-    ru: 'Service kube-system/kube-dns не направляет запросы подам DNS: {coredns.service-mistake}'
+  - en: 'Service kube-system/kube-dns does not route to the DNS pods'
+    ru: 'Service kube-system/kube-dns не направляет запросы подам DNS'
   - en: 'The DNS Service does not match the CoreDNS pods'
     ru: 'Service DNS не соответствует подам CoreDNS'
   - en: 'Names resolve to the wrong address'
@@ -30,8 +30,8 @@ texts:
     ru: 'Укажите в forward доступный сервер или /etc/resolv.conf.'
   - en: 'Cluster names still resolve. The server may be retired, or blocked for this network.'
     ru: 'Имена кластера разрешаются. Сервер может быть выведен из работы или закрыт для этой сети.'
-  - en: 'CoreDNS gets no valid response from {coredns.forward}, set by forward in the Corefile, although the resolver of the node works'
-    ru: 'CoreDNS не получает корректного ответа от {coredns.forward}, заданного в forward в Corefile, хотя резолвер узла работает'
+  - en: 'CoreDNS gets no valid response from {coredns.forward}, set by forward in the Corefile, although DNS works on the node'
+    ru: 'CoreDNS не получает корректного ответа от {coredns.forward} (forward в Corefile), хотя DNS на узле работает'
   - en: 'The upstream DNS server in the Corefile does not work'
     ru: 'Вышестоящий DNS-сервер из Corefile не работает'
   - en: 'Add "forward . /etc/resolv.conf" to the root zone.'
@@ -136,12 +136,8 @@ texts:
     ru: resolv.conf указывает на локальный резолвер
   - en: Switch pods to the resolv.conf with the upstream DNS servers
     ru: Переключить поды на resolv.conf с вышестоящими DNS-серверами
-  - en: The kubelet restarts, and the CoreDNS pods on this node are recreated. DNS may be unavailable for a few seconds.
-    ru: kubelet перезапустится, поды CoreDNS на этом узле пересоздадутся. DNS может быть недоступен несколько секунд.
   - en: 'Set resolvConf: /run/systemd/resolve/resolv.conf.'
     ru: 'Задайте resolvConf: /run/systemd/resolve/resolv.conf.'
-  - en: Delete the CoreDNS pods on this node; the Deployment recreates them.
-    ru: Удалите поды CoreDNS на этом узле; Deployment пересоздаст их.
   - en: the DNS server that pods use resolves in-cluster names
     ru: 'DNS-сервер, который используют поды, разрешает внутрикластерные имена'
   - en: CoreDNS API server connectivity
@@ -250,7 +246,21 @@ texts:
     ru: 'Перезапустите CoreDNS, чтобы его поды получили текущий resolv.conf.'
   - en: 'A Corefile directive overrides the DNS name of a Service'
     ru: 'Директива в Corefile переопределяет DNS-имя Service'
-  - en: 'CoreDNS does not resolve a Service to its cluster IP because the Corefile has "{coredns.override}"'
-    ru: 'CoreDNS не разрешает Service в его ClusterIP, потому что в Corefile есть "{coredns.override}"'
+  - en: 'CoreDNS does not resolve a Service to its cluster IP because a Corefile directive overrides its name'
+    ru: 'CoreDNS не разрешает Service в его ClusterIP, потому что директива в Corefile переопределяет это имя'
   - en: 'why the CoreDNS pods are not Ready'
     ru: 'почему поды CoreDNS не в состоянии Ready'
+  - en: 'The kubelet restarts, and the CoreDNS pods are recreated. DNS may be unavailable for a few seconds.'
+    ru: 'kubelet перезапустится, а поды CoreDNS будут пересозданы. DNS может быть недоступен несколько секунд.'
+  - en: 'Forward external DNS queries to a working server'
+    ru: 'Пересылать внешние DNS-запросы на работающий сервер'
+  - en: 'The CoreDNS pods are recreated, so DNS is unavailable for a few seconds.'
+    ru: 'Поды CoreDNS будут пересозданы, поэтому DNS будет недоступен несколько секунд.'
+  - en: 'To which DNS server should CoreDNS forward?'
+    ru: 'На какой DNS-сервер CoreDNS должен пересылать запросы?'
+  - en: 'Forward to {option.resolver} in the Corefile.'
+    ru: 'Укажите в Corefile пересылку на {option.resolver}.'
+  - en: 'Recreate the CoreDNS pods with the current resolv.conf'
+    ru: 'Пересоздать поды CoreDNS с текущим resolv.conf'
+  - en: 'cluster DNS resolves external names'
+    ru: 'DNS кластера разрешает внешние имена'

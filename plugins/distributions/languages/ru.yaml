@@ -202,8 +202,8 @@ texts:
     ru: kubelet в k0s не может подключиться к сокету containerd
   - en: New k0s controller cannot join etcd
     ru: Новый контроллер k0s не может присоединиться к etcd
-  - en: 'Controller {node} was not added to etcd: the cluster returned {seen.status}'
-    ru: 'Контроллер {node} не добавлен в etcd: кластер вернул {seen.status}'
+  - en: 'Controller {node} was not added to etcd: the cluster returned a server error'
+    ru: 'Контроллер {node} не добавлен в etcd: кластер вернул ошибку сервера'
   - en: >-
       etcd rejects a new member in three cases: an existing member is down, an existing member has the same address, or
       another member is joining. After a rejection, k0s releases from before November 2024 bootstrap a separate cluster
@@ -291,8 +291,8 @@ texts:
     ru: участника больше нет в списке etcd
   - en: k0s has no valid join token for its role
     ru: У k0s нет токена присоединения для своей роли
-  - en: 'k0s on {node} cannot join: {seen.problem}'
-    ru: 'k0s на {node} не может присоединиться: {seen.problem}'
+  - en: 'k0s on {node} cannot join: its token file is missing or holds a token of the wrong type'
+    ru: 'k0s на {node} не может присоединиться: файл токена отсутствует или содержит токен другого типа'
   - en: >-
       The service reads the token from the file passed to k0s install, and workers and controllers need different
       tokens. k0s start reports only that the service is in a failed state.
@@ -486,8 +486,8 @@ texts:
     ru: Если порт нужен другому процессу, задайте агенту другой lb-server-port.
   - en: k3s or RKE2 CA certificate has expired
     ru: Сертификат CA k3s или RKE2 истёк
-  - en: 'CA {subject} on {node} has expired: no certificate it signed is trusted'
-    ru: 'CA {subject} на {node} истёк: подписанные им сертификаты не принимаются'
+  - en: 'A cluster CA on {node} has expired: no certificate it signed is trusted'
+    ru: 'CA кластера на {node} истёк: подписанные им сертификаты не принимаются'
   - en: >-
       The default CAs are valid for 10 years; custom CAs have their own validity period. Neither a restart nor the
       "certificate rotate" command renews them.
@@ -574,7 +574,7 @@ texts:
   - en: cluster-reset is still enabled after an etcd reset
     ru: cluster-reset остался включён после сброса etcd
   - en: cluster-reset is still set on {node}, and {seen.file} blocks a second reset
-    ru: 'Параметр cluster-reset на {node} всё ещё задан, а {seen.file} блокирует повторный сброс'
+    ru: На {node} всё ещё задан cluster-reset, а {seen.file} блокирует повторный сброс
   - en: >-
       An etcd reset creates the reset-flag file so that it is not repeated by accident. A normal start removes the file,
       but while cluster-reset is set, the server exits instead.
@@ -627,8 +627,8 @@ texts:
     ru: Все контейнеры на узле пересоздадутся, все образы будут загружены заново.
   - en: containerd config template is incompatible with this k3s or RKE2 release
     ru: Шаблон конфигурации containerd несовместим с этой версией k3s или RKE2
-  - en: 'The service on {node} cannot render config.toml.tmpl at line {seen.line}: {seen.words}'
-    ru: 'Служба на {node} не может обработать config.toml.tmpl, строка {seen.line}: {seen.words}'
+  - en: 'The service on {node} cannot render config.toml.tmpl: line {seen.line} has an error'
+    ru: 'Служба на {node} не может обработать config.toml.tmpl: ошибка в строке {seen.line}'
   - en: >-
       k3s and RKE2 generate the containerd config on every start, using a template in the same directory if one exists.
       A template copied from another release references fields that this release lacks.
@@ -643,8 +643,8 @@ texts:
     ru: 'Исправьте в config.toml.tmpl строку, указанную в ошибке, или перенесите файл в другой каталог, чтобы использовался встроенный шаблон.'
   - en: Server IP address or name does not match its etcd member entry
     ru: IP-адрес или имя сервера не совпадает с указанным в списке участников etcd
-  - en: '{node} expects to be listed in etcd as {seen.expected}, but the members are {seen.found}'
-    ru: '{node} должен числиться в etcd как {seen.expected}, но в списке участников: {seen.found}'
+  - en: '{node} is not in the etcd member list under its current name and address'
+    ru: '{node} не числится среди участников etcd под своим текущим именем и адресом'
   - en: >-
       A member's address is recorded when it joins. A server that cannot find its name and current address in the member
       list waits indefinitely. Typical triggers are DHCP, a changed node-ip, or a cloned node.
@@ -676,8 +676,8 @@ texts:
       --cluster-reset (в RKE2 используйте rke2).
   - en: Credentials on disk are newer than the datastore
     ru: Учётные данные на диске новее, чем в хранилище
-  - en: 'Server {node} fails to start: {seen.files} changed after being saved to the datastore'
-    ru: 'Сервер {node} не запускается: после сохранения в хранилище изменились файлы {seen.files}'
+  - en: 'Server {node} fails to start: its files changed after being saved to the datastore'
+    ru: 'Сервер {node} не запускается: его файлы изменились после сохранения в хранилище'
   - en: >-
       On every start, the server compares its passwords, keys, and CAs with the datastore. If a file on disk is newer, the server exits rather than
       overwrite the file or propagate it to other servers. Missing files are restored from the datastore.
@@ -728,8 +728,8 @@ texts:
     ru: Поднимите интерфейс или исправьте его имя в flannel-iface, затем перезапустите службу.
   - en: Air-gap image archive import failed
     ru: Не удалось импортировать архив образов для air-gap
-  - en: 'Images are missing on {node}: the service failed to import {seen.archive}'
-    ru: 'Не хватает образов на {node}: служба не смогла импортировать {seen.archive}'
+  - en: 'Images are missing on {node}: the service failed to import an image archive'
+    ru: 'Не хватает образов на {node}: служба не смогла импортировать архив с образами'
   - en: >-
       Without a registry, k3s and RKE2 import images from the archives in agent/images on every start. An archive
       truncated during copying is skipped with a single log line.
@@ -1042,8 +1042,8 @@ texts:
       flannel-backend: none.
   - en: Kubespray playbook assertion failed
     ru: Не пройдена проверка (assertion) в плейбуке Kubespray
-  - en: 'The playbook stopped at a failed check: {seen.check}'
-    ru: 'Плейбук остановился на непройденной проверке: {seen.check}'
+  - en: The Kubespray playbook stopped at a failed check
+    ru: Плейбук Kubespray остановился на непройденной проверке
   - en: >-
       Before making changes, Kubespray validates the Ansible version, the inventory, and the nodes. The assertion shows
       the requirement, and the message shows what was found.
@@ -1215,8 +1215,8 @@ texts:
     ru: dqlite не может открыть порт на IP-адресе из своей конфигурации
   - en: MicroK8s dqlite datastore is corrupted
     ru: Хранилище dqlite в MicroK8s повреждено
-  - en: 'dqlite on {node} cannot load its data: {seen.damage}'
-    ru: 'dqlite на {node} не может загрузить данные: {seen.damage}'
+  - en: 'dqlite on {node} cannot load its data: the files are damaged'
+    ru: 'dqlite на {node} не может загрузить данные: файлы повреждены'
   - en: >-
       A power loss or full disk left a partially written segment or snapshot. dqlite exits on every start and the API
       server keeps waiting for it, although microk8s inspect may still list all services as running.
@@ -1245,8 +1245,8 @@ texts:
     ru: dqlite не может загрузить свои файлы
   - en: MicroK8s dqlite membership file or key pair is missing
     ru: У dqlite в MicroK8s нет файла с данными участников или пары ключей
-  - en: 'dqlite on {node} exits on startup: {seen.lack}'
-    ru: 'dqlite на {node} завершается при запуске: {seen.lack}'
+  - en: 'dqlite on {node} exits on startup: its membership files or keys are missing or invalid'
+    ru: 'dqlite на {node} завершается при запуске: файлы состава кластера или ключи отсутствуют либо некорректны'
   - en: >-
       dqlite stores info.yaml, cluster.yaml, cluster.crt, and cluster.key in its data directory. Emptying the directory
       deletes them, and the key pair is not regenerated.
@@ -1499,8 +1499,8 @@ texts:
       Балансировщик должен пробрасывать этот порт без изменений.
   - en: Upgrade removed the containerd shim used by existing pods
     ru: 'При обновлении удалён containerd shim, нужный существующим подам'
-  - en: Pods on {node} were started with {seen.program}, which no longer exists
-    ru: Поды на {node} запущены через файл {seen.program}, которого больше нет
+  - en: Pods on {node} were started with a shim binary that no longer exists
+    ru: Поды на {node} запущены через исполняемый файл shim, которого больше нет
   - en: >-
       containerd stores each pod's shim path, which is in the directory of the release that started the pod. Some 2026
       releases delete older release directories, so containers in those pods can no longer start.
@@ -1616,8 +1616,8 @@ texts:
     ru: RKE2 ждёт запуска пода control plane
   - en: Firewall blocks RKE2 supervisor port 9345
     ru: Файрвол блокирует порт 9345 (RKE2 supervisor)
-  - en: 'A firewall rule on {node} blocks port 9345 for other nodes: {firewall.blocks}'
-    ru: 'Правило файрвола на {node} блокирует порт 9345 для других узлов: {firewall.blocks}'
+  - en: A firewall rule on {node} blocks port 9345 for other nodes
+    ru: Правило файрвола на {node} блокирует порт 9345 для других узлов
   - en: >-
       Agents and other servers connect to port 9345 on every start and keep a tunnel open for kubectl logs and exec. Standard Kubernetes port lists do
       not include this port. The server itself is healthy.

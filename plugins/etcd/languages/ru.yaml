@@ -152,8 +152,6 @@ texts:
     ru: Сохраните список текущих владельцев файлов, затем назначьте владельцем root и задайте каталогу права 700.
   - en: etcd data is corrupted
     ru: Данные etcd повреждены
-  - en: etcd on {node} crashes on every start because it cannot read its database or write-ahead log
-    ru: 'etcd на {node} падает при каждом запуске: не удаётся прочитать базу данных или WAL'
   - en: >-
       A power loss, a full or failing disk, or copying a live database can corrupt etcd data files. kube-apiserver cannot start without etcd.
     ru: >-
@@ -252,11 +250,8 @@ texts:
     ru: участник etcd сообщает, что исправен
   - en: etcd member lost its data
     ru: Участник etcd потерял данные
-  - en: >-
-      etcd on {node} lost Raft entries it had acknowledged and crashes when the leader connects: the data directory was wiped or restored from an
-      older copy
-    ru: >-
-      etcd на {node} потерял уже подтверждённые записи Raft и падает при подключении лидера: каталог данных очищен или восстановлен из старой копии
+  - en: 'etcd on {node} lost Raft entries it had acknowledged: its data was wiped or restored from an older copy'
+    ru: 'etcd на {node} потерял подтверждённые записи Raft: каталог данных очищен или восстановлен из старой копии'
   - en: >-
       The cluster expects a member to keep every Raft entry it has acknowledged. A member that lost its data cannot resync under its old ID. It must
       be removed and added as a new member, which then syncs from its peers.
@@ -415,8 +410,8 @@ texts:
     ru: Запустите etcd.
   - en: etcd service configuration is invalid
     ru: Неверная конфигурация службы etcd
-  - en: 'etcd on {node} exits because of an invalid service setting: {seen.reason}'
-    ru: 'etcd на {node} завершается из-за неверного параметра службы: {seen.reason}'
+  - en: etcd on {node} exits because of an invalid service setting
+    ru: etcd на {node} завершается из-за неверного параметра службы
   - en: >-
       The service reads its settings from an environment file. etcd exits on the first invalid or conflicting value, and
       systemd keeps restarting it.
@@ -487,8 +482,8 @@ texts:
     ru: k3s или RKE2 завершился из-за потери lease лидера
   - en: Stale etcd member
     ru: В списке участников etcd остался выбывший узел
-  - en: 'The etcd member list on {node} includes a member that is unreachable or has not started: {etcd.member-names}'
-    ru: 'В списке участников etcd на {node} есть недоступный или не запущенный участник: {etcd.member-names}'
+  - en: The etcd member list on {node} includes a member that is unreachable or has not started
+    ru: В списке участников etcd на {node} есть недоступный или не запущенный участник
   - en: >-
       A control plane node was removed without kubeadm reset, or the reset could not reach etcd. etcd keeps contacting
       the member, counts it toward quorum, and rejects new members; kubeadm join fails at check-etcd.
@@ -498,12 +493,6 @@ texts:
   - en: New control plane nodes cannot join. The stale member still counts toward quorum, which reduces fault tolerance.
     ru: >-
       Новые узлы control plane не присоединяются. Выбывший участник учитывается в кворуме, что снижает отказоустойчивость.
-  - en: >-
-      etcd has quorum but lists a member as "unstarted". Alternatively, a k3s or RKE2 server failed to join with an
-      "unhealthy cluster" error in the last 10 minutes.
-    ru: >-
-      У etcd есть кворум, но один из участников в состоянии unstarted. Другой признак: за последние 10 минут
-      присоединение сервера k3s или RKE2 завершилось ошибкой "unhealthy cluster".
   - en: 'Find the stale member: compare member names and peer addresses with the node list.'
     ru: 'Найдите выбывшего участника etcd: сравните имена и peer-адреса участников со списком узлов.'
   - en: Remove the stale etcd member by ID.
@@ -914,3 +903,21 @@ texts:
     ru: 'Записи, которые есть только у потерянных участников, пропадут.'
   - en: 'Check the state of this member. This works without a quorum.'
     ru: 'Проверьте состояние этого участника. Кворум для этого не нужен.'
+  - en: 'etcd on {node} crashes on every start: its database or write-ahead log in {path.etcd-data} is damaged'
+    ru: 'etcd на {node} падает при каждом запуске: повреждена база данных или журнал WAL в {path.etcd-data}'
+  - en: 'Which snapshot on {node} should be restored? Everything written after it is lost.'
+    ru: 'Какой снимок на {node} восстановить? Всё, что записано после него, будет потеряно.'
+  - en: 'etcd snapshots on the node'
+    ru: 'Снимки etcd на узле'
+  - en: 'etcd on {node} has no quorum: only {etcd.members-answering} of {etcd.members} members respond'
+    ru: 'У etcd на {node} нет кворума: отвечают только {etcd.members-answering} из {etcd.members} участников'
+  - en: 'Which of the members {etcd.member-names} are powered off for good? Separate the names with commas.'
+    ru: 'Какие из участников {etcd.member-names} выключены навсегда? Перечислите имена через запятую.'
+  - en: 'The machine of an etcd member is running, but refuses connections'
+    ru: 'Машина участника etcd работает, но отклоняет соединения'
+  - en: 'etcd has quorum but lists a member as "unstarted", or one that does not answer and has no Node. Alternatively, a k3s or RKE2 server failed to join with an "unhealthy cluster" error in the last 10 minutes.'
+    ru: 'У etcd есть кворум, но в списке есть участник «unstarted» или участник, который не отвечает и не имеет объекта Node. Либо за последние 10 минут сервер k3s или RKE2 не смог присоединиться из-за ошибки «unhealthy cluster».'
+  - en: 'The etcd member {subject} does not answer, and {etcd.member-name} is no longer a Node of the cluster'
+    ru: 'Участник etcd {subject} не отвечает, а узла {etcd.member-name} в кластере больше нет'
+  - en: 'Is the machine of the etcd member {subject} gone for good? Name it to remove it.'
+    ru: 'Машина участника etcd {subject} потеряна навсегда? Назовите его, чтобы удалить.'

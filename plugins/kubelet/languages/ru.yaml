@@ -172,8 +172,8 @@ texts:
     ru: Неверный формат токена
   - en: k3s or RKE2 config file is invalid
     ru: Некорректный файл конфигурации k3s или RKE2
-  - en: 'The service on {node} cannot read {path.config} or a file in the same directory: {seen.words}'
-    ru: 'Служба на {node} не может прочитать {path.config} или файл в том же каталоге: {seen.words}'
+  - en: The service on {node} cannot read {path.config} or a file in the same directory
+    ru: Служба на {node} не может прочитать {path.config} или файл в том же каталоге
   - en: >-
       config.yaml or registries.yaml is invalid YAML, is a directory, or has a key unknown to this version. The service
       exits before any Kubernetes component starts; the last level=fatal line shows the location.
@@ -200,8 +200,8 @@ texts:
     ru: k3s или RKE2 не может прочитать конфигурацию
   - en: kubeadm config uses an unsupported apiVersion
     ru: В конфигурации kubeadm неподдерживаемая apiVersion
-  - en: The kubeadm configuration file on {node} uses {seen.api}, which this kubeadm version does not support
-    ru: В файле конфигурации kubeadm на {node} указана версия {seen.api}, которую этот kubeadm не поддерживает
+  - en: The kubeadm configuration on {node} uses {seen.api}, which this kubeadm version does not support
+    ru: В конфигурации kubeadm на {node} указана версия {seen.api}, которую этот kubeadm не поддерживает
   - en: >-
       Each kubeadm config API version is supported only by certain releases: v1beta1 through 1.21, v1beta2 through 1.26,
       v1beta3 from 1.22, v1beta4 from 1.31. If the file is too old or too new, kubeadm exits before making changes.
@@ -267,9 +267,7 @@ texts:
     ru: Бинарный файл kubelet не запускается (203/EXEC)
   - en: >-
       systemd on {node} cannot run the kubelet binary: it is missing, not executable, or built for another architecture
-    ru: >-
-      systemd на {node} не может запустить бинарный файл kubelet: он отсутствует, не является исполняемым или собран для
-      другой архитектуры
+    ru: 'systemd на {node} не может запустить kubelet: файл отсутствует, не исполняемый или собран для другой архитектуры'
   - en: The unit fails with 203/EXEC before the kubelet runs, so the kubelet log is empty.
     ru: Юнит завершается с 203/EXEC до запуска kubelet, поэтому лог kubelet пуст.
   - en: The kubelet never starts. The node is NotReady, and its pods are not started or restarted.
@@ -460,10 +458,8 @@ texts:
     ru: Установите новый kubelet.conf и перезапустите kubelet; затем он получит собственный сертификат.
   - en: kubelet client certificate is missing
     ru: Отсутствует клиентский сертификат kubelet
-  - en: >-
-      kubelet.conf on {node} references the client certificate {kubelet.client-certificate-missing}, which does not
-      exist
-    ru: kubelet.conf на {node} ссылается на несуществующий клиентский сертификат {kubelet.client-certificate-missing}
+  - en: kubelet.conf on {node} references a client certificate that does not exist
+    ru: kubelet.conf на {node} ссылается на несуществующий клиентский сертификат
   - en: With no client certificate or bootstrap kubeconfig, the kubelet has no credentials and exits.
     ru: Без клиентского сертификата и bootstrap kubeconfig у kubelet нет учётных данных, и он завершается.
   - en: The kubelet has no credentials and exits at startup. The node becomes NotReady.
@@ -745,12 +741,6 @@ texts:
       The kubelet is installed, but none of these files were found: the kubelet config, kubelet.conf, the bootstrap
       kubeconfig.
     ru: kubelet установлен, но не найдены ни его файл конфигурации, ни kubelet.conf, ни bootstrap kubeconfig.
-  - en: Run the kubeadm preflight checks.
-    ru: Запустите preflight-проверки kubeadm.
-  - en: Pulls the control plane images
-    ru: Скачивает образы control plane
-  - en: On the first node, initialize the cluster.
-    ru: На первом узле инициализируйте кластер.
   - en: Creates a new cluster; use your pod network's CIDR
     ru: Создаёт новый кластер; укажите CIDR своей сети подов
   - en: 'To add this node to a cluster, print the join command on a control plane node and run it on this one.'
@@ -1051,7 +1041,7 @@ texts:
   - en: kubelet --node-labels contains a restricted label
     ru: В --node-labels kubelet указана запрещённая метка
   - en: 'The kubelet on {node} tries to set a label that only an administrator can set: {seen.label}'
-    ru: 'kubelet на {node} пытается назначить узлу метку, которую может задать только администратор: {seen.label}'
+    ru: 'kubelet на {node} пытается задать метку, доступную только администратору: {seen.label}'
   - en: >-
       A node cannot set restricted kubernetes.io and k8s.io labels on itself, notably node-role. If --node-labels contains such a label, the kubelet
       exits or the API server rejects the Node.
@@ -1793,3 +1783,63 @@ texts:
     ru: 'Feature gate {subject} не поддерживается после Kubernetes {kubelet.gate-until}'
   - en: 'The kubelet waits one second for a ConfigMap or Secret and then retries, so a single timeout is normal'
     ru: 'kubelet ждёт ConfigMap или Secret одну секунду и повторяет попытку, поэтому однократный тайм-аут нормален'
+  - en: 'The Node has the IP address {kubelet.default-address}, where the control plane does not reach this kubelet: kubectl logs and exec fail'
+    ru: 'У объекта Node IP-адрес {kubelet.default-address}, по которому control plane не попадает на этот kubelet: kubectl logs и exec не работают'
+  - en: 'Node is registered with the IP address of the wrong interface'
+    ru: 'Узел зарегистрирован с IP-адресом не того интерфейса'
+  - en: '{node} is registered with {kubelet.default-address} instead of {kubelet.cluster-address}, its address in the cluster network'
+    ru: '{node} зарегистрирован с адресом {kubelet.default-address} вместо {kubelet.cluster-address}, своего адреса в сети кластера'
+  - en: 'Without --node-ip, the kubelet registers the address of the default route. On a NAT interface, as in Vagrant and VirtualBox, that address is the same on every node. The API server then connects to the wrong kubelet, or to none.'
+    ru: 'Без --node-ip kubelet регистрирует адрес маршрута по умолчанию. На интерфейсе NAT, как в Vagrant и VirtualBox, этот адрес одинаков на всех узлах. Тогда API-сервер подключается не к тому kubelet или не подключается вовсе.'
+  - en: 'The node is Ready, but kubectl logs, exec, port-forward and metrics fail for its pods.'
+    ru: 'Узел в состоянии Ready, но kubectl logs, exec, port-forward и метрики для его подов не работают.'
+  - en: 'The Node has the address of the default route, and not the one from which it reaches the API server. Another node has the same address, or the control plane cannot connect to it.'
+    ru: 'У объекта Node адрес маршрута по умолчанию, а не тот, с которого узел обращается к API-серверу. Такой же адрес есть у другого узла, или control plane не может к нему подключиться.'
+  - en: 'Compare the InternalIP of each Node with the addresses of its interfaces.'
+    ru: 'Сравните InternalIP каждого узла с адресами его интерфейсов.'
+  - en: 'Add --node-ip={kubelet.cluster-address} to {path.kubelet-flags}, and restart the kubelet.'
+    ru: 'Добавьте --node-ip={kubelet.cluster-address} в {path.kubelet-flags} и перезапустите kubelet.'
+  - en: 'Unique node IP addresses'
+    ru: 'Уникальность IP-адресов узлов'
+  - en: 'Several nodes have the IP address {apiserver.node-address}: kubectl logs and exec reach the wrong kubelet. Diagnose all nodes'
+    ru: 'IP-адрес {apiserver.node-address} есть у нескольких узлов: kubectl logs и exec попадают не на тот kubelet. Проверьте все узлы'
+  - en: 'No other node shares a registered IP address'
+    ru: 'Зарегистрированные IP-адреса не повторяются на других узлах'
+  - en: 'Set --node-ip on {node} to the address in the cluster network'
+    ru: 'Задать в --node-ip на {node} адрес в сети кластера'
+  - en: 'The kubelet restarts and registers the new address; containers keep running.'
+    ru: 'kubelet перезапустится и зарегистрирует новый адрес; контейнеры продолжат работать.'
+  - en: 'Set --node-ip={object.expected} in {path.kubelet-flags}.'
+    ru: 'Задать --node-ip={object.expected} в {path.kubelet-flags}.'
+  - en: 'Correct --node-ip in /etc/default/kubelet, if present.'
+    ru: 'Исправить --node-ip в /etc/default/kubelet, если он там есть.'
+  - en: 'Correct --node-ip in /etc/sysconfig/kubelet, if present.'
+    ru: 'Исправить --node-ip в /etc/sysconfig/kubelet, если он там есть.'
+  - en: 'the Node has the new IP address'
+    ru: 'у объекта Node новый IP-адрес'
+  - en: '{node} has not joined the cluster, which has no valid join token: a saved join command no longer works'
+    ru: '{node} не присоединен к кластеру, а действующего токена в кластере нет: сохраненная команда join больше не работает'
+  - en: 'Kubernetes is installed on {node}, but it has not joined the cluster with kubeadm join'
+    ru: 'Kubernetes установлен на {node}, но узел не присоединен к кластеру через kubeadm join'
+  - en: 'The kernel on {node} fails a preflight check of kubeadm. Name that check to join anyway.'
+    ru: 'Ядро на {node} не проходит предварительную проверку kubeadm. Назовите эту проверку, чтобы все равно присоединить узел.'
+  - en: 'For the next 24 hours, anyone with the token can join a node to the cluster'
+    ru: 'В течение 24 часов любой, у кого есть токен, сможет присоединить узел к кластеру'
+  - en: 'Only if this is the first node of a new cluster, initialize it.'
+    ru: 'Только если это первый узел нового кластера, инициализируйте его.'
+  - en: 'kubeadm init or join did not finish'
+    ru: 'kubeadm init или join не завершился'
+  - en: '{node} is not in the cluster: files left over from an unfinished kubeadm init or join in {path.kubernetes} block it'
+    ru: '{node} не входит в кластер: мешают файлы в {path.kubernetes}, оставшиеся от незавершенного kubeadm init или join'
+  - en: '{node} cannot join the control plane while the etcd member {subject} does not answer'
+    ru: '{node} не может войти в control plane, пока не отвечает участник etcd {subject}'
+  - en: 'kubeadm wrote the certificates of a control plane node and then stopped, so etcd and the API server never ran here. kubeadm join does not overwrite these files. A control plane join also stops if any etcd member is unreachable.'
+    ru: 'kubeadm записал сертификаты узла control plane и остановился, поэтому etcd и API-сервер здесь не запускались. kubeadm join не перезаписывает эти файлы. Присоединение к control plane останавливается и тогда, когда недоступен любой участник etcd.'
+  - en: 'The machine is not part of the cluster, and kubeadm join fails its preflight checks.'
+    ru: 'Машина не входит в кластер, а kubeadm join не проходит предварительные проверки.'
+  - en: 'The machine has an API server certificate, but no etcd data and no logs of a control plane. Another node serves a cluster that has no Node with its name or address.'
+    ru: 'На машине есть сертификат API-сервера, но нет данных etcd и журналов control plane. Другой узел обслуживает кластер, в котором нет узла с ее именем или адресом.'
+  - en: 'Is the machine of the etcd member {subject} gone for good? Name it to replace it with {node}.'
+    ru: 'Машина участника etcd {subject} потеряна навсегда? Назовите его, чтобы заменить на {node}.'
+  - en: 'Should {node} be reset and join as a worker? Its leftover files are kept in the backups. Name the node to confirm.'
+    ru: 'Сбросить {node} и присоединить как рабочий узел? Оставшиеся файлы сохранятся в резервных копиях. Для подтверждения назовите узел.'

@@ -40,5 +40,14 @@ number c x
 section advertised
 setting a --advertise-address= "$ROOT{path.manifests}/kube-apiserver.yaml"
 if [ -n "$a" ] && have ip; then
-  case $own in *" $a/"*) echo "advertises $a here" ;; *) echo "advertises $a missing" ;; esac
+  case $own in
+  *" $a/"*) echo "advertises $a here" ;;
+  *)
+    echo "advertises $a missing"
+    # The node's address in the same subnet has replaced it. One that only has a route there is a guess.
+    case $a in *[!0-9.]*) exit 0 ;; esac
+    ip -4 -o route get "$a" 2>/dev/null |
+      sed -n "s/.* via .* src \([0-9.]*\).*/moved $a=\1 routed/p; s/.* src \([0-9.]*\).*/moved $a=\1 same-subnet/p"
+    ;;
+  esac
 fi

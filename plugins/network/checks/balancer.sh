@@ -41,6 +41,9 @@ tell() {
   vip)
     here "$2"
     echo "vip $2 $where"
+    # Without "via", the interface is in the subnet of the address.
+    [ "$where" != elsewhere ] || ! operand "$2" ||
+      ip -o route get "$2" 2>/dev/null | sed -n 's/^[^ ]* dev \([^ ]*\) .*/vip-subnet-interface \1/p'
     ;;
   vip-interface)
     [ -e "$ROOT/sys/class/net/$2" ] && echo "vip-interface $2 present" || echo "vip-interface $2 missing"
@@ -52,6 +55,7 @@ tell() {
   /virtual_ipaddress[ \t]*\{/ {on = 1; next}
   /\}/ {on = 0}
   on && $1 ~ /^[0-9]/ {split($1, p, "/"); if (!told[p[1]]++) print "vip", p[1]}' "$v")"
+for f in "$m"/kube-vip*.yaml "$m"/keepalived*.yaml; do [ ! -r "$f" ] || echo "vip-pod ${f##*/}"; done
 set -- "$m"/kube-vip*.yaml
 [ ! -r "$1" ] || rows tell "$(awk '
   /name: *(vip_interface|address)[ \t]*$/ {

@@ -94,10 +94,13 @@ facts:
     pattern: ^balancer-unit (?P<subject>\S+) (?P<value>\S+)
   network.nonlocal-bind: {type: int, from: [network.balancer], pattern: '^nonlocal-bind (?P<value>\d)$'}
   network.vip: {type: text, from: [network.balancer], pattern: '^vip (?P<subject>\S+) (?P<value>\S+)$'}
+  network.vip-address: {type: text, from: [network.balancer], pattern: '^vip (?P<value>\S+) elsewhere$'}
   network.vip-interface:
     type: text
     from: [network.balancer]
     pattern: ^vip-interface (?P<subject>\S+) (?P<value>\S+)$
+  network.vip-pod: {type: text, from: [network.balancer], pattern: '^vip-pod (?P<value>\S+)$'}
+  network.vip-subnet-interface: {type: text, from: [network.balancer], pattern: '^vip-subnet-interface (?P<value>\S+)$'}
 
 probes:
   network.balancer:

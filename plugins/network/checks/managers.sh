@@ -18,6 +18,11 @@ done
 section ranges
 setting r --cluster-cidr= "$ROOT{path.manifests}/kube-controller-manager.yaml" && echo "pod-range $r"
 setting r --service-cluster-ip-range= "$ROOT{path.manifests}/kube-apiserver.yaml" && echo "service-range $r"
+# A worker has no manifests, but the kubelet keeps kube-proxy's configuration while the API is unreachable.
+for logs in "$ROOT"/var/log/pods/kube-system_kube-proxy-*; do
+  f="$ROOT{path.kubelet}/pods/${logs##*_}/volumes/kubernetes.io~configmap/kube-proxy/config.conf"
+  setting r clusterCIDR: "$f" && echo "proxy-range $r"
+done
 hosts_own() {
   case $2 in
   cali* | flannel* | vxlan* | cilium* | lxc* | cni* | cbr* | tunl* | wireguard.cali* | antrea* | ovn* | kube-* | \

@@ -95,6 +95,13 @@ covers() {
         print "proxy-exception", name, range, where, ok ? "covered" : "uncovered"
       } }'
 }
+for m in kube-apiserver kube-controller-manager kube-scheduler; do
+  [ $none = 0 ] || break
+  for w in $(sed -n '/name: *"\{0,1\}NO_PROXY/{n;s/^ *value: *//p;}' "$ROOT{path.manifests}/$m.yaml" 2>/dev/null |
+    tr -d "\"'" | tr , ' '); do
+    echo "bypassed $m $w"
+  done
+done
 v=
 [ $none != 0 ] ||
   v=$(sed -n '/name: *"\{0,1\}[Nn][Oo]_[Pp][Rr][Oo][Xx][Yy]/{n;s/^ *value: *//p;}' \

@@ -2,20 +2,8 @@ language: ru
 texts:
   - en: 'on which interface the packets stop while you repeat the failed request from the pod'
     ru: 'на каком интерфейсе теряются пакеты, когда вы повторяете неудачный запрос из пода'
-  - en: 'Allow VXLAN (UDP {network.peer-port}) from the other nodes'
-    ru: 'Разрешить VXLAN (UDP {network.peer-port}) с других узлов'
-  - en: 'Only the nodes in this diagnosis are allowed. VXLAN has no authentication, so any host that can use their addresses can send packets to pods.'
-    ru: 'Доступ получают только узлы из этой диагностики. В VXLAN нет аутентификации: любой хост, способный использовать их адреса, сможет отправлять пакеты подам.'
-  - en: 'Add a firewalld rich rule for each node, now and at boot.'
-    ru: 'Добавьте в firewalld rich rule для каждого узла: сейчас и при загрузке.'
-  - en: 'Add a ufw rule for each node, now and at boot.'
-    ru: 'Добавьте правило ufw для каждого узла: сейчас и при загрузке.'
-  - en: 'Insert an iptables rule for each node at the top of the INPUT chain.'
-    ru: 'Вставьте правило iptables для каждого узла в начало цепочки INPUT.'
   - en: 'Not persistent: a reboot or a firewall reload removes the rules. Also add them to the firewall configuration.'
     ru: 'Изменение временное: после перезагрузки узла или файрвола правила пропадут. Добавьте их и в конфигурацию файрвола.'
-  - en: 'Insert a rule for the nodes at the top of the host''s nftables input chains.'
-    ru: 'Вставьте правило для узлов в начало цепочек input в nftables хоста.'
   - en: 'the failed pod-to-pod pings succeed, except to nodes that need a fix too'
     ru: 'неудавшиеся ping между подами проходят, кроме узлов, которым тоже нужно исправление'
   - en: 'Correct the neighbor and FDB entries for the other nodes'
@@ -110,8 +98,8 @@ texts:
     ru: Во вставленном тексте упоминается разрешение на доступ к локальной сети
   - en: Firewall blocks API server access to kubelet port 10250
     ru: Файрвол блокирует доступ API-сервера к порту kubelet 10250
-  - en: 'A firewall rule on {node} blocks connections to kubelet port 10250: {firewall.blocks}'
-    ru: 'Правило файрвола на {node} блокирует подключения к порту kubelet 10250: {firewall.blocks}'
+  - en: 'A firewall rule on {node} blocks connections to kubelet port 10250'
+    ru: 'Правило файрвола на {node} блокирует подключения к порту kubelet 10250'
   - en: >-
       The kubelet still reports to the API server, so the node is Ready. But the API server and metrics-server connect
       to port 10250 on the node, so logs, exec, port-forward and metrics hang or fail.
@@ -153,8 +141,8 @@ texts:
     ru: API-сервер не может подключиться к kubelet
   - en: Firewall blocks a required cluster port
     ru: Файрвол блокирует необходимый порт кластера
-  - en: 'A firewall rule on {node} blocks connections to a cluster port: {firewall.blocks}'
-    ru: 'Правило файрвола на {node} блокирует подключения к порту кластера: {firewall.blocks}'
+  - en: 'A firewall rule on {node} blocks connections to a cluster port'
+    ru: 'Правило файрвола на {node} блокирует подключения к порту кластера'
   - en: >-
       The process is healthy and listening, but packets are dropped or rejected before they reach it. Drops appear as
       timeouts, rejects as "connection refused" or "no route to host".
@@ -223,8 +211,8 @@ texts:
     ru: Порт кластера недоступен извне
   - en: Firewall drops loopback traffic
     ru: Файрвол отбрасывает loopback-трафик
-  - en: 'Connections to 127.0.0.1 time out on {node}: no rule allows loopback traffic before {firewall.catch-all}'
-    ru: 'Таймаут подключений к 127.0.0.1 на {node}: перед {firewall.catch-all} нет правила, разрешающего loopback-трафик'
+  - en: 'Connections to 127.0.0.1 time out on {node}: no firewall rule allows loopback traffic'
+    ru: 'Таймаут подключений к 127.0.0.1 на {node}: в файрволе нет правила, разрешающего loopback-трафик'
   - en: >-
       Node components communicate over 127.0.0.1, using ports that are not in the Kubernetes list of required ports. If nothing listens on a loopback
       port, the connection is refused immediately, so a timeout points to the firewall.
@@ -267,8 +255,8 @@ texts:
     ru: Файрвол не отбрасывал DNS-запросы
   - en: FORWARD chain drops pod traffic
     ru: Цепочка FORWARD отбрасывает трафик подов
-  - en: 'Forwarded packets are dropped on {node}, and no rule allows pod traffic: {firewall.forward-drops}'
-    ru: 'Транзитные пакеты на {node} отбрасываются, и нет правила, разрешающего трафик подов: {firewall.forward-drops}'
+  - en: 'Forwarded packets are dropped on {node}, and no rule allows pod traffic'
+    ru: 'Транзитные пакеты на {node} отбрасываются, и нет правила, разрешающего трафик подов'
   - en: >-
       Docker 1.13 and later, ufw and firewalld set FORWARD to DROP. Same-node pod traffic still works, but cross-node
       and Service traffic fails even though ip_forward is 1.
@@ -305,26 +293,12 @@ texts:
     ru: Правило файрвола разрешает пересылку пакетов для диапазона IP-адресов
   - en: Forwarded packets are rejected
     ru: Транзитные пакеты отклоняются
-  - en: Allow pod traffic forwarding ({controller-manager.flag-cluster-cidr}) until reboot
-    ru: Разрешить форвардинг трафика подов ({controller-manager.flag-cluster-cidr}) до перезагрузки
-  - en: >-
-      Pod traffic is forwarded. Also reconfigure the tool that set the FORWARD policy, or it may restore that policy at
-      boot.
-    ru: >-
-      Трафик подов начнёт проходить. Исправьте и настройки программы, задавшей политику FORWARD, иначе она может вернуть
-      эту политику при загрузке.
-  - en: Allow forwarding from the pod CIDR.
-    ru: Разрешите форвардинг из CIDR подов.
   - en: >-
       These rules come first in the FORWARD chain, so NetworkPolicies and firewall rules in that chain no longer
       restrict pod traffic.
     ru: >-
       Эти правила стоят первыми в цепочке FORWARD, поэтому NetworkPolicy и правила файрвола в ней перестанут
       ограничивать трафик подов.
-  - en: Allow forwarding to the pod CIDR.
-    ru: Разрешите форвардинг в CIDR подов.
-  - en: the FORWARD chain accepts pod traffic
-    ru: цепочка FORWARD пропускает трафик подов
   - en: Host firewall rejects pod traffic to the API server
     ru: Файрвол узла отклоняет трафик подов к API-серверу
   - en: The firewall on {node} rejects packets from pods to the API server (Service IP, port 443)
@@ -448,18 +422,6 @@ texts:
     ru: Настроен прокси
   - en: kubeadm warns about a proxy
     ru: kubeadm предупреждает о прокси
-  - en: Bypass the proxy for kubelet and containerd cluster traffic
-    ru: Направить трафик kubelet и containerd к кластеру в обход прокси
-  - en: The kubelet and containerd restart; containers keep running.
-    ru: kubelet и containerd перезапустятся; контейнеры продолжат работать.
-  - en: Append the cluster addresses to NO_PROXY for containerd.
-    ru: Допишите адреса кластера в NO_PROXY для containerd.
-  - en: Append the cluster addresses to NO_PROXY for the kubelet.
-    ru: Допишите адреса кластера в NO_PROXY для kubelet.
-  - en: Restart containerd.
-    ru: Перезапустите containerd.
-  - en: containerd and the kubelet are running and responding
-    ru: containerd и kubelet работают и отвечают
   - en: 'iptables backend mismatch: rules in both legacy and nf_tables'
     ru: 'Несовпадение бэкендов iptables: правила и в legacy, и в nf_tables'
   - en: '{node} has Kubernetes rules in both the legacy and nf_tables backends'
@@ -742,8 +704,8 @@ texts:
     ru: NetworkManager не управляет интерфейсами CNI
   - en: nm-cloud-setup policy routing misroutes replies to pods
     ru: Из-за правил маршрутизации nm-cloud-setup ответы не доходят до подов
-  - en: 'nm-cloud-setup added a policy routing rule on {node}: {network.rule}'
-    ru: 'nm-cloud-setup добавил правило маршрутизации на {node}: {network.rule}'
+  - en: 'nm-cloud-setup added a policy routing rule on {node} that misroutes replies to pods'
+    ru: 'nm-cloud-setup добавил на {node} правило маршрутизации, из-за которого ответы не доходят до подов'
   - en: >-
       nm-cloud-setup, enabled by default in RHEL cloud images, adds a routing table for the node IP. Replies from the
       node to its pods use that table and are lost, which looks like an SELinux or firewalld issue. Some k3s and RKE2
@@ -912,8 +874,8 @@ texts:
     ru: IP-адрес из конфигурации не назначен этому узлу
   - en: Firewall blocks the overlay network UDP port (VXLAN)
     ru: Файрвол блокирует UDP-порт оверлейной сети (VXLAN)
-  - en: 'The firewall on {node} blocks pod network UDP port {subject}: {firewall.blocks}'
-    ru: 'Файрвол на {node} блокирует UDP-порт сети подов {subject}: {firewall.blocks}'
+  - en: 'The firewall on {node} blocks pod network UDP port {subject}'
+    ru: 'Файрвол на {node} блокирует UDP-порт сети подов {subject}'
   - en: >-
       Cross-node pod traffic is encapsulated in UDP. Nodes stay Ready and pods keep running, but pods on this node
       receive nothing from other nodes: DNS fails and Services respond intermittently.
@@ -1050,12 +1012,6 @@ texts:
     ru: Включить строгий rp_filter и сохранить настройку
   - en: Asymmetrically routed packets are dropped.
     ru: Пакеты с асимметричным маршрутом будут отбрасываться.
-  - en: Set rp_filter to 1 for all interfaces.
-    ru: Задайте rp_filter = 1 для всех интерфейсов.
-  - en: Set rp_filter to 1 for new interfaces.
-    ru: Задайте rp_filter = 1 для новых интерфейсов.
-  - en: 'Persist the "all" and "default" rp_filter settings.'
-    ru: 'Сохраните значения rp_filter для "all" и "default" в конфигурации sysctl.'
   - en: rp_filter remains 1
     ru: rp_filter остаётся равным 1
   - en: systemd enables rp_filter on pod interfaces
@@ -1271,12 +1227,8 @@ texts:
     ru: Отключить checksum offload на vxlan.calico и сохранить настройку
   - en: kube-apiserver advertises the wrong IP address
     ru: kube-apiserver анонсирует неверный IP-адрес
-  - en: >-
-      kube-apiserver on {node} advertises the wrong address: either no interface has it, or it differs from the address
-      in the etcd settings and the certificate
-    ru: >-
-      kube-apiserver на {node} анонсирует неверный адрес: либо его нет ни на одном интерфейсе, либо он отличается от
-      адреса в настройках etcd и сертификате
+  - en: 'kube-apiserver on {node} advertises an address that no interface has, or that etcd and the certificate do not use'
+    ru: 'kube-apiserver на {node} анонсирует адрес, которого нет на интерфейсах либо в настройках etcd и сертификате'
   - en: >-
       Other nodes and kubelet probes cannot connect to the advertised address. After a few minutes the kubelet kills the kube-apiserver pod, even
       though it responds on the correct address.
@@ -1843,58 +1795,6 @@ texts:
     ru: Нет данных о том, открыты ли порты кластера в зоне firewalld
   - en: firewalld zone configuration
     ru: Конфигурация зоны firewalld
-  - en: Add the pod and Service CIDRs to the firewalld trusted zone
-    ru: Добавить CIDR подов и Service в доверенную зону firewalld
-  - en: All traffic from pods is allowed; no workloads are interrupted.
-    ru: 'Весь трафик от подов будет разрешён; поды продолжат работать.'
-  - en: Add the pod CIDR to the trusted zone.
-    ru: Добавьте CIDR подов в зону trusted.
-  - en: Add the Service CIDR to the trusted zone.
-    ru: Добавьте Service CIDR в зону trusted.
-  - en: the pod and Service CIDRs are in the firewalld trusted zone
-    ru: CIDR подов и Service добавлены в зону trusted в firewalld
-  - en: Open the blocked cluster ports in firewalld
-    ru: Открыть заблокированные порты кластера в firewalld
-  - en: The ports are opened to all source addresses, protected only by each component's own authentication.
-    ru: Порты откроются для любых адресов, защищать их будет только аутентификация самих компонентов.
-  - en: Open API server port 6443 in firewalld, now and at boot.
-    ru: Откройте порт API-сервера 6443 в firewalld и сохраните правило.
-  - en: Open etcd port 2379 in firewalld, now and at boot.
-    ru: Откройте порт etcd 2379 в firewalld и сохраните правило.
-  - en: Open etcd peer port 2380 in firewalld, now and at boot.
-    ru: Откройте peer-порт etcd 2380 в firewalld и сохраните правило.
-  - en: Open kubelet port 10250 in firewalld, now and at boot.
-    ru: Откройте порт kubelet 10250 в firewalld и сохраните правило.
-  - en: Open the cluster ports in iptables until reboot
-    ru: Открыть порты кластера в iptables до перезагрузки
-  - en: >-
-      The ports are opened to all source addresses, protected only by each component's own authentication. Also reconfigure the tool that created the
-      blocking rule.
-    ru: >-
-      Порты откроются для любых адресов, защищать их будет только аутентификация самих компонентов. Исправьте также настройки программы, создавшей
-      блокирующее правило.
-  - en: Allow replies to the node's outbound connections.
-    ru: Разрешите ответы на исходящие соединения узла.
-  - en: Allow API server port 6443 at the top of the INPUT chain.
-    ru: Разрешите порт API-сервера 6443 в начале цепочки INPUT.
-  - en: Allow etcd port 2379 at the top of the INPUT chain.
-    ru: Разрешите порт etcd 2379 в начале цепочки INPUT.
-  - en: Allow etcd peer port 2380 at the top of the INPUT chain.
-    ru: Разрешите peer-порт etcd 2380 в начале цепочки INPUT.
-  - en: Allow kubelet port 10250 at the top of the INPUT chain.
-    ru: Разрешите порт kubelet 10250 в начале цепочки INPUT.
-  - en: Open the blocked cluster ports in ufw
-    ru: Открыть заблокированные порты кластера в ufw
-  - en: Open API server port 6443 in ufw, now and at boot.
-    ru: Откройте порт API-сервера 6443 в ufw и сохраните правило.
-  - en: Open etcd port 2379 in ufw, now and at boot.
-    ru: Откройте порт etcd 2379 в ufw и сохраните правило.
-  - en: Open etcd peer port 2380 in ufw, now and at boot.
-    ru: Откройте peer-порт etcd 2380 в ufw и сохраните правило.
-  - en: Open kubelet port 10250 in ufw, now and at boot.
-    ru: Откройте порт kubelet 10250 в ufw и сохраните правило.
-  - en: cluster ports accept connections on the node IP
-    ru: порты кластера принимают соединения на IP узла
   - en: DNS lookups fail in pods
     ru: В подах не разрешаются DNS-имена
   - en: A host firewall is active
@@ -2085,8 +1985,8 @@ texts:
     ru: 'Проверенные адреса узлов отвечают'
   - en: 'A firewall rule drops traffic between pods, Services or DNS servers'
     ru: 'Правило файрвола отбрасывает трафик подов, Service или DNS'
-  - en: 'A firewall rule on {node} drops cluster traffic: {connectivity.drop-evidence} ({connectivity.drop-location})'
-    ru: 'Правило файрвола на {node} отбрасывает трафик кластера: {connectivity.drop-evidence} ({connectivity.drop-location})'
+  - en: 'A firewall rule on {node} drops cluster traffic'
+    ru: 'Правило файрвола на {node} отбрасывает трафик кластера'
   - en: 'Test packets between two pods are lost, and the route lookup on this node fails or selects an interface that does not lead to the pod.'
     ru: 'Тестовые пакеты между двумя подами теряются, а поиск маршрута на этом узле завершается ошибкой или выбирает интерфейс, который не ведет к поду.'
   - en: 'Look for an interface that is down, and for routes or rules that override those of the CNI plugin.'
@@ -2113,16 +2013,16 @@ texts:
     ru: 'Узлу нужны MAC-адрес туннеля и IP-адрес каждого соседа. При неверной записи пакеты теряются без ошибок.'
   - en: 'A VXLAN neighbor or FDB entry is stale or missing'
     ru: 'Запись соседа или FDB для VXLAN устарела или отсутствует'
-  - en: '{connectivity.drop-location} on {node} has a stale or missing entry for another node: {connectivity.drop-evidence}'
-    ru: 'У {connectivity.drop-location} на {node} устарела или отсутствует запись для другого узла: {connectivity.drop-evidence}'
+  - en: '{connectivity.drop-location} on {node} has a stale or missing entry for another node'
+    ru: 'У {connectivity.drop-location} на {node} устарела или отсутствует запись для другого узла'
   - en: 'If the entry is still wrong, restart the agent on the other node, so that it publishes its current addresses.'
     ru: 'Если запись по-прежнему неверна, перезапустите агент на другом узле, чтобы он опубликовал текущие адреса.'
   - en: 'A VXLAN device accepts only packets with its own UDP port and VNI.'
     ru: 'Устройство VXLAN принимает только пакеты со своим UDP-портом и VNI.'
   - en: 'Nodes use different VXLAN ports or VNIs'
     ru: 'Узлы используют разные порты или VNI для VXLAN'
-  - en: 'The VXLAN port or VNI of {connectivity.drop-location} on {node} differs from that of another node: {connectivity.drop-evidence}'
-    ru: 'Порт или VNI у {connectivity.drop-location} на {node} не такой, как на другом узле: {connectivity.drop-evidence}'
+  - en: 'The VXLAN port or VNI of {connectivity.drop-location} on {node} differs from that of another node'
+    ru: 'Порт или VNI у {connectivity.drop-location} на {node} не такой, как на другом узле'
   - en: 'Configure the same VXLAN port and VNI for the CNI plugin on all nodes.'
     ru: 'Задайте в CNI-плагине одинаковые порт и VNI для VXLAN на всех узлах.'
   - en: 'Small packets pass, but full-size packets are lost. Connections open and then hang on large responses.'
@@ -2143,38 +2043,38 @@ texts:
     ru: 'IP-адрес Service не отвечает, хотя его бэкенды доступны'
   - en: 'Compare the failed address with the Services and their endpoints.'
     ru: 'Сравните недоступный адрес с Service и их эндпоинтами.'
-  - en: 'The interface {connectivity.drop-location} on {node} is down: {connectivity.drop-evidence}'
-    ru: 'Интерфейс {connectivity.drop-location} на {node} выключен: {connectivity.drop-evidence}'
+  - en: 'The interface {connectivity.drop-location} on {node} is down'
+    ru: 'Интерфейс {connectivity.drop-location} на {node} выключен'
   - en: 'An interface that carries pod traffic is down'
     ru: 'Интерфейс, через который идет трафик подов, выключен'
   - en: 'An interface that is administratively down passes no packets, and the kernel removes its routes.'
     ru: 'Выключенный интерфейс не передает пакеты, а ядро удаляет его маршруты.'
   - en: 'Set the interface up and restore its routes. Exclude CNI interfaces from the network manager.'
     ru: 'Включите интерфейс и восстановите его маршруты. Исключите интерфейсы CNI из управления сетевого менеджера.'
-  - en: '{node} has no {connectivity.drop-location} device, which other nodes use to reach its pods ({connectivity.drop-evidence})'
-    ru: 'На {node} нет устройства {connectivity.drop-location}, через которое другие узлы обращаются к его подам ({connectivity.drop-evidence})'
+  - en: '{node} has no {connectivity.drop-location} device, which other nodes use to reach its pods'
+    ru: 'На {node} нет устройства {connectivity.drop-location}, через которое другие узлы обращаются к его подам'
   - en: 'The VXLAN device is missing on a node'
     ru: 'На узле нет устройства VXLAN'
   - en: 'Without the device, the node can neither send nor receive encapsulated pod traffic.'
     ru: 'Без этого устройства узел не может отправлять и принимать инкапсулированный трафик подов.'
-  - en: 'The MAC address of {connectivity.drop-location} on {node} is not the one that the other nodes have recorded: {connectivity.drop-evidence}'
-    ru: 'MAC-адрес {connectivity.drop-location} на {node} отличается от записанного на других узлах: {connectivity.drop-evidence}'
+  - en: 'The MAC address of {connectivity.drop-location} on {node} is not the one that the other nodes have recorded'
+    ru: 'MAC-адрес {connectivity.drop-location} на {node} отличается от записанного на других узлах'
   - en: 'The MAC address of a VXLAN device has changed'
     ru: 'MAC-адрес устройства VXLAN изменился'
   - en: 'The device discards frames for its former address. systemd-udevd can replace the address after the device is created.'
     ru: 'Устройство отбрасывает кадры для прежнего адреса. systemd-udevd может заменить адрес после создания устройства.'
   - en: 'Restore the recorded address, and set MACAddressPolicy=none for the device in a systemd .link file.'
     ru: 'Верните записанный адрес и задайте для устройства MACAddressPolicy=none в файле .link systemd.'
-  - en: '{connectivity.drop-location} on {node} sends from an address or interface that cannot reach the other nodes: {connectivity.drop-evidence}'
-    ru: '{connectivity.drop-location} на {node} отправляет пакеты с адреса или интерфейса, с которого другие узлы недоступны: {connectivity.drop-evidence}'
+  - en: '{connectivity.drop-location} on {node} sends from an address or interface that cannot reach the other nodes'
+    ru: '{connectivity.drop-location} на {node} отправляет пакеты с адреса или интерфейса, с которого другие узлы недоступны'
   - en: 'A VXLAN device is bound to the wrong address or interface'
     ru: 'Устройство VXLAN привязано к неверному адресу или интерфейсу'
   - en: 'The device keeps the source address and the parent interface that it was created with.'
     ru: 'Устройство сохраняет адрес источника и родительский интерфейс, с которыми было создано.'
   - en: 'Correct the node address or interface in the CNI configuration.'
     ru: 'Исправьте адрес или интерфейс узла в конфигурации CNI.'
-  - en: 'The MTU of {connectivity.drop-location} on {node} is too small for full-size pod packets: {connectivity.drop-evidence}'
-    ru: 'MTU {connectivity.drop-location} на {node} слишком мал для полноразмерных пакетов подов: {connectivity.drop-evidence}'
+  - en: 'The MTU of {connectivity.drop-location} on {node} is too small for full-size pod packets'
+    ru: 'MTU {connectivity.drop-location} на {node} слишком мал для полноразмерных пакетов подов'
   - en: 'An MTU on the node is too small for full-size pod packets'
     ru: 'MTU на узле слишком мал для полноразмерных пакетов подов'
   - en: 'Raise this MTU, or lower the CNI MTU and recreate the pods.'
@@ -2223,8 +2123,8 @@ texts:
     ru: 'Ядро не пересылает пакеты для локального адреса и отбрасывает пакеты, пришедшие с него.'
   - en: 'Remove the address from this interface and from the configuration that assigns it.'
     ru: 'Удалите адрес с этого интерфейса и из конфигурации, которая его назначает.'
-  - en: 'A neighbor entry of {connectivity.drop-location} on {node} has the wrong MAC address: {connectivity.drop-evidence}'
-    ru: 'В записи соседа для {connectivity.drop-location} на {node} неверный MAC-адрес: {connectivity.drop-evidence}'
+  - en: 'A neighbor entry of {connectivity.drop-location} on {node} has the wrong MAC address'
+    ru: 'В записи соседа для {connectivity.drop-location} на {node} неверный MAC-адрес'
   - en: 'A neighbor (ARP) entry has the wrong MAC address'
     ru: 'В записи соседа (ARP) неверный MAC-адрес'
   - en: 'Frames go to an address that the next hop does not have. The kernel never updates a permanent entry.'
@@ -2239,8 +2139,8 @@ texts:
     ru: 'MAC-адрес следующего узла пути не определяется, поэтому пакеты ему не отправляются.'
   - en: 'Revert this setting, also in /etc/sysctl.d or the network manager.'
     ru: 'Отмените эту настройку, в том числе в /etc/sysctl.d или сетевом менеджере.'
-  - en: 'On {node}, the network namespace of {connectivity.drop-location} has no default route ({connectivity.drop-evidence})'
-    ru: 'В сетевом пространстве имен {connectivity.drop-location} на {node} нет маршрута по умолчанию ({connectivity.drop-evidence})'
+  - en: 'On {node}, the network namespace of {connectivity.drop-location} has no default route'
+    ru: 'В сетевом пространстве имен {connectivity.drop-location} на {node} нет маршрута по умолчанию'
   - en: 'The pod {connectivity.no-address} on {node} has no IP address: the address of eth0, or the veth pair, is missing'
     ru: 'У пода {connectivity.no-address} на {node} нет IP-адреса: отсутствует адрес eth0 или пара veth'
   - en: 'A running pod has no IP address'
@@ -2253,70 +2153,70 @@ texts:
     ru: 'Поду доступна только его подсеть. Плагин CNI добавляет маршруты только при создании пода.'
   - en: 'If the fault returns, check the containers of the pod that have NET_ADMIN.'
     ru: 'Если сбой повторится, проверьте контейнеры пода с правом NET_ADMIN.'
-  - en: 'A route in {connectivity.drop-location} on {node} has a wrong gateway, prefix or type: {connectivity.drop-evidence}'
-    ru: 'У маршрута в {connectivity.drop-location} на {node} неверный шлюз, префикс или тип: {connectivity.drop-evidence}'
+  - en: 'A route in {connectivity.drop-location} on {node} has a wrong gateway, prefix or type'
+    ru: 'У маршрута в {connectivity.drop-location} на {node} неверный шлюз, префикс или тип'
   - en: 'A route inside a pod is wrong'
     ru: 'Неверный маршрут внутри пода'
   - en: 'The route discards the packets, or sends them to a next hop other than the node.'
     ru: 'Маршрут отбрасывает пакеты или отправляет их не через узел.'
-  - en: 'A firewall rule in the network namespace of a pod on {node} drops its traffic: {connectivity.drop-evidence} ({connectivity.drop-location})'
-    ru: 'Правило файрвола в сетевом пространстве имен пода на {node} отбрасывает его трафик: {connectivity.drop-evidence} ({connectivity.drop-location})'
+  - en: 'A firewall rule in the network namespace of a pod on {node} drops its traffic'
+    ru: 'Правило файрвола в сетевом пространстве имен пода на {node} отбрасывает его трафик'
   - en: 'A firewall rule inside a pod drops its traffic'
     ru: 'Правило файрвола внутри пода отбрасывает его трафик'
   - en: 'Each pod has its own rules, which the firewall tools on the node do not list.'
     ru: 'У каждого пода свои правила, и инструменты файрвола на узле их не показывают.'
-  - en: 'A routing rule on {node} diverts or discards cluster traffic: {connectivity.drop-evidence} ({connectivity.drop-location})'
-    ru: 'Правило маршрутизации на {node} уводит или отбрасывает трафик кластера: {connectivity.drop-evidence} ({connectivity.drop-location})'
+  - en: 'A routing rule on {node} diverts or discards cluster traffic to {connectivity.drop-location}'
+    ru: 'Правило маршрутизации на {node} уводит или отбрасывает трафик кластера к {connectivity.drop-location}'
   - en: 'A policy routing rule diverts pod traffic'
     ru: 'Правило маршрутизации уводит трафик подов'
   - en: 'The rule applies before the main table, which has the routes of the CNI plugin.'
     ru: 'Правило применяется раньше таблицы main, в которой находятся маршруты плагина CNI.'
   - en: 'Remove the rule or exempt cluster traffic from it, also in the script or tool that adds it.'
     ru: 'Удалите правило или исключите из него трафик кластера, в том числе в скрипте или инструменте, который его добавляет.'
-  - en: 'A NAT rule on {node} rewrites cluster traffic to the wrong address or port: {connectivity.drop-evidence} ({connectivity.drop-location})'
-    ru: 'Правило NAT на {node} подставляет в трафик кластера неверный адрес или порт: {connectivity.drop-evidence} ({connectivity.drop-location})'
+  - en: 'A NAT rule on {node} rewrites cluster traffic to the wrong address or port'
+    ru: 'Правило NAT на {node} подставляет в трафик кластера неверный адрес или порт'
   - en: 'A NAT rule misdirects cluster traffic'
     ru: 'Правило NAT неверно направляет трафик кластера'
   - en: 'The rule does not belong to kube-proxy. It applies to the test packets that were lost, and to none that passed.'
     ru: 'Правило создано не kube-proxy. Оно применяется к потерянным тестовым пакетам и ни к одному из прошедших.'
-  - en: 'A rule on {node} exempts traffic that needs NAT from connection tracking: {connectivity.drop-evidence} ({connectivity.drop-location})'
-    ru: 'Правило на {node} исключает из conntrack трафик, которому нужен NAT: {connectivity.drop-evidence} ({connectivity.drop-location})'
+  - en: 'A rule on {node} exempts traffic that needs NAT from connection tracking'
+    ru: 'Правило на {node} исключает из conntrack трафик, которому нужен NAT'
   - en: 'A NOTRACK rule prevents address translation'
     ru: 'Правило NOTRACK мешает трансляции адресов'
   - en: 'Untracked packets skip NAT, on which Services depend. A removed node-local DNS cache can leave such rules behind.'
     ru: 'Неотслеживаемые пакеты минуют NAT, от которого зависят Service. Такие правила может оставить удаленный локальный кеш DNS.'
-  - en: 'A rule on {node} diverts or alters cluster traffic, which is then dropped: {connectivity.drop-evidence} ({connectivity.drop-location})'
-    ru: 'Правило на {node} уводит или изменяет трафик кластера, после чего он теряется: {connectivity.drop-evidence} ({connectivity.drop-location})'
+  - en: 'A rule on {node} diverts or alters cluster traffic, which is then dropped'
+    ru: 'Правило на {node} уводит или изменяет трафик кластера, после чего он теряется'
   - en: 'A netfilter rule diverts or alters pod traffic'
     ru: 'Правило netfilter уводит или изменяет трафик подов'
   - en: 'The rule changes the packets, or passes them to a queue, a proxy or another interface. No test packet that it applies to arrived.'
     ru: 'Правило изменяет пакеты или передает их в очередь, прокси или на другой интерфейс. Ни один тестовый пакет, к которому оно применяется, не дошел.'
-  - en: 'A setting on {node} gives packets a TTL that is too low: {connectivity.drop-evidence} ({connectivity.drop-location})'
-    ru: 'Настройка на {node} задает пакетам слишком малый TTL: {connectivity.drop-evidence} ({connectivity.drop-location})'
+  - en: 'A setting on {node} gives packets a TTL that is too low'
+    ru: 'Настройка на {node} задает пакетам слишком малый TTL'
   - en: 'The TTL of pod packets expires in the cluster'
     ru: 'TTL пакетов подов истекает внутри кластера'
   - en: 'Each node on the path lowers the TTL by one and drops the packet at zero.'
     ru: 'Каждый узел на пути уменьшает TTL на единицу и при нуле отбрасывает пакет.'
   - en: 'Remove the rule, or restore the default TTL of 64.'
     ru: 'Удалите правило или верните TTL по умолчанию, 64.'
-  - en: 'An IPsec policy on {node} drops cluster traffic: {connectivity.drop-evidence} ({connectivity.drop-location})'
-    ru: 'Политика IPsec на {node} отбрасывает трафик кластера: {connectivity.drop-evidence} ({connectivity.drop-location})'
+  - en: 'An IPsec policy on {node} drops cluster traffic'
+    ru: 'Политика IPsec на {node} отбрасывает трафик кластера'
   - en: 'An IPsec (xfrm) policy drops pod traffic'
     ru: 'Политика IPsec (xfrm) отбрасывает трафик подов'
   - en: 'The policy blocks the packets or requires encryption for them, and the xfrm error counters grew while they were sent.'
     ru: 'Политика блокирует пакеты или требует их шифрования, и при их отправке выросли счетчики ошибок xfrm.'
   - en: 'Restore the IPsec connection, or delete the policy if it is no longer needed.'
     ru: 'Восстановите соединение IPsec или удалите политику, если она больше не нужна.'
-  - en: 'A tc qdisc or filter on {connectivity.drop-location} on {node} drops cluster traffic: {connectivity.drop-evidence}'
-    ru: 'Очередь или фильтр tc на {connectivity.drop-location} узла {node} отбрасывает трафик кластера: {connectivity.drop-evidence}'
+  - en: 'A tc qdisc or filter on {connectivity.drop-location} on {node} drops cluster traffic'
+    ru: 'Очередь или фильтр tc на {connectivity.drop-location} узла {node} отбрасывает трафик кластера'
   - en: 'Traffic control (tc) drops pod traffic'
     ru: 'Управление трафиком (tc) отбрасывает трафик подов'
   - en: 'Its counter of dropped, queued or redirected packets grew with the test packets.'
     ru: 'Счетчик отброшенных, задержанных или перенаправленных пакетов вырос вместе с тестовыми пакетами.'
   - en: 'Delete the qdisc or filter with tc, or raise its limit. Check for bandwidth annotations and unfinished chaos experiments.'
     ru: 'Удалите очередь или фильтр командой tc либо увеличьте лимит. Проверьте аннотации пропускной способности и незавершенные хаос-эксперименты.'
-  - en: 'No MASQUERADE rule on {node} applies to pod traffic that leaves through {connectivity.drop-location}: {connectivity.drop-evidence}'
-    ru: 'Ни одно правило MASQUERADE на {node} не применяется к трафику подов, уходящему через {connectivity.drop-location}: {connectivity.drop-evidence}'
+  - en: 'No MASQUERADE rule on {node} applies to pod traffic that leaves through {connectivity.drop-location}'
+    ru: 'Ни одно правило MASQUERADE на {node} не применяется к трафику подов, уходящему через {connectivity.drop-location}'
   - en: 'Pod traffic leaves the cluster without masquerading (SNAT)'
     ru: 'Трафик подов покидает кластер без маскарадинга (SNAT)'
   - en: 'The resolver answers the node but not the pod. The network probably has no route back to pod addresses.'
@@ -2333,20 +2233,20 @@ texts:
     ru: 'Если они верны, перезапустите под kube-proxy на {node}, чтобы он заново записал правила.'
   - en: 'Service rules on the node are not updated for a few seconds.'
     ru: 'Правила Service на узле несколько секунд не обновляются.'
-  - en: 'A kube-proxy rule on {node} sends Service traffic to an address or port that no tested backend has: {connectivity.drop-evidence}'
-    ru: 'Правило kube-proxy на {node} отправляет трафик Service на адрес или порт, которого нет у проверенных подов: {connectivity.drop-evidence}'
+  - en: 'A kube-proxy rule on {node} sends Service traffic to an address or port that no tested backend has'
+    ru: 'Правило kube-proxy на {node} отправляет трафик Service на адрес или порт, которого нет у проверенных подов'
   - en: 'A Service rule points to a stale endpoint or the wrong port'
     ru: 'Правило Service ведет на устаревший эндпоинт или неверный порт'
   - en: 'The selector or targetPort of the Service may be wrong, or kube-proxy may have stopped updating its rules.'
     ru: 'Возможно, у Service неверный selector или targetPort, либо kube-proxy перестал обновлять правила.'
-  - en: 'A kube-proxy rule on {node} rejects traffic to a Service: {connectivity.drop-evidence}'
-    ru: 'Правило kube-proxy на {node} отклоняет трафик к Service: {connectivity.drop-evidence}'
+  - en: 'A kube-proxy rule on {node} rejects traffic to a Service'
+    ru: 'Правило kube-proxy на {node} отклоняет трафик к Service'
   - en: 'kube-proxy has no endpoints for a Service whose backends respond'
     ru: 'У kube-proxy нет эндпоинтов для Service, поды которого отвечают'
   - en: 'The selector may match no ready pod, or internalTrafficPolicy may limit the Service to pods on the same node.'
     ru: 'Возможно, selector не выбирает ни одного готового пода, либо internalTrafficPolicy ограничивает Service подами того же узла.'
-  - en: 'Cluster traffic is probably dropped on {node}: {connectivity.drop-evidence} ({connectivity.drop-location})'
-    ru: 'Вероятно, трафик кластера отбрасывается на {node}: {connectivity.drop-evidence} ({connectivity.drop-location})'
+  - en: 'Cluster traffic is probably dropped on {node}'
+    ru: 'Вероятно, трафик кластера отбрасывается на {node}'
   - en: 'A rule or setting on the path may drop pod traffic'
     ru: 'Правило или настройка на пути может отбрасывать трафик подов'
   - en: 'This is on the path of the lost packets, and nothing else there explains the loss. Its effect on them is not proven.'
@@ -2359,14 +2259,14 @@ texts:
     ru: 'Трафик кластера теряется в сети между узлами'
   - en: 'The sender counted the test packets as sent, and no route, rule or setting on the nodes stops them. A security group, a switch or a hypervisor may drop them.'
     ru: 'Отправитель учел тестовые пакеты как отправленные, и на узлах их не задерживает ни маршрут, ни правило, ни настройка. Их может отбрасывать группа безопасности, коммутатор или гипервизор.'
-  - en: 'Full-size packets are lost in the network between nodes: {connectivity.drop-evidence} ({connectivity.drop-location})'
-    ru: 'Полноразмерные пакеты теряются в сети между узлами: {connectivity.drop-evidence} ({connectivity.drop-location})'
+  - en: 'Full-size packets are lost in the network between nodes'
+    ru: 'Полноразмерные пакеты теряются в сети между узлами'
   - en: 'A route for pod traffic is missing or wrong'
     ru: 'Маршрут для трафика подов отсутствует или неверен'
-  - en: '{node} has no usable route for pod traffic: {connectivity.drop-evidence}'
-    ru: 'На {node} нет пригодного маршрута для трафика подов: {connectivity.drop-evidence}'
-  - en: 'rp_filter on {node} drops pod traffic that arrives on {connectivity.drop-location}: {connectivity.drop-evidence}'
-    ru: 'rp_filter на {node} отбрасывает трафик подов, приходящий на {connectivity.drop-location}: {connectivity.drop-evidence}'
+  - en: '{node} has no usable route for pod traffic'
+    ru: 'На {node} нет пригодного маршрута для трафика подов'
+  - en: 'rp_filter on {node} drops pod traffic that arrives on {connectivity.drop-location}'
+    ru: 'rp_filter на {node} отбрасывает трафик подов, приходящий на {connectivity.drop-location}'
   - en: 'The rule applies to the test packets that were lost. If it has a counter, the counter grew while they were sent.'
     ru: 'Правило применяется к потерянным тестовым пакетам. Если у него есть счетчик, он вырос при их отправке.'
   - en: 'Check the NAT rules and bridge filtering on {node}.'
@@ -2379,8 +2279,8 @@ texts:
     ru: 'Сравните зону плагина kubernetes в Corefile с clusterDomain в kubelet.'
   - en: 'A NAT rule bypasses the Service rules'
     ru: 'Правило NAT обходит правила Service'
-  - en: 'A rule on {node} ends NAT processing before the rules of kube-proxy: {connectivity.drop-evidence} ({connectivity.drop-location})'
-    ru: 'Правило на {node} завершает обработку NAT раньше правил kube-proxy: {connectivity.drop-evidence} ({connectivity.drop-location})'
+  - en: 'A rule on {node} ends NAT processing before the rules of kube-proxy'
+    ru: 'Правило на {node} завершает обработку NAT раньше правил kube-proxy'
   - en: 'Service addresses are therefore never translated. NAT exemptions for a VPN often include the Service range.'
     ru: 'Поэтому адреса Service не транслируются. Исключения NAT для VPN часто захватывают диапазон Service.'
   - en: 'Pod connections that use the affected path fail.'
@@ -2479,6 +2379,8 @@ texts:
     ru: 'A NetworkPolicy запрещает запросы к DNS кластера'
   - en: 'A NetworkPolicy denies DNS queries: {connectivity.dns-policy}'
     ru: 'NetworkPolicy запрещает DNS-запросы: {connectivity.dns-policy}'
+  - en: 'A NetworkPolicy denies DNS queries'
+    ru: 'NetworkPolicy запрещает DNS-запросы'
   - en: 'A policy denies all traffic that it does not allow. Its ports are TCP by default, but resolvers use UDP.'
     ru: 'Политика запрещает весь трафик, который не разрешает явно. Её порты по умолчанию относятся к TCP, а резолверы используют UDP.'
   - en: 'DNS lookups from the affected pods time out.'
@@ -2503,8 +2405,8 @@ texts:
     ru: 'Удалите другое устройство, если оно не используется, или назначьте ему другой VNI.'
   - en: 'Allow the node and pod networks before the rule, in the tool that manages the firewall on {node}. Remove the rule only if nothing else needs it.'
     ru: 'Разрешите сети узлов и подов перед этим правилом в средстве управления файрволом на {node}. Удаляйте правило, только если оно больше ни для чего не нужно.'
-  - en: 'Packets leave a node and are lost in the network between nodes: {connectivity.drop-evidence} ({connectivity.drop-location})'
-    ru: 'Пакеты покидают узел и теряются в сети между узлами: {connectivity.drop-evidence} ({connectivity.drop-location})'
+  - en: 'Packets leave a node and are lost in the network between nodes'
+    ru: 'Пакеты покидают узел и теряются в сети между узлами'
   - en: 'A NetworkPolicy cuts CoreDNS off from the API server'
     ru: 'NetworkPolicy отрезает CoreDNS от API-сервера'
   - en: 'NetworkPolicy {connectivity.system-api-policy} denies the connection from CoreDNS to the API server'
@@ -2539,6 +2441,8 @@ texts:
     ru: 'Остановите эту службу или перенесите её на другой порт.'
   - en: 'A NetworkPolicy allows the port of a Service instead of its targetPort: {other.subject}'
     ru: 'NetworkPolicy разрешает port сервиса вместо его targetPort: {other.subject}'
+  - en: 'NetworkPolicy {connectivity.denying-policy} allows the port of a Service instead of its targetPort'
+    ru: 'NetworkPolicy {connectivity.denying-policy} разрешает port сервиса вместо его targetPort'
   - en: 'The resolver of the node is an external IP of Service {other.subject}, which does not answer'
     ru: 'Адрес DNS-сервера узла указан как внешний IP сервиса {other.subject}, который не отвечает'
   - en: 'A NetworkPolicy allows the wrong port'
@@ -2573,8 +2477,8 @@ texts:
     ru: 'Добавьте в конец политики правило Pass или Allow, если она не должна изолировать поды.'
   - en: 'A Calico host endpoint policy drops cluster traffic'
     ru: 'Политика Calico для HostEndpoint отбрасывает трафик кластера'
-  - en: 'The policies of the Calico HostEndpoint on {node} do not allow cluster traffic: {connectivity.host-policies} ({connectivity.drop-location})'
-    ru: 'Политики HostEndpoint Calico на {node} не разрешают трафик кластера: {connectivity.host-policies} ({connectivity.drop-location})'
+  - en: 'The policies of the Calico HostEndpoint on {node} do not allow cluster traffic'
+    ru: 'Политики HostEndpoint Calico на {node} не разрешают трафик кластера'
   - en: 'A HostEndpoint drops what its policies do not allow. With applyOnForward, this includes the traffic of pods.'
     ru: 'HostEndpoint отбрасывает всё, что не разрешено его политиками. С applyOnForward это относится и к трафику подов.'
   - en: 'Test packets are dropped at the end of a tier in the chain of a host endpoint.'
@@ -2585,8 +2489,8 @@ texts:
     ru: 'Под остановился во время сетевых тестов, поэтому они неполны. Запустите диагностику ещё раз'
   - en: 'Several nodes have the same VXLAN MAC address'
     ru: 'У нескольких узлов одинаковый MAC-адрес VXLAN'
-  - en: 'Several nodes have the same MAC address on the VXLAN device {connectivity.drop-location}: {connectivity.drop-evidence}'
-    ru: 'У нескольких узлов одинаковый MAC-адрес на устройстве VXLAN {connectivity.drop-location}: {connectivity.drop-evidence}'
+  - en: 'Several nodes have the same MAC address on the VXLAN device {connectivity.drop-location}'
+    ru: 'У нескольких узлов одинаковый MAC-адрес на устройстве VXLAN {connectivity.drop-location}'
   - en: 'The FDB maps a MAC address to only one node. systemd derives the address from /etc/machine-id, which cloned machines share.'
     ru: 'FDB сопоставляет MAC-адрес только одному узлу. systemd вычисляет адрес из /etc/machine-id, который у клонированных машин совпадает.'
   - en: 'Test packets are lost, and the VXLAN devices of several nodes have one MAC address.'
@@ -2595,8 +2499,8 @@ texts:
     ru: 'Задайте каждому клонированному узлу свой /etc/machine-id и пересоздайте его устройство VXLAN с уникальным MAC-адресом.'
   - en: 'The network between nodes drops unencapsulated packets with pod addresses'
     ru: 'Сеть между узлами отбрасывает неинкапсулированные пакеты с адресами подов'
-  - en: 'Pod packets are routed directly, without a tunnel, and are lost in the network between nodes: {connectivity.drop-evidence} ({connectivity.drop-location})'
-    ru: 'Пакеты подов маршрутизируются напрямую, без туннеля, и теряются в сети между узлами: {connectivity.drop-evidence} ({connectivity.drop-location})'
+  - en: 'Pod packets are routed directly, without a tunnel, and are lost in the network between nodes'
+    ru: 'Пакеты подов маршрутизируются напрямую, без туннеля, и теряются в сети между узлами'
   - en: 'The nodes reach each other. Cloud networks and hypervisors drop packets whose source is not the address of the machine.'
     ru: 'Узлы доступны друг другу. Облачные сети и гипервизоры отбрасывают пакеты, адрес источника которых не принадлежит машине.'
   - en: 'Unencapsulated test packets between pods leave the sender but do not arrive, while packets between the nodes do.'
@@ -2627,8 +2531,8 @@ texts:
     ru: 'Если его нет и у новых подов, проверьте routes и isDefaultGateway в конфигурации CNI.'
   - en: 'Two pods on a bridge have the same MAC address'
     ru: 'У двух подов на одном мосту одинаковый MAC-адрес'
-  - en: 'Several pods on the bridge {connectivity.drop-location} of {node} have the same MAC address: {connectivity.drop-evidence}'
-    ru: 'У нескольких подов на мосту {connectivity.drop-location} узла {node} одинаковый MAC-адрес: {connectivity.drop-evidence}'
+  - en: 'Several pods on the bridge {connectivity.drop-location} of {node} have the same MAC address'
+    ru: 'У нескольких подов на мосту {connectivity.drop-location} узла {node} одинаковый MAC-адрес'
   - en: 'The bridge delivers frames only to the pod that used the address last, so both lose packets.'
     ru: 'Мост доставляет кадры только поду, который использовал адрес последним, поэтому пакеты теряют оба.'
   - en: 'Test packets are lost, and the tested pods on one bridge have one MAC address.'
@@ -2637,8 +2541,6 @@ texts:
     ru: 'Удалите статический MAC-адрес из аннотаций подов или конфигурации CNI, затем пересоздайте поды.'
   - en: 'A Service captures the VXLAN port of a node'
     ru: 'Сервис перехватывает порт VXLAN узла'
-  - en: 'A Service captures the VXLAN port of a node: {connectivity.drop-evidence}'
-    ru: 'Сервис перехватывает порт VXLAN узла: {connectivity.drop-evidence}'
   - en: 'kube-proxy rejects or redirects all packets for the external address and port of a Service, including those of the pod network tunnel.'
     ru: 'kube-proxy отклоняет или перенаправляет все пакеты на внешний адрес и порт сервиса, включая пакеты туннеля сети подов.'
   - en: 'Test packets are lost, and their VXLAN packets match the rule of a Service.'
@@ -2647,8 +2549,8 @@ texts:
     ru: 'Измените порт сервиса, указанного в правиле, или удалите адрес узла из его externalIPs или пула балансировщика.'
   - en: 'The pod bridge is missing'
     ru: 'Нет моста подов'
-  - en: 'The pod bridge on {node} is missing: no interface has the gateway address {connectivity.drop-evidence}, and {connectivity.drop-location} is attached to no bridge'
-    ru: 'На {node} нет моста подов: адреса шлюза {connectivity.drop-evidence} нет ни на одном интерфейсе, а {connectivity.drop-location} не подключён к мосту'
+  - en: 'The pod bridge on {node} is missing: no interface has the gateway address {connectivity.drop-evidence}'
+    ru: 'На {node} нет моста подов: адреса шлюза {connectivity.drop-evidence} нет ни на одном интерфейсе'
   - en: 'The CNI plugin creates the bridge with the next pod, but does not attach the pods that are already running.'
     ru: 'CNI-плагин создаст мост вместе со следующим подом, но уже работающие поды к нему не подключит.'
   - en: 'The pods of the node lose all network connectivity.'
@@ -2677,8 +2579,8 @@ texts:
     ru: 'не переопределено ли имя в Corefile и получает ли CoreDNS обновления от API-сервера'
   - en: 'A firewall rule clears the masquerade mark of kube-proxy'
     ru: 'Правило файрвола стирает метку маскарадинга kube-proxy'
-  - en: 'A rule on {node} ({connectivity.drop-location}) clears the masquerade mark, so a pod cannot reach itself through its Service: {connectivity.drop-evidence}'
-    ru: 'Правило на {node} ({connectivity.drop-location}) стирает метку маскарадинга, поэтому под не может обратиться к себе через свой Service: {connectivity.drop-evidence}'
+  - en: 'A rule on {node} clears the masquerade mark, so a pod cannot reach itself through its Service'
+    ru: 'Правило на {node} стирает метку маскарадинга, поэтому под не может обратиться к себе через свой Service'
   - en: 'kube-proxy marks the packets that need source NAT, by default with 0x4000. A rule that sets the mark without a mask replaces all of its bits.'
     ru: 'kube-proxy помечает пакеты, которым нужен SNAT, по умолчанию меткой 0x4000. Правило, задающее метку без маски, заменяет все её биты.'
   - en: 'A test packet loses its mark and returns to its pod without source NAT.'
@@ -2695,3 +2597,141 @@ texts:
     ru: 'Один и тот же адрес назначен мосту и eth0 пода.'
   - en: 'Service {connectivity.refusing-service} refuses connections. Compare its targetPort with the ports on which its pods listen'
     ru: 'Service {connectivity.refusing-service} отклоняет подключения. Сравните его targetPort с портами, которые слушают его поды'
+  - en: 'The IP address of {node} changed from {subject} to {network.new-address}, but Kubernetes still uses the old one'
+    ru: 'IP-адрес {node} изменился с {subject} на {network.new-address}, но Kubernetes использует прежний'
+  - en: 'Which address has replaced {subject}? Answer with OLD=NEW, and separate several nodes with commas.'
+    ru: 'Какой адрес заменил {subject}? Ответьте в виде СТАРЫЙ=НОВЫЙ; несколько узлов перечислите через запятую.'
+  - en: 'keepalived is not running, and no node holds the virtual IP'
+    ru: 'keepalived не работает, и виртуального IP нет ни на одном узле'
+  - en: 'keepalived is not running on {node}, and no node holds the virtual IP {network.vip-address}'
+    ru: 'keepalived на {node} не работает, и виртуального IP {network.vip-address} нет ни на одном узле'
+  - en: 'keepalived assigns the address of the control plane endpoint to one node. Without it, nothing answers at that address.'
+    ru: 'keepalived назначает адрес control plane одному из узлов. Без него по этому адресу никто не отвечает.'
+  - en: 'kubectl, the kubelets and kube-proxy cannot reach the API, although the API servers are running.'
+    ru: 'kubectl, kubelet и kube-proxy не могут подключиться к API, хотя API-серверы работают.'
+  - en: 'keepalived is configured but not running, no node has its virtual IP, and the control plane endpoint is unreachable.'
+    ru: 'keepalived настроен, но не работает, его виртуального IP нет ни на одном узле, а адрес control plane недоступен.'
+  - en: 'Find out why keepalived stopped.'
+    ru: 'Выясните, почему keepalived остановился.'
+  - en: 'Enable and start keepalived on every control plane node.'
+    ru: 'Включите и запустите keepalived на каждом узле control plane.'
+  - en: 'One node takes the virtual IP.'
+    ru: 'Один из узлов получит виртуальный IP.'
+  - en: 'Enable and start keepalived'
+    ru: 'Включить и запустить keepalived'
+  - en: 'the API server answers at the control plane endpoint'
+    ru: 'API-сервер отвечает по адресу control plane'
+  - en: 'The interface for the virtual IP does not exist'
+    ru: 'Интерфейса для виртуального IP не существует'
+  - en: 'The virtual IP {network.vip-address} is configured on {subject}, but {node} has no such interface'
+    ru: 'Виртуальный IP {network.vip-address} настроен на {subject}, но на {node} нет такого интерфейса'
+  - en: 'keepalived and kube-vip add the address to the interface that their configuration names. An upgrade or a new NIC can rename it.'
+    ru: 'keepalived и kube-vip добавляют адрес на интерфейс, указанный в их конфигурации. После обновления или замены сетевой карты его имя может измениться.'
+  - en: 'The configured interface does not exist, no node has the virtual IP, and the control plane endpoint is unreachable.'
+    ru: 'Указанного интерфейса не существует, виртуального IP нет ни на одном узле, а адрес control plane недоступен.'
+  - en: 'Find the interface in the subnet of the virtual IP.'
+    ru: 'Найдите интерфейс в подсети виртуального IP.'
+  - en: 'Set that interface in keepalived.conf and restart keepalived, or set vip_interface in the kube-vip manifest.'
+    ru: 'Укажите этот интерфейс в keepalived.conf и перезапустите keepalived либо задайте vip_interface в манифесте kube-vip.'
+  - en: 'Move the virtual IP to the interface in its subnet'
+    ru: 'Перенести виртуальный IP на интерфейс в его подсети'
+  - en: 'Replace the interface {object.actual} with {object.expected}.'
+    ru: 'Заменить интерфейс {object.actual} на {object.expected}.'
+  - en: 'Restart keepalived.'
+    ru: 'Перезапустить keepalived.'
+  - en: 'Allow cluster traffic in the host firewall, now and at boot'
+    ru: 'Разрешить трафик кластера в файрволе хоста: сейчас и при загрузке'
+  - en: 'All traffic from pods is allowed, and the other nodes can reach etcd, the kubelet and the pod network. Port 6443 of an API server is opened to everyone, unless it already has a rule. The firewall is not reloaded.'
+    ru: 'Разрешается весь трафик от подов, а другие узлы получают доступ к etcd, kubelet и сети подов. Порт 6443 API-сервера открывается для всех, если для него ещё нет правила. Файрвол не перезагружается.'
+  - en: 'Allow cluster traffic in the host firewall until reboot'
+    ru: 'Разрешить трафик кластера в файрволе хоста до перезагрузки'
+  - en: 'cluster ports accept connections, and the failed pod-to-pod pings succeed'
+    ru: 'порты кластера принимают соединения, а неудавшиеся ping между подами проходят'
+  - en: 'In firewalld, trust the pod and Service CIDRs, and open the cluster ports to the nodes.'
+    ru: 'В firewalld добавьте CIDR подов и Service в доверенную зону и откройте порты кластера для узлов.'
+  - en: 'VXLAN has no authentication, so any host that can use the address of a node can send packets to pods.'
+    ru: 'В VXLAN нет аутентификации: любой хост, способный использовать адрес узла, сможет отправлять пакеты подам.'
+  - en: 'In ufw, allow and forward traffic from the pod and Service CIDRs, and open the cluster ports to the nodes.'
+    ru: 'В ufw разрешите приём и пересылку трафика из CIDR подов и Service и откройте порты кластера для узлов.'
+  - en: 'Open the cluster ports to the nodes at the top of the iptables INPUT chain.'
+    ru: 'Откройте порты кластера для узлов в начале цепочки INPUT в iptables.'
+  - en: 'Port 6443 of an API server is opened to everyone, unless a rule already allows it for some addresses.'
+    ru: 'Порт 6443 API-сервера открывается для всех, если правило ещё не разрешает его для отдельных адресов.'
+  - en: 'Allow forwarding from and to the pod and Service CIDRs.'
+    ru: 'Разрешите пересылку пакетов из CIDR подов и Service и в них.'
+  - en: 'In the host''s nftables chains, allow and forward traffic from the pod and Service CIDRs, and open the cluster ports to the nodes.'
+    ru: 'В цепочках nftables хоста разрешите приём и пересылку трафика из CIDR подов и Service и откройте порты кластера для узлов.'
+  - en: 'Remove the addresses from {with.bridge}, and stop the pods that use the pod network.'
+    ru: 'Удалите адреса с {with.bridge} и остановите поды, использующие сеть подов.'
+  - en: 'Pods with restartPolicy Never do not start again.'
+    ru: 'Поды с restartPolicy Never больше не запустятся.'
+  - en: 'firewalld on {node} rejects cluster traffic ({connectivity.drop-location})'
+    ru: 'firewalld на {node} отклоняет трафик кластера ({connectivity.drop-location})'
+  - en: 'The firewall on {node} blocks connections to API server port 6443'
+    ru: 'Файрвол на {node} блокирует подключения к порту 6443 API-сервера'
+  - en: 'Set the subnet in the CNI configuration to the pod CIDR of the node'
+    ru: 'Указать в конфигурации CNI подсеть, равную CIDR подов узла'
+  - en: 'The pods on the node restart with new addresses, except those in the host network. Their volumes are kept.'
+    ru: 'Поды на узле, кроме подов в сети хоста, перезапустятся с новыми адресами. Их тома сохранятся.'
+  - en: 'Stop the kubelet, so that it starts no pod with the old subnet.'
+    ru: 'Остановите kubelet, чтобы он не запускал поды со старой подсетью.'
+  - en: 'Replace the subnet {network.bridge-subnet} with {other.subject}.'
+    ru: 'Замените подсеть {network.bridge-subnet} на {other.subject}.'
+  - en: 'Start the kubelet.'
+    ru: 'Запустите kubelet.'
+  - en: 'the kubelet responds, and {network.bridge-name} has an address in {other.subject}'
+    ru: 'kubelet отвечает, а у {network.bridge-name} есть адрес из {other.subject}'
+  - en: 'The CNI configuration on {node} has the subnet {network.bridge-subnet}, but the pod CIDR of the node is {other.subject}'
+    ru: 'В конфигурации CNI на {node} указана подсеть {network.bridge-subnet}, а CIDR подов узла — {other.subject}'
+  - en: 'The node has no working DNS server'
+    ru: 'У узла нет работающего DNS-сервера'
+  - en: 'The DNS server {network.nameserver} in /etc/resolv.conf on {node} does not answer'
+    ru: 'DNS-сервер {network.nameserver} из /etc/resolv.conf на {node} не отвечает'
+  - en: '/etc/resolv.conf on {node} lists no DNS server, so the node cannot resolve names'
+    ru: 'В /etc/resolv.conf на {node} нет DNS-серверов, поэтому узел не может разрешать имена'
+  - en: 'The container runtime resolves registry names with the DNS servers of the node. Running pods keep working, so the fault shows only at the next image pull.'
+    ru: 'Среда выполнения контейнеров разрешает имена реестров через DNS-серверы узла. Запущенные поды продолжают работать, поэтому сбой проявляется только при следующей загрузке образа.'
+  - en: 'Image pulls fail. CoreDNS pods that start on the node cannot resolve external names.'
+    ru: 'Образы не загружаются. Поды CoreDNS, запущенные на узле после сбоя, не разрешают внешние имена.'
+  - en: 'Lookups by the runtime or the kubelet get no answer, and /etc/resolv.conf lists no server, or only servers that do not answer a test query.'
+    ru: 'Запросы среды выполнения или kubelet остаются без ответа, а в /etc/resolv.conf нет серверов или есть только те, что не отвечают на тестовый запрос.'
+  - en: 'Find out which service writes /etc/resolv.conf.'
+    ru: 'Выясните, какая служба записывает /etc/resolv.conf.'
+  - en: 'Set a working DNS server in that service, or in the file if none manages it. If the server is the right one, restore the access to it.'
+    ru: 'Укажите работающий DNS-сервер в этой службе или в самом файле, если им ничто не управляет. Если сервер указан верно, восстановите доступ к нему.'
+  - en: 'The DNS server of the node does not answer'
+    ru: 'DNS-сервер узла не отвечает'
+  - en: 'Set a working DNS server on the node'
+    ru: 'Указать на узле работающий DNS-сервер'
+  - en: 'The kubelet restarts and retries the image pulls at once. Containers keep running.'
+    ru: 'kubelet перезапустится и сразу повторит загрузку образов. Контейнеры продолжат работать.'
+  - en: 'Which DNS server should the nodes use?'
+    ru: 'Какой DNS-сервер должны использовать узлы?'
+  - en: 'Make {option.resolver} the DNS server in /etc/resolv.conf.'
+    ru: 'Укажите {option.resolver} как DNS-сервер в /etc/resolv.conf.'
+  - en: 'If NetworkManager or a DHCP client writes this file, set the server there too.'
+    ru: 'Если этот файл записывает NetworkManager или DHCP-клиент, укажите сервер и там.'
+  - en: 'Add {option.resolver} to the DNS servers of systemd-resolved.'
+    ru: 'Добавьте {option.resolver} к DNS-серверам systemd-resolved.'
+  - en: 'Restart systemd-resolved.'
+    ru: 'Перезапустите systemd-resolved.'
+  - en: 'the DNS server of the node answers'
+    ru: 'DNS-сервер узла отвечает'
+  - en: 'Bypass the proxy for cluster traffic'
+    ru: 'Направить трафик кластера в обход прокси'
+  - en: 'The services and control plane components that use the proxy restart. Other containers keep running.'
+    ru: 'Службы и компоненты control plane, использующие прокси, перезапустятся. Остальные контейнеры продолжат работать.'
+  - en: 'the kubelet and the API server respond'
+    ru: 'kubelet и API-сервер отвечают'
+  - en: 'Append the cluster addresses to NO_PROXY for {with.unit}.'
+    ru: 'Добавьте адреса кластера в NO_PROXY для {with.unit}.'
+  - en: 'Append the cluster addresses to NO_PROXY for {with.name}.'
+    ru: 'Добавьте адреса кластера в NO_PROXY для {with.name}.'
+  - en: 'Restart {with.unit}.'
+    ru: 'Перезапустите {with.unit}.'
+  - en: 'The kubelet on {node} sends API requests to a proxy: its NO_PROXY lacks {network.proxy-uncovered}'
+    ru: 'kubelet на {node} отправляет запросы к API через прокси: в его NO_PROXY нет {network.proxy-uncovered}'
+  - en: 'The API server on {node} sends requests for kubelets and pods to a proxy: its NO_PROXY lacks their addresses'
+    ru: 'API-сервер на {node} обращается к kubelet и подам через прокси: в его NO_PROXY нет их адресов'
+  - en: 'The proxy refuses API server requests to kubelets: kubectl logs and exec fail'
+    ru: 'Прокси отклоняет запросы API-сервера к kubelet: kubectl logs и exec не работают'

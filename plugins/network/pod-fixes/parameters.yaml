@@ -1,9 +1,5 @@
 # These values come from nodes and become arguments for root, so each pattern admits only the expected form.
 facts:
-  connectivity.peers:
-    type: text
-    from: [connectivity.results]
-    pattern: '^parameter peers (?P<value>(?:\+?[1-9]\d*(?:\.\d+){3})+)$'
   connectivity.retests:
     type: text
     from: [connectivity.results]

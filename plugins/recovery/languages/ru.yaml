@@ -214,8 +214,8 @@ texts:
     ru: "Для этого восстановления etcd должен работать на узлах control plane."
   - en: "etcd has a quorum without {node}. Remove the option source."
     ru: "У etcd есть кворум без {node}. Уберите параметр source."
-  - en: "Update these yourself: load balancers (also nginx-proxy), DNS, CNI settings, your inventory, copies of the kubeconfig, and nodes that are not listed."
-    ru: "Обновите самостоятельно: балансировщики нагрузки (включая nginx-proxy), DNS, настройки CNI, inventory, копии kubeconfig и не перечисленные узлы."
+  - en: "Update these yourself: load balancers (also nginx-proxy), DNS, CNI settings, your inventory, other copies of the kubeconfig, and nodes that are not listed."
+    ru: "Обновите самостоятельно: балансировщики нагрузки (включая nginx-proxy), DNS, настройки CNI, inventory, другие копии kubeconfig и не перечисленные узлы."
   - en: "Back up and update the configuration and certificates on {node}."
     ru: "Сохранить и обновить конфигурацию и сертификаты на {node}."
   - en: "Update the peer URL of {node} in etcd."
@@ -246,8 +246,8 @@ texts:
     ru: "Установите kubeadm на {node}."
   - en: "The kubelet on {node} does not use {path.kubelet-client-cert}. Correct {path.kubelet-kubeconfig} first."
     ru: "kubelet на {node} не использует {path.kubelet-client-cert}. Сначала исправьте {path.kubelet-kubeconfig}."
-  - en: "Make sure that the clocks of the nodes are correct. Nodes that are not listed, and copies of the kubeconfig, keep their old certificates."
-    ru: "Убедитесь, что часы на узлах верны. На не перечисленных узлах и в копиях kubeconfig останутся старые сертификаты."
+  - en: "Make sure that the clocks of the nodes are correct. Nodes that are not listed, and other copies of the kubeconfig, keep their old certificates."
+    ru: "Убедитесь, что часы на узлах верны. На не перечисленных узлах и в других копиях kubeconfig останутся старые сертификаты."
   - en: "The CA is re-signed for 10 years, and the pods in kube-system are restarted. Restart other pods that use the API yourself."
     ru: "CA будет переподписан на 10 лет, а поды в kube-system перезапущены. Остальные поды, использующие API, перезапустите самостоятельно."
   - en: "Back up the certificates and kubeconfigs on {node}."
@@ -366,3 +366,49 @@ texts:
     ru: "Сохранить и обновить конфигурацию kubelet на {node}."
   - en: "These etcd members are down or not listed: {all.silent}. Without them, etcd may lose its quorum, and the API is down, while each node restarts."
     ru: "Эти участники etcd не работают или не указаны: {all.silent}. Без них etcd может терять кворум, а API будет недоступен на время перезапуска каждого узла."
+  - en: 'On {node}, update the copies of admin.conf that root and the login account have.'
+    ru: 'Обновить на {node} копии admin.conf у root и учётной записи для входа.'
+  - en: 'On {node}, update the server in the kubeconfig of the login account.'
+    ru: 'Обновить на {node} адрес сервера в kubeconfig учётной записи для входа.'
+  - en: 'Join a worker node'
+    ru: 'Присоединить рабочий узел'
+  - en: 'Joins a prepared machine with a new token, which is revoked afterward. The other nodes keep serving.'
+    ru: 'Присоединяет подготовленную машину с новым токеном, который затем отзывается. Остальные узлы продолжают работать.'
+  - en: 'Hostname of the new machine, with kubeadm, the kubelet and a runtime installed'
+    ru: 'Имя новой машины, на которой установлены kubeadm, kubelet и среда выполнения'
+  - en: 'The same hostname, to set aside the files of an unfinished kubeadm init or join'
+    ru: 'То же имя, чтобы убрать файлы незавершенного kubeadm init или join'
+  - en: 'Creates and revokes the token'
+    ru: 'Создает и отзывает токен'
+  - en: 'Joins as a worker node'
+    ru: 'Присоединяется как рабочий узел'
+  - en: '{node} runs {distribution}. Add the node with its installer.'
+    ru: 'На {node} работает {distribution}. Добавьте узел его установщиком.'
+  - en: 'No reachable node has the hostname {option.node}. Add the new machine to the nodes.'
+    ru: 'Среди доступных узлов нет узла с именем {option.node}. Добавьте новую машину в список узлов.'
+  - en: 'Several nodes claim the hostname {option.node}.'
+    ru: 'Имя {option.node} указано у нескольких узлов.'
+  - en: 'Add a control plane node whose API server responds.'
+    ru: 'Добавьте узел control plane, API-сервер которого отвечает.'
+  - en: 'The cluster already has a running node named {option.node}.'
+    ru: 'В кластере уже есть работающий узел с именем {option.node}.'
+  - en: 'kubeadm needs the ConfigMap cluster-info in kube-public to join a node.'
+    ru: 'Чтобы присоединить узел, kubeadm нужен ConfigMap cluster-info в kube-public.'
+  - en: '{node} has etcd data, and may be the control plane of another cluster. Use a clean machine.'
+    ru: 'На {node} есть данные etcd: возможно, это control plane другого кластера. Используйте чистую машину.'
+  - en: '{node} has pods, and joining would delete their local data. Save what you need, and run kubeadm reset there.'
+    ru: 'На {node} есть поды, и при присоединении их локальные данные будут удалены. Сохраните нужное и выполните там kubeadm reset.'
+  - en: '{node} has files from an earlier kubeadm init or join. To set them aside, set the option reset={option.node}.'
+    ru: 'На {node} остались файлы прежнего kubeadm init или join. Чтобы убрать их, задайте параметр reset={option.node}.'
+  - en: 'Install kubeadm and the kubelet {primary.minor} on {node}.'
+    ru: 'Установите на {node} kubeadm и kubelet {primary.minor}.'
+  - en: 'Stop the kubelet on {node}, and move its kubeconfigs, certificates and control plane manifests into the backups.'
+    ru: 'Остановить kubelet на {node} и перенести файлы kubeconfig, сертификаты и манифесты control plane в резервные копии.'
+  - en: 'Create a token on {node} that lasts one hour, encrypted for the new machine.'
+    ru: 'Создать на {node} токен на один час, зашифрованный для новой машины.'
+  - en: 'Run the preflight checks of kubeadm join on {node}.'
+    ru: 'Выполнить на {node} предварительные проверки kubeadm join.'
+  - en: 'From here on, the cluster schedules pods on the new node. To remove it, drain it and run kubeadm reset.'
+    ru: 'С этого момента кластер назначает поды на новый узел. Чтобы удалить узел, выполните drain и kubeadm reset.'
+  - en: 'the new node is registered and reports its status'
+    ru: 'новый узел зарегистрирован и сообщает свое состояние'

@@ -6,6 +6,8 @@ code=$?
 case $code:$said in
 0:*) echo 'answer ok' ;;
 124:* | 137:* | 143:* | *deadline* | *'timed out'*) echo 'answer none' ;;
+# ctr has given up waiting for the greeting, and closed the connection itself.
+*'server preface'*'use of closed'*) echo 'answer none' ;;
 *) echo 'answer refused' ;;
 esac
 i=
@@ -19,7 +21,18 @@ named() {
 }
 [ "$code" = 0 ] && recall dump containerd config dump && rows named "$dump"
 if [ -n "$i" ] && recall l ctr --connect-timeout 2s -n k8s.io images ls -q; then
-  case $NL$l$NL in *"$NL$i$NL"*) echo "sandbox-image present $i" ;; *) echo "sandbox-image absent $i" ;; esac
+  case $NL$l$NL in
+  *"$NL$i$NL"*) echo "sandbox-image present $i" ;;
+  *)
+    echo "sandbox-image absent $i"
+    # Any pod can bring an image named pause, so only repositories that root has configured count.
+    ours=" ${i%:*} $(sed -n -e 's|.*--pod-infra-container-image=\([^" ]*\):.*|\1|p' \
+      -e 's|^ *image: \(.*\)/kube-apiserver:.*|\1/pause|p' \
+      "$ROOT{path.kubelet-flags}" "$ROOT{path.manifests}/kube-apiserver.yaml" 2>/dev/null | tr '\n' ' ')"
+    usable() { case $ours in *" ${1%:*} "*) echo "sandbox-image local $1" ;; esac }
+    rows usable "$l" | sort -V | tail -n 1
+    ;;
+  esac
 fi
 pids containerd && {
   setting s State: "$ROOT/proc/${PIDS%%"$NL"*}/status"

@@ -6,7 +6,7 @@ checks:
       - if: runtime.pause-image-count at least 1 and not seen kubelet.log.sandbox-image within 1 minutes
         healthy: The sandbox image is on the node, with no recent errors
       # A control plane reports pod events for all nodes.
-      - if: runtime.pause-image-count at least 1 and not seen kubelet.log.sandbox-image within 1 minutes in [kubelet.journal*, runtime.journal]
+      - if: runtime.pause-image-count at least 1 and not seen kubelet.log.sandbox-image within 1 minutes in [kubelet.journal, kubelet.journal-errors, runtime.journal]
         healthy: The sandbox image is on the node
       - if: seen kubelet.log.sandbox-image within 30 minutes
         failed: The sandbox image {seen.image} cannot be pulled

@@ -278,8 +278,8 @@ texts:
     ru: containerd и shim несовместимы
   - en: Pod sandbox name is reserved by a stale sandbox
     ru: 'Старый sandbox занимает имя, нужное новому sandbox пода'
-  - en: The runtime on {node} still reserves a pod name for stale sandbox {seen.holder}
-    ru: В runtime на {node} имя пода всё ещё закреплено за устаревшим sandbox {seen.holder}
+  - en: The runtime on {node} still reserves a pod name for a stale sandbox
+    ru: В runtime на {node} имя пода всё ещё закреплено за устаревшим sandbox
   - en: >-
       After a hard power-off or a sandbox creation timeout, the runtime keeps the name reserved for the old sandbox and
       rejects the new one. The pod never starts; if it is kube-proxy or the CNI agent, other pods on the node report
@@ -645,12 +645,8 @@ texts:
     ru: 'Состояние процесса containerd (T: приостановлен)'
   - en: Runtime request timed out
     ru: Таймаут запроса к runtime
-  - en: Resume the stopped containerd process
-    ru: Возобновить приостановленный процесс containerd
   - en: Running workloads and services are not interrupted.
     ru: Рабочие нагрузки и службы не останавливаются.
-  - en: Send SIGCONT to containerd.
-    ru: Отправьте SIGCONT процессу containerd.
   - en: Restart unresponsive containerd
     ru: Перезапустить зависший containerd
   - en: runc is too old for this kernel
@@ -816,8 +812,8 @@ texts:
     ru: Либо укажите в config.toml образ sandbox, который есть на узле, и перезапустите containerd.
   - en: Presence of the configured sandbox image on the node
     ru: Наличие заданного образа sandbox на узле
-  - en: 'Use the local sandbox image: {runtime.pause-images}'
-    ru: 'Использовать локальный образ sandbox: {runtime.pause-images}'
+  - en: 'Use the local sandbox image: {runtime.local-sandbox-image}'
+    ru: 'Использовать локальный образ sandbox: {runtime.local-sandbox-image}'
   - en: Set the sandbox image to the local pause image.
     ru: Укажите локальный образ pause как образ sandbox.
   - en: containerd and the kubelet respond and log no sandbox image errors
@@ -1325,3 +1321,53 @@ texts:
     ru: 'Освободите и перезагрузите узел, чтобы загрузить обновленный драйвер.'
   - en: containerd uses cgroupfs, which overrides the kubelet's systemd setting when the kubelet starts
     ru: containerd использует cgroupfs, и при запуске kubelet этот драйвер заменяет заданный в его настройках systemd
+  - en: 'containerd on {node} is suspended (process state {runtime.process-state}) and does not respond'
+    ru: 'containerd на {node} приостановлен (состояние процесса {runtime.process-state}) и не отвечает'
+  - en: 'containerd on {node} exits at startup: line {runtime.file-error-line} of {subject} is not valid TOML'
+    ru: 'containerd на {node} завершается при запуске: ошибка TOML в строке {runtime.file-error-line} файла {subject}'
+  - en: 'Comment out the invalid registry settings in lines {runtime.invalid-tables-from}-{runtime.invalid-tables-to} of {path.runtime-settings}'
+    ru: 'Закомментировать неверные настройки реестра в строках {runtime.invalid-tables-from}-{runtime.invalid-tables-to} файла {path.runtime-settings}'
+  - en: 'containerd starts, and the kubelet restarts. Until you correct those lines, images are pulled without the mirrors or credentials in them.'
+    ru: 'containerd запустится, kubelet перезапустится. Пока вы не исправите эти строки, образы будут загружаться без указанных в них зеркал и учётных данных.'
+  - en: 'Comment out lines {with.from} to {with.to}, once containerd accepts the file without them.'
+    ru: 'Закомментировать строки с {with.from} по {with.to}, если containerd принимает файл без них.'
+  - en: 'Save the CA certificate as {with.file}.'
+    ru: 'Сохранить сертификат CA как {with.file}.'
+  - en: 'Check that it verifies {with.server}, and add it to the system store.'
+    ru: 'Проверить, что он подтверждает {with.server}, и добавить его в системное хранилище.'
+  - en: 'Node does not trust the CA of an image registry'
+    ru: 'Узел не доверяет CA реестра образов'
+  - en: '{node} cannot pull from the registry {runtime.untrusted-registry}: it does not trust the CA of its certificate'
+    ru: '{node} не может загрузить образы из реестра {runtime.untrusted-registry}: нет доверия к CA его сертификата'
+  - en: 'containerd verifies a registry with the CAs of the node, not those of the cluster or the pod. A private CA must be installed on every node. The same error appears if the registry omits an intermediate certificate.'
+    ru: 'containerd проверяет реестр по CA узла, а не кластера или пода. Частный CA нужно установить на каждом узле. Та же ошибка возникает, если реестр не отдаёт промежуточный сертификат.'
+  - en: 'Pods with images from this registry stay in ErrImagePull or ImagePullBackOff on the node.'
+    ru: 'Поды с образами из этого реестра остаются на узле в ErrImagePull или ImagePullBackOff.'
+  - en: 'containerd logged an unknown authority for a registry in the last 10 minutes, and a new connection from the node fails in the same way.'
+    ru: 'За последние 10 минут containerd сообщал о неизвестном CA реестра, и новое соединение с узла завершается той же ошибкой.'
+  - en: 'Check who issued the certificate, and that this is a registry that your cluster should use.'
+    ru: 'Проверьте, кто выпустил сертификат и должен ли ваш кластер использовать этот реестр.'
+  - en: 'Get the CA certificate from the registry''s administrator, and save it as ca.crt in /etc/containerd/certs.d/{runtime.untrusted-registry}. containerd reads it if config_path is /etc/containerd/certs.d. Do not turn off verification.'
+    ru: 'Получите сертификат CA у администратора реестра и сохраните его как ca.crt в /etc/containerd/certs.d/{runtime.untrusted-registry}. containerd читает его, если config_path равен /etc/containerd/certs.d. Не отключайте проверку.'
+  - en: 'TLS connection to the registries that containerd rejects'
+    ru: 'TLS-соединение с реестрами, которые отклоняет containerd'
+  - en: 'containerd does not trust the certificate of a registry'
+    ru: 'containerd не доверяет сертификату реестра'
+  - en: 'Trust your CA for the registry {runtime.untrusted-registry} only'
+    ru: 'Доверять вашему CA только для реестра {runtime.untrusted-registry}'
+  - en: 'containerd and the kubelet restart, and waiting pods pull their images again. Containers keep running.'
+    ru: 'containerd и kubelet перезапустятся, ожидающие поды снова загрузят образы. Контейнеры продолжат работать.'
+  - en: 'Which PEM file has the CA certificate of {runtime.untrusted-registry}? Cancel if you do not know this registry.'
+    ru: 'В каком PEM-файле находится сертификат CA реестра {runtime.untrusted-registry}? Отмените, если этот реестр вам не знаком.'
+  - en: 'Save the CA certificate for {runtime.untrusted-registry}.'
+    ru: 'Сохранить сертификат CA для {runtime.untrusted-registry}.'
+  - en: 'Make containerd read /etc/containerd/certs.d.'
+    ru: 'Указать containerd каталог /etc/containerd/certs.d.'
+  - en: 'Check that the CA verifies the registry, and restart containerd.'
+    ru: 'Проверить, что CA подтверждает реестр, и перезапустить containerd.'
+  - en: 'the CA verifies {runtime.untrusted-registry}, and containerd no longer rejects it'
+    ru: 'CA подтверждает {runtime.untrusted-registry}, и containerd больше не отклоняет его'
+  - en: 'Add your CA for {runtime.untrusted-registry} to the system store'
+    ru: 'Добавить ваш CA для {runtime.untrusted-registry} в системное хранилище'
+  - en: 'This containerd configuration cannot take a CA for one registry, so all programs on the node will trust it, for any server. containerd and the kubelet restart; containers keep running.'
+    ru: 'В этой конфигурации containerd нельзя задать CA для одного реестра, поэтому ему будут доверять все программы узла для любого сервера. containerd и kubelet перезапустятся; контейнеры продолжат работать.'

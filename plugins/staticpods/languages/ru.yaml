@@ -215,12 +215,8 @@ texts:
     ru: Переименуйте флаг в --{difference.corrected}, сохранив значение.
   - en: Static pod hostPath does not exist
     ru: Путь hostPath статического пода не существует
-  - en: >-
-      {subject} on {node} cannot start: a host path that it mounts is missing or has the wrong type (path, expected
-      type, actual type: {static-pods.bad-host-path})
-    ru: >-
-      {subject} на {node} не запускается: монтируемый путь хоста отсутствует или имеет другой тип (путь, ожидаемый тип,
-      фактический тип: {static-pods.bad-host-path})
+  - en: '{subject} on {node} cannot start: a host path that it mounts is missing or has the wrong type'
+    ru: '{subject} на {node} не запускается: монтируемый путь хоста отсутствует или имеет другой тип'
   - en: >-
       A hostPath of type Directory, File or Socket must exist before the pod starts. The kubelet waits indefinitely, and the container logs nothing
       because it never runs. Typically, the manifest references an audit policy, encryption configuration or log directory that exists only on another
@@ -249,9 +245,8 @@ texts:
     ru: Проверка типа hostPath не пройдена
   - en: Image in a control plane manifest cannot be pulled (ImagePullBackOff)
     ru: Образ из манифеста control plane не скачивается (ImagePullBackOff)
-  - en: >-
-      A control plane pod on {node} cannot start: image {static-pods.absent-image} is not on the node and cannot be pulled
-    ru: 'Под control plane на {node} не запускается: образа {static-pods.absent-image} нет на узле, и скачать его не удаётся'
+  - en: 'A control plane pod on {node} cannot start: its image is not on the node and cannot be pulled'
+    ru: 'Под control plane на {node} не запускается: его образа нет на узле, и скачать его не удаётся'
   - en: >-
       A static pod's image must be on the node or available from the registry. With a mistyped tag or no outbound
       access, the pod cannot start.
@@ -278,8 +273,8 @@ texts:
     ru: Под control plane ждёт скачивания образа
   - en: Duplicate static pod manifest in the manifests directory
     ru: Дубликат манифеста статического пода в каталоге манифестов
-  - en: 'Multiple files in the manifests directory on {node} define the same pod: {static-pods.duplicate}'
-    ru: 'Несколько файлов в каталоге манифестов на {node} описывают один под: {static-pods.duplicate}'
+  - en: Multiple files in the manifests directory on {node} define the same pod
+    ru: Несколько файлов в каталоге манифестов на {node} описывают один под
   - en: >-
       The kubelet reads every file in the directory except dotfiles, so it also reads backups. The manifests override
       each other, and the pod keeps restarting.
@@ -312,8 +307,8 @@ texts:
     ru: Перенесите дубликат манифеста в каталог резервных копий.
   - en: Static pod manifest cannot be parsed
     ru: Ошибка разбора манифеста статического пода
-  - en: 'A manifest on {node} cannot be parsed: {static-pods.invalid}'
-    ru: 'Не удаётся разобрать манифест на {node}: {static-pods.invalid}'
+  - en: A manifest on {node} cannot be parsed
+    ru: Не удаётся разобрать манифест на {node}
   - en: The kubelet skips files it cannot parse; after the next kubelet restart, the component no longer runs.
     ru: >-
       kubelet пропускает файлы, которые не может разобрать; после следующего перезапуска kubelet компонент работать не
@@ -397,12 +392,8 @@ texts:
     ru: Сгенерировать недостающий манифест через kubeadm по конфигурации кластера
   - en: The kubelet starts the missing component; others are not affected.
     ru: kubelet запустит недостающий компонент; остальные не затрагиваются.
-  - en: Generate the kube-scheduler manifest.
-    ru: Сгенерируйте манифест kube-scheduler.
   - en: 'Manual edits to the lost manifest are not restored, including authentication, authorization and TLS settings.'
     ru: 'Ручные правки потерянного манифеста не восстановятся, включая настройки аутентификации, авторизации и TLS.'
-  - en: Generate the kube-controller-manager manifest.
-    ru: Сгенерируйте манифест kube-controller-manager.
   - en: Point the kubelet to the kubeadm manifests directory
     ru: Переключить kubelet на каталог манифестов kubeadm
   - en: The kubelet restarts and starts the control plane on this node.
@@ -625,3 +616,15 @@ texts:
     ru: 'Укажите в --apiserver-advertise-address IP-адрес узла и проверьте маршрут по умолчанию.'
   - en: 'For a guided recovery instead, run gordianctl recover upgrade-finish or upgrade-rollback on your workstation.'
     ru: 'Для пошагового восстановления выполните вместо этого gordianctl recover upgrade-finish или upgrade-rollback на рабочей станции.'
+  - en: 'Generate the kube-{with.name} manifest.'
+    ru: 'Создать манифест kube-{with.name}.'
+  - en: 'kube-apiserver log after a manifest edit'
+    ru: 'Лог kube-apiserver после правки манифеста'
+  - en: 'Invalid YAML in {subject} on {node}: {static-pods.misaligned-flag} is misaligned'
+    ru: 'Ошибка YAML в {subject} на {node}: неверный отступ у {static-pods.misaligned-flag}'
+  - en: '{subject} on {node} cannot be parsed'
+    ru: 'Не удаётся разобрать {subject} на {node}'
+  - en: 'Correct the indentation of {static-pods.misaligned-flag} in {subject}'
+    ru: 'Исправить отступ у {static-pods.misaligned-flag} в {subject}'
+  - en: 'Align the flags with the name of the program. Their names and values do not change.'
+    ru: 'Выровнять флаги по имени программы. Их имена и значения не меняются.'

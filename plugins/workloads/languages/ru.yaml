@@ -221,8 +221,8 @@ texts:
     ru: Контейнер в состоянии OOMKilled
   - en: Admission control rejects new pods (FailedCreate)
     ru: Новые поды отклоняются на этапе admission (FailedCreate)
-  - en: 'New pods are rejected: {seen.rule}'
-    ru: 'Новые поды отклоняются: {seen.rule}'
+  - en: 'Admission control rejects new pods'
+    ru: 'Admission control отклоняет новые поды'
   - en: >-
       The API server rejects the controller's request to create a pod because of a quota, a limit, the namespace's Pod Security level, a missing
       ServiceAccount or a webhook. The pod is never created, so kubectl get pods shows nothing; the error is an event on the ReplicaSet, StatefulSet,
@@ -403,8 +403,8 @@ texts:
     ru: В Corefile из {object} нет плагина {plugin} на порту {port}, к которому обращается проба
   - en: Add the missing plugin to the Corefile.
     ru: Добавьте недостающий плагин в Corefile.
-  - en: 'The scheduler profile in {object} rejects the pod: {error}'
-    ru: 'Профиль планировщика в {object} отклоняет под: {error}'
+  - en: 'The scheduler profile in {object} rejects the pod'
+    ru: 'Профиль планировщика в {object} отклоняет под'
   - en: Correct the profile in the file passed to kube-scheduler with --config, then restart the scheduler.
     ru: Исправьте профиль в файле, указанном во флаге --config у kube-scheduler, и перезапустите планировщик.
   - en: A key that the pod reads is missing from {object}
@@ -487,8 +487,8 @@ texts:
     ru: 'Исправьте спецификацию PersistentVolume или PVC, чтобы том можно было привязать и смонтировать.'
   - en: StorageClass {object} has not provisioned a volume for PVC {claim}
     ru: StorageClass {object} не выделил том для PVC {claim}
-  - en: 'Pod {pod} cannot use PersistentVolume {object}: {error}'
-    ru: 'Под {pod} не может использовать PersistentVolume {object}: {error}'
+  - en: 'Pod {pod} cannot use PersistentVolume {object}'
+    ru: 'Под {pod} не может использовать PersistentVolume {object}'
   - en: Pod {pod} needs more memory than {object} allows
     ru: Поду {pod} нужно больше памяти, чем позволяет {object}
   - en: Raise limits.memory in the pod template.
@@ -497,8 +497,8 @@ texts:
     ru: Поду {pod} нужен токен ServiceAccount, но задано {object}
   - en: 'Set automountServiceAccountToken: true in the pod template.'
     ru: 'Задайте automountServiceAccountToken: true в шаблоне пода.'
-  - en: 'Pod {pod} with {object} is failing: {error}'
-    ru: 'Сбой пода {pod} с настройкой {object}: {error}'
+  - en: 'Pod {pod} with {object} is failing'
+    ru: 'Сбой пода {pod} с настройкой {object}'
   - en: Correct the volume or its mount in the pod template.
     ru: Исправьте том или параметры его монтирования в шаблоне пода.
   - en: 'Correct image, imagePullPolicy or imagePullSecrets in the pod template.'
@@ -541,8 +541,8 @@ texts:
     ru: У пода {object} не задан свой serviceAccountName, а у ServiceAccount default нет нужных прав
   - en: Set serviceAccountName in the pod template.
     ru: Задайте serviceAccountName в шаблоне пода.
-  - en: 'Pod {pod} cannot start with the environment variables from {object}: {error}'
-    ru: 'Под {pod} не запускается с переменными окружения из {object}: {error}'
+  - en: 'Pod {pod} cannot start with the environment variables from {object}'
+    ru: 'Под {pod} не запускается с переменными окружения из {object}'
   - en: Remove oversized or binary values from the object referenced in envFrom, or mount it as a volume.
     ru: Уберите слишком большие или двоичные значения из объекта, указанного в envFrom, либо смонтируйте его как том.
   - en: which nodes and pods are not ready, and what errors they report
@@ -758,8 +758,8 @@ texts:
     ru: 'Команда пода {pod} завершается с кодом 0, и {object} запускает ее снова'
   - en: 'Keep the process in the foreground, or run it as a Job.'
     ru: 'Запускайте процесс на переднем плане или используйте Job.'
-  - en: 'ValidatingAdmissionPolicy {name} denies the request, with parameters from {object}: {error}'
-    ru: 'ValidatingAdmissionPolicy {name} отклоняет запрос с параметрами из {object}: {error}'
+  - en: 'ValidatingAdmissionPolicy {name} denies the request, with parameters from {object}'
+    ru: 'ValidatingAdmissionPolicy {name} отклоняет запрос с параметрами из {object}'
   - en: 'Edit the object that the binding''s paramRef points to, or change the request to comply with the policy.'
     ru: 'Измените объект, на который указывает paramRef в привязке, или приведите запрос в соответствие с политикой.'
   - en: 'The Corefile in ConfigMap {object} does not serve cluster names'
@@ -794,12 +794,14 @@ texts:
     ru: 'clusterDomain в kubelet не совпадает с зоной CoreDNS'
   - en: 'kubelet clusterDomain on {node} is {kubelet.dns-domain}, but the kubernetes plugin in the Corefile serves the zone {other.coredns.zone}'
     ru: 'clusterDomain в kubelet на {node} равен {kubelet.dns-domain}, а плагин kubernetes в Corefile обслуживает зону {other.coredns.zone}'
+  - en: 'kubelet clusterDomain on {node} is {kubelet.dns-domain}, but CoreDNS serves the zone {other.coredns.zone}'
+    ru: 'clusterDomain в kubelet на {node} равен {kubelet.dns-domain}, а CoreDNS обслуживает зону {other.coredns.zone}'
   - en: 'kubelet clusterDomain'
     ru: 'clusterDomain в kubelet'
   - en: 'clusterDomain is the zone that CoreDNS serves'
     ru: 'clusterDomain совпадает с зоной CoreDNS'
-  - en: '{object} bypasses the scheduler, and that kubelet rejects the pod: {error}'
-    ru: '{object} обходит планировщик, и kubelet этого узла отклоняет под: {error}'
+  - en: '{object} bypasses the scheduler, and that kubelet rejects the pod'
+    ru: '{object} обходит планировщик, и kubelet этого узла отклоняет под'
   - en: 'A kubeadm default was removed from an add-on: {object}'
     ru: 'Из дополнения удалена стандартная настройка kubeadm: {object}'
   - en: '{object} denies the pods of {owner}: {detail}'
@@ -838,8 +840,8 @@ texts:
     ru: 'externalIPs сервиса {object} перехватывает порт Kubernetes на узле'
   - en: 'Remove the node''s address from spec.externalIPs, or use another port.'
     ru: 'Удалите адрес узла из spec.externalIPs или используйте другой порт.'
-  - en: '{object} is a different image on {here} than on {there}, and pod {pod} is failing: {error}'
-    ru: '{object} на {here} и на {there} — разные образы, и под {pod} не работает: {error}'
+  - en: '{object} is a different image on {here} than on {there}, and pod {pod} is failing'
+    ru: '{object} на {here} и на {there} — разные образы, и под {pod} не работает'
   - en: 'Pull or import the intended image on that node, or refer to it by digest.'
     ru: 'Загрузите или импортируйте нужный образ на этот узел либо укажите его по дайджесту.'
   - en: 'Ready endpoints of Services'
@@ -856,3 +858,25 @@ texts:
     ru: 'Поды с поисковыми доменами кластера используют адрес DNS кластера'
   - en: 'kube-proxy ignores Service {workloads.service-without-proxy} because of its label service.kubernetes.io/service-proxy-name, and no pod of that proxy was found'
     ru: 'kube-proxy игнорирует Service {workloads.service-without-proxy} из-за метки service.kubernetes.io/service-proxy-name, а под указанного прокси не найден'
+  - en: 'Uncordon {list.subject}'
+    ru: 'Снять cordon с {list.subject}'
+  - en: 'New pods can be scheduled there. Running pods are not affected.'
+    ru: 'Туда снова можно будет назначать новые поды. Работающие поды не затрагиваются.'
+  - en: 'Should {list.subject} stay cordoned? Answer no if the maintenance is over.'
+    ru: 'Нужно ли оставить cordon на {list.subject}? Ответьте no, если обслуживание закончено.'
+  - en: 'Mark the node as schedulable.'
+    ru: 'Разрешить назначать поды на узел.'
+  - en: 'the nodes stay schedulable'
+    ru: 'узлы остаются доступными для планирования'
+  - en: 'Remove a taint from {list.subject}'
+    ru: 'Снять taint с {list.subject}'
+  - en: 'Pods without a toleration can be scheduled there. Running pods are not affected.'
+    ru: 'Туда можно будет назначать поды без toleration. Работающие поды не затрагиваются.'
+  - en: 'Taints keep pods off {list.subject}: {list.workloads.custom-taint}. Is that intended? Answer no to remove one.'
+    ru: 'Поды не попадают на {list.subject} из-за taint: {list.workloads.custom-taint}. Так и задумано? Ответьте no, чтобы снять один из них.'
+  - en: 'Which taint should be removed?'
+    ru: 'Какой taint снять?'
+  - en: 'Remove the taint {option.taint}.'
+    ru: 'Снять taint {option.taint}.'
+  - en: 'the taint does not return'
+    ru: 'taint не появляется снова'

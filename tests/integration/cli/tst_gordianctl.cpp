@@ -88,8 +88,11 @@ void TestGordianctl::findsDemoCause()
     const QByteArray first = m_demo.out.left(m_demo.out.indexOf('[')); // up to the first cause's id
     QVERIFY2(m_demo.out.mid(first.size() + 1).startsWith(kCause), m_demo.all());
     QVERIFY2(m_demo.out.startsWith("Root cause (confirmed): containerd"), m_demo.all());
-    QVERIFY(m_demo.out.contains("How to fix"));
-    QVERIFY(m_demo.out.contains("checks completed on 1 of 1 nodes"));
+    QVERIFY2(m_demo.out.count('\n') <= 24 && m_demo.out.contains("--verbose"), m_demo.all());
+    const RunResult whole =
+        m_home.run({QStringLiteral("report"), QStringLiteral("d.gordian"), QStringLiteral("--verbose")});
+    QVERIFY(whole.out.contains("How to fix"));
+    QVERIFY(whole.out.contains("checks completed on 1 of 1 nodes"));
     QCOMPARE(causesIn(m_home.contents(QStringLiteral("d.json"))).value(0), QString::fromLatin1(kCause));
     QVERIFY(m_home.contents(QStringLiteral("d.md")).contains(kWords));
     QVERIFY(m_home.contents(QStringLiteral("d.pdf")).startsWith("%PDF"));
@@ -137,7 +140,8 @@ void TestGordianctl::anonymizesItsReports()
     QVERIFY2(run.code == 3 && run.err.contains(map.toUtf8()), run.all());
     QVERIFY(m_home.contents(map).contains("\"k8s\""));
     QCOMPARE(QFile::permissions(m_home.path(map)) & QFile::Permissions(0x0077), QFile::Permissions());
-    const RunResult again = m_home.run({QStringLiteral("report"), QStringLiteral("a.html")});
+    const RunResult again =
+        m_home.run({QStringLiteral("report"), QStringLiteral("a.html"), QStringLiteral("--verbose")});
     QVERIFY2(again.out.contains("(confirmed): containerd on host-1 " + kWords)
                  && again.out.contains("This report is anonymized."),
              again.all());
@@ -361,11 +365,12 @@ void TestGordianctl::discoversFromTheDemo()
 
 void TestGordianctl::supportsRussian()
 {
-    const RunResult run =
-        m_home.run({QStringLiteral("report"), QStringLiteral("d.gordian"), QStringLiteral("--lang=ru")});
+    const QStringList report{QStringLiteral("report"), QStringLiteral("d.gordian"),
+                             QStringLiteral("--verbose")};
+    const RunResult run = m_home.run(report + QStringList{QStringLiteral("--lang=ru")});
     QCOMPARE(run.code, 3);
     // Only node output and commands are the same in both languages.
-    const QList<QByteArray> english = m_demo.out.split('\n');
+    const QList<QByteArray> english = m_home.run(report).out.split('\n');
     const QList<QByteArray> lines = run.out.split('\n');
     for (const QByteArray &line : lines) {
         const bool quoted = line.contains(" | ") || line.contains("  $ ");

@@ -72,6 +72,7 @@ RunResult TestGordianctlLink::diagnose(quint16 port, int seconds, const QStringL
                                    QStringLiteral("--known-hosts=known_hosts"),
                                    QStringLiteral("--identity=") + m_server->path(QStringLiteral("key")),
                                    QStringLiteral("--no-sudo"),
+                                   QStringLiteral("--verbose"),
                                    QStringLiteral("--case=c.gordian")};
     return m_home->run(arguments + options, {}, seconds);
 }
@@ -217,7 +218,7 @@ void TestGordianctlLink::jumpHostWithLowLimits()
     // One sshd at five addresses would be one node.
     std::array<SshdFixture, 5> nodes;
     QByteArray known = m_home->contents(QStringLiteral("known_hosts"));
-    QStringList arguments = {QStringLiteral("diagnose")};
+    QStringList arguments = {QStringLiteral("diagnose"), QStringLiteral("--verbose")};
     for (SshdFixture &behind : nodes) {
         QVERIFY(behind.start());
         behind.authorize(m_server->publicLine(m_server->path(QStringLiteral("key"))));

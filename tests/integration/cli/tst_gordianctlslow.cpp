@@ -49,11 +49,12 @@ class TestGordianctlSlow : public QObject {
         QVERIFY(QFile::setPermissions(server.path(u"systemctl"_s), QFile::ReadOwner | QFile::ExeOwner));
         QVERIFY(server.start({u"ForceCommand /bin/sh "_s + server.path(u"login"_s)}));
         QVERIFY(server.writeFile(u"known"_s, server.knownHostsLine() + '\n'));
-        login.client = m_home.start(
-            {},
-            {u"diagnose"_s, u"%1@127.0.0.1:%2"_s.arg(SshdFixture::account()).arg(server.port()),
-             u"--ssh-config=none"_s, u"--known-hosts="_s + server.path(u"known"_s),
-             u"--identity="_s + server.makeKey(u"key"_s), u"--no-sudo"_s, u"--no-network-tests"_s, option});
+        login.client =
+            m_home.start({},
+                         {u"diagnose"_s, u"%1@127.0.0.1:%2"_s.arg(SshdFixture::account()).arg(server.port()),
+                          u"--ssh-config=none"_s, u"--known-hosts="_s + server.path(u"known"_s),
+                          u"--identity="_s + server.makeKey(u"key"_s), u"--no-sudo"_s,
+                          u"--no-network-tests"_s, u"--verbose"_s, option});
     }
 
     RunResult resultOf(const QByteArray &name)

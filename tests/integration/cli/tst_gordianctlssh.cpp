@@ -131,7 +131,7 @@ QStringList TestGordianctlSsh::diagnose(const QStringList &targets, const QStrin
 
 void TestGordianctlSsh::logsInAndDiagnoses()
 {
-    const RunResult run = m_home->run(diagnose({target()}));
+    const RunResult run = m_home->run(diagnose({target()}, {QStringLiteral("--verbose")}));
     QVERIFY2(run.code == 0 || run.code >= 3, run.all());
     QVERIFY2(run.out.contains("on 1 of 1 nodes"), run.all());
     QCOMPARE(run.err, QByteArray());
@@ -153,7 +153,7 @@ void TestGordianctlSsh::deadNodeDoesNotAffectOthers()
     const QStringList words =
         diagnose({dead.target(), target()},
                  {QStringLiteral("--connect-timeout=2"), QStringLiteral("--case=two.gordian"),
-                  QStringLiteral("--json=two.json")});
+                  QStringLiteral("--json=two.json"), QStringLiteral("--verbose")});
     const RunResult run = m_home->run(words);
     QVERIFY2(run.code >= 3 && run.code <= 5, run.all());
     QVERIFY2(run.out.contains("on 1 of 2 nodes"), run.all());

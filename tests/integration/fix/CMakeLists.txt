@@ -8,6 +8,7 @@ gordian_add_test(integration tst_fixrunsafety LINK gordian_test_fix COST 600)
 gordian_add_test(integration tst_fixrunhostile LINK gordian_test_fix COST 900)
 gordian_add_test(integration tst_fixruncommands LINK gordian_test_fix COST 900)
 gordian_add_test(integration tst_fixrunfaults LINK gordian_test_fix COST 900)
+gordian_add_test(integration tst_fixrunnodes LINK gordian_test_fix COST 600)
 gordian_add_test(integration tst_fixlimits
     LINK gordian_test_fix gordian_test_fixtures gordian_diagnose gordian_pluginhost gordian_plugins COST 600)
 gordian_add_test(integration tst_etcdfixes

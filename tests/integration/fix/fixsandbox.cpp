@@ -317,7 +317,12 @@ FixSandbox::Outcome FixSandbox::run(Journal &journal, Way way, Cut cut)
 {
     Outcome result;
     NodeShell shell(transport(cut), m_state);
-    Transaction transaction({&shell}, journal);
+    QVector<NodeShell *> shells{&shell};
+    if (m_peer) {
+        shells.append(new NodeShell(m_peer->transport({}), m_peer->m_state, &shell));
+        shells.last()->open();
+    }
+    Transaction transaction(shells, journal);
     m_inProgress = &transaction;
     QEventLoop waiting;
     QObject::connect(&transaction, &Transaction::finished, &waiting, [&](const FixRunResult &end) {

@@ -78,6 +78,8 @@ public:
     void setOwnRoot();
     /// The node's shell: a binary and its arguments.
     void setShell(const QStringList &shell) { m_shell = shell; }
+    /// The second node of the plans that this one runs.
+    void setPeer(const FixSandbox *peer) { m_peer = peer; }
 
     struct Outcome {
         std::optional<FixRunResult> end; ///< none: the link broke
@@ -104,6 +106,7 @@ private:
 
     QTemporaryDir m_directory;
     QStringList m_shell;
+    const FixSandbox *m_peer = nullptr;
     Transaction *m_inProgress = nullptr;
     QByteArray m_plannedWith;
     QByteArrayList m_planRequests;

@@ -220,6 +220,10 @@ void TestFixLimits::guardsProtectedSettings_data()
         {"ETCD_DATA_DIR=/d\n", "/d", "/e", "ETCD_DATA_DIR from /d to /e"},
         {"root = \"/d\"\n", ".+", "", "storage setting root"},
         {"- --v=2\n- --data-dir=/d\n", "2", "3", ""},
+        // Indentation changes a setting, unless it only makes the file valid.
+        {"authentication:\n  anonymous:\n    enabled: false\n", "^    ", "  ",
+         "authentication.anonymous.enabled"},
+        {"authentication:\n  anonymous:\n    enabled: false\nlist:\n  - a\n - b\n", "^ - ", "  - ", ""},
     });
 }
 

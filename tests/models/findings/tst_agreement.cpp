@@ -60,6 +60,20 @@ void compareHeadlines(const DiagnosisContext &context, const QJsonObject &json)
     QCOMPARE(std::get<TextBlock>(report.blocks.first()).text, impact);
 }
 
+/// On the smallest common terminal.
+void compareSummary(const DiagnosisContext &context)
+{
+    const Screen screen{80};
+    const QString command = u"gordianctl fix apply --cluster prod --fix ID"_s;
+    const QVector<TextLine> summary = summaryLines(context.input, *context.phrases, command, screen);
+    QVERIFY2(rowsOf(summary, screen) <= kSummaryRows, qPrintable(laidOut(summary, screen)));
+    const QVector<TextLine> whole = verdictLines(context.input, *context.phrases, command);
+    QCOMPARE(summary.first().text, whole.first().text);
+    for (const TextLine &line : summary.first(summary.size() - 1)) {
+        QVERIFY2(std::ranges::count(whole, line.text, &TextLine::text) > 0, qPrintable(line.text));
+    }
+}
+
 void compareChains(const DiagnosisContext &context, const QJsonObject &json)
 {
     QStringList exported;
@@ -132,6 +146,7 @@ private slots:
         const QJsonObject json =
             QJsonDocument::fromJson(renderJson(context.input, {.embedCase = false})).object();
         compareHeadlines(context, json);
+        compareSummary(context);
         compareChains(context, json);
         for (const NextProbe &question : std::as_const(content.diagnosis.next)) {
             QVERIFY2(!question.command.contains(u"-n NAMESPACE"), qPrintable(question.command));

@@ -46,7 +46,7 @@ void TestSituations::initialViewShowsVerdict_data()
     row("confirmed", "^Down: Static pods, etcd, kube-apiserver\\.",
         "^Root cause \\(confirmed\\): containerd on k8s uses cgroupfs", FixRun);
     row("derived", "^Down: kube-apiserver\\.",
-        "^(Root cause \\(confirmed\\)|Most likely): .*Unsupported value: .metadata", Steps);
+        "^(Root cause \\(confirmed\\)|Most likely): kube-apiserver exits with an error$", Steps);
     row("not-known", "^Not working: kube-apiserver on cp1$", "^Root cause not identified: no fault found in ",
         Ask);
     row("healthy", "^No issues found on cp1$", "Checks passed: \\d+", None);
@@ -110,6 +110,10 @@ void TestSituations::checkDetails(const QString &situation, const FindingsView &
         QCOMPARE(reportedInfo.causes.first().proof.size(), 1);
         QCOMPARE(reportedInfo.causes.first().proof.first().lines.join(u' '),
                  QStringLiteral("ActiveState=inactive UnitFileState=disabled"));
+    } else if (situation == QLatin1String("derived")) {
+        const QString fault = view.banner()->verdict().fault;
+        QVERIFY2(fault.contains(QRegularExpression(QStringLiteral("Unsupported value: .metadata"))),
+                 qPrintable(fault));
     } else if (situation == QLatin1String("two-causes")) {
         QVERIFY2(reportedInfo.headline.also.contains(QStringLiteral("cp1: kube-apiserver exits")),
                  qPrintable(reportedInfo.headline.also));

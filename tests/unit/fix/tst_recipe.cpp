@@ -3,7 +3,9 @@
 
 // Remaining steps of a fix, from its journal alone.
 
+#include "core/plannedchange.h"
 #include "fix/agentcall.h"
+#include "fix/transcript.h"
 
 #include <QTest>
 
@@ -57,6 +59,28 @@ private slots:
                  "Begin 1, Keep 1.0, RecordBackup 1, RunCommand 1, ReadAfter 1.0, RecordDone 1, "
                  "Begin 3, RecordBackup 3, RunUnit 3, RecordDone 3, "
                  "BeginVerifying, Verify, RecordApplied, Release, EndApplied");
+    }
+
+    void awaitsAMemberOnlyBeforeRestartingAWorkingOne()
+    {
+        FixRun fixRun =
+            fixRunAfter({{JournalEvent::Done, 0}, {JournalEvent::Done, 1}, {JournalEvent::Done, 2}});
+        Plan &plan = fixRun.plan;
+        plan.peers.resize(1);
+        plan.actions[3].node = 1;
+        plan.verifications = {{0, QStringLiteral("true")}, {1, QStringLiteral("true")}};
+        plan.impacts = {{0, {disruption::kEtcdRestart}}, {1, {disruption::kEtcdRestart}}};
+        QVERIFY(!printed(recipeToApply(fixRun)).contains("Await"));
+        plan.impacts[1].services = {QStringLiteral("etcd quorum")};
+        QVERIFY(printed(recipeToApply(fixRun)).contains("BeginAwaiting, Await, Begin 3"));
+    }
+
+    void showsCommandsWithoutTheirFunctions()
+    {
+        const ShellText text =
+            splitFunctions(QStringLiteral("# Why.\na() {\n  b\n}\nc() { d; }\na && {\n  c\n}"));
+        QCOMPARE(text.commands, u"a && {\n  c\n}");
+        QCOMPARE(text.functions, u"# Why.\na() {\n  b\n}\nc() { d; }\n");
     }
 
     void resumesFromJournalEnd()

@@ -137,9 +137,9 @@ void TestPackFixes::refuses_data()
         fix(QStringLiteral(R"({"place": "/etc/kubernetes/manifests/a.bak", "content": "x", "text": %1})")
                 .arg(text)),
         "invalid name");
-    row("a placeholder in what is placed", "fixes",
-        fix(QStringLiteral(R"({"place": "/etc/x", "content": "name {host.state}", "text": %1})").arg(text)),
-        "unresolved {host.state} in the file content");
+    row("a placeholder of no fact in what is placed", "fixes",
+        fix(QStringLiteral(R"({"place": "/etc/x", "content": "name {host.none}", "text": %1})").arg(text)),
+        "unresolved {host.none}");
     row("an edit without a diff", "fixes", run("sed -i s/a/b/ /etc/x"), "shows no diff");
     row("a program that reads a user's file", "fixes", run("wc -l /home/anna/x"), "non-root user can change");
     row("the same by another way", "fixes", run("wc -l /etc/../home/anna/x"), "non-root user can change");

@@ -67,17 +67,9 @@ class TestFixParameters : public QObject {
 private slots:
     void takesValuesFromOtherNodes()
     {
-        QCOMPARE(parameter(u"peers"_s, cluster()), u"192.0.2.11+192.0.2.12"_s);
         QCOMPARE(parameter(u"fitting-mtu"_s, cluster()), u"1448"_s);
         QCOMPARE(parameter(u"tunnel-entries"_s, cluster()),
                  u"vxlan0=10.244.1.0=02:00:00:00:00:01=192.0.2.11"_s);
-    }
-
-    void listsAllPeersOrNone()
-    {
-        QVector<NodeNetwork> nodes = cluster();
-        nodes[2].nodeAddresses.clear();
-        QCOMPARE(parameter(u"peers"_s, nodes), QString());
     }
 
     void retestsOnlyPathsThatOneFixRestores()

@@ -83,20 +83,22 @@ void FixRunPresenter::enter(Phase phase)
     emit unfinishedChanged();
 }
 
-void FixRunPresenter::look(const CauseVerdict &cause, const Fix &fix)
+void FixRunPresenter::look(const CauseVerdict &cause, const Fix &fix, const Labels &answers)
 {
     const NodeRecord *record = m_investigation.currentCase().node(fix.node);
     if (m_fixRunner.isBusy() || record == nullptr || !unfixableReason(record->node).isEmpty()) {
         return;
     }
     m_cause = cause;
+    m_fix = fix;
+    m_answers = answers;
     m_now.plan = {};
     m_now.plan.fix = fix;
     m_now.plan.node = record->node;
     forget();
     m_now.states.clear();
     enter(Phase::Inspecting);
-    if (const auto begun = m_fixRunner.plan(cause, fix); !begun) {
+    if (const auto begun = m_fixRunner.plan(cause, fix, answers); !begun) {
         m_cause = {}; // diagnoseAgain() must not resubmit this fix once the node is diagnosed
         m_now.error = m_language.phrases().error(begun.error());
         enter(Phase::Ended);
@@ -140,9 +142,9 @@ void FixRunPresenter::diagnoseAgain()
 {
     if (canRecheck()) {
         const CauseVerdict cause = m_cause;
-        Fix fix = m_now.plan.fix;
-        fix.node = currentNodeId();
-        look(cause, fix);
+        Fix fix = m_fix;
+        fix.node = fix.node == m_now.plan.fix.node ? currentNodeId() : fix.node;
+        look(cause, fix, Labels(m_answers));
     }
 }
 
@@ -311,7 +313,7 @@ void FixRunPresenter::onFixRunFinished(const FixRunResult &end)
     m_now.state = end.state;
     nothingRuns();
     enter(Phase::Ended);
-    if (m_now.plan.isRecovery()) {
+    if (m_now.plan.isRecovery() || !m_now.plan.peers.isEmpty()) {
         if (end.state == FixRunState::Applied || end.state == FixRunState::RolledBack) {
             emit clusterChanged();
         }

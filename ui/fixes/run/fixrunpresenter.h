@@ -73,7 +73,8 @@ public:
     bool canRecover() const;
 
 public slots:
-    void look(const gordian::CauseVerdict &cause, const gordian::Fix &fix);
+    void look(const gordian::CauseVerdict &cause, const gordian::Fix &fix,
+              const gordian::Labels &answers = {});
     void previewRecovery(const gordian::RecoveryRule &rule, const gordian::Labels &options);
     /// Previews the same fix again: the node may have changed since.
     void diagnoseAgain();
@@ -120,6 +121,8 @@ private:
     const Language &m_language;
     FixRunViewState m_now;
     CauseVerdict m_cause; ///< from the last preview; empty for a resumed fix
+    Fix m_fix; ///< and its fix, before `m_answers` were put into it
+    Labels m_answers;
     FixRunViewState m_suspended; ///< shown again if the rollback preview is canceled
     FixRunLog m_log;
 };

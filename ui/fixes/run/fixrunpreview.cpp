@@ -37,7 +37,7 @@ QString shownChange(const PlannedAction &planned)
 {
     return planned.action.kind == Action::Kind::MoveToBackup
         ? QStringLiteral("mv %1  →  %2").arg(planned.action.file, Texts::tr("backup"))
-        : changeOf(planned);
+        : splitFunctions(changeOf(planned)).commands;
 }
 
 /// Keeps trailing whitespace on the last line.
@@ -56,13 +56,25 @@ FixRunAction actionOf(const PlannedAction &planned, const QString &language)
     if (planned.isDone) {
         return result;
     }
-    result.isDiff = planned.action.kind == Action::Kind::Edit || planned.action.kind == Action::Kind::Place;
+    result.isDiff = planned.action.kind == Action::Kind::Edit || !planned.diff.isEmpty();
     result.change = result.isDiff ? shownDiff(changeOf(planned)) : safeText(shownChange(planned)).trimmed();
-    result.undo = safeText(rollbackTextOf(planned));
+    result.undo = result.isDiff ? QString() : safeText(splitFunctions(rollbackTextOf(planned)).commands);
     for (const BackedUpPath &kept : planned.kept) {
         result.kept.append(safeText(kept.path));
     }
     return result;
+}
+
+/// What the steps leave out, once each.
+QString functionsOf(const Plan &plan)
+{
+    QStringList functions{plan.recovery.script};
+    for (const PlannedAction &planned : plan.actions) {
+        functions << splitFunctions(planned.action.command).functions
+                  << splitFunctions(planned.action.undo).functions;
+    }
+    functions.removeDuplicates();
+    return functions.join(QString());
 }
 
 QString rollbackStepText(const RollbackStep &step, const QString &original)
@@ -122,7 +134,7 @@ FixRunPreview sheetOf(const Plan &plan, const Phrases &phrases)
     }
     result.pointOfNoReturn = plan.recovery.pointOfNoReturn;
     result.consequence = safeText(plan.recovery.consequence.in(language));
-    result.script = safeText(plan.recovery.script).trimmed();
+    result.script = safeText(functionsOf(plan)).trimmed();
     for (const Refusal &refusal : plan.refusals) {
         const QString where = refusal.action < 0 ? QString() : Texts::tr("Step %1: ").arg(refusal.action + 1);
         result.refusals.append(where + safeText(phrases.refusal(refusal)));

@@ -3,6 +3,13 @@ component: apiserver
 scope: cluster
 title: Aggregated API is unavailable
 sentence: The backend of APIService {subject} is unavailable
+object:
+  - if: apiserver.apiservice-missing-backend exists
+    apiObject: 'APIService {subject}'
+    actual: unreachable
+    sentence: The Service {apiserver.apiservice-missing-backend} behind APIService {subject} does not exist
+  - {if: apiserver.apiservice-available is False, apiObject: 'APIService {subject}', actual: unreachable}
+  - {apiObject: APIService, actual: unreachable}
 messages:
   - 'couldn''t get resource list for metrics.k8s.io/v1beta1: the server is currently unable to handle the request'
   - 'unable to retrieve the complete list of server APIs'
@@ -55,6 +62,10 @@ checks:
     otherwise: {unknown: 'The list of APIServices was not retrieved'}
 
 facts:
+  apiserver.apiservice-missing-backend:
+    type: text
+    from: [apiserver.objects]
+    pattern: ^(?P<subject>v\d\w*\.[a-z]\S+)\s+(?P<value>\S+)\s+False \(ServiceNotFound\)
   apiserver.apiservice-available:
     type: text
     from: [apiserver.objects]

@@ -2,6 +2,9 @@ cause: apiserver-encryption-config-invalid
 component: apiserver
 title: Invalid encryption configuration
 sentence: kube-apiserver on {node} rejects its encryption configuration
+object:
+  - {file: '{apiserver.flag-encryption-provider-config}', actual: invalid, expected: valid}
+  - {flag: --encryption-provider-config, in: kube-apiserver}
 messages:
   - 'error decoding encryption provider configuration'
   - 'secret is not of the expected length'

@@ -2,6 +2,9 @@ cause: apiserver-encryption-config-not-mounted
 component: apiserver
 title: Encryption configuration is not mounted in the kube-apiserver pod
 sentence: kube-apiserver on {node} references an encryption configuration file that is not mounted in its pod
+object:
+  - {mount: '{apiserver.flag-encryption-provider-config}', actual: missing, expected: present}
+  - {setting: volumeMounts, in: '{path.manifests}/kube-apiserver.yaml'}
 messages:
   - 'error opening encryption provider configuration file ... no such file or directory'
 why: >-

@@ -1,8 +1,10 @@
 cause: apiserver-file-not-mounted
 component: apiserver
 title: File referenced by a kube-apiserver flag is not mounted in the pod
-sentence: >-
-  kube-apiserver on {node} cannot open {seen.file}: the file exists on the host, but no volume mounts it in the pod
+sentence: 'kube-apiserver on {node} cannot open {seen.file}: the file is not mounted in its pod'
+object:
+  - {mount: '{seen.file}', actual: missing, expected: present}
+  - {setting: volumeMounts, in: '{path.manifests}/kube-apiserver.yaml'}
 messages:
   - 'loading audit policy file: failed to read file path ... no such file or directory'
   - 'The connection to the server ...:6443 was refused - did you specify the right host or port?'

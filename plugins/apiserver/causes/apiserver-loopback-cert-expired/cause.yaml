@@ -3,6 +3,7 @@ component: apiserver
 title: API server loopback certificate has expired
 sentence: >-
   The API server on {node} has been running so long that the loopback certificate generated at startup has expired
+object: {certificate: apiserver-loopback-client, actual: expired, expected: valid}
 messages:
   - 'Get "https://[::1]:6443/... x509: certificate has expired or is not yet valid'
 why: >-

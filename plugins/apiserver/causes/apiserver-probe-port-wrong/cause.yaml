@@ -4,6 +4,7 @@ title: API server liveness probe uses the wrong port
 sentence: >-
   The probe in the manifest on {node} uses port {apiserver.probe-port}, but kube-apiserver listens on
   {apiserver.flag-secure-port}
+object: {setting: livenessProbe.httpGet.port, in: '{path.manifests}/kube-apiserver.yaml', actual: '{apiserver.probe-port}'}
 messages:
   - 'Liveness probe failed: Get "https://.../livez": dial tcp ... connect: connection refused'
 why: >-

@@ -1,8 +1,8 @@
 cause: apiserver-probes-forbidden
 component: apiserver
 title: RBAC denies API server health probes (403 Forbidden)
-sentence: >-
-  RBAC denies the kubelet's probes to the API server on {node}: the system:public-info-viewer binding does not allow anonymous access
+sentence: 'RBAC denies the kubelet''s probes to the API server on {node}: anonymous access is not allowed'
+object: {apiObject: 'ClusterRoleBinding system:public-info-viewer'}
 messages:
   - 'Liveness probe failed: HTTP probe failed with statuscode: 403'
 why: >-

@@ -3,6 +3,7 @@ component: apiserver
 title: API server in-flight request limit is too low (429 Too Many Requests)
 sentence: >-
   kube-apiserver on {node} limits concurrent requests to {apiserver.requests-limit} and rejects the rest with 429
+object: {flag: '--max-*requests-inflight', in: kube-apiserver, actual: '{apiserver.requests-limit}'}
 messages:
   - 'the server has received too many requests and has asked us to try again later'
   - 'Too many requests, please try again later'

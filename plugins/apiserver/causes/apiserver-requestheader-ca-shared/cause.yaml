@@ -1,7 +1,8 @@
 cause: apiserver-requestheader-ca-shared
 component: apiserver
 title: kube-apiserver uses the same CA for clients and the front proxy
-sentence: 'kube-apiserver on {node} refuses to start: its CA settings would let anyone with a client certificate impersonate any user'
+sentence: 'kube-apiserver on {node} refuses to start: its CA settings would let any client certificate impersonate any user'
+object: {flag: --requestheader-client-ca-file, in: kube-apiserver, actual: '{apiserver.flag-requestheader-client-ca-file}'}
 messages:
   - '--requestheader-client-ca-file and --client-ca-file contain overlapping certificates'
 why: >-

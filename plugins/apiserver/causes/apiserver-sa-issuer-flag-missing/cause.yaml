@@ -2,6 +2,9 @@ cause: apiserver-sa-issuer-flag-missing
 component: apiserver
 title: Service account token flags are missing
 sentence: kube-apiserver on {node} requires --service-account-issuer and --service-account-signing-key-file
+object:
+  - {if: apiserver.flag-service-account-issuer exists, flag: --service-account-signing-key-file, in: kube-apiserver}
+  - {flag: --service-account-issuer, in: kube-apiserver, actual: missing}
 messages:
   - 'service-account-issuer is a required flag'
   - '--service-account-signing-key-file and --service-account-issuer are required flags'

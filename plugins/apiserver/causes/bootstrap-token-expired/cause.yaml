@@ -2,6 +2,9 @@ cause: bootstrap-token-expired
 component: kubelet
 title: Bootstrap token has expired
 sentence: 'The cluster that {node} belongs to has no bootstrap tokens left: nodes joining with an old token are rejected'
+object:
+  - {apiObject: 'Secret kube-system/bootstrap-token-{seen.token}'}
+  - {flag: --token, in: kubeadm}
 messages:
   - 'could not find a JWS signature in the cluster-info ConfigMap for token ID'
   - 'token id ... is invalid for this cluster or it has expired'

@@ -1,9 +1,8 @@
 cause: kube-vip-needs-super-admin-conf
 component: apiserver
 title: kube-vip lacks permissions during kubeadm init and needs super-admin.conf
-sentence: >-
-  kube-vip on {node} authenticates with admin.conf, which has no permissions until kubeadm creates a role binding for
-  its group; the VIP never comes up
+sentence: kube-vip on {node} uses admin.conf, which has no permissions yet, so the VIP never comes up
+object: {setting: hostPath.path, in: '{path.manifests}/kube-vip.yaml', actual: '{path.admin-kubeconfig}'}
 messages:
   - 'leases.coordination.k8s.io "plndr-cp-lock" is forbidden: User "kubernetes-admin" cannot get resource'
   - 'error retrieving resource lock kube-system/plndr-cp-lock'

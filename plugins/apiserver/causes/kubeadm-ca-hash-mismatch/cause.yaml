@@ -2,6 +2,7 @@ cause: kubeadm-ca-hash-mismatch
 component: certificates
 title: CA certificate hash mismatch in kubeadm join
 sentence: The join command on {node} uses the hash of a different CA
+object: {flag: --discovery-token-ca-cert-hash, in: kubeadm, actual: invalid}
 messages:
   - 'cluster CA found in cluster-info ConfigMap is invalid: none of the public keys ... are pinned'
   - 'couldn''t validate the identity of the API Server'

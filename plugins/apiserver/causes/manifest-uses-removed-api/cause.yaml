@@ -3,6 +3,7 @@ component: workloads
 scope: cluster
 title: Manifest or client uses a removed API version
 sentence: 'This Kubernetes version no longer serves {seen.kind} with apiVersion {seen.api}'
+object: {apiField: apiVersion, in: '{seen.kind}', actual: '{seen.api}'}
 messages:
   - 'no matches for kind ... in version'
   - 'resource mapping not found for name'

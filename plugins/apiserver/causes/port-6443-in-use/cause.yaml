@@ -2,6 +2,9 @@ cause: port-6443-in-use
 component: apiserver
 title: Port 6443 is in use by another process
 sentence: '{network.port-owner} is listening on port 6443 on {node}, so kube-apiserver cannot bind to it'
+object:
+  - {if: 'network.port-owner[6443] exists', program: '{network.port-owner}'}
+  - {resource: '6443/tcp'}
 messages:
   - '[ERROR Port-6443]: Port 6443 is in use'
   - 'failed to create listener: failed to listen on ...:6443: bind: address already in use'

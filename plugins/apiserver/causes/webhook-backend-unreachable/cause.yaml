@@ -2,6 +2,10 @@ cause: webhook-backend-unreachable
 component: apiserver
 title: Admission webhook has no backend
 sentence: 'Objects cannot be created: the admission webhook {subject} is not responding'
+object:
+  - {apiObject: 'Webhook {apiserver.webhook-without-backend}', actual: unreachable}
+  - {apiObject: 'Webhook {seen.webhook}', actual: unreachable}
+  - {apiField: webhooks.clientConfig, actual: unreachable}
 messages:
   - 'Internal error occurred: failed calling webhook'
   - 'failed to call webhook: ... no endpoints available for service'

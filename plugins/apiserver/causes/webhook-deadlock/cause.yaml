@@ -1,9 +1,10 @@
 cause: webhook-deadlock
 component: apiserver
 title: Admission webhook without endpoints blocks pods (possible deadlock)
-sentence: >-
-  Pods cannot be created in the cluster that {node} belongs to: a webhook with failurePolicy Fail has no endpoints and
-  may be blocking its own pods
+sentence: 'Pods cannot be created: a webhook with failurePolicy Fail has no endpoints and may be blocking its own pods'
+object:
+  - {apiObject: 'Webhook {apiserver.webhook-without-backend}', actual: unreachable}
+  - {apiField: webhooks.failurePolicy, actual: Fail}
 messages:
   - 'Error creating: Internal error occurred: failed calling webhook'
   - 'failed calling webhook ... no endpoints available for service'

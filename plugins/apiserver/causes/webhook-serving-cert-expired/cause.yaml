@@ -2,6 +2,7 @@ cause: webhook-serving-cert-expired
 component: apiserver
 title: Webhook serving certificate has expired
 sentence: The certificate of webhook {seen.webhook} has expired
+object: {certificate: '{seen.webhook}', actual: expired, expected: valid}
 messages:
   - 'failed calling webhook ... x509: certificate has expired or is not yet valid'
 why: >-

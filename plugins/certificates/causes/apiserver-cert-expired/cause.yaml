@@ -2,6 +2,18 @@ cause: apiserver-cert-expired
 component: certificates
 title: API server certificate has expired
 sentence: The kube-apiserver serving certificate on {node} has expired
+object:
+  # kubeadm issues them together, so they expire together: one fault.
+  - if:
+      all:
+        - certificate.not-after[{path.apiserver-cert}] exists
+        - certificate.validity[{path.apiserver-cert}] is expired
+        - certificate.validity[{path.etcd-server-cert}] is expired or certificate.validity[{path.apiserver-etcd-client-cert}] is expired
+    certificate: '{path.pki}'
+    actual: expired
+    expected: valid
+    sentence: The control plane certificates on {node} expired on {certificate.not-after}
+  - {certificate: '{path.apiserver-cert}', actual: expired, expected: valid}
 messages:
   - 'Unable to connect to the server: x509: certificate has expired or is not yet valid'
   - 'tls: failed to verify certificate: x509: certificate has expired or is not yet valid: current time ... is after'
@@ -13,11 +25,13 @@ impact: >-
 diagnosis: >-
   The certificate on port 6443 has expired. If the port serves no certificate, apiserver.crt on disk is checked instead.
 proof:
-  any:
-    - certificate.validity[served:6443] is expired
-    - all:
-        - certificate.validity[{path.apiserver-cert}] is expired
-        - not certificate.validity[served:6443] exists
+  all:
+    - any: ['certificates.expired-file[{path.apiserver-cert}] exists', true] # only quoted
+    - any:
+        - certificate.validity[served:6443] is expired
+        - all:
+            - certificate.validity[{path.apiserver-cert}] is expired
+            - not certificate.validity[served:6443] exists
 excludedBy:
   any:
     - seen certificates.log.microk8s-expired within 5 minutes
@@ -39,15 +53,15 @@ supports:
   - {if: seen certificates.table.apiserver-expired, weight: 2.5}
 contradicts:
   - {if: seen certificates.log.registry-expired, weight: 1.5}
-  - {if: seen certificates.log.etcd-client-either-end, weight: 1.5}
-  - {if: seen certificates.log.client-expired, weight: 1.2}
+  - {if: seen certificates.log.etcd-client-either-end and not seen certificates.files.expired, weight: 1.5}
+  - {if: seen certificates.log.client-expired and not seen certificates.files.expired, weight: 1.2}
   - {if: seen time.log.not-yet-valid, weight: 1.5}
   - {if: seen kubelet.log.client-cert-ran-out, weight: 1.5}
   - {if: seen certificates.text.renewed, weight: 0.8}
   - {if: 'certificate.validity[served:6443] is valid', weight: 3}
-  - {if: seen certificates.log.etcd-expired, weight: 1}
+  - {if: seen certificates.log.etcd-expired and not seen certificates.files.expired, weight: 1}
   - {if: seen certificates.table.apiserver-valid, weight: 2.5}
-  - {if: seen kubelet.log.client-expired, weight: 1.5}
+  - {if: seen kubelet.log.client-expired and not seen certificates.files.expired, weight: 1.5}
 prior: 0.5
 explains: [apiserver]
 decidedBy: [certificates.served, certificates.files]

@@ -1,9 +1,8 @@
 cause: apiserver-cert-not-yet-valid
 component: certificates
 title: API server certificate is not yet valid
-sentence: >-
-  The kube-apiserver certificate on {node} is not yet valid, although the clock is synchronized: the clock was ahead
-  when it was issued
+sentence: 'The kube-apiserver certificate on {node} is not yet valid: the clock was ahead when it was issued'
+object: {certificate: '{path.apiserver-cert}', actual: invalid, expected: valid}
 messages:
   - 'x509: certificate has expired or is not yet valid: current time ... is before'
 why: >-

@@ -2,6 +2,18 @@ cause: apiserver-etcd-client-cert-expired
 component: certificates
 title: kube-apiserver etcd client certificate has expired
 sentence: apiserver-etcd-client.crt on {node} expired on {certificate.not-after}
+object:
+  # kubeadm issues them together, so they expire together: one fault.
+  - if:
+      all:
+        - certificate.not-after[{path.apiserver-cert}] exists
+        - certificate.validity[{path.apiserver-cert}] is expired
+        - certificate.validity[{path.etcd-server-cert}] is expired or certificate.validity[{path.apiserver-etcd-client-cert}] is expired
+    certificate: '{path.pki}'
+    actual: expired
+    expected: valid
+    sentence: The control plane certificates on {node} expired on {certificate.not-after}
+  - {certificate: '{path.apiserver-etcd-client-cert}', actual: expired, expected: valid}
 messages:
   - 'failed to verify client certificate: x509: certificate has expired or is not yet valid'
   - 'remote error: tls: expired certificate'
@@ -9,7 +21,10 @@ messages:
 why: etcd is healthy but rejects the connection, so kube-apiserver cannot start or serve requests.
 impact: kube-apiserver cannot connect to etcd, and the API on this node is unavailable.
 diagnosis: apiserver-etcd-client.crt has expired, but the etcd serving certificate has not.
-proof: certificate.validity[{path.apiserver-etcd-client-cert}] is expired
+proof:
+  all:
+    - any: ['certificates.expired-file[{path.apiserver-etcd-client-cert}] exists', true] # only quoted
+    - certificate.validity[{path.apiserver-etcd-client-cert}] is expired
 excludedBy: certificate.validity[{path.etcd-server-cert}] is expired
 supports:
   - moderate: seen certificates.log.etcd-client-either-end
@@ -37,7 +52,9 @@ steps:
       then move it back.
     command: mv {path.manifests}/kube-apiserver.yaml /root/ && sleep 20 && mv /root/kube-apiserver.yaml {path.manifests}/
     risk: The API is unavailable for a few seconds
-recovery: certificates
+recovery:
+  # kubeadm cannot renew the etcd certificates of Kubespray; a fix does.
+  - {if: 'not certificate.validity[{path.etcd-pki}/ca.pem] exists', use: certificates}
 sources: [https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/]
 
 signatures:

@@ -2,6 +2,16 @@ cause: apiserver-san-missing
 component: certificates
 title: API server address is missing from the certificate SANs
 sentence: The kube-apiserver certificate on {node} has no SAN for the address that clients connect to
+object:
+  - if: certificates.operator-host exists
+    certificate: '{path.apiserver-cert}'
+    expected: '{certificates.operator-host}'
+    sentence: The API server certificate on {node} has no SAN for {certificates.operator-host}, which kubectl connects to
+  - if: 'certificate.names-complete[served:6443] is false or certificate.names-complete[{path.apiserver-cert}] is false'
+    certificate: '{path.apiserver-cert}'
+    actual: '{certificate.names}'
+    expected: '{certificate.names-missing}'
+  - {certificate: '{path.apiserver-cert}', actual: '{seen.names}', expected: '{seen.wanted}'}
 messages:
   - 'x509: certificate is valid for ..., not ...'
   - 'x509: cannot validate certificate for ... because it doesn''t contain any IP SANs'
@@ -17,6 +27,7 @@ diagnosis: >-
 proof:
   all:
     - any:
+        - certificates.operator-host exists and certificates.wanted-name[kubectl-*] is missing
         - certificate.names-complete[served:6443] is false
         - all:
             - certificate.names-complete[{path.apiserver-cert}] is false
@@ -40,12 +51,12 @@ supports:
   - moderate: seen certificates.log.wrong-name within 1 minutes
 contradicts:
   - moderate: seen network.log.ip-changed
-  - strong: certificate.names-complete[served:6443] is true
+  - strong: certificate.names-complete[served:6443] is true and not certificates.operator-host exists
   - moderate: seen certificates.log.nat-name
   - strong: seen certificates.log.etcd-wrong-name
   - moderate: seen certificates.log.other-wrong-name
 prior: 0.3
-explains: [apiserver]
+explains: [apiserver, certificates.operator-kubeconfig]
 decidedBy: [certificates.served]
 steps:
   - text: Add the missing API server address to certSANs in the ClusterConfiguration.

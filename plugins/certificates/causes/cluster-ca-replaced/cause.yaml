@@ -1,8 +1,8 @@
 cause: cluster-ca-replaced
 component: certificates
 title: Cluster CA was replaced
-sentence: >-
-  {path.ca-cert} on {node} does not match the CA in the kubeconfigs and did not sign their client certificates
+sentence: ca.crt on {node} does not match the CA in the kubeconfigs and did not sign their client certificates
+object: {certificate: '{path.ca-cert}'}
 messages:
   - 'x509: certificate signed by unknown authority (possibly because of "crypto/rsa: verification error"'
   - 'Unable to connect to the server: ... x509: certificate signed by unknown authority'

@@ -1,9 +1,10 @@
 cause: component-kubeconfig-stale
 component: certificates
 title: Stale CA in a control plane component's kubeconfig
-sentence: >-
-  The CA in the scheduler or controller manager kubeconfig on {node} does not match the cluster CA, while admin.conf is
-  correct
+sentence: The CA in the scheduler or controller manager kubeconfig on {node} does not match the cluster CA
+object:
+  - {if: 'certificates.kubeconfig-ca[{path.scheduler-kubeconfig}] is differs', certificate: '{path.scheduler-kubeconfig}', from: '{path.ca-cert}'}
+  - {certificate: '{path.controller-manager-kubeconfig}', from: '{path.ca-cert}'}
 messages:
   - 'error retrieving resource lock ... x509: certificate signed by unknown authority'
 why: >-

@@ -2,6 +2,13 @@ cause: control-plane-not-restarted-after-renew
 component: certificates
 title: Control plane was not restarted after certificate renewal
 sentence: The API server or etcd on {node} still serves an expired certificate, although its certificate file is valid
+object:
+  - if: 'certificate.validity[served:2379] is expired and certificate.validity[{path.etcd-server-cert}] is valid'
+    program: etcd
+    actual: expired
+    expected: valid
+    from: '{path.etcd-server-cert}'
+  - {program: kube-apiserver, actual: expired, expected: valid, from: '{path.apiserver-cert}'}
 messages:
   - 'Unable to authenticate the request ... x509: certificate has expired or is not yet valid'
   - 'Unable to connect to the server: x509: certificate has expired or is not yet valid'

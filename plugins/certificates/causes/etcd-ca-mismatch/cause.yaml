@@ -2,6 +2,7 @@ cause: etcd-ca-mismatch
 component: certificates
 title: etcd certificate is signed by an untrusted CA
 sentence: The etcd serving certificate on {node} is not signed by {path.etcd-ca-cert}
+object: {certificate: '{path.etcd-server-cert}', actual: invalid, expected: valid, from: '{path.etcd-ca-cert}'}
 messages:
   - 'transport: authentication handshake failed: ... x509: certificate signed by unknown authority'
   - 'rejected connection ... remote error: tls: bad certificate'

@@ -2,6 +2,26 @@ cause: etcd-cert-expired
 component: certificates
 title: etcd certificate has expired
 sentence: An etcd certificate on {node} has expired
+object:
+  # kubeadm issues them together, so they expire together: one fault.
+  - if:
+      all:
+        - certificate.not-after[{path.apiserver-cert}] exists
+        - certificate.validity[{path.apiserver-cert}] is expired
+        - certificate.validity[{path.etcd-server-cert}] is expired or certificate.validity[{path.apiserver-etcd-client-cert}] is expired
+    certificate: '{path.pki}'
+    actual: expired
+    expected: valid
+    sentence: The control plane certificates on {node} expired on {certificate.not-after}
+  - if: 'certificate.validity[served:2379] is expired or certificate.validity[{path.etcd-server-cert}] is expired'
+    certificate: '{path.etcd-server-cert}'
+    actual: expired
+    expected: valid
+  - if: 'certificate.validity[served:2380] is expired or certificate.validity[{path.etcd-peer-cert}] is expired'
+    certificate: '{path.etcd-peer-cert}'
+    actual: expired
+    expected: valid
+  - {certificate: '{path.etcd-pki}', actual: expired, expected: valid}
 messages:
   - 'transport: authentication handshake failed: ... x509: certificate has expired or is not yet valid'
   - 'rejected connection ... remote error: tls: bad certificate'
@@ -16,11 +36,13 @@ diagnosis: >-
   An etcd certificate has expired: either one served on port 2379 or 2380, or one on disk (etcd/server.crt or
   etcd/peer.crt).
 proof:
-  any:
-    - certificate.validity[served:2379] is expired
-    - certificate.validity[served:2380] is expired
-    - certificate.validity[{path.etcd-server-cert}] is expired
-    - certificate.validity[{path.etcd-peer-cert}] is expired
+  all:
+    - any: ['certificates.expired-file[{path.etcd-pki}/*] exists', true] # only quoted
+    - any:
+        - certificate.validity[served:2379] is expired
+        - certificate.validity[served:2380] is expired
+        - certificate.validity[{path.etcd-server-cert}] is expired
+        - certificate.validity[{path.etcd-peer-cert}] is expired
 excludedBy:
   any:
     - all:
@@ -36,7 +58,7 @@ supports:
   - moderate: seen certificates.log.etcd-expired within 1 minutes
   - strong: seen certificates.table.etcd-expired
 contradicts:
-  - moderate: seen certificates.log.etcd-client-expired
+  - moderate: seen certificates.log.etcd-client-expired and not seen certificates.files.expired
 prior: 0.3
 explains: [etcd]
 decidedBy: [certificates.served, certificates.files]
@@ -54,7 +76,9 @@ steps:
     command: mv {path.manifests}/etcd.yaml /root/ && sleep 20 && mv /root/etcd.yaml {path.manifests}/
     risk: The API is unavailable for a few seconds
   - text: For a guided recovery instead, run gordianctl recover certificates on your workstation.
-recovery: certificates
+recovery:
+  # kubeadm cannot renew the etcd certificates of Kubespray; a fix does.
+  - {if: 'not certificate.validity[{path.etcd-pki}/ca.pem] exists', use: certificates}
 sources: [https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/]
 
 signatures:

@@ -2,6 +2,12 @@ cause: etcd-cert-san-missing
 component: certificates
 title: etcd address is missing from the certificate SANs
 sentence: The etcd serving certificate on {node} has no SAN for the address that clients connect to
+object:
+  - if: 'certificate.names-complete[served:2379] is false or certificate.names-complete[{path.etcd-server-cert}] is false'
+    certificate: '{path.etcd-server-cert}'
+    actual: '{certificate.names}'
+    expected: '{certificate.names-missing}'
+  - {certificate: '{path.etcd-server-cert}'}
 messages:
   - 'transport: authentication handshake failed: ... x509: certificate is valid for ..., not'
 why: kube-apiserver or other etcd members connect to an address missing from the SANs and reject the certificate.

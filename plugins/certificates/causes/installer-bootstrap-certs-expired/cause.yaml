@@ -2,6 +2,7 @@ cause: installer-bootstrap-certs-expired
 component: certificates
 title: Installer bootstrap certificates have expired
 sentence: Installer bootstrap certificates have expired
+object: {certificate: '*.ign', actual: expired, expected: valid}
 messages:
   - 'GET error: Get ...:22623/config/... x509: certificate has expired or is not yet valid'
   - 'Bootstrap Ignition-Config Certificate ... expired at'

@@ -2,6 +2,17 @@ cause: kubectl-without-kubeconfig
 component: certificates
 title: kubectl has no kubeconfig and falls back to localhost:8080
 sentence: kubectl has no kubeconfig and falls back to localhost:8080
+object:
+  - if: certificates.operator-kubeconfig[login] in [absent, removed]
+    file: '{certificates.operator-file}'
+    actual: missing
+    expected: present
+    from: '{path.admin-kubeconfig}'
+    sentence: '{certificates.operator-file} is missing on {node}, so kubectl falls back to localhost:8080'
+  - if: certificates.operator-kubeconfig[login] is unreadable
+    file: '{certificates.operator-file}'
+    sentence: Only root can read {certificates.operator-file} on {node}, so kubectl fails for {certificates.operator}
+  - {file: '~/.kube/config'}
 messages:
   - 'The connection to the server localhost:8080 was refused - did you specify the right host or port?'
   - 'couldn''t get current server API group list: Get "http://localhost:8080/api?timeout=32s"'
@@ -12,7 +23,13 @@ why: >-
   falls back to localhost:8080, which the API server has not listened on since Kubernetes 1.20. The cluster may be
   healthy.
 impact: kubectl commands fail for this user. The cluster itself is not affected.
-diagnosis: kubectl reports a refused connection to localhost:8080 or "permission denied" for the kubeconfig.
+diagnosis: >-
+  The kubeconfig of the login account was removed after kubectl last worked, only root can read it, or it was never copied in a new cluster. Or kubectl
+  reports a refused connection to localhost:8080.
+proof:
+  any:
+    - certificates.operator-kubeconfig[login] in [removed, unreadable]
+    - certificates.operator-kubeconfig[login] is absent and check certificates.operator-kubeconfig is degraded
 supports:
   - {if: seen certificates.client.falls-back, weight: 2.2}
   - moderate: seen certificates.client.unreadable
@@ -22,7 +39,7 @@ contradicts:
   - moderate: seen apiserver.log.refused and not seen certificates.client.falls-back
   - moderate: seen apiserver.text.no-control-plane
 prior: 0.05
-explains: [certificates.kubeconfigs]
+explains: [certificates.kubeconfigs, certificates.operator-kubeconfig]
 decidedBy: [certificates.kubeconfigs, apiserver.health]
 steps:
   - text: Check which kubeconfig kubectl uses for this user.

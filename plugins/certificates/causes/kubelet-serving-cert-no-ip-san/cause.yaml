@@ -2,6 +2,7 @@ cause: kubelet-serving-cert-no-ip-san
 component: certificates
 title: 'kubelet serving certificate has no IP SANs'
 sentence: 'kubelet serving certificate has no IP SANs'
+object: {certificate: '{path.kubelet-pki}/kubelet.crt'}
 why: 'By default, the kubelet uses a self-signed serving certificate that lists only its hostname. TLS verification fails for clients that connect by IP address, such as metrics-server.'
 messages:
   - 'x509: cannot validate certificate for ... because it doesn''t contain any IP SANs'

@@ -2,6 +2,7 @@ cause: kubelet-stale-ca-after-rotation
 component: certificates
 title: kubelet still trusts the old CA
 sentence: The CA in kubelet.conf on {node} does not match {path.ca-cert}
+object: {certificate: '{path.kubelet-kubeconfig}', from: '{path.ca-cert}'}
 messages:
   - 'Unable to register node ... x509: certificate signed by unknown authority'
   - 'failed to list *v1.Node: ... x509: certificate signed by unknown authority'

@@ -1,9 +1,10 @@
 cause: pki-replaced-under-running-pods
 component: certificates
 title: PKI directory was replaced while pods were running
-sentence: >-
-  A control plane process on {node} cannot open {seen.file}, although the file exists: its container still mounts the
-  deleted directory
+sentence: 'A control plane container on {node} cannot open its certificates: it still mounts the deleted directory'
+object:
+  - {file: '{seen.file}'}
+  - {file: '{path.pki}'}
 messages:
   - 'open {path.kubernetes}/pki/...: no such file or directory'
 why: 'If a mounted directory is deleted, the container keeps seeing the deleted directory, even after a copy is created at the same path.'

@@ -2,6 +2,7 @@ cause: sa-key-mismatch
 component: certificates
 title: Service account key pair mismatch
 sentence: The public key sa.pub on {node} does not match sa.key
+object: {file: '{path.service-account-public}', from: '{path.service-account-key}'}
 messages:
   - 'invalid bearer token, square/go-jose: error in cryptographic primitive'
   - 'Unable to authenticate the request ... invalid bearer token'

@@ -2,6 +2,25 @@ cause: stale-kubeconfig
 component: certificates
 title: kubectl uses a stale kubeconfig
 sentence: 'The user''s kubeconfig on {node} is no longer valid for this cluster; {path.admin-kubeconfig} is up to date'
+object:
+  - if: certificates.operator-kubeconfig[login] is other-ca
+    certificate: '{certificates.operator-file}'
+    actual: invalid
+    expected: valid
+    from: '{path.admin-kubeconfig}'
+    sentence: '{certificates.operator-file} on {node} has the CA of an earlier cluster; admin.conf is up to date'
+  - if: certificates.operator-kubeconfig[login] is other-certificate
+    certificate: '{certificates.operator-file}'
+    actual: invalid
+    expected: valid
+    from: '{path.admin-kubeconfig}'
+    sentence: '{certificates.operator-file} on {node} has an outdated client certificate; admin.conf is up to date'
+  - if: 'certificates.kubeconfig-ca[/root/*] is differs or certificate.validity[/root/*] is expired or certificate.signer[/root/*] is foreign'
+    certificate: /root/.kube/config
+    actual: invalid
+    expected: valid
+    from: '{path.admin-kubeconfig}'
+  - {certificate: '~/.kube/config', actual: invalid, expected: valid, from: '{path.admin-kubeconfig}'}
 messages:
   - 'You must be logged in to the server (Unauthorized)'
   - 'Unable to connect to the server: ... x509: certificate signed by unknown authority'
@@ -15,23 +34,25 @@ diagnosis: >-
   admin.conf is current, but a kubeconfig under /root or /home is not. Either it has the wrong CA, or its client
   certificate has expired or is signed by another CA.
 proof:
-  any:
-    - all:
-        - any: ['certificates.kubeconfig-ca[/root/*] is differs', 'certificates.kubeconfig-ca[/home/*] is differs']
-        - certificates.kubeconfig-ca[{path.admin-kubeconfig}] is same
-    - all:
-        - any:
-            - certificate.validity[/root/*] is expired
-            - certificate.validity[/home/*] is expired
-            - certificate.signer[/root/*] is foreign
-            - certificate.signer[/home/*] is foreign
-        - fact: certificate.validity
-          subject: '{path.admin-kubeconfig} (client)'
-          is: valid
-        - not:
-            fact: certificate.signer
-            subject: '{path.admin-kubeconfig} (client)'
-            is: foreign
+  all:
+    - any: ['certificates.operator-kubeconfig in [other-ca, other-certificate]', true] # only quoted
+    - any:
+        - all:
+            - any: ['certificates.kubeconfig-ca[/root/*] is differs', 'certificates.kubeconfig-ca[/home/*] is differs']
+            - certificates.kubeconfig-ca[{path.admin-kubeconfig}] is same
+        - all:
+            - any:
+                - certificate.validity[/root/*] is expired
+                - certificate.validity[/home/*] is expired
+                - certificate.signer[/root/*] is foreign
+                - certificate.signer[/home/*] is foreign
+            - fact: certificate.validity
+              subject: '{path.admin-kubeconfig} (client)'
+              is: valid
+            - not:
+                fact: certificate.signer
+                subject: '{path.admin-kubeconfig} (client)'
+                is: foreign
 supports:
   - strong: seen certificates.client.unknown-authority
   - strong: seen certificates.client.unauthorized
@@ -40,10 +61,10 @@ contradicts:
   - moderate: seen certificates.log.unknown-authority-node
   - moderate: seen certificates.log.token-signature
   - moderate: seen certificates.log.unknown-authority-control-plane
-  - moderate: seen certificates.log.expired
+  - moderate: seen certificates.log.expired and not seen certificates.copy.outdated
   - strong: certificates.kubeconfig-ca[{path.kubernetes}/*] is differs
 prior: 0.25
-explains: [certificates.kubeconfigs]
+explains: [certificates.kubeconfigs, certificates.operator-kubeconfig]
 decidedBy: [certificates.kubeconfigs, certificates.files]
 steps:
   - text: Check that admin.conf works.
@@ -80,6 +101,13 @@ checks:
     otherwise: {healthy: 'All kubeconfigs trust the cluster CA'}
 
 signatures:
+  certificates.copy.outdated:
+    component: certificates
+    health: healthy
+    title: A copy of admin.conf has another client certificate
+    in: ['*']
+    pattern: /\.kube/config other-certificate$
+
   certificates.client.no-kubeconfig:
     component: certificates
     health: degraded

@@ -1,35 +1,18 @@
 fixes:
-  root-kubeconfig-recreate:
+  refresh-kubeconfig:
     causes: [stale-kubeconfig]
-    if:
-      any:
-        - certificates.kubeconfig-ca[/root/.kube/config] is differs
-        - fact: certificate.validity
-          subject: /root/.kube/config (client)
-          is: expired
-        - fact: certificate.signer
-          subject: /root/.kube/config (client)
-          is: foreign
-    title: Replace root's kubeconfig with admin.conf
+    if: certificates.operator-kubeconfig in [other-ca, other-certificate]
+    title: Update the kubeconfig of {list.certificates.operator} from admin.conf
     effect: Running workloads and services are not interrupted.
     risk: low
     actions:
-      - if:
-          any:
-            - certificates.kubeconfig-ca[/root/.kube/config] is differs
-            - fact: certificate.validity
-              subject: /root/.kube/config (client)
-              is: expired
-            - fact: certificate.signer
-              subject: /root/.kube/config (client)
-              is: foreign
-        run: install -m 600 -o 0 -g 0 {path.admin-kubeconfig} /root/.kube/config
-        text: >-
-          Replace /root/.kube/config with a copy of admin.conf that only root can read. The current file defines only one cluster.
-        check: '[ "$(kubectl --cache-dir=/dev/null --kubeconfig /root/.kube/config config get-clusters | tail -n +2 | wc -l)" = 1 ]'
-        touches: [/root/.kube/config]
+      - {use: write-kubeconfig-copies, with: {call: refresh_copies}}
     verify:
-      command: kubectl --cache-dir=/dev/null --kubeconfig /root/.kube/config --request-timeout 5s get --raw /livez >/dev/null
-      says: 'API requests with root''s kubeconfig succeed'
-      stable: 5
-      within: 60
+      command: |
+        for account in {list.certificates.operator}; do
+          setpriv --reuid "$(id -u "$account")" --regid "$(id -g "$account")" --clear-groups \
+            env HOME="$(getent passwd "$account" | cut -d : -f 6)" kubectl --cache-dir=/dev/null --request-timeout 5s get --raw /api >/dev/null || exit
+        done
+      says: kubectl works for {list.certificates.operator}
+      stable: 2
+      within: 20

@@ -2,6 +2,7 @@ cause: tls-inspection-on-client
 component: certificates
 title: TLS inspection replaces the cluster certificate
 sentence: TLS inspection replaces the cluster certificate
+object: {resource: TLS proxy}
 messages:
   - 'Unable to connect to the server: ... x509: certificate signed by unknown authority'
   - 'x509: ... certificate is not trusted'

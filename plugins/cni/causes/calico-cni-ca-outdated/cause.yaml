@@ -2,6 +2,7 @@ cause: calico-cni-ca-outdated
 component: cni
 title: 'The Calico CNI plugin does not trust the API server certificate'
 sentence: 'The CA in calico-kubeconfig on {node} did not sign the certificate of {calico.server}'
+object: {certificate: '{path.cni-config}/calico-kubeconfig', actual: invalid, expected: valid}
 why: 'calico-kubeconfig keeps the old CA after kubeadm reset or a CA rotation, until calico-node rewrites it.'
 impact: New pods on affected nodes get no network and cannot start.
 diagnosis: The CA in calico-kubeconfig does not validate the API server.

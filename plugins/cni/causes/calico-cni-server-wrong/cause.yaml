@@ -2,6 +2,7 @@ cause: calico-cni-server-wrong
 component: cni
 title: 'The Calico CNI plugin uses a wrong API server address'
 sentence: 'calico-kubeconfig on {node} points to {calico.server}, which does not respond'
+object: {setting: server, in: '{path.cni-config}/calico-kubeconfig', actual: '{calico.server}'}
 why: 'calico-kubeconfig keeps its server address until calico-node rewrites it.'
 impact: New pods on affected nodes get no network and cannot start.
 diagnosis: 'The server in calico-kubeconfig is unreachable, and most nodes use a different one.'

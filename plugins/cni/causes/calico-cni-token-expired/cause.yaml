@@ -2,6 +2,7 @@ cause: calico-cni-token-expired
 component: cni
 title: Calico CNI plugin token has expired
 sentence: 'The API server rejects the token in /etc/cni/net.d/calico-kubeconfig on {node}: pod setup and teardown fail'
+object: {setting: token, in: '{path.cni-config}/calico-kubeconfig', actual: invalid}
 messages:
   - 'error getting ClusterInformation: connection is unauthorized: Unauthorized'
   - 'Failed to create pod sandbox: ... failed to setup network for sandbox'

@@ -2,6 +2,7 @@ cause: calico-datastore-locked
 component: calico-ipam
 title: 'The Calico datastore is locked'
 sentence: 'The Calico datastore is locked: datastoreReady is false in ClusterInformation default'
+object: {apiField: spec.datastoreReady, in: ClusterInformation default, actual: 'false', expected: 'true'}
 why: >-
   A datastore migration or IPAM cleanup sets this lock. Until it is released, the CNI plugin rejects new pods and Felix
   waits.

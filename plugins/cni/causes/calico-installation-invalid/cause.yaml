@@ -2,6 +2,7 @@ cause: calico-installation-invalid
 component: cni
 title: 'The Calico Installation resource is invalid'
 sentence: 'The Tigera operator rejects the Installation resource'
+object: {apiObject: Installation default, actual: invalid, expected: valid}
 messages:
   - 'Invalid Installation provided'
   - 'error validating IP pool configuration'

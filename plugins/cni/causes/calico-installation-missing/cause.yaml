@@ -2,6 +2,7 @@ cause: calico-installation-missing
 component: tigera-operator
 title: 'The Calico Installation resource is missing'
 sentence: 'The Installation resource is missing, so the Tigera operator does not install Calico'
+object: {apiObject: Installation default, actual: missing, expected: present}
 why: 'The operator deploys nothing until an Installation named default exists.'
 impact: New pods on affected nodes get no network and cannot start.
 diagnosis: The operator has no Installation named default, and no calico-node pod is Ready.

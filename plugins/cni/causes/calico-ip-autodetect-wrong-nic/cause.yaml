@@ -1,7 +1,8 @@
 cause: calico-ip-autodetect-wrong-nic
 component: cni
 title: Calico IP autodetection selected the wrong interface
-sentence: 'Calico IP autodetection on {node} selected {calico.address}, which is not the node IP address or on the network of the other nodes'
+sentence: 'Calico IP autodetection on {node} selected {calico.address}, which is not on the network of the other nodes'
+object: {setting: IP_AUTODETECTION_METHOD, in: DaemonSet calico-node}
 messages:
   - 'calico/node is not ready: BIRD is not ready: BGP not established with'
   - 'Unable to auto-detect an IPv4 address'

@@ -2,6 +2,7 @@ cause: calico-ipip-dropped-in-transit
 component: connectivity
 title: 'IP-in-IP packets (protocol 4) are dropped between nodes'
 sentence: 'IP-in-IP packets (protocol 4) are dropped between nodes'
+object: {rule: ip proto 4}
 why: >-
   IP-in-IP is neither TCP nor UDP, so rules that open ports do not allow it. Some clouds, such as Azure, never carry it.
 impact: Traffic between pods on different nodes fails.

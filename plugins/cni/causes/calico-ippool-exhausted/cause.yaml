@@ -2,6 +2,9 @@ cause: calico-ippool-exhausted
 component: cni
 title: 'Calico IP pools are exhausted'
 sentence: 'IPPool {calico.full-pool} is exhausted: pods on {node} get no address'
+object:
+  - {apiObject: 'IPPool {calico.full-pool}', actual: full}
+  - {apiObject: IPPool, actual: full}
 messages:
   - 'No IPs available in pools'
   - 'No more free affine blocks and strict affinity enabled'

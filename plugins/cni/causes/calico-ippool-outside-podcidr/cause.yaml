@@ -2,6 +2,7 @@ cause: calico-ippool-outside-podcidr
 component: cni
 title: Calico IP pool is outside the cluster pod CIDR
 sentence: The Calico operator rejects the IP pool because it is outside the kubeadm pod CIDR
+object: {apiField: spec.calicoNetwork.ipPools, in: Installation default, actual: '{seen.pool}'}
 messages:
   - 'IPPool ... is not within the platform''s configured pod network CIDR'
   - 'Could not resolve CalicoNetwork IPPool and kubeadm configuration'

@@ -1,7 +1,8 @@
 cause: calico-no-ippool-for-node
 component: cni
 title: 'No Calico IP pool applies to the node'
-sentence: 'Calico has no IP pool for pods on {node}: {calico.no-pool}'
+sentence: 'Calico has no IP pool for pods on {node}'
+object: {apiObject: IPPool, actual: '{calico.no-pool}'}
 messages:
   - 'no configured Calico pools for node'
   - 'cannot find a qualified ippool'

@@ -2,6 +2,7 @@ cause: calico-node-not-scheduled
 component: cni
 title: 'The calico-node DaemonSet does not select the node'
 sentence: 'calico-node does not run on {node}: the nodeSelector, affinity or tolerations of the DaemonSet exclude the node'
+object: {apiObject: DaemonSet calico-node}
 why: 'Every node that uses the Calico CNI plugin needs its own calico-node pod.'
 impact: Pods on the node may fail to start or to reach other nodes.
 diagnosis: The calico-node DaemonSet excludes the node, and Felix is not running on it.

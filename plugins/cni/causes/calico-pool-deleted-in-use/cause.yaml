@@ -2,6 +2,7 @@ cause: calico-pool-deleted-in-use
 component: calico-ipam
 title: 'Pods have addresses from a deleted Calico IP pool'
 sentence: 'Pods still use block {calico.orphan-block}, which no IPPool contains'
+object: {apiObject: 'IPPool {calico.orphan-block}', actual: missing, expected: present}
 why: >-
   Calico encapsulates and masquerades only addresses in an IP pool. Pods keep their addresses when the pool is deleted.
 impact: Pod connections that use the affected path fail.

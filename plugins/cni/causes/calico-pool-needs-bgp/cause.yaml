@@ -2,6 +2,7 @@ cause: calico-pool-needs-bgp
 component: calico-ipam
 title: 'The Calico IP pool does not use VXLAN, and BGP is disabled'
 sentence: 'Nodes have no routes to remote pods: the IPPool is {calico.encapsulation}, and calico-node runs without BIRD'
+object: {apiField: spec.vxlanMode, in: IPPool, actual: Never, expected: Always}
 why: 'By default, Felix programs routes between nodes only for VXLAN pools. Other pools depend on BGP.'
 impact: Traffic between pods on different nodes fails.
 diagnosis: The pool uses IP-in-IP, but BIRD is not running and routes to other nodes are missing.

@@ -2,6 +2,9 @@ cause: calico-rbac-manifest-mismatch
 component: cni
 title: 'Calico lacks RBAC permissions or CRDs that its version requires'
 sentence: 'Calico on {node} lacks the RBAC permissions that the installed version requires'
+object:
+  - {if: not seen cni.calico.forbidden and seen cni.calico.resource-unknown, apiObject: CustomResourceDefinition, actual: missing}
+  - {apiObject: ClusterRole}
 messages:
   - 'connection is unauthorized: ... is forbidden: User "system:serviceaccount:kube-system:calico-node" cannot'
   - 'clusterinformations.crd.projectcalico.org "default" is forbidden'

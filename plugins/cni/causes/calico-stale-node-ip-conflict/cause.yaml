@@ -2,6 +2,9 @@ cause: calico-stale-node-ip-conflict
 component: cni
 title: IP address conflict with a stale Calico node
 sentence: 'calico-node on {node} fails to start: its IP address is registered to a node with a different name'
+object:
+  - {apiObject: 'Node {seen.other}', actual: '{seen.addr}'}
+  - {apiObject: Node}
 messages:
   - 'Calico node ... is already using the IPv4 address'
 why: >-

@@ -2,6 +2,7 @@ cause: calico-typha-certificate-rejected
 component: cni
 title: 'Certificate verification fails between Typha and calico-node'
 sentence: 'Typha and calico-node cannot connect because a certificate is rejected'
+object: {certificate: 'typha-certs, node-certs', actual: invalid, expected: valid}
 messages:
   - 'Failed to connect to typha endpoint ... x509: certificate signed by unknown authority'
 why: >-

@@ -1,9 +1,8 @@
 cause: cilium-kpr-without-api-host
 component: cni
 title: Cilium kube-proxy replacement has no API server address (k8sServiceHost)
-sentence: >-
-  Cilium on {node} connects to the API server through its Service IP address, but without kube-proxy that address works
-  only after Cilium has started
+sentence: 'Cilium on {node} connects to the API server through its Service IP, which works only after Cilium has started'
+object: {setting: k8sServiceHost, in: values.yaml, actual: missing}
 messages:
   - 'Unable to contact k8s api-server'
   - 'dial tcp 10.96.0.1:443: i/o timeout'

@@ -1,7 +1,11 @@
 cause: cni-bin-dir-mismatch
 component: runtime
 title: CNI binary directory mismatch (bin_dir)
-sentence: 'These CNI binaries on {node} are outside the runtime''s search path: {cni.outside-programs}'
+sentence: 'CNI binaries on {node} are outside the runtime''s search path'
+object:
+  - {if: 'runtime.name matches ^cri-?o', setting: plugin_dirs, in: /etc/crio, from: '{cni.outside-programs}'}
+  - {if: runtime.file-version is 3 and not runtime.version older than 2.1, setting: bin_dirs, in: '{path.runtime-settings}', from: '{cni.outside-programs}'}
+  - {setting: bin_dir, in: '{path.runtime-settings}', from: '{cni.outside-programs}'}
 messages:
   - 'failed to find plugin ... in path [/usr/lib/cni]'
   - 'failed to find plugin "loopback" in path'

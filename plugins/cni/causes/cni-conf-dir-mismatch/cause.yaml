@@ -1,7 +1,10 @@
 cause: cni-conf-dir-mismatch
 component: cni
 title: CNI configuration directory mismatch (conf_dir)
-sentence: 'The runtime on {node} reads {cni.conf-dir}, but the CNI configuration is elsewhere: {cni.elsewhere}'
+sentence: 'The runtime on {node} reads {cni.conf-dir}, but the CNI configuration is elsewhere'
+object:
+  - {if: 'runtime.name matches ^cri-?o', setting: network_dir, in: /etc/crio, actual: '{cni.conf-dir}', from: '{cni.elsewhere}'}
+  - {setting: conf_dir, in: '{path.runtime-settings}', actual: '{cni.conf-dir}', from: '{cni.elsewhere}'}
 messages:
   - 'cni config load failed: no network config found in'
   - 'NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin not initialized'

@@ -1,7 +1,10 @@
 cause: cni-config-invalid
 component: cni
 title: Invalid CNI configuration
-sentence: '{cni.winner} on {node} is invalid: {cni.error}'
+sentence: '{cni.winner} on {node} is invalid'
+object:
+  - {file: '{cni.winner}', actual: '{cni.error}', expected: valid}
+  - {file: '{path.cni-config}', actual: invalid, expected: valid}
 messages:
   - 'failed to load CNI config list file ... error parsing configuration list'
   - 'Error loading CNI config'

@@ -2,6 +2,7 @@ cause: cni-config-missing-cniversion
 component: cni
 title: CNI configuration is missing cniVersion
 sentence: '{cni.winner} on {node} has no cniVersion: the plugin rejects an empty version'
+object: {setting: cniVersion, in: '{cni.winner}', actual: missing}
 messages:
   - 'plugin flannel does not support config version ""'
   - 'no valid networks found in {path.cni-config}'

@@ -2,6 +2,19 @@ cause: cni-config-missing
 component: cni
 title: CNI configuration is missing
 sentence: '{node} has no pod network: the CNI configuration directory is empty'
+object:
+  - if:
+      all:
+        - cni.waiting-node exists on any node
+        - not node.ready-condition is True on any node
+        - not cni.add-on exists on any node
+        - not cni.agent exists on any node
+        - not cni.config-count at least 1 on any node
+    file: '{path.cni-config}/*.conflist'
+    actual: missing
+    expected: present
+    sentence: 'No pod network add-on is installed, so {node} has no CNI configuration in {path.cni-config}'
+  - {file: '{path.cni-config}/*.conflist', actual: missing, expected: present}
 messages:
   - 'NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin not initialized'
   - 'network plugin is not ready: cni config uninitialized'
@@ -18,7 +31,9 @@ proof:
   any:
     - all:
         - cni.config-count is 0
-        - runtime.network-ready is false or seen kubelet.log.network-not-ready within 2 minutes
+        - any:
+            - runtime.network-ready is false or seen kubelet.log.network-not-ready within 2 minutes
+            - kubelet.client-name same as cni.waiting-node[*] of any node
     - all:
         - seen kubelet.log.network-not-ready within 2 minutes
         - runtime.network-ready is false
@@ -56,6 +71,16 @@ steps:
 sources:
   - https://kubernetes.io/docs/concepts/extend-kubernetes/compute-storage-net/network-plugins/
   - https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/troubleshooting-kubeadm/
+
+facts:
+  cni.add-on:
+    type: text
+    from: [workloads.objects]
+    pattern: ^\S+ (?:DaemonSet|Deployment) (?P<value>\S*(?:calico|tigera|canal|flannel|cilium|weave-net|antrea|kube-router|ovn|kindnet|aws-node)\S*)
+  cni.waiting-node:
+    type: text
+    from: [workloads.objects]
+    pattern: ^\S+ Node /(?P<subject>(?P<value>\S+)) ready=False .*NetworkPluginNotReady
 
 signatures:
   cni.text.coredns-pending:

@@ -2,6 +2,10 @@ cause: cni-etcd-certs-missing
 component: cni
 title: Network add-on's etcd certificates are missing on the node
 sentence: The network add-on on {node} cannot find its etcd certificate
+object:
+  - {certificate: '{seen.file}'}
+  - {certificate: '{seen.other}'}
+  - {certificate: etcd}
 messages:
   - 'could not initialize etcdv3 client: open ... no such file or directory'
 why: >-

@@ -2,6 +2,7 @@ cause: cni-image-unreachable
 component: cni
 title: Network add-on image pull failed (ImagePullBackOff)
 sentence: The network add-on image cannot be pulled on {node}
+object: {image: CNI, actual: unreachable}
 messages:
   - 'Failed to pull image "...flannel...'
   - 'Failed to pull image "...calico/cni...'

@@ -2,6 +2,10 @@ cause: cni-plugin-binary-removed
 component: cni
 title: CNI plugin binary is missing
 sentence: '{node} is missing CNI binaries referenced in its configuration: {cni.missing-programs}'
+object:
+  - {program: '{cni.missing-programs}', actual: missing, expected: present}
+  - {program: '{seen.plugin}', actual: missing, expected: present}
+  - {file: '{path.cni-programs}'}
 messages:
   - 'failed to find plugin ... in path [{path.cni-programs}]'
   - 'Failed to create pod sandbox: ... failed to setup network for sandbox'

@@ -2,6 +2,10 @@ cause: cni-standard-plugins-missing
 component: cni
 title: Standard CNI plugins are missing
 sentence: '{node} is missing standard CNI plugins: {cni.missing-programs}'
+object:
+  - {program: '{cni.missing-programs}', actual: missing, expected: present}
+  - {program: '{seen.plugin}', actual: missing, expected: present}
+  - {program: kubernetes-cni}
 messages:
   - 'failed to find plugin "loopback" in path [{path.cni-programs}]'
   - 'failed to delegate add: failed to find plugin "bridge" in path'

@@ -2,6 +2,7 @@ cause: cni-version-unsupported-by-plugin
 component: cni
 title: CNI plugin does not support the configured cniVersion
 sentence: The configuration on {node} requires CNI {cni.version}, which one of its plugins does not support
+object: {setting: cniVersion, in: '{cni.winner}', actual: '{cni.version}'}
 messages:
   - 'incompatible CNI versions; config is ..., plugin supports'
   - 'plugin ... does not support config version'

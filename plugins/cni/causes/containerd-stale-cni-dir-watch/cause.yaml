@@ -1,7 +1,8 @@
 cause: containerd-stale-cni-dir-watch
 component: runtime
 title: containerd no longer detects changes in the CNI config directory
-sentence: '{cni.winner} on {node} exists and is valid, but containerd still reports: {runtime.last-cni-load}'
+sentence: '{cni.winner} on {node} exists and is valid, but containerd has not loaded it'
+object: {unit: '{unit.runtime}', actual: '{runtime.last-cni-load}'}
 messages:
   - 'NetworkReady=false reason:NetworkPluginNotReady message:Network plugin returns error: cni plugin not initialized'
   - 'cni conf dir is removed, stop watching'

@@ -2,6 +2,7 @@ cause: dual-stack-cidrs-not-configured
 component: cni
 title: Dual-stack CIDRs are not configured
 sentence: Dual-stack is requested, but the cluster CIDRs cover only one IP family
+object: {apiField: data.ClusterConfiguration.networking, in: ConfigMap kube-system/kubeadm-config}
 messages:
   - 'this cluster is not configured for dual-stack services'
   - 'Invalid value: "IPv6": not configured on this cluster'

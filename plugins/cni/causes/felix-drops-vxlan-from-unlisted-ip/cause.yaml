@@ -2,6 +2,7 @@ cause: felix-drops-vxlan-from-unlisted-ip
 component: firewall
 title: Calico drops VXLAN packets from unknown hosts
 sentence: A Calico rule on {node} drops VXLAN packets whose source is not a known node IP address
+object: {rule: Drop VXLAN packets from non-allowed hosts, in: filter cali-INPUT}
 messages:
   - 'VXLAN packets from non-allowed hosts'
 why: >-

@@ -2,6 +2,7 @@ cause: felix-vxlan-switched-off
 component: cni
 title: Calico uses the VXLAN backend, but FelixConfiguration disables VXLAN
 sentence: 'An IPPool uses VXLAN, but vxlanEnabled is false in FelixConfiguration default'
+object: {apiField: spec.vxlanEnabled, in: FelixConfiguration default, actual: 'false', expected: 'true'}
 why: Without BGP or the vxlan.calico device, there are no routes to pods on other nodes.
 impact: Pods cannot reach pods on other nodes.
 diagnosis: The log shows that Calico uses the VXLAN backend while VXLAN is disabled in Felix.

@@ -1,7 +1,10 @@
 cause: firewall-blocks-bgp-179
 component: firewall
 title: 'BGP port 179 is blocked'
-sentence: 'A firewall rule on {node} blocks BGP on TCP port 179: {firewall.blocks}'
+sentence: 'A firewall rule on {node} blocks BGP on TCP port 179'
+object:
+  - {if: 'firewall.blocks[179] exists', rule: '{firewall.blocks}'}
+  - {rule: 179/tcp}
 why: >-
   BIRD exchanges pod routes over TCP 179. Without a session, calico-node is not Ready, and pools without VXLAN have no
   routes between nodes.

@@ -1,7 +1,10 @@
 cause: firewall-blocks-typha-5473
 component: firewall
 title: Typha port 5473 is blocked
-sentence: 'A firewall rule on {node} blocks Typha on TCP port 5473: {firewall.blocks}'
+sentence: 'A firewall rule on {node} blocks Typha on TCP port 5473'
+object:
+  - {if: 'firewall.blocks[5473] exists', rule: '{firewall.blocks}'}
+  - {rule: 5473/tcp}
 messages:
   - 'Failed to connect to typha endpoint'
   - 'dial tcp ...:5473: i/o timeout'

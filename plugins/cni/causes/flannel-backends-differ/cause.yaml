@@ -1,7 +1,8 @@
 cause: flannel-backends-differ
 component: cni
 title: 'Nodes run different Flannel backends'
-sentence: 'Nodes run different Flannel backends (Backend.Type in net-conf.json): {cni.flannel-backends}'
+sentence: 'Nodes run different Flannel backends (Backend.Type in net-conf.json)'
+object: {setting: Backend.Type, in: net-conf.json, actual: '{cni.flannel-backends}'}
 why: 'Flannel ignores nodes with another backend. After a ConfigMap change, only restarted pods use the new one.'
 impact: Traffic between pods on different nodes fails.
 diagnosis: Nodes report different Flannel backends, and a route or tunnel is missing.

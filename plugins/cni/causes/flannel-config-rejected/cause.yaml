@@ -1,7 +1,8 @@
 cause: flannel-config-rejected
 component: cni
 title: 'Flannel rejects net-conf.json'
-sentence: 'Flannel on {node} rejects net-conf.json in ConfigMap kube-flannel-cfg: {seen.reason}'
+sentence: 'Flannel on {node} rejects net-conf.json in ConfigMap kube-flannel-cfg'
+object: {apiField: data.net-conf.json, in: ConfigMap kube-flannel-cfg, actual: '{seen.reason}'}
 why: 'Flannel reads the file only at startup, so a mistake can surface long after the edit.'
 impact: Flannel cannot start, so pod networking on the node may fail.
 diagnosis: Flannel has exited and recently logged a configuration error.

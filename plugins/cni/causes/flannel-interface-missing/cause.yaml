@@ -2,6 +2,7 @@ cause: flannel-interface-missing
 component: cni
 title: 'Flannel --iface matches no interface on the node'
 sentence: 'Flannel on {node} exits because --iface or --iface-regex matches no interface with an IP address'
+object: {flag: --iface, in: flanneld, actual: invalid}
 why: 'All nodes share the DaemonSet arguments, but their interface names can differ.'
 impact: Flannel cannot start, so pod networking on the node may fail.
 diagnosis: Flannel has exited and recently logged that it cannot find its interface.

@@ -2,6 +2,7 @@ cause: flannel-lacks-capability
 component: cni
 title: 'Flannel runs without the NET_ADMIN capability'
 sentence: 'Flannel on {node} is not permitted to configure interfaces: it has no effective NET_ADMIN capability'
+object: {apiField: securityContext.capabilities, in: DaemonSet kube-flannel-ds, expected: NET_ADMIN}
 why: 'Flannel must run as root with NET_ADMIN and NET_RAW to create its tunnel and routes.'
 impact: Flannel cannot start, so pod networking on the node may fail.
 diagnosis: Flannel has exited and recently logged that it lacks privileges on the node.

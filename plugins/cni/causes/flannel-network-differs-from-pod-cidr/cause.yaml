@@ -2,6 +2,7 @@ cause: flannel-network-differs-from-pod-cidr
 component: cni
 title: Flannel network and cluster pod CIDR mismatch
 sentence: The Flannel network on {node} does not contain the cluster pod CIDR
+object: {setting: Network, in: net-conf.json, actual: '{cni.flannel-network}'}
 messages:
   - 'subnet ... specified in the flannel net config doesn''t contain ... PodCIDR'
   - 'Error registering network: failed to acquire lease'

@@ -2,6 +2,7 @@ cause: flannel-pod-missing
 component: cni
 title: 'The Flannel DaemonSet has no pod on the node'
 sentence: 'The Flannel DaemonSet has no pod on {node}, although it runs on other nodes'
+object: {apiObject: DaemonSet kube-flannel-ds}
 why: 'A nodeSelector, an affinity rule or a taint can exclude a node. Nothing then restores its routes and subnet.env after a reboot.'
 impact: Pods on the node may fail to start or to reach other nodes.
 diagnosis: The node has no Flannel pod, and subnet.env, a route, or the tunnel is missing.

@@ -1,7 +1,8 @@
 cause: flannel-public-ip-wrong
 component: cni
 title: 'Flannel public-ip-overwrite is not an address of the node'
-sentence: 'The annotation flannel.alpha.coreos.com/public-ip-overwrite sends tunnel traffic for {subject} to {cni.flannel-public-ip}, which is not an address of that node'
+sentence: 'Flannel public-ip-overwrite sends traffic for {subject} to {cni.flannel-public-ip}, which is not an address of that node'
+object: {apiField: metadata.annotations.flannel.alpha.coreos.com/public-ip-overwrite, in: 'Node {subject}', actual: '{cni.flannel-public-ip}'}
 why: 'Other nodes use this address as the tunnel endpoint. It works only if NAT forwards the tunnel port to the node.'
 impact: Traffic between pods on different nodes fails.
 diagnosis: Test packets are lost between nodes, and the Flannel public IP is not the node's address.

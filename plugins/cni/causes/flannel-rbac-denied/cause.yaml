@@ -1,7 +1,8 @@
 cause: flannel-rbac-denied
 component: cni
 title: 'RBAC denies Flannel access to pods or nodes'
-sentence: 'Flannel on {node} exits because no ClusterRole and ClusterRoleBinding allow {seen.user} to {seen.verb} {seen.resource}'
+sentence: 'Flannel on {node} exits: RBAC does not allow {seen.user} to {seen.verb} {seen.resource}'
+object: {apiObject: 'ClusterRoleBinding flannel, ClusterRole flannel'}
 why: 'Flannel reads its own pod and all nodes. Its manifest moved from kube-system to kube-flannel, so the binding may name the other namespace.'
 impact: Flannel cannot start, so pod networking on the node may fail.
 diagnosis: Flannel has exited and recently logged that API access was denied.

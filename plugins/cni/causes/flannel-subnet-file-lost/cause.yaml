@@ -2,6 +2,7 @@ cause: flannel-subnet-file-lost
 component: cni
 title: 'Flannel wrote subnet.env, but the node no longer has it'
 sentence: '/run/flannel/subnet.env is missing on {node}, although Flannel has started: it was deleted or written elsewhere'
+object: {file: /run/flannel/subnet.env, actual: missing, expected: present}
 why: 'Flannel writes the file once, at startup. The CNI plugin reads it for every new pod.'
 impact: New pods on affected nodes get no network and cannot start.
 diagnosis: The subnet.env check fails although Flannel has started.

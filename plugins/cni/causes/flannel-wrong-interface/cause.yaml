@@ -2,6 +2,9 @@ cause: flannel-wrong-interface
 component: cni
 title: Flannel uses the wrong network interface
 sentence: Flannel on {node} uses the non-unique source address {cni.overlay-local} instead of {cni.node-address}
+object:
+  - {if: 'cni.overlay-local[flannel.1] differs from cni.node-address', link: flannel.1, actual: '{cni.overlay-local}', expected: '{cni.node-address}'}
+  - {flag: --iface, in: flanneld}
 messages:
   - 'Using interface with name ... and address 10.0.2.15'
   - 'Failed to find any valid interface to use: failed to get default interface'

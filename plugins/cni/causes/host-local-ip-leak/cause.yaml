@@ -2,6 +2,7 @@ cause: host-local-ip-leak
 component: cni
 title: host-local IPAM leaks IP addresses of deleted pods
 sentence: '{cni.leaked-leases} IP addresses on {node} are allocated to pods that no longer exist'
+object: {file: /var/lib/cni/networks, actual: full}
 messages:
   - 'failed to allocate for range 0: no IP addresses available in range set'
   - 'Failed to create pod sandbox: ... failed to setup network for sandbox'

@@ -2,6 +2,7 @@ cause: hostport-rules-flushed
 component: cni
 title: 'hostPort rules were flushed, usually by a firewall reload'
 sentence: 'A pod on {node} uses hostPort {cni.host-port}, but the CNI-HOSTPORT-DNAT rules are missing'
+object: {rule: -j CNI-HOSTPORT-DNAT, in: nat PREROUTING, actual: missing, expected: present}
 why: 'The portmap plugin writes its rules once, when the pod starts. Unlike Service rules, they are never restored.'
 impact: Pods are unreachable on their host ports.
 diagnosis: The NAT rules for a pod's hostPort are missing.

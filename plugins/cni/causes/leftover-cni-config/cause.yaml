@@ -2,6 +2,9 @@ cause: leftover-cni-config
 component: cni
 title: Leftover CNI config takes precedence
 sentence: '{cni.winner} on {node} belongs to {cni.network}, which is not the network plugin in use'
+object:
+  - {file: '{cni.winner}', actual: present, expected: missing}
+  - {file: '{path.cni-config}'}
 messages:
   - 'stat /var/lib/calico/nodename: no such file or directory'
   - 'plugin type="calico" failed (add): error getting ClusterInformation'

@@ -2,6 +2,9 @@ cause: multus-delegate-missing
 component: cni
 title: Multus is the primary CNI plugin, but the plugin it delegates to is missing
 sentence: 'Multus on {node} is called for every pod, but one of its dependencies is missing: no pod gets a network'
+object:
+  - {if: cni.multus-part is missing, file: '{subject}', actual: missing, expected: present}
+  - {program: multus-daemon, actual: unreachable}
 messages:
   - 'plugin type="multus" ... failed (add): ... failed to find plugin'
   - 'dial unix ...multus.sock: connect: no such file or directory'

@@ -2,6 +2,9 @@ cause: multus-netattach-config-missing
 component: cni
 title: Multus NetworkAttachmentDefinition config is missing
 sentence: Multus on {node} cannot find the configuration for a network in a pod annotation
+object:
+  - {apiObject: 'NetworkAttachmentDefinition {seen.name}', actual: missing, expected: present}
+  - {apiField: spec.config, in: NetworkAttachmentDefinition, actual: missing, expected: present}
 messages:
   - 'err in getCNIConfigFromFile: No networks found in /etc/cni/multus/net.d'
   - 'cannot find a network-attachment-definition'

@@ -2,6 +2,7 @@ cause: network-policy-blocks-system-pods
 component: coredns
 title: A NetworkPolicy blocks system pod traffic
 sentence: A NetworkPolicy blocks system pod traffic
+object: {apiObject: NetworkPolicy}
 messages:
   - 'dial tcp 10.96.0.1:443: i/o timeout'
   - 'plugin/ready: Still waiting on: "kubernetes"'

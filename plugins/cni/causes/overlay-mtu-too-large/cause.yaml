@@ -2,6 +2,9 @@ cause: overlay-mtu-too-large
 component: cni
 title: Pod network MTU is too large for the underlying network
 sentence: Tunnel packets on {node} exceed the underlying interface MTU by {cni.overlay-excess} bytes
+object:
+  - {if: 'cni.overlay-excess at least 1 and not cni.overlay-excess[pods] exists', link: '{subject}'}
+  - {resource: MTU}
 messages:
   - 'net/http: TLS handshake timeout'
   - 'ping: local error: message too long, mtu='

@@ -2,6 +2,7 @@ cause: pod-cidr-shared-with-other-cluster
 component: cni
 title: Pod CIDR overlaps with another cluster
 sentence: '{node} and {other.node} belong to two clusters with the same pod CIDR'
+object: {flag: --cluster-cidr, in: kube-controller-manager, actual: '{controller-manager.flag-cluster-cidr}'}
 why: >-
   Both clusters allocate pod IP addresses from the same CIDR, and their nodes or a router between them have routes to both pod networks. Replies go to
   the wrong cluster, although each is configured correctly on its own.

@@ -2,6 +2,7 @@ cause: stale-cni-bridge
 component: cni
 title: Stale cni0 bridge has an IP address from a different CIDR
 sentence: cni0 on {node} does not have {cni.flannel-address}, the address for the node's assigned subnet
+object: {link: cni0, expected: '{cni.flannel-address}'}
 messages:
   - 'failed to set bridge addr: "cni0" already has an IP address different from'
 why: >-

@@ -2,6 +2,9 @@ cause: tigera-crd-client-side-apply-too-long
 component: cni
 title: 'Calico CRD not installed: annotation too long for kubectl apply'
 sentence: 'kubectl apply failed for a Tigera operator CRD: the annotation is too long'
+object:
+  - {apiObject: 'CustomResourceDefinition {seen.crd}', actual: missing, expected: present}
+  - {apiObject: CustomResourceDefinition installations.operator.tigera.io, actual: missing, expected: present}
 messages:
   - 'The CustomResourceDefinition "installations.operator.tigera.io" is invalid: metadata.annotations: Too long: must have at most 262144 bytes'
   - 'no matches for kind "Installation" in version "operator.tigera.io/v1"'

@@ -2,6 +2,7 @@ cause: typha-kept-out-by-network-taint
 component: cni
 title: 'Typha does not tolerate the network-unavailable taint'
 sentence: 'Typha does not tolerate the network-unavailable taint'
+object: {apiField: spec.template.spec.tolerations, in: Deployment calico-typha, expected: node.kubernetes.io/network-unavailable}
 messages:
   - 'node(s) had untolerated taint {node.kubernetes.io/network-unavailable: }'
 why: calico-node cannot become ready without Typha, and the taint stays until calico-node is ready.

@@ -1,7 +1,10 @@
 cause: typha-service-unusable
 component: typha
 title: 'Service calico-typha does not lead to the Typha pods'
-sentence: 'calico-node cannot discover Typha: Service calico-typha {calico.typha-service}'
+sentence: 'calico-node cannot discover Typha: Service calico-typha is missing or misconfigured'
+object:
+  - {if: calico.typha-service matches ^does, apiObject: Service calico-typha, actual: missing, expected: present}
+  - {apiObject: Service calico-typha, actual: '{calico.typha-service}'}
 why: 'Felix looks up the endpoints of this Service whenever it starts or reconnects.'
 impact: Routes are not updated, so new pods may be unreachable.
 diagnosis: Typha has replicas, but its Service is missing or unusable.

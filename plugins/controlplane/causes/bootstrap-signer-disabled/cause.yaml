@@ -3,6 +3,7 @@ component: controller-manager
 title: 'bootstrapsigner controller is disabled: cluster-info is not signed'
 sentence: >-
   The controller manager on {node} runs without bootstrapsigner: valid tokens get no signature, and nodes cannot join
+object: {flag: --controllers, in: kube-controller-manager, actual: '{controller-manager.flag-controllers}'}
 messages:
   - 'could not find a JWS signature in the cluster-info ConfigMap for token ID'
   - 'The cluster-info ConfigMap does not yet contain a JWS signature for token ID'

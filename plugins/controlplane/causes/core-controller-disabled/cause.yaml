@@ -1,7 +1,13 @@
 cause: core-controller-disabled
 component: controller-manager
 title: 'A core controller is disabled in kube-controller-manager'
-sentence: 'kube-controller-manager on {node} does not run a core controller: {controller-manager.core-disabled}'
+sentence: kube-controller-manager on {node} does not run a core controller
+object:
+  - if: 'controller-manager.core-disabled matches "^--controllers="'
+    flag: --controllers
+    in: kube-controller-manager
+    actual: '{controller-manager.flag-controllers}'
+  - {flag: '{controller-manager.core-disabled}', in: kube-controller-manager}
 why: 'The process stays healthy and logs no error, but the objects of that controller are not reconciled.'
 impact: 'Depending on the controller, Services get no endpoints, PVCs stay Pending, or deletions never finish.'
 diagnosis: 'The --controllers flag excludes the controller, or it has zero workers.'

@@ -2,6 +2,13 @@ cause: node-podcidr-not-assigned
 component: controller-manager
 title: Node podCIDR is not assigned
 sentence: The controller manager on {node} has not allocated a pod CIDR to at least one node
+object:
+  - if: seen controller-manager.log.cidr-exhausted within 60 minutes
+    flag: --cluster-cidr
+    in: kube-controller-manager
+    actual: '{controller-manager.flag-cluster-cidr}'
+  - {if: 'controller-manager.flag-allocate-node-cidrs is "true"', apiField: spec.podCIDR, in: Node, actual: missing}
+  - {flag: --allocate-node-cidrs, in: kube-controller-manager, actual: '{controller-manager.flag-allocate-node-cidrs}'}
 messages:
   - 'Error registering network: failed to acquire lease: node ... pod cidr not assigned'
   - 'required IPv4 PodCIDR not available'

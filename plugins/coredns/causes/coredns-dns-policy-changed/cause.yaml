@@ -3,6 +3,7 @@ component: coredns
 scope: cluster
 title: 'The dnsPolicy of CoreDNS is not Default, so it does not use the resolvers of its node'
 sentence: 'CoreDNS cannot resolve external names, because its Deployment no longer has dnsPolicy: Default'
+object: {apiField: spec.template.spec.dnsPolicy, in: Deployment kube-system/coredns, expected: Default}
 why: 'The dnsPolicy sets the /etc/resolv.conf that CoreDNS forwards to. With ClusterFirst, it names CoreDNS itself.'
 impact: Pods cannot resolve external names.
 diagnosis: 'The dnsPolicy was changed, and CoreDNS fails queries that its node resolves.'

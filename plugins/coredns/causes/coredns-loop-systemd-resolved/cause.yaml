@@ -2,6 +2,7 @@ cause: coredns-loop-systemd-resolved
 component: coredns
 title: 'CoreDNS forwarding loop: resolv.conf points to the local resolver'
 sentence: CoreDNS on {node} forwards queries to a loopback address, creating a loop
+object: {setting: resolvConf, in: '{path.kubelet-config}', actual: '{kubelet.resolv-conf}'}
 messages:
   - '[FATAL] plugin/loop: Loop (...) detected for zone "."'
   - 'plugin/loop: Forwarding loop detected in "." zone'

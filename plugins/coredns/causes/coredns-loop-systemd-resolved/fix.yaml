@@ -1,9 +1,15 @@
 fixes:
   use-upstream-resolv-conf:
     causes: [coredns-loop-systemd-resolved]
+    # The new pods can start on any node.
+    alsoOn:
+      all:
+        - network.resolved-upstream exists
+        - any:
+            - kubelet.resolv-conf is /run/systemd/resolve/stub-resolv.conf
+            - network.nameserver matches ^127\. and not kubelet.resolv-conf is not /etc/resolv.conf
     title: Switch pods to the resolv.conf with the upstream DNS servers
-    effect: >-
-      The kubelet restarts, and the CoreDNS pods on this node are recreated. DNS may be unavailable for a few seconds.
+    effect: The kubelet restarts, and the CoreDNS pods are recreated. DNS may be unavailable for a few seconds.
     risk: moderate
     interrupts: [kubelet, coredns]
     actions:
@@ -14,15 +20,12 @@ fixes:
           - {set: [resolvConf], to: /run/systemd/resolve/resolv.conf}
         text: 'Set resolvConf: /run/systemd/resolve/resolv.conf.'
       - restart-kubelet
-      - run: |
-          {use:kube}
-          kube -n kube-system delete pod -l k8s-app=kube-dns --field-selector "spec.nodeName=$(hostname | tr '[:upper:]' '[:lower:]')" --wait=false
-        undo: |
-          {use:kube}
-          kube -n kube-system delete pod -l k8s-app=kube-dns --field-selector "spec.nodeName=$(hostname | tr '[:upper:]' '[:lower:]')" --wait=false
-        text: Delete the CoreDNS pods on this node; the Deployment recreates them.
+      - {use: recreate-pods, with: {namespace: kube-system, selector: k8s-app=kube-dns}}
     verify:
       command: !file cluster-dns-resolves.sh
       says: the DNS server that pods use resolves in-cluster names
-      stable: 30
-      within: 240
+      stable: 10
+      within: 120
+
+facts:
+  network.resolved-upstream: {type: text, from: [network.names], pattern: '^nameserver\s+(?P<value>\S+)', section: /run/systemd/resolve/resolv.conf}

@@ -2,6 +2,7 @@ cause: coredns-resolver-outdated
 component: coredns
 title: 'CoreDNS uses a resolver that its node no longer has'
 sentence: 'CoreDNS on {node} forwards to {coredns.failing-upstream}, which does not respond and is not in the resolv.conf of the node'
+object: {apiObject: Deployment kube-system/coredns}
 why: 'A pod gets a copy of resolv.conf when it is created, and does not see later changes.'
 impact: Pods cannot resolve external names.
 diagnosis: External lookups fail only through CoreDNS, which logs timeouts for a server that the node does not use.

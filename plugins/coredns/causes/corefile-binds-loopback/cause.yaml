@@ -2,6 +2,7 @@ cause: corefile-binds-loopback
 component: coredns
 title: 'CoreDNS listens only on loopback'
 sentence: 'CoreDNS refuses queries from pods because the Corefile has "bind {coredns.bind}"'
+object: {apiField: data.Corefile, in: ConfigMap kube-system/coredns, actual: 'bind {coredns.bind}'}
 why: 'The health and ready plugins have their own listeners, so the pods stay Ready.'
 impact: Affected pods cannot resolve names through cluster DNS.
 diagnosis: The Corefile binds to loopback, and a CoreDNS pod refuses test queries.

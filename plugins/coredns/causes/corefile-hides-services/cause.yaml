@@ -2,6 +2,7 @@ cause: corefile-hides-services
 component: coredns
 title: 'A Corefile directive blocks queries for cluster names'
 sentence: 'CoreDNS does not resolve kubernetes.default because the Corefile has "{coredns.restriction}"'
+object: {apiField: data.Corefile, in: ConfigMap kube-system/coredns, actual: '{coredns.restriction}'}
 why: 'The acl, rewrite, template and hosts plugins run before the kubernetes plugin, whose namespaces and labels options hide all other Services.'
 impact: Some or all Service names do not resolve.
 diagnosis: The Corefile restricts answers, and a test query gets a bad answer.

@@ -1,7 +1,8 @@
 cause: corefile-overrides-service
 component: coredns
 title: 'A Corefile directive overrides the DNS name of a Service'
-sentence: 'CoreDNS does not resolve a Service to its cluster IP because the Corefile has "{coredns.override}"'
+sentence: 'CoreDNS does not resolve a Service to its cluster IP because a Corefile directive overrides its name'
+object: {apiField: data.Corefile, in: ConfigMap kube-system/coredns, actual: '{coredns.override}'}
 why: 'The acl, rewrite, template and hosts plugins run before the kubernetes plugin, whose namespaces and labels options hide all other Services.'
 impact: Some or all Service names do not resolve.
 diagnosis: The Corefile restricts answers, and a test query gets a bad answer.

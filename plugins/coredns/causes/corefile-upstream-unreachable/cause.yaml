@@ -1,7 +1,8 @@
 cause: corefile-upstream-unreachable
 component: coredns
 title: 'The upstream DNS server in the Corefile does not work'
-sentence: 'CoreDNS gets no valid response from {coredns.forward}, set by forward in the Corefile, although the resolver of the node works'
+sentence: 'CoreDNS gets no valid response from {coredns.forward}, set by forward in the Corefile, although DNS works on the node'
+object: {apiField: data.Corefile, in: ConfigMap kube-system/coredns, actual: 'forward . {coredns.forward}'}
 why: 'Cluster names still resolve. The server may be retired, or blocked for this network.'
 impact: Pods cannot resolve external names.
 diagnosis: The Corefile forwards to a server that the node does not use, and external lookups fail.

@@ -2,6 +2,7 @@ cause: corefile-without-forward
 component: coredns
 title: 'The Corefile has no forward plugin'
 sentence: 'CoreDNS cannot resolve external names because the Corefile has no forward plugin'
+object: {setting: forward, in: Corefile, actual: missing}
 why: 'CoreDNS is not a recursive resolver. It needs an upstream server for names outside the cluster.'
 impact: Pods cannot resolve external names.
 diagnosis: The Corefile has no upstream server, and external lookups fail.

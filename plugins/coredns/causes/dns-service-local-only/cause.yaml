@@ -2,6 +2,7 @@ cause: dns-service-local-only
 component: coredns
 title: 'The DNS Service has internalTrafficPolicy: Local'
 sentence: 'Service kube-system/kube-dns has internalTrafficPolicy: Local, so DNS fails on nodes without a CoreDNS pod'
+object: {apiField: spec.internalTrafficPolicy, in: Service kube-system/kube-dns, actual: Local, expected: Cluster}
 why: 'With this policy, kube-proxy drops the traffic if the node has no endpoint of its own.'
 impact: Affected pods cannot resolve names through cluster DNS.
 diagnosis: The DNS Service has internalTrafficPolicy set to Local, and queries through it fail.

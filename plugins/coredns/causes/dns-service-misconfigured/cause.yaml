@@ -1,7 +1,10 @@
 cause: dns-service-misconfigured
 component: coredns
 title: 'The DNS Service does not match the CoreDNS pods'
-sentence: 'Service kube-system/kube-dns does not route to the DNS pods: {coredns.service-mistake}'
+sentence: 'Service kube-system/kube-dns does not route to the DNS pods'
+object:
+  - {if: coredns.service-mistake contains "does not exist", apiObject: Service kube-system/kube-dns, actual: missing, expected: present}
+  - {apiObject: Service kube-system/kube-dns, actual: '{coredns.service-mistake}'}
 why: 'CoreDNS stays Ready, but receives no queries.'
 impact: Affected pods cannot resolve names through cluster DNS.
 diagnosis: The DNS Service spec has an error, and queries through it fail.

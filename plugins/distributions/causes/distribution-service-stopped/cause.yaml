@@ -2,6 +2,9 @@ cause: distribution-service-stopped
 component: kubelet
 title: Kubernetes distribution service was stopped
 sentence: 'The {unit.kubelet} service on {node} was stopped: {kubelet.unit-active}, {kubelet.unit-enabled}'
+object:
+  - {if: distribution.service exists, unit: '{unit.kubelet}', actual: stopped, expected: running}
+  - {unit: '{unit.kubelet}', actual: stopped}
 messages:
   - 'Stopped Lightweight Kubernetes'
   - 'The connection to the server 127.0.0.1:6443 was refused'

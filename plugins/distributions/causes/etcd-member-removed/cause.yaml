@@ -2,6 +2,7 @@ cause: etcd-member-removed
 component: etcd
 title: etcd member was permanently removed from the cluster
 sentence: The etcd member on {node} was removed from the cluster but still has its old data
+object: {file: '{path.etcd-data}'}
 messages:
   - 'the member has been permanently removed from the cluster'
   - 'data-dir used by this member must be removed'

@@ -2,6 +2,7 @@ cause: iptables-not-installed
 component: firewall
 title: 'iptables is not installed'
 sentence: The pod network on {node} requires iptables but cannot find it
+object: {program: iptables, actual: missing, expected: present}
 messages:
   - 'exec: "iptables": executable file not found in $PATH'
   - 'plugin type="portmap" failed (add): failed to open iptables'

@@ -3,6 +3,7 @@ aliases: [k0s-programs-not-executable]
 component: host
 title: Host blocks execution of the bundled k0s binaries
 sentence: Execution of {seen.program} is denied on {node}
+object: {file: '{seen.program}'}
 messages:
   - 'fork/exec /var/lib/k0s/bin/etcd: permission denied'
   - 'fork/exec /var/lib/k0s/bin/...: operation not permitted'

@@ -2,6 +2,7 @@ cause: k0s-certificate-expired
 component: certificates
 title: k0s certificates have expired
 sentence: The k0s API server certificate on {node} has expired
+object: {certificate: '{path.apiserver-cert}', actual: expired, expected: valid}
 messages:
   - 'x509: certificate has expired or is not yet valid'
 why: >-

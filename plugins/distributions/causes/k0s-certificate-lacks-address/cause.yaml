@@ -2,6 +2,7 @@ cause: k0s-certificate-lacks-address
 component: certificates
 title: Address is missing from the k0s API server certificate SANs
 sentence: 'k0s on {node} gets an API server certificate that is not valid for {seen.address}'
+object: {certificate: '{path.apiserver-cert}', expected: '{seen.address}'}
 messages:
   - 'x509: certificate is valid for ..., not ...'
 why: >-

@@ -2,6 +2,7 @@ cause: k0s-containerd-dropin-refused
 component: runtime
 title: Incompatible containerd drop-in prevents k0s from starting
 sentence: 'k0s fails to start on {node}: {seen.file} is not in the containerd 2 format'
+object: {file: '{seen.file}', actual: invalid}
 messages:
   - 'Rejected: unsupported configuration version: expected 3, got 2'
   - 'pre-flight checks failed, check out `k0s sysinfo`'

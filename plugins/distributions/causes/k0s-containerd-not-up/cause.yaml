@@ -2,6 +2,7 @@ cause: k0s-containerd-not-up
 component: runtime
 title: k0s containerd fails to start
 sentence: The k0s kubelet on {node} repeatedly fails to connect to the containerd socket
+object: {file: '{path.runtime-socket}', actual: unreachable}
 messages:
   - 'dial unix /run/k0s/containerd.sock: connect: no such file or directory'
 why: >-

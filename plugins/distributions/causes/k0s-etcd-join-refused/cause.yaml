@@ -1,7 +1,8 @@
 cause: k0s-etcd-join-refused
 component: etcd
 title: New k0s controller cannot join etcd
-sentence: 'Controller {node} was not added to etcd: the cluster returned {seen.status}'
+sentence: 'Controller {node} was not added to etcd: the cluster returned a server error'
+object: {apiObject: 'member {node}', actual: '{seen.status}'}
 messages:
   - 'failed to sync etcd config: unexpected response status when trying to join etcd cluster'
   - 'failed to start controller node components'

@@ -2,6 +2,7 @@ cause: k0s-etcd-member-objects-missing
 component: etcd
 title: k0s EtcdMember objects are missing
 sentence: etcd on {node} has members, but the API has no EtcdMember objects for them
+object: {apiObject: EtcdMember, actual: missing, expected: present}
 why: >-
   Each controller creates its EtcdMember object once, on startup. These objects have been reported to disappear with
   their CRD when another controller joins. etcd keeps working, but tools that remove a controller through its EtcdMember

@@ -2,6 +2,7 @@ cause: k0s-etcd-member-unstarted
 component: etcd
 title: k0s controller added an etcd member that never started
 sentence: etcd on {node} lists member {distribution.unstarted-peer}, which has never started
+object: {apiObject: 'member {distribution.unstarted-peer}'}
 why: >-
   A joining controller is added to the etcd member list before it starts etcd. If it fails in between, the entry remains, and etcd rejects further
   joins, including retries by the same controller.

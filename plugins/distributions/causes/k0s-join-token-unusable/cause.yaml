@@ -1,7 +1,8 @@
 cause: k0s-join-token-unusable
 component: kubelet
 title: k0s has no valid join token for its role
-sentence: 'k0s on {node} cannot join: {seen.problem}'
+sentence: 'k0s on {node} cannot join: its token file is missing or holds a token of the wrong type'
+object: {flag: --token-file, in: k0s, actual: '{seen.problem}'}
 messages:
   - 'wrong token type controller-bootstrap, expected type: kubelet-bootstrap'
 why: >-

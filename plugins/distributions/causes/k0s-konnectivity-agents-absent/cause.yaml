@@ -2,6 +2,9 @@ cause: k0s-konnectivity-agents-absent
 component: network
 title: No konnectivity agent is connected to the k0s controller
 sentence: 'The API server has no tunnel to the workers: no konnectivity agent is connected'
+object:
+  - {if: seen network.log.tunnel-port within 3 minutes, rule: '8132/tcp', actual: unreachable}
+  - {apiObject: DaemonSet kube-system/konnectivity-agent}
 messages:
   - 'No agent available'
   - '"Failed to get a backend" err="No agent available"'

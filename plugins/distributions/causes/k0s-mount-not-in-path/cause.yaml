@@ -2,6 +2,7 @@ cause: k0s-mount-not-in-path
 component: kubelet
 title: k0s kubelet cannot find the mount command in PATH
 sentence: '{seen.program} is not in the PATH of the k0s service on {node}, so pod volumes cannot be mounted'
+object: {program: '{seen.program}', actual: missing, expected: present}
 messages:
   - 'Mount failed: exec: "mount": executable file not found in $PATH'
 why: >-

@@ -2,6 +2,7 @@ cause: k0s-no-worker
 component: kubelet
 title: k0s cluster has no worker nodes
 sentence: Controller {node} does not run pods, and no worker has joined
+object: {flag: --enable-worker, in: k0s, actual: missing}
 messages:
   - 'no nodes available to schedule pods'
 why: >-

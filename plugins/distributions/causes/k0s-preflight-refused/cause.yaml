@@ -2,6 +2,7 @@ cause: k0s-preflight-refused
 component: kubelet
 title: k0s preflight checks failed
 sentence: 'k0s fails to start on {node}: preflight check {seen.check} failed'
+object: {resource: '{seen.check}'}
 messages:
   - 'pre-flight checks failed, check out `k0s sysinfo`'
   - 'Rejected: cgroup v1 is not supported'

@@ -2,6 +2,7 @@ cause: k0s-worker-profile-missing
 component: kubelet
 title: k0s worker profile does not exist in the cluster
 sentence: 'k0s on {node} does not start the kubelet: it cannot fetch its configuration from {seen.map}'
+object: {apiObject: 'ConfigMap kube-system/{seen.map}'}
 messages:
   - 'configmaps "worker-config-..." is forbidden'
 why: >-

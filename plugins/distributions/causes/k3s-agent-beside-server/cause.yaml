@@ -3,6 +3,7 @@ component: kubelet
 title: Agent load balancer port 6444 is already in use
 sentence: >-
   The agent cannot start its load balancer on 127.0.0.1:6444: the port is in use, usually by a server on the same node
+object: {resource: '127.0.0.1:6444'}
 messages:
   - 'listen tcp 127.0.0.1:6444: bind: address already in use'
 why: >-

@@ -2,7 +2,8 @@ cause: k3s-ca-expired
 aliases: [k3s-authority-expired]
 component: certificates
 title: k3s or RKE2 CA certificate has expired
-sentence: 'CA {subject} on {node} has expired: no certificate it signed is trusted'
+sentence: 'A cluster CA on {node} has expired: no certificate it signed is trusted'
+object: {certificate: '{subject}', actual: expired, expected: valid}
 messages:
   - 'x509: certificate has expired or is not yet valid'
 why: >-

@@ -2,6 +2,9 @@ cause: k3s-certificates-due
 component: certificates
 title: k3s or RKE2 certificates are about to expire
 sentence: Certificates on {node} expire in {certificate.days-left} days unless the service is restarted
+object:
+  - {if: 'certificate.days-left[*/server/tls/serving-kube-apiserver.crt] below 21', certificate: '{path.apiserver-cert}', actual: '{certificate.not-after}'}
+  - {certificate: '{path.kubelet-pki}/client-kubelet.crt', actual: '{certificate.not-after}'}
 messages:
   - 'Node certificates require attention - restart k3s on this node to trigger automatic rotation'
 why: >-

@@ -4,6 +4,10 @@ cause: k3s-certificates-expired
 component: certificates
 title: k3s or RKE2 certificates have expired
 sentence: A k3s or RKE2 certificate used by {node} has expired
+object:
+  - {if: 'certificate.validity[*/server/tls/serving-kube-apiserver.crt] is expired', certificate: '{path.apiserver-cert}', actual: expired, expected: valid}
+  - {if: 'certificate.validity[*/agent/client-kubelet.crt] is expired', certificate: '{path.kubelet-pki}/client-kubelet.crt', actual: expired, expected: valid}
+  - {certificate: '{path.pki}', actual: expired, expected: valid}
 messages:
   - 'x509: certificate has expired or is not yet valid'
   - 'You must be logged in to the server (Unauthorized)'

@@ -2,6 +2,7 @@ cause: k3s-cluster-cidr-changed
 component: kubelet
 title: cluster-cidr was changed after pod CIDRs were assigned to nodes
 sentence: A node still has pod CIDR {seen.range}, which is outside the cluster-cidr on {node}
+object: {setting: cluster-cidr, in: '{path.config}'}
 messages:
   - 'cidr ... is out the range of cluster cidr'
   - 'error starting controllers: failed to mark cidr'

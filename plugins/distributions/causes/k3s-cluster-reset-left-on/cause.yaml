@@ -2,6 +2,7 @@ cause: k3s-cluster-reset-left-on
 component: kubelet
 title: cluster-reset is still enabled after an etcd reset
 sentence: cluster-reset is still set on {node}, and {seen.file} blocks a second reset
+object: {setting: cluster-reset, in: '{path.config}', actual: present}
 messages:
   - 'please remove the cluster-reset flag and start k3s normally'
   - 'Managed etcd cluster membership was previously reset'

@@ -3,6 +3,7 @@ cause: k3s-containerd-sandbox-record-lost
 component: runtime
 title: containerd crashes on incomplete sandbox metadata
 sentence: containerd on {node} cannot load the stored sandbox {seen.sandbox}
+object: {file: '{path.runtime-data}'}
 messages:
   - 'failed to recover state: failed to get metadata for stored sandbox'
 why: >-

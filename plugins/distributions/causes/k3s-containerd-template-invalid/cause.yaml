@@ -1,7 +1,10 @@
 cause: k3s-containerd-template-invalid
 component: kubelet
 title: containerd config template is incompatible with this k3s or RKE2 release
-sentence: 'The service on {node} cannot render config.toml.tmpl at line {seen.line}: {seen.words}'
+sentence: 'The service on {node} cannot render config.toml.tmpl: line {seen.line} has an error'
+object:
+  - {file: '{path.data}/agent/etc/containerd/config.toml.tmpl', actual: '{seen.words}'}
+  - {file: config.toml.tmpl, actual: '{seen.words}'}
 messages:
   - 'can''t evaluate field ... in type templates.ContainerdConfig'
 why: >-

@@ -2,7 +2,8 @@
 cause: k3s-etcd-member-moved
 component: etcd
 title: Server IP address or name does not match its etcd member entry
-sentence: '{node} expects to be listed in etcd as {seen.expected}, but the members are {seen.found}'
+sentence: '{node} is not in the etcd member list under its current name and address'
+object: {apiObject: 'member {node}', actual: '{seen.found}', expected: '{seen.expected}'}
 messages:
   - 'this server is a not a member of the etcd cluster'
   - 'Failed to test data store connection'

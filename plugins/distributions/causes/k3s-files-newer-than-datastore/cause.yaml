@@ -1,7 +1,8 @@
 cause: k3s-files-newer-than-datastore
 component: kubelet
 title: Credentials on disk are newer than the datastore
-sentence: 'Server {node} fails to start: {seen.files} changed after being saved to the datastore'
+sentence: 'Server {node} fails to start: its files changed after being saved to the datastore'
+object: {file: '{seen.files}'}
 messages:
   - 'newer than datastore and could cause a cluster outage'
 why: >-

@@ -3,6 +3,7 @@ cause: k3s-flannel-interface-unusable
 component: network
 title: Interface specified in flannel-iface is missing or has no IP address
 sentence: flannel-iface on {node} specifies an interface that is missing or has no IP address
+object: {setting: flannel-iface, in: '{path.config}'}
 messages:
   - 'interface ... does not have a correct global unicast ip'
   - 'unable to get global unicast ip from interface name'

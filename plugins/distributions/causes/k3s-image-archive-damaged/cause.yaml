@@ -1,7 +1,8 @@
 cause: k3s-image-archive-damaged
 component: runtime
 title: Air-gap image archive import failed
-sentence: 'Images are missing on {node}: the service failed to import {seen.archive}'
+sentence: 'Images are missing on {node}: the service failed to import an image archive'
+object: {file: '{seen.archive}'}
 messages:
   - 'Error encountered while importing /var/lib/rancher/k3s/agent/images/...'
   - 'failed to get sandbox image'

@@ -2,6 +2,7 @@ cause: k3s-join-token-refused
 component: kubelet
 title: k3s or RKE2 server rejects the join token
 sentence: The join token on {node} is wrong or no longer valid
+object: {setting: token, in: '{path.config}', actual: invalid}
 messages:
   - 'failed to retrieve configuration from server: not authorized'
   - '/v1-k3s/config: 401 Unauthorized'

@@ -3,6 +3,7 @@ aliases: [k3s-balancer-ends-tls]
 component: kubelet
 title: Load balancer or proxy terminates TLS in front of the k3s or RKE2 server
 sentence: '{node} connects to the server address but gets a certificate that does not belong to the cluster'
+object: {resource: load balancer}
 messages:
   - 'CA cert validation failed'
   - 'x509: cannot validate certificate for 127.0.0.1 because it doesn''t contain any IP SANs'

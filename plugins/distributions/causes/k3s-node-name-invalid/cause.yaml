@@ -2,6 +2,7 @@ cause: k3s-node-name-invalid
 component: kubelet
 title: k3s or RKE2 node name is not a valid Kubernetes name
 sentence: 'The server rejects the name {seen.name}: it may contain only lowercase letters, digits, hyphens, and dots.'
+object: {setting: node-name, in: '{path.config}', actual: '{seen.name}'}
 messages:
   - 'Secret "....node-password.k3s" is invalid'
   - 'Node password rejected'

@@ -2,6 +2,9 @@ cause: k3s-node-password-rejected
 component: kubelet
 title: 'Node password rejected: the name is registered with a different password'
 sentence: The node password in {seen.file} on {node} does not match the one the cluster stores for this name
+object:
+  - {file: '{seen.file}'}
+  - {file: /etc/rancher/node/password}
 messages:
   - 'Node password rejected, duplicate hostname or contents of ''/etc/rancher/node/password'' may not match server node-passwd entry'
   - 'unable to verify password for node ...: hash does not match'

@@ -2,6 +2,7 @@ cause: k3s-server-address-wrong
 component: kubelet
 title: k3s or RKE2 server URL does not resolve or points to the node itself
 sentence: The server address {subject} on {node} does not resolve or points to the node itself
+object: {setting: server, in: '{path.config}', actual: '{subject}'}
 messages:
   - 'failed to get CA certs: ... connection reset by peer'
   - 'failed to get CA certs: ... connection refused'

@@ -2,6 +2,7 @@ cause: k3s-server-token-changed
 component: kubelet
 title: 'Server token mismatch: bootstrap data is encrypted with a different token'
 sentence: 'Server {node} cannot decrypt the keys in the datastore with its current token'
+object: {setting: token, in: '{path.config}', actual: invalid}
 messages:
   - 'bootstrap data already found and encrypted with different token'
 why: >-

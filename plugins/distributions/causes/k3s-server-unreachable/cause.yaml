@@ -3,6 +3,9 @@ cause: k3s-server-unreachable
 component: kubelet
 title: k3s or RKE2 server is unreachable from the joining node
 sentence: '{node} gets no response from {subject}, the address in its "server" option'
+object:
+  - {if: 'distribution.server in [closed, silent]', resource: '{subject}', actual: unreachable}
+  - {setting: server, in: '{path.config}', actual: unreachable}
 messages:
   - 'failed to get CA certs: Get "https://127.0.0.1:6444/cacerts"'
   - 'failed to get CA certs: ... connection reset by peer'

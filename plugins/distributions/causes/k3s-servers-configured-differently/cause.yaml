@@ -2,6 +2,9 @@ cause: k3s-servers-configured-differently
 component: kubelet
 title: Critical configuration mismatch between k3s or RKE2 servers
 sentence: A setting that must match on all servers differs on {node}
+object:
+  - {file: '{path.config}'}
+  - {file: config.yaml}
 messages:
   - 'critical configuration value mismatch between servers'
   - 'Unable to join cluster due to critical configuration value mismatch'

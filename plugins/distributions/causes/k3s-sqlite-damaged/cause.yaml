@@ -3,6 +3,9 @@ cause: k3s-sqlite-damaged
 component: apiserver
 title: k3s SQLite datastore is corrupted
 sentence: state.db on {node} is corrupted
+object:
+  - {file: '{path.sqlite}', actual: invalid}
+  - {file: state.db, actual: invalid}
 messages:
   - 'database disk image is malformed'
   - 'failed to ping connection: file is not a database'

@@ -2,6 +2,9 @@ cause: k3s-sqlite-overloaded
 component: apiserver
 title: k3s SQLite datastore is overloaded
 sentence: The state.db database on {node} is locked or too slow for compaction to finish
+object:
+  - {file: '{path.sqlite}'}
+  - {file: state.db}
 messages:
   - 'Compact failed: failed to compact to revision ...: database is locked'
   - 'Slow SQL (started: ...) (total time: ...)'

@@ -2,6 +2,9 @@ cause: k3s-sqlite-read-only
 component: apiserver
 title: SQLite datastore is read-only
 sentence: 'SQLite on {node} rejects all writes: the database is read-only'
+object:
+  - {file: '{path.sqlite}'}
+  - {file: state.db}
 messages:
   - 'attempt to write a readonly database'
 why: >-

@@ -2,6 +2,7 @@ cause: k3s-token-of-another-cluster
 component: kubelet
 title: 'Token CA hash mismatch: the token belongs to another cluster'
 sentence: The CA hash in the token on {node} does not match the server's CA
+object: {setting: token, in: '{path.config}', actual: invalid}
 messages:
   - 'token CA hash does not match the Cluster CA certificate hash'
 why: >-

@@ -2,6 +2,7 @@ cause: k3s-vxlan-module-missing
 component: host
 title: Kernel module for the Flannel tunnel (vxlan) is missing
 sentence: The kernel on {node} lacks the module for the Flannel tunnel (vxlan by default)
+object: {module: vxlan, actual: missing}
 messages:
   - 'flannel exited: operation not supported'
   - 'failed to register flannel network: operation not supported'

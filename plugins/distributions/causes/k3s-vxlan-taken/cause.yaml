@@ -3,6 +3,7 @@ cause: k3s-vxlan-taken
 component: cni
 title: Flannel VXLAN port or VNI is in use by another tunnel
 sentence: 'Flannel on {node} cannot create flannel.1: another VXLAN link uses port 8472 or VNI 1'
+object: {resource: '8472/udp, VNI 1'}
 messages:
   - 'failed to set interface flannel.1 to UP state: address already in use'
   - 'flannel exited: Link not found'

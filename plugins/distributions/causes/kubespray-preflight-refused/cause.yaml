@@ -1,7 +1,8 @@
 cause: kubespray-preflight-refused
 component: host
 title: Kubespray playbook assertion failed
-sentence: 'The playbook stopped at a failed check: {seen.check}'
+sentence: The Kubespray playbook stopped at a failed check
+object: {program: Kubespray, expected: '{seen.check}'}
 messages:
   - '"msg": "Assertion failed"'
   - 'Ansible must be between ... and ...'

@@ -2,6 +2,7 @@ cause: microk8s-apparmor-profiles-missing
 component: host
 title: Snap AppArmor profiles are not loaded
 sentence: 'snapd cannot start MicroK8s on {node}: its AppArmor profiles are not loaded'
+object: {file: /var/lib/snapd/apparmor/profiles}
 messages:
   - 'snap-confine has elevated permissions and is not confined but should be'
   - 'cannot change profile for the next exec call'

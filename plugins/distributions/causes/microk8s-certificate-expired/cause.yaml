@@ -2,6 +2,14 @@ cause: microk8s-certificate-expired
 component: certificates
 title: MicroK8s certificate has expired
 sentence: A MicroK8s certificate on {node} has expired
+object:
+  - {if: 'certificate.validity[/var/snap/microk8s/current/certs/ca.crt] is expired', certificate: '{path.pki}/ca.crt', actual: expired, expected: valid}
+  - {if: 'certificate.validity[/var/snap/microk8s/current/certs/server.crt] is expired', certificate: '{path.apiserver-cert}', actual: expired, expected: valid}
+  - if: 'certificate.validity[/var/snap/microk8s/current/certs/front-proxy-client.crt] is expired'
+    certificate: '{path.pki}/front-proxy-client.crt'
+    actual: expired
+    expected: valid
+  - {certificate: /var/snap/microk8s/current/certs, actual: expired, expected: valid}
 messages:
   - 'x509: certificate has expired or is not yet valid'
 why: >-

@@ -2,6 +2,7 @@ cause: microk8s-cgroup-controller-withheld
 component: kubelet
 title: A cgroup controller is not delegated to kubelite
 sentence: 'kubelite on {node} exits: the kubepods cgroup is missing a controller'
+object: {file: /sys/fs/cgroup/cgroup.subtree_control}
 messages:
   - 'failed to initialize top level QOS containers: root container [kubepods] doesn''t exist'
   - 'Failed to start ContainerManager'

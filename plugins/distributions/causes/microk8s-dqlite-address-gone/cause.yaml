@@ -2,6 +2,7 @@ cause: microk8s-dqlite-address-gone
 component: apiserver
 title: MicroK8s dqlite is bound to an IP address the node no longer has
 sentence: dqlite on {node} tries to listen on {seen.address}, which is not assigned to any interface
+object: {resource: '{seen.address}', actual: missing, expected: present}
 messages:
   - 'listen tcp ...:19001: bind: cannot assign requested address'
   - 'microk8s is not running'

@@ -1,7 +1,10 @@
 cause: microk8s-dqlite-files-damaged
 component: apiserver
 title: MicroK8s dqlite datastore is corrupted
-sentence: 'dqlite on {node} cannot load its data: {seen.damage}'
+sentence: 'dqlite on {node} cannot load its data: the files are damaged'
+object:
+  - {file: '{path.dqlite}', actual: '{seen.damage}'}
+  - {program: dqlite, actual: '{seen.damage}'}
 messages:
   - 'Failed to start server: start node: raft_start()'
   - 'raft_start(): io: load closed segment'

@@ -1,7 +1,10 @@
 cause: microk8s-dqlite-identity-lost
 component: apiserver
 title: MicroK8s dqlite membership file or key pair is missing
-sentence: 'dqlite on {node} exits on startup: {seen.lack}'
+sentence: 'dqlite on {node} exits on startup: its membership files or keys are missing or invalid'
+object:
+  - {file: '{path.dqlite}', actual: '{seen.lack}'}
+  - {program: dqlite, actual: '{seen.lack}'}
 messages:
   - 'failed to create dqlite app: inconsistent info.yaml and cluster.yaml'
 why: >-

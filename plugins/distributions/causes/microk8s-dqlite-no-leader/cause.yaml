@@ -2,6 +2,7 @@ cause: microk8s-dqlite-no-leader
 component: apiserver
 title: MicroK8s dqlite datastore has no leader
 sentence: dqlite on {node} cannot find a leader among its known members
+object: {program: dqlite}
 messages:
   - 'no available dqlite leader server found'
   - 'server ...:19001: no known leader'

@@ -2,6 +2,7 @@ cause: microk8s-dqlite-overloaded
 component: apiserver
 title: MicroK8s datastore (dqlite) is overloaded
 sentence: dqlite requests on {node} time out waiting for the database
+object: {program: dqlite}
 messages:
   - 'error in txn: exec (try: 500): database is locked'
 why: >-

@@ -2,6 +2,7 @@ cause: microk8s-join-token-refused
 component: kubelet
 title: MicroK8s join token is invalid
 sentence: The join token of {node} was already used, has expired, or was issued by another node
+object: {resource: join token, actual: invalid, expected: valid}
 messages:
   - 'Connection failed. Invalid token (500)'
 why: A token from microk8s add-node is valid for one join, and only on the node that issued it.

@@ -2,6 +2,7 @@ cause: microk8s-joining-name-unknown
 component: network
 title: MicroK8s cannot resolve the joining node's hostname
 sentence: On the node that handles the join request, {seen.name} does not resolve to {seen.address}
+object: {file: /etc/hosts, expected: '{seen.address} {seen.name}'}
 messages:
   - 'The hostname (...) of the joining node does not resolve to the IP'
 why: >-

@@ -2,6 +2,7 @@ cause: node-awaits-cloud-controller
 component: workloads
 title: 'Node is uninitialized: cloud controller manager is not running'
 sentence: 'A node still has the "uninitialized" taint: no cloud controller has initialized it'
+object: {program: cloud-controller-manager}
 messages:
   - 'node(s) had untolerated taint {node.cloudprovider.kubernetes.io/uninitialized: true}'
 why: >-

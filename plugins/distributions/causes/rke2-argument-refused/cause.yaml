@@ -3,6 +3,7 @@ cause: rke2-argument-refused
 component: kubelet
 title: RKE2 passes an invalid flag to a component
 sentence: A component started by RKE2 on {node} rejects {seen.flag} and exits immediately
+object: {flag: '{seen.flag}', in: rke2, actual: invalid}
 messages:
   - 'Error: unknown flag: ...'
   - 'Kubelet exited: exit status 1'

@@ -3,6 +3,7 @@ aliases: [rke2-programs-not-executable]
 component: host
 title: Execution of RKE2 or k3s binaries is denied
 sentence: Execution of {seen.program} is denied on {node}
+object: {file: '{seen.program}'}
 messages:
   - 'fork/exec /var/lib/rancher/...: operation not permitted'
   - 'fork/exec /var/lib/rancher/...: permission denied'

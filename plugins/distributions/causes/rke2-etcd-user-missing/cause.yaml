@@ -2,6 +2,7 @@ cause: rke2-etcd-user-missing
 component: kubelet
 title: etcd user required by the CIS profile is missing
 sentence: RKE2 on {node} uses the CIS profile, but the host has no etcd user or group
+object: {setting: etcd, in: '/etc/passwd, /etc/group', actual: missing}
 messages:
   - 'missing required: user: unknown user etcd'
   - 'missing required: group: unknown group etcd'

@@ -3,6 +3,7 @@ cause: rke2-joins-at-api-port
 component: kubelet
 title: Join URL points to the API server instead of the supervisor
 sentence: The "server" setting on {node} points to an API server, but RKE2 registers nodes on port 9345
+object: {setting: server, in: '{path.config}'}
 messages:
   - 'failed to get CA certs: https://127.0.0.1:6444/cacerts: 401 Unauthorized'
 why: >-

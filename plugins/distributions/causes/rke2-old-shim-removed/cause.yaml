@@ -2,7 +2,8 @@
 cause: rke2-old-shim-removed
 component: runtime
 title: Upgrade removed the containerd shim used by existing pods
-sentence: Pods on {node} were started with {seen.program}, which no longer exists
+sentence: Pods on {node} were started with a shim binary that no longer exists
+object: {file: '{seen.program}', actual: missing}
 messages:
   - 'failed to start shim: failed to resolve runtime path: invalid custom binary path'
 why: >-

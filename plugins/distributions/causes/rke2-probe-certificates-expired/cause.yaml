@@ -2,6 +2,7 @@ cause: rke2-probe-certificates-expired
 component: certificates
 title: Rancher probes fail on expired certificates
 sentence: 'Rancher is waiting for the controller manager and scheduler on {node}: their certificates have likely expired'
+object: {certificate: '{path.pki}/kube-*/kube-*.crt'}
 messages:
   - 'waiting for probes: kube-controller-manager, kube-scheduler'
 why: >-

@@ -3,6 +3,7 @@ cause: rke2-refuses-nm-cloud-setup
 component: kubelet
 title: nm-cloud-setup prevents RKE2 or k3s from starting
 sentence: '{unit.kubelet} on {node} does not start: nm-cloud-setup is enabled'
+object: {unit: nm-cloud-setup, actual: enabled}
 messages:
   - 'systemctl is-enabled --quiet nm-cloud-setup.service (code=exited, status=1/FAILURE)'
   - 'Job for rke2-server.service failed because the control process exited with error code'

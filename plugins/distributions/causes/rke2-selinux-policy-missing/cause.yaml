@@ -2,6 +2,7 @@ cause: rke2-selinux-policy-missing
 component: host
 title: SELinux policy for RKE2 or k3s is not installed
 sentence: 'SELinux is enabled for RKE2 or k3s on {node}, but the required SELinux policy is not applied'
+object: {program: 'rke2-selinux, k3s-selinux'}
 messages:
   - 'SELinux is enabled for rke2 but process is not running in context ''container_runtime_t'''
   - 'rke2-selinux policy may need to be applied'

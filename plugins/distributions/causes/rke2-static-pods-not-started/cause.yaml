@@ -3,6 +3,9 @@ cause: rke2-static-pods-not-started
 component: kubelet
 title: RKE2 control plane static pods do not start
 sentence: RKE2 on {node} has been waiting several minutes for the {seen.pod} pod
+object:
+  - {apiObject: 'Pod kube-system/{seen.pod}-{node}'}
+  - {unit: '{unit.kubelet}'}
 messages:
   - 'Pod for etcd not synced (pod sandbox not found), retrying'
   - 'Waiting for API server to become available'

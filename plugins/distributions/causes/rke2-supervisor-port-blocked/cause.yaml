@@ -1,7 +1,10 @@
 cause: rke2-supervisor-port-blocked
 component: firewall
 title: Firewall blocks RKE2 supervisor port 9345
-sentence: 'A firewall rule on {node} blocks port 9345 for other nodes: {firewall.blocks}'
+sentence: A firewall rule on {node} blocks port 9345 for other nodes
+object:
+  - {rule: '{firewall.blocks}'}
+  - {rule: '9345/tcp'}
 messages:
   - 'failed to get CA certs: Get "https://127.0.0.1:6444/cacerts": context deadline exceeded'
   - 'dial tcp ...:9345: connect: no route to host'

@@ -2,6 +2,7 @@ cause: disk-full-etcd-wal
 component: etcd
 title: 'etcd crashes on WAL write: no space left on device'
 sentence: 'etcd on {node} cannot write its write-ahead log: no space left on its file system'
+object: {file: '{path.etcd-data}', actual: full}
 messages:
   - 'write {path.etcd-data}/member/wal...: no space left on device'
   - 'etcdserver: create wal error'

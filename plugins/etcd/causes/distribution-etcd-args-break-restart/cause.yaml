@@ -2,6 +2,7 @@ cause: distribution-etcd-args-break-restart
 component: etcd
 title: etcd-arg prevents k3s or RKE2 from restarting
 sentence: 'etcd-arg on {node} overrides settings needed by the temporary etcd that k3s runs at startup'
+object: {setting: etcd-arg, in: '{path.config}'}
 messages:
   - 'cannot listen on TLS for ...: KeyFile and CertFile are not presented'
   - 'Failed to reconcile with temporary etcd'

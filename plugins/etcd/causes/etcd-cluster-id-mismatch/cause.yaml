@@ -2,6 +2,7 @@ cause: etcd-cluster-id-mismatch
 component: etcd
 title: etcd cluster ID mismatch
 sentence: 'etcd on {node} and its peers have different cluster IDs: its data directory is left over from another cluster'
+object: {file: '{path.etcd-data}'}
 messages:
   - 'request cluster ID mismatch'
   - 'request sent was ignored (cluster ID mismatch'

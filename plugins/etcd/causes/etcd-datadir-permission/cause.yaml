@@ -2,6 +2,9 @@ cause: etcd-datadir-permission
 component: etcd
 title: Permission denied on the etcd data directory
 sentence: etcd on {node} is denied access to {seen.path}
+object:
+  - {file: '{seen.path}'}
+  - {file: '{path.etcd-data}'}
 messages:
   - 'cannot access data directory: open {path.etcd-data}/.touch: permission denied'
   - 'etcdmain: error listing data dir'

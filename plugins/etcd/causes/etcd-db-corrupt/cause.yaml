@@ -1,7 +1,8 @@
 cause: etcd-db-corrupt
 component: etcd
 title: etcd data is corrupted
-sentence: etcd on {node} crashes on every start because it cannot read its database or write-ahead log
+sentence: 'etcd on {node} crashes on every start: its database or write-ahead log in {path.etcd-data} is damaged'
+object: {file: '{path.etcd-data}', actual: invalid}
 messages:
   - 'freepages: failed to get all reachable pages'
   - 'failed to recover v3 backend from snapshot'
@@ -43,5 +44,35 @@ steps:
   - text: Verify that etcd and the API respond.
     command: kubectl --kubeconfig {path.admin-kubeconfig} get --raw '/readyz?verbose' | grep etcd
   - text: For a guided recovery instead, run gordianctl recover etcd-member or etcd-restore on your workstation.
-recovery: etcd-member
+recovery:
+  - {if: etcd.quorum is true on another node, use: etcd-member, ask: {id: member, value: '{etcd.flag-name}'}}
+  # Another member may have intact data, which is newer than any snapshot.
+  - {if: etcd.data is present on another node, use: etcd-quorum}
+  - {if: 'etcd.flag-initial-cluster contains ","', use: etcd-member, ask: {id: member, value: '{etcd.flag-name}'}}
+  - if: etcd.data is present
+    use: etcd-restore
+    ask:
+      id: snapshot
+      question: Which snapshot on {node} should be restored? Everything written after it is lost.
+      candidates: ['{list.etcd.snapshot}']
+      notes: etcd.snapshot-date
+      pattern: /.+
 sources: [https://etcd.io/docs/v3.5/op-guide/recovery/]
+
+facts:
+  etcd.snapshot: {type: text, from: [etcd.snapshots], pattern: '^snapshot \S+ \S+ (?P<value>/\S+)$'}
+  etcd.snapshot-date: {type: text, from: [etcd.snapshots], pattern: '^snapshot (?P<value>\S+ \S+) (?P<subject>/\S+)$'}
+
+probes:
+  etcd.snapshots:
+    component: etcd
+    writer: root
+    wave: 2
+    when: etcd.data is present and not etcd.health-value is "true"
+    title: etcd snapshots on the node
+    run: !file snapshots.sh
+    ask: find /root /var/backups -maxdepth 3 -type f -name '*.db' -ls
+    suggest: false
+    seconds: 9
+    kilobytes: 8
+    privilege: root

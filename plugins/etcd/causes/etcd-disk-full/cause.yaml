@@ -2,6 +2,7 @@ cause: etcd-disk-full
 component: etcd
 title: etcd disk is full
 sentence: The etcd data file system on {node} is full
+object: {file: '{path.etcd-data}', actual: full}
 messages:
   - '{path.etcd-data}/...: no space left on device'
 why: etcd writes each change to its WAL before responding. With no free space it stops, and so does kube-apiserver.

@@ -2,6 +2,7 @@ cause: etcd-liveness-probe-kills
 component: etcd
 title: Liveness probe kills etcd before leader election
 sentence: The kubelet on {node} restarts a healthy etcd member because its probe checks cluster-wide health
+object: {setting: livenessProbe.httpGet.path, in: '{path.manifests}/etcd.yaml', actual: '{etcd.probe-path}'}
 messages:
   - 'Container etcd failed liveness probe, will be restarted'
   - 'serving /health false; no leader'

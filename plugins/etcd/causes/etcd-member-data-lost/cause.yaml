@@ -1,9 +1,8 @@
 cause: etcd-member-data-lost
 component: etcd
 title: etcd member lost its data
-sentence: >-
-  etcd on {node} lost Raft entries it had acknowledged and crashes when the leader connects: the data directory was wiped or restored from an older
-  copy
+sentence: 'etcd on {node} lost Raft entries it had acknowledged: its data was wiped or restored from an older copy'
+object: {file: '{path.etcd-data}'}
 messages:
   - 'member ... has already been bootstrapped'
   - 'tocommit(...) is out of range [lastIndex(...)]. Was the raft log corrupted, truncated, or lost?'
@@ -32,7 +31,8 @@ steps:
     command: mv {path.manifests}/etcd.yaml /root/ && mv {path.etcd-data} {path.etcd-data}.lost && kubeadm join phase control-plane-join etcd --control-plane
     risk: If the data was restored from an old backup, keep that backup until the member is healthy.
   - text: For a guided recovery instead, run gordianctl recover etcd-member on your workstation.
-recovery: etcd-member
+recovery:
+  - {use: etcd-member, ask: {id: member, value: '{etcd.flag-name}'}}
 sources:
   - https://etcd.io/docs/v3.5/op-guide/runtime-configuration/
   - https://etcd.io/docs/v3.5/op-guide/recovery/

@@ -2,6 +2,7 @@ cause: etcd-nospace-alarm
 component: etcd
 title: etcd database quota exceeded (NOSPACE alarm)
 sentence: 'etcd on {node} raised NOSPACE: its database reached the quota and all writes are rejected'
+object: {file: '{path.etcd-data}/member/snap/db', actual: full}
 messages:
   - 'etcdserver: mvcc: database space exceeded'
   - 'etcdserver: no space'

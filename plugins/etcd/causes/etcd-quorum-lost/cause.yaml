@@ -2,6 +2,10 @@ cause: etcd-quorum-lost
 component: etcd
 title: etcd quorum lost
 sentence: 'The etcd cluster that {node} belongs to has no quorum: too few members respond'
+object:
+  - resource: quorum
+    actual: '{etcd.members-answering}/{etcd.members}'
+    sentence: 'etcd on {node} has no quorum: only {etcd.members-answering} of {etcd.members} members respond'
 messages:
   - 'etcdserver: no leader'
   - 'etcdserver: request timed out'
@@ -47,10 +51,25 @@ steps:
       from the config. Then run k3s server or rke2 server with --cluster-reset and the flags from the systemd unit.
     command: "systemctl stop {unit.kubelet} && cp -a {path.etcd-data} /root/etcd.last && k3s server --cluster-reset && systemctl start {unit.kubelet}"
     risk: 'On each of the other servers, you must move the server/db directory aside and rejoin the cluster.'
-recovery: etcd-quorum
+recovery:
+  # A machine that refuses connections is running: its member should be started again, which loses nothing.
+  - if: etcd.member-names exists and not seen etcd.status.member-refuses within 2 minutes
+    use: etcd-quorum
+    ask:
+      id: fenced
+      question: Which of the members {etcd.member-names} are powered off for good? Separate the names with commas.
+      pattern: '[\w.-]+(,[\w.-]+)*'
 sources: [https://etcd.io/docs/v3.5/op-guide/recovery/]
 
 signatures:
+  etcd.status.member-refuses:
+    component: etcd
+    health: healthy
+    title: The machine of an etcd member is running, but refuses connections
+    # Without a quorum, the output of etcd.status is always incomplete, and could never show that the line is absent.
+    in: ['*']
+    pattern: 'retrying of unary invoker failed[^\n]*dial tcp (?:[^1]|1[^2]|12[^7])\S+:2379: connect: connection refused'
+
   etcd.log.unhealthy-without-leader:
     component: etcd
     title: 'etcd member fails its probe: no leader'

@@ -1,7 +1,10 @@
 cause: etcd-settings-refused
 component: etcd
 title: etcd service configuration is invalid
-sentence: 'etcd on {node} exits because of an invalid service setting: {seen.reason}'
+sentence: etcd on {node} exits because of an invalid service setting
+object:
+  - {file: '{path.etcd-settings}', actual: '{seen.reason}'}
+  - {unit: etcd, actual: '{seen.reason}'}
 messages:
   - 'error verifying flags, ... See ''etcd --help'''
   - 'Job for etcd.service failed because the control process exited with error code'

@@ -2,6 +2,10 @@ cause: etcd-slow-disk
 component: etcd
 title: Slow etcd disk (high fsync latency)
 sentence: The etcd disk on {node} is too slow for the write load
+object:
+  - {if: etcd.fsync-now-ms above 120, file: '{path.etcd-data}', actual: 'fsync {etcd.fsync-now-ms} ms'}
+  - {if: etcd.fsync-p99-ms above 120, file: '{path.etcd-data}', actual: 'fsync p99 {etcd.fsync-p99-ms} ms'}
+  - {file: '{path.etcd-data}'}
 messages:
   - 'apply request took too long'
   - 'etcdserver: request timed out'

@@ -1,7 +1,14 @@
 cause: etcd-stale-member
 component: etcd
 title: Stale etcd member
-sentence: 'The etcd member list on {node} includes a member that is unreachable or has not started: {etcd.member-names}'
+sentence: The etcd member list on {node} includes a member that is unreachable or has not started
+object:
+  - {if: 'etcd.member-names contains "(unstarted)"', apiObject: 'member (unstarted)', actual: '{etcd.member-names}'}
+  - if: etcd.member-url same as etcd.silent-url[*]
+    apiObject: 'member {subject}'
+    actual: unreachable
+    sentence: The etcd member {subject} does not answer, and {etcd.member-name} is no longer a Node of the cluster
+  - {apiObject: member, actual: '{etcd.member-names}'}
 messages:
   - 'error execution phase check-etcd: etcd cluster is not healthy'
   - 'failed to dial endpoint ... with maintenance client: context deadline exceeded'
@@ -12,11 +19,17 @@ why: >-
   member, counts it toward quorum, and rejects new members; kubeadm join fails at check-etcd.
 impact: New control plane nodes cannot join. The stale member still counts toward quorum, which reduces fault tolerance.
 diagnosis: >-
-  etcd has quorum but lists a member as "unstarted". Alternatively, a k3s or RKE2 server failed to join with an
-  "unhealthy cluster" error in the last 10 minutes.
+  etcd has quorum but lists a member as "unstarted", or one that does not answer and has no Node. Alternatively, a k3s or
+  RKE2 server failed to join with an "unhealthy cluster" error in the last 10 minutes.
 proof:
   any:
     - etcd.member-names contains "(unstarted)" and etcd.quorum is true
+    - all:
+        - etcd.member-url same as etcd.silent-url[*]
+        - etcd.quorum is true
+        # kubeadm names each member after its Node.
+        - kubelet.own-name same as apiserver.node-name[*]
+        - not every etcd.member-name same as apiserver.node-name[*]
     - seen etcd.log.k3s-join-unhealthy within 10 minutes and given distribution.data-dir exists
 supports:
   - strong: seen etcd.log.stale-member
@@ -32,7 +45,12 @@ contradicts:
   - moderate: seen etcd.log.cluster-id
   - moderate: seen etcd.log.member-refused and seen certificates.log.expired
 prior: 0.2
+explains: [etcd, etcd.members]
 decidedBy: [etcd.status]
+recovery:
+  if: etcd.member-url same as etcd.silent-url[*]
+  use: control-plane-node
+  ask: {id: member, question: 'Is the machine of the etcd member {subject} gone for good? Name it to remove it.', candidates: ['{list.subject}']}
 steps:
   - text: For the next steps, define a shell function that runs etcdctl in the etcd container.
     command: etcdctl() { crictl exec $(crictl ps --name '^etcd$' -q | head -n 1) etcdctl --endpoints https://127.0.0.1:2379 --cacert {path.etcd-ca-cert} --cert {path.etcd-server-cert} --key {path.etcd-server-key} "$@"; }
@@ -56,6 +74,15 @@ steps:
 sources:
   - https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/#replacing-a-failed-etcd-member
   - https://github.com/kubernetes/kubeadm/issues/1300
+
+facts:
+  etcd.member-name: {type: text, from: [etcd.status], section: members, pattern: '"name":"(?P<value>[^"]+)"'}
+  etcd.member-url:
+    type: text
+    from: [etcd.status]
+    section: members
+    pattern: '"name":"(?P<subject>[^"]+)","peerURLs":\[[^\]]*\],"clientURLs":\["(?P<value>[^"]+)"'
+  etcd.silent-url: {type: text, from: [etcd.status], section: cluster, pattern: '^Failed to get the status of endpoint (?P<value>\S+) '}
 
 signatures:
   etcd.log.k3s-join-unhealthy:

@@ -2,6 +2,9 @@ cause: etcd-version-bug
 component: etcd
 title: etcd version has a known data corruption bug
 sentence: etcd on {node} fails with a data error caused by a known bug in its version
+object:
+  - {image: '{etcd.image}'}
+  - {program: etcd, actual: '{etcd.version}'}
 messages:
   - 'found data inconsistency with peers'
   - 'etcdserver: corrupt cluster'

@@ -2,6 +2,9 @@ cause: k3s-external-datastore-refused
 component: apiserver
 title: k3s cannot connect to the external datastore
 sentence: k3s on {node} cannot connect to its external database at {subject}
+object:
+  - {if: 'distribution.datastore-endpoint in [closed, silent, unresolved]', resource: '{subject}', actual: unreachable}
+  - {setting: datastore-endpoint, in: '{path.config}'}
 messages:
   - 'preparing server: creating storage endpoint: building kine'
   - 'Failed to ping database connection'

@@ -2,6 +2,7 @@ cause: apparmor-parser-missing
 component: host
 title: AppArmor is enabled but apparmor_parser is not installed
 sentence: AppArmor is enabled in the kernel on {node}, but apparmor_parser, which the runtime requires, is missing
+object: {program: apparmor_parser, actual: missing, expected: present}
 messages:
   - 'exec: "apparmor_parser": executable file not found in $PATH'
   - 'AppArmor enabled on system but the docker-default profile could not be loaded'

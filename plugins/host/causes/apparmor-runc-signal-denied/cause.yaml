@@ -2,6 +2,7 @@ cause: apparmor-runc-signal-denied
 component: host
 title: 'Pods stuck in Terminating: AppArmor denies runc signals'
 sentence: AppArmor on {node} denies the signals that runc sends to stop containers
+object: {resource: AppArmor}
 messages:
   - 'unable to signal init: permission denied'
   - 'unknown error after kill: runc did not terminate successfully'

@@ -1,7 +1,12 @@
 cause: br-netfilter-or-ip-forward-off
 component: host
 title: 'IP forwarding or the br_netfilter module is not enabled'
-sentence: '{node} does not forward pod packets, or bridged packets bypass the Service rules: {subject} is 0'
+sentence: 'Pod traffic on {node} is not forwarded or bypasses the Service rules: {subject} is 0'
+object:
+  - {if: 'host.sysctl[net.ipv4.ip_forward] is 0', sysctl: net.ipv4.ip_forward, actual: '0', expected: '1'}
+  - {if: 'host.sysctl[net.bridge.bridge-nf-call-iptables] is 0', sysctl: net.bridge.bridge-nf-call-iptables, actual: '0', expected: '1'}
+  - {if: host.bridge-netfilter is missing, module: br_netfilter, actual: missing, expected: present}
+  - {sysctl: 'net.ipv4.ip_forward, net.bridge.bridge-nf-call-iptables'}
 messages:
   - '/proc/sys/net/ipv4/ip_forward contents are not set to 1'
   - '/proc/sys/net/bridge/bridge-nf-call-iptables does not exist'

@@ -2,6 +2,7 @@ cause: cgroup-memory-disabled
 component: host
 title: Memory cgroup is disabled
 sentence: The kernel on {node} is running without the memory cgroup
+object: {resource: memory cgroup, actual: missing, expected: present}
 messages:
   - 'missing required cgroups: memory'
   - 'Failed to find memory cgroup, you may need to add "cgroup_memory=1 cgroup_enable=memory"'

@@ -2,6 +2,7 @@ cause: cgroup-pids-missing
 component: host
 title: Kernel has no pids cgroup controller
 sentence: 'The kernel on {node} cannot limit the number of processes: it has no pids cgroup controller'
+object: {resource: pids cgroup, actual: missing, expected: present}
 messages:
   - 'failed to find subsystem mount for required subsystem: pids'
   - 'missing required cgroups: pids'

@@ -2,6 +2,7 @@ cause: control-plane-oom
 component: host
 title: 'Control plane OOMKilled: node is out of memory'
 sentence: '{node} ran out of memory and the kernel killed {seen.process}'
+object: {resource: RAM, actual: full}
 messages:
   - 'Out of memory: Killed process ... (kube-apiserver)'
   - 'System OOM encountered'

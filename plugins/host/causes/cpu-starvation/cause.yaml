@@ -3,6 +3,7 @@ aliases: [processors-starved]
 component: host
 title: Node CPU is saturated
 sentence: Processes on {node} wait for CPU {host.pressure-cpu}% of the time, and for disk I/O only {host.pressure-io}%
+object: {resource: CPU, actual: 'PSI {host.pressure-cpu}%'}
 messages:
   - 'leader failed to send out heartbeat on time'
   - 'apply request took too long'

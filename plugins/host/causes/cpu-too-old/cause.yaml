@@ -3,6 +3,9 @@ aliases: [processor-too-old]
 component: host
 title: CPU does not support x86-64-v2 required by images
 sentence: 'A binary requires x86-64-v2, which the CPU on {node} does not support'
+object:
+  - {if: host.cpu-level is 1, resource: CPU, actual: x86-64-v1, expected: x86-64-v2}
+  - {resource: CPU}
 messages:
   - 'Fatal glibc error: CPU does not support x86-64-v2'
   - 'This program can only be run on AMD64 processors with v2 microarchitecture support'

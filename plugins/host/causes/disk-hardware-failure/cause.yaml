@@ -2,6 +2,7 @@ cause: disk-hardware-failure
 component: host
 title: Disk is failing (I/O errors)
 sentence: A disk on {node} returns I/O errors
+object: {resource: disk}
 messages:
   - 'critical medium error, dev'
   - 'blk_update_request: I/O error, dev'

@@ -2,6 +2,10 @@ cause: distribution-cold-start-bug
 component: etcd
 title: k3s or RKE2 servers deadlock on cold start
 sentence: k3s or RKE2 servers deadlock on cold start
+object:
+  - {if: seen host.text.of-rke2, program: rke2}
+  - {if: seen host.text.of-k3s, program: k3s}
+  - {program: k3s/rke2}
 messages:
   - 'starting kubernetes: preparing server: failed to get CA certs'
   - 'Failed to test data store connection'

@@ -2,6 +2,9 @@ cause: distribution-version-bug
 component: host
 title: Known bug in this Kubernetes distribution version
 sentence: Known bug in this Kubernetes distribution version
+object:
+  - {if: seen host.text.distribution-known-bad, program: k3s}
+  - {program: Kubernetes}
 why: >-
   k3s, RKE2, MicroK8s, and k0s bundle their own networking, datastore, and binaries. Some releases have known
   regressions that adjacent releases do not, which can look like a configuration problem.

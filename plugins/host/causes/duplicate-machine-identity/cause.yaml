@@ -2,6 +2,11 @@ cause: duplicate-machine-identity
 component: host
 title: Duplicate machine-id, product UUID, MAC address, or hostname
 sentence: '{node} has the same machine-id, product UUID, MAC address, or name as another node'
+object:
+  - {if: 'host.identity[/etc/machine-id] same as host.identity of another node', file: /etc/machine-id}
+  - {if: 'host.identity[/sys/class/dmi/id/product_uuid] same as host.identity of another node', resource: product_uuid}
+  - {if: host.host-name same as host.host-name of another node and kubelet.hostname-override does not exist, resource: hostname, actual: '{host.host-name}'}
+  - {resource: machine-id/UUID/MAC}
 messages:
   - 'local ... and remote ... peer names collision'
 why: >-

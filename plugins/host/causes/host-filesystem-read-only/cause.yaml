@@ -2,6 +2,9 @@ cause: host-filesystem-read-only
 component: host
 title: Node file system is read-only
 sentence: A file system on {node} that the kubelet, runtime, or etcd writes to is mounted read-only
+object:
+  - {mount: '{subject}', actual: '{host.read-only-mount}', expected: rw}
+  - {resource: disk, actual: ro, expected: rw}
 messages:
   - 'Remounting filesystem read-only'
   - 'read-only file system'

@@ -2,6 +2,7 @@ cause: hypervisor-overcommitted
 component: host
 title: High CPU steal
 sentence: '{node} lost {host.steal-percent}% of its CPU time to other virtual machines'
+object: {resource: CPU, actual: 'steal {host.steal-percent}%'}
 messages:
   - 'watchdog: BUG: soft lockup'
   - 'rcu_sched kthread starved for'

@@ -4,6 +4,7 @@ title: File system is out of inodes
 sentence: >-
   {subject} on {node} has used {host.inodes-used-percent}% of its inodes: files cannot be created, regardless of free
   space
+object: {mount: '{subject}', actual: 'inode {host.inodes-used-percent}%'}
 messages:
   - 'The node was low on resource: inodes'
   - 'no space left on device'

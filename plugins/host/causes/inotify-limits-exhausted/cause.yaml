@@ -2,6 +2,9 @@ cause: inotify-limits-exhausted
 component: host
 title: inotify limits are exhausted
 sentence: '{node} has run out of inotify instances or watches'
+object:
+  - {if: host.inotify-percent at least 95, sysctl: fs.inotify.max_user_instances}
+  - {resource: inotify, actual: full}
 messages:
   - 'failed to create fsnotify watcher: too many open files'
   - 'inotify_init: too many open files'

@@ -2,6 +2,7 @@ cause: install-disk-name-wrong
 component: host
 title: Configured install disk does not exist
 sentence: Configured install disk does not exist
+object: {resource: disk, actual: missing}
 messages:
   - 'specified install disk does not exist'
 why: >-

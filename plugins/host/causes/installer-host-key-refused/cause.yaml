@@ -2,6 +2,7 @@ cause: installer-host-key-refused
 component: host
 title: Installer could not verify the node's SSH host key
 sentence: 'The installer rejects the node: the node''s SSH host key does not match known_hosts or is not listed there'
+object: {file: ~/.ssh/known_hosts}
 messages:
   - 'Failed to connect to the host via ssh: Host key verification failed'
   - 'ssh: handshake failed: host key mismatch'

@@ -2,6 +2,7 @@ cause: kernel-stall
 component: host
 title: Kernel lockup or RCU stall
 sentence: CPUs on {node} stalled for many seconds
+object: {program: Linux}
 messages:
   - 'watchdog: BUG: soft lockup - CPU#... stuck for'
   - 'rcu_sched detected stalls on CPUs/tasks'

@@ -2,6 +2,7 @@ cause: kernel-too-old-for-cgroup-v2
 component: host
 title: Kernel is too old for cgroup v2
 sentence: '{node} uses cgroup v2 on kernel {host.kernel}, which has no cgroup v2 device filter'
+object: {program: Linux, actual: '{host.kernel}', expected: '5.8+'}
 messages:
   - 'bpf_prog_query(BPF_CGROUP_DEVICE) failed: invalid argument'
   - 'bpf_prog_query(BPF_CGROUP_DEVICE) failed: function not implemented'

@@ -2,6 +2,7 @@ cause: kernel-version-bug
 component: host
 title: Known bug in this kernel version
 sentence: Kernel {host.kernel} on {node} has a version-specific bug
+object: {program: Linux, actual: '{host.kernel}'}
 messages:
   - 'Extension MARK revision 0 not supported, missing kernel module?'
   - 'unknown option "--xor-mark"'

@@ -2,6 +2,7 @@ cause: kind-cluster-not-reboot-safe
 component: host
 title: kind cluster is broken after a Docker restart
 sentence: kind cluster is broken after a Docker restart
+object: {program: kind}
 messages:
   - 'The connection to the server 127.0.0.1:... was refused'
 why: >-

@@ -2,6 +2,7 @@ cause: kmem-cgroup-leak
 component: host
 title: Kernel leaks memory cgroups (kmem accounting)
 sentence: '{node} has {host.cgroup-count} memory cgroups; the kernel limit is 65535'
+object: {resource: memory cgroup, actual: '{host.cgroup-count}'}
 messages:
   - 'mkdir /sys/fs/cgroup/memory/kubepods/...: cannot allocate memory'
   - 'SLUB: Unable to allocate memory on node -1'

@@ -2,6 +2,7 @@ cause: libseccomp-too-old
 component: host
 title: libseccomp is too old for runc
 sentence: 'runc on {node} does not start: libseccomp is missing the symbol {host.runc-symbol-missing}'
+object: {program: libseccomp}
 messages:
   - 'runc: symbol lookup error: runc: undefined symbol: seccomp_notify_respond'
   - 'undefined symbol: seccomp_api_get'

@@ -2,6 +2,7 @@ cause: machine-powered-off
 component: host
 title: Node is powered off or no longer exists
 sentence: Node is powered off or no longer exists
+object: {resource: '{node}', actual: unreachable}
 messages:
   - 'Kubelet stopped posting node status'
   - 'Unable to connect to the server: dial tcp ... connect: no route to host'

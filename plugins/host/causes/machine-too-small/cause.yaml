@@ -2,6 +2,9 @@ cause: machine-too-small
 component: host
 title: Insufficient CPU or memory for a control plane node
 sentence: '{node} has fewer CPUs or less memory than Kubernetes requires'
+object:
+  - {if: host.cpus below 2, resource: CPU, actual: '{host.cpus}', expected: '2', from: kubeadm}
+  - {resource: CPU/RAM}
 messages:
   - '[ERROR NumCPU]: the number of available CPUs 1 is less than the required 2'
   - '[ERROR Mem]: the system RAM (... MB) is less than the minimum 1700 MB'

@@ -2,6 +2,7 @@ cause: minikube-vm-network-failed
 component: host
 title: minikube virtual network fails to start
 sentence: minikube virtual network fails to start
+object: {resource: minikube network}
 messages:
   - 'Error in driver during machine creation: ensuring active networks'
   - 'Error setting up host only network on machine start'

@@ -2,6 +2,9 @@ cause: overlayfs-backing-fs-unsupported
 component: host
 title: Unsupported backing file system for overlayfs
 sentence: The image file system ({subject}) on {node} does not support overlayfs
+object:
+  - {if: host.xfs-ftype is 0, file: '{subject}', actual: ftype=0, expected: ftype=1}
+  - {file: '{path.runtime-data}'}
 messages:
   - 'the backing xfs filesystem is formatted without d_type support'
   - '"overlayfs" snapshotter cannot be enabled for'

@@ -2,6 +2,7 @@ cause: proc-sys-read-only
 component: host
 title: '/proc/sys is read-only, as in an unprivileged container'
 sentence: /proc/sys on {node} is read-only
+object: {mount: /proc/sys, actual: ro, expected: rw}
 messages:
   - 'open /proc/sys/vm/overcommit_memory: read-only file system'
   - 'open /proc/sys/kernel/panic: permission denied'

@@ -3,6 +3,10 @@ component: kubelet
 title: sysctl values conflict with the kubelet's protectKernelDefaults setting
 sentence: >-
   The kubelet on {node} runs with protectKernelDefaults, but the kernel settings do not match the required values
+object:
+  - {sysctl: '{seen.sysctl}'}
+  - {if: check host.kernel-defaults is failed, sysctl: '{subject}', actual: '{host.sysctl}'}
+  - {resource: sysctl}
 messages:
   - 'invalid kernel flag: vm/overcommit_memory, expected value: 1, actual value: 0'
   - 'invalid kernel parameter value'

@@ -2,6 +2,7 @@ cause: provisioner-cannot-replace-runtime
 component: host
 title: 'Installer cannot replace the container runtime: package conflict'
 sentence: 'Installer cannot replace the container runtime: package conflict'
+object: {program: '{unit.runtime}'}
 messages:
   - 'package containerd.io... conflicts with runc'
   - 'containerd.io : Conflicts: containerd'

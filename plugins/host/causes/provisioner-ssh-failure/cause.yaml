@@ -2,6 +2,7 @@ cause: provisioner-ssh-failure
 component: host
 title: Installer cannot log in to the node over SSH
 sentence: Installer cannot log in to the node over SSH
+object: {resource: SSH}
 messages:
   - 'Failed to connect to the host via ssh: ... Permission denied (publickey)'
   - 'Failed to set up SSH tunneling for host'

@@ -2,6 +2,7 @@ cause: provisioner-unit-file-broken
 component: host
 title: Invalid systemd unit file
 sentence: systemd on {node} rejects a unit file
+object: {resource: systemd unit, actual: invalid}
 messages:
   - 'Unit kubelet.service has a bad unit file setting'
   - 'Unit ... is not loaded properly'

@@ -3,6 +3,7 @@ aliases: [run-folder-full]
 component: host
 title: /run is full
 sentence: '/run on {node} is full: new pods cannot start'
+object: {mount: /run, actual: full}
 messages:
   - '/run/containerd/...: no space left on device'
 why: >-

@@ -2,6 +2,7 @@ cause: selinux-denies-cni-install
 component: host
 title: SELinux blocks CNI plugin installation
 sentence: SELinux on {node} denies the network plugin installer access to /etc/cni/net.d or /opt/cni/bin
+object: {file: '{path.cni-config}, {path.cni-programs}'}
 messages:
   - 'cannot create regular file ''/host{path.cni-programs}/...'': Permission denied'
   - 'cannot create regular file ''/host{path.cni-config}/...'': Permission denied'

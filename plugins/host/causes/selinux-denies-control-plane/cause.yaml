@@ -2,6 +2,7 @@ cause: selinux-denies-control-plane
 component: host
 title: SELinux denies access to control plane files
 sentence: SELinux on {node} denies etcd, the control plane, or the kubelet access to required files
+object: {resource: SELinux}
 messages:
   - 'cannot access data directory: open {path.etcd-data}/.touch: permission denied'
   - 'avc: denied ... comm="etcd"'

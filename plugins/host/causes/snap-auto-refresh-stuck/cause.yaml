@@ -2,6 +2,7 @@ cause: snap-auto-refresh-stuck
 component: host
 title: Snap auto-refresh is stuck
 sentence: Snap auto-refresh is stuck
+object: {program: snapd}
 messages:
   - 'snap "microk8s" has "auto-refresh" change in progress'
 why: >-

@@ -2,6 +2,7 @@ cause: storage-medium-faulty
 component: host
 title: SD card or USB drive is failing
 sentence: The memory card on {node} returns errors
+object: {resource: SD/USB}
 messages:
   - 'mmc0: Timeout waiting for hardware interrupt'
   - 'I/O error, dev mmcblk0'

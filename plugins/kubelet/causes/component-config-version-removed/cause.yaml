@@ -2,6 +2,7 @@ cause: component-config-version-removed
 component: kubelet
 title: Component config file uses a removed apiVersion
 sentence: '{seen.kind} uses {seen.api}, which this release no longer supports'
+object: {setting: apiVersion, in: '{seen.kind}', actual: '{seen.api}'}
 messages:
   - 'no kind "KubeSchedulerConfiguration" is registered for version'
   - 'no kind "Policy" is registered for version "audit.k8s.io/v1beta1"'

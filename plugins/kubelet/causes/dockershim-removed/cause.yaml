@@ -2,6 +2,7 @@ cause: dockershim-removed
 component: kubelet
 title: kubelet is configured for dockershim, removed in 1.24
 sentence: kubelet {kubelet.version} on {node} is configured to use Docker through dockershim, which has been removed
+object: {flag: --container-runtime-endpoint, in: kubelet, actual: '{kubelet.endpoint-missing}'}
 messages:
   - 'dial unix /var/run/dockershim.sock: connect: no such file or directory'
   - 'unsupported CRI runtime: "docker"'

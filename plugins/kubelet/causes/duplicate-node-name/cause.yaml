@@ -2,6 +2,7 @@ cause: duplicate-node-name
 component: kubelet
 title: Duplicate node name
 sentence: '{node} and {other.node} have the same hostname, {host.host-name}'
+object: {setting: hostname, actual: '{host.host-name}'}
 messages:
   - 'a Node with name ... and status "Ready" already exists in the cluster'
   - 'duplicate node name found'

@@ -2,6 +2,7 @@ cause: join-address-has-no-apiserver
 component: kubelet
 title: Join address points to a server with the API server disabled
 sentence: Join address points to a server with the API server disabled
+object: {setting: server, in: '{path.config}'}
 messages:
   - '/v1-k3s/...: 503 Service Unavailable'
 why: >-

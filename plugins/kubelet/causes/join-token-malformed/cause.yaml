@@ -2,6 +2,7 @@ cause: join-token-malformed
 component: kubelet
 title: Join token is malformed
 sentence: The join token on {node} has an invalid format
+object: {flag: --token, actual: invalid}
 messages:
   - 'invalid token CA hash length'
   - 'invalid token format'

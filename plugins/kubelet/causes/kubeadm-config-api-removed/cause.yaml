@@ -1,7 +1,8 @@
 cause: kubeadm-config-api-removed
 component: kubelet
 title: kubeadm config uses an unsupported apiVersion
-sentence: The kubeadm configuration file on {node} uses {seen.api}, which this kubeadm version does not support
+sentence: The kubeadm configuration on {node} uses {seen.api}, which this kubeadm version does not support
+object: {setting: apiVersion, in: kubeadm --config, actual: '{seen.api}'}
 messages:
   - 'your configuration file uses an old API spec'
   - 'no kind "InitConfiguration" is registered for version'

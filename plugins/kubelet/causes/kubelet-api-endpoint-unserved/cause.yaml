@@ -2,6 +2,9 @@ cause: kubelet-api-endpoint-unserved
 component: kubelet
 title: kubelet connects to the API on localhost, but nothing is listening on the port
 sentence: The kubelet on {node} connects to {kubelet.server}, but no load balancer is listening there
+object:
+  - {resource: '{kubelet.server}', actual: unreachable}
+  - {setting: server, in: '{path.kubelet-kubeconfig}'}
 messages:
   - 'Unable to register node with API server ... dial tcp 127.0.0.1:6443: connect: connection refused'
 why: >-

@@ -4,6 +4,9 @@ component: kubelet
 title: kubelet binary cannot be executed (203/EXEC)
 sentence: >-
   systemd on {node} cannot run the kubelet binary: it is missing, not executable, or built for another architecture
+object:
+  - {program: '{seen.program}'}
+  - {program: '{path.kubelet-program}'}
 messages:
   - 'kubelet.service: Main process exited, code=exited, status=203/EXEC'
   - 'Failed at step EXEC spawning /usr/bin/kubelet'

@@ -2,6 +2,7 @@ cause: kubelet-cgroup-v1-refused
 component: kubelet
 title: kubelet fails to start on a cgroup v1 node
 sentence: 'The kubelet on {node} exits at startup: the node uses cgroup v1, which kubelet 1.35 and later reject'
+object: {mount: /sys/fs/cgroup, actual: cgroup, expected: cgroup2}
 messages:
   - 'kubelet is configured to not run on a host using cgroup v1'
   - 'cgroups v1 support is deprecated and will be removed in a future release'

@@ -2,6 +2,7 @@ cause: kubelet-cgroup-v2-unsupported
 component: kubelet
 title: kubelet is too old for cgroup v2
 sentence: The kubelet on {node} is older than 1.19 and does not support cgroup v2, which the node uses
+object: {program: kubelet, actual: '{kubelet.version}', expected: '>= 1.19'}
 messages:
   - 'mountpoint for cpu not found'
   - 'system validation failed - Following Cgroup subsystem not mounted'

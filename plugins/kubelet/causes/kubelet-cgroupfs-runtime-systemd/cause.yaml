@@ -2,6 +2,7 @@ cause: kubelet-cgroupfs-runtime-systemd
 component: kubelet
 title: 'cgroup driver mismatch: kubelet uses cgroupfs, runtime uses systemd'
 sentence: The kubelet on {node} uses cgroupfs, but the container runtime uses systemd
+object: {setting: cgroupDriver, in: '{path.kubelet-config}', actual: cgroupfs}
 messages:
   - 'expected cgroupsPath to be of format "slice:prefix:name" for systemd cgroups'
   - 'cri-o configured with systemd cgroup manager, but did not receive slice as parent'

@@ -2,6 +2,10 @@ cause: kubelet-client-ca-missing
 component: kubelet
 title: kubelet client CA file is missing
 sentence: 'The kubelet on {node} exits at startup: its clientCAFile {kubelet.client-ca-missing} does not exist'
+object:
+  - {certificate: '{kubelet.client-ca-missing}', actual: missing, expected: present}
+  - {certificate: '{seen.file}', actual: missing, expected: present}
+  - {setting: authentication.x509.clientCAFile, in: '{path.kubelet-config}'}
 messages:
   - 'unable to load client CA file ... open {path.kubernetes}/pki/ca.crt: no such file or directory'
 why: >-

@@ -2,6 +2,7 @@ cause: kubelet-client-cert-expired
 component: kubelet
 title: kubelet client certificate has expired
 sentence: The kubelet on {node} has an expired client certificate and cannot request a new one
+object: {certificate: '{path.kubelet-client-cert}', actual: expired, expected: valid}
 messages:
   - 'part of the existing bootstrap client certificate is expired'
   - 'unable to load bootstrap kubeconfig: stat {path.kubernetes}/bootstrap-kubelet.conf: no such file or directory'
@@ -43,7 +44,14 @@ steps:
   - text: Install the new kubelet.conf and restart the kubelet; it then obtains its own certificate.
     command: cp /root/kubelet.conf {path.kubelet-kubeconfig} && systemctl restart {unit.kubelet}
     risk: The kubelet restarts; running pods are not affected.
-recovery: certificates
+recovery:
+  # Otherwise, the fix issues the certificate on the node itself, and can be rolled back.
+  - if:
+      any:
+        - not apiserver.image-version exists
+        - certificate.validity[{path.ca-cert}] is expired
+        - certificate.validity[{path.apiserver-cert}] is expired
+    use: certificates
 sources:
   - https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/
   - https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/troubleshooting-kubeadm/

@@ -1,8 +1,10 @@
 cause: kubelet-client-cert-missing
 component: kubelet
 title: kubelet client certificate is missing
-sentence: >-
-  kubelet.conf on {node} references the client certificate {kubelet.client-certificate-missing}, which does not exist
+sentence: kubelet.conf on {node} references a client certificate that does not exist
+object:
+  - {certificate: '{kubelet.client-certificate-missing}', actual: missing, expected: present}
+  - {certificate: '{path.kubelet-client-cert}', actual: missing, expected: present}
 messages:
   - 'unable to read client-cert {path.kubelet}/pki/kubelet-client-current.pem'
   - 'unable to load bootstrap kubeconfig: stat {path.kubernetes}/bootstrap-kubelet.conf: no such file or directory'

@@ -2,6 +2,9 @@ cause: kubelet-config-invalid
 component: kubelet
 title: kubelet config file is invalid or missing
 sentence: 'The kubelet on {node} exits at startup: {path.kubelet-config} cannot be loaded'
+object:
+  - {if: kubelet.config-present is false, file: '{path.kubelet-config}', actual: missing, expected: present}
+  - {file: '{path.kubelet-config}', actual: invalid, expected: valid}
 messages:
   - 'failed to load kubelet config file ... failed to decode'
   - 'failed to validate kubelet configuration'

@@ -3,6 +3,7 @@ component: kubelet
 title: kubelet points to the wrong CRI socket
 sentence: >-
   The kubelet on {node} uses {kubelet.endpoint-missing}; {runtime.name} is running but has no socket at that path
+object: {flag: --container-runtime-endpoint, in: kubelet, actual: '{kubelet.endpoint-missing}'}
 messages:
   - 'failed to run Kubelet: unable to determine runtime API version'
   - 'validate CRI v1 runtime API for endpoint ... no such file or directory'

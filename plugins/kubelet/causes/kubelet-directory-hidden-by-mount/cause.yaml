@@ -3,6 +3,7 @@ aliases: [kubelet-folder-covered]
 component: kubelet
 title: A volume is mounted over the kubelet directory
 sentence: '{path.kubelet} on {node} is a separate mount that lacks the kubelet files'
+object: {mount: '{path.kubelet}'}
 why: >-
   Mounting a filesystem on a directory hides its contents. The files are most likely still under the mount point and
   were not copied to the new volume.

@@ -2,6 +2,9 @@ cause: kubelet-docker-cgroup-mismatch
 component: kubelet
 title: cgroup driver mismatch between kubelet and Docker
 sentence: The kubelet and Docker on {node} use different cgroup drivers
+object:
+  - {if: runtime.docker-cgroup-driver is systemd, setting: cgroupDriver, in: '{path.kubelet-config}', actual: '{kubelet.cgroup-driver}'}
+  - {setting: native.cgroupdriver, in: /etc/docker/daemon.json, actual: '{runtime.docker-cgroup-driver}'}
 messages:
   - 'misconfiguration: kubelet cgroup driver: ... is different from docker cgroup driver'
   - 'It seems like the kubelet isn''t running or healthy'

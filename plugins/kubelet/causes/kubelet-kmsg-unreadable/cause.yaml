@@ -2,6 +2,7 @@ cause: kubelet-kmsg-unreadable
 component: kubelet
 title: kubelet cannot open /dev/kmsg
 sentence: 'The kubelet exits because it cannot open /dev/kmsg: {seen.why}'
+object: {file: /dev/kmsg}
 messages:
   - 'failed to create kubelet: open /dev/kmsg: no such file or directory'
   - 'open /dev/kmsg: operation not permitted'

@@ -2,6 +2,7 @@ cause: kubelet-kubeconfig-path-wrong
 component: kubelet
 title: kubelet kubeconfig path is wrong
 sentence: The kubelet's kubeconfig path on {node} is a directory or a missing file
+object: {flag: --kubeconfig, in: kubelet}
 messages:
   - 'failed to run Kubelet: invalid kubeconfig: error loading config file'
   - 'invalid kubeconfig: stat ... no such file or directory'

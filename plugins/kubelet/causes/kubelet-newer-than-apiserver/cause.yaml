@@ -2,6 +2,7 @@ cause: kubelet-newer-than-apiserver
 component: kubelet
 title: 'Version skew: kubelet is newer than the API server'
 sentence: 'The kubelet on {node} is newer than the API server and sends requests that the server does not support'
+object: {program: kubelet, actual: '{kubelet.version}', expected: '{other.apiserver.image-version}', from: kube-apiserver}
 messages:
   - '"spec.clusterIP" is not a known field selector'
   - 'the kubelet version is higher than the control plane version'

@@ -2,6 +2,9 @@ cause: kubelet-node-ip-missing
 component: kubelet
 title: kubelet --node-ip is not assigned to the node
 sentence: The kubelet --node-ip on {node} is not assigned to any interface
+object:
+  - {if: kubelet.node-ip is missing, flag: --node-ip, in: kubelet, actual: '{subject}'}
+  - {flag: --node-ip, in: kubelet}
 messages:
   - 'failed to validate nodeIP: node IP: ... not found in the host''s network interfaces'
 why: >-
@@ -41,6 +44,15 @@ checks:
     outcomes:
       - if: kubelet.node-ip is missing
         failed: '--node-ip {subject} is not on any interface: the node is not registered with this address'
+      - if:
+          all:
+            - kubelet.default-address differs from kubelet.cluster-address
+            - kubelet.default-address same as apiserver.node-address[*] of any node
+            - not kubelet.cluster-address same as apiserver.node-address[*] of any node
+            - any:
+                - kubelet.default-address same as kubelet.host-address[*] of another node
+                - kubelet.client-name same as apiserver.unreachable-kubelet[*] of any node and not firewall.blocks[10250] exists
+        failed: 'The Node has the IP address {kubelet.default-address}, where the control plane does not reach this kubelet: kubectl logs and exec fail'
       - {if: kubelet.node-ip is here, healthy: '--node-ip {subject} is assigned to the node'}
       - {if: kubelet.node-ip does not exist, healthy: 'The kubelet detects the node IP automatically'}
     otherwise: {unknown: 'No data on the node IP used by the kubelet'}

@@ -8,7 +8,16 @@ for p in $PIDS; do
   arguments "$p"
   flag node-ip && flags=$v
 done
-[ -n "$flags" ] || na no-node-ip
+# Without the flag, the kubelet usually takes the address of the default route. No packet is sent.
+recall way ip -4 route get 192.0.2.1
+case $way in
+*' src '*)
+  a=${way#* src }
+  echo "default-address ${a%%[!0-9.]*}"
+  ;;
+*) [ -n "$flags" ] || na no-node-ip ;;
+esac
+[ -n "$flags" ] || exit 0
 recall own ip -o addr show || exit 0
 set -f
 IFS=,

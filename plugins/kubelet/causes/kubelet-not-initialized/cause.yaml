@@ -2,6 +2,18 @@ cause: kubelet-not-initialized
 component: kubelet
 title: kubeadm init or join has not been run yet
 sentence: Kubernetes is installed on {node}, but has not been set up with kubeadm init or kubeadm join
+object:
+  - if: controller-manager.join-tokens is 0 on another node
+    file: '{path.kubelet-config}'
+    actual: missing
+    expected: present
+    sentence: '{node} has not joined the cluster, which has no valid join token: a saved join command no longer works'
+  - if: controller-manager.join-tokens exists on another node
+    file: '{path.kubelet-config}'
+    actual: missing
+    expected: present
+    sentence: Kubernetes is installed on {node}, but it has not joined the cluster with kubeadm join
+  - {file: '{path.kubelet-config}', actual: missing, expected: present}
 messages:
   - 'open {path.kubelet}/config.yaml: no such file or directory'
   - 'failed to load kubelet config file'
@@ -56,15 +68,29 @@ contradicts:
   - hint: runtime.churning-pod-count at least 0
 prior: 0.3
 decidedBy: [kubelet.installed, kubelet.kubeconfig]
+recovery:
+  - if:
+      all:
+        - controller-manager.join-tokens exists on another node
+        - any:
+            - check host.kernel-cgroups-more is degraded
+            - host.kernel-option does not exist and host.modules-directory is missing
+    use: worker-node
+    ask:
+      - {id: node, value: '{host.host-name}'}
+      - id: ignore-preflight-errors
+        question: 'The kernel on {node} fails a preflight check of kubeadm. Name that check to join anyway.'
+        candidates: [SystemVerification]
+  - if: controller-manager.join-tokens exists on another node
+    use: worker-node
+    ask: {id: node, value: '{host.host-name}'}
 steps:
-  - text: Run the kubeadm preflight checks.
-    command: kubeadm init phase preflight
-    risk: Pulls the control plane images
-  - text: On the first node, initialize the cluster.
-    command: kubeadm init --pod-network-cidr=10.244.0.0/16
-    risk: Creates a new cluster; use your pod network's CIDR
   - text: 'To add this node to a cluster, print the join command on a control plane node and run it on this one.'
     command: kubeadm token create --print-join-command
+    risk: 'For the next 24 hours, anyone with the token can join a node to the cluster'
+  - text: Only if this is the first node of a new cluster, initialize it.
+    command: kubeadm init --pod-network-cidr=10.244.0.0/16
+    risk: Creates a new cluster; use your pod network's CIDR
 sources:
   - https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/create-cluster-kubeadm/
   - https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/install-kubeadm/#installing-kubeadm-kubelet-and-kubectl

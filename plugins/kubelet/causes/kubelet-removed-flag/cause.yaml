@@ -2,6 +2,9 @@ cause: kubelet-removed-flag
 component: kubelet
 title: 'kubelet fails to start: unknown flag'
 sentence: 'The kubelet on {node} exits at startup: unknown flag {seen.flag}'
+object:
+  - {flag: '{seen.flag}', in: kubelet, actual: present}
+  - {file: '{path.kubelet-flags}'}
 messages:
   - 'failed to parse kubelet flag: unknown flag'
   - 'unknown flag: --container-runtime'

@@ -2,6 +2,10 @@ cause: kubelet-resolvconf-missing
 component: kubelet
 title: kubelet resolvConf points to a missing resolv.conf
 sentence: 'The kubelet on {node} cannot create a sandbox: {kubelet.resolv-conf-missing} does not exist'
+object:
+  - {file: '{kubelet.resolv-conf-missing}', actual: missing, expected: present}
+  - {file: '{seen.file}', actual: missing, expected: present}
+  - {setting: resolvConf, in: '{path.kubelet-config}'}
 messages:
   - 'Failed to create pod sandbox: open /run/systemd/resolve/resolv.conf: no such file or directory'
   - 'Could not open resolv conf file'

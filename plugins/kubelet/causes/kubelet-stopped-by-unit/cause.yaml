@@ -2,6 +2,7 @@ cause: kubelet-stopped-by-unit
 component: kubelet
 title: Another systemd unit stops the kubelet
 sentence: '{host.kubelet-stopper} on {node} stops the kubelet'
+object: {unit: '{host.kubelet-stopper}'}
 messages:
   - 'Stopped kubelet: The Kubernetes Node Agent'
 why: >-

@@ -9,10 +9,5 @@ fixes:
         do: unmask
         if: kubelet.unit-load is masked
         text: Unmask the kubelet unit.
-      - unit: '{unit.kubelet}'
-        do: enable
-        text: Enable the kubelet at boot.
-      - unit: '{unit.kubelet}'
-        do: start
-        text: Start the kubelet.
+      - {use: start-unit, with: {name: '{unit.kubelet}'}}
     verify: kubelet-answers

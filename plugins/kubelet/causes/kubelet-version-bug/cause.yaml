@@ -2,6 +2,7 @@ cause: kubelet-version-bug
 component: kubelet
 title: Known bug in this kubelet version
 sentence: kubelet {kubelet.version} on {node} has a bug that is fixed in a later version
+object: {program: kubelet, actual: '{kubelet.version}'}
 messages:
   - 'Error updating node status, will retry ... use of closed network connection'
 why: >-

@@ -2,6 +2,7 @@ cause: kubernetes-not-installed
 component: kubelet
 title: Kubernetes is not installed on this host
 sentence: 'Kubernetes is not installed on {node}: this may be the wrong host'
+object: {program: kubelet, actual: missing, expected: present}
 messages:
   - 'Unit kubelet.service could not be found'
   - 'kubeadm: command not found'

@@ -2,6 +2,9 @@ cause: leftover-kubeadm-state
 component: kubelet
 title: Leftover files from a previous cluster on the node
 sentence: '{node} still has files from a previous cluster or a failed installation'
+object:
+  - {file: '{seen.file}', actual: present}
+  - {file: '{path.kubernetes}'}
 messages:
   - '[ERROR DirAvailable--var-lib-etcd]: {path.etcd-data} is not empty'
   - '{path.kubernetes}/manifests/kube-apiserver.yaml already exists'

@@ -2,6 +2,7 @@ cause: node-label-forbidden
 component: kubelet
 title: kubelet --node-labels contains a restricted label
 sentence: 'The kubelet on {node} tries to set a label that only an administrator can set: {seen.label}'
+object: {flag: --node-labels, in: kubelet, actual: '{seen.label}'}
 messages:
   - 'is not allowed to modify labels: node-role.kubernetes.io/'
   - 'unknown ''kubernetes.io'' or ''k8s.io'' labels specified with --node-labels'

@@ -3,6 +3,9 @@ component: kubelet
 title: Node name does not match the kubelet certificate
 sentence: >-
   The kubelet on {node} requests a Node whose name does not match its certificate (system:node:{kubelet.client-name})
+object:
+  - {if: kubelet.hostname-override exists, flag: --hostname-override, in: kubelet, actual: '{kubelet.hostname-override}'}
+  - {setting: hostname, actual: '{host.host-name}'}
 messages:
   - 'is forbidden: node ... is not allowed to modify node'
   - 'can only access node lease with the same name as the requesting node'

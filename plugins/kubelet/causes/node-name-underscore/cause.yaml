@@ -2,6 +2,7 @@ cause: node-name-underscore
 component: kubelet
 title: Node name contains an underscore
 sentence: 'The node cannot register as {seen.name}: a name can contain only lowercase letters, digits, hyphens and dots.'
+object: {setting: hostname, actual: '{seen.name}'}
 messages:
   - 'nodeRegistration.name: Invalid value'
   - 'a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters'

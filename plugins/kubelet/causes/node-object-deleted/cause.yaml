@@ -2,6 +2,9 @@ cause: node-object-deleted
 component: kubelet
 title: Node object was deleted from the API
 sentence: Node {seen.name} no longer exists in the API, but its kubelet is still running
+object:
+  - {apiObject: 'Node {seen.name}', actual: missing, expected: present}
+  - {apiObject: 'Node {node}', actual: missing, expected: present}
 messages:
   - 'Error updating node status, will retry: error getting node ... nodes ... not found'
 why: >-

@@ -2,6 +2,9 @@ cause: removed-feature-gate
 component: kubelet
 title: Unrecognized or locked feature gate is set
 sentence: 'A component on {node} exits at startup: it rejects the feature gate {seen.gate}'
+object:
+  - {setting: 'featureGates.{seen.gate}'}
+  - {flag: --feature-gates}
 messages:
   - 'unrecognized feature gate'
   - 'cannot set feature gate ... feature is locked to'

@@ -2,6 +2,7 @@ cause: second-kubelet-started-by-hand
 component: kubelet
 title: Errors come from a second, manually started kubelet
 sentence: A second kubelet was started manually on {node}; its errors are unrelated to the kubelet service
+object: {program: kubelet}
 messages:
   - 'listen tcp 0.0.0.0:10250: bind: address already in use'
   - 'Standalone mode, no API client'

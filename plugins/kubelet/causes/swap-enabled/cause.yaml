@@ -2,6 +2,7 @@ cause: swap-enabled
 component: kubelet
 title: 'kubelet fails to start: swap is enabled'
 sentence: 'The kubelet on {node} exits at startup: swap is on'
+object: {mount: swap, actual: present, expected: missing}
 messages:
   - 'running with swap on is not supported, please disable swap'
   - '[kubelet-check] The kubelet is not healthy after'

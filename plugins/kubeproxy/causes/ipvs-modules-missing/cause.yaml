@@ -2,6 +2,7 @@ cause: ipvs-modules-missing
 component: kube-proxy
 title: kube-proxy is in IPVS mode, but IPVS kernel modules are missing
 sentence: 'kube-proxy on {node} is configured for IPVS, but the IPVS kernel modules are not loaded'
+object: {module: ip_vs, actual: missing}
 messages:
   - 'IPVS proxier will not be used because the following required kernel modules are not loaded'
   - 'can''t use the IPVS proxier'

@@ -2,6 +2,9 @@ cause: ipvs-service-uses-node-address
 component: network
 title: 'IPVS: a Service external IP is the address of a node'
 sentence: 'A Service uses {kube-proxy.ipvs-address}, the address of {other.node}, so kube-ipvs0 on {node} captures all traffic to that node'
+object:
+  - {if: kube-proxy.ipvs-address same as network.primary-address of another node, apiObject: Service, actual: '{kube-proxy.ipvs-address}'}
+  - {apiObject: Service}
 why: 'In IPVS mode, every node assigns all external and load balancer IPs to kube-ipvs0 and treats them as local.'
 impact: Other nodes cannot reach the node whose address the Service uses.
 diagnosis: An address on kube-ipvs0 is the primary address of another node.

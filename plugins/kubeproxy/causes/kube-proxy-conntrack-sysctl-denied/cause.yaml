@@ -2,6 +2,7 @@ cause: kube-proxy-conntrack-sysctl-denied
 component: kube-proxy
 title: 'kube-proxy crashes: permission denied setting conntrack limits'
 sentence: 'kube-proxy on {node} exits: no permission to write nf_conntrack settings'
+object: {setting: conntrack.maxPerCore, in: ConfigMap kube-system/kube-proxy}
 messages:
   - 'open /proc/sys/net/netfilter/nf_conntrack_max: permission denied'
   - '/sys/module/nf_conntrack/parameters/hashsize: permission denied'

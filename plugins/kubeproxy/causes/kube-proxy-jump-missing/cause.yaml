@@ -1,7 +1,8 @@
 cause: kube-proxy-jump-missing
 component: kube-proxy
 title: 'The jump from PREROUTING to KUBE-SERVICES is missing'
-sentence: 'The kube-proxy Service rules on {node} are not applied to pods: the jump from nat PREROUTING to KUBE-SERVICES is missing'
+sentence: 'Service rules on {node} are not applied to pods: the jump from nat PREROUTING to KUBE-SERVICES is missing'
+object: {rule: '-A PREROUTING -j KUBE-SERVICES', in: nat PREROUTING, actual: missing, expected: present}
 why: 'Packets from pods reach the Service rules only through this jump. kube-proxy restores it at its next full sync.'
 impact: Connections to the affected Services fail.
 diagnosis: Service tests fail, and KUBE-SERVICES has rules that PREROUTING does not lead to.

@@ -2,6 +2,7 @@ cause: kube-proxy-kubeconfig-wrong
 component: kube-proxy
 title: kube-proxy kubeconfig is missing or incorrect
 sentence: kube-proxy on {node} has no valid API server address
+object: {apiField: data.kubeconfig.conf, in: ConfigMap kube-system/kube-proxy, actual: '{kube-proxy.asked}'}
 messages:
   - 'Neither kubeconfig file nor master URL was specified'
   - 'Failed to retrieve node info'

@@ -2,6 +2,7 @@ cause: kube-proxy-nft-crashes
 component: kube-proxy
 title: 'The nft binary of kube-proxy crashes'
 sentence: 'kube-proxy on {node} cannot update Service rules because nft crashes'
+object: {program: nft}
 messages:
   - 'failed to run nft: signal: segmentation fault'
 why: >-

@@ -2,6 +2,7 @@ cause: kube-proxy-node-not-found
 component: kube-proxy
 title: kube-proxy cannot find its Node
 sentence: 'kube-proxy on {node} uses a node name that no Node has: check --hostname-override'
+object: {flag: --hostname-override, in: kube-proxy}
 messages:
   - 'Timed out waiting for node ... to exist'
 why: 'kube-proxy finds its Node and its local endpoints by name, which must be the name that the kubelet registered.'

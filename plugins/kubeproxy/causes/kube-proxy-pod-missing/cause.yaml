@@ -2,6 +2,7 @@ cause: kube-proxy-pod-missing
 component: connectivity
 title: 'The kube-proxy DaemonSet has no pod on the node'
 sentence: 'The kube-proxy DaemonSet has no pod on {node}, so Service rules there are missing or stale'
+object: {apiObject: DaemonSet kube-system/kube-proxy, component: kube-proxy}
 why: 'A nodeSelector, an affinity rule or a taint can exclude a node. Its old rules work until endpoints change or it reboots.'
 impact: Connections to the affected Services fail.
 diagnosis: Service tests fail on a node without a kube-proxy pod, while another node has one.

@@ -2,6 +2,9 @@ cause: kube-proxy-rules-flushed
 component: kube-proxy
 title: kube-proxy Service rules were flushed
 sentence: 'kube-proxy Service rules are missing on {node}: they were flushed and have not been restored'
+object:
+  - {if: kube-proxy.mode is nftables, rule: table kube-proxy, in: nftables, actual: missing, expected: present}
+  - {rule: KUBE-SERVICES, in: nat, actual: missing, expected: present}
 messages:
   - 'dial tcp 10.96.0.1:443: i/o timeout'
 why: >-

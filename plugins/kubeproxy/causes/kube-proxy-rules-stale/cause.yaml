@@ -1,7 +1,8 @@
 cause: kube-proxy-rules-stale
 component: kube-proxy
 title: 'kube-proxy has stale endpoints for the DNS Service'
-sentence: 'Stale kube-proxy iptables rules on {node} send DNS queries to {kube-proxy.dns-backends}, but {other.node} uses {other.kube-proxy.dns-backends}'
+sentence: 'Stale kube-proxy iptables rules on {node} send DNS queries to different endpoints than on {other.node}'
+object: {rule: 'kube-system/kube-dns', in: iptables nat, actual: '{kube-proxy.dns-backends}', expected: '{other.kube-proxy.dns-backends}', from: '{other.node}'}
 why: 'kube-proxy passes its health check even if it receives no updates, and it rewrites only the Services that change.'
 impact: Connections to the affected Services fail.
 diagnosis: The DNS Service fails on this node, and its backends differ from those on another node.

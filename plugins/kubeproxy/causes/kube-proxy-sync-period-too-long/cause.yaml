@@ -2,6 +2,7 @@ cause: kube-proxy-sync-period-too-long
 component: kube-proxy
 title: The minSyncPeriod of kube-proxy is too long
 sentence: 'kube-proxy on {node} has not applied the latest Service changes, because its minSyncPeriod is {subject}'
+object: {setting: '{kube-proxy.slow-sync}.minSyncPeriod', in: ConfigMap kube-system/kube-proxy, actual: '{subject}'}
 why: 'kube-proxy waits this long between two updates of its rules. Until then, they lead to pods that no longer exist.'
 impact: Connections to a Service fail after its pods are replaced.
 diagnosis: minSyncPeriod is a minute or more, and kube-proxy has pending changes.

@@ -1,7 +1,8 @@
 cause: udp-conntrack-stale
 component: kube-proxy
 title: 'Stale conntrack entry blackholes UDP traffic to a Service'
-sentence: 'A stale conntrack entry on {node} sends UDP traffic for Service {subject} to {kube-proxy.stale-flow}, which is not an endpoint'
+sentence: 'A stale conntrack entry on {node} sends UDP traffic for Service {subject} to a former endpoint'
+object: {resource: conntrack, actual: '{subject} → {kube-proxy.stale-flow}'}
 why: 'A client that keeps its source port refreshes the entry with every packet. New connections work.'
 impact: UDP clients that keep their source port get no replies.
 diagnosis: A UDP conntrack entry does not lead to a current Service endpoint.

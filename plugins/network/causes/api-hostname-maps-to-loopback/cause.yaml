@@ -2,6 +2,7 @@ cause: api-hostname-maps-to-loopback
 component: network
 title: /etc/hosts maps the API server hostname to a loopback address
 sentence: '/etc/hosts on {node} maps {network.listed-server}, the hostname of another node, to a loopback address'
+object: {setting: '{network.listed-server}', in: /etc/hosts, actual: '127.0.1.1'}
 messages:
   - 'dial tcp 127.0.1.1:6443: connect: connection refused'
 why: >-

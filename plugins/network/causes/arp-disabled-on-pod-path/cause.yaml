@@ -2,6 +2,7 @@ cause: arp-disabled-on-pod-path
 component: connectivity
 title: 'ARP is disabled on an interface that carries pod traffic'
 sentence: '{connectivity.drop-location} on {node} does not answer ARP requests: {connectivity.drop-evidence}'
+object: {link: '{connectivity.drop-location}', actual: '{connectivity.drop-evidence}', component: network}
 why: >-
   The MAC address of the next hop stays unresolved, so no packet is sent to it.
 impact: Pod connections that use the affected path fail.

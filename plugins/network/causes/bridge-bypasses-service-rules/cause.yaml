@@ -2,6 +2,13 @@ cause: bridge-bypasses-service-rules
 component: connectivity
 title: 'Bridged replies bypass the Service rules'
 sentence: 'Replies between pods on {connectivity.drop-location} on {node} bypass the Service rules: {connectivity.drop-evidence}'
+object:
+  - if: 'connectivity.drop-evidence[bridge-netfilter] contains "bridge-nf-call-iptables = 0"'
+    sysctl: net.bridge.bridge-nf-call-iptables
+    actual: '0'
+    expected: '1'
+    component: network
+  - {link: '{connectivity.drop-location}', actual: '{connectivity.drop-evidence}', component: network}
 why: >-
   Without br_netfilter, a reply from a backend on the same bridge keeps the pod address, and the client discards it.
 impact: Connections to the affected Services fail.

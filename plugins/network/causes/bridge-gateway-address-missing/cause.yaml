@@ -2,6 +2,7 @@ cause: bridge-gateway-address-missing
 component: connectivity
 title: 'The pod gateway address is missing from the bridge'
 sentence: 'The bridge {connectivity.drop-location} on {node} lacks the gateway address of its pods: {connectivity.drop-evidence}'
+object: {link: '{connectivity.drop-location}', expected: '{connectivity.drop-evidence}', component: cni}
 why: >-
   Pods send everything beyond their subnet to this address, and nothing answers for it.
 impact: Pod connections that use the affected path fail.

@@ -2,6 +2,7 @@ cause: bridge-port-blocks-pod
 component: connectivity
 title: 'A bridge port setting blocks pod traffic'
 sentence: 'The bridge port {connectivity.drop-location} on {node} does not pass pod traffic: {connectivity.drop-evidence}'
+object: {link: '{connectivity.drop-location}', actual: '{connectivity.drop-evidence}', component: cni}
 why: >-
   A bridge delivers a frame only if the state, isolation, VLAN and FDB entries of its ports allow it.
 impact: The affected pod loses some or all network connectivity.

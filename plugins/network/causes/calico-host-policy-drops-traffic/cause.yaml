@@ -1,7 +1,8 @@
 cause: calico-host-policy-drops-traffic
 component: connectivity
 title: 'A Calico host endpoint policy drops cluster traffic'
-sentence: 'The policies of the Calico HostEndpoint on {node} do not allow cluster traffic: {connectivity.host-policies} ({connectivity.drop-location})'
+sentence: 'The policies of the Calico HostEndpoint on {node} do not allow cluster traffic'
+object: {rule: '{connectivity.host-policies}', in: '{connectivity.drop-location}', component: firewall}
 why: 'A HostEndpoint drops what its policies do not allow. With applyOnForward, this includes the traffic of pods.'
 impact: Pod connections that use the affected path fail.
 diagnosis: 'Test packets are dropped at the end of a tier in the chain of a host endpoint.'

@@ -3,6 +3,9 @@ component: connectivity
 scope: cluster
 title: 'A Calico policy has no Allow or Pass rule'
 sentence: 'Policy {other.subject} has only Deny rules, so Calico also drops the traffic that they do not match'
+object:
+  - {if: 'connectivity.only-policy contains "/"', apiObject: 'NetworkPolicy {other.subject}'}
+  - {apiObject: 'GlobalNetworkPolicy {other.subject}'}
 why: 'Once a policy selects a pod, its tier drops all traffic that no rule allows or passes on.'
 impact: Pod connections that use the affected path fail.
 diagnosis: 'The only policy on a denied path lists specific traffic to deny, and allows nothing.'

@@ -2,6 +2,7 @@ cause: client-os-blocks-local-network
 component: network
 title: Workstation OS blocks kubectl from accessing the local network
 sentence: Workstation OS blocks kubectl from accessing the local network
+object: {setting: Local Network, in: macOS}
 messages:
   - 'Unable to connect to the server: dial tcp ... connect: no route to host'
 why: >-

@@ -2,6 +2,7 @@ cause: cluster-address-duplicated
 component: connectivity
 title: 'A duplicate IP address captures cluster traffic'
 sentence: 'The address {connectivity.drop-evidence} is in use elsewhere in the cluster, but is also assigned to {connectivity.drop-location} on {node}'
+object: {link: '{connectivity.drop-location}', actual: '{connectivity.drop-evidence}', component: network}
 why: >-
   The kernel keeps packets for a local address, and discards packets that arrive from it.
 impact: Pod connections that use the affected path fail.

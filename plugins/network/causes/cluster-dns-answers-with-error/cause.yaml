@@ -2,6 +2,7 @@ cause: cluster-dns-answers-with-error
 component: connectivity
 title: 'CoreDNS responds, but does not resolve cluster names'
 sentence: 'CoreDNS responds, but does not resolve cluster names'
+object: {apiObject: ConfigMap kube-system/coredns}
 why: >-
   A CoreDNS pod returns an error for the kubernetes Service. Its zone may differ from the kubelet clusterDomain, or it
   may be unable to read Services from the API.

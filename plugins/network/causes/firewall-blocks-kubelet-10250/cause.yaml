@@ -1,7 +1,10 @@
 cause: firewall-blocks-kubelet-10250
 component: firewall
 title: Firewall blocks API server access to kubelet port 10250
-sentence: 'A firewall rule on {node} blocks connections to kubelet port 10250: {firewall.blocks}'
+sentence: 'A firewall rule on {node} blocks connections to kubelet port 10250'
+object:
+  - {if: 'firewall.blocks[10250] exists', rule: '{firewall.blocks}'}
+  - {rule: 10250/tcp}
 messages:
   - 'error dialing backend: dial tcp ...:10250: i/o timeout'
   - 'dial tcp ...:10250: connect: no route to host'

@@ -1,7 +1,14 @@
 cause: firewall-blocks-ports
 component: firewall
 title: Firewall blocks a required cluster port
-sentence: 'A firewall rule on {node} blocks connections to a cluster port: {firewall.blocks}'
+sentence: 'A firewall rule on {node} blocks connections to a cluster port'
+object:
+  - if: firewall.blocks[6443] exists and network.port-listening[6443] exists
+    rule: '{firewall.blocks}'
+    sentence: 'The firewall on {node} blocks connections to API server port 6443'
+  - {rule: '{firewall.blocks}'}
+  - {if: seen network.log.peer-port, rule: 2379-2380/tcp}
+  - {rule: 6443/tcp}
 messages:
   - 'dial tcp ...:6443: connect: no route to host'
   - 'dial tcp ...:6443: i/o timeout'
@@ -168,7 +175,7 @@ checks:
                 - network.port-listening[6443] exists
                 - network.upstream[*:6443] is silent on another node
         failed: 'A process is listening on the port, but a firewall rule blocks it: {firewall.blocks}'
-      - if: firewall.blocks[6443] exists
+      - if: firewall.blocks[6443] exists and network.port-listening[6443] exists
         degraded: 'A firewall rule blocks port {subject}: {firewall.blocks}'
     otherwise: {healthy: No firewall rule blocks the cluster ports}
 

@@ -1,7 +1,8 @@
 cause: firewall-drops-loopback
 component: firewall
 title: Firewall drops loopback traffic
-sentence: 'Connections to 127.0.0.1 time out on {node}: no rule allows loopback traffic before {firewall.catch-all}'
+sentence: 'Connections to 127.0.0.1 time out on {node}: no firewall rule allows loopback traffic'
+object: {rule: '{firewall.catch-all}'}
 messages:
   - 'dial tcp 127.0.0.1:...: i/o timeout'
 why: >-

@@ -2,6 +2,9 @@ cause: firewall-drops-pod-dns
 component: firewall
 title: Firewall drops forwarded DNS queries (port 53)
 sentence: Firewall drops forwarded DNS queries (port 53)
+object:
+  - {rule: '{firewall.dns-drop}'}
+  - {rule: 53/udp}
 messages:
   - 'connection timed out; no servers could be reached'
   - 'read udp ...:53: i/o timeout'

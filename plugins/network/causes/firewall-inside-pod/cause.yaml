@@ -1,7 +1,8 @@
 cause: firewall-inside-pod
 component: connectivity
 title: 'A firewall rule inside a pod drops its traffic'
-sentence: 'A firewall rule in the network namespace of a pod on {node} drops its traffic: {connectivity.drop-evidence} ({connectivity.drop-location})'
+sentence: 'A firewall rule in the network namespace of a pod on {node} drops its traffic'
+object: {rule: '{connectivity.drop-evidence}', in: '{connectivity.drop-location}', component: cni}
 why: >-
   Each pod has its own rules, which the firewall tools on the node do not list.
 impact: The affected pod loses some or all network connectivity.

@@ -1,7 +1,14 @@
 cause: firewall-rule-drops-test-traffic
 component: connectivity
 title: 'A firewall rule drops traffic between pods, Services or DNS servers'
-sentence: 'A firewall rule on {node} drops cluster traffic: {connectivity.drop-evidence} ({connectivity.drop-location})'
+sentence: 'A firewall rule on {node} drops cluster traffic'
+object:
+  - if: connectivity.drop-location[firewall] matches "^nftables \w+ firewalld "
+    rule: '{connectivity.drop-evidence}'
+    in: '{connectivity.drop-location}'
+    component: firewall
+    sentence: 'firewalld on {node} rejects cluster traffic ({connectivity.drop-location})'
+  - {rule: '{connectivity.drop-evidence}', in: '{connectivity.drop-location}', component: firewall}
 why: >-
   The rule applies to the test packets that were lost. If it has a counter, the counter grew while they were sent.
 impact: Pod connections that use the affected path fail.

@@ -1,7 +1,10 @@
 cause: forward-chain-drops-pod-traffic
 component: firewall
 title: FORWARD chain drops pod traffic
-sentence: 'Forwarded packets are dropped on {node}, and no rule allows pod traffic: {firewall.forward-drops}'
+sentence: 'Forwarded packets are dropped on {node}, and no rule allows pod traffic'
+object:
+  - {rule: '{firewall.forward-drops}', in: filter FORWARD}
+  - {rule: FORWARD, in: filter}
 messages:
   - 'dial tcp 10.96.0.1:443: i/o timeout'
   - 'connection timed out; no servers could be reached'

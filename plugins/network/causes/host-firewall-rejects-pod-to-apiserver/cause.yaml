@@ -2,6 +2,9 @@ cause: host-firewall-rejects-pod-to-apiserver
 component: firewall
 title: Host firewall rejects pod traffic to the API server
 sentence: The firewall on {node} rejects packets from pods to the API server (Service IP, port 443)
+object:
+  - {if: 'firewall.unit[firewalld] is active', rule: 6443/tcp, in: firewalld}
+  - {rule: 6443/tcp}
 messages:
   - 'dial tcp 10.96.0.1:443: connect: no route to host'
   - 'dial tcp 10.96.0.1:443: i/o timeout'

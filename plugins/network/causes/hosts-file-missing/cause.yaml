@@ -2,6 +2,7 @@ cause: hosts-file-missing
 component: network
 title: /etc/hosts is missing
 sentence: '/etc/hosts is missing on {node}: localhost does not resolve, and pod sandbox creation fails'
+object: {file: /etc/hosts, actual: missing, expected: present}
 messages:
   - 'open /etc/hosts: no such file or directory'
 why: The runtime copies the node's /etc/hosts into every sandbox and fails if it is missing.

@@ -2,6 +2,18 @@ cause: http-proxy-captures-cluster-traffic
 component: network
 title: In-cluster requests go through an HTTP proxy (NO_PROXY)
 sentence: Processes on {node} use the proxy {network.proxy} even for in-cluster requests
+object:
+  - if: network.proxy-uncovered[kubelet] exists
+    setting: NO_PROXY
+    in: '{unit.kubelet}'
+    sentence: 'The kubelet on {node} sends API requests to a proxy: its NO_PROXY lacks {network.proxy-uncovered}'
+  - {if: check network.kubelet-proxy is degraded, setting: NO_PROXY, in: '{unit.kubelet}'}
+  - if: network.proxy-uncovered[manifests] exists
+    setting: NO_PROXY
+    in: '{path.manifests}/kube-apiserver.yaml'
+    sentence: 'The API server on {node} sends requests for kubelets and pods to a proxy: its NO_PROXY lacks their addresses'
+  - {if: check network.manifest-proxy is degraded, setting: NO_PROXY, in: '{path.manifests}'}
+  - {setting: NO_PROXY}
 messages:
   - '[WARNING HTTPProxy]: Connection to ... uses proxy'
   - 'proxyconnect tcp: dial tcp'
@@ -18,7 +30,7 @@ diagnosis: >-
   for cluster requests.
 proof:
   all:
-    - given network.proxy exists
+    - given network.proxy exists or given network.manifest-proxy exists
     - any:
         - seen network.log.proxy-answers and seen network.log.proxy-answers within 10 minutes
         - seen network.log.proxy-error and seen network.log.proxy-error within 10 minutes
@@ -27,6 +39,7 @@ proof:
         - all:
             - check network.manifest-proxy is degraded
             - seen network.log.proxy-api within 10 minutes in [controller-manager.log, scheduler.log]
+        - network.proxy-exception[node] is uncovered and network.manifest-proxy[kube-apiserver] exists and seen network.log.proxy-kubelet within 10 minutes
 excludedBy:
   all:
     - network.proxy exists
@@ -37,6 +50,7 @@ excludedBy:
 supports:
   - strong: seen network.log.proxy-answers
   - strong: seen network.log.proxy-error
+  - strong: network.proxy-exception[node] is uncovered and seen network.log.proxy-kubelet within 10 minutes
   - moderate: seen network.log.proxy
   - moderate: seen network.log.proxy-warning
   - moderate: seen network.log.proxy-set
@@ -102,6 +116,8 @@ checks:
     component: network
     title: Cluster CIDRs in NO_PROXY
     outcomes:
+      - if: network.proxy-exception[node] is uncovered and seen network.log.proxy-kubelet within 10 minutes
+        failed: 'The proxy refuses API server requests to kubelets: kubectl logs and exec fail'
       - if: network.proxy-exception[service-range] is uncovered
         degraded: 'Control plane NO_PROXY does not include the Service CIDR: webhook calls go through the proxy'
       - if: network.proxy-exception[pod-range] is uncovered
@@ -180,7 +196,14 @@ signatures:
     component: network
     title: A connection to the cluster goes through a proxy
     in: [kubelet.journal, controller-manager.log, scheduler.log]
-    pattern: 'https://[^/\s]+/(?:api/v1|apis)/\S+: (?:proxyconnect tcp|Gateway Time-?[Oo]ut|Service Unavailable|Bad Gateway|Forbidden|Proxy Authentication Required)'
+    pattern: 'https://[^/\s]+/(?:api/v1|apis)/\S+: (?:proxyconnect tcp|Gateway Time-?[Oo]ut|Service Unavailable|Bad Gateway|Forbidden|Proxy Authentication Required|Access violation)'
+
+  # Go reports a refused CONNECT with the reason phrase of the proxy, which is capitalized unlike its own errors.
+  network.log.proxy-kubelet:
+    component: network
+    title: A connection to the cluster goes through a proxy
+    in: [apiserver.log]
+    pattern: 'https://[^/\s]+:10250/\S+: (?:proxyconnect tcp|[A-Z][a-z]+(?: [A-Za-z-]+){0,3}\\*"?(?:$| logger=))'
 
   network.log.proxy-error:
     component: network

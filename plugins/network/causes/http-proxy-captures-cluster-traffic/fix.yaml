@@ -1,57 +1,30 @@
 fixes:
   bypass-proxy-for-cluster:
     causes: [http-proxy-captures-cluster-traffic]
-    if:
-      all:
-        - any:
-            - fact: network.unit-proxy
-              subject: unit kubelet
-              exists: true
-            - fact: network.unit-proxy
-              subject: unit containerd
-              exists: true
-        - apiserver.flag-advertise-address exists
-        - controller-manager.flag-cluster-cidr exists
-        - apiserver.flag-service-cluster-ip-range exists
-    title: Bypass the proxy for kubelet and containerd cluster traffic
-    effect: The kubelet and containerd restart; containers keep running.
+    title: Bypass the proxy for cluster traffic
+    effect: The services and control plane components that use the proxy restart. Other containers keep running.
     risk: moderate
     interrupts: [runtime, kubelet]
     actions:
-      - if:
-          fact: network.unit-proxy
-          subject: unit containerd
-          exists: true
-        run: |
-          old=$(systemctl show containerd -p Environment | sed 's/^Environment=//' | tr ' ' '\n' | tr -d '"' | sed -n 's/^NO_PROXY=//p' | head -n 1)
-          mkdir -p /etc/systemd/system/containerd.service.d
-          printf '[Service]\nEnvironment="NO_PROXY=%s" "no_proxy=%s"\n' "${old:+$old,}"127.0.0.1,localhost,{apiserver.flag-advertise-address},{apiserver.flag-service-cluster-ip-range},{controller-manager.flag-cluster-cidr},.svc,.cluster.local "${old:+$old,}"127.0.0.1,localhost,{apiserver.flag-advertise-address},{apiserver.flag-service-cluster-ip-range},{controller-manager.flag-cluster-cidr},.svc,.cluster.local >/etc/systemd/system/containerd.service.d/zz-gordian-no-proxy.conf
-        text: Append the cluster addresses to NO_PROXY for containerd.
-        check: systemctl show containerd -p Environment | grep -qi https_proxy && [ ! -e /etc/systemd/system/containerd.service.d/zz-gordian-no-proxy.conf ]
-        touches: [/etc/systemd/system/containerd.service.d]
-      - if:
-          fact: network.unit-proxy
-          subject: unit kubelet
-          exists: true
-        run: |
-          old=$(systemctl show {unit.kubelet} -p Environment | sed 's/^Environment=//' | tr ' ' '\n' | tr -d '"' | sed -n 's/^NO_PROXY=//p' | head -n 1)
-          mkdir -p /etc/systemd/system/kubelet.service.d
-          printf '[Service]\nEnvironment="NO_PROXY=%s" "no_proxy=%s"\n' "${old:+$old,}"127.0.0.1,localhost,{apiserver.flag-advertise-address},{apiserver.flag-service-cluster-ip-range},{controller-manager.flag-cluster-cidr},.svc,.cluster.local "${old:+$old,}"127.0.0.1,localhost,{apiserver.flag-advertise-address},{apiserver.flag-service-cluster-ip-range},{controller-manager.flag-cluster-cidr},.svc,.cluster.local >/etc/systemd/system/kubelet.service.d/zz-gordian-no-proxy.conf
-        text: Append the cluster addresses to NO_PROXY for the kubelet.
-        check: systemctl show {unit.kubelet} -p Environment | grep -qi https_proxy && [ ! -e /etc/systemd/system/kubelet.service.d/zz-gordian-no-proxy.conf ]
-        touches: [/etc/systemd/system/kubelet.service.d]
-      - if:
-          fact: network.unit-proxy
-          subject: unit containerd
-          exists: true
-        unit: '{unit.runtime}'
-        do: restart
-        text: Restart containerd.
-      - restart-kubelet
+      - {use: bypass-proxy-in-unit, with: {unit: containerd}, if: {fact: network.unit-proxy, subject: unit containerd, exists: true}}
+      - {use: bypass-proxy-in-unit, with: {unit: '{unit.kubelet}'}, if: {fact: network.unit-proxy, subject: unit kubelet, exists: true}}
+      - use: bypass-proxy-in-manifest
+        with: {name: kube-apiserver}
+        if: network.proxy-uncovered[manifests] exists and network.bypassed-host[kube-apiserver] exists
+      - use: bypass-proxy-in-manifest
+        with: {name: kube-controller-manager}
+        if: network.proxy-uncovered[manifests] exists and network.bypassed-host[kube-controller-manager] exists
+      - use: bypass-proxy-in-manifest
+        with: {name: kube-scheduler}
+        if: network.proxy-uncovered[manifests] exists and network.bypassed-host[kube-scheduler] exists
     verify:
       command: |
-        systemctl is-active --quiet containerd || exit 1
         {use:kubelet-is-up}
-      says: containerd and the kubelet are running and responding
-      stable: 20
+        {use:kube}
+        kube get --raw /livez >/dev/null
+      says: the kubelet and the API server respond
+      stable: 15
       within: 180
+
+facts:
+  network.bypassed-host: {type: text, from: [network.proxies], pattern: '^bypassed (?P<subject>\S+) (?P<value>\S+)$'}

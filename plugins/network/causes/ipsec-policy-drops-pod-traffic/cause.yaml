@@ -1,7 +1,8 @@
 cause: ipsec-policy-drops-pod-traffic
 component: connectivity
 title: 'An IPsec (xfrm) policy drops pod traffic'
-sentence: 'An IPsec policy on {node} drops cluster traffic: {connectivity.drop-evidence} ({connectivity.drop-location})'
+sentence: 'An IPsec policy on {node} drops cluster traffic'
+object: {rule: '{connectivity.drop-evidence}', in: '{connectivity.drop-location}', component: firewall}
 why: >-
   The policy blocks the packets or requires encryption for them, and the xfrm error counters grew while they were sent.
 impact: Pod connections that use the affected path fail.

@@ -2,6 +2,7 @@ cause: iptables-backend-mismatch
 component: firewall
 title: 'iptables backend mismatch: rules in both legacy and nf_tables'
 sentence: '{node} has Kubernetes rules in both the legacy and nf_tables backends'
+object: {program: iptables}
 messages:
   - 'Warning: iptables-legacy tables present, use iptables-legacy to see them'
 why: >-

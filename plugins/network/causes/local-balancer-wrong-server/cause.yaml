@@ -2,6 +2,9 @@ cause: local-balancer-wrong-server
 component: network
 title: Worker's local load balancer points to the wrong API server address
 sentence: The load balancer on {node} forwards to {network.upstream-address}, where no API server responds
+object:
+  - {file: '{network.local-balancer-file}', actual: '{network.upstream-address}'}
+  - {resource: '{network.upstream-address}', actual: unreachable}
 why: >-
   With Kubespray, the kubelet and kube-proxy on a worker connect to localhost:6443, where a static pod proxies to the
   control plane nodes listed in its configuration. The list is written once and goes stale when a control plane node is

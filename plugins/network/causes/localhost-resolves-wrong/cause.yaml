@@ -2,6 +2,7 @@ cause: localhost-resolves-wrong
 component: network
 title: localhost resolves to the wrong address
 sentence: localhost does not resolve to the loopback address on {node}
+object: {file: /etc/hosts, expected: 127.0.0.1 localhost}
 messages:
   - 'dial tcp: lookup localhost on ... no such host'
 why: Health checks and etcd connect to localhost; a wrong lookup result sends them to another host.

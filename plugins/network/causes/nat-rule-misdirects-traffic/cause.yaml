@@ -1,7 +1,8 @@
 cause: nat-rule-misdirects-traffic
 component: connectivity
 title: 'A NAT rule misdirects cluster traffic'
-sentence: 'A NAT rule on {node} rewrites cluster traffic to the wrong address or port: {connectivity.drop-evidence} ({connectivity.drop-location})'
+sentence: 'A NAT rule on {node} rewrites cluster traffic to the wrong address or port'
+object: {rule: '{connectivity.drop-evidence}', in: '{connectivity.drop-location}', component: firewall}
 why: >-
   The rule does not belong to kube-proxy. It applies to the test packets that were lost, and to none that passed.
 impact: Pod connections that use the affected path fail.

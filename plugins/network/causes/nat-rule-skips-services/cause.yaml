@@ -1,7 +1,8 @@
 cause: nat-rule-skips-services
 component: connectivity
 title: 'A NAT rule bypasses the Service rules'
-sentence: 'A rule on {node} ends NAT processing before the rules of kube-proxy: {connectivity.drop-evidence} ({connectivity.drop-location})'
+sentence: 'A rule on {node} ends NAT processing before the rules of kube-proxy'
+object: {rule: '{connectivity.drop-evidence}', in: '{connectivity.drop-location}', component: firewall}
 why: >-
   Service addresses are therefore never translated. NAT exemptions for a VPN often include the Service range.
 impact: Connections to the affected Services fail.

@@ -2,6 +2,9 @@ cause: native-nft-rules-break-iptables-nft
 component: firewall
 title: Incompatible nft rules in tables managed by iptables
 sentence: 'iptables on {node} cannot read table {firewall.incompatible-table}: it contains native nft rules'
+object:
+  - {rule: 'table {firewall.incompatible-table}', in: nftables}
+  - {program: nft}
 messages:
   - 'table ... is incompatible, use ''nft'' tool'
   - 'iptables-save failed because there are incompatible nft rules in the table'

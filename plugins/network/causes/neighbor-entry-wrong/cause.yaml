@@ -1,7 +1,8 @@
 cause: neighbor-entry-wrong
 component: connectivity
 title: 'A neighbor (ARP) entry has the wrong MAC address'
-sentence: 'A neighbor entry of {connectivity.drop-location} on {node} has the wrong MAC address: {connectivity.drop-evidence}'
+sentence: 'A neighbor entry of {connectivity.drop-location} on {node} has the wrong MAC address'
+object: {route: '{connectivity.drop-evidence}', in: '{connectivity.drop-location}', component: network}
 why: >-
   Frames go to an address that the next hop does not have. The kernel never updates a permanent entry.
 impact: Pod connections that use the affected path fail.

@@ -2,6 +2,7 @@ cause: netfilter-kernel-module-missing
 component: firewall
 title: Required netfilter kernel modules are missing
 sentence: The kernel on {node} lacks a module required by kube-proxy or network plugin rules
+object: {module: netfilter, actual: missing}
 messages:
   - 'can''t initialize iptables table ... Table does not exist (do you need to insmod?)'
   - 'Extension ... revision 0 not supported, missing kernel module?'

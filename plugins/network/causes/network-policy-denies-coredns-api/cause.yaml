@@ -3,6 +3,7 @@ component: connectivity
 scope: cluster
 title: A NetworkPolicy cuts CoreDNS off from the API server
 sentence: 'NetworkPolicy {connectivity.system-api-policy} denies the connection from CoreDNS to the API server'
+object: {apiObject: 'NetworkPolicy {connectivity.system-api-policy}'}
 why: CoreDNS reads Services from the API. An egress policy applies to the address of the API server, not to its Service IP.
 impact: Some or all Service names do not resolve.
 diagnosis: CoreDNS answers with errors, and a policy in kube-system denies the API test.

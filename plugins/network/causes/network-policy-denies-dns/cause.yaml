@@ -2,7 +2,8 @@ cause: network-policy-denies-dns
 component: connectivity
 scope: cluster
 title: A NetworkPolicy denies cluster DNS
-sentence: 'A NetworkPolicy denies DNS queries: {connectivity.dns-policy}'
+sentence: 'A NetworkPolicy denies DNS queries'
+object: {apiObject: NetworkPolicy, actual: '{connectivity.dns-policy}'}
 why: A policy denies all traffic that it does not allow. Its ports are TCP by default, but resolvers use UDP.
 impact: DNS lookups from the affected pods time out.
 diagnosis: A policy allows other traffic but not DNS over UDP, or a policy in kube-system denies the queries of all tested pods.

@@ -2,7 +2,8 @@ cause: network-policy-names-service-port
 component: connectivity
 scope: cluster
 title: 'A NetworkPolicy allows the wrong port'
-sentence: 'A NetworkPolicy allows the port of a Service instead of its targetPort: {other.subject}'
+sentence: 'NetworkPolicy {connectivity.denying-policy} allows the port of a Service instead of its targetPort'
+object: {apiObject: 'NetworkPolicy {connectivity.denying-policy}', actual: '{other.subject}'}
 why: 'Policies apply after kube-proxy has replaced the port of the Service with the port of the pod.'
 impact: 'Connections to the Service time out.'
 diagnosis: 'Policies are enforced, and those that select the pods allow the port but not the targetPort.'

@@ -2,6 +2,9 @@ cause: networkd-manages-cni-links
 component: network
 title: systemd-networkd manages CNI interfaces
 sentence: systemd-networkd on {node} manages {subject}, which belongs to the network plugin
+object:
+  - {if: 'network.networkd-setup in [configured, configuring, failed, pending]', link: '{subject}', actual: '{network.networkd-setup}'}
+  - {unit: systemd-networkd}
 why: >-
   A .network file with an overly broad [Match] also matches pod interfaces: networkd removes routes and rules it did not
   create, or runs DHCP on the interfaces. Pods lose connectivity for a minute, or whenever networkd restarts.

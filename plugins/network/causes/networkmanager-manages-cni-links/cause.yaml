@@ -2,6 +2,7 @@ cause: networkmanager-manages-cni-links
 component: network
 title: NetworkManager manages CNI interfaces
 sentence: NetworkManager on {node} manages {subject}, which belongs to the network plugin
+object: {setting: keyfile.unmanaged-devices, in: /etc/NetworkManager/conf.d}
 why: >-
   NetworkManager changes addresses and routes on the interfaces it manages; nm-cloud-setup adds rules that bypass pod
   routes. Pod traffic fails intermittently or after every restart.

@@ -1,7 +1,10 @@
 cause: nm-cloud-setup-policy-routes
 component: network
 title: nm-cloud-setup policy routing misroutes replies to pods
-sentence: 'nm-cloud-setup added a policy routing rule on {node}: {network.rule}'
+sentence: 'nm-cloud-setup added a policy routing rule on {node} that misroutes replies to pods'
+object:
+  - {if: 'network.rule matches "lookup 30[0-9]{3}\b"', route: '{network.rule}'}
+  - {unit: nm-cloud-setup}
 why: >-
   nm-cloud-setup, enabled by default in RHEL cloud images, adds a routing table for the node IP. Replies from the node
   to its pods use that table and are lost, which looks like an SELinux or firewalld issue. Some k3s and RKE2 releases do

@@ -2,6 +2,7 @@ cause: no-default-route
 component: network
 title: No default route
 sentence: '{node} has no default route: packets to Service IPs are rejected before NAT rules apply'
+object: {route: default, actual: missing, expected: present}
 messages:
   - 'dial tcp 10.96.0.1:443: connect: network is unreachable'
   - 'no default routes found in "/proc/net/route" or "/proc/net/ipv6_route"'

@@ -2,6 +2,9 @@ cause: node-hostname-unresolvable
 component: network
 title: Node hostname does not resolve on the connecting host
 sentence: The hostname {seen.name} does not resolve on the host that is trying to connect to it
+object:
+  - {resource: 'DNS {seen.name}'}
+  - {resource: DNS}
 messages:
   - 'dial tcp: lookup ... no such host'
   - '[WARNING Hostname]: hostname ... could not be reached'

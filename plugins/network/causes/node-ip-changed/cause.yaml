@@ -2,6 +2,14 @@ cause: node-ip-changed
 component: network
 title: Node IP address changed
 sentence: Manifests, certificates and kubeconfigs on {node} use an IP address that is no longer on any interface
+object:
+  - if: network.advertise-address is missing and network.new-address exists
+    resource: 'IP {subject}'
+    actual: missing
+    expected: present
+    sentence: The IP address of {node} changed from {subject} to {network.new-address}, but Kubernetes still uses the old one
+  - {if: network.advertise-address is missing, resource: 'IP {subject}', actual: missing, expected: present}
+  - {resource: IP}
 messages:
   - 'node IP: ... not found in the host''s network interfaces'
   - 'bind: cannot assign requested address'
@@ -21,6 +29,7 @@ proof:
     - not certificate.names-complete[{path.apiserver-cert}] is false
     - not certificate.names-complete[served:6443] is false
     - certificate.validity[{path.apiserver-cert}] exists
+    - any: ['kubelet.node-ip is missing', true] # part of the same fault
 supports:
   - hint:
       all: [seen apiserver.log.client-refused, seen apiserver.log.loopback-refused, seen kubelet.log.node-not-found]
@@ -74,10 +83,23 @@ steps:
     command: "systemctl stop {unit.kubelet} && k3s server --cluster-reset; systemctl start {unit.kubelet}"
     risk: Data is preserved; all other servers are removed from etcd.
   - text: For a guided recovery instead, run gordianctl recover address-change on your workstation.
-recovery: address-change
+recovery:
+  - if: network.address-change exists
+    use: address-change
+    ask: {id: addresses, value: '{all.network.address-change}'}
+  - if: network.advertise-address is missing
+    use: address-change
+    ask:
+      id: addresses
+      question: Which address has replaced {subject}? Answer with OLD=NEW, and separate several nodes with commas.
+      candidates: ['{list.network.possible-address-change}']
+      pattern: '[0-9.]+=[0-9.]+(,[0-9.]+=[0-9.]+)*'
 sources: [https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/troubleshooting-kubeadm/]
 
 facts:
+  network.address-change: {type: text, from: [network.addresses], pattern: '^moved (?P<value>\S+) same-subnet$'}
+  network.new-address: {type: text, from: [network.addresses], pattern: '^moved \S+=(?P<value>\S+) same-subnet$'}
+  network.possible-address-change: {type: text, from: [network.addresses], pattern: '^moved (?P<value>\S+) routed$'}
   # From human-readable `ip address` output; live nodes report network.advertise-address instead.
   network.listed-address:
     type: text

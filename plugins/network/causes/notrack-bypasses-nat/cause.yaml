@@ -1,7 +1,8 @@
 cause: notrack-bypasses-nat
 component: connectivity
 title: 'A NOTRACK rule prevents address translation'
-sentence: 'A rule on {node} exempts traffic that needs NAT from connection tracking: {connectivity.drop-evidence} ({connectivity.drop-location})'
+sentence: 'A rule on {node} exempts traffic that needs NAT from connection tracking'
+object: {rule: '{connectivity.drop-evidence}', in: '{connectivity.drop-location}', component: firewall}
 why: >-
   Untracked packets skip NAT, on which Services depend. A removed node-local DNS cache can leave such rules behind.
 impact: Connections to the affected Services fail.

@@ -1,7 +1,8 @@
 cause: overlay-lost-in-transit
 component: connectivity
 title: 'Cluster traffic is lost in the network between nodes'
-sentence: 'Packets leave a node and are lost in the network between nodes: {connectivity.drop-evidence} ({connectivity.drop-location})'
+sentence: 'Packets leave a node and are lost in the network between nodes'
+object: {resource: '{connectivity.drop-location}', actual: '{connectivity.drop-evidence}'}
 why: >-
   The sender counted the test packets as sent, and no route, rule or setting on the nodes stops them. A security group,
   a switch or a hypervisor may drop them.

@@ -1,7 +1,10 @@
 cause: overlay-port-blocked
 component: firewall
 title: Firewall blocks the overlay network UDP port (VXLAN)
-sentence: 'The firewall on {node} blocks pod network UDP port {subject}: {firewall.blocks}'
+sentence: 'The firewall on {node} blocks pod network UDP port {subject}'
+object:
+  - {rule: '{firewall.blocks}'}
+  - {rule: '8472/udp, 4789/udp'}
 messages:
   - 'connection timed out; no servers could be reached'
 why: >-

@@ -2,6 +2,7 @@ cause: overlay-port-in-use
 component: network
 title: 'Another process uses the VXLAN port'
 sentence: 'The overlay interface on {node} cannot come up: process {network.overlay-port-holder} is using the VXLAN port'
+object: {program: '{network.overlay-port-holder}'}
 messages:
   - 'Failed to set tunnel device up error=address already in use'
 why: 'The kernel binds the UDP port when a VXLAN interface comes up, and cannot share it with a process.'

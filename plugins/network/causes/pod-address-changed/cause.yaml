@@ -2,6 +2,7 @@ cause: pod-address-changed
 component: connectivity
 title: 'A pod no longer has its assigned IP address'
 sentence: 'The pod {subject} on {node} has the IP address {connectivity.actual-address} instead of the assigned {connectivity.assigned-address}'
+object: {apiObject: 'Pod {subject}', actual: '{connectivity.actual-address}', expected: '{connectivity.assigned-address}', component: cni}
 why: >-
   The CNI plugin sets up the interface only when the pod is created. The API still shows the address that it assigned.
 impact: The affected pod loses some or all network connectivity.

@@ -2,6 +2,7 @@ cause: pod-address-duplicated
 component: connectivity
 title: 'Two pods have the same IP address'
 sentence: 'Two pods have the same IP address: {other.subject}'
+object: {resource: IP, actual: '{other.subject}', component: cni}
 why: 'The IPAM plugin assigns an address again after its reservations were deleted, or if the ranges of two nodes overlap.'
 impact: The affected pod loses some or all network connectivity.
 diagnosis: Two Ready pods on the pod network report one address.

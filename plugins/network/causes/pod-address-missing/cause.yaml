@@ -2,6 +2,7 @@ cause: pod-address-missing
 component: connectivity
 title: 'A running pod has no IP address'
 sentence: 'The pod {connectivity.no-address} on {node} has no IP address: the address of eth0, or the veth pair, is missing'
+object: {apiObject: 'Pod {connectivity.no-address}', component: cni}
 why: >-
   The CNI plugin sets up the interface only when the pod is created. The API still shows the address that it assigned.
 impact: The affected pod loses some or all network connectivity.

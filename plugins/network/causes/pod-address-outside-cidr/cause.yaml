@@ -2,6 +2,15 @@ cause: pod-address-outside-cidr
 component: connectivity
 title: 'Pods have addresses outside the pod CIDR'
 sentence: 'The CNI plugin on {node} gave a pod the address {connectivity.drop-location}, which is outside the pod CIDR {connectivity.drop-evidence}'
+object:
+  - if: cni.config-count is 1 and network.bridge-subnet exists and kubelet.client-name same as network.pod-cidr-owner[*] of any node
+    setting: subnet
+    in: '{cni.winner}'
+    actual: '{network.bridge-subnet}'
+    expected: '{other.subject}'
+    component: cni
+    sentence: 'The CNI configuration on {node} has the subnet {network.bridge-subnet}, but the pod CIDR of the node is {other.subject}'
+  - {file: '{path.cni-config}', actual: '{connectivity.drop-location}', expected: '{connectivity.drop-evidence}', component: cni}
 why: 'The other nodes have routes only to the pod CIDR. A sample CNI configuration from the container runtime has a subnet of its own.'
 impact: Traffic between pods on different nodes fails.
 diagnosis: Test packets are lost, and the address of the pod is in no range that is routed to its node.

@@ -1,7 +1,8 @@
 cause: pod-bridge-missing
 component: connectivity
 title: 'The pod bridge is missing'
-sentence: 'The pod bridge on {node} is missing: no interface has the gateway address {connectivity.drop-evidence}, and {connectivity.drop-location} is attached to no bridge'
+sentence: 'The pod bridge on {node} is missing: no interface has the gateway address {connectivity.drop-evidence}'
+object: {link: '{connectivity.drop-location}', actual: nomaster, component: cni}
 why: 'The CNI plugin creates the bridge with the next pod, but does not attach the pods that are already running.'
 impact: The pods of the node lose all network connectivity.
 diagnosis: Test packets are lost, and the node has neither the bridge nor the gateway of a pod.

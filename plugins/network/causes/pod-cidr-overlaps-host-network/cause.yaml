@@ -2,6 +2,9 @@ cause: pod-cidr-overlaps-host-network
 component: network
 title: Pod or Service CIDR overlaps the node network
 sentence: CIDR {subject} overlaps the node network {network.pod-range-overlap} on {node}
+object:
+  - {if: network.pod-range-overlap exists, resource: 'CIDR {subject}'}
+  - {resource: CIDR}
 messages:
   - 'dial tcp 10.96.0.1:443: i/o timeout'
 why: >-

@@ -1,7 +1,8 @@
 cause: pod-default-route-missing
 component: connectivity
 title: 'A pod has no default route'
-sentence: 'On {node}, the network namespace of {connectivity.drop-location} has no default route ({connectivity.drop-evidence})'
+sentence: 'On {node}, the network namespace of {connectivity.drop-location} has no default route'
+object: {route: default, in: '{connectivity.drop-location}', actual: '{connectivity.drop-evidence}', expected: present, component: cni}
 why: >-
   The pod can reach only its own subnet. The CNI plugin adds routes only when the pod is created.
 impact: The affected pod loses some or all network connectivity.

@@ -2,6 +2,7 @@ cause: pod-detached-from-bridge
 component: connectivity
 title: 'The veth interface of a pod is detached from the bridge'
 sentence: 'The veth interface {connectivity.drop-location} on {node} is not attached to the bridge {connectivity.drop-evidence}'
+object: {link: '{connectivity.drop-location}', expected: 'master {connectivity.drop-evidence}', component: cni}
 why: >-
   The CNI plugin attaches the interface only when the pod is created. Without the bridge, the pod cannot reach its
   gateway.

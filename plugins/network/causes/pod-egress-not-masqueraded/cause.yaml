@@ -1,7 +1,8 @@
 cause: pod-egress-not-masqueraded
 component: connectivity
 title: 'Pod traffic leaves the cluster without masquerading (SNAT)'
-sentence: 'No MASQUERADE rule on {node} applies to pod traffic that leaves through {connectivity.drop-location}: {connectivity.drop-evidence}'
+sentence: 'No MASQUERADE rule on {node} applies to pod traffic that leaves through {connectivity.drop-location}'
+object: {rule: 'MASQUERADE {connectivity.drop-evidence}', in: nat POSTROUTING, actual: missing, expected: present, component: firewall}
 why: >-
   The resolver answers the node but not the pod. The network probably has no route back to pod addresses.
 impact: Pods cannot reach hosts outside the cluster.

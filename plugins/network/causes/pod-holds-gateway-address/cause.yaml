@@ -2,6 +2,7 @@ cause: pod-holds-gateway-address
 component: connectivity
 title: 'A pod has the IP address of its own gateway'
 sentence: 'A pod on {node} holds {connectivity.gateway}, the gateway address of the pod bridge'
+object: {resource: 'IP {connectivity.gateway}', component: cni}
 why: 'The pod and the bridge both answer ARP requests for that address, so connections fail intermittently.'
 impact: The affected pod loses some or all network connectivity.
 diagnosis: The same address is assigned to the bridge and to eth0 of a pod.

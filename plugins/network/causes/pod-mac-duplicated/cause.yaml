@@ -1,7 +1,8 @@
 cause: pod-mac-duplicated
 component: connectivity
 title: 'Two pods on a bridge have the same MAC address'
-sentence: 'Several pods on the bridge {connectivity.drop-location} of {node} have the same MAC address: {connectivity.drop-evidence}'
+sentence: 'Several pods on the bridge {connectivity.drop-location} of {node} have the same MAC address'
+object: {link: '{connectivity.drop-location}', actual: '{connectivity.drop-evidence}', component: cni}
 why: 'The bridge delivers frames only to the pod that used the address last, so both lose packets.'
 impact: The affected pod loses some or all network connectivity.
 diagnosis: Test packets are lost, and the tested pods on one bridge have one MAC address.

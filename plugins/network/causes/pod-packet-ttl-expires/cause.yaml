@@ -1,7 +1,11 @@
 cause: pod-packet-ttl-expires
 component: connectivity
 title: 'The TTL of pod packets expires in the cluster'
-sentence: 'A setting on {node} gives packets a TTL that is too low: {connectivity.drop-evidence} ({connectivity.drop-location})'
+sentence: 'A setting on {node} gives packets a TTL that is too low'
+object:
+  - {if: 'connectivity.drop-location[ttl] matches "^pod "', setting: '{connectivity.drop-evidence}', in: '{connectivity.drop-location}', component: cni}
+  - {if: 'connectivity.drop-location[ttl] contains sysctl', setting: '{connectivity.drop-evidence}', in: '{connectivity.drop-location}', component: network}
+  - {rule: '{connectivity.drop-evidence}', in: '{connectivity.drop-location}', component: firewall}
 why: >-
   Each node on the path lowers the TTL by one and drops the packet at zero.
 impact: Pod connections that use the affected path fail.

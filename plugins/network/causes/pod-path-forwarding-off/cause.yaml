@@ -2,6 +2,7 @@ cause: pod-path-forwarding-off
 component: connectivity
 title: 'IP forwarding is off on an interface that carries pod traffic'
 sentence: '{node} does not forward pod traffic: {connectivity.drop-evidence}'
+object: {link: '{connectivity.drop-location}', actual: '{connectivity.drop-evidence}', component: network}
 why: >-
   The kernel forwards a packet only if forwarding is enabled on the interface that received it.
 impact: Pod connections that use the affected path fail.

@@ -1,7 +1,8 @@
 cause: pod-path-link-mtu
 component: connectivity
 title: 'An MTU on the node is too small for full-size pod packets'
-sentence: 'The MTU of {connectivity.drop-location} on {node} is too small for full-size pod packets: {connectivity.drop-evidence}'
+sentence: 'The MTU of {connectivity.drop-location} on {node} is too small for full-size pod packets'
+object: {link: '{connectivity.drop-location}', actual: '{connectivity.drop-evidence}', component: network}
 why: >-
   Full-size packets do not fit. Unless path MTU discovery compensates, connections hang on large responses.
   A pod keeps the MTU it was created with.

@@ -1,7 +1,8 @@
 cause: pod-path-mtu-too-small
 component: connectivity
 title: 'The path MTU between pods is lower than the pod MTU'
-sentence: 'Full-size packets are lost in the network between nodes: {connectivity.drop-evidence} ({connectivity.drop-location})'
+sentence: 'Full-size packets are lost in the network between nodes'
+object: {resource: 'MTU {connectivity.drop-location}', actual: '{connectivity.drop-evidence}'}
 why: >-
   Small packets pass, but full-size packets are lost. Connections open and then hang on large responses.
 impact: Large transfers between pods hang.

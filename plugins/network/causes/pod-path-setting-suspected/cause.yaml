@@ -1,7 +1,8 @@
 cause: pod-path-setting-suspected
 component: connectivity
 title: 'A rule or setting on the path may drop pod traffic'
-sentence: 'Cluster traffic is probably dropped on {node}: {connectivity.drop-evidence} ({connectivity.drop-location})'
+sentence: 'Cluster traffic is probably dropped on {node}'
+object: {setting: '{connectivity.drop-evidence}', in: '{connectivity.drop-location}'}
 why: >-
   This is on the path of the lost packets, and nothing else there explains the loss. Its effect on them is not proven.
 impact: Pod connections that use the affected path fail.

@@ -1,7 +1,8 @@
 cause: pod-route-unusable
 component: connectivity
 title: 'A route for pod traffic is missing or wrong'
-sentence: '{node} has no usable route for pod traffic: {connectivity.drop-evidence}'
+sentence: '{node} has no usable route for pod traffic'
+object: {route: '{connectivity.drop-evidence}', in: '{connectivity.drop-location}', component: network}
 why: >-
   Test packets between two pods are lost, and the route lookup on this node fails or selects an interface that does not
   lead to the pod.

@@ -2,6 +2,11 @@ cause: port-179-in-use
 component: network
 title: BGP port 179 is in use by another process
 sentence: '{network.port-owner} on {node} is using port 179, which Calico''s BGP daemon (bird) needs'
+object:
+  - if: 'network.port-owner[179] matches "^(bgpd|frr|gobgpd?|kube-router|speaker|quagga|exabgp|kube-vip|haproxy|nginx|zebra)"'
+    program: '{network.port-owner}'
+  - {program: '{seen.process}'}
+  - {resource: 179/tcp}
 messages:
   - 'Error: No listening socket'
   - 'BIRD is not ready: BGP not established with'

@@ -1,7 +1,8 @@
 cause: route-inside-pod-wrong
 component: connectivity
 title: 'A route inside a pod is wrong'
-sentence: 'A route in {connectivity.drop-location} on {node} has a wrong gateway, prefix or type: {connectivity.drop-evidence}'
+sentence: 'A route in {connectivity.drop-location} on {node} has a wrong gateway, prefix or type'
+object: {route: '{connectivity.drop-evidence}', in: '{connectivity.drop-location}', component: cni}
 why: >-
   The route discards the packets, or sends them to a next hop other than the node.
 impact: The affected pod loses some or all network connectivity.

@@ -1,7 +1,8 @@
 cause: routing-rule-diverts-pod-traffic
 component: connectivity
 title: 'A policy routing rule diverts pod traffic'
-sentence: 'A routing rule on {node} diverts or discards cluster traffic: {connectivity.drop-evidence} ({connectivity.drop-location})'
+sentence: 'A routing rule on {node} diverts or discards cluster traffic to {connectivity.drop-location}'
+object: {route: '{connectivity.drop-evidence}', component: network}
 why: >-
   The rule applies before the main table, which has the routes of the CNI plugin.
 impact: Pod connections that use the affected path fail.

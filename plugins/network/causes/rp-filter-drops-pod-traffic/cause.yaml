@@ -1,7 +1,8 @@
 cause: rp-filter-drops-pod-traffic
 component: connectivity
 title: 'Reverse path filtering (rp_filter) drops pod traffic'
-sentence: 'rp_filter on {node} drops pod traffic that arrives on {connectivity.drop-location}: {connectivity.drop-evidence}'
+sentence: 'rp_filter on {node} drops pod traffic that arrives on {connectivity.drop-location}'
+object: {link: '{connectivity.drop-location}', actual: '{connectivity.drop-evidence}', component: network}
 why: >-
   The IPReversePathFilter counter grew with the test packets: they arrive on an interface that the node would not use
   for the reply.

@@ -2,6 +2,7 @@ cause: rp-filter-loose-felix-fatal
 component: network
 title: Calico Felix fails to start with loose rp_filter
 sentence: Felix on {node} exits because rp_filter is 2 (loose)
+object: {sysctl: net.ipv4.conf.all.rp_filter, actual: '2'}
 messages:
   - 'Kernel''s RPF check is set to ''loose'''
 why: >-

@@ -2,6 +2,9 @@ cause: rp-filter-overridden-by-systemd
 component: network
 title: systemd enables rp_filter on pod interfaces
 sentence: systemd set rp_filter to {network.pod-rp-filter} on interface {subject} on {node}
+object:
+  - {if: 'network.pod-rp-filter[lxc*] at least 1', sysctl: 'net.ipv4.conf.lxc*.rp_filter', actual: '{network.pod-rp-filter}'}
+  - {sysctl: 'net.ipv4.conf.*.rp_filter'}
 why: >-
   systemd 245 and later apply net.ipv4.conf.*.rp_filter to every new interface. Cilium routes pod packets
   asymmetrically, so the kernel silently drops them.

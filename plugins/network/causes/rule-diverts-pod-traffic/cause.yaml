@@ -1,7 +1,8 @@
 cause: rule-diverts-pod-traffic
 component: connectivity
 title: 'A netfilter rule diverts or alters pod traffic'
-sentence: 'A rule on {node} diverts or alters cluster traffic, which is then dropped: {connectivity.drop-evidence} ({connectivity.drop-location})'
+sentence: 'A rule on {node} diverts or alters cluster traffic, which is then dropped'
+object: {rule: '{connectivity.drop-evidence}', in: '{connectivity.drop-location}', component: firewall}
 why: >-
   The rule changes the packets, or passes them to a queue, a proxy or another interface. No test packet that it applies
   to arrived.

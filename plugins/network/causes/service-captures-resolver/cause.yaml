@@ -3,6 +3,7 @@ component: connectivity
 scope: cluster
 title: 'A Service captures the address of the DNS resolver'
 sentence: 'The resolver of the node is an external IP of Service {other.subject}, which does not answer'
+object: {apiObject: 'Service {other.subject}', actual: '{other.connectivity.captured-resolver}'}
 why: 'kube-proxy sends all traffic for an external IP to the pods of the Service, even if another machine has that address.'
 impact: 'Nodes and pods cannot resolve external names.'
 diagnosis: 'A Service has UDP port 53 on a nameserver address of the node, and upstream queries fail.'

@@ -2,6 +2,7 @@ cause: service-ip-not-forwarded
 component: connectivity
 title: 'A Service IP does not respond, although its backends do'
 sentence: 'A Service IP does not respond, although its backends do'
+object: {program: kube-proxy, component: kube-proxy}
 why: >-
   A pod reaches the backends directly, but not through the Service. The Service rules on the node, the endpoints or the
   kubelet clusterDNS address may be wrong.

@@ -2,6 +2,7 @@ cause: service-rule-missing
 component: connectivity
 title: 'The kube-proxy rule for a Service IP is missing or bypassed'
 sentence: 'No kube-proxy rule on {node} translates the Service address {connectivity.drop-evidence}'
+object: {rule: '{connectivity.drop-evidence}', in: nat, actual: missing, expected: present, component: kube-proxy}
 why: >-
   The backends respond, but the packet passes the NAT rules unchanged. Either the rules are incomplete, or no Service
   has this address.

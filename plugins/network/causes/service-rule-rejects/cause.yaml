@@ -1,7 +1,8 @@
 cause: service-rule-rejects
 component: connectivity
 title: 'kube-proxy has no endpoints for a Service whose backends respond'
-sentence: 'A kube-proxy rule on {node} rejects traffic to a Service: {connectivity.drop-evidence}'
+sentence: 'A kube-proxy rule on {node} rejects traffic to a Service'
+object: {rule: '{connectivity.drop-evidence}', in: '{connectivity.drop-location}', component: kube-proxy}
 why: >-
   The selector may match no ready pod, or internalTrafficPolicy may limit the Service to pods on the same node.
 impact: Connections to the affected Services fail.

@@ -1,7 +1,8 @@
 cause: service-rule-wrong-backend
 component: connectivity
 title: 'A Service rule points to a stale endpoint or the wrong port'
-sentence: 'A kube-proxy rule on {node} sends Service traffic to an address or port that no tested backend has: {connectivity.drop-evidence}'
+sentence: 'A kube-proxy rule on {node} sends Service traffic to an address or port that no tested backend has'
+object: {rule: '{connectivity.drop-evidence}', in: '{connectivity.drop-location}', component: kube-proxy}
 why: >-
   The selector or targetPort of the Service may be wrong, or kube-proxy may have stopped updating its rules.
 impact: Connections to the affected Services fail.

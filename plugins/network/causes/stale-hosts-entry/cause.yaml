@@ -2,6 +2,13 @@ cause: stale-hosts-entry
 component: network
 title: Stale /etc/hosts entry for the API server
 sentence: '{network.server-name} resolves to {network.lookup} on {node}, but to {other.network.lookup} on {other.node}'
+object:
+  - if: 'network.lookup[*.*] differs from network.lookup of most nodes'
+    file: /etc/hosts
+    actual: '{network.lookup}'
+    expected: '{other.network.lookup}'
+    from: '{other.node}'
+  - {file: /etc/hosts}
 messages:
   - 'dial tcp ...:6443: connect: no route to host'
   - 'dial tcp ...:6443: i/o timeout'

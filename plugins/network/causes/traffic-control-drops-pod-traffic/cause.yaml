@@ -1,7 +1,8 @@
 cause: traffic-control-drops-pod-traffic
 component: connectivity
 title: 'Traffic control (tc) drops pod traffic'
-sentence: 'A tc qdisc or filter on {connectivity.drop-location} on {node} drops cluster traffic: {connectivity.drop-evidence}'
+sentence: 'A tc qdisc or filter on {connectivity.drop-location} on {node} drops cluster traffic'
+object: {rule: '{connectivity.drop-evidence}', in: '{connectivity.drop-location}', component: network}
 why: >-
   Its counter of dropped, queued or redirected packets grew with the test packets.
 impact: Pod connections that use the affected path fail.

@@ -2,7 +2,8 @@ cause: underlay-drops-pod-addresses
 aliases: [calico-unencapsulated-traffic-dropped]
 component: connectivity
 title: 'The network between nodes drops unencapsulated packets with pod addresses'
-sentence: 'Pod packets are routed directly, without a tunnel, and are lost in the network between nodes: {connectivity.drop-evidence} ({connectivity.drop-location})'
+sentence: 'Pod packets are routed directly, without a tunnel, and are lost in the network between nodes'
+object: {resource: '{connectivity.drop-location}', actual: '{connectivity.drop-evidence}'}
 why: 'The nodes reach each other. Cloud networks and hypervisors drop packets whose source is not the address of the machine.'
 impact: Traffic between pods on different nodes fails.
 diagnosis: Unencapsulated test packets between pods leave the sender but do not arrive, while packets between the nodes do.

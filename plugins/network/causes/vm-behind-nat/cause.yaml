@@ -2,6 +2,7 @@ cause: vm-behind-nat
 component: network
 title: Node behind NAT is registered with an unreachable IP address
 sentence: Node behind NAT is registered with an unreachable IP address
+object: {resource: NAT}
 messages:
   - 'dial tcp ...:10250: i/o timeout'
 why: >-

@@ -1,7 +1,8 @@
 cause: vxlan-device-missing
 component: connectivity
 title: 'The VXLAN device is missing on a node'
-sentence: '{node} has no {connectivity.drop-location} device, which other nodes use to reach its pods ({connectivity.drop-evidence})'
+sentence: '{node} has no {connectivity.drop-location} device, which other nodes use to reach its pods'
+object: {link: '{connectivity.drop-location}', actual: missing, expected: present, from: '{connectivity.drop-evidence}', component: network}
 why: >-
   Without the device, the node can neither send nor receive encapsulated pod traffic.
 impact: Traffic between pods on different nodes fails.

@@ -1,7 +1,8 @@
 cause: vxlan-mac-changed
 component: connectivity
 title: 'The MAC address of a VXLAN device has changed'
-sentence: 'The MAC address of {connectivity.drop-location} on {node} is not the one that the other nodes have recorded: {connectivity.drop-evidence}'
+sentence: 'The MAC address of {connectivity.drop-location} on {node} is not the one that the other nodes have recorded'
+object: {link: '{connectivity.drop-location}', actual: '{connectivity.drop-evidence}', component: network}
 why: >-
   The device discards frames for its former address. systemd-udevd can replace the address after the device is created.
 impact: Traffic between pods on different nodes fails.

@@ -1,7 +1,8 @@
 cause: vxlan-peer-entry-stale
 component: connectivity
 title: 'A VXLAN neighbor or FDB entry is stale or missing'
-sentence: '{connectivity.drop-location} on {node} has a stale or missing entry for another node: {connectivity.drop-evidence}'
+sentence: '{connectivity.drop-location} on {node} has a stale or missing entry for another node'
+object: {route: '{connectivity.drop-evidence}', in: '{connectivity.drop-location}', component: network}
 why: >-
   A node needs the tunnel MAC address and the IP address of each peer. With a wrong entry, packets are lost without an
   error.

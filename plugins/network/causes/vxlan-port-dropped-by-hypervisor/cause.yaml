@@ -2,6 +2,7 @@ cause: vxlan-port-dropped-by-hypervisor
 component: network
 title: Hypervisor or underlay network drops VXLAN UDP traffic
 sentence: 'Overlay packets leave {node} but never reach the destination node'
+object: {resource: VXLAN}
 why: >-
   VMware NSX and some clouds use VXLAN themselves and drop guest traffic on UDP 8472 or 4789; port security can also
   drop it. tcpdump shows the packets on the sender but not on the receiver; other UDP ports work.

@@ -1,7 +1,8 @@
 cause: vxlan-settings-differ
 component: connectivity
 title: 'Nodes use different VXLAN ports or VNIs'
-sentence: 'The VXLAN port or VNI of {connectivity.drop-location} on {node} differs from that of another node: {connectivity.drop-evidence}'
+sentence: 'The VXLAN port or VNI of {connectivity.drop-location} on {node} differs from that of another node'
+object: {link: '{connectivity.drop-location}', actual: '{connectivity.drop-evidence}', component: network}
 why: >-
   A VXLAN device accepts only packets with its own UDP port and VNI.
 impact: Traffic between pods on different nodes fails.

@@ -1,7 +1,8 @@
 cause: vxlan-source-wrong
 component: connectivity
 title: 'A VXLAN device is bound to the wrong address or interface'
-sentence: '{connectivity.drop-location} on {node} sends from an address or interface that cannot reach the other nodes: {connectivity.drop-evidence}'
+sentence: '{connectivity.drop-location} on {node} sends from an address or interface that cannot reach the other nodes'
+object: {link: '{connectivity.drop-location}', actual: '{connectivity.drop-evidence}', component: network}
 why: >-
   The device keeps the source address and the parent interface that it was created with.
 impact: Traffic between pods on different nodes fails.

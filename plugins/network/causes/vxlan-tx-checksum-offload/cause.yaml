@@ -2,6 +2,7 @@ cause: vxlan-tx-checksum-offload
 component: network
 title: TX checksum offload corrupts VXLAN packets
 sentence: '{node} sends overlay packets with a bad UDP checksum'
+object: {setting: tx-checksum-ip-generic, in: ethtool}
 messages:
   - 'bad udp cksum'
   - 'connection timed out; no servers could be reached'

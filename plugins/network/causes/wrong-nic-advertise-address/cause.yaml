@@ -1,9 +1,8 @@
 cause: wrong-nic-advertise-address
 component: network
 title: kube-apiserver advertises the wrong IP address
-sentence: >-
-  kube-apiserver on {node} advertises the wrong address: either no interface has it, or it differs from the address in
-  the etcd settings and the certificate
+sentence: 'kube-apiserver on {node} advertises an address that no interface has, or that etcd and the certificate do not use'
+object: {flag: --advertise-address, in: kube-apiserver, actual: '{apiserver.flag-advertise-address}'}
 messages:
   - 'dial tcp 10.0.2.15:6443: connect: connection refused'
   - 'couldn''t validate the identity of the API Server'

@@ -2,6 +2,13 @@ cause: containerd-config-invalid
 component: runtime
 title: containerd configuration is invalid
 sentence: 'containerd on {node} exits at startup: it cannot load {path.runtime-config}'
+object:
+  - if: runtime.file-error-line exists
+    file: '{subject}'
+    actual: invalid
+    expected: valid
+    sentence: 'containerd on {node} exits at startup: line {runtime.file-error-line} of {subject} is not valid TOML'
+  - {file: '{path.runtime-config}', actual: invalid, expected: valid}
 messages:
   - 'containerd: failed to load TOML'
   - 'expected containerd config version equal to'
@@ -32,3 +39,9 @@ steps:
       k3s and RKE2 regenerate config.toml at every start: edit its template in the same directory, or registries.yaml. On MicroK8s, edit
       containerd-template.toml.
 sources: [https://github.com/containerd/containerd/blob/main/docs/cri/config.md]
+
+facts:
+  runtime.file-error-line: {type: int, from: [runtime.config-file]}
+  # The registry tables without which the file is valid TOML.
+  runtime.invalid-tables-from: {type: int, from: [runtime.config-file]}
+  runtime.invalid-tables-to: {type: int, from: [runtime.config-file]}

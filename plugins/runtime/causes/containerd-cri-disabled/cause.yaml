@@ -2,6 +2,7 @@ cause: containerd-cri-disabled
 component: runtime
 title: containerd CRI plugin is disabled
 sentence: containerd on {node} runs with the CRI plugin disabled in disabled_plugins
+object: {setting: disabled_plugins, in: '{path.runtime-settings}', actual: cri}
 messages:
   - 'unknown service runtime.v1.RuntimeService'
   - '[ERROR CRI]: container runtime is not running'

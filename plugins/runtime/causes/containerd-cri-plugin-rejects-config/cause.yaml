@@ -2,6 +2,7 @@ cause: containerd-cri-plugin-rejects-config
 component: runtime
 title: Invalid containerd CRI plugin configuration
 sentence: containerd on {node} is running, but the CRI plugin failed to load due to invalid configuration
+object: {file: '{path.runtime-settings}', actual: invalid, expected: valid}
 messages:
   - 'failed to load plugin io.containerd.grpc.v1.cri'
   - '`mirrors` cannot be set when `config_path` is provided'

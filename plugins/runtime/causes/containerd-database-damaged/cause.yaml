@@ -2,6 +2,7 @@ cause: containerd-database-damaged
 component: runtime
 title: containerd database is corrupted
 sentence: containerd on {node} cannot open its database, meta.db
+object: {file: '{path.runtime-data}/io.containerd.metadata.v1.bolt/meta.db', actual: invalid, expected: valid}
 messages:
   - 'failed to load plugin ... invalid database'
   - 'panic: invalid freelist page'

@@ -2,6 +2,7 @@ cause: containerd-database-locked
 component: runtime
 title: containerd database is locked by another process
 sentence: containerd database is locked by another process
+object: {file: '{path.runtime-data}/io.containerd.metadata.v1.bolt/meta.db'}
 messages:
   - 'waiting for response from boltdb open'
 why: >-

@@ -2,6 +2,7 @@ cause: containerd-image-content-missing
 component: runtime
 title: Image layer or snapshot is missing from the containerd store
 sentence: 'An image in containerd on {node} is missing some of its data'
+object: {file: '{path.runtime-data}'}
 messages:
   - 'failed to get reader from content store'
   - 'content digest sha256:...: not found'

@@ -2,6 +2,7 @@ cause: containerd-legacy-systemd-cgroup-key
 component: runtime
 title: containerd rejects the legacy systemd_cgroup key
 sentence: 'containerd on {node} runs without the CRI plugin: systemd_cgroup = true is not valid for runc'
+object: {setting: systemd_cgroup, in: '{path.runtime-settings}', actual: 'true'}
 messages:
   - '`systemd_cgroup` only works for runtime io.containerd.runtime.v1.linux'
   - 'unknown service runtime.v1.RuntimeService'

@@ -2,6 +2,7 @@ cause: containerd-parts-mixed-versions
 component: runtime
 title: Version mismatch between containerd and its shim
 sentence: Version mismatch between containerd and its shim
+object: {program: containerd-shim-runc-v2}
 messages:
   - 'unsupported shim version (3): not implemented'
 why: >-

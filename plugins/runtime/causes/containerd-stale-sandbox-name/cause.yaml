@@ -1,7 +1,10 @@
 cause: containerd-stale-sandbox-name
 component: runtime
 title: Pod sandbox name is reserved by a stale sandbox
-sentence: The runtime on {node} still reserves a pod name for stale sandbox {seen.holder}
+sentence: The runtime on {node} still reserves a pod name for a stale sandbox
+object:
+  - {resource: 'sandbox {seen.holder}', actual: present, expected: missing}
+  - {resource: sandbox}
 messages:
   - 'failed to reserve sandbox name ... is reserved for'
   - 'failed to reserve container name ... is reserved for'

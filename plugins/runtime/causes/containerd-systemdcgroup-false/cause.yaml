@@ -2,6 +2,7 @@ cause: containerd-systemdcgroup-false
 component: runtime
 title: cgroup driver mismatch between containerd and the kubelet
 sentence: containerd on {node} uses cgroupfs, but the kubelet is configured for systemd
+object: {setting: SystemdCgroup, in: '{path.runtime-settings}', actual: 'false', expected: 'true', from: 'cgroupDriver: systemd'}
 messages:
   - 'Pod sandbox changed, it will be killed and re-created'
   - 'The connection to the server ... was refused - did you specify the right host or port?'

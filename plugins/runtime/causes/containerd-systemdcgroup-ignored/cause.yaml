@@ -2,6 +2,7 @@ cause: containerd-systemdcgroup-ignored
 component: runtime
 title: containerd ignores the SystemdCgroup setting
 sentence: /etc/containerd/config.toml on {node} sets SystemdCgroup = true, but containerd uses cgroupfs
+object: {setting: SystemdCgroup, in: '{path.runtime-settings}'}
 messages:
   - 'Ignoring unknown key in TOML for plugin'
   - 'Pod sandbox changed, it will be killed and re-created'

@@ -2,6 +2,9 @@ cause: control-plane-images-unreachable
 component: runtime
 title: Control plane images cannot be pulled
 sentence: '{node} cannot pull the control plane images: {seen.image}'
+object:
+  - {image: '{seen.image}', actual: unreachable}
+  - {setting: imageRepository, in: ClusterConfiguration}
 messages:
   - '[ERROR ImagePull]: failed to pull image'
   - 'failed to pull image ... i/o timeout'

@@ -2,6 +2,9 @@ cause: cri-api-version-skew
 component: runtime
 title: CRI API version mismatch between the kubelet and the runtime
 sentence: The runtime on {node} does not support the CRI version that the kubelet requires
+object:
+  - {program: '{runtime.name}', actual: '{runtime.version}'}
+  - {program: '{unit.runtime}', actual: '{runtime.version}'}
 messages:
   - 'CRI v1 runtime API is not implemented for endpoint'
   - 'unknown service runtime.v1.RuntimeService'

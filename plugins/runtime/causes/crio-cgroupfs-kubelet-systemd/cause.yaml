@@ -2,6 +2,7 @@ cause: crio-cgroupfs-kubelet-systemd
 component: runtime
 title: 'cgroup driver mismatch: CRI-O uses cgroupfs, the kubelet uses systemd'
 sentence: CRI-O on {node} uses cgroupfs, but the kubelet is configured for systemd
+object: {setting: crio.runtime.cgroup_manager, in: /etc/crio, actual: cgroupfs}
 messages:
   - 'cri-o configured with cgroupfs cgroup manager, but received systemd slice as parent'
 why: >-

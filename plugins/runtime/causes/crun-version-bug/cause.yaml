@@ -2,6 +2,7 @@ cause: crun-version-bug
 component: runtime
 title: crun is too old for the container runtime
 sentence: crun {runtime.crun-version} on {node} does not support the container format (OCI spec version) in use
+object: {program: crun, actual: '{runtime.crun-version}', expected: '>= 1.14.3'}
 messages:
   - 'container create failed: unknown version specified'
 why: >-

@@ -2,6 +2,7 @@ cause: image-architecture-mismatch
 component: workloads
 title: Image CPU architecture mismatch (exec format error)
 sentence: An image used on {node} is built for a different CPU architecture
+object: {apiField: spec.containers.image, in: Pod}
 messages:
   - 'exec format error'
   - 'no match for platform in manifest'

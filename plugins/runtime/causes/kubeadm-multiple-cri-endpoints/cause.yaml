@@ -2,6 +2,7 @@ cause: kubeadm-multiple-cri-endpoints
 component: runtime
 title: kubeadm found multiple CRI endpoints
 sentence: 'kubeadm on {node} found multiple container runtimes, and no CRI socket was specified'
+object: {flag: --cri-socket, in: kubeadm, actual: missing}
 messages:
   - 'Found multiple CRI endpoints on the host. Please define which one do you wish to use'
 why: >-

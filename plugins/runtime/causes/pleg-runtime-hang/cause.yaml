@@ -2,6 +2,13 @@ cause: pleg-runtime-hang
 component: runtime
 title: Container runtime hangs (PLEG is not healthy)
 sentence: The runtime on {node} is up, but kubelet requests to it time out
+object:
+  - if: runtime.process-state in [T, t]
+    unit: '{unit.runtime}'
+    actual: unreachable
+    sentence: containerd on {node} is suspended (process state {runtime.process-state}) and does not respond
+  - {program: '{runtime.name}', actual: unreachable}
+  - {program: '{unit.runtime}', actual: unreachable}
 messages:
   - 'PLEG is not healthy: pleg was last seen active'
   - 'rpc error: code = DeadlineExceeded desc = context deadline exceeded'
@@ -16,7 +23,7 @@ diagnosis: >-
 proof:
   all:
     - runtime.unit-active is active or (kubelet.other-distribution exists and runtime.process-state exists)
-    - runtime.answer is none
+    - runtime.answer is none or (runtime.answer is refused and runtime.process-state in [T, t])
     - runtime.process-state in [T, t, D] or seen kubelet.log.pleg within 5 minutes
 excludedBy: runtime.unit-active in [inactive, failed, deactivating] or seen runtime.log.config-invalid
 supports:
@@ -48,7 +55,7 @@ checks:
     outcomes:
       - if:
           all:
-            - runtime.answer is none
+            - runtime.answer is none or (runtime.answer is refused and runtime.process-state in [T, t])
             - runtime.unit-active is active or (kubelet.other-distribution exists and runtime.process-state exists)
         failed: containerd is running, but requests to its socket time out
       - {if: runtime.answer is ok, healthy: 'containerd responds on its socket'}

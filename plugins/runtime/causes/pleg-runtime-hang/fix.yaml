@@ -1,20 +1,8 @@
 fixes:
-  resume-containerd:
-    causes: [pleg-runtime-hang]
-    if: runtime.name is containerd and runtime.process-state is T
-    title: Resume the stopped containerd process
-    effect: Running workloads and services are not interrupted.
-    risk: low
-    actions:
-      - run: kill -CONT "$(systemctl show {unit.runtime} -p MainPID --value)"
-        undo: kill -STOP "$(systemctl show {unit.runtime} -p MainPID --value)"
-        check: '[ "$(sed -n ''s/^State:[[:space:]]*\(.\).*/\1/p'' "/proc/$(systemctl show {unit.runtime} -p MainPID --value)/status")" = T ]'
-        text: Send SIGCONT to containerd.
-    verify: containerd-and-kubelet-answer
-
+  # systemd continues a suspended process so that it can stop. A restart cannot end one that waits for a disk (D).
   containerd-restart:
     causes: [pleg-runtime-hang]
-    if: runtime.name is containerd and runtime.answer is none and runtime.process-state in [S, R]
+    if: runtime.name is containerd and runtime.answer is not ok and runtime.process-state in [S, R, T]
     title: Restart unresponsive containerd
     effect: >-
       containerd and the kubelet restart. Containers keep running meanwhile; the kubelet recreates sandboxes whose

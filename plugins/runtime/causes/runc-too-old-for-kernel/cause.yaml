@@ -2,6 +2,7 @@ cause: runc-too-old-for-kernel
 component: runtime
 title: runc is too old for this kernel
 sentence: runc on {node} is too old for the running kernel
+object: {program: runc, actual: '{runtime.runc-version}'}
 messages:
   - 'this version of runc doesn''t work on cgroups v2'
   - 'memory.kmem.limit_in_bytes: no such file or directory'

@@ -2,6 +2,7 @@ cause: runc-version-bug
 component: runtime
 title: Known bug in this runc version
 sentence: runc on {node} has a bug that is fixed in a later version
+object: {program: runc, actual: '{runtime.runc-version}'}
 messages:
   - 'open sysctl net.ipv4.ip_unprivileged_port_start file: reopen fd ... permission denied'
   - 'mount destination ... not absolute'

@@ -3,6 +3,11 @@ aliases: [runtime-program-missing]
 component: runtime
 title: runc binary is missing
 sentence: The runtime on {node} cannot execute runc or its shim to start containers
+object:
+  - {program: '{seen.program}'}
+  - {program: '{seen.shim}'}
+  - {program: '{seen.path}'}
+  - {program: runc}
 messages:
   - 'exec: "runc": executable file not found in $PATH'
   - 'runtime "io.containerd.runc.v2" binary not installed'

@@ -2,6 +2,9 @@ cause: runtime-stopped
 component: runtime
 title: Container runtime is stopped
 sentence: '{runtime.name} on {node} is not running: {runtime.unit-active}'
+object:
+  - {unit: '{runtime.name}', actual: stopped, expected: running}
+  - {unit: '{unit.runtime}', actual: stopped}
 messages:
   - 'dial unix /run/containerd/containerd.sock: connect: no such file or directory'
   - 'container runtime is down'

@@ -3,6 +3,15 @@ component: runtime
 title: Sandbox (pause) image is missing and cannot be pulled
 sentence: >-
   {node} cannot start pods: the sandbox image {runtime.sandbox-image} is not on the node and cannot be pulled
+object:
+  - if: runtime.local-sandbox-image exists
+    setting: sandbox image
+    in: '{path.runtime-config}'
+    actual: '{runtime.sandbox-image}'
+    expected: '{runtime.local-sandbox-image}'
+  - {image: '{runtime.sandbox-image}', actual: missing, expected: present}
+  - {image: '{seen.image}', actual: missing, expected: present}
+  - {image: pause, actual: missing, expected: present}
 messages:
   - 'failed to get sandbox image'
   - 'failed to pull image ... network is unreachable'
@@ -48,6 +57,7 @@ steps:
 sources: [https://kubernetes.io/docs/setup/production-environment/container-runtimes/]
 
 facts:
+  runtime.local-sandbox-image: {type: text, from: [runtime.answer], pattern: '^sandbox-image local (?P<value>\S+)$'}
   runtime.pause-images: {type: list, from: [runtime.images]}
   runtime.sandbox-image: {type: text, from: [runtime.config, runtime.cri-info, runtime.crio-config]}
   runtime.use-local-sandbox-image:

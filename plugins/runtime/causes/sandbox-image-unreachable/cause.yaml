@@ -2,6 +2,9 @@ cause: sandbox-image-unreachable
 component: runtime
 title: Sandbox (pause) image registry is unreachable
 sentence: '{node} cannot pull the sandbox image {seen.image}, so new pods cannot start'
+object:
+  - {image: '{seen.image}', actual: unreachable}
+  - {image: pause, actual: unreachable}
 messages:
   - 'failed to get sandbox image'
   - 'error execution phase wait-control-plane: couldn''t initialize a Kubernetes cluster'

@@ -2,6 +2,7 @@ cause: apiserver-etcd-address-wrong
 component: apiserver
 title: Wrong etcd address in kube-apiserver --etcd-servers
 sentence: kube-apiserver on {node} points to etcd at {static-pods.other-etcd}, but etcd listens on a different address
+object: {flag: --etcd-servers, in: kube-apiserver, actual: '{static-pods.other-etcd}'}
 messages:
   - 'grpc: addrConn.createTransport failed to connect to'
   - 'Error creating leases: error creating storage factory: context deadline exceeded'

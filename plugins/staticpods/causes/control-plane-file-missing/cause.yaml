@@ -2,6 +2,10 @@ cause: control-plane-file-missing
 component: static-pods
 title: File referenced in a control plane manifest is missing
 sentence: 'A control plane component on {node} cannot start: {static-pods.absent-file} is missing'
+object:
+  - {file: '{static-pods.absent-file}', actual: missing, expected: present}
+  - {file: '{seen.file}', actual: missing, expected: present}
+  - {file: '{path.kubernetes}'}
 messages:
   - 'open {path.kubernetes}/...: no such file or directory'
 why: etcd and the API server exit immediately if a certificate, key or configuration file set in their flags is missing.

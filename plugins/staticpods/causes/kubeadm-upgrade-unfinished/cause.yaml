@@ -2,6 +2,7 @@ cause: kubeadm-upgrade-unfinished
 component: static-pods
 title: kubeadm upgrade is incomplete
 sentence: kubeadm upgrade is incomplete
+object: {file: '{path.manifests}'}
 messages:
   - 'couldn''t upgrade control plane. kubeadm has tried to recover everything into the earlier state'
 why: 'kubeadm replaces the static pod manifests one at a time. Some have the new version, and the others are still in its temporary directory.'

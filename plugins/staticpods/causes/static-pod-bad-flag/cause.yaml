@@ -2,6 +2,13 @@ cause: static-pod-bad-flag
 component: static-pods
 title: Unknown or invalid flag in a control plane manifest
 sentence: A control plane container on {node} rejects {seen.flag} and exits immediately
+object:
+  - {if: 'seen static-pods.log.bad-flag in [apiserver.log, apiserver.log-after-edit]', flag: '{seen.flag}', in: kube-apiserver}
+  - {if: 'seen static-pods.log.bad-flag in [controller-manager.log]', flag: '{seen.flag}', in: kube-controller-manager}
+  - {if: 'seen static-pods.log.bad-flag in [scheduler.log]', flag: '{seen.flag}', in: kube-scheduler}
+  - {if: 'seen static-pods.log.bad-flag in [etcd.log]', flag: '{seen.flag}', in: etcd}
+  - {flag: '{seen.flag}'}
+  - {file: '{path.manifests}'}
 messages:
   - 'Error: unknown flag:'
   - 'invalid argument ... for ... flag'
@@ -44,17 +51,33 @@ steps:
     risk: The component restarts.
 sources: [https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/]
 
+probes:
+  apiserver.log-after-edit:
+    component: apiserver
+    writer: control-plane
+    wave: 2
+    when: check apiserver.live is failed and static-pods.has-manifest[kube-apiserver] is true and not static-pods.invalid exists
+    title: kube-apiserver log after a manifest edit
+    ask: crictl logs --tail 20 $(crictl ps -a --name kube-apiserver -q | head -n 1)
+    suggest: false
+    run: !file first-start.sh
+    syntax: klog
+    privilege: root
+    seconds: 60
+    kilobytes: 32
+    keep: tail
+
 signatures:
   static-pods.log.bad-flag:
     component: static-pods
     title: Unknown flag in a control plane manifest
-    in: [apiserver.log, etcd.log, controller-manager.log, scheduler.log]
+    in: [apiserver.log*, etcd.log, controller-manager.log, scheduler.log]
     pattern: '(?:unknown (?:shorthand )?flag: |flag provided but not defined: )(?P<flag>-\S+)'
 
   static-pods.log.cobra-flag:
     component: static-pods
     title: Control plane component has an invalid flag
-    in: [apiserver.log, etcd.log, controller-manager.log, scheduler.log]
+    in: [apiserver.log*, etcd.log, controller-manager.log, scheduler.log]
     pattern: '^(?:\S+ std(?:out|err) [FP] )?Error: (?:unknown (?:shorthand )?flag: |invalid argument |\[?[\w-]+ (?:is|are) required)|^(?:\S+ std(?:out|err) [FP] )?flag provided but not defined: -'
 
   static-pods.log.unknown-plugin:

@@ -11,7 +11,7 @@ fixes:
     actions:
       - edit: '{path.manifests}/kube-apiserver.yaml'
         format: yaml
-        if: seen static-pods.log.bad-flag in [apiserver.log]
+        if: seen static-pods.log.bad-flag in [apiserver.log, apiserver.log-after-edit]
         text: Remove the flag from the kube-apiserver manifest.
         changes:
           - {removeFlag: '--{difference.obsolete}', in: [spec, containers, 0, command]}
@@ -48,7 +48,7 @@ fixes:
     actions:
       - edit: '{path.manifests}/kube-apiserver.yaml'
         format: lines
-        if: seen static-pods.log.bad-flag in [apiserver.log]
+        if: seen static-pods.log.bad-flag in [apiserver.log, apiserver.log-after-edit]
         text: Rename the flag to --{difference.corrected} and keep its value.
         check: |
           {use:flag-is-unset}

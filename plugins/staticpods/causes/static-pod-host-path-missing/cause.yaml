@@ -1,9 +1,11 @@
 cause: static-pod-host-path-missing
 component: static-pods
 title: Static pod hostPath does not exist
-sentence: >-
-  {subject} on {node} cannot start: a host path that it mounts is missing or has the wrong type (path, expected type,
-  actual type: {static-pods.bad-host-path})
+sentence: '{subject} on {node} cannot start: a host path that it mounts is missing or has the wrong type'
+object:
+  - {if: static-pods.bad-host-path exists, setting: hostPath, in: '{path.manifests}/{subject}.yaml', actual: '{static-pods.bad-host-path}'}
+  - {file: '{seen.path}'}
+  - {setting: hostPath, in: '{path.manifests}'}
 messages:
   - 'hostPath type check failed: ... is not a file'
   - 'hostPath type check failed: ... is not a directory'

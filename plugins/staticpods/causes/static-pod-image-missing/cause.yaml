@@ -1,8 +1,10 @@
 cause: static-pod-image-missing
 component: static-pods
 title: Image in a control plane manifest cannot be pulled (ImagePullBackOff)
-sentence: >-
-  A control plane pod on {node} cannot start: image {static-pods.absent-image} is not on the node and cannot be pulled
+sentence: 'A control plane pod on {node} cannot start: its image is not on the node and cannot be pulled'
+object:
+  - {image: '{static-pods.absent-image}', actual: missing, expected: present}
+  - {setting: image, in: '{path.manifests}'}
 messages:
   - 'failed to "StartContainer" for "kube-apiserver" with ImagePullBackOff'
   - 'Back-off pulling image'

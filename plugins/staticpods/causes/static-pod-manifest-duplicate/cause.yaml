@@ -1,7 +1,11 @@
 cause: static-pod-manifest-duplicate
 component: static-pods
 title: Duplicate static pod manifest in the manifests directory
-sentence: 'Multiple files in the manifests directory on {node} define the same pod: {static-pods.duplicate}'
+sentence: Multiple files in the manifests directory on {node} define the same pod
+object:
+  - {file: '{static-pods.duplicate}'}
+  - {file: '{static-pods.listed-copy}'}
+  - {file: '{path.manifests}'}
 messages:
   - 'static Pod hash for component ... on Node ... did not change after'
 why: >-

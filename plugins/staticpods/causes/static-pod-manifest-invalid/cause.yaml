@@ -1,7 +1,15 @@
 cause: static-pod-manifest-invalid
 component: static-pods
 title: Static pod manifest cannot be parsed
-sentence: 'A manifest on {node} cannot be parsed: {static-pods.invalid}'
+sentence: A manifest on {node} cannot be parsed
+object:
+  - if: static-pods.misaligned-flag exists
+    file: '{subject}'
+    actual: '{static-pods.misaligned-flag}'
+    sentence: 'Invalid YAML in {subject} on {node}: {static-pods.misaligned-flag} is misaligned'
+  - {if: static-pods.invalid exists, file: '{subject}', actual: '{static-pods.invalid}', sentence: '{subject} on {node} cannot be parsed'}
+  - {file: '{seen.file}', actual: invalid}
+  - {file: '{path.manifests}'}
 messages:
   - 'Could not process manifest file'
   - 'couldn''t parse as pod'
@@ -11,7 +19,23 @@ impact: The kubelet ignores the manifest. The component stops on this node no la
 diagnosis: >-
   A file in the manifests directory fails to parse, or the kubelet logged a manifest parse error in the last minute.
 # The kubelet validates more than the syntax, and repeats its error every 20 seconds.
-proof: static-pods.invalid exists or seen static-pods.log.manifest-invalid within 1 minutes
+proof:
+  any:
+    - static-pods.invalid exists
+    - seen static-pods.log.manifest-invalid within 1 minutes
+    # A flag that is indented too far is still YAML, but becomes part of the line above it.
+    - all:
+        - static-pods.misaligned-flag[*/kube-apiserver.yaml] exists
+        - static-pods.running[kube-apiserver] is false
+        - given host.file.changed[*/kube-apiserver.yaml] at least now-1h
+    - all:
+        - static-pods.misaligned-flag[*/kube-controller-manager.yaml] exists
+        - static-pods.running[kube-controller-manager] is false
+        - given host.file.changed[*/kube-controller-manager.yaml] at least now-1h
+    - all:
+        - static-pods.misaligned-flag[*/kube-scheduler.yaml] exists
+        - static-pods.running[kube-scheduler] is false
+        - given host.file.changed[*/kube-scheduler.yaml] at least now-1h
 supports:
   - moderate: {all: [seen static-pods.log.manifest-event, seen kubelet.log.api-refused or seen apiserver.log.refused]}
   - strong: seen static-pods.log.manifest-invalid
@@ -24,6 +48,17 @@ steps:
     command: cp -a {path.manifests} /root/manifests.before; kubectl create --dry-run=client -o name -f /root/manifests.before/kube-apiserver.yaml
     risk: The kubelet starts the pod immediately.
 sources: [https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/]
+
+# Both need kubeadm's layout, in which the program shows where its flags belong.
+facts:
+  static-pods.misaligned-flag:
+    type: text
+    from: [static-pods.manifests]
+    pattern: '^  - command:\n    - (?:etcd|kube-[a-z-]+)\n(?:    - --.*\n|[ \t]*(?:#.*)?\n)*(?:(?: {0,3}| {5,}| *\t[ \t]*)- +|[ \t]*-)(?P<value>--[a-z][\w-]*)'
+  static-pods.other-flag-list:
+    type: text
+    from: [static-pods.manifests]
+    pattern: '^  - command:\n    - (?:etcd|kube-[a-z-]+)\n(?s:.*)^[ \t-]*(?:image|args|env):(?s:.*)^[ \t]*- *(?P<value>--[a-z][\w-]*)'
 
 signatures:
   static-pods.log.manifest-event:

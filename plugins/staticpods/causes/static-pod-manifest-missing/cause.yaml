@@ -2,6 +2,9 @@ cause: static-pod-manifest-missing
 component: static-pods
 title: Control plane static pod manifest is missing
 sentence: '{node} has no manifest for {static-pods.no-manifest} in {static-pods.directory}'
+object:
+  - {file: '{path.manifests}/{static-pods.no-manifest}.yaml', actual: missing, expected: present}
+  - {file: '{path.manifests}'}
 messages:
   - 'The connection to the server ... was refused - did you specify the right host or port?'
   - 'Failed to connect to 127.0.0.1 port 10259'

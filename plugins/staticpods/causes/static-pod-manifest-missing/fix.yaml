@@ -10,30 +10,8 @@ fixes:
     effect: The kubelet starts the missing component; others are not affected.
     risk: moderate
     actions:
-      - run: |
-          {use:kube}
-          kube -n kube-system get configmap kubeadm-config -o 'jsonpath={$.data.ClusterConfiguration}' >"$KEEP/kubeadm.yaml" && grep -q '^kind: ClusterConfiguration' "$KEEP/kubeadm.yaml" || exit 1
-          kubeadm init phase control-plane scheduler --config "$KEEP/kubeadm.yaml"
-        touches: ['{path.manifests}/kube-scheduler.yaml']
-        check: |
-          {use:kube}
-          command -v kubeadm >/dev/null && kube get --raw /livez >/dev/null
-        seconds: 120
-        if: static-pods.no-manifest[kube-scheduler] exists
-        text: Generate the kube-scheduler manifest.
-        risk: 'Manual edits to the lost manifest are not restored, including authentication, authorization and TLS settings.'
-      - run: |
-          {use:kube}
-          kube -n kube-system get configmap kubeadm-config -o 'jsonpath={$.data.ClusterConfiguration}' >"$KEEP/kubeadm.yaml" && grep -q '^kind: ClusterConfiguration' "$KEEP/kubeadm.yaml" || exit 1
-          kubeadm init phase control-plane controller-manager --config "$KEEP/kubeadm.yaml"
-        touches: ['{path.manifests}/kube-controller-manager.yaml']
-        check: |
-          {use:kube}
-          command -v kubeadm >/dev/null && kube get --raw /livez >/dev/null
-        seconds: 120
-        if: static-pods.no-manifest[kube-controller-manager] exists
-        text: Generate the kube-controller-manager manifest.
-        risk: 'Manual edits to the lost manifest are not restored, including authentication, authorization and TLS settings.'
+      - {use: generate-manifest, with: {name: scheduler}, if: 'static-pods.no-manifest[kube-scheduler] exists'}
+      - {use: generate-manifest, with: {name: controller-manager}, if: 'static-pods.no-manifest[kube-controller-manager] exists'}
     verify: control-plane-runs
 
   restore-static-pod-path:

@@ -3,6 +3,9 @@ component: static-pods
 title: kubelet failed to admit a control plane pod and does not retry
 sentence: >-
   The kubelet on {node} rejected a static pod at admission and does not retry although the manifest exists
+object:
+  - {apiObject: 'Pod kube-system/{seen.pod}'}
+  - {program: kubelet}
 messages:
   - 'Failed to admit pod, unexpected error while attempting to recover from admission failure'
 why: >-

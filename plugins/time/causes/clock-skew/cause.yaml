@@ -3,6 +3,7 @@ component: time
 title: Clock skew on the node
 sentence: >-
   The clock on {node} is not synchronized, and its time is outside the validity period of the node's certificates
+object: {resource: clock, actual: '{time.now}'}
 messages:
   - 'x509: certificate has expired or is not yet valid: current time ... is before'
   - 'service account token is not valid yet'

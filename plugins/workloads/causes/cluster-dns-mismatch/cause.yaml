@@ -2,6 +2,7 @@ cause: cluster-dns-mismatch
 component: workloads
 title: 'kubelet clusterDNS is not the address of the DNS Service'
 sentence: 'kubelet clusterDNS on {node} is {kubelet.dns-address}, but the clusterIP of the DNS Service (kube-dns) is {other.coredns.address}'
+object: {setting: clusterDNS, in: '{path.kubelet-config}', actual: '{kubelet.dns-address}'}
 why: 'The kubelet writes this value to resolv.conf in each new pod. The pod starts, but cannot resolve Service names.'
 impact: 'Pods cannot resolve Service names.'
 diagnosis: 'The kubelet configuration differs from the DNS objects in kube-system.'

@@ -1,7 +1,8 @@
 cause: cluster-domain-mismatch
 component: workloads
 title: 'kubelet clusterDomain is not the zone that CoreDNS serves'
-sentence: 'kubelet clusterDomain on {node} is {kubelet.dns-domain}, but the kubernetes plugin in the Corefile serves the zone {other.coredns.zone}'
+sentence: 'kubelet clusterDomain on {node} is {kubelet.dns-domain}, but CoreDNS serves the zone {other.coredns.zone}'
+object: {setting: clusterDomain, in: '{path.kubelet-config}', actual: '{kubelet.dns-domain}'}
 why: 'The kubelet writes this value to resolv.conf in each new pod. The pod starts, but cannot resolve Service names.'
 impact: 'Pods cannot resolve Service names.'
 diagnosis: 'The kubelet configuration differs from the DNS objects in kube-system.'

@@ -3,6 +3,7 @@ component: workloads
 scope: cluster
 title: A Service forwards to a port on which its pod does not listen
 sentence: 'Service {subject} has targetPort {workloads.closed-port}, but its pod listens only on {workloads.listening-ports}'
+object: {apiField: spec.ports.targetPort, in: 'Service {subject}', actual: '{workloads.closed-port}', expected: '{workloads.listening-ports}'}
 why: >-
   The pod is a ready endpoint, but it refuses connections on all of its Service ports. A socket bound to localhost is not reachable from other pods.
 impact: Connections to the affected Services fail.

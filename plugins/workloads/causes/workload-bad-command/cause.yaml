@@ -2,6 +2,7 @@ cause: workload-bad-command
 component: workloads
 title: Workload command cannot be executed (RunContainerError)
 sentence: 'A container on {node} cannot start: its command is not in the image or is not executable'
+object: {apiField: spec.containers.command, in: Pod, actual: '{seen.command}'}
 messages:
   - 'exec: ... executable file not found in $PATH'
   - 'OCI runtime create failed: runc create failed: unable to start container process: exec:'

@@ -2,6 +2,9 @@ cause: workload-config-missing
 component: workloads
 title: Workload ConfigMap or Secret not found (CreateContainerConfigError)
 sentence: A pod on {node} is waiting for a ConfigMap or Secret that does not exist
+object:
+  - {apiObject: 'ConfigMap/Secret {seen.name}', actual: missing, expected: present}
+  - {apiObject: ConfigMap/Secret}
 messages:
   - 'Error: configmap ... not found'
   - 'Error: secret ... not found'

@@ -2,6 +2,9 @@ cause: workload-crash-loop
 component: workloads
 title: Workload container is in CrashLoopBackOff
 sentence: A container on {node} keeps exiting on its own
+object:
+  - {apiObject: 'Pod {seen.namespace}/{seen.pod}', actual: CrashLoopBackOff}
+  - {apiObject: Pod}
 messages:
   - 'Back-off restarting failed container'
   - 'failed to "StartContainer" for ... with CrashLoopBackOff'

@@ -2,6 +2,9 @@ cause: workload-image-pull
 component: workloads
 title: Workload image cannot be pulled (ImagePullBackOff)
 sentence: '{node} cannot pull a workload image'
+object:
+  - {image: '{seen.image}'}
+  - {apiField: spec.containers.image, in: Pod}
 messages:
   - 'Back-off pulling image'
   - 'Failed to pull image'

@@ -2,6 +2,7 @@ cause: workload-oom-killed
 component: workloads
 title: Workload exceeds its memory limit (OOMKilled)
 sentence: A container on {node} was killed for exceeding its memory limit
+object: {apiField: spec.containers.resources.limits.memory, in: Pod}
 messages:
   - 'Reason: OOMKilled Exit Code: 137'
   - 'Memory cgroup out of memory: Killed process'

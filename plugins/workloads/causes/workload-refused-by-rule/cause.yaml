@@ -1,7 +1,8 @@
 cause: workload-refused-by-rule
 component: workloads
 title: Admission control rejects new pods (FailedCreate)
-sentence: 'New pods are rejected: {seen.rule}'
+sentence: 'Admission control rejects new pods'
+object: {resource: admission control, actual: '{seen.rule}'}
 messages:
   - 'Error creating: pods ... is forbidden'
   - 'is forbidden: exceeded quota'

@@ -2,6 +2,7 @@ cause: workload-scheduler-unknown
 component: workloads
 title: 'Pod is Pending: no running scheduler matches its schedulerName'
 sentence: '{subject} has not been picked up by its scheduler, {workloads.waits-for-scheduler}'
+object: {apiField: spec.schedulerName, in: 'Pod {subject}', actual: '{workloads.waits-for-scheduler}'}
 why: >-
   schedulerName selects the scheduler for a pod. If no scheduler with that name is running, the pod stays Pending with
   no events or errors.

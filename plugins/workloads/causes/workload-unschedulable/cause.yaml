@@ -2,6 +2,7 @@ cause: workload-unschedulable
 component: workloads
 title: 'Pod is Pending: no node meets its requirements (FailedScheduling)'
 sentence: 'A pod is Pending: no node meets its requests or constraints'
+object: {apiObject: Pod, actual: Pending}
 messages:
   - 'nodes are available: ... Insufficient cpu'
   - 'nodes are available: ... Insufficient memory'

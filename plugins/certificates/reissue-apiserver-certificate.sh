@@ -11,6 +11,6 @@ cp -p $pki/ca.crt $pki/ca.key "$new/"
 version=$(sed -n 's/^ *image: .*kube-apiserver:\(v[0-9.]*\).*/\1/p' $m | head -n 1)
 kubeadm init phase certs apiserver --cert-dir "$new" --kubernetes-version "$version" \
   --service-cidr "$(flag service-cluster-ip-range)" --apiserver-advertise-address "$(flag advertise-address)" \
-  --apiserver-cert-extra-sans "$old,$dialled"
+  --apiserver-cert-extra-sans "$old,$dialled",{with.names}
 mv "$new/apiserver.crt" $pki/apiserver.crt
 mv "$new/apiserver.key" $pki/apiserver.key

@@ -1,0 +1,201 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "fix/edit/apiedit.h"
+
+#include "core/json.h"
+#include "fix/edit/textedit.h"
+#include "fix/nodeshell.h"
+
+#include <QRegularExpression>
+
+namespace gordian {
+
+namespace {
+
+using namespace Qt::StringLiterals;
+
+/// The agent drops trailing newlines, which belong to a text.
+constexpr QByteArrayView kEndOfField = "<end>";
+
+/// The marks of Helm, Argo CD, Flux, the k3s deploy controller and operators.
+/// https://kubernetes.io/docs/concepts/overview/working-with-objects/common-labels/
+constexpr auto kManagerQuery =
+    R"({.metadata.labels.app\.kubernetes\.io/managed-by} {.metadata.annotations.argocd\.argoproj\.io/tracking-id} )"
+    R"({.metadata.labels.kustomize\.toolkit\.fluxcd\.io/name} {.metadata.annotations.objectset\.rio\.cattle\.io/owner-name} )"
+    R"({.metadata.ownerReferences[*].kind})";
+
+QString quotedWord(const QString &text)
+{
+    return QString::fromUtf8(shellWord(text.toUtf8()));
+}
+
+QString kubectlCall(const Action &action, const QString &verb)
+{
+    QStringList names = action.apiObject.split(u'/');
+    const QString inNamespace = names.size() > 2 ? u" -n "_s + names.takeFirst() : QString();
+    return u"%1%2 %3 %4"_s.arg(action.command.trimmed(), inNamespace, verb, names.join(u'/'));
+}
+
+QStringList fieldOfAction(const Action &action)
+{
+    return action.field.isEmpty() ? action.changes.value(0).path : action.field;
+}
+
+QString jsonPathOf(const QStringList &field)
+{
+    QString path;
+    for (QString key : field) {
+        path += key.front().isDigit() ? u"[%1]"_s.arg(key) : QString(u'.' + key.replace(u'.', u"\\."_s));
+    }
+    return u'{' + path + u'}';
+}
+
+/// RFC 6901
+QString jsonPointerOf(const QStringList &field)
+{
+    QString pointer;
+    for (QString key : field) {
+        pointer += u'/' + key.replace(u'~', u"~0"_s).replace(u'/', u"~1"_s);
+    }
+    return pointer;
+}
+
+/// An object stands for any that has its members.
+bool matchesItem(const Json &wanted, const Json &item)
+{
+    return wanted.is_object() ? std::ranges::all_of(
+               jsonMembers(wanted),
+               [&](const auto &member) { return valueAt(item, member.first) == member.second; })
+                              : wanted == item;
+}
+
+/// Null is an absent field. The API server does not store an empty list.
+Result<Json> changedValue(const Json &before, const TextChange &change)
+{
+    using enum TextChange::Kind;
+    const Result<Json> value = change.kind == Remove ? Json() : parseJson(change.to);
+    if (!value || change.kind == Set || change.kind == Remove) {
+        return value;
+    }
+    Json::array_t items = jsonItems(before);
+    const auto isIt = [&](const Json &item) { return matchesItem(*value, item); };
+    if (change.kind == RemoveItem) {
+        std::erase_if(items, isIt);
+    } else if (std::ranges::none_of(items, isIt)) {
+        items.push_back(*value);
+    }
+    return items.empty() ? Json() : Json(items);
+}
+
+Result<Json> changedText(const QByteArray &before, const Action &action)
+{
+    const auto after = edited(before, action.format, action.changes);
+    if (!after && after.error().code != ErrorCode::NothingToDo) {
+        return failure(ErrorCode::CannotEdit, after.error().detail);
+    }
+    return Json(after.value_or(before).toStdString());
+}
+
+QByteArray shownValue(const Json &value)
+{
+    return value.is_null()  ? QByteArray()
+        : value.is_string() ? QByteArray(jsonText(value).toUtf8().trimmed() + '\n')
+                            : indentedJson(value);
+}
+
+/// Without `to`, it only tests.
+QString patchCommand(const Action &action, const QString &uid, const Json &from,
+                     const std::optional<Json> &to)
+{
+    const QString pointer = jsonPointerOf(fieldOfAction(action));
+    Json patch = Json::array({{{"op", "test"}, {"path", "/metadata/uid"}, {"value", uid}},
+                              {{"op", "test"}, {"path", pointer}, {"value", from}}});
+    if (to) {
+        patch.push_back(
+            to->is_null()
+                ? Json{{"op", "remove"}, {"path", pointer}}
+                : Json{{"op", from.is_null() ? "add" : "replace"}, {"path", pointer}, {"value", *to}});
+    }
+    // The paths in a command must belong to root, and these are only data. kubectl reads the patch as YAML,
+    // which lacks JSON's short escape for a slash.
+    const QString text = QString::fromUtf8(compactJson(patch)).replace(u'/', u"\\u002f"_s);
+    return kubectlCall(action, u"patch"_s) + u" --type json -p "_s + quotedWord(text);
+}
+
+LocalizedText withManagerWarning(LocalizedText risk, const QString &manager)
+{
+    static const Labels warning{
+        {u"en"_s,
+         u"This object is managed by {manager}, which may overwrite the change. Make it there too."_s},
+        {u"ru"_s,
+         u"Этим объектом управляет {manager}, и изменение может быть перезаписано. Внесите его и там."_s}};
+    for (const auto &[language, text] : warning.asKeyValueRange()) {
+        risk.byLanguage[language] = QString(risk.byLanguage.value(language) + u' ' + text).trimmed();
+    }
+    return risk.with(u"manager"_s, manager);
+}
+
+PlannedAction asCommand(const Action &action, const QString &uid, const Json &before, const Json &after)
+{
+    const QString dryRun = u" --dry-run=server"_s;
+    const QString patch = patchCommand(action, uid, before, after);
+    PlannedAction planned;
+    planned.action = action;
+    planned.action.kind = Action::Kind::Command;
+    planned.action.changes.clear();
+    planned.action.check =
+        (action.check.isEmpty() ? QString() : u"(\n%1\n) &&\n"_s.arg(action.check)) + patch + dryRun;
+    planned.action.command = u"%1 -o yaml >\"$KEEP/%2.yaml\" &&\n%3"_s.arg(
+        kubectlCall(action, u"get"_s), QString(action.apiObject).replace(u'/', u'.'), patch);
+    // The undo also runs after a patch that failed.
+    planned.action.undo = u"%1 >/dev/null 2>&1 ||\n%2"_s.arg(patchCommand(action, uid, before, {}) + dryRun,
+                                                             patchCommand(action, uid, after, before));
+    planned.isDone = before == after;
+    planned.before = shownValue(before);
+    planned.after = shownValue(after);
+    planned.diff = unifiedDiff(planned.before, planned.after,
+                               action.apiObject + u' ' + fieldOfAction(action).join(u'.'));
+    return planned;
+}
+
+} // namespace
+
+QString apiQueryOf(const Action &action)
+{
+    const QString get = kubectlCall(action, u"get"_s) + u" -o "_s;
+    const QString format = action.field.isEmpty() ? u"jsonpath-as-json="_s : u"jsonpath="_s;
+    return get + quotedWord(uR"(jsonpath={.metadata.uid} %1{"\n"})"_s.arg(QLatin1String(kManagerQuery)))
+        + u" && "_s + get + quotedWord(format + jsonPathOf(fieldOfAction(action))) + u" && echo "_s
+        + quotedWord(QString::fromLatin1(kEndOfField));
+}
+
+Result<PlannedAction> plannedApiEdit(const Action &action, const QByteArray &output)
+{
+    static const QRegularExpression header(uR"(\A([0-9a-f-]{36})(?: (.{1,200}))?\z)"_s);
+    const qsizetype begin = output.indexOf('\n') + 1;
+    const qsizetype end = output.lastIndexOf(kEndOfField);
+    const auto object = header.match(QString::fromUtf8(output.left(begin)).simplified());
+    const QByteArray field = output.mid(begin, end - begin);
+    // A secret was redacted on the node, and the patch would store its placeholder.
+    if (!object.hasMatch() || end < begin || field.contains("withheld")) {
+        return failure(ErrorCode::Malformed, fieldOfAction(action).join(u'.'));
+    }
+    const bool isText = !action.field.isEmpty();
+    const Result<Json> before = isText
+        ? Json(field.toStdString())
+        : parseJson(field).map([](const Json &all) { return jsonItems(all).empty() ? Json() : all.front(); });
+    return before
+        .and_then([&](const Json &value) {
+            return isText ? changedText(field, action) : changedValue(value, action.changes.value(0));
+        })
+        .map([&](const Json &after) {
+            PlannedAction planned = asCommand(action, object.captured(1), *before, after);
+            if (object.hasCaptured(2)) {
+                planned.action.risk = withManagerWarning(action.risk, object.captured(2));
+            }
+            return planned;
+        });
+}
+
+} // namespace gordian

@@ -1,0 +1,150 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+// The part of the loader that reads what a cause points to, and what its fix has to ask.
+
+#include "knowledge/expressionreader.h"
+#include "knowledge/packloader.h"
+
+#include <QRegularExpression>
+
+namespace gordian {
+
+namespace {
+
+/// The value of `key`, which is one record or a list of them.
+QVector<Cursor> oneOrMore(const Cursor &at, const char *key)
+{
+    return at.has(key) && !at.child(key).json().is_array() ? QList{at.child(key)} : at.items(key);
+}
+
+/// `otherKeys` are read by the caller.
+Fault readFault(const Cursor &at, const QStringList &otherKeys)
+{
+    Fault fault;
+    if (!at.json().is_object()) {
+        at.error(QStringLiteral("must be an object"));
+        return fault;
+    }
+    const QStringList keys = otherKeys + QStringLiteral("in actual expected from").split(u' ');
+    for (const auto &member : at.json().items()) {
+        const auto kind = std::ranges::find(kObjectKindNames, member.key());
+        if (kind != kObjectKindNames.cend() && fault.object.kind == ObjectKind::None) {
+            fault.object = {ObjectKind(kind - kObjectKindNames.cbegin()), at.text(*kind), at.text("in")};
+        } else if (const QString key = QString::fromStdString(member.key()); !keys.contains(key)) {
+            at.error(QStringLiteral("unknown key or second kind \"%1\"").arg(key));
+        }
+    }
+    if (fault.object.kind == ObjectKind::None) {
+        at.error(QStringLiteral("needs the kind of the object as a key, such as \"file\" or \"flag\""));
+    }
+    fault.actual = at.text("actual");
+    fault.expected = at.text("expected");
+    fault.expectedFrom = at.text("from");
+    return fault;
+}
+
+QString textsOf(const Fault &fault)
+{
+    return QStringList{fault.object.name, fault.object.in, fault.actual, fault.expected, fault.expectedFrom}
+        .join(u' ');
+}
+
+} // namespace
+
+void PackLoader::notePlaceholders(const QString &text, const Cursor &at,
+                                  const QVector<ExpressionPtr> &conditions)
+{
+    m_notes.texts.append({{{{QStringLiteral("en"), text}}, {}}, at.place(), conditions});
+}
+
+QVector<ObjectRule> PackLoader::readObjects(const Cursor &at, QVector<ExpressionPtr> conditions)
+{
+    QVector<ObjectRule> objects;
+    for (const Cursor &item : oneOrMore(at, "object")) {
+        ObjectRule &object = objects.emplace_back();
+        object.fault = readFault(item, QStringLiteral("if component sentence").split(u' '));
+        object.condition = expression(item, "if");
+        conditions.append(object.condition);
+        object.component = item.has("component") ? component(item, "component") : QString();
+        object.sentence = sentence(item, "sentence", Presence::Optional, conditions);
+        notePlaceholders(textsOf(object.fault), item, conditions);
+    }
+    return objects;
+}
+
+QVector<ObjectRule> PackLoader::readErrorObjects(const Cursor &at, const QStringList &groups)
+{
+    static const QRegularExpression placeholder(QStringLiteral(R"(\{(\w+)\})"));
+    QVector<ObjectRule> objects;
+    for (const Cursor &item : oneOrMore(at, "object")) {
+        ObjectRule &object = objects.emplace_back();
+        object.fault = readFault(item, {QStringLiteral("component")});
+        object.component = item.has("component") ? component(item, "component") : QString();
+        for (const QRegularExpressionMatch &match : placeholder.globalMatch(textsOf(object.fault))) {
+            if (!groups.contains(match.captured(1)) && match.captured(1) != u"object") {
+                item.error(QStringLiteral("%1 is not a group in \"line\"").arg(match.captured()));
+            }
+        }
+    }
+    return objects;
+}
+
+QVector<Fault> readObjectSelectors(const Cursor &at)
+{
+    QVector<Fault> selectors;
+    for (const Cursor &item : oneOrMore(at, "objects")) {
+        selectors.append(readFault(item, {}));
+    }
+    return selectors;
+}
+
+QVector<FixOption> PackLoader::readOptions(const Cursor &at, const QVector<ExpressionPtr> &conditions)
+{
+    QVector<FixOption> options;
+    for (const Cursor &item : oneOrMore(at, "ask")) {
+        if (!item.object({"id", "question", "candidates", "notes", "pattern", "file", "value"})) {
+            continue;
+        }
+        FixOption &option = options.emplace_back();
+        option.id = item.text("id", Presence::Required);
+        option.value = item.text("value");
+        option.title = sentence(item, "question", item.has("value") ? Presence::Optional : Presence::Required,
+                                conditions);
+        option.isRequired = true;
+        option.candidates = item.texts("candidates");
+        option.pattern = item.text("pattern");
+        option.isFile = item.flag("file", false);
+        if (item.has("notes")) {
+            option.notes.insert(QString(),
+                                readReference(item, "notes", Reference::Kind::Fact, m_notes.references));
+        }
+        if (!QRegularExpression(option.pattern).isValid()) {
+            item.child("pattern").error(QStringLiteral("is not a regular expression"));
+        }
+        if (option.value.isEmpty() && option.candidates.isEmpty() && option.pattern.isEmpty()) {
+            item.error(QStringLiteral("needs \"candidates\", \"pattern\" or \"value\""));
+        }
+        notePlaceholders(option.candidates.join(u' ') + option.value, item, conditions);
+    }
+    return options;
+}
+
+QVector<RecoveryChoice> PackLoader::readRecoveryChoices(const Cursor &at, QVector<ExpressionPtr> conditions)
+{
+    if (at.has("recovery") && at.child("recovery").json().is_string()) {
+        return {{nullptr, readReference(at, "recovery", Reference::Kind::Recovery, m_notes.references), {}}};
+    }
+    QVector<RecoveryChoice> choices;
+    for (const Cursor &item : oneOrMore(at, "recovery")) {
+        if (item.object({"if", "use", "ask"})) {
+            conditions.append(expression(item, "if"));
+            choices.append({conditions.last(),
+                            readReference(item, "use", Reference::Kind::Recovery, m_notes.references),
+                            readOptions(item, conditions)});
+        }
+    }
+    return choices;
+}
+
+} // namespace gordian

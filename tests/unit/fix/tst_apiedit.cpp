@@ -1,0 +1,129 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Plans for API objects, from what kubectl prints. The lab applies them to a real API server.
+
+#include "core/json.h"
+#include "fix/edit/apiedit.h"
+#include "fix/requiredpaths.h"
+
+#include <QTest>
+
+namespace tst_apiedit {
+
+using namespace gordian;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+const QByteArray kUid = "0e3bd4f1-5a0c-4f0e-9d53-6f1f8f4f7a21";
+const QByteArray kTaints = R"([
+    [
+        {"effect": "NoSchedule", "key": "node-role.kubernetes.io/control-plane"},
+        {"effect": "NoSchedule", "key": "maintenance", "value": "true"}
+    ]
+]
+<end>
+)";
+
+Action editOf(const QString &object, const TextChange &change, const QStringList &field = {})
+{
+    Action action;
+    action.kind = Action::Kind::ApiEdit;
+    action.command = u"kubectl"_s;
+    action.apiObject = object;
+    action.field = field;
+    action.changes = {change};
+    return action;
+}
+
+Action withoutTaint(const char *key)
+{
+    return editOf(
+        u"node/w1"_s,
+        {TextChange::Kind::RemoveItem, {u"spec"_s, u"taints"_s}, compactJson({{"key", key}}), {}, {}});
+}
+
+Action forwardingTo(const QByteArray &server)
+{
+    return editOf(u"kube-system/configmap/coredns"_s,
+                  {TextChange::Kind::Replace, {}, "forward . " + server, {}, uR"(forward \. \S+)"_s},
+                  {u"data"_s, u"Corefile"_s});
+}
+
+/// The argument of the last kubectl patch.
+Json patchIn(const QString &command)
+{
+    return parseJson(command.section(u"-p '"_s, -1).section(u'\'', 0, 0).toUtf8()).value_or(Json());
+}
+
+Json nodeWith(const Json &taints, const QByteArray &uid = kUid)
+{
+    return {{"metadata", {{"uid", uid.toStdString()}}}, {"spec", {{"taints", taints}}}};
+}
+
+} // namespace
+
+class TestApiEdit : public QObject {
+    Q_OBJECT
+
+private slots:
+    void patchAndUndoAreInverse()
+    {
+        const auto planned = plannedApiEdit(withoutTaint("maintenance"), kUid + "\n" + kTaints);
+        QVERIFY(planned && !planned->isDone && planned->action.risk.isEmpty());
+        const Json taints = parseJson(kTaints.chopped(6))->front();
+        const Json patched = nodeWith(taints).patch(patchIn(planned->action.command));
+        QVERIFY(patched == nodeWith(Json::array({taints.front()})));
+        QVERIFY(patched.patch(patchIn(planned->action.undo)) == nodeWith(taints));
+        QVERIFY(planned->action.check.endsWith(u"--dry-run=server"));
+        QVERIFY2(planned->diff.contains(R"(-        "key": "maintenance")"), planned->diff);
+    }
+
+    void patchFailsOnAnotherObjectOrValue()
+    {
+        const Json patch =
+            patchIn(plannedApiEdit(withoutTaint("maintenance"), kUid + "\n" + kTaints)->action.command);
+        const Json taints = parseJson(kTaints.chopped(6))->front();
+        QVERIFY_THROWS_EXCEPTION(Json::other_error, (void)nodeWith(taints, "another").patch(patch));
+        QVERIFY_THROWS_EXCEPTION(Json::other_error,
+                                 (void)nodeWith(Json::array({taints.back()})).patch(patch));
+    }
+
+    void nothingToDoIfTheValueIsRight()
+    {
+        QVERIFY(plannedApiEdit(withoutTaint("other"), kUid + "\n" + kTaints)->isDone);
+        QVERIFY(plannedApiEdit(withoutTaint("other"), kUid + "\n[]\n<end>\n")->isDone);
+    }
+
+    void editsTextAndKeepsItsEnd()
+    {
+        const auto planned = plannedApiEdit(forwardingTo("/etc/resolv.conf"),
+                                            kUid + "\n.:53 {\n  forward . 10.0.0.9\n}\n<end>\n");
+        QCOMPARE(textAt(patchIn(planned->action.command).back(), "value"),
+                 u".:53 {\n  forward . /etc/resolv.conf\n}\n");
+        QVERIFY(planned->action.command.startsWith(u"kubectl -n kube-system get configmap/coredns"));
+        QVERIFY(!neededBy(planned->action.command).contains("/etc/resolv.conf"));
+    }
+
+    void namesWhatMayOverwriteIt()
+    {
+        const auto planned = plannedApiEdit(withoutTaint("maintenance"), kUid + " Helm    \n" + kTaints);
+        QVERIFY(planned->action.risk.in(u"en"_s).contains(u"managed by Helm,"));
+        QVERIFY(planned->action.risk.in(u"ru"_s).contains(u"управляет Helm,"));
+    }
+
+    void refusesWhatItCannotWriteBack()
+    {
+        QVERIFY(!plannedApiEdit(forwardingTo("a"), kUid + "\nforward . b\npassword withheld\n<end>\n"));
+        QVERIFY(!plannedApiEdit(forwardingTo("a"),
+                                "Error from server (NotFound): configmaps \"coredns\" not found\n"));
+        QVERIFY(!plannedApiEdit(forwardingTo("a"), kUid + "\nforward . b\n"));
+    }
+};
+
+QTEST_GUILESS_MAIN(TestApiEdit)
+
+} // namespace tst_apiedit
+
+#include "tst_apiedit.moc"
