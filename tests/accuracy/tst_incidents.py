@@ -17,7 +17,7 @@ from accuracy.scoring import SYMPTOMS  # noqa: E402
 from suite import results  # noqa: E402
 from suite.catalog import KINDS  # noqa: E402
 from suite.cluster import LAYOUTS  # noqa: E402
-from suite.gordian import first_offer, name_of, with_answers  # noqa: E402
+from suite.gordian import Gordian, first_offer, name_of  # noqa: E402
 from suite.schedule import Schedule  # noqa: E402
 
 PROGRAM = sys.argv.pop(1)
@@ -63,10 +63,10 @@ class Offers(unittest.TestCase):
     def test_the_offer_is_found_in_a_real_diagnosis(self):
         self.assertEqual(first_offer(gordianctl("diagnose", "--demo", "--quiet"))[:2], ["fix", "apply"])
 
-    def test_a_recovery_gets_only_the_answers_that_it_asks_for(self):
-        offer = ["recover", "etcd-restore", "lab@cp1", "--set", "snapshot=PATH"]
-        self.assertEqual(with_answers(offer, {"snapshot": "/root/a b.db", "member": "cp2"}, gordianctl("recover")),
-                         ["recover", "etcd-restore", "lab@cp1", "--set", "snapshot=/root/a b.db"])
+    def test_a_question_gets_only_the_answer_of_the_incident(self):
+        self.assertEqual(Gordian.reply_to("Your answer for snapshot (empty to cancel):\n", {"snapshot": "/root/a.db"}), "/root/a.db")
+        self.assertEqual(Gordian.reply_to("Your answer for member (empty to cancel):\n", {"snapshot": "/root/a.db"}), "")
+        self.assertIsNone(Gordian.reply_to("Applying\n", {}))
 
 
 class Results(unittest.TestCase):

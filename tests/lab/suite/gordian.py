@@ -22,6 +22,7 @@ COMMAND_SECONDS = 900
 LAST_EXIT_CODE = 5
 # See app/cli/commands/fixcommand.cpp.
 YES_OR_NO = re.compile(r"\(yes/no\)\W*\Z")
+QUESTION = re.compile(r"Your answer for (\S+) \(empty to cancel\):\s*\Z")
 POINT_OF_NO_RETURN = re.compile(r"Type (\S+) to continue:\s*\Z")
 
 
@@ -32,24 +33,12 @@ class GordianFailed(Exception):
 def first_offer(output):
     """The words after `gordianctl` in the diagnosis's next step, if that is a fix or a recovery."""
     step = re.search(r"^Next step:(?:.+\n)+", output, re.M)
-    command = step and re.search(r"^ *\$ gordianctl ((?:fix|recover)\b.*)", step[0], re.M)
+    command = step and re.search(r"^ *\$ gordianctl (fix\b.*)", step[0], re.M)
     return shlex.split(command[1]) if command else []
 
 
 def name_of(offer):
-    if offer[0] == "recover":
-        return f"recover {offer[1]}"
-    return offer[offer.index("--fix") + 1] if "--fix" in offer else "fix"
-
-
-def with_answers(offer, answers, listing):
-    """Fills in the options that a recovery asks for. `listing` is the output of `gordianctl recover`."""
-    section = offer[0] == "recover" and re.search(rf"^{re.escape(offer[1])}:.*\n(?: .*\n)*", listing, re.M)
-    asked = [name for name in re.findall(r"--set ([\w-]+)=", section[0]) if name in answers] if section else []
-    command = shlex.join(offer)
-    for name in asked:
-        command = re.sub(rf" --set[ =]'?{name}=\S*", "", command) + f" --set {shlex.quote(f'{name}={answers[name]}')}"
-    return shlex.split(command)
+    return offer[offer.index("--fix") + 1]
 
 
 class Gordian:
@@ -80,8 +69,8 @@ class Gordian:
     def logins(self, nodes):
         return [f"lab@{self.cluster.address(node)}" for node in nodes]
 
-    def run(self, *arguments, before_consent=None):
-        """Returns the exit code and the output. Agrees to what it is asked; `before_consent` is called at the first question."""
+    def run(self, *arguments, answers=None, before_consent=None):
+        """Returns the exit code and the output. Gives `answers`, by option, and agrees to the plan; `before_consent` is called at the first prompt."""
         ours, theirs = os.openpty()
         termios.tcsetwinsize(theirs, (50, 1000))
         process = subprocess.Popen(["setsid", "--ctty", "--wait", self.cluster.program, *arguments], env=self.environment,
@@ -92,7 +81,7 @@ class Gordian:
             with contextlib.suppress(OSError):  # how a terminal reports its end
                 while select.select([ours], [], [], max(0, deadline - time.monotonic()))[0]:
                     output += os.read(ours, 65536).replace(b"\r", b"")
-                    if reply := self.reply_to(output[-300:].decode(errors="replace")):
+                    if (reply := self.reply_to(output[-300:].decode(errors="replace"), answers or {})) is not None:
                         before_consent = before_consent and before_consent()
                         os.write(ours, f"{reply}\n".encode())
             with contextlib.suppress(subprocess.TimeoutExpired):
@@ -108,9 +97,12 @@ class Gordian:
         return process.returncode, text
 
     @staticmethod
-    def reply_to(text):
+    def reply_to(text, answers):
+        """None if nothing is asked. A question that the incident does not expect is canceled."""
+        if question := QUESTION.search(text):
+            return str(answers.get(question[1], ""))
         word = POINT_OF_NO_RETURN.search(text)
-        return word[1] if word else "yes" if YES_OR_NO.search(text) else ""
+        return word[1] if word else "yes" if YES_OR_NO.search(text) else None
 
     def diagnose(self, nodes):
         report, case = self.cluster.work / "report.json", self.cluster.work / "run.gordian"
@@ -127,7 +119,7 @@ class Gordian:
     def follow(self, offer, answers, before_consent):
         """Runs the offered command. Returns its output, and the fix runs that it started, newest first."""
         earlier = {each.id for each in self.fix_runs()}
-        _, output = self.run(*with_answers(offer, answers, self.run("recover")[1]), "--quiet", before_consent=before_consent)
+        _, output = self.run(*offer, "--quiet", answers=answers, before_consent=before_consent)
         return output, [each for each in self.fix_runs() if each.id not in earlier]
 
     def fix_runs(self):
