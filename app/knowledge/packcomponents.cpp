@@ -69,7 +69,7 @@ void PackLoader::readComponent(const Cursor &at)
         : Scope::Node;
     at.require("layer");
     result.layer = at.integer("layer", 0, 0, 1'000);
-    result.name = sentence(at, "name", Presence::Required, {});
+    result.name = templates().sentence(at, "name", Presence::Required, {});
     result.roles = at.texts("roles");
     for (const QString &role : std::as_const(result.roles)) {
         if (role != QLatin1String("control-plane") && role != QLatin1String("worker")) {
@@ -81,7 +81,8 @@ void PackLoader::readComponent(const Cursor &at)
         for (const Cursor &need : at.items(key)) {
             if (need.object({"component", "otherNodes", "why", "primary"})) {
                 needs->append({component(need, "component"), need.flag("otherNodes", false),
-                               sentence(need, "why", Presence::Required, {}), need.flag("primary", false)});
+                               templates().sentence(need, "why", Presence::Required, {}),
+                               need.flag("primary", false)});
             }
         }
     }

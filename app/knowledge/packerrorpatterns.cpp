@@ -98,7 +98,7 @@ void PackLoader::readErrorPattern(const Cursor &at)
         }
     }
     result.sources = at.texts("sources");
-    result.objects = readErrorObjects(at, groups);
+    result.objects = templates().readErrorObjects(at, groups);
     m_knowledge.m_errorPatterns.append(result);
 }
 

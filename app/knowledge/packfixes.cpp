@@ -275,8 +275,8 @@ Action PackLoader::readAction(const Cursor &at, const QVector<ExpressionPtr> &co
     } else if (kind == QLatin1String("api")) {
         readApiEdit(at, result);
     }
-    result.text = sentence(at, "text", Presence::Required, conditions);
-    result.risk = sentence(at, "risk", Presence::Optional, conditions);
+    result.text = templates().sentence(at, "text", Presence::Required, conditions);
+    result.risk = templates().sentence(at, "risk", Presence::Optional, conditions);
     result.check = linesOf(at, "check");
     result.seconds = at.integer("seconds", result.seconds, 1, kMaxActionSeconds);
     return result;
@@ -292,7 +292,8 @@ void PackLoader::readSettings(const Cursor &at)
         return at.text(key).simplified().split(u' ', Qt::SkipEmptyParts);
     };
     SettingTable result;
-    result.title = sentence(at, "title", at.has("protected") ? Presence::Required : Presence::Optional, {});
+    result.title =
+        templates().sentence(at, "title", at.has("protected") ? Presence::Required : Presence::Optional, {});
     result.protectedNames = words("protected");
     for (const QString &name : std::as_const(result.protectedNames)) {
         if (!QRegularExpression(name).isValid()) {
@@ -357,12 +358,12 @@ void PackLoader::readFix(const Cursor &at)
     result.alsoOn = expression(at, "alsoOn");
     result.causes = references(at, "causes", Reference::Kind::Cause);
     result.condition = expression(at, "if");
-    result.fix.title = sentence(at, "title", Presence::Required, {result.condition});
-    result.fix.effect = sentence(at, "effect", Presence::Required, {result.condition});
+    result.fix.title = templates().sentence(at, "title", Presence::Required, {result.condition});
+    result.fix.effect = templates().sentence(at, "effect", Presence::Required, {result.condition});
     result.rejected = at.text("rejected");
     readImpact(at, result.fix);
     result.fix.interrupts = references(at, "interrupts", Reference::Kind::Component);
-    result.fix.options = readOptions(at, {result.condition});
+    result.fix.options = templates().readOptions(at, {result.condition});
     readFixActions(at, result);
     if (at.require("verify")) {
         const Cursor verify = at.child("verify");

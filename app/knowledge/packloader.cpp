@@ -230,7 +230,7 @@ void PackLoader::readProbe(const Cursor &at)
     result.id = id(at, "id", QStringLiteral("probe"), kDottedIdPattern);
     result.component = component(at, "component");
     result.wave = at.integer("wave", 1, 1, kToolWave);
-    result.title = sentence(at, "title", Presence::Required, {});
+    result.title = templates().sentence(at, "title", Presence::Required, {});
     result.ask = at.text("ask");
     result.suggest = at.flag("suggest", true);
     result.run = at.lines("run");
@@ -279,7 +279,7 @@ void PackLoader::readFact(const Cursor &at)
                            QStringLiteral("text"));
     at.require("from");
     result.from = references(at, "from", Reference::Kind::Probe);
-    result.title = sentence(at, "title", Presence::Optional, {});
+    result.title = templates().sentence(at, "title", Presence::Optional, {});
     result.pattern = pattern(at, "pattern");
     result.section = at.text("section");
     result.table = at.text("table");
@@ -316,7 +316,7 @@ void PackLoader::readSignature(const Cursor &at)
     result.health = healthOf(
         at.oneOf("health", {QStringLiteral("healthy"), QStringLiteral("degraded"), QStringLiteral("failed")},
                  result.noise ? QStringLiteral("healthy") : QStringLiteral("failed")));
-    result.title = sentence(at, "title", Presence::Required, {});
+    result.title = templates().sentence(at, "title", Presence::Required, {});
     m_knowledge.m_signatures.append(result);
 }
 
@@ -330,14 +330,14 @@ Outcome PackLoader::readOutcome(const Cursor &at, const ExpressionPtr &condition
     for (const char *health : {"healthy", "degraded", "failed", "unknown"}) {
         if (at.has(health) && at.object({"if", health})) {
             outcome.health = healthOf(QLatin1String(health));
-            outcome.says = sentence(at, health, Presence::Required, {condition});
+            outcome.says = templates().sentence(at, health, Presence::Required, {condition});
             return outcome;
         }
     }
     if (at.object({"if", "healthy", "degraded", "failed", "unknown", "health", "says"})
         && at.require("health")) {
         outcome.health = healthOf(at.oneOf("health", healths, healths.last()));
-        outcome.says = sentence(at, "says", Presence::Required, {condition});
+        outcome.says = templates().sentence(at, "says", Presence::Required, {condition});
     }
     return outcome;
 }
@@ -351,7 +351,7 @@ void PackLoader::readCheck(const Cursor &at)
     Check result;
     result.id = id(at, "id", QStringLiteral("check"), kDottedIdPattern);
     result.component = component(at, "component");
-    result.title = sentence(at, "title", Presence::Required, {});
+    result.title = templates().sentence(at, "title", Presence::Required, {});
     result.healthyCheck = at.flag("showsHealth", false);
     result.state = at.flag("state", false);
     result.observes = references(at, "observes", Reference::Kind::Component);

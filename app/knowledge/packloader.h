@@ -78,6 +78,36 @@ inline constexpr std::initializer_list<const char *> kCauseKeys = {
     "aliases",  "messages",  "proof", "supports", "contradicts", "excludedBy", "settles", "prior",
     "explains", "decidedBy", "steps", "recovery", "sources",     "object"};
 
+/// Reads the parts of one record that evidence fills in: sentences, objects and questions. Notes their
+/// placeholders for the linter. Borrows its arguments from the loader.
+class TemplateReader {
+public:
+    TemplateReader(PackLintInfo &notes, Catalogs &catalogs, const QString &record, Problems &problems)
+        : m_notes(notes),
+          m_catalogs(catalogs),
+          m_record(record),
+          m_problems(problems)
+    {
+    }
+
+    LocalizedText sentence(const Cursor &at, const char *key, Presence presence,
+                           const QVector<ExpressionPtr> &conditions);
+    QVector<ObjectRule> readObjects(const Cursor &at, QVector<ExpressionPtr> conditions);
+    QVector<ObjectRule> readErrorObjects(const Cursor &at, const QStringList &groups);
+    QVector<FixOption> readOptions(const Cursor &at, const QVector<ExpressionPtr> &conditions);
+    QVector<RecoveryChoice> readRecoveryChoices(const Cursor &at, QVector<ExpressionPtr> conditions);
+
+private:
+    ExpressionPtr conditionOf(const Cursor &at);
+    QString componentOf(const Cursor &at);
+    void notePlaceholders(const QString &text, const Cursor &at, const QVector<ExpressionPtr> &conditions);
+
+    PackLintInfo &m_notes;
+    Catalogs &m_catalogs;
+    const QString &m_record;
+    Problems &m_problems;
+};
+
 class PackLoader {
 public:
     /// The first `linted` sources are known to be valid on their own.
@@ -111,11 +141,6 @@ private:
     void readOverviewItem(const Cursor &at);
     void readErrorPattern(const Cursor &at);
     LocalizedText errorPatternText(const Cursor &at, const char *key, const QStringList &groups);
-    QVector<ObjectRule> readObjects(const Cursor &at, QVector<ExpressionPtr> conditions);
-    QVector<ObjectRule> readErrorObjects(const Cursor &at, const QStringList &groups);
-    QVector<FixOption> readOptions(const Cursor &at, const QVector<ExpressionPtr> &conditions);
-    QVector<RecoveryChoice> readRecoveryChoices(const Cursor &at, QVector<ExpressionPtr> conditions);
-    void notePlaceholders(const QString &text, const Cursor &at, const QVector<ExpressionPtr> &conditions);
     void readFix(const Cursor &at);
     void readFixActions(const Cursor &at, FixRule &rule);
     void readSettings(const Cursor &at);
@@ -130,8 +155,7 @@ private:
     QString component(const Cursor &at, const char *key);
     QStringList references(const Cursor &at, const char *key, Reference::Kind kind);
     ExpressionPtr expression(const Cursor &at, const char *key);
-    LocalizedText sentence(const Cursor &at, const char *key, Presence presence,
-                           const QVector<ExpressionPtr> &conditions);
+    TemplateReader templates() { return {m_notes, m_catalogs, m_record, m_problems}; }
 
     qsizetype m_linted;
     KnowledgeBase m_knowledge;

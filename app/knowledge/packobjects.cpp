@@ -52,35 +52,58 @@ QString textsOf(const Fault &fault)
 
 } // namespace
 
-void PackLoader::notePlaceholders(const QString &text, const Cursor &at,
-                                  const QVector<ExpressionPtr> &conditions)
+LocalizedText TemplateReader::sentence(const Cursor &at, const char *key, Presence presence,
+                                       const QVector<ExpressionPtr> &conditions)
+{
+    LocalizedText text = at.local(key, presence);
+    m_catalogs.translate(text, m_record, at.child(key).place(), m_problems);
+    if (!text.isEmpty()) {
+        m_notes.texts.append({text, at.child(key).place(), conditions});
+    }
+    return text;
+}
+
+ExpressionPtr TemplateReader::conditionOf(const Cursor &at)
+{
+    return at.has("if") ? readExpression(at.child("if"), m_notes.references) : nullptr;
+}
+
+QString TemplateReader::componentOf(const Cursor &at)
+{
+    return at.has("component")
+        ? readReference(at, "component", Reference::Kind::Component, m_notes.references)
+        : QString();
+}
+
+void TemplateReader::notePlaceholders(const QString &text, const Cursor &at,
+                                      const QVector<ExpressionPtr> &conditions)
 {
     m_notes.texts.append({{{{QStringLiteral("en"), text}}, {}}, at.place(), conditions});
 }
 
-QVector<ObjectRule> PackLoader::readObjects(const Cursor &at, QVector<ExpressionPtr> conditions)
+QVector<ObjectRule> TemplateReader::readObjects(const Cursor &at, QVector<ExpressionPtr> conditions)
 {
     QVector<ObjectRule> objects;
     for (const Cursor &item : oneOrMore(at, "object")) {
         ObjectRule &object = objects.emplace_back();
         object.fault = readFault(item, QStringLiteral("if component sentence").split(u' '));
-        object.condition = expression(item, "if");
+        object.condition = conditionOf(item);
         conditions.append(object.condition);
-        object.component = item.has("component") ? component(item, "component") : QString();
+        object.component = componentOf(item);
         object.sentence = sentence(item, "sentence", Presence::Optional, conditions);
         notePlaceholders(textsOf(object.fault), item, conditions);
     }
     return objects;
 }
 
-QVector<ObjectRule> PackLoader::readErrorObjects(const Cursor &at, const QStringList &groups)
+QVector<ObjectRule> TemplateReader::readErrorObjects(const Cursor &at, const QStringList &groups)
 {
     static const QRegularExpression placeholder(QStringLiteral(R"(\{(\w+)\})"));
     QVector<ObjectRule> objects;
     for (const Cursor &item : oneOrMore(at, "object")) {
         ObjectRule &object = objects.emplace_back();
         object.fault = readFault(item, {QStringLiteral("component")});
-        object.component = item.has("component") ? component(item, "component") : QString();
+        object.component = componentOf(item);
         for (const QRegularExpressionMatch &match : placeholder.globalMatch(textsOf(object.fault))) {
             if (!groups.contains(match.captured(1)) && match.captured(1) != u"object") {
                 item.error(QStringLiteral("%1 is not a group in \"line\"").arg(match.captured()));
@@ -99,7 +122,7 @@ QVector<Fault> readObjectSelectors(const Cursor &at)
     return selectors;
 }
 
-QVector<FixOption> PackLoader::readOptions(const Cursor &at, const QVector<ExpressionPtr> &conditions)
+QVector<FixOption> TemplateReader::readOptions(const Cursor &at, const QVector<ExpressionPtr> &conditions)
 {
     QVector<FixOption> options;
     for (const Cursor &item : oneOrMore(at, "ask")) {
@@ -130,7 +153,8 @@ QVector<FixOption> PackLoader::readOptions(const Cursor &at, const QVector<Expre
     return options;
 }
 
-QVector<RecoveryChoice> PackLoader::readRecoveryChoices(const Cursor &at, QVector<ExpressionPtr> conditions)
+QVector<RecoveryChoice> TemplateReader::readRecoveryChoices(const Cursor &at,
+                                                            QVector<ExpressionPtr> conditions)
 {
     if (at.has("recovery") && at.child("recovery").json().is_string()) {
         return {{nullptr, readReference(at, "recovery", Reference::Kind::Recovery, m_notes.references), {}}};
@@ -138,7 +162,7 @@ QVector<RecoveryChoice> PackLoader::readRecoveryChoices(const Cursor &at, QVecto
     QVector<RecoveryChoice> choices;
     for (const Cursor &item : oneOrMore(at, "recovery")) {
         if (item.object({"if", "use", "ask"})) {
-            conditions.append(expression(item, "if"));
+            conditions.append(conditionOf(item));
             choices.append({conditions.last(),
                             readReference(item, "use", Reference::Kind::Recovery, m_notes.references),
                             readOptions(item, conditions)});

@@ -39,11 +39,11 @@ void PackLoader::readOverviewItem(const Cursor &at)
     item.value = at.text("value", requiredIf(item.shows == OverviewField::Pods));
     item.name = at.text(
         "name", requiredIf(item.shows == OverviewField::Setting || item.shows == OverviewField::Settings));
-    item.title = sentence(at, "title", requiredIf(item.shows == OverviewField::Certificates), {});
+    item.title = templates().sentence(at, "title", requiredIf(item.shows == OverviewField::Certificates), {});
     item.perRole = at.flag("perRole", false);
     item.complete = at.flag("complete", false);
     item.optional = at.flag("optional", false);
-    item.renewal = sentence(at, "renewal", Presence::Optional, {});
+    item.renewal = templates().sentence(at, "renewal", Presence::Optional, {});
     item.upgradeChanges = at.texts("upgradeChanges");
     m_knowledge.m_overview.append(item);
 }

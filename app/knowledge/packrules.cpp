@@ -71,14 +71,14 @@ QVector<FixStep> PackLoader::readSteps(const Cursor &at, const QVector<Expressio
             continue;
         }
         FixStep step;
-        step.text = sentence(item, "text", Presence::Required, conditions);
+        step.text = templates().sentence(item, "text", Presence::Required, conditions);
         step.command = item.text("command");
         if (!step.command.isEmpty()) {
             LocalizedText asText;
             asText.byLanguage.insert(QStringLiteral("en"), step.command);
             m_notes.texts.append({asText, item.child("command").place(), conditions});
         }
-        step.risk = sentence(item, "risk", Presence::Optional, conditions);
+        step.risk = templates().sentence(item, "risk", Presence::Optional, conditions);
         found.append(step);
     }
     return found;
@@ -90,14 +90,14 @@ void PackLoader::readCauseTexts(const Cursor &at, CauseRule &cause)
     for (const WeightedCondition &support : std::as_const(cause.supports)) {
         conditions.append(support.condition);
     }
-    cause.title = sentence(at, "title", Presence::Required, conditions);
-    cause.sentence = sentence(at, "sentence", Presence::Required, conditions);
-    cause.why = sentence(at, "why", Presence::Required, conditions);
-    cause.impact = sentence(at, "impact", Presence::Optional, {});
-    cause.diagnosis = sentence(at, "diagnosis", Presence::Optional, {});
+    cause.title = templates().sentence(at, "title", Presence::Required, conditions);
+    cause.sentence = templates().sentence(at, "sentence", Presence::Required, conditions);
+    cause.why = templates().sentence(at, "why", Presence::Required, conditions);
+    cause.impact = templates().sentence(at, "impact", Presence::Optional, {});
+    cause.diagnosis = templates().sentence(at, "diagnosis", Presence::Optional, {});
     cause.steps = readSteps(at, conditions);
-    cause.objects = readObjects(at, conditions);
-    cause.recoveries = readRecoveryChoices(at, conditions);
+    cause.objects = templates().readObjects(at, conditions);
+    cause.recoveries = templates().readRecoveryChoices(at, conditions);
 }
 
 void PackLoader::readCause(const Cursor &at)
@@ -162,11 +162,12 @@ void PackLoader::readCycle(const Cursor &at)
     at.require("if");
     result.condition = expression(at, "if");
     const QVector<ExpressionPtr> conditions{result.condition};
-    result.title = sentence(at, "title", Presence::Required, conditions);
-    result.text = sentence(at, "text", Presence::Required, conditions);
-    result.edgeWhy = sentence(at, "edgeWhy", Presence::Required, conditions);
+    result.title = templates().sentence(at, "title", Presence::Required, conditions);
+    result.text = templates().sentence(at, "text", Presence::Required, conditions);
+    result.edgeWhy = templates().sentence(at, "edgeWhy", Presence::Required, conditions);
     const bool isReal = result.kind == CycleKind::Real;
-    result.cut = sentence(at, "cut", isReal ? Presence::Required : Presence::Optional, conditions);
+    result.cut =
+        templates().sentence(at, "cut", isReal ? Presence::Required : Presence::Optional, conditions);
     if (!isReal && at.has("cut")) {
         at.child("cut").error(QStringLiteral("only allowed for a real circular dependency"));
     }
@@ -184,20 +185,9 @@ void PackLoader::readQuestion(const Cursor &at)
     at.require("if");
     result.condition = expression(at, "if");
     result.ask = at.text("ask", Presence::Required);
-    result.reason = sentence(at, "reason", Presence::Required, {result.condition});
+    result.reason = templates().sentence(at, "reason", Presence::Required, {result.condition});
     result.confirms = references(at, "confirms", Reference::Kind::Cause);
     m_knowledge.m_questions.append(result);
-}
-
-LocalizedText PackLoader::sentence(const Cursor &at, const char *key, Presence presence,
-                                   const QVector<ExpressionPtr> &conditions)
-{
-    LocalizedText text = at.local(key, presence);
-    m_catalogs.translate(text, m_record, at.child(key).place(), m_problems);
-    if (!text.isEmpty()) {
-        m_notes.texts.append({text, at.child(key).place(), conditions});
-    }
-    return text;
 }
 
 } // namespace gordian

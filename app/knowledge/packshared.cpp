@@ -82,7 +82,7 @@ Verification PackLoader::readVerification(const Cursor &at, const QVector<Expres
     if (at.require("command")) {
         result.command = at.lines("command");
     }
-    result.says = sentence(at, "says", Presence::Required, conditions);
+    result.says = templates().sentence(at, "says", Presence::Required, conditions);
     result.stableSeconds = at.integer("stable", result.stableSeconds, 1, 600);
     result.withinSeconds = at.integer("within", result.withinSeconds, 1, kWaitLimit);
     return result;
