@@ -28,7 +28,7 @@ for d in "$ROOT"/home/*/; do
   [ "$d" != "$ROOT$home/" ] || mine=$text
 done
 
-# What kubectl finds for the account that Gordian logged in with, and for root.
+# The kubeconfig of the account that Gordian logged in with, and that of root.
 admin=$ROOT{path.kubernetes}/admin.conf
 [ -r "$admin" ] || exit 0
 section operator
@@ -50,7 +50,7 @@ parse() {
 f=$admin
 parse "$(rows own "$all")"
 admin_server=$server admin_ca=$ca admin_client=$client admin_user=$user
-# kubectl writes its cache only while it works, and removing the file changes the directory after that.
+# The client writes its cache only while it works, and removing the file changes the directory after that.
 absent() {
   state=absent
   if theirs "$dir" grep -qs KUBECONFIG "$dir/.bashrc" "$dir/.bash_profile" "$dir/.profile" "$dir/.zshrc" \
@@ -79,7 +79,7 @@ try_server() {
   said=$(curl -qsS -m 2 --noproxy '*' -o /dev/null --cacert "$ROOT{path.ca-cert}" --url "https://$host/livez" 2>&1)
   case $said in
   *'subject name'* | *'domain name does not match'*)
-    echo "$1 kubectl cannot verify ${host%:*} - ${said%%"$NL"*}"
+    echo "$1 client cannot verify ${host%:*} - ${said%%"$NL"*}"
     echo "wanted-name {path.apiserver-cert} kubectl-$1 ${host%:*}"
     ;;
   esac

@@ -31,7 +31,7 @@ facts:
     type: text
     from: [certificates.kubeconfigs]
     section: operator
-    pattern: '^(?P<subject>\w+) kubectl cannot verify (?P<value>\S+) '
+    pattern: '^(?P<subject>\w+) client cannot verify (?P<value>\S+) '
   certificates.operator-kubeconfig:
     type: text
     from: [certificates.kubeconfigs]
