@@ -1,7 +1,8 @@
 # The kubelet gives the old API server 30 s to stop, and is slow without the API. Only the new one can say what is wrong
 # with an edit, so wait for it.
 manifest="$ROOT{path.manifests}/kube-apiserver.yaml"
-[ -n "$(find "$manifest" -cmin -2 2>/dev/null)" ] || na no-recent-edit
+# The installation itself is not an edit.
+[ -n "$(find "$manifest" -cmin -2 -cnewer "$ROOT{path.first-start}" 2>/dev/null)" ] || na no-recent-edit
 # A changed pod gets a new log directory.
 started() {
   for log in "$ROOT"/var/log/pods/kube-system_kube-apiserver-*/kube-apiserver/*.log; do
