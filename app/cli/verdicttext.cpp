@@ -71,6 +71,11 @@ int rankInSummary(const DocumentPart &part, const Block &block, const Headline &
     if (text && name == u"proof" && text->textEmphasis == TextEmphasis::Quiet) {
         name = QStringLiteral("explanation");
     }
+    // Its command grants the privileges without which much of the node was not examined.
+    const auto isCommand = [](const Block &each) { return std::holds_alternative<CommandBlock>(each); };
+    if (name == u"coverage" && (text || isCommand(block)) && std::ranges::any_of(part.blocks, isCommand)) {
+        name = QStringLiteral("unreached");
+    }
     return order.contains(name) ? int(order.indexOf(name)) : kNotInSummary;
 }
 
