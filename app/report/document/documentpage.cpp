@@ -331,8 +331,11 @@ void PageComposer::addCoverage()
 {
     QStringList numbers{m_narrative.coverage, m_narrative.okStatus};
     numbers.removeAll(QString());
-    QVector<Block> blocks{TextBlock{m_narrative.cleared.join(QStringLiteral(", ")), TextEmphasis::Plain,
-                                    say(QT_TRANSLATE_NOOP("report", "Healthy"))}};
+    QVector<Block> blocks;
+    if (!isTicket() || m_narrative.causes.size() <= 1) { // further causes need its space
+        blocks << TextBlock{m_narrative.cleared.join(QStringLiteral(", ")), TextEmphasis::Plain,
+                            say(QT_TRANSLATE_NOOP("report", "Healthy"))};
+    }
     if (!isTicket()) {
         ListBlock undetermined;
         for (const Remark &gap : m_narrative.undetermined) {
