@@ -157,7 +157,8 @@ void verifyNothingIsWritten(const QString &searchPath, bool withholdsProgram)
     QVERIFY(file.open(QIODevice::ReadOnly));
     const QByteArray calls = file.readAll();
     QCOMPARE(writesIn(calls), QByteArrayList());
-    QCOMPARE(calls.contains("/proc/self/fd/6/"), withholdsProgram);
+    // The system's own directories may hold an untrusted program too.
+    QVERIFY(!withholdsProgram || calls.contains("/proc/self/fd/6/"));
 }
 
 } // namespace
