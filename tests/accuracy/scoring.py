@@ -5,6 +5,8 @@ import dataclasses
 import pathlib
 import re
 
+from . import form
+
 # From best to worst.
 OUTCOMES = ["root cause", "symptom only", "useful command", "unknown", "false all-clear", "wrong"]
 HEALTHY_OUTCOMES = ["healthy", "false alarm", "wrong"]
@@ -56,6 +58,7 @@ class Score:
     outcome: str
     statements: list
     headline: str
+    defects: list = ()    # see form.py
 
     def wrong_confirmed(self):
         """How many confirmed causes are wrong, at any rank."""
@@ -68,9 +71,16 @@ class Score:
         return "; ".join(f"{each.id} ({each.confidence}, {each.grade})" for each in self.statements) or "no cause"
 
 
+def text_of(cause):
+    """What every output says about a cause before its evidence: the sentence, and the object with its values."""
+    place = cause.get("object", {})
+    values = [place.get("name"), place.get("in"), *map(cause.get, ("actual", "related", "error"))]
+    return f"{cause['title']}\n{cause['sentence']}: {' '.join(filter(None, values))}"
+
+
 def statements_of(report, truths, section="causes"):
     names = {node["id"]: node["name"] for node in report["nodes"]}
-    statements = [Statement(each["id"], CONFIDENCE[each["confidence"]], f"{each['title']}\n{each['sentence']}",
+    statements = [Statement(each["id"], CONFIDENCE[each["confidence"]], text_of(each),
                             {each["node"], names.get(each["node"])})
                   for each in report[section] if each["confidence"] != "possible"]
     for each in statements:
@@ -104,4 +114,4 @@ def score(report, truths):
         outcome = "wrong"
     else:
         outcome = "healthy" if report["headline"]["situation"] in (*ALL_CLEAR, "not-recognized", "inconclusive") else "false alarm"
-    return Score(outcome, statements, report["verdict"])
+    return Score(outcome, statements, report["verdict"], list(form.defects(report)))
