@@ -85,5 +85,5 @@ verifications:
   cluster-traffic-passes:
     says: cluster ports accept connections, and the failed pod-to-pod pings succeed
     command: !file cluster-traffic-passes.sh
-    stable: 5
-    within: 40
+    stable: 15
+    within: 60

@@ -58,5 +58,5 @@ verifications:
     command: |
       {use:containerd-is-up}
       {use:kubelet-is-up}
-    stable: 10
+    stable: 20
     within: 180

@@ -18,5 +18,5 @@ verifications:
     command: |
       {use:control-plane-is-up}
       {use:cluster-data-is-served}
-    stable: 15
+    stable: 30
     within: 240

@@ -20,7 +20,7 @@ fixes:
     verify:
       command: !file reissue-apiserver-certificate-2.sh
       says: the API server responds at every address used in the kubeconfigs
-      stable: 10
+      stable: 30
       within: 240
 
   add-apiserver-name:
@@ -46,5 +46,5 @@ fixes:
     verify:
       command: '{use:kubectl} --server https://127.0.0.1:{port.api} --tls-server-name {object.expected} get --raw /readyz >/dev/null'
       says: the API server is ready, and its certificate is valid for {object.expected}
-      stable: 10
+      stable: 30
       within: 240

@@ -14,5 +14,5 @@ fixes:
             env HOME="$(getent passwd "$account" | cut -d : -f 6)" kubectl --cache-dir=/dev/null --request-timeout 5s get --raw /api >/dev/null || exit
         done
       says: kubectl works for {list.certificates.operator}
-      stable: 2
+      stable: 5
       within: 20

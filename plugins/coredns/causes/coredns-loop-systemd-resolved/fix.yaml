@@ -24,7 +24,7 @@ fixes:
     verify:
       command: !file cluster-dns-resolves.sh
       says: the DNS server that pods use resolves in-cluster names
-      stable: 10
+      stable: 30
       within: 120
 
 facts:

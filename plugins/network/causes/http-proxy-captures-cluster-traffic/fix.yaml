@@ -23,7 +23,7 @@ fixes:
         {use:kube}
         kube get --raw /livez >/dev/null
       says: the kubelet and the API server respond
-      stable: 15
+      stable: 20
       within: 180
 
 facts:

@@ -37,5 +37,5 @@ fixes:
         {use:kubelet-is-up}
         ! journalctl -q --no-pager --since -5s -u {unit.kubelet} -u containerd | grep -q 'sandbox image' || exit 1
       says: containerd and the kubelet respond and log no sandbox image errors
-      stable: 15
+      stable: 30
       within: 240
