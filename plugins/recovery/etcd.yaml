@@ -90,6 +90,8 @@ recoveries:
       - inspect_node; inspect_etcd; inspect_snapshot {option.snapshot}; inspect_encryption; echo rebuild=yes
       - inspect_vacated {all.members},{all.initial},{all.saved}; inspect_kinship {peer},{members},{initial} {primary.peer},{primary.members},{primary.initial},{primary.saved}
       - inspect_rebuild {all.members},"$(former_members {all.saved} {all.name})" {all.initial} {all.peer},{all.vacated} {option.fenced}
+      # The cluster may have grown since the snapshot, and --initial-cluster of its first node never shows that.
+      - label unrecorded test -z "$(urls_of {all.members})"
       - test -z {snapshot} || label other-cipher needs_other_cipher {option.snapshot} {all.ciphers}
     options:
       - id: snapshot
