@@ -1,9 +1,9 @@
 gordian_add_module(network
     SOURCES networkpath.cpp networkresults.cpp networksteps.cpp networksummary.cpp
             infer/attachment.cpp infer/droplocator.cpp infer/fixparameters.cpp infer/indirectevidence.cpp
-            infer/linkwalk.cpp infer/packetwalk.cpp infer/routelookup.cpp infer/routewalk.cpp infer/rulematch.cpp
+            infer/linkwalk.cpp infer/packetwalk.cpp infer/routelookup.cpp infer/routewalk.cpp
             infer/rulewalk.cpp infer/tunnelwalk.cpp
-            observe/inconclusive.cpp observe/iptablesrules.cpp observe/netns.cpp observe/nftrules.cpp
+            observe/inconclusive.cpp observe/netns.cpp
             observe/nodenetwork.cpp observe/testoutcome.cpp
             plan/servicesample.cpp plan/targetvalidation.cpp plan/testplan.cpp
-    LINK gordian_core)
+    LINK gordian_core gordian_netfilter)

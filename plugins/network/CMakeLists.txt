@@ -7,7 +7,6 @@ gordian_add_plugin(network CLASS NetworkPlugin
             connectionsparser.h
             firewallparser.cpp
             firewallparser.h
-            packetrules.cpp
-            packetrules.h
             rangesparser.cpp
-            rangesparser.h)
+            rangesparser.h
+    LINK gordian_netfilter)

@@ -3,14 +3,24 @@
 
 #include "network/firewallparser.h"
 
-#include "network/packetrules.h"
+#include "netfilter/traversal.h"
 #include "sdk/lines.h"
 
-#include <QMap>
+#include <QRegularExpression>
 #include <QSet>
+
+#include <algorithm>
 
 namespace gordian {
 namespace {
+
+using namespace Qt::StringLiterals;
+using netfilter::Applies;
+using netfilter::Chain;
+using netfilter::Chains;
+using netfilter::Match;
+using netfilter::PacketFields;
+using netfilter::Rule;
 
 // https://kubernetes.io/docs/reference/networking/ports-and-protocols/ and the ports of the common CNIs.
 const QVector<int> kWatchedPorts = {6443, 2379, 2380, 10250, 10257, 10259, 179, 4789, 8472, 5473, 9345};
@@ -35,89 +45,139 @@ QVector<Ruleset> rulesetsOf(const Artifact &artifact)
     return sets;
 }
 
-/// nft also lists IPv6 tables, and the chains of iptables-nft in an incomplete translation.
-QVector<ArtifactLine> nativeLines(const QVector<ArtifactLine> &lines, const QSet<QString> &iptablesChains)
+QStringList textsOf(const Ruleset &set)
 {
-    QVector<ArtifactLine> kept;
-    QString table;
-    QString chain;
-    for (const ArtifactLine &line : lines) {
-        const QString text = QString::fromUtf8(line.text.first(qMin(line.text.size(), 200))).trimmed();
-        if (text.startsWith(QLatin1String("table "))) {
-            table = text.section(u' ', 1, 2);
-        } else if (text.startsWith(QLatin1String("chain "))) {
-            chain = text.section(u' ', 1, 1);
-        }
-        const bool isTranslated = table == QLatin1String("ip filter") && iptablesChains.contains(chain);
-        if (!isTranslated && !table.startsWith(QLatin1String("ip6 "))) {
-            kept.append(line);
-        }
+    constexpr qsizetype kMaxRuleLength = 4000;
+    static const QRegularExpression counters(uR"(^\[\d+:\d+\] )"_s);
+    QStringList texts;
+    for (const ArtifactLine &line : set.lines) {
+        texts << QString::fromUtf8(line.text.first(qMin(line.text.size(), kMaxRuleLength)))
+                     .trimmed()
+                     .remove(counters);
     }
-    return kept;
+    return texts;
 }
 
-class RuleEvaluator {
-public:
-    RuleEvaluator(const Artifact &artifact, FactSink &sink) : m_artifact(artifact), m_sink(sink) { }
+bool calls(const Rule &rule)
+{
+    return rule.action == Rule::Action::Jump || rule.action == Rule::Action::Goto;
+}
 
-    void eval(const Ruleset &set)
+/// A packet that opens a connection, from anywhere.
+PacketFields requestTo(int port)
+{
+    PacketFields packet;
+    packet.protocol = port == 4789 || port == 8472 ? u"udp"_s : u"tcp"_s; // VXLAN
+    packet.sourcePort = -1;
+    packet.targetPort = port;
+    return packet;
+}
+
+/// Whether the rule applies to a peer of the node, whose address and interface are unknown. A rule that is
+/// for some packets only is taken to be about the cluster if it names the port.
+Applies appliesToPeer(Rule rule, const PacketFields &packet)
+{
+    // These drop only marked and invalid packets, never a cluster port.
+    static const QRegularExpression clusterChain(u"^(?:KUBE-|cali-|CILIUM_|FLANNEL-|DOCKER)"_s);
+    static const QRegularExpression innerInterface(u"^(?:lo$|cni|cali|docker)"_s);
+    const auto isOn = [](const Match &match, QStringView end) {
+        return match.fields.size() == 1 && match.fields.first().endsWith(end);
+    };
+    const auto staysInside = [&](const Match &match) {
+        return isOn(match, u"ifname") && !match.isNegated && match.values.filter(innerInterface) == match.values;
+    };
+    if ((calls(rule) && rule.argument.contains(clusterChain)) || std::ranges::any_of(rule.matches, staysInside)) {
+        return Applies::No;
+    }
+    const bool isForInterface =
+        rule.matches.removeIf([&](const Match &match) { return isOn(match, u"ifname"); }) > 0;
+    const bool isForAddress =
+        rule.matches.removeIf([&](const Match &match) { return isOn(match, u"addr"); }) > 0;
+    const Applies rest = ruleApplies(rule, packet);
+    const bool isForSome =
+        isForAddress || rest == Applies::Maybe || (isForInterface && rule.action == Rule::Action::Drop);
+    const bool namesPort = std::ranges::any_of(
+        rule.matches, [&](const Match &match) { return isOn(match, u"dport") && !match.isNegated; });
+    return !isForSome || namesPort ? rest : std::min(rest, calls(rule) ? Applies::Maybe : Applies::No);
+}
+
+/// Whether the rule applies to a new connection between pods.
+Applies appliesToPods(const Rule &rule)
+{
+    constexpr int kDiscardPort = 9;
+    static const QRegularExpression otherBridge(uR"((?<!! )-[io] (docker|br-|virbr|lxdbr|podman|lo\b))"_s);
+    return rule.text.contains(otherBridge) ? Applies::No : ruleApplies(rule, requestTo(kDiscardPort));
+}
+
+/// The chain of a network plugin decides for itself. kube-proxy's accept only marked packets and replies,
+/// Docker's cover its bridge, and the rest are the firewall's.
+bool callsNetworkPlugin(const Rule &rule)
+{
+    static const QRegularExpression hostChain(
+        u"^(KUBE-(?!ROUTER)|DOCKER|ufw6?-|FORWARD_|FWD[IO]?_|FINAL_|LIBVIRT_|filter_|RH-Firewall|LOG|MARK)"_s);
+    return calls(rule) && !rule.argument.contains(hostChain);
+}
+
+class RulesetEvaluator {
+public:
+    RulesetEvaluator(const Artifact &artifact, FactSink &sink) : m_artifact(artifact), m_sink(sink) { }
+
+    void evaluate(const Ruleset &set)
     {
-        const bool six = set.name.startsWith(QLatin1String("ip6"));
-        const PacketRules rules = set.name == QLatin1String("nft")
-            ? readNft(nativeLines(set.lines, m_iptablesChains))
-            : readIptables(set.lines);
-        if (rules.chains.isEmpty() || six) {
-            return; // the ports are watched on IPv4; IPv6 rules stay in the evidence
+        const bool isNft = set.name == u"nft";
+        const Chains chains =
+            isNft ? netfilter::readNftRuleset(textsOf(set)) : netfilter::readIptablesSave({}, textsOf(set), {});
+        QStringList locations = chains.keys();
+        locations.sort();
+        for (const QString &location : std::as_const(locations)) {
+            const Chain &chain = *chains.constFind(location);
+            // nft also lists the chains of iptables-nft, in an incomplete translation.
+            const bool isTranslated = isNft && chain.family == u"ip" && m_iptablesHooks.contains(chain.name);
+            if (!chain.hook.isEmpty() && !chain.isNat && !isTranslated
+                && (chain.family == u"ip" || chain.family == u"inet")) {
+                evaluateHook(set, chains, chain);
+                m_iptablesHooks.insert(isNft ? QString() : chain.name);
+            }
         }
-        if (rules.policies.contains(QStringLiteral("INPUT"))) {
-            m_iptablesChains.unite({rules.chains.keyBegin(), rules.chains.keyEnd()});
-        }
-        for (const int port : kWatchedPorts) {
-            report(rules, QStringLiteral("INPUT"), port, QStringLiteral("firewall.blocks"));
-            report(rules, QStringLiteral("OUTPUT"), port, QStringLiteral("firewall.blocks-outgoing"));
-        }
-        policies(rules);
-        services(set, rules);
-        if (const auto dropped = rules.dropsForwarded(); dropped && set.name != QLatin1String("nft")) {
-            m_sink.add(factAt(sourceAt(m_artifact, dropped->line, dropped->line),
-                              QStringLiteral("firewall.forward-drops"), dropped->text));
+        const auto isFromCluster = [](const Chain &chain) {
+            return chain.name.startsWith(u"KUBE-SERVICES") || chain.name.startsWith(u"cali-");
+        };
+        if (!isNft && std::ranges::any_of(chains, isFromCluster)) {
+            m_sink.add(factAt(sourceAt(m_artifact, set.lines.first(), set.lines.last()),
+                              u"firewall.cluster-rules-in"_s, set.name));
         }
     }
 
 private:
-    void report(const PacketRules &rules, const QString &chain, int port, const QString &key)
+    void evaluateHook(const Ruleset &set, const Chains &chains, Chain base)
     {
-        const auto blocked = rules.blocks(chain, port);
-        if (blocked) {
-            m_sink.add(factAt(sourceAt(m_artifact, blocked->line, blocked->line), key, blocked->text,
-                              QString::number(port)));
+        for (Rule &rule : base.rules) {
+            rule.action = base.hook == u"forward" && callsNetworkPlugin(rule) ? Rule::Action::Accept : rule.action;
         }
-    }
-
-    void policies(const PacketRules &rules)
-    {
-        for (auto it = rules.policies.cbegin(); it != rules.policies.cend(); ++it) {
-            m_sink.add(factAt(sourceAt(m_artifact, it->line, it->line), QStringLiteral("firewall.policy"),
-                              it->text, it.key()));
+        const auto report = [&](const QString &key, const QString &subject, const netfilter::RuleTest &applies) {
+            if (const auto [drops, rule] = dropVerdict(chains, base, applies); drops == Applies::Yes) {
+                const ArtifactLine &line = set.lines.at(rule.line);
+                m_sink.add(factAt(sourceAt(m_artifact, line, line), key,
+                                  rule.text.startsWith(u"-P ") ? base.name + u" policy DROP"_s : rule.text,
+                                  subject));
+            }
+        };
+        const bool isInput = base.hook == u"input";
+        for (const int port : isInput || base.hook == u"output" ? kWatchedPorts : QVector<int>()) {
+            PacketFields packet = requestTo(port);
+            (isInput ? packet.isTargetLocal : packet.isSourceLocal) = true;
+            packet.unknownMarkBits = ~0U;
+            report(isInput ? u"firewall.blocks"_s : u"firewall.blocks-outgoing"_s, QString::number(port),
+                   [&](const Rule &rule) { return appliesToPeer(rule, packet); });
         }
-    }
-
-    void services(const Ruleset &set, const PacketRules &rules)
-    {
-        bool kubernetes = false;
-        for (auto it = rules.chains.cbegin(); it != rules.chains.cend(); ++it) {
-            kubernetes = kubernetes || it.key().startsWith(QLatin1String("KUBE-SERVICES"))
-                || it.key().startsWith(QLatin1String("cali-"));
-        }
-        if (kubernetes) {
-            m_sink.add(factAt(sourceAt(m_artifact, set.lines.first(), set.lines.last()),
-                              QStringLiteral("firewall.cluster-rules-in"), set.name));
+        if (base.name == u"FORWARD" && set.name != u"nft") {
+            report(u"firewall.forward-drops"_s, {}, appliesToPods);
         }
     }
 
     const Artifact &m_artifact;
     FactSink &m_sink;
-    QSet<QString> m_iptablesChains; ///< of the sections so far; that of nft comes last
+    QSet<QString> m_iptablesHooks; ///< the base chains of the sections so far; that of nft comes last
 };
 
 } // namespace
@@ -129,9 +189,12 @@ QStringList FirewallParser::probes() const
 
 void FirewallParser::parse(const Artifact &artifact, FactSink &sink) const
 {
-    RuleEvaluator eval(artifact, sink);
+    RulesetEvaluator evaluator(artifact, sink);
     for (const Ruleset &set : rulesetsOf(artifact)) {
-        eval.eval(set);
+        // The ports are watched on IPv4.
+        if (!set.name.startsWith(u"ip6")) {
+            evaluator.evaluate(set);
+        }
     }
 }
 

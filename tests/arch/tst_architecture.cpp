@@ -41,7 +41,8 @@ const DependencyMap &appDependencies()
         {QStringLiteral("collect"), moduleSet("core guard transport")},
         {QStringLiteral("knowledge"), moduleSet("core sdk guard")},
         {QStringLiteral("match"), moduleSet("core knowledge")},
-        {QStringLiteral("network"), moduleSet("core")},
+        {QStringLiteral("netfilter"), moduleSet("")},
+        {QStringLiteral("network"), moduleSet("core netfilter")},
         {QStringLiteral("diagnose"), moduleSet("core sdk knowledge match network")},
         {QStringLiteral("overview"), moduleSet("core guard knowledge")},
         {QStringLiteral("fix"), moduleSet("core guard transport collect casefile")},
@@ -137,8 +138,8 @@ QString refusalReason(const Include &include)
         }
     }
     if (top == QLatin1String("plugins") && toApp && target != QLatin1String("core")
-        && target != QLatin1String("sdk")) {
-        return QStringLiteral("plugins see core and sdk only");
+        && target != QLatin1String("sdk") && target != QLatin1String("netfilter")) {
+        return QStringLiteral("plugins see core, sdk and netfilter only");
     }
     if (top == QLatin1String("ui") && toUi && target != module && !toApp
         && !screensOf(module).contains(target)) {

@@ -10,25 +10,11 @@
 
 namespace gordian::network {
 
-/// Whether a rule, or one of its conditions, selects a packet. Maybe: it cannot be evaluated.
-enum class Applies { No, Maybe, Yes };
-
-inline Applies appliesIf(bool matches)
-{
-    return matches ? Applies::Yes : Applies::No;
-}
-
-inline Applies negated(Applies applies)
-{
-    return applies == Applies::Maybe ? applies : appliesIf(applies == Applies::No);
-}
-
-struct Flow {
-    QString source;
-    QString target;
-    int sourcePort = 0;
-    int targetPort = 0;
-};
+using netfilter::addressMatches;
+using netfilter::Applies;
+using netfilter::appliesIf;
+using netfilter::Flow;
+using netfilter::numberMatches;
 
 struct Obstacle : NetworkDrop {
     bool isMeasured = false; ///< a counter shows it, so it stands even if other packets pass
@@ -164,14 +150,5 @@ void encapsulate(Walk &walk, const Netns &at, const Route &route, const Packet &
 
 // rulewalk.cpp. `family`: "ip" for both versions, "bridge", "netdev" or "arp".
 void runHook(Walk &walk, const Netns &at, QStringView family, QStringView hook, Packet &packet);
-
-// rulematch.cpp
-Applies ruleApplies(const Netns &at, const Packet &packet, const Rule &rule);
-/// `range`: a number or FIRST-LAST. Maybe for any other syntax.
-Applies numberMatches(const QString &range, quint32 number);
-/// `range`: as for rangeCovers(). Maybe for any other syntax.
-Applies addressMatches(const QString &range, const QString &address);
-/// The names and the number of its transport protocol.
-QStringList protocolNames(const Packet &packet);
 
 } // namespace gordian::network

@@ -25,7 +25,7 @@ Applies flowSelects(const QString &name, const QString &value, const Packet &pac
         return numberMatches(value, quint32(name == u"sport" ? packet.sourcePort : packet.targetPort));
     }
     if (name == u"ipproto" || name == u"proto") {
-        return appliesIf(protocolNames(packet).contains(QString(value).remove(u"ipproto-"_s)));
+        return appliesIf(netfilter::protocolNames(packet.protocol, packet.target).contains(QString(value).remove(u"ipproto-"_s)));
     }
     return Applies::Maybe;
 }

@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "netfilter/traversal.h"
 #include "network/infer/packetwalk.h"
 
 #include <QRegularExpression>
@@ -14,14 +15,40 @@ using namespace Qt::StringLiterals;
 namespace {
 
 constexpr int kConntrackPriority = -200;
-constexpr int kMaxChainDepth = 16;
-constexpr int kSetElementsPerRule = 4; // of similar cost
 
-bool selectsByPort(const Netns &at, const Packet &packet, Rule rule)
+using netfilter::Match;
+using netfilter::PacketFields;
+using netfilter::RuleHit;
+
+PacketFields fieldsOf(const Netns &at, const Packet &packet)
+{
+    const auto link = [&](const QString &name) {
+        const Device device = at.devices.value(name);
+        return netfilter::Interface{name, device.get("master"), device.get("group")};
+    };
+    PacketFields fields;
+    static_cast<Flow &>(fields) = packet;
+    fields.protocol = packet.protocol;
+    fields.size = packet.size;
+    fields.ttl = packet.ttl;
+    fields.isReply = packet.isReply;
+    fields.isUntracked = packet.local.untrackedBy.has_value();
+    fields.isDnatted = packet.local.isDnatted;
+    fields.isFromRoot = !packet.isReply && !packet.inner; // who sends the tests
+    fields.isSourceLocal = at.has(packet.source);
+    fields.isTargetLocal = at.has(packet.target);
+    fields.in = link(packet.local.in);
+    fields.out = link(packet.local.out);
+    fields.mark = packet.local.mark;
+    fields.unknownMarkBits = packet.local.unknownMarkBits;
+    return fields;
+}
+
+bool selectsByPort(Rule rule, const PacketFields &packet)
 {
     rule.matches.removeIf(
         [](const Match &match) { return match.isNegated || !match.fields.contains(u"dport"); });
-    return !rule.matches.isEmpty() && ruleApplies(at, packet, rule) == Applies::Yes;
+    return !rule.matches.isEmpty() && ruleApplies(rule, packet) == Applies::Yes;
 }
 
 QString describePacket(const Packet &packet)
@@ -38,58 +65,35 @@ public:
         : m_walk(walk),
           m_at(at),
           m_base(base),
-          m_packet(packet)
+          m_packet(packet),
+          m_fields(fieldsOf(at, packet))
     {
     }
 
     /// True if it has applied NAT.
     bool run()
     {
-        if (!enter(m_base, true, 0) && !m_base.dropPolicy.isEmpty()) {
-            Rule policy;
-            policy.text = m_base.dropPolicy;
-            policy.isCounted = !counterOf(m_base, policy).isEmpty();
-            drop(m_base, policy, !m_mayBeAccepted);
-        }
+        traverse(
+            m_at.chains, m_base, m_walk.rulesLeft, [this](const Rule &rule) { return selects(rule); },
+            [this](const RuleHit &hit) {
+                mark(hit.chain, hit.rule, hit.isReached);
+                apply(hit);
+                m_fields = fieldsOf(m_at, m_packet);
+            });
         return m_hasTranslated;
     }
 
 private:
     using enum Rule::Action;
 
-    /// True if the chain decides. `isReached`: the packet certainly gets here, unless it was accepted.
-    bool enter(const Chain &chain, bool isReached, int depth)
+    Applies selects(const Rule &rule)
     {
-        bool mayHaveReturned = false;
-        m_hasSeenServices |= isServiceChain(chain);
-        for (const Rule &rule : chain.rules) {
-            for (const Match &match : rule.matches) {
-                m_walk.rulesLeft -= match.values.size() / kSetElementsPerRule;
-            }
-            if (--m_walk.rulesLeft < 0 || depth > kMaxChainDepth) {
-                return true;
-            }
-            Applies applies = ruleApplies(m_at, m_packet, rule);
-            if (applies == Applies::Maybe && rule.isIntermittent && m_base.isNat) {
-                m_walk.isRandom = true;
-                applies = m_walk.backend-- == 0 ? Applies::Yes : Applies::No;
-            }
-            if (applies == Applies::No) {
-                continue;
-            }
-            const bool isCertain = isReached && !mayHaveReturned && applies == Applies::Yes;
-            mark(chain, rule, isCertain);
-            if (apply(chain, rule, isCertain, depth) && applies == Applies::Yes) {
-                return !mayHaveReturned;
-            }
-            if (rule.action == Return || rule.action == Goto) {
-                if (applies == Applies::Yes) {
-                    return false;
-                }
-                mayHaveReturned = true;
-            }
+        const Applies applies = ruleApplies(rule, m_fields);
+        if (applies == Applies::Maybe && rule.isIntermittent && m_base.isNat) {
+            m_walk.isRandom = true;
+            return appliesIf(m_walk.backend-- == 0);
         }
-        return false;
+        return applies;
     }
 
     void mark(const Chain &chain, const Rule &rule, bool isCertain)
@@ -116,39 +120,39 @@ private:
         local.unknownMarkBits &= rule.markAnd;
     }
 
-    bool apply(const Chain &chain, const Rule &rule, bool isCertain, int depth)
+    void apply(const RuleHit &hit)
     {
+        const Chain &chain = hit.chain;
+        const Rule &rule = hit.rule;
         const auto described = [&](const char *code) {
             Obstacle obstacle = m_walk.describe(m_at, code, chain.location(), rule.text);
-            obstacle.isProven = isCertain && !m_mayBeAccepted;
+            obstacle.isProven = hit.isCertain();
             return obstacle;
         };
-        if ((rule.action == Accept || (rule.action == Return && depth == 0)) && areServicesAhead()) {
+        if ((rule.action == Accept || (rule.action == Return && &chain == &m_base)) && areServicesAhead()) {
             m_packet.local.natSkippedBy = described("nat-skipped");
         }
-        if (m_packet.inner && isServiceChain(chain) && selectsByPort(m_at, m_packet, rule)) {
+        if (m_packet.inner && isServiceChain(chain) && selectsByPort(rule, m_fields)) {
             m_walk.obstacles.append(described("tunnel-captured"));
         }
         switch (rule.action) {
         case Jump:
         case Goto:
-            return enter(m_at.chains.value(chain.table + u' ' + rule.argument), isCertain, depth + 1);
-        case Accept:
-            m_mayBeAccepted = true;
-            return true;
+            m_hasSeenServices |= callsServiceChain(rule);
+            break;
         case Drop:
-            drop(chain, rule, isCertain && !m_mayBeAccepted);
-            return true;
+            drop(chain, rule, hit.isCertain());
+            break;
         case Dnat:
         case Snat:
-            if (isCertain) {
+            if (hit.isReached) {
                 translate(chain, rule);
             } else if (rule.action == Dnat && !isServiceChain(chain)) {
                 m_walk.obstacles.append(described("nat"));
             }
-            return true;
+            break;
         case NoTrack:
-            if (isCertain && m_base.priority < kConntrackPriority) {
+            if (hit.isReached && m_base.priority < kConntrackPriority) {
                 m_packet.local.untrackedBy = described("notrack");
             }
             break;
@@ -160,10 +164,10 @@ private:
             m_walk.obstacles.append(described("diverted"));
             break;
         case None:
+        case Accept:
         case Return:
             break;
         }
-        return false;
     }
 
     /// Its name begins with the class of the rule. Empty if the rule has never dropped a packet.
@@ -185,11 +189,15 @@ private:
                                    [&](const QString &name) { return chain.location().contains(name); });
     }
 
+    bool callsServiceChain(const Rule &rule) const
+    {
+        return isServiceChain(m_at.chains.value(m_base.table + u' ' + rule.argument));
+    }
+
     bool areServicesAhead() const
     {
-        return m_base.isNat && !m_hasSeenServices && std::ranges::any_of(m_base.rules, [&](const Rule &each) {
-                   return isServiceChain(m_at.chains.value(m_base.table + u' ' + each.argument));
-               });
+        return m_base.isNat && !m_hasSeenServices && !isServiceChain(m_base)
+            && std::ranges::any_of(m_base.rules, [&](const Rule &each) { return callsServiceChain(each); });
     }
 
     void drop(const Chain &chain, const Rule &rule, bool isCertain)
@@ -203,8 +211,9 @@ private:
         if (rule.checksReversePath && !arrivesOffRoute(m_walk, m_at, m_packet, rule.text.contains(u"mark"))) {
             return;
         }
+        const bool isCounted = rule.text == chain.dropPolicy ? !counterOf(chain, rule).isEmpty() : rule.isCounted;
         // ARP requests are rate limited, so they are not repeated with the test.
-        if (!rule.isCounted || (m_packet.protocol == u"arp" && isCertain)) {
+        if (!isCounted || (m_packet.protocol == u"arp" && isCertain)) {
             if (!rule.isIntermittent || m_walk.threshold() < ResendCount) {
                 Obstacle &found = m_walk.add(m_at, "firewall", chain.location(), rule.text);
                 found.isProven = isCertain;
@@ -268,7 +277,7 @@ private:
     const Netns &m_at;
     const Chain &m_base;
     Packet &m_packet;
-    bool m_mayBeAccepted = false;
+    PacketFields m_fields; ///< of `m_packet`
     bool m_hasSeenServices = false;
     bool m_hasTranslated = false;
 };

@@ -13,25 +13,6 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-/// As text, so that prefixes and ranges of both families compare alike.
-QByteArray binaryDigits(const QString &address)
-{
-    const bool ipv6 = isIpv6(address);
-    const auto digits = [&](const QString &part) {
-        QByteArray bits;
-        for (const QString &group : part.split(ipv6 ? u':' : u'.', Qt::SkipEmptyParts)) {
-            bits += QByteArray::number(group.toUInt(nullptr, ipv6 ? 16 : 10), 2)
-                        .rightJustified(ipv6 ? 16 : 8, '0');
-        }
-        return bits;
-    };
-    if (!ipv6) {
-        return digits(address);
-    }
-    const QByteArray tail = digits(address.section(u"::"_s, 1));
-    return digits(address.section(u"::"_s, 0, 0)).leftJustified(128 - tail.size(), '0') + tail;
-}
-
 void readDevices(Netns &netns)
 {
     for (const QString &line : netns.rows("link")) {
@@ -75,9 +56,9 @@ Netns netnsFrom(const NodeNetwork &node, const Pod &pod, const QHash<QString, QS
     for (const QString &line : netns.rows("sysctl")) {
         netns.sysctls.insert(line.section(u':', 0, 0), line.section(u':', 1));
     }
-    netns.chains = readNftRuleset(netns.rows("nftables"));
+    netns.chains = netfilter::readNftRuleset(netns.rows("nftables"));
     for (const char *tool : {"iptables", "ip6tables", "iptables-legacy"}) {
-        netns.chains.insert(readIptablesSave(QLatin1String(tool), netns.rows(tool), netns.rows("ipset")));
+        netns.chains.insert(netfilter::readIptablesSave(QLatin1String(tool), netns.rows(tool), netns.rows("ipset")));
     }
     bypassDormantChains(netns.chains, netns.rows("nftables"));
     QMap<std::pair<int, QString>, Chain> ordered;
@@ -91,21 +72,6 @@ Netns netnsFrom(const NodeNetwork &node, const Pod &pod, const QHash<QString, QS
 }
 
 } // namespace
-
-bool rangeCovers(const QString &range, const QString &address)
-{
-    if (range.isEmpty() || address.isEmpty() || isIpv6(range) != isIpv6(address)) {
-        return false;
-    }
-    if (range.contains(u'-')) {
-        const QByteArray bits = binaryDigits(address);
-        return binaryDigits(range.section(u'-', 0, 0)) <= bits
-            && bits <= binaryDigits(range.section(u'-', 1));
-    }
-    return range.contains(u'/') ? binaryDigits(address).startsWith(
-               binaryDigits(range.section(u'/', 0, 0)).left(range.section(u'/', 1).toInt()))
-                                : range == address;
-}
 
 QString Device::address(const QString &like) const
 {

@@ -6,11 +6,14 @@
 // module.
 
 #include "network/observe/nodenetwork.h"
-#include "network/observe/ruleset.h"
 
 #include <deque>
 
 namespace gordian::network {
+
+using netfilter::Chain;
+using netfilter::Chains;
+using netfilter::Rule;
 
 /// A line of `ip -d -o link`.
 struct Device {
@@ -76,8 +79,5 @@ private:
     QHash<const NodeNetwork *, const Netns *> m_hosts;
     QHash<QString, const Netns *> m_owners;
 };
-
-/// `range`: an address, a CIDR or FIRST-LAST.
-bool rangeCovers(const QString &range, const QString &address);
 
 } // namespace gordian::network

@@ -5,11 +5,15 @@
 // The parsed output of one node's network test probes. Private to this module.
 
 #include "core/case.h"
+#include "netfilter/rulematch.h"
 #include "network/networkresults.h"
 
 #include <QMap>
 
 namespace gordian::network {
+
+using netfilter::isIpv6;
+using netfilter::rangeCovers;
 
 inline constexpr QLatin1String EndpointsProbe("connectivity.endpoints");
 inline constexpr QLatin1String TestsProbe("connectivity.tests");
@@ -103,9 +107,5 @@ QVector<NodeNetwork> readNodes(const Case &investigated);
 /// `kind`: "netfilter", "opaque", "unreadable", or "active" if it has policies. False for null.
 bool hasPolicyEngine(const NodeNetwork *node, const char *kind);
 QString wordAfter(const QString &text, const char *word);
-inline bool isIpv6(const QString &address)
-{
-    return address.contains(u':');
-}
 
 } // namespace gordian::network

@@ -23,7 +23,6 @@ facts:
     type: text
     from: [firewall.rules]
     pattern: '[Tt]able [`''](?P<value>\w+)'' is incompatible'
-  firewall.policy: {type: text, from: [firewall.rules]}
   firewall.service-rules: {type: int, from: [firewall.rules], pattern: '^# service-rules (?P<value>\d+)'}
 
 probes:

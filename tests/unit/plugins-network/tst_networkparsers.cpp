@@ -188,6 +188,13 @@ void TestNetworkParsers::blockedPorts_data()
                                                                 << head
             + "-A INPUT -s 10.0.0.0/8 -p tcp -m tcp --dport 6443 --tcp-flags FIN,SYN,RST,ACK SYN -j DROP\n"
                                                                 << true;
+    for (const char *some :
+         {"-m mark --mark 0x20000/0x20000", "-m pkttype --pkt-type multicast", "-p tcp --sport 53"}) {
+        QTest::addRow("a policy of DROP, and an accept with %s", some)
+            << iptables << closed + "-A INPUT " + some + " -j ACCEPT\n"
+            << true;
+    }
+    QTest::newRow("a drop on one interface") << iptables << head + "-A INPUT -i eth0 -j DROP\n" << false;
     QTest::newRow("a drop of all but TCP") << iptables << head + "-A INPUT ! -p tcp -j DROP\n" << false;
     QTest::newRow("nft: a drop with an unknown condition")
         << "nft"

@@ -1,11 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "network/observe/ruleset.h"
+#include "netfilter/ruleset.h"
 
 #include <QRegularExpression>
 
-namespace gordian::network {
+namespace gordian::netfilter {
 
 using namespace Qt::StringLiterals;
 
@@ -59,6 +59,9 @@ Match optionMatch(const QString &option, const QStringList &arguments,
     QString value = arguments.value(0);
     if (option == u"--match-set" && sets.contains(value)) {
         return {{arguments.value(1).startsWith(u"src") ? u"saddr"_s : u"daddr"_s}, sets.value(value)};
+    }
+    if (option == u"--tcp-flags" && arguments == QStringList{u"FIN,SYN,RST,ACK"_s, u"SYN"_s}) {
+        return {{u"syn"_s}, {u"set"_s}};
     }
     if (option == u"--mark") {
         return {{u"mark"_s}, {value.section(u'/', 0, 0)}, false, maskOf(value)};
@@ -152,6 +155,24 @@ Rule iptablesRule(const QString &line, const QHash<QString, QStringList> &sets)
     return rule;
 }
 
+Chain emptyChain(const QString &tool, const QString &table, const QString &name)
+{
+    static const QStringList builtIn = u"PREROUTING INPUT FORWARD OUTPUT POSTROUTING"_s.split(u' ');
+    static const QHash<QStringView, int> priorities{
+        {u"raw", -300}, {u"mangle", -150}, {u"nat", -100}, {u"security", 50}};
+    Chain chain;
+    chain.table = tool + u' ' + table;
+    chain.name = name;
+    if (builtIn.contains(name)) {
+        chain.family = tool.startsWith(u"ip6") ? u"ip6"_s : u"ip"_s;
+        chain.hook = name.toLower();
+        chain.isNat = table == u"nat";
+        const bool isSourceNat = chain.isNat && (chain.hook == u"input" || chain.hook == u"postrouting");
+        chain.priority = isSourceNat ? -priorities.value(table) : priorities.value(table);
+    }
+    return chain;
+}
+
 } // namespace
 
 QStringList ruleWords(const QString &text)
@@ -166,34 +187,27 @@ QStringList ruleWords(const QString &text)
 
 Chains readIptablesSave(const QString &tool, const QStringList &lines, const QStringList &sets)
 {
-    static const QHash<QStringView, int> priorities{
-        {u"raw", -300}, {u"mangle", -150}, {u"nat", -100}, {u"security", 50}};
     const QHash<QString, QStringList> members = readIpSets(sets);
     Chains chains;
-    QString table;
+    QString table = u"filter"_s;
     const auto chainNamed = [&](const QString &name) -> Chain & {
         Chain &chain = chains[u"%1 %2 %3"_s.arg(tool, table, name)];
-        chain.table = tool + u' ' + table;
-        chain.name = name;
-        return chain;
+        return chain.name.isEmpty() ? chain = emptyChain(tool, table, name) : chain;
     };
-    for (const QString &line : lines) {
+    for (int at = 0; at < lines.size(); ++at) {
+        const QString &line = lines.at(at);
         const QString second = line.section(u' ', 1, 1);
         if (line.startsWith(u'*')) {
             table = line.mid(1);
         } else if (line.startsWith(u"-A ")) {
-            chainNamed(second).rules.append(iptablesRule(line, members));
-        } else if (line.startsWith(u':') && second != u"-") {
+            chainNamed(second).rules.emplace_back(iptablesRule(line, members)).line = at;
+        } else if (line.startsWith(u':')) {
             Chain &chain = chainNamed(line.section(u' ', 0, 0).mid(1));
-            chain.family = tool.startsWith(u"ip6") ? u"ip6"_s : u"ip"_s;
-            chain.hook = chain.name.toLower();
-            chain.isNat = table == u"nat";
-            const bool isSourceNat = chain.isNat && (chain.hook == u"input" || chain.hook == u"postrouting");
-            chain.priority = isSourceNat ? -priorities.value(table) : priorities.value(table);
             chain.dropPolicy = second == u"DROP" ? u"-P %1 DROP"_s.arg(chain.name) : QString();
+            chain.policyLine = at;
         }
     }
     return chains;
 }
 
-} // namespace gordian::network
+} // namespace gordian::netfilter

@@ -2,13 +2,13 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// The netfilter rules of one network namespace, in one form for iptables and nftables. Private to this
-// module.
+// The netfilter rules of one network namespace, in one form for iptables and nftables. Plain values
+// and pure functions, any thread. Every string comes from a node and is untrusted.
 
 #include <QHash>
 #include <QStringList>
 
-namespace gordian::network {
+namespace gordian::netfilter {
 
 /// Fields have their nftables names, such as "saddr" and "ct state". One without fields cannot be evaluated.
 struct Match {
@@ -34,6 +34,7 @@ struct Rule {
     quint32 connectionMark = 0; ///< the bits that it sets
     quint32 clearedConnectionBits = 0; ///< that it may clear
     quint32 restoredMarkBits = 0; ///< that it copies from the connection to the packet
+    int line = 0; ///< its index in the lines that were read
 };
 
 struct Chain {
@@ -45,6 +46,7 @@ struct Chain {
     int priority = 0;
     bool isNat = false;
     QString dropPolicy; ///< its text; empty if the policy accepts
+    int policyLine = 0;
     QVector<Rule> rules;
 
     QString location() const { return table + u' ' + name; }
@@ -52,12 +54,12 @@ struct Chain {
 
 using Chains = QHash<QString, Chain>; ///< by location
 
-/// `lines`: iptables-save(8). `sets`: `ipset save`.
+/// `lines`: iptables-save(8), without counters; those before any table belong to "filter". `sets`: `ipset save`.
 Chains readIptablesSave(const QString &tool, const QStringList &lines, const QStringList &sets);
-/// `lines`: `nft list ruleset`.
+/// `lines`: `nft list ruleset`, without indentation.
 Chains readNftRuleset(const QStringList &lines);
 
 /// Splits at spaces, except within quotes and braces. Removes the quotes.
 QStringList ruleWords(const QString &text);
 
-} // namespace gordian::network
+} // namespace gordian::netfilter

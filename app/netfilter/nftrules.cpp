@@ -1,11 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "network/observe/ruleset.h"
+#include "netfilter/ruleset.h"
 
 #include <QRegularExpression>
 
-namespace gordian::network {
+namespace gordian::netfilter {
 
 using namespace Qt::StringLiterals;
 
@@ -27,8 +27,9 @@ QStringList elementsOf(QString text)
 /// Consumes the words of one rule.
 class NftRuleReader {
 public:
-    NftRuleReader(const QString &line, const NftSets &sets) : m_words(ruleWords(line)), m_sets(sets)
+    NftRuleReader(const QString &line, int index, const NftSets &sets) : m_words(ruleWords(line)), m_sets(sets)
     {
+        m_rule.line = index;
         m_rule.text = line;
         m_words.removeAll(u"meta"_s);
     }
@@ -239,7 +240,12 @@ Chains readNftRuleset(const QStringList &lines)
     Chain chain;
     bool isDormant = false;
     qsizetype rulesLeft = 100'000; // verdict maps multiply rules, and a pod can write its own
-    for (QString line : lines.join(u'\n').replace(u",\n"_s, u", "_s).split(u'\n')) {
+    for (int next = 0; next < lines.size();) {
+        const int at = next;
+        QString line = lines.at(next++);
+        while (line.endsWith(u',') && next < lines.size()) {
+            line += u' ' + lines.at(next++);
+        }
         const QString keyword = line.remove(counts).section(u' ', 0, 0);
         if (keyword == u"table") {
             table = line.section(u' ', 1, 2);
@@ -262,8 +268,9 @@ Chains readNftRuleset(const QStringList &lines)
             chain = {};
         } else if (keyword == u"type") {
             readHook(chain, line);
+            chain.policyLine = at;
         } else {
-            const QVector<Rule> rules = NftRuleReader(line, sets).read();
+            const QVector<Rule> rules = NftRuleReader(line, at, sets).read();
             rulesLeft -= rules.size();
             if (rulesLeft < 0) {
                 return {};
@@ -274,4 +281,4 @@ Chains readNftRuleset(const QStringList &lines)
     return chains;
 }
 
-} // namespace gordian::network
+} // namespace gordian::netfilter
