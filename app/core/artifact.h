@@ -5,8 +5,11 @@
 // The result of a probe on a node, even a failed one. Immutable once collected; QByteArray shares its bytes,
 // so copying an Artifact is cheap. A plain value, any thread. All of its content is untrusted.
 
+#include "core/basis.h"
+
 #include <QByteArray>
 #include <QDateTime>
+#include <QMap>
 #include <QString>
 #include <QVector>
 
@@ -59,6 +62,7 @@ struct Artifact {
     bool truncated = false;
     QVector<Section> sections; ///< in the order of the output; empty means one unnamed part
     QVector<Omission> omissions = {}; ///< see isWhole() in core/completeness.h
+    QMap<int, Derivation> derivations = {}; ///< of a computed output, by line; never saved
 
     /// Adds an omission once. Their number and length are bounded; the first one is always kept.
     void addOmission(Omission::Kind kind, const QString &what);

@@ -4,7 +4,7 @@
 
 // The result of evaluating facts: healthy, unhealthy or unknown. A plain value, any thread.
 
-#include "core/fact.h"
+#include "core/basis.h"
 #include "core/text/localizedtext.h"
 
 #include <QVector>
@@ -37,6 +37,7 @@ struct Evidence {
     QStringList lines; ///< decoded, still untrusted; at most 12, each at most 2,000 characters
     QDateTime time; ///< of the line on the node's clock, where it has one
     int occurrences = 1; ///< count of lines of this kind
+    Basis basis = Basis::Observed;
     friend bool operator==(const Evidence &, const Evidence &) = default;
 };
 

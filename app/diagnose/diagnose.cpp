@@ -40,6 +40,10 @@ Hypotheses addCauses(RuleEvaluator &eval, Diagnosis &diagnosis)
     for (const Finding &finding : gradeHypotheses(facts, impact, hypotheses, diagnosis)) {
         eval.add(finding);
     }
+    for (CauseVerdict &cause : diagnosis.causes) {
+        cause.proof = eval.textRenderer().withSources(cause.proof);
+        cause.supports = eval.textRenderer().withSources(cause.supports);
+    }
     joinFixes(diagnosis.causes, [&](const QString &node) { return servesApi(eval, node); });
     for (const EvaluatedCheck *each : eval.all()) {
         diagnosis.findings.append(each->finding);

@@ -3,6 +3,7 @@
 
 #include "diagnose/textrenderer.h"
 
+#include "core/computedoutput.h"
 #include "core/lists.h"
 #include "core/utc.h"
 #include "match/logrecord.h"
@@ -422,6 +423,8 @@ Evidence TextRenderer::evidence(const SourceRef &source) const
     result.source = source;
     if (const ParsedArtifact *reading = m_facts.reading(source.node, source.probe)) {
         result.command = reading->artifact.command;
+        result.basis = m_facts.isLog(source.probe) ? Basis::Logged
+                                                   : reading->artifact.derivations.value(source.firstLine).basis;
         const int first = source.firstLine;
         const int last = std::clamp(source.lastLine, first, first + kMaxLines - 1);
         for (const QByteArray &line : first > 0 ? reading->artifact.lines(first, last) : QByteArrayList()) {
@@ -429,6 +432,23 @@ Evidence TextRenderer::evidence(const SourceRef &source) const
         }
     }
     return result;
+}
+
+QVector<Evidence> TextRenderer::withSources(const QVector<Evidence> &pieces) const
+{
+    QVector<Evidence> printed;
+    QVector<Evidence> computed;
+    for (const Evidence &piece : pieces) {
+        (isComputed(piece.source.probe) ? computed : printed).append(piece);
+        const ParsedArtifact *reading = m_facts.reading(piece.source.node, piece.source.probe);
+        for (const SourceRef &source :
+             reading ? reading->artifact.derivations.value(piece.source.firstLine).sources : QVector<SourceRef>()) {
+            if (!findBy(pieces, source, &Evidence::source)) {
+                printed.append(evidence(source));
+            }
+        }
+    }
+    return printed + computed;
 }
 
 Evidence TextRenderer::evidence(const Fact &fact) const
@@ -449,6 +469,7 @@ Evidence TextRenderer::evidence(const LogEvidence &seen) const
                                       std::min(latest.hit.length, 4 * kMaxLineLength))
                         .left(kMaxLineLength)};
     result.occurrences = int(seen.lines.size());
+    result.basis = m_facts.isLog(artifact.probe) ? Basis::Logged : Basis::Observed;
     if (latest.time) {
         result.time = QDateTime::fromMSecsSinceEpoch(*latest.time, kUtc);
     }

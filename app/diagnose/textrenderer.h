@@ -59,6 +59,8 @@ public:
 
     QVector<Evidence> evidence(const EvidenceSet &evidenceSet) const;
     Evidence evidence(const SourceRef &source) const; ///< at most 12 lines of 2,000 characters
+    /// Adds the node's own lines behind each computed one, and moves the computed ones to the end.
+    QVector<Evidence> withSources(const QVector<Evidence> &pieces) const;
     Evidence evidence(const Fact &fact) const;
     Evidence evidence(const LogEvidence &seen) const;
 

@@ -144,7 +144,7 @@ void putKey(const Token &token, const char *key, const char *subject, nlohmann::
 }
 
 /// condition = part { "or" part }; part = unit { "and" unit }; unit = "not" unit, "given" unit,
-/// "inferred" unit, "(" condition ")" or a test.
+/// "(" condition ")" or a test.
 class DescentParser {
 public:
     explicit DescentParser(QVector<Token> tokens) : m_tokens(std::move(tokens)) { }
@@ -183,9 +183,6 @@ private:
         }
         if (take("given")) {
             return {{"given", unit(depth + 1)}};
-        }
-        if (take("inferred")) {
-            return {{"inferred", unit(depth + 1)}};
         }
         if (take("not")) {
             return {{"not", unit(depth + 1)}};

@@ -19,9 +19,8 @@ struct Expression;
 using ExpressionPtr = std::shared_ptr<const Expression>;
 
 struct Expression {
-    /// Given: true on healthy nodes too. Inferred: derived from a model, not observed. Neither confirms a
-    /// cause.
-    enum class Kind { All, Any, Not, Fact, Seen, Finding, Always, Given, Inferred };
+    /// Given: true on healthy nodes too, so it confirms no cause.
+    enum class Kind { All, Any, Not, Fact, Seen, Finding, Always, Given };
     enum class Test {
         Exists,
         Is,
@@ -43,7 +42,7 @@ struct Expression {
     enum class Quantifier { Some, Every };
 
     Kind kind = Kind::Always;
-    QVector<ExpressionPtr> children; ///< All, Any, Not, Given, Inferred
+    QVector<ExpressionPtr> children; ///< All, Any, Not, Given
 
     QString id; ///< Fact: key; Seen: signature; Finding: check
     Test test = Test::Exists;

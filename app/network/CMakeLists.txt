@@ -1,6 +1,6 @@
 gordian_add_module(network
     SOURCES networkpath.cpp networkresults.cpp networksteps.cpp networksummary.cpp
-            infer/attachment.cpp infer/droplocator.cpp infer/fixparameters.cpp infer/indirectevidence.cpp
+            infer/attachment.cpp infer/droplocator.cpp infer/dropsources.cpp infer/fixparameters.cpp infer/indirectevidence.cpp
             infer/linkwalk.cpp infer/packetwalk.cpp infer/routelookup.cpp infer/routewalk.cpp
             infer/rulewalk.cpp infer/tunnelwalk.cpp
             observe/inconclusive.cpp observe/netns.cpp

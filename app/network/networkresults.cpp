@@ -4,6 +4,7 @@
 #include "network/networkresults.h"
 
 #include "network/infer/droplocator.h"
+#include "network/infer/dropsources.h"
 #include "network/networksteps.h"
 #include "network/observe/inconclusive.h"
 
@@ -11,30 +12,6 @@
 #include <array>
 
 namespace gordian {
-
-namespace {
-
-/// The locator both quotes rules and composes text. Only the output of the node can tell which it did.
-void markQuotations(NetworkResults &results, const Case &investigated)
-{
-    QHash<std::pair<QString, QString>, bool> known; // many tests share a drop, and the state can be megabytes
-    for (NetworkTest &test : results.tests) {
-        if (!test.drop) {
-            continue;
-        }
-        const std::pair key(test.drop->node, test.drop->evidence);
-        const auto printedIt = [&](QLatin1String probe) {
-            const Artifact *artifact = investigated.artifact(key.first, probe);
-            return artifact && artifact->output.contains(key.second.toUtf8());
-        };
-        if (!known.contains(key)) {
-            known.insert(key, printedIt(network::StateProbe) || printedIt(network::AfterProbe));
-        }
-        test.drop->isQuotation = known.value(key);
-    }
-}
-
-} // namespace
 
 const NetworkTest *NetworkResults::between(const QString &from, const QString &to) const
 {
@@ -74,14 +51,14 @@ NetworkResults networkResults(const Case &investigated)
         if (test.outcome == NetworkTest::Outcome::Denied) {
             results.tests.last().detail = policies;
         } else if (auto &drop = results.tests.last().drop;
-                   drop && drop->isProven && drop->packet.startsWith(u"VXLAN") && !policies.isEmpty()) {
+                   drop && !drop->isSuspect() && drop->packet.startsWith(u"VXLAN") && !policies.isEmpty()) {
             drop->location += QStringLiteral(", NetworkPolicy ") + policies;
         }
         if (test.isBetweenPods() && !test.reportedKind && test.kind != NetworkTest::Kind::DnsPod) {
             results.tests.last().path = network::pathOf(test);
         }
     }
-    markQuotations(results, investigated);
+    network::addSources(results, investigated);
     QVector<QDateTime> times;
     for (const Artifact &artifact : investigated.artifacts) {
         if (isNetworkTestOutput(artifact) && artifact.collectedAt.isValid()) {

@@ -54,14 +54,14 @@ struct NetworkDrop {
     bool reply = false; ///< the request arrived, and the reply was lost
     QString code = {}; ///< "link-down", "ipsec"; for the other kinds, their networkCode()
     NetworkHop::Kind hop = NetworkHop::Kind::Underlay;
-    bool isProven = false; ///< by the collected state or a counter; for a route, by the kernel's own lookup
+    std::optional<Basis> basis = {}; ///< nullopt: it is on the path, but may not be the reason
     QString packet = {}; ///< that a firewall dropped: "TCP 6443", "VXLAN UDP 4789"; may be empty
-    bool isInferred = false; ///< the listed rules and routes imply it, but the kernel was not asked
-    QString verifiedBy = {}; ///< the kernel's lookup that proves a route: "TARGET", or "POD,TARGET" in a pod
+    QString verifiedBy = {}; ///< how the line with the kernel's route lookup begins; empty: none holds
+    int pid = 0; ///< of a process in the pod where it is; 0: on the node itself
     bool isQuotation = false; ///< a node printed `evidence`; otherwise Gordian composed it
+    QVector<SourceRef> sources = {}; ///< the lines of the node's output that show it
 
-    /// It is on the path, but may not be the reason.
-    bool isSuspect() const { return !isProven && !isInferred; }
+    bool isSuspect() const { return !basis; }
 };
 
 struct NetworkTest {

@@ -58,7 +58,7 @@ QVector<NetworkTest> dropExamples(const NetworkResults &results)
         // The network between the nodes belongs to none of them.
         const bool isShared = drop.kind == InTransit || drop.kind == Mtu;
         NetworkTest &example = examples[{isShared ? QString() : drop.node, drop.code}];
-        const auto rank = [](const NetworkDrop &each) { return std::pair(each.isProven, !each.reply); };
+        const auto rank = [](const NetworkDrop &each) { return std::pair(each.basis, !each.reply); };
         if (!example.drop || rank(drop) > rank(*example.drop)) {
             example = test;
         }
@@ -116,11 +116,9 @@ QVector<Artifact> networkSummaries(const Case &investigated)
             lines[test.drop->node].append(line.simplified());
         }
     }
+    QHash<QString, QVector<Derivation>> derivations; // of the first lines
     for (const NetworkTest &test : dropExamples(results)) {
-        if (test.drop->isProven && !test.drop->verifiedBy.isEmpty()) {
-            lines[test.drop->node].append(
-                QStringLiteral("verified %1 %2").arg(test.drop->code, test.drop->verifiedBy));
-        }
+        derivations[test.drop->node].prepend({test.drop->basis.value_or(Basis::Inferred), test.drop->sources});
         lines[test.drop->node].prepend(
             describeDrop(*test.drop, describeTest(investigated, test)).simplified());
     }
@@ -135,6 +133,9 @@ QVector<Artifact> networkSummaries(const Case &investigated)
             summary.collectedAt = endpoints->collectedAt;
             summary.output = (lines.value(node) + parameters.value(node)).join(u'\n').toUtf8() + '\n';
             summary.outputBytes = summary.output.size();
+            for (const Derivation &each : derivations.value(node)) {
+                summary.derivations.insert(int(summary.derivations.size()) + 1, each);
+            }
             summaries.append(summary);
         }
     }

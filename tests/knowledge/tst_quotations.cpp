@@ -180,7 +180,7 @@ private slots:
         const Phrases phrases(options.language);
         const CaseFormatter words(input, phrases);
         LineWriter terminal(input, phrases);
-        terminal.addEvidence(diagnosis.causes.first().proof, 0);
+        terminal.addEvidence({diagnosis.causes.first().proof.last()}, 0);
         const QStringList outputs{
             QString::fromUtf8(renderHtml(input, options)), QString::fromUtf8(renderMarkdown(input, options)),
             QString::fromUtf8(renderJson(input, options)), terminal.lines().first().text};
@@ -192,7 +192,8 @@ private slots:
         QVERIFY(describeNetworkTests(words).contains(mark + u"10.244.2.5 → default via"_s));
         QVERIFY(searchEvidence(cluster, u"^drop"_s, {}, {}, std::identity()).value().contains(u"computed"));
         const QJsonObject cause = QJsonDocument::fromJson(outputs.at(2).toUtf8())[u"causes"][0].toObject();
-        QVERIFY(cause[u"proof"][0][u"computed"].toBool());
+        QVERIFY(!cause[u"proof"][0][u"computed"].toBool());
+        QVERIFY(cause[u"proof"].toArray().last()[u"computed"].toBool());
     }
 };
 

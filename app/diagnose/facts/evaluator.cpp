@@ -66,7 +66,6 @@ EvalResult Evaluator::work(const Expression &condition, const QString &node)
     case Expression::Kind::Always:
         return {Truth::True, {}};
     case Expression::Kind::Given:
-    case Expression::Kind::Inferred:
     case Expression::Kind::All:
         return all(condition, node);
     case Expression::Kind::Any:

@@ -12,12 +12,14 @@ Confidence grade(const Candidate &candidate)
     if (candidate.isPossible()) {
         return Confidence::Possible;
     }
-    return candidate.isObserved && candidate.isLinked ? Confidence::Confirmed : Confidence::Likely;
+    const QVector<Evidence> &proof = candidate.verdict.proof;
+    const bool isOnlyInferred = !proof.isEmpty() && std::ranges::count(proof, Basis::Inferred, &Evidence::basis) == proof.size();
+    return candidate.isObserved() && candidate.isLinked && !isOnlyInferred ? Confidence::Confirmed : Confidence::Likely;
 }
 
 TracedSetting settingToName(const Candidate &candidate)
 {
-    if (!candidate.rule || !candidate.isObserved || !candidate.change || !candidate.change->isNarrow()) {
+    if (!candidate.rule || !candidate.isObserved() || !candidate.change || !candidate.change->isNarrow()) {
         const bool isChange = candidate.change && candidate.setting == settingsOf(*candidate.change);
         return {candidate.setting, candidate.settingEvidence,
                 isChange ? std::optional(faultOf(*candidate.change)) : std::nullopt};
@@ -35,7 +37,7 @@ TracedSetting settingToName(const Candidate &candidate)
 bool hasNewerReason(const Symptom &symptom, const Candidate &candidate)
 {
     constexpr qint64 kLaterMs = 60'000;
-    return symptom.exitedAt && candidate.rule && !candidate.isObserved
+    return symptom.exitedAt && candidate.rule && !candidate.isObserved()
         && std::ranges::any_of(candidate.evidence(), [](const Evidence &each) { return each.time.isValid(); })
         && std::ranges::none_of(candidate.evidence(), [&](const Evidence &each) {
                return each.time.isValid() && each.time.toMSecsSinceEpoch() + kLaterMs > *symptom.exitedAt;

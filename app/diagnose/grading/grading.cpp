@@ -149,7 +149,7 @@ Candidate Grader::link(const Hypothesis &hypothesis) const
     const QString &node = result.verdict.node;
     // An unrecognized error in a text could have any cause.
     const auto links = [&](const Symptom *each) {
-        return isCredibleFailure(result, *each) && (result.isObserved || !each->isUnrecognized());
+        return isCredibleFailure(result, *each) && (result.isObserved() || !each->isUnrecognized());
     };
     const auto isError = [&](const QString &id) {
         return m_facts.knowledge().signature(id.section(u'/', -1))->health == Health::Failed;
@@ -191,7 +191,7 @@ bool Grader::coversKnownCause(const Candidate &better, const Candidate &other) c
            })) {
         return true;
     }
-    return !other.isObserved && better.verdict.id != other.verdict.id && isReached
+    return !other.isObserved() && better.verdict.id != other.verdict.id && isReached
         && std::ranges::all_of(other.explained, isExplained);
 }
 
@@ -240,7 +240,7 @@ void Grader::select(Candidate candidate)
     const auto better =
         std::ranges::find_if(m_selected, [&](const Candidate &each) { return covers(each, candidate); });
     if (better == m_selected.end()
-        || (candidate.rule && !better->isObserved && better->source != Hypothesis::Source::ProofOfCause)) {
+        || (candidate.rule && !better->isObserved() && better->source != Hypothesis::Source::ProofOfCause)) {
         candidate.isAlternative = better != m_selected.end();
         m_selected.append(candidate);
         return;
@@ -262,14 +262,14 @@ void Grader::select(Candidate candidate)
         better->explained.append(candidate.symptom);
     }
     const bool isSameObject = mentions(better->evidence(), candidate.object);
-    better->isApiObject |= candidate.isApiObject && candidate.isObserved && better->rule && isSameObject;
+    better->isApiObject |= candidate.isApiObject && candidate.isObserved() && better->rule && isSameObject;
     // A known cause explains the fault; tracing its symptom finds the line to change.
     const bool isRelated = isSameObject || overlap(better->evidence(), candidate.evidence());
     // An API object that is only suspected would read as part of a confirmed cause.
-    const bool isGuess = candidate.isApiObject && !candidate.isObserved && better->isObserved;
+    const bool isGuess = candidate.isApiObject && !candidate.isObserved() && better->isObserved();
     const bool isSameFault = !isGuess
         && (candidate.vertex() == better->vertex()
-            || (!candidate.isConsequence && (!better->isObserved || isRelated)));
+            || (!candidate.isConsequence && (!better->isObserved() || isRelated)));
     const QString file = candidate.settingEvidence.value(0).source.section;
     const auto isSameFile = [&](const Evidence &in) { return !file.isEmpty() && in.source.section == file; };
     for (Candidate &each : m_selected) {

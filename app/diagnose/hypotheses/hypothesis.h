@@ -19,7 +19,7 @@ struct Hypothesis {
     QStringList broken; ///< vertices that the fault breaks directly
     const Symptom *symptom = nullptr; ///< that it was derived from
     const CauseRule *rule = nullptr;
-    bool isObserved = false; ///< the current state shows the fault, not only a log
+    Basis basis = Basis::Logged; ///< of the fault itself, not of its symptoms or its context
     bool isCircumstantial = false; ///< only weak signs support it
     bool isStale = false; ///< the log lines in its proof have stopped; only facts remain
     bool hasOwnError = false; ///< its evidence includes a current error, which is a symptom by itself
@@ -29,7 +29,14 @@ struct Hypothesis {
     QString setting; ///< the setting or object that it was traced to
     QVector<Evidence> settingEvidence;
     std::optional<ConfigChange> change; ///< that `setting` lists, if it does
+
+    bool isObserved() const { return basis == Basis::Observed; }
 };
+
+inline Basis observedOrLogged(bool isObserved)
+{
+    return isObserved ? Basis::Observed : Basis::Logged;
+}
 
 struct Hypotheses {
     QVector<Hypothesis> candidates;

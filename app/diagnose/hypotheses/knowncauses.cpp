@@ -24,7 +24,7 @@ struct Indicators {
 struct FaultEvidence {
     EvidenceSet evidenceSet;
     bool needsHistory = false; ///< it holds only with old lines that no longer recur
-    bool isUnobserved = false; ///< it holds only by inference and context
+    bool isUnobserved = false; ///< it holds only by context
 };
 
 /// One cause on one node (empty: the cluster).
@@ -93,7 +93,7 @@ FaultEvidence CauseEvaluation::faultIn(const ExpressionPtr &proof) const
             m_proof.evidenceSet.facts.isEmpty() && !m_proof.evidenceSet.findings.isEmpty();
         return {found,
                 m_eval.log().hasStopped(found) && (hasOnlyChecks || found.seen.last().lines.last().history),
-                proof->kind == Given || proof->kind == Inferred};
+                proof->kind == Given};
     }
     FaultEvidence fault{{}, proof->kind == Any, true};
     for (const ExpressionPtr &child : proof->children) {
@@ -271,8 +271,8 @@ Hypothesis CauseEvaluation::hypothesis(const Impact &impact) const
     result.rule = &m_rule;
     result.source = hasProof() ? Hypothesis::Source::ProofOfCause : Hypothesis::Source::IndicatorsOfCause;
     result.broken = brokenVertices();
-    result.isObserved = hasProof() && !log.isOnlyLogged(m_fault.evidenceSet) && !m_fault.needsHistory
-        && !m_fault.isUnobserved && !hasConflictingProof();
+    result.basis = observedOrLogged(hasProof() && !log.isOnlyLogged(m_fault.evidenceSet) && !m_fault.needsHistory
+        && !m_fault.isUnobserved && !hasConflictingProof());
     result.isCircumstantial = !hasProof() && m_for.weight - m_against.weight < kMinIndicatorScore;
     EvidenceSet logged;
     logged.seen = m_proof.evidenceSet.seen;
@@ -300,7 +300,7 @@ Hypothesis CauseEvaluation::hypothesis(const Impact &impact) const
         m_rule, m_node, reliesOnTenantText(facts(), verdict) ? EvidenceSet() : m_evidenceSet);
     verdict.fixes = result.isCircumstantial ? QVector<Fix>() : fixesFor(m_eval, verdict, m_evidenceSet);
     recommendRecovery(m_eval, m_rule, m_evidenceSet, verdict);
-    verdict.decidedBy = result.isObserved ? QStringList() : openProbes();
+    verdict.decidedBy = result.isObserved() ? QStringList() : openProbes();
     verdict.sources = m_rule.sources;
     return result;
 }
@@ -361,13 +361,15 @@ void markConsequences(QVector<Hypothesis> &all)
     for (Hypothesis &part : all) {
         const QVector<Evidence> &proof = part.verdict.proof;
         const auto includesIt = [&](const Hypothesis &whole) {
-            return whole.isObserved && whole.verdict.id != part.verdict.id
+            return whole.isObserved() && whole.verdict.id != part.verdict.id
                 && whole.verdict.proof.size() > proof.size()
                 && std::ranges::all_of(proof, [&](const Evidence &each) {
                        return std::ranges::count(whole.verdict.proof, each.source, &Evidence::source) > 0;
                    });
         };
-        part.isObserved = part.isObserved && (proof.isEmpty() || std::ranges::none_of(all, includesIt));
+        if (part.isObserved() && !proof.isEmpty() && std::ranges::any_of(all, includesIt)) {
+            part.basis = Basis::Inferred;
+        }
     }
 }
 

@@ -177,9 +177,9 @@ Hypothesis Tracer::fromDependency(const Symptom &symptom, const ErrorMatch &line
 {
     Hypothesis result = fromLine(namesApiObject(line) ? symptom.finding.node : line.line.source.node,
                                  m_dependencies.ownerOf(line, symptom), line);
-    result.isObserved = !line.errorPattern->suspected;
+    result.basis = line.errorPattern->suspected ? Basis::Inferred : Basis::Observed;
     // The component that refused to admit or schedule a pod states why, whatever else is down.
-    result.source = result.isObserved || isNodelessWorkload(symptom) ? Hypothesis::Source::Dependency
+    result.source = result.isObserved() || isNodelessWorkload(symptom) ? Hypothesis::Source::Dependency
                                                                      : Hypothesis::Source::Symptom;
     if (line.errorPattern->kind == ErrorPattern::Kind::Dependency) {
         result.verdict.fault.related.clear();
@@ -214,9 +214,9 @@ Hypothesis Tracer::fromError(const Symptom &symptom, const ErrorMatch &error,
     settings.removeDuplicates();
     result.setting = settings.join(u"; ");
     result.object = error.object();
-    result.isObserved = symptom.isDown() && error.isClassified() && error.errorPattern->ends
+    result.basis = observedOrLogged(symptom.isDown() && error.isClassified() && error.errorPattern->ends
         && !error.errorPattern->quotes
-        && (verdict.proof.size() > 1 || !facts().isLog(error.line.source.probe));
+        && (verdict.proof.size() > 1 || !facts().isLog(error.line.source.probe)));
     if (change && (change->matchesError || (change->isSpecific && change->isOwn))) {
         result.setting = change->isNarrow() || settings.isEmpty() ? settingsOf(*change) : result.setting;
         result.settingEvidence = evidenceOf(*change);

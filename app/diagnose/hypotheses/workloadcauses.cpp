@@ -21,7 +21,7 @@ Hypothesis refined(Hypothesis known, const Symptom &symptom, const Hypothesis *t
     if (!traced) {
         known.symptom = &symptom;
         known.source = Hypothesis::Source::Symptom;
-        known.isObserved = false;
+        known.basis = Basis::Logged;
         known.isApiObject = symptom.isClusterWide;
         known.verdict.node = symptom.finding.node;
         known.verdict.sentence = known.verdict.title;
@@ -30,7 +30,7 @@ Hypothesis refined(Hypothesis known, const Symptom &symptom, const Hypothesis *t
         return known;
     }
     Hypothesis result = *traced;
-    result.isObserved |= known.isObserved && traced->setting.isEmpty();
+    result.basis = traced->setting.isEmpty() ? std::max(result.basis, known.basis) : result.basis;
     result.verdict.id = known.verdict.id;
     result.verdict.why = known.verdict.why;
     result.verdict.steps += known.verdict.steps;
@@ -58,7 +58,7 @@ void mergeByWorkload(const FactStore &facts, const QVector<Symptom> &symptoms, Q
             continue;
         }
         std::ranges::stable_sort(its, {}, [](const Hypothesis &each) {
-            return std::tuple(each.source, !each.isObserved, -each.verdict.weight, each.setting.isEmpty(),
+            return std::tuple(each.source, !each.isObserved(), -each.verdict.weight, each.setting.isEmpty(),
                               each.symptom ? each.symptom->error->errorPattern->order : 0);
         });
         const auto known = std::ranges::find_if(its, &Hypothesis::rule);

@@ -16,15 +16,15 @@ void checkBridgePort(Walk &walk, const Netns &host, const Device &veth, const De
     const QString port = u"%1 (%2)"_s.arg(veth.name, bridge.name);
     if (const QString state = wordAfter(veth.text.section(u" bridge_slave "_s, 1), "state");
         !state.isEmpty() && state != u"forwarding") {
-        walk.addProven(host, "bridge-port", port,
+        walk.addObserved(host, "bridge-port", port,
                        u"state %1, stp_state %2"_s.arg(state, bridge.get("stp_state")));
     }
     if (veth.get("locked") == u"on") {
-        walk.addProven(host, "bridge-port", port, u"locked on"_s);
+        walk.addObserved(host, "bridge-port", port, u"locked on"_s);
     }
     const auto vlan = [&](const Device &device) { return host.row("vlan", device.name).section(u' ', 1); };
     if (bridge.get("vlan_filtering") == u"1" && vlan(veth) != vlan(bridge)) {
-        walk.addProven(host, "bridge-port", port,
+        walk.addObserved(host, "bridge-port", port,
                        u"vlan_filtering 1, VLAN [%1] ≠ [%2]"_s.arg(vlan(veth), vlan(bridge)));
     }
 }
@@ -40,10 +40,10 @@ bool checkUp(Walk &walk, const Netns &at, const Device &device)
             && each.get("dstport") == device.get("dstport");
     });
     if (rival != at.devices.end()) {
-        walk.addProven(at, "tunnel-taken", device.name,
+        walk.addObserved(at, "tunnel-taken", device.name,
                        u"%1 (external dstport %2)"_s.arg(rival->name, device.get("dstport")));
     } else if (!isUp) {
-        walk.addProven(at, "link-down", device.name,
+        walk.addObserved(at, "link-down", device.name,
                        device.flags.contains(u"UP") ? u"protodown on"_s
                                                     : u"<%1>"_s.arg(device.flags.join(u',')));
     }
@@ -67,13 +67,13 @@ void checkAttachment(Walk &walk, const Netns &pod)
     const Device expected = host.deviceWith(gateway);
     if (expected.kind == u"bridge" && expected.isOnLink(pod.pod.address)
         && !master.isOnLink(pod.pod.address)) {
-        walk.addProven(host, "bridge-detached", veth.name,
+        walk.addObserved(host, "bridge-detached", veth.name,
                        master.name.isEmpty() ? expected.name
                                              : u"%1 (master %2)"_s.arg(expected.name, master.name));
     } else if (master.name.isEmpty() && expected.name.isEmpty() && pod.podDevice().isOnLink(gateway)
                && veth.address(gateway).isEmpty()) {
         // A routed pod has its gateway on the veth, or outside its subnet.
-        walk.addProven(host, "bridge-missing", veth.name, gateway);
+        walk.addObserved(host, "bridge-missing", veth.name, gateway);
     } else if (master.kind == u"bridge" && checkUp(walk, host, master)) {
         checkBridgePort(walk, host, veth, master);
         // By convention the gateway is the lowest address, which tells a changed bridge from a changed pod.
@@ -81,7 +81,7 @@ void checkAttachment(Walk &walk, const Netns &pod)
         const bool isReplaced =
             !master.isOnLink(gateway) || std::pair(gateway.size(), gateway) < std::pair(own.size(), own);
         if (expected.name.isEmpty() && pod.podDevice().isOnLink(gateway) && isReplaced) {
-            walk.addProven(host, "gateway-address", master.name,
+            walk.addObserved(host, "gateway-address", master.name,
                            own.isEmpty() ? gateway : u"%1 (%2: %3)"_s.arg(gateway, master.name, own));
         }
     }

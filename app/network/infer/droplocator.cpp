@@ -20,7 +20,7 @@ constexpr int kMaxBackendsWalked = 3;
 Drop dropAt(NetworkDrop::Kind kind, const NodeNetwork &node, const QString &location, const QString &evidence)
 {
     NetworkDrop drop{kind, node.id, location, evidence, std::nullopt, false, networkCode(kind)};
-    drop.isProven = true;
+    drop.basis = Basis::Observed;
     return drop;
 }
 

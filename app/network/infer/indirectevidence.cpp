@@ -41,7 +41,7 @@ Drop ruleDrop(const PlannedTest &test, const NodeNetwork *node, QStringView rule
                                isReply,
                                networkCode(kind),
                                NetworkHop::Kind::Firewall,
-                               kind == NetworkDrop::Kind::Policy};
+                               observedIf(kind == NetworkDrop::Kind::Policy)};
         }
     }
     return {};
@@ -87,12 +87,12 @@ Drop countedDrop(const Walk &walk)
         {atSender && !atSender->reply ? atSender : Drop(), ruleDrop(test, test.receiver, u"rule"), atSender});
     if (fault) {
         // A rule without a port also counts unrelated packets, such as those of a port scan.
-        fault->isProven = !walk.isComplete && fault->evidence.contains(u"dport ");
+        fault->basis = observedIf(!walk.isComplete && fault->evidence.contains(u"dport "));
     }
     const NodeNetwork *egress = test.source.isEmpty() || walk.isComplete ? nullptr : test.sender;
     const NodeNetwork *ingress = test.isBetweenPods() && !walk.isComplete ? test.receiver : nullptr;
-    // Proven faults come first: a policy that counted other packets must not hide one.
-    return firstDrop({fault && fault->isProven ? fault : Drop(),
+    // Certain faults come first: a policy that counted other packets must not hide one.
+    return firstDrop({fault && !fault->isSuspect() ? fault : Drop(),
                       ruleDrop(test, egress, u"egress", test.sourcePod),
                       ruleDrop(test, ingress, u"ingress", test.targetPod), ruleDrop(test, ingress, u"policy"),
                       ruleDrop(test, egress, u"policy"), fault});
@@ -146,7 +146,7 @@ Drop conntrackDrop(const Walk &walk, const Drop &counted, const Drop &difference
     }
     for (NetworkDrop obstacle : walk.obstacles) {
         if (obstacle.node == counted->node && obstacle.code == u"diverted") {
-            obstacle.isProven = false; // other packets have passed it
+            obstacle.basis.reset(); // other packets have passed it
             return obstacle;
         }
     }

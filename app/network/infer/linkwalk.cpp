@@ -29,7 +29,8 @@ void checkQueues(Walk &walk, const Netns &at, const Device &device, bool isInbou
             && each->after - each->before >= walk.threshold()) {
             Obstacle &found = walk.add(at, "traffic-control", device.name, text);
             found.counter = *each;
-            found.isProven = found.isMeasured = at.node->excess(each.key()) >= walk.threshold();
+            found.isMeasured = at.node->excess(each.key()) >= walk.threshold();
+            found.basis = observedIf(found.isMeasured);
         }
     }
 }
@@ -68,7 +69,7 @@ void explainUnresolved(Walk &walk, const LinkEnd &from, const LinkEnd &to, const
 {
     for (const LinkEnd *end : {&from, &to}) {
         if (end->device.flags.contains(u"NOARP")) {
-            walk.addProven(end->netns, "arp", end->device.name, u"NOARP"_s);
+            walk.addObserved(end->netns, "arp", end->device.name, u"NOARP"_s);
         }
     }
     if (isIpv6(address)) {
@@ -83,12 +84,12 @@ void explainUnresolved(Walk &walk, const LinkEnd &from, const LinkEnd &to, const
         const QString mode = to.netns.sysctls.value(name);
         if (mode == u"8" || (mode == u"2" && !to.device.isOnLink(arp.source))
             || (mode == u"1" && to.netns.has(address) && !to.device.isOnLink(address))) {
-            walk.addProven(to.netns, "arp", to.device.name, u"%1 = %2"_s.arg(name, mode));
+            walk.addObserved(to.netns, "arp", to.device.name, u"%1 = %2"_s.arg(name, mode));
         }
     }
     const Netns &host = *walk.topology.host(from.netns.node);
     if (host.devices.value(from.port).get("bcast_flood") == u"off") {
-        walk.addProven(host, "bridge-port", from.port, u"bcast_flood off"_s);
+        walk.addObserved(host, "bridge-port", from.port, u"bcast_flood off"_s);
     }
     passArp(walk, from, to, arp);
     std::swap(arp.source, arp.target);
@@ -112,8 +113,7 @@ void resolveNeighbor(Walk &walk, const LinkEnd &from, const LinkEnd &to, const Q
         walk.add(from.netns, "neighbor", from.device.name,
                  u"neighbor %1 (%2 %3: %4)"_s.arg(entry, to.netns.isPod() ? address : to.netns.node->name,
                                                   to.device.name, to.device.mac()))
-            .isProven =
-            entry.contains(u"PERMANENT") || entry.contains(u"NOARP") || from.netns.node == to.netns.node;
+            .basis = observedIf(entry.contains(u"PERMANENT") || entry.contains(u"NOARP") || from.netns.node == to.netns.node);
     }
 }
 
@@ -129,7 +129,7 @@ void checkUniqueMac(Walk &walk, const Netns &pod, const QString &bridge)
     }
     if (!mac.isEmpty() && owners.size() > 1) {
         // The bridge delivers to the pod that sent last, so a test that passes does not refute this.
-        walk.addProven(*walk.topology.host(pod.node), "pod-mac-shared", bridge,
+        walk.addObserved(*walk.topology.host(pod.node), "pod-mac-shared", bridge,
                        u"%1 (%2)"_s.arg(mac, owners.values().join(u", ")))
             .canBeBypassed = true;
     }
@@ -142,20 +142,20 @@ void deliverToPod(Walk &walk, const Netns &pod, const QString &in, Packet packet
     const Device veth = walk.topology.veth(pod);
     if (!veth.get("master").isEmpty()) {
         if (veth.get("isolated") == u"on" && host.devices.value(in).get("isolated") == u"on") {
-            walk.addProven(host, "bridge-port", u"%1, %2 (%3)"_s.arg(in, veth.name, veth.get("master")),
+            walk.addObserved(host, "bridge-port", u"%1, %2 (%3)"_s.arg(in, veth.name, veth.get("master")),
                            u"isolated on"_s);
         }
         if (in == veth.name && veth.get("hairpin") == u"off"
             && !host.devices.value(veth.get("master")).flags.contains(u"PROMISC")) {
-            walk.addProven(host, "bridge-port", veth.name, u"hairpin off"_s);
+            walk.addObserved(host, "bridge-port", veth.name, u"hairpin off"_s);
         }
         checkUniqueMac(walk, pod, veth.get("master"));
         const QString entry = host.row("fdb", pod.podDevice().mac());
         if (entry.contains(u" master ")
             && (wordAfter(entry, "dev") != veth.name || entry.endsWith(u"permanent"))) {
-            walk.addProven(host, "bridge-port", veth.name, u"fdb "_s + entry);
+            walk.addObserved(host, "bridge-port", veth.name, u"fdb "_s + entry);
         } else if (entry.isEmpty() && veth.get("flood") == u"off" && veth.get("learning") == u"off") {
-            walk.addProven(host, "bridge-port", veth.name, u"learning off flood off"_s);
+            walk.addObserved(host, "bridge-port", veth.name, u"learning off flood off"_s);
         }
         runBridgeHook(walk, host, in.isEmpty() ? u"output" : u"forward", packet, in, veth.name);
         runBridgeHook(walk, host, u"postrouting", packet, {}, veth.name);
@@ -190,7 +190,7 @@ void bridgeToPod(Walk &walk, const Netns &pod, const Device &bridge, Packet pack
             walk.obstacles.append(*packet.local.untrackedBy);
         }
     } else if (needsNat) {
-        walk.addProven(host, "bridge-netfilter", bridge.name,
+        walk.addObserved(host, "bridge-netfilter", bridge.name,
                        u"%1 = %2"_s.arg(name, host.sysctls.value(name, u"<none>"_s)));
     }
     deliverToPod(walk, pod, packet.local.bridgePort, packet);
@@ -211,7 +211,7 @@ bool checkProxyArp(Walk &walk, const Netns &pod, const LinkEnd &gateway, const R
         return false;
     }
     if (gateway.netns.sysctls.value(name) == u"0") {
-        walk.addProven(gateway.netns, "arp", gateway.device.name, name + u" = 0"_s);
+        walk.addObserved(gateway.netns, "arp", gateway.device.name, name + u" = 0"_s);
     } else if (const Route onward = lookUpRoute(gateway.netns, request); onward.device.isEmpty()) {
         blameRoute(walk, gateway.netns, request, onward);
     }
@@ -272,7 +272,7 @@ void leaveNode(Walk &walk, const Netns &at, const Route &route, Packet packet)
     if (!peer) {
         if (const Netns *sender = walk.topology.owner(packet.source);
             sender && sender->isPod() && walk.test.kind == NetworkTest::Kind::DnsUpstream) {
-            walk.addProven(at, "no-masquerade", device.name, u"%1 → %2"_s.arg(packet.source, packet.target));
+            walk.addObserved(at, "no-masquerade", device.name, u"%1 → %2"_s.arg(packet.source, packet.target));
         }
         walk.isComplete = !walk.test.receiver || walk.topology.host(walk.test.receiver);
         return;
@@ -298,14 +298,14 @@ void passDevice(Walk &walk, const Netns &at, const Device &device, Packet &packe
     if (!walk.isReply && packet.size > mtu
         && (!isInbound || (device.isEthernet() && device.kind != u"bridge"))) {
         const int inner = packet.inner ? packet.inner->size : packet.size;
-        walk.addProven(at, "link-mtu", device.name,
+        walk.addObserved(at, "link-mtu", device.name,
                        u"mtu %1 < pod mtu %2"_s.arg(mtu).arg(inner)
                            + (packet.inner ? u" + VXLAN %1"_s.arg(packet.size - inner) : QString()))
             .isInbound = isInbound;
     }
     if (const QString master = device.get("master");
         isInbound && (device.isVxlan() || at.isPod()) && !master.isEmpty()) {
-        walk.addProven(at, "bridge-port", device.name, u"master "_s + master);
+        walk.addObserved(at, "bridge-port", device.name, u"master "_s + master);
     }
     if (isInbound && device.text.contains(u" prog/xdp ")) {
         walk.add(at, "traffic-control", device.name,

@@ -54,7 +54,7 @@ void deliverLocally(Walk &walk, const Netns &at, const Route &route, Packet pack
             walk.addDuplicate(at, packet.target);
         } else if (packet.local.untrackedBy && walk.test.reason == NetworkTest::Reason::Refused) {
             // The cache may have been removed, or may only be down.
-            walk.addDuplicate(at, packet.target).isProven = false;
+            walk.addDuplicate(at, packet.target).basis.reset();
         }
         runHook(walk, at, u"ip", u"input", packet);
         return;
@@ -99,7 +99,7 @@ void forwardPacket(Walk &walk, const Netns &at, const Route &route, Packet packe
         u"net/%1/conf/%2/forwarding"_s.arg(isIpv6(packet.target) ? u"ipv6"_s : u"ipv4"_s, link);
     const bool isBridged = packet.local.isDnatted && route.device == packet.local.in;
     if (!isBridged && at.sysctls.value(name) == u"0") {
-        walk.addProven(at, "forwarding", link, name + u" = 0"_s);
+        walk.addObserved(at, "forwarding", link, name + u" = 0"_s);
     }
     if (!isBridged && --packet.ttl <= 0 && packet.ttlSetBy) {
         walk.obstacles.append(*packet.ttlSetBy);
@@ -113,7 +113,7 @@ void forwardPacket(Walk &walk, const Netns &at, const Route &route, Packet packe
         }
         runHook(walk, at, u"ip", u"forward", packet);
         if (walk.hopsLeft > 0 && !at.baseChains.isEmpty()) {
-            walk.addProven(at, "service-untranslated", u"nat"_s,
+            walk.addInferred(at, "service-untranslated", u"nat"_s,
                            u"%1 %2/%3"_s.arg(packet.target, packet.protocol).arg(packet.targetPort));
         }
     } else if (checkRoute(walk, at, packet, route)) {
@@ -174,6 +174,7 @@ Obstacle Walk::describe(const Netns &at, const char *code, const QString &locati
     obstacle.location = location;
     obstacle.evidence = evidence.left(kMaxEvidence);
     obstacle.reply = isReply;
+    obstacle.pid = at.pod.pid;
     // A tenant may have set this, so it must not select a fix for the node or add prose to the verdict.
     if (at.isPod()) {
         obstacle.code = obstacle.kind == NetworkDrop::Kind::Firewall ? u"pod-firewall"_s : obstacle.code;
@@ -189,18 +190,25 @@ Obstacle &Walk::add(const Netns &at, const char *code, const QString &location, 
     return obstacles.emplace_back(describe(at, code, location, evidence));
 }
 
-Obstacle &Walk::addProven(const Netns &at, const char *code, const QString &location, const QString &evidence)
+Obstacle &Walk::addObserved(const Netns &at, const char *code, const QString &location, const QString &evidence)
 {
     Obstacle &found = add(at, code, location, evidence);
     // The causes of the other kinds are about the node, and their fixes change it.
     const NetworkDrop::Kind kind = kindOf(QLatin1String(code));
-    found.isProven = !at.isPod() || kind == NetworkDrop::Kind::Firewall || kind == NetworkDrop::Kind::Setting;
+    found.basis = observedIf(!at.isPod() || kind == NetworkDrop::Kind::Firewall || kind == NetworkDrop::Kind::Setting);
+    return found;
+}
+
+Obstacle &Walk::addInferred(const Netns &at, const char *code, const QString &location, const QString &evidence)
+{
+    Obstacle &found = addObserved(at, code, location, evidence);
+    found.basis = inferredIf(!found.isSuspect());
     return found;
 }
 
 Obstacle &Walk::addDuplicate(const Netns &holder, const QString &address)
 {
-    Obstacle &found = addProven(holder, "duplicate-address", holder.deviceWith(address).name, address);
+    Obstacle &found = addObserved(holder, "duplicate-address", holder.deviceWith(address).name, address);
     found.canBeBypassed = address == test.target; // the holder answers in place of the target
     return found;
 }
@@ -231,7 +239,7 @@ void sendPacket(Walk &walk, const Netns &at, Packet packet)
     if (const auto name = u"net/ipv4/ip_default_ttl"_s; at.sysctls.contains(name) && !isIpv6(packet.target)) {
         packet.ttl = at.sysctls.value(name).toUShort();
         packet.ttlSetBy = walk.describe(at, "ttl", u"sysctl"_s, u"%1 = %2"_s.arg(name).arg(packet.ttl));
-        packet.ttlSetBy->isProven = true;
+        packet.ttlSetBy->basis = Basis::Observed;
     }
     // A new connection gets its source address from a first lookup, which no rule with "from" can match.
     Packet unbound = packet;
@@ -280,8 +288,8 @@ void receivePacket(Walk &walk, const Netns &at, const Device &device, Packet pac
     } else if (!at.isPod() && walk.hopsLeft > 0) {
         forwardPacket(walk, at, route, packet);
     } else if (at.isPod() && at.has(packet.target)) {
-        walk.add(at, "pod-route", device.name, u"%1 → <none> (table local)"_s.arg(packet.target)).isInferred =
-            route.isCertain();
+        walk.add(at, "pod-route", device.name, u"%1 → <none> (table local)"_s.arg(packet.target)).basis =
+            inferredIf(route.isCertain());
     }
 }
 

@@ -16,6 +16,16 @@ using netfilter::appliesIf;
 using netfilter::Flow;
 using netfilter::numberMatches;
 
+inline std::optional<Basis> observedIf(bool isShown)
+{
+    return isShown ? std::optional(Basis::Observed) : std::nullopt;
+}
+
+inline std::optional<Basis> inferredIf(bool isCertain)
+{
+    return isCertain ? std::optional(Basis::Inferred) : std::nullopt;
+}
+
 struct Obstacle : NetworkDrop {
     bool isMeasured = false; ///< a counter shows it, so it stands even if other packets pass
     bool isInbound = false;
@@ -61,6 +71,7 @@ struct Route {
     bool isUnreadable = false; ///< one of those is a route with unknown syntax
 
     bool isCertain() const { return undecided.isEmpty(); }
+    std::optional<Basis> basis() const { return verifiedBy.isEmpty() ? inferredIf(isCertain()) : Basis::Observed; }
     bool isDefault() const { return text.startsWith(u"default"); }
 };
 
@@ -96,7 +107,9 @@ struct Walk {
                       const QString &evidence) const;
     Obstacle &add(const Netns &at, const char *code, const QString &location, const QString &evidence);
     /// For a fault that the collected state shows, and that certainly stops the packets.
-    Obstacle &addProven(const Netns &at, const char *code, const QString &location, const QString &evidence);
+    Obstacle &addObserved(const Netns &at, const char *code, const QString &location, const QString &evidence);
+    /// For one that follows only from the simulated rules.
+    Obstacle &addInferred(const Netns &at, const char *code, const QString &location, const QString &evidence);
     /// `holder` has an address that belongs to another node, pod or Service.
     Obstacle &addDuplicate(const Netns &holder, const QString &address);
     /// Whether the tested Service should lead there.

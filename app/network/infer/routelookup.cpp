@@ -254,7 +254,8 @@ Route lookUpRoute(const Netns &at, const Packet &packet)
 {
     Route route = simulatedRoute(at, packet);
     const QString question = at.isPod() ? QString(at.pod.address + u',' + packet.target) : packet.target;
-    const QString answer = at.node->value(at.isPod() ? "pod-route" : "route", question);
+    const char *kind = at.isPod() ? "pod-route" : "route";
+    const QString answer = at.node->value(kind, question);
     const std::optional<Route> kernel = kernelRoute(answer, packet.target);
     if (!kernel) {
         return route;
@@ -270,7 +271,7 @@ Route lookUpRoute(const Netns &at, const Packet &packet)
     route = isRight ? route : *kernel;
     route.isUnreadable = kernel->isUnreadable;
     route.undecided = kernel->isUnreadable ? QStringList{answer} : QStringList();
-    route.verifiedBy = kernel->isUnreadable ? QString() : question;
+    route.verifiedBy = kernel->isUnreadable ? QString() : QString(QLatin1String(kind) + u' ' + question);
     return route;
 }
 

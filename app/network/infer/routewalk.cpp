@@ -171,14 +171,13 @@ Obstacle &blameRoute(Walk &walk, const Netns &at, const Packet &packet, const Ro
     if (const QString range = pod && !at.isPod() ? missedRange(walk, at, *pod) : QString();
         !range.isEmpty()) {
         Obstacle &found = walk.add(*walk.topology.host(pod->node), "pod-outside-range", packet.target, range);
-        found.isProven = route.isCertain();
+        found.basis = observedIf(route.isCertain());
         return found;
     }
     Obstacle &found =
         route.rule.isEmpty() ? addRoute(walk, at, packet, route) : addRoutingRule(walk, at, packet, route);
     found.verifiedBy = route.verifiedBy;
-    found.isProven = !route.verifiedBy.isEmpty();
-    found.isInferred = !found.isProven && route.isCertain();
+    found.basis = route.basis();
     found.isUnfounded = route.isUnreadable;
     return found;
 }
@@ -189,7 +188,7 @@ bool checkRoute(Walk &walk, const Netns &at, const Packet &packet, const Route &
         !walk.isReply && !mtu.isEmpty() && packet.size > mtu.toInt()) {
         walk.add(at, "link-mtu", u"route "_s + route.text.section(u' ', 0, 0),
                  u"%1 < %2"_s.arg(route.text, QString::number(packet.size)))
-            .isProven = route.isCertain();
+            .basis = route.basis();
     }
     checkNextHops(walk, at, route);
     const Netns *owner = at.isPod() ? nullptr : walk.topology.owner(packet.target);
@@ -213,8 +212,7 @@ bool checkRoute(Walk &walk, const Netns &at, const Packet &packet, const Route &
             const bool isDead = device.flags.contains(u"NO-CARRIER")
                 || !at.row("neighbor", u"%1 dev %2"_s.arg(next, route.device)).contains(u"lladdr");
             Obstacle &found = blameRoute(walk, at, packet, route);
-            found.isProven &= isDead;
-            found.isInferred &= isDead;
+            found.basis = isDead ? found.basis : std::nullopt;
         }
     }
     if (isWrong) {
@@ -255,9 +253,9 @@ void checkReversePath(Walk &walk, const Netns &at, const Packet &packet)
         mode == 1 || (mode == 2 && at.devices.value(packet.local.in).address(packet.source).isEmpty());
     const bool usesMark = at.sysctls.value(u"net/ipv4/conf/all/src_valid_mark"_s) == u"1";
     if (const auto back = isStrict ? arrivesOffRoute(walk, at, packet, usesMark) : std::nullopt) {
-        Obstacle &found = walk.addProven(at, "reverse-path", packet.local.in,
+        Obstacle &found = walk.addObserved(at, "reverse-path", packet.local.in,
                                          u"%1 = %2; %3"_s.arg(effective, QString::number(mode), back->text));
-        found.isProven &= back->isCertain();
+        found.basis = back->isCertain() ? found.basis : std::nullopt;
         found.counter = at.node->counters.value(at.counterName(counter));
     }
 }
@@ -275,8 +273,8 @@ void checkIpsec(Walk &walk, const Netns &at, const Packet &packet, QStringView d
         return;
     }
     const QString errors = direction == u"out" ? u"kernel XfrmOut"_s : u"kernel XfrmIn"_s;
-    walk.add(at, "ipsec", u"xfrm policy"_s, policy.remove(u'\\').simplified()).isProven =
-        at.growth(errors) > 0;
+    walk.add(at, "ipsec", u"xfrm policy"_s, policy.remove(u'\\').simplified()).basis =
+        observedIf(at.growth(errors) > 0);
 }
 
 } // namespace gordian::network

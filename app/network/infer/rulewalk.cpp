@@ -114,7 +114,7 @@ private:
         }
         if ((local.mark & ~marked) != 0 && !local.unmarkedBy) {
             local.unmarkedBy = m_walk.describe(m_at, "unmarked", chain.location(), rule.text);
-            local.unmarkedBy->isProven = true;
+            local.unmarkedBy->basis = Basis::Inferred;
         }
         local.mark = marked;
         local.unknownMarkBits &= rule.markAnd;
@@ -126,7 +126,7 @@ private:
         const Rule &rule = hit.rule;
         const auto described = [&](const char *code) {
             Obstacle obstacle = m_walk.describe(m_at, code, chain.location(), rule.text);
-            obstacle.isProven = hit.isCertain();
+            obstacle.basis = inferredIf(hit.isCertain());
             return obstacle;
         };
         if ((rule.action == Accept || (rule.action == Return && &chain == &m_base)) && areServicesAhead()) {
@@ -204,7 +204,7 @@ private:
     {
         if (isServiceChain(chain)) {
             if (isCertain) {
-                m_walk.addProven(m_at, "service-rejected", chain.location(), rule.text);
+                m_walk.addInferred(m_at, "service-rejected", chain.location(), rule.text);
             }
             return;
         }
@@ -216,7 +216,7 @@ private:
         if (!isCounted || (m_packet.protocol == u"arp" && isCertain)) {
             if (!rule.isIntermittent || m_walk.threshold() < ResendCount) {
                 Obstacle &found = m_walk.add(m_at, "firewall", chain.location(), rule.text);
-                found.isProven = isCertain;
+                found.basis = inferredIf(isCertain);
                 found.packet = describePacket(m_packet);
                 found.isMeasured = rule.isIntermittent;
             }
@@ -232,7 +232,7 @@ private:
                        chain.location(), rule.text);
         found.counter = m_at.node->counters.value(m_at.counterName(counter));
         found.isMeasured = m_at.excess(counter) >= m_walk.threshold();
-        found.isProven = isCertain || found.isMeasured;
+        found.basis = observedIf(isCertain || found.isMeasured); // either way, its counter has grown
         found.packet = describePacket(m_packet);
     }
 
@@ -259,13 +259,13 @@ private:
             if (m_at.has(address)) {
                 m_packet.source = address;
             } else {
-                m_walk.addProven(m_at, "nat", chain.location(), rule.text);
+                m_walk.addInferred(m_at, "nat", chain.location(), rule.text);
             }
             return;
         }
         const int port = to.captured(2).isEmpty() ? m_packet.targetPort : to.captured(2).toInt();
         if (!m_walk.isBackend(address, port)) {
-            m_walk.addProven(m_at, isServiceChain(chain) ? "service-backend" : "nat", chain.location(),
+            m_walk.addInferred(m_at, isServiceChain(chain) ? "service-backend" : "nat", chain.location(),
                              rule.text);
         }
         m_packet.target = address;

@@ -42,7 +42,7 @@ struct TunnelWalk {
     void checkSettings() const
     {
         if (const QString local = ours.get("local"); !local.isEmpty() && !at.has(local)) {
-            walk.addProven(at, "tunnel-source", ours.name, u"local "_s + local);
+            walk.addObserved(at, "tunnel-source", ours.name, u"local "_s + local);
         }
         if (tunnelSettings(ours) == tunnelSettings(theirs)) {
             return;
@@ -52,14 +52,14 @@ struct TunnelWalk {
         const bool isOurs = std::pair(used.count(tunnelSettings(ours)), peer.node->id)
             < std::pair(used.count(tunnelSettings(theirs)), at.node->id);
         const Device &odd = isOurs ? ours : theirs;
-        walk.addProven(isOurs ? at : peer, "tunnel-mismatch", odd.name,
+        walk.addObserved(isOurs ? at : peer, "tunnel-mismatch", odd.name,
                        u"%1 (%2: %3)"_s.arg(tunnelSettings(odd), (isOurs ? peer : at).node->name,
                                             tunnelSettings(isOurs ? theirs : ours)));
     }
 
     Obstacle &blameEntry(const QString &entry, const QString &actual, const QString &expected) const
     {
-        return walk.addProven(at, "tunnel-peer", ours.name,
+        return walk.addObserved(at, "tunnel-peer", ours.name,
                               u"%1 %2 (%3: %4)"_s.arg(entry, actual.isEmpty() ? u"<none>"_s : actual,
                                                       peer.node->name, expected));
     }
@@ -81,9 +81,9 @@ struct TunnelWalk {
         if (!peer.has(route.gateway) && !theirs.address(packet.target).isEmpty()) {
             blameRoute(walk, at, packet, route);
         } else if (ours.flags.contains(u"NOARP") && mac == ours.mac()) {
-            walk.addProven(at, "arp", ours.name, u"NOARP"_s); // the kernel made this entry itself
+            walk.addObserved(at, "arp", ours.name, u"NOARP"_s); // the kernel made this entry itself
         } else if (!mac.isEmpty() && known.count(mac) > 1 && !known.contains(theirs.mac())) {
-            walk.addProven(peer, "tunnel-mac", theirs.name,
+            walk.addObserved(peer, "tunnel-mac", theirs.name,
                            u"%1 (%2: %3)"_s.arg(theirs.mac(), at.node->name, mac));
         } else {
             blameEntry(u"neighbor %1 lladdr"_s.arg(route.gateway), mac, theirs.mac());
@@ -116,7 +116,7 @@ struct TunnelWalk {
         });
         owners.removeAll(QString());
         if (owners.size() > 1) {
-            walk.addProven(peer, "tunnel-mac-shared", theirs.name,
+            walk.addObserved(peer, "tunnel-mac-shared", theirs.name,
                            u"%1 (%2)"_s.arg(theirs.mac(), owners.join(u", ")));
         }
         if (const QString grouped = at.row("fdb", u"%1 dev %2 nhid"_s.arg(theirs.mac(), ours.name));
@@ -124,7 +124,7 @@ struct TunnelWalk {
             // The members of a next hop group are not collected, and may be correct.
             blameEntry(u"fdb %1 nhid"_s.arg(theirs.mac()), wordAfter(grouped, "nhid"),
                        peer.node->nodeAddresses.value(0))
-                .isProven = false;
+                .basis.reset();
         } else if (entry.isEmpty()
                    || isBehindTunnel(wordAfter(entry, "dst"))
                    // Behind NAT, no node uses an address that the peer has itself.
@@ -185,11 +185,11 @@ void blameMissingTunnel(Walk &walk, const Netns &at, const Netns &peer, const Ro
     const QString settings = tunnelSettings(peer.devices.value(peerRoute.device));
     for (const Device &device : at.devices) {
         if (device.isVxlan() && tunnelSettings(device) == settings) {
-            walk.addProven(at, "tunnel-taken", peerRoute.device, u"%1 (%2)"_s.arg(device.name, settings));
+            walk.addObserved(at, "tunnel-taken", peerRoute.device, u"%1 (%2)"_s.arg(device.name, settings));
             return;
         }
     }
-    walk.addProven(at, "tunnel-missing", peerRoute.device, u"%1: %2"_s.arg(peer.node->name, peerRoute.text));
+    walk.addObserved(at, "tunnel-missing", peerRoute.device, u"%1: %2"_s.arg(peer.node->name, peerRoute.text));
 }
 
 void encapsulate(Walk &walk, const Netns &at, const Route &route, const Packet &packet)
@@ -234,7 +234,7 @@ void encapsulate(Walk &walk, const Netns &at, const Route &route, const Packet &
     const Device uplink = at.devices.value(lookUpRoute(at, outer).device);
     if (!parent.isEmpty() && parent != uplink.name && !at.devices.value(parent).isOnLink(outer.target)
         && uplink.isOnLink(outer.target)) {
-        walk.addProven(at, "tunnel-source", ours.name,
+        walk.addObserved(at, "tunnel-source", ours.name,
                        u"dev %1 (%2: dev %3)"_s.arg(parent, outer.target, uplink.name));
     }
     sendPacket(walk, at, outer);

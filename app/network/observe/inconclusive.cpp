@@ -130,7 +130,7 @@ void discountFiltered(QVector<PlannedTest> &tests)
             }
         }
         const bool isLocated =
-            test.drop && test.drop->isProven && test.drop->kind != NetworkDrop::Kind::InTransit;
+            test.drop && !test.drop->isSuspect() && test.drop->kind != NetworkDrop::Kind::InTransit;
         if (test.outcome != NetworkTest::Outcome::Failed || test.reason == NetworkTest::Reason::BadAnswer
             || isLocated || test.source.isEmpty() || test.reportedKind) {
             continue;

@@ -108,7 +108,6 @@ private:
         const auto may = [this](const ExpressionPtr &part) { return mayHold(part); };
         switch (condition ? condition->kind : Expression::Kind::Always) {
         case Expression::Kind::Given:
-        case Expression::Kind::Inferred:
         case Expression::Kind::All:
             return std::ranges::all_of(condition->children, may);
         case Expression::Kind::Any:

@@ -19,7 +19,7 @@ bool isAlwaysExported(const QString &parent, const QString &key)
         QStringLiteral(
             ".schema .gordian .language .title .createdAt .overall .verdict .headline .anonymized "
             ".unexplained "
-            ".components .edges id node component probe kind state health time nodes.name nodes.role "
+            ".components .edges id node component probe basis kind state health time nodes.name nodes.role "
             "nodes.privilege failure.layer causes.confidence causes.explains causes.silences "
             "causes.decidedBy "
             "causes.aliases fix.nodes causes.object causes.actual causes.expected causes.expectedFrom "

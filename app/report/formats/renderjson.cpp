@@ -53,6 +53,7 @@ const char *const kOverallCodes[] = {"nothing-examined", "nothing-wrong", "partl
                                      "warnings", "failures"};
 const char *const kKinds[] = {"started",        "stopped",         "restarted", "killed",   "first-error",
                               "config-changed", "certificate-end", "boot",      "collected"};
+const char *const kBasisCodes[] = {"inferred", "logged", "observed"};
 
 template <typename Code, size_t N> QString name(const char *const (&table)[N], Code code)
 {
@@ -64,7 +65,7 @@ Json evidence(const Evidence &piece)
     Json json{{"node", piece.source.node},         {"probe", piece.source.probe},
               {"command", piece.command},          {"firstLine", piece.source.firstLine},
               {"lastLine", piece.source.lastLine}, {"lines", piece.lines},
-              {"occurrences", piece.occurrences}};
+              {"occurrences", piece.occurrences}, {"basis", name(kBasisCodes, piece.basis)}};
     if (isComputed(piece.source.probe)) {
         json["computed"] = true;
     }

@@ -192,15 +192,6 @@ facts:
     type: text
     from: [connectivity.results]
     pattern: '^drop (?P<subject>\S+) (?P<value>[^|\n]+) \|'
-  # A route is at fault only if the kernel's own lookup agrees. Gordian's lookup alone makes it likely.
-  connectivity.kernel-lookup:
-    type: text
-    from: [connectivity.tests, connectivity.suspects, connectivity.resend]
-    pattern: '^(?:pod-)?route (?P<subject>(?P<value>\S+)) '
-  connectivity.verified:
-    type: text
-    from: [connectivity.results]
-    pattern: '^verified (?P<subject>\S+) (?P<value>\S+)'
   connectivity.located:
     type: text
     from: [connectivity.results]

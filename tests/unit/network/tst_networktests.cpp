@@ -109,7 +109,8 @@ private slots:
                                            << "pod-path-forwarding-off";
         QTest::newRow("bridge-stale-mac") << "failed tunnel-peer w2"
                                           << "vxlan-peer-entry-stale";
-        QTest::newRow("routed-zones") << "failed firewall w2" << firewall;
+        QTest::newRow("routed-zones") << "failed firewall w2"
+                                      << ""; // its rule has no counter
         QTest::newRow("routed-marked") << "failed setting w2"
                                        << "";
         QTest::newRow("bridge-unknown-selector") << "failed tunnel-peer w2"
@@ -181,23 +182,23 @@ private slots:
     void aFirewallRuleWithUnknownSyntaxProvesNothing_data()
     {
         QTest::addColumn<QByteArray>("lines");
-        QTest::addColumn<bool>("isProven");
-        const auto nft = [](const char *rule, bool isProven) {
+        QTest::addColumn<bool>("isCertain");
+        const auto nft = [](const char *rule, bool isCertain) {
             QTest::newRow(rule) << "0 nftables table ip t {\n0 nftables chain c {\n"
                                    "0 nftables type filter hook forward priority 0;\n0 nftables "_ba
                     + rule + "\n0 nftables }\n0 nftables }"
-                                << isProven;
+                                << isCertain;
         };
         nft("ip daddr 10.244.2.5 drop", true);
         nft("ip daddr != peer.example.org drop", false);
         nft("ct status != confirmed drop", false);
         nft("meta length != 0x54/0xff drop", false);
         // An iptables rule that drops has a counter, so these use NAT instead.
-        const auto iptables = [](const char *match, bool isProven) {
+        const auto iptables = [](const char *match, bool isCertain) {
             QTest::newRow(match)
                 << "0 iptables *nat\n0 iptables :PREROUTING ACCEPT [0:0]\n0 iptables -A PREROUTING "_ba
                     + match + " -j DNAT --to-destination 198.51.100.1"
-                << isProven;
+                << isCertain;
         };
         iptables("-i cni0", true);
         iptables("-i cni0 -m unclean", false);
@@ -210,7 +211,7 @@ private slots:
         const auto drop = networkResults(withListedState(recorded(u"bridge-stale-mac"_s), lines))
                               .between(u"w1"_s, u"w2"_s)
                               ->drop;
-        QTEST(drop && drop->isProven && drop->node == u"w1", "isProven");
+        QTEST(drop && !drop->isSuspect() && drop->node == u"w1", "isCertain");
     }
 
     void onlyTheKernelConfirmsARoute_data()
@@ -234,6 +235,22 @@ private slots:
             artifact.output.replace("RTNETLINK answers: ", "Error: ");
         }
         QCOMPARE(statedCauses(diagnose(cluster)), QStringList{u"likely "_s + cause});
+    }
+
+    void aRuleConfirmsOnlyWithItsCounter()
+    {
+        const auto leading = [&](const Case &cluster) { return diagnose(cluster).causes.value(0); };
+        const CauseVerdict counted = leading(recorded(u"bridge-reject"_s));
+        QCOMPARE(counted.confidence, Confidence::Confirmed);
+        QCOMPARE(counted.proof.first().source.probe, u"connectivity.state"_s);
+        QVERIFY(counted.proof.first().lines.first().contains(counted.fault.object.name));
+
+        const CauseVerdict simulated = leading(recorded(u"routed-zones"_s));
+        QCOMPARE(simulated.id, counted.id);
+        QCOMPARE(simulated.confidence, Confidence::Likely);
+        QCOMPARE(simulated.proof.first().lines,
+                 QStringList{u"0 nftables reject with icmpx admin-prohibited"_s});
+        QCOMPARE(simulated.proof.last().basis, Basis::Inferred);
     }
 
     /// The kernel was asked about a packet without a mark.
@@ -267,11 +284,11 @@ private slots:
 
     void aCounterAloneConfirmsOnlyARuleForThePort()
     {
-        for (const auto &[name, isProven] :
+        for (const auto &[name, isObserved] :
              {std::pair(u"bridge-iptables"_s, true), {u"bridge-reject"_s, false}}) {
             Case cluster = recorded(name);
             putOutput(cluster, u"w2"_s, u"state"_s, {});
-            QCOMPARE(networkResults(cluster).between(u"w1"_s, u"w2"_s)->drop.value().isProven, isProven);
+            QCOMPARE(networkResults(cluster).between(u"w1"_s, u"w2"_s)->drop.value().basis == Basis::Observed, isObserved);
         }
     }
 

@@ -7,10 +7,7 @@ why: >-
   The pod can reach only its own subnet. The CNI plugin adds routes only when the pod is created.
 impact: The affected pod loses some or all network connectivity.
 diagnosis: Test packets are lost, and the pod has no default route.
-proof:
-  any:
-    - inferred (connectivity.drop-location[pod-default-route] exists and connectivity.drop-evidence[pod-default-route] exists)
-    - connectivity.kernel-lookup same as connectivity.verified[pod-default-route]
+proof: connectivity.drop-location[pod-default-route] exists and connectivity.drop-evidence[pod-default-route] exists
 prior: 0.3
 explains: [connectivity]
 decidedBy: [connectivity.results]

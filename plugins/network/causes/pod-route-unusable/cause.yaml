@@ -8,10 +8,7 @@ why: >-
   lead to the pod.
 impact: Pod connections that use the affected path fail.
 diagnosis: Test packets are lost, and the node's route lookup fails or selects the wrong interface.
-proof:
-  any:
-    - inferred (connectivity.drop[no-route] exists and connectivity.drop-evidence[no-route] exists)
-    - connectivity.kernel-lookup same as connectivity.verified[no-route]
+proof: connectivity.drop[no-route] exists and connectivity.drop-evidence[no-route] exists
 # The CNI agent maintains this state. Calico settings that remove the routes have causes of their own.
 excludedBy:
   any:

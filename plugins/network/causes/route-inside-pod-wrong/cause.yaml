@@ -7,10 +7,7 @@ why: >-
   The route discards the packets, or sends them to a next hop other than the node.
 impact: The affected pod loses some or all network connectivity.
 diagnosis: Test packets are lost, and a route inside the pod discards or misdirects them.
-proof:
-  any:
-    - inferred (connectivity.drop-location[pod-route] exists and connectivity.drop-evidence[pod-route] exists)
-    - connectivity.kernel-lookup same as connectivity.verified[pod-route]
+proof: connectivity.drop-location[pod-route] exists and connectivity.drop-evidence[pod-route] exists
 prior: 0.3
 explains: [connectivity]
 decidedBy: [connectivity.results]

@@ -7,10 +7,7 @@ why: >-
   The rule applies before the main table, which has the routes of the CNI plugin.
 impact: Pod connections that use the affected path fail.
 diagnosis: Test packets are lost, and a routing rule matches them before the main table.
-proof:
-  any:
-    - inferred (connectivity.drop-location[routing-rule] exists and connectivity.drop-evidence[routing-rule] exists)
-    - connectivity.kernel-lookup same as connectivity.verified[routing-rule]
+proof: connectivity.drop-location[routing-rule] exists and connectivity.drop-evidence[routing-rule] exists
 prior: 0.3
 explains: [connectivity]
 decidedBy: [connectivity.results]
