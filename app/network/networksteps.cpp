@@ -31,6 +31,7 @@ QString argumentsFor(const NodeNetwork &node, const QVector<PlannedTest> &tests,
 {
     QStringList sent;
     QStringList routes;
+    QStringList flows;
     for (const PlannedTest &test : tests) {
         if (test.sender == &node) {
             sent.append(QStringList{test.key(), QString::number(test.sourcePod.pid),
@@ -48,10 +49,14 @@ QString argumentsFor(const NodeNetwork &node, const QVector<PlannedTest> &tests,
             routes << ends
                    << (test.sourcePod.pid > 1 ? ends + u',' + QString::number(test.sourcePod.pid) : ends);
         }
+        if (isResend && test.sender == &node && !test.source.isEmpty() && !test.isService()) {
+            flows << flowKey(test.source, test.target, test.isToNode() ? QStringLiteral("icmp") : test.protocol, test.port);
+        }
     }
     routes.removeDuplicates();
-    return QStringLiteral("TESTS='%1'\nROUTES='%2'\nWAIT=%3\n")
-        .arg(sent.join(u' '), routes.join(u' '))
+    flows.removeDuplicates();
+    return QStringLiteral("TESTS='%1'\nROUTES='%2'\nFLOWS='%3'\nWAIT=%4\n")
+        .arg(sent.join(u' '), routes.join(u' '), flows.join(u' '))
         .arg(isResend ? 1 : 2);
 }
 

@@ -248,11 +248,43 @@ bool agrees(const Route &simulated, const Route &kernel)
         && QString(simulated.text).remove(varying) == QString(kernel.text).remove(varying);
 }
 
+bool isSameChoice(const Route &one, const Route &other)
+{
+    return std::tie(one.text, one.rule, one.undecided) == std::tie(other.text, other.rule, other.undecided);
+}
+
+/// The kernel's answer for a forwarded packet with these addresses, this protocol and this port. Empty if it
+/// was not asked, or if a rule tells the packet from that one by its mark or its source port.
+std::optional<Route> flowRoute(const Netns &at, const Packet &packet, const Route &simulated)
+{
+    const QString question = flowKey(packet.source, packet.target, packet.protocol, packet.targetPort) + u',' + packet.local.in;
+    const auto kernel = kernelRoute(at.isPod() ? QString() : at.node->value("flow-route", question), packet.target);
+    Packet asked = packet;
+    asked.sourcePort = 0;
+    asked.local.mark = asked.local.unknownMarkBits = 0;
+    if (!kernel || kernel->isUnreadable || !isSameChoice(simulatedRoute(at, asked), simulated)) {
+        return std::nullopt;
+    }
+    const bool isRight = agrees(simulated, *kernel);
+    // This lookup also fails if forwarding is off, or if the source fails the reverse path check.
+    if (!isRight && kernel->text.startsWith(u"RTNETLINK")) {
+        return std::nullopt;
+    }
+    Route route = isRight ? simulated : *kernel;
+    route.undecided.clear();
+    route.isUnreadable = false;
+    route.verifiedBy = u"flow-route "_s + question;
+    return route;
+}
+
 } // namespace
 
 Route lookUpRoute(const Netns &at, const Packet &packet)
 {
     Route route = simulatedRoute(at, packet);
+    if (const std::optional<Route> exact = flowRoute(at, packet, route)) {
+        return *exact;
+    }
     const QString question = at.isPod() ? QString(at.pod.address + u',' + packet.target) : packet.target;
     const char *kind = at.isPod() ? "pod-route" : "route";
     const QString answer = at.node->value(kind, question);
@@ -263,8 +295,7 @@ Route lookUpRoute(const Netns &at, const Packet &packet)
     const Route asked = simulatedRoute(at, askedPacket(packet.target));
     const bool isRight = agrees(asked, *kernel);
     // A rule tells this packet from the one that the kernel looked up, so its answer can only test the model.
-    if (std::tie(asked.text, asked.rule, asked.undecided)
-        != std::tie(route.text, route.rule, route.undecided)) {
+    if (!isSameChoice(asked, route)) {
         route.undecided += isRight ? QStringList() : QStringList{answer};
         return route;
     }

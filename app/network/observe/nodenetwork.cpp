@@ -205,6 +205,13 @@ NodeNetwork readNode(const Case &investigated, const NodeRecord &record)
 
 } // namespace
 
+QString flowKey(const QString &source, const QString &target, const QString &protocol, int port)
+{
+    return QStringList{source, target, netfilter::protocolNames(protocol, target).last(),
+                       QString::number(protocol == u"icmp" ? 0 : port)}
+        .join(u',');
+}
+
 QString wordAfter(const QString &text, const char *word)
 {
     const QStringList words = text.split(u' ');

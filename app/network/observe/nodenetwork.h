@@ -106,6 +106,8 @@ struct NodeNetwork {
 QVector<NodeNetwork> readNodes(const Case &investigated);
 /// `kind`: "netfilter", "opaque", "unreadable", or "active" if it has policies. False for null.
 bool hasPolicyEngine(const NodeNetwork *node, const char *kind);
+/// "SOURCE,TARGET,PROTOCOL NUMBER,PORT": how the kernel is asked for the route of a flow.
+QString flowKey(const QString &source, const QString &target, const QString &protocol, int port);
 QString wordAfter(const QString &text, const char *word);
 
 } // namespace gordian::network

@@ -1,5 +1,5 @@
-# Gordian sets TESTS (METHOD,SOURCE,TARGET,PORT or SIZE,PID,COUNT,NAME ...), ROUTES (SOURCE,TARGET[,PID] ...) and
-# WAIT (seconds).
+# Gordian sets TESTS (METHOD,SOURCE,TARGET,PORT or SIZE,PID,COUNT,NAME ...), ROUTES (SOURCE,TARGET[,PID] ...),
+# FLOWS (SOURCE,TARGET,PROTOCOL,PORT ...) and WAIT (seconds).
 [ -n "${TESTS-}" ] || na no-tests
 number WAIT PACE
 limit=$((WAIT * PACE))
@@ -114,7 +114,22 @@ lookup() {
   esac
   printf 'route %s %s\n' "$2" "${route%%"$NL"*}"
 }
+# SOURCE TARGET PROTOCOL PORT: the route of a packet that the node forwards for one of its pods.
+flow() {
+  arrival=$(ip -o route get "$1" 2>/dev/null) || return
+  arrival=${arrival#* dev }
+  arrival=${arrival%% *}
+  route=$(ip -o route get fibmatch "$2" from "$1" iif "$arrival" ipproto "$3" dport "$4" 2>&1)
+  printf 'flow-route %s,%s,%s,%s,%s %s\n' "$1" "$2" "$3" "$4" "$arrival" "${route%%"$NL"*}"
+}
 set -f
+# shellcheck disable=SC2086 # the fields
+for each in ${FLOWS-}; do
+  IFS=,
+  set -- $each
+  unset IFS
+  flow "$@"
+done
 # shellcheck disable=SC2086 # the fields
 for each in ${ROUTES-}; do
   IFS=,

@@ -219,6 +219,7 @@ private slots:
         QTest::addColumn<QString>("cause");
         QTest::newRow("bridge-blackhole") << "pod-route-unusable";
         QTest::newRow("bridge-routing-rule") << "routing-rule-diverts-pod-traffic";
+        QTest::newRow("bridge-rule-for-source") << "routing-rule-diverts-pod-traffic";
         QTest::newRow("bridge-pod-without-route") << "pod-default-route-missing";
     }
 
