@@ -65,8 +65,7 @@ QString Timeline::componentOf(const Fact &fact, const QString &subject) const
     const bool isPod = subject.indexOf(u'/') > 0;
     const QString pod = isPod ? subject.section(u'/', 1, 1) : subject.section(u'/', -1);
     for (const Component &component : m_knowledge.components()) {
-        if (pod.startsWith(component.id + QLatin1Char('-'))
-            || pod.startsWith(QLatin1String("kube-") + component.id + QLatin1Char('-'))) {
+        if (pod.startsWith(component.id + u'-') || pod.startsWith(component.name.in({}) + u'-')) {
             return component.id;
         }
     }

@@ -63,7 +63,7 @@ template <>
 inline constexpr auto kFields<FactDeclaration> =
     recordfields::all(&FactDeclaration::key, &FactDeclaration::from, &FactDeclaration::type,
                       &FactDeclaration::title, &FactDeclaration::pattern, &FactDeclaration::section,
-                      &FactDeclaration::count, &FactDeclaration::timeline, &FactDeclaration::table);
+                      &FactDeclaration::count, &FactDeclaration::timeline, &FactDeclaration::table, &FactDeclaration::role);
 
 template <>
 inline constexpr auto kFields<Signature> = recordfields::all(&Signature::id, &Signature::component,

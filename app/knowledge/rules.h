@@ -69,6 +69,9 @@ struct Component {
 /// Timeline meaning of a timestamp.
 enum class TimelineUse { None, Started, Finished, Killed, Changed, Expires, Booted };
 
+/// The facts that the engine itself reads.
+enum class FactRole { None, HostName, Address, UtcOffset, FileChanged };
+
 struct FactDeclaration {
     QString key;
     QStringList from; ///< probes (globs); if one responded without a value, the fact is absent, not unknown
@@ -79,6 +82,7 @@ struct FactDeclaration {
     bool count = false; ///< the value is the number of matches
     TimelineUse timeline = TimelineUse::None;
     QString table; ///< rows of "VALUE NAME..."; each listed name in a match is a subject with that value
+    FactRole role = FactRole::None;
 };
 
 struct Signature {

@@ -15,7 +15,6 @@ namespace gordian {
 namespace {
 
 // Declared by the pack that owns the node's clock; log lines without a zone are in the node's local time.
-const auto kZoneFact = QStringLiteral("host.utc-offset");
 
 bool earlier(const Fact *one, const Fact *other)
 {
@@ -61,6 +60,11 @@ FactStore::FactStore(const Case &investigated, const KnowledgeBase &knowledge, c
       m_knowledge(knowledge),
       m_reader(reader)
 {
+    for (const FactDeclaration &each : knowledge.facts()) {
+        if (!m_keys.contains(each.role)) {
+            m_keys.insert(each.role, each.key);
+        }
+    }
     QHash<QString, QVector<std::shared_ptr<const ParsedArtifact>>> byNode;
     for (const NodeRecord &record : investigated.nodes) {
         if (!m_records.contains(record.node.id)) {
@@ -192,7 +196,7 @@ void FactStore::setClock(const QString &node)
     if (collected == 0) {
         collected = m_case.createdAt.isValid() ? m_case.createdAt.toMSecsSinceEpoch() : 0;
     }
-    const auto zone = facts(node, kZoneFact);
+    const auto zone = facts(node, FactRole::UtcOffset);
     m_zone[node] = !zone.isEmpty() && std::holds_alternative<qint64>(zone.first()->value)
         ? int(std::clamp<qint64>(std::get<qint64>(zone.first()->value), -86'400, 86'400))
         : 0;

@@ -44,7 +44,7 @@ PodStates::PodStates(const FactStore &facts)
     }
     for (const QString &node : facts.nodes()) {
         m_nodes.insert(facts.record(node)->node.name, node);
-        for (const Fact *name : facts.facts(node, QStringLiteral("host.host-name"))) {
+        for (const Fact *name : facts.facts(node, FactRole::HostName)) {
             m_nodes.insert(displayValue(name->value), node);
         }
     }

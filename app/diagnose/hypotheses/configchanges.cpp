@@ -18,7 +18,6 @@ constexpr qint64 kHourMs = 3'600'000;
 constexpr qint64 kDayMs = 24 * kHourMs;
 constexpr qsizetype kFewDifferences = 4;
 constexpr qsizetype kMaxPeers = 12; // sample size in a large cluster
-const auto kFileChanged = QStringLiteral("host.file.changed");
 
 /// The message has a word that could be the setting's name or value.
 bool mentions(const QString &message, const QString &setting)
@@ -132,7 +131,7 @@ bool ConfigChanges::isOnPeers(const QString &node, const QString &file, QByteArr
     };
     const auto isNew = [&](const Fact *change) { return change->subject == file && ageOf(*change) < kDayMs; };
     return std::ranges::any_of(facts().nodes().mid(0, kMaxPeers), [&](const QString &other) {
-        return other != node && std::ranges::none_of(facts().facts(other, kFileChanged), isNew)
+        return other != node && std::ranges::none_of(facts().facts(other, FactRole::FileChanged), isNew)
             && std::ranges::any_of(facts().parsedArtifacts(other), hasIt);
     });
 }
@@ -155,7 +154,7 @@ QVector<ErrorMatch> ConfigChanges::differencesIn(const QString &node, const QStr
                 ? m_catalog.classifyLine(line, ErrorPattern::Kind::Difference)
                 : std::nullopt;
             const auto isTimestamp = [&](const Fact *change) { return change->source == line.source; };
-            if (setting && std::ranges::none_of(facts().facts(node, kFileChanged), isTimestamp)
+            if (setting && std::ranges::none_of(facts().facts(node, FactRole::FileChanged), isTimestamp)
                 && std::ranges::count(found, setting->object(), &ErrorMatch::object) == 0
                 && !isOnPeers(node, file, line.text)) {
                 found.append(*setting);
@@ -187,7 +186,7 @@ const QVector<ConfigChange> &ConfigChanges::all() const
     }
     m_all.emplace();
     for (const QString &node : facts().nodes()) {
-        for (const Fact *change : facts().facts(node, kFileChanged)) {
+        for (const Fact *change : facts().facts(node, FactRole::FileChanged)) {
             for (const Component *reader :
                  ageOf(*change) < kDayMs ? readersOf(node, change->subject) : QVector<const Component *>()) {
                 m_all->append({node, reader, change, differencesIn(node, change->subject), false});
@@ -204,7 +203,7 @@ bool ConfigChanges::isLatest(const ConfigChange &change) const
     constexpr qint64 kSameEditMs = 15'000;
     const qint64 age = ageOf(*change.change);
     return age < kHourMs
-        && std::ranges::all_of(facts().facts(change.node, kFileChanged),
+        && std::ranges::all_of(facts().facts(change.node, FactRole::FileChanged),
                                [&](const Fact *other) { return age <= ageOf(*other) + kSameEditMs; });
 }
 

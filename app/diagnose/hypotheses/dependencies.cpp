@@ -111,7 +111,7 @@ std::optional<ErrorMatch> Dependencies::unmetBy(const Symptom &symptom) const
 QStringList Dependencies::addressesOf(const QString &node) const
 {
     QStringList addresses;
-    for (const Fact *address : facts().facts(node, QStringLiteral("network.address"))) {
+    for (const Fact *address : facts().facts(node, FactRole::Address)) {
         addresses.append(displayValue(address->value).section(u'/', 0, 0));
     }
     addresses.removeIf([](const QString &each) { return each.startsWith(u"127."); });

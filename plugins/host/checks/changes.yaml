@@ -1,6 +1,7 @@
 facts:
   host.file.changed:
     type: moment
+    role: file-changed
     from: [host.changes, kube-proxy.config]
     pattern: '^(?P<value>\d\S+Z) changed (?P<subject>/.+)'
 

@@ -56,12 +56,12 @@ checks:
 
 facts:
   host.booted: {type: moment, from: [host.system], pattern: '^booted (?P<value>\S+)', section: age}
-  host.host-name: {type: text, from: [host.system], pattern: '^host-name (?P<value>\S+)', section: name}
+  host.host-name: {type: text, role: host-name, from: [host.system], pattern: '^host-name (?P<value>\S+)', section: name}
   host.kernel: {type: text, from: [host.system], pattern: '^kernel (?P<value>\S+)', section: kernel}
   host.machine: {type: text, from: [host.system], pattern: '^machine (?P<value>\S+)', section: kernel}
   host.os: {type: text, from: [host.system], pattern: '^PRETTY_NAME="?(?P<value>[^"\n]+)'}
   host.cpu-level: {type: int, from: [host.system], pattern: '^\w+-level (?P<value>\d)$'}
-  host.utc-offset: {type: int, from: [host.system], pattern: '^utc-offset (?P<value>-?\d+)', section: age}
+  host.utc-offset: {type: int, role: utc-offset, from: [host.system], pattern: '^utc-offset (?P<value>-?\d+)', section: age}
 
 probes:
   host.system:

@@ -82,7 +82,7 @@ checks:
     otherwise: {unknown: 'No data on uplink MTU'}
 
 facts:
-  network.address: {type: text, from: [network.addresses], pattern: '^\d+: (?P<subject>\S+) +inet6? (?P<value>\S+)'}
+  network.address: {type: text, role: address, from: [network.addresses], pattern: '^\d+: (?P<subject>\S+) +inet6? (?P<value>\S+)'}
   network.advertise-address:
     type: text
     from: [network.addresses]
