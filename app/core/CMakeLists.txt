@@ -1,6 +1,6 @@
 gordian_add_module(core
     SOURCES artifact.cpp case.cpp distribution.cpp fact.cpp json.cpp node.cpp plannedchange.cpp
-            privatefile.cpp productversion.cpp secret.cpp untrustedfile.cpp
+            privatefile.cpp productversion.cpp secret.cpp untrustedfile.cpp vertexstate.cpp
             fixing/confinement.cpp fixing/options.cpp
             text/glob.cpp text/lineshape.cpp text/linetime.cpp text/localizedtext.cpp text/yamltree.cpp
     PLATFORM_SOURCES untrustedfile.cpp privatefile.cpp system.cpp workdirectory.cpp

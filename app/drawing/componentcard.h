@@ -4,12 +4,9 @@
 
 // A component as every view and report shows it. Plain values; any thread.
 
-#include "core/finding.h"
+#include "core/vertexstate.h"
 
 namespace gordian {
-
-/// Most urgent first. Only a confirmed cause of a current failure is a RootCause.
-enum class ComponentState { RootCause, Suspected, Down, Degraded, Blocked, NotChecked, Healthy };
 
 struct ComponentCard {
     QString id; ///< of the vertex
@@ -23,13 +20,5 @@ struct ComponentCard {
     int step = 0; ///< its number in the chain; 0: not in the chain
     friend bool operator==(const ComponentCard &, const ComponentCard &) = default;
 };
-
-/// For colors and shapes; a cause is Failed.
-inline Health healthOf(ComponentState state)
-{
-    static constexpr Health kHealths[] = {Health::Failed,  Health::Failed,  Health::Failed, Health::Degraded,
-                                          Health::Blocked, Health::Unknown, Health::Healthy};
-    return kHealths[int(state)];
-}
 
 } // namespace gordian

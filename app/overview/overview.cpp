@@ -4,7 +4,7 @@
 #include "overview/overview.h"
 
 #include "core/lists.h"
-#include "core/nodehealth.h"
+#include "core/vertexstate.h"
 #include "overview/drift.h"
 
 #include <QVersionNumber>

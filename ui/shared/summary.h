@@ -6,7 +6,7 @@
 // thread.
 
 #include "core/case.h"
-#include "core/nodehealth.h"
+#include "core/vertexstate.h"
 
 #include <QSet>
 

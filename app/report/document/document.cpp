@@ -3,7 +3,7 @@
 #include "report/document/document.h"
 
 #include "core/lists.h"
-#include "core/overallhealth.h"
+#include "core/vertexstate.h"
 #include "report/document/documentparts.h"
 #include "report/document/preflightreport.h"
 #include "report/summary/comparison.h"
@@ -74,11 +74,7 @@ QVector<KeyFigure> figuresOf(const ReportContext &context)
 /// Worst first, in case not all of them fit.
 QVector<ListEntry> nodesOf(const ReportContext &context)
 {
-    QHash<QString, Health> worst;
-    for (const GraphVertex &vertex : context.diagnosis().vertices) {
-        worst[vertex.node] =
-            std::ranges::max(worst.value(vertex.node, Health::Healthy), vertex.health, {}, urgencyOf);
-    }
+    const QHash<QString, Health> worst = nodeHealths(context.diagnosis());
     QVector<ListEntry> nodes;
     for (const NodeRecord &record : context.investigated().nodes) {
         // An interrupted node keeps its reported health, but is never healthy.

@@ -22,12 +22,6 @@ template <typename Step> QVector<Step> limitedToChainLength(QVector<Step> steps)
     return steps;
 }
 
-/// No check could be evaluated, but the output of another component shows a problem.
-bool hasInferredProblem(const GraphVertex &vertex)
-{
-    return vertex.health == Health::Unknown && !vertex.status.isEmpty();
-}
-
 /// Adds the problems that were inferred on the same node, in the order of the graph: text rarely shows enough
 /// components to connect them by edges.
 QVector<ComponentCard> withInferredProblems(const QVector<ComponentCard> &path,
@@ -51,27 +45,9 @@ QVector<ComponentCard> withInferredProblems(const QVector<ComponentCard> &path,
     return extended.size() > path.size() ? extended : path;
 }
 
-ComponentState stateFromChecks(const GraphVertex &vertex)
-{
-    switch (vertex.health) {
-    case Health::Healthy:
-        return ComponentState::Healthy;
-    case Health::Degraded:
-        return ComponentState::Degraded;
-    case Health::Failed:
-        // The pack has a status for this failure, and it says that the component has not stopped.
-        return vertex.isDown || vertex.status.isEmpty() ? ComponentState::Down : ComponentState::Degraded;
-    case Health::Blocked:
-        return vertex.isDown ? ComponentState::Down : ComponentState::Blocked;
-    case Health::Unknown:
-        break;
-    }
-    return hasInferredProblem(vertex) ? ComponentState::Degraded : ComponentState::NotChecked;
-}
-
 class CardReader {
 public:
-    CardReader(const Diagnosis &diagnosis, const Phrases &phrases) : m_phrases(phrases)
+    CardReader(const Diagnosis &diagnosis, const Phrases &phrases) : m_phrases(phrases), m_causes(causesByVertex(diagnosis))
     {
         for (const GraphVertex &vertex : diagnosis.vertices) {
             m_vertices.insert(vertex.id, &vertex);
@@ -84,18 +60,6 @@ public:
                     : &finding;
             }
         }
-        // A possible cause is marked only if it is the best explanation there is.
-        bool isExplained = std::ranges::any_of(diagnosis.causes, isStatedCause);
-        for (const CauseVerdict &cause : diagnosis.causes) {
-            if (cause.confidence == Confidence::Possible
-                && (cause.isOtherIssue || std::exchange(isExplained, true))) {
-                continue;
-            }
-            for (const GraphVertex *vertex : verticesOfCause(cause, diagnosis)) {
-                const CauseVerdict *&best = m_causes[vertex->id];
-                best = best && (!best->isOtherIssue || cause.isOtherIssue) ? best : &cause;
-            }
-        }
     }
 
     ComponentCard cardOf(const GraphVertex &vertex) const
@@ -106,16 +70,10 @@ public:
                            nameOf(vertex),
                            vertex.icon.isEmpty() ? QStringLiteral("cube") : vertex.icon,
                            visibleLine(vertex.version, kMaxCardText),
-                           stateFromChecks(vertex),
+                           stateOf(vertex, m_causes.value(vertex.id)),
                            statusOf(vertex)};
-        if (const CauseVerdict *cause = m_causes.value(vertex.id)) {
-            const bool showsFault = card.state <= ComponentState::Degraded;
-            card.state = cause->isOtherIssue                 ? std::min(card.state, ComponentState::Degraded)
-                : cause->confidence == Confidence::Confirmed ? ComponentState::RootCause
-                                                             : ComponentState::Suspected;
-            if (!showsFault) {
-                card.status = card.state == ComponentState::Suspected ? QString() : shown(cause->title);
-            }
+        if (const CauseVerdict *cause = m_causes.value(vertex.id); cause && stateFromChecks(vertex) > ComponentState::Degraded) {
+            card.status = card.state == ComponentState::Suspected ? QString() : shown(cause->title);
         }
         if (card.status.isEmpty()) {
             card.status = stateName(card.state, m_phrases);
@@ -157,9 +115,9 @@ private:
     }
 
     const Phrases &m_phrases;
+    QHash<QString, const CauseVerdict *> m_causes;
     QHash<QString, const GraphVertex *> m_vertices;
     QHash<QString, const Finding *> m_findings; ///< the worst of each vertex
-    QHash<QString, const CauseVerdict *> m_causes; ///< the best of each vertex
 };
 
 } // namespace

@@ -83,29 +83,6 @@ QHash<QString, ChainLink> explainedFailures(const CauseVerdict &cause, const Dia
 
 } // namespace
 
-bool isStatedCause(const CauseVerdict &cause)
-{
-    return cause.confidence != Confidence::Possible && !cause.isOtherIssue;
-}
-
-QVector<const GraphVertex *> verticesOfCause(const CauseVerdict &cause, const Diagnosis &diagnosis)
-{
-    QVector<const GraphVertex *> all;
-    QVector<const GraphVertex *> unhealthy;
-    for (const GraphVertex &vertex : diagnosis.vertices) {
-        if (vertex.causes.contains(cause.id) && vertex.component == cause.component
-            && (cause.node.isEmpty() || vertex.node.isEmpty() || cause.node == vertex.node)) {
-            if (vertex.reason != UnknownReason::NodeNotReached || !cause.node.isEmpty()) {
-                all.append(&vertex);
-            }
-            if (vertex.health != Health::Healthy && vertex.health != Health::Unknown) {
-                unhealthy.append(&vertex);
-            }
-        }
-    }
-    return unhealthy.isEmpty() ? all : unhealthy;
-}
-
 QStringList heaviestPath(const QStringList &counted, const QHash<QString, QStringList> &next)
 {
     return PathSearch{{counted.cbegin(), counted.cend()}, next}.bestOf(counted).vertices;

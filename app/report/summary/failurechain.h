@@ -4,7 +4,7 @@
 
 // Finds the components that a failure passes through. Views use componentstate.h instead. Pure; any thread.
 
-#include "core/diagnosis.h"
+#include "core/vertexstate.h"
 
 #include <QHash>
 
@@ -20,12 +20,6 @@ template <typename Located> QString vertexOf(const Located &item)
 {
     return item.node + u'/' + item.component;
 }
-
-/// Confirmed or likely, and the reason for a current failure.
-bool isStatedCause(const CauseVerdict &cause);
-/// The vertices that show `cause`. A cluster-wide cause is shown where its component is unhealthy, if
-/// anywhere.
-QVector<const GraphVertex *> verticesOfCause(const CauseVerdict &cause, const Diagnosis &diagnosis);
 
 /// The longest path of dependencies between the components whose findings the leading cause explains.
 FailureChain failureChain(const Diagnosis &diagnosis);
