@@ -93,7 +93,7 @@ void ExplanationWriter::addRankedCause(const CauseVerdict &cause, qsizetype plac
             .arg(m_context.phrases.confidence(cause.confidence), m_sheet.in(cause.sentence), cause.id),
         3);
     for (const FaultRow &row : faultRows(cause.fault, m_context.phrases)) {
-        m_sheet.add(Tone::Plain, kPartIndent, QStringLiteral("%1: %2").arg(row.label, row.value), 2);
+        m_sheet.add(Tone::Plain, kPartIndent, row.text(), 2);
     }
     if (cause.outrankedBy != Precedence::None) {
         m_sheet.add(Tone::Plain, kPartIndent, m_context.phrases.precedence(cause.outrankedBy));

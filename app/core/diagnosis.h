@@ -72,6 +72,9 @@ struct CauseVerdict {
     Fault fault = {};
     QVector<Fix> laterParts = {}; ///< of `fixes`, which have the same IDs; in the order in which they run
 
+    /// The ID of the fix or recovery that is the next step; empty if there is none.
+    QString firstOffer() const { return isRecoveryNext ? recovery : fixes.value(0).id; }
+
     /// `fix` and its later parts.
     QVector<Fix> partsOf(const Fix &fix) const
     {

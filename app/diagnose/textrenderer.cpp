@@ -226,6 +226,13 @@ QString TextRenderer::value(const QString &placeholder, const QString &node, con
     return listed(factValues(placeholder, node, evidenceSet));
 }
 
+QStringList TextRenderer::wordsOf(const QString &placeholder, const QString &node, const QString &component,
+                                  const EvidenceSet &evidenceSet) const
+{
+    return isList(placeholder) ? listValues(placeholder, node, evidenceSet)
+                               : QStringList{value(placeholder, node, component, evidenceSet)};
+}
+
 LocalizedText TextRenderer::fill(const LocalizedText &text, const QString &node, const QString &component,
                                  const EvidenceSet &evidenceSet) const
 {
@@ -279,8 +286,7 @@ std::optional<QString> TextRenderer::fillPlain(const QString &text, const QStrin
 {
     bool isPlain = true;
     const QString filled = substitute(text, [&](const QString &name) {
-        const QStringList words = isList(name) ? listValues(name, node, evidenceSet)
-                                               : QStringList{value(name, node, component, evidenceSet)};
+        const QStringList words = wordsOf(name, node, component, evidenceSet);
         const QString inside = words.join(u',');
         const bool isFromPack = name == u"difference.usual";
         isPlain = isPlain && !inside.isEmpty() && (isFromPack || std::ranges::all_of(words, isPlainWord));
@@ -332,8 +338,7 @@ QString TextRenderer::fillCommand(const QString &command, const QString &node, c
 {
     return substitute(command, [&](const QString &name) {
         // Unknown values appear in uppercase for the user to fill in.
-        const QStringList words = isList(name) ? listValues(name, node, evidenceSet)
-                                               : QStringList{value(name, node, component, evidenceSet)};
+        const QStringList words = wordsOf(name, node, component, evidenceSet);
         return words.value(0).isEmpty() ? name.section(u'.', -1).toUpper()
                                         : mapped(words, shellWord).join(u' ');
     });

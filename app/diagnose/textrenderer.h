@@ -72,6 +72,8 @@ private:
                   const EvidenceSet &evidenceSet) const;
     QStringList listValues(const QString &placeholder, const QString &node,
                            const EvidenceSet &evidenceSet) const;
+    QStringList wordsOf(const QString &placeholder, const QString &node, const QString &component,
+                        const EvidenceSet &evidenceSet) const;
     QString otherValue(const QString &name, const EvidenceSet &evidenceSet) const;
     QStringList factValues(const QString &key, const QString &node, const EvidenceSet &evidenceSet) const;
 

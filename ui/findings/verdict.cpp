@@ -122,7 +122,7 @@ void Verdict::setCause(const DiagnosisContext &context)
         ? QString()
         : cutTo(dotSeparated(mapped(
                     cause.faultRows,
-                    [](const FaultRow &row) { return QStringLiteral("%1: %2").arg(row.label, row.value); })),
+                    &FaultRow::text)),
                 kMaxImpactLength);
     chain = chainSteps(context.diagnosis, *context.phrases);
     why = {DetailLink::Kind::Cause, cause.id, cause.nodes.value(0)};

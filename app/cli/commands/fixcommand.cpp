@@ -155,7 +155,7 @@ void FixCommand::printOffers()
 void FixCommand::makePlan()
 {
     for (const CauseVerdict &cause : m_investigation.diagnosis().causes) {
-        const QString wanted = m_arguments.fix.isEmpty() ? firstOfferOf(cause) : m_arguments.fix;
+        const QString wanted = m_arguments.fix.isEmpty() ? cause.firstOffer() : m_arguments.fix;
         const Fix *fix = findBy(cause.fixes, wanted, &Fix::id);
         if (!fix && !(cause.isRecoveryNext && cause.recovery == wanted)) {
             continue;
@@ -191,10 +191,12 @@ void FixCommand::makePlan()
 /// With a hash, the user has seen it already.
 void FixCommand::printCause(const CauseVerdict &cause)
 {
+    if (printsJson() || !m_arguments.yes.isEmpty()) {
+        return;
+    }
     const Narrative narrative = narrate(reportInput(), m_phrases);
     const QVector<ReportedCause> stated = narrative.causes + narrative.otherIssues;
-    if (const ReportedCause *reported = findBy(stated, cause.id, &ReportedCause::id);
-        reported && !printsJson() && m_arguments.yes.isEmpty()) {
+    if (const ReportedCause *reported = findBy(stated, cause.id, &ReportedCause::id)) {
         const QString text =
             cause.id == narrative.headline.causeId ? narrative.headline.title() : reported->sentence;
         m_terminal.print({{Tone::Failed, 0, text}, {}});

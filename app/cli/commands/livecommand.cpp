@@ -172,7 +172,7 @@ ExitCode LiveCommand::conclude()
     const ReportInput input = reportInput();
     if (!m_arguments.outputs.printsReport()) {
         const QString command = fixCommandLine(m_arguments, QStringLiteral("apply"),
-                                               firstOfferOf(input.diagnosis.causes.value(0)));
+                                               input.diagnosis.causes.value(0).firstOffer());
         printVerdict(input, m_arguments, command, otherNodesHint(), m_terminal, m_phrases);
     }
     const auto errors =

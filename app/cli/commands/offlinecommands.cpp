@@ -66,7 +66,7 @@ ExitCode eval(const Case &investigated, const Arguments &arguments, const Plugin
     const ReportInput input{investigated, diagnosis, plugins.knowledge()};
     if (!arguments.outputs.printsReport()) {
         const QString command =
-            QLatin1String("gordianctl fix apply NODE --fix ") + firstOfferOf(diagnosis.causes.value(0));
+            QLatin1String("gordianctl fix apply NODE --fix ") + diagnosis.causes.value(0).firstOffer();
         printVerdict(input, arguments, command, {}, terminal, phrases);
     }
     ExitCode code = exitCodeFor(diagnosis, arguments.failOn);

@@ -7,11 +7,6 @@
 
 namespace gordian {
 
-QString firstOfferOf(const CauseVerdict &cause)
-{
-    return cause.isRecoveryNext ? cause.recovery : cause.fixes.value(0).id;
-}
-
 QString fixCommandLine(const Arguments &arguments, const QString &verb, const QString &id)
 {
     if (arguments.isRecovery) {

@@ -146,7 +146,5 @@ struct Arguments {
 SshSettings sshSettings(const Arguments &arguments);
 /// The shell command `gordianctl fix VERB` for this fix, with the same nodes and connection options.
 QString fixCommandLine(const Arguments &arguments, const QString &verb, const QString &id);
-/// The ID of the fix or recovery that is the next step for `cause`; empty if there is none.
-QString firstOfferOf(const CauseVerdict &cause);
 
 } // namespace gordian

@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "report/document/documentparts.h"
 
+#include "core/lists.h"
 #include "core/overallhealth.h"
 #include "core/text/join.h"
 #include "report/document/networkblocks.h"
@@ -138,10 +139,7 @@ void PageComposer::addKeyEvidence()
         }
     }
     // A ticket has no lines to spare for a list.
-    QStringList why;
-    for (const FaultRow &row : isTicket() ? cause.faultRows : QVector<FaultRow>()) {
-        why << row.label + QLatin1String(": ") + row.value;
-    }
+    QStringList why = isTicket() ? mapped(cause.faultRows, &FaultRow::text) : QStringList();
     QVector<Block> blocks{isTicket() ? ListBlock() : listOf(cause.faultRows), quotesOf(cause.proof), chain,
                           TextBlock{dotSeparated(why << cause.why), TextEmphasis::Quiet}};
     if (!isTicket() && m_detailLevel != DetailLevel::Terminal) {

@@ -97,7 +97,7 @@ QString briefOf(const ReportInput &input, const Phrases &phrases)
     const auto cause = [](const ReportedCause &each) {
         QString text = u"%1 [%2]: %3"_s.arg(each.confidenceText, each.id, each.sentence);
         for (const FaultRow &row : each.faultRows) {
-            text += u"; %1: %2"_s.arg(row.label, row.value);
+            text += u"; "_s + row.text();
         }
         return text;
     };

@@ -15,6 +15,8 @@ inline constexpr qsizetype kHeadlineLimit = 120; ///< characters
 struct FaultRow {
     QString label; ///< "Setting", "Actual"
     QString value; ///< untrusted
+
+    QString text() const { return label + QLatin1String(": ") + value; }
 };
 
 /// The object, then those of its values that are known. Empty without an object or an error.
