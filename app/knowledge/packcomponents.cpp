@@ -57,7 +57,7 @@ void PackLoader::readComponent(const Cursor &at)
     if (!at.object({"id",        "scope",       "layer",       "name",    "roles",     "needs",
                     "presentIf", "startedFact", "startedSeen", "looping", "runningIf", "exitedIf",
                     "uses",      "log",         "client",      "listens", "namedBy",   "objectPattern",
-                    "tenant",    "mainService", "ownsFiles",   "card",    "reportsTo"})) {
+                    "tenant",    "mainService", "ownsFiles",   "card",    "reportsTo", "impact"})) {
         return;
     }
     Component result;
@@ -96,6 +96,10 @@ void PackLoader::readComponent(const Cursor &at)
     result.exitedIf = expression(at, "exitedIf");
     result.uses = references(at, "uses", Reference::Kind::Component);
     readTraits(at, result, m_notes);
+    if (at.has("impact") && at.child("impact").object({"order", "text"})) {
+        result.impact = templates().sentence(at.child("impact"), "text", Presence::Required, {});
+        result.impactOrder = at.child("impact").integer("order", 0, 0, 1'000);
+    }
     if (at.has("card")) {
         readCard(at.child("card"), result.card);
     }

@@ -42,7 +42,7 @@ inline constexpr auto kFields<Component> =
                       &Component::startedFact, &Component::startedSeen, &Component::looping,
                       &Component::runningIf, &Component::exitedIf, &Component::uses, &Component::log,
                       &Component::client, &Component::listens, &Component::namedBy, &Component::objectPattern,
-                      &Component::tenant, &Component::mainService, &Component::ownsFiles, &Component::card);
+                      &Component::tenant, &Component::mainService, &Component::ownsFiles, &Component::card, &Component::impact, &Component::impactOrder);
 
 template <>
 inline constexpr auto

@@ -64,6 +64,8 @@ struct Component {
     bool mainService = false; ///< single-service distributions run the other components inside it
     bool ownsFiles = true; ///< false: its probes list the files of other components
     CardRule card = {};
+    LocalizedText impact = {}; ///< what the operator cannot do while it is down on {node}; may be empty
+    int impactOrder = 0; ///< of several outages, the lowest is stated
 };
 
 /// Timeline meaning of a timestamp.

@@ -1,6 +1,7 @@
 components:
   apiserver:
     name: kube-apiserver
+    impact: {order: 10, text: 'kubectl cannot reach the cluster through {node}.'}
     layer: 60
     listens: ['127.0.0.1:6443']
     log: apiserver.log

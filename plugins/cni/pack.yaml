@@ -1,6 +1,7 @@
 components:
   cni:
     name: Pod network (CNI)
+    impact: {order: 50, text: 'New pods on {node} may get no network.'}
     layer: 70
     log: cni.agent-log
     runningIf: cni.not-ready-now is 0

@@ -1,6 +1,7 @@
 components:
   controller-manager:
     name: kube-controller-manager
+    impact: {order: 60, text: 'Pods cannot be replaced, scaled or rolled out.'}
     layer: 70
     listens: ['127.0.0.1:10257']
     log: controller-manager.log
@@ -46,6 +47,7 @@ components:
 
   scheduler:
     name: kube-scheduler
+    impact: {order: 70, text: 'New pods stay Pending.'}
     layer: 70
     listens: ['127.0.0.1:10259']
     log: scheduler.log

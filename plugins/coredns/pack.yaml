@@ -1,6 +1,7 @@
 components:
   coredns:
     name: Cluster DNS
+    impact: {order: 80, text: 'DNS queries from pods may fail.'}
     layer: 80
     log: coredns.log
     namedBy: kube-system/coredns

@@ -1,6 +1,7 @@
 components:
   etcd:
     name: etcd
+    impact: {order: 20, text: 'Nothing in the cluster can be changed through {node}.'}
     layer: 50
     listens: ['127.0.0.1:2381', '127.0.0.1:2379']
     log: etcd.log

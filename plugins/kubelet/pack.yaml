@@ -1,6 +1,7 @@
 components:
   kubelet:
     name: kubelet
+    impact: {order: 40, text: 'No pod can start or restart on {node}.'}
     layer: 30
     listens: ['127.0.0.1:10248']
     log: kubelet.journal

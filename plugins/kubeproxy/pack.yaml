@@ -1,6 +1,7 @@
 components:
   kube-proxy:
     name: kube-proxy
+    impact: {order: 90, text: 'Changes to Services do not reach {node}.'}
     layer: 72
     listens: ['127.0.0.1:10256']
     log: kube-proxy.log

@@ -1,6 +1,7 @@
 components:
   runtime:
     name: Container runtime
+    impact: {order: 30, text: 'No container can start or stop on {node}.'}
     layer: 20
     log: runtime.journal
     runningIf: runtime.answer is ok

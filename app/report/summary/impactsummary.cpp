@@ -119,6 +119,28 @@ QString statesOf(const QSet<QString> &affected, const VertexList &outages, const
     return sentences.join(u' ');
 }
 
+/// What the operator cannot do. A replicated component has no such effect while one instance is healthy.
+QString consequenceOf(const VertexList &outages, const CaseFormatter &words)
+{
+    const auto isServing = [&](const Component &component) {
+        return !component.roles.isEmpty()
+            && std::ranges::any_of(words.input().diagnosis.vertices, [&](const GraphVertex &each) {
+                   return each.component == component.id && each.health == Health::Healthy;
+               });
+    };
+    const Component *worst = nullptr;
+    QHash<QString, QStringList> nodes;
+    for (const GraphVertex *vertex : outages) {
+        const Component *component = words.input().knowledge.component(vertex->component);
+        if (vertex->isDown && component && !component->impact.isEmpty() && !isServing(*component)) {
+            worst = worst && worst->impactOrder <= component->impactOrder ? worst : component;
+            nodes[component->id] << vertex->node;
+        }
+    }
+    const QString names = worst ? words.nodeNames(nodes.value(worst->id)) : QString();
+    return names.isEmpty() ? QString() : words.in(worst->impact.with(QStringLiteral("node"), names));
+}
+
 } // namespace
 
 QSet<QString> verticesAffectedBy(const ReportedCause &cause, const Diagnosis &diagnosis)
@@ -168,6 +190,7 @@ ImpactSummary impactSummary(const QVector<ReportedCause> &causes, const CaseForm
     if (impact.isEmpty()) {
         impact = worstSymptomOf(cause, words);
     }
+    impact = QString(consequenceOf(explained, words) + u' ' + impact).trimmed();
     if (others.isEmpty()) {
         return {impact, impact};
     }

@@ -15,7 +15,7 @@ namespace gordian {
 QSet<QString> verticesAffectedBy(const ReportedCause &cause, const Diagnosis &diagnosis);
 
 struct ImpactSummary {
-    QString ofCause; ///< "Down: etcd. Blocked: Workloads." Without an outage: the cause's worst symptom.
+    QString ofCause; ///< what cannot be done, then "Down: etcd." Without an outage: the worst symptom.
     QString overall; ///< the same, followed by the outages that this cause does not explain
 };
 

@@ -1023,3 +1023,5 @@ texts:
     ru: 'Скопировать манифест в {with.file}.'
   - en: 'Check that none of its objects exists, and create them after a server-side dry run.'
     ru: 'Проверить, что ни одного из его объектов еще нет, и создать их после пробного запуска на сервере.'
+  - en: 'kubectl cannot reach the cluster through {node}.'
+    ru: 'kubectl не может обратиться к кластеру через {node}.'

@@ -2249,3 +2249,5 @@ texts:
     ru: 'Задайте Network равным {controller-manager.flag-cluster-cidr} в net-conf.json.'
   - en: 'Flannel keeps running on every node'
     ru: 'Flannel работает на всех узлах'
+  - en: 'New pods on {node} may get no network.'
+    ru: 'Новые поды на {node} могут остаться без сети.'

@@ -273,3 +273,7 @@ texts:
     ru: '{subject} не поддерживается после Kubernetes {scheduler.flag-until}'
   - en: 'Feature gate {subject} is not supported after Kubernetes {scheduler.gate-until}'
     ru: 'Feature gate {subject} не поддерживается после Kubernetes {scheduler.gate-until}'
+  - en: 'Pods cannot be replaced, scaled or rolled out.'
+    ru: 'Поды не пересоздаются, не масштабируются и не обновляются.'
+  - en: 'New pods stay Pending.'
+    ru: 'Новые поды остаются в состоянии Pending.'

@@ -264,3 +264,5 @@ texts:
     ru: 'Пересоздать поды CoreDNS с текущим resolv.conf'
   - en: 'cluster DNS resolves external names'
     ru: 'DNS кластера разрешает внешние имена'
+  - en: 'DNS queries from pods may fail.'
+    ru: 'DNS-запросы из подов могут завершаться ошибкой.'

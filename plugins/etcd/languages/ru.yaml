@@ -921,3 +921,5 @@ texts:
     ru: 'Участник etcd {subject} не отвечает, а узла {etcd.member-name} в кластере больше нет'
   - en: 'Is the machine of the etcd member {subject} gone for good? Name it to remove it.'
     ru: 'Машина участника etcd {subject} потеряна навсегда? Назовите его, чтобы удалить.'
+  - en: 'Nothing in the cluster can be changed through {node}.'
+    ru: 'Через {node} в кластере ничего нельзя изменить.'

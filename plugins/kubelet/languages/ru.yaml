@@ -1843,3 +1843,5 @@ texts:
     ru: 'Машина участника etcd {subject} потеряна навсегда? Назовите его, чтобы заменить на {node}.'
   - en: 'Should {node} be reset and join as a worker? Its leftover files are kept in the backups. Name the node to confirm.'
     ru: 'Сбросить {node} и присоединить как рабочий узел? Оставшиеся файлы сохранятся в резервных копиях. Для подтверждения назовите узел.'
+  - en: 'No pod can start or restart on {node}.'
+    ru: 'На {node} невозможно запустить или перезапустить под.'

@@ -426,3 +426,5 @@ texts:
     ru: 'Тесты Service не проходят, а в KUBE-SERVICES есть правила, к которым не ведёт PREROUTING.'
   - en: 'Restart the kube-proxy pod on {node}, and correct the script or tool that removed the rule.'
     ru: 'Перезапустите под kube-proxy на {node} и исправьте скрипт или инструмент, удаливший правило.'
+  - en: 'Changes to Services do not reach {node}.'
+    ru: 'Изменения Service не применяются на {node}.'

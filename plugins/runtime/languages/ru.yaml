@@ -1371,3 +1371,5 @@ texts:
     ru: 'Добавить ваш CA для {runtime.untrusted-registry} в системное хранилище'
   - en: 'This containerd configuration cannot take a CA for one registry, so all programs on the node will trust it, for any server. containerd and the kubelet restart; containers keep running.'
     ru: 'В этой конфигурации containerd нельзя задать CA для одного реестра, поэтому ему будут доверять все программы узла для любого сервера. containerd и kubelet перезапустятся; контейнеры продолжат работать.'
+  - en: 'No container can start or stop on {node}.'
+    ru: 'На {node} невозможно запустить или остановить контейнер.'

@@ -142,6 +142,7 @@ void TestOverviewPage::brokenCluster()
 {
     QVERIFY(open(CaseStore::read(inSources("resources/demo/demo.html")).value()));
     verifyHeader(Health::Failed,
+                 u"kubectl cannot reach the cluster through k8s. "
                  u"Down: Static pods, etcd, kube-apiserver. 5 more components are blocked."_s);
     QCOMPARE(m_page->findChild<ComponentStrip *>()->cards().first().state, ComponentState::RootCause);
     QVERIFY(table(u"Datastore"_s)->content().detail.contains(u"etcd"));

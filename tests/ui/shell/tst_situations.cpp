@@ -43,9 +43,10 @@ void TestSituations::initialViewShowsVerdict_data()
         QTest::newRow(name) << QString::fromUtf8(what) << QString::fromUtf8(why) << int(next);
     };
     using enum NextStep::Kind;
-    row("confirmed", "^Down: Static pods, etcd, kube-apiserver\\.",
+    row("confirmed",
+        "^kubectl cannot reach the cluster through k8s\\. Down: Static pods, etcd, kube-apiserver\\.",
         "^Root cause \\(confirmed\\): containerd on k8s uses cgroupfs", FixRun);
-    row("derived", "^Down: kube-apiserver\\.",
+    row("derived", "^kubectl cannot reach the cluster through cp1\\. Down: kube-apiserver\\.",
         "^(Root cause \\(confirmed\\)|Most likely): kube-apiserver exits with an error$", Steps);
     row("not-known", "^Not working: kube-apiserver on cp1$", "^Root cause not identified: no fault found in ",
         Ask);
@@ -54,9 +55,11 @@ void TestSituations::initialViewShowsVerdict_data()
     row("stopped", "^Stopped at \\d+%: no result$", "stopped before all data", RunDiagnosis);
     row("pasted", "node-3.*kubelet|kubelet on node-3", "[Ss]wap", Steps);
     row("harmless", "^No failures found in this text$", "^Harmless: ", RunDiagnosis);
-    row("ten-nodes", "^Down: kubelet on w3, w6, w9\\.$", "^Root cause \\(confirmed\\): .* w3, w6, w9",
-        FixRun);
-    row("two-causes", "^Down: kubelet on w1\\. Also not working: kube-apiserver on cp1",
+    row("ten-nodes", "^No pod can start or restart on w3, w6, w9\\. Down: kubelet on w3, w6, w9\\.$",
+        "^Root cause \\(confirmed\\): .* w3, w6, w9", FixRun);
+    row("two-causes",
+        "^No pod can start or restart on w1\\. Down: kubelet on w1\\. Also not working: kube-apiserver on "
+        "cp1",
         "^Root cause \\(confirmed\\): The kubelet on w1", FixRun);
     row("fixed", "^No issues found on cp1$", "^Fixed and verified: “Enable", None);
     row("rolled-back", "^Fix rolled back at the user's request: .* Down: kubelet\\.$",
