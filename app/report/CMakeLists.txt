@@ -12,7 +12,7 @@ gordian_add_module(report
             summary/annotatedtext.cpp summary/anonymizationnote.cpp summary/caseformatter.cpp summary/clustercheck.cpp
             summary/comparison.cpp summary/componentstate.cpp summary/failurechain.cpp summary/faulttext.cpp summary/fixruntranscript.cpp
             summary/graphsummary.cpp summary/headline.cpp summary/impactsummary.cpp summary/incident.cpp
-            summary/leadingsymptom.cpp summary/modelanswer.cpp summary/narrative.cpp summary/networksummary.cpp
+            summary/leadingsymptom.cpp summary/manualsteps.cpp summary/modelanswer.cpp summary/narrative.cpp summary/networksummary.cpp
             summary/postmortem.cpp summary/preflightsummary.cpp summary/selectedevidence.cpp summary/stoppedcase.cpp
             summary/verticesdown.cpp
     LINK gordian_core gordian_knowledge gordian_drawing gordian_casefile gordian_network gordian_overview

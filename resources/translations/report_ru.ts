@@ -4,6 +4,18 @@
 <context>
     <name>report</name>
     <message>
+        <source>This can cut off SSH, so have the console ready.</source>
+        <translation>Это может оборвать SSH, поэтому подготовьте доступ к консоли.</translation>
+    </message>
+    <message>
+        <source>Untested: this version of the fix has not been run on a live cluster. Review each step.</source>
+        <translation>Не проверено: эта версия исправления не запускалась на работающем кластере. Проверьте каждый шаг.</translation>
+    </message>
+    <message>
+        <source>Only if you need to undo these steps:</source>
+        <translation>Только если нужно отменить эти шаги:</translation>
+    </message>
+    <message>
         <source>The TLS handshake failed. For a private CA, set SSL_CERT_FILE to its certificate file.</source>
         <translation>Не удалось установить TLS-соединение. Для частного CA укажите файл его сертификата в SSL_CERT_FILE.</translation>
     </message>

@@ -17,6 +17,7 @@
 #include "fixes/stepssidebar.h"
 #include "fixes/unfinishedbar.h"
 #include "session/investigation.h"
+#include "report/summary/manualsteps.h"
 #include "shared/currentnarrative.h"
 #include "shared/emptystate.h"
 #include "shared/labels.h"
@@ -333,8 +334,9 @@ void FixesPage::showSelected()
     m_title->setText(safeText(offer.sentence));
     m_why->setText(safeText(cause->why.in(language)));
     m_why->setVisible(!m_why->text().isEmpty());
-    m_sidebar->setCause(*cause, language, hasLiveNode(m_investigation.currentCase()));
-    showSteps(*cause);
+    const CauseVerdict shown = withManualSteps(*cause, m_investigation.currentCase(), m_language.phrases());
+    m_sidebar->setCause(shown, language, hasLiveNode(m_investigation.currentCase()));
+    showSteps(shown);
 }
 
 void FixesPage::showSteps(const CauseVerdict &cause)
@@ -385,7 +387,7 @@ void FixesPage::showFixes(const CauseVerdict &cause)
 void FixesPage::copyAsMarkdown() const
 {
     if (const CauseVerdict *cause = chosen()) {
-        QGuiApplication::clipboard()->setText(planMarkdown(*cause, m_language.code()));
+        QGuiApplication::clipboard()->setText(planMarkdown(withManualSteps(*cause, m_investigation.currentCase(), m_language.phrases()), m_language.code()));
     }
 }
 

@@ -15,6 +15,7 @@
 #include "report/formats/jsonnetwork.h"
 #include "report/formats/jsonvalues.h"
 #include "report/reportcontext.h"
+#include "report/summary/manualsteps.h"
 #include "report/summary/anonymizationnote.h"
 #include "report/summary/comparison.h"
 #include "report/summary/componentstate.h"
@@ -159,7 +160,7 @@ private:
                   {"chain", chainAsJson(cause, m_context.words)},
                   {"silences", cause.silences},
                   {"decidedBy", cause.decidedBy},
-                  {"steps", jsonArray(cause.steps, step)},
+                  {"steps", jsonArray(manualSteps(cause, m_context.investigated(), m_context.phrases), step)},
                   {"sources", cause.sources}};
         const CauseRule *rule = m_context.words.input().knowledge.cause(cause.id);
         json["aliases"] = rule ? rule->aliases : QStringList();

@@ -5,6 +5,7 @@
 #include "core/overallhealth.h"
 #include "report/summary/componentstate.h"
 #include "report/summary/headline.h"
+#include "report/summary/manualsteps.h"
 #include "report/summary/selectedevidence.h"
 
 #include <QSet>
@@ -141,7 +142,7 @@ ReportedCause Narrator::causeOf(const QVector<const CauseVerdict *> &similar)
                              .arg(follows.size())
                              .arg(m_symptoms.size());
     }
-    for (const FixStep &step : first.steps) {
+    for (const FixStep &step : manualSteps(first, investigated(), m_words.phrases())) {
         cause.steps.append({m_words.in(step.text), step.command, m_words.in(step.risk)});
     }
     for (const Fix &fix : first.fixes) {
