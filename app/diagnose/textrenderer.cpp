@@ -96,6 +96,13 @@ QString withName(QString place, const QString &name)
     return place.contains(u'*') && hostName.match(name).hasMatch() ? place.replace(u'*', name) : place;
 }
 
+/// An empty node is the cluster.
+bool isLive(const FactStore &facts, const QString &node)
+{
+    return std::ranges::any_of(node.isEmpty() ? facts.nodes() : QStringList{node},
+                               [&](const QString &each) { return facts.isQueried(each); });
+}
+
 constexpr int kMaxLines = 12;
 constexpr qsizetype kMaxLineLength = 2'000;
 constexpr qsizetype kMaxEvidence = 12;
@@ -380,9 +387,17 @@ QVector<FixStep> TextRenderer::fillSteps(const CauseRule &cause, const QString &
 {
     const bool hasOwnProcedure =
         m_facts.distribution(node).exemptions.contains(QLatin1String("steps:") + cause.id);
+    // Half of a procedure is worse than none: it may stop what only the missing command starts again.
+    const bool hasGap = isLive(m_facts, node) && std::ranges::any_of(cause.steps, [&](const FixStep &step) {
+                            return !step.risk.isEmpty() && !step.command.isEmpty()
+                                && fillValue(step.command, node, cause.component, evidenceSet).isEmpty();
+                        });
     QVector<FixStep> result;
     for (const FixStep &step : cause.steps) {
-        const FixStep filled = fillStep(step, node, cause.component, evidenceSet);
+        FixStep filled = fillStep(step, node, cause.component, evidenceSet);
+        if (hasGap && !step.risk.isEmpty()) {
+            filled.command.clear();
+        }
         if (!hasOwnProcedure || !filled.command.isEmpty() || step.command.isEmpty()) {
             result.append(filled);
         }
@@ -399,7 +414,11 @@ FixStep TextRenderer::fillStep(const FixStep &step, const QString &node, const Q
     const QString service = serviceForCommand(step.command, there);
     const QString missing = missingPrerequisite(there.adaptedCommand(step.command), node);
     if (missing.isEmpty()) {
-        result.command = fillCommand(there.adaptedCommand(step.command), node, component, evidenceSet);
+        // Whoever pasted a text can fill in what it lacks. For a node, a gap means that the step does not fit.
+        const QString command = there.adaptedCommand(step.command);
+        if (!isLive(m_facts, node) || !fillValue(command, node, component, evidenceSet).isEmpty()) {
+            result.command = fillCommand(command, node, component, evidenceSet);
+        }
         return result;
     }
     static const QMap<QString, QString> reasons{

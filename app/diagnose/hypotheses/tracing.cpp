@@ -156,14 +156,14 @@ Hypothesis Tracer::fromLine(const QString &node, const QString &component, const
     verdict.proof = {m_eval.textRenderer().evidence(line.line.source)};
     verdict.proof.first().occurrences = line.occurrences;
     verdict.sources = pattern.sources;
-    const QString object = facts().isTenantText(line.line.source) ? QStringLiteral("OBJECT")
+    const bool isFromTenant = facts().isTenantText(line.line.source);
+    const QString object = isFromTenant ? QStringLiteral("OBJECT")
                                                                   : TextRenderer::shellWord(line.object());
     for (const FixStep &step : pattern.steps) {
         if (!line.object().isEmpty() || !step.text.in({}).contains(u"{object}")) {
-            verdict.steps.append({text(step.text),
-                                  m_eval.textRenderer()
-                                      .commandForNode(step.command, node)
-                                      .replace(QLatin1String("{object}"), object),
+            QString command = m_eval.textRenderer().commandForNode(step.command, node);
+            const bool hasGap = isFromTenant && command.contains(u"{object}") && facts().isQueried(node);
+            verdict.steps.append({text(step.text), hasGap ? QString() : command.replace(QLatin1String("{object}"), object),
                                   text(step.risk)});
         }
     }
