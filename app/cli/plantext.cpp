@@ -147,6 +147,9 @@ void addFix(Sheet &sheet, const Plan &plan, const Diagnosis &diagnosis, const Ph
         QStringLiteral("%1: %2").arg(mapped(plan.nodes(), &Node::name).join(u", "), sheet.in(fix.title)));
     sheet.add(Tone::Plain, 2, sheet.in(fix.effect));
     sheet.add(Tone::Plain, 2, CliText::tr("Risk: %1").arg(phrases.risk(fix.risk)));
+    if (const QString notice = untestedNotice(fix, phrases); !notice.isEmpty()) {
+        sheet.add(Tone::Degraded, 2, notice);
+    }
     if (fix.downtimeSeconds > 0) {
         sheet.add(
             Tone::Plain, 2,

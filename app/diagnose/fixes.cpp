@@ -4,6 +4,7 @@
 #include "diagnose/fixes.h"
 
 #include "core/fixing/confinement.h"
+#include "core/fixing/revision.h"
 #include "core/lists.h"
 #include "core/text/glob.h"
 #include "diagnose/rejectedsetting.h"
@@ -246,6 +247,7 @@ std::optional<Fix> FixFinder::filled(const FixRule &rule, const QString &node,
     TemplateFiller filling = fillerFor(m_eval, rule, node, m_cause.component, evidenceSet);
     Fix result = rule.fix;
     result.node = node;
+    result.revisions = {revisionOf(rule.fix)};
     result.distribution = facts().distribution(node);
     result.title = filling.text(result.title);
     result.effect = filling.text(result.effect);

@@ -91,6 +91,11 @@ class Results(unittest.TestCase):
             results.write(path, [dataclasses.replace(FIXED, detail='"two"\tlines\nhere')])
             self.assertEqual(results.read(path), {FIXED.incident: dataclasses.replace(FIXED, detail='"two" lines here')})
 
+    def test_only_a_complete_success_makes_a_fix_tested(self):
+        def is_tested(**changes):
+            return "\nsome-fix@1\n" in results.tested_fixes([dataclasses.replace(FIXED, revisions="some-fix@1", **changes)])
+        self.assertEqual([is_tested(), is_tested(healthy="no"), is_tested(reboot="no"), is_tested(rollback="no")], [True, False, False, False])
+
     def test_the_table_is_current(self):
         self.assertEqual(results.DOCUMENT.read_text(), results.document(KINDS, results.read(results.BASELINE)))
 

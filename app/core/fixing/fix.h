@@ -127,6 +127,7 @@ struct Fix {
     QVector<SettingTable> settings; ///< of all packs
     QVector<FixOption> options; ///< their placeholders are still unfilled
     int stage = 0; ///< a part runs after all those of earlier stages
+    QStringList revisions = {}; ///< of the packs' fixes that it consists of (core/fixing/revision.h)
 
     friend bool operator==(const Fix &, const Fix &) = default;
 };

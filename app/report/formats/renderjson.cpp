@@ -1,5 +1,6 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
+#include "core/fixing/revision.h"
 #include "core/lists.h"
 #include "report/report.h"
 
@@ -171,7 +172,7 @@ private:
         } else if (!cause.fixes.isEmpty()) {
             QStringList nodes = mapped(cause.partsOf(cause.fixes.first()), &Fix::node);
             nodes.removeDuplicates();
-            json["fix"] = {{"kind", "fix"}, {"id", cause.fixes.first().id}, {"nodes", nodes}};
+            json["fix"] = {{"kind", "fix"}, {"id", cause.fixes.first().id}, {"nodes", nodes}, {"revisions", cause.fixes.first().revisions}, {"tested", !isUntested(cause.fixes.first())}};
         }
         return json;
     }

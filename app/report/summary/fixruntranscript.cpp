@@ -3,6 +3,7 @@
 
 #include "report/summary/fixruntranscript.h"
 
+#include "core/fixing/revision.h"
 #include "casefile/fixrunrecords.h"
 #include "core/lists.h"
 #include "core/overallhealth.h"
@@ -208,6 +209,11 @@ PredictionResults checkPredictions(const QVector<Prediction> &predicted, const D
 Transcript transcriptText(const FixRunRecord &record, const Diagnosis &now, const Phrases &phrases)
 {
     return Writer(record, now, phrases).write();
+}
+
+QString untestedNotice(const Fix &fix, const Phrases &phrases)
+{
+    return isUntested(fix) ? phrases.say(QT_TRANSLATE_NOOP("report", "Untested: this version of the fix has not been run on a live cluster. Review each step.")) : QString();
 }
 
 } // namespace gordian

@@ -7,6 +7,7 @@
 
 #include "core/diagnosis.h"
 #include "core/fixing/fixrunrecord.h"
+#include "core/fixing/fix.h"
 #include "report/phrases.h"
 
 #include <utility>
@@ -50,5 +51,8 @@ struct PredictionResults {
     QVector<Prediction> unchecked; ///< their checks have no result now
 };
 PredictionResults checkPredictions(const QVector<Prediction> &predicted, const Diagnosis &now);
+
+/// For the preview of a fix that has no current result from the lab; otherwise empty.
+QString untestedNotice(const Fix &fix, const Phrases &phrases);
 
 } // namespace gordian

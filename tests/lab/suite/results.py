@@ -12,6 +12,7 @@ from .incident import OUTSIDE
 
 BASELINE = store.HERE / "incidents.tsv"
 DOCUMENT = pathlib.Path(__file__).resolve().parents[3] / "resources/docs/reference/incidents.md"
+TESTED_FIXES = pathlib.Path(__file__).resolve().parents[3] / "plugins/tested-fixes.txt"
 YES, NO, NOT_APPLICABLE = "yes", "no", "-"
 ROOT_CAUSE = "root cause"
 GOALS = ("cause", "wrong_confirmed", "healthy", "agrees", "reboot", "rollback")
@@ -34,6 +35,7 @@ class Result:
     version: str = NOT_APPLICABLE
     date: str = NOT_APPLICABLE
     detail: str = NOT_APPLICABLE           # the last thing that went wrong, or the verdict
+    revisions: str = NOT_APPLICABLE        # of the fixes in the offer, separated by spaces
 
     def meets(self, goal):
         return getattr(self, goal) in (YES, ROOT_CAUSE, "0")
@@ -58,6 +60,14 @@ def write(path, results):
     new = path.with_suffix(".new")
     new.write_text("".join("\t".join(row) + "\n" for row in rows))
     new.replace(path)
+
+
+def tested_fixes(results):
+    """The text of plugins/tested-fixes.txt, with the revisions that these results vouch for. A newer one replaces that of the same fix."""
+    heading, *known = TESTED_FIXES.read_text().splitlines()
+    passed = [revision for each in results if each.healthy == YES and NO not in (each.reboot, each.rollback) for revision in each.revisions.split()]
+    by_fix = {revision.partition("@")[0]: revision for revision in known + passed if revision != NOT_APPLICABLE}
+    return "\n".join([heading, *sorted(by_fix.values()), ""])
 
 
 def is_worse(result, before):

@@ -177,6 +177,7 @@ class Trial:
         result.offer, result.healthy, result.agrees = NO, NO, yes_if(not diagnosis.healthy())
         if offer := first_offer(diagnosis.output):
             result.offer = name_of(offer)
+            result.revisions = " ".join(diagnosis.report["causes"][0]["fix"].get("revisions", [NOT_APPLICABLE]))
             self.fix(offer, start)
 
     def fingerprints(self):
