@@ -3,7 +3,7 @@ gordian_add_module(session
             hostkeyqueue.cpp investigation.cpp libraries.cpp privatememory.cpp probefollower.cpp secretqueue.cpp
             secretstore.cpp sessionlog.cpp terminalcommand.cpp textsource.cpp
             clusters/clusterchecker.cpp clusters/clusterstore.cpp clusters/clustertracker.cpp
-            fixing/fixrunner.cpp fixing/nodewatch.cpp fixing/plandraft.cpp fixing/preconditioncheck.cpp
+            fixing/fixrunner.cpp fixing/nodewatch.cpp fixing/offercheck.cpp fixing/plandraft.cpp fixing/preconditioncheck.cpp
             fixing/restart.cpp
     LINK gordian_anonymize gordian_collect gordian_casefile gordian_diagnose gordian_inventory gordian_network
          gordian_overview gordian_pluginhost gordian_fix gordian_transport

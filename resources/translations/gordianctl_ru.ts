@@ -4,6 +4,14 @@
 <context>
     <name>CliText</name>
     <message>
+        <source>Checking that the fix can be applied</source>
+        <translation>Проверка применимости исправления</translation>
+    </message>
+    <message>
+        <source>The fix %1 cannot be applied now. %2</source>
+        <translation>Исправление %1 сейчас применить нельзя. %2</translation>
+    </message>
+    <message>
         <source>The first case is the later one, so new and resolved failures are swapped.</source>
         <translation>Первый файл новее второго, поэтому новые и устраненные сбои поменялись местами.</translation>
     </message>

@@ -37,8 +37,10 @@ bool hasEnded(const NodeRecord &record)
 
 LiveCommand::LiveCommand(const Arguments &arguments, Investigation &investigation, Terminal &terminal,
                          const Phrases &phrases)
-    : NodeCommand(arguments, investigation, terminal, phrases)
+    : NodeCommand(arguments, investigation, terminal, phrases),
+      m_offerCheck(investigation, defaultJournalDirectory())
 {
+    connect(&m_offerCheck, &OfferCheck::checked, this, [this] { emit finished(conclude()); });
     connect(&m_investigation, &Investigation::nodeChanged, this, &LiveCommand::showProgress);
     connect(&m_investigation, &Investigation::nodeChanged, this, &LiveCommand::countEnded);
     connect(&m_investigation, &Investigation::artifactArrived, this, &LiveCommand::showProgress);
@@ -140,6 +142,7 @@ void LiveCommand::interrupt()
     m_terminal.say(
         CliText::tr("Interrupted: analyzing the data collected so far. Press Ctrl+C again to exit."));
     m_investigation.cancel();
+    m_offerCheck.cancel();
 }
 
 void LiveCommand::showProgress()
@@ -164,16 +167,26 @@ void LiveCommand::finishIfDone()
         return;
     }
     m_done = true;
+    // It takes another login, which is only worth it for someone who reads the next step.
+    const bool isRead = m_arguments.command == Command::Diagnose && m_terminal.canAsk()
+        && !m_arguments.outputs.printsReport() && !m_arguments.demo && !m_interrupted;
+    if (isRead && m_offerCheck.start()) {
+        if (!m_arguments.quiet) {
+            m_terminal.progress(CliText::tr("Checking that the fix can be applied"));
+        }
+        return;
+    }
     emit finished(m_arguments.command == Command::Discover ? printDiscovered() : conclude());
 }
 
 ExitCode LiveCommand::conclude()
 {
-    const ReportInput input = reportInput();
+    const Diagnosis diagnosis = m_offerCheck.diagnosis();
+    const ReportInput input{m_investigation.currentCase(), diagnosis, m_investigation.knowledge()};
     if (!m_arguments.outputs.printsReport()) {
         const QString command = fixCommandLine(m_arguments, QStringLiteral("apply"),
                                                input.diagnosis.causes.value(0).firstOffer());
-        printVerdict(input, m_arguments, command, otherNodesHint(), m_terminal, m_phrases);
+        printVerdict(input, m_arguments, command, refusalHint() + otherNodesHint(), m_terminal, m_phrases);
     }
     const auto errors =
         writeOutputs(m_arguments.outputs, input, m_investigation.plugins(), m_terminal, m_phrases);
@@ -185,6 +198,17 @@ ExitCode LiveCommand::conclude()
         return ExitCode::UsageOrInternal;
     }
     return exitCodeFor(input.diagnosis, m_arguments.failOn);
+}
+
+QStringList LiveCommand::refusalHint() const
+{
+    if (m_offerCheck.refusals().isEmpty()) {
+        return {};
+    }
+    const QString hint = CliText::tr("The fix %1 cannot be applied now. %2")
+                             .arg(m_investigation.diagnosis().causes.first().firstOffer(),
+                                  m_phrases.refusal(m_offerCheck.refusals().first()));
+    return mapped(hint.split(u'\n'), [](const QString &line) { return Terminal::harmless(line); });
 }
 
 /// Printed with the verdict, ready to append to the command: with the user, key and route of the reporting

@@ -9,6 +9,7 @@
 #include "cli/options/arguments.h"
 #include "cli/terminal.h"
 #include "report/phrases.h"
+#include "session/fixing/offercheck.h"
 #include "session/investigation.h"
 
 #include <QObject>
@@ -37,10 +38,12 @@ private:
     void printPartialResults();
     void finishIfDone();
     ExitCode conclude();
+    QStringList refusalHint() const;
     QStringList otherNodesHint() const;
     void persistCase();
     ExitCode printDiscovered();
 
+    OfferCheck m_offerCheck;
     QTimer m_sinceLastEnd; ///< of a node, while others are still pending
     QTimer m_quietStart; ///< a run that ends sooner prints only its verdict
     QSet<QString> m_slowNodes;

@@ -36,6 +36,7 @@ class TestGordianctlFix : public QObject {
 private slots:
     void initTestCase();
     void appliesOnlyWithPlanHash();
+    void advertisesOnlyAFixThatCanBeApplied();
     void rechecksIntermittentCause();
     void rejectsUnknownFixImmediately();
     void aFixIsNotPlannedBeforeApproval();
@@ -160,6 +161,26 @@ void TestGordianctlFix::appliesOnlyWithPlanHash()
 }
 
 /// A kubelet that restarts every ten seconds can be running when probed.
+void TestGordianctlFix::advertisesOnlyAFixThatCanBeApplied()
+{
+    FixSandbox scene;
+    const QString file = scene.path(QStringLiteral("etc/config.toml"));
+    // The test machine has other faults, which must not come first.
+    QVERIFY(installPack(packFor(file).replace("\"scope\"", "\"settles\": true, \"scope\"")));
+    const QStringList diagnose = QStringList{QStringLiteral("diagnose"),
+                                             QStringLiteral("root@127.0.0.1:%1").arg(m_node.server().port())}
+        + m_options;
+    TerminalRun offered(m_home, diagnose);
+    QVERIFY2(offered.waitFor("Automated fix available"), offered.shown().right(900));
+    offered.finish();
+
+    QFile settings(file);
+    QVERIFY(settings.open(QIODevice::Append) && settings.write("\n[not TOML\n") > 0 && settings.flush());
+    TerminalRun refused(m_home, diagnose);
+    QVERIFY2(refused.waitFor("The fix scene-switch-on cannot be applied now"), refused.shown().right(900));
+    QVERIFY(!refused.shown().contains("Automated fix available"));
+}
+
 void TestGordianctlFix::rechecksIntermittentCause()
 {
     FixSandbox scene;
