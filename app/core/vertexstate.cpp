@@ -36,7 +36,8 @@ QHash<QString, const CauseVerdict *> causesByVertex(const Diagnosis &diagnosis)
     // A possible cause is marked only if it is the best explanation there is.
     bool isExplained = std::ranges::any_of(diagnosis.causes, isStatedCause);
     for (const CauseVerdict &cause : diagnosis.causes) {
-        if (cause.confidence == Confidence::Possible && (cause.isOtherIssue || std::exchange(isExplained, true))) {
+        if (cause.confidence == Confidence::Possible
+            && (cause.isOtherIssue || std::exchange(isExplained, true))) {
             continue;
         }
         for (const GraphVertex *vertex : verticesOfCause(cause, diagnosis)) {
@@ -85,7 +86,8 @@ QHash<QString, Health> nodeHealths(const Diagnosis &diagnosis)
     for (const GraphVertex &vertex : diagnosis.vertices) {
         const Health health = healthOf(stateOf(vertex, causes.value(vertex.id)));
         if (health != Health::Unknown || vertex.reason != UnknownReason::NotApplicable) {
-            worst.insert(vertex.node, std::ranges::max(worst.value(vertex.node, health), health, {}, urgencyOf));
+            worst.insert(vertex.node,
+                         std::ranges::max(worst.value(vertex.node, health), health, {}, urgencyOf));
         }
     }
     return worst;

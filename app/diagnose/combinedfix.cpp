@@ -43,7 +43,8 @@ void absorb(Fix &fix, const Fix &other)
     fix.risk = std::max(fix.risk, other.risk);
     fix.downtimeSeconds = std::max(fix.downtimeSeconds, other.downtimeSeconds);
     fix.snapshotsEtcd = fix.snapshotsEtcd || other.snapshotsEtcd;
-    for (const auto list : {&Fix::interrupts, &Fix::paths, &Fix::pathValues, &Fix::affects, &Fix::revisions}) {
+    for (const auto list :
+         {&Fix::interrupts, &Fix::paths, &Fix::pathValues, &Fix::affects, &Fix::revisions}) {
         (fix.*list += other.*list).removeDuplicates();
     }
     const bool restartsLast = std::ranges::is_partitioned(other.actions, precedesRestarts);

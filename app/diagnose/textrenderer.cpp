@@ -414,7 +414,8 @@ FixStep TextRenderer::fillStep(const FixStep &step, const QString &node, const Q
     const QString service = serviceForCommand(step.command, there);
     const QString missing = missingPrerequisite(there.adaptedCommand(step.command), node);
     if (missing.isEmpty()) {
-        // Whoever pasted a text can fill in what it lacks. For a node, a gap means that the step does not fit.
+        // Whoever pasted a text can fill in what it lacks. For a node, a gap means that the step does not
+        // fit.
         const QString command = there.adaptedCommand(step.command);
         if (!isLive(m_facts, node) || !fillValue(command, node, component, evidenceSet).isEmpty()) {
             result.command = fillCommand(command, node, component, evidenceSet);
@@ -447,8 +448,9 @@ Evidence TextRenderer::evidence(const SourceRef &source) const
     result.source = source;
     if (const ParsedArtifact *reading = m_facts.reading(source.node, source.probe)) {
         result.command = reading->artifact.command;
-        result.basis = m_facts.isLog(source.probe) ? Basis::Logged
-                                                   : reading->artifact.derivations.value(source.firstLine).basis;
+        result.basis = m_facts.isLog(source.probe)
+            ? Basis::Logged
+            : reading->artifact.derivations.value(source.firstLine).basis;
         const int first = source.firstLine;
         const int last = std::clamp(source.lastLine, first, first + kMaxLines - 1);
         for (const QByteArray &line : first > 0 ? reading->artifact.lines(first, last) : QByteArrayList()) {
@@ -465,8 +467,9 @@ QVector<Evidence> TextRenderer::withSources(const QVector<Evidence> &pieces) con
     for (const Evidence &piece : pieces) {
         (isComputed(piece.source.probe) ? computed : printed).append(piece);
         const ParsedArtifact *reading = m_facts.reading(piece.source.node, piece.source.probe);
-        for (const SourceRef &source :
-             reading ? reading->artifact.derivations.value(piece.source.firstLine).sources : QVector<SourceRef>()) {
+        for (const SourceRef &source : reading
+                 ? reading->artifact.derivations.value(piece.source.firstLine).sources
+                 : QVector<SourceRef>()) {
             if (!findBy(pieces, source, &Evidence::source)) {
                 printed.append(evidence(source));
             }

@@ -324,8 +324,7 @@ ExpressionPtr Reader::read(const Cursor &at, int depth) const
         return readGroup(at, "any", Expression::Kind::Any, depth);
     }
     for (const auto &[key, kind] :
-         {std::pair("not", Expression::Kind::Not),
-          std::pair("given", Expression::Kind::Given)}) {
+         {std::pair("not", Expression::Kind::Not), std::pair("given", Expression::Kind::Given)}) {
         if (at.has(key)) {
             return readUnary(at, key, kind, depth);
         }

@@ -267,7 +267,8 @@ void PackLoader::readProbe(const Cursor &at)
 
 void PackLoader::readFact(const Cursor &at)
 {
-    if (!at.object({"key", "type", "from", "title", "pattern", "section", "count", "timeline", "table", "role"})) {
+    if (!at.object(
+            {"key", "type", "from", "title", "pattern", "section", "count", "timeline", "table", "role"})) {
         return;
     }
     FactDeclaration result;
@@ -283,7 +284,8 @@ void PackLoader::readFact(const Cursor &at)
     result.pattern = pattern(at, "pattern");
     result.section = at.text("section");
     result.table = at.text("table");
-    static const QStringList roles = QStringLiteral("none host-name address utc-offset file-changed").split(u' ');
+    static const QStringList roles =
+        QStringLiteral("none host-name address utc-offset file-changed").split(u' ');
     result.role = FactRole(roles.indexOf(at.oneOf("role", roles, roles.first())));
     result.count = at.flag("count", false);
     if (!result.pattern.isEmpty()) {

@@ -36,13 +36,13 @@ inline constexpr auto kFields<CardRule> = recordfields::all(&CardRule::icon, &Ca
                                                             &CardRule::statuses);
 
 template <>
-inline constexpr auto kFields<Component> =
-    recordfields::all(&Component::id, &Component::scope, &Component::name, &Component::layer,
-                      &Component::roles, &Component::needs, &Component::reportsTo, &Component::presentIf,
-                      &Component::startedFact, &Component::startedSeen, &Component::looping,
-                      &Component::runningIf, &Component::exitedIf, &Component::uses, &Component::log,
-                      &Component::client, &Component::listens, &Component::namedBy, &Component::objectPattern,
-                      &Component::tenant, &Component::mainService, &Component::ownsFiles, &Component::card, &Component::impact, &Component::impactOrder);
+inline constexpr auto kFields<Component> = recordfields::all(
+    &Component::id, &Component::scope, &Component::name, &Component::layer, &Component::roles,
+    &Component::needs, &Component::reportsTo, &Component::presentIf, &Component::startedFact,
+    &Component::startedSeen, &Component::looping, &Component::runningIf, &Component::exitedIf,
+    &Component::uses, &Component::log, &Component::client, &Component::listens, &Component::namedBy,
+    &Component::objectPattern, &Component::tenant, &Component::mainService, &Component::ownsFiles,
+    &Component::card, &Component::impact, &Component::impactOrder);
 
 template <>
 inline constexpr auto
@@ -60,10 +60,10 @@ inline constexpr auto kFields<ProbeCondition> = recordfields::all(&ProbeConditio
                                                                   &ProbeCondition::when);
 
 template <>
-inline constexpr auto kFields<FactDeclaration> =
-    recordfields::all(&FactDeclaration::key, &FactDeclaration::from, &FactDeclaration::type,
-                      &FactDeclaration::title, &FactDeclaration::pattern, &FactDeclaration::section,
-                      &FactDeclaration::count, &FactDeclaration::timeline, &FactDeclaration::table, &FactDeclaration::role);
+inline constexpr auto kFields<FactDeclaration> = recordfields::all(
+    &FactDeclaration::key, &FactDeclaration::from, &FactDeclaration::type, &FactDeclaration::title,
+    &FactDeclaration::pattern, &FactDeclaration::section, &FactDeclaration::count, &FactDeclaration::timeline,
+    &FactDeclaration::table, &FactDeclaration::role);
 
 template <>
 inline constexpr auto kFields<Signature> = recordfields::all(&Signature::id, &Signature::component,

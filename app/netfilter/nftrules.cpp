@@ -27,7 +27,9 @@ QStringList elementsOf(QString text)
 /// Consumes the words of one rule.
 class NftRuleReader {
 public:
-    NftRuleReader(const QString &line, int index, const NftSets &sets) : m_words(ruleWords(line)), m_sets(sets)
+    NftRuleReader(const QString &line, int index, const NftSets &sets)
+        : m_words(ruleWords(line)),
+          m_sets(sets)
     {
         m_rule.line = index;
         m_rule.text = line;

@@ -56,15 +56,16 @@ QStringList protocolValues(const QString &field, const PacketFields &packet)
             .split(u' ');
     }
     if (field == u"ct state") {
-        return {packet.isUntracked ? u"untracked"_s
-                    : packet.isReply     ? u"established"_s
-                                         : u"new"_s,
+        return {packet.isUntracked   ? u"untracked"_s
+                    : packet.isReply ? u"established"_s
+                                     : u"new"_s,
                 packet.isDnatted ? u"dnat"_s : QString()};
     }
     return {};
 }
 
-Applies interfaceMatches(const std::optional<Interface> &link, const QString &field, const QString &value)
+Applies interfaceMatches(const std::optional<Interface> &interface, const QString &field,
+                         const QString &value)
 {
     if (!link || (field.endsWith(u"group") && value.contains(u'-'))) {
         return Applies::Maybe;
@@ -86,7 +87,8 @@ Applies fieldMatches(const PacketFields &packet, const QString &field, const QSt
         const bool isLocal = isSource ? packet.isSourceLocal : packet.isTargetLocal;
         return appliesIf(value == (isLocal ? u"local"_s : u"unicast"_s));
     }
-    if (field.endsWith(u"ifname") || field.endsWith(u"brname") || (field.endsWith(u"ifgroup") && mask == ~0U)) {
+    if (field.endsWith(u"ifname") || field.endsWith(u"brname")
+        || (field.endsWith(u"ifgroup") && mask == ~0U)) {
         return interfaceMatches(field.startsWith(u'i') ? packet.in : packet.out, field, value);
     }
     if ((field == u"skuid" || field == u"skgid") && packet.isFromRoot) {
@@ -120,8 +122,7 @@ Applies ruleApplies(const Rule &rule, const PacketFields &packet)
             const QStringList parts = value.split(u" . "_s);
             Applies tuple = Yes;
             for (qsizetype i = 0; i < match.fields.size(); ++i) {
-                tuple =
-                    std::min(tuple, fieldMatches(packet, match.fields.at(i), parts.value(i), match.mask));
+                tuple = std::min(tuple, fieldMatches(packet, match.fields.at(i), parts.value(i), match.mask));
             }
             any = std::max(any, tuple);
         }
@@ -169,7 +170,7 @@ QStringList protocolNames(const QString &protocol, const QString &target)
                 : protocol == u"udp"  ? u"udp 17"_s
                 : protocol != u"icmp" ? u"none"_s
                 : isIpv6(target)      ? u"icmpv6 ipv6-icmp 58"_s
-                                             : u"icmp 1"_s)
+                                      : u"icmp 1"_s)
         .split(u' ');
 }
 

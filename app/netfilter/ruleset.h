@@ -54,7 +54,8 @@ struct Chain {
 
 using Chains = QHash<QString, Chain>; ///< by location
 
-/// `lines`: iptables-save(8), without counters; those before any table belong to "filter". `sets`: `ipset save`.
+/// `lines`: iptables-save(8), without counters; those before any table belong to "filter". `sets`: `ipset
+/// save`.
 Chains readIptablesSave(const QString &tool, const QStringList &lines, const QStringList &sets);
 /// `lines`: `nft list ruleset`, without indentation.
 Chains readNftRuleset(const QStringList &lines);

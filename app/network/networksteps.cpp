@@ -50,7 +50,8 @@ QString argumentsFor(const NodeNetwork &node, const QVector<PlannedTest> &tests,
                    << (test.sourcePod.pid > 1 ? ends + u',' + QString::number(test.sourcePod.pid) : ends);
         }
         if (isResend && test.sender == &node && !test.source.isEmpty() && !test.isService()) {
-            flows << flowKey(test.source, test.target, test.isToNode() ? QStringLiteral("icmp") : test.protocol, test.port);
+            flows << flowKey(test.source, test.target,
+                             test.isToNode() ? QStringLiteral("icmp") : test.protocol, test.port);
         }
     }
     routes.removeDuplicates();

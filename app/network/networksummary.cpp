@@ -118,7 +118,8 @@ QVector<Artifact> networkSummaries(const Case &investigated)
     }
     QHash<QString, QVector<Derivation>> derivations; // of the first lines
     for (const NetworkTest &test : dropExamples(results)) {
-        derivations[test.drop->node].prepend({test.drop->basis.value_or(Basis::Inferred), test.drop->sources});
+        derivations[test.drop->node].prepend(
+            {test.drop->basis.value_or(Basis::Inferred), test.drop->sources});
         lines[test.drop->node].prepend(
             describeDrop(*test.drop, describeTest(investigated, test)).simplified());
     }

@@ -84,21 +84,22 @@ Applies appliesToPeer(Rule rule, const PacketFields &packet)
         return match.fields.size() == 1 && match.fields.first().endsWith(end);
     };
     const auto staysInside = [&](const Match &match) {
-        return isOn(match, u"ifname") && !match.isNegated && match.values.filter(innerInterface) == match.values;
+        return isOn(match, u"ifname") && !match.isNegated
+            && match.values.filter(innerInterface) == match.values;
     };
-    if ((calls(rule) && rule.argument.contains(clusterChain)) || std::ranges::any_of(rule.matches, staysInside)) {
+    if ((calls(rule) && rule.argument.contains(clusterChain))
+        || std::ranges::any_of(rule.matches, staysInside)) {
         return Applies::No;
     }
-    const bool isForInterface =
-        rule.matches.removeIf([&](const Match &match) { return isOn(match, u"ifname"); }) > 0;
-    const bool isForAddress =
-        rule.matches.removeIf([&](const Match &match) { return isOn(match, u"addr"); }) > 0;
-    const Applies rest = ruleApplies(rule, packet);
+    rule.matches.removeIf([&](const Match &match) { return isOn(match, u"ifname"); });
     const bool isForSome =
-        isForAddress || rest == Applies::Maybe || (isForInterface && rule.action == Rule::Action::Drop);
+        rule.matches.removeIf([&](const Match &match) { return isOn(match, u"addr"); }) > 0;
     const bool namesPort = std::ranges::any_of(
         rule.matches, [&](const Match &match) { return isOn(match, u"dport") && !match.isNegated; });
-    return !isForSome || namesPort ? rest : std::min(rest, calls(rule) ? Applies::Maybe : Applies::No);
+    const Applies others = !isForSome || namesPort ? Applies::Yes
+        : calls(rule)                              ? Applies::Maybe
+                                                   : Applies::No;
+    return std::min(others, ruleApplies(rule, packet));
 }
 
 /// Whether the rule applies to a new connection between pods.
@@ -125,8 +126,8 @@ public:
     void evaluate(const Ruleset &set)
     {
         const bool isNft = set.name == u"nft";
-        const Chains chains =
-            isNft ? netfilter::readNftRuleset(textsOf(set)) : netfilter::readIptablesSave({}, textsOf(set), {});
+        const Chains chains = isNft ? netfilter::readNftRuleset(textsOf(set))
+                                    : netfilter::readIptablesSave({}, textsOf(set), {});
         QStringList locations = chains.keys();
         locations.sort();
         for (const QString &location : std::as_const(locations)) {
@@ -139,10 +140,12 @@ public:
                 m_iptablesHooks.insert(isNft ? QString() : chain.name);
             }
         }
-        const auto isFromCluster = [](const Chain &chain) {
-            return chain.name.startsWith(u"KUBE-SERVICES") || chain.name.startsWith(u"cali-");
-        };
-        if (!isNft && std::ranges::any_of(chains, isFromCluster)) {
+        if (std::ranges::any_of(chains,
+                                [](const Chain &chain) {
+                                    return chain.name.startsWith(u"KUBE-SERVICES")
+                                        || chain.name.startsWith(u"cali-");
+                                })
+            && !isNft) {
             m_sink.add(factAt(sourceAt(m_artifact, set.lines.first(), set.lines.last()),
                               u"firewall.cluster-rules-in"_s, set.name));
         }
@@ -152,9 +155,11 @@ private:
     void evaluateHook(const Ruleset &set, const Chains &chains, Chain base)
     {
         for (Rule &rule : base.rules) {
-            rule.action = base.hook == u"forward" && callsNetworkPlugin(rule) ? Rule::Action::Accept : rule.action;
+            rule.action =
+                base.hook == u"forward" && callsNetworkPlugin(rule) ? Rule::Action::Accept : rule.action;
         }
-        const auto report = [&](const QString &key, const QString &subject, const netfilter::RuleTest &applies) {
+        const auto report = [&](const QString &key, const QString &subject,
+                                const netfilter::RuleTest &applies) {
             if (const auto [drops, rule] = dropVerdict(chains, base, applies); drops == Applies::Yes) {
                 const ArtifactLine &line = set.lines.at(rule.line);
                 m_sink.add(factAt(sourceAt(m_artifact, line, line), key,

@@ -118,12 +118,8 @@ void Verdict::setCause(const DiagnosisContext &context)
     isMismatch = isConfirmed && evidence.size() == 2
         && disagree(context.diagnosis.facts, evidence.first().source, evidence.last().source);
     // Two values that disagree are shown side by side.
-    fault = isMismatch
-        ? QString()
-        : cutTo(dotSeparated(mapped(
-                    cause.faultRows,
-                    &FaultRow::text)),
-                kMaxImpactLength);
+    fault = isMismatch ? QString()
+                       : cutTo(dotSeparated(mapped(cause.faultRows, &FaultRow::text)), kMaxImpactLength);
     chain = chainSteps(context.diagnosis, *context.phrases);
     why = {DetailLink::Kind::Cause, cause.id, cause.nodes.value(0)};
     if (causes.size() > 1) {

@@ -16,8 +16,8 @@
 #include "fixes/stepcard.h"
 #include "fixes/stepssidebar.h"
 #include "fixes/unfinishedbar.h"
-#include "session/investigation.h"
 #include "report/summary/manualsteps.h"
+#include "session/investigation.h"
 #include "shared/currentnarrative.h"
 #include "shared/emptystate.h"
 #include "shared/labels.h"
@@ -387,7 +387,8 @@ void FixesPage::showFixes(const CauseVerdict &cause)
 void FixesPage::copyAsMarkdown() const
 {
     if (const CauseVerdict *cause = chosen()) {
-        QGuiApplication::clipboard()->setText(planMarkdown(withManualSteps(*cause, m_investigation.currentCase(), m_language.phrases()), m_language.code()));
+        QGuiApplication::clipboard()->setText(planMarkdown(
+            withManualSteps(*cause, m_investigation.currentCase(), m_language.phrases()), m_language.code()));
     }
 }
 

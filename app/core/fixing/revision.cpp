@@ -33,7 +33,8 @@ bool isUntested(const Fix &fix)
 {
     initTestedFixes();
     QFile file(QStringLiteral(":/gordian/tested-fixes.txt"));
-    const QStringList tested = QString::fromUtf8(file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray()).split(u'\n');
+    const QStringList tested =
+        QString::fromUtf8(file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray()).split(u'\n');
     return !std::ranges::all_of(fix.revisions, [&](const QString &each) { return tested.contains(each); });
 }
 

@@ -56,7 +56,10 @@ public:
     QString representative(const QString &node) const { return m_representatives.value(node, node); }
 
     QVector<const Fact *> facts(const QString &node, const QString &key) const;
-    QVector<const Fact *> facts(const QString &node, FactRole role) const { return facts(node, m_keys.value(role)); }
+    QVector<const Fact *> facts(const QString &node, FactRole role) const
+    {
+        return facts(node, m_keys.value(role));
+    }
     /// The same with the facts from tenant text, for the checks and causes of workloads.
     QVector<const Fact *> factsWithTenantText(const QString &node, const QString &key) const;
     /// A tenant can write the line that it points to.

@@ -271,8 +271,9 @@ Hypothesis CauseEvaluation::hypothesis(const Impact &impact) const
     result.rule = &m_rule;
     result.source = hasProof() ? Hypothesis::Source::ProofOfCause : Hypothesis::Source::IndicatorsOfCause;
     result.broken = brokenVertices();
-    result.basis = observedOrLogged(hasProof() && !log.isOnlyLogged(m_fault.evidenceSet) && !m_fault.needsHistory
-        && !m_fault.isUnobserved && !hasConflictingProof());
+    result.basis =
+        observedOrLogged(hasProof() && !log.isOnlyLogged(m_fault.evidenceSet) && !m_fault.needsHistory
+                         && !m_fault.isUnobserved && !hasConflictingProof());
     result.isCircumstantial = !hasProof() && m_for.weight - m_against.weight < kMinIndicatorScore;
     EvidenceSet logged;
     logged.seen = m_proof.evidenceSet.seen;

@@ -157,13 +157,13 @@ Hypothesis Tracer::fromLine(const QString &node, const QString &component, const
     verdict.proof.first().occurrences = line.occurrences;
     verdict.sources = pattern.sources;
     const bool isFromTenant = facts().isTenantText(line.line.source);
-    const QString object = isFromTenant ? QStringLiteral("OBJECT")
-                                                                  : TextRenderer::shellWord(line.object());
+    const QString object = isFromTenant ? QStringLiteral("OBJECT") : TextRenderer::shellWord(line.object());
     for (const FixStep &step : pattern.steps) {
         if (!line.object().isEmpty() || !step.text.in({}).contains(u"{object}")) {
             QString command = m_eval.textRenderer().commandForNode(step.command, node);
             const bool hasGap = isFromTenant && command.contains(u"{object}") && facts().isQueried(node);
-            verdict.steps.append({text(step.text), hasGap ? QString() : command.replace(QLatin1String("{object}"), object),
+            verdict.steps.append({text(step.text),
+                                  hasGap ? QString() : command.replace(QLatin1String("{object}"), object),
                                   text(step.risk)});
         }
     }
@@ -180,7 +180,7 @@ Hypothesis Tracer::fromDependency(const Symptom &symptom, const ErrorMatch &line
     result.basis = line.errorPattern->suspected ? Basis::Inferred : Basis::Observed;
     // The component that refused to admit or schedule a pod states why, whatever else is down.
     result.source = result.isObserved() || isNodelessWorkload(symptom) ? Hypothesis::Source::Dependency
-                                                                     : Hypothesis::Source::Symptom;
+                                                                       : Hypothesis::Source::Symptom;
     if (line.errorPattern->kind == ErrorPattern::Kind::Dependency) {
         result.verdict.fault.related.clear();
         result.verdict.fault.error =
@@ -215,8 +215,8 @@ Hypothesis Tracer::fromError(const Symptom &symptom, const ErrorMatch &error,
     result.setting = settings.join(u"; ");
     result.object = error.object();
     result.basis = observedOrLogged(symptom.isDown() && error.isClassified() && error.errorPattern->ends
-        && !error.errorPattern->quotes
-        && (verdict.proof.size() > 1 || !facts().isLog(error.line.source.probe)));
+                                    && !error.errorPattern->quotes
+                                    && (verdict.proof.size() > 1 || !facts().isLog(error.line.source.probe)));
     if (change && (change->matchesError || (change->isSpecific && change->isOwn))) {
         result.setting = change->isNarrow() || settings.isEmpty() ? settingsOf(*change) : result.setting;
         result.settingEvidence = evidenceOf(*change);

@@ -17,7 +17,7 @@ void checkBridgePort(Walk &walk, const Netns &host, const Device &veth, const De
     if (const QString state = wordAfter(veth.text.section(u" bridge_slave "_s, 1), "state");
         !state.isEmpty() && state != u"forwarding") {
         walk.addObserved(host, "bridge-port", port,
-                       u"state %1, stp_state %2"_s.arg(state, bridge.get("stp_state")));
+                         u"state %1, stp_state %2"_s.arg(state, bridge.get("stp_state")));
     }
     if (veth.get("locked") == u"on") {
         walk.addObserved(host, "bridge-port", port, u"locked on"_s);
@@ -25,7 +25,7 @@ void checkBridgePort(Walk &walk, const Netns &host, const Device &veth, const De
     const auto vlan = [&](const Device &device) { return host.row("vlan", device.name).section(u' ', 1); };
     if (bridge.get("vlan_filtering") == u"1" && vlan(veth) != vlan(bridge)) {
         walk.addObserved(host, "bridge-port", port,
-                       u"vlan_filtering 1, VLAN [%1] ≠ [%2]"_s.arg(vlan(veth), vlan(bridge)));
+                         u"vlan_filtering 1, VLAN [%1] ≠ [%2]"_s.arg(vlan(veth), vlan(bridge)));
     }
 }
 
@@ -41,11 +41,11 @@ bool checkUp(Walk &walk, const Netns &at, const Device &device)
     });
     if (rival != at.devices.end()) {
         walk.addObserved(at, "tunnel-taken", device.name,
-                       u"%1 (external dstport %2)"_s.arg(rival->name, device.get("dstport")));
+                         u"%1 (external dstport %2)"_s.arg(rival->name, device.get("dstport")));
     } else if (!isUp) {
         walk.addObserved(at, "link-down", device.name,
-                       device.flags.contains(u"UP") ? u"protodown on"_s
-                                                    : u"<%1>"_s.arg(device.flags.join(u',')));
+                         device.flags.contains(u"UP") ? u"protodown on"_s
+                                                      : u"<%1>"_s.arg(device.flags.join(u',')));
     }
     return isUp;
 }
@@ -68,8 +68,8 @@ void checkAttachment(Walk &walk, const Netns &pod)
     if (expected.kind == u"bridge" && expected.isOnLink(pod.pod.address)
         && !master.isOnLink(pod.pod.address)) {
         walk.addObserved(host, "bridge-detached", veth.name,
-                       master.name.isEmpty() ? expected.name
-                                             : u"%1 (master %2)"_s.arg(expected.name, master.name));
+                         master.name.isEmpty() ? expected.name
+                                               : u"%1 (master %2)"_s.arg(expected.name, master.name));
     } else if (master.name.isEmpty() && expected.name.isEmpty() && pod.podDevice().isOnLink(gateway)
                && veth.address(gateway).isEmpty()) {
         // A routed pod has its gateway on the veth, or outside its subnet.
@@ -82,7 +82,7 @@ void checkAttachment(Walk &walk, const Netns &pod)
             !master.isOnLink(gateway) || std::pair(gateway.size(), gateway) < std::pair(own.size(), own);
         if (expected.name.isEmpty() && pod.podDevice().isOnLink(gateway) && isReplaced) {
             walk.addObserved(host, "gateway-address", master.name,
-                           own.isEmpty() ? gateway : u"%1 (%2: %3)"_s.arg(gateway, master.name, own));
+                             own.isEmpty() ? gateway : u"%1 (%2: %3)"_s.arg(gateway, master.name, own));
         }
     }
 }

@@ -38,7 +38,8 @@ public:
             add(AfterProbe, u"after "_s, m_drop.evidence);
         }
         if (!m_drop.verifiedBy.isEmpty()) {
-            static_cast<void>(add(ResendProbe, m_drop.verifiedBy + u' ', {}) || add(TestsProbe, m_drop.verifiedBy + u' ', {}));
+            static_cast<void>(add(ResendProbe, m_drop.verifiedBy + u' ', {})
+                              || add(TestsProbe, m_drop.verifiedBy + u' ', {}));
         }
         if (m_found.isEmpty()) {
             addState(start);
@@ -63,7 +64,8 @@ private:
                               || add(StateProbe, start + u"link "_s, u": %1@"_s.arg(word))
                               || (m_drop.pid == 0 && add(EndpointsProbe, u"pod %1 "_s.arg(word), {})));
         }
-        static_cast<void>(!m_found.isEmpty() || add(StateProbe, start, u" %1"_s.arg(m_drop.location.section(u' ', -1))));
+        static_cast<void>(!m_found.isEmpty()
+                          || add(StateProbe, start, u" %1"_s.arg(m_drop.location.section(u' ', -1))));
     }
 
     /// Adds the first line that begins with `start` and contains `text`, however it is spaced.

@@ -113,7 +113,8 @@ void resolveNeighbor(Walk &walk, const LinkEnd &from, const LinkEnd &to, const Q
         walk.add(from.netns, "neighbor", from.device.name,
                  u"neighbor %1 (%2 %3: %4)"_s.arg(entry, to.netns.isPod() ? address : to.netns.node->name,
                                                   to.device.name, to.device.mac()))
-            .basis = observedIf(entry.contains(u"PERMANENT") || entry.contains(u"NOARP") || from.netns.node == to.netns.node);
+            .basis = observedIf(entry.contains(u"PERMANENT") || entry.contains(u"NOARP")
+                                || from.netns.node == to.netns.node);
     }
 }
 
@@ -130,7 +131,7 @@ void checkUniqueMac(Walk &walk, const Netns &pod, const QString &bridge)
     if (!mac.isEmpty() && owners.size() > 1) {
         // The bridge delivers to the pod that sent last, so a test that passes does not refute this.
         walk.addObserved(*walk.topology.host(pod.node), "pod-mac-shared", bridge,
-                       u"%1 (%2)"_s.arg(mac, owners.values().join(u", ")))
+                         u"%1 (%2)"_s.arg(mac, owners.values().join(u", ")))
             .canBeBypassed = true;
     }
 }
@@ -143,7 +144,7 @@ void deliverToPod(Walk &walk, const Netns &pod, const QString &in, Packet packet
     if (!veth.get("master").isEmpty()) {
         if (veth.get("isolated") == u"on" && host.devices.value(in).get("isolated") == u"on") {
             walk.addObserved(host, "bridge-port", u"%1, %2 (%3)"_s.arg(in, veth.name, veth.get("master")),
-                           u"isolated on"_s);
+                             u"isolated on"_s);
         }
         if (in == veth.name && veth.get("hairpin") == u"off"
             && !host.devices.value(veth.get("master")).flags.contains(u"PROMISC")) {
@@ -191,7 +192,7 @@ void bridgeToPod(Walk &walk, const Netns &pod, const Device &bridge, Packet pack
         }
     } else if (needsNat) {
         walk.addObserved(host, "bridge-netfilter", bridge.name,
-                       u"%1 = %2"_s.arg(name, host.sysctls.value(name, u"<none>"_s)));
+                         u"%1 = %2"_s.arg(name, host.sysctls.value(name, u"<none>"_s)));
     }
     deliverToPod(walk, pod, packet.local.bridgePort, packet);
 }
@@ -272,7 +273,8 @@ void leaveNode(Walk &walk, const Netns &at, const Route &route, Packet packet)
     if (!peer) {
         if (const Netns *sender = walk.topology.owner(packet.source);
             sender && sender->isPod() && walk.test.kind == NetworkTest::Kind::DnsUpstream) {
-            walk.addObserved(at, "no-masquerade", device.name, u"%1 → %2"_s.arg(packet.source, packet.target));
+            walk.addObserved(at, "no-masquerade", device.name,
+                             u"%1 → %2"_s.arg(packet.source, packet.target));
         }
         walk.isComplete = !walk.test.receiver || walk.topology.host(walk.test.receiver);
         return;
@@ -299,8 +301,8 @@ void passDevice(Walk &walk, const Netns &at, const Device &device, Packet &packe
         && (!isInbound || (device.isEthernet() && device.kind != u"bridge"))) {
         const int inner = packet.inner ? packet.inner->size : packet.size;
         walk.addObserved(at, "link-mtu", device.name,
-                       u"mtu %1 < pod mtu %2"_s.arg(mtu).arg(inner)
-                           + (packet.inner ? u" + VXLAN %1"_s.arg(packet.size - inner) : QString()))
+                         u"mtu %1 < pod mtu %2"_s.arg(mtu).arg(inner)
+                             + (packet.inner ? u" + VXLAN %1"_s.arg(packet.size - inner) : QString()))
             .isInbound = isInbound;
     }
     if (const QString master = device.get("master");

@@ -114,7 +114,7 @@ void forwardPacket(Walk &walk, const Netns &at, const Route &route, Packet packe
         runHook(walk, at, u"ip", u"forward", packet);
         if (walk.hopsLeft > 0 && !at.baseChains.isEmpty()) {
             walk.addInferred(at, "service-untranslated", u"nat"_s,
-                           u"%1 %2/%3"_s.arg(packet.target, packet.protocol).arg(packet.targetPort));
+                             u"%1 %2/%3"_s.arg(packet.target, packet.protocol).arg(packet.targetPort));
         }
     } else if (checkRoute(walk, at, packet, route)) {
         checkIpsec(walk, at, packet, u"fwd");
@@ -190,16 +190,19 @@ Obstacle &Walk::add(const Netns &at, const char *code, const QString &location, 
     return obstacles.emplace_back(describe(at, code, location, evidence));
 }
 
-Obstacle &Walk::addObserved(const Netns &at, const char *code, const QString &location, const QString &evidence)
+Obstacle &Walk::addObserved(const Netns &at, const char *code, const QString &location,
+                            const QString &evidence)
 {
     Obstacle &found = add(at, code, location, evidence);
     // The causes of the other kinds are about the node, and their fixes change it.
     const NetworkDrop::Kind kind = kindOf(QLatin1String(code));
-    found.basis = observedIf(!at.isPod() || kind == NetworkDrop::Kind::Firewall || kind == NetworkDrop::Kind::Setting);
+    found.basis =
+        observedIf(!at.isPod() || kind == NetworkDrop::Kind::Firewall || kind == NetworkDrop::Kind::Setting);
     return found;
 }
 
-Obstacle &Walk::addInferred(const Netns &at, const char *code, const QString &location, const QString &evidence)
+Obstacle &Walk::addInferred(const Netns &at, const char *code, const QString &location,
+                            const QString &evidence)
 {
     Obstacle &found = addObserved(at, code, location, evidence);
     found.basis = inferredIf(!found.isSuspect());

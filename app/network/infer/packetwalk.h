@@ -71,7 +71,10 @@ struct Route {
     bool isUnreadable = false; ///< one of those is a route with unknown syntax
 
     bool isCertain() const { return undecided.isEmpty(); }
-    std::optional<Basis> basis() const { return verifiedBy.isEmpty() ? inferredIf(isCertain()) : Basis::Observed; }
+    std::optional<Basis> basis() const
+    {
+        return verifiedBy.isEmpty() ? inferredIf(isCertain()) : Basis::Observed;
+    }
     bool isDefault() const { return text.startsWith(u"default"); }
 };
 
@@ -107,9 +110,11 @@ struct Walk {
                       const QString &evidence) const;
     Obstacle &add(const Netns &at, const char *code, const QString &location, const QString &evidence);
     /// For a fault that the collected state shows, and that certainly stops the packets.
-    Obstacle &addObserved(const Netns &at, const char *code, const QString &location, const QString &evidence);
+    Obstacle &addObserved(const Netns &at, const char *code, const QString &location,
+                          const QString &evidence);
     /// For one that follows only from the simulated rules.
-    Obstacle &addInferred(const Netns &at, const char *code, const QString &location, const QString &evidence);
+    Obstacle &addInferred(const Netns &at, const char *code, const QString &location,
+                          const QString &evidence);
     /// `holder` has an address that belongs to another node, pod or Service.
     Obstacle &addDuplicate(const Netns &holder, const QString &address);
     /// Whether the tested Service should lead there.

@@ -25,7 +25,8 @@ Applies flowSelects(const QString &name, const QString &value, const Packet &pac
         return numberMatches(value, quint32(name == u"sport" ? packet.sourcePort : packet.targetPort));
     }
     if (name == u"ipproto" || name == u"proto") {
-        return appliesIf(netfilter::protocolNames(packet.protocol, packet.target).contains(QString(value).remove(u"ipproto-"_s)));
+        return appliesIf(netfilter::protocolNames(packet.protocol, packet.target)
+                             .contains(QString(value).remove(u"ipproto-"_s)));
     }
     return Applies::Maybe;
 }
@@ -257,8 +258,10 @@ bool isSameChoice(const Route &one, const Route &other)
 /// was not asked, or if a rule tells the packet from that one by its mark or its source port.
 std::optional<Route> flowRoute(const Netns &at, const Packet &packet, const Route &simulated)
 {
-    const QString question = flowKey(packet.source, packet.target, packet.protocol, packet.targetPort) + u',' + packet.local.in;
-    const auto kernel = kernelRoute(at.isPod() ? QString() : at.node->value("flow-route", question), packet.target);
+    const QString question =
+        flowKey(packet.source, packet.target, packet.protocol, packet.targetPort) + u',' + packet.local.in;
+    const auto kernel =
+        kernelRoute(at.isPod() ? QString() : at.node->value("flow-route", question), packet.target);
     Packet asked = packet;
     asked.sourcePort = 0;
     asked.local.mark = asked.local.unknownMarkBits = 0;

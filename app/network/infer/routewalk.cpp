@@ -253,8 +253,9 @@ void checkReversePath(Walk &walk, const Netns &at, const Packet &packet)
         mode == 1 || (mode == 2 && at.devices.value(packet.local.in).address(packet.source).isEmpty());
     const bool usesMark = at.sysctls.value(u"net/ipv4/conf/all/src_valid_mark"_s) == u"1";
     if (const auto back = isStrict ? arrivesOffRoute(walk, at, packet, usesMark) : std::nullopt) {
-        Obstacle &found = walk.addObserved(at, "reverse-path", packet.local.in,
-                                         u"%1 = %2; %3"_s.arg(effective, QString::number(mode), back->text));
+        Obstacle &found =
+            walk.addObserved(at, "reverse-path", packet.local.in,
+                             u"%1 = %2; %3"_s.arg(effective, QString::number(mode), back->text));
         found.basis = back->isCertain() ? found.basis : std::nullopt;
         found.counter = at.node->counters.value(at.counterName(counter));
     }

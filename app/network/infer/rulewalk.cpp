@@ -211,7 +211,8 @@ private:
         if (rule.checksReversePath && !arrivesOffRoute(m_walk, m_at, m_packet, rule.text.contains(u"mark"))) {
             return;
         }
-        const bool isCounted = rule.text == chain.dropPolicy ? !counterOf(chain, rule).isEmpty() : rule.isCounted;
+        const bool isCounted =
+            rule.text == chain.dropPolicy ? !counterOf(chain, rule).isEmpty() : rule.isCounted;
         // ARP requests are rate limited, so they are not repeated with the test.
         if (!isCounted || (m_packet.protocol == u"arp" && isCertain)) {
             if (!rule.isIntermittent || m_walk.threshold() < ResendCount) {
@@ -266,7 +267,7 @@ private:
         const int port = to.captured(2).isEmpty() ? m_packet.targetPort : to.captured(2).toInt();
         if (!m_walk.isBackend(address, port)) {
             m_walk.addInferred(m_at, isServiceChain(chain) ? "service-backend" : "nat", chain.location(),
-                             rule.text);
+                               rule.text);
         }
         m_packet.target = address;
         m_packet.targetPort = port;

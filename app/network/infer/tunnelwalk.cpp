@@ -53,15 +53,15 @@ struct TunnelWalk {
             < std::pair(used.count(tunnelSettings(theirs)), at.node->id);
         const Device &odd = isOurs ? ours : theirs;
         walk.addObserved(isOurs ? at : peer, "tunnel-mismatch", odd.name,
-                       u"%1 (%2: %3)"_s.arg(tunnelSettings(odd), (isOurs ? peer : at).node->name,
-                                            tunnelSettings(isOurs ? theirs : ours)));
+                         u"%1 (%2: %3)"_s.arg(tunnelSettings(odd), (isOurs ? peer : at).node->name,
+                                              tunnelSettings(isOurs ? theirs : ours)));
     }
 
     Obstacle &blameEntry(const QString &entry, const QString &actual, const QString &expected) const
     {
         return walk.addObserved(at, "tunnel-peer", ours.name,
-                              u"%1 %2 (%3: %4)"_s.arg(entry, actual.isEmpty() ? u"<none>"_s : actual,
-                                                      peer.node->name, expected));
+                                u"%1 %2 (%3: %4)"_s.arg(entry, actual.isEmpty() ? u"<none>"_s : actual,
+                                                        peer.node->name, expected));
     }
 
     void checkNeighbor(const Route &route, const Packet &packet) const
@@ -84,7 +84,7 @@ struct TunnelWalk {
             walk.addObserved(at, "arp", ours.name, u"NOARP"_s); // the kernel made this entry itself
         } else if (!mac.isEmpty() && known.count(mac) > 1 && !known.contains(theirs.mac())) {
             walk.addObserved(peer, "tunnel-mac", theirs.name,
-                           u"%1 (%2: %3)"_s.arg(theirs.mac(), at.node->name, mac));
+                             u"%1 (%2: %3)"_s.arg(theirs.mac(), at.node->name, mac));
         } else {
             blameEntry(u"neighbor %1 lladdr"_s.arg(route.gateway), mac, theirs.mac());
         }
@@ -117,7 +117,7 @@ struct TunnelWalk {
         owners.removeAll(QString());
         if (owners.size() > 1) {
             walk.addObserved(peer, "tunnel-mac-shared", theirs.name,
-                           u"%1 (%2)"_s.arg(theirs.mac(), owners.join(u", ")));
+                             u"%1 (%2)"_s.arg(theirs.mac(), owners.join(u", ")));
         }
         if (const QString grouped = at.row("fdb", u"%1 dev %2 nhid"_s.arg(theirs.mac(), ours.name));
             !grouped.isEmpty()) {
@@ -189,7 +189,8 @@ void blameMissingTunnel(Walk &walk, const Netns &at, const Netns &peer, const Ro
             return;
         }
     }
-    walk.addObserved(at, "tunnel-missing", peerRoute.device, u"%1: %2"_s.arg(peer.node->name, peerRoute.text));
+    walk.addObserved(at, "tunnel-missing", peerRoute.device,
+                     u"%1: %2"_s.arg(peer.node->name, peerRoute.text));
 }
 
 void encapsulate(Walk &walk, const Netns &at, const Route &route, const Packet &packet)
@@ -235,7 +236,7 @@ void encapsulate(Walk &walk, const Netns &at, const Route &route, const Packet &
     if (!parent.isEmpty() && parent != uplink.name && !at.devices.value(parent).isOnLink(outer.target)
         && uplink.isOnLink(outer.target)) {
         walk.addObserved(at, "tunnel-source", ours.name,
-                       u"dev %1 (%2: dev %3)"_s.arg(parent, outer.target, uplink.name));
+                         u"dev %1 (%2: dev %3)"_s.arg(parent, outer.target, uplink.name));
     }
     sendPacket(walk, at, outer);
 }

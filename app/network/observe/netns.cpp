@@ -58,7 +58,8 @@ Netns netnsFrom(const NodeNetwork &node, const Pod &pod, const QHash<QString, QS
     }
     netns.chains = netfilter::readNftRuleset(netns.rows("nftables"));
     for (const char *tool : {"iptables", "ip6tables", "iptables-legacy"}) {
-        netns.chains.insert(netfilter::readIptablesSave(QLatin1String(tool), netns.rows(tool), netns.rows("ipset")));
+        netns.chains.insert(
+            netfilter::readIptablesSave(QLatin1String(tool), netns.rows(tool), netns.rows("ipset")));
     }
     bypassDormantChains(netns.chains, netns.rows("nftables"));
     QMap<std::pair<int, QString>, Chain> ordered;

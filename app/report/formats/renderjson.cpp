@@ -16,10 +16,10 @@
 #include "report/formats/jsonnetwork.h"
 #include "report/formats/jsonvalues.h"
 #include "report/reportcontext.h"
-#include "report/summary/manualsteps.h"
 #include "report/summary/anonymizationnote.h"
 #include "report/summary/comparison.h"
 #include "report/summary/componentstate.h"
+#include "report/summary/manualsteps.h"
 #include "report/summary/modelanswer.h"
 #include "report/summary/postmortem.h"
 #include "report/summary/preflightsummary.h"
@@ -67,7 +67,7 @@ Json evidence(const Evidence &piece)
     Json json{{"node", piece.source.node},         {"probe", piece.source.probe},
               {"command", piece.command},          {"firstLine", piece.source.firstLine},
               {"lastLine", piece.source.lastLine}, {"lines", piece.lines},
-              {"occurrences", piece.occurrences}, {"basis", name(kBasisCodes, piece.basis)}};
+              {"occurrences", piece.occurrences},  {"basis", name(kBasisCodes, piece.basis)}};
     if (isComputed(piece.source.probe)) {
         json["computed"] = true;
     }
@@ -172,7 +172,11 @@ private:
         } else if (!cause.fixes.isEmpty()) {
             QStringList nodes = mapped(cause.partsOf(cause.fixes.first()), &Fix::node);
             nodes.removeDuplicates();
-            json["fix"] = {{"kind", "fix"}, {"id", cause.fixes.first().id}, {"nodes", nodes}, {"revisions", cause.fixes.first().revisions}, {"tested", !isUntested(cause.fixes.first())}};
+            json["fix"] = {{"kind", "fix"},
+                           {"id", cause.fixes.first().id},
+                           {"nodes", nodes},
+                           {"revisions", cause.fixes.first().revisions},
+                           {"tested", !isUntested(cause.fixes.first())}};
         }
         return json;
     }

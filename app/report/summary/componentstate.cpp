@@ -47,7 +47,9 @@ QVector<ComponentCard> withInferredProblems(const QVector<ComponentCard> &path,
 
 class CardReader {
 public:
-    CardReader(const Diagnosis &diagnosis, const Phrases &phrases) : m_phrases(phrases), m_causes(causesByVertex(diagnosis))
+    CardReader(const Diagnosis &diagnosis, const Phrases &phrases)
+        : m_phrases(phrases),
+          m_causes(causesByVertex(diagnosis))
     {
         for (const GraphVertex &vertex : diagnosis.vertices) {
             m_vertices.insert(vertex.id, &vertex);
@@ -72,7 +74,8 @@ public:
                            visibleLine(vertex.version, kMaxCardText),
                            stateOf(vertex, m_causes.value(vertex.id)),
                            statusOf(vertex)};
-        if (const CauseVerdict *cause = m_causes.value(vertex.id); cause && stateFromChecks(vertex) > ComponentState::Degraded) {
+        if (const CauseVerdict *cause = m_causes.value(vertex.id);
+            cause && stateFromChecks(vertex) > ComponentState::Degraded) {
             card.status = card.state == ComponentState::Suspected ? QString() : shown(cause->title);
         }
         if (card.status.isEmpty()) {

@@ -3,8 +3,8 @@
 
 #include "report/summary/fixruntranscript.h"
 
-#include "core/fixing/revision.h"
 #include "casefile/fixrunrecords.h"
+#include "core/fixing/revision.h"
 #include "core/lists.h"
 #include "core/overallhealth.h"
 
@@ -213,7 +213,10 @@ Transcript transcriptText(const FixRunRecord &record, const Diagnosis &now, cons
 
 QString untestedNotice(const Fix &fix, const Phrases &phrases)
 {
-    return isUntested(fix) ? phrases.say(QT_TRANSLATE_NOOP("report", "Untested: this version of the fix has not been run on a live cluster. Review each step.")) : QString();
+    return isUntested(fix) ? phrases.say(QT_TRANSLATE_NOOP(
+               "report",
+               "Untested: this version of the fix has not been run on a live cluster. Review each step."))
+                           : QString();
 }
 
 } // namespace gordian

@@ -6,8 +6,8 @@
 // state, prediction and outcome. Pure functions; any thread. Text from a node is untrusted.
 
 #include "core/diagnosis.h"
-#include "core/fixing/fixrunrecord.h"
 #include "core/fixing/fix.h"
+#include "core/fixing/fixrunrecord.h"
 #include "report/phrases.h"
 
 #include <utility>

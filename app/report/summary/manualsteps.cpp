@@ -28,7 +28,7 @@ private:
     QString backupOf(const QString &path) const { return m_backups + path; }
     QString backUp(const QString &path) const
     {
-        return u"mkdir -p %1 && cp -an %2 %1/"_s.arg(backupOf(path).section(u'/', 0, -2), path);
+        return u"mkdir -p %1 && cp -an --parents %2 %1"_s.arg(m_backups, path);
     }
     QString place(const Action &action);
     QString control(const Action &action);
@@ -46,7 +46,9 @@ QString enclosed(const QString &script)
 {
     static const QRegularExpression needsSubshell(uR"([\n;]|\b(?:exit|cd|set)\b|\|\|)"_s);
     const QString text = script.trimmed();
-    return !text.contains(needsSubshell) ? text : text.contains(u'\n') ? u"(\n%1\n)"_s.arg(text) : u"( %1 )"_s.arg(text);
+    return !text.contains(needsSubshell) ? text
+        : text.contains(u'\n')           ? u"(\n%1\n)"_s.arg(text)
+                                         : u"( %1 )"_s.arg(text);
 }
 
 QString ShellSteps::place(const Action &action)
@@ -102,7 +104,8 @@ QString ShellSteps::run(const Action &action)
 
 QString ShellSteps::commandFor(const Action &action)
 {
-    m_hasChangedUnit |= action.file.contains(u"/systemd/");
+    m_hasChangedUnit |=
+        action.file.contains(u"/systemd/") || !action.touches.filter(u"/systemd/"_s).isEmpty();
     switch (action.kind) {
     case Action::Kind::Edit:
         m_undo.prepend(u"cp -a %1 %2"_s.arg(backupOf(action.file), action.file));
@@ -125,7 +128,7 @@ QString ShellSteps::commandFor(const Action &action)
 bool needsGordian(const Action &action)
 {
     static const QRegularExpression agentFunction(uR"(\b(?:g[rt]_\w+|requires|unprivileged|number) )"_s);
-    return action.kind == Action::Kind::ApiEdit || action.isOnControlPlane || !action.touches.isEmpty()
+    return action.kind == Action::Kind::ApiEdit || action.isOnControlPlane
         || !QStringList{action.check, action.command, action.was, action.undo}
                 .filter(agentFunction)
                 .isEmpty();
@@ -151,7 +154,8 @@ std::optional<Fix> fixToSpellOut(const CauseVerdict &cause, const Case &investig
     }
     const bool hasOwnCommands = std::ranges::any_of(
         cause.steps, [](const FixStep &step) { return !step.command.isEmpty() && !step.risk.isEmpty(); });
-    return hasOwnCommands && !std::ranges::all_of(own->actions, isSimple) ? std::nullopt : std::optional(*own);
+    return hasOwnCommands && !std::ranges::all_of(own->actions, isSimple) ? std::nullopt
+                                                                          : std::optional(*own);
 }
 
 } // namespace
@@ -180,7 +184,7 @@ QVector<FixStep> manualSteps(const CauseVerdict &cause, const Case &investigated
     if (!shell.undo().isEmpty()) {
         const QString text =
             phrases.say(QT_TRANSLATE_NOOP("report", "Only if you need to undo these steps:"));
-        steps.append({said(text), shell.undo(), {}});
+        steps.append({{{{phrases.language(), text}}, {}}, shell.undo(), {}});
     }
     return steps;
 }

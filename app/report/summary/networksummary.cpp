@@ -132,7 +132,7 @@ ReportedDrop NetworkNarrator::drop(const NetworkTest &test) const
     }
     result.sentence =
         say(!test.drop->isSuspect() ? dropKindText(test.drop->kind)
-                                : QT_TRANSLATE_NOOP("report", "A setting on %1 may stop the packets."))
+                                    : QT_TRANSLATE_NOOP("report", "A setting on %1 may stop the packets."))
             .arg(m_words.nodeName(test.drop->node));
     if (test.drop->reply) {
         result.sentence.prepend(

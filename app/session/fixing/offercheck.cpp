@@ -24,7 +24,8 @@ OfferCheck::OfferCheck(Investigation &investigation, const QString &journals, QO
 bool OfferCheck::start()
 {
     const CauseVerdict cause = m_investigation.diagnosis().causes.value(0);
-    const QVector<FixOption> options = cause.isRecoveryNext ? cause.recoveryOptions : cause.fixes.value(0).options;
+    const QVector<FixOption> options =
+        cause.isRecoveryNext ? cause.recoveryOptions : cause.fixes.value(0).options;
     if (!isStatedCause(cause) || cause.firstOffer().isEmpty()
         || std::ranges::any_of(options, &QString::isEmpty, &FixOption::value)) {
         return false;
@@ -32,7 +33,8 @@ bool OfferCheck::start()
     if (!cause.isRecoveryNext) {
         return m_runner.plan(cause, cause.fixes.first()).has_value();
     }
-    const RecoveryRule *rule = findBy(m_investigation.knowledge().recoveries(), cause.recovery, &RecoveryRule::id);
+    const RecoveryRule *rule =
+        findBy(m_investigation.knowledge().recoveries(), cause.recovery, &RecoveryRule::id);
     return m_runner.planRecovery(*rule, withKnownValues(options, {})).has_value();
 }
 

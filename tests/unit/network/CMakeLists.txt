@@ -1,3 +1,4 @@
 gordian_add_test(unit tst_networktests LINK gordian_test_fixtures gordian_diagnose gordian_pluginhost gordian_plugins)
 gordian_add_test(unit tst_fixparameters LINK gordian_test_fixtures gordian_diagnose gordian_pluginhost gordian_plugins)
 gordian_add_test(unit tst_testplan LINK gordian_network)
+gordian_add_test(unit tst_kernelagreement LINK gordian_network)

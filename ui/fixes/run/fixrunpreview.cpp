@@ -124,7 +124,8 @@ FixRunPreview sheetOf(const Plan &plan, const Phrases &phrases)
     const QString language = phrases.language();
     FixRunPreview result;
     result.title = safeText(plan.fix.title.in(language));
-    result.effect = QString(safeText(plan.fix.effect.in(language)) + u' ' + untestedNotice(plan.fix, phrases)).trimmed();
+    result.effect =
+        QString(safeText(plan.fix.effect.in(language)) + u' ' + untestedNotice(plan.fix, phrases)).trimmed();
     result.node = nodeNamesOf(plan);
     for (const Participant &each : plan.participants) {
         result.roles.append({safeText(each.name), safeText(each.role.in(language))});
