@@ -10,7 +10,13 @@ is_settled() {
     NR == FNR { uptime = $1 } $1 == "ActiveState" { state = $2 } $1 ~ /Monotonic/ { since = $2 / 1000000 }
     END { exit !(state == "active" && uptime - since > 30) }' /proc/uptime -
 }
-if ask http://127.0.0.1:10248/healthz >/dev/null || is_settled; then echo 'up kubelet'; fi
+# A kubelet outlives its runtime, but cannot start without one, so no rollback could bring it back.
+can_restart() {
+  unit={unit.kubelet}
+  [ "$unit" != kubelet ] || ! command -v ctr >/dev/null || systemctl -q is-active crio cri-docker ||
+    timeout 5 ctr --connect-timeout 2s plugins ls 2>/dev/null | grep -qE 'grpc\.v1 +cri .* ok'
+}
+if { ask http://127.0.0.1:10248/healthz >/dev/null || is_settled; } && can_restart; then echo 'up kubelet'; fi
 
 # Any process can use the name, so require the cgroup of a static pod or of the service.
 for pid in $(pgrep -x etcd); do
