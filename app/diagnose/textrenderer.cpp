@@ -29,7 +29,7 @@ bool isList(const QString &placeholder)
 bool isSupplied(const QString &placeholder)
 {
     return placeholder.startsWith(u"difference.") || placeholder.startsWith(u"object.")
-        || placeholder.startsWith(u"match.");
+        || placeholder.startsWith(u"match.") || placeholder.startsWith(u"your.");
 }
 
 bool isPlainWord(const QString &value)

@@ -357,7 +357,6 @@ errors:
       - text: Find the CAs the component trusts and compare them with the peer certificate's issuer.
         command: grep -rE -e '-ca-?file=|certificate-authority:' {path.kubernetes}
       - text: Inspect the certificate served at the target address.
-        command: openssl s_client -connect HOST:PORT -showcerts </dev/null | openssl x509 -noout -subject -issuer -dates
     sources: ['https://kubernetes.io/docs/setup/best-practices/certificates/']
 
   name-unknown:

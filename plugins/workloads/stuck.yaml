@@ -185,7 +185,6 @@ errors:
     why: A paused Deployment creates no new ReplicaSet, even if its spec changes.
     steps:
       - text: Resume the Deployment rollout.
-        command: 'kubectl rollout resume deployment NAME -n NAMESPACE'
     sources: ['https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#pausing-and-resuming-a-deployment']
 
   work-unseen:
@@ -259,7 +258,6 @@ errors:
       log shows why it exits.
     steps:
       - text: Check the previous container log for errors.
-        command: 'kubectl -n kube-system logs --previous POD | grep -E ''^[EF][0-9]|rror'''
     sources: ['https://kubernetes.io/docs/tasks/debug/debug-application/determine-reason-pod-failure/']
 
   # It may pass its health check while it waits for the lease, and exit once it has it.

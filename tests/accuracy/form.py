@@ -1,7 +1,20 @@
 # SPDX-FileCopyrightText: 2026 The Gordian authors
 # SPDX-License-Identifier: Apache-2.0
 """Checks how a report states its causes, whether or not they are right."""
+import re
+
 HEADLINE_LIMIT = 120
+# An uppercase word on its own, outside single quotes, that is no variable, chain, column or signal.
+PLACEHOLDER = re.compile(r"(?<![\w$={,-])(?<!-[AIDCSLPj] )(?<!-o )(?<!<<)(?!(?:EOF|INPUT|FORWARD)\b)[A-Z][A-Z_]{2,}(?![\w=,-]|:\.)")
+
+
+def is_live(report):
+    """The clock is measured at login."""
+    return any("clockOffsetMs" in node for node in report["nodes"])
+
+
+def quotes_node(cause):
+    return any(each["lines"] and not each.get("computed") for each in cause["proof"] + cause["supports"])
 
 
 def defects(report):
@@ -10,3 +23,10 @@ def defects(report):
     # The confidence comes before the colon.
     if stated and len(headline := report["headline"].get("why", "").partition(": ")[2]) > HEADLINE_LIMIT:
         yield f"the headline has {len(headline)} characters"
+    # A report has the evidence and the steps of a cause only for its first node.
+    for cause in {each["id"]: each for each in reversed(stated)}.values() if is_live(report) else []:
+        if cause["confidence"] == "confirmed" and not quotes_node(cause):
+            yield f"{cause['id']} is confirmed without a line from a node"
+        for step in cause["steps"]:
+            if gap := PLACEHOLDER.search(re.sub(r"'[^']*'", "", step.get("command", ""))):
+                yield f"a command of {cause['id']} has the placeholder {gap[0]}"

@@ -200,6 +200,10 @@ facts:
     type: text
     from: [connectivity.results]
     pattern: '^drop (?P<subject>\S+) [^|\n]+\| (?P<value>[^|\n]+) \|'
+  connectivity.drop-pod:
+    type: text
+    from: [connectivity.results]
+    pattern: '^drop \S+ [^|\n]+\| pod (?P<value>[\da-f.:]+) '
   connectivity.drop-evidence:
     type: text
     from: [connectivity.results]

@@ -32,7 +32,7 @@ steps:
   - text: Identify the process on port 6443 and its unit or container.
     command: ss -ltnp 'sport = :6443'; ps -o pid,unit,args -p $(ss -Hltnp 'sport = :6443' | sed -n 's/.*pid=\([0-9]*\).*/\1/p' | head -n 1)
   - text: 'If the process on port 6443 is not needed, stop and disable its systemd unit.'
-    command: systemctl disable --now UNIT
+    command: systemctl disable --now {your.unit}
     risk: 'The stopped service becomes unavailable to its clients. To roll back: systemctl enable --now UNIT'
   - text: >-
       If the process is the cluster load balancer, move it to another port (such as 8443) or host, and update

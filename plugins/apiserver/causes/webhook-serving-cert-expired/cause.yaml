@@ -20,9 +20,9 @@ steps:
   - text: Identify the add-on and Service behind the webhook.
     command: kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations
   - text: Check the certificate dates in the webhook's Secret.
-    command: kubectl -n NAMESPACE get secret SECRET -o jsonpath='{.data.tls\.crt}' | base64 -d | openssl x509 -noout -dates
+    command: kubectl -n {your.namespace} get secret {your.secret} -o jsonpath='{.data.tls\.crt}' | base64 -d | openssl x509 -noout -dates
   - text: 'Delete the webhook''s TLS Secret and restart the add-on to regenerate the certificate.'
-    command: kubectl -n NAMESPACE delete secret SECRET && kubectl -n NAMESPACE rollout restart deployment
+    command: kubectl -n {your.namespace} delete secret {your.secret} && kubectl -n {your.namespace} rollout restart deployment
     risk: The add-on is unavailable for a few seconds.
 sources:
   - https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/

@@ -57,7 +57,7 @@ steps:
   - text: >-
       Look for the old CA (ca.crt and ca.key) in a backup or on another control plane node. If you find it, restore both
       files; no other changes are needed.
-    command: scp root@OTHER_CONTROL_PLANE:{path.ca-cert} root@OTHER_CONTROL_PLANE:{path.ca-key} {path.pki}/
+    command: scp root@{your.other_control_plane}:{path.ca-cert} root@{your.other_control_plane}:{path.ca-key} {path.pki}/
     risk: The fingerprint of the restored CA must match the CA in the kubeconfigs. To roll back, restore the backup
   - text: >-
       Only if the old CA is lost: reissue all certificates and kubeconfigs on this node using the current CA. Move the existing files aside first;

@@ -20,9 +20,9 @@ explains: [etcd]
 decidedBy: [certificates.served, time.sync]
 steps:
   - text: Compare the certificate dates with the current time.
-    command: date -u; openssl s_client -connect API_INT:22623 </dev/null 2>/dev/null | openssl x509 -noout -dates
+    command: date -u; openssl s_client -connect {your.api_int}:22623 </dev/null 2>/dev/null | openssl x509 -noout -dates
   - text: Regenerate the Ignition configs and restart the installation.
-    command: openshift-install create ignition-configs --dir NEW_DIRECTORY
+    command: openshift-install create ignition-configs --dir {your.new_directory}
     risk: Nodes provisioned with the old configs must be recreated.
   - text: If the cluster was shut down within its first 24 hours, approve the Pending CSRs.
     command: oc get csr -o name | xargs oc adm certificate approve

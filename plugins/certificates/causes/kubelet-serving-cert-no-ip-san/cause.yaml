@@ -14,7 +14,7 @@ decidedBy: [certificates.served]
 steps:
   - text: 'Set serverTLSBootstrap: true in {path.kubelet-config} and in the kubelet-config ConfigMap, then restart the kubelet.'
   - text: 'Review and approve the node''s CSR. You must also approve a new CSR at each certificate renewal.'
-    command: 'kubectl get csr; kubectl certificate approve CSR'
+    command: 'kubectl get csr; kubectl certificate approve {your.csr}'
 sources:
   - https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/#kubelet-serving-certs
 

@@ -77,7 +77,7 @@ steps:
     command: sudo cat {path.admin-kubeconfig} | install -D -m 600 /dev/stdin ~/.kube/config
     risk: 'Grants full cluster access: keep the file private (mode 600)'
   - text: For other users, generate individual kubeconfigs with their own permissions.
-    command: kubeadm kubeconfig user --client-name NAME
+    command: kubeadm kubeconfig user --client-name {your.name}
 sources:
   - https://kubernetes.io/docs/setup/production-environment/tools/kubeadm/troubleshooting-kubeadm/
   - https://kubernetes.io/docs/tasks/administer-cluster/kubeadm/kubeadm-certs/

@@ -26,7 +26,7 @@ explains: [runtime]
 decidedBy: [certificates.served, network.proxies]
 steps:
   - text: Check the issuer of the certificate the client receives.
-    command: openssl s_client -connect API_SERVER:6443 </dev/null 2>/dev/null | openssl x509 -noout -issuer
+    command: openssl s_client -connect {your.api_server}:6443 </dev/null 2>/dev/null | openssl x509 -noout -issuer
   - text: Request a TLS inspection exemption for the cluster address.
   - text: To access image registries, install the corporate CA on the node and restart the runtime.
     command: cp company-ca.crt /usr/local/share/ca-certificates/ && update-ca-certificates && systemctl restart containerd

@@ -36,7 +36,7 @@ steps:
       Routes are preserved; network policy updates and BGP pause for a few seconds. For manifest-based installs, the
       namespace is kube-system.
   - text: If the issue recurs daily, check that CALICO_MANAGE_CNI is not false.
-    command: kubectl -n calico-system get daemonset calico-node -o yaml | grep -A1 CALICO_MANAGE_CNI
+    command: kubectl -n calico-system get daemonset calico-node -o yaml | grep -A1 'CALICO_MANAGE_CNI'
 sources:
   - https://github.com/projectcalico/calico/issues/6546
   - https://github.com/projectcalico/calico/issues/8777

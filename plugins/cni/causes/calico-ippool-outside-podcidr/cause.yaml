@@ -25,7 +25,7 @@ steps:
   - text: Compare the network add-on's CIDR with the cluster pod CIDR.
     command: kubectl -n kube-system get cm kubeadm-config -o yaml | grep -i podSubnet; kubectl get installation default -o yaml | grep cidr; kubectl get tigerastatus
   - text: Set the IP pool in the Installation to the cluster pod CIDR.
-    command: kubectl patch installation default --type merge -p '{"spec":{"calicoNetwork":{"ipPools":[{"cidr":"POD-SUBNET"}]}}}'
+    command: kubectl patch installation default --type merge -p '{"spec":{"calicoNetwork":{"ipPools":[{"cidr":"{your.pod_subnet}"}]}}}'
     risk: Back up the Installation first; pods in an existing pool must be recreated
 sources:
   - https://docs.tigera.io/calico/latest/reference/installation/api

@@ -25,7 +25,7 @@ steps:
   - text: Look for another Calico node with the same IP address.
     command: calicoctl get nodes -o wide; kubectl get nodes -o wide
   - text: Confirm that the stale Calico node is not in use, then back it up and delete it.
-    command: calicoctl get node OLD-NAME -o yaml > /root/calico-node.yaml && calicoctl delete node OLD-NAME
+    command: calicoctl get node {your.old_name} -o yaml > /root/calico-node.yaml && calicoctl delete node {your.old_name}
     risk: Deleting an active node disconnects its pods
 sources:
   - https://docs.tigera.io/calico/latest/operations/decommissioning-a-node

@@ -33,7 +33,7 @@ steps:
   - text: Check whether kube-proxy is running, and review the Cilium Helm values.
     command: kubectl -n kube-system get ds kube-proxy; helm -n kube-system get values cilium
   - text: Set k8sServiceHost to the direct API address (control plane node or load balancer).
-    command: helm upgrade cilium cilium/cilium -n kube-system --reuse-values --set kubeProxyReplacement=true --set k8sServiceHost=API-ADDRESS --set k8sServicePort=6443
+    command: helm upgrade cilium cilium/cilium -n kube-system --reuse-values --set kubeProxyReplacement=true --set k8sServiceHost={your.api_address} --set k8sServicePort=6443
     risk: 'The Cilium agents restart. To roll back: helm rollback'
 sources: [https://docs.cilium.io/en/stable/network/kubernetes/kubeproxy-free/]
 

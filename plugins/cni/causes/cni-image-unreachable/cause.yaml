@@ -20,9 +20,9 @@ explains: [calico-node, cni]
 decidedBy: [workloads.pods, workloads.events, runtime.images]
 steps:
   - text: Check the pod events for the pull error.
-    command: kubectl get pods -A -o wide | grep ImagePull; kubectl -n kube-system describe pod POD | tail -n 20
+    command: kubectl get pods -A -o wide | grep ImagePull; kubectl -n kube-system describe pod {your.pod} | tail -n 20
   - text: Pull the image manually on a node.
-    command: crictl pull IMAGE
+    command: crictl pull {your.image}
   - text: Set a reachable registry in the add-on manifest, or import the image on every node.
     command: ctr -n k8s.io images import cni.tar
     risk: The command only imports an image on the node.

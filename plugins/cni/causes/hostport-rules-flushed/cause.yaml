@@ -14,7 +14,7 @@ explains: [cni.host-ports]
 decidedBy: [firewall.rules]
 steps:
   - text: 'Recreate the pods that use a hostPort, and stop the firewall from flushing the nat table.'
-    command: 'kubectl -n NAMESPACE delete pod POD'
+    command: 'kubectl -n {your.namespace} delete pod {your.pod}'
     risk: 'The pod restarts.'
 sources: ['https://www.cni.dev/plugins/current/meta/portmap/']
 

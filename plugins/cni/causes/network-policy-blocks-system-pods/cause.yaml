@@ -25,7 +25,7 @@ steps:
   - text: List the NetworkPolicies in kube-system.
     command: kubectl get networkpolicy -n kube-system -o yaml; kubectl get networkpolicy -A
   - text: Back up and delete the overly broad NetworkPolicy.
-    command: kubectl -n kube-system get networkpolicy NAME -o yaml > policy.yaml && kubectl -n kube-system delete networkpolicy NAME
+    command: kubectl -n kube-system get networkpolicy {your.name} -o yaml > policy.yaml && kubectl -n kube-system delete networkpolicy {your.name}
     risk: 'Traffic that the policy denied is allowed. To roll back: apply policy.yaml.'
   - text: Allow egress from CoreDNS to the API server before reapplying the policy.
     command: kubectl get endpoints kubernetes

@@ -48,7 +48,7 @@ prior: 0.2
 decidedBy: [cni.state, network.addresses]
 steps:
   - text: Measure the path MTU between nodes.
-    command: ip -d link show | grep -E 'mtu|vxlan'; ping -M do -c 2 -s 1422 OTHER-NODE
+    command: ip -d link show | grep -E 'mtu|vxlan'; ping -M do -c 2 -s 1422 {your.other_node}
   - text: >-
       Lower the pod network MTU (interface MTU minus 50 for VXLAN, 20 for IPIP, 60 to 80 for WireGuard) and recreate the
       pods.

@@ -18,7 +18,7 @@ prior: 0.2
 decidedBy: [network.addresses, network.managers]
 steps:
   - text: Check the route to a pod in this cluster.
-    command: ip route get POD_ADDRESS; ip route | grep -E 'bird|flannel|via'
+    command: ip route get {your.pod_address}; ip route | grep -E 'bird|flannel|via'
   - text: Compare the pod CIDRs of both clusters.
     command: kubectl get nodes -o jsonpath='{.items[*].spec.podCIDR}'
   - text: >-

@@ -22,7 +22,7 @@ steps:
   - text: Check whether the noexec mount option, fapolicyd, or SELinux blocks execution.
     command: 'findmnt -T {seen.program} -o TARGET,OPTIONS; systemctl is-active fapolicyd; getenforce'
   - text: Remove noexec from the mount and from /etc/fstab, or point the k0s --data-dir to another filesystem.
-    command: 'mount -o remount,exec MOUNT_POINT && systemctl restart {unit.kubelet}'
+    command: 'mount -o remount,exec {your.mount_point} && systemctl restart {unit.kubelet}'
     risk: The affected service starts or restarts.
 sources:
   - https://github.com/k0sproject/k0s/issues/448

@@ -25,7 +25,7 @@ steps:
   - text: >-
       On the healthy controller, remove the dead etcd member or this node's stale entry. This requires quorum: 2 working
       members in a cluster of 2 or 3, and 3 in a cluster of 4 or 5. Without quorum, k0s restore is the only option.
-    command: k0s etcd leave --peer-address PEER_ADDRESS
+    command: k0s etcd leave --peer-address {your.peer_address}
     risk: 'If the peer address is wrong or omitted, the command removes a healthy etcd member.'
   - text: >-
       Reset k0s on the joining node only, reboot, and reinstall with a controller token and the node's own

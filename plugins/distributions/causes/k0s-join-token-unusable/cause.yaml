@@ -23,7 +23,7 @@ steps:
   - text: >-
       On a controller, create a token for this node's role (worker or controller) and save it to the token file on this
       node.
-    command: k0s token create --role=ROLE --expiry=1h
+    command: k0s token create --role={your.role} --expiry=1h
     risk: 'For the next hour, anyone with the token can add a node to the cluster.'
   - text: Restart k0s.
     command: k0s stop; k0s start

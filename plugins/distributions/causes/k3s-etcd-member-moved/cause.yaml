@@ -23,7 +23,7 @@ steps:
   - text: >-
       If the other servers have quorum, run kubectl delete node on one of them to remove this node. Then move server/db on this node to a backup
       directory and rejoin the cluster.
-    command: kubectl delete node NAME
+    command: kubectl delete node {your.name}
     risk: 'Never move server/db in a single-server cluster: it holds all cluster data.'
   - text: >-
       With a single server, back up the etcd data and reset the member list with k3s server --cluster-reset (on RKE2,

@@ -17,7 +17,7 @@ prior: 0.4
 decidedBy: [kubelet.journal]
 steps:
   - text: Move every file listed in the error to a backup directory.
-    command: mkdir -p -m 700 /root/newer && cp -a --parents FILE /root/newer/ && rm FILE
+    command: mkdir -p -m 700 /root/newer && cp -a --parents {your.file} /root/newer/ && rm {your.file}
     risk: Any changes you made to these files will be reverted.
   - text: Restart the service to recreate the files.
     command: systemctl restart {unit.kubelet}

@@ -20,7 +20,7 @@ prior: 0.4
 decidedBy: [kubelet.journal]
 steps:
   - text: Check the issuer of the certificate at the server address (port 9345 for RKE2).
-    command: 'openssl s_client -connect SERVER:6443 </dev/null | openssl x509 -noout -subject -issuer'
+    command: 'openssl s_client -connect {your.server}:6443 </dev/null | openssl x509 -noout -subject -issuer'
   - text: >-
       Configure the load balancer for TCP (layer 4) passthrough to the servers of a single cluster, and add the load balancer hostname to tls-san on
       the servers.

@@ -33,7 +33,7 @@ steps:
   - text: Check the server URL and proxy settings.
     command: grep -rshoE '^ *server:.+|^[A-Z0-9]+_URL=\S+|--server[= ]\S+|^[A-Za-z]+_(PROXY|proxy)=' /etc/rancher/*/config.yaml* /etc/systemd/system/k3s*
   - text: From this node, request /cacerts on the server (port 9345 for RKE2). If the server is down, fix it first.
-    command: curl -vk --max-time 5 https://SERVER:6443/cacerts
+    command: curl -vk --max-time 5 https://{your.server}:6443/cacerts
   - text: 'Open port 6443 on the server (and 9345 for RKE2), fix the server address, or add it to NO_PROXY. Then restart the service.'
     command: systemctl restart {unit.kubelet}
     risk: The service restarts; running pods are not affected.

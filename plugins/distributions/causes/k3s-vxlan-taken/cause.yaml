@@ -22,7 +22,7 @@ steps:
     command: 'ip -d link show type vxlan'
   - text: >-
       Delete the conflicting VXLAN interface if it is unused. If the cluster should use another CNI plugin, set flannel-backend: none instead.
-    command: 'ip link delete LINK && systemctl restart {unit.kubelet}'
+    command: 'ip link delete {your.link} && systemctl restart {unit.kubelet}'
     risk: The affected service starts or restarts.
 sources:
   - https://docs.k3s.io/networking/basic-network-options#custom-cni

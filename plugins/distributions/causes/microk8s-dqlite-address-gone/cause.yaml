@@ -20,7 +20,7 @@ prior: 0.3
 decidedBy: [kubelet.journal]
 steps:
   - text: 'Safest option: restore the node''s old IP address and persist it in DHCP or the network configuration.'
-    command: ip address add {seen.address}/PREFIX dev INTERFACE && snap restart microk8s
+    command: ip address add {seen.address}/{your.prefix} dev {your.interface} && snap restart microk8s
     risk: The IP address added by this command is lost on reboot. It must not be in use by another host.
   - text: Stop MicroK8s on this node and back up the datastore.
     command: microk8s stop; cp -a /var/snap/microk8s/current/var/kubernetes/backend /root/dqlite-$(date +%Y%m%d%H%M%S)

@@ -38,7 +38,7 @@ steps:
       /root/dqlite-damaged/ && microk8s start
     risk: 'Data in the moved files and any later writes may be lost. To roll back: restore the backup.'
   - text: 'If dqlite still does not start, reinstall MicroK8s and restore a backup.'
-    command: microk8s dbctl restore BACKUP_FILE
+    command: microk8s dbctl restore {your.backup_file}
     risk: All changes since the backup are lost.
   - text: Verify that MicroK8s is running and take a backup.
     command: microk8s status --wait-ready --timeout 120 && microk8s dbctl backup

@@ -34,7 +34,7 @@ steps:
   - text: >-
       If noexec is the cause, remove it from the mount options and /etc/fstab. If SELinux is the cause, install
       rke2-selinux or k3s-selinux.
-    command: mount -o remount,exec MOUNT_POINT
+    command: mount -o remount,exec {your.mount_point}
   - text: Restart {unit.kubelet} on this node.
     command: systemctl restart {unit.kubelet}
     risk: The service restarts; running pods are not affected.

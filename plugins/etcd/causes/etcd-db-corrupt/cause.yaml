@@ -36,7 +36,7 @@ steps:
     risk: Requires a healthy quorum; use the backup to roll back
   - text: >-
       If this is the only member, restore the latest snapshot to an empty directory using the tools in the etcd image.
-    command: 'for tool in etcdutl etcdctl; do ctr -n k8s.io run --rm --net-host --mount type=bind,src=/root,dst=/root,options=rbind:rw --mount type=bind,src={path.etcd-data},dst={path.etcd-data},options=rbind:rw $(sed -n ''s/^ *image: //p'' /root/etcd.yaml) restore $tool snapshot restore /root/SNAPSHOT.db --data-dir {path.etcd-data}/new $(grep -oE -- ''--(name|initial-cluster|initial-advertise-peer-urls)=[^ ]*'' /root/etcd.yaml) && break; done && mv {path.etcd-data}/member /root/etcd.member && mv {path.etcd-data}/new/member {path.etcd-data}/ && rmdir {path.etcd-data}/new'
+    command: 'for tool in etcdutl etcdctl; do ctr -n k8s.io run --rm --net-host --mount type=bind,src=/root,dst=/root,options=rbind:rw --mount type=bind,src={path.etcd-data},dst={path.etcd-data},options=rbind:rw $(sed -n ''s/^ *image: //p'' /root/etcd.yaml) restore $tool snapshot restore /root/{your.snapshot}.db --data-dir {path.etcd-data}/new $(grep -oE -- ''--(name|initial-cluster|initial-advertise-peer-urls)=[^ ]*'' /root/etcd.yaml) && break; done && mv {path.etcd-data}/member /root/etcd.member && mv {path.etcd-data}/new/member {path.etcd-data}/ && rmdir {path.etcd-data}/new'
     risk: All changes since the snapshot are lost. If an image of etcd 3.6 has no etcdutl, run the one from the etcd release on the node
   - text: Move etcd.yaml back to the manifests directory.
     command: mv /root/etcd.yaml {path.manifests}/

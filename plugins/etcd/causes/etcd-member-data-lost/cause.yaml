@@ -25,7 +25,7 @@ steps:
   - text: 'List the etcd members on a healthy node: they must have quorum without the failed member.'
     command: ETCDCTL_API=3 etcdctl --endpoints=https://127.0.0.1:2379 --cacert={path.etcd-ca-cert} --cert={path.etcd-server-cert} --key={path.etcd-server-key} member list -w table
   - text: On the healthy node, remove the failed member by ID.
-    command: ETCDCTL_API=3 etcdctl --endpoints=https://127.0.0.1:2379 --cacert={path.etcd-ca-cert} --cert={path.etcd-server-cert} --key={path.etcd-server-key} member remove MEMBER_ID
+    command: ETCDCTL_API=3 etcdctl --endpoints=https://127.0.0.1:2379 --cacert={path.etcd-ca-cert} --cert={path.etcd-server-cert} --key={path.etcd-server-key} member remove {your.member_id}
     risk: The other members must have quorum. Take a snapshot first (etcdctl snapshot save).
   - text: 'On the failed node, move the etcd data aside, then rejoin the node as a new member.'
     command: mv {path.manifests}/etcd.yaml /root/ && mv {path.etcd-data} {path.etcd-data}.lost && kubeadm join phase control-plane-join etcd --control-plane

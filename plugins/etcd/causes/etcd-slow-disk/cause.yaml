@@ -59,7 +59,7 @@ steps:
     command: fio --name=etcd --directory={path.etcd-data} --rw=write --ioengine=sync --fdatasync=1 --size=22m --bs=2300; rm -f {path.etcd-data}/etcd.0.0
     risk: Adds a few seconds of load to an already slow disk
   - text: 'Move etcd to a dedicated SSD: stop etcd, copy its data to the SSD, mount the SSD at the data directory path, and start etcd.'
-    command: mv {path.manifests}/etcd.yaml /root/ && while pidof etcd; do sleep 1; done; mount NEW_DISK /mnt && cp -a {path.etcd-data}/. /mnt/ && umount /mnt && mount NEW_DISK {path.etcd-data} && chmod 700 {path.etcd-data} && mv /root/etcd.yaml {path.manifests}/
+    command: mv {path.manifests}/etcd.yaml /root/ && while pidof etcd; do sleep 1; done; mount {your.new_disk} /mnt && cp -a {path.etcd-data}/. /mnt/ && umount /mnt && mount {your.new_disk} {path.etcd-data} && chmod 700 {path.etcd-data} && mv /root/etcd.yaml {path.manifests}/
     risk: 'The API is down during the move; to roll back, unmount the new disk: the old data is under the mount point'
   - text: Add the new etcd disk to /etc/fstab.
     command: findmnt --verify

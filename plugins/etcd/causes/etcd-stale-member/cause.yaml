@@ -59,7 +59,7 @@ steps:
   - text: 'Find the stale member: compare member names and peer addresses with the node list.'
     command: etcdctl member list -w table; kubectl --kubeconfig {path.admin-kubeconfig} get nodes -o wide
   - text: Remove the stale etcd member by ID.
-    command: etcdctl member remove MEMBER_ID
+    command: etcdctl member remove {your.member_id}
     risk: >-
       A wrong ID removes a healthy member: double-check the name and address. To roll back: etcdctl member add NAME
       --peer-urls=https://ADDRESS:2380
@@ -69,7 +69,7 @@ steps:
   - text: Verify that all etcd members are healthy and there are no alarms.
     command: etcdctl endpoint health --cluster && etcdctl alarm list
   - text: On k3s and RKE2, delete the old server's Node object instead; this also removes its etcd member.
-    command: "kubectl delete node OLD_NAME"
+    command: "kubectl delete node {your.old_name}"
     risk: The removed server can rejoin only with an empty datastore.
 sources:
   - https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/#replacing-a-failed-etcd-member

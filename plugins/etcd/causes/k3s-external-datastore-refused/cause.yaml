@@ -34,7 +34,7 @@ steps:
   - text: Find the database error in the k3s log.
     command: journalctl -u k3s --no-pager | grep -E 'level=(fatal|error)' | tail -n 5
   - text: Log in to the database from this node with the credentials that k3s uses.
-    command: mysql -h HOST -u USER -p k3s || psql -h HOST -U USER k3s
+    command: mysql -h {your.host} -u {your.user} -p k3s || psql -h {your.host} -U {your.user} k3s
   - text: >-
       Start the database, open its port, or fix the address and password in the "datastore-endpoint" setting (in the
       config or the unit's environment).

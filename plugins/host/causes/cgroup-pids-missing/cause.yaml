@@ -23,7 +23,7 @@ prior: 0.3
 decidedBy: [host.cgroup, host.kernel-options]
 steps:
   - text: Find pids in /proc/cgroups; the last column must be 1.
-    command: grep pids /proc/cgroups; zgrep CGROUP_PIDS /proc/config.gz
+    command: grep pids /proc/cgroups; zgrep 'CGROUP_PIDS' /proc/config.gz
   - text: >-
       Install a kernel with CONFIG_CGROUP_PIDS or remove cgroup_disable=pids from the kernel command line, then reboot.
     command: cat /proc/cmdline

@@ -41,7 +41,7 @@ steps:
   - text: >-
       If the file system is read-only after errors, back up what you can (etcd snapshot first), then check the disk and
       file system from a rescue system.
-    command: smartctl -H /dev/sda; tar -C {path.etcd-data} -cf - member | ssh BACKUP_HOST 'cat > etcd-member.tar'
+    command: smartctl -H /dev/sda; tar -C {path.etcd-data} -cf - member | ssh {your.backup_host} 'cat > etcd-member.tar'
     risk: Remounting a failing disk read-write can cause further data loss.
 sources:
   - https://man7.org/linux/man-pages/man8/mount.8.html

@@ -21,7 +21,7 @@ steps:
   - text: Check the host key fingerprint from the node's console.
     command: 'ssh-keygen -l -f /etc/ssh/ssh_host_ed25519_key.pub'
   - text: 'On the installer host, remove the node''s old SSH host key and accept the new one if the fingerprint matches.'
-    command: 'ssh-keygen -R HOST && ssh USER@HOST true'
+    command: 'ssh-keygen -R {your.host} && ssh {your.user}@{your.host} true'
 sources:
   - https://man.openbsd.org/ssh#VERIFYING_HOST_KEYS
 

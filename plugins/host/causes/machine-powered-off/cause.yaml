@@ -22,7 +22,7 @@ explains: [kubelet]
 decidedBy: [network.connect]
 steps:
   - text: Ping the node from another host on the same network.
-    command: ping -c 3 ADDRESS; ip neigh show ADDRESS
+    command: ping -c 3 {your.address}; ip neigh show {your.address}
   - text: 'Check the node''s power state in the hypervisor or provider console and power it on.'
     command: virsh list --all || VBoxManage list runningvms
     risk: Only powers on the node.

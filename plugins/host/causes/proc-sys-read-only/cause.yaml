@@ -25,7 +25,7 @@ steps:
   - text: Check the /proc mount options and whether the node is a container.
     command: grep ' /proc' /proc/mounts; systemd-detect-virt -c
   - text: 'LXD or Incus: enable security.privileged and security.nesting, then restart the container.'
-    command: lxc config set NAME security.privileged=true security.nesting=true
+    command: lxc config set {your.name} security.privileged=true security.nesting=true
     risk: A privileged container can access its host.
   - text: 'Proxmox: add these lines to /etc/pve/lxc/ID.conf and restart the container.'
     command: 'printf ''lxc.apparmor.profile: unconfined\nlxc.mount.auto: proc:rw sys:rw\n'' >> /etc/pve/lxc/ID.conf'

@@ -20,11 +20,11 @@ prior: 0.3
 decidedBy: [network.connect]
 steps:
   - text: 'SSH to the node manually with the installer''s user and key.'
-    command: ssh -v -i KEY USER@HOST true
+    command: ssh -v -i {your.key} {your.user}@{your.host} true
   - text: Check whether sudo requires a password.
-    command: ssh -i KEY USER@HOST sudo -n true
+    command: ssh -i {your.key} {your.user}@{your.host} sudo -n true
   - text: Copy the public key to the node and rerun the installer.
-    command: ssh-copy-id -i KEY USER@HOST
+    command: ssh-copy-id -i {your.key} {your.user}@{your.host}
     risk: Anyone with the private key can log in.
 sources:
   - https://docs.ansible.com/ansible/latest/inventory_guide/connection_details.html

@@ -26,7 +26,7 @@ steps:
   - text: Find the config file path in the component's flags.
     command: grep -nE 'config|policy-file' {path.manifests}/*.yaml
   - text: 'Migrate the config file to a supported apiVersion, following the component''s API reference.'
-    command: grep -n apiVersion FILE
+    command: grep -n apiVersion {your.file}
     risk: Takes effect when the component reloads its configuration.
   - text: Restart kube-proxy if affected; the kubelet restarts static pods automatically.
     command: kubectl -n kube-system rollout restart ds/kube-proxy

@@ -33,10 +33,10 @@ steps:
   - text: Compare each hostname and machine-id with the cluster's node list.
     command: hostname; cat /etc/machine-id; kubectl get nodes -o wide
   - text: Give this node a unique hostname.
-    command: hostnamectl set-hostname NEW_NAME
+    command: hostnamectl set-hostname {your.new_name}
     risk: 'The certificates were issued for the old name: rejoin the node.'
   - text: If the old host is permanently gone, delete its Node object, then join the new host.
-    command: kubectl delete node OLD_NAME; kubectl -n kube-system delete secret OLD_NAME.node-password.k3s
+    command: kubectl delete node {your.old_name}; kubectl -n kube-system delete secret {your.old_name}.node-password.k3s
     risk: Pods from that node are recreated on other nodes.
 sources:
   - https://kubernetes.io/docs/concepts/architecture/nodes/#node-name-uniqueness

@@ -39,7 +39,7 @@ steps:
     command: ls {path.manifests}; crictl ps -a --name nginx-proxy
     risk: The affected service starts or restarts.
   - text: 'Or point the "server:" field in kubelet.conf to an API server or the shared load balancer.'
-    command: 'sed -i.bak ''s#server: .*#server: https://API_SERVER:6443#'' {path.kubelet-kubeconfig} && systemctl restart {unit.kubelet}'
+    command: 'sed -i.bak ''s#server: .*#server: https://{your.api_server}:6443#'' {path.kubelet-kubeconfig} && systemctl restart {unit.kubelet}'
     risk: Running pods are not affected.
 sources:
   - https://github.com/kubernetes-sigs/kubespray/blob/master/docs/operations/ha-mode.md

@@ -22,7 +22,7 @@ steps:
   - text: >-
       For LXD or Incus, pass /dev/kmsg through from the host. In an unprivileged container, enable the kubelet feature
       gate KubeletInUserNamespace instead.
-    command: 'lxc config device add CONTAINER kmsg unix-char source=/dev/kmsg path=/dev/kmsg'
+    command: 'lxc config device add {your.container} kmsg unix-char source=/dev/kmsg path=/dev/kmsg'
 sources:
   - https://kubernetes.io/docs/tasks/administer-cluster/kubelet-in-userns/
   - https://github.com/k0sproject/k0s/issues/744

@@ -23,7 +23,7 @@ steps:
     command: systemctl restart {unit.kubelet}
     risk: Running pods are not affected.
   - text: Set the label with kubectl as an administrator.
-    command: kubectl label node NODE node-role.kubernetes.io/worker=
+    command: kubectl label node {node} node-role.kubernetes.io/worker=
 sources:
   - https://kubernetes.io/docs/reference/access-authn-authz/admission-controllers/#noderestriction
   - https://github.com/kubernetes-sigs/kind/issues/3536

@@ -18,7 +18,7 @@ prior: 0.4
 decidedBy: [kubelet.journal]
 steps:
   - text: Set a hostname without underscores and restart the kubelet.
-    command: 'hostnamectl set-hostname NAME && systemctl restart {unit.kubelet}'
+    command: 'hostnamectl set-hostname {your.name} && systemctl restart {unit.kubelet}'
 sources:
   - https://kubernetes.io/docs/concepts/overview/working-with-objects/names/#dns-subdomain-names
 

@@ -20,7 +20,7 @@ explains: [workloads]
 decidedBy: [network.connect]
 steps:
   - text: Compare the output of /usr/bin/curl and kubectl.
-    command: /usr/bin/curl -k https://API_SERVER:6443/version; kubectl version
+    command: /usr/bin/curl -k https://{your.api_server}:6443/version; kubectl version
   - text: >-
       Allow access for your terminal app in System Settings > Privacy & Security > Local Network, then restart the
       terminal.

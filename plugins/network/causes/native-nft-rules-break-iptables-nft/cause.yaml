@@ -30,7 +30,7 @@ steps:
     command: grep -rn 'table ip filter\|table ip nat' /etc/nftables.conf /etc/nftables.d 2>/dev/null
     risk: Saving the file does not change the active rules
   - text: Delete each native nft rule by its handle.
-    command: nft delete rule ip filter INPUT handle HANDLE
+    command: nft delete rule ip filter INPUT handle {your.handle}
     risk: 'Do not run "nft flush": it also removes the cluster rules. To roll back: re-add the rules from the backup'
   - text: Verify that iptables can read its tables; kube-proxy then syncs the remaining rules within 30 seconds.
     command: iptables-save >/dev/null && iptables-save | grep -c KUBE-SVC

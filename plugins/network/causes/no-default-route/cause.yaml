@@ -25,12 +25,12 @@ explains: [network, kubelet]
 decidedBy: [network.addresses]
 steps:
   - text: 'List the interfaces and routes; find the gateway address in your network documentation or the DHCP lease.'
-    command: ip -br address; ip route; cat /run/systemd/netif/leases/* 2>/dev/null | grep ROUTER
+    command: ip -br address; ip route; cat /run/systemd/netif/leases/* 2>/dev/null | grep 'ROUTER'
   - text: Add the default route.
-    command: ip route add default via GATEWAY dev INTERFACE
+    command: ip route add default via {your.gateway} dev {your.interface}
     risk: 'The route lasts until reboot. To roll back: ip route del default'
   - text: If the node has no gateway, add at least a route to the Service CIDR through any interface.
-    command: ip route add 10.96.0.0/12 dev INTERFACE
+    command: ip route add 10.96.0.0/12 dev {your.interface}
     risk: Use your cluster's CIDR (--service-cluster-ip-range)
   - text: Persist the route in the network configuration.
     command: grep -rn -E 'gateway|Gateway|via' /etc/netplan /etc/network /etc/systemd/network /etc/NetworkManager/system-connections 2>/dev/null

@@ -25,9 +25,9 @@ explains: [network, kubelet]
 decidedBy: [network.names]
 steps:
   - text: Look up the hostname on the host that logged the error.
-    command: getent hosts NODE
+    command: getent hosts {your.node}
   - text: Add the hostname to DNS, or to /etc/hosts on every control plane node.
-    command: echo '10.0.0.12 NODE' >> /etc/hosts
+    command: echo '10.0.0.12 {your.node}' >> /etc/hosts
     risk: Update the entry whenever the IP address changes.
   - text: 'Or put InternalIP or ExternalIP first in the API server''s --kubelet-preferred-address-types.'
     command: grep kubelet-preferred-address-types {path.manifests}/kube-apiserver.yaml

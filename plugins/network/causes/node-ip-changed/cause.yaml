@@ -60,7 +60,7 @@ steps:
   - text: >-
       If possible, restore the old IP address (DHCP reservation or static configuration). This is the safest option and
       needs no other changes.
-    command: ip address add OLD_ADDRESS/24 dev INTERFACE && systemctl restart {unit.kubelet}
+    command: ip address add {subject}/24 dev {your.interface} && systemctl restart {unit.kubelet}
     risk: 'The address is lost on reboot unless you add it to the network configuration. To roll back: ip address del'
   - text: >-
       If the old IP cannot be restored and this is the only control plane node, stop the static pods and back up the Kubernetes configuration and etcd
@@ -68,10 +68,10 @@ steps:
     command: mkdir /root/old && mv {path.manifests}/*.yaml /root/old/ && while pidof etcd; do sleep 1; done; cp -a {path.kubernetes} {path.etcd-data} /root/old/
     risk: 'The control plane stops; to roll back: restore the full backup and the old IP address'
   - text: Replace the old IP address in the manifests, and reissue the certificates and kubeconfigs that contain it.
-    command: cd {path.kubernetes} && rm -f *.conf pki/apiserver.crt pki/apiserver.key pki/etcd/server.* pki/etcd/peer.* && kubeadm init phase certs all --apiserver-advertise-address NEW_ADDRESS && kubeadm init phase kubeconfig all --apiserver-advertise-address NEW_ADDRESS && sed 's/OLD_ADDRESS/NEW_ADDRESS/g' /root/old/etcd.yaml > /root/etcd.yaml && sed 's/OLD_ADDRESS/NEW_ADDRESS/g' /root/old/kube-apiserver.yaml > /root/kube-apiserver.yaml
+    command: cd {path.kubernetes} && rm -f *.conf pki/apiserver.crt pki/apiserver.key pki/etcd/server.* pki/etcd/peer.* && kubeadm init phase certs all --apiserver-advertise-address {network.new-address} && kubeadm init phase kubeconfig all --apiserver-advertise-address {network.new-address} && sed 's/{subject}/{network.new-address}/g' /root/old/etcd.yaml > /root/etcd.yaml && sed 's/{subject}/{network.new-address}/g' /root/old/kube-apiserver.yaml > /root/kube-apiserver.yaml
     risk: 'This is a long procedure: test it on a clone of the node first. Names added with certSANs must be specified again'
   - text: Start etcd, update its peer URL, then start the rest of the control plane.
-    command: mv /root/etcd.yaml {path.manifests}/; sleep 30; e="crictl exec $(crictl ps --name '^etcd$' -q) etcdctl --endpoints https://127.0.0.1:2379 --cacert {path.etcd-ca-cert} --cert {path.etcd-server-cert} --key {path.etcd-server-key}"; $e member update $($e member list | cut -d, -f1) --peer-urls=https://NEW_ADDRESS:2380 && mv /root/kube-apiserver.yaml {path.manifests}/ && cp /root/old/kube-controller-manager.yaml /root/old/kube-scheduler.yaml {path.manifests}/ && systemctl restart {unit.kubelet}
+    command: mv /root/etcd.yaml {path.manifests}/; sleep 30; e="crictl exec $(crictl ps --name '^etcd$' -q) etcdctl --endpoints https://127.0.0.1:2379 --cacert {path.etcd-ca-cert} --cert {path.etcd-server-cert} --key {path.etcd-server-key}"; $e member update $($e member list | cut -d, -f1) --peer-urls=https://{network.new-address}:2380 && mv /root/kube-apiserver.yaml {path.manifests}/ && cp /root/old/kube-controller-manager.yaml /root/old/kube-scheduler.yaml {path.manifests}/ && systemctl restart {unit.kubelet}
     risk: 'Workers still have the old address in kubelet.conf: update it there too'
   - text: >-
       Verify that the API server responds and nodes are Ready; update the address in the kube-proxy, kubeadm-config and

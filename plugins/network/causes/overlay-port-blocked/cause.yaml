@@ -31,7 +31,7 @@ steps:
   - text: >-
       Allow the UDP port from other nodes at the top of the INPUT chain, and persist this in the tool that created the
       blocking rule.
-    command: iptables -I INPUT -p udp --dport {subject} -s NODE_NETWORK -j ACCEPT
+    command: iptables -I INPUT -p udp --dport {subject} -s {your.node_network} -j ACCEPT
     risk: 'Lasts until reboot. Never expose the port publicly: VXLAN has no authentication'
 sources: [https://docs.k3s.io/installation/requirements#inbound-rules-for-k3s-nodes]
 

@@ -12,7 +12,7 @@ explains: [connectivity]
 decidedBy: [workloads.objects]
 steps:
   - text: 'Recreate both pods. If the IPAM reservations of the node were deleted, drain the node and recreate all its pods.'
-    command: 'kubectl -n NAMESPACE delete pod POD'
+    command: 'kubectl -n {your.namespace} delete pod {your.pod}'
     risk: 'The pod is unavailable until its controller replaces it.'
 sources: ['https://www.cni.dev/plugins/current/ipam/host-local/']
 

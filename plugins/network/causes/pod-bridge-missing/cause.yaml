@@ -12,6 +12,6 @@ explains: [connectivity]
 decidedBy: [connectivity.results]
 steps:
   - text: 'Recreate all pods on {node} that do not use the host network.'
-    command: 'kubectl -n NAMESPACE delete pod POD'
+    command: 'kubectl -n {your.namespace} delete pod {your.pod}'
     risk: 'The pod is unavailable until its controller replaces it.'
 sources: ['https://www.cni.dev/plugins/current/main/bridge/']

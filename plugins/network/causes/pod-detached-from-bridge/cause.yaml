@@ -14,6 +14,6 @@ explains: [connectivity]
 decidedBy: [connectivity.results]
 steps:
   - text: 'Recreate the pod, so that the CNI plugin sets up its network again.'
-    command: 'kubectl -n NAMESPACE delete pod POD'
+    command: 'kubectl -n {your.namespace} delete pod {your.pod}'
     risk: 'The pod is unavailable until its controller replaces it.'
 sources: ['https://man7.org/linux/man-pages/man8/bridge.8.html']

@@ -13,7 +13,7 @@ explains: [connectivity]
 decidedBy: [connectivity.endpoints]
 steps:
   - text: 'Recreate the pod, so that the CNI plugin sets up its network again.'
-    command: 'kubectl -n NAMESPACE delete pod POD'
+    command: 'kubectl -n {your.namespace} delete pod {your.pod}'
     risk: 'The pod is unavailable until its controller replaces it.'
   - text: 'If the fault returns, check the containers of the pod that have NET_ADMIN.'
 sources: ['https://man7.org/linux/man-pages/man8/ip-address.8.html']

@@ -16,7 +16,7 @@ decidedBy: [connectivity.results]
 steps:
   - text: 'Set the interface up and restore its routes. Exclude CNI interfaces from the network manager.'
   - text: 'Restart the CNI agent pod on {node}, so that it recreates its routes and tunnel entries.'
-    command: 'kubectl -n NAMESPACE delete pod CNI_AGENT_POD'
+    command: kubectl delete pod -A --field-selector spec.nodeName={node} -l 'k8s-app in (calico-node,canal,cilium,flannel,kube-router)'
     risk: 'Pod traffic on the node can be interrupted briefly.'
 sources: ['https://man7.org/linux/man-pages/man8/ip-link.8.html']
 

@@ -17,6 +17,6 @@ explains: [connectivity]
 decidedBy: [connectivity.results]
 steps:
   - text: 'Measure the path MTU to the other node.'
-    command: 'tracepath -n OTHER_NODE'
+    command: 'tracepath -n {your.other_node}'
   - text: 'Raise the MTU of that path, or lower the CNI MTU and recreate the pods. VXLAN needs 50 bytes over IPv4.'
 sources: ['https://docs.tigera.io/calico/latest/networking/configuring/mtu']

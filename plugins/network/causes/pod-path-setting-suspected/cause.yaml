@@ -14,6 +14,6 @@ explains: [connectivity]
 decidedBy: [connectivity.results]
 steps:
   - text: 'Capture on {node} while you repeat the tests, to see the last interface that the packets reach.'
-    command: 'tcpdump -c 40 -ni any host POD_IP'
+    command: 'tcpdump -c 40 -ni any host {your.pod_ip}'
   - text: 'Compare the rule or setting with a working node, and revert the difference.'
 sources: ['https://docs.kernel.org/networking/ip-sysctl.html']

@@ -27,6 +27,6 @@ steps:
   - text: 'Look for an interface that is down, and for routes or rules that override those of the CNI plugin.'
     command: 'ip -br link; ip rule; ip route show table all'
   - text: 'Restart the CNI agent pod on {node}, so that it recreates its routes and tunnel entries.'
-    command: 'kubectl -n NAMESPACE delete pod CNI_AGENT_POD'
+    command: kubectl delete pod -A --field-selector spec.nodeName={node} -l 'k8s-app in (calico-node,canal,cilium,flannel,kube-router)'
     risk: 'Pod traffic on the node can be interrupted briefly.'
 sources: ['https://man7.org/linux/man-pages/man8/ip-route.8.html']

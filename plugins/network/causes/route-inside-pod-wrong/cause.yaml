@@ -13,7 +13,7 @@ explains: [connectivity]
 decidedBy: [connectivity.results]
 steps:
   - text: 'Recreate the pod, so that the CNI plugin sets up its network again.'
-    command: 'kubectl -n NAMESPACE delete pod POD'
+    command: 'kubectl delete pod -A --field-selector status.podIP={connectivity.drop-pod}'
     risk: 'The pod is unavailable until its controller replaces it.'
   - text: 'If the fault returns, check the containers of the pod that have NET_ADMIN.'
 sources: ['https://man7.org/linux/man-pages/man8/ip-route.8.html']

@@ -35,9 +35,9 @@ explains: [network, kubelet]
 decidedBy: [network.names, network.connect]
 steps:
   - text: Check whether the API server hostname resolves to the same address locally and in DNS.
-    command: getent hosts API_NAME; nslookup API_NAME; grep -n API_NAME /etc/hosts
+    command: getent hosts {your.api_name}; nslookup {your.api_name}; grep -n {your.api_name} /etc/hosts
   - text: Update or remove the /etc/hosts entry. On WSL, it comes from the Windows hosts file.
-    command: sed -i.bak '/API_NAME/d' /etc/hosts
+    command: sed -i.bak '/{your.api_name}/d' /etc/hosts
     risk: Other processes on this host also use /etc/hosts.
 sources:
   - https://man7.org/linux/man-pages/man5/hosts.5.html

@@ -14,6 +14,6 @@ decidedBy: [connectivity.results]
 steps:
   - text: 'Restore the recorded address, and set MACAddressPolicy=none for the device in a systemd .link file.'
   - text: 'Restart the CNI agent pod on {node}, so that it recreates its routes and tunnel entries.'
-    command: 'kubectl -n NAMESPACE delete pod CNI_AGENT_POD'
+    command: kubectl delete pod -A --field-selector spec.nodeName={node} -l 'k8s-app in (calico-node,canal,cilium,flannel,kube-router)'
     risk: 'Pod traffic on the node can be interrupted briefly.'
 sources: ['https://docs.kernel.org/networking/vxlan.html']

@@ -25,7 +25,7 @@ explains: [connectivity]
 decidedBy: [connectivity.results]
 steps:
   - text: 'Restart the CNI agent pod on {node}, so that it recreates its routes and tunnel entries.'
-    command: 'kubectl -n NAMESPACE delete pod CNI_AGENT_POD'
+    command: kubectl delete pod -A --field-selector spec.nodeName={node} -l 'k8s-app in (calico-node,canal,cilium,flannel,kube-router)'
     risk: 'Pod traffic on the node can be interrupted briefly.'
   - text: 'If the entry is still wrong, restart the agent on the other node, so that it publishes its current addresses.'
 sources: ['https://docs.kernel.org/networking/vxlan.html']

@@ -22,7 +22,7 @@ steps:
   - text: List incomplete images in containerd.
     command: ctr -n k8s.io images check | grep -v ' complete'
   - text: Remove the affected image and pull it again.
-    command: crictl rmi IMAGE && crictl pull IMAGE
+    command: crictl rmi {your.image} && crictl pull {your.image}
     risk: Containers that use the image keep running.
   - text: If many images are incomplete, check for disk errors first.
     command: journalctl -k --no-pager | grep -iE 'i/o error|ext4-fs error|xfs'

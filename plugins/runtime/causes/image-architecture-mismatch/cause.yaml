@@ -25,11 +25,11 @@ explains: [static-pods, cni, kube-proxy, tigera-operator]
 decidedBy: [host.system, runtime.images, workloads.log]
 steps:
   - text: Compare the image and node architectures.
-    command: uname -m; crictl inspecti IMAGE | grep -i architecture
+    command: uname -m; crictl inspecti {your.image} | grep -i architecture
   - text: 'Use an image built for the node''s architecture, or a multi-arch image.'
-    command: docker buildx imagetools inspect IMAGE
+    command: docker buildx imagetools inspect {your.image}
   - text: 'If the architecture matches, the image may be corrupted: remove it and pull it again.'
-    command: crictl rmi IMAGE && crictl pull IMAGE
+    command: crictl rmi {your.image} && crictl pull {your.image}
 sources:
   - https://docs.docker.com/build/building/multi-platform/
   - https://kubernetes.io/docs/concepts/containers/images/#multi-architecture-images-with-image-indexes

@@ -14,7 +14,7 @@ explains: [workloads.target-ports]
 decidedBy: [connectivity.endpoints]
 steps:
   - text: Set targetPort to the port of the application, or make the application listen on that port on all addresses.
-    command: kubectl -n NAMESPACE describe service NAME
+    command: kubectl -n {your.namespace} describe service {your.name}
 sources: ['https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/']
 
 facts:

@@ -39,10 +39,10 @@ steps:
   - text: Read the error in the pod status.
     command: kubectl get pods -A --no-headers | grep -vE ' ([0-9]+)/\1 |Completed' | head -n 5 | while read -r ns pod _; do kubectl describe pod $pod -n $ns; done | grep -A4 -E 'Message|StartError'
   - text: Check the image contents and architecture.
-    command: kubectl debug POD -n NAMESPACE --image=busybox --target=CONTAINER -it
+    command: kubectl debug {your.pod} -n {your.namespace} --image=busybox --target={your.container} -it
     risk: Adds an ephemeral container to the pod.
   - text: Correct the "command" or "image" field in the Deployment.
-    command: kubectl -n NAMESPACE edit deployment NAME
+    command: kubectl -n {your.namespace} edit deployment {your.name}
     risk: 'The workload''s pods are recreated. To roll back: kubectl rollout undo.'
 sources:
   - https://kubernetes.io/docs/tasks/inject-data-application/define-command-argument-container/

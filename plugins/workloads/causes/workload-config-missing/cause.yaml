@@ -42,9 +42,9 @@ steps:
   - text: Check the pod events to see which ConfigMap or Secret is missing.
     command: kubectl get pods -A --no-headers | grep -vE ' ([0-9]+)/\1 |Completed' | head -n 5 | while read -r ns pod _; do kubectl describe pod $pod -n $ns; done | grep -E 'not found|find key'
   - text: List the ConfigMaps and Secrets in the namespace.
-    command: kubectl get configmaps,secrets -n NAMESPACE
+    command: kubectl get configmaps,secrets -n {your.namespace}
   - text: 'Create the ConfigMap or Secret, or correct its name in the workload manifest; the pod starts automatically.'
-    command: kubectl -n NAMESPACE create configmap NAME --from-file=FILE
+    command: kubectl -n {your.namespace} create configmap {your.name} --from-file={your.file}
     risk: Creates one ConfigMap or Secret.
 sources:
   - https://kubernetes.io/docs/tasks/configure-pod-container/configure-pod-configmap/

@@ -64,7 +64,7 @@ steps:
       was killed, and 139 means a segmentation fault.
     command: kubectl get pods -A --no-headers | grep -vE ' ([0-9]+)/\1 |Completed' | head -n 5 | while read -r ns pod _; do kubectl describe pod $pod -n $ns; done | grep -A6 'Last State'
   - text: Fix the application or its configuration, or roll back the Deployment.
-    command: kubectl -n NAMESPACE rollout undo deployment NAME
+    command: kubectl -n {your.namespace} rollout undo deployment {your.name}
     risk: The workload's pods are recreated.
 sources:
   - https://kubernetes.io/docs/tasks/debug/debug-application/debug-running-pod/

@@ -65,13 +65,13 @@ steps:
   - text: Find the pull error in the latest pod events.
     command: kubectl get pods -A --no-headers | grep -vE ' ([0-9]+)/\1 |Completed' | head -n 5 | while read -r ns pod _; do kubectl describe pod $pod -n $ns; done
   - text: 'Try to pull the pod''s image manually on the node.'
-    command: crictl pull IMAGE
+    command: crictl pull {your.image}
     risk: 'If the pull succeeds, the image is stored on the node.'
   - text: Correct the image name or tag, or create a pull secret and add it to imagePullSecrets.
-    command: kubectl -n NAMESPACE edit deployment NAME
+    command: kubectl -n {your.namespace} edit deployment {your.name}
     risk: 'The workload''s pods are recreated. To roll back: kubectl rollout undo.'
   - text: Verify that the pod is Running.
-    command: kubectl get pods -n NAMESPACE
+    command: kubectl get pods -n {your.namespace}
 sources:
   - https://kubernetes.io/docs/concepts/containers/images/#imagepullbackoff
   - https://kubernetes.io/docs/tasks/configure-pod-container/pull-image-private-registry/

@@ -48,11 +48,11 @@ prior: 0.15
 decidedBy: [host.kernel-log, runtime.exited, workloads.pods, workloads.events, kubelet.journal]
 steps:
   - text: Check the container's memory limit and last state.
-    command: kubectl describe pod POD -n NAMESPACE | grep -E -A8 'Last State|Limits'
+    command: kubectl describe pod {your.pod} -n {your.namespace} | grep -E -A8 'Last State|Limits'
   - text: Check the container's memory usage.
-    command: kubectl top pod POD -n NAMESPACE --containers
+    command: kubectl top pod {your.pod} -n {your.namespace} --containers
   - text: Raise the memory limit or reduce the application's memory usage (for Java, set -XX:MaxRAMPercentage).
-    command: kubectl -n NAMESPACE set resources deployment NAME --limits=memory=1Gi
+    command: kubectl -n {your.namespace} set resources deployment {your.name} --limits=memory=1Gi
     risk: The workload's pods are recreated; the node must have enough memory.
 sources:
   - https://kubernetes.io/docs/tasks/configure-pod-container/assign-memory-resource/
