@@ -92,8 +92,8 @@ public:
             touched = plain(touched);
         }
         for (TextChange &change : result.changes) {
-            for (QString &key : change.path) {
-                key = plain(key);
+            for (const QString &key : std::exchange(change.path, {})) {
+                change.path += key == u"{object.name}" ? plain(key).split(u'.') : QStringList{plain(key)};
             }
             takeEvidence(QString::fromUtf8(change.to));
             change.to = plain(QString::fromUtf8(change.to)).toUtf8();
@@ -108,7 +108,7 @@ private:
     QStringList takeEvidence(const QString &pattern)
     {
         static const QRegularExpression placeholder(
-            QStringLiteral(R"(\{(?!path\.|option\.|difference\.usual)[\w.-]+\})"));
+            QStringLiteral(R"(\{(?!path\.|option\.|difference\.usual|object\.words)[\w.-]+\})"));
         QStringList values;
         for (auto match = placeholder.globalMatch(pattern); match.hasNext();) {
             values += plain(match.next().captured()).split(u',');
@@ -223,6 +223,13 @@ public:
                               {QStringLiteral("in"), fault.object.in},
                               {QStringLiteral("actual"), fault.actual},
                               {QStringLiteral("expected"), fault.expected}});
+        // "Deployment kube-system/coredns"
+        const QString owner = fault.object.in.section(u' ', 1);
+        m_evidenceSet.supply("object",
+                             {{QStringLiteral("kind"), fault.object.in.section(u' ', 0, 0).toLower()},
+                              {QStringLiteral("namespace"), owner.section(u'/', 0, 0)},
+                              {QStringLiteral("owner"), owner.section(u'/', 1)},
+                              {QStringLiteral("words"), fault.object.name}});
     }
 
     QVector<Fix> find() const;

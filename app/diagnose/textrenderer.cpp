@@ -18,6 +18,7 @@ namespace {
 
 constexpr qsizetype kMaxValues = 5;
 constexpr qsizetype kMaxShownValueLength = 300;
+const auto kObjectWords = QStringLiteral("object.words");
 const auto kOther = QStringLiteral("other.");
 
 /// {list.KEY} and {all.KEY} stand for every value of a fact, on one node or on all.
@@ -236,6 +237,9 @@ QString TextRenderer::value(const QString &placeholder, const QString &node, con
 QStringList TextRenderer::wordsOf(const QString &placeholder, const QString &node, const QString &component,
                                   const EvidenceSet &evidenceSet) const
 {
+    if (placeholder == kObjectWords) {
+        return value(placeholder, node, component, evidenceSet).split(u' ');
+    }
     return isList(placeholder) ? listValues(placeholder, node, evidenceSet)
                                : QStringList{value(placeholder, node, component, evidenceSet)};
 }
@@ -346,6 +350,9 @@ QString TextRenderer::fillCommand(const QString &command, const QString &node, c
     return substitute(command, [&](const QString &name) {
         // Unknown values appear in uppercase for the user to fill in.
         const QStringList words = wordsOf(name, node, component, evidenceSet);
+        if (name == kObjectWords && std::ranges::all_of(words, isPlainWord)) {
+            return words.join(u' ');
+        }
         return words.value(0).isEmpty() ? name.section(u'.', -1).toUpper()
                                         : mapped(words, shellWord).join(u' ');
     });

@@ -178,8 +178,8 @@ QString placeholderError(const KnowledgeBase &knowledge, const QString &name, co
     }
     static const QRegularExpression differenceRegex(QStringLiteral(
         "^difference\\.(?:file|usual|rejected|corrected|obsolete|(?:added|changed)-(?:flag|key))$"));
-    static const QRegularExpression supplied(
-        QStringLiteral(R"(^(?:object\.(?:name|in|actual|expected)|(?:option|with|match|your)\.[a-z_-]+)$)"));
+    static const QRegularExpression supplied(QStringLiteral(
+        R"(^(?:object\.(?:name|in|actual|expected|kind|namespace|owner|words)|(?:option|with|match|your)\.[a-z_-]+)$)"));
     if (name.contains(differenceRegex) || name.contains(supplied)) {
         return {};
     }

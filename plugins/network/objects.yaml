@@ -190,3 +190,32 @@ actions:
     changes:
       - replace: 'value: ["'']?{list.network.bypassed-host}["'']?$'
         with: 'value: {list.network.bypassed-host},{all.network.node-address},{all.network.cluster-range},.svc,.cluster.local'
+
+# Only rules that redirect, mark or untrack packets, in a built-in chain. One that drops them may be there for security.
+facts:
+  firewall.diverting-table:
+    type: text
+    from: [connectivity.results]
+    pattern: '^drop (?:notrack|nat|unmarked) [^|\n]+\| iptables (?P<value>raw|mangle|nat) (?:PREROUTING|FORWARD|OUTPUT|POSTROUTING) \| -A '
+
+fixes:
+  remove-rule:
+    objects: {rule: '-A*-j?NOTRACK -A*--notrack -A*-j?DNAT* -A*-j?SNAT* -A*-j?REDIRECT* -A*-j?MARK*', in: 'iptables?*'}
+    if: firewall.diverting-table exists
+    title: Remove the rule from {object.in} until reboot
+    effect: 'Whatever added the rule may add it again. Remove it from that script or configuration too.'
+    risk: high
+    actions:
+      - text: Delete the rule.
+        guarded: true
+        check: test "$(iptables -w -t {firewall.diverting-table} -S | grep -cxF -- '{object.words}')" = 1
+        was: set -- {object.words} && iptables -w -t {firewall.diverting-table} -S "$2" | grep '^-A' | grep -nxF -m 1 -- "$*" | cut -d ':' -f 1
+        run: set -- {object.words} && shift && iptables -w -t {firewall.diverting-table} -D "$@"
+        undo: |
+          set -- {object.words} && chain=$2 && shift 2
+          iptables -w -t {firewall.diverting-table} -C "$chain" "$@" 2>/dev/null || iptables -w -t {firewall.diverting-table} -I "$chain" "$WAS" "$@"
+    verify:
+      command: rules=$(iptables -w -t {firewall.diverting-table} -S) && ! echo "$rules" | grep -qxF -- '{object.words}'
+      says: nothing adds the rule again
+      stable: 15
+      within: 30

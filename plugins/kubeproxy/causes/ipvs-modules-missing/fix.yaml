@@ -11,9 +11,7 @@ fixes:
       - {use: load-module, with: {name: ip_vs_rr}}
       - {use: load-module, with: {name: ip_vs_wrr}}
       - {use: load-module, with: {name: ip_vs_sh}}
-      - run: for p in $(pgrep -f '^([^ ]*/)?kube-proxy '); do ! grep -qs -e kubepods -e /system.slice/kube-proxy "/proc/$p/cgroup" || kill -TERM "$p"; done
-        undo: for p in $(pgrep -f '^([^ ]*/)?kube-proxy '); do ! grep -qs -e kubepods -e /system.slice/kube-proxy "/proc/$p/cgroup" || kill -TERM "$p"; done
-        text: Stop kube-proxy; the kubelet restarts it.
+      - restart-kube-proxy
     verify:
       command: '[ -n "$(for p in $(pgrep -f ''^([^ ]*/)?kube-proxy ''); do ! grep -qs -e kubepods -e /system.slice/kube-proxy "/proc/$p/cgroup" || echo "$p"; done)" ] && { ! command -v curl >/dev/null || curl -sf --max-time 3 http://127.0.0.1:10256/healthz >/dev/null; }'
       says: kube-proxy is running and responding
