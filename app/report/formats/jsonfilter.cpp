@@ -34,9 +34,10 @@ bool isAlwaysExported(const QString &parent, const QString &key)
         || members.contains((parent == u"otherIssues" ? QStringLiteral("causes") : parent) + u'.' + key);
 }
 
-QString evidenceKey(const QString &node, const QString &probe, int firstLine)
+/// A quote may leave out the first lines of its evidence, but keeps the number of the last.
+QString evidenceKey(const QString &node, const QString &probe, int lastLine)
 {
-    return node + u'\n' + probe + u'\n' + QString::number(firstLine);
+    return node + u'\n' + probe + u'\n' + QString::number(lastLine);
 }
 
 class JsonFilter {
@@ -79,7 +80,7 @@ public:
     {
         for (const Quote &quote : block.quotes) {
             const SourceRef &source = quote.evidence.source;
-            m_quotes.insert(evidenceKey(source.node, source.probe, source.firstLine), quote.lines);
+            m_quotes.insert(evidenceKey(source.node, source.probe, source.lastLine), quote.lines);
             allow(quote.lines);
             if (quote.place.contains(source.section)) {
                 allow({source.section});
@@ -119,7 +120,7 @@ private:
     {
         if (!valueAt(object, "lines").is_null()) {
             const auto quote = m_quotes.constFind(
-                evidenceKey(textAt(object, "node"), textAt(object, "probe"), integerAt(object, "firstLine")));
+                evidenceKey(textAt(object, "node"), textAt(object, "probe"), integerAt(object, "lastLine")));
             if (quote == m_quotes.cend()) {
                 return false;
             }
