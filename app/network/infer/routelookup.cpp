@@ -145,7 +145,7 @@ Route bestRoute(const Netns &at, const QString &rule, const QString &target)
     const QString suppressed = wordAfter(rule, "suppress_prefixlength");
     Route best;
     QString unreadable;
-    std::pair<int, qint64> bestRank(suppressed.isEmpty() ? -1 : suppressed.toInt(), 0);
+    std::pair<int, qint64> bestRank(-1, 0);
     auto unreadableRank = bestRank;
     for (const QString &text : at.rows(isIpv6(target) ? "route6" : "route")) {
         if (text.contains(u" table ") ? wordAfter(text, "table") != table : table != u"main") {
@@ -163,7 +163,10 @@ Route bestRoute(const Netns &at, const QString &rule, const QString &target)
             unreadable = text;
         }
     }
-    best = best.text.startsWith(u"throw") ? Route() : best;
+    // The kernel suppresses only a route that it could use. One that discards the packet ends the lookup.
+    const bool isSuppressed = !suppressed.isEmpty() && bestRank.first <= suppressed.toInt()
+        && (best.isLocal || !best.device.isEmpty());
+    best = isSuppressed || best.text.startsWith(u"throw") ? Route() : best;
     if (!unreadable.isEmpty() && unreadableRank >= bestRank) {
         best.undecided.append(unreadable);
         best.isUnreadable = true;
