@@ -17,6 +17,12 @@ def quotes_node(cause):
     return any(each["lines"] and not each.get("computed") for each in cause["proof"] + cause["supports"])
 
 
+def offers_fix(report):
+    """None unless it is a live case with a stated cause."""
+    first = next(iter(report["causes"]), {})
+    return "fix" in first if is_live(report) and first.get("confidence", "possible") != "possible" else None
+
+
 def defects(report):
     stated = [each for each in report["causes"] if each["confidence"] != "possible"]
     yield from (f"{each['id']} has no object" for each in stated if not each.get("object", {}).get("name"))

@@ -59,6 +59,7 @@ class Score:
     statements: list
     headline: str
     defects: list = ()    # see form.py
+    offers_fix: bool = None
 
     def wrong_confirmed(self):
         """How many confirmed causes are wrong, at any rank."""
@@ -114,4 +115,4 @@ def score(report, truths):
         outcome = "wrong"
     else:
         outcome = "healthy" if report["headline"]["situation"] in (*ALL_CLEAR, "not-recognized", "inconclusive") else "false alarm"
-    return Score(outcome, statements, report["verdict"], list(form.defects(report)))
+    return Score(outcome, statements, report["verdict"], list(form.defects(report)), form.offers_fix(report))

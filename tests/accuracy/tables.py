@@ -43,6 +43,11 @@ def by_confidence(results):
                    [(f"{entry['group']}: {each.confidence}", each.grade) for entry, score in results for each in score.statements])
 
 
+def offers(results):
+    return counted("Cases", ["fix offered", "manual steps"],
+                   [("Live, with a stated cause", "fix offered" if score.offers_fix else "manual steps") for _, score in results if score.offers_fix is not None])
+
+
 def is_network(attempt):
     return attempt["round"].startswith("network")
 
