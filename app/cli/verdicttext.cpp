@@ -121,6 +121,7 @@ public:
 
 private:
     void addLines(Tone tone, int indent, const QString &text, const QString &mark = {});
+    void addCommand(int indent, const QString &command);
     /// Runs `add`, and returns the lines that it added.
     QVector<TextLine> linesOf(const std::function<void()> &add);
     void addTitle(const DocumentPart &part);
@@ -137,6 +138,13 @@ void VerdictWriter::addLines(Tone tone, int indent, const QString &text, const Q
     for (const QString &line : text.split(u'\n', Qt::SkipEmptyParts)) {
         m_sheet.add(tone, indent, mark + line, 2);
     }
+}
+
+/// Only the first line has a prompt, so that the rest can be pasted with it.
+void VerdictWriter::addCommand(int indent, const QString &command)
+{
+    addLines(Tone::Command, indent, command.section(u'\n', 0, 0), QStringLiteral("$ "));
+    addLines(Tone::Command, indent + 2, command.section(u'\n', 1));
 }
 
 /// Scripts read this line.
@@ -159,9 +167,9 @@ void VerdictWriter::operator()(const StepsBlock &block)
 {
     int number = 0;
     for (const ReportedStep &step : block.steps) {
-        m_sheet.add(Tone::Plain, kListIndent,
-                    QStringLiteral("%1. %2 %3").arg(++number).arg(step.text, step.risk).trimmed(), 3);
-        addLines(Tone::Command, kEvidenceIndent + 1, step.command, QStringLiteral("$ "));
+        m_sheet.add(Tone::Plain, kListIndent, QStringLiteral("%1. %2").arg(++number).arg(step.text), 3);
+        addLines(Tone::Degraded, kListIndent + 3, step.risk);
+        addCommand(kEvidenceIndent + 1, step.command);
     }
 }
 
@@ -216,9 +224,7 @@ void VerdictWriter::addHeadline(const QString &fixCommand)
     }
     if (!said.next.text.isEmpty()) {
         m_sheet.add(Tone::Plain, 0, afterLabel(m_document.nextLabel, said.next.text));
-        addLines(Tone::Command, kListIndent,
-                 said.next.kind == NextStep::Kind::FixRun ? fixCommand : said.next.command,
-                 QStringLiteral("$ "));
+        addCommand(kListIndent, said.next.kind == NextStep::Kind::FixRun ? fixCommand : said.next.command);
     }
     addLines(Tone::Plain, 0, afterLabel(m_document.alsoLabel, said.also));
 }

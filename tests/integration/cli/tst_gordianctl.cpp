@@ -372,8 +372,11 @@ void TestGordianctl::supportsRussian()
     // Only node output and commands are the same in both languages.
     const QList<QByteArray> english = m_home.run(report).out.split('\n');
     const QList<QByteArray> lines = run.out.split('\n');
+    qsizetype prompt = -1;
     for (const QByteArray &line : lines) {
-        const bool quoted = line.contains(" | ") || line.contains("  $ ");
+        const bool continuesCommand = prompt > 0 && line.startsWith(QByteArray(prompt + 2, ' '));
+        prompt = continuesCommand ? prompt : line.indexOf("$ ");
+        const bool quoted = line.contains(" | ") || line.contains("  $ ") || continuesCommand;
         QVERIFY2(quoted || line.count(' ') < 4 || !english.contains(line), line.constData());
     }
     QVERIFY(run.out.contains("Как исправить"));
