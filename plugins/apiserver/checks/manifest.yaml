@@ -219,6 +219,7 @@ checks:
     component: apiserver
     title: Service account token flags
     outcomes:
+      - {if: 'static-pods.invalid[*/kube-apiserver.yaml] exists', unknown: 'The kube-apiserver manifest was not read'}
       - if:
           all:
             - apiserver.image-minor at least 20
