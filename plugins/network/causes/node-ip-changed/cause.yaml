@@ -27,9 +27,10 @@ proof:
   all:
     - network.advertise-address is missing
     - not certificate.names-complete[{path.apiserver-cert}] is false
-    - not certificate.names-complete[served:6443] is false
     - certificate.validity[{path.apiserver-cert}] exists
     - any: ['kubelet.node-ip is missing', true] # part of the same fault
+# Not part of the proof: this probe waits for an address that is gone, and may time out.
+excludedBy: network.advertise-address is missing and certificate.names-complete[served:6443] is false
 supports:
   - hint:
       all: [seen apiserver.log.client-refused, seen apiserver.log.loopback-refused, seen kubelet.log.node-not-found]
