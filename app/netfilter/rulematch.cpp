@@ -64,8 +64,7 @@ QStringList protocolValues(const QString &field, const PacketFields &packet)
     return {};
 }
 
-Applies interfaceMatches(const std::optional<Interface> &interface, const QString &field,
-                         const QString &value)
+Applies interfaceMatches(const std::optional<Interface> &link, const QString &field, const QString &value)
 {
     if (!link || (field.endsWith(u"group") && value.contains(u'-'))) {
         return Applies::Maybe;

@@ -91,15 +91,16 @@ Applies appliesToPeer(Rule rule, const PacketFields &packet)
         || std::ranges::any_of(rule.matches, staysInside)) {
         return Applies::No;
     }
-    rule.matches.removeIf([&](const Match &match) { return isOn(match, u"ifname"); });
-    const bool isForSome =
+    const bool isForInterface =
+        rule.matches.removeIf([&](const Match &match) { return isOn(match, u"ifname"); }) > 0;
+    const bool isForAddress =
         rule.matches.removeIf([&](const Match &match) { return isOn(match, u"addr"); }) > 0;
+    const Applies rest = ruleApplies(rule, packet);
+    const bool isForSome =
+        isForAddress || rest == Applies::Maybe || (isForInterface && rule.action == Rule::Action::Drop);
     const bool namesPort = std::ranges::any_of(
         rule.matches, [&](const Match &match) { return isOn(match, u"dport") && !match.isNegated; });
-    const Applies others = !isForSome || namesPort ? Applies::Yes
-        : calls(rule)                              ? Applies::Maybe
-                                                   : Applies::No;
-    return std::min(others, ruleApplies(rule, packet));
+    return !isForSome || namesPort ? rest : std::min(rest, calls(rule) ? Applies::Maybe : Applies::No);
 }
 
 /// Whether the rule applies to a new connection between pods.
@@ -140,12 +141,10 @@ public:
                 m_iptablesHooks.insert(isNft ? QString() : chain.name);
             }
         }
-        if (std::ranges::any_of(chains,
-                                [](const Chain &chain) {
-                                    return chain.name.startsWith(u"KUBE-SERVICES")
-                                        || chain.name.startsWith(u"cali-");
-                                })
-            && !isNft) {
+        const auto isFromCluster = [](const Chain &chain) {
+            return chain.name.startsWith(u"KUBE-SERVICES") || chain.name.startsWith(u"cali-");
+        };
+        if (!isNft && std::ranges::any_of(chains, isFromCluster)) {
             m_sink.add(factAt(sourceAt(m_artifact, set.lines.first(), set.lines.last()),
                               u"firewall.cluster-rules-in"_s, set.name));
         }

@@ -4,6 +4,10 @@
 <context>
     <name>report</name>
     <message>
+        <source>This can cut off SSH, so have the console ready.</source>
+        <translation>Это может оборвать SSH, поэтому подготовьте доступ к консоли.</translation>
+    </message>
+    <message>
         <source>Untested: this version of the fix has not been run on a live cluster. Review each step.</source>
         <translation>Не проверено: эта версия исправления не запускалась на работающем кластере. Проверьте каждый шаг.</translation>
     </message>

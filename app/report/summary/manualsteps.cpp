@@ -28,7 +28,7 @@ private:
     QString backupOf(const QString &path) const { return m_backups + path; }
     QString backUp(const QString &path) const
     {
-        return u"mkdir -p %1 && cp -an --parents %2 %1"_s.arg(m_backups, path);
+        return u"mkdir -p %1 && cp -an %2 %1/"_s.arg(backupOf(path).section(u'/', 0, -2), path);
     }
     QString place(const Action &action);
     QString control(const Action &action);
@@ -104,8 +104,7 @@ QString ShellSteps::run(const Action &action)
 
 QString ShellSteps::commandFor(const Action &action)
 {
-    m_hasChangedUnit |=
-        action.file.contains(u"/systemd/") || !action.touches.filter(u"/systemd/"_s).isEmpty();
+    m_hasChangedUnit |= action.file.contains(u"/systemd/");
     switch (action.kind) {
     case Action::Kind::Edit:
         m_undo.prepend(u"cp -a %1 %2"_s.arg(backupOf(action.file), action.file));
@@ -128,7 +127,7 @@ QString ShellSteps::commandFor(const Action &action)
 bool needsGordian(const Action &action)
 {
     static const QRegularExpression agentFunction(uR"(\b(?:g[rt]_\w+|requires|unprivileged|number) )"_s);
-    return action.kind == Action::Kind::ApiEdit || action.isOnControlPlane
+    return action.kind == Action::Kind::ApiEdit || action.isOnControlPlane || !action.touches.isEmpty()
         || !QStringList{action.check, action.command, action.was, action.undo}
                 .filter(agentFunction)
                 .isEmpty();
@@ -184,7 +183,7 @@ QVector<FixStep> manualSteps(const CauseVerdict &cause, const Case &investigated
     if (!shell.undo().isEmpty()) {
         const QString text =
             phrases.say(QT_TRANSLATE_NOOP("report", "Only if you need to undo these steps:"));
-        steps.append({{{{phrases.language(), text}}, {}}, shell.undo(), {}});
+        steps.append({said(text), shell.undo(), {}});
     }
     return steps;
 }

@@ -246,12 +246,8 @@ private slots:
         QCOMPARE(counted.proof.first().source.probe, u"connectivity.state"_s);
         QVERIFY(counted.proof.first().lines.first().contains(counted.fault.object.name));
 
-        const CauseVerdict simulated = leading(withListedState(
-            recorded(u"bridge-stale-mac"_s),
-            "0 nftables table ip t {\n0 nftables chain c {\n0 nftables type filter hook forward priority 0;\n"
-            "0 nftables ip daddr 10.244.2.0/24 drop\n0 nftables ip saddr 10.244.2.0/24 drop\n0 nftables }\n0 "
-            "nftables }"));
-        QCOMPARE(simulated.fault.object.name, u"ip daddr 10.244.2.0/24 drop"_s);
+        const CauseVerdict simulated = leading(recorded(u"routed-zones"_s));
+        QCOMPARE(simulated.id, counted.id);
         QCOMPARE(simulated.confidence, Confidence::Likely);
         QCOMPARE(simulated.proof.first().lines,
                  QStringList{u"0 nftables reject with icmpx admin-prohibited"_s});
