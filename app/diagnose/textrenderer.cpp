@@ -405,7 +405,8 @@ QVector<FixStep> TextRenderer::fillSteps(const CauseRule &cause, const QString &
         if (hasGap && !step.risk.isEmpty()) {
             filled.command.clear();
         }
-        if (!hasOwnProcedure || !filled.command.isEmpty() || step.command.isEmpty()) {
+        if (!hasOwnProcedure || !filled.command.isEmpty() || step.command.isEmpty()
+            || !commandForNode(step.command, node).isEmpty()) {
             result.append(filled);
         }
     }
