@@ -14,8 +14,6 @@ namespace gordian {
 
 namespace {
 
-// Declared by the pack that owns the node's clock; log lines without a zone are in the node's local time.
-
 bool earlier(const Fact *one, const Fact *other)
 {
     return std::tuple(one->subject, one->source.probe, one->source.section, one->source.firstLine)
@@ -196,6 +194,7 @@ void FactStore::setClock(const QString &node)
     if (collected == 0) {
         collected = m_case.createdAt.isValid() ? m_case.createdAt.toMSecsSinceEpoch() : 0;
     }
+    // Log lines without a zone are in the node's local time.
     const auto zone = facts(node, FactRole::UtcOffset);
     m_zone[node] = !zone.isEmpty() && std::holds_alternative<qint64>(zone.first()->value)
         ? int(std::clamp<qint64>(std::get<qint64>(zone.first()->value), -86'400, 86'400))
