@@ -137,6 +137,7 @@ QString refusalReason(const Include &include)
             return QStringLiteral("nothing in app may know ui");
         }
     }
+    // netfilter depends on nothing. Without it, the network pack would need a firewall evaluator of its own.
     if (top == QLatin1String("plugins") && toApp && target != QLatin1String("core")
         && target != QLatin1String("sdk") && target != QLatin1String("netfilter")) {
         return QStringLiteral("plugins see core, sdk and netfilter only");

@@ -374,6 +374,7 @@ void TestGordianctl::supportsRussian()
     const QList<QByteArray> lines = run.out.split('\n');
     qsizetype prompt = -1;
     for (const QByteArray &line : lines) {
+        // Only the first line of a command has a prompt; the others are indented below it.
         const bool continuesCommand = prompt > 0 && line.startsWith(QByteArray(prompt + 2, ' '));
         prompt = continuesCommand ? prompt : line.indexOf("$ ");
         const bool quoted = line.contains(" | ") || line.contains("  $ ") || continuesCommand;
