@@ -27,7 +27,7 @@ struct NodeRecord {
     QString account; ///< user that ran probes
     QString distribution; ///< Distribution::id; empty: not probed
     std::optional<qint64> clockOffsetMs; ///< node's clock minus the workstation's, measured at login
-    int clockUncertaintyMs = 0; ///< half the round trip of that measurement
+    int clockUncertaintyMs = 0; ///< half the round trip, or of the shell's start if that is unknown
     PlannedChange change; ///< what its latest collection was for
     bool isChangeTarget = false; ///< the change applies to this node
 };

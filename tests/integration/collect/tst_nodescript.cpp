@@ -210,8 +210,8 @@ private slots:
         QCOMPARE(run["either"].output, QByteArray("here\n"));
         QCOMPARE(run.artifacts.size(), 10);
         QVERIFY(run.record.clockOffsetMs.has_value());
-        QVERIFY2(qAbs(*run.record.clockOffsetMs) < 2000,
-                 QByteArray::number(*run.record.clockOffsetMs).constData());
+        // The node has this machine's clock, so the true offset is zero. The rest is rounding.
+        QCOMPARE_LE(qAbs(*run.record.clockOffsetMs), run.record.clockUncertaintyMs + 2);
     }
 
     void secondWave_data() { addShells(); }
