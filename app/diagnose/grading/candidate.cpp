@@ -12,11 +12,7 @@ Confidence grade(const Candidate &candidate)
     if (candidate.isPossible()) {
         return Confidence::Possible;
     }
-    const QVector<Evidence> &proof = candidate.verdict.proof;
-    const bool isOnlyInferred =
-        !proof.isEmpty() && std::ranges::count(proof, Basis::Inferred, &Evidence::basis) == proof.size();
-    return candidate.isObserved() && candidate.isLinked && !isOnlyInferred ? Confidence::Confirmed
-                                                                           : Confidence::Likely;
+    return candidate.isObserved() && candidate.isLinked ? Confidence::Confirmed : Confidence::Likely;
 }
 
 TracedSetting settingToName(const Candidate &candidate)

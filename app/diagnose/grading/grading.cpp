@@ -145,6 +145,10 @@ bool Grader::isCredibleFailure(const Candidate &candidate, const Symptom &sympto
 Candidate Grader::link(const Hypothesis &hypothesis) const
 {
     Candidate result{hypothesis, {}};
+    if (const QVector<Evidence> &proof = result.verdict.proof;
+        !proof.isEmpty() && std::ranges::count(proof, Basis::Inferred, &Evidence::basis) == proof.size()) {
+        result.basis = Basis::Inferred;
+    }
     result.explained = explainedBy(result);
     const QString &node = result.verdict.node;
     // An unrecognized error in a text could have any cause.
