@@ -2,12 +2,12 @@ cause: node-down
 component: host
 scope: cluster
 title: Node is down or cut off from the network
-sentence: '{host.silent-node} ({subject}) is down or unreachable: it is NotReady and does not answer SSH'
+sentence: '{host.silent-node} ({subject}) cannot be reached: NotReady, with no answer to SSH'
 object:
   - if: host.silent-node exists and every host.silent-to contains ping
     resource: '{host.silent-node}'
     actual: unreachable
-    sentence: '{host.silent-node} ({subject}) is down or unreachable: it is NotReady and answers neither SSH nor ping'
+    sentence: '{host.silent-node} ({subject}) cannot be reached: NotReady, with no answer to SSH or ping'
   - {resource: '{host.silent-node}', actual: unreachable}
 messages:
   - 'Kubelet stopped posting node status'
