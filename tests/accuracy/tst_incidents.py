@@ -77,6 +77,7 @@ class Results(unittest.TestCase):
         rows = [(FIXED, broken, "PASS"), (broken, broken, "KNOWN"), (broken, FIXED, "FAIL"), (wrong, broken, "FAIL"),
                 (broken, dataclasses.replace(FIXED, variation="nodes: all"), "NEW"), (dataclasses.replace(FIXED, reboot="no"), broken, "KNOWN"),
                 (dataclasses.replace(FIXED, rollback="irreversible"), FIXED, "FAIL"), (dataclasses.replace(broken, offer="no"), broken, "FAIL"),
+                (dataclasses.replace(FIXED, rollback="irreversible"), broken, "PASS"), (dataclasses.replace(FIXED, rollback="no"), broken, "FAIL"),
                 (dataclasses.replace(broken, cause="false all-clear"), dataclasses.replace(broken, cause="unknown"), "FAIL")]
         self.assertEqual([results.status_of(now, kind, {kind.name: before}) for now, before, _ in rows], [status for _, _, status in rows])
 

@@ -72,8 +72,11 @@ def tested_fixes(results):
 
 def is_worse(result, before):
     has_lost_fix = before.meets("cause") and before.offer != NO and result.offer == NO
+    # A recovery that works is better than a fix that did not, although only the fix could be rolled back.
+    is_first_success = result.meets("healthy") and not before.meets("healthy") and result.rollback == "irreversible"
+    goals = [goal for goal in GOALS if goal != "rollback" or not is_first_success]
     return (rank(result.cause) > rank(before.cause) or int(result.wrong_confirmed) > int(before.wrong_confirmed) or has_lost_fix
-            or any(before.meets(goal) and not result.meets(goal) for goal in GOALS))
+            or any(before.meets(goal) and not result.meets(goal) for goal in goals))
 
 
 def status_of(result, kind, baseline):
