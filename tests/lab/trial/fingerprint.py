@@ -229,8 +229,9 @@ def objects(body):
 
 def is_user_managed(item):
     # Excludes objects created by a controller, and mirror pods, whose manifests are compared as files.
+    # An object that the operator has deleted goes once nothing holds it back, and no rollback should bring it back.
     meta = item["metadata"]
-    return not meta.get("ownerReferences") and item["kind"] != "CertificateSigningRequest"
+    return not meta.get("ownerReferences") and "deletionTimestamp" not in meta and item["kind"] != "CertificateSigningRequest"
 
 
 def desired_state(item):
