@@ -41,7 +41,8 @@ class ControlPortsBlocked(Firewall):
 
     def plan(self):
         self.pick_firewall()
-        return self.cause(f"host {self.firewall} ports", self.nodes, r"(?i)firewall|ufw", "firewall-blocks-ports firewall-blocks-kubelet-10250", SYMPTOMS)
+        return self.cause(f"host {self.firewall} ports", self.nodes, r"(?i)firewall|ufw",
+                          "firewall-blocks-ports firewall-blocks-kubelet-10250 forward-chain-drops-pod-traffic", SYMPTOMS)
 
     def happen(self):
         self.enable([], [])
