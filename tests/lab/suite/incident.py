@@ -9,6 +9,7 @@ from accuracy.scoring import Truth
 from . import objects
 
 INSIDE, DECISION, OUTSIDE = "inside the cluster", "after a decision", "outside the cluster"
+KUBELET_CONFIG = "/var/lib/kubelet/config.yaml"
 APPLICATIONS = ["cart", "ledger", "wiki", "search", "billing", "gallery"]
 # Reads an archive in base64, and removes the files among its arguments that it lacks.
 RESTORE = """names=$(base64 -d | tar -xvP)
@@ -31,7 +32,7 @@ class Incident:
     The trial calls plan(), prepare(), happen(), check() and undo(), in that order. The methods below them register their own reversal.
     """
     name = ""
-    tier = 0            # 1 for the 30 most frequent incidents, 2 for the next 30, 0 for a healthy cluster
+    tier = 0            # 1 for the 30 most frequent incidents, 2 for the next 30, 3 for rarer ones, 0 for a healthy cluster
     source = ""         # a public report
     fixable = INSIDE    # DECISION: the operator has to answer a question first
     layout = "standard"

@@ -109,8 +109,8 @@ def totals(kinds, results):
                 "Still healthy after a reboot": share(fixed, lambda each: each.meets("reboot")),
                 "Rollback exact": share([each for each in run if each.rollback in (YES, NO)], lambda each: each.meets("rollback")),
                 "Median seconds to healthy": f"{statistics.median(int(each.seconds) for each in fixed):.0f}" if fixed else NOT_APPLICABLE}
-    columns = [column(tiers) for tiers in ((1,), (2,), (1, 2))]
-    return table(["", "Tier 1", "Tier 2", "Total"], [[name, *(each[name] for each in columns)] for name in columns[0]])
+    columns = [column(tiers) for tiers in ((1,), (2,), (1, 2), (3,))]
+    return table(["", "Tier 1", "Tier 2", "Both", "Tier 3"], [[name, *(each[name] for each in columns)] for name in columns[0]])
 
 
 def table(heads, rows):
@@ -136,4 +136,4 @@ def document(kinds, results):
         measured=" and ".join(measured), totals=totals(kinds, results), **sections,
         healthy=table(["Cluster", "Reported healthy"], [[kind.__doc__, results[kind.name].agrees] for kind in run if not kind.tier]),
         not_run=table(["Incident", "Tier", "Reason"], [[title(kind), str(kind.tier), kind.cannot_run or "It has no result yet."]
-                                                       for kind in kinds if kind.tier and kind not in run]))
+                                                       for kind in kinds if kind.tier in (1, 2) and kind not in run]))

@@ -161,3 +161,53 @@ class DrainBlockedByBudget(Incident):
     def check(self):
         if self.acceptance.members == ["cp1"]:
             self.acceptance.kubectl(f"{self.DRAIN} --dry-run=server --timeout 3s")
+
+
+class ApiServerFileNotMounted(Incident):
+    """Auditing is enabled with a policy on the host, for which the static pod has no volume."""
+    name, tier = "apiserver-file-not-mounted", 3
+    source = "https://github.com/kubernetes/kubernetes/issues/68407"
+
+    def plan(self):
+        self.path = self.pick("policy", ["/etc/kubernetes/audit-policy.yaml", "/etc/kubernetes/audit/policy.yaml"])
+        return self.cause("flag kube-apiserver --audit-policy-file", ["cp1"], rf"(?is)\A(?=.*{self.path})(?=.*(mount|volume))", "apiserver-file-not-mounted",
+                          "api lease killed not-ready")
+
+    def happen(self):
+        self.put(["cp1"], self.path, "apiVersion: audit.k8s.io/v1\nkind: Policy\nrules:\n- level: None\n")
+        self.edit_manifest("kube-apiserver", f"s|^    - kube-apiserver$|&\\n    - --audit-policy-file={self.path}\\n    - --audit-log-path=-|")
+
+
+class ControlPlaneFlagRemoved(Incident):
+    """A setting that this version no longer has stays in a manifest."""
+    name, tier = "control-plane-flag-removed", 3
+    source = "https://github.com/siderolabs/talos/issues/13480"
+
+    def plan(self):
+        self.component = self.pick("component", list(StaticPodBadEdit.FLAGS))
+        self.flag = self.pick("setting", ["--feature-gates=TTLAfterFinished=true", "--logtostderr=true"])
+        return self.cause(f"flag {self.component} {self.flag.split('=')[0]}", ["cp1"], self.flag.split("=")[-2], "removed-feature-gate static-pod-bad-flag",
+                          "api lease killed pending not-ready")
+
+    def happen(self):
+        self.edit_manifest(self.component, f"s|^    - {self.component}$|&\\n    - {self.flag}|")
+
+
+class ManifestBackupShadows(Incident):
+    """A manifest is copied before an edit, and the kubelet runs the copy."""
+    name, tier = "manifest-backup-shadows", 3
+    source = "https://github.com/kubernetes/kubernetes/issues/55596"
+    FLAG = "--service-node-port-range=20000-32767"
+
+    def plan(self):
+        self.copy = f"/etc/kubernetes/manifests/kube-apiserver.yaml{self.pick('suffix', ['.bak', '.orig'])}"
+        return self.cause(f"file {self.copy}", ["cp1"], self.copy.rsplit("/", 1)[1], "static-pod-manifest-duplicate")
+
+    def happen(self):
+        self.change(["cp1"], f"cp /etc/kubernetes/manifests/kube-apiserver.yaml {self.copy}", self.copy)
+        self.edit_manifest("kube-apiserver", f"s|^    - kube-apiserver$|&\\n    - {self.FLAG}|")
+        self.cluster.run("cp1", "systemctl restart kubelet")
+
+    def check(self):
+        if self.has_happened and self.FLAG not in self.cluster.attempt("cp1", "pgrep -ax kube-apiserver").stdout:
+            raise Unhealthy("the API server runs without the flag that was added to its manifest")

@@ -4,7 +4,7 @@
 import time
 
 from ..acceptance import Unhealthy
-from ..incident import Incident
+from ..incident import KUBELET_CONFIG, Incident
 
 PKI = "/etc/kubernetes/pki"
 KUBECONFIGS = {"the operator's": "/home/lab/.kube/config", "the operator's and root's": "/home/lab/.kube/config /root/.kube/config"}
@@ -107,3 +107,18 @@ class ApiServerSanMissing(Incident):
     def check(self):
         if self.has_happened and self.host not in self.acceptance.kubectl("config view --minify"):
             raise Unhealthy(f"the operator's kubeconfig no longer uses {self.host}")
+
+
+class KubeletServingRequestPending(Incident):
+    """serverTLSBootstrap is enabled, and nothing approves the kubelets' requests."""
+    name, tier = "kubelet-serving-csr-pending", 3
+    source = "https://github.com/kubernetes/kubeadm/issues/591"
+
+    def plan(self):
+        self.nodes = self.pick_nodes()
+        return self.cause("api csr kubelet-serving", [], r"(?i)serverTLSBootstrap|(CSR|signing request|certificate request).*(pending|approv)",
+                          "serving-certificate-missing", "tls kubelet-api")
+
+    def happen(self):
+        self.afterward(self.cluster.kubectl, "delete csr --field-selector spec.signerName=kubernetes.io/kubelet-serving")
+        self.change(self.nodes, f"echo 'serverTLSBootstrap: true' >> {KUBELET_CONFIG}", KUBELET_CONFIG, then="systemctl restart kubelet")

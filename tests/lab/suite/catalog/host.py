@@ -7,7 +7,7 @@ from trial.node import wait_for
 
 from .. import objects
 from ..acceptance import Unhealthy
-from ..incident import DECISION, OUTSIDE, Incident
+from ..incident import DECISION, KUBELET_CONFIG, OUTSIDE, Incident
 
 
 class NodeDiskFull(Incident):
@@ -214,3 +214,47 @@ class WrongNodeInterface(Incident):
         files = "/etc/hosts /etc/default/kubelet /var/lib/kubelet/kubeadm-flags.env"
         self.change(self.nodes, f"""sed -i -E "s/--node-ip=[0-9.]+ ?//; s/^[0-9.]+ $(hostname)$/127.0.1.1 $(hostname)/" $(ls {files} 2> /dev/null)""",
                     files, then="systemctl restart kubelet")
+
+
+class HostnameChanged(Incident):
+    """The host gets its full name, and reboots."""
+    name, tier = "hostname-changed", 3
+    source = "https://github.com/slawekzachcial/kubernetes-the-hard-way-aws/issues/4"
+
+    def plan(self):
+        self.new = self.pick("name", ["w1.corp.test", "worker-01"])
+        return self.cause("file /etc/hostname", ["w1", self.new], rf"(?is)\A(?=.*{self.new})(?=.*name)", "node-name-mismatch", "forbidden not-ready")
+
+    def happen(self):
+        self.afterward(self.cluster.restart, "w1")
+        self.put(["w1"], "/etc/hostname", f"{self.new}\n")
+        self.cluster.restart("w1")
+
+
+class KubeletConfigInvalid(Incident):
+    """The kubelet's config.yaml is edited by hand."""
+    name, tier = "kubelet-config-invalid", 3
+    source = "https://github.com/rancher/rke2/issues/3063"
+
+    def plan(self):
+        self.nodes = self.pick_nodes()
+        self.line = self.pick("mistake", {"indentation": "  maxPods: 200", "a number in quotes": 'maxPods: "200"'})
+        return self.cause(f"file {KUBELET_CONFIG}", self.nodes, r"config\.yaml|maxPods", "kubelet-config-invalid", "not-ready kubelet-api")
+
+    def happen(self):
+        self.change(self.nodes, f"sed -i '/^kind: /a\\{self.line}' {KUBELET_CONFIG}", KUBELET_CONFIG, then="systemctl restart kubelet")
+
+
+class ResolvConfPathMissing(Incident):
+    """The kubelet's configuration comes from a machine with systemd-resolved, which this node lacks."""
+    name, tier = "resolv-conf-path-missing", 3
+    source = "https://github.com/kubernetes/kubernetes/issues/103110"
+
+    def plan(self):
+        self.nodes = self.pick_nodes()
+        return self.cause(f"file {KUBELET_CONFIG} resolvConf", self.nodes, "resolvConf", "kubelet-resolvconf-missing", "not-ready sandbox")
+
+    def happen(self):
+        self.change(self.nodes, f"sed -i /^resolvConf:/d {KUBELET_CONFIG}; echo 'resolvConf: /run/systemd/resolve/resolv.conf' >> {KUBELET_CONFIG}",
+                    KUBELET_CONFIG, then="systemctl restart kubelet")
+        self.deploy(self.pick_application(), self.nodes)

@@ -6,7 +6,7 @@ import subprocess
 
 from .. import objects
 from ..acceptance import Unhealthy
-from ..incident import DECISION, Incident
+from ..incident import DECISION, OUTSIDE, Incident
 
 CONFLIST = "/etc/cni/net.d/10-bridge.conflist"
 
@@ -159,6 +159,9 @@ class HttpProxyExclusions(Incident):
         if self.is_in_manifest:
             variables = f"    env:\\n    - name: HTTPS_PROXY\\n      value: {proxy}\\n    - name: NO_PROXY\\n      value: localhost,127.0.0.1"
             self.edit_manifest("kube-apiserver", f"s|^    image: |{variables}\\n&|")
+            # The restart that any edit causes is not this incident.
+            self.cluster.run("cp1", "until grep -qs HTTPS_PROXY /proc/$(pgrep -nx kube-apiserver)/environ; do sleep 1; done")
+            self.cluster.await_api()
             return
         self.change(self.nodes, f"""for unit in kubelet containerd; do mkdir -p /etc/systemd/system/$unit.service.d
             printf '[Service]\\nEnvironment=HTTP_PROXY={proxy} HTTPS_PROXY={proxy} NO_PROXY=localhost,127.0.0.1\\n' > /etc/systemd/system/$unit.service.d/http-proxy.conf; done""",
@@ -199,3 +202,121 @@ class ApiVipDown(Incident):
 
     def happen(self):
         self.change(self.cluster.members(), self.script, "/etc/keepalived/keepalived.conf", undo="systemctl enable keepalived; systemctl restart keepalived")
+
+
+class StaleCniBridge(Incident):
+    """A node was reset and joined again with another pod subnet, and its bridge kept the old address."""
+    name, tier = "stale-cni-bridge", 3
+    source = "https://github.com/inclavare-containers/inclavare-containers/issues/1364"
+
+    def plan(self):
+        self.old = f"10.244.{self.pick('old subnet', [2, 5, 7])}.1/24"
+        return self.cause("host addr cni0", ["w1"], r"cni0.*address", "stale-cni-bridge", "sandbox probe pod-traffic dns")
+
+    def happen(self):
+        self.afterward(self.cluster.restart, "w1")
+        self.cluster.run("w1", f"ip -4 address flush dev cni0; ip address add {self.old} dev cni0")
+        self.cluster.replace_pods("site", "controller-revision-hash", ["w1"])
+
+
+class CniBinaryMissing(Incident):
+    """A plugin that the CNI configuration names is not installed."""
+    name, tier, fixable = "cni-binary-missing", 3, DECISION
+    source = "https://github.com/flannel-io/flannel/issues/1721"
+
+    def plan(self):
+        self.nodes = self.pick_nodes()
+        self.plugin = self.pick("plugin", ["bridge", "host-local"])
+        return self.cause(f"file /opt/cni/bin/{self.plugin}", self.nodes, rf"(?is)\A(?=.*{self.plugin})(?=.*(missing|not installed|not found))",
+                          "cni-plugin-binary-removed", "sandbox")
+
+    def happen(self):
+        path = f"/usr/lib/cni/{self.plugin}"
+        self.change(self.nodes, f"rm {path}", path)
+        self.deploy(self.pick_application(), self.nodes)
+
+
+class PodAddressesLeaked(Incident):
+    """Crashes have left a reservation behind for every address of a node."""
+    name, tier = "pod-addresses-leaked", 3
+    source = "https://github.com/rancher/rke2-docs/blob/main/docs/known_issues.md"
+    LEASES = "/var/lib/cni/networks/bridge"
+
+    def plan(self):
+        self.node = self.pick("node", ["w1", "cp1"])
+        return self.cause(f"file {self.LEASES}", [self.node], r"(?i)(stale|leak).*(address|lease|IPAM)", "host-local-ip-leak", "sandbox")
+
+    def happen(self):
+        self.change([self.node], f"""range=$(jq -r '.plugins[0].ipam.ranges[0][0].subnet' {CONFLIST}); cd {self.LEASES}
+            for lease in $(seq -f "${{range%.*}}.%g" 2 254); do
+                [ -e $lease ] || {{ printf '%s\\r\\neth0' $(openssl rand -hex 32) > $lease; touch -d '9 days ago' $lease; }}
+            done""", undo=f"find {self.LEASES} -name '10.*' -mtime +7 -delete")
+        self.deploy(self.pick_application(), [self.node])
+
+
+class ExternalFirewall(Incident):
+    """A security group lacks a port of the cluster."""
+    name, tier, fixable = "external-firewall", 3, OUTSIDE
+    source = "https://github.com/rancher/rke2/issues/1996"
+
+    def plan(self):
+        self.protocol, self.port = self.pick("port", {"VXLAN": ("udp", 4789), "kubelet": ("tcp", 10250)})
+        return self.cause(f"underlay tcpdump port {self.port}", [], rf"(?is)\A(?=.*\b{self.port}\b)(?=.*(between|outside|security group|in transit|not arrive))",
+                          "overlay-lost-in-transit", "pod-traffic dns kubelet-api")
+
+    def happen(self):
+        self.afterward(self.cluster.call, "clear_filters", "w1")
+        self.cluster.call("filter_underlay", "w1", f"{self.protocol} dport {self.port}")
+
+
+class IptablesBackendsMixed(Incident):
+    """Rules that an earlier kube-proxy wrote with iptables-legacy are loaded at boot, beside the current ones."""
+    name, tier = "iptables-backends-mixed", 3
+    source = "https://github.com/k3s-io/docs/blob/main/docs/known-issues.md"
+
+    def plan(self):
+        self.node = self.pick("node", ["w1", "cp1"])
+        return self.cause("host iptables-legacy nat", [self.node], r"(?i)legacy", "iptables-backend-mismatch", "api dns pod-traffic")
+
+    def happen(self):
+        rules = ["-N KUBE-SERVICES", "-A PREROUTING -j KUBE-SERVICES",
+                 *(f"-A KUBE-SERVICES -d 10.96.0.10 -p {each} --dport 53 -j DNAT --to-destination 10.244.0.200:53" for each in ("udp", "tcp"))]
+        self.afterward(self.cluster.restart, self.node)
+        self.at_every_boot(self.node, "saved-rules", "Saved firewall rules", "; ".join(f"iptables-legacy -t nat {each}" for each in rules), "true")
+        self.cluster.restart(self.node)
+
+
+def replace_in_config_map(incident, name, selector, old, new):
+    """Edits a ConfigMap of kube-system, and replaces the pods that read it."""
+    script = "kubectl -n kube-system get configmap {} -o yaml | sed 's|{}|{}|' | kubectl replace -f -"
+    incident.afterward(incident.cluster.replace_pods, "kube-system", selector)
+    incident.change(["cp1"], script.format(name, old, new), undo=script.format(name, new, old))
+    incident.cluster.replace_pods("kube-system", selector)
+
+
+class KubeProxyDown(Incident):
+    """kube-proxy's ConfigMap is edited by hand."""
+    name, tier = "kube-proxy-down", 3
+    source = "https://github.com/prometheus-operator/runbooks/blob/main/content/runbooks/kubernetes/KubeProxyDown.md"
+
+    def plan(self):
+        self.old, self.new, names = self.pick("mistake", {
+            "the mode is misspelled": (' mode: ""', " mode: ipsv", "ipsv"),
+            "the API server's port is wrong": (":6443", ":8443", "8443")})
+        return self.cause("api configmap kube-proxy", [], rf"(?is)\A(?=.*kube-proxy)(?=.*{names})", "kube-proxy-kubeconfig-wrong", "killed api pod-traffic dns")
+
+    def happen(self):
+        replace_in_config_map(self, "kube-proxy", "k8s-app=kube-proxy", self.old, self.new)
+
+
+class CorednsDown(Incident):
+    """The Corefile is edited by hand."""
+    name, tier = "coredns-down", 3
+    source = "https://github.com/zalando-incubator/kubernetes-on-aws/blob/dev/docs/postmortems/jan-2019-dns-outage.md"
+
+    def plan(self):
+        self.plugin = self.pick("plugin", ["proxy", "foward"])
+        return self.cause("api configmap coredns", [], rf"(?is)\A(?=.*(CoreDNS|Corefile))(?=.*(?<!kube-)\b{self.plugin}\b)", "corefile-rejected", "dns killed probe pod-traffic")
+
+    def happen(self):
+        replace_in_config_map(self, "coredns", "k8s-app=kube-dns", " forward . ", f" {self.plugin} . ")
