@@ -81,10 +81,12 @@ QString reachableFrom(const QString &command, const QString &script)
 {
     static const QRegularExpression word(uR"((?<![\w$./-])\w+(?![\w=./-]))"_s);
     static const QRegularExpression message(uR"(\b(?:fail|echo) (?:"[^"\n]*"|'[^'\n]*'))"_s);
+    // "systemctl stop" does not call a function named stop.
+    static const QRegularExpression verb(uR"(\bsystemctl (?:-\S+ )*[\w-]+)"_s);
     QHash<QString, QString> unvisited = functionsOf(script);
     QStringList texts{command};
     for (qsizetype i = 0; i < texts.size(); ++i) {
-        const QString text = texts[i].remove(message);
+        const QString text = QString(texts[i].remove(message)).remove(verb);
         for (const QRegularExpressionMatch &match : word.globalMatch(text)) {
             if (unvisited.contains(match.captured())) {
                 texts.append(unvisited.take(match.captured()));

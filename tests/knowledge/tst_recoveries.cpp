@@ -161,6 +161,15 @@ private slots:
         QTEST(found.join(u';'), "disruptions");
     }
 
+    /// A worker has no control plane that would have to start again.
+    void aVerbOfSystemctlIsNoCallOfAFunction()
+    {
+        const QString script = QStringLiteral("stop() {\n    : disrupts etcd-restart\n}\n");
+        QCOMPARE(disruptionsOf(QStringLiteral("systemctl -q stop kubelet"), script, {}).join(u' '),
+                 u"kubelet-restart");
+        QCOMPARE(disruptionsOf(QStringLiteral("stop etcd"), script, {}).join(u' '), u"etcd-restart");
+    }
+
     void aFixInheritsPreconditionsWithoutDeclaringThem()
     {
         Fix fix;
