@@ -16,10 +16,13 @@ namespace {
 QString findDataDirScript()
 {
     return QStringLiteral(
-               R"sh(data=$(sed -n 's/.*--data-dir=\([^"'\'' ]*\).*/\1/p' {path.manifests}/etcd.yaml 2>/dev/null | head -n 1)
-data=${data:-{path.etcd-data}}
-gt_daemons=1
-gt_trusted "$data/member" || { echo "$gt_why"; exit %1; })sh")
+               R"sh(find_etcd_data() {
+    data=$(sed -n 's/.*--data-dir=\([^"'\'' ]*\).*/\1/p' {path.manifests}/etcd.yaml 2>/dev/null | head -n 1)
+    data=${data:-{path.etcd-data}}
+    gt_daemons=1
+    gt_trusted "$data/member" || { echo "$gt_why"; exit %1; }
+}
+find_etcd_data)sh")
         .arg(AgentExit::kInsecurePath);
 }
 
@@ -56,14 +59,13 @@ fi
 // etcd can write only below its own data directory. A member that does not respond may still be running, so a
 // copy counts only if the database did not change meanwhile. The log is copied last: it must not be older.
 constexpr auto kSave =
-    R"sh([ -d "$data/member" ] || { echo "no etcd data in $data: nothing to back up"; exit 0; }
-limit=20
-if ctl endpoint status >/dev/null; then
+    R"sh(save_snapshot() {
     limit=480
     ctl snapshot save "$data/gordian.db" || { echo "etcd responds, but its snapshot failed: check its log and its disk"; exit 1; }
     cp "$data/gordian.db" "$KEEP/etcd.db"
     [ "$(sha256sum <"$KEEP/etcd.db")" = "$(sha256sum <"$data/gordian.db")" ]
-else
+}
+copy_data_directory() {
     copy=$KEEP/etcd.member tries=0
     mkdir -p "$copy"
     while [ -d "$data/member/snap" ]; do
@@ -74,7 +76,10 @@ else
     done
     [ ! -d "$data/member/wal" ] || cp -a "$data/member/wal" "$copy/"
     echo "etcdctl cannot reach etcd: its data directory was copied, and the database did not change meanwhile"
-fi
+}
+[ -d "$data/member" ] || { echo "no etcd data in $data: nothing to back up"; exit 0; }
+limit=20
+if ctl endpoint status >/dev/null; then save_snapshot; else copy_data_directory; fi
 rm -f "$data/gordian.db" "$data/gordian.db.part"
 sync)sh";
 
