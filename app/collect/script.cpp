@@ -6,6 +6,7 @@
 #include "collect/distributionpaths.h"
 #include "collect/sharedshell.h"
 #include "core/lists.h"
+#include "core/text/shellquote.h"
 #include "guard/executables.h"
 #include "guard/guardscript.h"
 #include "guard/referencedpaths.h"
@@ -54,10 +55,7 @@ QByteArray minifyScript(const QByteArray &text)
 
 QByteArray quoted(const QString &text)
 {
-    QByteArray bytes = text.toUtf8();
-    bytes.replace('\0', QByteArray());
-    bytes.replace("'", "'\\''");
-    return "'" + bytes + "'";
+    return shellQuoted(text.toUtf8());
 }
 
 QByteArray plainWord(const QString &text)

@@ -43,9 +43,7 @@ void addPredictions(RuleEvaluator &eval, const QString &node, Preflight &preflig
             item.finding.says = eval.textRenderer().fill(check.otherwise.says, node, check.component, {});
         }
         if (finding->health != Health::Healthy && !finding->says.isEmpty()) {
-            for (const FixStep &step : check.steps) {
-                item.steps.append(eval.textRenderer().fillStep(step, node, check.component, {}));
-            }
+            item.steps = eval.textRenderer().fillSteps(check.steps, check.id, node, check.component, {});
         }
         if (finding->health == Health::Failed && check.stopsComponent) {
             item.dependents = dependentsOn(eval, node, check.component);

@@ -5,6 +5,7 @@
 
 #include "core/computedoutput.h"
 #include "core/lists.h"
+#include "core/text/shellquote.h"
 #include "core/utc.h"
 #include "match/logrecord.h"
 
@@ -29,7 +30,7 @@ bool isList(const QString &placeholder)
 
 bool isSupplied(const QString &placeholder)
 {
-    return placeholder.startsWith(u"difference.") || placeholder.startsWith(u"object.")
+    return placeholder.startsWith(u"difference.") || placeholder.section(u'.', 0, 0) == u"object"
         || placeholder.startsWith(u"match.") || placeholder.startsWith(u"your.");
 }
 
@@ -97,6 +98,31 @@ QString withName(QString place, const QString &name)
     return place.contains(u'*') && hostName.match(name).hasMatch() ? place.replace(u'*', name) : place;
 }
 
+/// Says why the step has no `command` in this distribution.
+FixStep withoutPrerequisite(FixStep result, const QString &command, const QString &missing,
+                            const Distribution &there)
+{
+    const QString service = serviceForCommand(command, there);
+    static const QMap<QString, QString> reasons{
+        {QStringLiteral("en"), QStringLiteral(" (%1 has no %2: the procedure is different.)")},
+        {QStringLiteral("ru"), QStringLiteral(" (В %1 нет %2: там это делается иначе.)")}};
+    static const QMap<QString, QString> services{
+        {QStringLiteral("en"), QStringLiteral(" (On %1 this is the %2 service, not a static pod.)")},
+        {QStringLiteral("ru"), QStringLiteral(" (В %1 это не статический под, а служба %2.)")}};
+    for (auto text = result.text.byLanguage.begin(); text != result.text.byLanguage.end(); ++text) {
+        *text += service.isEmpty() ? reasons.value(text.key()).arg(there.name, missing)
+                                   : services.value(text.key()).arg(there.name, service);
+    }
+    const bool isMoveAndRestore = command.startsWith(QLatin1String("mv {path.manifests}/"))
+        && command.endsWith(QLatin1String("{path.manifests}/"));
+    if (!service.isEmpty() && isMoveAndRestore) {
+        result.command = QStringLiteral("systemctl restart ") + service; // this restarts it
+    } else {
+        result.risk = {}; // the command's risk would make this the next step
+    }
+    return result;
+}
+
 /// An empty node is the cluster.
 bool isLive(const FactStore &facts, const QString &node)
 {
@@ -108,9 +134,8 @@ constexpr int kMaxLines = 12;
 constexpr qsizetype kMaxLineLength = 2'000;
 constexpr qsizetype kMaxEvidence = 12;
 
-} // namespace
-
-QString TextRenderer::shellWord(const QString &text)
+/// A value from a node as one word of a command that the user pastes into a shell.
+QString shellWord(const QString &text)
 {
     QString value = shortened(text);
     static const QRegularExpression plain(QStringLiteral("^[A-Za-z0-9_@%+=:,./-]+$"));
@@ -118,9 +143,10 @@ QString TextRenderer::shellWord(const QString &text)
         return value;
     }
     value.removeIf([](QChar c) { return c < u' ' || c == u'\x7f'; });
-    value.replace(QLatin1Char('\''), QLatin1String("'\\''"));
-    return QLatin1Char('\'') + value + QLatin1Char('\'');
+    return shellQuoted(value);
 }
+
+} // namespace
 
 /// "{other.node}", "{other.KEY}": the other side of a comparison.
 QString TextRenderer::otherValue(const QString &name, const EvidenceSet &evidenceSet) const
@@ -389,63 +415,46 @@ QString TextRenderer::commandForNode(const QString &command, const QString &node
     return missingPrerequisite(adapted, node).isEmpty() ? there.filled(adapted) : QString();
 }
 
-QVector<FixStep> TextRenderer::fillSteps(const CauseRule &cause, const QString &node,
-                                         const EvidenceSet &evidenceSet) const
+QStringList TextRenderer::fillCommands(const QVector<FixStep> &steps, const QString &node,
+                                       const QString &component, const EvidenceSet &evidenceSet) const
 {
-    const bool hasOwnProcedure =
-        m_facts.distribution(node).exemptions.contains(QLatin1String("steps:") + cause.id);
+    const Distribution &there = m_facts.distribution(node);
+    // Whoever pasted a text can fill in what it lacks. For a node, a gap means that the step does not fit.
+    const auto hasGap = [&](const FixStep &step) {
+        return !step.command.isEmpty() && isLive(m_facts, node)
+            && fillValue(there.adaptedCommand(step.command), node, component, evidenceSet).isEmpty();
+    };
     // Half of a procedure is worse than none: it may stop what only the missing command starts again.
-    const bool hasGap = isLive(m_facts, node) && std::ranges::any_of(cause.steps, [&](const FixStep &step) {
-                            return !step.risk.isEmpty() && !step.command.isEmpty()
-                                && fillValue(step.command, node, cause.component, evidenceSet).isEmpty();
-                        });
-    QVector<FixStep> result;
-    for (const FixStep &step : cause.steps) {
-        FixStep filled = fillStep(step, node, cause.component, evidenceSet);
-        if (hasGap && !step.risk.isEmpty()) {
-            filled.command.clear();
-        }
-        if (!hasOwnProcedure || !filled.command.isEmpty() || step.command.isEmpty()
-            || !commandForNode(step.command, node).isEmpty()) {
-            result.append(filled);
-        }
+    const bool isIncomplete =
+        std::ranges::any_of(steps, [&](const FixStep &step) { return !step.risk.isEmpty() && hasGap(step); });
+    QStringList commands;
+    for (const FixStep &step : steps) {
+        const QString command = there.adaptedCommand(step.command);
+        const bool fits = !(step.risk.isEmpty() ? hasGap(step) : isIncomplete)
+            && missingPrerequisite(command, node).isEmpty();
+        commands << (fits ? fillCommand(command, node, component, evidenceSet) : QString());
     }
-    return result;
+    return commands;
 }
 
-FixStep TextRenderer::fillStep(const FixStep &step, const QString &node, const QString &component,
-                               const EvidenceSet &evidenceSet) const
+QVector<FixStep> TextRenderer::fillSteps(const QVector<FixStep> &steps, const QString &rule,
+                                         const QString &node, const QString &component,
+                                         const EvidenceSet &evidenceSet) const
 {
-    FixStep result{
-        fill(step.text, node, component, evidenceSet), {}, fill(step.risk, node, component, evidenceSet)};
     const Distribution &there = m_facts.distribution(node);
-    const QString service = serviceForCommand(step.command, there);
-    const QString missing = missingPrerequisite(there.adaptedCommand(step.command), node);
-    if (missing.isEmpty()) {
-        // Whoever pasted a text can fill in what it lacks. For a node, a gap means that the step does not
-        // fit.
-        const QString command = there.adaptedCommand(step.command);
-        if (!isLive(m_facts, node) || !fillValue(command, node, component, evidenceSet).isEmpty()) {
-            result.command = fillCommand(command, node, component, evidenceSet);
+    const bool hasOwnProcedure = there.exemptions.contains(QLatin1String("steps:") + rule);
+    QStringList commands = fillCommands(steps, node, component, evidenceSet);
+    QVector<FixStep> result;
+    for (const FixStep &step : steps) {
+        FixStep filled{fill(step.text, node, component, evidenceSet), commands.takeFirst(),
+                       fill(step.risk, node, component, evidenceSet)};
+        const QString missing = missingPrerequisite(there.adaptedCommand(step.command), node);
+        if (!missing.isEmpty()) {
+            filled = withoutPrerequisite(filled, step.command, missing, there);
         }
-        return result;
-    }
-    static const QMap<QString, QString> reasons{
-        {QStringLiteral("en"), QStringLiteral(" (%1 has no %2: the procedure is different.)")},
-        {QStringLiteral("ru"), QStringLiteral(" (В %1 нет %2: там это делается иначе.)")}};
-    static const QMap<QString, QString> services{
-        {QStringLiteral("en"), QStringLiteral(" (On %1 this is the %2 service, not a static pod.)")},
-        {QStringLiteral("ru"), QStringLiteral(" (В %1 это не статический под, а служба %2.)")}};
-    for (auto text = result.text.byLanguage.begin(); text != result.text.byLanguage.end(); ++text) {
-        *text += service.isEmpty() ? reasons.value(text.key()).arg(there.name, missing)
-                                   : services.value(text.key()).arg(there.name, service);
-    }
-    const bool isMoveAndRestore = step.command.startsWith(QLatin1String("mv {path.manifests}/"))
-        && step.command.endsWith(QLatin1String("{path.manifests}/"));
-    if (!service.isEmpty() && isMoveAndRestore) {
-        result.command = QStringLiteral("systemctl restart ") + service; // this restarts it
-    } else {
-        result.risk = {}; // the command's risk would make this the next step
+        if (missing.isEmpty() || !hasOwnProcedure || !filled.command.isEmpty()) {
+            result.append(filled);
+        }
     }
     return result;
 }

@@ -23,13 +23,14 @@ public:
     QString fillCommand(const QString &command, const QString &node, const QString &component,
                         const EvidenceSet &evidenceSet) const;
 
-    /// A step adapted to the node. A command meant for another distribution is dropped, and the reason is
-    /// given instead.
-    FixStep fillStep(const FixStep &step, const QString &node, const QString &component,
-                     const EvidenceSet &evidenceSet) const;
-    /// Adapted to the node. If its distribution has its own procedure, steps that cannot run are omitted.
-    QVector<FixStep> fillSteps(const CauseRule &cause, const QString &node,
-                               const EvidenceSet &evidenceSet) const;
+    /// The steps of a cause or a check, adapted to the node. A command meant for another distribution gives
+    /// way to the reason; if the distribution has its own procedure for that `rule`, the whole step is
+    /// omitted.
+    QVector<FixStep> fillSteps(const QVector<FixStep> &steps, const QString &rule, const QString &node,
+                               const QString &component, const EvidenceSet &evidenceSet) const;
+    /// One for each step; empty if it is for another distribution, or lacks a value on a live node.
+    QStringList fillCommands(const QVector<FixStep> &steps, const QString &node, const QString &component,
+                             const EvidenceSet &evidenceSet) const;
     /// The command as typed on the node, with its paths; empty if it is for another distribution.
     QString commandForNode(const QString &command, const QString &node) const;
     /// A prerequisite of the command that the node's distribution lacks; empty if none.
@@ -54,8 +55,6 @@ public:
     static bool hasGaps(const LocalizedText &filled);
 
     QString nodeName(const QString &node) const; ///< falls back to the id
-    /// Quotes a node value as one word of a command that the user pastes into a shell.
-    static QString shellWord(const QString &value);
 
     QVector<Evidence> evidence(const EvidenceSet &evidenceSet) const;
     Evidence evidence(const SourceRef &source) const; ///< at most 12 lines of 2,000 characters

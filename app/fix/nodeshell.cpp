@@ -4,6 +4,7 @@
 #include "fix/nodeshell.h"
 
 #include "collect/script.h"
+#include "core/text/shellquote.h"
 #include "fix/log.h"
 #include "guard/guardscript.h"
 #include "guard/secretpaths.h"
@@ -39,8 +40,8 @@ QByteArray agentText()
     QByteArray agent = guardText("searchpath.sh") + scriptText("ownership.sh") + scriptText("contents.sh")
         + scriptText("agent.sh");
     agent.replace("@FORBIDDEN@", secretPathsCase());
-    return "gr_common=" + shellWord(common) + "\ngr_filter=" + shellWord(filterProgram())
-        + "\ngr_patch=" + shellWord(scriptText("patch.awk")) + '\n' + agent;
+    return "gr_common=" + shellQuoted(common) + "\ngr_filter=" + shellQuoted(filterProgram())
+        + "\ngr_patch=" + shellQuoted(scriptText("patch.awk")) + '\n' + agent;
 }
 
 /// Number of trailing bytes of `buffer` that may be a prefix of `mark`. Earlier bytes are node output, shown
@@ -55,13 +56,6 @@ qsizetype partialMarkLength(const QByteArray &buffer, const QByteArray &mark)
 }
 
 } // namespace
-
-QByteArray shellWord(const QByteArray &bytes)
-{
-    QByteArray word = bytes;
-    word.replace('\0', QByteArray()).replace("'", "'\\''");
-    return '\'' + word + '\'';
-}
 
 NodeShell::NodeShell(std::unique_ptr<Transport> transport, QString directory, QObject *parent)
     : QObject(parent),
@@ -99,7 +93,7 @@ void NodeShell::start()
     m_isOpen = true;
     m_transport->startShell(ShellPrivileges::SudoPassword);
     static const QByteArray agent = agentText();
-    m_transport->write("gr_n=" + m_nonce + "\ngr_top=" + shellWord(m_directory.toUtf8()) + '\n' + agent);
+    m_transport->write("gr_n=" + m_nonce + "\ngr_top=" + shellQuoted(m_directory.toUtf8()) + '\n' + agent);
     emit ready();
     send();
 }
@@ -109,7 +103,7 @@ void NodeShell::ask(QObject *context, const QByteArray &function, const QByteArr
 {
     QByteArray text = function;
     for (const QByteArray &argument : arguments) {
-        text += ' ' + shellWord(argument);
+        text += ' ' + shellQuoted(argument);
     }
     const bool streamsOutput = function == "gr_run" || function == "gr_service" || function == "gr_ask";
     m_calls.enqueue({text, seconds, streamsOutput, context, std::move(take)});

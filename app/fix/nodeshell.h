@@ -78,7 +78,4 @@ private:
     AgentReply m_reply;
 };
 
-/// Quotes arbitrary bytes as an ask() argument.
-QByteArray shellWord(const QByteArray &bytes);
-
 } // namespace gordian

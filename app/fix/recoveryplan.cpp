@@ -3,8 +3,8 @@
 
 #include "fix/recoveryplan.h"
 
+#include "core/text/shellquote.h"
 #include "fix/disruptions.h"
-#include "fix/nodeshell.h"
 #include "fix/plancheck.h"
 
 #include <QRegularExpression>
@@ -164,7 +164,7 @@ QString RecoveryCluster::command(const QString &shell, int node) const
     qsizetype end = 0;
     for (const QRegularExpressionMatch &match : labelPlaceholder().globalMatch(text)) {
         result += text.mid(end, match.capturedStart() - end)
-            + QString::fromUtf8(shellWord(m_nodes.at(node).labels.value(match.captured(1)).toUtf8()));
+            + shellQuoted(m_nodes.at(node).labels.value(match.captured(1)));
         end = match.capturedEnd();
     }
     return result + text.mid(end);

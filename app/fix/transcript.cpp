@@ -3,7 +3,7 @@
 
 #include "fix/transcript.h"
 
-#include "fix/nodeshell.h"
+#include "core/text/shellquote.h"
 
 #include <QRegularExpression>
 
@@ -104,9 +104,8 @@ ShellText splitFunctions(const QString &shell)
 QString rollbackTextOf(const PlannedAction &planned)
 {
     const QString &undo = planned.action.undo;
-    return undo.isEmpty() || planned.was.isEmpty()
-        ? undo
-        : QStringLiteral("WAS=") + QString::fromUtf8(shellWord(planned.was.toUtf8()))
+    return undo.isEmpty() || planned.was.isEmpty() ? undo
+                                                   : QStringLiteral("WAS=") + shellQuoted(planned.was)
             + QLatin1String(undo.contains(u'\n') ? ";\n" : "; ") + undo;
 }
 

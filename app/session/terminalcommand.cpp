@@ -3,6 +3,7 @@
 
 #include "session/terminalcommand.h"
 
+#include "core/text/shellquote.h"
 #include "transport/config/untrustedsettings.h"
 
 #include <QFileInfo>
@@ -125,10 +126,8 @@ QString toShellCommand(const QStringList &command)
 {
     static const QRegularExpression bare(QStringLiteral("\\A[A-Za-z0-9_.,:@/-]+\\z"));
     QStringList words;
-    for (QString word : command) {
-        words << (bare.match(word).hasMatch() ? word
-                                              : QLatin1Char('\'')
-                          + word.replace(QLatin1Char('\''), QStringLiteral("'\\''")) + QLatin1Char('\''));
+    for (const QString &word : command) {
+        words << (bare.match(word).hasMatch() ? word : shellQuoted(word));
     }
     return words.join(QLatin1Char(' '));
 }

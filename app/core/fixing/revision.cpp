@@ -31,10 +31,11 @@ QString revisionOf(const Fix &fix)
 
 bool isUntested(const Fix &fix)
 {
-    initTestedFixes();
-    QFile file(QStringLiteral(":/gordian/tested-fixes.txt"));
-    const QStringList tested =
-        QString::fromUtf8(file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray()).split(u'\n');
+    static const QStringList tested = [] {
+        initTestedFixes();
+        QFile file(QStringLiteral(":/gordian/tested-fixes.txt"));
+        return QString::fromUtf8(file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray()).split(u'\n');
+    }();
     return !std::ranges::all_of(fix.revisions, [&](const QString &each) { return tested.contains(each); });
 }
 

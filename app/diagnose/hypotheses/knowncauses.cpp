@@ -297,8 +297,9 @@ Hypothesis CauseEvaluation::hypothesis(const Impact &impact) const
     pointToObject(result);
     verdict.why = fill(m_rule.why);
     verdict.silences = errorsIn(impact.of(result.broken));
-    verdict.steps = textRenderer().fillSteps(
-        m_rule, m_node, reliesOnTenantText(facts(), verdict) ? EvidenceSet() : m_evidenceSet);
+    verdict.steps =
+        textRenderer().fillSteps(m_rule.steps, m_rule.id, m_node, m_rule.component,
+                                 reliesOnTenantText(facts(), verdict) ? EvidenceSet() : m_evidenceSet);
     verdict.fixes = result.isCircumstantial ? QVector<Fix>() : fixesFor(m_eval, verdict, m_evidenceSet);
     recommendRecovery(m_eval, m_rule, m_evidenceSet, verdict);
     verdict.decidedBy = result.isObserved() ? QStringList() : openProbes();

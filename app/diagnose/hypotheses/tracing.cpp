@@ -156,15 +156,15 @@ Hypothesis Tracer::fromLine(const QString &node, const QString &component, const
     verdict.proof = {m_eval.textRenderer().evidence(line.line.source)};
     verdict.proof.first().occurrences = line.occurrences;
     verdict.sources = pattern.sources;
-    const bool isFromTenant = facts().isTenantText(line.line.source);
-    const QString object = isFromTenant ? QStringLiteral("OBJECT") : TextRenderer::shellWord(line.object());
+    EvidenceSet named;
+    if (!facts().isTenantText(line.line.source)) {
+        named.supplied.insert(QStringLiteral("object"), line.object());
+    }
+    QStringList commands = m_eval.textRenderer().fillCommands(pattern.steps, node, component, named);
     for (const FixStep &step : pattern.steps) {
+        const QString command = commands.takeFirst();
         if (!line.object().isEmpty() || !step.text.in({}).contains(u"{object}")) {
-            QString command = m_eval.textRenderer().commandForNode(step.command, node);
-            const bool hasGap = isFromTenant && command.contains(u"{object}") && facts().isQueried(node);
-            verdict.steps.append({text(step.text),
-                                  hasGap ? QString() : command.replace(QLatin1String("{object}"), object),
-                                  text(step.risk)});
+            verdict.steps.append({text(step.text), command, text(step.risk)});
         }
     }
     EvidenceSet groups;

@@ -4,8 +4,8 @@
 #include "fix/edit/apiedit.h"
 
 #include "core/json.h"
+#include "core/text/shellquote.h"
 #include "fix/edit/textedit.h"
-#include "fix/nodeshell.h"
 
 #include <QRegularExpression>
 
@@ -24,11 +24,6 @@ constexpr auto kManagerQuery =
     R"({.metadata.labels.app\.kubernetes\.io/managed-by} {.metadata.annotations.argocd\.argoproj\.io/tracking-id} )"
     R"({.metadata.labels.kustomize\.toolkit\.fluxcd\.io/name} {.metadata.annotations.objectset\.rio\.cattle\.io/owner-name} )"
     R"({.metadata.ownerReferences[*].kind})";
-
-QString quotedWord(const QString &text)
-{
-    return QString::fromUtf8(shellWord(text.toUtf8()));
-}
 
 QString kubectlCall(const Action &action, const QString &verb)
 {
@@ -120,7 +115,7 @@ QString patchCommand(const Action &action, const QString &uid, const Json &from,
     // The paths in a command must belong to root, and these are only data. kubectl reads the patch as YAML,
     // which lacks JSON's short escape for a slash.
     const QString text = QString::fromUtf8(compactJson(patch)).replace(u'/', u"\\u002f"_s);
-    return kubectlCall(action, u"patch"_s) + u" --type json -p "_s + quotedWord(text);
+    return kubectlCall(action, u"patch"_s) + u" --type json -p "_s + shellQuoted(text);
 }
 
 LocalizedText withManagerWarning(LocalizedText risk, const QString &manager)
@@ -165,9 +160,9 @@ QString apiQueryOf(const Action &action)
 {
     const QString get = kubectlCall(action, u"get"_s) + u" -o "_s;
     const QString format = action.field.isEmpty() ? u"jsonpath-as-json="_s : u"jsonpath="_s;
-    return get + quotedWord(uR"(jsonpath={.metadata.uid} %1{"\n"})"_s.arg(QLatin1String(kManagerQuery)))
-        + u" && "_s + get + quotedWord(format + jsonPathOf(fieldOfAction(action))) + u" && echo "_s
-        + quotedWord(QString::fromLatin1(kEndOfField));
+    return get + shellQuoted(uR"(jsonpath={.metadata.uid} %1{"\n"})"_s.arg(QLatin1String(kManagerQuery)))
+        + u" && "_s + get + shellQuoted(format + jsonPathOf(fieldOfAction(action))) + u" && echo "_s
+        + shellQuoted(QString::fromLatin1(kEndOfField));
 }
 
 Result<PlannedAction> plannedApiEdit(const Action &action, const QByteArray &output)

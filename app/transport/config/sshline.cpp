@@ -3,6 +3,7 @@
 
 #include "transport/config/sshline.h"
 
+#include "core/text/shellquote.h"
 #include "transport/config/sshconfigreader.h"
 #include "transport/config/sshoptions.h"
 
@@ -173,9 +174,7 @@ bool takeDestination(const QString &word, Node &node)
 QString quoteArgument(const QString &text)
 {
     static const QRegularExpression plain(QStringLiteral(R"(\A[\w@%+=:,./~-]++\z)"));
-    return plain.match(text).hasMatch()
-        ? text
-        : u'\'' + QString(text).replace(u'\'', QLatin1String("'\\''")) + u'\'';
+    return plain.match(text).hasMatch() ? text : shellQuoted(text);
 }
 
 } // namespace

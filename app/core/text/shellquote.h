@@ -1,0 +1,23 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+// Quoting for a POSIX shell. Pure; any thread.
+
+#include <QByteArray>
+#include <QString>
+
+namespace gordian {
+
+/// One word in single quotes. NUL bytes are dropped, since no argument can hold one.
+inline QByteArray shellQuoted(QByteArray bytes)
+{
+    return '\'' + bytes.replace('\0', QByteArray()).replace("'", "'\\''") + '\'';
+}
+
+inline QString shellQuoted(const QString &text)
+{
+    return QString::fromUtf8(shellQuoted(text.toUtf8()));
+}
+
+} // namespace gordian
