@@ -71,6 +71,7 @@ struct CauseVerdict {
     QVector<FixOption> recoveryOptions = {}; ///< those that the diagnosis fills in or asks about
     Fault fault = {};
     QVector<Fix> laterParts = {}; ///< of `fixes`, which have the same IDs; in the order in which they run
+    bool isOfferRefused = false; ///< its plan cannot be applied now, so it is not presented as the next step
 
     /// The ID of the fix or recovery that is the next step; empty if there is none.
     QString firstOffer() const { return isRecoveryNext ? recovery : fixes.value(0).id; }

@@ -30,6 +30,7 @@ struct Investigation::Private {
 
     Collector *collectorOf(const QString &node) const { return collectorByNode.value(node); }
     void dropLeftovers(const QString &node);
+    void saveBaseline(const QVector<Node> &nodes);
     void removeArtifacts(const std::function<bool(const Artifact &)> &matches)
     {
         for (const Artifact &artifact : std::as_const(investigated.artifacts)) {
@@ -193,6 +194,14 @@ void Investigation::handleDiagnosis(const Diagnosis &diagnosis)
         d->changes->since = d->previousAt;
     }
     emit diagnosisChanged();
+}
+
+void Investigation::withholdOffer(const QString &offer)
+{
+    for (CauseVerdict &cause : d->diagnosis.causes) {
+        cause.isOfferRefused |= cause.firstOffer() == offer;
+    }
+    emit offerWithheld();
 }
 
 const PluginHost &Investigation::plugins() const
@@ -385,20 +394,20 @@ void Investigation::changeConnection(const Node &changed)
     emit nodeChanged(node.id);
 }
 
-void Investigation::saveBaseline(const QVector<Node> &nodes)
+void Investigation::Private::saveBaseline(const QVector<Node> &nodes)
 {
     QDateTime last;
-    for (const Artifact &artifact : std::as_const(d->investigated.artifacts)) {
+    for (const Artifact &artifact : std::as_const(investigated.artifacts)) {
         const bool again =
             std::ranges::any_of(nodes, [&](const Node &node) { return node.id == artifact.node; });
         if (again && (!last.isValid() || artifact.collectedAt > last)) {
             last = artifact.collectedAt;
         }
     }
-    if (last.isValid() && d->diagnosis.overall != Overall::NothingDiagnosed) {
-        d->previousDiagnosis = d->diagnosis;
-        d->previousAt = last;
-        d->changes.reset();
+    if (last.isValid() && diagnosis.overall != Overall::NothingDiagnosed) {
+        previousDiagnosis = diagnosis;
+        previousAt = last;
+        changes.reset();
     }
 }
 
@@ -429,7 +438,7 @@ void Investigation::collectNodes(const QVector<Node> &nodes, const CollectOption
         return;
     }
     if (!isCollecting() && since == ChangeBaseline::LastRun) {
-        saveBaseline(nodes);
+        d->saveBaseline(nodes);
     }
     CollectionPlan plan{nodes, options,
                         [this](const NodeRecord &node, int wave, const QVector<Artifact> &soFar) {

@@ -82,6 +82,8 @@ public:
     void note(const RunEntry &entry);
     /// Adds or updates a fix's transcript.
     void put(const FixRunRecord &record);
+    /// Sets CauseVerdict::isOfferRefused for this fix or recovery, until the next diagnosis.
+    void withholdOffer(const QString &offer);
 
     PendingQuestions &questions() const;
 
@@ -92,6 +94,7 @@ signals:
     void artifactArrived(const QString &node, const QString &probe);
     void leftOut(const gordian::SkippedHost &node); ///< removed as a duplicate of another node
     void diagnosisChanged();
+    void offerWithheld(); ///< only the next step of diagnosis() has changed
     void collectingChanged(bool collecting);
     void saved(const QString &path);
     void savingFailed(
@@ -102,7 +105,6 @@ private:
     void replaceCase(Case replacement, const QString &resumePath = {});
     void follow(Collector &collector);
     void retire(Collector *collector);
-    void saveBaseline(const QVector<Node> &nodes);
     void handleDiagnosis(const Diagnosis &diagnosis);
     void handleNode(const NodeRecord &record);
     void handleArtifact(const Artifact &artifact);

@@ -26,6 +26,7 @@ FindingsPage::FindingsPage(Investigation &investigation, Language &language, QWi
     column->addWidget(m_view);
     setFocusProxy(m_view);
     connect(&investigation, &Investigation::diagnosisChanged, this, &FindingsPage::invalidate);
+    connect(&investigation, &Investigation::offerWithheld, this, &FindingsPage::invalidate);
     connect(&investigation, &Investigation::nodesChanged, this, &FindingsPage::invalidate);
     connect(&investigation, &Investigation::collectingChanged, this, &FindingsPage::invalidate);
     connect(&investigation, &Investigation::caseReplaced, this, [this] {

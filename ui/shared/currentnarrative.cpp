@@ -24,7 +24,8 @@ struct CachedNarrative {
             && investigated.nodes.isSharedWith(now.investigated.nodes)
             && investigated.artifacts.isSharedWith(now.investigated.artifacts)
             && investigated.fixRuns.isSharedWith(now.investigated.fixRuns)
-            && diagnosis.findings.isSharedWith(now.diagnosis.findings);
+            && diagnosis.findings.isSharedWith(now.diagnosis.findings)
+            && diagnosis.causes.isSharedWith(now.diagnosis.causes);
     }
 };
 

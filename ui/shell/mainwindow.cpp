@@ -109,6 +109,7 @@ void MainWindow::loadPages()
     }
     m_frame->content().insertWidget(0, m_fixes->unfinishedBar());
     m_nodeOperations->serve(*m_findings, *m_fixes);
+    m_nodeOperations->checkOffers(defaultJournalDirectory());
     connect(m_views, &DiagnosisViews::evidenceViewCreated, this,
             [this](EvidenceView *view) { m_nodeOperations->attachEvidenceView(*view); });
     connectAssistant(new AssistantActions(m_investigation, m_language, *m_messages,

@@ -10,6 +10,7 @@
 #include "fixes/fixespage.h"
 #include "fixes/run/fixrunpreview.h"
 #include "session/fixing/fixrunner.h"
+#include "session/fixing/offercheck.h"
 #include "session/fixing/restart.h"
 #include "session/terminalcommand.h"
 #include "shared/labels.h"
@@ -45,6 +46,29 @@ NodeOperations::NodeOperations(Investigation &investigation, FixRunner &fixRunne
             m_messages.withdraw(std::exchange(m_outcome, {})());
         }
     });
+}
+
+void NodeOperations::checkOffers(const QString &journals)
+{
+    auto *check = new OfferCheck(m_investigation, journals, this);
+    check->follow(m_fixRunner);
+    const auto notice = std::make_shared<LiveText>();
+    connect(check, &OfferCheck::checked, this, [this, check, notice] {
+        if (!check->refusals().isEmpty()) {
+            *notice = [this, refusal = check->refusals().first()] {
+                return tr("The automated fix cannot be applied now. %1")
+                    .arg(safeText(m_language.phrases().refusal(refusal)));
+            };
+            m_messages.showMessage(MessageBar::Kind::Notice, *notice);
+        }
+    });
+    const auto withdraw = [this, notice] {
+        if (*notice) {
+            m_messages.withdraw(std::exchange(*notice, {})());
+        }
+    };
+    connect(&m_investigation, &Investigation::diagnosisChanged, this, withdraw);
+    connect(&m_fixRunner, &FixRunner::planned, this, withdraw);
 }
 
 QString NodeOperations::nameOf(const QString &node) const

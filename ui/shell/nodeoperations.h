@@ -37,6 +37,8 @@ public:
     /// Handles requests from these pages.
     void serve(FindingsPage &findings, FixesPage &fixes);
     void attachEvidenceView(EvidenceView &view);
+    /// From now on, says so if the fix that a diagnosis offers would be refused. `journals`: see FixRunner.
+    void checkOffers(const QString &journals);
 
 public slots:
     void openTerminal(const QString &node);

@@ -181,8 +181,7 @@ void LiveCommand::finishIfDone()
 
 ExitCode LiveCommand::conclude()
 {
-    const Diagnosis diagnosis = m_offerCheck.diagnosis();
-    const ReportInput input{m_investigation.currentCase(), diagnosis, m_investigation.knowledge()};
+    const ReportInput input = reportInput();
     if (!m_arguments.outputs.printsReport()) {
         const QString command = fixCommandLine(m_arguments, QStringLiteral("apply"),
                                                input.diagnosis.causes.value(0).firstOffer());

@@ -167,6 +167,9 @@ private:
         json["aliases"] = rule ? rule->aliases : QStringList();
         insertIf(json, "outrankedBy", name(kPrecedenceCodes, cause.outrankedBy));
         addFault(json, cause.fault);
+        if (cause.isOfferRefused) {
+            return json;
+        }
         if (cause.isRecoveryNext) {
             json["fix"] = {{"kind", "recovery"}, {"id", cause.recovery}};
         } else if (!cause.fixes.isEmpty()) {

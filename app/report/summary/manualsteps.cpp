@@ -2,6 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "report/summary/manualsteps.h"
 
+#include "core/text/shellquote.h"
+
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -55,7 +57,7 @@ QString ShellSteps::place(const Action &action)
 {
     QStringList lines = QString::fromUtf8(action.content).trimmed().split(u'\n');
     for (QString &line : lines) {
-        line = u'\'' + line.replace(u'\'', uR"('\'')"_s) + u'\'';
+        line = shellQuoted(line);
     }
     const QString marker = u"%1/created%2"_s.arg(m_backups).arg(++m_notes);
     m_undo.prepend(u"[ ! -e %1 ] || rm %2"_s.arg(marker, action.file));
@@ -142,7 +144,8 @@ bool isSimple(const Action &action)
 std::optional<Fix> fixToSpellOut(const CauseVerdict &cause, const Case &investigated)
 {
     const NodeRecord *record = investigated.node(cause.node);
-    if (cause.fixes.isEmpty() || cause.isRecoveryNext || !record || record->node.via == Via::Offline) {
+    if (cause.fixes.isEmpty() || cause.isRecoveryNext || cause.isOfferRefused || !record
+        || record->node.via == Via::Offline) {
         return std::nullopt;
     }
     const QVector<Fix> parts = cause.partsOf(cause.fixes.first());

@@ -5,7 +5,7 @@
 
 #include "core/lists.h"
 #include "core/vertexstate.h"
-#include "fix/answers.h"
+#include "demo/demonode.h"
 
 namespace gordian {
 
@@ -17,25 +17,35 @@ OfferCheck::OfferCheck(Investigation &investigation, const QString &journals, QO
     connect(&m_runner, &FixRunner::lost, this, &OfferCheck::checked);
     connect(&m_runner, &FixRunner::planned, this, [this](const Plan &plan) {
         m_refusals = plan.refusals;
+        if (!m_refusals.isEmpty()) {
+            m_investigation.withholdOffer(plan.fix.id);
+        }
         emit checked();
     });
 }
 
 bool OfferCheck::start()
 {
+    m_refusals.clear();
     const CauseVerdict cause = m_investigation.diagnosis().causes.value(0);
     const QVector<FixOption> options =
         cause.isRecoveryNext ? cause.recoveryOptions : cause.fixes.value(0).options;
+    Labels answers;
+    for (const FixOption &option : options) {
+        const bool isOnlyCandidate = option.candidates.size() == 1 && option.pattern.isEmpty();
+        answers[option.id] =
+            option.value.isEmpty() && isOnlyCandidate ? option.candidates.first() : option.value;
+    }
     if (!isStatedCause(cause) || cause.firstOffer().isEmpty()
-        || std::ranges::any_of(options, &QString::isEmpty, &FixOption::value)) {
+        || std::ranges::any_of(answers, &QString::isEmpty)) {
         return false;
     }
     if (!cause.isRecoveryNext) {
-        return m_runner.plan(cause, cause.fixes.first()).has_value();
+        return m_runner.plan(cause, cause.fixes.first(), answers).has_value();
     }
     const RecoveryRule *rule =
         findBy(m_investigation.knowledge().recoveries(), cause.recovery, &RecoveryRule::id);
-    return m_runner.planRecovery(*rule, withKnownValues(options, {})).has_value();
+    return m_runner.planRecovery(*rule, answers).has_value();
 }
 
 void OfferCheck::cancel()
@@ -46,15 +56,31 @@ void OfferCheck::cancel()
     }
 }
 
-Diagnosis OfferCheck::diagnosis() const
+void OfferCheck::follow(const FixRunner &operators)
 {
-    Diagnosis result = m_investigation.diagnosis();
-    const QString refused = m_refusals.isEmpty() ? QString() : result.causes.first().firstOffer();
-    for (CauseVerdict &cause : result.causes) {
-        cause.isRecoveryNext = cause.isRecoveryNext && cause.recovery != refused;
-        cause.fixes.removeIf([&](const Fix &fix) { return fix.id == refused; });
-    }
-    return result;
+    const auto restart = [this, &operators] {
+        cancel();
+        const auto isReal = [](const NodeRecord &each) {
+            return each.node.via != Via::Offline && !isDemo(each.node);
+        };
+        if (!m_investigation.isBusy() && !operators.isBusy()
+            && std::ranges::all_of(m_investigation.currentCase().nodes, isReal)) {
+            start();
+        }
+    };
+    const auto avoidPrompt = [this] {
+        if (!m_investigation.questions().isEmpty()) {
+            cancel();
+        }
+    };
+    connect(&m_investigation, &Investigation::diagnosisChanged, this, restart);
+    connect(&m_investigation, &Investigation::collectingChanged, this, restart);
+    connect(&m_investigation, &Investigation::caseReplaced, this, &OfferCheck::cancel);
+    connect(&operators, &FixRunner::planned, this, &OfferCheck::cancel);
+    connect(&operators, &FixRunner::stateChanged, this, &OfferCheck::cancel);
+    PendingQuestions &questions = m_investigation.questions();
+    connect(&questions.secrets, &SecretQueue::frontChanged, this, avoidPrompt, Qt::QueuedConnection);
+    connect(&questions.hostKeys, &HostKeyQueue::pendingChanged, this, avoidPrompt, Qt::QueuedConnection);
 }
 
 } // namespace gordian

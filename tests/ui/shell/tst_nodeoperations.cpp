@@ -147,6 +147,21 @@ private slots:
         qunsetenv("TERMINAL");
     }
 
+    void aRefusedFixIsNoLongerTheNextStep()
+    {
+        UiHarness harness;
+        harness.window->show();
+        QVERIFY(harness.diagnoseDemo());
+        harness.window->goTo(Page::Findings);
+        QTRY_VERIFY_WITH_TIMEOUT(readable(*harness.window).contains(u"Review fix"), kTimeout);
+        harness.investigation->withholdOffer(harness.investigation->diagnosis().causes.first().firstOffer());
+        QTRY_VERIFY_WITH_TIMEOUT(readable(*harness.window).contains(u"How to fix"), kTimeout);
+        QVERIFY(!readable(*harness.window).contains(u"Review fix"));
+        // Its preview still gives the reason, and the ways to remove it.
+        harness.window->goTo(Page::Fixes);
+        QTRY_VERIFY(findVisible<QAbstractButton>(harness, "previewFix"));
+    }
+
     void demoIsPreviewedFixedWatchedAndRolledBack()
     {
         UiHarness harness;
