@@ -3,6 +3,7 @@
 #include "report/summary/impactsummary.h"
 
 #include "core/overallhealth.h"
+#include "core/text/join.h"
 #include "knowledge/knowledgebase.h"
 #include "report/summary/failurechain.h"
 #include "report/summary/leadingsymptom.h"
@@ -141,6 +142,18 @@ QString consequenceOf(const VertexList &outages, const CaseFormatter &words)
     return names.isEmpty() ? QString() : words.in(worst->impact.with(QStringLiteral("node"), names));
 }
 
+/// The first sentence of its runbook's impact. That of an unconfirmed cause may not be happening.
+QString usualConsequenceOf(const ReportedCause &cause, const CaseFormatter &words)
+{
+    const CauseRule *rule = words.input().knowledge.cause(cause.id);
+    if (!rule || rule->impact.isEmpty() || cause.confidence != Confidence::Confirmed) {
+        return {};
+    }
+    const QString text = words.in(rule->impact);
+    const qsizetype end = text.indexOf(u". ");
+    return end < 0 ? text : text.left(end + 1);
+}
+
 } // namespace
 
 QSet<QString> verticesAffectedBy(const ReportedCause &cause, const Diagnosis &diagnosis)
@@ -190,7 +203,9 @@ ImpactSummary impactSummary(const QVector<ReportedCause> &causes, const CaseForm
     if (impact.isEmpty()) {
         impact = worstSymptomOf(cause, words);
     }
-    impact = QString(consequenceOf(explained, words) + u' ' + impact).trimmed();
+    const QString consequence = consequenceOf(explained, words);
+    impact = joinedNonEmpty({consequence.isEmpty() ? usualConsequenceOf(cause, words) : consequence, impact},
+                            u" ");
     if (others.isEmpty()) {
         return {impact, impact};
     }

@@ -10,6 +10,8 @@ checks:
     outcomes:
       - if: apiserver.webhook-endpoints does not exist and apiserver.readyz is 200
         healthy: No webhook is blocking requests
+      - if: apiserver.webhook-without-backend same as apiserver.webhook-in-error and seen apiserver.log.webhook within 10 minutes
+        failed: 'An admission webhook is not responding: objects cannot be created'
       - if: seen apiserver.log.webhook within 30 minutes
         degraded: 'An admission webhook is not responding: objects cannot be created'
     otherwise: {healthy: 'No failed webhook calls'}

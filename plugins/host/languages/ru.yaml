@@ -366,8 +366,8 @@ texts:
     ru: >-
       Когда свободно менее 10% (для образов — 15%), kubelet удаляет образы и вытесняет поды, кроме статических и других
       критически важных. Новые поды не принимаются.
-  - en: The node reports DiskPressure. Pods are Evicted and new pods are rejected.
-    ru: Узел сообщает о DiskPressure. Поды переходят в Evicted, новые не принимаются.
+  - en: Pods are evicted from the node, and new ones are rejected. It reports DiskPressure.
+    ru: Поды выселяются с узла, новые не принимаются. Узел сообщает о DiskPressure.
   - en: 'A disk is at least 90% full (or 80% if the kubelet logged disk pressure in the last 10 minutes).'
     ru: 'Диск заполнен минимум на 90% (или на 80%, если за последние 10 минут kubelet сообщал о нехватке места).'
   - en: Find what is using the disk space.

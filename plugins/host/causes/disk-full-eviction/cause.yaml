@@ -17,7 +17,7 @@ messages:
 why: >-
   Below 10% free space (15% for images), the kubelet deletes images and evicts pods, except static and other critical
   pods. New pods are rejected.
-impact: The node reports DiskPressure. Pods are Evicted and new pods are rejected.
+impact: Pods are evicted from the node, and new ones are rejected. It reports DiskPressure.
 diagnosis: 'A disk is at least 90% full (or 80% if the kubelet logged disk pressure in the last 10 minutes).'
 proof:
   any:
