@@ -30,14 +30,36 @@ commands:
           grep -q '[03]$' || { echo "$1 does not resolve external names"; false; }
       }
 
-  # When a sandbox exits, the kubelet stops its containers gracefully and creates it again, with a new address. Volumes stay.
-  restart-sandboxes:
+  # Prints the PID of each sandbox that has its own network namespace.
+  pod-sandboxes:
     run: |
-      for pid in $(pgrep -x pause); do
-        ! grep -qs kubepods /proc/"$pid"/cgroup || [ /proc/"$pid"/ns/net -ef /proc/self/ns/net ] || kill "$pid" || :
-      done
+      sandboxes() {
+        for pid in $(pgrep -x pause); do
+          ! grep -qs kubepods /proc/"$pid"/cgroup || [ /proc/"$pid"/ns/net -ef /proc/self/ns/net ] || echo "$pid"
+        done
+      }
+
+  # set_mtu BRIDGE MTU. A pod may exit meanwhile. It needs pod-sandboxes.
+  set-mtu:
+    run: |
+      set_mtu() {
+        for pid in $(sandboxes); do nsenter -t "$pid" -n ip link set eth0 mtu "$2" || [ ! -e "/proc/$pid" ] || exit; done
+        for port in $(ls "/sys/class/net/$1/brif" | grep ^veth); do ip link set "$port" mtu "$2" || [ ! -e "/sys/class/net/$port" ] || exit; done
+        [ ! -e "/sys/class/net/$1" ] || ip link set "$1" mtu "$2"
+      }
 
 actions:
+  disable-tx-checksum:
+    actions:
+      - text: Disable TX checksum offload.
+        check: command -v ethtool >/dev/null
+        was: ethtool -k {with.link} | awk '$1 == "tx-checksum-ip-generic:" { print $2 }'
+        run: ethtool -K {with.link} tx-checksum-ip-generic off
+        undo: ethtool -K {with.link} tx-checksum-ip-generic "$WAS"
+      - text: Disable checksum offload whenever the interface is created.
+        place: /etc/udev/rules.d/90-gordian-{with.link}.rules
+        content: ACTION=="add", SUBSYSTEM=="net", KERNEL=="{with.link}", RUN+="/usr/sbin/ethtool -K {with.link} tx-checksum-ip-generic off"
+
   # A reload would flush the rules of kube-proxy and the CNI plugin, so each entry is added to both configurations.
   # firewalld does not notice a deleted file, so the undo changes both too. It leaves the files as they were, for the rollback to restore.
   allow-cluster-in-firewalld:
@@ -154,6 +176,20 @@ actions:
       done <"$KEEP/chains"
 
   # The bridge plugin refuses to add a pod while its bridge has an address from another subnet.
+  set-pod-mtu:
+    text: Set the MTU of {with.bridge} and of the running pods to {with.mtu}.
+    guarded: true
+    check: grep -qsx pause /proc/[0-9]*/comm # CRI-O may run no sandbox process
+    run: |
+      {use:pod-sandboxes}
+      {use:set-mtu}
+      set_mtu {with.bridge} {with.mtu}
+    undo: |
+      {use:pod-sandboxes}
+      {use:set-mtu}
+      set_mtu {with.bridge} {with.was}
+
+  # When a sandbox exits, the kubelet stops its containers gracefully and creates it again, with a new address. Volumes stay.
   readdress-pods:
     text: Remove the addresses from {with.bridge}, and stop the pods that use the pod network.
     risk: Pods with restartPolicy Never do not start again.
@@ -163,11 +199,13 @@ actions:
       ip -4 -o address show dev {with.bridge} | awk '{ printf "%s ", $4 }'
     run: |
       ip -4 address flush dev {with.bridge} || exit
-      {use:restart-sandboxes}
+      {use:pod-sandboxes}
+      sandboxes | xargs -r kill || :
     undo: |
       ip -4 address flush dev {with.bridge} || exit
       for address in $WAS; do ip address replace "$address" brd + dev {with.bridge} || exit; done
-      {use:restart-sandboxes}
+      {use:pod-sandboxes}
+      sandboxes | xargs -r kill || :
 
   bypass-proxy-in-unit:
     actions:

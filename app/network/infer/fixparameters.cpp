@@ -114,8 +114,9 @@ Parameters pathParameters(const NodeNetwork &node, const Nodes &nodes,
     return parameters;
 }
 
-/// The largest pod MTU that fits the interface below every VXLAN device; empty if there is none.
-QString fittingMtu(const Nodes &nodes)
+/// The largest pod MTU that fits the interface below every VXLAN device, and every path between nodes that
+/// loses only large packets; empty if there is none.
+QString fittingMtu(const Nodes &nodes, const NetworkResults &results)
 {
     constexpr int kIpv4Overhead = 50;
     constexpr int kIpv6Overhead = 70;
@@ -130,6 +131,12 @@ QString fittingMtu(const Nodes &nodes)
         for (const Link &link : node.links) {
             if (link.mtu > overhead && parents.contains(link.name)) {
                 sizes += link.mtu - overhead;
+            }
+        }
+        for (const NetworkTest &test : results.tests) {
+            const int measured = node.value("path-mtu", test.source + u',' + test.target).toInt();
+            if (measured > 0 && test.drop && test.drop->kind == NetworkDrop::Kind::Mtu) {
+                sizes += measured;
             }
         }
     }
@@ -149,7 +156,7 @@ QHash<QString, QStringList> fixParameters(const Nodes &nodes, const NetworkResul
         }
     }
     const QSet<QString> faulty(dropped.keyBegin(), dropped.keyEnd());
-    const QString mtu = fittingMtu(nodes);
+    const QString mtu = fittingMtu(nodes, results);
     QHash<QString, QStringList> lines;
     for (const NodeNetwork &node : nodes) {
         Parameters parameters = pathParameters(node, nodes, dropped.value(node.id), faulty);

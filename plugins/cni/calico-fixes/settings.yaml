@@ -47,14 +47,14 @@ fixes:
       within: 900
 
   calico-lower-mtu:
-    causes: [overlay-mtu-too-large, pod-path-link-mtu]
+    causes: [overlay-mtu-too-large, pod-path-link-mtu, pod-path-mtu-too-small]
     if:
       all:
         - apiserver.ready-kubelet exists
         - connectivity.fitting-mtu at least 1280
         # WireGuard has a larger overhead.
         - network.mtu[vxlan.calico] exists and not network.mtu[wireguard.cali] exists
-        - cni.overlay-excess at least 1
+        - cni.overlay-excess at least 1 or connectivity.path-mtu exists
     title: Set the Calico MTU to {connectivity.fitting-mtu}
     effect: calico-node restarts on all nodes. Existing pods keep their MTU until you recreate them. Make the same change in your manifest or Helm values.
     risk: moderate

@@ -1,5 +1,5 @@
 # Gordian sets TESTS (METHOD,SOURCE,TARGET,PORT or SIZE,PID,COUNT,NAME ...), ROUTES (SOURCE,TARGET[,PID] ...),
-# FLOWS (SOURCE,TARGET,PROTOCOL,PORT ...) and WAIT (seconds).
+# FLOWS (SOURCE,TARGET,PROTOCOL,PORT ...) and WAIT (seconds). With $measures, it also measures the path MTU.
 [ -n "${TESTS-}" ] || na no-tests
 number WAIT PACE
 limit=$((WAIT * PACE))
@@ -94,12 +94,31 @@ answers_to() {
     ;;
   esac
 }
+# PINGS SIZE: whether a packet of that size gets an answer.
+fits() {
+  nsenter -t "$pid" -n ping -n -q -c "$1" -i 0.02 -W "0.$((2 * PACE))" -M 'do' -s "$2" "$target" >/dev/null 2>&1
+}
+# SOURCE SIZE: bisects between the smallest MTU of IPv6 and the size that was lost. A link that loses packets at random
+# has no such boundary.
+path_mtu() {
+  case $target in *:*) headers=48 ;; *) headers=28 ;; esac
+  number headers
+  low=$((1280 - headers)) high=$2
+  number low high
+  [ "$high" -gt "$low" ] && fits 1 "$low" || return 0
+  while [ $((high - low)) -gt 1 ]; do
+    middle=$(((low + high) / 2))
+    if fits 1 "$middle"; then low=$middle; else high=$middle; fi
+  done
+  ! fits 1 "$low" || fits 5 "$high" || echo "path-mtu $1,$target $((low + headers))"
+}
 send() {
   target=$3 pid=$5 count=$6
   [ "$2" != node ] || pid=$$
   answers=$(answers_to "$@")
   # shellcheck disable=SC2086 # one line
   echo test "$1" "$2" "$3" "$4" $answers
+  [ "${measures-} $1 $answers" != 'yes full-size sent' ] || path_mtu "$2" "$4"
 }
 # SOURCE TARGET [PID]: the route that the kernel selects on the node, or in the pod of PID.
 lookup() {
@@ -122,26 +141,23 @@ flow() {
   route=$(ip -o route get fibmatch "$2" from "$1" iif "$arrival" ipproto "$3" dport "$4" 2>&1)
   printf 'flow-route %s,%s,%s,%s,%s %s\n' "$1" "$2" "$3" "$4" "$arrival" "${route%%"$NL"*}"
 }
+# for_each KIND LIST
+for_each() {
+  kind=$1
+  for each in $2; do
+    IFS=,
+    # shellcheck disable=SC2086 # the fields
+    set -- $each
+    unset IFS
+    case $kind in
+    flow) flow "$@" ;;
+    route) lookup "$@" ;;
+    test) send "$@" & ;;
+    esac
+  done
+}
 set -f
-# shellcheck disable=SC2086 # the fields
-for each in ${FLOWS-}; do
-  IFS=,
-  set -- $each
-  unset IFS
-  flow "$@"
-done
-# shellcheck disable=SC2086 # the fields
-for each in ${ROUTES-}; do
-  IFS=,
-  set -- $each
-  unset IFS
-  lookup "$@"
-done
-# shellcheck disable=SC2086
-for each in $TESTS; do
-  IFS=,
-  set -- $each
-  unset IFS
-  send "$@" &
-done
+for_each flow "${FLOWS-}"
+for_each route "${ROUTES-}"
+for_each test "$TESTS"
 wait

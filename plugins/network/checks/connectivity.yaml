@@ -44,7 +44,9 @@ probes:
     title: 'Network tests'
     ask: nsenter -t PID -n ping -c 1 POD_IP
     suggest: false
-    run: '{use:connectivity-send}'
+    run: |
+      measures=yes
+      {use:connectivity-send}
     privilege: root
     seconds: 20
 

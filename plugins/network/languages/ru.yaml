@@ -281,8 +281,6 @@ texts:
     ru: 'Сохраните правила в настройках программы, которая задаёт политику FORWARD: ufw, firewalld или Docker (он задаёт DROP при запуске).'
   - en: 'Allows all traffic from pods. To roll back: use "ufw route delete" or "firewall-cmd --remove-source"'
     ru: 'Разрешает весь трафик от подов. Для отката: используйте "ufw route delete" или "firewall-cmd --remove-source"'
-  - en: 'Restart the CNI pod on the node (most plugins add their own FORWARD rules), then test DNS from a pod.'
-    ru: Перезапустите под CNI на узле (большинство плагинов сами добавляют правила в FORWARD) и проверьте DNS из пода.
   - en: The CNI plugin has its own forwarding chain
     ru: У плагина CNI есть своя цепочка правил для транзитного трафика
   - en: Forwarded packets are dropped by default
@@ -1213,8 +1211,6 @@ texts:
     ru: В дампе трафика видны контрольные суммы пакетов VXLAN
   - en: The output mentions the checksum offload setting of the overlay interface
     ru: В выводе упоминается настройка checksum offload на оверлейном интерфейсе
-  - en: Disable checksum offload on flannel.1 now and at boot
-    ru: Отключить checksum offload на flannel.1 и сохранить настройку
   - en: 'CPU usage rises slightly; traffic is not interrupted.'
     ru: 'Немного вырастет нагрузка на CPU; трафик не прервётся.'
   - en: Disable TX checksum offload.
@@ -1223,8 +1219,6 @@ texts:
     ru: Настройте отключение checksum offload при создании интерфейса.
   - en: checksum offload remains off
     ru: checksum offload остаётся отключённым
-  - en: Disable checksum offload on vxlan.calico now and at boot
-    ru: Отключить checksum offload на vxlan.calico и сохранить настройку
   - en: kube-apiserver advertises the wrong IP address
     ru: kube-apiserver анонсирует неверный IP-адрес
   - en: 'kube-apiserver on {node} advertises an address that no interface has, or that etcd and the certificate do not use'
@@ -2743,3 +2737,17 @@ texts:
     ru: 'Удалить правило.'
   - en: 'nothing adds the rule again'
     ru: 'правило не появляется снова'
+  - en: 'Lower the pod MTU to {connectivity.fitting-mtu}'
+    ru: 'Уменьшить MTU подов до {connectivity.fitting-mtu}'
+  - en: 'No pod restarts. Connections that already hang may have to be opened again.'
+    ru: 'Поды не перезапускаются. Уже зависшие соединения, возможно, придётся открыть заново.'
+  - en: 'Set the MTU for new pods.'
+    ru: 'Задать MTU для новых подов.'
+  - en: 'a pod sends a full-size packet to a pod that did not get one'
+    ru: 'полноразмерный пакет доходит от пода до пода, который его не получал'
+  - en: 'Set the MTU of {with.bridge} and of the running pods to {with.mtu}.'
+    ru: 'Задать MTU {with.mtu} для {with.bridge} и работающих подов.'
+  - en: 'Disable checksum offload on the VXLAN interface, now and at boot'
+    ru: 'Отключить аппаратный расчёт контрольных сумм на интерфейсе VXLAN сейчас и при загрузке'
+  - en: 'Find the CNI pod of the node and delete it (most plugins add their own FORWARD rules), then test DNS from a pod.'
+    ru: 'Найдите под CNI этого узла и удалите его (большинство плагинов сами добавляют правила в FORWARD), затем проверьте DNS из пода.'

@@ -65,6 +65,16 @@ class TestFixParameters : public QObject {
     Q_OBJECT
 
 private slots:
+    void aMeasuredPathMtuCountsOnlyForPacketsLostBetweenNodes()
+    {
+        QVector<NodeNetwork> nodes = cluster();
+        nodes[2].state.insert(u"path-mtu 10.244.2.5,10.244.1.5"_s, u"1370"_s);
+        NetworkTest test = droppedBySender(2, 1);
+        QCOMPARE(parameter(u"fitting-mtu"_s, nodes, {test}), u"1448"_s);
+        test.drop->kind = NetworkDrop::Kind::Mtu;
+        QCOMPARE(parameter(u"fitting-mtu"_s, nodes, {test}), u"1370"_s);
+    }
+
     void takesValuesFromOtherNodes()
     {
         QCOMPARE(parameter(u"fitting-mtu"_s, cluster()), u"1448"_s);

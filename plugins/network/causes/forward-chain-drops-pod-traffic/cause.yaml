@@ -52,9 +52,11 @@ steps:
     command: iptables -I FORWARD -s 10.244.0.0/16 -j ACCEPT && iptables -I FORWARD -d 10.244.0.0/16 -j ACCEPT
     risk: 'Use your cluster''s pod CIDR. The rules last until reboot. To roll back: rerun the commands with -D instead of -I'
   - text: 'Persist the rules in the tool that sets the FORWARD policy: ufw, firewalld or Docker (which sets DROP at startup).'
-    command: ufw route allow from 10.244.0.0/16 && ufw route allow to 10.244.0.0/16 || firewall-cmd --permanent --zone=trusted --add-source=10.244.0.0/16 && firewall-cmd --reload
+    command: |-
+      if systemctl -q is-active firewalld; then firewall-cmd --permanent --zone=trusted --add-source=10.244.0.0/16 && firewall-cmd --reload
+      else ufw route allow from 10.244.0.0/16 && ufw route allow to 10.244.0.0/16; fi
     risk: 'Allows all traffic from pods. To roll back: use "ufw route delete" or "firewall-cmd --remove-source"'
-  - text: 'Restart the CNI pod on the node (most plugins add their own FORWARD rules), then test DNS from a pod.'
+  - text: 'Find the CNI pod of the node and delete it (most plugins add their own FORWARD rules), then test DNS from a pod.'
     command: kubectl --kubeconfig {path.admin-kubeconfig} -n kube-system get pods -o wide --field-selector spec.nodeName={node}
 sources:
   - https://docs.docker.com/engine/network/packet-filtering-firewalls/
