@@ -118,14 +118,10 @@ texts:
     ru: >-
       В сертификате на порту 6443 (или в apiserver.crt, если порт не отдаёт сертификат) нет нужного SAN. Ничто не указывает на несовпадение CA или на
       то, что у узла нет адреса из --advertise-address.
-  - en: Add the missing API server address to certSANs in the ClusterConfiguration.
-    ru: Добавьте недостающий адрес API-сервера в список certSANs в ClusterConfiguration.
   - en: Affects future kubeadm runs
     ru: Влияет на последующие запуски kubeadm
   - en: 'On k3s and RKE2, add the missing address to tls-san on every server and restart the servers one at a time.'
     ru: В k3s и RKE2 добавьте недостающий адрес в tls-san на всех серверах и перезапустите их по очереди.
-  - en: Move apiserver.crt and its key aside, then reissue the certificate.
-    ru: Перенесите apiserver.crt и его ключ в другой каталог и перевыпустите сертификат.
   - en: SAN mismatch in the certificate of a server other than the API server
     ru: Несоответствие SAN в сертификате другого сервера (не API-сервера)
   - en: Reissue the API server certificate to add the missing SANs
@@ -1244,3 +1240,11 @@ texts:
     ru: 'Добавить {object.expected} в сертификат API-сервера'
   - en: 'the API server is ready, and its certificate is valid for {object.expected}'
     ru: 'API-сервер готов, и его сертификат действителен для {object.expected}'
+  - en: 'Save the ClusterConfiguration as kubeadm.yaml.'
+    ru: 'Сохраните ClusterConfiguration в файл kubeadm.yaml.'
+  - en: 'Add the missing API server address to certSANs in the ClusterConfiguration. Point kubectl at an address that the certificate has.'
+    ru: 'Добавьте недостающий адрес API-сервера в список certSANs в ClusterConfiguration. Направьте kubectl на адрес, который есть в сертификате.'
+  - en: 'Issue the certificate in a new directory, and install it only if that succeeds.'
+    ru: 'Выпустите сертификат в новом каталоге и установите его, только если это удалось.'
+  - en: 'Overwrites apiserver.crt and apiserver.key. To roll back: copy both from the backup'
+    ru: 'Перезаписывает apiserver.crt и apiserver.key. Для отката скопируйте оба файла из резервной копии'

@@ -52,6 +52,7 @@ steps:
   - text: Identify the webhook and back up its configuration.
     command: kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations -o yaml
   - text: Fix the webhook's Service, or set failurePolicy to Ignore until it recovers.
+    command: kubectl edit validatingwebhookconfigurations,mutatingwebhookconfigurations
     risk: 'Requests bypass the webhook''s checks until it is restored'
 sources: [https://kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers/]
 

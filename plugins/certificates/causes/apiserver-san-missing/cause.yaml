@@ -59,15 +59,20 @@ prior: 0.3
 explains: [apiserver, certificates.operator-kubeconfig]
 decidedBy: [certificates.served]
 steps:
-  - text: Add the missing API server address to certSANs in the ClusterConfiguration.
+  - text: Add the missing API server address to certSANs in the ClusterConfiguration. Point kubectl at an address that the certificate has.
     command: kubectl -n kube-system edit configmap kubeadm-config
     risk: Affects future kubeadm runs
   - text: 'On k3s and RKE2, add the missing address to tls-san on every server and restart the servers one at a time.'
+  - text: Save the ClusterConfiguration as kubeadm.yaml.
+    command: kubectl -n kube-system get configmap kubeadm-config -o jsonpath='{$.data.ClusterConfiguration}' >kubeadm.yaml
   - text: Back up {path.pki}.
     command: cp -a {path.pki} {path.pki}.bak-$(date +%Y%m%d%H%M%S)
-  - text: Move apiserver.crt and its key aside, then reissue the certificate.
-    command: mkdir -p /root/old-apiserver && mv {path.pki}/apiserver.* /root/old-apiserver/ && kubeadm init phase certs apiserver --config kubeadm.yaml
-    risk: Overwrites apiserver.crt and apiserver.key
+  - text: Issue the certificate in a new directory, and install it only if that succeeds.
+    command: |-
+      new=$(mktemp -d) && cp {path.ca-cert} {path.ca-key} "$new" &&
+      sed "s|^certificatesDir:.*|certificatesDir: $new|" kubeadm.yaml >reissue.yaml &&
+      kubeadm init phase certs apiserver --config reissue.yaml && mv "$new"/apiserver.* {path.pki}/; rm -r "$new"
+    risk: 'Overwrites apiserver.crt and apiserver.key. To roll back: copy both from the backup'
   - text: >-
       Restart the kube-apiserver static pod: move its manifest out of the directory, wait for the container to stop,
       then move it back.
