@@ -6,7 +6,7 @@ errors:
     line: '^\S+: (?P<object>process \d+) \(\S+\) is in state [Tt] '
     ends: true
     title: '{component} is suspended by a signal or debugger'
-    object: {program: '{component}', actual: stopped}
+    object: {program: '{component}', actual: not running}
     why: After SIGSTOP, a process keeps its ports and appears to be running, but does nothing until resumed.
     steps:
       - text: Resume the suspended process.

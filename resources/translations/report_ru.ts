@@ -1480,6 +1480,10 @@
         <translation>ожидание</translation>
     </message>
     <message>
+        <source>not running</source>
+        <translation>не выполняется</translation>
+    </message>
+    <message>
         <source>running</source>
         <translation>выполняется</translation>
     </message>

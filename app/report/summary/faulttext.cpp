@@ -32,7 +32,7 @@ static_assert(kObjectLabels.size() == kObjectKindNames.size());
 /// The values that packs write for a state. Any other value is literal.
 constexpr std::array kStateWords{
     QT_TRANSLATE_NOOP("report", "missing"), QT_TRANSLATE_NOOP("report", "present"),
-    QT_TRANSLATE_NOOP("report", "running"), QT_TRANSLATE_NOOP("report", "stopped"),
+    QT_TRANSLATE_NOOP("report", "running"), QT_TRANSLATE_NOOP("report", "not running"),
     QT_TRANSLATE_NOOP("report", "expired"), QT_TRANSLATE_NOOP("report", "valid"),
     QT_TRANSLATE_NOOP("report", "invalid"), QT_TRANSLATE_NOOP("report", "unreachable"),
     QT_TRANSLATE_NOOP("report", "full")};

@@ -2,7 +2,7 @@ cause: bird-stopped
 component: bird
 title: 'BIRD or confd is stopped in the calico-node container'
 sentence: 'The {subject} process of calico-node on {node} is {calico.process}'
-object: {program: '{subject}', actual: stopped, expected: running}
+object: {program: '{subject}', actual: not running, expected: running}
 why: >-
   The process was stopped with sv or a signal, so runit does not restart it. Existing routes stay, but are no longer
   updated.

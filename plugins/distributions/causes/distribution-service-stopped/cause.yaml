@@ -3,8 +3,8 @@ component: kubelet
 title: Kubernetes distribution service was stopped
 sentence: 'The {unit.kubelet} service on {node} was stopped: {kubelet.unit-active}, {kubelet.unit-enabled}'
 object:
-  - {if: distribution.service exists, unit: '{unit.kubelet}', actual: stopped, expected: running}
-  - {unit: '{unit.kubelet}', actual: stopped}
+  - {if: distribution.service exists, unit: '{unit.kubelet}', actual: not running, expected: running}
+  - {unit: '{unit.kubelet}', actual: not running}
 messages:
   - 'Stopped Lightweight Kubernetes'
   - 'The connection to the server 127.0.0.1:6443 was refused'

@@ -2,7 +2,7 @@ cause: etcd-service-stopped
 component: etcd
 title: etcd service is stopped
 sentence: 'etcd.service on {node} was stopped: {etcd.unit-active}, {etcd.unit-enabled}'
-object: {unit: etcd, actual: stopped, expected: running}
+object: {unit: etcd, actual: not running, expected: running}
 messages:
   - 'dial tcp ...:2379: connect: connection refused'
 why: >-

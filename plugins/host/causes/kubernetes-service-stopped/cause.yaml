@@ -2,7 +2,7 @@ cause: kubernetes-service-stopped
 component: host
 title: Kubernetes systemd service is stopped
 sentence: '{subject} on {node} is enabled but stopped'
-object: {unit: '{subject}', actual: stopped}
+object: {unit: '{subject}', actual: not running}
 messages:
   - 'The connection to the server ... was refused - did you specify the right host or port?'
   - 'microk8s is not running'

@@ -2,7 +2,7 @@ cause: kubelet-stopped
 component: kubelet
 title: kubelet is stopped
 sentence: 'The kubelet on {node} was stopped: {kubelet.unit-active}, {kubelet.unit-enabled}'
-object: {unit: '{unit.kubelet}', actual: stopped, expected: running}
+object: {unit: '{unit.kubelet}', actual: not running, expected: running}
 messages:
   - 'Kubelet stopped posting node status'
   - 'dial tcp ...:10250: connect: connection refused'

@@ -2,7 +2,7 @@ cause: keepalived-stopped
 component: network
 title: keepalived is not running, and no node holds the virtual IP
 sentence: keepalived is not running on {node}, and no node holds the virtual IP {network.vip-address}
-object: {unit: keepalived, actual: stopped, expected: running}
+object: {unit: keepalived, actual: not running, expected: running}
 why: keepalived assigns the address of the control plane endpoint to one node. Without it, nothing answers at that address.
 impact: kubectl, the kubelets and kube-proxy cannot reach the API, although the API servers are running.
 diagnosis: keepalived is configured but not running, no node has its virtual IP, and the control plane endpoint is unreachable.

@@ -3,8 +3,8 @@ component: runtime
 title: Container runtime is stopped
 sentence: '{runtime.name} on {node} is not running: {runtime.unit-active}'
 object:
-  - {unit: '{runtime.name}', actual: stopped, expected: running}
-  - {unit: '{unit.runtime}', actual: stopped}
+  - {unit: '{runtime.name}', actual: not running, expected: running}
+  - {unit: '{unit.runtime}', actual: not running}
 messages:
   - 'dial unix /run/containerd/containerd.sock: connect: no such file or directory'
   - 'container runtime is down'
