@@ -3749,6 +3749,10 @@ file:    %5, line %6</source>
         <translation>Наблюдение за %1 остановлено: через %2 мин узел всё ещё неисправен. См. страницу «Диагностика».</translation>
     </message>
     <message>
+        <source>The automated fix cannot be applied now. %1</source>
+        <translation>Автоматическое исправление сейчас применить нельзя. %1</translation>
+    </message>
+    <message>
         <source>Running the command…</source>
         <translation>Команда выполняется…</translation>
     </message>
@@ -4642,8 +4646,8 @@ file:    %5, line %6</source>
         <translation>Изменения только с вашего согласия</translation>
     </message>
     <message>
-        <source>The preview is read-only and shows every command and change. A backup is taken first so that changes can be rolled back.</source>
-        <translation>Предпросмотр ничего не меняет и показывает все команды и изменения. Перед изменениями создаётся резервная копия для отката.</translation>
+        <source>The preview is read-only and shows every command and change. A backup is taken first. The preview marks any step that cannot be rolled back.</source>
+        <translation>Предпросмотр ничего не меняет и показывает все команды и изменения. Сначала создаётся резервная копия. Шаги, которые нельзя откатить, отмечены в предпросмотре.</translation>
     </message>
     <message>
         <source>This data is from text or a file. After these steps, paste new output or add a node to collect from.</source>

@@ -85,7 +85,7 @@ void StepsSidebar::showNotice(const CauseVerdict &cause)
     m_notice->setText(isManual
                           ? tr("Gordian only shows these steps. Run them on the node yourself, in order.")
                           : tr("The preview is read-only and shows every command and change. A backup is "
-                               "taken first so that changes can be rolled back."));
+                               "taken first. The preview marks any step that cannot be rolled back."));
 }
 
 } // namespace gordian::ui
