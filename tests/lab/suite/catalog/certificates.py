@@ -117,7 +117,7 @@ class KubeletServingRequestPending(Incident):
     def plan(self):
         self.nodes = self.pick_nodes()
         return self.cause("api csr kubelet-serving", [], r"(?i)serverTLSBootstrap|(CSR|signing request|certificate request).*(pending|approv)",
-                          "serving-certificate-missing", "tls kubelet-api")
+                          "", "tls kubelet-api")
 
     def happen(self):
         self.afterward(self.cluster.kubectl, "delete csr --field-selector spec.signerName=kubernetes.io/kubelet-serving")

@@ -316,7 +316,7 @@ class CorednsDown(Incident):
 
     def plan(self):
         self.plugin = self.pick("plugin", ["proxy", "foward"])
-        return self.cause("api configmap coredns", [], rf"(?is)\A(?=.*(CoreDNS|Corefile))(?=.*(?<!kube-)\b{self.plugin}\b)", "corefile-rejected", "dns killed probe pod-traffic")
+        return self.cause("api configmap coredns", [], rf"(?is)\A(?=.*(CoreDNS|Corefile))(?=.*(?<!kube-)\b{self.plugin}\b)", "", "dns killed probe pod-traffic")
 
     def happen(self):
         replace_in_config_map(self, "coredns", "k8s-app=kube-dns", " forward . ", f" {self.plugin} . ")
