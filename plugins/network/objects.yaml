@@ -175,7 +175,6 @@ actions:
         done
       done <"$KEEP/chains"
 
-  # The bridge plugin refuses to add a pod while its bridge has an address from another subnet.
   set-pod-mtu:
     text: Set the MTU of {with.bridge} and of the running pods to {with.mtu}.
     guarded: true
@@ -189,6 +188,7 @@ actions:
       {use:set-mtu}
       set_mtu {with.bridge} {with.was}
 
+  # The bridge plugin refuses to add a pod while its bridge has an address from another subnet.
   # When a sandbox exits, the kubelet stops its containers gracefully and creates it again, with a new address. Volumes stay.
   readdress-pods:
     text: Remove the addresses from {with.bridge}, and stop the pods that use the pod network.
