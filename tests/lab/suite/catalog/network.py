@@ -159,7 +159,7 @@ class HttpProxyExclusions(Incident):
         if self.is_in_manifest:
             variables = f"    env:\\n    - name: HTTPS_PROXY\\n      value: {proxy}\\n    - name: NO_PROXY\\n      value: localhost,127.0.0.1"
             self.edit_manifest("kube-apiserver", f"s|^    image: |{variables}\\n&|")
-            # The restart that any edit causes is not this incident.
+            # The restart that any edit causes is not this incident. A diagnosis during it finds only that the manifest changed.
             self.cluster.run("cp1", "until grep -qs HTTPS_PROXY /proc/$(pgrep -nx kube-apiserver)/environ; do sleep 1; done")
             self.cluster.await_api()
             return
