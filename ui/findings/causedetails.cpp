@@ -4,6 +4,7 @@
 #include "findings/causedetails.h"
 
 #include "core/text/join.h"
+#include "core/text/sentences.h"
 
 #include <QRegularExpression>
 

@@ -53,11 +53,6 @@ SuggestedCommand DiagnosisContext::command(const QString &node, const QString &t
     return {text};
 }
 
-QString leadingSentences(const QString &text, int count)
-{
-    return text.section(QStringLiteral(". "), 0, count - 1, QString::SectionIncludeTrailingSep).trimmed();
-}
-
 QString withCapital(const QString &text)
 {
     return text.left(1).toUpper() + text.mid(1);

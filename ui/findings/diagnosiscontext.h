@@ -33,8 +33,6 @@ public:
     const QVector<ComponentCard> cards;
 };
 
-/// The first `count` sentences.
-QString leadingSentences(const QString &text, int count);
 QString withCapital(const QString &text);
 
 } // namespace gordian::ui

@@ -5,6 +5,7 @@
 
 #include "core/overallhealth.h"
 #include "core/text/join.h"
+#include "core/text/sentences.h"
 #include "findings/causedetails.h"
 #include "findings/componentmenu.h"
 #include "overview/overview.h"

@@ -5,6 +5,7 @@
 
 #include "core/lists.h"
 #include "core/text/join.h"
+#include "core/text/sentences.h"
 #include "findings/causedetails.h"
 #include "report/formats/brief.h"
 #include "report/summary/leadingsymptom.h"

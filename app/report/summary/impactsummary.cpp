@@ -4,6 +4,7 @@
 
 #include "core/overallhealth.h"
 #include "core/text/join.h"
+#include "core/text/sentences.h"
 #include "knowledge/knowledgebase.h"
 #include "report/summary/failurechain.h"
 #include "report/summary/leadingsymptom.h"
@@ -146,12 +147,8 @@ QString consequenceOf(const VertexList &outages, const CaseFormatter &words)
 QString usualConsequenceOf(const ReportedCause &cause, const CaseFormatter &words)
 {
     const CauseRule *rule = words.input().knowledge.cause(cause.id);
-    if (!rule || rule->impact.isEmpty() || cause.confidence != Confidence::Confirmed) {
-        return {};
-    }
-    const QString text = words.in(rule->impact);
-    const qsizetype end = text.indexOf(u". ");
-    return end < 0 ? text : text.left(end + 1);
+    return rule && cause.confidence == Confidence::Confirmed ? leadingSentences(words.in(rule->impact), 1)
+                                                             : QString();
 }
 
 } // namespace
