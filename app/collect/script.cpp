@@ -53,11 +53,6 @@ QByteArray minifyScript(const QByteArray &text)
     return out;
 }
 
-QByteArray quoted(const QString &text)
-{
-    return shellQuoted(text.toUtf8());
-}
-
 QByteArray plainWord(const QString &text)
 {
     QByteArray word;
@@ -131,8 +126,9 @@ QByteArray pathCheckScript(const QVector<Probe> &probes)
 /// Files that PATH does not protect: may root execute them, or pass them to a client as kubeconfig?
 QByteArray executablesOf(const Probe &probe)
 {
-    return "gn_paths=" + withPathVariables(quoted(literalPathsIn(probe.run).join(u' ')))
-        + " gn_configs=" + withPathVariables(quoted(kubeconfigsOf(probe.run).join(u' '))) + '\n';
+    return "gn_paths=" + withPathVariables(shellQuoted(literalPathsIn(probe.run).join(u' ').toUtf8()))
+        + " gn_configs=" + withPathVariables(shellQuoted(kubeconfigsOf(probe.run).join(u' ').toUtf8()))
+        + '\n';
 }
 
 } // namespace
@@ -200,7 +196,7 @@ QVector<QVector<Probe>> wavesOf(const QVector<Probe> &probes)
 
 QByteArray scriptPrologue(const QByteArray &nonce, const QVector<Distribution> &distributions)
 {
-    static const QByteArray filter = quoted(QString::fromUtf8(filterProgram()));
+    static const QByteArray filter = shellQuoted(filterProgram());
     static const QByteArray engine =
         minifyScript(trustShell() + guardText("searchpath.sh") + guardText("number.sh")
                      + scriptText(QStringLiteral("prologue.sh")) + scriptText(QStringLiteral("engine.sh")))
@@ -220,11 +216,12 @@ QByteArray scriptWave(const QByteArray &nonce, const QVector<Probe> &probes, con
             // One byte more than the cap tells "exactly as much" from "more".
             + " gn_cap=" + QByteArray::number(caps[i] + 1)
             + (probe.keep == Keep::Tail ? " gn_end=tail" : " gn_end=head")
-            + (probe.privilege == RequiredPrivilege::Root ? " gn_root=1" : " gn_root=0") + " gn_s="
-            + sectionMark(nonce, probe.id) + '\n' + "gn_any=" + quoted(probe.anyOf.join(QLatin1Char(' ')))
-            + " gn_tidy=" + quoted(cleanupCommandFor(probe.run).value_or(QString())) + '\n'
-            + executablesOf(probe) + "gn_run=" + withPathVariables(quoted(withEarlyReturns(probe.run)))
-            + "\n}\n";
+            + (probe.privilege == RequiredPrivilege::Root ? " gn_root=1" : " gn_root=0")
+            + " gn_s=" + sectionMark(nonce, probe.id) + '\n'
+            + "gn_any=" + shellQuoted(probe.anyOf.join(QLatin1Char(' ')).toUtf8())
+            + " gn_tidy=" + shellQuoted(cleanupCommandFor(probe.run).value_or(QString()).toUtf8()) + '\n'
+            + executablesOf(probe)
+            + "gn_run=" + withPathVariables(shellQuoted(withEarlyReturns(probe.run).toUtf8())) + "\n}\n";
     }
     text += "gn_probes=" + QByteArray::number(probes.size())
         + " gn_most=" + QByteArray::number(std::max(limits.maxTimeoutScale, 1)) + '\n';
