@@ -75,6 +75,9 @@ struct CauseVerdict {
 
     /// The ID of the fix or recovery that is the next step; empty if there is none.
     QString firstOffer() const { return isRecoveryNext ? recovery : fixes.value(0).id; }
+    /// What a report may present as the next step: nothing, once the offer has been refused.
+    QString advertisedRecovery() const { return isRecoveryNext && !isOfferRefused ? recovery : QString(); }
+    QVector<Fix> advertisedFixes() const { return isOfferRefused ? QVector<Fix>() : fixes; }
 
     /// `fix` and its later parts.
     QVector<Fix> partsOf(const Fix &fix) const

@@ -167,12 +167,9 @@ private:
         json["aliases"] = rule ? rule->aliases : QStringList();
         insertIf(json, "outrankedBy", name(kPrecedenceCodes, cause.outrankedBy));
         addFault(json, cause.fault);
-        if (cause.isOfferRefused) {
-            return json;
-        }
-        if (cause.isRecoveryNext) {
+        if (!cause.advertisedRecovery().isEmpty()) {
             json["fix"] = {{"kind", "recovery"}, {"id", cause.recovery}};
-        } else if (!cause.fixes.isEmpty()) {
+        } else if (!cause.advertisedFixes().isEmpty()) {
             QStringList nodes = mapped(cause.partsOf(cause.fixes.first()), &Fix::node);
             nodes.removeDuplicates();
             json["fix"] = {{"kind", "fix"},

@@ -144,7 +144,7 @@ bool isSimple(const Action &action)
 std::optional<Fix> fixToSpellOut(const CauseVerdict &cause, const Case &investigated)
 {
     const NodeRecord *record = investigated.node(cause.node);
-    if (cause.fixes.isEmpty() || cause.isRecoveryNext || cause.isOfferRefused || !record
+    if (cause.advertisedFixes().isEmpty() || cause.isRecoveryNext || !record
         || record->node.via == Via::Offline) {
         return std::nullopt;
     }

@@ -145,11 +145,11 @@ ReportedCause Narrator::causeOf(const QVector<const CauseVerdict *> &similar)
     for (const FixStep &step : manualSteps(first, investigated(), m_words.phrases())) {
         cause.steps.append({m_words.in(step.text), step.command, m_words.in(step.risk)});
     }
-    for (const Fix &fix : first.isOfferRefused ? QVector<Fix>() : first.fixes) {
+    for (const Fix &fix : first.advertisedFixes()) {
         cause.fixes << m_words.in(fix.title);
     }
     for (const RecoveryRule &rule : m_words.input().knowledge.recoveries()) {
-        if (rule.id == first.recovery && first.isRecoveryNext && !first.isOfferRefused) {
+        if (rule.id == first.advertisedRecovery()) {
             cause.recovery = m_words.in(rule.title);
         }
     }
