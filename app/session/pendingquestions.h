@@ -8,6 +8,8 @@
 #include "session/hostkeyqueue.h"
 #include "session/secretqueue.h"
 
+#include <functional>
+
 namespace gordian {
 
 struct PendingQuestions : AuthPrompter {
@@ -19,6 +21,19 @@ struct PendingQuestions : AuthPrompter {
     {
         secrets.forgetNode(node);
         hostKeys.forgetNode(node);
+    }
+
+    /// Calls `handle` from the event loop whenever a prompt is waiting, for as long as `receiver` exists. For
+    /// work in the background, which gives up instead of asking.
+    void whenAsked(QObject *receiver, const std::function<void()> &handle)
+    {
+        const auto check = [this, handle] {
+            if (!isEmpty()) {
+                handle();
+            }
+        };
+        QObject::connect(&secrets, &SecretQueue::frontChanged, receiver, check, Qt::QueuedConnection);
+        QObject::connect(&hostKeys, &HostKeyQueue::pendingChanged, receiver, check, Qt::QueuedConnection);
     }
 
     HostKeyQueue hostKeys;

@@ -16,15 +16,11 @@ ProbeFollower::ProbeFollower(Investigation &investigation, FollowTiming pace, QO
     m_pause.setSingleShot(true);
     connect(&m_pause, &QTimer::timeout, this, &ProbeFollower::ask);
     connect(&investigation, &Investigation::caseReplaced, this, &ProbeFollower::stop);
-    const auto handlePrompt = [this] {
-        if (m_collector && !m_investigation.isCollecting() && !m_investigation.questions().isEmpty()) {
+    investigation.questions().whenAsked(this, [this] {
+        if (m_collector && !m_investigation.isCollecting()) {
             end(Reason::PromptsEachTime);
         }
-    };
-    connect(&investigation.questions().secrets, &SecretQueue::frontChanged, this, handlePrompt,
-            Qt::QueuedConnection);
-    connect(&investigation.questions().hostKeys, &HostKeyQueue::pendingChanged, this, handlePrompt,
-            Qt::QueuedConnection);
+    });
 }
 
 ProbeFollower::~ProbeFollower()

@@ -52,19 +52,18 @@ void NodeOperations::checkOffers(const QString &journals)
 {
     auto *check = new OfferCheck(m_investigation, journals, this);
     check->follow(m_fixRunner);
-    const auto notice = std::make_shared<LiveText>();
-    connect(check, &OfferCheck::checked, this, [this, check, notice] {
+    connect(check, &OfferCheck::checked, this, [this, check] {
         if (!check->refusals().isEmpty()) {
-            *notice = [this, refusal = check->refusals().first()] {
+            m_refusal = [this, refusal = check->refusals().first()] {
                 return tr("The automated fix cannot be applied now. %1")
                     .arg(safeText(m_language.phrases().refusal(refusal)));
             };
-            m_messages.showMessage(MessageBar::Kind::Notice, *notice);
+            m_messages.showMessage(MessageBar::Kind::Notice, m_refusal);
         }
     });
-    const auto withdraw = [this, notice] {
-        if (*notice) {
-            m_messages.withdraw(std::exchange(*notice, {})());
+    const auto withdraw = [this] {
+        if (m_refusal) {
+            m_messages.withdraw(std::exchange(m_refusal, {})());
         }
     };
     connect(&m_investigation, &Investigation::diagnosisChanged, this, withdraw);

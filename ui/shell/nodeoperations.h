@@ -68,6 +68,7 @@ private:
     ProbeFollower *m_follower;
     QWidget *m_bar;
     LiveText m_outcome; ///< message from the last watch
+    LiveText m_refusal; ///< why the offered fix cannot be applied
 };
 
 } // namespace gordian::ui

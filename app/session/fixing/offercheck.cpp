@@ -6,6 +6,7 @@
 #include "core/lists.h"
 #include "core/vertexstate.h"
 #include "demo/demonode.h"
+#include "fix/answers.h"
 
 namespace gordian {
 
@@ -32,10 +33,12 @@ bool OfferCheck::start()
         cause.isRecoveryNext ? cause.recoveryOptions : cause.fixes.value(0).options;
     Labels answers;
     for (const FixOption &option : options) {
+        // The operator must still confirm it, but the plan will be the same.
         const bool isOnlyCandidate = option.candidates.size() == 1 && option.pattern.isEmpty();
         answers[option.id] =
-            option.value.isEmpty() && isOnlyCandidate ? option.candidates.first() : option.value;
+            option.value.isEmpty() && isOnlyCandidate ? option.candidates.first() : QString();
     }
+    answers = withKnownValues(options, answers);
     if (!isStatedCause(cause) || cause.firstOffer().isEmpty()
         || std::ranges::any_of(answers, &QString::isEmpty)) {
         return false;
@@ -58,29 +61,28 @@ void OfferCheck::cancel()
 
 void OfferCheck::follow(const FixRunner &operators)
 {
-    const auto restart = [this, &operators] {
-        cancel();
+    // The last diagnosis and the end of the collection arrive in either order. Each diagnosis gets one login.
+    const auto startOnce = [this, &operators] {
         const auto isReal = [](const NodeRecord &each) {
             return each.node.via != Via::Offline && !isDemo(each.node);
         };
-        if (!m_investigation.isBusy() && !operators.isBusy()
+        if (m_isDue && !m_investigation.isBusy() && !operators.isBusy()
             && std::ranges::all_of(m_investigation.currentCase().nodes, isReal)) {
+            m_isDue = false;
             start();
         }
     };
-    const auto avoidPrompt = [this] {
-        if (!m_investigation.questions().isEmpty()) {
-            cancel();
-        }
-    };
-    connect(&m_investigation, &Investigation::diagnosisChanged, this, restart);
-    connect(&m_investigation, &Investigation::collectingChanged, this, restart);
+    connect(&m_investigation, &Investigation::diagnosisChanged, this, [this, startOnce] {
+        cancel();
+        m_isDue = true;
+        startOnce();
+    });
+    connect(&m_investigation, &Investigation::collectingChanged, this,
+            [this, startOnce](bool isCollecting) { isCollecting ? cancel() : startOnce(); });
     connect(&m_investigation, &Investigation::caseReplaced, this, &OfferCheck::cancel);
     connect(&operators, &FixRunner::planned, this, &OfferCheck::cancel);
     connect(&operators, &FixRunner::stateChanged, this, &OfferCheck::cancel);
-    PendingQuestions &questions = m_investigation.questions();
-    connect(&questions.secrets, &SecretQueue::frontChanged, this, avoidPrompt, Qt::QueuedConnection);
-    connect(&questions.hostKeys, &HostKeyQueue::pendingChanged, this, avoidPrompt, Qt::QueuedConnection);
+    m_investigation.questions().whenAsked(this, [this] { cancel(); });
 }
 
 } // namespace gordian

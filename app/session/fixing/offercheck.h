@@ -34,6 +34,7 @@ private:
     Investigation &m_investigation;
     FixRunner m_runner;
     QVector<Refusal> m_refusals;
+    bool m_isDue = false; ///< follow() has not checked the current diagnosis
 };
 
 } // namespace gordian

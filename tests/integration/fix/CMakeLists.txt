@@ -13,6 +13,7 @@ gordian_add_test(integration tst_fixlimits
     LINK gordian_test_fix gordian_test_fixtures gordian_diagnose gordian_pluginhost gordian_plugins COST 600)
 gordian_add_test(integration tst_etcdfixes
     LINK gordian_test_fix gordian_test_fixtures gordian_diagnose gordian_pluginhost gordian_plugins COST 600)
+gordian_add_test(integration tst_offercheck LINK gordian_test_fix gordian_session gordian_plugins)
 gordian_add_test(integration tst_recoveryscripts
     LINK gordian_test_fix gordian_pluginhost gordian_plugins Qt6::Network)
 
