@@ -2358,6 +2358,10 @@
 <context>
     <name>gordian::ui::FixRunCard</name>
     <message>
+        <source>Show the verification script and shell functions</source>
+        <translation>Показать сценарий проверки и функции оболочки</translation>
+    </message>
+    <message>
         <source>Change: %1</source>
         <translation>Изменение: %1</translation>
     </message>
@@ -2411,10 +2415,6 @@
 </context>
 <context>
     <name>gordian::ui::FixRunPanel</name>
-    <message>
-        <source>Shell functions that the steps call</source>
-        <translation>Функции оболочки, которые вызываются в шагах</translation>
-    </message>
     <message>
         <source>Point of no return: %1</source>
         <translation>Точка невозврата: %1</translation>

@@ -177,6 +177,8 @@ private slots:
         const QString preview = readable(*harness.window);
         QVERIFY(preview.contains(u"+++ /etc/containerd/config.toml")
                 && preview.contains(u"SystemdCgroup = true"));
+        QVERIFY(!preview.contains(u"config dump") && press(harness, "showScript"));
+        QTRY_VERIFY(readable(*harness.window).contains(u"config dump"));
 
         QVERIFY(press(harness, "applyFix"));
         QTRY_VERIFY2_WITH_TIMEOUT(findVisible<QWidget>(harness, "watchBar"),

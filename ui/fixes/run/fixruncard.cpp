@@ -66,6 +66,29 @@ QWidget *makeChangeBox(const QString &change, bool isDiff, QWidget *parent)
     return box;
 }
 
+QWidget *makeScriptDisclosure(const QString &script, QWidget *parent)
+{
+    auto *holder = new QWidget(parent);
+    auto *column = columnLayout(holder, kSpaceXs, {kSpaceSm, kSpaceXs, kSpaceSm, 0});
+    auto *button =
+        new QPushButton(FixRunCard::tr("Show the verification script and shell functions"), holder);
+    button->setObjectName(QStringLiteral("showScript"));
+    button->setAccessibleName(button->text());
+    makeFlush(button);
+    column->addWidget(button, 0, Qt::AlignLeft);
+    QObject::connect(button, &QPushButton::clicked, holder, [holder, column, button, script] {
+        QWidget *box = makeChangeBox(script, false, holder);
+        column->addWidget(box);
+        button->hide();
+        auto *text = box->findChild<FlowText *>();
+        text->setFocus();
+        if (auto *unfold = box->findChild<QPushButton *>()) {
+            unfold->click();
+        }
+    });
+    return holder;
+}
+
 FixRunCard::FixRunCard(int number, const FixRunAction &action, QWidget *parent)
     : StepRow(number, parent),
       m_name(number == 0 ? action.text : tr("Step %1: %2").arg(number).arg(action.text)),

@@ -301,12 +301,10 @@ void FixRunPanel::addVerification(const FixRunPreview &sheet)
 {
     FixRunAction action;
     action.text = sheet.verification;
-    action.change = sheet.verificationCommand.trimmed();
     m_verification = new FixRunCard(0, action, m_sheet);
     m_rows->addWidget(m_verification);
     if (!sheet.script.isEmpty()) {
-        addText(tr("Shell functions that the steps call"), true);
-        m_rows->addWidget(makeChangeBox(sheet.script, false, m_sheet));
+        m_rows->addWidget(makeScriptDisclosure(sheet.script, m_sheet));
     }
     const QString point = QStringLiteral("• ");
     if (!sheet.clears.isEmpty()) {

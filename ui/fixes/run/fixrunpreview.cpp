@@ -65,8 +65,8 @@ FixRunAction actionOf(const PlannedAction &planned, const QString &language)
     return result;
 }
 
-/// What the steps leave out, once each.
-QString functionsOf(const Plan &plan)
+/// What the steps leave out: their functions, once each, and the verification.
+QString scriptOf(const Plan &plan)
 {
     QStringList functions{plan.recovery.script};
     for (const PlannedAction &planned : plan.actions) {
@@ -74,7 +74,7 @@ QString functionsOf(const Plan &plan)
                   << splitFunctions(planned.action.undo).functions;
     }
     functions.removeDuplicates();
-    return functions.join(QString());
+    return functions.join(QString()) + u'\n' + plan.fix.verification.command;
 }
 
 QString rollbackStepText(const RollbackStep &step, const QString &original)
@@ -135,7 +135,7 @@ FixRunPreview sheetOf(const Plan &plan, const Phrases &phrases)
     }
     result.pointOfNoReturn = plan.recovery.pointOfNoReturn;
     result.consequence = safeText(plan.recovery.consequence.in(language));
-    result.script = safeText(functionsOf(plan)).trimmed();
+    result.script = safeText(scriptOf(plan)).trimmed();
     for (const Refusal &refusal : plan.refusals) {
         const QString where = refusal.action < 0 ? QString() : Texts::tr("Step %1: ").arg(refusal.action + 1);
         result.refusals.append(where + safeText(phrases.refusal(refusal)));
@@ -147,7 +147,6 @@ FixRunPreview sheetOf(const Plan &plan, const Phrases &phrases)
     result.verification = Texts::tr("Verification (must keep passing for %1 s): %2")
                               .arg(plan.fix.verification.stableSeconds)
                               .arg(safeText(plan.fix.verification.says.in(language)));
-    result.verificationCommand = safeText(plan.fix.verification.command);
     result.clears = says(plan.clears, plan, language);
     result.stays = says(plan.stays, plan, language);
     return result;

@@ -35,7 +35,6 @@ struct FixRunPreview {
     QVector<FixRunAction> actions;
     int toDo = 0; ///< actions that will do something
     QString verification;
-    QString verificationCommand;
     QStringList clears;
     QStringList stays;
 };
