@@ -415,24 +415,32 @@ QString TextRenderer::commandForNode(const QString &command, const QString &node
     return missingPrerequisite(adapted, node).isEmpty() ? there.filled(adapted) : QString();
 }
 
-QStringList TextRenderer::fillCommands(const QVector<FixStep> &steps, const QString &node,
-                                       const QString &component, const EvidenceSet &evidenceSet) const
+QVector<TextRenderer::FilledCommand> TextRenderer::fillCommands(const QVector<FixStep> &steps,
+                                                                const QString &node, const QString &component,
+                                                                const EvidenceSet &evidenceSet) const
 {
     const Distribution &there = m_facts.distribution(node);
     // Whoever pasted a text can fill in what it lacks. For a node, a gap means that the step does not fit.
-    const auto hasGap = [&](const FixStep &step) {
-        return !step.command.isEmpty() && isLive(m_facts, node)
-            && fillValue(there.adaptedCommand(step.command), node, component, evidenceSet).isEmpty();
+    const auto hasGap = [&](const QString &command) {
+        return !command.isEmpty() && isLive(m_facts, node)
+            && fillValue(command, node, component, evidenceSet).isEmpty();
     };
-    // Half of a procedure is worse than none: it may stop what only the missing command starts again.
-    const bool isIncomplete =
-        std::ranges::any_of(steps, [&](const FixStep &step) { return !step.risk.isEmpty() && hasGap(step); });
-    QStringList commands;
+    QVector<FilledCommand> commands;
+    bool isIncomplete = false;
     for (const FixStep &step : steps) {
         const QString command = there.adaptedCommand(step.command);
-        const bool fits = !(step.risk.isEmpty() ? hasGap(step) : isIncomplete)
-            && missingPrerequisite(command, node).isEmpty();
-        commands << (fits ? fillCommand(command, node, component, evidenceSet) : QString());
+        FilledCommand &filled = commands.emplace_back(FilledCommand{{}, missingPrerequisite(command, node)});
+        if (hasGap(command)) {
+            isIncomplete = isIncomplete || !step.risk.isEmpty();
+        } else if (filled.missingPrerequisite.isEmpty()) {
+            filled.command = fillCommand(command, node, component, evidenceSet);
+        }
+    }
+    // Half of a procedure is worse than none: it may stop what only the missing command starts again.
+    for (qsizetype i = 0; isIncomplete && i < steps.size(); ++i) {
+        if (!steps.at(i).risk.isEmpty()) {
+            commands[i].command.clear();
+        }
     }
     return commands;
 }
@@ -443,12 +451,12 @@ QVector<FixStep> TextRenderer::fillSteps(const QVector<FixStep> &steps, const QS
 {
     const Distribution &there = m_facts.distribution(node);
     const bool hasOwnProcedure = there.exemptions.contains(QLatin1String("steps:") + rule);
-    QStringList commands = fillCommands(steps, node, component, evidenceSet);
+    QVector<FilledCommand> commands = fillCommands(steps, node, component, evidenceSet);
     QVector<FixStep> result;
     for (const FixStep &step : steps) {
-        FixStep filled{fill(step.text, node, component, evidenceSet), commands.takeFirst(),
+        const auto [command, missing] = commands.takeFirst();
+        FixStep filled{fill(step.text, node, component, evidenceSet), command,
                        fill(step.risk, node, component, evidenceSet)};
-        const QString missing = missingPrerequisite(there.adaptedCommand(step.command), node);
         if (!missing.isEmpty()) {
             filled = withoutPrerequisite(filled, step.command, missing, there);
         }

@@ -28,9 +28,13 @@ public:
     /// omitted.
     QVector<FixStep> fillSteps(const QVector<FixStep> &steps, const QString &rule, const QString &node,
                                const QString &component, const EvidenceSet &evidenceSet) const;
-    /// One for each step; empty if it is for another distribution, or lacks a value on a live node.
-    QStringList fillCommands(const QVector<FixStep> &steps, const QString &node, const QString &component,
-                             const EvidenceSet &evidenceSet) const;
+    struct FilledCommand {
+        QString command; ///< empty if it is for another distribution, or lacks a value on a live node
+        QString missingPrerequisite;
+    };
+    /// One for each step. If a step with a risk lacks a value, no step with a risk has a command.
+    QVector<FilledCommand> fillCommands(const QVector<FixStep> &steps, const QString &node,
+                                        const QString &component, const EvidenceSet &evidenceSet) const;
     /// The command as typed on the node, with its paths; empty if it is for another distribution.
     QString commandForNode(const QString &command, const QString &node) const;
     /// A prerequisite of the command that the node's distribution lacks; empty if none.

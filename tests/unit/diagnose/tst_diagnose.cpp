@@ -4,6 +4,7 @@
 // From a small case to a diagnosis: causes, the graph, blocked and failed, order, determinism.
 
 #include "chaincase.h"
+#include "core/lists.h"
 #include "diagnose/diagnose.h"
 #include "support/diagnosistext.h"
 
@@ -41,6 +42,7 @@ private slots:
     void growingCasesAreReadOnce();
     void hostileOutputIsBounded();
     void placeholdersAreNotExpandedTwice();
+    void preflightPrintsNoHalfOfAProcedure();
     void nodeIsEvaluatedWithItsOwnPaths_data();
     void nodeIsEvaluatedWithItsOwnPaths();
 
@@ -303,6 +305,31 @@ void TestDiagnose::hostileOutputIsBounded()
         }
     }
     QVERIFY(diagnosisText(found).size() < 100'000);
+}
+
+void TestDiagnose::preflightPrintsNoHalfOfAProcedure()
+{
+    const QString steps = QStringLiteral(R"("before": ["reboot"], "steps": [
+        {"text": %1, "command": "true"}, {"text": %1, "risk": %1, "command": "systemctl stop kubelet"},
+        {"text": %1, "risk": %1, "command": "use {runtime.driver}"}])");
+    const KnowledgeBase knowledge =
+        chain()
+            .check(QStringLiteral("kubelet.survives"), QStringLiteral("kubelet"),
+                   outcome(state(QStringLiteral("kubelet.state"), QStringLiteral("active")),
+                           QStringLiteral("failed"), QStringLiteral("no")),
+                   otherwise(QStringLiteral("healthy"), QStringLiteral("yes")),
+                   steps.arg(both(QStringLiteral("Do it"))))
+            .load();
+    const auto commands = [&](const QByteArray &runtime) {
+        CaseBuilder builder = controlPlane("active", "active", "active");
+        builder.answer(QStringLiteral("runtime.unit"), runtime);
+        builder.built().nodes.first().change = {kReboot, {}};
+        builder.built().nodes.first().isChangeTarget = true;
+        const Diagnosis found = DiagnosisEngine(knowledge, m_noParsers).diagnose(builder.built());
+        return mapped(found.preflight.value().items.value(0).steps, &FixStep::command).join(u';');
+    };
+    QCOMPARE(commands(unit("active")), u"true;systemctl stop kubelet;use systemd");
+    QCOMPARE(commands("state=active\n"), u"true;;");
 }
 
 void TestDiagnose::placeholdersAreNotExpandedTwice()
