@@ -14,7 +14,7 @@ GORDIAN_BUILD_PACKAGES="
 GORDIAN_WINDOW_PACKAGES="xvfb xauth x11-utils"
 GORDIAN_TEST_PACKAGES="
     openssh-server openssh-client dash busybox sudo chromium nodejs npm poppler-utils procps iproute2 strace
-    iptables nftables
+    iptables nftables iputils-ping
     tcsh fish zsh pssh clustershell python3 xz-utils python3-jsonschema python3-yaml xdotool imagemagick dbus ripgrep
     ansible-core netcat-openbsd openssl etcd-server etcd-client haproxy cmark-gfm optipng"
 GORDIAN_DEB_PACKAGES="dpkg-dev file"

@@ -98,8 +98,8 @@ answers_to() {
 fits() {
   nsenter -t "$pid" -n ping -n -q -c "$1" -i 0.02 -W "0.$((2 * PACE))" -M 'do' -s "$2" "$target" >/dev/null 2>&1
 }
-# SOURCE SIZE: bisects between the smallest MTU of IPv6 and the size that was lost. A link that loses packets at random
-# has no such boundary.
+# SOURCE SIZE: bisects between the smallest MTU of IPv6 and the size that was lost. The result counts only if it fits
+# once more and one more byte is lost five times, which random loss rarely imitates.
 path_mtu() {
   case $target in *:*) headers=48 ;; *) headers=28 ;; esac
   number headers
