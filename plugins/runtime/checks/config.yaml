@@ -96,7 +96,10 @@ probes:
     writer: root
     title: Effective containerd configuration
     ask: containerd config dump
-    run: containerd config dump
+    # containerd runs on its defaults if it has no file, but 1.6 then cannot dump them.
+    run: |
+      [ ! -e "$ROOT/etc/containerd/config.toml" ] || exec containerd config dump
+      containerd config dump 2>/dev/null || containerd config default
     anyOf: [containerd]
     syntax: toml
     privilege: root

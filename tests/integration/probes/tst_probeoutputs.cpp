@@ -27,6 +27,8 @@ private slots:
     void aFlagIsReadInEveryForm_data();
     void aFlagIsReadInEveryForm();
     void distinguishesDockerAndK3sContainerd();
+    void containerdWithoutAFileHasItsDefaults();
+    void findsTheCopyOfAManifestThatRuns();
     void anUntrackedShimCountsOnlyWithAContainer();
     void asksTheRunningKubeletForItsHealth_data();
     void asksTheRunningKubeletForItsHealth();
@@ -115,6 +117,35 @@ void TestProbeOutputs::aFlagIsReadInEveryForm()
     QVERIFY(node.make("\n=== file /etc/default/kubelet\n" + file + '\n'));
     const QByteArray said = answer(node, "cni.state");
     QVERIFY2(said.contains("node-address 10.0.0.7\n"), said.constData());
+}
+
+void TestProbeOutputs::containerdWithoutAFileHasItsDefaults()
+{
+    test::FakeNode node;
+    // As containerd 1.6.20 does.
+    QVERIFY(node.make({})
+            && node.putProgram(QStringLiteral("containerd"),
+                               "case $2 in default) echo 'SystemdCgroup = false' ;; "
+                               "*) echo 'containerd: failed to load TOML' >&2; exit 1 ;; esac"));
+    QCOMPARE(answer(node, "runtime.config"), "SystemdCgroup = false\n");
+    QVERIFY(node.putFile(QStringLiteral("/etc/containerd/config.toml"), "[not TOML\n"));
+    QCOMPARE(answer(node, "runtime.config"), "");
+}
+
+void TestProbeOutputs::findsTheCopyOfAManifestThatRuns()
+{
+    const auto withProcess = [this](const QByteArray &flags) {
+        const QByteArray file = "\n=== file /etc/kubernetes/manifests/kube-apiserver.yaml";
+        test::FakeNode node;
+        return node.make(file + "\n  - kube-apiserver\n  - --v=2\n  - \"--new=secret\"" + file
+                         + ".bak\n  - kube-apiserver\n  - --v=2\n=== process kube-apiserver\nkube-apiserver\n"
+                         + flags)
+            ? answer(node, "static-pods.overridden")
+            : QByteArray("no node");
+    };
+    QCOMPARE(withProcess("--v=2\n"), "kube-apiserver runs without --new\n");
+    QCOMPARE(withProcess("--v=2\n--new=secret\n"), "");
+    QCOMPARE(withProcess("--v=1\n"), ""); // the kubelet has yet to restart it
 }
 
 void TestProbeOutputs::distinguishesDockerAndK3sContainerd()
