@@ -3,6 +3,7 @@ component: static-pods
 title: Duplicate static pod manifest in the manifests directory
 sentence: Multiple files in the manifests directory on {node} define the same pod
 object:
+  - {if: static-pods.overridden exists, file: '{static-pods.copy}', sentence: 'The kubelet on {node} runs the copy {static-pods.copy}'}
   - {file: '{static-pods.duplicate}'}
   - {file: '{static-pods.listed-copy}'}
   - {file: '{path.manifests}'}
@@ -18,6 +19,7 @@ diagnosis: Two or more files in the kubelet's manifests directory define the sam
 proof: static-pods.duplicate exists and (kubelet.unit-active is active or kubelet.version exists)
 supports:
   - strong: static-pods.duplicate exists
+  - strong: static-pods.overridden exists
   - moderate: static-pods.listed-copy exists
   - moderate: static-pods.listed-copy exists and seen static-pods.log.hash-unchanged
   - hint: seen static-pods.log.hash-unchanged
@@ -33,7 +35,29 @@ steps:
     command: systemctl restart {unit.kubelet}
 sources: [https://kubernetes.io/docs/tasks/configure-pod-container/static-pod/#static-pod-creation]
 
+checks:
+  static-pods.overridden:
+    component: static-pods
+    title: Duplicate manifests
+    outcomes:
+      - if: static-pods.overridden exists
+        failed: '{subject} runs with other flags than its manifest has: {static-pods.overridden}'
+    otherwise: {healthy: No manifest is overridden by a copy}
+
+probes:
+  static-pods.overridden:
+    component: static-pods
+    suggest: false
+    writer: root
+    wave: 2
+    title: Flags that a duplicate manifest overrides
+    ask: pgrep -a 'etcd|kube-'; grep -e '- --' {path.manifests}/*
+    run: !file overridden.sh
+    privilege: root
+    when: static-pods.copy exists
+
 facts:
+  static-pods.overridden: {type: text, from: [static-pods.overridden], pattern: '^(?P<subject>\S+) (?:runs with|runs without) (?P<value>--[\w-]+)$'}
   static-pods.copy: {type: text, from: [static-pods.manifests]}
   static-pods.original: {type: text, from: [static-pods.manifests]}
   static-pods.listed-copy:
