@@ -26,9 +26,10 @@ steps:
     risk: All pods on the node stop, and all images must be pulled again
 sources: ['https://github.com/containerd/containerd/blob/main/docs/ops.md']
 
+# A damaged page makes bbolt panic while it loads the free list, with one of many messages.
 signatures:
   runtime.log.database-invalid:
     component: runtime
     title: containerd cannot open its database
     in: [runtime.journal]
-    pattern: 'failed to load plugin[^\n]*(?:invalid database|checksum error|file size too small)'
+    pattern: 'failed to load plugin[^\n]*(?:invalid database|checksum error|file size too small)|\bb?bolt\.\(\*DB\)\.loadFreelist\(|panic: invalid freelist page'
