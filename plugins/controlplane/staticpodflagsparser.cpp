@@ -105,6 +105,11 @@ QString componentOf(const YAML::Node &pod)
                                                : QString();
 }
 
+struct NamedFile {
+    QString path;
+    SourceRef flag;
+};
+
 class Reader {
 public:
     Reader(const Artifact &artifact, const Manifest &manifest, const QString &component, FactSink &sink)
@@ -145,8 +150,7 @@ private:
         // --x-file=/a, --x-certfile=/b, --x-config=/c: files the process opens.
         static const QRegularExpression file(QStringLiteral("(?:file|config)$"));
         if (text.mid(equals + 1).startsWith(u'/') && file.match(text.left(equals)).hasMatch()) {
-            m_files.append(text.mid(equals + 1));
-            m_filesAt = sourceOf(word);
+            m_files.append({text.mid(equals + 1), sourceOf(word)});
         }
         if (!kReportedFlags.contains(text.mid(2, equals - 2))) {
             return;
@@ -175,7 +179,9 @@ private:
             }
         }
         QStringList unmounted;
-        for (const QString &file : std::as_const(m_files)) {
+        SourceRef first;
+        for (const NamedFile &named : std::as_const(m_files)) {
+            const QString &file = named.path;
             const bool seen =
                 std::any_of(directories.cbegin(), directories.cend(), [&](const QString &directory) {
                     return file == directory
@@ -183,11 +189,12 @@ private:
                                                                     : directory + QLatin1Char('/'));
                 });
             if (!seen && !unmounted.contains(file)) {
+                first = unmounted.isEmpty() ? named.flag : first;
                 unmounted.append(file);
             }
         }
         if (!unmounted.isEmpty()) {
-            m_sink.add(factAt(m_filesAt, m_component + QLatin1String(".unmounted-file"), unmounted));
+            m_sink.add(factAt(first, m_component + QLatin1String(".unmounted-file"), unmounted));
         }
     }
 
@@ -203,8 +210,7 @@ private:
     const Manifest &m_manifest;
     FactSink &m_sink;
     QString m_component;
-    QStringList m_files; ///< named by flags
-    SourceRef m_filesAt;
+    QVector<NamedFile> m_files; ///< named by flags
 };
 
 void read(const Artifact &artifact, const Manifest &manifest, FactSink &sink)
