@@ -4,6 +4,7 @@
 import re
 
 HEADLINE_LIMIT = 120
+COMMON_WORDS = {"missing", "invalid", "not", "running", "present", "yaml", "conf", "toml", "crt", "daemonset", "deployment", "kube-system"}
 # An uppercase word on its own, outside single quotes, that is no variable, chain, column or signal.
 PLACEHOLDER = re.compile(r"(?<![\w$={,-])(?<!-[AIDCSLPj] )(?<!-o )(?<!<<)(?!(?:EOF|INPUT|FORWARD)\b)[A-Z][A-Z_]{2,}(?![\w=,-]|:\.)")
 
@@ -15,6 +16,26 @@ def is_live(report):
 
 def quotes_node(cause):
     return any(each["lines"] and not each.get("computed") for each in cause["proof"] + cause["supports"])
+
+
+def names_object(cause):
+    """A quoted line, or the file or command that it comes from, has a word of the object or of its value."""
+    target = cause.get("object", {})
+    words = re.findall(r"\w[\w-]+", " ".join([target.get("name", "").rstrip("/").rpartition("/")[2], target.get("in", "").rpartition("/")[2],
+                                              cause.get("actual", "")]).lower())
+    quoted = " ".join(" ".join([*each["lines"], each.get("section", ""), each.get("command", "")])
+                      for each in cause["proof"] + cause["supports"] if each["lines"] and not each.get("computed")).lower()
+    return any(word in quoted for word in words if word not in COMMON_WORDS)
+
+
+def with_evidence(report):
+    """A report has the evidence and the steps of a cause only for its first node."""
+    stated = [each for each in report["causes"] if each["confidence"] != "possible"]
+    return list({each["id"]: each for each in reversed(stated)}.values()) if is_live(report) else []
+
+
+def evidence_names_objects(report):
+    return [names_object(each) for each in with_evidence(report) if each["confidence"] == "confirmed"]
 
 
 def offers_fix(report):
@@ -29,8 +50,7 @@ def defects(report):
     # The confidence comes before the colon.
     if stated and len(headline := report["headline"].get("why", "").partition(": ")[2]) > HEADLINE_LIMIT:
         yield f"the headline has {len(headline)} characters"
-    # A report has the evidence and the steps of a cause only for its first node.
-    for cause in {each["id"]: each for each in reversed(stated)}.values() if is_live(report) else []:
+    for cause in with_evidence(report):
         if cause["confidence"] == "confirmed" and not quotes_node(cause):
             yield f"{cause['id']} is confirmed without a line from a node"
         for step in cause["steps"]:

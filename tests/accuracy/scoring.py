@@ -60,6 +60,7 @@ class Score:
     headline: str
     defects: list = ()    # see form.py
     offers_fix: bool = None
+    names_objects: list = ()    # for each confirmed cause
 
     def wrong_confirmed(self):
         """How many confirmed causes are wrong, at any rank."""
@@ -115,4 +116,4 @@ def score(report, truths):
         outcome = "wrong"
     else:
         outcome = "healthy" if report["headline"]["situation"] in (*ALL_CLEAR, "not-recognized", "inconclusive") else "false alarm"
-    return Score(outcome, statements, report["verdict"], list(form.defects(report)), form.offers_fix(report))
+    return Score(outcome, statements, report["verdict"], list(form.defects(report)), form.offers_fix(report), form.evidence_names_objects(report))

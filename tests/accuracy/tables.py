@@ -44,8 +44,9 @@ def by_confidence(results):
 
 
 def offers(results):
-    return counted("Cases", ["fix offered", "manual steps"],
-                   [("Live, with a stated cause", "fix offered" if score.offers_fix else "manual steps") for _, score in results if score.offers_fix is not None])
+    fixes = [("Live, with a stated cause", "fix offered" if score.offers_fix else "manual steps") for _, score in results if score.offers_fix is not None]
+    quotes = [("Live, confirmed", "names the object" if each else "does not") for _, score in results for each in score.names_objects]
+    return "\n".join([counted("Cases", ["fix offered", "manual steps"], fixes), counted("Evidence of causes", ["names the object", "does not"], quotes)])
 
 
 def is_network(attempt):
