@@ -149,7 +149,7 @@ class Trial:
         diagnosis = self.gordian.diagnose(self.incident.targets())
         self.result.version = diagnosis.report["gordian"]
         # Gordian knows a node that it cannot reach only by its address.
-        truths = [dataclasses.replace(each, nodes=[*each.nodes, *map(self.cluster.address, each.nodes)]) for each in truths]
+        truths = [dataclasses.replace(each, nodes=[*each.nodes, *(self.cluster.address(node) for node in each.nodes if node in self.cluster.node)]) for each in truths]
         store.save_input(self.directory / "cases", f"{self.incident.name}{label}", "Lab 1.34, incidents", diagnosis.case, truths,
                          trial=self.incident.name, observed=observed)
         return diagnosis, score(diagnosis.report, truths)

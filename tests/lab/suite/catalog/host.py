@@ -239,6 +239,7 @@ class KubeletConfigInvalid(Incident):
     def plan(self):
         self.nodes = self.pick_nodes()
         self.line = self.pick("mistake", {"indentation": "  maxPods: 200", "a number in quotes": 'maxPods: "200"'})
+        self.answers["value"] = "200"
         return self.cause(f"file {KUBELET_CONFIG}", self.nodes, r"config\.yaml|maxPods", "kubelet-config-invalid", "not-ready kubelet-api")
 
     def happen(self):

@@ -301,8 +301,9 @@ class KubeProxyDown(Incident):
 
     def plan(self):
         self.old, self.new, names = self.pick("mistake", {
-            "the mode is misspelled": (' mode: ""', " mode: ipsv", "ipsv"),
+            "the mode is misspelled": (" mode: iptables", " mode: ipsv", "ipsv"),
             "the API server's port is wrong": (":6443", ":8443", "8443")})
+        self.answers["value"] = "iptables"
         return self.cause("api configmap kube-proxy", [], rf"(?is)\A(?=.*kube-proxy)(?=.*{names})", "kube-proxy-kubeconfig-wrong", "killed api pod-traffic dns")
 
     def happen(self):
