@@ -241,6 +241,7 @@ private:
     QVector<Fix> split(const Fix &whole) const;
     QVector<Fix> partsOn(const QString &node, const FixRule &rule, const EvidenceSet &evidenceSet) const;
     QVector<Fix> partsOf(const FixRule &rule) const;
+    QVector<Fix> fixesForObject() const;
 
     RuleEvaluator &m_eval;
     const CauseVerdict &m_cause;
@@ -347,24 +348,39 @@ QVector<Fix> FixFinder::partsOf(const FixRule &rule) const
     return parts;
 }
 
+QVector<Fix> FixFinder::fixesForObject() const
+{
+    const ObjectRef &object = m_cause.fault.object;
+    // The planner would refuse it, but only after the operator has answered its question.
+    if ((object.kind == ObjectKind::Flag || object.kind == ObjectKind::Setting)
+        && tableProtecting(object.name, facts().knowledge().settings())) {
+        return {};
+    }
+    const auto isForObject = [&](const Fault &each) {
+        return selects(each, m_cause.fault, facts().distribution(m_node));
+    };
+    QVector<Fix> found;
+    for (const FixRule &rule : facts().knowledge().fixes()) {
+        found += std::ranges::any_of(rule.objects, isForObject) ? partsOf(rule) : QVector<Fix>();
+    }
+    return found;
+}
+
 QVector<Fix> FixFinder::find() const
 {
     if (m_node.isEmpty() || reliesOnTenantText(facts(), m_cause)) {
         return {};
     }
-    const QVector<FixRule> &rules = facts().knowledge().fixes();
-    const auto namesCause = [&](const FixRule &rule) { return rule.causes.contains(m_cause.id); };
-    const auto isForObject = [&](const Fault &each) {
-        return selects(each, m_cause.fault, facts().distribution(m_node));
-    };
-    const bool hasOwnFix = std::ranges::any_of(rules, namesCause);
     QVector<Fix> found;
-    for (const FixRule &rule : rules) {
-        if (hasOwnFix ? namesCause(rule) : std::ranges::any_of(rule.objects, isForObject)) {
+    // With a condition, the pack has said when it is safe to fix this cause.
+    bool isRestricted = false;
+    for (const FixRule &rule : facts().knowledge().fixes()) {
+        if (rule.causes.contains(m_cause.id)) {
             found += partsOf(rule);
+            isRestricted = isRestricted || rule.condition;
         }
     }
-    return found;
+    return found.isEmpty() && !isRestricted ? fixesForObject() : found;
 }
 
 } // namespace

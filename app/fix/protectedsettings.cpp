@@ -3,6 +3,7 @@
 
 #include "fix/protectedsettings.h"
 
+#include "core/fixing/confinement.h"
 #include "core/text/yamltree.h"
 
 #include <QRegularExpression>
@@ -56,13 +57,6 @@ ValuesByName valuesIn(const QByteArray &file)
     return values;
 }
 
-bool protects(const SettingTable &table, const QString &name)
-{
-    return std::ranges::any_of(table.protectedNames, [&name](const QString &pattern) {
-        return name.contains(QRegularExpression(pattern, QRegularExpression::CaseInsensitiveOption));
-    });
-}
-
 QMap<QString, QString> sentenceFor(const ProtectedChange &change)
 {
     const auto both = [](const char *english, const char *russian) {
@@ -100,9 +94,7 @@ QVector<ProtectedChange> protectedChanges(const QByteArray &before, const QByteA
         if (old.value(name) == planned.value(name)) {
             continue;
         }
-        const auto table =
-            std::ranges::find_if(tables, [&name](const SettingTable &each) { return protects(each, name); });
-        if (table != tables.cend()) {
+        if (const SettingTable *table = tableProtecting(name, tables)) {
             changes.append({name, table->title, old.value(name), planned.value(name)});
         }
     }

@@ -56,3 +56,26 @@ fixes:
         case {object.kind} in deployment | daemonset | statefulset) ask rollout status {object.kind} {object.owner} --timeout=3s ;; esac
       says: the field keeps its value, and any rollout has finished
       stable: 10
+
+  mount-apiserver-file:
+    objects: {mount: '/*', in: kube-apiserver, expected: present}
+    title: Mount {object.name} in the API server pod
+    effect: >-
+      The kubelet restarts the API server. With a single control plane node, the API is unavailable during the restart.
+    risk: moderate
+    downtime: 30
+    interrupts: [apiserver]
+    snapshotsEtcd: true
+    paths: ['/etc/**']
+    actions:
+      - text: Add a volume for the file, and mount it read-only at the same path.
+        edit: '{path.manifests}/kube-apiserver.yaml'
+        format: yaml
+        changes:
+          - {addItem: {mountPath: '{object.name}', name: host-file, readOnly: true}, in: [spec, containers, 0, volumeMounts]}
+          - {addItem: {hostPath: {path: '{object.name}', type: File}, name: host-file}, in: [spec, volumes]}
+        # The name can come from a log, so a flag must have it too.
+        check: |
+          [ -s {object.name} ] && grep -qF -e ={object.name} {path.manifests}/kube-apiserver.yaml || exit
+          ! grep -q 'name: host-file$' {path.manifests}/kube-apiserver.yaml || { echo 'rename the volume host-file first'; exit 1; }
+    verify: api-answers

@@ -19,3 +19,25 @@ fixes:
           { iptables -w -t nat -S PREROUTING | grep -q KUBE-SERVICES && iptables -w -t nat -S KUBE-SERVICES | grep -q 'cluster IP'; }
       says: the Service rules are back
       stable: 10
+
+  set-kube-proxy-setting:
+    objects: {setting: '*', in: /api/v1/namespaces/kube-system/configmaps/kube-proxy, actual: '*:*'}
+    title: Change {object.name} in the kube-proxy ConfigMap
+    effect: The kube-proxy pods are recreated. Their rules stay in place meanwhile.
+    risk: moderate
+    interrupts: [kube-proxy]
+    ask: {id: value, question: 'Which value should {object.name} have?', value: '{object.expected}', pattern: '^\S+$'}
+    actions:
+      - text: Set {object.name} to {option.value}.
+        api: kube-system/configmap/kube-proxy
+        field: [data, config.conf]
+        format: lines
+        changes: [{replace: '^{object.name}: [^\[{].*', with: '{object.name}: {option.value}'}]
+      - {use: recreate-pods, with: {namespace: kube-system, selector: k8s-app=kube-proxy}}
+    verify:
+      says: all kube-proxy pods are ready, and do not restart
+      command: |
+        {use:kubectl} -n kube-system wait pod -l k8s-app=kube-proxy --for=condition=Ready --timeout=3s &&
+          ! {use:kubectl} -n kube-system get pod -l k8s-app=kube-proxy -o 'jsonpath={$..restartCount}' | grep -q '[1-9]'
+      stable: 10
+      within: 90

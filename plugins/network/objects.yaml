@@ -257,3 +257,22 @@ fixes:
       says: nothing adds the rule again
       stable: 15
       within: 30
+
+  # Only a route through a gateway, and never the default one. One that discards packets may be there for security.
+  remove-route:
+    objects: {route: '*.*?via?*'}
+    title: Remove the route {object.name} until reboot
+    effect: 'Whatever added the route may add it again. Remove it from that script or configuration too.'
+    risk: high
+    actions:
+      - text: Delete the route.
+        guarded: true
+        check: set -- {object.words} && test "$(ip route show exact "$1" | grep -cF -- "$1 via $3 ")" = 1
+        was: set -- {object.words} && ip route show exact "$1" | grep -F -- "$1 via $3 " | sed 's/ linkdown//'
+        run: set -- {object.words} && ip route del "$1" via "$3"
+        undo: set -- {object.words} && ip route show exact "$1" | grep -qF -- "$1 via $3 " || ip route prepend $WAS
+    verify:
+      command: set -- {object.words} && route=$(ip route get "${1%/*}") && ! echo "$route" | grep -qF " via $3 "
+      says: the destination has another route, and nothing adds this one again
+      stable: 15
+      within: 30

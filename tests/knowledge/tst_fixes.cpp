@@ -187,6 +187,22 @@ void TestFixes::anObjectGetsTheFixForItsKind_data()
                             << "/etc/modules-load.d/gordian-overlay.conf";
     QTest::newRow("unit") << QByteArray("{unit: iscsid, expected: running}") << "start-unit"
                           << "iscsid";
+    const QByteArray manifest = ", in: /etc/kubernetes/manifests/etcd.yaml}";
+    QTest::newRow("flag") << QByteArray("{flag: --snapshot-count" + manifest) << "set-static-pod-flag"
+                          << "";
+    QTest::newRow("protected flag") << QByteArray("{flag: --data-dir" + manifest) << ""
+                                    << "";
+    QTest::newRow("setting") << QByteArray("{setting: maxPods, in: /var/lib/kubelet/config.yaml}")
+                             << "set-kubelet-setting"
+                             << "kubelet";
+    QTest::newRow("file for the API server")
+        << QByteArray("{mount: /etc/audit.yaml, in: kube-apiserver, expected: present}")
+        << "mount-apiserver-file"
+        << "";
+    QTest::newRow("route") << QByteArray("{route: 10.1.0.0/16 via 192.0.2.9}") << "remove-route"
+                           << "";
+    QTest::newRow("default route") << QByteArray("{route: default via 192.0.2.9}") << ""
+                                   << "";
     QTest::newRow("no expected value") << QByteArray("{sysctl: vm.max_map_count, actual: '1'}") << ""
                                        << "";
     QTest::newRow("to be removed") << QByteArray("{sysctl: vm.max_map_count, expected: missing}") << ""

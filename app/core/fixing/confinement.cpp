@@ -3,9 +3,11 @@
 
 #include "core/fixing/confinement.h"
 
+#include "core/lists.h"
 #include "core/text/glob.h"
 
 #include <QDir>
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -45,6 +47,16 @@ std::optional<QString> undeclaredPath(const Fix &fix)
         }
     }
     return std::nullopt;
+}
+
+const SettingTable *tableProtecting(const QString &name, const QVector<SettingTable> &tables)
+{
+    const auto isInName = [&name](const QString &pattern) {
+        return name.contains(QRegularExpression(pattern, QRegularExpression::CaseInsensitiveOption));
+    };
+    return findIf(tables, [&](const SettingTable &table) {
+        return std::ranges::any_of(table.protectedNames, isInName);
+    });
 }
 
 } // namespace gordian

@@ -2,7 +2,8 @@
 // SPDX-License-Identifier: Apache-2.0
 #pragma once
 
-// Keeps a fix within the paths that it declares, whatever the evidence says. Pure functions, any thread.
+// Keeps a fix within the paths and settings that it declares, whatever the evidence says. Pure functions, any
+// thread.
 
 #include "core/fixing/fix.h"
 
@@ -23,5 +24,8 @@ bool linksOutside(const Fix &fix, const QString &path, const QString &resolved);
 
 /// The first path that the fix uses without declaring it.
 std::optional<QString> undeclaredPath(const Fix &fix);
+
+/// Null if no table protects the flag or key `name`. Points into `tables`.
+const SettingTable *tableProtecting(const QString &name, const QVector<SettingTable> &tables);
 
 } // namespace gordian

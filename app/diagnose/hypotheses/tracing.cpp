@@ -160,9 +160,9 @@ Hypothesis Tracer::fromLine(const QString &node, const QString &component, const
     if (!facts().isTenantText(line.line.source)) {
         named.supplied.insert(QStringLiteral("object"), line.object());
     }
-    QStringList commands = m_eval.textRenderer().fillCommands(pattern.steps, node, component, named);
+    auto commands = m_eval.textRenderer().fillCommands(pattern.steps, node, component, named);
     for (const FixStep &step : pattern.steps) {
-        const QString command = commands.takeFirst();
+        const QString command = commands.takeFirst().command;
         if (!line.object().isEmpty() || !step.text.in({}).contains(u"{object}")) {
             verdict.steps.append({text(step.text), command, text(step.risk)});
         }
@@ -265,7 +265,10 @@ std::optional<Hypothesis> Tracer::fromChange(const Symptom &symptom, const Confi
     EvidenceSet evidenceSet;
     const QMap<QString, QString> parameters = revertParameters(m_catalog, change);
     evidenceSet.supply("difference", parameters);
-    result.verdict.fixes = fixesFor(m_eval, result.verdict, evidenceSet);
+    // That a setting changed is no reason to ask for another value, unless the error is about it alone.
+    CauseVerdict fixable = result.verdict;
+    fixable.fault = change.matchesError && change.differences.size() == 1 ? fixable.fault : Fault();
+    result.verdict.fixes = fixesFor(m_eval, fixable, evidenceSet);
     // Only now: a default is no reason for the fix of any setting to restore it.
     result.verdict.fault.expected = parameters.value(QStringLiteral("usual"));
     return result;

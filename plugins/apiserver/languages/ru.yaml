@@ -141,13 +141,9 @@ texts:
     ru: После сохранения файла kube-apiserver перезапустится
   - en: Encryption configuration exists on the host
     ru: Конфигурация шифрования есть на хосте
-  - en: Mount {apiserver.flag-encryption-provider-config} in the API server pod
-    ru: Смонтировать {apiserver.flag-encryption-provider-config} в под API-сервера
   - en: >-
       The kubelet restarts the API server. With a single control plane node, the API is unavailable during the restart.
     ru: kubelet перезапустит API-сервер. Если узел control plane один, API на это время будет недоступен.
-  - en: Add a volume for the encryption configuration file and mount it read-only at the same path.
-    ru: Добавьте том для файла конфигурации шифрования и смонтируйте его по тому же пути только для чтения.
   - en: File referenced by a kube-apiserver flag is not mounted in the pod
     ru: Файл, указанный во флаге kube-apiserver, не смонтирован в под
   - en: 'kube-apiserver on {node} cannot open {seen.file}: the file is not mounted in its pod'
@@ -1033,3 +1029,7 @@ texts:
     ru: 'Задать {object.name} = {object.expected}.'
   - en: 'the field keeps its value, and any rollout has finished'
     ru: 'поле сохраняет значение, а обновление подов завершено'
+  - en: 'Mount {object.name} in the API server pod'
+    ru: 'Смонтировать {object.name} в под API-сервера'
+  - en: 'Add a volume for the file, and mount it read-only at the same path.'
+    ru: 'Добавить том для файла и смонтировать его только для чтения по тому же пути.'

@@ -3,7 +3,7 @@ component: apiserver
 title: Encryption configuration is not mounted in the kube-apiserver pod
 sentence: kube-apiserver on {node} references an encryption configuration file that is not mounted in its pod
 object:
-  - {mount: '{apiserver.flag-encryption-provider-config}', actual: missing, expected: present}
+  - {mount: '{apiserver.flag-encryption-provider-config}', in: kube-apiserver, actual: missing, expected: present}
   - {setting: volumeMounts, in: '{path.manifests}/kube-apiserver.yaml'}
 messages:
   - 'error opening encryption provider configuration file ... no such file or directory'

@@ -3,7 +3,7 @@ component: apiserver
 title: File referenced by a kube-apiserver flag is not mounted in the pod
 sentence: 'kube-apiserver on {node} cannot open {seen.file}: the file is not mounted in its pod'
 object:
-  - {mount: '{seen.file}', actual: missing, expected: present}
+  - {mount: '{seen.file}', in: kube-apiserver, actual: missing, expected: present}
   - {setting: volumeMounts, in: '{path.manifests}/kube-apiserver.yaml'}
 messages:
   - 'loading audit policy file: failed to read file path ... no such file or directory'

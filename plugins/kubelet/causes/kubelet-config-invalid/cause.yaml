@@ -4,6 +4,11 @@ title: kubelet config file is invalid or missing
 sentence: 'The kubelet on {node} exits at startup: {path.kubelet-config} cannot be loaded'
 object:
   - {if: kubelet.config-present is false, file: '{path.kubelet-config}', actual: missing, expected: present}
+  - if: seen kubelet.log.config-field
+    setting: '{seen.field}'
+    in: '{path.kubelet-config}'
+    actual: invalid
+    sentence: 'The kubelet on {node} exits at startup: it rejects {seen.field} in its configuration'
   - {file: '{path.kubelet-config}', actual: invalid, expected: valid}
 messages:
   - 'failed to load kubelet config file ... failed to decode'
@@ -56,6 +61,13 @@ steps:
 sources: [https://kubernetes.io/docs/reference/config-api/kubelet-config.v1beta1/]
 
 signatures:
+  kubelet.log.config-field:
+    component: kubelet
+    health: degraded
+    title: The kubelet rejects a value in its config file
+    in: [kubelet.journal*]
+    pattern: '(?:into Go struct field KubeletConfiguration\.|kubelet configuration, error: invalid configuration: )(?P<field>[a-z]+[A-Z][\w.]*) '
+
   kubelet.log.config-load-failed:
     component: kubelet
     health: degraded
