@@ -17,7 +17,8 @@ actions:
       - text: Load the module {with.name}.
         run: '[ -d /sys/module/{with.name} ] || modprobe {with.name}'
         was: '[ -d /sys/module/{with.name} ] && echo loaded || echo absent'
-        undo: '[ "$WAS" = loaded ] || modprobe -r {with.name} || true'
+        # modprobe -r would unload its dependencies too: with br_netfilter goes bridge, and with that every bridge.
+        undo: '[ "$WAS" = loaded ] || rmmod {with.name} || true'
       - text: Load {with.name} at boot.
         place: /etc/modules-load.d/gordian-{with.name}.conf
         content: '{with.name}'
