@@ -19,9 +19,14 @@ constexpr qint64 kDayMs = 24 * kHourMs;
 constexpr qsizetype kFewDifferences = 4;
 constexpr qsizetype kMaxPeers = 12; // sample size in a large cluster
 
-/// The message has a word that could be the setting's name or value.
+/// The message quotes the setting's value, or has a word that could be its name or value.
 bool mentions(const QString &message, const QString &setting)
 {
+    static const QRegularExpression value(QStringLiteral(R"([:=] ?(?!true|false)([A-Za-z]\w+)$)"));
+    if (const auto match = value.match(setting);
+        match.hasMatch() && message.contains(u'"' + match.captured(1) + u'"')) {
+        return true;
+    }
     static const QRegularExpression word(
         QStringLiteral("[a-z]{5,}|\\d{4,}|\\d+(?:\\.\\d+){3}|(?<=\")[a-z]{3,4}(?=\"$|\": \\d)"));
     static const QRegularExpression common(
@@ -220,6 +225,7 @@ void ConfigChanges::matchError(ConfigChange &change, const ErrorMatch &error) co
         const QString &setting = each.line.record.message;
         return !mentions(message, setting) && !isAbout(setting);
     });
+    change.rejected = matching.size() == 1 ? std::optional(matching.first()) : std::nullopt;
     const QString &file = change.change->subject;
     const QString binary = QStringLiteral(R"([ "]\Q%1\E[ "\\])").arg(file.section(u'/', -1));
     change.matchesError = !matching.isEmpty() || message.contains(file)

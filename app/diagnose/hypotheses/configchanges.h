@@ -18,6 +18,7 @@ struct ConfigChange {
     bool matchesError = false; ///< the error mentions the file or one of the differences
     bool isSpecific = false; ///< it is narrow, or the node's last change and in the failing component's file
     bool isOwn = false; ///< the failing component itself reads the file
+    std::optional<ErrorMatch> rejected = {}; ///< the only difference that the error mentions
 
     /// There are few enough differences to name them as a cause.
     bool isNarrow() const;

@@ -267,7 +267,9 @@ std::optional<Hypothesis> Tracer::fromChange(const Symptom &symptom, const Confi
     evidenceSet.supply("difference", parameters);
     // That a setting changed is no reason to ask for another value, unless the error is about it alone.
     CauseVerdict fixable = result.verdict;
-    fixable.fault = change.matchesError && change.differences.size() == 1 ? fixable.fault : Fault();
+    fixable.fault = change.rejected
+        ? faultOf({change.node, change.component, change.change, {*change.rejected}})
+        : Fault();
     result.verdict.fixes = fixesFor(m_eval, fixable, evidenceSet);
     // Only now: a default is no reason for the fix of any setting to restore it.
     result.verdict.fault.expected = parameters.value(QStringLiteral("usual"));
