@@ -1,3 +1,4 @@
+# shellcheck disable=SC2140 # the placeholder becomes a quoted word
 own_request() {
   requests() { kubectl --kubeconfig {path.admin-kubeconfig} --cache-dir=/dev/null --request-timeout=20s get csr "$@"; }
   request=$(requests --field-selector spec.signerName=kubernetes.io/kubelet-serving --no-headers \
