@@ -66,7 +66,7 @@ fixes:
     downtime: 30
     interrupts: [apiserver]
     snapshotsEtcd: true
-    paths: ['/etc/**']
+    paths: ['{path.kubernetes}/**']
     actions:
       - text: Add a volume for the file, and mount it read-only at the same path.
         edit: '{path.manifests}/kube-apiserver.yaml'
@@ -76,6 +76,6 @@ fixes:
           - {addItem: {hostPath: {path: '{object.name}', type: File}, name: host-file}, in: [spec, volumes]}
         # The name can come from a log, so a flag must have it too.
         check: |
-          [ -s {object.name} ] && grep -qF -e ={object.name} {path.manifests}/kube-apiserver.yaml || exit
+          [ -s {object.name} ] && tr -d "\"'" <{path.manifests}/kube-apiserver.yaml | cut -s -d = -f 2- | grep -qxF {object.name} || exit
           ! grep -q 'name: host-file$' {path.manifests}/kube-apiserver.yaml || { echo 'rename the volume host-file first'; exit 1; }
     verify: api-answers
