@@ -1,3 +1,4 @@
+{use:containerd-settings}
 dirs=
 named() {
   case $1$2 in bin_dir= | bin_dirs=) ;; *) return ;; esac
@@ -6,7 +7,7 @@ named() {
   for d in ${ROW#*=}; do dirs=$dirs${d:+ $d}; done
   unset IFS
 }
-have containerd && recall dump containerd config dump && rows named "$dump"
+have containerd && containerd_settings && rows named "$dump"
 [ -n "$dirs" ] || [ ! -d "$ROOT/etc/crio" ] ||
   dirs=$(cat "$ROOT"/etc/crio/crio.conf "$ROOT"/etc/crio/crio.conf.d/*.conf 2>/dev/null |
     sed -n '/^[[:space:]]*plugin_dirs *=/,/\]/p' | sed 's/.*=//; s/#.*//' | tr -d '[]",' | tr '\n' ' ')

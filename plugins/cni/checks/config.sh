@@ -1,3 +1,4 @@
+{use:containerd-settings}
 dir=
 named() {
   case $1$2$3 in
@@ -7,7 +8,7 @@ named() {
   } ;;
   esac
 }
-have containerd && recall dump containerd config dump && rows named "$dump"
+have containerd && containerd_settings && rows named "$dump"
 [ -n "$dir" ] || [ ! -d "$ROOT/etc/crio" ] ||
   dir=$(cat "$ROOT"/etc/crio/crio.conf "$ROOT"/etc/crio/crio.conf.d/*.conf 2>/dev/null |
     sed -n 's/^[[:space:]]*network_dir *= *"\([^"]*[^"/]\)\/*".*/\1/p' | tail -n 1)

@@ -1,3 +1,4 @@
+{use:containerd-settings}
 [ -S "$ROOT{path.runtime-socket}" ] || na no-containerd-socket
 number PACE
 # Avoid the version request: the first one makes containerd write a file.
@@ -19,7 +20,7 @@ named() {
   } ;;
   esac
 }
-[ "$code" = 0 ] && recall dump containerd config dump && rows named "$dump"
+[ "$code" = 0 ] && containerd_settings && rows named "$dump"
 if [ -n "$i" ] && recall l ctr --connect-timeout 2s -n k8s.io images ls -q; then
   case $NL$l$NL in
   *"$NL$i$NL"*) echo "sandbox-image present $i" ;;

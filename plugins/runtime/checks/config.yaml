@@ -90,6 +90,14 @@ facts:
     pattern: ^\s*snapshotter\s*=\s*["'](?P<value>[a-z][^"']*)["']
   runtime.unversioned: {type: bool, from: [runtime.config]}
 
+commands:
+  # Stores the effective configuration in $dump. Without a file, containerd runs on its defaults, but 1.6 cannot dump them.
+  containerd-settings:
+    run: |
+      containerd_settings() {
+        recall dump containerd config dump || { [ ! -e "$ROOT/etc/containerd/config.toml" ] && recall dump containerd config default; }
+      }
+
 probes:
   runtime.config:
     component: runtime

@@ -1,5 +1,7 @@
 have journalctl || na no-journal
-directory=$(containerd config dump 2>/dev/null |
+{use:containerd-settings}
+containerd_settings
+directory=$(printf '%s\n' "$dump" |
   awk '/^ *\[/ { cri = /[.]registry\]$/ } cri && $1 == "config_path" { gsub(/["\047]/, "", $3); print $3; exit }')
 echo "config-path ${directory:-none}"
 if have update-ca-trust; then
