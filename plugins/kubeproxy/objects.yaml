@@ -30,6 +30,9 @@ fixes:
     actions:
       - text: Set {object.name} to {option.value}.
         api: kube-system/configmap/kube-proxy
+        check: |
+          {use:kubectl} -n kube-system get configmap kube-proxy -o 'jsonpath={$.data.config\.conf}' | grep -q '^'{object.name}': [^[{]' ||
+            { echo 'the setting is not a single value at the top level'; exit 1; }
         field: [data, config.conf]
         format: lines
         changes: [{replace: '^{object.name}: [^\[{].*', with: '{object.name}: {option.value}'}]

@@ -303,7 +303,7 @@ class KubeProxyDown(Incident):
         self.old, self.new, names = self.pick("mistake", {
             "the mode is misspelled": (" mode: iptables", " mode: ipsv", "ipsv"),
             "the API server's port is wrong": (":6443", ":8443", "8443")})
-        self.answers["value"] = "iptables"
+        self.answers["value"] = self.old.rpartition(":")[2].strip()
         return self.cause("api configmap kube-proxy", [], rf"(?is)\A(?=.*kube-proxy)(?=.*{names})", "kube-proxy-kubeconfig-wrong", "killed api pod-traffic dns")
 
     def happen(self):
