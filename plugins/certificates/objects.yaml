@@ -16,6 +16,26 @@ actions:
       {use:kubeconfig-copies}
       restore_copies
 
+  set-kubeconfig-ca:
+    text: Verify that {path.ca-cert} signed the API server certificate, then set that CA in {with.file}.
+    check: |
+      server=$(sed -n 's/^ *server: *"\{0,1\}\(https:[^" ]*\).*/\1/p' {with.file} | head -n 1) &&
+        command -v curl >/dev/null && curl -s -o /dev/null --max-time 5 --noproxy '*' --cacert {path.ca-cert} "$server/version"
+    run: |
+      cluster=$(kubectl --cache-dir=/dev/null --kubeconfig {with.file} config view --minify -o 'jsonpath={.clusters[0].name}') &&
+        kubectl --cache-dir=/dev/null --kubeconfig {with.file} config set-cluster "$cluster" --certificate-authority {path.ca-cert} --embed-certs=true
+    touches: ['{with.file}']
+
+  # `name` is what kubeadm calls the file.
+  renew-kubeconfig:
+    text: Renew the client certificate in {with.name}, which is signed by a different CA.
+    check: '[ -s {path.ca-key} ]'
+    run: |
+      {use:kubeadm-renew}
+      renew {with.name}
+    touches: ['{with.file}']
+    seconds: 120
+
   # `names` are added to the SANs, separated by commas.
   reissue-apiserver-certificate:
     text: >-

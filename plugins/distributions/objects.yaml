@@ -9,11 +9,6 @@ fixes:
     interrupts: [kubelet]
     ask: {id: value, question: 'Which value should {object.name} have?', value: '{object.expected}', pattern: '^\S+$'}
     actions:
-      - text: Set {object.name} to {option.value}.
-        edit: '{path.config}'
-        check: |
-          grep -q '^'{object.name}': *[^[{ ]' {path.config} || { echo 'the setting comes from a flag, a variable or a drop-in'; exit 1; }
-        format: lines
-        changes: [{replace: '^{object.name}:.*', with: '{object.name}: {option.value}'}]
+      - {use: set-top-level-key, with: {file: '{path.config}', otherwise: 'the setting comes from a flag, a variable or a drop-in'}}
       - restart-kubelet
     verify: kubelet-answers

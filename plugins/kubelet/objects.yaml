@@ -1,4 +1,14 @@
 # Changes to the kubelet's configuration file.
+actions:
+  # As a line, so that a number stays a number. `otherwise` is the reason for a refusal.
+  set-top-level-key:
+    text: Set {object.name} to {option.value}.
+    edit: '{with.file}'
+    check: |
+      grep -q '^'{object.name}': *[^[{ ]' {with.file} || { echo '{with.otherwise}'; exit 1; }
+    format: lines
+    changes: [{replace: '^{object.name}:.*', with: '{object.name}: {option.value}'}]
+
 fixes:
   regenerate-kubelet-config:
     objects: {file: '{path.kubelet-config}', actual: missing}
@@ -27,12 +37,6 @@ fixes:
     interrupts: [kubelet]
     ask: {id: value, question: 'Which value should {object.name} have?', value: '{object.expected}', pattern: '^\S+$'}
     actions:
-      # As a line, so that a number stays a number.
-      - text: Set {object.name} to {option.value}.
-        edit: '{path.kubelet-config}'
-        check: |
-          grep -q '^'{object.name}': *[^[{ ]' {path.kubelet-config} || { echo 'the setting is not a single value at the top level'; exit 1; }
-        format: lines
-        changes: [{replace: '^{object.name}:.*', with: '{object.name}: {option.value}'}]
+      - {use: set-top-level-key, with: {file: '{path.kubelet-config}', otherwise: the setting is not a single value at the top level}}
       - restart-kubelet
     verify: kubelet-answers

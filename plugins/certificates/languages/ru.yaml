@@ -247,16 +247,8 @@ texts:
     ru: Записать CA кластера в kubeconfig компонента
   - en: The component restarts; the API stays available.
     ru: Компонент перезапустится; API останется доступен.
-  - en: Verify that the cluster CA signed the API server certificate, then set that CA in scheduler.conf.
-    ru: Убедитесь, что сертификат API-сервера подписан CA кластера, и запишите этот CA в scheduler.conf.
-  - en: Renew the client certificate in scheduler.conf, which is signed by a different CA.
-    ru: Обновите клиентский сертификат в scheduler.conf, подписанный другим CA.
   - en: Restart kube-scheduler.
     ru: Перезапустите kube-scheduler.
-  - en: Verify that the cluster CA signed the API server certificate, then set that CA in controller-manager.conf.
-    ru: Убедитесь, что сертификат API-сервера подписан CA кластера, и запишите этот CA в controller-manager.conf.
-  - en: Renew the client certificate in controller-manager.conf, which is signed by a different CA.
-    ru: Обновите клиентский сертификат в controller-manager.conf, подписанный другим CA.
   - en: Restart kube-controller-manager.
     ru: Перезапустите kube-controller-manager.
   - en: the components are running, and API requests with their kubeconfigs succeed
@@ -452,8 +444,6 @@ texts:
     ru: Записать текущий CA в kubelet.conf
   - en: The kubelet restarts; containers keep running.
     ru: kubelet перезапустится; контейнеры продолжат работать.
-  - en: Verify that {path.ca-cert} signed the API server certificate, then set that CA in kubelet.conf.
-    ru: Убедитесь, что сертификат API-сервера подписан {path.ca-cert}, и запишите этот CA в kubelet.conf.
   - en: the kubelet is running, and API requests with its kubeconfig succeed
     ru: kubelet работает, и запросы к API с его kubeconfig проходят
   - en: PKI directory was replaced while pods were running
@@ -1270,3 +1260,7 @@ texts:
     ru: 'Выпущенный сертификат нельзя отозвать.'
   - en: 'the API server reaches the kubelet'
     ru: 'API-сервер обращается к kubelet'
+  - en: 'Verify that {path.ca-cert} signed the API server certificate, then set that CA in {with.file}.'
+    ru: 'Убедитесь, что сертификат API-сервера подписан {path.ca-cert}, и запишите этот CA в {with.file}.'
+  - en: 'Renew the client certificate in {with.name}, which is signed by a different CA.'
+    ru: 'Обновите клиентский сертификат в {with.name}, подписанный другим CA.'

@@ -1820,8 +1820,6 @@ texts:
       (talosctl dmesg, services, logs); вносите изменения через machine configuration
   - en: 'Which value should {object.name} have?'
     ru: 'Какое значение должно быть у {object.name}?'
-  - en: 'Set {object.name} to {option.value}.'
-    ru: 'Задать для {object.name} значение {option.value}.'
   - en: 'Change {object.name} in {object.in}'
     ru: 'Изменить {object.name} в {object.in}'
   - en: '{unit.kubelet} restarts; containers keep running.'

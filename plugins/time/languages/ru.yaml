@@ -74,36 +74,8 @@ texts:
     ru: >-
       Время может скорректироваться скачком. API-сервер перезапустится, если его сертификат выпущен при неверном
       времени.
-  - en: Enable chronyd at boot.
-    ru: Включите автозапуск chronyd.
-  - en: Start chronyd to synchronize the clock.
-    ru: Запустите chronyd для синхронизации времени.
   - en: A large clock jump briefly disrupts leases and timers.
     ru: Большой скачок времени ненадолго нарушит работу Lease и таймеров.
-  - en: Enable chrony at boot.
-    ru: Включите автозапуск chrony.
-  - en: Start chrony to synchronize the clock.
-    ru: Запустите chrony для синхронизации времени.
-  - en: Enable systemd-timesyncd at boot.
-    ru: Включите автозапуск systemd-timesyncd.
-  - en: Start systemd-timesyncd to synchronize the clock.
-    ru: Запустите systemd-timesyncd для синхронизации времени.
-  - en: Enable ntpsec at boot.
-    ru: Включите автозапуск ntpsec.
-  - en: Start ntpsec to synchronize the clock.
-    ru: Запустите ntpsec для синхронизации времени.
-  - en: Enable ntpd at boot.
-    ru: Включите автозапуск ntpd.
-  - en: Start ntpd to synchronize the clock.
-    ru: Запустите ntpd для синхронизации времени.
-  - en: Enable ntp at boot.
-    ru: Включите автозапуск ntp.
-  - en: Start ntp to synchronize the clock.
-    ru: Запустите ntp для синхронизации времени.
-  - en: Enable openntpd at boot.
-    ru: Включите автозапуск openntpd.
-  - en: Start openntpd to synchronize the clock.
-    ru: Запустите openntpd для синхронизации времени.
   - en: Renew the API server certificate if it is still invalid after the time is corrected.
     ru: Перевыпустите сертификат API-сервера, если после коррекции времени он всё ещё недействителен.
   - en: Restart the API server so that it uses the valid certificate.
@@ -194,3 +166,7 @@ texts:
     ru: Время
   - en: the kernel maintains the system clock
     ru: за системное время отвечает ядро
+  - en: 'Enable {with.name} at boot.'
+    ru: 'Включите автозапуск {with.name}.'
+  - en: 'Start {with.name} to synchronize the clock.'
+    ru: 'Запустите {with.name} для синхронизации времени.'

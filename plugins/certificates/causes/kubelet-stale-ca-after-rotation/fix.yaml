@@ -6,10 +6,7 @@ fixes:
     risk: moderate
     interrupts: [kubelet]
     actions:
-      - run: kubectl --cache-dir=/dev/null --kubeconfig {path.kubelet-kubeconfig} config set-cluster "$(kubectl --cache-dir=/dev/null --kubeconfig {path.kubelet-kubeconfig} config view --minify -o 'jsonpath={.clusters[0].name}')" --certificate-authority {path.ca-cert} --embed-certs=true
-        text: Verify that {path.ca-cert} signed the API server certificate, then set that CA in kubelet.conf.
-        check: 'command -v curl >/dev/null && s=$(sed -n ''s/^ *server: *"\{0,1\}\(https:[^" ]*\).*/\1/p'' {path.kubelet-kubeconfig} | head -n 1) && curl -s -o /dev/null --max-time 5 --noproxy ''*'' --cacert {path.ca-cert} "$s/version"'
-        touches: ['{path.kubelet-kubeconfig}']
+      - {use: set-kubeconfig-ca, with: {file: '{path.kubelet-kubeconfig}'}}
       - restart-kubelet
     verify:
       command: |

@@ -12,14 +12,7 @@ fixes:
     downtime: 60
     interrupts: [kubelet, apiserver]
     actions:
-      - text: 'If the certificate has expired and the CA is still valid, back up the certificate and reissue it with microk8s refresh-certs.'
-        risk: Rolling back restarts all of MicroK8s and restores the backup from the last certificate renewal.
-        check: |
-          left=$(/snap/bin/microk8s refresh-certs --check) || exit 1
-          case $left in *'CA certificate will expire in -'*) exit 1 ;; *'server certificate will expire in -'*) ;; *) exit 1 ;; esac
-        run: /snap/bin/microk8s refresh-certs --cert server.crt
-        undo: /snap/bin/microk8s refresh-certs --undo
-        seconds: 300
+      - {use: refresh-microk8s-certificate, with: {file: server.crt, name: server}}
     verify:
       command: |
         /snap/bin/microk8s refresh-certs --check | grep -q 'server certificate will expire in [0-9]' || exit 1
@@ -42,14 +35,7 @@ fixes:
     downtime: 60
     interrupts: [kubelet, apiserver]
     actions:
-      - text: 'If the certificate has expired and the CA is still valid, back up the certificate and reissue it with microk8s refresh-certs.'
-        risk: Rolling back restarts all of MicroK8s and restores the backup from the last certificate renewal.
-        check: |
-          left=$(/snap/bin/microk8s refresh-certs --check) || exit 1
-          case $left in *'CA certificate will expire in -'*) exit 1 ;; *'front proxy client certificate will expire in -'*) ;; *) exit 1 ;; esac
-        run: /snap/bin/microk8s refresh-certs --cert front-proxy-client.crt
-        undo: /snap/bin/microk8s refresh-certs --undo
-        seconds: 300
+      - {use: refresh-microk8s-certificate, with: {file: front-proxy-client.crt, name: front proxy client}}
     verify:
       command: |
         /snap/bin/microk8s refresh-certs --check | grep -q 'front proxy client certificate will expire in [0-9]' || exit 1
@@ -57,3 +43,15 @@ fixes:
       says: the certificate is valid, and the API is ready
       stable: 20
       within: 240
+
+actions:
+  # `name` is what refresh-certs --check calls the certificate.
+  refresh-microk8s-certificate:
+    text: 'If the certificate has expired and the CA is still valid, back up the certificate and reissue it with microk8s refresh-certs.'
+    risk: Rolling back restarts all of MicroK8s and restores the backup from the last certificate renewal.
+    check: |
+      left=$(/snap/bin/microk8s refresh-certs --check) || exit 1
+      case $left in *'CA certificate will expire in -'*) exit 1 ;; *'{with.name} certificate will expire in -'*) ;; *) exit 1 ;; esac
+    run: /snap/bin/microk8s refresh-certs --cert {with.file}
+    undo: /snap/bin/microk8s refresh-certs --undo
+    seconds: 300

@@ -18,143 +18,41 @@ fixes:
     interrupts: [apiserver]
     snapshotsEtcd: true
     actions:
+      # The first one that is installed.
       - if: time.installed[chronyd] exists
-        unit: chronyd
-        do: enable
-        text: Enable chronyd at boot.
-      - if: time.installed[chronyd] exists
-        unit: chronyd
-        do: start
-        text: Start chronyd to synchronize the clock.
-        risk: A large clock jump briefly disrupts leases and timers.
+        use: start-time-sync
+        with: {name: chronyd}
       - if: time.installed[chrony] exists and not time.installed[chronyd] exists
-        unit: chrony
-        do: enable
-        text: Enable chrony at boot.
-      - if: time.installed[chrony] exists and not time.installed[chronyd] exists
-        unit: chrony
-        do: start
-        text: Start chrony to synchronize the clock.
-        risk: A large clock jump briefly disrupts leases and timers.
-      - if:
-          all:
-            - time.installed[systemd-timesyncd] exists
-            - not (time.installed[chronyd] exists or time.installed[chrony] exists)
-        unit: systemd-timesyncd
-        do: enable
-        text: Enable systemd-timesyncd at boot.
-      - if:
-          all:
-            - time.installed[systemd-timesyncd] exists
-            - not (time.installed[chronyd] exists or time.installed[chrony] exists)
-        unit: systemd-timesyncd
-        do: start
-        text: Start systemd-timesyncd to synchronize the clock.
-        risk: A large clock jump briefly disrupts leases and timers.
-      - if:
-          all:
-            - time.installed[ntpsec] exists
-            - not:
-                any:
-                  - time.installed[chronyd] exists
-                  - time.installed[chrony] exists
-                  - time.installed[systemd-timesyncd] exists
-        unit: ntpsec
-        do: enable
-        text: Enable ntpsec at boot.
-      - if:
-          all:
-            - time.installed[ntpsec] exists
-            - not:
-                any:
-                  - time.installed[chronyd] exists
-                  - time.installed[chrony] exists
-                  - time.installed[systemd-timesyncd] exists
-        unit: ntpsec
-        do: start
-        text: Start ntpsec to synchronize the clock.
-        risk: A large clock jump briefly disrupts leases and timers.
-      - if:
-          all:
-            - time.installed[ntpd] exists
-            - not:
-                any:
-                  - time.installed[chronyd] exists
-                  - time.installed[chrony] exists
-                  - time.installed[systemd-timesyncd] exists
-                  - time.installed[ntpsec] exists
-        unit: ntpd
-        do: enable
-        text: Enable ntpd at boot.
-      - if:
-          all:
-            - time.installed[ntpd] exists
-            - not:
-                any:
-                  - time.installed[chronyd] exists
-                  - time.installed[chrony] exists
-                  - time.installed[systemd-timesyncd] exists
-                  - time.installed[ntpsec] exists
-        unit: ntpd
-        do: start
-        text: Start ntpd to synchronize the clock.
-        risk: A large clock jump briefly disrupts leases and timers.
-      - if:
-          all:
-            - time.installed[ntp] exists
-            - not:
-                any:
-                  - time.installed[chronyd] exists
-                  - time.installed[chrony] exists
-                  - time.installed[systemd-timesyncd] exists
-                  - time.installed[ntpsec] exists
-                  - time.installed[ntpd] exists
-        unit: ntp
-        do: enable
-        text: Enable ntp at boot.
-      - if:
-          all:
-            - time.installed[ntp] exists
-            - not:
-                any:
-                  - time.installed[chronyd] exists
-                  - time.installed[chrony] exists
-                  - time.installed[systemd-timesyncd] exists
-                  - time.installed[ntpsec] exists
-                  - time.installed[ntpd] exists
-        unit: ntp
-        do: start
-        text: Start ntp to synchronize the clock.
-        risk: A large clock jump briefly disrupts leases and timers.
-      - if:
-          all:
-            - time.installed[openntpd] exists
-            - not:
-                any:
-                  - time.installed[chronyd] exists
-                  - time.installed[chrony] exists
-                  - time.installed[systemd-timesyncd] exists
-                  - time.installed[ntpsec] exists
-                  - time.installed[ntpd] exists
-                  - time.installed[ntp] exists
-        unit: openntpd
-        do: enable
-        text: Enable openntpd at boot.
-      - if:
-          all:
-            - time.installed[openntpd] exists
-            - not:
-                any:
-                  - time.installed[chronyd] exists
-                  - time.installed[chrony] exists
-                  - time.installed[systemd-timesyncd] exists
-                  - time.installed[ntpsec] exists
-                  - time.installed[ntpd] exists
-                  - time.installed[ntp] exists
-        unit: openntpd
-        do: start
-        text: Start openntpd to synchronize the clock.
-        risk: A large clock jump briefly disrupts leases and timers.
+        use: start-time-sync
+        with: {name: chrony}
+      - if: >-
+          time.installed[systemd-timesyncd] exists and not
+          (time.installed[chronyd] exists or time.installed[chrony] exists)
+        use: start-time-sync
+        with: {name: systemd-timesyncd}
+      - if: >-
+          time.installed[ntpsec] exists and not
+          (time.installed[chronyd] exists or time.installed[chrony] exists or time.installed[systemd-timesyncd] exists)
+        use: start-time-sync
+        with: {name: ntpsec}
+      - if: >-
+          time.installed[ntpd] exists and not
+          (time.installed[chronyd] exists or time.installed[chrony] exists or time.installed[systemd-timesyncd] exists
+          or time.installed[ntpsec] exists)
+        use: start-time-sync
+        with: {name: ntpd}
+      - if: >-
+          time.installed[ntp] exists and not
+          (time.installed[chronyd] exists or time.installed[chrony] exists or time.installed[systemd-timesyncd] exists
+          or time.installed[ntpsec] exists or time.installed[ntpd] exists)
+        use: start-time-sync
+        with: {name: ntp}
+      - if: >-
+          time.installed[openntpd] exists and not
+          (time.installed[chronyd] exists or time.installed[chrony] exists or time.installed[systemd-timesyncd] exists
+          or time.installed[ntpsec] exists or time.installed[ntpd] exists or time.installed[ntp] exists)
+        use: start-time-sync
+        with: {name: openntpd}
       - if: certificate.validity[{path.apiserver-cert}] is not-yet-valid
         run: |
           {use:kubeadm-renew}
@@ -180,3 +78,12 @@ fixes:
       says: the clock is synchronized and the API server certificate is valid
       stable: 20
       within: 240
+
+actions:
+  start-time-sync:
+    actions:
+      - {text: 'Enable {with.name} at boot.', unit: '{with.name}', do: enable}
+      - text: Start {with.name} to synchronize the clock.
+        risk: A large clock jump briefly disrupts leases and timers.
+        unit: '{with.name}'
+        do: start
