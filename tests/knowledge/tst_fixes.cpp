@@ -88,6 +88,7 @@ private slots:
     void anObjectGetsTheFixForItsKind_data();
     void anObjectGetsTheFixForItsKind();
     void oneFixCoversEveryAffectedNode();
+    void networkChangesUndoThemselves();
     void noStepOverwritesAFile();
     void theStepForTheCriPluginKeepsOtherSettings();
 
@@ -282,6 +283,23 @@ void TestFixes::clearsWhatItsProofShows()
     // This fix changes the CA in kubelet.conf, not its client certificate.
     left.removeAll(QStringLiteral("kubelet-stale-ca-after-rotation kubelet.embedded-certificate"));
     QVERIFY2(left.isEmpty(), qPrintable(left.join(u'\n')));
+}
+
+/// A change to a firewall, route or link can cut off the SSH connection that would roll it back.
+void TestFixes::networkChangesUndoThemselves()
+{
+    static const QRegularExpression change(
+        QStringLiteral(R"(\bip (?:-4 )?\w+ (?:add|del|flush|replace|set)\b|\b(?:ufw|firewall-cmd) )"
+                       R"(|\bnft (?:insert|add|delete)|\biptables [^|\n]*-[ADI] )"));
+    QStringList unguarded;
+    for (const FixRule &rule : m_plugins.knowledge().fixes()) {
+        for (const Action &action : rule.fix.actions) {
+            if (!action.isGuarded && action.command.contains(change)) {
+                unguarded << rule.fix.id;
+            }
+        }
+    }
+    QVERIFY2(unguarded.isEmpty(), qPrintable(unguarded.join(u' ')));
 }
 
 /// The file may hold settings that have nothing to do with the fault. A step edits it, appends to it, or

@@ -1499,14 +1499,6 @@ texts:
     ru: У моста IP-адрес из другого CIDR
   - en: Remove stale IP addresses from the cni0 bridge
     ru: Удалить старые IP-адреса с моста cni0
-  - en: >-
-      The bridge gets the correct address when the next pod starts. Pods with addresses from the old CIDR lose their
-      gateway until they are recreated.
-    ru: >-
-      Мост получит правильный адрес при запуске следующего пода. Поды с адресами из старого CIDR останутся без шлюза до
-      пересоздания.
-  - en: Remove the IPv4 addresses from cni0.
-    ru: Удалите IPv4-адреса с cni0.
   - en: 'Calico CRD not installed: annotation too long for kubectl apply'
     ru: 'CRD Calico не установлен: слишком длинная аннотация kubectl apply'
   - en: 'kubectl apply failed for a Tigera operator CRD: the annotation is too long'
@@ -2251,3 +2243,5 @@ texts:
     ru: 'Flannel работает на всех узлах'
   - en: 'New pods on {node} may get no network.'
     ru: 'Новые поды на {node} могут остаться без сети.'
+  - en: 'The pods on the node restart with new addresses, and the bridge gets the correct one.'
+    ru: 'Поды на узле перезапустятся с новыми адресами, а мост получит правильный адрес.'

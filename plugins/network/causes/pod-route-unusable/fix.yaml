@@ -12,6 +12,7 @@ fixes:
             ip route show exact "$range" | grep -qE '^(blackhole|unreachable|prohibit) ' || { echo "$range is not in the main table"; exit 1; }
             ! ip route show root "$range" scope link | grep -q ' dev ' || { echo "$range is in use on this node"; exit 1; }
           done
+        guarded: true
         run: |
           for range in $(echo {connectivity.discarded-ranges} | tr + ' '); do
             for kind in blackhole unreachable prohibit; do

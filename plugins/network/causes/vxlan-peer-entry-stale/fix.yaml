@@ -6,6 +6,7 @@ fixes:
     risk: low
     actions:
       - text: Back up the entries, and replace them with the addresses that the other nodes have now.
+        guarded: true
         run: |
           echo {connectivity.tunnel-entries} | tr + '\n' | while IFS='=' read -r link gateway mac peer; do
             old_mac=$(ip neigh show to "$gateway" dev "$link" nud permanent | awk '{ print $3 }')
