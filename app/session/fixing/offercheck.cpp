@@ -6,9 +6,24 @@
 #include "core/lists.h"
 #include "core/vertexstate.h"
 #include "demo/demonode.h"
-#include "fix/answers.h"
 
 namespace gordian {
+
+namespace {
+
+/// Empty for an option that needs a choice. An only candidate must still be confirmed, but the plan will be
+/// the same.
+Labels evidentAnswers(const QVector<FixOption> &options)
+{
+    Labels answers;
+    for (const FixOption &option : options) {
+        const bool isOnlyCandidate = option.candidates.size() == 1 && option.pattern.isEmpty();
+        answers[option.id] = option.value.isEmpty() && isOnlyCandidate ? option.candidates.first() : option.value;
+    }
+    return answers;
+}
+
+} // namespace
 
 OfferCheck::OfferCheck(Investigation &investigation, const QString &journals, QObject *parent)
     : QObject(parent),
@@ -29,16 +44,8 @@ bool OfferCheck::start()
 {
     m_refusals.clear();
     const CauseVerdict cause = m_investigation.diagnosis().causes.value(0);
-    const QVector<FixOption> options =
-        cause.isRecoveryNext ? cause.recoveryOptions : cause.fixes.value(0).options;
-    Labels answers;
-    for (const FixOption &option : options) {
-        // The operator must still confirm it, but the plan will be the same.
-        const bool isOnlyCandidate = option.candidates.size() == 1 && option.pattern.isEmpty();
-        answers[option.id] =
-            option.value.isEmpty() && isOnlyCandidate ? option.candidates.first() : QString();
-    }
-    answers = withKnownValues(options, answers);
+    const Labels answers =
+        evidentAnswers(cause.isRecoveryNext ? cause.recoveryOptions : cause.fixes.value(0).options);
     if (!isStatedCause(cause) || cause.firstOffer().isEmpty()
         || std::ranges::any_of(answers, &QString::isEmpty)) {
         return false;
