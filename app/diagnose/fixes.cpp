@@ -8,6 +8,7 @@
 #include "core/lists.h"
 #include "core/text/glob.h"
 #include "diagnose/rejectedsetting.h"
+#include "knowledge/objectfixes.h"
 
 #include <QRegularExpression>
 
@@ -195,19 +196,6 @@ TemplateFiller fillerFor(RuleEvaluator &eval, const FixRule &rule, const QString
     return {eval.textRenderer(), node, component, evidenceSet};
 }
 
-bool selects(const Fault &selector, const Fault &fault, const Distribution &there)
-{
-    const auto matches = [&](const QString &globs, const QString &value) {
-        return globs.isEmpty()
-            || (!value.isEmpty() && anyGlobMatches(there.filled(globs).split(u' '), value));
-    };
-    // To remove an object is never meant by "any value".
-    return selector.object.kind == fault.object.kind && matches(selector.object.name, fault.object.name)
-        && matches(selector.object.in, fault.object.in) && matches(selector.actual, fault.actual)
-        && matches(selector.expected, fault.expected)
-        && (fault.expected == kMissing) == (selector.expected == kMissing);
-}
-
 /// Fills in the fixes of one cause.
 class FixFinder {
 public:
@@ -241,7 +229,6 @@ private:
     QVector<Fix> split(const Fix &whole) const;
     QVector<Fix> partsOn(const QString &node, const FixRule &rule, const EvidenceSet &evidenceSet) const;
     QVector<Fix> partsOf(const FixRule &rule) const;
-    QVector<Fix> fixesForObject() const;
 
     RuleEvaluator &m_eval;
     const CauseVerdict &m_cause;
@@ -348,24 +335,6 @@ QVector<Fix> FixFinder::partsOf(const FixRule &rule) const
     return parts;
 }
 
-QVector<Fix> FixFinder::fixesForObject() const
-{
-    const ObjectRef &object = m_cause.fault.object;
-    // The planner would refuse it, but only after the operator has answered its question.
-    if ((object.kind == ObjectKind::Flag || object.kind == ObjectKind::Setting)
-        && tableProtecting(object.name, facts().knowledge().settings())) {
-        return {};
-    }
-    const auto isForObject = [&](const Fault &each) {
-        return selects(each, m_cause.fault, facts().distribution(m_node));
-    };
-    QVector<Fix> found;
-    for (const FixRule &rule : facts().knowledge().fixes()) {
-        found += std::ranges::any_of(rule.objects, isForObject) ? partsOf(rule) : QVector<Fix>();
-    }
-    return found;
-}
-
 QVector<Fix> FixFinder::find() const
 {
     if (m_node.isEmpty() || reliesOnTenantText(facts(), m_cause)) {
@@ -380,7 +349,13 @@ QVector<Fix> FixFinder::find() const
             isRestricted = isRestricted || rule.condition;
         }
     }
-    return found.isEmpty() && !isRestricted ? fixesForObject() : found;
+    if (found.isEmpty() && !isRestricted) {
+        for (const FixRule *rule :
+             fixesForObject(facts().knowledge(), m_cause.fault, facts().distribution(m_node))) {
+            found += partsOf(*rule);
+        }
+    }
+    return found;
 }
 
 } // namespace

@@ -3,7 +3,7 @@
 gordian_add_module(knowledge
     SOURCES conditiontext.cpp cursor.cpp expressionreader.cpp expressions.cpp forbidden.cpp knowledgebase.cpp literals.cpp packdocument.cpp packdistributions.cpp
             packdirectory.cpp packlint.cpp packedknowledge.cpp packloader.cpp packerrorpatterns.cpp packcomponents.cpp packfixes.cpp packrules.cpp packshared.cpp catalogs.cpp pattern.cpp fixlint.cpp
-            packobjects.cpp packoverview.cpp packprovenance.cpp packrecoveries.cpp rootshell.cpp syntaxes.cpp
+            objectfixes.cpp packobjects.cpp packoverview.cpp packprovenance.cpp packrecoveries.cpp rootshell.cpp syntaxes.cpp
     LINK gordian_core gordian_guard gordian_sdk
     PRIVATE_LINK nlohmann_json::nlohmann_json PkgConfig::RE2 yaml-cpp)
 

@@ -5,6 +5,7 @@
 
 #include "core/text/placeholderregex.h"
 #include "knowledge/expressions.h"
+#include "knowledge/objectfixes.h"
 #include "report/document/distributionpage.h"
 
 #include <QRegularExpression>
@@ -164,6 +165,28 @@ QString withoutPlaceholders(const QString &text, const CauseRule &cause, const K
     return shown;
 }
 
+/// Its own, or else those for the objects that it can point to.
+QVector<const FixRule *> fixesOf(const CauseRule &cause, const KnowledgeBase &knowledge)
+{
+    QVector<const FixRule *> found;
+    for (const FixRule &rule : knowledge.fixes()) {
+        if (rule.causes.contains(cause.id)) {
+            found.append(&rule);
+        }
+    }
+    for (const ObjectRule &object : found.isEmpty() ? cause.objects : QVector<ObjectRule>()) {
+        const Distribution &there =
+            distributionFor(object.fault.object.name + object.fault.object.in, cause, knowledge);
+        const Fault fault = filledFault(object.fault, [&](const QString &text) { return there.filled(text); });
+        for (const FixRule *rule : fixesForObject(knowledge, fault, there)) {
+            if (!found.contains(rule)) {
+                found.append(rule);
+            }
+        }
+    }
+    return found;
+}
+
 class Page {
 public:
     Page(const KnowledgeBase &knowledge, const CauseRule &cause, const Phrases &phrases)
@@ -242,12 +265,10 @@ private:
     QString fixes() const
     {
         QString lines;
-        for (const FixRule &rule : m_knowledge.fixes()) {
-            if (rule.causes.contains(m_cause.id)) {
-                lines += QStringLiteral("- %2. %3 *%4*\n\n      gordianctl fix plan NODE --fix %1\n\n")
-                             .arg(rule.fix.id, said(rule.fix.title), said(rule.fix.effect),
-                                  m_phrases.risk(rule.fix.risk));
-            }
+        for (const FixRule *rule : fixesOf(m_cause, m_knowledge)) {
+            lines += QStringLiteral("- %2. %3 *%4*\n\n      gordianctl fix plan NODE --fix %1\n\n")
+                         .arg(rule->fix.id, said(rule->fix.title), said(rule->fix.effect),
+                              m_phrases.risk(rule->fix.risk));
         }
         return lines.isEmpty()
             ? lines
