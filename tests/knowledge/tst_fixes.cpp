@@ -8,6 +8,8 @@
 #include "core/lists.h"
 #include "diagnose/combinedfix.h"
 #include "diagnose/diagnose.h"
+#include "fix/answers.h"
+#include "fix/edit/textedit.h"
 #include "match/matcher.h"
 #include "pluginhost/pluginhost.h"
 #include "support/casefixture.h"
@@ -72,6 +74,30 @@ QByteArray shellSyntaxError(const QString &text)
     return isRead ? QByteArray() : shell.readAllStandardError() + "in: " + text.toUtf8();
 }
 
+void verifyFilledIn(const Fix &open)
+{
+    const Fix offered = withAnyAnswers(open);
+    QVERIFY(!offered.node.isEmpty());
+    for (const LocalizedText &sentence : sentences(offered)) {
+        for (const char *language : {"en", "ru"}) {
+            const QString text = sentence.in(QString::fromLatin1(language));
+            QVERIFY2(!text.contains(QLatin1Char('?')), qPrintable(text));
+        }
+    }
+    static const QRegularExpression unfilled(
+        QStringLiteral("(?<!\\$)\\{[a-z][a-z0-9-]*\\.[a-z0-9.-]+\\}|\\{use:"));
+    for (const QString &text : shellTexts(offered)) {
+        QVERIFY2(!unfilled.match(text).hasMatch(), qPrintable(text));
+        const QByteArray mistake = shellSyntaxError(text);
+        QVERIFY2(mistake.isEmpty(), mistake.constData());
+    }
+    for (const Action &action : offered.actions) {
+        const bool isFileAction = action.kind == Action::Kind::Edit || action.kind == Action::Kind::Place
+            || action.kind == Action::Kind::MoveToBackup;
+        QVERIFY2(!isFileAction || action.file.startsWith(QLatin1Char('/')), qPrintable(action.file));
+    }
+}
+
 } // namespace
 
 class TestFixes : public QObject {
@@ -87,12 +113,15 @@ private slots:
     void everyCauseHasAnObject();
     void anObjectGetsTheFixForItsKind_data();
     void anObjectGetsTheFixForItsKind();
+    void aSettingIsChangedAlone_data();
+    void aSettingIsChangedAlone();
     void oneFixCoversEveryAffectedNode();
     void networkChangesUndoThemselves();
     void noStepOverwritesAFile();
     void theStepForTheCriPluginKeepsOtherSettings();
 
 private:
+    static Fix fixForObject(const QByteArray &object);
     void offersOf(const QString &cause, const QString &form, const QString &fix, QVector<Fix> *offers) const;
 
     PluginHost m_plugins;
@@ -111,7 +140,9 @@ void TestFixes::isOffered_data()
     QTest::addColumn<int>("index");
     const auto &rules = m_plugins.knowledge().fixes();
     for (qsizetype i = 0; i < rules.size(); ++i) {
-        QTest::newRow(qPrintable(rules.at(i).fix.id)) << int(i);
+        if (!rules.at(i).causes.isEmpty()) {
+            QTest::newRow(qPrintable(rules.at(i).fix.id)) << int(i);
+        }
     }
 }
 
@@ -147,26 +178,7 @@ void TestFixes::isOffered()
         QVERIFY2(offers.size() > before, qPrintable(cause + QStringLiteral(": in none of its fixtures")));
     }
     for (const Fix &open : std::as_const(offers)) {
-        const Fix offered = withAnyAnswers(open);
-        QVERIFY(!offered.node.isEmpty());
-        for (const LocalizedText &sentence : sentences(offered)) {
-            for (const char *language : {"en", "ru"}) {
-                const QString text = sentence.in(QString::fromLatin1(language));
-                QVERIFY2(!text.contains(QLatin1Char('?')), qPrintable(text));
-            }
-        }
-        static const QRegularExpression unfilled(
-            QStringLiteral("(?<!\\$)\\{[a-z][a-z0-9-]*\\.[a-z0-9.-]+\\}|\\{use:"));
-        for (const QString &text : shellTexts(offered)) {
-            QVERIFY2(!unfilled.match(text).hasMatch(), qPrintable(text));
-            const QByteArray mistake = shellSyntaxError(text);
-            QVERIFY2(mistake.isEmpty(), mistake.constData());
-        }
-        for (const Action &action : offered.actions) {
-            const bool isFileAction = action.kind == Action::Kind::Edit || action.kind == Action::Kind::Place
-                || action.kind == Action::Kind::MoveToBackup;
-            QVERIFY2(!isFileAction || action.file.startsWith(QLatin1Char('/')), qPrintable(action.file));
-        }
+        verifyFilledIn(open);
     }
 }
 
@@ -177,63 +189,115 @@ void TestFixes::everyCauseHasAnObject()
     }
 }
 
-void TestFixes::anObjectGetsTheFixForItsKind_data()
+/// The first fix that a cause with this `object` (YAML) gets on a healthy node; without an ID if there is none.
+Fix TestFixes::fixForObject(const QByteArray &object)
 {
-    QTest::addColumn<QByteArray>("object");
-    QTest::addColumn<QString>("fix");
-    QTest::addColumn<QString>("lastTarget");
-    QTest::newRow("sysctl") << QByteArray("{sysctl: vm.max_map_count, expected: '262144'}") << "set-sysctl"
-                            << "/etc/sysctl.d/zz-gordian-vm.max_map_count.conf";
-    QTest::newRow("module") << QByteArray("{module: overlay, expected: present}") << "load-module"
-                            << "/etc/modules-load.d/gordian-overlay.conf";
-    QTest::newRow("unit") << QByteArray("{unit: iscsid, expected: running}") << "start-unit"
-                          << "iscsid";
-    const QByteArray manifest = ", in: /etc/kubernetes/manifests/etcd.yaml}";
-    QTest::newRow("flag") << QByteArray("{flag: --snapshot-count" + manifest) << "set-static-pod-flag"
-                          << "";
-    QTest::newRow("protected flag") << QByteArray("{flag: --data-dir" + manifest) << ""
-                                    << "";
-    QTest::newRow("setting") << QByteArray("{setting: maxPods, in: /var/lib/kubelet/config.yaml}")
-                             << "set-kubelet-setting"
-                             << "kubelet";
-    QTest::newRow("file for the API server")
-        << QByteArray("{mount: /etc/audit.yaml, in: kube-apiserver, expected: present}")
-        << "mount-apiserver-file"
-        << "";
-    QTest::newRow("route") << QByteArray("{route: 10.1.0.0/16 via 192.0.2.9}") << "remove-route"
-                           << "";
-    QTest::newRow("default route") << QByteArray("{route: default via 192.0.2.9}") << ""
-                                   << "";
-    QTest::newRow("no expected value") << QByteArray("{sysctl: vm.max_map_count, actual: '1'}") << ""
-                                       << "";
-    QTest::newRow("to be removed") << QByteArray("{sysctl: vm.max_map_count, expected: missing}") << ""
-                                   << "";
-    QTest::newRow("not a plain name") << QByteArray("{unit: 'a; reboot', expected: running}") << ""
-                                      << "";
-}
-
-void TestFixes::anObjectGetsTheFixForItsKind()
-{
-    QFETCH(const QByteArray, object);
     const QTemporaryDir directory;
     QFile pack(directory.filePath(QStringLiteral("site.yaml")));
-    QVERIFY(pack.open(QIODevice::WriteOnly));
+    if (!pack.open(QIODevice::WriteOnly)) {
+        qFatal("cannot write the pack");
+    }
     pack.write("cause: site-fault\ncomponent: kubelet\ntitle: A\nsentence: B\nwhy: C\nproof: "
                "kubelet.unit-active is active\n"
                "steps: [{text: D}]\nsources: ['https://example.org']\nobject: "
                + object);
     pack.close();
     PluginHost plugins;
-    QVERIFY(plugins.load({}, {directory.path()}) && plugins.failures().isEmpty());
-    const auto cluster = readCaseFixture(causeDirectory(QStringLiteral("kubelet-removed-flag"))
-                                         + QLatin1String("/healthy.case"));
+    if (!plugins.load({}, {directory.path()}) || !plugins.failures().isEmpty()) {
+        qFatal("cannot load the pack");
+    }
+    const auto cluster = readCaseFixture(object.contains("/k3s/")
+            ? inSources("tests/data/base/k3s.case")
+            : causeDirectory(QStringLiteral("kubelet-removed-flag")) + QLatin1String("/healthy.case"));
     const Diagnosis diagnosis =
         DiagnosisEngine(plugins.knowledge(), plugins.parsers()).diagnose(cluster.value());
     const CauseVerdict *cause = findBy(diagnosis.causes, u"site-fault", &CauseVerdict::id);
-    QVERIFY(cause);
-    const Fix fix = cause->fixes.value(0);
+    if (!cause) {
+        qFatal("the cause was not found");
+    }
+    return cause->fixes.value(0);
+}
+
+void TestFixes::anObjectGetsTheFixForItsKind_data()
+{
+    QTest::addColumn<QByteArray>("object");
+    QTest::addColumn<QString>("fix");
+    QTest::addColumn<QString>("secondTarget");
+    QSet<QString> covered;
+    const auto row = [&covered](const char *object, const char *fix = "", const char *secondTarget = "") {
+        QTest::newRow(object) << QByteArray(object) << fix << secondTarget;
+        covered.insert(QLatin1String(fix));
+    };
+    row("{sysctl: vm.max_map_count, expected: '262144'}", "set-sysctl",
+        "/etc/sysctl.d/zz-gordian-vm.max_map_count.conf");
+    row("{module: overlay, expected: present}", "load-module", "/etc/modules-load.d/gordian-overlay.conf");
+    row("{unit: iscsid, expected: running}", "start-unit", "iscsid");
+    row("{flag: --snapshot-count, in: /etc/kubernetes/manifests/etcd.yaml}", "set-static-pod-flag");
+    row("{setting: maxPods, in: /var/lib/kubelet/config.yaml}", "set-kubelet-setting", "kubelet");
+    row("{setting: snapshotter, in: /etc/containerd/config.toml, actual: 'snapshotter = zfs'}",
+        "set-containerd-setting", "containerd");
+    row("{setting: snapshotter, in: /etc/rancher/k3s/config.yaml}", "set-rancher-setting", "k3s");
+    row("{setting: mode, in: /api/v1/namespaces/kube-system/configmaps/kube-proxy, actual: 'mode: ipsv'}",
+        "set-kube-proxy-setting");
+    row("{apiField: spec.replicas, in: Deployment kube-system/coredns, expected: '2'}", "set-api-field");
+    row("{file: /var/lib/kubelet/config.yaml, actual: missing}", "regenerate-kubelet-config", "kubelet");
+    row("{mount: /etc/kubernetes/audit.yaml, in: kube-apiserver, expected: present}", "mount-apiserver-file");
+    row("{route: 10.1.0.0/16 via 192.0.2.9}", "remove-route");
+
+    row("{flag: --data-dir, in: /etc/kubernetes/manifests/etcd.yaml}");
+    row("{mount: /etc/shadow, in: kube-apiserver, expected: present}");
+    row("{route: default via 192.0.2.9}");
+    row("{sysctl: vm.max_map_count, actual: '1'}");
+    row("{sysctl: vm.max_map_count, expected: missing}");
+    row("{unit: 'a; reboot', expected: running}");
+    // A fix with a condition may need more than a healthy node.
+    for (const FixRule &rule : m_plugins.knowledge().fixes()) {
+        QVERIFY2(!rule.causes.isEmpty() || rule.condition || covered.contains(rule.fix.id),
+                 qPrintable(rule.fix.id));
+    }
+}
+
+void TestFixes::anObjectGetsTheFixForItsKind()
+{
+    QFETCH(const QByteArray, object);
+    const Fix fix = fixForObject(object);
     QTEST(fix.id, "fix");
-    QTEST(QString(fix.actions.value(1).file + fix.actions.value(1).unit), "lastTarget");
+    QTEST(QString(fix.actions.value(1).file + fix.actions.value(1).unit), "secondTarget");
+    if (!fix.id.isEmpty()) {
+        verifyFilledIn(fix);
+    }
+}
+
+void TestFixes::aSettingIsChangedAlone_data()
+{
+    QTest::addColumn<QByteArray>("object");
+    QTest::addColumn<QByteArray>("before");
+    QTest::addColumn<QByteArray>("after"); // empty: refused
+    const QByteArray containerd =
+        "{setting: snapshotter, in: /etc/containerd/config.toml, actual: 'snapshotter = zfs'}";
+    QTest::newRow("containerd") << containerd << QByteArray("[a]\n  snapshotter = \"zfs\" # b\n  c = 'zfs'\n")
+                                << QByteArray("[a]\n  snapshotter = \"native\" # b\n  c = 'zfs'\n");
+    QTest::newRow("containerd, in two tables")
+        << containerd << QByteArray("[a]\nsnapshotter = 'zfs'\n[b]\nsnapshotter = 'zfs'\n") << QByteArray();
+    const QByteArray k3s = "{setting: snapshotter, in: /etc/rancher/k3s/config.yaml}";
+    QTest::newRow("k3s") << k3s << QByteArray("# a\nsnapshotter: zfs\nb:\n  snapshotter: zfs\n")
+                         << QByteArray("# a\nsnapshotter: native\nb:\n  snapshotter: zfs\n");
+    QTest::newRow("k3s, a list") << k3s << QByteArray("snapshotter:\n  - zfs\n") << QByteArray();
+}
+
+void TestFixes::aSettingIsChangedAlone()
+{
+    QFETCH(const QByteArray, object);
+    QFETCH(const QByteArray, before);
+    const Result<Fix> fix = answered(fixForObject(object), {{QStringLiteral("value"), QStringLiteral("native")}});
+    QVERIFY(fix && !fix->actions.isEmpty());
+    Action edit = fix->actions.first();
+    QTemporaryFile file;
+    QVERIFY(file.open() && file.write(before) > 0 && file.flush());
+    const bool isAllowed = QProcess::execute(QStringLiteral("sh"),
+                                             {QStringLiteral("-c"), edit.check.replace(edit.file, file.fileName())})
+        == 0;
+    QTEST(isAllowed ? edited(before, edit.format, edit.changes).value() : QByteArray(), "after");
 }
 
 void TestFixes::oneFixCoversEveryAffectedNode()
@@ -358,6 +422,8 @@ void TestFixes::isOfferedForVariant_data()
     QTest::newRow("a client's certificate") << "control-plane-file-missing"
                                             << "sick-client.case"
                                             << "reissue-component-certificate";
+    QTest::newRow("a deleted kubelet configuration") << "kubelet-config-invalid" << "sick-2.case" << "regenerate-kubelet-config";
+    QTest::newRow("an encryption configuration") << "apiserver-encryption-config-not-mounted" << "sick.case" << "mount-apiserver-file";
 }
 
 /// A failure has several variants; a fix that covers one may miss another.
@@ -369,6 +435,7 @@ void TestFixes::isOfferedForVariant()
     QVector<Fix> offers;
     offersOf(cause, form, fix, &offers);
     QCOMPARE(offers.size(), 1);
+    verifyFilledIn(offers.first());
 }
 
 QTEST_GUILESS_MAIN(TestFixes)
