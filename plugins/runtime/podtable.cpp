@@ -64,13 +64,18 @@ bool createdTogether(const SandboxRow &row, const QMap<QString, QVector<SandboxR
 void addChurn(const PartFacts &facts, const QMap<QString, QVector<SandboxRow>> &pods)
 {
     QStringList churning;
+    QStringList renewed;
     qint64 youngest = kChurnRecentSeconds;
     qint64 oldest = 0;
     int first = 0;
     int last = 0;
     for (auto it = pods.cbegin(); it != pods.cend(); ++it) {
-        if (isChurning(*it) && !createdTogether(it->first(), pods)) {
-            const SandboxRow &row = it->first();
+        if (!isChurning(*it)) {
+            continue;
+        }
+        renewed.append(it.key());
+        const SandboxRow &row = it->first();
+        if (!createdTogether(row, pods)) {
             churning.append(it.key());
             youngest = qMin(youngest, *row.ageSeconds);
             oldest = qMax(oldest, *row.ageSeconds);
@@ -83,6 +88,10 @@ void addChurn(const PartFacts &facts, const QMap<QString, QVector<SandboxRow>> &
     }
     facts.add(QStringLiteral("runtime.churning-pods"), churning, first, {}, last);
     facts.add(QStringLiteral("runtime.churning-pod-count"), qint64(churning.size()), first, {}, last);
+    if (renewed.size() > 1) {
+        const SandboxRow row = pods.value(renewed.first()).first();
+        facts.add(QStringLiteral("runtime.renewed-pods"), renewed, row.firstLine, {}, row.lastLine);
+    }
 }
 
 } // namespace

@@ -9,6 +9,9 @@ checks:
         failed: 'Pods keep restarting: {runtime.churning-pods}'
       - if: runtime.churning-pod-count at least 1
         degraded: 'A pod restarted repeatedly: {runtime.churning-pods}'
+      # Pods that restart at the same moment look like a boot, unless the runtime has been up all along.
+      - if: runtime.renewed-pods exists and runtime.started at most now-20m
+        degraded: 'Pods keep restarting at the same moment: {runtime.renewed-pods}'
       - {if: runtime.churning-pod-count is 0, healthy: 'No pods are restarting repeatedly'}
     otherwise: {unknown: 'Pod restart counts are unknown'}
 
@@ -26,6 +29,7 @@ facts:
   runtime.churning-pods: {type: list, from: [runtime.sandboxes, runtime.ctr]}
   runtime.max-attempt: {type: int, from: [runtime.sandboxes, runtime.ctr]}
   runtime.notready-sandboxes: {type: int, from: [runtime.sandboxes, runtime.ctr]}
+  runtime.renewed-pods: {type: list, from: [runtime.sandboxes, runtime.ctr]}
   sandbox-run.created: {type: moment, from: [runtime.sandboxes, runtime.ctr]}
   sandbox.attempt: {type: int, from: [runtime.sandboxes, runtime.ctr]}
   sandbox.count: {type: int, from: [runtime.sandboxes, runtime.ctr]}

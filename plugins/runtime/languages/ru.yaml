@@ -1379,3 +1379,5 @@ texts:
     ru: 'Задать для {object.name} значение {option.value}.'
   - en: 'Change {object.name} of containerd'
     ru: 'Изменить {object.name} в конфигурации containerd'
+  - en: 'Pods keep restarting at the same moment: {runtime.renewed-pods}'
+    ru: 'Поды раз за разом перезапускаются одновременно: {runtime.renewed-pods}'
