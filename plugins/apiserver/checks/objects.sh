@@ -20,7 +20,7 @@ else
   case $info in *'(NotFound)'*) ;; *) incomplete failed cluster-info ;; esac
 fi
 if tokens=$(q -n kube-system get secrets --field-selector type=bootstrap.kubernetes.io/token -o name); then
-  n=0; rows count "$tokens"; echo "usable $n"
+  n=0; rows count "$tokens"; echo "usable $n bootstrap tokens in kube-system"
 else
   incomplete failed bootstrap-tokens
 fi
@@ -68,7 +68,7 @@ hook() {
   port=${backends#*/} a=${backends%/*}
   # With several ports, the one that the API server calls is not known here.
   case $port in *' '*) ;; *) [ -z "$a" ] || echo "backend $1 ${a%% *} $port" ;; esac
-  if [ -n "$a" ]; then a=some; else a=none; fi
+  if [ -n "$a" ]; then a=some; else a="none (the Service $service has no ready endpoints)"; fi
   printf 'webhook %s %s %s\n' "$1" "$2" "$a"
 }
 hooks=$(q get validatingwebhookconfigurations,mutatingwebhookconfigurations -o 'go-template={{ range .items }}{{ range .webhooks }}{{ .name }} {{ .failurePolicy }} {{ with .clientConfig.service }}{{ .namespace }} {{ .name }}{{ end }}{{ println }}{{ end }}{{ end }}') ||

@@ -20,11 +20,11 @@ facts:
   apiserver.webhook-endpoints:
     type: text
     from: [apiserver.objects]
-    pattern: ^webhook (?P<subject>\S+) (?P<value>(?:Fail|Ignore) (?:none|some|url))$
+    pattern: ^webhook (?P<subject>\S+) (?P<value>(?:Fail|Ignore) (?:none|some|url))\b
   apiserver.webhook-without-backend:
     type: text
     from: [apiserver.objects]
-    pattern: ^webhook (?P<subject>(?P<value>\S+)) Fail none$
+    pattern: ^webhook (?P<subject>(?P<value>\S+)) Fail none\b
   apiserver.webhook-in-error:
     type: text
     from: [apiserver.log]
@@ -33,7 +33,7 @@ facts:
     type: int
     from: [apiserver.objects]
     section: cluster-info
-    pattern: ^usable (?P<value>\d+)$
+    pattern: ^usable (?P<value>\d+)\b
 
 probes:
   apiserver.objects:

@@ -150,12 +150,6 @@ texts:
       Процесс исправен и слушает порт, но пакеты до него не доходят. При DROP клиент получает таймаут, при REJECT — "connection refused" или "no route
       to host".
   - en: >-
-      Depending on the port, kubectl and kubeadm join fail, nodes go NotReady, etcd becomes unreachable for clients or
-      peers, or logs and exec fail.
-    ru: >-
-      В зависимости от порта не работают kubectl и kubeadm join, узлы переходят в NotReady, etcd недоступен клиентам или
-      другим участникам либо не работают logs и exec.
-  - en: >-
       A process listens on port 6443, 2379, 2380 or 10250, a firewall rule blocks that port, and a test connection to it
       fails.
     ru: >-
@@ -2759,3 +2753,5 @@ texts:
     ru: 'Удалить маршрут.'
   - en: 'the destination has another route, and nothing adds this one again'
     ru: 'к адресату есть другой маршрут, а этот не появляется снова'
+  - en: 'Clients of that port fail: kubectl and the kubelets for 6443, etcd for 2379 and 2380, logs and exec for 10250.'
+    ru: 'Клиенты этого порта не работают: kubectl и kubelet для 6443, etcd для 2379 и 2380, logs и exec для 10250.'

@@ -5,12 +5,14 @@ number PACE
 said=$(timeout $((6 * PACE)) ctr --connect-timeout 4s namespaces ls -q 2>&1 >/dev/null)
 code=$?
 case $code:$said in
-0:*) echo 'answer ok' ;;
-124:* | 137:* | 143:* | *deadline* | *'timed out'*) echo 'answer none' ;;
+0:*) answer=ok ;;
+124:* | 137:* | 143:* | *deadline* | *'timed out'*) answer=none ;;
 # ctr has given up waiting for the greeting, and closed the connection itself.
-*'server preface'*'use of closed'*) echo 'answer none' ;;
-*) echo 'answer refused' ;;
+*'server preface'*'use of closed'*) answer=none ;;
+*) answer=refused ;;
 esac
+said=${said:-no output}
+echo "answer $answer (ctr namespaces ls exits with $code: ${said##*"$NL"})"
 i=
 named() {
   case $1$2$3 in
@@ -37,6 +39,6 @@ if [ -n "$i" ] && recall l ctr --connect-timeout 2s -n k8s.io images ls -q; then
 fi
 pids containerd && {
   setting s State: "$ROOT/proc/${PIDS%%"$NL"*}/status"
-  echo "state ${s%% *}"
+  echo "state $s"
 }
 true

@@ -2,7 +2,7 @@ facts:
   runtime.answer:
     type: text
     from: [runtime.answer]
-    pattern: ^answer (?P<value>\S+)$
+    pattern: ^answer (?P<value>\S+)
     title: containerd socket response
 
 probes:

@@ -23,7 +23,7 @@ impact: >-
   Requests to the API group fail and deleted namespaces are stuck in Terminating. If it is the metrics API, autoscalers
   get no metrics.
 diagnosis: An APIService reports Available=False while the API server's /readyz returns 200.
-proof: apiserver.apiservice-available is False and apiserver.readyz is 200
+proof: apiserver.apiservice-available is False and given apiserver.readyz is 200
 supports:
   - {if: apiserver.apiservice-available is False, weight: 2.5}
   - {if: seen apiserver.log.aggregated-down, weight: 1.15}

@@ -3,8 +3,9 @@ component: certificates
 title: API server address is missing from the certificate SANs
 sentence: The kube-apiserver certificate on {node} has no SAN for the address that clients connect to
 object:
-  - if: certificates.operator-host exists
+  - if: certificates.operator-host exists and certificate.names[{path.apiserver-cert}] exists
     certificate: '{path.apiserver-cert}'
+    actual: '{certificate.names}'
     expected: '{certificates.operator-host}'
     sentence: The API server certificate on {node} has no SAN for {certificates.operator-host}, which kubectl connects to
   - if: 'certificate.names-complete[served:6443] is false or certificate.names-complete[{path.apiserver-cert}] is false'

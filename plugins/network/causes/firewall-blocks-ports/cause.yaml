@@ -17,9 +17,7 @@ messages:
 why: >-
   The process is healthy and listening, but packets are dropped or rejected before they reach it. Drops appear as
   timeouts, rejects as "connection refused" or "no route to host".
-impact: >-
-  Depending on the port, kubectl and kubeadm join fail, nodes go NotReady, etcd becomes unreachable for clients or
-  peers, or logs and exec fail.
+impact: 'Clients of that port fail: kubectl and the kubelets for 6443, etcd for 2379 and 2380, logs and exec for 10250.'
 diagnosis: >-
   A process listens on port 6443, 2379, 2380 or 10250, a firewall rule blocks that port, and a test connection to it
   fails.

@@ -65,7 +65,7 @@ facts:
   runtime.process-state:
     type: text
     from: [runtime.answer]
-    pattern: ^state (?P<value>\S+)$
+    pattern: ^state (?P<value>\S+)
     title: 'containerd process state (T: stopped)'
 
 signatures:
