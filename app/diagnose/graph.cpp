@@ -123,19 +123,22 @@ QHash<QString, QString> confirmedOrigins(const QVector<CauseVerdict> &causes)
     return origins;
 }
 
-/// A confirmed lower-level cause that explains all failures here, though the layers between look healthy: a
-/// runtime that kills sandboxes leaves the kubelet healthy and etcd down.
-QString explainedByDependency(RuleEvaluator &eval, const QHash<QString, QString> &origins, const Needs &needs,
-                              const GraphVertex &vertex)
+/// A confirmed cause that explains all failures here, though the layers between look healthy: a runtime that
+/// kills sandboxes leaves the kubelet healthy and etcd down. It must lie in a dependency, unless this
+/// component only logs errors: the runtime reports those of the CNI plugin that it calls.
+QString explainedElsewhere(RuleEvaluator &eval, const QHash<QString, QString> &origins, const Needs &needs,
+                           const GraphVertex &vertex)
 {
     QStringList found;
+    bool onlyLogs = true;
     for (const EvaluatedCheck *each : eval.of(vertex.node, vertex.component)) {
         if (each->finding.health == Health::Failed) {
             found.append(origins.value(vertexId(vertex.node, each->finding.id)));
+            onlyLogs = onlyLogs && each->finding.id.startsWith(u"derived.");
         }
     }
-    return !found.contains(QString()) && needs.of(vertex.id).contains(found.value(0)) ? found.first()
-                                                                                      : QString();
+    const QString origin = found.contains(QString()) ? QString() : found.value(0);
+    return onlyLogs || needs.of(vertex.id).contains(origin) ? origin : QString();
 }
 
 void fillCard(RuleEvaluator &eval, const CardRule &card, GraphVertex &vertex)
@@ -243,8 +246,8 @@ void blockFailures(RuleEvaluator &eval, Diagnosis &diagnosis)
         const QString held = service.isEmpty()
             ? blockingDependency(eval.facts().knowledge(), vertices, needs, vertex)
             : service;
-        const QString by = held.isEmpty() ? explainedByDependency(eval, origins, needs, vertex) : held;
-        if (!by.isEmpty()) {
+        const QString by = held.isEmpty() ? explainedElsewhere(eval, origins, needs, vertex) : held;
+        if (vertices.contains(by)) {
             vertex.health = Health::Blocked;
             vertex.blockedBy = by;
         }

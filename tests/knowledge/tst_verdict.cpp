@@ -3,6 +3,7 @@
 
 // The rules of "The verdict" in architecture.md, with the built-in packs.
 
+#include "core/lists.h"
 #include "diagnose/combinedfix.h"
 #include "diagnose/diagnose.h"
 #include "pluginhost/pluginhost.h"
@@ -32,6 +33,7 @@ private slots:
     void faultsThatBlockEachOtherGetOneFix();
     void aProvenCauseNamesOnlyItsOwnSetting();
     void aCauseRecommendsItsRecovery();
+    void loggingTheFailureOfAnotherIsNotBeingDown();
     void theEngineNamesNoComponentOrProbe();
     void effectsFollowFromTheGraph();
 
@@ -145,6 +147,17 @@ void TestVerdict::aCauseRecommendsItsRecovery()
         readCaseFixture(inSources("plugins/staticpods/causes/kubeadm-upgrade-unfinished/sick.case"));
     QVERIFY(cluster.has_value());
     QCOMPARE(m_diagnostician->diagnose(*cluster).causes.value(0).recovery, u"upgrade-finish");
+}
+
+void TestVerdict::loggingTheFailureOfAnotherIsNotBeingDown()
+{
+    const auto cluster = readCaseFixture(inSources("plugins/cni/causes/leftover-cni-config/sick-logged.case"));
+    QVERIFY(cluster.has_value());
+    const Diagnosis diagnosis = m_diagnostician->diagnose(*cluster);
+    const GraphVertex *runtime = findBy(diagnosis.vertices, u"runtime", &GraphVertex::component);
+    QVERIFY(runtime);
+    QCOMPARE(runtime->health, Health::Blocked);
+    QCOMPARE(runtime->blockedBy, vertexId(runtime->node, QStringLiteral("cni")));
 }
 
 void TestVerdict::theEngineNamesNoComponentOrProbe()
