@@ -31,11 +31,12 @@ void addTracedSetting(CauseVerdict &verdict, const TracedSetting &traced, bool i
     }
 }
 
-/// Two causes that point to the same object on one node are one fault.
+/// Two causes that point to the same object on one node are one fault. An API object is on every node.
 bool haveSameObject(const CauseVerdict &one, const CauseVerdict &other)
 {
     const ObjectRef &object = one.fault.object;
-    return one.node == other.node && !object.name.isEmpty() && object == other.fault.object
+    const bool isShared = object.kind == ObjectKind::ApiObject && one.id != other.id;
+    return (isShared || one.node == other.node) && !object.name.isEmpty() && object == other.fault.object
         && !one.fault.actual.isEmpty() && one.fault.actual == other.fault.actual;
 }
 

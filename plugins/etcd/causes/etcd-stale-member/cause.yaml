@@ -6,6 +6,7 @@ object:
   - {if: 'etcd.member-names contains "(unstarted)"', apiObject: 'member (unstarted)', actual: '{etcd.member-names}'}
   - if: etcd.member-url same as etcd.silent-url[*]
     apiObject: 'member {subject}'
+    in: etcd
     actual: unreachable
     sentence: The etcd member {subject} does not answer, and {etcd.member-name} is no longer a Node of the cluster
   - {apiObject: member, actual: '{etcd.member-names}'}
