@@ -84,7 +84,8 @@ QStringList userKubeconfigs(const QString &shell)
     static const QRegularExpression option(
         QStringLiteral(R"re((?:--kubeconfig(?:=|\s+)|\bKUBECONFIG=)["']?([^\s"';|&)]+))re"));
     static const auto roots = QStringLiteral("/(?:etc|root|var/lib/(?:kubelet|rancher|k0s))/");
-    static const QRegularExpression ours(QStringLiteral(R"re(^(?:%1|\$\{?KEEP\b))re").arg(roots));
+    // The parameter of a shared action is checked in each fix that fills it.
+    static const QRegularExpression ours(QStringLiteral(R"re(^(?:%1|\$\{?KEEP\b|\{with\.))re").arg(roots));
     static const QRegularExpression variable(QStringLiteral(R"re(^\$\{?(\w+)\}?$)re"));
     QStringList lintErrors;
     for (auto found = option.globalMatch(shell); found.hasNext();) {
