@@ -42,7 +42,11 @@ recoveries:
       - inspect_node; inspect_etcd; inspect_source {option.source}; echo rebuild=yes
       - inspect_vacated {all.members},{all.initial}; inspect_kinship {peer},{members},{initial} {primary.peer},{primary.members},{primary.initial}
       - inspect_rebuild {all.members} {all.initial} {all.peer},{all.vacated} {option.fenced}
-    options: [survivor, rebuild]
+    options:
+      - survivor
+      - rebuild
+      - id: delete-nodes
+        title: '"yes" to delete the Nodes of the missing members, so that their pods start elsewhere'
     roles:
       - id: primary
         nodes: data,eligible,!learner
@@ -76,6 +80,10 @@ recoveries:
       - survivor
       - new-cluster
       - ready
+      # Pods of a StatefulSet would otherwise wait for their node forever.
+      - nodes: role=primary,control-plane,absent,option.delete-nodes=yes
+        text: 'Save and delete the Nodes {absent-names}, so that their pods start elsewhere.'
+        run: require_fenced {absent}; retry 60 delete_nodes {absent-names}
     verify:
       says: 'etcd and the API server are healthy'
       command: verify_cluster {all.client} {all.peer}; require_fenced {absent}

@@ -215,3 +215,12 @@ join_cluster() {
     retry 600 promote
     start $components
 }
+
+# delete_nodes NAME,...: a retry keeps what the first attempt saved.
+delete_nodes() {
+    for each in $(echo "$1" | tr , ' '); do
+        [ -s "$KEEP/node-$each.yaml" ] ||
+            kube get node --ignore-not-found -o yaml -- "$each" >"$KEEP/node-$each.yaml" || return
+        kube delete node --ignore-not-found -- "$each" || return
+    done
+}

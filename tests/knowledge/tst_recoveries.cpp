@@ -23,7 +23,7 @@ class TestRecoveries : public QObject {
 private:
     /// `labels`: those of each node, separated by semicolons.
     Plan plan(const QString &id, const QByteArray &labels, const QString &distribution = {},
-              const QVector<LabeledNode> &unreachable = {}) const
+              const QVector<LabeledNode> &unreachable = {}, const Labels &options = {}) const
     {
         const KnowledgeBase &knowledge = m_plugins.knowledge();
         QVector<LabeledNode> nodes;
@@ -36,7 +36,7 @@ private:
             nodes.append({node, knowledge.distribution(distribution), true,
                           parseLabels(all.replace(' ', '\n')).value()});
         }
-        return RecoveryCluster(*std::ranges::find(knowledge.recoveries(), id, &RecoveryRule::id), {},
+        return RecoveryCluster(*std::ranges::find(knowledge.recoveries(), id, &RecoveryRule::id), options,
                                nodes + unreachable)
             .complete({});
     }
@@ -101,6 +101,17 @@ private slots:
                  hashOf(plan(QStringLiteral("etcd-quorum"), "index=19;index=20;learner=yes")));
         QVERIFY(hashOf(result)
                 != hashOf(plan(QStringLiteral("etcd-quorum"), "index=21;index=20;learner=yes")));
+    }
+
+    void deletesTheNodesOfLostMembersOnlyIfAsked()
+    {
+        const auto lastCommand = [this](const char *answer) {
+            const Plan result = plan(QStringLiteral("etcd-quorum"), "absent=https://10.0.0.2:2380 absent-names=cp2",
+                                     {}, {}, {{QStringLiteral("delete-nodes"), QLatin1String(answer)}});
+            return result.actions.value(result.actions.size() - 1).action.command.trimmed();
+        };
+        QVERIFY(lastCommand("yes").endsWith(u"delete_nodes 'cp2'"));
+        QVERIFY(lastCommand("no").endsWith(u"await_control_plane"));
     }
 
     void aMachineThatAnswersIsUp_data()

@@ -412,3 +412,7 @@ texts:
     ru: 'С этого момента кластер назначает поды на новый узел. Чтобы удалить узел, выполните drain и kubeadm reset.'
   - en: 'the new node is registered and reports its status'
     ru: 'новый узел зарегистрирован и сообщает свое состояние'
+  - en: '"yes" to delete the Nodes of the missing members, so that their pods start elsewhere'
+    ru: '"yes", чтобы удалить объекты Node недостающих участников: их поды запустятся на других узлах'
+  - en: 'Save and delete the Nodes {absent-names}, so that their pods start elsewhere.'
+    ru: 'Сохранить и удалить объекты Node {absent-names}, чтобы их поды запустились на других узлах.'

@@ -56,9 +56,10 @@ recovery:
   - if: etcd.member-names exists and not seen etcd.status.member-refuses within 2 minutes
     use: etcd-quorum
     ask:
-      id: fenced
-      question: Which of the members {etcd.member-names} are powered off for good? Separate the names with commas.
-      pattern: '[\w.-]+(,[\w.-]+)*'
+      - id: fenced
+        question: Which of the members {etcd.member-names} are powered off for good? Separate the names with commas.
+        pattern: '[\w.-]+(,[\w.-]+)*'
+      - {id: delete-nodes, value: 'yes'}
 sources: [https://etcd.io/docs/v3.5/op-guide/recovery/]
 
 signatures:
