@@ -53,6 +53,11 @@ class QuorumLost(Incident):
         self.answers["fenced"] = ",".join(self.lost)
         return self.cause("api member of etcd", [], r"(?i)quorum", "etcd-quorum-lost", f"{SYMPTOMS} machine-powered-off")
 
+    def targets(self):
+        """The operator stops naming the lost machines once they have left the cluster."""
+        nodes = self.cluster.run(self.survivor, "kubectl get nodes -o name --request-timeout 2s", check=False)
+        return [self.survivor] if nodes.split() == [f"node/{self.survivor}"] else super().targets()
+
     def happen(self):
         self.acceptance.admin, self.acceptance.members = self.survivor, [self.survivor]
         self.power_off(*self.lost)
