@@ -6,6 +6,7 @@
 #include "core/lists.h"
 #include "diagnose/combinedfix.h"
 #include "diagnose/diagnose.h"
+#include "diagnose/vertices.h"
 #include "pluginhost/pluginhost.h"
 #include "support/casefixture.h"
 #include "support/diagnosistext.h"

@@ -1381,3 +1381,5 @@ texts:
     ru: 'Изменить {object.name} в конфигурации containerd'
   - en: 'Pods keep restarting at the same moment: {runtime.renewed-pods}'
     ru: 'Поды раз за разом перезапускаются одновременно: {runtime.renewed-pods}'
+  - en: 'containerd restarts; containers keep running.'
+    ru: 'containerd перезапустится; контейнеры продолжат работать.'
