@@ -3,6 +3,7 @@
 
 #include "report/document/causepage.h"
 
+#include "core/lists.h"
 #include "core/text/placeholderregex.h"
 #include "knowledge/expressions.h"
 #include "knowledge/objectfixes.h"
@@ -165,22 +166,26 @@ QString withoutPlaceholders(const QString &text, const CauseRule &cause, const K
     return shown;
 }
 
-/// Its own, or else those for the objects that it can point to.
-QVector<const FixRule *> fixesOf(const CauseRule &cause, const KnowledgeBase &knowledge)
+/// Its own, or else those for the objects that it can point to. A recovery is offered instead of the latter.
+QVector<Fix> fixesOf(const CauseRule &cause, const KnowledgeBase &knowledge)
 {
-    QVector<const FixRule *> found;
+    QVector<Fix> found;
     for (const FixRule &rule : knowledge.fixes()) {
         if (rule.causes.contains(cause.id)) {
-            found.append(&rule);
+            found.append(rule.fix);
         }
     }
-    for (const ObjectRule &object : found.isEmpty() ? cause.objects : QVector<ObjectRule>()) {
+    if (!found.isEmpty() || !cause.recoveries.isEmpty()) {
+        return found;
+    }
+    for (const ObjectRule &object : cause.objects) {
         const Distribution &there =
             distributionFor(object.fault.object.name + object.fault.object.in, cause, knowledge);
         const Fault fault = filledFault(object.fault, [&](const QString &text) { return there.filled(text); });
         for (const FixRule *rule : fixesForObject(knowledge, fault, there)) {
-            if (!found.contains(rule)) {
-                found.append(rule);
+            if (!findBy(found, rule->fix.id, &Fix::id)) {
+                found.emplace_back(rule->fix).title = rule->fix.title.with(QStringLiteral("object.name"), fault.object.name)
+                    .with(QStringLiteral("object.in"), fault.object.in).with(QStringLiteral("object.expected"), fault.expected);
             }
         }
     }
@@ -265,10 +270,9 @@ private:
     QString fixes() const
     {
         QString lines;
-        for (const FixRule *rule : fixesOf(m_cause, m_knowledge)) {
+        for (const Fix &fix : fixesOf(m_cause, m_knowledge)) {
             lines += QStringLiteral("- %2. %3 *%4*\n\n      gordianctl fix plan NODE --fix %1\n\n")
-                         .arg(rule->fix.id, said(rule->fix.title), said(rule->fix.effect),
-                              m_phrases.risk(rule->fix.risk));
+                         .arg(fix.id, said(fix.title), said(fix.effect), m_phrases.risk(fix.risk));
         }
         return lines.isEmpty()
             ? lines
