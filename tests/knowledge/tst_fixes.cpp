@@ -115,6 +115,8 @@ private slots:
     void anObjectGetsTheFixForItsKind();
     void aSettingIsChangedAlone_data();
     void aSettingIsChangedAlone();
+    void onlyACsrForTheNodeItselfIsApproved_data();
+    void onlyACsrForTheNodeItselfIsApproved();
     void oneFixCoversEveryAffectedNode();
     void networkChangesUndoThemselves();
     void noStepOverwritesAFile();
@@ -298,6 +300,40 @@ void TestFixes::aSettingIsChangedAlone()
                                              {QStringLiteral("-c"), edit.check.replace(edit.file, file.fileName())})
         == 0;
     QTEST(isAllowed ? edited(before, edit.format, edit.changes).value() : QByteArray(), "after");
+}
+
+void TestFixes::onlyACsrForTheNodeItselfIsApproved_data()
+{
+    QTest::addColumn<QString>("node");
+    QTest::addColumn<QString>("names");
+    QTest::addColumn<bool>("isApproved");
+    QTest::newRow("its own") << "cp1" << "DNS:cp1,IP:10.77.77.11" << true;
+    QTest::newRow("in another order") << "cp1" << "IP:10.77.77.11,DNS:cp1" << true;
+    QTest::newRow("the API's Service") << "cp1" << "DNS:cp1,IP:10.96.0.1" << false;
+    QTest::newRow("another subject") << "cp2" << "DNS:cp1" << false;
+    // "cp1\n" or "cp1\0", and then 10.96.0.1
+    QTest::newRow("behind a newline") << "cp1" << "DER:300C82046370310A87040A600001" << false;
+    QTest::newRow("behind NUL") << "cp1" << "DER:300C82046370310087040A600001" << false;
+}
+
+void TestFixes::onlyACsrForTheNodeItselfIsApproved()
+{
+    QFETCH(const QString, node);
+    QFETCH(const QString, names);
+    QVector<Fix> offers;
+    offersOf(QStringLiteral("kubelet-serving-csr-pending"), QStringLiteral("sick.case"),
+             QStringLiteral("approve-kubelet-serving-csr"), &offers);
+    QCOMPARE(offers.size(), 1);
+    const QString server = QStringLiteral(R"(kubectl() {
+        case $* in
+        *jsonpath*) openssl req -new -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout /dev/null \
+            -subj /O=system:nodes/CN=system:node:%1 -addext subjectAltName=%2 2>/dev/null | base64 ;;
+        *) echo 'csr-bjtrd   9s   kubernetes.io/kubelet-serving   system:node:cp1   <none>   Pending' ;;
+        esac
+    }
+    )").arg(node, names);
+    const QString check = offers.first().actions.first().check;
+    QTEST(QProcess::execute(QStringLiteral("sh"), {QStringLiteral("-c"), server + check}) == 0, "isApproved");
 }
 
 void TestFixes::oneFixCoversEveryAffectedNode()

@@ -28,4 +28,4 @@ commands:
     run: !file own-serving-request.sh
 
 facts:
-  network.interface-address: {type: text, from: [network.addresses], pattern: '^\d+: \S+ +inet (?P<value>[\d.]+)/(?:\d|[12]\d|3[01]) .*scope global'}
+  network.interface-address: {type: text, from: [network.addresses], pattern: '^\d+: \S+ +inet6? (?P<value>[\da-f.:]+)/(?:\d|[12]\d|3[01]|48|56|64) .*scope global'}
