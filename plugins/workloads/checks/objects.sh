@@ -52,7 +52,8 @@ lines='{{ $it := . }}{{ $made := .metadata.creationTimestamp }}
   {{- range .status.conditions }}{{ if and (eq .type "Failed") (eq (print .reason) "DeadlineExceeded") (gt (print .lastTransitionTime) "'$recent'") }}
   {{- printf "%v %v activeDeadlineSeconds=%v\n" $made $name $it.spec.activeDeadlineSeconds }}{{ end }}{{ end }}
 {{- else if and (eq .kind "CertificateSigningRequest") (not .status.certificate) }}
-  {{- printf "%v %v signer=%v state=" $made $name .spec.signerName }}{{ range .status.conditions }}{{ .type }}{{ end }}{{ println }}
+  {{- printf "%v %v signer=%v state=" $made $name .spec.signerName }}{{ range .status.conditions }}{{ .type }}{{ end }}
+  {{- if eq .spec.signerName "kubernetes.io/kubelet-serving" }} by={{ .spec.username }}{{ end }}{{ println }}
 {{- end }}'
 listed=$(each "go-template=$related$lines" /api/v1/nodes /api/v1/pods /apis/apps/v1/deployments \
   daemonsets.apps,statefulsets.apps,services,endpointslices.discovery.k8s.io,poddisruptionbudgets.policy,horizontalpodautoscalers.autoscaling,networkpolicies.networking.k8s.io \
