@@ -70,6 +70,8 @@ recoveries:
       - survivor
       - absent
       - rebuild
+      - some: role=primary,absent,option.delete-nodes=yes
+        warn: 'The Nodes {absent-names} are deleted, and writes that only they hold will be lost. Their machines must stay powered off: their pods start elsewhere, and they would register again without their taints. Replace them with control-plane-node.'
     steps:
       - snapshot
       - rebuild
@@ -83,7 +85,7 @@ recoveries:
       # Pods of a StatefulSet would otherwise wait for their node forever.
       - nodes: role=primary,control-plane,absent,option.delete-nodes=yes
         text: 'Save and delete the Nodes {absent-names}, so that their pods start elsewhere.'
-        run: require_fenced {absent}; retry 60 delete_nodes {absent-names}
+        run: require_fenced {absent}; retry 60 delete_nodes {absent-names} {absent}
     verify:
       says: 'etcd and the API server are healthy'
       command: verify_cluster {all.client} {all.peer}; require_fenced {absent}

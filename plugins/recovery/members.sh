@@ -216,11 +216,16 @@ join_cluster() {
     start $components
 }
 
-# delete_nodes NAME,...: a retry keeps what the first attempt saved.
+# delete_nodes NAMES URLS: only a Node that has the address of a missing member, since an outdated record can bear
+# the name of a live one. A retry keeps what the first attempt saved.
 delete_nodes() {
-    for each in $(echo "$1" | tr , ' '); do
-        [ -s "$KEEP/node-$each.yaml" ] ||
-            kube get node --ignore-not-found -o yaml -- "$each" >"$KEEP/node-$each.yaml" || return
-        kube delete node --ignore-not-found -- "$each" || return
+    hosts=$(for url in $(words "$2"); do host_of "$url"; done | paste -sd , -)
+    for each in $(words "$1"); do
+        addresses=$(kube get node --ignore-not-found -o 'jsonpath={$..addresses[*].address}' -- "$each") || return
+        for address in $addresses; do
+            listed "$address" "$hosts" || continue
+            [ -s "$KEEP/node-$each.yaml" ] || kube get node -o yaml -- "$each" >"$KEEP/node-$each.yaml" || return
+            kube delete node --ignore-not-found -- "$each" || return
+        done
     done
 }

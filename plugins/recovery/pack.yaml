@@ -100,7 +100,7 @@ recoveryParts:
         refuse: 'The API serves data, so etcd has a quorum on nodes that could not be inspected. Add them, and use etcd-member for a single member.'
       - some: rebuild,role=primary,unknown
         refuse: 'These etcd members do not answer: {unknown}. They may be cut off by a network fault and still accept writes, which would leave you with two clusters. Once you have made sure that they are powered off, set the option fenced={absent-names}.'
-      - some: rebuild,role=primary,absent
+      - some: rebuild,role=primary,absent,option.delete-nodes!=yes
         warn: 'You have declared these members fenced: {absent-names}. Writes that only they hold will be lost. Bring them back one at a time with etcd-member: together they could form a second cluster.'
       - some: rebuild,role=primary,unrecorded
         warn: 'No node has a readable record of the etcd members. Make sure that every member is listed or powered off.'

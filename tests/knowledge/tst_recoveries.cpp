@@ -110,7 +110,7 @@ private slots:
                                      {}, {}, {{QStringLiteral("delete-nodes"), QLatin1String(answer)}});
             return result.actions.value(result.actions.size() - 1).action.command.trimmed();
         };
-        QVERIFY(lastCommand("yes").endsWith(u"delete_nodes 'cp2'"));
+        QVERIFY(lastCommand("yes").endsWith(u"delete_nodes 'cp2' 'https://10.0.0.2:2380'"));
         QVERIFY(lastCommand("no").endsWith(u"await_control_plane"));
     }
 

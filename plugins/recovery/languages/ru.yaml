@@ -416,3 +416,5 @@ texts:
     ru: '"yes", чтобы удалить объекты Node недостающих участников: их поды запустятся на других узлах'
   - en: 'Save and delete the Nodes {absent-names}, so that their pods start elsewhere.'
     ru: 'Сохранить и удалить объекты Node {absent-names}, чтобы их поды запустились на других узлах.'
+  - en: 'The Nodes {absent-names} are deleted, and writes that only they hold will be lost. Their machines must stay powered off: their pods start elsewhere, and they would register again without their taints. Replace them with control-plane-node.'
+    ru: 'Объекты Node {absent-names} будут удалены, а записи, которые есть только на этих узлах, будут потеряны. Эти машины должны оставаться выключенными: их поды запустятся на других узлах, а сами они зарегистрировались бы заново без taint. Замените их с помощью control-plane-node.'
