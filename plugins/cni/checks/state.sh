@@ -121,7 +121,8 @@ if [ -n "$c" ] && have ip; then
   b='' s='' m='' g=
   rows field "$(grep -o -E '"(bridge|subnet|mtu|gateway)"[[:space:]]*:[[:space:]]*"?[^",}[:space:]]*' "$c" 2>/dev/null)"
   case "$b:$s" in
-  ?*:*.*.*.*/*) if [ -z "$g" ]; then
+  # The plugin gives the bridge an address only if it is the gateway. Any other is the node's own.
+  ?*:*.*.*.*/*) if [ -z "$g" ] && grep -qE '"is(Default)?Gateway"[[:space:]]*:[[:space:]]*true' "$c"; then
     n=${s%/*} l=${n##*.}
     number l
     want=${n%.*}.$((l + 1))

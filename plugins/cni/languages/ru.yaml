@@ -2245,3 +2245,5 @@ texts:
     ru: 'Новые поды на {node} могут остаться без сети.'
   - en: 'The pods on the node restart with new addresses, and the bridge gets the correct one.'
     ru: 'Поды на узле перезапустятся с новыми адресами, а мост получит правильный адрес.'
+  - en: 'The bridge {subject} on {node} has an address outside the subnet of its CNI configuration'
+    ru: 'Адрес моста {subject} на {node} не входит в подсеть из его конфигурации CNI'

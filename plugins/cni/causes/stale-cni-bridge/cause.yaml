@@ -2,7 +2,11 @@ cause: stale-cni-bridge
 component: cni
 title: Stale cni0 bridge has an IP address from a different CIDR
 sentence: cni0 on {node} does not have {cni.flannel-address}, the address for the node's assigned subnet
-object: {link: cni0, expected: '{cni.flannel-address}'}
+object:
+  - if: cni.bridge-address matches ^other and not cni.flannel-address exists
+    link: '{subject}'
+    sentence: The bridge {subject} on {node} has an address outside the subnet of its CNI configuration
+  - {link: cni0, expected: '{cni.flannel-address}'}
 messages:
   - 'failed to set bridge addr: "cni0" already has an IP address different from'
 why: >-
