@@ -1,15 +1,8 @@
 fixes:
   enable-time-sync:
     causes: [clock-skew]
-    if:
-      any:
-        - time.installed[chronyd] exists
-        - time.installed[chrony] exists
-        - time.installed[systemd-timesyncd] exists
-        - time.installed[ntpsec] exists
-        - time.installed[ntpd] exists
-        - time.installed[ntp] exists
-        - time.installed[openntpd] exists
+    # A second service would stop the one that runs, and a rollback would leave none.
+    if: time.installed exists and not time.service is active
     title: Enable and start the time sync service
     effect: >-
       The clock may jump to the correct time. The API server restarts if its certificate was issued while the clock was
