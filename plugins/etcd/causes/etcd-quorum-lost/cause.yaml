@@ -49,7 +49,7 @@ steps:
   - text: >-
       On k3s and RKE2, only if the other servers are permanently lost: back up the data and remove the "server:" key
       from the config. Then run k3s server or rke2 server with --cluster-reset and the flags from the systemd unit.
-    command: "systemctl stop {unit.kubelet} && cp -a {path.etcd-data} /root/etcd.last && k3s server --cluster-reset && systemctl start {unit.kubelet}"
+    command: "systemctl stop {unit.kubelet} && cp -a {path.etcd-data} /root/etcd.last && sed -i.before '/^server:/d' {path.config} && k3s server --cluster-reset && systemctl start {unit.kubelet}"
     risk: 'On each of the other servers, you must move the server/db directory aside and rejoin the cluster.'
 recovery:
   # A machine that refuses connections is running: its member should be started again, which loses nothing.
