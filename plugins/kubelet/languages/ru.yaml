@@ -1857,3 +1857,5 @@ texts:
     ru: 'kubelet на {node} завершается при запуске: он отклоняет {seen.field} в своей конфигурации'
   - en: 'The kubelet rejects a value in its config file'
     ru: 'kubelet отклоняет значение в своём файле конфигурации'
+  - en: 'If a control plane join stopped at check-etcd, first remove the missing member, as the runbook etcd-stale-member describes. Then join with --control-plane.'
+    ru: 'Если присоединение узла control plane остановилось на check-etcd, сначала удалите недостающего участника, как описано в инструкции etcd-stale-member. Затем выполните join с --control-plane.'

@@ -76,6 +76,7 @@ recovery:
 steps:
   - text: List the leftover files and their timestamps.
     command: ls -lR --time-style=long-iso {path.kubernetes}
+  - text: If a control plane join stopped at check-etcd, first remove the missing member, as the runbook etcd-stale-member describes. Then join with --control-plane.
   - text: 'If none of the leftover files are needed, run kubeadm reset.'
     command: kubeadm reset
     risk: Deletes all Kubernetes state on this node, including etcd data. Never run this on a node of a live cluster.
