@@ -31,11 +31,16 @@ void addTracedSetting(CauseVerdict &verdict, const TracedSetting &traced, bool i
     }
 }
 
-/// Two causes that point to the same object on one node are one fault. An API object is on every node.
+/// Two causes that point to the same object on one node are one fault. An API object is on every node,
+/// also one that the first cause was only traced to.
 bool haveSameObject(const CauseVerdict &one, const CauseVerdict &other)
 {
     const ObjectRef &object = one.fault.object;
     const bool isShared = object.kind == ObjectKind::ApiObject && one.id != other.id;
+    if (other.fault.object.kind == ObjectKind::ApiObject && one.id != other.id && !one.fault.related.isEmpty()
+        && one.fault.related == other.fault.object.name) {
+        return true;
+    }
     return (isShared || one.node == other.node) && !object.name.isEmpty() && object == other.fault.object
         && !one.fault.actual.isEmpty() && one.fault.actual == other.fault.actual;
 }
