@@ -37,7 +37,8 @@ QVector<const FixRule *> fixesForObject(const KnowledgeBase &knowledge, const Fa
     }
     QVector<const FixRule *> found;
     for (const FixRule &rule : knowledge.fixes()) {
-        if (std::ranges::any_of(rule.objects, [&](const Fault &each) { return selects(each, fault, there); })) {
+        if (std::ranges::any_of(rule.objects,
+                                [&](const Fault &each) { return selects(each, fault, there); })) {
             found.append(&rule);
         }
     }

@@ -191,7 +191,8 @@ void TestFixes::everyCauseHasAnObject()
     }
 }
 
-/// The first fix that a cause with this `object` (YAML) gets on a healthy node; without an ID if there is none.
+/// The first fix that a cause with this `object` (YAML) gets on a healthy node; without an ID if there is
+/// none.
 Fix TestFixes::fixForObject(const QByteArray &object)
 {
     const QTemporaryDir directory;
@@ -208,9 +209,10 @@ Fix TestFixes::fixForObject(const QByteArray &object)
     if (!plugins.load({}, {directory.path()}) || !plugins.failures().isEmpty()) {
         qFatal("cannot load the pack");
     }
-    const auto cluster = readCaseFixture(object.contains("/k3s/")
-            ? inSources("tests/data/base/k3s.case")
-            : causeDirectory(QStringLiteral("kubelet-removed-flag")) + QLatin1String("/healthy.case"));
+    const auto cluster =
+        readCaseFixture(object.contains("/k3s/") ? inSources("tests/data/base/k3s.case")
+                                                 : causeDirectory(QStringLiteral("kubelet-removed-flag"))
+                                + QLatin1String("/healthy.case"));
     const Diagnosis diagnosis =
         DiagnosisEngine(plugins.knowledge(), plugins.parsers()).diagnose(cluster.value());
     const CauseVerdict *cause = findBy(diagnosis.causes, u"site-fault", &CauseVerdict::id);
@@ -291,13 +293,15 @@ void TestFixes::aSettingIsChangedAlone()
 {
     QFETCH(const QByteArray, object);
     QFETCH(const QByteArray, before);
-    const Result<Fix> fix = answered(fixForObject(object), {{QStringLiteral("value"), QStringLiteral("native")}});
+    const Result<Fix> fix =
+        answered(fixForObject(object), {{QStringLiteral("value"), QStringLiteral("native")}});
     QVERIFY(fix && !fix->actions.isEmpty());
     Action edit = fix->actions.first();
     QTemporaryFile file;
     QVERIFY(file.open() && file.write(before) > 0 && file.flush());
-    const bool isAllowed = QProcess::execute(QStringLiteral("sh"),
-                                             {QStringLiteral("-c"), edit.check.replace(edit.file, file.fileName())})
+    const bool isAllowed =
+        QProcess::execute(QStringLiteral("sh"),
+                          {QStringLiteral("-c"), edit.check.replace(edit.file, file.fileName())})
         == 0;
     QTEST(isAllowed ? edited(before, edit.format, edit.changes).value() : QByteArray(), "after");
 }
@@ -307,13 +311,19 @@ void TestFixes::onlyACsrForTheNodeItselfIsApproved_data()
     QTest::addColumn<QString>("node");
     QTest::addColumn<QString>("names");
     QTest::addColumn<bool>("isApproved");
-    QTest::newRow("its own") << "cp1" << "DNS:cp1,IP:10.77.77.11" << true;
-    QTest::newRow("in another order") << "cp1" << "IP:10.77.77.11,DNS:cp1" << true;
-    QTest::newRow("the API's Service") << "cp1" << "DNS:cp1,IP:10.96.0.1" << false;
-    QTest::newRow("another subject") << "cp2" << "DNS:cp1" << false;
+    QTest::newRow("its own") << "cp1"
+                             << "DNS:cp1,IP:10.77.77.11" << true;
+    QTest::newRow("in another order") << "cp1"
+                                      << "IP:10.77.77.11,DNS:cp1" << true;
+    QTest::newRow("the API's Service") << "cp1"
+                                       << "DNS:cp1,IP:10.96.0.1" << false;
+    QTest::newRow("another subject") << "cp2"
+                                     << "DNS:cp1" << false;
     // "cp1\n" or "cp1\0", and then 10.96.0.1
-    QTest::newRow("behind a newline") << "cp1" << "DER:300C82046370310A87040A600001" << false;
-    QTest::newRow("behind NUL") << "cp1" << "DER:300C82046370310087040A600001" << false;
+    QTest::newRow("behind a newline") << "cp1"
+                                      << "DER:300C82046370310A87040A600001" << false;
+    QTest::newRow("behind NUL") << "cp1"
+                                << "DER:300C82046370310087040A600001" << false;
 }
 
 void TestFixes::onlyACsrForTheNodeItselfIsApproved()
@@ -331,7 +341,8 @@ void TestFixes::onlyACsrForTheNodeItselfIsApproved()
         *) echo 'csr-bjtrd   9s   kubernetes.io/kubelet-serving   system:node:cp1   <none>   Pending' ;;
         esac
     }
-    )").arg(node, names);
+    )")
+                               .arg(node, names);
     const QString check = offers.first().actions.first().check;
     QTEST(QProcess::execute(QStringLiteral("sh"), {QStringLiteral("-c"), server + check}) == 0, "isApproved");
 }
@@ -458,8 +469,12 @@ void TestFixes::isOfferedForVariant_data()
     QTest::newRow("a client's certificate") << "control-plane-file-missing"
                                             << "sick-client.case"
                                             << "reissue-component-certificate";
-    QTest::newRow("a deleted kubelet configuration") << "kubelet-config-invalid" << "sick-2.case" << "regenerate-kubelet-config";
-    QTest::newRow("an encryption configuration") << "apiserver-encryption-config-not-mounted" << "sick.case" << "mount-apiserver-file";
+    QTest::newRow("a deleted kubelet configuration") << "kubelet-config-invalid"
+                                                     << "sick-2.case"
+                                                     << "regenerate-kubelet-config";
+    QTest::newRow("an encryption configuration") << "apiserver-encryption-config-not-mounted"
+                                                 << "sick.case"
+                                                 << "mount-apiserver-file";
 }
 
 /// A failure has several variants; a fix that covers one may miss another.

@@ -106,8 +106,9 @@ private slots:
     void deletesTheNodesOfLostMembersOnlyIfAsked()
     {
         const auto lastCommand = [this](const char *answer) {
-            const Plan result = plan(QStringLiteral("etcd-quorum"), "absent=https://10.0.0.2:2380 absent-names=cp2",
-                                     {}, {}, {{QStringLiteral("delete-nodes"), QLatin1String(answer)}});
+            const Plan result =
+                plan(QStringLiteral("etcd-quorum"), "absent=https://10.0.0.2:2380 absent-names=cp2", {}, {},
+                     {{QStringLiteral("delete-nodes"), QLatin1String(answer)}});
             return result.actions.value(result.actions.size() - 1).action.command.trimmed();
         };
         QVERIFY(lastCommand("yes").endsWith(u"delete_nodes 'cp2' 'https://10.0.0.2:2380'"));

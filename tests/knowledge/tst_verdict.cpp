@@ -152,7 +152,8 @@ void TestVerdict::aCauseRecommendsItsRecovery()
 
 void TestVerdict::loggingTheFailureOfAnotherIsNotBeingDown()
 {
-    const auto cluster = readCaseFixture(inSources("plugins/cni/causes/leftover-cni-config/sick-logged.case"));
+    const auto cluster =
+        readCaseFixture(inSources("plugins/cni/causes/leftover-cni-config/sick-logged.case"));
     QVERIFY(cluster.has_value());
     const Diagnosis diagnosis = m_diagnostician->diagnose(*cluster);
     const GraphVertex *runtime = findBy(diagnosis.vertices, u"runtime", &GraphVertex::component);

@@ -181,11 +181,14 @@ QVector<Fix> fixesOf(const CauseRule &cause, const KnowledgeBase &knowledge)
     for (const ObjectRule &object : cause.objects) {
         const Distribution &there =
             distributionFor(object.fault.object.name + object.fault.object.in, cause, knowledge);
-        const Fault fault = filledFault(object.fault, [&](const QString &text) { return there.filled(text); });
+        const Fault fault =
+            filledFault(object.fault, [&](const QString &text) { return there.filled(text); });
         for (const FixRule *rule : fixesForObject(knowledge, fault, there)) {
             if (!findBy(found, rule->fix.id, &Fix::id)) {
-                found.emplace_back(rule->fix).title = rule->fix.title.with(QStringLiteral("object.name"), fault.object.name)
-                    .with(QStringLiteral("object.in"), fault.object.in).with(QStringLiteral("object.expected"), fault.expected);
+                found.emplace_back(rule->fix).title =
+                    rule->fix.title.with(QStringLiteral("object.name"), fault.object.name)
+                        .with(QStringLiteral("object.in"), fault.object.in)
+                        .with(QStringLiteral("object.expected"), fault.expected);
             }
         }
     }

@@ -18,7 +18,8 @@ Labels evidentAnswers(const QVector<FixOption> &options)
     Labels answers;
     for (const FixOption &option : options) {
         const bool isOnlyCandidate = option.candidates.size() == 1 && option.pattern.isEmpty();
-        answers[option.id] = option.value.isEmpty() && isOnlyCandidate ? option.candidates.first() : option.value;
+        answers[option.id] =
+            option.value.isEmpty() && isOnlyCandidate ? option.candidates.first() : option.value;
     }
     return answers;
 }

@@ -17,8 +17,10 @@ own_request() {
   pem=$(requests "$request" -o 'jsonpath={$.spec.request}' | base64 -d)
   subject=$(printf '%s\n' "$pem" | openssl req -noout -subject -nameopt RFC2253)
   names=$(printf '%s\n' "$pem" | encoded_names)
-  own=$(encoding_of DNS:{kubelet.client-name}
-    for address in {list.network.interface-address}; do encoding_of "IP:$address"; done)
+  own=$(
+    encoding_of DNS:{kubelet.client-name}
+    for address in {list.network.interface-address}; do encoding_of "IP:$address"; done
+  )
   rest=$names before=
   while [ "$rest" != "$before" ]; do
     before=$rest
