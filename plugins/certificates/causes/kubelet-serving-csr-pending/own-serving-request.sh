@@ -1,4 +1,4 @@
-# shellcheck disable=SC2140 # the placeholder becomes a quoted word
+# shellcheck disable=SC2140,SC2043 # placeholders become quoted words, and a list several
 # The SANs of the request on standard input, as DER in hex. As text, a name with a newline or NUL could hide others.
 encoded_names() {
   openssl asn1parse | sed -n '/:X509v3 Subject Alternative Name$/,/HEX DUMP/s/.*HEX DUMP\]://p' |
