@@ -4,7 +4,7 @@
 #include "knowledge/knowledgebase.h"
 
 #include "core/lists.h"
-#include "knowledge/packlint.h"
+#include "knowledge/lint/packlint.h"
 
 #include <algorithm>
 

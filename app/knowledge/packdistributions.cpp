@@ -5,7 +5,7 @@
 
 #include "core/text/placeholderregex.h"
 #include "knowledge/expressions.h"
-#include "knowledge/packlint.h"
+#include "knowledge/lint/packlint.h"
 #include "knowledge/packloader.h"
 
 #include <QRegularExpression>

@@ -1,9 +1,9 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "knowledge/packlint.h"
+#include "knowledge/lint/packlint.h"
+#include "knowledge/lint/rootshell.h"
 #include "knowledge/packloader.h"
-#include "knowledge/rootshell.h"
 
 #include <QRegularExpression>
 

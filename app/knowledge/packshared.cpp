@@ -5,9 +5,9 @@
 // actions in full and depends on no name.
 
 #include "core/fixing/templates.h"
-#include "knowledge/packlint.h"
+#include "knowledge/lint/packlint.h"
+#include "knowledge/lint/rootshell.h"
 #include "knowledge/packloader.h"
-#include "knowledge/rootshell.h"
 
 #include <QRegularExpression>
 

@@ -4,8 +4,8 @@
 // Input that the loader and linter reject, each with a location and an actionable message.
 
 #include "core/text/glob.h"
-#include "knowledge/forbidden.h"
 #include "knowledge/knowledgebase.h"
+#include "knowledge/lint/forbidden.h"
 #include "support/packbuilder.h"
 #include "support/sourcetree.h"
 

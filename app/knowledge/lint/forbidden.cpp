@@ -1,7 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "knowledge/forbidden.h"
+#include "knowledge/lint/forbidden.h"
 
 #include "core/lists.h"
 #include "core/text/glob.h"

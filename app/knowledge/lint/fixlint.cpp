@@ -6,9 +6,9 @@
 #include "core/fixing/confinement.h"
 #include "core/fixing/templates.h"
 #include "knowledge/expressions.h"
-#include "knowledge/forbidden.h"
-#include "knowledge/packlint.h"
-#include "knowledge/rootshell.h"
+#include "knowledge/lint/forbidden.h"
+#include "knowledge/lint/packlint.h"
+#include "knowledge/lint/rootshell.h"
 
 #include <QRegularExpression>
 #include <QSet>

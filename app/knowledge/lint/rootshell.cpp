@@ -1,13 +1,13 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "knowledge/rootshell.h"
+#include "knowledge/lint/rootshell.h"
 
 #include "core/text/glob.h"
 #include "guard/referencedpaths.h"
 #include "guard/secretpaths.h"
 #include "knowledge/expressions.h"
-#include "knowledge/forbidden.h"
+#include "knowledge/lint/forbidden.h"
 
 #include <QDir>
 #include <QRegularExpression>

@@ -1,11 +1,11 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
-#include "knowledge/packlint.h"
+#include "knowledge/lint/packlint.h"
 
 #include "core/text/glob.h"
 #include "knowledge/expressions.h"
-#include "knowledge/forbidden.h"
+#include "knowledge/lint/forbidden.h"
 #include "knowledge/pattern.h"
 
 #include <QRegularExpression>
