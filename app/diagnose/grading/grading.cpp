@@ -35,14 +35,12 @@ void addTracedSetting(CauseVerdict &verdict, const TracedSetting &traced, bool i
 /// also one that the first cause was only traced to.
 bool haveSameObject(const CauseVerdict &one, const CauseVerdict &other)
 {
-    const ObjectRef &object = one.fault.object;
+    const ObjectRef &object = other.fault.object;
     const bool isShared = object.kind == ObjectKind::ApiObject && one.id != other.id;
-    if (other.fault.object.kind == ObjectKind::ApiObject && one.id != other.id && !one.fault.related.isEmpty()
-        && one.fault.related == other.fault.object.name) {
-        return true;
-    }
-    return (isShared || one.node == other.node) && !object.name.isEmpty() && object == other.fault.object
-        && !one.fault.actual.isEmpty() && one.fault.actual == other.fault.actual;
+    const bool isSame =
+        object == one.fault.object && !one.fault.actual.isEmpty() && one.fault.actual == other.fault.actual;
+    return !object.name.isEmpty()
+        && (isShared ? isSame || one.fault.related == object.name : isSame && one.node == other.node);
 }
 
 class Grader {
