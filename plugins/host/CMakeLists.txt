@@ -1,5 +1,7 @@
 gordian_add_plugin(host CLASS HostPlugin
-    SOURCES hostplugin.cpp
+    SOURCES clockparser.cpp
+            clockparser.h
+            hostplugin.cpp
             hostplugin.h
             identityparser.cpp
             identityparser.h)

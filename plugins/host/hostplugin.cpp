@@ -3,6 +3,7 @@
 
 #include "host/hostplugin.h"
 
+#include "host/clockparser.h"
 #include "host/identityparser.h"
 
 namespace gordian {
@@ -15,6 +16,7 @@ QString HostPlugin::id() const
 std::vector<std::unique_ptr<Parser>> HostPlugin::createParsers() const
 {
     std::vector<std::unique_ptr<Parser>> parsers;
+    parsers.push_back(std::make_unique<ClockParser>());
     parsers.push_back(std::make_unique<IdentityParser>());
     return parsers;
 }

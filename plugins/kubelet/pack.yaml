@@ -46,9 +46,9 @@ cycles:
     from: kubelet
     to: apiserver
     if:
-      any:
-        - seen kubelet.log.client-expired
-        - kubelet.client-certificate-expired is true and kubelet.unit-sub is auto-restart
+      all:
+        - seen kubelet.log.client-expired or (kubelet.client-certificate-expired is true and kubelet.unit-sub is auto-restart)
+        - not check time.plausible is failed
     title: 'The kubelet needs the API to renew its certificate, but needs a valid certificate to access the API'
     text: >-
       This is a real circular dependency. The kubelet on {node} renews its client certificate through the API server,

@@ -35,6 +35,8 @@ checks:
         failed: 'Node time is {time.now}: all certificates appear "not yet valid"'
       - if: time.now above 2099-01-01T00:00:00Z
         failed: 'Node time is {time.now}: all certificates appear expired'
+      - if: host.clock-days-ahead exists and (time.synchronized is no or time.chrony-leap is "Not synchronised") and not time.chrony-leap is Normal
+        failed: The clock is not synchronized, and is {host.clock-days-ahead} days ahead of this computer
       - {if: time.now exists, healthy: 'Node time is {time.now}'}
     otherwise: {unknown: 'No data on the system date'}
 

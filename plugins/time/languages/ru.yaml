@@ -20,12 +20,6 @@ texts:
     ru: >-
       TLS-соединения завершаются ошибкой "certificate has expired or is not yet valid". kubectl может не работать, а
       узлы — переходить в NotReady или не присоединяться к кластеру.
-  - en: >-
-      A certificate is not yet valid according to the node's clock, and the clock is unsynchronized or more than 30
-      seconds off.
-    ru: >-
-      По часам узла срок действия сертификата ещё не начался. При этом часы не синхронизированы или расходятся с точным
-      временем более чем на 30 секунд.
   - en: Check the time and NTP status, and compare with another node.
     ru: Проверьте время и состояние NTP и сравните с другим узлом.
   - en: Enable and start chrony or systemd-timesyncd.
@@ -170,3 +164,9 @@ texts:
     ru: 'Включите автозапуск {with.name}.'
   - en: 'Start {with.name} to synchronize the clock.'
     ru: 'Запустите {with.name} для синхронизации времени.'
+  - en: 'The clock is not synchronized, and is {host.clock-days-ahead} days ahead of this computer'
+    ru: 'Часы не синхронизированы и опережают этот компьютер на {host.clock-days-ahead} дн.'
+  - en: 'The clock on {node} is {host.clock-days-ahead} days ahead, so its certificates appear expired'
+    ru: 'Часы на {node} спешат на {host.clock-days-ahead} дн., поэтому его сертификаты считаются истёкшими'
+  - en: 'The clock is unsynchronized or more than 30 seconds off. By that clock, a certificate is not yet valid, or has expired while the clock is days ahead.'
+    ru: 'Часы не синхронизированы или отклоняются более чем на 30 секунд. По этим часам сертификат ещё не действует либо истёк, а сами часы спешат на несколько дней.'

@@ -3,7 +3,12 @@ component: time
 title: Clock skew on the node
 sentence: >-
   The clock on {node} is not synchronized, and its time is outside the validity period of the node's certificates
-object: {resource: clock, actual: '{time.now}'}
+object:
+  - if: host.clock-days-ahead exists and time.now exists
+    resource: clock
+    actual: '{time.now}'
+    sentence: The clock on {node} is {host.clock-days-ahead} days ahead, so its certificates appear expired
+  - {resource: clock, actual: '{time.now}'}
 messages:
   - 'x509: certificate has expired or is not yet valid: current time ... is before'
   - 'service account token is not valid yet'
@@ -15,9 +20,16 @@ impact: >-
   TLS connections fail with "certificate has expired or is not yet valid". kubectl may fail, and nodes may become
   NotReady or fail to join.
 diagnosis: >-
-  A certificate is not yet valid according to the node's clock, and the clock is unsynchronized or more than 30 seconds
-  off.
-proof: certificate.validity is not-yet-valid and check time.synchronized in [degraded, failed]
+  The clock is unsynchronized or more than 30 seconds off. By that clock, a certificate is not yet valid, or has expired
+  while the clock is days ahead.
+proof:
+  all:
+    - any:
+        - certificate.validity is not-yet-valid
+        - host.clock-days-ahead exists and (certificate.validity is expired or kubelet.client-certificate-expired is true)
+    - check time.synchronized in [degraded, failed]
+# Whatever else this node reports about dates is measured with the wrong clock.
+settles: true
 excludedBy: check time.synchronized is healthy and certificate.validity is not-yet-valid
 supports:
   - hint: seen time.log.either-end

@@ -1,0 +1,2 @@
+facts:
+  host.clock-days-ahead: {type: int, from: [time.sync]}
