@@ -58,7 +58,6 @@ fixes:
       stable: 10
 
   mount-apiserver-file:
-    causes: [apiserver-file-not-mounted, apiserver-encryption-config-not-mounted]
     objects: {mount: '/*', in: kube-apiserver, expected: present}
     title: Mount {object.name} in the API server pod
     effect: >-

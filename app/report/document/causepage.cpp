@@ -183,7 +183,11 @@ QVector<Fix> fixesOf(const CauseRule &cause, const KnowledgeBase &knowledge)
             distributionFor(object.fault.object.name + object.fault.object.in, cause, knowledge);
         const Fault fault =
             filledFault(object.fault, [&](const QString &text) { return there.filled(text); });
-        for (const FixRule *rule : fixesForObject(knowledge, fault, there)) {
+        Fault example = fault;
+        if (fault.object.kind == ObjectKind::Mount) {
+            example.object.name.prepend(u'/'); // its placeholder stands for a path
+        }
+        for (const FixRule *rule : fixesForObject(knowledge, example, there)) {
             if (!findBy(found, rule->fix.id, &Fix::id)) {
                 found.emplace_back(rule->fix).title =
                     rule->fix.title.with(QStringLiteral("object.name"), fault.object.name)
