@@ -196,14 +196,14 @@ actions:
     guarded: true
     check: grep -qsx pause /proc/[0-9]*/comm # CRI-O may run no sandbox process
     was: |
-      ip -4 -o address show dev {with.bridge} | awk '{ printf "%s ", $4 }'
+      ip -4 -o address show dev {with.bridge} | awk '{ printf "%s%s ", $4, $5 == "brd" ? ",brd," $6 : "" }'
     run: |
       ip -4 address flush dev {with.bridge} || exit
       {use:pod-sandboxes}
       sandboxes | xargs -r kill || :
     undo: |
       ip -4 address flush dev {with.bridge} || exit
-      for address in $WAS; do ip address replace "$address" brd + dev {with.bridge} || exit; done
+      for address in $WAS; do ip address replace $(echo "$address" | tr , ' ') dev {with.bridge} || exit; done
       {use:pod-sandboxes}
       sandboxes | xargs -r kill || :
 
@@ -257,6 +257,23 @@ fixes:
       says: nothing adds the rule again
       stable: 15
       within: 30
+
+  set-link-up:
+    objects: {link: '*', expected: up}
+    if: connectivity.retests exists
+    title: Set the interface {object.name} up
+    effect: 'Whatever set it down may do so again. Exclude CNI interfaces from the network manager.'
+    risk: moderate
+    actions:
+      - text: Set {object.name} up.
+        guarded: true
+        # The kernel restores the routes of a link's own addresses, but not those of a tunnel.
+        check: |
+          ip -d link show dev {object.name} | grep -qE '^ +(bridge|veth) ' ||
+            { echo 'only the CNI agent can restore the routes of this interface: restart its pod'; exit 1; }
+        run: ip link set dev {object.name} up
+        undo: ip link set dev {object.name} down
+    verify: pods-reach-peers
 
   # Only a route through a gateway, and never the default one. One that discards packets may be there for security.
   remove-route:

@@ -475,6 +475,12 @@ void TestFixes::isOfferedForVariant_data()
     QTest::newRow("an encryption configuration") << "apiserver-encryption-config-not-mounted"
                                                  << "sick.case"
                                                  << "mount-apiserver-file";
+    QTest::newRow("an audit policy") << "apiserver-file-not-mounted"
+                                     << "sick-live.case"
+                                     << "mount-apiserver-file";
+    QTest::newRow("a bridge that is down") << "pod-path-link-down"
+                                           << "sick-bridge.case"
+                                           << "set-link-up";
 }
 
 /// A failure has several variants; a fix that covers one may miss another.

@@ -2,7 +2,7 @@ cause: pod-path-link-down
 component: connectivity
 title: 'An interface that carries pod traffic is down'
 sentence: 'The interface {connectivity.drop-location} on {node} is down'
-object: {link: '{connectivity.drop-location}', actual: '{connectivity.drop-evidence}', component: network}
+object: {link: '{connectivity.drop-location}', actual: '{connectivity.drop-evidence}', expected: up, component: network}
 why: >-
   An interface that is administratively down passes no packets, and the kernel removes its routes.
 impact: Pod connections that use the affected path fail.
