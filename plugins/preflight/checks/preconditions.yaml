@@ -85,6 +85,16 @@ checks:
         healthy: 'The kubelet is not known to fail'
     otherwise: {unknown: 'The services on {node} could not be checked. Try again'}
 
+  # New certificates take their dates from the node that signs them.
+  precondition.clock:
+    component: host
+    before: [etcd-restart, kubelet-restart]
+    title: 'Date for new certificates'
+    outcomes:
+      - if: 'preflight.recovery is certificates and check time.plausible is failed'
+        failed: 'The date on {node} is wrong: {time.now}. Correct its clock first; the certificates may be valid'
+    otherwise: {healthy: 'The date is not known to be wrong'}
+
   # What preflight.restart finds for the kubelet, except for what the fix itself changes.
   precondition.kubelet-restart:
     component: host

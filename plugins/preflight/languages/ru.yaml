@@ -600,3 +600,9 @@ texts:
     ru: "Работающие службы"
   - en: "Flags and mounts for the next start of etcd"
     ru: "Флаги и точки монтирования для следующего запуска etcd"
+  - en: 'Date for new certificates'
+    ru: 'Дата для новых сертификатов'
+  - en: 'The date on {node} is wrong: {time.now}. Correct its clock first; the certificates may be valid'
+    ru: 'На узле {node} неверная дата: {time.now}. Сначала исправьте часы: возможно, сертификаты действительны'
+  - en: 'The date is not known to be wrong'
+    ru: 'Признаков неверной даты нет'
