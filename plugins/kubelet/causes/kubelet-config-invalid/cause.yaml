@@ -53,7 +53,7 @@ steps:
   - text: >-
       Back up the kubelet config and fix the invalid line. If the file is missing, kubeadm can regenerate it from the cluster configuration once the
       API is up.
-    command: cp -a {path.kubelet-config} /root/kubelet-config.before
+    command: cp -an {path.kubelet-config} /root/kubelet-config.before; vi {path.kubelet-config}
     risk: Changes one line in the kubelet config.
   - text: Restart the kubelet.
     command: systemctl restart {unit.kubelet}
