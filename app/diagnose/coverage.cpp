@@ -112,7 +112,7 @@ Coverage coverageOf(RuleEvaluator &eval, const Diagnosis &diagnosis, const Hypot
                 // Symptoms are also read from outputs that no check uses.
                 const bool open =
                     decisive.contains(node, probe) || (isCutShort(reason) && eval.facts().isQueried(node));
-                const bool isExplained = hypotheses.settled.contains(node)
+                const bool isExplained = !hypotheses.settledBy(node).isEmpty()
                     || (reason == UnknownReason::CommandFailed
                         && needsWhatIsDown(eval.facts().knowledge(), diagnosis, node, probe));
                 result.gaps.append(

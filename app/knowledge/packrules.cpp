@@ -129,8 +129,8 @@ void PackLoader::readCause(const Cursor &at)
     if (result.prior > 1) {
         at.child("prior").error(QStringLiteral("must be from 0 to 1"));
     }
-    result.settles = at.flag("settles", false);
-    if (result.settles && (!result.proof || result.scope == Scope::Cluster)) {
+    result.settles = at.texts("settles");
+    if (!result.settles.isEmpty() && (!result.proof || result.scope == Scope::Cluster)) {
         at.child("settles").error(QStringLiteral("needs a \"proof\" and the scope \"node\""));
     }
 

@@ -149,7 +149,8 @@ struct CauseRule {
     QVector<WeightedCondition> supports;
     QVector<WeightedCondition> contradicts;
     ExpressionPtr excludedBy;
-    bool settles = false; ///< if confirmed, no other cause or missing output is reported for that node
+    QStringList
+        settles; ///< causes (globs) that its proof rules out on the node; "*" also hides missing output
     double prior = 0; ///< tie-breaker for ranking
     QStringList explains; ///< components or checks (globs) that it breaks directly; empty: its own component
     QStringList decidedBy; ///< probes that would decide it

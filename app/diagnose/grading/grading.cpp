@@ -336,6 +336,12 @@ CauseVerdict Grader::verdictOf(const Candidate &candidate) const
         verdict.chain = causalChain(candidate, symptoms, m_impact);
         verdict.chain.first().node = verdict.node;
     }
+    // The headline must be the first thing that the proof shows.
+    if (!candidate.objectEvidence.isEmpty() && !overlap(verdict.proof, candidate.objectEvidence)) {
+        verdict.supports.removeIf(
+            [&](const Evidence &each) { return overlap(candidate.objectEvidence, {each}); });
+        verdict.proof = candidate.objectEvidence + verdict.proof;
+    }
     const TracedSetting traced = settingToName(candidate);
     for (const Evidence &each : traced.evidence) {
         if (!overlap(verdict.proof + verdict.supports, {each})) {
@@ -387,8 +393,8 @@ QVector<Finding> Grader::run(const Hypotheses &hypotheses)
     QVector<Candidate> candidates;
     for (const Hypothesis &hypothesis : hypotheses.candidates) {
         const Candidate candidate = link(hypothesis);
-        const QString settledBy = hypotheses.settled.value(candidate.verdict.node);
-        if (!settledBy.isEmpty() && !(candidate.rule && candidate.rule->settles)) {
+        const QString settledBy = hypotheses.settledBy(candidate.verdict.node, candidate.verdict.id);
+        if (!settledBy.isEmpty()) {
             dismiss(candidate, DismissalReason::Superseded, settledBy);
         } else if (!hypothesis.isCircumstantial || candidate.isLinked || !candidate.explained.isEmpty()
                    || (m_facts.isExcerpt(candidate.verdict.node) && !candidate.verdict.silences.isEmpty())) {

@@ -26,6 +26,7 @@ struct Hypothesis {
     bool isApiObject = false; ///< `verdict.node` only reported the fault, or runs a pod that it affects
     QString object; ///< that its error names: two errors about one object are one fault
     QString objectComponent; ///< that owns `verdict.fault.object`, if not the one whose failure it explains
+    QVector<Evidence> objectEvidence; ///< for a sentence that says more than the proof
     QString setting; ///< the setting or object that it was traced to
     QVector<Evidence> settingEvidence;
     std::optional<ConfigChange> change; ///< that `setting` lists, if it does
@@ -42,7 +43,11 @@ struct Hypotheses {
     QVector<Hypothesis> candidates;
     QVector<DismissedCause> dismissed;
     PendingOutputs undecided; ///< missing outputs that could confirm or exclude a cause
-    QHash<QString, QString> settled; ///< by node, the cause that fully explains its state
+    QMultiHash<QString, const CauseRule *> settling; ///< by node, the proven causes that have `settles`
+
+    /// The ID of the cause that rules out `cause` on the node; empty if none does. Without `cause`, the one
+    /// that fully explains the node's state.
+    QString settledBy(const QString &node, const QString &cause = {}) const;
 };
 
 /// Evaluates every cause of the packs on every node.

@@ -213,6 +213,7 @@ void CauseEvaluation::pointToObject(Hypothesis &hypothesis) const
     CauseVerdict &verdict = hypothesis.verdict;
     for (const ObjectRule &rule : m_rule.objects) {
         EvalResult answer = rule.condition ? evaluate(rule.condition) : EvalResult{Truth::True, {}};
+        const QVector<Evidence> objectEvidence = textRenderer().evidence(answer.evidenceSet);
         answer.evidenceSet.addOtherKeys(m_evidenceSet);
         Fault fault = filledFault(rule.fault, [&](const QString &text) {
             return textRenderer().fillValue(text, m_node, verdict.component, answer.evidenceSet);
@@ -231,6 +232,7 @@ void CauseEvaluation::pointToObject(Hypothesis &hypothesis) const
             textRenderer().fill(rule.sentence, m_node, verdict.component, answer.evidenceSet);
         if (hasProof() && !stated.isEmpty() && !TextRenderer::hasGaps(stated)) {
             verdict.sentence = stated;
+            hypothesis.objectEvidence = objectEvidence;
         }
         return;
     }
@@ -342,8 +344,8 @@ bool CauseEvaluation::addTo(Hypotheses &all, const Impact &impact) const
     } else {
         all.candidates.append(hypothesis(impact));
         all.undecided.add(hasProof() ? MissingOutputs() : m_excluded.evidenceSet.missing);
-        if (m_rule.settles && hasProof()) {
-            all.settled.insert(m_node, m_rule.id);
+        if (!m_rule.settles.isEmpty() && hasProof()) {
+            all.settling.insert(m_node, &m_rule);
         }
     }
     return true;
@@ -376,6 +378,17 @@ void markConsequences(QVector<Hypothesis> &all)
 }
 
 } // namespace
+
+QString Hypotheses::settledBy(const QString &node, const QString &cause) const
+{
+    const QList<const CauseRule *> proven = settling.values(node);
+    if (std::ranges::count(proven, cause, &CauseRule::id) > 0) {
+        return {};
+    }
+    const auto found = std::ranges::find_if(
+        proven, [&](const CauseRule *each) { return anyGlobMatches(each->settles, cause); });
+    return found == proven.cend() ? QString() : (*found)->id;
+}
 
 Hypotheses proposeKnownCauses(RuleEvaluator &eval, const Impact &impact)
 {

@@ -68,8 +68,6 @@ texts:
     ru: >-
       Время может скорректироваться скачком. API-сервер перезапустится, если его сертификат выпущен при неверном
       времени.
-  - en: A large clock jump briefly disrupts leases and timers.
-    ru: Большой скачок времени ненадолго нарушит работу Lease и таймеров.
   - en: Renew the API server certificate if it is still invalid after the time is corrected.
     ru: Перевыпустите сертификат API-сервера, если после коррекции времени он всё ещё недействителен.
   - en: Restart the API server so that it uses the valid certificate.
@@ -160,10 +158,6 @@ texts:
     ru: Время
   - en: the kernel maintains the system clock
     ru: за системное время отвечает ядро
-  - en: 'Enable {with.name} at boot.'
-    ru: 'Включите автозапуск {with.name}.'
-  - en: 'Start {with.name} to synchronize the clock.'
-    ru: 'Запустите {with.name} для синхронизации времени.'
   - en: 'The clock is not synchronized, and is {host.clock-days-ahead} days ahead of this computer'
     ru: 'Часы не синхронизированы и опережают этот компьютер на {host.clock-days-ahead} дн.'
   - en: 'The clock on {node} is {host.clock-days-ahead} days ahead, so its certificates appear expired'

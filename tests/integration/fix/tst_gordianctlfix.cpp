@@ -166,7 +166,7 @@ void TestGordianctlFix::advertisesOnlyAFixThatCanBeApplied()
     FixSandbox scene;
     const QString file = scene.path(QStringLiteral("etc/config.toml"));
     // The test machine has other faults, which must not come first.
-    QVERIFY(installPack(packFor(file).replace("\"scope\"", "\"settles\": true, \"scope\"")));
+    QVERIFY(installPack(packFor(file).replace("\"scope\"", "\"settles\": [\"*\"], \"scope\"")));
     const QStringList diagnose = QStringList{QStringLiteral("diagnose"),
                                              QStringLiteral("root@127.0.0.1:%1").arg(m_node.server().port())}
         + m_options;

@@ -38,7 +38,7 @@ bool writePack(const QString &path, const QString &setting)
     return source.open(QIODevice::ReadOnly) && pack.open(QIODevice::WriteOnly)
         && pack.write(source.readAll()
                           .replace("@FILE@", setting.toUtf8())
-                          .replace("\"scope\"", "\"settles\": true, \"scope\""))
+                          .replace("\"scope\"", "\"settles\": [\"*\"], \"scope\""))
         > 0;
 }
 

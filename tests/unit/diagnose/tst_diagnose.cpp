@@ -148,7 +148,7 @@ void TestDiagnose::aSettledNodeHasNoOtherCause()
     const KnowledgeBase knowledge =
         chain()
             .cause(QStringLiteral("nothing-here"), QStringLiteral("kubelet"),
-                   QStringLiteral(R"("proof": %1, "settles": true, "explains": ["kubelet"])")
+                   QStringLiteral(R"("proof": %1, "settles": ["*"], "explains": ["kubelet"])")
                        .arg(state(QStringLiteral("kubelet.state"), QStringLiteral("none"))))
             .load();
     CaseBuilder builder;

@@ -201,7 +201,7 @@ void TestPacks::refuses_data()
         cause(QStringLiteral(R"("proof": "seen kubelet.log.x or given kubelet.state is a")")),
         "only \"given\"");
     row("a cause that settles without proof", "causes",
-        cause(QStringLiteral("\"supports\": [], \"settles\": true")), "needs a \"proof\"");
+        cause(QStringLiteral("\"supports\": [], \"settles\": [\"*\"]")), "needs a \"proof\"");
     row("a likely cause that nothing would settle", "causes",
         cause(QStringLiteral(R"("supports": [{"if": {"seen": "kubelet.log.x"}}])")),
         "\"decidedBy\" must name");

@@ -30,9 +30,7 @@ proof:
     - not kubelet.client-name exists
     - not kubelet.host-address same as apiserver.node-address[*] of another node
     - not kubelet.other-distribution exists
-supports:
-  - {if: 'etcd.member-url same as etcd.silent-url[*] on another node', weight: 0.1}
-settles: true
+settles: ['*']
 prior: 0.3
 explains: [kubelet, static-pods, certificates, etcd, apiserver]
 decidedBy: [static-pods.control-plane, apiserver.objects]

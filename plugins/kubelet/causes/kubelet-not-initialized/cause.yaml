@@ -57,7 +57,6 @@ excludedBy:
       subject: file {path.kubelet-kubeconfig}
       is: present
 supports:
-  - {if: controller-manager.join-tokens is 0 on another node, weight: 0.1}
   - moderate: seen kubelet.log.config-unread-cut
   - hint: seen kubelet.log.ends-with-traces
   - strong: seen kubelet.log.config-absent

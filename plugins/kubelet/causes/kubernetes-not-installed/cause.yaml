@@ -37,7 +37,7 @@ proof:
       subject: '* {path.etcd-data}'
       is: missing
     - not kubelet.other-distribution exists
-settles: true
+settles: ['*']
 prior: 0.2
 steps:
   - text: Check the hostname and IP addresses.

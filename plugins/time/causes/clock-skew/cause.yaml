@@ -29,7 +29,7 @@ proof:
         - host.clock-days-ahead exists and (certificate.validity is expired or kubelet.client-certificate-expired is true)
     - check time.synchronized in [degraded, failed]
 # Whatever else this node reports about dates is measured with the wrong clock.
-settles: true
+settles: ['*-expired', '*-not-yet-valid']
 excludedBy: check time.synchronized is healthy and certificate.validity is not-yet-valid
 supports:
   - hint: seen time.log.either-end

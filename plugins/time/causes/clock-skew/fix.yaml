@@ -13,38 +13,38 @@ fixes:
     actions:
       # The first one that is installed.
       - if: time.installed[chronyd] exists
-        use: start-time-sync
+        use: start-unit
         with: {name: chronyd}
       - if: time.installed[chrony] exists and not time.installed[chronyd] exists
-        use: start-time-sync
+        use: start-unit
         with: {name: chrony}
       - if: >-
           time.installed[systemd-timesyncd] exists and not
           (time.installed[chronyd] exists or time.installed[chrony] exists)
-        use: start-time-sync
+        use: start-unit
         with: {name: systemd-timesyncd}
       - if: >-
           time.installed[ntpsec] exists and not
           (time.installed[chronyd] exists or time.installed[chrony] exists or time.installed[systemd-timesyncd] exists)
-        use: start-time-sync
+        use: start-unit
         with: {name: ntpsec}
       - if: >-
           time.installed[ntpd] exists and not
           (time.installed[chronyd] exists or time.installed[chrony] exists or time.installed[systemd-timesyncd] exists
           or time.installed[ntpsec] exists)
-        use: start-time-sync
+        use: start-unit
         with: {name: ntpd}
       - if: >-
           time.installed[ntp] exists and not
           (time.installed[chronyd] exists or time.installed[chrony] exists or time.installed[systemd-timesyncd] exists
           or time.installed[ntpsec] exists or time.installed[ntpd] exists)
-        use: start-time-sync
+        use: start-unit
         with: {name: ntp}
       - if: >-
           time.installed[openntpd] exists and not
           (time.installed[chronyd] exists or time.installed[chrony] exists or time.installed[systemd-timesyncd] exists
           or time.installed[ntpsec] exists or time.installed[ntpd] exists or time.installed[ntp] exists)
-        use: start-time-sync
+        use: start-unit
         with: {name: openntpd}
       - if: certificate.validity[{path.apiserver-cert}] is not-yet-valid
         run: |
@@ -71,12 +71,3 @@ fixes:
       says: the clock is synchronized and the API server certificate is valid
       stable: 20
       within: 240
-
-actions:
-  start-time-sync:
-    actions:
-      - {text: 'Enable {with.name} at boot.', unit: '{with.name}', do: enable}
-      - text: Start {with.name} to synchronize the clock.
-        risk: A large clock jump briefly disrupts leases and timers.
-        unit: '{with.name}'
-        do: start
