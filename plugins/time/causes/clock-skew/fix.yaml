@@ -8,7 +8,6 @@ fixes:
       The clock may jump to the correct time. The API server restarts if its certificate was issued while the clock was
       wrong.
     risk: high
-    interrupts: [apiserver]
     snapshotsEtcd: true
     actions:
       # The first one that is installed.
