@@ -3,10 +3,10 @@
 
 #include "diagnose/rejectedsetting.h"
 
+#include "core/text/editdistance.h"
 #include "core/text/glob.h"
 
 #include <algorithm>
-#include <numeric>
 #include <utility>
 
 namespace gordian {
@@ -15,20 +15,6 @@ namespace {
 
 constexpr qsizetype kMaxTypos = 2;
 constexpr qsizetype kLettersPerTypo = 4; // short names are all close to each other
-
-qsizetype editDistance(const QString &from, const QString &to)
-{
-    QVector<qsizetype> row(to.size() + 1);
-    std::iota(row.begin(), row.end(), 0);
-    for (const QChar letter : from) {
-        qsizetype diagonal = row[0]++;
-        for (qsizetype i = 1; i < row.size(); ++i) {
-            const qsizetype replaced = diagonal + (letter == to.at(i - 1) ? 0 : 1);
-            diagonal = std::exchange(row[i], std::min({replaced, row[i] + 1, row[i - 1] + 1}));
-        }
-    }
-    return row.last();
-}
 
 QString lettersOf(const QString &name)
 {

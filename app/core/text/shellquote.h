@@ -5,7 +5,8 @@
 // Quoting for a POSIX shell. Pure; any thread.
 
 #include <QByteArray>
-#include <QString>
+#include <QRegularExpression>
+#include <QStringList>
 
 namespace gordian {
 
@@ -18,6 +19,16 @@ inline QByteArray shellQuoted(QByteArray bytes)
 inline QString shellQuoted(const QString &text)
 {
     return QString::fromUtf8(shellQuoted(text.toUtf8()));
+}
+
+/// A command line in which only the words that need it are quoted.
+inline QString shellLine(QStringList words)
+{
+    static const QRegularExpression plain(QStringLiteral(R"(\A[\w@%+=:,./~-]++\z)"));
+    for (QString &word : words) {
+        word = plain.match(word).hasMatch() ? word : shellQuoted(word);
+    }
+    return words.join(u' ');
 }
 
 } // namespace gordian

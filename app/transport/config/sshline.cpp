@@ -171,12 +171,6 @@ bool takeDestination(const QString &word, Node &node)
     return !named.host.isEmpty() && !node.endpoint.user.startsWith(QLatin1Char('-'));
 }
 
-QString quoteArgument(const QString &text)
-{
-    static const QRegularExpression plain(QStringLiteral(R"(\A[\w@%+=:,./~-]++\z)"));
-    return plain.match(text).hasMatch() ? text : shellQuoted(text);
-}
-
 } // namespace
 
 tl::expected<SshLine, QString> readSshLine(const QStringList &words, const Node &known)
@@ -241,13 +235,6 @@ std::optional<QStringList> shellWords(const QString &text)
         words.append(word);
     }
     return quote.isNull() ? std::optional(words) : std::nullopt;
-}
-
-QString shellLine(const QStringList &words)
-{
-    QStringList quoted;
-    std::ranges::transform(words, std::back_inserter(quoted), quoteArgument);
-    return quoted.join(u' ');
 }
 
 } // namespace gordian

@@ -6,6 +6,7 @@
 // Pure; any thread.
 
 #include "core/node.h"
+#include "core/text/shellquote.h"
 
 #include <tl/expected.hpp>
 
@@ -33,7 +34,5 @@ bool hasProxyRoute(const Node &node);
 /// Splits like a shell, as Ansible does (Python's shlex); nullopt on an unclosed quote. On Windows a
 /// backslash before a letter is kept as part of a path.
 std::optional<QStringList> shellWords(const QString &text);
-/// The reverse.
-QString shellLine(const QStringList &words);
 
 } // namespace gordian
