@@ -1,0 +1,224 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "kube/kinds.h"
+
+#include "core/json.h"
+#include "guard/secretfilter.h"
+
+#include <algorithm>
+#include <array>
+#include <sstream>
+
+namespace gordian::kube {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+#define GORDIAN_CONDITIONS "conditions{type status reason message lastTransitionTime}"
+#define GORDIAN_PROBE                                                                                        \
+    "{httpGet{port} tcpSocket{port} grpc{port} exec{} initialDelaySeconds periodSeconds timeoutSeconds "     \
+    "failureThreshold}"
+#define GORDIAN_CONTAINER                                                                                    \
+    "{name image restartPolicy ports{name containerPort hostPort protocol} resources{requests limits} "      \
+    "env{valueFrom{configMapKeyRef secretKeyRef}} envFrom{configMapRef secretRef} "                          \
+    "readinessProbe" GORDIAN_PROBE " livenessProbe" GORDIAN_PROBE " startupProbe" GORDIAN_PROBE "}"
+#define GORDIAN_STATE                                                                                        \
+    "{waiting{reason message} running{startedAt} terminated{reason message exitCode startedAt finishedAt}}"
+#define GORDIAN_STATUS "{name ready restartCount state" GORDIAN_STATE " lastState" GORDIAN_STATE "}"
+#define GORDIAN_REQUIRED "{requiredDuringSchedulingIgnoredDuringExecution}"
+#define GORDIAN_TEMPLATE "spec{replicas template{metadata{labels}}}"
+
+constexpr auto kMetadata =
+    "metadata{namespace name uid labels creationTimestamp deletionTimestamp finalizers "
+    "ownerReferences{kind name controller} "
+    "annotations{storageclass.kubernetes.io/is-default-class volume.kubernetes.io/selected-node}} ";
+
+constexpr auto kPodFields =
+    "spec{nodeName nodeSelector schedulerName schedulingGates readinessGates restartPolicy overhead "
+    "imagePullSecrets tolerations{key operator value effect} topologySpreadConstraints "
+    "affinity{nodeAffinity" GORDIAN_REQUIRED " podAffinity" GORDIAN_REQUIRED
+    " podAntiAffinity" GORDIAN_REQUIRED "} "
+    "volumes{name persistentVolumeClaim{claimName} ephemeral{} configMap{name} secret{secretName} "
+    "projected{sources{configMap{name} secret{name}}}} "
+    "containers" GORDIAN_CONTAINER " initContainers" GORDIAN_CONTAINER "} "
+    "status{phase reason message " GORDIAN_CONDITIONS " containerStatuses" GORDIAN_STATUS
+    " initContainerStatuses" GORDIAN_STATUS "}";
+
+constexpr auto kKinds = std::to_array<Kind>({
+    {"Node", "v1", "nodes", "no", false,
+     "spec{unschedulable taints{key value effect}} status{allocatable addresses "
+     "conditions{type status reason message lastTransitionTime lastHeartbeatTime}}"},
+    {"Pod", "v1", "pods", "po", true, kPodFields},
+    {"Event", "v1", "events", "ev", true,
+     "involvedObject{kind namespace name uid fieldPath} type reason message count lastTimestamp eventTime "
+     "series"},
+    {"Namespace", "v1", "namespaces", "ns", false, "status{phase " GORDIAN_CONDITIONS "}"},
+    {"Service", "v1", "services", "svc", true,
+     "spec{type selector externalIPs ports{name port targetPort protocol}} status{loadBalancer}"},
+    {"PersistentVolumeClaim", "v1", "persistentvolumeclaims", "pvc", true,
+     "spec{accessModes resources selector storageClassName volumeMode volumeName} status{phase}"},
+    {"PersistentVolume", "v1", "persistentvolumes", "pv", false,
+     "spec{accessModes capacity claimRef{namespace name} nodeAffinity storageClassName volumeMode} "
+     "status{phase}"},
+    {"StorageClass", "storage.k8s.io/v1", "storageclasses", "sc", false, "provisioner volumeBindingMode"},
+    {"VolumeAttachment", "storage.k8s.io/v1", "volumeattachments", "", false,
+     "spec{nodeName source{persistentVolumeName}} status{attached}"},
+    {"Deployment", "apps/v1", "deployments", "deploy", true,
+     GORDIAN_TEMPLATE " status{replicas readyReplicas " GORDIAN_CONDITIONS "}"},
+    {"StatefulSet", "apps/v1", "statefulsets", "sts", true,
+     GORDIAN_TEMPLATE " status{replicas readyReplicas}"},
+    {"DaemonSet", "apps/v1", "daemonsets", "ds", true,
+     GORDIAN_TEMPLATE " status{desiredNumberScheduled currentNumberScheduled}"},
+    {"Job", "batch/v1", "jobs", "", true,
+     "spec{activeDeadlineSeconds suspend} status{active succeeded failed " GORDIAN_CONDITIONS "}"},
+    {"PodDisruptionBudget", "policy/v1", "poddisruptionbudgets", "pdb", true,
+     "spec{selector minAvailable maxUnavailable} status{disruptionsAllowed desiredHealthy expectedPods}"},
+});
+
+struct Field {
+    std::string name;
+    bool isWhole = true;
+    std::vector<Field> below;
+};
+
+/// Up to the closing brace, or the end.
+std::vector<Field> readFields(std::istream &words)
+{
+    std::vector<Field> fields;
+    for (std::string word; words >> word && word != "}";) {
+        if (word == "{") {
+            fields.back().isWhole = false;
+            fields.back().below = readFields(words);
+        } else {
+            fields.push_back({word, true, {}});
+        }
+    }
+    return fields;
+}
+
+const std::vector<Field> &fieldsOf(const Kind &kind)
+{
+    static const auto all = [] {
+        std::array<std::vector<Field>, kKinds.size()> trees;
+        for (std::size_t i = 0; i < kKinds.size(); ++i) {
+            QByteArray text = QByteArray(kMetadata) + kKinds.at(i).fields;
+            std::istringstream words(text.replace('{', " { ").replace('}', " } ").toStdString());
+            trees.at(i) = readFields(words);
+        }
+        return trees;
+    }();
+    return all.at(std::size_t(&kind - kKinds.data()));
+}
+
+Json allowed(const Json &value, const std::vector<Field> &fields)
+{
+    if (value.is_array()) {
+        return jsonArray(jsonItems(value), [&](const Json &item) { return allowed(item, fields); });
+    }
+    Json kept = Json::object();
+    for (const Field &field : fields) {
+        if (const Json &member = valueAt(value, field.name); !member.is_null()) {
+            kept[field.name] = field.isWhole ? member : allowed(member, field.below);
+        }
+    }
+    return kept;
+}
+
+/// Longhorn has a Node too, and Knative a Service.
+bool isInGroup(const Json &object, const Kind &kind)
+{
+    const QString version = textAt(object, "apiVersion");
+    return version.isEmpty()
+        || version.section(u'/', -2, -2) == QString::fromLatin1(kind.groupVersion).section(u'/', -2, -2);
+}
+
+/// Events of the type Normal also report a probe that restarts a container, a claim that waits, and progress.
+bool isRoutineEvent(const Json &event)
+{
+    static const QStringList telling{u"Killing"_s, u"ExternalProvisioning"_s, u"FailedBinding"_s,
+                                     u"Pulling"_s};
+    return textAt(event, "type") == u"Normal" && !telling.contains(textAt(event, "reason"));
+}
+
+/// The secret filter withholds the rest of a line, or the next lines, if it cannot tell where a value ends.
+bool survivesRedaction(const QByteArray &line)
+{
+    const QByteArray next = "{\"kind\":\"Pod\"}\n";
+    const QByteArray shown = withoutSecrets(QByteArray(line + next));
+    return shown.endsWith('\n' + next) && parseJson(shown.chopped(next.size()));
+}
+
+void withholdMessages(Json &value)
+{
+    for (auto each = value.begin(); value.is_structured() && each != value.end(); ++each) {
+        if (value.is_object() && each.key() == "message"
+            && !survivesRedaction(compactJson({{"message", *each}, {"reason", ""}}) + '\n')) {
+            *each = "withheld";
+        }
+        withholdMessages(*each);
+    }
+}
+
+} // namespace
+
+QString Kind::listPath(const QString &space) const
+{
+    const QString version = QString::fromLatin1(groupVersion);
+    return (version.contains(u'/') ? u"/apis/"_s : u"/api/"_s) + version
+        + (space.isEmpty() ? QString() : QString(u"/namespaces/"_s + space)) + u'/' + QLatin1String(resource);
+}
+
+std::span<const Kind> kinds()
+{
+    return kKinds;
+}
+
+const Kind *kindNamed(const QString &name)
+{
+    const auto isIt = [&](const char *each) {
+        return name.compare(QLatin1String(each), Qt::CaseInsensitive) == 0;
+    };
+    const auto found = std::ranges::find_if(kKinds, [&](const Kind &each) {
+        return isIt(each.name) || isIt(each.resource) || isIt(each.shortName);
+    });
+    return name.isEmpty() || found == kKinds.cend() ? nullptr : &*found;
+}
+
+bool isObjectName(const QString &name)
+{
+    constexpr qsizetype kMaxLength = 300; // 253, and the suffix of an event
+    const auto isAlphanumeric = [](QChar each) { return each.unicode() < 0x80 && each.isLetterOrNumber(); };
+    return !name.isEmpty() && name.size() <= kMaxLength && isAlphanumeric(name.front())
+        && std::ranges::all_of(
+            name, [&](QChar each) { return isAlphanumeric(each) || QStringView(u"-._").contains(each); });
+}
+
+QByteArray storedLine(const Json &object, const Kind &kind)
+{
+    const Json &metadata = valueAt(object, "metadata");
+    const QString space = textAt(metadata, "namespace");
+    if (!isInGroup(object, kind) || !isObjectName(textAt(metadata, "name"))
+        || !(space.isEmpty() || isObjectName(space)) || isRoutineEvent(object)) {
+        return {};
+    }
+    Json kept = allowed(object, fieldsOf(kind));
+    const auto line = [&] {
+        return QByteArray(R"({"kind":")" + QByteArray(kind.name) + "\"," + compactJson(kept).mid(1) + '\n');
+    };
+    QByteArray result = line();
+    if (result.contains(R"("message":)") && !survivesRedaction(result)) {
+        withholdMessages(kept);
+        result = line();
+    }
+    return result;
+}
+
+QByteArray listLine(const Kind &kind, const QString &space, bool isComplete)
+{
+    return R"({"kind":")" + QByteArray(kind.name) + "List\","
+        + compactJson({{"namespace", space}, {"complete", isComplete}}).mid(1) + '\n';
+}
+
+} // namespace gordian::kube

@@ -1,0 +1,43 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+// The kinds of API objects that a case keeps, and which of their fields (ADR 35). Pure functions, any thread.
+
+#include <QByteArray>
+#include <QString>
+
+#include <nlohmann/json_fwd.hpp>
+
+#include <span>
+
+namespace gordian::kube {
+
+struct Kind {
+    const char *name; ///< "Deployment"
+    const char *groupVersion; ///< "apps/v1"
+    const char *resource; ///< "deployments"
+    const char *shortName; ///< "deploy"
+    bool isNamespaced;
+    const char *fields; ///< the allowlist: "a b{c d}". A field without braces is kept with all that it holds.
+
+    /// The API path of the list in one namespace, or in all if `space` is empty.
+    QString listPath(const QString &space) const;
+};
+
+std::span<const Kind> kinds();
+/// By any name that kubectl accepts, in any case. Null if no such objects are kept.
+const Kind *kindNamed(const QString &name);
+
+/// Whether it can be the name of an object. Such a name is never taken for an option in a command.
+bool isObjectName(const QString &name);
+
+/// The object as a case keeps it: one line of JSON that begins with its kind, and has only the allowed
+/// fields. Environment values, arguments and unknown annotations are not among them. Empty if the object has
+/// an invalid name, belongs to another API group, or is an event that explains no failure.
+QByteArray storedLine(const nlohmann::json &object, const Kind &kind);
+
+/// The line that records whether the list of `kind` in `space` (empty: everywhere) was read to its end.
+QByteArray listLine(const Kind &kind, const QString &space, bool isComplete);
+
+} // namespace gordian::kube

@@ -1,0 +1,48 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+// Which constraint keeps a pod off which nodes. The scheduler only counts the nodes for each reason; this
+// names them. Where the two disagree, the scheduler is right. Refers to a Store, and shares its thread.
+
+#include "kube/problem.h"
+
+namespace gordian::kube {
+
+class Placement {
+public:
+    explicit Placement(const Store &store) : m_store(store) { }
+
+    /// `rejection` is the pod's condition PodScheduled. Unschedulable if the objects add nothing to its
+    /// message.
+    Problem explain(const Object &pod, const Json &rejection);
+
+private:
+    using Resources = QMap<QString, double>; ///< in the units of quantityOf()
+
+    struct Usage {
+        Resources requested;
+        QHash<QString, const Object *> hostPorts; ///< by "PORT/PROTOCOL"
+    };
+
+    struct Obstacle {
+        Problem problem;
+        QString reason; ///< in the scheduler's message
+        int distance = 0; ///< how unlikely it is that the pod was meant for a node with this obstacle
+        double shortfall = 0; ///< of a resource
+    };
+
+    static Resources requestsOf(const Json &pod);
+    const Usage &usageOf(const Object &node);
+    Obstacle unmatchedLabels(const Object &pod) const;
+    std::optional<Obstacle> oversizedRequest(const Object &pod, const Objects &nodes) const;
+    static QVector<Obstacle> taintsOn(const Object &node, const Object &pod);
+    QVector<Obstacle> shortagesOn(const Object &node, const Object &pod);
+    QVector<Obstacle> volumesOutside(const Object &node, const Object &pod) const;
+    std::optional<Obstacle> nearestObstacle(const Object &pod);
+
+    const Store &m_store;
+    QHash<const Object *, Usage> m_usage;
+};
+
+} // namespace gordian::kube

@@ -1,0 +1,216 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+#include "kube/services.h"
+
+#include "core/text/editdistance.h"
+
+#include <QRegularExpression>
+#include <QSet>
+
+#include <algorithm>
+
+namespace gordian::kube {
+
+using namespace Qt::StringLiterals;
+
+namespace {
+
+using enum ProblemType;
+
+/// The selector that the Service would need for this pod: the same keys, or else all that its author wrote.
+LabelSet selectorFor(const Object &pod, const LabelSet &selector)
+{
+    static const QRegularExpression generated(u"-hash$|-generation$|pod-name$|pod-index$"_s);
+    LabelSet sameKeys = pod.labels;
+    LabelSet written = pod.labels;
+    sameKeys.removeIf([&](LabelSet::iterator each) { return !selector.contains(each.key()); });
+    written.removeIf([&](LabelSet::iterator each) { return each.key().contains(generated); });
+    return sameKeys.isEmpty() ? written : sameKeys;
+}
+
+/// Siblings also differ by a letter: v1 and v2, pg-a and pg-b.
+bool isTypo(const QString &one, const QString &other)
+{
+    constexpr qsizetype kMaxTypos = 2;
+    static const QRegularExpression serial(uR"(\d+|\b[a-zA-Z]{1,2}\b)"_s);
+    return QString(one).remove(serial) != QString(other).remove(serial)
+        && editDistance(one, other) <= kMaxTypos;
+}
+
+struct Port {
+    QString number;
+    QString name;
+    bool isProbed = false;
+};
+
+QVector<Port> portsOf(const Json &pod)
+{
+    QVector<Port> ports;
+    for (const char *list : {"spec.containers", "spec.initContainers"}) {
+        for (const Json &container : listOf(pod, list)) {
+            const QString probed = textOf(container, "readinessProbe.httpGet.port")
+                + textOf(container, "readinessProbe.tcpSocket.port");
+            for (const Json &each : itemsAt(container, "ports")) {
+                Port &port = ports.emplace_back(Port{textOf(each, "containerPort"), textAt(each, "name")});
+                port.isProbed = !probed.isEmpty() && (probed == port.number || probed == port.name);
+            }
+        }
+    }
+    return ports;
+}
+
+/// A number need not be declared, so it takes a probe to show that the pod serves on another port.
+bool servesElsewhere(const QVector<Port> &ports)
+{
+    static const QRegularExpression auxiliary(u"health|metric|admin|manage|probe|status"_s);
+    return std::ranges::any_of(
+        ports, [](const Port &each) { return each.isProbed && !each.name.contains(auxiliary); });
+}
+
+} // namespace
+
+Objects Services::podsOf(const Object &service) const
+{
+    const Selector selector = Selector::ofMap(at(service.json(), "spec.selector"));
+    Objects pods =
+        selector.requirements.isEmpty() ? Objects() : m_store.podsMatching(service.ref.space, selector);
+    pods.removeIf([](const Object *pod) { return pod->hasEnded(); });
+    return pods;
+}
+
+/// One Ready pod of each workload that no Service selects.
+const Objects &Services::unselectedPods(const QString &space)
+{
+    constexpr qsizetype kMaxCandidates = 200; // each is compared with each Service that has no pods
+    if (const auto known = m_unselected.constFind(space); known != m_unselected.cend()) {
+        return *known;
+    }
+    QSet<QString> seen;
+    for (const Object *service : m_store.all(u"Service"_s, space)) {
+        for (const Object *pod : podsOf(*service)) {
+            seen.insert(m_store.workloadOf(*pod).text());
+        }
+    }
+    Objects &pods = m_unselected[space];
+    for (const Object *pod : m_store.all(u"Pod"_s, space)) {
+        const QString workload = m_store.workloadOf(*pod).text();
+        if (pod->isReady && pods.size() < kMaxCandidates && !seen.contains(workload)) {
+            seen.insert(workload);
+            pods.append(pod);
+        }
+    }
+    return pods;
+}
+
+std::optional<Problem> Services::selectorProblem(const Object &service, bool isFailing)
+{
+    const QString &space = service.ref.space;
+    const LabelSet selector = labelsOf(at(service.json(), "spec.selector"));
+    for (const Object *each : m_store.all(u"Deployment"_s, space) + m_store.all(u"StatefulSet"_s, space)
+             + m_store.all(u"DaemonSet"_s, space)) {
+        if (Selector::ofMap(at(service.json(), "spec.selector"))
+                .matches(labelsOf(at(each->json(), "spec.template.metadata.labels")))) {
+            Problem problem{.type = ScaledToZero,
+                            .culprit = each->ref,
+                            .field = u"spec.replicas"_s,
+                            .actual = u"0"_s,
+                            .related = service.ref};
+            return isFailing && at(each->json(), "spec.replicas") == 0
+                ? std::optional(problem.quote(*each, "spec.replicas"))
+                : std::nullopt;
+        }
+    }
+    const Listing listing = m_store.listing(u"Pod"_s, space);
+    if (listing == Listing::Unknown) {
+        return std::nullopt;
+    }
+    Problem problem{.type = SelectorMismatch,
+                    .culprit = service.ref,
+                    .field = u"spec.selector"_s,
+                    .actual = selectorText(selector)};
+    problem.quote(service, "spec.selector").restOn(listing);
+    for (const Object *pod : unselectedPods(space)) {
+        problem.related = m_store.workloadOf(*pod);
+        problem.expected = selectorText(selectorFor(*pod, selector));
+        // The operator of a database labels its pods by role, and selects none during a failover.
+        const bool isNamesake = problem.related.name == service.ref.name
+            && QStringList{u"Deployment"_s, u"DaemonSet"_s, u"Pod"_s}.contains(problem.related.kind);
+        if (!problem.expected.isEmpty() && (isNamesake || isTypo(problem.actual, problem.expected))) {
+            problem.basis = isNamesake ? problem.basis : Basis::Inferred;
+            return problem.quote(*pod, "metadata.labels");
+        }
+    }
+    problem.type = NoBackends;
+    problem.related = {};
+    problem.expected.clear();
+    return isFailing ? std::optional(problem) : std::nullopt;
+}
+
+std::optional<Problem> Services::portProblem(const Object &service, const Objects &pods, bool isFailing) const
+{
+    QVector<Port> declared;
+    QSet<QString> owners;
+    for (const Object *pod : pods) {
+        if (const QString owner = pod->owner.isNull() ? pod->ref.text() : pod->owner.text();
+            !owners.contains(owner)) {
+            owners.insert(owner);
+            declared += portsOf(pod->parsed());
+        }
+    }
+    const Json::array_t &ports = listOf(service.json(), "spec.ports");
+    const auto targetOf = [](const Json &port) {
+        return textOf(port, port.contains("targetPort") ? "targetPort" : "port");
+    };
+    // A chart's Service often has more ports than its pods are set to open.
+    const bool fitsAny = std::ranges::any_of(ports, [&](const Json &port) {
+        return std::ranges::any_of(declared, [&](const Port &each) {
+            return each.number == targetOf(port) || each.name == targetOf(port);
+        });
+    });
+    const bool areAllNamed =
+        std::ranges::all_of(ports, [](const Json &port) { return valueAt(port, "targetPort").is_string(); });
+    if (fitsAny || ports.empty()
+        || !(areAllNamed || servesElsewhere(declared) || (isFailing && !declared.isEmpty()))) {
+        return std::nullopt;
+    }
+    Problem problem{.type = TargetPortMismatch,
+                    .culprit = service.ref,
+                    .field = u"spec.ports[0].targetPort"_s,
+                    .actual = targetOf(ports.front()),
+                    .expected = declared.size() == 1 ? declared.first().number : QString(),
+                    .related = m_store.workloadOf(*pods.first()),
+                    .basis = areAllNamed ? Basis::Observed : Basis::Inferred};
+    problem.quote(service, u"spec.ports[0]"_s, ports.front());
+    for (const Json &container : listOf(pods.first()->json(), "spec.containers")) {
+        problem.quote(*pods.first(), u"spec.containers[%1].ports"_s.arg(textAt(container, "name")),
+                      valueAt(container, "ports"));
+    }
+    return problem;
+}
+
+std::optional<Problem> Services::problemOf(const Object &service, bool isFailing)
+{
+    const Json &spec = valueAt(service.json(), "spec");
+    if (!jsonMembers(valueAt(spec, "selector")).empty() && textAt(spec, "type") != u"ExternalName") {
+        const Objects pods = podsOf(service);
+        if (auto problem = pods.isEmpty() ? selectorProblem(service, isFailing)
+                                          : portProblem(service, pods, isFailing)) {
+            return problem;
+        }
+    }
+    if (textAt(spec, "type") != u"LoadBalancer" || !itemsAt(spec, "externalIPs").empty()
+        || !listOf(service.json(), "status.loadBalancer.ingress").empty()
+        || !m_store.isOlderThan(service.created, kSettleSeconds)) {
+        return std::nullopt;
+    }
+    Problem problem{.type = NoLoadBalancer,
+                    .culprit = service.ref,
+                    .field = u"status.loadBalancer"_s,
+                    .basis = Basis::Inferred};
+    return problem.quoteEvent(lastEvent(m_store, service))
+        .quote(service, "spec.type")
+        .quote(service, "status.loadBalancer");
+}
+
+} // namespace gordian::kube

@@ -1,0 +1,33 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+#pragma once
+
+// Services that cannot deliver traffic although their pods are Ready.
+// https://kubernetes.io/docs/tasks/debug/debug-application/debug-service/. Refers to a Store, and shares its
+// thread.
+
+#include "kube/problem.h"
+
+namespace gordian::kube {
+
+class Services {
+public:
+    explicit Services(const Store &store) : m_store(store) { }
+
+    /// A Service without pods, or with a port that no pod declares, is often intended. Such a problem is
+    /// returned only if other objects show a mistake, or if the operator reports that the Service
+    /// `isFailing`.
+    std::optional<Problem> problemOf(const Object &service, bool isFailing);
+    /// Those that are selected and have not ended.
+    Objects podsOf(const Object &service) const;
+
+private:
+    const Objects &unselectedPods(const QString &space);
+    std::optional<Problem> selectorProblem(const Object &service, bool isFailing);
+    std::optional<Problem> portProblem(const Object &service, const Objects &pods, bool isFailing) const;
+
+    const Store &m_store;
+    QHash<QString, Objects> m_unselected; ///< by namespace
+};
+
+} // namespace gordian::kube
