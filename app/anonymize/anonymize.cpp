@@ -185,6 +185,10 @@ void CaseAnonymizer::replace(NodeRecord &record)
     node.identityFile.clear();
     node.sshOptions.clear();
     node.sshConfigFile.clear();
+    if (record.api) {
+        replace(record.api->focus);
+        record.api = {{}, {}, record.api->focus};
+    }
     if (record.failure
         && (record.failure->layer == ConnectLayer::Command
             || record.failure->detail.contains(kUnapprovedCommand, Qt::CaseInsensitive))) {

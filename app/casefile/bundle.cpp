@@ -94,7 +94,15 @@ Result<Case> caseFromBundle(const QString &path, const QVector<Probe> &probes)
         const HostLocation &place = places.at(i);
         nodes.setName(place.root, hostIn(*texts, place.root));
         const QString pathOnHost = QLatin1Char('/') + text.path.mid(place.root.size());
-        if (const Probe *probe = probeOf(pathOnHost, probes)) {
+        const Probe *probe = probeOf(pathOnHost, probes);
+        // A pod's log is not the API, whatever it prints.
+        nodes.addObjects(probe || text.path.endsWith(u".log") || text.path.endsWith(u"/logs.txt")
+                             ? QByteArray()
+                             : text.objects);
+        if (text.bytes.isEmpty()) {
+            continue;
+        }
+        if (probe) {
             nodes.addPart(place, probe->id, pathOnHost, {text.bytes, text.shortened});
         } else if (!isIrrelevantFile(pathOnHost)) {
             nodes.add(place, normalizeIfShort(text));

@@ -19,6 +19,7 @@ struct BundleText {
     QString path; ///< relative, with slashes, no "." or ".."; untrusted
     QByteArray bytes; ///< only the tail if long
     bool shortened = false;
+    QByteArray objects = {}; ///< the API objects that were taken out of it
 };
 
 struct BundleLimits {

@@ -6,6 +6,7 @@
 #include "core/privatefile.h"
 #include "core/untrustedfile.h"
 #include "guard/secretpaths.h"
+#include "kube/extractor.h"
 
 #include <QDeadlineTimer>
 #include <QDir>
@@ -107,7 +108,7 @@ public:
         if (auto passed = pass(block.size()); !passed) {
             return passed;
         }
-        m_open += block;
+        m_open += m_extractor.add(block);
         if (m_open.size() > 2 * m_limits.bytesPerText) {
             m_open = m_open.right(m_limits.bytesPerText);
             m_cut = true;
@@ -116,18 +117,20 @@ public:
     }
     Result<void> endFile(const QString &name)
     {
+        m_open += m_extractor.finish();
+        const QByteArray objects = std::exchange(m_extractor, {}).objects();
         const bool cut = std::exchange(m_cut, false) || m_open.size() > m_limits.bytesPerText;
         // Windows' shells write UTF-16.
         const QByteArray bytes = Utf8Text().take(std::exchange(m_open, {}).right(m_limits.bytesPerText));
         const auto path = sanitizedPath(name);
-        if (!path || bytes.isEmpty() || !isText(bytes) || isSecret(*path)) {
+        if (!path || (bytes.isEmpty() && objects.isEmpty()) || !isText(bytes) || isSecret(*path)) {
             return {};
         }
-        m_kept += bytes.size();
+        m_kept += bytes.size() + objects.size();
         if (m_kept > m_limits.kept) {
             return reached("unpacked", m_limits.kept);
         }
-        m_texts.append({*path, bytes, cut});
+        m_texts.append({*path, bytes, cut, objects});
         return {};
     }
     Result<void> late() const { return reached("seconds", m_limits.time.count() / 1000); }
@@ -150,6 +153,7 @@ private:
     qint64 m_unpacked = 0;
     qint64 m_nameBytes = 0;
     qint64 m_kept = 0;
+    kube::Extractor m_extractor;
     QByteArray m_open;
     bool m_cut = false; ///< the current file was truncated
     QVector<BundleText> m_texts;

@@ -189,6 +189,11 @@ Json nodeToJson(const NodeRecord &record)
         json["changeVersion"] = record.change.version;
         json["isChangeTarget"] = record.isChangeTarget;
     }
+    if (record.api) {
+        json["api"] = {{"context", record.api->context},
+                       {"kubeconfig", record.api->kubeconfig},
+                       {"focus", record.api->focus}};
+    }
     if (record.clockOffsetMs) {
         json["clockOffsetMs"] = *record.clockOffsetMs;
         json["clockUncertaintyMs"] = record.clockUncertaintyMs;
@@ -224,6 +229,9 @@ Result<NodeRecord> nodeFromJson(const Json &json)
     record.isChangeTarget = isTrueAt(json, "isChangeTarget");
     if (json.contains("failure")) {
         record.failure = failureFromJson(valueAt(json, "failure"));
+    }
+    if (const Json &api = valueAt(json, "api"); api.is_object()) {
+        record.api = {textAt(api, "context"), textAt(api, "kubeconfig"), textAt(api, "focus")};
     }
     if (json.contains("clockOffsetMs")) {
         record.clockOffsetMs = integerAt<qint64>(json, "clockOffsetMs");

@@ -27,7 +27,7 @@ LongText::LongText(qsizetype most) : m_maxSize(most)
 
 void LongText::add(QByteArrayView block)
 {
-    m_kept.append(block.data(), block.size());
+    m_kept += m_extractor.add(block);
     if (m_kept.size() > 2 * m_maxSize) {
         shorten();
     }
@@ -35,10 +35,11 @@ void LongText::add(QByteArrayView block)
 
 BoundedText LongText::take()
 {
-    if (m_shortened) {
+    m_kept += m_extractor.finish();
+    if (m_shortened || m_kept.size() > 2 * m_maxSize) {
         shorten();
     }
-    return {std::exchange(m_kept, {}), m_shortened};
+    return {std::exchange(m_kept, {}), m_shortened, m_extractor.objects()};
 }
 
 qsizetype LongText::nextLineStart(qsizetype at) const
@@ -95,12 +96,10 @@ void LongText::shorten()
 
 BoundedText shortened(const QByteArray &text, qsizetype most)
 {
-    if (text.size() <= 2 * most) {
-        return {text, false};
-    }
+    constexpr qsizetype kBlock = 1024 * 1024;
     LongText result(most);
-    for (qsizetype at = 0; at < text.size(); at += most) {
-        result.add(QByteArrayView(text).sliced(at, std::min(most, text.size() - at)));
+    for (qsizetype at = 0; at < text.size(); at += kBlock) {
+        result.add(QByteArrayView(text).sliced(at, std::min(kBlock, text.size() - at)));
     }
     return result.take();
 }

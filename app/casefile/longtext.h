@@ -4,7 +4,9 @@
 
 // Reads text of any length in blocks and keeps a bounded amount. Short text is kept whole. For long text, the
 // head and tail are kept verbatim, and in between the first few lines of each shape (core/text/lineshape.h),
-// since long logs are repetitive. Used by one thread.
+// since long logs are repetitive. API objects are taken out first, so that none is lost. Used by one thread.
+
+#include "kube/extractor.h"
 
 #include <QByteArray>
 #include <QByteArrayView>
@@ -18,6 +20,7 @@ namespace gordian {
 struct BoundedText {
     QByteArray bytes;
     bool shortened = false;
+    QByteArray objects = {}; ///< the API objects that were taken out of it, for a kube::Store
 };
 
 class LongText {
@@ -35,6 +38,7 @@ private:
     qsizetype nextLineStart(qsizetype at) const;
 
     const qsizetype m_maxSize;
+    kube::Extractor m_extractor;
     QByteArray m_kept; ///< the head, the selected lines, and the unfiltered tail
     qsizetype m_begun = 0; ///< end of the head
     qsizetype m_chosen = 0; ///< end of the selected lines

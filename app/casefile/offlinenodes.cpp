@@ -78,6 +78,11 @@ public:
                 divide(text, m_pieces.at(i));
             }
         }
+        if (!m_given.m_objects.isEmpty()) {
+            const bool hasOneHost = m_names.size() == 1 && !m_hasLocations;
+            nodeOf(hasOneHost ? m_names.firstKey() : QString())
+                .addPart(kObjectsProbe, {}, {m_given.m_objects});
+        }
         if (m_nodes.empty()) {
             nodeOf({});
         }

@@ -22,6 +22,8 @@ public:
     /// Adds a host file as part `section` of the output of `probe`.
     void addPart(const HostLocation &place, const QString &probe, const QString &section,
                  const BoundedText &text);
+    /// Lines for a kube::Store. They are about the cluster, so all of them go to one node.
+    void addObjects(const QByteArray &lines) { m_objects += lines; }
     /// Sets the name of the host whose files are in `root`.
     void setName(const QString &root, const QString &name) { m_names.insert(root, name); }
 
@@ -40,6 +42,7 @@ private:
     QString m_id;
     const QVector<Probe> &m_probes;
     QVector<Text> m_texts;
+    QByteArray m_objects;
     QMap<QString, QString> m_names; ///< by root
 };
 

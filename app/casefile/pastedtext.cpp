@@ -99,6 +99,7 @@ Case caseFromFileTexts(const QVector<FileText> &texts, const QVector<Probe> &pro
     for (qsizetype i = 0; i < texts.size(); ++i) {
         const BoundedText &text = texts.at(i).kept;
         nodes.add(places.at(i), {plainText(text.bytes), text.shortened});
+        nodes.addObjects(text.objects);
     }
     Case pasted = newCase({});
     nodes.addTo(pasted);

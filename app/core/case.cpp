@@ -52,6 +52,22 @@ void Case::put(const FixRunRecord &record)
     }
 }
 
+QStringList ApiSource::kubectlOptions() const
+{
+    return QStringList(kubeconfig.isEmpty() ? 0 : 1, QLatin1String("--kubeconfig=") + kubeconfig)
+        + QStringList(context.isEmpty() ? 0 : 1, QLatin1String("--context=") + context);
+}
+
+bool hasOnlyObjects(const Case &investigated)
+{
+    const auto isObjects = [](const Artifact &each) { return each.probe == kObjectsProbe; };
+    const auto isOther = [&](const Artifact &each) {
+        return !isObjects(each) && !QByteArrayView(each.output).trimmed().isEmpty();
+    };
+    return std::ranges::any_of(investigated.artifacts, isObjects)
+        && std::ranges::none_of(investigated.artifacts, isOther);
+}
+
 Case newCase(const QString &title)
 {
     QByteArray id(16, Qt::Uninitialized);

@@ -18,6 +18,19 @@
 
 namespace gordian {
 
+/// The probe whose artifact holds API objects, as kube/kinds.h writes them.
+inline constexpr QLatin1String kObjectsProbe("workloads.api-objects");
+
+/// A cluster that was read through a kubeconfig. It takes the place of a node, and has only API objects.
+struct ApiSource {
+    QString context;
+    QString kubeconfig; ///< empty: the user's own
+    QString focus; ///< the object or namespace that was asked about, as "Pod shop/web"; may be empty
+
+    /// The options that make kubectl talk to this cluster.
+    QStringList kubectlOptions() const;
+};
+
 struct NodeRecord {
     Node node;
     ConnectState state = ConnectState::Idle;
@@ -30,6 +43,10 @@ struct NodeRecord {
     int clockUncertaintyMs = 0; ///< half the round trip, or of the shell's start if that is unknown
     PlannedChange change; ///< what its latest collection was for
     bool isChangeTarget = false; ///< the change applies to this node
+    std::optional<ApiSource> api = {};
+
+    /// No machine was probed: it has only what a text or the API showed.
+    bool isSecondhand() const { return node.origin == NodeOrigin::Pasted || api; }
 };
 
 /// One audit log entry: operation, node, time and outcome.
@@ -61,5 +78,8 @@ struct Case {
 };
 
 Case newCase(const QString &title);
+
+/// It has API objects, and nothing from a node or a log.
+bool hasOnlyObjects(const Case &investigated);
 
 } // namespace gordian

@@ -251,6 +251,14 @@ struct Preflight {
     Health verdict = Health::Unknown; ///< that of the first item
 };
 
+/// What the API objects of a case cover.
+struct WorkloadCoverage {
+    QString focus; ///< as in ApiSource
+    int pods = 0; ///< that were checked
+    int startingPods = 0;
+    QStringList unread; ///< resources whose lists were forbidden or cut off: "pods"
+};
+
 struct Diagnosis {
     Overall overall = Overall::NothingDiagnosed;
     QVector<CauseVerdict> causes; ///< best first
@@ -266,6 +274,7 @@ struct Diagnosis {
     QVector<Fact> facts;
     Coverage coverage;
     std::optional<Preflight> preflight; ///< if the case was collected for a planned change
+    std::optional<WorkloadCoverage> workloads; ///< if the case has API objects
 };
 
 } // namespace gordian

@@ -25,6 +25,13 @@ enum class ErrorCode {
     // Knowledge
     PackInvalid,
     PluginNotLoaded,
+    // Access through a kubeconfig; detail: what kubectl printed
+    KubectlMissing,
+    NoContext,
+    CredentialNotApproved, ///< context "path": the kubeconfig; detail: the command or file that it would use
+    LoginFailed, ///< context "path": the name of the context
+    ApiUnreachable, ///< context "path": the host of the API server
+    ObjectNotFound, ///< context "path": the object
     // Work
     NothingToDo,
     CannotEdit, ///< the file's formatting does not allow an edit without unrelated changes

@@ -9,8 +9,8 @@ gordian_add_module(diagnose
             facts/provenance.cpp facts/reader.cpp facts/ruleevaluator.cpp facts/version.cpp
             grading/candidate.cpp grading/causalchain.cpp grading/grading.cpp grading/impact.cpp
             hypotheses/configchanges.cpp hypotheses/dependencies.cpp hypotheses/knowncauses.cpp hypotheses/symptoms.cpp
-            hypotheses/tracing.cpp hypotheses/workloadcauses.cpp
+            hypotheses/objectcauses.cpp hypotheses/tracing.cpp hypotheses/workloadcauses.cpp
             logs/errorcatalog.cpp logs/errormatches.cpp logs/instance.cpp logs/logindex.cpp logs/logtail.cpp
             logs/meanings.cpp
-    LINK gordian_core gordian_sdk gordian_knowledge gordian_match gordian_network
+    LINK gordian_core gordian_sdk gordian_knowledge gordian_kube gordian_match gordian_network
     PRIVATE_LINK PkgConfig::RE2 Qt6::Concurrent)

@@ -141,7 +141,8 @@ Overall overallOf(const RuleEvaluator &eval, const Diagnosis &diagnosis)
         return Overall::Warnings;
     }
     const Coverage &coverage = diagnosis.coverage;
-    if (coverage.nodesDiagnosed == 0 || (coverage.checks > 0 && coverage.checksEvaluated == 0)) {
+    if (coverage.nodesDiagnosed == 0
+        || (coverage.checks > 0 && coverage.checksEvaluated == 0 && !diagnosis.workloads)) {
         // Unrecognized text, or a machine with none of the binaries, says nothing about a cluster.
         return Overall::NothingDiagnosed;
     }

@@ -8,6 +8,7 @@
 #include "diagnose/coverage.h"
 #include "diagnose/fixes.h"
 #include "diagnose/grading/grading.h"
+#include "diagnose/hypotheses/objectcauses.h"
 #include "diagnose/log.h"
 #include "diagnose/logs/meanings.h"
 #include "diagnose/nextprobes.h"
@@ -32,11 +33,16 @@ Hypotheses addCauses(RuleEvaluator &eval, Diagnosis &diagnosis)
 {
     const FactStore &facts = eval.facts();
     const ErrorCatalog catalog(facts);
-    const QVector<Symptom> symptoms = findSymptoms(eval, catalog);
+    QVector<Symptom> symptoms = findSymptoms(eval, catalog);
+    ObjectCauses objects(eval, catalog);
+    objects.addSymptoms(symptoms);
+    diagnosis.workloads = objects.coverage();
+    diagnosis.next = objects.nextChecks();
     const Impact impact(eval, symptoms);
     Hypotheses hypotheses = proposeKnownCauses(eval, impact);
     hypotheses.candidates += proposeFromSymptoms(eval, catalog, impact, symptoms);
     mergeByWorkload(facts, symptoms, hypotheses.candidates);
+    objects.propose(symptoms, hypotheses.candidates);
     for (const Finding &finding : gradeHypotheses(facts, impact, hypotheses, diagnosis)) {
         eval.add(finding);
     }
@@ -185,7 +191,7 @@ DiagnosisEngine::Interim DiagnosisEngine::diagnosePartial(const Case &investigat
     diagnosis.facts = facts.allFacts();
     diagnosis.coverage = coverageOf(eval, diagnosis, hypotheses);
     diagnosis.overall = overallOf(eval, diagnosis);
-    diagnosis.next = suggestNextProbes(eval, diagnosis);
+    diagnosis.next += suggestNextProbes(eval, diagnosis);
     addUnread(facts, diagnosis);
     diagnosis.preflight = preflightOf(eval, diagnosis);
     d->reader.keepOnly(analyzed.artifacts);

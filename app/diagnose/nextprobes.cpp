@@ -161,7 +161,8 @@ void Suggester::suggestLogProbe(const QString &node, const Component &component)
 QVector<NextProbe> Suggester::run()
 {
     const CauseVerdict first = m_diagnosis.causes.value(0);
-    if (first.confidence == Confidence::Confirmed || m_diagnosis.overall == Overall::NoProblems) {
+    if (first.confidence == Confidence::Confirmed || m_diagnosis.overall == Overall::NoProblems
+        || hasOnlyObjects(facts().investigated())) {
         return {};
     }
     QStringList pasted = facts().nodes();

@@ -19,12 +19,24 @@ void readKind(const Cursor &at, ErrorPattern &result)
         QStringLiteral("reason symptom duty stuck difference dependency endpoint failure success")
             .split(u' ');
     result.kind = ErrorPattern::Kind(qMax(0, kinds.indexOf(at.oneOf("kind", kinds, kinds.first()))));
-    result.quotes = at.flag("quotes", result.kind != Reason);
+    result.problem = at.text("problem");
+    result.kind = result.problem.isEmpty() ? result.kind : Object;
+    result.quotes = at.flag("quotes", result.kind != Reason && result.kind != Object);
     result.error = at.text("error", result.kind == Dependency ? Presence::Required : Presence::Optional);
     result.suspected = at.flag("suspected", result.kind == Endpoint);
     result.afterSeconds = at.integer("afterSeconds", 20, 0, 86'400); // a new leader takes over after 15 s
     const QStringList scopes{QStringLiteral("node"), QStringLiteral("cluster")};
     result.scope = at.oneOf("scope", scopes, scopes.first()) == scopes.last() ? Scope::Cluster : Scope::Node;
+}
+
+QStringList placeholdersOf(const ErrorPattern &pattern)
+{
+    const auto ofProblem =
+        QStringLiteral(" object name namespace field actual expected detail amount limit related "
+                       "container machine workload pod count status");
+    return patternGroups(pattern.line)
+        + QString(QLatin1String("component node") + (pattern.problem.isEmpty() ? QString() : ofProblem))
+              .split(u' ');
 }
 
 } // namespace
@@ -48,16 +60,17 @@ LocalizedText PackLoader::errorPatternText(const Cursor &at, const char *key, co
 
 void PackLoader::readErrorPattern(const Cursor &at)
 {
-    if (!at.object({"id",     "order", "kind",      "line",  "unless",    "keep",         "in",
-                    "ends",   "proof", "title",     "why",   "steps",     "sources",      "quotes",
-                    "checks", "error", "component", "scope", "suspected", "afterSeconds", "object"})) {
+    if (!at.object({"id",        "order", "kind",      "line",         "unless",  "keep",   "in",     "ends",
+                    "proof",     "title", "why",       "steps",        "sources", "quotes", "checks", "error",
+                    "component", "scope", "suspected", "afterSeconds", "object",  "problem"})) {
         return;
     }
     ErrorPattern result;
     result.id = id(at, "id", QStringLiteral("error"), QStringLiteral("[a-z][a-z0-9]*(-[a-z0-9]+)*"));
     result.order = at.integer("order", 50, 0, 1'000);
-    result.line = at.text("line", Presence::Required);
-    if (const QString mistake = linePatternError(result.line); !mistake.isEmpty()) {
+    result.line = at.text("line", at.has("problem") ? Presence::Optional : Presence::Required);
+    if (const QString mistake = at.has("line") ? linePatternError(result.line) : QString();
+        !mistake.isEmpty()) {
         at.child("line").error(mistake);
         return;
     }
@@ -82,8 +95,7 @@ void PackLoader::readErrorPattern(const Cursor &at)
     }
     result.in = references(at, "in", Reference::Kind::Probe);
     result.ends = at.flag("ends", false);
-    const QStringList groups =
-        patternGroups(result.line) + QStringList{QStringLiteral("component"), QStringLiteral("node")};
+    const QStringList groups = placeholdersOf(result);
     if (at.has("proof") && at.child("proof").object({"in", "line"})) {
         result.proof.in = references(at.child("proof"), "in", Reference::Kind::Probe);
         result.proof.line = at.child("proof").text("line");

@@ -107,7 +107,8 @@ inline constexpr auto kFields<ErrorPattern> = recordfields::all(
     &ErrorPattern::usual, &ErrorPattern::keep, &ErrorPattern::in, &ErrorPattern::ends, &ErrorPattern::proof,
     &ErrorPattern::title, &ErrorPattern::why, &ErrorPattern::steps, &ErrorPattern::sources,
     &ErrorPattern::quotes, &ErrorPattern::checks, &ErrorPattern::error, &ErrorPattern::component,
-    &ErrorPattern::scope, &ErrorPattern::suspected, &ErrorPattern::afterSeconds, &ErrorPattern::objects);
+    &ErrorPattern::scope, &ErrorPattern::suspected, &ErrorPattern::afterSeconds, &ErrorPattern::objects,
+    &ErrorPattern::problem);
 
 template <>
 inline constexpr auto kFields<WeightedCondition> = recordfields::all(&WeightedCondition::condition,

@@ -177,7 +177,8 @@ struct ErrorPattern {
         Dependency, ///< current state that is a fault if a symptom matches `error`
         Endpoint, ///< a route or firewall rule that can block a connection
         Failure, ///< a fixed form of failure in pasted text
-        Success ///< makes the errors before it history
+        Success, ///< makes the errors before it history
+        Object ///< the words for a `problem` of API objects; `line`, if any, is matched against its message
     };
     QString id; ///< "file-missing"
     int order = 0; ///< the lowest wins among fatal errors
@@ -201,6 +202,7 @@ struct ErrorPattern {
     bool suspected = false; ///< a Dependency confirms nothing; a Difference counts only if an error names it
     int afterSeconds = 0; ///< of Stuck: a shorter wait is normal
     QVector<ObjectRule> objects;
+    QString problem; ///< of an Object: one of kube::kProblemNames, or "impact"
 };
 
 /// A fix template, before findings are filled in.

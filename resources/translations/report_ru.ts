@@ -2800,5 +2800,49 @@
         <source>“%1” is not a valid answer for %2. No changes were made.</source>
         <translation>«%1» — недопустимый ответ для %2. Ничего не изменено.</translation>
     </message>
+    <message>
+        <source>kubectl is not installed. Install it, or specify the nodes to diagnose over SSH.</source>
+        <translation>kubectl не установлен. Установите его или укажите узлы для диагностики по SSH.</translation>
+    </message>
+    <message>
+        <source>kubectl has no context to use: %2. Choose one with --context, or specify the nodes to diagnose over SSH.</source>
+        <translation>У kubectl нет подходящего контекста: %2. Выберите его с помощью --context или укажите узлы для диагностики по SSH.</translation>
+    </message>
+    <message>
+        <source>To log in, %1 runs or reads this on your computer: %2. If you trust it, pass that text to --allow-command.</source>
+        <translation>Для входа %1 запускает или читает на вашем компьютере следующее: %2. Если вы этому доверяете, передайте этот текст в --allow-command.</translation>
+    </message>
+    <message>
+        <source>Cannot log in to %1: %2. Log in again, or diagnose a control plane node over SSH.</source>
+        <translation>Не удалось войти в %1: %2. Войдите заново или продиагностируйте узел control plane по SSH.</translation>
+    </message>
+    <message>
+        <source>Cannot reach the API server: %2. Diagnose a control plane node over SSH: gordianctl diagnose %1</source>
+        <translation>API-сервер недоступен: %2. Продиагностируйте узел control plane по SSH: gordianctl diagnose %1</translation>
+    </message>
+    <message>
+        <source>%1 does not exist. Check its name and --namespace.</source>
+        <translation>%1 не существует. Проверьте имя и --namespace.</translation>
+    </message>
+    <message>
+        <source>No failing workloads found</source>
+        <translation>Сбоев рабочих нагрузок не найдено</translation>
+    </message>
+    <message>
+        <source>No failures found in the API for %1</source>
+        <translation>В API не найдено сбоев для %1</translation>
+    </message>
+    <message>
+        <source>Pods checked: %1, still starting: %2. The nodes and the network were not checked</source>
+        <translation>Проверено подов: %1, ещё запускаются: %2. Узлы и сеть не проверялись</translation>
+    </message>
+    <message>
+        <source>If something is failing, diagnose the nodes over SSH.</source>
+        <translation>Если что-то не работает, продиагностируйте узлы по SSH.</translation>
+    </message>
+    <message>
+        <source>Could not read all of: %1</source>
+        <translation>Не удалось прочитать полностью: %1</translation>
+    </message>
 </context>
 </TS>

@@ -6,6 +6,7 @@
 #include "core/freshness.h"
 #include "diagnose/facts/outputstatus.h"
 #include "knowledge/syntaxes.h"
+#include "kube/store.h"
 
 #include <algorithm>
 #include <map>
@@ -90,6 +91,14 @@ FactStore::FactStore(const Case &investigated, const KnowledgeBase &knowledge, c
         }
     }
     findRepresentatives();
+    for (const Artifact &each : investigated.artifacts) {
+        if (each.probe == kObjectsProbe && each.answered() && record(each.node)) {
+            const bool isLive = record(each.node)->node.origin != NodeOrigin::Pasted;
+            m_objects.insert(each.node,
+                             std::make_shared<kube::Store>(
+                                 each.output, isLive ? each.collectedAt : investigated.createdAt, isLive));
+        }
+    }
     m_pods = std::make_unique<PodStates>(*this);
 }
 
@@ -126,7 +135,7 @@ TenantText FactStore::tenantTextFor(const QString &component) const
 
 bool FactStore::isPasted(const QString &node) const
 {
-    return record(node) && record(node)->node.origin == NodeOrigin::Pasted;
+    return record(node) && record(node)->isSecondhand();
 }
 
 bool FactStore::runsInKubeletService(const QString &node, const QString &component) const

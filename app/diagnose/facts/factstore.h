@@ -14,6 +14,10 @@
 #include <QMap>
 #include <QSet>
 
+namespace gordian::kube {
+class Store;
+}
+
 namespace gordian {
 
 class FactStore {
@@ -33,7 +37,7 @@ public:
     const Distribution &distribution(const QString &node) const;
     /// The component is a part or child of the distribution's single service that runs the kubelet.
     bool runsInKubeletService(const QString &node, const QString &component) const;
-    /// Whether the node is known only from pasted text, or is a machine selected for probing.
+    /// Whether the node is known only from pasted text or the API, or is a machine selected for probing.
     bool isPasted(const QString &node) const;
     bool isQueried(const QString &node) const { return record(node) && !isPasted(node); }
     /// Pasted, and short enough that a person chose the lines. A bundle also holds every startup error.
@@ -44,6 +48,8 @@ public:
     qint64 readAt(const QString &node, const QString &probe) const;
     /// The text this component's checks and causes may read.
     TenantText tenantTextFor(const QString &component) const;
+    /// The API objects that were read on, or pasted for, the node; null if there are none.
+    const kube::Store *objects(const QString &node) const { return m_objects.value(node).get(); }
     const PodStates &pods() const { return *m_pods; }
     /// A probe returned output.
     bool inspected(const QString &node) const { return m_inspected.contains(node); }
@@ -116,6 +122,7 @@ private:
     QHash<QString, QSet<QString>> m_notNeeded;
     QHash<QString, qint64> m_now;
     QHash<QString, int> m_zone;
+    QHash<QString, std::shared_ptr<const kube::Store>> m_objects;
     std::unique_ptr<PodStates> m_pods;
 };
 

@@ -3,6 +3,7 @@
 #include "diagnose/facts/podstates.h"
 
 #include "diagnose/facts/factstore.h"
+#include "kube/store.h"
 #include "match/logrecord.h"
 #include "match/signaturepatterns.h"
 
@@ -58,6 +59,12 @@ PodStates::PodStates(const FactStore &facts)
         }
         for (const Fact *pod : facts.factsWithTenantText(node, QStringLiteral("pod.ready"))) {
             m_ready.insert(pod->subject.simplified());
+        }
+        const kube::Store *store = facts.objects(node);
+        for (const kube::Object *pod : store ? store->all(QStringLiteral("Pod")) : kube::Objects()) {
+            if (pod->isReady) {
+                m_ready.insert(pod->ref.space + u' ' + pod->ref.name);
+            }
         }
     }
     for (const auto &[name, node] : m_nodes.asKeyValueRange()) {

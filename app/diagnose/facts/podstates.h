@@ -28,6 +28,8 @@ public:
     QString objectIn(QByteArrayView line) const;
     /// The ID of the node that the line's pod or Node object is on. Empty if unknown.
     QString nodeOf(QByteArrayView line) const;
+    /// The ID of the case's node for the name of a Node object. Empty if it was not diagnosed.
+    QString nodeNamed(const QString &name) const { return m_nodes.value(name); }
     /// The line is about a pod that is ready now, or is an event of a pod that no longer exists.
     bool hasRecovered(QByteArrayView line) const;
     /// The line is about a deleted pod, while another pod of its workload is not ready.

@@ -53,6 +53,10 @@ struct Hypotheses {
 /// Evaluates every cause of the packs on every node.
 Hypotheses proposeKnownCauses(RuleEvaluator &eval, const Impact &impact);
 
+/// The pattern's texts, object, steps and fixes, with the line as proof.
+Hypothesis hypothesisFromLine(RuleEvaluator &eval, const QString &node, const QString &component,
+                              const ErrorMatch &line);
+
 /// Follows each failure to an unmet dependency, a changed setting or an error that names what to change.
 QVector<Hypothesis> proposeFromSymptoms(RuleEvaluator &eval, const ErrorCatalog &catalog,
                                         const Impact &impact, const QVector<Symptom> &symptoms);

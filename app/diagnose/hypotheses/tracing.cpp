@@ -76,8 +76,6 @@ private:
     const FactStore &facts() const { return m_eval.facts(); }
     LogTail relatedState(const Symptom &symptom, const ErrorMatch &error) const;
     QVector<Evidence> evidenceOf(const ConfigChange &change) const;
-    void pointToObject(Hypothesis &hypothesis, const ErrorMatch &line) const;
-    Hypothesis fromLine(const QString &node, const QString &component, const ErrorMatch &line) const;
     Hypothesis fromDependency(const Symptom &symptom, const ErrorMatch &line) const;
     Hypothesis fromError(const Symptom &symptom, const ErrorMatch &error,
                          const std::optional<ConfigChange> &change,
@@ -109,13 +107,13 @@ QVector<Evidence> Tracer::evidenceOf(const ConfigChange &change) const
 }
 
 /// An error that names nothing points to the program that logged it.
-void Tracer::pointToObject(Hypothesis &hypothesis, const ErrorMatch &line) const
+void pointToObject(const RuleEvaluator &eval, Hypothesis &hypothesis, const ErrorMatch &line)
 {
     static const QRegularExpression unfilled(QStringLiteral(R"(\{([\w.-]+)\})"));
     CauseVerdict &verdict = hypothesis.verdict;
     const auto fill = [&](const QString &text) {
         const LocalizedText filled =
-            describe(m_eval, {{{QStringLiteral("en"), text}}, {}}, verdict.node, verdict.component, line);
+            describe(eval, {{{QStringLiteral("en"), text}}, {}}, verdict.node, verdict.component, line);
         for (const QRegularExpressionMatch &match : unfilled.globalMatch(filled.byLanguage.first())) {
             if (filled.values.value(match.captured(1)).isEmpty()) {
                 return QString();
@@ -133,50 +131,11 @@ void Tracer::pointToObject(Hypothesis &hypothesis, const ErrorMatch &line) const
     }
 }
 
-Hypothesis Tracer::fromLine(const QString &node, const QString &component, const ErrorMatch &line) const
-{
-    const auto text = [&](const LocalizedText &each) {
-        return describe(m_eval, each, node, component, line);
-    };
-    const ErrorPattern &pattern = *line.errorPattern;
-    Hypothesis result;
-    result.isApiObject = namesApiObject(line) && !pattern.title.in({}).contains(u"{node}");
-    CauseVerdict &verdict = result.verdict;
-    verdict.id = QStringLiteral("derived.%1.%2").arg(component, pattern.id);
-    verdict.node = node;
-    verdict.component = component;
-    verdict.title = text(pattern.title);
-    verdict.sentence = verdict.title;
-    pointToObject(result, line);
-    if (const QString named = shortenMessage(line.object());
-        !verdict.fault.mentions(named) && !verdict.title.in({}).contains(named)) {
-        verdict.fault.related = named;
-    }
-    verdict.why = text(pattern.why);
-    verdict.proof = {m_eval.textRenderer().evidence(line.line.source)};
-    verdict.proof.first().occurrences = line.occurrences;
-    verdict.sources = pattern.sources;
-    EvidenceSet named;
-    if (!facts().isTenantText(line.line.source)) {
-        named.supplied.insert(QStringLiteral("object"), line.object());
-    }
-    auto commands = m_eval.textRenderer().fillCommands(pattern.steps, node, component, named);
-    for (const FixStep &step : pattern.steps) {
-        const QString command = commands.takeFirst().command;
-        if (!line.object().isEmpty() || !step.text.in({}).contains(u"{object}")) {
-            verdict.steps.append({text(step.text), command, text(step.risk)});
-        }
-    }
-    EvidenceSet groups;
-    groups.supply("match", line.groups);
-    verdict.fixes = fixesFor(m_eval, verdict, groups);
-    return result;
-}
-
 Hypothesis Tracer::fromDependency(const Symptom &symptom, const ErrorMatch &line) const
 {
-    Hypothesis result = fromLine(namesApiObject(line) ? symptom.finding.node : line.line.source.node,
-                                 m_dependencies.ownerOf(line, symptom), line);
+    Hypothesis result =
+        hypothesisFromLine(m_eval, namesApiObject(line) ? symptom.finding.node : line.line.source.node,
+                           m_dependencies.ownerOf(line, symptom), line);
     result.basis = line.errorPattern->suspected ? Basis::Inferred : Basis::Observed;
     // The component that refused to admit or schedule a pod states why, whatever else is down.
     result.source = result.isObserved() || isNodelessWorkload(symptom) ? Hypothesis::Source::Dependency
@@ -197,7 +156,7 @@ Hypothesis Tracer::fromError(const Symptom &symptom, const ErrorMatch &error,
                              const std::optional<ErrorMatch> &dependency) const
 {
     const Finding &failing = symptom.finding;
-    Hypothesis result = fromLine(failing.node, failing.component, error);
+    Hypothesis result = hypothesisFromLine(m_eval, failing.node, failing.component, error);
     CauseVerdict &verdict = result.verdict;
     verdict.fault.related.clear();
     verdict.fault.error =
@@ -233,7 +192,7 @@ Hypothesis Tracer::fromError(const Symptom &symptom, const ErrorMatch &error,
     result.isApiObject |= symptom.isClusterWide && !change && settings.isEmpty();
     if (ErrorMatch traced = error; !error.isClassified() && !result.setting.isEmpty()) {
         traced.groups.insert(QStringLiteral("object"), result.setting);
-        verdict.steps = fromLine(failing.node, failing.component, traced).verdict.steps;
+        verdict.steps = hypothesisFromLine(m_eval, failing.node, failing.component, traced).verdict.steps;
     }
     return result;
 }
@@ -248,7 +207,7 @@ std::optional<Hypothesis> Tracer::fromChange(const Symptom &symptom, const Confi
         return std::nullopt;
     }
     line->groups.insert(QStringLiteral("object"), settingsOf(change));
-    Hypothesis result = fromLine(change.node, change.component->id, *line);
+    Hypothesis result = hypothesisFromLine(m_eval, change.node, change.component->id, *line);
     result.verdict.proof = evidenceOf(change);
     result.verdict.fault = faultOf(change);
     if (change.matchesError && !change.isNarrow()) {
@@ -365,6 +324,48 @@ std::optional<Hypothesis> Tracer::trace(const Symptom &symptom) const
 }
 
 } // namespace
+
+Hypothesis hypothesisFromLine(RuleEvaluator &eval, const QString &node, const QString &component,
+                              const ErrorMatch &line)
+{
+    const auto text = [&](const LocalizedText &each) { return describe(eval, each, node, component, line); };
+    const ErrorPattern &pattern = *line.errorPattern;
+    Hypothesis result;
+    result.isApiObject = namesApiObject(line) && !pattern.title.in({}).contains(u"{node}");
+    CauseVerdict &verdict = result.verdict;
+    verdict.id = QStringLiteral("derived.%1.%2").arg(component, pattern.id);
+    verdict.node = node;
+    verdict.component = component;
+    verdict.title = text(pattern.title);
+    verdict.sentence = verdict.title;
+    pointToObject(eval, result, line);
+    if (const QString named = shortenMessage(line.object());
+        !verdict.fault.mentions(named) && !verdict.title.in({}).contains(named)) {
+        verdict.fault.related = named;
+    }
+    verdict.why = text(pattern.why);
+    verdict.proof = {eval.textRenderer().evidence(line.line.source)};
+    verdict.proof.first().occurrences = line.occurrences;
+    verdict.sources = pattern.sources;
+    EvidenceSet named;
+    if (!eval.facts().isTenantText(line.line.source)) {
+        named.supplied.insert(QStringLiteral("object"), line.object());
+    }
+    // The names of API objects were validated, and no other group of such a pattern is used in a command.
+    named.supply("match",
+                 pattern.kind == ErrorPattern::Kind::Object ? line.groups : QMap<QString, QString>());
+    auto commands = eval.textRenderer().fillCommands(pattern.steps, node, component, named);
+    for (const FixStep &step : pattern.steps) {
+        const QString command = commands.takeFirst().command;
+        if (!line.object().isEmpty() || !step.text.in({}).contains(u"{object}")) {
+            verdict.steps.append({text(step.text), command, text(step.risk)});
+        }
+    }
+    EvidenceSet groups;
+    groups.supply("match", line.groups);
+    verdict.fixes = fixesFor(eval, verdict, groups);
+    return result;
+}
 
 QVector<Hypothesis> proposeFromSymptoms(RuleEvaluator &eval, const ErrorCatalog &catalog,
                                         const Impact &impact, const QVector<Symptom> &symptoms)

@@ -76,6 +76,37 @@ std::optional<ErrorMatch> ErrorCatalog::innerError(const ErrorMatch &outerError)
     return inner && inner->isClassified() ? inner : std::nullopt;
 }
 
+/// `message` is that of `line`.
+std::optional<ErrorMatch> ErrorCatalog::match(const ErrorPattern &errorPattern, const TailLine &line,
+                                              const std::string &message) const
+{
+    const RE2 &pattern = m_facts.reader().lineOf(errorPattern);
+    std::vector<re2::StringPiece> groups(std::size_t(pattern.NumberOfCapturingGroups()) + 1);
+    if (!pattern.Match(message, 0, message.size(), RE2::UNANCHORED, groups.data(), int(groups.size()))
+        || matches(errorPattern.unless, line.record.message)) {
+        return std::nullopt;
+    }
+    ErrorMatch found{&errorPattern, line, line.record.repeats, {}};
+    for (const auto &[number, name] : pattern.CapturingGroupNames()) {
+        if (const re2::StringPiece group = groups[std::size_t(number)]; !group.empty()) {
+            found.groups.insert(QString::fromStdString(name),
+                                QString::fromUtf8(group.data(), qsizetype(group.size())).trimmed());
+        }
+    }
+    return found;
+}
+
+std::optional<ErrorMatch> ErrorCatalog::classifyProblem(const QString &problem, const TailLine &line) const
+{
+    const std::string text = line.record.message.toStdString();
+    for (const ErrorPattern &errorPattern : m_facts.knowledge().errorPatterns()) {
+        if (auto found = errorPattern.problem == problem ? match(errorPattern, line, text) : std::nullopt) {
+            return found;
+        }
+    }
+    return std::nullopt;
+}
+
 std::optional<ErrorMatch> ErrorCatalog::classifyLine(const TailLine &line, ErrorPattern::Kind kind) const
 {
     using enum ErrorPattern::Kind;
@@ -86,21 +117,12 @@ std::optional<ErrorMatch> ErrorCatalog::classifyLine(const TailLine &line, Error
             || !(isLogged || anyGlobMatches(errorPattern.in, line.source.probe))) {
             continue;
         }
-        const RE2 &pattern = m_facts.reader().lineOf(errorPattern);
-        std::vector<re2::StringPiece> groups(std::size_t(pattern.NumberOfCapturingGroups()) + 1);
-        if (!pattern.Match(text, 0, text.size(), RE2::UNANCHORED, groups.data(), int(groups.size()))
-            || matches(errorPattern.unless, line.record.message)) {
+        const auto word = match(errorPattern, line, text);
+        if (!word) {
             continue;
         }
-        ErrorMatch word{&errorPattern, line, line.record.repeats, {}};
-        for (const auto &[number, name] : pattern.CapturingGroupNames()) {
-            if (const re2::StringPiece group = groups[std::size_t(number)]; !group.empty()) {
-                word.groups.insert(QString::fromStdString(name),
-                                   QString::fromUtf8(group.data(), qsizetype(group.size())).trimmed());
-            }
-        }
         const QStringList &spared = m_facts.distribution(line.source.node).exemptions;
-        if (kind == Difference && anyGlobMatches(spared, QLatin1String("setting:") + word.object())) {
+        if (kind == Difference && anyGlobMatches(spared, QLatin1String("setting:") + word->object())) {
             continue; // set by the installer
         }
         return word;

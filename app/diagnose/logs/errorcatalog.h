@@ -42,6 +42,9 @@ public:
     const FactStore &facts() const { return m_facts; }
     /// Uses the first pattern of that kind; Reason includes symptoms.
     std::optional<ErrorMatch> classifyLine(const TailLine &line, ErrorPattern::Kind kind) const;
+    /// The first pattern, by order, for this problem of API objects whose `line` matches the record's
+    /// message.
+    std::optional<ErrorMatch> classifyProblem(const QString &problem, const TailLine &line) const;
     /// The known error that a log line, an event or an object's status wraps.
     std::optional<ErrorMatch> innerError(const ErrorMatch &outerError) const;
     /// The node's outputs listed in `in` by error patterns of that kind.
@@ -50,6 +53,8 @@ public:
     bool matches(const QString &pattern, const QString &text) const;
 
 private:
+    std::optional<ErrorMatch> match(const ErrorPattern &errorPattern, const TailLine &line,
+                                    const std::string &message) const;
     const re2::RE2 &compiled(const QString &pattern) const;
 
     const FactStore &m_facts;

@@ -48,7 +48,7 @@ CaseFormatter::CaseFormatter(const ReportInput &input, const Phrases &phrases)
 bool CaseFormatter::isPasted(const QString &node) const
 {
     const Node *known = m_nodes.value(node);
-    return known && known->origin == NodeOrigin::Pasted;
+    return known && (known->origin == NodeOrigin::Pasted || m_input.investigated.node(node)->api);
 }
 
 bool CaseFormatter::isNameless(const QString &node) const
@@ -179,7 +179,9 @@ QString CaseFormatter::placeOf(const Evidence &evidence) const
         const auto section = std::ranges::find(artifact->sections, source.section, &Section::name);
         line -= section == artifact->sections.cend() ? 0 : artifact->lineAt(section->offset) - 1;
     }
-    if (line > 0) {
+    if (source.probe == kObjectsProbe && !source.section.isEmpty()) {
+        where = source.section;
+    } else if (line > 0) {
         where += QStringLiteral(", ") + say(QT_TRANSLATE_NOOP("report", "line %1")).arg(line);
     }
     QStringList parts{nodeNames({source.node}), where};

@@ -58,6 +58,7 @@ private:
     Headline forNoCause() const;
     Headline forNothingFound() const;
     Headline forHealthy() const;
+    Headline forWorkloads() const;
     Headline forSituation() const;
 
     const Narrative &m_narrative;
@@ -128,6 +129,10 @@ QString HeadlineWriter::caveat() const
     } else if ((situation == Situation::Cause || situation == Situation::CauseUnknown)
                && hasIncompleteOutput(diagnosis().coverage)) {
         parts << notCompleted();
+    }
+    if (const QStringList unread = diagnosis().workloads.value_or(WorkloadCoverage()).unread;
+        !unread.isEmpty()) {
+        parts << say(QT_TRANSLATE_NOOP("report", "Could not read all of: %1")).arg(unread.join(u", "));
     }
     if (const FixRunRecord *rolledBack = lastFixRun(FixRunState::RolledBack)) {
         parts << (hasFailed(*rolledBack)
@@ -326,6 +331,25 @@ Headline HeadlineWriter::forHealthy() const
     return result;
 }
 
+/// Only API objects were read, and none of them fails. That is no all-clear for the cluster.
+Headline HeadlineWriter::forWorkloads() const
+{
+    const WorkloadCoverage &covered = *diagnosis().workloads;
+    const QString what = !covered.unread.isEmpty()
+        ? say(QT_TRANSLATE_NOOP("report", "No issues found, but the diagnosis is incomplete"))
+        : covered.focus.isEmpty()
+        ? say(QT_TRANSLATE_NOOP("report", "No failing workloads found"))
+        : say(QT_TRANSLATE_NOOP("report", "No failures found in the API for %1")).arg(covered.focus);
+    return {Health::Unknown,
+            {},
+            what,
+            {},
+            m_narrative.coverage,
+            {NextStep::Kind::RunDiagnosis,
+             say(QT_TRANSLATE_NOOP("report", "If something is failing, diagnose the nodes over SSH.")),
+             {}}};
+}
+
 Headline HeadlineWriter::forSituation() const
 {
     const auto grey = [](const QString &what, const QString &why, const NextStep &next) {
@@ -342,8 +366,10 @@ Headline HeadlineWriter::forSituation() const
                     say(QT_TRANSLATE_NOOP("report", "No log lines, tables or settings were recognized")),
                     ask());
     case Situation::Inconclusive:
-        return grey(say(QT_TRANSLATE_NOOP("report", "Not enough data to identify the failure")),
-                    lead().isEmpty() ? m_narrative.coverage : lead(), ask());
+        return diagnosis().workloads && hasOnlyObjects(investigated())
+            ? forWorkloads()
+            : grey(say(QT_TRANSLATE_NOOP("report", "Not enough data to identify the failure")),
+                   lead().isEmpty() ? m_narrative.coverage : lead(), ask());
     case Situation::Collecting:
         return grey(say(QT_TRANSLATE_NOOP("report", "Collecting data: no result yet")), m_narrative.coverage,
                     {});

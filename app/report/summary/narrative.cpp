@@ -257,6 +257,15 @@ void Narrator::addHealthySummary()
             .arg(m_words.phrases().number(coverage.checks))
             .arg(coverage.nodesDiagnosed)
             .arg(coverage.nodes);
+    if (const auto &covered = diagnosis().workloads; covered && hasOnlyObjects(investigated())) {
+        m_narrative.coverage =
+            m_words
+                .say(QT_TRANSLATE_NOOP(
+                    "report",
+                    "Pods checked: %1, still starting: %2. The nodes and the network were not checked"))
+                .arg(m_words.phrases().number(covered->pods),
+                     m_words.phrases().number(covered->startingPods));
+    }
     if (diagnosis().overall == Overall::NoProblems && !isPartial()
         && coverage.checksEvaluated < coverage.checks) {
         m_narrative.coverage =

@@ -6,8 +6,7 @@ checks:
     outcomes:
       - if: seen workloads.text.node-not-ready
         failed: '{seen.name} is NotReady: its kubelet is not posting status or reports a problem'
-      - {if: node.ready is not True, failed: '{subject} is NotReady'}
-      - {if: seen workloads.text.node-ready or node.ready exists, healthy: 'No NotReady nodes found'}
+      - {if: seen workloads.text.node-ready, healthy: 'No NotReady nodes found'}
     otherwise: {unknown: 'Node status was not queried from the API'}
 
 signatures:

@@ -16,20 +16,20 @@ probes:
     privilege: root
     seconds: 15
     kilobytes: 128
-    paths: ['*/nodes.json', '*/pods.json', '*/cluster-resources/pods/*.json']
     syntax: text
     when: kubelet.unit-active is active and not apiserver.livez is 0 and not apiserver.livez-failing[etcd] exists and not apiserver.readyz-failing[etcd*] exists
 
-checks:
-  workloads.pods-ready:
+  workloads.api-objects:
     component: workloads
-    title: Pod readiness (support bundle)
-    observes: [scheduler, controller-manager]
-    outcomes:
-      - {if: pod.not-ready exists, failed: 'Not ready: {subject} ({pod.not-ready})'}
-      - {if: node.ready exists, healthy: 'No unready pods found'}
-    otherwise: {healthy: 'No support bundle'}
+    writer: tenant
+    wave: 3
+    title: API objects
+    ask: kubectl get nodes,pods,events,services,pvc,pv,storageclasses,deployments,statefulsets -A -o json
+    suggest: false
+    run: na read-on-the-workstation
+    syntax: text
 
+checks:
   # A pod that is not Ready becomes a symptom only after a delay, but its Service is down from the start.
   workloads.endpoints:
     component: workloads
@@ -45,8 +45,7 @@ checks:
 facts:
   workloads.service-without-endpoints: {type: text, from: [workloads.objects], pattern: '^- NoEndpoints (?P<value>\S+)'}
   workloads.service-without-proxy: {type: text, from: [workloads.objects], pattern: '^- NoProxy (?P<value>\S+)'}
-  node.ready: {type: text, from: [workloads.objects]}
-  pod.not-ready: {type: text, from: [workloads.objects]}
+  node.ready: {type: text, from: [workloads.api-objects]}
   workloads.short-of-pods:
     type: int
     from: [workloads.objects]

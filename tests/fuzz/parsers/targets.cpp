@@ -15,11 +15,14 @@
 #include "fix/plan.h"
 #include "guard/secretfilter.h"
 #include "inventory/inventory.h"
+#include "kube/analysis.h"
+#include "kube/extractor.h"
 #include "match/logrecord.h"
 #include "pluginhost/pluginhost.h"
 #include "sdk/lines.h"
 #include "support/casefixture.h"
 #include "support/kubeadm.h"
+#include "support/sourcetree.h"
 #include "transport/auth/hostcertificate.h"
 #include "transport/auth/knownhosts.h"
 #include "transport/config/sshconfig.h"
@@ -27,6 +30,8 @@
 #include <QDir>
 #include <QHash>
 #include <QTemporaryDir>
+
+#include <QFile>
 
 #include <algorithm>
 
@@ -266,10 +271,27 @@ QVector<FuzzTarget> others()
     };
 }
 
+FuzzTarget apiObjects()
+{
+    const auto analyze = [](const QByteArray &text) {
+        kube::Extractor extractor;
+        extractor.add(text);
+        extractor.finish();
+        kube::analyze(kube::Store(extractor.objects()));
+        kube::analyze(kube::Store(text)); // as in a saved case
+    };
+    QVector<QByteArray> seeds;
+    for (const char *name : {"lab.jsonl", "nodes.yaml", "pods.yaml"}) {
+        QFile file(inSources("tests/data/objects/") + QLatin1String(name));
+        seeds.append(file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray());
+    }
+    return {"api-objects", analyze, seeds, 40};
+}
+
 QVector<FuzzTarget> allTargets()
 {
     static PluginHost plugins; // parsers are used until exit
-    QVector<FuzzTarget> targets = others() + fileTargets();
+    QVector<FuzzTarget> targets = others() + fileTargets() + QList{apiObjects()};
     if (plugins.load({}, {})) {
         addParsers(plugins, targets);
         addDiagnosis(plugins, targets);

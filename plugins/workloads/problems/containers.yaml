@@ -1,0 +1,343 @@
+# Pods that have a node and are not Ready.
+errors:
+  absent-config:
+    problem: config-missing
+    title: '{object} does not exist, and {workload} needs it'
+    object: {apiObject: '{object}', actual: missing}
+    steps:
+      - text: 'Create it, or correct its name in the pod template. The pods then start by themselves.'
+    sources: ['https://kubernetes.io/docs/tasks/configure-pod-container/configure-pod-configmap/']
+
+  absent-key:
+    problem: key-missing
+    title: '{object} has no key {detail}, and {workload} needs it'
+    object: {apiField: 'data.{detail}', in: '{object}', actual: missing}
+    steps:
+      - text: List the keys that it has.
+        command: 'kubectl -n {match.namespace} describe {match.target}'
+      - text: 'Add the key, or correct its name in the pod template.'
+    sources: ['https://kubernetes.io/docs/concepts/configuration/secret/']
+
+  image-name-invalid:
+    problem: image-pull
+    order: 10
+    line: '^InvalidImageName'
+    title: 'The image name {actual} is invalid'
+    object: {image: '{actual}'}
+    steps:
+      - text: Set an image that exists.
+        command: 'kubectl -n {match.namespace} set image {match.target} {match.container}={your.image}'
+        risk: The pods of the workload are replaced.
+      - text: 'Only if you need to undo that:'
+        command: 'kubectl -n {match.namespace} set image {match.target} {match.container}={match.actual}'
+        risk: The failure returns.
+    sources: ['https://kubernetes.io/docs/concepts/containers/images/']
+
+  image-never-pulled:
+    problem: image-pull
+    order: 11
+    line: '^ErrImageNeverPull'
+    title: 'The image {actual} is not on {machine}, and imagePullPolicy is Never'
+    object: {image: '{actual}'}
+    steps:
+      - text: 'Import the image on the node, or change imagePullPolicy.'
+        command: 'kubectl -n {match.namespace} edit {match.target}'
+        risk: The pods of the workload are replaced.
+    sources: ['https://kubernetes.io/docs/concepts/containers/images/']
+
+  registry-rate-limit:
+    problem: image-pull
+    order: 12
+    line: '(?i)toomanyrequests|429 Too Many Requests'
+    title: 'The registry limits the rate of pulls, and refuses {actual}'
+    object: {image: '{actual}'}
+    steps:
+      - text: 'Wait for the limit to reset, log in with a pull secret, or use a mirror.'
+    sources: ['https://kubernetes.io/docs/concepts/containers/images/']
+
+  registry-untrusted:
+    problem: image-pull
+    order: 13
+    line: 'https://(?P<registry>[\w.:-]+)/.*x509: '
+    suspected: true
+    title: '{machine} does not trust the certificate of the registry {registry}'
+    object: {resource: '{registry}'}
+    steps:
+      - text: 'Diagnose {machine} over SSH.'
+        command: 'gordianctl diagnose {match.address}'
+    sources: ['https://kubernetes.io/docs/concepts/containers/images/']
+
+  registry-without-tls:
+    problem: image-pull
+    order: 14
+    line: 'https://(?P<registry>[\w.:-]+)/.*HTTP response to HTTPS'
+    title: 'The registry {registry} speaks plain HTTP, and {machine} expects HTTPS'
+    object: {resource: '{registry}'}
+    steps:
+      - text: 'Diagnose {machine} over SSH.'
+        command: 'gordianctl diagnose {match.address}'
+    sources: ['https://kubernetes.io/docs/concepts/containers/images/']
+
+  registry-unresolved:
+    problem: image-pull
+    order: 15
+    line: 'lookup (?P<registry>[\w.-]+)(?: on \S+)?: '
+    suspected: true
+    title: '{machine} cannot resolve the registry {registry}'
+    object: {resource: '{registry}'}
+    steps:
+      - text: 'Check the name in the image. If it is right, diagnose {machine} over SSH.'
+        command: 'gordianctl diagnose {match.address}'
+    sources: ['https://kubernetes.io/docs/concepts/containers/images/']
+
+  registry-unreachable:
+    problem: image-pull
+    order: 16
+    line: 'https?://(?P<registry>[\w.:-]+)/.*(?:dial tcp|proxyconnect|handshake timeout|connection reset)'
+    suspected: true
+    title: '{machine} cannot connect to the registry {registry}'
+    object: {resource: '{registry}'}
+    steps:
+      - text: 'Diagnose {machine} over SSH.'
+        command: 'gordianctl diagnose {match.address}'
+    sources: ['https://kubernetes.io/docs/concepts/containers/images/']
+
+  pull-secret-absent:
+    problem: image-pull
+    order: 17
+    line: '(?:(?i)unauthorized|no basic auth|authorization failed|authentication required|access denied|403 Forbidden|denied:).*image pull secrets \((?P<secret>[\w., -]+)\)'
+    title: 'The pull secret {secret} of {object} does not exist'
+    object: {apiObject: 'Secret {namespace}/{secret}', actual: missing}
+    steps:
+      - text: 'Create a pull secret with valid credentials, and list it in imagePullSecrets.'
+        command: 'kubectl -n {match.namespace} edit {match.target}'
+        risk: The pods of the workload are replaced.
+    sources: ['https://kubernetes.io/docs/concepts/containers/images/']
+
+  image-denied-or-absent:
+    problem: image-pull
+    order: 18
+    line: repository does not exist or may require
+    unless: no basic auth
+    suspected: true
+    title: 'The image {actual} does not exist, or the registry requires a login'
+    object: {image: '{actual}'}
+    steps:
+      - text: Set an image that exists.
+        command: 'kubectl -n {match.namespace} set image {match.target} {match.container}={your.image}'
+        risk: The pods of the workload are replaced.
+      - text: 'Create a pull secret with valid credentials, and list it in imagePullSecrets.'
+        command: 'kubectl -n {match.namespace} edit {match.target}'
+        risk: The pods of the workload are replaced.
+    sources: ['https://kubernetes.io/docs/concepts/containers/images/']
+
+  registry-login-refused:
+    problem: image-pull
+    order: 19
+    line: '(?i)unauthorized|no basic auth|authorization failed|authentication required|access denied|403 Forbidden|denied:'
+    title: 'The registry refuses to give {actual} without valid credentials'
+    object: {image: '{actual}'}
+    steps:
+      - text: 'Create a pull secret with valid credentials, and list it in imagePullSecrets.'
+        command: 'kubectl -n {match.namespace} edit {match.target}'
+        risk: The pods of the workload are replaced.
+    sources: ['https://kubernetes.io/docs/concepts/containers/images/']
+
+  image-wrong-platform:
+    problem: image-pull
+    order: 20
+    line: 'no match for platform|no matching manifest|no image found in (?:manifest list|image index)'
+    title: 'The image {actual} is not built for the architecture of {machine}'
+    object: {image: '{actual}'}
+    steps:
+      - text: Set an image that exists.
+        command: 'kubectl -n {match.namespace} set image {match.target} {match.container}={your.image}'
+        risk: The pods of the workload are replaced.
+      - text: 'Only if you need to undo that:'
+        command: 'kubectl -n {match.namespace} set image {match.target} {match.container}={match.actual}'
+        risk: The failure returns.
+    sources: ['https://kubernetes.io/docs/concepts/containers/images/']
+
+  image-absent:
+    problem: image-pull
+    order: 21
+    line: '(?i): not found|manifest unknown|name unknown|manifest for \S+ not found'
+    title: 'The image {actual} does not exist in its registry'
+    object: {image: '{actual}'}
+    steps:
+      - text: Set an image that exists.
+        command: 'kubectl -n {match.namespace} set image {match.target} {match.container}={your.image}'
+        risk: The pods of the workload are replaced.
+      - text: 'Only if you need to undo that:'
+        command: 'kubectl -n {match.namespace} set image {match.target} {match.container}={match.actual}'
+        risk: The failure returns.
+    sources: ['https://kubernetes.io/docs/concepts/containers/images/']
+
+  pull-error:
+    problem: image-pull
+    quotes: true
+    title: 'The image {actual} cannot be pulled'
+    object: {image: '{actual}'}
+    steps:
+      - text: "the events that say why"
+        command: 'kubectl -n {match.namespace} get events --field-selector involvedObject.name={match.pod} -o json'
+    sources: ['https://kubernetes.io/docs/concepts/containers/images/']
+
+  command-absent:
+    problem: start-failed
+    order: 10
+    line: 'exec: \W*?(?P<command>[\w./-]+)\W*: '
+    title: 'The command {command} of {object} is not in its image, or is not executable'
+    object: {apiField: command, in: '{object}', actual: '{command}'}
+    steps:
+      - text: 'Correct the command in the pod template, or use an image that contains it.'
+        command: 'kubectl -n {match.namespace} edit {match.target}'
+        risk: The pods of the workload are replaced.
+    sources: ['https://kubernetes.io/docs/tasks/inject-data-application/define-command-argument-container/']
+
+  root-image-refused:
+    problem: start-failed
+    order: 11
+    line: has runAsNonRoot
+    title: '{object} sets runAsNonRoot, but its image has no numeric non-root user'
+    object: {apiField: securityContext.runAsNonRoot, in: '{object}'}
+    steps:
+      - text: 'Set runAsUser in the pod template, or use an image that runs as another user.'
+        command: 'kubectl -n {match.namespace} edit {match.target}'
+        risk: The pods of the workload are replaced.
+    sources: ['https://kubernetes.io/docs/tasks/configure-pod-container/security-context/']
+
+  start-error:
+    problem: start-failed
+    quotes: true
+    title: 'The container {container} of {object} cannot start'
+    steps:
+      - text: "the status and the events of the pod"
+        command: 'kubectl -n {match.namespace} describe pod {match.pod}'
+    sources: ['https://kubernetes.io/docs/tasks/debug/debug-application/debug-pods/']
+
+  sandbox-error:
+    problem: sandbox-failed
+    quotes: true
+    title: '{machine} cannot create the sandbox for {object}'
+    steps:
+      - text: "why this happens on {machine}"
+        command: 'gordianctl diagnose {match.address}'
+    sources: ['https://kubernetes.io/docs/tasks/debug/debug-application/debug-pods/']
+
+  memory-limit-exceeded:
+    problem: oom-killed
+    title: 'The container {container} of {object} is killed at its memory limit of {actual}'
+    steps:
+      - text: 'Raise the limit, unless the application leaks memory.'
+        command: 'kubectl -n {match.namespace} set resources {match.target} -c {match.container} --limits=memory={your.size}'
+        risk: The pods of the workload are replaced.
+      - text: 'Only if you need to undo that:'
+        command: 'kubectl -n {match.namespace} set resources {match.target} -c {match.container} --limits=memory={match.actual}'
+        risk: The failure returns.
+    sources: ['https://kubernetes.io/docs/tasks/configure-pod-container/assign-memory-resource/']
+
+  node-out-of-memory:
+    problem: oom-without-limit
+    quotes: true
+    title: 'The container {container} of {object} was killed when {machine} ran out of memory'
+    steps:
+      - text: "why this happens on {machine}"
+        command: 'gordianctl diagnose {match.address}'
+    sources: ['https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/#node-out-of-memory-behavior']
+
+  probe-on-closed-port:
+    problem: probe-port-closed
+    title: 'The {detail} probe of {object} checks port {actual}, on which nothing listens'
+    steps:
+      - text: 'Set the probe''s port to the one on which the container listens.'
+        command: 'kubectl -n {match.namespace} edit {match.target}'
+        risk: The pods of the workload are replaced.
+    sources: ['https://kubernetes.io/docs/concepts/configuration/liveness-readiness-startup-probes/']
+
+  probe-path-absent:
+    problem: readiness-failing
+    order: 10
+    line: 'statuscode: 404'
+    title: 'The readiness probe of {object} requests a path that does not exist'
+    steps:
+      - text: 'Correct the probe, or give the container more time with a startup probe.'
+        command: 'kubectl -n {match.namespace} edit {match.target}'
+        risk: The pods of the workload are replaced.
+    sources: ['https://kubernetes.io/docs/concepts/configuration/liveness-readiness-startup-probes/']
+
+  readiness-error:
+    problem: readiness-failing
+    quotes: true
+    title: 'The container {container} of {object} fails its readiness probe'
+    steps:
+      - text: "the log of the container"
+        command: 'kubectl -n {match.namespace} logs {match.pod} -c {match.container} --tail=50'
+    sources: ['https://kubernetes.io/docs/concepts/configuration/liveness-readiness-startup-probes/']
+
+  killed-by-probe:
+    problem: probe-kills
+    title: 'The kubelet restarts {container} of {object} because its {detail} probe fails'
+    steps:
+      - text: 'Read the log of the container''s last run.'
+        command: 'kubectl -n {match.namespace} logs {match.pod} -c {match.container} --previous --tail=50'
+      - text: 'Correct the probe, or give the container more time with a startup probe.'
+        command: 'kubectl -n {match.namespace} edit {match.target}'
+        risk: The pods of the workload are replaced.
+    sources: ['https://kubernetes.io/docs/concepts/configuration/liveness-readiness-startup-probes/']
+
+  command-ends:
+    problem: command-completes
+    title: 'The command of {container} in {object} ends at once, and is restarted'
+    steps:
+      - text: 'Keep the process in the foreground, or run it as a Job.'
+        command: 'kubectl -n {match.namespace} edit {match.target}'
+        risk: The pods of the workload are replaced.
+    sources: ['https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#restart-policy']
+
+  application-exits:
+    problem: crashing
+    quotes: true
+    title: 'The container {container} of {object} keeps exiting ({detail})'
+    steps:
+      - text: "the log of the container's last run"
+        command: 'kubectl -n {match.namespace} logs {match.pod} -c {match.container} --previous --tail=50'
+    sources: ['https://kubernetes.io/docs/tasks/debug/debug-application/determine-reason-pod-failure/']
+
+  run-fails:
+    problem: run-failed
+    quotes: true
+    title: 'The container {container} of {object} failed ({detail})'
+    steps:
+      - text: "the log of the container"
+        command: 'kubectl -n {match.namespace} logs {match.pod} -c {match.container} --tail=50'
+    sources: ['https://kubernetes.io/docs/tasks/debug/debug-application/determine-reason-pod-failure/']
+
+  storage-limit-exceeded:
+    problem: pod-failed
+    order: 10
+    line: 'exceed.*limit'
+    title: '{object} was evicted for exceeding its limit on ephemeral storage'
+    steps:
+      - text: 'Raise the limit, or write the data to a persistent volume.'
+        command: 'kubectl -n {match.namespace} edit {match.target}'
+        risk: The pods of the workload are replaced.
+    sources: ['https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/']
+
+  pod-ended:
+    problem: pod-failed
+    quotes: true
+    title: 'The pod {namespace}/{pod} has failed ({detail})'
+    steps:
+      - text: "the status and the events of the pod"
+        command: 'kubectl -n {match.namespace} describe pod {match.pod}'
+    sources: ['https://kubernetes.io/docs/tasks/debug/debug-application/debug-pods/']
+
+  stays-unready:
+    problem: not-ready
+    quotes: true
+    title: '{object} does not become Ready'
+    steps:
+      - text: "the status and the events of the pod"
+        command: 'kubectl -n {match.namespace} describe pod {match.pod}'
+    sources: ['https://kubernetes.io/docs/tasks/debug/debug-application/debug-pods/']

@@ -1,0 +1,206 @@
+// SPDX-FileCopyrightText: 2026 The Gordian authors
+// SPDX-License-Identifier: Apache-2.0
+
+// Diagnoses API objects: those recorded from the lab, and the handwritten ones in tests/data/objects.
+
+#include "casefile/casestore.h"
+#include "diagnose/diagnose.h"
+#include "kube/problem.h"
+#include "pluginhost/pluginhost.h"
+#include "support/sourcetree.h"
+
+#include <QDir>
+#include <QRegularExpression>
+#include <QTest>
+
+#include <algorithm>
+
+namespace tst_workloads {
+
+using namespace gordian;
+using namespace Qt::StringLiterals;
+
+namespace {
+
+QByteArray contentsOf(const QString &name)
+{
+    QFile file(inSources("tests/data/objects/") + name);
+    return file.open(QIODevice::ReadOnly) ? file.readAll() : QByteArray();
+}
+
+/// With or without a cause.
+QStringList problemsIn(const Diagnosis &diagnosis)
+{
+    static const QRegularExpression frame(uR"(^derived\.workloads\.|-\d+$)"_s);
+    QStringList ids;
+    for (const Finding &finding : diagnosis.findings) {
+        if (finding.id.startsWith(u"derived.workloads.")) {
+            ids.append(QString(finding.id).remove(frame));
+        }
+    }
+    ids.sort();
+    return ids;
+}
+
+void verifyWording(const Diagnosis &diagnosis)
+{
+    static const QRegularExpression gap(uR"(\{\w+\}|  | [,.:]|^ | $)"_s);
+    constexpr qsizetype kMaxHeadline = 120;
+    for (const CauseVerdict &cause : diagnosis.causes) {
+        if (cause.confidence == Confidence::Possible) {
+            continue; // not stated
+        }
+        for (const QString &language : {u"en"_s, u"ru"_s}) {
+            QVERIFY2(!cause.sentence.in(language).contains(gap), qPrintable(cause.sentence.in(language)));
+        }
+        QVERIFY2(cause.sentence.in({}).size() <= kMaxHeadline, qPrintable(cause.sentence.in({})));
+        QVERIFY2(!cause.proof.isEmpty() && !cause.fault.object.name.isEmpty() && !cause.steps.isEmpty(),
+                 qPrintable(cause.id));
+    }
+}
+
+} // namespace
+
+class TestWorkloads : public QObject {
+    Q_OBJECT
+
+private slots:
+    void initTestCase() { QVERIFY(m_plugins.load({}, {})); }
+    void everyProblemHasWords();
+    void recordedFaults_data();
+    void recordedFaults();
+    void handwrittenFaults_data();
+    void handwrittenFaults();
+    void healthyPodsChangeNothing();
+    void anUnfinishedListProvesNoAbsence();
+    void aValueCannotChangeACommand();
+
+private:
+    Diagnosis diagnose(const Case &investigated) const
+    {
+        return DiagnosisEngine(m_plugins.knowledge(), m_plugins.parsers()).diagnose(investigated);
+    }
+    Diagnosis diagnoseText(const QByteArray &text) const
+    {
+        return diagnose(caseFromText({text}, m_plugins.knowledge().probes()));
+    }
+    /// As if read through a kubeconfig, at the time of the last event.
+    Diagnosis diagnoseLines(const QByteArray &lines, const QString &focus) const;
+
+    PluginHost m_plugins;
+};
+
+Diagnosis TestWorkloads::diagnoseLines(const QByteArray &lines, const QString &focus) const
+{
+    Case read = caseFromText({lines}, m_plugins.knowledge().probes());
+    read.nodes.first().api = {u"lab"_s, {}, focus};
+    Artifact objects = *read.artifact(read.nodes.first().node.id, kObjectsProbe);
+    objects.output = lines;
+    objects.sections.clear();
+    read.artifacts = {objects};
+    return diagnose(read);
+}
+
+void TestWorkloads::everyProblemHasWords()
+{
+    QSet<QString> always;
+    QSet<QString> named;
+    for (const ErrorPattern &each : m_plugins.knowledge().errorPatterns()) {
+        named.insert(each.problem);
+        always.insert(each.line.isEmpty() ? each.problem : QString());
+    }
+    QSet<QString> known{QString(), u"impact"_s};
+    for (const char *name : kube::kProblemNames) {
+        known.insert(QLatin1String(name));
+    }
+    QCOMPARE(named, known);
+    QCOMPARE(always, known);
+}
+
+void TestWorkloads::recordedFaults_data()
+{
+    QTest::addColumn<QString>("space");
+    QTest::addColumn<QStringList>("expected");
+    const kube::Store store(contentsOf(u"lab.jsonl"_s));
+    for (const kube::Object *each : store.all(u"Namespace"_s)) {
+        if (const QString expected = each->labels.value(u"expected"_s); !expected.isEmpty()) {
+            QTest::newRow(qPrintable(each->ref.name))
+                << each->ref.text() << QStringList(expected == u"none" ? 0 : 1, expected);
+        }
+    }
+}
+
+void TestWorkloads::recordedFaults()
+{
+    QFETCH(const QString, space);
+    const Diagnosis found = diagnoseLines(contentsOf(u"lab.jsonl"_s), space);
+    QTEST(problemsIn(found), "expected");
+    verifyWording(found);
+}
+
+/// A file has cases, each after a line "# expected: ID..." and a comment. What precedes them is part of each.
+void TestWorkloads::handwrittenFaults_data()
+{
+    QTest::addColumn<QByteArray>("text");
+    QTest::addColumn<QStringList>("expected");
+    for (const QString &name : QDir(inSources("tests/data/objects")).entryList({u"*.yaml"_s})) {
+        const QStringList parts = QString::fromUtf8(contentsOf(name)).split(u"# expected:"_s);
+        for (const QString &part : parts.mid(1)) {
+            QTest::newRow(qPrintable(name + part.section(u'\n', 1, 1)))
+                << QString(parts.first() + part.section(u'\n', 2)).toUtf8()
+                << part.section(u'\n', 0, 0).split(u' ', Qt::SkipEmptyParts);
+        }
+    }
+}
+
+void TestWorkloads::handwrittenFaults()
+{
+    QFETCH(const QByteArray, text);
+    const Diagnosis found = diagnoseText(text);
+    QVERIFY(found.workloads);
+    QTEST(problemsIn(found), "expected");
+    verifyWording(found);
+}
+
+void TestWorkloads::healthyPodsChangeNothing()
+{
+    constexpr int kFillers = 5000;
+    const QByteArray lines = contentsOf(u"lab.jsonl"_s);
+    const QByteArrayList all = lines.split('\n');
+    const QByteArray healthy = *std::ranges::find_if(all, [](const QByteArray &line) {
+        return line.startsWith(R"({"kind":"Pod")") && line.contains(R"("namespace":"healthy")");
+    });
+    QByteArray fillers;
+    for (int i = 0; i < kFillers; ++i) {
+        fillers += QByteArray(healthy).replace("web-", "web" + QByteArray::number(i) + '-') + '\n';
+    }
+    const Diagnosis found = diagnoseText(fillers + lines);
+    QVERIFY(found.workloads->pods > kFillers);
+    QCOMPARE(problemsIn(found), problemsIn(diagnoseLines(lines, {})));
+}
+
+void TestWorkloads::anUnfinishedListProvesNoAbsence()
+{
+    const QByteArray lines = contentsOf(u"lab.jsonl"_s).replace(R"("complete":true)", R"("complete":false)");
+    const Diagnosis found = diagnoseLines(lines, u"Namespace node-label"_s);
+    QVERIFY(!problemsIn(found).contains(u"no-matching-node"_s));
+    QVERIFY(found.workloads->unread.contains(u"nodes"_s));
+    QCOMPARE(problemsIn(diagnoseLines(lines, u"Namespace volume-size"_s)), {u"pending-claim"_s});
+}
+
+void TestWorkloads::aValueCannotChangeACommand()
+{
+    const QByteArray lines =
+        contentsOf(u"lab.jsonl"_s).replace(R"("app":"website")", R"("app":"$(reboot) ")");
+    const CauseVerdict cause = diagnoseLines(lines, u"Service selector/web"_s).causes.value(0);
+    QCOMPARE(cause.steps.value(0).command,
+             u"kubectl --context=lab -n selector set selector service/web app=web");
+    QVERIFY2(cause.steps.value(1).command.contains(u" 'app=$(reboot)"),
+             qPrintable(cause.steps.value(1).command));
+}
+
+QTEST_GUILESS_MAIN(TestWorkloads)
+
+} // namespace tst_workloads
+
+#include "tst_workloads.moc"
