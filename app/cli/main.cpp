@@ -202,7 +202,8 @@ int run(const Arguments &arguments, Terminal &terminal, const Phrases &phrases)
     case Command::Probes:
         return static_cast<int>(runProbes(arguments, plugins, terminal));
     default:
-        return runLive(arguments, plugins, terminal, phrases);
+        return arguments.readsApi ? static_cast<int>(runApiDiagnosis(arguments, plugins, terminal, phrases))
+                                  : runLive(arguments, plugins, terminal, phrases);
     }
 }
 

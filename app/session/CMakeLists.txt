@@ -1,6 +1,6 @@
 gordian_add_module(session
     SOURCES casewriter.cpp collectionplan.cpp diagnosisrunner.cpp exportedcase.cpp filereading.cpp fleet.cpp
-            hostkeyqueue.cpp investigation.cpp libraries.cpp privatememory.cpp probefollower.cpp secretqueue.cpp
+            hostkeyqueue.cpp investigation.cpp kubeconfigsource.cpp libraries.cpp privatememory.cpp probefollower.cpp secretqueue.cpp
             secretstore.cpp sessionlog.cpp terminalcommand.cpp textsource.cpp
             clusters/clusterchecker.cpp clusters/clusterstore.cpp clusters/clustertracker.cpp
             fixing/fixrunner.cpp fixing/nodewatch.cpp fixing/offercheck.cpp fixing/plandraft.cpp fixing/preconditioncheck.cpp

@@ -276,8 +276,8 @@
         <translation>Конфигурация SSH или none (по умолчанию ~/.ssh/config)</translation>
     </message>
     <message>
-        <source>Run exactly this ProxyCommand without confirmation</source>
-        <translation>Выполнять именно эту ProxyCommand без подтверждения</translation>
+        <source>Run exactly this ProxyCommand or credential plugin without confirmation</source>
+        <translation>Выполнить без подтверждения именно эту ProxyCommand или плагин учётных данных</translation>
     </message>
     <message>
         <source>Trusted host keys (default: ~/.ssh/known_hosts)</source>
@@ -1044,6 +1044,22 @@ Run it? (yes/no)</source>
     <message>
         <source>Diagnose, preview and apply a fix; or manage fixes</source>
         <translation>Найти причину, показать и применить исправление; управлять исправлениями</translation>
+    </message>
+    <message>
+        <source>Read the API through this kubeconfig context (default without nodes: the current one)</source>
+        <translation>Читать API через этот контекст kubeconfig (без узлов по умолчанию — текущий)</translation>
+    </message>
+    <message>
+        <source>Use this kubeconfig instead of your own</source>
+        <translation>Использовать этот kubeconfig вместо вашего</translation>
+    </message>
+    <message>
+        <source>The namespace to diagnose, or that of KIND/NAME</source>
+        <translation>Пространство имён для диагностики или для KIND/NAME</translation>
+    </message>
+    <message>
+        <source>specify either nodes, or at most one object such as pod/NAME; --context, --kubeconfig and --namespace do not apply to nodes</source>
+        <translation>укажите либо узлы, либо не более одного объекта, например pod/NAME; --context, --kubeconfig и --namespace к узлам не относятся</translation>
     </message>
 </context>
 </TS>

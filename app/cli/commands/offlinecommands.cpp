@@ -18,6 +18,7 @@
 #include "report/document/causepage.h"
 #include "report/document/distributionpage.h"
 #include "session/filereading.h"
+#include "session/kubeconfigsource.h"
 
 #include <QDir>
 #include <QFile>
@@ -153,6 +154,25 @@ ExitCode runTriage(const Arguments &arguments, const PluginHost &plugins, Termin
     }
     warnIfTruncated(*pasted, terminal);
     return eval(*pasted, arguments, plugins, terminal, phrases, earlier);
+}
+
+ExitCode runApiDiagnosis(const Arguments &arguments, const PluginHost &plugins, Terminal &terminal,
+                         const Phrases &phrases)
+{
+    const KubeconfigRequest request{
+        arguments.kubeconfig,      arguments.context,
+        arguments.space,           arguments.targets.value(0),
+        arguments.allowedCommands, [&](const QString &prompt) { terminal.say(prompt); }};
+    const auto collected =
+        checkOutputsWritable(arguments.outputs).and_then([&] { return caseFromKubeconfig(request); });
+    if (collected) {
+        return eval(*collected, arguments, plugins, terminal, phrases);
+    }
+    const ErrorCode code = collected.error().code;
+    const ExitCode other = reportProblem(collected.error(), terminal, phrases);
+    return code == ErrorCode::LoginFailed || code == ErrorCode::ApiUnreachable
+        ? exitCodeFor(Diagnosis(), arguments.failOn)
+        : other;
 }
 
 ExitCode runExplain(const Arguments &arguments, const PluginHost &plugins, Terminal &terminal,

@@ -14,6 +14,9 @@ namespace gordian {
 
 ExitCode runReport(const Arguments &arguments, const PluginHost &plugins, Terminal &terminal,
                    const Phrases &phrases);
+/// `diagnose` through a kubeconfig, without any node.
+ExitCode runApiDiagnosis(const Arguments &arguments, const PluginHost &plugins, Terminal &terminal,
+                         const Phrases &phrases);
 ExitCode runExplain(const Arguments &arguments, const PluginHost &plugins, Terminal &terminal,
                     const Phrases &phrases);
 ExitCode runTriage(const Arguments &arguments, const PluginHost &plugins, Terminal &terminal,

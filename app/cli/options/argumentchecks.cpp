@@ -4,6 +4,7 @@
 #include "cli/options/argumentchecks.h"
 
 #include "cli/clitext.h"
+#include "session/kubeconfigsource.h"
 
 #include <QFileInfo>
 
@@ -57,6 +58,15 @@ Result<void> checkFix(const Arguments &arguments)
     return usageCheck(arguments.namesNodes(), CliText::tr("specify at least one node, or use --local"));
 }
 
+Result<void> checkApiOperands(Arguments arguments)
+{
+    const bool hasOneObject = arguments.targets.size() == 1 && namesApiObject(arguments.targets.first());
+    arguments.targets = arguments.targets.mid(hasOneObject ? 1 : 0);
+    return usageCheck(!arguments.namesNodes(),
+                      CliText::tr("specify either nodes, or at most one object such as pod/NAME; --context, "
+                                  "--kubeconfig and --namespace do not apply to nodes"));
+}
+
 Result<void> checkOperands(const Arguments &arguments)
 {
     const qsizetype count = arguments.targets.size();
@@ -64,8 +74,11 @@ Result<void> checkOperands(const Arguments &arguments)
     const bool hasNodes = arguments.namesNodes();
     switch (arguments.command) {
     case Command::Diagnose:
-        return usageCheck(
-            hasNodes, CliText::tr("specify at least one node, or use --local, --demo or --inventory FILE"));
+        return arguments.readsApi
+            ? checkApiOperands(arguments)
+            : usageCheck(
+                hasNodes,
+                CliText::tr("specify at least one node, or use --local, --demo or --inventory FILE"));
     case Command::Completion:
         return usageCheck(count == 1 && (first == u"bash" || first == u"zsh"),
                           CliText::tr("completion takes bash or zsh"));
@@ -157,7 +170,7 @@ QString fileIdentity(const QString &path)
 Result<void> checkOutputPaths(const Arguments &arguments)
 {
     const Outputs &outputs = arguments.outputs;
-    QStringList inputs = arguments.inventoryFiles + arguments.sourceFiles
+    QStringList inputs = arguments.inventoryFiles + arguments.sourceFiles + QStringList{arguments.kubeconfig}
         + (arguments.readsFiles() ? arguments.targets : QStringList());
     std::ranges::transform(inputs, inputs.begin(), fileIdentity);
     // --case may name an input: that adds text to a saved case.
@@ -188,6 +201,12 @@ tl::unexpected<Error> usageError(const QString &sentence)
 Result<void> usageCheck(bool isValid, const QString &sentence)
 {
     return isValid ? Result<void>() : usageError(sentence);
+}
+
+bool asksForApi(const Arguments &arguments)
+{
+    return !arguments.namesNodes() || std::ranges::any_of(arguments.targets, namesApiObject)
+        || !arguments.kubeconfig.isEmpty() || !arguments.context.isEmpty() || !arguments.space.isEmpty();
 }
 
 Result<void> checkArguments(const Arguments &arguments, const QString &command, const QStringList &options)

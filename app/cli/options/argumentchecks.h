@@ -16,4 +16,7 @@ Result<void> usageCheck(bool isValid, const QString &sentence);
 /// other. `command` is its name; `options` are the names given.
 Result<void> checkArguments(const Arguments &arguments, const QString &command, const QStringList &options);
 
+/// It names no nodes, or an API object, or has an option for a kubeconfig.
+bool asksForApi(const Arguments &arguments);
+
 } // namespace gordian

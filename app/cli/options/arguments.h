@@ -81,6 +81,10 @@ struct Arguments {
     QStringList targets; ///< nodes, case files or text files, as the command takes
     QStringList connectionWords; ///< the nodes and the options needed to diagnose them, as typed
     QString cluster; ///< the name of a saved one, instead of nodes
+    bool readsApi = false; ///< through a kubeconfig; the only target, if any, is an API object
+    QString kubeconfig;
+    QString context;
+    QString space; ///< --namespace
     bool local = false;
     bool demo = false; ///< the built-in demo node
     bool networkTests = true;

@@ -279,6 +279,7 @@ Result<Arguments> CommandLine::parse(CLI::App *command, const QStringList &given
     if (const auto unknown = m_root.remaining(true); !unknown.empty()) {
         return usageError(unsupported(command, qt(unknown.front())));
     }
+    m_arguments.readsApi = entry.name == u"diagnose" && asksForApi(m_arguments);
     return m_status.and_then([&] { return parsed; })
         .and_then([&] { return checkArguments(m_arguments, entry.name, m_givenOptions); })
         .map([&] { return m_arguments; });

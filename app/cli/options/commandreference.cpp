@@ -30,11 +30,12 @@ CommandEntry command(Command kind, const QString &usage, const QString &summary,
 QVector<CommandEntry> diagnosisCommands()
 {
     return {
-        command(Command::Diagnose, u"diagnose  NODE..."_s,
+        command(Command::Diagnose, u"diagnose  [NODE... | KIND/NAME]"_s,
                 CliText::tr("Connect to nodes, collect evidence and find the root cause"),
                 u"diagnose admin@cp1 admin@w1:2222\ndiagnose --cluster prod\n"
                 "diagnose ssh -p 2222 -J bastion admin@cp1\n"
-                "diagnose --inventory hosts.ini --html report.html\ndiagnose --demo"_s),
+                "diagnose --inventory hosts.ini --html report.html\ndiagnose --context prod\n"
+                "diagnose pod/web-1 -n shop\ndiagnose --demo"_s),
         command(Command::Diagnose, u"network  NODE..."_s,
                 CliText::tr("Diagnose nodes and test pod traffic, Services and DNS"),
                 u"network --cluster prod"_s),
@@ -258,6 +259,19 @@ QVector<OptionEntry> maintenanceOptions(Arguments &a)
         };
 }
 
+QVector<OptionEntry> kubeconfigOptions(Arguments &a)
+{
+    return {
+        option(u"--context NAME"_s, u"diagnose"_s, into(a.context),
+               CliText::tr(
+                   "Read the API through this kubeconfig context (default without nodes: the current one)")),
+        option(u"--kubeconfig FILE"_s, u"diagnose"_s, into(a.kubeconfig),
+               CliText::tr("Use this kubeconfig instead of your own")),
+        option(u"-n,--namespace NAME"_s, u"diagnose"_s, into(a.space),
+               CliText::tr("The namespace to diagnose, or that of KIND/NAME")),
+    };
+}
+
 QVector<OptionEntry> assistantOptions(Arguments &a)
 {
     const QString opinion = u"second-opinion"_s;
@@ -325,7 +339,7 @@ QVector<OptionEntry> connectionOptions(Arguments &a, const Scopes &in)
         option(u"--ssh-config FILE"_s, in.route, into(a.sshConfigFile),
                CliText::tr("SSH config, or none (default: ~/.ssh/config)")),
         option(u"--allow-command TEXT"_s, in.login, into(a.allowedCommands),
-               CliText::tr("Run exactly this ProxyCommand without confirmation")),
+               CliText::tr("Run exactly this ProxyCommand or credential plugin without confirmation")),
         option(u"--known-hosts FILE"_s, in.login, into(a.knownHostsFile),
                CliText::tr("Trusted host keys (default: ~/.ssh/known_hosts)")),
         descriptorOption(u"--password-fd"_s, in.login, a.passwordFd,
@@ -445,7 +459,7 @@ QVector<CommandEntry> commandEntries()
 QVector<OptionEntry> optionEntries(Arguments &arguments)
 {
     const Scopes in;
-    return maintenanceOptions(arguments) + assistantOptions(arguments)
+    return maintenanceOptions(arguments) + assistantOptions(arguments) + kubeconfigOptions(arguments)
         + marked(&OptionEntry::isForConnecting, connectionOptions(arguments, in))
         + collectionOptions(arguments, in) + outputOptions(arguments, in)
         + marked(&OptionEntry::isForConnecting, packOptions(arguments, in))

@@ -200,7 +200,7 @@ void TestGordianctl::usageErrorsAreOneLine_data()
     QTest::newRow("an unknown command") << QStringList{QStringLiteral("diagnoes")} << QByteArray("diagnoes");
     QTest::newRow("an unknown option")
         << QStringList{diagnose, QStringLiteral("--demoo")} << QByteArray("--demoo");
-    QTest::newRow("no node") << QStringList{diagnose} << QByteArray("--local");
+    QTest::newRow("no node") << QStringList{QStringLiteral("network")} << QByteArray("--local");
     QTest::newRow("an option without its value")
         << QStringList{diagnose, QStringLiteral("--demo"), QStringLiteral("--html")} << QByteArray("--html");
     QTest::newRow("a non-numeric descriptor")

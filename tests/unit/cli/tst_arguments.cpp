@@ -43,8 +43,12 @@ void TestArguments::reportsUsageErrors_data()
                                        << "--insecure";
     QTest::newRow("a value is missing") << "diagnose a --identity"
                                         << "--identity";
-    QTest::newRow("no node") << "diagnose"
+    QTest::newRow("no node") << "network"
                              << "--local";
+    QTest::newRow("a node and an object") << "diagnose a pod/web"
+                                          << "either nodes";
+    QTest::newRow("a node and a context") << "diagnose a --context prod"
+                                          << "either nodes";
     QTest::newRow("a non-numeric descriptor") << "diagnose a --password-fd x"
                                               << "--password-fd";
     QTest::newRow("a level that does not exist") << "diagnose a --fail-on never"
