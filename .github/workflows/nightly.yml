@@ -10,7 +10,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [exhaustive, sanitizers, incidents_1, incidents_2, faults, fixes, interruptions, node, window, mcp, topologies, network,
+        part: [exhaustive, sanitizers, incidents_1, incidents_2, faults, fixes, interruptions, node, window, workloads, mcp, topologies, network,
           reboots, upgrades, recoveries, versions]
     # A Debian 12 machine with micromamba whose runner is root: see tests/lab/README.md.
     runs-on: [self-hosted, linux]
