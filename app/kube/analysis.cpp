@@ -3,6 +3,7 @@
 
 #include "kube/analysis.h"
 
+#include "core/json.h"
 #include "kube/containers.h"
 #include "kube/kinds.h"
 #include "kube/placement.h"

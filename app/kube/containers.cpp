@@ -3,6 +3,7 @@
 
 #include "kube/containers.h"
 
+#include "core/json.h"
 #include "kube/volumes.h"
 
 #include <algorithm>

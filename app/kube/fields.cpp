@@ -3,6 +3,8 @@
 
 #include "kube/fields.h"
 
+#include "core/json.h"
+
 #include <algorithm>
 #include <cmath>
 

@@ -3,6 +3,7 @@
 
 #include "kube/placement.h"
 
+#include "core/json.h"
 #include "kube/volumes.h"
 
 #include <QRegularExpression>

@@ -15,7 +15,7 @@ public:
 
     /// `rejection` is the pod's condition PodScheduled. Unschedulable if the objects add nothing to its
     /// message.
-    Problem explain(const Object &pod, const Json &rejection);
+    Problem explain(const Object &pod, const nlohmann::json &rejection);
 
 private:
     using Resources = QMap<QString, double>; ///< in the units of quantityOf()
@@ -32,7 +32,7 @@ private:
         double shortfall = 0; ///< of a resource
     };
 
-    static Resources requestsOf(const Json &pod);
+    static Resources requestsOf(const nlohmann::json &pod);
     const Usage &usageOf(const Object &node);
     Obstacle unmatchedLabels(const Object &pod) const;
     std::optional<Obstacle> oversizedRequest(const Object &pod, const Objects &nodes) const;

@@ -3,6 +3,8 @@
 
 #include "kube/problem.h"
 
+#include "core/json.h"
+
 namespace gordian::kube {
 
 using namespace Qt::StringLiterals;

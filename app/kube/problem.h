@@ -9,6 +9,7 @@
 #include "kube/store.h"
 
 #include <array>
+#include <optional>
 
 namespace gordian::kube {
 
@@ -136,7 +137,7 @@ static_assert(kProblemNames.size() == std::size_t(ProblemType::NamespaceStuck) +
 inline constexpr int kSettleSeconds = 60;
 
 /// One field of an object, or the message of an event.
-struct Quote {
+struct Citation {
     const Object *object = nullptr;
     QString field; ///< empty for an event
     QString text; ///< as it occurs in the store
@@ -157,13 +158,13 @@ struct Problem {
     QString node = {}; ///< where the trail leads
     QString message = {}; ///< of the kubelet, the scheduler or a controller
     Basis basis = Basis::Observed;
-    QVector<Quote> quotes = {}; ///< the most telling first
+    QVector<Citation> quotes = {}; ///< the most telling first
 
     /// These skip what is missing.
-    Problem &quote(const Object &object, const QString &path, const Json &value);
+    Problem &quote(const Object &object, const QString &path, const nlohmann::json &value);
     Problem &quote(const Object &object, std::string_view path);
     /// These also set `message`, unless there is one.
-    Problem &quoteMessage(const Object &object, const QString &path, const Json &status);
+    Problem &quoteMessage(const Object &object, const QString &path, const nlohmann::json &status);
     Problem &quoteEvent(const Object *event);
     /// Sets the basis of a problem that rests on the absence of an object.
     Problem &restOn(Listing listing);

@@ -3,6 +3,8 @@
 
 #include "kube/selector.h"
 
+#include "core/json.h"
+
 #include <algorithm>
 
 namespace gordian::kube {

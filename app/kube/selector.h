@@ -24,16 +24,16 @@ struct Selector {
     QVector<Requirement> requirements;
 
     /// A plain map, as in a Service and in `nodeSelector`.
-    static Selector ofMap(const Json &map);
+    static Selector ofMap(const nlohmann::json &map);
     /// `matchLabels` and `matchExpressions`, as in a LabelSelector and in a term of a NodeSelector.
-    static Selector of(const Json &selector);
+    static Selector of(const nlohmann::json &selector);
     bool matches(const LabelSet &labels) const;
 };
 
 /// Whether any of the `nodeSelectorTerms` matches the node. True if `selector` is null.
-bool matchesNode(const Json &selector, const QString &name, const LabelSet &labels);
+bool matchesNode(const nlohmann::json &selector, const QString &name, const LabelSet &labels);
 
 /// https://kubernetes.io/docs/concepts/scheduling-eviction/taint-and-toleration/
-bool tolerates(const Json::array_t &tolerations, const Json &taint);
+bool tolerates(const std::vector<nlohmann::json> &tolerations, const nlohmann::json &taint);
 
 } // namespace gordian::kube

@@ -3,6 +3,7 @@
 
 #include "kube/services.h"
 
+#include "core/json.h"
 #include "core/text/editdistance.h"
 
 #include <QRegularExpression>

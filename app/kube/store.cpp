@@ -3,6 +3,7 @@
 
 #include "kube/store.h"
 
+#include "core/json.h"
 #include "kube/kinds.h"
 
 #include <algorithm>

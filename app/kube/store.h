@@ -13,6 +13,8 @@
 #include <QSet>
 
 #include <deque>
+#include <functional>
+#include <memory>
 
 namespace gordian::kube {
 
@@ -43,17 +45,17 @@ public:
     int restarts = 0; ///< of a pod: the most of any container
 
     /// Stays in memory as long as the store.
-    const Json &json() const;
+    const nlohmann::json &json() const;
     QByteArrayView text() const { return m_text; }
     /// For a pass over many objects.
-    Json parsed() const;
+    nlohmann::json parsed() const;
     /// A pod that has ended holds no resources, and is no endpoint.
     bool hasEnded() const { return phase == u"Succeeded" || phase == u"Failed"; }
 
 private:
     friend class Store;
     QByteArrayView m_text;
-    mutable std::shared_ptr<const Json> m_json;
+    mutable std::shared_ptr<const nlohmann::json> m_json;
 };
 
 using Objects = QVector<const Object *>;
@@ -83,7 +85,8 @@ public:
     QStringList unfinishedLists() const;
 
     /// The latest event of this very object that `accepts`; null if there is none.
-    const Object *lastEvent(const Object &about, const std::function<bool(const Json &)> &accepts) const;
+    const Object *lastEvent(const Object &about,
+                            const std::function<bool(const nlohmann::json &)> &accepts) const;
     /// The Deployment, CronJob or other top-level controller of a pod or a Job; else the object itself.
     Ref workloadOf(const Object &object) const;
 
@@ -94,7 +97,7 @@ public:
 private:
     void read(QByteArrayView text, int line);
     void index(const Object &object);
-    void noteTimes(const Json &object);
+    void noteTimes(const nlohmann::json &object);
 
     QByteArray m_lines;
     QString m_lastReport; ///< of a heartbeat or an event
@@ -112,6 +115,6 @@ private:
 };
 
 /// When an event was last seen. RFC 3339.
-QString timeOfEvent(const Json &event);
+QString timeOfEvent(const nlohmann::json &event);
 
 } // namespace gordian::kube

@@ -3,6 +3,8 @@
 
 #include "kube/volumes.h"
 
+#include "core/json.h"
+
 #include <QRegularExpression>
 
 #include <algorithm>

@@ -3,6 +3,7 @@
 
 #include "session/kubeconfigsource.h"
 
+#include "core/json.h"
 #include "core/text/shellquote.h"
 #include "guard/secretartifact.h"
 #include "guard/secretfilter.h"

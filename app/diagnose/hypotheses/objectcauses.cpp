@@ -3,6 +3,7 @@
 
 #include "diagnose/hypotheses/objectcauses.h"
 
+#include "core/json.h"
 #include "core/lists.h"
 #include "core/text/shellquote.h"
 #include "diagnose/vertices.h"
@@ -63,7 +64,7 @@ QMap<QString, QString> valuesOf(const kube::Store &store, const kube::Failure &f
             {u"pod"_s, failure.pods.isEmpty() ? QString() : failure.pods.first()->ref.name}};
 }
 
-Evidence evidenceOf(const Artifact &artifact, const kube::Quote &quote)
+Evidence evidenceOf(const Artifact &artifact, const kube::Citation &quote)
 {
     const kube::Object &object = *quote.object;
     Evidence evidence{{artifact.node, artifact.probe, QString(object.ref.text() + u", "_s + quote.field),
@@ -175,7 +176,7 @@ std::optional<ObjectCauses::Group> ObjectCauses::groupOf(const QString &source,
     const kube::Problem &problem = failure.problem;
     const Artifact &artifact = *facts.investigated().artifact(source, kObjectsProbe);
     const QVector<Evidence> proof =
-        mapped(problem.quotes, [&](const kube::Quote &each) { return evidenceOf(artifact, each); });
+        mapped(problem.quotes, [&](const kube::Citation &each) { return evidenceOf(artifact, each); });
     TailLine line{proof.value(0).source, {}, {}, {}};
     line.record.message = problem.message.left(kMaxQuoteLength);
     auto match =

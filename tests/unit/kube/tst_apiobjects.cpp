@@ -1,6 +1,7 @@
 // SPDX-FileCopyrightText: 2026 The Gordian authors
 // SPDX-License-Identifier: Apache-2.0
 
+#include "core/json.h"
 #include "kube/extractor.h"
 #include "kube/kinds.h"
 #include "kube/store.h"
