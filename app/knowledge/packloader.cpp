@@ -238,7 +238,7 @@ void PackLoader::readProbe(const Cursor &at)
         at.child("run").error(QStringLiteral("nothing to run"));
     }
     result.seconds = at.integer("seconds", 5, 1, 60);
-    result.bytes = qint64(at.integer("kilobytes", 256, 1, 16 * 1024)) * 1024;
+    result.bytes = qint64(at.integer("kilobytes", 256, 1, 32 * 1024)) * 1024;
     result.keep = at.oneOf("keep", {QStringLiteral("head"), QStringLiteral("tail")}, QStringLiteral("head"))
             == QLatin1String("tail")
         ? Keep::Tail
