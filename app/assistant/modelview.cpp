@@ -21,6 +21,7 @@ QByteArray withoutTerminationMessages(const QString &probe, const QByteArray &ou
         uR"(\K(?!failed to (?:create|start) containerd task|OCI runtime )(?:[^"\\\n]|\\.)++)"_s;
     static const QMap<QString, QRegularExpression> messages{
         {u"workloads.objects"_s, QRegularExpression(uR"((?m)^\S+ Container \S+ ended=.*? said=")"_s + text)},
+        {kObjectsProbe, QRegularExpression(uR"("terminated":\{[^{}]*?"message":")"_s + text)},
         {u"runtime.exited"_s, QRegularExpression(uR"("message": ")"_s + text)}};
     const auto message = messages.constFind(probe);
     return message == messages.cend()

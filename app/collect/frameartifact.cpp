@@ -3,7 +3,9 @@
 
 #include "collect/frameartifact.h"
 
+#include "core/case.h"
 #include "guard/secretartifact.h"
+#include "kube/kinds.h"
 
 namespace gordian {
 
@@ -154,6 +156,10 @@ Artifact answered(const QString &node, const RequestedProbe &question, const Fra
     }
     if (output.torn && !head) {
         result.addOmission(Omission::Kind::Failure, {}); // unlike the cap, this loses the newest lines
+    }
+    if (result.probe == kObjectsProbe && result.answered() && !parts.notApplicable) {
+        result.output = kube::linesFromNode(parts.output);
+        result.sections.clear();
     }
     result.outputBytes = result.truncated ? -1 : result.output.size();
     if (parts.notApplicable && result.state == ArtifactState::Collected) {

@@ -62,7 +62,8 @@ bool hasOnlyObjects(const Case &investigated)
 {
     const auto isObjects = [](const Artifact &each) { return each.probe == kObjectsProbe; };
     const auto isOther = [&](const Artifact &each) {
-        return !isObjects(each) && !QByteArrayView(each.output).trimmed().isEmpty();
+        return !isObjects(each) && each.probe != kPodLogsProbe
+            && !QByteArrayView(each.output).trimmed().isEmpty();
     };
     return std::ranges::any_of(investigated.artifacts, isObjects)
         && std::ranges::none_of(investigated.artifacts, isOther);

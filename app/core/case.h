@@ -20,6 +20,8 @@ namespace gordian {
 
 /// The probe whose artifact holds API objects, as kube/kinds.h writes them.
 inline constexpr QLatin1String kObjectsProbe("workloads.api-objects");
+/// The probe with the logs of failing applications, in sections "NAMESPACE/POD/current" and ".../previous".
+inline constexpr QLatin1String kPodLogsProbe("workloads.log");
 
 /// A cluster that was read through a kubeconfig. It takes the place of a node, and has only API objects.
 struct ApiSource {

@@ -251,12 +251,41 @@ struct Preflight {
     Health verdict = Health::Unknown; ///< that of the first item
 };
 
-/// What the API objects of a case cover.
+/// One object on the way from a failing workload to what is at fault.
+struct ObjectLink {
+    QString object; ///< "Pod shop/web-1"
+    QString status; ///< in the words of the API: "Pending", "0/4", "replicas: 0"; empty if there is none
+    bool isMissing = false;
+};
+
+struct AffectedWorkload {
+    QString subject; ///< "Deployment shop/web"; also a Service, a claim or a node
+    QStringList pods; ///< "Pod shop/web-1": those that fail for this reason
+    QVector<ObjectLink> chain; ///< the subject first, the object at fault last
+};
+
+/// The failures of API objects that have the same object at fault.
+struct FailureGroup {
+    QString id; ///< of its finding
+    QString node; ///< of its finding
+    bool hasCause = false;
+    LocalizedText title; ///< the cause, or else the failure
+    QString status; ///< of its first pod: "CrashLoopBackOff"
+    QString machine; ///< untrusted; the address of the node to which the trail leads, if it does
+    QVector<Evidence> evidence;
+    QVector<FixStep> steps; ///< without a cause: the next check
+    QVector<AffectedWorkload> workloads;
+};
+
+/// What the API objects of a case cover, and what fails among them.
 struct WorkloadCoverage {
+    QString source; ///< the node whose artifact has them
     QString focus; ///< as in ApiSource
     int pods = 0; ///< that were checked
     int startingPods = 0;
     QStringList unread; ///< resources whose lists were forbidden or cut off: "pods"
+    QVector<FailureGroup> groups; ///< the most important first
+    int gradedGroups = 0; ///< only these, at the beginning, are also findings and causes
 };
 
 struct Diagnosis {

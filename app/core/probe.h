@@ -36,6 +36,7 @@ struct Probe {
     QStringList paths;
     QString recognize; ///< regular expression for a line of pasted text that this probe would have printed
     Provenance writer = Provenance::Undeclared;
+    bool isClusterWide = false; ///< every node would print the same, so only one runs it
 
     friend bool operator==(const Probe &, const Probe &) = default;
 };

@@ -115,6 +115,18 @@ void placeCauses(Diagnosis &diagnosis)
     }
 }
 
+/// Another node runs such a probe, or the case is older than it.
+QSet<QString> leftToOthers(const FactStore &facts, const QString &node)
+{
+    QSet<QString> found;
+    for (const Probe &probe : facts.knowledge().probes()) {
+        if (probe.isClusterWide && !facts.reading(node, probe.id)) {
+            found.insert(probe.id);
+        }
+    }
+    return found;
+}
+
 /// Active tests, which can be turned off, and probes of wave 2 whose condition is known not to hold.
 QSet<QString> notNeeded(RuleEvaluator &eval, const QString &node)
 {
@@ -175,7 +187,7 @@ DiagnosisEngine::Interim DiagnosisEngine::diagnosePartial(const Case &investigat
     {
         RuleEvaluator planning(facts);
         for (const QString &node : facts.nodes()) {
-            facts.setNotNeeded(node, notNeeded(planning, node));
+            facts.setNotNeeded(node, notNeeded(planning, node) + leftToOthers(facts, node));
         }
     }
     RuleEvaluator eval(facts);

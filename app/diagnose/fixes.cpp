@@ -94,7 +94,8 @@ public:
         }
         for (TextChange &change : result.changes) {
             for (const QString &key : std::exchange(change.path, {})) {
-                change.path += key == u"{object.name}" ? plain(key).split(u'.') : QStringList{plain(key)};
+                change.path += key == u"{object.name}" || key == u"{match.path}" ? plain(key).split(u'.')
+                                                                                 : QStringList{plain(key)};
             }
             takeEvidence(QString::fromUtf8(change.to));
             change.to = plain(QString::fromUtf8(change.to)).toUtf8();
@@ -109,7 +110,7 @@ private:
     QStringList takeEvidence(const QString &pattern)
     {
         static const QRegularExpression placeholder(
-            QStringLiteral(R"(\{(?!path\.|option\.|difference\.usual|object\.words)[\w.-]+\})"));
+            QStringLiteral(R"(\{(?!path\.|option\.|difference\.usual|object\.words)[a-z][\w.-]*\})"));
         QStringList values;
         for (auto match = placeholder.globalMatch(pattern); match.hasNext();) {
             values += plain(match.next().captured()).split(u',');
@@ -337,7 +338,7 @@ QVector<Fix> FixFinder::partsOf(const FixRule &rule) const
 
 QVector<Fix> FixFinder::find() const
 {
-    if (m_node.isEmpty() || reliesOnTenantText(facts(), m_cause)) {
+    if (m_node.isEmpty()) {
         return {};
     }
     QVector<Fix> found;
@@ -368,7 +369,21 @@ bool servesApi(RuleEvaluator &eval, const QString &node)
 
 QVector<Fix> fixesFor(RuleEvaluator &eval, const CauseVerdict &cause, const EvidenceSet &evidenceSet)
 {
-    return FixFinder(eval, cause, evidenceSet).find();
+    return reliesOnTenantText(eval.facts(), cause) ? QVector<Fix>()
+                                                   : FixFinder(eval, cause, evidenceSet).find();
+}
+
+QVector<Fix> fixesForProblem(RuleEvaluator &eval, const CauseVerdict &cause,
+                             const QMap<QString, QString> &operands)
+{
+    // Without its fault, whose values may come from a message.
+    CauseVerdict named;
+    named.id = cause.id;
+    named.node = eval.facts().objectSource();
+    named.component = cause.component;
+    EvidenceSet values;
+    values.supply("match", operands);
+    return eval.facts().isQueried(named.node) ? FixFinder(eval, named, values).find() : QVector<Fix>();
 }
 
 void recommendRecovery(RuleEvaluator &eval, const CauseRule &rule, const EvidenceSet &evidenceSet,

@@ -16,6 +16,11 @@ namespace gordian {
 /// node in the evidence. joinFixes() (combinedfix.h) puts them in the form that CauseVerdict documents.
 QVector<Fix> fixesFor(RuleEvaluator &eval, const CauseVerdict &cause, const EvidenceSet &evidenceSet);
 
+/// The same for a problem of API objects: only the fixes that name `cause`, filled with its `operands`, which
+/// are validated names and fields. None unless the objects were read over SSH.
+QVector<Fix> fixesForProblem(RuleEvaluator &eval, const CauseVerdict &cause,
+                             const QMap<QString, QString> &operands);
+
 /// Sets the recovery of `cause`, if one applies, with the options that the evidence fills in.
 void recommendRecovery(RuleEvaluator &eval, const CauseRule &rule, const EvidenceSet &evidenceSet,
                        CauseVerdict &cause);

@@ -95,9 +95,9 @@ TextChange readTreeChange(const Cursor &at)
 {
     TextChange result;
     if (at.has("set")) {
-        at.object({"set", "to", "ifMissing"});
+        at.object({"set", "to", "toLiteral", "ifMissing"});
         result.path = pathOf(at, "set");
-        result.to = jsonOf(at, "to");
+        result.to = at.has("toLiteral") ? at.text("toLiteral").toUtf8() : jsonOf(at, "to");
         result.onlyIfMissing = at.flag("ifMissing", false);
     } else if (at.has("remove")) {
         at.object({"remove"});

@@ -9,6 +9,8 @@
 #include "knowledge/packprovenance.h"
 #include "knowledge/pattern.h"
 #include "knowledge/syntaxes.h"
+#include "kube/fields.h"
+#include "kube/kinds.h"
 
 #include <QRegularExpression>
 
@@ -102,6 +104,8 @@ void PackLoader::read(const QVector<PackSource> &sources)
         }
     }
     m_knowledge.m_recoveries = readRecoveries(packs, m_knowledge, m_catalogs, m_shared);
+    m_shared.commands.insert(QStringLiteral("api-lists"), kube::listCommands());
+    m_shared.commands.insert(QStringLiteral("system-namespaces"), kube::systemNamespaces().join(u' '));
     expandSharedParts(m_shared, m_notes, m_knowledge.m_probes, m_knowledge.m_fixes, m_problems);
     for (FixRule &fix : m_knowledge.m_fixes) {
         resolveAliases(fix.causes, m_knowledge.m_causes);
@@ -223,7 +227,8 @@ ExpressionPtr PackLoader::expression(const Cursor &at, const char *key)
 void PackLoader::readProbe(const Cursor &at)
 {
     if (!at.object({"id", "component", "wave", "title", "ask", "suggest", "run", "seconds", "kilobytes",
-                    "keep", "privilege", "anyOf", "syntax", "paths", "recognize", "when", "writer"})) {
+                    "keep", "privilege", "anyOf", "syntax", "paths", "recognize", "when", "writer",
+                    "clusterWide"})) {
         return;
     }
     Probe result;
@@ -249,6 +254,7 @@ void PackLoader::readProbe(const Cursor &at)
         ? RequiredPrivilege::Root
         : RequiredPrivilege::Any;
     result.writer = readWriter(at);
+    result.isClusterWide = at.flag("clusterWide", false);
     result.anyOf = at.texts("anyOf");
     result.syntax = at.oneOf("syntax", probeSyntaxes(), QString());
     result.paths = paths(at, "paths");

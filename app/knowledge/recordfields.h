@@ -45,11 +45,12 @@ inline constexpr auto kFields<Component> = recordfields::all(
     &Component::card, &Component::impact, &Component::impactOrder);
 
 template <>
-inline constexpr auto
-    kFields<Probe> = recordfields::all(&Probe::id, &Probe::component, &Probe::wave, &Probe::run,
-                                       &Probe::seconds, &Probe::bytes, &Probe::keep, &Probe::privilege,
-                                       &Probe::anyOf, &Probe::syntax, &Probe::title, &Probe::ask,
-                                       &Probe::suggest, &Probe::paths, &Probe::recognize, &Probe::writer);
+inline constexpr auto kFields<Probe> = recordfields::all(&Probe::id, &Probe::component, &Probe::wave,
+                                                         &Probe::run, &Probe::seconds, &Probe::bytes,
+                                                         &Probe::keep, &Probe::privilege, &Probe::anyOf,
+                                                         &Probe::syntax, &Probe::title, &Probe::ask,
+                                                         &Probe::suggest, &Probe::paths, &Probe::recognize,
+                                                         &Probe::writer, &Probe::isClusterWide);
 
 template <>
 inline constexpr auto kFields<ProvenanceRule> = recordfields::all(&ProvenanceRule::in, &ProvenanceRule::line,

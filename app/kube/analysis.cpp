@@ -5,6 +5,7 @@
 
 #include "core/json.h"
 #include "kube/containers.h"
+#include "kube/controllers.h"
 #include "kube/kinds.h"
 #include "kube/placement.h"
 #include "kube/services.h"
@@ -98,11 +99,12 @@ void Analyzer::add(const Ref &subject, const std::optional<Problem> &problem, co
 std::optional<Problem> Analyzer::schedulingProblem(const Object &pod)
 {
     const Json &rejection = conditionOf(pod.json(), "PodScheduled", "False");
-    // An autoscaler, a provisioner or a gate's controller may be at work.
-    if (!m_store.isOlderThan(pod.created, kSettleSeconds) && (m_focus.isNull() || rejection.is_null())) {
+    const bool isGated = !listOf(pod.json(), "spec.schedulingGates").empty();
+    if (!m_store.isOlderThan(pod.created, isGated ? kSettleSeconds : kRetrySeconds)
+        && (m_focus.isNull() || rejection.is_null())) {
         return std::nullopt;
     }
-    if (!listOf(pod.json(), "spec.schedulingGates").empty()) {
+    if (isGated) {
         Problem problem = specProblem(SchedulingGated, m_store, pod, u"schedulingGates"_s);
         problem.actual = textAt(listOf(pod.json(), "spec.schedulingGates").front(), "name");
         return problem.quote(pod, "spec.schedulingGates");
@@ -162,7 +164,7 @@ std::optional<Problem> Analyzer::podProblem(const Object &pod)
     const auto lost = node && (!pod.isReady || pod.isTerminating) ? nodeProblem(*node) : std::nullopt;
     // A kubelet that still reports can be NotReady because of this very pod, as with a network add-on.
     if (lost && !conditionOf(node->json(), "Ready", "Unknown").is_null()) {
-        return lost;
+        return deadNodeProblem(pod, *node).value_or(*lost);
     }
     if (pod.isTerminating || (pod.isReady && pod.restarts == 0)) {
         return pod.isTerminating ? deletionProblem(pod) : std::nullopt;
@@ -173,6 +175,12 @@ std::optional<Problem> Analyzer::podProblem(const Object &pod)
         return lost;
     }
     const Json &unready = conditionOf(pod.json(), "Ready", "False");
+    if (!problem && textAt(unready, "reason") == u"ReadinessGatesNotReady"
+        && m_store.isOlderThan(pod.created, kSettleSeconds)) {
+        problem = specProblem(ReadinessGate, m_store, pod, u"readinessGates"_s)
+                      .quoteMessage(pod, u"status.conditions[Ready]"_s, unready)
+                      .quote(pod, "spec.readinessGates");
+    }
     if (!problem && !unready.is_null()
         && m_store.isOlderThan(textAt(unready, "lastTransitionTime"), kStartSeconds)) {
         problem = specProblem(NotReady, m_store, pod)
@@ -216,8 +224,11 @@ std::optional<Problem> Analyzer::controllerProblem(const Object &controller) con
     if (const Json &refusal = conditionOf(json, "ReplicaFailure", "True"); !refusal.is_null()) {
         return problem.quoteMessage(controller, u"status.conditions[ReplicaFailure]"_s, refusal);
     }
-    if (auto given = givenUpProblem(controller)) {
-        return given;
+    // Pods that are assigned to a missing node are deleted, so the controller finds no better reason.
+    for (const auto &found : {rolloutProblem(m_store, controller), givenUpProblem(controller)}) {
+        if (found) {
+            return found;
+        }
     }
     const auto count = [&](const char *path) { return integerOr(at(json, path)); };
     const bool lacksPods = controller.ref.kind == u"Job"
@@ -245,10 +256,13 @@ std::optional<Problem> Analyzer::budgetProblem(const Object &budget) const
             && (isInFocus(budget) || isInFocus(*pod))) {
             const char *field = at(budget.json(), "spec.minAvailable").is_null() ? "spec.maxUnavailable"
                                                                                  : "spec.minAvailable";
+            const int spared = integerAt(status, "expectedPods") - 1;
             Problem problem{.type = BudgetBlocksDrain,
                             .culprit = budget.ref,
                             .field = QLatin1String(field),
                             .actual = textOf(budget.json(), field),
+                            .replacement =
+                                QString::number(field == std::string_view("spec.minAvailable") ? spared : 1),
                             .related = m_store.workloadOf(*pod),
                             .node = pod->nodeName,
                             .basis = Basis::Inferred};
@@ -288,13 +302,7 @@ std::optional<Problem> Analyzer::deletionProblem(const Object &object) const
         return problem.quoteEvent(lastEvent(m_store, object, {u"FailedKillPod"_s}))
             .quote(object, "metadata.deletionTimestamp");
     }
-    Problem contents{NamespaceStuck, object.ref};
-    for (const char *type : {"NamespaceDeletionDiscoveryFailure", "NamespaceFinalizersRemaining",
-                             "NamespaceDeletionContentFailure", "NamespaceContentRemaining"}) {
-        contents.quoteMessage(object, u"status.conditions[%1]"_s.arg(QLatin1String(type)),
-                              conditionOf(object.json(), type, "True"));
-    }
-    return contents.quotes.isEmpty() ? std::nullopt : std::optional(contents);
+    return namespaceProblem(object);
 }
 
 /// Of any kind but a pod.
@@ -308,12 +316,15 @@ std::optional<Problem> Analyzer::problemOf(const Object &object)
         return m_services.problemOf(object, m_focus == object.ref);
     }
     if (kind == u"PersistentVolumeClaim") {
-        return m_focus == object.ref || m_store.isOlderThan(object.created, kSettleSeconds)
+        return m_focus == object.ref || m_store.isOlderThan(object.created, kRetrySeconds)
             ? claimProblem(m_store, object, false)
             : std::nullopt;
     }
     if (kind == u"PodDisruptionBudget") {
         return budgetProblem(object);
+    }
+    if (kind == u"HorizontalPodAutoscaler") {
+        return autoscalerProblem(m_store, object);
     }
     if (kind != u"Node") {
         return controllerProblem(object);

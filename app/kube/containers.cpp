@@ -166,6 +166,7 @@ std::optional<Problem> Container::probeProblem(ProblemType type, const QString &
     Problem problem = isClosed ? problemWith(ProbePortClosed, portField) : problemWith(type, field);
     problem.detail = probe;
     problem.expected = isClosed && ports.size() == 1 ? textOf(ports.front(), "containerPort") : QString();
+    problem.replacement = problem.expected;
     // The application may be as wrong as its probe.
     problem.basis = Basis::Logged;
     return problem.quoteEvent(failed);
@@ -185,14 +186,19 @@ std::optional<Problem> Container::exitProblem() const
     if (reason == u"StartError" || reason == u"ContainerCannotRun") {
         return problemWith(StartFailed).quoteMessage(m_pod, statusPath(field), exit);
     }
+    const bool wasKilled =
+        valueAt(exit, "exitCode") == 137 || valueAt(exit, "exitCode") == 143; // SIGKILL, SIGTERM
+    if (const Object *hook = wasKilled ? eventAbout(u"FailedPostStartHook"_s, {}) : nullptr) {
+        return problemWith(StartFailed).quoteEvent(hook);
+    }
     for (const QString &probe : {u"liveness"_s, u"startup"_s}) {
         const Object *killed =
             eventAbout(u"Killing"_s, u" %1 failed %2 probe"_s.arg(textAt(m_status, "name"), probe));
-        // The kubelet reports a repeated event at least every 5 minutes.
+        // The kubelet limits the events of a pod to one in 5 minutes, so an old one may still be true.
         constexpr int kRepeatSeconds = 15 * 60;
-        if (auto problem = killed && m_store.isWithin(timeOfEvent(killed->json()), kRepeatSeconds)
-                ? probeProblem(ProbeKills, probe)
-                : std::nullopt) {
+        const bool isCurrentReason =
+            killed && (wasKilled || m_store.isWithin(timeOfEvent(killed->json()), kRepeatSeconds));
+        if (auto problem = isCurrentReason ? probeProblem(ProbeKills, probe) : std::nullopt) {
             return problem->quoteEvent(killed);
         }
     }
@@ -243,13 +249,18 @@ std::optional<Problem> Container::problem() const
     }
     const bool isUnready = at(m_status, "state.running").is_object() && !isTrueAt(m_status, "ready")
         && m_store.isOlderThan(textOf(m_status, "state.running.startedAt"), kSettleSeconds);
+    if (isUnready && m_isInit && !m_spec->contains("restartPolicy")) {
+        Problem problem = problemWith(InitNotFinished);
+        problem.basis = Basis::Inferred;
+        return problem.quote(m_pod, statusPath("state.running"), at(m_status, "state.running"));
+    }
     return isUnready ? probeProblem(ReadinessFailing, u"readiness"_s) : std::nullopt;
 }
 
 /// No container has been created, so the sandbox or a volume is in the way. At first, such errors are normal.
 std::optional<Problem> setupProblem(const Store &store, const Object &pod)
 {
-    if (!store.isOlderThan(pod.created, kSettleSeconds)
+    if (!store.isOlderThan(pod.created, kRetrySeconds)
         || !conditionOf(pod.json(), "PodReadyToStartContainers", "True").is_null()) {
         return std::nullopt;
     }

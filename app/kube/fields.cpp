@@ -86,11 +86,11 @@ QString quantityText(double value, const QString &resource)
                    : QString::number(value, 'f', 0);
 }
 
-bool isSystemNamespace(const QString &space)
+const QStringList &systemNamespaces()
 {
     static const QStringList all{u"kube-system"_s,      u"kube-flannel"_s,    u"calico-system"_s,
                                  u"calico-apiserver"_s, u"tigera-operator"_s, u"cilium"_s};
-    return all.contains(space);
+    return all;
 }
 
 } // namespace gordian::kube

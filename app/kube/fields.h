@@ -36,6 +36,10 @@ double quantityOf(const nlohmann::json &value);
 QString quantityText(double value, const QString &resource);
 
 /// Where only administrators create pods: the control plane and the usual network add-ons.
-bool isSystemNamespace(const QString &space);
+const QStringList &systemNamespaces();
+inline bool isSystemNamespace(const QString &space)
+{
+    return systemNamespaces().contains(space);
+}
 
 } // namespace gordian::kube

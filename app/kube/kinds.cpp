@@ -6,6 +6,9 @@
 #include "core/json.h"
 #include "guard/secretfilter.h"
 
+#include <QHash>
+#include <QSet>
+
 #include <algorithm>
 #include <array>
 #include <sstream>
@@ -28,7 +31,10 @@ namespace {
     "{waiting{reason message} running{startedAt} terminated{reason message exitCode startedAt finishedAt}}"
 #define GORDIAN_STATUS "{name ready restartCount state" GORDIAN_STATE " lastState" GORDIAN_STATE "}"
 #define GORDIAN_REQUIRED "{requiredDuringSchedulingIgnoredDuringExecution}"
-#define GORDIAN_TEMPLATE "spec{replicas template{metadata{labels}}}"
+#define GORDIAN_TEMPLATE                                                                                     \
+    "spec{replicas paused updateStrategy{rollingUpdate{partition}} template{metadata{labels} "               \
+    "spec{nodeName}}}"
+#define GORDIAN_ROLLOUT "observedGeneration replicas readyReplicas updatedReplicas"
 
 constexpr auto kMetadata =
     "metadata{namespace name uid labels creationTimestamp deletionTimestamp finalizers "
@@ -36,14 +42,15 @@ constexpr auto kMetadata =
     "annotations{storageclass.kubernetes.io/is-default-class volume.kubernetes.io/selected-node}} ";
 
 constexpr auto kPodFields =
-    "spec{nodeName nodeSelector schedulerName schedulingGates readinessGates restartPolicy overhead "
+    "spec{nodeName hostNetwork nodeSelector schedulerName schedulingGates readinessGates restartPolicy "
+    "overhead "
     "imagePullSecrets tolerations{key operator value effect} topologySpreadConstraints "
     "affinity{nodeAffinity" GORDIAN_REQUIRED " podAffinity" GORDIAN_REQUIRED
     " podAntiAffinity" GORDIAN_REQUIRED "} "
     "volumes{name persistentVolumeClaim{claimName} ephemeral{} configMap{name} secret{secretName} "
     "projected{sources{configMap{name} secret{name}}}} "
     "containers" GORDIAN_CONTAINER " initContainers" GORDIAN_CONTAINER "} "
-    "status{phase reason message " GORDIAN_CONDITIONS " containerStatuses" GORDIAN_STATUS
+    "status{phase reason message podIP " GORDIAN_CONDITIONS " containerStatuses" GORDIAN_STATUS
     " initContainerStatuses" GORDIAN_STATUS "}";
 
 constexpr auto kKinds = std::to_array<Kind>({
@@ -51,12 +58,9 @@ constexpr auto kKinds = std::to_array<Kind>({
      "spec{unschedulable taints{key value effect}} status{allocatable addresses "
      "conditions{type status reason message lastTransitionTime lastHeartbeatTime}}"},
     {"Pod", "v1", "pods", "po", true, kPodFields},
-    {"Event", "v1", "events", "ev", true,
-     "involvedObject{kind namespace name uid fieldPath} type reason message count lastTimestamp eventTime "
-     "series"},
     {"Namespace", "v1", "namespaces", "ns", false, "status{phase " GORDIAN_CONDITIONS "}"},
     {"Service", "v1", "services", "svc", true,
-     "spec{type selector externalIPs ports{name port targetPort protocol}} status{loadBalancer}"},
+     "spec{type clusterIP selector externalIPs ports{name port targetPort protocol}} status{loadBalancer}"},
     {"PersistentVolumeClaim", "v1", "persistentvolumeclaims", "pvc", true,
      "spec{accessModes resources selector storageClassName volumeMode volumeName} status{phase}"},
     {"PersistentVolume", "v1", "persistentvolumes", "pv", false,
@@ -66,15 +70,23 @@ constexpr auto kKinds = std::to_array<Kind>({
     {"VolumeAttachment", "storage.k8s.io/v1", "volumeattachments", "", false,
      "spec{nodeName source{persistentVolumeName}} status{attached}"},
     {"Deployment", "apps/v1", "deployments", "deploy", true,
-     GORDIAN_TEMPLATE " status{replicas readyReplicas " GORDIAN_CONDITIONS "}"},
-    {"StatefulSet", "apps/v1", "statefulsets", "sts", true,
-     GORDIAN_TEMPLATE " status{replicas readyReplicas}"},
+     GORDIAN_TEMPLATE " status{" GORDIAN_ROLLOUT " " GORDIAN_CONDITIONS "}"},
+    {"StatefulSet", "apps/v1", "statefulsets", "sts", true, GORDIAN_TEMPLATE " status{" GORDIAN_ROLLOUT "}"},
     {"DaemonSet", "apps/v1", "daemonsets", "ds", true,
-     GORDIAN_TEMPLATE " status{desiredNumberScheduled currentNumberScheduled}"},
+     GORDIAN_TEMPLATE
+     " status{observedGeneration desiredNumberScheduled currentNumberScheduled numberReady}"},
     {"Job", "batch/v1", "jobs", "", true,
      "spec{activeDeadlineSeconds suspend} status{active succeeded failed " GORDIAN_CONDITIONS "}"},
     {"PodDisruptionBudget", "policy/v1", "poddisruptionbudgets", "pdb", true,
      "spec{selector minAvailable maxUnavailable} status{disruptionsAllowed desiredHealthy expectedPods}"},
+    {"HorizontalPodAutoscaler", "autoscaling/v2", "horizontalpodautoscalers", "hpa", true,
+     "spec{scaleTargetRef} status{" GORDIAN_CONDITIONS "}"},
+    {"NetworkPolicy", "networking.k8s.io/v1", "networkpolicies", "netpol", true,
+     "spec{podSelector ingress{ports}}"},
+    // Last, so that they are newer than the status that they explain, and the first to be cut off.
+    {"Event", "v1", "events", "ev", true,
+     "involvedObject{kind namespace name uid fieldPath} type reason message count lastTimestamp eventTime "
+     "series"},
 });
 
 struct Field {
@@ -98,13 +110,18 @@ std::vector<Field> readFields(std::istream &words)
     return fields;
 }
 
+/// With spaces around the braces.
+QByteArray fieldWords(const Kind &kind)
+{
+    return QByteArray(kMetadata).append(kind.fields).replace('{', " { ").replace('}', " } ").simplified();
+}
+
 const std::vector<Field> &fieldsOf(const Kind &kind)
 {
     static const auto all = [] {
         std::array<std::vector<Field>, kKinds.size()> trees;
         for (std::size_t i = 0; i < kKinds.size(); ++i) {
-            QByteArray text = QByteArray(kMetadata) + kKinds.at(i).fields;
-            std::istringstream words(text.replace('{', " { ").replace('}', " } ").toStdString());
+            std::istringstream words(fieldWords(kKinds.at(i)).toStdString());
             trees.at(i) = readFields(words);
         }
         return trees;
@@ -161,13 +178,57 @@ void withholdMessages(Json &value)
     }
 }
 
+/// The numbered parts in the output of a node, which could use them to describe objects of any size.
+class ObjectParts {
+public:
+    /// `value` is null if the line cannot be used. Each page numbers its parts from 1, so that too must
+    /// replace its predecessor.
+    void add(const QByteArray &line, const Json &value, qsizetype size)
+    {
+        m_parts.insert(line.mid(kPrefix.size()).split(',').first().toInt(), {value, size});
+    }
+    void clear() { m_parts.clear(); }
+    qsizetype restoredBytes() const { return m_restoredBytes; }
+
+    /// Replaces each {"part": N}. False if one is lost, other than a message.
+    bool restore(Json &value)
+    {
+        constexpr qsizetype kMaxBytes = 128 * 1024 * 1024;
+        bool isWhole = true;
+        for (auto each = value.begin(); value.is_structured() && each != value.end(); ++each) {
+            if (!value.is_object() || !valueAt(*each, "part").is_number()) {
+                isWhole = restore(*each) && isWhole;
+                continue;
+            }
+            const auto &[part, size] = m_parts[integerAt(*each, "part")];
+            const bool isKnown = part.contains(each.key()) && m_restoredBytes + size < kMaxBytes;
+            m_restoredBytes += isKnown ? size : 0;
+            *each = isKnown ? part[each.key()] : Json("withheld");
+            isWhole = isWhole && (isKnown || each.key() == "message");
+        }
+        return isWhole;
+    }
+
+    static constexpr QByteArrayView kPrefix = R"({"part":)";
+
+private:
+    QHash<int, std::pair<Json, qsizetype>> m_parts;
+    qsizetype m_restoredBytes = 0;
+};
+
 } // namespace
 
 QString Kind::listPath(const QString &space) const
 {
+    constexpr int kPageSize = 500; // as in kubectl
+    // Most events report progress, and the server can leave those out.
+    static const QString telling = u"&fieldSelector=reason!="_s
+        + u"Scheduled Pulled Created Started SuccessfulCreate SuccessfulDelete ScalingReplicaSet Completed"_s
+              .replace(u' ', u",reason!="_s);
     const QString version = QString::fromLatin1(groupVersion);
     return (version.contains(u'/') ? u"/apis/"_s : u"/api/"_s) + version
-        + (space.isEmpty() ? QString() : QString(u"/namespaces/"_s + space)) + u'/' + QLatin1String(resource);
+        + (space.isEmpty() ? QString() : QString(u"/namespaces/"_s + space)) + u'/' + QLatin1String(resource)
+        + u"?limit="_s + QString::number(kPageSize) + (this == &kKinds.back() ? telling : QString());
 }
 
 std::span<const Kind> kinds()
@@ -195,12 +256,16 @@ bool isObjectName(const QString &name)
             name, [&](QChar each) { return isAlphanumeric(each) || QStringView(u"-._").contains(each); });
 }
 
-QByteArray storedLine(const Json &object, const Kind &kind)
+bool hasValidNames(const Json &object)
 {
     const Json &metadata = valueAt(object, "metadata");
     const QString space = textAt(metadata, "namespace");
-    if (!isInGroup(object, kind) || !isObjectName(textAt(metadata, "name"))
-        || !(space.isEmpty() || isObjectName(space)) || isRoutineEvent(object)) {
+    return isObjectName(textAt(metadata, "name")) && (space.isEmpty() || isObjectName(space));
+}
+
+QByteArray storedLine(const Json &object, const Kind &kind)
+{
+    if (!isInGroup(object, kind) || !hasValidNames(object) || isRoutineEvent(object)) {
         return {};
     }
     Json kept = allowed(object, fieldsOf(kind));
@@ -219,6 +284,45 @@ QByteArray listLine(const Kind &kind, const QString &space, bool isComplete)
 {
     return R"({"kind":")" + QByteArray(kind.name) + "List\","
         + compactJson({{"namespace", space}, {"complete", isComplete}}).mid(1) + '\n';
+}
+
+QString listCommands()
+{
+    QString commands;
+    for (const Kind &kind : kKinds) {
+        commands += u"list %1 '%2' '%3'\n"_s.arg(QLatin1String(kind.name), kind.listPath({}),
+                                                 QLatin1String(fieldWords(kind)));
+    }
+    return commands;
+}
+
+QByteArray linesFromNode(const QByteArray &output)
+{
+    QByteArray lines;
+    ObjectParts parts;
+    QSet<const Kind *> finished;
+    bool hasLoss = false; // in the current list
+    for (const QByteArray &line : output.split('\n')) {
+        Json value = parseJson(line).value_or(Json());
+        const QString name = textAt(value, "kind");
+        const qsizetype restored = parts.restoredBytes();
+        const bool isWhole = parts.restore(value);
+        if (line.startsWith(ObjectParts::kPrefix)) {
+            parts.add(line, isWhole ? value : Json(), line.size() + parts.restoredBytes() - restored);
+        } else if (const Kind *kind = kindNamed(name); kind && isWhole) {
+            lines += storedLine(value, *kind);
+        } else if (name.endsWith(u"List")) {
+            const bool isComplete = !std::exchange(hasLoss, false) && isTrueAt(value, "complete");
+            finished.insert(isComplete ? kindNamed(name.chopped(4)) : nullptr);
+        } else if (!line.isEmpty()) {
+            parts.clear();
+            hasLoss = true;
+        }
+    }
+    for (const Kind &kind : kKinds) {
+        lines += listLine(kind, {}, finished.contains(&kind));
+    }
+    return lines;
 }
 
 } // namespace gordian::kube

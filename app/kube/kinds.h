@@ -21,7 +21,7 @@ struct Kind {
     bool isNamespaced;
     const char *fields; ///< the allowlist: "a b{c d}". A field without braces is kept with all that it holds.
 
-    /// The API path of the list in one namespace, or in all if `space` is empty.
+    /// The API path and query of the first page of the list in one namespace, or in all if `space` is empty.
     QString listPath(const QString &space) const;
 };
 
@@ -31,6 +31,8 @@ const Kind *kindNamed(const QString &name);
 
 /// Whether it can be the name of an object. Such a name is never taken for an option in a command.
 bool isObjectName(const QString &name);
+/// Its name is such a name, and so is its namespace, if it has one.
+bool hasValidNames(const nlohmann::json &object);
 
 /// The object as a case keeps it: one line of JSON that begins with its kind, and has only the allowed
 /// fields. Environment values, arguments and unknown annotations are not among them. Empty if the object has
@@ -39,5 +41,12 @@ QByteArray storedLine(const nlohmann::json &object, const Kind &kind);
 
 /// The line that records whether the list of `kind` in `space` (empty: everywhere) was read to its end.
 QByteArray listLine(const Kind &kind, const QString &space, bool isComplete);
+
+/// For the script that reads the objects on a node: a line "list KIND PATH FIELDS" for each kind. Each name
+/// and brace in FIELDS is a word.
+QString listCommands();
+/// Turns the output of that script (plugins/workloads/checks/api-objects.sh) into stored lines. A list is
+/// incomplete unless it ends, and all its lines can be read.
+QByteArray linesFromNode(const QByteArray &output);
 
 } // namespace gordian::kube

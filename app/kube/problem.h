@@ -17,6 +17,7 @@ enum class ProblemType {
     NodeNotReady,
     NodePressure,
     StaticPodFailing,
+    PodOnDeadNode,
     // Scheduling
     SchedulingGated,
     SchedulerUnknown,
@@ -58,10 +59,17 @@ enum class ProblemType {
     Crashing,
     RunFailed,
     PodFailed,
+    InitNotFinished,
+    ReadinessGate,
     NotReady,
     // Controllers and Services
     PodsRefused,
     ControllerFailed,
+    ControllerSilent,
+    RolloutPaused,
+    RolloutPartitioned,
+    NodeNameUnknown,
+    AutoscalerInactive,
     JobDeadline,
     SelectorMismatch,
     TargetPortMismatch,
@@ -79,6 +87,7 @@ enum class ProblemType {
 inline constexpr std::array kProblemNames{"node-not-ready",
                                           "node-pressure",
                                           "static-pod-failing",
+                                          "pod-on-dead-node",
                                           "scheduling-gated",
                                           "scheduler-unknown",
                                           "not-scheduled",
@@ -117,9 +126,16 @@ inline constexpr std::array kProblemNames{"node-not-ready",
                                           "crashing",
                                           "run-failed",
                                           "pod-failed",
+                                          "init-not-finished",
+                                          "readiness-gate",
                                           "not-ready",
                                           "pods-refused",
                                           "controller-failed",
+                                          "controller-silent",
+                                          "rollout-paused",
+                                          "rollout-partitioned",
+                                          "node-name-unknown",
+                                          "autoscaler-inactive",
                                           "job-deadline",
                                           "selector-mismatch",
                                           "target-port-mismatch",
@@ -135,6 +151,16 @@ static_assert(kProblemNames.size() == std::size_t(ProblemType::NamespaceStuck) +
 
 /// Controllers and the kubelet normally finish their work within this time.
 inline constexpr int kSettleSeconds = 60;
+/// A new object that fails for a stated reason gets this long to recover, such as a pod that was created
+/// before its Secret. A new leader takes over after 15 seconds.
+inline constexpr int kRetrySeconds = 20;
+
+/// Only the container's own output says why.
+constexpr bool isExplainedByLog(ProblemType type)
+{
+    using enum ProblemType;
+    return type == Crashing || type == RunFailed || type == InitNotFinished || type == ReadinessFailing;
+}
 
 /// One field of an object, or the message of an event.
 struct Citation {
@@ -153,6 +179,7 @@ struct Problem {
     QString detail = {}; ///< what else the type is about: a key, a resource, an image
     QString amount = {}; ///< of a resource: what the whole pod requests
     QString limit = {}; ///< of a resource: what the best node can give
+    QString replacement = {}; ///< the value that a fix gives to `field`, or to its key `detail`
     Ref related = {};
     QString container = {};
     QString node = {}; ///< where the trail leads

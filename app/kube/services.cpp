@@ -116,6 +116,7 @@ std::optional<Problem> Services::selectorProblem(const Object &service, bool isF
                             .culprit = each->ref,
                             .field = u"spec.replicas"_s,
                             .actual = u"0"_s,
+                            .replacement = u"1"_s,
                             .related = service.ref};
             return isFailing && at(each->json(), "spec.replicas") == 0
                 ? std::optional(problem.quote(*each, "spec.replicas"))
@@ -139,6 +140,13 @@ std::optional<Problem> Services::selectorProblem(const Object &service, bool isF
             && QStringList{u"Deployment"_s, u"DaemonSet"_s, u"Pod"_s}.contains(problem.related.kind);
         if (!problem.expected.isEmpty() && (isNamesake || isTypo(problem.actual, problem.expected))) {
             problem.basis = isNamesake ? problem.basis : Basis::Inferred;
+            LabelSet unmet = selector;
+            unmet.removeIf([&](LabelSet::iterator each) { return pod->labels.value(each.key()) == *each; });
+            // A fix changes one label, and never leaves the selector empty.
+            if (unmet.size() == 1 && (selector.size() > 1 || pod->labels.contains(unmet.firstKey()))) {
+                problem.detail = unmet.firstKey();
+                problem.replacement = pod->labels.value(problem.detail);
+            }
             return problem.quote(*pod, "metadata.labels");
         }
     }
@@ -182,6 +190,7 @@ std::optional<Problem> Services::portProblem(const Object &service, const Object
                     .expected = declared.size() == 1 ? declared.first().number : QString(),
                     .related = m_store.workloadOf(*pods.first()),
                     .basis = areAllNamed ? Basis::Observed : Basis::Inferred};
+    problem.replacement = problem.expected;
     problem.quote(service, u"spec.ports[0]"_s, ports.front());
     for (const Json &container : listOf(pods.first()->json(), "spec.containers")) {
         problem.quote(*pods.first(), u"spec.containers[%1].ports"_s.arg(textAt(container, "name")),
@@ -202,7 +211,7 @@ std::optional<Problem> Services::problemOf(const Object &service, bool isFailing
     }
     if (textAt(spec, "type") != u"LoadBalancer" || !itemsAt(spec, "externalIPs").empty()
         || !listOf(service.json(), "status.loadBalancer.ingress").empty()
-        || !m_store.isOlderThan(service.created, kSettleSeconds)) {
+        || !m_store.isOlderThan(service.created, kRetrySeconds)) {
         return std::nullopt;
     }
     Problem problem{.type = NoLoadBalancer,

@@ -6,6 +6,11 @@
 #include "core/json.h"
 #include "kube/kinds.h"
 
+#include <QMutex>
+#include <QRegularExpression>
+
+#include <yaml-cpp/yaml.h>
+
 #include <algorithm>
 
 namespace gordian::kube {
@@ -40,6 +45,23 @@ int restartsOf(const Json &pod)
     return most;
 }
 
+void emitYaml(YAML::Emitter &out, const Json &value)
+{
+    if (!value.is_structured()) {
+        out << (value.is_string() ? value.get<std::string>() : value.dump());
+        return;
+    }
+    out << (value.empty() ? YAML::Flow : YAML::Block)
+        << (value.is_object() ? YAML::BeginMap : YAML::BeginSeq);
+    for (auto each = value.begin(); each != value.end(); ++each) {
+        if (value.is_object()) {
+            out << each.key();
+        }
+        emitYaml(out, *each);
+    }
+    out << (value.is_object() ? YAML::EndMap : YAML::EndSeq);
+}
+
 QString labelKey(const QString &space, const QString &key, const QString &value)
 {
     return space + u' ' + key + u'=' + value;
@@ -55,6 +77,8 @@ Ref Ref::fromText(const QString &text)
 
 const Json &Object::json() const
 {
+    static QBasicMutex mutex;
+    const QMutexLocker locker(&mutex);
     m_json = m_json ? m_json : std::make_shared<const Json>(parsed());
     return *m_json;
 }
@@ -103,8 +127,7 @@ void Store::read(QByteArrayView text, int line)
         m_damaged.insert(QLatin1String(kind->name));
     }
     // A saved case can come from anyone.
-    if (!kindNamed(object.ref.kind) || !isObjectName(object.ref.name)
-        || !(object.ref.space.isEmpty() || isObjectName(object.ref.space))) {
+    if (!kindNamed(object.ref.kind) || !hasValidNames(json)) {
         return;
     }
     object.line = line;
@@ -112,6 +135,7 @@ void Store::read(QByteArrayView text, int line)
     object.owner = controllerOf(metadata);
     object.created = textAt(metadata, "creationTimestamp");
     object.nodeName = textOf(json, "spec.nodeName");
+    object.address = at(json, "spec.hostNetwork") == true ? QString() : textOf(json, "status.podIP");
     object.phase = textOf(json, "status.phase");
     object.isReady = !conditionOf(json, "Ready", "True").is_null();
     object.isTerminating = valueAt(metadata, "deletionTimestamp").is_string();
@@ -230,6 +254,24 @@ bool Store::isWithin(const QString &time, int seconds) const
 {
     return QDateTime::fromString(time, Qt::ISODate).secsTo(m_earliestNow)
         <= seconds; // 0 if either is invalid
+}
+
+QString addressOf(const Object &node)
+{
+    static const QRegularExpression address(uR"(\A[0-9a-fA-F:][0-9a-fA-F:.]+\z)"_s);
+    for (const Json &each : listOf(node.json(), "status.addresses")) {
+        if (textAt(each, "type") == u"InternalIP" && textAt(each, "address").contains(address)) {
+            return textAt(each, "address");
+        }
+    }
+    return node.ref.name;
+}
+
+QString yamlOf(const Object &object)
+{
+    YAML::Emitter out;
+    emitYaml(out, object.json());
+    return QString::fromUtf8(out.c_str());
 }
 
 QString timeOfEvent(const Json &event)

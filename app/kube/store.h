@@ -3,8 +3,8 @@
 #pragma once
 
 // The API objects of one cluster, whatever their source (ADR 35). Read from the lines that kinds.h writes,
-// and immutable afterward. An object is parsed in full only when it is examined, so a store belongs to one
-// thread. Everything in it is untrusted, and a tenant can write most of it.
+// and immutable afterward. An object is parsed in full only when it is examined. Thread-safe.
+// Everything in it is untrusted, and a tenant can write most of it.
 
 #include "kube/selector.h"
 
@@ -39,6 +39,7 @@ public:
     Ref owner; ///< its controller; may be null
     QString created; ///< RFC 3339, in UTC, so that times compare as text
     QString nodeName; ///< of a pod
+    QString address; ///< of a pod on the pod network
     QString phase;
     bool isReady = false; ///< by the condition Ready
     bool isTerminating = false;
@@ -113,6 +114,10 @@ private:
     QHash<QString, Objects> m_events; ///< by the object that they are about
     QMap<std::pair<QString, QString>, bool> m_lists; ///< whether it is complete, by kind and namespace
 };
+
+/// Where SSH reaches the node: its address, or else its name.
+QString addressOf(const Object &node);
+QString yamlOf(const Object &object);
 
 /// When an event was last seen. RFC 3339.
 QString timeOfEvent(const nlohmann::json &event);

@@ -85,7 +85,9 @@ std::optional<Problem> staticBindingProblem(const Store &store, const Object &cl
         fewest = fewest && fewest->size() <= found.size() ? fewest : found;
     }
     if (!fewest) {
-        return Problem{NoVolume, claim.ref}.quote(claim, "spec").restOn(listing);
+        return Problem{.type = NoVolume, .culprit = claim.ref, .related = claim.ref}
+            .quote(claim, "spec")
+            .restOn(listing);
     }
     return fewest->isEmpty() ? std::nullopt : std::optional(fewest->first().restOn(listing));
 }
@@ -128,6 +130,7 @@ std::optional<Problem> provisioningProblem(const Store &store, const Object &cla
                    .actual = u"0"_s,
                    .expected = u"1"_s,
                    .detail = provisioner,
+                   .replacement = u"1"_s,
                    .related = claim.ref,
                    .basis = Basis::Inferred};
         return problem.quote(*controller, "spec.replicas")
@@ -137,7 +140,7 @@ std::optional<Problem> provisioningProblem(const Store &store, const Object &cla
         problem.basis = Basis::Logged;
         return problem.quoteEvent(failed);
     }
-    if (!store.isOlderThan(claim.created, kSettleSeconds)) {
+    if (!store.isOlderThan(claim.created, kSettleSeconds)) { // a provisioner may be at work
         return std::nullopt;
     }
     problem.type = ProvisionerSilent;
@@ -240,6 +243,18 @@ std::optional<Problem> unboundClaimProblem(const Store &store, const Object &pod
         }
     }
     return std::nullopt;
+}
+
+std::optional<Problem> deadNodeProblem(const Object &pod, const Object &node)
+{
+    const Json &silence = conditionOf(node.json(), "Ready", "Unknown");
+    if (!pod.isTerminating || pod.owner.kind != u"StatefulSet" || silence.is_null()) {
+        return std::nullopt;
+    }
+    Problem problem{
+        .type = PodOnDeadNode, .culprit = node.ref, .field = u"spec.taints"_s, .node = node.ref.name};
+    return problem.quote(pod, "metadata.deletionTimestamp")
+        .quoteMessage(node, u"status.conditions[Ready]"_s, silence);
 }
 
 Problem mountProblem(const Store &store, const Object &pod, const Object &event)

@@ -20,4 +20,7 @@ std::optional<Problem> unboundClaimProblem(const Store &store, const Object &pod
 /// `event` reports that a volume of the pod was not attached or mounted.
 Problem mountProblem(const Store &store, const Object &pod, const Object &event);
 
+/// The pod of a StatefulSet is not replaced until its node confirms that it has ended. nullopt for any other.
+std::optional<Problem> deadNodeProblem(const Object &pod, const Object &node);
+
 } // namespace gordian::kube

@@ -9,6 +9,25 @@
 
 namespace gordian {
 
+void runClusterProbesOnce(CollectionPlan &plan)
+{
+    plan.planner = [taken = std::make_shared<QSet<QString>>(), ofNode = plan.planner](
+                       const NodeRecord &record, int wave, const QVector<Artifact> &soFar) {
+        QVector<Probe> planned = ofNode(record, wave, soFar);
+        planned.removeIf([&](const Probe &probe) {
+            // Without root, this node would take the probe from one that can run it.
+            const bool canRun =
+                probe.privilege == RequiredPrivilege::Any || record.privilege != Privilege::None;
+            const bool isTaken = probe.isClusterWide && taken->contains(probe.id);
+            if (probe.isClusterWide && canRun) {
+                taken->insert(probe.id);
+            }
+            return isTaken;
+        });
+        return planned;
+    };
+}
+
 void addNetworkTests(CollectionPlan &plan, const Case &investigated, const QSet<QString> &unverified,
                      const QVector<Probe> &probes, const std::function<void(const Artifact &)> &store)
 {

@@ -16,6 +16,9 @@ struct CollectionPlan {
     Collector::Planner planner;
 };
 
+/// Leaves each cluster-wide probe to the first node that is due to run it.
+void runClusterProbesOnce(CollectionPlan &plan);
+
 /// A path has two ends, so the other nodes of the previous tests join for the tests only. The `unverified`
 /// ones are never contacted unasked. `investigated` must outlive the collection.
 void addNetworkTests(CollectionPlan &plan, const Case &investigated, const QSet<QString> &unverified,

@@ -444,6 +444,7 @@ void Investigation::collectNodes(const QVector<Node> &nodes, const CollectOption
                         [this](const NodeRecord &node, int wave, const QVector<Artifact> &soFar) {
                             return plugins().approvals().runnable(d->diagnostician.plan(node, wave, soFar));
                         }};
+    runClusterProbesOnce(plan);
     if (!isCollecting()) {
         if (options.networkTests) {
             addNetworkTests(plan, d->investigated, d->unverified,

@@ -7,8 +7,9 @@
 #include "core/text/shellquote.h"
 #include "guard/secretartifact.h"
 #include "guard/secretfilter.h"
+#include "kube/analysis.h"
+#include "kube/containers.h"
 #include "kube/kinds.h"
-#include "kube/store.h"
 
 #include <QDeadlineTimer>
 #include <QDir>
@@ -28,7 +29,6 @@ using namespace std::chrono_literals;
 
 namespace {
 
-constexpr int kPageSize = 500; // as in kubectl
 constexpr int kMaxPages = 1000;
 constexpr int kParallelRequests = 4;
 constexpr qsizetype kMaxReplyBytes = 256 * 1024 * 1024;
@@ -41,9 +41,16 @@ public:
     {
     }
 
-    /// The JSON that it prints. Errors: Malformed, with the last line of its messages as the detail.
+    /// What it prints. Errors: Malformed, with the last line of its messages as the detail.
+    Result<QByteArray> output(const QStringList &arguments,
+                              const std::function<void(const QString &)> &onPrompt = {}) const;
     Result<Json> run(const QStringList &arguments,
-                     const std::function<void(const QString &)> &onPrompt = {}) const;
+                     const std::function<void(const QString &)> &onPrompt = {}) const
+    {
+        return output(arguments, onPrompt).and_then([](const QByteArray &text) {
+            return parseJsonObject(text);
+        });
+    }
     Result<Json> get(const QString &path, const std::function<void(const QString &)> &onPrompt = {}) const
     {
         return run(
@@ -56,8 +63,8 @@ private:
     QStringList m_options;
 };
 
-Result<Json> Kubectl::run(const QStringList &arguments,
-                          const std::function<void(const QString &)> &onPrompt) const
+Result<QByteArray> Kubectl::output(const QStringList &arguments,
+                                   const std::function<void(const QString &)> &onPrompt) const
 {
     QProcess process;
     onPrompt ? process.setInputChannelMode(QProcess::ForwardedInputChannel)
@@ -78,7 +85,7 @@ Result<Json> Kubectl::run(const QStringList &arguments,
     said = QString(said + QString::fromUtf8(process.readAllStandardError())).trimmed().section(u'\n', -1);
     if (process.error() != QProcess::FailedToStart && process.exitStatus() == QProcess::NormalExit
         && process.exitCode() == 0) {
-        return parseJsonObject(process.readAllStandardOutput());
+        return process.readAllStandardOutput();
     }
     static const QRegularExpression frame(uR"(^error: |[.?]$)"_s);
     return failure(ErrorCode::Malformed,
@@ -114,9 +121,8 @@ Result<void> readList(const Kubectl &kubectl, const kube::Kind &kind, const QStr
 {
     QString token;
     for (int page = 0; page < kMaxPages; ++page) {
-        const auto list = kubectl.get(
-            u"%1?limit=%2&continue=%3"_s.arg(kind.listPath(space), QString::number(kPageSize),
-                                             QString::fromLatin1(QUrl::toPercentEncoding(token))));
+        const auto list = kubectl.get(kind.listPath(space) + u"&continue="_s
+                                      + QString::fromLatin1(QUrl::toPercentEncoding(token)));
         if (!list || !list->contains("items")) {
             return failure(ErrorCode::Malformed, list ? QString() : list.error().detail);
         }
@@ -179,30 +185,70 @@ kube::Ref focusOf(const KubeconfigRequest &request, const QString &ownSpace)
                 : kube::Ref{u"Namespace"_s, {}, request.space};
 }
 
+Artifact artifactOf(const QString &probe, const QString &command, const QByteArray &output)
+{
+    Artifact artifact;
+    artifact.node = u"api"_s;
+    artifact.probe = probe;
+    artifact.command = command;
+    artifact.state = ArtifactState::Collected;
+    artifact.output = output;
+    artifact.outputBytes = output.size();
+    artifact.collectedAt = QDateTime::currentDateTimeUtc();
+    return artifact;
+}
+
+/// One pod of each of the workloads that fail for a reason that only their log has. It may be forbidden.
+Artifact logsOf(const Kubectl &kubectl, QVector<kube::Failure> failures, QThreadPool &pool)
+{
+    constexpr qsizetype kMaxLogs = 12;
+    failures.removeIf([](const kube::Failure &each) {
+        return !kube::isExplainedByLog(each.problem.type) || !kube::isObjectName(each.problem.container);
+    });
+    std::ranges::stable_sort(failures, std::greater(),
+                             [](const kube::Failure &each) { return each.pods.size(); });
+    failures = failures.mid(0, kMaxLogs);
+    const QString path = u"/api/v1/namespaces/%1/pods/%2/log?container=%3&tailLines=40&limitBytes=32768"_s;
+    const auto texts =
+        QtConcurrent::blockingMapped<QByteArrayList>(&pool, failures, [&](const kube::Failure &each) {
+            const kube::Object &pod = *each.pods.first();
+            // A container that is in a crash loop has often just started again.
+            const bool hasRestarted =
+                each.problem.type == kube::ProblemType::Crashing && kube::statusOf(pod) == u"Running";
+            const QString request = path.arg(pod.ref.space, pod.ref.name, each.problem.container)
+                + (hasRestarted ? u"&previous=true"_s : QString());
+            const QByteArray text =
+                kubectl.output({u"get"_s, u"--raw="_s + request, u"--request-timeout=5s"_s}).value_or("");
+            return text.isEmpty() || text.endsWith('\n') ? text : QByteArray(text + '\n');
+        });
+    Artifact logs = artifactOf(kPodLogsProbe,
+                               u"kubectl get --raw "_s + shellQuoted(path.arg(u"NAMESPACE", u"POD", u"NAME")),
+                               texts.join());
+    for (qsizetype i = 0, offset = 0; i < texts.size(); offset += texts.at(i++).size()) {
+        logs.sections.append(
+            {failures.at(i).pods.first()->ref.path() + u"/current"_s, offset, texts.at(i).size()});
+    }
+    return logs;
+}
+
 Result<Case> collect(const Kubectl &kubectl, ApiSource source, const kube::Ref &focus,
                      const QString &ownSpace)
 {
     QThreadPool pool;
     pool.setMaxThreadCount(kParallelRequests);
     QVector<const kube::Kind *> kinds;
+    QStringList commands;
     for (const kube::Kind &kind : kube::kinds()) {
         kinds.append(&kind);
+        commands.append(u"kubectl get --raw "_s + shellQuoted(kind.listPath({})));
     }
-    Artifact artifact;
-    artifact.node = u"api"_s;
-    artifact.probe = kObjectsProbe;
-    artifact.command = u"kubectl get --all-namespaces -o json"_s;
-    artifact.state = ArtifactState::Collected;
-    artifact.output = QtConcurrent::blockingMapped<QByteArrayList>(&pool, kinds, [&](const kube::Kind *kind) {
-                          return objectsOf(kubectl, *kind, ownSpace);
-                      }).join();
-    artifact.outputBytes = artifact.output.size();
-    artifact.collectedAt = QDateTime::currentDateTimeUtc();
-    if (!focus.isNull()) {
-        const kube::Store store(artifact.output);
-        if (!store.find(focus) && store.listing(focus.kind, focus.space) == kube::Listing::Complete) {
-            return failure(ErrorCode::ObjectNotFound, {}, {{u"path"_s, focus.text()}});
-        }
+    const auto lists = QtConcurrent::blockingMapped<QByteArrayList>(
+        &pool, kinds, [&](const kube::Kind *kind) { return objectsOf(kubectl, *kind, ownSpace); });
+    const Artifact artifact = artifactOf(kObjectsProbe, commands.join(u'\n'), lists.join());
+    const kube::Store store(artifact.output, artifact.collectedAt, true);
+    if (!focus.isNull() && !store.find(focus)
+        && store.listing(focus.kind, focus.space) == kube::Listing::Complete) {
+        return failure(ErrorCode::ObjectNotFound, {}, {{u"path"_s, focus.text()}});
     }
     Case result = newCase(source.context);
     NodeRecord &record = result.nodes.emplace_back();
@@ -214,6 +260,10 @@ Result<Case> collect(const Kubectl &kubectl, ApiSource source, const kube::Ref &
     source.focus = focus.text();
     record.api = source;
     result.put(withoutSecrets(artifact));
+    if (const Artifact logs = logsOf(kubectl, kube::analyze(store, focus).failures, pool);
+        !logs.output.isEmpty()) {
+        result.put(withoutSecrets(logs));
+    }
     return result;
 }
 
@@ -222,6 +272,25 @@ Result<Case> collect(const Kubectl &kubectl, ApiSource source, const kube::Ref &
 bool namesApiObject(const QString &word)
 {
     return kube::kindNamed(word.section(u'/', 0, 0)) && kube::isObjectName(word.section(u'/', 1));
+}
+
+QVector<KubeconfigContext> ownContexts()
+{
+    const QString program = QStandardPaths::findExecutable(u"kubectl"_s);
+    const Json config = program.isEmpty()
+        ? Json()
+        : Kubectl(program, {}).run({u"config"_s, u"view"_s, u"--output=json"_s}).value_or(Json());
+    QHash<QString, QString> servers;
+    for (const Json &cluster : itemsAt(config, "clusters")) {
+        servers.insert(textAt(cluster, "name"), QUrl(kube::textOf(cluster, "cluster.server")).host());
+    }
+    QVector<KubeconfigContext> contexts;
+    for (const Json &context : itemsAt(config, "contexts")) {
+        const QString name = textAt(context, "name");
+        contexts.insert(name == textAt(config, "current-context") ? 0 : contexts.size(),
+                        {name, servers.value(kube::textOf(context, "context.cluster"))});
+    }
+    return contexts;
 }
 
 Result<Case> caseFromKubeconfig(const KubeconfigRequest &request)

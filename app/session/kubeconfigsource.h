@@ -24,6 +24,14 @@ struct KubeconfigRequest {
     std::function<void(const QString &)> onPrompt = {};
 };
 
+struct KubeconfigContext {
+    QString name;
+    QString server; ///< its host name or address
+};
+
+/// Those of the user's own kubeconfig, the current one first; none without kubectl. Contacts no server.
+QVector<KubeconfigContext> ownContexts();
+
 /// Whether the word names an API object, like "deploy/web", rather than a machine.
 bool namesApiObject(const QString &word);
 

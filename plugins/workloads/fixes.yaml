@@ -1,7 +1,7 @@
 # Nodes that are closed to pods. Only the operator knows whether that is still needed.
 fixes:
   uncordon-nodes:
-    causes: [derived.workloads.node-cordoned]
+    causes: [derived.workloads.node-cordoned, derived.workloads.cordoned-node]
     if: workloads.cordoned-node exists
     title: Uncordon {list.subject}
     effect: New pods can be scheduled there. Running pods are not affected.
@@ -18,7 +18,7 @@ fixes:
       within: 30
 
   remove-node-taint:
-    causes: [derived.workloads.node-tainted]
+    causes: [derived.workloads.node-tainted, derived.workloads.tainted-node]
     if: workloads.custom-taint matches "."
     title: Remove a taint from {list.subject}
     effect: Pods without a toleration can be scheduled there. Running pods are not affected.

@@ -6,7 +6,7 @@
 #include "core/freshness.h"
 #include "diagnose/facts/outputstatus.h"
 #include "knowledge/syntaxes.h"
-#include "kube/store.h"
+#include "kube/relations.h"
 
 #include <algorithm>
 #include <map>
@@ -91,15 +91,41 @@ FactStore::FactStore(const Case &investigated, const KnowledgeBase &knowledge, c
         }
     }
     findRepresentatives();
-    for (const Artifact &each : investigated.artifacts) {
-        if (each.probe == kObjectsProbe && each.answered() && record(each.node)) {
-            const bool isLive = record(each.node)->node.origin != NodeOrigin::Pasted;
-            m_objects.insert(each.node,
-                             std::make_shared<kube::Store>(
-                                 each.output, isLive ? each.collectedAt : investigated.createdAt, isLive));
+    addObjects();
+    m_pods = std::make_unique<PodStates>(*this);
+}
+
+void FactStore::addObjects()
+{
+    const Artifact *newest = nullptr;
+    for (const Artifact &each : m_case.artifacts) {
+        if (each.probe == kObjectsProbe && each.answered() && !each.output.isEmpty() && record(each.node)
+            && (!newest || newest->collectedAt < each.collectedAt)) {
+            newest = &each;
         }
     }
-    m_pods = std::make_unique<PodStates>(*this);
+    if (!newest) {
+        return;
+    }
+    m_objectSource = newest->node;
+    const NodeRecord &source = *record(m_objectSource);
+    const bool isLive = source.node.origin != NodeOrigin::Pasted;
+    m_objects = m_reader.objectsIn(
+        *newest,
+        &m_knowledge.distribution(source.distribution.isEmpty() ? m_commonDistribution : source.distribution),
+        isLive ? newest->collectedAt.addMSecs(clockOffset(m_objectSource)) : m_case.createdAt, isLive);
+    const kube::Ref focus = kube::Ref::fromText(source.api.value_or(ApiSource()).focus);
+    for (const kube::Relation &each :
+         kube::relationsIn(*m_objects, focus.kind == u"Namespace" ? focus.name : focus.space)) {
+        Fact &fact = m_relations.emplace_back();
+        fact.key = QLatin1String(each.key);
+        fact.subject = each.subject;
+        fact.value = each.value;
+        fact.source = {m_objectSource, kObjectsProbe, {}, each.object->line, each.object->line};
+    }
+    for (const Fact &fact : std::as_const(m_relations)) {
+        m_facts[m_objectSource][fact.key].append(&fact);
+    }
 }
 
 bool FactStore::isExcerpt(const QString &node) const
@@ -110,7 +136,7 @@ bool FactStore::isExcerpt(const QString &node) const
          isPasted(node) ? parsedArtifacts(node) : QVector<const ParsedArtifact *>()) {
         bytes += each->artifact.output.size();
     }
-    return isPasted(node) && bytes <= kMaxBytes;
+    return isPasted(node) && !record(node)->api && bytes <= kMaxBytes;
 }
 
 bool FactStore::isLog(const QString &probe) const

@@ -48,8 +48,10 @@ public:
     qint64 readAt(const QString &node, const QString &probe) const;
     /// The text this component's checks and causes may read.
     TenantText tenantTextFor(const QString &component) const;
-    /// The API objects that were read on, or pasted for, the node; null if there are none.
-    const kube::Store *objects(const QString &node) const { return m_objects.value(node).get(); }
+    /// The API objects of the cluster; null if the case has none. Of several lists, the one read last.
+    const kube::Store *objects() const { return m_objects.get(); }
+    /// The node that they were read on, or pasted for.
+    const QString &objectSource() const { return m_objectSource; }
     const PodStates &pods() const { return *m_pods; }
     /// A probe returned output.
     bool inspected(const QString &node) const { return m_inspected.contains(node); }
@@ -103,6 +105,7 @@ private:
     void addNode(const QString &node, const QVector<std::shared_ptr<const ParsedArtifact>> &ofNode);
     void setClock(const QString &node);
     void findRepresentatives();
+    void addObjects();
 
     const Case &m_case;
     const KnowledgeBase &m_knowledge;
@@ -122,7 +125,9 @@ private:
     QHash<QString, QSet<QString>> m_notNeeded;
     QHash<QString, qint64> m_now;
     QHash<QString, int> m_zone;
-    QHash<QString, std::shared_ptr<const kube::Store>> m_objects;
+    std::shared_ptr<const kube::Store> m_objects;
+    QString m_objectSource;
+    QVector<Fact> m_relations; ///< between those objects
     std::unique_ptr<PodStates> m_pods;
 };
 

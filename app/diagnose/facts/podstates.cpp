@@ -2,8 +2,9 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "diagnose/facts/podstates.h"
 
+#include "core/json.h"
 #include "diagnose/facts/factstore.h"
-#include "kube/store.h"
+#include "kube/problem.h"
 #include "match/logrecord.h"
 #include "match/signaturepatterns.h"
 
@@ -37,7 +38,7 @@ QString workloadOfPod(QString pod)
 
 PodStates::PodStates(const FactStore &facts)
 {
-    constexpr qsizetype kMaxListed = 499; // the probe stops there
+    constexpr qsizetype kMaxListed = 499; // the probe of older cases stopped there
     for (const Component &component : facts.knowledge().components()) {
         if (!component.objectPattern.isEmpty()) {
             m_pattern = std::make_unique<Pattern>(component.objectPattern.toStdString(), lineOptions());
@@ -60,12 +61,9 @@ PodStates::PodStates(const FactStore &facts)
         for (const Fact *pod : facts.factsWithTenantText(node, QStringLiteral("pod.ready"))) {
             m_ready.insert(pod->subject.simplified());
         }
-        const kube::Store *store = facts.objects(node);
-        for (const kube::Object *pod : store ? store->all(QStringLiteral("Pod")) : kube::Objects()) {
-            if (pod->isReady) {
-                m_ready.insert(pod->ref.space + u' ' + pod->ref.name);
-            }
-        }
+    }
+    if (facts.objects()) {
+        addPodsOf(*facts.objects(), facts.isQueried(facts.objectSource()));
     }
     for (const auto &[name, node] : m_nodes.asKeyValueRange()) {
         if (name.contains(u' ') && !m_ready.contains(name)) {
@@ -75,6 +73,26 @@ PodStates::PodStates(const FactStore &facts)
 }
 
 PodStates::~PodStates() = default;
+
+/// Along with these objects, the nodes list only the pods of the system namespaces.
+void PodStates::addPodsOf(const kube::Store &store, bool isQueried)
+{
+    const QString kind = QStringLiteral("Pod");
+    m_listsAll = isQueried ? store.listing(kind) == kube::Listing::Complete : m_listsAll;
+    for (const kube::Object *pod : store.all(kind)) {
+        const QString name = pod->ref.space + u' ' + pod->ref.name;
+        // A crash-looping pod is also Ready for a moment.
+        const bool hasJustRestarted = isQueried && pod->isReady && pod->restarts > 0
+            && store.isWithin(textAt(kube::conditionOf(pod->json(), "Ready", "True"), "lastTransitionTime"),
+                              kube::kSettleSeconds);
+        if (pod->isReady && !hasJustRestarted) {
+            m_ready.insert(name);
+        }
+        if (isQueried) {
+            m_nodes.insert(name, m_nodes.value(pod->nodeName));
+        }
+    }
+}
 
 QString PodStates::objectIn(QByteArrayView line) const
 {

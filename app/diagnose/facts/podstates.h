@@ -13,6 +13,9 @@
 namespace gordian {
 
 class FactStore;
+namespace kube {
+class Store;
+}
 
 /// "NAMESPACE/NAME" of the first object in a line from the API, without the suffixes that controllers
 /// generate. All replicas, their ReplicaSet and their Deployment give the same. Empty if there is none.
@@ -20,7 +23,7 @@ QString workloadIn(QByteArrayView line);
 
 class PodStates {
 public:
-    /// Reads the facts `pod.node` and `pod.ready`, whose subjects are "NAMESPACE NAME".
+    /// Reads the API objects, and the facts `pod.node` and `pod.ready`, whose subjects are "NAMESPACE NAME".
     explicit PodStates(const FactStore &facts);
     ~PodStates();
 
@@ -38,6 +41,8 @@ public:
     bool isUnready(QByteArrayView line) const { return m_unready.contains(objectIn(line)); }
 
 private:
+    void addPodsOf(const kube::Store &store, bool isQueried);
+
     struct Pattern;
 
     std::unique_ptr<Pattern> m_pattern;

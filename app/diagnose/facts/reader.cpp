@@ -8,6 +8,7 @@
 #include "diagnose/facts/outputstatus.h"
 #include "diagnose/facts/patternfacts.h"
 #include "knowledge/syntaxes.h"
+#include "kube/store.h"
 #include "match/signaturepatterns.h"
 
 #include <QHash>
@@ -127,6 +128,8 @@ struct Entry {
     std::once_flag searched;
     ParsedArtifact found; ///< pattern and signature matches: linear time for any input
     std::shared_ptr<const ParsedArtifact> whole; ///< guarded by Private::mutex; null: not known yet
+    std::once_flag indexed;
+    std::shared_ptr<const kube::Store> objects;
 };
 
 QString keyOf(const Artifact &artifact)
@@ -326,6 +329,16 @@ Reader::read(const QVector<Artifact> &artifacts,
         parsedArtifacts.append(entry->whole);
     }
     return parsedArtifacts;
+}
+
+std::shared_ptr<const kube::Store> Reader::objectsIn(const Artifact &artifact,
+                                                     const Distribution *distribution,
+                                                     const QDateTime &readAt, bool isLive) const
+{
+    const std::shared_ptr<Entry> entry = d->entryOf(artifact, distribution);
+    std::call_once(entry->indexed,
+                   [&] { entry->objects = std::make_shared<kube::Store>(artifact.output, readAt, isLive); });
+    return entry->objects;
 }
 
 void Reader::keepOnly(const QVector<Artifact> &artifacts) const

@@ -26,6 +26,10 @@ class RE2;
 
 namespace gordian {
 
+namespace kube {
+class Store;
+}
+
 /// One artifact's parsed content. Holds the artifact, sharing its bytes with the case.
 struct ParsedArtifact {
     Artifact artifact;
@@ -56,6 +60,9 @@ public:
     read(const QVector<Artifact> &artifacts,
          const std::function<const Distribution *(const QString &node)> &distributionOf,
          const QDeadlineTimer &timeout) const;
+    /// The API objects in an artifact that read() has seen. The other arguments are those of the Store.
+    std::shared_ptr<const kube::Store> objectsIn(const Artifact &artifact, const Distribution *distribution,
+                                                 const QDateTime &readAt, bool isLive) const;
     /// Evicts all other cached artifacts; called after evaluating a case.
     void keepOnly(const QVector<Artifact> &artifacts) const;
 

@@ -3,13 +3,12 @@
 
 #include "diagnose/hypotheses/objectcauses.h"
 
-#include "core/json.h"
 #include "core/lists.h"
 #include "core/text/shellquote.h"
+#include "diagnose/fixes.h"
+#include "diagnose/hypotheses/objectvalues.h"
 #include "diagnose/vertices.h"
 #include "kube/containers.h"
-
-#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -19,72 +18,9 @@ using namespace Qt::StringLiterals;
 
 namespace {
 
-constexpr qsizetype kMaxGroups = 40; // the grader compares each with all others
-constexpr qsizetype kMaxQuoteLength = 2000;
+constexpr qsizetype kMaxGraded = 60; // the grader compares each with all others
+constexpr qsizetype kMaxMessageLength = 2000;
 constexpr qsizetype kMaxNamed = 3;
-
-/// Where SSH reaches the node: its address, or else its name.
-QString addressOf(const kube::Store &store, const QString &name)
-{
-    static const QRegularExpression address(uR"(\A[0-9a-fA-F:][0-9a-fA-F:.]+\z)"_s);
-    const kube::Object *node = store.find({u"Node"_s, {}, name});
-    for (const Json &each : node ? kube::listOf(node->json(), "status.addresses") : Json::array_t()) {
-        if (textAt(each, "type") == u"InternalIP" && textAt(each, "address").contains(address)) {
-            return textAt(each, "address");
-        }
-    }
-    return node ? name : QString();
-}
-
-/// The placeholders of "Problems of API objects" in reference/packs.md.
-QMap<QString, QString> valuesOf(const kube::Store &store, const kube::Failure &failure)
-{
-    const kube::Problem &problem = failure.problem;
-    const auto operand = [](const kube::Ref &ref) {
-        return ref.isNull() ? QString() : QString(ref.kind.toLower() + u'/' + ref.name);
-    };
-    // Quotes do not keep kubectl from reading a value as an option.
-    const auto word = [](const QString &value) { return value.startsWith(u'-') ? QString() : value; };
-    return {{u"object"_s, problem.culprit.text()},
-            {u"name"_s, word(problem.culprit.name)},
-            {u"target"_s, operand(problem.culprit)},
-            {u"namespace"_s, problem.culprit.space.isEmpty() ? failure.subject.space : problem.culprit.space},
-            {u"field"_s, problem.field},
-            {u"actual"_s, word(problem.actual)},
-            {u"expected"_s, word(problem.expected)},
-            {u"detail"_s, word(problem.detail)},
-            {u"amount"_s, problem.amount},
-            {u"limit"_s, problem.limit},
-            {u"related"_s, problem.related.text()},
-            {u"relatedTarget"_s, operand(problem.related)},
-            {u"container"_s, word(problem.container)},
-            {u"machine"_s, word(problem.node)},
-            {u"address"_s, addressOf(store, problem.node)},
-            {u"workload"_s, failure.subject.text()},
-            {u"pod"_s, failure.pods.isEmpty() ? QString() : failure.pods.first()->ref.name}};
-}
-
-Evidence evidenceOf(const Artifact &artifact, const kube::Citation &quote)
-{
-    const kube::Object &object = *quote.object;
-    Evidence evidence{{artifact.node, artifact.probe, QString(object.ref.text() + u", "_s + quote.field),
-                       object.line, object.line},
-                      artifact.command,
-                      {},
-                      {}};
-    if (quote.field.isEmpty()) {
-        const Json &event = object.json();
-        evidence.source.section =
-            u"Event %1, %2 %3"_s.arg(textAt(event, "reason"), kube::textOf(event, "involvedObject.kind"),
-                                     kube::textOf(event, "involvedObject.name"));
-        evidence.time = QDateTime::fromString(kube::timeOfEvent(event), Qt::ISODate);
-        evidence.occurrences =
-            std::max({1, integerAt(event, "count"), integerOr(kube::at(event, "series.count"))});
-        evidence.basis = Basis::Logged;
-    }
-    evidence.lines = QStringList{quote.text.left(kMaxQuoteLength)};
-    return evidence;
-}
 
 Fault faultOfProblem(const kube::Problem &problem)
 {
@@ -117,6 +53,21 @@ void addContext(QVector<FixStep> &steps, const std::optional<ApiSource> &api)
     }
 }
 
+/// Over SSH, the checks of the nodes and of their components report these.
+bool isAboutNode(const kube::Failure &failure)
+{
+    using enum kube::ProblemType;
+    const kube::Problem &problem = failure.problem;
+    return problem.type == NodeNotReady
+        || (problem.type == NodePressure && problem.detail.endsWith(u"pressure", Qt::CaseInsensitive))
+        || (problem.type == StaticPodFailing && kube::isSystemNamespace(failure.subject.space));
+}
+
+bool leadsToNode(const FixStep &step)
+{
+    return step.command.startsWith(u"gordianctl diagnose ");
+}
+
 } // namespace
 
 qsizetype ObjectCauses::Group::pods() const
@@ -125,36 +76,36 @@ qsizetype ObjectCauses::Group::pods() const
                            [](qsizetype sum, const kube::Failure &each) { return sum + each.pods.size(); });
 }
 
+bool ObjectCauses::Group::isAbout(const QString &workload) const
+{
+    return !workload.isEmpty() && std::ranges::any_of(failures, [&](const kube::Failure &each) {
+        const auto isIt = [&](const kube::Ref &ref) {
+            return workloadIn(u"- %1 "_s.arg(ref.path()).toUtf8()) == workload
+                || (ref.kind == u"Namespace" && ref.name == workload);
+        };
+        return isIt(each.subject) || (!each.pods.isEmpty() && isIt(each.pods.first()->ref));
+    });
+}
+
 ObjectCauses::ObjectCauses(RuleEvaluator &eval, const ErrorCatalog &catalog)
     : m_eval(eval),
-      m_catalog(catalog)
+      m_catalog(catalog),
+      m_store(eval.facts().objects()),
+      m_source(eval.facts().objectSource())
 {
     const Component *workloads =
         findIf(eval.facts().knowledge().components(), [](const Component &each) { return each.tenant; });
-    m_component = workloads ? workloads->id : QString();
-    for (const QString &node : eval.facts().nodes()) {
-        if (const kube::Store *store = eval.facts().objects(node); store && workloads) {
-            addFailures(node, *store);
-        }
+    if (!workloads || !m_store) {
+        m_store = nullptr;
+        return;
     }
-    // A node first, then the cluster's own components, then by the number of pods.
-    std::ranges::stable_sort(m_groups, std::greater(), [](const Group &each) {
-        return std::tuple(each.match.errorPattern->ends,
-                          kube::isSystemNamespace(each.failures.first().subject.space), each.pods());
-    });
-    m_groups.resize(std::min(m_groups.size(), kMaxGroups));
-}
-
-void ObjectCauses::addFailures(const QString &source, const kube::Store &store)
-{
-    const QString focus = m_eval.facts().record(source)->api.value_or(ApiSource()).focus;
-    const kube::Analysis analysis = kube::analyze(store, kube::Ref::fromText(focus));
-    const WorkloadCoverage known = m_coverage.value_or(WorkloadCoverage());
-    m_coverage = {focus, known.pods + analysis.pods, known.startingPods + analysis.startingPods,
-                  known.unread + store.unfinishedLists()};
+    m_component = workloads->id;
+    const QString focus = eval.facts().record(m_source)->api.value_or(ApiSource()).focus;
+    const kube::Analysis analysis = kube::analyze(*m_store, kube::Ref::fromText(focus));
+    m_coverage = {m_source, focus, analysis.pods, analysis.startingPods, m_store->unfinishedLists(), {}, 0};
     QHash<QString, qsizetype> places;
     for (const kube::Failure &failure : analysis.failures) {
-        if (const auto group = groupOf(source, failure)) {
+        if (const auto group = groupOf(failure)) {
             const CauseVerdict &verdict = group->hypothesis.verdict;
             const QString key =
                 QStringList{verdict.id, verdict.fault.object.name, verdict.fault.object.in}.join(u'\n');
@@ -166,48 +117,88 @@ void ObjectCauses::addFailures(const QString &source, const kube::Store &store)
             }
         }
     }
+    // A node first, then the cluster's own components, then by the number of pods.
+    std::ranges::stable_sort(m_groups, std::greater(), [](const Group &each) {
+        return std::tuple(each.isGraded, each.match.errorPattern->ends,
+                          kube::isSystemNamespace(each.failures.first().subject.space), each.pods());
+    });
+    for (qsizetype i = kMaxGraded; i < m_groups.size(); ++i) {
+        m_groups[i].isGraded = false;
+    }
 }
 
-/// nullopt if the packs have no words for it.
-std::optional<ObjectCauses::Group> ObjectCauses::groupOf(const QString &source,
-                                                         const kube::Failure &failure) const
+/// The pattern for the problem, or for a known error in its message. nullopt if the packs have none.
+std::optional<ErrorMatch> ObjectCauses::wordsFor(const kube::Failure &failure,
+                                                 const QVector<Evidence> &proof) const
+{
+    const kube::Problem &problem = failure.problem;
+    const bool hasLog = !proof.isEmpty() && proof.first().source.probe == kPodLogsProbe;
+    TailLine line{proof.value(hasLog ? 1 : 0).source, {}, {}, {}};
+    line.record.message = problem.message.left(kMaxMessageLength);
+    if (hasLog && problem.message.isEmpty()) {
+        line.record.message =
+            logRecord(proof.first().lines.value(proof.first().lines.size() - 1).toUtf8()).message;
+    }
+    auto match =
+        m_catalog.classifyProblem(QLatin1String(kube::kProblemNames.at(std::size_t(problem.type))), line);
+    // What an application prints is not guessed at.
+    if (const auto inner = match && match->errorPattern->quotes && !hasLog ? knownErrorIn(m_catalog, *match)
+                                                                           : std::nullopt) {
+        return inner;
+    }
+    if (match) {
+        match->operands = operandsOf(*m_store, failure);
+        QMap<QString, QString> values = match->operands;
+        values.insert(match->groups);
+        match->groups = values;
+    }
+    return match;
+}
+
+std::optional<ObjectCauses::Group> ObjectCauses::groupOf(const kube::Failure &failure) const
 {
     const FactStore &facts = m_eval.facts();
     const kube::Problem &problem = failure.problem;
-    const Artifact &artifact = *facts.investigated().artifact(source, kObjectsProbe);
-    const QVector<Evidence> proof =
-        mapped(problem.quotes, [&](const kube::Citation &each) { return evidenceOf(artifact, each); });
-    TailLine line{proof.value(0).source, {}, {}, {}};
-    line.record.message = problem.message.left(kMaxQuoteLength);
-    auto match =
-        m_catalog.classifyProblem(QLatin1String(kube::kProblemNames.at(std::size_t(problem.type))), line);
+    QVector<Evidence> proof = proofOf(facts, problem);
+    if (const auto log = kube::isExplainedByLog(problem.type) ? logOf(m_eval, failure) : std::nullopt) {
+        proof.prepend(*log);
+    }
+    const auto match = wordsFor(failure, proof);
     if (!match) {
         return std::nullopt;
     }
-    const auto inner = match->errorPattern->quotes ? knownErrorIn(m_catalog, *match) : std::nullopt;
-    const bool isInner = inner.has_value();
-    const QString named = match->groups.value(u"name"_s); // as in a dependency
-    QMap<QString, QString> values = isInner ? inner->groups : valuesOf(*facts.objects(source), failure);
-    values.insert(isInner ? QMap<QString, QString>() : match->groups);
-    match = isInner ? inner : match;
-    match->groups = values;
+    const ErrorPattern &pattern = *match->errorPattern;
     const QString located = facts.pods().nodeNamed(problem.node);
-    Hypothesis result = hypothesisFromLine(m_eval, located.isEmpty() ? source : located, m_component, *match);
+    Group group{hypothesisFromLine(m_eval, located.isEmpty() ? m_source : located, m_component, *match),
+                *match,
+                {failure},
+                {},
+                !located.isEmpty(),
+                !facts.isQueried(m_source) || !isAboutNode(failure)};
+    Hypothesis &result = group.hypothesis;
     CauseVerdict &verdict = result.verdict;
     verdict.proof = proof;
-    verdict.fault = match->errorPattern->objects.isEmpty() ? faultOfProblem(problem) : verdict.fault;
+    verdict.fault = pattern.objects.isEmpty() ? faultOfProblem(problem) : verdict.fault;
     verdict.fault.related.clear();
-    verdict.fixes.clear(); // they run on a node, over SSH
-    addContext(verdict.steps, facts.record(source)->api);
-    result.source = Hypothesis::Source::Dependency;
+    verdict.fixes.clear();
+    group.machine =
+        std::ranges::any_of(verdict.steps, leadsToNode) ? match->operands.value(u"address"_s) : QString();
+    verdict.steps.removeIf(
+        [&](const FixStep &step) { return leadsToNode(step) && facts.inspected(located); });
+    addContext(verdict.steps, facts.record(m_source)->api);
     result.basis = std::min(problem.basis,
-                            isInner                              ? Basis::Logged
-                                : match->errorPattern->suspected ? Basis::Inferred
-                                                                 : Basis::Observed);
+                            pattern.problem.isEmpty() ? Basis::Logged
+                                : pattern.suspected   ? Basis::Inferred
+                                                      : Basis::Observed);
+    // A fault on the pod's node would explain a failure that is only suspected, or that leads there.
+    const bool mayBeOnNode = facts.isQueried(m_source) && group.isOnKnownNode
+        && (!result.isObserved() || !group.machine.isEmpty());
+    result.source = mayBeOnNode ? Hypothesis::Source::Symptom : Hypothesis::Source::Dependency;
     result.isApiObject = true;
-    result.object = named;
+    result.object =
+        pattern.line.contains(u"<name>") ? match->groups.value(u"name"_s) : QString(); // as in a dependency
     result.broken = QStringList{vertexId(verdict.node, m_component)};
-    return Group{source, result, *match, {failure}};
+    return group;
 }
 
 LocalizedText ObjectCauses::impactOf(const Group &group) const
@@ -222,7 +213,7 @@ LocalizedText ObjectCauses::impactOf(const Group &group) const
         }
     }
     const kube::Ref &first = group.failures.first().subject;
-    const kube::Object *subject = pod ? pod : m_eval.facts().objects(group.source)->find(first);
+    const kube::Object *subject = pod ? pod : m_store->find(first);
     TailLine line;
     line.record.message = subject && subject->isTerminating ? u"Terminating"_s
         : pod                                               ? pod->ref.kind
@@ -234,48 +225,95 @@ LocalizedText ObjectCauses::impactOf(const Group &group) const
     match->groups = {{u"workload"_s, subjects.join(u", ")},
                      {u"count"_s, QString::number(group.pods())},
                      {u"status"_s, pod ? kube::statusOf(*pod) : QString()}};
-    return describe(m_eval, match->errorPattern->title, group.source, m_component, *match);
+    return describe(m_eval, match->errorPattern->title, m_source, m_component, *match);
+}
+
+Symptom ObjectCauses::symptomOf(const Group &group) const
+{
+    const CauseVerdict &verdict = group.hypothesis.verdict;
+    Symptom symptom;
+    Finding &finding = symptom.finding;
+    finding = {verdict.id,  verdict.node,
+               m_component, group.match.errorPattern->ends ? Health::Failed : Health::Degraded,
+               {},          {},
+               {},          verdict.proof};
+    finding.title = group.hasCause() ? impactOf(group) : verdict.title;
+    const QString &message = group.match.line.record.message;
+    finding.says = group.hasCause() || message.isEmpty() ? finding.title
+                                                         : TextRenderer::withMessage(finding.title, message);
+    // Dependencies look for the namespace, and the grader takes equal texts for one fault.
+    symptom.workload = group.failures.first().subject.path() + u' ' + verdict.id;
+    if (m_eval.facts().isQueried(m_source)) {
+        symptom.error = group.match;
+        symptom.isClusterWide = !group.isOnKnownNode;
+    }
+    return symptom;
 }
 
 void ObjectCauses::addSymptoms(QVector<Symptom> &symptoms)
 {
-    // The text of events stays for the rules about nodes. For a workload, the same events were just
-    // compared with its status.
+    const FactStore &facts = m_eval.facts();
+    // Pasted events stay in the text for the rules about nodes, but were just compared with the status.
+    const bool hasAllEvents = m_store && !facts.isQueried(m_source) && !m_store->all(u"Pod"_s).isEmpty()
+        && !m_store->all(u"Event"_s).isEmpty();
     symptoms.removeIf([&](const Symptom &each) {
-        const kube::Store *store = m_eval.facts().objects(each.finding.node);
-        return each.finding.component == m_component && !each.check && store
-            && !store->all(u"Pod"_s).isEmpty() && !store->all(u"Event"_s).isEmpty();
+        const QString object = each.error ? each.error->object() : QString();
+        const auto replacesIt = [&](const Group &group) {
+            return group.isGraded && (group.isAbout(each.workload) || group.isAbout(object));
+        };
+        return each.finding.component == m_component && !each.check
+            && ((hasAllEvents && each.finding.node == m_source) || std::ranges::any_of(m_groups, replacesIt));
     });
     WorkloadIds ids;
     for (Group &group : m_groups) {
         CauseVerdict &verdict = group.hypothesis.verdict;
-        Symptom symptom;
-        symptom.workload = verdict.id + u' ' + verdict.fault.object.name + u' ' + verdict.fault.object.in;
-        verdict.id = ids.of(verdict.id, symptom.workload);
+        if (group.isGraded && group.hasCause()) {
+            verdict.fixes = fixesForProblem(m_eval, verdict, group.match.operands);
+        }
+        verdict.id = ids.of(verdict.id, verdict.fault.object.name + u' ' + verdict.fault.object.in);
+        for (Fix &fix : verdict.fixes) { // so that --fix names one object
+            fix.id = ids.of(fix.id, verdict.id);
+        }
         verdict.weight = double(m_groups.size() - (&group - m_groups.constData()));
-        Finding &finding = symptom.finding;
-        finding = {verdict.id,  verdict.node,
-                   m_component, group.match.errorPattern->ends ? Health::Failed : Health::Degraded,
-                   {},          {},
-                   {},          verdict.proof};
-        finding.title = group.hasCause() ? impactOf(group) : verdict.title;
-        const QString &message = group.match.line.record.message;
-        finding.says = group.hasCause() || message.isEmpty()
-            ? finding.title
-            : TextRenderer::withMessage(finding.title, message);
-        group.symptom = symptoms.size();
-        symptoms.append(symptom);
+        if (!group.isGraded) {
+            continue;
+        }
+        // Only administrators create the pods of a component, so their objects can explain its failure.
+        const bool isTrusted =
+            facts.isQueried(m_source) && kube::isSystemNamespace(group.failures.first().subject.space);
+        group.symptom = indexWhere(symptoms, [&](const Symptom &each) {
+            return isTrusted && each.finding.component != m_component && group.isAbout(each.workload);
+        });
+        if (group.symptom < 0) {
+            group.symptom = symptoms.size();
+            symptoms.append(symptomOf(group));
+        } else {
+            const Symptom &reported = symptoms.at(group.symptom);
+            verdict.node = reported.finding.node;
+            verdict.component = reported.finding.component;
+            group.hypothesis.broken = QStringList{reported.vertex()};
+            group.hypothesis.source =
+                reported.isClusterWide ? Hypothesis::Source::Dependency : Hypothesis::Source::Symptom;
+        }
     }
 }
 
 void ObjectCauses::propose(const QVector<Symptom> &symptoms, QVector<Hypothesis> &all) const
 {
+    const FactStore &facts = m_eval.facts();
     all.removeIf([&](const Hypothesis &each) {
-        return each.rule && each.verdict.component == m_component && m_coverage && m_coverage->pods > 0
-            && m_eval.facts().isPasted(each.verdict.node) && std::ranges::any_of(m_groups, &Group::hasCause);
+        const auto replacesIt = [&](const Group &group) {
+            return group.hasCause()
+                && (facts.isPasted(each.verdict.node)
+                        ? m_coverage.pods > 0
+                        : citesWorkload(each.verdict.proof + each.verdict.supports,
+                                        group.failures.first().subject.path()));
+        };
+        return each.rule && each.verdict.component == m_component && each.verdict.fixes.isEmpty()
+            && std::ranges::any_of(m_groups, replacesIt);
     });
     for (const Group &group : m_groups) {
-        if (group.hasCause()) {
+        if (group.isGraded && group.hasCause()) {
             all.emplace_back(group.hypothesis).symptom = &symptoms.at(group.symptom);
         }
     }
@@ -286,11 +324,29 @@ QVector<NextProbe> ObjectCauses::nextChecks() const
     QVector<NextProbe> checks;
     for (const Group &group : m_groups) {
         const FixStep step = group.hypothesis.verdict.steps.value(0);
-        if (!group.hasCause() && !step.command.isEmpty() && checks.size() < kMaxNamed) {
+        if (group.isGraded && group.hypothesis.verdict.component == m_component && !group.hasCause()
+            && !step.command.isEmpty() && checks.size() < kMaxNamed) {
             checks.append({{}, step.command, step.text, false});
         }
     }
     return checks;
+}
+
+std::optional<WorkloadCoverage> ObjectCauses::coverage() const
+{
+    WorkloadCoverage covered = m_coverage;
+    for (const Group &group : m_groups) {
+        const CauseVerdict &verdict = group.hypothesis.verdict;
+        const kube::Failure *withPods =
+            findIf(group.failures, [](const kube::Failure &each) { return !each.pods.isEmpty(); });
+        covered.groups.append(
+            {verdict.id, verdict.node, group.hasCause(), verdict.title,
+             withPods ? kube::statusOf(*withPods->pods.first()) : QString(), group.machine, verdict.proof,
+             verdict.steps,
+             mapped(group.failures, [&](const kube::Failure &each) { return affectedBy(*m_store, each); })});
+        covered.gradedGroups += group.isGraded;
+    }
+    return m_store ? std::optional(covered) : std::nullopt;
 }
 
 } // namespace gordian

@@ -33,6 +33,8 @@ struct Symptom {
     {
         return error && error->errorPattern->kind == ErrorPattern::Kind::Failure && !error->isClassified();
     }
+    /// It comes from the analysis of API objects, not from a line of text.
+    bool isOfObjects() const { return error && error->line.text.isEmpty() && !workload.isEmpty(); }
     /// More than a warning about something that still works.
     bool isFailure() const { return !check || finding.health == Health::Failed; }
 };

@@ -285,6 +285,10 @@ std::optional<Hypothesis> Tracer::trace(const Symptom &symptom) const
             : m_dependencies.blockingEndpoint(symptom)) {
         return fromDependency(symptom, *line);
     }
+    // The analysis of the API objects has said all that its message does.
+    if (symptom.isOfObjects()) {
+        return dependency ? std::optional(fromDependency(symptom, *dependency)) : std::nullopt;
+    }
     std::optional<ErrorMatch> error = symptom.error;
     QStringList checks = error ? error->errorPattern->checks : QStringList{symptom.finding.id};
     if (const auto inner =
@@ -351,9 +355,7 @@ Hypothesis hypothesisFromLine(RuleEvaluator &eval, const QString &node, const QS
     if (!eval.facts().isTenantText(line.line.source)) {
         named.supplied.insert(QStringLiteral("object"), line.object());
     }
-    // The names of API objects were validated, and no other group of such a pattern is used in a command.
-    named.supply("match",
-                 pattern.kind == ErrorPattern::Kind::Object ? line.groups : QMap<QString, QString>());
+    named.supply("match", line.operands);
     auto commands = eval.textRenderer().fillCommands(pattern.steps, node, component, named);
     for (const FixStep &step : pattern.steps) {
         const QString command = commands.takeFirst().command;
@@ -387,7 +389,9 @@ QVector<Hypothesis> proposeFromSymptoms(RuleEvaluator &eval, const ErrorCatalog 
             result->broken =
                 QStringList{symptom.vertex(), vertexId(result->verdict.node, result->verdict.component)};
             if (symptom.error && symptom.error->line.source != result->verdict.proof.value(0).source) {
-                result->verdict.proof.append(eval.textRenderer().evidence(symptom.error->line.source));
+                result->verdict.proof += symptom.isOfObjects()
+                    ? symptom.finding.evidence.mid(0, 1)
+                    : QList{eval.textRenderer().evidence(symptom.error->line.source)};
             }
             hypotheses.append(*result);
         }

@@ -22,6 +22,7 @@ struct ErrorMatch {
     TailLine line;
     int occurrences = 1;
     QMap<QString, QString> groups; ///< the error pattern's captures; empty ones are omitted
+    QMap<QString, QString> operands = {}; ///< of a problem of API objects: what may fill its commands
 
     /// The object of the error: a path, a flag, an address. Empty if the line names none.
     QString object() const;

@@ -30,3 +30,10 @@ each() {
   case $objects in *'"uid"'*) ;; *) return 0 ;; esac
   printf '%s\n' "$objects" | q annotate --local -f - --overwrite shown=yes -o "$format" || incomplete failed kubectl
 }
+# existing_namespaces NAME...: prints those that exist.
+existing_namespaces() {
+  page=$(q get --raw /api/v1/namespaces) || incomplete failed namespaces || return
+  for space; do
+    case $page in *"\"name\":\"$space\""*) echo "$space" ;; esac
+  done
+}

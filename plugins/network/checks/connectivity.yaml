@@ -156,7 +156,7 @@ facts:
     pattern: '^denied dns-service (?P<value>.* udp/\d+: policy.*)'
   connectivity.policy-port:
     type: text
-    from: [workloads.objects]
+    from: [workloads.objects, workloads.api-objects]
     pattern: '^- NetworkPolicy (?P<subject>(?P<value>\S+) service=.+)'
   connectivity.denying-policy:
     type: text
@@ -188,7 +188,7 @@ facts:
     pattern: '^drop firewall .*\| -A (?P<value>cali-[tf]h\S+) .*End of tier'
   connectivity.captured-resolver:
     type: text
-    from: [workloads.objects]
+    from: [workloads.objects, workloads.api-objects]
     pattern: '^- Nameserver (?P<subject>\S+) (?P<value>\S+)'
   connectivity.drop:
     type: text

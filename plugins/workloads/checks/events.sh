@@ -5,8 +5,9 @@ all=$(kubectl --kubeconfig "$ROOT{path.admin-kubeconfig}" --cache-dir=/dev/null 
   --sort-by=.lastTimestamp -o 'go-template={{ range .items }}{{ printf "%v %v/%v %v %v (x%v)" (or .lastTimestamp .metadata.creationTimestamp) .metadata.namespace .involvedObject.name .reason .message (or .count 1) | printf "%q\n" }}{{ end }}') ||
   incomplete failed events || exit 1
 [ -n "$all" ] || exit 0
-# Unlike a log, this list has many writers: one noisy namespace displaces the events of all others.
-latest=$(printf '%s\n' "$all" | tail -n 400)
-# 190000: just below the `kilobytes` of this probe.
-[ "${#latest}" = "${#all}" ] && [ "${#all}" -le 190000 ] || incomplete limit events
-printf '%s\n' "$latest" | sed -e 's/^"//' -e 's/"$//' -e 's/\\\(["\\]\)/\1/g'
+# Unlike a log, this list has many writers, and a noisy application must not displace the events of the nodes and the cluster's own
+# pods. workloads.api-objects has all the others.
+printf '%s\n' "$all" | awk -v spaces=' default {use:system-namespaces} ' '
+  { line[NR] = $0; own[NR] = index(spaces, " " substr($2, 1, index($2, "/") - 1) " ") > 0; left[own[NR]]++ }
+  END { for (i = 1; i <= NR; i++) if (left[own[i]]-- <= (own[i] ? 300 : 100)) print line[i] }' |
+  sed -e 's/^"//' -e 's/"$//' -e 's/\\\(["\\]\)/\1/g'

@@ -1,9 +1,3 @@
-commands:
-  references:
-    run: !file references.sh
-  relations:
-    run: !file relations.sh
-
 probes:
   workloads.objects:
     component: workloads
@@ -22,12 +16,18 @@ probes:
   workloads.api-objects:
     component: workloads
     writer: tenant
-    wave: 3
+    wave: 2
+    clusterWide: true
     title: API objects
     ask: kubectl get nodes,pods,events,services,pvc,pv,storageclasses,deployments,statefulsets -A -o json
     suggest: false
-    run: na read-on-the-workstation
+    run: !file api-objects.sh
+    anyOf: [kubectl]
+    privilege: root
+    seconds: 50
+    kilobytes: 32768
     syntax: text
+    when: apiserver.livez exists and not apiserver.livez is 0 and not apiserver.livez-failing[etcd] exists and not apiserver.readyz-failing[etcd*] exists
 
 checks:
   # A pod that is not Ready becomes a symptom only after a delay, but its Service is down from the start.
@@ -43,8 +43,8 @@ checks:
     otherwise: {healthy: 'No Service with only unready pods was found'}
 
 facts:
-  workloads.service-without-endpoints: {type: text, from: [workloads.objects], pattern: '^- NoEndpoints (?P<value>\S+)'}
-  workloads.service-without-proxy: {type: text, from: [workloads.objects], pattern: '^- NoProxy (?P<value>\S+)'}
+  workloads.service-without-endpoints: {type: text, from: [workloads.objects, workloads.api-objects], pattern: '^- NoEndpoints (?P<value>\S+)'}
+  workloads.service-without-proxy: {type: text, from: [workloads.objects, workloads.api-objects], pattern: '^- NoProxy (?P<value>\S+)'}
   node.ready: {type: text, from: [workloads.api-objects]}
   workloads.short-of-pods:
     type: int

@@ -25,7 +25,7 @@ probes:
     anyOf: [kubectl]
     privilege: root
     seconds: 8
-    kilobytes: 128
+    kilobytes: 512
     paths: [/k3s/kubectl/pods, /rke2/kubectl/pods]
     syntax: text
     when: kubelet.unit-active is active and not apiserver.livez is 0 and not apiserver.livez-failing[etcd] exists and not apiserver.readyz-failing[etcd*] exists

@@ -110,8 +110,8 @@ errors:
     object: {apiObject: 'Secret {namespace}/{secret}', actual: missing}
     steps:
       - text: 'Create a pull secret with valid credentials, and list it in imagePullSecrets.'
-        command: 'kubectl -n {match.namespace} edit {match.target}'
-        risk: The pods of the workload are replaced.
+        command: 'kubectl -n {match.namespace} create secret docker-registry {your.secret} --docker-server={your.registry} --docker-username={your.user} --docker-password={your.password}'
+        risk: Every pod in the namespace can pull with these credentials.
     sources: ['https://kubernetes.io/docs/concepts/containers/images/']
 
   image-denied-or-absent:
@@ -127,8 +127,8 @@ errors:
         command: 'kubectl -n {match.namespace} set image {match.target} {match.container}={your.image}'
         risk: The pods of the workload are replaced.
       - text: 'Create a pull secret with valid credentials, and list it in imagePullSecrets.'
-        command: 'kubectl -n {match.namespace} edit {match.target}'
-        risk: The pods of the workload are replaced.
+        command: 'kubectl -n {match.namespace} create secret docker-registry {your.secret} --docker-server={your.registry} --docker-username={your.user} --docker-password={your.password}'
+        risk: Every pod in the namespace can pull with these credentials.
     sources: ['https://kubernetes.io/docs/concepts/containers/images/']
 
   registry-login-refused:
@@ -139,8 +139,8 @@ errors:
     object: {image: '{actual}'}
     steps:
       - text: 'Create a pull secret with valid credentials, and list it in imagePullSecrets.'
-        command: 'kubectl -n {match.namespace} edit {match.target}'
-        risk: The pods of the workload are replaced.
+        command: 'kubectl -n {match.namespace} create secret docker-registry {your.secret} --docker-server={your.registry} --docker-username={your.user} --docker-password={your.password}'
+        risk: Every pod in the namespace can pull with these credentials.
     sources: ['https://kubernetes.io/docs/concepts/containers/images/']
 
   image-wrong-platform:
@@ -207,6 +207,30 @@ errors:
         risk: The pods of the workload are replaced.
     sources: ['https://kubernetes.io/docs/tasks/configure-pod-container/security-context/']
 
+  post-start-hook-fails:
+    problem: start-failed
+    order: 9
+    line: PostStartHook
+    object: {apiField: lifecycle.postStart, in: '{object}'}
+    title: 'The postStart hook of {container} in {object} fails'
+    steps:
+      - text: 'Correct the lifecycle.postStart hook in the pod template.'
+        command: 'kubectl -n {match.namespace} edit {match.target}'
+        risk: The pods of the workload are replaced.
+    sources: ['https://kubernetes.io/docs/concepts/containers/container-lifecycle-hooks/']
+
+  sub-path-mismatch:
+    problem: start-failed
+    order: 9
+    line: '/volume-subpaths/(?P<volume>[\w-]+)/.*not a directory'
+    object: {apiField: subPath, in: '{object}'}
+    title: '{object} cannot mount a subPath of the volume {volume}: one side is a directory'
+    steps:
+      - text: 'Check that subPath names an existing key or file, and that mountPath includes the file name.'
+        command: 'kubectl -n {match.namespace} edit {match.target}'
+        risk: The pods of the workload are replaced.
+    sources: ['https://kubernetes.io/docs/concepts/storage/volumes/#using-subpath']
+
   start-error:
     problem: start-failed
     quotes: true
@@ -237,13 +261,15 @@ errors:
         risk: The failure returns.
     sources: ['https://kubernetes.io/docs/tasks/configure-pod-container/assign-memory-resource/']
 
+  # The kernel kills the largest process among those that are least protected.
   node-out-of-memory:
     problem: oom-without-limit
-    quotes: true
-    title: 'The container {container} of {object} was killed when {machine} ran out of memory'
+    suspected: true
+    title: '{machine} runs out of memory, and {object} has no memory limit'
     steps:
-      - text: "why this happens on {machine}"
-        command: 'gordianctl diagnose {match.address}'
+      - text: 'Set a memory limit that the node can provide, or run fewer replicas there.'
+        command: 'kubectl -n {match.namespace} edit {match.target}'
+        risk: The pods of the workload are replaced.
     sources: ['https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/#node-out-of-memory-behavior']
 
   probe-on-closed-port:
@@ -295,6 +321,58 @@ errors:
         risk: The pods of the workload are replaced.
     sources: ['https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#restart-policy']
 
+  # The message of these is the last line of the log. Only errors that the pod's own spec causes have words.
+  writes-to-read-only:
+    problem: crashing
+    order: 10
+    line: '(?i)read-only file system'
+    suspected: true
+    object: {apiField: securityContext.readOnlyRootFilesystem, in: '{object}'}
+    title: 'The container {container} of {object} writes to a read-only file system'
+    steps:
+      - text: 'Mount a writable volume such as an emptyDir there, or turn off readOnlyRootFilesystem.'
+        command: 'kubectl -n {match.namespace} edit {match.target}'
+        risk: The pods of the workload are replaced.
+    sources: ['https://kubernetes.io/docs/tasks/configure-pod-container/security-context/']
+
+  token-absent:
+    problem: crashing
+    order: 11
+    line: '(?i)/serviceaccount/.*no such file'
+    suspected: true
+    object: {apiField: automountServiceAccountToken, in: '{object}'}
+    title: 'The container {container} of {object} needs a service account token, and has none'
+    steps:
+      - text: 'Set automountServiceAccountToken: true in the pod template.'
+        command: 'kubectl -n {match.namespace} edit {match.target}'
+        risk: The pods of the workload are replaced.
+    sources: ['https://kubernetes.io/docs/tasks/configure-pod-container/configure-service-account/']
+
+  account-forbidden:
+    problem: crashing
+    order: 12
+    line: 'system:serviceaccount:[\w-]+:(?P<account>[\w.-]+)\W+ cannot (?P<verb>\w+) resource \W+(?P<resource>[\w/]+)'
+    suspected: true
+    object: {apiObject: 'ServiceAccount {namespace}/{account}'}
+    title: 'The ServiceAccount {account} of {object} may not {verb} {resource}'
+    steps:
+      - text: 'Bind a Role with that permission to the ServiceAccount, or correct serviceAccountName.'
+        command: 'kubectl -n {match.namespace} get rolebindings -o wide'
+    sources: ['https://kubernetes.io/docs/reference/access-authn-authz/rbac/']
+
+  binary-for-other-platform:
+    problem: crashing
+    order: 13
+    line: exec format error
+    suspected: true
+    object: {apiField: image, in: '{object}'}
+    title: 'The program in {container} of {object} is not built for the architecture of {machine}'
+    steps:
+      - text: 'Use an image for the architecture of the node. A script needs a first line that begins with #!.'
+        command: 'kubectl -n {match.namespace} edit {match.target}'
+        risk: The pods of the workload are replaced.
+    sources: ['https://kubernetes.io/docs/concepts/containers/images/']
+
   application-exits:
     problem: crashing
     quotes: true
@@ -324,6 +402,30 @@ errors:
         risk: The pods of the workload are replaced.
     sources: ['https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/']
 
+  evicted-for-memory:
+    problem: pod-failed
+    order: 11
+    line: 'low on resource: memory'
+    suspected: true
+    title: '{machine} is low on memory, and evicts {object}, which uses more than it requests'
+    steps:
+      - text: 'Set a memory limit that the node can provide, or run fewer replicas there.'
+        command: 'kubectl -n {match.namespace} edit {match.target}'
+        risk: The pods of the workload are replaced.
+    sources: ['https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/']
+
+  pod-deadline-reached:
+    problem: pod-failed
+    order: 12
+    line: longer than the specified deadline
+    object: {apiField: activeDeadlineSeconds, in: '{object}'}
+    title: 'The kubelet stops the pods of {object} at their activeDeadlineSeconds'
+    steps:
+      - text: 'Raise or remove activeDeadlineSeconds in the pod template.'
+        command: 'kubectl -n {match.namespace} edit {match.target}'
+        risk: The pods of the workload are replaced.
+    sources: ['https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/']
+
   pod-ended:
     problem: pod-failed
     quotes: true
@@ -332,6 +434,25 @@ errors:
       - text: "the status and the events of the pod"
         command: 'kubectl -n {match.namespace} describe pod {match.pod}'
     sources: ['https://kubernetes.io/docs/tasks/debug/debug-application/debug-pods/']
+
+  init-never-ends:
+    problem: init-not-finished
+    object: {apiField: initContainers, in: '{object}', actual: '{container}'}
+    title: '{object} stays in Init, because its init container {container} does not exit'
+    steps:
+      - text: 'Read the init container log. If it is a sidecar, set restartPolicy: Always.'
+        command: 'kubectl -n {match.namespace} logs {match.pod} -c {match.container} --tail=50'
+    sources: ['https://kubernetes.io/docs/concepts/workloads/pods/sidecar-containers/']
+
+  readiness-gate:
+    problem: readiness-gate
+    suspected: true
+    title: 'No controller has cleared the readiness gate of {object}'
+    steps:
+      - text: 'Start the controller that owns the gate, or remove the gate from the pod template.'
+        command: 'kubectl -n {match.namespace} edit {match.target}'
+        risk: The pods of the workload are replaced.
+    sources: ['https://kubernetes.io/docs/concepts/workloads/pods/pod-lifecycle/#pod-readiness-gate']
 
   stays-unready:
     problem: not-ready

@@ -87,6 +87,81 @@ errors:
         command: 'kubectl -n {match.namespace} describe {match.target}'
     sources: ['https://kubernetes.io/docs/concepts/workloads/controllers/']
 
+  controller-silent:
+    problem: controller-silent
+    quotes: true
+    title: 'kube-controller-manager has not looked at {object}'
+    steps:
+      - text: 'whether kube-controller-manager renews its lease'
+        command: 'kubectl -n kube-system get lease kube-controller-manager -o yaml'
+    sources: ['https://kubernetes.io/docs/concepts/architecture/controller/']
+
+  paused-rollout:
+    problem: rollout-paused
+    title: '{object} is paused, so its pod template is not rolled out'
+    steps:
+      - text: 'Resume the Deployment rollout.'
+        command: 'kubectl -n {match.namespace} rollout resume {match.target}'
+        risk: The pods of the workload are replaced.
+    sources: ['https://kubernetes.io/docs/concepts/workloads/controllers/deployment/#pausing-and-resuming-a-deployment']
+
+  partitioned-rollout:
+    problem: rollout-partitioned
+    suspected: true
+    title: 'The partition {actual} of {object} excludes all its pods from the rollout'
+    steps:
+      - text: 'Lower spec.updateStrategy.rollingUpdate.partition.'
+        command: 'kubectl -n {match.namespace} edit {match.target}'
+        risk: The pods of the workload are replaced.
+    sources: ['https://kubernetes.io/docs/concepts/workloads/controllers/statefulset/#partitions']
+
+  absent-node:
+    problem: node-name-unknown
+    title: '{object} assigns its pods to the node {actual}, which does not exist'
+    steps:
+      - text: 'Remove nodeName from the pod template, or correct it.'
+        command: 'kubectl -n {match.namespace} edit {match.target}'
+        risk: The pods of the workload are replaced.
+    sources: ['https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/#nodename']
+
+  autoscaler-lacks-requests:
+    problem: autoscaler-inactive
+    order: 10
+    line: 'missing request for (?P<resource>\w+)'
+    title: '{object} cannot scale {related}, whose pods request no {resource}'
+    steps:
+      - text: 'Set the request in the pod template: utilization is a percentage of it.'
+    sources: ['https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/']
+
+  autoscaler-lacks-target:
+    problem: autoscaler-inactive
+    order: 11
+    line: 'current scale: .*(?:not found|no matches)'
+    title: '{object} scales {related}, which does not exist'
+    steps:
+      - text: 'Correct scaleTargetRef, or delete the autoscaler.'
+    sources: ['https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/']
+
+  autoscaler-lacks-metrics:
+    problem: autoscaler-inactive
+    order: 12
+    line: could not find the requested resource
+    object: {apiObject: metrics API, actual: missing}
+    title: '{object} gets no metrics, because the cluster serves no metrics API'
+    steps:
+      - text: 'Install metrics-server, or restore it.'
+        command: 'kubectl get apiservices'
+    sources: ['https://kubernetes.io/docs/tasks/debug/debug-cluster/resource-metrics-pipeline/']
+
+  autoscaler-error:
+    problem: autoscaler-inactive
+    quotes: true
+    title: '{object} cannot scale {related}'
+    steps:
+      - text: 'its conditions and events'
+        command: 'kubectl -n {match.namespace} describe {match.target}'
+    sources: ['https://kubernetes.io/docs/tasks/run-application/horizontal-pod-autoscale/']
+
   deadline-reached:
     problem: job-deadline
     suspected: true
@@ -158,7 +233,7 @@ errors:
     title: '{object} allows no eviction, so {machine} cannot be drained'
     steps:
       - text: 'Add a replica to {related}, or relax the budget.'
-        command: 'kubectl -n {match.namespace} scale {match.relatedTarget} --replicas={your.count}'
+        command: 'kubectl -n {match.namespace} scale {match.related-target} --replicas={your.count}'
         risk: Running pods are not affected.
     sources: ['https://kubernetes.io/docs/tasks/run-application/configure-pdb/']
 
@@ -200,8 +275,8 @@ errors:
   contents-block-deletion:
     problem: namespace-stuck
     order: 11
-    line: 'finalizers remaining: (?P<finalizer>[\w./-]+)'
-    title: '{object} stays in Terminating because of the finalizer {finalizer} in it'
+    line: 'finalizers remaining: '
+    title: '{object} stays in Terminating because of the finalizer {actual} in it'
     steps:
       - text: Restore the controller that owns the finalizer. Remove the finalizer only if that controller is gone for good.
     sources: ['https://kubernetes.io/docs/concepts/overview/working-with-objects/finalizers/']

@@ -158,6 +158,18 @@ errors:
         command: 'kubectl describe {match.target}'
     sources: ['https://kubernetes.io/docs/concepts/storage/persistent-volumes/#node-affinity']
 
+  claim-has-one-pod:
+    problem: unschedulable
+    order: 9
+    line: ReadWriteOncePod
+    suspected: true
+    object: {apiField: persistentVolumeClaim, in: '{object}'}
+    title: 'Another pod uses the ReadWriteOncePod claim of {object}'
+    steps:
+      - text: 'Stop the other pod. A Deployment with such a claim needs the strategy Recreate.'
+        command: 'kubectl -n {match.namespace} describe persistentvolumeclaims'
+    sources: ['https://kubernetes.io/docs/concepts/storage/persistent-volumes/#access-modes']
+
   anti-affinity:
     problem: unschedulable
     order: 10

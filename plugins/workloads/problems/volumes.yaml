@@ -89,6 +89,18 @@ errors:
         risk: New pods can be scheduled there. Running pods are not affected.
     sources: ['https://kubernetes.io/docs/concepts/cluster-administration/node-shutdown/#non-graceful-node-shutdown']
 
+  held-by-lost-node:
+    problem: pod-on-dead-node
+    title: '{workload} gets no new pod: {pod} stays in Terminating on {machine}, which is down'
+    steps:
+      - text: 'Make sure that {machine} is powered off, then mark it as out of service.'
+        command: 'kubectl taint node {match.machine} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute'
+        risk: 'If the node still runs, two writers can corrupt the volume.'
+      - text: Remove the mark once the node is back.
+        command: 'kubectl taint node {match.machine} node.kubernetes.io/out-of-service-'
+        risk: New pods can be scheduled there. Running pods are not affected.
+    sources: ['https://kubernetes.io/docs/concepts/cluster-administration/node-shutdown/#non-graceful-node-shutdown']
+
   csi-driver-absent:
     problem: mount-failed
     order: 10

@@ -19,5 +19,5 @@ sources: ['https://www.cni.dev/plugins/current/ipam/host-local/']
 facts:
   connectivity.duplicate-ip:
     type: text
-    from: [workloads.objects]
+    from: [workloads.objects, workloads.api-objects]
     pattern: '^- DuplicateIP (?P<value>\S+) (?P<subject>.+)'

@@ -13,7 +13,7 @@ container() {
   set -- "$d"*
   case $#${1#"$d"} in 1[01].log | '1*') return ;; esac
   n=$((n + 1))
-  [ $n -le 5 ] || return
+  [ $n -le 12 ] || return
   podlog "$ns" "$name" "$c" 40 "$ns/$name/"
 }
 rows container "$(ls -td "$ROOT"/var/log/pods/*/*/ 2>/dev/null)"

@@ -1,1 +1,0 @@
-gordian_add_plugin(workloads CLASS WorkloadsPlugin SOURCES workloadsplugin.cpp)

@@ -1,0 +1,90 @@
+k="$ROOT{path.admin-kubeconfig}"; [ -r "$k" ] || k="$ROOT{path.super-admin-kubeconfig}"
+[ -r "$k" ] || na no-admin-kubeconfig
+# Copies the allowed fields of each object in one page to a line of its own, so that nothing else leaves the node. It reads the
+# JSON from one quotation mark to the next. Its input begins with a section mark, and its standard error tells how the page ends.
+# Messages, and the lists and maps in metadata, spec and status, are printed before their object, as numbered parts. Replicas share
+# most of these, which halves the work of the secret filter. A mark after a message keeps the filter from withholding the next lines.
+# shellcheck disable=SC2016
+allowed_fields='
+  # How a text without strings changes the depth of brackets, and the lowest depth within it.
+  function measure(text,   i, c, sum, least) {
+    for (i = 1; i <= length(text); i++) {
+      c = substr(text, i, 1)
+      sum += (c == "{" || c == "[") - (c == "}" || c == "]")
+      if (sum < least) least = sum
+    }
+    change[text] = sum + 0; lowest[text] = least + 0
+  }
+  function part(name, value, after,   line) {
+    if (!((line = "\"" name "\":" value) in number)) printf "{\"part\":%d,%s}\n%s", number[line] = ++parts, line, after
+    return "{\"part\":" number[line] "}"
+  }
+  function punctuation(text,   i, c) {
+    for (i = 1; i <= length(text); i++) {
+      c = substr(text, i, 1)
+      if (inValue && (level || (c != "," && c != "}"))) {
+        level += (c == "{" || c == "[") - (c == "}" || c == "]")
+        if (isKept && c > " ") out = out c
+        continue
+      }
+      inValue = 0
+      if (c == "{" || c == "[") {
+        if (depth == 4) { outer = out; member = lastKey }
+        if (depth == 2 || depth == 4) out = ""
+        parent[++depth] = path; isList[depth] = c == "["; comma[depth] = ""; isKey = c == "{"; out = out c
+      } else if (c == "}" || c == "]") {
+        out = out c; path = parent[depth--]; isKey = 0
+        if (depth == 4) out = outer part(member, out)
+        if (depth == 2) print "{\"kind\":\"" kind "\"," substr(out, 2)
+      } else if (c == ",") {
+        isKey = !isList[depth]
+        if (!isKey) out = out c
+      } else if (c == "n") out = out "null"
+    }
+  }
+  function key(name) {
+    path = parent[depth] " " name; isKey = level = 0
+    isKept = path in allowed; inValue = !(path in nested); lastKey = name
+    if (isKept) { out = out comma[depth] "\"" name "\"" (inValue ? "" : ":"); comma[depth] = "," }
+    if (path == " items") hasItems = 1
+  }
+  function string(text) {
+    if (!inValue) out = out "null"
+    else if (path == " metadata continue") token = text
+    else if (lastKey == "message") out = out part(lastKey, "\"" text "\"", mark)
+    else out = out "\"" text "\""
+  }
+  BEGIN {
+    count = split("metadata { continue } items { " fields " }", word, " ")
+    for (i = 1; i <= count; i++) {
+      if (word[i] == "{") nested[prefix = last]
+      else if (word[i] == "}") sub(/ [^ ]*$/, "", prefix)
+      else allowed[last = prefix " " word[i]]
+    }
+    getline mark; mark = mark "\n"; RS = "\""
+    while ((getline text) > 0) {
+      if (!(text in change)) measure(text)
+      if (inValue && level + lowest[text] > 0) { level += change[text]; if (isKept) out = out text } else punctuation(text)
+      if ((getline text) <= 0) break
+      while (index(text, "\\") && match(text, /\\+$/) && RLENGTH % 2 && (getline more) > 0) text = text "\"" more
+      if (isKey) key(text); else if (isKept) string(text)
+    }
+    if (hasItems && !depth) print (token == "" ? "end" : "next " token) > "/dev/stderr"
+  }'
+page() {
+  section
+  # Invalid cache directory, so nothing is written.
+  kubectl --kubeconfig "$k" --cache-dir=/dev/null --request-timeout=10s get --raw "$1"
+}
+list() {
+  token='' complete=false
+  while ending=$(page "$2&continue=$token" | awk -v kind="$1" -v fields="$3" "$allowed_fields" 2>&1 >&9); do
+    token=${ending#next }
+    case $token in end) complete=true ;; *[!A-Za-z0-9_-]*) ;; ?*) continue ;; esac
+    break
+  done
+  echo "{\"kind\":\"$1List\",\"complete\":$complete}"
+  # If not even the nodes can be listed, the other requests would only time out too.
+  $complete || incomplete failed "$1" || [ "$1" != Node ] || exit 1
+}
+{use:api-lists}

@@ -1,0 +1,263 @@
+# Fixes for the problems in this directory. A tenant chooses the names and fields that fill them, so each changes only the object
+# that its title names, after a question or with a value from the objects of the same namespace.
+fixes:
+  set-request:
+    causes: [derived.workloads.nodes-out-of-room, derived.workloads.oversized-request]
+    title: Lower the {match.detail} request of {match.object}
+    effect: The pods are replaced, one after another. With a request below its real use, a pod is among the first to be slowed or evicted.
+    risk: moderate
+    ask:
+      id: request
+      question: '{match.container} requests {match.actual} of {match.detail}, and a node can give {match.limit}. How much does it need?'
+      pattern: '\d+(\.\d+)?(m|k|[KMGT]i?)?'
+    actions:
+      - text: Set the request to {option.request}.
+        api: &object '{match.namespace}/{match.kind}/{match.name}'
+        changes: [{set: ['{match.path}'], to: '{option.request}'}]
+    verify: &rolled-out
+      says: the rollout has finished
+      command: '[ {match.kind} = cronjob ] || {use:kubectl} -n {match.namespace} rollout status {match.kind} {match.name} --timeout=3s'
+      stable: 10
+
+  set-memory-limit:
+    causes: [derived.workloads.memory-limit-exceeded]
+    title: Raise the memory limit of {match.object}
+    effect: The pods are replaced, one after another. An application that leaks memory will reach any limit.
+    risk: moderate
+    ask: {id: limit, question: '{match.container} is killed at {match.actual}. How much memory may it use?', pattern: '\d+(\.\d+)?[MG]i?'}
+    actions:
+      - {text: 'Set the limit to {option.limit}.', api: *object, changes: [{set: ['{match.path}'], to: '{option.limit}'}]}
+    verify: *rolled-out
+
+  set-image:
+    causes: [derived.workloads.image-absent, derived.workloads.image-name-invalid, derived.workloads.image-wrong-platform]
+    title: Set the image of {match.object}
+    effect: The pods are replaced, one after another.
+    risk: moderate
+    ask: {id: image, question: 'Which image should {match.container} run?', pattern: '[a-z0-9][\w./:@-]*'}
+    actions:
+      - {text: 'Set the image to {option.image}.', api: *object, changes: [{set: ['{match.path}'], to: '{option.image}'}]}
+    verify: *rolled-out
+
+  set-probe-port:
+    causes: [derived.workloads.probe-on-closed-port]
+    title: Set the port of the {match.detail} probe of {match.object} to {match.replacement}
+    effect: The pods are replaced, one after another.
+    risk: moderate
+    actions: &replace
+      - {text: 'Set {match.path} to {match.replacement}.', api: *object, changes: [{set: ['{match.path}'], toLiteral: '{match.replacement}'}]}
+    verify: *rolled-out
+
+  resume-workload:
+    causes: [derived.workloads.stopped-provisioner, derived.workloads.backend-scaled-to-zero, derived.workloads.paused-rollout]
+    title: Set {match.path} of {match.object} to {match.replacement}
+    effect: Its controller creates the pods of the current template.
+    risk: low
+    ask: {id: intended, question: 'Was {match.object} stopped on purpose? Answer no to start it.', candidates: ['no']}
+    actions: *replace
+    verify: *rolled-out
+
+  stop-workload:
+    causes: [derived.workloads.node-out-of-memory, derived.workloads.evicted-for-memory]
+    title: Scale {match.object} to 0
+    effect: The application stops, and the node gets its memory back. Give it a memory limit before you start it again.
+    risk: high
+    ask: {id: workload, question: 'Which application may be stopped to free the memory of {match.machine}?', candidates: ['{match.name}']}
+    actions:
+      - {text: Set spec.replicas to 0., api: *object, changes: [{set: [spec, replicas], to: 0}]}
+    verify:
+      says: the node is Ready, and has no memory pressure
+      command: |
+        conditions=$({use:kubectl} get node {match.machine} -o 'jsonpath={range .status.conditions[*]}{.type}={.status} {end}') || exit
+        case $conditions in *MemoryPressure=False*Ready=True*) ;; *) false ;; esac
+      stable: 20
+      within: 480 # the kubelet keeps a pressure condition for five minutes
+
+  set-target-port:
+    causes: [derived.workloads.wrong-target-port]
+    title: Set the targetPort of {match.object} to {match.replacement}
+    effect: The Service sends its traffic to those pods.
+    risk: low
+    actions: *replace
+    verify: &has-endpoints
+      says: the Service has a ready endpoint with a port
+      command: |
+        {use:kubectl} -n {match.namespace} get endpointslices -l kubernetes.io/service-name={match.name} \
+          -o 'jsonpath={..ports[*].port} {..conditions.ready}' | grep -qE '^[0-9].* true'
+      stable: 5
+      within: 30
+
+  set-selector-label:
+    causes: [derived.workloads.wrong-selector]
+    title: Select {match.detail}={match.replacement} in {match.object}
+    effect: The Service sends its traffic to those pods.
+    risk: moderate
+    ask: &backend {id: backend, question: 'Which application should get the traffic of {match.object}?', candidates: ['{match.related-name}']}
+    actions:
+      - {text: Change the label in the selector., api: *object, changes: [{set: [spec, selector, '{match.detail}'], to: '{match.replacement}'}]}
+    verify: *has-endpoints
+
+  remove-selector-label:
+    causes: [derived.workloads.wrong-selector]
+    title: Remove {match.surplus} from the selector of {match.object}
+    effect: The Service sends its traffic to those pods.
+    risk: moderate
+    ask: *backend
+    actions:
+      - {text: Remove the label from the selector., api: *object, changes: [remove: [spec, selector, '{match.surplus}']]}
+    verify: *has-endpoints
+
+  set-external-ip:
+    causes: [derived.workloads.load-balancer-absent]
+    title: Give {match.object} an external IP address
+    effect: >-
+      Whoever reaches that address can connect to the Service. It works only while the node with the address is up, and the Service
+      stays pending until you install a load balancer controller.
+    risk: moderate
+    ask: {id: address, question: 'On which address of a node should {match.object} be reachable?', pattern: '[0-9a-f.:]{3,39}'}
+    actions:
+      - text: Add {option.address} to spec.externalIPs.
+        api: *object
+        changes: [{addItem: '{option.address}', in: [spec, externalIPs]}]
+        # kube-proxy would take that port from the node.
+        check: |
+          ports=$({use:kubectl} -n {match.namespace} get {match.kind} {match.name} -o 'jsonpath={.spec.ports[*].port}') || exit
+          for port in $ports; do
+            [ "$port" != 10250 ] && [ -z "$(ss -Hlnut "sport = :$port" | grep -v ' 127\.')" ] || { echo "the nodes use port $port"; exit 1; }
+          done
+    verify: *has-endpoints
+
+  relax-disruption-budget:
+    causes: [derived.workloads.budget-allows-nothing]
+    title: Let {match.object} allow one eviction
+    effect: The drain continues and evicts a pod of {match.related}. Roll back afterward to restore the budget.
+    risk: moderate
+    ask:
+      id: disruption
+      question: 'May {match.related} lose a pod until it has started on another node? Answer allowed if so; otherwise, add a replica.'
+      candidates: [allowed]
+    actions: *replace
+    verify:
+      says: the budget allows an eviction, or one has happened
+      command: |
+        set -- $({use:kubectl} -n {match.namespace} get {match.kind} {match.name} -o 'jsonpath={.status.desiredHealthy} {.status.expectedPods}')
+        [ "$1" -lt "$2" ]
+      stable: 3
+      within: 30
+
+  remove-finalizer:
+    causes: [derived.workloads.contents-block-deletion]
+    title: Remove the finalizer {match.actual} from the objects in {match.object}
+    effect: The namespace is deleted. Whatever the controller would have cleaned up stays behind.
+    risk: high
+    ask:
+      id: controller
+      question: 'A controller must clean up for {match.actual}. Answer retired if it is gone for good; otherwise, restore it.'
+      candidates: [retired]
+    actions:
+      - text: Save the objects that have the finalizer, and remove it from them.
+        onControlPlane: true
+        irreversible: true
+        seconds: 180
+        check: |
+          case {match.actual} in kubernetes.io/* | *.kubernetes.io/* | *.k8s.io/*) echo 'this finalizer protects data or is managed by Kubernetes'; exit 1 ;; esac
+          [ "$({use:kubectl} get {match.kind} {match.name} -o 'jsonpath={.status.phase}')" = Terminating ]
+        run: |
+          ask() { {use:kubectl} -n {match.name} "$@"; }
+          kinds=$(ask api-resources --namespaced --verbs=list,patch -o name | paste -sd , -) || exit
+          for object in $(ask get "$kinds" -o name); do
+            at=$(ask get "$object" -o go-template --template='{{ range $i, $f := .metadata.finalizers }}{{ if eq $f "'{match.actual}'" }}{{ $i }}{{ end }}{{ end }}')
+            [ -n "$at" ] || continue
+            ask get "$object" -o yaml >>"$KEEP/objects.yaml" && echo --- >>"$KEEP/objects.yaml" || exit
+            item="\"path\": \"\\u002fmetadata\\u002ffinalizers\\u002f$at\""
+            ask patch "$object" --type json -p "[{\"op\": \"test\", $item, \"value\": \""{match.actual}"\"}, {\"op\": \"remove\", $item}]" || exit
+          done
+    verify:
+      says: the finalizer no longer holds the namespace
+      command: |
+        left=$({use:kubectl} get {match.kind} {match.name} --ignore-not-found -o 'jsonpath={..message}') && ! echo "$left" | grep -qF {match.actual}
+      stable: 3
+      within: 120
+
+  # https://kubernetes.io/docs/concepts/cluster-administration/node-shutdown/#non-graceful-node-shutdown
+  mark-node-out-of-service:
+    causes: [derived.workloads.held-by-lost-node, derived.workloads.attached-to-lost-node]
+    title: Mark {match.machine} as out of service
+    effect: Its pods are deleted and its volumes detached, so that they start on other nodes. Roll back before you start the node again.
+    risk: high
+    ask:
+      id: fenced
+      question: 'If {match.machine} still runs, two writers can corrupt a volume. Enter its name once you know that it is powered off.'
+      candidates: ['{match.machine}']
+    actions:
+      - text: Add the taint node.kubernetes.io/out-of-service.
+        api: node/{match.machine}
+        changes: [{addItem: {key: node.kubernetes.io/out-of-service, value: nodeshutdown, effect: NoExecute}, in: [spec, taints]}]
+        check: |
+          [ "$({use:kubectl} get node {match.machine} -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')" = Unknown ] || exit
+          ! ping -c 2 -W 2 {match.address} >/dev/null 2>&1 || { echo 'the machine answers'; exit 1; }
+    verify:
+      says: no pod of the application waits for the node
+      command: |
+        left=$({use:kubectl} -n {match.namespace} get pods --field-selector spec.nodeName={match.machine} -o 'jsonpath={..metadata.deletionTimestamp}') &&
+        [ -z "$left" ]
+      stable: 3
+      within: 120
+
+  set-default-class:
+    causes: [derived.workloads.no-default-class]
+    title: Make {match.detail} the default StorageClass
+    effect: Every claim without a class gets a volume of this one.
+    risk: low
+    ask: {id: class, question: 'Which StorageClass should claims without a class use?', candidates: ['{match.detail}']}
+    actions:
+      - text: Annotate the class as the default.
+        onControlPlane: true
+        run: '{use:kubectl} annotate --overwrite storageclass {match.detail} storageclass.kubernetes.io/is-default-class=true'
+        undo: '{use:kubectl} annotate storageclass {match.detail} storageclass.kubernetes.io/is-default-class-'
+    verify:
+      says: the claim has the class
+      command: |
+        [ -n "$({use:kubectl} -n {match.namespace} get persistentvolumeclaim {match.related-name} -o 'jsonpath={.spec.storageClassName}')" ]
+      stable: 3
+      within: 60
+
+  create-local-volume:
+    causes: [derived.workloads.no-default-class, derived.workloads.absent-class, derived.workloads.no-free-volume]
+    if: node.ready is True
+    title: Create a volume on a node for {match.related}
+    effect: The data is on the disk of that node alone, without a size limit, and the pods of the claim can run only there.
+    risk: moderate
+    paths: ['/srv/**', '/mnt/**', '/data/**']
+    ask:
+      - {id: node, question: 'Which node should store the data of {match.related}?', candidates: ['{list.subject}'], pattern: '[a-z0-9][a-z0-9.-]*'}
+      - {id: path, question: 'In which directory under /srv, /mnt or /data? The pods get all that it holds.', pattern: '/(srv|mnt|data)(/\w[\w.-]*)+'}
+    actions:
+      # Once the application has written to it, a rollback must not take it away.
+      - text: Create a hostPath PersistentVolume that is reserved for the claim.
+        onControlPlane: true
+        irreversible: true
+        check: '{use:kubectl} get node {option.node} -o name'
+        run: |
+          host=$({use:kubectl} get node {option.node} -o 'jsonpath={.metadata.labels.kubernetes\.io/hostname}') &&
+          {use:kubectl} -n {match.namespace} get persistentvolumeclaim {match.related-name} -o go-template --template='
+          apiVersion: v1
+          kind: PersistentVolume
+          metadata: { name: "{{ .metadata.namespace }}-{{ .metadata.name }}" }
+          spec:
+            claimRef: { namespace: "{{ .metadata.namespace }}", name: "{{ .metadata.name }}" }
+            storageClassName: "{{ or .spec.storageClassName "" }}"
+            accessModes: [ {{ range .spec.accessModes }}{{ . }}, {{ end }}]
+            capacity: { storage: "{{ .spec.resources.requests.storage }}" }
+            hostPath: { type: DirectoryOrCreate, path: "{option.path}" }
+            nodeAffinity:
+              required:
+                nodeSelectorTerms:
+                  - matchExpressions: [ { key: kubernetes.io/hostname, operator: In, values: [ "'"$host"'" ] } ]
+          ' | {use:kubectl} create -f -
+    verify:
+      says: the claim is bound
+      command: |
+        [ "$({use:kubectl} -n {match.namespace} get persistentvolumeclaim {match.related-name} -o 'jsonpath={.status.phase}')" = Bound ]
+      stable: 3
+      within: 60
