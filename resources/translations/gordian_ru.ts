@@ -2149,6 +2149,10 @@
 <context>
     <name>gordian::ui::FileOpener</name>
     <message>
+        <source>Cannot reach the API server: %1. Connect to a control plane node over SSH.</source>
+        <translation>API-сервер недоступен: %1. Подключитесь к узлу control plane по SSH.</translation>
+    </message>
+    <message>
         <source>Open a case, report, support bundle, inventory or text file</source>
         <translation>Открыть файл диагностики, отчёт, архив, inventory или текстовый файл</translation>
     </message>
@@ -4989,6 +4993,10 @@ file:    %5, line %6</source>
 <context>
     <name>gordian::ui::WindowActions</name>
     <message>
+        <source>Wor&amp;kloads</source>
+        <translation>Нагру&amp;зки</translation>
+    </message>
+    <message>
         <source>Second &amp;opinion…</source>
         <translation>Второе &amp;мнение…</translation>
     </message>
@@ -5222,6 +5230,170 @@ file:    %5, line %6</source>
     <message>
         <source>--screenshots requires a file or --demo.</source>
         <translation>Для --screenshots нужен файл или --demo.</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::ContextsPanel</name>
+    <message>
+        <source>Check the workloads at %1</source>
+        <translation>Проверить нагрузки на %1</translation>
+    </message>
+    <message>
+        <source>From your kubeconfig</source>
+        <translation>Из вашего kubeconfig</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::GroupList</name>
+    <message>
+        <source>Cause not identified</source>
+        <translation>Причина не установлена</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::GroupPanel</name>
+    <message>
+        <source>This shows %1.</source>
+        <translation>Команда покажет: %1.</translation>
+    </message>
+    <message>
+        <source>Next check</source>
+        <translation>Следующая проверка</translation>
+    </message>
+    <message>
+        <source>Fix</source>
+        <translation>Исправление</translation>
+    </message>
+    <message>
+        <source>This object only leads to the cause.</source>
+        <translation>Этот объект лишь ведёт к причине.</translation>
+    </message>
+    <message>
+        <source>Open the evidence</source>
+        <translation>Открыть данные</translation>
+    </message>
+    <message>
+        <source>It follows from another cause: %1</source>
+        <translation>Это следствие другой причины: %1</translation>
+    </message>
+    <message>
+        <source>Likely cause</source>
+        <translation>Вероятная причина</translation>
+    </message>
+    <message>
+        <source>Cause not identified</source>
+        <translation>Причина не установлена</translation>
+    </message>
+    <message>
+        <source>Add SSH access…</source>
+        <translation>Добавить доступ по SSH…</translation>
+    </message>
+    <message>
+        <source>Show in graph</source>
+        <translation>Показать на графе</translation>
+    </message>
+    <message>
+        <source>Review fix</source>
+        <translation>Открыть исправление</translation>
+    </message>
+    <message>
+        <source>View YAML</source>
+        <translation>Показать YAML</translation>
+    </message>
+    <message>
+        <source>Back</source>
+        <translation>Назад</translation>
+    </message>
+</context>
+<context>
+    <name>gordian::ui::WorkloadsPage</name>
+    <message>
+        <source>The case keeps only these fields.</source>
+        <translation>В диагностике сохраняются только эти поля.</translation>
+    </message>
+    <message>
+        <source>The case does not have this object.</source>
+        <translation>Этого объекта нет в этой диагностике.</translation>
+    </message>
+    <message>
+        <source>Show in graph</source>
+        <translation>Показать на графе</translation>
+    </message>
+    <message>
+        <source>Clear filters</source>
+        <translation>Сбросить фильтры</translation>
+    </message>
+    <message>
+        <source>Nothing to list</source>
+        <translation>Список пуст</translation>
+    </message>
+    <message>
+        <source>No matches</source>
+        <translation>Совпадений нет</translation>
+    </message>
+    <message>
+        <source>This view needs an API server that answers, and a control plane node or a kubeconfig.</source>
+        <translation>Для этого раздела нужны работающий API-сервер и узел control plane либо kubeconfig.</translation>
+    </message>
+    <message>
+        <source>No API objects were read</source>
+        <translation>Объекты API не прочитаны</translation>
+    </message>
+    <message>
+        <source>Reading the objects…</source>
+        <translation>Чтение объектов…</translation>
+    </message>
+    <message>
+        <source>Namespace</source>
+        <translation>Пространство имён</translation>
+    </message>
+    <message>
+        <source>All namespaces</source>
+        <translation>Все пространства имён</translation>
+    </message>
+    <message>
+        <source>Most pods first</source>
+        <translation>По числу подов</translation>
+    </message>
+    <message>
+        <source>Causes</source>
+        <translation>Причины</translation>
+    </message>
+    <message>
+        <source>Filter by name, label, image or node</source>
+        <translation>Имя, метка, образ или узел</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>События</translation>
+    </message>
+    <message>
+        <source>All pods</source>
+        <translation>Все поды</translation>
+    </message>
+    <message>
+        <source>By cause</source>
+        <translation>По причинам</translation>
+    </message>
+    <message>
+        <source>Retry</source>
+        <translation>Повторить</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Закрыть</translation>
+    </message>
+    <message>
+        <source>Add SSH access…</source>
+        <translation>Добавить доступ по SSH…</translation>
+    </message>
+    <message>
+        <source>Connected through a kubeconfig; add SSH access to check the nodes.</source>
+        <translation>Подключено через kubeconfig; чтобы проверить узлы, добавьте доступ по SSH.</translation>
+    </message>
+    <message>
+        <source>Workloads</source>
+        <translation>Нагрузки</translation>
     </message>
 </context>
 </TS>

@@ -4,6 +4,98 @@
 <context>
     <name>report</name>
     <message>
+        <source>Message</source>
+        <translation>Сообщение</translation>
+    </message>
+    <message>
+        <source>Reason</source>
+        <translation>Причина</translation>
+    </message>
+    <message>
+        <source>Last seen (UTC)</source>
+        <translation>Последний раз (UTC)</translation>
+    </message>
+    <message>
+        <source>Restarts</source>
+        <translation>Перезапуски</translation>
+    </message>
+    <message>
+        <source>Namespace</source>
+        <translation>Пространство имён</translation>
+    </message>
+    <message>
+        <source>Starting: %1 · Ready or completed: %2</source>
+        <translation>Запускаются: %1 · Готовы или завершены: %2</translation>
+    </message>
+    <message>
+        <source>Pods checked: %1</source>
+        <translation>Проверено подов: %1</translation>
+    </message>
+    <message>
+        <source>%1 pods are failing; %2 share one cause</source>
+        <translation>Сбойных подов: %1; у %2 из них одна причина</translation>
+    </message>
+    <message>
+        <source>%1 pods are failing</source>
+        <translation>Сбойных подов: %1</translation>
+    </message>
+    <message>
+        <source>1 pod is failing</source>
+        <translation>Сбой у 1 пода</translation>
+    </message>
+    <message>
+        <source>No failing pods among those that were read</source>
+        <translation>Среди прочитанных подов сбойных нет</translation>
+    </message>
+    <message>
+        <source>No failing pods</source>
+        <translation>Сбойных подов нет</translation>
+    </message>
+    <message>
+        <source>No pod is failing, but other objects are</source>
+        <translation>Сбойных подов нет, но есть сбои других объектов</translation>
+    </message>
+    <message>
+        <source>%1 pods</source>
+        <translation>Подов: %1</translation>
+    </message>
+    <message>
+        <source>1 pod</source>
+        <translation>1 под</translation>
+    </message>
+    <message>
+        <source>Does not exist</source>
+        <translation>Не существует</translation>
+    </message>
+    <message>
+        <source>%1 more workload failures are listed only under Workloads</source>
+        <translation>Остальные сбои нагрузок (%1) перечислены только в разделе «Нагрузки»</translation>
+    </message>
+    <message>
+        <source>The neighbor or FDB entry for the other node is missing or stale on %1.</source>
+        <translation>На %1 запись соседа или FDB для другого узла отсутствует или устарела.</translation>
+    </message>
+    <message>
+        <source>A NetworkPolicy denies the packets on %1. This is not a network fault.</source>
+        <translation>NetworkPolicy запрещает эти пакеты на %1. Это не сбой сети.</translation>
+    </message>
+    <message>
+        <source>Workloads</source>
+        <translation>Нагрузки</translation>
+    </message>
+    <message>
+        <source>Not identified: %1</source>
+        <translation>Причина не установлена: %1</translation>
+    </message>
+    <message>
+        <source>Pods</source>
+        <translation>Поды</translation>
+    </message>
+    <message>
+        <source>Affects</source>
+        <translation>Затрагивает</translation>
+    </message>
+    <message>
         <source>This can cut off SSH, so have the console ready.</source>
         <translation>Это может оборвать SSH, поэтому подготовьте доступ к консоли.</translation>
     </message>

@@ -6,6 +6,7 @@
 #include "connect/addnodespanel.h"
 #include "connect/clusterdialogs.h"
 #include "connect/clusterspanel.h"
+#include "connect/contextspanel.h"
 #include "connect/discoveredhosts.h"
 #include "connect/discoveredpanel.h"
 #include "connect/hostkeyspanel.h"
@@ -115,9 +116,11 @@ ConnectPage::ConnectPage(Investigation &investigation, ClusterChecker &checker, 
 
 void ConnectPage::buildUi()
 {
+    auto *contexts = new ContextsPanel(this);
+    connect(contexts, &ContextsPanel::chosen, this, &ConnectPage::contextChosen);
     auto *lists = columnLayout(m_lists, kSpaceLg);
-    for (QWidget *panel :
-         QWidgetList{m_secret, m_hostKeys, m_discovered, m_nodes, m_clusters, m_recent, m_howItWorks}) {
+    for (QWidget *panel : QWidgetList{m_secret, m_hostKeys, m_discovered, m_nodes, m_clusters, contexts,
+                                      m_recent, m_howItWorks}) {
         lists->addWidget(panel);
     }
     lists->addStretch(1);
@@ -350,6 +353,13 @@ void ConnectPage::addLines(const QString &text)
 void ConnectPage::addNodes(const NodeList &nodes)
 {
     m_add->offer(nodes);
+}
+
+void ConnectPage::suggestHosts(const QStringList &addresses)
+{
+    reveal(m_add);
+    m_add->setText(addresses.join(u'\n'));
+    focusFirst();
 }
 
 void ConnectPage::showPaste()

@@ -63,6 +63,7 @@ public slots:
     /// Adds the hosts in `text` as if the user had typed them.
     void addLines(const QString &text);
     void addNodes(const gordian::NodeList &nodes);
+    void suggestHosts(const QStringList &addresses); ///< the user may add an account before connecting
     void showPaste();
     void saveCluster(); ///< asks for a name
     void showNode(const QString &node);
@@ -77,6 +78,7 @@ signals:
     void logRequested(); ///< save it: a login failed
     void openFileRequested(const QString &path); ///< this one
     void textPasted(const QString &text);
+    void contextChosen(const QString &context);
     void demoRequested();
     void healthyDemoRequested();
     void problemFound(const gordian::ui::LiveText &text);

@@ -9,7 +9,7 @@ gordian_add_screen(shell
             help/aboutpanel.cpp help/causespanel.cpp help/knowledgepanel.cpp help/shortcutspanel.cpp
     LINK gordian_ui_connect gordian_ui_overview gordian_ui_progress gordian_ui_findings gordian_ui_fixes gordian_ui_report
          gordian_ui_shared gordian_pluginhost gordian_session gordian_casefile gordian_inventory gordian_demo
-         gordian_transport gordian_ui_logs gordian_ui_network gordian_ui_timeline gordian_ui_assistant)
+         gordian_transport gordian_ui_logs gordian_ui_network gordian_ui_timeline gordian_ui_workloads gordian_ui_assistant)
 set_source_files_properties(help/aboutpanel.cpp PROPERTIES COMPILE_DEFINITIONS
     GORDIAN_HIGHLIGHTING_VERSION="${KF6SyntaxHighlighting_VERSION}${KF5SyntaxHighlighting_VERSION}")
 

@@ -15,6 +15,7 @@
 #include "shell/frame/discoveredbar.h"
 #include "shell/pagestack.h"
 #include "timeline/timelinepage.h"
+#include "workloads/workloadspage.h"
 
 #include "session/investigation.h"
 
@@ -73,6 +74,8 @@ QWidget *DiagnosisViews::currentView()
         return timeline();
     case Page::Logs:
         return logs();
+    case Page::Workloads:
+        return workloads();
     default:
         return m_findings;
     }
@@ -135,11 +138,25 @@ LogsPage *DiagnosisViews::logs()
     return m_logs;
 }
 
+WorkloadsPage *DiagnosisViews::workloads()
+{
+    if (!m_workloads) {
+        m_workloads = new WorkloadsPage(m_investigation, m_language, m_stack);
+        connect(m_workloads, &WorkloadsPage::evidenceRequested, this, &DiagnosisViews::showSource);
+        connect(m_workloads, &WorkloadsPage::fixRequested, this, &DiagnosisViews::fixRequested);
+        connect(m_workloads, &WorkloadsPage::sshRequested, this, &DiagnosisViews::sshRequested);
+        connect(m_workloads, &WorkloadsPage::retryRequested, this, &DiagnosisViews::retryRequested);
+        connect(m_workloads, &WorkloadsPage::graphRequested, this,
+                [this] { emit pageRequested(Page::Findings); });
+    }
+    return m_workloads;
+}
+
 bool DiagnosisViews::isSettled() const
 {
     const auto isDone = [](const auto *view) { return !view || view->isHidden() || view->isSettled(); };
     return isDone(m_findings) && isDone(m_overview) && isDone(m_network) && isDone(m_timeline)
-        && isDone(m_logs);
+        && isDone(m_logs) && isDone(m_workloads);
 }
 
 void DiagnosisViews::showComponent(const QString &node, const QString &component)

@@ -33,6 +33,7 @@ class NetworkPage;
 class OverviewPage;
 class PageStack;
 class TimelinePage;
+class WorkloadsPage;
 
 class DiagnosisViews : public QWidget {
     Q_OBJECT
@@ -57,6 +58,9 @@ signals:
     void preflightRequested(const gordian::PlannedChange &change, const QString &node);
     void failed(const gordian::Error &error);
     void networkTestsRequested();
+    void fixRequested(const QString &cause, const QString &node);
+    void sshRequested(const QStringList &addresses);
+    void retryRequested();
     void diagnosisRequested(const QStringList &nodes);
     void evidenceViewCreated(gordian::ui::EvidenceView *view);
 
@@ -66,6 +70,7 @@ private:
     NetworkPage *network();
     TimelinePage *timeline();
     LogsPage *logs();
+    WorkloadsPage *workloads();
     void refresh();
     void retranslate();
 
@@ -83,6 +88,7 @@ private:
     NetworkPage *m_network = nullptr;
     TimelinePage *m_timeline = nullptr;
     LogsPage *m_logs = nullptr;
+    WorkloadsPage *m_workloads = nullptr;
 };
 
 } // namespace gordian::ui

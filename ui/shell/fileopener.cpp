@@ -11,6 +11,7 @@
 #include "shell/pastedline.h"
 
 #include "demo/healthydemo.h"
+#include "session/kubeconfigsource.h"
 
 #include <QFileInfo>
 #include <QMimeData>
@@ -39,6 +40,19 @@ void FileOpener::openFiles(const QStringList &paths)
 {
     readInBackground(
         paths, [paths, knowledge = m_investigation.knowledge()] { return readFiles(paths, knowledge); });
+}
+
+void FileOpener::openContext(const QString &context)
+{
+    readInBackground({QString(context).replace(u'/', u' ')}, [context] {
+        OpenedFiles found;
+        if (auto read = caseFromKubeconfig({{}, context, {}, {}, {}})) {
+            found.opened = std::move(*read);
+        } else {
+            found.problems.append(read.error());
+        }
+        return found;
+    });
 }
 
 void FileOpener::openDropped(const QMimeData &dropped)
@@ -150,7 +164,14 @@ void FileOpener::onFilesOpened(const OpenedFiles &found, const QStringList &path
     if (found.opened) {
         emit caseOpened(found.path);
     }
-    if (!found.problems.isEmpty()) {
+    if (const Error last = found.problems.value(0);
+        !found.problems.isEmpty() && last.code == ErrorCode::ApiUnreachable) {
+        emit sshSuggested({last.context.value(QStringLiteral("path"))});
+        reportProblem([last] {
+            return tr("Cannot reach the API server: %1. Connect to a control plane node over SSH.")
+                .arg(last.detail);
+        });
+    } else if (!found.problems.isEmpty()) {
         reportProblem(m_language.errorText(found.problems.last()));
     } else if ((found.isUnrelatedText || !found.opened) && !containsHosts) {
         reportProblem([this, paths] { return unrecognized(paths); });

@@ -31,11 +31,14 @@ public:
     void openFiles(const QStringList &paths);
     /// Pasted or dropped text: added as hosts if it lists any, else parsed as content.
     void handleText(const QString &text);
+    /// Reads the cluster of a context in the user's own kubeconfig.
+    void openContext(const QString &context);
     void openDropped(const QMimeData &dropped);
 
 signals:
     void caseOpened(const QString &path); ///< empty: created from text and not yet saved
     void nothingOpened();
+    void sshSuggested(const QStringList &addresses);
     void nodesFound(const gordian::NodeList &nodes);
     void hostsEntered(const QString &lines);
 

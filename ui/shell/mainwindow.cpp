@@ -135,6 +135,7 @@ void MainWindow::connectHome()
     connect(m_connect, &ConnectPage::logRequested, m_saver, &FileSaver::chooseLogFile);
     connect(m_connect, &ConnectPage::openFileRequested, this,
             [this](const QString &path) { openFiles({path}); });
+    connect(m_connect, &ConnectPage::contextChosen, m_opener, &FileOpener::openContext);
     connect(m_connect, &ConnectPage::textPasted, m_opener, &FileOpener::handleText);
     connect(m_connect, &ConnectPage::demoRequested, this, &MainWindow::demoRequested);
     connect(m_connect, &ConnectPage::healthyDemoRequested, this, [this] { openFiles({healthyDemoCase()}); });
@@ -160,10 +161,14 @@ void MainWindow::connectPages()
         goTo(Page::Connect);
         m_connect->collectWithSudo();
     });
-    connect(m_findings, &FindingsPage::fixRequested, this, [this](const QString &cause, const QString &node) {
+    const auto showFix = [this](const QString &cause, const QString &node) {
         goTo(Page::Fixes);
         m_fixes->showCause(cause, node);
-    });
+    };
+    connect(m_findings, &FindingsPage::fixRequested, this, showFix);
+    connect(m_views, &DiagnosisViews::fixRequested, this, showFix);
+    connect(m_views, &DiagnosisViews::retryRequested, this, &MainWindow::collectAgain);
+    connect(m_views, &DiagnosisViews::sshRequested, m_opener, &FileOpener::sshSuggested);
     connect(m_fixes, &FixesPage::connectRequested, this, [this] { goTo(Page::Connect); });
     connect(m_fixes, &FixesPage::reportRequested, this, [this] { goTo(Page::Report); });
     connect(m_fixes, &FixesPage::fixRunResumed, this, [this] { goTo(Page::Fixes); });
@@ -225,6 +230,13 @@ void MainWindow::connectOpener()
         goTo(Page::Findings);
         m_findings->setFocus();
         m_navigator->waitForVerdict();
+        if (hasOnlyObjects(m_investigation.currentCase())) {
+            m_navigator->setDestination(Page::Workloads);
+        }
+    });
+    connect(m_opener, &FileOpener::sshSuggested, this, [this](const QStringList &addresses) {
+        goTo(Page::Connect);
+        m_connect->suggestHosts(addresses);
     });
     connect(m_opener, &FileOpener::nothingOpened, this, &MainWindow::openFailed);
     connect(m_opener, &FileOpener::hostsEntered, this, &MainWindow::addLines);
@@ -263,6 +275,7 @@ bool MainWindow::isSettled() const
     case Page::Network:
     case Page::Timeline:
     case Page::Logs:
+    case Page::Workloads:
         return m_views->isSettled();
     case Page::Report:
         return m_report->isSettled();
@@ -300,7 +313,11 @@ void MainWindow::collect(const QStringList &nodes)
 void MainWindow::collectAgain()
 {
     const auto isOffline = [](const NodeRecord &record) { return record.node.via == Via::Offline; };
-    if (std::ranges::all_of(m_investigation.currentCase().nodes, isOffline)) {
+    if (const auto &nodes = m_investigation.currentCase().nodes; std::ranges::all_of(nodes, isOffline)) {
+        // A saved case may name a kubeconfig of someone else.
+        if (const auto api = nodes.value(0).api; api && api->kubeconfig.isEmpty()) {
+            return m_opener->openContext(api->context);
+        }
         goTo(Page::Connect);
         m_connect->focusFirst();
         return;

@@ -8,10 +8,10 @@
 
 namespace gordian::ui {
 
-enum class Page { Connect, Collect, Findings, Fixes, Report, Overview, Network, Timeline, Logs };
+enum class Page { Connect, Collect, Findings, Fixes, Report, Overview, Network, Timeline, Logs, Workloads };
 
 inline constexpr int kStepCount = 5;
-inline constexpr int kPageCount = 9;
+inline constexpr int kPageCount = 10;
 
 constexpr Page stepOf(Page page)
 {

@@ -21,8 +21,8 @@ constexpr int kStallMilliseconds = 30'000;
 
 QString nameOf(Page page)
 {
-    static const char *const names[] = {"connect",  "collect", "diagnosis", "fix", "report",
-                                        "overview", "network", "timeline",  "logs"};
+    static const char *const names[] = {"connect",  "collect", "diagnosis", "fix",  "report",
+                                        "overview", "network", "timeline",  "logs", "workloads"};
     return QLatin1String(names[static_cast<int>(page)]);
 }
 

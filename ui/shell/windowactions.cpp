@@ -75,7 +75,10 @@ void WindowActions::buildGo()
 {
     m_go = m_main->addMenu(QString());
     for (int page = 0; page < kPageCount; ++page) {
-        pages.at(size_t(page)) = make(m_go, QKeySequence(Qt::CTRL | Qt::Key(Qt::Key_1 + page)));
+        pages.at(size_t(page)) =
+            make(m_go,
+                 QKeySequence(Page(page) == Page::Workloads ? Qt::CTRL | Qt::SHIFT | Qt::Key_W
+                                                            : Qt::CTRL | Qt::Key(Qt::Key_1 + page)));
     }
     m_go->insertSeparator(pages.at(kStepCount));
     nodes = make(m_go, QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_N));
@@ -166,6 +169,7 @@ void WindowActions::retranslate()
     pages[size_t(Page::Network)]->setText(tr("Net&work"));
     pages[size_t(Page::Timeline)]->setText(tr("&Timeline"));
     pages[size_t(Page::Logs)]->setText(tr("&Logs"));
+    pages[size_t(Page::Workloads)]->setText(tr("Wor&kloads"));
     nodes->setText(tr("&Nodes"));
     collectAgain->setText(tr("Check &again"));
     stop->setText(tr("&Stop collecting"));

@@ -9,6 +9,7 @@
 #include "report/summary/anonymizationnote.h"
 #include "report/summary/componentstate.h"
 #include "report/summary/fixruntranscript.h"
+#include "report/summary/workloadsummary.h"
 
 #include <algorithm>
 #include <limits>
@@ -16,6 +17,31 @@
 namespace gordian {
 
 namespace {
+
+constexpr qsizetype kWorkloadRows = 15;
+
+/// The failing workloads by cause, in up to `maxRows` rows; -1: all.
+QVector<Block> workloadBlocks(const ReportContext &context, const Narrative &narrative, qsizetype maxRows)
+{
+    const WorkloadSummary summary = summarizeWorkloads(context.words, narrative);
+    if (summary.groups.isEmpty() || maxRows == 0) {
+        return {};
+    }
+    TableBlock table{{context.say(QT_TRANSLATE_NOOP("report", "Cause")),
+                      context.say(QT_TRANSLATE_NOOP("report", "Affects")),
+                      context.say(QT_TRANSLATE_NOOP("report", "Pods"))},
+                     {}};
+    for (const ReportedGroup &group : summary.groups.mid(0, maxRows)) {
+        table.rows << QStringList{
+            group.hasCause ? group.explainedBy.isEmpty() ? group.title : group.explainedBy
+                           : context.say(QT_TRANSLATE_NOOP("report", "Not identified: %1")).arg(group.title),
+            group.detail, group.podCount};
+    }
+    if (const qsizetype more = summary.groups.size() - table.rows.size(); more > 0) {
+        table.rows << QStringList{context.say(QT_TRANSLATE_NOOP("report", "and %1 more")).arg(more), {}, {}};
+    }
+    return {TextBlock{QStringLiteral("%1. %2").arg(summary.headline, summary.coverage)}, table};
+}
 
 constexpr qsizetype kAll = std::numeric_limits<int>::max();
 constexpr qsizetype kMinGraphVertices = 3; ///< components with a known state
@@ -369,6 +395,11 @@ QVector<DocumentPart> PageComposer::compose()
     addSteps();
     addOtherCauses();
     addSymptoms();
+    add("workloads", QT_TRANSLATE_NOOP("report", "Workloads"),
+        workloadBlocks(m_context, m_narrative,
+                       isTicket()                               ? 0
+                           : m_detailLevel == DetailLevel::Page ? kWorkloadRows
+                                                                : -1));
     add("network", QT_TRANSLATE_NOOP("report", "Network tests"),
         networkBlocks(m_context, m_detailLevel, m_allowed.entries));
     addUnreachable();

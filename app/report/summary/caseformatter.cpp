@@ -47,8 +47,7 @@ CaseFormatter::CaseFormatter(const ReportInput &input, const Phrases &phrases)
 
 bool CaseFormatter::isPasted(const QString &node) const
 {
-    const Node *known = m_nodes.value(node);
-    return known && (known->origin == NodeOrigin::Pasted || m_input.investigated.node(node)->api);
+    return m_nodes.contains(node) && m_input.investigated.node(node)->isSecondhand();
 }
 
 bool CaseFormatter::isNameless(const QString &node) const

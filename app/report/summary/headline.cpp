@@ -134,6 +134,11 @@ QString HeadlineWriter::caveat() const
         !unread.isEmpty()) {
         parts << say(QT_TRANSLATE_NOOP("report", "Could not read all of: %1")).arg(unread.join(u", "));
     }
+    if (const auto &covered = diagnosis().workloads;
+        covered && covered->groups.size() > covered->gradedGroups && hasOnlyObjects(investigated())) {
+        parts << say(QT_TRANSLATE_NOOP("report", "%1 more workload failures are listed only under Workloads"))
+                     .arg(covered->groups.size() - covered->gradedGroups);
+    }
     if (const FixRunRecord *rolledBack = lastFixRun(FixRunState::RolledBack)) {
         parts << (hasFailed(*rolledBack)
                       ? say(QT_TRANSLATE_NOOP("report", "Fix failed and was rolled back: %1"))

@@ -86,6 +86,9 @@ QVector<Page> viewsWithData(const Case &shown, const Diagnosis &diagnosis)
     if (hasOutput(shown) && !isPastedText(shown)) {
         views << Page::Overview << Page::Network;
     }
+    if (diagnosis.workloads) {
+        views << Page::Workloads;
+    }
     if (!diagnosis.timeline.isEmpty()) {
         views << Page::Timeline;
     }
