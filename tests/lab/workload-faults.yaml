@@ -180,7 +180,7 @@ spec:
     metadata: {labels: {app: web}}
     spec:
       terminationGracePeriodSeconds: 1
-      containers: [{name: app, image: "images.lab.test/tools:1", command: [sh, -c, "exit 3"]}]
+      containers: [{name: app, image: "images.lab.test/tools:1", command: [sh, -c, "echo no database at db:5432; exit 3"]}]
 ---
 {apiVersion: v1, kind: Namespace, metadata: {name: completes, labels: {expected: command-ends}}}
 ---
@@ -630,3 +630,123 @@ spec:
 ---
 {apiVersion: v1, kind: ConfigMap, metadata: {name: backup, namespace: finalizer, finalizers: [lab.test/cleanup]},
  data: {}}
+---
+{apiVersion: v1, kind: Namespace, metadata: {name: paused, labels: {expected: paused-rollout}}}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web, namespace: paused}
+spec:
+  replicas: 1
+  paused: true
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec:
+      terminationGracePeriodSeconds: 1
+      containers: [{name: app, image: "images.lab.test/tools:1", command: [sleep, "86400"]}]
+---
+{apiVersion: v1, kind: Namespace, metadata: {name: node-name, labels: {expected: absent-node}}}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web, namespace: node-name}
+spec:
+  replicas: 1
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec:
+      terminationGracePeriodSeconds: 1
+      nodeName: retired
+      containers: [{name: app, image: "images.lab.test/tools:1", command: [sleep, "86400"]}]
+---
+{apiVersion: v1, kind: Namespace, metadata: {name: sidecar, labels: {expected: init-never-ends}}}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web, namespace: sidecar}
+spec:
+  replicas: 1
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec:
+      terminationGracePeriodSeconds: 1
+      initContainers: [{name: proxy, image: "images.lab.test/tools:1", command: [sh, -c, "echo listening; sleep 86400"]}]
+      containers: [{name: app, image: "images.lab.test/tools:1", command: [sleep, "86400"]}]
+---
+{apiVersion: v1, kind: Namespace, metadata: {name: readiness-gate, labels: {expected: readiness-gate}}}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web, namespace: readiness-gate}
+spec:
+  replicas: 1
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec:
+      terminationGracePeriodSeconds: 1
+      readinessGates: [{conditionType: lab.test/registered}]
+      containers: [{name: app, image: "images.lab.test/tools:1", command: [sleep, "86400"]}]
+---
+{apiVersion: v1, kind: Namespace, metadata: {name: read-only, labels: {expected: writes-to-read-only}}}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web, namespace: read-only}
+spec:
+  replicas: 1
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec:
+      terminationGracePeriodSeconds: 1
+      containers: [{name: app, image: "images.lab.test/tools:1", command: [sh, -ec, "echo 1 > /tmp/pid; sleep 86400"], securityContext: {readOnlyRootFilesystem: true}}]
+---
+{apiVersion: v1, kind: Namespace, metadata: {name: token, labels: {expected: token-absent}}}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web, namespace: token}
+spec:
+  replicas: 1
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec:
+      terminationGracePeriodSeconds: 1
+      automountServiceAccountToken: false
+      containers: [{name: app, image: "images.lab.test/tools:1", command: [cat, /var/run/secrets/kubernetes.io/serviceaccount/token]}]
+---
+{apiVersion: v1, kind: Namespace, metadata: {name: hook, labels: {expected: post-start-hook-fails}}}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web, namespace: hook}
+spec:
+  replicas: 1
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec:
+      terminationGracePeriodSeconds: 1
+      containers: [{name: app, image: "images.lab.test/tools:1", command: [sleep, "86400"], lifecycle: {postStart: {exec: {command: ["false"]}}}}]
+---
+{apiVersion: v1, kind: Namespace, metadata: {name: autoscaler, labels: {expected: autoscaler-lacks-target}}}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web, namespace: autoscaler}
+spec:
+  replicas: 1
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec:
+      terminationGracePeriodSeconds: 1
+      containers: [{name: app, image: "images.lab.test/tools:1", command: [sleep, "86400"]}]
+---
+{apiVersion: autoscaling/v2, kind: HorizontalPodAutoscaler, metadata: {name: web, namespace: autoscaler},
+ spec: {maxReplicas: 2, scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: website}}}
