@@ -2,6 +2,7 @@
 // SPDX-License-Identifier: Apache-2.0
 #include "diagnose/grading/grading.h"
 
+#include "core/lists.h"
 #include "core/text/glob.h"
 #include "diagnose/combinedfix.h"
 #include "diagnose/facts/evidenceset.h"
@@ -41,6 +42,15 @@ bool haveSameObject(const CauseVerdict &one, const CauseVerdict &other)
         object == one.fault.object && !one.fault.actual.isEmpty() && one.fault.actual == other.fault.actual;
     return !object.name.isEmpty()
         && (isShared ? isSame || one.fault.related == object.name : isSame && one.node == other.node);
+}
+
+/// Whether `later` names a field of the object that `first` only names, and unlike it can be repaired.
+bool repairsSameObject(const CauseVerdict &first, const CauseVerdict &later)
+{
+    return first.fixes.isEmpty() && first.recovery.isEmpty() && !later.fixes.isEmpty()
+        && later.fault.object.kind == ObjectKind::ApiField && later.confidence == Confidence::Confirmed
+        && !first.fault.object.name.isEmpty()
+        && later.fault.object.in.section(u' ', -1) == first.fault.object.name;
 }
 
 class Grader {
@@ -421,6 +431,15 @@ QVector<Finding> Grader::run(const Hypotheses &hypotheses)
             m_diagnosis.causes.last().outrankedBy =
                 deciding == key.cend() ? Precedence::Order : deciding->second;
         }
+    }
+    QVector<CauseVerdict> &causes = m_diagnosis.causes;
+    if (const int repair = indexWhere(
+            causes, [&](const CauseVerdict &each) { return repairsSameObject(causes.first(), each); });
+        repair > 0) {
+        causes.move(repair, 0);
+        m_selected.move(repair, 0);
+        std::swap(causes[0].outrankedBy, causes[1].outrankedBy);
+        causes[1].outrankedBy = Precedence::Order;
     }
     offerCombinedFixes(m_diagnosis.causes, [&](qsizetype one, qsizetype other) {
         return std::ranges::any_of(m_selected.at(one).explained, [&](const Symptom *each) {

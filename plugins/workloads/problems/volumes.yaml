@@ -93,7 +93,7 @@ errors:
     problem: pod-on-dead-node
     title: '{workload} gets no new pod: {pod} stays in Terminating on {machine}, which is down'
     steps:
-      - text: 'Make sure that {machine} is powered off, then mark it as out of service.'
+      - text: 'Start {machine} if you can. Otherwise, make sure that it is powered off, then mark it as out of service.'
         command: 'kubectl taint node {match.machine} node.kubernetes.io/out-of-service=nodeshutdown:NoExecute'
         risk: 'If the node still runs, two writers can corrupt the volume.'
       - text: Remove the mark once the node is back.
