@@ -336,6 +336,10 @@
 <context>
     <name>FrameState</name>
     <message>
+        <source>Through a kubeconfig</source>
+        <translation>Через kubeconfig</translation>
+    </message>
+    <message>
         <source>needs input</source>
         <translation>ожидает ввода</translation>
     </message>
@@ -5252,6 +5256,10 @@ file:    %5, line %6</source>
 </context>
 <context>
     <name>gordian::ui::GroupPanel</name>
+    <message>
+        <source>Root cause</source>
+        <translation>Первопричина</translation>
+    </message>
     <message>
         <source>This shows %1.</source>
         <translation>Команда покажет: %1.</translation>

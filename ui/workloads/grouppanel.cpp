@@ -163,9 +163,9 @@ void GroupPanel::setGroup(const ReportedGroup &group, int workload)
                                                  : tr("Add SSH access…"));
     m_action->setVisible(group.hasFix || !group.machine.isEmpty() || !group.explainedBy.isEmpty());
     m_status->setContent(group.isConfirmed ? PillTone::RootCause : PillTone::Amber,
-                         !group.hasCause                      ? tr("Cause not identified")
-                             : group.confidenceText.isEmpty() ? tr("Likely cause")
-                                                              : group.confidenceText);
+                         !group.hasCause         ? tr("Cause not identified")
+                             : group.isConfirmed ? tr("Root cause")
+                                                 : tr("Likely cause"));
     discardWidgets(*m_content);
     addLabel(*m_content, FontRole::Title, group.title)->setObjectName(QStringLiteral("workloadCause"));
     if (!group.explainedBy.isEmpty()) {

@@ -153,10 +153,12 @@ void WorkloadsPage::buildHeader()
 
 void WorkloadsPage::buildViews()
 {
-    m_others->setContentsMargins(kSpaceLg, kSpaceMd, kSpaceLg, kSpaceMd);
+    auto *footer = rowLayout(0);
+    footer->setContentsMargins(kSpaceLg, kSpaceMd, kSpaceLg, kSpaceMd);
+    footer->addWidget(m_others);
     m_causes->body()->addWidget(m_list, 1);
     m_causes->body()->addWidget(makeSeparator(m_causes));
-    m_causes->body()->addWidget(m_others);
+    m_causes->body()->addLayout(footer);
     auto *byCause = new QWidget(m_views);
     auto *row = rowLayout(byCause, kSpaceSm);
     row->addWidget(m_causes);

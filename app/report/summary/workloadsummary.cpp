@@ -90,7 +90,6 @@ ReportedGroup groupOf(const FailureGroup &group, const CaseFormatter &words,
         shown.node = cause->node;
         shown.hasCause = true;
         shown.isConfirmed = cause->confidence == Confidence::Confirmed;
-        shown.confidenceText = reported->confidenceText;
         shown.hasFix = !cause->advertisedFixes().isEmpty();
         shown.explainedBy = cause->id == group.id ? QString() : reported->sentence;
         shown.steps = cause->id == group.id ? shown.steps : QVector<ReportedStep>();

@@ -40,7 +40,6 @@ struct ReportedGroup {
     bool hasCause = false;
     bool isConfirmed = false;
     bool hasFix = false;
-    QString confidenceText;
     QString title;
     QString detail; ///< "Pending · shop/web, shop/api"
     QString podCount; ///< "14 pods"; empty without pods

@@ -11,6 +11,7 @@
 #include "evidence/evidenceview.h"
 #include "graph/graphview.h"
 #include "support/democluster.h"
+#include "support/sourcetree.h"
 #include "timeline/timelineview.h"
 #include "ui/shell/uiharness.h"
 
@@ -207,6 +208,7 @@ private slots:
     void firstPaint();
     void tenNodesAtOnce();
     void aLargeCase();
+    void fiveThousandPods();
     void endlessLogs();
     void endlessLogsSeenFromInside();
 };
@@ -330,6 +332,39 @@ void WindowBench::aLargeCase()
     QTRY_COMPARE_WITH_TIMEOUT(harness.investigation->filePath(),
                               harness.directory.filePath(QStringLiteral("copy.gordian")), NodeTimeout);
     say(QStringLiteral("saving it elsewhere: %1 ms; %2").arg(clock.restart()).arg(heart.takeSummary()));
+}
+
+void WindowBench::fiveThousandPods()
+{
+    QFile recorded(inSources("tests/data/objects/lab.jsonl"));
+    QVERIFY(recorded.open(QIODevice::ReadOnly));
+    QByteArray objects = recorded.readAll();
+    const QByteArrayList lines = objects.split('\n');
+    const QByteArray pod = *std::ranges::find_if(lines, [](const QByteArray &line) {
+        return line.startsWith("{\"kind\":\"Pod\"") && line.contains("\"namespace\":\"healthy\"");
+    });
+    for (int i = 0; i < 5000; ++i) {
+        objects += QByteArray(pod).replace("web-", "web" + QByteArray::number(i) + '-') + '\n';
+    }
+    UiHarness harness;
+    harness.window->resize(1440, 900);
+    harness.window->show();
+    harness.investigation->resume(caseFromText({objects}, harness.plugins.knowledge().probes()));
+    QVERIFY(settle(*harness.investigation, *harness.window));
+    harness.window->goTo(Page::Findings);
+    QVERIFY(settle(*harness.investigation, *harness.window));
+    InputTimer timer(harness);
+    timer.click({"view-workloads"});
+    for (const char *tab : {"workloadsPods", "workloadsEvents", "workloadsByCause"}) {
+        timer.click({tab});
+        for (const char *text : {"web", "web49", ""}) {
+            timer.measure(QStringLiteral("filter ") + QLatin1String(text),
+                          [&] { timer.find<QLineEdit>("workloadsFilter")->setText(QLatin1String(text)); });
+        }
+    }
+    say(QStringLiteral("%1 inputs over the target of 100 ms: %2")
+            .arg(timer.slowInputs().size())
+            .arg(timer.slowInputs().join(QStringLiteral(", "))));
 }
 
 // The window runs in a separate process, so the kernel can report its peak memory (getrusage(2)).

@@ -129,8 +129,11 @@ QString clusterDetail(const Investigation &investigation)
     const Case &shown = investigation.currentCase();
     const ClusterSnapshot snapshot = snapshotOf(shown, investigation.diagnosis(), investigation.knowledge());
     const QString software = (snapshot.distribution + u' ' + snapshot.kubernetesVersion).trimmed();
-    const QString nodes =
-        QCoreApplication::translate("FrameState", "%n node(s)", nullptr, int(shown.nodes.size()));
+    const auto machines =
+        std::ranges::count_if(shown.nodes, [](const NodeRecord &each) { return !each.api; });
+    const QString nodes = machines == 0
+        ? QCoreApplication::translate("FrameState", "Through a kubeconfig")
+        : QCoreApplication::translate("FrameState", "%n node(s)", nullptr, int(machines));
     return software.isEmpty() ? nodes : software + QStringLiteral(" · ") + nodes;
 }
 

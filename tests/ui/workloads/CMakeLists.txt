@@ -1,0 +1,1 @@
+gordian_add_test(ui tst_workloadspage LINK gordian_test_desk gordian_casefile gordian_plugins COST 200)
